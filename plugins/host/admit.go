@@ -83,7 +83,8 @@ func admit(wasm []byte, m *meter.Module) (*admittedModule, error) {
 	sections := m.Custom(abi.ManifestSection)
 	switch len(sections) {
 	case 0:
-		a.fields, a.can = abi.AllFields, requiredCapabilities(m)|abi.CanTellTime
+		a.fields = abi.AllFields
+		a.can = requiredCapabilities(m) | abi.CanTellTime
 		a.manifest = domain.Manifest{ABI: abi.Name, Fields: a.fields.Words(), Capabilities: a.can.Words()}
 		return a, nil
 	case 1:
@@ -109,7 +110,8 @@ func (a *admittedModule) loadManifest(section []byte) (err error) {
 
 	for _, i := range a.module.Imports {
 		if need := abi.Needs(i.Module, i.Name); !a.can.Has(need) {
-			return invalid("The module imports %q, so its manifest must declare the capability %q.", i.Name, need.Words()[0])
+			return invalid("The module imports %q, so its manifest must declare the capability %q.", i.Name,
+				need.Words()[0])
 		}
 	}
 
@@ -142,7 +144,8 @@ func checkImports(m *meter.Module) error {
 	for _, i := range m.Imports {
 		list, ok := known[i.Module]
 		if !ok {
-			return invalid("The module imports %q from %q; only functions from %q and %q may be imported.", truncateName(i.Name),
+			return invalid("The module imports %q from %q; only functions from %q and %q may be imported.",
+				truncateName(i.Name),
 				truncateName(i.Module), abi.Module, abi.WASIModule)
 		}
 		at := slices.IndexFunc(list, func(s abi.Signature) bool { return s.Name == i.Name })

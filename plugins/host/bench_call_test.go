@@ -6,6 +6,7 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"ticketing/domain"
 	"ticketing/internal/text/words"
@@ -30,7 +31,7 @@ func BenchmarkCall(b *testing.B) {
 	began := hosttest.CPU()
 	for b.Loop() {
 		c.call.begin(&j.view, nil)
-		if _, failure := c.eval(j); failure != "" {
+		if _, failure := c.invokeGuest(&j.evaluation, 0, time.Minute); failure != "" {
 			b.Fatal(failure)
 		}
 		j.now = h.clock()
@@ -96,7 +97,7 @@ func BenchmarkWordsCall(b *testing.B) {
 	for b.Loop() {
 		j.view.scanners[0].done[0], j.view.folded[abi.FieldText].state = false, foldUnknown
 		c.call.begin(&j.view, nil)
-		if _, failure := c.eval(j); failure != "" {
+		if _, failure := c.invokeGuest(&j.evaluation, 0, time.Minute); failure != "" {
 			b.Fatal(failure)
 		}
 		j.now = h.clock()

@@ -2,7 +2,6 @@ package host
 
 import (
 	"errors"
-	"slices"
 	"strings"
 
 	"github.com/tetratelabs/wazero/sys"
@@ -40,40 +39,49 @@ type call struct {
 	version string
 	loaded  *loadedRule
 	limits  domain.RuleLimits
-	log     func(domain.RuleLog) // where lines go
+	log     func(domain.RuleLog) // receives the guest's log lines
 
-	view           *itemView // nil while the instance starts
-	state          domain.RuleState
-	stateMark      int    // of the state when the call began
-	hostCalls      uint32 // calls of imports so far
-	pendingFuel    int64  // units for the import that runs, until the next charge
-	outputBytes    uint32 // bytes of labels, detail and log
-	logBytes       uint32 // bytes
-	labels         []string
-	scores         []uint16 // of the labels; nil if all are full
-	detail         string
-	failure        string     // why an import stopped the call
-	denied         abi.Fields // that the guest asked for, and its manifest does not name
-	random         random
-	clockReads     uint64 // readings of WASI's clock
-	reads          []byte // what the state has answered, see reads.go
-	unrecordedPuts int    // values written since the last of these
-	lastStartupLog string // the last line that the guest logged while it started
-	partialLine    []byte // the beginning of one that it prints
-	stream         uint32 // to which
-	keys           []byte // of counters and values
-	stateBytes     int    // bytes written to the state
+	// The input.
+	view      *itemView        // nil while the instance starts
+	state     domain.RuleState // may be nil
+	stateMark int              // the position to roll back to if the call fails
 
-	lastLabels []string // by position, from earlier calls
-
+	// The output.
+	labels     []string
+	scores     []uint16 // parallel to labels; nil if all are abi.MaxScore
+	lastLabels []string // the labels of earlier calls; see internLabel
+	detail     string
+	failure    string     // why a host function aborted the call
+	denied     abi.Fields // fields that the guest requested but its manifest does not declare
 	explanation
-	searcher searcher
 
-	scanner  int                   // of the view, that knows the rule's words
-	firstSet int32                 // the number of its first set there
-	scanPaid [len(wordFields)]bool // what the call has paid for
-	prepaid  int                   // units, before it began
-	logRate  logRateLimiter        // of lines
+	// Resource use, for the limits.
+	hostCalls   uint32
+	pendingFuel int64  // the fixed cost of the current host call, until it is charged
+	outputBytes uint32 // labels and detail
+	logBytes    uint32
+	stateBytes  int // written to the state
+
+	// State access; see state_reads.go.
+	reads          []byte // the recorded reads
+	unrecordedPuts int    // successful puts since the last entry of reads
+	keys           []byte // backing storage for the keys of counters and values
+
+	// Deterministic randomness and time.
+	random     random
+	clockReads uint64 // readings of the WASI clock
+
+	// Logging.
+	partialLine    []byte // output that no newline has ended yet
+	stream         uint32 // the file descriptor that partialLine was written to
+	lastStartupLog string // the last line logged during startup, for error messages
+	logRate        logRateLimiter
+
+	// Searches.
+	scanner  int                   // the index of the view's scanner for the rule's words, or -1
+	firstSet int32                 // the index of the rule's first word set in that scanner
+	scanPaid [len(wordFields)]bool // the fields whose search the call has paid for
+	searcher searcher
 }
 
 func newCall(h *Host, rule, version string, l *loadedRule, limits domain.RuleLimits) *call {
@@ -87,23 +95,32 @@ func newCall(h *Host, rule, version string, l *loadedRule, limits domain.RuleLim
 func (c *call) begin(v *itemView, state domain.RuleState) {
 	c.view = v
 	c.state = state
-	c.hostCalls = 0
-	c.outputBytes = 0
-	c.logBytes = 0
-	c.labels = nil
+
+	c.labels = nil // the previous outcome owns these slices
 	c.scores = nil
 	c.detail = ""
 	c.failure = ""
-	c.keys, c.reads, c.unrecordedPuts, c.stateBytes = c.keys[:0], c.reads[:0], 0, 0
-	c.clockReads = 0
-	c.random.seeded = false
+	c.denied = 0
 	c.explanation = explanation{}
+
+	c.hostCalls = 0
+	c.outputBytes = 0
+	c.logBytes = 0
+	c.stateBytes = 0
+
+	c.reads = c.reads[:0]
+	c.unrecordedPuts = 0
+	c.keys = c.keys[:0]
+
+	c.random.seeded = false
+	c.clockReads = 0
+
+	c.scanPaid = [len(wordFields)]bool{}
 	c.searcher.reset()
+
 	if state != nil {
 		c.stateMark = state.Mark()
 	}
-	c.scanPaid = [len(wordFields)]bool{}
-	c.denied = 0
 }
 
 // abort fails the call from inside a host function. It does not return: wazero recovers the panic, and returns it as
@@ -133,37 +150,13 @@ func (c *call) leaveHostCall() {
 	}
 }
 
-// undo takes back what the call wrote to the state.
-func (c *call) undo() {
-	if c.state != nil {
-		c.state.Rewind(c.stateMark)
-	}
-}
-
-// finishRead runs after each entry is appended to c.reads. It aborts the call if the entries have grown too large to
-// store with a decision.
-func (c *call) finishRead() {
-	c.unrecordedPuts = 0
-	if len(c.reads) > maxReads {
-		c.abort(failedReads)
-	}
-}
-
-// copyReads returns a copy of the call's recorded reads, or nil if there are none.
-func (c *call) copyReads() []byte {
-	if len(c.reads) == 0 {
-		return nil
-	}
-	return slices.Clone(c.reads)
-}
-
 // classifyFailure turns the error of a guest function into one of the failure strings in the package comment. Guests
 // have no way to report that they are out of memory, so an exit or a typical trap counts as that if memoryFull is set.
-func (c *call) classifyFailure(err error, full bool) string {
+func (c *call) classifyFailure(err error, memoryFull bool) string {
 	var exit *sys.ExitError
 	switch {
 	case c.failure != "":
-		if full && strings.HasPrefix(c.failure, "exit ") {
+		if memoryFull && strings.HasPrefix(c.failure, "exit ") {
 			return failedMemory
 		}
 		return c.failure
@@ -174,11 +167,11 @@ func (c *call) classifyFailure(err error, full bool) string {
 	}
 
 	line, _, _ := strings.Cut(err.Error(), "\n")
-	trap, ok := strings.CutPrefix(line, "wasm error: ")
+	trap, isTrap := strings.CutPrefix(line, "wasm error: ")
 	switch {
-	case ok && full && (trap == "unreachable" || trap == "out of bounds memory access"):
+	case isTrap && memoryFull && (trap == "unreachable" || trap == "out of bounds memory access"):
 		return failedMemory
-	case ok:
+	case isTrap:
 		return "trap: " + trap
 	case line == "stack overflow":
 		return failedDepth

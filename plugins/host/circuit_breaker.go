@@ -35,11 +35,12 @@ func (b *breaker) recordFailure(f failure) bool {
 		b.last = slices.Delete(b.last, 0, 1)
 	}
 	b.last = append(b.last, f)
+
 	n := len(b.last)
-	soon := n >= tripFailures && f.at.Sub(b.last[n-tripFailures].at) <= tripWithin
-	many := n > tripShare && f.call-b.last[0].call < tripCalls
-	if soon || many {
+	burst := n >= tripFailures && f.at.Sub(b.last[n-tripFailures].at) <= tripWithin
+	highRate := n > tripShare && f.call-b.last[0].call < tripCalls
+	if burst || highRate {
 		b.last = b.last[:0]
 	}
-	return soon || many
+	return burst || highRate
 }

@@ -128,7 +128,8 @@ func extractSets(members map[string]json.RawMessage, name string, lists ...strin
 			plain = nil
 			delete(set.rest, l)
 		}
-		out[i], rest[i] = set, set.rest
+		out[i] = set
+		rest[i] = set.rest
 	}
 
 	left, err := marshal(rest)

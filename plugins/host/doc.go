@@ -13,6 +13,16 @@
 // rule set changes, the new judge takes over the unchanged instances, and gets the others from the spares that were
 // started when the set was prepared (instance_pool.go).
 //
+// # The life of a call
+//
+// For each item and rule, the judge selects the versions to run: the shadow, then the canary or the active version, and
+// after a failure the fallback (judge.go). Each has a versionRunner (runner.go), whose method run takes the item
+// through the stages of a call. Its comment lists them and explains their order (call_stages.go). While the guest runs,
+// it calls host functions (imports.go), which work on the call's state (call.go) and charge its budget (fuel.go).
+//
+// Replays and the console use a judge with a single rule (replay.go, try.go). Golden tests and inline rule tests use a
+// runner without a judge (runner_standalone.go). All go through the same stages as live traffic.
+//
 // # Sandboxing
 //
 // A module is validated before it is compiled, and instrumented to consume fuel (package meter). It is compiled in a

@@ -66,17 +66,25 @@ func signalsOf(item *domain.Item) domain.Signals {
 // computedField returns a field that is too expensive for every frame, or nil if the item does not have it.
 func (c *call) computedField(id abi.FieldID) *abi.Field {
 	var value []byte
-	if attributes := signalsOf(c.view.item).Attributes; id == abi.FieldAttributes && len(attributes) > 0 {
-		value, _ = marshal(attributes) // a map of strings cannot fail
-		c.charge(costNorm * len(value))
-	} else if images := c.view.item.Images(); id == abi.FieldImages && len(images) > 0 {
-		value, _ = marshal(domain.RuleImagesOf(images)) // none of its types can fail
-		c.charge(costNorm * len(value))
-	} else if a := c.view.item.ModelAnswer(); id == abi.FieldEmbedding && a != nil {
-		value = a.Embedding
-	} else if id == abi.FieldLanguage {
+	switch id {
+	case abi.FieldAttributes:
+		if attributes := signalsOf(c.view.item).Attributes; len(attributes) > 0 {
+			value, _ = marshal(attributes) // a map of strings cannot fail
+			c.charge(costNorm * len(value))
+		}
+	case abi.FieldImages:
+		if images := c.view.item.Images(); len(images) > 0 {
+			value, _ = marshal(domain.RuleImagesOf(images)) // none of its types can fail
+			c.charge(costNorm * len(value))
+		}
+	case abi.FieldEmbedding:
+		if a := c.view.item.ModelAnswer(); a != nil {
+			value = a.Embedding
+		}
+	case abi.FieldLanguage:
 		value = []byte(c.language())
 	}
+
 	if len(value) == 0 {
 		return nil
 	}
@@ -88,7 +96,8 @@ func (c *call) computedField(id abi.FieldID) *abi.Field {
 func (c *call) language() string {
 	if s := &c.searcher; !s.hasLanguage {
 		c.charge(costLanguage)
-		s.hasLanguage, s.language = true, unpackCode(c.recordedInput(func() int64 { return packCode(c.view.detectLanguage()) }))
+		s.language = unpackCode(c.recordedInput(func() int64 { return packCode(c.view.detectLanguage()) }))
+		s.hasLanguage = true
 	}
 	return c.searcher.language
 }
@@ -97,7 +106,8 @@ func (c *call) language() string {
 func (v *itemView) detectLanguage() string {
 	if !v.detected {
 		expected, _, _ := strings.Cut(v.item.Locale, "-")
-		v.detected, v.language = true, langdetect.Detect(v.item.Excerpt(languageSample), expected)
+		v.language = langdetect.Detect(v.item.Excerpt(languageSample), expected)
+		v.detected = true
 	}
 	if v.language == langdetect.Undetermined {
 		return ""

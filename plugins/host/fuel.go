@@ -44,37 +44,37 @@ type budget struct {
 //
 // All modules are instrumented to trap above maxCallDepth, so a lower limit is set by starting the counter above zero.
 // Setting it once is enough: a call that returns restores the counter, and any other call loses its instance.
-func (t *budget) attach(m api.Module, depth uint32) {
-	t.fuel = m.ExportedGlobal(meter.FuelExport).(api.MutableGlobal)
-	t.depth = m.ExportedGlobal(meter.DepthExport).(api.MutableGlobal)
-	t.depth.Set(uint64(maxCallDepth - depth))
+func (b *budget) attach(m api.Module, depth uint32) {
+	b.fuel = m.ExportedGlobal(meter.FuelExport).(api.MutableGlobal)
+	b.depth = m.ExportedGlobal(meter.DepthExport).(api.MutableGlobal)
+	b.depth.Set(uint64(maxCallDepth - depth))
 }
 
 // reset starts a call with a fuel limit and a timeout, and grants the first slice. spent is the fuel that the call owes
 // already. If that exceeds the limit, the call fails at its first refill, or when it returns.
-func (t *budget) reset(units uint64, taken int, now int64, d time.Duration) {
-	t.deadline = now + int64(d)
-	t.granted = min(units, meter.Slice)
-	t.reserve = units - t.granted
-	t.fuel.Set(uint64(int64(t.granted) - int64(taken)))
+func (b *budget) reset(limit uint64, spent int, now int64, timeout time.Duration) {
+	b.deadline = now + int64(timeout)
+	b.granted = min(limit, meter.Slice)
+	b.reserve = limit - b.granted
+	b.fuel.Set(uint64(int64(b.granted) - int64(spent)))
 }
 
 // balance returns the fuel left in the current slice. It is negative if the guest has overdrawn the slice.
-func (t *budget) balance() int64 { return int64(t.fuel.Get()) }
+func (b *budget) balance() int64 { return int64(b.fuel.Get()) }
 
 // fuelUsed returns the fuel used since the last reset, which can exceed the limit. It is 0 before attach.
-func (t *budget) fuelUsed() uint64 {
-	if t.fuel == nil {
+func (b *budget) fuelUsed() uint64 {
+	if b.fuel == nil {
 		return 0
 	}
-	return uint64(int64(t.granted) - t.balance())
+	return uint64(int64(b.granted) - b.balance())
 }
 
 // outOfFuel reports whether the call has exceeded its fuel limit.
-func (t *budget) outOfFuel() bool { return t.reserve == 0 && t.balance() < 0 }
+func (b *budget) outOfFuel() bool { return b.reserve == 0 && b.balance() < 0 }
 
 // depthExceeded reports whether the call has exceeded its call depth limit.
-func (t *budget) depthExceeded() bool { return uint32(t.depth.Get()) > maxCallDepth }
+func (b *budget) depthExceeded() bool { return uint32(b.depth.Get()) > maxCallDepth }
 
 // checkDeadline aborts the call if its deadline has passed.
 func (c *call) checkDeadline() {
@@ -87,16 +87,15 @@ func (c *call) checkDeadline() {
 // as the reserve allows. It aborts the call if the reserve does not cover the overdraft.
 func (c *call) refill() {
 	c.checkDeadline()
-	t := &c.budget
-	left := t.balance()
-	if left >= 0 {
+	balance := c.balance()
+	if balance >= 0 {
 		return
 	}
-	slice := min(t.reserve, uint64(-left)+meter.Slice)
-	t.reserve -= slice
-	t.granted += slice
-	t.fuel.Set(uint64(left + int64(slice)))
-	if t.outOfFuel() {
+	slice := min(c.reserve, uint64(-balance)+meter.Slice)
+	c.reserve -= slice
+	c.granted += slice
+	c.fuel.Set(uint64(balance + int64(slice)))
+	if c.outOfFuel() {
 		c.abort(failedFuel)
 	}
 }
@@ -104,11 +103,10 @@ func (c *call) refill() {
 // charge deducts fuel for the work of a host function, plus the host call's fixed cost if that is still pending. It may
 // abort the call, as refill does.
 func (c *call) charge(units int) {
-	t := &c.budget
-	left := t.balance() - int64(units) - c.pendingFuel
+	balance := c.balance() - int64(units) - c.pendingFuel
 	c.pendingFuel = 0
-	t.fuel.Set(uint64(left))
-	if left < 0 {
+	c.fuel.Set(uint64(balance))
+	if balance < 0 {
 		c.refill()
 	}
 }

@@ -9,7 +9,6 @@ import (
 
 	"ticketing/domain"
 	"ticketing/internal/text/words"
-	"ticketing/plugins/abi"
 	"ticketing/plugins/golden"
 	"ticketing/plugins/javascript"
 	"ticketing/plugins/memstate"
@@ -51,7 +50,7 @@ func (h *Host) Golden(ctx context.Context, d domain.Digest) ([]Trial, error) {
 }
 
 // runGolden compiles a module and tests it as Golden describes, with the given version of text matching.
-func (h *Host) runGolden(ctx context.Context, d domain.Digest, wasm []byte, by words.Version) ([]Trial, error) {
+func (h *Host) runGolden(ctx context.Context, d domain.Digest, wasm []byte, matching words.Version) ([]Trial, error) {
 	v, err := h.buildVersion(ctx, versionKey{digest: d}, wasm)
 	if err != nil {
 		return nil, err
@@ -65,16 +64,17 @@ func (h *Host) runGolden(ctx context.Context, d domain.Digest, wasm []byte, by w
 			return nil, err
 		}
 	}
-	return h.runTrials(ctx, v, by, goldenFuel)
+	return h.runTrials(ctx, v, matching, goldenFuel)
 }
 
 // runTrials runs a version's golden tests on fresh instances, and then on one shared instance per configuration.
 // Together they may use fuelLeft.
-func (h *Host) runTrials(ctx context.Context, of *version, by words.Version, left uint64) ([]Trial, error) {
-	v := &testedVersion{version: of, words: by}
+func (h *Host) runTrials(ctx context.Context, tested *version, matching words.Version,
+	fuelLeft uint64) ([]Trial, error) {
+	v := &testedVersion{version: tested, words: matching}
 	trials := make([]Trial, len(v.golden))
 	for i := range v.golden {
-		if err := h.runOnFreshInstance(ctx, v, &v.golden[i], &trials[i], &left); err != nil {
+		if err := h.runOnFreshInstance(ctx, v, &v.golden[i], &trials[i], &fuelLeft); err != nil {
 			return nil, err
 		}
 	}
@@ -84,7 +84,7 @@ func (h *Host) runTrials(ctx context.Context, of *version, by words.Version, lef
 		if slices.ContainsFunc(v.golden[:i], func(g domain.GoldenCase) bool { return bytes.Equal(g.Config, config) }) {
 			continue
 		}
-		if err := h.rerunOnSharedInstance(ctx, v, config, trials, &left); err != nil {
+		if err := h.rerunOnSharedInstance(ctx, v, config, trials, &fuelLeft); err != nil {
 			return nil, err
 		}
 	}
@@ -93,24 +93,27 @@ func (h *Host) runTrials(ctx context.Context, of *version, by words.Version, lef
 
 // runOnFreshInstance runs a golden test on its own instance, and stores the result in t. A failing test is not an
 // error: errors mean that the whole suite must stop.
-func (h *Host) runOnFreshInstance(ctx context.Context, v *testedVersion, g *domain.GoldenCase, t *Trial, left *uint64) error {
+func (h *Host) runOnFreshInstance(ctx context.Context, v *testedVersion, g *domain.GoldenCase, t *Trial,
+	fuelLeft *uint64) error {
 	t.Case = g.Name
 	s, err := h.newGoldenRunner(v, g.Config)
 	if err != nil {
 		t.setFault(&domain.GoldenFault{Want: "a valid configuration", Got: userMessage(err)})
 		return nil
 	}
-	defer s.runner.closeInstance()
+	defer s.close()
 
-	shown := s.runner.call.log
+	hostLog := s.runner.call.log
 	s.runner.call.log = func(l domain.RuleLog) {
-		shown(l)
+		hostLog(l)
 		if len(t.Log) < maxTrialLogLines {
 			t.Log = append(t.Log, l)
 		}
 	}
-	fault, err := s.runGoldenCase(ctx, g, left)
-	t.Outcome, t.Took, t.Denied = s.outcome, s.took, s.denied.Words()
+	fault, err := s.runGoldenCase(ctx, g, fuelLeft)
+	t.Outcome = s.outcome
+	t.Took = s.took
+	t.Denied = s.denied.Words()
 	if err == nil && fault == nil {
 		fault = golden.Compare(&t.Outcome, &g.Want)
 	}
@@ -122,12 +125,13 @@ func (h *Host) runOnFreshInstance(ctx context.Context, v *testedVersion, g *doma
 // rerunOnSharedInstance detects guests that carry data from one item to the next. It runs the passing tests of one
 // configuration in two rounds on one instance, so that each runs after all others and after itself, and fails those
 // whose outcome changes.
-func (h *Host) rerunOnSharedInstance(ctx context.Context, v *testedVersion, config []byte, trials []Trial, left *uint64) error {
+func (h *Host) rerunOnSharedInstance(ctx context.Context, v *testedVersion, config []byte, trials []Trial,
+	fuelLeft *uint64) error {
 	s, err := h.newGoldenRunner(v, config)
 	if err != nil {
 		return nil // these tests have already failed with this error
 	}
-	defer s.runner.closeInstance()
+	defer s.close()
 
 	for n := range 2 * len(trials) {
 		t := &trials[n%len(trials)]
@@ -135,7 +139,7 @@ func (h *Host) rerunOnSharedInstance(ctx context.Context, v *testedVersion, conf
 		if t.Fault != nil || !bytes.Equal(g.Config, config) {
 			continue
 		}
-		fault, err := s.runGoldenCase(ctx, g, left)
+		fault, err := s.runGoldenCase(ctx, g, fuelLeft)
 		if err != nil {
 			return err
 		}
@@ -152,7 +156,8 @@ func (h *Host) rerunOnSharedInstance(ctx context.Context, v *testedVersion, conf
 // setFault marks the test as failed, unless f is nil.
 func (t *Trial) setFault(f *domain.GoldenFault) {
 	if f != nil {
-		f.Case, t.Fault = t.Case, f
+		f.Case = t.Case
+		t.Fault = f
 	}
 }
 
@@ -165,24 +170,13 @@ type testedVersion struct {
 	compiled *compiledConfig
 }
 
-// A standaloneRunner is where golden tests of one configuration are judged.
-type standaloneRunner struct {
-	host   *Host
-	judge  *judge
-	runner *versionRunner
-
-	outcome domain.RuleOutcome // about the last item
-	took    time.Duration      // for it
-	denied  abi.Fields
-}
-
 // newGoldenRunner returns a runner for the golden tests of one configuration, or an error if the configuration is
 // invalid. The caller must close the runner.
 func (h *Host) newGoldenRunner(v *testedVersion, config []byte) (*standaloneRunner, error) {
 	if v.compiled == nil || !bytes.Equal(v.config, config) {
-		sets, err := compileConfig(v.words, config)
+		compiled, err := compileConfig(v.words, config)
 		if err == nil {
-			err = sets.compileRules(v.admittedModule, v.words, config, noLists)
+			err = compiled.compileRules(v.admittedModule, v.words, config, noLists)
 		}
 		if err == nil {
 			err = checkSchema(v.schema, config)
@@ -191,7 +185,7 @@ func (h *Host) newGoldenRunner(v *testedVersion, config []byte) (*standaloneRunn
 			return nil, err
 		}
 		v.config = config
-		v.compiled = sets
+		v.compiled = compiled
 	}
 
 	rule := domain.Rule{Name: v.manifest.Name, Version: v.manifest.Version, Active: v.key.digest, Config: config}
@@ -199,41 +193,31 @@ func (h *Host) newGoldenRunner(v *testedVersion, config []byte) (*standaloneRunn
 	return h.newStandaloneRunner(&rule, l), nil
 }
 
-func (h *Host) newStandaloneRunner(rule *domain.Rule, l *loadedRule) *standaloneRunner {
-	s := &standaloneRunner{host: h, judge: &judge{host: h}}
-	s.judge.view.setVersion(l.key.words)
-	s.runner = h.newRunner(&s.judge.view, rule, versionRole{roleActive, rule.Version, l}, &usageCounter{})
-	s.runner.call.limits.WallMicros = h.opts.Most.WallMicros
-	return s
-}
-
 // runGoldenCase evaluates the items of a golden test, starting with empty rule state, and stops at the first failed
 // call. The last outcome is left in s.outcome. It returns a fault if the instance does not start, and an error if ctx
 // or fuelLeft runs out.
-func (s *standaloneRunner) runGoldenCase(ctx context.Context, g *domain.GoldenCase, left *uint64) (*domain.GoldenFault, error) {
+func (s *standaloneRunner) runGoldenCase(ctx context.Context, g *domain.GoldenCase,
+	fuelLeft *uint64) (*domain.GoldenFault, error) {
 	state := memstate.New()
-	call := s.runner.call
 	for i := range golden.Times(&g.Item) {
 		if err := ctx.Err(); err != nil {
 			return nil, &domain.Error{Kind: domain.Unavailable, Msg: "The golden tests timed out.", Err: err}
 		}
+
+		// Starting the instance here preserves the error message, which evaluate would reduce to "cannot start".
 		if s.runner.instance == nil {
-			err := s.runner.startInstance(&s.judge.view)
-			if e := spendGoldenFuel(left, call.fuelUsed()); e != nil {
+			err := s.runner.startInstance(&s.view)
+			if e := spendGoldenFuel(fuelLeft, s.runner.call.fuelUsed()); e != nil {
 				return nil, e
 			}
 			if err != nil {
 				return &domain.GoldenFault{Want: "a module that starts", Got: userMessage(err)}, nil
 			}
 		}
-		s.judge.view.setItem(golden.Item(&g.Item, i))
-		s.judge.now = s.host.clock()
-		began := s.judge.now
-		s.runner.run(s.judge, state, &s.outcome)
-		s.took = time.Duration(s.judge.now - began)
-		s.denied |= call.denied
+
+		s.evaluate(golden.Item(&g.Item, i), nil, state)
 		state.Settle()
-		if err := spendGoldenFuel(left, s.outcome.Fuel); err != nil {
+		if err := spendGoldenFuel(fuelLeft, s.outcome.Fuel); err != nil {
 			return nil, err
 		}
 		if s.outcome.Failure != "" {
@@ -244,12 +228,12 @@ func (s *standaloneRunner) runGoldenCase(ctx context.Context, g *domain.GoldenCa
 }
 
 // spendGoldenFuel deducts used from the fuel that all golden tests share. It returns Invalid if too little is left.
-func spendGoldenFuel(left *uint64, used uint64) error {
-	if used > *left {
+func spendGoldenFuel(fuelLeft *uint64, used uint64) error {
+	if used > *fuelLeft {
 		return invalid("The golden tests use more than %d million units of fuel in total (each runs three times). "+
 			"Use fewer or shorter items.", goldenFuel/1_000_000)
 	}
-	*left -= used
+	*fuelLeft -= used
 	return nil
 }
 

@@ -30,30 +30,30 @@ type goldenResult struct {
 
 // lookup returns the last result for a module. ok is false if the tests must run, because there is no result or because
 // err is a failure older than goldenRetryDelay.
-func (p *goldenResults) lookup(d domain.Digest, now time.Time) (err error, ok bool) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	last, ok := p.done[d]
+func (g *goldenResults) lookup(d domain.Digest, now time.Time) (err error, ok bool) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	last, ok := g.done[d]
 	return last.err, ok && (last.err == nil || now.Sub(last.at) < goldenRetryDelay)
 }
 
-func (p *goldenResults) store(d domain.Digest, now time.Time, err error) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	p.done[d] = goldenResult{now, err}
+func (g *goldenResults) store(d domain.Digest, now time.Time, err error) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	g.done[d] = goldenResult{now, err}
 }
 
 // Prove implements domain.RuleEngine. It tests active versions first, then canaries, shadows and fallbacks. A failing
 // fallback is not an error.
 func (h *Host) Prove(ctx context.Context, set domain.RuleSet) error {
-	for _, used := range [...]func(*domain.Rule) domain.Digest{
+	for _, digestOf := range [...]func(*domain.Rule) domain.Digest{
 		func(r *domain.Rule) domain.Digest { return r.Active },
 		func(r *domain.Rule) domain.Digest { return candidateDigest(r.Canary) },
 		func(r *domain.Rule) domain.Digest { return candidateDigest(r.Shadow) },
 	} {
 		for i := range set.Rules {
 			rule := &set.Rules[i]
-			if d := used(rule); !d.IsZero() && rule.SuspendedUntil.IsZero() {
+			if d := digestOf(rule); !d.IsZero() && rule.SuspendedUntil.IsZero() {
 				if err := h.ensureTested(ctx, d); err != nil {
 					return domain.Wrap("host.Prove", ruleError(rule, err))
 				}
@@ -109,17 +109,17 @@ func (h *Host) ensureTested(ctx context.Context, d domain.Digest) error {
 // since V2. A module from before a cluster upgrade may expect a result that a later version corrects. That must not
 // stop it, because a node that cannot prepare a rule moderates nothing.
 func (h *Host) checkGolden(ctx context.Context, d domain.Digest, wasm []byte) error {
-	by := h.wordsVersion()
-	faults, err := h.goldenFaults(ctx, d, wasm, by)
+	current := h.wordsVersion()
+	faults, err := h.goldenFaults(ctx, d, wasm, current)
 	if err != nil || len(faults) == 0 {
 		return err
 	}
 
 	for other := words.V2; other <= words.Newest; other++ { // this node may not have heard of an upgrade yet
-		if other == by {
+		if other == current {
 			continue
 		}
-		if again, err := h.goldenFaults(ctx, d, wasm, other); err == nil && len(again) == 0 {
+		if otherFaults, err := h.goldenFaults(ctx, d, wasm, other); err == nil && len(otherFaults) == 0 {
 			h.opts.Log.Warn("a plugin's golden tests expect a different version of text matching; update them before "+
 				"the next upload", "digest", d, "test", faults[0].Case)
 			return nil

@@ -46,7 +46,8 @@ func (o Options) withDefaults() Options {
 	if o.Tripped == nil {
 		o.Tripped = func(domain.RuleTrip) {}
 	}
-	o.Usual, o.Most = fillLimits(o.Usual, defaultLimits()), fillLimits(o.Most, maxLimits())
+	o.Usual = fillLimits(o.Usual, defaultLimits())
+	o.Most = fillLimits(o.Most, maxLimits())
 	return o
 }
 
@@ -111,22 +112,22 @@ func (h *Host) Prepare(ctx context.Context, set domain.RuleSet) error {
 	}
 
 	v := h.wordsVersion()
-	casts, err := h.acquire(ctx, set, v)
+	versions, err := h.acquire(ctx, set, v)
 	if err != nil {
 		return domain.Wrap(op, err)
 	}
 
 	trial := set
 	trial.Generation = 0
-	j, err := newJudge(h, trial, casts, v, nil) // checks that every guest accepts its configuration
+	j, err := newJudge(h, trial, versions, v, nil) // checks that every guest accepts its configuration
 	if err != nil {
-		h.release(casts)
+		h.release(versions)
 		return domain.Wrap(op, err)
 	}
 
-	made := h.startSpares(ctx, j)
+	spares := h.startSpares(ctx, j)
 	j.closeRunners()
-	h.installPrepared(set.Generation, casts, j, made)
+	h.installPrepared(set.Generation, versions, j, spares)
 	return nil
 }
 
@@ -154,18 +155,18 @@ func (h *Host) Open(ctx context.Context, set domain.RuleSet) (domain.Judge, erro
 }
 
 // open loads a rule set and returns a judge for it. predecessor is the judge that it replaces, or nil.
-func (h *Host) open(ctx context.Context, set domain.RuleSet, v words.Version, before *judge) (*judge, error) {
-	casts, err := h.acquire(ctx, set, v)
+func (h *Host) open(ctx context.Context, set domain.RuleSet, v words.Version, predecessor *judge) (*judge, error) {
+	versions, err := h.acquire(ctx, set, v)
 	if err != nil {
 		return nil, err
 	}
-	j, err := newJudge(h, set, casts, v, before)
+	j, err := newJudge(h, set, versions, v, predecessor)
 	if err != nil {
-		h.release(casts)
+		h.release(versions)
 		return nil, err
 	}
 	if set.Generation != 0 {
-		h.replaceCurrentJudge(before, j)
+		h.replaceCurrentJudge(predecessor, j)
 	}
 	return j, nil
 }
@@ -185,7 +186,8 @@ func (h *Host) Close() {
 	var unused []*version
 	for i := range h.prepared {
 		unused = append(unused, h.unrefAll(h.prepared[i])...)
-		h.prepared[i], h.matchers[i] = nil, nil
+		h.prepared[i] = nil
+		h.matchers[i] = nil
 	}
 	surplus := h.restockSpares(nil, nil)
 	h.mu.Unlock()

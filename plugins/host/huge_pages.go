@@ -33,6 +33,7 @@ func withAlignedMemory(ctx context.Context) context.Context {
 // linearMemory is in the Go heap, like wazero's own. It loses its alignment if it outgrows its capacity.
 type linearMemory struct{ b []byte }
 
+// Reallocate resizes the guest's memory for wazero, and preserves its content.
 func (m *linearMemory) Reallocate(size uint64) []byte {
 	if int(size) > cap(m.b) {
 		m.b = append(m.b, make([]byte, int(size)-len(m.b))...)

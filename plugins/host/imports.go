@@ -71,53 +71,58 @@ func callOf(ctx context.Context) *call {
 
 // provideImports registers the host functions that m imports, and the meter's refill function, in a runtime.
 func provideImports(ctx context.Context, r wazero.Runtime, m *meter.Module) error {
-	wanted := map[string]bool{}
-	for _, i := range m.Imports {
-		wanted[i.Module+" "+i.Name] = true
+	if err := provideModule(ctx, r, m, abi.Module, abi.Imports(), importFuncs()); err != nil {
+		return err
+	}
+	if err := provideModule(ctx, r, m, abi.WASIModule, abi.WASIImports(), wasiFuncs()); err != nil {
+		return err
 	}
 
-	for _, of := range []struct {
-		module string
-		all    []abi.Signature
-		funcs  map[string]importFunc
-	}{
-		{abi.Module, abi.Imports(), importFuncs()},
-		{abi.WASIModule, abi.WASIImports(), wasiFuncs()},
-		{meter.Namespace, []abi.Signature{{Name: meter.Refill}}, map[string]importFunc{meter.Refill: nil}},
-	} {
-		b := r.NewHostModuleBuilder(of.module)
-		some := false
-		for _, s := range of.all {
-			f := of.funcs[s.Name]
-			fuel := of.module == meter.Namespace
-			if !fuel && !wanted[of.module+" "+s.Name] {
-				continue
-			}
-			some = true
-			needs := abi.Needs(of.module, s.Name)
-			run := func(ctx context.Context, m api.Module, stack []uint64) {
-				c := callOf(ctx)
-				if !c.loaded.version.can.Has(needs) { // the shared script engine imports more than a script may use
-					c.abort("trap: undeclared capability")
-				}
-				c.enterHostCall()
-				f(c, m.Memory(), stack)
-				c.leaveHostCall()
-			}
-			if fuel {
-				run = func(ctx context.Context, _ api.Module, _ []uint64) { callOf(ctx).refill() }
-			}
-			b.NewFunctionBuilder().WithGoModuleFunction(api.GoModuleFunc(run), valueTypes(s.Params),
-				valueTypes(s.Results)).Export(s.Name)
-		}
-		if !some {
-			continue
-		}
-		if _, err := b.Instantiate(ctx); err != nil {
-			return err
+	// A refill costs no fuel, and does not count as a host call.
+	refill := api.GoModuleFunc(func(ctx context.Context, _ api.Module, _ []uint64) { callOf(ctx).refill() })
+	b := r.NewHostModuleBuilder(meter.Namespace)
+	b.NewFunctionBuilder().WithGoModuleFunction(refill, nil, nil).Export(meter.Refill)
+	_, err := b.Instantiate(ctx)
+	return err
+}
+
+// provideModule registers the named host module with only the functions that guest imports from it, if there are any.
+func provideModule(ctx context.Context, r wazero.Runtime, guest *meter.Module, name string, signatures []abi.Signature,
+	funcs map[string]importFunc) error {
+	imported := map[string]bool{}
+	for _, i := range guest.Imports {
+		if i.Module == name {
+			imported[i.Name] = true
 		}
 	}
-	return nil
+	if len(imported) == 0 {
+		return nil
+	}
+
+	b := r.NewHostModuleBuilder(name)
+	for _, s := range signatures {
+		if imported[s.Name] {
+			f := guardImport(funcs[s.Name], abi.Needs(name, s.Name))
+			b.NewFunctionBuilder().WithGoModuleFunction(f, valueTypes(s.Params), valueTypes(s.Results)).Export(s.Name)
+		}
+	}
+	_, err := b.Instantiate(ctx)
+	return err
+}
+
+// guardImport wraps a host function in the checks and charges of every host call. The capability is checked at run time
+// too, because the shared script engine imports more than a script may use.
+func guardImport(f importFunc, needs abi.Capabilities) api.GoModuleFunc {
+	return func(ctx context.Context, m api.Module, stack []uint64) {
+		c := callOf(ctx)
+		if !c.loaded.version.can.Has(needs) {
+			c.abort("trap: undeclared capability")
+		}
+
+		c.enterHostCall()
+		f(c, m.Memory(), stack)
+		c.leaveHostCall()
+	}
 }
 
 func valueTypes(types []abi.ValueType) []api.ValueType {

@@ -60,7 +60,8 @@ func (e *explanation) explain(part uint32, text []byte) abi.ErrorCode {
 func importReview(c *call, _ api.Memory, stack []uint64) {
 	stack[0] = errorResult(abi.Denied)
 	if c.view != nil {
-		stack[0], c.review = 0, true
+		stack[0] = 0
+		c.review = true
 	}
 }
 
@@ -81,6 +82,7 @@ func importExempt(c *call, memory api.Memory, stack []uint64) {
 	case len(c.exempts) == abi.MaxExempts:
 		stack[0] = errorResult(abi.Limit)
 	default:
-		stack[0], c.exempts = 0, append(c.exempts, name)
+		stack[0] = 0
+		c.exempts = append(c.exempts, name)
 	}
 }

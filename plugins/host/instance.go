@@ -48,11 +48,12 @@ func (l *loadedRule) newInstance(c *call) (*instance, error) {
 		in.live.Add(1)
 		return in, nil
 	}
+
 	if in.module != nil {
 		defer in.close()
 	}
-	if r, ok := err.(*setupError); ok {
-		return nil, &domain.Error{Kind: domain.Invalid, Msg: r.text + ".", Err: r}
+	if e, ok := err.(*setupError); ok {
+		return nil, &domain.Error{Kind: domain.Invalid, Msg: e.text + ".", Err: e}
 	}
 
 	failure := c.classifyFailure(err, in.memoryNearlyFull(l))
@@ -67,35 +68,56 @@ func (in *instance) memoryNearlyFull(l *loadedRule) bool {
 	return in.module != nil && uint64(in.memory.Size()) > uint64(l.version.pages)*pageSize/4*3
 }
 
-// count counts a call, and reports whether the instance has grown so full that it is not asked again.
-func (in *instance) count(l *loadedRule) (worn bool) {
-	in.served++
-	return in.memoryNearlyFull(l) && in.memory.Size() > in.initialMemory
-}
-
 // A setupError means that the guest ran without failing, but its input buffer or its configuration is unusable.
 type setupError struct {
 	text      string
 	badConfig bool // the configuration is at fault, not the module
 }
 
-func (r *setupError) Error() string { return r.text }
+func (e *setupError) Error() string { return e.text }
 
-// init runs everything that comes before the first item, under one account of fuel and time.
-func (in *instance) init(c *call) (err error) {
-	config := wazero.NewModuleConfig().WithName("").WithStartFunctions()
-	v := c.loaded.version
+// init runs everything that precedes the first item. All guest code in it shares the startup limits on fuel and time.
+func (in *instance) init(c *call) error {
+	if err := in.instantiate(c.loaded.version); err != nil {
+		return err
+	}
+
+	c.budget.attach(in.module, c.limits.CallDepth)
+	c.budget.reset(c.limits.InitFuel, 0, c.clock(), initTimeout(&c.limits))
+	if err := in.runInitializers(); err != nil {
+		return err
+	}
+	if err := in.locateBuffer(); err != nil {
+		return err
+	}
+	if err := in.configure(c); err != nil {
+		return err
+	}
+
+	if c.outOfFuel() {
+		c.failure = failedFuel
+		return errAborted
+	}
+	return nil
+}
+
+// instantiate creates the module and its memory, and copies in a script's payload. It runs no guest code.
+func (in *instance) instantiate(v *version) error {
 	ctx := in.ctx
 	huge := v.usesHugePage()
 	if huge {
 		ctx = withAlignedMemory(ctx)
 	}
-	if in.module, err = v.runtime.InstantiateModule(ctx, v.code, config); err != nil {
-		in.module = nil
+
+	config := wazero.NewModuleConfig().WithName("").WithStartFunctions()
+	module, err := v.runtime.InstantiateModule(ctx, v.code, config)
+	if err != nil {
 		return err
 	}
+	in.module = module
+	in.memory = module.Memory()
+	in.eval = module.ExportedFunction(abi.ExportEval)
 
-	in.memory, in.eval = in.module.Memory(), in.module.ExportedFunction(abi.ExportEval)
 	if huge {
 		first, _ := in.memory.Read(0, hugePage) // nil if the data is in passive segments, and the memory is smaller
 		collapse(first)
@@ -103,8 +125,11 @@ func (in *instance) init(c *call) (err error) {
 	if v.payload != nil {
 		in.memory.Write(javascript.PayloadAddress, v.payload) // Payload has checked that it fits
 	}
-	c.budget.attach(in.module, c.limits.CallDepth)
-	c.budget.reset(c.limits.InitFuel, 0, c.clock(), initTimeout(&c.limits))
+	return nil
+}
+
+// runInitializers calls the module's start function and then WASI's _initialize. Both are optional.
+func (in *instance) runInitializers() error {
 	for _, name := range []string{meter.StartExport, abi.ExportInitialize} {
 		if f := in.module.ExportedFunction(name); f != nil {
 			if _, err := f.Call(in.ctx); err != nil {
@@ -112,26 +137,24 @@ func (in *instance) init(c *call) (err error) {
 			}
 		}
 	}
+	return nil
+}
 
-	buffer, err := in.module.ExportedFunction(abi.ExportBuffer).Call(in.ctx)
+// locateBuffer gets the address and size of the input buffer from the guest, and validates them.
+func (in *instance) locateBuffer() error {
+	result, err := in.module.ExportedFunction(abi.ExportBuffer).Call(in.ctx)
 	if err != nil {
 		return err
 	}
 
-	in.buffer = uint32(buffer[0] >> 32)
-	in.bufferSize = int(uint32(buffer[0]))
-	if uint64(in.buffer)+uint64(in.bufferSize) > uint64(in.memory.Size()) || in.bufferSize < abi.MinBuffer {
+	address := uint32(result[0] >> 32)
+	size := int(uint32(result[0]))
+	if uint64(address)+uint64(size) > uint64(in.memory.Size()) || size < abi.MinBuffer {
 		return &setupError{text: "its module has an input buffer that is too small or outside of its memory"}
 	}
 
-	in.bufferSize = min(in.bufferSize, abi.MaxFrame)
-	if err := in.configure(c); err != nil {
-		return err
-	}
-	if c.budget.outOfFuel() {
-		c.failure = failedFuel
-		return errAborted
-	}
+	in.buffer = address
+	in.bufferSize = min(size, abi.MaxFrame)
 	return nil
 }
 
@@ -143,7 +166,7 @@ func (in *instance) configure(c *call) error {
 		return nil
 	}
 	if len(config) > in.bufferSize || !in.memory.Write(in.buffer, config) {
-		return &setupError{"its configuration is larger than the module's input buffer", true}
+		return &setupError{text: "its configuration is larger than the module's input buffer", badConfig: true}
 	}
 
 	c.lastStartupLog = ""
@@ -156,7 +179,7 @@ func (in *instance) configure(c *call) error {
 		if c.lastStartupLog != "" {
 			why += ": " + c.lastStartupLog
 		}
-		return &setupError{why, true}
+		return &setupError{text: why, badConfig: true}
 	}
 	return nil
 }

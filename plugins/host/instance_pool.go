@@ -16,8 +16,8 @@ type instanceKey struct {
 }
 
 // instanceKey returns the key of the instances that the runner can use.
-func (c *versionRunner) instanceKey() instanceKey {
-	return instanceKey{c.loaded, c.call.rule, c.call.limits}
+func (r *versionRunner) instanceKey() instanceKey {
+	return instanceKey{r.loaded, r.call.rule, r.call.limits}
 }
 
 // instancePool holds started instances, so that a judge does not have to start one between two items. It never holds
@@ -26,18 +26,19 @@ type instancePool map[instanceKey][]*instance
 
 // reuseInstance takes over a matching instance from the judge that is being replaced, or else a spare. It does nothing
 // if there is neither. predecessor may be nil.
-func (c *versionRunner) reuseInstance(v *itemView, before *judge) {
-	k := c.instanceKey()
-	in := before.takeInstance(k)
+func (r *versionRunner) reuseInstance(v *itemView, predecessor *judge) {
+	k := r.instanceKey()
+	in := predecessor.takeInstance(k)
 	if in == nil {
-		in = c.host.takeSpare(k)
+		in = r.host.takeSpare(k)
 	}
 	if in == nil {
 		return
 	}
-	c.instance, in.ctx = in, &callContext{context.Background(), c.call}
-	c.call.budget.attach(in.module, c.call.limits.CallDepth)
-	c.fit(v)
+
+	in.ctx = &callContext{context.Background(), r.call}
+	r.call.budget.attach(in.module, r.call.limits.CallDepth)
+	r.setInstance(v, in)
 }
 
 // takeInstance removes an instance with the key from the judge and returns it, or nil if there is none or j is nil. The
@@ -46,9 +47,9 @@ func (j *judge) takeInstance(k instanceKey) *instance {
 	if j == nil {
 		return nil
 	}
-	for c := range j.runners() {
-		if in := c.instance; in != nil && c.instanceKey() == k {
-			c.instance = nil
+	for r := range j.runners() {
+		if in := r.instance; in != nil && r.instanceKey() == k {
+			r.instance = nil
 			return in
 		}
 	}
@@ -71,21 +72,21 @@ func (h *Host) takeSpare(k instanceKey) *instance {
 // startSpares returns the instances that the current judges will need to switch to the rule set of trial. It takes
 // trial's own instances first. Errors are ignored, because a judge starts any instance that is still missing.
 func (h *Host) startSpares(ctx context.Context, trial *judge) instancePool {
-	made := instancePool{}
-	for c := range trial.runners() {
-		if c.instance == nil { // a fallback starts on first use
+	started := instancePool{}
+	for r := range trial.runners() {
+		if r.instance == nil { // a fallback starts on first use
 			continue
 		}
-		k := c.instanceKey()
-		for range h.sparesNeeded(k) - len(made[k]) {
-			if ctx.Err() != nil || c.startInstance(&trial.view) != nil {
+		k := r.instanceKey()
+		for range h.sparesNeeded(k) - len(started[k]) {
+			if ctx.Err() != nil || r.startInstance(&trial.view) != nil {
 				break
 			}
-			made[k] = append(made[k], c.instance)
-			c.instance = nil
+			started[k] = append(started[k], r.instance)
+			r.instance = nil
 		}
 	}
-	return made
+	return started
 }
 
 // sparesNeeded returns how many more spares with the key are needed for every current judge to have an instance.
@@ -107,9 +108,9 @@ func (h *Host) judgesLacking(k instanceKey) (n int) {
 
 // replaceCurrentJudge registers next as a current judge in place of predecessor, and closes the spares that are no
 // longer needed. Either judge may be nil.
-func (h *Host) replaceCurrentJudge(before, next *judge) {
+func (h *Host) replaceCurrentJudge(predecessor, next *judge) {
 	h.mu.Lock()
-	delete(h.currentJudges, before)
+	delete(h.currentJudges, predecessor)
 	if next != nil {
 		h.currentJudges[next] = struct{}{}
 	}
@@ -120,10 +121,10 @@ func (h *Host) replaceCurrentJudge(before, next *judge) {
 
 // restockSpares adds instances to the pool, and then retains only the needed ones with the given keys. It returns the
 // others, which the caller closes after unlocking. held: mu
-func (h *Host) restockSpares(keys []instanceKey, made instancePool) (surplus []*instance) {
-	before := h.spares
+func (h *Host) restockSpares(keys []instanceKey, started instancePool) (surplus []*instance) {
+	old := h.spares
 	h.spares = instancePool{}
-	for _, from := range [...]instancePool{before, made} {
+	for _, from := range [...]instancePool{old, started} {
 		for k, list := range from {
 			if slices.Contains(keys, k) {
 				h.spares[k] = append(h.spares[k], list...)

@@ -1,102 +1,36 @@
 package host
 
 import (
-	"context"
-	"iter"
 	"slices"
 
 	"ticketing/domain"
-	"ticketing/internal/text/words"
 )
 
-// A judge is one goroutine's instances of a rule set.
+// A judge evaluates items with one rule set, on one goroutine. It decides which versions run on an item, and leaves
+// each call to a versionRunner.
 type judge struct {
-	host         *Host
+	evaluation
 	rules        []judgeRule
-	versions     []ruleVersions
-	instanceKeys []instanceKey // of the contenders that began with an instance
-	view         itemView
+	reordered    bool           // rules is not in the order of the rule set; see runReadersLast
+	versions     []ruleVersions // the references to release on Close
+	instanceKeys []instanceKey  // the instances that the judge was opened with
 	usage        usagePublisher
-	now          int64 // of the host's clock, when the last call ended
-	// searches is what the view's was when now was read last.
-	searches uint64
-	// reordered is set if rules is not in the order of the rule set; see runReadersLast.
-	reordered bool
-	// restartFuel becomes the RestartFuel of the current item's judgement.
-	restartFuel uint64
 }
 
-// A judgeRule is one rule of a judge. What it does not have is nil.
+// A judgeRule is a rule with a runner for each of its versions. Unused roles are nil.
 type judgeRule struct {
-	rule           domain.Rule
-	position       int            // in the rule set
-	kinds          [kinds]bool    // of items that it judges
-	active, canary *versionRunner // one of them judges
-	fallback       *versionRunner // judges what active failed on; started when it is first needed
-	shadow         *versionRunner
+	rule      domain.Rule
+	position  int            // the index in the rule set
+	appliesTo [numKinds]bool // by kind of item
+
+	active   *versionRunner
+	canary   *versionRunner // replaces active for a share of the authors
+	fallback *versionRunner // the last good version, which runs when active fails
+	shadow   *versionRunner // its outcome is reported, but decides nothing
 }
 
-// kinds is one more than the last kind of item.
-const kinds = domain.KindTicket + 1
-
-// newJudge gives every rule an instance: that of the judge before, if there is one, or a spare, or else a new one. A
-// trial has new ones alone. The judge takes over the references of acquire, unless there is an error.
-func newJudge(h *Host, set domain.RuleSet, casts []ruleVersions, v words.Version, before *judge) (*judge, error) {
-	j := &judge{host: h, versions: casts}
-	j.view.setVersion(v)
-	j.view.matcher = h.matcherFor(casts)
-	for i := range set.Rules {
-		if set.Rules[i].Idle() || omitted(casts, i) {
-			continue
-		}
-		j.rules = append(j.rules, judgeRule{rule: set.Rules[i], position: i})
-		r := &j.rules[len(j.rules)-1]
-		c := &casts[i]
-		for k := range kinds {
-			r.kinds[k] = r.rule.Applies(k)
-		}
-		for _, s := range []struct {
-			versionRole
-			to **versionRunner
-		}{
-			{versionRole{roleActive, r.rule.Version, c.active}, &r.active},
-			{versionRole{roleActive, r.rule.PrevVersion, c.fallback}, &r.fallback},
-			{versionRole{roleCanary, candidateVersion(r.rule.Canary), c.canary}, &r.canary},
-			{versionRole{roleShadow, candidateVersion(r.rule.Shadow), c.shadow}, &r.shadow},
-		} {
-			*s.to = h.newRunner(&j.view, &r.rule, s.versionRole, h.usage.openCounter(&r.rule, s.versionRole, set.Generation, &j.usage))
-			if *s.to == nil || s.to == &r.fallback {
-				continue
-			}
-			j.instanceKeys = append(j.instanceKeys, (*s.to).instanceKey())
-			if set.Generation != 0 {
-				(*s.to).reuseInstance(&j.view, before)
-			}
-			if err := (*s.to).startInstance(&j.view); err != nil {
-				j.closeRunners()
-				return nil, ruleError(&r.rule, err)
-			}
-		}
-	}
-
-	j.runReadersLast()
-	return j, nil
-}
-
-// omitted reports whether a rule needs no outcome, because its rule set is empty and another rule decides.
-func omitted(casts []ruleVersions, i int) bool {
-	if c := &casts[i]; c.active == nil || !c.active.config.idle || c.shadow != nil || c.canary != nil {
-		return false
-	}
-	return slices.ContainsFunc(casts, func(c ruleVersions) bool { return c.active != nil && !c.active.config.idle })
-}
-
-func candidateVersion(c *domain.Candidate) string {
-	if c == nil {
-		return ""
-	}
-	return c.Version
-}
+// numKinds is one more than the highest kind of item.
+const numKinds = domain.KindTicket + 1
 
 // Judge implements domain.Judge.
 func (j *judge) Judge(item *domain.Item, state domain.RuleState) domain.Judgement {
@@ -105,150 +39,156 @@ func (j *judge) Judge(item *domain.Item, state domain.RuleState) domain.Judgemen
 	return out
 }
 
-// judgeInto appends to the outcomes of a judgement.
+// judgeInto runs every rule that applies to the item, and appends the results to out.
 func (j *judge) judgeInto(item *domain.Item, state domain.RuleState, out *domain.Judgement) {
-	j.view.setItem(item)
-	j.now = j.host.clock()
-	j.view.supplied = nil
+	var supplied []domain.RuleOutcome
 	if with, ok := state.(*domain.StateWithOutcomes); ok {
 		state = with.RuleState
-		j.view.supplied = with.Outcomes
+		supplied = with.Outcomes
 	}
 	scope, _ := state.(domain.RuleScope)
+
+	j.beginItem(item, supplied)
 	for i := range j.rules {
+		r := &j.rules[i]
+		if scope != nil && !scope.Asks(r.rule.Name) {
+			continue
+		}
+
 		j.view.earlier = out.Outcomes
-		switch r := &j.rules[i]; {
-		case scope != nil && !scope.Asks(r.rule.Name):
-		case item.Kind < kinds && r.kinds[item.Kind]:
-			j.apply(r, state, out)
+		switch {
+		case item.Kind < numKinds && r.appliesTo[item.Kind]:
+			j.runRule(r, state, out)
 		case r.rule.Watches(item.Kind):
-			out.Shadows = append(out.Shadows, domain.ShadowOutcome{Alone: true})
-			// Nothing of the rule judges, so its memory is the shadow's: without one, a rule that counts would find nothing.
-			r.shadow.run(j, state, &out.Shadows[len(out.Shadows)-1].RuleOutcome)
+			j.runShadowOnlyRule(r, state, out)
 		}
 	}
+	j.finishItem(out)
+}
 
-	for len(out.Reads) > 0 && len(out.Reads) < len(out.Outcomes) {
-		out.Reads = append(out.Reads, nil)
+// runRule appends a rule's outcome and reads to out, and its shadow's outcome if it has one. The shadow runs first and
+// is rolled back, so that both versions start from the same state.
+func (j *judge) runRule(r *judgeRule, state domain.RuleState, out *domain.Judgement) {
+	var shadow *domain.ShadowOutcome
+	if r.shadow != nil {
+		shadow = appendShadow(out)
+		j.runShadow(r, state, &shadow.RuleOutcome)
 	}
 
-	if j.reordered {
-		j.restoreOrder(out)
+	n := len(out.Outcomes)
+	out.Outcomes = slices.Grow(out.Outcomes, 1)[:n+1] // not cleared, because runWithFallback overwrites it
+	o := &out.Outcomes[n]
+	reads := j.runWithFallback(r, state, o, &out.Failed)
+	if reads != nil {
+		padReads(out, n)
+		out.Reads = append(out.Reads, reads)
 	}
-	j.usage.publish()
-	out.RestartFuel = j.restartFuel
-	j.restartFuel = 0
-	for i := range out.Shadows {
-		if s := &out.Shadows[i]; s.Alone {
-			s.Actual = strictest(out.Outcomes)
-		}
+
+	if shadow != nil {
+		shadow.Actual = o.Action
 	}
 }
 
-// strictest is the action of all rules together.
-func strictest(outcomes []domain.RuleOutcome) (a domain.Action) {
+// runShadow runs a rule's shadow version, and rolls back its writes to the state.
+func (j *judge) runShadow(r *judgeRule, state domain.RuleState, o *domain.RuleOutcome) {
+	if state != nil {
+		defer state.Rewind(state.Mark())
+	}
+	r.shadow.run(&j.evaluation, state, o)
+}
+
+// runShadowOnlyRule runs the shadow of a rule that has no active version. Its writes are kept: no other version uses
+// the rule's state, and a rule that counts items would otherwise never match.
+func (j *judge) runShadowOnlyRule(r *judgeRule, state domain.RuleState, out *domain.Judgement) {
+	shadow := appendShadow(out)
+	shadow.Alone = true
+	r.shadow.run(&j.evaluation, state, &shadow.RuleOutcome)
+}
+
+// runWithFallback overwrites *o with the outcome that counts for a rule, and returns that call's reads. If the first
+// version fails and there is a second, the second decides, and the failed outcome is appended to failed.
+func (j *judge) runWithFallback(r *judgeRule, state domain.RuleState, o *domain.RuleOutcome,
+	failed *[]domain.RuleOutcome) (reads []byte) {
+	first, second := r.selectVersions(j.view.item.Author.ID)
+	if first == nil {
+		*o = quarantinedOutcome(&r.rule)
+		return nil
+	}
+
+	reads = first.run(&j.evaluation, state, o)
+	if o.Failure == "" || second == nil {
+		return reads
+	}
+
+	failure := o.Failure
+	if failure != failedHost { // a host error does not count against the version
+		*failed = append(*failed, *o)
+	}
+	reads = second.run(&j.evaluation, state, o)
+	o.FellBack = failure
+	return reads
+}
+
+// selectVersions returns the version that evaluates an author's items, and the one to fall back on, if any. Both are
+// nil for a quarantined rule.
+func (r *judgeRule) selectVersions(author domain.ID) (first, second *versionRunner) {
+	if r.canary != nil && r.rule.Canary.Chosen(r.rule.Name, author) {
+		return r.canary, r.active
+	}
+	return r.active, r.fallback
+}
+
+// quarantinedOutcome returns the outcome of a rule that may not run, with the action of its failure policy.
+func quarantinedOutcome(rule *domain.Rule) domain.RuleOutcome {
+	return domain.RuleOutcome{
+		Rule:    rule.Name,
+		Version: rule.Version,
+		Digest:  rule.Active,
+		Config:  domain.DigestOf(rule.Config),
+		Limits:  limitsOrNil(rule.Limits),
+		Failure: domain.FailedQuarantined,
+		Action:  rule.OnFailure.Action(),
+	}
+}
+
+// finishItem completes the judgement after all rules have run, and publishes their usage.
+func (j *judge) finishItem(out *domain.Judgement) {
+	if len(out.Reads) > 0 {
+		padReads(out, len(out.Outcomes))
+	}
+	if j.reordered {
+		j.restoreOrder(out)
+	}
+
+	// A shadow without an active version is compared with the action of the whole rule set.
+	for i := range out.Shadows {
+		if s := &out.Shadows[i]; s.Alone {
+			s.Actual = strictestAction(out.Outcomes)
+		}
+	}
+
+	out.RestartFuel = j.restartFuel
+	j.usage.publish()
+}
+
+// appendShadow appends an empty shadow outcome. The returned pointer is valid until the next append.
+func appendShadow(out *domain.Judgement) *domain.ShadowOutcome {
+	out.Shadows = append(out.Shadows, domain.ShadowOutcome{})
+	return &out.Shadows[len(out.Shadows)-1]
+}
+
+// padReads extends out.Reads to n entries with nils. Reads is parallel to Outcomes, but is only allocated once a rule
+// has read something.
+func padReads(out *domain.Judgement, n int) {
+	for len(out.Reads) < n {
+		out.Reads = append(out.Reads, nil)
+	}
+}
+
+// strictestAction returns the most severe action among the outcomes.
+func strictestAction(outcomes []domain.RuleOutcome) (a domain.Action) {
 	for i := range outcomes {
 		a = max(a, outcomes[i].Action)
 	}
 	return a
-}
-
-// apply judges by a rule. Its shadow comes first, on a state that is then put back: so neither
-// sees what the other writes.
-func (j *judge) apply(r *judgeRule, state domain.RuleState, out *domain.Judgement) {
-	n := len(out.Outcomes)
-	out.Outcomes = slices.Grow(out.Outcomes, 1)[:n+1]
-	o := &out.Outcomes[n] // which is written as a whole
-	shadows := len(out.Shadows)
-	if r.shadow != nil {
-		out.Shadows = append(out.Shadows, domain.ShadowOutcome{})
-		r.shadow.rehearse(j, state, &out.Shadows[shadows].RuleOutcome)
-	}
-	if reads := r.judge(j, state, o, &out.Failed); reads != nil {
-		for len(out.Reads) < n {
-			out.Reads = append(out.Reads, nil)
-		}
-		out.Reads = append(out.Reads, reads)
-	}
-	if r.shadow != nil {
-		out.Shadows[shadows].Actual = o.Action
-	}
-}
-
-// rehearse judges on a state that is put back as it was.
-func (c *versionRunner) rehearse(j *judge, state domain.RuleState, o *domain.RuleOutcome) {
-	if state != nil {
-		defer state.Rewind(state.Mark())
-	}
-	c.run(j, state, o)
-}
-
-// judge asks the version whose turn it is, and if that fails, the last good one. What the first one
-// came to is then in failed.
-func (r *judgeRule) judge(j *judge, state domain.RuleState, o *domain.RuleOutcome,
-	failed *[]domain.RuleOutcome) (reads []byte) {
-	first := r.active
-	second := r.fallback
-	if r.canary != nil && r.rule.Canary.Chosen(r.rule.Name, j.view.item.Author.ID) {
-		first = r.canary
-		second = r.active
-	}
-	if first == nil {
-		*o = domain.RuleOutcome{
-			Rule: r.rule.Name, Version: r.rule.Version, Digest: r.rule.Active, Config: domain.DigestOf(r.rule.Config),
-			Failure: domain.FailedQuarantined, Action: r.rule.OnFailure.Action(), Limits: limitsOrNil(r.rule.Limits),
-		}
-		return nil
-	}
-
-	reads = first.run(j, state, o)
-	if o.Failure == "" || second == nil {
-		return reads
-	}
-	if o.Failure != failedHost { // which is no fault of the version
-		*failed = append(*failed, *o)
-	}
-	why := o.Failure
-	reads = second.run(j, state, o)
-	o.FellBack = why
-	return reads
-}
-
-// Next implements domain.Judge.
-func (j *judge) Next(ctx context.Context, set domain.RuleSet) (domain.Judge, error) {
-	next, err := j.host.open(ctx, set, j.host.wordsVersion(), j)
-	if err != nil {
-		return nil, domain.Wrap("host.Next", err)
-	}
-	return withUpgrades(next, set), nil
-}
-
-// Close implements domain.Judge.
-func (j *judge) Close() {
-	j.host.replaceCurrentJudge(j, nil)
-	j.closeRunners()
-	j.host.release(j.versions)
-	j.versions = nil
-	j.rules = nil
-}
-
-func (j *judge) closeRunners() {
-	for c := range j.runners() {
-		c.closeInstance()
-		j.host.usage.closeCounter(c.usage)
-	}
-}
-
-// runners are those of all rules.
-func (j *judge) runners() iter.Seq[*versionRunner] {
-	return func(yield func(*versionRunner) bool) {
-		for i := range j.rules {
-			r := &j.rules[i]
-			for _, c := range [...]*versionRunner{r.active, r.canary, r.fallback, r.shadow} {
-				if c != nil && !yield(c) {
-					return
-				}
-			}
-		}
-	}
 }

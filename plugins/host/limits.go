@@ -18,8 +18,9 @@ const (
 // defaultLimits returns the defaults for Options.Usual.
 func defaultLimits() domain.RuleLimits {
 	return domain.RuleLimits{
-		Fuel: 10_000_000, MemoryPages: 16 << 20 / pageSize, WallMicros: 20_000, HostCalls: abi.MaxHostCalls, CallDepth: 512,
-		KVBytes: abi.MaxKey + abi.MaxValue, InitFuel: 100_000_000, InitMicros: 2_000_000, LogBytes: abi.MaxLog,
+		Fuel: 10_000_000, MemoryPages: 16 << 20 / pageSize, WallMicros: 20_000, HostCalls: abi.MaxHostCalls,
+		CallDepth: 512,
+		KVBytes:   abi.MaxKey + abi.MaxValue, InitFuel: 100_000_000, InitMicros: 2_000_000, LogBytes: abi.MaxLog,
 		OutputBytes: 64 << 10,
 	}
 }

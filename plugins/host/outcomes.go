@@ -12,15 +12,15 @@ import (
 	"ticketing/plugins/meter"
 )
 
-// readsOutcomes reports whether a rule can read other rules' outcomes with its configuration.
-func (c *versionRunner) readsOutcomes() bool {
-	if c == nil {
+// readsOutcomes reports whether a rule can read other rules' outcomes with its configuration. r may be nil.
+func (r *versionRunner) readsOutcomes() bool {
+	if r == nil {
 		return false
 	}
-	if rules := c.loaded.config.rules; rules != nil && rules.readsOutcomes {
+	if rules := r.loaded.config.rules; rules != nil && rules.readsOutcomes {
 		return true
 	}
-	return slices.ContainsFunc(c.loaded.version.module.Imports, func(i meter.Import) bool {
+	return slices.ContainsFunc(r.loaded.version.module.Imports, func(i meter.Import) bool {
 		return i.Module == abi.Module && i.Name == abi.ImportOutcome
 	})
 }
@@ -28,18 +28,18 @@ func (c *versionRunner) readsOutcomes() bool {
 // runReadersLast moves the rules that read outcomes behind the others. Learned models are the first of those, so that
 // other rules can test their scores.
 func (j *judge) runReadersLast() {
-	turn := func(r judgeRule) int {
+	rank := func(r judgeRule) int {
 		switch {
 		case path.Base(r.rule.Name) == domain.LearnedRule:
 			return 1
-		case slices.ContainsFunc([]*versionRunner{r.active, r.canary, r.fallback, r.shadow}, (*versionRunner).readsOutcomes):
+		case r.active.readsOutcomes(), r.canary.readsOutcomes(), r.fallback.readsOutcomes(), r.shadow.readsOutcomes():
 			return 2
 		}
 		return 0
 	}
-	byTurn := func(a, b judgeRule) int { return turn(a) - turn(b) }
-	j.reordered = !slices.IsSortedFunc(j.rules, byTurn)
-	slices.SortStableFunc(j.rules, byTurn)
+	byRank := func(a, b judgeRule) int { return rank(a) - rank(b) }
+	j.reordered = !slices.IsSortedFunc(j.rules, byRank)
+	slices.SortStableFunc(j.rules, byRank)
 }
 
 // restoreOrder sorts the outcomes back into the order of the rule set, which breaks ties between them.
@@ -157,5 +157,6 @@ func importOutcome(c *call, memory api.Memory, stack []uint64) {
 		return
 	}
 	c.charge(costState)
-	stack[0] = api.EncodeI32(int32(c.recordedInput(func() int64 { return c.view.score(string(plugin), string(label)) })))
+	score := c.recordedInput(func() int64 { return c.view.score(string(plugin), string(label)) })
+	stack[0] = api.EncodeI32(int32(score))
 }

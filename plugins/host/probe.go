@@ -24,13 +24,13 @@ func (h *Host) Probe(ctx context.Context, d domain.Digest) ([]domain.GoldenFault
 
 // goldenFaults runs a module's golden tests and returns the failures. It skips a module that Options.GoldenCache lists.
 func (h *Host) goldenFaults(ctx context.Context, d domain.Digest, wasm []byte,
-	by words.Version) (faults []domain.GoldenFault, err error) {
-	key := goldenKey{d, by, h.opts.Usual, h.opts.Most}
+	matching words.Version) (faults []domain.GoldenFault, err error) {
+	key := goldenKey{d, matching, h.opts.Usual, h.opts.Most}
 	if h.opts.GoldenCache.has(key) {
 		return nil, nil
 	}
 
-	trials, err := h.runGolden(ctx, d, wasm, by)
+	trials, err := h.runGolden(ctx, d, wasm, matching)
 	if err != nil {
 		return nil, err
 	}

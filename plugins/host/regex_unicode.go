@@ -38,7 +38,8 @@ func compileUnicode(patterns []string) (*unicodeRegexSet, error) {
 		if err != nil {
 			return nil, err
 		}
-		x.each, all.Sub = append(x.each, prog), append(all.Sub, parsed)
+		x.each = append(x.each, prog)
+		all.Sub = append(all.Sub, parsed)
 	}
 
 	var err error
@@ -81,7 +82,9 @@ func leftmost(prog *syntax.Prog, text string) int {
 	m := nfa{prog: prog, visited: make([]int32, len(prog.Inst)), match: -1}
 	var advanced []thread
 	var boundaries words.Boundaries
-	for at, before := 0, rune(-1); ; {
+	at := 0
+	before := rune(-1)
+	for {
 		r, n := utf8.DecodeRuneInString(text[at:])
 		if n == 0 {
 			r = -1
@@ -90,7 +93,8 @@ func leftmost(prog *syntax.Prog, text string) int {
 		if boundaries.Before(r) {
 			m.context ^= syntax.EmptyWordBoundary | syntax.EmptyNoWordBoundary
 		}
-		m.step, m.waiting = m.step+1, m.waiting[:0]
+		m.step = m.step + 1
+		m.waiting = m.waiting[:0]
 		for _, t := range advanced {
 			m.follow(t.pc, t.start)
 		}

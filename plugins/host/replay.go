@@ -46,9 +46,13 @@ func (h *Host) Replay(ctx context.Context, item *domain.Item, stored domain.Rule
 
 	state := &replayState{rest: reads}
 	r.Now = j.Judge(item, state).Outcomes[0]
+
+	// These fields come from the rule set and the moderation service, which a replay does not run.
 	r.Now.Canary = stored.Canary
 	r.Now.FellBack = stored.FellBack
-	r.Now.Exempt, r.Now.Downgraded = stored.Exempt, stored.Downgraded // set by the moderation service
+	r.Now.Exempt = stored.Exempt
+	r.Now.Downgraded = stored.Downgraded
+
 	if r.Outside {
 		r.Note = externalFailures[stored.Failure]
 		if state.diverged {
@@ -61,7 +65,8 @@ func (h *Host) Replay(ctx context.Context, item *domain.Item, stored domain.Rule
 	}
 	r.Same, r.Note = sameOutcome(&stored, &r.Now)
 	if err := state.checkConsumed(); err != nil && (r.Now.Failure == "" || state.diverged) {
-		r.Same, r.Note = false, err.Error()
+		r.Same = false
+		r.Note = err.Error()
 	}
 	r.SameFuel = r.Same && stored.Meter == meter.Version && stored.Fuel == r.Now.Fuel
 	return r, nil
@@ -79,7 +84,8 @@ func (h *Host) openAsRecorded(ctx context.Context, stored *domain.RuleOutcome, c
 		return nil, err
 	}
 	c := j.rules[0].active.call
-	c.limits.WallMicros, c.log = h.opts.Most.WallMicros, func(domain.RuleLog) {}
+	c.limits.WallMicros = h.opts.Most.WallMicros
+	c.log = func(domain.RuleLog) {}
 	restoreScriptFuel(c, stored)
 	return j, nil
 }
@@ -117,7 +123,8 @@ func sameOutcome(a, b *domain.RuleOutcome) (same bool, note string) {
 		!slices.EqualFunc(a.Matches, b.Matches, func(a, b domain.RuleMatch) bool { return a.Name == b.Name }):
 		return false, "The verdict is the same, but its matches, its exemptions or its request for review differ."
 	case a.Meter != meter.Version:
-		return true, fmt.Sprintf("The original fuel was counted by meter version %d; the current version is %d.", a.Meter, meter.Version)
+		return true, fmt.Sprintf("The original fuel was counted by meter version %d; the current version is %d.",
+			a.Meter, meter.Version)
 	case a.Fuel != b.Fuel:
 		return true,
 			fmt.Sprintf("The rule used %d units of fuel originally and %d on a fresh instance: it keeps state between items.",

@@ -39,59 +39,74 @@ type ruleVersions struct {
 }
 
 // all returns the version of every role, including nil ones.
-func (c *ruleVersions) all() []*loadedRule {
-	return []*loadedRule{c.active, c.shadow, c.canary, c.fallback}
+func (v *ruleVersions) all() []*loadedRule {
+	return []*loadedRule{v.active, v.shadow, v.canary, v.fallback}
 }
 
 // acquire loads the versions of each rule, in the order of the set, and takes references that the caller must release.
 // The entries of idle and quarantined rules are empty. After an error, no references are held.
 func (h *Host) acquire(ctx context.Context, set domain.RuleSet, v words.Version) ([]ruleVersions, error) {
-	casts := make([]ruleVersions, len(set.Rules))
+	versions := make([]ruleVersions, len(set.Rules))
 	for i := range set.Rules {
 		rule := &set.Rules[i]
-		c := &casts[i]
 		if rule.Idle() || !rule.SuspendedUntil.IsZero() {
 			continue
 		}
-		err := h.acquireVersions(ctx, rule, v, c)
+		err := h.acquireVersions(ctx, rule, v, &versions[i])
 		if err != nil {
-			h.release(casts)
+			h.release(versions)
 			return nil, ruleError(rule, err)
 		}
 	}
-	return casts, nil
+	return versions, nil
 }
 
-func (h *Host) acquireVersions(ctx context.Context, rule *domain.Rule, v words.Version, c *ruleVersions) (err error) {
+// acquireVersions loads a rule's versions into out. After an error, the caller must release those that are set.
+func (h *Host) acquireVersions(ctx context.Context, rule *domain.Rule, v words.Version, out *ruleVersions) (err error) {
 	if !rule.Active.IsZero() {
-		if c.active, err = h.acquireRule(ctx, newLoadRequest(rule, rule.Active, rule.Config, v)); err != nil {
-			return err
-		}
-	}
-
-	for _, candidate := range []struct {
-		of *domain.Candidate
-		to **loadedRule
-	}{{rule.Shadow, &c.shadow}, {rule.Canary, &c.canary}} {
-		if candidate.of == nil {
-			continue
-		}
-		if *candidate.to, err = h.acquireRule(ctx, newLoadRequest(rule, candidate.of.Digest, candidate.of.Config, v)); err != nil {
-			return err
-		}
-	}
-
-	if before := newLoadRequest(rule, rule.Previous, rule.PrevConf, v); c.active != nil && hasFallback(rule) &&
-		before.key != c.active.key {
-		if err, _ = h.goldenResults.lookup(rule.Previous, h.opts.Now()); err == nil {
-			c.fallback, err = h.acquireRule(ctx, before)
-		}
+		out.active, err = h.acquireRule(ctx, newLoadRequest(rule, rule.Active, rule.Config, v))
 		if err != nil {
-			h.opts.Log.Warn("a rule's last good version cannot be loaded", "rule", rule.Name, "digest",
-				rule.Previous, "err", err)
+			return err
 		}
+	}
+
+	if rule.Shadow != nil {
+		out.shadow, err = h.acquireRule(ctx, newLoadRequest(rule, rule.Shadow.Digest, rule.Shadow.Config, v))
+		if err != nil {
+			return err
+		}
+	}
+
+	if rule.Canary != nil {
+		out.canary, err = h.acquireRule(ctx, newLoadRequest(rule, rule.Canary.Digest, rule.Canary.Config, v))
+		if err != nil {
+			return err
+		}
+	}
+
+	if hasFallback(rule) {
+		out.fallback = h.acquireFallback(ctx, rule, out.active.key)
 	}
 	return nil
+}
+
+// acquireFallback returns a new reference to a rule's last good version. It returns nil if that is the same as the
+// active one, has failed its golden tests on this node, or cannot be loaded. The rule then runs without a fallback.
+func (h *Host) acquireFallback(ctx context.Context, rule *domain.Rule, active ruleKey) (fallback *loadedRule) {
+	req := newLoadRequest(rule, rule.Previous, rule.PrevConf, active.words)
+	if req.key == active {
+		return nil
+	}
+
+	err, _ := h.goldenResults.lookup(rule.Previous, h.opts.Now())
+	if err == nil {
+		fallback, err = h.acquireRule(ctx, req)
+	}
+	if err != nil {
+		h.opts.Log.Warn("a rule's last good version cannot be loaded", "rule", rule.Name, "digest", rule.Previous,
+			"err", err)
+	}
+	return fallback
 }
 
 // hasFallback reports whether a rule has a previous version that may run when the active one fails.
@@ -101,16 +116,16 @@ func hasFallback(rule *domain.Rule) bool {
 
 // acquireRule returns a new reference to a rule, which it loads if necessary. Rules that are already loaded do not wait
 // for the loading lock.
-func (h *Host) acquireRule(ctx context.Context, w loadRequest) (*loadedRule, error) {
-	if l, err := h.refIfLoaded(w.key); l != nil || err != nil {
+func (h *Host) acquireRule(ctx context.Context, req loadRequest) (*loadedRule, error) {
+	if l, err := h.refIfLoaded(req.key); l != nil || err != nil {
 		return l, err
 	}
 	h.loading.Lock()
 	defer h.loading.Unlock()
-	if l, err := h.refIfLoaded(w.key); l != nil || err != nil {
+	if l, err := h.refIfLoaded(req.key); l != nil || err != nil {
 		return l, err
 	}
-	return h.loadRule(ctx, w)
+	return h.loadRule(ctx, req)
 }
 
 // refIfLoaded returns a new reference to a rule, or nil if it is not loaded. It fails if the host is closed.
@@ -133,28 +148,28 @@ func errClosed() error {
 
 // loadRule compiles a configuration and, if necessary, its module. It registers the rule with one reference.
 // held: loading
-func (h *Host) loadRule(ctx context.Context, w loadRequest) (*loadedRule, error) {
-	if len(w.config) > domain.MaxRuleConfig {
+func (h *Host) loadRule(ctx context.Context, req loadRequest) (*loadedRule, error) {
+	if len(req.config) > domain.MaxRuleConfig {
 		return nil, invalid("its configuration has more than %d bytes.", domain.MaxRuleConfig)
 	}
 
-	config, err := h.withLists(ctx, w.config)
+	config, err := h.withLists(ctx, req.config)
 	if err != nil {
 		return nil, err
 	}
 
-	s, err := compileConfig(w.key.words, config)
+	compiled, err := compileConfig(req.key.words, config)
 	if err != nil {
 		return nil, invalid("%v.", err)
 	}
 
-	v, err := h.acquireVersion(ctx, w.key.versionKey)
+	v, err := h.acquireVersion(ctx, req.key.versionKey)
 	if err != nil {
 		return nil, err
 	}
 
-	l := &loadedRule{key: w.key, version: v, config: s, refs: 1}
-	if err := h.checkConfig(ctx, l, w.config); err != nil {
+	l := &loadedRule{key: req.key, version: v, config: compiled, refs: 1}
+	if err := h.checkConfig(ctx, l, req.config); err != nil {
 		h.mu.Lock()
 		unused := h.unrefVersion(v)
 		h.mu.Unlock()
@@ -164,7 +179,7 @@ func (h *Host) loadRule(ctx context.Context, w loadRequest) (*loadedRule, error)
 
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	h.rules[w.key] = l
+	h.rules[req.key] = l
 	return l, nil
 }
 
@@ -205,11 +220,11 @@ func (h *Host) acquireVersion(ctx context.Context, key versionKey) (*version, er
 }
 
 // release drops the references that acquire took, and closes the versions that become unused.
-func (h *Host) release(casts []ruleVersions) {
+func (h *Host) release(versions []ruleVersions) {
 	h.mu.Lock()
 	var unused []*version
-	for i := range casts {
-		for _, l := range casts[i].all() {
+	for i := range versions {
+		for _, l := range versions[i].all() {
 			if l != nil {
 				unused = append(unused, h.unref(l)...)
 			}
@@ -252,16 +267,16 @@ func (h *Host) unrefAll(rules map[*loadedRule]struct{}) (unused []*version) {
 // installPrepared makes the rule set of the judge trial the latest prepared one, and takes ownership of its references
 // and spare instances. The previous set becomes the standby, unless it has the same generation: then it was never
 // committed, and is dropped.
-func (h *Host) installPrepared(generation uint64, casts []ruleVersions, trial *judge, made instancePool) {
+func (h *Host) installPrepared(generation uint64, versions []ruleVersions, trial *judge, spares instancePool) {
 	h.mu.Lock()
 	held := map[*loadedRule]struct{}{}
 	var unused []*version
-	for i := range casts {
-		for _, l := range casts[i].all() {
+	for i := range versions {
+		for _, l := range versions[i].all() {
 			if l == nil {
 				continue
 			}
-			if _, twice := held[l]; twice {
+			if _, twice := held[l]; twice { // a prepared set holds only one reference to each rule
 				unused = append(unused, h.unref(l)...)
 			}
 			held[l] = struct{}{}
@@ -270,16 +285,23 @@ func (h *Host) installPrepared(generation uint64, casts []ruleVersions, trial *j
 
 	old := h.prepared[0]
 	if generation != h.latest {
-		old, h.prepared[1], h.matchers[1] = h.prepared[1], h.prepared[0], h.matchers[0]
+		old = h.prepared[1]
+		h.prepared[1] = h.prepared[0]
+		h.matchers[1] = h.matchers[0]
 	}
-	h.prepared[0], h.matchers[0], h.latest = held, trial.view.matcher, generation
+	h.prepared[0] = held
+	h.matchers[0] = trial.view.matcher
+	h.latest = generation
 	unused = append(unused, h.unrefAll(old)...)
+
 	keys := trial.instanceKeys
 	if h.closed {
 		unused = append(unused, h.unrefAll(held)...)
-		h.prepared[0], h.matchers[0], keys = nil, nil, nil
+		h.prepared[0] = nil
+		h.matchers[0] = nil
+		keys = nil
 	}
-	surplus := h.restockSpares(keys, made)
+	surplus := h.restockSpares(keys, spares)
 	h.mu.Unlock()
 	closeInstances(surplus)
 	closeVersions(unused)

@@ -29,8 +29,10 @@ type ruleProbe struct {
 	state pastState
 }
 
+// ReadsOutcomes implements domain.RuleProbe.
 func (p *ruleProbe) ReadsOutcomes() bool { return p.rules[0].active.readsOutcomes() }
 
+// Run implements domain.RuleProbe. Only the first run consumes the recorded reads; see pastState.
 func (p *ruleProbe) Run(v *domain.Variant, earlier []domain.RuleOutcome) domain.RuleOutcome {
 	p.state.begin(v)
 	o := p.Judge(&v.Item, &domain.StateWithOutcomes{RuleState: &p.state, Outcomes: earlier}).Outcomes[0]
@@ -81,7 +83,8 @@ func (s *pastState) learning() bool {
 // learn stores r as the content of k before the decision, unless this run has already accessed k.
 func (s *pastState) learn(k stateKey, r stateRead) {
 	if _, seen := s.current[k]; !seen {
-		s.known[k], s.order = r, append(s.order, k)
+		s.known[k] = r
+		s.order = append(s.order, k)
 	}
 }
 

@@ -202,7 +202,8 @@ func (c *ruleCompiler) compile(config []byte) (err error) {
 // compileRule converts the i-th rule to the guest's form. An exemption names a rule of this set, or else a plugin.
 func (c *ruleCompiler) compileRule(i int) (_ guestRule, err error) {
 	r := &c.source[i]
-	g := guestRule{Number: i + 1, Name: c.internText(r.Name), Action: r.Action, Priority: r.Priority, Note: c.internText(r.Note),
+	g := guestRule{Number: i + 1, Name: c.internText(r.Name), Action: r.Action, Priority: r.Priority,
+		Note:    c.internText(r.Note),
 		Message: c.internText(r.Message), Label: c.internText(r.Label)}
 	if g.Action == "" {
 		g.Action = conditions.Hold
@@ -236,7 +237,8 @@ func (c *ruleCompiler) internText(s string) *int {
 	n, ok := c.textOf[s]
 	if !ok {
 		n = len(c.texts)
-		c.textOf[s], c.texts = n, append(c.texts, s)
+		c.textOf[s] = n
+		c.texts = append(c.texts, s)
 	}
 	return &n
 }
@@ -272,7 +274,8 @@ func (c *ruleCompiler) compileLeaf(path string, n *conditions.Node) (guestNode, 
 	g := guestNode{Text: c.internText(n.Explanation())}
 	if _, searched := searchedFields[f.Name]; searched {
 		number, err := c.compileSearch(path, n)
-		g.Search, g.Several = &number, len(n.Strings()) > 1 || usesLists(n)
+		g.Search = &number
+		g.Several = len(n.Strings()) > 1 || usesLists(n)
 		return g, err
 	}
 

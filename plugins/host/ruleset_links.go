@@ -112,7 +112,8 @@ func appendLink(links []link, text []byte, start int, hasScheme bool) (_ []link,
 	return append(links, link{name + strings.ToValidUTF8(string(path), ""), len(name), start, end, hasScheme}), end
 }
 
-// trimHost removes the punctuation that follows a host, and text in a script without spaces that follows a Latin ending.
+// trimHost removes the punctuation that follows a host, and text in a script without spaces that follows a Latin
+// ending.
 func trimHost(host []byte) []byte {
 	host = bytes.TrimRightFunc(host, func(r rune) bool { return r == '.' || r == '-' || r == '_' || r == '。' })
 	ending := bytes.LastIndexByte(host, '.') + 1
@@ -124,6 +125,8 @@ func trimHost(host []byte) []byte {
 	return host
 }
 
+// isBareLink reports whether a host name without a scheme counts as a link. It needs a well-known top-level domain or a
+// leading "www.". An ambiguous top-level domain is enough if a slash follows, or the name has a hyphen.
 func isBareLink(host []byte, beforeSlash bool) bool {
 	dot := bytes.LastIndexByte(host, '.')
 	ending := host[dot+1:]
@@ -132,6 +135,7 @@ func isBareLink(host []byte, beforeSlash bool) bool {
 		(dot > 4 && bytes.HasPrefix(host, []byte("www."))))
 }
 
+// isHostRune reports whether a character of folded text can be part of a label in a host name.
 func isHostRune(r rune) bool {
 	if r < utf8.RuneSelf {
 		return ('a' <= r && r <= 'z') || ('0' <= r && r <= '9') || r == '-' || r == '_'

@@ -41,9 +41,9 @@ func refineLinks(links []link, text []byte) []link {
 	for _, l := range links {
 		switch last := len(kept) - 1; {
 		case isCode(l, text, &spans):
-		case last >= 0 && isLabel(kept[last], l) && between(kept[last], l, text, markdownGap):
+		case last >= 0 && isLabel(kept[last], l) && separatedBy(kept[last], l, text, markdownGap):
 			kept[last] = l
-		case last >= 0 && isLabel(l, kept[last]) && between(kept[last], l, text, htmlGap):
+		case last >= 0 && isLabel(l, kept[last]) && separatedBy(kept[last], l, text, htmlGap):
 		default:
 			kept = append(kept, l)
 		}
@@ -73,7 +73,8 @@ func isLabel(label, target link) bool {
 	return host(label) == host(target) && strings.HasPrefix(target.address[target.hostLen:], path)
 }
 
-func between(first, second link, text []byte, markup *regexp.Regexp) bool {
+// separatedBy reports whether second follows first closely, and the text between them matches markup.
+func separatedBy(first, second link, text []byte, markup *regexp.Regexp) bool {
 	return first.end <= second.start && second.start-first.end <= markupContext &&
 		markup.Match(text[first.end:second.start])
 }

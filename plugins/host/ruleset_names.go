@@ -73,6 +73,6 @@ func (n *nameJudge) Judge(item *domain.Item, state domain.RuleState) domain.Judg
 
 // Close implements domain.Judge.
 func (n *nameJudge) Close() {
-	n.names.runner.closeInstance()
+	n.names.close()
 	n.judge.Close()
 }

@@ -16,8 +16,8 @@ import (
 // package regexp, and does not depend on the size of character classes. It is immutable.
 type bitNFA struct {
 	prog *syntax.Prog
-	// starts divides the characters into ranges that no instruction tells apart. accepts has one bit set for each range:
-	// the instructions that consume its characters.
+	// starts divides the characters into ranges that no instruction tells apart. accepts has one bit set for each
+	// range: the instructions that consume its characters.
 	starts  []rune
 	ascii   [utf8.RuneSelf]uint8 // the ranges of the first characters
 	accepts []uint64
@@ -25,8 +25,10 @@ type bitNFA struct {
 	silent  []uint64 // instructions that consume nothing
 }
 
+// consumes reports whether an instruction consumes a character.
 func consumes(inst *syntax.Inst) bool { return len(inst.Rune) > 0 }
 
+// newBitNFA precomputes the character ranges and bit sets of a program.
 func newBitNFA(prog *syntax.Prog) *bitNFA {
 	width := (len(prog.Inst) + 63) / 64
 	m := &bitNFA{prog: prog, starts: rangeStarts(prog), linear: make([]uint64, width), silent: make([]uint64, width)}
@@ -55,15 +57,18 @@ func newBitNFA(prog *syntax.Prog) *bitNFA {
 	return m
 }
 
+// rangeStarts returns the sorted characters at which the result of some instruction can change.
 func rangeStarts(prog *syntax.Prog) []rune {
 	starts := map[rune]bool{0: true}
 	for _, inst := range prog.Inst {
 		for i := 0; i+1 < len(inst.Rune); i += 2 {
-			starts[inst.Rune[i]], starts[inst.Rune[i+1]+1] = true, true
+			starts[inst.Rune[i]] = true
+			starts[inst.Rune[i+1]+1] = true
 		}
 		if len(inst.Rune) == 1 { // a literal, which may ignore case
 			for r := unicode.SimpleFold(inst.Rune[0]); ; r = unicode.SimpleFold(r) {
-				starts[r], starts[r+1] = true, true
+				starts[r] = true
+				starts[r+1] = true
 				if r == inst.Rune[0] {
 					break
 				}
@@ -73,6 +78,7 @@ func rangeStarts(prog *syntax.Prog) []rune {
 	return slices.Sorted(maps.Keys(starts))
 }
 
+// rangeOf returns the index of the range in m.starts that contains r.
 func (m *bitNFA) rangeOf(r rune) int {
 	i, exact := slices.BinarySearch(m.starts, r)
 	if exact {
@@ -119,7 +125,7 @@ func (m *bitNFA) matches(positions []position) bool {
 	next := b[:width]
 	for _, p := range positions {
 		live[m.prog.Start/64] |= 1 << (m.prog.Start % 64)
-		if m.close(live, next, p.context) {
+		if m.epsilonClosure(live, next, p.context) {
 			return true
 		}
 		if p.r < 0 {
@@ -136,9 +142,9 @@ func (m *bitNFA) matches(positions []position) bool {
 	return false
 }
 
-// close adds what the live instructions reach without consuming a character, and reports whether that includes a match.
-// seeds is scratch.
-func (m *bitNFA) close(live, seeds []uint64, context syntax.EmptyOp) bool {
+// epsilonClosure adds what the live instructions reach without consuming a character, and reports whether that includes
+// a match. seeds is scratch.
+func (m *bitNFA) epsilonClosure(live, seeds []uint64, context syntax.EmptyOp) bool {
 	for i := range live {
 		seeds[i] = live[i] & m.silent[i]
 		live[i] &^= seeds[i]
@@ -153,6 +159,8 @@ func (m *bitNFA) close(live, seeds []uint64, context syntax.EmptyOp) bool {
 	return false
 }
 
+// follow adds pc to live, with every instruction that it reaches without consuming a character. It reports whether one
+// of them is a match.
 func (m *bitNFA) follow(live []uint64, pc uint32, context syntax.EmptyOp) bool {
 	for live[pc/64]>>(pc%64)&1 == 0 {
 		live[pc/64] |= 1 << (pc % 64)
@@ -180,7 +188,8 @@ func (m *bitNFA) step(live, next, accepts []uint64) {
 	carry := uint64(0)
 	for i := range live {
 		moved := live[i] & accepts[i] & m.linear[i]
-		next[i], carry = moved<<1|carry, moved>>63
+		next[i] = moved<<1 | carry
+		carry = moved >> 63
 	}
 	for i := range live {
 		for word := live[i] & accepts[i] &^ m.linear[i]; word != 0; word &= word - 1 {

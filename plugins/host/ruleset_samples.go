@@ -38,7 +38,7 @@ func (h *Host) testRule(l *loadedRule, i int, fuel *int64) error {
 	}
 
 	s := h.newStandaloneRunner(&domain.Rule{Name: l.version.manifest.Name}, alone)
-	defer s.runner.closeInstance()
+	defer s.close()
 	s.runner.call.log = func(domain.RuleLog) {}
 	r := &l.config.rules.source[i]
 	for n, test := range r.Tests {
@@ -72,7 +72,8 @@ var legacyGroups = []string{"match", "regex", "any"}
 
 // withOnlyRule returns a copy whose guest gets the i-th rule, enabled and without expiry, and no other conditions.
 func (l *loadedRule) withOnlyRule(i int) (*loadedRule, error) {
-	rule, members := l.config.rules.guest[i], maps.Clone(l.config.rules.members)
+	rule := l.config.rules.guest[i]
+	members := maps.Clone(l.config.rules.members)
 	rule.Expires = 0
 	maps.DeleteFunc(members, func(name string, _ json.RawMessage) bool { return slices.Contains(legacyGroups, name) })
 	return l.withGuest(members, []guestRule{rule})
@@ -84,14 +85,6 @@ func (l *loadedRule) withGuest(members map[string]json.RawMessage, rules []guest
 	s.idle = false
 	s.guest, err = withRules(members, rules)
 	return &loadedRule{key: l.key, version: l.version, config: &s}, err
-}
-
-// evaluate returns an outcome that is valid until the next call. outcomes are those of other rules.
-func (s *standaloneRunner) evaluate(item *domain.Item, outcomes []domain.RuleOutcome, state domain.RuleState) *domain.RuleOutcome {
-	s.judge.view.setItem(item)
-	s.judge.view.supplied, s.judge.now = outcomes, s.host.clock()
-	s.runner.run(s.judge, state, &s.outcome)
-	return &s.outcome
 }
 
 func describeSample(s *conditions.Sample) string {

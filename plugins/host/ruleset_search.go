@@ -232,7 +232,10 @@ func (c *call) subject(n int) *subjectState {
 	}
 	s := &c.searcher.subjects[n]
 	if !s.loaded {
-		s.scanned, s.chars, s.caseless, s.positions = false, 0, s.caseless[:0], s.positions[:0]
+		s.scanned = false
+		s.chars = 0
+		s.caseless = s.caseless[:0]
+		s.positions = s.positions[:0]
 		s.strings, s.known = c.stringsOf(all[n], s.strings[:0])
 		for i := 0; all[n].normalized && i < len(s.strings); i++ {
 			s.strings[i] = conditions.NormalizeSpace(s.strings[i])

@@ -149,15 +149,20 @@ func (c *ruleCompiler) compileSearch(path string, n *conditions.Node) (int, erro
 	f, param, _ := conditions.FieldOf(n.Field)
 	need := searchedFields[f.Name]
 	if missing := need &^ c.module.fields; missing != 0 {
-		return 0, conditionError(path+".field", "the plugin does not declare the field %q; activate a version that does",
+		return 0, conditionError(path+".field",
+			"the plugin does not declare the field %q; activate a version that does",
 			missing.Words()[0])
 	}
-	if c.readsOutcomes = c.readsOutcomes || need == 0; c.readsOutcomes && !c.module.can.Has(abi.CanReadOutcomes) {
+	if need == 0 {
+		c.readsOutcomes = true
+	}
+	if c.readsOutcomes && !c.module.can.Has(abi.CanReadOutcomes) {
 		return 0, conditionError(path+".field", `the plugin does not declare the capability "outcomes"`)
 	}
 
 	s, err := c.newSearch(path, n, subject{field: f.Name, param: param})
-	c.searchOf[key], c.searches = len(c.searches), append(c.searches, s)
+	c.searchOf[key] = len(c.searches)
+	c.searches = append(c.searches, s)
 	return len(c.searches) - 1, err
 }
 
@@ -247,7 +252,8 @@ func (c *ruleCompiler) wordSet(path string, n *conditions.Node) (int, error) {
 
 	set := len(c.wordSets)
 	a, domains := anchorOf(n)
-	c.wordSetOf[key], c.wordSets = set, append(c.wordSets, wordSet{a, entries, -1})
+	c.wordSetOf[key] = set
+	c.wordSets = append(c.wordSets, wordSet{a, entries, -1})
 	// Validation has rejected inline entries without anything to match. Those in a stored list are skipped.
 	for i, entry := range entries {
 		switch {
@@ -284,7 +290,8 @@ func (c *ruleCompiler) entriesOf(path string, n *conditions.Node) (entries []str
 		}
 		c.listBytes += len(text)
 		if c.listBytes > maxListBytes {
-			return nil, conditionError(path+".value", "the rules use more than %d MiB of lists in total", maxListBytes>>20)
+			return nil, conditionError(path+".value", "the rules use more than %d MiB of lists in total",
+				maxListBytes>>20)
 		}
 		entries = append(entries, domain.ListEntries(text)...)
 	}

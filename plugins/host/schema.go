@@ -56,7 +56,8 @@ func compileSchema(text json.RawMessage) (*schema, error) {
 	var fault *jsonschema.ValidationError
 	if wrong := new(jsonschema.SchemaValidationError); errors.As(err, &wrong) && errors.As(wrong.Err, &fault) {
 		fault = mostSpecificError(fault)
-		return nil, invalid("The manifest's config is not a valid JSON Schema: error at %s: %s.", errorLocation(text, fault),
+		return nil, invalid("The manifest's config is not a valid JSON Schema: error at %s: %s.",
+			errorLocation(text, fault),
 			describeSchemaError(nil, fault))
 	} else if err != nil {
 		line, _, _ := strings.Cut(strings.ReplaceAll(err.Error(), "\n", " "), "\r")
@@ -91,11 +92,11 @@ func checkSchema(s *schema, config []byte) error {
 	}
 
 	fault = mostSpecificError(fault)
-	said := describeSchemaError(s.Schema, fault)
-	if !strings.HasSuffix(said, "?") {
-		said += "."
+	message := describeSchemaError(s.Schema, fault)
+	if !strings.HasSuffix(message, "?") {
+		message += "."
 	}
-	return invalid("its configuration is invalid at %s: %s", errorLocation(config, fault), said)
+	return invalid("its configuration is invalid at %s: %s", errorLocation(config, fault), message)
 }
 
 // Fits validates a configuration against a manifest's schema. Violations are Invalid.

@@ -24,7 +24,8 @@ const (
 // checkSchemaSize refuses a schema that is too expensive to compile. It leaves syntax errors to the compiler.
 func checkSchemaSize(text []byte) error {
 	d := jsontext.NewDecoder(bytes.NewReader(text), jsontext.AllowDuplicateNames(true), jsontext.AllowInvalidUTF8(true))
-	for values, subschemas, pointers, references := 0, 0, 0, 0; ; {
+	var values, subschemas, pointers, references int
+	for {
 		container, position := d.StackIndex(d.StackDepth())
 		token, err := d.ReadToken()
 		if err != nil {
@@ -39,7 +40,8 @@ func checkSchemaSize(text []byte) error {
 			}
 			continue
 		}
-		values, pointers = values+1, pointers+len(d.StackPointer())
+		values = values + 1
+		pointers = pointers + len(d.StackPointer())
 		if kind == '{' || kind == 't' || kind == 'f' {
 			subschemas++
 		}

@@ -61,7 +61,8 @@ func (w *schemaWalk) visit(s *jsonschema.Schema) error {
 	defer delete(w.ancestors, s)
 	w.addKeywords(s)
 	if w.cost.steps > maxSchema {
-		return invalid("The manifest's config is too large: it has more than %d subschemas with references expanded.", maxSchema)
+		return invalid("The manifest's config is too large: it has more than %d subschemas with references expanded.",
+			maxSchema)
 	}
 	if w.cost.patterns > maxSchemaPatterns {
 		return invalid("The regular expressions in the manifest's config are too large in total.")
@@ -105,42 +106,42 @@ func (w *schemaWalk) addKeywords(s *jsonschema.Schema) {
 
 // visitChildren visits every direct subschema of s.
 func (w *schemaWalk) visitChildren(s *jsonschema.Schema) error {
-	all := []*jsonschema.Schema{
+	children := []*jsonschema.Schema{
 		s.Ref, s.Not, s.If, s.Then, s.Else, s.PropertyNames, s.UnevaluatedProperties, s.Contains, s.Items2020,
 		s.UnevaluatedItems, s.ContentSchema,
 	}
 	for _, list := range [][]*jsonschema.Schema{s.AllOf, s.AnyOf, s.OneOf, s.PrefixItems} {
-		all = append(all, list...)
+		children = append(children, list...)
 	}
 
-	for _, of := range s.Properties {
-		all = append(all, of)
+	for _, child := range s.Properties {
+		children = append(children, child)
 	}
 
-	for _, of := range s.PatternProperties {
-		all = append(all, of)
+	for _, child := range s.PatternProperties {
+		children = append(children, child)
 	}
 
-	for _, of := range s.DependentSchemas {
-		all = append(all, of)
+	for _, child := range s.DependentSchemas {
+		children = append(children, child)
 	}
 
-	some := []any{s.AdditionalProperties, s.Items, s.AdditionalItems}
-	for _, of := range s.Dependencies {
-		some = append(some, of)
+	untyped := []any{s.AdditionalProperties, s.Items, s.AdditionalItems}
+	for _, child := range s.Dependencies {
+		untyped = append(untyped, child)
 	}
 
-	for _, of := range some {
-		switch of := of.(type) {
+	for _, child := range untyped {
+		switch child := child.(type) {
 		case *jsonschema.Schema:
-			all = append(all, of)
+			children = append(children, child)
 		case []*jsonschema.Schema:
-			all = append(all, of...)
+			children = append(children, child...)
 		}
 	}
 
-	for _, of := range all {
-		if err := w.visit(of); err != nil {
+	for _, child := range children {
+		if err := w.visit(child); err != nil {
 			return err
 		}
 	}

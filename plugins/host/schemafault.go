@@ -63,13 +63,13 @@ func describeSchemaError(s *jsonschema.Schema, e *jsonschema.ValidationError) st
 		}
 		name := k.Properties[0]
 		known := slices.Sorted(maps.Keys(propertiesAt(s, e.InstanceLocation)))
-		said := fmt.Sprintf("unknown property %q", truncateName(name))
+		text := fmt.Sprintf("unknown property %q", truncateName(name))
 		if near := nearest.Name(name, known); near != "" {
-			return said + fmt.Sprintf("; did you mean %q?", near)
+			return text + fmt.Sprintf("; did you mean %q?", near)
 		} else if len(known) > 0 && len(known) <= 12 {
-			return said + "; valid properties are " + strings.Join(known, ", ")
+			return text + "; valid properties are " + strings.Join(known, ", ")
 		}
-		return said
+		return text
 	case *kind.Enum:
 		var all []string
 		for _, v := range k.Want {

@@ -80,8 +80,9 @@ func (c *engineCache) ref(pages uint32, compiled *version) *version {
 		return nil
 	}
 
-	engine.refs += 2
-	c.byPages[pages], c.last = engine, engine
+	engine.refs += 2 // one for the caller, and one for c.last
+	c.byPages[pages] = engine
+	c.last = engine
 	c.mu.Unlock()
 	if previous != nil {
 		c.release(previous)
@@ -129,7 +130,8 @@ func (h *Host) buildScript(ctx context.Context, key versionKey, wasm []byte) (*v
 		return nil, err
 	}
 
-	v.runtime, v.code = v.engine.runtime, v.engine.code
+	v.runtime = v.engine.runtime
+	v.code = v.engine.code
 	return v, nil
 }
 
@@ -147,7 +149,7 @@ var stopCauses = map[string]string{
 }
 
 // logScriptStop logs where a script was when the host ended its call, and reports whether it found the line. The
-// instance is unusable afterward.
+// instance is unusable afterward. It does nothing if in is nil or is not a script.
 func (in *instance) logScriptStop(c *call, failure string) bool {
 	cause := stopCauses[failure]
 	if cause == "" || in == nil || in.module == nil || c.loaded.version.payload == nil {
@@ -157,8 +159,8 @@ func (in *instance) logScriptStop(c *call, failure string) bool {
 
 	// A script can replace functions that the engine calls. With zero limits, they cannot use any import.
 	probe := newCall(c.host, c.rule, c.version, c.loaded, domain.RuleLimits{})
-	probe.attach(in.module, defaultLimits().CallDepth)
-	probe.reset(locateFuel, 0, probe.clock(), callTimeout(&c.host.opts.Most))
+	probe.budget.attach(in.module, defaultLimits().CallDepth)
+	probe.budget.reset(locateFuel, 0, probe.clock(), callTimeout(&c.host.opts.Most))
 	result, err := in.module.ExportedFunction(javascript.ExportLocate).Call(&callContext{context.Background(), probe})
 	if err != nil {
 		return false

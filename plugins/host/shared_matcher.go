@@ -16,9 +16,9 @@ type sharedMatcher struct {
 }
 
 // rulesWithWords returns the distinct rules that can share a matcher. Rules with large lists are searched separately.
-func rulesWithWords(casts []ruleVersions) (rules []*loadedRule) {
-	for i := range casts {
-		for _, l := range casts[i].all() {
+func rulesWithWords(versions []ruleVersions) (rules []*loadedRule) {
+	for i := range versions {
+		for _, l := range versions[i].all() {
 			if l != nil && l.config.words != nil && !l.config.words.Large() && !slices.Contains(rules, l) {
 				rules = append(rules, l)
 			}
@@ -29,32 +29,32 @@ func rulesWithWords(casts []ruleVersions) (rules []*loadedRule) {
 
 // newSharedMatcher combines the word sets of the rules, and numbers them consecutively.
 func newSharedMatcher(rules []*loadedRule) *sharedMatcher {
-	j := &sharedMatcher{rules: rules}
+	m := &sharedMatcher{rules: rules}
 	finders := make([]*words.Finder, len(rules))
 	sets := 0
 	for i, l := range rules {
 		finders[i] = l.config.words
-		j.firstSet = append(j.firstSet, int32(sets))
+		m.firstSet = append(m.firstSet, int32(sets))
 		sets += finders[i].Sets()
 	}
 
 	switch {
 	case len(rules) == 1:
-		j.words = finders[0]
+		m.words = finders[0]
 	case len(rules) > 1:
-		j.words = words.Join(finders) // if nil, each rule uses its own finder
+		m.words = words.Join(finders) // if nil, each rule uses its own finder
 	}
-	return j
+	return m
 }
 
 // matcherFor returns the matcher of a prepared set with the same word lists, or else builds one.
-func (h *Host) matcherFor(casts []ruleVersions) *sharedMatcher {
-	rules := rulesWithWords(casts)
+func (h *Host) matcherFor(versions []ruleVersions) *sharedMatcher {
+	rules := rulesWithWords(versions)
 	h.mu.Lock()
-	for _, j := range h.matchers {
-		if j != nil && slices.Equal(j.rules, rules) {
+	for _, m := range h.matchers {
+		if m != nil && slices.Equal(m.rules, rules) {
 			h.mu.Unlock()
-			return j
+			return m
 		}
 	}
 	h.mu.Unlock()

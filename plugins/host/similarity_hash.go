@@ -29,12 +29,14 @@ func simHash(folded []byte) uint64 {
 	var last [shingleWords][]byte
 	count := 0
 	for rest := folded; ; {
-		word, behind := nextWord(rest)
-		rest = behind
+		word, after := nextWord(rest)
+		rest = after
 		if len(word) == 0 {
 			break
 		}
-		last[0], last[1], last[2] = last[1], last[2], word
+		last[0] = last[1]
+		last[1] = last[2]
+		last[2] = word
 		count++
 		if count >= shingleWords {
 			vote(&votes, domain.Hash64(last[:]...))
@@ -54,7 +56,7 @@ func simHash(folded []byte) uint64 {
 }
 
 // nextWord returns the first word of a text and the text after it, or nil if there is no word.
-func nextWord(text []byte) (word, behind []byte) {
+func nextWord(text []byte) (word, after []byte) {
 	start := -1
 	for i := 0; i < len(text); {
 		r, n := utf8.DecodeRune(text[i:])

@@ -3,6 +3,7 @@ package host
 import (
 	"encoding/binary"
 	"errors"
+	"slices"
 	"time"
 
 	"ticketing/domain"
@@ -11,7 +12,7 @@ import (
 // The tags of recorded reads. A decision stores everything that a rule read besides the item, in order, so that it can
 // be replayed. Each entry is a tag byte, followed by the data described here.
 const (
-	readSum   = 1
+	readSum   = 1 // counter_add: the sum as a varint
 	readValue = 2 // kv_get: the length plus one as a uvarint (0 if absent), then the value
 	readFull  = 3 // a write was refused because the state was full; no data
 	readPut   = 4 // a successful kv_put; no data; see recordStateFull
@@ -60,6 +61,23 @@ func (c *call) recordedInput(compute func() int64) (n int64) {
 	c.reads = binary.AppendVarint(append(c.reads, readInput), n)
 	c.finishRead()
 	return n
+}
+
+// finishRead runs after each entry is appended to c.reads. It aborts the call if the entries have grown too large to
+// store with a decision.
+func (c *call) finishRead() {
+	c.unrecordedPuts = 0
+	if len(c.reads) > maxReads {
+		c.abort(failedReads)
+	}
+}
+
+// copyReads returns a copy of the call's recorded reads, or nil if there are none.
+func (c *call) copyReads() []byte {
+	if len(c.reads) == 0 {
+		return nil
+	}
+	return slices.Clone(c.reads)
 }
 
 // errReads means that a replayed rule did not repeat its recorded reads.

@@ -63,151 +63,152 @@ func (s *usageTotals) add(o usageTotals) {
 }
 
 // publish makes the judge's latest counts visible to other goroutines.
-func (l *usagePublisher) publish() {
-	if len(l.dirty) == 0 {
+func (p *usagePublisher) publish() {
+	if len(p.dirty) == 0 {
 		return
 	}
-	l.mu.Lock()
-	for _, t := range l.dirty {
-		t.published = t.totals
+	p.mu.Lock()
+	for _, c := range p.dirty {
+		c.published = c.totals
 	}
-	l.mu.Unlock()
-	l.dirty = l.dirty[:0]
+	p.mu.Unlock()
+	p.dirty = p.dirty[:0]
 }
 
 // publishedTotals returns the totals as last published. Any goroutine may call it.
-func (t *usageCounter) publishedTotals() usageTotals {
-	t.publisher.mu.Lock()
-	defer t.publisher.mu.Unlock()
-	return t.published
+func (c *usageCounter) publishedTotals() usageTotals {
+	c.publisher.mu.Lock()
+	defer c.publisher.mu.Unlock()
+	return c.published
 }
 
 // totals adds up the usage of closed judges and the published usage of open ones. held: usageTracker.mu
 func (a *account) totals() usageTotals {
 	all := a.closed
-	for t := range a.open {
-		all.add(t.publishedTotals())
+	for c := range a.open {
+		all.add(c.publishedTotals())
 	}
 	return all
 }
 
 // openCounter returns a counter for one runner, and creates its account if necessary. For generation 0, which marks a
 // trial, the counter ignores everything.
-func (b *usageTracker) openCounter(rule *domain.Rule, s versionRole, generation uint64, l *usagePublisher) *usageCounter {
-	t := &usageCounter{tracker: b, publisher: l}
-	if s.loaded == nil || generation == 0 {
-		return t
+func (u *usageTracker) openCounter(rule *domain.Rule, s versionRole, generation uint64,
+	p *usagePublisher) *usageCounter {
+	c := &usageCounter{tracker: u, publisher: p}
+	if generation == 0 {
+		return c
 	}
 
-	b.mu.Lock()
-	defer b.mu.Unlock()
+	u.mu.Lock()
+	defer u.mu.Unlock()
 	key := accountKey{rule.Name, s.role, s.loaded.key.digest, s.loaded.key.config}
-	a := b.accounts[key]
+	a := u.accounts[key]
 	if a == nil {
-		b.evictIfFull()
-		a = &account{key: key, version: s.version, since: b.host.opts.Now(), open: map[*usageCounter]struct{}{}}
-		b.accounts[key] = a
+		u.evictIfFull()
+		a = &account{key: key, version: s.version, since: u.host.opts.Now(), open: map[*usageCounter]struct{}{}}
+		u.accounts[key] = a
 	}
 
-	a.open[t] = struct{}{}
-	t.account = a
-	return t
+	a.open[c] = struct{}{}
+	c.account = a
+	return c
 }
 
 // evictIfFull deletes the oldest account that no judge uses, if there are maxAccounts or more. held: mu
-func (b *usageTracker) evictIfFull() {
-	if len(b.accounts) < maxAccounts {
+func (u *usageTracker) evictIfFull() {
+	if len(u.accounts) < maxAccounts {
 		return
 	}
 	var oldest *account
-	for _, a := range b.accounts {
+	for _, a := range u.accounts {
 		if len(a.open) == 0 && (oldest == nil || a.since.Before(oldest.since)) {
 			oldest = a
 		}
 	}
 	if oldest != nil {
-		delete(b.accounts, oldest.key)
+		delete(u.accounts, oldest.key)
 	}
 }
 
 // closeCounter detaches a counter from its account, which keeps the totals. Closing it again has no effect.
-func (b *usageTracker) closeCounter(t *usageCounter) {
-	if t.account == nil {
+func (u *usageTracker) closeCounter(c *usageCounter) {
+	if c.account == nil {
 		return
 	}
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	if _, ok := t.account.open[t]; ok {
-		t.account.closed.add(t.totals)
-		delete(t.account.open, t)
+	u.mu.Lock()
+	defer u.mu.Unlock()
+	if _, ok := c.account.open[c]; ok {
+		c.account.closed.add(c.totals)
+		delete(c.account.open, c)
 	}
 }
 
 // recordCall counts one outcome. It reports a failure to the circuit breaker, unless the host caused it.
-func (t *usageCounter) recordCall(o *domain.RuleOutcome, nanos int64, author domain.ID) {
-	if t.account == nil {
+func (c *usageCounter) recordCall(o *domain.RuleOutcome, nanos int64, author domain.ID) {
+	if c.account == nil {
 		return
 	}
 
-	t.totals.calls++
-	t.totals.fuel += o.Fuel
-	t.totals.nanos += uint64(max(nanos, 0))
-	t.publisher.dirty = append(t.publisher.dirty, t)
+	c.totals.calls++
+	c.totals.fuel += o.Fuel
+	c.totals.nanos += uint64(max(nanos, 0))
+	c.publisher.dirty = append(c.publisher.dirty, c)
 	if o.Failure == "" {
 		return
 	}
 
-	t.totals.failed++
+	c.totals.failed++
 	if o.Failure != failedHost {
-		t.publisher.publish()
-		t.tracker.reportFailure(t.account, o.Failure, author)
+		c.publisher.publish()
+		c.tracker.reportFailure(c.account, o.Failure, author)
 	}
 }
 
 // recordStart counts the fuel used to start an instance. Outcomes exclude that fuel, because a replay starts an
 // instance for every item and must report the same amount.
-func (t *usageCounter) recordStart(fuel uint64) {
-	if t.account != nil {
-		t.totals.fuel += fuel
+func (c *usageCounter) recordStart(fuel uint64) {
+	if c.account != nil {
+		c.totals.fuel += fuel
 	}
 }
 
 // recordMemoryLeak tells the circuit breaker that an instance filled its memory within a few calls. The verdicts of
 // those calls stand, and they do not count as failed in the usage.
-func (t *usageCounter) recordMemoryLeak(author domain.ID) {
-	if t.account != nil {
-		t.publisher.publish()
-		t.tracker.reportFailure(t.account, failedMemory, author)
+func (c *usageCounter) recordMemoryLeak(author domain.ID) {
+	if c.account != nil {
+		c.publisher.publish()
+		c.tracker.reportFailure(c.account, failedMemory, author)
 	}
 }
 
 // reportFailure passes a failure to the account's circuit breaker, and calls Options.Tripped if it trips. Callers
 // publish their counts first, because the breaker needs the current number of calls.
-func (b *usageTracker) reportFailure(a *account, cause string, author domain.ID) {
-	b.mu.Lock()
-	trips := a.breaker.recordFailure(failure{author, b.host.opts.Now(), a.totals().calls})
-	b.mu.Unlock()
+func (u *usageTracker) reportFailure(a *account, cause string, author domain.ID) {
+	u.mu.Lock()
+	trips := a.breaker.recordFailure(failure{author, u.host.opts.Now(), a.totals().calls})
+	u.mu.Unlock()
 	if trips {
-		b.host.opts.Log.Warn("a rule fails too often", "rule", a.key.rule, "digest", a.key.digest, "role", a.key.role,
+		u.host.opts.Log.Warn("a rule fails too often", "rule", a.key.rule, "digest", a.key.digest, "role", a.key.role,
 			"cause", cause)
-		b.host.opts.Tripped(domain.RuleTrip{Rule: a.key.rule, Digest: a.key.digest, Cause: cause, Role: a.key.role,
+		u.host.opts.Tripped(domain.RuleTrip{Rule: a.key.rule, Digest: a.key.digest, Cause: cause, Role: a.key.role,
 			Config: a.key.config})
 	}
 }
 
 // Usage implements domain.RuleConsole.
 func (h *Host) Usage() []domain.RuleUsage {
-	b := h.usage
+	u := h.usage
 	now := h.opts.Now()
-	b.mu.Lock()
-	defer b.mu.Unlock()
+	u.mu.Lock()
+	defer u.mu.Unlock()
 	type cost struct {
 		usageTotals
 		version string
 		since   time.Time
 	}
 	costs := map[accountKey]cost{} // summed over each version's configurations
-	for key, a := range b.accounts {
+	for key, a := range u.accounts {
 		key.config = domain.Digest{}
 		c, ok := costs[key]
 		if !ok || a.since.Before(c.since) {
@@ -220,15 +221,15 @@ func (h *Host) Usage() []domain.RuleUsage {
 
 	all := make([]domain.RuleUsage, 0, len(costs))
 	for key, c := range costs {
-		u := domain.RuleUsage{
+		usage := domain.RuleUsage{
 			Node: h.opts.Node, Rule: key.rule, Version: c.version, Digest: key.digest, Role: key.role,
 			Calls: c.calls, Failed: c.failed, Fuel: c.fuel, Micros: c.nanos / 1_000,
 			Since: c.since.UTC().Truncate(time.Millisecond),
 		}
 		if age := now.Sub(c.since); age > 0 {
-			u.Share = float64(c.nanos) / float64(age)
+			usage.Share = float64(c.nanos) / float64(age)
 		}
-		all = append(all, u)
+		all = append(all, usage)
 	}
 
 	slices.SortFunc(all, func(a, b domain.RuleUsage) int {

@@ -23,7 +23,7 @@ type itemView struct {
 	extended bool   // a rule declares a field outside abi.AllFields
 	language string // the detected one, if detected is set
 	detected bool
-	// The outcomes that the present rule can read: from outside the judge, and from the judge's earlier rules.
+	// The outcomes that the current rule can read: from outside the judge, and from the judge's earlier rules.
 	supplied, earlier []domain.RuleOutcome
 
 	version words.Version
@@ -80,10 +80,13 @@ const (
 )
 
 // setVersion selects the version of text matching. Call it before the first item.
-func (v *itemView) setVersion(by words.Version) {
-	v.version, v.folder, v.stable, v.skeletons.Version = by, words.NewFolder(by), words.NewFolder(words.V2), by
+func (v *itemView) setVersion(version words.Version) {
+	v.version = version
+	v.folder = words.NewFolder(version)
+	v.stable = words.NewFolder(words.V2)
+	v.skeletons.Version = version
 	for i := range v.disguised {
-		v.disguised[i].disguise.Version = by
+		v.disguised[i].disguise.Version = version
 	}
 }
 
@@ -91,11 +94,16 @@ func (v *itemView) setVersion(by words.Version) {
 func (v *itemView) setItem(item *domain.Item) {
 	var rev [4]byte
 	binary.LittleEndian.PutUint32(rev[:], item.Rev)
-	v.item, v.fields, v.seed = item, v.fields[:0], domain.Hash64(item.ID[:], rev[:])
+	v.item = item
+	v.fields = v.fields[:0]
+	v.seed = domain.Hash64(item.ID[:], rev[:])
 	clear(v.index[:])
 	for i := range v.folded {
 		f := &v.folded[i]
-		f.state, f.text.Text, f.stable, f.origins = foldUnknown, f.text.Text[:0], f.stable[:0], f.origins[:0]
+		f.state = foldUnknown
+		f.text.Text = f.text.Text[:0]
+		f.stable = f.stable[:0]
+		f.origins = f.origins[:0]
 	}
 
 	for i := range v.frames {

@@ -30,11 +30,16 @@ func wasiFuncs() map[string]importFunc {
 	}
 
 	done := func(_ *call, _ api.Memory, stack []uint64) { stack[0] = wasiOK }
-	funcs["args_get"], funcs["environ_get"], funcs["sched_yield"] = done, done, done
-	funcs["args_sizes_get"], funcs["environ_sizes_get"] = wasiEmptySizes, wasiEmptySizes
-	funcs["clock_res_get"], funcs["clock_time_get"] = wasiClockRes, wasiClock
+	funcs["args_get"] = done
+	funcs["environ_get"] = done
+	funcs["sched_yield"] = done
+	funcs["args_sizes_get"] = wasiEmptySizes
+	funcs["environ_sizes_get"] = wasiEmptySizes
+	funcs["clock_res_get"] = wasiClockRes
+	funcs["clock_time_get"] = wasiClock
 	funcs["random_get"] = wasiRandom
-	funcs["fd_write"], funcs["fd_fdstat_get"] = wasiWrite, wasiStat
+	funcs["fd_write"] = wasiWrite
+	funcs["fd_fdstat_get"] = wasiStat
 	funcs["poll_oneoff"] = wasiPoll
 	funcs[abi.WASIExit] = func(c *call, _ api.Memory, stack []uint64) {
 		c.abort("exit " + strconv.Itoa(int(int32(stack[0]))))

@@ -34,7 +34,7 @@ type upgradingJudge struct {
 	retryAt time.Time
 }
 
-// withUpgrades returns j, wrapped if a cluster upgrade would outdate it.
+// withUpgrades returns j, wrapped in an upgradingJudge unless it has the newest version of text matching.
 func withUpgrades(j *judge, set domain.RuleSet) domain.Judge {
 	if j.view.version == words.Newest {
 		return j
@@ -60,7 +60,8 @@ func (u *upgradingJudge) reload(v words.Version) {
 	next, err := u.host.open(ctx, u.set, v, u.judge)
 	if err != nil {
 		u.retryAt = u.host.opts.Now().Add(reloadRetry)
-		u.host.opts.Log.Warn("failed to reload the rules after the cluster upgrade; they still use the old word matching", "err", err)
+		u.host.opts.Log.Warn("failed to reload the rules after the cluster upgrade; they still use the old word matching",
+			"err", err)
 		return
 	}
 	u.judge.Close()

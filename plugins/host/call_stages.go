@@ -1,0 +1,247 @@
+package host
+
+import (
+	"math"
+	"strconv"
+	"time"
+
+	"ticketing/domain"
+	"ticketing/plugins/abi"
+)
+
+// run evaluates the current item with the runner's version. It overwrites *o, and returns the reads that a replay
+// needs. Every evaluation goes through run: those of active, canary, fallback and shadow versions, of replays, and of
+// tests.
+//
+// These are the stages of a call, each with the reason for its position:
+//
+//  1. prefilter skips the guest if it cannot match. It comes first, so that a skipped item needs no instance.
+//  2. ensureInstance starts an instance if there is none. It precedes beginCall, so that a start uses none of the
+//     call's fuel or time, and a replay on a fresh instance reports the same fuel.
+//  3. beginCall clears the previous output, and marks the rule state before the guest can write to it.
+//  4. invokeGuest calls tk_eval under the fuel limit and the deadline, and validates the verdict.
+//  5. endCall rolls back the writes of a failed call, before a retry or a fallback can read them.
+//  6. recordOutcome copies out the verdict or failure, while the instance that holds the fuel counter is still open.
+//  7. retireIfUnusable closes an instance that failed or is leaking memory, so that it cannot affect the next item.
+//  8. recordUsage updates the statistics and the circuit breaker. It comes last, so that the time covers all stages,
+//     and a retried call counts once.
+//
+// Stages 2 to 5 are one attempt, which may be repeated after a missed deadline.
+func (r *versionRunner) run(ev *evaluation, state domain.RuleState, o *domain.RuleOutcome) (reads []byte) {
+	mayMatch, searchFuel := r.prefilter(&ev.view)
+	if !mayMatch {
+		r.recordSkipped(ev, searchFuel, o)
+		return nil
+	}
+
+	began := ev.now
+	verdict, failure := r.attemptWithRetry(ev, state, searchFuel)
+	reads = r.recordOutcome(ev, verdict, failure, o)
+	r.retireIfUnusable(ev, failure)
+	r.recordUsage(ev, began, o)
+	return reads
+}
+
+// attemptWithRetry returns the guest's verdict, or a non-empty failure.
+//
+// Deadlines use wall-clock time, so a busy machine can make a correct rule miss one. Such a call is retried once, on a
+// new instance and with the longest timeout that the server allows. After a slow item, the next one gets that timeout
+// at once, and no retry.
+func (r *versionRunner) attemptWithRetry(ev *evaluation, state domain.RuleState,
+	searchFuel int) (verdict abi.Verdict, failure string) {
+	timeout := callTimeout(&r.call.limits)
+	longest := max(timeout, callTimeout(&r.host.opts.Most))
+	if r.lastWasSlow {
+		return r.attempt(ev, state, searchFuel, longest)
+	}
+
+	verdict, failure = r.attempt(ev, state, searchFuel, timeout)
+	if failure != failedDeadline {
+		return verdict, failure
+	}
+
+	r.closeInstance()
+	ev.readClock()
+	return r.attempt(ev, state, searchFuel, longest)
+}
+
+// attempt calls the guest once. A panic in the host or in the rule state becomes the failure failedHost, so that the
+// item still gets a decision and the node keeps running.
+func (r *versionRunner) attempt(ev *evaluation, state domain.RuleState, searchFuel int,
+	timeout time.Duration) (verdict abi.Verdict, failure string) {
+	defer func() {
+		if p := recover(); p != nil {
+			r.host.opts.Log.Error("host panicked during a rule call", "rule", r.baseOutcome.Rule, "panic", p)
+			verdict = abi.Verdict{}
+			failure = failedHost
+		}
+	}()
+
+	if err := r.ensureInstance(ev); err != nil {
+		r.host.opts.Log.Debug("rule failed to start", "rule", r.baseOutcome.Rule, "err", err)
+		return abi.Verdict{}, failedStart
+	}
+
+	r.beginCall(ev, state, searchFuel)
+	verdict, failure = r.invokeGuest(ev, searchFuel, timeout)
+	r.endCall(failure)
+	return verdict, failure
+}
+
+// ensureInstance starts an instance if the runner has none. The fuel for a successful start counts toward the version's
+// usage and the item's RestartFuel.
+func (r *versionRunner) ensureInstance(ev *evaluation) error {
+	if r.instance != nil {
+		return nil
+	}
+	if err := r.startInstance(&ev.view); err != nil {
+		return err
+	}
+
+	fuel := r.call.fuelUsed()
+	r.usage.recordStart(fuel)
+	ev.restartFuel += fuel
+	ev.readClock() // the call's timeout starts now
+	return nil
+}
+
+// beginCall prepares the call for the current item. If the prefilter has charged searchFuel, the guest may search the
+// same fields again without paying twice.
+func (r *versionRunner) beginCall(ev *evaluation, state domain.RuleState, searchFuel int) {
+	r.call.begin(&ev.view, state)
+	if searchFuel == 0 {
+		return
+	}
+
+	for i, id := range wordFields {
+		r.call.scanPaid[i] = r.loaded.version.matchIn.Has(id)
+	}
+}
+
+// invokeGuest copies the item into the guest's input buffer, and calls tk_eval with the rule's fuel limit minus
+// searchFuel. It returns a valid verdict, or a non-empty failure.
+func (r *versionRunner) invokeGuest(ev *evaluation, searchFuel int,
+	timeout time.Duration) (verdict abi.Verdict, failure string) {
+	in := r.instance
+	frame := ev.view.encodeFrame(r.frameIndex)
+	if !in.memory.Write(in.buffer, frame) {
+		return abi.Verdict{}, "bad pointer"
+	}
+
+	r.call.budget.reset(r.call.limits.Fuel, searchFuel, ev.now, timeout)
+	in.stack[0] = uint64(in.buffer)
+	in.stack[1] = uint64(len(frame))
+	if err := in.eval.CallWithStack(in.ctx, in.stack[:]); err != nil {
+		return abi.Verdict{}, r.call.classifyFailure(err, in.memoryNearlyFull(r.loaded))
+	}
+
+	// Metered code does not check its fuel after every charge, so a guest can return with an overdraft.
+	if r.call.outOfFuel() {
+		return abi.Verdict{}, failedFuel
+	}
+
+	verdict, err := abi.UnpackVerdict(in.stack[0])
+	switch {
+	case err != nil:
+		return abi.Verdict{}, "bad output: " + err.Error()
+	case verdict.Status == abi.StatusError:
+		return abi.Verdict{}, "guest error " + strconv.FormatUint(uint64(verdict.Code), 10)
+	}
+	return verdict, ""
+}
+
+// endCall rolls back the call's writes to the rule state if it failed, and logs any unfinished line of output.
+func (r *versionRunner) endCall(failure string) {
+	c := r.call
+	if failure != "" && c.state != nil {
+		c.state.Rewind(c.stateMark)
+	}
+	c.flushLine()
+}
+
+// recordOutcome overwrites *o with the result of the last attempt, and returns a copy of its reads. A failure is
+// logged, and gets the action of the rule's failure policy in place of the guest's output.
+func (r *versionRunner) recordOutcome(ev *evaluation, verdict abi.Verdict, failure string,
+	o *domain.RuleOutcome) (reads []byte) {
+	c := r.call
+	reads = c.copyReads()
+	*o = r.baseOutcome
+	o.Fuel = min(c.fuelUsed(), c.limits.Fuel)
+
+	if failure != "" {
+		o.Failure = failure
+		o.Action = r.onFailure.Action()
+		r.instance.logScriptStop(c, failure)
+		r.host.opts.Log.Debug("rule failed", "rule", o.Rule, "version", o.Version, "item", ev.view.item.ID,
+			"failure", failure)
+		return reads
+	}
+
+	o.Abstain = verdict.Status == abi.StatusAbstain
+	o.Action = verdict.Action
+	o.Score = verdict.Score
+	o.Severe = verdict.Severity
+	o.Code = verdict.Code
+	o.Labels = c.labels
+	o.LabelScores = c.scores
+	o.Detail = c.detail
+	o.Review = c.review
+	o.Matches = c.matches
+	o.Exempts = c.exempts
+	return reads
+}
+
+// minCallsPerInstance is the number of calls that an instance should last. A version that fills its memory sooner is as
+// expensive as one that fails, because a start may use ten times the fuel of a call.
+const minCallsPerInstance = 10
+
+// retireIfUnusable closes the instance after a failure, which may have left its memory inconsistent, or if its memory
+// has grown close to the limit. The next call starts a new one.
+func (r *versionRunner) retireIfUnusable(ev *evaluation, failure string) {
+	if failure != "" {
+		r.closeInstance()
+		return
+	}
+
+	in := r.instance
+	in.served++
+	leaking := in.memoryNearlyFull(r.loaded) && in.memory.Size() > in.initialMemory
+	if !leaking {
+		return
+	}
+
+	r.closeInstance()
+	if in.served < minCallsPerInstance {
+		r.usage.recordMemoryLeak(ev.view.item.Author.ID)
+	}
+}
+
+// recordUsage sets o.Micros to the time since began, notes whether that exceeded the rule's timeout, and counts the
+// call.
+func (r *versionRunner) recordUsage(ev *evaluation, began int64, o *domain.RuleOutcome) {
+	ev.readClock()
+	ev.timedSearches = ev.view.searches
+
+	elapsed := ev.now - began
+	o.Micros = roundToMicros(elapsed)
+	r.lastWasSlow = elapsed > int64(callTimeout(&r.call.limits))
+	r.usage.recordCall(o, elapsed, ev.view.item.Author.ID)
+}
+
+// recordSkipped replaces stages 2 to 8 when the prefilter skips the guest. It overwrites *o with an outcome that has no
+// action and costs searchFuel. To save a clock reading, the time is 0 if the search results were already cached.
+func (r *versionRunner) recordSkipped(ev *evaluation, searchFuel int, o *domain.RuleOutcome) {
+	*o = r.baseOutcome
+	o.Fuel = min(uint64(searchFuel), r.call.limits.Fuel)
+
+	began := ev.now
+	if ev.timedSearches != ev.view.searches {
+		ev.readClock()
+		ev.timedSearches = ev.view.searches
+		o.Micros = roundToMicros(ev.now - began)
+	}
+	r.usage.recordCall(o, ev.now-began, ev.view.item.Author.ID)
+}
+
+// roundToMicros converts nanoseconds to the nearest number of microseconds that a uint32 can hold.
+func roundToMicros(ns int64) uint32 { return uint32(min(max(ns+500, 0)/1_000, math.MaxUint32)) }

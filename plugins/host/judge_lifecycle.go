@@ -1,0 +1,135 @@
+package host
+
+import (
+	"context"
+	"iter"
+	"slices"
+
+	"ticketing/domain"
+	"ticketing/internal/text/words"
+)
+
+// newJudge returns a judge whose instances are ready to run. predecessor is the judge that it replaces, or nil. On
+// success, the judge owns the references in versions.
+func newJudge(h *Host, set domain.RuleSet, versions []ruleVersions, v words.Version,
+	predecessor *judge) (*judge, error) {
+	j := &judge{evaluation: evaluation{host: h}, versions: versions}
+	j.view.setVersion(v)
+	j.view.matcher = h.matcherFor(versions)
+
+	for i := range set.Rules {
+		if set.Rules[i].Idle() || canOmit(versions, i) {
+			continue
+		}
+		if err := j.addRule(&set, i, predecessor); err != nil {
+			j.closeRunners()
+			return nil, ruleError(&set.Rules[i], err)
+		}
+	}
+
+	j.runReadersLast()
+	return j, nil
+}
+
+// addRule appends the set's i-th rule, with a runner for each of its versions. Each runner reuses an instance if it
+// can, and otherwise starts one. A trial (generation 0) always starts its own.
+func (j *judge) addRule(set *domain.RuleSet, i int, predecessor *judge) error {
+	j.rules = append(j.rules, judgeRule{rule: set.Rules[i], position: i})
+	r := &j.rules[len(j.rules)-1]
+	for kind := range numKinds {
+		r.appliesTo[kind] = r.rule.Applies(kind)
+	}
+
+	loaded := &j.versions[i]
+	slots := []struct {
+		runner **versionRunner
+		versionRole
+	}{
+		{&r.active, versionRole{roleActive, r.rule.Version, loaded.active}},
+		{&r.fallback, versionRole{roleActive, r.rule.PrevVersion, loaded.fallback}},
+		{&r.canary, versionRole{roleCanary, candidateVersion(r.rule.Canary), loaded.canary}},
+		{&r.shadow, versionRole{roleShadow, candidateVersion(r.rule.Shadow), loaded.shadow}},
+	}
+	for _, slot := range slots {
+		if slot.loaded == nil {
+			continue
+		}
+
+		usage := j.host.usage.openCounter(&r.rule, slot.versionRole, set.Generation, &j.usage)
+		runner := j.host.newRunner(&j.view, &r.rule, slot.versionRole, usage)
+		*slot.runner = runner
+		if runner == r.fallback {
+			continue // rarely needed, so it starts on first use
+		}
+
+		j.instanceKeys = append(j.instanceKeys, runner.instanceKey())
+		if set.Generation != 0 {
+			runner.reuseInstance(&j.view, predecessor)
+		}
+		if err := runner.startInstance(&j.view); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// canOmit reports whether the i-th rule needs no outcome: its active version has no conditions that could match, it has
+// no shadow or canary, and another rule can decide.
+func canOmit(versions []ruleVersions, i int) bool {
+	v := &versions[i]
+	empty := v.active != nil && v.active.config.idle
+	if !empty || v.shadow != nil || v.canary != nil {
+		return false
+	}
+	return slices.ContainsFunc(versions, func(other ruleVersions) bool {
+		return other.active != nil && !other.active.config.idle
+	})
+}
+
+// candidateVersion returns the version name of a canary or shadow, or "" if c is nil.
+func candidateVersion(c *domain.Candidate) string {
+	if c == nil {
+		return ""
+	}
+	return c.Version
+}
+
+// Next implements domain.Judge. The new judge takes over j's instances of unchanged rules. The caller still closes j.
+func (j *judge) Next(ctx context.Context, set domain.RuleSet) (domain.Judge, error) {
+	next, err := j.host.open(ctx, set, j.host.wordsVersion(), j)
+	if err != nil {
+		return nil, domain.Wrap("host.Next", err)
+	}
+	return withUpgrades(next, set), nil
+}
+
+// Close implements domain.Judge.
+func (j *judge) Close() {
+	j.host.replaceCurrentJudge(j, nil)
+	j.closeRunners()
+	j.host.release(j.versions)
+	j.versions = nil
+	j.rules = nil
+}
+
+// closeRunners closes every runner's instance and usage counter. It does not release the loaded versions.
+func (j *judge) closeRunners() {
+	for r := range j.runners() {
+		r.closeInstance()
+		j.host.usage.closeCounter(r.usage)
+	}
+}
+
+// runners iterates over the runners of all rules.
+func (j *judge) runners() iter.Seq[*versionRunner] {
+	return func(yield func(*versionRunner) bool) {
+		for i := range j.rules {
+			r := &j.rules[i]
+			for _, runner := range [...]*versionRunner{r.active, r.canary, r.fallback, r.shadow} {
+				if runner != nil && !yield(runner) {
+					return
+				}
+			}
+		}
+	}
+}
