@@ -42,7 +42,7 @@ func TestBulkIsPaidByLength(t *testing.T) {
 
 // The deadline is seen by a rule that calls imports, long before its slice is used up.
 func TestDeadlineBetweenImports(t *testing.T) {
-	short := limitsOf(time.Microsecond, 10*time.Second)
+	short := limitsOf(time.Microsecond, 0)
 	j := openIn(t, hostWith(t, host.Options{Usual: short, Most: short}, hosttest.Probe),
 		ruleSet(1, uploaded("probe", hosttest.Probe, "")))
 	if o := one(t, j, titled("calls", "x"), nil); o.Failure != "deadline" {

@@ -210,7 +210,7 @@ func TestLoopInStartFunction(t *testing.T) {
 		b.functions, b.start = []byte{3, 0, 1, 2}, []byte{2}
 		b.code = append(append([]byte{3}, b.code[1:]...), sized([]byte{0, 0x03, 0x40, 0x0c, 0, 0x0b, 0x0b})...)
 	})
-	limits := limitsOf(time.Second, 30*time.Millisecond)
+	limits := limitsOf(0, 30*time.Millisecond)
 	limits.InitFuel = 1e12
 	h := hostWith(t, host.Options{Usual: limits, Most: limits}, module)
 	if _, err := h.Check(module); err != nil {

@@ -235,7 +235,7 @@ func TestTheMeterChangesNothing(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			opts := endless(10 * time.Second)
+			opts := endless(0)
 			opts.Now = func() time.Time { return noon }
 			var hosts [3]*host.Host
 			for i, code := range [][]byte{metered, metered, gauged(s.module)} {

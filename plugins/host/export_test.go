@@ -1,12 +1,24 @@
 package host
 
 import (
+	"cmp"
 	"context"
 	"time"
 
 	"ticketing/domain"
 	"ticketing/plugins/meter"
 )
+
+// NewUntimed is New, except that the time limits that opts leaves unset last as long as a whole test run may. Deadlines
+// use wall-clock time, so the server's defaults would fail tests on a busy machine. Fuel still ends every call.
+func NewUntimed(source domain.ModuleSource, opts Options) *Host {
+	const ample = uint32(10 * time.Minute / time.Microsecond)
+	for _, l := range []*domain.RuleLimits{&opts.Usual, &opts.Most} {
+		l.WallMicros = cmp.Or(l.WallMicros, ample)
+		l.InitMicros = cmp.Or(l.InitMicros, ample)
+	}
+	return New(source, opts)
+}
 
 // Loaded returns how many versions are loaded.
 func (h *Host) Loaded() int {

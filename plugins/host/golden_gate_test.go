@@ -36,7 +36,7 @@ func (s *readSource) Module(ctx context.Context, d domain.Digest) ([]byte, error
 func starved(t testing.TB, now *time.Time, modules ...[]byte) (*host.Host, *readSource) {
 	t.Helper()
 	s := &readSource{Source: hosttest.NewSource(modules...)}
-	h := host.New(s, host.Options{Usual: domain.RuleLimits{Fuel: 1}, Now: func() time.Time { return *now }})
+	h := host.NewUntimed(s, host.Options{Usual: domain.RuleLimits{Fuel: 1}, Now: func() time.Time { return *now }})
 	t.Cleanup(h.Close)
 	return h, s
 }
@@ -92,7 +92,7 @@ func TestGoldenTestsRunWhereARuleIsPrepared(t *testing.T) {
 func TestGoldenTestsRunOnce(t *testing.T) {
 	module := tested(t, "ask")
 	s := &readSource{Source: hosttest.NewSource(module)}
-	h := host.New(s, host.Options{})
+	h := host.NewUntimed(s, host.Options{})
 	t.Cleanup(h.Close)
 	if faults, err := h.Probe(t.Context(), domain.DigestOf(module)); err != nil || len(faults) > 0 {
 		t.Fatalf("%+v, %v", faults, err)

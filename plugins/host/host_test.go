@@ -28,27 +28,21 @@ func ruleSet(generation uint64, rules ...domain.Rule) domain.RuleSet {
 
 // newHost returns a host whose rules have plenty of time: the machine may be busy, and most tests are not about time.
 func newHost(t testing.TB, modules ...[]byte) *host.Host {
-	return hurried(t, 10*time.Second, modules...)
+	return hostWith(t, host.Options{}, modules...)
 }
 
-// hurried returns a host whose rules have the given time per call.
-func hurried(t testing.TB, eval time.Duration, modules ...[]byte) *host.Host {
-	t.Helper()
-	return hostWith(t, host.Options{Usual: limitsOf(eval, 10*time.Second),
-		Most: limitsOf(max(eval, 10*time.Second), 10*time.Second)}, modules...)
-}
-
+// hostWith returns a host with no deadlines except those in opts. Only tests of deadlines should set any.
 func hostWith(t testing.TB, opts host.Options, modules ...[]byte) *host.Host {
 	t.Helper()
 	if _, ok := t.(*testing.T); ok { // a benchmark pays for what it compiles
 		opts.CodeCache = sharedCode
 	}
-	h := host.New(hosttest.NewSource(modules...), opts)
+	h := host.NewUntimed(hosttest.NewSource(modules...), opts)
 	t.Cleanup(h.Close)
 	return h
 }
 
-// limitsOf bounds the time of a call and of a start.
+// limitsOf bounds the time of a call and of a start. Zero leaves a limit unset.
 func limitsOf(eval, start time.Duration) domain.RuleLimits {
 	return domain.RuleLimits{WallMicros: uint32(eval.Microseconds()), InitMicros: uint32(start.Microseconds())}
 }

@@ -131,7 +131,7 @@ func (m hostile) meets(t *testing.T) (end, reads string) {
 	opts := endless(30 * time.Millisecond)
 	opts.Usual.InitMicros, opts.Most.InitMicros = 30_000, 30_000
 	if !m.late {
-		opts = host.Options{Usual: limitsOf(10*time.Second, 10*time.Second), Most: limitsOf(10*time.Second, 10*time.Second)}
+		opts = host.Options{}
 	}
 	var trips []domain.RuleTrip
 	opts.Tripped = func(trip domain.RuleTrip) { trips = append(trips, trip) }

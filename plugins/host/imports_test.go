@@ -165,8 +165,7 @@ func TestDisguisedWords(t *testing.T) {
 
 func TestLogGoesToTheLogger(t *testing.T) {
 	var out bytes.Buffer
-	h := host.New(hosttest.NewSource(hosttest.Probe), host.Options{
-		Usual: limitsOf(10*time.Second, 10*time.Second), Most: limitsOf(10*time.Second, 10*time.Second),
+	h := host.NewUntimed(hosttest.NewSource(hosttest.Probe), host.Options{
 		Log: slog.New(slog.NewTextHandler(&out, &slog.HandlerOptions{Level: slog.LevelDebug})),
 	})
 	t.Cleanup(h.Close)

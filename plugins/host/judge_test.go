@@ -149,7 +149,7 @@ func TestLabelScores(t *testing.T) {
 
 // endless is limits under which fuel does not run out before the time.
 func endless(eval time.Duration) host.Options {
-	l := limitsOf(eval, 10*time.Second)
+	l := limitsOf(eval, 0)
 	l.Fuel, l.InitFuel = 1e12, 1e12
 	return host.Options{Usual: l, Most: l}
 }
@@ -172,10 +172,9 @@ func TestDeadline(t *testing.T) {
 // What ends within its fuel has not failed for want of time, of which a busy machine takes what it likes: here 1,000
 // calls of imports have a microsecond at first.
 func TestTimeIsNoFailure(t *testing.T) {
-	l := limitsOf(time.Minute, time.Minute)
 	rule := uploaded("probe", hosttest.Probe, "")
 	rule.Limits.WallMicros = 1
-	j := openIn(t, hostWith(t, host.Options{Usual: l, Most: l}, hosttest.Probe), ruleSet(1, rule))
+	j := openIn(t, newHost(t, hosttest.Probe), ruleSet(1, rule))
 	for range 3 {
 		if o := one(t, j, titled("calls", "x"), nil); o.Failure != "" {
 			t.Fatalf("%+v", o)

@@ -83,7 +83,7 @@ func TestWakingChangesNothing(t *testing.T) {
 		}
 	}
 	u := domain.RuleLimits{Fuel: 10}
-	h := host.New(hosttest.NewSource(module), host.Options{Usual: u})
+	h := host.NewUntimed(hosttest.NewSource(module), host.Options{Usual: u})
 	defer h.Close()
 	j = openIn(t, h, ruleSet(1, uploaded("some", module, `{"match": [["word"]]}`)))
 	if o := one(t, j, comment("a word of more than it may pay for"), nil); o.Failure != "fuel" || o.Fuel != 10 {

@@ -26,7 +26,7 @@ func (c *shortContext) Err() error {
 // A golden test of a thousand items ends with its context, with its first failure, and when the fuel
 // for all tests is used up.
 func TestGoldenTestsEnd(t *testing.T) {
-	h := New(hosttest.NewSource(), Options{})
+	h := NewUntimed(hosttest.NewSource(), Options{})
 	t.Cleanup(h.Close)
 	run := func(module []byte, ends int, left uint64) (f *domain.GoldenFault, ctx *shortContext, err error) {
 		v, err := h.buildVersion(t.Context(), versionKey{digest: domain.DigestOf(module)}, module)

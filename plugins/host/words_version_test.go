@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"strings"
 	"testing"
-	"time"
 
 	"ticketing/domain"
 	"ticketing/plugins/abi"
@@ -16,8 +15,7 @@ import (
 // hostAt returns a host in a cluster whose format the test can raise.
 func hostAt(t *testing.T, format *int, modules ...[]byte) *host.Host {
 	t.Helper()
-	patient := limitsOf(10*time.Second, 10*time.Second)
-	return hostWith(t, host.Options{Usual: patient, Most: patient, Format: func() int { return *format }}, modules...)
+	return hostWith(t, host.Options{Format: func() int { return *format }}, modules...)
 }
 
 // Until the upgrade, decisions are those that the previous release can replay. Then a running judge switches, and the
