@@ -145,8 +145,7 @@ func checkImports(m *meter.Module) error {
 		list, ok := known[i.Module]
 		if !ok {
 			return invalid("The module imports %q from %q; only functions from %q and %q may be imported.",
-				truncateName(i.Name),
-				truncateName(i.Module), abi.Module, abi.WASIModule)
+				truncateName(i.Name), truncateName(i.Module), abi.Module, abi.WASIModule)
 		}
 		at := slices.IndexFunc(list, func(s abi.Signature) bool { return s.Name == i.Name })
 		switch {

@@ -21,7 +21,7 @@ import (
 //  3. beginCall clears the previous output, and marks the rule state before the guest can write to it.
 //  4. invokeGuest calls tk_eval under the fuel limit and the deadline, and validates the verdict.
 //  5. endCall rolls back the writes of a failed call, before a retry or a fallback can read them.
-//  6. recordOutcome copies out the verdict or failure, while the instance that holds the fuel counter is still open.
+//  6. recordOutcome copies out the verdict or failure, while the instance is open to tell where a script stopped.
 //  7. retireIfUnusable closes an instance that failed or is leaking memory, so that it cannot affect the next item.
 //  8. recordUsage updates the statistics and the circuit breaker. It comes last, so that the time covers all stages,
 //     and a retried call counts once.

@@ -91,6 +91,7 @@ func (c *call) refill() {
 	if balance >= 0 {
 		return
 	}
+
 	slice := min(c.reserve, uint64(-balance)+meter.Slice)
 	c.reserve -= slice
 	c.granted += slice

@@ -18,9 +18,15 @@ const (
 // defaultLimits returns the defaults for Options.Usual.
 func defaultLimits() domain.RuleLimits {
 	return domain.RuleLimits{
-		Fuel: 10_000_000, MemoryPages: 16 << 20 / pageSize, WallMicros: 20_000, HostCalls: abi.MaxHostCalls,
-		CallDepth: 512,
-		KVBytes:   abi.MaxKey + abi.MaxValue, InitFuel: 100_000_000, InitMicros: 2_000_000, LogBytes: abi.MaxLog,
+		Fuel:        10_000_000,
+		MemoryPages: 16 << 20 / pageSize,
+		WallMicros:  20_000,
+		HostCalls:   abi.MaxHostCalls,
+		CallDepth:   512,
+		KVBytes:     abi.MaxKey + abi.MaxValue,
+		InitFuel:    100_000_000,
+		InitMicros:  2_000_000,
+		LogBytes:    abi.MaxLog,
 		OutputBytes: 64 << 10,
 	}
 }
@@ -28,9 +34,16 @@ func defaultLimits() domain.RuleLimits {
 // maxLimits returns the defaults for Options.Most.
 func maxLimits() domain.RuleLimits {
 	return domain.RuleLimits{
-		Fuel: 200_000_000, MemoryPages: 64 << 20 / pageSize, WallMicros: 500_000, HostCalls: 10 * abi.MaxHostCalls,
-		CallDepth: maxCallDepth, KVBytes: abi.MaxKey + abi.MaxValue, InitFuel: 1_000_000_000, InitMicros: 10_000_000,
-		LogBytes: 64 << 10, OutputBytes: 1 << 20,
+		Fuel:        200_000_000,
+		MemoryPages: 64 << 20 / pageSize,
+		WallMicros:  500_000,
+		HostCalls:   10 * abi.MaxHostCalls,
+		CallDepth:   maxCallDepth,
+		KVBytes:     abi.MaxKey + abi.MaxValue,
+		InitFuel:    1_000_000_000,
+		InitMicros:  10_000_000,
+		LogBytes:    64 << 10,
+		OutputBytes: 1 << 20,
 	}
 }
 

@@ -93,7 +93,7 @@ func leftmost(prog *syntax.Prog, text string) int {
 		if boundaries.Before(r) {
 			m.context ^= syntax.EmptyWordBoundary | syntax.EmptyNoWordBoundary
 		}
-		m.step = m.step + 1
+		m.step++
 		m.waiting = m.waiting[:0]
 		for _, t := range advanced {
 			m.follow(t.pc, t.start)
@@ -108,7 +108,7 @@ func leftmost(prog *syntax.Prog, text string) int {
 				advanced = append(advanced, thread{inst.Out, t.start})
 			}
 		}
-		at = at + n
+		at += n
 		before = r
 	}
 }

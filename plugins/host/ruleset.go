@@ -202,9 +202,15 @@ func (c *ruleCompiler) compile(config []byte) (err error) {
 // compileRule converts the i-th rule to the guest's form. An exemption names a rule of this set, or else a plugin.
 func (c *ruleCompiler) compileRule(i int) (_ guestRule, err error) {
 	r := &c.source[i]
-	g := guestRule{Number: i + 1, Name: c.internText(r.Name), Action: r.Action, Priority: r.Priority,
-		Note:    c.internText(r.Note),
-		Message: c.internText(r.Message), Label: c.internText(r.Label)}
+	g := guestRule{
+		Number:   i + 1,
+		Name:     c.internText(r.Name),
+		Action:   r.Action,
+		Priority: r.Priority,
+		Note:     c.internText(r.Note),
+		Message:  c.internText(r.Message),
+		Label:    c.internText(r.Label),
+	}
 	if g.Action == "" {
 		g.Action = conditions.Hold
 	}

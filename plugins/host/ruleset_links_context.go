@@ -29,7 +29,7 @@ var (
 	codeAfter       = regexp.MustCompile(`^(\(|\[[^\]]*\]($|[^(])| ?[-+!]?=)`) // a call, an index or an assignment
 	statementEnding = regexp.MustCompile(`^\)*;[ \t\r]*(\n|$)`)
 
-	// What stands between a label and its target in Markdown, and between a target and its label in HTML.
+	// The markup between a label and its target in Markdown, and between a target and its label in HTML.
 	markdownGap = regexp.MustCompile(`^[^\[\]\n]*\]\(<?(\w+://)?$`)
 	htmlGap     = regexp.MustCompile(`^"[^<>]*>[^<]*$`)
 )

@@ -57,8 +57,7 @@ func compileSchema(text json.RawMessage) (*schema, error) {
 	if wrong := new(jsonschema.SchemaValidationError); errors.As(err, &wrong) && errors.As(wrong.Err, &fault) {
 		fault = mostSpecificError(fault)
 		return nil, invalid("The manifest's config is not a valid JSON Schema: error at %s: %s.",
-			errorLocation(text, fault),
-			describeSchemaError(nil, fault))
+			errorLocation(text, fault), describeSchemaError(nil, fault))
 	} else if err != nil {
 		line, _, _ := strings.Cut(strings.ReplaceAll(err.Error(), "\n", " "), "\r")
 		return nil, invalid("The manifest's config is not a valid JSON Schema: %s.", line)

@@ -40,8 +40,8 @@ func checkSchemaSize(text []byte) error {
 			}
 			continue
 		}
-		values = values + 1
-		pointers = pointers + len(d.StackPointer())
+		values++
+		pointers += len(d.StackPointer())
 		if kind == '{' || kind == 't' || kind == 'f' {
 			subschemas++
 		}

@@ -60,9 +60,9 @@ func (e *compileCost) addFunction(index int, w *walker) {
 		e.worstTime = t
 		e.worstFunction = index
 	}
-	e.time = e.time + t
-	e.branches = e.branches + w.branches
-	e.accesses = e.accesses + w.accesses
+	e.time += t
+	e.branches += w.branches
+	e.accesses += w.accesses
 }
 
 // check returns an error message if the estimate exceeds the allowance for a module of size bytes, and otherwise "".
