@@ -60,6 +60,7 @@ type call struct {
 	pendingFuel int64  // the fixed cost of the current host call, until it is charged
 	outputBytes uint32 // labels and detail
 	logBytes    uint32
+	streamBytes int
 	stateBytes  int // written to the state
 
 	// State access; see state_reads.go.
@@ -106,6 +107,7 @@ func (c *call) begin(v *itemView, state domain.RuleState) {
 	c.hostCalls = 0
 	c.outputBytes = 0
 	c.logBytes = 0
+	c.streamBytes = 0
 	c.stateBytes = 0
 
 	c.reads = c.reads[:0]

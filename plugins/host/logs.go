@@ -106,9 +106,16 @@ func (r *logRateLimiter) allow(now int64) bool {
 	return r.lines <= maxLinesPerSecond
 }
 
+// maxStreamBytes is how much of a call's stdout and stderr the host reads. The rest is discarded. fd_write costs no fuel
+// per byte, so without this limit a guest could keep the host busy far beyond the call's deadline.
+const maxStreamBytes = 256 << 10
+
 // writeStream buffers the guest's output to stdout or stderr and logs each complete line, because runtimes write a line
 // in many pieces. Long lines are truncated, and a change of stream ends the line.
 func (c *call) writeStream(stream uint32, text []byte) {
+	text = text[:min(len(text), maxStreamBytes-c.streamBytes)]
+	c.streamBytes += len(text)
+
 	if stream != c.stream {
 		c.flushLine()
 		c.stream = stream
