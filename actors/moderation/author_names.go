@@ -23,9 +23,9 @@ type storedNames struct {
 
 func namesKey(author domain.ID) shard.Key { return shard.KeyOf(tableNames, author) }
 
-// nameOf returns the number of the author's name and email signals, and stores them if they are new. It is 0 if they
+// internAuthorName returns the number of the author's name and email signals, and stores them if they are new. It is 0 if they
 // may not be stored. The email signals are removed from the item.
-func nameOf(tx *shard.Tx, item *domain.Item) uint32 {
+func internAuthorName(tx *shard.Tx, item *domain.Item) uint32 {
 	a, email := &item.Author, takeEmail(item)
 	var n storedNames
 	tx.Get(namesKey(a.ID), &n)
@@ -53,15 +53,15 @@ func (n *storedNames) email(i int) (e domain.AuthorEmail) {
 	return e
 }
 
-// named puts the author's name back into evidence, and reports whether there is one.
-func named(v *shard.View, e *storedEvidence) bool {
+// restoreAuthorName puts the author's name back into evidence, and reports whether there is one.
+func restoreAuthorName(v *shard.View, e *storedEvidence) bool {
 	var n storedNames
 	v.Get(namesKey(e.Item.Author.ID), &n)
-	return n.name(e)
+	return n.restoreName(e)
 }
 
-// name is [named] with the author's names already loaded.
-func (n *storedNames) name(e *storedEvidence) bool {
+// restoreName is [named] with the author's names already loaded.
+func (n *storedNames) restoreName(e *storedEvidence) bool {
 	if e.Outside != nil {
 		e.Item.ExternalAuthor = e.Outside.Writer
 	}

@@ -82,7 +82,7 @@ func TestNoFingerprintFilterBeforeFormat8(t *testing.T) {
 	author := new(outsideText("1", true)).Text.Author().ID
 	for _, format := range []int{domain.Format7, domain.Format8} {
 		w.format.Store(int64(format))
-		run(func(m *memory) {
+		run(func(m *ruleState) {
 			possible := mayBeFingerprinted(m.tx, author)
 			built := m.tx.Has(markerKey(rowFingerprinted, author))
 			if want := format == domain.Format8; built != want || possible == want {

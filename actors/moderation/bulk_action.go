@@ -218,7 +218,7 @@ func (c Client) BulkActions(ctx context.Context, space string) ([]domain.BulkAct
 
 // ActiveBulkActions lists the bulk actions that are running or being undone.
 func (c Client) ActiveBulkActions(ctx context.Context) ([]domain.ID, error) {
-	return aside[[]domain.ID](ctx, c, 0, opActiveBulks, &struct{}{})
+	return queryConcurrently[[]domain.ID](ctx, c, 0, opActiveBulks, &struct{}{})
 }
 
 // HeadsAt returns the position of a running action's scan at a cursor.
@@ -235,7 +235,7 @@ func (c Client) AdvanceBulkAction(ctx context.Context, j *BulkJob, to BulkCursor
 	step := &bulkProgress{Action: j.Action.ID, State: j.Action.State, From: j.Cursor, To: to,
 		ListFailure: j.Action.ListFailure}
 	for i := range c.sys.Shards(Name) {
-		q := &bulkBuckets{Action: j.Action.ID, First: c.first(i)}
+		q := &bulkBuckets{Action: j.Action.ID, First: c.firstSlot(i)}
 		n, err := system.Query[domain.BulkCounts](ctx, c.sys, Name, q.First, opBulkCounts, q)
 		if err != nil {
 			return err

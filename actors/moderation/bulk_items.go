@@ -84,8 +84,8 @@ func applyBulk(tx *shard.Tx, c *bulkItems) (int, error) {
 			continue
 		}
 		d := bulkDecision(tx, a, last, &e.Item)
-		if enter(tx, &d) {
-			announce(tx, domain.Moderated{Decision: d, Text: e.brief(), BulkAction: a.ID})
+		if appendHumanDecision(tx, &d) {
+			announce(tx, domain.Moderated{Decision: d, Text: e.externalSummary(), BulkAction: a.ID})
 			liftUnfoundedSanctions(tx, d.Author, d.Space)
 			tx.Put(row, true)
 			n.Changed++
@@ -242,11 +242,11 @@ func revertBulkItem(tx *shard.Tx, action, first domain.ID, e *storedEvidence) bo
 	}
 
 	tx.Delete(keyOf(&own[i]))
-	tx.Delete(personKey(own[i].ID))
+	tx.Delete(humanDecisionKey(own[i].ID))
 	if i == len(own)-1 {
 		before := own[i-1]
 		before.Ticket, before.At, before.Post = action, tx.At(), e.Item.Post
-		announce(tx, domain.Moderated{Decision: before, Undone: true, Text: e.brief(), BulkAction: action})
+		announce(tx, domain.Moderated{Decision: before, Undone: true, Text: e.externalSummary(), BulkAction: action})
 		removeUnderOtherBan(tx, &before)
 	}
 	return true

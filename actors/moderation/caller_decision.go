@@ -63,7 +63,7 @@ func (s *service) overrule(tx *shard.Tx, c *callerDecisionCommand, it *domain.Ex
 	if it.Decisions[0].InTrial() && !reports.Open {
 		d.SetReason(tx.Format(), domain.ReasonOther, c.Reason)
 		d.Policy = c.Policy
-		enter(tx, d)
+		appendHumanDecision(tx, d)
 		return d
 	}
 
@@ -71,15 +71,15 @@ func (s *service) overrule(tx *shard.Tx, c *callerDecisionCommand, it *domain.Ex
 	if d.Status == domain.Rejected {
 		reject(tx, d, &domain.Ticket{Note: c.Reason, DecidedPolicy: c.Policy}, "")
 	}
-	enter(tx, d)
+	appendHumanDecision(tx, d)
 	leaveRaids(tx, []domain.Decision{*last}, d.Rev+1)
 	announce(tx, domain.Moderated{Decision: *d, Text: it.Text.Brief(),
 		Removal: &domain.Removal{By: domain.Author{ID: c.By.ID, Name: c.By.Name}, Ticket: d.Ticket, Reason: c.Reason,
 			Policy: c.Policy}})
 	liftUnfoundedSanctions(tx, d.Author, d.Space)
-	s.strikeAdded(tx, d)
+	s.enforceStrikeThresholds(tx, d)
 	s.sampleHuman(tx, d)
-	settle(tx, d.Author, d.Subject)
+	holdEditsAfterRemoval(tx, d.Author, d.Subject)
 	return d
 }
 

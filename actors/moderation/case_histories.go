@@ -55,7 +55,7 @@ func reviews(v *shard.View, q *reviewQuery) (p reviewPage, err error) {
 		}
 		var key shard.Key
 		var d, first domain.Decision
-		if v.Get(personKey(id), &key) && v.Get(key, &d) && d.HumanLabel() &&
+		if v.Get(humanDecisionKey(id), &key) && v.Get(key, &d) && d.HumanLabel() &&
 			v.Get(decisionKey(d.Author, d.Subject, d.Rev, 0), &first) {
 			p.Reviews = append(p.Reviews, Review{first.ID, d.Space, d.At})
 		}
@@ -84,10 +84,10 @@ type ReviewFilter struct {
 // Reviews returns the newest reviews. It calls pause between pages, and stops at its error.
 func (c Client) Reviews(ctx context.Context, f ReviewFilter, pause func() error) (all []Review, _ error) {
 	for i := range c.sys.Shards(Name) {
-		q := reviewQuery{logQuery{First: c.first(i), End: c.first(i + 1), Before: idAfter(f.Until)}, f.Since}
+		q := reviewQuery{logQuery{First: c.firstSlot(i), End: c.firstSlot(i + 1), Before: idAfter(f.Until)}, f.Since}
 		enough := len(all) + f.Limit
 		for n := 0; n < maxReviewScan && len(all) < enough && !q.Range.Before.IsZero(); n += logKeys {
-			page, err := aside[reviewPage](ctx, c, q.Range.First, opReviews, new(q))
+			page, err := queryConcurrently[reviewPage](ctx, c, q.Range.First, opReviews, new(q))
 			if err == nil {
 				err = pause()
 			}
@@ -118,7 +118,7 @@ func (c Client) Histories(ctx context.Context, space string, first []domain.ID) 
 		for _, ids := range byShard {
 			for batch := range slices.Chunk(ids, caseBatch) {
 				q := &recentQuery{Filter: RecentFilter{Space: space, History: true}, Only: batch[0], Also: batch[1:]}
-				page, err := aside[Page](ctx, c, batch[0].Slot(), opRecentCases, q)
+				page, err := queryConcurrently[Page](ctx, c, batch[0].Slot(), opRecentCases, q)
 				if err != nil {
 					yield(nil, domain.Wrap("moderation.Histories", err))
 					return

@@ -27,7 +27,7 @@ func (r *pageReader) addJudgments(c *Case, evidence domain.ID) (first bool) {
 		switch {
 		case r.failed(k, r.readComplete(&d, val)):
 			first = false
-		case automatic(k):
+		case isFirstDecision(k):
 			c.Was = d
 			first = d.ID == evidence
 		case d.Origin() == domain.OriginModel && d.Reports == 0:

@@ -49,9 +49,9 @@ func appliesToNames(rule string, o *domain.RuleOutcome) bool {
 	return true
 }
 
-// sanctionOnText is sanctionOn for external content. A homeserver also asks about the history that it fetches, and a
+// sanctionOnExternal is sanctionOn for external content. A homeserver also asks about the history that it fetches, and a
 // refusal destroys the event, so a chat event is subject only to the sanctions that existed at its time.
-func sanctionOnText(tx *shard.Tx, c *domain.JudgeText, item *domain.Item) *domain.Sanction {
+func sanctionOnExternal(tx *shard.Tx, c *domain.JudgeText, item *domain.Item) *domain.Sanction {
 	current := sanctionOn(tx, item)
 	if c.Chat == nil || current == nil || current.Kind < domain.SanctionPremoderate {
 		return current
@@ -79,7 +79,7 @@ func sanctionsVerdict(tx *shard.Tx, c *domain.JudgeText, item *domain.Item) doma
 	if c.Trial.Trial != 0 {
 		return domain.Verdict{Action: domain.ActionAllow, Trial: true}
 	}
-	sanction := sanctionOnText(tx, c, item)
+	sanction := sanctionOnExternal(tx, c, item)
 	d := rejectBySanction(tx, item, domain.KindText, sanction)
 	if d == nil {
 		d = &domain.Decision{Kind: domain.KindText, Status: domain.Approved}

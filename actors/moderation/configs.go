@@ -8,9 +8,9 @@ import (
 // configKey is in the first slot: every shard keeps the configurations that its own decisions name.
 func configKey(d domain.Digest) shard.Key { return shard.KeyAt(tableConfig, 0, d[:]) }
 
-// keepConfigs stores the configurations of a rule set's versions for ever, each once: decisions name them by digest,
+// storeConfigs stores the configurations of a rule set's versions for ever, each once: decisions name them by digest,
 // and are replayed with them long after control has forgotten the generation.
-func keepConfigs(tx *shard.Tx, set *domain.RuleSet) {
+func storeConfigs(tx *shard.Tx, set *domain.RuleSet) {
 	if tx.Format() < domain.PlatformFormat {
 		return
 	}

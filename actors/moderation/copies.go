@@ -32,9 +32,9 @@ func removedKey(author domain.ID) shard.Key { return shard.KeyOf(tableRemoved, a
 func textHash(item *domain.Item) [16]byte {
 	var folder words.Folder
 	folded := folder.Append(nil, cmp.Or(item.Text, item.Title))
-	kept := only(folded, unicode.Letter, unicode.Number, unicode.Mark)
+	kept := filterRunes(folded, unicode.Letter, unicode.Number, unicode.Mark)
 	if len(kept) == 0 {
-		kept = only(folded, unicode.Symbol)
+		kept = filterRunes(folded, unicode.Symbol)
 	}
 	if len(kept) == 0 {
 		for _, image := range item.Images() {
@@ -46,8 +46,8 @@ func textHash(item *domain.Item) [16]byte {
 	return [16]byte(sum[:])
 }
 
-// only returns the characters of a text that are in the given categories.
-func only(text []byte, categories ...*unicode.RangeTable) []byte {
+// filterRunes returns the characters of a text that are in the given categories.
+func filterRunes(text []byte, categories ...*unicode.RangeTable) []byte {
 	return bytes.Map(func(r rune) rune {
 		if unicode.In(r, categories...) {
 			return r
@@ -56,8 +56,8 @@ func only(text []byte, categories ...*unicode.RangeTable) []byte {
 	}, text)
 }
 
-// rememberRemoved stores the fingerprint of revision rev, which a moderator's decision d took down.
-func rememberRemoved(tx *shard.Tx, d *domain.Decision, rev uint32) {
+// storeFingerprint stores the fingerprint of revision rev, which a moderator's decision d took down.
+func storeFingerprint(tx *shard.Tx, d *domain.Decision, rev uint32) {
 	var author storedNames
 	var judged domain.Decision
 	var seen storedEvidence
@@ -80,19 +80,19 @@ func rememberRemoved(tx *shard.Tx, d *domain.Decision, rev uint32) {
 	}
 }
 
-// rememberPublished stores the fingerprint of the revision that readers saw until a removal, which is an earlier one
+// storePublishedFingerprint stores the fingerprint of the revision that readers saw until a removal, which is an earlier one
 // if an edit was waiting or rejected.
-func rememberPublished(tx *shard.Tx, removal *domain.Decision, before []domain.Decision) {
+func storePublishedFingerprint(tx *shard.Tx, removal *domain.Decision, before []domain.Decision) {
 	for _, d := range slices.Backward(before) {
 		if d.Rev <= removal.Rev && d.Status == domain.Approved {
-			rememberRemoved(tx, removal, d.Rev)
+			storeFingerprint(tx, removal, d.Rev)
 			return
 		}
 	}
 }
 
-// forgetRemoved deletes the fingerprints of one item.
-func forgetRemoved(tx *shard.Tx, author, subject domain.ID) {
+// deleteFingerprints deletes the fingerprints of one item.
+func deleteFingerprints(tx *shard.Tx, author, subject domain.ID) {
 	var all []fingerprint
 	if !tx.Get(removedKey(author), &all) {
 		return

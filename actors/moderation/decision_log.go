@@ -16,12 +16,12 @@ import (
 // rules decided, and a table of their own for what people did. For one page of a filter each shard looks at logKeys
 // decisions, up to logTurns times.
 const (
-	logKeys  = 512
-	logTurns = 8
+	logKeys   = 512
+	logRounds = 8
 )
 
-// personKey leads from the id of a person's decision to its key.
-func personKey(decision domain.ID) shard.Key { return shard.KeyOf(tablePerson, decision) }
+// humanDecisionKey leads from the id of a person's decision to its key.
+func humanDecisionKey(decision domain.ID) shard.Key { return shard.KeyOf(tablePerson, decision) }
 
 // newestFirst compares ids of all slots: what follows the slot begins with the time.
 func newestFirst(a, b domain.ID) int { return bytes.Compare(b[2:], a[2:]) }
@@ -37,8 +37,8 @@ type logQuery struct {
 	Space  string        `cbor:"7,keyasint,omitempty"`
 }
 
-// has reports whether a decision passes the filter.
-func (q *logQuery) has(d *domain.Decision) bool {
+// matches reports whether a decision passes the filter.
+func (q *logQuery) matches(d *domain.Decision) bool {
 	return (q.Status == 0 || d.Status == q.Status) && (q.Space == "" || d.Space == q.Space) &&
 		(q.Rule == "" || slices.ContainsFunc(d.Rules, func(o domain.RuleOutcome) bool {
 			return o.Rule == q.Rule && o.Catches()
@@ -51,8 +51,8 @@ type logPart struct {
 	Next domain.ID `cbor:"2,keyasint,omitzero"`
 }
 
-// recent answers the newest decisions that pass the filter.
-func (s *service) recent(v *shard.View, q *logQuery) (p logPart, err error) {
+// decisionLogPart answers the newest decisions that pass the filter.
+func (s *service) decisionLogPart(v *shard.View, q *logQuery) (p logPart, err error) {
 	look := q.Limit
 	if q.Status != 0 || q.Rule != "" || q.Space != "" {
 		look = logKeys
@@ -70,7 +70,7 @@ func (s *service) recent(v *shard.View, q *logQuery) (p logPart, err error) {
 		if err != nil {
 			return p, err
 		}
-		if q.has(&r.Decision) {
+		if q.matches(&r.Decision) {
 			p.Decisions = append(p.Decisions, r.Decision)
 		}
 	}
@@ -116,8 +116,8 @@ func (c Client) DecisionLog(ctx context.Context, f domain.DecisionFilter,
 		q.Before = domain.NewID(0, f.Before, 0)
 	}
 
-	for range logTurns {
-		found, next, err := c.logTurn(ctx, q)
+	for range logRounds {
+		found, next, err := c.logRound(ctx, q)
 		if err != nil {
 			return out, domain.Wrap(op, err)
 		}
@@ -134,8 +134,8 @@ func (c Client) DecisionLog(ctx context.Context, f domain.DecisionFilter,
 	return out, nil
 }
 
-// logTurn asks all shards once. next is the last decision up to which all of them have looked; zero: there are no more.
-func (c Client) logTurn(ctx context.Context, q logQuery) (found []domain.Decision, next domain.ID, err error) {
+// logRound asks all shards once. next is the last decision up to which all of them have looked; zero: there are no more.
+func (c Client) logRound(ctx context.Context, q logQuery) (found []domain.Decision, next domain.ID, err error) {
 	n := len(c.sys.Shards(Name))
 	parts := make([]logPart, n)
 	errs := make([]error, n)
@@ -144,7 +144,7 @@ func (c Client) logTurn(ctx context.Context, q logQuery) (found []domain.Decisio
 		wg.Go(func() {
 			q := q
 			q.First, q.End = slotOf(i, n), slotOf(i+1, n)
-			parts[i], errs[i] = aside[logPart](ctx, c, q.First, opLog, &q)
+			parts[i], errs[i] = queryConcurrently[logPart](ctx, c, q.First, opLog, &q)
 		})
 	}
 

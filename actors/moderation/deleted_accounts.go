@@ -62,7 +62,7 @@ func withdrawUnpublished(tx *shard.Tx, author, subject, decided domain.ID) {
 	if tx.Format() < domain.Format7 || !accountDeleted(&tx.View, author) {
 		return
 	}
-	all := standing(tx, author, subject)
+	all := standingDecisions(tx, author, subject)
 	if len(all) == 0 || !staysUnpublished(&tx.View, &all[len(all)-1]) {
 		return
 	}

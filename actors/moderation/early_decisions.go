@@ -30,9 +30,9 @@ func markedEarly(tx *shard.Tx, author, comment domain.ID) bool {
 	return tx.Get(earlyKey(author), &latest) && comment.Time().UnixMilli() <= latest
 }
 
-// undecided reports whether nothing can have been decided about a new comment whose event arrives in order.
+// surelyUndecided reports whether nothing can have been decided about a new comment whose event arrives in order.
 // A comment from before [domain.Format6] has no epoch, and an older release may have decided about it without a
 // marker. If the comment is from an earlier epoch, the tickets service may know a decision that a recovery lost here.
-func undecided(tx *shard.Tx, e *domain.CommentCreated) bool {
+func surelyUndecided(tx *shard.Tx, e *domain.CommentCreated) bool {
 	return e.Epoch == tx.Epoch() && !markedEarly(tx, e.Comment.Author.ID, e.Comment.ID)
 }

@@ -87,7 +87,7 @@ type erasureCommand struct {
 
 // erasureStep erases the job's next decisions, and reports whether there are more.
 func (s *service) erasureStep(tx *shard.Tx, c *erasureCommand) (more bool, err error) {
-	s.stats.turn(&tx.View) // must precede the first write
+	s.stats.beginBatch(&tx.View) // must precede the first write
 	var job erasureJob
 	e := &c.Erasure
 	key := jobKey(e.Author, e.Item)
@@ -168,7 +168,7 @@ func noteErasedSubject(tx *shard.Tx, d *domain.Decision, unscoped domain.ID) {
 func scrubDecision(tx *shard.Tx, e *domain.Erasure, k shard.Key, d *domain.Decision) {
 	d.Redact(domain.Erasures{*e})
 	tx.Put(k, d)
-	forget(tx, d.ID)
+	eraseEvidence(tx, d.ID)
 	if evidence := new(storedEvidence); tx.Get(evidenceKey(d.ID), evidence) {
 		evidence.Deleted = true
 		tx.Put(evidenceKey(d.ID), evidence)

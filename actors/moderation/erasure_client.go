@@ -27,7 +27,7 @@ func (c Client) ErasurePending(ctx context.Context, e domain.Erasure) (bool, err
 func (c Client) PendingErasures() (es domain.Erasures) {
 	for i, sh := range c.sys.Shards(Name) {
 		if a := sh.Local(); a != nil && a.Leading() {
-			if some, err := a.Stale(opPendingErasures, &slotRange{c.first(i), c.first(i + 1)}); err == nil {
+			if some, err := a.Stale(opPendingErasures, &slotRange{c.firstSlot(i), c.firstSlot(i + 1)}); err == nil {
 				es = append(es, some.(domain.Erasures)...)
 			}
 		}

@@ -46,7 +46,7 @@ func dropSamples(es domain.Erasures, s *domain.VersionStats) (dropped bool) {
 
 // eraseSamples drops the samples that are not stored yet.
 func (t *ruleStats) eraseSamples(es domain.Erasures) {
-	for _, rows := range []map[statsID]*domain.VersionStats{t.kept, t.open} {
+	for _, rows := range []map[statsID]*domain.VersionStats{t.committed, t.pending} {
 		for _, s := range rows {
 			dropSamples(es, s)
 		}

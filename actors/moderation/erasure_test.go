@@ -48,14 +48,14 @@ func inTxHandler() shard.Handler {
 	})
 }
 
-func newErasureWorld(t *testing.T) (w *world, run func(fn func(m *memory))) {
+func newErasureWorld(t *testing.T) (w *world, run func(fn func(m *ruleState))) {
 	w = newWorldWith(t, inTxHandler(), hosttest.HoldAll, hosttest.RejectAll)
 	r := rule("hold", hosttest.HoldAll, "")
 	r.Shadow = &domain.Candidate{Digest: domain.DigestOf(hosttest.RejectAll), Version: "v2"}
 	w.rules(r)
 	slot := new(outsideText("", true)).Text.Author().ID.Slot()
-	return w, func(fn func(m *memory)) {
-		cmd := &inTx{fn: func(tx *shard.Tx) { fn(&memory{tx: tx, slot: slot, space: "game"}) }}
+	return w, func(fn func(m *ruleState)) {
+		cmd := &inTx{fn: func(tx *shard.Tx) { fn(&ruleState{tx: tx, slot: slot, space: "game"}) }}
 		if _, _, err := system.Command[int](t.Context(), w.sys, Name, slot, opInTx, cmd); err != nil {
 			t.Fatal(err)
 		}
@@ -80,14 +80,14 @@ func TestErasureOfRuleStateAndSamples(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
-			run(func(m *memory) {
+			run(func(m *ruleState) {
 				m.SetValue("r", []byte("text"), []byte("They said: Hello."), 0, w.at)
 				m.SetValue("r", author, []byte("3 points"), 0, w.at)
 				m.SetValue("r", []byte("other"), []byte("Goodbye."), 0, w.at)
 				m.AddCounter("r", 1, author, 1, time.Hour, w.at)
 			})
 			w.erase(domain.OutsideText{Space: "game", Writer: "kim", Key: tc.key}, func() {})
-			run(func(m *memory) {
+			run(func(m *ruleState) {
 				has := func(key []byte) bool { _, ok := m.Value("r", key, w.at); return ok }
 				count, _ := m.AddCounter("r", 1, author, 1, time.Hour, w.at)
 				if got := fmt.Sprintf("text:%v author:%v other:%v counter:%d", has([]byte("text")), has(author),

@@ -12,24 +12,24 @@ import (
 )
 
 type service struct {
-	engine  domain.RuleEngine
-	raids   *raid.Detector
-	shards  int // of the service
-	log     *slog.Logger
-	judges  map[uint64]domain.Judge // by generation: the present one, and the one before until the switch has committed
-	known   known
-	stats   ruleStats
-	traffic traffic                  // since the last check for surges
-	window  []trafficMinute          // of the whole cluster, on shard 0
-	panels  map[string]*spaceRuleSet // by space: its own rules, while it has texts
-	routes  cachedRoutes
-	index   modelIndex
+	engine           domain.RuleEngine
+	raids            *raid.Detector
+	shards           int // of the service
+	log              *slog.Logger
+	judges           map[uint64]domain.Judge // by generation: the present one, and the one before until the switch has committed
+	cachedGeneration cachedGeneration
+	stats            ruleStats
+	traffic          traffic                  // since the last check for surges
+	window           []trafficMinute          // of the whole cluster, on shard 0
+	spaceRules       map[string]*spaceRuleSet // by space: its own rules, while it has texts
+	routes           cachedRoutes
+	modelIndex       modelIndex
 
 	nextBucket domain.Slot // of expireSamples
 }
 
-// known is the generation as one batch has read it: a batch may be discarded, so the next one reads again.
-type known struct{ batch, generation uint64 }
+// cachedGeneration is the generation as one batch has read it: a batch may be discarded, so the next one reads again.
+type cachedGeneration struct{ batch, generation uint64 }
 
 func decisionKey(author, subject domain.ID, rev uint32, number uint16) shard.Key {
 	k := shard.KeyOf(tableDecision, author, subject[:])
@@ -55,7 +55,7 @@ func (s *service) postEdited(tx *shard.Tx, ev *domain.Event, e *domain.PostEdite
 		return nil
 	}
 	if e.Removal != nil {
-		return s.removed(tx, &domain.Decision{Kind: domain.KindPost, Subject: e.Post.ID, Rev: e.Post.Rev,
+		return s.recordRemoval(tx, &domain.Decision{Kind: domain.KindPost, Subject: e.Post.ID, Rev: e.Post.Rev,
 			Author: e.Post.Author.ID, At: e.Post.ReviewedAt, Space: e.Post.Space}, e.Removal)
 	}
 
@@ -65,7 +65,7 @@ func (s *service) postEdited(tx *shard.Tx, ev *domain.Event, e *domain.PostEdite
 		return nil
 	}
 	if !e.By.IsZero() {
-		bring(tx, postItem(&e.Post, e.Post.CreatedAt), &e.Post.Content, e.By)
+		recordImportedDecision(tx, postItem(&e.Post, e.Post.CreatedAt), &e.Post.Content, e.By)
 		return nil
 	}
 	return s.judgeEdit(tx, postItem(&e.Post, writtenAt(&e.Post.Content)), e.Email, e.Post.Amendment)
@@ -79,7 +79,7 @@ func (s *service) commentCreated(tx *shard.Tx, _ *domain.Event, e *domain.Commen
 		markOnTopic(item, e.OnTopicLink)
 		omitQuotes(item, &e.Comment, e.Quotes)
 		if tx.InOrder() && item.ID.Time().Equal(tx.At()) { // the ID is as new as the event, so no import has used it
-			return s.judgeNew(tx, item, nil, undecided(tx, e))
+			return s.judgeNew(tx, item, nil, surelyUndecided(tx, e))
 		}
 		return s.judge(tx, item, nil)
 	}
@@ -90,7 +90,7 @@ func (s *service) commentCreated(tx *shard.Tx, _ *domain.Event, e *domain.Commen
 func (s *service) commentEdited(tx *shard.Tx, _ *domain.Event, e *domain.CommentEdited) error {
 	m := &e.Comment
 	if e.Removal != nil {
-		return s.removed(tx, &domain.Decision{Kind: domain.KindComment, Subject: m.ID, Rev: m.Rev, Author: m.Author.ID,
+		return s.recordRemoval(tx, &domain.Decision{Kind: domain.KindComment, Subject: m.ID, Rev: m.Rev, Author: m.Author.ID,
 			At: m.ReviewedAt, Post: m.Post, Space: m.Space}, e.Removal)
 	}
 
@@ -100,7 +100,7 @@ func (s *service) commentEdited(tx *shard.Tx, _ *domain.Event, e *domain.Comment
 		return nil
 	}
 	if !e.By.IsZero() {
-		bring(tx, commentItem(&e.Comment, e.Comment.CreatedAt), &e.Comment.Content, e.By)
+		recordImportedDecision(tx, commentItem(&e.Comment, e.Comment.CreatedAt), &e.Comment.Content, e.By)
 		return nil
 	}
 
@@ -141,14 +141,14 @@ func (s *service) judge(tx *shard.Tx, item *domain.Item, by *domain.Amendment) e
 // judgeNew is judge for a revision that the rules have not decided about. first guarantees that the item has no
 // decision at all.
 func (s *service) judgeNew(tx *shard.Tx, item *domain.Item, by *domain.Amendment, first bool) error {
-	s.stats.turn(&tx.View) // before anything is written, by which it looks
+	s.stats.beginBatch(&tx.View) // before anything is written, by which it looks
 	sanction := sanctionOn(tx, item)
 	if by == nil && rejectSanctionedItem(tx, item, sanction) {
 		return nil
 	}
 
 	key := decisionKey(item.Author.ID, item.ID, item.Rev, 0)
-	judge, generation, err := s.current(&tx.View)
+	judge, generation, err := s.currentRules(&tx.View)
 	if err != nil {
 		return domain.Wrap("moderation.judge", err)
 	}
@@ -159,26 +159,26 @@ func (s *service) judgeNew(tx *shard.Tx, item *domain.Item, by *domain.Amendment
 	if by != nil {
 		d.Editor = &by.By
 	}
-	await(tx, d, item)
-	s.applyLockdown(tx, d, item, sanction)
+	holdIfRemovedBefore(tx, d, item)
+	s.holdUntrustedAuthor(tx, d, item, sanction)
 	check.apply(tx, d)
 	waiting := s.routeToModel(tx, d, item)
-	s.citeFirst(tx, d, item)
+	s.citePolicyAndStrike(tx, d, item)
 	if by == nil {
 		countItem(tx, item, d.Status)
 	}
 	// of others it does not matter: nobody is asked to look
-	late := !first && d.Status == domain.Held && overtaken(&tx.View, item.Author.ID, item.ID, key)
-	putDecision(tx, d, first, func() {
+	late := !first && d.Status == domain.Held && hasLaterDecision(&tx.View, item.Author.ID, item.ID, key)
+	writeIndexed(tx, d, first, func() {
 		tx.Put(key, d)
 		if tx.Format() >= domain.PlatformFormat { // an older release would keep it after a deletion
-			keep(tx, d.ID, item, judged.Reads, nil)
+			storeEvidence(tx, d.ID, item, judged.Reads, nil)
 		}
 	})
-	if rules := onlyUnasked(d); rules != nil && !late && tx.Format() >= domain.PlatformFormat {
+	if rules := blockingQuarantinedRules(d); rules != nil && !late && tx.Format() >= domain.PlatformFormat {
 		tx.Put(unaskedKey(item.Author.ID, item.ID), &unasked{item.Rev, rules})
 	}
-	s.stats.count(tx, key, sampled(tx, item, d.ID, &judged), &judged)
+	s.stats.count(tx, key, itemForSamples(tx, item, d.ID, &judged), &judged)
 	if !late {
 		told := moderatedEvent(tx, d)
 		told.First = first
@@ -191,7 +191,7 @@ func (s *service) judgeNew(tx *shard.Tx, item *domain.Item, by *domain.Amendment
 	if d.Status == domain.Held {
 		withdrawUnpublished(tx, d.Author, d.Subject, domain.ID{})
 	}
-	s.strikeAdded(tx, d)
+	s.enforceStrikeThresholds(tx, d)
 	s.sampleAutomatic(tx, d)
 	return nil
 }
@@ -208,8 +208,8 @@ func (s *service) ask(tx *shard.Tx, judge domain.Judge, item *domain.Item) (doma
 // evaluate runs the rules on a new revision, and returns their outcomes and the decision that follows.
 func (s *service) evaluate(tx *shard.Tx, judge domain.Judge, item *domain.Item) (domain.Judgement, *domain.Decision) {
 	tx.Get(countsKey(item.Space, item.Author.ID), &item.Counts)
-	memory := memory{tx: tx, slot: item.Author.ID.Slot(), space: item.Space}
-	judged := s.hear(&tx.View, judge, item, &memory)
+	memory := ruleState{tx: tx, slot: item.Author.ID.Slot(), space: item.Space}
+	judged := s.runRules(&tx.View, judge, item, &memory)
 	memory.sweep(item.At)
 	s.adjust(tx, item, &judged)
 	d := conclude(tx.Format(), item, judged.Outcomes)
@@ -226,13 +226,13 @@ func countsKey(space string, author domain.ID) shard.Key {
 // countItem counts what became of an item for its author.
 func countItem(tx *shard.Tx, item *domain.Item, s domain.Status) {
 	counts := item.Counts
-	count(&counts, s)
+	incrementCount(&counts, s)
 	tx.Put(countsKey(item.Space, item.Author.ID), &counts)
 }
 
-// overtaken reports whether there is a decision behind the one under key: a person's about the same revision,
+// hasLaterDecision reports whether there is a decision behind the one under key: a person's about the same revision,
 // or any about a newer one.
-func overtaken(v *shard.View, author, subject domain.ID, key shard.Key) (found bool) {
+func hasLaterDecision(v *shard.View, author, subject domain.ID, key shard.Key) (found bool) {
 	v.ScanFrom(shard.KeyOf(tableDecision, author, subject[:]), key, func(k shard.Key, _ func(any)) bool {
 		found = !bytes.Equal(k, key)
 		return !found
@@ -269,7 +269,7 @@ func conclude(format int, item *domain.Item, outcomes []domain.RuleOutcome) *dom
 	return d
 }
 
-func count(c *domain.Counts, s domain.Status) {
+func incrementCount(c *domain.Counts, s domain.Status) {
 	switch s {
 	case domain.Approved:
 		c.Approved++

@@ -41,11 +41,11 @@ func (e *storedEvidence) unscopedID() domain.ID {
 // evidenceKey sorts by slot, and within it by the time of the decision, as ids do.
 func evidenceKey(decision domain.ID) shard.Key { return shard.KeyOf(tableEvidence, decision) }
 
-// keep stores what the rules saw. outside is the item if it is another system's.
-func keep(tx *shard.Tx, decision domain.ID, item *domain.Item, reads [][]byte, outside *domain.OutsideText) {
+// storeEvidence stores what the rules saw. outside is the item if it is another system's.
+func storeEvidence(tx *shard.Tx, decision domain.ID, item *domain.Item, reads [][]byte, outside *domain.OutsideText) {
 	e := storedEvidence{Item: *item, Reads: reads, Outside: outside}
 	if outside == nil { // else there is no account, and the name goes with the text
-		e.Name = nameOf(tx, &e.Item)
+		e.Name = internAuthorName(tx, &e.Item)
 		e.Item.Author.Name = ""
 	} else {
 		e.Content, e.Item.ExternalAuthor = contentDigest(item), "" // outside has the author's ID
@@ -68,7 +68,7 @@ func (s *service) withdraw(tx *shard.Tx, gone *domain.Withdrawn) error {
 		ds = append(ds, *d)
 	})
 	for i := range ds {
-		left := forget(tx, ds[i].ID)
+		left := eraseEvidence(tx, ds[i].ID)
 		if tx.Format() < domain.Format6 {
 			continue
 		}
@@ -87,8 +87,8 @@ func (s *service) withdraw(tx *shard.Tx, gone *domain.Withdrawn) error {
 	return nil
 }
 
-// forget takes the evidence of a decision away, and returns what is left of its item; nil if there was none.
-func forget(tx *shard.Tx, decision domain.ID) *domain.Item {
+// eraseEvidence takes the evidence of a decision away, and returns what is left of its item; nil if there was none.
+func eraseEvidence(tx *shard.Tx, decision domain.ID) *domain.Item {
 	var e storedEvidence
 	if !tx.Get(evidenceKey(decision), &e) || e.Gone {
 		return nil
@@ -108,8 +108,8 @@ func forget(tx *shard.Tx, decision domain.ID) *domain.Item {
 	return &left
 }
 
-// brief returns the item as tickets have it if it is another system's, and else nil.
-func (e *storedEvidence) brief() *domain.OutsideText {
+// externalSummary returns the item as tickets have it if it is another system's, and else nil.
+func (e *storedEvidence) externalSummary() *domain.OutsideText {
 	if e.Outside == nil {
 		return nil
 	}
@@ -138,11 +138,11 @@ func (s *service) decision(v *shard.View, q *byID) (Record, error) {
 		key = decisionKey(e.Item.Author.ID, e.Item.ID, e.Item.Rev, evidenceNumber(q.ID, &e.Item))
 		r.Gone = e.Gone
 		if !e.Gone {
-			r.Nameless = !named(v, &e)
+			r.Nameless = !restoreAuthorName(v, &e)
 			r.Evidence = &domain.Evidence{Item: e.Item, Reads: e.Reads}
 		}
-	} else if !v.Get(personKey(q.ID), &key) {
-		key = search(v, q.ID)
+	} else if !v.Get(humanDecisionKey(q.ID), &key) {
+		key = findDecisionKey(v, q.ID)
 	}
 	if key == nil || !v.Get(key, &r.Decision) || r.Decision.ID != q.ID {
 		return Record{}, domain.Errorf(domain.NotFound, "Decision not found.")
@@ -150,9 +150,9 @@ func (s *service) decision(v *shard.View, q *byID) (Record, error) {
 	return r, nil
 }
 
-// search finds the key of a decision that is older than evidence, or than the keys of people's decisions: of the keys
+// findDecisionKey finds the key of a decision that is older than evidence, or than the keys of people's decisions: of the keys
 // in its slot it is the one of which its id was made. Nothing but keys is read.
-func search(v *shard.View, id domain.ID) (found shard.Key) {
+func findDecisionKey(v *shard.View, id domain.ID) (found shard.Key) {
 	const idLen = len(domain.ID{})
 	v.Scan(shard.KeyAt(tableDecision, id.Slot()), func(k shard.Key, _ func(any)) bool {
 		rest := k[3:]
@@ -175,8 +175,8 @@ type Range struct {
 	To    time.Time   `cbor:"4,keyasint,omitzero"`
 }
 
-// count tells how much evidence there is in a range, of all kinds, withdrawn items included. Only keys are read.
-func (s *service) count(v *shard.View, q *Range) (n uint64, err error) {
+// countEvidence tells how much evidence there is in a range, of all kinds, withdrawn items included. Only keys are read.
+func (s *service) countEvidence(v *shard.View, q *Range) (n uint64, err error) {
 	for slot := q.First; slot < q.End; slot++ {
 		v.ScanFrom(shard.KeyAt(tableEvidence, slot), evidenceKey(domain.NewID(slot, q.From, 0)),
 			func(k shard.Key, _ func(any)) bool {
@@ -193,7 +193,7 @@ func (s *service) count(v *shard.View, q *Range) (n uint64, err error) {
 // Evidence returns a page of evidence. It is read beside the shard's commands where the shard leads here, and by its
 // leader otherwise: a copy that is behind would keep decisions back.
 func (c Client) Evidence(ctx context.Context, q Query) (Page, error) {
-	return aside[Page](ctx, c, q.Slot, opEvidence, &q)
+	return queryConcurrently[Page](ctx, c, q.Slot, opEvidence, &q)
 }
 
 // CountEvidence returns how much evidence of a time range there is.
@@ -201,7 +201,7 @@ func (c Client) CountEvidence(ctx context.Context, from, to time.Time) (n uint64
 	shards := len(c.sys.Shards(Name))
 	for i := range shards {
 		q := Range{slotOf(i, shards), slotOf(i+1, shards), from, to}
-		some, err := aside[uint64](ctx, c, q.First, opCount, &q)
+		some, err := queryConcurrently[uint64](ctx, c, q.First, opCount, &q)
 		if err != nil {
 			return n, err
 		}
@@ -210,8 +210,8 @@ func (c Client) CountEvidence(ctx context.Context, from, to time.Time) (n uint64
 	return n, nil
 }
 
-// aside asks a query of a shard without holding its commands up, if it leads here.
-func aside[R any](ctx context.Context, c Client, slot domain.Slot, code uint16, q any) (r R, err error) {
+// queryConcurrently asks a query of a shard without holding its commands up, if it leads here.
+func queryConcurrently[R any](ctx context.Context, c Client, slot domain.Slot, code uint16, q any) (r R, err error) {
 	shards := len(c.sys.Shards(Name))
 	a := c.sys.Shard(Name, slot.Shard(shards)).Local()
 	if a == nil || !a.Leading() {

@@ -31,8 +31,8 @@ type Query struct {
 	Repeats bool `cbor:"25,keyasint,omitempty"`
 }
 
-// has reports whether a decision of a time and kind is asked for.
-func (q *Query) has(at time.Time, kind domain.ItemKind) bool {
+// matches reports whether a decision of a time and kind is asked for.
+func (q *Query) matches(at time.Time, kind domain.ItemKind) bool {
 	return !at.Before(q.From) && (q.To.IsZero() || at.Before(q.To)) && q.hasKind(kind)
 }
 
@@ -81,9 +81,9 @@ func (s *service) evidence(v *shard.View, q *Query) (Page, error) {
 	defer r.evidence.Close()
 	defer r.decisions.Close()
 	if q.After.IsZero() {
-		r.unseen()
+		r.countWithoutEvidence()
 	}
-	r.cases()
+	r.readCases()
 	return r.page, r.err
 }
 
@@ -102,8 +102,8 @@ type pageReader struct {
 	err                 error
 }
 
-// cases reads evidence until the page is full.
-func (r *pageReader) cases() {
+// readCases reads evidence until the page is full.
+func (r *pageReader) readCases() {
 	from := domain.NewID(r.Slot, r.From, 0)
 	last := r.After
 	if !last.IsZero() {
@@ -123,13 +123,13 @@ func (r *pageReader) cases() {
 		}
 		r.page.Looked++
 		last = id
-		r.one(k, val)
+		r.addCase(k, val)
 		return r.err == nil
 	})
 }
 
-// one takes a piece of evidence into the page, if it is asked for.
-func (r *pageReader) one(k shard.Key, val []byte) {
+// addCase takes a piece of evidence into the page, if it is asked for.
+func (r *pageReader) addCase(k shard.Key, val []byte) {
 	var e storedEvidence
 	if r.failed(k, e.read(val)) || !r.hasKind(e.Item.Kind) || !r.runsIn(e.Item.Space) {
 		return
@@ -144,11 +144,11 @@ func (r *pageReader) one(k shard.Key, val []byte) {
 		r.view.Get(namesKey(e.Item.Author.ID), &names)
 		r.names[e.Item.Author.ID] = names
 	}
-	names.name(&e)
+	names.restoreName(&e)
 	names.addReports(r.view, &e.Item)
 	r.page.Cases = append(r.page.Cases, Case{Evidence: domain.Evidence{Item: e.Item}})
 	c := &r.page.Cases[len(r.page.Cases)-1]
-	if repeat := r.decided(c, domain.ID(k[3:])); (repeat && !r.Repeats) || !c.Was.Sanction.IsZero() {
+	if repeat := r.addDecisions(c, domain.ID(k[3:])); (repeat && !r.Repeats) || !c.Was.Sanction.IsZero() {
 		r.page.Cases = r.page.Cases[:len(r.page.Cases)-1]
 		return
 	}
@@ -163,15 +163,15 @@ func (r *pageReader) runsIn(space string) bool {
 		if r.spaces == nil {
 			r.spaces = map[string]bool{}
 		}
-		runs = judgesIn(r.view, space, r.Rule)
+		runs = ruleRunsIn(r.view, space, r.Rule)
 		r.spaces[space] = runs
 	}
 	return runs
 }
 
-// decided finds what was decided about a case's revision, first and last. An external model's answer counts
+// addDecisions finds what was decided about a case's revision, first and last. An external model's answer counts
 // as a part of the first decision. It reports whether a recall, a report or an answer caused the decision with that ID.
-func (r *pageReader) decided(c *Case, id domain.ID) (repeat bool) {
+func (r *pageReader) addDecisions(c *Case, id domain.ID) (repeat bool) {
 	item := &c.Evidence.Item
 	all := decisionKey(item.Author.ID, item.ID, item.Rev, 0)
 	all = all[:len(all)-2]
@@ -195,30 +195,30 @@ func (r *pageReader) decided(c *Case, id domain.ID) (repeat bool) {
 		}
 		origin := d.Origin()
 		if d.ID == id {
-			repeat = origin == domain.OriginRecall || d.Reports > 0 || (origin == domain.OriginModel && !automatic(k))
+			repeat = origin == domain.OriginRecall || d.Reports > 0 || (origin == domain.OriginModel && !isFirstDecision(k))
 		}
 		return true
 	})
 	return repeat
 }
 
-// automatic reports whether a decision's key is that of the rules' decision.
-func automatic(k shard.Key) bool { return numberOf(k) == 0 }
+// isFirstDecision reports whether a decision's key is that of the rules' decision.
+func isFirstDecision(k shard.Key) bool { return numberOf(k) == 0 }
 
 // completesFirst reports whether a decision is a revision's first, or adds a model's answer to it.
 func completesFirst(k shard.Key, d *domain.Decision) bool {
-	return automatic(k) || (d.Origin() == domain.OriginModel && d.Reports == 0)
+	return isFirstDecision(k) || (d.Origin() == domain.OriginModel && d.Reports == 0)
 }
 
-// unseen counts the decisions of rules in the slot that were asked for, of which no evidence was ever kept. A
+// countWithoutEvidence counts the decisions of rules in the slot that were asked for, of which no evidence was ever kept. A
 // decision and its evidence are written at once and never deleted, so where there are as many of the one as of
 // the other none is looked at.
-func (r *pageReader) unseen() {
+func (r *pageReader) countWithoutEvidence() {
 	decisions := shard.KeyAt(tableDecision, r.Slot)
 	evidence := shard.KeyAt(tableEvidence, r.Slot)
 	without := 0
 	r.decisions.Scan(decisions, decisions, func(k shard.Key, _ []byte) bool {
-		if automatic(k) {
+		if isFirstDecision(k) {
 			without++
 		}
 		return true
@@ -232,14 +232,14 @@ func (r *pageReader) unseen() {
 	}
 
 	r.decisions.Scan(decisions, decisions, func(k shard.Key, val []byte) bool {
-		if !automatic(k) {
+		if !isFirstDecision(k) {
 			return true
 		}
 		var d domain.Decision
 		if r.failed(k, r.read(&d, val)) {
 			return false
 		}
-		if r.has(d.ID.Time(), d.Kind) && !r.view.Has(evidenceKey(d.ID)) {
+		if r.matches(d.ID.Time(), d.Kind) && !r.view.Has(evidenceKey(d.ID)) {
 			r.page.Unseen++
 		}
 		return true
@@ -277,7 +277,7 @@ func (r *pageReader) read(d *domain.Decision, val []byte) error {
 		case 9:
 			outcomes = w.Array()
 			for i := range outcomes {
-				if o := r.outcome(&w); o.Catches() || len(o.Exempts) > 0 {
+				if o := r.readOutcome(&w); o.Catches() || len(o.Exempts) > 0 {
 					d.Rules, positions = append(d.Rules, o), append(positions, i)
 				}
 			}
@@ -325,8 +325,8 @@ func (r *pageReader) versionsOf(hash [16]byte, outcomes int) (all []ruleVersion,
 	return r.versions[hash], err
 }
 
-// outcome reads who answered, and what.
-func (r *pageReader) outcome(w *wire.Reader) (o domain.RuleOutcome) {
+// readOutcome reads who answered, and what.
+func (r *pageReader) readOutcome(w *wire.Reader) (o domain.RuleOutcome) {
 	for n := w.Map(); n > 0; n-- {
 		switch w.Uint() {
 		case 1:

@@ -92,7 +92,7 @@ func TestStoredEvidence(t *testing.T) {
 		storedEvidence{Item: item, Gone: true},
 		storedStats{Stats: domain.VersionStats{Rule: "r", Role: roleShadow, Judged: 1}, Last: at},
 		[]shard.Key{evidenceKey(id), configKey(domain.Digest{1}),
-			statsKey(5, statsID{"r", domain.Digest{2}, roleActive}), personKey(id)},
+			statsKey(5, statsID{"r", domain.Digest{2}, roleActive}), humanDecisionKey(id)},
 		[]int{opDecision, opConfig, opEvidence, opCount, opStats, opLog},
 		unasked{2, []string{"r"}},
 		[]shard.Key{unaskedKey(id, id)},

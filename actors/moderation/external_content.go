@@ -12,9 +12,9 @@ import (
 
 // What one command carries, and after how much time in the rules it leaves the rest to the next: others wait behind it.
 const (
-	textsMost   = 64
-	textsBytes  = 128 << 10
-	textsMicros = 20_000
+	maxCommandTexts  = 64
+	maxCommandBytes  = 128 << 10
+	maxCommandMicros = 20_000
 )
 
 // imageFactBytes is about the encoded size of an image's hashes.
@@ -32,14 +32,14 @@ func (s *service) judgeTexts(tx *shard.Tx, c *judgeTexts) ([]domain.Verdict, err
 		return nil, domain.Wrap(op, err)
 	}
 
-	s.stats.turn(&tx.View) // before anything is written, by which it looks
-	judge, generation, err := s.current(&tx.View)
+	s.stats.beginBatch(&tx.View) // before anything is written, by which it looks
+	judge, generation, err := s.currentRules(&tx.View)
 	if err != nil {
 		return nil, domain.Wrap(op, err)
 	}
 
 	all := make([]domain.Verdict, 0, len(c.Texts))
-	for micros := 0; len(all) < len(c.Texts) && micros < textsMicros; {
+	for micros := 0; len(all) < len(c.Texts) && micros < maxCommandMicros; {
 		verdict, spent := s.judgeText(tx, judge, generation, &c.Texts[len(all)])
 		all = append(all, verdict)
 		micros = micros + spent
@@ -70,7 +70,7 @@ func (s *service) judgeText(tx *shard.Tx, judge domain.Judge, generation uint64,
 	if c.Keep {
 		scopeToAuthor(tx, item)
 		key, stored = decisionKey(item.Author.ID, item.ID, item.Rev, 0), storedRevisions(tx, item)
-		if v, ok := stored.repeated(tx, item); ok {
+		if v, ok := stored.verdictIfStored(tx, item); ok {
 			return v, 0
 		}
 	}
@@ -78,14 +78,14 @@ func (s *service) judgeText(tx *shard.Tx, judge domain.Judge, generation uint64,
 	item.FromZero = (item.Rev == 0 || stored.hasZero) && tx.Format() >= domain.Format6
 	superseded := stored.next > item.Rev
 	if c.Trial.Trial != 0 {
-		d := s.tryText(tx, judge, generation, c, item)
+		d := s.evaluateInTrial(tx, judge, generation, c, item)
 		v = d.Verdict()
 		v.Superseded = superseded
-		return v, microsOf(d)
+		return v, ruleMicros(d)
 	}
 
 	check := raidCheck{}
-	sanction := sanctionOnText(tx, c, item)
+	sanction := sanctionOnExternal(tx, c, item)
 	if v, ok := rejectSanctionedText(tx, item, c, sanction, superseded); ok {
 		return v, 0
 	}
@@ -97,23 +97,23 @@ func (s *service) judgeText(tx *shard.Tx, judge domain.Judge, generation uint64,
 	d.Kind = domain.KindText
 	d.Generation = generation
 	applyChatHold(tx, d, c)
-	s.applyLockdown(tx, d, item, sanction)
+	s.holdUntrustedAuthor(tx, d, item, sanction)
 	if c.Keep {
 		first := item.Rev <= 1 && stored == revisions{} // the item has no decision at all
 		if first {
 			awaitAfter(tx, d, item, nil)
 		} else {
-			await(tx, d, item)
+			holdIfRemovedBefore(tx, d, item)
 		}
 		check.apply(tx, d)
 		waiting := !superseded && s.routeToModel(tx, d, item)
-		s.citeFirst(tx, d, item)
-		putDecision(tx, d, first, func() {
+		s.citePolicyAndStrike(tx, d, item)
+		writeIndexed(tx, d, first, func() {
 			tx.Put(key, d)
-			keepText(tx, d, item, judged.Reads, &c.Text)
+			storeExternalEvidence(tx, d, item, judged.Reads, &c.Text)
 		})
 		if !superseded { // an outdated revision needs no ticket, and its event would follow that of the current one
-			e := textEvent(tx, d, &c.Text)
+			e := externalEvent(tx, d, &c.Text)
 			e.First = first
 			if waiting {
 				leavePending(e)
@@ -121,7 +121,7 @@ func (s *service) judgeText(tx *shard.Tx, judge domain.Judge, generation uint64,
 			tx.Emit(e)
 			s.sampleAutomatic(tx, d)
 		}
-		s.strikeAdded(tx, d)
+		s.enforceStrikeThresholds(tx, d)
 	}
 	if c.Anonymous && !c.Keep {
 		tx.Rewind(beforeRules)
@@ -136,7 +136,7 @@ func (s *service) judgeText(tx *shard.Tx, judge domain.Judge, generation uint64,
 	if !c.Keep {
 		v.ModelCheck = s.modelCheck(tx, d, item, sanction)
 	}
-	return v, microsOf(d)
+	return v, ruleMicros(d)
 }
 
 // itemForRules returns external content as rules see it.
@@ -151,19 +151,19 @@ func itemForRules(tx *shard.Tx, c *domain.JudgeText) *domain.Item {
 	return item
 }
 
-// microsOf returns the wall time that the rules took for a decision.
-func microsOf(d *domain.Decision) (micros int) {
+// ruleMicros returns the wall time that the rules took for a decision.
+func ruleMicros(d *domain.Decision) (micros int) {
 	for i := range d.Rules {
 		micros += int(d.Rules[i].Micros)
 	}
 	return micros
 }
 
-// keepText stores a text beside its decision.
-func keepText(tx *shard.Tx, d *domain.Decision, item *domain.Item, reads [][]byte, text *domain.OutsideText) {
+// storeExternalEvidence stores a text beside its decision.
+func storeExternalEvidence(tx *shard.Tx, d *domain.Decision, item *domain.Item, reads [][]byte, text *domain.OutsideText) {
 	rest := text.Brief()
 	rest.Title, rest.Text = "", "" // the item has them
-	keep(tx, d.ID, item, reads, rest)
+	storeEvidence(tx, d.ID, item, reads, rest)
 	useImages(tx, item, domain.KindText, item.Images())
 	tx.Put(keptKey(d.Space, d.ID), true)
 	if tx.Format() >= domain.Format7 {
@@ -171,10 +171,10 @@ func keepText(tx *shard.Tx, d *domain.Decision, item *domain.Item, reads [][]byt
 	}
 }
 
-// textEvent returns the event about an item's newest revision, and schedules another evaluation if rules were
+// externalEvent returns the event about an item's newest revision, and schedules another evaluation if rules were
 // quarantined.
-func textEvent(tx *shard.Tx, d *domain.Decision, text *domain.OutsideText) *domain.Moderated {
-	if rules := onlyUnasked(d); rules != nil {
+func externalEvent(tx *shard.Tx, d *domain.Decision, text *domain.OutsideText) *domain.Moderated {
+	if rules := blockingQuarantinedRules(d); rules != nil {
 		tx.Put(unaskedKey(d.Author, d.Subject), &unasked{d.Rev, rules})
 	}
 	e := moderatedEvent(tx, d)
@@ -189,7 +189,7 @@ func textEvent(tx *shard.Tx, d *domain.Decision, text *domain.OutsideText) *doma
 // Judge implements domain.ModerationService.
 func (c Client) Judge(ctx context.Context, m domain.Meta, texts []domain.JudgeText) ([]domain.Verdict, error) {
 	if len(texts) == 1 {
-		return c.judgeOn(ctx, m, texts)
+		return c.judgeOnShard(ctx, m, texts)
 	}
 
 	shards := len(c.sys.Shards(Name))
@@ -204,7 +204,7 @@ func (c Client) Judge(ctx context.Context, m domain.Meta, texts []domain.JudgeTe
 	errs := make([]error, shards)
 	var wg sync.WaitGroup
 	for i := range parts {
-		wg.Go(func() { decided[i], errs[i] = c.judgeOn(ctx, m, parts[i]) })
+		wg.Go(func() { decided[i], errs[i] = c.judgeOnShard(ctx, m, parts[i]) })
 	}
 
 	wg.Wait()
@@ -219,12 +219,12 @@ func (c Client) Judge(ctx context.Context, m domain.Meta, texts []domain.JudgeTe
 	return all, nil
 }
 
-// judgeOn has the texts of one shard judged, some at a time. m names the first command.
-func (c Client) judgeOn(ctx context.Context, m domain.Meta,
+// judgeOnShard has the texts of one shard judged, some at a time. m names the first command.
+func (c Client) judgeOnShard(ctx context.Context, m domain.Meta,
 	texts []domain.JudgeText) (all []domain.Verdict, err error) {
 	for len(texts) > 0 {
 		n := 0
-		for size := 0; n < min(len(texts), textsMost) && size < textsBytes; n++ {
+		for size := 0; n < min(len(texts), maxCommandTexts) && size < maxCommandBytes; n++ {
 			size += len(texts[n].Text.Text) + len(texts[n].Text.ParentText) + len(texts[n].Text.Link)
 			for _, image := range texts[n].Text.Images.All() {
 				size += imageFactBytes + len(image.Alt)

@@ -143,7 +143,7 @@ func storePublished(tx *shard.Tx, c *judgeTexts) (struct{}, error) {
 			Kind: domain.KindText, Subject: item.ID, Rev: item.Rev, Author: item.Author.ID, Status: domain.Approved,
 			At: tx.At(), Space: item.Space}
 		tx.Put(key, d)
-		keepText(tx, d, item, nil, &t.Text)
+		storeExternalEvidence(tx, d, item, nil, &t.Text)
 	}
 	return struct{}{}, domain.NeedsFormat(tx.Format(), domain.Format6)
 }

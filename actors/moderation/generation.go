@@ -38,19 +38,19 @@ func (s *service) takeGeneration(tx *shard.Tx, c *takeGeneration) (uint64, error
 	if err := s.engine.Prove(ctx, c.Set); err != nil {
 		return have, domain.Wrap(op, err)
 	}
-	if err := s.open(&c.Set); err != nil {
+	if err := s.openGeneration(&c.Set); err != nil {
 		return have, domain.Wrap(op, err)
 	}
 
-	s.stats.turn(&tx.View) // before anything is written, by which it looks
-	s.known = known{}
+	s.stats.beginBatch(&tx.View) // before anything is written, by which it looks
+	s.cachedGeneration = cachedGeneration{}
 	tx.Put(generationKey(), c.Set.Generation)
 	var before domain.RuleSet
 	if tx.Get(ruleSetKey(), &before) {
-		keepConfigs(tx, &before) // it may be from before they were kept
-		s.stats.renew(tx, c.Shard, &before, &c.Set)
+		storeConfigs(tx, &before) // it may be from before they were kept
+		s.stats.resetNewCandidates(tx, c.Shard, &before, &c.Set)
 	}
-	keepConfigs(tx, &c.Set)
+	storeConfigs(tx, &c.Set)
 	tx.Put(ruleSetKey(), &c.Set)
 	return c.Set.Generation, nil
 }
@@ -61,21 +61,21 @@ func (s *service) generation(v *shard.View, _ *whichGeneration) (uint64, error) 
 	return have, nil
 }
 
-// open opens a set's rules. Judges of generations before the one before are closed: no batch in flight can need them.
-func (s *service) open(set *domain.RuleSet) error {
+// openGeneration opens a set's rules. Judges of generations before the one before are closed: no batch in flight can need them.
+func (s *service) openGeneration(set *domain.RuleSet) error {
 	if s.judges[set.Generation] != nil {
 		return nil
 	}
 
 	ctx, cancel := context.WithTimeout(context.Background(), openTimeout)
 	defer cancel()
-	j, err := s.next(ctx, set)
+	j, err := s.newJudge(ctx, set)
 	if err != nil {
 		return err
 	}
 
 	for g, old := range s.judges {
-		if len(s.judges) > 1 && g != s.newest() {
+		if len(s.judges) > 1 && g != s.newestGeneration() {
 			old.Close()
 			delete(s.judges, g)
 		}
@@ -85,51 +85,51 @@ func (s *service) open(set *domain.RuleSet) error {
 	return nil
 }
 
-// next opens a set after the newest, whose instances it takes over where it can.
-func (s *service) next(ctx context.Context, set *domain.RuleSet) (domain.Judge, error) {
-	if j := s.judges[s.newest()]; j != nil {
+// newJudge opens a set after the newest, whose instances it takes over where it can.
+func (s *service) newJudge(ctx context.Context, set *domain.RuleSet) (domain.Judge, error) {
+	if j := s.judges[s.newestGeneration()]; j != nil {
 		return j.Next(ctx, *set)
 	}
 	return s.engine.Open(ctx, *set)
 }
 
-func (s *service) newest() (g uint64) {
+func (s *service) newestGeneration() (g uint64) {
 	for n := range s.judges {
 		g = max(g, n)
 	}
 	return g
 }
 
-// current returns the rules of the generation that the state names. A shard that never took one judges by the empty
+// currentRules returns the rules of the generation that the state names. A shard that never took one judges by the empty
 // set, which holds everything.
-func (s *service) current(v *shard.View) (domain.Judge, uint64, error) {
-	g := s.known.generation
-	if v.Batch() == 0 || v.Batch() != s.known.batch {
+func (s *service) currentRules(v *shard.View) (domain.Judge, uint64, error) {
+	g := s.cachedGeneration.generation
+	if v.Batch() == 0 || v.Batch() != s.cachedGeneration.batch {
 		g = 0
 		v.Get(generationKey(), &g)
-		s.known = known{v.Batch(), g}
+		s.cachedGeneration = cachedGeneration{v.Batch(), g}
 	}
 	if j := s.judges[g]; j != nil {
 		return j, g, nil
 	}
 	var set domain.RuleSet
 	v.Get(ruleSetKey(), &set)
-	err := s.open(&set)
+	err := s.openGeneration(&set)
 	return s.judges[g], g, err
 }
 
-// gain opens the rules before the shard leads.
-func (s *service) gain(v *shard.View) error {
-	_, _, err := s.current(v)
+// gainLeadership opens the rules before the shard leads.
+func (s *service) gainLeadership(v *shard.View) error {
+	_, _, err := s.currentRules(v)
 	return err
 }
 
-func (s *service) lose() {
+func (s *service) loseLeadership() {
 	s.traffic = traffic{}
 	s.window = nil
 	s.routes = cachedRoutes{}
-	s.index = modelIndex{}
-	s.dismiss(func(*spaceRuleSet) bool { return true })
+	s.modelIndex = modelIndex{}
+	s.closeSpaceRules(func(*spaceRuleSet) bool { return true })
 	for g, j := range s.judges {
 		j.Close()
 		delete(s.judges, g)

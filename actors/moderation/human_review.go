@@ -22,11 +22,11 @@ func (s *service) ticketOpened(tx *shard.Tx, _ *domain.Event, e *domain.TicketOp
 		return nil
 	}
 
-	dispute(tx, &e.Ticket)
+	emitDisputed(tx, &e.Ticket)
 	if e.Ticket.Kind != domain.TicketReport {
 		return nil
 	}
-	return s.reported(tx, &e.Ticket)
+	return s.handleReport(tx, &e.Ticket)
 }
 
 // ticketChanged handles further reports.
@@ -38,12 +38,12 @@ func (s *service) ticketChanged(tx *shard.Tx, _ *domain.Event, e *domain.TicketC
 		trackReports(tx, &e.Ticket)
 		return nil
 	}
-	dispute(tx, &e.Ticket)
-	return s.reported(tx, &e.Ticket)
+	emitDisputed(tx, &e.Ticket)
+	return s.handleReport(tx, &e.Ticket)
 }
 
-// dispute tells of a report or an appeal. Whoever follows moderation hears of it behind the decision that it is about.
-func dispute(tx *shard.Tx, t *domain.Ticket) {
+// emitDisputed tells of a report or an appeal. Whoever follows moderation hears of it behind the decision that it is about.
+func emitDisputed(tx *shard.Tx, t *domain.Ticket) {
 	about := t.Kind == domain.TicketReport || t.Kind == domain.TicketAppeal
 	if about && !t.Subject.IsZero() && tx.Format() >= domain.WebhookFormat {
 		tx.Emit(&domain.Disputed{Kind: t.Kind, Ticket: t.ID, Item: t.Item, Subject: t.Subject, Rev: t.Rev,
@@ -61,15 +61,15 @@ func (s *service) ticketDecided(tx *shard.Tx, _ *domain.Event, e *domain.TicketD
 		sanctionAppealed(tx, t)
 	}
 	snoozeFallbacks(tx, t)
-	if t.Subject.IsZero() || !news(tx, t) {
+	if t.Subject.IsZero() || !advanceTicketVersion(tx, t) {
 		return nil
 	}
 
-	takeBack(tx, t)
-	record(tx, t)
+	undoTicketDecisions(tx, t)
+	recordTicketOutcome(tx, t)
 	s.sampleTicket(tx, t)
 	s.reviewStrikes(tx, t)
-	settle(tx, t.Author, t.Subject)
+	holdEditsAfterRemoval(tx, t.Author, t.Subject)
 	trackReports(tx, t)
 	requeueUndecided(tx, t)
 	withdrawUnpublished(tx, t.Author, t.Subject, t.ID)
@@ -106,27 +106,27 @@ func decisionOf(tx *shard.Tx, t *domain.Ticket) (d domain.Decision, ok bool) {
 	return d, false
 }
 
-// record turns a ticket that is decided into decisions.
-func record(tx *shard.Tx, t *domain.Ticket) {
+// recordTicketOutcome turns a ticket that is decided into decisions.
+func recordTicketOutcome(tx *shard.Tx, t *domain.Ticket) {
 	d, ok := decisionOf(tx, t)
 	if !ok {
 		return
 	}
-	decide(tx, d, t.Outside)
+	recordHumanDecision(tx, d, t.Outside)
 	if t.Kind != domain.TicketReport || d.Status != domain.Rejected {
 		return
 	}
-	for _, one := range standing(tx, t.Author, t.Subject) {
+	for _, one := range standingDecisions(tx, t.Author, t.Subject) {
 		if one.Rev > t.Rev && one.Status == domain.Approved && !one.At.After(d.At) {
 			d.Rev = one.Rev
-			decide(tx, d, t.Outside)
+			recordHumanDecision(tx, d, t.Outside)
 		}
 	}
 }
 
-// news remembers how often a ticket has changed, and reports whether nothing newer is known: an event that could not be
+// advanceTicketVersion remembers how often a ticket has changed, and reports whether nothing newer is known: an event that could not be
 // taken may come again later.
-func news(tx *shard.Tx, t *domain.Ticket) bool {
+func advanceTicketVersion(tx *shard.Tx, t *domain.Ticket) bool {
 	var known uint64
 	k := shard.KeyOf(tableTicket, t.ID)
 	if tx.Get(k, &known) && known > t.Moved {
@@ -136,34 +136,34 @@ func news(tx *shard.Tx, t *domain.Ticket) bool {
 	return true
 }
 
-// removed records that a moderator has removed an item without a ticket. The event creates a closed ticket, so that
+// recordRemoval records that a moderator has removed an item without a ticket. The event creates a closed ticket, so that
 // the moderator can undo the removal and another moderator decides an appeal.
-func (s *service) removed(tx *shard.Tx, d *domain.Decision, r *domain.Removal) error {
+func (s *service) recordRemoval(tx *shard.Tx, d *domain.Decision, r *domain.Removal) error {
 	d.By = r.By.ID
 	d.Ticket = r.Ticket
 	reject(tx, d, &domain.Ticket{Note: r.Reason, DecidedPolicy: r.Policy}, "")
-	before := standing(tx, d.Author, d.Subject)
-	if enter(tx, d) {
-		rememberPublished(tx, d, before)
+	before := standingDecisions(tx, d.Author, d.Subject)
+	if appendHumanDecision(tx, d) {
+		storePublishedFingerprint(tx, d, before)
 		d.Told = tx.Now()
 		tx.Emit(&domain.Moderated{Decision: *d, Removal: r})
-		s.strikeAdded(tx, d)
+		s.enforceStrikeThresholds(tx, d)
 		s.sampleHuman(tx, d)
 	}
-	settle(tx, d.Author, d.Subject)
+	holdEditsAfterRemoval(tx, d.Author, d.Subject)
 	return nil
 }
 
-// decide records a person's decision, and tells of it.
-func decide(tx *shard.Tx, d domain.Decision, about *domain.OutsideText) {
-	if enter(tx, &d) {
+// recordHumanDecision records a person's decision, and tells of it.
+func recordHumanDecision(tx *shard.Tx, d domain.Decision, about *domain.OutsideText) {
+	if appendHumanDecision(tx, &d) {
 		announce(tx, domain.Moderated{Decision: d, Text: about})
 	}
 }
 
-// enter appends a person's decision to the others about the revision, unless a later decision prevails. It reports
+// appendHumanDecision appends a person's decision to the others about the revision, unless a later decision prevails. It reports
 // whether it did.
-func enter(tx *shard.Tx, d *domain.Decision) bool {
+func appendHumanDecision(tx *shard.Tx, d *domain.Decision) bool {
 	number, late := uint16(1), false // behind the last one: where one was taken back is a gap
 	key := decisionKey(d.Author, d.Subject, d.Rev, 0)
 	tx.Scan(key[:len(key)-2], func(k shard.Key, decode func(any)) bool {
@@ -182,24 +182,24 @@ func enter(tx *shard.Tx, d *domain.Decision) bool {
 	d.ID = decisionID(d.Author.Slot(), d.Subject, d.Rev, number, d.At)
 	key = decisionKey(d.Author, d.Subject, d.Rev, number)
 	tx.Put(key, d)
-	tx.Put(personKey(d.ID), key)
+	tx.Put(humanDecisionKey(d.ID), key)
 	markEarly(tx, d)
 	excludeReviewer(tx, d)
 	if d.Status == domain.Rejected {
-		rememberRemoved(tx, d, d.Rev)
+		storeFingerprint(tx, d, d.Rev)
 		indexStrike(tx, d)
 	}
 	return true
 }
 
-// takeBack deletes what was decided by a ticket, so that what was decided before counts again, and tells the item's
+// undoTicketDecisions deletes what was decided by a ticket, so that what was decided before counts again, and tells the item's
 // owner.
-func takeBack(tx *shard.Tx, t *domain.Ticket) {
+func undoTicketDecisions(tx *shard.Tx, t *domain.Ticket) {
 	var taken []uint32
 	scanDecisions(tx, t.Author, t.Subject, func(k shard.Key, one *domain.Decision) {
 		if one.Ticket == t.ID && !staysUnpublished(&tx.View, one) {
 			tx.Delete(k)
-			tx.Delete(personKey(one.ID))
+			tx.Delete(humanDecisionKey(one.ID))
 			unsampleHuman(tx, one)
 			taken = append(taken, one.Rev)
 		}
@@ -208,7 +208,7 @@ func takeBack(tx *shard.Tx, t *domain.Ticket) {
 		return
 	}
 
-	left := standing(tx, t.Author, t.Subject)
+	left := standingDecisions(tx, t.Author, t.Subject)
 	for _, rev := range slices.Compact(taken) {
 		d := domain.Decision{Kind: t.Item, Subject: t.Subject, Rev: rev, Author: t.Author,
 			Status: domain.Pending, Post: t.Post, Space: t.Space} // if no rule has judged it
@@ -226,8 +226,8 @@ func announce(tx *shard.Tx, m domain.Moderated) {
 	tx.Emit(&m)
 }
 
-// standing returns the last decision about each revision of an item.
-func standing(tx *shard.Tx, author, subject domain.ID) (last []domain.Decision) {
+// standingDecisions returns the last decision about each revision of an item.
+func standingDecisions(tx *shard.Tx, author, subject domain.ID) (last []domain.Decision) {
 	scanDecisions(tx, author, subject, func(_ shard.Key, one *domain.Decision) {
 		if n := len(last); n > 0 && last[n-1].Rev == one.Rev {
 			last = last[:n-1]

@@ -79,7 +79,7 @@ func (m Images) Folder(ctx context.Context, proposal string) (string, error) {
 func askLed[R any](c Client, op uint16, at time.Time) (all []R) {
 	for i, sh := range c.sys.Shards(Name) {
 		if a := sh.Local(); a != nil && a.Leading() {
-			if r, err := a.Stale(op, &dueImagesQuery{slotRange{c.first(i), c.first(i + 1)}, at}); err == nil {
+			if r, err := a.Stale(op, &dueImagesQuery{slotRange{c.firstSlot(i), c.firstSlot(i + 1)}, at}); err == nil {
 				all = append(all, r.(R))
 			}
 		}
@@ -123,7 +123,7 @@ func (m Images) FinishDeletions(ctx context.Context, uploads []domain.ID) error 
 func (m Images) PauseDeletion(ctx context.Context, backup string, at time.Time, lease time.Duration) error {
 	at = at.UTC().Truncate(time.Millisecond)
 	for i := range m.c.Shards() {
-		c := &pauseImagesCommand{Meta: domain.Meta{At: at}, Slot: m.c.first(i), Backup: backup, Until: at.Add(lease)}
+		c := &pauseImagesCommand{Meta: domain.Meta{At: at}, Slot: m.c.firstSlot(i), Backup: backup, Until: at.Add(lease)}
 		if err := m.send(ctx, c.Slot, opPauseImageDeletion, c); err != nil {
 			return err
 		}

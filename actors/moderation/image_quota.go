@@ -83,7 +83,7 @@ func imageApproved(tx *shard.Tx, r *ImageRecord) bool {
 	if !r.Due.IsZero() || r.Upload.Use.Subject.IsZero() {
 		return false
 	}
-	for _, d := range standing(tx, r.Upload.Owner, r.Upload.Use.Subject) {
+	for _, d := range standingDecisions(tx, r.Upload.Owner, r.Upload.Use.Subject) {
 		if d.Rev == r.Rev {
 			return d.Status == domain.Approved
 		}

@@ -5,10 +5,10 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// bring records what was decided about an item before it was imported, as the word of the person who did that. It takes
+// recordImportedDecision records what was decided about an item before it was imported, as the word of the person who did that. It takes
 // the place of the rules' decision, so they are not asked; of a deleted item there is nothing to decide. An item
 // that was awaiting approval gets a ticket.
-func bring(tx *shard.Tx, item *domain.Item, was *domain.Content, by domain.ID) {
+func recordImportedDecision(tx *shard.Tx, item *domain.Item, was *domain.Content, by domain.ID) {
 	key := decisionKey(item.Author.ID, item.ID, item.Rev, 0)
 	if was.Deleted || tx.Has(key) {
 		return
@@ -26,11 +26,11 @@ func bring(tx *shard.Tx, item *domain.Item, was *domain.Content, by domain.ID) {
 	var counts domain.Counts
 	counted := countsKey(item.Space, item.Author.ID)
 	tx.Get(counted, &counts)
-	count(&counts, d.Status)
+	incrementCount(&counts, d.Status)
 	tx.Put(counted, &counts)
-	putDecision(tx, d, item.Rev == 1, func() { // no rule has run, and there is no earlier revision to mark as edited
+	writeIndexed(tx, d, item.Rev == 1, func() { // no rule has run, and there is no earlier revision to mark as edited
 		tx.Put(key, d)
-		keep(tx, d.ID, item, nil, nil)
+		storeEvidence(tx, d.ID, item, nil, nil)
 	})
 	if d.Status == domain.Held || previouslyHeld(tx, item) { // the event opens a ticket, or supersedes the open one
 		e := domain.Moderated{Decision: *d}

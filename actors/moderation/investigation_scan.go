@@ -194,7 +194,7 @@ func (r *candidateReader) examine(k shard.Key, id domain.ID, val []byte) {
 	}
 	if e.Item.ExternalAuthor == "" || r.filter.Reports { // external content keeps its author's name itself
 		names := r.namesOf(e.Item.Author.ID)
-		names.name(&e)
+		names.restoreName(&e)
 		if r.filter.Reports {
 			names.addReports(r.view, &e.Item)
 		}
@@ -248,7 +248,7 @@ func (r *candidateReader) readOutcomes(c *Candidate, revision shard.Key) {
 		if d.model != nil && d.model.Failure == "" {
 			c.Item.EnsureSignals().Model = d.model
 		}
-		if automatic(k) || (d.model != nil && d.reports == 0) {
+		if isFirstDecision(k) || (d.model != nil && d.reports == 0) {
 			c.Outcomes = slices.Clone(slices.DeleteFunc(d.rules, r.filter.ignores))
 		}
 		return true

@@ -23,7 +23,7 @@ func newItem(item *domain.Item, c *domain.Content, f domain.PublicFields) *domai
 	item.Locale = c.Locale
 	item.Roles = c.Roles
 	item.Space = c.Space
-	item.AuthorAge, item.Markdown = age(item.Author.ID, item.At), markdownSource(c.Format, f.Text)
+	item.AuthorAge, item.Markdown = accountAge(item.Author.ID, item.At), markdownSource(c.Format, f.Text)
 	f.Text = markdown.ForRules(c.Format, f.Text)
 	item.SetPublicFields(f)
 	return item
@@ -45,8 +45,8 @@ func markdownSource(f domain.TextFormat, text string) string {
 	return text
 }
 
-// age is how long the author's account existed at a time, in milliseconds: an account's ID carries when it was made.
+// accountAge is how long the author's account existed at a time, in milliseconds: an account's ID carries when it was made.
 // Imported items may be older than their author's account; then it is 0.
-func age(author domain.ID, at time.Time) int64 {
+func accountAge(author domain.ID, at time.Time) int64 {
 	return max(at.Sub(author.Time()).Milliseconds(), 0)
 }

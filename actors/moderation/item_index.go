@@ -62,7 +62,7 @@ func (c Client) authorOf(ctx context.Context, ids *domain.OutsideText) (domain.I
 
 	var authors []domain.ID
 	for i := range c.sys.Shards(Name) {
-		q := &itemAuthorsQuery{c.first(i), *ids}
+		q := &itemAuthorsQuery{c.firstSlot(i), *ids}
 		some, err := system.Query[[]domain.ID](ctx, c.sys, Name, q.Slot, opItemAuthors, q)
 		if err != nil {
 			return domain.ID{}, err

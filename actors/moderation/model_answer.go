@@ -24,7 +24,7 @@ type FinishedRequests struct {
 }
 
 func (s *service) finishModelRequests(tx *shard.Tx, c *finishCommand) (out FinishedRequests, err error) {
-	s.stats.turn(&tx.View) // must precede the first write
+	s.stats.beginBatch(&tx.View) // must precede the first write
 	for _, id := range c.Decisions {
 		p := s.pendingRequest(&tx.View, id)
 		queued := s.unindex(tx, c.Answer.Endpoint, id)
@@ -74,20 +74,20 @@ func (s *service) applyAnswer(tx *shard.Tx, p *pendingRequest, answer domain.Mod
 	d.Kind, d.Generation, d.Model = old.Kind, generation, withoutRationale(answer)
 	switch {
 	case old.ReasonCode() == domain.ReasonModelWait: // it is no raid, but a removal or a lockdown may be new
-		await(tx, d, item)
-		s.applyLockdown(tx, d, item, sanctionOn(tx, item))
+		holdIfRemovedBefore(tx, d, item)
+		s.holdUntrustedAuthor(tx, d, item, sanctionOn(tx, item))
 	case old.Status == domain.Held:
-		s.holdUnlessSafe(tx, d, item)
+		s.reapplyOverrides(tx, d, item)
 	case d.Status == domain.Held:
 		d.Reports = p.reports // so that the hold joins the ticket of the reports
 	}
 
-	s.cite(tx, d, item)
+	s.citePolicy(tx, d, item)
 	appendDecision(tx, d, &p.evidence, j.Reads)
 	recount(tx, d, old.Status)
 	if len(j.Shadows) > 0 {
 		shadows := domain.Judgement{Shadows: j.Shadows}
-		s.stats.count(tx, keyOf(d), sampled(tx, item, d.ID, &shadows), &shadows)
+		s.stats.count(tx, keyOf(d), itemForSamples(tx, item, d.ID, &shadows), &shadows)
 	}
 	announceAnswer(tx, p, d)
 	return nil
@@ -133,7 +133,7 @@ func announceAnswer(tx *shard.Tx, p *pendingRequest, d *domain.Decision) {
 	}
 
 	e := moderatedEvent(tx, d)
-	e.Text = p.evidence.brief()
+	e.Text = p.evidence.externalSummary()
 	e.Decision.Review = d.Review && !old.Review
 	if p.Waiting { // as a first decision it applies only to pending content, so it cannot overtake a removal
 		e.Decision.Ticket = domain.ID{}
@@ -168,14 +168,14 @@ func (s *service) evaluateWithAnswer(tx *shard.Tx, p *pendingRequest, answer *do
 	j *domain.Judgement) (generation uint64, err error) {
 	item := &p.evidence.Item
 	defer s.refundFuel(item.Space)()
-	without, _, err := s.evaluateAgain(tx, item)
+	without, _, err := s.rerunRules(tx, item)
 	if err != nil {
 		return 0, err
 	}
 
 	item.EnsureSignals().Model = answer
 	item.Signals.Reports = cmp.Or(p.reports, item.Signals.Reports)
-	with, generation, err := s.evaluateAgain(tx, item)
+	with, generation, err := s.rerunRules(tx, item)
 	for i := range with.Outcomes {
 		if with.Outcomes[i].Failure != "" { // the rule might have objected to a release
 			p.Release = nil

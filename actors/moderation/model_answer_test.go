@@ -91,7 +91,7 @@ func TestModelAnswerOutcomes(t *testing.T) {
 				t.Errorf("the decision has the answer %+v", last.Model)
 			}
 			var want domain.Counts
-			count(&want, tc.final)
+			incrementCount(&want, tc.final)
 			w.countsAre(d.Author, want)
 		})
 	}

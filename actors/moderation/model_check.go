@@ -33,7 +33,7 @@ func (s *service) modelCheck(tx *shard.Tx, d *domain.Decision, item *domain.Item
 			released := conclude(tx.Format(), item, outcomes)
 			released.ID = d.ID
 			released.Kind = d.Kind
-			s.applyLockdown(tx, released, item, sanction)
+			s.holdUntrustedAuthor(tx, released, item, sanction)
 			if released.Status == domain.Approved {
 				check.Released = new(released.Verdict())
 			}

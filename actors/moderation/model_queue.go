@@ -63,7 +63,7 @@ func (x *modelIndex) changed(tx *shard.Tx) {
 
 // modelQueues returns the index of the shard that has a slot.
 func (s *service) modelQueues(v *shard.View, in domain.Slot) map[string][]ModelRequest {
-	x := &s.index
+	x := &s.modelIndex
 	changes := uint64(0)
 	v.Get(modelChangesKey(), &changes)
 	if x.queues != nil && x.changes == changes {
@@ -106,16 +106,16 @@ func (s *service) enqueue(tx *shard.Tx, route *modelRoute, r *ModelRequest) bool
 	}
 
 	if (len(queue)+own)*s.shards >= route.QueueLimit {
-		if s.index.overflow == nil {
-			s.index.overflow = map[string]uint64{}
+		if s.modelIndex.overflow == nil {
+			s.modelIndex.overflow = map[string]uint64{}
 		}
-		s.index.overflow[route.Name]++
+		s.modelIndex.overflow[route.Name]++
 		return false
 	}
 
 	tx.Put(modelRequestKey(r.Decision), r)
 	queues[route.Name] = append(queues[route.Name], *r)
-	s.index.changed(tx)
+	s.modelIndex.changed(tx)
 	return true
 }
 
@@ -129,7 +129,7 @@ func (s *service) unindex(tx *shard.Tx, endpoint string, decision domain.ID) boo
 	if queues[endpoint] = slices.Delete(queues[endpoint], i, i+1); len(queues[endpoint]) == 0 {
 		delete(queues, endpoint)
 	}
-	s.index.changed(tx)
+	s.modelIndex.changed(tx)
 	return true
 }
 
@@ -158,13 +158,13 @@ func (s *service) pollModelQueue(v *shard.View, in *domain.Slot) (ModelQueues, e
 	var routes modelRoutes
 	v.Get(modelRoutesKey(), &routes)
 	out := ModelQueues{routes.RoutesVersion, map[string]ModelQueue{}}
-	for name, n := range s.index.overflow {
+	for name, n := range s.modelIndex.overflow {
 		out.Queues[name] = ModelQueue{Overflow: n}
 	}
 	for name, queue := range s.modelQueues(v, *in) {
-		out.Queues[name] = ModelQueue{queueHead(queue), len(queue), s.index.overflow[name]}
+		out.Queues[name] = ModelQueue{queueHead(queue), len(queue), s.modelIndex.overflow[name]}
 	}
-	s.index.overflow = nil
+	s.modelIndex.overflow = nil
 	return out, nil
 }
 
@@ -256,7 +256,7 @@ func (c Client) Shards() int { return len(c.sys.Shards(Name)) }
 
 // PollModelQueues returns the oldest requests of a shard. They stay queued until they are finished.
 func (c Client) PollModelQueues(ctx context.Context, index int) (ModelQueues, error) {
-	slot := c.first(index)
+	slot := c.firstSlot(index)
 	return system.Query[ModelQueues](ctx, c.sys, Name, slot, opPollModelQueue, &slot)
 }
 

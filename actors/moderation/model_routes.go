@@ -109,7 +109,7 @@ func (c Client) TakeModelRoutes(ctx context.Context, index int, config *ModelCon
 			cmd.Routes.Routes = append(cmd.Routes.Routes, route)
 		}
 	}
-	_, _, err := system.Command[struct{}](ctx, c.sys, Name, c.first(index), opTakeModelRoutes, cmd)
+	_, _, err := system.Command[struct{}](ctx, c.sys, Name, c.firstSlot(index), opTakeModelRoutes, cmd)
 	return err
 }
 

@@ -31,7 +31,7 @@ func reviewedDecisions(v *shard.View, q *reviewedQuery) (found []reviewedDecisio
 	for _, id := range lastIDs(v, newest, maxReviewedScan, tablePerson) {
 		var key shard.Key
 		var human, first domain.Decision
-		if !v.Get(personKey(id), &key) || !v.Get(key, &human) || human.Sweeping() ||
+		if !v.Get(humanDecisionKey(id), &key) || !v.Get(key, &human) || human.Sweeping() ||
 			lastDecision(v, human.Author, human.Subject, human.Rev).ID != id ||
 			!v.Get(decisionKey(human.Author, human.Subject, human.Rev, 0), &first) || !q.Spaces.Covers(first.Space) {
 			continue
@@ -54,8 +54,8 @@ func (c Client) ReviewedSamples(ctx context.Context, s *domain.ModelSettings,
 		Spaces: domain.ModelSettings{DefaultSpace: s.DefaultSpace, Spaces: s.Spaces, AllSpaces: s.AllSpaces}}
 	var all []reviewedDecision
 	for i := range c.Shards() {
-		q.First, q.End = c.first(i), c.first(i+1)
-		some, err := aside[[]reviewedDecision](ctx, c, q.First, opReviewedDecisions, &q)
+		q.First, q.End = c.firstSlot(i), c.firstSlot(i+1)
+		some, err := queryConcurrently[[]reviewedDecision](ctx, c, q.First, opReviewedDecisions, &q)
 		if err != nil {
 			return nil, domain.Wrap(op, err)
 		}

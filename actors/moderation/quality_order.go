@@ -152,11 +152,11 @@ func (c Client) QualitySamples(ctx context.Context, q domain.QualityQuery,
 
 	var all openSamplesPart
 	for i := range c.sys.Shards(Name) {
-		query := &qualityQuery{Query: q, Slot: c.first(i), Limit: p.Limit + 1}
+		query := &qualityQuery{Query: q, Slot: c.firstSlot(i), Limit: p.Limit + 1}
 		if after.round == lastRound {
 			query.ID = after.id
 		}
-		part, err := aside[openSamplesPart](ctx, c, query.Slot, opQualitySamples, query)
+		part, err := queryConcurrently[openSamplesPart](ctx, c, query.Slot, opQualitySamples, query)
 		if err != nil {
 			return out, domain.Wrap(op, err)
 		}

@@ -41,7 +41,7 @@ func sampleFor(v *shard.View, q *domain.QualityQuery, id domain.ID) (x storedSam
 // load adds the content to a sample, and the judgments only if it is reviewed.
 func (x *storedSample) load(v *shard.View) domain.QualitySample {
 	e, _ := firstEvidence(v, &domain.Decision{Author: x.Author, Subject: x.Subject, Rev: x.Rev})
-	out := domain.QualitySample{ID: x.id(), Kind: e.Item.Kind, Item: e.Item, Outside: e.brief()}
+	out := domain.QualitySample{ID: x.id(), Kind: e.Item.Kind, Item: e.Item, Outside: e.externalSummary()}
 	if out.Outside != nil {
 		out.Kind = domain.KindText
 	}
@@ -153,8 +153,8 @@ func (c Client) DiscardQualitySample(ctx context.Context, space string, id domai
 func (c Client) CountQuality(ctx context.Context, space string,
 	since, now time.Time) (out domain.QualityCounts, err error) {
 	for i := range c.sys.Shards(Name) {
-		query := &qualityQuery{Query: domain.QualityQuery{Space: space, At: now}, Slot: c.first(i), Since: since}
-		part, err := aside[domain.QualityCounts](ctx, c, query.Slot, opCountQuality, query)
+		query := &qualityQuery{Query: domain.QualityQuery{Space: space, At: now}, Slot: c.firstSlot(i), Since: since}
+		part, err := queryConcurrently[domain.QualityCounts](ctx, c, query.Slot, opCountQuality, query)
 		if err != nil {
 			return out, domain.Wrap("moderation.CountQuality", err)
 		}

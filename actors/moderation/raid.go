@@ -33,7 +33,7 @@ func (s *service) mayBeNewcomer(tx *shard.Tx, item *domain.Item, kind domain.Ite
 // rules. kind is that of the decision, and parents has the text that external content replies to.
 func (s *service) checkRaid(tx *shard.Tx, item *domain.Item, kind domain.ItemKind, parents ...string) raidCheck {
 	if item.RuleRevision() > 1 {
-		leaveRaids(tx, standing(tx, item.Author.ID, item.ID), item.Rev)
+		leaveRaids(tx, standingDecisions(tx, item.Author.ID, item.ID), item.Rev)
 	}
 	backfilled := kind == domain.KindText && tx.At().Sub(item.At) > maxRaidDelay
 	if !s.mayBeNewcomer(tx, item, kind) || s.raids.Site().RaidDetectionOff || backfilled {
@@ -118,10 +118,10 @@ func holdForRaid(tx *shard.Tx, d *domain.Decision, c *domain.RaidCopy) {
 	}
 }
 
-// applyLockdown holds a newcomer's or a guest's revision that would otherwise be published, now or after a quarantine.
+// holdUntrustedAuthor holds a newcomer's or a guest's revision that would otherwise be published, now or after a quarantine.
 // A newcomer's images are held also without a lockdown. sanction is the result of sanctionOn.
-func (s *service) applyLockdown(tx *shard.Tx, d *domain.Decision, item *domain.Item, sanction *domain.Sanction) {
-	publishable := d.Status == domain.Approved || (d.Status == domain.Held && onlyUnasked(d) != nil)
+func (s *service) holdUntrustedAuthor(tx *shard.Tx, d *domain.Decision, item *domain.Item, sanction *domain.Sanction) {
+	publishable := d.Status == domain.Approved || (d.Status == domain.Held && blockingQuarantinedRules(d) != nil)
 	if publishable && d.Editor == nil && s.mayBeNewcomer(tx, item, d.Kind) && s.raids.Site().LockdownHolds(item) {
 		hold(tx.Format(), d, domain.ReasonLockdown, item.Post)
 	}

@@ -18,7 +18,7 @@ func (s *service) raidChanged(tx *shard.Tx, _ *domain.Event, e *domain.RaidChang
 		}
 		version := domain.Ticket{Moved: e.Moved, // of the ticket, as this copy knows it
 			ID: domain.NewID(c.Author.Slot(), e.Ticket.Time(), domain.Hash64(e.Ticket[:], c.Decision[:]))}
-		if news(tx, &version) && !applyRaid(tx, e, c) {
+		if advanceTicketVersion(tx, &version) && !applyRaid(tx, e, c) {
 			tx.Emit(&domain.RaidCopyLeft{Copy: *c, Space: e.Space})
 		}
 		t := &domain.Ticket{ID: e.Ticket, Author: c.Author, Subject: c.Subject, Rev: c.Rev, Space: e.Space}
@@ -46,16 +46,16 @@ func applyRaid(tx *shard.Tx, e *domain.RaidChanged, c *domain.RaidCopy) bool {
 	case h.replaced:
 		return false
 	case e.Outcome == domain.OutcomeSuperseded: // a moderator reviews it separately, so it needs its own ticket
-		h.separate(tx, evidence.brief())
+		h.separate(tx, evidence.externalSummary())
 		return false
 	case e.Outcome == domain.OutcomeApprove && e.By.IsZero():
 		if h.superseded {
 			return false
 		}
-		h.release(tx, evidence.brief())
+		h.release(tx, evidence.externalSummary())
 		return true
 	}
-	return h.applyOutcome(tx, e, c, evidence.brief())
+	return h.applyOutcome(tx, e, c, evidence.externalSummary())
 }
 
 // applyOutcome replaces what a raid ticket has decided about a copy with its current outcome, if it has one. It reports
@@ -65,9 +65,9 @@ func (h *copyHistory) applyOutcome(tx *shard.Tx, e *domain.RaidChanged, c *domai
 	t := domain.Ticket{ID: e.Ticket, Kind: domain.TicketHeld, Item: c.Kind, Subject: c.Subject, Rev: c.Rev,
 		Author: c.Author, Post: c.Post, Space: e.Space, Outside: text, Outcome: e.Outcome,
 		Note: cmp.Or(e.Note, raidRejectedReason), DecidedBy: e.By, ClosedAt: tx.At(), DecidedPolicy: e.Policy}
-	takeBack(tx, &t)
+	undoTicketDecisions(tx, &t)
 	// A shared domain must not hide a published copy, or one that only waits for a model or a quarantined rule.
-	pending := tx.Has(modelRequestKey(h.automatic.ID)) || onlyUnasked(&h.automatic) != nil
+	pending := tx.Has(modelRequestKey(h.automatic.ID)) || blockingQuarantinedRules(&h.automatic) != nil
 	if e.DomainOnly && (h.automatic.Status == domain.Approved || (pending && e.Outcome == "")) {
 		h.noteMatch(tx, e)
 	} else {
@@ -78,7 +78,7 @@ func (h *copyHistory) applyOutcome(tx *shard.Tx, e *domain.RaidChanged, c *domai
 	}
 	if d, ok := decisionOf(tx, &t); ok {
 		d.Basis.Unseen, d.Basis.Detected = e.Unseen, d.Status == domain.Rejected
-		decide(tx, d, text)
+		recordHumanDecision(tx, d, text)
 	}
 	return true
 }

@@ -174,9 +174,9 @@ func appendStoppedRows(rows []shard.Row, d *domain.Decision, evidence domain.ID,
 	return rows
 }
 
-// putDecision calls write, which stores an automatic decision and its evidence. If the item had no decision before, its
+// writeIndexed calls write, which stores an automatic decision and its evidence. If the item had no decision before, its
 // index rows follow from d alone, which saves new content two scans.
-func putDecision(tx *shard.Tx, d *domain.Decision, first bool, write func()) {
+func writeIndexed(tx *shard.Tx, d *domain.Decision, first bool, write func()) {
 	switch {
 	case !first:
 		write()

@@ -28,18 +28,20 @@ type recalledItems struct {
 	Samples []domain.RecallSample `cbor:"2,keyasint,omitempty"`
 }
 
-// home is the first slot of the shard that has a slot.
-func (s *service) home(slot domain.Slot) domain.Slot { return slotOf(slot.Shard(s.shards), s.shards) }
+// firstSlot is the first slot of the shard that has a slot.
+func (s *service) firstSlot(slot domain.Slot) domain.Slot {
+	return slotOf(slot.Shard(s.shards), s.shards)
+}
 
 func (s *service) recallItems(tx *shard.Tx, c *recallItems) (out recalledItems, err error) {
 	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
 		return out, err
 	}
 
-	for micros, size := 0, 0; out.Done < len(c.Decisions) && micros < textsMicros && size < textsBytes; out.Done++ {
+	for micros, size := 0, 0; out.Done < len(c.Decisions) && micros < maxCommandMicros && size < maxCommandBytes; out.Done++ {
 		id := c.Decisions[out.Done]
 		old, e, ok := s.standingInput(&tx.View, id)
-		if !ok || tx.Has(recallKey(s.home(id.Slot()), rowFence, c.Recall[:])) {
+		if !ok || tx.Has(recallKey(s.firstSlot(id.Slot()), rowFence, c.Recall[:])) {
 			continue
 		}
 		d, reads, err := s.reconsider(tx, &old, &e, c.Rule)
@@ -56,9 +58,9 @@ func (s *service) recallItems(tx *shard.Tx, c *recallItems) (out recalledItems, 
 				Was: old.Status, Now: d.Status, Reason: d.Reason})
 		} else if d.Status != old.Status {
 			d.Recall = c.Recall
-			s.cite(tx, d, &e.Item)
+			s.citePolicy(tx, d, &e.Item)
 			appendDecision(tx, d, &e, reads)
-			release(tx, d, &old, &e)
+			recordRecalled(tx, d, &old, &e)
 			liftUnfoundedSanctions(tx, d.Author, d.Space)
 		}
 	}
@@ -79,14 +81,14 @@ func latestInput(v *shard.View, id domain.ID) (d domain.Decision, e storedEviden
 	}
 	item := &e.Item
 	key := decisionKey(item.Author.ID, item.ID, item.Rev, evidenceNumber(id, item))
-	return d, e, v.Get(key, &d) && d.ID == id && !overtaken(v, d.Author, d.Subject, key)
+	return d, e, v.Get(key, &d) && d.ID == id && !hasLaterDecision(v, d.Author, d.Subject, key)
 }
 
 // reconsider returns the decision that would replace old. Its status is never stricter than that of old.
 func (s *service) reconsider(tx *shard.Tx, old *domain.Decision, e *storedEvidence,
 	recalled string) (d *domain.Decision, reads [][]byte, err error) {
 	defer s.refundFuel(old.Space)()
-	judged, generation, err := s.evaluateAgain(tx, &e.Item)
+	judged, generation, err := s.rerunRules(tx, &e.Item)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -100,7 +102,7 @@ func (s *service) reconsider(tx *shard.Tx, old *domain.Decision, e *storedEviden
 	d.Kind = old.Kind
 	d.Generation = generation
 	d.Editor = old.Editor
-	s.holdUnlessSafe(tx, d, &e.Item)
+	s.reapplyOverrides(tx, d, &e.Item)
 	failed := slices.ContainsFunc(d.Rules, func(o domain.RuleOutcome) bool { return o.Catches() && o.Failure != "" })
 	switch {
 	case d.Status == domain.Rejected || failed || removedByBan(tx, &e.Item):
@@ -126,11 +128,11 @@ func removedByBan(tx *shard.Tx, item *domain.Item) bool {
 // use up the quota of new content.
 func (s *service) refundFuel(space string) func() {
 	var before float64
-	if p := s.panels[space]; p != nil {
+	if p := s.spaceRules[space]; p != nil {
 		before = p.spent
 	}
 	return func() {
-		if p := s.panels[space]; p != nil {
+		if p := s.spaceRules[space]; p != nil {
 			p.spent = min(p.spent, before)
 		}
 	}
@@ -155,8 +157,8 @@ func keepStatefulVerdicts(now *domain.Judgement, old *domain.Decision, reads [][
 	}
 }
 
-// release records and announces a decision that a recall has appended.
-func release(tx *shard.Tx, d, old *domain.Decision, e *storedEvidence) {
+// recordRecalled records and announces a decision that a recall has appended.
+func recordRecalled(tx *shard.Tx, d, old *domain.Decision, e *storedEvidence) {
 	tx.Put(recallKey(d.ID.Slot(), rowItem, d.Recall[:], d.ID[:]), true)
 	updateRecallCounts(tx, d.ID.Slot(), d.Recall, func(n *domain.RecallCounts) {
 		if d.Status == domain.Approved {
@@ -168,7 +170,7 @@ func release(tx *shard.Tx, d, old *domain.Decision, e *storedEvidence) {
 	if d.Editor == nil {
 		recount(tx, d, old.Status)
 	}
-	tx.Emit(&domain.Moderated{Decision: *d, Text: e.brief(), Recall: d.Recall})
+	tx.Emit(&domain.Moderated{Decision: *d, Text: e.externalSummary(), Recall: d.Recall})
 	if d.Raid {
 		tx.Emit(&domain.RaidCandidate{Space: d.Space, Held: true, Recalled: old.Basis.RaidMatch,
 			Copy: domain.RaidCopy{Kind: d.Kind, Subject: d.Subject, Rev: d.Rev, Author: d.Author, Post: d.Post,
@@ -216,7 +218,7 @@ func addRecallCounts(sum *domain.RecallCounts, n domain.RecallCounts) {
 // revertItems undoes a batch of a recall's decisions, and returns the slot in which to continue. It also fences off
 // batches of the recall that are still on their way.
 func (s *service) revertItems(tx *shard.Tx, c *recallRange) (slot domain.Slot, err error) {
-	tx.Put(recallKey(s.home(c.First), rowFence, c.Recall[:]), true)
+	tx.Put(recallKey(s.firstSlot(c.First), rowFence, c.Recall[:]), true)
 	var keys []shard.Key
 	for slot = c.First; slot < c.End; slot++ {
 		tx.Scan(undoRows(slot, c.Recall, c.Undo.Repeat), func(k shard.Key, _ func(any)) bool {
@@ -263,5 +265,5 @@ func revert(tx *shard.Tx, d *domain.Decision, e *storedEvidence) {
 	}
 	before.Ticket = before.ID
 	before.Post = d.Post
-	announce(tx, domain.Moderated{Decision: before, Undone: true, Text: e.brief(), Recall: d.Recall})
+	announce(tx, domain.Moderated{Decision: before, Undone: true, Text: e.externalSummary(), Recall: d.Recall})
 }

@@ -18,7 +18,7 @@ func (c Client) StepRecalls(ctx context.Context) (busy bool, err error) {
 // StepRecallsWith is StepRecalls with a function that runs each step. It passes over a recall for which that returns
 // [domain.ErrJobStopped].
 func (c Client) StepRecallsWith(ctx context.Context, run func(domain.Job, func() error) error) (busy bool, err error) {
-	active, err := aside[[]storedRecall](ctx, c, 0, opActiveRecalls, &struct{}{})
+	active, err := queryConcurrently[[]storedRecall](ctx, c, 0, opActiveRecalls, &struct{}{})
 	for i := range active {
 		r := &active[i]
 		job := domain.Job{ID: "recall-" + r.Recall.ID.String(), Name: "Recall " + r.Recall.ID.String(),
@@ -50,7 +50,7 @@ func (c Client) stepRecall(ctx context.Context, stored *storedRecall) (err error
 }
 
 func (c Client) restOfShard(recall domain.ID, first domain.Slot) *recallRange {
-	return &recallRange{Recall: recall, First: first, End: c.first(first.Shard(len(c.sys.Shards(Name))) + 1)}
+	return &recallRange{Recall: recall, First: first, End: c.firstSlot(first.Shard(len(c.sys.Shards(Name))) + 1)}
 }
 
 func (c Client) recallPage(ctx context.Context, r *domain.Recall, from scanCursor) (next scanCursor, err error) {
@@ -79,8 +79,8 @@ func (c Client) recallAll(ctx context.Context, recall domain.ID, f *domain.Recal
 
 func (c Client) sumRecallCounts(ctx context.Context, recall domain.ID) (sum domain.RecallCounts, err error) {
 	for i := range c.sys.Shards(Name) {
-		q := c.restOfShard(recall, c.first(i))
-		n, err := aside[domain.RecallCounts](ctx, c, q.First, opRecallCounts, q)
+		q := c.restOfShard(recall, c.firstSlot(i))
+		n, err := queryConcurrently[domain.RecallCounts](ctx, c, q.First, opRecallCounts, q)
 		if err != nil {
 			return sum, err
 		}

@@ -153,5 +153,5 @@ func anyOr[T comparable](want, have T) bool {
 }
 
 func (c Client) stoppedPage(ctx context.Context, q stoppedQuery) (stoppedPage, error) {
-	return aside[stoppedPage](ctx, c, q.From.Slot, opScanStopped, &q)
+	return queryConcurrently[stoppedPage](ctx, c, q.From.Slot, opScanStopped, &q)
 }

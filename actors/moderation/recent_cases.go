@@ -176,7 +176,7 @@ func (r *recentReader) add(decision domain.ID) {
 	before := len(r.page.Cases)
 	r.evidence.Scan(key, key, func(k shard.Key, val []byte) bool {
 		if r.includes(val) {
-			r.one(k, val)
+			r.addCase(k, val)
 		}
 		return false
 	})
@@ -249,7 +249,7 @@ func (c Client) RecentCase(ctx context.Context, f RecentFilter, decision domain.
 	if decision.IsZero() || decision.Slot() >= domain.Slots {
 		return nil, nil
 	}
-	page, err := aside[Page](ctx, c, decision.Slot(), opRecentCases, &recentQuery{Filter: f, Only: decision})
+	page, err := queryConcurrently[Page](ctx, c, decision.Slot(), opRecentCases, &recentQuery{Filter: f, Only: decision})
 	if err != nil || len(page.Cases) == 0 {
 		return nil, domain.Wrap("moderation.RecentCase", err)
 	}

@@ -28,11 +28,11 @@ func (c Client) Reconstruct(ctx context.Context, id domain.ID) (*Reconstruction,
 	if id.Slot() >= domain.Slots {
 		return nil, domain.Errorf(domain.NotFound, "Decision not found.")
 	}
-	record, err := aside[Record](ctx, c, id.Slot(), opDecision, &byID{id})
+	record, err := queryConcurrently[Record](ctx, c, id.Slot(), opDecision, &byID{id})
 	if err != nil {
 		return nil, domain.Wrap("moderation.Reconstruct", err)
 	}
-	r := &Reconstruction{Decision: record.Decision, Note: why(&record), client: c}
+	r := &Reconstruction{Decision: record.Decision, Note: whyNotReplayable(&record), client: c}
 	if r.Note == "" {
 		r.Item = record.Evidence.Item
 		r.reads = record.Evidence.Reads
@@ -51,7 +51,7 @@ func (r *Reconstruction) Open(ctx context.Context) error {
 		r.order = append(r.order, i)
 	}
 
-	slices.SortStableFunc(r.order, func(a, b int) int { return cmp.Compare(r.turn(a), r.turn(b)) })
+	slices.SortStableFunc(r.order, func(a, b int) int { return cmp.Compare(r.runOrder(a), r.runOrder(b)) })
 	var earlier []domain.RuleOutcome
 	for _, i := range r.order {
 		if p := r.probes[i]; p != nil {
@@ -74,7 +74,7 @@ func (r *Reconstruction) openProbe(ctx context.Context, i int) error {
 	if !o.IsPlugin() {
 		return nil
 	}
-	config, err := aside[[]byte](ctx, r.client, r.Decision.ID.Slot(), opConfig, &whichConfig{o.Config})
+	config, err := queryConcurrently[[]byte](ctx, r.client, r.Decision.ID.Slot(), opConfig, &whichConfig{o.Config})
 	if err == nil {
 		r.probes[i], err = r.client.replayer.OpenProbe(ctx, *o, config, readsOf(r.reads, i))
 	}
@@ -84,9 +84,9 @@ func (r *Reconstruction) openProbe(ctx context.Context, i int) error {
 	return err
 }
 
-// turn orders the rules as they ran: the server's before a space's, and within both, learned models after the plain
+// runOrder orders the rules as they ran: the server's before a space's, and within both, learned models after the plain
 // rules and before the other rules that read outcomes.
-func (r *Reconstruction) turn(i int) (n int) {
+func (r *Reconstruction) runOrder(i int) (n int) {
 	if ownerOf(r.Decision.Rules[i].Rule) != domain.FirstSpace {
 		n = 3
 	}

@@ -17,8 +17,8 @@ type byAuthor struct {
 	Space    string      `cbor:"3,keyasint,omitempty"`
 }
 
-// record returns an author's counts, and the last decision about each of the subjects.
-func (s *service) record(v *shard.View, q *byAuthor) (domain.AuthorRecord, error) {
+// authorRecord returns an author's counts, and the last decision about each of the subjects.
+func (s *service) authorRecord(v *shard.View, q *byAuthor) (domain.AuthorRecord, error) {
 	r := domain.AuthorRecord{Decisions: []domain.Decision{}}
 	if q.Space != domain.FirstSpace {
 		v.Get(countsKey(q.Space, q.Author), &r.Counts)

@@ -18,25 +18,25 @@ func storedInput(v *shard.View, decision domain.ID) (e storedEvidence, ok bool) 
 	if !v.Get(evidenceKey(decision), &e) || e.Gone {
 		return e, false
 	}
-	named(v, &e)
+	restoreAuthorName(v, &e)
 	return e, true
 }
 
-// evaluateAgain runs the current rules on an item that they have already counted, so they get no state.
-func (s *service) evaluateAgain(tx *shard.Tx, item *domain.Item) (j domain.Judgement, generation uint64, err error) {
-	judge, generation, err := s.current(&tx.View)
+// rerunRules runs the current rules on an item that they have already counted, so they get no state.
+func (s *service) rerunRules(tx *shard.Tx, item *domain.Item) (j domain.Judgement, generation uint64, err error) {
+	judge, generation, err := s.currentRules(&tx.View)
 	if err == nil {
-		j = s.hear(&tx.View, judge, item, noMemory{})
+		j = s.runRules(&tx.View, judge, item, emptyRuleState{})
 		applyExemptions(&j)
 	}
 	return j, generation, err
 }
 
-// holdUnlessSafe keeps a new decision about stopped content from publishing what needs human review: an edit after a
+// reapplyOverrides keeps a new decision about stopped content from publishing what needs human review: an edit after a
 // removal, content under a lockdown, a copy of a raid, or a text of which the evidence has only a part.
-func (s *service) holdUnlessSafe(tx *shard.Tx, d *domain.Decision, item *domain.Item) {
-	await(tx, d, item)
-	s.applyLockdown(tx, d, item, sanctionOn(tx, item))
+func (s *service) reapplyOverrides(tx *shard.Tx, d *domain.Decision, item *domain.Item) {
+	holdIfRemovedBefore(tx, d, item)
+	s.holdUntrustedAuthor(tx, d, item, sanctionOn(tx, item))
 	var r reevaluation
 	switch {
 	case d.Status != domain.Approved:
@@ -84,7 +84,7 @@ func appendDecision(tx *shard.Tx, d *domain.Decision, e *storedEvidence, reads [
 	d.ID = decisionID(d.Author.Slot(), d.Subject, d.Rev, number, tx.Now())
 	d.Ticket, d.At, d.Told, d.Post = d.ID, tx.Now(), tx.Now(), e.Item.Post // Ticket makes it a late decision
 	tx.Put(decisionKey(d.Author, d.Subject, d.Rev, number), d)
-	keep(tx, d.ID, &e.Item, reads, e.Outside)
+	storeEvidence(tx, d.ID, &e.Item, reads, e.Outside)
 }
 
 // evidenceNumber returns the number in the key of a decision about an item. The ID contains a hash of that number,
@@ -103,23 +103,23 @@ func keyOf(d *domain.Decision) shard.Key {
 	return decisionKey(d.Author, d.Subject, d.Rev, evidenceNumber(d.ID, &domain.Item{ID: d.Subject, Rev: d.Rev}))
 }
 
-// forgetAppended erases the evidence of every decision about a revision.
-func forgetAppended(tx *shard.Tx, item *domain.Item) {
+// eraseRevisionEvidence erases the evidence of every decision about a revision.
+func eraseRevisionEvidence(tx *shard.Tx, item *domain.Item) {
 	scanDecisions(tx, item.Author.ID, item.ID, func(_ shard.Key, d *domain.Decision) {
 		if d.Rev == item.Rev {
-			forget(tx, d.ID)
+			eraseEvidence(tx, d.ID)
 		}
 	})
 }
 
-// noMemory is an empty rule state that discards writes. Rules have already counted a revision that is re-evaluated, and
+// emptyRuleState is an empty rule state that discards writes. Rules have already counted a revision that is re-evaluated, and
 // must not take it for a repeat of itself.
-type noMemory struct{}
+type emptyRuleState struct{}
 
-func (noMemory) AddCounter(string, uint32, []byte, int64, time.Duration, time.Time) (int64, bool) {
+func (emptyRuleState) AddCounter(string, uint32, []byte, int64, time.Duration, time.Time) (int64, bool) {
 	return 0, true
 }
-func (noMemory) Value(string, []byte, time.Time) ([]byte, bool)                 { return nil, false }
-func (noMemory) SetValue(string, []byte, []byte, time.Duration, time.Time) bool { return true }
-func (noMemory) Mark() int                                                      { return 0 }
-func (noMemory) Rewind(int)                                                     {}
+func (emptyRuleState) Value(string, []byte, time.Time) ([]byte, bool)                 { return nil, false }
+func (emptyRuleState) SetValue(string, []byte, []byte, time.Duration, time.Time) bool { return true }
+func (emptyRuleState) Mark() int                                                      { return 0 }
+func (emptyRuleState) Rewind(int)                                                     {}

@@ -48,7 +48,7 @@ type reevaluate struct {
 // reevaluate runs the rules on the full text of an approved revision, unless they have seen it. It reports whether the
 // revision's standing decision is one that a re-evaluation has made.
 func (s *service) reevaluate(tx *shard.Tx, c *reevaluate) (stopped bool, err error) {
-	all := standing(tx, c.Author, c.Subject)
+	all := standingDecisions(tx, c.Author, c.Subject)
 	i := slices.IndexFunc(all, func(d domain.Decision) bool { return d.Rev == c.Rev })
 	if i < 0 { // it is pending, and will be evaluated in full
 		return false, nil
@@ -75,7 +75,7 @@ func (s *service) reevaluate(tx *shard.Tx, c *reevaluate) (stopped bool, err err
 
 	superseded := i < len(all)-1
 	if all[i].Status == domain.Approved {
-		named(&tx.View, &e)
+		restoreAuthorName(&tx.View, &e)
 		e.Item.Text = text
 		if r, err = s.evaluateInFull(tx, &e.Item, &all[i], superseded); err != nil {
 			return false, domain.Wrap("moderation.reevaluate", err)
@@ -92,7 +92,7 @@ func (s *service) reevaluate(tx *shard.Tx, c *reevaluate) (stopped bool, err err
 // evaluateInFull runs the rules on an approved revision, and appends a decision if they object.
 func (s *service) evaluateInFull(tx *shard.Tx, item *domain.Item, approval *domain.Decision,
 	superseded bool) (r reevaluation, err error) {
-	judged, generation, err := s.evaluateAgain(tx, item)
+	judged, generation, err := s.rerunRules(tx, item)
 	if err != nil {
 		return r, err
 	}
@@ -111,7 +111,7 @@ func (s *service) evaluateInFull(tx *shard.Tx, item *domain.Item, approval *doma
 		hold(tx.Format(), d, domain.ReasonHiddenText, d.Post)
 	}
 
-	s.cite(tx, d, item)
+	s.citePolicy(tx, d, item)
 	appendDecision(tx, d, &storedEvidence{Item: *item}, judged.Reads)
 	if !approval.ByPerson() && approval.Editor == nil {
 		recount(tx, d, domain.Approved)

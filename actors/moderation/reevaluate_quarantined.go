@@ -10,8 +10,8 @@ import (
 	"ticketing/runtime/system"
 )
 
-// againMost is how many items one command judges again.
-const againMost = 64
+// maxQuarantineBatch is how many items one command judges again.
+const maxQuarantineBatch = 64
 
 // unasked is a revision that was not published only because rules were in quarantine. It is judged when they are not.
 type unasked struct {
@@ -23,8 +23,8 @@ func unaskedKey(author, subject domain.ID) shard.Key {
 	return shard.KeyOf(tableUnasked, author, subject[:])
 }
 
-// onlyUnasked returns the rules in quarantine, if nothing else keeps the item from being published.
-func onlyUnasked(d *domain.Decision) (rules []string) {
+// blockingQuarantinedRules returns the rules in quarantine, if nothing else keeps the item from being published.
+func blockingQuarantinedRules(d *domain.Decision) (rules []string) {
 	if d.Status == domain.Approved || d.Raid {
 		return nil
 	}
@@ -55,7 +55,7 @@ type judgeAgain struct {
 
 // judgeAgain judges some of what waits for rules that are out of quarantine, and reports whether there is more.
 func (s *service) judgeAgain(tx *shard.Tx, c *judgeAgain) (more bool, err error) {
-	judge, generation, err := s.current(&tx.View)
+	judge, generation, err := s.currentRules(&tx.View)
 	if err != nil {
 		return false, domain.Wrap("moderation.judgeAgain", err)
 	}
@@ -79,7 +79,7 @@ func (s *service) judgeAgain(tx *shard.Tx, c *judgeAgain) (more bool, err error)
 			if slices.ContainsFunc(u.Rules, suspended) {
 				return true
 			}
-			if more = len(keys) == againMost; !more {
+			if more = len(keys) == maxQuarantineBatch; !more {
 				keys, due[string(k)] = append(keys, slices.Clone(k)), u
 			}
 			return !more
@@ -90,29 +90,29 @@ func (s *service) judgeAgain(tx *shard.Tx, c *judgeAgain) (more bool, err error)
 		tx.Delete(k)
 		author := domain.ID(k[3:])
 		subject := domain.ID(k[3+len(domain.ID{}):])
-		s.again(tx, judge, generation, decisionKey(author, subject, due[string(k)].Rev, 0))
+		s.reevaluateAfterQuarantine(tx, judge, generation, decisionKey(author, subject, due[string(k)].Rev, 0))
 	}
 	return more, nil
 }
 
-// again makes the rules' decision about a revision anew, with what the rules say that were not asked then,
+// reevaluateAfterQuarantine makes the rules' decision about a revision anew, with what the rules say that were not asked then,
 // unless something newer counts.
-func (s *service) again(tx *shard.Tx, judge domain.Judge, generation uint64, key shard.Key) {
+func (s *service) reevaluateAfterQuarantine(tx *shard.Tx, judge domain.Judge, generation uint64, key shard.Key) {
 	var d domain.Decision
 	var e storedEvidence
-	if !tx.Get(key, &d) || !tx.Get(evidenceKey(d.ID), &e) || e.Gone || overtaken(&tx.View, d.Author, d.Subject, key) ||
+	if !tx.Get(key, &d) || !tx.Get(evidenceKey(d.ID), &e) || e.Gone || hasLaterDecision(&tx.View, d.Author, d.Subject, key) ||
 		staysUnpublished(&tx.View, &d) {
 		return
 	}
 
-	named(&tx.View, &e)
-	memory := &latecomer{memory: memory{tx: tx, slot: d.Author.Slot(), space: d.Space}, had: answered(&d)}
-	judged := s.hear(&tx.View, judge, &e.Item, memory)
+	restoreAuthorName(&tx.View, &e)
+	memory := &catchUpState{ruleState: ruleState{tx: tx, slot: d.Author.Slot(), space: d.Space}, alreadyRan: rulesThatRan(&d)}
+	judged := s.runRules(&tx.View, judge, &e.Item, memory)
 	reads := make([][]byte, len(judged.Outcomes))
 	for i := range judged.Outcomes {
 		o := &judged.Outcomes[i]
 		if n := slices.IndexFunc(d.Rules, func(old domain.RuleOutcome) bool { return old.Rule == o.Rule }); n >= 0 &&
-			memory.had[o.Rule] {
+			memory.alreadyRan[o.Rule] {
 			*o = d.Rules[n]
 			if n < len(e.Reads) {
 				reads[i] = e.Reads[n]
@@ -126,14 +126,14 @@ func (s *service) again(tx *shard.Tx, judge domain.Judge, generation uint64, key
 	s.applyFallbacks(tx, &e.Item, judged.Outcomes)
 	next := conclude(tx.Format(), &e.Item, judged.Outcomes)
 	next.ID, next.Kind, next.Generation, next.At, next.Editor = d.ID, d.Kind, generation, tx.Now(), d.Editor
-	s.holdUnlessSafe(tx, next, &e.Item)
+	s.reapplyOverrides(tx, next, &e.Item)
 	next.Ticket, next.Told = d.ID, tx.Now() // an item that was decided listens only to what names a ticket
-	s.cite(tx, next, &e.Item)
+	s.citePolicy(tx, next, &e.Item)
 	tx.Put(key, next)
-	keep(tx, next.ID, &e.Item, reads, e.Outside)
+	storeEvidence(tx, next.ID, &e.Item, reads, e.Outside)
 	recount(tx, next, d.Status)
 	if next.Status != domain.Held || d.Status != domain.Held { // else its ticket stays as it is
-		tx.Emit(&domain.Moderated{Decision: *next, Text: e.brief()})
+		tx.Emit(&domain.Moderated{Decision: *next, Text: e.externalSummary()})
 	}
 }
 
@@ -148,12 +148,12 @@ func recount(tx *shard.Tx, d *domain.Decision, from domain.Status) {
 			*n--
 		}
 	}
-	count(&c, d.Status)
+	incrementCount(&c, d.Status)
 	tx.Put(key, &c)
 }
 
-// answered are the rules that were asked.
-func answered(d *domain.Decision) map[string]bool {
+// rulesThatRan are the rules that were asked.
+func rulesThatRan(d *domain.Decision) map[string]bool {
 	had := map[string]bool{}
 	for i := range d.Rules {
 		had[d.Rules[i].Rule] = d.Rules[i].Failure != domain.FailedQuarantined
@@ -161,33 +161,33 @@ func answered(d *domain.Decision) map[string]bool {
 	return had
 }
 
-// A latecomer is the memory for rules that are asked late. The others have counted the item already: they find
+// A catchUpState is the memory for rules that are asked late. The others have counted the item already: they find
 // nothing, and change nothing.
-type latecomer struct {
-	memory
-	had map[string]bool
+type catchUpState struct {
+	ruleState
+	alreadyRan map[string]bool
 }
 
 // AddCounter implements domain.RuleState.
-func (m *latecomer) AddCounter(rule string, ns uint32, key []byte, delta int64, window time.Duration,
+func (m *catchUpState) AddCounter(rule string, ns uint32, key []byte, delta int64, window time.Duration,
 	at time.Time) (int64, bool) {
-	if m.had[rule] {
+	if m.alreadyRan[rule] {
 		return 0, true
 	}
-	return m.memory.AddCounter(rule, ns, key, delta, window, at)
+	return m.ruleState.AddCounter(rule, ns, key, delta, window, at)
 }
 
 // Value implements domain.RuleState.
-func (m *latecomer) Value(rule string, key []byte, at time.Time) ([]byte, bool) {
-	if m.had[rule] {
+func (m *catchUpState) Value(rule string, key []byte, at time.Time) ([]byte, bool) {
+	if m.alreadyRan[rule] {
 		return nil, false
 	}
-	return m.memory.Value(rule, key, at)
+	return m.ruleState.Value(rule, key, at)
 }
 
 // SetValue implements domain.RuleState.
-func (m *latecomer) SetValue(rule string, key, value []byte, ttl time.Duration, at time.Time) bool {
-	return m.had[rule] || m.memory.SetValue(rule, key, value, ttl, at)
+func (m *catchUpState) SetValue(rule string, key, value []byte, ttl time.Duration, at time.Time) bool {
+	return m.alreadyRan[rule] || m.ruleState.SetValue(rule, key, value, ttl, at)
 }
 
 // JudgeAgain has one shard judge what was held or rejected only because rules were in quarantine that judge again. It

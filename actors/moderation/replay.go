@@ -18,7 +18,7 @@ func (c Client) Replay(ctx context.Context, id domain.ID) (domain.Replay, error)
 	}
 
 	out := domain.Replay{Decision: r.Decision, Rules: []domain.RuleReplay{}}
-	if out.Note = why(&r); out.Note != "" {
+	if out.Note = whyNotReplayable(&r); out.Note != "" {
 		return out, nil
 	}
 
@@ -66,8 +66,8 @@ func (c Client) record(ctx context.Context, id domain.ID) (Record, error) {
 	return system.Query[Record](ctx, c.sys, Name, id.Slot(), opDecision, &byID{id})
 }
 
-// why says why a decision cannot be replayed, "" if it can.
-func why(r *Record) string {
+// whyNotReplayable says why a decision cannot be replayed, "" if it can.
+func whyNotReplayable(r *Record) string {
 	switch {
 	case r.Decision.Origin() == domain.OriginBulk:
 		return "A bulk action made this decision, so there is nothing to replay."

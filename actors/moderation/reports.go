@@ -19,8 +19,8 @@ func reportsKey(author, subject domain.ID) shard.Key {
 	return shard.KeyOf(tableReports, author, subject[:])
 }
 
-// reported handles one more report in a ticket: it counts against the author once per ticket, and the rules run again.
-func (s *service) reported(tx *shard.Tx, t *domain.Ticket) error {
+// handleReport handles one more report in a ticket: it counts against the author once per ticket, and the rules run again.
+func (s *service) handleReport(tx *shard.Tx, t *domain.Ticket) error {
 	if len(t.Reporters) <= 1 {
 		var c domain.Counts
 		key := countsKey(t.Space, t.Author)
@@ -32,7 +32,7 @@ func (s *service) reported(tx *shard.Tx, t *domain.Ticket) error {
 		return nil
 	}
 
-	all := standing(tx, t.Author, t.Subject)
+	all := standingDecisions(tx, t.Author, t.Subject)
 	if len(all) == 0 {
 		return nil
 	}
@@ -64,7 +64,7 @@ func hideReported(tx *shard.Tx, t *domain.Ticket, published *domain.Decision, e 
 	d.Reports = uint32(len(t.Reporters))
 	d.Policy = t.Policy
 	d.Basis.Locale = e.Item.Locale
-	(&copyHistory{automatic: *published, key: keyOf(published)}).replace(tx, d, e.brief())
+	(&copyHistory{automatic: *published, key: keyOf(published)}).replace(tx, d, e.externalSummary())
 }
 
 func storeReports(tx *shard.Tx, t *domain.Ticket) {
@@ -104,13 +104,13 @@ func (n *storedNames) addReports(v *shard.View, item *domain.Item) {
 func (s *service) evaluateReports(tx *shard.Tx, e *storedEvidence, kind domain.ItemKind, reports uint32) error {
 	signals := e.Item.EnsureSignals()
 	signals.Reports = 0
-	without, _, err := s.evaluateAgain(tx, &e.Item)
+	without, _, err := s.rerunRules(tx, &e.Item)
 	if err != nil {
 		return err
 	}
 
 	signals.Reports = reports
-	with, generation, err := s.evaluateAgain(tx, &e.Item)
+	with, generation, err := s.rerunRules(tx, &e.Item)
 	caused, stricter := causedByReports(&with, &without)
 	if err != nil || len(caused.Outcomes) == 0 {
 		return err
@@ -124,10 +124,10 @@ func (s *service) evaluateReports(tx *shard.Tx, e *storedEvidence, kind domain.I
 	if !stricter {
 		hold(tx.Format(), d, domain.ReasonReported, d.Post) // the rule's own message is about something else
 	}
-	s.cite(tx, d, &e.Item)
+	s.citePolicy(tx, d, &e.Item)
 	appendDecision(tx, d, e, caused.Reads)
 	recount(tx, d, domain.Approved)
-	tx.Emit(&domain.Moderated{Decision: *d, Text: e.brief()})
+	tx.Emit(&domain.Moderated{Decision: *d, Text: e.externalSummary()})
 	return nil
 }
 
@@ -164,8 +164,8 @@ func requeueUndecided(tx *shard.Tx, t *domain.Ticket) {
 		return
 	}
 	if d := lastDecision(&tx.View, t.Author, t.Subject, t.Rev); d.Status == domain.Held && d.Late() && !d.Raid &&
-		!overtaken(&tx.View, d.Author, d.Subject, keyOf(&d)) {
+		!hasLaterDecision(&tx.View, d.Author, d.Subject, keyOf(&d)) {
 		e, _ := storedInput(&tx.View, d.ID)
-		announce(tx, domain.Moderated{Decision: d, Text: e.brief()})
+		announce(tx, domain.Moderated{Decision: d, Text: e.externalSummary()})
 	}
 }

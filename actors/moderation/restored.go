@@ -11,7 +11,7 @@ import (
 // status is recorded as for any import.
 func restoreDecisions(tx *shard.Tx, item *domain.Item, content *domain.Content, by domain.ID, r *domain.Restored) {
 	if r == nil || content.Deleted || tx.Has(decisionKey(item.Author.ID, item.ID, item.Rev, 0)) {
-		bring(tx, item, content, by)
+		recordImportedDecision(tx, item, content, by)
 		return
 	}
 	history := completeHistory(tx, content, by, r)
@@ -26,7 +26,7 @@ func restoreDecisions(tx *shard.Tx, item *domain.Item, content *domain.Content, 
 // replaceDecisions records the decisions from a later export in place of those from an earlier one. A revision that was
 // decided here while the import was under way keeps its decisions, because the latest is on its way to the item.
 func replaceDecisions(tx *shard.Tx, item *domain.Item, content *domain.Content, by domain.ID, r *domain.Restored) {
-	before := standing(tx, item.Author.ID, item.ID)
+	before := standingDecisions(tx, item.Author.ID, item.ID)
 	decidedHere := func(rev uint32) bool {
 		return slices.ContainsFunc(before, func(d domain.Decision) bool {
 			return d.Rev == rev && !d.Ticket.IsZero() && d.At.After(r.ExportedAt)
@@ -43,7 +43,7 @@ func replaceDecisions(tx *shard.Tx, item *domain.Item, content *domain.Content, 
 	scanDecisions(tx, item.Author.ID, item.ID, func(k shard.Key, d *domain.Decision) {
 		if !decidedHere(d.Rev) {
 			tx.Delete(k)
-			tx.Delete(personKey(d.ID))
+			tx.Delete(humanDecisionKey(d.ID))
 			tx.Delete(evidenceKey(d.ID))
 			evidenceChanged(tx, d.ID)
 		}
@@ -94,12 +94,12 @@ func putHistory(tx *shard.Tx, item *domain.Item, history []domain.Decision) {
 		}
 		key := putRestored(tx, d, number)
 		if d.Rev == item.Rev && number == 0 {
-			keep(tx, d.ID, item, nil, nil)
+			storeEvidence(tx, d.ID, item, nil, nil)
 		} else {
-			tx.Put(personKey(d.ID), key)
+			tx.Put(humanDecisionKey(d.ID), key)
 		}
 		if d.Rev == item.Rev && number > 0 && d.Status == domain.Rejected && d.ByPerson() {
-			rememberRemoved(tx, d, d.Rev)
+			storeFingerprint(tx, d, d.Rev)
 		}
 	}
 }
@@ -141,6 +141,6 @@ func restoreStrike(tx *shard.Tx, c *domain.RestoreStrike) (domain.RestoreOutcome
 	}
 
 	key := putRestored(tx, d, number)
-	tx.Put(personKey(d.ID), key)
+	tx.Put(humanDecisionKey(d.ID), key)
 	return domain.RestoreCreated, nil
 }

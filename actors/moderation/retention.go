@@ -10,8 +10,8 @@ import (
 	"ticketing/runtime/system"
 )
 
-// expireMost is how many texts one command takes away.
-const expireMost = 256
+// maxExpireBatch is how many texts one command takes away.
+const maxExpireBatch = 256
 
 // keptKey sorts the kept texts of a slot by space, and then by time.
 func keptKey(space string, decision domain.ID) shard.Key {
@@ -43,7 +43,7 @@ func (s *service) expired(v *shard.View, q *whichExpired) (keys []shard.Key, err
 				return false
 			}
 			keys = append(keys, slices.Clone(k))
-			return len(keys) < expireMost
+			return len(keys) < maxExpireBatch
 		})
 	}
 	return keys, nil
@@ -59,12 +59,12 @@ func (s *service) expire(tx *shard.Tx, c *expire) (struct{}, error) {
 	for _, k := range c.Keys {
 		tx.Delete(k)
 		_, decision := readKeptKey(k)
-		if it := forget(tx, decision); it != nil {
+		if it := eraseEvidence(tx, decision); it != nil {
 			s.stats.removeReasons(it.ID)
-			forgetAppended(tx, it)
+			eraseRevisionEvidence(tx, it)
 			expireImages(tx, it)
-			forgetRemoved(tx, it.Author.ID, it.ID)
-			leaveRaids(tx, standing(tx, it.Author.ID, it.ID), it.Rev+1)
+			deleteFingerprints(tx, it.Author.ID, it.ID)
+			leaveRaids(tx, standingDecisions(tx, it.Author.ID, it.ID), it.Rev+1)
 			tx.Emit(&domain.Withdrawn{Kind: domain.KindText, Subject: it.ID, Author: it.Author.ID, Rev: it.Rev})
 		}
 	}
@@ -74,14 +74,14 @@ func (s *service) expire(tx *shard.Tx, c *expire) (struct{}, error) {
 // Expire takes away the texts of other systems that are older at a time than their spaces keep them.
 func (c Client) Expire(ctx context.Context, at time.Time) error {
 	for slot := domain.Slot(0); slot < domain.Slots; {
-		keys, err := aside[[]shard.Key](ctx, c, slot, opExpired, &whichExpired{slot, at})
+		keys, err := queryConcurrently[[]shard.Key](ctx, c, slot, opExpired, &whichExpired{slot, at})
 		if err == nil && len(keys) > 0 {
 			_, _, err = system.Command[struct{}](ctx, c.sys, Name, slot, opExpire, &expire{Keys: keys})
 		}
 		if err != nil {
 			return domain.Wrap("moderation.Expire", err)
 		}
-		if len(keys) < expireMost {
+		if len(keys) < maxExpireBatch {
 			slot++
 		}
 	}

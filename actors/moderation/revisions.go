@@ -55,9 +55,9 @@ func storedRevisions(tx *shard.Tx, item *domain.Item) (r revisions) {
 	return r
 }
 
-// repeated returns the response to a revision that is already stored: its current decision if the content is the same,
+// verdictIfStored returns the response to a revision that is already stored: its current decision if the content is the same,
 // and otherwise a conflict.
-func (r revisions) repeated(tx *shard.Tx, item *domain.Item) (v domain.Verdict, ok bool) {
+func (r revisions) verdictIfStored(tx *shard.Tx, item *domain.Item) (v domain.Verdict, ok bool) {
 	rev := item.Rev
 	legacyZero := !r.has && rev == 0 && r.next == 1 // release 916abab stored revision 0 as revision 1
 	if legacyZero {

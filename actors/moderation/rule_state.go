@@ -9,15 +9,15 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// memory is what the rules remember in one slot, as one command sees it: what they write commits with the decision.
-type memory struct {
-	tx    *shard.Tx
-	slot  domain.Slot
-	space string // of the item: a rule has another memory in each
-	due   []due  // rules whose rows are to be looked at when the item is judged
+// ruleState is what the rules remember in one slot, as one command sees it: what they write commits with the decision.
+type ruleState struct {
+	tx            *shard.Tx
+	slot          domain.Slot
+	space         string         // of the item: a rule has another memory in each
+	pendingSweeps []pendingSweep // rules whose rows are to be looked at when the item is judged
 }
 
-var _ domain.RuleState = (*memory)(nil)
+var _ domain.RuleState = (*ruleState)(nil)
 
 // storedValue is a rule's value under a key.
 type storedValue struct {
@@ -34,12 +34,12 @@ func valuePrefix(slot domain.Slot, rule string) shard.Key {
 }
 
 // AddCounter implements domain.RuleState.
-func (m *memory) AddCounter(rule string, ns uint32, key []byte, delta int64, window time.Duration,
+func (m *ruleState) AddCounter(rule string, ns uint32, key []byte, delta int64, window time.Duration,
 	at time.Time) (int64, bool) {
 	rule = domain.SpaceRuleName(m.space, rule)
 	k := append(binary.BigEndian.AppendUint32(counterPrefix(m.slot, rule), ns), key...)
 	var n domain.WindowCounter
-	if !m.tx.Get(k, &n) && !m.account(rule, k, change{rows: 1, bytes: domain.CounterSize(key)}) {
+	if !m.tx.Get(k, &n) && !m.chargeUsage(rule, k, usageDelta{rows: 1, bytes: domain.CounterSize(key)}) {
 		return 0, false
 	}
 	sum := n.Add(delta, window, at)
@@ -48,36 +48,36 @@ func (m *memory) AddCounter(rule string, ns uint32, key []byte, delta int64, win
 }
 
 // Value implements domain.RuleState.
-func (m *memory) Value(rule string, key []byte, at time.Time) ([]byte, bool) {
+func (m *ruleState) Value(rule string, key []byte, at time.Time) ([]byte, bool) {
 	rule = domain.SpaceRuleName(m.space, rule)
 	var v storedValue
-	if !m.tx.Get(append(valuePrefix(m.slot, rule), key...), &v) || v.ended(at) {
+	if !m.tx.Get(append(valuePrefix(m.slot, rule), key...), &v) || v.expired(at) {
 		return nil, false
 	}
 	return v.Value, true
 }
 
-func (v *storedValue) ended(at time.Time) bool { return !v.Until.IsZero() && !at.Before(v.Until) }
+func (v *storedValue) expired(at time.Time) bool { return !v.Until.IsZero() && !at.Before(v.Until) }
 
 // SetValue implements domain.RuleState.
-func (m *memory) SetValue(rule string, key, value []byte, ttl time.Duration, at time.Time) bool {
+func (m *ruleState) SetValue(rule string, key, value []byte, ttl time.Duration, at time.Time) bool {
 	rule = domain.SpaceRuleName(m.space, rule)
 	k := append(valuePrefix(m.slot, rule), key...)
-	var c change
+	var c usageDelta
 	var old storedValue
 	if m.tx.Get(k, &old) {
-		c = change{rows: -1, bytes: -domain.ValueSize(key, old.Value)}
+		c = usageDelta{rows: -1, bytes: -domain.ValueSize(key, old.Value)}
 	} else if value == nil {
 		return true
 	}
 	if value == nil {
-		m.account(rule, k, c)
+		m.chargeUsage(rule, k, c)
 		m.tx.Delete(k)
 		return true
 	}
 
-	c = change{rows: c.rows + 1, bytes: c.bytes + domain.ValueSize(key, value)}
-	if !m.account(rule, k, c) {
+	c = usageDelta{rows: c.rows + 1, bytes: c.bytes + domain.ValueSize(key, value)}
+	if !m.chargeUsage(rule, k, c) {
 		return false
 	}
 
@@ -90,10 +90,10 @@ func (m *memory) SetValue(rule string, key, value []byte, ttl time.Duration, at 
 }
 
 // Mark implements domain.RuleState.
-func (m *memory) Mark() int { return m.tx.Mark() }
+func (m *ruleState) Mark() int { return m.tx.Mark() }
 
 // Rewind implements domain.RuleState.
-func (m *memory) Rewind(mark int) { m.tx.Rewind(mark) }
+func (m *ruleState) Rewind(mark int) { m.tx.Rewind(mark) }
 
 // used is how much a rule has stored in one slot. The count is made anew with every pass over the rule's
 // rows, so it needs no rows to have been counted before: those that a program of the first format wrote
@@ -109,11 +109,11 @@ func usedKey(slot domain.Slot, rule string) shard.Key {
 	return shard.KeyAt(tableUsed, slot, []byte(rule))
 }
 
-// A change is what becomes of a rule's rows and bytes by writing one key.
-type change struct{ rows, bytes int }
+// A usageDelta is what becomes of a rule's rows and bytes by writing one key.
+type usageDelta struct{ rows, bytes int }
 
-// account counts a change of a key, and reports whether the rule may make it.
-func (m *memory) account(rule string, k shard.Key, c change) bool {
+// chargeUsage counts a change of a key, and reports whether the rule may make it.
+func (m *ruleState) chargeUsage(rule string, k shard.Key, c usageDelta) bool {
 	if m.tx.Format() < domain.PlatformFormat { // an older program would write without counting
 		return true
 	}
@@ -121,10 +121,10 @@ func (m *memory) account(rule string, k shard.Key, c change) bool {
 	var u used
 	m.tx.Get(usedKey(m.slot, rule), &u)
 	if c.bytes > 0 && u.Bytes+c.bytes > domain.MaxRuleMemory {
-		m.look(due{rule, true})
+		m.scheduleSweep(pendingSweep{rule, true})
 		return false
 	}
-	if c == (change{}) {
+	if c == (usageDelta{}) {
 		return true
 	}
 
@@ -134,7 +134,7 @@ func (m *memory) account(rule string, k shard.Key, c change) bool {
 	}
 	u.Fresh += max(c.rows, 0)
 	if u.Fresh >= sweepAfter {
-		m.look(due{rule, false})
+		m.scheduleSweep(pendingSweep{rule, false})
 	}
 	m.tx.Put(usedKey(m.slot, rule), &u)
 	return true

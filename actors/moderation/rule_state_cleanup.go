@@ -20,51 +20,51 @@ const (
 	sweepGrace = time.Hour
 )
 
-// due is a rule whose rows are to be looked at.
-type due struct {
+// pendingSweep is a rule whose rows are to be looked at.
+type pendingSweep struct {
 	rule string
 	full bool // it could not write
 }
 
-// look remembers a rule for sweep. It outlasts Rewind: a rule that fails because its memory is
+// scheduleSweep remembers a rule for sweep. It outlasts Rewind: a rule that fails because its memory is
 // full must not keep it so.
-func (m *memory) look(d due) {
-	for i := range m.due {
-		if m.due[i].rule == d.rule {
-			m.due[i].full = m.due[i].full || d.full
+func (m *ruleState) scheduleSweep(d pendingSweep) {
+	for i := range m.pendingSweeps {
+		if m.pendingSweeps[i].rule == d.rule {
+			m.pendingSweeps[i].full = m.pendingSweeps[i].full || d.full
 			return
 		}
 	}
-	m.due = append(m.due, d)
+	m.pendingSweeps = append(m.pendingSweeps, d)
 }
 
 // sweep looks at some rows of the rules that are due, and removes those that have ended.
-func (m *memory) sweep(at time.Time) {
-	for _, d := range m.due {
+func (m *ruleState) sweep(at time.Time) {
+	for _, d := range m.pendingSweeps {
 		if !d.full {
-			m.pass(d.rule, at.Add(-sweepGrace))
+			m.sweepRule(d.rule, at.Add(-sweepGrace))
 		} else {
-			m.pass(d.rule, at)
+			m.sweepRule(d.rule, at)
 		}
 	}
 }
 
-// pass goes on with the pass over a rule's rows. What had ended by the time at is removed.
-func (m *memory) pass(rule string, at time.Time) {
+// sweepRule goes on with the pass over a rule's rows. What had ended by the time at is removed.
+func (m *ruleState) sweepRule(rule string, at time.Time) {
 	var u used
 	m.tx.Get(usedKey(m.slot, rule), &u)
-	p := pass{used: &u, left: sweepRows}
-	p.rows(m.tx, counterPrefix(m.slot, rule), func(k shard.Key, decode func(any)) (int, bool) {
+	p := sweepStep{used: &u, left: sweepRows}
+	p.scanTable(m.tx, counterPrefix(m.slot, rule), func(k shard.Key, decode func(any)) (int, bool) {
 		var n domain.WindowCounter
 		decode(&n)
 		return domain.CounterSize(k[4:]), n.Ended(at) // behind the number of the counter
 	})
-	p.rows(m.tx, valuePrefix(m.slot, rule), func(k shard.Key, decode func(any)) (int, bool) {
+	p.scanTable(m.tx, valuePrefix(m.slot, rule), func(k shard.Key, decode func(any)) (int, bool) {
 		var v storedValue
 		decode(&v)
-		return domain.ValueSize(k, v.Value), v.ended(at)
+		return domain.ValueSize(k, v.Value), v.expired(at)
 	})
-	for _, k := range p.gone {
+	for _, k := range p.expired {
 		m.tx.Delete(k)
 	}
 
@@ -80,17 +80,17 @@ func (m *memory) pass(rule string, at time.Time) {
 	m.tx.Put(usedKey(m.slot, rule), &u)
 }
 
-// A pass is one command's part of going over a rule's rows.
-type pass struct {
-	used *used
-	left int // rows to look at
-	more bool
-	gone []shard.Key
+// A sweepStep is one command's part of going over a rule's rows.
+type sweepStep struct {
+	used    *used
+	left    int // rows to look at
+	more    bool
+	expired []shard.Key
 }
 
-// rows looks at the rows of a table that follow. of tells a row's size and whether it has ended; it gets
+// scanTable looks at the rows of a table that follow. of tells a row's size and whether it has ended; it gets
 // the key without the prefix.
-func (p *pass) rows(tx *shard.Tx, prefix shard.Key, of func(k shard.Key, decode func(any)) (size int, ended bool)) {
+func (p *sweepStep) scanTable(tx *shard.Tx, prefix shard.Key, of func(k shard.Key, decode func(any)) (size int, ended bool)) {
 	from := prefix
 	if after := shard.Key(p.used.After); len(after) > 0 {
 		switch {
@@ -114,7 +114,7 @@ func (p *pass) rows(tx *shard.Tx, prefix shard.Key, of func(k shard.Key, decode 
 		p.left--
 		size, ended := of(k[len(prefix):], decode)
 		if ended {
-			p.gone = append(p.gone, k)
+			p.expired = append(p.expired, k)
 			p.used.Bytes = max(p.used.Bytes-size, 0)
 		} else {
 			p.used.Seen += size

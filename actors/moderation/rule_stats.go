@@ -46,52 +46,52 @@ type storedStats struct {
 // what it has not flushed with it; one that is about to hand over or to stop is asked to flush, and from then on does
 // so with each decision: whatever it still decides is counted where it is decided.
 type ruleStats struct {
-	shards  int
-	kept    map[statsID]*domain.VersionStats // counted in committed entries, and not flushed
-	open    map[statsID]*domain.VersionStats // counted in the entry in hand, since the flush in it if there was one
-	batch   uint64                           // the entry in hand
-	last    shard.Key                        // of the last decision in it
-	flushed bool                             // it holds kept
-	proof   proof                            // of an entry in hand that may have no decision in it
-	at      time.Time                        // of the last flush
-	until   time.Time                        // when it need not flush with each decision any more
+	shards      int
+	committed   map[statsID]*domain.VersionStats // counted in committed entries, and not flushed
+	pending     map[statsID]*domain.VersionStats // counted in the entry in hand, since the flush in it if there was one
+	batch       uint64                           // the entry in hand
+	lastKey     shard.Key                        // of the last decision in it
+	flushed     bool                             // it holds kept
+	proof       flushProof                       // of an entry in hand that may have no decision in it
+	flushedAt   time.Time                        // of the last flush
+	handoverEnd time.Time                        // when it need not flush with each decision any more
 }
 
-// A proof is a row that was flushed, and how much it has judged since: less, if that did not commit.
-type proof struct {
+// A flushProof is a row that was flushed, and how much it has judged since: less, if that did not commit.
+type flushProof struct {
 	row    shard.Key
 	judged uint64
 }
 
-func (p *proof) holds(v *shard.View) bool {
+func (p *flushProof) committed(v *shard.View) bool {
 	var s storedStats
 	return p.row != nil && v.Get(p.row, &s) && s.Stats.Judged >= p.judged
 }
 
 func newRuleStats(shards int) ruleStats {
-	return ruleStats{shards: shards, kept: map[statsID]*domain.VersionStats{}, open: map[statsID]*domain.VersionStats{}}
+	return ruleStats{shards: shards, committed: map[statsID]*domain.VersionStats{}, pending: map[statsID]*domain.VersionStats{}}
 }
 
-// turn notices that there is another entry in hand, and finds out what became of the one before. It comes before
+// beginBatch notices that there is another entry in hand, and finds out what became of the one before. It comes before
 // anything else is done in an entry.
-func (t *ruleStats) turn(v *shard.View) {
+func (t *ruleStats) beginBatch(v *shard.View) {
 	if v.Batch() == t.batch {
 		return
 	}
-	if (t.last != nil && v.Has(t.last)) || t.proof.holds(v) {
+	if (t.lastKey != nil && v.Has(t.lastKey)) || t.proof.committed(v) {
 		if t.flushed {
-			clear(t.kept)
+			clear(t.committed)
 		}
-		for id, more := range t.open {
-			add(row(t.kept, id), more)
+		for id, more := range t.pending {
+			mergeStats(statsRow(t.committed, id), more)
 		}
 	}
 
-	clear(t.open)
+	clear(t.pending)
 	t.batch = v.Batch()
-	t.last = nil
+	t.lastKey = nil
 	t.flushed = false
-	t.proof = proof{}
+	t.proof = flushProof{}
 }
 
 // count counts a judgement, whose decision is stored under key.
@@ -105,29 +105,29 @@ func (t *ruleStats) count(tx *shard.Tx, key shard.Key, item *domain.Item, j *dom
 			} else if o.Canary {
 				role = roleCanary
 			}
-			countOutcome(row(t.open, statsID{o.Rule, o.Digest, role}), o, item.At)
+			countOutcome(statsRow(t.pending, statsID{o.Rule, o.Digest, role}), o, item.At)
 		}
 	}
 
 	for i := range j.Shadows {
 		o := &j.Shadows[i]
-		s := row(t.open, statsID{o.Rule, o.Digest, roleShadow})
+		s := statsRow(t.pending, statsID{o.Rule, o.Digest, roleShadow})
 		countOutcome(s, &o.RuleOutcome, item.At)
-		countShadow(s, o, rival(j.Outcomes, o), item)
+		countShadow(s, o, comparedOutcome(j.Outcomes, o), item)
 	}
 
-	t.last = key
+	t.lastKey = key
 	now := tx.Now()
-	if t.at.IsZero() {
-		t.at = now
+	if t.flushedAt.IsZero() {
+		t.flushedAt = now
 	}
-	if (now.Sub(t.at) >= flushEvery || t.handingOver(now)) && tx.Format() >= domain.PlatformFormat {
+	if (now.Sub(t.flushedAt) >= flushEvery || t.handingOver(now)) && tx.Format() >= domain.PlatformFormat {
 		t.flush(tx, item.Author.ID.Slot())
-		t.at = now
+		t.flushedAt = now
 	}
 }
 
-func row(m map[statsID]*domain.VersionStats, id statsID) *domain.VersionStats {
+func statsRow(m map[statsID]*domain.VersionStats, id statsID) *domain.VersionStats {
 	s := m[id]
 	if s == nil {
 		s = &domain.VersionStats{Rule: id.rule, Digest: id.digest, Role: id.role}
@@ -145,7 +145,7 @@ func countOutcome(s *domain.VersionStats, o *domain.RuleOutcome, at time.Time) {
 	switch {
 	case o.Failure != "":
 		s.Failed++
-		blame(s, o.Failure, 1)
+		countFailures(s, o.Failure, 1)
 	case o.Abstain:
 		s.Abstain++
 	case o.Exempt:
@@ -158,8 +158,8 @@ func countOutcome(s *domain.VersionStats, o *domain.RuleOutcome, at time.Time) {
 // otherCauses counts failures of causes that are too many to tell apart.
 const otherCauses = "other"
 
-// blame counts failures of a cause.
-func blame(s *domain.VersionStats, cause string, n uint64) {
+// countFailures counts failures of a cause.
+func countFailures(s *domain.VersionStats, cause string, n uint64) {
 	if s.Failures == nil {
 		s.Failures = map[string]uint64{}
 	}
@@ -173,9 +173,9 @@ func blame(s *domain.VersionStats, cause string, n uint64) {
 	s.Failures[cause] += n
 }
 
-// rival returns the outcome that a shadow is compared with: its rule's, or, if nothing of its rule judges, the one that
+// comparedOutcome returns the outcome that a shadow is compared with: its rule's, or, if nothing of its rule judges, the one that
 // decided. It is empty if there is none.
-func rival(outcomes []domain.RuleOutcome, s *domain.ShadowOutcome) *domain.RuleOutcome {
+func comparedOutcome(outcomes []domain.RuleOutcome, s *domain.ShadowOutcome) *domain.RuleOutcome {
 	i := slices.IndexFunc(outcomes, func(o domain.RuleOutcome) bool {
 		return o.Rule == s.Rule || (s.Alone && o.Action == s.Actual)
 	})
@@ -197,13 +197,13 @@ func countShadow(s *domain.VersionStats, o *domain.ShadowOutcome, actual *domain
 	if o.Actual == would {
 		return
 	}
-	s.Samples = newest(s.Samples, domain.StatsSample{Kind: item.Kind, Subject: item.ID, Post: item.Post,
+	s.Samples = appendSamples(s.Samples, domain.StatsSample{Kind: item.Kind, Subject: item.ID, Post: item.Post,
 		Author: item.Author.ID, Actual: o.Actual, Shadow: would, Text: item.Excerpt(sampleBytes), At: item.At,
-		ActualWhy: grounds(actual), ShadowWhy: grounds(&o.RuleOutcome)})
+		ActualWhy: sampleReason(actual), ShadowWhy: sampleReason(&o.RuleOutcome)})
 }
 
-// grounds is what a rule gave as its reason, up to sampleBytes.
-func grounds(o *domain.RuleOutcome) string {
+// sampleReason is what a rule gave as its reason, up to sampleBytes.
+func sampleReason(o *domain.RuleOutcome) string {
 	text := o.Detail
 	switch {
 	case o.Failure != "":
@@ -214,8 +214,8 @@ func grounds(o *domain.RuleOutcome) string {
 	return (&domain.Item{Text: text}).Excerpt(sampleBytes)
 }
 
-// newest appends samples and keeps the last ones.
-func newest(have []domain.StatsSample, more ...domain.StatsSample) []domain.StatsSample {
+// appendSamples appends samples and keeps the last ones.
+func appendSamples(have []domain.StatsSample, more ...domain.StatsSample) []domain.StatsSample {
 	have = append(have, more...)
 	if n := len(have) - maxSamples; n > 0 {
 		have = append([]domain.StatsSample(nil), have[n:]...)
@@ -223,8 +223,8 @@ func newest(have []domain.StatsSample, more ...domain.StatsSample) []domain.Stat
 	return have
 }
 
-// add adds what was counted later.
-func add(s, more *domain.VersionStats) {
+// mergeStats adds what was counted later.
+func mergeStats(s, more *domain.VersionStats) {
 	if s.Since.IsZero() || (!more.Since.IsZero() && more.Since.Before(s.Since)) {
 		s.Since = more.Since
 	}
@@ -235,7 +235,7 @@ func add(s, more *domain.VersionStats) {
 	}
 
 	for _, cause := range slices.Sorted(maps.Keys(more.Failures)) {
-		blame(s, cause, more.Failures[cause])
+		countFailures(s, cause, more.Failures[cause])
 	}
 
 	for i := range s.Matrix {
@@ -244,11 +244,13 @@ func add(s, more *domain.VersionStats) {
 		}
 	}
 
-	s.Samples = newest(s.Samples, more.Samples...)
+	s.Samples = appendSamples(s.Samples, more.Samples...)
 }
 
-// home is the slot in which a shard keeps its statistics: its first.
-func (t *ruleStats) home(of domain.Slot) domain.Slot { return slotOf(of.Shard(t.shards), t.shards) }
+// firstSlot is the slot in which a shard keeps its statistics: its first.
+func (t *ruleStats) firstSlot(of domain.Slot) domain.Slot {
+	return slotOf(of.Shard(t.shards), t.shards)
+}
 
 func statsKey(slot domain.Slot, id statsID) shard.Key {
 	return shard.KeyAt(tableStats, slot, []byte(id.rule), []byte{0}, id.digest[:], []byte(id.role))
@@ -256,33 +258,33 @@ func statsKey(slot domain.Slot, id statsID) shard.Key {
 
 // flush adds what was counted to what is stored.
 func (t *ruleStats) flush(tx *shard.Tx, of domain.Slot) {
-	sums := t.open
+	sums := t.pending
 	if !t.flushed {
-		sums = t.sums()
+		sums = t.unflushed()
 	}
-	home := t.home(of)
+	home := t.firstSlot(of)
 	for id, more := range sums {
 		var s storedStats
 		key := statsKey(home, id)
 		if !tx.Get(key, &s) {
 			s.Stats = domain.VersionStats{Rule: id.rule, Digest: id.digest, Role: id.role}
-			makeRoom(tx, home, id.rule)
+			evictOldestStats(tx, home, id.rule)
 		}
-		add(&s.Stats, more)
+		mergeStats(&s.Stats, more)
 		s.Last = tx.Now()
 		tx.Put(key, &s)
 		if t.proof.row == nil || id.role == roleActive { // a candidate's row may be forgotten in the same entry
-			t.proof = proof{key, s.Stats.Judged}
+			t.proof = flushProof{key, s.Stats.Judged}
 		}
 	}
 
 	t.flushed = true
-	t.open = map[statsID]*domain.VersionStats{}
+	t.pending = map[statsID]*domain.VersionStats{}
 }
 
-// renew forgets what was counted of the candidates that are new in a rule set: an earlier time of the same version,
+// resetNewCandidates forgets what was counted of the candidates that are new in a rule set: an earlier time of the same version,
 // maybe with another configuration, says nothing of them.
-func (t *ruleStats) renew(tx *shard.Tx, index int, before, next *domain.RuleSet) {
+func (t *ruleStats) resetNewCandidates(tx *shard.Tx, index int, before, next *domain.RuleSet) {
 	for i := range next.Rules {
 		r := &next.Rules[i]
 		old := domain.Rule{}
@@ -290,19 +292,19 @@ func (t *ruleStats) renew(tx *shard.Tx, index int, before, next *domain.RuleSet)
 			old = before.Rules[j]
 		}
 		if r.Canary != nil && !r.Canary.Same(old.Canary) {
-			t.forget(tx, index, statsID{r.Name, r.Canary.Digest, roleCanary})
+			t.deleteRow(tx, index, statsID{r.Name, r.Canary.Digest, roleCanary})
 		}
 		if r.Shadow != nil && !r.Shadow.Same(old.Shadow) {
-			t.forget(tx, index, statsID{r.Name, r.Shadow.Digest, roleShadow})
+			t.deleteRow(tx, index, statsID{r.Name, r.Shadow.Digest, roleShadow})
 		}
 	}
 }
 
-// forget deletes a row, which may be in other slots than the shard's first, see read. What is not stored of it is gone
+// deleteRow deletes a row, which may be in other slots than the shard's first, see read. What is not stored of it is gone
 // even if the entry does not commit: the next one that does forgets it as well.
-func (t *ruleStats) forget(tx *shard.Tx, index int, id statsID) {
-	delete(t.kept, id)
-	delete(t.open, id)
+func (t *ruleStats) deleteRow(tx *shard.Tx, index int, id statsID) {
+	delete(t.committed, id)
+	delete(t.pending, id)
 	for slot := slotOf(index, t.shards); slot < slotOf(index+1, t.shards); slot++ {
 		if key := statsKey(slot, id); tx.Has(key) {
 			tx.Delete(key)
@@ -310,11 +312,11 @@ func (t *ruleStats) forget(tx *shard.Tx, index int, id statsID) {
 	}
 }
 
-// handsOverFor is for how long after a flush on request every decision flushes: longer than a stop or a transfer takes.
-const handsOverFor = 30 * time.Second
+// handoverPeriod is for how long after a flush on request every decision flushes: longer than a stop or a transfer takes.
+const handoverPeriod = 30 * time.Second
 
 // handingOver reports whether the leader is about to transfer its leadership or to stop.
-func (t *ruleStats) handingOver(now time.Time) bool { return now.Before(t.until) }
+func (t *ruleStats) handingOver(now time.Time) bool { return now.Before(t.handoverEnd) }
 
 // flushStats asks one shard, which is about to have another leader, to store what it has counted.
 type flushStats struct {
@@ -324,29 +326,29 @@ type flushStats struct {
 
 // flushAll flushes, if there is anything, and has every decision do so for a while.
 func (t *ruleStats) flushAll(tx *shard.Tx, c *flushStats) (struct{}, error) {
-	t.turn(&tx.View)
-	t.until = tx.Now().Add(handsOverFor)
-	if (len(t.open) == 0 && (t.flushed || len(t.kept) == 0)) || tx.Format() < domain.PlatformFormat {
+	t.beginBatch(&tx.View)
+	t.handoverEnd = tx.Now().Add(handoverPeriod)
+	if (len(t.pending) == 0 && (t.flushed || len(t.committed) == 0)) || tx.Format() < domain.PlatformFormat {
 		return struct{}{}, nil
 	}
 	t.flush(tx, c.First)
-	t.at = tx.Now()
+	t.flushedAt = tx.Now()
 	return struct{}{}, nil
 }
 
-// sums is everything that was counted and is not stored.
-func (t *ruleStats) sums() map[statsID]*domain.VersionStats {
+// unflushed is everything that was counted and is not stored.
+func (t *ruleStats) unflushed() map[statsID]*domain.VersionStats {
 	all := map[statsID]*domain.VersionStats{}
-	for _, part := range []map[statsID]*domain.VersionStats{t.kept, t.open} {
+	for _, part := range []map[statsID]*domain.VersionStats{t.committed, t.pending} {
 		for id, more := range part {
-			add(row(all, id), more)
+			mergeStats(statsRow(all, id), more)
 		}
 	}
 	return all
 }
 
-// makeRoom deletes the row of a rule that was counted longest ago, if there are as many as there may be.
-func makeRoom(tx *shard.Tx, home domain.Slot, rule string) {
+// evictOldestStats deletes the row of a rule that was counted longest ago, if there are as many as there may be.
+func evictOldestStats(tx *shard.Tx, home domain.Slot, rule string) {
 	var oldest shard.Key
 	var when time.Time
 	n := 0

@@ -26,26 +26,26 @@ func (t *ruleStats) read(v *shard.View, q *whichStats) ([]domain.VersionStats, e
 		v.Scan(shard.KeyAt(tableStats, slot, []byte(q.Rule), []byte{0}), func(_ shard.Key, decode func(any)) bool {
 			var s storedStats
 			decode(&s)
-			add(row(all, statsID{s.Stats.Rule, s.Stats.Digest, s.Stats.Role}), &s.Stats)
+			mergeStats(statsRow(all, statsID{s.Stats.Rule, s.Stats.Digest, s.Stats.Role}), &s.Stats)
 			return true
 		})
 	}
 
-	t.turn(v)
-	fresh := t.open
+	t.beginBatch(v)
+	fresh := t.pending
 	if !t.flushed {
-		fresh = t.sums()
+		fresh = t.unflushed()
 	}
 	for id, more := range fresh {
 		if id.rule == q.Rule {
-			add(row(all, id), more)
+			mergeStats(statsRow(all, id), more)
 		}
 	}
-	return sorted(all), nil
+	return sortedStats(all), nil
 }
 
-// sorted lists statistics, those that began last first.
-func sorted(all map[statsID]*domain.VersionStats) []domain.VersionStats {
+// sortedStats lists statistics, those that began last first.
+func sortedStats(all map[statsID]*domain.VersionStats) []domain.VersionStats {
 	list := make([]domain.VersionStats, 0, len(all))
 	for _, s := range all {
 		slices.SortStableFunc(s.Samples, func(a, b domain.StatsSample) int { return a.At.Compare(b.At) })
@@ -79,10 +79,10 @@ func (c Client) Stats(ctx context.Context, rule string) ([]domain.VersionStats, 
 		}
 		for j := range parts[i] {
 			s := &parts[i][j]
-			add(row(all, statsID{s.Rule, s.Digest, s.Role}), s)
+			mergeStats(statsRow(all, statsID{s.Rule, s.Digest, s.Role}), s)
 		}
 	}
-	return sorted(all), nil
+	return sortedStats(all), nil
 }
 
 // FlushStats makes a shard commit its rule statistics and the counters of stateless checks, before its leader hands

@@ -19,7 +19,7 @@ type model map[statsID]*domain.VersionStats
 
 func (m model) count(d domain.Decision) {
 	for _, o := range d.Rules {
-		s := row(m, statsID{o.Rule, o.Digest, "active"})
+		s := statsRow(m, statsID{o.Rule, o.Digest, "active"})
 		s.Judged++
 		s.Fuel += o.Fuel
 		s.MaxFuel = max(s.MaxFuel, o.Fuel)
@@ -55,7 +55,7 @@ func (w *world) compare(m model, names ...string) {
 				want[id] = s
 			}
 		}
-		if list := sorted(want); !reflect.DeepEqual(got, list) {
+		if list := sortedStats(want); !reflect.DeepEqual(got, list) {
 			w.t.Errorf("%s:\n%+v, want\n%+v", name, got, list)
 		}
 	}
@@ -120,7 +120,7 @@ func TestStatsAreFlushed(t *testing.T) {
 		if all, err := w.Stats(t.Context(), "b"); err != nil || len(all) != 1 || all[0].Judged != 2*n*worldShards {
 			t.Errorf("%+v %v", all, err)
 		}
-		w.later(handsOverFor) // then it counts in memory again
+		w.later(handoverPeriod) // then it counts in memory again
 	}
 }
 
@@ -142,7 +142,7 @@ func TestStatsOfALeaderThatHandsOver(t *testing.T) {
 		w.comment(ann, fmt.Sprint("number ", n))
 		stored(n)
 	}
-	w.later(handsOverFor)
+	w.later(handoverPeriod)
 	w.comment(ann, "some time later")
 	stored(6)
 	w.comment(ann, "and at once another one")
@@ -284,7 +284,7 @@ func TestStatsOfACandidateBeginAnew(t *testing.T) {
 			w.comment(w.author(i%worldShards), "fine")
 			if i < worldShards {
 				w.flush()
-				w.later(handsOverFor)
+				w.later(handoverPeriod)
 			}
 		}
 		said += 2 * worldShards
@@ -379,7 +379,7 @@ func TestShadowsAreCounted(t *testing.T) {
 		}
 		countOutcome(s, &o.RuleOutcome, item.At)
 		actual := []domain.RuleOutcome{{Rule: "a"}, {Rule: "b", Detail: strings.Repeat("é", sampleBytes)}}
-		countShadow(s, o, rival(actual, o), item)
+		countShadow(s, o, comparedOutcome(actual, o), item)
 	}
 	if s.Matrix[0][3] != maxSamples || s.Matrix[0][0] != maxSamples || s.Failed != maxSamples || s.Agreement() != 0.5 {
 		t.Errorf("%+v", s.Matrix)
@@ -395,8 +395,8 @@ func TestShadowsAreCounted(t *testing.T) {
 		t.Errorf("%v", s.Failures)
 	}
 	twice := &domain.VersionStats{}
-	add(twice, s)
-	add(twice, s)
+	mergeStats(twice, s)
+	mergeStats(twice, s)
 	if twice.Judged != 2*s.Judged || len(twice.Samples) != maxSamples || twice.Matrix[0][3] != 2*maxSamples ||
 		twice.Failures["other"] != 2*s.Failures["other"] {
 		t.Errorf("%+v", twice)

@@ -13,7 +13,7 @@ import (
 
 // removeReasons clears the reasons in an item's samples that are not stored yet, and may not be for days.
 func (t *ruleStats) removeReasons(subject domain.ID) {
-	for _, rows := range []map[statsID]*domain.VersionStats{t.kept, t.open} {
+	for _, rows := range []map[statsID]*domain.VersionStats{t.committed, t.pending} {
 		for _, s := range rows {
 			for i := range s.Samples {
 				if one := &s.Samples[i]; one.Subject == subject {
@@ -61,7 +61,7 @@ func (c Client) DropDeletedSamples(ctx context.Context) error {
 	shards := len(c.sys.Shards(Name))
 	for i := range shards {
 		q := Range{First: slotOf(i, shards), End: slotOf(i+1, shards)}
-		rows, err := aside[[]sampleRow](ctx, c, q.First, opShadowSamples, &q)
+		rows, err := queryConcurrently[[]sampleRow](ctx, c, q.First, opShadowSamples, &q)
 		if err != nil {
 			return domain.Wrap(op, err)
 		}

@@ -23,8 +23,8 @@ const (
 // ExcerptRef returns what a stored sample has in place of the text that a decision is about.
 func ExcerptRef(decision domain.ID) string { return excerptRefPrefix + decision.String() }
 
-// sampled returns the item as the samples of shadows store it.
-func sampled(tx *shard.Tx, item *domain.Item, decision domain.ID, j *domain.Judgement) *domain.Item {
+// itemForSamples returns the item as the samples of shadows store it.
+func itemForSamples(tx *shard.Tx, item *domain.Item, decision domain.ID, j *domain.Judgement) *domain.Item {
 	if len(j.Shadows) == 0 || tx.Format() < domain.Format6 {
 		return item
 	}

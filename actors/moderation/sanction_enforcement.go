@@ -56,10 +56,10 @@ func rejectSanctionedItem(tx *shard.Tx, item *domain.Item, active *domain.Sancti
 		return false
 	}
 	if item.Rev > 1 {
-		leaveRaids(tx, standing(tx, d.Author, d.Subject), d.Rev)
+		leaveRaids(tx, standingDecisions(tx, d.Author, d.Subject), d.Rev)
 	}
 	tx.Put(decisionKey(d.Author, d.Subject, d.Rev, 0), d)
-	keep(tx, d.ID, item, nil, nil)
+	storeEvidence(tx, d.ID, item, nil, nil)
 	tx.Emit(&domain.Moderated{Decision: *d})
 	return true
 }
@@ -74,11 +74,11 @@ func rejectSanctionedText(tx *shard.Tx, item *domain.Item, c *domain.JudgeText, 
 	}
 	if c.Keep {
 		tx.Put(decisionKey(d.Author, d.Subject, d.Rev, 0), d)
-		keepText(tx, d, item, nil, &c.Text)
+		storeExternalEvidence(tx, d, item, nil, &c.Text)
 	}
 	if c.Keep && !superseded {
-		leaveRaids(tx, standing(tx, d.Author, d.Subject), d.Rev)
-		tx.Emit(textEvent(tx, d, &c.Text))
+		leaveRaids(tx, standingDecisions(tx, d.Author, d.Subject), d.Rev)
+		tx.Emit(externalEvent(tx, d, &c.Text))
 	}
 	v = d.Verdict()
 	v.Superseded = superseded

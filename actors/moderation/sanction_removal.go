@@ -146,7 +146,7 @@ func removeItem(tx *shard.Tx, s *domain.Sanction, item []domain.Decision) bool {
 			At: tx.Now(), Post: e.Item.Post, Space: last.Space,
 			Basis: domain.DecisionBasis{Locale: e.Item.Locale}}
 		d.SetReason(tx.Format(), domain.ReasonBanRemoval, s.Reason)
-		decide(tx, d, e.brief())
+		recordHumanDecision(tx, d, e.externalSummary())
 	}
 	return len(revs) > 0
 }
@@ -160,8 +160,8 @@ func restoreItem(tx *shard.Tx, s *domain.Sanction, item []domain.Decision) bool 
 	}
 	e, ok := inputOf(tx, item)
 	if ok {
-		takeBack(tx, &domain.Ticket{ID: s.ID, Item: item[0].Kind, Subject: item[0].Subject, Author: s.Author,
-			Post: e.Item.Post, Space: item[0].Space, Outside: e.brief()})
+		undoTicketDecisions(tx, &domain.Ticket{ID: s.ID, Item: item[0].Kind, Subject: item[0].Subject, Author: s.Author,
+			Post: e.Item.Post, Space: item[0].Space, Outside: e.externalSummary()})
 	}
 	return ok
 }

@@ -240,7 +240,7 @@ func eraseSanction(tx *shard.Tx, k shard.Key) {
 // sanction and restores the content, and undoing that approval applies the sanction again.
 func sanctionAppealed(tx *shard.Tx, t *domain.Ticket) {
 	s, err := findSanction(&tx.View, t.Sanction)
-	if err != nil || !news(tx, t) {
+	if err != nil || !advanceTicketVersion(tx, t) {
 		return
 	}
 

@@ -20,7 +20,7 @@ const Name = "moderation"
 // how many the service is cut. Without raids, there is no raid detection and no lockdown.
 func New(engine domain.RuleEngine, raids *raid.Detector, shards int, log *slog.Logger) shard.Spec {
 	s := &service{engine: engine, raids: raids, shards: shards, log: log, judges: map[uint64]domain.Judge{},
-		stats: newRuleStats(shards), panels: map[string]*spaceRuleSet{}}
+		stats: newRuleStats(shards), spaceRules: map[string]*spaceRuleSet{}}
 	return shard.Spec{
 		Service: Name,
 		Handlers: slices.Concat(s.recallHandlers(), s.surgeHandlers(), s.modelHandlers(), s.sanctionHandlers(), []shard.Handler{
@@ -29,25 +29,25 @@ func New(engine domain.RuleEngine, raids *raid.Detector, shards int, log *slog.L
 			shard.Command(opTakeGeneration, s.takeGeneration),
 			shard.Query(opGeneration, s.generation),
 			shard.Query(opDecisions, s.explainedDecisions),
-			shard.Query(opRecord, s.record),
+			shard.Query(opRecord, s.authorRecord),
 			shard.Query(opDecision, s.decision),
 			shard.Query(opConfig, s.config),
 			shard.Query(opEvidence, s.evidence),
-			shard.Query(opCount, s.count),
+			shard.Query(opCount, s.countEvidence),
 			shard.Query(opStats, s.stats.read),
 			shard.Query(opExcerpts, s.excerpts),
 			shard.Query(opShadowSamples, sampleRows),
 			shard.Command(opFlushStats, s.stats.flushAll),
-			shard.Query(opLog, s.recent),
+			shard.Query(opLog, s.decisionLogPart),
 			shard.Query(opRecentCases, s.recentCases),
 			shard.Command(opJudgeAgain, s.judgeAgain),
 			shard.Command(opJudgeTexts, s.judgeTexts),
 			shard.Query(opSpacesMark, s.spacesMark),
 			shard.Command(opTakeSpaces, s.takeSpaces),
-			shard.Command(opRest, s.rest),
+			shard.Command(opRest, s.closeIdleSpaceRules),
 			shard.Query(opExpired, s.expired),
 			shard.Command(opExpire, s.expire),
-			shard.Query(opKept, s.kept),
+			shard.Query(opKept, s.storedItem),
 			shard.Query(opItemAuthors, s.itemAuthors),
 			shard.Command(opCallerDecision, s.callerDecision),
 			shard.Query(opTrialResults, s.trialResults),
@@ -96,8 +96,8 @@ func New(engine domain.RuleEngine, raids *raid.Detector, shards int, log *slog.L
 				domain.EvSanctionChanged: shard.On(sanctionRelayed),
 			},
 		}},
-		Gain: s.gain,
-		Lose: s.lose,
+		Gain: s.gainLeadership,
+		Lose: s.loseLeadership,
 		Tidy: s.expireSamples,
 
 		Codec:   &decisionCodec{},

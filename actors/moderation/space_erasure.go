@@ -53,7 +53,7 @@ func (s *service) eraseKeys(tx *shard.Tx, c *shard.EraseKeys) (struct{}, error) 
 		return struct{}{}, err
 	}
 
-	s.stats.turn(&tx.View) // must precede the first write
+	s.stats.beginBatch(&tx.View) // must precede the first write
 	for _, k := range c.Keys {
 		switch k.Table() {
 		case tableDecision:
@@ -67,14 +67,14 @@ func (s *service) eraseKeys(tx *shard.Tx, c *shard.EraseKeys) (struct{}, error) 
 			rule, rest, _ := bytes.Cut(k[3:], []byte{0})
 			id := statsID{rule: string(rule)}
 			id.role = string(rest[copy(id.digest[:], rest):])
-			s.stats.forget(tx, c.Shard, id)
+			s.stats.deleteRow(tx, c.Shard, id)
 		case tableRecall:
 			id := slices.Clone(k[len(k)-len(domain.ID{}):])
 			for _, row := range []byte{rowRecall, rowActive, rowBulk, rowBulkActive} {
 				tx.Delete(recallKey(0, row, id))
 			}
 		case tableSpaceRules:
-			s.dismiss(func(*spaceRuleSet) bool { return true })
+			s.closeSpaceRules(func(*spaceRuleSet) bool { return true })
 		}
 		tx.Delete(k)
 	}
@@ -91,9 +91,9 @@ func eraseDecision(tx *shard.Tx, k shard.Key) {
 		unindexItem(tx, e)
 	}
 	evidenceChanged(tx, d.ID)
-	forgetRemoved(tx, d.Author, d.Subject)
+	deleteFingerprints(tx, d.Author, d.Subject)
 	deleteSample(tx, d.Space, sampleID(d.Author, d.Subject, d.Rev))
-	for _, row := range []shard.Key{evidenceKey(d.ID), personKey(d.ID), modelRequestKey(d.ID),
+	for _, row := range []shard.Key{evidenceKey(d.ID), humanDecisionKey(d.ID), modelRequestKey(d.ID),
 		reportsKey(d.Author, d.Subject), unaskedKey(d.Author, d.Subject), reevaluatedKey(d.Author, d.Subject, d.Rev)} {
 		if tx.Has(row) {
 			tx.Delete(row)

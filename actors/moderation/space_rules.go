@@ -12,8 +12,8 @@ import (
 )
 
 const (
-	// maxPanels bounds of how many spaces one shard has instances at a time.
-	maxPanels = 256
+	// maxSpaceRuleSets bounds of how many spaces one shard has instances at a time.
+	maxSpaceRuleSets = 256
 	// fuelBurst is how much of its share a space can save up.
 	fuelBurst = 10 * time.Second
 	// shadowBurst is the part of fuelBurst that shadows may use. Beyond it they are skipped, so that a shadow does not
@@ -39,19 +39,19 @@ type spaceRuleSet struct {
 	spent    float64 // fuel that the space's share has not made up for yet
 }
 
-// hearPanel asks a space's own rules, while its share of fuel lasts. Each shard has an equal part of that.
-func (s *service) hearPanel(v *shard.View, space *storedSpace, item *domain.Item,
+// runSpaceRules asks a space's own rules, while its share of fuel lasts. Each shard has an equal part of that.
+func (s *service) runSpaceRules(v *shard.View, space *storedSpace, item *domain.Item,
 	state domain.RuleState) domain.Judgement {
-	p := s.panelOf(v, item.Space, space.Changed)
+	p := s.spaceRuleSetOf(v, item.Space, space.Changed)
 	share := float64(space.Fuel) / float64(s.shards)
 	p.spent = max(p.spent-share*v.Now().Sub(p.used).Seconds(), 0)
 	p.used = v.Now()
 	p.busy = true
 	switch {
 	case p.judge == nil:
-		return p.unheard(item, domain.FailedLoading)
+		return p.failAll(item, domain.FailedLoading)
 	case p.spent >= share*fuelBurst.Seconds():
-		return p.unheard(item, domain.FailedShare)
+		return p.failAll(item, domain.FailedShare)
 	}
 
 	judge := p.judge
@@ -86,8 +86,8 @@ func (p *spaceRuleSet) close() {
 	}
 }
 
-// unheard is what comes of rules that are not asked: their failure policies.
-func (p *spaceRuleSet) unheard(item *domain.Item, why string) (j domain.Judgement) {
+// failAll is what comes of rules that are not asked: their failure policies.
+func (p *spaceRuleSet) failAll(item *domain.Item, why string) (j domain.Judgement) {
 	for i := range p.rules {
 		if r := &p.rules[i]; r.Applies(item.Kind) {
 			j.Outcomes = append(j.Outcomes, domain.RuleOutcome{Rule: r.Name, Version: r.Version, Digest: r.Active,
@@ -97,29 +97,29 @@ func (p *spaceRuleSet) unheard(item *domain.Item, why string) (j domain.Judgemen
 	return j
 }
 
-// panelOf returns the panel of a space, with the rules that the state has.
-func (s *service) panelOf(v *shard.View, slug string, changed uint64) *spaceRuleSet {
-	p := s.panels[slug]
+// spaceRuleSetOf returns the panel of a space, with the rules that the state has.
+func (s *service) spaceRuleSetOf(v *shard.View, slug string, changed uint64) *spaceRuleSet {
+	p := s.spaceRules[slug]
 	if p == nil {
-		if len(s.panels) >= maxPanels {
-			oldest := slices.MinFunc(slices.Collect(maps.Values(s.panels)),
+		if len(s.spaceRules) >= maxSpaceRuleSets {
+			oldest := slices.MinFunc(slices.Collect(maps.Values(s.spaceRules)),
 				func(a, b *spaceRuleSet) int { return a.used.Compare(b.used) })
-			s.dismiss(func(p *spaceRuleSet) bool { return p == oldest })
+			s.closeSpaceRules(func(p *spaceRuleSet) bool { return p == oldest })
 		}
 		p = &spaceRuleSet{}
-		s.panels[slug] = p
+		s.spaceRules[slug] = p
 	}
 	if p.changed != changed || (p.judge == nil && v.Now().Sub(p.opened) >= reopenAfter) {
 		old := *p
 		defer old.close() // after the next one has taken hold of what they share
 		p.changed, p.opened, p.rules, p.shadowed = changed, v.Now(), rulesOf(v, slug), nil
 		if slices.ContainsFunc(p.rules, func(r domain.Rule) bool { return r.Shadow != nil }) {
-			p.shadowed = s.convene(slug, domain.RuleSet{Rules: slices.Clone(p.rules)})
+			p.shadowed = s.openSpaceRules(slug, domain.RuleSet{Rules: slices.Clone(p.rules)})
 		}
 		for i := range p.rules {
 			p.rules[i].Shadow = nil
 		}
-		p.judge = s.convene(slug, domain.RuleSet{Rules: p.rules})
+		p.judge = s.openSpaceRules(slug, domain.RuleSet{Rules: p.rules})
 	}
 	return p
 }
@@ -140,8 +140,8 @@ func rulesOf(v *shard.View, slug string) (rules []domain.Rule) {
 	return rules
 }
 
-// convene starts the rules of a space; nil if they cannot be. The shard goes on for the others.
-func (s *service) convene(slug string, set domain.RuleSet) (j domain.Judge) {
+// openSpaceRules starts the rules of a space; nil if they cannot be. The shard goes on for the others.
+func (s *service) openSpaceRules(slug string, set domain.RuleSet) (j domain.Judge) {
 	ctx, cancel := context.WithTimeout(context.Background(), openTimeout)
 	defer cancel()
 	err := s.engine.Prove(ctx, set)
@@ -155,14 +155,14 @@ func (s *service) convene(slug string, set domain.RuleSet) (j domain.Judge) {
 	return j
 }
 
-// dismiss frees some panels.
-func (s *service) dismiss(which func(*spaceRuleSet) bool) {
-	for slug, p := range s.panels {
+// closeSpaceRules frees some panels.
+func (s *service) closeSpaceRules(which func(*spaceRuleSet) bool) {
+	for slug, p := range s.spaceRules {
 		if !which(p) {
 			continue
 		}
 		p.close()
-		delete(s.panels, slug)
+		delete(s.spaceRules, slug)
 	}
 }
 
@@ -170,9 +170,9 @@ type rest struct {
 	domain.Meta `cbor:"1,keyasint"`
 }
 
-func (s *service) rest(*shard.Tx, *rest) (struct{}, error) {
-	s.dismiss(func(p *spaceRuleSet) bool { return !p.busy })
-	for _, p := range s.panels {
+func (s *service) closeIdleSpaceRules(*shard.Tx, *rest) (struct{}, error) {
+	s.closeSpaceRules(func(p *spaceRuleSet) bool { return !p.busy })
+	for _, p := range s.spaceRules {
 		p.busy = false
 	}
 	return struct{}{}, nil
@@ -180,6 +180,6 @@ func (s *service) rest(*shard.Tx, *rest) (struct{}, error) {
 
 // Rest has a shard free the instances of those spaces' rules that have judged nothing since it was last told so.
 func (c Client) Rest(ctx context.Context, index int) error {
-	_, _, err := system.Command[struct{}](ctx, c.sys, Name, c.first(index), opRest, &rest{})
+	_, _, err := system.Command[struct{}](ctx, c.sys, Name, c.firstSlot(index), opRest, &rest{})
 	return domain.Wrap("moderation.Rest", err)
 }

@@ -48,41 +48,41 @@ func (s *service) takeSpaces(tx *shard.Tx, c *TakeSpaces) (m SpacesMark, err err
 		return m, nil
 	}
 
-	s.stats.turn(&tx.View) // must precede the first write
+	s.stats.beginBatch(&tx.View) // must precede the first write
 	for _, one := range c.Spaces {
 		var before domain.RuleSet
 		tx.Get(spaceRulesKey(one.Space.Slug), &before.Rules)
-		s.stats.renew(tx, c.Shard, &before, &domain.RuleSet{Rules: one.Rules})
+		s.stats.resetNewCandidates(tx, c.Shard, &before, &domain.RuleSet{Rules: one.Rules})
 		space := storedSpace{Changed: one.Space.Changed, Without: one.Space.Without, RetentionDays: one.Space.RetentionDays}
 		if len(one.Rules) > 0 {
 			space.Fuel = cmp.Or(one.Space.FuelPerSecond, domain.UsualSpaceFuel)
 		}
 		tx.Put(spaceKey(one.Space.Slug), &space)
 		tx.Put(spaceRulesKey(one.Space.Slug), one.Rules)
-		keepConfigs(tx, &domain.RuleSet{Rules: one.Rules})
+		storeConfigs(tx, &domain.RuleSet{Rules: one.Rules})
 		m.Changed = space.Changed
 	}
 
 	if !slices.Equal(m.Barred, c.Barred) {
 		m.Barred = c.Barred
-		s.dismiss(func(*spaceRuleSet) bool { return true })
+		s.closeSpaceRules(func(*spaceRuleSet) bool { return true })
 	}
 	tx.Put(spacesMarkKey(), &m)
 	return m, nil
 }
 
-// hear returns the outcomes of all rules, followed by that of the item's hash list matches.
-func (s *service) hear(v *shard.View, server domain.Judge, item *domain.Item,
+// runRules returns the outcomes of all rules, followed by that of the item's hash list matches.
+func (s *service) runRules(v *shard.View, server domain.Judge, item *domain.Item,
 	state domain.RuleState) domain.Judgement {
-	j := s.runRules(v, server, item, state)
+	j := s.runPlugins(v, server, item, state)
 	if len(item.Images()) > 0 {
 		addImageOutcome(&j, item)
 	}
 	return j
 }
 
-// runRules runs the server's rules that apply in the item's space, and then the space's own.
-func (s *service) runRules(v *shard.View, server domain.Judge, item *domain.Item,
+// runPlugins runs the server's rules that apply in the item's space, and then the space's own.
+func (s *service) runPlugins(v *shard.View, server domain.Judge, item *domain.Item,
 	state domain.RuleState) domain.Judgement {
 	if item.Space == domain.FirstSpace {
 		return server.Judge(item, state)
@@ -90,12 +90,12 @@ func (s *service) runRules(v *shard.View, server domain.Judge, item *domain.Item
 
 	var space storedSpace
 	v.Get(spaceKey(item.Space), &space)
-	all := server.Judge(item, scope{state, space.Without})
+	all := server.Judge(item, spaceScope{state, space.Without})
 	if space.Fuel == 0 {
 		return all
 	}
 
-	own := s.hearPanel(v, &space, item, &domain.StateWithOutcomes{RuleState: state, Outcomes: all.Outcomes})
+	own := s.runSpaceRules(v, &space, item, &domain.StateWithOutcomes{RuleState: state, Outcomes: all.Outcomes})
 	if all.Reads != nil || own.Reads != nil {
 		reads := make([][]byte, len(all.Outcomes)+len(own.Outcomes))
 		copy(reads, all.Reads)
@@ -116,38 +116,38 @@ func (s *service) runRules(v *shard.View, server domain.Judge, item *domain.Item
 	return all
 }
 
-// judgesIn reports whether a rule of the server judges in a space.
-func judgesIn(v *shard.View, slug, rule string) bool {
+// ruleRunsIn reports whether a rule of the server judges in a space.
+func ruleRunsIn(v *shard.View, slug, rule string) bool {
 	if slug == domain.FirstSpace {
 		return true
 	}
 	var space storedSpace
 	v.Get(spaceKey(slug), &space)
-	return scope{without: space.Without}.Asks(rule)
+	return spaceScope{without: space.Without}.Asks(rule)
 }
 
-// scope keeps some rules from being asked.
-type scope struct {
+// spaceScope keeps some rules from being asked.
+type spaceScope struct {
 	domain.RuleState
 	without []string
 }
 
 // Asks implements domain.RuleScope.
-func (s scope) Asks(rule string) bool {
+func (s spaceScope) Asks(rule string) bool {
 	return domain.RunsInSpaces(rule) && !slices.Contains(s.without, rule)
 }
 
-// first returns a slot of a shard.
-func (c Client) first(index int) domain.Slot { return slotOf(index, len(c.sys.Shards(Name))) }
+// firstSlot returns a slot of a shard.
+func (c Client) firstSlot(index int) domain.Slot { return slotOf(index, len(c.sys.Shards(Name))) }
 
 // SpacesMark returns how far a shard's copy of the spaces is.
 func (c Client) SpacesMark(ctx context.Context, index int) (SpacesMark, error) {
-	return system.Query[SpacesMark](ctx, c.sys, Name, c.first(index), opSpacesMark, &struct{}{})
+	return system.Query[SpacesMark](ctx, c.sys, Name, c.firstSlot(index), opSpacesMark, &struct{}{})
 }
 
 // TakeSpaces moves a shard's copy of the spaces on, and returns how far it then is.
 func (c Client) TakeSpaces(ctx context.Context, index int, cmd TakeSpaces) (SpacesMark, error) {
 	cmd.Shard = index
-	m, _, err := system.Command[SpacesMark](ctx, c.sys, Name, c.first(index), opTakeSpaces, &cmd)
+	m, _, err := system.Command[SpacesMark](ctx, c.sys, Name, c.firstSlot(index), opTakeSpaces, &cmd)
 	return m, err
 }

@@ -18,9 +18,9 @@ func (s *service) policies(space string) *domain.PolicySet {
 	return s.raids.Site().Policies(space)
 }
 
-// cite records the grounds of an automatic hold or rejection: the policy that the deciding rule enforces, and the
+// citePolicy records the grounds of an automatic hold or rejection: the policy that the deciding rule enforces, and the
 // author's language.
-func (s *service) cite(tx *shard.Tx, d *domain.Decision, item *domain.Item) {
+func (s *service) citePolicy(tx *shard.Tx, d *domain.Decision, item *domain.Item) {
 	if d.Status == domain.Approved || tx.Format() < domain.Format6 {
 		return
 	}
@@ -30,10 +30,10 @@ func (s *service) cite(tx *shard.Tx, d *domain.Decision, item *domain.Item) {
 	d.Basis.Locale = item.Locale
 }
 
-// citeFirst is cite for the first decision about a revision, which may be a strike. Rejections that follow from reports
+// citePolicyAndStrike is cite for the first decision about a revision, which may be a strike. Rejections that follow from reports
 // or from a re-evaluation never are, because other users or a rule change could trigger them in bulk.
-func (s *service) citeFirst(tx *shard.Tx, d *domain.Decision, item *domain.Item) {
-	s.cite(tx, d, item)
+func (s *service) citePolicyAndStrike(tx *shard.Tx, d *domain.Decision, item *domain.Item) {
+	s.citePolicy(tx, d, item)
 	if d.Status == domain.Rejected && d.Policy.Weight > 0 && d.Editor == nil && !d.Crisis() {
 		d.Basis.Strike = s.policies(d.Space).Strikes.CountRules
 		indexStrike(tx, d)

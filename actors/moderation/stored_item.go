@@ -8,8 +8,8 @@ import (
 	"ticketing/runtime/system"
 )
 
-// kept finds the text of another system that a decision is about, by the id of any decision about it.
-func (s *service) kept(v *shard.View, q *byID) (k domain.KeptText, err error) {
+// storedItem finds the text of another system that a decision is about, by the id of any decision about it.
+func (s *service) storedItem(v *shard.View, q *byID) (k domain.KeptText, err error) {
 	r, err := s.decision(v, q)
 	if err != nil {
 		return k, err

@@ -15,9 +15,9 @@ type strikeSanction struct {
 	Days   int       `cbor:"3,keyasint"` // the strikes' lifetime at that time
 }
 
-// strikeAdded applies the sanction of an automatic threshold, if a decision that was just stored takes its author
+// enforceStrikeThresholds applies the sanction of an automatic threshold, if a decision that was just stored takes its author
 // across one. Staff are never sanctioned automatically.
-func (s *service) strikeAdded(tx *shard.Tx, d *domain.Decision) {
+func (s *service) enforceStrikeThresholds(tx *shard.Tx, d *domain.Decision) {
 	if !d.Basis.Strike {
 		return
 	}
@@ -102,6 +102,6 @@ func (s *service) reviewStrikes(tx *shard.Tx, t *domain.Ticket) {
 	}
 	liftUnfoundedSanctions(tx, t.Author, t.Space)
 	if d := lastDecision(&tx.View, t.Author, t.Subject, t.Rev); d.Ticket == t.ID {
-		s.strikeAdded(tx, &d)
+		s.enforceStrikeThresholds(tx, &d)
 	}
 }

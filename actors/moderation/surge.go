@@ -77,7 +77,7 @@ func (s *service) applyFallbacks(tx *shard.Tx, item *domain.Item, outcomes []dom
 	for i := range outcomes {
 		if o := &outcomes[i]; rejects(o) {
 			var all fallbacks
-			tx.Get(fallbacksKey(s.home(item.Author.ID.Slot())), &all)
+			tx.Get(fallbacksKey(s.firstSlot(item.Author.ID.Slot())), &all)
 			o.Downgraded = slices.ContainsFunc(all.Rules, func(f fallback) bool {
 				return f.Rule == configurationOf(o) && f.SnoozedUntil.IsZero()
 			})
@@ -163,7 +163,7 @@ func (c Client) CheckSurges(ctx context.Context) error {
 	defer cancel()
 	var wg sync.WaitGroup
 	for i := range n {
-		home := c.first(i)
+		home := c.firstSlot(i)
 		wg.Go(func() {
 			shards[i], errs[i] = system.Query[shardTraffic](soon, c.sys, Name, home, opDrainTraffic, &home)
 		})
@@ -182,7 +182,7 @@ func (c Client) CheckSurges(ctx context.Context) error {
 	current.Epoch = shards[0].Epoch
 	for i := 1; i < n && errs[0] == nil; i++ {
 		if errs[i] == nil && current.replaces(&shards[i].Fallbacks) {
-			cmd := &copyFallbacks{Home: c.first(i), Fallbacks: current}
+			cmd := &copyFallbacks{Home: c.firstSlot(i), Fallbacks: current}
 			_, _, errs[i] = system.Command[struct{}](ctx, c.sys, Name, cmd.Home, opTakeFallbacks, cmd)
 		}
 	}

@@ -5,8 +5,8 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// beforeApprovedEdit returns the decisions about earlier revisions if d is the rules' approval of an edit, or else nil.
-func beforeApprovedEdit(tx *shard.Tx, d *domain.Decision) (earlier []domain.Decision) {
+// decisionsBeforeApprovedEdit returns the decisions about earlier revisions if d is the rules' approval of an edit, or else nil.
+func decisionsBeforeApprovedEdit(tx *shard.Tx, d *domain.Decision) (earlier []domain.Decision) {
 	first := d.Rev == 0 || (d.Rev == 1 && d.Kind != domain.KindText) // external content may count from 0
 	if first || d.Status != domain.Approved || d.ByPerson() || d.InTrial() {
 		return nil
@@ -19,10 +19,10 @@ func beforeApprovedEdit(tx *shard.Tx, d *domain.Decision) (earlier []domain.Deci
 	return earlier
 }
 
-// reviewReason returns why an edit that the rules have approved needs a review, if it does. Rules cannot know what
+// editReviewReason returns why an edit that the rules have approved needs a review, if it does. Rules cannot know what
 // a moderator objected to, so they never publish the author's later edits. A moderator's own edit needs a review only
 // if it would publish removed or unreviewed content.
-func reviewReason(d *domain.Decision, earlier []domain.Decision) domain.ReasonCode {
+func editReviewReason(d *domain.Decision, earlier []domain.Decision) domain.ReasonCode {
 	if len(earlier) == 0 {
 		return domain.ReasonNone
 	}
@@ -43,15 +43,15 @@ func reviewReason(d *domain.Decision, earlier []domain.Decision) domain.ReasonCo
 	return domain.ReasonNone
 }
 
-// await turns a new approval into a hold if it would publish content that a moderator has removed, an edit or a copy of
+// holdIfRemovedBefore turns a new approval into a hold if it would publish content that a moderator has removed, an edit or a copy of
 // such content, or what a deleted account has left unpublished.
-func await(tx *shard.Tx, d *domain.Decision, item *domain.Item) {
-	awaitAfter(tx, d, item, beforeApprovedEdit(tx, d))
+func holdIfRemovedBefore(tx *shard.Tx, d *domain.Decision, item *domain.Item) {
+	awaitAfter(tx, d, item, decisionsBeforeApprovedEdit(tx, d))
 }
 
 // awaitAfter is await for a caller that knows the result of beforeApprovedEdit.
 func awaitAfter(tx *shard.Tx, d *domain.Decision, item *domain.Item, earlier []domain.Decision) {
-	reason := reviewReason(d, earlier)
+	reason := editReviewReason(d, earlier)
 	if len(earlier) > 0 && staysUnpublished(&tx.View, &earlier[len(earlier)-1]) {
 		reason = domain.ReasonDeletedAccount // also for a moderator's edit
 	}
@@ -63,12 +63,12 @@ func awaitAfter(tx *shard.Tx, d *domain.Decision, item *domain.Item, earlier []d
 	}
 }
 
-// settle holds the edits that the rules have approved since a moderator removed an item, because the moderator's event
+// holdEditsAfterRemoval holds the edits that the rules have approved since a moderator removed an item, because the moderator's event
 // can arrive after the edit's. An undo does not release them: each has a ticket that nobody has reviewed. Deleting the
 // author's account is no reason to hold an edit that is already published.
-func settle(tx *shard.Tx, author, subject domain.ID) {
-	for _, d := range standing(tx, author, subject) {
-		reason := reviewReason(&d, beforeApprovedEdit(tx, &d))
+func holdEditsAfterRemoval(tx *shard.Tx, author, subject domain.ID) {
+	for _, d := range standingDecisions(tx, author, subject) {
+		reason := editReviewReason(&d, decisionsBeforeApprovedEdit(tx, &d))
 		if reason == domain.ReasonNone {
 			continue
 		}
@@ -78,6 +78,6 @@ func settle(tx *shard.Tx, author, subject domain.ID) {
 		recount(tx, &d, domain.Approved)
 		var e storedEvidence
 		tx.Get(evidenceKey(d.ID), &e)
-		tx.Emit(&domain.Moderated{Decision: d, Text: e.brief()})
+		tx.Emit(&domain.Moderated{Decision: d, Text: e.externalSummary()})
 	}
 }

@@ -62,8 +62,8 @@ func (s *service) scanTrials(v *shard.View, space string, slot domain.Slot, visi
 	}
 }
 
-// tryText evaluates a new revision in a trial, and stores it if the command says so.
-func (s *service) tryText(tx *shard.Tx, judge domain.Judge, generation uint64, c *domain.JudgeText,
+// evaluateInTrial evaluates a new revision in a trial, and stores it if the command says so.
+func (s *service) evaluateInTrial(tx *shard.Tx, judge domain.Judge, generation uint64, c *domain.JudgeText,
 	item *domain.Item) *domain.Decision {
 	beforeRules := tx.Mark()
 	judged, d := s.evaluate(tx, judge, item)
@@ -84,37 +84,37 @@ func (s *service) tryText(tx *shard.Tx, judge domain.Judge, generation uint64, c
 	if c.Keep {
 		key = decisionKey(d.Author, d.Subject, d.Rev, 0)
 		tx.Put(key, d)
-		keepText(tx, d, item, judged.Reads, &c.Text)
+		storeExternalEvidence(tx, d, item, judged.Reads, &c.Text)
 	}
 
 	countTrial(tx, d.Space, d.Author, c.Trial.Trial, func(counts *domain.TrialCounts) {
 		if c.Trial.Incumbent == domain.ActionNone {
 			counts.Uncompared++
 		} else if c.Keep {
-			s.compare(tx, d, &storedSample{Judgments: rules, Trial: c.Trial.Trial, Actions: d.Trial}, counts)
+			s.countComparison(tx, d, &storedSample{Judgments: rules, Trial: c.Trial.Trial, Actions: d.Trial}, counts)
 		}
 	})
 	s.stats.countExternal(tx, key, item, judged, c.Keep)
 	return d
 }
 
-// compare counts a trial decision, and samples it if it is a disagreement or a selected agreement.
-func (s *service) compare(tx *shard.Tx, d *domain.Decision, x *storedSample, counts *domain.TrialCounts) {
+// countComparison counts a trial decision, and samples it if it is a disagreement or a selected agreement.
+func (s *service) countComparison(tx *shard.Tx, d *domain.Decision, x *storedSample, counts *domain.TrialCounts) {
 	group := d.Trial.Group()
 	counts.Groups[group].Items++
 	// The hash needs no secret key: an author gains nothing by avoiding a sample that has no effect on the content.
 	selected := group.Disagreement() || new(domain.QualitySampling).Selects(d.ID, domain.TrialAgreementRate)
 	if selected && !s.addSample(tx, d, x) {
 		counts.Skipped++
-		if s.makeRoom(tx, x) {
+		if s.evictTrialSample(tx, x) {
 			s.addSample(tx, d, x)
 		}
 	}
 }
 
-// makeRoom deletes the open sample of the same trial and group with the highest hash in its ID, if that is higher than
+// evictTrialSample deletes the open sample of the same trial and group with the highest hash in its ID, if that is higher than
 // the new sample's. A full backlog thus holds a random sample of the whole trial, and not just its beginning.
-func (s *service) makeRoom(tx *shard.Tx, x *storedSample) bool {
+func (s *service) evictTrialSample(tx *shard.Tx, x *storedSample) bool {
 	id, byHash := x.id(), func(a, b domain.ID) int { return bytes.Compare(a[2:], b[2:]) }
 	higher := slices.DeleteFunc(s.backlog(&tx.View, x.Space, id.Slot(), backlogOf(tx, x)),
 		func(open domain.ID) bool { return byHash(open, id) <= 0 })
@@ -215,8 +215,8 @@ func (c Client) TrialResults(ctx context.Context, space *domain.Space,
 	now time.Time) (all domain.TrialResults, err error) {
 	all.Earlier = map[int64]int{}
 	for i := range c.sys.Shards(Name) {
-		q := &trialQuery{Slot: c.first(i), Space: space.Slug, Trial: space.TrialID(), At: now}
-		part, err := aside[domain.TrialResults](ctx, c, q.Slot, opTrialResults, q)
+		q := &trialQuery{Slot: c.firstSlot(i), Space: space.Slug, Trial: space.TrialID(), At: now}
+		part, err := queryConcurrently[domain.TrialResults](ctx, c, q.Slot, opTrialResults, q)
 		if err != nil {
 			return all, domain.Wrap("moderation.TrialResults", err)
 		}

@@ -15,7 +15,7 @@ func trialLabels(v *shard.View, q *slotRange) (labels []domain.Decision, err err
 	for _, id := range lastIDs(v, newest, maxReviewedScan, tablePerson) {
 		var key shard.Key
 		var d domain.Decision
-		if v.Get(personKey(id), &key) && v.Get(key, &d) && d.Origin() == domain.OriginCaller && d.Ticket.IsZero() {
+		if v.Get(humanDecisionKey(id), &key) && v.Get(key, &d) && d.Origin() == domain.OriginCaller && d.Ticket.IsZero() {
 			labels = append(labels, d)
 		}
 	}
@@ -26,8 +26,8 @@ func trialLabels(v *shard.View, q *slotRange) (labels []domain.Decision, err err
 // decisions, they have no ticket by which training could find them.
 func (c Client) TrialLabels(ctx context.Context) (all []domain.Decision, err error) {
 	for i := range c.sys.Shards(Name) {
-		q := &slotRange{c.first(i), c.first(i + 1)}
-		some, err := aside[[]domain.Decision](ctx, c, q.First, opTrialLabels, q)
+		q := &slotRange{c.firstSlot(i), c.firstSlot(i + 1)}
+		some, err := queryConcurrently[[]domain.Decision](ctx, c, q.First, opTrialLabels, q)
 		if err != nil {
 			return nil, domain.Wrap("moderation.TrialLabels", err)
 		}
