@@ -1,6 +1,8 @@
 package moderation
 
 import (
+	"reflect"
+
 	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
@@ -97,4 +99,23 @@ func (s *service) userChanged(tx *shard.Tx, _ *domain.Event, e *domain.UserChang
 
 	reviewReplacedPictures(tx, &e.User)
 	return nil
+}
+
+// takeEmail removes the signals about the author's account from an item and returns them. Copies of the item keep
+// theirs.
+func takeEmail(item *domain.Item) domain.AuthorEmail {
+	if item.Signals == nil {
+		return domain.AuthorEmail{}
+	}
+	rest := *item.Signals
+	email := domain.AuthorEmail{Domain: rest.EmailDomain, Verified: rest.EmailVerified != nil && *rest.EmailVerified,
+		Handle: rest.Handle}
+	rest.EmailDomain = ""
+	rest.EmailVerified = nil
+	rest.Handle = ""
+	item.Signals = nil
+	if !reflect.ValueOf(&rest).Elem().IsZero() {
+		*item.EnsureSignals() = rest
+	}
+	return email
 }

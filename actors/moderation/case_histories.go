@@ -21,7 +21,7 @@ const (
 // the first.
 func (r *pageReader) addHistory(c *Case, evidence domain.ID) bool {
 	item := &c.Evidence.Item
-	key := decisionKey(item.Author.ID, item.ID, item.Rev, 0)
+	key := firstDecisionKey(item)
 	key = key[:len(key)-2]
 	r.decisions.Scan(key, key, func(k shard.Key, val []byte) bool {
 		c.History = append(c.History, domain.Decision{})

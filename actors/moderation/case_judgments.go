@@ -20,7 +20,7 @@ func (r *pageReader) addJudgments(c *Case, evidence domain.ID) (first bool) {
 		j.Rate = sample.Judgments.Rate
 		j.Review = sample.Judgments.Review
 	}
-	key := decisionKey(item.Author.ID, item.ID, item.Rev, 0)
+	key := firstDecisionKey(item)
 	key = key[:len(key)-2]
 	r.decisions.Scan(key, key, func(k shard.Key, val []byte) bool {
 		var d domain.Decision

@@ -19,12 +19,13 @@ func (s *service) withObjectionableNames(tx *shard.Tx, judge domain.Judge, c *do
 		defer tx.Rewind(tx.Mark())
 		item := itemForRules(tx, c)
 		item.Text = text
-		judged, _ := s.evaluate(tx, judge, item)
+		judged, _ := s.decideByRules(tx, judge, item)
 		return slices.ContainsFunc(judged.Outcomes, func(o domain.RuleOutcome) bool {
 			rule, _ := nameIn(item.Space, &o)
 			return (o.Catches() || wantsReview([]domain.RuleOutcome{o})) && counts(rule, &o)
 		})
 	}
+
 	with := *c
 	if objects(c.Chat.Names, appliesToNames) {
 		with.Text.Text += "\n" + c.Chat.Names
@@ -86,13 +87,4 @@ func sanctionsVerdict(tx *shard.Tx, c *domain.JudgeText, item *domain.Item) doma
 		applyPremoderation(tx, d, item, sanction)
 	}
 	return d.Verdict()
-}
-
-// applyChatHold holds a chat event that would otherwise be published, if the gateway has found a reason.
-func applyChatHold(tx *shard.Tx, d *domain.Decision, c *domain.JudgeText) {
-	if c.Chat != nil && c.Chat.Hold != "" && d.Status == domain.Approved {
-		d.Status = domain.Held
-		d.Review = false
-		d.SetReason(tx.Format(), domain.ReasonFinding, c.Chat.Hold)
-	}
 }

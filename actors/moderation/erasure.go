@@ -87,7 +87,7 @@ type erasureCommand struct {
 
 // erasureStep erases the job's next decisions, and reports whether there are more.
 func (s *service) erasureStep(tx *shard.Tx, c *erasureCommand) (more bool, err error) {
-	s.stats.beginBatch(&tx.View) // must precede the first write
+	s.stats.beginBatch(&tx.View)
 	var job erasureJob
 	e := &c.Erasure
 	key := jobKey(e.Author, e.Item)

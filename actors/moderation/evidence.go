@@ -56,6 +56,18 @@ func storeEvidence(tx *shard.Tx, decision domain.ID, item *domain.Item, reads []
 	}
 }
 
+// storeExternalEvidence stores a text beside its decision.
+func storeExternalEvidence(tx *shard.Tx, d *domain.Decision, item *domain.Item, reads [][]byte, text *domain.OutsideText) {
+	rest := text.Brief()
+	rest.Title, rest.Text = "", "" // the item has them
+	storeEvidence(tx, d.ID, item, reads, rest)
+	useImages(tx, item, domain.KindText, item.Images())
+	tx.Put(keptKey(d.Space, d.ID), true)
+	if tx.Format() >= domain.Format7 {
+		tx.Put(itemIndexKey(item, text), true)
+	}
+}
+
 // withdraw removes the evidence and the reasons from all decisions about a deleted post or comment, and announces the
 // deletion. The decisions stay, so that an author cannot get rid of a strike by deleting the content.
 func (s *service) withdraw(tx *shard.Tx, gone *domain.Withdrawn) error {
@@ -106,6 +118,15 @@ func eraseEvidence(tx *shard.Tx, decision domain.ID) *domain.Item {
 	tx.Put(evidenceKey(decision), &gone)
 	evidenceChanged(tx, decision)
 	return &left
+}
+
+// eraseRevisionEvidence erases the evidence of every decision about a revision.
+func eraseRevisionEvidence(tx *shard.Tx, item *domain.Item) {
+	scanDecisions(tx, item.Author.ID, item.ID, func(_ shard.Key, d *domain.Decision) {
+		if d.Rev == item.Rev {
+			eraseEvidence(tx, d.ID)
+		}
+	})
 }
 
 // externalSummary returns the item as tickets have it if it is another system's, and else nil.

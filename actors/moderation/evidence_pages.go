@@ -173,9 +173,8 @@ func (r *pageReader) runsIn(space string) bool {
 // as a part of the first decision. It reports whether a recall, a report or an answer caused the decision with that ID.
 func (r *pageReader) addDecisions(c *Case, id domain.ID) (repeat bool) {
 	item := &c.Evidence.Item
-	all := decisionKey(item.Author.ID, item.ID, item.Rev, 0)
-	all = all[:len(all)-2]
-	r.decisions.Scan(all, all, func(k shard.Key, val []byte) bool {
+	prefix := revisionPrefix(item.Author.ID, item.ID, item.Rev)
+	r.decisions.Scan(prefix, prefix, func(k shard.Key, val []byte) bool {
 		var d domain.Decision
 		if r.failed(k, r.read(&d, val)) {
 			return false
@@ -201,9 +200,6 @@ func (r *pageReader) addDecisions(c *Case, id domain.ID) (repeat bool) {
 	})
 	return repeat
 }
-
-// isFirstDecision reports whether a decision's key is that of the rules' decision.
-func isFirstDecision(k shard.Key) bool { return numberOf(k) == 0 }
 
 // completesFirst reports whether a decision is a revision's first, or adds a model's answer to it.
 func completesFirst(k shard.Key, d *domain.Decision) bool {
@@ -352,102 +348,4 @@ func (r *pageReader) readOutcome(w *wire.Reader) (o domain.RuleOutcome) {
 		}
 	}
 	return o
-}
-
-// read reads stored evidence without what the rules had read.
-func (e *storedEvidence) read(val []byte) error {
-	w := wire.NewReader(val)
-	for n := w.Map(); n > 0; n-- {
-		switch w.Uint() {
-		case 1:
-			readItem(&w, &e.Item)
-		case 3:
-			e.Gone = w.Bool()
-		case 4:
-			e.Name = uint32(w.Uint())
-		case 5:
-			e.Item.ExternalAuthor = readExternalAuthor(&w)
-		case 170:
-			e.Deleted = w.Bool()
-		default:
-			w.Skip()
-		}
-	}
-	return w.Err()
-}
-
-// readItem reads all of an item.
-func readItem(w *wire.Reader, it *domain.Item) {
-	for n := w.Map(); n > 0; n-- {
-		switch w.Uint() {
-		case 1:
-			it.Kind = domain.ItemKind(w.Uint())
-		case 2:
-			w.Fill(it.ID[:])
-		case 3:
-			it.Rev = uint32(w.Uint())
-		case 4:
-			w.Fill(it.Post[:])
-		case 5:
-			w.Fill(it.Parent[:])
-		case 6:
-			it.Title = string(w.Text())
-		case 7:
-			it.Text = string(w.Text())
-		case 8:
-			readAuthor(w, &it.Author)
-		case 9:
-			it.AuthorAge = w.Int()
-		case 10:
-			readCounts(w, &it.Counts)
-		case 11:
-			it.At = w.Time()
-		case 12:
-			it.Locale = string(w.Text())
-		case 13:
-			it.Roles = domain.Roles(w.Uint())
-		case 14:
-			it.Space = string(w.Text())
-		case 19:
-			it.FromZero = w.Bool()
-		case 20:
-			it.Signals = readSignals(w)
-		case 60:
-			it.ExternalAuthor = string(w.Text())
-		case 200:
-			it.Tags = domain.Tags(w.Text())
-		default:
-			w.Skip()
-		}
-	}
-}
-
-func readAuthor(w *wire.Reader, a *domain.Author) {
-	for n := w.Map(); n > 0; n-- {
-		switch w.Uint() {
-		case 1:
-			w.Fill(a.ID[:])
-		case 2:
-			a.Name = string(w.Text())
-		default:
-			w.Skip()
-		}
-	}
-}
-
-func readCounts(w *wire.Reader, c *domain.Counts) {
-	for n := w.Map(); n > 0; n-- {
-		switch w.Uint() {
-		case 1:
-			c.Approved = uint32(w.Uint())
-		case 2:
-			c.Rejected = uint32(w.Uint())
-		case 3:
-			c.Held = uint32(w.Uint())
-		case 4:
-			c.Reports = uint32(w.Uint())
-		default:
-			w.Skip()
-		}
-	}
 }

@@ -136,9 +136,9 @@ func storePublished(tx *shard.Tx, c *judgeTexts) (struct{}, error) {
 	item := t.Item(tx.At())
 	erasing := beingErased(&tx.View, item.Author.ID, item.ID)
 	scopeToAuthor(tx, item)
-	if key := decisionKey(item.Author.ID, item.ID, item.Rev, 0); !erasing && !tx.Has(key) {
+	if key := firstDecisionKey(item); !erasing && !tx.Has(key) {
 		item.FromZero = item.Rev == 0 || storedRevisions(tx, item).hasZero
-		tx.Get(countsKey(item.Space, item.Author.ID), &item.Counts)
+		loadAuthorCounts(tx, item)
 		d := &domain.Decision{ID: decisionID(item.Author.ID.Slot(), item.ID, item.Rev, 0, tx.At()),
 			Kind: domain.KindText, Subject: item.ID, Rev: item.Rev, Author: item.Author.ID, Status: domain.Approved,
 			At: tx.At(), Space: item.Space}

@@ -11,6 +11,9 @@ import (
 // openTimeout bounds how long opening a prepared rule set may take.
 const openTimeout = 10 * time.Second
 
+// cachedGeneration is the generation as one batch has read it. A batch may be discarded, so the next one reads again.
+type cachedGeneration struct{ batch, generation uint64 }
+
 type takeGeneration struct {
 	domain.Meta `cbor:"1,keyasint"`
 	Shard       int            `cbor:"2,keyasint"`
@@ -42,7 +45,7 @@ func (s *service) takeGeneration(tx *shard.Tx, c *takeGeneration) (uint64, error
 		return have, domain.Wrap(op, err)
 	}
 
-	s.stats.beginBatch(&tx.View) // before anything is written, by which it looks
+	s.stats.beginBatch(&tx.View)
 	s.cachedGeneration = cachedGeneration{}
 	tx.Put(generationKey(), c.Set.Generation)
 	var before domain.RuleSet

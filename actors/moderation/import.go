@@ -9,7 +9,7 @@ import (
 // the place of the rules' decision, so they are not asked; of a deleted item there is nothing to decide. An item
 // that was awaiting approval gets a ticket.
 func recordImportedDecision(tx *shard.Tx, item *domain.Item, was *domain.Content, by domain.ID) {
-	key := decisionKey(item.Author.ID, item.ID, item.Rev, 0)
+	key := firstDecisionKey(item)
 	if was.Deleted || tx.Has(key) {
 		return
 	}
@@ -23,15 +23,23 @@ func recordImportedDecision(tx *shard.Tx, item *domain.Item, was *domain.Content
 		d.By = domain.ID{} // nobody has reviewed it
 	}
 	d.ID = decisionID(item.Author.ID.Slot(), item.ID, item.Rev, 0, d.At)
+
 	var counts domain.Counts
 	counted := countsKey(item.Space, item.Author.ID)
 	tx.Get(counted, &counts)
 	incrementCount(&counts, d.Status)
 	tx.Put(counted, &counts)
-	writeIndexed(tx, d, item.Rev == 1, func() { // no rule has run, and there is no earlier revision to mark as edited
+
+	write := func() {
 		tx.Put(key, d)
 		storeEvidence(tx, d.ID, item, nil, nil)
-	})
+	}
+	if item.Rev == 1 {
+		writeNewItem(tx, d, write)
+	} else {
+		write()
+	}
+
 	if d.Status == domain.Held || previouslyHeld(tx, item) { // the event opens a ticket, or supersedes the open one
 		e := domain.Moderated{Decision: *d}
 		e.Decision.Post = item.Post

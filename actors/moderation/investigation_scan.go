@@ -229,7 +229,7 @@ func (r *candidateReader) addOutcomes() {
 	order := make([]int, len(r.out.Candidates))
 	for i := range keys {
 		item := &r.out.Candidates[i].Item
-		first := decisionKey(item.Author.ID, item.ID, item.Rev, 0)
+		first := firstDecisionKey(item)
 		keys[i], order[i] = first[:len(first)-2], i
 	}
 	slices.SortFunc(order, func(a, b int) int { return bytes.Compare(keys[a], keys[b]) })

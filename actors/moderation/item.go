@@ -50,3 +50,11 @@ func markdownSource(f domain.TextFormat, text string) string {
 func accountAge(author domain.ID, at time.Time) int64 {
 	return max(at.Sub(author.Time()).Milliseconds(), 0)
 }
+
+// writtenAt is the time of an edited item's text. What an import has corrected keeps the time of the item.
+func writtenAt(c *domain.Content) time.Time {
+	if c.EditedAt.IsZero() {
+		return c.CreatedAt
+	}
+	return c.EditedAt
+}

@@ -8,7 +8,6 @@ import (
 	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
-	"ticketing/runtime/wire"
 )
 
 type finishCommand struct {
@@ -24,7 +23,7 @@ type FinishedRequests struct {
 }
 
 func (s *service) finishModelRequests(tx *shard.Tx, c *finishCommand) (out FinishedRequests, err error) {
-	s.stats.beginBatch(&tx.View) // must precede the first write
+	s.stats.beginBatch(&tx.View)
 	for _, id := range c.Decisions {
 		p := s.pendingRequest(&tx.View, id)
 		queued := s.unindex(tx, c.Answer.Endpoint, id)
@@ -72,18 +71,17 @@ func (s *service) applyAnswer(tx *shard.Tx, p *pendingRequest, answer domain.Mod
 
 	d := concludeWithAnswer(tx.Format(), p, j.Outcomes, o, &answer)
 	d.Kind, d.Generation, d.Model = old.Kind, generation, withoutRationale(answer)
+
 	switch {
-	case old.ReasonCode() == domain.ReasonModelWait: // it is no raid, but a removal or a lockdown may be new
-		holdIfRemovedBefore(tx, d, item)
-		s.holdUntrustedAuthor(tx, d, item, sanctionOn(tx, item))
+	case old.ReasonCode() == domain.ReasonModelWait: // the content was approved, and is held only for this answer
+		s.reapplyHolds(tx, d, item)
 	case old.Status == domain.Held:
 		s.reapplyOverrides(tx, d, item)
 	case d.Status == domain.Held:
 		d.Reports = p.reports // so that the hold joins the ticket of the reports
 	}
 
-	s.citePolicy(tx, d, item)
-	appendDecision(tx, d, &p.evidence, j.Reads)
+	s.recordReevaluation(tx, d, &p.evidence, j.Reads)
 	recount(tx, d, old.Status)
 	if len(j.Shadows) > 0 {
 		shadows := domain.Judgement{Shadows: j.Shadows}
@@ -144,13 +142,6 @@ func announceAnswer(tx *shard.Tx, p *pendingRequest, d *domain.Decision) {
 	tx.Emit(e)
 }
 
-// leavePending turns the event of a first decision into one that leaves the content pending. It opens no ticket and
-// sends no notification, but it takes the content out of the backlog that would slow down posting.
-func leavePending(e *domain.Moderated) {
-	e.Decision.Status = domain.Pending
-	e.Decision.ClearReason()
-}
-
 // earlierOutcomes returns a copy of the plugins' outcomes in a request's decision, with one entry of Reads for each.
 func earlierOutcomes(p *pendingRequest) (j domain.Judgement) {
 	for i, o := range p.decision.Rules {
@@ -188,8 +179,7 @@ func (s *service) evaluateWithAnswer(tx *shard.Tx, p *pendingRequest, answer *do
 		j.Outcomes[i].Exempt = false
 	}
 
-	applyExemptions(j)
-	s.applyFallbacks(tx, item, j.Outcomes)
+	s.adjustOutcomes(tx, item, j)
 	j.Shadows = slices.DeleteFunc(with.Shadows, func(o domain.ShadowOutcome) bool {
 		return slices.ContainsFunc(without.Shadows, func(before domain.ShadowOutcome) bool {
 			return before.Rule == o.Rule && before.Action == o.Action && (o.Alone || before.Actual == o.Actual)
@@ -270,18 +260,6 @@ func modelOutcome(r *ModelRequest, a *domain.ModelAnswer) domain.RuleOutcome {
 	return o
 }
 
-// applyQueueFull records in a first decision that its request found no room.
-func applyQueueFull(tx *shard.Tx, d *domain.Decision, item *domain.Item, r *ModelRequest) {
-	d.Model = &domain.ModelAnswer{Endpoint: r.Endpoint, Trigger: r.Trigger, Verdict: domain.ModelUnknown,
-		Failure: domain.ModelFailedQueueFull}
-	c := conclude(tx.Format(), item, append(d.Rules, modelOutcome(r, d.Model)))
-	d.Rules = c.Rules
-	d.Status = c.Status
-	d.Post = c.Post
-	d.Review = c.Review
-	d.SetReason(tx.Format(), c.ReasonCode(), c.Reason)
-}
-
 func withoutRationale(a domain.ModelAnswer) *domain.ModelAnswer {
 	a.Rationale = ""
 	a.Embedding = nil
@@ -300,52 +278,6 @@ func addRationale(v *shard.View, d *domain.Decision) {
 func replayedModelOutcome(stored domain.RuleOutcome) domain.RuleReplay {
 	return domain.RuleReplay{Rule: stored.Rule, Same: true, SameFuel: true, Outside: true, Stored: stored, Now: stored,
 		Note: "The external model is not called again. The rules were replayed with its stored answer."}
-}
-
-func readModelAnswer(w *wire.Reader) *domain.ModelAnswer {
-	a := new(domain.ModelAnswer)
-	texts := [...]*string{1: &a.Endpoint, 2: &a.Model, 4: &a.Trigger, 5: &a.Verdict, 8: &a.Rationale, 9: &a.Failure}
-	for n := w.Map(); n > 0; n-- {
-		switch key := w.Uint(); key {
-		case 1, 2, 4, 5, 8, 9:
-			*texts[key] = string(w.Text())
-		case 3:
-			w.Fill(a.Policy[:])
-		case 6:
-			a.Score = uint16(w.Uint())
-		case 7:
-			for n := w.Array(); n > 0; n-- {
-				a.Labels = append(a.Labels, readScored(w))
-			}
-		case 10:
-			a.Millis = uint32(w.Uint())
-		case 11:
-			a.Refused = w.Bool()
-		case 260:
-			a.CheckedImages = uint8(w.Uint())
-		case 261:
-			a.UncheckedImages = uint8(w.Uint())
-		case 300:
-			w.Decode(&a.Embedding)
-		default:
-			w.Skip()
-		}
-	}
-	return a
-}
-
-func readScored(w *wire.Reader) (s domain.Scored) {
-	for n := w.Map(); n > 0; n-- {
-		switch w.Uint() {
-		case 1:
-			s.Name = string(w.Text())
-		case 2:
-			s.Score = uint16(w.Uint())
-		default:
-			w.Skip()
-		}
-	}
-	return s
 }
 
 // FinishModelRequests applies one answer or failure to requests of one shard and one endpoint, named by their

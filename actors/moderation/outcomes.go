@@ -1,20 +1,11 @@
 package moderation
 
 import (
+	"slices"
 	"strings"
 
 	"ticketing/domain"
-	"ticketing/runtime/shard"
 )
-
-// adjust decides how much each outcome of a first evaluation counts. What the rules returned stays as it is, so the
-// decision still replays.
-func (s *service) adjust(tx *shard.Tx, item *domain.Item, j *domain.Judgement) {
-	if tx.Format() >= domain.Format6 {
-		applyExemptions(j)
-		s.applyFallbacks(tx, item, j.Outcomes)
-	}
-}
 
 // applyExemptions marks the outcomes from which another rule exempts the item.
 func applyExemptions(j *domain.Judgement) {
@@ -64,4 +55,24 @@ func wantsReview(outcomes []domain.RuleOutcome) bool {
 		}
 	}
 	return false
+}
+
+// ruleMicros returns the wall time that the rules took for a decision.
+func ruleMicros(d *domain.Decision) (micros int) {
+	for i := range d.Rules {
+		micros += int(d.Rules[i].Micros)
+	}
+	return micros
+}
+
+func readsOf(reads [][]byte, outcome int) []byte {
+	if outcome < len(reads) {
+		return reads[outcome]
+	}
+	return nil
+}
+
+// outOfFuel reports whether a space's rules did not run because the space has used up its quota.
+func outOfFuel(outcomes []domain.RuleOutcome) bool {
+	return slices.ContainsFunc(outcomes, func(o domain.RuleOutcome) bool { return o.Failure == domain.FailedShare })
 }

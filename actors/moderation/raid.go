@@ -33,14 +33,15 @@ func (s *service) mayBeNewcomer(tx *shard.Tx, item *domain.Item, kind domain.Ite
 // rules. kind is that of the decision, and parents has the text that external content replies to.
 func (s *service) checkRaid(tx *shard.Tx, item *domain.Item, kind domain.ItemKind, parents ...string) raidCheck {
 	if item.RuleRevision() > 1 {
-		leaveRaids(tx, standingDecisions(tx, item.Author.ID, item.ID), item.Rev)
+		removeEarlierRevisionsFromRaids(tx, item)
 	}
+
 	backfilled := kind == domain.KindText && tx.At().Sub(item.At) > maxRaidDelay
 	if !s.mayBeNewcomer(tx, item, kind) || s.raids.Site().RaidDetectionOff || backfilled {
 		return raidCheck{}
 	}
 
-	tx.Get(countsKey(item.Space, item.Author.ID), &item.Counts)
+	loadAuthorCounts(tx, item)
 	if !item.ByNewcomer() {
 		return raidCheck{}
 	}
@@ -100,11 +101,14 @@ func (r raidCheck) apply(tx *shard.Tx, d *domain.Decision) {
 	if c == nil {
 		return
 	}
+
 	c.Copy.Decision = d.ID
 	c.Rejected = d.Status == domain.Rejected
-	if c.Held = r.hold && !c.Rejected; c.Held {
+	c.Held = r.hold && !c.Rejected
+	if c.Held {
 		holdForRaid(tx, d, &c.Copy)
 	}
+
 	if tx.Format() < domain.Format7 {
 		c = raid.WithoutRoles(c)
 	}
@@ -118,27 +122,6 @@ func holdForRaid(tx *shard.Tx, d *domain.Decision, c *domain.RaidCopy) {
 	}
 }
 
-// holdUntrustedAuthor holds a newcomer's or a guest's revision that would otherwise be published, now or after a quarantine.
-// A newcomer's images are held also without a lockdown. sanction is the result of sanctionOn.
-func (s *service) holdUntrustedAuthor(tx *shard.Tx, d *domain.Decision, item *domain.Item, sanction *domain.Sanction) {
-	publishable := d.Status == domain.Approved || (d.Status == domain.Held && blockingQuarantinedRules(d) != nil)
-	if publishable && d.Editor == nil && s.mayBeNewcomer(tx, item, d.Kind) && s.raids.Site().LockdownHolds(item) {
-		hold(tx.Format(), d, domain.ReasonLockdown, item.Post)
-	}
-	if publishable && d.Editor == nil && item.HasNewcomerUpload() {
-		hold(tx.Format(), d, domain.ReasonImageReview, item.Post)
-	}
-	if publishable && d.Editor == nil && item.Signals != nil && item.Signals.HoldGuest {
-		hold(tx.Format(), d, domain.ReasonGuest, item.Post)
-	}
-	if publishable && d.Editor == nil && item.HeldByLinks() {
-		hold(tx.Format(), d, domain.ReasonLinked, item.Post)
-	}
-	if publishable && d.Editor == nil {
-		applyPremoderation(tx, d, item, sanction)
-	}
-}
-
 // leaveRaids takes the revisions before rev out of their raid tickets.
 func leaveRaids(tx *shard.Tx, decisions []domain.Decision, rev uint32) {
 	for i := range decisions {
@@ -147,4 +130,9 @@ func leaveRaids(tx *shard.Tx, decisions []domain.Decision, rev uint32) {
 				Copy: domain.RaidCopy{Kind: d.Kind, Subject: d.Subject, Rev: d.Rev, Author: d.Author}})
 		}
 	}
+}
+
+// removeEarlierRevisionsFromRaids takes the revisions that an edit replaces out of their raid tickets.
+func removeEarlierRevisionsFromRaids(tx *shard.Tx, edit *domain.Item) {
+	leaveRaids(tx, standingDecisions(tx, edit.Author.ID, edit.ID), edit.Rev)
 }

@@ -153,7 +153,7 @@ func (h *copyHistory) release(tx *shard.Tx, text *domain.OutsideText) {
 
 // replace overwrites the automatic decision and announces it. The rules' outcomes stay, so it still replays.
 func (h *copyHistory) replace(tx *shard.Tx, d domain.Decision, text *domain.OutsideText) {
-	d.Ticket, d.Told = d.ID, tx.Now()
+	markLate(tx, &d)
 	noteRestorable(tx, &d, &h.automatic)
 	tx.Put(h.key, &d)
 	recount(tx, &d, h.automatic.Status)

@@ -59,17 +59,6 @@ func outcomeReason(format int, o *domain.RuleOutcome, otherwise string) (domain.
 	return o.DetailCode(), o.Message()
 }
 
-// lastDecision returns the decision that counts for a revision, or the zero value if there is none.
-func lastDecision(v *shard.View, author, subject domain.ID, rev uint32) (d domain.Decision) {
-	key := decisionKey(author, subject, rev, 0)
-	v.Scan(key[:len(key)-2], func(_ shard.Key, decode func(any)) bool {
-		d = domain.Decision{}
-		decode(&d)
-		return true
-	})
-	return d
-}
-
 // standingReason returns the reason that a rejection without a note keeps: that of an earlier rejection, or what was
 // found when the revision was held. A reason that only announces the review would be wrong after it. A denied appeal
 // leaves the reason from before it standing.

@@ -174,15 +174,12 @@ func appendStoppedRows(rows []shard.Row, d *domain.Decision, evidence domain.ID,
 	return rows
 }
 
-// writeIndexed calls write, which stores an automatic decision and its evidence. If the item had no decision before, its
-// index rows follow from d alone, which saves new content two scans.
-func writeIndexed(tx *shard.Tx, d *domain.Decision, first bool, write func()) {
-	switch {
-	case !first:
-		write()
-	case d.Status == domain.Approved:
-		tx.PutIndexed(tableStopped, nil, write)
-	default:
-		tx.PutIndexed(tableStopped, appendStoppedRows(nil, d, d.ID, d.Space, stoppedRow{}), write)
+// writeNewItem calls write, which must store the decision d and its evidence, for an item that has no other decision.
+// The item's rows in the recall index then follow from d alone, which saves the two scans of a normal index update.
+func writeNewItem(tx *shard.Tx, d *domain.Decision, write func()) {
+	var rows []shard.Row
+	if d.Status != domain.Approved {
+		rows = appendStoppedRows(nil, d, d.ID, d.Space, stoppedRow{})
 	}
+	tx.PutIndexed(tableStopped, rows, write)
 }

@@ -38,7 +38,8 @@ func (s *service) recallItems(tx *shard.Tx, c *recallItems) (out recalledItems, 
 		return out, err
 	}
 
-	for micros, size := 0, 0; out.Done < len(c.Decisions) && micros < maxCommandMicros && size < maxCommandBytes; out.Done++ {
+	var micros, size int
+	for ; out.Done < len(c.Decisions) && micros < maxCommandMicros && size < maxCommandBytes; out.Done++ {
 		id := c.Decisions[out.Done]
 		old, e, ok := s.standingInput(&tx.View, id)
 		if !ok || tx.Has(recallKey(s.firstSlot(id.Slot()), rowFence, c.Recall[:])) {
@@ -48,9 +49,8 @@ func (s *service) recallItems(tx *shard.Tx, c *recallItems) (out recalledItems, 
 		if err != nil {
 			return out, domain.Wrap("moderation.recallItems", err)
 		}
-		for i := range d.Rules {
-			micros += int(d.Rules[i].Micros)
-		}
+
+		micros += ruleMicros(d)
 		size += len(e.Item.Text)
 		if c.Recall.IsZero() {
 			out.Samples = append(out.Samples, domain.RecallSample{Decision: id, Kind: old.Kind, Subject: old.Subject,
@@ -58,30 +58,12 @@ func (s *service) recallItems(tx *shard.Tx, c *recallItems) (out recalledItems, 
 				Was: old.Status, Now: d.Status, Reason: d.Reason})
 		} else if d.Status != old.Status {
 			d.Recall = c.Recall
-			s.citePolicy(tx, d, &e.Item)
-			appendDecision(tx, d, &e, reads)
+			s.recordReevaluation(tx, d, &e, reads)
 			recordRecalled(tx, d, &old, &e)
 			liftUnfoundedSanctions(tx, d.Author, d.Space)
 		}
 	}
 	return out, nil
-}
-
-// standingInput loads an automatic decision and its input. ok is false if the item was deleted, or if a newer decision
-// or revision exists, if a raid ticket decides about it, if it is from a trial, or if it must stay unpublished.
-func (s *service) standingInput(v *shard.View, id domain.ID) (d domain.Decision, e storedEvidence, ok bool) {
-	d, e, ok = latestInput(v, id)
-	return d, e, ok && !d.Raid && !d.InTrial() && !staysUnpublished(v, &d)
-}
-
-// latestInput loads an automatic decision and its input, unless they were deleted or overtaken.
-func latestInput(v *shard.View, id domain.ID) (d domain.Decision, e storedEvidence, ok bool) {
-	if e, ok = storedInput(v, id); !ok {
-		return d, e, false
-	}
-	item := &e.Item
-	key := decisionKey(item.Author.ID, item.ID, item.Rev, evidenceNumber(id, item))
-	return d, e, v.Get(key, &d) && d.ID == id && !hasLaterDecision(v, d.Author, d.Subject, key)
 }
 
 // reconsider returns the decision that would replace old. Its status is never stricter than that of old.

@@ -32,6 +32,12 @@ func reevaluatedKey(author, subject domain.ID, rev uint32) shard.Key {
 	return binary.BigEndian.AppendUint32(shard.KeyOf(tableReevaluated, author, subject[:]), rev)
 }
 
+// evidenceLacksHiddenText reports whether the revision of d is known to have hidden text that no evidence includes.
+func evidenceLacksHiddenText(tx *shard.Tx, d *domain.Decision) bool {
+	var r reevaluation
+	return tx.Get(reevaluatedKey(d.Author, d.Subject, d.Rev), &r) && r.Decision.IsZero()
+}
+
 // A MarkdownRevision is one revision of a post or comment, with its source.
 type MarkdownRevision struct {
 	Author  domain.ID `cbor:"1,keyasint"`
@@ -111,8 +117,7 @@ func (s *service) evaluateInFull(tx *shard.Tx, item *domain.Item, approval *doma
 		hold(tx.Format(), d, domain.ReasonHiddenText, d.Post)
 	}
 
-	s.citePolicy(tx, d, item)
-	appendDecision(tx, d, &storedEvidence{Item: *item}, judged.Reads)
+	s.recordReevaluation(tx, d, &storedEvidence{Item: *item}, judged.Reads)
 	if !approval.ByPerson() && approval.Editor == nil {
 		recount(tx, d, domain.Approved)
 	}

@@ -23,6 +23,14 @@ func unaskedKey(author, subject domain.ID) shard.Key {
 	return shard.KeyOf(tableUnasked, author, subject[:])
 }
 
+// scheduleAfterQuarantine marks the revision of d for re-evaluation, if only quarantined rules keep it unpublished.
+func scheduleAfterQuarantine(tx *shard.Tx, d *domain.Decision) {
+	rules := blockingQuarantinedRules(d)
+	if rules != nil && tx.Format() >= domain.PlatformFormat {
+		tx.Put(unaskedKey(d.Author, d.Subject), &unasked{d.Rev, rules})
+	}
+}
+
 // blockingQuarantinedRules returns the rules in quarantine, if nothing else keeps the item from being published.
 func blockingQuarantinedRules(d *domain.Decision) (rules []string) {
 	if d.Status == domain.Approved || d.Raid {
@@ -70,6 +78,7 @@ func (s *service) judgeAgain(tx *shard.Tx, c *judgeAgain) (more bool, err error)
 			return r.Name == name && !r.SuspendedUntil.IsZero()
 		})
 	}
+
 	due := map[string]unasked{}
 	var keys []shard.Key
 	for slot := c.First; slot < c.End && !more; slot++ {
@@ -79,10 +88,14 @@ func (s *service) judgeAgain(tx *shard.Tx, c *judgeAgain) (more bool, err error)
 			if slices.ContainsFunc(u.Rules, suspended) {
 				return true
 			}
-			if more = len(keys) == maxQuarantineBatch; !more {
-				keys, due[string(k)] = append(keys, slices.Clone(k)), u
+			if len(keys) == maxQuarantineBatch {
+				more = true
+				return false
 			}
-			return !more
+
+			keys = append(keys, slices.Clone(k))
+			due[string(k)] = u
+			return true
 		})
 	}
 
@@ -95,61 +108,66 @@ func (s *service) judgeAgain(tx *shard.Tx, c *judgeAgain) (more bool, err error)
 	return more, nil
 }
 
-// reevaluateAfterQuarantine makes the rules' decision about a revision anew, with what the rules say that were not asked then,
-// unless something newer counts.
+// reevaluateAfterQuarantine replaces the first decision under key with one that includes the rules that were
+// quarantined. It does nothing if the content was deleted, has a later decision, or must stay unpublished.
 func (s *service) reevaluateAfterQuarantine(tx *shard.Tx, judge domain.Judge, generation uint64, key shard.Key) {
-	var d domain.Decision
-	var e storedEvidence
-	if !tx.Get(key, &d) || !tx.Get(evidenceKey(d.ID), &e) || e.Gone || hasLaterDecision(&tx.View, d.Author, d.Subject, key) ||
-		staysUnpublished(&tx.View, &d) {
+	var old domain.Decision
+	if !tx.Get(key, &old) {
+		return
+	}
+	input, ok := storedInput(&tx.View, old.ID)
+	if !ok || hasLaterDecision(&tx.View, old.Author, old.Subject, key) || staysUnpublished(&tx.View, &old) {
 		return
 	}
 
-	restoreAuthorName(&tx.View, &e)
-	memory := &catchUpState{ruleState: ruleState{tx: tx, slot: d.Author.Slot(), space: d.Space}, alreadyRan: rulesThatRan(&d)}
-	judged := s.runRules(&tx.View, judge, &e.Item, memory)
-	reads := make([][]byte, len(judged.Outcomes))
-	for i := range judged.Outcomes {
-		o := &judged.Outcomes[i]
-		if n := slices.IndexFunc(d.Rules, func(old domain.RuleOutcome) bool { return old.Rule == o.Rule }); n >= 0 &&
-			memory.alreadyRan[o.Rule] {
-			*o = d.Rules[n]
-			if n < len(e.Reads) {
-				reads[i] = e.Reads[n]
-			}
-		} else if i < len(judged.Reads) {
-			reads[i] = judged.Reads[i]
-		}
-	}
+	item := &input.Item
+	judgement := s.runSkippedRules(tx, judge, &old, &input)
+	s.adjustOutcomes(tx, item, &judgement)
 
-	applyExemptions(&judged)
-	s.applyFallbacks(tx, &e.Item, judged.Outcomes)
-	next := conclude(tx.Format(), &e.Item, judged.Outcomes)
-	next.ID, next.Kind, next.Generation, next.At, next.Editor = d.ID, d.Kind, generation, tx.Now(), d.Editor
-	s.reapplyOverrides(tx, next, &e.Item)
-	next.Ticket, next.Told = d.ID, tx.Now() // an item that was decided listens only to what names a ticket
-	s.citePolicy(tx, next, &e.Item)
-	tx.Put(key, next)
-	storeEvidence(tx, next.ID, &e.Item, reads, e.Outside)
-	recount(tx, next, d.Status)
-	if next.Status != domain.Held || d.Status != domain.Held { // else its ticket stays as it is
-		tx.Emit(&domain.Moderated{Decision: *next, Text: e.externalSummary()})
+	d := conclude(tx.Format(), item, judgement.Outcomes)
+	d.ID = old.ID
+	d.Kind = old.Kind
+	d.Editor = old.Editor
+	d.Generation = generation
+	d.At = tx.Now()
+	s.reapplyOverrides(tx, d, item)
+
+	markLate(tx, d)
+	s.citePolicy(tx, d, item)
+	tx.Put(key, d)
+	storeEvidence(tx, d.ID, item, judgement.Reads, input.Outside)
+	recount(tx, d, old.Status)
+
+	stillHeld := d.Status == domain.Held && old.Status == domain.Held
+	if !stillHeld { // content that is still held keeps its ticket
+		tx.Emit(&domain.Moderated{Decision: *d, Text: input.externalSummary()})
 	}
 }
 
-// recount moves one of an author's items from one count to that of a decision.
-func recount(tx *shard.Tx, d *domain.Decision, from domain.Status) {
-	var c domain.Counts
-	key := countsKey(d.Space, d.Author)
-	tx.Get(key, &c)
-	for status, n := range map[domain.Status]*uint32{domain.Approved: &c.Approved, domain.Held: &c.Held,
-		domain.Rejected: &c.Rejected} {
-		if status == from && *n > 0 {
-			*n--
-		}
+// runSkippedRules runs the current rules on the input of the decision old. Only the results of rules that did not run
+// for old are new: the other rules keep their stored outcomes and reads.
+func (s *service) runSkippedRules(tx *shard.Tx, judge domain.Judge, old *domain.Decision,
+	input *storedEvidence) domain.Judgement {
+	state := &catchUpState{
+		ruleState:  ruleState{tx: tx, slot: old.Author.Slot(), space: old.Space},
+		alreadyRan: rulesThatRan(old),
 	}
-	incrementCount(&c, d.Status)
-	tx.Put(key, &c)
+	j := s.runRules(&tx.View, judge, &input.Item, state)
+
+	reads := make([][]byte, len(j.Outcomes))
+	for i := range j.Outcomes {
+		rule := j.Outcomes[i].Rule
+		if !state.alreadyRan[rule] {
+			reads[i] = readsOf(j.Reads, i)
+			continue
+		}
+
+		stored := slices.IndexFunc(old.Rules, func(o domain.RuleOutcome) bool { return o.Rule == rule })
+		j.Outcomes[i] = old.Rules[stored]
+		reads[i] = readsOf(input.Reads, stored)
+	}
+	j.Reads = reads
+	return j
 }
 
 // rulesThatRan are the rules that were asked.

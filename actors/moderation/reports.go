@@ -111,9 +111,13 @@ func (s *service) evaluateReports(tx *shard.Tx, e *storedEvidence, kind domain.I
 
 	signals.Reports = reports
 	with, generation, err := s.rerunRules(tx, &e.Item)
-	caused, stricter := causedByReports(&with, &without)
-	if err != nil || len(caused.Outcomes) == 0 {
+	if err != nil {
 		return err
+	}
+
+	caused, stricter := causedByReports(&with, &without)
+	if len(caused.Outcomes) == 0 {
+		return nil
 	}
 
 	s.applyFallbacks(tx, &e.Item, caused.Outcomes)
@@ -124,8 +128,8 @@ func (s *service) evaluateReports(tx *shard.Tx, e *storedEvidence, kind domain.I
 	if !stricter {
 		hold(tx.Format(), d, domain.ReasonReported, d.Post) // the rule's own message is about something else
 	}
-	s.citePolicy(tx, d, &e.Item)
-	appendDecision(tx, d, e, caused.Reads)
+
+	s.recordReevaluation(tx, d, e, caused.Reads)
 	recount(tx, d, domain.Approved)
 	tx.Emit(&domain.Moderated{Decision: *d, Text: e.externalSummary()})
 	return nil
@@ -148,13 +152,6 @@ func causedByReports(with, without *domain.Judgement) (caused domain.Judgement, 
 		caused.Outcomes, caused.Reads = append(caused.Outcomes, o), append(caused.Reads, readsOf(with.Reads, i))
 	}
 	return caused, stricter
-}
-
-func readsOf(reads [][]byte, outcome int) []byte {
-	if outcome < len(reads) {
-		return reads[outcome]
-	}
-	return nil
 }
 
 // requeueUndecided opens a ticket for held content whose report ticket stood in for one, but was closed without a

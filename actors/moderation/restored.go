@@ -10,12 +10,12 @@ import (
 // restoreDecisions records the decisions that an item had on the server that exported it. If r is nil, the item's
 // status is recorded as for any import.
 func restoreDecisions(tx *shard.Tx, item *domain.Item, content *domain.Content, by domain.ID, r *domain.Restored) {
-	if r == nil || content.Deleted || tx.Has(decisionKey(item.Author.ID, item.ID, item.Rev, 0)) {
+	if r == nil || content.Deleted || tx.Has(firstDecisionKey(item)) {
 		recordImportedDecision(tx, item, content, by)
 		return
 	}
 	history := completeHistory(tx, content, by, r)
-	tx.Get(countsKey(item.Space, item.Author.ID), &item.Counts)
+	loadAuthorCounts(tx, item)
 	putHistory(tx, item, history)
 	countItem(tx, item, content.Status)
 	if content.Status == domain.Held {

@@ -45,7 +45,7 @@ func storedRevisions(tx *shard.Tx, item *domain.Item) (r revisions) {
 	prefix := shard.KeyOf(tableDecision, item.Author.ID, item.ID[:])
 	from := decisionKey(item.Author.ID, item.ID, 0, 0)
 	if item.Rev > 1 { // skip the revisions in between
-		r.hasZero, from = tx.Has(from), decisionKey(item.Author.ID, item.ID, item.Rev, 0)
+		r.hasZero, from = tx.Has(from), firstDecisionKey(item)
 	}
 	tx.ScanFrom(prefix, from, func(k shard.Key, _ func(any)) bool {
 		r.next = binary.BigEndian.Uint32(k[len(prefix):])
@@ -87,9 +87,8 @@ func conflict(reason string) domain.Verdict {
 
 // currentDecision returns the last decision about a stored revision, and the evidence of the automatic one.
 func currentDecision(tx *shard.Tx, item *domain.Item, rev uint32) (d domain.Decision, e storedEvidence) {
-	first := decisionKey(item.Author.ID, item.ID, rev, 0)
 	var automatic domain.ID
-	tx.Scan(first[:len(first)-2], func(k shard.Key, decode func(any)) bool {
+	tx.Scan(revisionPrefix(item.Author.ID, item.ID, rev), func(k shard.Key, decode func(any)) bool {
 		d = domain.Decision{}
 		decode(&d)
 		if numberOf(k) == 0 {

@@ -33,13 +33,17 @@ func itemForSamples(tx *shard.Tx, item *domain.Item, decision domain.ID, j *doma
 	return &ref
 }
 
-// countExternal counts a judgement of external content, whose samples have no text. Nobody can delete content that is
-// not stored, so its samples give labels in place of reasons, which could quote it.
-func (t *ruleStats) countExternal(tx *shard.Tx, key shard.Key, item *domain.Item, j domain.Judgement, stored bool) {
-	item.Title = ""
-	item.Text = ""
-	if len(j.Shadows) > 0 && !stored {
-		j.Outcomes, j.Shadows = slices.Clone(j.Outcomes), slices.Clone(j.Shadows)
+// countExternal is [ruleStats.count] for external content. It clears the title and text of e.item, because samples of
+// such content have no text. Nobody can delete a stateless check, so its samples also give labels in place of reasons,
+// which could quote it.
+func (t *ruleStats) countExternal(tx *shard.Tx, key shard.Key, e *evaluation) {
+	e.item.Title = ""
+	e.item.Text = ""
+
+	j := e.judgement
+	if len(j.Shadows) > 0 && e.source == statelessCheck {
+		j.Outcomes = slices.Clone(j.Outcomes)
+		j.Shadows = slices.Clone(j.Shadows)
 		for i := range j.Outcomes {
 			hideReason(&j.Outcomes[i])
 		}
@@ -47,7 +51,7 @@ func (t *ruleStats) countExternal(tx *shard.Tx, key shard.Key, item *domain.Item
 			hideReason(&j.Shadows[i].RuleOutcome)
 		}
 	}
-	t.count(tx, key, item, &j)
+	t.count(tx, key, e.item, &j)
 }
 
 func hideReason(o *domain.RuleOutcome) {

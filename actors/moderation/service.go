@@ -1,6 +1,20 @@
 // Package moderation is the service that evaluates the rule set on every revision of every post and comment, and stores
 // the decisions. Its data is partitioned by the author's slot, because rules keep counters per author, and so that a
 // ticket shares a slot with the decisions that it may overturn.
+//
+// Start reading at pipeline.go, which lists the stages of a decision. Content enters them from forum_events.go and
+// external_content.go. Later decisions come from moderators (ticket_events.go, human_review.go) and from re-evaluations
+// (reevaluate.go).
+//
+// # Terms
+//
+//   - An item is one revision of a post, a comment or external content, as rules see it. Its ID is the subject of its
+//     decisions.
+//   - An outcome is the result of one rule, and a judgement holds the outcomes of all rules.
+//   - A decision approves, holds or rejects a revision. A verdict is its summary for the Moderation API.
+//   - Evidence is the input that a replay needs: the item, and the values that each rule read from its state (reads).
+//   - A generation numbers a version of the server's rule set, and a judge is a loaded rule set.
+//   - The cluster format (tx.Format) says which data every node can read. Newer data must not be written.
 package moderation
 
 import (
@@ -15,6 +29,29 @@ import (
 
 // Name is the service's name.
 const Name = "moderation"
+
+// service is the in-memory state of one shard. The shard's actor runs one command at a time, so there are no locks.
+type service struct {
+	engine domain.RuleEngine
+	raids  *raid.Detector // nil disables raid detection and lockdowns
+	shards int            // the number of moderation shards
+	log    *slog.Logger
+
+	// judges holds the server's open rule sets by generation: the current one, and the previous one in case the switch
+	// does not commit.
+	judges           map[uint64]domain.Judge
+	cachedGeneration cachedGeneration
+	spaceRules       map[string]*spaceRuleSet // by slug, for the spaces with recent content
+
+	stats   ruleStats
+	traffic traffic         // since the last check for surges
+	window  []trafficMinute // the whole cluster's recent traffic; only on shard 0
+
+	routes     cachedRoutes
+	modelIndex modelIndex
+
+	nextBucket domain.Slot // where expireSamples continues
+}
 
 // New returns what the service answers and listens to. engine opens the rules that this shard judges by; shards is into
 // how many the service is cut. Without raids, there is no raid detection and no lockdown.

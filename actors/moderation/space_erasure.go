@@ -53,7 +53,7 @@ func (s *service) eraseKeys(tx *shard.Tx, c *shard.EraseKeys) (struct{}, error) 
 		return struct{}{}, err
 	}
 
-	s.stats.beginBatch(&tx.View) // must precede the first write
+	s.stats.beginBatch(&tx.View)
 	for _, k := range c.Keys {
 		switch k.Table() {
 		case tableDecision:

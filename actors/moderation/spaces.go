@@ -48,7 +48,7 @@ func (s *service) takeSpaces(tx *shard.Tx, c *TakeSpaces) (m SpacesMark, err err
 		return m, nil
 	}
 
-	s.stats.beginBatch(&tx.View) // must precede the first write
+	s.stats.beginBatch(&tx.View)
 	for _, one := range c.Spaces {
 		var before domain.RuleSet
 		tx.Get(spaceRulesKey(one.Space.Slug), &before.Rules)
@@ -69,51 +69,6 @@ func (s *service) takeSpaces(tx *shard.Tx, c *TakeSpaces) (m SpacesMark, err err
 	}
 	tx.Put(spacesMarkKey(), &m)
 	return m, nil
-}
-
-// runRules returns the outcomes of all rules, followed by that of the item's hash list matches.
-func (s *service) runRules(v *shard.View, server domain.Judge, item *domain.Item,
-	state domain.RuleState) domain.Judgement {
-	j := s.runPlugins(v, server, item, state)
-	if len(item.Images()) > 0 {
-		addImageOutcome(&j, item)
-	}
-	return j
-}
-
-// runPlugins runs the server's rules that apply in the item's space, and then the space's own.
-func (s *service) runPlugins(v *shard.View, server domain.Judge, item *domain.Item,
-	state domain.RuleState) domain.Judgement {
-	if item.Space == domain.FirstSpace {
-		return server.Judge(item, state)
-	}
-
-	var space storedSpace
-	v.Get(spaceKey(item.Space), &space)
-	all := server.Judge(item, spaceScope{state, space.Without})
-	if space.Fuel == 0 {
-		return all
-	}
-
-	own := s.runSpaceRules(v, &space, item, &domain.StateWithOutcomes{RuleState: state, Outcomes: all.Outcomes})
-	if all.Reads != nil || own.Reads != nil {
-		reads := make([][]byte, len(all.Outcomes)+len(own.Outcomes))
-		copy(reads, all.Reads)
-		copy(reads[len(all.Outcomes):], own.Reads)
-		all.Reads = reads
-	}
-
-	for _, shadow := range own.Shadows {
-		for i := range all.Outcomes {
-			if shadow.Alone { // it is compared with all rules together
-				shadow.Actual = max(shadow.Actual, all.Outcomes[i].Action)
-			}
-		}
-		all.Shadows = append(all.Shadows, shadow)
-	}
-
-	all.Outcomes = append(all.Outcomes, own.Outcomes...)
-	return all
 }
 
 // ruleRunsIn reports whether a rule of the server judges in a space.

@@ -24,12 +24,7 @@ func (s *service) storedItem(v *shard.View, q *byID) (k domain.KeptText, err err
 	}
 
 	k.Text = e.Outside.WithContent(&e.Item)
-	prefix := decisionKey(d.Author, d.Subject, d.Rev, 0)
-	v.Scan(prefix[:len(prefix)-2], func(_ shard.Key, decode func(any)) bool {
-		k.Decision = domain.Decision{}
-		decode(&k.Decision)
-		return true
-	})
+	k.Decision = lastDecision(v, d.Author, d.Subject, d.Rev)
 	return k, nil
 }
 

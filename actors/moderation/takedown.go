@@ -43,26 +43,6 @@ func editReviewReason(d *domain.Decision, earlier []domain.Decision) domain.Reas
 	return domain.ReasonNone
 }
 
-// holdIfRemovedBefore turns a new approval into a hold if it would publish content that a moderator has removed, an edit or a copy of
-// such content, or what a deleted account has left unpublished.
-func holdIfRemovedBefore(tx *shard.Tx, d *domain.Decision, item *domain.Item) {
-	awaitAfter(tx, d, item, decisionsBeforeApprovedEdit(tx, d))
-}
-
-// awaitAfter is await for a caller that knows the result of beforeApprovedEdit.
-func awaitAfter(tx *shard.Tx, d *domain.Decision, item *domain.Item, earlier []domain.Decision) {
-	reason := editReviewReason(d, earlier)
-	if len(earlier) > 0 && staysUnpublished(&tx.View, &earlier[len(earlier)-1]) {
-		reason = domain.ReasonDeletedAccount // also for a moderator's edit
-	}
-	if reason == domain.ReasonNone && d.Status == domain.Approved && d.Editor == nil && repeatsRemoved(tx, item) {
-		reason = domain.ReasonRemovedCopy
-	}
-	if reason != domain.ReasonNone {
-		hold(tx.Format(), d, reason, item.Post)
-	}
-}
-
 // holdEditsAfterRemoval holds the edits that the rules have approved since a moderator removed an item, because the moderator's event
 // can arrive after the edit's. An undo does not release them: each has a ticket that nobody has reviewed. Deleting the
 // author's account is no reason to hold an edit that is already published.
@@ -72,10 +52,12 @@ func holdEditsAfterRemoval(tx *shard.Tx, author, subject domain.ID) {
 		if reason == domain.ReasonNone {
 			continue
 		}
+
 		hold(tx.Format(), &d, reason, d.Post)
-		d.Ticket, d.Told = d.ID, tx.Now()
+		markLate(tx, &d)
 		tx.Put(keyOf(&d), &d)
 		recount(tx, &d, domain.Approved)
+
 		var e storedEvidence
 		tx.Get(evidenceKey(d.ID), &e)
 		tx.Emit(&domain.Moderated{Decision: d, Text: e.externalSummary()})

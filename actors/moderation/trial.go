@@ -62,14 +62,19 @@ func (s *service) scanTrials(v *shard.View, space string, slot domain.Slot, visi
 	}
 }
 
-// evaluateInTrial evaluates a new revision in a trial, and stores it if the command says so.
-func (s *service) evaluateInTrial(tx *shard.Tx, judge domain.Judge, generation uint64, c *domain.JudgeText,
-	item *domain.Item) *domain.Decision {
+// evaluateInTrial replaces [service.moderate] in a trial. It runs only the rules, and leaves a decision with the
+// incumbent's status in e.decision. It stores the revision unless it is a stateless check.
+func (s *service) evaluateInTrial(tx *shard.Tx, e *evaluation, judge domain.Judge, generation uint64) {
+	c := e.request
+	item := e.item
+	stored := e.source != statelessCheck
+
 	beforeRules := tx.Mark()
-	judged, d := s.evaluate(tx, judge, item)
+	e.judgement, e.decision = s.decideByRules(tx, judge, item)
+	d := e.decision
 	d.Kind = domain.KindText
 	d.Generation = generation
-	if c.Anonymous && !c.Keep {
+	if c.Anonymous && !stored {
 		tx.Rewind(beforeRules)
 	} else if d.Status == domain.Approved { // a hold or a rejection must not count against the author
 		countItem(tx, item, d.Status)
@@ -80,22 +85,22 @@ func (s *service) evaluateInTrial(tx *shard.Tx, judge domain.Judge, generation u
 	d.Status = d.Trial.Incumbent.Status()
 	d.Review = false
 	d.ClearReason()
-	key := trialKey(tx, d.Space, d.Author, c.Trial.Trial) // by which the rule statistics see the commit
-	if c.Keep {
+
+	key := trialKey(tx, d.Space, d.Author, c.Trial.Trial) // tells the rule statistics that the batch committed
+	if stored {
 		key = decisionKey(d.Author, d.Subject, d.Rev, 0)
 		tx.Put(key, d)
-		storeExternalEvidence(tx, d, item, judged.Reads, &c.Text)
+		storeExternalEvidence(tx, d, item, e.judgement.Reads, &c.Text)
 	}
 
 	countTrial(tx, d.Space, d.Author, c.Trial.Trial, func(counts *domain.TrialCounts) {
 		if c.Trial.Incumbent == domain.ActionNone {
 			counts.Uncompared++
-		} else if c.Keep {
+		} else if stored {
 			s.countComparison(tx, d, &storedSample{Judgments: rules, Trial: c.Trial.Trial, Actions: d.Trial}, counts)
 		}
 	})
-	s.stats.countExternal(tx, key, item, judged, c.Keep)
-	return d
+	s.stats.countExternal(tx, key, e)
 }
 
 // countComparison counts a trial decision, and samples it if it is a disagreement or a selected agreement.

@@ -1,0 +1,56 @@
+package moderation
+
+import (
+	"ticketing/domain"
+	"ticketing/runtime/shard"
+)
+
+// countsKey is where an author's items in one space are counted.
+func countsKey(space string, author domain.ID) shard.Key {
+	return append(shard.KeyOf(tableCounts, author), space...)
+}
+
+// loadAuthorCounts sets item.Counts to the author's counts in the item's space.
+func loadAuthorCounts(tx *shard.Tx, item *domain.Item) {
+	tx.Get(countsKey(item.Space, item.Author.ID), &item.Counts)
+}
+
+// countItem counts what became of an item for its author.
+func countItem(tx *shard.Tx, item *domain.Item, s domain.Status) {
+	counts := item.Counts
+	incrementCount(&counts, s)
+	tx.Put(countsKey(item.Space, item.Author.ID), &counts)
+}
+
+// recount moves one revision in its author's counts from the status from to the status of d.
+func recount(tx *shard.Tx, d *domain.Decision, from domain.Status) {
+	var counts domain.Counts
+	key := countsKey(d.Space, d.Author)
+	tx.Get(key, &counts)
+	decrementCount(&counts, from)
+	incrementCount(&counts, d.Status)
+	tx.Put(key, &counts)
+}
+
+func incrementCount(c *domain.Counts, s domain.Status) {
+	switch s {
+	case domain.Approved:
+		c.Approved++
+	case domain.Rejected:
+		c.Rejected++
+	case domain.Held:
+		c.Held++
+	}
+}
+
+// decrementCount subtracts one from the count of a status, unless that count is zero.
+func decrementCount(c *domain.Counts, s domain.Status) {
+	switch {
+	case s == domain.Approved && c.Approved > 0:
+		c.Approved--
+	case s == domain.Rejected && c.Rejected > 0:
+		c.Rejected--
+	case s == domain.Held && c.Held > 0:
+		c.Held--
+	}
+}

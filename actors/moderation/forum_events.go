@@ -1,0 +1,128 @@
+package moderation
+
+import (
+	"ticketing/domain"
+	"ticketing/runtime/shard"
+)
+
+// postCreated moderates a new post. An imported post keeps the decisions that came with it instead.
+func (s *service) postCreated(tx *shard.Tx, _ *domain.Event, e *domain.PostCreated) error {
+	usePostImages(tx, &e.Post)
+	item := postItem(&e.Post, e.Post.CreatedAt)
+	if imported := !e.By.IsZero(); imported {
+		restoreDecisions(tx, item, &e.Post.Content, e.By, e.Restored)
+		return nil
+	}
+
+	e.Email.AddTo(item)
+	return s.moderateOnce(tx, &evaluation{item: item, source: forumContent})
+}
+
+// postEdited moderates a new revision of a post. The same event also announces a move, new tags, a moderator's removal
+// and a change by an import, none of which runs the rules.
+func (s *service) postEdited(tx *shard.Tx, ev *domain.Event, e *domain.PostEdited) error {
+	p := &e.Post
+	switch {
+	case e.SpaceChanged:
+		return itemMoved(tx, ev, &domain.ItemMoved{Subject: p.ID, Author: p.Author.ID, Space: p.Space})
+	case e.TagsChanged: // there is no new revision
+		return nil
+	case e.Removal != nil:
+		return s.recordRemoval(tx, &domain.Decision{Kind: domain.KindPost, Subject: p.ID, Rev: p.Rev,
+			Author: p.Author.ID, At: p.ReviewedAt, Space: p.Space}, e.Removal)
+	}
+
+	usePostImages(tx, p)
+	if e.Restored != nil {
+		replaceDecisions(tx, postItem(p, p.CreatedAt), &p.Content, e.By, e.Restored)
+		return nil
+	}
+	if imported := !e.By.IsZero(); imported {
+		recordImportedDecision(tx, postItem(p, p.CreatedAt), &p.Content, e.By)
+		return nil
+	}
+
+	item := postItem(p, writtenAt(&p.Content))
+	e.Email.AddTo(item)
+	return s.moderateEdit(tx, item, p.Amendment)
+}
+
+// commentCreated moderates a new comment. An imported comment keeps the decisions that came with it instead.
+func (s *service) commentCreated(tx *shard.Tx, _ *domain.Event, e *domain.CommentCreated) error {
+	c := &e.Comment
+	useCommentImages(tx, c)
+	item := commentItem(c, c.CreatedAt)
+	if imported := !e.By.IsZero(); imported {
+		restoreDecisions(tx, item, &c.Content, e.By, e.Restored)
+		return nil
+	}
+
+	e.Email.AddTo(item)
+	markOnTopic(item, e.OnTopicLink)
+	omitQuotes(item, c, e.Quotes)
+
+	// Nearly all comments can skip the lookup in moderateOnce: the event is not a redelivery, and the ID is as new as the
+	// event, so no import has used it.
+	if tx.InOrder() && item.ID.Time().Equal(tx.At()) {
+		return s.moderate(tx, &evaluation{item: item, source: forumContent, newItem: surelyUndecided(tx, e)})
+	}
+	return s.moderateOnce(tx, &evaluation{item: item, source: forumContent})
+}
+
+// commentEdited moderates a new revision of a comment. The same event also announces a moderator's removal and a change
+// by an import, neither of which runs the rules.
+func (s *service) commentEdited(tx *shard.Tx, _ *domain.Event, e *domain.CommentEdited) error {
+	c := &e.Comment
+	if e.Removal != nil {
+		return s.recordRemoval(tx, &domain.Decision{Kind: domain.KindComment, Subject: c.ID, Rev: c.Rev,
+			Author: c.Author.ID, At: c.ReviewedAt, Post: c.Post, Space: c.Space}, e.Removal)
+	}
+
+	useCommentImages(tx, c)
+	if e.Restored != nil {
+		replaceDecisions(tx, commentItem(c, c.CreatedAt), &c.Content, e.By, e.Restored)
+		return nil
+	}
+	if imported := !e.By.IsZero(); imported {
+		recordImportedDecision(tx, commentItem(c, c.CreatedAt), &c.Content, e.By)
+		return nil
+	}
+
+	item := commentItem(c, writtenAt(&c.Content))
+	markOnTopic(item, e.OnTopicLink)
+	omitQuotes(item, c, e.Quotes)
+	e.Email.AddTo(item)
+	return s.moderateEdit(tx, item, c.Amendment)
+}
+
+func (s *service) postDeleted(tx *shard.Tx, _ *domain.Event, e *domain.PostDeleted) error {
+	return s.withdraw(tx, &domain.Withdrawn{Kind: domain.KindPost, Subject: e.Post.ID, Author: e.Post.Author.ID,
+		ImportUndone: e.Post.ImportUndone, Imported: e.Post.LastChangedByImport()})
+}
+
+func (s *service) commentDeleted(tx *shard.Tx, _ *domain.Event, e *domain.CommentDeleted) error {
+	return s.withdraw(tx, &domain.Withdrawn{Kind: domain.KindComment, Subject: e.Comment.ID,
+		Author: e.Comment.Author.ID, ImportUndone: e.Comment.ImportUndone, Imported: e.Comment.LastChangedByImport()})
+}
+
+// moderateEdit moderates a new revision of a post or a comment. amendment is nil unless a moderator wrote it.
+func (s *service) moderateEdit(tx *shard.Tx, item *domain.Item, amendment *domain.Amendment) error {
+	if amendment == nil {
+		addOpenReports(tx, item)
+	}
+	return s.moderateOnce(tx, &evaluation{item: item, source: forumContent, amendment: amendment})
+}
+
+// moderateOnce moderates a revision unless it already has its first decision, so a repeated event changes nothing.
+func (s *service) moderateOnce(tx *shard.Tx, e *evaluation) error {
+	if tx.Has(firstDecisionKey(e.item)) {
+		return nil
+	}
+	return s.moderate(tx, e)
+}
+
+// forwardToHooks passes a lock, pin or move to the hooks service, which reads all events about content from this log.
+func forwardToHooks[E domain.EventData](tx *shard.Tx, _ *domain.Event, e E) error {
+	tx.Emit(e)
+	return nil
+}

@@ -1,0 +1,145 @@
+package moderation
+
+import (
+	"time"
+
+	"ticketing/domain"
+	"ticketing/runtime/shard"
+)
+
+// A re-evaluation decides again about a stored revision. It repeats three stages of [service.moderate]: the rules
+// (rerunRules), the overrides (reapplyOverrides) and the recording (recordReevaluation). The signals come from the
+// stored evidence, and a sanction acts only as an override. Overrides guard publication, so a re-evaluation that can
+// only take content down skips them.
+//
+//	Cause              Function                   New input         Can publish  Decision is
+//	a report           evaluateReports            the report count  no           appended
+//	hidden text        evaluateInFull             the full text     no           appended
+//	a model's answer   applyAnswer                the answer        yes          appended
+//	a recall           reconsider                 corrected rules   yes          appended
+//	end of quarantine  reevaluateAfterQuarantine  skipped rules     yes          replaced
+//
+// An appended decision has evidence of its own, so the earlier ones still replay. The end of a quarantine differs
+// because it completes the first decision: the skipped rules see the revision for the first time, with their state.
+
+// storedInput loads the input of an automatic decision. ok is false if it was erased or never stored.
+func storedInput(v *shard.View, decision domain.ID) (e storedEvidence, ok bool) {
+	if !v.Get(evidenceKey(decision), &e) || e.Gone {
+		return e, false
+	}
+	restoreAuthorName(v, &e)
+	return e, true
+}
+
+// latestInput loads an automatic decision and its input, unless they were deleted or overtaken.
+func latestInput(v *shard.View, id domain.ID) (d domain.Decision, e storedEvidence, ok bool) {
+	if e, ok = storedInput(v, id); !ok {
+		return d, e, false
+	}
+	item := &e.Item
+	key := decisionKey(item.Author.ID, item.ID, item.Rev, evidenceNumber(id, item))
+	return d, e, v.Get(key, &d) && d.ID == id && !hasLaterDecision(v, d.Author, d.Subject, key)
+}
+
+// standingInput loads an automatic decision and its input. ok is false if the item was deleted, or if a newer decision
+// or revision exists, if a raid ticket decides about it, if it is from a trial, or if it must stay unpublished.
+func (s *service) standingInput(v *shard.View, id domain.ID) (d domain.Decision, e storedEvidence, ok bool) {
+	d, e, ok = latestInput(v, id)
+	return d, e, ok && !d.Raid && !d.InTrial() && !staysUnpublished(v, &d)
+}
+
+// rerunRules runs the current rules on an item, and applies their exemptions. The rules have already counted the item,
+// so they get an empty state.
+func (s *service) rerunRules(tx *shard.Tx, item *domain.Item) (j domain.Judgement, generation uint64, err error) {
+	judge, generation, err := s.currentRules(&tx.View)
+	if err != nil {
+		return j, generation, err
+	}
+
+	j = s.runRules(&tx.View, judge, item, emptyRuleState{})
+	applyExemptions(&j)
+	return j, generation, nil
+}
+
+// reapplyOverrides is the overrides stage for a new decision about held or rejected content. In addition to
+// [service.reapplyHolds], it holds a copy of a raid, and a text of which the evidence has only a part.
+func (s *service) reapplyOverrides(tx *shard.Tx, d *domain.Decision, item *domain.Item) {
+	s.reapplyHolds(tx, d, item)
+	if d.Status != domain.Approved {
+		return
+	}
+
+	switch {
+	case raidMatchOf(tx, d, item) == domain.RaidMatchText:
+		hold(tx.Format(), d, domain.ReasonRaid, item.Post)
+	case evidenceLacksHiddenText(tx, d):
+		hold(tx.Format(), d, domain.ReasonUndecided, item.Post)
+	}
+}
+
+// reapplyHolds repeats the overrides for removed content and untrusted authors. A removal, a lockdown or a sanction may
+// be newer than the revision's first decision.
+func (s *service) reapplyHolds(tx *shard.Tx, d *domain.Decision, item *domain.Item) {
+	holdIfRemovedBefore(tx, d, item, decisionsBeforeApprovedEdit(tx, d))
+	s.holdUntrustedAuthor(tx, d, item, sanctionOn(tx, item))
+}
+
+// raidMatchOf returns what the revision of a decision shares with a raid that has not held it. Before
+// [domain.Format7], only the counts in the evidence tell, and those miss the first copies.
+func raidMatchOf(tx *shard.Tx, d *domain.Decision, item *domain.Item) domain.RaidMatch {
+	noted := lastDecision(&tx.View, d.Author, d.Subject, d.Rev).Basis.RaidMatch
+	switch s := item.Signals; {
+	case noted != 0 || s == nil:
+		return noted
+	case s.SimilarAuthors+1 >= domain.RaidTextAuthors:
+		return domain.RaidMatchText
+	case s.DomainAuthors+1 >= domain.RaidDomainAuthors:
+		return domain.RaidMatchDomain
+	}
+	return 0
+}
+
+// recordReevaluation stores d after the other decisions about its revision, and cancels their model requests. It fills
+// in d's policy, ID and times, and stores input and reads as its evidence. The caller adjusts the author's counts and
+// emits the event.
+func (s *service) recordReevaluation(tx *shard.Tx, d *domain.Decision, input *storedEvidence, reads [][]byte) {
+	s.citePolicy(tx, d, &input.Item)
+
+	var number uint16
+	tx.Scan(revisionPrefix(d.Author, d.Subject, d.Rev), func(k shard.Key, decode func(any)) bool {
+		var earlier domain.Decision
+		decode(&earlier)
+		dropModelRequest(tx, earlier.ID)
+		number = numberOf(k) + 1
+		notePublished(tx, d, &earlier)
+		noteRestorable(tx, d, &earlier)
+		return true
+	})
+
+	d.ID = decisionID(d.Author.Slot(), d.Subject, d.Rev, number, tx.Now())
+	d.At = tx.Now()
+	d.Post = input.Item.Post
+	markLate(tx, d)
+
+	tx.Put(decisionKey(d.Author, d.Subject, d.Rev, number), d)
+	storeEvidence(tx, d.ID, &input.Item, reads, input.Outside)
+}
+
+// markLate makes d a [domain.Decision.Late] decision. Content that is no longer pending accepts only decisions that
+// name a ticket, so d names itself. Consumers order such decisions by Told.
+func markLate(tx *shard.Tx, d *domain.Decision) {
+	d.Ticket = d.ID
+	d.Told = tx.Now()
+}
+
+// emptyRuleState is an empty rule state that discards writes. Rules have already counted a revision that is re-evaluated, and
+// must not take it for a repeat of itself.
+type emptyRuleState struct{}
+
+func (emptyRuleState) AddCounter(string, uint32, []byte, int64, time.Duration, time.Time) (int64, bool) {
+	return 0, true
+}
+func (emptyRuleState) Value(string, []byte, time.Time) ([]byte, bool)                 { return nil, false }
+func (emptyRuleState) SetValue(string, []byte, []byte, time.Duration, time.Time) bool { return true }
+func (emptyRuleState) Mark() int                                                      { return 0 }
+func (emptyRuleState) Rewind(int)                                                     {}

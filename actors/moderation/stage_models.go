@@ -1,0 +1,97 @@
+package moderation
+
+import (
+	"slices"
+
+	"ticketing/domain"
+	"ticketing/runtime/shard"
+)
+
+// consultModels is the models stage. It queues a request if a model should see the revision. [service.applyAnswer]
+// handles the answer.
+func (s *service) consultModels(tx *shard.Tx, e *evaluation) {
+	switch e.source {
+	case forumContent, storedExternal:
+		e.awaitsModel = s.routeToModel(tx, e.decision, e.item)
+	case supersededExternal:
+		// An answer about an outdated revision would be dropped.
+	case statelessCheck:
+		// A queued request needs stored content. The verdict asks for the local model instead: see service.verdictOf.
+	}
+}
+
+// routeToModel queues a request for a revision's first decision if an endpoint wants it. It runs after every other
+// change to d, and before d is stored. If it reports true, d is held and must be announced as pending.
+func (s *service) routeToModel(tx *shard.Tx, d *domain.Decision, item *domain.Item) (waiting bool) {
+	routes := s.routesFor(&tx.View, item)
+	if len(routes) == 0 || !routable(d, item) {
+		return false
+	}
+
+	for i := range routes {
+		route := &routes[i]
+		trigger := route.trigger(d, item)
+		if trigger == "" {
+			continue
+		}
+		r := route.request(tx, d, trigger, d.Author)
+		r.Waiting = d.Status == domain.Held || route.HideWhileWaiting
+		if !s.enqueue(tx, route, r) {
+			applyQueueFull(tx, d, item, r)
+			return false
+		}
+		if r.Waiting && d.Status == domain.Approved {
+			hold(tx.Format(), d, domain.ReasonModelWait, item.Post)
+		}
+		return r.Waiting
+	}
+	return s.requestEmbedding(tx, d, routes)
+}
+
+// routable reports whether a first decision may go to a model. Imports and what staff wrote never do.
+func routable(d *domain.Decision, item *domain.Item) bool {
+	imported := d.Kind != domain.KindText && item.ID.Timeless()
+	return d.Status != domain.Rejected && !d.Raid && d.Editor == nil && !imported && !item.Roles.Moderates()
+}
+
+// requestEmbedding asks the local model on behalf of a learned model, if that could still change the decision. The
+// answer has no effect of its own, and without one the decision stands.
+func (s *service) requestEmbedding(tx *shard.Tx, d *domain.Decision, routes []modelRoute) (waiting bool) {
+	i := slices.IndexFunc(routes, func(r modelRoute) bool {
+		return r.Format == domain.ModelFormatLocal && r.Covers(d.Space)
+	})
+	if i < 0 || !wantsEmbedding(d) || d.Crisis() {
+		return false
+	}
+
+	final := func(o domain.RuleOutcome) bool { return o.Catches() && !o.Learned() && !o.Releasable() }
+	if d.Status == domain.Held && (!d.StoppedByRules() || slices.ContainsFunc(d.Rules, final)) {
+		return false
+	}
+
+	r := routes[i].request(tx, d, domain.ModelTriggerLearning, d.Author)
+	r.Hold = false
+	r.HoldOnFailure = false
+	r.HoldOnRefusal = false
+	r.Release = nil
+	r.Waiting = d.Status == domain.Held
+	return s.enqueue(tx, &routes[i], r) && r.Waiting
+}
+
+func wantsEmbedding(d *domain.Decision) bool {
+	return slices.ContainsFunc(d.Rules, func(o domain.RuleOutcome) bool {
+		return o.Code == domain.CodeWantsEmbedding && o.Learned() && !o.Exempt
+	})
+}
+
+// applyQueueFull records in a first decision that its request found no room.
+func applyQueueFull(tx *shard.Tx, d *domain.Decision, item *domain.Item, r *ModelRequest) {
+	d.Model = &domain.ModelAnswer{Endpoint: r.Endpoint, Trigger: r.Trigger, Verdict: domain.ModelUnknown,
+		Failure: domain.ModelFailedQueueFull}
+	c := conclude(tx.Format(), item, append(d.Rules, modelOutcome(r, d.Model)))
+	d.Rules = c.Rules
+	d.Status = c.Status
+	d.Post = c.Post
+	d.Review = c.Review
+	d.SetReason(tx.Format(), c.ReasonCode(), c.Reason)
+}

@@ -1,0 +1,94 @@
+package moderation
+
+import (
+	"ticketing/domain"
+	"ticketing/runtime/shard"
+)
+
+// applyOverrides is the overrides stage. An override can hold a revision for review, but never publishes or rejects it.
+// If several would hold an approved revision, the first call below provides the reason that the author reads.
+func (s *service) applyOverrides(tx *shard.Tx, e *evaluation) {
+	d := e.decision
+	switch e.source {
+	case forumContent:
+		holdIfRemovedBefore(tx, d, e.item, e.editHistory(tx))
+		s.holdUntrustedAuthor(tx, d, e.item, e.sanction)
+	case storedExternal, supersededExternal:
+		applyChatHold(tx, d, e.request)
+		s.holdUntrustedAuthor(tx, d, e.item, e.sanction)
+		holdIfRemovedBefore(tx, d, e.item, e.editHistory(tx))
+	case statelessCheck: // is not compared with stored content
+		applyChatHold(tx, d, e.request)
+		s.holdUntrustedAuthor(tx, d, e.item, e.sanction)
+	}
+
+	// This override is the last, so that ReasonRaid means that nothing else holds the revision.
+	e.raid.apply(tx, d)
+}
+
+// editHistory is [decisionsBeforeApprovedEdit] for e.decision. It skips the scan for an item that is known to be new.
+func (e *evaluation) editHistory(tx *shard.Tx) []domain.Decision {
+	if e.newItem {
+		return nil
+	}
+	return decisionsBeforeApprovedEdit(tx, e.decision)
+}
+
+// holdIfRemovedBefore turns an approval into a hold if it would publish an edit or a copy of content that was taken
+// down, or content that a deleted account has left unpublished. earlier is the result of [decisionsBeforeApprovedEdit].
+func holdIfRemovedBefore(tx *shard.Tx, d *domain.Decision, item *domain.Item, earlier []domain.Decision) {
+	reason := editReviewReason(d, earlier)
+	if len(earlier) > 0 && staysUnpublished(&tx.View, &earlier[len(earlier)-1]) {
+		reason = domain.ReasonDeletedAccount // also for a moderator's edit
+	}
+
+	wouldPublish := reason == domain.ReasonNone && d.Status == domain.Approved
+	if wouldPublish && d.Editor == nil && repeatsRemoved(tx, item) {
+		reason = domain.ReasonRemovedCopy
+	}
+
+	if reason != domain.ReasonNone {
+		hold(tx.Format(), d, reason, item.Post)
+	}
+}
+
+// holdUntrustedAuthor holds a revision because of who wrote it, if it would otherwise be published, either now or when
+// a rule's quarantine ends. It leaves a moderator's edit alone. sanction is the author's active sanction, or nil.
+func (s *service) holdUntrustedAuthor(tx *shard.Tx, d *domain.Decision, item *domain.Item, sanction *domain.Sanction) {
+	publishable := d.Status == domain.Approved || (d.Status == domain.Held && blockingQuarantinedRules(d) != nil)
+	if !publishable || d.Editor != nil {
+		return
+	}
+
+	// Each hold replaces the reason of the previous one.
+	if s.mayBeNewcomer(tx, item, d.Kind) && s.raids.Site().LockdownHolds(item) {
+		hold(tx.Format(), d, domain.ReasonLockdown, item.Post)
+	}
+	if item.HasNewcomerUpload() {
+		hold(tx.Format(), d, domain.ReasonImageReview, item.Post)
+	}
+	if item.Signals != nil && item.Signals.HoldGuest {
+		hold(tx.Format(), d, domain.ReasonGuest, item.Post)
+	}
+	if item.HeldByLinks() { // the account is linked to a banned one
+		hold(tx.Format(), d, domain.ReasonLinked, item.Post)
+	}
+	applyPremoderation(tx, d, item, sanction)
+}
+
+// applyPremoderation holds a revision that would otherwise be published, if its author is pre-moderated. A mute or ban
+// has the same effect on older content that is evaluated again.
+func applyPremoderation(tx *shard.Tx, d *domain.Decision, item *domain.Item, active *domain.Sanction) {
+	if active != nil && active.Kind >= domain.SanctionPremoderate {
+		hold(tx.Format(), d, domain.ReasonPremoderation, item.Post)
+	}
+}
+
+// applyChatHold holds a chat event that would otherwise be published, if the gateway has found a reason.
+func applyChatHold(tx *shard.Tx, d *domain.Decision, c *domain.JudgeText) {
+	if c.Chat != nil && c.Chat.Hold != "" && d.Status == domain.Approved {
+		d.Status = domain.Held
+		d.Review = false
+		d.SetReason(tx.Format(), domain.ReasonFinding, c.Chat.Hold)
+	}
+}

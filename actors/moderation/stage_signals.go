@@ -1,0 +1,34 @@
+package moderation
+
+import (
+	"ticketing/domain"
+	"ticketing/runtime/shard"
+)
+
+// gatherSignals is the signals stage. It adds the raid counts to the item. Signals that other services know, such as
+// the author's email domain, arrive with the event or the request, and are already in the item.
+func (s *service) gatherSignals(tx *shard.Tx, e *evaluation) {
+	switch e.source {
+	case forumContent:
+		e.raid = s.checkRaid(tx, e.item, e.item.Kind)
+	case storedExternal:
+		e.raid = s.checkRaid(tx, e.item, domain.KindText, e.request.Text.ParentText)
+	case supersededExternal, statelessCheck:
+		// A raid's ticket could not act on this content, so raid detection does not count it.
+	}
+}
+
+// addOpenReports gives an edit the number of reports that still await a moderator, so that an author cannot escape them
+// by editing.
+func addOpenReports(tx *shard.Tx, item *domain.Item) {
+	var reports storedReports
+	if tx.Get(reportsKey(item.Author.ID, item.ID), &reports) && reports.Open {
+		item.EnsureSignals().Reports = reports.Count
+	}
+}
+
+func markOnTopic(item *domain.Item, onTopicLink bool) {
+	if onTopicLink { // most items need no signals
+		item.EnsureSignals().OnTopicLink = true
+	}
+}
