@@ -5,7 +5,7 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// countsKey is where an author's items in one space are counted.
+// countsKey returns the key of an author's counts of approved, held, rejected and reported content in one space.
 func countsKey(space string, author domain.ID) shard.Key {
 	return append(shard.KeyOf(tableCounts, author), space...)
 }
@@ -15,7 +15,8 @@ func loadAuthorCounts(tx *shard.Tx, item *domain.Item) {
 	tx.Get(countsKey(item.Space, item.Author.ID), &item.Counts)
 }
 
-// countItem counts what became of an item for its author.
+// countItem adds a revision with the status s to its author's stored counts. item.Counts must be loaded. It stays
+// unchanged, because the evidence must have the counts that the rules saw.
 func countItem(tx *shard.Tx, item *domain.Item, s domain.Status) {
 	counts := item.Counts
 	incrementCount(&counts, s)
@@ -32,6 +33,7 @@ func recount(tx *shard.Tx, d *domain.Decision, from domain.Status) {
 	tx.Put(key, &counts)
 }
 
+// incrementCount adds one to the count of a status. Pending content is not counted.
 func incrementCount(c *domain.Counts, s domain.Status) {
 	switch s {
 	case domain.Approved:

@@ -7,13 +7,13 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// maxNames bounds how many names of one author are kept. Evidence under a further one has none.
+// maxNames limits how many names are stored for one author. Evidence written under a further name has no name.
 const maxNames = 100
 
-// storedNames are the names under which an author's items were judged.
+// storedNames holds the names under which an author's items were evaluated, and flags about the author.
 type storedNames struct {
 	Names   []string `cbor:"1,keyasint,omitempty"`
-	Removed bool     `cbor:"2,keyasint,omitempty"` // the account was, and with it the names; none is kept any more
+	Removed bool     `cbor:"2,keyasint,omitempty"` // the account was deleted, so no names are stored
 	// Fingerprinted says that the author may have a record in tableRemoved. It spares all other authors the lookup.
 	Fingerprinted bool `cbor:"10,keyasint,omitempty"`
 	// Emails has the email signals and the handle that go with the name at the same index, so that evidence need not
@@ -25,10 +25,11 @@ type storedNames struct {
 
 func namesKey(author domain.ID) shard.Key { return shard.KeyOf(tableNames, author) }
 
-// internAuthorName returns the number of the author's name and email signals, and stores them if they are new. It is 0 if they
-// may not be stored. The email signals are removed from the item.
+// internAuthorName returns the 1-based position of the author's name and email signals in their storedNames, and stores
+// them if they are new. It returns 0 if they may not be stored. It removes the email signals from the item.
 func internAuthorName(tx *shard.Tx, item *domain.Item) uint32 {
-	a, email := &item.Author, takeEmail(item)
+	a := &item.Author
+	email := takeEmail(item)
 	var n storedNames
 	tx.Get(namesKey(a.ID), &n)
 	for i, name := range n.Names {
@@ -55,14 +56,15 @@ func (n *storedNames) email(i int) (e domain.AuthorEmail) {
 	return e
 }
 
-// restoreAuthorName puts the author's name back into evidence, and reports whether there is one.
+// restoreAuthorName puts the author's name and email signals back into evidence, and reports whether the name is still
+// stored.
 func restoreAuthorName(v *shard.View, e *storedEvidence) bool {
 	var n storedNames
 	v.Get(namesKey(e.Item.Author.ID), &n)
 	return n.restoreName(e)
 }
 
-// restoreName is [named] with the author's names already loaded.
+// restoreName is [restoreAuthorName] with the author's names already loaded.
 func (n *storedNames) restoreName(e *storedEvidence) bool {
 	if e.Outside != nil {
 		e.Item.ExternalAuthor = e.Outside.Writer
@@ -76,11 +78,11 @@ func (n *storedNames) restoreName(e *storedEvidence) bool {
 		e.Item.Author.Name = n.Names[i]
 		n.email(i).AddTo(&e.Item)
 	}
-	return e.Item.Author.Name != "" // with evidence from before names had a record of their own
+	return e.Item.Author.Name != "" // evidence from before storedNames has the name in its item
 }
 
-// userChanged takes an author's names away when the account was removed. What was written stays, under the
-// name of all removed accounts.
+// userChanged mirrors an account's suspension, and reviews its replaced pictures. If the account was deleted, it erases
+// the author's names, fingerprints, strikes and images. The evidence stays, under [domain.RemovedName].
 func (s *service) userChanged(tx *shard.Tx, _ *domain.Event, e *domain.UserChanged) error {
 	mirrorSuspension(tx, e.User.ID, e.User.Suspension)
 	if e.User.Removed {

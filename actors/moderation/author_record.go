@@ -8,7 +8,7 @@ import (
 	"ticketing/runtime/system"
 )
 
-// maxSubjects bounds how many items one record tells about.
+// maxSubjects limits the number of items in one author record.
 const maxSubjects = 100
 
 type byAuthor struct {
@@ -22,13 +22,15 @@ func (s *service) authorRecord(v *shard.View, q *byAuthor) (domain.AuthorRecord,
 	r := domain.AuthorRecord{Decisions: []domain.Decision{}}
 	if q.Space != domain.FirstSpace {
 		v.Get(countsKey(q.Space, q.Author), &r.Counts)
-	} else { // its moderators are those of all spaces
+	} else { // the first space's moderators moderate every space, so they see the sum
 		v.Scan(countsKey(q.Space, q.Author), func(_ shard.Key, decode func(any)) bool {
 			var c domain.Counts
 			decode(&c)
 			sum := &r.Counts
-			sum.Approved, sum.Held = sum.Approved+c.Approved, sum.Held+c.Held
-			sum.Rejected, sum.Reports = sum.Rejected+c.Rejected, sum.Reports+c.Reports
+			sum.Approved += c.Approved
+			sum.Held += c.Held
+			sum.Rejected += c.Rejected
+			sum.Reports += c.Reports
 			return true
 		})
 	}

@@ -1,7 +1,6 @@
 package moderation
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -81,7 +80,10 @@ func startBulk(tx *shard.Tx, c *domain.StartBulkAction) (none domain.BulkAction,
 	j := BulkJob{Action: c.Action, Rule: c.Rule}
 	a := &j.Action
 	active := 0
-	if err := cmp.Or(domain.NeedsFormat(tx.Format(), domain.Format7), a.Authorize(c.By)); err != nil {
+	if err := domain.NeedsFormat(tx.Format(), domain.Format7); err != nil {
+		return none, err
+	}
+	if err := a.Authorize(c.By); err != nil {
 		return none, err
 	}
 
@@ -97,7 +99,9 @@ func startBulk(tx *shard.Tx, c *domain.StartBulkAction) (none domain.BulkAction,
 		return none, domain.Errorf(domain.Conflict, "Too many bulk actions are running. Try again when one has finished.")
 	}
 
-	a.State, a.By, a.At = domain.RecallRunning, c.By.ID, tx.Now()
+	a.State = domain.RecallRunning
+	a.By = c.By.ID
+	a.At = tx.Now()
 	putBulk(tx, &j)
 	tx.Put(recallKey(0, rowBulkSpace, []byte(a.Search.Space), []byte{0}, a.ID[:]), true)
 	return *a, nil
@@ -105,8 +109,12 @@ func startBulk(tx *shard.Tx, c *domain.StartBulkAction) (none domain.BulkAction,
 
 func undoBulk(tx *shard.Tx, c *domain.UndoBulkAction) (none domain.BulkAction, err error) {
 	j, err := findBulk(&tx.View, &byID{c.ID})
+	if err != nil {
+		return none, err
+	}
+
 	a := &j.Action
-	if err = cmp.Or(err, a.Authorize(c.By)); err != nil {
+	if err := a.Authorize(c.By); err != nil {
 		return none, err
 	}
 	if !a.CanUndo() {
@@ -120,7 +128,10 @@ func undoBulk(tx *shard.Tx, c *domain.UndoBulkAction) (none domain.BulkAction, e
 	if c.Spaces != nil && tx.Format() >= domain.Format8 {
 		j.UndoSpaces = *c.Spaces
 	}
-	a.State, a.Progress, a.UndoneBy, a.UndoneAt = domain.RecallUndoing, 0, c.By.ID, tx.At()
+	a.State = domain.RecallUndoing
+	a.Progress = 0
+	a.UndoneBy = c.By.ID
+	a.UndoneAt = tx.At()
 	putBulk(tx, &j)
 	return *a, nil
 }

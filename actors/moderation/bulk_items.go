@@ -55,7 +55,8 @@ func historyOfItem(tx *shard.Tx, item *domain.Item) (h itemHistory) {
 
 // applyBulk checks each revision again, because it may have changed since the scan. It returns the number of changes.
 func applyBulk(tx *shard.Tx, c *bulkItems) (int, error) {
-	a, bucket := &c.Action, bucketOf(c.Decisions[0])
+	a := &c.Action
+	bucket := bucketOf(c.Decisions[0])
 	if err := domain.NeedsFormat(tx.Format(), domain.Format7); err != nil ||
 		tx.Has(recallKey(bucket, rowFence, a.ID[:])) {
 		return 0, err
@@ -160,8 +161,11 @@ func countBulk(tx *shard.Tx, bucket domain.Slot, action domain.ID, more domain.B
 }
 
 func addBulkCounts(sum *domain.BulkCounts, n domain.BulkCounts) {
-	sum.Changed, sum.Reverted, sum.Skipped = sum.Changed+n.Changed, sum.Reverted+n.Reverted, sum.Skipped+n.Skipped
-	sum.Banned, sum.Unbanned = sum.Banned+n.Banned, sum.Unbanned+n.Unbanned
+	sum.Changed += n.Changed
+	sum.Reverted += n.Reverted
+	sum.Skipped += n.Skipped
+	sum.Banned += n.Banned
+	sum.Unbanned += n.Unbanned
 }
 
 func (s *service) bulkCounts(v *shard.View, q *bulkBuckets) (sum domain.BulkCounts, err error) {
@@ -192,7 +196,8 @@ func (s *service) revertBulk(tx *shard.Tx, c *bulkBuckets) (out BulkReverted, er
 			return out.Rows+len(keys) < bulkBatch
 		})
 		countBulk(tx, bucket, c.Action, revertBulkRows(tx, c, bucket, keys))
-		out.Bucket, out.Rows = int(bucket/jobSlots), out.Rows+len(keys)
+		out.Bucket = int(bucket / jobSlots)
+		out.Rows += len(keys)
 		if out.Rows == bulkBatch {
 			break
 		}
@@ -245,7 +250,9 @@ func revertBulkItem(tx *shard.Tx, action, first domain.ID, e *storedEvidence) bo
 	tx.Delete(humanDecisionKey(own[i].ID))
 	if i == len(own)-1 {
 		before := own[i-1]
-		before.Ticket, before.At, before.Post = action, tx.At(), e.Item.Post
+		before.Ticket = action
+		before.At = tx.At()
+		before.Post = e.Item.Post
 		announce(tx, domain.Moderated{Decision: before, Undone: true, Text: e.externalSummary(), BulkAction: action})
 		removeUnderOtherBan(tx, &before)
 	}

@@ -50,8 +50,8 @@ func appliesToNames(rule string, o *domain.RuleOutcome) bool {
 	return true
 }
 
-// sanctionOnExternal is sanctionOn for external content. A homeserver also asks about the history that it fetches, and a
-// refusal destroys the event, so a chat event is subject only to the sanctions that existed at its time.
+// sanctionOnExternal is sanctionOn for external content. A homeserver also asks about the history that it fetches, and
+// a refusal destroys the event, so a chat event is subject only to the sanctions that existed at its time.
 func sanctionOnExternal(tx *shard.Tx, c *domain.JudgeText, item *domain.Item) *domain.Sanction {
 	current := sanctionOn(tx, item)
 	if c.Chat == nil || current == nil || current.Kind < domain.SanctionPremoderate {

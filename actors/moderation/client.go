@@ -8,7 +8,7 @@ import (
 	"ticketing/runtime/system"
 )
 
-// Client asks the service, wherever its shards lead.
+// Client sends requests to the leaders of the moderation shards.
 type Client struct {
 	sys      *system.System
 	replayer domain.Replayer
@@ -16,7 +16,7 @@ type Client struct {
 
 var _ domain.ModerationService = Client{}
 
-// NewClient makes a client. replayer recomputes outcomes on this node.
+// NewClient returns a client. replayer recomputes outcomes on this node.
 func NewClient(sys *system.System, replayer domain.Replayer) Client {
 	return Client{sys, replayer}
 }
@@ -36,12 +36,12 @@ func (c Client) TakeGeneration(ctx context.Context, index, shards int, set domai
 	return g, err
 }
 
-// Generation returns the generation that a shard judges by.
+// Generation returns the generation of a shard's current rule set.
 func (c Client) Generation(ctx context.Context, index, shards int) (uint64, error) {
 	return system.Query[uint64](ctx, c.sys, Name, slotOf(index, shards), opGeneration, &whichGeneration{})
 }
 
-// slotOf returns a slot of the shard.
+// slotOf returns the first slot of the shard with an index.
 func slotOf(index, shards int) domain.Slot {
 	return domain.Slot(index * domain.Slots / shards)
 }

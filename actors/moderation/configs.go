@@ -5,11 +5,12 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// configKey is in the first slot: every shard keeps the configurations that its own decisions name.
+// configKey returns the key of a rule configuration. It is in slot 0, because every shard stores the configurations
+// that its own decisions refer to.
 func configKey(d domain.Digest) shard.Key { return shard.KeyAt(tableConfig, 0, d[:]) }
 
-// storeConfigs stores the configurations of a rule set's versions for ever, each once: decisions name them by digest,
-// and are replayed with them long after control has forgotten the generation.
+// storeConfigs stores each configuration of a rule set once, and permanently. Decisions refer to configurations by
+// digest, and are replayed long after the control service has dropped the generation.
 func storeConfigs(tx *shard.Tx, set *domain.RuleSet) {
 	if tx.Format() < domain.PlatformFormat {
 		return
@@ -22,7 +23,7 @@ func storeConfigs(tx *shard.Tx, set *domain.RuleSet) {
 	})
 }
 
-// eachConfig calls fn with every configuration by which a set may judge, until it returns false.
+// eachConfig calls fn with the active, previous, canary and shadow configurations of each rule, until fn returns false.
 func eachConfig(set *domain.RuleSet, fn func(config []byte) bool) {
 	for i := range set.Rules {
 		r := &set.Rules[i]
@@ -44,7 +45,8 @@ type whichConfig struct {
 	Digest domain.Digest `cbor:"1,keyasint"`
 }
 
-// config finds a configuration by its digest. A rule set that was taken before configurations were kept has its own.
+// config finds a configuration by its digest. It also searches the current rule set, which may be from before
+// configurations were stored separately.
 func (s *service) config(v *shard.View, q *whichConfig) (config []byte, err error) {
 	if v.Get(configKey(q.Digest), &config) {
 		return config, nil

@@ -59,11 +59,13 @@ func filterRunes(text []byte, categories ...*unicode.RangeTable) []byte {
 // storeFingerprint stores the fingerprint of revision rev, which a moderator's decision d took down.
 func storeFingerprint(tx *shard.Tx, d *domain.Decision, rev uint32) {
 	var author storedNames
-	var judged domain.Decision
-	var seen storedEvidence
 	tx.Get(namesKey(d.Author), &author)
-	if tx.Format() < domain.Format6 || author.Removed || // an older release would not erase it with the account
-		!tx.Get(decisionKey(d.Author, d.Subject, rev, 0), &judged) || !tx.Get(evidenceKey(judged.ID), &seen) || seen.Gone {
+	if tx.Format() < domain.Format6 || author.Removed { // an older release would not erase it with the account
+		return
+	}
+
+	seen, ok := firstEvidence(&tx.View, &domain.Decision{Author: d.Author, Subject: d.Subject, Rev: rev})
+	if !ok || seen.Gone {
 		return
 	}
 
@@ -80,8 +82,8 @@ func storeFingerprint(tx *shard.Tx, d *domain.Decision, rev uint32) {
 	}
 }
 
-// storePublishedFingerprint stores the fingerprint of the revision that readers saw until a removal, which is an earlier one
-// if an edit was waiting or rejected.
+// storePublishedFingerprint stores the fingerprint of the revision that readers saw until a removal, which is an
+// earlier one if an edit was waiting or rejected.
 func storePublishedFingerprint(tx *shard.Tx, removal *domain.Decision, before []domain.Decision) {
 	for _, d := range slices.Backward(before) {
 		if d.Rev <= removal.Rev && d.Status == domain.Approved {

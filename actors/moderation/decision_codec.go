@@ -76,10 +76,12 @@ func (c *decisionCodec) Compact(tx *shard.Tx, value any) any {
 
 	if !slices.EqualFunc(c.versions, c.hashed, sameVersion) {
 		sum := sha256.Sum256(wire.Marshal(&c.versions))
-		c.hash, c.hashed = [16]byte(sum[:]), append(c.hashed[:0], c.versions...)
+		c.hash = [16]byte(sum[:])
+		c.hashed = append(c.hashed[:0], c.versions...)
 	}
 	c.stored = *d
-	c.stored.Rules, c.stored.Versions = outcomes, c.hash
+	c.stored.Rules = outcomes
+	c.stored.Versions = c.hash
 	if key := versionsKey(c.stored.Versions); !tx.Has(key) {
 		tx.Put(key, &c.versions)
 	}

@@ -12,25 +12,25 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// The log of decisions is read from keys that are in the order of time within each slot: those of the evidence for what
-// rules decided, and a table of their own for what people did. For one page of a filter each shard looks at logKeys
-// decisions, up to logTurns times.
+// The decision log is read from two tables whose keys sort by time within each slot: tableEvidence for automatic
+// decisions, and tablePerson for those of moderators. For one filtered page, each shard examines logKeys decisions in
+// each of up to logRounds rounds.
 const (
 	logKeys   = 512
 	logRounds = 8
 )
 
-// humanDecisionKey leads from the id of a person's decision to its key.
+// humanDecisionKey returns the key of the index row that maps a moderator's decision ID to the decision's key.
 func humanDecisionKey(decision domain.ID) shard.Key { return shard.KeyOf(tablePerson, decision) }
 
-// newestFirst compares ids of all slots: what follows the slot begins with the time.
+// newestFirst orders IDs by time, descending. It skips the two bytes of the slot, which precede the time.
 func newestFirst(a, b domain.ID) int { return bytes.Compare(b[2:], a[2:]) }
 
 // logQuery asks for the newest decisions in a range of slots.
 type logQuery struct {
 	First  domain.Slot   `cbor:"1,keyasint"`
 	End    domain.Slot   `cbor:"2,keyasint"` // exclusive
-	Before domain.ID     `cbor:"3,keyasint"` // only what comes after it, newest first; its slot says nothing
+	Before domain.ID     `cbor:"3,keyasint"` // selects older decisions; its slot is ignored
 	Limit  int           `cbor:"4,keyasint"`
 	Status domain.Status `cbor:"5,keyasint,omitempty"`
 	Rule   string        `cbor:"6,keyasint,omitempty"`
@@ -47,11 +47,11 @@ func (q *logQuery) matches(d *domain.Decision) bool {
 
 type logPart struct {
 	Decisions []domain.Decision `cbor:"1,keyasint,omitempty"`
-	// the last decision that was looked at; zero: there are no more
+	// Next is the last decision that was examined, or zero if none remain.
 	Next domain.ID `cbor:"2,keyasint,omitzero"`
 }
 
-// decisionLogPart answers the newest decisions that pass the filter.
+// decisionLogPart returns this shard's newest decisions that pass the filter.
 func (s *service) decisionLogPart(v *shard.View, q *logQuery) (p logPart, err error) {
 	look := q.Limit
 	if q.Status != 0 || q.Rule != "" || q.Space != "" {
@@ -64,7 +64,7 @@ func (s *service) decisionLogPart(v *shard.View, q *logQuery) (p logPart, err er
 			break
 		}
 		r, err := s.decision(v, &byID{id})
-		if domain.KindOf(err) == domain.NotFound { // taken back since its id was read
+		if domain.KindOf(err) == domain.NotFound { // undone since its ID was read
 			continue
 		}
 		if err != nil {
@@ -77,8 +77,8 @@ func (s *service) decisionLogPart(v *shard.View, q *logQuery) (p logPart, err er
 	return p, nil
 }
 
-// lastIDs returns the ids of the n newest decisions, newest first. Of each slot it reads keys until they are
-// too old to be among them.
+// lastIDs returns the IDs of the n newest decisions, newest first. It reads each slot backward until the keys are too
+// old to qualify.
 func lastIDs(v *shard.View, q *logQuery, n int, tables ...byte) []domain.ID {
 	ids := make([]domain.ID, 0, n+1)
 	keys := v.Scanner(nil)
@@ -122,7 +122,8 @@ func (c Client) DecisionLog(ctx context.Context, f domain.DecisionFilter,
 			return out, domain.Wrap(op, err)
 		}
 		out.Decisions = append(out.Decisions, found...)
-		q.Before, q.Limit = next, q.Limit-len(found)
+		q.Before = next
+		q.Limit -= len(found)
 		if next.IsZero() || q.Limit == 0 {
 			break
 		}
@@ -134,7 +135,8 @@ func (c Client) DecisionLog(ctx context.Context, f domain.DecisionFilter,
 	return out, nil
 }
 
-// logRound asks all shards once. next is the last decision up to which all of them have looked; zero: there are no more.
+// logRound queries all shards once. next is the oldest decision up to which every shard has searched, or zero if no
+// decisions remain.
 func (c Client) logRound(ctx context.Context, q logQuery) (found []domain.Decision, next domain.ID, err error) {
 	n := len(c.sys.Shards(Name))
 	parts := make([]logPart, n)
@@ -143,7 +145,8 @@ func (c Client) logRound(ctx context.Context, q logQuery) (found []domain.Decisi
 	for i := range n {
 		wg.Go(func() {
 			q := q
-			q.First, q.End = slotOf(i, n), slotOf(i+1, n)
+			q.First = slotOf(i, n)
+			q.End = slotOf(i+1, n)
 			parts[i], errs[i] = queryConcurrently[logPart](ctx, c, q.First, opLog, &q)
 		})
 	}
@@ -159,7 +162,7 @@ func (c Client) logRound(ctx context.Context, q logQuery) (found []domain.Decisi
 		}
 	}
 
-	// the next turn finds them again
+	// Drop the decisions that are older than next. The next round finds them again.
 	found = slices.DeleteFunc(found, func(d domain.Decision) bool { return newestFirst(d.ID, next) > 0 })
 	slices.SortFunc(found, func(a, b domain.Decision) int { return newestFirst(a.ID, b.ID) })
 	if len(found) > q.Limit {

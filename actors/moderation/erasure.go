@@ -8,7 +8,8 @@ import (
 )
 
 // An erasure of external content is a job in the author's shard, which the node that leads the shard runs (see
-// node/jobs/external_eraser.go). While the job exists, its content cannot be read or stored, so every step can be repeated.
+// node/jobs/external_eraser.go). While the job exists, its content cannot be read or stored, so every step can be
+// repeated.
 
 const (
 	tableErasure = 'X' // also has the rows of bucket_markers.go

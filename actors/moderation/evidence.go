@@ -11,15 +11,15 @@ import (
 	"ticketing/runtime/system"
 )
 
-// storedEvidence is what the rules saw when they made a decision. Of an item that was withdrawn only what names it is
-// left. The author's name stands elsewhere, once for all items, so that it can be taken away.
+// storedEvidence is the input from which the rules made a decision. Once the item is deleted, Gone is set and only its
+// identifiers remain. The author's name is stored once for all items, in storedNames, so that one write erases it.
 type storedEvidence struct {
 	Item  domain.Item `cbor:"1,keyasint"`
 	Reads [][]byte    `cbor:"2,keyasint,omitempty"`
 	Gone  bool        `cbor:"3,keyasint,omitempty"`
-	// which of the author's storedNames, from 1; 0: the one in Item, or none is kept
+	// Name is a 1-based position in the author's storedNames. If it is 0, the name is in Item or is not stored.
 	Name uint32 `cbor:"4,keyasint,omitempty"`
-	// Outside names the item if it is another system's. Its text is the item's.
+	// Outside identifies external content. Its title and text are in Item.
 	Outside *domain.OutsideText `cbor:"5,keyasint,omitempty"`
 	// Content is the contentDigest of external content. It outlasts the text. Release 916abab did not store it.
 	Content domain.Digest `cbor:"10,keyasint,omitzero"`
@@ -38,29 +38,36 @@ func (e *storedEvidence) unscopedID() domain.ID {
 	return e.Unscoped
 }
 
-// evidenceKey sorts by slot, and within it by the time of the decision, as ids do.
+// evidenceKey returns the key of a decision's evidence. Like IDs, these keys sort by slot and then by time.
 func evidenceKey(decision domain.ID) shard.Key { return shard.KeyOf(tableEvidence, decision) }
 
-// storeEvidence stores what the rules saw. outside is the item if it is another system's.
+// storeEvidence stores the input of a decision, so that it can be replayed. reads holds what each rule read from its
+// state. outside identifies external content, and is nil for a post or a comment.
 func storeEvidence(tx *shard.Tx, decision domain.ID, item *domain.Item, reads [][]byte, outside *domain.OutsideText) {
 	e := storedEvidence{Item: *item, Reads: reads, Outside: outside}
-	if outside == nil { // else there is no account, and the name goes with the text
+	if outside == nil { // an external author has no account, and their name is erased with the text
 		e.Name = internAuthorName(tx, &e.Item)
 		e.Item.Author.Name = ""
 	} else {
-		e.Content, e.Item.ExternalAuthor = contentDigest(item), "" // outside has the author's ID
+		e.Content = contentDigest(item)
+		e.Item.ExternalAuthor = "" // outside has the author's ID
 	}
+
 	tx.Put(evidenceKey(decision), &e)
-	if decision.Time().Before(tx.Now().Add(-lateEvidence)) {
+	if decision.Time().Before(tx.Now().Add(-lateEvidence)) { // the search index may already be past this time
 		evidenceChanged(tx, decision)
 	}
 }
 
-// storeExternalEvidence stores a text beside its decision.
-func storeExternalEvidence(tx *shard.Tx, d *domain.Decision, item *domain.Item, reads [][]byte, text *domain.OutsideText) {
+// storeExternalEvidence is [storeEvidence] for external content. It also marks the item's images as used, and indexes
+// the item for retention and for lookups by the caller's ID.
+func storeExternalEvidence(tx *shard.Tx, d *domain.Decision, item *domain.Item, reads [][]byte,
+	text *domain.OutsideText) {
 	rest := text.Brief()
-	rest.Title, rest.Text = "", "" // the item has them
+	rest.Title = "" // the item has the title and the text
+	rest.Text = ""
 	storeEvidence(tx, d.ID, item, reads, rest)
+
 	useImages(tx, item, domain.KindText, item.Images())
 	tx.Put(keptKey(d.Space, d.ID), true)
 	if tx.Format() >= domain.Format7 {
@@ -99,7 +106,8 @@ func (s *service) withdraw(tx *shard.Tx, gone *domain.Withdrawn) error {
 	return nil
 }
 
-// eraseEvidence takes the evidence of a decision away, and returns what is left of its item; nil if there was none.
+// eraseEvidence reduces a decision's evidence to the item's identifiers, and deletes the revision's quality sample and
+// index row. It returns the reduced item, or nil if there was nothing to erase.
 func eraseEvidence(tx *shard.Tx, decision domain.ID) *domain.Item {
 	var e storedEvidence
 	if !tx.Get(evidenceKey(decision), &e) || e.Gone {
@@ -129,7 +137,8 @@ func eraseRevisionEvidence(tx *shard.Tx, item *domain.Item) {
 	})
 }
 
-// externalSummary returns the item as tickets have it if it is another system's, and else nil.
+// externalSummary returns the IDs and an excerpt of external content, as tickets show them. It returns nil for a post
+// or a comment.
 func (e *storedEvidence) externalSummary() *domain.OutsideText {
 	if e.Outside == nil {
 		return nil
@@ -141,16 +150,16 @@ type byID struct {
 	ID domain.ID `cbor:"1,keyasint"`
 }
 
-// A Record is a decision and what is left of its evidence.
+// Record is a decision with its evidence, if that is still stored.
 type Record struct {
 	Decision domain.Decision  `cbor:"1,keyasint"`
-	Evidence *domain.Evidence `cbor:"2,keyasint,omitempty"` // nil: there is none
-	Gone     bool             `cbor:"3,keyasint,omitempty"` // there was, but the item was withdrawn
-	// the author's account was removed, and with it the name that the rules saw
+	Evidence *domain.Evidence `cbor:"2,keyasint,omitempty"` // nil if none is stored
+	Gone     bool             `cbor:"3,keyasint,omitempty"` // the evidence was erased with the item
+	// Nameless means that the author's account was deleted, and with it the name that the rules saw.
 	Nameless bool `cbor:"4,keyasint,omitempty"`
 }
 
-// decision finds a decision by its id.
+// decision finds a decision and its evidence by the decision's ID.
 func (s *service) decision(v *shard.View, q *byID) (Record, error) {
 	var r Record
 	var e storedEvidence
@@ -171,8 +180,8 @@ func (s *service) decision(v *shard.View, q *byID) (Record, error) {
 	return r, nil
 }
 
-// findDecisionKey finds the key of a decision that is older than evidence, or than the keys of people's decisions: of the keys
-// in its slot it is the one of which its id was made. Nothing but keys is read.
+// findDecisionKey finds the key of a decision from before evidence and tablePerson existed. It scans the keys in the
+// ID's slot for the one from which the ID was derived, and decodes no values. It returns nil if there is none.
 func findDecisionKey(v *shard.View, id domain.ID) (found shard.Key) {
 	const idLen = len(domain.ID{})
 	v.Scan(shard.KeyAt(tableDecision, id.Slot()), func(k shard.Key, _ func(any)) bool {
@@ -188,7 +197,7 @@ func findDecisionKey(v *shard.View, id domain.ID) (found shard.Key) {
 	return found
 }
 
-// A Range is slots and times.
+// Range selects decisions by slot and time.
 type Range struct {
 	First domain.Slot `cbor:"1,keyasint"`
 	End   domain.Slot `cbor:"2,keyasint"` // exclusive
@@ -196,7 +205,7 @@ type Range struct {
 	To    time.Time   `cbor:"4,keyasint,omitzero"`
 }
 
-// countEvidence tells how much evidence there is in a range, of all kinds, withdrawn items included. Only keys are read.
+// countEvidence counts the evidence rows in a range, including those of deleted items. It reads only keys.
 func (s *service) countEvidence(v *shard.View, q *Range) (n uint64, err error) {
 	for slot := q.First; slot < q.End; slot++ {
 		v.ScanFrom(shard.KeyAt(tableEvidence, slot), evidenceKey(domain.NewID(slot, q.From, 0)),
@@ -211,13 +220,13 @@ func (s *service) countEvidence(v *shard.View, q *Range) (n uint64, err error) {
 	return n, nil
 }
 
-// Evidence returns a page of evidence. It is read beside the shard's commands where the shard leads here, and by its
-// leader otherwise: a copy that is behind would keep decisions back.
+// Evidence returns a page of evidence. It always reads from the shard's leader, because a lagging replica would omit
+// decisions. A local leader is read concurrently with its commands.
 func (c Client) Evidence(ctx context.Context, q Query) (Page, error) {
 	return queryConcurrently[Page](ctx, c, q.Slot, opEvidence, &q)
 }
 
-// CountEvidence returns how much evidence of a time range there is.
+// CountEvidence counts the evidence rows of all shards in a time range.
 func (c Client) CountEvidence(ctx context.Context, from, to time.Time) (n uint64, err error) {
 	shards := len(c.sys.Shards(Name))
 	for i := range shards {
@@ -231,7 +240,8 @@ func (c Client) CountEvidence(ctx context.Context, from, to time.Time) (n uint64
 	return n, nil
 }
 
-// queryConcurrently asks a query of a shard without holding its commands up, if it leads here.
+// queryConcurrently runs a query on a shard's leader. If the leader is on this node, the query bypasses its mailbox,
+// and so does not delay its commands.
 func queryConcurrently[R any](ctx context.Context, c Client, slot domain.Slot, code uint16, q any) (r R, err error) {
 	shards := len(c.sys.Shards(Name))
 	a := c.sys.Shard(Name, slot.Shard(shards)).Local()

@@ -8,7 +8,7 @@ import (
 // These functions decode stored evidence without reflection, because a backtest reads all of it. The numbers are the
 // CBOR keys of the fields.
 
-// read reads stored evidence without what the rules had read.
+// read decodes stored evidence, except for the rules' reads.
 func (e *storedEvidence) read(val []byte) error {
 	w := wire.NewReader(val)
 	for n := w.Map(); n > 0; n-- {
@@ -30,7 +30,7 @@ func (e *storedEvidence) read(val []byte) error {
 	return w.Err()
 }
 
-// readItem reads all of an item.
+// readItem decodes every stored field of an item.
 func readItem(w *wire.Reader, it *domain.Item) {
 	for n := w.Map(); n > 0; n-- {
 		switch w.Uint() {

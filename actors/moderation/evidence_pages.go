@@ -10,28 +10,27 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// pageBytes bounds one page of evidence, which is past it by one case at most, and pageKeys how
-// many decisions it looks at.
+// A page of evidence exceeds pageBytes by at most one case, and examines at most pageKeys decisions.
 const (
 	pageBytes = 256 << 10
 	pageKeys  = 512
 )
 
-// A Query of evidence names decisions of rules in one slot, in the order of their times.
+// Query selects the evidence of automatic decisions in one slot, in the order of their times.
 type Query struct {
 	Slot  domain.Slot       `cbor:"1,keyasint"`
-	After domain.ID         `cbor:"2,keyasint,omitzero"` // the last decision of the page before
+	After domain.ID         `cbor:"2,keyasint,omitzero"` // the last decision of the previous page
 	From  time.Time         `cbor:"3,keyasint,omitzero"` // of the decision, inclusive
 	To    time.Time         `cbor:"4,keyasint,omitzero"` // exclusive
 	Kinds []domain.ItemKind `cbor:"5,keyasint,omitempty"`
-	Rule  string            `cbor:"6,keyasint,omitempty"` // spaces in which it does not judge are left out
+	Rule  string            `cbor:"6,keyasint,omitempty"` // omits the spaces in which this rule does not run
 	// Outcomes asks for the complete outcomes of all rules in Case.Was, which are slower to read.
 	Outcomes bool `cbor:"24,keyasint,omitempty"`
 	// Repeats includes the decisions of recalls and reports, whose input is that of the revision's first decision.
 	Repeats bool `cbor:"25,keyasint,omitempty"`
 }
 
-// matches reports whether a decision of a time and kind is asked for.
+// matches reports whether the query selects a decision with a time and kind.
 func (q *Query) matches(at time.Time, kind domain.ItemKind) bool {
 	return !at.Before(q.From) && (q.To.IsZero() || at.Before(q.To)) && q.hasKind(kind)
 }
@@ -40,30 +39,30 @@ func (q *Query) hasKind(kind domain.ItemKind) bool {
 	return len(q.Kinds) == 0 || slices.Contains(q.Kinds, kind)
 }
 
-// A Page is a part of the evidence that was asked for.
+// Page is one page of the result of a [Query].
 type Page struct {
 	Cases   []Case    `cbor:"1,keyasint,omitempty"`
-	Missing uint64    `cbor:"2,keyasint,omitempty"` // decisions whose item was withdrawn
-	Next    domain.ID `cbor:"3,keyasint,omitzero"`  // to go on after; zero: that was the last page
-	Looked  uint64    `cbor:"4,keyasint,omitempty"` // decisions, whether they were asked for or not
-	// of the whole slot, on its first page: decisions that were asked for, of which no evidence was ever kept
+	Missing uint64    `cbor:"2,keyasint,omitempty"` // decisions whose item was deleted
+	Next    domain.ID `cbor:"3,keyasint,omitzero"`  // the next Query.After, or zero on the last page
+	Looked  uint64    `cbor:"4,keyasint,omitempty"` // decisions examined, whether selected or not
+	// Unseen counts the slot's selected decisions for which evidence was never stored. Only the first page has it.
 	Unseen uint64 `cbor:"5,keyasint,omitempty"`
 }
 
-// A Case is a decision with its evidence, and what became of it. What the rules had read is left out: who asks for
-// pages asks other rules, which have a memory of their own. So is what they said: of the decision there is what names
-// it, its status, and by name and action the rules that caught the item or exempted it from others.
+// Case is a decision with its evidence and its current status. It omits the rules' reads, because a backtest runs other
+// rules with their own state. By default, Was has only its identifiers, its status, and the names and actions of the
+// rules that stopped the item or exempted it from other rules.
 type Case struct {
 	Evidence domain.Evidence `cbor:"1,keyasint"`
-	Was      domain.Decision `cbor:"2,keyasint"`           // by the rules
-	Status   domain.Status   `cbor:"3,keyasint"`           // that counts now
-	Human    bool            `cbor:"4,keyasint,omitempty"` // because a person said so
+	Was      domain.Decision `cbor:"2,keyasint"`           // the rules' decision
+	Status   domain.Status   `cbor:"3,keyasint"`           // the current status
+	Human    bool            `cbor:"4,keyasint,omitempty"` // a moderator decided Status
 
 	Judgments *domain.QualityJudgments `cbor:"30,keyasint,omitempty"` // see RecentFilter.Judgments
 	History   []domain.Decision        `cbor:"31,keyasint,omitempty"` // see RecentFilter.History
 }
 
-// size is about what the case takes in bytes.
+// size estimates the size of the case in bytes.
 func (c *Case) size() int {
 	const fixed, outcome = 256, 64 // without texts
 	n := fixed + len(c.Evidence.Item.Text) + len(c.Evidence.Item.Title)
@@ -73,7 +72,7 @@ func (c *Case) size() int {
 	return n
 }
 
-// evidence returns a page.
+// evidence returns one page of evidence.
 func (s *service) evidence(v *shard.View, q *Query) (Page, error) {
 	r := pageReader{Query: q, view: v, evidence: v.Scanner(shard.KeyAt(tableEvidence, q.Slot)),
 		decisions: v.Scanner(shard.KeyAt(tableDecision, q.Slot)), names: map[domain.ID]storedNames{},
@@ -87,17 +86,17 @@ func (s *service) evidence(v *shard.View, q *Query) (Page, error) {
 	return r.page, r.err
 }
 
-// A pageReader makes one page. A backtest reads everything that was ever decided, so values are read by hand, and only
-// what a page needs of them.
+// pageReader builds one page. A backtest reads every decision ever made, so the reader decodes only the fields that it
+// needs, without reflection.
 type pageReader struct {
 	*Query
 	view                *shard.View
 	evidence, decisions shard.Scanner
 	page                Page
-	size                int                        // of what goes into the page
-	names               map[domain.ID]storedNames  // of the authors so far
-	rules               map[string]string          // the names of rules so far, so that each is allocated once
-	versions            map[[16]byte][]ruleVersion // that decisions have referred to so far
+	size                int                        // of the page so far, in bytes
+	names               map[domain.ID]storedNames  // a cache, by author
+	rules               map[string]string          // interned rule names
+	versions            map[[16]byte][]ruleVersion // a cache, by hash
 	spaces              map[string]bool            // whether Rule runs in each of the spaces so far
 	err                 error
 }
@@ -128,7 +127,7 @@ func (r *pageReader) readCases() {
 	})
 }
 
-// addCase takes a piece of evidence into the page, if it is asked for.
+// addCase adds one evidence row to the page, if the query selects it.
 func (r *pageReader) addCase(k shard.Key, val []byte) {
 	var e storedEvidence
 	if r.failed(k, e.read(val)) || !r.hasKind(e.Item.Kind) || !r.runsIn(e.Item.Space) {
@@ -156,7 +155,7 @@ func (r *pageReader) addCase(k shard.Key, val []byte) {
 	r.size += c.size()
 }
 
-// runsIn is judgesIn with a cache.
+// runsIn is [ruleRunsIn] with a cache.
 func (r *pageReader) runsIn(space string) bool {
 	runs, known := r.spaces[space]
 	if !known {
@@ -169,8 +168,8 @@ func (r *pageReader) runsIn(space string) bool {
 	return runs
 }
 
-// addDecisions finds what was decided about a case's revision, first and last. An external model's answer counts
-// as a part of the first decision. It reports whether a recall, a report or an answer caused the decision with that ID.
+// addDecisions fills in a case's first decision and current status. An external model's answer counts as a part of the
+// first decision. It reports whether a recall, a report or an answer caused the decision with the given ID.
 func (r *pageReader) addDecisions(c *Case, id domain.ID) (repeat bool) {
 	item := &c.Evidence.Item
 	prefix := revisionPrefix(item.Author.ID, item.ID, item.Rev)
@@ -190,7 +189,8 @@ func (r *pageReader) addDecisions(c *Case, id domain.ID) (repeat bool) {
 			}
 		}
 		if !d.AboutAuthor() { // a ban removes content that nobody has reviewed
-			c.Status, c.Human = d.Status, d.HumanLabel()
+			c.Status = d.Status
+			c.Human = d.HumanLabel()
 		}
 		origin := d.Origin()
 		if d.ID == id {
@@ -206,9 +206,8 @@ func completesFirst(k shard.Key, d *domain.Decision) bool {
 	return isFirstDecision(k) || (d.Origin() == domain.OriginModel && d.Reports == 0)
 }
 
-// countWithoutEvidence counts the decisions of rules in the slot that were asked for, of which no evidence was ever kept. A
-// decision and its evidence are written at once and never deleted, so where there are as many of the one as of
-// the other none is looked at.
+// countWithoutEvidence counts the selected first decisions in the slot for which evidence was never stored. A decision
+// and its evidence are written together, so it decodes nothing if the slot has equally many of both.
 func (r *pageReader) countWithoutEvidence() {
 	decisions := shard.KeyAt(tableDecision, r.Slot)
 	evidence := shard.KeyAt(tableEvidence, r.Slot)
@@ -242,7 +241,7 @@ func (r *pageReader) countWithoutEvidence() {
 	})
 }
 
-// failed keeps the first error of reading a value.
+// failed records the first decoding error, and reports whether there has been one.
 func (r *pageReader) failed(k shard.Key, err error) bool {
 	if err != nil && r.err == nil {
 		r.err = fmt.Errorf("key %x: %w", []byte(k), err)
@@ -255,7 +254,8 @@ func (r *pageReader) failed(k shard.Key, err error) bool {
 func (r *pageReader) read(d *domain.Decision, val []byte) error {
 	w := wire.NewReader(val)
 	var versions [16]byte
-	outcomes, positions := 0, make([]int, 0, 8) // of d.Rules among all outcomes
+	outcomes := 0
+	positions := make([]int, 0, 8) // of d.Rules among all outcomes
 	for n := w.Map(); n > 0; n-- {
 		switch w.Uint() {
 		case 1:
@@ -274,7 +274,8 @@ func (r *pageReader) read(d *domain.Decision, val []byte) error {
 			outcomes = w.Array()
 			for i := range outcomes {
 				if o := r.readOutcome(&w); o.Catches() || len(o.Exempts) > 0 {
-					d.Rules, positions = append(d.Rules, o), append(positions, i)
+					d.Rules = append(d.Rules, o)
+					positions = append(positions, i)
 				}
 			}
 		case 10:
@@ -321,7 +322,7 @@ func (r *pageReader) versionsOf(hash [16]byte, outcomes int) (all []ruleVersion,
 	return r.versions[hash], err
 }
 
-// readOutcome reads who answered, and what.
+// readOutcome decodes an outcome's rule name, action and exemptions.
 func (r *pageReader) readOutcome(w *wire.Reader) (o domain.RuleOutcome) {
 	for n := w.Map(); n > 0; n-- {
 		switch w.Uint() {

@@ -40,12 +40,14 @@ func (c Client) Judge(ctx context.Context, m domain.Meta, texts []domain.JudgeTe
 
 	all := make([]domain.Verdict, len(texts))
 	for i, home := range homes {
-		all[i], decided[home] = decided[home][0], decided[home][1:]
+		all[i] = decided[home][0]
+		decided[home] = decided[home][1:]
 	}
 	return all, nil
 }
 
-// judgeOnShard has the texts of one shard judged, some at a time. m names the first command.
+// judgeOnShard sends texts that belong to one shard, in as many commands as the limits require. Only the first command
+// has the ID in m.
 func (c Client) judgeOnShard(ctx context.Context, m domain.Meta,
 	texts []domain.JudgeText) (all []domain.Verdict, err error) {
 	for len(texts) > 0 {
@@ -56,7 +58,8 @@ func (c Client) judgeOnShard(ctx context.Context, m domain.Meta,
 				size += imageFactBytes + len(image.Alt)
 			}
 		}
-		cmd, slot := &judgeTexts{m, texts[:n]}, texts[0].Text.Author().ID.Slot()
+		cmd := &judgeTexts{m, texts[:n]}
+		slot := texts[0].Text.Author().ID.Slot()
 		some, _, err := system.Command[[]domain.Verdict](ctx, c.sys, Name, slot, opJudgeTexts, cmd)
 		if err != nil {
 			return nil, err

@@ -5,7 +5,7 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// What one command carries, and after how much time in the rules it leaves the rest to the next: others wait behind it.
+// These limits on the size of one command and on its time in the rules keep it from delaying other commands for long.
 const (
 	maxCommandTexts  = 64
 	maxCommandBytes  = 128 << 10
@@ -97,7 +97,8 @@ func (s *service) verdictOf(tx *shard.Tx, e *evaluation) domain.Verdict {
 	return v
 }
 
-// itemForRules returns external content as rules see it.
+// itemForRules returns external content as rules see it. If the caller's protocol has no account age, the author counts
+// as brand new until enough of their content has been approved.
 func itemForRules(tx *shard.Tx, c *domain.JudgeText) *domain.Item {
 	item := c.Item(tx.At())
 	if c.NewUntilEstablished {

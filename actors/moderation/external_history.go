@@ -39,7 +39,11 @@ func externalItem(v *shard.View, q *externalItemQuery) (domain.ExternalItem, err
 	if !ok || beingErased(v, author, item) {
 		return domain.ExternalItem{}, errNoItem
 	}
-	it.Text.Space, it.Text.Key, it.Text.Writer = q.IDs.Space, q.IDs.Key, q.IDs.Writer // also after they expired
+
+	// The response has the IDs even after the stored ones have expired.
+	it.Text.Space = q.IDs.Space
+	it.Text.Key = q.IDs.Key
+	it.Text.Writer = q.IDs.Writer
 	return it, nil
 }
 

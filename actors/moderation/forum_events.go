@@ -95,11 +95,13 @@ func (s *service) commentEdited(tx *shard.Tx, _ *domain.Event, e *domain.Comment
 	return s.moderateEdit(tx, item, c.Amendment)
 }
 
+// postDeleted erases a deleted post's text from its decisions and their evidence.
 func (s *service) postDeleted(tx *shard.Tx, _ *domain.Event, e *domain.PostDeleted) error {
 	return s.withdraw(tx, &domain.Withdrawn{Kind: domain.KindPost, Subject: e.Post.ID, Author: e.Post.Author.ID,
 		ImportUndone: e.Post.ImportUndone, Imported: e.Post.LastChangedByImport()})
 }
 
+// commentDeleted erases a deleted comment's text from its decisions and their evidence.
 func (s *service) commentDeleted(tx *shard.Tx, _ *domain.Event, e *domain.CommentDeleted) error {
 	return s.withdraw(tx, &domain.Withdrawn{Kind: domain.KindComment, Subject: e.Comment.ID,
 		Author: e.Comment.Author.ID, ImportUndone: e.Comment.ImportUndone, Imported: e.Comment.LastChangedByImport()})
@@ -121,7 +123,8 @@ func (s *service) moderateOnce(tx *shard.Tx, e *evaluation) error {
 	return s.moderate(tx, e)
 }
 
-// forwardToHooks passes a lock, pin or move to the hooks service, which reads all events about content from this log.
+// forwardToHooks emits another service's event again, such as a lock, pin or move. The hooks service reads all events
+// about content from the moderation log.
 func forwardToHooks[E domain.EventData](tx *shard.Tx, _ *domain.Event, e E) error {
 	tx.Emit(e)
 	return nil

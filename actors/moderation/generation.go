@@ -25,9 +25,11 @@ type whichGeneration struct{}
 func generationKey() shard.Key { return shard.KeyAt(tableGeneration, 0) }
 func ruleSetKey() shard.Key    { return shard.KeyAt(tableRuleSet, 0) }
 
-// takeGeneration moves this shard to a newer rule set, between two events. A set that cannot be proved and opened here
-// changes nothing. One that the shard has already is only opened when it gains leadership: its golden tests may fail
-// under a newer program, and a shard that leads nowhere for it could not be moved to better rules either.
+// takeGeneration switches this shard to a newer rule set, between two events, and returns the shard's generation.
+// Nothing changes if the set fails its golden tests or cannot be loaded on this node.
+//
+// A new leader loads the stored set without running those tests. They may fail under a newer release, and a shard
+// without a leader could not be switched to better rules.
 func (s *service) takeGeneration(tx *shard.Tx, c *takeGeneration) (uint64, error) {
 	var have uint64
 	tx.Get(generationKey(), &have)
@@ -50,7 +52,7 @@ func (s *service) takeGeneration(tx *shard.Tx, c *takeGeneration) (uint64, error
 	tx.Put(generationKey(), c.Set.Generation)
 	var before domain.RuleSet
 	if tx.Get(ruleSetKey(), &before) {
-		storeConfigs(tx, &before) // it may be from before they were kept
+		storeConfigs(tx, &before) // this set may be from before configurations were stored
 		s.stats.resetNewCandidates(tx, c.Shard, &before, &c.Set)
 	}
 	storeConfigs(tx, &c.Set)
@@ -64,7 +66,8 @@ func (s *service) generation(v *shard.View, _ *whichGeneration) (uint64, error) 
 	return have, nil
 }
 
-// openGeneration opens a set's rules. Judges of generations before the one before are closed: no batch in flight can need them.
+// openGeneration loads a rule set, unless it is loaded. It keeps the newest of the other generations, and closes the
+// rest, which no batch in flight can need.
 func (s *service) openGeneration(set *domain.RuleSet) error {
 	if s.judges[set.Generation] != nil {
 		return nil
@@ -88,7 +91,7 @@ func (s *service) openGeneration(set *domain.RuleSet) error {
 	return nil
 }
 
-// newJudge opens a set after the newest, whose instances it takes over where it can.
+// newJudge loads a rule set. It reuses the plugin instances of the newest loaded set where it can.
 func (s *service) newJudge(ctx context.Context, set *domain.RuleSet) (domain.Judge, error) {
 	if j := s.judges[s.newestGeneration()]; j != nil {
 		return j.Next(ctx, *set)
@@ -96,6 +99,7 @@ func (s *service) newJudge(ctx context.Context, set *domain.RuleSet) (domain.Jud
 	return s.engine.Open(ctx, *set)
 }
 
+// newestGeneration returns the highest loaded generation, or 0.
 func (s *service) newestGeneration() (g uint64) {
 	for n := range s.judges {
 		g = max(g, n)
@@ -103,8 +107,8 @@ func (s *service) newestGeneration() (g uint64) {
 	return g
 }
 
-// currentRules returns the rules of the generation that the state names. A shard that never took one judges by the empty
-// set, which holds everything.
+// currentRules returns the shard's current rule set and its generation, and loads the set if necessary. A shard that
+// has never received a rule set uses the empty one, which holds everything.
 func (s *service) currentRules(v *shard.View) (domain.Judge, uint64, error) {
 	g := s.cachedGeneration.generation
 	if v.Batch() == 0 || v.Batch() != s.cachedGeneration.batch {
@@ -112,21 +116,24 @@ func (s *service) currentRules(v *shard.View) (domain.Judge, uint64, error) {
 		v.Get(generationKey(), &g)
 		s.cachedGeneration = cachedGeneration{v.Batch(), g}
 	}
+
 	if j := s.judges[g]; j != nil {
 		return j, g, nil
 	}
+
 	var set domain.RuleSet
 	v.Get(ruleSetKey(), &set)
 	err := s.openGeneration(&set)
 	return s.judges[g], g, err
 }
 
-// gainLeadership opens the rules before the shard leads.
+// gainLeadership loads the rules before the replica starts to lead.
 func (s *service) gainLeadership(v *shard.View) error {
 	_, _, err := s.currentRules(v)
 	return err
 }
 
+// loseLeadership closes all rules, and drops the caches and counts that only a leader needs.
 func (s *service) loseLeadership() {
 	s.traffic = traffic{}
 	s.window = nil

@@ -23,16 +23,21 @@ func decisionOf(tx *shard.Tx, t *domain.Ticket) (d domain.Decision, ok bool) {
 	return d, false
 }
 
-// recordTicketOutcome turns a ticket that is decided into decisions.
+// recordTicketOutcome records and announces the decision that a ticket's outcome stands for, if there is one.
+//
+// Rejecting reported content must remove the text that readers see, which may be a newer revision by now. The rejection
+// therefore also covers every later revision that was approved before it. [holdEditsAfterRemoval] handles the rest.
 func recordTicketOutcome(tx *shard.Tx, t *domain.Ticket) {
 	d, ok := decisionOf(tx, t)
 	if !ok {
 		return
 	}
+
 	recordHumanDecision(tx, d, t.Outside)
 	if t.Kind != domain.TicketReport || d.Status != domain.Rejected {
 		return
 	}
+
 	for _, one := range standingDecisions(tx, t.Author, t.Subject) {
 		if one.Rev > t.Rev && one.Status == domain.Approved && !one.At.After(d.At) {
 			d.Rev = one.Rev
@@ -41,12 +46,13 @@ func recordTicketOutcome(tx *shard.Tx, t *domain.Ticket) {
 	}
 }
 
-// recordRemoval records that a moderator has removed an item without a ticket. The event creates a closed ticket, so that
-// the moderator can undo the removal and another moderator decides an appeal.
+// recordRemoval records that a moderator has removed an item without a ticket. The event creates a closed ticket, so
+// that the moderator can undo the removal and another moderator decides an appeal.
 func (s *service) recordRemoval(tx *shard.Tx, d *domain.Decision, r *domain.Removal) error {
 	d.By = r.By.ID
 	d.Ticket = r.Ticket
 	reject(tx, d, &domain.Ticket{Note: r.Reason, DecidedPolicy: r.Policy}, "")
+
 	before := standingDecisions(tx, d.Author, d.Subject)
 	if appendHumanDecision(tx, d) {
 		storePublishedFingerprint(tx, d, before)
@@ -59,15 +65,16 @@ func (s *service) recordRemoval(tx *shard.Tx, d *domain.Decision, r *domain.Remo
 	return nil
 }
 
-// recordHumanDecision records a person's decision, and tells of it.
+// recordHumanDecision stores and announces a moderator's decision, unless a later one prevails. about is nil except for
+// external content.
 func recordHumanDecision(tx *shard.Tx, d domain.Decision, about *domain.OutsideText) {
 	if appendHumanDecision(tx, &d) {
 		announce(tx, domain.Moderated{Decision: d, Text: about})
 	}
 }
 
-// appendHumanDecision appends a person's decision to the others about the revision, unless a later decision prevails. It reports
-// whether it did.
+// appendHumanDecision gives a moderator's decision its ID and stores it after the others about the revision. It reports
+// false, and does not store d, if a later decision prevails. Either way, it cancels the revision's model requests.
 func appendHumanDecision(tx *shard.Tx, d *domain.Decision) bool {
 	number := uint16(1) // 0 is reserved for the rules, whose decision may still arrive
 	overruled := false
@@ -89,6 +96,7 @@ func appendHumanDecision(tx *shard.Tx, d *domain.Decision) bool {
 	key := decisionKey(d.Author, d.Subject, d.Rev, number)
 	tx.Put(key, d)
 	tx.Put(humanDecisionKey(d.ID), key)
+
 	markEarly(tx, d)
 	excludeReviewer(tx, d)
 	if d.Status == domain.Rejected {
@@ -98,8 +106,8 @@ func appendHumanDecision(tx *shard.Tx, d *domain.Decision) bool {
 	return true
 }
 
-// undoTicketDecisions deletes what was decided by a ticket, so that what was decided before counts again, and tells the item's
-// owner.
+// undoTicketDecisions deletes the decisions that a ticket has made, and announces the earlier decisions that now stand
+// again.
 func undoTicketDecisions(tx *shard.Tx, t *domain.Ticket) {
 	var taken []uint32
 	scanDecisions(tx, t.Author, t.Subject, func(k shard.Key, one *domain.Decision) {
@@ -117,16 +125,18 @@ func undoTicketDecisions(tx *shard.Tx, t *domain.Ticket) {
 	left := standingDecisions(tx, t.Author, t.Subject)
 	for _, rev := range slices.Compact(taken) {
 		d := domain.Decision{Kind: t.Item, Subject: t.Subject, Rev: rev, Author: t.Author,
-			Status: domain.Pending, Post: t.Post, Space: t.Space} // if no rule has judged it
+			Status: domain.Pending, Post: t.Post, Space: t.Space} // in case the rules have not run yet
 		if i := slices.IndexFunc(left, func(one domain.Decision) bool { return one.Rev == rev }); i >= 0 {
 			d = left[i]
 		}
-		d.Ticket, d.At = t.ID, tx.At() // told in the ticket's name, which therefore stays open
+		d.Ticket = t.ID // an event that names the ticket does not close it
+		d.At = tx.At()
 		announce(tx, domain.Moderated{Decision: d, Undone: true, Text: t.Outside})
 	}
 }
 
-// announce tells of what counts now that a person has decided, or taken that back.
+// announce emits a change of a revision's standing decision. It sets Told, by which consumers recognize an event that
+// is redelivered after a newer one.
 func announce(tx *shard.Tx, m domain.Moderated) {
 	m.Decision.Told = tx.Now()
 	tx.Emit(&m)

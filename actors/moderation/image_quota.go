@@ -54,7 +54,8 @@ func chargeQuota(tx *shard.Tx, c *domain.SaveImage) error {
 // refundQuota takes back the charge for an upload whose files could not be written.
 func refundQuota(tx *shard.Tx, upload *domain.ImageUpload) {
 	if q := new(uploadQuota); tx.Get(quotaKey(upload.Owner), q) && q.Count > 0 {
-		q.Count, q.Bytes = q.Count-1, max(q.Bytes-upload.Files.Bytes(), 0)
+		q.Count--
+		q.Bytes = max(q.Bytes-upload.Files.Bytes(), 0)
 		tx.Put(quotaKey(upload.Owner), q)
 	}
 }
@@ -66,7 +67,8 @@ func exceedsUnpublished(tx *shard.Tx, owner domain.ID, size int64, at time.Time)
 	tx.Scan(ownedPrefix(owner), func(k shard.Key, _ func(any)) bool {
 		id := trailingID(k)
 		if r := new(ImageRecord); at.Sub(id.Time()) < unpublishedWindow && tx.Get(uploadKey(id), r) {
-			recent, size = append(recent, r), size+r.Upload.Files.Bytes()
+			recent = append(recent, r)
+			size += r.Upload.Files.Bytes()
 		}
 		return true
 	})

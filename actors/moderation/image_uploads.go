@@ -78,7 +78,8 @@ func commitImage(tx *shard.Tx, c *uploadCommand) (none struct{}, err error) {
 	if r.State == ImageDeleting {
 		r.Due = tx.Now()
 	} else {
-		r.State, r.Due = ImageStored, c.At.Add(domain.UnattachedImageLife)
+		r.State = ImageStored
+		r.Due = c.At.Add(domain.UnattachedImageLife)
 	}
 	putImage(tx, &r)
 	return none, nil

@@ -5,9 +5,9 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// recordImportedDecision records what was decided about an item before it was imported, as the word of the person who did that. It takes
-// the place of the rules' decision, so they are not asked; of a deleted item there is nothing to decide. An item
-// that was awaiting approval gets a ticket.
+// recordImportedDecision stores an imported revision's status as its first decision, attributed to the user by, who ran
+// the import. The rules do not run. A deleted item gets no decision, and an item that was awaiting approval gets a
+// ticket.
 func recordImportedDecision(tx *shard.Tx, item *domain.Item, was *domain.Content, by domain.ID) {
 	key := firstDecisionKey(item)
 	if was.Deleted || tx.Has(key) {

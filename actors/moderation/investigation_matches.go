@@ -32,7 +32,8 @@ func (h itemHistory) current(rev uint32) bool {
 
 // matchOf describes the revision of a first decision. ok is false if it was replaced, or is erased or being erased.
 func matchOf(v *shard.View, id domain.ID, e *storedEvidence, h itemHistory) (m domain.InvestigationMatch, ok bool) {
-	item, own := &e.Item, h.of(e.Item.Rev)
+	item := &e.Item
+	own := h.of(e.Item.Rev)
 	if len(own) == 0 || own[0].ID != id || !h.current(item.Rev) || staysUnpublished(v, &own[len(own)-1]) ||
 		(e.Outside != nil && beingErased(v, item.Author.ID, e.Outside.ItemIDOf(item.Author.ID))) {
 		return m, false

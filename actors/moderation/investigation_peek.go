@@ -98,7 +98,8 @@ func (p *decisionPeek) read(val []byte) error {
 			for i := range p.rules {
 				start := w
 				if !readPlainOutcome(&w, &p.rules[i]) {
-					w, p.rules[i] = start, domain.RuleOutcome{}
+					w = start
+					p.rules[i] = domain.RuleOutcome{}
 					w.Decode(&p.rules[i])
 				}
 			}

@@ -34,7 +34,9 @@ type ScanHeads [jobSlots]domain.ID
 func NewScanHeads(bucket int, before domain.ID) (h ScanHeads) {
 	for i := range h {
 		slot := bucket*jobSlots + i
-		h[i], h[i][0], h[i][1] = before, byte(slot>>8), byte(slot)
+		h[i] = before
+		h[i][0] = byte(slot >> 8)
+		h[i][1] = byte(slot)
 	}
 	return h
 }
@@ -105,7 +107,8 @@ func scanCandidatesOf(v *shard.View, q *scanQuery) (ScanPage, error) {
 		evidence: v.Scanner(nil), decisions: v.Scanner(nil), names: map[domain.ID]storedNames{}}}
 	r.words = words.NewWordQuery(q.Filter.Search.Words)
 	r.wordFilter = r.words.Prefilter()
-	r.index, r.signatures = q.index, slices.Concat(r.wordFilter, q.Filter.Text).ForSignatures()
+	r.index = q.index
+	r.signatures = slices.Concat(r.wordFilter, q.Filter.Text).ForSignatures()
 	defer r.evidence.Close()
 	defer r.decisions.Close()
 	if len(r.signatures) == 0 { // then nearly every row is a candidate
@@ -230,7 +233,8 @@ func (r *candidateReader) addOutcomes() {
 	for i := range keys {
 		item := &r.out.Candidates[i].Item
 		first := firstDecisionKey(item)
-		keys[i], order[i] = first[:len(first)-2], i
+		keys[i] = first[:len(first)-2]
+		order[i] = i
 	}
 	slices.SortFunc(order, func(a, b int) int { return bytes.Compare(keys[a], keys[b]) })
 	for _, i := range order {

@@ -7,23 +7,26 @@ import (
 	"ticketing/internal/text/markdown"
 )
 
+// postItem returns a post's current revision as rules see it. at is when the revision was written.
 func postItem(p *domain.Post, at time.Time) *domain.Item {
 	return newItem(&domain.Item{Kind: domain.KindPost, ID: p.ID, Author: p.Author, At: at}, &p.Content, p.PublicFields())
 }
 
+// commentItem returns a comment's current revision as rules see it. at is when the revision was written.
 func commentItem(c *domain.Comment, at time.Time) *domain.Item {
 	item := &domain.Item{Kind: domain.KindComment, ID: c.ID, Post: c.Post, Parent: c.Parent, Author: c.Author, At: at}
 	return newItem(item, &c.Content, c.PublicFields())
 }
 
-// newItem completes an item with a revision. Rules get its text as people read it, along with where links lead, so
-// markup neither hides a word nor adds one.
+// newItem fills in the fields that posts and comments share, and returns item. Rules get the text as people read it,
+// along with the targets of links, so markup neither hides a word nor adds one.
 func newItem(item *domain.Item, c *domain.Content, f domain.PublicFields) *domain.Item {
 	item.Rev = c.Rev
 	item.Locale = c.Locale
 	item.Roles = c.Roles
 	item.Space = c.Space
-	item.AuthorAge, item.Markdown = accountAge(item.Author.ID, item.At), markdownSource(c.Format, f.Text)
+	item.AuthorAge = accountAge(item.Author.ID, item.At)
+	item.Markdown = markdownSource(c.Format, f.Text)
 	f.Text = markdown.ForRules(c.Format, f.Text)
 	item.SetPublicFields(f)
 	return item
@@ -38,6 +41,7 @@ func omitQuotes(item *domain.Item, c *domain.Comment, quotes domain.QuoteSet) {
 	}
 }
 
+// markdownSource returns text if it is Markdown, and otherwise "".
 func markdownSource(f domain.TextFormat, text string) string {
 	if f != domain.Markdown {
 		return ""
@@ -45,13 +49,13 @@ func markdownSource(f domain.TextFormat, text string) string {
 	return text
 }
 
-// accountAge is how long the author's account existed at a time, in milliseconds: an account's ID carries when it was made.
-// Imported items may be older than their author's account; then it is 0.
+// accountAge returns the age of an account at a time, in milliseconds. An account's ID contains its creation time. The
+// result is 0 for an imported item that is older than the account.
 func accountAge(author domain.ID, at time.Time) int64 {
 	return max(at.Sub(author.Time()).Milliseconds(), 0)
 }
 
-// writtenAt is the time of an edited item's text. What an import has corrected keeps the time of the item.
+// writtenAt returns when an edited item's text was written. A correction by an import keeps the item's creation time.
 func writtenAt(c *domain.Content) time.Time {
 	if c.EditedAt.IsZero() {
 		return c.CreatedAt

@@ -22,6 +22,7 @@ type FinishedRequests struct {
 	Dropped uint64 `cbor:"2,keyasint,omitempty"`
 }
 
+// finishModelRequests removes requests from the queue, and applies one answer or failure to those that still matter.
 func (s *service) finishModelRequests(tx *shard.Tx, c *finishCommand) (out FinishedRequests, err error) {
 	s.stats.beginBatch(&tx.View)
 	for _, id := range c.Decisions {
@@ -42,11 +43,13 @@ func (s *service) finishModelRequests(tx *shard.Tx, c *finishCommand) (out Finis
 	return out, nil
 }
 
-// applyAnswer appends the decision that follows from an answer or a failure.
+// applyAnswer re-evaluates a revision with a model's answer, and records and announces the new decision. If the call
+// failed, the rules do not run again, and the request's failure policy applies.
 func (s *service) applyAnswer(tx *shard.Tx, p *pendingRequest, answer domain.ModelAnswer) (err error) {
 	old := &p.decision
 	item := &p.evidence.Item
-	answer.Trigger, answer.Refused = p.Trigger, answer.Refused && tx.Format() >= domain.Format7
+	answer.Trigger = p.Trigger
+	answer.Refused = answer.Refused && tx.Format() >= domain.Format7
 	answer.UncheckedImages = uint8(max(len(item.Images())-int(answer.CheckedImages), 0))
 	if earlier := item.ModelAnswer(); earlier != nil && earlier.Embedding != nil {
 		answer.Embedding = earlier.Embedding // learned models still read it
@@ -70,7 +73,9 @@ func (s *service) applyAnswer(tx *shard.Tx, p *pendingRequest, answer domain.Mod
 	}
 
 	d := concludeWithAnswer(tx.Format(), p, j.Outcomes, o, &answer)
-	d.Kind, d.Generation, d.Model = old.Kind, generation, withoutRationale(answer)
+	d.Kind = old.Kind
+	d.Generation = generation
+	d.Model = withoutRationale(answer)
 
 	switch {
 	case old.ReasonCode() == domain.ReasonModelWait: // the content was approved, and is held only for this answer
@@ -146,7 +151,8 @@ func announceAnswer(tx *shard.Tx, p *pendingRequest, d *domain.Decision) {
 func earlierOutcomes(p *pendingRequest) (j domain.Judgement) {
 	for i, o := range p.decision.Rules {
 		if o.Rule != domain.ModelRule {
-			j.Outcomes, j.Reads = append(j.Outcomes, o), append(j.Reads, readsOf(p.evidence.Reads, i))
+			j.Outcomes = append(j.Outcomes, o)
+			j.Reads = append(j.Reads, readsOf(p.evidence.Reads, i))
 		}
 	}
 	return j
@@ -197,12 +203,16 @@ func mergeOutcome(j *domain.Judgement, o *domain.RuleOutcome, reads []byte, with
 	changed := base >= 0 && without[base].Failure == "" && !sameVerdict(o, &without[base])
 	switch {
 	case earlier >= 0 && (changed || sameVerdict(o, &j.Outcomes[earlier])):
-		j.Outcomes[earlier], j.Reads[earlier] = *o, reads
+		j.Outcomes[earlier] = *o
+		j.Reads[earlier] = reads
 	case changed:
-		j.Outcomes, j.Reads = append(j.Outcomes, *o), append(j.Reads, reads)
+		j.Outcomes = append(j.Outcomes, *o)
+		j.Reads = append(j.Reads, reads)
 	}
 }
 
+// sameVerdict reports whether two outcomes agree in their action, score, labels and matches. It ignores messages and
+// costs.
 func sameVerdict(a, b *domain.RuleOutcome) bool {
 	return a.Abstain == b.Abstain && a.Action == b.Action && a.Score == b.Score && a.Review == b.Review &&
 		a.Failure == b.Failure && slices.Equal(a.Labels, b.Labels) && slices.Equal(a.Exempts, b.Exempts) &&
@@ -213,6 +223,7 @@ func sameVerdict(a, b *domain.RuleOutcome) bool {
 // threshold is as unsure as the rule was, so a moderator decides.
 const maxReleaseScore = domain.FullScore / 5
 
+// releases reports whether an answer is clean and certain enough to lift a hold, and covers all of the item's images.
 func releases(a *domain.ModelAnswer) bool {
 	return a.Verdict == domain.ModelClean && a.Score <= maxReleaseScore && a.UncheckedImages == 0
 }
@@ -234,11 +245,13 @@ func holdReason(a *domain.ModelAnswer) (domain.ReasonCode, string) {
 	return domain.ReasonModelFlag, holdMessages[domain.ReasonModelFlag]
 }
 
-// modelOutcome is everything that an answer does by itself. It never rejects.
+// modelOutcome converts a model's answer into an outcome like a rule's. Depending on the request's settings, it holds
+// the content, or exempts it from the rules that held it. It never rejects.
 func modelOutcome(r *ModelRequest, a *domain.ModelAnswer) domain.RuleOutcome {
 	o := domain.RuleOutcome{Rule: domain.ModelRule, Score: a.Score}
 	for _, label := range a.Labels {
-		o.Labels, o.LabelScores = append(o.Labels, label.Name), append(o.LabelScores, label.Score)
+		o.Labels = append(o.Labels, label.Name)
+		o.LabelScores = append(o.LabelScores, label.Score)
 	}
 
 	switch a.Verdict {
@@ -260,6 +273,8 @@ func modelOutcome(r *ModelRequest, a *domain.ModelAnswer) domain.RuleOutcome {
 	return o
 }
 
+// withoutRationale returns the copy of an answer that a decision stores. The rationale and the embedding reveal the
+// content, so only the evidence has them, which can be erased.
 func withoutRationale(a domain.ModelAnswer) *domain.ModelAnswer {
 	a.Rationale = ""
 	a.Embedding = nil

@@ -12,7 +12,8 @@ import (
 // A stateless check stores no content, so it cannot wait in a shard's queue. The shard only says that the local model
 // should see it, and the node that has the request applies the answer. External endpoints never get such a text.
 
-// modelCheck returns what the local model should do about a stateless check, or nil.
+// modelCheck returns the request to the local model for a stateless check, or nil if no route selects it. If a clean
+// answer would release the content, the request includes the verdict for that case.
 func (s *service) modelCheck(tx *shard.Tx, d *domain.Decision, item *domain.Item,
 	sanction *domain.Sanction) *domain.ModelCheck {
 	routes := s.modelRoutes(&tx.View)
@@ -56,7 +57,8 @@ func ApplyModelAnswer(v domain.Verdict, s *domain.ModelSettings, a *domain.Model
 		_, v.Reason = outcomeReason(domain.Format8, &o, "")
 	}
 	v.AddLabels(a.Labels)
-	v.ModelCheck, v.ModelResult = nil, a.Result()
+	v.ModelCheck = nil
+	v.ModelResult = a.Result()
 	return v
 }
 

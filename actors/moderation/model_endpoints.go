@@ -146,7 +146,9 @@ func saveModel(tx *shard.Tx, c *SaveModel) (domain.ModelEndpoint, error) {
 		return domain.ModelEndpoint{}, err
 	}
 
-	e.Version, e.ChangedAt, e.HasSecret = config.Version, tx.At(), len(e.SealedSecret) > 0
+	e.Version = config.Version
+	e.ChangedAt = tx.At()
+	e.HasSecret = len(e.SealedSecret) > 0
 	e.Status = domain.ModelStatus{} // it has a row of its own
 	tx.Put(modelEndpointKey(e.Name), &e)
 	e.Status = modelStatus(&tx.View, e.Name)
@@ -205,7 +207,9 @@ func reportModelUsage(tx *shard.Tx, c *usageCommand) (struct{}, error) {
 
 	s := modelStatus(&tx.View, c.Name)
 	u := &c.Usage
-	s.Queued, s.CircuitOpen, s.LastAnswer = u.Queued, u.CircuitOpen, cmp.Or(u.LastAnswer, s.LastAnswer)
+	s.Queued = u.Queued
+	s.CircuitOpen = u.CircuitOpen
+	s.LastAnswer = cmp.Or(u.LastAnswer, s.LastAnswer)
 	s.CallsToday = max(s.CallsToday+u.CallsToday, 0)
 	if u.LastError != "" {
 		s.LastError = u.LastError

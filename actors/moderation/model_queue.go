@@ -179,7 +179,8 @@ func queueHead(queue []ModelRequest) (head []ModelRequest) {
 	for i := 0; i < len(queue) && len(rounds[0]) < modelPollLimit; i++ {
 		account := queue[i].Account()
 		if n := seen[account]; n < modelPollLimit {
-			rounds[n], seen[account] = append(rounds[n], i), n+1
+			rounds[n] = append(rounds[n], i)
+			seen[account] = n + 1
 		}
 	}
 
@@ -243,7 +244,9 @@ func (s *service) modelInput(v *shard.View, q *byID) (domain.Item, error) {
 	item := &p.evidence.Item
 	input := domain.Item{Title: item.Title, Text: item.Text, Locale: item.Locale}
 	if images := item.Images(); len(images) > 0 {
-		input.Kind, input.Space, input.EnsureSignals().Images = item.Kind, item.Space, images
+		input.Kind = item.Kind
+		input.Space = item.Space
+		input.EnsureSignals().Images = images
 	}
 	if reports := cmp.Or(p.reports, item.EnsureSignals().Reports); reports > 0 {
 		input.EnsureSignals().Reports = reports

@@ -41,6 +41,7 @@ type cachedRoutes struct {
 	routes []modelRoute
 }
 
+// modelRoutes returns the shard's routes. It reads them once per batch.
 func (s *service) modelRoutes(v *shard.View) []modelRoute {
 	if s.routes.batch != v.Batch() {
 		var stored modelRoutes
@@ -145,8 +146,10 @@ func AllowsEstimate(trigger string) bool {
 // holds is never selected, and neither is held content with images that the model would not receive: no answer could
 // release it, so its ticket should not wait.
 func (r *modelRoute) trigger(d *domain.Decision, item *domain.Item) string {
-	if !r.Covers(d.Space) || r.seesNothing(item) || r.defersToRules(d) ||
-		(d.Status == domain.Held && (r.heldByScore(d) == nil || !r.seesImages(item))) {
+	if !r.Covers(d.Space) || r.seesNothing(item) || r.defersToRules(d) {
+		return ""
+	}
+	if d.Status == domain.Held && (r.heldByScore(d) == nil || !r.seesImages(item)) {
 		return ""
 	}
 
@@ -182,8 +185,10 @@ func (r *modelRoute) defersToRules(d *domain.Decision) bool {
 	})
 }
 
+// wantsReports reports whether n reports are enough to send content to the model.
 func (r *modelRoute) wantsReports(n int) bool { return r.MinReports > 0 && n >= r.MinReports }
 
+// inBand reports whether an outcome counts, and has a score in one of the ranges for which the model is consulted.
 func (r *modelRoute) inBand(o domain.RuleOutcome) bool {
 	if o.Abstain || o.Exempt || o.Failure != "" {
 		return false
@@ -208,6 +213,8 @@ func (r *modelRoute) heldByScore(d *domain.Decision) (rules []string) {
 	return rules
 }
 
+// request builds the request for a decision, without queuing it. sender is the account whose share of the queue it
+// uses.
 func (r *modelRoute) request(tx *shard.Tx, d *domain.Decision, trigger string, sender domain.ID) *ModelRequest {
 	request := &ModelRequest{Decision: d.ID, Endpoint: r.Name, Space: d.Space, Trigger: trigger, At: tx.Now(),
 		Told: d.Told, Hold: r.Hold, Embed: wantsEmbedding(d),

@@ -54,7 +54,8 @@ func (c Client) ReviewedSamples(ctx context.Context, s *domain.ModelSettings,
 		Spaces: domain.ModelSettings{DefaultSpace: s.DefaultSpace, Spaces: s.Spaces, AllSpaces: s.AllSpaces}}
 	var all []reviewedDecision
 	for i := range c.Shards() {
-		q.First, q.End = c.firstSlot(i), c.firstSlot(i+1)
+		q.First = c.firstSlot(i)
+		q.End = c.firstSlot(i + 1)
 		some, err := queryConcurrently[[]reviewedDecision](ctx, c, q.First, opReviewedDecisions, &q)
 		if err != nil {
 			return nil, domain.Wrap(op, err)

@@ -7,7 +7,8 @@ import (
 	"ticketing/domain"
 )
 
-// applyExemptions marks the outcomes from which another rule exempts the item.
+// applyExemptions marks the plugins' outcomes from which another rule exempts the item. Shadows without an active
+// version are compared with the strictest action of all rules, so it also updates that action.
 func applyExemptions(j *domain.Judgement) {
 	changed := false
 	for i := range j.Outcomes {
@@ -39,7 +40,7 @@ func applyExemptions(j *domain.Judgement) {
 	}
 }
 
-// ownerOf returns the space that a rule belongs to, by the name that decisions use.
+// ownerOf returns the space in a rule name of the form "space/plugin". It returns "" for one of the server's rules.
 func ownerOf(rule string) string { return rule[:max(strings.IndexByte(rule, '/'), 0)] }
 
 // nameIn returns the plugin name of an outcome, and whether the outcome is from a plugin in a space's own rule set.
@@ -57,7 +58,7 @@ func wantsReview(outcomes []domain.RuleOutcome) bool {
 	return false
 }
 
-// ruleMicros returns the wall time that the rules took for a decision.
+// ruleMicros returns the wall time that the rules took for a decision, in microseconds.
 func ruleMicros(d *domain.Decision) (micros int) {
 	for i := range d.Rules {
 		micros += int(d.Rules[i].Micros)
@@ -65,6 +66,7 @@ func ruleMicros(d *domain.Decision) (micros int) {
 	return micros
 }
 
+// readsOf returns what the rule with an outcome's index read from its state, or nil if nothing was recorded.
 func readsOf(reads [][]byte, outcome int) []byte {
 	if outcome < len(reads) {
 		return reads[outcome]

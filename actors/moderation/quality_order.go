@@ -97,7 +97,8 @@ func (s *service) openSamples(v *shard.View, q *qualityQuery) (p openSamplesPart
 	}
 
 	s.scanTrials(v, q.Query.Space, q.Slot, func(t *storedTrial) { p.Trials = append(p.Trials, *t) })
-	p.Open, p.Candidates = len(open), draw(p.Candidates, reviewer, p.Trials)
+	p.Open = len(open)
+	p.Candidates = draw(p.Candidates, reviewer, p.Trials)
 	for i := range p.Candidates {
 		p.Candidates[i].Sample = open[p.Candidates[i].Sample.ID].load(v)
 	}

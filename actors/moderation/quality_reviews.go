@@ -116,7 +116,8 @@ func (s *service) countQuality(v *shard.View, q *qualityQuery) (c domain.Quality
 			key := fmt.Sprint(x.Judgments)
 			i, ok := groups[key]
 			if !ok {
-				i, groups[key] = len(c.Groups), len(c.Groups)
+				i = len(c.Groups)
+				groups[key] = len(c.Groups)
 				c.Groups = append(c.Groups, domain.QualityGroup{Judgments: x.Judgments})
 			}
 			c.Groups[i].Count++
@@ -158,7 +159,9 @@ func (c Client) CountQuality(ctx context.Context, space string,
 		if err != nil {
 			return out, domain.Wrap("moderation.CountQuality", err)
 		}
-		out.Groups, out.Open, out.Full = append(out.Groups, part.Groups...), out.Open+part.Open, out.Full || part.Full
+		out.Groups = append(out.Groups, part.Groups...)
+		out.Open += part.Open
+		out.Full = out.Full || part.Full
 	}
 	return out, nil
 }

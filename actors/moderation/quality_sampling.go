@@ -159,7 +159,11 @@ func (s *service) sampleHuman(tx *shard.Tx, d *domain.Decision) {
 
 // addSample stores a new sample for a decision's revision, unless the backlog is full. It reports whether it did.
 func (s *service) addSample(tx *shard.Tx, d *domain.Decision, x *storedSample) bool {
-	x.Space, x.Author, x.Subject, x.Rev, x.At = d.Space, d.Author, d.Subject, d.Rev, tx.Now()
+	x.Space = d.Space
+	x.Author = d.Author
+	x.Subject = d.Subject
+	x.Rev = d.Rev
+	x.At = tx.Now()
 	id := x.id()
 	key := sampleKey(x.Space, id)
 	backlog := backlogOf(tx, x)
@@ -240,7 +244,8 @@ func leaveBacklog(tx *shard.Tx, space string, id domain.ID) {
 	var rest []domain.ID
 	scanBacklogs(&tx.View, space, id.Slot(), func(k shard.Key, open []domain.ID) {
 		if i := slices.Index(open, id); i >= 0 {
-			key, rest = slices.Clone(k), slices.Delete(open, i, i+1)
+			key = slices.Clone(k)
+			rest = slices.Delete(open, i, i+1)
 		}
 	})
 	if len(rest) > 0 {

@@ -29,8 +29,9 @@ func (s *service) mayBeNewcomer(tx *shard.Tx, item *domain.Item, kind domain.Ite
 	return item.ByNewAccount() && !imported && s.raids != nil && tx.Format() >= domain.Format6
 }
 
-// checkRaid counts a revision that is about to be stored, and puts the counts into its signals. It runs before the
-// rules. kind is that of the decision, and parents has the text that external content replies to.
+// checkRaid submits a newcomer's revision to raid detection, and adds the numbers of authors with similar content to
+// its signals. For any author's edit, it first takes the earlier revisions out of their raids. kind is that of the
+// decision, and parents has the text that external content replies to.
 func (s *service) checkRaid(tx *shard.Tx, item *domain.Item, kind domain.ItemKind, parents ...string) raidCheck {
 	if item.RuleRevision() > 1 {
 		removeEarlierRevisionsFromRaids(tx, item)
@@ -94,8 +95,8 @@ func withQuotesMarked(item *domain.Item) *domain.Item {
 	return &marked
 }
 
-// apply holds a copy of a raid, and emits the fingerprint. It runs after every other change to the decision, so that
-// ReasonRaid means that nothing else keeps the revision from being published.
+// apply holds d if the revision is a copy of a raid and is not rejected. It emits the fingerprint of every revision
+// that was counted, held or not.
 func (r raidCheck) apply(tx *shard.Tx, d *domain.Decision) {
 	c := r.candidate
 	if c == nil {
@@ -115,6 +116,7 @@ func (r raidCheck) apply(tx *shard.Tx, d *domain.Decision) {
 	tx.Emit(c)
 }
 
+// holdForRaid marks d as part of a raid, and holds it if it was approved. An existing hold keeps its reason.
 func holdForRaid(tx *shard.Tx, d *domain.Decision, c *domain.RaidCopy) {
 	d.Raid = true
 	if d.Status == domain.Approved {

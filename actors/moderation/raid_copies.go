@@ -77,7 +77,8 @@ func (h *copyHistory) applyOutcome(tx *shard.Tx, e *domain.RaidChanged, c *domai
 		return false
 	}
 	if d, ok := decisionOf(tx, &t); ok {
-		d.Basis.Unseen, d.Basis.Detected = e.Unseen, d.Status == domain.Rejected
+		d.Basis.Unseen = e.Unseen
+		d.Basis.Detected = d.Status == domain.Rejected
 		recordHumanDecision(tx, d, text)
 	}
 	return true
@@ -97,7 +98,8 @@ func historyOf(tx *shard.Tx, c *domain.RaidCopy, ticket domain.ID) (h copyHistor
 		switch {
 		case d.Rev < c.Rev:
 		case d.Rev > c.Rev:
-			h.superseded, h.replaced = true, h.replaced || d.Status == domain.Approved
+			h.superseded = true
+			h.replaced = h.replaced || d.Status == domain.Approved
 		case !d.ByPerson():
 			h.automatic = *d
 			h.key = k
@@ -134,7 +136,8 @@ func (h *copyHistory) noteMatch(tx *shard.Tx, e *domain.RaidChanged) {
 // separate gives a copy that has left its raid a ticket of its own. A published copy stays published meanwhile.
 func (h *copyHistory) separate(tx *shard.Tx, text *domain.OutsideText) {
 	if d := h.automatic; !h.superseded && (d.Raid || d.Status == domain.Approved) {
-		d.Raid, d.Review = false, d.Status == domain.Approved
+		d.Raid = false
+		d.Review = d.Status == domain.Approved
 		h.replace(tx, d, text)
 	}
 }
@@ -144,7 +147,8 @@ func (h *copyHistory) release(tx *shard.Tx, text *domain.OutsideText) {
 	if d := h.automatic; d.Raid {
 		d.Raid = false
 		if d.ReasonCode() == domain.ReasonRaid {
-			d.Status, d.Review = domain.Approved, wantsReview(d.Rules)
+			d.Status = domain.Approved
+			d.Review = wantsReview(d.Rules)
 			d.ClearReason()
 		}
 		h.replace(tx, d, text)

@@ -42,7 +42,8 @@ func hold(format int, d *domain.Decision, code domain.ReasonCode, post domain.ID
 	d.SetReason(format, code, holdMessages[code])
 }
 
-// outcomeReason returns the reason for the deciding outcome. If the rule has no message, its name follows otherwise.
+// outcomeReason returns the reason that the author reads for the deciding outcome. If the rule has no message, the
+// reason is the prefix otherwise, followed by the rule's name.
 func outcomeReason(format int, o *domain.RuleOutcome, otherwise string) (domain.ReasonCode, string) {
 	switch {
 	case o.Failure != "":

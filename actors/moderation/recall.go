@@ -77,7 +77,10 @@ func startRecall(tx *shard.Tx, c *domain.StartRecall) (none domain.Recall, err e
 	if f.To.IsZero() {
 		f.To = tx.At().Add(time.Millisecond)
 	}
-	if err := cmp.Or(domain.NeedsFormat(tx.Format(), domain.Format6), f.Validate(), f.Authorize(c.By)); err != nil {
+	if err := cmp.Or(domain.NeedsFormat(tx.Format(), domain.Format6), f.Validate()); err != nil {
+		return none, err
+	}
+	if err := f.Authorize(c.By); err != nil {
 		return none, err
 	}
 
@@ -94,8 +97,12 @@ func startRecall(tx *shard.Tx, c *domain.StartRecall) (none domain.Recall, err e
 
 func undoRecall(tx *shard.Tx, c *domain.UndoRecall) (none domain.Recall, err error) {
 	stored, err := findRecall(&tx.View, &byID{c.ID})
+	if err != nil {
+		return none, err
+	}
+
 	r := &stored.Recall
-	if err = cmp.Or(err, r.Filter.Authorize(c.By)); err != nil {
+	if err := r.Filter.Authorize(c.By); err != nil {
 		return none, err
 	}
 	if !r.CanUndo() {
@@ -109,7 +116,10 @@ func undoRecall(tx *shard.Tx, c *domain.UndoRecall) (none domain.Recall, err err
 	if c.Spaces != nil && tx.Format() >= domain.Format8 {
 		stored.Undo.Spaces = *c.Spaces
 	}
-	r.State, r.Progress, r.UndoneBy, r.UndoneAt = domain.RecallUndoing, 0, c.By.ID, tx.At()
+	r.State = domain.RecallUndoing
+	r.Progress = 0
+	r.UndoneBy = c.By.ID
+	r.UndoneAt = tx.At()
 	putRecall(tx, &stored)
 	return *r, nil
 }
@@ -132,7 +142,9 @@ func advanceRecall(tx *shard.Tx, c *recallProgress) (struct{}, error) {
 		return struct{}{}, err
 	}
 
-	stored.Cursor, r.Progress, r.Counts = c.To, c.To.percent(), c.Counts
+	stored.Cursor = c.To
+	r.Progress = c.To.percent()
+	r.Counts = c.Counts
 	switch {
 	case c.To.Slot < domain.Slots:
 	case r.State == domain.RecallRunning:

@@ -122,7 +122,8 @@ type revisionState struct {
 }
 
 func (r *revisionState) add(k shard.Key, d *domain.Decision) {
-	r.rev, r.decisions = d.Rev, append(r.decisions, d.ID)
+	r.rev = d.Rev
+	r.decisions = append(r.decisions, d.ID)
 	if r.reviewed = d.ByPerson(); !r.reviewed {
 		r.automatic = *d
 	}

@@ -81,7 +81,8 @@ func (r *stoppedReader) summarize(sum *stoppedSummary, slot domain.Slot) (rows i
 		}
 		if sum.countRevision(e.Reviewed, e.Edited) {
 			if e.version != version {
-				version, counts = e.version, sum.candidate(e.version)
+				version = e.version
+				counts = sum.candidate(e.version)
 			}
 			countCandidate(counts, &e.stoppedRow)
 			if r.filter.Rule != "" {
@@ -139,7 +140,8 @@ func compareIDs(a, b domain.ID) int { return bytes.Compare(a[:], b[:]) }
 // each calls fn with the entries of a slot that match the filter, by version and then by time. If fn returns false, it
 // continues with the next version. It seeks past other versions and times instead of reading them.
 func (r *stoppedReader) each(at scanCursor, fn func(*stoppedEntry) bool) {
-	f, first := r.filter, domain.NewID(at.Slot, r.filter.From, 0)
+	f := r.filter
+	first := domain.NewID(at.Slot, r.filter.From, 0)
 	if !at.After.IsZero() {
 		first = successor(at.After)
 	}
@@ -155,7 +157,8 @@ func (r *stoppedReader) each(at scanCursor, fn func(*stoppedEntry) bool) {
 			version := k[:len(k)-stoppedSuffix]
 			copy(e.evidence[2:], k[len(version):])
 			if r.err = e.decode(val); r.err == nil && !bytes.Equal(version, current) {
-				current, e.version = slices.Clone(version), r.identify(version[3:], e.Decision)
+				current = slices.Clone(version)
+				e.version = r.identify(version[3:], e.Decision)
 			}
 			switch {
 			case r.err != nil:

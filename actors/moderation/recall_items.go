@@ -28,7 +28,7 @@ type recalledItems struct {
 	Samples []domain.RecallSample `cbor:"2,keyasint,omitempty"`
 }
 
-// firstSlot is the first slot of the shard that has a slot.
+// firstSlot returns the first slot of the shard that owns a slot.
 func (s *service) firstSlot(slot domain.Slot) domain.Slot {
 	return slotOf(slot.Shard(s.shards), s.shards)
 }
@@ -130,11 +130,13 @@ func keepStatefulVerdicts(now *domain.Judgement, old *domain.Decision, reads [][
 		switch {
 		case !o.Catches() || o.Failure != "":
 		case k < 0 && o.Digest.IsZero():
-			now.Outcomes, now.Reads = append(now.Outcomes, o), append(now.Reads, nil)
+			now.Outcomes = append(now.Outcomes, o)
+			now.Reads = append(now.Reads, nil)
 		case k < 0 || len(readsOf(reads, i)) == 0:
 		case o.Rule != recalled || (o.Digest == now.Outcomes[k].Digest && o.Config == now.Outcomes[k].Config):
 			o.Exempt = now.Outcomes[k].Exempt
-			now.Outcomes[k], now.Reads[k] = o, reads[i]
+			now.Outcomes[k] = o
+			now.Reads[k] = reads[i]
 		}
 	}
 }
@@ -193,7 +195,9 @@ func recallCounts(v *shard.View, q *recallRange) (sum domain.RecallCounts, err e
 }
 
 func addRecallCounts(sum *domain.RecallCounts, n domain.RecallCounts) {
-	sum.Published, sum.Queued, sum.Reverted = sum.Published+n.Published, sum.Queued+n.Queued, sum.Reverted+n.Reverted
+	sum.Published += n.Published
+	sum.Queued += n.Queued
+	sum.Reverted += n.Reverted
 	sum.Skipped += n.Skipped
 }
 

@@ -30,7 +30,8 @@ func (c Client) eachStoppedPage(ctx context.Context, q stoppedQuery, limit time.
 			return 0, err
 		}
 		page.Items = slices.DeleteFunc(page.Items, func(it stoppedItem) (repeat bool) {
-			repeat, seen[it.Decision] = seen[it.Decision], true
+			repeat = seen[it.Decision]
+			seen[it.Decision] = true
 			return repeat
 		})
 		if err := use(&page); err != nil {

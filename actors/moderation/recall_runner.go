@@ -24,7 +24,8 @@ func (c Client) StepRecallsWith(ctx context.Context, run func(domain.Job, func()
 		job := domain.Job{ID: "recall-" + r.Recall.ID.String(), Name: "Recall " + r.Recall.ID.String(),
 			Stage: fmt.Sprint(r.Recall.State, r.Cursor)}
 		if e := run(job, func() error { return c.stepRecall(ctx, r) }); !errors.Is(e, domain.ErrJobStopped) {
-			busy, err = true, errors.Join(err, e)
+			busy = true
+			err = errors.Join(err, e)
 		}
 	}
 	return busy, domain.Wrap("moderation.StepRecalls", err)

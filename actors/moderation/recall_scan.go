@@ -116,7 +116,9 @@ func (s *service) findStopped(v *shard.View, f *domain.RecallFilter, c *Case) (i
 		}
 	}
 
-	it.Decision, it.Status, it.Outcomes = last.ID, last.Status, matchingOutcomes(f, last.Rules)
+	it.Decision = last.ID
+	it.Status = last.Status
+	it.Outcomes = matchingOutcomes(f, last.Rules)
 	inRange := inTimeRange(f, last.ID) || last.Origin() == domain.OriginRecall // then the original is in range
 	return it, len(it.Outcomes) > 0 && inRange && !last.InTrial()
 }

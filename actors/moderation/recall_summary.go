@@ -43,7 +43,8 @@ func (s *stoppedSummary) candidate(o *domain.RuleOutcome) *domain.RecallCandidat
 		}
 		c = &domain.RecallCandidate{Rule: o.Rule, Version: o.Version, Digest: o.Digest, Config: o.Config,
 			Names: map[string]int{}}
-		s.byVersion[configurationOf(o)], s.Candidates = c, append(s.Candidates, c)
+		s.byVersion[configurationOf(o)] = c
+		s.Candidates = append(s.Candidates, c)
 	}
 	return c
 }
@@ -68,7 +69,8 @@ func addCandidate(c, more *domain.RecallCandidate) {
 	if more.Last.After(c.Last) {
 		c.Last = more.Last
 	}
-	c.Held, c.Rejected = c.Held+more.Held, c.Rejected+more.Rejected
+	c.Held += more.Held
+	c.Rejected += more.Rejected
 	for name, n := range more.Names {
 		c.Names[name] += n
 	}
@@ -88,7 +90,9 @@ func (s *stoppedSummary) add(page *stoppedPage) {
 	}
 
 	if more := page.Summary; more != nil {
-		s.Open, s.Reviewed, s.Edited = s.Open+more.Open, s.Reviewed+more.Reviewed, s.Edited+more.Edited
+		s.Open += more.Open
+		s.Reviewed += more.Reviewed
+		s.Edited += more.Edited
 		for _, c := range more.Candidates {
 			addCandidate(s.candidate(&domain.RuleOutcome{Rule: c.Rule, Version: c.Version, Digest: c.Digest,
 				Config: c.Config}), c)

@@ -31,7 +31,8 @@ func storedInput(v *shard.View, decision domain.ID) (e storedEvidence, ok bool) 
 	return e, true
 }
 
-// latestInput loads an automatic decision and its input, unless they were deleted or overtaken.
+// latestInput loads an automatic decision and its input. ok is false if they were erased, or if the item has a later
+// decision.
 func latestInput(v *shard.View, id domain.ID) (d domain.Decision, e storedEvidence, ok bool) {
 	if e, ok = storedInput(v, id); !ok {
 		return d, e, false
@@ -41,8 +42,8 @@ func latestInput(v *shard.View, id domain.ID) (d domain.Decision, e storedEviden
 	return d, e, v.Get(key, &d) && d.ID == id && !hasLaterDecision(v, d.Author, d.Subject, key)
 }
 
-// standingInput loads an automatic decision and its input. ok is false if the item was deleted, or if a newer decision
-// or revision exists, if a raid ticket decides about it, if it is from a trial, or if it must stay unpublished.
+// standingInput is [latestInput] for a decision that rules may revise. ok is also false if a raid ticket decides about
+// the revision, if it is from a trial, or if it must stay unpublished.
 func (s *service) standingInput(v *shard.View, id domain.ID) (d domain.Decision, e storedEvidence, ok bool) {
 	d, e, ok = latestInput(v, id)
 	return d, e, ok && !d.Raid && !d.InTrial() && !staysUnpublished(v, &d)
@@ -132,8 +133,8 @@ func markLate(tx *shard.Tx, d *domain.Decision) {
 	d.Told = tx.Now()
 }
 
-// emptyRuleState is an empty rule state that discards writes. Rules have already counted a revision that is re-evaluated, and
-// must not take it for a repeat of itself.
+// emptyRuleState is an empty rule state that discards writes. Rules have already counted a revision that is
+// re-evaluated, and must not take it for a repeat of itself.
 type emptyRuleState struct{}
 
 func (emptyRuleState) AddCounter(string, uint32, []byte, int64, time.Duration, time.Time) (int64, bool) {

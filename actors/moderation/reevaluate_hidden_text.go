@@ -25,7 +25,7 @@ const (
 
 // reevaluation records that a revision needs no further re-evaluation.
 type reevaluation struct {
-	Decision domain.ID `cbor:"1,keyasint,omitzero"` // that was appended; zero: none
+	Decision domain.ID `cbor:"1,keyasint,omitzero"` // the appended decision, if any
 }
 
 func reevaluatedKey(author, subject domain.ID, rev uint32) shard.Key {

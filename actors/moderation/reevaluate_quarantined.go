@@ -10,10 +10,11 @@ import (
 	"ticketing/runtime/system"
 )
 
-// maxQuarantineBatch is how many items one command judges again.
+// maxQuarantineBatch is how many revisions one command re-evaluates after a quarantine.
 const maxQuarantineBatch = 64
 
-// unasked is a revision that was not published only because rules were in quarantine. It is judged when they are not.
+// unasked marks a revision that is unpublished only because rules were quarantined and did not run. It is re-evaluated
+// when the quarantine of all those rules has ended.
 type unasked struct {
 	Rev   uint32   `cbor:"1,keyasint"`
 	Rules []string `cbor:"2,keyasint"`
@@ -31,7 +32,8 @@ func scheduleAfterQuarantine(tx *shard.Tx, d *domain.Decision) {
 	}
 }
 
-// blockingQuarantinedRules returns the rules in quarantine, if nothing else keeps the item from being published.
+// blockingQuarantinedRules returns the names of the quarantined rules in a hold or a rejection. It returns nil if
+// something else also keeps the revision from being published.
 func blockingQuarantinedRules(d *domain.Decision) (rules []string) {
 	if d.Status == domain.Approved || d.Raid {
 		return nil
@@ -56,12 +58,13 @@ func blockingQuarantinedRules(d *domain.Decision) (rules []string) {
 
 type judgeAgain struct {
 	domain.Meta `cbor:"1,keyasint"`
-	First       domain.Slot `cbor:"2,keyasint"` // of the shard
+	First       domain.Slot `cbor:"2,keyasint"` // the shard's first slot
 	End         domain.Slot `cbor:"3,keyasint"` // exclusive
-	Generation  uint64      `cbor:"4,keyasint"` // in which rules judge again
+	Generation  uint64      `cbor:"4,keyasint"` // the generation that ended the quarantine
 }
 
-// judgeAgain judges some of what waits for rules that are out of quarantine, and reports whether there is more.
+// judgeAgain re-evaluates up to maxQuarantineBatch revisions whose rules have left quarantine, and reports whether more
+// remain.
 func (s *service) judgeAgain(tx *shard.Tx, c *judgeAgain) (more bool, err error) {
 	judge, generation, err := s.currentRules(&tx.View)
 	if err != nil {
@@ -170,7 +173,7 @@ func (s *service) runSkippedRules(tx *shard.Tx, judge domain.Judge, old *domain.
 	return j
 }
 
-// rulesThatRan are the rules that were asked.
+// rulesThatRan maps each rule in a decision to true, unless it was skipped because of a quarantine.
 func rulesThatRan(d *domain.Decision) map[string]bool {
 	had := map[string]bool{}
 	for i := range d.Rules {
@@ -179,8 +182,8 @@ func rulesThatRan(d *domain.Decision) map[string]bool {
 	return had
 }
 
-// A catchUpState is the memory for rules that are asked late. The others have counted the item already: they find
-// nothing, and change nothing.
+// catchUpState is the rule state for a re-evaluation after a quarantine. Rules that were skipped get their real state.
+// The others have already counted the item, so they read an empty state, and their writes are discarded.
 type catchUpState struct {
 	ruleState
 	alreadyRan map[string]bool
@@ -208,8 +211,8 @@ func (m *catchUpState) SetValue(rule string, key, value []byte, ttl time.Duratio
 	return m.alreadyRan[rule] || m.ruleState.SetValue(rule, key, value, ttl, at)
 }
 
-// JudgeAgain has one shard judge what was held or rejected only because rules were in quarantine that judge again. It
-// is Unavailable while the shard does not have the generation in which they do.
+// JudgeAgain makes one shard re-evaluate the content that was held or rejected only because of a quarantine that has
+// ended. It returns Unavailable until the shard has the generation that ended the quarantine.
 func (c Client) JudgeAgain(ctx context.Context, index, shards int, generation uint64) error {
 	for more := true; more; {
 		var err error

@@ -43,7 +43,8 @@ func (c Client) Replay(ctx context.Context, id domain.ID) (domain.Replay, error)
 			again.Note = "The fuel differs because the author's account was deleted, including the name and the " +
 				"email domain that the rule could read."
 		}
-		out.Same, out.SameFuel = out.Same && again.Same, out.SameFuel && again.SameFuel
+		out.Same = out.Same && again.Same
+		out.SameFuel = out.SameFuel && again.SameFuel
 		out.Rules = append(out.Rules, again)
 	}
 	return out, nil
@@ -66,7 +67,7 @@ func (c Client) record(ctx context.Context, id domain.ID) (Record, error) {
 	return system.Query[Record](ctx, c.sys, Name, id.Slot(), opDecision, &byID{id})
 }
 
-// whyNotReplayable says why a decision cannot be replayed, "" if it can.
+// whyNotReplayable explains why a decision cannot be replayed. It returns "" if it can.
 func whyNotReplayable(r *Record) string {
 	switch {
 	case r.Decision.Origin() == domain.OriginBulk:
@@ -85,7 +86,8 @@ func whyNotReplayable(r *Record) string {
 	return ""
 }
 
-// replayOne recomputes one outcome. What is not there any more is said in its note; other errors are returned.
+// replayOne recomputes one outcome. A missing plugin or configuration is reported in the result's note, and other
+// errors are returned.
 func (c Client) replayOne(ctx context.Context, e *domain.Evidence, stored domain.RuleOutcome,
 	reads []byte) (domain.RuleReplay, error) {
 	switch stored.Rule {
@@ -104,7 +106,8 @@ func (c Client) replayOne(ctx context.Context, e *domain.Evidence, stored domain
 	case domain.OK:
 		return out, nil
 	case domain.NotFound:
-		out.Same, out.Note = false, err.Error()
+		out.Same = false
+		out.Note = err.Error()
 		if e := new(domain.Error); errors.As(err, &e) {
 			out.Note = e.Msg
 		}

@@ -19,7 +19,9 @@ func reportsKey(author, subject domain.ID) shard.Key {
 	return shard.KeyOf(tableReports, author, subject[:])
 }
 
-// handleReport handles one more report in a ticket: it counts against the author once per ticket, and the rules run again.
+// handleReport handles one more report in a ticket. Reports count against the author once per ticket. A published
+// revision that no moderator has reviewed is hidden if enough trusted members have reported it. With fewer reports, it
+// may go to a model, and the rules run again with the report count.
 func (s *service) handleReport(tx *shard.Tx, t *domain.Ticket) error {
 	if len(t.Reporters) <= 1 {
 		var c domain.Counts
@@ -64,12 +66,16 @@ func hideReported(tx *shard.Tx, t *domain.Ticket, published *domain.Decision, e 
 	d.Reports = uint32(len(t.Reporters))
 	d.Policy = t.Policy
 	d.Basis.Locale = e.Item.Locale
-	(&copyHistory{automatic: *published, key: keyOf(published)}).replace(tx, d, e.externalSummary())
+
+	history := copyHistory{automatic: *published, key: keyOf(published)}
+	history.replace(tx, d, e.externalSummary())
 }
 
+// storeReports stores the state of an item's report ticket, and flags the author as having been reported.
 func storeReports(tx *shard.Tx, t *domain.Ticket) {
 	open := t.State == domain.TicketOpen
 	tx.Put(reportsKey(t.Author, t.Subject), &storedReports{uint32(len(t.Reporters)), open, open && t.Notices > 0})
+
 	var author storedNames
 	tx.Get(namesKey(t.Author), &author)
 	if !author.Reported {
@@ -84,6 +90,7 @@ func trackReports(tx *shard.Tx, t *domain.Ticket) {
 	if t.Kind != domain.TicketReport || t.Subject.IsZero() || (len(t.Reporters) == 0 && t.Notices == 0) {
 		return
 	}
+
 	known := tx.Get(reportsKey(t.Author, t.Subject), &r)
 	open := t.State == domain.TicketOpen
 	if (known && r.Open != open) || (open && t.Notices > 0 && !r.Notice) {
@@ -149,7 +156,8 @@ func causedByReports(with, without *domain.Judgement) (caused domain.Judgement, 
 		} else if len(o.Matches) <= len(base.Matches) {
 			continue
 		}
-		caused.Outcomes, caused.Reads = append(caused.Outcomes, o), append(caused.Reads, readsOf(with.Reads, i))
+		caused.Outcomes = append(caused.Outcomes, o)
+		caused.Reads = append(caused.Reads, readsOf(with.Reads, i))
 	}
 	return caused, stricter
 }

@@ -10,10 +10,10 @@ import (
 	"ticketing/runtime/system"
 )
 
-// maxExpireBatch is how many texts one command takes away.
+// maxExpireBatch is how many expired revisions one command erases.
 const maxExpireBatch = 256
 
-// keptKey sorts the kept texts of a slot by space, and then by time.
+// keptKey returns a key of the retention index, which sorts a slot's external content by space and then by time.
 func keptKey(space string, decision domain.ID) shard.Key {
 	return shard.KeyAt(tableKept, decision.Slot(), []byte(space), []byte{0}, decision[:])
 }
@@ -28,7 +28,8 @@ type whichExpired struct {
 	At   time.Time   `cbor:"2,keyasint"`
 }
 
-// expired finds texts in a slot that are older than their space keeps them. Of each space it looks at one more.
+// expired returns the index keys of up to maxExpireBatch revisions in a slot whose retention period has ended. It skips
+// to the next space at the first revision that has not expired.
 func (s *service) expired(v *shard.View, q *whichExpired) (keys []shard.Key, err error) {
 	all := shard.KeyAt(tableKept, q.Slot)
 	for next := all; next != nil; {
@@ -71,7 +72,7 @@ func (s *service) expire(tx *shard.Tx, c *expire) (struct{}, error) {
 	return struct{}{}, nil
 }
 
-// Expire takes away the texts of other systems that are older at a time than their spaces keep them.
+// Expire erases the external content whose retention period has ended by the given time.
 func (c Client) Expire(ctx context.Context, at time.Time) error {
 	for slot := domain.Slot(0); slot < domain.Slots; {
 		keys, err := queryConcurrently[[]shard.Key](ctx, c, slot, opExpired, &whichExpired{slot, at})

@@ -35,28 +35,31 @@ func storedSubject(v *shard.View, author, item domain.ID) domain.ID {
 
 // revisions summarizes the stored revisions of an external item.
 type revisions struct {
-	hasZero bool
-	next    uint32 // the first revision after the one that was sent; without one, not above it
-	has     bool   // the revision that was sent
+	hasZero bool   // revision 0 is stored
+	next    uint32 // the first stored revision after the one that was sent; at most that one if there is none
+	has     bool   // the revision that was sent is stored
 }
 
-// storedRevisions reads keys only, and stops at the first one after the revision that was sent.
+// storedRevisions summarizes the stored revisions of an external item. It reads only keys, and stops at the first one
+// after the revision that was sent.
 func storedRevisions(tx *shard.Tx, item *domain.Item) (r revisions) {
 	prefix := shard.KeyOf(tableDecision, item.Author.ID, item.ID[:])
 	from := decisionKey(item.Author.ID, item.ID, 0, 0)
 	if item.Rev > 1 { // skip the revisions in between
-		r.hasZero, from = tx.Has(from), firstDecisionKey(item)
+		r.hasZero = tx.Has(from)
+		from = firstDecisionKey(item)
 	}
 	tx.ScanFrom(prefix, from, func(k shard.Key, _ func(any)) bool {
 		r.next = binary.BigEndian.Uint32(k[len(prefix):])
-		r.has, r.hasZero = r.has || r.next == item.Rev, r.hasZero || r.next == 0
+		r.has = r.has || r.next == item.Rev
+		r.hasZero = r.hasZero || r.next == 0
 		return r.next <= item.Rev
 	})
 	return r
 }
 
-// verdictIfStored returns the response to a revision that is already stored: its current decision if the content is the same,
-// and otherwise a conflict.
+// verdictIfStored returns the response to a revision that is already stored: its current decision if the content is the
+// same, and otherwise a conflict.
 func (r revisions) verdictIfStored(tx *shard.Tx, item *domain.Item) (v domain.Verdict, ok bool) {
 	rev := item.Rev
 	legacyZero := !r.has && rev == 0 && r.next == 1 // release 916abab stored revision 0 as revision 1
@@ -81,6 +84,7 @@ func (r revisions) verdictIfStored(tx *shard.Tx, item *domain.Item) (v domain.Ve
 	return v, true
 }
 
+// conflict returns the verdict for a revision that was sent before and cannot be confirmed to have the same content.
 func conflict(reason string) domain.Verdict {
 	return domain.Verdict{Action: domain.ActionHold, Reason: reason, Conflict: true}
 }

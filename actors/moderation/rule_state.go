@@ -9,12 +9,12 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// ruleState is what the rules remember in one slot, as one command sees it: what they write commits with the decision.
+// ruleState gives rules access to their counters and values in one slot. Their writes commit with the decision.
 type ruleState struct {
 	tx            *shard.Tx
 	slot          domain.Slot
-	space         string         // of the item: a rule has another memory in each
-	pendingSweeps []pendingSweep // rules whose rows are to be looked at when the item is judged
+	space         string         // the item's space; a rule has separate state in each
+	pendingSweeps []pendingSweep // run after the item has been evaluated
 }
 
 var _ domain.RuleState = (*ruleState)(nil)
@@ -22,7 +22,7 @@ var _ domain.RuleState = (*ruleState)(nil)
 // storedValue is a rule's value under a key.
 type storedValue struct {
 	Value []byte    `cbor:"1,keyasint"`
-	Until time.Time `cbor:"2,keyasint,omitzero"` // zero: for good
+	Until time.Time `cbor:"2,keyasint,omitzero"` // zero if the value never expires
 }
 
 func counterPrefix(slot domain.Slot, rule string) shard.Key {
@@ -95,13 +95,12 @@ func (m *ruleState) Mark() int { return m.tx.Mark() }
 // Rewind implements domain.RuleState.
 func (m *ruleState) Rewind(mark int) { m.tx.Rewind(mark) }
 
-// used is how much a rule has stored in one slot. The count is made anew with every pass over the rule's
-// rows, so it needs no rows to have been counted before: those that a program of the first format wrote
-// come in with the first pass.
+// used tracks how much a rule has stored in one slot. Every cleanup pass over the rule's rows recomputes it, so the
+// first pass also picks up the rows that format 1 wrote without counting.
 type used struct {
 	Bytes int    `cbor:"1,keyasint"`
-	Fresh int    `cbor:"2,keyasint,omitempty"` // rows that came since some were looked at
-	After []byte `cbor:"3,keyasint,omitempty"` // the last key of the present pass; none: it has not begun
+	Fresh int    `cbor:"2,keyasint,omitempty"` // rows added since the last sweep
+	After []byte `cbor:"3,keyasint,omitempty"` // the last key that the current pass has examined, if any
 	Seen  int    `cbor:"4,keyasint,omitempty"` // bytes of the rows up to After
 }
 
@@ -109,12 +108,13 @@ func usedKey(slot domain.Slot, rule string) shard.Key {
 	return shard.KeyAt(tableUsed, slot, []byte(rule))
 }
 
-// A usageDelta is what becomes of a rule's rows and bytes by writing one key.
+// usageDelta is the change in a rule's rows and bytes that one write causes.
 type usageDelta struct{ rows, bytes int }
 
-// chargeUsage counts a change of a key, and reports whether the rule may make it.
+// chargeUsage adds a write to the rule's usage, and schedules a sweep when one is due. It reports false if the write
+// would exceed the rule's quota.
 func (m *ruleState) chargeUsage(rule string, k shard.Key, c usageDelta) bool {
-	if m.tx.Format() < domain.PlatformFormat { // an older program would write without counting
+	if m.tx.Format() < domain.PlatformFormat { // an older release would write without counting
 		return true
 	}
 

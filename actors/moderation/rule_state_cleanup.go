@@ -8,26 +8,26 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// What has ended is removed by those who write: for every sweepAfter new rows of a rule sweepRows are looked at, in the
-// order of their keys and round and round. So no command looks at many, a pass is over before the rows have grown by
-// much more than a quarter, and a rule that writes nothing new costs nothing. A rule whose memory is full has some
-// looked at for each item that finds it so.
+// Writes pay for the cleanup of expired rule state. For every sweepAfter rows that a rule adds, a sweep examines its
+// next sweepRows rows in key order, and starts over at the end. No command examines many rows, a pass ends before the
+// state has grown by much more than a quarter, and a rule that adds nothing costs nothing. A rule whose state is full
+// is swept after every item for which a write was refused.
 const (
 	sweepAfter = 32
 	sweepRows  = 128
-	// sweepGrace is how long after its end a row is removed at the earliest, unless the memory is full: events of other
-	// producers may be behind by as much, and their times lie before the end.
+	// sweepGrace is how long an expired row is kept, unless the rule's state is full. Events from other producers may lag
+	// by that much, and the row is still valid at their times.
 	sweepGrace = time.Hour
 )
 
-// pendingSweep is a rule whose rows are to be looked at.
+// pendingSweep names a rule whose state is due for a sweep.
 type pendingSweep struct {
 	rule string
-	full bool // it could not write
+	full bool // a write exceeded the rule's quota
 }
 
-// scheduleSweep remembers a rule for sweep. It outlasts Rewind: a rule that fails because its memory is
-// full must not keep it so.
+// scheduleSweep adds a rule to the next sweep. Rewind does not undo this, or a rule that fails because its state is
+// full would never be swept.
 func (m *ruleState) scheduleSweep(d pendingSweep) {
 	for i := range m.pendingSweeps {
 		if m.pendingSweeps[i].rule == d.rule {
@@ -38,7 +38,7 @@ func (m *ruleState) scheduleSweep(d pendingSweep) {
 	m.pendingSweeps = append(m.pendingSweeps, d)
 }
 
-// sweep looks at some rows of the rules that are due, and removes those that have ended.
+// sweep deletes some expired rows of each rule for which a sweep is scheduled.
 func (m *ruleState) sweep(at time.Time) {
 	for _, d := range m.pendingSweeps {
 		if !d.full {
@@ -49,7 +49,8 @@ func (m *ruleState) sweep(at time.Time) {
 	}
 }
 
-// sweepRule goes on with the pass over a rule's rows. What had ended by the time at is removed.
+// sweepRule continues the pass over a rule's state for up to sweepRows rows, and deletes those that had expired by the
+// time at. The end of a pass replaces the rule's usage with the bytes that the pass has seen.
 func (m *ruleState) sweepRule(rule string, at time.Time) {
 	var u used
 	m.tx.Get(usedKey(m.slot, rule), &u)
@@ -57,7 +58,7 @@ func (m *ruleState) sweepRule(rule string, at time.Time) {
 	p.scanTable(m.tx, counterPrefix(m.slot, rule), func(k shard.Key, decode func(any)) (int, bool) {
 		var n domain.WindowCounter
 		decode(&n)
-		return domain.CounterSize(k[4:]), n.Ended(at) // behind the number of the counter
+		return domain.CounterSize(k[4:]), n.Ended(at) // the key follows a 4-byte namespace
 	})
 	p.scanTable(m.tx, valuePrefix(m.slot, rule), func(k shard.Key, decode func(any)) (int, bool) {
 		var v storedValue
@@ -80,17 +81,18 @@ func (m *ruleState) sweepRule(rule string, at time.Time) {
 	m.tx.Put(usedKey(m.slot, rule), &u)
 }
 
-// A sweepStep is one command's part of going over a rule's rows.
+// sweepStep is one command's part of a pass over a rule's rows.
 type sweepStep struct {
 	used    *used
-	left    int // rows to look at
+	left    int // rows that this step may still examine
 	more    bool
 	expired []shard.Key
 }
 
-// scanTable looks at the rows of a table that follow. of tells a row's size and whether it has ended; it gets
-// the key without the prefix.
-func (p *sweepStep) scanTable(tx *shard.Tx, prefix shard.Key, of func(k shard.Key, decode func(any)) (size int, ended bool)) {
+// scanTable continues the pass in the rows under a prefix. inspect receives each key without the prefix, and returns
+// the row's size and whether it has expired.
+func (p *sweepStep) scanTable(tx *shard.Tx, prefix shard.Key,
+	inspect func(k shard.Key, decode func(any)) (size int, expired bool)) {
 	from := prefix
 	if after := shard.Key(p.used.After); len(after) > 0 {
 		switch {
@@ -108,12 +110,14 @@ func (p *sweepStep) scanTable(tx *shard.Tx, prefix shard.Key, of func(k shard.Ke
 		if bytes.Equal(k, p.used.After) {
 			return true
 		}
-		if p.more = p.left == 0; p.more {
+		if p.left == 0 {
+			p.more = true
 			return false
 		}
+
 		p.left--
-		size, ended := of(k[len(prefix):], decode)
-		if ended {
+		size, expired := inspect(k[len(prefix):], decode)
+		if expired {
 			p.expired = append(p.expired, k)
 			p.used.Bytes = max(p.used.Bytes-size, 0)
 		} else {

@@ -14,20 +14,20 @@ import (
 // Bounds of the statistics.
 const (
 	flushEvery  = time.Second
-	maxRows     = 32  // versions and roles of one rule in one shard; the one that was counted longest ago goes first
-	maxCauses   = 32  // of failures
-	maxSamples  = 50  // disagreements
+	maxRows     = 32  // per rule and shard, one for each version and role
+	maxCauses   = 32  // distinct causes of failures per row
+	maxSamples  = 50  // disagreements of a shadow per row
 	sampleBytes = 200 // of a sample's text
 )
 
-// Roles in which a version answers.
+// Roles in which a plugin version runs.
 const (
 	roleActive = string(domain.VersionActive)
 	roleCanary = string(domain.VersionCanary)
 	roleShadow = string(domain.VersionShadow)
 )
 
-// statsID names a row of the statistics.
+// statsID identifies a row of the statistics.
 type statsID struct {
 	rule   string
 	digest domain.Digest
@@ -37,27 +37,31 @@ type statsID struct {
 // storedStats is a row of the statistics.
 type storedStats struct {
 	Stats domain.VersionStats `cbor:"1,keyasint"`
-	Last  time.Time           `cbor:"2,keyasint"` // when it was last counted
+	Last  time.Time           `cbor:"2,keyasint"` // when the row was last updated
 }
 
-// A ruleStats is a shard's statistics between two flushes. Counting writes nothing; about once a second the sums go into
-// the state with a decision. What was counted in an entry that did not commit is forgotten, as the decisions in it are:
-// whether it did is seen by its last decision, or by the row that it flushed on request. A leader that crashes takes
-// what it has not flushed with it; one that is about to hand over or to stop is asked to flush, and from then on does
-// so with each decision: whatever it still decides is counted where it is decided.
+// ruleStats accumulates a shard's rule statistics in memory. About once a second, the sums are flushed to the state
+// along with a decision.
+//
+// Counts from a batch that did not commit are discarded, like its decisions. A batch has committed if its last
+// decision, or a row that it flushed, is in the state.
+//
+// A leader that crashes loses its unflushed counts. Before a leadership transfer or a shutdown, the leader is asked to
+// flush, and then flushes with every decision, so that nothing is lost.
 type ruleStats struct {
 	shards      int
-	committed   map[statsID]*domain.VersionStats // counted in committed entries, and not flushed
-	pending     map[statsID]*domain.VersionStats // counted in the entry in hand, since the flush in it if there was one
-	batch       uint64                           // the entry in hand
-	lastKey     shard.Key                        // of the last decision in it
-	flushed     bool                             // it holds kept
-	proof       flushProof                       // of an entry in hand that may have no decision in it
-	flushedAt   time.Time                        // of the last flush
-	handoverEnd time.Time                        // when it need not flush with each decision any more
+	committed   map[statsID]*domain.VersionStats // unflushed counts of committed batches
+	pending     map[statsID]*domain.VersionStats // unflushed counts of the current batch
+	batch       uint64                           // the serial number of the current batch
+	lastKey     shard.Key                        // the key of the batch's last decision
+	flushed     bool                             // the batch has flushed the committed counts
+	proof       flushProof                       // for a batch that may have no decision
+	flushedAt   time.Time
+	handoverEnd time.Time // until then, every decision flushes
 }
 
-// A flushProof is a row that was flushed, and how much it has judged since: less, if that did not commit.
+// flushProof is a flushed row and the number of evaluations that was written to it. If the stored number is lower, the
+// flush did not commit.
 type flushProof struct {
 	row    shard.Key
 	judged uint64
@@ -69,11 +73,16 @@ func (p *flushProof) committed(v *shard.View) bool {
 }
 
 func newRuleStats(shards int) ruleStats {
-	return ruleStats{shards: shards, committed: map[statsID]*domain.VersionStats{}, pending: map[statsID]*domain.VersionStats{}}
+	return ruleStats{
+		shards:    shards,
+		committed: map[statsID]*domain.VersionStats{},
+		pending:   map[statsID]*domain.VersionStats{},
+	}
 }
 
-// beginBatch notices that there is another entry in hand, and finds out what became of the one before. It comes before
-// anything else is done in an entry.
+// beginBatch keeps the previous batch's counts if that batch committed, and otherwise discards them. It finds out by
+// reading the state, so a handler must call it before it writes a decision, counts or statistics. Further calls in the
+// same batch do nothing.
 func (t *ruleStats) beginBatch(v *shard.View) {
 	if v.Batch() == t.batch {
 		return
@@ -94,7 +103,8 @@ func (t *ruleStats) beginBatch(v *shard.View) {
 	t.proof = flushProof{}
 }
 
-// count counts a judgement, whose decision is stored under key.
+// count adds a judgement to the statistics, and flushes them if that is due. key is a row that the caller has written,
+// usually the decision. Its presence later shows that the batch committed.
 func (t *ruleStats) count(tx *shard.Tx, key shard.Key, item *domain.Item, j *domain.Judgement) {
 	for _, outcomes := range [...][]domain.RuleOutcome{j.Outcomes, j.Failed} {
 		for i := range outcomes {
@@ -127,6 +137,7 @@ func (t *ruleStats) count(tx *shard.Tx, key shard.Key, item *domain.Item, j *dom
 	}
 }
 
+// statsRow returns the entry of m for id, and creates it if necessary.
 func statsRow(m map[statsID]*domain.VersionStats, id statsID) *domain.VersionStats {
 	s := m[id]
 	if s == nil {
@@ -141,7 +152,9 @@ func countOutcome(s *domain.VersionStats, o *domain.RuleOutcome, at time.Time) {
 	if s.Since.IsZero() {
 		s.Since = at
 	}
-	s.Fuel, s.Micros, s.MaxFuel = s.Fuel+o.Fuel, s.Micros+uint64(o.Micros), max(s.MaxFuel, o.Fuel)
+	s.Fuel += o.Fuel
+	s.Micros += uint64(o.Micros)
+	s.MaxFuel = max(s.MaxFuel, o.Fuel)
 	switch {
 	case o.Failure != "":
 		s.Failed++
@@ -155,10 +168,10 @@ func countOutcome(s *domain.VersionStats, o *domain.RuleOutcome, at time.Time) {
 	}
 }
 
-// otherCauses counts failures of causes that are too many to tell apart.
+// otherCauses is the cause under which failures are counted once a row has too many distinct causes.
 const otherCauses = "other"
 
-// countFailures counts failures of a cause.
+// countFailures adds n failures with a cause.
 func countFailures(s *domain.VersionStats, cause string, n uint64) {
 	if s.Failures == nil {
 		s.Failures = map[string]uint64{}
@@ -173,8 +186,8 @@ func countFailures(s *domain.VersionStats, cause string, n uint64) {
 	s.Failures[cause] += n
 }
 
-// comparedOutcome returns the outcome that a shadow is compared with: its rule's, or, if nothing of its rule judges, the one that
-// decided. It is empty if there is none.
+// comparedOutcome returns the outcome that a shadow is compared with: that of its rule's active version, or the
+// deciding one if the rule has no active version. It returns an empty outcome if there is none.
 func comparedOutcome(outcomes []domain.RuleOutcome, s *domain.ShadowOutcome) *domain.RuleOutcome {
 	i := slices.IndexFunc(outcomes, func(o domain.RuleOutcome) bool {
 		return o.Rule == s.Rule || (s.Alone && o.Action == s.Actual)
@@ -185,8 +198,8 @@ func comparedOutcome(outcomes []domain.RuleOutcome, s *domain.ShadowOutcome) *do
 	return &domain.RuleOutcome{}
 }
 
-// countShadow compares a shadow's answer with the rule's own, or with what all rules came to, if nothing of its rule
-// judges. A shadow that failed has not answered.
+// countShadow counts a shadow's action against the actual one, and keeps a sample if they differ. It ignores a shadow
+// that failed.
 func countShadow(s *domain.VersionStats, o *domain.ShadowOutcome, actual *domain.RuleOutcome,
 	item *domain.Item) {
 	would := o.Would()
@@ -202,7 +215,7 @@ func countShadow(s *domain.VersionStats, o *domain.ShadowOutcome, actual *domain
 		ActualWhy: sampleReason(actual), ShadowWhy: sampleReason(&o.RuleOutcome)})
 }
 
-// sampleReason is what a rule gave as its reason, up to sampleBytes.
+// sampleReason returns a rule's failure, message or labels, truncated to sampleBytes.
 func sampleReason(o *domain.RuleOutcome) string {
 	text := o.Detail
 	switch {
@@ -214,7 +227,7 @@ func sampleReason(o *domain.RuleOutcome) string {
 	return (&domain.Item{Text: text}).Excerpt(sampleBytes)
 }
 
-// appendSamples appends samples and keeps the last ones.
+// appendSamples appends samples, and keeps only the last maxSamples.
 func appendSamples(have []domain.StatsSample, more ...domain.StatsSample) []domain.StatsSample {
 	have = append(have, more...)
 	if n := len(have) - maxSamples; n > 0 {
@@ -223,13 +236,17 @@ func appendSamples(have []domain.StatsSample, more ...domain.StatsSample) []doma
 	return have
 }
 
-// mergeStats adds what was counted later.
+// mergeStats adds the later counts in more to s.
 func mergeStats(s, more *domain.VersionStats) {
 	if s.Since.IsZero() || (!more.Since.IsZero() && more.Since.Before(s.Since)) {
 		s.Since = more.Since
 	}
-	s.Judged, s.Abstain, s.Failed = s.Judged+more.Judged, s.Abstain+more.Abstain, s.Failed+more.Failed
-	s.Fuel, s.Micros, s.MaxFuel = s.Fuel+more.Fuel, s.Micros+more.Micros, max(s.MaxFuel, more.MaxFuel)
+	s.Judged += more.Judged
+	s.Abstain += more.Abstain
+	s.Failed += more.Failed
+	s.Fuel += more.Fuel
+	s.Micros += more.Micros
+	s.MaxFuel = max(s.MaxFuel, more.MaxFuel)
 	for i := range s.Actions {
 		s.Actions[i] += more.Actions[i]
 	}
@@ -247,7 +264,7 @@ func mergeStats(s, more *domain.VersionStats) {
 	s.Samples = appendSamples(s.Samples, more.Samples...)
 }
 
-// firstSlot is the slot in which a shard keeps its statistics: its first.
+// firstSlot returns the first slot of the shard that owns a slot. The shard stores its statistics there.
 func (t *ruleStats) firstSlot(of domain.Slot) domain.Slot {
 	return slotOf(of.Shard(t.shards), t.shards)
 }
@@ -256,7 +273,7 @@ func statsKey(slot domain.Slot, id statsID) shard.Key {
 	return shard.KeyAt(tableStats, slot, []byte(id.rule), []byte{0}, id.digest[:], []byte(id.role))
 }
 
-// flush adds what was counted to what is stored.
+// flush adds the counts in memory to the stored rows. of is any slot of the shard.
 func (t *ruleStats) flush(tx *shard.Tx, of domain.Slot) {
 	sums := t.pending
 	if !t.flushed {
@@ -273,7 +290,7 @@ func (t *ruleStats) flush(tx *shard.Tx, of domain.Slot) {
 		mergeStats(&s.Stats, more)
 		s.Last = tx.Now()
 		tx.Put(key, &s)
-		if t.proof.row == nil || id.role == roleActive { // a candidate's row may be forgotten in the same entry
+		if t.proof.row == nil || id.role == roleActive { // a candidate's row may be deleted in the same batch
 			t.proof = flushProof{key, s.Stats.Judged}
 		}
 	}
@@ -282,8 +299,8 @@ func (t *ruleStats) flush(tx *shard.Tx, of domain.Slot) {
 	t.pending = map[statsID]*domain.VersionStats{}
 }
 
-// resetNewCandidates forgets what was counted of the candidates that are new in a rule set: an earlier time of the same version,
-// maybe with another configuration, says nothing of them.
+// resetNewCandidates deletes the statistics of the canaries and shadows that are new in a rule set. An earlier run of
+// the same version may have had another configuration.
 func (t *ruleStats) resetNewCandidates(tx *shard.Tx, index int, before, next *domain.RuleSet) {
 	for i := range next.Rules {
 		r := &next.Rules[i]
@@ -300,8 +317,8 @@ func (t *ruleStats) resetNewCandidates(tx *shard.Tx, index int, before, next *do
 	}
 }
 
-// deleteRow deletes a row, which may be in other slots than the shard's first, see read. What is not stored of it is gone
-// even if the entry does not commit: the next one that does forgets it as well.
+// deleteRow deletes a row from memory and from every slot of the shard (see [ruleStats.read]). The counts in memory are
+// lost even if the batch does not commit, which is harmless because the retry would delete them too.
 func (t *ruleStats) deleteRow(tx *shard.Tx, index int, id statsID) {
 	delete(t.committed, id)
 	delete(t.pending, id)
@@ -312,19 +329,20 @@ func (t *ruleStats) deleteRow(tx *shard.Tx, index int, id statsID) {
 	}
 }
 
-// handoverPeriod is for how long after a flush on request every decision flushes: longer than a stop or a transfer takes.
+// handoverPeriod is how long every decision flushes after a requested flush. It is longer than a shutdown or a
+// leadership transfer takes.
 const handoverPeriod = 30 * time.Second
 
 // handingOver reports whether the leader is about to transfer its leadership or to stop.
 func (t *ruleStats) handingOver(now time.Time) bool { return now.Before(t.handoverEnd) }
 
-// flushStats asks one shard, which is about to have another leader, to store what it has counted.
+// flushStats asks a shard to store its statistics before its leader changes.
 type flushStats struct {
 	domain.Meta `cbor:"1,keyasint"`
-	First       domain.Slot `cbor:"2,keyasint"` // of the shard
+	First       domain.Slot `cbor:"2,keyasint"` // the shard's first slot
 }
 
-// flushAll flushes, if there is anything, and has every decision do so for a while.
+// flushAll flushes any counts in memory, and makes every decision flush for the next handoverPeriod.
 func (t *ruleStats) flushAll(tx *shard.Tx, c *flushStats) (struct{}, error) {
 	t.beginBatch(&tx.View)
 	t.handoverEnd = tx.Now().Add(handoverPeriod)
@@ -336,7 +354,7 @@ func (t *ruleStats) flushAll(tx *shard.Tx, c *flushStats) (struct{}, error) {
 	return struct{}{}, nil
 }
 
-// unflushed is everything that was counted and is not stored.
+// unflushed returns the sum of the committed and the pending counts.
 func (t *ruleStats) unflushed() map[statsID]*domain.VersionStats {
 	all := map[statsID]*domain.VersionStats{}
 	for _, part := range []map[statsID]*domain.VersionStats{t.committed, t.pending} {
@@ -347,7 +365,7 @@ func (t *ruleStats) unflushed() map[statsID]*domain.VersionStats {
 	return all
 }
 
-// evictOldestStats deletes the row of a rule that was counted longest ago, if there are as many as there may be.
+// evictOldestStats deletes a rule's least recently updated row, if the rule has maxRows rows.
 func evictOldestStats(tx *shard.Tx, home domain.Slot, rule string) {
 	var oldest shard.Key
 	var when time.Time

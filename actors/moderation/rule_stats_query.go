@@ -11,15 +11,15 @@ import (
 	"ticketing/runtime/system"
 )
 
-// whichStats asks one shard, whose slots it names, for a rule's statistics.
+// whichStats requests a rule's statistics from the shard with a range of slots.
 type whichStats struct {
 	Rule  string      `cbor:"1,keyasint"`
 	First domain.Slot `cbor:"2,keyasint"`
 	End   domain.Slot `cbor:"3,keyasint"` // exclusive
 }
 
-// read returns what was counted, stored or not. The shard may have rows in other slots than its first from
-// when there were more shards.
+// read returns a rule's statistics, including the unflushed counts. It scans every slot, because rows from a time with
+// more shards can be outside the shard's first slot.
 func (t *ruleStats) read(v *shard.View, q *whichStats) ([]domain.VersionStats, error) {
 	all := map[statsID]*domain.VersionStats{}
 	for slot := q.First; slot < q.End; slot++ {
@@ -44,7 +44,7 @@ func (t *ruleStats) read(v *shard.View, q *whichStats) ([]domain.VersionStats, e
 	return sortedStats(all), nil
 }
 
-// sortedStats lists statistics, those that began last first.
+// sortedStats returns the statistics as a list, with the most recently started first.
 func sortedStats(all map[statsID]*domain.VersionStats) []domain.VersionStats {
 	list := make([]domain.VersionStats, 0, len(all))
 	for _, s := range all {

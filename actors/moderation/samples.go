@@ -23,13 +23,15 @@ const (
 // ExcerptRef returns what a stored sample has in place of the text that a decision is about.
 func ExcerptRef(decision domain.ID) string { return excerptRefPrefix + decision.String() }
 
-// itemForSamples returns the item as the samples of shadows store it.
+// itemForSamples returns the item from which shadows' samples are taken: a copy whose text is a reference to the
+// decision. Without shadows, or before [domain.Format6], it returns the item itself.
 func itemForSamples(tx *shard.Tx, item *domain.Item, decision domain.ID, j *domain.Judgement) *domain.Item {
 	if len(j.Shadows) == 0 || tx.Format() < domain.Format6 {
 		return item
 	}
 	ref := *item
-	ref.Title, ref.Text = "", ExcerptRef(decision)
+	ref.Title = ""
+	ref.Text = ExcerptRef(decision)
 	return &ref
 }
 
@@ -54,6 +56,7 @@ func (t *ruleStats) countExternal(tx *shard.Tx, key shard.Key, e *evaluation) {
 	t.count(tx, key, e.item, &j)
 }
 
+// hideReason replaces a rule's message, which may quote the content, with the rule's labels.
 func hideReason(o *domain.RuleOutcome) {
 	if o.Detail != "" {
 		o.Detail = cmp.Or(strings.Join(o.Sure(), ", "), "not stored for a stateless check")
@@ -87,7 +90,8 @@ func (s *service) excerpts(v *shard.View, q *excerptsQuery) ([]excerpt, error) {
 		ref, isRef := strings.CutPrefix(x.Text, excerptRefPrefix)
 		if id, err := domain.ParseID(ref); isRef && err == nil && id.Slot() == x.Author.Slot() {
 			e, ok := storedInput(v, id)
-			x.Text, x.Deleted = e.Item.Excerpt(q.Bytes), !ok || e.Item.ID != x.Subject
+			x.Text = e.Item.Excerpt(q.Bytes)
+			x.Deleted = !ok || e.Item.ID != x.Subject
 			continue
 		}
 		decisions, _ := s.decisions(v, &bySubject{x.Author, x.Subject})

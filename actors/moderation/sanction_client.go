@@ -93,7 +93,9 @@ func (c Sanctions) suspend(ctx context.Context, changed *domain.Sanction, now ti
 	cmd.Imported = changed.FollowsExport()
 	if s := domain.StrictestSanction(bans, domain.FirstSpace, now); s != nil {
 		// An imported ban has no reason if its account was deleted on the other server.
-		cmd.Until, cmd.Reason, by = s.SuspensionEnd(), cmp.Or(s.Reason, s.Explanation()), s.By
+		cmd.Until = s.SuspensionEnd()
+		cmd.Reason = cmp.Or(s.Reason, s.Explanation())
+		by = s.By
 	}
 	// A suspension that matches no ban is newer than the bans, so it is never shortened.
 	known := slices.ContainsFunc(bans, func(s domain.Sanction) bool { return s.SuspensionEnd().Equal(have) })
@@ -132,7 +134,8 @@ func (c Sanctions) AdoptSuspension(ctx context.Context, user domain.ID, now time
 		if u, err = c.accounts.User(ctx, user); err != nil || u.Suspension.Until.Equal(sent) {
 			break
 		}
-		sent, err = u.Suspension.Until, c.FollowSuspension(ctx, u, now)
+		sent = u.Suspension.Until
+		err = c.FollowSuspension(ctx, u, now)
 	}
 	return err
 }

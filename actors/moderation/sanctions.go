@@ -63,11 +63,16 @@ func imposeSanction(tx *shard.Tx, s domain.Sanction) (none domain.Sanction, err 
 	if existing, err := findSanction(&tx.View, s.ID); err == nil {
 		return existing, nil
 	}
-	s.CreatedAt, s.Reason, s.Version = tx.At(), strings.TrimSpace(s.Reason), 0
+	s.CreatedAt = tx.At()
+	s.Reason = strings.TrimSpace(s.Reason)
+	s.Version = 0
 	if s.Kind == domain.SanctionWarn && s.Until.IsZero() {
 		s.Until = s.CreatedAt.Add(domain.DefaultWarningDuration)
 	}
-	if err := cmp.Or(domain.NeedsFormat(tx.Format(), domain.Format6), s.Validate(), checkRoom(tx, &s)); err != nil {
+	if err := cmp.Or(domain.NeedsFormat(tx.Format(), domain.Format6), s.Validate()); err != nil {
+		return none, err
+	}
+	if err := checkRoom(tx, &s); err != nil {
 		return none, err
 	}
 	createSanction(tx, &s)

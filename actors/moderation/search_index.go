@@ -138,7 +138,8 @@ func (x *SearchIndex) extend(v *shard.View, slot domain.Slot) (more bool, err er
 	if old := x.current(v, slot); old != nil {
 		s = *old
 	} else {
-		s.version, s.until = evidenceVersion(v, slot), domain.NewID(slot, time.UnixMilli(0), 0)
+		s.version = evidenceVersion(v, slot)
+		s.until = domain.NewID(slot, time.UnixMilli(0), 0)
 		x.publish(slot, nil)
 	}
 
@@ -178,7 +179,8 @@ func (x *SearchIndex) add(s *slotIndex, id domain.ID, val []byte) error {
 	}
 	space := slices.IndexFunc(s.spaces, func(slug string) bool { return slug == string(p.space) })
 	if space < 0 {
-		space, s.spaces = len(s.spaces), append(s.spaces, string(p.space))
+		space = len(s.spaces)
+		s.spaces = append(s.spaces, string(p.space))
 	}
 	x.folder.Fold(&x.folded, p.content())
 	s.signatures = x.signer.Append(s.signatures, x.folded.Text)
@@ -206,8 +208,9 @@ func (r *candidateReader) indexCursor(slot domain.Slot) *indexCursor {
 	return c
 }
 
-// skip passes over the revisions before a head that cannot match, and counts them as the scan would. It returns the head
-// just after the next revision that may match, or zero if there is none. It returns head itself if it skips nothing.
+// skip passes over the revisions before a head that cannot match, and counts them as the scan would. It returns the
+// head just after the next revision that may match, or zero if there is none. It returns head itself if it skips
+// nothing.
 func (c *indexCursor) skip(head domain.ID) domain.ID {
 	if c == nil || bytes.Compare(head[:], c.until[:]) > 0 {
 		return head

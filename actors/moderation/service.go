@@ -11,7 +11,7 @@
 //   - An item is one revision of a post, a comment or external content, as rules see it. Its ID is the subject of its
 //     decisions.
 //   - An outcome is the result of one rule, and a judgement holds the outcomes of all rules.
-//   - A decision approves, holds or rejects a revision. A verdict is its summary for the Moderation API.
+//   - A decision approves, holds or rejects a revision. A [domain.Verdict] is its summary for the Moderation API.
 //   - Evidence is the input that a replay needs: the item, and the values that each rule read from its state (reads).
 //   - A generation numbers a version of the server's rule set, and a judge is a loaded rule set.
 //   - The cluster format (tx.Format) says which data every node can read. Newer data must not be written.
@@ -53,8 +53,8 @@ type service struct {
 	nextBucket domain.Slot // where expireSamples continues
 }
 
-// New returns what the service answers and listens to. engine opens the rules that this shard judges by; shards is into
-// how many the service is cut. Without raids, there is no raid detection and no lockdown.
+// New returns the handlers and subscriptions of one shard. engine loads the rules, and shards is the number of
+// moderation shards. If raids is nil, there is no raid detection and no lockdown.
 func New(engine domain.RuleEngine, raids *raid.Detector, shards int, log *slog.Logger) shard.Spec {
 	s := &service{engine: engine, raids: raids, shards: shards, log: log, judges: map[uint64]domain.Judge{},
 		stats: newRuleStats(shards), spaceRules: map[string]*spaceRuleSet{}}
@@ -143,8 +143,8 @@ func New(engine domain.RuleEngine, raids *raid.Detector, shards int, log *slog.L
 	}
 }
 
-// PerShard reports whether a value says which rules a shard judges by, or did: where two shards
-// have it, it is the same.
+// PerShard reports whether a key belongs to the current or past rule settings, of which every shard has its own copy.
+// Shards that have such a key have the same value for it.
 func PerShard(k shard.Key) bool {
 	switch k.Table() {
 	case tableGeneration, tableRuleSet, tableConfig, tableSpacesMark, tableSpace, tableSpaceRules, tableVersions:
@@ -163,7 +163,7 @@ const (
 	tableGeneration = 'g' // slot 0 → generation
 	tableRuleSet    = 'r' // slot 0 → RuleSet of the generation
 	tableEvidence   = 'e' // decision id → storedEvidence
-	tablePerson     = 'p' // id of a person's decision → its key
+	tablePerson     = 'p' // id of a moderator's decision → its key
 	tableTicket     = 't' // ticket id → Ticket.Moved when it was last decided or reopened
 	tableNames      = 'n' // author id → storedNames
 	tableConfig     = 'f' // slot 0, sha256 → the configuration of a rule
@@ -174,8 +174,8 @@ const (
 	tableRemoved    = 'x' // author id → []fingerprint, the oldest first
 	tableSpacesMark = 'M' // slot 0 → SpacesMark
 	tableSpace      = 'P' // slot 0, slug → storedSpace
-	tableSpaceRules = 'R' // slot 0, slug → its own rules
-	tableKept       = 'k' // slot, slug, 0, decision id → true: its evidence has a text of another system
-	// first slot of the shard (of those there were when it was written), rule, 0, digest, role → storedStats
+	tableSpaceRules = 'R' // slot 0, slug → the space's own rules
+	tableKept       = 'k' // slot, slug, 0, decision id → true: the retention index of external content
+	// the shard's first slot at the time of writing, rule, 0, digest, role → storedStats
 	tableStats = 's'
 )

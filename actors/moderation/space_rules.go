@@ -12,34 +12,35 @@ import (
 )
 
 const (
-	// maxSpaceRuleSets bounds of how many spaces one shard has instances at a time.
+	// maxSpaceRuleSets limits how many spaces have their rules loaded on one shard.
 	maxSpaceRuleSets = 256
-	// fuelBurst is how much of its share a space can save up.
+	// fuelBurst is the longest period for which a space can save up unused fuel.
 	fuelBurst = 10 * time.Second
 	// shadowBurst is the part of fuelBurst that shadows may use. Beyond it they are skipped, so that a shadow does not
 	// starve the active rules.
 	shadowBurst = fuelBurst / 4
-	// failureFuel is what a failed call costs at least: its instance is lost, and starting another is work, too.
+	// failureFuel is the minimum cost of a failed call, because the plugin instance has to be replaced.
 	failureFuel = 5_000_000
-	// reopenAfter is for how long rules that could not be loaded are not tried again.
+	// reopenAfter is the delay before a failed load is retried.
 	reopenAfter = 15 * time.Second
 )
 
 // spaceRuleSet is a space's own rules on one shard. It is started for the first item and stopped when idle. Its
 // failures do not count against a plugin version, so one space cannot get a rule quarantined for the others.
 type spaceRuleSet struct {
-	changed uint64 // of the space, when its rules were read
+	changed uint64 // the space's version when its rules were read
 	rules   []domain.Rule
-	judge   domain.Judge // nil: they could not be loaded
+	judge   domain.Judge // nil if the rules could not be loaded
 	// shadowed runs the same rules together with their shadows; nil if there are none, or they could not be loaded.
 	shadowed domain.Judge
 	opened   time.Time
 	used     time.Time
-	busy     bool    // it has judged since the last rest
-	spent    float64 // fuel that the space's share has not made up for yet
+	busy     bool    // used since the last closeIdleSpaceRules
+	spent    float64 // a leaky bucket of fuel, which drains at the rate of the shard's share
 }
 
-// runSpaceRules asks a space's own rules, while its share of fuel lasts. Each shard has an equal part of that.
+// runSpaceRules runs a space's own rules, and charges their fuel to the space's quota, of which each shard has an equal
+// share. If the share is used up or the rules cannot be loaded, their failure policies apply instead.
 func (s *service) runSpaceRules(v *shard.View, space *storedSpace, item *domain.Item,
 	state domain.RuleState) domain.Judgement {
 	p := s.spaceRuleSetOf(v, item.Space, space.Changed)
@@ -47,6 +48,7 @@ func (s *service) runSpaceRules(v *shard.View, space *storedSpace, item *domain.
 	p.spent = max(p.spent-share*v.Now().Sub(p.used).Seconds(), 0)
 	p.used = v.Now()
 	p.busy = true
+
 	switch {
 	case p.judge == nil:
 		return p.failAll(item, domain.FailedLoading)
@@ -70,6 +72,7 @@ func (s *service) runSpaceRules(v *shard.View, space *storedSpace, item *domain.
 	return judged
 }
 
+// charge adds an outcome's fuel to the amount spent. A call that ran and failed costs at least failureFuel.
 func (p *spaceRuleSet) charge(o *domain.RuleOutcome) {
 	if o.Failure == "" || o.Failure == domain.FailedQuarantined {
 		p.spent += float64(o.Fuel)
@@ -86,7 +89,8 @@ func (p *spaceRuleSet) close() {
 	}
 }
 
-// failAll is what comes of rules that are not asked: their failure policies.
+// failAll returns a failed outcome, with the action of its failure policy, for each rule that applies to an item. No
+// rule runs.
 func (p *spaceRuleSet) failAll(item *domain.Item, why string) (j domain.Judgement) {
 	for i := range p.rules {
 		if r := &p.rules[i]; r.Applies(item.Kind) {
@@ -97,7 +101,8 @@ func (p *spaceRuleSet) failAll(item *domain.Item, why string) (j domain.Judgemen
 	return j
 }
 
-// spaceRuleSetOf returns the panel of a space, with the rules that the state has.
+// spaceRuleSetOf returns a space's loaded rules. It reloads them if the space's version, changed, is new, or if a
+// failed load is due for a retry. A full cache evicts the least recently used space.
 func (s *service) spaceRuleSetOf(v *shard.View, slug string, changed uint64) *spaceRuleSet {
 	p := s.spaceRules[slug]
 	if p == nil {
@@ -109,10 +114,14 @@ func (s *service) spaceRuleSetOf(v *shard.View, slug string, changed uint64) *sp
 		p = &spaceRuleSet{}
 		s.spaceRules[slug] = p
 	}
+
 	if p.changed != changed || (p.judge == nil && v.Now().Sub(p.opened) >= reopenAfter) {
 		old := *p
-		defer old.close() // after the next one has taken hold of what they share
-		p.changed, p.opened, p.rules, p.shadowed = changed, v.Now(), rulesOf(v, slug), nil
+		defer old.close() // only after the new set holds the modules that both use
+		p.changed = changed
+		p.opened = v.Now()
+		p.rules = rulesOf(v, slug)
+		p.shadowed = nil
 		if slices.ContainsFunc(p.rules, func(r domain.Rule) bool { return r.Shadow != nil }) {
 			p.shadowed = s.openSpaceRules(slug, domain.RuleSet{Rules: slices.Clone(p.rules)})
 		}
@@ -124,7 +133,7 @@ func (s *service) spaceRuleSetOf(v *shard.View, slug string, changed uint64) *sp
 	return p
 }
 
-// rulesOf reads the rules of a space. Those whose version may not judge are suspended.
+// rulesOf reads a space's rules. It suspends those whose active version is barred, and drops barred shadows.
 func rulesOf(v *shard.View, slug string) (rules []domain.Rule) {
 	var mark SpacesMark
 	v.Get(spacesMarkKey(), &mark)
@@ -140,7 +149,8 @@ func rulesOf(v *shard.View, slug string) (rules []domain.Rule) {
 	return rules
 }
 
-// openSpaceRules starts the rules of a space; nil if they cannot be. The shard goes on for the others.
+// openSpaceRules tests and loads a space's rules. On failure it logs the error and returns nil, so that the shard keeps
+// serving other spaces.
 func (s *service) openSpaceRules(slug string, set domain.RuleSet) (j domain.Judge) {
 	ctx, cancel := context.WithTimeout(context.Background(), openTimeout)
 	defer cancel()
@@ -155,7 +165,7 @@ func (s *service) openSpaceRules(slug string, set domain.RuleSet) (j domain.Judg
 	return j
 }
 
-// closeSpaceRules frees some panels.
+// closeSpaceRules unloads the rule sets of the spaces for which the predicate returns true.
 func (s *service) closeSpaceRules(which func(*spaceRuleSet) bool) {
 	for slug, p := range s.spaceRules {
 		if !which(p) {
@@ -170,6 +180,7 @@ type rest struct {
 	domain.Meta `cbor:"1,keyasint"`
 }
 
+// closeIdleSpaceRules unloads the spaces' rule sets that have not been used since the previous call.
 func (s *service) closeIdleSpaceRules(*shard.Tx, *rest) (struct{}, error) {
 	s.closeSpaceRules(func(p *spaceRuleSet) bool { return !p.busy })
 	for _, p := range s.spaceRules {
@@ -178,7 +189,7 @@ func (s *service) closeIdleSpaceRules(*shard.Tx, *rest) (struct{}, error) {
 	return struct{}{}, nil
 }
 
-// Rest has a shard free the instances of those spaces' rules that have judged nothing since it was last told so.
+// Rest makes a shard unload the spaces' rule sets that have not been used since the previous call.
 func (c Client) Rest(ctx context.Context, index int) error {
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, c.firstSlot(index), opRest, &rest{})
 	return domain.Wrap("moderation.Rest", err)

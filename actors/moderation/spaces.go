@@ -10,17 +10,17 @@ import (
 	"ticketing/runtime/system"
 )
 
-// SpacesMark says how far a shard's copy of the spaces is.
+// SpacesMark is the version of a shard's copy of the spaces.
 type SpacesMark struct {
-	Changed uint64          `cbor:"1,keyasint"`           // of the last space that it took
-	Barred  []domain.Digest `cbor:"2,keyasint,omitempty"` // versions that may not judge
+	Changed uint64          `cbor:"1,keyasint"`           // the version of the last space that the shard received
+	Barred  []domain.Digest `cbor:"2,keyasint,omitempty"` // plugin versions that must not run
 }
 
-// storedSpace is what is read of a space for each of its texts.
+// storedSpace holds the settings of a space that every evaluation reads.
 type storedSpace struct {
 	Changed       uint64   `cbor:"1,keyasint"`
 	Without       []string `cbor:"2,keyasint,omitempty"`
-	Fuel          int64    `cbor:"3,keyasint,omitempty"` // units a second; 0: it has no rules of its own
+	Fuel          int64    `cbor:"3,keyasint,omitempty"` // per second; 0 if the space has no rules of its own
 	RetentionDays int      `cbor:"4,keyasint,omitempty"`
 }
 
@@ -33,13 +33,13 @@ func (s *service) spacesMark(v *shard.View, _ *struct{}) (m SpacesMark, err erro
 	return m, nil
 }
 
-// TakeSpaces brings a shard the spaces that have changed since a mark. A shard that is elsewhere by now takes nothing.
+// TakeSpaces delivers the spaces that have changed since a version. A shard that has another version ignores it.
 type TakeSpaces struct {
 	domain.Meta `cbor:"1,keyasint"`
 	Since       uint64              `cbor:"2,keyasint"`
 	Spaces      []domain.SpaceRules `cbor:"3,keyasint,omitempty"` // in the order of their changes
 	Barred      []domain.Digest     `cbor:"4,keyasint,omitempty"`
-	Shard       int                 `cbor:"22,keyasint,omitempty"` // set by the client; needed only for shadows, which require format 6
+	Shard       int                 `cbor:"22,keyasint,omitempty"` // set by the client, for shadows (format 6)
 }
 
 func (s *service) takeSpaces(tx *shard.Tx, c *TakeSpaces) (m SpacesMark, err error) {
@@ -71,7 +71,7 @@ func (s *service) takeSpaces(tx *shard.Tx, c *TakeSpaces) (m SpacesMark, err err
 	return m, nil
 }
 
-// ruleRunsIn reports whether a rule of the server judges in a space.
+// ruleRunsIn reports whether one of the server's rules runs in a space.
 func ruleRunsIn(v *shard.View, slug, rule string) bool {
 	if slug == domain.FirstSpace {
 		return true
@@ -81,7 +81,7 @@ func ruleRunsIn(v *shard.View, slug, rule string) bool {
 	return spaceScope{without: space.Without}.Asks(rule)
 }
 
-// spaceScope keeps some rules from being asked.
+// spaceScope wraps a rule state, and tells the judge which of the server's rules to skip in a space.
 type spaceScope struct {
 	domain.RuleState
 	without []string
@@ -92,15 +92,15 @@ func (s spaceScope) Asks(rule string) bool {
 	return domain.RunsInSpaces(rule) && !slices.Contains(s.without, rule)
 }
 
-// firstSlot returns a slot of a shard.
+// firstSlot returns the first slot of the shard with an index.
 func (c Client) firstSlot(index int) domain.Slot { return slotOf(index, len(c.sys.Shards(Name))) }
 
-// SpacesMark returns how far a shard's copy of the spaces is.
+// SpacesMark returns the version of a shard's copy of the spaces.
 func (c Client) SpacesMark(ctx context.Context, index int) (SpacesMark, error) {
 	return system.Query[SpacesMark](ctx, c.sys, Name, c.firstSlot(index), opSpacesMark, &struct{}{})
 }
 
-// TakeSpaces moves a shard's copy of the spaces on, and returns how far it then is.
+// TakeSpaces updates a shard's copy of the spaces, and returns the version that it then has.
 func (c Client) TakeSpaces(ctx context.Context, index int, cmd TakeSpaces) (SpacesMark, error) {
 	cmd.Shard = index
 	m, _, err := system.Command[SpacesMark](ctx, c.sys, Name, c.firstSlot(index), opTakeSpaces, &cmd)

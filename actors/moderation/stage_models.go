@@ -20,8 +20,9 @@ func (s *service) consultModels(tx *shard.Tx, e *evaluation) {
 	}
 }
 
-// routeToModel queues a request for a revision's first decision if an endpoint wants it. It runs after every other
-// change to d, and before d is stored. If it reports true, d is held and must be announced as pending.
+// routeToModel queues a request to the first endpoint whose conditions select a new decision. It may hold d, until the
+// answer arrives or because the queue is full. If no endpoint selects d, it may request an embedding instead. If it
+// reports true, d is held and must be announced as pending.
 func (s *service) routeToModel(tx *shard.Tx, d *domain.Decision, item *domain.Item) (waiting bool) {
 	routes := s.routesFor(&tx.View, item)
 	if len(routes) == 0 || !routable(d, item) {
@@ -48,14 +49,16 @@ func (s *service) routeToModel(tx *shard.Tx, d *domain.Decision, item *domain.It
 	return s.requestEmbedding(tx, d, routes)
 }
 
-// routable reports whether a first decision may go to a model. Imports and what staff wrote never do.
+// routable reports whether a first decision may go to a model. Rejections, copies of a raid, imports and content that
+// staff wrote never do.
 func routable(d *domain.Decision, item *domain.Item) bool {
 	imported := d.Kind != domain.KindText && item.ID.Timeless()
 	return d.Status != domain.Rejected && !d.Raid && d.Editor == nil && !imported && !item.Roles.Moderates()
 }
 
-// requestEmbedding asks the local model on behalf of a learned model, if that could still change the decision. The
-// answer has no effect of its own, and without one the decision stands.
+// requestEmbedding queues a request to the local model for the embedding that a learned model needs, if that could
+// still change the decision. The answer has no effect of its own, and without one the decision stands. It reports
+// whether held content now waits for the answer.
 func (s *service) requestEmbedding(tx *shard.Tx, d *domain.Decision, routes []modelRoute) (waiting bool) {
 	i := slices.IndexFunc(routes, func(r modelRoute) bool {
 		return r.Format == domain.ModelFormatLocal && r.Covers(d.Space)
@@ -78,13 +81,15 @@ func (s *service) requestEmbedding(tx *shard.Tx, d *domain.Decision, routes []mo
 	return s.enqueue(tx, &routes[i], r) && r.Waiting
 }
 
+// wantsEmbedding reports whether a learned model among the rules has asked for the text's embedding.
 func wantsEmbedding(d *domain.Decision) bool {
 	return slices.ContainsFunc(d.Rules, func(o domain.RuleOutcome) bool {
 		return o.Code == domain.CodeWantsEmbedding && o.Learned() && !o.Exempt
 	})
 }
 
-// applyQueueFull records in a first decision that its request found no room.
+// applyQueueFull adds a failed model outcome to a first decision whose request did not fit into the queue. That holds
+// the content if the endpoint is set to hold on failure.
 func applyQueueFull(tx *shard.Tx, d *domain.Decision, item *domain.Item, r *ModelRequest) {
 	d.Model = &domain.ModelAnswer{Endpoint: r.Endpoint, Trigger: r.Trigger, Verdict: domain.ModelUnknown,
 		Failure: domain.ModelFailedQueueFull}

@@ -17,7 +17,7 @@ func (s *service) applyOverrides(tx *shard.Tx, e *evaluation) {
 		applyChatHold(tx, d, e.request)
 		s.holdUntrustedAuthor(tx, d, e.item, e.sanction)
 		holdIfRemovedBefore(tx, d, e.item, e.editHistory(tx))
-	case statelessCheck: // is not compared with stored content
+	case statelessCheck: // it has no history, and is not compared with removed content
 		applyChatHold(tx, d, e.request)
 		s.holdUntrustedAuthor(tx, d, e.item, e.sanction)
 	}
@@ -76,8 +76,8 @@ func (s *service) holdUntrustedAuthor(tx *shard.Tx, d *domain.Decision, item *do
 	applyPremoderation(tx, d, item, sanction)
 }
 
-// applyPremoderation holds a revision that would otherwise be published, if its author is pre-moderated. A mute or ban
-// has the same effect on older content that is evaluated again.
+// applyPremoderation holds d if the author's sanction, active, is pre-moderation or stricter. The caller has checked
+// that d would otherwise be published. A mute or ban gets here only when older content is re-evaluated.
 func applyPremoderation(tx *shard.Tx, d *domain.Decision, item *domain.Item, active *domain.Sanction) {
 	if active != nil && active.Kind >= domain.SanctionPremoderate {
 		hold(tx.Format(), d, domain.ReasonPremoderation, item.Post)

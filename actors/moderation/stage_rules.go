@@ -41,7 +41,8 @@ func (s *service) decideByRules(tx *shard.Tx, judge domain.Judge,
 	return judgement, d
 }
 
-// runRules returns the outcomes of all rules, followed by that of the item's hash list matches.
+// runRules returns the outcomes of all plugins, followed by one for the images that match a hash list, if any do.
+// server is the server's rule set.
 func (s *service) runRules(v *shard.View, server domain.Judge, item *domain.Item,
 	state domain.RuleState) domain.Judgement {
 	j := s.runPlugins(v, server, item, state)
@@ -51,7 +52,8 @@ func (s *service) runRules(v *shard.View, server domain.Judge, item *domain.Item
 	return j
 }
 
-// runPlugins runs the server's rules that apply in the item's space, and then the space's own.
+// runPlugins runs the server's rules that apply in the item's space, and then the space's own rules, which can read the
+// earlier outcomes. It merges both into one judgement.
 func (s *service) runPlugins(v *shard.View, server domain.Judge, item *domain.Item,
 	state domain.RuleState) domain.Judgement {
 	if item.Space == domain.FirstSpace {

@@ -24,8 +24,8 @@ func applySanctions(tx *shard.Tx, e *evaluation) (rejected bool) {
 	return e.decision != nil
 }
 
-// sanctionOn returns the summary of the strictest sanction that applies to an item now, or nil. It may miss a
-// warning.
+// sanctionOn returns the summary of the strictest sanction that now applies to an item's author in its space, or nil.
+// It may return nil for an author who has only had warnings.
 func sanctionOn(tx *shard.Tx, item *domain.Item) *domain.Sanction {
 	if !mayBeRestricted(tx, item.Author.ID) {
 		return nil
@@ -33,9 +33,8 @@ func sanctionOn(tx *shard.Tx, item *domain.Item) *domain.Sanction {
 	return domain.StrictestSanction(activeSanctions(&tx.View, item.Author.ID), item.Space, tx.At())
 }
 
-// rejectBySanction returns the first decision about a revision whose author is muted or banned, and otherwise nil. The
-// rules do not run, so the revision changes neither their state and statistics nor the author's counts.
-// active is the result of sanctionOn, here and below.
+// rejectBySanction returns a rejection of the item if active, the author's sanction, is a mute or a ban. Otherwise it
+// returns nil. It stores nothing.
 func rejectBySanction(tx *shard.Tx, item *domain.Item, kind domain.ItemKind, active *domain.Sanction) *domain.Decision {
 	if active == nil || active.Kind < domain.SanctionMute {
 		return nil
@@ -49,11 +48,13 @@ func rejectBySanction(tx *shard.Tx, item *domain.Item, kind domain.ItemKind, act
 	return d
 }
 
-// filterKey has the filter of the authors in one slot who have ever had more than a warning.
+// filterKey returns the key of the Bloom filter of the authors in one slot who have ever had a sanction above a
+// warning.
 func filterKey(author domain.ID) shard.Key {
 	return shard.KeyAt(tableSanction, author.Slot(), []byte{rowRestricted})
 }
 
+// markRestricted adds an author to the filter of sanctioned authors. Authors are never removed from it.
 func markRestricted(tx *shard.Tx, author domain.ID) {
 	var f authorFilter
 	tx.Get(filterKey(author), &f)
@@ -61,6 +62,8 @@ func markRestricted(tx *shard.Tx, author domain.ID) {
 	tx.Put(filterKey(author), &f)
 }
 
+// mayBeRestricted reports whether an author may ever have had a sanction above a warning. Only false is certain, and it
+// spares most authors the lookup of their sanctions.
 func mayBeRestricted(tx *shard.Tx, author domain.ID) bool {
 	var f authorFilter
 	tx.Get(filterKey(author), &f)

@@ -27,8 +27,10 @@ func addOpenReports(tx *shard.Tx, item *domain.Item) {
 	}
 }
 
+// markOnTopic copies an event's OnTopicLink flag into the item's signals. It allocates the signals only if the flag is
+// set.
 func markOnTopic(item *domain.Item, onTopicLink bool) {
-	if onTopicLink { // most items need no signals
+	if onTopicLink {
 		item.EnsureSignals().OnTopicLink = true
 	}
 }

@@ -30,8 +30,9 @@ func (s *service) citePolicy(tx *shard.Tx, d *domain.Decision, item *domain.Item
 	d.Basis.Locale = item.Locale
 }
 
-// citePolicyAndStrike is cite for the first decision about a revision, which may be a strike. Rejections that follow from reports
-// or from a re-evaluation never are, because other users or a rule change could trigger them in bulk.
+// citePolicyAndStrike is [service.citePolicy] for the first decision about a revision. It also records a strike, if the
+// space counts rejections by rules. Rejections after reports or other re-evaluations are never strikes, because other
+// users or a rule change could trigger them in bulk.
 func (s *service) citePolicyAndStrike(tx *shard.Tx, d *domain.Decision, item *domain.Item) {
 	s.citePolicy(tx, d, item)
 	if d.Status == domain.Rejected && d.Policy.Weight > 0 && d.Editor == nil && !d.Crisis() {
@@ -49,7 +50,8 @@ func citeRejection(tx *shard.Tx, d *domain.Decision, t *domain.Ticket, standing 
 	}
 
 	last := lastDecision(&tx.View, d.Author, d.Subject, d.Rev)
-	d.Policy, d.Basis = t.DecidedPolicy, basisAfter(&last)
+	d.Policy = t.DecidedPolicy
+	d.Basis = basisAfter(&last)
 	if t.Kind == domain.TicketAppeal {
 		d.Policy = cmp.Or(last.Policy, d.Policy)
 		d.Basis.Strike = last.Basis.Strike
@@ -95,7 +97,7 @@ func authorLocale(v *shard.View, author domain.ID) (locale string) {
 		decode(&d)
 		v.Get(evidenceKey(d.ID), &e)
 		locale = e.Item.Locale
-		n = n + 1
+		n++
 		return locale == "" && n < maxItems
 	})
 	return locale
@@ -148,7 +150,8 @@ func (c Client) Statement(ctx context.Context, decision domain.ID) (domain.State
 	}
 	st := d.Statement()
 	for _, later := range all[i:] { // a rejection after an approval is a new restriction, with its own statement
-		st.Reversed, st.AppealDenied = later.Status == domain.Approved, later.AppealDenied()
+		st.Reversed = later.Status == domain.Approved
+		st.AppealDenied = later.AppealDenied()
 		if st.Reversed {
 			break
 		}

@@ -8,7 +8,8 @@ import (
 	"ticketing/runtime/system"
 )
 
-// storedItem finds the text of another system that a decision is about, by the id of any decision about it.
+// storedItem returns a revision of external content and its standing decision, given the ID of any decision about that
+// revision.
 func (s *service) storedItem(v *shard.View, q *byID) (k domain.KeptText, err error) {
 	r, err := s.decision(v, q)
 	if err != nil {

@@ -15,8 +15,8 @@ type strikeSanction struct {
 	Days   int       `cbor:"3,keyasint"` // the strikes' lifetime at that time
 }
 
-// enforceStrikeThresholds applies the sanction of an automatic threshold, if a decision that was just stored takes its author
-// across one. Staff are never sanctioned automatically.
+// enforceStrikeThresholds applies the sanction of an automatic threshold, if a decision that was just stored takes its
+// author across one. Staff are never sanctioned automatically.
 func (s *service) enforceStrikeThresholds(tx *shard.Tx, d *domain.Decision) {
 	if !d.Basis.Strike {
 		return

@@ -66,7 +66,8 @@ func standingStrikes(v *shard.View, author domain.ID, space string, days int, at
 		})
 		if strike, ok := strikeOf(all, at.Add(-lifetime)); ok && len(r.Strikes) < domain.MaxStrikes {
 			strike.ExpiresAt = strike.At.Add(lifetime)
-			r.Strikes, r.Points = append(r.Strikes, strike), r.Points+strike.Policy.Weight
+			r.Strikes = append(r.Strikes, strike)
+			r.Points += strike.Policy.Weight
 		}
 	}
 

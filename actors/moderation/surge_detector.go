@@ -118,7 +118,8 @@ func (s *service) observeTraffic(tx *shard.Tx, c *observeTraffic) (all fallbacks
 			continue
 		}
 		if surge := s.findSurge(tx, r.Rule); surge != nil {
-			all.Version, all.Rules = all.Version+1, append(all.Rules, fallback{Rule: r.Rule})
+			all.Version++
+			all.Rules = append(all.Rules, fallback{Rule: r.Rule})
 			tx.Put(fallbacksKey(0), &all)
 			tx.Emit(surge)
 		}

@@ -5,7 +5,8 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// decisionsBeforeApprovedEdit returns the decisions about earlier revisions if d is the rules' approval of an edit, or else nil.
+// decisionsBeforeApprovedEdit returns the decisions about earlier revisions if d is the rules' approval of an edit, or
+// else nil.
 func decisionsBeforeApprovedEdit(tx *shard.Tx, d *domain.Decision) (earlier []domain.Decision) {
 	first := d.Rev == 0 || (d.Rev == 1 && d.Kind != domain.KindText) // external content may count from 0
 	if first || d.Status != domain.Approved || d.ByPerson() || d.InTrial() {
@@ -19,17 +20,19 @@ func decisionsBeforeApprovedEdit(tx *shard.Tx, d *domain.Decision) (earlier []do
 	return earlier
 }
 
-// editReviewReason returns why an edit that the rules have approved needs a review, if it does. Rules cannot know what
-// a moderator objected to, so they never publish the author's later edits. A moderator's own edit needs a review only
-// if it would publish removed or unreviewed content.
+// editReviewReason returns why an edit that the rules have approved needs a review, or ReasonNone. earlier holds the
+// decisions about the previous revisions. Rules cannot know what a moderator objected to, so they never publish an
+// author's edit after a moderator's removal or edit. A moderator's own edit needs a review only if it would publish
+// removed or unreviewed content.
 func editReviewReason(d *domain.Decision, earlier []domain.Decision) domain.ReasonCode {
 	if len(earlier) == 0 {
 		return domain.ReasonNone
 	}
 
-	last, taken := &earlier[len(earlier)-1], domain.TakenDown(earlier, d.Rev)
+	last := &earlier[len(earlier)-1]
+	taken := domain.TakenDown(earlier, d.Rev)
 	switch code := last.ReasonCode(); {
-	case last.Status == domain.Held && code == domain.ReasonTakenDown: // also if that was undone since
+	case last.Status == domain.Held && code == domain.ReasonTakenDown: // even if the removal has been undone
 		return code
 	case last.Status == domain.Held && (code == domain.ReasonHiddenByReports || code == domain.ReasonBulkHold):
 		return code // an edit must not undo the hiding
@@ -43,9 +46,9 @@ func editReviewReason(d *domain.Decision, earlier []domain.Decision) domain.Reas
 	return domain.ReasonNone
 }
 
-// holdEditsAfterRemoval holds the edits that the rules have approved since a moderator removed an item, because the moderator's event
-// can arrive after the edit's. An undo does not release them: each has a ticket that nobody has reviewed. Deleting the
-// author's account is no reason to hold an edit that is already published.
+// holdEditsAfterRemoval holds the edits that the rules have approved since a moderator removed an item, because the
+// moderator's event can arrive after the edit's. An undo does not release them: each has a ticket that nobody has
+// reviewed. Deleting the author's account is no reason to hold an edit that is already published.
 func holdEditsAfterRemoval(tx *shard.Tx, author, subject domain.ID) {
 	for _, d := range standingDecisions(tx, author, subject) {
 		reason := editReviewReason(&d, decisionsBeforeApprovedEdit(tx, &d))

@@ -39,10 +39,8 @@ func (s *service) ticketChanged(tx *shard.Tx, _ *domain.Event, e *domain.TicketC
 	return s.handleReport(tx, &e.Ticket)
 }
 
-// ticketDecided turns a person's verdict into a decision like any other, which travels to the item, and forgets what
-// the same ticket had decided before. Who rejects a report takes away what everybody sees. Which text that is by now
-// only the item knows, so the verdict is about all of them that were approved since; what is written after it waits for
-// a person.
+// ticketDecided handles a ticket that a moderator has decided or reopened. It undoes the ticket's previous decisions,
+// records the new outcome, and updates the samples, strikes, edits and reports that depend on it.
 func (s *service) ticketDecided(tx *shard.Tx, _ *domain.Event, e *domain.TicketDecided) error {
 	t := &e.Ticket
 	if !t.Sanction.IsZero() {
@@ -65,7 +63,8 @@ func (s *service) ticketDecided(tx *shard.Tx, _ *domain.Event, e *domain.TicketD
 	return nil
 }
 
-// emitDisputed tells of a report or an appeal. Whoever follows moderation hears of it behind the decision that it is about.
+// emitDisputed announces a report or an appeal in the moderation log, so that consumers receive it after the decision
+// that it disputes.
 func emitDisputed(tx *shard.Tx, t *domain.Ticket) {
 	about := t.Kind == domain.TicketReport || t.Kind == domain.TicketAppeal
 	if about && !t.Subject.IsZero() && tx.Format() >= domain.WebhookFormat {
@@ -87,8 +86,8 @@ func closeIfWithdrawn(tx *shard.Tx, t *domain.Ticket) bool {
 	return e.Gone
 }
 
-// advanceTicketVersion remembers how often a ticket has changed, and reports whether nothing newer is known: an event that could not be
-// taken may come again later.
+// advanceTicketVersion stores a ticket's version, t.Moved. It reports false if a newer version is already stored, which
+// happens when a dead letter is redelivered.
 func advanceTicketVersion(tx *shard.Tx, t *domain.Ticket) bool {
 	var known uint64
 	k := shard.KeyOf(tableTicket, t.ID)

@@ -117,10 +117,12 @@ func (s *service) countComparison(tx *shard.Tx, d *domain.Decision, x *storedSam
 	}
 }
 
-// evictTrialSample deletes the open sample of the same trial and group with the highest hash in its ID, if that is higher than
-// the new sample's. A full backlog thus holds a random sample of the whole trial, and not just its beginning.
+// evictTrialSample deletes the open sample of the same trial and group with the highest hash in its ID, if that is
+// higher than the new sample's. A full backlog thus holds a random sample of the whole trial, and not just its
+// beginning.
 func (s *service) evictTrialSample(tx *shard.Tx, x *storedSample) bool {
-	id, byHash := x.id(), func(a, b domain.ID) int { return bytes.Compare(a[2:], b[2:]) }
+	id := x.id()
+	byHash := func(a, b domain.ID) int { return bytes.Compare(a[2:], b[2:]) }
 	higher := slices.DeleteFunc(s.backlog(&tx.View, x.Space, id.Slot(), backlogOf(tx, x)),
 		func(open domain.ID) bool { return byHash(open, id) <= 0 })
 	slices.SortFunc(higher, byHash)
