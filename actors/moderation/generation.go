@@ -110,13 +110,13 @@ func (s *service) newestGeneration() (g uint64) {
 // currentRules returns the shard's current rule set and its generation, and loads the set if necessary. A shard that
 // has never received a rule set uses the empty one, which holds everything.
 func (s *service) currentRules(v *shard.View) (domain.Judge, uint64, error) {
-	g := s.cachedGeneration.generation
 	if v.Batch() == 0 || v.Batch() != s.cachedGeneration.batch {
-		g = 0
-		v.Get(generationKey(), &g)
-		s.cachedGeneration = cachedGeneration{v.Batch(), g}
+		var stored uint64 // escapes to the heap, so it is declared only on a cache miss
+		v.Get(generationKey(), &stored)
+		s.cachedGeneration = cachedGeneration{v.Batch(), stored}
 	}
 
+	g := s.cachedGeneration.generation
 	if j := s.judges[g]; j != nil {
 		return j, g, nil
 	}
