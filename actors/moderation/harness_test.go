@@ -92,7 +92,7 @@ func newWorldWith(t testing.TB, extra shard.Handler, modules ...[]byte) *world {
 	for _, b := range rules.Builtin() {
 		modules = append(modules, b.Module)
 	}
-	slow := domain.RuleLimits{WallMicros: 10_000_000} // the machine may be
+	slow := domain.RuleLimits{WallMicros: 10_000_000, InitMicros: 10_000_000} // for busy machines
 	w := &world{t: t, host: host.New(hosttest.NewSource(modules...), host.Options{Usual: slow, Most: slow}),
 		sys: system.New(quiet), at: noon}
 	w.now.Store(noon.UnixMilli())

@@ -18,6 +18,10 @@ func TestRestartsUseTheFuelBudgetOfASpace(t *testing.T) {
 		t.Fatal(err)
 	}
 	w := newWorld(t, module)
+	// Compiling the script engine takes about a CPU-second. It must not count against the first request's timeout.
+	if err := w.host.Compile(t.Context(), domain.DigestOf(module)); err != nil {
+		t.Fatal(err)
+	}
 	const budget = 4 * failureFuel // on one shard: less than one restart
 	w.space(domain.Space{Slug: "game", FuelPerSecond: budget / 10 * worldShards}, []domain.Rule{rule("js", module, "")})
 	for i, want := range []string{"trap", "trap", domain.FailedShare} {
