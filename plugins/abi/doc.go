@@ -268,6 +268,7 @@
 // GOARCH=wasm go build -buildmode=c-shared).
 //
 //	fd_write                  writes descriptors 1 and 2 to the rule's log, by line, if the capability log is declared
+//	                          (only the first 256 KiB of each call are read)
 //	clock_time_get            returns the event time, or a fixed time without the capability time
 //	random_get                uses the same generator as rand
 //	args_get, environ_get     return empty lists
