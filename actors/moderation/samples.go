@@ -35,12 +35,12 @@ func itemForSamples(tx *shard.Tx, item *domain.Item, decision domain.ID, j *doma
 	return &ref
 }
 
-// countExternal is [ruleStats.count] for external content. It clears the title and text of e.item, because samples of
-// such content have no text. Nobody can delete a stateless check, so its samples also give labels in place of reasons,
-// which could quote it.
+// countExternal is [ruleStats.count] for external content, whose samples have no title or text. Nobody can delete a
+// stateless check, so its samples also give labels in place of reasons, which could quote it.
 func (t *ruleStats) countExternal(tx *shard.Tx, key shard.Key, e *evaluation) {
-	e.item.Title = ""
-	e.item.Text = ""
+	withoutText := *e.item
+	withoutText.Title = ""
+	withoutText.Text = ""
 
 	j := e.judgement
 	if len(j.Shadows) > 0 && e.source == statelessCheck {
@@ -53,7 +53,7 @@ func (t *ruleStats) countExternal(tx *shard.Tx, key shard.Key, e *evaluation) {
 			hideReason(&j.Shadows[i].RuleOutcome)
 		}
 	}
-	t.count(tx, key, e.item, &j)
+	t.count(tx, key, &withoutText, &j)
 }
 
 // hideReason replaces a rule's message, which may quote the content, with the rule's labels.
