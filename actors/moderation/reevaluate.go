@@ -81,7 +81,9 @@ func (s *service) reapplyOverrides(tx *shard.Tx, d *domain.Decision, item *domai
 // reapplyHolds repeats the overrides for removed content and untrusted authors. A removal, a lockdown or a sanction may
 // be newer than the revision's first decision.
 func (s *service) reapplyHolds(tx *shard.Tx, d *domain.Decision, item *domain.Item) {
-	holdIfRemovedBefore(tx, d, item, decisionsBeforeApprovedEdit(tx, d))
+	if held := holdIfRemovedBefore(tx, d, item, decisionsBeforeApprovedEdit(tx, d)); held {
+		return
+	}
 	s.holdUntrustedAuthor(tx, d, item, sanctionOn(tx, item))
 }
 

@@ -9,16 +9,15 @@ import (
 // If several would hold an approved revision, the first call below provides the reason that the author reads.
 func (s *service) applyOverrides(tx *shard.Tx, e *evaluation) {
 	d := e.decision
-	switch e.source {
-	case forumContent:
-		holdIfRemovedBefore(tx, d, e.item, e.editHistory(tx))
-		s.holdUntrustedAuthor(tx, d, e.item, e.sanction)
-	case storedExternal, supersededExternal:
-		applyChatHold(tx, d, e.request)
-		s.holdUntrustedAuthor(tx, d, e.item, e.sanction)
-		holdIfRemovedBefore(tx, d, e.item, e.editHistory(tx))
-	case statelessCheck: // it has no history, and is not compared with removed content
-		applyChatHold(tx, d, e.request)
+
+	// Removals come first and keep their reason, because it decides whether the next edit needs a review. A stateless
+	// check has no history, and is not compared with removed content.
+	held := false
+	if e.source != statelessCheck {
+		held = holdIfRemovedBefore(tx, d, e.item, e.editHistory(tx))
+	}
+	if !held {
+		applyChatHold(tx, e)
 		s.holdUntrustedAuthor(tx, d, e.item, e.sanction)
 	}
 
@@ -36,7 +35,7 @@ func (e *evaluation) editHistory(tx *shard.Tx) []domain.Decision {
 
 // holdIfRemovedBefore turns an approval into a hold if it would publish an edit or a copy of content that was taken
 // down, or content that a deleted account has left unpublished. earlier is the result of [decisionsBeforeApprovedEdit].
-func holdIfRemovedBefore(tx *shard.Tx, d *domain.Decision, item *domain.Item, earlier []domain.Decision) {
+func holdIfRemovedBefore(tx *shard.Tx, d *domain.Decision, item *domain.Item, earlier []domain.Decision) (held bool) {
 	reason := editReviewReason(d, earlier)
 	if len(earlier) > 0 && staysUnpublished(&tx.View, &earlier[len(earlier)-1]) {
 		reason = domain.ReasonDeletedAccount // also for a moderator's edit
@@ -47,9 +46,11 @@ func holdIfRemovedBefore(tx *shard.Tx, d *domain.Decision, item *domain.Item, ea
 		reason = domain.ReasonRemovedCopy
 	}
 
-	if reason != domain.ReasonNone {
-		hold(tx.Format(), d, reason, item.Post)
+	if reason == domain.ReasonNone {
+		return false
 	}
+	hold(tx.Format(), d, reason, item.Post)
+	return true
 }
 
 // holdUntrustedAuthor holds a revision because of who wrote it, if it would otherwise be published, either now or when
@@ -85,10 +86,16 @@ func applyPremoderation(tx *shard.Tx, d *domain.Decision, item *domain.Item, act
 }
 
 // applyChatHold holds a chat event that would otherwise be published, if the gateway has found a reason.
-func applyChatHold(tx *shard.Tx, d *domain.Decision, c *domain.JudgeText) {
-	if c.Chat != nil && c.Chat.Hold != "" && d.Status == domain.Approved {
+func applyChatHold(tx *shard.Tx, e *evaluation) {
+	d := e.decision
+	if e.hasChatHold() && d.Status == domain.Approved {
 		d.Status = domain.Held
 		d.Review = false
-		d.SetReason(tx.Format(), domain.ReasonFinding, c.Chat.Hold)
+		d.SetReason(tx.Format(), domain.ReasonFinding, e.request.Chat.Hold)
 	}
+}
+
+// hasChatHold reports whether the gateway has found a reason to hold a chat event.
+func (e *evaluation) hasChatHold() bool {
+	return e.request != nil && e.request.Chat != nil && e.request.Chat.Hold != ""
 }
