@@ -1,6 +1,8 @@
 package moderation
 
 import (
+	"slices"
+
 	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
@@ -31,17 +33,33 @@ func editReviewReason(d *domain.Decision, earlier []domain.Decision) domain.Reas
 
 	last := &earlier[len(earlier)-1]
 	taken := domain.TakenDown(earlier, d.Rev)
+	hidden := unreviewedHiding(earlier)
 	switch code := last.ReasonCode(); {
 	case last.Status == domain.Held && code == domain.ReasonTakenDown: // even if the removal has been undone
 		return code
-	case last.Status == domain.Held && (code == domain.ReasonHiddenByReports || code == domain.ReasonBulkHold):
-		return code // an edit must not undo the hiding
+	case hidden != domain.ReasonNone:
+		return hidden // an edit must not undo the hiding
 	case taken == nil:
 		return domain.ReasonNone
 	case taken.Editor == nil && (d.Editor == nil || taken == last):
 		return domain.ReasonTakenDown
 	case d.Editor == nil:
 		return domain.ReasonAmended
+	}
+	return domain.ReasonNone
+}
+
+// unreviewedHiding returns the reason for which reports or a bulk action have hidden an item. It returns ReasonNone if
+// they have not, or if the item has been reviewed or published since. An edit that the rules stop changes nothing.
+func unreviewedHiding(decisions []domain.Decision) domain.ReasonCode {
+	for i := range slices.Backward(decisions) {
+		d := &decisions[i]
+		switch code := d.ReasonCode(); {
+		case d.Status == domain.Held && (code == domain.ReasonHiddenByReports || code == domain.ReasonBulkHold):
+			return code
+		case d.Status == domain.Approved || d.ByPerson():
+			return domain.ReasonNone
+		}
 	}
 	return domain.ReasonNone
 }

@@ -98,3 +98,19 @@ func TestAModeratorsEditStands(t *testing.T) {
 		"1 approved", "2 approved", "3 approved", "3 approved", "4 held", "5 held", "5 approved")
 	h.write(6, nil, "")
 }
+
+func TestAnEditThatRulesStopDoesNotEndHidingByReports(t *testing.T) {
+	w := newModelWorld(t, nil)
+	for _, text := range []string{"banned", "vile"} {
+		d := w.comment(w.author(0), "hello")
+		w.hideByReports(d)
+		stopped := w.edit(d, text)
+		w.wantDecisions(w.edit(stopped, "hello"), 3, domain.Held)
+
+		d = w.comment(w.author(0), "hello")
+		w.hideByReports(d)
+		stopped = w.edit(d, text)
+		w.review(d, domain.TicketReport, domain.OutcomeApprove, "")
+		w.wantStatus("the edit after "+text+" and a review", w.edit(stopped, "hello"), domain.Approved)
+	}
+}
