@@ -91,7 +91,7 @@ func (s *service) moderateExternal(tx *shard.Tx, c *domain.JudgeText, judge doma
 func (s *service) verdictOf(tx *shard.Tx, e *evaluation) domain.Verdict {
 	v := e.decision.Verdict()
 	v.Superseded = e.source == supersededExternal
-	if e.source == statelessCheck && e.request.Trial.Trial == 0 {
+	if e.source == statelessCheck && e.request.Trial.Trial == 0 && !e.hasChatHold() {
 		v.ModelCheck = s.modelCheck(tx, e.decision, e.item, e.sanction)
 	}
 	return v

@@ -10,6 +10,10 @@ import (
 // consultModels is the models stage. It queues a request if a model should see the revision. [service.applyAnswer]
 // handles the answer.
 func (s *service) consultModels(tx *shard.Tx, e *evaluation) {
+	if e.hasChatHold() {
+		return
+	}
+
 	switch e.source {
 	case forumContent, storedExternal:
 		e.awaitsModel = s.routeToModel(tx, e.decision, e.item)

@@ -95,7 +95,9 @@ func applyChatHold(tx *shard.Tx, e *evaluation) {
 	}
 }
 
-// hasChatHold reports whether the gateway has found a reason to hold a chat event.
+// hasChatHold reports whether the gateway has found a reason to hold a chat event. The evidence lacks that reason, so a
+// re-evaluation could not repeat the hold. Such an event therefore waits for neither a model nor the end of a
+// quarantine.
 func (e *evaluation) hasChatHold() bool {
 	return e.request != nil && e.request.Chat != nil && e.request.Chat.Hold != ""
 }

@@ -54,7 +54,9 @@ func (s *service) recordExternalItem(tx *shard.Tx, e *evaluation) {
 	s.citePolicyAndStrike(tx, d, e.item)
 	storeDecision(tx, key, e)
 	if e.source != supersededExternal {
-		scheduleAfterQuarantine(tx, d)
+		if !e.hasChatHold() {
+			scheduleAfterQuarantine(tx, d)
+		}
 		announceFirstDecision(tx, e)
 		s.sampleAutomatic(tx, d)
 	}
