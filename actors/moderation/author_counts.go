@@ -23,8 +23,16 @@ func countItem(tx *shard.Tx, item *domain.Item, s domain.Status) {
 	tx.Put(countsKey(item.Space, item.Author.ID), &counts)
 }
 
-// recount moves one revision in its author's counts from the status from to the status of d.
+// recount moves one revision in its author's counts from the status from to the status of d. It skips a moderator's
+// edit, which was never counted.
 func recount(tx *shard.Tx, d *domain.Decision, from domain.Status) {
+	if d.Editor == nil {
+		moveCount(tx, d, from)
+	}
+}
+
+// moveCount is like [recount], but does not skip a moderator's edit.
+func moveCount(tx *shard.Tx, d *domain.Decision, from domain.Status) {
 	var counts domain.Counts
 	key := countsKey(d.Space, d.Author)
 	tx.Get(key, &counts)

@@ -151,9 +151,7 @@ func recordRecalled(tx *shard.Tx, d, old *domain.Decision, e *storedEvidence) {
 			n.Queued++
 		}
 	})
-	if d.Editor == nil {
-		recount(tx, d, old.Status)
-	}
+	recount(tx, d, old.Status)
 	tx.Emit(&domain.Moderated{Decision: *d, Text: e.externalSummary(), Recall: d.Recall})
 	if d.Raid {
 		tx.Emit(&domain.RaidCandidate{Space: d.Space, Held: true, Recalled: old.Basis.RaidMatch,
@@ -246,9 +244,7 @@ func revert(tx *shard.Tx, d *domain.Decision, e *storedEvidence) {
 	tx.Delete(evidenceKey(d.ID))
 	updateRecallCounts(tx, d.ID.Slot(), d.Recall, func(n *domain.RecallCounts) { n.Reverted++ })
 	before := lastDecision(&tx.View, d.Author, d.Subject, d.Rev)
-	if d.Editor == nil {
-		recount(tx, &before, d.Status)
-	}
+	recount(tx, &before, d.Status)
 	before.Ticket = before.ID
 	before.Post = d.Post
 	announce(tx, domain.Moderated{Decision: before, Undone: true, Text: e.externalSummary(), Recall: d.Recall})

@@ -52,7 +52,7 @@ func replaceDecisions(tx *shard.Tx, item *domain.Item, content *domain.Content, 
 		func(d domain.Decision) bool { return decidedHere(d.Rev) })
 	putHistory(tx, item, history)
 	last := history[len(history)-1]
-	recount(tx, &last, was.Status)
+	moveCount(tx, &last, was.Status) // an import counts each item, even if a moderator wrote its last revision
 	if content.Status == domain.Held || was.Status == domain.Held {
 		announceRestored(tx, item, last, content.Status)
 	}
