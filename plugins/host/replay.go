@@ -44,7 +44,7 @@ func (h *Host) Replay(ctx context.Context, item *domain.Item, stored domain.Rule
 	}
 	defer j.Close()
 
-	state := &replayState{rest: reads}
+	state := newReplayState(reads)
 	r.Now = j.Judge(item, state).Outcomes[0]
 
 	// These fields come from the rule set and the moderation service, which a replay does not run.

@@ -19,7 +19,7 @@ func (h *Host) OpenProbe(ctx context.Context, stored domain.RuleOutcome, config,
 	if err != nil {
 		return nil, domain.Wrap("host.OpenProbe", err)
 	}
-	return &ruleProbe{j, pastState{recording: &replayState{rest: reads}, known: map[stateKey]stateRead{},
+	return &ruleProbe{j, pastState{recording: newReplayState(reads), known: map[stateKey]stateRead{},
 		current: map[stateKey]stateRead{}}}, nil
 }
 
@@ -82,7 +82,9 @@ func (s *pastState) learning() bool {
 
 // learn stores r as the content of k before the decision, unless this run has already accessed k.
 func (s *pastState) learn(k stateKey, r stateRead) {
-	if _, seen := s.current[k]; !seen {
+	_, seen := s.current[k]
+	_, learned := s.known[k] // by an attempt that missed its deadline
+	if !seen && !learned {
 		s.known[k] = r
 		s.order = append(s.order, k)
 	}
@@ -145,4 +147,9 @@ func (s *pastState) SetValue(rule string, key, value []byte, ttl time.Duration, 
 func (*pastState) Mark() int { return 0 }
 
 // Rewind implements domain.RuleState. The host rewinds only to the start of a call.
-func (s *pastState) Rewind(int) { clear(s.current) }
+func (s *pastState) Rewind(int) {
+	clear(s.current)
+	if s.recording != nil {
+		s.recording.Rewind(len(s.recording.all))
+	}
+}

@@ -85,11 +85,14 @@ var errReads = errors.New("the rule's state reads differ from the recorded ones"
 
 // A replayState is a rule state that returns the recorded reads in order, whatever the key. It discards writes.
 type replayState struct {
+	all      []byte // the recorded entries
 	rest     []byte // the entries that are not yet consumed
 	diverged bool   // a read did not match the next entry
 }
 
 var _ domain.RuleState = (*replayState)(nil)
+
+func newReplayState(reads []byte) *replayState { return &replayState{all: reads, rest: reads} }
 
 // expect consumes the next tag if it is kind. Otherwise it marks the replay as diverged, and returns false.
 func (r *replayState) expect(kind byte) bool {
@@ -158,8 +161,9 @@ func (r *replayState) SetValue(string, []byte, []byte, time.Duration, time.Time)
 // Mark implements domain.RuleState. It returns the number of unread bytes.
 func (r *replayState) Mark() int { return len(r.rest) }
 
-// Rewind implements domain.RuleState.
-func (*replayState) Rewind(int) {}
+// Rewind implements domain.RuleState. A retry then gets the same reads again. A divergence is not undone, because it
+// must be reported for a failed call too.
+func (r *replayState) Rewind(mark int) { r.rest = r.all[len(r.all)-mark:] }
 
 // checkConsumed returns errReads unless the rule made exactly the recorded reads.
 func (r *replayState) checkConsumed() error {
