@@ -61,6 +61,10 @@ func (c *Client) SetName(ctx context.Context, name string) (User, error) {
 
 // SetPassword changes the user's password and revokes all other sessions. The client switches to the new tokens.
 func (c *Client) SetPassword(ctx context.Context, current, password string) error {
+	if _, err := c.Me(ctx); err != nil { // refreshes an expired access token
+		return err
+	}
+
 	c.renewing.Lock()
 	defer c.renewing.Unlock()
 	var out api.Token
