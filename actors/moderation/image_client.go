@@ -27,7 +27,8 @@ func (m Images) send(ctx context.Context, slot domain.Slot, op uint16,
 // Reserve stores the record of an upload before its files are written. c.Image.Upload must be a new ID in the owner's
 // slot. The caller then calls Commit or Abort; otherwise the upload is deleted after two minutes.
 func (m Images) Reserve(ctx context.Context, c domain.SaveImage) error {
-	c.Meta, c.Files = domain.Meta{At: c.At}, NewUpload(&c).Files
+	c.Meta = domain.Meta{At: c.At}
+	c.Files = NewUpload(&c).Files
 	return m.send(ctx, c.Owner.Slot(), opReserveImage, &c)
 }
 

@@ -47,7 +47,10 @@ func (s *service) queryStoppedIndex(v *shard.View, q *stoppedQuery, end domain.S
 	if q.Summarize {
 		p.Summary = &stoppedSummary{}
 	}
-	for read, full := 0, false; !full && r.err == nil && p.Next.Slot < end; {
+
+	read := 0
+	full := false
+	for !full && r.err == nil && p.Next.Slot < end {
 		if p.Next.Slot%shard.BucketSlots == 0 && !v.IndexReady(tableStopped, p.Next.Slot) {
 			break
 		}

@@ -153,7 +153,8 @@ func (s *randomSample) offer(id domain.ID) {
 func (s *randomSample) trim() []domain.ID {
 	if len(s.Decisions) > estimateItems {
 		slices.SortFunc(s.Decisions, compareHashes)
-		s.Decisions, s.highest = s.Decisions[:estimateItems], s.Decisions[estimateItems-1]
+		s.Decisions = s.Decisions[:estimateItems]
+		s.highest = s.Decisions[estimateItems-1]
 	}
 	return s.Decisions
 }

@@ -114,7 +114,8 @@ func (s *service) recentCases(v *shard.View, q *recentQuery) (Page, error) {
 		return r.page, r.err
 	}
 
-	for slot, before := q.First, q.Before; slot < q.End; slot++ {
+	before := q.Before
+	for slot := q.First; slot < q.End; slot++ {
 		binary.BigEndian.PutUint16(before[:], uint16(slot))
 		r.advance(before)
 	}

@@ -123,7 +123,8 @@ func (r *Reconstruction) Evaluate(v *domain.Variant) *domain.Decision {
 			released = o.Exempts
 			o.Exempts = nil
 		}
-		o.Exempt, earlier = false, append(earlier, *o)
+		earlier = append(earlier, *o)
+		o.Exempt = false
 	}
 
 	applyExemptions(&j)

@@ -70,7 +70,8 @@ func mergeSanction(tx *shard.Tx, have, file *domain.Sanction) domain.RestoreOutc
 
 	liftChanged := before.LiftedAt.IsZero() != have.LiftedAt.IsZero()
 	if liftChanged || before.Reason != have.Reason || before.Removal != have.Removal {
-		have.ExportedAt, have.SuspensionStale = file.ExportedAt, have.SuspensionStale || (liftChanged && have.Suspends())
+		have.ExportedAt = file.ExportedAt
+		have.SuspensionStale = have.SuspensionStale || (liftChanged && have.Suspends())
 		saveSanction(tx, have, 0)
 		return max(outcome, domain.RestoreUpdated)
 	}

@@ -126,7 +126,10 @@ func liftSanction(tx *shard.Tx, c *domain.LiftSanction) (domain.Sanction, error)
 func endSanction(tx *shard.Tx, s *domain.Sanction, by domain.ID, restore bool) {
 	var change domain.SanctionChange
 	if s.Active(tx.At()) {
-		s.LiftedAt, s.LiftedBy, s.SuspensionStale, change = tx.At(), by, s.Suspends(), domain.SanctionLifted
+		s.LiftedAt = tx.At()
+		s.LiftedBy = by
+		s.SuspensionStale = s.Suspends()
+		change = domain.SanctionLifted
 	}
 	restore = restore && (s.Removal.State == domain.ContentRemoving || s.Removal.State == domain.ContentRemoved)
 	if restore {
@@ -252,10 +255,14 @@ func sanctionAppealed(tx *shard.Tx, t *domain.Ticket) {
 	approved := t.Outcome == domain.OutcomeApprove
 	switch {
 	case approved:
-		s.Appeal, s.LiftedOnAppeal = t.ID, s.Active(tx.At())
+		s.Appeal = t.ID
+		s.LiftedOnAppeal = s.Active(tx.At())
 		endSanction(tx, &s, t.DecidedBy, true)
 	case s.LiftedOnAppeal:
-		s.LiftedOnAppeal, s.LiftedAt, s.LiftedBy, s.SuspensionStale = false, time.Time{}, domain.ID{}, s.Suspends()
+		s.LiftedOnAppeal = false
+		s.LiftedAt = time.Time{}
+		s.LiftedBy = domain.ID{}
+		s.SuspensionStale = s.Suspends()
 		if s.Removal.State != 0 {
 			s.Removal = domain.ContentRemoval{State: domain.ContentRemoving,
 				Removed: s.Removal.Removed - min(s.Removal.Restored, s.Removal.Removed)}

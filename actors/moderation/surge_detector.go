@@ -104,7 +104,9 @@ func (s *service) observeTraffic(tx *shard.Tx, c *observeTraffic) (all fallbacks
 	}
 
 	updateBaselines(tx, &expired)
-	if n, minute := len(s.window), tx.Now().Truncate(time.Minute); n == 0 || s.window[n-1].start.Before(minute) {
+	n := len(s.window)
+	minute := tx.Now().Truncate(time.Minute)
+	if n == 0 || s.window[n-1].start.Before(minute) {
 		s.window = append(s.window, trafficMinute{start: minute})
 	}
 	s.window[len(s.window)-1].add(&c.Traffic)
