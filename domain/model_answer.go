@@ -58,7 +58,7 @@ type ModelAnswer struct {
 	// on.
 	Refused bool `cbor:"11,keyasint,omitempty" json:"refused,omitzero"`
 	// CheckedImages counts the images to which the model applied all its categories, and UncheckedImages the content's
-	// other images. An answer with unchecked images never releases content.
+	// other images. An answer with unchecked images lifts no hold other than [ReasonModelWait].
 	CheckedImages   uint8 `cbor:"260,keyasint,omitempty" json:"checkedImages,omitzero"`
 	UncheckedImages uint8 `cbor:"261,keyasint,omitempty" json:"uncheckedImages,omitzero"`
 	// Embedding is the local model's vector for the text, as signed bytes, if [LearnedRule] has asked for it. Like

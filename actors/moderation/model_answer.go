@@ -96,8 +96,9 @@ func (s *service) applyAnswer(tx *shard.Tx, p *pendingRequest, answer domain.Mod
 	return nil
 }
 
-// concludeWithAnswer adds an answer's own outcome to those of the rules. Rules that read the answer cannot release
-// content with unchecked images either.
+// concludeWithAnswer combines the rules' outcomes and the model's outcome, own, into a decision. If the model left
+// images unchecked, held content stays held even if the rules now approve it. The exception is ReasonModelWait: that
+// content was already approved, and was held only until the answer arrived.
 func concludeWithAnswer(format int, p *pendingRequest, rules []domain.RuleOutcome, own domain.RuleOutcome,
 	a *domain.ModelAnswer) *domain.Decision {
 	old := &p.decision

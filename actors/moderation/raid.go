@@ -124,7 +124,9 @@ func holdForRaid(tx *shard.Tx, d *domain.Decision, c *domain.RaidCopy) {
 	}
 }
 
-// leaveRaids takes the revisions before rev out of their raid tickets.
+// leaveRaids emits the events that remove revisions from their raid tickets, once those tickets must no longer decide
+// about them: for example after an edit, an erasure or a separate decision. It affects only revisions below rev, so a
+// caller passes Rev+1 to include the current one.
 func leaveRaids(tx *shard.Tx, decisions []domain.Decision, rev uint32) {
 	for i := range decisions {
 		if d := &decisions[i]; (d.Raid || d.Basis.RaidMatch != 0) && d.Rev < rev {

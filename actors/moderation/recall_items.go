@@ -106,8 +106,8 @@ func removedByBan(tx *shard.Tx, item *domain.Item) bool {
 		})
 }
 
-// refundFuel returns a function that resets the fuel that a space has spent to what it is now, so that a recall cannot
-// use up the quota of new content.
+// refundFuel returns a function that resets the fuel that a space has spent to what it is now, so that a recall or a
+// model's answer cannot use up the quota of new content.
 func (s *service) refundFuel(space string) func() {
 	var before float64
 	if p := s.spaceRules[space]; p != nil {

@@ -50,7 +50,7 @@ func (s *service) standingInput(v *shard.View, id domain.ID) (d domain.Decision,
 }
 
 // rerunRules runs the current rules on an item, and applies their exemptions. The rules have already counted the item,
-// so they get an empty state.
+// so they get an empty state. A space's own rules are charged to its fuel quota; see [service.refundFuel].
 func (s *service) rerunRules(tx *shard.Tx, item *domain.Item) (j domain.Judgement, generation uint64, err error) {
 	judge, generation, err := s.currentRules(&tx.View)
 	if err != nil {

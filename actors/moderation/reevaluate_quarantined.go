@@ -111,8 +111,9 @@ func (s *service) judgeAgain(tx *shard.Tx, c *judgeAgain) (more bool, err error)
 	return more, nil
 }
 
-// reevaluateAfterQuarantine replaces the first decision under key with one that includes the rules that were
-// quarantined. It does nothing if the content was deleted, has a later decision, or must stay unpublished.
+// reevaluateAfterQuarantine re-evaluates a revision that was held or rejected only because rules were quarantined. It
+// overwrites the initial decision, stored at key, and keeps its ID. It does nothing if the evidence was erased, the
+// item has a later decision, or the revision must stay unpublished because its author deleted their account.
 func (s *service) reevaluateAfterQuarantine(tx *shard.Tx, judge domain.Judge, generation uint64, key shard.Key) {
 	var old domain.Decision
 	if !tx.Get(key, &old) {

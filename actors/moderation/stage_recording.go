@@ -105,7 +105,8 @@ func recordSanctioned(tx *shard.Tx, e *evaluation) {
 	}
 }
 
-// storeDecision stores e.decision under key, together with its evidence and its rows in the recall index.
+// storeDecision stores e.decision under key, together with its evidence. The shard updates the recall index
+// automatically (see [stoppedIndex]). For a new item, writeNewItem supplies the index rows, which saves two scans.
 func storeDecision(tx *shard.Tx, key shard.Key, e *evaluation) {
 	write := func() {
 		tx.Put(key, e.decision)

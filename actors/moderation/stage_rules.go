@@ -53,7 +53,8 @@ func (s *service) runRules(v *shard.View, server domain.Judge, item *domain.Item
 }
 
 // runPlugins runs the server's rules that apply in the item's space, and then the space's own rules, which can read the
-// earlier outcomes. It merges both into one judgement.
+// earlier outcomes. It merges both into one judgement. Of the space's judgement, Failed is always empty, and
+// runSpaceRules has already charged RestartFuel.
 func (s *service) runPlugins(v *shard.View, server domain.Judge, item *domain.Item,
 	state domain.RuleState) domain.Judgement {
 	if item.Space == domain.FirstSpace {

@@ -24,8 +24,8 @@ func decisionsBeforeApprovedEdit(tx *shard.Tx, d *domain.Decision) (earlier []do
 
 // editReviewReason returns why an edit that the rules have approved needs a review, or ReasonNone. earlier holds the
 // decisions about the previous revisions. Rules cannot know what a moderator objected to, so they never publish an
-// author's edit after a moderator's removal or edit. A moderator's own edit needs a review only if it would publish
-// removed or unreviewed content.
+// author's edit after a moderator's removal or edit. A moderator's own edit needs a review only if the previous
+// decision is a removal, or a hold because of a removal, reports or a bulk action.
 func editReviewReason(d *domain.Decision, earlier []domain.Decision) domain.ReasonCode {
 	if len(earlier) == 0 {
 		return domain.ReasonNone

@@ -129,7 +129,9 @@ func (g *Handlers) verdictOn(c *edge.Call, e *matrixEvent, options matrixOptions
 	if err != nil {
 		return api.Verdict{}, err
 	}
-	if v := &verdicts[0]; hold != "" && !stops(v) && !v.Trial { // the event has no text, or a model has released it
+
+	// The hold is still missing if the event has no text, or if a node of an older release let a model release it.
+	if v := &verdicts[0]; hold != "" && !stops(v) && !v.Trial {
 		v.Action = domain.ActionHold.String()
 		v.Reason = hold
 	}

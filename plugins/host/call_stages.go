@@ -66,7 +66,8 @@ func (r *versionRunner) attemptWithRetry(ev *evaluation, state domain.RuleState,
 }
 
 // attempt calls the guest once. A panic in the host or in the rule state becomes the failure failedHost, so that the
-// item still gets a decision and the node keeps running.
+// item still gets a decision and the node keeps running. A panic while the guest runs reaches invokeGuest as an error,
+// and is rolled back by endCall. Only a panic outside the guest is recovered here, without a rollback.
 func (r *versionRunner) attempt(ev *evaluation, state domain.RuleState, searchFuel int,
 	timeout time.Duration) (verdict abi.Verdict, failure string) {
 	defer func() {

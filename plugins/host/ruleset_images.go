@@ -59,7 +59,8 @@ func imageValue(s *search, images []domain.Image) int {
 	return distance
 }
 
-// closestMatch returns the distance of the closest match in some lists, or -1.
+// closestMatch returns the smallest PDQ distance among the images' matches in the named hash lists, or -1 if there is
+// no match. exact reports whether any of those matches has an equal SHA-256.
 func closestMatch(images []domain.Image, lists []string) (distance int, exact bool) {
 	distance = -1
 	for i := range images {

@@ -13,8 +13,9 @@ import (
 // ruleTestFuel bounds the fuel that all tests of a rule set use, and so the time that saving it takes.
 const ruleTestFuel = 50_000_000
 
-// runRuleTests runs the tests of a rule set. The first one that fails is Invalid.
-func (h *Host) runRuleTests(l *loadedRule) error {
+// runInlineTests runs the inline tests in l's configuration for [Host.Try] and [Host.Consult], and returns an Invalid
+// error for the first failure. It skips tests that refer to a stored decision, and ignores missed deadlines.
+func (h *Host) runInlineTests(l *loadedRule) error {
 	if l.config.rules == nil {
 		return nil
 	}

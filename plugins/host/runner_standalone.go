@@ -18,7 +18,8 @@ type standaloneRunner struct {
 	denied  abi.Fields         // the undeclared fields that the guest requested for any item
 }
 
-// newStandaloneRunner returns a runner for l, which the caller must close. It takes no reference to l.
+// newStandaloneRunner returns a runner for l. It does not increment l.refs, so the caller must keep l loaded while the
+// runner is in use, and then close the runner.
 func (h *Host) newStandaloneRunner(rule *domain.Rule, l *loadedRule) *standaloneRunner {
 	s := &standaloneRunner{evaluation: evaluation{host: h}}
 	s.view.setVersion(l.key.words)

@@ -43,7 +43,7 @@ func (h *Host) openTested(ctx context.Context, rule domain.Rule) (domain.Judge, 
 	if err != nil {
 		return nil, nil, err
 	}
-	if err := h.runRuleTests(j.rules[0].active.loaded); err != nil {
+	if err := h.runInlineTests(j.rules[0].active.loaded); err != nil {
 		j.Close()
 		return nil, nil, ruleError(&rule, err)
 	}
