@@ -186,7 +186,8 @@ $(TESTS): export GORACE = atexit_sleep_ms=0
 $(TESTS): export GOGC = 220
 
 ## test: test the core packages, the packages that you changed, and one story per feature; needs only Go
-test:
+# The build comes first, because some tests run the go command, which would compile the same packages a second time.
+test: build
 	@$(GO) run ./test/quick -integration '$(PROCESSES) $(TOOLED)' $(TEST) -p $(JOBS) -short
 
 ## test-short: run all unit and in-process tests, with samples of the exhaustive ones
