@@ -24,7 +24,8 @@ func invalid(format string, args ...any) error {
 	return domain.Errorf(domain.Invalid, format, args...)
 }
 
-// Check implements domain.RuleEngine. Nothing is compiled or run; the time is linear in the module's size.
+// Check implements domain.RuleEngine. It validates a new module, which must also have a schema of limited size and
+// declare nothing that the cluster format lacks. Nothing is compiled or run; the time is linear in the module's size.
 func (h *Host) Check(wasm []byte) (domain.Manifest, error) {
 	if err := checkNewSchema(wasm); err != nil {
 		return domain.Manifest{}, domain.Wrap("host.Check", err)
@@ -51,7 +52,7 @@ func formatOf(m *domain.Manifest) int {
 	return 0
 }
 
-// check is Check for a stored module, in any cluster format.
+// check is Check for a stored module: it ignores the cluster format and the size of the schema.
 func (h *Host) check(wasm []byte) (domain.Manifest, error) {
 	const op = "host.Check"
 	m, err := meter.Inspect(wasm, admissionLimits())
@@ -93,7 +94,8 @@ func admit(wasm []byte, m *meter.Module) (*admittedModule, error) {
 	return nil, invalid("The module has two manifests.")
 }
 
-// loadManifest parses the manifest section into a, and checks that it declares a capability for every import.
+// loadManifest parses the manifest section into a, checks that it declares the capabilities that the imports need, and
+// compiles the configuration's schema.
 func (a *admittedModule) loadManifest(section []byte) (err error) {
 	if a.manifest, a.golden, err = abi.ParseManifest(section); err != nil {
 		return err
@@ -120,7 +122,7 @@ func (a *admittedModule) loadManifest(section []byte) (err error) {
 }
 
 // checkGoldenKinds rejects golden tests for kinds of items that rules never evaluate. It is not part of admit, so that
-// stored modules with such tests still load.
+// stored modules with such tests still load for Open and Replay. Prove and Prepare reject them.
 func (a *admittedModule) checkGoldenKinds() error {
 	for i := range a.golden {
 		if k := a.golden[i].Item.Kind; k != 0 && !k.Judged() {
@@ -193,8 +195,8 @@ func truncateName(s string) string { return s[:min(len(s), 64)] }
 // reactorHint returns advice to append to an error if the module is a WASI command, which compilers build by default.
 // Otherwise it returns "".
 func (a *admittedModule) reactorHint() string {
-	_, starts := a.module.Export("_start")
-	if _, lasts := a.module.Export(abi.ExportInitialize); !starts || lasts {
+	_, isCommand := a.module.Export("_start")
+	if _, isReactor := a.module.Export(abi.ExportInitialize); !isCommand || isReactor {
 		return ""
 	}
 	return " The module is a WASI command (it exports _start), but a plugin must be a reactor. Build it with " +

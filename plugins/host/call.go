@@ -154,6 +154,7 @@ func (c *call) leaveHostCall() {
 
 // classifyFailure turns the error of a guest function into one of the failure strings in the package comment. Guests
 // have no way to report that they are out of memory, so an exit or a typical trap counts as that if memoryFull is set.
+// An unrecognized error, such as a panic in a host function, is logged and becomes failedHost.
 func (c *call) classifyFailure(err error, memoryFull bool) string {
 	var exit *sys.ExitError
 	switch {

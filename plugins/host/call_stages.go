@@ -161,7 +161,8 @@ func (r *versionRunner) endCall(failure string) {
 }
 
 // recordOutcome overwrites *o with the result of the last attempt, and returns a copy of its reads. A failure is
-// logged, and gets the action of the rule's failure policy in place of the guest's output.
+// logged, and gets the action of the rule's failure policy in place of the guest's output. The fuel is capped at the
+// rule's limit.
 func (r *versionRunner) recordOutcome(ev *evaluation, verdict abi.Verdict, failure string,
 	o *domain.RuleOutcome) (reads []byte) {
 	c := r.call
@@ -197,7 +198,8 @@ func (r *versionRunner) recordOutcome(ev *evaluation, verdict abi.Verdict, failu
 const minCallsPerInstance = 10
 
 // retireIfUnusable closes the instance after a failure, which may have left its memory inconsistent, or if its memory
-// has grown close to the limit. The next call starts a new one.
+// has grown close to the limit. The next call starts a new one. Filling the memory in fewer than minCallsPerInstance
+// calls counts as a failure for the circuit breaker, but the verdict stands.
 func (r *versionRunner) retireIfUnusable(ev *evaluation, failure string) {
 	if failure != "" {
 		r.closeInstance()
@@ -218,7 +220,7 @@ func (r *versionRunner) retireIfUnusable(ev *evaluation, failure string) {
 }
 
 // recordUsage sets o.Micros to the time since began, notes whether that exceeded the rule's timeout, and counts the
-// call.
+// call. A failure may trip the version's circuit breaker.
 func (r *versionRunner) recordUsage(ev *evaluation, began int64, o *domain.RuleOutcome) {
 	ev.readClock()
 	ev.timedSearches = ev.view.searches

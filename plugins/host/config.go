@@ -31,7 +31,7 @@ type compiledConfig struct {
 	lists     []words.Set
 	guest     []byte   // the JSON passed to tk_init
 	rules     *ruleSet // nil without the capability conditions
-	idle      bool     // the rule set has nothing that could match
+	idle      bool     // the rule evaluates conditions, but has none that could match
 }
 
 // scanCost returns the fuel for searching n bytes for the configuration's words.
@@ -46,7 +46,8 @@ func (s *compiledConfig) scanCost(n int) int {
 	return cost
 }
 
-// compileConfig compiles a rule's configuration for a version of text matching. Errors are worded for its author.
+// compileConfig compiles the members match, regex and lists of a rule's configuration for a version of text matching.
+// References to stored lists in match must be resolved first (see withLists). Errors are worded for the rule's author.
 func compileConfig(v words.Version, config []byte) (*compiledConfig, error) {
 	s, err := compileConfigWithin(v, words.MaxEnding, config)
 	if err != nil && v > words.V2 {
@@ -98,8 +99,8 @@ type patternSet struct {
 	rest  map[string]json.RawMessage
 }
 
-// extractSets parses the pattern sets in members[name], and removes the named lists from that JSON, which leaves the
-// guest's part. A set that is a plain array is shorthand for the first of lists.
+// extractSets parses the pattern sets in members[name], or returns nil if that member is absent. It rewrites the member
+// without the named lists, which leaves the guest's part. A set that is a plain array is shorthand for lists[0].
 func extractSets(members map[string]json.RawMessage, name string, lists ...string) ([]patternSet, error) {
 	var raw []json.RawMessage
 	if m, ok := members[name]; !ok {
@@ -137,7 +138,8 @@ func extractSets(members map[string]json.RawMessage, name string, lists ...strin
 	return out, err
 }
 
-// parseMatch compiles the words and domains of the member "match" into one finder.
+// parseMatch compiles the words and domains of the member "match" into s.words and s.disguised, and removes them from
+// members. Within a set, domains are numbered after words.
 func (s *compiledConfig) parseMatch(v words.Version, maxEnding int, members map[string]json.RawMessage) error {
 	found, err := extractSets(members, "match", "words", "domains")
 	if err != nil || found == nil {
@@ -165,7 +167,7 @@ func (s *compiledConfig) parseMatch(v words.Version, maxEnding int, members map[
 	return s.parseDisguised(v, maxEnding, found)
 }
 
-// parseLists compiles the member "lists" into sets for list_has.
+// parseLists compiles the entries of the member "lists" into sets for list_has, and removes them from members.
 func (s *compiledConfig) parseLists(v words.Version, members map[string]json.RawMessage) error {
 	found, err := extractSets(members, "lists", "entries")
 	if err != nil {
@@ -199,7 +201,8 @@ func (x *regexSet) cost(n int) int {
 	return min(n, maxSearched) * (costRegex + x.size/instructionsPerUnit)
 }
 
-// parseRegex compiles the member "regex", and enforces the limits on the number and size of expressions.
+// parseRegex compiles the patterns of the member "regex", and removes them from members. It enforces the limits on
+// their number and size.
 func (s *compiledConfig) parseRegex(v words.Version, members map[string]json.RawMessage) error {
 	found, err := extractSets(members, "regex", "patterns")
 	if err != nil {
@@ -277,8 +280,9 @@ func compileAlternation(patterns []string) (*regexp.Regexp, error) {
 	return regexp.Compile("(?:" + strings.Join(patterns, ")|(?:") + ")")
 }
 
-// find returns the index of the first expression that matches, and the offset of its match. It calls between before it
-// tries each expression, so that the caller can abort at a deadline.
+// find searches the first maxSearched bytes of text. It returns the lowest index of a matching expression in the high
+// 32 bits and the offset of its match in the low ones, or words.NoHit. It calls between before it tries each
+// expression, so that the caller can abort at a deadline.
 func (x *regexSet) find(text string, between func()) words.Hit {
 	if len(text) > maxSearched {
 		text = text[:maxSearched]

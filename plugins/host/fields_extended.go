@@ -27,7 +27,8 @@ func (a *admittedModule) knownFields() abi.Fields {
 	return abi.AllFields
 }
 
-// addExtendedFields adds the extended fields and the identity fields that belong in a frame.
+// addExtendedFields adds a new item's extended and identity fields, except those that computedField provides. It also
+// discards the previous item's cached language.
 func (v *itemView) addExtendedFields(item *domain.Item) {
 	v.detected = false
 	signals := signalsOf(item)
@@ -63,7 +64,8 @@ func signalsOf(item *domain.Item) domain.Signals {
 	return *item.Signals
 }
 
-// computedField returns a field that is too expensive for every frame, or nil if the item does not have it.
+// computedField returns a field that is too expensive for every frame, or nil if the item does not have it. It charges
+// fuel for encoding attributes and images and for detecting the language, and so may abort the call.
 func (c *call) computedField(id abi.FieldID) *abi.Field {
 	var value []byte
 	switch id {
@@ -91,8 +93,8 @@ func (c *call) computedField(id abi.FieldID) *abi.Field {
 	return &abi.Field{ID: id, Type: abi.TypeBytes, Bytes: value}
 }
 
-// language returns the item's language, or "" if it is unclear. It is recorded, because a later release may detect
-// another one.
+// language returns the item's language, or "" if it is unclear. The first use in a call charges costLanguage, and
+// records the result for replay, because a later release may detect another language.
 func (c *call) language() string {
 	if s := &c.searcher; !s.hasLanguage {
 		c.charge(costLanguage)

@@ -18,7 +18,7 @@ const (
 	costNorm    = 8   // per byte normalized or hashed
 	costSimilar = 32  // per byte of SimHash input
 	// costScan is the cost per byte searched for words, multiplied by the number of words that can end at one position.
-	// A call pays it once per field.
+	// A call pays it once per field for match, and each time for match_all.
 	costScan = 2
 
 	costLanguage = 100_000 // detecting the language, once per call

@@ -67,8 +67,8 @@ func (h *Host) runGolden(ctx context.Context, d domain.Digest, wasm []byte, matc
 	return h.runTrials(ctx, v, matching, goldenFuel)
 }
 
-// runTrials runs a version's golden tests on fresh instances, and then on one shared instance per configuration.
-// Together they may use fuelLeft.
+// runTrials runs a version's golden tests on fresh instances, and then the passing ones on one shared instance per
+// configuration. It returns Invalid, and no trials, if together they need more than fuelLeft.
 func (h *Host) runTrials(ctx context.Context, tested *version, matching words.Version,
 	fuelLeft uint64) ([]Trial, error) {
 	v := &testedVersion{version: tested, words: matching}

@@ -44,7 +44,7 @@ func (g *goldenResults) store(d domain.Digest, now time.Time, err error) {
 }
 
 // Prove implements domain.RuleEngine. It tests active versions first, then canaries, shadows and fallbacks. A failing
-// fallback is not an error.
+// fallback is not an error. Quarantined rules are skipped.
 func (h *Host) Prove(ctx context.Context, set domain.RuleSet) error {
 	for _, digestOf := range [...]func(*domain.Rule) domain.Digest{
 		func(r *domain.Rule) domain.Digest { return r.Active },
@@ -77,8 +77,9 @@ func candidateDigest(c *domain.Candidate) (d domain.Digest) {
 	return d
 }
 
-// ensureTested validates a module and runs its golden tests, unless the result is cached. Transient errors are not
-// cached.
+// ensureTested validates a module and runs its golden tests, unless the result is cached. A pass is cached for the life
+// of the host, an Invalid error for goldenRetryDelay, and other errors not at all. Without a cached result, it waits
+// while another call tests any module.
 func (h *Host) ensureTested(ctx context.Context, d domain.Digest) error {
 	if err, ok := h.goldenResults.lookup(d, h.opts.Now()); ok {
 		return err

@@ -100,8 +100,8 @@ func New(source domain.ModuleSource, opts Options) *Host {
 func (h *Host) clock() int64 { return int64(time.Since(h.began)) }
 
 // Prepare implements domain.RuleEngine. It tests and loads the set, and starts the instances that open judges need to
-// switch to it. The previously prepared set stays loaded as a standby, and older ones are freed once no judge uses
-// them. After an error, the prepared sets are unchanged.
+// switch to it. The previously prepared set stays loaded as a standby, unless it has the same generation. Older ones
+// are freed once no judge uses them. After an error, the prepared sets are unchanged.
 func (h *Host) Prepare(ctx context.Context, set domain.RuleSet) error {
 	const op = "host.Prepare"
 	if len(set.Rules) > domain.MaxRules {
@@ -144,8 +144,8 @@ func ruleError(rule *domain.Rule, err error) error {
 	return &domain.Error{Kind: domain.Invalid, Msg: "The rule " + rule.Name + " cannot be used: " + msg, Err: err}
 }
 
-// Open implements domain.RuleEngine. It loads the set if it was not prepared. Generation 0 marks a trial, whose calls
-// are not counted in the usage and cannot trip a circuit breaker.
+// Open implements domain.RuleEngine. It loads the set if it was not prepared, but runs no golden tests. Generation 0
+// marks a trial, whose calls are not counted in the usage and cannot trip a circuit breaker.
 func (h *Host) Open(ctx context.Context, set domain.RuleSet) (domain.Judge, error) {
 	j, err := h.open(ctx, set, h.wordsVersion(), nil)
 	if err != nil {
@@ -154,7 +154,9 @@ func (h *Host) Open(ctx context.Context, set domain.RuleSet) (domain.Judge, erro
 	return withUpgrades(j, set), nil
 }
 
-// open loads a rule set and returns a judge for it. predecessor is the judge that it replaces, or nil.
+// open loads a rule set and returns a judge for it. predecessor is the judge that it replaces, or nil. Unless the
+// generation is 0, the new judge takes the predecessor's place in currentJudges, and its matching instances. The
+// predecessor stays open and usable, but may lose instances even if open fails.
 func (h *Host) open(ctx context.Context, set domain.RuleSet, v words.Version, predecessor *judge) (*judge, error) {
 	versions, err := h.acquire(ctx, set, v)
 	if err != nil {

@@ -158,7 +158,8 @@ func (c *call) copyToGuest(memory api.Memory, ptr uint64, limit int32, value []b
 }
 
 // field returns a field of the current item. It returns Denied during startup or if the manifest does not declare the
-// field, BadArgument for an unknown ID, and NoEntry if the item lacks the field.
+// field, BadArgument for an unknown ID, and NoEntry if the item lacks the field. An undeclared field is noted in
+// c.denied. Some fields cost fuel; see computedField.
 func (c *call) field(id uint32) (*abi.Field, abi.ErrorCode) {
 	switch {
 	case c.view == nil:
@@ -212,7 +213,8 @@ func importField(c *call, memory api.Memory, stack []uint64) {
 	stack[0] = api.EncodeI32(int32(n))
 }
 
-// importLabel implements label(ptr, len, score), which adds a label to the outcome.
+// importLabel implements label(ptr, len, score), which adds a label to the outcome. An invalid label or too much output
+// aborts the call, but a score above abi.MaxScore only returns BadArgument.
 func importLabel(c *call, memory api.Memory, stack []uint64) {
 	if c.view == nil {
 		stack[0] = errorResult(abi.Denied)
@@ -267,7 +269,8 @@ func (c *call) addLabel(label string, score uint16) {
 	c.scores = append(c.scores, score)
 }
 
-// importDetail implements detail(ptr, len), which sets the outcome's message.
+// importDetail implements detail(ptr, len), which sets the outcome's message. A replaced message still counts toward
+// the output limit. Exceeding that limit or abi.MaxDetail aborts the call.
 func importDetail(c *call, memory api.Memory, stack []uint64) {
 	if c.view == nil {
 		stack[0] = errorResult(abi.Denied)

@@ -18,7 +18,8 @@ type explanation struct {
 	exempts   []string
 }
 
-// importExplain implements explain(part, ptr, len).
+// importExplain implements explain(part, ptr, len), which adds to the outcome's matches. It charges fuel for each byte,
+// even if the text is refused.
 func importExplain(c *call, memory api.Memory, stack []uint64) {
 	if c.view == nil {
 		stack[0] = errorResult(abi.Denied)
@@ -29,7 +30,8 @@ func importExplain(c *call, memory api.Memory, stack []uint64) {
 	stack[0] = errorResult(c.explain(uint32(stack[0]), text))
 }
 
-// explain starts a new match named text, or adds text to the latest match as its note or as a condition.
+// explain starts a new match named text, or adds text to the latest match as its note or as a condition. After a match
+// is refused with Limit, all further notes and conditions of the call are refused too.
 func (e *explanation) explain(part uint32, text []byte) abi.ErrorCode {
 	switch {
 	case part < abi.ExplainMatch || part > abi.ExplainCondition || len(text) == 0 || !utf8.Valid(text):
@@ -65,7 +67,8 @@ func importReview(c *call, _ api.Memory, stack []uint64) {
 	}
 }
 
-// importExempt implements exempt(ptr, len), which exempts the item from the named plugin.
+// importExempt implements exempt(ptr, len), which names a rule whose verdict must not count for the item. The host only
+// lists the name in the outcome, and still runs that rule.
 func importExempt(c *call, memory api.Memory, stack []uint64) {
 	if c.view == nil {
 		stack[0] = errorResult(abi.Denied)

@@ -11,7 +11,8 @@ import (
 )
 
 // importCounterAdd implements counter_add(namespace, field, delta, windowSeconds). It adds to the counter whose key is
-// the field's value, and returns the sum over the window, which it records for replay.
+// the field's value, and returns the sum over the window, which it records for replay. A negative sum becomes 0. Even a
+// delta of 0 counts toward the call's limit on writes.
 func importCounterAdd(c *call, _ api.Memory, stack []uint64) {
 	ns := uint32(stack[0])
 	id := uint32(stack[1])
@@ -71,8 +72,8 @@ func (c *call) finishKey(start int) []byte {
 	return c.keys[start:len(c.keys):len(c.keys)]
 }
 
-// readKey copies the key of kv_get or kv_put from the guest, and charges for the access. It returns nil for an empty
-// key.
+// readKey copies the key of kv_get or kv_put from the guest, and charges for the access. A long key is replaced by its
+// hash. For an empty key, it returns nil and charges nothing.
 func (c *call) readKey(memory api.Memory, ptr, n uint64) []byte {
 	b := c.guestBytes(memory, ptr, n)
 	if len(b) == 0 {
@@ -122,7 +123,8 @@ func importKVGet(c *call, memory api.Memory, stack []uint64) {
 	stack[0] = c.copyToGuest(memory, ptr, limit, value)
 }
 
-// importKVPut implements kv_put(key, keyLen, value, valueLen, ttlSeconds). A null value of length 0 deletes the key.
+// importKVPut implements kv_put(key, keyLen, value, valueLen, ttlSeconds). A null value of length 0 deletes the key. It
+// returns Limit if the call has written too much or the state is full. Only a full state is recorded for replay.
 func importKVPut(c *call, memory api.Memory, stack []uint64) {
 	val := stack[2]
 	n := uint32(stack[3])

@@ -46,8 +46,9 @@ func importMatch(c *call, _ api.Memory, stack []uint64) {
 	stack[0] = uint64(h)
 }
 
-// firstHits returns the first hit in a field for every set of the rule's scanner. A call pays once for each field, even
-// if the result is cached, so that its fuel does not depend on other rules.
+// firstHits returns the first hit in a field for every set of the rule's scanner, which other rules may share: the
+// rule's own sets start at c.firstSet. Offsets refer to the folded text. A call pays once for each field, even if the
+// result is cached, so that its fuel does not depend on other rules.
 func (c *call) firstHits(f *abi.Field) []words.Hit {
 	i := slices.Index(wordFields[:], f.ID)
 	if !c.scanPaid[i] {
@@ -58,7 +59,8 @@ func (c *call) firstHits(f *abi.Field) []words.Hit {
 }
 
 // importMatchAll implements match_all(set, field, ptr, limit). It returns the number of hits, up to abi.MaxHits, and
-// writes as many pairs of word index and offset as fit in the buffer.
+// writes as many pairs of word index and offset as fit in the buffer. Unlike match, it does not find disguised words,
+// and charges for the search every time.
 func importMatchAll(c *call, memory api.Memory, stack []uint64) {
 	set := int32(stack[0])
 	ptr := stack[2]

@@ -35,8 +35,9 @@ func (in *instance) close() {
 	}
 }
 
-// newInstance creates and initializes an instance that is bound to c. Errors are Invalid, and describe the problem with
-// the module or its configuration.
+// newInstance creates and initializes an instance that is bound to c, which must be a call for l. It resets c, whose
+// budget then holds the fuel used for the start. Errors are Invalid, even for a missed deadline, and describe the
+// problem with the module or its configuration.
 func (l *loadedRule) newInstance(c *call) (*instance, error) {
 	c.begin(nil, nil)
 	in := &instance{ctx: &callContext{context.Background(), c}}
@@ -158,7 +159,8 @@ func (in *instance) locateBuffer() error {
 	return nil
 }
 
-// configure passes the configuration to the guest's tk_init, if it exports one.
+// configure passes the configuration to the guest's tk_init, if it exports one. It returns a setupError if the
+// configuration does not fit in the input buffer, or if the guest rejects it.
 func (in *instance) configure(c *call) error {
 	config := c.loaded.config.guest
 	f := in.module.ExportedFunction(abi.ExportInit)

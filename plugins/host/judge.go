@@ -39,7 +39,8 @@ func (j *judge) Judge(item *domain.Item, state domain.RuleState) domain.Judgemen
 	return out
 }
 
-// judgeInto runs every rule that applies to the item, and appends the results to out.
+// judgeInto runs every rule that applies to the item, and appends the results to out, which must be empty. state may be
+// nil. A domain.StateWithOutcomes also supplies outcomes for rules to read, and a domain.RuleScope selects the rules.
 func (j *judge) judgeInto(item *domain.Item, state domain.RuleState, out *domain.Judgement) {
 	var supplied []domain.RuleOutcome
 	if with, ok := state.(*domain.StateWithOutcomes); ok {
@@ -106,7 +107,8 @@ func (j *judge) runShadowOnlyRule(r *judgeRule, state domain.RuleState, out *dom
 }
 
 // runWithFallback overwrites *o with the outcome that counts for a rule, and returns that call's reads. If the first
-// version fails and there is a second, the second decides, and the failed outcome is appended to failed.
+// version from selectVersions fails and there is a second, the second decides, even if it fails too. The first outcome
+// is then appended to failed, unless it was a host error. A quarantined rule fails without running.
 func (j *judge) runWithFallback(r *judgeRule, state domain.RuleState, o *domain.RuleOutcome,
 	failed *[]domain.RuleOutcome) (reads []byte) {
 	first, second := r.selectVersions(j.view.item.Author.ID)

@@ -31,8 +31,9 @@ func newJudge(h *Host, set domain.RuleSet, versions []ruleVersions, v words.Vers
 	return j, nil
 }
 
-// addRule appends the set's i-th rule, with a runner for each of its versions. Each runner reuses an instance if it
-// can, and otherwise starts one. A trial (generation 0) always starts its own.
+// addRule appends the set's i-th rule, with a runner for each of its loaded versions. Each runner but the fallback
+// reuses an instance if it can, and otherwise starts one. A trial (generation 0) always starts its own. After an error,
+// the caller must call closeRunners.
 func (j *judge) addRule(set *domain.RuleSet, i int, predecessor *judge) error {
 	j.rules = append(j.rules, judgeRule{rule: set.Rules[i], position: i})
 	r := &j.rules[len(j.rules)-1]
@@ -74,7 +75,7 @@ func (j *judge) addRule(set *domain.RuleSet, i int, predecessor *judge) error {
 }
 
 // canOmit reports whether the i-th rule needs no outcome: its active version has no conditions that could match, it has
-// no shadow or canary, and another rule can decide.
+// no shadow or canary, and another rule, of any scope, has a loaded active version that could match.
 func canOmit(versions []ruleVersions, i int) bool {
 	v := &versions[i]
 	empty := v.active != nil && v.active.config.idle

@@ -8,7 +8,8 @@ type LinkSpan struct {
 	Host, HostEnd int
 }
 
-// FindLinks returns the links that conditions see in a text, except for those that only folding reveals.
+// FindLinks returns the positions of the links in a text. Unlike conditions, it misses links that only folding reveals,
+// and keeps those that refineLinks removes, such as names in source code.
 func FindLinks(text string) (spans []LinkSpan) {
 	lower := []byte(text)
 	for i, b := range lower { // bytes.ToLower could change the offsets

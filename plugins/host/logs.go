@@ -36,7 +36,8 @@ type ring struct {
 
 func newRuleLogs(log *slog.Logger) *ruleLogs { return &ruleLogs{log: log, rules: map[string]*ring{}} }
 
-// add stores a line, overwriting the rule's oldest one if its ring is full. It also logs the line at debug level.
+// add stores a line, overwriting the rule's oldest one if its ring is full. It also logs the line at debug level. A new
+// rule beyond maxLoggedRules evicts all lines of another.
 func (l *ruleLogs) add(line domain.RuleLog) {
 	if l.log.Enabled(context.Background(), slog.LevelDebug) {
 		l.log.Debug("rule", "rule", line.Rule, "version", line.Version, "level", line.Level, "item", line.Item,
@@ -111,7 +112,8 @@ func (r *logRateLimiter) allow(now int64) bool {
 const maxStreamBytes = 256 << 10
 
 // writeStream buffers the guest's output to stdout or stderr and logs each complete line, because runtimes write a line
-// in many pieces. Long lines are truncated, and a change of stream ends the line.
+// in many pieces. Long lines are truncated, and a change of stream ends the line. Output beyond maxStreamBytes per call
+// is discarded.
 func (c *call) writeStream(stream uint32, text []byte) {
 	text = text[:min(len(text), maxStreamBytes-c.streamBytes)]
 	c.streamBytes += len(text)
@@ -139,7 +141,8 @@ func (c *call) flushLine() {
 	}
 }
 
-// logLine logs a line from the guest. It drops the line if the call's byte limit or the rate limit is exceeded.
+// logLine logs a line from the guest, truncated to maxLineBytes. It drops the line if the call's byte limit or the rate
+// limit is exceeded. During startup, it also keeps the logged line for error messages.
 func (c *call) logLine(level uint32, text []byte) {
 	c.logBytes += uint32(len(text))
 	if c.logBytes > c.limits.LogBytes || !c.logRate.allow(c.clock()) {

@@ -12,7 +12,7 @@ import (
 // only their digests.
 const listRefPrefix = `"sha256:`
 
-// withLists returns the configuration with its list references replaced by the stored entries.
+// withLists returns the configuration with the list references in its member "match" replaced by the stored entries.
 func (h *Host) withLists(ctx context.Context, config []byte) ([]byte, error) {
 	return replaceLists(config, func(d domain.Digest) (any, error) {
 		text, err := h.fetch(ctx, d)
@@ -32,7 +32,8 @@ func LongLists(config []byte) (all []domain.Digest) {
 	return append(all, namedLists(config)...)
 }
 
-// withoutLists returns the configuration with its list references replaced by empty arrays, for schema validation.
+// withoutLists returns the configuration with the list references in its member "match" replaced by empty arrays, for
+// schema validation.
 func withoutLists(config []byte) []byte {
 	short, err := replaceLists(config, func(domain.Digest) (any, error) { return []string{}, nil })
 	if err != nil {

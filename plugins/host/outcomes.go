@@ -63,7 +63,8 @@ func (j *judge) restoreOrder(out *domain.Judgement) {
 	}
 }
 
-// eachOutcome visits the outcomes that the current rule can read.
+// eachOutcome visits the outcomes that were supplied with the item, and then those of the rules that have already run
+// on it. Failures and abstentions are included, but shadows are not.
 func (v *itemView) eachOutcome(visit func(*domain.RuleOutcome)) {
 	for _, list := range [...][]domain.RuleOutcome{v.supplied, v.earlier} {
 		for i := range list {
@@ -73,7 +74,8 @@ func (v *itemView) eachOutcome(visit func(*domain.RuleOutcome)) {
 }
 
 // score returns the highest score that a plugin gave to a label, or -1. An empty plugin means all plugins, and an empty
-// label means the item.
+// label means the item. Failures and abstentions are ignored. The external model counts only if plugin is
+// domain.ModelRule.
 func (v *itemView) score(plugin, label string) int64 {
 	if plugin == domain.ModelRule {
 		return modelScore(v.item.ModelAnswer(), label)
@@ -96,7 +98,9 @@ func (v *itemView) score(plugin, label string) int64 {
 	return best
 }
 
-// modelScore is score for an external model's answer. A label that the model did not give has the score 0.
+// modelScore is score for an external model's answer. It returns -1 if there is no answer or the verdict is unknown.
+// The verdict domain.ModelViolation also counts as a label with the full score. A label that the model did not give has
+// the score 0.
 func modelScore(a *domain.ModelAnswer, label string) int64 {
 	switch {
 	case a == nil || a.Verdict == domain.ModelUnknown:
@@ -112,7 +116,8 @@ func modelScore(a *domain.ModelAnswer, label string) int64 {
 	return 0
 }
 
-// hasModelVerdict reports whether an external model's verdict is one of the given ones.
+// hasModelVerdict reports whether an external model's verdict is one of the given ones. It returns isUnknown if the
+// item has no answer from a model.
 func (v *itemView) hasModelVerdict(verdicts []string) truth {
 	if a := v.item.ModelAnswer(); a != nil {
 		return truthOf(slices.Contains(verdicts, a.Verdict))
@@ -120,8 +125,9 @@ func (v *itemView) hasModelVerdict(verdicts []string) truth {
 	return isUnknown
 }
 
-// findLabel returns 1 plus the index of the first of labels that another rule is sure of. Without one it returns 0, or
-// -1 if a rule failed and so might have added it.
+// findLabel returns 1 plus the index of the first of labels that another plugin gave with high confidence (see
+// domain.RuleOutcome.Sure). Without one it returns 0, or -1 if a rule other than the external model failed and so might
+// have added it.
 func (v *itemView) findLabel(labels []string) (result int64) {
 	first := len(labels)
 	v.eachOutcome(func(o *domain.RuleOutcome) {

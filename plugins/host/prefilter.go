@@ -6,8 +6,9 @@ import (
 )
 
 // prefilter reports whether the guest must be called for the current item, and returns the fuel for the search that
-// decided it. The guest is skipped if its rule set is empty, or if its manifest requires a word match in certain fields
-// and there is none. Rules share the search, but each pays in full, so that its fuel does not depend on other rules.
+// decided it, which the caller charges. If the manifest requires a word match in certain fields, the guest is skipped
+// without one. Any other guest is skipped if it evaluates conditions and has none that could match. Rules share the
+// search, but each pays in full, so that its fuel does not depend on other rules.
 func (r *versionRunner) prefilter(v *itemView) (mayMatch bool, searchFuel int) {
 	fields := r.loaded.version.matchIn
 	if fields == 0 {
