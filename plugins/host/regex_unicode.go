@@ -18,7 +18,7 @@ type unicodeRegexSet struct {
 	each []*syntax.Prog
 }
 
-// compileUnicode compiles valid patterns. It returns nil if none of them depends on what a word is.
+// compileUnicode compiles patterns that are already validated. It returns nil if none uses \w, \W, \b or \B.
 func compileUnicode(patterns []string) (*unicodeRegexSet, error) {
 	needsUnicode := func(p string) bool { _, needed := conditions.WithUnicodeClasses(p); return needed }
 	if !slices.ContainsFunc(patterns, needsUnicode) {
@@ -113,7 +113,8 @@ func leftmost(prog *syntax.Prog, text string) int {
 	}
 }
 
-// follow moves a thread over the instructions that consume nothing.
+// follow moves a thread over the instructions that consume nothing. It then adds the thread to m.waiting, or records
+// its start in m.match. A thread is dropped if it cannot give an earlier match.
 func (m *nfa) follow(pc uint32, start int32) {
 	for m.visited[pc] != m.step && (m.match < 0 || start < m.match) {
 		m.visited[pc] = m.step

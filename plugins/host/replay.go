@@ -13,7 +13,8 @@ import (
 // Replay implements domain.Replayer. It runs the version on a fresh instance, with the recorded limits and state reads.
 // Same means that the verdict or failure is the same. The fuel can differ if the guest keeps data between items, and
 // the note then says so. If the stored failure had an external cause, such as a deadline or a quarantine, the rule
-// still runs, but nothing is compared.
+// still runs, but nothing is compared. If the configuration differs from the recorded one, or the text matching is
+// newer than this release's, the rule does not run, and the result has a note instead of an error.
 func (h *Host) Replay(ctx context.Context, item *domain.Item, stored domain.RuleOutcome, config,
 	reads []byte) (domain.RuleReplay, error) {
 	const op = "host.Replay"
@@ -72,7 +73,8 @@ func (h *Host) Replay(ctx context.Context, item *domain.Item, stored domain.Rule
 	return r, nil
 }
 
-// openAsRecorded opens the rule of a stored outcome with its recorded limits, but with the longest deadline and no log.
+// openAsRecorded opens the rule of a stored outcome with its recorded limits. Calls after the instance's start get the
+// longest timeout, and their log is discarded. The caller must close the judge.
 func (h *Host) openAsRecorded(ctx context.Context, stored *domain.RuleOutcome, config []byte,
 	v words.Version) (*judge, error) {
 	rule := domain.Rule{Name: stored.Rule, Version: stored.Version, Active: stored.Digest, Config: config}

@@ -44,7 +44,8 @@ func (v *ruleVersions) all() []*loadedRule {
 }
 
 // acquire loads the versions of each rule, in the order of the set, and takes references that the caller must release.
-// The entries of idle and quarantined rules are empty. After an error, no references are held.
+// A rule's entry is empty if it is quarantined, or has neither an active version nor a shadow. After an error, no
+// references are held.
 func (h *Host) acquire(ctx context.Context, set domain.RuleSet, v words.Version) ([]ruleVersions, error) {
 	versions := make([]ruleVersions, len(set.Rules))
 	for i := range set.Rules {
@@ -183,7 +184,8 @@ func (h *Host) loadRule(ctx context.Context, req loadRequest) (*loadedRule, erro
 	return l, nil
 }
 
-// checkConfig does the part of loading that depends on the manifest: the rule set and the schema.
+// checkConfig finishes loading l once its manifest is known. It compiles any condition rules into l.config, and then
+// validates config against the manifest's schema.
 func (h *Host) checkConfig(ctx context.Context, l *loadedRule, config []byte) error {
 	fetch := func(d domain.Digest) ([]byte, error) { return h.fetch(ctx, d) }
 	if err := l.config.compileRules(l.version.admittedModule, l.key.words, config, fetch); err != nil {
@@ -264,9 +266,9 @@ func (h *Host) unrefAll(rules map[*loadedRule]struct{}) (unused []*version) {
 	return unused
 }
 
-// installPrepared makes the rule set of the judge trial the latest prepared one, and takes ownership of its references
-// and spare instances. The previous set becomes the standby, unless it has the same generation: then it was never
-// committed, and is dropped.
+// installPrepared makes the rule set of the judge trial the latest prepared one, and takes ownership of spares and of
+// the references in versions. The previous set replaces the standby, unless it has the same generation: then it was
+// never committed, and is dropped. If the host was closed meanwhile, the new set is released at once.
 func (h *Host) installPrepared(generation uint64, versions []ruleVersions, trial *judge, spares instancePool) {
 	h.mu.Lock()
 	held := map[*loadedRule]struct{}{}

@@ -8,7 +8,8 @@ import (
 	"ticketing/internal/text/words"
 )
 
-// OpenProbe implements domain.Replayer.
+// OpenProbe implements domain.Replayer. It returns Invalid if the stored failure had an external cause, or the text
+// matching is newer than this release's. Unlike Replay, it does not compare config with the recorded digest.
 func (h *Host) OpenProbe(ctx context.Context, stored domain.RuleOutcome, config,
 	reads []byte) (domain.RuleProbe, error) {
 	v := max(words.Version(stored.Words), words.Oldest)
@@ -80,7 +81,7 @@ func (s *pastState) learning() bool {
 	return s.recording != nil
 }
 
-// learn stores r as the content of k before the decision, unless this run has already accessed k.
+// learn stores r as the content of k before the decision, unless k is known or this run has already accessed it.
 func (s *pastState) learn(k stateKey, r stateRead) {
 	_, seen := s.current[k]
 	_, learned := s.known[k] // by an attempt that missed its deadline
@@ -109,7 +110,7 @@ func (s *pastState) read(k stateKey) stateRead {
 	return r
 }
 
-// AddCounter implements domain.RuleState.
+// AddCounter implements domain.RuleState. The first run also learns the earlier sum from the recording.
 func (s *pastState) AddCounter(rule string, ns uint32, key []byte, delta int64, window time.Duration,
 	at time.Time) (int64, bool) {
 	k := stateKey{ns, window, string(key)}
@@ -134,7 +135,7 @@ func (s *pastState) Value(rule string, key []byte, at time.Time) ([]byte, bool) 
 	return r.value, r.ok
 }
 
-// SetValue implements domain.RuleState.
+// SetValue implements domain.RuleState. The value lasts for this run. Only the first run repeats a recorded refusal.
 func (s *pastState) SetValue(rule string, key, value []byte, ttl time.Duration, at time.Time) bool {
 	if s.learning() && !s.recording.SetValue(rule, key, value, ttl, at) {
 		return false

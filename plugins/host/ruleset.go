@@ -82,7 +82,8 @@ type ruleCompiler struct {
 	textOf, searchOf, wordSetOf map[string]int
 }
 
-// DecodeRules reads the properties of a configuration that belong to a rule set.
+// DecodeRules reads the properties of a configuration that belong to a rule set. A configuration that is not a JSON
+// object gives an empty rule set, and no error.
 func DecodeRules(config []byte) (*conditions.Config, error) {
 	var members map[string]json.RawMessage
 	if len(config) == 0 || json.Unmarshal(config, &members) != nil || members == nil {
@@ -98,7 +99,8 @@ func DecodeRules(config []byte) (*conditions.Config, error) {
 	return conditions.Decode(ours)
 }
 
-// namedLists returns the stored lists that a rule set loads, each as often as it is compiled.
+// namedLists returns the stored lists that a rule set loads, each as often as it is compiled. It returns nil if config
+// cannot be decoded.
 func namedLists(config []byte) (all []domain.Digest) {
 	if !bytes.Contains(config, []byte(listRefPrefix)) {
 		return nil
@@ -123,8 +125,9 @@ func namedLists(config []byte) (all []domain.Digest) {
 	return all
 }
 
-// compileRules compiles the rule set of a module that has the capability conditions, and rewrites the guest's
-// configuration. An invalid rule set is Invalid, and wraps a [*conditions.Error].
+// compileRules sets s.rules to the compiled rule set, puts its enabled rules into the guest's configuration, and sets
+// s.idle if nothing can match. It does nothing unless the module has the capability "conditions". An invalid rule set
+// is Invalid, and wraps a [*conditions.Error].
 func (s *compiledConfig) compileRules(module *admittedModule, v words.Version, config []byte, fetch listSource) error {
 	if !module.can.Has(abi.CanUseConditions) {
 		return nil
@@ -169,7 +172,8 @@ func withRules(members map[string]json.RawMessage, rules []guestRule) (_ []byte,
 	return marshal(members)
 }
 
-// compile decodes and validates a rule set, compiles each rule, and builds one finder for all word sets.
+// compile decodes and validates a rule set, compiles each rule, even a disabled one, and builds one finder for all word
+// sets.
 func (c *ruleCompiler) compile(config []byte) (err error) {
 	if c.config, err = DecodeRules(config); err != nil {
 		return err

@@ -21,7 +21,8 @@ func (c *ruleCompiler) identifierSearch(path string, n *conditions.Node, s searc
 	return s, err
 }
 
-// matchIdentifier reports whether an author's handle or ID matches one of the search's entries under its operator.
+// matchIdentifier reports whether an author's handle or ID matches one of the search's entries under its operator. It
+// charges fuel for the comparison.
 func (c *call) matchIdentifier(s *search, value string) bool {
 	value = conditions.IdentifierOf(s.field, value)
 	has := strings.Contains

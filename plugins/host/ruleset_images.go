@@ -7,7 +7,8 @@ import (
 	"ticketing/internal/conditions"
 )
 
-// numberSearch compiles a leaf into the comparison of a number. True is 1.
+// numberSearch compiles a leaf about images or newcomers into a numeric comparison, in which true is 1 and false is 0.
+// A leaf that names hash lists tests for 1, which means that an image is in one of them.
 func numberSearch(kind searchKind, n *conditions.Node, of subject) search {
 	s := search{kind: kind, field: of.field, entries: n.Strings(), op: conditions.OpEq, number: 1}
 	if number, ok := n.Number(); ok {
@@ -20,7 +21,7 @@ func numberSearch(kind searchKind, n *conditions.Node, of subject) search {
 	return s
 }
 
-// searchImages evaluates a search on the item's images, and charges for each image.
+// searchImages evaluates a search on the item's images, and charges fuel for each image.
 func (c *call) searchImages(s *search) truth {
 	images := c.view.item.Images()
 	for i := range images {
@@ -32,7 +33,8 @@ func (c *call) searchImages(s *search) truth {
 	return isUnknown
 }
 
-// imageValue returns the value of a search's field, or -1 if it is unknown.
+// imageValue returns the value of a search's field over all images, with 1 for true and 0 for false. It returns -1
+// (unknown) for the longest side if no image has a size, and for the distance if no image is in the lists.
 func imageValue(s *search, images []domain.Image) int {
 	switch s.field {
 	case conditions.FieldImageCount:

@@ -83,7 +83,8 @@ func userLen(authority []byte) int {
 	return bytes.LastIndexByte(authority, '@') + 1
 }
 
-// appendLink appends the link whose host begins at start, if it is one, and returns where to continue.
+// appendLink appends the link whose host begins at start, and returns the offset at which to continue the search.
+// Without a scheme, it appends nothing for a part of an email address, or for a name that isBareLink rejects.
 func appendLink(links []link, text []byte, start int, hasScheme bool) (_ []link, next int) {
 	end := start + prefixLen(text[start:], func(r rune) bool {
 		return isHostRune(r) || r == '.' || (hasScheme && (r == '。' || r == '%'))
@@ -112,8 +113,8 @@ func appendLink(links []link, text []byte, start int, hasScheme bool) (_ []link,
 	return append(links, link{name + strings.ToValidUTF8(string(path), ""), len(name), start, end, hasScheme}), end
 }
 
-// trimHost removes the punctuation that follows a host, and text in a script without spaces that follows a Latin
-// ending.
+// trimHost removes the punctuation that follows a host. It also cuts the host where an ASCII top-level domain runs into
+// a character from U+0E00 on, because scripts such as Thai and Chinese put no space after a link.
 func trimHost(host []byte) []byte {
 	host = bytes.TrimRightFunc(host, func(r rune) bool { return r == '.' || r == '-' || r == '_' || r == '。' })
 	ending := bytes.LastIndexByte(host, '.') + 1

@@ -34,7 +34,8 @@ var (
 	htmlGap     = regexp.MustCompile(`^"[^<>]*>[^<]*$`)
 )
 
-// refineLinks removes, from the links of one text, names in source code and labels that repeat their link's target.
+// refineLinks filters the links of one text in place. It removes identifiers in source code, and the visible text of a
+// Markdown or HTML link if that repeats the target. The links must be in the order of the text.
 func refineLinks(links []link, text []byte) []link {
 	kept := links[:0]
 	spans := codeSpans{text: text}
@@ -51,7 +52,8 @@ func refineLinks(links []link, text []byte) []link {
 	return kept
 }
 
-// isCode reports whether a name without a scheme or a path is an identifier, such as logger.info.
+// isCode reports whether l looks like an identifier in source code, such as logger.info. A link with a scheme, a path,
+// a leading "www." or one of siteEndings never does. Calls that share spans must follow the order of the text.
 func isCode(l link, text []byte, spans *codeSpans) bool {
 	root, _, _ := strings.Cut(l.address, ".")
 	ending := l.address[strings.LastIndexByte(l.address, '.')+1:]
@@ -66,7 +68,8 @@ func isCode(l link, text []byte, spans *codeSpans) bool {
 		codeBefore.Match(before) || codeAfter.Match(after) || (importAfter.Match(after) && importBefore.Match(before))
 }
 
-// isLabel reports whether one address is another one, or its beginning, apart from emphasis and an ellipsis.
+// isLabel reports whether label has the host of target and a prefix of its path. It ignores "www.", Markdown emphasis,
+// and the label's trailing dots and slashes.
 func isLabel(label, target link) bool {
 	host := func(l link) string { return strings.TrimPrefix(strings.TrimLeft(l.address[:l.hostLen], "_"), "www.") }
 	path := strings.TrimRight(label.address[label.hostLen:], "/*_~`.")
@@ -86,7 +89,8 @@ type codeSpans struct {
 	unclosed   []int // lengths of runs that have no partner in the rest of the text
 }
 
-// contains reports whether an offset is inside a span. Offsets must not decrease from call to call.
+// contains reports whether an offset is inside a span. Offsets must be less than the length of the text, and must not
+// decrease from call to call.
 func (s *codeSpans) contains(offset int) bool {
 	for s.end <= offset {
 		start, n := s.nextRun(s.end)

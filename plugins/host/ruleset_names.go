@@ -17,7 +17,8 @@ type nameJudge struct {
 }
 
 // openForNames opens a judge for a rule with [domain.Rule.ForNames]. It does not run the rule's tests, so that one that
-// fails after an upgrade cannot prevent sign-ups.
+// fails after an upgrade cannot prevent sign-ups. It also returns the rule's call, so that the caller can redirect its
+// log.
 func (h *Host) openForNames(ctx context.Context, rule domain.Rule) (domain.Judge, *call, error) {
 	j, err := h.openSingle(ctx, rule, h.wordsVersion())
 	if err != nil {
@@ -39,7 +40,8 @@ func (h *Host) openForNames(ctx context.Context, rule domain.Rule) (domain.Judge
 	return &nameJudge{j, s}, s.runner.call, nil
 }
 
-// withNameRules returns a copy whose guest matches nothing that is limited to a kind, if every item is a comment.
+// withNameRules returns a copy of l that has only the enabled rules that apply to display names. Legacy conditions that
+// name an item kind are limited to posts, which disables them, because nameJudge presents a name as a comment.
 func (l *loadedRule) withNameRules() (_ *loadedRule, err error) {
 	set := l.config.rules
 	members := maps.Clone(set.members)

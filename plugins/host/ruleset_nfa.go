@@ -117,7 +117,8 @@ func appendPositions(all []position, text string, limit int) []position {
 	return all
 }
 
-// matches reports whether one of the texts in positions matches.
+// matches reports whether the program matches anywhere in one of the texts that appendPositions has added. A match
+// never spans two texts. The program must have at most maxGroupProgram instructions.
 func (m *bitNFA) matches(positions []position) bool {
 	var a, b [maxGroupProgram/64 + 1]uint64
 	width := len(m.linear)

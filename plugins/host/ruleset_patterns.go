@@ -24,8 +24,9 @@ type patternGroup struct {
 // maxGroupProgram is enough instructions for the largest valid leaf.
 const maxGroupProgram = conditions.MaxPatternSize
 
-// patternSearch compiles a leaf with regular expressions. From words.V4 on they run on the normalized text, except for
-// those that look only for what normalization removes.
+// patternSearch compiles a leaf with regular expressions. From words.V4 on they run on the result of
+// [conditions.NormalizeSpace], unless they test an identifier or look only for what normalization removes. If a leaf
+// has both kinds, the search of the original text becomes the alternative of the other.
 func (c *ruleCompiler) patternSearch(n *conditions.Node, of subject) (s search, err error) {
 	var verbatim, normalized []string
 	for _, p := range n.Strings() {
@@ -77,7 +78,8 @@ func compilePatterns(patterns []string) (*patternGroup, error) {
 // maxRequired bounds the strings that are searched for before a leaf's expressions run.
 const maxRequired = 32
 
-// requiredStrings returns strings of which every match of re contains one, or nil.
+// requiredStrings returns at most maxRequired strings, in the form of appendCaseless, of which every match of re
+// contains one. It returns nil if it finds no such list.
 func requiredStrings(re *syntax.Regexp) (best [][]byte) {
 	switch re.Op {
 	case syntax.OpLiteral:
@@ -144,7 +146,8 @@ func appendCaseless(b []byte, s string) []byte {
 	return b
 }
 
-// mayMatch is false if no string of a subject can match.
+// mayMatch reports whether a subject contains one of g.required, or g requires nothing. If not, the expressions cannot
+// match. It fills state.caseless on first use.
 func (g *patternGroup) mayMatch(state *subjectState) bool {
 	if g.required == nil {
 		return true
@@ -157,8 +160,9 @@ func (g *patternGroup) mayMatch(state *subjectState) bool {
 	return slices.ContainsFunc(g.required, func(s []byte) bool { return bytes.Contains(state.caseless, s) })
 }
 
-// matchPatterns reports whether an expression matches a string of a subject. It reads as many characters as the longest
-// text has. The fuel does not depend on mayMatch, so that a later release can improve that filter.
+// matchPatterns reports whether an expression matches a string of a subject. It reads at most domain.MaxBody characters
+// in total. It charges fuel for them even if mayMatch is false, so that a later release can improve that filter without
+// changing the fuel.
 func (c *call) matchPatterns(g *patternGroup, state *subjectState) bool {
 	if state.chars == 0 {
 		for _, s := range state.strings {

@@ -31,7 +31,8 @@ func (h *Host) runInlineTests(l *loadedRule) error {
 	return nil
 }
 
-// testRule runs the tests of the i-th rule on an instance that has only that rule.
+// testRule runs the tests of the i-th rule, even a disabled or expired one, on an instance that has only that rule. It
+// subtracts their fuel from *fuel, and fails if that becomes negative.
 func (h *Host) testRule(l *loadedRule, i int, fuel *int64) error {
 	alone, err := l.withOnlyRule(i)
 	if err != nil {
@@ -80,7 +81,8 @@ func (l *loadedRule) withOnlyRule(i int) (*loadedRule, error) {
 	return l.withGuest(members, []guestRule{rule})
 }
 
-// withGuest returns a copy with the same searches and another configuration for the guest.
+// withGuest returns a copy with the same searches and another configuration for the guest. The copy holds no reference
+// to the version, so l must stay loaded while the copy is in use.
 func (l *loadedRule) withGuest(members map[string]json.RawMessage, rules []guestRule) (_ *loadedRule, err error) {
 	s := *l.config
 	s.idle = false
@@ -88,6 +90,7 @@ func (l *loadedRule) withGuest(members map[string]json.RawMessage, rules []guest
 	return &loadedRule{key: l.key, version: l.version, config: &s}, err
 }
 
+// describeSample quotes the start of a sample's title and text for an error message.
 func describeSample(s *conditions.Sample) string {
 	const shown = 60 // bytes
 	item := domain.Item{Title: s.Title, Text: s.Text}

@@ -63,6 +63,7 @@ type pendingMatch struct {
 	exceptStart, exceptEnd int32
 }
 
+// reset invalidates the results of the previous call, and keeps the buffers.
 func (s *searcher) reset() {
 	clear(s.results)
 	for i := range s.subjects {
@@ -88,7 +89,8 @@ func truthOf(b bool) truth {
 	return isFalse
 }
 
-// ruleArgs checks the arguments of condition and rule_text, of which the first must be below count.
+// ruleArgs checks the arguments (index, ptr, limit) of condition and rule_text. It returns Denied during startup,
+// BadArgument if index is not below count or limit is negative, and otherwise 0.
 func (c *call) ruleArgs(stack []uint64, count int) abi.ErrorCode {
 	switch {
 	case c.view == nil:
@@ -99,7 +101,8 @@ func (c *call) ruleArgs(stack []uint64, count int) abi.ErrorCode {
 	return 0
 }
 
-// importRuleText implements rule_text(index, ptr, limit), which copies one of the rule set's texts to the guest.
+// importRuleText implements rule_text(index, ptr, limit). It returns the length of one of the rule set's texts, and
+// copies the text to the guest if it fits.
 func importRuleText(c *call, memory api.Memory, stack []uint64) {
 	texts := c.ruleSet().texts
 	if e := c.ruleArgs(stack, len(texts)); e != 0 {
@@ -110,7 +113,8 @@ func importRuleText(c *call, memory api.Memory, stack []uint64) {
 }
 
 // importCondition implements condition(search, ptr, limit). It runs a search at most once per call, and returns its
-// truth. If a listed entry matched, the entry is copied to the guest, and its length is added to the result.
+// truth. If the search returns an entry, the entry's length is added to the result, and the entry is copied to the
+// guest if it fits.
 func importCondition(c *call, memory api.Memory, stack []uint64) {
 	searches := c.ruleSet().searches
 	if e := c.ruleArgs(stack, len(searches)); e != 0 {
@@ -140,7 +144,9 @@ func (c *call) ruleSet() *ruleSet {
 	return &ruleSet{}
 }
 
-// runSearch evaluates a search, and returns the listed entry that matched, if there is one.
+// runSearch evaluates a search and charges its fuel. Reads of the language and of other rules' outcomes are recorded
+// for replay. The result is isUnknown if the item lacks the value. Only a search for words or domains returns the entry
+// that matched.
 func (c *call) runSearch(s *search) (result truth, entry string) {
 	switch s.kind {
 	case searchLinkCount:
@@ -188,7 +194,8 @@ func (c *call) runSearch(s *search) (result truth, entry string) {
 	return result, ""
 }
 
-// searchSubject evaluates a search on the n-th subject, and returns the listed entry that matched, if any.
+// searchSubject evaluates a search on the n-th subject, which the item must have. Only searchWords returns the entry
+// that matched. The result is isUnknown for an invalid number, and if the scan exceeded maxCandidates.
 func (c *call) searchSubject(s *search, n int, state *subjectState) (result truth, entry string) {
 	switch s.kind {
 	case searchNumber:
@@ -245,7 +252,8 @@ func (c *call) subject(n int) *subjectState {
 	return s
 }
 
-// stringsOf appends the strings of a subject, and reports whether the item has it.
+// stringsOf appends the strings of a subject, and reports whether the item has it. Link subjects are always known, even
+// without links, and finding the links costs fuel.
 func (c *call) stringsOf(s subject, to []string) (_ []string, known bool) {
 	item := c.view.item
 	switch s.field {
@@ -309,7 +317,8 @@ func (c *call) links() []link {
 // times longer, and if many conditions list its single letters.
 const maxCandidates = conditions.MaxSameEnding * (domain.MaxBody + domain.MaxTitle)
 
-// scanSubject looks for all word sets in each string of a subject.
+// scanSubject looks for all word sets in each string of the n-th subject, charges fuel for each string, and stores the
+// results in state. They are incomplete if it sets state.overflow.
 func (c *call) scanSubject(n int, state *subjectState) {
 	rules := c.loaded.config.rules
 	if state.found == nil {
@@ -333,7 +342,8 @@ func (c *call) scanSubject(n int, state *subjectState) {
 	state.overflow = c.searcher.budget < 0
 }
 
-// scan adds the word sets that match one string to found.
+// scan counts one string in found for each word set that matches it. A match must satisfy the set's anchor, ignoring
+// surrounding whitespace, and must not lie inside an exception. The scan spends s.budget, and stops when that runs out.
 func (s *searcher) scan(rules *ruleSet, text *words.Folded, trail *words.Trail, found []setResult) {
 	start := int32(len(text.Text) - len(bytes.TrimLeft(text.Text, spaces)))
 	end := int32(len(bytes.TrimRight(text.Text, spaces)))
@@ -366,7 +376,8 @@ func (s *searcher) scan(rules *ruleSet, text *words.Folded, trail *words.Trail, 
 
 const spaces = " \t\n\v\f\r"
 
-// touch returns a set's pending match, which the caller makes non-zero.
+// touch returns a set's pending match, and lists the set in s.touched on first use. The caller must then call add or
+// except on it, or the set could be listed twice.
 func (s *searcher) touch(set int32) *pendingMatch {
 	p := &s.pending[set]
 	if !p.found && p.exceptEnd == 0 {
@@ -385,8 +396,8 @@ func (p *pendingMatch) add(m words.Match) {
 	}
 }
 
-// except handles a match of an exception. No earlier match ends after it, so if it covers the one that starts first, it
-// covers them all.
+// except handles a match m of an exception. It discards the pending match if m covers it, and remembers m for add.
+// Matches arrive in the order of their ends, so if m covers the one that starts first, it covers all so far.
 func (p *pendingMatch) except(m words.Match) {
 	if p.found && p.start >= m.Start {
 		p.found = false

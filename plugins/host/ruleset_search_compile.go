@@ -139,7 +139,8 @@ func wordSetKey(n *conditions.Node) string {
 	return fmt.Sprintf("%d %t %s %q %q", a, domains, n.Op, n.Strings(), n.Except)
 }
 
-// compileSearch compiles a leaf and returns its number.
+// compileSearch compiles a leaf and returns its index in c.searches, which equal leaves share. It fails if the manifest
+// lacks a field or capability that the leaf needs, and sets c.readsOutcomes if the leaf reads outcomes.
 func (c *ruleCompiler) compileSearch(path string, n *conditions.Node) (int, error) {
 	key := fmt.Sprintf("%q %s %#v %q", n.Field, n.Op, n.Value, n.Except)
 	if number, ok := c.searchOf[key]; ok {
@@ -217,7 +218,8 @@ func (c *ruleCompiler) newSearch(path string, n *conditions.Node, of subject) (s
 	return s, err
 }
 
-// subjectsOf returns the numbers of the subjects that a leaf searches.
+// subjectsOf returns the indices in c.subjects of the subjects that a leaf searches, and adds those that are missing.
+// of is the field that the leaf names, which is not always the one that is searched.
 func (c *ruleCompiler) subjectsOf(n *conditions.Node, of subject) (numbers []int) {
 	list := []subject{of}
 	_, domains := anchorOf(n)
@@ -275,7 +277,8 @@ func (c *ruleCompiler) wordSet(path string, n *conditions.Node) (int, error) {
 	return set, nil
 }
 
-// entriesOf returns a leaf's inline entries, or the entries of the stored lists that it names.
+// entriesOf returns a leaf's inline entries, or the entries of the stored lists that it names. Every read of a list
+// counts toward maxListBytes, even if another leaf has read the same list.
 func (c *ruleCompiler) entriesOf(path string, n *conditions.Node) (entries []string, _ error) {
 	if !usesLists(n) {
 		return n.Strings(), nil

@@ -28,7 +28,8 @@ func (h *Host) newStandaloneRunner(rule *domain.Rule, l *loadedRule) *standalone
 	return s
 }
 
-// evaluate returns an outcome that is valid until the next call. supplied holds the outcomes of other rules.
+// evaluate runs the version on item, and starts an instance if necessary. The outcome is valid until the next call.
+// supplied holds the outcomes of other rules.
 func (s *standaloneRunner) evaluate(item *domain.Item, supplied []domain.RuleOutcome,
 	state domain.RuleState) *domain.RuleOutcome {
 	s.beginItem(item, supplied)

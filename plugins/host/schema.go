@@ -28,7 +28,8 @@ type schema struct {
 	cost schemaCost
 }
 
-// compileSchema compiles a manifest's JSON Schema, or returns nil if text is empty. Errors are Invalid.
+// compileSchema compiles a manifest's JSON Schema, or returns nil if text is empty. Errors are Invalid. It does not
+// bound the compile time; checkSchemaSize does that for new schemas.
 func compileSchema(text json.RawMessage) (*schema, error) {
 	if len(text) == 0 {
 		return nil, nil
@@ -68,7 +69,8 @@ func compileSchema(text json.RawMessage) (*schema, error) {
 }
 
 // checkSchema validates a configuration against a schema, which may be nil. The error describes the most specific
-// violation and its location.
+// violation and its location. An empty configuration counts as {}, and the stored lists in "match" count as empty. A
+// configuration that is too expensive to validate is Invalid too.
 func checkSchema(s *schema, config []byte) error {
 	if s == nil {
 		return nil

@@ -61,7 +61,7 @@ func checkSchemaSize(text []byte) error {
 }
 
 // checkNewSchema applies checkSchemaSize to a module that is not stored yet. Stored modules are exempt, so that those
-// admitted by earlier releases keep running. It leaves the other faults of a manifest to check.
+// admitted by earlier releases keep running. It ignores a malformed manifest, which admit reports.
 func checkNewSchema(wasm []byte) error {
 	section, _ := abi.FindManifest(wasm)
 	manifest, _, _ := abi.ParseManifest(section)
@@ -77,7 +77,8 @@ const (
 var errNotLocated = invalid("its configuration does not match the module's schema, and is too large to locate the " +
 	"error. Try it with shorter lists.")
 
-// validate is Validate with bounded memory. Errors are a *jsonschema.ValidationError or errNotLocated.
+// validate is Validate with bounded memory. Errors are a *jsonschema.ValidationError or errNotLocated. If a large doc
+// is invalid, validate shortens its lists of strings in place, and looks for the error in what remains.
 func (s *schema) validate(doc any) error {
 	if s.cost.steps*countValues(doc) <= maxReportedWork {
 		return s.Validate(doc)
@@ -91,7 +92,8 @@ func (s *schema) validate(doc any) error {
 	return errNotLocated
 }
 
-// sampled shortens the lists of strings in a value, in place.
+// sampled cuts each array in v at its first string after sampledElements elements. It modifies v, and returns the
+// result.
 func sampled(v any) any {
 	switch v := v.(type) {
 	case []any:

@@ -202,10 +202,10 @@ func (m *jsonSize) add(v any) error {
 	return nil
 }
 
-// countValues returns the number of values and property names in a part of a schema.
+// countValues returns the number of values and property names in a decoded JSON value.
 func countValues(v any) int {
 	var m jsonSize
-	_ = m.add(v) // compileSchema has already checked the numbers
+	_ = m.add(v) // compileSchema or checkWork has already checked the numbers
 	return m.values
 }
 

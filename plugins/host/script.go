@@ -101,7 +101,8 @@ func (c *engineCache) release(engine *version) {
 	}
 }
 
-// buildScript returns a version that runs on the shared engine, or nil if the module needs to be compiled by itself.
+// buildScript returns a version that runs on the shared JavaScript engine. It returns nil and no error if the module is
+// not a script, or does not contain exactly this release's engine, and so must be compiled by itself.
 func (h *Host) buildScript(ctx context.Context, key versionKey, wasm []byte) (*version, error) {
 	if _, ok := javascript.Project(wasm); !ok {
 		return nil, nil
@@ -177,7 +178,8 @@ func (in *instance) logScriptStop(c *call, failure string) bool {
 }
 
 // scriptError returns the error of a script that did not start, or nil if the engine has not reported one. The engine
-// logs the error, with its line, just before it traps.
+// logs the error, with its line, just before it traps. If the host ended the start instead, scriptError first calls
+// logScriptStop, which runs guest code.
 func (in *instance) scriptError(c *call, failure string) error {
 	logged := failure == "trap: unreachable" || failure == failedMemory || in.logScriptStop(c, failure)
 	if !logged || c.lastStartupLog == "" || !javascript.IsScript(c.loaded.version.manifest) {

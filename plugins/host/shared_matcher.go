@@ -47,7 +47,8 @@ func newSharedMatcher(rules []*loadedRule) *sharedMatcher {
 	return m
 }
 
-// matcherFor returns the matcher of a prepared set with the same word lists, or else builds one.
+// matcherFor returns the matcher of a prepared set whose rules with words are the same and in the same order. Otherwise
+// it builds one, which it does not cache.
 func (h *Host) matcherFor(versions []ruleVersions) *sharedMatcher {
 	rules := rulesWithWords(versions)
 	h.mu.Lock()

@@ -51,7 +51,7 @@ func (c *call) recordStateFull() {
 }
 
 // recordedInput computes and records a number that the item alone does not determine. A replay returns the recorded
-// number, and does not call compute.
+// number, and does not call compute. Like every recorded read, it aborts the call beyond maxReads.
 func (c *call) recordedInput(compute func() int64) (n int64) {
 	if r, replay := c.state.(*replayState); replay {
 		n = r.readNumber(readInput)
@@ -131,7 +131,8 @@ func (r *replayState) accept(kind byte) bool {
 	return !r.diverged && len(r.rest) > 0 && r.rest[0] == kind && r.expect(kind)
 }
 
-// Value implements domain.RuleState.
+// Value implements domain.RuleState. It consumes the next entry. If that is not a valid value, the replay has diverged,
+// and the value is absent.
 func (r *replayState) Value(string, []byte, time.Time) ([]byte, bool) {
 	if !r.expect(readValue) {
 		return nil, false

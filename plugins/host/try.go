@@ -10,6 +10,7 @@ import (
 )
 
 // Try implements domain.RuleConsole. It runs only the rule's active version, with the rule's limits and empty state.
+// Unless the rule has ForNames, it fails if one of the configuration's inline tests does.
 func (h *Host) Try(ctx context.Context, rule domain.Rule, item *domain.Item) (domain.RuleOutcome,
 	[]domain.RuleLog, error) {
 	j, c, err := h.openTested(ctx, rule)
@@ -22,7 +23,7 @@ func (h *Host) Try(ctx context.Context, rule domain.Rule, item *domain.Item) (do
 	return j.Judge(item, memstate.New()).Outcomes[0], lines, nil
 }
 
-// Consult implements domain.RuleConsole.
+// Consult implements domain.RuleConsole. It first runs the inline tests, as Try does.
 func (h *Host) Consult(ctx context.Context, rule domain.Rule) (domain.Judge, error) {
 	j, c, err := h.openTested(ctx, rule)
 	if err != nil {
@@ -32,9 +33,9 @@ func (h *Host) Consult(ctx context.Context, rule domain.Rule) (domain.Judge, err
 	return j, nil
 }
 
-// openTested is like openSingle, but the configuration's inline tests must pass. Prepare, Open and Replay do not run
-// those tests, so that a stored configuration still loads if a later release matches text differently. It also returns
-// the rule's call, so that the caller can redirect its log.
+// openTested is like openSingle, but the configuration's inline tests must pass, unless the rule has ForNames. Prepare,
+// Open and Replay do not run those tests, so that a stored configuration still loads if a later release matches text
+// differently. It also returns the rule's call, so that the caller can redirect its log.
 func (h *Host) openTested(ctx context.Context, rule domain.Rule) (domain.Judge, *call, error) {
 	if rule.ForNames {
 		return h.openForNames(ctx, rule)

@@ -144,7 +144,8 @@ func (u *usageTracker) closeCounter(c *usageCounter) {
 	}
 }
 
-// recordCall counts one outcome. It reports a failure to the circuit breaker, unless the host caused it.
+// recordCall counts one outcome, if usage is tracked. It reports a failure other than failedHost to the circuit
+// breaker, which may call Options.Tripped.
 func (c *usageCounter) recordCall(o *domain.RuleOutcome, nanos int64, author domain.ID) {
 	if c.account == nil {
 		return
@@ -196,7 +197,8 @@ func (u *usageTracker) reportFailure(a *account, cause string, author domain.ID)
 	}
 }
 
-// Usage implements domain.RuleConsole.
+// Usage implements domain.RuleConsole. It returns one entry per rule, module and role, including those that are no
+// longer loaded, until evictIfFull deletes their accounts.
 func (h *Host) Usage() []domain.RuleUsage {
 	u := h.usage
 	now := h.opts.Now()

@@ -50,7 +50,8 @@ func closeVersions(versions []*version) {
 	}
 }
 
-// Compile implements domain.RuleEngine. Without [Options.Compiler], it only checks that the module compiles.
+// Compile implements domain.RuleEngine. It fills the compilation cache on disk, if there is one, and does not keep the
+// version loaded.
 func (h *Host) Compile(ctx context.Context, d domain.Digest) error {
 	const op = "host.Compile"
 	wasm, err := h.fetch(ctx, d)
@@ -77,8 +78,8 @@ func (h *Host) fetch(ctx context.Context, d domain.Digest) ([]byte, error) {
 	return wasm, err
 }
 
-// buildVersion validates a module, instruments it with fuel metering and compiles it. The caller must close the
-// version.
+// buildVersion validates a module, instruments it with fuel metering and compiles it. A script uses the shared engine
+// instead, if it can. The caller must close the version.
 func (h *Host) buildVersion(ctx context.Context, key versionKey, wasm []byte) (*version, error) {
 	if v, err := h.buildScript(ctx, key, wasm); v != nil || err != nil {
 		return v, err
@@ -130,7 +131,8 @@ func (h *Host) compile(ctx context.Context, v *version, metered []byte) error {
 	return v.load(metered, dir)
 }
 
-// load creates the runtime and compiles the module. If dir is not empty, it is used as a compilation cache.
+// load creates the runtime and compiles the module. If dir is not empty, it is used as a compilation cache. After an
+// error, nothing is left to close.
 func (v *version) load(metered []byte, dir string) (err error) {
 	const op = "host.load"
 	config := compile.Config().WithMemoryLimitPages(v.pages)

@@ -229,7 +229,8 @@ func (v *itemView) fold(f *abi.Field) *folding {
 	return fold
 }
 
-// matchText returns the form of a text that lists are matched against.
+// matchText returns the folded form of a text field, against which lists are matched. Unlike fold, it also folds ASCII
+// text. The result is cached, and valid until the next item.
 func (v *itemView) matchText(f *abi.Field) *words.Folded {
 	fold := v.fold(f)
 	if fold.state == foldASCII && len(fold.text.Text) == 0 {
@@ -275,7 +276,8 @@ func (v *itemView) scanAll(w *words.Finder, f *abi.Field, set int32, each words.
 	}
 }
 
-// originalOffset translates an offset in the folded text into an offset in the field's original text.
+// originalOffset translates an offset in the folded text into an offset in the field's original text. The field must
+// already have been searched or folded for the current item.
 func (v *itemView) originalOffset(f *abi.Field, at int32) int32 {
 	fold := &v.folded[f.ID]
 	if fold.state != foldDone {

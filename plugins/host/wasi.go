@@ -60,8 +60,9 @@ func wasiClockRes(c *call, memory api.Memory, stack []uint64) {
 	stack[0] = wasiOK
 }
 
-// wasiClock implements clock_time_get, and returns the item's time for every clock. Each reading in a call adds a
-// microsecond, so that busy waits end, and so that runtimes that reject a time of 0 can start.
+// wasiClock implements clock_time_get. Every clock starts at the item's time, or at 0 during startup and without
+// abi.CanTellTime. Each reading in a call adds a microsecond, so that busy waits end, and so that runtimes that reject
+// a time of 0 can start.
 func wasiClock(c *call, memory api.Memory, stack []uint64) {
 	c.clockReads++
 	binary.LittleEndian.PutUint64(c.guestBytes(memory, stack[2], 8), uint64(c.itemTime())*1_000_000+c.clockReads*1_000)

@@ -8,8 +8,8 @@ import (
 	"ticketing/internal/text/words"
 )
 
-// wordsVersion returns the version of text matching for new decisions. Each waits for a cluster format, because a node
-// of an earlier release could not replay its decisions.
+// wordsVersion returns the version of text matching for new decisions: the newest that the cluster format allows. A
+// node of an earlier release could not replay decisions that use a newer one.
 func (h *Host) wordsVersion() words.Version {
 	switch {
 	case h.opts.Format == nil || h.opts.Format() >= domain.Format7:
@@ -42,7 +42,7 @@ func withUpgrades(j *judge, set domain.RuleSet) domain.Judge {
 	return &upgradingJudge{judge: j, set: set}
 }
 
-// Judge implements domain.Judge.
+// Judge implements domain.Judge. After a cluster upgrade it first reloads the rules, which delays this item.
 func (u *upgradingJudge) Judge(item *domain.Item, state domain.RuleState) domain.Judgement {
 	if v := u.host.wordsVersion(); v > u.view.version && !u.host.opts.Now().Before(u.retryAt) {
 		u.reload(v)
@@ -53,7 +53,8 @@ func (u *upgradingJudge) Judge(item *domain.Item, state domain.RuleState) domain
 // Close implements domain.Judge. It is not promoted from the field, so that a method value follows a reload.
 func (u *upgradingJudge) Close() { u.judge.Close() }
 
-// reload replaces the judge. If that fails, the old one continues, and its decisions name its version.
+// reload replaces the judge with one that uses version v of text matching. If that fails, the old judge continues with
+// its own version, and the next attempt waits for reloadRetry.
 func (u *upgradingJudge) reload(v words.Version) {
 	ctx, cancel := context.WithTimeout(context.Background(), reloadTimeout)
 	defer cancel()

@@ -10,7 +10,8 @@ type funcLayout struct {
 	hasEpilogue bool   // the code is wrapped in a block, so that every exit reaches the epilogue
 }
 
-// emitFunction appends the instrumented form of the function that w has read to the code section.
+// emitFunction appends the instrumented form of the function that w has read to the code section. Only a function that
+// makes calls counts toward the call depth.
 func (o *rewriter) emitFunction(w *walker) {
 	locals := uint32(w.params + w.declared)
 	o.layout = funcLayout{
@@ -142,8 +143,9 @@ func (o *rewriter) emitReload() {
 	}
 }
 
-// emitCharge emits code that subtracts a segment's cost from the fuel. Only functions, loops and backward jumps through
-// a dispatch also check the fuel. Between those, execution only moves forward, so the overdraft is bounded.
+// emitCharge emits code that subtracts a segment's cost from the fuel. A fuel check follows only at the start of a
+// function, or of a loop that is not a dispatch. Between checks, execution only moves forward, so the overdraft is
+// bounded.
 func (o *rewriter) emitCharge(s *segment) {
 	if s.cost == 0 {
 		return
@@ -167,7 +169,7 @@ func (o *rewriter) emitFuelCheck() {
 }
 
 // emitLengthCharge emits code that charges for the length on top of the stack, and leaves the length there. A fuel
-// check follows, because the charge can be large.
+// check follows, because the charge can be large. It also stores the length in lengthLocal, where emitChunked reads it.
 func (o *rewriter) emitLengthCharge(kind editKind) {
 	o.emit(opLocalTee, o.layout.lengthLocal)
 	o.emitLoadFuel()

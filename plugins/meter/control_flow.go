@@ -1,7 +1,8 @@
 package meter
 
-// readControl reads a control instruction that starts at the position at. These instructions delimit segments, and
-// count toward the limits on nesting and branches. before is the pattern that the preceding instructions matched.
+// readControl reads the rest of a control instruction whose opcode op was at the position at. Blocks and branches can
+// delimit segments, and count toward the limits on nesting and branches; calls do neither. before is the pattern that
+// the preceding instructions matched.
 func (w *walker) readControl(op byte, at int, before pattern) {
 	switch op {
 	case opUnreachable:
@@ -140,8 +141,8 @@ func (w *walker) beginElse(at int) {
 	w.beginSegmentIfReachable(f.segment)
 }
 
-// closeBlock handles an end. The following code starts a new segment, except after a plain block that no branch
-// targets.
+// closeBlock handles an end, and checks the block's number of results. Reachable code after it starts a new segment,
+// except after a plain block that no branch targets. The function's final end leaves w.frames empty.
 func (w *walker) closeBlock() {
 	f := w.frames[len(w.frames)-1]
 	w.frames = w.frames[:len(w.frames)-1]

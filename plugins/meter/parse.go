@@ -180,7 +180,8 @@ func (p *parser) readSection(id byte, s *reader) *Fault {
 	return nil
 }
 
-// readEntryCount reads the number of entries at the start of a section, and checks it against limit.
+// readEntryCount reads the number of entries at the start of a section, and checks it against limit. It also tells the
+// rewriter where the entries start, so it must not be used for other counts.
 func (p *parser) readEntryCount(s *reader, limit int, what string) int {
 	n := s.count(limit, what)
 	if p.out != nil {

@@ -65,7 +65,8 @@ func (o *rewriter) beginEntries(n int, s *reader) {
 	o.copied = s.pos
 }
 
-// endSection stores the section that s has read. An unchanged section is not copied.
+// endSection stores the entries of the section that s has read, for assemble. For the code section, those are the
+// instrumented bodies. An unchanged section still points into the original module.
 func (o *rewriter) endSection(id byte, s *reader) {
 	rest := s.b[o.copied:]
 	if o.section != nil {
@@ -120,7 +121,7 @@ func (o *rewriter) typeIndex(t FuncType) uint32 {
 }
 
 // assemble encodes the instrumented module: each section's original entries, followed by the meter's. size is that of
-// the original module, as a capacity hint.
+// the original module, as a capacity hint. It omits the start section and the custom sections.
 func (o *rewriter) assemble(size int) []byte {
 	refillType := o.typeIndex(FuncType{})
 	splitTypes, splitCode := o.encodeHelpers()

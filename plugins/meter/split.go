@@ -22,8 +22,8 @@ type chunkHelper struct {
 }
 
 // emitChunked emits code that runs a bulk instruction directly if its length is at most chunkBytes, and otherwise calls
-// its helper. The operands are on the stack, and the length is already charged. The helper charges nothing, but the
-// fuel is spilled because refill reads it.
+// its helper. It must follow emitLengthCharge, which sets lengthLocal and leaves the operands on the stack. The helper
+// charges nothing, but the fuel is spilled because refill reads it.
 func (o *rewriter) emitChunked(kind editKind, instruction []byte) {
 	o.emit(opLocalGet, o.layout.lengthLocal)
 	o.fn = append(appendS64(append(o.fn, opI32Const), chunkBytes), opI32LeU, opIf)
@@ -52,7 +52,7 @@ func (o *rewriter) helperIndex(kind editKind, instruction []byte) uint32 {
 
 // helperBody returns the code of a helper. The helper loops over whole chunks, and then runs the instruction on the
 // remainder. An out-of-bounds operation skips the loop, so that it traps before it writes, as the specification
-// requires.
+// requires. The helper must be called with more than chunkBytes, because its loop tests the length only after a chunk.
 func (o *rewriter) helperBody(kind editKind, instruction []byte) []byte {
 	b := append(appendU32(nil, 0), opBlock, blockEmpty) // no locals
 

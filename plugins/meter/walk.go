@@ -142,7 +142,8 @@ func (w *walker) replace(kind editKind, from int, arg uint32) {
 }
 
 // mergeSegments moves the cost of cheap segments into their parents, to save charges. It goes backward, so that a cost
-// can move up several levels.
+// can move up several levels. A parent absorbs at most maxMergedCost, which the guest pays even if it skips those
+// segments.
 func (w *walker) mergeSegments() {
 	for i := len(w.segments) - 1; i > 0; i-- {
 		s := &w.segments[i]
@@ -188,7 +189,8 @@ func (w *walker) addCompileCost(i instruction) {
 }
 
 // readOperand reads and validates the immediates of a non-control instruction. It returns the index of a local or the
-// value of an i32.const, and otherwise 0.
+// value of an i32.const, and otherwise 0. It also adds the edits for ref.func and memory.grow, reads the rest of a
+// prefixed instruction, and rejects unsupported opcodes. at is the position of the opcode.
 func (w *walker) readOperand(o operand, at, op int) (number uint32) {
 	r := &w.r
 	switch o {
@@ -271,6 +273,7 @@ func (w *walker) readPrefixed(op, at int) {
 }
 
 // readMisc reads the immediates of the instruction 0xfc sub: a saturating conversion, or a memory or table operation.
+// It accounts for the instruction's fuel, compile time and stack effect, and rejects table.grow.
 func (w *walker) readMisc(sub uint32, at int) {
 	r := &w.r
 	w.compileNanos += effortLong
@@ -331,7 +334,8 @@ func (w *walker) meterChunked(kind editKind, at int) {
 }
 
 // meterByLength adds a fixed cost to the current segment, and inserts a run-time charge before the instruction at the
-// position at, for the length on top of the stack.
+// position at, for the length on top of the stack. The added fuel check counts toward the limit on branches. Dead code
+// is ignored.
 func (w *walker) meterByLength(kind editKind, at int, fixed uint16) {
 	if w.dead {
 		return
