@@ -31,7 +31,8 @@ func recount(tx *shard.Tx, d *domain.Decision, from domain.Status) {
 	}
 }
 
-// moveCount is like [recount], but does not skip a moderator's edit.
+// moveCount moves one revision in its author's counts from the status from to the status of d. Unlike [recount], it
+// does not skip a moderator's edit.
 func moveCount(tx *shard.Tx, d *domain.Decision, from domain.Status) {
 	var counts domain.Counts
 	key := countsKey(d.Space, d.Author)

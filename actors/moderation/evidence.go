@@ -76,7 +76,9 @@ func storeExternalEvidence(tx *shard.Tx, d *domain.Decision, item *domain.Item, 
 }
 
 // withdraw removes the evidence and the reasons from all decisions about a deleted post or comment, and announces the
-// deletion. The decisions stay, so that an author cannot get rid of a strike by deleting the content.
+// deletion. The decisions stay, so that an author cannot get rid of a strike by deleting the content. It also discards
+// the item's images and report count, and takes it out of raids. It fills in the rest of gone before it emits that
+// event.
 func (s *service) withdraw(tx *shard.Tx, gone *domain.Withdrawn) error {
 	var ds []domain.Decision
 	scanDecisions(tx, gone.Author, gone.Subject, func(k shard.Key, d *domain.Decision) {
@@ -241,7 +243,8 @@ func (c Client) CountEvidence(ctx context.Context, from, to time.Time) (n uint64
 }
 
 // queryConcurrently runs a query on a shard's leader. If the leader is on this node, the query bypasses its mailbox,
-// and so does not delay its commands.
+// and so does not delay its commands. The handler must therefore read only the stored state, and not the service's
+// mutable fields.
 func queryConcurrently[R any](ctx context.Context, c Client, slot domain.Slot, code uint16, q any) (r R, err error) {
 	shards := len(c.sys.Shards(Name))
 	a := c.sys.Shard(Name, slot.Shard(shards)).Local()

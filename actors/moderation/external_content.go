@@ -47,8 +47,9 @@ func (s *service) judgeTexts(tx *shard.Tx, c *judgeTexts) ([]domain.Verdict, err
 }
 
 // moderateExternal returns the verdict about one revision of external content, and the microseconds that the rules
-// took. Three cases bypass [service.moderate]: a chat event without content, a revision that is already stored, and a
-// trial.
+// took. It stores the revision if c.Keep is set. Three cases bypass [service.moderate]: a chat event without content
+// gets only the sanctions, a revision that is already stored gets its standing decision or a conflict, and a trial (a
+// comparison with the caller's existing moderation) runs only the rules.
 func (s *service) moderateExternal(tx *shard.Tx, c *domain.JudgeText, judge domain.Judge,
 	generation uint64) (v domain.Verdict, micros int, err error) {
 	if c.Chat != nil {

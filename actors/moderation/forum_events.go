@@ -5,7 +5,8 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// postCreated moderates a new post. An imported post keeps the decisions that came with it instead.
+// postCreated marks a new post's images as used, and moderates it. An imported post keeps the decisions that came with
+// it instead.
 func (s *service) postCreated(tx *shard.Tx, _ *domain.Event, e *domain.PostCreated) error {
 	usePostImages(tx, &e.Post)
 	item := postItem(&e.Post, e.Post.CreatedAt)
@@ -47,7 +48,8 @@ func (s *service) postEdited(tx *shard.Tx, ev *domain.Event, e *domain.PostEdite
 	return s.moderateEdit(tx, item, p.Amendment)
 }
 
-// commentCreated moderates a new comment. An imported comment keeps the decisions that came with it instead.
+// commentCreated marks a new comment's images as used, and moderates it. An imported comment keeps the decisions that
+// came with it instead.
 func (s *service) commentCreated(tx *shard.Tx, _ *domain.Event, e *domain.CommentCreated) error {
 	c := &e.Comment
 	useCommentImages(tx, c)

@@ -32,7 +32,8 @@ func newItem(item *domain.Item, c *domain.Content, f domain.PublicFields) *domai
 	return item
 }
 
-// omitQuotes removes a comment's verified quotes from the text that rules get.
+// omitQuotes removes the selected block quotes from the text that rules get. They repeat what another user has
+// published in the thread, so they must not count against the comment's author.
 func omitQuotes(item *domain.Item, c *domain.Comment, quotes domain.QuoteSet) {
 	f := c.PublicFields()
 	if quotes != 0 {

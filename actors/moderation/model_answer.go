@@ -22,7 +22,8 @@ type FinishedRequests struct {
 	Dropped uint64 `cbor:"2,keyasint,omitempty"`
 }
 
-// finishModelRequests removes requests from the queue, and applies one answer or failure to those that still matter.
+// finishModelRequests removes requests from the queue, and applies one answer or failure to each. It drops a request
+// whose content was replaced, deleted or decided meanwhile: see [service.pendingRequest].
 func (s *service) finishModelRequests(tx *shard.Tx, c *finishCommand) (out FinishedRequests, err error) {
 	s.stats.beginBatch(&tx.View)
 	for _, id := range c.Decisions {
@@ -43,8 +44,9 @@ func (s *service) finishModelRequests(tx *shard.Tx, c *finishCommand) (out Finis
 	return out, nil
 }
 
-// applyAnswer re-evaluates a revision with a model's answer, and records and announces the new decision. If the call
-// failed, the rules do not run again, and the request's failure policy applies.
+// applyAnswer re-evaluates a revision with a model's answer. It always appends a decision, but announces it only if the
+// content was waiting or the verdict has changed. If the call failed, the rules do not run again, and the request's
+// failure policy applies.
 func (s *service) applyAnswer(tx *shard.Tx, p *pendingRequest, answer domain.ModelAnswer) (err error) {
 	old := &p.decision
 	item := &p.evidence.Item
@@ -161,7 +163,8 @@ func earlierOutcomes(p *pendingRequest) (j domain.Judgement) {
 
 // evaluateWithAnswer adds the answer and the open reports to the evidence, and updates j with what the rules make of
 // them. The rules run with and without both, so that an answer cannot expose content to rules that were added since, or
-// undo a verdict that depended on a rule's state. j.Shadows gets the comparisons that the answer has changed.
+// undo a verdict that depended on a rule's state. j.Shadows gets the comparisons that the answer has changed. If a rule
+// fails, p.Release is cleared, so that the model's own outcome lifts no hold. The space's fuel is refunded.
 func (s *service) evaluateWithAnswer(tx *shard.Tx, p *pendingRequest, answer *domain.ModelAnswer,
 	j *domain.Judgement) (generation uint64, err error) {
 	item := &p.evidence.Item
@@ -195,8 +198,9 @@ func (s *service) evaluateWithAnswer(tx *shard.Tx, p *pendingRequest, answer *do
 	return generation, err
 }
 
-// mergeOutcome puts an outcome into j if the answer has changed it. It also replaces an equal one, because only its
-// reads replay with the new evidence.
+// mergeOutcome puts o, a rule's outcome with the model's answer, into j if it differs from that rule's outcome in
+// without, the run without the answer. It also replaces an outcome in j that agrees with o, because only the new reads
+// replay with the new evidence.
 func mergeOutcome(j *domain.Judgement, o *domain.RuleOutcome, reads []byte, without []domain.RuleOutcome) {
 	sameRule := func(other domain.RuleOutcome) bool { return other.Rule == o.Rule }
 	base := slices.IndexFunc(without, sameRule)
@@ -229,7 +233,8 @@ func releases(a *domain.ModelAnswer) bool {
 	return a.Verdict == domain.ModelClean && a.Score <= maxReleaseScore && a.UncheckedImages == 0
 }
 
-// holdReason names the most specific violation that the local model found. Other models' labels are not ours to quote.
+// holdReason returns the reason that the author reads when a model holds content. It names the most specific violation
+// that the local model found. Other models define their own labels, so they get a generic message.
 func holdReason(a *domain.ModelAnswer) (domain.ReasonCode, string) {
 	for _, r := range [...]struct{ label, reason string }{
 		{"threat", "It reads as threatening."},
@@ -297,7 +302,8 @@ func replayedModelOutcome(stored domain.RuleOutcome) domain.RuleReplay {
 }
 
 // FinishModelRequests applies one answer or failure to requests of one shard and one endpoint, named by their
-// decisions. Each request takes effect at most once, however often it is finished.
+// decisions. Each request takes effect at most once, however often it is finished. decisions must not be empty, and
+// answer.Endpoint must be set even for a failure.
 func (c Client) FinishModelRequests(ctx context.Context, decisions []domain.ID,
 	answer domain.ModelAnswer) (FinishedRequests, error) {
 	cmd := &finishCommand{Decisions: decisions, Answer: answer}

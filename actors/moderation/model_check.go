@@ -45,7 +45,8 @@ func (s *service) modelCheck(tx *shard.Tx, d *domain.Decision, item *domain.Item
 }
 
 // ApplyModelAnswer returns the verdict of a stateless check after the local model's answer or failure. The answer has
-// the same effects as on stored content, except that no rule reads it.
+// the same effects as on stored content, except that no rule reads it. v.ModelCheck must not be nil. If the status
+// changes, the caller corrects the author's counts with [Client.RecountCheck].
 func ApplyModelAnswer(v domain.Verdict, s *domain.ModelSettings, a *domain.ModelAnswer) domain.Verdict {
 	r := ModelRequest{Hold: s.Hold, HoldOnFailure: s.OnFailure == domain.ModelFailureHold}
 	o := modelOutcome(&r, a)
@@ -70,6 +71,8 @@ type recountCommand struct {
 	To          domain.Status `cbor:"5,keyasint"`
 }
 
+// recountCheck moves one stateless check from one status to another in its author's counts. It fails before
+// [domain.Format7].
 func recountCheck(tx *shard.Tx, c *recountCommand) (struct{}, error) {
 	if tx.Has(countsKey(c.Space, c.Author)) { // else the author or the space was erased in the meantime
 		recount(tx, &domain.Decision{Space: c.Space, Author: c.Author, Status: c.To}, c.From)

@@ -88,6 +88,7 @@ type routesCommand struct {
 	Routes      modelRoutes `cbor:"2,keyasint"`
 }
 
+// takeModelRoutes stores the routes if they are newer than the shard's copy. It fails before [domain.Format6].
 func (s *service) takeModelRoutes(tx *shard.Tx, c *routesCommand) (struct{}, error) {
 	var have modelRoutes
 	tx.Get(modelRoutesKey(), &have)
@@ -114,8 +115,9 @@ func (c Client) TakeModelRoutes(ctx context.Context, index int, config *ModelCon
 	return err
 }
 
-// routeReport queues a request for a published revision that has been reported and has no final answer yet. A failure
-// never holds such content, or a single report could take anything down while the endpoint is unavailable.
+// routeReport queues a request for a published revision that has been reported, unless one is queued or no model could
+// add to an earlier answer. The request uses the last reporter's share of the queue, and is dropped if it does not fit.
+// A failure never holds such content, or a single report could take anything down while the endpoint is unavailable.
 func (s *service) routeReport(tx *shard.Tx, d *domain.Decision, item *domain.Item, reporters []domain.ID) {
 	routes := s.routesFor(&tx.View, item)
 	earlier := item.ModelAnswer()
@@ -142,9 +144,9 @@ func AllowsEstimate(trigger string) bool {
 		trigger == domain.ModelTriggerSample
 }
 
-// trigger returns the first condition that selects a decision, or "". Content that something other than a score band
-// holds is never selected, and neither is held content with images that the model would not receive: no answer could
-// release it, so its ticket should not wait.
+// trigger returns the first of the route's conditions that sends a decision's content to the model, or "". Held content
+// qualifies only if [modelRoute.heldByScore] finds its rules and the model would receive all of its images. Otherwise
+// no answer could release it, so its ticket should not wait.
 func (r *modelRoute) trigger(d *domain.Decision, item *domain.Item) string {
 	if !r.Covers(d.Space) || r.seesNothing(item) || r.defersToRules(d) {
 		return ""
@@ -199,7 +201,8 @@ func (r *modelRoute) inBand(o domain.RuleOutcome) bool {
 	})
 }
 
-// heldByScore returns the rules that hold a decision, or nil unless each of them did so with a score in a band.
+// heldByScore returns the rules that hold a decision, if each has a score in one of the route's score bands. It returns
+// nil if any rule rejects or holds outside a band, and also if no rule holds, as when only an override does.
 func (r *modelRoute) heldByScore(d *domain.Decision) (rules []string) {
 	for _, o := range d.Rules {
 		if !o.Catches() {

@@ -48,7 +48,8 @@ func nameIn(space string, o *domain.RuleOutcome) (name string, own bool) {
 	return o.Rule[strings.IndexByte(o.Rule, '/')+1:], ownerOf(o.Rule) == space && !o.Digest.IsZero()
 }
 
-// wantsReview reports whether a rule that counts asks for a review of the published content, or found a crisis.
+// wantsReview reports whether a rule asks for a review after publication, or has found that the author may be at risk
+// of self-harm. Neither counts if the rule abstained or the item is exempt from it.
 func wantsReview(outcomes []domain.RuleOutcome) bool {
 	for i := range outcomes {
 		if o := &outcomes[i]; (o.Review && !o.Abstain && !o.Exempt) || o.Crisis() {

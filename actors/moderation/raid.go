@@ -31,7 +31,8 @@ func (s *service) mayBeNewcomer(tx *shard.Tx, item *domain.Item, kind domain.Ite
 
 // checkRaid submits a newcomer's revision to raid detection, and adds the numbers of authors with similar content to
 // its signals. For any author's edit, it first takes the earlier revisions out of their raids. kind is that of the
-// decision, and parents has the text that external content replies to.
+// decision, and parents has the text that external content replies to. The detector is in memory, so it counts the
+// revision even if the transaction does not commit.
 func (s *service) checkRaid(tx *shard.Tx, item *domain.Item, kind domain.ItemKind, parents ...string) raidCheck {
 	if item.RuleRevision() > 1 {
 		removeEarlierRevisionsFromRaids(tx, item)

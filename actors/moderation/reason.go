@@ -43,13 +43,13 @@ func hold(format int, d *domain.Decision, code domain.ReasonCode, post domain.ID
 }
 
 // outcomeReason returns the reason that the author reads for the deciding outcome. If the rule has no message, the
-// reason is the prefix otherwise, followed by the rule's name.
-func outcomeReason(format int, o *domain.RuleOutcome, otherwise string) (domain.ReasonCode, string) {
+// reason is defaultPrefix followed by the rule's name. A failure and a hold by an image hash list get generic messages.
+func outcomeReason(format int, o *domain.RuleOutcome, defaultPrefix string) (domain.ReasonCode, string) {
 	switch {
 	case o.Failure != "":
 		return domain.ReasonOther, "It could not be checked automatically."
 	case o.Detail == "":
-		return domain.ReasonOther, otherwise + o.Rule + "."
+		return domain.ReasonOther, defaultPrefix + o.Rule + "."
 	case o.HiddenFromAuthor():
 		return domain.ReasonImageReview, holdMessages[domain.ReasonImageReview]
 	case o.Rule == domain.ModelRule: // the code follows from the answer: see explainModelHold
@@ -60,9 +60,9 @@ func outcomeReason(format int, o *domain.RuleOutcome, otherwise string) (domain.
 	return o.DetailCode(), o.Message()
 }
 
-// standingReason returns the reason that a rejection without a note keeps: that of an earlier rejection, or what was
-// found when the revision was held. A reason that only announces the review would be wrong after it. A denied appeal
-// leaves the reason from before it standing.
+// standingReason returns the reason that a rejection without a note inherits from the last stored decision about d's
+// revision, not counting denied appeals. That decision must be a rejection, or a hold that says what was found.
+// Otherwise the result is "", because a reason that only announces a review would be wrong after it.
 func standingReason(tx *shard.Tx, d *domain.Decision) (text string) {
 	scanDecisions(tx, d.Author, d.Subject, func(_ shard.Key, one *domain.Decision) {
 		if one.Rev != d.Rev {
@@ -80,15 +80,16 @@ func standingReason(tx *shard.Tx, d *domain.Decision) (text string) {
 	return text
 }
 
-// reject turns d into a moderator's rejection by a ticket, with its reason and its grounds. otherwise is the reason if
-// the ticket has no note and no reason is standing.
-func reject(tx *shard.Tx, d *domain.Decision, t *domain.Ticket, otherwise string) {
+// reject turns d into a moderator's rejection, with the reason and the policy from t, and does not store d. A rejection
+// without a ticket passes a t with only Note and DecidedPolicy. defaultReason applies if t is not an appeal, has no
+// note, and [standingReason] is empty.
+func reject(tx *shard.Tx, d *domain.Decision, t *domain.Ticket, defaultReason string) {
 	standing := standingReason(tx, d)
 	d.Status = domain.Rejected
 	if t.Kind == domain.TicketAppeal {
 		d.SetReason(tx.Format(), domain.ReasonAppealDenied, domain.DeniedAppealReason(standing, t.Note))
 	} else {
-		d.SetReason(tx.Format(), domain.ReasonOther, cmp.Or(t.Note, standing, otherwise))
+		d.SetReason(tx.Format(), domain.ReasonOther, cmp.Or(t.Note, standing, defaultReason))
 	}
 	citeRejection(tx, d, t, standing)
 }

@@ -63,7 +63,8 @@ func (s *service) rerunRules(tx *shard.Tx, item *domain.Item) (j domain.Judgemen
 }
 
 // reapplyOverrides is the overrides stage for a new decision about held or rejected content. In addition to
-// [service.reapplyHolds], it holds a copy of a raid, and a text of which the evidence has only a part.
+// [service.reapplyHolds], it holds an approval if the text matches a raid, or if the evidence has only a part of the
+// text. It must run before d is stored, because it reads the revision's standing decision.
 func (s *service) reapplyOverrides(tx *shard.Tx, d *domain.Decision, item *domain.Item) {
 	s.reapplyHolds(tx, d, item)
 	if d.Status != domain.Approved {
@@ -87,8 +88,9 @@ func (s *service) reapplyHolds(tx *shard.Tx, d *domain.Decision, item *domain.It
 	s.holdUntrustedAuthor(tx, d, item, sanctionOn(tx, item))
 }
 
-// raidMatchOf returns what the revision of a decision shares with a raid that has not held it. Before
-// [domain.Format7], only the counts in the evidence tell, and those miss the first copies.
+// raidMatchOf returns whether the revision of d shares its text or only a linked domain with a raid that has not held
+// it, or 0 if neither. The stored standing decision normally records that. If it does not, as before [domain.Format7],
+// the counts in the item's signals decide, and those miss a raid's first copies.
 func raidMatchOf(tx *shard.Tx, d *domain.Decision, item *domain.Item) domain.RaidMatch {
 	noted := lastDecision(&tx.View, d.Author, d.Subject, d.Rev).Basis.RaidMatch
 	switch s := item.Signals; {

@@ -51,8 +51,9 @@ type reevaluate struct {
 	MarkdownRevision `cbor:"2,keyasint"`
 }
 
-// reevaluate runs the rules on the full text of an approved revision, unless they have seen it. It reports whether the
-// revision's standing decision is one that a re-evaluation has made.
+// reevaluate runs the rules on the full text of an approved revision, unless they have seen it. A held or rejected
+// revision is only marked, so that no rule publishes it from its incomplete evidence. stopped reports whether the
+// standing decision is a hold or rejection that this command made, now or in an earlier call.
 func (s *service) reevaluate(tx *shard.Tx, c *reevaluate) (stopped bool, err error) {
 	all := standingDecisions(tx, c.Author, c.Subject)
 	i := slices.IndexFunc(all, func(d domain.Decision) bool { return d.Rev == c.Rev })
@@ -95,7 +96,9 @@ func (s *service) reevaluate(tx *shard.Tx, c *reevaluate) (stopped bool, err err
 	return !r.Decision.IsZero(), nil
 }
 
-// evaluateInFull runs the rules on an approved revision, and appends a decision if they object.
+// evaluateInFull runs the rules on an approved revision, whose full text is in item. If they object, it appends and
+// announces a decision. superseded means that a newer revision exists. The run is charged to the space's fuel quota,
+// and returns Unavailable if that is used up.
 func (s *service) evaluateInFull(tx *shard.Tx, item *domain.Item, approval *domain.Decision,
 	superseded bool) (r reevaluation, err error) {
 	judged, generation, err := s.rerunRules(tx, item)
@@ -135,8 +138,8 @@ func reevaluationCursor(v *shard.View, _ *struct{}) (cursor []byte, err error) {
 	return cursor, nil
 }
 
-// advanceReevaluationCursor stores the cursor, unless a later one is stored. Before format 6, a node can go back to the
-// earlier release and approve hidden text behind the cursor.
+// advanceReevaluationCursor stores the cursor, unless a later one is stored. It fails before format 6, because a node
+// could still go back to the earlier release and approve hidden text behind the cursor.
 func advanceReevaluationCursor(tx *shard.Tx, c *advanceReevaluation) (struct{}, error) {
 	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
 		return struct{}{}, err

@@ -33,7 +33,8 @@ func scheduleAfterQuarantine(tx *shard.Tx, d *domain.Decision) {
 }
 
 // blockingQuarantinedRules returns the names of the quarantined rules in a hold or a rejection. It returns nil if
-// something else also keeps the revision from being published.
+// another rule, a raid or one of the reasons below also keeps the revision unpublished. It does not detect the other
+// overrides, such as a hold after a removal; the re-evaluation applies those again.
 func blockingQuarantinedRules(d *domain.Decision) (rules []string) {
 	if d.Status == domain.Approved || d.Raid {
 		return nil
@@ -148,8 +149,9 @@ func (s *service) reevaluateAfterQuarantine(tx *shard.Tx, judge domain.Judge, ge
 	}
 }
 
-// runSkippedRules runs the current rules on the input of the decision old. Only the results of rules that did not run
-// for old are new: the other rules keep their stored outcomes and reads.
+// runSkippedRules runs all current rules on the input of the decision old, but takes new results only from those that
+// did not run for old: quarantined rules, and rules that were added since. Only those write their state. The others
+// keep their stored outcomes and reads.
 func (s *service) runSkippedRules(tx *shard.Tx, judge domain.Judge, old *domain.Decision,
 	input *storedEvidence) domain.Judgement {
 	state := &catchUpState{

@@ -19,9 +19,10 @@ func reportsKey(author, subject domain.ID) shard.Key {
 	return shard.KeyOf(tableReports, author, subject[:])
 }
 
-// handleReport handles one more report in a ticket. Reports count against the author once per ticket. A published
-// revision that no moderator has reviewed is hidden if enough trusted members have reported it. With fewer reports, it
-// may go to a model, and the rules run again with the report count.
+// handleReport handles one more report in a ticket. Reports count against the author once per ticket. They act on the
+// item's newest revision, whichever one was reported, and only if it is published and no moderator has reviewed or
+// written it. It is hidden if enough trusted members have reported the item. Otherwise it may go to a model, and the
+// rules run again with the report count.
 func (s *service) handleReport(tx *shard.Tx, t *domain.Ticket) error {
 	if len(t.Reporters) <= 1 {
 		var c domain.Counts
@@ -58,7 +59,8 @@ func (s *service) handleReport(tx *shard.Tx, t *domain.Ticket) error {
 }
 
 // hideReported holds a published revision that enough trusted members have reported. It overwrites the automatic
-// decision, whose rule outcomes stay, so the decision still replays.
+// decision, whose rule outcomes stay, so the decision still replays. It also updates the author's counts and announces
+// the hold.
 func hideReported(tx *shard.Tx, t *domain.Ticket, published *domain.Decision, e *storedEvidence) {
 	dropModelRequest(tx, published.ID) // the answer must not publish it again
 	d := *published
@@ -98,7 +100,8 @@ func trackReports(tx *shard.Tx, t *domain.Ticket) {
 	}
 }
 
-// addReports gives an item the number of reports that it has received since, for previews and backtests.
+// addReports sets the report count of an item from the evidence to that of its latest report ticket, open or closed.
+// The evidence usually predates the reports. n must belong to the item's author.
 func (n *storedNames) addReports(v *shard.View, item *domain.Item) {
 	var r storedReports
 	if n.Reported && v.Get(reportsKey(item.Author.ID, item.ID), &r) {
@@ -107,7 +110,9 @@ func (n *storedNames) addReports(v *shard.View, item *domain.Item) {
 }
 
 // evaluateReports holds or rejects a published revision if a rule does so because of the reports. The rules run with
-// and without the count, so that a single report cannot expose old content to rules that were added after it.
+// and without the count, so that a single report cannot expose old content to rules that were added after it. Both runs
+// are charged to the space's fuel quota. A rule that fails in either run is ignored, so a used-up quota takes nothing
+// down.
 func (s *service) evaluateReports(tx *shard.Tx, e *storedEvidence, kind domain.ItemKind, reports uint32) error {
 	signals := e.Item.EnsureSignals()
 	signals.Reports = 0
@@ -162,8 +167,9 @@ func causedByReports(with, without *domain.Judgement) (caused domain.Judgement, 
 	return caused, stricter
 }
 
-// requeueUndecided opens a ticket for held content whose report ticket stood in for one, but was closed without a
-// decision. That happens after a hold because of reports, and after the undo of a decision that closed a held ticket.
+// requeueUndecided announces a hold again, so that it gets a ticket of its own, if t is a report ticket that was closed
+// without a decision about the held revision. A report ticket is the only ticket of a hold that reports caused, and of
+// one that an undo has restored.
 func requeueUndecided(tx *shard.Tx, t *domain.Ticket) {
 	if t.Kind != domain.TicketReport || t.Outcome != domain.OutcomeAnswered {
 		return

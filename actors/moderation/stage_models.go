@@ -60,9 +60,9 @@ func routable(d *domain.Decision, item *domain.Item) bool {
 	return d.Status != domain.Rejected && !d.Raid && d.Editor == nil && !imported && !item.Roles.Moderates()
 }
 
-// requestEmbedding queues a request to the local model for the embedding that a learned model needs, if that could
-// still change the decision. The answer has no effect of its own, and without one the decision stands. It reports
-// whether held content now waits for the answer.
+// requestEmbedding queues a request to the local model for the embedding that a learned model (a rule trained on a
+// space's own decisions) needs, if that could still change the decision. The answer acts only through the rules, which
+// run again, and without one the decision stands. It reports whether held content now waits for the answer.
 func (s *service) requestEmbedding(tx *shard.Tx, d *domain.Decision, routes []modelRoute) (waiting bool) {
 	i := slices.IndexFunc(routes, func(r modelRoute) bool {
 		return r.Format == domain.ModelFormatLocal && r.Covers(d.Space)
@@ -71,8 +71,8 @@ func (s *service) requestEmbedding(tx *shard.Tx, d *domain.Decision, routes []mo
 		return false
 	}
 
-	final := func(o domain.RuleOutcome) bool { return o.Catches() && !o.Learned() && !o.Releasable() }
-	if d.Status == domain.Held && (!d.StoppedByRules() || slices.ContainsFunc(d.Rules, final)) {
+	unreleasable := func(o domain.RuleOutcome) bool { return o.Catches() && !o.Learned() && !o.Releasable() }
+	if d.Status == domain.Held && (!d.StoppedByRules() || slices.ContainsFunc(d.Rules, unreleasable)) {
 		return false
 	}
 

@@ -33,8 +33,9 @@ func (e *evaluation) editHistory(tx *shard.Tx) []domain.Decision {
 	return decisionsBeforeApprovedEdit(tx, e.decision)
 }
 
-// holdIfRemovedBefore turns an approval into a hold if it would publish an edit or a copy of content that was taken
-// down, or content that a deleted account has left unpublished. earlier is the result of [decisionsBeforeApprovedEdit].
+// holdIfRemovedBefore turns an approval into a hold in three cases: an edit needs a review (see [editReviewReason]), an
+// edit would publish content that a deleted account has left unpublished, or the author repeats their own removed
+// content. earlier is the result of [decisionsBeforeApprovedEdit].
 func holdIfRemovedBefore(tx *shard.Tx, d *domain.Decision, item *domain.Item, earlier []domain.Decision) (held bool) {
 	reason := editReviewReason(d, earlier)
 	if len(earlier) > 0 && staysUnpublished(&tx.View, &earlier[len(earlier)-1]) {

@@ -66,8 +66,9 @@ func (s *service) recordExternalItem(tx *shard.Tx, e *evaluation) {
 	s.stats.countExternal(tx, key, e)
 }
 
-// recordStatelessCheck updates only the author's counts and the rule statistics. Anonymous checks share a placeholder
-// author, so they keep neither counts nor rule state: unrelated texts would trip a rate limit together.
+// recordStatelessCheck updates only the author's counts and the rule statistics. For an anonymous check, it rolls back
+// the rules' writes and resets the counts instead. Such checks share a placeholder author, so unrelated texts would
+// otherwise trip a rate limit together.
 func (s *service) recordStatelessCheck(tx *shard.Tx, e *evaluation) {
 	key := countsKey(e.item.Space, e.item.Author.ID)
 	if e.request.Anonymous {
@@ -126,7 +127,8 @@ func storeDecision(tx *shard.Tx, key shard.Key, e *evaluation) {
 }
 
 // announceFirstDecision emits the Moderated event on which other services publish the content, open a ticket or call
-// webhooks.
+// webhooks. If the revision waits for a model, the event says that it is pending, although the stored decision is a
+// hold.
 func announceFirstDecision(tx *shard.Tx, e *evaluation) {
 	event := moderatedEvent(tx, e.decision)
 	event.First = e.newItem

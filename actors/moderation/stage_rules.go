@@ -23,7 +23,8 @@ func (s *service) applyRules(tx *shard.Tx, e *evaluation, judge domain.Judge, ge
 }
 
 // decideByRules runs the rules on a revision that they have not seen, and returns their outcomes and the decision that
-// follows. It writes the rules' state, but does not store the decision.
+// follows. It loads item.Counts, writes the rules' state and charges the space's fuel quota, but does not store the
+// decision.
 func (s *service) decideByRules(tx *shard.Tx, judge domain.Judge,
 	item *domain.Item) (domain.Judgement, *domain.Decision) {
 	loadAuthorCounts(tx, item)
@@ -53,8 +54,8 @@ func (s *service) runRules(v *shard.View, server domain.Judge, item *domain.Item
 }
 
 // runPlugins runs the server's rules that apply in the item's space, and then the space's own rules, which can read the
-// earlier outcomes. It merges both into one judgement. Of the space's judgement, Failed is always empty, and
-// runSpaceRules has already charged RestartFuel.
+// earlier outcomes and are charged to the space's fuel quota. It merges both into one judgement. The space's Failed and
+// RestartFuel are left out: the first is always empty, and the second has already been charged.
 func (s *service) runPlugins(v *shard.View, server domain.Judge, item *domain.Item,
 	state domain.RuleState) domain.Judgement {
 	if item.Space == domain.FirstSpace {

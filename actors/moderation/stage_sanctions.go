@@ -5,8 +5,8 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// applySanctions is the sanctions stage. It looks up the author's sanction, and rejects the revision if that is a mute
-// or a ban. Pre-moderation takes effect later, as an override.
+// applySanctions is the sanctions stage. It sets e.sanction. If that is a mute or a ban, it also sets e.decision to a
+// rejection, unless a moderator wrote the revision. Pre-moderation takes effect later, as an override.
 //
 // The gateway also refuses posts and comments from such authors, but it may not know of a new sanction yet.
 func applySanctions(tx *shard.Tx, e *evaluation) (rejected bool) {

@@ -5,8 +5,9 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// gatherSignals is the signals stage. It adds the raid counts to the item. Signals that other services know, such as
-// the author's email domain, arrive with the event or the request, and are already in the item.
+// gatherSignals is the signals stage. It submits the revision to raid detection, which adds the raid counts to the
+// item, and leaves the result in e.raid for the overrides. Signals that other services know, such as the author's email
+// domain, arrive with the event or the request, and are already in the item.
 func (s *service) gatherSignals(tx *shard.Tx, e *evaluation) {
 	switch e.source {
 	case forumContent:

@@ -49,8 +49,9 @@ func editReviewReason(d *domain.Decision, earlier []domain.Decision) domain.Reas
 	return domain.ReasonNone
 }
 
-// unreviewedHiding returns the reason for which reports or a bulk action have hidden an item. It returns ReasonNone if
-// they have not, or if the item has been reviewed or published since. An edit that the rules stop changes nothing.
+// unreviewedHiding returns the reason for which reports or a bulk action have hidden an item, given its decisions from
+// oldest to newest. It returns ReasonNone if they have not, or if the item has been reviewed or published since. An
+// edit that the rules stop changes nothing.
 func unreviewedHiding(decisions []domain.Decision) domain.ReasonCode {
 	for i := range slices.Backward(decisions) {
 		d := &decisions[i]
@@ -64,9 +65,10 @@ func unreviewedHiding(decisions []domain.Decision) domain.ReasonCode {
 	return domain.ReasonNone
 }
 
-// holdEditsAfterRemoval holds the edits that the rules have approved since a moderator removed an item, because the
-// moderator's event can arrive after the edit's. An undo does not release them: each has a ticket that nobody has
-// reviewed. Deleting the author's account is no reason to hold an edit that is already published.
+// holdEditsAfterRemoval runs after a human decision about an item, which can arrive after the rules have approved a
+// later edit. It overwrites each approval that now has an [editReviewReason] with a hold, and announces it. An undo
+// does not release these edits: each has a ticket that nobody has reviewed. Deleting the author's account is no reason
+// to hold an edit that is already published.
 func holdEditsAfterRemoval(tx *shard.Tx, author, subject domain.ID) {
 	for _, d := range standingDecisions(tx, author, subject) {
 		reason := editReviewReason(&d, decisionsBeforeApprovedEdit(tx, &d))

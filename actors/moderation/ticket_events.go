@@ -5,7 +5,9 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// ticketOpened handles an appeal, or the first report of an item.
+// ticketOpened runs for every new ticket. It announces a user's report or appeal, counts and evaluates the report, and
+// records a legal notice or an appeal against a sanction. If the content was deleted meanwhile, it has the ticket
+// closed instead.
 func (s *service) ticketOpened(tx *shard.Tx, _ *domain.Event, e *domain.TicketOpened) error {
 	// A ticket that this log has caused is closed by the event of a later deletion, which follows in the same log.
 	if ours := e.Ticket.Automatic || e.Ticket.Kind == domain.TicketHeld; !ours && closeIfWithdrawn(tx, &e.Ticket) {
@@ -26,7 +28,8 @@ func (s *service) ticketOpened(tx *shard.Tx, _ *domain.Event, e *domain.TicketOp
 	return s.handleReport(tx, &e.Ticket)
 }
 
-// ticketChanged handles further reports.
+// ticketChanged handles a change to a ticket. A further report is announced and evaluated, and any other change only
+// updates the item's storedReports. If the content was deleted meanwhile, it has the ticket closed instead.
 func (s *service) ticketChanged(tx *shard.Tx, _ *domain.Event, e *domain.TicketChanged) error {
 	if closeIfWithdrawn(tx, &e.Ticket) {
 		return nil
@@ -40,7 +43,8 @@ func (s *service) ticketChanged(tx *shard.Tx, _ *domain.Event, e *domain.TicketC
 }
 
 // ticketDecided handles a ticket that a moderator has decided or reopened. It undoes the ticket's previous decisions,
-// records the new outcome, and updates the samples, strikes, edits and reports that depend on it.
+// records the new outcome, and updates the samples, strikes, edits and reports that depend on it. A ticket about a
+// sanction or a rule's surge updates that sanction or the rule's fallback to holding.
 func (s *service) ticketDecided(tx *shard.Tx, _ *domain.Event, e *domain.TicketDecided) error {
 	t := &e.Ticket
 	if !t.Sanction.IsZero() {
@@ -64,17 +68,18 @@ func (s *service) ticketDecided(tx *shard.Tx, _ *domain.Event, e *domain.TicketD
 }
 
 // emitDisputed announces a report or an appeal in the moderation log, so that consumers receive it after the decision
-// that it disputes.
+// that it disputes. It ignores other kinds of ticket, and tickets that are not about an item.
 func emitDisputed(tx *shard.Tx, t *domain.Ticket) {
-	about := t.Kind == domain.TicketReport || t.Kind == domain.TicketAppeal
-	if about && !t.Subject.IsZero() && tx.Format() >= domain.WebhookFormat {
+	dispute := t.Kind == domain.TicketReport || t.Kind == domain.TicketAppeal
+	if dispute && !t.Subject.IsZero() && tx.Format() >= domain.WebhookFormat {
 		tx.Emit(&domain.Disputed{Kind: t.Kind, Ticket: t.ID, Item: t.Item, Subject: t.Subject, Rev: t.Rev,
 			Author: t.Author, Post: t.Post, Space: t.Space, Text: t.Outside})
 	}
 }
 
-// closeIfWithdrawn closes a ticket that was opened or reopened after its post or comment was deleted, and reports
-// whether it did. The event has no revision, so webhooks are not told of the deletion again.
+// closeIfWithdrawn reports whether t is an open ticket, other than a raid's, about a deleted post or comment. If so, it
+// emits Withdrawn again, on which the tickets service closes t. The event has no revision, so webhooks are not told of
+// the deletion twice.
 func closeIfWithdrawn(tx *shard.Tx, t *domain.Ticket) bool {
 	if t.State != domain.TicketOpen || (t.Item != domain.KindPost && t.Item != domain.KindComment) || t.Raid != nil {
 		return false
