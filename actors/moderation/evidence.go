@@ -59,8 +59,9 @@ func storeEvidence(tx *shard.Tx, decision domain.ID, item *domain.Item, reads []
 	}
 }
 
-// storeExternalEvidence is [storeEvidence] for external content. It also marks the item's images as used, and indexes
-// the item for retention and for lookups by the caller's ID.
+// storeExternalEvidence is [storeEvidence] for the first decision about a revision of external content. It also marks
+// the item's images as used, and indexes the item for retention and for lookups by the caller's ID. Re-evaluations call
+// storeEvidence directly.
 func storeExternalEvidence(tx *shard.Tx, d *domain.Decision, item *domain.Item, reads [][]byte,
 	text *domain.OutsideText) {
 	rest := text.Brief()

@@ -5,9 +5,10 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// gatherSignals is the signals stage. It submits the revision to raid detection, which adds the raid counts to the
-// item, and leaves the result in e.raid for the overrides. Signals that other services know, such as the author's email
-// domain, arrive with the event or the request, and are already in the item.
+// gatherSignals is the signals stage. It submits a newcomer's revision to raid detection, which adds the raid counts to
+// the item, and leaves the result in e.raid for the overrides. For any author's edit, it also removes the earlier
+// revisions from their raids. Signals that other services know, such as the author's email domain, arrive with the
+// event or the request, and are already in the item.
 func (s *service) gatherSignals(tx *shard.Tx, e *evaluation) {
 	switch e.source {
 	case forumContent:

@@ -23,9 +23,10 @@ func decisionsBeforeApprovedEdit(tx *shard.Tx, d *domain.Decision) (earlier []do
 }
 
 // editReviewReason returns why an edit that the rules have approved needs a review, or ReasonNone. earlier holds the
-// decisions about the previous revisions. Rules cannot know what a moderator objected to, so they never publish an
-// author's edit after a moderator's removal or edit. A moderator's own edit needs a review only if the previous
-// decision is a removal, or a hold because of a removal, reports or a bulk action.
+// decisions about the previous revisions. Rules cannot know what a moderator objected to, so an author's edit needs a
+// review while a moderator's removal or edit is in effect (see [domain.TakenDown]). Any edit, even a moderator's, needs
+// a review if the previous decision is a removal or a hold because of one, or if reports or a bulk action still hide
+// the item (see [unreviewedHiding]).
 func editReviewReason(d *domain.Decision, earlier []domain.Decision) domain.ReasonCode {
 	if len(earlier) == 0 {
 		return domain.ReasonNone
@@ -67,8 +68,8 @@ func unreviewedHiding(decisions []domain.Decision) domain.ReasonCode {
 
 // holdEditsAfterRemoval runs after a human decision about an item, which can arrive after the rules have approved a
 // later edit. It overwrites each approval that now has an [editReviewReason] with a hold, and announces it. An undo
-// does not release these edits: each has a ticket that nobody has reviewed. Deleting the author's account is no reason
-// to hold an edit that is already published.
+// does not release these edits: each has a ticket that nobody has reviewed. Unlike [holdIfRemovedBefore], it does not
+// check whether the author's account is deleted, because these edits are already published.
 func holdEditsAfterRemoval(tx *shard.Tx, author, subject domain.ID) {
 	for _, d := range standingDecisions(tx, author, subject) {
 		reason := editReviewReason(&d, decisionsBeforeApprovedEdit(tx, &d))

@@ -16,8 +16,8 @@ const (
 	standingPath = "/account/standing"
 )
 
-// sendSecurityEmail emails a user about their account. words are pairs of a placeholder and its value. An unconfirmed address may be
-// a stranger's, so it gets nothing.
+// sendSecurityEmail emails a user about their account. words are pairs of a placeholder and its value. An unconfirmed
+// address may be a stranger's, so it gets nothing.
 func (g *Handlers) sendSecurityEmail(u domain.User, kind string, words ...string) {
 	if u.Verified && u.Email != "" && g.CanMail() {
 		g.Outbox.add(domain.Mail{Kind: kind, To: u.Email, User: u.ID, Words: words, Until: g.Now().Add(noticeLife),

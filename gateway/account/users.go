@@ -181,7 +181,8 @@ func (g *Handlers) repeatedSignUpHash(c *edge.Call, sent domain.Credentials, pas
 	return sent.PasswordHash
 }
 
-// sendSignUpEmail emails a new user the confirmation link. If u is zero, it tells the owner of a taken address about the attempt.
+// sendSignUpEmail emails a new user the confirmation link. If u is zero, it tells the owner of a taken address about
+// the attempt.
 func (g *Handlers) sendSignUpEmail(c *edge.Call, email string, u domain.User, challenge domain.Answer) {
 	mails := g.CanMail() && mayGreet(c, email, challenge)
 	if u.ID.IsZero() {

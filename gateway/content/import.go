@@ -191,8 +191,8 @@ func (im *importer) importRows(typ string, do func(r *api.Row) (domain.ID, bool,
 	}
 }
 
-// scheduleRows makes each row wait for its parent, for the previous post of the same page, and, if the rules evaluate it, for
-// its author's previous row, because rules count earlier content.
+// scheduleRows makes each row wait for its parent, for the previous post of the same page, and, if the rules evaluate
+// it, for its author's previous row, because rules count earlier content.
 func (im *importer) scheduleRows(rows []int) []*rowTask {
 	turns := make([]*rowTask, len(rows))
 	byKey := make(map[string]*rowTask)
@@ -297,7 +297,8 @@ func (im *importer) comment(r *api.Row) (_ domain.ID, created bool, err error) {
 	return made.ID, !made.Existed, err
 }
 
-// locateComment sets the post, id and time of a new comment. If release c03cc67 has imported the comment, it returns that id.
+// locateComment sets the post, id and time of a new comment. If release c03cc67 has imported the comment, it returns
+// that id.
 func (im *importer) locateComment(r *api.Row, cmd *domain.CreateComment) (existing domain.ID, err error) {
 	if cmd.Post, err = im.ref("post", "post", r.Post, r.PostID); err != nil {
 		return existing, err

@@ -185,8 +185,8 @@ func (l *limits) take(k limitKey, q quota) time.Duration {
 	return 0
 }
 
-// clockWentBack reports whether at is further in the future than the current clock could have set it, which means that the
-// clock was set back. Callers then reset the entry instead of making the client wait.
+// clockWentBack reports whether at is further in the future than the current clock could have set it, which means that
+// the clock was set back. Callers then reset the entry instead of making the client wait.
 func clockWentBack(at, now int64, most time.Duration) bool { return at-now > int64(most) }
 
 // addressKey returns the bucket of an IPv4 address or of an IPv6 /64 network, since one IPv6 client usually controls

@@ -134,8 +134,8 @@ func (g *Handlers) decide(c *edge.Call, meta domain.Meta, r *request) ([]domain.
 	return nil, errTimedOut
 }
 
-// finishInBackground runs finish in the background and counts the request's texts, and extra bytes, until it returns. It reports
-// whether there was room for them; if not, finish is not called.
+// finishInBackground runs finish in the background and counts the request's texts, and extra bytes, until it returns.
+// It reports whether there was room for them; if not, finish is not called.
 func (g *Handlers) finishInBackground(r *request, extra int, finish func() error) bool {
 	size := int64(extra)
 	for i := range r.texts {

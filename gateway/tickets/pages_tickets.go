@@ -135,8 +135,8 @@ func (g *Handlers) subject(c *edge.Call, t *domain.Ticket) (*subjectView, error)
 	return v, err
 }
 
-// loadSubject reads the item of a ticket of a kind, which may not be open yet. A report is about the published revision if
-// there is one, even if the viewer may see a newer one.
+// loadSubject reads the item of a ticket of a kind, which may not be open yet. A report is about the published revision
+// if there is one, even if the viewer may see a newer one.
 func (g *Handlers) loadSubject(c *edge.Call, kind domain.TicketKind, item domain.ItemKind,
 	id domain.ID) (*subjectView, error) {
 	hit, err := g.visibleItem(c, item, id)

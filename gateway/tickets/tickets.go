@@ -49,8 +49,8 @@ type ticketInput struct {
 	Policy      string          `json:"policy"` // that a report cites
 }
 
-// normalizeSubject lets reports and appeals name their item in the same ways: by subjectKind and subject, by commentId, or by
-// postId alone. Afterward subjectKind and subject name it.
+// normalizeSubject lets reports and appeals name their item in the same ways: by subjectKind and subject, by commentId,
+// or by postId alone. Afterward subjectKind and subject name it.
 func (in *ticketInput) normalizeSubject() {
 	switch {
 	case in.Kind == "support" || !in.Subject.IsZero():

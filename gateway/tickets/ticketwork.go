@@ -163,8 +163,8 @@ func (g *Handlers) appeal(c *edge.Call, cmd domain.OpenTicket) error {
 	return g.sendTicket(c, 201, made)
 }
 
-// openAppeal opens an appeal against the last decision about the caller's own item. It goes to the moderators of the item's
-// current space, even if the caller cannot read that space.
+// openAppeal opens an appeal against the last decision about the caller's own item. It goes to the moderators of the
+// item's current space, even if the caller cannot read that space.
 func (g *Handlers) openAppeal(c *edge.Call, cmd domain.OpenTicket) (none domain.TicketChange, err error) {
 	const op = "gateway.openAppeal"
 	hit, content, err := g.existingItem(c, cmd.Item, cmd.Subject)

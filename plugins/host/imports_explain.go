@@ -67,8 +67,9 @@ func importReview(c *call, _ api.Memory, stack []uint64) {
 	}
 }
 
-// importExempt implements exempt(ptr, len), which names a rule whose verdict must not count for the item. The host only
-// lists the name in the outcome, and still runs that rule.
+// importExempt implements exempt(ptr, len), which asks that another rule's verdict not count for the item. The host
+// only lists the name in the outcome, and still runs that rule. [domain.RuleOutcome.ExemptsFrom] decides whether the
+// request applies: for example, a space's plugin cannot switch off the server's rules.
 func importExempt(c *call, memory api.Memory, stack []uint64) {
 	if c.view == nil {
 		stack[0] = errorResult(abi.Denied)

@@ -119,8 +119,8 @@ func (h *Host) replaceCurrentJudge(predecessor, next *judge) {
 	closeInstances(surplus)
 }
 
-// restockSpares adds instances to the pool, and then retains only the needed ones with the given keys. It returns the
-// others, which the caller closes after unlocking. held: mu
+// restockSpares adds started to the pool, and then keeps only the instances whose key is in keys and that a current
+// judge needs. If keys is nil, it keeps none. It returns the others, which the caller closes after unlocking. held: mu
 func (h *Host) restockSpares(keys []instanceKey, started instancePool) (surplus []*instance) {
 	old := h.spares
 	h.spares = instancePool{}
