@@ -104,8 +104,12 @@ func (b *bencher) repeat(ctx context.Context, name string, limit int, d time.Dur
 	m := b.begin()
 	latencies := newRecorder()
 	for f.Accepted == 0 || (int(f.Accepted) < limit && time.Since(m.start) < d) {
+		if err := ctx.Err(); err != nil {
+			return ph, fmt.Errorf("%s: %w", name, err)
+		}
+
 		start := time.Now()
-		if err := cmp.Or(ctx.Err(), do()); err != nil {
+		if err := do(); err != nil {
 			return ph, fmt.Errorf("%s: %w", name, err)
 		}
 		latencies.record(0, time.Since(start))

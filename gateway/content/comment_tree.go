@@ -55,7 +55,8 @@ func (g *Handlers) Tree(c *edge.Call, post domain.ID, r domain.TreeRequest) (dom
 	if err := g.refreshPost(c, post, &t.Post.Post, err); err != nil {
 		return t, err
 	}
-	t.Previous, t.Next = c.Next(scope, t.Previous), c.Next(scope, t.Next)
+	t.Previous = c.Next(scope, t.Previous)
+	t.Next = c.Next(scope, t.Next)
 	hasMarkers := g.Knows(domain.Format6)
 	if !hasMarkers {
 		t.Unread = domain.UnreadState{}
@@ -66,7 +67,8 @@ func (g *Handlers) Tree(c *edge.Call, post domain.ID, r domain.TreeRequest) (dom
 	for i := range t.Rows {
 		row := &t.Rows[i]
 		likes.mark(&row.Comment)
-		row.Cursor, row.Unread = c.Next(scope, row.Cursor), row.Unread && hasMarkers
+		row.Cursor = c.Next(scope, row.Cursor)
+		row.Unread = row.Unread && hasMarkers
 	}
 	return t, likes.err
 }

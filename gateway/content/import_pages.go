@@ -121,7 +121,8 @@ func (im *importer) checkStoredElsewhere(r *api.Row, res *api.RowResult) error {
 
 // lock locks a post that is closed at the source, unless it has a lock or a moderator has unlocked its thread here.
 func (im *importer) lock(id domain.ID) (locked bool, err error) {
-	service, thread := im.g.Services.ThreadState, im.g.ThreadOf(id)
+	service := im.g.Services.ThreadState
+	thread := im.g.ThreadOf(id)
 	state, err := service.ItemState(im.ctx, id, id, domain.ID{})
 	lifted := thread.RootState.Join(thread.Inherited).Lock == domain.LockLifted
 	if err != nil || state.Thread.Lock != domain.LockNone || lifted {

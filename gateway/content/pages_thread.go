@@ -196,7 +196,9 @@ func (g *Handlers) newThreadView(c *edge.Call, page *domain.TreePage, linked dom
 // at the end of the page.
 func (t *threadView) setComposer(parent domain.ID, sent *commentInput) {
 	if sent != nil {
-		t.Text, t.Preview, t.Images.List = sent.Text, sent.Preview, sent.Images.All()
+		t.Text = sent.Text
+		t.Preview = sent.Preview
+		t.Images.List = sent.Images.All()
 	}
 	i := slices.IndexFunc(t.Thread, func(row threadComment) bool { return row.ID == parent && !row.Placeholder })
 	if !parent.IsZero() && i >= 0 && t.CanReply {

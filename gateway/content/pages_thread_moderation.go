@@ -21,11 +21,14 @@ func (g *Handlers) addModeration(c *edge.Call, t *threadView) (err error) {
 		held := item.Status == domain.Held
 		if held && !read[author.ID] && err == nil {
 			filter := domain.TicketFilter{Author: author.ID, Spaces: []string{item.Space}}
-			read[author.ID], err = true, findOpenTickets(c, filter, tickets)
+			read[author.ID] = true
+			err = findOpenTickets(c, filter, tickets)
 		}
 		open := tickets[id]
 		if open != nil && (held || (item.Status == domain.Approved && open.Rev == item.Rev && !k.Mine && !open.Crisis())) {
-			k.Ticket, k.Cause, k.Reported = open.ID, g.CauseOf(c, open), !held
+			k.Ticket = open.ID
+			k.Cause = g.CauseOf(c, open)
+			k.Reported = !held
 		}
 	}
 	add(&t.controls, t.Post.ID, t.Post.Author, &t.Post.Content)

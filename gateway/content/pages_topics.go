@@ -121,7 +121,8 @@ func (g *Handlers) FeedPage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	out.CanFollow, out.Following = c.Who != nil && g.CanFollowSpaces(), edge.FollowsSpace(follows, c.Slug())
+	out.CanFollow = c.Who != nil && g.CanFollowSpaces()
+	out.Following = edge.FollowsSpace(follows, c.Slug())
 	v := web.View{Title: "Discussions", Tab: "feed", Assets: forumAssets(c), Data: &out}
 	path := web.LinkToSpace(c.Slug())
 	join := "?"

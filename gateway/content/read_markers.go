@@ -71,7 +71,8 @@ func (g *Handlers) ReadThread(c *edge.Call) error {
 		if err != nil && domain.KindOf(err) != domain.NotFound { // the post may be too new for the read model
 			return domain.Position{}, err
 		}
-		t.Post.Post.ID, t.PageReadUpTo = post, in.UpTo.UTC()
+		t.Post.Post.ID = post
+		t.PageReadUpTo = in.UpTo.UTC()
 		if t.Seen, err = g.seenComments(c, post, &in); err != nil {
 			return domain.Position{}, err
 		}

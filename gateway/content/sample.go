@@ -119,7 +119,8 @@ func (g *Handlers) loadSampleComment(c *edge.Call, s sampleSet, thread, n int, a
 
 // decorateSample adds the likes, the pin and the lock of a sample thread.
 func (g *Handlers) decorateSample(c *edge.Call, s sampleSet, thread int) error {
-	t, post := &sampleThreads[thread], s.post(thread)
+	t := &sampleThreads[thread]
+	post := s.post(thread)
 	err := g.likeSample(c, domain.Like{Post: post, Item: post}, t.likes)
 	for n := 0; n < len(t.comments) && err == nil; n++ {
 		err = g.likeSample(c, domain.Like{Post: post, Item: s.comment(thread, n)}, t.comments[n].likes)

@@ -91,7 +91,10 @@ func (g *Handlers) addThreadState(c *edge.Call, p, listed *domain.Post) (touched
 		p.Lock = state.Thread.Lock
 	} else {
 		liked, _ := g.likedItems(c, p.ID) // the post is still worth returning
-		p.Likes, p.Liked, p.PinnedAt, p.Lock = listed.Likes, liked[p.ID], listed.PinnedAt, listed.Lock
+		p.Likes = listed.Likes
+		p.Liked = liked[p.ID]
+		p.PinnedAt = listed.PinnedAt
+		p.Lock = listed.Lock
 	}
 	c.ApplyAutoLock(p)
 	return err != nil || state.Touched || p.Locked() || len(g.ThreadOf(p.ID).Merged) > 0

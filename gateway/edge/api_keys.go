@@ -46,12 +46,16 @@ func (g *Edge) authenticateKey(c *Call, text []byte) (*Identity, error) {
 	}
 
 	who := *account
-	who.Roles, who.key, who.Expires = k.Scopes.Roles(c.Route.Scope), domain.DigestOf(text), k.ExpiresAt
+	who.Roles = k.Scopes.Roles(c.Route.Scope)
+	who.key = domain.DigestOf(text)
+	who.Expires = k.ExpiresAt
 	if c.Route.Access == Operator { // an operator granted the route's scope
 		who.Roles |= domain.RoleOperator
 	}
 	if k.Space != "" {
-		who.home, who.atHome, who.Roles = k.Space, who.Roles, domain.RoleUser
+		who.home = k.Space
+		who.atHome = who.Roles
+		who.Roles = domain.RoleUser
 	}
 	return &who, nil
 }

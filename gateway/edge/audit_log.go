@@ -42,7 +42,8 @@ func (c *Call) beginAudit() error {
 		r.Via = domain.AuditViaPage
 	}
 	if c.Who != nil {
-		r.Actor, r.ActorName = c.Who.User, domain.AuditText(c.Who.Name)
+		r.Actor = c.Who.User
+		r.ActorName = domain.AuditText(c.Who.Name)
 	}
 	r.TargetType, r.Target = c.pathTarget()
 	// Server-wide staff are admitted without finding the space.
@@ -99,7 +100,8 @@ func (d *auditDraft) Record(command domain.CommandID) *domain.AuditRecord {
 		r.Space = d.call.Slug()
 	}
 	r.ID = domain.DerivedCommandID("audit", d.first[:], d.body[:], []byte(r.Action), []byte(r.Space), []byte(r.Target))
-	r.Details, r.Salt = maps.Clone(r.Details), []byte(rand.Text())
+	r.Details = maps.Clone(r.Details)
+	r.Salt = []byte(rand.Text())
 	return &r
 }
 
@@ -154,7 +156,8 @@ func (c *Call) AuditItem(kind, id string) context.Context {
 	c.audit.edit(func() {
 		item := &auditDraft{call: c, record: c.audit.record, body: c.audit.body}
 		item.record.Details = maps.Clone(item.record.Details)
-		item.record.TargetType, item.record.Target = kind, domain.AuditText(id)
+		item.record.TargetType = kind
+		item.record.Target = domain.AuditText(id)
 		ctx = domain.WithAuditor(ctx, item)
 	})
 	return ctx

@@ -124,7 +124,8 @@ func (f *Form) readParts(body []byte, contentType string) error {
 		}
 		switch b := slices.Clip(parts.Bytes()[start:]); p.FormName() {
 		case "file":
-			f.File, f.FileName = b, p.FileName()
+			f.File = b
+			f.FileName = p.FileName()
 		case "attach":
 			if len(b) > 0 || p.FileName() != "" { // browsers send an empty part if no file was chosen
 				f.Images = append(f.Images, b)

@@ -113,7 +113,8 @@ func (g *Edge) senderOf(h *fasthttp.RequestHeader, rt *Route) (user domain.ID, o
 
 // admitLargeBody waits for a reservation. Without one, the usual limit applies.
 func (g *Edge) admitLargeBody(h *fasthttp.RequestHeader, rt *Route) fasthttp.RequestConfig {
-	grant, timeout := &bodyGrant{readLimit: bodyLimit, release: func() {}}, time.Duration(0)
+	grant := &bodyGrant{readLimit: bodyLimit, release: func() {}}
+	timeout := time.Duration(0)
 	size := h.ContentLength()
 	wait := bodyWait
 	if isChunked(h) { // probably a short text, which must not wait for images

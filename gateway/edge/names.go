@@ -34,7 +34,8 @@ func (g *Edge) Called(c *Call) func(domain.ID) string {
 
 // NameDecision fills in the names of the users that a decision refers to.
 func NameDecision(d *domain.Decision, called func(domain.ID) string) {
-	d.AuthorName, d.ByName = called(d.Author), called(d.By)
+	d.AuthorName = called(d.Author)
+	d.ByName = called(d.By)
 	if e := d.Editor; e != nil {
 		d.Editor = &domain.Author{ID: e.ID, Name: cmp.Or(called(e.ID), e.Name)}
 	}

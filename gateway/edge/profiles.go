@@ -46,7 +46,8 @@ func (c *Call) SpaceReader() func(space string) bool {
 // CanSeeProfile reports whether the caller may learn that an account exists. An account with memberships or content in
 // spaces that are closed to the caller is hidden, unless it also has a membership or published content in an open one.
 func (c *Call) CanSeeProfile(u *domain.User) (bool, error) {
-	g, self := c.Edge, c.Self()
+	g := c.Edge
+	self := c.Self()
 	switch {
 	case u.Removed || !g.HasProfiles():
 		return false, nil

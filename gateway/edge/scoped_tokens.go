@@ -30,7 +30,8 @@ func (c *claims) restrict(us *domain.UserSession) {
 	if scope.IsZero() {
 		return
 	}
-	c.Audience, c.Roles = jwt.ClaimStrings{scopedAudience}, domain.RoleUser.Names()
+	c.Audience = jwt.ClaimStrings{scopedAudience}
+	c.Roles = domain.RoleUser.Names()
 	c.Space = scope.Space
 	c.Origin = scope.Origin
 	c.Guest = us.User.Guest

@@ -40,7 +40,8 @@ func (g *Edge) applyStaffPolicy(id *Identity) *Identity {
 // StaffRightsWithheld reports whether the caller has a staff role, on the server or in a space, that the session may
 // not use until it has passed a second factor.
 func (c *Call) StaffRightsWithheld() bool {
-	g, id := c.Edge, c.Self()
+	g := c.Edge
+	id := c.Self()
 	switch {
 	case id == nil || id.byApp || !id.scope.IsZero():
 		return false

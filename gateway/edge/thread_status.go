@@ -21,7 +21,8 @@ func ThreadStatusOf(root *domain.Post) api.ThreadStatus {
 // ThreadStatus returns the status of a post's thread, which may have been merged into another. It is empty if the read
 // model does not know the post.
 func (c *Call) ThreadStatus(post domain.ID) api.ThreadStatus {
-	query, root := c.Edge.Services.Query, c.Edge.ThreadOf(post).Root
+	query := c.Edge.Services.Query
+	root := c.Edge.ThreadOf(post).Root
 	if _, known, _ := query.SpaceOf(root); !known {
 		return ""
 	}

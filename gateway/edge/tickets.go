@@ -57,7 +57,8 @@ func (c *Call) listTickets(f domain.TicketFilter, p domain.Page,
 				out.Items = append(out.Items, c.TicketItem(&t, found.Items[i]))
 			}
 		}
-		out.Next, p.After = found.Next, found.Next
+		out.Next = found.Next
+		p.After = found.Next
 	}
 	return out, nil
 }

@@ -159,7 +159,8 @@ func (t *Tokens) Issue(u Use, us domain.UserSession) (string, error) {
 	}
 	said.restrict(&us)
 	tok := jwt.NewWithClaims(jwt.SigningMethodEdDSA, said)
-	tok.Header["kid"], tok.Header["typ"] = kid, tokenType
+	tok.Header["kid"] = kid
+	tok.Header["typ"] = tokenType
 	s, err := tok.SignedString(key)
 	return s, domain.Wrap("gateway.issue", err)
 }
@@ -246,7 +247,9 @@ func (c *claims) identity() (*Identity, error) {
 		known:   c.IssuedAt.Time.Add(-tokenLeeway), // the issuer's clock may be ahead
 		Expires: c.ExpiresAt.Time, Challenge: c.Challenge,
 	}
-	id.Handle, id.Methods, id.Approval = c.Handle, domain.ParseAuthMethods(c.Methods), c.Approval
+	id.Handle = c.Handle
+	id.Methods = domain.ParseAuthMethods(c.Methods)
+	id.Approval = c.Approval
 	id.restrict(domain.SessionScope{Space: c.Space, Origin: c.Origin}, c.Guest)
 	if c.Proven != nil {
 		id.proven = c.Proven.Time
@@ -280,8 +283,13 @@ func (t *Tokens) refresh(u Use, token []byte, old *Identity, us domain.UserSessi
 	id.Handle = us.User.Handle
 	id.Methods = us.Session.Methods
 	id.Approval = us.User.SignUpReview.State
-	id.Email, id.Name, id.Roles, id.known = us.User.Email, us.User.Name, us.User.Roles, t.now()
-	id.Verified, id.proven, id.Suspended = us.User.Verified, us.Session.Proven(), us.User.Suspension.Until
+	id.Email = us.User.Email
+	id.Name = us.User.Name
+	id.Roles = us.User.Roles
+	id.known = t.now()
+	id.Verified = us.User.Verified
+	id.proven = us.Session.Proven()
+	id.Suspended = us.User.Suspension.Until
 	t.remember(t.sum(u, token), &id)
 	return &id
 }

@@ -59,6 +59,7 @@ func (r *arena) reset() {
 	clear(r.overlay)
 	clear(r.writes)
 	clear(r.answers)
-	r.writes, r.answers = r.writes[:0], r.answers[:0]
+	r.writes = r.writes[:0]
+	r.answers = r.answers[:0]
 	r.body = r.body[:0]
 }

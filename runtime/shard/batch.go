@@ -98,7 +98,8 @@ func (b *batch) set(w write) {
 
 	b.scratch = append(append(b.scratch[:0], byte(w.kind)), w.key...)
 	if i, ok := b.overlay[string(b.scratch)]; ok {
-		b.writes[i].val, b.writes[i].cache = w.val, w.cache
+		b.writes[i].val = w.val
+		b.writes[i].cache = w.cache
 	} else {
 		key := string(b.scratch)
 		b.overlay[key] = len(b.writes)

@@ -49,7 +49,8 @@ func (d *Decoded[T]) Put(tx *Tx, k Key, value *T) {
 func (d *Decoded[T]) keep(k Key, b []byte, value *T) {
 	p := d.place(k)
 	if len(b) <= largestDecoded {
-		p.bytes, p.value = append(p.bytes[:0], b...), *value
+		p.bytes = append(p.bytes[:0], b...)
+		p.value = *value
 	}
 }
 

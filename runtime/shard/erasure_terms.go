@@ -134,7 +134,9 @@ func cutCBOR(b []byte) (major byte, content, rest []byte) {
 		return 0, nil, nil
 	}
 
-	major, n, rest := b[0]>>5, uint64(b[0]&31), b[1:]
+	major = b[0] >> 5
+	n := uint64(b[0] & 31)
+	rest = b[1:]
 	if n >= 24 { // the argument follows in 1, 2, 4 or 8 bytes
 		size := 1 << (n - 24)
 		if size > len(rest) {

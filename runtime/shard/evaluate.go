@@ -59,7 +59,8 @@ func (a *Actor) nextBatch() *batch {
 		b.serial = a.batches
 	}
 
-	b.began, b.now = now, max(now.UnixMilli(), b.now)
+	b.began = now
+	b.now = max(now.UnixMilli(), b.now)
 	if a.cfg.Format != nil {
 		b.format = a.cfg.Format()
 	}

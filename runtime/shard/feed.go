@@ -240,7 +240,8 @@ func (f *Feed) next(c Consumer, after Cursor, durable uint64) ([]domain.Event, C
 
 	meta := f.meta
 	if after.Epoch == 0 { // a new consumer starts at the oldest retained event
-		after.Epoch, after.Seq = meta.Epoch, max(after.Seq, meta.First-1)
+		after.Epoch = meta.Epoch
+		after.Seq = max(after.Seq, meta.First-1)
 	}
 	f.acks[ack{c.Service, c.Shard}] = durable
 	if after.Epoch != meta.Epoch || (after.Seq > meta.Head && f.complete) {

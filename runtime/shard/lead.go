@@ -102,7 +102,8 @@ func (a *Actor) setLeading(leading bool) {
 	}
 
 	a.gainErr.Store(nil)
-	a.leading, a.ledFrom = true, a.cfg.Machine.Meta().Head
+	a.leading = true
+	a.ledFrom = a.cfg.Machine.Meta().Head
 	a.Feed().setComplete(true)
 	a.lead.Store(true)
 	a.countDeadLetters()

@@ -178,7 +178,9 @@ func (p *puller) deliver(ctx context.Context, evs []domain.Event, upto Cursor) e
 		return nil
 	}
 
-	p.durable, p.seen, p.flushed = out.cursor, out.cursor, p.a.cfg.Now()
+	p.durable = out.cursor
+	p.seen = out.cursor
+	p.flushed = p.a.cfg.Now()
 	if out.frozen {
 		p.a.awaitThaw(ctx)
 	}
