@@ -24,6 +24,8 @@ var (
 	faultFlag = flag.String("fault", "", "the only fault that happens in the crash tests")
 	traceFlag = flag.String("trace", "", "folder for the logs of bad seeds")
 	firstFlag = flag.Int("first", 1, "first seed of the crash tests; CHAOS_FIRST sets it too")
+
+	compactFlag = flag.Uint64("compact", 0, "compact the logs after this many entries, to make snapshots frequent")
 )
 
 // chaosSeeds is how many seeds a crash test runs.
@@ -141,5 +143,10 @@ func life(seed uint64, sum *tally) (err error) {
 	if err == nil && !w.aborted() {
 		err = w.verify()
 	}
-	return errors.Join(err, w.stop())
+
+	var state error
+	if err != nil || w.aborted() {
+		state = errors.New(w.describe()) // while the replicas still run
+	}
+	return errors.Join(err, w.stop(), state)
 }

@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"time"
 
@@ -99,6 +100,9 @@ func (w *world) settled() error {
 			}
 			if a, b := n.group(id).rep.Applied(), g.rep.Applied(); a != b {
 				return fmt.Errorf("shard %v: %s has applied %d, the leader %d", id, s.id, a, b)
+			}
+			if a, b := n.group(id).rep.Members(), g.rep.Members(); !slices.Equal(a, b) {
+				return fmt.Errorf("shard %v: %s has the members %v, the leader %v", id, s.id, a, b)
 			}
 		}
 		return nil

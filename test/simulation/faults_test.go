@@ -49,6 +49,7 @@ func (w *world) rounds(n int) error {
 				continue
 			}
 			w.sum.add("fault: "+f.name, 1)
+			w.injected = append(w.injected, f.name)
 			w.log.Info("fault", "what", f.name)
 			if err := f.happen(w); err != nil {
 				return errors.Join(err, w.oracle.err())

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"hash/fnv"
 	"sync"
+	"sync/atomic"
 
 	"github.com/cockroachdb/pebble/v2"
 
@@ -117,6 +118,8 @@ type watched struct {
 	id   store.ShardID
 	node *node
 	data []byte // of the entry that is being applied
+
+	installs atomic.Int64 // snapshots installed since the replica was opened
 }
 
 // Apply implements replica.StateMachine.
@@ -142,6 +145,7 @@ func (m *watched) Applied(index uint64) {
 // Restored implements replica.StateMachine.
 func (m *watched) Restored() {
 	m.Machine.Restored()
+	m.installs.Add(1)
 	if !m.node.dead.Load() {
 		m.node.w.sum.add("snapshots installed", 1)
 	}

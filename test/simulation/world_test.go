@@ -42,6 +42,7 @@ type world struct {
 	pipelines bool
 	think     time.Duration // of clients between requests, at most
 	items     [len(services)][]domain.ID
+	injected  []string // names of the faults so far
 
 	nums     atomic.Uint64
 	stopping atomic.Bool
@@ -76,6 +77,10 @@ func newWorld(seed uint64, sum *tally) *world {
 	w.memtable = uint64(16<<10) << plan.IntN(6)
 	w.threshold = pick[uint64](plan, 30, 60, 200)
 	w.trailing = pick[uint64](plan, 1, 5, 40)
+	if *compactFlag > 0 {
+		w.threshold = *compactFlag
+		w.trailing = 1
+	}
 	w.pipelines = plan.IntN(2) == 0
 	w.think = pick(plan, 20*time.Millisecond, 60*time.Millisecond)
 	w.net = newNetwork(chance, weather{drop: pick(plan, 0, 2, 20), double: pick(plan, 0, 5, 30),
