@@ -118,6 +118,8 @@ func (r *Replica) open() (err error) {
 	if r.raft, err = raft.NewRaft(conf, r.fsm, r.log, r.log, r.snaps, r.transport); err != nil {
 		return err
 	}
+
+	r.transport.Transport.SetHeartbeatHandler(r.receiveHeartbeat)
 	if len(r.raft.GetConfiguration().Configuration().Servers) != 1 {
 		r.enableFollowers()
 	}

@@ -25,6 +25,8 @@ type transport struct {
 	noClamp   bool // tests only
 	notifier  *commitNotifier
 	pacer     *pacer
+	// heartbeats holds received heartbeats until Raft is ready for them.
+	heartbeats heartbeatReceiver
 	// pinLog wraps the sending of a snapshot.
 	pinLog func(id raft.ServerID, term uint64, send func() error) error
 	// syncWAL makes the stored term durable.
@@ -57,6 +59,8 @@ func newTransport(c *Config, compacted func() (index, term uint64)) (*transport,
 		syncWAL:  func() error { return nil },
 		silenced: func() bool { return false },
 		answers:  map[raft.ServerID]answer{}, matches: map[raft.ServerID]match{}, answered: make(chan struct{})}
+	t.heartbeats.due = make(chan struct{}, 1)
+
 	switch {
 	case c.Transport != nil:
 	case c.Network != nil:
@@ -90,34 +94,53 @@ func newTransport(c *Config, compacted func() (index, term uint64)) (*transport,
 	return t, nil
 }
 
-// forward passes the inner transport's requests on to Raft.
+// forward passes the inner transport's requests and the recorded heartbeats on to Raft.
 func (t *transport) forward(inner <-chan raft.RPC) {
 	defer close(t.forwarded)
 	for {
 		select {
 		case rpc := <-inner:
-			switch q := rpc.Command.(type) {
-			case *raft.AppendEntriesRequest:
-				rpc.Command = t.skip(q)
-			case *raft.InstallSnapshotRequest:
-				if q.Size == unsized {
-					own := *q // the sender may still read the original
-					q, rpc.Command, rpc.Reader = &own, &own, &chunkReader{src: rpc.Reader, q: &own}
-				}
-				if t.has(q) {
-					go decline(rpc, q)
-					continue
-				}
-			}
-			select {
-			case t.inbox <- rpc:
-			case <-t.quit:
-				return
-			}
+			t.receive(rpc)
+		case <-t.heartbeats.due:
+			t.inject(t.heartbeats.latest())
 		case <-t.quit:
 			return
 		}
 	}
+}
+
+// receive adapts a request to this replica's log, and delivers it unless it is a redundant snapshot.
+func (t *transport) receive(rpc raft.RPC) {
+	switch q := rpc.Command.(type) {
+	case *raft.AppendEntriesRequest:
+		rpc.Command = t.skip(q)
+	case *raft.InstallSnapshotRequest:
+		if q.Size == unsized {
+			own := *q // the sender may still read the original
+			q = &own
+			rpc.Command = q
+			rpc.Reader = &chunkReader{src: rpc.Reader, q: q}
+		}
+
+		if t.has(q) {
+			go decline(rpc, q)
+			return
+		}
+	}
+	t.deliver(rpc)
+}
+
+// deliver blocks until Raft's main goroutine takes a request, or the transport stops.
+func (t *transport) deliver(rpc raft.RPC) {
+	select {
+	case t.inbox <- rpc:
+	case <-t.quit:
+	}
+}
+
+// inject delivers a request, and discards the response.
+func (t *transport) inject(command any) {
+	t.deliver(raft.RPC{Command: command, RespChan: make(chan raft.RPCResponse, 1)})
 }
 
 // skip removes the entries that this replica's snapshot covers from a received request. They are committed, so they
@@ -158,10 +181,7 @@ func decline(rpc raft.RPC, q *raft.InstallSnapshotRequest) {
 // elect starts an election immediately, by injecting the TimeoutNow request of a leadership transfer.
 func (t *transport) elect(self raft.ServerID) {
 	req := &raft.TimeoutNowRequest{RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: []byte(self), Addr: t.EncodePeer(self, t.LocalAddr())}}
-	select {
-	case t.inbox <- raft.RPC{Command: req, RespChan: make(chan raft.RPCResponse, 1)}:
-	case <-t.quit:
-	}
+	t.inject(req)
 }
 
 // warmUp opens a connection to a peer, by sending a pre-vote request for term 0, which has no effect.
