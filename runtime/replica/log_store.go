@@ -112,6 +112,12 @@ func (s *logStore) GetLog(index uint64, l *raft.Log) error {
 	return raft.ErrLogNotFound
 }
 
+// hasEntry reports whether the entry at index, or its placeholder, exists and has the given term.
+func (s *logStore) hasEntry(index, term uint64) bool {
+	var l raft.Log
+	return s.GetLog(index, &l) == nil && l.Term == term
+}
+
 func (s *logStore) read(index uint64, l *raft.Log) (bool, error) {
 	var key [store.LogKeyLen]byte
 	store.PutLogKey(key[:], s.shard, index)

@@ -108,7 +108,11 @@ func (r *Replica) open() (err error) {
 		return err
 	}
 
-	r.transport.pinLog, r.transport.syncWAL, r.transport.silenced = r.pinLog, r.log.syncWAL, r.silenced
+	r.transport.pinLog = r.pinLog
+	r.transport.hasEntry = r.log.hasEntry
+	r.transport.syncWAL = r.log.syncWAL
+	r.transport.silenced = r.silenced
+
 	conf := r.raftConfig()
 	if err := r.bootstrap(conf); err != nil {
 		return err

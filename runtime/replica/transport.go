@@ -29,6 +29,8 @@ type transport struct {
 	heartbeats heartbeatReceiver
 	// pinLog wraps the sending of a snapshot.
 	pinLog func(id raft.ServerID, term uint64, send func() error) error
+	// hasEntry reports whether an entry is in the log, or is the newest snapshot's last entry.
+	hasEntry func(index, term uint64) bool
 	// syncWAL makes the stored term durable.
 	syncWAL func() error
 	// silenced reports whether this replica must not send requests as a leader.
@@ -56,6 +58,7 @@ func newTransport(c *Config, compacted func() (index, term uint64)) (*transport,
 	t := &transport{Transport: c.Transport, inbox: make(chan raft.RPC), compacted: compacted, quit: make(chan struct{}),
 		forwarded: make(chan struct{}), noClamp: c.hooks.noClamp,
 		pinLog:   func(_ raft.ServerID, _ uint64, send func() error) error { return send() },
+		hasEntry: func(uint64, uint64) bool { return false },
 		syncWAL:  func() error { return nil },
 		silenced: func() bool { return false },
 		answers:  map[raft.ServerID]answer{}, matches: map[raft.ServerID]match{}, answered: make(chan struct{})}
@@ -113,7 +116,7 @@ func (t *transport) forward(inner <-chan raft.RPC) {
 func (t *transport) receive(rpc raft.RPC) {
 	switch q := rpc.Command.(type) {
 	case *raft.AppendEntriesRequest:
-		rpc.Command = t.skip(q)
+		rpc.Command = t.anchorAtSnapshot(t.skip(q))
 	case *raft.InstallSnapshotRequest:
 		if q.Size == unsized {
 			own := *q // the sender may still read the original
@@ -122,7 +125,7 @@ func (t *transport) receive(rpc raft.RPC) {
 			rpc.Reader = &chunkReader{src: rpc.Reader, q: q}
 		}
 
-		if t.has(q) {
+		if t.isRedundant(q) {
 			go decline(rpc, q)
 			return
 		}
@@ -130,17 +133,19 @@ func (t *transport) receive(rpc raft.RPC) {
 	t.deliver(rpc)
 }
 
-// deliver blocks until Raft's main goroutine takes a request, or the transport stops.
-func (t *transport) deliver(rpc raft.RPC) {
+// deliver blocks until Raft's main goroutine takes a request. It returns false if the transport stops first.
+func (t *transport) deliver(rpc raft.RPC) bool {
 	select {
 	case t.inbox <- rpc:
+		return true
 	case <-t.quit:
+		return false
 	}
 }
 
-// inject delivers a request, and discards the response.
-func (t *transport) inject(command any) {
-	t.deliver(raft.RPC{Command: command, RespChan: make(chan raft.RPCResponse, 1)})
+// inject is like deliver for a request whose response is discarded.
+func (t *transport) inject(command any) bool {
+	return t.deliver(raft.RPC{Command: command, RespChan: make(chan raft.RPCResponse, 1)})
 }
 
 // skip removes the entries that this replica's snapshot covers from a received request. They are committed, so they
@@ -165,9 +170,38 @@ func (t *transport) skip(a *raft.AppendEntriesRequest) *raft.AppendEntriesReques
 	return &c
 }
 
-// has reports whether an offered snapshot is older than this replica's own. A leader sends such a snapshot if it has
-// compacted its log beyond this replica's last known match index.
-func (t *transport) has(q *raft.InstallSnapshotRequest) bool {
+// anchorAtSnapshot disables Raft's check of the previous entry if that is the snapshot's last entry, which is known to
+// match. Raft caches the index and term of its last log entry, and keeps them when it installs a snapshot. If an
+// uncommitted entry had the snapshot's index, Raft would compare with that entry's term. It would reject every request,
+// and the leader would send the same snapshot forever.
+func (t *transport) anchorAtSnapshot(a *raft.AppendEntriesRequest) *raft.AppendEntriesRequest {
+	index, term := t.compacted()
+	if index == 0 || a.PrevLogEntry != index || a.PrevLogTerm != term {
+		return a
+	}
+
+	c := *a
+	c.PrevLogEntry = 0
+	c.PrevLogTerm = 0
+	return &c
+}
+
+// isRedundant reports whether this replica already has every entry that an offered snapshot covers. A leader sends such
+// a snapshot if it has missed responses, and has compacted its log beyond this replica's last known match index.
+//
+// Raft would reset the state and the members to the snapshot's, but keep its later entries and its commit index. It
+// would never process the membership changes in those entries again, and would apply their commands only at the next
+// commit.
+func (t *transport) isRedundant(q *raft.InstallSnapshotRequest) bool {
+	// The previous request may still be extending the log. Raft takes this empty one, which has no effect, only after it.
+	if !t.inject(nil) {
+		return false
+	}
+
+	// Check the log first, so that a concurrent compaction cannot hide the entry from both checks.
+	if t.hasEntry(q.LastLogIndex, q.LastLogTerm) {
+		return true
+	}
 	index, _ := t.compacted()
 	return q.LastLogIndex < index
 }
