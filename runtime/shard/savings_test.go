@@ -58,6 +58,9 @@ func TestEventsWithoutEffectShareAnEntry(t *testing.T) {
 			t.Errorf("%d entries for %d events", n, heard.Load())
 		}
 		say("dull a dull b dull")
+		// Raft may never complete a proposal that is queued when it stops, and synctest fails if a goroutine still waits.
+		// No time passes in Wait, so the delayed cursor is not committed.
+		synctest.Wait()
 		w.close()
 		w = start(t, fs, nil, notes, choosy(&heard))
 		say("c")
@@ -65,6 +68,7 @@ func TestEventsWithoutEffectShareAnEntry(t *testing.T) {
 		if n := w.count("tally", 1); n != 3 {
 			t.Errorf("%d effects, want 3", n)
 		}
+		synctest.Wait()
 	})
 }
 
