@@ -101,6 +101,10 @@ func (w *world) settled() error {
 			if a, b := n.group(id).rep.Applied(), g.rep.Applied(); a != b {
 				return fmt.Errorf("shard %v: %s has applied %d, the leader %d", id, s.id, a, b)
 			}
+			// A follower that rejects all entries can still have the leader's state, by installing snapshots in a loop.
+			if a, b := n.group(id).rep.Status().Commit, g.rep.Status().Commit; a != b {
+				return fmt.Errorf("shard %v: %s has committed %d, the leader %d", id, s.id, a, b)
+			}
 			if a, b := n.group(id).rep.Members(), g.rep.Members(); !slices.Equal(a, b) {
 				return fmt.Errorf("shard %v: %s has the members %v, the leader %v", id, s.id, a, b)
 			}

@@ -33,7 +33,7 @@
 //     command with an early reply may be lost, and not after a query has seen it.
 //   - Every event took effect exactly once in its consumer, or is in its dead-letter list once.
 //   - No cursor is past the head of its log.
-//   - All replicas of a shard are byte-for-byte identical, and agree on the group's members.
+//   - All replicas of a shard are byte-for-byte identical, and agree on the commit index and the members.
 //
 // TestCheckersTurnRed verifies that these checks can fail, using build tags that disable one safeguard at a time.
 package simulation
