@@ -188,8 +188,14 @@ func (n *Node) Split(service string, lo, hi []byte) ([][]byte, error) {
 // sending is an objstorage.Writable that streams a table as it is written.
 type sending func(b []byte) error
 
-// Write implements objstorage.Writable.
-func (s sending) Write(b []byte) error { return s(b) }
+// Write implements objstorage.Writable. It drops empty writes, which Pebble makes for a table without keys, because the
+// receiver takes an empty chunk for the end of the table.
+func (s sending) Write(b []byte) error {
+	if len(b) == 0 {
+		return nil
+	}
+	return s(b)
+}
 
 // Finish implements objstorage.Writable.
 func (s sending) Finish() error { return nil }
