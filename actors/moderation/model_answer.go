@@ -22,8 +22,8 @@ type FinishedRequests struct {
 	Dropped uint64 `cbor:"2,keyasint,omitempty"`
 }
 
-// finishModelRequests removes requests from the queue, and applies one answer or failure to each. It drops a request
-// whose content was replaced, deleted or decided meanwhile: see [service.pendingRequest].
+// finishModelRequests removes requests from the queue, and applies the same answer or failure to each. It drops the
+// requests that no longer need an answer: see [service.pendingRequest].
 func (s *service) finishModelRequests(tx *shard.Tx, c *finishCommand) (out FinishedRequests, err error) {
 	s.stats.beginBatch(&tx.View)
 	for _, id := range c.Decisions {

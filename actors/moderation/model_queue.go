@@ -133,8 +133,8 @@ func (s *service) unindex(tx *shard.Tx, endpoint string, decision domain.ID) boo
 	return true
 }
 
-// dropModelRequest cancels the request for a decision that another one follows. The request must not become valid again
-// if that one is undone, because the content then has a ticket.
+// dropModelRequest deletes a decision's stored request, if any, and does not update the index. A superseded request
+// must be deleted, or undoing the later decision would make it valid again while the content has a ticket.
 func dropModelRequest(tx *shard.Tx, decision domain.ID) {
 	if key := modelRequestKey(decision); tx.Format() >= domain.Format6 && tx.Has(key) {
 		tx.Delete(key)
@@ -199,7 +199,9 @@ type pendingRequest struct {
 	edited   bool   // a newer revision exists, but readers still see this one
 }
 
-// pendingRequest returns nil if the request is finished, or if its content was replaced, deleted or decided since.
+// pendingRequest loads a request that still needs an answer. It returns nil if the request is finished, or if its
+// content was deleted, decided or replaced since. A replaced revision that readers still see keeps its request: see
+// [shownBehindEdit]. A request caused by reports also ends when their ticket closes, unless the content is waiting.
 func (s *service) pendingRequest(v *shard.View, decision domain.ID) *pendingRequest {
 	p := new(pendingRequest)
 	ok := false

@@ -82,7 +82,7 @@ func standingReason(tx *shard.Tx, d *domain.Decision) (text string) {
 
 // reject turns d into a moderator's rejection, with the reason and the policy from t, and does not store d. A rejection
 // without a ticket passes a t with only Note and DecidedPolicy. defaultReason applies if t is not an appeal, has no
-// note, and [standingReason] is empty.
+// note, and [standingReason] is empty. It changes only d, and stores nothing.
 func reject(tx *shard.Tx, d *domain.Decision, t *domain.Ticket, defaultReason string) {
 	standing := standingReason(tx, d)
 	d.Status = domain.Rejected

@@ -138,8 +138,9 @@ func reevaluationCursor(v *shard.View, _ *struct{}) (cursor []byte, err error) {
 	return cursor, nil
 }
 
-// advanceReevaluationCursor stores the cursor, unless a later one is stored. It fails before format 6, because a node
-// could still go back to the earlier release and approve hidden text behind the cursor.
+// advanceReevaluationCursor stores the progress of the cluster-wide scan for hidden text, unless a later cursor is
+// stored. It fails before format 6, because a node could still go back to the earlier release and approve hidden text
+// behind the cursor.
 func advanceReevaluationCursor(tx *shard.Tx, c *advanceReevaluation) (struct{}, error) {
 	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
 		return struct{}{}, err

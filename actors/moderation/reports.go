@@ -22,7 +22,7 @@ func reportsKey(author, subject domain.ID) shard.Key {
 // handleReport handles one more report in a ticket. Reports count against the author once per ticket. They act on the
 // item's newest revision, whichever one was reported, and only if it is published and no moderator has reviewed or
 // written it. It is hidden if enough trusted members have reported the item. Otherwise it may go to a model, and the
-// rules run again with the report count.
+// rules run again with the report count. Reports do not act on content in a trial, or before format 6.
 func (s *service) handleReport(tx *shard.Tx, t *domain.Ticket) error {
 	if len(t.Reporters) <= 1 {
 		var c domain.Counts
@@ -86,7 +86,9 @@ func storeReports(tx *shard.Tx, t *domain.Ticket) {
 	}
 }
 
-// trackReports records that a report ticket was closed or reopened, or has received a legal notice.
+// trackReports updates an item's storedReports when its report ticket is closed or reopened, or receives a legal
+// notice. While the ticket is open, rules see its report count on edits, and a rejection cites the notice or the
+// reports as its source.
 func trackReports(tx *shard.Tx, t *domain.Ticket) {
 	var r storedReports
 	if t.Kind != domain.TicketReport || t.Subject.IsZero() || (len(t.Reporters) == 0 && t.Notices == 0) {

@@ -43,7 +43,7 @@ func (s *service) citePolicyAndStrike(tx *shard.Tx, d *domain.Decision, item *do
 
 // citeRejection records the grounds of a moderator's rejection by a ticket. Without a policy or a message, it keeps the
 // policy along with the reason of the hold that it confirms. A denied appeal keeps the policy, and adds no strike.
-// standing is the result of standingReason.
+// standing is the result of standingReason. It changes only d, and stores nothing.
 func citeRejection(tx *shard.Tx, d *domain.Decision, t *domain.Ticket, standing string) {
 	if tx.Format() < domain.Format6 {
 		return

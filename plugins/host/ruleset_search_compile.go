@@ -115,15 +115,18 @@ func usesLists(n *conditions.Node) bool {
 	return n.Op == conditions.OpInList || n.Op == conditions.OpOutsideList
 }
 
-func isOutside(n *conditions.Node) bool {
+// isAllowlist reports whether a leaf matches the domains that are not among its entries.
+func isAllowlist(n *conditions.Node) bool {
 	return n.Op == conditions.OpOutsideDomains || n.Op == conditions.OpOutsideList
 }
 
-// anchorOf returns where a leaf's entries must match, and whether they are domains.
+// anchorOf returns where a leaf's entries must match, or 0 for anywhere, and whether they are domains. For an allowlist
+// or an email domain, the match must include the end of the host name. Other link domains are searched for anywhere in
+// the text and the title.
 func anchorOf(n *conditions.Node) (a anchor, domains bool) {
 	op, _ := n.Operator()
 	domains = op.Value == conditions.Domains || op.Value == conditions.DomainList
-	if domains && (isOutside(n) || n.Field == conditions.FieldEmailDomain) {
+	if domains && (isAllowlist(n) || n.Field == conditions.FieldEmailDomain) {
 		return atHostEnd, true
 	}
 	return map[string]anchor{conditions.OpStartsWith: atStart, conditions.OpEndsWith: atEnd,
@@ -210,7 +213,7 @@ func (c *ruleCompiler) newSearch(path string, n *conditions.Node, of subject) (s
 	case conditions.IsIdentifier(n.Field):
 		return c.identifierSearch(path, n, s)
 	default:
-		if isOutside(n) {
+		if isAllowlist(n) {
 			s.kind = searchOutside
 		}
 		s.set, err = c.wordSet(path, n)
@@ -224,7 +227,7 @@ func (c *ruleCompiler) subjectsOf(n *conditions.Node, of subject) (numbers []int
 	list := []subject{of}
 	_, domains := anchorOf(n)
 	switch link := of.field == conditions.FieldLinkDomain; {
-	case link && isOutside(n): // a listed domain may have a path
+	case link && isAllowlist(n): // a listed domain may have a path
 		list = []subject{{field: conditions.FieldLinkURL}}
 	case link && domains, of.field == conditions.FieldContent: // a listed domain counts however it is written
 		list = []subject{{field: conditions.FieldText}, {field: conditions.FieldTitle}}

@@ -85,7 +85,7 @@ func (h *Host) newRunner(view *itemView, rule *domain.Rule, v versionRole, usage
 	if v.loaded.version.fields&^abi.AllFields != 0 {
 		view.extended = true
 	}
-	r.call.scanner, r.call.firstSet = view.scannerFor(v.loaded)
+	r.call.scanner, r.call.firstSet = view.registerScanner(v.loaded)
 	return r
 }
 

@@ -149,8 +149,9 @@ var stopCauses = map[string]string{
 	failedCalls:    "the script made too many host calls",
 }
 
-// logScriptStop logs where a script was when the host ended its call, and reports whether it found the line. The
-// instance is unusable afterward. It does nothing if in is nil or is not a script.
+// logScriptStop logs where a script was when the host ended its call, and reports whether it found the line. During
+// startup, [instance.scriptError] then returns that message as the error. The instance is unusable afterward. It does
+// nothing if in is nil or is not a script, or if failure is not in stopCauses.
 func (in *instance) logScriptStop(c *call, failure string) bool {
 	cause := stopCauses[failure]
 	if cause == "" || in == nil || in.module == nil || c.loaded.version.payload == nil {

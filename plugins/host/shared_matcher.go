@@ -74,9 +74,10 @@ type scanner struct {
 var wordFields = [...]abi.FieldID{abi.FieldText, abi.FieldTitle, abi.FieldAuthorName, abi.FieldLocale,
 	abi.FieldEmailDomain, abi.FieldAuthorHandle, abi.FieldAuthorID}
 
-// scannerFor returns the index of the scanner for a rule's words, or -1 if it has none, and the index of the rule's
-// first set in that scanner. It prefers the shared matcher.
-func (v *itemView) scannerFor(l *loadedRule) (scanner int, base int32) {
+// registerScanner adds a scanner for a rule's words to the view if necessary, and prefers the shared matcher. It
+// returns the scanner's index, or -1 if the rule has no words, and the index of the rule's first set in that scanner.
+// It runs once per runner, and the results are valid for all items.
+func (v *itemView) registerScanner(l *loadedRule) (scanner int, base int32) {
 	if v.matcher != nil && v.matcher.words != nil {
 		if i := slices.Index(v.matcher.rules, l); i >= 0 {
 			return v.addScanner(v.matcher.words), v.matcher.firstSet[i]
