@@ -74,7 +74,7 @@ func (c collector) Collect(out chan<- prometheus.Metric) {
 	c.backlog(out)
 }
 
-// service sums over the shards of a service.
+// service emits a service's metrics, summed over its shards.
 func (c collector) service(out chan<- prometheus.Metric, name string) {
 	var lead, waiting, kept, behind, dead float64
 	for _, sh := range c.n.sys.Shards(name) {

@@ -25,10 +25,10 @@ const (
 // quorumMonitor logs the loss of a quorum. Without a leader of the control service, nothing else would report it.
 type quorumMonitor struct{ since, told time.Time }
 
-// knowsMajority reports whether control has a leader, as far as this node knows.
+// knowsMajority reports whether the control service has a leader, as far as this node knows.
 func (n *Node) knowsMajority() bool { return n.sys.Shard(control.Name, 0).Leader() != "" }
 
-// look is called about once a second.
+// look logs a warning while the quorum is lost, and a message when it returns. It is called about once a second.
 func (w *quorumMonitor) look(running context.Context, n *Node, now time.Time) {
 	if n.knowsMajority() {
 		if !w.told.IsZero() {

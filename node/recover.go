@@ -346,7 +346,10 @@ func (r *recoveryRun) resetQueryIfAhead(renewal *shard.Renewal) error {
 		return err
 	}
 	lo, hi := query.Range()
-	return errors.Join(db.DeleteRange(lo, hi, pebble.NoSync), r.n.store.FlushState(queryFolder()))
+	if err := db.DeleteRange(lo, hi, pebble.NoSync); err != nil {
+		return err
+	}
+	return r.n.store.FlushState(queryFolder())
 }
 
 // renew rewrites a shard's records for the new epoch, and returns the initial state of its new Raft group.
@@ -357,7 +360,10 @@ func (r *recoveryRun) renew(one *recoveredShard, renewal *shard.Renewal, s *Surv
 	defer b.Close()
 	if !one.found {
 		key, value := shard.Meta{First: 1, Epoch: renewal.Epoch}.Record()
-		return g, errors.Join(b.Set(store.StateKey(one.id, store.KindMeta, key), value, nil), b.Commit(pebble.NoSync))
+		if err := b.Set(store.StateKey(one.id, store.KindMeta, key), value, nil); err != nil {
+			return g, err
+		}
+		return g, b.Commit(pebble.NoSync)
 	}
 	cursors, err := shard.Cursors(db, one.id)
 	if err != nil {
@@ -378,9 +384,12 @@ func (r *recoveryRun) renew(one *recoveredShard, renewal *shard.Renewal, s *Surv
 		}
 	}
 	seen, _, err := replica.Inspect(r.n.store, one.service.name, one.id)
+	if err != nil {
+		return g, err
+	}
 	g.Index = max(seen.End()+1, 2)
 	g.Term = seen.Term + 1
-	return g, errors.Join(err, b.Commit(pebble.NoSync))
+	return g, b.Commit(pebble.NoSync)
 }
 
 // renewMap rewrites the cluster map with this node as the only member.

@@ -21,7 +21,7 @@ import (
 // group is one shard's replica on this node: log, state machine and actor.
 type group struct {
 	key     shardKey
-	id      string // in the Raft group
+	id      string // the replica's server ID in its Raft group
 	name    string
 	shard   *system.Shard
 	replica *replica.Replica

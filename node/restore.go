@@ -39,7 +39,7 @@ type Restored struct {
 	Cluster string // the new cluster's ID
 	Node    string
 	Shards  int
-	Epoch   uint64 // of all event logs
+	Epoch   uint64 // the new epoch of all event logs
 	Events  uint64 // in the backup's logs
 	Keys    bool   // the backup's keys were restored
 	// LostTOTP is the number of accounts whose authenticator app no longer works, because the keys were not restored.
@@ -165,8 +165,12 @@ func (t *restore) begin() (err error) {
 	t.record = newCluster(fresh, cluster)
 	t.record.Creating = false
 	t.record.Restoring = true
-	t.out.Cluster, t.out.Node = t.record.Cluster, t.record.Node
-	return errors.Join(writeCluster(n.opts.FS, n.cfg.Data, t.record), n.wipe())
+	t.out.Cluster = t.record.Cluster
+	t.out.Node = t.record.Node
+	if err := writeCluster(n.opts.FS, n.cfg.Data, t.record); err != nil {
+		return err
+	}
+	return n.wipe()
 }
 
 // emptyLog returns an error if the Raft log has data. In a directory without a cluster record, that means that the

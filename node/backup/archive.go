@@ -24,7 +24,7 @@ type Archive interface {
 	Close() error
 }
 
-// tarArchive writes a tar.
+// tarArchive writes a backup as a tar stream.
 type tarArchive struct{ w *tar.Writer }
 
 // NewTar returns an archive that writes an uncompressed tar to w. Its Close does not close w.
@@ -60,7 +60,7 @@ func Create(path string) (*Output, error) {
 	return createDir(path)
 }
 
-// dirArchive writes a directory.
+// dirArchive writes a backup as files in a directory.
 type dirArchive struct{ dir string }
 
 func createDir(dir string) (*Output, error) {
@@ -123,7 +123,7 @@ func syncDir(dir string) error {
 	return errors.Join(d.Sync(), d.Close())
 }
 
-// fileArchive writes a .tar.zst.
+// fileArchive writes a backup as a .tar.zst file.
 type fileArchive struct {
 	tarArchive
 	z    *zstd.Encoder
@@ -210,7 +210,7 @@ func isDesktopFile(name string) bool {
 	return name == ".DS_Store" || name == "Thumbs.db" || name == "desktop.ini" || strings.HasPrefix(name, "._")
 }
 
-// tarFiles reads a tar.
+// tarFiles reads a backup from a tar stream.
 type tarFiles struct {
 	src   io.Reader
 	t     *tar.Reader
@@ -253,7 +253,7 @@ func (t *tarFiles) end() error {
 	}
 }
 
-// dirFiles reads a directory.
+// dirFiles reads a backup from a directory.
 type dirFiles struct {
 	dir   string
 	names []string

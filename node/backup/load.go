@@ -2,7 +2,6 @@ package backup
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -58,7 +57,10 @@ func (b *Backup) Load(ctx context.Context, p Place, progress func(Progress)) err
 		w.renewal.Logs[c.shard().producer()] = b.cuts[c.shard().producer()].Meta
 	}
 	defer w.close()
-	if err := errors.Join(again.scan(ctx, progress, w.pair, p.PutImage), w.flush()); err != nil {
+	if err := again.scan(ctx, progress, w.pair, p.PutImage); err != nil {
+		return fmt.Errorf("%s: %w", b.path, err)
+	}
+	if err := w.flush(); err != nil {
 		return fmt.Errorf("%s: %w", b.path, err)
 	}
 	groups := map[string][]replica.Sole{}
@@ -108,11 +110,11 @@ func putUint64(db *pebble.DB, key []byte, v uint64) error {
 // writer converts a snapshot's key-value pairs for the new cluster, and writes them in batches.
 type writer struct {
 	place    Place
-	at       time.Time // of the restore
+	at       time.Time // when the restore started
 	services map[store.ShardID]string
 	renewal  shard.Renewal
 	batch    *pebble.Batch
-	service  string // of the batch
+	service  string // the service whose database the batch writes to
 	key      []byte
 }
 

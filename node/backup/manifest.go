@@ -39,7 +39,7 @@ const (
 // A Shard identifies a shard of the cluster that is backed up.
 type Shard struct {
 	Service string
-	Number  int // of the service, as in [store.ShardID]
+	Number  int // the service number, as in [store.ShardID]
 	Index   int
 }
 
@@ -67,10 +67,10 @@ type Manifest struct {
 // Cut describes one shard's snapshot.
 type Cut struct {
 	Service string `json:"service"`
-	Number  int    `json:"number"` // of the service
+	Number  int    `json:"number"` // the service number
 	Shard   int    `json:"shard"`
 	Applied uint64 `json:"applied"` // index of the last command
-	Epoch   uint64 `json:"epoch"`   // of the event log
+	Epoch   uint64 `json:"epoch"`   // the event log's epoch
 	First   uint64 `json:"first"`   // first event in the log
 	Head    uint64 `json:"head"`    // last event in the log
 	Parts   []File `json:"parts"`

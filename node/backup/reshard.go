@@ -41,7 +41,9 @@ func (s *Service) reshard(from *store.Node, to Place) error {
 	for j := range s.To {
 		n := &newShard{service: s, index: j, id: store.NewShardID(s.Number, j), w: &writer{place: to}}
 		err := n.fill(from.State(s.Name))
-		err = errors.Join(err, n.w.flush())
+		if err == nil {
+			err = n.w.flush()
+		}
 		n.w.close()
 		if err != nil {
 			return fmt.Errorf("shard %d: %w", j, err)

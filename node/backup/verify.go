@@ -218,7 +218,7 @@ func (p *partReader) Read(b []byte) (int, error) {
 		}
 		if p.s.name != fmt.Sprintf("%s/%s.%06d.cut", shardsDir, p.stem, p.part) {
 			if p.part > 0 {
-				return 0, io.EOF // the next shard
+				return 0, io.EOF // the next shard starts here
 			}
 			return 0, fmt.Errorf("%s comes before the first part", p.s.name)
 		}

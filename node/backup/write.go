@@ -58,7 +58,7 @@ type Running struct {
 	manifest Manifest
 	keys     []byte
 	shards   []Shard
-	cuts     []io.ReadCloser // in the order of shards
+	cuts     []io.ReadCloser // one snapshot for each element of shards
 
 	readImage func(images.File, domain.Digest) ([]byte, error)
 }
@@ -143,7 +143,10 @@ func (r *Running) Write(to Archive, progress func(Progress)) (Manifest, error) {
 		info, err := shard.ReadCut(io.TeeReader(r.cuts[i], p), s.ID(), func(kind store.Kind, key, value []byte) error {
 			return referenced.collect(s.Service, kind, key, value)
 		})
-		if err = errors.Join(err, p.flush()); err != nil {
+		if err != nil {
+			return r.manifest, fmt.Errorf("%v: %w", s, err)
+		}
+		if err := p.flush(); err != nil {
 			return r.manifest, fmt.Errorf("%v: %w", s, err)
 		}
 		cuts[s.producer()] = info
@@ -156,7 +159,10 @@ func (r *Running) Write(to Archive, progress func(Progress)) (Manifest, error) {
 	}
 	wrote(0)
 	// Open snapshots keep the databases from freeing space, and copying images can take long.
-	if err := errors.Join(r.Close(), r.writeImages(to, referenced, wrote)); err != nil {
+	if err := r.Close(); err != nil {
+		return r.manifest, err
+	}
+	if err := r.writeImages(to, referenced, wrote); err != nil {
 		return r.manifest, err
 	}
 	return r.manifest, finish(to, &r.manifest, r.keys)

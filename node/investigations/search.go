@@ -1,7 +1,6 @@
 package investigations
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -54,10 +53,16 @@ func (v *Service) Investigate(ctx context.Context,
 
 // draft resolves an investigation's spared results, and returns the rule that evaluates its conditions.
 func (v *Service) draft(ctx context.Context, q *domain.Investigation) (domain.Rule, error) {
-	err := cmp.Or(domain.NeedsFormat(v.opts.Format(), domain.Format7), v.resolveSpared(ctx, q))
-	if err != nil || len(q.When) == 0 {
+	if err := domain.NeedsFormat(v.opts.Format(), domain.Format7); err != nil {
 		return domain.Rule{}, err
 	}
+	if err := v.resolveSpared(ctx, q); err != nil {
+		return domain.Rule{}, err
+	}
+	if len(q.When) == 0 {
+		return domain.Rule{}, nil
+	}
+
 	config := conditions.Config{JudgeStaff: true, Rules: []conditions.Rule{{Name: "search"}}}
 	if err := json.Unmarshal(q.When, &config.Rules[0].When); err != nil {
 		return domain.Rule{}, err

@@ -30,7 +30,9 @@ func (r *Runner) startImageJobs(ctx context.Context) {
 // shards, so the next leader continues after a crash or a failover.
 func (r *Runner) cleanUpImages(ctx context.Context) (more bool, err error) {
 	for _, due := range r.Images.Due(r.Now()) {
-		more, err = true, cmp.Or(err, r.cleanUpShard(ctx, due))
+		more = true
+		shardErr := r.cleanUpShard(ctx, due) // a failed shard does not hold up the others
+		err = cmp.Or(err, shardErr)
 	}
 	return more, err
 }
@@ -64,7 +66,10 @@ func (r *Runner) cleanUpShard(ctx context.Context, due []moderation.ImageRecord)
 			reviews = append(reviews, moderation.ImageReview{Upload: upload.ID(), Due: upload.Due, InUse: inUse[i]})
 		}
 	}
-	return cmp.Or(r.Images.FinishDeletions(ctx, deleted), r.Images.Review(ctx, reviews), failure)
+
+	finishErr := r.Images.FinishDeletions(ctx, deleted)
+	reviewErr := r.Images.Review(ctx, reviews)
+	return cmp.Or(finishErr, reviewErr, failure)
 }
 
 // imageInUse asks the service that stores an upload's item or profile, because its event may still be under way.

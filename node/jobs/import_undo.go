@@ -1,7 +1,6 @@
 package jobs
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"sync"
@@ -133,11 +132,21 @@ func (u importUndoer) Remaining(ctx context.Context, id domain.ID) (sum domain.I
 
 func (u importUndoer) countSlot(ctx context.Context, q importlog.Query) (domain.ImportUndoPlan, error) {
 	q.All = u.Format() >= domain.Format7
-	accounts, usersErr := u.Users.Imported(ctx, q)
-	threads, postsErr := posts.NewClient(u.System).Imported(ctx, q)
-	survey, commentsErr := comments.NewClient(u.System).SurveyImport(ctx, q, nil)
+	accounts, err := u.Users.Imported(ctx, q)
+	if err != nil {
+		return domain.ImportUndoPlan{}, err
+	}
+	threads, err := posts.NewClient(u.System).Imported(ctx, q)
+	if err != nil {
+		return domain.ImportUndoPlan{}, err
+	}
+	survey, err := comments.NewClient(u.System).SurveyImport(ctx, q, nil)
+	if err != nil {
+		return domain.ImportUndoPlan{}, err
+	}
+
 	counts := domain.ImportCounts{Users: len(accounts), Posts: len(threads), Comments: len(survey.Imported)}
-	return domain.ImportUndoPlan{Remove: counts}, cmp.Or(usersErr, postsErr, commentsErr)
+	return domain.ImportUndoPlan{Remove: counts}, nil
 }
 
 // Undo implements domain.ImportUndoer. Accounts come last, because only then is it known which ones have other content.

@@ -129,7 +129,9 @@ func (v *visit) run() error {
 		return err
 	}
 	for _, p := range v.opts.Site().Policies(v.space).Policies {
-		err = cmp.Or(err, v.maintain(domain.LearningKey{Space: v.space, Policy: p.ID}))
+		// A failed policy does not hold up the others.
+		policyErr := v.maintain(domain.LearningKey{Space: v.space, Policy: p.ID})
+		err = cmp.Or(err, policyErr)
 	}
 	return err
 }
@@ -145,10 +147,17 @@ func (v *visit) set(rule *learnedRule, policy string, m *learning.Model, why str
 
 func (v *visit) maintain(k domain.LearningKey) error {
 	s, err := v.subject(v.ctx, k)
-	rule, ruleErr := v.learnedRule(v.ctx, v.space)
-	if err := cmp.Or(err, ruleErr, v.pause()); err != nil {
+	if err != nil {
 		return err
 	}
+	rule, err := v.learnedRule(v.ctx, v.space)
+	if err != nil {
+		return err
+	}
+	if err := v.pause(); err != nil {
+		return err
+	}
+
 	active := rule.model(k.Policy)
 	if active != nil {
 		reviewed, upheld := v.trackRecord(active)

@@ -22,7 +22,7 @@ type Options struct {
 	Control    control.Client
 	Moderation moderation.Client
 	Spaces     domain.SpaceService
-	Rules      domain.PluginService // of the server
+	Rules      domain.PluginService // the server-wide rules
 	Console    domain.RuleConsole
 	Site       func() *domain.Site
 	Format     func() int
@@ -127,19 +127,27 @@ func (l *Learner) LearningOverview(ctx context.Context, space string) (all []dom
 // Learning implements [domain.LearningService].
 func (l *Learner) Learning(ctx context.Context, k domain.LearningKey) (out domain.Learning, _ error) {
 	s, err := l.subject(ctx, k)
-	rule, ruleErr := l.learnedRule(ctx, k.Space)
-	if err := cmp.Or(err, ruleErr); err != nil {
+	if err != nil {
 		return out, err
 	}
-	if out = s.state(rule.model(k.Policy)); out.Active != nil {
+	rule, err := l.learnedRule(ctx, k.Space)
+	if err != nil {
+		return out, err
+	}
+
+	out = s.state(rule.model(k.Policy))
+	if out.Active != nil {
 		err = l.opts.Interactive.Run(ctx, func(t *workers.Throttle) error {
 			h := l.newHistory(ctx, k.Space, t)
 			err := h.addReviewed(out.Active.Since)
 			out.Active.Reviewed, out.Active.Upheld = h.trackRecord(rule.model(k.Policy))
 			return err
 		})
+		if err != nil {
+			return out, err
+		}
 	}
-	return out, cmp.Or(err, l.addTexts(ctx, k.Space, exampleLists(out.Latest)...))
+	return out, l.addTexts(ctx, k.Space, exampleLists(out.Latest)...)
 }
 
 // ConfigureLearning implements [domain.LearningService].

@@ -51,8 +51,11 @@ func (l *Learner) TrainModel(ctx context.Context, c domain.LearningCommand) (r d
 func (l *Learner) trainCandidate(h *history, s *subject,
 	c domain.LearningCommand) (*learning.Model, domain.LearningResult, error) {
 	m, r, err := l.train(h, s)
-	rule, ruleErr := l.learnedRule(h.ctx, s.Space)
-	if err := cmp.Or(err, ruleErr); err != nil {
+	if err != nil {
+		return nil, r, err
+	}
+	rule, err := l.learnedRule(h.ctx, s.Space)
+	if err != nil {
 		return nil, r, err
 	}
 	change := control.ChangeLearning{Trained: new(r)}
@@ -142,9 +145,16 @@ func (l *Learner) rulesIn(ctx context.Context, slug string) ([]domain.Rule, erro
 		return server.Rules, err
 	}
 	space, err := l.opts.Spaces.Space(ctx, slug)
-	own, ownErr := l.opts.Spaces.Rules(slug).RuleSet(ctx)
+	if err != nil {
+		return nil, err
+	}
+	own, err := l.opts.Spaces.Rules(slug).RuleSet(ctx)
+	if err != nil {
+		return nil, err
+	}
+
 	off := func(r domain.Rule) bool { return slices.Contains(space.Without, r.Name) }
-	return append(slices.DeleteFunc(slices.Clone(server.Rules), off), own.Rules...), cmp.Or(err, ownErr)
+	return append(slices.DeleteFunc(slices.Clone(server.Rules), off), own.Rules...), nil
 }
 
 // An embeddingCache saves the next training run most of its time. Embeddings derive from content, so they stay in

@@ -126,7 +126,7 @@ func weigh(c *domain.Candidate, age time.Duration, canary, active domain.Version
 	cost := 1.0
 	shift := 0.0
 	if active.Judged > 0 {
-		cost, shift = costRatio(&canary, &active), caught(&canary)-caught(&active)
+		cost, shift = costRatio(&canary, &active), flaggedShare(&canary)-flaggedShare(&active)
 	}
 	told := fmt.Sprintf("%d items, %.1f %% failed, %.1f times the cost, %+.1f points caught", canary.Judged, 100*failed, cost, 100*shift)
 	switch {
@@ -159,8 +159,8 @@ func share(part, all uint64) float64 {
 	return float64(part) / float64(all)
 }
 
-// caught is the share of items that a version holds or rejects.
-func caught(s *domain.VersionStats) float64 {
+// flaggedShare is the share of items that a version holds or rejects.
+func flaggedShare(s *domain.VersionStats) float64 {
 	return share(s.Actions[domain.ActionHold]+s.Actions[domain.ActionReject], s.Judged)
 }
 

@@ -33,14 +33,14 @@ type Controller struct {
 	moderation moderation.Client
 	engine     domain.RuleEngine
 	policy     control.Policy
-	moduleSize int // bytes of an uploaded module
+	moduleSize int // maximum size of an uploaded module, in bytes
 	shards     int
 	log        *slog.Logger
 	others     func(ctx context.Context, set domain.RuleSet) // see Options.PrepareOthers
 	leads      func() bool                                   // whether this node leads control
 	format     func() int                                    // see Options.Format
 	now        func() time.Time
-	console    domain.RuleConsole // of this node
+	console    domain.RuleConsole // this node's rule console
 	usage      func(ctx context.Context) []domain.RuleUsage
 	logs       func(ctx context.Context, rule string, limit int) []domain.RuleLog
 	accounts   replay.Accounts
@@ -176,7 +176,10 @@ func (m *Controller) spread(ctx context.Context, set domain.RuleSet) error {
 	if !behind {
 		return nil
 	}
-	return errors.Join(m.engine.Prepare(ctx, set), m.distribute(ctx, set)) // control's leader may lead no shard
+
+	// The control leader may lead no moderation shard, so the shards get the set even if it fails to load here.
+	prepareErr := m.engine.Prepare(ctx, set)
+	return errors.Join(prepareErr, m.distribute(ctx, set))
 }
 
 // Establish registers the built-in rules, and brings every shard to the current rule set.

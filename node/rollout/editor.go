@@ -48,15 +48,23 @@ func (e Editor) Conditions(ctx context.Context, space string) (domain.Rule, erro
 func (e Editor) DraftConditions(ctx context.Context, space string, config []byte) (domain.Rule, error) {
 	const op = "rollout.DraftConditions"
 	m := e.spaces.rules
-	r, ruleErr := e.Conditions(ctx, space)
-	versions, versionsErr := m.control.Versions(ctx)
-	if err := cmp.Or(m.needsFormat6(), ruleErr, versionsErr); err != nil {
+	if err := m.needsFormat6(); err != nil {
+		return domain.Rule{}, domain.Wrap(op, err)
+	}
+
+	r, err := e.Conditions(ctx, space)
+	if err != nil {
+		return r, domain.Wrap(op, err)
+	}
+	versions, err := m.control.Versions(ctx)
+	if err != nil {
 		return r, domain.Wrap(op, err)
 	}
 	v, err := control.ConditionsVersion(&r, versions)
 	if err != nil {
 		return r, domain.Wrap(op, err)
 	}
+
 	draft := domain.Rule{Name: r.Name, Active: v.Digest, Version: v.Version, Trusted: v.Builtin, Scope: r.Scope,
 		OnFailure: r.OnFailure, Limits: cmp.Or(r.Limits, rules.LimitsOf(v.Digest)), Changed: r.Changed}
 	draft.Config, err = m.pinLists(ctx, space, r.Name, config)
@@ -72,12 +80,21 @@ func (e Editor) DraftConditions(ctx context.Context, space string, config []byte
 // SaveConditions implements domain.RuleEditor.
 func (e Editor) SaveConditions(ctx context.Context, c domain.SaveConditions) (domain.Rule, error) {
 	const op = "rollout.SaveConditions"
-	m, scope := e.spaces.rules, e.scope(c.Space)
-	set, setErr := scope.RuleSet(ctx)
-	versions, versionsErr := m.control.Versions(ctx)
-	if err := cmp.Or(m.needsFormat6(), setErr, versionsErr); err != nil {
+	m := e.spaces.rules
+	if err := m.needsFormat6(); err != nil {
 		return domain.Rule{}, domain.Wrap(op, err)
 	}
+
+	scope := e.scope(c.Space)
+	set, err := scope.RuleSet(ctx)
+	if err != nil {
+		return domain.Rule{}, domain.Wrap(op, err)
+	}
+	versions, err := m.control.Versions(ctx)
+	if err != nil {
+		return domain.Rule{}, domain.Wrap(op, err)
+	}
+
 	r := control.ConditionsOf(&set)
 	cmd := control.SaveConditions{SaveConditions: c}
 	if v, err := control.ConditionsVersion(&r, versions); err == nil { // Change reports the error

@@ -17,7 +17,7 @@ const tripTimeout = time.Minute
 // version and role, so the rule set bounds its size.
 type trips struct {
 	mu   sync.Mutex
-	open map[domain.RuleTrip]time.Time // by the trip without its cause; held: mu
+	open map[domain.RuleTrip]time.Time // guarded by mu; the keys omit the cause
 	why  map[domain.RuleTrip]string    // held: mu
 	wake chan struct{}                 // capacity 1; held: mu
 }

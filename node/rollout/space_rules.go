@@ -1,7 +1,6 @@
 package rollout
 
 import (
-	"cmp"
 	"context"
 	"slices"
 
@@ -99,13 +98,20 @@ func (s spaceRules) starts(ctx context.Context, before, set *domain.RuleSet, nam
 				Config: r.Config, Shadow: r.Shadow, Limits: spaceLimits(&r)}}
 		}
 	}
-	err := cmp.Or(control.FitsSpace(s.format(), set), s.affords(ctx, active...), s.affords(ctx, shadows...))
-	if err == nil {
-		err = s.engine.Prove(ctx, trial)
-	}
-	if err != nil {
+
+	if err := control.FitsSpace(s.format(), set); err != nil {
 		return err
 	}
+	if err := s.affords(ctx, active...); err != nil {
+		return err
+	}
+	if err := s.affords(ctx, shadows...); err != nil {
+		return err
+	}
+	if err := s.engine.Prove(ctx, trial); err != nil {
+		return err
+	}
+
 	j, err := s.engine.Open(ctx, trial)
 	if err != nil {
 		return err

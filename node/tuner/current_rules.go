@@ -50,10 +50,16 @@ type currentRules struct {
 
 func (t *Tuner) loadCurrentRules(ctx context.Context, space string) (*currentRules, error) {
 	r := &currentRules{console: t.opts.Console, space: space, without: map[string][]string{}, state: memstate.New()}
-	server, serverErr := t.opts.Control.RuleSet(ctx)
-	versions, versionsErr := t.opts.Control.Versions(ctx)
-	all, spacesErr := t.opts.Spaces.Spaces(ctx)
-	if err := cmp.Or(serverErr, versionsErr, spacesErr); err != nil {
+	server, err := t.opts.Control.RuleSet(ctx)
+	if err != nil {
+		return nil, err
+	}
+	versions, err := t.opts.Control.Versions(ctx)
+	if err != nil {
+		return nil, err
+	}
+	all, err := t.opts.Spaces.Spaces(ctx)
+	if err != nil {
 		return nil, err
 	}
 	for _, s := range all {
