@@ -49,6 +49,7 @@ type Edge struct {
 
 	health    Health
 	server    *fasthttp.Server
+	callbacks *callbacks
 	router    fasthttp.RequestHandler
 	bounds    []bodyBound
 	bodies    *largeBodies

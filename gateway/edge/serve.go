@@ -74,5 +74,9 @@ func (g *Edge) Dismiss() { g.streams.end(errStopping, func(s *Stream) bool { ret
 func (g *Edge) Stop(ctx context.Context) error {
 	g.Drain()
 	g.conns.closeFresh()
-	return g.server.ShutdownWithContext(ctx)
+	if err := g.server.ShutdownWithContext(ctx); err != nil {
+		return err
+	}
+	g.callbacks.edge.Store(nil)
+	return nil
 }

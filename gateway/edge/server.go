@@ -23,12 +23,14 @@ const (
 )
 
 func (g *Edge) newServer() *fasthttp.Server {
+	g.callbacks = new(callbacks)
+	g.callbacks.edge.Store(g)
 	return &fasthttp.Server{
-		Handler:                      g.serve,
-		ErrorHandler:                 g.refuseUnread,
-		HeaderReceived:               g.headerReceived,
-		ExpectHandler:                g.expect,
-		ConnState:                    g.conns.state,
+		Handler:                      g.callbacks.serve,
+		ErrorHandler:                 g.callbacks.refuseUnread,
+		HeaderReceived:               g.callbacks.headerReceived,
+		ExpectHandler:                g.callbacks.expect,
+		ConnState:                    g.callbacks.connState,
 		Concurrency:                  g.Config.MaxConns + 64, // the listener refuses first, with a proper error
 		ReadBufferSize:               headerLimit,
 		ReadTimeout:                  g.Config.ReadTimeout,
