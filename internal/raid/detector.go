@@ -30,7 +30,9 @@ type Config struct {
 // A Detector finds raids among recent content. It is safe for concurrent use.
 type Detector struct {
 	Config
-	sketchers sync.Pool
+	// The runtime keeps a used pool until the second collection. If the pool were embedded, it would keep the detector
+	// too, and everything that Config refers to.
+	sketchers *sync.Pool
 
 	mu    sync.Mutex
 	index index // held: mu
@@ -42,7 +44,7 @@ type Detector struct {
 
 // NewDetector returns a detector that has seen nothing.
 func NewDetector(c Config) *Detector {
-	return &Detector{Config: c, sketchers: sync.Pool{New: func() any { return new(sketcher) }},
+	return &Detector{Config: c, sketchers: &sync.Pool{New: func() any { return new(sketcher) }},
 		index: index{known: map[revision]*entry{}}, sources: map[domain.ID]*source{}}
 }
 
@@ -70,7 +72,11 @@ func (m *Match) Holds() bool { return m.Raid && m.Domain == "" && !m.Approved }
 // quoted line must start with ">". parents are texts that external content replies to.
 func (d *Detector) Fingerprint(item *domain.Item, parents ...string) *domain.RaidCandidate {
 	s := d.sketchers.Get().(*sketcher)
-	defer d.sketchers.Put(s)
+	defer func() {
+		s.counted = nil // refers to the detector and the item
+		d.sketchers.Put(s)
+	}()
+
 	sources := d.sourcesOf(&s.parser, item)
 	for _, text := range parents {
 		if text != "" {
