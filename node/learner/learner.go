@@ -39,14 +39,14 @@ func Limits() workers.Limits { return workers.Limits{Workers: 1, Share: 0.5, Que
 // A Learner is one node's learning service.
 type Learner struct {
 	opts       Options
-	embeddings embeddingCache
+	embeddings *embeddingCache // allocated separately, because its expiry timer outlives the node
 	schedule   schedule
 }
 
 var _ domain.LearningService = (*Learner)(nil)
 
 // New returns a node's learner.
-func New(o Options) *Learner { return &Learner{opts: o} }
+func New(o Options) *Learner { return &Learner{opts: o, embeddings: new(embeddingCache)} }
 
 // A subject is one policy in one space, with its stored state.
 type subject struct {
