@@ -36,11 +36,18 @@ func (c grpcCredentials) ClientHandshake(ctx context.Context, authority string, 
 	}
 	ctx, cancel := context.WithTimeout(ctx, c.p.cfg.Handshake)
 	defer cancel()
-	conn := tls.Client(raw, c.p.client(c.p.certs.get(), node, protoActors))
+	below := &coalescer{Conn: raw}
+	conn := tls.Client(below, c.p.client(c.p.certs.get(), node, protoActors))
 	if err := conn.HandshakeContext(ctx); err != nil {
 		return nil, nil, err
 	}
-	return conn, info(conn, node), nil
+
+	// proto.actor leaves its outbound connections open when it stops, so [Peers.Close] has to close them.
+	s := &stream{Conn: conn, below: below, p: c.p, node: node, purpose: Actors}
+	if err := c.p.track(s, 0); err != nil {
+		return nil, nil, err // gRPC closes the connection
+	}
+	return s, info(conn, node), nil
 }
 
 // ServerHandshake implements credentials.TransportCredentials.

@@ -431,3 +431,26 @@ func TestGroups(t *testing.T) {
 	}
 	_ = ln.Close()
 }
+
+func TestCloseEndsOutboundActorConnections(t *testing.T) {
+	w := newWorld(t)
+	w.grpcNode("n1")
+	caller := w.quietNode("n2", nil)
+	c, err := grpc.NewClient("passthrough:///n1", grpc.WithTransportCredentials(caller.Credentials()),
+		grpc.WithContextDialer(caller.DialContext))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer c.Close()
+	health := grpc_health_v1.NewHealthClient(c)
+	if _, err := health.Check(t.Context(), &grpc_health_v1.HealthCheckRequest{}); err != nil {
+		t.Fatal(err)
+	}
+
+	if err := caller.Close(); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := health.Check(t.Context(), &grpc_health_v1.HealthCheckRequest{}); err == nil {
+		t.Error("a closed node still reaches its peer")
+	}
+}

@@ -18,8 +18,7 @@ const (
 	maxReason = 255  // bytes
 )
 
-// A stream is a tracked connection: either a "ticketing/1" stream, or an inbound gRPC connection. Close stops tracking
-// it.
+// A stream is a tracked connection: either a "ticketing/1" stream, or a gRPC connection. Close stops tracking it.
 type stream struct {
 	*tls.Conn
 	below   *coalescer
