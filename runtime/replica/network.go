@@ -238,7 +238,7 @@ func (s *streamLayer) Dial(address raft.ServerAddress, timeout time.Duration) (n
 	if err != nil {
 		return nil, &dialError{fmt.Errorf("node %s: %w", node, err)}
 	}
-	return s.link(&link{Conn: c, layer: s, dialed: true})
+	return s.link(&link{Conn: c, layer: s, dialed: true, id: id, node: node})
 }
 
 func (s *streamLayer) link(l *link) (net.Conn, error) {
@@ -276,6 +276,8 @@ type link struct {
 	net.Conn
 	layer  *streamLayer
 	dialed bool
+	id     string // outbound: the target replica
+	node   string // outbound: its node
 
 	until time.Time // outbound: the write deadline that Raft has set
 	begun bool      // inbound: a request has started to arrive, and has no response yet

@@ -32,6 +32,7 @@ func Open(c Config) (*Replica, error) {
 	go r.watch()
 	if n, ok := r.transport.Transport.(*netTransport); ok {
 		go r.watchLeaderExit(n.layer.ended)
+		go r.runPruning(n)
 	}
 	if c.Single && r.onlyVoter() {
 		r.transport.elect(raft.ServerID(c.ID))
