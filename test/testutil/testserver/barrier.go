@@ -28,15 +28,20 @@ func (s *Site) DisableBarrier() (enable func()) {
 // A barrier delays each request until the node is idle, so that a test can read the effects of its earlier requests.
 type barrier struct {
 	tb       testing.TB
-	node     *node.Node
+	node     atomic.Pointer[node.Node] // nil after the test, because pooled buffers keep their connections reachable
 	disabled atomic.Bool
 }
 
 // wait returns early, without failing the test, if the test ends or the node stops.
 func (b *barrier) wait() {
+	n := b.node.Load()
+	if n == nil {
+		return
+	}
+
 	ctx, cancel := context.WithTimeout(b.tb.Context(), barrierTimeout)
 	defer cancel()
-	if err := b.node.WaitIdle(ctx); err != nil && errors.Is(ctx.Err(), context.DeadlineExceeded) {
+	if err := n.WaitIdle(ctx); err != nil && errors.Is(ctx.Err(), context.DeadlineExceeded) {
 		b.disabled.Store(true)
 		b.tb.Errorf("the server did not become idle (if that is intended, call DisableBarrier): %v", err)
 	}

@@ -62,7 +62,8 @@ func StartOn(tb testing.TB, ln net.Listener, now func() time.Time, changes ...fu
 	if err != nil {
 		tb.Fatal(err)
 	}
-	b := &barrier{tb: tb, node: n}
+	b := &barrier{tb: tb}
+	b.node.Store(n)
 	if _, isTest := tb.(*testing.T); isTest { // benchmarks measure the real latency
 		ln = barrierListener{ln, b}
 	}
@@ -75,6 +76,7 @@ func StartOn(tb testing.TB, ln net.Listener, now func() time.Time, changes ...fu
 		if err := <-done; err != nil {
 			tb.Error(err)
 		}
+		b.node.Store(nil)
 	})
 	s := &Site{URL: "http://" + ln.Addr().String(), Node: n, barrier: b}
 	s.Operator = s.Client("", "")
