@@ -17,7 +17,6 @@ import (
 
 	"ticketing/config"
 	"ticketing/runtime/peer"
-	"ticketing/test/testutil/cleanup"
 	"ticketing/test/testutil/ramdir"
 	"ticketing/test/testutil/shortrun"
 )
@@ -68,7 +67,7 @@ func memberOf(t *testing.T, ca *peer.Authority, name string, first *Node, opts O
 	if err != nil {
 		t.Fatal(err)
 	}
-	cleanup.Add(t, func() { closeNode(t, n) })
+	closeAtEnd(t, n)
 	return n
 }
 

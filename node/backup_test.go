@@ -28,7 +28,7 @@ func openShards(t *testing.T, fs vfs.FS, shards int) *Node {
 	if err != nil {
 		t.Fatal(err)
 	}
-	cleanup.Add(t, func() { closeNode(t, n) })
+	closeAtEnd(t, n)
 	return n
 }
 

@@ -36,15 +36,16 @@ func TestRestoreCrash(t *testing.T) {
 		if _, err := Restore(t.Context(), smallConfig(0), path, Restoration{Shards: shards}, quietOptions(t, watched)); err != nil {
 			t.Fatal(err)
 		}
-		watched.left = append(watched.left, fs.CrashClone(vfs.CrashCloneCfg{}))
+		watched.left = append(watched.left, newCrashImage(fs))
 		refused, whole, fresh := 0, 0, 0
-		for i, left := range slices.Backward(watched.left) {
+		for i, image := range slices.Backward(watched.left) {
 			if i < len(watched.left)-1 && shortrun.Omits(i, 8) {
 				continue
 			}
 			if fresh > 3 && i%10 != 0 && os.Getenv("CHAOS_SEEDS") == "" {
 				continue // most moments are before the restore begins to write; make chaos looks at all
 			}
+			left := image.mount(t)
 			n, err := Open(t.Context(), smallConfig(0), quietOptions(t, left))
 			if err != nil {
 				if i%5 != 0 {
@@ -94,10 +95,11 @@ func TestRecoverCrash(t *testing.T) {
 		t.Fatal(err)
 	}
 	told := 0
-	for i, left := range watched.left {
+	for i, image := range watched.left {
 		if i%7 != 0 || shortrun.Omits(i/7, 4) {
 			continue
 		}
+		left := image.mount(t)
 		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 		if n, err := Open(ctx, smallConfig(0), quietOptions(t, left)); err == nil {
 			closeNode(t, n)
@@ -132,11 +134,11 @@ func TestNewServiceCrash(t *testing.T) {
 	left := watched.take()
 	closeNode(t, n)
 	met := map[int]int{}
-	for i, fs := range left {
+	for i, image := range left {
 		if shortrun.Omits(len(left)-1-i, 8) {
 			continue
 		}
-		n := after.open(t, fs)
+		n := after.open(t, image.mount(t))
 		met[n.members.Format()]++
 		raised(t, n, after.newest)
 		noted(t, n, keyed)
@@ -159,14 +161,14 @@ type watchedFS struct {
 
 	mu    sync.Mutex
 	count int
-	left  []*storetest.Disk
+	left  []*crashImage
 }
 
 func (w *watchedFS) look() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.count++; w.count%w.every == 0 {
-		w.left = append(w.left, w.mem.CrashClone(vfs.CrashCloneCfg{}))
+		w.left = append(w.left, newCrashImage(w.mem))
 	}
 }
 
@@ -191,7 +193,7 @@ func (w *watchedFS) OpenDir(name string) (vfs.File, error) {
 }
 
 // take returns the copies that were taken since the last call.
-func (w *watchedFS) take() []*storetest.Disk {
+func (w *watchedFS) take() []*crashImage {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	left := w.left

@@ -23,6 +23,7 @@ import (
 	"ticketing/runtime/system"
 	"ticketing/runtime/wire"
 	"ticketing/test/compat/fixtures"
+	"ticketing/test/testutil/cleanup"
 	"ticketing/test/testutil/shortrun"
 )
 
@@ -224,7 +225,7 @@ func TestErasureIndexOfReleasedData(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		t.Cleanup(func() { closeNode(t, n) })
+		cleanup.Add(t, func() { closeNode(t, n) })
 		raised(t, n, wire.Formats().Newest)
 		places := wantIndexToFindAll(t, n, erasuresOf(items))
 		const text = "Free skins"

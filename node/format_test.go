@@ -30,6 +30,7 @@ func (p program) open(t *testing.T, fs vfs.FS) *Node {
 	if err != nil {
 		t.Fatal(err)
 	}
+	closeAtEnd(t, n)
 	return n
 }
 

@@ -33,7 +33,13 @@ func test(m *testing.M) int {
 		return 1
 	}
 	defer os.RemoveAll(compiled)
-	return m.Run()
+
+	code := m.Run()
+	if left := runningNodes(); code == 0 && left > 0 {
+		fmt.Fprintf(os.Stderr, "FAIL: the tests did not close %d of their nodes\n", left)
+		return 1
+	}
+	return code
 }
 
 // compiler returns a compiler over the shared directory.

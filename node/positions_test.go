@@ -100,7 +100,7 @@ func roundRobin(t *testing.T, servers ...string) string {
 		Rewrite: func(r *httputil.ProxyRequest) {
 			r.SetURL(orPanic(url.Parse(servers[int(next.Add(1))%len(servers)])))
 		}})
-	t.Cleanup(s.Close)
+	cleanup.Add(t, s.Close)
 	return s.URL
 }
 

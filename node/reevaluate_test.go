@@ -17,7 +17,6 @@ import (
 	"ticketing/internal/text/markdown"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/wire"
-	"ticketing/test/testutil/cleanup"
 )
 
 // format5 returns the options of a release that knows format 5, and evaluates new content without its hidden text.
@@ -139,7 +138,7 @@ func (f *forum) restart(opts Options) (page func(path string) string) {
 	n, err := Open(f.t.Context(), f.cfg, opts)
 	f.check(err)
 	f.Node = n
-	cleanup.Add(f.t, func() { closeNode(f.t, n) })
+	closeAtEnd(f.t, n)
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	f.check(err)
 	go n.Serve(ln) // closed with the node
