@@ -47,7 +47,12 @@ func (r *Replica) failOver() {
 		if !r.sleep(time.Duration(rank) * electionStagger) {
 			return
 		}
-		_, now := r.raft.LeaderWithID() // empty if another candidate was rejected
+		// An election that had to wait for a slow disk would depose a successor that has won in the meantime.
+		if !r.transport.awaitIdle() {
+			return
+		}
+
+		_, now := r.currentLeader() // empty if another candidate was rejected
 		if (now != "" && now != late) || r.raft.State() != raft.Follower {
 			return // there is a new leader, or a regular election is in progress
 		}

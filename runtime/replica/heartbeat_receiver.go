@@ -14,8 +14,9 @@ import (
 type heartbeatReceiver struct {
 	due chan struct{} // capacity 1; signals that Raft has not seen the latest heartbeat
 
-	mu   sync.Mutex
-	last *raft.AppendEntriesRequest // guarded by mu; the latest heartbeat of the highest term
+	mu     sync.Mutex
+	last   *raft.AppendEntriesRequest // guarded by mu; the latest heartbeat of the highest term
+	unseen bool                       // guarded by mu; Raft has not taken last yet
 }
 
 // record queues a heartbeat for Raft without blocking. It reports whether the heartbeat is the first of its term.
@@ -28,6 +29,7 @@ func (h *heartbeatReceiver) record(a *raft.AppendEntriesRequest) (first bool) {
 
 	first = h.last == nil || a.Term > h.last.Term
 	h.last = a
+	h.unseen = true
 	select {
 	case h.due <- struct{}{}:
 	default:
@@ -40,6 +42,34 @@ func (h *heartbeatReceiver) latest() *raft.AppendEntriesRequest {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return h.last
+}
+
+// markSeen notes that Raft has taken a heartbeat.
+func (h *heartbeatReceiver) markSeen(a *raft.AppendEntriesRequest) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if h.last == a {
+		h.unseen = false
+	}
+}
+
+// aheadOf returns the latest heartbeat if Raft, which is in the given term, has yet to process it. Otherwise it returns
+// nil.
+func (h *heartbeatReceiver) aheadOf(term uint64) *raft.AppendEntriesRequest {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if h.last == nil || h.last.Term < term || (h.last.Term == term && !h.unseen) {
+		return nil
+	}
+	return h.last
+}
+
+// currentLeader is like Raft's LeaderWithID, but stays up to date while Raft's main goroutine is blocked.
+func (r *Replica) currentLeader() (raft.ServerAddress, raft.ServerID) {
+	if a := r.transport.heartbeats.aheadOf(r.raft.CurrentTerm()); a != nil {
+		return r.transport.DecodePeer(a.Addr), raft.ServerID(a.ID)
+	}
+	return r.raft.LeaderWithID()
 }
 
 // SetHeartbeatHandler implements raft.Transport. It discards Raft's handler; see [heartbeatReceiver].
@@ -59,7 +89,7 @@ func (r *Replica) receiveHeartbeat(rpc raft.RPC) {
 	accepted := a.Term >= term
 	if accepted {
 		first := r.transport.heartbeats.record(a)
-		if first && a.Term > term {
+		if first {
 			r.signal() // Leader now returns the sender
 		}
 	}

@@ -67,3 +67,20 @@ func TestHeartbeatsWhileRaftIsBlocked(t *testing.T) {
 		return leader == "n9" && s.raft.State() == raft.Follower && s.raft.CurrentTerm() == term+1
 	})
 }
+
+// A voter whose disk stalls has already raised its term when the winner's first heartbeat arrives.
+func TestLeaderIsKnownWhileAVoteIsBlocked(t *testing.T) {
+	s, successor := openOldLeader(t)
+	term := s.raft.CurrentTerm() + 1
+	blocked := make(chan raft.RPCResponse) // Raft waits until its response is read
+	defer func() { <-blocked }()
+	header := raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, Addr: []byte("n9")}
+	s.transport.inbox <- raft.RPC{RespChan: blocked,
+		Command: &raft.RequestVoteRequest{RPCHeader: header, Term: term, LeadershipTransfer: true}}
+	eventually(t, "the term is raised", func() bool { return s.raft.CurrentTerm() == term })
+
+	successor.heartbeat(term)
+	if node, _ := s.Leader(); node != "n9" {
+		t.Errorf("the leader is %q, want n9", node)
+	}
+}

@@ -294,10 +294,10 @@ func (r *Replica) Close() error {
 // stop shuts Raft down without a transfer or a compaction, as a crash would, and waits for it.
 func (r *Replica) stop() error {
 	r.closing.Store(true)
-	// Stop inbound requests first, because Raft keeps running briefly after Shutdown. An interrupted snapshot install
-	// leaves its applied index below the start of its log, and the next request would make it panic.
-	r.transport.stop()
 	err := within(stopTimeout, func() error {
+		// Stop inbound requests first, because Raft keeps running briefly after Shutdown. An interrupted snapshot
+		// install leaves its applied index below the start of its log, and the next request would make it panic.
+		r.transport.stop()
 		stopped := r.raft.Shutdown()
 		r.transport.sever() // Raft waits for its in-flight requests, which may be blocked on peers
 		err := stopped.Error()

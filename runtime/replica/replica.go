@@ -195,11 +195,7 @@ func (r *Replica) Leadership() <-chan struct{} { return r.pulse }
 
 // Leader implements [Log].
 func (r *Replica) Leader() (string, bool) {
-	if a := r.transport.heartbeats.latest(); a != nil && a.Term > r.raft.CurrentTerm() {
-		return string(r.transport.DecodePeer(a.Addr)), false // Raft has not seen this heartbeat yet, and may be blocked
-	}
-
-	node, id := r.raft.LeaderWithID()
+	node, id := r.currentLeader()
 	self := string(id) == r.cfg.ID
 	if self && r.diskStalled() {
 		return "", false

@@ -105,7 +105,9 @@ func (t *transport) forward(inner <-chan raft.RPC) {
 		case rpc := <-inner:
 			t.receive(rpc)
 		case <-t.heartbeats.due:
-			t.inject(t.heartbeats.latest())
+			heartbeat := t.heartbeats.latest()
+			t.inject(heartbeat)
+			t.heartbeats.markSeen(heartbeat)
 		case <-t.quit:
 			return
 		}
@@ -125,6 +127,9 @@ func (t *transport) receive(rpc raft.RPC) {
 			rpc.Reader = &chunkReader{src: rpc.Reader, q: q}
 		}
 
+		if !t.awaitIdle() { // the previous request may still be extending the log
+			return
+		}
 		if t.isRedundant(q) {
 			go decline(rpc, q)
 			return
@@ -147,6 +152,10 @@ func (t *transport) deliver(rpc raft.RPC) bool {
 func (t *transport) inject(command any) bool {
 	return t.deliver(raft.RPC{Command: command, RespChan: make(chan raft.RPCResponse, 1)})
 }
+
+// awaitIdle waits until Raft's main goroutine has finished its current work, by giving it an empty request that has no
+// effect. It returns false if the transport stops first.
+func (t *transport) awaitIdle() bool { return t.inject(nil) }
 
 // skip removes the entries that this replica's snapshot covers from a received request. They are committed, so they
 // must match. Raft would look for them in the log, and reject the request if they were compacted. A leader that has
@@ -193,11 +202,6 @@ func (t *transport) anchorAtSnapshot(a *raft.AppendEntriesRequest) *raft.AppendE
 // would never process the membership changes in those entries again, and would apply their commands only at the next
 // commit.
 func (t *transport) isRedundant(q *raft.InstallSnapshotRequest) bool {
-	// The previous request may still be extending the log. Raft takes this empty one, which has no effect, only after it.
-	if !t.inject(nil) {
-		return false
-	}
-
 	// Check the log first, so that a concurrent compaction cannot hide the entry from both checks.
 	if t.hasEntry(q.LastLogIndex, q.LastLogTerm) {
 		return true
