@@ -1,7 +1,7 @@
 //go:build !race
 
 // Several nodes in one process: proto.actor sets gRPC's logger, which is the whole process's, whenever a node starts to listen, so the race
-// detector cannot watch. make test runs this file without it.
+// detector cannot watch. make test-full runs this file without it.
 
 package node
 

@@ -1,6 +1,6 @@
 //go:build !race
 
-// A hundred thousand events take minutes under the race detector. make test runs this file without it.
+// A hundred thousand events take minutes under the race detector. make test-full runs this file without it.
 
 package hooks
 

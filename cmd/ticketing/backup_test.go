@@ -1,6 +1,6 @@
 //go:build !race
 
-// What makes a passphrase hard to guess takes minutes under the race detector. make test runs this file without it.
+// What makes a passphrase hard to guess takes minutes under the race detector. make test-full runs this file without it.
 
 package main
 

@@ -1,7 +1,7 @@
 //go:build !race
 
 // With the race detector in it, the process that compiles the JavaScript engine may exceed its CPU time
-// limit. make test runs this file without it.
+// limit. make test-full runs this file without it.
 
 package main
 

@@ -1,6 +1,6 @@
 //go:build !race
 
-// Learning takes minutes under the race detector. make test runs this file without it.
+// Learning takes minutes under the race detector. make test-full runs this file without it.
 
 package main
 
