@@ -173,8 +173,11 @@ WAZEVO  := github.com/tetratelabs/wazero/internal/engine/wazevo
 RACE    := -race -tags pebblegozstd $(foreach p,frontend ssa backend/...,-gcflags=$(WAZEVO)/$(p)=-race=false)
 # .ci/run replaces go test with a wrapper that records durations.
 GOTEST  ?= $(GO) test
+# Compiling is half of a short run. The compiler collects garbage as rarely as in make build, and does not optimize the
+# packages that contain only server tests.
+COMPILE := -toolexec 'env GOGC=400' $(foreach p,server/... model,'-gcflags=ticketing/test/$(p)=-dwarf=false -N -l -c=1')
 # CI does not use cached test results.
-TEST     = $(GOTEST) -vet=off -timeout 30m $(if $(CI),-count=1)
+TEST     = $(GOTEST) -vet=off -timeout 30m $(COMPILE) $(if $(CI),-count=1)
 # Some packages mostly wait for timers, so one more runs than there are cores.
 JOBS    ?= $(shell echo $$(($$(getconf _NPROCESSORS_ONLN) + 1)))
 PARTS   := test-processes test-tools test-race
@@ -186,7 +189,7 @@ $(TESTS): export GORACE = atexit_sleep_ms=0
 $(TESTS): export GOGC = 220
 
 ## test: test the core packages, the packages that you changed, and one story per feature; needs only Go
-# The build comes first, because some tests run the go command, which would compile the same packages a second time.
+test: export TICKETING_BINARY = $(CURDIR)/bin/ticketing
 test: build
 	@$(GO) run ./test/quick -integration '$(PROCESSES) $(TOOLED)' $(TEST) -p $(JOBS) -short
 

@@ -89,11 +89,12 @@ func newWorldWith(t testing.TB, extra shard.Handler, modules ...[]byte) *world {
 	t.Helper()
 	quiet := slog.New(slog.NewTextHandler(io.Discard, nil))
 	fatal := func(err error) { t.Error(err) }
+	source := hosttest.NewSource(modules...)
 	for _, b := range rules.Builtin() {
-		modules = append(modules, b.Module)
+		source[b.Digest] = b.Module
 	}
 	slow := domain.RuleLimits{WallMicros: 10_000_000, InitMicros: 10_000_000} // for busy machines
-	w := &world{t: t, host: host.New(hosttest.NewSource(modules...), host.Options{Usual: slow, Most: slow}),
+	w := &world{t: t, host: host.New(source, host.Options{Usual: slow, Most: slow, CodeCache: hosttest.CodeCache()}),
 		sys: system.New(quiet), at: noon}
 	w.now.Store(noon.UnixMilli())
 	w.format.Store(int64(wire.Formats().Newest))

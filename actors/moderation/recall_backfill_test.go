@@ -9,6 +9,7 @@ import (
 	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
+	"ticketing/test/testutil/shortrun"
 )
 
 // flood stores n items by one author, with texts that take turns.
@@ -62,6 +63,7 @@ func TestRecallIndexIsBuiltWhileContentChanges(t *testing.T) {
 
 // Three versions have more rows in one slot than a page holds.
 func TestRecallSwitchesToTheIndex(t *testing.T) {
+	shortrun.Skip(t, "recalls 800 items")
 	w := newIndexWorld(t, 1)
 	for _, word := range []string{"apple", "pear", "plum", "apple"} {
 		w.rules(wordRule("bad", "reject", word))

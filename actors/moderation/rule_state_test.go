@@ -13,6 +13,7 @@ import (
 	"ticketing/runtime/store"
 	"ticketing/runtime/wire"
 	"ticketing/test/testutil/hosttest"
+	"ticketing/test/testutil/shortrun"
 )
 
 // rows returns how many rows of a rule a table has, and what they take by the rules of the quota.
@@ -118,6 +119,7 @@ func TestPagesCarryNoReads(t *testing.T) {
 
 // What has ended goes while rules write, and makes room where the memory was full.
 func TestEndedRowsGo(t *testing.T) {
+	shortrun.Skip(t, "fills the rule state with many rows")
 	w := newWorld(t, hosttest.Ask)
 	velocity := rules.Builtin()[0]
 	for _, b := range rules.Builtin() {

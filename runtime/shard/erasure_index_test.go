@@ -13,6 +13,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/runtime/store"
+	"ticketing/test/testutil/shortrun"
 )
 
 // opRun runs a test's function as a command, whose result is the stored reply.
@@ -252,7 +253,7 @@ func (w indexWorld) randomBatch() {
 
 // Invariant 26: the index finds what the scan finds, whatever happens during and after its backfill.
 func TestErasureIndexMatchesTheScan(t *testing.T) {
-	for seed := range uint64(4) {
+	for seed := range uint64(shortrun.Size(4, 1)) {
 		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) {
 			w := newIndexWorld(t, seed)
 			w.emit(3 * backfillRecords / 2)

@@ -45,7 +45,13 @@ func TestLockedMergeSequence(t *testing.T) {
 	})
 }
 
-func TestStorySampleSequence(t *testing.T) {
+func TestStoryFromPostToDeletion(t *testing.T) {
+	playScript(t, []string{"post", "post", "comment", "comment", "delete"}, nil, func(w *world) bool {
+		return slices.ContainsFunc(w.items, func(it *item) bool { return it.deleted })
+	})
+}
+
+func TestSampleSequence(t *testing.T) {
 	write := []string{"post", "post", "comment", "comment", "comment"}
 	script := slices.Concat(write, []string{"try thresholds"}, write, slices.Repeat([]string{"delete"}, 8))
 	playScript(t, script, []uint64{aDay}, func(w *world) bool {

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"ticketing/domain"
+	"ticketing/test/testutil/shortrun"
 )
 
 // related returns an item with the posts that store and show it.
@@ -96,6 +97,6 @@ func (w *world) play(seeds []uint64) {
 		}
 		move()
 		w.checkDisabled()
-		w.checkEverything(8 * *sample)
+		w.checkEverything(shortrun.Size(8*(*sample), 50))
 	}
 }

@@ -47,7 +47,7 @@ func run(goTest, integration []string) error {
 	fmt.Printf("Testing %d core packages and %d changed packages.\n", len(p.core), len(p.changed))
 	packagesErr := runTests(goTest, slices.Concat(p.core, p.changed))
 
-	// The smoke package builds the server itself, so Go's test cache would not notice that the server has changed.
+	// The smoke package runs the server as a process, so Go's test cache would not notice that it has changed.
 	fmt.Println("Testing one story per feature against a real server.")
 	storiesErr := runTests(goTest, p.stories, "-count=1", "-run", storyPattern)
 

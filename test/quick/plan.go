@@ -32,7 +32,6 @@ var corePackages = []string{
 	"plugins/host",
 	"runtime/*",
 	"test/architecture",
-	"test/compat/protocol",
 }
 
 // storyPackages contain the stories.

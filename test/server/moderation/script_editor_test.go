@@ -17,11 +17,11 @@ import (
 )
 
 // The subtests share a server, because each server compiles the JavaScript engine.
-func TestStoryEditorWithoutJavaScript(t *testing.T) {
+func TestEditorWithoutJavaScript(t *testing.T) {
 	t.Parallel()
 	site := startScriptEditor(t).site
 	for name, test := range map[string]func(*testing.T, *scriptPage){
-		"from sample to shadow": testFlow, "mistakes": testMistakes, "templates": testTemplates,
+		"mistakes": testMistakes, "templates": testTemplates,
 		"concurrent changes": testConcurrentChanges, "command line": testCommandLine,
 		"first script": testFirstScript,
 	} {
@@ -29,7 +29,10 @@ func TestStoryEditorWithoutJavaScript(t *testing.T) {
 	}
 }
 
-func testFlow(t *testing.T, p *scriptPage) {
+func TestStoryScriptFromSampleToShadow(t *testing.T) {
+	t.Parallel()
+	p := startScriptEditor(t)
+
 	// The name is also a segment of the editor's own paths.
 	p = p.write("scripts", shouting).set("text", "STOP IT").press("try")
 	p.shows(200, "Verdict hold", "Labels caps", "length 7", "Fuel")

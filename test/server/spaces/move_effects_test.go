@@ -10,7 +10,7 @@ import (
 	"ticketing/domain"
 )
 
-func TestMoveEmitsAWebhookEvent(t *testing.T) {
+func TestStoryMoveEmitsAWebhookEvent(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	post, events := s.post(s.person("ada", "member", "chess"), "chess", "Putting"), map[string]string{}

@@ -7,7 +7,7 @@ import (
 	"ticketing/client"
 )
 
-func TestStoryMoveThread(t *testing.T) {
+func TestMoveThread(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	ada, moe := s.person("ada", "member", "chess", "golf"), s.person("moe", "moderator", "chess", "golf")

@@ -54,7 +54,7 @@ func (s *site) presetsInEffect(space string) (names []string) {
 }
 
 // Every preset has its effect whichever one came before it, and leaves other spaces alone.
-func TestStoryPresets(t *testing.T) {
+func TestPresets(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	want := map[string]string{"forum": forumActions, "chat": chatActions, "strict": strictActions,
@@ -83,7 +83,7 @@ func TestClassifiedsPreset(t *testing.T) {
 	}
 }
 
-func TestPresetAtCreation(t *testing.T) {
+func TestStoryPresetAtCreation(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	in := client.NewSpace{Slug: "lobby", Name: "Lobby", Preset: "lax"}

@@ -6,7 +6,6 @@ import (
 	"log/slog"
 	"net"
 	"os"
-	"path/filepath"
 	"testing"
 	"time"
 
@@ -16,6 +15,7 @@ import (
 	"ticketing/node"
 	"ticketing/plugins/host"
 	"ticketing/test/testutil/cleanup"
+	"ticketing/test/testutil/hosttest"
 	"ticketing/test/testutil/ramdir"
 )
 
@@ -128,19 +128,11 @@ func options(tb testing.TB, now func() time.Time) node.Options {
 
 // Tune makes a node cheap to start: it shares compiled rules and golden test results, and hashes passwords quickly.
 func Tune(opts *node.Options) {
-	opts.Compile, opts.CodeCache, opts.GoldenCache, opts.PasswordMemory = nil, codeCache(), &goldenCache, passwordMemory
+	opts.Compile = nil
+	opts.CodeCache = hosttest.CodeCache()
+	opts.GoldenCache = &goldenCache
+	opts.PasswordMemory = passwordMemory
 	opts.ReplyEmailDelay = time.Nanosecond
-}
-
-// codeCache returns the directory in which the servers of all tests share the machine code of their rules, because
-// compiling takes most of a server's start. Entries are named by content, and the directory can be deleted at any time
-// between runs. It returns "" if the user has no cache directory.
-func codeCache() string {
-	dir, err := os.UserCacheDir()
-	if err != nil {
-		return ""
-	}
-	return filepath.Join(dir, "ticketing-tests")
 }
 
 // Program creates a space, and returns a client whose API key has the scopes judge and events there.
