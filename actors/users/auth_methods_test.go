@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-// Sessions are created only by open. Every caller has to check the second factor first.
+// Sessions are created only by createSession. Every caller has to check the second factor first.
 func TestEverySessionIsAuthenticated(t *testing.T) {
 	files, _ := filepath.Glob("*.go")
 	callers := 0
@@ -27,7 +27,7 @@ func TestEverySessionIsAuthenticated(t *testing.T) {
 			ast.Inspect(fn.Body, func(n ast.Node) bool {
 				id, _ := n.(*ast.Ident)
 				checked = checked || id != nil && id.Name == "authenticate"
-				if sel, ok := n.(*ast.SelectorExpr); ok && sel.Sel.Name == "open" {
+				if sel, ok := n.(*ast.SelectorExpr); ok && sel.Sel.Name == "createSession" {
 					if callers++; !checked {
 						t.Errorf("%s opens a session without calling authenticate", fn.Name.Name)
 					}
