@@ -74,7 +74,15 @@ func (b *tab) hear(ev any) {
 	defer b.mu.Unlock()
 	switch ev := ev.(type) {
 	case *runtime.EventExceptionThrown:
-		b.faults = append(b.faults, ev.ExceptionDetails.Text)
+		details := ev.ExceptionDetails
+		fault := fmt.Sprintf("%s:%d: %s", details.URL, details.LineNumber+1, details.Text)
+		if details.Exception != nil {
+			fault += " " + details.Exception.Description
+		}
+		// Chromium reports this if a test turns scripts off while the page still waits for its Web Lock.
+		if !strings.Contains(fault, "The provided callback is no longer runnable") {
+			b.faults = append(b.faults, fault)
+		}
 	case *log.EventEntryAdded:
 		if strings.Contains(ev.Entry.Text, "Content Security Policy") || strings.Contains(ev.Entry.Text, "Refused to") {
 			b.faults = append(b.faults, ev.Entry.Text)
