@@ -190,7 +190,7 @@ var mutants = []mutant{
 	{"15", "A rule is suspended even though a good version exists", "actors/control/lifecycle.go",
 		"if !ok || (same &&", "if ok || (same &&", "./actors/control", "TestQuarantineRestores"},
 	{"15", "A rule is suspended even though its previous configuration was good", "actors/control/lifecycle.go",
-		"if !ok || (same &&", "if ok || (same &&", "./actors/control", "TestQuarantineRestoresTheConfiguration"},
+		"same && bytes.Equal(", "same && !bytes.Equal(", "./actors/control", "TestQuarantineRestoresTheConfiguration"},
 	{"15", "A version that fails too often is not quarantined", "node/rollout/quarantine.go",
 		"set, err := m.control.Quarantine(ctx, q)", "set, err := m.control.RuleSet(ctx)", "./test/contract",
 		"TestHostileRules"},
