@@ -173,7 +173,8 @@ func (s *service) withoutFailedVersion(tx *shard.Tx, set *domain.RuleSet, r *dom
 	next.PrevConf = nil
 
 	for _, c := range []**domain.Candidate{&next.Canary, &next.Shadow} {
-		if *c = unlessActive(*c, &next); *c != nil && (*c).Digest == p.Digest && !same {
+		*c = unlessActive(*c, &next)
+		if *c != nil && (*c).Digest == p.Digest && !same {
 			*c = nil
 		}
 	}

@@ -18,7 +18,8 @@ func (c Client) Replay(ctx context.Context, id domain.ID) (domain.Replay, error)
 	}
 
 	out := domain.Replay{Decision: r.Decision, Rules: []domain.RuleReplay{}}
-	if out.Note = whyNotReplayable(&r); out.Note != "" {
+	out.Note = whyNotReplayable(&r)
+	if out.Note != "" {
 		return out, nil
 	}
 

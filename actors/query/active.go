@@ -68,7 +68,8 @@ func (c *change) writeActive(b *pebble.Batch) error {
 				return err
 			}
 		}
-		if n.now.answered = max(latest, n.latestAdded); n.now.answered != n.latestBefore {
+		n.now.answered = max(latest, n.latestAdded)
+		if n.now.answered != n.latestBefore {
 			n.dirty = true
 			moved[post] = true
 			moved[c.threadOf(post).Root] = true

@@ -146,7 +146,8 @@ func union(lists [][]uint32, numbers int) (all []uint32) {
 func (m *memIndex) collectNewest(terms []words.Term, before *place, found *newestDocs) {
 	lists := make([][]uint32, len(terms))
 	for i, t := range terms {
-		if lists[i] = m.matching(t); len(lists[i]) == 0 {
+		lists[i] = m.matching(t)
+		if len(lists[i]) == 0 {
 			return
 		}
 	}

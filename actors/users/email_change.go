@@ -156,8 +156,8 @@ func (s *service) changeEmail(tx *shard.Tx, c *domain.ChangeEmail) (domain.Email
 	return out, nil
 }
 
-// restoreEmail restores a former address. It also replaces the password and ends all sessions, to lock out whoever
-// changed the address. Addresses that the account had after the restored one can no longer be restored.
+// restoreEmail restores a former address. It also replaces the password and revokes all sessions, to lock out the
+// person who changed the address. Addresses that the account had after the restored one can no longer be restored.
 func (s *service) restoreEmail(tx *shard.Tx, c *domain.RestoreEmail) (domain.EmailChanged, error) {
 	a, err := activeAccount(&tx.View, c.User)
 	if err != nil || c.PasswordHash == "" {
