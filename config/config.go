@@ -178,7 +178,7 @@ type Config struct {
 	// ModelsLocal is the folder that "ticketing model download" has written. It turns on the local model.
 	ModelsLocal string `koanf:"models.local"`
 	// S3Endpoint and S3Bucket name the S3-compatible bucket that stores images, which a cluster requires. Without them,
-	// a single node stores images in Data.
+	// a single node stores images in Data. S3Bucket may be empty if only BackupTo uses the endpoint.
 	S3Endpoint string `koanf:"s3.endpoint"`
 	S3Bucket   string `koanf:"s3.bucket"`
 	// S3Region is the bucket's region. If it is empty, the node requests the region from the endpoint.
@@ -189,14 +189,44 @@ type Config struct {
 	// environment or a file.
 	S3AccessKey string `koanf:"s3.access_key"`
 	S3SecretKey string `koanf:"s3.secret_key"`
+	// BackupTo turns on scheduled backups. It is a directory outside Data, or s3://BUCKET/PATH for a bucket at
+	// S3Endpoint. Use the same backup settings on all nodes of a cluster.
+	BackupTo string `koanf:"backup.to"`
+	// BackupEvery is the time between two scheduled backups, at least 1s.
+	BackupEvery time.Duration `koanf:"backup.every"`
+	// BackupKeep is the number of scheduled backups to keep, from 1 to 10000.
+	BackupKeep int `koanf:"backup.keep"`
+	// BackupRecipient is an age public key (age1…). If it is set, scheduled backups are encrypted to it, and include
+	// the cluster's signing keys.
+	BackupRecipient string `koanf:"backup.recipient"`
 	// Log is the lowest level that is logged: debug, info, warn or error.
 	Log string `koanf:"log"`
 }
 
 // Default returns the default settings.
 func Default() Config {
-	return Config{Data: "data", Cache: 32, DiskTimeout: 20 * time.Second, MemTable: 8, Memory: 0, Retention: time.Hour, Queue: 4096,
-		Connections: 10_000, Idle: 75 * time.Second, HSTS: 7 * 24 * time.Hour, ClusterReplication: 3, ClusterMoveRate: 128, TLSMin: "1.2", Limits: 1, TraceRatio: 0.01, PasswordMin: 8, ProgramsIdle: 720 * time.Hour, RulesModuleSize: 4096, Log: "info"}
+	return Config{
+		Data:               "data",
+		Cache:              32,
+		DiskTimeout:        20 * time.Second,
+		MemTable:           8,
+		Retention:          time.Hour,
+		Queue:              4096,
+		Connections:        10_000,
+		Idle:               75 * time.Second,
+		HSTS:               7 * 24 * time.Hour,
+		ClusterReplication: 3,
+		ClusterMoveRate:    128,
+		TLSMin:             "1.2",
+		Limits:             1,
+		TraceRatio:         0.01,
+		PasswordMin:        8,
+		ProgramsIdle:       720 * time.Hour,
+		RulesModuleSize:    4096,
+		BackupEvery:        24 * time.Hour,
+		BackupKeep:         7,
+		Log:                "info",
+	}
 }
 
 // Address returns HTTP or, if it is empty, the default: 127.0.0.1:8080 with Dev, and :8443 otherwise.
@@ -230,6 +260,7 @@ func (c Config) Validate() error {
 	c.validateCluster(fault)
 	c.validateOIDC(fault)
 	c.validateS3(fault)
+	c.validateBackup(fault)
 	if c.Shards < 0 || c.Shards > 64 || c.Shards&(c.Shards-1) != 0 {
 		fault("shards: %d is not a power of two from 1 to 64, or 0 for the default", c.Shards)
 	}

@@ -107,7 +107,7 @@ func (c *Config) trimSpaces() {
 	for _, s := range []*string{&c.HTTP, &c.Admin, &c.Redirect, &c.ClusterListen, &c.ClusterAdvertise, &c.NodeID,
 		&c.S3Endpoint, &c.S3Bucket, &c.S3Region, &c.S3Prefix, &c.S3AccessKey, &c.S3SecretKey,
 		&c.PublicURL, &c.TraceEndpoint, &c.ACMEDirectory, &c.ACMEEmail, &c.SMTPURL, &c.OperatorEmail, &c.TLSMin,
-		&c.Language, &c.Log} {
+		&c.BackupTo, &c.BackupRecipient, &c.Language, &c.Log} {
 		*s = strings.TrimSpace(*s)
 	}
 }

@@ -2,7 +2,6 @@ package config
 
 import (
 	"net/url"
-	"path"
 	"regexp"
 	"strings"
 )
@@ -14,7 +13,8 @@ var (
 
 // validateS3 validates the S3 settings. It never quotes s3.endpoint, which may contain a key.
 func (c Config) validateS3(fault func(format string, args ...any)) {
-	if c.S3Endpoint+c.S3Bucket+c.S3Region+c.S3Prefix+c.S3AccessKey+c.S3SecretKey == "" {
+	_, _, forBackups := SplitBucketURL(c.BackupTo)
+	if !forBackups && c.S3Endpoint+c.S3Bucket+c.S3Region+c.S3Prefix+c.S3AccessKey+c.S3SecretKey == "" {
 		return
 	}
 
@@ -23,10 +23,11 @@ func (c Config) validateS3(fault func(format string, args ...any)) {
 		strings.Trim(u.Path, "/") != "" || u.RawQuery != "" || u.Fragment != "" {
 		fault("s3.endpoint: expected a URL without a path or a bucket, such as https://s3.example.org")
 	}
-	if !bucketName.MatchString(c.S3Bucket) {
+	onlyForBackups := forBackups && c.S3Bucket+c.S3Prefix == ""
+	if !onlyForBackups && !bucketName.MatchString(c.S3Bucket) {
 		fault("s3.bucket: expected the name of a bucket, with 3 to 63 letters, digits, dots and hyphens")
 	}
-	if p := strings.TrimSuffix(c.S3Prefix, "/"); c.S3Prefix != "" && (!bucketPrefix.MatchString(p) || path.Clean(p) != p) {
+	if c.S3Prefix != "" && !validPrefix(strings.TrimSuffix(c.S3Prefix, "/")) {
 		fault("s3.prefix: %q is not a relative path such as forum/images", c.S3Prefix)
 	}
 	if c.S3AccessKey == "" || c.S3SecretKey == "" {

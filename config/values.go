@@ -95,7 +95,7 @@ func valueOf(_, to reflect.Type, data any) (any, error) {
 	if to == reflect.TypeFor[time.Duration]() {
 		d, err := time.ParseDuration(strings.TrimSpace(text))
 		if err != nil {
-			return nil, fmt.Errorf("%q is not a duration, such as 90s, 15m or 2h", text)
+			return nil, fmt.Errorf("%q is not a duration, such as 90s, 15m or 2h; a day is 24h", text)
 		}
 		return d, nil
 	}

@@ -131,12 +131,17 @@ func configFlags(f *pflag.FlagSet) {
 		"non-public addresses or networks in which external models may be called")
 	f.String("models.local", d.ModelsLocal,
 		"folder from \"ticketing model download\"; turns on the multilingual model; set it on all nodes")
-	f.String("s3.endpoint", d.S3Endpoint, "URL of the S3-compatible service that stores images; set s3.access_key "+
-		"and s3.secret_key in the config file or the environment")
+	f.String("s3.endpoint", d.S3Endpoint, "URL of the S3-compatible service that stores images or backups; set "+
+		"s3.access_key and s3.secret_key in the config file or the environment")
 	f.String("s3.bucket", d.S3Bucket,
 		"private bucket for images, which a cluster requires (default: store them in data)")
-	f.String("s3.region", d.S3Region, "region of s3.bucket (default: ask s3.endpoint)")
+	f.String("s3.region", d.S3Region, "region of the buckets (default: ask s3.endpoint)")
 	f.String("s3.prefix", d.S3Prefix, "path in s3.bucket below which images are stored")
+	f.String("backup.to", d.BackupTo, "directory or s3://BUCKET/PATH for scheduled backups (default: make none)")
+	f.Duration("backup.every", d.BackupEvery, "time between scheduled backups")
+	f.Int("backup.keep", d.BackupKeep, "number of scheduled backups to keep")
+	f.String("backup.recipient", d.BackupRecipient,
+		"age public key to encrypt scheduled backups to; they then include the signing keys")
 	f.Bool("analyze.keep", d.AnalyzeKeep,
 		"store comments:suggestscore feedback for backtesting and training the toxicity rule")
 	f.String("log", d.Log, "minimum log level: debug, info, warn or error")
