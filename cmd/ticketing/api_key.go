@@ -14,9 +14,9 @@ import (
 	"ticketing/domain"
 )
 
-func (a *app) key() *cobra.Command {
-	return group("key", "Manage API keys", inSpace(a.keyCreate()), inSpace(a.keyList()),
-		a.keyRotate(), a.keyDelete())
+func (a *app) apiKey() *cobra.Command {
+	return formerly("key", group("api-key", "Manage the API keys of bots and integrations",
+		inSpace(a.keyCreate()), inSpace(a.keyList()), a.keyRotate(), a.keyDelete()))
 }
 
 func (a *app) keyCreate() *cobra.Command {
@@ -120,7 +120,7 @@ func (a *app) keyDelete() *cobra.Command {
 func keyID(text string) (domain.ID, error) {
 	id, err := domain.ParseID(text)
 	if err != nil {
-		return id, fmt.Errorf("%q is not an API key ID; see ticketing key list", text)
+		return id, fmt.Errorf("%q is not an API key ID; see ticketing api-key list", text)
 	}
 	return id, nil
 }

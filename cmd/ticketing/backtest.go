@@ -60,7 +60,8 @@ func (a *app) pluginBacktest() *cobra.Command {
 				return nil
 			case interrupted && b.State == domain.BacktestCancelled:
 				return errInterrupted(fmt.Sprintf(
-					"backtest %s was canceled; run ticketing plugin backtests %[1]s to see its partial results", b.ID))
+					"backtest %s was canceled; run ticketing plugin backtest-reports %[1]s to see its partial results",
+					b.ID))
 			}
 			return fmt.Errorf("the backtest is %s: %s", b.State, b.Why)
 		})
@@ -75,7 +76,7 @@ legitimate content. Rows without a label are ignored. A backtest accepts up to 5
 
 Press Ctrl-C once to cancel the backtest on the server, and again to exit without waiting. The exit
 code is 130 in both cases. With --detach, the command returns immediately and the backtest keeps
-running. Use "ticketing plugin backtests" to view or cancel it.`
+running. Use "ticketing plugin backtest-reports" to view or cancel it.`
 	c.Flags().StringVar(&f.config, "config", "",
 		"JSON file with the config to test (default: the rule's current config, or the built-in rule's default)")
 	c.Flags().StringVar(&f.from, "from", "",
@@ -145,7 +146,8 @@ func startBacktest(ctx context.Context, api *client.Client, n client.NewBacktest
 	defer stop()
 	b, err := api.StartBacktest(ctx, n)
 	if err != nil && ctx.Err() != nil {
-		err = errInterrupted("interrupted before the server responded; run ticketing plugin backtests to check " +
+		err = errInterrupted("interrupted before the server responded; " +
+			"run ticketing plugin backtest-reports to check " +
 			"whether the backtest started")
 	}
 	return b, err
@@ -199,7 +201,8 @@ func (a *app) followBacktest(ctx context.Context, api *client.Client, id domain.
 	default:
 	}
 	if left {
-		err = errInterrupted(fmt.Sprintf("backtest %s may still be running; run ticketing plugin backtests %[1]s "+
+		err = errInterrupted(fmt.Sprintf("backtest %s may still be running; "+
+			"run ticketing plugin backtest-reports %[1]s "+
 			"to check, and add --cancel to stop it", id))
 	}
 	return interrupted, err
@@ -209,7 +212,7 @@ func (a *app) pluginBacktests() *cobra.Command {
 	var limit int
 	var html string
 	var cancel bool
-	c := a.pluginCommand("backtests [ID]", "List backtests, or show the report of one backtest", between(0, 1),
+	c := a.pluginCommand("backtest-reports [ID]", "List backtests, or show the report of one", between(0, 1),
 		func(ctx context.Context, api *client.Client, args []string, asJSON bool) error {
 			if cancel && len(args) == 0 {
 				return errors.New("--cancel requires a backtest ID")

@@ -29,7 +29,7 @@ func (a *app) pluginDecisions() *cobra.Command {
 					strconv.FormatUint(uint64(d.Rev), 10), d.Status.String(), strconv.FormatUint(d.Generation, 10),
 					decider(d), d.Reason})
 			}
-			return a.table([]string{"ID", "TIME", "KIND", "SUBJECT", "REV", "STATUS", "GENERATION", "BY", "REASON"}, rows)
+			return a.table([]string{"ID", "TIME", "KIND", "SUBJECT", "REV", "STATUS", "RULES REV", "BY", "REASON"}, rows)
 		})
 	c.Flags().StringVar(&w.subject, "subject", "",
 		"ID of a post or comment (default: the latest decisions on all content)")

@@ -233,7 +233,7 @@ func (a *app) pluginHistory() *cobra.Command {
 				}
 				rows = append(rows, []string{short(s.At), s.Version, string(s.From), string(s.To), generation, by, s.Why})
 			}
-			return a.table([]string{"TIME", "VERSION", "FROM", "TO", "GENERATION", "BY", "WHY"}, rows)
+			return a.table([]string{"TIME", "VERSION", "FROM", "TO", "REVISION", "BY", "WHY"}, rows)
 		})
 	c.Flags().IntVar(&limit, "limit", maxLines, "maximum number of entries to show, up to 100")
 	return c

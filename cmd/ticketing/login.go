@@ -22,9 +22,13 @@ func (a *app) login() *cobra.Command {
 	var fromStdin, browser bool
 	var code string
 	c := &cobra.Command{Use: "login", Short: "Sign in to a server and save the session for later commands",
-		Long: "Sign in to a server and save the session for later commands.\n\nWithout an email address, the " +
-			"command prints a link to approve in a browser, on any device and\nwith any sign-in method. With an " +
-			"email address, it asks for the password.",
+		Long: `Sign in to a server and save the session for later commands.
+
+Without an email address, the command prints a link to approve in a browser, on any device and
+with any sign-in method. With an email address, it asks for the password.
+
+Later commands use this server unless --url or TICKETING_URL names another one. That applies to
+the saved session only: a token or a password is never sent to a server that you did not name.`,
 		Args: between(0, 0),
 		RunE: func(c *cobra.Command, _ []string) (err error) {
 			signIn := a.signInWithBrowser
@@ -40,6 +44,7 @@ func (a *app) login() *cobra.Command {
 			return err
 		}}
 	r.serverFlags(c)
+	r.urlFlag.Usage = "URL of the server (env TICKETING_URL)"
 	c.Flags().StringVar(&r.email, "email", "", "email address of the account (env TICKETING_EMAIL)")
 	c.Flags().BoolVar(&fromStdin, "password-stdin", false, "read the password from standard input")
 	c.Flags().StringVar(&code, "code", "", "code from your authenticator app, or a recovery code")
@@ -123,24 +128,30 @@ func (r *remote) login(ctx context.Context, signIn signInFunc) (s *session, err 
 	if before := loadSession(r.url); before != nil {
 		_ = before.end(ctx, *r) // if this fails, the session expires after its idle timeout
 	}
-	return s, s.save()
+	if err := s.save(); err != nil {
+		return nil, err
+	}
+	return s, rememberServer(r.url)
 }
 
 func (a *app) logout() *cobra.Command {
 	var r remote
 	c := &cobra.Command{Use: "logout", Short: "Sign out and delete the saved session", Args: between(0, 0),
 		RunE: func(c *cobra.Command, _ []string) error {
+			if server := rememberedServer(); server != "" && !r.serverNamed() {
+				r.url = server
+			}
 			s := loadSession(r.url)
 			if s == nil {
-				return fmt.Errorf("not signed in to %s", r.url)
+				return fmt.Errorf("not signed in to %s", r.shownURL())
 			}
-			untold := s.end(c.Context(), r)
+			revokeErr := s.end(c.Context(), r)
 			if err := os.Remove(s.file); err != nil {
 				return err
 			}
-			if untold != nil {
+			if revokeErr != nil {
 				return errPartly("the saved session was deleted, but signing out on the server failed; end the " +
-					"session on the /account page: " + oneLine(untold))
+					"session on the /account page: " + oneLine(revokeErr))
 			}
 			fmt.Fprintln(a.out, "signed out of", r.url)
 			return nil

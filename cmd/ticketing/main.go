@@ -89,16 +89,18 @@ func (e errInterrupted) Error() string { return string(e) }
 const exitInterrupted = 130
 
 func (a *app) root() *cobra.Command {
-	root := group("ticketing", "A discussion and moderation server whose rules are WebAssembly plugins",
-		a.serve(), a.cluster(), a.config(), a.user(), a.key(), a.space(), a.keys(), a.plugin(), a.decision(), a.webhook(),
+	root := group("ticketing", "A self-hosted server for comments, forums and content moderation",
+		a.serve(), a.cluster(), a.config(), a.user(), a.apiKey(), a.space(), a.sessionKey(),
+		a.plugin(), a.decision(), a.webhook(),
 		a.hashList(), a.model(), a.audit(), a.imports(), a.export(), a.backup(), a.restore(), a.demo(), a.bench(),
 		a.login(), a.logout(), a.openapi(), a.version(), a.compile())
 	root.SilenceErrors = true
 	root.SilenceUsage = true
 	root.CompletionOptions.HiddenDefaultCmd = true
-	root.SetFlagErrorFunc(func(c *cobra.Command, err error) error {
-		return fmt.Errorf("%w; see %s --help", err, c.CommandPath())
-	})
+	root.SetFlagErrorFunc(flagError)
+	a.addVersionFlag(root)
+	addExamples(root)
+	setHelp(root)
 	return root
 }
 
@@ -107,7 +109,7 @@ func group(use, short string, commands ...*cobra.Command) *cobra.Command {
 	c := &cobra.Command{Use: use, Short: short, Args: cobra.ArbitraryArgs,
 		RunE: func(c *cobra.Command, args []string) error {
 			if len(args) > 0 {
-				return fmt.Errorf("unknown command %q; see %s --help", args[0], c.CommandPath())
+				return unknownCommand(c, args[0])
 			}
 			return c.Help()
 		}}
@@ -115,10 +117,20 @@ func group(use, short string, commands ...*cobra.Command) *cobra.Command {
 	return c
 }
 
+// formerly keeps a command working under the name that it had in earlier releases.
+func formerly(name string, c *cobra.Command) *cobra.Command {
+	c.Aliases = append(c.Aliases, name)
+	return c
+}
+
 // between requires lo to hi arguments, and otherwise reports the command's usage. A negative hi means no maximum.
 func between(lo, hi int) cobra.PositionalArgs {
 	return func(c *cobra.Command, args []string) error {
-		if len(args) < lo || (hi >= 0 && len(args) > hi) {
+		tooMany := hi >= 0 && len(args) > hi
+		if tooMany && nearestCommand(c, args[0]) != "" {
+			return unknownCommand(c, args[0])
+		}
+		if tooMany || len(args) < lo {
 			return fmt.Errorf("usage: %s", c.UseLine())
 		}
 		return nil

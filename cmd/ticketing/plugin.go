@@ -29,7 +29,7 @@ func (a *app) plugin() *cobra.Command {
 		a.pluginCanary(), inSpace(a.pluginPromote()), inSpace(a.pluginRollback()), inSpace(a.pluginRetire()), a.pluginResume(),
 		inSpace(a.pluginWords()), inSpace(a.pluginHistory()), inSpace(a.pluginLogs()),
 		a.pluginUsage(), a.pluginSign(), a.pluginKeys(), inSpace(a.pluginDecisions()),
-		inSpace(a.pluginBacktest()), inSpace(a.pluginBacktests()), a.pluginTrain())
+		inSpace(a.pluginBacktest()), formerly("backtests", inSpace(a.pluginBacktests())), a.pluginTrain())
 }
 
 // pluginCommand returns a command that connects to a server and has a --json flag.
@@ -326,7 +326,7 @@ func (a *app) pluginRollback() *cobra.Command {
 			_, err = fmt.Fprintf(a.out, "removed canary %s%s\n", was.Canary.Version, more)
 			return err
 		})
-	c.Flags().Uint64Var(&to, "to", 0, "restore the rule as it was in this generation (see plugin history)")
+	c.Flags().Uint64Var(&to, "to", 0, "restore the rule as it was in this revision (see plugin history)")
 	c.Flags().StringVar(&why, "why", "", "reason to record in the plugin's history")
 	return c
 }
@@ -347,7 +347,7 @@ func (a *app) printRule(r client.Rule, err error, asJSON bool) error {
 	case r.Active != "":
 		state = "is active with " + r.Version + " (" + r.Active + "), on failure: " + r.OnFailure
 	}
-	if _, err = fmt.Fprintf(a.out, "%s %s; generation %d\n", r.Name, state, r.Generation); err != nil {
+	if _, err = fmt.Fprintf(a.out, "%s %s; saved as revision %d\n", r.Name, state, r.Generation); err != nil {
 		return err
 	}
 	if r.Limits != (domain.RuleLimits{}) && r.Active != "" {

@@ -220,9 +220,11 @@ func (a *app) printCases(cases []authoring.Case, verbose bool) error {
 		remembers = remembers || c.Remembers
 		denied = append(denied, c.Denied...)
 	}
-	if err := a.table([]string{"", "GOLDEN TEST", "VERDICT", "FUEL", "LATER", "TIME"}, rows); err != nil {
+	head := []string{"", "GOLDEN TEST", "VERDICT", "FIRST-CALL COST", "REPEAT COST", "TIME"}
+	if err := a.table(head, rows); err != nil {
 		return err
 	}
+	fmt.Fprintln(a.out, "costs are in fuel, which counts the instructions that the rule runs")
 	for i := range cases {
 		a.printCase(&cases[i], verbose)
 	}

@@ -61,7 +61,7 @@ func (in *installCommand) run(ctx context.Context, api *client.Client, source st
 	switch {
 	case in.signed && len(plan.trustedSignatures()) == 0:
 		return errors.New("not installed: --signed requires a valid signature by a trusted key; " +
-			"see ticketing plugin keys add")
+			"see ticketing plugin signing-key add")
 	case in.dryRun && in.asJSON:
 		return in.json(plan)
 	case in.dryRun:

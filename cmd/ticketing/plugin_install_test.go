@@ -65,7 +65,7 @@ func TestPublishAndInstall(t *testing.T) {
 	wantAll(t, fail(t, "", "plugin", "install", repo, "-y", "--signed", "--name", "renamed"), "--signed requires")
 	wantVersions(t, l, 0)
 
-	wantAll(t, succeed(t, "", "plugin", "install", repo, "--yes", "--signed"), "uploaded shared v1", "probed")
+	wantAll(t, succeed(t, "", "plugin", "install", repo, "--yes", "--signed"), "uploaded shared v1", "ready to activate")
 	succeed(t, "", "plugin", "activate", "shared", "v1", "--signed")
 	wantAll(t, succeed(t, "", "plugin", "install", repo+":1.0.0"), "the server already has shared v1")
 	wantAll(t, succeed(t, "", "plugin", "publish", first, repo+"-copy", "--server-signatures"), "signed with key")
@@ -123,7 +123,7 @@ func TestPushBuildsADirectory(t *testing.T) {
 	server(t)
 	t.Chdir(t.TempDir())
 	succeed(t, "", "plugin", "new", "p", "--lang", "javascript")
-	wantAll(t, succeed(t, "", "plugin", "push", "p", "p"), "uploaded p v1", "probed")
+	wantAll(t, succeed(t, "", "plugin", "push", "p", "p"), "uploaded p v1", "ready to activate")
 }
 
 func TestConfirmDefaultsToNo(t *testing.T) {

@@ -58,7 +58,11 @@ func (a *app) printUpload(v *uploadResult) error {
 	if v.existed {
 		verb = "the server already has"
 	}
-	_, err := fmt.Fprintf(a.out, "%s %s %s, %d bytes, %s\n%s\n", verb, v.Name, v.Version, v.Size, v.State, v.Digest)
+	state := string(v.State)
+	if v.State == domain.VersionProbed {
+		state = "ready to activate"
+	}
+	_, err := fmt.Fprintf(a.out, "%s %s %s, %d bytes, %s\n%s\n", verb, v.Name, v.Version, v.Size, state, v.Digest)
 	if err != nil {
 		return err
 	}

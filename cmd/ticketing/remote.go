@@ -4,16 +4,26 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
+	"net/url"
 	"os"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"ticketing/client"
 	"ticketing/internal/pemfile"
 )
 
 // remote holds the server's address and the credentials for a command.
-type remote struct{ url, token, email, ca, fingerprint, space string }
+type remote struct {
+	url, token, email, ca, fingerprint, space string
+
+	urlFlag *pflag.Flag // nil if the command sets url itself
+}
+
+// defaultURL is the address of a development server.
+const defaultURL = "http://127.0.0.1:8080"
 
 // flags adds the connection and credential flags. Environment variables provide the defaults, but secrets are not shown
 // in the help.
@@ -27,12 +37,10 @@ func (r *remote) flags(c *cobra.Command) {
 
 // serverFlags adds the flags for the server's URL and certificate.
 func (r *remote) serverFlags(c *cobra.Command) {
-	url := os.Getenv("TICKETING_URL")
-	if url == "" {
-		url = "http://127.0.0.1:8080"
-	}
 	f := c.Flags()
-	f.StringVar(&r.url, "url", url, "URL of the server (env TICKETING_URL)")
+	f.StringVar(&r.url, "url", cmp.Or(os.Getenv("TICKETING_URL"), defaultURL),
+		"URL of the server (env TICKETING_URL); a saved session uses the server of the last login")
+	r.urlFlag = f.Lookup("url")
 	f.StringVar(&r.ca, "ca", os.Getenv("TICKETING_CA"),
 		"PEM file with the CA certificate to trust for the server (env TICKETING_CA)")
 	f.StringVar(&r.fingerprint, "fingerprint", os.Getenv("TICKETING_FINGERPRINT"),
@@ -61,6 +69,7 @@ func (r *remote) signedIn() bool { return r.bearer() != "" || r.resumable() != n
 
 // connectToRead is like connect, but does not require a quorum if a token or a saved session is available.
 func (r *remote) connectToRead(ctx context.Context) (*client.Client, error) {
+	r.useRememberedServer()
 	if s := r.resumable(); s != nil {
 		return s.resume(ctx, *r)
 	}
@@ -71,8 +80,8 @@ func (r *remote) connectToRead(ctx context.Context) (*client.Client, error) {
 	}
 	email := r.account()
 	if email == "" {
-		return nil, errors.New("not signed in: run ticketing login, pass --token (or TICKETING_TOKEN), or pass " +
-			"--email (or TICKETING_EMAIL) with TICKETING_PASSWORD")
+		return nil, fmt.Errorf("not signed in to %s: run ticketing login --url URL, pass --token (or "+
+			"TICKETING_TOKEN), or pass --email (or TICKETING_EMAIL) with TICKETING_PASSWORD", r.shownURL())
 	}
 	password := os.Getenv("TICKETING_PASSWORD")
 	if password == "" {
@@ -84,6 +93,14 @@ func (r *remote) connectToRead(ctx context.Context) (*client.Client, error) {
 			"ticketing login, or use an API key in TICKETING_TOKEN")
 	}
 	return c, err
+}
+
+// shownURL returns the server's URL for messages, without a password that it may contain.
+func (r *remote) shownURL() string {
+	if u, err := url.Parse(r.url); err == nil {
+		return u.Redacted()
+	}
+	return "the server"
 }
 
 // account returns the email address from --email or the environment, if any.

@@ -55,7 +55,7 @@ func (a *app) printReplay(r *domain.Replay, asJSON bool) error {
 		return a.json(r)
 	}
 	d := &r.Decision
-	fmt.Fprintf(a.out, "%s  %s %s, revision %d, %s by generation %d\n", d.ID, d.Kind, d.Subject, d.Rev, d.Status,
+	fmt.Fprintf(a.out, "%s  %s %s, revision %d, %s by rules revision %d\n", d.ID, d.Kind, d.Subject, d.Rev, d.Status,
 		d.Generation)
 	if r.Note != "" {
 		_, err := fmt.Fprintln(a.out, printable(r.Note))

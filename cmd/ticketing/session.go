@@ -23,7 +23,7 @@ type session struct {
 	file        string
 }
 
-var errSessionEnded = errors.New("the session has expired or was revoked; sign in again with ticketing login")
+var errSessionEnded = errors.New("the session has expired or was revoked")
 
 // sessionFile returns the path of the session file for a server.
 func sessionFile(server string) (string, error) {
@@ -44,20 +44,22 @@ func loadSession(server string) *session {
 	return s
 }
 
-// save replaces the session file atomically, because other commands may be reading it. Only its owner can read it.
-func (s *session) save() error {
-	if err := os.MkdirAll(filepath.Dir(s.file), 0o700); err != nil {
+func (s *session) save() error { return savePrivateJSON(s.file, s) }
+
+// savePrivateJSON replaces a file atomically, because other commands may be reading it. Only its owner can read it.
+func savePrivateJSON(file string, value any) error {
+	if err := os.MkdirAll(filepath.Dir(file), 0o700); err != nil {
 		return err
 	}
-	f, err := os.CreateTemp(filepath.Dir(s.file), ".session-")
+	f, err := os.CreateTemp(filepath.Dir(file), ".session-")
 	if err != nil {
 		return err
 	}
 	defer os.Remove(f.Name())
-	if err := errors.Join(json.NewEncoder(f).Encode(s), f.Close()); err != nil {
+	if err := errors.Join(json.NewEncoder(f).Encode(value), f.Close()); err != nil {
 		return err
 	}
-	return os.Rename(f.Name(), s.file)
+	return os.Rename(f.Name(), file)
 }
 
 // resume returns a client that continues the session, which concurrent commands may share. It returns errSessionEnded
@@ -92,7 +94,7 @@ func (s *session) resume(ctx context.Context, r remote) (*client.Client, error) 
 	}
 	var refused *client.Error
 	if _, err := c.Sessions(ctx); errors.As(err, &refused) && refused.Status == http.StatusUnauthorized {
-		return nil, errSessionEnded
+		return nil, fmt.Errorf("%w; sign in again with ticketing login --url %s", errSessionEnded, r.shownURL())
 	}
 	return c, nil // the command's own request reports any other error
 }

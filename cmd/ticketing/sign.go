@@ -23,7 +23,7 @@ func (a *app) pluginSign() *cobra.Command {
 		"Sign a plugin version with a private key and upload the signature",
 		between(2, 2), func(ctx context.Context, api *client.Client, args []string, asJSON bool) error {
 			if file == "" {
-				return errors.New("--key FILE is required; create a key pair with ticketing plugin keys new")
+				return errors.New("--key FILE is required; create a key pair with ticketing plugin signing-key new")
 			}
 			key, err := readPrivate(file)
 			if err != nil {
@@ -65,8 +65,8 @@ func signVersion(key ed25519.PrivateKey, module domain.Digest, name, version str
 }
 
 func (a *app) pluginKeys() *cobra.Command {
-	return group("keys",
-		"Manage the keys that are trusted to sign plugins", a.keysList(), a.keysAdd(), a.keysRemove(), a.keysNew())
+	return formerly("keys", group("signing-key", "Manage the keys that are trusted to sign plugins",
+		a.keysList(), a.keysAdd(), a.keysRemove(), a.keysNew()))
 }
 
 func (a *app) keysList() *cobra.Command {

@@ -67,7 +67,7 @@ func (a *app) spaceTable(all ...client.Space) error {
 		}
 		rows[i] = []string{s.Slug, s.Name, readers, kept, limit, cmp.Or(strings.Join(s.Without, ","), "-")}
 	}
-	return a.table([]string{"SLUG", "NAME", "READERS", "RETENTION", "ITEMS/MINUTE", "WITHOUT"}, rows)
+	return a.table([]string{"SLUG", "NAME", "READERS", "RETENTION", "ITEMS/MINUTE", "DISABLED RULES"}, rows)
 }
 
 func (a *app) spaceList() *cobra.Command {

@@ -73,19 +73,35 @@ func (a *app) version() *cobra.Command {
 	c := &cobra.Command{Use: "version", Short: "Print version and build information", Args: between(0, 0)}
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	c.RunE = func(*cobra.Command, []string) error {
-		b := readBuild()
 		if asJSON {
-			return a.json(b)
+			return a.json(readBuild())
 		}
-		line := "ticketing " + b.Version
-		if b.Revision != "" {
-			line += " " + b.Revision[:min(12, len(b.Revision))]
-			if b.Modified {
-				line += "+changes"
-			}
-		}
-		_, err := fmt.Fprintln(a.out, line, b.Go, b.Platform)
-		return err
+		return a.printVersion()
 	}
 	return c
+}
+
+// addVersionFlag makes --version print the same line as the version command.
+func (a *app) addVersionFlag(root *cobra.Command) {
+	wanted := root.Flags().Bool("version", false, "print the version")
+	withoutFlag := root.RunE
+	root.RunE = func(c *cobra.Command, args []string) error {
+		if *wanted {
+			return a.printVersion()
+		}
+		return withoutFlag(c, args)
+	}
+}
+
+func (a *app) printVersion() error {
+	b := readBuild()
+	line := "ticketing " + b.Version
+	if b.Revision != "" {
+		line += " " + b.Revision[:min(12, len(b.Revision))]
+		if b.Modified {
+			line += "+changes"
+		}
+	}
+	_, err := fmt.Fprintln(a.out, line, b.Go, b.Platform)
+	return err
 }

@@ -8,11 +8,11 @@ import (
 	"ticketing/client"
 )
 
-func (a *app) keys() *cobra.Command {
-	return group("keys", "Manage the keys that sign sessions", a.keysRotate())
+func (a *app) sessionKey() *cobra.Command {
+	return formerly("keys", group("session-key", "Manage the key that signs sessions", a.sessionKeyRotate()))
 }
 
-func (a *app) keysRotate() *cobra.Command {
+func (a *app) sessionKeyRotate() *cobra.Command {
 	var asJSON bool
 	c := &cobra.Command{Use: "rotate", Short: "Rotate the session signing key; existing tokens remain valid until " +
 		"they expire",
