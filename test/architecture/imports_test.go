@@ -219,7 +219,7 @@ var foreign = map[string][]string{
 	"pgregory.net/rapid":                  {"test/model"},
 	"golang.org/x/mod":                    {"internal/auditlog"},
 	"github.com/minio/minio-go":           {"node/images", "test/testutil/seaweedfs"},
-	"filippo.io/age":                      {"node/backup"},
+	"filippo.io/age":                      {"node/backup", "cmd/ticketing"},
 	"github.com/klauspost/compress":       {"node/backup", "test/compat/fixtures"},
 	"github.com/golang/snappy":            {"runtime/wire"},
 	"go.opentelemetry.io/otel":            {"gateway", "internal/trace"},
