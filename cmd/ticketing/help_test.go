@@ -20,7 +20,7 @@ func TestHelpBeginsWithEverydayCommands(t *testing.T) {
 	}
 
 	rest := help
-	for _, want := range []string{"Everyday commands:", "\n  serve ", "\n  backup ", "\n  login ", "\n  cluster ",
+	for _, want := range []string{"Everyday commands:\n  init ", "\n  serve ", "\n  backup ", "\n  login ", "\n  cluster ",
 		"Examples:", "--version", "https://forum.example.org/docs/manual"} {
 		var found bool
 		if _, rest, found = strings.Cut(rest, want); !found {

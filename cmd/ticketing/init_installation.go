@@ -1,0 +1,204 @@
+package main
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"syscall"
+
+	"ticketing/config"
+	"ticketing/node"
+)
+
+// The paths that the systemd unit and the Debian package use.
+const (
+	serviceConfig  = "/etc/ticketing/node.yaml"
+	serviceData    = "/var/lib/ticketing"
+	serviceBackups = "/var/backups/ticketing"
+)
+
+// installation says where init puts a new server. All paths are absolute.
+type installation struct {
+	config, data string
+	backups      string          // the default directory for backups
+	service      *serviceAccount // nil if the server runs as the user who runs init
+}
+
+// findInstallation chooses the system service if it is installed, unless configFlag names another file.
+func findInstallation(configFlag, dataFlag string) (installation, error) {
+	file, err := absolutePath(cmp.Or(configFlag, "node.yaml"))
+	if err != nil {
+		return installation{}, fmt.Errorf("--config: %w", err)
+	}
+	data, err := absolutePath(cmp.Or(dataFlag, config.Default().Data))
+	if err != nil {
+		return installation{}, fmt.Errorf("--data: %w", err)
+	}
+
+	service := findServiceAccount()
+	if service == nil || (configFlag != "" && file != serviceConfig) {
+		return installation{config: file, data: data, backups: data + "-backups"}, nil
+	}
+	if os.Geteuid() != 0 {
+		return installation{}, errors.New("run sudo ticketing init to set up the system service, " +
+			"or pass --config FILE to set up a server of your own")
+	}
+	if dataFlag != "" && data != serviceData {
+		return installation{}, fmt.Errorf("--data: the system service can write only to %s; mount your disk there, "+
+			"or pass --config FILE to set up a separate server", serviceData)
+	}
+	return installation{config: serviceConfig, data: serviceData, backups: serviceBackups, service: service}, nil
+}
+
+// absolutePath resolves a path as a shell would, including a leading ~/.
+func absolutePath(path string) (string, error) {
+	if path == "" {
+		return "", errors.New("a path is required")
+	}
+	if rest, ok := strings.CutPrefix(path, "~/"); ok {
+		home, err := os.UserHomeDir()
+		if err != nil {
+			return "", err
+		}
+		path = filepath.Join(home, rest)
+	}
+
+	path, err := filepath.Abs(path)
+	if err == nil && !isPlainText(path) {
+		return "", errors.New("the path contains a control character")
+	}
+	return path, err
+}
+
+func (i installation) besideConfig(name string) string {
+	return filepath.Join(filepath.Dir(i.config), name)
+}
+
+// secretMode is the mode of a file with a password or a key. The service reads such a file through its group.
+func (i installation) secretMode() fs.FileMode {
+	if i.service != nil {
+		return 0o640
+	}
+	return 0o600
+}
+
+// checkUnused returns an error if init would overwrite something, or could not write. hasStub reports that the config
+// file is the one that the package installs, which init extends.
+func (i installation) checkUnused() (hasStub bool, err error) {
+	cfg := config.Default()
+	cfg.Data = i.data
+	if node.Uninitialized(cfg) == nil {
+		return false, fmt.Errorf("%s already contains a site, and init never overwrites anything; "+
+			"to change settings, edit the config file and restart the server", i.data)
+	}
+
+	hasStub = i.service != nil && setsOnlyData(i.config, i.data)
+	if !hasStub {
+		if err := checkAbsent(i.config); err != nil {
+			return false, err
+		}
+	}
+	if err := checkDirectory(filepath.Dir(i.config), nil); err != nil {
+		return false, err
+	}
+	if err := checkDirectory(i.data, i.service); err != nil {
+		return false, err
+	}
+	return hasStub, checkNoData(i.data)
+}
+
+// setsOnlyData reports whether a config file has nothing but comments and the data directory.
+func setsOnlyData(file, data string) bool {
+	text, err := os.ReadFile(file)
+	if err != nil {
+		return false
+	}
+
+	var settings []string
+	for line := range strings.Lines(string(text)) {
+		if trimmed := strings.TrimSpace(line); trimmed != "" && trimmed[0] != '#' {
+			settings = append(settings, strings.TrimRight(line, " \r\n"))
+		}
+	}
+	return slices.Equal(settings, []string{"data: " + data})
+}
+
+func checkAbsent(path string) error {
+	_, err := os.Lstat(path)
+	switch {
+	case err == nil:
+		return fmt.Errorf("%s already exists, and init never overwrites anything; move it away to start over", path)
+	case errors.Is(err, fs.ErrNotExist):
+		return nil
+	}
+	return fmt.Errorf("%s: %w", path, cause(err))
+}
+
+// checkNoData returns an error unless dir is missing or empty. It may be a mount point, and may hold the local model.
+func checkNoData(dir string) error {
+	entries, err := os.ReadDir(dir)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	for _, e := range entries {
+		if e.Name() != "lost+found" && e.Name() != "model" && e.Name() != "LOCK" {
+			return fmt.Errorf("the data directory %s is not empty: it contains %s", dir, e.Name())
+		}
+	}
+	return nil
+}
+
+// checkReadable returns an error if the server could not read an existing file.
+func (i installation) checkReadable(file string) error {
+	if i.service == nil {
+		return nil
+	}
+	if err := checkVisibleToService(file); err != nil {
+		return err
+	}
+	if !i.service.may("-r", file) {
+		return fmt.Errorf("the user %s cannot read %s; copy it with: sudo install -m 0640 -g %[1]s %[3]s %[4]s/",
+			serviceUser, file, shellQuote(file), filepath.Dir(i.config))
+	}
+	return nil
+}
+
+// checkWritable returns an error if the server could not write to dir, which init creates if it is missing.
+func (i installation) checkWritable(dir string) error {
+	if i.service != nil && dir != i.backups {
+		if err := checkVisibleToService(dir); err != nil {
+			return err
+		}
+	}
+	return checkDirectory(dir, i.service)
+}
+
+// checkDirectory returns an error unless dir is a writable directory, or can be created. If service is not nil, that
+// account must be able to use it too.
+func checkDirectory(dir string, service *serviceAccount) error {
+	existing := dir
+	info, err := os.Stat(existing)
+	for errors.Is(err, fs.ErrNotExist) {
+		existing = filepath.Dir(existing)
+		info, err = os.Stat(existing)
+	}
+
+	const writeAndSearch = 0o3
+	switch {
+	case err != nil:
+		return fmt.Errorf("%s: %w", dir, cause(err))
+	case !info.IsDir():
+		return fmt.Errorf("%s is not a directory", existing)
+	case syscall.Access(existing, writeAndSearch) != nil:
+		return fmt.Errorf("%s is not writable", existing)
+	case service != nil && !service.may("-x", existing), service != nil && existing == dir && !service.may("-w", dir):
+		return fmt.Errorf("the user %s cannot use %s; change its owner, or choose another directory",
+			serviceUser, existing)
+	}
+	return nil
+}

@@ -1,0 +1,98 @@
+package main
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+)
+
+// A nextStep is an instruction, with the lines to type for it.
+type nextStep struct {
+	text  string
+	lines []string
+}
+
+func (s *setup) printNextSteps() error {
+	var out strings.Builder
+	fmt.Fprintf(&out, "\nThe server for %s is set up. Its settings are in %s.\n", s.cfg.PublicURL, s.target.config)
+	switch {
+	case s.cfg.BackupTo == "":
+		fmt.Fprintln(&out, "Scheduled backups are off.")
+	case s.cfg.BackupRecipient == "":
+		fmt.Fprintf(&out, "Daily backups go to %s, without encryption.\n", s.cfg.BackupTo)
+	default:
+		fmt.Fprintf(&out, "Daily backups go to %s, encrypted.\n", s.cfg.BackupTo)
+	}
+	if s.cfg.SMTPURL == "" {
+		fmt.Fprintln(&out, withoutMail)
+	}
+
+	fmt.Fprintln(&out, "\nNext steps:")
+	for i, step := range s.nextSteps() {
+		fmt.Fprintf(&out, "\n%d. %s\n", i+1, strings.ReplaceAll(step.text, "\n", "\n   "))
+		for _, line := range step.lines {
+			fmt.Fprintf(&out, "     %s\n", line)
+		}
+	}
+
+	_, err := fmt.Fprint(s.app.out, out.String())
+	return err
+}
+
+func (s *setup) nextSteps() []nextStep {
+	var steps []nextStep
+	switch s.https {
+	case httpsACME:
+		text := fmt.Sprintf("Make sure that %s points to this machine, and that ports 80 and %s are open.",
+			s.site.Hostname(), s.publicPort())
+		steps = append(steps, nextStep{text: text})
+	case httpsProxy:
+		steps = append(steps, s.nginxSteps()...)
+	}
+
+	if s.target.service == nil {
+		file := shellQuote(s.target.config)
+		return append(steps,
+			nextStep{"Start the server. It prints a link at which you create your account:",
+				[]string{"ticketing serve --config " + file}},
+			nextStep{"Check that everything works:", []string{"ticketing status --config " + file}})
+	}
+
+	if dir := s.backupDirectory(); dir != "" && !isBelow(dir, s.target.backups) {
+		steps = append(steps, nextStep{"Let the service write its backups. Run sudo systemctl edit ticketing, and add:",
+			[]string{"[Service]", fmt.Sprintf("ReadWritePaths=%q", dir)}})
+	}
+	return append(steps,
+		nextStep{"Start the server:", []string{"sudo systemctl enable --now ticketing"}},
+		nextStep{"Create your account at the link in the log, which appears after a few seconds:",
+			[]string{"sudo journalctl -u ticketing | grep '/setup?token=' | tail -n 1"}},
+		nextStep{"Check that everything works:", []string{"sudo ticketing status"}})
+}
+
+func (s *setup) nginxSteps() []nextStep {
+	file := s.target.besideConfig(nginxFile)
+	var steps []nextStep
+	if s.nginxCert == "" {
+		steps = append(steps, nextStep{
+			"Get a certificate for nginx. If you already have one, change the two ssl_certificate lines\nin " +
+				file + " instead.",
+			[]string{"sudo certbot certonly --nginx -d " + s.site.Hostname() +
+				" --deploy-hook 'systemctl reload nginx'"}})
+	}
+	return append(steps, nextStep{
+		"Turn on the nginx configuration. For another proxy, see \"Reverse proxies\" in the manual.",
+		[]string{
+			"sudo ln -s " + shellQuote(file) + " /etc/nginx/conf.d/ticketing.conf",
+			"sudo nginx -t && sudo systemctl reload nginx",
+		}})
+}
+
+var plainShellWord = regexp.MustCompile(`^[\w/.:@%+=,-]+$`)
+
+// shellQuote returns a word that a POSIX shell reads as s.
+func shellQuote(s string) string {
+	if plainShellWord.MatchString(s) {
+		return s
+	}
+	return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'"
+}
