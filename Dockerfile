@@ -10,6 +10,7 @@ RUN go mod download
 COPY . .
 RUN CGO_ENABLED=0 go build -trimpath -ldflags='-s -w' -o /out/ticketing ./cmd/ticketing \
 	&& install -d -m 0700 /out/volumes/data \
+	&& install -d -m 0700 /out/volumes/backups \
 	&& install -d -m 1777 /out/volumes/tmp
 
 FROM scratch
@@ -17,6 +18,7 @@ FROM scratch
 COPY --from=build /etc/ssl/certs/ca-certificates.crt /etc/ssl/certs/ca-certificates.crt
 COPY --from=build /out/ticketing /ticketing
 # A new volume inherits the owner and mode of /data. Copy the parent: COPY preserves modes only for a directory's contents.
+# The same goes for a volume at /backups, for backup.to.
 # Imports and config check need /tmp. With a read-only root file system, mount a tmpfs or an emptyDir there.
 COPY --from=build --chown=65532:65532 /out/volumes /
 USER 65532:65532

@@ -9,36 +9,18 @@ import (
 	"testing"
 )
 
-// install makes a copy of this machine's system, of which nothing stays, and installs the package twice, removes and purges it there.
-const install = `
+// sandbox runs the script $3 in a temporary overlay of this machine's system, with the package $2 and its own network.
+const sandbox = `
 mount -t tmpfs tmpfs "$1"
 mkdir "$1/upper" "$1/work" "$1/root"
 mount -t overlay overlay -o "lowerdir=/,upperdir=$1/upper,workdir=$1/work" "$1/root"
 mount -t tmpfs tmpfs "$1/root/run"
 mount -t tmpfs tmpfs "$1/root/tmp"
+mount -t proc proc "$1/root/proc"
 mount --bind /dev "$1/root/dev"
 cp "$2" "$1/root/tmp/ticketing.deb"
-cat >"$1/root/tmp/life" <<'END'
-set -eux
-export DEBIAN_FRONTEND=noninteractive
-dpkg --install /tmp/ticketing.deb
-cd /
-ticketing config check --config /etc/ticketing/node.yaml
-runuser -u ticketing -- ticketing cluster init --data /var/lib/ticketing
-test "$(stat -c '%U:%G %a' /var/lib/ticketing /etc/ticketing /etc/ticketing/node.yaml | paste -sd ,)" = 'ticketing:ticketing 700,root:ticketing 750,root:ticketing 640'
-bash -c '. /usr/share/bash-completion/completions/ticketing && complete -p ticketing'
-echo 'log: warn' >>/etc/ticketing/node.yaml
-sums() { find /var/lib/ticketing /etc/ticketing -type f -exec sha256sum {} + | sort; }
-before=$(sums)
-dpkg --install /tmp/ticketing.deb
-dpkg --remove ticketing
-! command -v ticketing
-dpkg --purge ticketing
-dpkg --install /tmp/ticketing.deb
-test "$before" = "$(sums)"
-runuser -u ticketing -- ticketing user create --data /var/lib/ticketing --email ann@example.org --name Ann --password-stdin <<<'a long passphrase'
-END
-chroot "$1/root" bash /tmp/life
+cp "$3" "$1/root/tmp/script"
+DEBIAN_FRONTEND=noninteractive chroot "$1/root" bash -eux /tmp/script
 `
 
 // TestPackage: the package runs the main job where there is nothing else, and neither an upgrade nor a removal touches data or settings.
@@ -72,9 +54,12 @@ func TestPackage(t *testing.T) {
 			t.Errorf("%+v", scores)
 		}
 	})
-	t.Run("from installation to purge", func(t *testing.T) {
-		run(t, "unshare", "--mount", "bash", "-euc", install, "install", t.TempDir(), debs[0])
-	})
+	for _, script := range []string{"install_to_purge.sh", "init_behind_nginx.sh"} {
+		t.Run(script, func(t *testing.T) {
+			run(t, "unshare", "--mount", "--net", "--pid", "--fork", "--kill-child", "bash", "-euc", sandbox, "sandbox",
+				t.TempDir(), debs[0], filepath.Join("testdata", script))
+		})
+	}
 }
 
 // run returns what a command prints on standard output.

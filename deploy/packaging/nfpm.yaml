@@ -27,6 +27,8 @@ contents:
   - src: licences
     dst: /usr/share/doc/ticketing/licences
     type: tree
+  - src: node.yaml # for postinst, because minimal systems do not install /usr/share/doc
+    dst: /usr/share/ticketing/node.yaml
   - src: node.yaml
     dst: /usr/share/doc/ticketing/node.yaml
 scripts:

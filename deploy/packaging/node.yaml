@@ -1,4 +1,5 @@
-# Settings for this node. "ticketing serve --help" lists them, and "ticketing config check --config FILE" validates them.
+# Settings for this server. "sudo ticketing init" adds the main ones at the end. Restart the server after a change.
+# "ticketing serve --help" lists all settings, and "ticketing config check --config FILE" validates them.
 data: /var/lib/ticketing
 
 # The local model. First run: runuser -u ticketing -- ticketing model download /var/lib/ticketing/model

@@ -6,8 +6,10 @@ set -e
 getent passwd ticketing >/dev/null ||
 	useradd --system --user-group --home-dir /var/lib/ticketing --no-create-home --shell /usr/sbin/nologin ticketing
 [ -d /var/lib/ticketing ] || install -d -m 0700 -o ticketing -g ticketing /var/lib/ticketing
+[ -d /var/backups/ticketing ] || install -d -m 0700 -o ticketing -g ticketing /var/backups/ticketing
 [ -d /etc/ticketing ] || install -d -m 0750 -g ticketing /etc/ticketing
-[ -e /etc/ticketing/node.yaml ] || install -m 0640 -g ticketing /usr/share/doc/ticketing/node.yaml /etc/ticketing/node.yaml
+# This file sets only the data directory, so that "ticketing init" adds to it. "cluster init" can use it as it is.
+[ -e /etc/ticketing/node.yaml ] || install -m 0640 -g ticketing /usr/share/ticketing/node.yaml /etc/ticketing/node.yaml
 
 if [ -d /run/systemd/system ]; then
 	systemctl daemon-reload
@@ -15,8 +17,7 @@ if [ -d /run/systemd/system ]; then
 fi
 if [ -z "$2" ] && [ ! -e /var/lib/ticketing/cluster.json ]; then
 	cat <<-END
-		To start a single-node server:
-		    runuser -u ticketing -- ticketing cluster init --data /var/lib/ticketing
-		    systemctl enable --now ticketing
+		To set up the server, run:
+		    sudo ticketing init
 	END
 fi

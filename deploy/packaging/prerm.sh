@@ -6,4 +6,4 @@ set -e
 if [ -d /run/systemd/system ]; then
 	systemctl disable --now ticketing.service
 fi
-echo "The data in /var/lib/ticketing and the settings in /etc/ticketing are kept."
+echo "The data, backups and settings are kept: /var/lib/ticketing, /var/backups/ticketing and /etc/ticketing."
