@@ -32,6 +32,7 @@ var arrows = map[string][]string{
 	"internal/conditions": {"domain", "internal/text/langdetect", "internal/text/lists", "internal/text/nearest",
 		"internal/text/words"},
 	"internal/benchsite":       {"domain", "api"},
+	"internal/chat":            {"domain", "internal/secretbox"},
 	"internal/freeport":        {},
 	"internal/gofun":           {},
 	"internal/imaging":         {"domain", "internal/pdq"},
@@ -61,7 +62,7 @@ var arrows = map[string][]string{
 	"internal/textfile":        {},
 	"internal/trace":           {"domain"},
 	"internal/tuning":          {"domain", "api", "internal/estimate", "internal/ruleconfig"},
-	"internal/webhook":         {"domain", "api", "internal/outbound"},
+	"internal/webhook":         {"domain", "api", "internal/chat", "internal/outbound"},
 
 	"runtime/wire":    {"domain"},
 	"runtime/store":   {"domain", "config"},
@@ -139,7 +140,7 @@ var arrows = map[string][]string{
 	"gateway/tickets": handlers("gateway/content", "gateway/explanations", "gateway/legalnotices", "internal/conditions",
 		"internal/text/markdown"),
 	"gateway/legalnotices": handlers("gateway/account", "internal/pageurl", "internal/text/markdown"),
-	"gateway/webhooks":     handlers(),
+	"gateway/webhooks":     handlers("internal/chat"),
 	"gateway/widget":       {"domain", "gateway/edge", "gateway/translation"},
 
 	"internal/importer/restore": {"domain", "api", "internal/textfile", "internal/text/markdown"},
