@@ -13,14 +13,18 @@ type Webhook struct {
 	Enabled bool   `json:"enabled"`
 	Waiting uint64 `json:"waiting"`          // events that are still to be sent
 	Secret  string `json:"secret,omitempty"` // returned only on creation and rotation
+	// Warning says why the webhook may not work with a chat service.
+	Warning string `json:"warning,omitempty"`
 }
 
 // NewWebhook is the request to create or update a webhook. In an update, omitted fields are left unchanged.
 type NewWebhook struct {
 	URL     *string   `json:"url,omitempty"`
 	Space   string    `json:"space,omitempty"`
-	Events  *[]string `json:"events,omitempty"` // the event types; empty: all
+	Events  *[]string `json:"events,omitempty"` // the event types; empty: all but the opt-in types
 	Enabled *bool     `json:"enabled,omitempty"`
+	// Format makes a new webhook post to a chat service. See [domain.ParseChatFormat] for the names.
+	Format string `json:"format,omitempty"`
 }
 
 // WebhookReplay is the request to resend all events from a time (Since) or from an event (Event).
@@ -72,6 +76,20 @@ type EventData struct {
 
 	Move   domain.ThreadMove   `json:"move,omitzero"`
 	Notice domain.NoticeResult `json:"notice,omitzero"`
+
+	Ticket  *EventTicket          `json:"ticket,omitempty"`
+	Problem *domain.ServerProblem `json:"problem,omitempty"`
+}
+
+// EventTicket is the ticket that an event is about.
+type EventTicket struct {
+	ID        domain.ID             `json:"id"`
+	Kind      domain.TicketKind     `json:"kind"`
+	Priority  domain.TicketPriority `json:"priority"`
+	Space     string                `json:"space,omitempty"`  // the space's slug; empty for the default space
+	Reports   int                   `json:"reports,omitzero"` // the number of reporters
+	Raid      bool                  `json:"raid,omitzero"`
+	Escalated bool                  `json:"escalated,omitzero"`
 }
 
 // EventItem identifies the content that an event is about.
@@ -114,6 +132,16 @@ func NewCloudEvent(e *domain.WebhookEvent, site string, cluster []byte) CloudEve
 	}
 
 	switch o := e.Outside; {
+	case e.Ticket != nil:
+		t := e.Ticket
+		d.Ticket = &EventTicket{ID: t.Ticket, Kind: t.Kind, Priority: t.Priority, Space: t.Space, Reports: t.Reports,
+			Raid: t.Raid, Escalated: t.Escalated}
+		out.Subject = t.Ticket.String()
+		d.Link = site + t.Path()
+	case e.Problem != nil:
+		d.Problem = e.Problem
+		out.Subject = e.Problem.Check
+		d.Link = site + "/admin"
 	case e.Type == domain.HookAuthorErased:
 		d.Author = &EventAuthor{o.Writer, o.Space}
 		out.Subject = o.Writer

@@ -110,6 +110,7 @@ var events = [...]eventInfo{
 	EvThreadMerged:       event[ThreadMerged]("ThreadMerged"),
 	EvThreadMoved:        event[ThreadMoved]("ThreadMoved"),
 	EvThreadRead:         event[ThreadRead]("ThreadRead"),
+	EvTicketAlert:        event[TicketAlert]("TicketAlert"),
 	EvTicketChanged:      event[TicketChanged]("TicketChanged"),
 	EvTicketDecided:      event[TicketDecided]("TicketDecided"),
 	EvTicketOpened:       event[TicketOpened]("TicketOpened"),

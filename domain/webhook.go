@@ -33,7 +33,7 @@ type Webhook struct {
 	URL string `cbor:"2,keyasint" json:"url"`
 	// Space restricts the events to one space. Empty means the whole server.
 	Space string `cbor:"3,keyasint,omitempty" json:"space,omitempty"`
-	// Events lists the subscribed event types. Empty means all.
+	// Events lists the subscribed event types. Empty means all, except those of [IsOptInEvent].
 	Events    []string  `cbor:"4,keyasint,omitempty" json:"events"`
 	CreatedAt time.Time `cbor:"5,keyasint" json:"createdAt"`
 	// OffSince is when the webhook was disabled, and OffReason is the reason. Events are still stored while it is
@@ -49,11 +49,16 @@ type Webhook struct {
 	ChangedAt time.Time `cbor:"12,keyasint,omitzero" json:"-"`
 	// OlderUntil continues OverlapUntil: until when the secrets Key-2, Key-3… sign.
 	OlderUntil []time.Time `cbor:"13,keyasint,omitempty" json:"-"`
-	// NeedsSecret means that the secret was lost in a restore. Nothing is sent until it is rotated.
+	// NeedsSecret means that the secret was lost in a restore. Nothing is sent until it is rotated. A chat webhook
+	// has lost its URL, and needs a new one.
 	NeedsSecret bool `cbor:"14,keyasint,omitempty" json:"needsSecret,omitzero"`
 	// Deletions means that an empty Events includes the types of Format6. It is set for webhooks created from then on,
 	// so that an upgrade sends no new type of event to an existing receiver.
 	Deletions bool `cbor:"15,keyasint,omitempty" json:"-"`
+	// Format is set for a chat webhook, whose URL is a credential. SealedURL then holds the encrypted URL, and URL has
+	// only the scheme and the host.
+	Format    ChatFormat `cbor:"16,keyasint,omitempty" json:"format,omitempty"`
+	SealedURL []byte     `cbor:"17,keyasint,omitempty" json:"-"`
 }
 
 // WebhookSpool is the state of a webhook's event queue. Events are numbered consecutively from 1.
@@ -147,6 +152,9 @@ type SetWebhook struct {
 	Events *[]string `cbor:"6,keyasint,omitempty"`
 	On     *bool     `cbor:"7,keyasint,omitempty"`
 	Space  string    `cbor:"8,keyasint,omitempty"` // only for a new webhook; cannot be changed
+	// Format applies only to a new webhook. SealedURL must accompany the URL of a chat webhook; see [Webhook.Format].
+	Format    ChatFormat `cbor:"9,keyasint,omitempty"`
+	SealedURL *[]byte    `cbor:"10,keyasint,omitempty"`
 }
 
 // WebhookCommand identifies the webhook to rotate, delete, test or replay.
@@ -244,7 +252,7 @@ func CheckWebhookEvents(events []string, space string) error {
 			return InvalidField("events", "Event %s is listed more than once.", e)
 		case space != "" && !IsSpaceEvent(e):
 			return InvalidField("events",
-				"A webhook for a space can subscribe only to item and thread events, and %s is neither.", e)
+				"Event %s is about the whole server, so a webhook for a space cannot subscribe to it.", e)
 		}
 	}
 	return nil

@@ -34,6 +34,18 @@ const HookThreadMoved = "thread.moved"
 // HookAuthorErased says that an external author was erased, from Format6 on.
 const HookAuthorErased = "author.erased"
 
+// Types of events that a webhook receives only if it lists them, from Format9 on.
+const (
+	HookTicketOpened  = "ticket.opened"  // a ticket was opened, or its opener reopened it
+	HookTicketUrgent  = "ticket.urgent"  // a ticket was opened as urgent, became urgent, or was escalated
+	HookServerProblem = "server.problem" // a health check failed
+)
+
+// IsOptInEvent reports whether an empty list of event types excludes a type.
+func IsOptInEvent(event string) bool {
+	return event == HookTicketOpened || event == HookTicketUrgent || event == HookServerProblem
+}
+
 // WebhookEvents are the types of the first release with webhooks. [WebhookEventTypes] returns all types.
 var WebhookEvents = [...]string{HookItemDecided, HookItemHeld, HookItemAppealed, HookItemReported, HookItemEdited,
 	HookAccountSuspended, HookAccountRestored, HookRuleChanged, HookRuleQuarantined}
@@ -42,11 +54,14 @@ var WebhookEvents = [...]string{HookItemDecided, HookItemHeld, HookItemAppealed,
 func WebhookEventTypes() []string {
 	return append(WebhookEvents[:], HookItemDeleted, HookThreadLocked, HookThreadUnlocked, HookThreadPinned,
 		HookThreadUnpinned, HookAuthorErased, HookSanctionCreated, HookSanctionLifted, HookThreadMoved,
-		HookNoticeDecided)
+		HookNoticeDecided, HookTicketOpened, HookTicketUrgent, HookServerProblem)
 }
 
 // WebhookEventFormat returns the cluster format that introduced an event type.
 func WebhookEventFormat(event string) int {
+	if IsOptInEvent(event) {
+		return Format9
+	}
 	if event == HookThreadMoved || event == HookNoticeDecided {
 		return Format8
 	}
@@ -60,7 +75,7 @@ func WebhookEventFormat(event string) int {
 // IsSpaceEvent reports whether a space's webhook can subscribe to an event type.
 func IsSpaceEvent(event string) bool {
 	return event == HookAuthorErased || strings.HasPrefix(event, "item.") || strings.HasPrefix(event, "thread.") ||
-		strings.HasPrefix(event, "sanction.") || event == HookNoticeDecided
+		strings.HasPrefix(event, "sanction.") || strings.HasPrefix(event, "ticket.") || event == HookNoticeDecided
 }
 
 // WebhookEvent is an event for webhook receivers. It contains no user content and no email addresses.
@@ -97,6 +112,9 @@ type WebhookEvent struct {
 	Space   string       `cbor:"21,keyasint,omitempty"` // the item's space
 	Move    ThreadMove   `cbor:"248,keyasint,omitzero"`
 	Notice  NoticeResult `cbor:"510,keyasint,omitzero"`
+	// Ticket and Problem are set for the types of [IsOptInEvent].
+	Ticket  *TicketAlert   `cbor:"22,keyasint,omitempty"`
+	Problem *ServerProblem `cbor:"23,keyasint,omitempty"`
 }
 
 // ThreadMove names the spaces of a move by their slugs, with "-" for the default space. A space's webhook gets only its
@@ -115,6 +133,10 @@ type Scored struct {
 // Topic returns the event's ordering key. Events with the same topic are delivered in order.
 func (e *WebhookEvent) Topic() string {
 	switch {
+	case e.Ticket != nil:
+		return e.Ticket.Ticket.String()
+	case e.Problem != nil:
+		return "check " + e.Problem.Check
 	case e.Rule != "":
 		return "rule " + e.Rule
 	case !e.Subject.IsZero():

@@ -11,4 +11,6 @@ const (
 	opList   = 6
 	opEvents = 7
 	opReport = 8
+
+	opAnnounce = 9
 )

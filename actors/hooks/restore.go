@@ -19,13 +19,14 @@ func RestoreValue(k shard.Key, value []byte, at time.Time) ([]byte, error) {
 	})
 }
 
-// LoseSecret marks a webhook that is restored without the cluster's keys, from which its secrets were derived. Other
-// values of the state are returned unchanged.
+// LoseSecret marks a webhook that is restored without the cluster's keys, from which its secrets were derived. They
+// also encrypted the URL of a chat webhook. Other values of the state are returned unchanged.
 func LoseSecret(k shard.Key, value []byte) ([]byte, error) {
 	return rewriteWebhook(k, value, func(w *domain.Webhook) {
 		w.NeedsSecret = w.URL != ""
 		w.OverlapUntil = time.Time{}
 		w.OlderUntil = nil
+		w.SealedURL = nil
 	})
 }
 

@@ -2,8 +2,8 @@
 // pending events for each webhook, so an unreachable endpoint never prevents an event log from being trimmed. It sends
 // nothing itself: package webhook, on the leader's node, reads the queues and reports the results.
 //
-// The service has one shard, which gives the events of an item a total order. All events about content come from the
-// moderation service, whose log has decisions, reports and appeals in causal order.
+// The service has one shard, which gives the events of an item a total order. All events about content and tickets come
+// from the moderation service, whose log has decisions, reports and appeals in causal order.
 package hooks
 
 import (
@@ -34,6 +34,7 @@ func New(producers int, news func()) shard.Spec {
 			shard.Query(opList, s.list),
 			shard.Query(opEvents, s.events),
 			shard.Command(opReport, s.report),
+			shard.Essential(shard.Command(opAnnounce, s.announceProblem)), // the problem may be a full disk
 			shard.BackfillHandler(),
 		},
 		Subscriptions: []shard.Subscription{{
@@ -47,6 +48,7 @@ func New(producers int, news func()) shard.Spec {
 				domain.EvNoticeDecided: shard.On(s.noticeDecided),
 				domain.EvThreadChanged: shard.On(s.threadChanged),
 				domain.EvThreadMoved:   shard.On(s.threadMoved),
+				domain.EvTicketAlert:   shard.On(s.ticketAlert),
 
 				domain.EvExternalErased:  shard.On(s.externalErased),
 				domain.EvErasureBarrier:  shard.PassBarrier,
@@ -78,6 +80,7 @@ const (
 	tableInterests = 'i' // space slug, or empty for all spaces → []interest, the webhooks' subscriptions
 	tableAbout     = 'a' // id of an item, sanction or account, webhook id, number(8) → true; see deletion.go
 	tableSuspended = 'u' // user id → end of the suspension that was last reported
+	tableUnreached = 'p' // name of a health check → time of its last announcement, if that reached no chat
 )
 
 func at(table byte, rest ...[]byte) shard.Key { return shard.KeyAt(table, 0, rest...) }

@@ -24,34 +24,41 @@ func (s *service) enqueue(tx *shard.Tx, space string, e *domain.WebhookEvent) {
 	tx.Get(interestsKey(space), &subscribers)
 	for _, i := range subscribers {
 		if i.in(e.Type) {
-			s.appendToSpool(tx, i.ID, e, i.Kept)
+			s.appendToSpool(tx, &i, e)
 		}
 	}
 }
 
 // appendToSpool appends an event to a webhook's spool and returns its number. If the spool is full, the oldest event is
-// dropped. If kept is true, the event is only stored for polling and is not delivered.
-func (s *service) appendToSpool(tx *shard.Tx, id domain.ID, e *domain.WebhookEvent, kept bool) uint64 {
+// dropped. A webhook without a URL only stores the event for polling.
+func (s *service) appendToSpool(tx *shard.Tx, to *interest, e *domain.WebhookEvent) uint64 {
+	id := to.ID
 	var spool domain.WebhookSpool
 	tx.Get(spoolKey(id), &spool)
 	spool.Last++
+	number := spool.Last
 	e.Spooled = tx.Now()
 	tx.Put(eventKey(id, spool.Last), e)
 	if about := aboutKey(e, eventKey(id, spool.Last)); about != nil && tx.Format() >= domain.Format7 {
 		tx.Put(about, true)
 	}
-	if kept {
+
+	if to.Kept {
 		spool.Done = spool.Last
 	} else if spool.Waiting() > domain.MaxWebhookWaiting {
+		if to.Chat {
+			requeueProblem(tx, id, &spool)
+		}
 		dropOldestPending(tx, id, &spool)
 	}
 	if spool.Last-spool.First >= domain.MaxWebhookEvents {
 		deleteEvent(tx, id, spool.First)
 		spool.First++
 	}
+
 	tx.Put(spoolKey(id), &spool)
 	s.wakeSender()
-	return spool.Last
+	return number
 }
 
 // dropOldestPending advances past the oldest pending event and marks it as dropped, unless it was already settled out
@@ -196,7 +203,7 @@ func (s *service) test(tx *shard.Tx, c *domain.WebhookCommand) (e domain.Webhook
 	s.saveEdited(tx, &w)
 	e.Event = domain.WebhookEvent{Type: domain.HookTest, At: tx.At(),
 		ID: domain.NewID(0, tx.At(), domain.Hash64([]byte(domain.HookTest), w.ID[:], c.Meta.ID[:]))}
-	e.Number = s.appendToSpool(tx, w.ID, &e.Event, w.URL == "")
+	e.Number = s.appendToSpool(tx, interestOf(&w), &e.Event)
 	e.Delivery.State = domain.DeliveryWaiting
 	if w.URL == "" {
 		e.Delivery.State = domain.DeliveryKept

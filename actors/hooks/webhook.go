@@ -14,14 +14,19 @@ type nothing struct{}
 // interest is a webhook's subscription.
 type interest struct {
 	ID        domain.ID `cbor:"1,keyasint"`
-	Events    []string  `cbor:"2,keyasint,omitempty"` // empty: all
+	Events    []string  `cbor:"2,keyasint,omitempty"` // empty: all but the opt-in types
 	Kept      bool      `cbor:"3,keyasint,omitempty"` // the webhook has no URL, so its events are only stored
 	Deletions bool      `cbor:"4,keyasint,omitempty"` // see Webhook.Deletions
+	Chat      bool      `cbor:"5,keyasint,omitempty"`
+}
+
+func interestOf(w *domain.Webhook) *interest {
+	return &interest{ID: w.ID, Events: w.Events, Kept: w.URL == "", Deletions: w.Deletions, Chat: w.IsChat()}
 }
 
 func (i *interest) in(event string) bool {
 	if len(i.Events) == 0 {
-		return i.Deletions || domain.WebhookEventFormat(event) < domain.Format6
+		return !domain.IsOptInEvent(event) && (i.Deletions || domain.WebhookEventFormat(event) < domain.Format6)
 	}
 	return slices.Contains(i.Events, event)
 }
@@ -112,12 +117,17 @@ func (s *service) set(tx *shard.Tx, c *domain.SetWebhook) (w domain.Webhook, err
 		w.OffReason = "An operator switched it off."
 	}
 
+	if w.IsChat() {
+		if err := applyChatSettings(tx, &w, c); err != nil {
+			return w, err
+		}
+	}
 	if w.NeedsSecret && w.OffSince.IsZero() && w.URL != "" {
 		return w, errNeedsSecret
 	}
 
 	s.saveEdited(tx, &w)
-	setSubscription(tx, &w, &interest{w.ID, w.Events, w.URL == "", w.Deletions})
+	setSubscription(tx, &w, interestOf(&w))
 	return w, nil
 }
 
@@ -158,7 +168,7 @@ func create(tx *shard.Tx, c *domain.SetWebhook) (w domain.Webhook, err error) {
 		return w, domain.Errorf(domain.Conflict, limitReached, domain.MaxWebhooksAll)
 	}
 
-	return domain.Webhook{ID: c.ID, Space: c.Space, CreatedAt: tx.At(), Key: 1,
+	return domain.Webhook{ID: c.ID, Space: c.Space, CreatedAt: tx.At(), Key: 1, Format: c.Format,
 		Deletions: tx.Format() >= domain.Format6, WebhookSpool: domain.WebhookSpool{First: 1}}, nil
 }
 
@@ -186,6 +196,9 @@ func (s *service) rotate(tx *shard.Tx, c *domain.WebhookCommand) (domain.Webhook
 	w, err := findForUpdate(tx, c.By, c.ID)
 	if err != nil {
 		return w, err
+	}
+	if w.IsChat() {
+		return w, errChatHasNoSecret
 	}
 
 	signing := slices.DeleteFunc(append([]time.Time{w.OverlapUntil}, w.OlderUntil...),

@@ -128,13 +128,14 @@ func New(engine domain.RuleEngine, raids *raid.Detector, shards int, log *slog.L
 				domain.EvUserChanged: shard.On(s.userChanged),
 			},
 		}, {
-			Producer: "tickets", Route: shard.ByAuthor,
+			Producer: "tickets", Route: shard.ByAuthor, Background: []domain.EventType{domain.EvTicketAlert},
 			On: map[domain.EventType]shard.EventHandler{
 				domain.EvTicketOpened:  unlessErased(shard.On(s.ticketOpened)),
 				domain.EvTicketChanged: unlessErased(shard.On(s.ticketChanged)),
 				domain.EvTicketDecided: unlessErased(shard.On(s.ticketDecided)),
 				domain.EvRaidChanged:   shard.On(s.raidChanged),
 				domain.EvNoticeDecided: shard.On(forwardToHooks[*domain.LegalNoticeDecided]),
+				domain.EvTicketAlert:   shard.On(forwardToHooks[*domain.TicketAlert]),
 
 				domain.EvErasureBarrier:  shard.PassBarrier,
 				domain.EvSanctionChanged: shard.On(sanctionRelayed),

@@ -248,7 +248,8 @@ func (c *change) applyEvent(ev *domain.Event) error {
 		return c.putTicket(&d.Ticket)
 	case *domain.TicketDecided:
 		return c.putTicket(&d.Ticket)
-	case *domain.AuditRecorded, *domain.ItemMoved, *domain.ThreadMoved, *domain.LegalNoticeDecided:
+	case *domain.AuditRecorded, *domain.ItemMoved, *domain.ThreadMoved, *domain.LegalNoticeDecided,
+		*domain.TicketAlert:
 		return nil
 	case *domain.ThreadRead:
 		return c.putReadMarker(d)

@@ -241,8 +241,14 @@ func closeObsolete(tx *shard.Tx, t *domain.Ticket, outcome, why string) {
 	tx.Emit(&domain.TicketChanged{Ticket: *t})
 }
 
-// put writes a changed ticket, and updates its result, the monthly totals and the answers to its notices.
+// put writes a new or changed ticket, and emits an alert if the change calls for one.
 func put(tx *shard.Tx, t *domain.Ticket) {
+	alertOnChange(tx, t)
+	putWithoutAlert(tx, t)
+}
+
+// putWithoutAlert writes a ticket, and updates its result, the monthly totals and the answers to its notices.
+func putWithoutAlert(tx *shard.Tx, t *domain.Ticket) {
 	if t.Kind != domain.TicketHeld && tx.Format() >= domain.Format8 {
 		var before domain.Ticket
 		tx.Get(key(t.ID), &before)
@@ -305,7 +311,11 @@ func (s *service) moderated(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) 
 	rankDecision(tx, &t, d)
 	tx.Put(openKey(d.Author, t.Kind, t.Subject), t.ID)
 	appendEntry(tx, &t, domain.TicketEntry{Kind: domain.EntryOpened, Text: d.Reason})
-	put(tx, &t)
+	if e.Imported {
+		putWithoutAlert(tx, &t)
+	} else {
+		put(tx, &t)
+	}
 	tx.Emit(&domain.TicketOpened{Ticket: t})
 	return nil
 }

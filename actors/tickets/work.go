@@ -107,6 +107,7 @@ func (s *service) note(tx *shard.Tx, c *domain.NoteTicket) (domain.TicketChange,
 		t.DecidedBy = domain.ID{}
 		appendEntry(tx, &t, domain.TicketEntry{Kind: domain.EntryReopened, By: author(c.By)})
 		setRank(tx, &t, t.Rank())
+		alertOpened(tx, &t)
 	}
 
 	e := domain.TicketEntry{Kind: domain.EntryNote, By: author(c.By), Staff: !opener, Text: c.Text}

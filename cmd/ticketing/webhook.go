@@ -81,23 +81,26 @@ func (a *app) webhookList() *cobra.Command {
 }
 
 // eventsHelp is the help text of the flag that selects event types.
-var eventsHelp = "comma-separated event types (default: all): " + strings.Join(
-	domain.WebhookEventTypes(),
-	", ",
-)
+var eventsHelp = "comma-separated event types (default: all except ticket.* and server.problem): " +
+	strings.Join(domain.WebhookEventTypes(), ", ")
 
 func (a *app) webhookCreate() *cobra.Command {
 	var events []string
-	var space string
+	var space, format string
 	c := &cobra.Command{
 		Use:   "create [URL]",
 		Short: "Create a webhook and print its signing secret; without a URL, events are stored for polling",
 		Args:  between(0, 1),
+		Example: `  ticketing webhook create https://example.org/hooks --events item.decided
+  ticketing webhook create --format slack "$SLACK_WEBHOOK_URL"
+  ticketing webhook create --format discord --events ticket.urgent "$DISCORD_WEBHOOK_URL"`,
 	}
+	c.Flags().StringVar(&format, "format", "",
+		"announce tickets in a chat: slack, mattermost, discord, telegram, ntfy or text (default: signed events)")
 	c.Flags().StringVar(&space, "space", "", "slug of a space; send only events about that space's content")
 	c.Flags().StringSliceVar(&events, "events", nil, eventsHelp)
 	return withServer(c, func(c *cobra.Command, api *client.Client, args []string) error {
-		n := client.NewWebhook{Events: &events, Space: space}
+		n := client.NewWebhook{Events: &events, Space: space, Format: format}
 		if len(args) > 0 {
 			n.URL = &args[0]
 		}
@@ -113,6 +116,9 @@ func (a *app) showSecret(w client.Webhook, err error) error {
 	}
 	if err == nil && w.Secret != "" {
 		_, err = fmt.Fprintf(a.out, "secret  %s\n", w.Secret)
+	}
+	if err == nil && w.Warning != "" {
+		_, err = fmt.Fprintf(a.err, "warning: %s\n", w.Warning)
 	}
 	return err
 }

@@ -47,6 +47,8 @@ components:
         - {$ref: '#/components/schemas/NoticeEvent'}
         - {$ref: '#/components/schemas/AccountEvent'}
         - {$ref: '#/components/schemas/RuleEvent'}
+        - {$ref: '#/components/schemas/TicketEvent'}
+        - {$ref: '#/components/schemas/ProblemEvent'}
         - {$ref: '#/components/schemas/TestEvent'}
     EventEnvelope:
       type: object
@@ -122,6 +124,24 @@ components:
           properties:
             type: {type: string, enum: [rule.changed, rule.quarantined]}
             data: {$ref: '#/components/schemas/RuleEventData'}
+    TicketEvent:
+      description: A ticket was opened or became urgent.
+      allOf:
+        - {$ref: '#/components/schemas/EventEnvelope'}
+        - type: object
+          required: [type, data]
+          properties:
+            type: {type: string, enum: [ticket.opened, ticket.urgent]}
+            data: {$ref: '#/components/schemas/TicketEventData'}
+    ProblemEvent:
+      description: A health check of the server failed.
+      allOf:
+        - {$ref: '#/components/schemas/EventEnvelope'}
+        - type: object
+          required: [type, data]
+          properties:
+            type: {type: string, enum: [server.problem]}
+            data: {$ref: '#/components/schemas/ProblemEventData'}
     TestEvent:
       description: A test event was requested.
       allOf:
@@ -185,6 +205,18 @@ components:
         account: {$ref: '#/components/schemas/EventAccount'}
         reason: *reason
         until: {$ref: '#/components/schemas/Time'}
+        link: *link
+    TicketEventData:
+      type: object
+      required: [ticket, link]
+      properties:
+        ticket: {$ref: '#/components/schemas/EventTicket'}
+        link: *link
+    ProblemEventData:
+      type: object
+      required: [problem, link]
+      properties:
+        problem: {$ref: '#/components/schemas/EventProblem'}
         link: *link
     RuleEventData:
       type: object

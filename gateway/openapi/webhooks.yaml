@@ -27,6 +27,9 @@ paths:
 
         If you omit `url`, events are stored but not sent. You can [poll for them](/docs/webhooks#listWebhookEvents) or
         [stream them](/docs/webhooks#streamWebhookEvents).
+
+        If you set `format`, the webhook posts short messages about tickets to a chat service. It has no signing secret.
+        Its `url` is stored encrypted, and responses show only the scheme and the host.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -100,7 +103,7 @@ paths:
       description: |
         Generates a new signing secret. For 24 hours, deliveries are also signed with the old secret, which gives you
         time to update the receiver. Rotating again does not shorten that period. Returns 409 if the rotation would make
-        more than 10 secrets valid at once.
+        more than 10 secrets valid at once, and for a chat webhook.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses:
         '200':
@@ -245,7 +248,11 @@ components:
         * `account.restored`: A suspension was lifted early.
         * `rule.changed`: A plugin version started or stopped running as a rule.
         * `rule.quarantined`: A plugin version was quarantined.
-      enum: [item.decided, item.held, item.appealed, item.reported, item.edited, account.suspended, account.restored, rule.changed, rule.quarantined, item.deleted, thread.locked, thread.unlocked, thread.pinned, thread.unpinned, author.erased, sanction.created, sanction.lifted, thread.moved, notice.decided]
+        * `ticket.opened`: A ticket was opened, or a member reopened their support request. A webhook receives this type
+          and the next two only if its `events` list includes them.
+        * `ticket.urgent`: A ticket was opened as urgent, became urgent, or was escalated.
+        * `server.problem`: A health check failed. The webhook of a space cannot subscribe to this type.
+      enum: [item.decided, item.held, item.appealed, item.reported, item.edited, account.suspended, account.restored, rule.changed, rule.quarantined, item.deleted, thread.locked, thread.unlocked, thread.pinned, thread.unpinned, author.erased, sanction.created, sanction.lifted, thread.moved, notice.decided, ticket.opened, ticket.urgent, server.problem]
     NewWebhook:
       type: object
       properties:
@@ -254,27 +261,37 @@ components:
         events:
           type: array
           description: |
-            The event types to subscribe to. To subscribe to all types, send an empty list, or omit the field when you
-            create the webhook.
+            The event types to subscribe to. To subscribe to all types except `ticket.opened`, `ticket.urgent` and
+            `server.problem`, send an empty list, or omit the field when you create the webhook. A chat webhook
+            announces all tickets, or only urgent ones if the list is `[ticket.urgent]`.
           items: {$ref: '#/components/schemas/WebhookEventType'}
         enabled: {type: boolean, description: Whether events are sent.}
+        format:
+          type: string
+          description: |
+            The chat service to post to. `mattermost` is a synonym of `slack`, and `ntfy` of `text`. For `telegram`, the
+            URL needs the query parameter `chat_id`. The default is `cloudevents`, which sends signed events. The format
+            cannot be changed.
+          enum: [cloudevents, slack, mattermost, discord, telegram, text, ntfy]
       additionalProperties: false
     Webhook:
       type: object
       required: [id, url, events, createdAt, delivered, refused, dropped, enabled, waiting]
       properties:
         id: {$ref: '#/components/schemas/Id'}
-        url: {type: string, description: The endpoint URL. Empty if events are stored but not sent.}
+        url: {type: string, description: 'The endpoint URL. Empty if events are stored but not sent. For a chat webhook, only the scheme and the host.'}
+        format: {type: string, enum: [slack, discord, telegram, text], description: The format of a chat webhook. Omitted for a webhook that sends CloudEvents.}
+        warning: {type: string, description: 'A likely mistake in the setup: a chat webhook without `public.url`, or a chat service''s URL without `format`.'}
         space: {type: string}
         events:
           type: array
-          description: The subscribed event types. An empty list means all types.
+          description: The subscribed event types. An empty list means all types except `ticket.opened`, `ticket.urgent` and `server.problem`.
           items: {$ref: '#/components/schemas/WebhookEventType'}
         createdAt: {$ref: '#/components/schemas/Time'}
         enabled: {type: boolean}
         offSince: {$ref: '#/components/schemas/Time'}
         offReason: {type: string, description: The reason the webhook was disabled.}
-        needsSecret: {type: boolean, description: 'Whether the signing secret was lost in a restore. If `true`, rotate the secret before you enable the webhook.'}
+        needsSecret: {type: boolean, description: 'Whether the signing secret was lost in a restore. If `true`, rotate the secret before you enable the webhook. For a chat webhook, set `url` again instead.'}
         oldSecretUntil: {$ref: '#/components/schemas/Time'}
         secret: {type: string, description: The signing secret that the receiver uses to verify signatures. Returned only when it is created or rotated.}
         waiting: {type: integer, minimum: 0, description: The number of events waiting to be sent.}
@@ -339,6 +356,26 @@ components:
         until: {$ref: '#/components/schemas/Time'}
         move: {$ref: '#/components/schemas/EventMove'}
         notice: {$ref: '#/components/schemas/EventNotice'}
+        ticket: {$ref: '#/components/schemas/EventTicket'}
+        problem: {$ref: '#/components/schemas/EventProblem'}
+    EventTicket:
+      type: object
+      description: The ticket that the event is about, as it was at the time of the event.
+      required: [id, kind, priority]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        kind: {type: string, enum: [held, report, support, appeal, rule]}
+        priority: {type: string, enum: [low, normal, urgent]}
+        space: {type: string, description: The slug of the ticket's space. Omitted for the default space.}
+        reports: {type: integer, minimum: 0, description: The number of reporters.}
+        raid: {type: boolean, description: Whether the ticket is about all copies of a raid.}
+        escalated: {type: boolean, description: Whether a moderator escalated the ticket to the operators.}
+    EventProblem:
+      type: object
+      required: [check, message]
+      properties:
+        check: {type: string, description: The name of the health check.}
+        message: {type: string, description: The problem and its remedy.}
     EventMove:
       type: object
       description: The spaces of a `thread.moved` event. The webhook of a space gets only the field that names its space.

@@ -86,6 +86,7 @@ var notices = map[string]string{
 	"hook-on":         "The webhook was enabled. Pending events are being delivered.",
 	"hook-off":        "The webhook was disabled. Its events are kept for later delivery.",
 	"hook-tested":     "A test event was queued. The result will appear on this page.",
+	"hook-arrived":    "The chat service accepted the test message.",
 	"job-retried":     "The job will continue.",
 	"hook-again":      "The events are being redelivered.",
 	"read":            "Your notifications were marked as read.",

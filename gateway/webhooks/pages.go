@@ -45,6 +45,9 @@ var eventWords = [...]string{
 	"Sanction lifted",
 	"Thread moved",
 	"Legal notice decided",
+	"Ticket opened",
+	"Ticket became urgent",
+	"Health check failed",
 }
 
 func formOf(url string, events []string) form {
@@ -62,36 +65,40 @@ func (f *form) restrictToSpaceEvents() {
 
 // listView is the data of the page that lists webhooks.
 type listView struct {
-	Webhooks []api.Webhook
+	Webhooks []webhookView
 	Spaces   []domain.Space
 	Form     form
+	Chat     chatForm
 }
 
-// ListPage lists the webhooks, with a form that creates one.
+// ListPage lists the webhooks, with the forms that create one.
 func (g *Handlers) ListPage(c *edge.Call) error {
-	return g.showAll(c, http.StatusOK, formOf("", nil), nil)
+	return g.showAll(c, http.StatusOK, listView{Form: formOf("", nil)}, nil)
 }
 
-func (g *Handlers) showAll(c *edge.Call, status int, f form, faults *web.Faults) error {
+// showAll renders the list of webhooks. out has the values of the forms.
+func (g *Handlers) showAll(c *edge.Call, status int, out listView, faults *web.Faults) error {
 	all, err := g.all(c)
 	if err != nil {
 		return err
 	}
-	out := listView{Form: f}
+
 	if c.Space != nil {
 		out.Form.restrictToSpaceEvents()
 	} else if out.Spaces, err = c.Spaces(); err != nil {
 		return domain.Wrap("gateway.webhooks", err)
 	}
 	for i := range all {
-		out.Webhooks = append(out.Webhooks, view(&all[i]))
+		out.Webhooks = append(out.Webhooks, webhookView{g.view(&all[i])})
 	}
-	return g.Render(c, status, "webhooks.html", web.View{Title: "Webhooks", Tab: "programs", Faults: faults, Data: &out})
+
+	v := web.View{Title: "Webhooks", Tab: "programs", Faults: faults, Data: &out}
+	return g.Render(c, status, "webhooks.html", v)
 }
 
 // hookView is the data of a webhook's page.
 type hookView struct {
-	api.Webhook
+	webhookView
 	Entries []entryView
 	Form    form
 	Here    string
@@ -110,6 +117,10 @@ func (e entryView) About() string {
 	switch d := &e.Event.Data; {
 	case d.Item != nil:
 		return d.Item.Kind.String()
+	case d.Ticket != nil:
+		return "ticket"
+	case d.Problem != nil:
+		return d.Problem.Check
 	case d.Rule != nil:
 		return d.Rule.Name + " " + d.Rule.Version
 	}
@@ -149,7 +160,7 @@ func (g *Handlers) show(c *edge.Call, status int, secret string, f *form, faults
 	if err != nil {
 		return domain.Wrap("gateway.webhookPage", err)
 	}
-	out := hookView{Webhook: view(&w), Form: formOf(w.URL, w.Events), Here: here}
+	out := hookView{webhookView: webhookView{g.view(&w)}, Form: formOf(w.URL, w.Events), Here: here}
 	out.Secret = secret
 	if f != nil {
 		out.Form = *f
@@ -175,6 +186,10 @@ func (g *Handlers) CreateForm(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
+	if isChatForm(f) {
+		return g.createChat(c, f, meta)
+	}
+
 	url := f.Get("url")
 	events := f.Values["event"]
 	space := f.Get("space")
@@ -183,7 +198,7 @@ func (g *Handlers) CreateForm(c *edge.Call) error {
 		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error {
 			entered := formOf(url, events)
 			entered.Space = space
-			return g.showAll(c, status, entered, fs)
+			return g.showAll(c, status, listView{Form: entered}, fs)
 		})
 	}
 	if url == "" {
@@ -219,6 +234,10 @@ func (g *Handlers) ChangeForm(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
+	if isChatForm(f) {
+		return g.changeChat(c, id, f, meta)
+	}
+
 	url := f.Get("url")
 	events := edge.OrEmpty(f.Values["event"])
 	if _, err := g.change(c, id, &api.NewWebhook{URL: &url, Events: &events}, meta); err != nil {
@@ -256,12 +275,22 @@ func (g *Handlers) RotateForm(c *edge.Call) error {
 	return g.show(c, http.StatusOK, g.secret(&w), nil, nil)
 }
 
-// TestForm queues a test event.
+// TestForm queues a test event. For a chat webhook, it also waits briefly for the result.
 func (g *Handlers) TestForm(c *edge.Call) error {
-	return g.handleWebhookForm(c, "hook-tested", func(_ *edge.Form, m domain.Meta, id domain.ID) error {
-		_, err := g.test(c, id, m)
+	id, _, meta, err := web.ItemCommandForm(c)
+	if err != nil {
 		return err
-	})
+	}
+	sent, err := g.test(c, id, meta)
+	if err != nil {
+		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.show(c, status, "", nil, fs) })
+	}
+
+	notice := "hook-tested"
+	if w, err := g.find(c); err == nil && w.IsChat() {
+		notice = g.awaitTest(c.Context(), id, sent.Number)
+	}
+	return web.SeeNotice(c, "/webhooks/"+id.String(), notice)
 }
 
 // ReplayForm redelivers all events since the selected one.

@@ -22,8 +22,8 @@ type Handlers struct {
 func New(w *web.Web) *Handlers { return &Handlers{Web: w} }
 
 // view returns the API representation of a webhook.
-func view(w *domain.Webhook) api.Webhook {
-	return api.Webhook{Webhook: *w, Enabled: w.OffSince.IsZero(), Waiting: w.Waiting()}
+func (g *Handlers) view(w *domain.Webhook) api.Webhook {
+	return api.Webhook{Webhook: *w, Enabled: w.OffSince.IsZero(), Waiting: w.Waiting(), Warning: g.warning(w)}
 }
 
 // secret returns a webhook's current signing secret, in the format that Standard Webhooks libraries expect.
@@ -45,8 +45,8 @@ func (g *Handlers) Create(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	out := view(&w)
-	if w.URL != "" {
+	out := g.view(&w)
+	if w.URL != "" && !w.IsChat() {
 		out.Secret = g.secret(&w)
 	}
 	c.SetLocation("/api/webhooks/", w.ID)
@@ -60,8 +60,14 @@ func (g *Handlers) create(c *edge.Call, in *api.NewWebhook, m domain.Meta) (doma
 	if err := c.Choose(in.Space); err != nil {
 		return domain.Webhook{}, err
 	}
-	w, err := g.Services.Webhooks.SetWebhook(c.Context(), domain.SetWebhook{Meta: m, By: c.Who.Principal(),
-		ID: c.NewID(0, m), New: true, URL: in.URL, Events: in.Events, On: in.Enabled, Space: c.Slug()})
+
+	cmd := domain.SetWebhook{Meta: m, By: c.Who.Principal(), ID: c.NewID(0, m), New: true, URL: in.URL,
+		Events: in.Events, On: in.Enabled, Space: c.Slug()}
+	if err := g.setNewFormat(c, &cmd, in.Format); err != nil {
+		return domain.Webhook{}, err
+	}
+
+	w, err := g.Services.Webhooks.SetWebhook(c.Context(), cmd)
 	if err == nil {
 		g.audit(c, "webhook made", &w)
 	}
@@ -80,7 +86,7 @@ func (g *Handlers) List(c *edge.Call) error {
 	}
 	out := api.List[api.Webhook]{Items: make([]api.Webhook, len(all))}
 	for i := range all {
-		out.Items[i] = view(&all[i])
+		out.Items[i] = g.view(&all[i])
 	}
 	return c.Reply(200, out)
 }
@@ -122,7 +128,7 @@ func (g *Handlers) Get(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	return c.Reply(200, view(&w))
+	return c.Reply(200, g.view(&w))
 }
 
 // Change updates, enables or disables a webhook.
@@ -139,7 +145,7 @@ func (g *Handlers) Change(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	return c.Reply(200, view(&w))
+	return c.Reply(200, g.view(&w))
 }
 
 // command checks that the cluster supports webhooks, and parses a command for the webhook in the request's path.
@@ -156,8 +162,12 @@ func (g *Handlers) change(
 	in *api.NewWebhook,
 	m domain.Meta,
 ) (domain.Webhook, error) {
-	w, err := g.Services.Webhooks.SetWebhook(c.Context(), domain.SetWebhook{Meta: m, By: c.Who.Principal(), ID: id,
-		URL: in.URL, Events: in.Events, On: in.Enabled})
+	cmd := domain.SetWebhook{Meta: m, By: c.Who.Principal(), ID: id, URL: in.URL, Events: in.Events, On: in.Enabled}
+	if err := g.keepFormat(c, &cmd, in); err != nil {
+		return domain.Webhook{}, err
+	}
+
+	w, err := g.Services.Webhooks.SetWebhook(c.Context(), cmd)
 	if err == nil {
 		g.audit(c, "webhook changed", &w)
 	}
@@ -194,7 +204,7 @@ func (g *Handlers) Rotate(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	out := view(&w)
+	out := g.view(&w)
 	out.Secret = g.secret(&w)
 	return c.Reply(200, out)
 }
@@ -242,7 +252,7 @@ func (g *Handlers) Replay(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	return c.Reply(200, view(&w))
+	return c.Reply(200, g.view(&w))
 }
 
 func (g *Handlers) replay(

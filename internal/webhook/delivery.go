@@ -5,11 +5,13 @@ import (
 	"context"
 	"crypto/hmac"
 	"crypto/sha256"
+	"crypto/tls"
 	"encoding/base64"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
+	"net"
 	"net/http"
 	"net/netip"
 	"net/url"
@@ -28,6 +30,8 @@ const (
 	maxDrainBytes   = 16 << 10 // bytes of a response that are drained, so that the connection can be reused
 	maxErrorText    = 300      // bytes of an error message
 )
+
+const userAgent = "ticketing-webhooks"
 
 // newClient returns an address-guarded client with the timeout of a delivery. It follows the proxy variables.
 func newClient(allow []netip.Prefix) *http.Client {
@@ -52,7 +56,7 @@ func request(ctx context.Context, to string, e *api.CloudEvent, keys [][]byte, a
 		return nil, err
 	}
 	req.Header.Set("Content-Type", "application/cloudevents+json; charset=utf-8")
-	req.Header.Set("User-Agent", "ticketing-webhooks")
+	req.Header.Set("User-Agent", userAgent)
 	req.Header.Set("webhook-id", e.ID.String())
 	req.Header.Set("webhook-timestamp", strconv.FormatInt(at.Unix(), 10))
 	signatures := make([]string, len(keys))
@@ -67,9 +71,15 @@ func request(ctx context.Context, to string, e *api.CloudEvent, keys [][]byte, a
 
 // send makes one delivery attempt. after is the delay from the response's Retry-After header.
 func send(client *http.Client, req *http.Request) (status int, after time.Duration, err error) {
+	return sendWith(client, req, transportError)
+}
+
+// sendWith is send with another conversion for the error of a request without a response.
+func sendWith(client *http.Client, req *http.Request,
+	describe func(error) error) (status int, after time.Duration, err error) {
 	resp, err := client.Do(req)
 	if err != nil {
-		return 0, 0, transportError(err)
+		return 0, 0, describe(err)
 	}
 	defer resp.Body.Close()
 	_, _ = io.CopyN(io.Discard, resp.Body, maxDrainBytes) // a longer response closes the connection
@@ -101,6 +111,19 @@ func transportError(err error) error {
 	}
 	text := err.Error()
 	return fault("Could not reach the endpoint: %s.", strings.ToValidUTF8(text[:min(len(text), maxErrorText)], ""))
+}
+
+// chatTransportError is transportError without the errors that can quote a response, which may repeat the secret URL.
+func chatTransportError(err error) error {
+	var blocked outbound.BlockedError
+	var network *net.OpError
+	var certificate *tls.CertificateVerificationError
+	var request *url.Error
+	timedOut := errors.As(err, &request) && request.Timeout()
+	if timedOut || errors.As(err, &blocked) || errors.As(err, &network) || errors.As(err, &certificate) {
+		return transportError(err)
+	}
+	return fault("The endpoint did not send a valid response.")
 }
 
 // fault returns the error of a failed attempt, with a message for operators.

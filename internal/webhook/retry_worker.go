@@ -107,7 +107,7 @@ func (w *worker) fill(ctx context.Context) {
 			e := &entries[i]
 			w.read = e.Number
 			if e.Delivery.State == domain.DeliveryWaiting {
-				w.jobs = append(w.jobs, &job{WebhookEntry: *e, next: w.notBefore(&e.Delivery)})
+				w.jobs = append(w.jobs, &job{WebhookEntry: *e, next: notBefore(&w.hook, &e.Delivery)})
 			}
 		}
 	}
@@ -115,8 +115,8 @@ func (w *worker) fill(ctx context.Context) {
 
 // notBefore returns the retry time that a previous worker scheduled for an event. It returns the zero time if the
 // webhook has changed since the last attempt.
-func (w *worker) notBefore(d *domain.Delivery) time.Time {
-	if n := len(d.Attempts); n > 0 && d.Attempts[n-1].At.Before(w.hook.ChangedAt) {
+func notBefore(hook *domain.Webhook, d *domain.Delivery) time.Time {
+	if n := len(d.Attempts); n > 0 && d.Attempts[n-1].At.Before(hook.ChangedAt) {
 		return time.Time{}
 	}
 	return d.Next
@@ -232,29 +232,16 @@ func backOff(failures int, limit time.Duration) time.Duration {
 	return d - d/10 + rand.N(d/5)
 }
 
-// report saves the results of attempts in the spool. It retries until it succeeds, because an event whose result is not
-// saved would be sent again.
+// report saves the results of the finished attempts.
 func (w *worker) report(ctx context.Context) {
-	for ctx.Err() == nil {
-		asking, cancel := context.WithTimeout(ctx, spoolTimeout)
-		taken, err := w.Spool.Report(asking,
-			domain.DeliveryReport{ID: w.hook.ID, Round: w.hook.Round, Results: w.results})
-		cancel()
-		if err == nil {
-			w.results = nil
-			for _, n := range taken.Refused {
-				w.remove(n)
-			}
-			if taken.Off != nil {
-				w.pausedUntil = w.Now().Add(downWait) // the sender stops this worker when it sees the new state
-				w.Off(ctx, taken.Off)
-			}
-			return
-		}
-		w.Log.Debug("failed to record webhook deliveries; retrying", "webhook", w.hook.ID, "error", err)
-		select {
-		case <-ctx.Done():
-		case <-time.After(leadEvery):
-		}
+	taken := w.saveResults(ctx, &w.hook, w.results)
+	w.results = nil
+	for _, n := range taken.Refused {
+		w.remove(n)
+	}
+
+	if taken.Off != nil {
+		w.pausedUntil = w.Now().Add(downWait) // the sender stops this worker when it sees the new state
+		w.Off(ctx, taken.Off)
 	}
 }

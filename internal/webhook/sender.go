@@ -1,6 +1,6 @@
 // Package webhook delivers queued webhook events and retries failed deliveries. Each webhook has its own worker, so a
 // slow or unreachable endpoint does not delay the others. Events about the same item are sent in order, and other
-// events a few at a time.
+// events a few at a time. A chat webhook gets messages instead of events, one at a time.
 package webhook
 
 import (
@@ -42,6 +42,8 @@ type Options struct {
 	Log    *slog.Logger
 	// Statement puts a statement of reasons into words. If it is nil, events have none.
 	Statement func(*domain.Statement) *api.Statement
+	// SpaceName returns a space's name for a chat message, or "" if it cannot be found.
+	SpaceName func(ctx context.Context, slug string) string
 	// Off notifies operators that a webhook was disabled because its deliveries failed for too long.
 	Off func(ctx context.Context, w *domain.Webhook)
 }
@@ -163,6 +165,26 @@ func (s *Sender) logChanges(hooks []domain.Webhook) {
 	}
 }
 
+// saveResults stores the results of attempts in the spool. It retries until it succeeds or ctx is done, because an
+// event whose result is not saved would be sent again.
+func (s *Sender) saveResults(ctx context.Context, h *domain.Webhook, results []domain.Delivered) domain.ReportTaken {
+	for ctx.Err() == nil {
+		request, cancel := context.WithTimeout(ctx, spoolTimeout)
+		taken, err := s.Spool.Report(request, domain.DeliveryReport{ID: h.ID, Round: h.Round, Results: results})
+		cancel()
+		if err == nil {
+			return taken
+		}
+
+		s.Log.Debug("failed to record webhook deliveries; retrying", "webhook", h.ID, "error", err)
+		select {
+		case <-ctx.Done():
+		case <-time.After(leadEvery):
+		}
+	}
+	return domain.ReportTaken{}
+}
+
 // workerSet holds the running workers by webhook ID.
 type workerSet map[domain.ID]*handle
 
@@ -177,7 +199,11 @@ type handle struct {
 func (s *Sender) start(ctx context.Context, h domain.Webhook) *handle {
 	ctx, cancel := context.WithCancel(ctx)
 	w := &handle{round: h.Round, news: make(chan domain.Webhook, 1), cancel: cancel}
-	w.done.Go(func() { newWorker(s, h).run(ctx, w.news) })
+	if h.IsChat() {
+		w.done.Go(func() { newChatWorker(s, h).run(ctx, w.news) })
+	} else {
+		w.done.Go(func() { newWorker(s, h).run(ctx, w.news) })
+	}
 	return w
 }
 

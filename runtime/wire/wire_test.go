@@ -50,7 +50,7 @@ func golden() map[string]any {
 		new(domain.CreateApp), new(domain.EndApp), new(domain.AppUser), new(domain.EnterByApp),
 		new(domain.SetAppEmail),
 		new(domain.SetWebhook), new(domain.ReplayWebhook), new(domain.Webhook), new(domain.WebhookEntry),
-		new(domain.DeliveryReport), new(domain.ReportTaken),
+		new(domain.DeliveryReport), new(domain.ReportTaken), new(domain.AnnounceProblem),
 		new(domain.NodeReport), new(domain.ClusterStatus)} {
 		fill(reflect.ValueOf(c).Elem(), id)
 		values[strings.ToLower(reflect.TypeOf(c).Elem().Name())] = c

@@ -22,7 +22,8 @@ var usesClusterSecret = []string{
 	"gateway/gateway.go", "gateway/integrations/handlers.go", "gateway/legalnotices/send.go",
 	"gateway/legalnotices/status.go", "gateway/moderation/appeal.go", "gateway/moderation/verdict.go",
 	"gateway/notifications/unsubscribe.go", "gateway/sso/flow.go", "gateway/sso/handlers.go",
-	"gateway/web/statement.go", "gateway/webhooks/webhooks.go", "node/models.go", "node/webhooks.go",
+	"gateway/web/statement.go", "gateway/webhooks/chat.go", "gateway/webhooks/webhooks.go", "node/models.go",
+	"node/webhooks.go",
 }
 
 func TestUsesOfTheClusterSecretAreCheckedAgainstRestores(t *testing.T) {

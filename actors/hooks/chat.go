@@ -1,0 +1,39 @@
+package hooks
+
+import (
+	"ticketing/domain"
+	"ticketing/runtime/shard"
+)
+
+var (
+	errNeedsChatURL = domain.Errorf(domain.Conflict,
+		"This webhook's URL was lost when a backup was restored. Enter the URL again first.")
+	errChatHasNoSecret = domain.Errorf(domain.Conflict,
+		"A chat webhook has no signing secret. Create a new URL in the chat service, and enter it here.")
+)
+
+// applyChatSettings stores the encrypted URL of a chat webhook, and checks the settings that w already has from c.
+func applyChatSettings(tx *shard.Tx, w *domain.Webhook, c *domain.SetWebhook) error {
+	if err := domain.NeedsFormat(tx.Format(), domain.Format9); err != nil {
+		return err
+	}
+	if w.URL == "" || (c.URL != nil && c.SealedURL == nil) {
+		return domain.InvalidField("url", "A chat webhook needs the URL from the chat service.")
+	}
+	if err := domain.CheckChatEvents(w.Events); err != nil {
+		return err
+	}
+
+	if len(w.Events) == 0 {
+		w.Events = domain.ChatEvents()
+	}
+	if c.SealedURL != nil {
+		w.SealedURL = *c.SealedURL
+		w.NeedsSecret = false
+	}
+
+	if w.NeedsSecret && w.OffSince.IsZero() {
+		return errNeedsChatURL
+	}
+	return nil
+}

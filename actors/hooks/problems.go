@@ -1,0 +1,103 @@
+package hooks
+
+import (
+	"context"
+	"slices"
+	"time"
+	"unicode/utf8"
+
+	"ticketing/domain"
+	"ticketing/runtime/shard"
+	"ticketing/runtime/system"
+)
+
+// problemRetryWindow is how soon after an announcement that reached no chat the next one for the same check counts as
+// its retry. Ordinary webhooks get no event for a retry.
+const problemRetryWindow = 2 * time.Hour
+
+// AnnounceProblem queues a message for every server-wide chat webhook, and an event for the subscribers of
+// [domain.HookServerProblem]. reached is the number of those chat webhooks that are enabled and not failing. If it is
+// 0, as it always is before [domain.Format9], nothing is queued for chats.
+//
+// A repeated command ID queues nothing and may return its first result, so use a new ID to try again after a 0.
+func (c Client) AnnounceProblem(ctx context.Context, cmd domain.AnnounceProblem) (reached int, err error) {
+	if c.sys.Shard(Name, 0) == nil { // the cluster format has no webhooks
+		return 0, nil
+	}
+
+	// A leader of an earlier release does not know the command, and has no webhook that would receive it.
+	all, err := c.Webhooks(ctx)
+	if err != nil || !slices.ContainsFunc(all, receivesProblems) {
+		return 0, err
+	}
+
+	reached, _, err = system.Command[int](ctx, c.sys, Name, 0, opAnnounce, &cmd)
+	return reached, err
+}
+
+func receivesProblems(w domain.Webhook) bool {
+	return w.Space == "" && (w.IsChat() || slices.Contains(w.Events, domain.HookServerProblem))
+}
+
+func (s *service) announceProblem(tx *shard.Tx, c *domain.AnnounceProblem) (reached int, err error) {
+	if c.Message == "" || utf8.RuneCountInString(c.Message) > domain.MaxProblemMessage {
+		return 0, domain.InvalidField("message", "The message must have 1 to %d characters.", domain.MaxProblemMessage)
+	}
+	if tx.Format() < domain.Format9 {
+		return 0, nil
+	}
+
+	var subscribers []interest
+	tx.Get(interestsKey(""), &subscribers)
+	for _, i := range subscribers {
+		if i.Chat && isWorking(&tx.View, i.ID) {
+			reached++
+		}
+	}
+
+	retry := recordAnnouncement(tx, c.Check, reached)
+	e := domain.WebhookEvent{Type: domain.HookServerProblem, At: tx.At(),
+		ID:      domain.NewID(0, tx.At(), domain.Hash64([]byte(domain.HookServerProblem), c.Meta.ID[:])),
+		Problem: &domain.ServerProblem{Check: c.Check, Message: c.Message}}
+	for _, i := range subscribers {
+		if (i.Chat && reached > 0) || (!i.Chat && !retry && i.in(e.Type)) {
+			s.appendToSpool(tx, &i, &e)
+		}
+	}
+	return reached, nil
+}
+
+// isWorking reports whether a webhook is enabled and not failing.
+func isWorking(v *shard.View, id domain.ID) bool {
+	w, err := find(v, id)
+	return err == nil && w.OffSince.IsZero() && w.FailingAt.IsZero()
+}
+
+// recordAnnouncement stores whether a check's announcement reached a chat, and reports whether it is a retry.
+func recordAnnouncement(tx *shard.Tx, check string, reached int) (retry bool) {
+	key := at(tableUnreached, []byte(check))
+	var last time.Time
+	retry = tx.Get(key, &last) && tx.At().Sub(last) < problemRetryWindow
+
+	if reached == 0 {
+		tx.Put(key, tx.At())
+	} else {
+		tx.Delete(key)
+	}
+	return retry
+}
+
+// requeueProblem appends the oldest pending event of a chat webhook again if it is a problem, which must not be dropped
+// with a backlog of tickets.
+func requeueProblem(tx *shard.Tx, id domain.ID, spool *domain.WebhookSpool) {
+	var e domain.WebhookEvent
+	tx.Get(eventKey(id, spool.Done+1), &e)
+	d := delivery(&tx.View, id, spool.Done+1, spool)
+	if e.Problem == nil || settled(&d) {
+		return
+	}
+
+	spool.Last++
+	e.Spooled = tx.Now()
+	tx.Put(eventKey(id, spool.Last), &e)
+}
