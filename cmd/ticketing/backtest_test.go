@@ -84,8 +84,10 @@ func TestInterruptedBacktestSaysWhatBecomesOfIt(t *testing.T) {
 		deaf bool
 		want string
 	}{
-		{"cancelled", false, "ticketing: backtest " + id + " was canceled; run ticketing plugin backtest-reports " + id + " to see"},
-		{"left", true, "ticketing: backtest " + id + " may still be running; run ticketing plugin backtest-reports " + id +
+		{"cancelled", false, "ticketing: backtest " + id + " was canceled; " +
+			"run ticketing plugin backtest-reports " + id + " to see"},
+		{"left", true, "ticketing: backtest " + id + " may still be running; " +
+			"run ticketing plugin backtest-reports " + id +
 			" to check, and add --cancel"},
 	} {
 		t.Run(tc.name, func(t *testing.T) {

@@ -85,3 +85,11 @@ func settings(cfg config.Config) (keys []string, values map[string]any) {
 	}
 	return keys, values
 }
+
+// warnOfUnreadConfig warns if the current directory has the file that init writes there. The server would start on the
+// data directory beside it, but without its email, backups and HTTPS settings.
+func (a *app) warnOfUnreadConfig() {
+	if _, err := os.Stat(localConfig); err == nil {
+		fmt.Fprintf(a.err, "warning: %s in this directory is not read; to use it, pass --config %[1]s\n", localConfig)
+	}
+}

@@ -31,15 +31,36 @@ var helpSections = []helpSection{
 func setHelp(root *cobra.Command) {
 	standard := root.HelpFunc()
 	root.SetHelpFunc(func(c *cobra.Command, args []string) {
+		var text strings.Builder
+		out := c.OutOrStdout()
+		c.SetOut(&text)
 		if c == root {
-			printRootHelp(c.OutOrStdout(), root)
+			printRootHelp(&text, root)
 		} else {
 			standard(c, args)
 		}
-		fmt.Fprintf(c.OutOrStdout(), "\nManual: %s (every server has it at this path)\n", manualURL())
+		c.SetOut(out)
+
+		fmt.Fprint(out, strings.ReplaceAll(text.String(), switchValues, strings.Repeat(" ", len(switchValues))))
+		fmt.Fprintf(out, "\nManual: %s\n", manualLink())
 	})
 
-	root.SetHelpCommand(&cobra.Command{Use: "help [COMMAND]", Short: "Show the help of a command", RunE: runHelp})
+	root.SetHelpCommand(&cobra.Command{Use: "help [COMMAND]", Short: "Show the help of a command", RunE: runHelp,
+		ValidArgsFunction: completeCommand})
+}
+
+// switchValues is what the flag library appends to every Boolean flag in the help. Hardly anybody needs that form.
+const switchValues = "[=true|false]"
+
+func completeCommand(help *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
+	var names []string
+	c, _ := findCommand(help.Root(), args)
+	for _, sub := range c.Commands() {
+		if !sub.Hidden && strings.HasPrefix(sub.Name(), typed) {
+			names = append(names, sub.Name())
+		}
+	}
+	return names, cobra.ShellCompDirectiveNoFileComp
 }
 
 func runHelp(help *cobra.Command, args []string) error {
@@ -91,8 +112,12 @@ func printCommands(w io.Writer, title string, commands []*cobra.Command) {
 	}
 }
 
-// manualURL returns the address of the manual on the server that commands use.
-func manualURL() string {
-	server := remote{url: cmp.Or(os.Getenv("TICKETING_URL"), rememberedServer(), defaultURL)}
-	return strings.TrimRight(server.shownURL(), "/") + "/docs/manual"
+// manualLink says where the manual is, which every server has.
+func manualLink() string {
+	const path = "/docs/manual"
+	server := remote{url: cmp.Or(os.Getenv("TICKETING_URL"), rememberedServer())}
+	if server.url == "" {
+		return path + " on your server, or " + defaultURL + path + " with serve --dev"
+	}
+	return strings.TrimRight(server.shownURL(), "/") + path
 }

@@ -20,8 +20,8 @@ func TestHelpBeginsWithEverydayCommands(t *testing.T) {
 	}
 
 	rest := help
-	for _, want := range []string{"Everyday commands:\n  init ", "\n  serve ", "\n  backup ", "\n  login ", "\n  cluster ",
-		"Examples:", "--version", "https://forum.example.org/docs/manual"} {
+	for _, want := range []string{"Everyday commands:\n  init ", "\n  serve ", "\n  backup ", "\n  login ",
+		"\n  cluster ", "Examples:", "--version", "https://forum.example.org/docs/manual"} {
 		var found bool
 		if _, rest, found = strings.Cut(rest, want); !found {
 			t.Fatalf("%q is missing or out of order:\n%s", want, help)
@@ -33,6 +33,7 @@ func TestHelpBeginsWithEverydayCommands(t *testing.T) {
 		}
 	}
 	wantAll(t, succeed(t, "", "help", "space", "list"), "ticketing space list [flags]", "Examples:", "/docs/manual")
+	wantAll(t, succeed(t, "", cobra.ShellCompRequestCmd, "help", "space", "li"), "list\n")
 }
 
 func TestVersionFlag(t *testing.T) {

@@ -110,7 +110,7 @@ func (s *setup) writeBackupSection(t *configText) {
 		t.set("#  to", s.target.backups)
 		return
 	case s.cfg.BackupRecipient == "":
-		t.comment("Scheduled backups. To encrypt them and include the signing keys, add an age public key as recipient.")
+		t.comment("Scheduled backups. To encrypt them and include the signing keys, add recipient: AGE_PUBLIC_KEY.")
 	default:
 		t.comment("Scheduled backups. Restoring one requires the private key that belongs to the recipient.")
 	}

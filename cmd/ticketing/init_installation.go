@@ -22,6 +22,9 @@ const (
 	serviceBackups = "/var/backups/ticketing"
 )
 
+// localConfig is the config file that init writes into the current directory if there is no system service.
+const localConfig = "node.yaml"
+
 // installation says where init puts a new server. All paths are absolute.
 type installation struct {
 	config, data string
@@ -31,7 +34,7 @@ type installation struct {
 
 // findInstallation chooses the system service if it is installed, unless configFlag names another file.
 func findInstallation(configFlag, dataFlag string) (installation, error) {
-	file, err := absolutePath(cmp.Or(configFlag, "node.yaml"))
+	file, err := absolutePath(cmp.Or(configFlag, localConfig))
 	if err != nil {
 		return installation{}, fmt.Errorf("--config: %w", err)
 	}
@@ -100,7 +103,7 @@ func (i installation) checkUnused() (hasStub bool, err error) {
 	hasStub = i.service != nil && setsOnlyData(i.config, i.data)
 	if !hasStub {
 		if err := checkAbsent(i.config); err != nil {
-			return false, err
+			return false, fmt.Errorf("%w, or keep it and create its data with ticketing restore or cluster init", err)
 		}
 	}
 	if err := checkDirectory(filepath.Dir(i.config), nil); err != nil {

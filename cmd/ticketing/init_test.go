@@ -340,3 +340,10 @@ func TestNginxTemplateFollowsTheExample(t *testing.T) {
 		}
 	}
 }
+
+func TestServeWarnsOfTheUnreadConfig(t *testing.T) {
+	initArgs(t)
+	putFile(t, localConfig, "")
+	_, _, said := command(t, "", "serve", "--http", "127.0.0.1:0")
+	wantAll(t, said, "pass --config node.yaml")
+}

@@ -38,6 +38,9 @@ func (a *app) serve() *cobra.Command {
 		if err != nil {
 			return err
 		}
+		if file == "" && !cfg.Dev {
+			a.warnOfUnreadConfig()
+		}
 		// The first signal starts a graceful shutdown and restores the default handler, so a second signal terminates
 		// the process immediately.
 		ctx, stop := signal.NotifyContext(c.Context(), os.Interrupt, syscall.SIGTERM)
