@@ -123,6 +123,12 @@ export interface components {
             detail?: components["schemas"]["OutcomeDetail"];
             policy?: components["schemas"]["PolicyRef"];
         };
+        EventProblem: {
+            /** @description The name of the health check. */
+            check: string;
+            /** @description The problem and its remedy. */
+            message: string;
+        };
         EventRule: {
             name: string;
             version: string;
@@ -139,6 +145,22 @@ export interface components {
             };
             space?: string;
             serverWide?: boolean;
+        };
+        /** @description The ticket that the event is about, as it was at the time of the event. */
+        EventTicket: {
+            id: components["schemas"]["Id"];
+            /** @enum {string} */
+            kind: "held" | "report" | "support" | "appeal" | "rule" | (string & {});
+            /** @enum {string} */
+            priority: "low" | "normal" | "urgent" | (string & {});
+            /** @description The slug of the ticket's space. Omitted for the default space. */
+            space?: string;
+            /** @description The number of reporters. */
+            reports?: number;
+            /** @description Whether the ticket is about all copies of a raid. */
+            raid?: boolean;
+            /** @description Whether a moderator escalated the ticket to the operators. */
+            escalated?: boolean;
         };
         ExternalAppeal: {
             /** @description Your ID for the item. */
@@ -467,12 +489,20 @@ export interface components {
             /** @description The slug or ID of the space to receive content events for. Defaults to the API key's space if it has one, and to the whole server otherwise. Cannot be changed later. */
             space?: string;
             /**
-             * @description The event types to subscribe to. To subscribe to all types, send an empty list, or omit the field when you
-             *     create the webhook.
+             * @description The event types to subscribe to. To subscribe to all types except `ticket.opened`, `ticket.urgent` and
+             *     `server.problem`, send an empty list, or omit the field when you create the webhook. A chat webhook
+             *     announces all tickets, or only urgent ones if the list is `[ticket.urgent]`.
              */
             events?: components["schemas"]["WebhookEventType"][];
             /** @description Whether events are sent. */
             enabled?: boolean;
+            /**
+             * @description The chat service to post to. `mattermost` is a synonym of `slack`, and `ntfy` of `text`. For `telegram`, the
+             *     URL needs the query parameter `chat_id`. The default is `cloudevents`, which sends signed events. The format
+             *     cannot be changed.
+             * @enum {string}
+             */
+            format?: "cloudevents" | "slack" | "mattermost" | "discord" | "telegram" | "text" | "ntfy";
         };
         /** @description The outcome of a legal notice has changed. */
         NoticeEvent: components["schemas"]["EventEnvelope"] & {
@@ -551,6 +581,17 @@ export interface components {
             /** @description The request ID. Include it when you ask for support. */
             requestId: string;
             errors: components["schemas"]["FieldError"][];
+        };
+        /** @description A health check of the server failed. */
+        ProblemEvent: components["schemas"]["EventEnvelope"] & {
+            /** @enum {string} */
+            type: "server.problem";
+            data: components["schemas"]["ProblemEventData"];
+        };
+        ProblemEventData: {
+            problem: components["schemas"]["EventProblem"];
+            /** @description The URL of a page about the event's subject. */
+            link: string;
         };
         /** @description A plugin version started or stopped running. */
         RuleEvent: components["schemas"]["EventEnvelope"] & {
@@ -716,6 +757,17 @@ export interface components {
             type: "webhook.test";
             data: Record<string, never>;
         };
+        /** @description A ticket was opened or became urgent. */
+        TicketEvent: components["schemas"]["EventEnvelope"] & {
+            /** @enum {string} */
+            type: "ticket.opened" | "ticket.urgent";
+            data: components["schemas"]["TicketEventData"];
+        };
+        TicketEventData: {
+            ticket: components["schemas"]["EventTicket"];
+            /** @description The URL of a page about the event's subject. */
+            link: string;
+        };
         /** @description An RFC 3339 timestamp in UTC, with millisecond precision. */
         Time: string;
         Verdict: {
@@ -767,17 +819,24 @@ export interface components {
         };
         Webhook: {
             id: components["schemas"]["Id"];
-            /** @description The endpoint URL. Empty if events are stored but not sent. */
+            /** @description The endpoint URL. Empty if events are stored but not sent. For a chat webhook, only the scheme and the host. */
             url: string;
+            /**
+             * @description The format of a chat webhook. Omitted for a webhook that sends CloudEvents.
+             * @enum {string}
+             */
+            format?: "slack" | "discord" | "telegram" | "text" | (string & {});
+            /** @description A likely mistake in the setup: a chat webhook without `public.url`, or a chat service's URL without `format`. */
+            warning?: string;
             space?: string;
-            /** @description The subscribed event types. An empty list means all types. */
+            /** @description The subscribed event types. An empty list means all types except `ticket.opened`, `ticket.urgent` and `server.problem`. */
             events: components["schemas"]["WebhookEventType"][];
             createdAt: components["schemas"]["Time"];
             enabled: boolean;
             offSince?: components["schemas"]["Time"];
             /** @description The reason the webhook was disabled. */
             offReason?: string;
-            /** @description Whether the signing secret was lost in a restore. If `true`, rotate the secret before you enable the webhook. */
+            /** @description Whether the signing secret was lost in a restore. If `true`, rotate the secret before you enable the webhook. For a chat webhook, set `url` again instead. */
             needsSecret?: boolean;
             oldSecretUntil?: components["schemas"]["Time"];
             /** @description The signing secret that the receiver uses to verify signatures. Returned only when it is created or rotated. */
@@ -822,7 +881,7 @@ export interface components {
             next?: components["schemas"]["Cursor"];
         };
         /** @description A `CloudEvent`, with the fields that its `type` has. */
-        WebhookEvent: components["schemas"]["DecisionEvent"] | components["schemas"]["ItemEvent"] | components["schemas"]["AuthorEvent"] | components["schemas"]["SanctionEvent"] | components["schemas"]["NoticeEvent"] | components["schemas"]["AccountEvent"] | components["schemas"]["RuleEvent"] | components["schemas"]["TestEvent"];
+        WebhookEvent: components["schemas"]["DecisionEvent"] | components["schemas"]["ItemEvent"] | components["schemas"]["AuthorEvent"] | components["schemas"]["SanctionEvent"] | components["schemas"]["NoticeEvent"] | components["schemas"]["AccountEvent"] | components["schemas"]["RuleEvent"] | components["schemas"]["TicketEvent"] | components["schemas"]["ProblemEvent"] | components["schemas"]["TestEvent"];
         /**
          * @description The type of a webhook event:
          *
@@ -844,9 +903,13 @@ export interface components {
          *     * `account.restored`: A suspension was lifted early.
          *     * `rule.changed`: A plugin version started or stopped running as a rule.
          *     * `rule.quarantined`: A plugin version was quarantined.
+         *     * `ticket.opened`: A ticket was opened, or a member reopened their support request. A webhook receives this type
+         *       and the next two only if its `events` list includes them.
+         *     * `ticket.urgent`: A ticket was opened as urgent, became urgent, or was escalated.
+         *     * `server.problem`: A health check failed. The webhook of a space cannot subscribe to this type.
          * @enum {string}
          */
-        WebhookEventType: "item.decided" | "item.held" | "item.appealed" | "item.reported" | "item.edited" | "account.suspended" | "account.restored" | "rule.changed" | "rule.quarantined" | "item.deleted" | "thread.locked" | "thread.unlocked" | "thread.pinned" | "thread.unpinned" | "author.erased" | "sanction.created" | "sanction.lifted" | "thread.moved" | "notice.decided" | (string & {});
+        WebhookEventType: "item.decided" | "item.held" | "item.appealed" | "item.reported" | "item.edited" | "account.suspended" | "account.restored" | "rule.changed" | "rule.quarantined" | "item.deleted" | "thread.locked" | "thread.unlocked" | "thread.pinned" | "thread.unpinned" | "author.erased" | "sanction.created" | "sanction.lifted" | "thread.moved" | "notice.decided" | "ticket.opened" | "ticket.urgent" | "server.problem" | (string & {});
         WebhookList: {
             items: components["schemas"]["Webhook"][];
         };
@@ -877,8 +940,10 @@ export type EventEnvelope = components['schemas']['EventEnvelope'];
 export type EventItem = components['schemas']['EventItem'];
 export type EventMove = components['schemas']['EventMove'];
 export type EventNotice = components['schemas']['EventNotice'];
+export type EventProblem = components['schemas']['EventProblem'];
 export type EventRule = components['schemas']['EventRule'];
 export type EventSanction = components['schemas']['EventSanction'];
+export type EventTicket = components['schemas']['EventTicket'];
 export type ExternalAppeal = components['schemas']['ExternalAppeal'];
 export type ExternalAuthor = components['schemas']['ExternalAuthor'];
 export type ExternalDecision = components['schemas']['ExternalDecision'];
@@ -912,6 +977,8 @@ export type OutcomeDetail = components['schemas']['OutcomeDetail'];
 export type PolicyCategory = components['schemas']['PolicyCategory'];
 export type PolicyRef = components['schemas']['PolicyRef'];
 export type Problem = components['schemas']['Problem'];
+export type ProblemEvent = components['schemas']['ProblemEvent'];
+export type ProblemEventData = components['schemas']['ProblemEventData'];
 export type RuleEvent = components['schemas']['RuleEvent'];
 export type RuleEventData = components['schemas']['RuleEventData'];
 export type Sanction = components['schemas']['Sanction'];
@@ -924,6 +991,8 @@ export type StatementText = components['schemas']['StatementText'];
 export type Strike = components['schemas']['Strike'];
 export type StrikeRecord = components['schemas']['StrikeRecord'];
 export type TestEvent = components['schemas']['TestEvent'];
+export type TicketEvent = components['schemas']['TicketEvent'];
+export type TicketEventData = components['schemas']['TicketEventData'];
 export type Time = components['schemas']['Time'];
 export type Verdict = components['schemas']['Verdict'];
 export type VerdictLabel = components['schemas']['VerdictLabel'];

@@ -43,6 +43,13 @@ EventMove = TypedDict(
 )
 
 
+class EventProblem(TypedDict):
+    check: str
+    """The name of the health check."""
+    message: str
+    """The problem and its remedy."""
+
+
 class EventRule(TypedDict):
     name: str
     version: str
@@ -300,6 +307,12 @@ class Problem(TypedDict):
     errors: list[FieldError]
 
 
+class ProblemEventData(TypedDict):
+    problem: EventProblem
+    link: str
+    """The URL of a page about the event's subject."""
+
+
 class Content(TypedDict):
     """The progress of a ban that removes content."""
 
@@ -411,6 +424,9 @@ WebhookEventType: TypeAlias = (
         "sanction.lifted",
         "thread.moved",
         "notice.decided",
+        "ticket.opened",
+        "ticket.urgent",
+        "server.problem",
     ]
     | str
 )
@@ -435,6 +451,10 @@ The type of a webhook event:
 * `account.restored`: A suspension was lifted early.
 * `rule.changed`: A plugin version started or stopped running as a rule.
 * `rule.quarantined`: A plugin version was quarantined.
+* `ticket.opened`: A ticket was opened, or a member reopened their support request. A webhook receives this type
+  and the next two only if its `events` list includes them.
+* `ticket.urgent`: A ticket was opened as urgent, became urgent, or was escalated.
+* `server.problem`: A health check failed. The webhook of a space cannot subscribe to this type.
 
 """
 
@@ -502,6 +522,22 @@ class EventSanction(TypedDict):
     """The external author. For an account, the event has `account` instead."""
     space: NotRequired[str]
     serverWide: NotRequired[bool]
+
+
+class EventTicket(TypedDict):
+    """The ticket that the event is about, as it was at the time of the event."""
+
+    id: Id
+    kind: Literal["held", "report", "support", "appeal", "rule"] | str
+    priority: Literal["low", "normal", "urgent"] | str
+    space: NotRequired[str]
+    """The slug of the ticket's space. Omitted for the default space."""
+    reports: NotRequired[int]
+    """The number of reporters."""
+    raid: NotRequired[bool]
+    """Whether the ticket is about all copies of a raid."""
+    escalated: NotRequired[bool]
+    """Whether a moderator escalated the ticket to the operators."""
 
 
 class ExternalAppeal(TypedDict):
@@ -612,12 +648,24 @@ class NewWebhook(TypedDict):
     """The slug or ID of the space to receive content events for. Defaults to the API key's space if it has one, and to the whole server otherwise. Cannot be changed later."""
     events: NotRequired[list[WebhookEventType]]
     """
-    The event types to subscribe to. To subscribe to all types, send an empty list, or omit the field when you
-    create the webhook.
+    The event types to subscribe to. To subscribe to all types except `ticket.opened`, `ticket.urgent` and
+    `server.problem`, send an empty list, or omit the field when you create the webhook. A chat webhook
+    announces all tickets, or only urgent ones if the list is `[ticket.urgent]`.
 
     """
     enabled: NotRequired[bool]
     """Whether events are sent."""
+    format: NotRequired[
+        Literal[
+            "cloudevents", "slack", "mattermost", "discord", "telegram", "text", "ntfy"
+        ]
+    ]
+    """
+    The chat service to post to. `mattermost` is a synonym of `slack`, and `ntfy` of `text`. For `telegram`, the
+    URL needs the query parameter `chat_id`. The default is `cloudevents`, which sends signed events. The format
+    cannot be changed.
+
+    """
 
 
 class NoticeEventData(TypedDict):
@@ -639,6 +687,13 @@ class NoticeSender(TypedDict):
     """Where the sender gets the receipt and the answer. It is optional."""
     goodFaith: bool
     """Must be `true`. The sender believes that the notice is accurate and complete."""
+
+
+class ProblemEvent(EventEnvelope):
+    """A health check of the server failed."""
+
+    type: Literal["server.problem"]
+    data: ProblemEventData
 
 
 class RuleEventData(TypedDict):
@@ -742,6 +797,12 @@ class TestEvent(EventEnvelope):
     data: dict[str, Any]
 
 
+class TicketEventData(TypedDict):
+    ticket: EventTicket
+    link: str
+    """The URL of a page about the event's subject."""
+
+
 class Verdict(TypedDict):
     id: NotRequired[str]
     """The ID of the item. Included in batch responses."""
@@ -793,17 +854,21 @@ class VerdictList(TypedDict):
 class Webhook(TypedDict):
     id: Id
     url: str
-    """The endpoint URL. Empty if events are stored but not sent."""
+    """The endpoint URL. Empty if events are stored but not sent. For a chat webhook, only the scheme and the host."""
+    format: NotRequired[Literal["slack", "discord", "telegram", "text"] | str]
+    """The format of a chat webhook. Omitted for a webhook that sends CloudEvents."""
+    warning: NotRequired[str]
+    """A likely mistake in the setup: a chat webhook without `public.url`, or a chat service's URL without `format`."""
     space: NotRequired[str]
     events: list[WebhookEventType]
-    """The subscribed event types. An empty list means all types."""
+    """The subscribed event types. An empty list means all types except `ticket.opened`, `ticket.urgent` and `server.problem`."""
     createdAt: Time
     enabled: bool
     offSince: NotRequired[Time]
     offReason: NotRequired[str]
     """The reason the webhook was disabled."""
     needsSecret: NotRequired[bool]
-    """Whether the signing secret was lost in a restore. If `true`, rotate the secret before you enable the webhook."""
+    """Whether the signing secret was lost in a restore. If `true`, rotate the secret before you enable the webhook. For a chat webhook, set `url` again instead."""
     oldSecretUntil: NotRequired[Time]
     secret: NotRequired[str]
     """The signing secret that the receiver uses to verify signatures. Returned only when it is created or rotated."""
@@ -959,6 +1024,13 @@ class SanctionEventData(TypedDict):
     """The URL of a page about the event's subject."""
 
 
+class TicketEvent(EventEnvelope):
+    """A ticket was opened or became urgent."""
+
+    type: Literal["ticket.opened", "ticket.urgent"]
+    data: TicketEventData
+
+
 class AccountEvent(EventEnvelope):
     """An account was banned from the server, or its ban was lifted."""
 
@@ -1004,6 +1076,8 @@ WebhookEvent: TypeAlias = (
     | NoticeEvent
     | AccountEvent
     | RuleEvent
+    | TicketEvent
+    | ProblemEvent
     | TestEvent
 )
 """A `CloudEvent`, with the fields that its `type` has."""
