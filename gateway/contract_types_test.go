@@ -185,6 +185,8 @@ var describedTypes = map[string]any{
 	"WebhookEventData.item": api.EventItem{}, "WebhookEventData.account": api.EventAccount{},
 	"WebhookEventData.rule": api.EventRule{},
 
+	"EventTicket": api.EventTicket{}, "EventProblem": domain.ServerProblem{},
+
 	"Record": api.Record{}, "Record.published": api.PublishedRevision{}, "RecordDecision": api.RecordDecision{},
 	"Record.restrictions": domain.AccountRestrictions{}, "Record.moderatorEdit": api.RecordEdit{},
 	"Record.sanction": api.SanctionTerms{}, "Record.sanction.content": api.SanctionContent{},

@@ -109,7 +109,8 @@ func TestProblemIsNotDroppedWithABacklog(t *testing.T) {
 func TestLostChatURLMustBeEnteredAgain(t *testing.T) {
 	d := newDesk(t)
 	id := d.chat("").ID
-	if w := ask[domain.Webhook](d, domain.OK, opRestore, &domain.WebhookCommand{Meta: d.meta(), ID: id}); !w.NeedsSecret {
+	w := ask[domain.Webhook](d, domain.OK, opRestore, &domain.WebhookCommand{Meta: d.meta(), ID: id})
+	if !w.NeedsSecret {
 		t.Fatalf("after the restore: %+v", w)
 	}
 

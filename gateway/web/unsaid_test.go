@@ -7,7 +7,7 @@ var forPrograms = []string{
 	"domain/plugin_manifest.go", "domain/moderation.go", "domain/plugin.go", "domain/position.go", "domain/rule.go",
 	"domain/api_key_scope.go", "domain/space.go", "domain/external_content.go", "domain/ticket.go",
 	"domain/policy.go", "domain/policy_set.go", "domain/strike.go", "gateway/tickets/policies.go",
-	"gateway/sanctions/api.go", "domain/webhook.go", "domain/model_endpoint.go",
+	"gateway/sanctions/api.go", "domain/webhook.go", "domain/webhook_chat.go", "domain/model_endpoint.go",
 	"actors/moderation/reevaluate_quarantined.go", "actors/moderation/configs.go", "actors/moderation/evidence.go",
 	"actors/moderation/revisions.go", "actors/moderation/model_endpoints.go", "actors/moderation/model_queue.go",
 	"actors/moderation/external_history.go",

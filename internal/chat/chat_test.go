@@ -49,7 +49,7 @@ func TestSealedURLNeedsItsKeyAndItsWebhook(t *testing.T) {
 }
 
 func TestInvalidURLsAreNotQuoted(t *testing.T) {
-	for _, address := range []string{"", "SECRET", "https://a/%SECRET", "https://u:SECRET@a/", "https://a/botSECRET/x"} {
+	for _, address := range []string{"", "SECRET", "https://a/%SECRET", "https://u:SECRET@a/", "https://a/SECRET"} {
 		_, _, err := SealURL(nil, domain.ID{}, domain.ChatTelegram, address)
 		if domain.KindOf(err) != domain.Invalid || strings.Contains(err.Error(), "SECRET") {
 			t.Errorf("%q: %v", address, err)

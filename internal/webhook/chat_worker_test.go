@@ -105,8 +105,8 @@ func (r *chatRig) queue(e domain.WebhookEvent) {
 		if e.Ticket != nil {
 			e.Ticket.Ticket = domain.NewID(0, r.start, r.hook.Last)
 		}
-		r.entries = append(r.entries,
-			domain.WebhookEntry{Number: r.hook.Last, Event: e, Delivery: domain.Delivery{State: domain.DeliveryWaiting}})
+		waiting := domain.Delivery{State: domain.DeliveryWaiting}
+		r.entries = append(r.entries, domain.WebhookEntry{Number: r.hook.Last, Event: e, Delivery: waiting})
 	})
 	r.sender.News()
 	synctest.Wait()

@@ -90,7 +90,8 @@ func TestStoryModeratorsHearOfTicketsInTheirChat(t *testing.T) {
 
 	var events []string
 	for _, e := range must(s.Operator.WebhookEvents(s.ctx, polled.ID, 0, client.Page{})).Items {
-		events = append(events, fmt.Sprint(e.Event.Type, " ", e.Event.Data.Ticket.Space, " ", e.Event.Data.Ticket.Priority))
+		ticket := e.Event.Data.Ticket
+		events = append(events, fmt.Sprint(e.Event.Type, " ", ticket.Space, " ", ticket.Priority))
 	}
 	s.equal("the events", events, "[ticket.opened chess low ticket.opened golf low ticket.urgent golf urgent]")
 
@@ -106,6 +107,7 @@ func TestChatIsConnectedAndRepairedOnItsPage(t *testing.T) {
 	chat := newChatService(t)
 	address := chat.url + "/" + chatToken
 	browser := s.Browser(t, testserver.OperatorEmail, testserver.OperatorPassword)
+	const connect = "/webhooks#w-chat"
 	submit := func(path string, fields url.Values, status int, texts ...string) (landedOn string) {
 		t.Helper()
 		page, _ := strings.CutSuffix(path, "/test")
@@ -114,12 +116,12 @@ func TestChatIsConnectedAndRepairedOnItsPage(t *testing.T) {
 		return r.Path
 	}
 
-	submit("/webhooks", url.Values{"chat_url": {address}}, 400, "could not be recognized")
-	submit("/webhooks", url.Values{"chat_url": {address}, "format": {"telegram"}}, 400, `id="e-chat_url"`)
+	submit(connect, url.Values{"chat_url": {address}}, 400, "could not be recognized")
+	submit(connect, url.Values{"chat_url": {address}, "format": {"telegram"}}, 400, `id="e-chat_url"`)
 
 	chat.status.Store(http.StatusNotFound)
 	mattermost := address + "/hooks/" + strings.Repeat("a", 26)
-	page := submit("/webhooks", url.Values{"chat_url": {mattermost}, "tickets": {"urgent"}}, 200,
+	page := submit(connect, url.Values{"chat_url": {mattermost}, "tickets": {"urgent"}}, 200,
 		"Slack or Mattermost", "404 Not Found", `value="urgent" checked`, "public.url")
 
 	chat.status.Store(0)
@@ -148,7 +150,8 @@ func TestChatWebhookRefusesWhatItCannotDo(t *testing.T) {
 		s.equal("the token in the error", strings.Contains(r.Body, chatToken), false)
 	}
 
-	hook := must(s.Operator.CreateWebhook(s.ctx, client.NewWebhook{Format: "telegram", URL: new(address + "?chat_id=-5")}))
+	hook := must(s.Operator.CreateWebhook(s.ctx,
+		client.NewWebhook{Format: "telegram", URL: new(address + "?chat_id=-5")}))
 	path := "/api/webhooks/" + hook.ID.String()
 	s.Do(t, op, "PATCH", path, `{"format":"cloudevents"}`).Want(400)
 	s.Do(t, op, "PATCH", path, `{"url":""}`).Want(400)

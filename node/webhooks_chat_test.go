@@ -1,0 +1,53 @@
+package node
+
+import (
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"sync/atomic"
+	"testing"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"ticketing/actors/hooks"
+	"ticketing/domain"
+	"ticketing/internal/chat"
+	"ticketing/test/testutil/poll"
+)
+
+func TestProblemIsAnnouncedInAChat(t *testing.T) {
+	n := open(t, vfs.NewMem(), &later{})
+	site := serve(t, n)
+	service := hooks.NewClient(n.sys)
+	problem := domain.AnnounceProblem{Check: "email", Message: "Email fails. Check smtp.url."}
+	problem.ID = domain.DerivedCommandID("problem")
+	if reached, err := service.AnnounceProblem(t.Context(), problem); reached != 0 || err != nil {
+		t.Fatalf("without a chat: %d, %v", reached, err)
+	}
+
+	var received atomic.Value
+	receiver := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+		body, _ := io.ReadAll(r.Body)
+		received.Store(string(body))
+	}))
+	defer receiver.Close()
+
+	id := domain.ID{0, 0, 1}
+	origin, sealed, err := chat.SealURL(n.keys.Secret(), id, domain.ChatText, receiver.URL+"/topic")
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, err = service.SetWebhook(t.Context(), domain.SetWebhook{By: domain.Principal{Roles: domain.RoleOperator}, ID: id,
+		New: true, Format: domain.ChatText, URL: &origin, SealedURL: &sealed})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	if reached, err := service.AnnounceProblem(t.Context(), problem); reached != 1 || err != nil {
+		t.Fatalf("with a chat: %d, %v", reached, err)
+	}
+	poll.Until(t, "the message arrives", func() bool { return received.Load() != nil })
+	if got, want := received.Load(), "Server problem: Email fails. Check smtp.url. "+site+"/admin"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
