@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"ticketing/domain"
+	"ticketing/node/bucket"
 )
 
 const (
@@ -58,7 +59,7 @@ func (b *breaker) do(ctx context.Context, upload domain.ID, fn func() error) err
 		return err
 	case errors.Is(ctx.Err(), context.Canceled):
 		return storeError(err)
-	case refused(err):
+	case bucket.Refused(err):
 		b.responded()
 	}
 	b.fail(upload, err)

@@ -4,11 +4,8 @@ import (
 	"time"
 
 	"ticketing/domain"
+	"ticketing/runtime/store"
 )
-
-// minFreeBytes is the disk space that uploads leave for text and moderation. On a small disk they leave a third of it,
-// which is always more than the reserve below which the node refuses all writes.
-const minFreeBytes = 1 << 30
 
 var errDiskLow = &domain.Error{Kind: domain.Unavailable, Code: domain.CodeFull, RetryAfter: 10 * time.Minute,
 	Msg: "The server has too little disk space for images. Try again later, or continue without the image."}
@@ -20,7 +17,7 @@ func (d Directory) hasSpaceFor(bytes int64) bool {
 	if err != nil {
 		u, err = d.FS.GetDiskUsage(d.Data)
 	}
-	return err != nil || u.TotalBytes == 0 || u.AvailBytes >= uint64(bytes)+min(minFreeBytes, u.TotalBytes/3)
+	return err != nil || u.TotalBytes == 0 || u.AvailBytes >= uint64(bytes)+store.LowSpace(u.TotalBytes)
 }
 
 // checkDiskSpace refuses files for which the data directory has too little space, and logs when that changes.

@@ -15,12 +15,12 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/minio/minio-go/v7/pkg/s3utils"
 	"golang.org/x/sync/errgroup"
 
 	"ticketing/actors/moderation"
 	"ticketing/config"
 	"ticketing/domain"
+	"ticketing/node/bucket"
 )
 
 // Options are what the service needs from its node.
@@ -38,7 +38,7 @@ type Options struct {
 type Service struct {
 	moderation.Images
 	opts   Options
-	bucket *bucket // nil without s3.bucket
+	bucket *bucket.Bucket // nil without s3.bucket
 	folder atomic.Pointer[string]
 	moved  atomic.Bool  // the data directory has no file left for the bucket
 	moving sync.RWMutex // keeps deletions from overtaking the move of a file
@@ -63,10 +63,10 @@ func New(o Options) (s *Service, err error) {
 	s = &Service{Images: o.Records, opts: o, reads: breaker{operation: "read", log: o.Log},
 		writes: breaker{operation: "write", log: o.Log}, deletes: breaker{operation: "delete", log: o.Log}}
 	if o.Config.S3Bucket != "" {
-		if s.bucket, err = newBucket(o.Config); err != nil {
+		if s.bucket, err = bucket.New(o.Config, o.Config.S3Bucket, o.Config.S3Prefix); err != nil {
 			return nil, fmt.Errorf("s3.endpoint: %w", err)
 		}
-		if s3utils.IsGoogleEndpoint(*s.bucket.client.EndpointURL()) { // its responses do not reveal the setting
+		if s.bucket.IsGoogle() { // its responses do not reveal the setting
 			o.Log.Warn("Google Cloud Storage keeps deleted images unless soft delete and versioning are off",
 				"bucket", o.Config.S3Bucket)
 		}
@@ -77,7 +77,7 @@ func New(o Options) (s *Service, err error) {
 // Close closes the idle connections to the bucket.
 func (s *Service) Close() {
 	if s.bucket != nil {
-		s.bucket.transport.CloseIdleConnections()
+		s.bucket.Close()
 	}
 }
 
@@ -203,7 +203,7 @@ func (s *Service) put(ctx context.Context, f File, data []byte) error {
 	if err != nil {
 		return err
 	}
-	return s.bucket.put(ctx, key, data)
+	return s.bucket.Put(ctx, key, data)
 }
 
 // get tries the data directory first: a file that moves is written to the bucket before it is deleted there.
@@ -227,7 +227,7 @@ func (s *Service) get(ctx context.Context, f File) (data []byte, err error) {
 		return nil, err
 	}
 	err = s.reads.do(ctx, f.Upload, func() (err error) {
-		data, err = s.bucket.get(ctx, key)
+		data, err = s.bucket.Get(ctx, key, MaxFileBytes)
 		return err
 	})
 	return data, err
@@ -240,14 +240,14 @@ func (s *Service) remove(ctx context.Context, f File) error {
 		if err != nil {
 			return err
 		}
-		retained, err := s.bucket.remove(ctx, key)
+		retained, err := s.bucket.Remove(ctx, key)
 		if err != nil {
 			return err
 		}
 		if retained {
 			s.Stats.Retained.Add(1)
 			s.opts.Log.Warn("the bucket keeps a version of a deleted image; allow s3:DeleteObjectVersion and turn off "+
-				"object lock", "key", path.Join(s.bucket.prefix, key))
+				"object lock", "key", path.Join(s.opts.Config.S3Prefix, key))
 		}
 	}
 	return s.opts.Directory.Delete(f)

@@ -26,6 +26,10 @@ const (
 	spaceCheckInterval = time.Second
 )
 
+// LowSpace returns the free space below which a file system of that size is low on space. Images and backups leave it
+// for text and moderation. It is 1 GiB, or a third of a small disk, and always more than the reserve.
+func LowSpace(totalBytes uint64) uint64 { return min(1<<30, totalBytes/3) }
+
 // diskSpace tracks the free space on the data directory's file system.
 type diskSpace struct {
 	fs      vfs.FS

@@ -1,4 +1,4 @@
-package images
+package bucket
 
 import (
 	"context"
@@ -32,12 +32,12 @@ func (t versionReader) RoundTrip(req *http.Request) (*http.Response, error) {
 	return resp, err
 }
 
-// remove deletes an object with all its versions, and succeeds for a missing object. retained reports that the bucket
+// Remove deletes an object with all its versions, and succeeds for a missing object. retained reports that the bucket
 // has only hidden the object, because it refused to delete a version.
-func (b *bucket) remove(ctx context.Context, key string) (retained bool, err error) {
+func (b *Bucket) Remove(ctx context.Context, key string) (retained bool, err error) {
 	key = path.Join(b.prefix, key)
 	deleted, gone, err := b.deleteVersions(ctx, key)
-	if (err != nil && !refused(err)) || (gone && deleted > 0) {
+	if (err != nil && !Refused(err)) || (gone && deleted > 0) {
 		return false, err
 	}
 	// This also runs for a missing object, because the response to HEAD does not tell that from a missing bucket.
@@ -53,7 +53,7 @@ func (b *bucket) remove(ctx context.Context, key string) (retained bool, err err
 
 // deleteVersions deletes an object's newest version or delete marker until none is left, which needs no permission to
 // list versions. gone is false for an object that has no version ID.
-func (b *bucket) deleteVersions(ctx context.Context, key string) (deleted int, gone bool, err error) {
+func (b *Bucket) deleteVersions(ctx context.Context, key string) (deleted int, gone bool, err error) {
 	var ids []string
 	for len(ids) < maxVersions {
 		newest, exists, err := b.stat(ctx, key)
@@ -68,8 +68,8 @@ func (b *bucket) deleteVersions(ctx context.Context, key string) (deleted int, g
 	return len(ids), false, nil
 }
 
-func (b *bucket) stat(ctx context.Context, key string) (newest objectVersion, exists bool, err error) {
-	ctx, cancel := context.WithTimeout(context.WithValue(ctx, versionKey{}, &newest), bucketTimeout)
+func (b *Bucket) stat(ctx context.Context, key string) (newest objectVersion, exists bool, err error) {
+	ctx, cancel := context.WithTimeout(context.WithValue(ctx, versionKey{}, &newest), requestTimeout)
 	defer cancel()
 	_, err = b.client.StatObject(ctx, b.name, key, minio.StatObjectOptions{})
 	switch response := minio.ToErrorResponse(err); {
@@ -82,8 +82,8 @@ func (b *bucket) stat(ctx context.Context, key string) (newest objectVersion, ex
 }
 
 // deleteObject deletes one version or, for an empty ID, the object by its name. It returns the version in the response.
-func (b *bucket) deleteObject(ctx context.Context, key, versionID string) (v objectVersion, err error) {
-	ctx, cancel := context.WithTimeout(context.WithValue(ctx, versionKey{}, &v), bucketTimeout)
+func (b *Bucket) deleteObject(ctx context.Context, key, versionID string) (v objectVersion, err error) {
+	ctx, cancel := context.WithTimeout(context.WithValue(ctx, versionKey{}, &v), requestTimeout)
 	defer cancel()
 	err = b.client.RemoveObject(ctx, b.name, key, minio.RemoveObjectOptions{VersionID: versionID})
 	if minio.ToErrorResponse(err).Code == minio.NoSuchKey { // Google Cloud Storage
