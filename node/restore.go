@@ -29,6 +29,8 @@ import (
 type Restoration struct {
 	Shards     int    // per sharded service, a power of two; 0 keeps the backup's count
 	Passphrase string // of the backup's keys; empty generates new keys, which signs all users out
+	// Identity decrypts a scheduled backup and the keys in it. It may be nil.
+	Identity *backup.Identity
 	// Progress, if set, receives the progress of each step: "verifying", "restoring", "delivering" and "distributing".
 	Progress func(step string, p backup.Progress)
 }
@@ -36,6 +38,7 @@ type Restoration struct {
 // Restored is the result of a restore.
 type Restored struct {
 	Backup  backup.Manifest
+	From    string // the backup's path or URL
 	Cluster string // the new cluster's ID
 	Node    string
 	Shards  int
@@ -102,16 +105,24 @@ type restore struct {
 
 // read verifies the backup before anything is written.
 func (t *restore) read(ctx context.Context, path string) (err error) {
-	t.backup, err = backup.Verify(ctx, path, func(p backup.Progress) { t.Progress("verifying", p) })
+	in := backup.Input{Location: path, Config: t.n.cfg, Identity: t.Identity}
+	t.backup, err = in.Verify(ctx, func(p backup.Progress) { t.Progress("verifying", p) })
 	if err != nil {
 		return err
 	}
-	if t.Passphrase != "" {
-		if t.secrets, err = t.backup.Keys(t.Passphrase); err != nil {
-			return err
-		}
+
+	switch {
+	case t.Passphrase != "":
+		t.secrets, err = t.backup.Keys(t.Passphrase)
+	case t.Identity != nil:
+		t.secrets, err = t.backup.KeysFor(t.Identity)
 	}
-	t.out = Restored{Backup: t.backup.Manifest, Shards: t.Shards, Events: t.backup.Events(), Keys: t.secrets != nil,
+	if err != nil {
+		return err
+	}
+
+	t.out = Restored{Backup: t.backup.Manifest, From: t.backup.Location(), Shards: t.Shards,
+		Events: t.backup.Events(), Keys: t.secrets != nil,
 		// At least the Unix time, so that two restores of one backup get different epochs.
 		Epoch: max(t.backup.MaxEpoch()+1, uint64(max(t.n.opts.Now().Unix(), 0)))}
 	if t.out.Epoch >= math.MaxUint64-1 {

@@ -121,4 +121,7 @@ const (
 
 	opRotateNetworkKey = 1000
 	opNetworkKeys      = 1001
+
+	opUpdateHealth = 1100
+	opHealth       = 1101 // never sent to another node
 )

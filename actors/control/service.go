@@ -23,7 +23,7 @@ func New(p Policy) shard.Spec {
 		Eraser:  backtestEraser(),
 		Handlers: append(slices.Concat(s.backtestHandlers(), s.suggestionHandlers(), s.spaceHandlers(),
 			s.apiKeyHandlers(), s.appHandlers(), s.editorHandlers(), policyHandlers(), importHandlers(),
-			jobHandlers(), s.hashListHandlers()), []shard.Handler{
+			jobHandlers(), healthHandlers(), s.hashListHandlers()), []shard.Handler{
 			shard.Command(opPutKeys, s.putKeys),
 			shard.Query(opKeys, s.keys),
 			shard.Command(opPutChunk, s.putChunk),

@@ -2,6 +2,8 @@ package backup
 
 import (
 	"archive/tar"
+	"bufio"
+	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -177,8 +179,8 @@ type files interface {
 	Close() error
 }
 
-// openFiles opens a backup directory, tar or .tar.zst for reading.
-func openFiles(path string) (files, error) {
+// openFiles opens a backup directory or file for reading. id may be nil.
+func openFiles(path string, id *Identity) (files, error) {
 	info, err := os.Stat(path)
 	if err != nil {
 		return nil, err
@@ -186,23 +188,43 @@ func openFiles(path string) (files, error) {
 	if info.IsDir() {
 		return openDir(path)
 	}
+
 	f, err := os.Open(path)
 	if err != nil {
 		return nil, err
 	}
-	if plainTar(f) {
-		return &tarFiles{src: f, t: tar.NewReader(f), close: f.Close}, nil
-	}
-	z, err := zstd.NewReader(f, zstd.WithDecoderConcurrency(1), zstd.WithDecoderMaxMemory(256<<20))
-	if err != nil {
-		return nil, errors.Join(err, f.Close())
-	}
-	return &tarFiles{src: z, t: tar.NewReader(z), close: func() error { z.Close(); return f.Close() }}, nil
+	return openStream(f, id)
 }
 
-// plainTar reports whether a file starts with a tar header.
-func plainTar(f io.ReaderAt) bool {
-	_, err := tar.NewReader(io.NewSectionReader(f, 0, 4<<10)).Next()
+// openStream reads a tar, which may be compressed and encrypted. It takes ownership of src. id may be nil.
+func openStream(src io.ReadCloser, id *Identity) (files, error) {
+	stream, err := decrypt(bufio.NewReaderSize(src, 64<<10), id)
+	if err != nil {
+		return nil, errors.Join(err, src.Close())
+	}
+
+	start, err := stream.Peek(4 << 10)
+	if err != nil && !errors.Is(err, io.EOF) {
+		return nil, errors.Join(fmt.Errorf("the archive is corrupt: %w", err), src.Close())
+	}
+	if isTar(start) {
+		return &tarFiles{src: stream, t: tar.NewReader(stream), close: src.Close}, nil
+	}
+
+	z, err := zstd.NewReader(stream, zstd.WithDecoderConcurrency(1), zstd.WithDecoderMaxMemory(256<<20))
+	if err != nil {
+		return nil, errors.Join(err, src.Close())
+	}
+	closeAll := func() error {
+		z.Close()
+		return src.Close()
+	}
+	return &tarFiles{src: z, t: tar.NewReader(z), close: closeAll}, nil
+}
+
+// isTar reports whether data starts with a tar header.
+func isTar(data []byte) bool {
+	_, err := tar.NewReader(bytes.NewReader(data)).Next()
 	return err == nil
 }
 

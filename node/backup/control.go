@@ -8,9 +8,9 @@ import (
 )
 
 // rewriteControl converts a value of the control service for the restored cluster. keep is false for the old cluster's
-// membership and replica placement.
+// membership, replica placement and health record.
 func rewriteControl(key shard.Key, value []byte, p Place) (v []byte, keep bool, err error) {
-	if control.Placed(key) {
+	if control.Placed(key) || control.IsHealthRecord(key) {
 		return nil, false, nil
 	}
 	v, err = control.RestoreValue(key, value, p.Secrets)

@@ -31,6 +31,12 @@
 // The control service's snapshot omits the session signing keys, because they would let any reader of the backup sign
 // in as any user. Without keys.age, a restored cluster generates new keys, and all users have to sign in again.
 //
+// # Scheduled backups
+//
+// A [Schedule] stores each backup as one archive, named ticketing-<UTC time>-<cluster ID>.tar.zst. With a recipient,
+// the whole archive is also encrypted in the age format, its name ends in .tar.zst.age, and it contains keys.age for
+// the same recipient. The schedule deletes only files that have such a name with its own cluster's ID.
+//
 // # Restore
 //
 // Every event log starts a new epoch that no reader of the old cluster knows, and cursors are moved to it. If the

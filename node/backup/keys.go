@@ -17,7 +17,7 @@ func sealedKeys(ctx context.Context, src Source, recipient string) ([]byte, erro
 	if recipient == "" {
 		return nil, nil
 	}
-	to, err := age.ParseX25519Recipient(recipient)
+	to, err := parseRecipient(recipient)
 	if err != nil {
 		return nil, domain.InvalidField("keys", "This is not a valid age recipient (age1…).")
 	}
@@ -95,6 +95,9 @@ func openKeys(sealed []byte, passphrase string) ([]byte, error) {
 	}
 	plain, err := unseal(sealed, id)
 	var wrong *age.NoIdentityMatchError
+	if errors.As(err, &wrong) && !bytes.Contains(sealed, []byte("\n-> scrypt ")) {
+		return nil, errors.New("the keys of a scheduled backup need the age private key, not a passphrase")
+	}
 	if errors.As(err, &wrong) {
 		return nil, errors.New("wrong passphrase for the encrypted keys")
 	}

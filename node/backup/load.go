@@ -48,7 +48,7 @@ func (b *Backup) Load(ctx context.Context, p Place, progress func(Progress)) err
 	if err := b.fits(p); err != nil {
 		return fmt.Errorf("%s: %w", b.path, err)
 	}
-	again := &Backup{path: b.path, cuts: b.cuts}
+	again := &Backup{path: b.path, open: b.open, cuts: b.cuts}
 	w := &writer{place: p, at: time.Now().UTC().Truncate(time.Millisecond), services: map[store.ShardID]string{},
 		renewal: shard.Renewal{Epoch: p.Epoch, Logs: map[shard.Producer]shard.Meta{}}}
 	for i := range b.Manifest.Cuts {

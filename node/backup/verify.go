@@ -2,6 +2,7 @@ package backup
 
 import (
 	"bufio"
+	"bytes"
 	"cmp"
 	"context"
 	"crypto/sha256"
@@ -18,25 +19,35 @@ import (
 	"ticketing/runtime/store"
 )
 
-// A Backup is a verified backup on disk.
+// A Backup is a verified backup.
 type Backup struct {
 	Manifest Manifest
 	path     string
+	open     func(context.Context) (files, error)
 	cuts     map[shard.Producer]shard.CutInfo
 	keys     []byte // encrypted; nil if the backup has none
 }
 
-// Verify reads a whole backup from a directory or file. It checks that every file is present and matches its checksum,
-// that every snapshot is complete, that no event is missing, and that every cursor lies within its event log. progress
-// may be nil.
+// Verify is [Input.Verify] for an unencrypted backup on disk.
 func Verify(ctx context.Context, path string, progress func(Progress)) (*Backup, error) {
-	b := &Backup{path: path}
-	err := b.scan(ctx, progress, nil, nil)
+	return Input{Location: path}.Verify(ctx, progress)
+}
+
+// Verify reads a whole backup. It checks that every file is present and matches its checksum, that every snapshot is
+// complete, that no event is missing, and that every cursor lies within its event log. progress may be nil.
+func (in Input) Verify(ctx context.Context, progress func(Progress)) (*Backup, error) {
+	b, err := in.find(ctx)
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w", path, err)
+		return nil, fmt.Errorf("%s: %w", in.Location, err)
+	}
+	if err := b.scan(ctx, progress, nil, nil); err != nil {
+		return nil, fmt.Errorf("%s: %w", b.path, err)
 	}
 	return b, nil
 }
+
+// Location returns the backup's path or URL.
+func (b *Backup) Location() string { return b.path }
 
 // Events returns the number of events in the backup's logs.
 func (b *Backup) Events() (n uint64) {
@@ -54,6 +65,19 @@ func (b *Backup) Keys(passphrase string) ([]byte, error) {
 	return openKeys(b.keys, passphrase)
 }
 
+// KeysFor decrypts the cluster's keys in a scheduled backup. It returns nil if the backup has none.
+func (b *Backup) KeysFor(id *Identity) ([]byte, error) {
+	if b.keys == nil {
+		return nil, nil
+	}
+
+	plain, err := id.decrypt(bytes.NewReader(b.keys))
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", b.path, err)
+	}
+	return io.ReadAll(io.LimitReader(plain, maxKeys))
+}
+
 // pairFunc receives a key-value pair of a shard's snapshot; see [shard.ReadCut].
 type pairFunc func(id store.ShardID, kind store.Kind, key, value []byte) error
 
@@ -62,7 +86,7 @@ type imageFunc func(f images.File, data []byte) error
 
 // scan reads and verifies all files, and fills in b. The callbacks may be nil.
 func (b *Backup) scan(ctx context.Context, progress func(Progress), pair pairFunc, putImage imageFunc) error {
-	src, err := openFiles(b.path)
+	src, err := b.open(ctx)
 	if err != nil {
 		return err
 	}

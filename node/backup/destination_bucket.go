@@ -1,0 +1,45 @@
+package backup
+
+import (
+	"context"
+	"io"
+	"path"
+
+	"ticketing/node/bucket"
+)
+
+// bucketFolder is a destination in an S3-compatible bucket.
+type bucketFolder struct {
+	client       *bucket.Bucket
+	name, prefix string
+}
+
+func (b bucketFolder) list(ctx context.Context) ([]string, error) {
+	return b.client.List(ctx, namePrefix)
+}
+
+func (b bucketFolder) prepare(ctx context.Context, match func(name string) bool) error {
+	_ = b.client.AbortUploads(ctx, namePrefix, match) // needs a permission that backups can do without
+	return nil
+}
+
+func (b bucketFolder) put(ctx context.Context, name string, data io.Reader) error {
+	return b.client.Upload(ctx, name, data)
+}
+
+func (b bucketFolder) open(ctx context.Context, name string) (io.ReadCloser, error) {
+	body, _, err := b.client.Open(ctx, name)
+	return body, err
+}
+
+// remove accepts that the bucket retains a version, because an owner may lock backups against deletion on purpose.
+func (b bucketFolder) remove(ctx context.Context, name string) error {
+	_, err := b.client.Remove(ctx, name)
+	return err
+}
+
+func (b bucketFolder) location(name string) string {
+	return "s3://" + path.Join(b.name, b.prefix, name)
+}
+
+func (b bucketFolder) close() { b.client.Close() }

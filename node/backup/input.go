@@ -1,0 +1,98 @@
+package backup
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path"
+	"slices"
+	"strings"
+
+	"ticketing/config"
+)
+
+// An Input says where to read a backup.
+type Input struct {
+	// Location is a backup's directory, file or s3:// URL. It may also be the destination of scheduled backups, which
+	// stands for the newest of them.
+	Location string
+	Config   config.Config // has the S3 settings
+	Identity *Identity     // decrypts the backup; may be nil
+}
+
+// find resolves the location to one backup, without reading it.
+func (in Input) find(ctx context.Context) (*Backup, error) {
+	name, key, inBucket := config.SplitBucketURL(in.Location)
+	if inBucket && (strings.HasSuffix(key, Suffix) || strings.HasSuffix(key, EncryptedSuffix)) {
+		folder, file := path.Split(key)
+		d, err := openDestination(in.Config, "s3://"+name+"/"+folder)
+		if err != nil {
+			return nil, err
+		}
+		return in.fileAt(d, file), nil
+	}
+
+	if !inBucket && !mayHoldScheduled(in.Location) {
+		return in.local(), nil
+	}
+
+	d, err := openDestination(in.Config, in.Location)
+	if err != nil {
+		return nil, err
+	}
+	byCluster, err := listScheduled(ctx, d)
+	if err != nil {
+		return nil, err
+	}
+
+	var newest []string
+	for _, names := range byCluster {
+		newest = append(newest, names[len(names)-1])
+	}
+	switch len(newest) {
+	case 0:
+		return nil, errors.New("there is no backup here")
+	case 1:
+		return in.fileAt(d, newest[0]), nil
+	}
+
+	// The newest of all may be from an empty server that was set up after the data was lost.
+	slices.Sort(newest)
+	for i, file := range newest {
+		newest[i] = d.location(file)
+	}
+	return nil, fmt.Errorf("there are backups of %d servers here, so name the one to use; the newest of each are %s",
+		len(newest), strings.Join(newest, ", "))
+}
+
+// mayHoldScheduled reports whether a path is a directory that is not a backup itself.
+func mayHoldScheduled(dir string) bool {
+	if info, err := os.Stat(dir); err != nil || !info.IsDir() {
+		return false
+	}
+
+	for _, part := range []string{shardsDir, manifestName} {
+		if _, err := fs.Stat(os.DirFS(dir), part); err == nil {
+			return false
+		}
+	}
+	return true
+}
+
+func (in Input) local() *Backup {
+	open := func(context.Context) (files, error) { return openFiles(in.Location, in.Identity) }
+	return &Backup{path: in.Location, open: open}
+}
+
+func (in Input) fileAt(d destination, name string) *Backup {
+	open := func(ctx context.Context) (files, error) {
+		file, err := d.open(ctx, name)
+		if err != nil {
+			return nil, err
+		}
+		return openStream(file, in.Identity)
+	}
+	return &Backup{path: d.location(name), open: open}
+}
