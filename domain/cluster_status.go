@@ -64,6 +64,10 @@ type NodeReport struct {
 	DiskFull bool `cbor:"15,keyasint,omitempty" json:"diskFull,omitempty"`
 	// CertificateError describes the node's certificates that are overdue for renewal.
 	CertificateError string `cbor:"16,keyasint,omitempty" json:"certificateError,omitempty"`
+	// DiskTotal is the size of the data directory's file system, in bytes, or 0 if it is unknown.
+	DiskTotal uint64 `cbor:"17,keyasint,omitempty" json:"-"`
+	// ProxyError describes a misconfigured reverse proxy in front of the node.
+	ProxyError string `cbor:"18,keyasint,omitempty" json:"-"`
 }
 
 // ClusterStatus is the operator's view of the cluster.
@@ -115,6 +119,9 @@ type NodeStatus struct {
 	DiskFull bool `cbor:"18,keyasint,omitempty" json:"diskFull,omitempty"`
 	// CertificateError describes a live node's certificates that are overdue for renewal.
 	CertificateError string `cbor:"19,keyasint,omitempty" json:"certificateError,omitempty"`
+	// DiskTotal and ProxyError are those of a live node's [NodeReport]. Only the health checks show them.
+	DiskTotal  uint64 `cbor:"20,keyasint,omitempty" json:"-"`
+	ProxyError string `cbor:"21,keyasint,omitempty" json:"-"`
 }
 
 // ShardStatus is a shard with its replicas.

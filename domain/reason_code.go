@@ -214,3 +214,9 @@ func CutAppealDenied(reason string) (original, denial, note string) {
 	}
 	return strings.TrimSpace(reason), "", ""
 }
+
+// WebhookOffByOperator is the [Webhook.OffReason] of a webhook that was disabled on purpose.
+const WebhookOffByOperator = "An operator switched it off."
+
+// DisabledOnPurpose reports whether an operator, and not a failure or a restore, has disabled the webhook.
+func (w *Webhook) DisabledOnPurpose() bool { return w.OffReason == WebhookOffByOperator }

@@ -12,6 +12,7 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
+	"net/netip"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -152,6 +153,18 @@ func (g *Gateway) Revoke(user, session domain.ID, at time.Time) { g.edge.Revoke(
 func (g *Gateway) TellWebhookOff(ctx context.Context, w *domain.Webhook) {
 	g.account.TellWebhookOff(ctx, w)
 }
+
+// TellProblem emails the operators about a failing health check, and returns their number. Repeating a cause has no
+// effect.
+func (g *Gateway) TellProblem(ctx context.Context, check domain.HealthCheck, cause domain.CommandID) (int, error) {
+	return g.account.TellProblem(ctx, check, cause)
+}
+
+// LocalProxy returns a trusted proxy on this machine or its private network that has forwarded a request.
+func (g *Gateway) LocalProxy() (addr netip.Addr, known bool) { return g.edge.LocalProxy() }
+
+// ProxyError describes a reverse proxy that hides its clients' addresses, or returns "".
+func (g *Gateway) ProxyError() string { return g.edge.ProxyError() }
 
 // Statement returns a statement of reasons in its author's language, as webhook events carry it. It returns nil for nil.
 func (g *Gateway) Statement(s *domain.Statement) *api.Statement { return g.web.StatementJSON(s) }

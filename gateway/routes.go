@@ -86,7 +86,7 @@ func (g *Gateway) newHandlers() []edge.Route {
 		quality.New(w).Routes(),
 		recall.New(w).Routes(),
 		sanctions.New(w).Routes(),
-		settings.New(w, embedded.WidgetSeen).Routes(),
+		settings.New(w, embedded.WidgetSeen, g.account).Routes(),
 		spaces.New(w, g.account).Routes(),
 		moderationAPI.Routes(),
 		sso.New(w, g.account).Routes(),

@@ -19,11 +19,15 @@ import (
 	"ticketing/domain"
 )
 
-// adminSocketFile is a Unix socket in the data directory that serves the cluster status, even while a starting node
-// waits for its peers. It needs no account, because only the node's user and root can open it.
+// adminSocketFile is a Unix socket in the data directory that serves the health checks and the cluster status, the
+// latter even while a starting node waits for its peers. It needs no account, because only the node's user and root can
+// open it.
 const adminSocketFile = "status.sock"
 
-// adminSocketTimeout is longer than ClusterStatus waits for the control leader.
+// healthPath is the socket's path for the health checks. Any other path returns the cluster status.
+const healthPath = "/health"
+
+// adminSocketTimeout is longer than the status and the health checks wait for other nodes.
 const adminSocketTimeout = 5 * time.Second
 
 // serveAdminSocket serves the admin socket until running ends. A file system without sockets is not an error.
@@ -36,18 +40,26 @@ func (n *Node) serveAdminSocket(running context.Context) {
 		n.log.Info("admin socket unavailable; cluster status on this machine requires an account", "error", err)
 		return
 	}
-	s := &http.Server{ReadHeaderTimeout: adminSocketTimeout,
-		BaseContext: func(net.Listener) context.Context { return running },
-		Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-			status, err := n.ClusterStatus(r.Context())
-			if err != nil {
-				http.Error(w, err.Error(), http.StatusServiceUnavailable)
-				return
-			}
-			_ = json.NewEncoder(w).Encode(status)
-		})}
+
+	routes := http.NewServeMux()
+	routes.Handle("/", jsonHandler(n.ClusterStatus))
+	routes.Handle(healthPath, jsonHandler(n.checkHealth))
+	s := &http.Server{ReadHeaderTimeout: adminSocketTimeout, Handler: routes,
+		BaseContext: func(net.Listener) context.Context { return running }}
 	n.running.Go(func() { _ = s.Serve(ln) }) // returns when s is closed
 	context.AfterFunc(running, func() { _ = s.Close() })
+}
+
+// jsonHandler responds with the result of read, or with 503.
+func jsonHandler[T any](read func(context.Context) (T, error)) http.HandlerFunc {
+	return func(w http.ResponseWriter, r *http.Request) {
+		result, err := read(r.Context())
+		if err != nil {
+			http.Error(w, err.Error(), http.StatusServiceUnavailable)
+			return
+		}
+		_ = json.NewEncoder(w).Encode(result)
+	}
 }
 
 // listenIn replaces the socket in dir. An existing socket is stale, because this process holds the directory's lock.
@@ -83,6 +95,26 @@ func withSocketPath(dir string, do func(path string) error) error {
 
 // StatusHere fetches the cluster status from the admin socket of the server that runs in dir.
 func StatusHere(ctx context.Context, dir string) (s domain.ClusterStatus, err error) {
+	err = readAdminSocket(ctx, dir, "/", &s)
+	if errors.Is(err, errStarting) {
+		err = errors.New("the server has not loaded the cluster map yet")
+	}
+	return s, err
+}
+
+// HealthHere fetches the health checks from the admin socket of the server that runs in dir.
+func HealthHere(ctx context.Context, dir string) (r domain.HealthReport, err error) {
+	err = readAdminSocket(ctx, dir, healthPath, &r)
+	if err == nil && len(r.Checks) == 0 {
+		err = errors.New("the running server is an earlier release without health checks; restart it")
+	}
+	return r, err
+}
+
+var errStarting = errors.New("the server is still starting")
+
+// readAdminSocket decodes the response to a path into result.
+func readAdminSocket(ctx context.Context, dir, path string, result any) error {
 	transport := &http.Transport{DialContext: func(ctx context.Context, _, _ string) (conn net.Conn, err error) {
 		err = withSocketPath(dir, func(path string) error {
 			conn, err = new(net.Dialer).DialContext(ctx, "unix", path)
@@ -91,22 +123,24 @@ func StatusHere(ctx context.Context, dir string) (s domain.ClusterStatus, err er
 		return conn, err
 	}}
 	defer transport.CloseIdleConnections()
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://node/", http.NoBody)
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://node"+path, http.NoBody)
 	if err != nil {
-		return s, err
+		return err
 	}
-	answer, err := (&http.Client{Transport: transport, Timeout: adminSocketTimeout}).Do(request)
+
+	response, err := (&http.Client{Transport: transport, Timeout: adminSocketTimeout}).Do(request)
 	switch {
 	case errors.Is(err, syscall.ECONNREFUSED) || errors.Is(err, fs.ErrNotExist):
-		return s, fmt.Errorf("no server is running with the data directory %s", dir)
+		return fmt.Errorf("no server is running with the data directory %s", dir)
 	case errors.Is(err, fs.ErrPermission):
-		return s, fmt.Errorf("only root or the user that runs the server can access %s", dir)
+		return fmt.Errorf("only root or the user that runs the server can access %s", dir)
 	case err != nil:
-		return s, err
+		return err
 	}
-	defer answer.Body.Close()
-	if answer.StatusCode != http.StatusOK {
-		return s, errors.New("the server has not loaded the cluster map yet")
+	defer response.Body.Close()
+
+	if response.StatusCode != http.StatusOK {
+		return errStarting
 	}
-	return s, json.NewDecoder(answer.Body).Decode(&s)
+	return json.NewDecoder(response.Body).Decode(result)
 }

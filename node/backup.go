@@ -60,6 +60,34 @@ var errStopping error = &domain.Error{Kind: domain.Unavailable, Msg: "This node 
 
 // BeginBackup implements gateway.Backups.
 func (b *backups) BeginBackup(ctx context.Context, recipient string) (gateway.Backup, error) {
+	r, err := b.begin(ctx, recipient)
+	if err != nil {
+		return nil, err
+	}
+	return r, nil
+}
+
+// beginPatience is how long a scheduled backup waits for the shards to have leaders, and for another backup to begin.
+const beginPatience = time.Minute
+
+// write makes a scheduled backup, and closes the archive.
+func (b *backups) write(ctx context.Context, recipient string, to backup.Archive) (backup.Manifest, error) {
+	deadline := time.Now().Add(beginPatience)
+	r, err := b.begin(ctx, recipient)
+	for domain.KindOf(err) == domain.Unavailable && ctx.Err() == nil && time.Now().Before(deadline) {
+		b.n.pause(ctx, time.Second)
+		r, err = b.begin(ctx, recipient)
+	}
+	if err != nil {
+		return backup.Manifest{}, err
+	}
+
+	defer r.Close()
+	return r.r.Write(to, nil)
+}
+
+// begin opens the snapshots of a backup. The caller must close it.
+func (b *backups) begin(ctx context.Context, recipient string) (*runningBackup, error) {
 	if !b.enter() {
 		return nil, errStopping
 	}

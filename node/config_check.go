@@ -14,6 +14,7 @@ import (
 	"ticketing/gateway"
 	"ticketing/gateway/web"
 	"ticketing/internal/localmodel"
+	"ticketing/node/backup"
 	"ticketing/node/clusterconfig"
 )
 
@@ -43,6 +44,11 @@ func Check(cfg config.Config) error {
 	}
 	if _, err := newMailer(cfg); err != nil {
 		return err
+	}
+	if cfg.BackupTo != "" {
+		if _, err := backup.NewSchedule(backup.ScheduleOptions{Config: cfg}); err != nil {
+			return err
+		}
 	}
 	if err := web.CheckLanguage(cfg.Language); err != nil {
 		return err

@@ -134,6 +134,9 @@ func (n *Node) lateCertificates() string {
 			say("browsers ("+strings.Join(c.DNSNames, ", ")+")", c)
 		}
 	}
+	if c := n.proxyCertificate.Load(); c != nil && certificate.Late(c, n.opts.Now()) {
+		say("the reverse proxy ("+strings.Join(c.DNSNames, ", ")+")", c)
+	}
 	if n.peers != nil {
 		if c := n.peers.Certificate(); certificate.Late(c, n.opts.Now()) {
 			say("other nodes", c)

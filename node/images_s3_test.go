@@ -26,7 +26,8 @@ func TestImagesInS3(t *testing.T) {
 	t.Parallel()
 	server := seaweedfs.Start(t)
 	for name, test := range map[string]func(*testing.T, bucketPrefix){"cluster": testClusterWithBucket,
-		"outage": testBucketOutage, "restore": testRestoreIntoBucket, "keys": testWrongBucketKey} {
+		"outage": testBucketOutage, "restore": testRestoreIntoBucket, "keys": testWrongBucketKey,
+		"backups": testScheduledBackupsInBucket, "bad-destination": testBackupsIntoMissingBucket} {
 		t.Run(name, func(t *testing.T) { test(t, bucketPrefix{server, name}) })
 	}
 }

@@ -73,6 +73,7 @@ func (c collector) Collect(out chan<- prometheus.Metric) {
 	c.reviewQueue(out)
 	c.mail(out)
 	c.backlog(out)
+	c.health(out)
 }
 
 // service emits a service's metrics, summed over its shards.

@@ -40,7 +40,8 @@ func (c collector) cluster(out chan<- prometheus.Metric) {
 	}
 	oneIf := map[bool]float64{true: 1}
 	gauge(build, 1, c.n.opts.Version)
-	gauge(freeBytes, float64(diskFree(c.n.cfg.Data)))
+	free, _ := diskSpace(c.n.cfg.Data)
+	gauge(freeBytes, float64(free))
 	if c.n.certificate != nil {
 		for _, leaf := range c.n.certificate.Serving() {
 			gauge(served, float64(leaf.NotAfter.Unix()), strings.Join(leaf.DNSNames, " "))

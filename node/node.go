@@ -22,6 +22,7 @@ package node
 
 import (
 	"context"
+	"crypto/x509"
 	"io/fs"
 	"log/slog"
 	"net"
@@ -56,10 +57,12 @@ import (
 	"ticketing/internal/trace"
 	"ticketing/internal/webhook"
 	"ticketing/node/backpressure"
+	"ticketing/node/backup"
 	"ticketing/node/clusterconfig"
 	"ticketing/node/credentials"
 	"ticketing/node/explanations"
 	"ticketing/node/hashlists"
+	"ticketing/node/health"
 	"ticketing/node/images"
 	"ticketing/node/investigations"
 	"ticketing/node/jobs"
@@ -187,6 +190,8 @@ type Node struct {
 	mail         gateway.Mailer // nil if email is not configured
 	setup        *setup
 	backups      *backups
+	schedule     *backup.Schedule // nil without backup.to
+	health       *health.Monitor
 	jobs         *jobs.Guard
 	background   *jobs.Runner
 	backtests    *rollout.Backtests
@@ -217,6 +222,9 @@ type Node struct {
 	idleWaits    sync.RWMutex  // read-locked by WaitIdle, so that Close can wait for it
 	closing      sync.Once
 	closeErr     error
+
+	healthStarted    atomic.Bool                      // health and gateway are set
+	proxyCertificate atomic.Pointer[x509.Certificate] // nil while no reverse proxy is known to have one
 }
 
 // Open starts a node, after which Serve may be called. On a standalone node, every shard then has a leader, and the
@@ -316,7 +324,11 @@ func Open(ctx context.Context, cfg config.Config, opts Options) (n *Node, err er
 	if err := n.startServices(ctx, n.life); err != nil || n.opts.deliverOnly {
 		return n, err
 	}
-	return n, n.awaitServing(ctx, n.life)
+	if err := n.awaitServing(ctx, n.life); err != nil {
+		return n, err
+	}
+	n.startHealth(n.life)
+	return n, nil
 }
 
 // identify determines this node's cluster and name from its data directory. With an empty directory, it joins or
@@ -458,7 +470,7 @@ func (n *Node) Services() gateway.Services {
 		Pages: n.lists, PageLinks: posts.NewClient(n.sys), Quotes: n.lists, ExportQuotes: n.lists,
 		Passkeys: n.users, Logos: n.spaces, Sitemap: n.lists,
 		Identities: n.users, MembershipMapper: n.spaces,
-		Imports: n.control, ImportUndoer: n.background.ImportUndoer(), Jobs: n.jobs,
+		Imports: n.control, ImportUndoer: n.background.ImportUndoer(), Jobs: n.jobs, Checks: n.health,
 		Exports: exportSource{n.lists, n}, SpaceDeletion: n.spaces,
 		SignUpRestorer:  tickets.NewClient(n.sys),
 		AccountRestorer: n.users, SanctionRestorer: moderation.NewSanctions(n.sys, n.users),

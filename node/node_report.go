@@ -6,8 +6,9 @@ import (
 	"io/fs"
 	"path/filepath"
 	"sync"
-	"syscall"
 	"time"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"ticketing/actors/control"
 	"ticketing/actors/control/placement"
@@ -30,10 +31,11 @@ const (
 // report returns this node's heartbeat report.
 func (n *Node) report() domain.NodeReport {
 	ready, _ := n.Ready()
-	r := domain.NodeReport{Node: n.name, Incarnation: n.incarnation.Load(), Version: n.opts.Version, Address: n.cfg.Advertised(),
-		StartedAt: n.started, DiskUsed: n.disk.by(func() uint64 { return diskUsed(n.cfg.Data) }),
-		DiskFree: diskFree(n.cfg.Data), Clock: n.opts.Now().UTC(), Draining: n.draining(), Ready: ready,
-		DiskError: n.store.Hanging(), DiskFull: n.store.Full(), CertificateError: n.lateCertificates()}
+	r := domain.NodeReport{Node: n.name, Incarnation: n.incarnation.Load(), Version: n.opts.Version,
+		Address: n.cfg.Advertised(), StartedAt: n.started, Clock: n.opts.Now().UTC(), Draining: n.draining(),
+		Ready: ready, DiskUsed: n.disk.by(func() uint64 { return diskUsed(n.cfg.Data) }), DiskError: n.store.Hanging(),
+		DiskFull: n.store.Full(), CertificateError: n.lateCertificates(), ProxyError: n.proxyError()}
+	r.DiskFree, r.DiskTotal = diskSpace(n.cfg.Data)
 	if n.rules != nil {
 		r.Generation, r.RuleError = n.rules.Prepared()
 	}
@@ -88,13 +90,13 @@ func diskUsed(dir string) (bytes uint64) {
 	return bytes
 }
 
-// diskFree returns the available bytes on the file system of dir, or 0 if that is unknown.
-func diskFree(dir string) uint64 {
-	var s syscall.Statfs_t
-	if syscall.Statfs(dir, &s) != nil {
-		return 0
+// diskSpace returns the available and the total bytes of the file system of dir, or zeros if they are unknown.
+func diskSpace(dir string) (free, total uint64) {
+	u, err := vfs.Default.GetDiskUsage(dir)
+	if err != nil {
+		return 0, 0
 	}
-	return s.Bavail * uint64(s.Bsize)
+	return u.AvailBytes, u.TotalBytes
 }
 
 // logReachability logs once when a node becomes unreachable, and once when it returns. silent holds the state between

@@ -173,6 +173,9 @@ func (n *Node) startServices(ctx, running context.Context) error {
 	if n.mail, err = newMailer(n.cfg); err != nil {
 		return err
 	}
+	if err := n.openHealth(); err != nil {
+		return err
+	}
 	n.readSite()
 	n.setup = &setup{control: n.control, users: n.users, known: make(chan struct{})}
 	front, err := n.gatewayConfig()

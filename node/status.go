@@ -12,19 +12,24 @@ import (
 
 var _ gateway.Cluster = (*Node)(nil)
 
-// ClusterStatus implements gateway.Cluster. If the control leader is unreachable, it returns this node's local view,
-// with a fault that says so.
+// ClusterStatus implements gateway.Cluster.
 func (n *Node) ClusterStatus(ctx context.Context) (domain.ClusterStatus, error) {
+	s, err := n.nodesAndShards(ctx)
+	return n.withStoppedJobs(s), err
+}
+
+// nodesAndShards returns the control leader's view of the cluster. If the leader is unreachable, it returns this node's
+// local view, with a fault that says so.
+func (n *Node) nodesAndShards(ctx context.Context) (domain.ClusterStatus, error) {
 	leader := n.sys.Shard(control.Name, 0).Leader()
 	if n.cfg.Clustered() && leader != "" && leader != n.name {
 		ctx, cancel := context.WithTimeout(ctx, 2*time.Second)
 		defer cancel()
 		if s, err := call[domain.ClusterStatus](ctx, n, leader, callStatus, nothing{}); err == nil {
-			return n.withStoppedJobs(s), nil
+			return s, nil
 		}
 	}
-	s, err := n.status(ctx, n.name, nothing{})
-	return n.withStoppedJobs(s), err
+	return n.status(ctx, n.name, nothing{})
 }
 
 // status builds the cluster status from this node's map and the reports that it has received.

@@ -114,7 +114,7 @@ func (s *service) set(tx *shard.Tx, c *domain.SetWebhook) (w domain.Webhook, err
 		w.OffReason = ""
 	case w.OffSince.IsZero():
 		w.OffSince = tx.At()
-		w.OffReason = "An operator switched it off."
+		w.OffReason = domain.WebhookOffByOperator
 	}
 
 	if w.IsChat() {

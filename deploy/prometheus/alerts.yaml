@@ -115,6 +115,11 @@ groups:
         for: 15m
         labels: {severity: ticket}
         annotations: {summary: "Most email deliveries failed in the last hour: see the SMTP server's reply in the log"}
+      - alert: TicketingHealthCheckFails
+        expr: max by (check) (ticketing_health_check_failing{check=~"backup|proxy|rules|notices"}) > 0
+        for: 15m
+        labels: {severity: ticket}
+        annotations: {summary: "The health check {{ $labels.check }} fails: run ticketing status"}
       - alert: TicketingFaults
         expr: max(ticketing_cluster_faults) > 0 unless on () ticketing_cluster_nodes{alive="no"} > 0
         for: 15m

@@ -31,6 +31,8 @@ const (
 	promotedMail  = "promotion notice"
 	suspendedMail = "suspension notice"
 	webhookMail   = "webhook notice"
+	problemMail   = "health notice"
+	testMail      = "test" // never queued
 )
 
 // noticeLife is how long a notification email remains worth sending.
@@ -101,6 +103,11 @@ var mailTexts = map[string]mailText{
 	webhookMail: {"A webhook was disabled", "/webhooks/WEBHOOK",
 		"The webhook for ADDRESS was disabled. REASON\n\n" +
 			"Its events are kept. Once the endpoint works again, enable the webhook here:\n\n", "\n", false, 0},
+	problemMail: {"Your server needs attention", "/admin",
+		"PROBLEM REMEDY\n\nThe overview page has the details:\n\n", "\n", false, 0},
+	testMail: {"Test email", "/admin",
+		"Your server can send email. If this message is in your spam folder, set up SPF and DKIM for the sender's " +
+			"domain.\n\nThe overview page has the details:\n\n", "\n", false, 0},
 }
 
 // minLinkLife is the lifetime that a link with a token must have left to be sent.

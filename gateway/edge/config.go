@@ -90,6 +90,7 @@ type Services struct {
 
 	ImportUndoer domain.ImportUndoer
 	Jobs         domain.JobGuard
+	Checks       domain.HealthService // nil: there are no health checks
 	DeviceGrants domain.DeviceGrantService
 
 	Explanations domain.ExplanationService

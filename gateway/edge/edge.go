@@ -71,7 +71,7 @@ type Edge struct {
 	address   atomic.Pointer[string] // of the listener
 	home      atomic.Pointer[string] // the public URL
 	conns     connSet
-	proxySeen atomic.Bool // the untrusted proxy warning was logged
+	proxy     proxyCheck
 	draining  atomic.Bool
 }
 

@@ -35,10 +35,12 @@ func trusted(proxies []netip.Prefix, a netip.Addr) bool {
 func (g *Edge) clientAddr(ctx *fasthttp.RequestCtx) netip.Addr {
 	from := peer(ctx)
 	if !trusted(g.Config.Proxies, from) {
-		g.suspectProxy(ctx, from)
+		g.checkUntrustedPeer(ctx, from)
 		return from
 	}
+
 	lines := ctx.Request.Header.PeekAll("X-Forwarded-For")
+	g.checkTrustedPeer(ctx, from, len(lines) > 0)
 	for i, hops := len(lines)-1, 0; i >= 0; i-- {
 		var stop bool
 		if from, stop = forwarded(g.Config.Proxies, from, lines[i], &hops); stop {
@@ -46,18 +48,6 @@ func (g *Edge) clientAddr(ctx *fasthttp.RequestCtx) netip.Addr {
 		}
 	}
 	return from
-}
-
-// suspectProxy warns once about a private or loopback peer that forwards requests but is not a trusted proxy. All of
-// its clients share the rate limits of one address.
-func (g *Edge) suspectProxy(ctx *fasthttp.RequestCtx, from netip.Addr) {
-	if g.proxySeen.Load() || (!from.IsPrivate() && !from.IsLoopback()) || len(ctx.Request.Header.Peek("X-Forwarded-For")) == 0 {
-		return
-	}
-	if g.proxySeen.CompareAndSwap(false, true) {
-		g.Log.Warn("request forwarded by a proxy that is not listed in the proxies setting; all of its clients are "+
-			"treated as one address", "address", from)
-	}
 }
 
 // forwarded scans one X-Forwarded-For line from right to left, and reports whether the search is finished. It stops at

@@ -89,7 +89,7 @@ func (g *Handlers) addCommentsSteps(c *edge.Call, list *checklist) {
 				func(im domain.Import) bool { return im.State == domain.ImportDone }))
 		}
 	}
-	list.add("notifications", g.Services.Mail != nil)
+	list.add("notifications", g.emailWorks())
 }
 
 func (g *Handlers) addModerationSteps(c *edge.Call, list *checklist, rules []domain.Rule) {
@@ -105,7 +105,7 @@ func (g *Handlers) addModerationSteps(c *edge.Call, list *checklist, rules []dom
 func (g *Handlers) addForumSteps(c *edge.Call, list *checklist, rules []domain.Rule) {
 	list.add("name", g.Site().Name != "")
 	list.add("guidelines", g.Site().Rules != "")
-	list.add("email", g.Services.Mail != nil)
+	list.add("email", g.emailWorks())
 	g.addReviewSteps(c, list, rules)
 	if done, err := g.hasIntegration(c); err == nil {
 		spaces, _ := c.Spaces() // the other integrations still count

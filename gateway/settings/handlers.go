@@ -10,9 +10,10 @@ type Handlers struct {
 
 	// widgetSeen reports whether a site's widget has reached this node.
 	widgetSeen func(space, origin string) bool
+	mailer     TestMailer
 }
 
 // New returns the handlers.
-func New(w *web.Web, widgetSeen func(space, origin string) bool) *Handlers {
-	return &Handlers{Web: w, widgetSeen: widgetSeen}
+func New(w *web.Web, widgetSeen func(space, origin string) bool, mailer TestMailer) *Handlers {
+	return &Handlers{Web: w, widgetSeen: widgetSeen, mailer: mailer}
 }

@@ -28,6 +28,27 @@ type overview struct {
 	Dismissed bool
 	Purpose   domain.Purpose
 	CanChoose bool // the cluster format can store a purpose
+
+	// The health checks are only on the server's overview. Problems has the failing ones, Essentials has email and
+	// backups if they do not fail, and OtherChecks has the rest.
+	Problems, Essentials, OtherChecks domain.HealthChecks
+	TestEmailError                    string
+}
+
+func (o *overview) addChecks(checks domain.HealthChecks) {
+	for _, check := range checks {
+		failing := check.State == domain.HealthFailing
+		switch {
+		case failing && check.Name == domain.CheckJobs: // Stopped has these, with their buttons
+		case failing && check.Name == domain.CheckRules && len(o.Paused) > 0:
+		case failing:
+			o.Problems = append(o.Problems, check)
+		case check.Name == domain.CheckEmail || check.Name == domain.CheckBackup:
+			o.Essentials = append(o.Essentials, check)
+		default:
+			o.OtherChecks = append(o.OtherChecks, check)
+		}
+	}
 }
 
 // OverviewPage is the start page for the operators of the server or of a space. It redirects moderators to the queue.
@@ -39,10 +60,18 @@ func (g *Handlers) OverviewPage(c *edge.Call) error {
 	if (space != "" && c.Choose(space) != nil) || !c.Operates() {
 		return c.SeeOther("/queue" + web.QueueFilter{Space: space}.Query())
 	}
-	page, reach := overview{Lockdown: g.Site().InLockdown(c.Slug(), c.At)}, edge.Reach{Spaces: []string{c.Slug()}}
+	return g.showOverview(c, "")
+}
+
+// showOverview renders the overview. testEmailError is set after a test email has failed.
+func (g *Handlers) showOverview(c *edge.Call, testEmailError string) (err error) {
+	page := overview{Lockdown: g.Site().InLockdown(c.Slug(), c.At), TestEmailError: testEmailError}
+	reach := edge.Reach{Spaces: []string{c.Slug()}}
 	if c.Space == nil {
-		reach, page.Dismissed = edge.Reach{All: true}, g.Keeps(c, checklistCookie) != ""
-		page.Purpose, page.CanChoose = g.Site().Purpose, g.Knows(domain.Format7)
+		reach = edge.Reach{All: true}
+		page.Dismissed = g.Keeps(c, checklistCookie) != ""
+		page.Purpose = g.Site().Purpose
+		page.CanChoose = g.Knows(domain.Format7)
 		page.Unscored = g.hasNewPerspectiveGaps(c)
 		if g.Services.Jobs != nil {
 			page.Stopped = g.Services.Jobs.StoppedJobs()
@@ -53,6 +82,9 @@ func (g *Handlers) OverviewPage(c *edge.Call) error {
 	}
 	set, _ := c.Rules().RuleSet(c.Context()) // the page also opens during an outage
 	page.Paused = slices.DeleteFunc(slices.Clone(set.Rules), func(r domain.Rule) bool { return r.SuspendedUntil.IsZero() })
+	if c.Space == nil && g.Services.Checks != nil {
+		page.addChecks(g.Services.Checks.CheckHealth(c.Context()).Checks)
+	}
 	if page.Totals.Open[domain.TicketRule.String()] > 0 {
 		open, _ := c.HandledTickets(domain.TicketFilter{State: domain.TicketOpen, Kind: domain.TicketRule,
 			Spaces: reach.Spaces}, domain.Page{Limit: domain.MaxLimit})

@@ -31,6 +31,8 @@ type page struct {
 	CanRestrictThreads bool
 	CanRestrictSignUps bool
 	CanSetHelpline     bool
+
+	Email domain.HealthCheck
 }
 
 // announcementLength is a duration that the announcement form offers.
@@ -64,6 +66,9 @@ func (g *Handlers) showSettings(c *edge.Call, status int, form page, f *web.Faul
 	form.CanSetHelpline = g.Knows(domain.Format9)
 	form.CanDescribe = g.Knows(domain.Format6)
 	form.HasPolicies = g.Knows(domain.Format6) && g.Services.Policies != nil
+	if g.Services.Checks != nil {
+		form.Email = g.Services.Checks.EmailHealth()
+	}
 	if until := g.Site().Announcement.Until; !until.IsZero() {
 		form.Lengths = slices.Insert(slices.Clone(announcementLengths), 0, announcementLength{keepExpiry, "until " + web.WhenText(until)})
 	}

@@ -87,6 +87,7 @@ var notices = map[string]string{
 	"hook-off":        "The webhook was disabled. Its events are kept for later delivery.",
 	"hook-tested":     "A test event was queued. The result will appear on this page.",
 	"hook-arrived":    "The chat service accepted the test message.",
+	"test-email":      "The mail server accepted the test email. Check that it arrives in your inbox.",
 	"job-retried":     "The job will continue.",
 	"hook-again":      "The events are being redelivered.",
 	"read":            "Your notifications were marked as read.",

@@ -68,6 +68,7 @@ func sentences(t *testing.T) (all heard) {
 	all.addSources(t, "gateway/explanations")
 	all.addSources(t, "gateway/sanctions")
 	all.addSources(t, "gateway/notifications")
+	all.addSources(t, "node/health")
 	said := regexp.MustCompile(`"([A-Z][^"]* [^"]*\.)"`)
 	for _, f := range sourceFiles(t, "plugins/rules/*/*.c") {
 		for _, m := range said.FindAllStringSubmatch(source(t, f), -1) {
@@ -185,6 +186,7 @@ func allSources(t *testing.T) string {
 	var all strings.Builder
 	for _, pattern := range []string{"domain/*.go", "actors/*/*.go", "gateway/*/*.go", "gateway/web/static/*.js",
 		"plugins/rules/*/*.[ch]", "plugins/rules/*/config.json", "node/backpressure/*.go", "node/images/disk_space.go",
+		"node/health/*.go",
 		"test/compat/testdata/916abab/guests/spam.wasm", // a configured rule keeps its version and its messages
 		"internal/conditions/catalog.go", "node/rollout/preview.go", "node/workers/pool.go", "node/explanations/*.go"} {
 		for _, f := range sourceFiles(t, pattern) {

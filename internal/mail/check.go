@@ -4,32 +4,25 @@ import (
 	"context"
 	"fmt"
 	"net/mail"
-	"strings"
-
-	smtp "github.com/wneessen/go-mail"
 )
 
 // Check connects to the server, authenticates and offers the sender's address, as Send would. It sends no email, and
 // does not count as a delivery. The error includes the server's reply.
 func (m *Mailer) Check(ctx context.Context) error {
-	host := m.host
-	if strings.Contains(host, ":") { // the library does not bracket IPv6 addresses
-		host = "[" + host + "]"
-	}
-	client, err := smtp.NewClient(host, m.options...)
+	client, err := m.newClient()
 	if err != nil {
 		return err
 	}
 
 	session, err := client.DialToSMTPClientWithContext(ctx)
 	if err != nil {
-		return err
+		return oneLine(err.Error())
 	}
 	defer client.CloseWithSMTPClient(session) // an error on close says nothing about the settings
 
 	sender := mail.Address{Address: m.from.Address}
 	if err := session.Mail(sender.String()); err != nil {
-		return fmt.Errorf("the server refuses the sender %s: %w", m.from.Address, err)
+		return fmt.Errorf("the server refuses the sender %s: %w", m.from.Address, oneLine(err.Error()))
 	}
 	return nil
 }

@@ -48,6 +48,7 @@ type Mailer struct {
 	options  []smtp.Option
 
 	sent, failed atomic.Uint64
+	observer     Observer // may be nil
 }
 
 // New validates the configuration and returns a Mailer. It does not connect.
@@ -126,15 +127,14 @@ func (m *Mailer) SendMessage(ctx context.Context, email domain.EmailMessage, beg
 	if err != nil {
 		return domain.Wrap(op, err)
 	}
-	host := m.host
-	if strings.Contains(host, ":") { // the library does not bracket IPv6 addresses
-		host = "[" + host + "]"
-	}
-	client, err := smtp.NewClient(host, m.options...)
+	client, err := m.newClient()
 	if err != nil {
 		return domain.Wrap(op, err)
 	}
-	if err = client.DialWithContext(ctx); err == nil {
+
+	err = client.DialWithContext(ctx)
+	connected := err == nil
+	if connected {
 		defer client.Close() // an error on close does not affect delivery
 		if err := begin(); err != nil {
 			return err
@@ -143,12 +143,19 @@ func (m *Mailer) SendMessage(ctx context.Context, email domain.EmailMessage, beg
 	}
 	if err == nil || msg.IsDelivered() {
 		m.sent.Add(1)
+		if m.observer != nil {
+			m.observer.EmailSent()
+		}
 		return nil
 	}
+
 	m.failed.Add(1)
-	fault := &domain.Error{Kind: domain.Unavailable, Op: op, Msg: "The email could not be delivered to the SMTP " +
-		"server.",
-		Err: cause(err, email.To)}
+	fault := &domain.Error{Kind: domain.Unavailable, Op: op, Err: cause(err, email.To),
+		Msg: "The email could not be delivered to the SMTP server."}
+	if m.observer != nil && !errors.Is(ctx.Err(), context.Canceled) && !concernsRecipient(err, fault.Err) {
+		m.observer.EmailFailed(fault.Err.Error(), !connected)
+	}
+
 	switch {
 	case refused(err):
 		fault.Kind = domain.BadRequest
@@ -158,6 +165,14 @@ func (m *Mailer) SendMessage(ctx context.Context, email domain.EmailMessage, beg
 		fault.Msg = "The SMTP server received the email but did not confirm that it was accepted."
 	}
 	return fault
+}
+
+func (m *Mailer) newClient() (*smtp.Client, error) {
+	host := m.host
+	if strings.Contains(host, ":") { // the library does not bracket IPv6 addresses
+		host = "[" + host + "]"
+	}
+	return smtp.NewClient(host, m.options...)
 }
 
 func (m *Mailer) message(email domain.EmailMessage) (*smtp.Msg, error) {
@@ -195,7 +210,11 @@ func cause(err error, to string) error {
 	text, _, _ := strings.Cut(err.Error(), ", affected ") // the library appends recipients and the message ID
 	local, domain, _ := strings.Cut(regexp.QuoteMeta(strings.ToValidUTF8(to, "")), "@")
 	recipient := regexp.MustCompile(`(?i)(^|[^a-z0-9])` + local + `(@` + domain + `|\b)`)
-	text = recipient.ReplaceAllString(text, "${1}[recipient]")
+	return oneLine(recipient.ReplaceAllString(text, "${1}[recipient]"))
+}
+
+// oneLine returns a server's reply as an error of one short, printable line.
+func oneLine(text string) error {
 	words := strings.FieldsFunc(text, func(r rune) bool { return r == ' ' || !unicode.IsPrint(r) })
 	return fmt.Errorf("%.*s", maxCause, strings.Join(words, " "))
 }

@@ -21,16 +21,7 @@ func (pl *planner) faults(st *domain.ClusterStatus, retention time.Duration) (fa
 		}
 	}
 
-	for _, f := range fullFaults(st.Nodes) {
-		say("%s", f)
-	}
-
-	for i := range st.Nodes {
-		if n := &st.Nodes[i]; n.CertificateError != "" {
-			say("Renew a certificate on node %s: %s.", n.Node, n.CertificateError)
-		}
-	}
-
+	faults = append(faults, ResourceFaults(st.Nodes)...)
 	for _, name := range slices.Sorted(maps.Keys(short)) {
 		say("%s %s.", name, short[name])
 	}
@@ -130,6 +121,17 @@ func nodeFault(n *domain.NodeStatus, missed int) string {
 		return fmt.Sprintf("Node %s is not ready.", n.Node)
 	}
 	return ""
+}
+
+// ResourceFaults returns the faults of a status that are about full disks and expiring certificates.
+func ResourceFaults(nodes []domain.NodeStatus) []string {
+	faults := fullFaults(nodes)
+	for i := range nodes {
+		if n := &nodes[i]; n.CertificateError != "" {
+			faults = append(faults, fmt.Sprintf("Renew a certificate on node %s: %s.", n.Node, n.CertificateError))
+		}
+	}
+	return faults
 }
 
 // fullFaults describes the nodes whose disks are full, and the consequence.

@@ -82,6 +82,8 @@ func (pl *planner) nodeStatus(m *domain.Member, heard map[string]Heard) domain.N
 		n.DiskFull = r.DiskFull
 		if n.Alive {
 			n.CertificateError = r.CertificateError
+			n.DiskTotal = r.DiskTotal
+			n.ProxyError = r.ProxyError
 		}
 	}
 	return n

@@ -82,6 +82,14 @@ tests:
     promql_expr_test:
       - {expr: *firing, eval_time: 10m, exp_samples: []}
       - {expr: *firing, eval_time: 30m, exp_samples: [{labels: '{alertname="TicketingEmailFails"}', value: 1}]}
+  - name: backups fail
+    interval: 1m
+    input_series:
+      - {series: 'ticketing_cluster_majority{instance="n1"}', values: 1+0x60}
+      - {series: 'ticketing_health_check_failing{instance="n1", check="backup"}', values: 0+0x5 1+0x54}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
+      - {expr: *firing, eval_time: 30m, exp_samples: [{labels: '{alertname="TicketingHealthCheckFails"}', value: 1}]}
   - name: one address among many is refused
     interval: 1m
     input_series:

@@ -92,6 +92,9 @@ func New(t testing.TB, mode Mode) *Server {
 	return s
 }
 
+// Stop makes the server refuse connections.
+func (s *Server) Stop() { _ = s.smtp.Close() }
+
 // Fail makes the server answer the next emails to an address with these SMTP codes, such as 450 or 550. Emails to other
 // addresses, such as alerts that are sent in the background, do not use them up.
 func (s *Server) Fail(to string, codes ...int) {

@@ -1,0 +1,29 @@
+package mail
+
+import (
+	"errors"
+	"regexp"
+
+	smtp "github.com/wneessen/go-mail"
+)
+
+// An Observer learns whether the SMTP server works. Its methods must not block.
+type Observer interface {
+	EmailSent()
+	// EmailFailed is not called for a failure that concerns only the recipient. unreachable means that the failure
+	// occurred while connecting or authenticating. cause contains no recipient.
+	EmailFailed(cause string, unreachable bool)
+}
+
+// Observe sets the observer of all later emails. Call it before the Mailer is shared.
+func (m *Mailer) Observe(o Observer) { m.observer = o }
+
+// policyRefusal matches a reply to RCPT that is about this client. Many servers defer their checks of the client and
+// the sender until then.
+var policyRefusal = regexp.MustCompile(`(?i)\brelay|\bauth|\bsender\b|\bclient host\b|\bhelo\b|\b5\.7\.\d`)
+
+// concernsRecipient reports whether an error says nothing about the next email, as with an unknown or full mailbox.
+func concernsRecipient(err, cause error) bool {
+	sent, ok := errors.AsType[*smtp.SendError](err)
+	return ok && sent.Reason == smtp.ErrSMTPRcptTo && sent.ErrorCode() != 0 && !policyRefusal.MatchString(cause.Error())
+}

@@ -1,0 +1,98 @@
+//go:build integration && !race
+
+package node
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"filippo.io/age"
+	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"ticketing/config"
+	"ticketing/domain"
+	"ticketing/node/backup"
+	"ticketing/test/testutil/seaweedfs"
+)
+
+// openWithBackups opens a node in memory that makes backups into a bucket, and keeps its images in its data directory.
+func openWithBackups(t *testing.T, b bucketPrefix, clock *later, change func(*config.Config)) *Node {
+	cfg := smallConfig(1)
+	b.Configure(&cfg)
+	cfg.S3Bucket = ""
+	cfg.BackupTo = "s3://" + seaweedfs.Bucket + "/" + b.prefix
+	change(&cfg)
+	if err := cfg.Validate(); err != nil {
+		t.Fatal(err)
+	}
+
+	fs := vfs.NewMem()
+	copyTemplate(t, fs, 1)
+	opts := quietOptions(t, fs)
+	opts.Now = clock.now
+	n, err := Open(t.Context(), cfg, opts)
+	if err != nil {
+		t.Fatal(err)
+	}
+	closeAtEnd(t, n)
+	return n
+}
+
+func testScheduledBackupsInBucket(t *testing.T, b bucketPrefix) {
+	key, _ := age.GenerateX25519Identity()
+	clock := &later{}
+	n := openWithBackups(t, b, clock, func(cfg *config.Config) {
+		cfg.BackupRecipient = key.Recipient().String()
+		cfg.BackupKeep = 2
+	})
+	awaitBackup := func() {
+		t.Helper()
+		eventually(t, "a backup is made", func() bool { return clock.now().Sub(n.health.LastBackup()) < time.Hour })
+	}
+	awaitBackup()
+	w := newTown(t, n)
+	for range 2 {
+		clock.by.Add(int64(24 * time.Hour))
+		awaitBackup()
+	}
+
+	stored := slices.DeleteFunc(b.Keys(), func(key string) bool { return !strings.HasPrefix(key, b.prefix+"/") })
+	if len(stored) != 2 || !strings.HasSuffix(stored[1], backup.EncryptedSuffix) {
+		t.Fatalf("the bucket has %q", stored)
+	}
+
+	identity, _ := backup.ParseIdentity(key.String())
+	newest := "s3://" + seaweedfs.Bucket + "/" + stored[1]
+	for _, location := range []string{n.cfg.BackupTo, newest} {
+		fs := vfs.NewMem()
+		out, err := Restore(t.Context(), n.cfg, location, Restoration{Identity: identity}, quietOptions(t, fs))
+		if err != nil || !out.Keys || out.From != newest {
+			t.Fatalf("%s: %+v, %v", location, out, err)
+		}
+
+		restored := openShards(t, fs, 0)
+		if _, err := restored.Services().Posts.Post(t.Context(), w.posts[0]); err != nil {
+			t.Error(err)
+		}
+		if !slices.Equal(restored.keys.Secret(), n.keys.Secret()) || restored.control.Health().Backup.Version != 0 {
+			t.Error("the restored cluster has new keys, or the old cluster's health record")
+		}
+	}
+}
+
+func testBackupsIntoMissingBucket(t *testing.T, b bucketPrefix) {
+	for want, change := range map[string]func(*config.Config){
+		"bucket does not exist": func(cfg *config.Config) { cfg.BackupTo = "s3://missing" },
+		"signature":             func(cfg *config.Config) { cfg.S3SecretKey = "wrong" },
+	} {
+		n := openWithBackups(t, b, &later{}, change)
+		eventually(t, "the backup fails", func() bool {
+			return healthCheck(t, n, domain.CheckBackup).State == domain.HealthFailing
+		})
+		if got := healthCheck(t, n, domain.CheckBackup); !strings.Contains(got.Detail, want) {
+			t.Errorf("got %+v, want %q", got, want)
+		}
+	}
+}

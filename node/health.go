@@ -1,0 +1,125 @@
+package node
+
+import (
+	"context"
+	"slices"
+
+	"github.com/prometheus/client_golang/prometheus"
+
+	"ticketing/actors/control/placement"
+	"ticketing/actors/hooks"
+	"ticketing/domain"
+	"ticketing/internal/mail"
+	"ticketing/node/backup"
+	"ticketing/node/health"
+)
+
+// healthFile has the health record until the cluster has format 9. Earlier releases ignore it.
+const healthFile = "health.json"
+
+// openHealth creates the health monitor and the backup schedule, which share a record. Both run once the gateway
+// exists.
+func (n *Node) openHealth() (err error) {
+	content, _ := readFile(n.opts.FS, n.cfg.Data, healthFile) // it usually does not exist
+	write := func(b []byte) error { return writeFile(n.opts.FS, n.cfg.Data, healthFile, b) }
+	record := health.NewRecord(n.control, n.Format, content, write)
+
+	webhooks := hooks.NewClient(n.sys)
+	options := health.Options{Record: record, Now: n.opts.Now, Log: n.log, Leads: n.leadsControl,
+		Status: n.statusForHealth, Clustered: n.cfg.Clustered(), StoppedJobs: n.jobs.StoppedJobs,
+		Webhooks: webhooks.Webhooks, Versions: n.control.Versions, Tickets: n.lists.Tickets,
+		Queue:       func() domain.QueueSettings { return n.site.Site().QueueSettings() },
+		BackupEvery: n.cfg.BackupEvery,
+		TellChat:    webhooks.AnnounceProblem,
+		TellByEmail: func(ctx context.Context, check domain.HealthCheck, cause domain.CommandID) (int, error) {
+			return n.gateway.TellProblem(ctx, check, cause)
+		}}
+
+	if n.cfg.BackupTo != "" {
+		n.schedule, err = backup.NewSchedule(backup.ScheduleOptions{Config: n.cfg, Cluster: n.record.Cluster,
+			Record: record, Leads: n.leadsControl, Write: n.backups.write, Now: n.opts.Now, Log: n.log,
+			Finished: func() { n.health.Wake() }})
+		if err != nil {
+			return err
+		}
+		options.BackupTarget = n.schedule.Target()
+	}
+
+	mailer, sendsEmail := n.mail.(*mail.Mailer)
+	if sendsEmail {
+		options.ProbeMail = mailer.Check
+	}
+	n.health = health.New(options)
+	if sendsEmail {
+		mailer.Observe(n.health)
+	}
+	return nil
+}
+
+// startHealth starts the health monitor and the backup schedule, at the end of the node's startup.
+func (n *Node) startHealth(running context.Context) {
+	n.healthStarted.Store(true)
+	n.running.Go(func() { n.health.Run(running) })
+	n.running.Go(func() { n.watchProxyCertificate(running) })
+	if n.schedule != nil {
+		n.running.Go(func() { n.schedule.Run(n.backups.life) })
+	}
+}
+
+// checkHealth runs the health checks for the admin socket, which is also open during startup.
+func (n *Node) checkHealth(ctx context.Context) (domain.HealthReport, error) {
+	if !n.healthStarted.Load() {
+		return domain.HealthReport{}, errStarting
+	}
+	return n.health.CheckHealth(ctx), nil
+}
+
+// statusForHealth returns the cluster status without the faults that have checks of their own. A standalone node leaves
+// out its shards, whose sizes are expensive to measure.
+func (n *Node) statusForHealth(ctx context.Context) (domain.ClusterStatus, error) {
+	if !n.cfg.Clustered() {
+		free, total := diskSpace(n.cfg.Data)
+		self := domain.NodeStatus{Node: n.name, Alive: true, DiskFree: free, DiskTotal: total, DiskFull: n.store.Full(),
+			CertificateError: n.lateCertificates(), ProxyError: n.proxyError()}
+		return domain.ClusterStatus{Format: n.Format(), Common: n.formats().Newest, Nodes: []domain.NodeStatus{self}}, nil
+	}
+
+	s, err := n.nodesAndShards(ctx)
+	covered := placement.ResourceFaults(s.Nodes)
+	s.Faults = slices.DeleteFunc(s.Faults, func(fault string) bool { return slices.Contains(covered, fault) })
+	return s, err
+}
+
+// proxyError describes a misconfigured reverse proxy in front of this node, or returns "".
+func (n *Node) proxyError() string {
+	if !n.healthStarted.Load() { // the gateway may not exist yet
+		return ""
+	}
+	return n.gateway.ProxyError()
+}
+
+var (
+	healthFailing = prometheus.NewDesc("ticketing_health_check_failing",
+		"Whether a health check fails (1) or not (0). A check whose state is unknown has no value.",
+		[]string{"check"}, nil)
+	backupVerifiedAt = prometheus.NewDesc("ticketing_backup_verified_timestamp_seconds",
+		"Time at which the newest verified scheduled backup began, as a Unix timestamp; 0 if there is none.", nil, nil)
+)
+
+func (c collector) health(out chan<- prometheus.Metric) {
+	for _, check := range c.n.health.CheckHealth(c.n.life).Checks {
+		failing := 0.0
+		if check.State == domain.HealthFailing {
+			failing = 1
+		}
+		if check.State != domain.HealthUnknown {
+			out <- prometheus.MustNewConstMetric(healthFailing, prometheus.GaugeValue, failing, check.Name)
+		}
+	}
+
+	verified := 0.0
+	if last := c.n.health.LastBackup(); !last.IsZero() {
+		verified = float64(last.Unix())
+	}
+	out <- prometheus.MustNewConstMetric(backupVerifiedAt, prometheus.GaugeValue, verified)
+}

@@ -1,0 +1,77 @@
+package health
+
+import (
+	"time"
+
+	"ticketing/actors/control"
+	"ticketing/domain"
+)
+
+const (
+	// backupPatience is how long a backup may be late, which leaves it time to run.
+	backupPatience = 6 * time.Hour
+	// maxInterruptions is the number of attempts that may end without a result, as they do in a restart or a crash.
+	maxInterruptions = 3
+)
+
+// backupRecord returns the state of the backups, which is empty if they were made with other settings.
+func (m *Monitor) backupRecord() control.BackupRecord {
+	if record := m.Record.Read().Backup; record.Target == m.BackupTarget {
+		return record
+	}
+	return control.BackupRecord{}
+}
+
+// LastBackup returns when the newest verified backup began, or zero.
+func (m *Monitor) LastBackup() time.Time { return m.backupRecord().Last.At }
+
+func (m *Monitor) checkBackup() result {
+	const page = manual + "backup"
+	r := passed(domain.CheckBackup, "The last backup was verified.")
+	if m.BackupTarget == "" {
+		r.State = domain.HealthOff
+		r.Summary = "The server makes no backups."
+		r.Remedy = "Set backup.to to a directory or a bucket, and restart the server."
+		r.Link = page
+		return r
+	}
+
+	record := m.backupRecord()
+	last := &record.Last
+	r.At = last.At
+
+	switch {
+	case record.Error != "":
+		r.fail("The last backup failed.", "Check that the destination in backup.to is writable and has enough space. "+
+			"The server tries again by itself, and at once after a restart.", page+"#if-a-backup-fails")
+		r.At = record.AttemptedAt
+		r.addDetail("%s", record.Error)
+	case record.Attempts > maxInterruptions || m.isBackupOverdue(last):
+		r.fail("The backup is overdue.", "Look in the server's log for restarts, and check that the destination in "+
+			"backup.to responds.", page+"#if-a-backup-fails")
+	case last.Warning != "":
+		r.fail("The last backup was verified, but it found a problem.", "Fix the cause before the next backup.",
+			page+"#if-a-backup-fails")
+		r.addDetail("%s", last.Warning)
+	case last.At.IsZero():
+		r.State = domain.HealthUnknown
+		r.Summary = "The first backup has not finished yet."
+	}
+
+	if !last.At.IsZero() {
+		r.addDetail("Newest backup: %s (%s)", last.Location, size(uint64(last.Bytes)))
+	}
+	if last.Foreign > 0 {
+		r.addDetail("Backups from other or earlier servers, which stay until you delete them: %d", last.Foreign)
+	}
+	return r
+}
+
+// isBackupOverdue does not count the time for which this node was not running.
+func (m *Monitor) isBackupOverdue(last *control.StoredBackup) bool {
+	due := m.started
+	if next := last.At.Add(m.BackupEvery); next.After(due) {
+		due = next
+	}
+	return m.Now().Sub(due) > backupPatience
+}

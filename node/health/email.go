@@ -1,0 +1,147 @@
+package health
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"ticketing/actors/control"
+	"ticketing/domain"
+)
+
+const (
+	// probeInterval is how often the leader connects to the SMTP server, so that a quiet site notices an outage before
+	// it needs to send. It is too long to trigger the usual bans for failed logins.
+	probeInterval = 5 * time.Minute
+	// probeRetry is when a first failure is confirmed. It is shorter than the grace time of the check.
+	probeRetry   = 10 * time.Second
+	probeTimeout = 15 * time.Second
+	// sentPrecision is how exactly the record has the time of the last email, which saves a write for most emails.
+	sentPrecision = time.Minute
+)
+
+// emailWatch has this node's latest email result, which may not be in the record yet.
+type emailWatch struct {
+	mu       sync.Mutex
+	latest   control.EmailRecord // guarded by mu
+	unstored bool                // guarded by mu
+}
+
+// emailResult returns the latest result of any node.
+func (m *Monitor) emailResult() control.EmailRecord {
+	record := m.Record.Read()
+
+	m.email.mu.Lock()
+	defer m.email.mu.Unlock()
+	record.Merge(control.HealthRecord{Email: m.email.latest})
+	return record.Email
+}
+
+// EmailSent records that the SMTP server has accepted an email. It does not block.
+func (m *Monitor) EmailSent() {
+	last := m.emailResult()
+	if last.Error != "" || m.Now().Sub(last.SentAt) >= sentPrecision {
+		m.setEmailResult(control.EmailRecord{SentAt: m.Now().UTC().Truncate(time.Millisecond)}, &last)
+	}
+}
+
+// EmailFailed records a failure that is not the recipient's. unreachable means that it occurred while connecting or
+// authenticating. It does not block.
+func (m *Monitor) EmailFailed(cause string, unreachable bool) {
+	last := m.emailResult()
+	if last.Error == "" || last.Unreachable != unreachable || m.Now().Sub(last.At) >= sentPrecision {
+		m.setEmailResult(control.EmailRecord{SentAt: last.SentAt, Error: cause, Unreachable: unreachable}, &last)
+	}
+}
+
+// setEmailResult replaces the last result, even if that has a later time from another node's clock.
+func (m *Monitor) setEmailResult(r control.EmailRecord, last *control.EmailRecord) {
+	r.At = m.Now().UTC().Truncate(time.Millisecond)
+	if !r.At.After(last.At) {
+		r.At = last.At.Add(time.Millisecond)
+	}
+
+	m.email.mu.Lock()
+	defer m.email.mu.Unlock()
+	m.email.latest = r
+	m.email.unstored = true
+	m.Wake()
+}
+
+// storeEmailResult copies this node's latest result to the record. After an error, the next step tries again.
+func (m *Monitor) storeEmailResult(ctx context.Context) {
+	m.email.mu.Lock()
+	latest := m.email.latest
+	unstored := m.email.unstored
+	m.email.mu.Unlock()
+	if !unstored {
+		return
+	}
+
+	ctx, cancel := context.WithTimeout(ctx, updateTimeout)
+	defer cancel()
+	if m.Record.Update(ctx, control.HealthRecord{Email: latest}) != nil {
+		return
+	}
+
+	m.email.mu.Lock()
+	defer m.email.mu.Unlock()
+	m.email.unstored = m.email.latest != latest
+}
+
+// probeMail connects to the SMTP server if that is due. A connection disproves only a failure to connect.
+func (m *Monitor) probeMail(ctx context.Context) {
+	if m.ProbeMail == nil || m.Now().Before(m.nextProbe) {
+		return
+	}
+
+	probe, cancel := context.WithTimeout(ctx, probeTimeout)
+	defer cancel()
+	err := m.ProbeMail(probe)
+	if ctx.Err() != nil {
+		return
+	}
+
+	last := m.emailResult()
+	m.nextProbe = m.Now().Add(probeInterval)
+	switch {
+	case err == nil && last.Unreachable:
+		m.setEmailResult(control.EmailRecord{SentAt: last.SentAt}, &last)
+	case err != nil && last.Error == "":
+		m.nextProbe = m.Now().Add(probeRetry)
+		m.EmailFailed(err.Error(), true)
+	case err != nil && last.Unreachable && last.Error != err.Error():
+		m.EmailFailed(err.Error(), true)
+	}
+}
+
+// EmailHealth implements [domain.HealthService].
+func (m *Monitor) EmailHealth() domain.HealthCheck {
+	check := domain.HealthCheck{Name: domain.CheckEmail}
+	if m.ProbeMail == nil {
+		check.State = domain.HealthOff
+		check.Summary = "The server sends no email, so members cannot reset their passwords."
+		check.Remedy = "Set smtp.url and smtp.from, and restart the server."
+		check.Link = manual + "email"
+		return check
+	}
+
+	switch last := m.emailResult(); {
+	case last.Error != "":
+		check.State = domain.HealthFailing
+		check.Summary = "The server cannot send email."
+		check.Remedy = "Check your mail server and the settings smtp.url and smtp.from, and then send a test email."
+		check.Detail = last.Error
+		check.At = last.At
+		check.Link = manual + "email#delivery-failures"
+	case last.SentAt.IsZero():
+		check.State = domain.HealthUnknown
+		check.Summary = "No email has been sent yet."
+		check.Remedy = "Send a test email from the overview page."
+	default:
+		check.State = domain.HealthOK
+		check.Summary = "The mail server accepted the last email."
+		check.At = last.SentAt
+	}
+	return check
+}

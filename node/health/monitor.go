@@ -1,0 +1,158 @@
+// Package health checks that the parts of a server have worked, and tells the operators when one has not.
+//
+// One list of checks feeds the overview page, the status command and the metrics. Any node can run the checks, because
+// they read only the cluster's state: the services, the nodes' reports, and a [Record] of the latest email and backup.
+// The leader of the control service also runs them in the background, and announces each new problem once.
+package health
+
+import (
+	"context"
+	"log/slog"
+	"sync"
+	"time"
+
+	"ticketing/domain"
+)
+
+const (
+	// checkInterval is how often the leader runs the checks.
+	checkInterval = 30 * time.Second
+	// checkTimeout limits the checks that wait for other nodes.
+	checkTimeout = 3 * time.Second
+	// updateTimeout limits an update of the record, or an announcement.
+	updateTimeout = 10 * time.Second
+)
+
+// Options are what a [Monitor] needs from its node.
+type Options struct {
+	Record *Record
+	Now    func() time.Time
+	Log    *slog.Logger
+	Leads  func() bool // this node leads the control service
+
+	// Status returns the nodes' reports, the formats, and the faults that no other check describes.
+	Status      func(context.Context) (domain.ClusterStatus, error)
+	Clustered   bool
+	StoppedJobs func() []domain.StoppedJob
+	Webhooks    func(context.Context) ([]domain.Webhook, error)
+	Versions    func(context.Context) ([]domain.PluginVersion, error)
+	Tickets     func(context.Context, domain.TicketFilter, domain.Page) (domain.TicketPage, error)
+	Queue       func() domain.QueueSettings
+
+	// ProbeMail connects to the SMTP server, and sends nothing. It is nil if email is not configured.
+	ProbeMail func(context.Context) error
+	// BackupTarget is that of the schedule, or empty if there is none.
+	BackupTarget string
+	BackupEvery  time.Duration
+
+	// TellChat and TellByEmail announce a problem, and return how many chats or operators will get it. Repeating a
+	// command ID announces nothing more.
+	TellChat    func(context.Context, domain.AnnounceProblem) (reached int, err error)
+	TellByEmail func(context.Context, domain.HealthCheck, domain.CommandID) (reached int, err error)
+}
+
+// A Monitor runs the health checks.
+type Monitor struct {
+	Options
+	started time.Time
+	wake    chan struct{} // capacity 1
+	email   emailWatch
+
+	// These belong to the goroutine of Run.
+	nextProbe time.Time
+	problems  map[string]*problem // by key; those that exist or were announced
+}
+
+var _ domain.HealthService = (*Monitor)(nil)
+
+// New returns a monitor. Only Run does any work in the background.
+func New(o Options) *Monitor {
+	m := &Monitor{Options: o, started: o.Now(), wake: make(chan struct{}, 1), problems: map[string]*problem{}}
+	if !o.Record.Read().Email.Unreachable { // otherwise the owner may have restarted the server to fix the cause
+		m.nextProbe = m.started.Add(probeInterval)
+	}
+	return m
+}
+
+// Wake makes Run check at once.
+func (m *Monitor) Wake() {
+	select {
+	case m.wake <- struct{}{}:
+	default:
+	}
+}
+
+// Run stores this node's email results and, while the node leads, announces problems. It returns when ctx ends.
+func (m *Monitor) Run(ctx context.Context) {
+	for wait := graceTime(domain.CheckEmail); ; wait = m.step(ctx) {
+		select {
+		case <-time.After(wait):
+		case <-m.wake:
+		case <-ctx.Done():
+			return
+		}
+	}
+}
+
+// step returns the time until the next step.
+func (m *Monitor) step(ctx context.Context) time.Duration {
+	leads := m.Leads()
+	if leads {
+		m.probeMail(ctx)
+	}
+	m.storeEmailResult(ctx)
+
+	if !leads {
+		clear(m.problems)
+		return checkInterval
+	}
+	return m.announce(ctx, m.runChecks(ctx))
+}
+
+// CheckHealth implements [domain.HealthService].
+func (m *Monitor) CheckHealth(ctx context.Context) domain.HealthReport {
+	var checks domain.HealthChecks
+	for _, r := range m.runChecks(ctx) {
+		checks = append(checks, r.HealthCheck)
+	}
+	return domain.HealthReport{Healthy: len(checks.Failing()) == 0, Checks: checks}
+}
+
+// runChecks runs all checks, in the order in which they are shown.
+func (m *Monitor) runChecks(ctx context.Context) []result {
+	ctx, cancel := context.WithTimeout(ctx, checkTimeout)
+	defer cancel()
+
+	var status domain.ClusterStatus
+	var statusErr error
+	var webhooks, rules, notices result
+	var reads sync.WaitGroup
+	reads.Go(func() { status, statusErr = m.Status(ctx) })
+	reads.Go(func() { webhooks = m.checkWebhooks(ctx) })
+	reads.Go(func() { rules = m.checkRules(ctx) })
+	reads.Go(func() { notices = m.checkNotices(ctx) })
+	reads.Wait()
+
+	fromStatus := func(name string, check func(*domain.ClusterStatus) result) result {
+		if statusErr != nil {
+			return unreadable(name)
+		}
+		return check(&status)
+	}
+	all := []result{
+		{HealthCheck: m.EmailHealth()},
+		m.checkBackup(),
+		fromStatus(domain.CheckDisk, checkDisk),
+		fromStatus(domain.CheckCertificate, checkCertificates),
+		fromStatus(domain.CheckProxy, checkProxy),
+		webhooks,
+		rules,
+		notices,
+		checkJobs(m.StoppedJobs()),
+		fromStatus(domain.CheckUpgrade, checkUpgrade),
+	}
+	if m.Clustered {
+		all = append(all, fromStatus(domain.CheckCluster, checkCluster))
+	}
+	return all
+}
