@@ -1,19 +1,14 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"time"
 
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 
-	"ticketing/config"
-	"ticketing/node"
 	"ticketing/node/backup"
 )
 
@@ -27,7 +22,9 @@ was acknowledged before it started, and the cluster keeps serving requests while
 
 The keys that sign sessions and appeal links are not included by default. With --keys, they are
 included and encrypted with a passphrase, so that sessions and appeal links remain valid after a
-restore.`}
+restore.
+
+To let the server make backups on a schedule, set backup.to in its configuration.`}
 	r.flags(c)
 	c.Flags().BoolVar(&keys, "keys", false, "include the cluster's signing keys, encrypted with a passphrase")
 	c.Flags().BoolVar(&fromStdin, "passphrase-stdin", false, "read the passphrase from standard input")
@@ -87,20 +84,30 @@ func (a *app) takeBackup(ctx context.Context, r *remote, path string, courier *b
 }
 
 func (a *app) backupVerify() *cobra.Command {
+	var in backupInput
 	var asJSON bool
-	c := &cobra.Command{Use: "verify IN",
-		Short: "Verify that a backup is complete, undamaged and consistent", Args: between(1, 1)}
+	c := &cobra.Command{Use: "verify [IN]", Args: between(0, 1),
+		Short: "Verify that a backup is complete, undamaged and consistent",
+		Long:  "Verify that a backup is complete, undamaged and consistent.\n\n" + backupInputHelp}
+	in.flags(c.Flags(), "YAML file with the settings backup.to and s3")
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	c.RunE = func(c *cobra.Command, args []string) error {
-		bar := a.progressBytes("verifying")
-		b, err := backup.Verify(c.Context(), args[0], bar.show)
-		bar.done()
+		input, err := a.resolveBackup(&in, args, nil)
 		if err != nil {
 			return err
 		}
-		if asJSON {
-			return a.json(backupView(args[0], b.Manifest))
+
+		bar := a.progressBytes("verifying")
+		b, err := input.Verify(c.Context(), bar.show)
+		bar.done()
+		if err != nil {
+			return withIdentityHint(err)
 		}
+		if asJSON {
+			return a.json(backupView(b.Location(), b.Manifest))
+		}
+
+		a.printChosenBackup(input, b.Location())
 		m := &b.Manifest
 		_, err = fmt.Fprintf(a.out,
 			"ok: %d shards, %s, %s, %s, created %s by version %s\n%s", len(m.Cuts), size(m.Bytes()),
@@ -145,129 +152,6 @@ func backupView(path string, m backup.Manifest) any {
 		Missing int       `json:"missingImageFiles,omitzero"`
 	}{path, m.Cluster, m.Created, m.Version, m.Shards, len(m.Cuts), m.Bytes(), m.Keys != nil, m.Images.Files,
 		m.Images.Missing}
-}
-
-// restoreOptions are the flags of restore.
-type restoreOptions struct {
-	file, node            string
-	keys, fromStdin, json bool
-}
-
-func (a *app) restore() *cobra.Command {
-	var o restoreOptions
-	c := &cobra.Command{Use: "restore IN --data DIR", Short: "Restore a backup as the first node of a new cluster",
-		Args: between(1, 1),
-		Long: `Restore a backup as the first node of a new cluster. The data directory must be empty or newly
-created by cluster init. Add other nodes afterward, as for any new cluster.
-
-If --shards differs from the backup's shard count, the command first delivers all pending events on
-a temporary node that runs in this process and accepts no connections.`}
-	f := c.Flags()
-	f.String("data", config.Default().Data, "data directory of the new node")
-	f.Int("shards", 0, "number of shards per service, a power of two; 0 keeps the backup's count")
-	f.StringVar(&o.node, "node", "", "name of the new node (default n1, or node.id from the config)")
-	f.StringVar(&o.file, "config", "", "YAML file with the new node's settings")
-	f.BoolVar(&o.keys, "keys", false, "also restore the cluster's signing keys; prompts for their passphrase")
-	f.BoolVar(&o.fromStdin, "passphrase-stdin", false, "read the passphrase from standard input")
-	f.BoolVar(&o.json, "json", false, "print JSON")
-	c.RunE = func(c *cobra.Command, args []string) error {
-		cfg, err := o.config(c.Flags())
-		if err != nil {
-			return err
-		}
-		return a.runRestore(c.Context(), cfg, args[0], o)
-	}
-	return c
-}
-
-// config returns the settings of the restored node. It refuses flags that contradict the file or the environment,
-// because serve would then refuse the data directory.
-func (o restoreOptions) config(flags *pflag.FlagSet) (config.Config, error) {
-	configured, err := config.Read(o.file, os.Environ(), nil)
-	if err != nil {
-		return configured, err
-	}
-	cfg, err := config.Load(o.file, os.Environ(), flags)
-	if err != nil {
-		return cfg, err
-	}
-	cfg.Shards = cmp.Or(cfg.Shards, configured.Shards)
-	cfg.NodeID = cmp.Or(o.node, cfg.NodeID)
-	const conflict = "%s %v contradicts the setting %s: %v, so the node would not start; change one of them"
-	switch {
-	case configured.Shards != 0 && cfg.Shards != configured.Shards:
-		return cfg, fmt.Errorf(conflict, "--shards", cfg.Shards, "shards", configured.Shards)
-	case configured.NodeID != "" && cfg.NodeID != configured.NodeID:
-		return cfg, fmt.Errorf(conflict, "--node", cfg.NodeID, "node.id", configured.NodeID)
-	}
-	return cfg, cfg.Validate()
-}
-
-// The effects of a restore, as docs/operations/backup.md lists them.
-const (
-	restoreEffects = `webhooks and external models are disabled until you enable them, and queued emails are dropped
-`
-	keylessRestoreEffects = `without the keys, these have ended:
-  invitations: create new ones
-  links that were sent for appeals, legal notices and unsubscribing: later emails have new links
-  secrets of webhooks and single sign-on apps: give the other side a new one
-  secrets of OpenID Connect providers and external models: enter them again
-  recognition of banned authors by their network
-  open forms, sign-ins in progress and page cursors
-`
-)
-
-func (a *app) runRestore(ctx context.Context, cfg config.Config, path string, o restoreOptions) (err error) {
-	r := node.Restoration{Shards: cfg.Shards}
-	if o.keys {
-		if r.Passphrase, err = a.readSecret(secretPassphrase(), o.fromStdin); err != nil {
-			return err
-		}
-	}
-	var bar bytesBar
-	step := ""
-	r.Progress = func(s string, p backup.Progress) {
-		if s != step {
-			bar.done()
-			step = s
-			bar = a.progressBytes(s)
-		}
-		bar.show(p)
-	}
-	began := time.Now()
-	cfg.Log = "error"
-	out, err := node.Restore(ctx, cfg, path, r, a.nodeOptions(cfg))
-	bar.done()
-	if err != nil {
-		return err
-	}
-	if o.json {
-		return a.json(struct {
-			Data    string `json:"data"`
-			Cluster string `json:"cluster"`
-			Node    string `json:"node"`
-			Shards  int    `json:"shards"`
-			Epoch   uint64 `json:"epoch"`
-			Bytes   int64  `json:"bytes"`
-			Keys    bool   `json:"keys"`
-			Lost    int    `json:"lostAuthenticators,omitzero"`
-		}{cfg.Data, out.Cluster, out.Node, out.Shards, out.Epoch, out.Backup.Bytes(), out.Keys, out.LostTOTP})
-	}
-	ended := "all users must sign in again"
-	effects := restoreEffects + keylessRestoreEffects
-	if out.Keys {
-		ended = "existing sessions remain valid"
-		effects = restoreEffects
-	}
-	_, err = fmt.Fprintf(a.out, "restored %s into %s in %.1f s: cluster %s, node %s, %s; %s\n%s%s",
-		size(out.Backup.Bytes()), cfg.Data, time.Since(began).Seconds(), out.Cluster, out.Node,
-		plural(out.Shards, "shard"), ended, describeImages(out.Backup.Images), effects)
-	if err == nil && out.LostTOTP > 0 {
-		_, err = fmt.Fprintf(a.out, "warning: without the keys, authenticator apps no longer work for %s; the owners "+
-			"must sign in with a recovery code or passkey, or have an operator reset their two-factor authentication\n",
-			plural(out.LostTOTP, "account"))
-	}
-	return err
 }
 
 // bytesBar shows how many bytes of a backup have been transferred.
