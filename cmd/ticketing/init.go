@@ -11,14 +11,14 @@ import (
 
 // initFlags are the answers that were given on the command line. An empty string means that there is none.
 type initFlags struct {
-	config, data                          string
-	publicURL, https, listen              string
-	tlsCert, tlsKey                       string
-	smtpServer, smtpUser, smtpFrom        string
-	smtpCA                                string
-	backupTo, backupRecipient             string
-	s3Endpoint, s3Region                  string
-	passwordStdin, skipMailCheck, noInput bool
+	config, data                       string
+	publicURL, https, listen           string
+	tlsCert, tlsKey                    string
+	smtpServer, smtpUser, smtpFrom     string
+	smtpCA                             string
+	backupTo, backupRecipient          string
+	s3Endpoint, s3Region               string
+	passwordStdin, skipChecks, noInput bool
 }
 
 // setup collects the answers for a new single node, and then creates it.
@@ -67,7 +67,6 @@ a bucket's keys from TICKETING_S3_ACCESS_KEY and TICKETING_S3_SECRET_KEY.`,
 	f.BoolVar(&o.passwordStdin, "password-stdin", false, "read the mail password from standard input")
 	f.StringVar(&o.smtpFrom, "smtp.from", "", "sender of emails (default: the user's address, or noreply@HOST)")
 	f.StringVar(&o.smtpCA, "smtp.ca", "", "PEM file with the CA certificates of a private mail server")
-	f.BoolVar(&o.skipMailCheck, "smtp.skip-check", false, "do not connect to the mail server")
 	f.StringVar(&o.backupTo, "backup.to", "",
 		"directory, s3://BUCKET/PATH or none (default: /var/backups/ticketing, or beside the data directory)")
 	f.StringVar(&o.backupRecipient, "backup.recipient", "", "age public key (age1…) to encrypt backups to")
@@ -75,6 +74,7 @@ a bucket's keys from TICKETING_S3_ACCESS_KEY and TICKETING_S3_SECRET_KEY.`,
 	f.StringVar(&o.s3Region, "s3.region", "", "region of the bucket (default: ask s3.endpoint)")
 	f.StringVar(&o.config, "config", "", "config file to write (default: /etc/ticketing/node.yaml, or node.yaml)")
 	f.StringVar(&o.data, "data", "", "data directory to create (default: /var/lib/ticketing, or data)")
+	f.BoolVar(&o.skipChecks, "skip-checks", false, "do not connect to the mail server or the bucket")
 	f.BoolVar(&o.noInput, "no-input", false, "never ask, even on a terminal")
 
 	c.RunE = func(c *cobra.Command, _ []string) error {

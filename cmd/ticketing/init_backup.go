@@ -1,9 +1,11 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"strings"
 
 	"filippo.io/age"
@@ -12,41 +14,67 @@ import (
 )
 
 func (s *setup) askBackups(ctx context.Context) error {
-	var bucketURL string
-	err := s.dialog.ask(question{
+	if err := s.askDestination(ctx); err != nil || s.cfg.BackupTo == "" {
+		return err
+	}
+	return s.askEncryption()
+}
+
+func (s *setup) askDestination(ctx context.Context) error {
+	var b bucketAnswers
+	b.givenAccessKey = os.Getenv("TICKETING_S3_ACCESS_KEY")
+	b.givenSecretKey = os.Getenv("TICKETING_S3_SECRET_KEY")
+	for {
+		if err := s.askLocation(&b.location); err != nil {
+			return err
+		}
+		if b.location == "" && (s.flags.s3Endpoint != "" || s.flags.s3Region != "") {
+			return errors.New("--s3.endpoint and --s3.region require --backup.to s3://BUCKET/PATH")
+		}
+		if b.location == "" {
+			return nil
+		}
+		if err := s.askBucket(&b); err != nil {
+			return err
+		}
+
+		next, err := s.checkConnection(ctx, "the bucket at "+b.endpoint, "Use a directory instead", b.check)
+		if err != nil {
+			return err
+		}
+		if next == keepAnswers {
+			return s.change(b.apply)
+		}
+
+		if next == dropAnswers {
+			b.location = ""
+		}
+		s.flags.backupTo = ""
+		s.flags.s3Endpoint = ""
+		s.flags.s3Region = ""
+		b.givenAccessKey = ""
+		b.givenSecretKey = ""
+	}
+}
+
+// askLocation applies a directory at once. It stores a bucket in bucketURL, which is otherwise empty afterward.
+func (s *setup) askLocation(bucketURL *string) error {
+	return s.dialog.ask(question{
 		source: "--backup.to",
 		given:  s.flags.backupTo,
 		intro: "Where should the daily backups go? Enter a directory, or s3://BUCKET/PATH.\n" +
 			"Only a bucket or a copy on another machine survives the loss of this one.",
 		prompt:   "Backups",
-		fallback: s.target.backups,
+		fallback: cmp.Or(*bucketURL, s.target.backups),
 		accept: func(answer string) error {
-			if _, _, ok := config.SplitBucketURL(answer); !ok {
-				return s.setBackupDirectory(answer)
+			if _, _, inBucket := config.SplitBucketURL(answer); inBucket {
+				*bucketURL = answer
+				return checkBucketURL(answer)
 			}
-			if err := checkBucketURL(answer); err != nil {
-				return err
-			}
-			bucketURL = answer
-			return nil
+			*bucketURL = ""
+			return s.setBackupDirectory(answer)
 		},
 	})
-	if err != nil {
-		return err
-	}
-
-	if bucketURL != "" {
-		if err := s.askBucket(ctx, bucketURL); err != nil {
-			return err
-		}
-	} else if s.flags.s3Endpoint != "" || s.flags.s3Region != "" {
-		return errors.New("--s3.endpoint and --s3.region require --backup.to s3://BUCKET/PATH")
-	}
-
-	if s.cfg.BackupTo == "" {
-		return nil
-	}
-	return s.askEncryption()
 }
 
 func (s *setup) setBackupDirectory(answer string) error {

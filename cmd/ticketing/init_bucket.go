@@ -3,11 +3,42 @@ package main
 import (
 	"context"
 	"errors"
-	"os"
 	"strings"
 
 	"ticketing/config"
+	"ticketing/node/bucket"
 )
+
+// bucketAnswers are the answers about the bucket for backups. After a failed check, they are the defaults of the next
+// try.
+type bucketAnswers struct {
+	location, endpoint, region     string
+	accessKey, secretKey           string
+	givenAccessKey, givenSecretKey string // from the environment
+}
+
+func (b *bucketAnswers) apply(c *config.Config) {
+	c.BackupTo = b.location
+	c.S3Endpoint = b.endpoint
+	c.S3Region = b.region
+	c.S3AccessKey = b.accessKey
+	c.S3SecretKey = b.secretKey
+}
+
+// check lists the backups in the bucket, as the server will. It writes nothing.
+func (b *bucketAnswers) check(ctx context.Context) error {
+	var cfg config.Config
+	b.apply(&cfg)
+	name, prefix, _ := config.SplitBucketURL(b.location)
+	client, err := bucket.New(cfg, name, prefix)
+	if err != nil {
+		return err
+	}
+	defer client.Close()
+
+	_, err = client.List(ctx, "ticketing-")
+	return err
+}
 
 // sampleBucketSettings returns valid settings for backups in a bucket, in which one answer at a time can be validated.
 func sampleBucketSettings() config.Config {
@@ -26,31 +57,32 @@ func checkBucketURL(location string) error {
 }
 
 // askBucket asks how to reach the bucket for backups.
-func (s *setup) askBucket(ctx context.Context, location string) error {
-	var endpoint, region, accessKey, secretKey string
+func (s *setup) askBucket(b *bucketAnswers) error {
 	questions := []question{{
 		source:   "--s3.endpoint",
 		given:    s.flags.s3Endpoint,
 		prompt:   "S3 endpoint, such as s3.eu-central-1.amazonaws.com",
+		fallback: b.endpoint,
 		required: true,
 		accept: func(answer string) (err error) {
-			endpoint, err = parseS3Endpoint(answer)
+			b.endpoint, err = parseS3Endpoint(answer)
 			return err
 		},
 	}, {
 		source: "--s3.region",
 		given:  s.flags.s3Region,
 		prompt: "Region (leave empty to detect it)",
-		accept: store(&region),
+		accept: store(&b.region),
 	}, {
 		source:   "TICKETING_S3_ACCESS_KEY",
-		given:    os.Getenv("TICKETING_S3_ACCESS_KEY"),
+		given:    b.givenAccessKey,
 		prompt:   "Access key",
+		fallback: b.accessKey,
 		required: true,
-		accept:   storeNonEmpty(&accessKey),
+		accept:   storeNonEmpty(&b.accessKey),
 	}, {
 		source:   "TICKETING_S3_SECRET_KEY",
-		given:    os.Getenv("TICKETING_S3_SECRET_KEY"),
+		given:    b.givenSecretKey,
 		prompt:   "Secret key",
 		required: true,
 		secret:   true,
@@ -59,7 +91,7 @@ func (s *setup) askBucket(ctx context.Context, location string) error {
 			if !isPlainText(answer) {
 				return errors.New("the key contains a control character")
 			}
-			return storeNonEmpty(&secretKey)(answer)
+			return storeNonEmpty(&b.secretKey)(answer)
 		},
 	}}
 	for _, q := range questions {
@@ -67,14 +99,7 @@ func (s *setup) askBucket(ctx context.Context, location string) error {
 			return err
 		}
 	}
-
-	return s.change(func(c *config.Config) {
-		c.BackupTo = location
-		c.S3Endpoint = endpoint
-		c.S3Region = region
-		c.S3AccessKey = accessKey
-		c.S3SecretKey = secretKey
-	})
+	return nil
 }
 
 func parseS3Endpoint(text string) (string, error) {

@@ -159,6 +159,31 @@ func TestInitDialogAfterFailedMailCheck(t *testing.T) {
 	}
 }
 
+func TestInitDialogAsksForTheBucketAgain(t *testing.T) {
+	endpoint := bucketServer(t)
+	p := startOnTerminal(t, initArgs(t, "--smtp.server=")...)
+	p.answer("Mail server [none]: ", "")
+	p.answer("data-backups]: ", "s3://backups/forum")
+	p.answer("amazonaws.com: ", endpoint)
+	p.answer("detect it): ", "local")
+	p.answer("Access key: ", "unknown")
+	p.answerSecret("hunter2")
+	p.answer("Choice [1]: ", "")
+
+	p.answer("[s3://backups/forum]: ", "")
+	p.answer(endpoint+"]: ", "")
+	p.answer("detect it): ", "local")
+	p.answer("Access key [unknown]: ", "known")
+	p.answerSecret("hunter2")
+	p.answer("Encrypt backups [yes]: ", "no")
+	p.wantExit(0)
+
+	cfg := initialized(t)
+	if cfg.S3AccessKey != "known" || cfg.BackupRecipient != "" || strings.Contains(p.screen.String(), "hunter2") {
+		t.Errorf("%+v\n%s", cfg, &p.screen)
+	}
+}
+
 func TestInitDialogEndsWithItsInput(t *testing.T) {
 	p := startOnTerminal(t, initArgs(t, "--https=")...)
 	p.expect("HTTPS (1-4): ")

@@ -55,10 +55,10 @@ func (s *setup) askMail(ctx context.Context) error {
 		}
 
 		next, err := s.checkMail(ctx, m, trust)
-		if err != nil || next == skipMail {
+		if err != nil || next == dropAnswers {
 			return err
 		}
-		if next == keepMail {
+		if next == keepAnswers {
 			return s.change(func(c *config.Config) {
 				c.SMTPURL = m.url()
 				c.SMTPFrom = m.from
@@ -218,48 +218,10 @@ func (s *setup) askMailPassword(m *mailAnswers, given string) (err error) {
 	})
 }
 
-// mailChoice is what happens to the answers about the mail server after they were checked.
-type mailChoice int
-
-const (
-	keepMail mailChoice = iota
-	retryMail
-	skipMail
-)
-
-// checkMail signs in to the mail server. If that fails, the guided dialog asks how to proceed.
-func (s *setup) checkMail(ctx context.Context, m mailAnswers, trust *tls.Config) (mailChoice, error) {
+func (s *setup) checkMail(ctx context.Context, m mailAnswers, trust *tls.Config) (checkOutcome, error) {
 	mailer, err := mail.New(mail.Config{URL: m.url(), From: m.from, TLS: trust})
-	if err != nil || s.flags.skipMailCheck {
-		return keepMail, err
+	if err != nil {
+		return dropAnswers, err
 	}
-
-	s.dialog.explain("Connecting to " + m.server.Host + "...")
-	failure := mailer.Check(ctx)
-	if failure == nil {
-		s.dialog.explain("The mail server accepts these settings.")
-		return keepMail, nil
-	}
-	if !s.dialog.guided {
-		return skipMail, fmt.Errorf("mail server %s: %w; correct the settings, or pass --smtp.skip-check",
-			m.server.Host, failure)
-	}
-
-	var choice mailChoice
-	err = s.dialog.ask(question{
-		intro: "The check failed: " + failure.Error() + `
-  1  Enter the settings again
-  2  Keep these settings anyway
-  3  Continue without email`,
-		prompt:   "Choice",
-		fallback: "1",
-		accept: func(answer string) error {
-			var known bool
-			if choice, known = map[string]mailChoice{"1": retryMail, "2": keepMail, "3": skipMail}[answer]; !known {
-				return errors.New("expected 1, 2 or 3")
-			}
-			return nil
-		},
-	})
-	return choice, err
+	return s.checkConnection(ctx, "the mail server "+m.server.Host, "Continue without email", mailer.Check)
 }

@@ -3,9 +3,12 @@ package main
 import (
 	"bytes"
 	"context"
+	"fmt"
 	"io/fs"
 	"maps"
 	"net"
+	"net/http"
+	"net/http/httptest"
 	"net/url"
 	"os"
 	"path/filepath"
@@ -185,7 +188,7 @@ func TestInitRefusesBadAnswers(t *testing.T) {
 		{files + certFile + " --public.url localhost", "--tls.key: "},
 		{files + write(t, "old.pem", string(expired)), "expired"},
 		{"--smtp.server smtp://ann:hunter2@localhost", "without a user name or password"},
-		{"--smtp.server 127.0.0.1:1", "--smtp.skip-check"},
+		{"--smtp.server 127.0.0.1:1", "--skip-checks"},
 		{smtp + " --smtp.from nobody", "--smtp.from: "},
 		{"--backup.to data/backups", "in the data directory"},
 		{"--backup.to " + certFile, "is not a directory"},
@@ -206,9 +209,9 @@ func TestInitChecksTheMailPassword(t *testing.T) {
 	smtp := mailtest.New(t, mailtest.STARTTLS)
 	args := initArgs(t, "--smtp.server", smtp.Addr, "--smtp.user", "ann@example.org")
 	t.Setenv("TICKETING_SMTP_PASSWORD", password)
-	wantAll(t, failUnchanged(t, args...), "535", "--smtp.skip-check")
+	wantAll(t, failUnchanged(t, args...), "535", "--skip-checks")
 
-	succeed(t, "", append(args, "--smtp.skip-check")...)
+	succeed(t, "", append(args, "--skip-checks")...)
 	cfg := initialized(t)
 	u, _ := url.Parse(cfg.SMTPURL)
 	if got, _ := u.User.Password(); got != password || u.User.Username() != cfg.SMTPFrom {
@@ -291,7 +294,7 @@ func TestInitWarnsOfAPortInUse(t *testing.T) {
 
 func TestInitWritesTextAsText(t *testing.T) {
 	const from, dir = `"Ann's: #1 \"Café\"" <ann@example.org>`, "null: [a] #b"
-	succeed(t, "", initArgs(t, "--smtp.server", "localhost", "--smtp.skip-check", "--smtp.from", from, "--data", dir)...)
+	succeed(t, "", initArgs(t, "--smtp.server", "localhost", "--skip-checks", "--smtp.from", from, "--data", dir)...)
 	if cfg := initialized(t); cfg.SMTPFrom != from || filepath.Base(cfg.Data) != dir {
 		t.Errorf("got %q and %q", cfg.SMTPFrom, cfg.Data)
 	}
@@ -346,4 +349,34 @@ func TestServeWarnsOfTheUnreadConfig(t *testing.T) {
 	putFile(t, localConfig, "")
 	_, _, said := command(t, "", "serve", "--http", "127.0.0.1:0")
 	wantAll(t, said, "pass --config node.yaml")
+}
+
+// bucketServer starts an S3 service with an empty bucket, which only the access key "known" may list.
+func bucketServer(t *testing.T) (endpoint string) {
+	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if !strings.Contains(r.Header.Get("Authorization"), "Credential=known/") || r.Method != http.MethodGet {
+			w.WriteHeader(http.StatusForbidden)
+			fmt.Fprint(w, "<Error><Code>InvalidAccessKeyId</Code><Message>Unknown access key.</Message></Error>")
+			return
+		}
+		fmt.Fprint(w, "<ListBucketResult></ListBucketResult>")
+	}))
+	t.Cleanup(s.Close)
+	return s.URL
+}
+
+func TestInitChecksTheBucket(t *testing.T) {
+	const secretKey = "+a/b: #c"
+	endpoint := bucketServer(t)
+	args := initArgs(t, "--backup.to", "s3://backups/forum", "--s3.endpoint", endpoint+"/", "--s3.region", "local")
+	t.Setenv("TICKETING_S3_ACCESS_KEY", "unknown")
+	t.Setenv("TICKETING_S3_SECRET_KEY", secretKey)
+	wantAll(t, failUnchanged(t, args...), "Unknown access key", "--skip-checks")
+
+	t.Setenv("TICKETING_S3_ACCESS_KEY", "known")
+	succeed(t, "", args...)
+	if cfg := initialized(t); cfg.BackupTo != "s3://backups/forum" || cfg.S3Endpoint != endpoint ||
+		cfg.S3SecretKey != secretKey || cfg.S3Bucket != "" {
+		t.Errorf("%+v", cfg)
+	}
 }
