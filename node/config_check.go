@@ -86,7 +86,8 @@ func Uninitialized(cfg config.Config) error {
 func autoBootstraps(cfg config.Config) bool { return cfg.Dev && !cfg.Clustered() }
 
 func noCluster(dir string) error {
-	return fmt.Errorf("%s contains no cluster; create one with cluster init, join one with cluster.join, or serve with --dev", dir)
+	return fmt.Errorf("%s contains no cluster; set up a new site with init or cluster init, restore a backup, "+
+		"join a cluster with cluster.join, or serve with --dev", dir)
 }
 
 // checkOperator validates the settings from which the first start creates an operator.

@@ -123,7 +123,10 @@ func (n *Node) watchCertificates(running context.Context) {
 	}
 }
 
-// lateCertificates describes this node's certificates that are overdue for renewal, or returns "".
+// firstIssuance is how long a node may take to obtain its first certificates through ACME.
+const firstIssuance = time.Minute
+
+// lateCertificates describes this node's certificates that are overdue for issuance or renewal, or returns "".
 func (n *Node) lateCertificates() string {
 	var late []string
 	say := func(whose string, c *x509.Certificate) {
@@ -132,6 +135,11 @@ func (n *Node) lateCertificates() string {
 	if n.certificate != nil {
 		for _, c := range certificate.Ending(n.certificate, n.opts.Now()) {
 			say("browsers ("+strings.Join(c.DNSNames, ", ")+")", c)
+		}
+	}
+	if a, ok := n.certificate.(*certificate.Authority); ok && n.opts.Now().Sub(n.started) > firstIssuance {
+		for _, host := range a.Missing() {
+			late = append(late, "no certificate has been issued for "+host)
 		}
 	}
 	if c := n.proxyCertificate.Load(); c != nil && certificate.Late(c, n.opts.Now()) {

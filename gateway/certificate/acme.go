@@ -104,6 +104,13 @@ func (a *Authority) Serving() (all []*x509.Certificate) {
 	return all
 }
 
+// Missing returns the hosts for which no certificate has been issued.
+func (a *Authority) Missing() []string {
+	return slices.DeleteFunc(slices.Clone(a.hosts), func(host string) bool {
+		return a.certs[subject{host: host}].current.Load() != nil
+	})
+}
+
 // Reload implements [Source]. It cancels the backoff, so that the next check retries failed orders and refreshes the
 // renewal information.
 func (a *Authority) Reload() error {

@@ -53,7 +53,7 @@ func checkCertificates(s *domain.ClusterStatus) result {
 	}
 
 	if len(r.subjects) > 0 {
-		r.fail("A certificate expires soon, and has not been renewed.", "Renew it. If that should happen "+
+		r.fail("A certificate is missing, or expires soon.", "Renew it. If that should happen "+
 			"automatically, the log of the server or of the reverse proxy says why it fails.", manual+"tls")
 	}
 	return r

@@ -1,10 +1,13 @@
 package node
 
 import (
+	"log/slog"
 	"net/http/httptest"
 	"strings"
 	"testing"
 	"time"
+
+	"ticketing/config"
 )
 
 func TestProxyCertificateCountsAsLate(t *testing.T) {
@@ -24,6 +27,25 @@ func TestProxyCertificateCountsAsLate(t *testing.T) {
 
 	now = proxy.Certificate().NotAfter.Add(-time.Hour)
 	if got := n.lateCertificates(); !strings.Contains(got, "the reverse proxy (example.com") {
+		t.Errorf("got %q", got)
+	}
+}
+
+// Nothing contacts the certificate authority until the node renews.
+func TestCertificateThatWasNeverIssuedCountsAsLate(t *testing.T) {
+	now := time.Now()
+	n := &Node{cfg: config.Config{Data: t.TempDir(), ACMEHosts: []string{"forum.example.org"},
+		ACMEDirectory: "https://127.0.0.1:1/directory"}, log: slog.New(slog.DiscardHandler), started: now,
+		opts: Options{Now: func() time.Time { return now }}}
+	if err := n.openCertificate(); err != nil {
+		t.Fatal(err)
+	}
+	if got := n.lateCertificates(); got != "" {
+		t.Error(got)
+	}
+
+	now = now.Add(2 * firstIssuance)
+	if got := n.lateCertificates(); got != "no certificate has been issued for forum.example.org" {
 		t.Errorf("got %q", got)
 	}
 }
