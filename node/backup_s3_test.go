@@ -3,17 +3,25 @@
 package node
 
 import (
+	"bytes"
+	"errors"
+	"io"
+	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
+	"testing/iotest"
 	"time"
 
 	"filippo.io/age"
 	"github.com/cockroachdb/pebble/v2/vfs"
+	"github.com/minio/minio-go/v7"
+	"github.com/minio/minio-go/v7/pkg/credentials"
 
 	"ticketing/config"
 	"ticketing/domain"
 	"ticketing/node/backup"
+	"ticketing/node/bucket"
 	"ticketing/test/testutil/seaweedfs"
 )
 
@@ -93,6 +101,51 @@ func testBackupsIntoMissingBucket(t *testing.T, b bucketPrefix) {
 		})
 		if got := healthCheck(t, n, domain.CheckBackup); !strings.Contains(got.Detail, want) {
 			t.Errorf("got %+v, want %q", got, want)
+		}
+	}
+}
+
+// The backups of the other tests fit into one part.
+func testUploadInSeveralParts(t *testing.T, b bucketPrefix) {
+	var cfg config.Config
+	b.Configure(&cfg)
+	client, err := bucket.New(cfg, seaweedfs.Bucket, b.prefix)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer client.Close()
+
+	data := make([]byte, 33<<20)
+	_, _ = rand.NewChaCha8([32]byte{}).Read(data)
+	broken := io.MultiReader(bytes.NewReader(data), iotest.ErrReader(errors.New("broken")))
+	if err := client.Upload(t.Context(), "file-broken", broken); err == nil {
+		t.Error("a broken stream was stored")
+	}
+	if err := client.Upload(t.Context(), "file-whole", bytes.NewReader(data)); err != nil {
+		t.Fatal(err)
+	}
+
+	if keys, err := client.List(t.Context(), "file-"); !slices.Equal(keys, []string{"file-whole"}) {
+		t.Errorf("the bucket has %q: %v", keys, err)
+	}
+	if got, err := client.Get(t.Context(), "file-whole", 64<<20); !bytes.Equal(got, data) {
+		t.Errorf("read %d other bytes: %v", len(got), err)
+	}
+
+	crashed, _ := minio.NewCore(strings.TrimPrefix(b.Endpoint, "http://"),
+		&minio.Options{Creds: credentials.NewStaticV4(seaweedfs.AccessKey, seaweedfs.SecretKey, "")})
+	_, err = crashed.NewMultipartUpload(t.Context(), seaweedfs.Bucket, b.prefix+"/file-crashed", minio.PutObjectOptions{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, want := range [][]string{{"file-crashed"}, nil} {
+		var aborted []string
+		err := client.AbortUploads(t.Context(), "file-", func(key string) bool {
+			aborted = append(aborted, key)
+			return true
+		})
+		if err != nil || !slices.Equal(aborted, want) {
+			t.Errorf("aborted %q, want %q: %v", aborted, want, err)
 		}
 	}
 }

@@ -27,7 +27,8 @@ func TestImagesInS3(t *testing.T) {
 	server := seaweedfs.Start(t)
 	for name, test := range map[string]func(*testing.T, bucketPrefix){"cluster": testClusterWithBucket,
 		"outage": testBucketOutage, "restore": testRestoreIntoBucket, "keys": testWrongBucketKey,
-		"backups": testScheduledBackupsInBucket, "bad-destination": testBackupsIntoMissingBucket} {
+		"backups": testScheduledBackupsInBucket, "bad-destination": testBackupsIntoMissingBucket,
+		"parts": testUploadInSeveralParts} {
 		t.Run(name, func(t *testing.T) { test(t, bucketPrefix{server, name}) })
 	}
 }

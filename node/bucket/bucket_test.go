@@ -3,7 +3,11 @@ package bucket
 import (
 	"context"
 	"errors"
+	"fmt"
 	"net"
+	"net/http"
+	"net/http/httptest"
+	"strings"
 	"testing"
 	"time"
 
@@ -33,5 +37,37 @@ func TestBucketKeepsTheConfiguredHost(t *testing.T) {
 		if err != nil || u.Host != tc.want {
 			t.Errorf("%+v: %v, %v", tc, u, err)
 		}
+	}
+}
+
+func TestCanceledUploadDoesNotWaitForABucketThatHangs(t *testing.T) {
+	t.Parallel()
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	release := make(chan struct{})
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Query().Has("uploads") {
+			fmt.Fprint(w, "<InitiateMultipartUploadResult><UploadId>1</UploadId></InitiateMultipartUploadResult>")
+			return
+		}
+		cancel()
+		<-release
+	}))
+	defer server.Close()
+	defer close(release)
+
+	b, err := New(config.Config{S3Endpoint: server.URL, S3Region: "test", S3AccessKey: "a", S3SecretKey: "s"}, "b1b", "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	done := make(chan error, 1)
+	go func() { done <- b.Upload(ctx, "key", strings.NewReader("data")) }()
+	select {
+	case err := <-done:
+		if !errors.Is(err, context.Canceled) {
+			t.Error(err)
+		}
+	case <-time.After(30 * time.Second):
+		t.Error("the upload is still waiting")
 	}
 }

@@ -14,10 +14,24 @@ import (
 const partSize = 16 << 20
 
 // Upload stores a stream of unknown length. The object appears only if data is read to its end without an error.
+//
+// Upload returns as soon as ctx ends, and may then still be reading data. The client library continues for up to a
+// minute to discard the parts, which would delay a shutdown while the bucket is unreachable.
 func (b *Bucket) Upload(ctx context.Context, key string, data io.Reader) error {
-	_, err := b.client.PutObject(ctx, b.name, path.Join(b.prefix, key), data, -1, minio.PutObjectOptions{
-		PartSize: partSize, SendContentMd5: true, DisableContentSha256: true, ContentType: "application/octet-stream"})
-	return err
+	options := minio.PutObjectOptions{PartSize: partSize, SendContentMd5: true, DisableContentSha256: true,
+		ContentType: "application/octet-stream"}
+	done := make(chan error, 1)
+	go func() {
+		_, err := b.client.PutObject(ctx, b.name, path.Join(b.prefix, key), data, -1, options)
+		done <- err
+	}()
+
+	select {
+	case err := <-done:
+		return err
+	case <-ctx.Done():
+		return ctx.Err()
+	}
 }
 
 // AbortUploads discards the parts of the unfinished uploads whose keys start with start and satisfy match. A bucket
