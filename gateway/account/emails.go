@@ -32,7 +32,7 @@ const (
 	suspendedMail = "suspension notice"
 	webhookMail   = "webhook notice"
 	problemMail   = "health notice"
-	testMail      = "test" // never queued
+	smtpTestMail  = "test" // never queued
 )
 
 // noticeLife is how long a notification email remains worth sending.
@@ -105,7 +105,7 @@ var mailTexts = map[string]mailText{
 			"Its events are kept. Once the endpoint works again, enable the webhook here:\n\n", "\n", false, 0},
 	problemMail: {"Your server needs attention", "/admin",
 		"PROBLEM REMEDY\n\nThe overview page has the details:\n\n", "\n", false, 0},
-	testMail: {"Test email", "/admin",
+	smtpTestMail: {"Test email", "/admin",
 		"Your server can send email. If this message is in your spam folder, set up SPF and DKIM for the sender's " +
 			"domain.\n\nThe overview page has the details:\n\n", "\n", false, 0},
 }

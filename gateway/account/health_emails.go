@@ -48,6 +48,6 @@ func (g *Handlers) SendTestEmail(c *edge.Call) (to string, err error) {
 		return "", domain.Errorf(domain.Conflict, "Your account has no email address.")
 	}
 
-	m := domain.Mail{Kind: testMail, To: u.Email, Language: g.LanguageOf(c)}
+	m := domain.Mail{Kind: smtpTestMail, To: u.Email, Language: g.LanguageOf(c)}
 	return u.Email, g.send(c.Context(), &m, func() error { return nil })
 }

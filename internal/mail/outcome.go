@@ -18,12 +18,15 @@ type Observer interface {
 // Observe sets the observer of all later emails. Call it before the Mailer is shared.
 func (m *Mailer) Observe(o Observer) { m.observer = o }
 
-// policyRefusal matches a reply to RCPT that is about this client. Many servers defer their checks of the client and
-// the sender until then.
-var policyRefusal = regexp.MustCompile(`(?i)\brelay|\bauth|\bsender\b|\bclient host\b|\bhelo\b|\b5\.7\.\d`)
+// generalRefusal matches a reply to RCPT that is about this client or the mail system. Many servers defer their checks
+// of the client, the sender and the quota until then. The status codes of RFC 3463 are those for the mail system (x.3),
+// congestion (x.4.5) and policy (5.7).
+var generalRefusal = regexp.MustCompile(`(?i)\brelay|\bauth|\bsender\b|\bclient host\b|\bhelo\b|` +
+	`\b(sending|daily|hourly|rate) (quota|limit)|\b[45]\d\d[ -]"?([45]\.3\.\d|[45]\.4\.5|5\.7\.\d)|\b421[ -]`)
 
 // concernsRecipient reports whether an error says nothing about the next email, as with an unknown or full mailbox.
 func concernsRecipient(err, cause error) bool {
 	sent, ok := errors.AsType[*smtp.SendError](err)
-	return ok && sent.Reason == smtp.ErrSMTPRcptTo && sent.ErrorCode() != 0 && !policyRefusal.MatchString(cause.Error())
+	return ok && sent.Reason == smtp.ErrSMTPRcptTo && sent.ErrorCode() != 0 &&
+		!generalRefusal.MatchString(cause.Error())
 }
