@@ -3,6 +3,8 @@ package config
 import (
 	"path"
 	"path/filepath"
+	"regexp"
+	"slices"
 	"strings"
 	"time"
 )
@@ -12,6 +14,14 @@ const bucketScheme = "s3://"
 
 // maxBackupsKept limits BackupKeep.
 const maxBackupsKept = 10_000
+
+// remoteLocation matches a URL, and the host:path of scp and rclone. Either would otherwise name a local directory.
+var remoteLocation = regexp.MustCompile(`^[^/]*:|://`)
+
+// meansOff reports whether a value of backup.to asks for no backups, instead of naming a directory.
+func meansOff(location string) bool {
+	return slices.Contains([]string{"none", "off", "no", "false"}, strings.ToLower(location))
+}
 
 // SplitBucketURL splits a location such as s3://bucket/path into the bucket's name and the path within the bucket,
 // which may be empty. ok is false for any other location.
@@ -47,10 +57,14 @@ func (c Config) validateBackup(fault func(format string, args ...any)) {
 	bucket, prefix, inBucket := SplitBucketURL(c.BackupTo)
 	switch {
 	case inBucket && (!bucketName.MatchString(bucket) || (prefix != "" && !validPrefix(prefix))):
-		fault("backup.to: expected the name of a bucket and an optional path, such as s3://example-backups/forum")
+		fault("backup.to: expected the name of a bucket and an optional path, such as s3://example-backups/forum; " +
+			"both may contain only letters, digits, dots, hyphens and underscores")
 	case inBucket:
-	case strings.Contains(c.BackupTo, "://"):
-		fault("backup.to: expected a directory or s3://BUCKET/PATH; the URL of the service belongs in s3.endpoint")
+	case remoteLocation.MatchString(c.BackupTo):
+		fault("backup.to: expected a directory on this machine, or s3://BUCKET/PATH with the service's URL in " +
+			"s3.endpoint; other remote locations are not supported")
+	case strings.IndexAny(c.BackupTo, "\"'“”„‘’«`") == 0:
+		fault("backup.to: the path starts with a quotation mark; remove the quotation marks")
 	case strings.HasPrefix(c.BackupTo, "~"):
 		fault("backup.to: ~ is not expanded; write the full path")
 	case isWithin(c.BackupTo, c.Data):

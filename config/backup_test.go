@@ -16,6 +16,10 @@ func TestBackupSettings(t *testing.T) {
 		"BACKUP_TO=S3://backups/forum/" + bucket:           "",
 		"BACKUP_TO=/var/lib/ticketing":                     "in the data directory",
 		"BACKUP_TO=/var/lib/other/../ticketing/backups":    "in the data directory",
+		"BACKUP_TO=user@host:/backups":                     "on this machine",
+		"BACKUP_TO=s3:backups/forum":                       "on this machine",
+		"BACKUP_TO=“/backups”":                             "quotation mark",
+		"BACKUP_TO=/backups/12:00":                         "",
 		"BACKUP_TO=~/backups":                              "full path",
 		"BACKUP_TO=https://id:hunter2@s3.example.org/b":    "s3.endpoint",
 		"BACKUP_TO=s3://backups":                           "s3.access_key",
@@ -47,5 +51,13 @@ func TestBackupsAreOffByDefault(t *testing.T) {
 	c := Default()
 	if c.BackupTo != "" || c.BackupEvery != 24*time.Hour || c.BackupKeep != 7 {
 		t.Fatalf("to %q, every %v, keep %d", c.BackupTo, c.BackupEvery, c.BackupKeep)
+	}
+}
+
+func TestBackupsCanBeTurnedOffByAWord(t *testing.T) {
+	for _, word := range []string{"none", "Off", "false"} {
+		if c, err := Load("", []string{"TICKETING_BACKUP_TO=" + word}, nil); err != nil || c.BackupTo != "" {
+			t.Errorf("%s: backups go to %q: %v", word, c.BackupTo, err)
+		}
 	}
 }

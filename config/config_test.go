@@ -107,6 +107,7 @@ func TestFaults(t *testing.T) {
 		{"huge modules", "rules.module_size: 16385\n", "rules.module_size: 16385 is not between 64 and 16384"},
 		{"mail without a sender", "smtp.url: smtp://u:hush-hush@h\npublic.url: https://h\n", "smtp.from"},
 		{"mail without an address", "smtp.url: smtp://h\nsmtp.from: a@example.org\n", "public.url"},
+		{"# in the password", "smtp.url: smtp://u@example.org:12#hush-hush@h\n", "write # as %23"},
 		{"no mail server", "smtp.url: http://u:hush-hush@h\nsmtp.from: a@example.org\npublic.url: https://h\n", "smtps://"},
 		{"plain links", "public.url: http://example.org\n", "public.url: HTTPS is required"},
 		{"links below a path", "public.url: https://example.org/x\n", "without a path"},

@@ -99,6 +99,9 @@ func read(path string, environ []string, flags *pflag.FlagSet) (c Config, k *koa
 
 	c.Hosts = hostsOf(c.Hosts)
 	c.trimSpaces()
+	if meansOff(c.BackupTo) {
+		c.BackupTo = ""
+	}
 	return c, k, nil
 }
 

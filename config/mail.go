@@ -10,9 +10,9 @@ import (
 func (c Config) mailFaults() (faults []string) {
 	fault := func(s string) { faults = append(faults, s) }
 	if c.SMTPURL != "" {
-		u, err := url.Parse(c.SMTPURL)
-		if err != nil || (u.Scheme != "smtp" && u.Scheme != "smtps") || u.Hostname() == "" || strings.Trim(u.Path, "/") != "" || u.RawQuery != "" {
-			fault("smtp.url: expected a URL such as smtp://user:password@host:587 or smtps://user:password@host:465")
+		if !validSMTPURL(c.SMTPURL) {
+			fault("smtp.url: expected a URL such as smtp://user:password@host:587 or smtps://user:password@host:465; " +
+				"in the password, write # as %23, / as %2F, ? as %3F, % as %25 and a space as %20")
 		}
 		if c.SMTPFrom == "" {
 			fault("smtp.from: required with smtp.url; set a sender such as \"Ticketing <noreply@example.org>\"")
@@ -42,4 +42,11 @@ func (c Config) mailFaults() (faults []string) {
 		fault("signup.strict: requires smtp.url, because new accounts are confirmed by email")
 	}
 	return faults
+}
+
+// validSMTPURL also refuses an @ in the fragment: a # in the password would make a part of the user name the host.
+func validSMTPURL(address string) bool {
+	u, err := url.Parse(address)
+	return err == nil && (u.Scheme == "smtp" || u.Scheme == "smtps") && u.Hostname() != "" &&
+		strings.Trim(u.Path, "/") == "" && u.RawQuery == "" && !strings.Contains(u.Fragment, "@")
 }
