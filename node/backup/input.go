@@ -9,6 +9,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"time"
 
 	"ticketing/config"
 )
@@ -55,15 +56,19 @@ func (in Input) find(ctx context.Context) (*Backup, error) {
 	case 0:
 		return nil, errors.New("there is no backup here")
 	case 1:
+		if newest[0] > scheduledName(time.Now().Add(24*time.Hour), "", false) {
+			return nil, fmt.Errorf("%s is dated in the future, so it may not be the newest backup; name the one to use",
+				d.location(newest[0]))
+		}
 		return in.fileAt(d, newest[0]), nil
 	}
 
-	// The newest of all may be from an empty server that was set up after the data was lost.
 	slices.Sort(newest)
 	for i, file := range newest {
 		newest[i] = d.location(file)
 	}
-	return nil, fmt.Errorf("there are backups of %d servers here, so name the one to use; the newest of each are %s",
+	return nil, fmt.Errorf("there are backups of %d servers here, so name the one to use; the newest of each are "+
+		"%s; the last of these may be from an empty server that was set up after a loss",
 		len(newest), strings.Join(newest, ", "))
 }
 

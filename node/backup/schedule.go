@@ -192,16 +192,19 @@ func (s *Schedule) attempt(ctx context.Context, at time.Time, previous *control.
 			stored.Foreign += len(names)
 		}
 	}
-	if m.Images.Missing > previous.MissingImages {
-		stored.Warning = fmt.Sprintf("The server has lost %d image files; its log has their names. Older backups "+
-			"may still have them.", m.Images.Missing)
-		return stored, nil
-	}
 
 	older := slices.DeleteFunc(existing[s.Cluster], func(name string) bool { return name == t.name })
-	if err := s.rotate(ctx, older); err != nil {
-		s.Log.Warn("failed to delete an old backup", "error", err)
-		stored.Warning = "An old backup could not be deleted: " + describe(err)
+	switch {
+	case m.Images.Missing > previous.MissingImages:
+		stored.Warning = fmt.Sprintf("The server has lost %d image files; its log has their names. Older backups "+
+			"may still have them.", m.Images.Missing)
+	case len(older) == 0 && !previous.At.IsZero():
+		stored.Warning = "All earlier backups have disappeared from the destination. Check that its disk is mounted."
+	default:
+		if err := s.rotate(ctx, older, t.name); err != nil {
+			s.Log.Warn("failed to delete an old backup", "error", err)
+			stored.Warning = "An old backup could not be deleted: " + describe(err)
+		}
 	}
 	return stored, nil
 }
@@ -232,11 +235,14 @@ func (s *Schedule) supervise(ctx context.Context, cancel context.CancelCauseFunc
 	}
 }
 
-// rotate deletes the backups that exceed the number to keep. older has this cluster's backups apart from the new one,
-// oldest first.
-func (s *Schedule) rotate(ctx context.Context, older []string) error {
-	excess := max(len(older)+1-s.Config.BackupKeep, 0)
-	for _, name := range older[:excess] {
+// rotate deletes the backups that exceed the number to keep. others has this cluster's backups apart from the newest,
+// sorted by name. Names that sort after the newest come from a clock that was ahead, so those backups count as oldest.
+func (s *Schedule) rotate(ctx context.Context, others []string, newest string) error {
+	future, _ := slices.BinarySearch(others, newest)
+	oldestFirst := slices.Concat(others[future:], others[:future])
+
+	excess := max(len(others)+1-s.Config.BackupKeep, 0)
+	for _, name := range oldestFirst[:excess] {
 		if err := s.to.remove(ctx, name); err != nil {
 			return err
 		}

@@ -348,10 +348,34 @@ func TestLeaderThatStepsDownAbandonsItsBackup(t *testing.T) {
 func TestScheduleRecoversFromAWrongClock(t *testing.T) {
 	t.Parallel()
 	c := newTestCluster(t)
-	c.cfg.BackupKeep = 1
 	c.stepAfter(20*time.Hour, c.leader())
 	c.stepAfter(-19*time.Hour, c.leader())
+	c.stepAfter(time.Hour, c.leader())
+	c.wantFiles("010000Z-own", "020000Z-own")
+
+	c.addFile("ticketing-29990101T000000Z-own.tar.zst")
+	if _, err := Verify(t.Context(), c.cfg.BackupTo, nil); err == nil || !strings.Contains(err.Error(), "in the future") {
+		t.Error(err)
+	}
+}
+
+func TestVanishedBackupsAreReported(t *testing.T) {
+	t.Parallel()
+	c := newTestCluster(t)
+	c.stepAfter(0, c.leader())
+	if err := os.RemoveAll(c.cfg.BackupTo); err != nil {
+		t.Fatal(err)
+	}
+
+	c.stepAfter(time.Hour, c.leader())
 	c.wantFiles("010000Z-own")
+	if got := c.record.Backup.Last.Warning; !strings.Contains(got, "disappeared") {
+		t.Fatalf("the warning is %q", got)
+	}
+	c.stepAfter(time.Hour, c.leader())
+	if got := c.record.Backup.Last.Warning; got != "" {
+		t.Fatal(got)
+	}
 }
 
 func TestEncryptedBackup(t *testing.T) {
