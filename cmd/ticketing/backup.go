@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -30,6 +32,10 @@ To let the server make backups on a schedule, set backup.to in its configuration
 	c.Flags().BoolVar(&fromStdin, "passphrase-stdin", false, "read the passphrase from standard input")
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	c.RunE = func(c *cobra.Command, args []string) error {
+		if looksLikeCommand(c, args[0]) {
+			return fmt.Errorf("%w; to write a backup with that name, use ./%s", unknownCommand(c, args[0]), args[0])
+		}
+
 		var courier *backup.Courier
 		if keys {
 			p, err := a.readNewSecret(secretPassphrase(), fromStdin)
@@ -44,6 +50,13 @@ To let the server make backups on a schedule, set backup.to in its configuration
 	}
 	c.AddCommand(a.backupVerify())
 	return c
+}
+
+// looksLikeCommand reports whether the destination of a backup is probably a mistyped or guessed subcommand. Taking it
+// as a directory would leave an unencrypted copy of all data behind.
+func looksLikeCommand(c *cobra.Command, word string) bool {
+	guesses := []string{"list", "ls", "status", "restore", "create", "delete", "prune", "schedule", "help"}
+	return !strings.ContainsAny(word, "./") && (slices.Contains(guesses, word) || nearestCommand(c, word) != "")
 }
 
 // takeBackup downloads a backup. If that fails, it deletes the partial output.

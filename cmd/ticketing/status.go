@@ -5,11 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"net/http"
 	"os"
 	"time"
 
 	"github.com/spf13/cobra"
 
+	"ticketing/client"
 	"ticketing/config"
 	"ticketing/domain"
 	"ticketing/node"
@@ -20,6 +22,8 @@ type statusOptions struct {
 	remote
 	file string
 	json bool
+
+	server string // describes the server that has responded
 }
 
 func (a *app) status() *cobra.Command {
@@ -30,7 +34,7 @@ func (a *app) status() *cobra.Command {
 or if the server cannot be reached.
 
 On the server's own machine, root and the server's user need not sign in. Elsewhere, sign in as an
-operator with ticketing login.`}
+operator with ticketing login. Without --url, a server on this machine takes precedence.`}
 	o.flags(c)
 	c.Flags().StringVar(&o.file, "config", "", "YAML config file of a server on this machine")
 	c.Flags().String("data", "", "data directory of a server on this machine")
@@ -44,6 +48,7 @@ operator with ticketing login.`}
 		if o.json {
 			err = a.json(report)
 		} else {
+			fmt.Fprintf(a.out, "Server: %s\n\n", printable(o.server))
 			a.printHealth(report.Checks, time.Now())
 		}
 		if err == nil && !report.Healthy {
@@ -71,6 +76,7 @@ func (o *statusOptions) fetch(ctx context.Context, c *cobra.Command) (domain.Hea
 	if err == nil {
 		var report domain.HealthReport
 		if report, err = node.HealthHere(ctx, cfg.Data); err == nil {
+			o.server = "on this machine, with its data in " + cfg.Data
 			return report, nil
 		}
 	}
@@ -94,7 +100,13 @@ func (o *statusOptions) fetchRemote(ctx context.Context) (domain.HealthReport, e
 	if err != nil {
 		return domain.HealthReport{}, err
 	}
-	return api.Status(ctx)
+
+	o.server = o.shownURL()
+	report, err := api.Status(ctx)
+	if refused, ok := errors.AsType[*client.Error](err); ok && refused.Status == http.StatusNotFound {
+		err = fmt.Errorf("%s has no health checks; upgrade it, or use ticketing cluster status", o.server)
+	}
+	return report, err
 }
 
 // printHealth prints a line for each check, and below it the details and the remedy.

@@ -33,7 +33,8 @@ func TestStatusAndRestoreOfAScheduledBackup(t *testing.T) {
 	s.Do(t, "", "GET", "/", "", "X-Forwarded-For", "203.0.113.7")
 	var stdout, stderr strings.Builder
 	code := run([]string{"status", "--config", write(t, "node.yaml", "data: "+data)}, nil, &stdout, &stderr)
-	if code != 1 || !strings.Contains(stdout.String(), "FAILING  proxy") || stderr.String() != "ticketing: 1 check failed\n" {
+	if code != 1 || !strings.Contains(stdout.String(), "FAILING  proxy") || !strings.Contains(stdout.String(), data) ||
+		stderr.String() != "ticketing: 1 check failed\n" {
 		t.Errorf("exit code %d:\n%s%s", code, &stdout, &stderr)
 	}
 
@@ -44,6 +45,8 @@ func TestStatusAndRestoreOfAScheduledBackup(t *testing.T) {
 		"with --identity FILE":    {"restore", "--config", settings},
 		"this is the key itself":  {"restore", "--config", settings, "--identity", key.String()},
 		"expected an age private": {"backup", "verify", backups, "--identity", write(t, "key", key.Recipient().String())},
+		"use ./list":              {"backup", "list"},
+		"verify":                  {"backup", "verfy"},
 		"name a backup":           {"restore", "--data", restored},
 		"there is no backup here": {"restore", t.TempDir(), "--data", restored},
 		"s3.endpoint":             {"restore", "s3://backups/forum", "--data", restored},

@@ -46,10 +46,12 @@ func (r *result) add(subject, format string, args ...any) {
 	}
 }
 
-// addDetail appends a sentence. Its arguments are often error messages, which may lack a full stop.
+// addDetail appends a sentence, unless it is a repetition. Its arguments are often error messages without a period.
 func (r *result) addDetail(format string, args ...any) {
 	sentence := strings.TrimSuffix(fmt.Sprintf(format, args...), ".") + "."
-	r.Detail = strings.TrimSpace(r.Detail + " " + sentence)
+	if !strings.Contains(" "+r.Detail, " "+sentence) {
+		r.Detail = strings.TrimSpace(r.Detail + " " + sentence)
+	}
 }
 
 // problemKeys identifies the check's problems.

@@ -28,8 +28,8 @@ func (m *Monitor) checkWebhooks(ctx context.Context) result {
 	}
 
 	if len(r.subjects) > 0 {
-		r.fail("A webhook is not delivering its events.", "Fix the receiver, enable the webhook if it is disabled, "+
-			"and send a test. Delete the webhook if you do not need it.", "/webhooks/"+r.subjects[0])
+		r.fail("A webhook is not delivering its events.", "Enable the webhook if it is disabled, and send a "+
+			"test. If that fails, fix its receiver or delete the webhook.", "/webhooks/"+r.subjects[0])
 	}
 	return r
 }
