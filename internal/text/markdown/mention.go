@@ -29,22 +29,64 @@ func Handles(source string, limit int) []string {
 // atSigns start a mention. Japanese and Chinese keyboards produce the full-width one.
 const atSigns = "@＠"
 
-// MentionsAndHandles returns the results of [Mentions] and [Handles], and parses the text once.
+// MentionsAndHandles returns the results of [Mentions] and [Handles], and parses the text at most once.
 func MentionsAndHandles(source string, limit int) (addressed, linked []string) {
 	if !hasAtSign(source) {
 		return nil, nil
 	}
+
+	opening, plain := plainOpening(source)
+	if !plain {
+		return parseMentions(source, limit)
+	}
+
+	for start, end := nextMention(opening, 0); end > 0; start, end = nextMention(opening, end) {
+		addressed = appendHandle(addressed, opening[start:end], limit)
+	}
+	return addressed, slices.Clone(addressed)
+}
+
+// plainOpening returns a text up to the end of the word with its last at sign, and reports whether that part is the
+// start of a paragraph without markup, as in most replies. Markup that begins later cannot enclose it, so its mentions
+// can be found without parsing.
+func plainOpening(source string) (opening string, plain bool) {
+	opening = source
+	last := strings.LastIndexFunc(source, isAtSign)
+	if n := strings.IndexAny(source[last:], " \n"); n >= 0 {
+		opening = source[:last+n]
+	}
+
+	first, _ := utf8.DecodeRuneInString(opening)
+	if first != '@' && !unicode.IsLetter(first) { // a space, digit or hyphen can start a code block or a list
+		return opening, false
+	}
+	return opening, !strings.ContainsFunc(strings.TrimSuffix(opening, ":"), mayBeMarkup)
+}
+
+// mayBeMarkup reports false for the common characters that have no meaning to the parser within a line.
+func mayBeMarkup(r rune) bool {
+	return !unicode.IsLetter(r) && !unicode.IsDigit(r) && !strings.ContainsRune(" @,.'?!()-", r)
+}
+
+// parseMentions is [MentionsAndHandles] for any text.
+func parseMentions(source string, limit int) (addressed, linked []string) {
 	doc, in := parse(theParser(), source)
 	for _, m := range markMentions(doc, in) {
-		handle := strings.ToLower(handleOf(m.Typed))
-		if len(linked) < limit && !slices.Contains(linked, handle) {
-			linked = append(linked, handle)
-		}
-		if len(addressed) < limit && !quoted(m) && !slices.Contains(addressed, handle) {
-			addressed = append(addressed, handle)
+		linked = appendHandle(linked, m.Typed, limit)
+		if !quoted(m) {
+			addressed = appendHandle(addressed, m.Typed, limit)
 		}
 	}
 	return addressed, linked
+}
+
+// appendHandle appends the handle of a mention in lower case, unless the list has it already or has reached the limit.
+func appendHandle(handles []string, typed string, limit int) []string {
+	handle := strings.ToLower(handleOf(typed))
+	if len(handles) >= limit || slices.Contains(handles, handle) {
+		return handles
+	}
+	return append(handles, handle)
 }
 
 func hasAtSign(s string) bool { return strings.Contains(s, "@") || strings.Contains(s, "＠") }

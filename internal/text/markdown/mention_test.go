@@ -58,6 +58,29 @@ func FuzzMentions(f *testing.F) {
 	})
 }
 
+// The shortcut for plain openings finds the same mentions as the parser.
+func FuzzPlainOpening(f *testing.F) {
+	for _, tc := range mentionCases {
+		f.Add(tc.source)
+	}
+
+	starts := []string{"", "Hi ", "    ", "-     ", "1.     ", "> ", "a\n> ", "a `", "a [", "a http://b/,"}
+	for _, before := range starts {
+		for _, after := range []string{"", ": b", ":smile:", ".b", ". b", "'s", "` b", "](http://b)", " | b\n-|-\n"} {
+			f.Add(before + "@ann" + after)
+			f.Add(before + "@ann" + after + " @Bob" + after)
+		}
+	}
+
+	f.Fuzz(func(t *testing.T, source string) {
+		addressed, linked := MentionsAndHandles(source, 3)
+		wantAddressed, wantLinked := parseMentions(source, 3)
+		if !slices.Equal(addressed, wantAddressed) || !slices.Equal(linked, wantLinked) {
+			t.Errorf("%q mentions %q and %q, want %q and %q", source, addressed, linked, wantAddressed, wantLinked)
+		}
+	})
+}
+
 func textNodes(root ast.Node, source []byte) string {
 	var b strings.Builder
 	_ = ast.Walk(root, func(n ast.Node, entering bool) (ast.WalkStatus, error) {
