@@ -28,31 +28,40 @@ func Related(a, b string) bool {
 	for stem := range stems(a) {
 		unmatched[stem] = true
 	}
+
 	shared := 0
 	for stem := range stems(b) {
 		if unmatched[stem] {
 			delete(unmatched, stem)
 			shared++
 		}
+		if shared == minShared {
+			return true
+		}
 	}
-	return shared >= minShared
+	return false
 }
 
+// stems yields the stems of a text's long words outside links, in lower case.
 func stems(text string) iter.Seq[string] {
-	separates := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsMark(r) }
-	return func(yield func(string) bool) {
-		for field := range strings.FieldsSeq(strings.ToLower(text[:min(len(text), maxBytes)])) {
-			if HasLink(field) {
-				continue
-			}
-			for word := range strings.FieldsFuncSeq(field, separates) {
-				if stem, long := stemOf(word); long && !yield(stem) {
-					return
-				}
+	return func(yield func(string) bool) { yieldStems(text, yield) }
+}
+
+// yieldStems is not part of the closure in stems, because the compiler would then allocate its inner iterators.
+func yieldStems(text string, yield func(string) bool) {
+	for field := range strings.FieldsSeq(strings.ToLower(text[:min(len(text), maxBytes)])) {
+		if len(field) < minLetters || HasLink(field) {
+			continue
+		}
+		for word := range strings.FieldsFuncSeq(field, separates) {
+			if stem, long := stemOf(word); long && !yield(stem) {
+				return
 			}
 		}
 	}
 }
+
+func separates(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsMark(r) }
 
 // stemOf returns the first stemLetters letters of a word, and whether the word has at least minLetters.
 func stemOf(word string) (stem string, long bool) {
