@@ -9,9 +9,9 @@ import (
 // unknownSpace names the lanes for comments on posts that the read model does not have yet. It is not a valid slug.
 const unknownSpace = "?"
 
-// A command is a write to the posts or comments service whose reply is an R.
+// A command is a write to the posts or comments service whose reply is an R. It does not contain its request,
+// which the throttle stores in part, because the functions and all that they capture would then move to the heap.
 type command[R any] struct {
-	request
 	id   domain.CommandID
 	send func() (R, error)
 	// sendBlank sends the command without its text.
@@ -21,14 +21,16 @@ type command[R any] struct {
 }
 
 // run sends a command once the throttle admits it.
-func (c command[R]) run(ctx context.Context, t *Throttle) (reply R, err error) {
+func (c command[R]) run(ctx context.Context, t *Throttle, r request) (reply R, err error) {
 	if t.exempt() {
 		return c.send()
 	}
-	w, err := t.admit(ctx, c.request)
+
+	w, err := t.admit(ctx, r)
 	if err != nil {
-		return c.refuse(err)
+		return c.refuse(r, err)
 	}
+
 	reply, err = c.send()
 	t.finish(w, err == nil && c.pending(reply))
 	return reply, err
@@ -37,8 +39,8 @@ func (c command[R]) run(ctx context.Context, t *Throttle) (reply R, err error) {
 // refuse returns the refusal, unless the command repeats an idempotency key: a write that took effect must not be
 // reported as failed. A shard looks the key up before it validates a command, so a command without text gets either
 // the stored reply or Invalid, and never has an effect.
-func (c command[R]) refuse(refusal error) (reply R, err error) {
-	if !c.id.Derived() || c.imported {
+func (c command[R]) refuse(r request, refusal error) (reply R, err error) {
+	if !c.id.Derived() || r.imported {
 		return reply, refusal
 	}
 	if reply, err = c.sendBlank(); domain.KindOf(err) == domain.Invalid {
@@ -67,9 +69,13 @@ type Posts struct {
 func (p Posts) CreatePost(ctx context.Context, c domain.CreatePost) (domain.Created, error) {
 	send := func() (domain.Created, error) { return p.PostService.CreatePost(ctx, c) }
 	return command[domain.Created]{
-		request: request{c.Space, c.Author.ID, c.ID, c.Import}, id: c.Meta.ID, send: send, pending: created(c.ID),
-		sendBlank: func() (domain.Created, error) { c.Title, c.Body = "", ""; return send() },
-	}.run(ctx, p.Throttle)
+		id: c.Meta.ID, send: send, pending: created(c.ID),
+		sendBlank: func() (domain.Created, error) {
+			c.Title = ""
+			c.Body = ""
+			return send()
+		},
+	}.run(ctx, p.Throttle, request{c.Space, c.Author.ID, c.ID, c.Import})
 }
 
 // EditPost implements domain.PostService.
@@ -80,10 +86,14 @@ func (p Posts) EditPost(ctx context.Context, c domain.EditPost) (domain.PostChan
 		return send()
 	}
 	return command[domain.PostChange]{
-		request: request{space: post.Space, author: c.By.ID, item: c.ID}, id: c.Meta.ID, send: send,
-		pending:   func(r domain.PostChange) bool { return edited(&r.Post.Content, c.Meta) },
-		sendBlank: func() (domain.PostChange, error) { c.Title, c.Body = "", ""; return send() },
-	}.run(ctx, p.Throttle)
+		id: c.Meta.ID, send: send,
+		pending: func(r domain.PostChange) bool { return edited(&r.Post.Content, c.Meta) },
+		sendBlank: func() (domain.PostChange, error) {
+			c.Title = ""
+			c.Body = ""
+			return send()
+		},
+	}.run(ctx, p.Throttle, request{space: post.Space, author: c.By.ID, item: c.ID})
 }
 
 // Comments throttles new comments and their authors' edits. All other calls pass through, including moderators' edits.
@@ -102,9 +112,12 @@ func (s Comments) CreateComment(ctx context.Context, c domain.CreateComment) (do
 	}
 	send := func() (domain.Created, error) { return s.CommentService.CreateComment(ctx, c) }
 	return command[domain.Created]{
-		request: request{space, c.Author.ID, c.ID, c.Import}, id: c.Meta.ID, send: send, pending: created(c.ID),
-		sendBlank: func() (domain.Created, error) { c.Text = ""; return send() },
-	}.run(ctx, s.Throttle)
+		id: c.Meta.ID, send: send, pending: created(c.ID),
+		sendBlank: func() (domain.Created, error) {
+			c.Text = ""
+			return send()
+		},
+	}.run(ctx, s.Throttle, request{space, c.Author.ID, c.ID, c.Import})
 }
 
 // EditComment implements domain.CommentService.
@@ -115,8 +128,11 @@ func (s Comments) EditComment(ctx context.Context, c domain.EditComment) (domain
 		return send()
 	}
 	return command[domain.CommentChange]{
-		request: request{space: comment.Space, author: c.By.ID, item: c.ID}, id: c.Meta.ID, send: send,
-		pending:   func(r domain.CommentChange) bool { return edited(&r.Comment.Content, c.Meta) },
-		sendBlank: func() (domain.CommentChange, error) { c.Text = ""; return send() },
-	}.run(ctx, s.Throttle)
+		id: c.Meta.ID, send: send,
+		pending: func(r domain.CommentChange) bool { return edited(&r.Comment.Content, c.Meta) },
+		sendBlank: func() (domain.CommentChange, error) {
+			c.Text = ""
+			return send()
+		},
+	}.run(ctx, s.Throttle, request{space: comment.Space, author: c.By.ID, item: c.ID})
 }

@@ -129,25 +129,33 @@ func (t *Throttle) admit(ctx context.Context, r request) (*write, error) {
 	if err != nil || w.ready == nil {
 		return w, err
 	}
+
 	patience := maxWait
 	if deadline, ok := ctx.Deadline(); ok && r.imported {
 		patience = min(patience, time.Until(deadline)-importReserve)
 	}
-	ctx, cancel := context.WithTimeout(ctx, patience)
-	defer cancel()
-	recheck := time.NewTicker(recheckEvery)
+	until := time.Now().Add(patience)
+
+	recheck := time.NewTimer(min(recheckEvery, patience))
 	defer recheck.Stop()
 	for {
 		select {
 		case <-w.ready:
 			return w, nil
-		case <-recheck.C:
-			t.mu.Lock()
-			t.wake(w.lane, time.Now())
-			t.mu.Unlock()
 		case <-ctx.Done():
 			return w, t.giveUp(w, r)
+		case <-recheck.C:
 		}
+
+		now := time.Now()
+		if !now.Before(until) {
+			return w, t.giveUp(w, r)
+		}
+
+		t.mu.Lock()
+		t.wake(w.lane, now)
+		t.mu.Unlock()
+		recheck.Reset(min(recheckEvery, until.Sub(now)))
 	}
 }
 

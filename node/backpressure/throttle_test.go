@@ -75,12 +75,12 @@ func (p *pipeline) request(space string) request {
 // post sends a write, and returns how long the throttle delayed it.
 func (p *pipeline) post(ctx context.Context, r request) (waited time.Duration, err error) {
 	began := time.Now()
-	_, err = command[bool]{request: r, pending: func(bool) bool { return true }, send: func() (bool, error) {
+	_, err = command[bool]{pending: func(bool) bool { return true }, send: func() (bool, error) {
 		waited = time.Since(began)
 		elapse(commitTime)
 		p.queue <- queued{r, time.Now()}
 		return true, nil
-	}}.run(ctx, p.Throttle)
+	}}.run(ctx, p.Throttle, r)
 	return waited, err
 }
 

@@ -132,7 +132,7 @@ var mutants = []mutant{
 	{"11", "All spaces share one backlog", "node/backpressure/throttle.go", "laneKey{r.space,", `laneKey{"",`,
 		"./node/backpressure", "TestBusySpaceDoesNotStarveOthers"},
 	{"11", "Backpressure refuses the retry of a write that succeeded", "node/backpressure/services.go",
-		"!c.id.Derived() || c.imported", "true", "./node", "TestBacklogLimit"},
+		"!c.id.Derived() || r.imported", "true", "./node", "TestBacklogLimit"},
 	{"11", "The remainder of a long delivery runs before queued requests", "runtime/shard/evaluate.go",
 		"a.pending = append(a.pending, rest)", "a.pending = append([]*Request{rest}, a.pending...)", "./runtime/shard",
 		"TestSlowEventsLeaveRoom"},
