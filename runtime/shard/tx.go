@@ -115,7 +115,7 @@ func (v *View) decode(key, b []byte, value any) {
 		err = v.codec.Expand(v, value)
 	}
 	if err != nil {
-		panic(errDecode{fmt.Errorf("key %x: %w", key, err)})
+		panic(errDecode{fmt.Errorf("key %x: %w", string(key), err)}) // the copy lets callers keep keys on the stack
 	}
 }
 
