@@ -23,7 +23,7 @@ var requestBudgets = map[string]requestCost{
 	"list, member":    {2_900, 15, 44, 42, 0},
 	"profile":         {3_700, 53, 7, 60, 0},
 	"unread replies":  {550, 34, 8, 42, 0},
-	"comment":         {900, 3, 0, 0, 36},
+	"comment":         {880, 3, 0, 0, 36},
 	"stateless check": {350, 8, 0, 0, 8},
 }
 
