@@ -92,8 +92,9 @@ func testScheduledBackupsInBucket(t *testing.T, b bucketPrefix) {
 
 func testBackupsIntoMissingBucket(t *testing.T, b bucketPrefix) {
 	for want, change := range map[string]func(*config.Config){
-		"bucket does not exist": func(cfg *config.Config) { cfg.BackupTo = "s3://missing" },
-		"signature":             func(cfg *config.Config) { cfg.S3SecretKey = "wrong" },
+		"bucket does not exist":               func(cfg *config.Config) { cfg.BackupTo = "s3://missing" },
+		"at 127.0.0.1:1 is unreachable: dial": func(cfg *config.Config) { cfg.S3Endpoint = "http://127.0.0.1:1" },
+		"signature":                           func(cfg *config.Config) { cfg.S3SecretKey = "wrong" },
 	} {
 		n := openWithBackups(t, b, &later{}, change)
 		eventually(t, "the backup fails", func() bool {

@@ -146,7 +146,8 @@ func (t *restore) begin() (err error) {
 	}
 	was, found, err := readCluster(n.opts.FS, n.cfg.Data)
 	if err == nil && found && !was.Restoring && !was.Creating {
-		err = fmt.Errorf("%s already contains a cluster; specify an empty directory", n.cfg.Data)
+		err = fmt.Errorf("%s already contains a cluster; stop the server and move this directory away, or specify "+
+			"an empty one", n.cfg.Data)
 	}
 	if err != nil {
 		return err

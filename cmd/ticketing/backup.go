@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"ticketing/node"
 	"ticketing/node/backup"
 )
 
@@ -108,6 +109,11 @@ func (a *app) backupVerify() *cobra.Command {
 		input, err := a.resolveBackup(&in, args, nil)
 		if err != nil {
 			return err
+		}
+
+		if len(args) == 0 {
+			existing, _ := node.ReadExisting(input.Config) // this machine may have only the config file
+			input.Cluster = existing.Cluster
 		}
 
 		bar := a.progressBytes("verifying")

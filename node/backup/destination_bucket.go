@@ -15,7 +15,8 @@ type bucketFolder struct {
 }
 
 func (b bucketFolder) list(ctx context.Context) ([]string, error) {
-	return b.client.List(ctx, namePrefix)
+	names, err := b.client.List(ctx, namePrefix)
+	return names, b.client.Explain(err)
 }
 
 func (b bucketFolder) prepare(ctx context.Context, match func(name string) bool) error {
@@ -24,18 +25,18 @@ func (b bucketFolder) prepare(ctx context.Context, match func(name string) bool)
 }
 
 func (b bucketFolder) put(ctx context.Context, name string, data io.Reader) error {
-	return b.client.Upload(ctx, name, data)
+	return b.client.Explain(b.client.Upload(ctx, name, data))
 }
 
 func (b bucketFolder) open(ctx context.Context, name string) (io.ReadCloser, error) {
 	body, _, err := b.client.Open(ctx, name)
-	return body, err
+	return body, b.client.Explain(err)
 }
 
 // remove accepts that the bucket retains a version, because an owner may lock backups against deletion on purpose.
 func (b bucketFolder) remove(ctx context.Context, name string) error {
 	_, err := b.client.Remove(ctx, name)
-	return err
+	return b.client.Explain(err)
 }
 
 func (b bucketFolder) location(name string) string {

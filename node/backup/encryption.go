@@ -15,7 +15,7 @@ const ageHeader = "age-encryption.org/"
 // ErrEncrypted is the error of reading an encrypted backup without an [Identity].
 var ErrEncrypted = errors.New("the backup is encrypted")
 
-var errWrongIdentity = errors.New("the backup was encrypted for another key than this one")
+var errWrongIdentity = errors.New("the backup was encrypted with a different key")
 
 // parseRecipient parses an age public key.
 func parseRecipient(text string) (age.Recipient, error) {

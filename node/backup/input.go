@@ -21,6 +21,8 @@ type Input struct {
 	Location string
 	Config   config.Config // has the S3 settings
 	Identity *Identity     // decrypts the backup; may be nil
+	// Cluster, if it has backups at the destination, hides those of other clusters.
+	Cluster string
 }
 
 // find resolves the location to one backup, without reading it.
@@ -46,6 +48,10 @@ func (in Input) find(ctx context.Context) (*Backup, error) {
 	byCluster, err := listScheduled(ctx, d)
 	if err != nil {
 		return nil, err
+	}
+
+	if own := byCluster[in.Cluster]; len(own) > 0 {
+		byCluster = map[string][]string{in.Cluster: own}
 	}
 
 	var newest []string

@@ -177,7 +177,12 @@ func TestWipedServerKeepsTheBackupsOfItsPredecessor(t *testing.T) {
 		t.Errorf("%d backups of other clusters are reported", got)
 	}
 
-	_, err := Verify(t.Context(), c.cfg.BackupTo, nil)
+	b, err := Input{Location: c.cfg.BackupTo, Cluster: "own"}.Verify(t.Context(), nil)
+	if err != nil || b.Manifest.Cluster != "own" {
+		t.Errorf("%+v, %v", b, err)
+	}
+
+	_, err = Verify(t.Context(), c.cfg.BackupTo, nil)
 	for _, want := range []string{"2 servers", "000000Z-own", "040000Z-wiped"} {
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("the error does not say %q: %v", want, err)

@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"io/fs"
@@ -128,6 +129,18 @@ func keepHost(client *minio.Client, endpoint *url.URL, configuredRegion, bucket 
 		!strings.Contains(bucket, ".") {
 		client.SetS3TransferAccelerate(endpoint.Host) // this only sets the host, and refuses bucket names with dots
 	}
+}
+
+// Explain rewrites the error of a request for operators. It names the service, and leaves out the request's URL.
+func (b *Bucket) Explain(err error) error {
+	host := b.client.EndpointURL().Host
+	if failure, ok := errors.AsType[*url.Error](err); ok {
+		return fmt.Errorf("the S3 service at %s is unreachable: %w", host, failure.Err)
+	}
+	if minio.ToErrorResponse(err).Code != "" {
+		return fmt.Errorf("the S3 service at %s responded: %w", host, err)
+	}
+	return err
 }
 
 // Refused reports whether the bucket has responded that it will not carry out a request, so that a retry cannot help.
