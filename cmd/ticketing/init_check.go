@@ -32,7 +32,7 @@ func (s *setup) checkConnection(ctx context.Context, server, alternative string,
 	s.dialog.explain("Connecting to " + server + "...")
 	failure := connect(ctx)
 	if failure == nil {
-		s.dialog.explain("It accepts these settings.")
+		s.dialog.explain("The server accepts these settings.")
 		return keepAnswers, nil
 	}
 	if !s.dialog.guided {

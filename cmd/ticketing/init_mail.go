@@ -20,7 +20,7 @@ import (
 )
 
 // withoutMail says what a server loses if it has no mail server.
-const withoutMail = "Without email, members cannot reset their passwords, " +
+const withoutMail = "Without email, members cannot reset their passwords,\n" +
 	"and you get no email about held comments or legal notices."
 
 // mailAnswers are the answers about the mail server. After a failed check, they are the defaults of the next try.

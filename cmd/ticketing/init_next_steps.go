@@ -39,6 +39,9 @@ func (s *setup) printNextSteps() error {
 	return err
 }
 
+const adminStep = "In the admin area, send a test email from the overview, and connect your chat under\n" +
+	"Advanced → Integrations, so that you hear of problems even when email is down."
+
 func (s *setup) nextSteps() []nextStep {
 	var steps []nextStep
 	switch s.https {
@@ -55,6 +58,7 @@ func (s *setup) nextSteps() []nextStep {
 		return append(steps,
 			nextStep{"Start the server. It prints a link at which you create your account:",
 				[]string{"ticketing serve --config " + file}},
+			nextStep{text: adminStep},
 			nextStep{"Check that everything works:", []string{"ticketing status --config " + file}})
 	}
 
@@ -66,6 +70,7 @@ func (s *setup) nextSteps() []nextStep {
 		nextStep{"Start the server:", []string{"sudo systemctl enable --now ticketing"}},
 		nextStep{"Create your account at the link in the log, which appears after a few seconds:",
 			[]string{"sudo journalctl -u ticketing | grep '/setup?token=' | tail -n 1"}},
+		nextStep{text: adminStep},
 		nextStep{"Check that everything works:", []string{"sudo ticketing status"}})
 }
 

@@ -6,10 +6,5 @@ data: /var/lib/ticketing
 #models:
 #  local: /var/lib/ticketing/model
 
-# A bucket for images. A single node does not need one, but a cluster does.
-#s3:
-#  endpoint: https://s3.eu-central-1.amazonaws.com
-#  region: eu-central-1
-#  bucket: example-forum-images
-#  access_key: ...
-#  secret_key: ...
+# A single node stores images in the data directory. To use a bucket, which a cluster needs, see "Image storage" in
+# the manual.
