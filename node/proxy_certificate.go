@@ -15,7 +15,7 @@ import (
 const (
 	// proxyCertificateEvery is how often the proxy's certificate is read. proxyCertificateSoon applies until a proxy is
 	// known, and while its certificate is overdue, so that a renewal shows promptly.
-	proxyCertificateEvery = time.Hour
+	proxyCertificateEvery = 5 * time.Minute
 	proxyCertificateSoon  = 30 * time.Second
 	proxyHandshakeTimeout = 5 * time.Second
 )

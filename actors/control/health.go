@@ -25,7 +25,8 @@ type EmailRecord struct {
 	SentAt time.Time `cbor:"2,keyasint,omitzero"`  // when the server last accepted an email
 	Error  string    `cbor:"3,keyasint,omitempty"` // empty after a success; contains no recipient
 	// Unreachable means that Error occurred while connecting or authenticating, so a connection can disprove it.
-	Unreachable bool `cbor:"4,keyasint,omitempty"`
+	Unreachable  bool      `cbor:"4,keyasint,omitempty"`
+	FailingSince time.Time `cbor:"5,keyasint,omitzero"` // the first of the failures in a row
 }
 
 // BackupRecord is the state of the scheduled backups.

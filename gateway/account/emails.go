@@ -107,7 +107,7 @@ var mailTexts = map[string]mailText{
 		"PROBLEM REMEDY\n\nThe overview page has the details:\n\n", "\n", false, 0},
 	smtpTestMail: {"Test email", "/admin",
 		"Your server can send email. If this message is in your spam folder, set up SPF and DKIM for the sender's " +
-			"domain.\n\nThe overview page has the details:\n\n", "\n", false, 0},
+			"domain.\n\nThe overview page shows the health of your server:\n\n", "\n", false, 0},
 }
 
 // minLinkLife is the lifetime that a link with a token must have left to be sent.

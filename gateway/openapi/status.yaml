@@ -21,7 +21,7 @@ paths:
                     state: failing
                     summary: The server cannot send email.
                     remedy: Check your mail server and the settings smtp.url and smtp.from, and then send a test email.
-                    detail: 'dial failed: dial tcp 192.0.2.25:587: connect: connection refused'
+                    detail: 'dial tcp 192.0.2.25:587: connect: connection refused'
                     at: '2026-11-23T12:00:00Z'
                     link: /docs/manual/operations/email#delivery-failures
                   - {name: disk, state: ok, summary: There is enough disk space., detail: 14.2 GiB of 19.5 GiB are free.}

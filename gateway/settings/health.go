@@ -41,7 +41,7 @@ func (g *Handlers) SendTestEmail(c *edge.Call) error {
 	return c.Respond(&result, err)
 }
 
-// TestEmailForm is SendTestEmail for the overview page.
+// TestEmailForm is SendTestEmail for the overview page. It has the address of that page, which a failure shows.
 func (g *Handlers) TestEmailForm(c *edge.Call, _ *edge.Form) error {
 	result, err := g.sendTestEmail(c)
 	if err != nil {

@@ -37,7 +37,7 @@ func (g *Handlers) Routes() []edge.Route {
 			Where: edge.Anywhere},
 		{Method: "POST", Pattern: "/admin/checklist", Form: g.ChecklistForm, Page: true, Access: edge.Operator,
 			Audit: "settings.change"},
-		{Method: "POST", Pattern: "/admin/test-email", Form: g.TestEmailForm, Page: true, Access: edge.Operator,
+		{Method: "POST", Pattern: "/admin", Form: g.TestEmailForm, Page: true, Access: edge.Operator,
 			Audit: edge.NotAudited, Timeout: testEmailTimeout},
 		{Method: "GET", Pattern: "/spaces/{space}/checklist", Handler: g.SpaceChecklistPage, Page: true,
 			Access: edge.Operator, Where: edge.InPath},

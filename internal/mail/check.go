@@ -2,12 +2,15 @@ package mail
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"net"
 	"net/mail"
 )
 
 // Check connects to the server, authenticates and offers the sender's address, as Send would. It sends no email, and
-// does not count as a delivery. The error includes the server's reply.
+// does not count as a delivery. The error includes the server's reply, or is a [*net.OpError] if there was no
+// connection.
 func (m *Mailer) Check(ctx context.Context) error {
 	client, err := m.newClient()
 	if err != nil {
@@ -15,6 +18,9 @@ func (m *Mailer) Check(ctx context.Context) error {
 	}
 
 	session, err := client.DialToSMTPClientWithContext(ctx)
+	if failure, ok := errors.AsType[*net.OpError](err); ok && failure.Op == "dial" {
+		return failure
+	}
 	if err != nil {
 		return oneLine(err.Error())
 	}

@@ -42,8 +42,9 @@ func (m *Monitor) checkBackup() result {
 
 	switch {
 	case record.Error != "":
-		r.fail("The last backup failed.", "Check that the destination in backup.to is writable and has enough space. "+
-			"The server tries again by itself, and at once after a restart.", page+"#if-a-backup-fails")
+		r.fail("The last backup failed.", "Check that the destination in backup.to is reachable and writable, and has "+
+			"enough space. The server tries again by itself, and at once after a restart.",
+			page+"#if-a-backup-fails")
 		r.At = record.AttemptedAt
 		r.addDetail("%s", record.Error)
 	case record.Attempts > maxInterruptions || m.isBackupOverdue(last):
@@ -61,8 +62,8 @@ func (m *Monitor) checkBackup() result {
 	if !last.At.IsZero() {
 		r.addDetail("Newest backup: %s (%s)", last.Location, size(uint64(last.Bytes)))
 	}
-	if last.Foreign > 0 {
-		r.addDetail("Backups from other or earlier servers, which stay until you delete them: %d", last.Foreign)
+	if last.Foreign > 0 && r.State == domain.HealthOK {
+		r.addDetail("Backups from earlier or other servers are kept until you delete them (%d)", last.Foreign)
 	}
 	return r
 }

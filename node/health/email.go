@@ -1,7 +1,10 @@
 package health
 
 import (
+	"cmp"
 	"context"
+	"errors"
+	"net"
 	"sync"
 	"time"
 
@@ -14,7 +17,9 @@ const (
 	// it needs to send. It is too long to trigger the usual bans for failed logins.
 	probeInterval = 5 * time.Minute
 	// probeRetry is when a first failure is confirmed. It is shorter than the grace time of the check.
-	probeRetry   = 10 * time.Second
+	probeRetry = 10 * time.Second
+	// probeOutage is the interval while the server accepts no connection, so that no login is attempted.
+	probeOutage  = 30 * time.Second
 	probeTimeout = 15 * time.Second
 	// sentPrecision is how exactly the record has the time of the last email, which saves a write for most emails.
 	sentPrecision = time.Minute
@@ -60,6 +65,9 @@ func (m *Monitor) setEmailResult(r control.EmailRecord, last *control.EmailRecor
 	if !r.At.After(last.At) {
 		r.At = last.At.Add(time.Millisecond)
 	}
+	if r.Error != "" {
+		r.FailingSince = cmp.Or(last.FailingSince, r.At)
+	}
 
 	m.email.mu.Lock()
 	defer m.email.mu.Unlock()
@@ -91,7 +99,13 @@ func (m *Monitor) storeEmailResult(ctx context.Context) {
 
 // probeMail connects to the SMTP server if that is due. A connection disproves only a failure to connect.
 func (m *Monitor) probeMail(ctx context.Context) {
-	if m.ProbeMail == nil || m.Now().Before(m.nextProbe) {
+	if m.ProbeMail == nil {
+		return
+	}
+	if soon := m.Now().Add(probeOutage); m.emailResult().Unreachable && !m.probeFailed && soon.Before(m.nextProbe) {
+		m.nextProbe = soon // an email has found the outage
+	}
+	if m.Now().Before(m.nextProbe) {
 		return
 	}
 
@@ -103,16 +117,22 @@ func (m *Monitor) probeMail(ctx context.Context) {
 	}
 
 	last := m.emailResult()
-	m.nextProbe = m.Now().Add(probeInterval)
+	wait := probeInterval
+	if _, noConnection := errors.AsType[*net.OpError](err); noConnection {
+		wait = probeOutage
+	}
+
 	switch {
 	case err == nil && last.Unreachable:
 		m.setEmailResult(control.EmailRecord{SentAt: last.SentAt}, &last)
 	case err != nil && last.Error == "":
-		m.nextProbe = m.Now().Add(probeRetry)
+		wait = probeRetry
 		m.EmailFailed(err.Error(), true)
 	case err != nil && last.Unreachable && last.Error != err.Error():
 		m.EmailFailed(err.Error(), true)
 	}
+	m.probeFailed = err != nil
+	m.nextProbe = m.Now().Add(wait)
 }
 
 // EmailHealth implements [domain.HealthService].
@@ -132,7 +152,7 @@ func (m *Monitor) EmailHealth() domain.HealthCheck {
 		check.Summary = "The server cannot send email."
 		check.Remedy = "Check your mail server and the settings smtp.url and smtp.from, and then send a test email."
 		check.Detail = last.Error
-		check.At = last.At
+		check.At = last.FailingSince
 		check.Link = manual + "email#delivery-failures"
 	case last.SentAt.IsZero():
 		check.State = domain.HealthUnknown

@@ -59,8 +59,9 @@ type Monitor struct {
 	email   emailWatch
 
 	// These belong to the goroutine of Run.
-	nextProbe time.Time
-	problems  map[string]*problem // by key; those that exist or were announced
+	nextProbe   time.Time
+	probeFailed bool
+	problems    map[string]*problem // by key; those that exist or were announced
 }
 
 var _ domain.HealthService = (*Monitor)(nil)

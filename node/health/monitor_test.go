@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"net"
 	"slices"
 	"strings"
 	"testing"
@@ -250,6 +251,23 @@ func TestConnectionDisprovesOnlyAFailureToConnect(t *testing.T) {
 	m.EmailFailed("554 relay access denied", false)
 	w.run(m, time.Hour, "chat: email")
 	wantState(m, domain.HealthFailing)
+}
+
+func TestProbesAreFrequentOnlyWithoutAConnection(t *testing.T) {
+	for cause, want := range map[error]int{errors.New("535 wrong password"): 2,
+		&net.OpError{Op: "dial", Err: errors.New("connection refused")}: 19} {
+		w := newWorld(t)
+		m := w.leader()
+		probes := 0
+		m.ProbeMail = func(context.Context) error { probes++; return cause }
+		began := w.now
+		m.EmailFailed("the first failure", true)
+
+		w.run(m, 10*time.Minute, "chat: email")
+		if got := m.EmailHealth(); probes != want || !got.At.Equal(began) || got.Detail != cause.Error() {
+			t.Errorf("%d probes, want %d: %+v", probes, want, got)
+		}
+	}
 }
 
 func TestRecordSurvivesRestartsAndTheUpgradeBeforeFormat9(t *testing.T) {

@@ -2,6 +2,7 @@ package health
 
 import (
 	"strconv"
+	"strings"
 
 	"ticketing/domain"
 	"ticketing/runtime/store"
@@ -48,7 +49,7 @@ func checkCertificates(s *domain.ClusterStatus) result {
 	r := passed(domain.CheckCertificate, "No certificate is about to expire.")
 	for i := range s.Nodes {
 		if n := &s.Nodes[i]; n.CertificateError != "" {
-			r.add(n.Node, "%s%s", nodePrefix(s, n), n.CertificateError)
+			r.add(n.Node, "%s%s%s", nodePrefix(s, n), strings.ToUpper(n.CertificateError[:1]), n.CertificateError[1:])
 		}
 	}
 

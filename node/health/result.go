@@ -2,6 +2,7 @@ package health
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"ticketing/domain"
@@ -18,7 +19,8 @@ type result struct {
 	domain.HealthCheck
 	// subjects identify the failing webhooks, rules or nodes, each of which is a problem of its own. A check about one
 	// thing has none.
-	subjects []string
+	subjects  []string
+	sentences []string // of Detail
 }
 
 func passed(name, summary string) result {
@@ -49,8 +51,9 @@ func (r *result) add(subject, format string, args ...any) {
 // addDetail appends a sentence, unless it is a repetition. Its arguments are often error messages without a period.
 func (r *result) addDetail(format string, args ...any) {
 	sentence := strings.TrimSuffix(fmt.Sprintf(format, args...), ".") + "."
-	if !strings.Contains(" "+r.Detail, " "+sentence) {
-		r.Detail = strings.TrimSpace(r.Detail + " " + sentence)
+	if !slices.Contains(r.sentences, sentence) {
+		r.sentences = append(r.sentences, sentence)
+		r.Detail = strings.Join(r.sentences, " ")
 	}
 }
 

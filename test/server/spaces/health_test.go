@@ -61,14 +61,14 @@ func TestStoryOwnerHearsInTheChatThatEmailIsDown(t *testing.T) {
 	browser := s.Browser(t, testserver.OperatorEmail, testserver.OperatorPassword)
 	overview := browser.Do("GET", "/admin", "").Want(200, "No email has been sent yet.", "The last backup was verified.",
 		"1 of 7", "Send a test email to check that it works.")
-	browser.Submit(overview, "/admin/test-email", url.Values{}).Want(200, "The mail server accepted the test email.")
+	browser.Submit(overview, "/admin", url.Values{}).Want(200, "The mail server accepted the test email.")
 	if got := s.smtp.Next(); got.To != testserver.OperatorEmail || got.Header.Get("Subject") != "Test email" {
 		t.Fatalf("%+v", got)
 	}
 	browser.Do("GET", "/admin", "").Want(200, "The mail server accepted the last email.", "2 of 7")
 
 	s.smtp.Stop()
-	browser.Submit(overview, "/admin/test-email", url.Values{}).Want(200, "The test email was not sent",
+	browser.Submit(overview, "/admin", url.Values{}).Want(200, "The test email was not sent",
 		"connection refused", "Needs attention", "The server cannot send email.", "1 of 7")
 	browser.Do("GET", "/site", "").Want(200, "The server cannot send email.")
 	metrics := httptest.NewRecorder()
