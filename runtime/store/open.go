@@ -197,12 +197,7 @@ func (n *Node) dbOptions(name string, cache *pebble.Cache) *pebble.Options {
 	o.Experimental.CompactionScheduler = &compactor{all: &n.compactions}
 	for i := range o.Levels {
 		o.Levels[i].BlockSize = blockSize
-		o.Levels[i].Compression = func() *sstable.CompressionProfile { return sstable.FastestCompression }
 	}
-
-	// Tables of level 0 are soon rewritten. They hold the rows that are read most, or log entries, which are
-	// compressed already.
-	o.Levels[0].Compression = func() *sstable.CompressionProfile { return sstable.NoCompression }
 
 	if name == logName {
 		o.MemTableStopWritesThreshold = 4 // a write stall in the log blocks all shards
@@ -221,7 +216,11 @@ func (n *Node) dbOptions(name string, cache *pebble.Cache) *pebble.Options {
 	for i := range o.Levels {
 		o.Levels[i].FilterPolicy = bloom.FilterPolicy(10) // many lookups are misses
 		o.Levels[i].IndexBlockSize = 256 << 10            // a two-level index costs a block per lookup
+		o.Levels[i].Compression = func() *sstable.CompressionProfile { return sstable.FastestCompression }
 	}
+
+	// Tables of level 0 are soon rewritten, and hold the rows that are read most.
+	o.Levels[0].Compression = func() *sstable.CompressionProfile { return sstable.NoCompression }
 	return o
 }
 
