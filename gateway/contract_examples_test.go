@@ -22,6 +22,8 @@ import (
 	"ticketing/gateway/edge"
 	"ticketing/gateway/openapi"
 	"ticketing/gateway/web"
+	"ticketing/internal/mail"
+	"ticketing/test/testutil/mailtest"
 )
 
 // The names in the description's examples.
@@ -72,6 +74,7 @@ func newWorld(t testing.TB) *world {
 	hook := w.op.do("POST", "/api/webhooks", `{"url":"https://example.org/"}`).want(201)
 	w.op.do("POST", "/api/webhooks/"+hook.str("id")+"/test", "").want(200)
 	w.g.edge.Services.Setup = oneTimeLink{s.m}
+	w.g.edge.Services.Checks = memoryChecks{}
 	w.addPolicies()
 	w.g.edge.Services.Backups = &memoryBackups{closed: make(chan struct{}, 1<<20)}
 	w.real = strings.NewReplacer(exampleRefused, refused.String(), exampleUser, w.author.user.String(), examplePost, post.String(), exampleComment, w.comment.String(),
@@ -327,6 +330,14 @@ func runExample(t *testing.T, op *openapi.Operation, media, body string) {
 	if op.ID == "streamEvents" || op.ID == "streamWebhookEvents" {
 		who.hear(path)
 		return
+	}
+	if op.ID == "sendTestEmail" {
+		smtp := mailtest.New(t, mailtest.Plain)
+		mailer, err := mail.New(mail.Config{URL: "smtp://" + smtp.Addr, From: "noreply@example.org"})
+		if err != nil {
+			t.Fatal(err)
+		}
+		w.g.edge.Services.Mail = mailer
 	}
 	if media != "" {
 		headers = append(headers, "Content-Type", media)

@@ -251,6 +251,13 @@ func (w *world) useCluster(p *goProgram) {
 		p.t.Error("the letter was not delivered")
 	}
 	p.ok(p.RetryJob(p.ctx, stoppedJob.ID))
+	report, err := p.Status(p.ctx)
+	if p.ok(err); report.Healthy || len(report.Checks.Failing()) != 1 {
+		p.t.Errorf("%+v", report)
+	}
+	if _, err := p.SendTestEmail(p.ctx); err == nil || !strings.Contains(err.Error(), "smtp.url") {
+		p.t.Errorf("a test email without an SMTP server: %v", err)
+	}
 	p.ok(p.Drain(p.ctx, "n2"))
 	state(1, domain.MemberDraining)
 	p.ok(p.Undrain(p.ctx, "n2"))

@@ -109,6 +109,18 @@ func (m *memory) SetMember(_ context.Context, c domain.SetMember) error {
 
 var stoppedJob = domain.Job{ID: "space-blog", Name: "The deletion of space blog"}
 
+// memoryChecks has one check, which fails.
+type memoryChecks struct{}
+
+func (memoryChecks) EmailHealth() domain.HealthCheck {
+	return domain.HealthCheck{Name: domain.CheckEmail, State: domain.HealthFailing,
+		Summary: "The server cannot send email.", Detail: "connection refused"}
+}
+
+func (c memoryChecks) CheckHealth(context.Context) domain.HealthReport {
+	return domain.HealthReport{Checks: domain.HealthChecks{c.EmailHealth()}}
+}
+
 // memoryJobs lists no job, and lets stoppedJob be retried.
 type memoryJobs struct{ domain.JobGuard }
 
