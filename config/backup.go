@@ -20,7 +20,7 @@ var remoteLocation = regexp.MustCompile(`^[^/]*:|://`)
 
 // meansOff reports whether a value of backup.to asks for no backups, instead of naming a directory.
 func meansOff(location string) bool {
-	return slices.Contains([]string{"none", "off", "no", "false"}, strings.ToLower(location))
+	return slices.Contains([]string{"none", "off", "no", "false", "disabled"}, strings.ToLower(location))
 }
 
 // SplitBucketURL splits a location such as s3://bucket/path into the bucket's name and the path within the bucket,

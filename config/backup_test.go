@@ -55,7 +55,7 @@ func TestBackupsAreOffByDefault(t *testing.T) {
 }
 
 func TestBackupsCanBeTurnedOffByAWord(t *testing.T) {
-	for _, word := range []string{"none", "Off", "false"} {
+	for _, word := range []string{"none", "Off", "false", "disabled"} {
 		if c, err := Load("", []string{"TICKETING_BACKUP_TO=" + word}, nil); err != nil || c.BackupTo != "" {
 			t.Errorf("%s: backups go to %q: %v", word, c.BackupTo, err)
 		}
