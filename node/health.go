@@ -81,7 +81,8 @@ func (n *Node) statusForHealth(ctx context.Context) (domain.ClusterStatus, error
 		free, total := diskSpace(n.cfg.Data)
 		self := domain.NodeStatus{Node: n.name, Alive: true, DiskFree: free, DiskTotal: total, DiskFull: n.store.Full(),
 			CertificateError: n.lateCertificates(), ProxyError: n.proxyError()}
-		return domain.ClusterStatus{Format: n.Format(), Common: n.formats().Newest, Nodes: []domain.NodeStatus{self}}, nil
+		return domain.ClusterStatus{Format: n.Format(), Common: n.formats().Newest,
+			Nodes: []domain.NodeStatus{self}}, nil
 	}
 
 	s, err := n.nodesAndShards(ctx)

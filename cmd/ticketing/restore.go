@@ -77,7 +77,7 @@ func (o restoreOptions) nodeConfig(cfg config.Config) (config.Config, error) {
 // The effects of a restore, as docs/operations/backup.md lists them.
 const (
 	restoreEffects = `webhooks and external models are disabled until you enable them, and queued emails are dropped
-enable webhooks and chats under Advanced → Integrations; ticketing status fails until then
+if you have webhooks or chats, enable them under Advanced → Integrations; ticketing status fails until then
 `
 	keylessRestoreEffects = `without the keys, these have ended:
   invitations: create new ones

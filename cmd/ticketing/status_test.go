@@ -60,10 +60,11 @@ func TestStatusAndRestoreOfAScheduledBackup(t *testing.T) {
 	}
 
 	keyFile := write(t, "key.txt", "\ufeff# My forum\r\n"+key.String()+"\r\n")
-	if out := succeed(t, "", "backup", "verify", "--config", settings, "--identity", keyFile); !strings.Contains(out, "with keys") {
+	out := succeed(t, "", "backup", "verify", "--config", settings, "--identity", keyFile)
+	if !strings.Contains(out, "with keys") {
 		t.Errorf("%q", out)
 	}
-	out := succeed(t, key.String(), "restore", "--config", settings, "--identity", "-")
+	out = succeed(t, key.String(), "restore", "--config", settings, "--identity", "-")
 	if !strings.HasPrefix(out, "newest backup: "+backups) || !strings.Contains(out, "existing sessions remain valid") {
 		t.Errorf("%q", out)
 	}

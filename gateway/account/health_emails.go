@@ -10,7 +10,7 @@ import (
 )
 
 // TellProblem emails the server's operators about a failing health check, once for each cause, and returns their
-// number. It also writes to unconfirmed addresses, because the first operator's address is never confirmed.
+// number. It also writes to unconfirmed addresses, because the first operator's address may be one.
 func (g *Handlers) TellProblem(ctx context.Context, check domain.HealthCheck, cause domain.CommandID) (int, error) {
 	staff, failed := g.StaffOf(ctx, domain.FirstSpace)
 	reached := 0
@@ -27,8 +27,9 @@ func (g *Handlers) TellProblem(ctx context.Context, check domain.HealthCheck, ca
 
 		l := g.Speech(u.Emails.Language)
 		words := []string{"PROBLEM", l.Say(check.Summary), "REMEDY", l.Say(check.Remedy)}
-		err = g.Outbox.add(domain.Mail{Kind: problemMail, To: u.Email, User: u.ID, Words: words,
-			Until: g.Now().Add(noticeLife), Language: u.Emails.Language}, domain.DerivedCommandID("email", cause[:], id[:]))
+		m := domain.Mail{Kind: problemMail, To: u.Email, User: u.ID, Words: words, Until: g.Now().Add(noticeLife),
+			Language: u.Emails.Language}
+		err = g.Outbox.add(m, domain.DerivedCommandID("email", cause[:], id[:]))
 		if !errors.Is(err, errAlreadyQueued) {
 			failed = cmp.Or(failed, err)
 		}
