@@ -43,6 +43,11 @@ func TestBloggersFirstWeek(t *testing.T) {
 	b.goes(`header a[href="/admin"]`, "/admin")
 	b.click(`[name="purpose"][value="comments"]`)
 	b.goes(`[aria-labelledby="o-purpose"] button`, "/admin")
+	b.shows(".setup", "0 of 5 steps")
+	b.click(`#health button`)
+	if got := mails.Next(); got.To != operatorEmail {
+		t.Fatalf("the test email: %+v", got)
+	}
 	b.shows(".setup", "1 of 5 steps")
 	b.illustrate("comments-checklist", ".setup")
 
