@@ -6,5 +6,11 @@ data: /var/lib/ticketing
 #models:
 #  local: /var/lib/ticketing/model
 
-# A single node stores images in the data directory. To use a bucket, which a cluster needs, see "Image storage" in
-# the manual.
+# A bucket for images. A single node does not need one, but a cluster does.
+# If init has written an s3 section for backups below, add only the bucket to it.
+#s3:
+#  endpoint: https://s3.eu-central-1.amazonaws.com
+#  region: eu-central-1
+#  bucket: example-forum-images
+#  access_key: ...
+#  secret_key: ...
