@@ -54,6 +54,7 @@ func testScheduledBackupsInBucket(t *testing.T, b bucketPrefix) {
 	n := openWithBackups(t, b, clock, func(cfg *config.Config) {
 		cfg.BackupRecipient = key.Recipient().String()
 		cfg.BackupKeep = 2
+		cfg.BackupEvery = 2 * time.Hour
 	})
 	awaitBackup := func() {
 		t.Helper()
@@ -62,7 +63,7 @@ func testScheduledBackupsInBucket(t *testing.T, b bucketPrefix) {
 	awaitBackup()
 	w := newTown(t, n)
 	for range 2 {
-		clock.by.Add(int64(24 * time.Hour))
+		clock.by.Add(int64(n.cfg.BackupEvery))
 		awaitBackup()
 	}
 
