@@ -32,7 +32,7 @@ func startOnTerminal(t *testing.T, args ...string) *typist {
 	t.Helper()
 	fd, err := unix.Open("/dev/ptmx", unix.O_RDWR|unix.O_NOCTTY|unix.O_NONBLOCK|unix.O_CLOEXEC, 0)
 	if err != nil {
-		t.Skip("no pseudo-terminals:", err)
+		t.Fatal("no pseudo-terminals:", err)
 	}
 	p := &typist{t: t, keyboard: os.NewFile(uintptr(fd), "ptmx"), exit: make(chan int, 1)}
 	t.Cleanup(func() { p.keyboard.Close() })
