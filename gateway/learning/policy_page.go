@@ -134,7 +134,7 @@ func moderatorsOf(state *domain.Learning, nameOf func(domain.ID) string) (all []
 	return all
 }
 
-// submit runs a form of the policy's page, and returns to that page.
+// submit runs a form of the policy's page, and returns to that page, or to the local page in the field next.
 func (g *Handlers) submit(c *edge.Call, run func(*edge.Form, domain.LearningCommand) error) error {
 	form, err := c.Form()
 	if err != nil {
@@ -147,6 +147,10 @@ func (g *Handlers) submit(c *edge.Call, run func(*edge.Form, domain.LearningComm
 	if err != nil {
 		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showPolicy(c, status, form, f) })
 	}
+	if next := form.Get("next"); next != "" {
+		return c.SeeOther(g.SafeNext(next))
+	}
+
 	page := web.LearningURL(cmd.Space, cmd.Policy)
 	if form.Get("past") != "" {
 		page += "&matches=1"
@@ -169,11 +173,15 @@ func (g *Handlers) TrainForm(c *edge.Call) error {
 	})
 }
 
-// ActivateForm turns on the candidate that the page showed, and saves whether to keep it up to date.
+// ActivateForm turns on the candidate that the page showed, and saves whether to keep it up to date. A switch on
+// another page sends next, and leaves that setting as it is.
 func (g *Handlers) ActivateForm(c *edge.Call) error {
 	return g.submit(c, func(form *edge.Form, cmd domain.LearningCommand) error {
 		if err := g.Services.Learning.ActivateModel(c.Context(), cmd, form.Get("version")); err != nil {
 			return err
+		}
+		if form.Get("next") != "" {
+			return nil
 		}
 		return g.configure(c, followUp(c, cmd, "learning.configure"),
 			api.LearningSettingsChange{AutoUpdate: new(form.Get("auto") != "")})
