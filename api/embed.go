@@ -64,6 +64,10 @@ type EmbedViewer struct {
 	SanctionURL string `json:"sanctionUrl,omitempty"`
 	// ConfirmURL is set if the user gets no emails about replies until they confirm their address on that page.
 	ConfirmURL string `json:"confirmUrl,omitempty"`
+	// Waiting is the number of comments in the space that are held for review, and QueueURL is the page on which to
+	// decide them. Both are set only if there are any, and the user's account moderates the space.
+	Waiting  int    `json:"waiting,omitzero"`
+	QueueURL string `json:"queueUrl,omitempty"`
 }
 
 // EmbedRow is a row of a comment tree. The additional fields are set only in rows with a comment.

@@ -427,6 +427,8 @@ components:
         suspended: {type: boolean, description: 'The user cannot comment.'}
         canUpload: {type: boolean, description: Whether the user can attach images.}
         confirmUrl: {type: string, description: Set if the user gets no emails about replies until they confirm their address on this page.}
+        waiting: {type: integer, description: The number of comments in the space that are held for review. Set only if the user's account moderates the space.}
+        queueUrl: {type: string, description: The page on which to decide the waiting comments. The widget's token cannot open it.}
         sanctionUrl:
           type: string
           description: The page on which the user can appeal the mute or ban that stops them from commenting.
