@@ -166,7 +166,7 @@ func (g *Handlers) merge(c *edge.Call, post *domain.Post, into domain.ID) error 
 	target, err := g.content.Post(c, g.Services.Pages.MergedInto(into))
 	switch {
 	case domain.KindOf(err) == domain.NotFound, err == nil && target.Space != post.Space:
-		return domain.InvalidField("into", "There is no such thread in this space.")
+		return domain.InvalidField("into", "There is no such thread on this site.")
 	case err != nil:
 		return err
 	case target.ID == post.ID:

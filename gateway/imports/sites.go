@@ -24,7 +24,7 @@ type missingSite struct {
 
 // embeddedSpaces returns the spaces that have sites, including the default space.
 func (g *Handlers) embeddedSpaces(spaces []domain.Space) []domain.Space {
-	all := append([]domain.Space{{Name: "Default space", Embed: g.EmbedSettings(nil)}}, spaces...)
+	all := append([]domain.Space{{Name: "Main forum", Embed: g.EmbedSettings(nil)}}, spaces...)
 	return slices.DeleteFunc(all, func(s domain.Space) bool { return len(s.Embed.Origins) == 0 })
 }
 

@@ -46,7 +46,7 @@ var scopeWords = []scopeBox{
 	{Name: "rules", Words: "Rules: upload plugins and change rules"},
 	{Name: "events", Words: "Events: receive events in real time"},
 	{Name: "judge", Words: "Judge: moderate external content"},
-	{Name: "spaces", Words: "Spaces: manage spaces and their members"},
+	{Name: "spaces", Words: "Sites: manage sites and their members"},
 }
 
 // appsPath is the page with the apps that sign their own users in. Its forms post to it or below it.

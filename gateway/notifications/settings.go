@@ -28,7 +28,7 @@ func settingsIn(s *api.EmailSettings) []setting {
 		{"replies", "Replies to your posts and comments", &s.Replies, domain.EmailReplies},
 		{"mentions", "Mentions of your handle", &s.Mentions, domain.EmailMentions},
 		{"threads", "New comments in threads you follow", &s.Threads, domain.EmailThreads},
-		{"spaces", "New posts and comments in spaces you follow", &s.Spaces, domain.EmailSpaces},
+		{"spaces", "New posts and comments on sites you follow", &s.Spaces, domain.EmailSpaces},
 		{"decisions", "Moderation decisions and replies from moderators", &s.Decisions, domain.EmailDecisions},
 		{"tickets", "Urgent tickets in the review queue", &s.Tickets, domain.EmailTickets},
 		{"held", "Posts and comments that are held for review", &s.Held, domain.EmailHeld},

@@ -109,7 +109,7 @@ func (g *Handlers) applyPreset(c *edge.Call, space *domain.Space, name string, m
 	switch {
 	case match != domain.AnyMatch && match != state.Space.Generation:
 		err = domain.Errorf(domain.Precondition,
-			"The space's rules changed after you opened the page, so nothing was applied. Review the changes again.")
+			"The site's rules changed after you opened the page, so nothing was applied. Review the changes again.")
 	case !mayApply(c, steps):
 		err = domain.Errorf(domain.Forbidden,
 			"Only a server operator can apply this preset, because it replaces server-wide rules.")

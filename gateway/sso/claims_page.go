@@ -37,7 +37,7 @@ func (g *Handlers) showClaims(c *edge.Call, v verified) error {
 		if space != "" {
 			where = " in " + space
 			if _, err := g.Services.Spaces.Space(c.Context(), space); domain.KindOf(err) == domain.NotFound {
-				where += " (this space does not exist)"
+				where += " (this site does not exist)"
 			}
 		}
 		result.Roles = append(result.Roles, granted[space].SpaceRole()+where)

@@ -54,7 +54,7 @@ func (g *Web) SpaceName(c *edge.Call, slug string) string {
 	case domain.KindOf(err) == domain.NotFound:
 		return slug
 	case err != nil || !c.CanRead(slug):
-		return g.editionOf(c).Language.Say("A private space")
+		return g.editionOf(c).Language.Say("A private site")
 	}
 	return space.Name
 }

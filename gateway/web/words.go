@@ -184,9 +184,9 @@ func NoticeText(n domain.Notice) string {
 		return who + " commented in a thread you follow"
 	case domain.NoticeSpace:
 		if n.Comment != nil {
-			return who + " commented in a space you follow"
+			return who + " commented on a site you follow"
 		}
-		return who + " posted in a space you follow"
+		return who + " posted on a site you follow"
 	case domain.NoticeReview:
 		return "A " + itemWord(n.Ticket.Item) + " is waiting for review"
 	case domain.NoticePromoted:
@@ -195,12 +195,12 @@ func NoticeText(n domain.Notice) string {
 		return "A moderator merged your topic into another"
 	case domain.NoticeMoved:
 		if c.Inaccessible {
-			return "A moderator moved your topic to a private space"
+			return "A moderator moved your topic to a private site"
 		}
 		if n.SpaceName == "" {
 			return "A moderator moved your topic to the main forum"
 		}
-		return "A moderator moved your topic to the space " + domain.Isolated(n.SpaceName)
+		return "A moderator moved your topic to the site " + domain.Isolated(n.SpaceName)
 	case domain.NoticeProfile:
 		return profileNotices[n.Part]
 	case domain.NoticeSanction:

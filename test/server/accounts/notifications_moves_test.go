@@ -24,13 +24,13 @@ func TestMoveNotifiesTheAuthor(t *testing.T) {
 
 	must(f.Operator.MovePost(f.ctx, post, "open"))
 	must(f.ann.EditPost(f.ctx, post, "*", "Tents", "Which one is the lightest?"))
-	f.contains(f.expect("ann: A moderator moved your topic to the space The open · Tents")[0].Text, link)
+	f.contains(f.expect("ann: A moderator moved your topic to the site The open · Tents")[0].Text, link)
 	f.notices(f.ann, "moved")
 	f.contains(f.get(f.ann, "/api/users/me/notices"), `"space":"open"`)
 	f.notices(f.bob)
 
 	must(f.Operator.MovePost(f.ctx, post, "vault"))
-	mails := f.expect("ann: A moderator moved your topic to a private space · Tents")
+	mails := f.expect("ann: A moderator moved your topic to a private site · Tents")
 	must(f.Operator.EditPost(f.ctx, post, "*", "Secret title", "Secret text"))
 	mails = append(mails, f.expect("ann: A moderator edited your post")...)
 	must(f.Operator.EditComment(f.ctx, post, comment, "*", "Secret comment"))
@@ -52,7 +52,7 @@ func TestMoveNotifiesTheAuthor(t *testing.T) {
 			}
 		}
 	}
-	f.contains(seen["/dashboard"], "In a private space that you cannot read")
+	f.contains(seen["/dashboard"], "On a private site that you cannot read")
 	f.contains(seen["/api/users/me/posts"], `"inaccessible":true`)
 
 	must(f.Operator.MovePost(f.ctx, post, "-"))

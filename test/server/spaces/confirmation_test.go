@@ -26,7 +26,7 @@ func TestDestructiveActionsAskFirst(t *testing.T) {
 			"Disable webhook", "Rotate the secret", "Delete webhook"},
 		"/people/" + ada.id.String(): {
 			"Remove name", "Save roles", "Sign out everywhere", "Disable account"},
-		"/spaces/chess/members":  {"Remove from this space"},
+		"/spaces/chess/members":  {"Remove from this site"},
 		"/spaces/chess/settings": {"Save settings"},
 		"/plugins":               {"Turn off"},
 	} {

@@ -153,7 +153,7 @@ func TestTeachFromASelectionInSeveralSpaces(t *testing.T) {
 	r := &pageReader{site: s, token: s.Operator.Token()}
 	r.open("/moderation/investigate?words=hiring&all=1&full=1")
 	withoutOldest := strings.Fields(r.find(`name="shown" value="([^"]*)`))[:4]
-	r.submit("Teach a policy…", "bulk=teach&"+url.Values{"id": withoutOldest}.Encode(), "several spaces")
+	r.submit("Teach a policy…", "bulk=teach&"+url.Values{"id": withoutOldest}.Encode(), "several sites")
 	choice := r.page
 	r.submit("/moderation/learning?space=chess", "policy=off-topic", "2 yes, 0 no")
 	s.equal("the other space's answers", must(s.as(r.token, "golf").Learning(s.ctx, "off-topic")).Yes, 0)

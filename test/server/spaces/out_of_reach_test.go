@@ -97,7 +97,7 @@ func TestOutsiderSeesOnlyTheirOwnWords(t *testing.T) {
 	s.lacks(bob, paths, "golf", "Secret", "/posts/"+post.ID.String()+`"`, "/posts/"+post.ID.String()+"?")
 	s.expect(bob.Token(), "GET", "/api/tickets", "", 200, shortened)
 	s.expect(bob.Token(), "GET", "/api/strikes", "", 200, "Bad manners.")
-	s.expect(bob.Token(), "GET", "/sanctions/"+mute.ID.String(), "", 200, "A private space")
+	s.expect(bob.Token(), "GET", "/sanctions/"+mute.ID.String(), "", 200, "A private site")
 	s.expect(bob.Token(), "GET", "/tickets/"+report.ID.String(), "", 200, "The post is not available to you.")
 	must(ada.DeletePost(s.ctx, post.ID, "*"))
 	s.expect(bob.Token(), "GET", "/tickets/"+report.ID.String(), "", 200, "The post no longer exists.")
