@@ -65,6 +65,9 @@ type Record struct {
 	Description         string `json:"description,omitempty"`
 	Order               int    `json:"order,omitzero"`
 
+	Categories domain.Categories `json:"categories,omitempty"` // of the default space
+	Category   string            `json:"category,omitempty"`   // the name of a post's category
+
 	Handle   string `json:"handle,omitempty"`
 	Bio      string `json:"bio,omitempty"`
 	Email    string `json:"email,omitempty"`

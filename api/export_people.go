@@ -64,6 +64,8 @@ type RecordFollow struct {
 	Post  domain.ID `json:"post,omitzero"`
 	Since time.Time `json:"since"`
 	Space string    `json:"space,omitempty"` // instead of Post: the slug of a followed space, or "-" for the default space
+	// Category is the name of a followed category, instead of Post and Space.
+	Category string `json:"category,omitempty"`
 }
 
 // RecordPolicySet is the policies that are in force on the server or in a space.

@@ -16,6 +16,8 @@ type Post struct {
 	Body   string        `json:"body"`
 	Images *Attachments  `json:"images,omitzero"`
 	Tags   domain.Tags   `json:"tags,omitzero"`
+	// Category is the slug of the topic's category, if it has one.
+	Category string `json:"category,omitempty"`
 	// Format is the markup format of Body. The title is always plain text.
 	Format domain.TextFormat `json:"format,omitzero"`
 	Status domain.Status     `json:"status"`
@@ -44,6 +46,8 @@ type Post struct {
 // PostMove names the space that a thread moves to: its slug, or "-" for the default space.
 type PostMove struct {
 	Space string `json:"space"`
+	// Category is the slug of a category of the default space, or "-" for none. With a category, Space may be empty.
+	Category string `json:"category,omitempty"`
 }
 
 // Comment is a reply to a post, or to another comment on that post.

@@ -14,6 +14,10 @@ type Site struct {
 	Privacy      string        `json:"privacy,omitempty"`
 	Reasons      []string      `json:"reasons"` // predefined reasons for reports, rejections and removals
 	Version      uint64        `json:"version"`
+	// Private means that only members can read the forum.
+	Private bool `json:"private"`
+	// Hold says which posts and comments wait for a moderator.
+	Hold domain.HoldMode `json:"hold,omitempty"`
 	// SignUps says who may create an account.
 	SignUps domain.SignUpMode `json:"signups"`
 	// Only operators get the settings for linked authors.

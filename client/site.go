@@ -41,6 +41,9 @@ type SiteChange struct {
 
 	PerspectiveDropIn *bool `json:"perspectiveDropIn,omitempty"` // see [domain.PerspectiveSettings]
 
+	Private *bool            `json:"private,omitempty"` // only members can read the forum
+	Hold    *domain.HoldMode `json:"hold,omitempty"`
+
 	SignUps      *domain.SignUpMode `json:"signups,omitempty"`
 	MailboxLinks *bool              `json:"mailboxLinks,omitempty"`
 	NetworkLinks *bool              `json:"networkLinks,omitempty"`

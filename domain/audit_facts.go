@@ -229,13 +229,16 @@ func (c *ChangeSite) auditFacts(ID) auditFacts {
 		return auditFacts{noun: "text", verb: auditChoice(a.Withdraw, "withdraw", "allow"), space: a.Entry.Space,
 			target: a.Entry.ID.String(), details: []string{"ticket", auditValue(a.Entry.Ticket)}}
 	}
+	if c.Category != nil {
+		return c.Category.auditFacts()
+	}
 	if p := c.Publish; p != nil {
 		return auditFacts{noun: "transparency", verb: auditChoice(p.Withdraw, "withdraw", "publish"),
 			details: []string{"from", p.Report.From, "to", p.Report.To}}
 	}
 	return auditFacts{noun: "settings", details: []string{"name", auditChange(c.Name),
 		"description", auditChanged(c.Description), "announcement", auditChanged(c.Announcement),
-		"helpline", auditChanged(c.Helpline),
+		"helpline", auditChanged(c.Helpline), "private", auditChange(c.Private),
 		"rules", auditChanged(c.Rules), "privacy", auditChanged(c.Privacy), "reasons", auditChanged(c.Reasons),
 		"refusedDomains", auditChanged(c.RefusedDomains), "trustedDomains", auditChange(c.TrustedDomains),
 		"autoLockDays", auditChange(c.AutoLockDays), "raidDetection", auditChange(c.RaidDetection),

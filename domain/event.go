@@ -71,6 +71,8 @@ type (
 		SpaceChanged bool `cbor:"200,keyasint,omitempty"`
 		// TagsChanged says that a moderator has changed the tags, and nothing else. See [EditPost].
 		TagsChanged bool `cbor:"230,keyasint,omitempty"`
+		// CategoryChanged says that the post was moved within its space, and that nothing else has changed.
+		CategoryChanged bool `cbor:"231,keyasint,omitempty"`
 	}
 	// PostDeleted records the deletion of a post.
 	PostDeleted struct {

@@ -23,6 +23,7 @@ type Follow struct {
 const spaceFollowPrefix = "\xff\xff\xff\xff\xff\xff\xff\xff"
 
 // SpaceFollowID returns the ID that stands for a space wherever a follow names a post.
+// The follow of a category has a [CategoryKey] as its slug.
 func SpaceFollowID(slug string) (id ID) {
 	sum := sha256.Sum256([]byte(slug))
 	copy(id[copy(id[:], spaceFollowPrefix):], sum[:])

@@ -125,7 +125,8 @@ type TopicPage struct {
 type ForumQuery interface {
 	// Tree returns a page of a thread, paged by top-level comment. An unknown or invisible Branch is NotFound.
 	Tree(ctx context.Context, v Viewer, post ID, r TreeRequest) (TreePage, error)
-	// Topics lists the posts of several spaces, pinned posts first. It uses the page's Limit, After, Active and Tag.
+	// Topics lists the posts of several spaces, pinned posts first. It uses the page's Limit, After, Active, Tag and
+	// Category.
 	Topics(ctx context.Context, s Scope, p Page) (TopicPage, error)
 	// FindAcross is [QueryService.Find] for several spaces. It ignores the filter's Space.
 	FindAcross(ctx context.Context, s Scope, f SearchFilter, p Page) (SearchPage, error)

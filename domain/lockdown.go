@@ -60,7 +60,7 @@ func (c *ChangeSite) Permitted() bool {
 
 // Format returns the cluster format that the change needs.
 func (c *ChangeSite) Format() int {
-	if c.AllowedText != nil || c.Helpline != nil {
+	if c.AllowedText != nil || c.Helpline != nil || c.Private != nil || c.Category != nil {
 		return Format9
 	}
 	if c.Perspective != (PerspectiveChange{}) {

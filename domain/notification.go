@@ -68,6 +68,8 @@ type Notice struct {
 	// Space is the slug for NoticePromoted. SpaceName names it, or a moved topic's space if the user can read that. The
 	// gateway fills it in.
 	Space, SpaceName string
+	// CategoryName names the category of a moved topic. The gateway fills it in.
+	CategoryName string
 	// User is set for NoticePromoted and NoticeProfile, and Part for the latter: "name", "bio" or "picture".
 	User ID
 	Part string

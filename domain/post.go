@@ -311,6 +311,8 @@ type Post struct {
 	Relocation Relocation `cbor:"248,keyasint,omitzero"`
 	// Retagged says that a moderator has changed the tags of Rev in place, so rules add none to it. It needs [Format8].
 	Retagged bool `cbor:"203,keyasint,omitempty"`
+	// Category is the slug of a [Category], which may have been deleted since. It belongs to no revision.
+	Category string `cbor:"204,keyasint,omitempty"`
 }
 
 // Public returns the public view of the post. It returns false if no revision is published.
@@ -370,6 +372,8 @@ type CreatePost struct {
 	// Embedded needs Format6. See [Post].
 	Embedded bool `cbor:"36,keyasint,omitempty"`
 	Tags     Tags `cbor:"200,keyasint,omitempty"`
+	// Category is a slug; see [CheckCategoryIn].
+	Category string `cbor:"204,keyasint,omitempty"`
 	// Images must be attached to ID; see [AttachImages].
 	Images *Images `cbor:"220,keyasint,omitempty"`
 }
@@ -524,7 +528,7 @@ type PostService interface {
 	CreatePost(ctx context.Context, c CreatePost) (Created, error)
 	EditPost(ctx context.Context, c EditPost) (PostChange, error)
 	DeletePost(ctx context.Context, c DeleteItem) (PostChange, error)
-	// MovePost returns Conflict for a thread that cannot be moved. Moving a thread to its own space changes nothing.
+	// MovePost returns Conflict for a thread that cannot be moved. Moving a thread to where it is changes nothing.
 	MovePost(ctx context.Context, c MovePost) (PostChange, error)
 	// Post returns the unredacted post, even if it is deleted. The caller must check access.
 	Post(ctx context.Context, id ID) (Post, error)

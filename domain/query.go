@@ -35,6 +35,8 @@ type Page struct {
 	Tag    string // only for topic lists: published posts with this tag, newest first. It overrides Active
 	Author ID     // only this author's items; zero: all authors
 	IDs    []ID   // only these items, if visible, in this order and on one page regardless of Limit
+
+	Category string // only for topic lists: the posts of the default space in this category. Tag overrides it
 }
 
 // FeedPost is a post with additional data from the read model.
@@ -110,6 +112,8 @@ type SearchFilter struct {
 	Order  SearchOrder
 	// Language is the reader's, such as "de". It refines the word forms of the orders that match them.
 	Language string
+	// Category is the slug of a category. It limits the search to its topics and their comments.
+	Category string
 }
 
 // A SearchOrder selects the order of search results, and how words match.

@@ -73,6 +73,12 @@ type Site struct {
 	StaffSecondFactor bool `cbor:"110,keyasint,omitempty"`
 
 	SignUps SignUpSettings `cbor:"500,keyasint,omitzero"`
+	// Private makes the forum readable by members only. It needs [Format9].
+	Private bool `cbor:"700,keyasint,omitempty"`
+
+	Categories Categories `cbor:"701,keyasint,omitempty"`
+	// DeletedCategories has the last [MaxCategories] deleted categories, newest first. Posts still have their slugs.
+	DeletedCategories Categories `cbor:"702,keyasint,omitempty"`
 
 	// Reports are the published transparency reports. They are copies, because live counts would reveal single events.
 	Reports []TransparencyReport `cbor:"510,keyasint,omitempty"`
@@ -209,6 +215,9 @@ type ChangeSite struct {
 
 	SignUps SignUpChange   `cbor:"500,keyasint,omitzero"`
 	Publish *PublishReport `cbor:"510,keyasint,omitempty"`
+
+	Private  *bool           `cbor:"700,keyasint,omitempty"`
+	Category *CategoryChange `cbor:"701,keyasint,omitempty"`
 }
 
 // Apply returns the site after the change is made at the given time. It returns an Invalid error for invalid settings.
@@ -233,6 +242,7 @@ func (c *ChangeSite) Apply(s Site, at time.Time) (Site, error) {
 	s.Quality = c.Quality.Apply(s.Quality)
 	setIfPresent(&s.Embed, c.Embed)
 	setIfPresent(&s.Purpose, c.Purpose)
+	setIfPresent(&s.Private, c.Private)
 	setIfPresent(&s.StaffThreads, c.StaffThreads)
 	setIfPresent(&s.ImageUploads, c.ImageUploads)
 	setIfPresent(&s.AutoLockDays, c.AutoLockDays)
@@ -254,6 +264,9 @@ func (c *ChangeSite) Apply(s Site, at time.Time) (Site, error) {
 		}
 	}
 	if err := c.applyRaidSettings(&s, at); err != nil {
+		return s, err
+	}
+	if err := c.Category.apply(&s); err != nil {
 		return s, err
 	}
 	if err := c.OIDC.apply(&s.OIDC); err != nil {

@@ -86,10 +86,7 @@ func CompareSpaces(a, b Space) int {
 // Validate reports every invalid setting.
 func (s *Space) Validate() error {
 	var f Fields
-	if n := len(s.Slug); n == 0 || n > 63 || strings.Trim(s.Slug, "abcdefghijklmnopqrstuvwxyz0123456789-") != "" ||
-		s.Slug[0] == '-' || s.Slug[n-1] == '-' {
-		f.Add("slug", "A slug must be up to 63 lowercase letters, digits and hyphens, such as my-game.")
-	}
+	checkSlug(&f, s.Slug)
 	checkText(&f, "name", s.Name, MaxSpaceName, false)
 	checkOptionalText(&f, "description", s.Description, MaxSiteDescription, false)
 	if s.Order < 0 || s.Order > MaxSpaceOrder {
@@ -113,6 +110,13 @@ func (s *Space) Validate() error {
 		f.Add("fuelPerSecond", "The fuel limit must be at most %d units, or 0 for the default.", int64(MaxSpaceFuel))
 	}
 	return f.Err()
+}
+
+func checkSlug(f *Fields, slug string) {
+	if n := len(slug); n == 0 || n > 63 || strings.Trim(slug, "abcdefghijklmnopqrstuvwxyz0123456789-") != "" ||
+		slug[0] == '-' || slug[n-1] == '-' {
+		f.Add("slug", "A slug must be up to 63 lowercase letters, digits and hyphens, such as my-game.")
+	}
 }
 
 // CreateSpace creates a space. It fails with Conflict if the slug is taken.

@@ -17,6 +17,8 @@ type MovePost struct {
 	ID   ID        `cbor:"3,keyasint"`
 	From string    `cbor:"4,keyasint,omitempty"`
 	To   string    `cbor:"5,keyasint,omitempty"`
+	// Category is the slug of the thread's category after the move; see [CheckCategoryIn]. To may equal From.
+	Category string `cbor:"6,keyasint,omitempty"`
 }
 
 // Relocation describes the moves of a post, from [Format8] on.
@@ -43,6 +45,7 @@ func (r *Relocation) Record(from string, at time.Time) {
 const EvThreadMoved EventType = 471
 
 // ThreadMoved announces a move to the author and to webhooks. It follows the [PostEdited] that has the new space.
+// From equals To if only the category has changed.
 type ThreadMoved struct {
 	Post   ID     `cbor:"1,keyasint"`
 	Author ID     `cbor:"2,keyasint"`

@@ -74,6 +74,7 @@ components:
           items: {type: string}
         autoLockDays: {type: integer, minimum: 0, maximum: 3650, description: 'The age in days at which threads lock, unless their space has its own setting. 0 means never.'}
         helpline: {type: string, maxLength: 500, description: 'The URL that authors in crisis are referred to. Setting it to an empty string restores the default.'}
+        private: {type: boolean, description: 'Whether only members can read the forum.'}
         purpose: {type: string, enum: [forum, comments, moderation], description: 'What the default space is used for. It selects the setup checklist.'}
         staffThreads: {type: boolean, description: 'Whether only moderators and operators can start threads in the default space.'}
         imageUploads: {type: boolean, description: 'Whether members can upload images in the default space, and profile pictures.'}
@@ -137,6 +138,7 @@ components:
           items: {type: string, maxLength: 200}
         autoLockDays: {type: integer, minimum: 0, maximum: 3650, description: 'The age in days at which threads lock, unless their space has its own setting. 0 means never.'}
         helpline: {type: string, maxLength: 500, description: 'The URL that authors in crisis are referred to. Setting it to an empty string restores the default.'}
+        private: {type: boolean, description: 'Whether only members can read the forum.'}
         purpose: {type: string, enum: [forum, comments, moderation], description: 'What the default space is used for. It selects the setup checklist.'}
         staffThreads: {type: boolean, description: 'Whether only moderators and operators can start threads in the default space.'}
         imageUploads: {type: boolean, description: 'Whether members can upload images in the default space, and profile pictures.'}

@@ -18,6 +18,7 @@ func siteOf(c *edge.Call, s *domain.Site) api.Site {
 	out := api.Site{Name: s.Name, Rules: s.Rules, Privacy: s.Privacy, Reasons: s.Choices(), Version: s.Moved}
 	out.Description = s.Description
 	out.Helpline = s.HelplineURL()
+	out.Private = s.Private
 	out.SignUps = s.SignUps.Mode()
 	out.AutoLockDays = s.AutoLockDays
 	out.Purpose = s.Purpose
@@ -83,6 +84,8 @@ func (g *Handlers) Change(c *edge.Call) error {
 		StaffThreads *bool             `json:"staffThreads"`
 		ImageUploads *bool             `json:"imageUploads"`
 
+		Private *bool `json:"private"`
+
 		Queue *domain.QueueSettingsChange `json:"queue"`
 
 		PerspectiveDropIn *bool `json:"perspectiveDropIn"`
@@ -103,6 +106,7 @@ func (g *Handlers) Change(c *edge.Call) error {
 	cmd := domain.ChangeSite{Meta: meta, Name: in.Name, Rules: in.Rules, Privacy: in.Privacy, Reasons: in.Reasons,
 		Description: in.Description, Helpline: in.Helpline, AutoLockDays: in.AutoLockDays, Queue: in.Queue, IfMatch: match,
 		Purpose: in.Purpose, StaffThreads: in.StaffThreads, ImageUploads: in.ImageUploads, SignUps: in.SignUpChange}
+	cmd.Private = in.Private
 	cmd.Perspective.DropIn = in.PerspectiveDropIn
 	if a := in.Announcement; a != nil {
 		cmd.Announcement = &domain.Announcement{Text: a.Text, Until: a.Until.UTC()}

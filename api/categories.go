@@ -1,0 +1,17 @@
+package api
+
+// Category is a category of the main forum, with the numbers of its published topics and their comments.
+type Category struct {
+	Slug        string `json:"slug"`
+	Name        string `json:"name"`
+	Description string `json:"description,omitempty"`
+	Topics      uint64 `json:"topics"`
+	Comments    uint64 `json:"comments"`
+}
+
+// CategoryChange adds or edits a category. Nil fields are left unchanged, and a new category needs a name.
+type CategoryChange struct {
+	Name        *string `json:"name,omitzero"`
+	Description *string `json:"description,omitzero"`
+	Position    *int    `json:"position,omitzero"` // in the list of categories, from 1
+}
