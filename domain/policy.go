@@ -147,7 +147,7 @@ func (p *Policy) Validate() error {
 	checkOptionalText(&f, "description", p.Description, MaxPolicyDescription, true)
 	checkOptionalText(&f, "law", p.Law, MaxChoice, false)
 	if p.Weight < 0 || p.Weight > MaxPolicyWeight {
-		f.Add("weight", "The weight must be 0 to %d points.", MaxPolicyWeight)
+		f.Add("weight", "The weight must be 0 to %d strikes.", MaxPolicyWeight)
 	}
 	if p.Severity.String() == "" {
 		f.Add("severity", "The severity must be low, medium or high.")

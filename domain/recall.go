@@ -42,7 +42,7 @@ func (f *RecallFilter) Authorize(p Principal) error {
 	if p.Operates(f.Space) || (f.Rule == ConditionsRule && p.Moderates(f.Space)) {
 		return nil
 	}
-	return Errorf(Forbidden, "Only an operator can recall this rule.")
+	return Errorf(Forbidden, "Only an operator can restore what this rule stopped.")
 }
 
 // A RecallCandidate is a version and configuration of a rule that held or rejected content.

@@ -141,7 +141,7 @@ func (s *Site) Check() error {
 		f.Say(CodeTooLong, "refusedDomains", "Enter at most %d domains.", MaxRefusedDomains)
 	}
 	if s.AutoLockDays < 0 || s.AutoLockDays > MaxAutoLockDays {
-		f.Add("autoLockDays", "The age must be 1 to %d days, or 0 to keep threads open.", MaxAutoLockDays)
+		f.Add("autoLockDays", "The age must be 1 to %d days, or 0 to keep topics open.", MaxAutoLockDays)
 	}
 	if len(s.Reasons) > MaxChoices {
 		f.Say(CodeTooLong, "reasons", "Enter at most %d reasons.", MaxChoices)

@@ -100,7 +100,7 @@ func (s *Space) Validate() error {
 			MaxRetentionDays)
 	}
 	if s.AutoLockDays < NeverAutoLock || s.AutoLockDays > MaxAutoLockDays {
-		f.Add("autoLockDays", "The age must be 1 to %d days, 0 to use the site's setting, or -1 to keep threads open.",
+		f.Add("autoLockDays", "The age must be 1 to %d days, 0 to use the site's setting, or -1 to keep topics open.",
 			MaxAutoLockDays)
 	}
 	if s.TextsPerMinute < 0 {

@@ -94,9 +94,9 @@ func (s *StrikeSettings) Validate() error {
 	for i, t := range s.Thresholds {
 		switch {
 		case t.Points < 1 || t.Points > MaxStrikePoints:
-			f.Add("thresholds", "Threshold %d must have 1 to %d points.", i+1, MaxStrikePoints)
+			f.Add("thresholds", "Threshold %d must have 1 to %d strikes.", i+1, MaxStrikePoints)
 		case slices.ContainsFunc(s.Thresholds[:i], func(o StrikeThreshold) bool { return o.Points == t.Points }):
-			f.Add("thresholds", "Threshold %d has the same points as an earlier one.", i+1)
+			f.Add("thresholds", "Threshold %d has the same number of strikes as an earlier one.", i+1)
 		case !slices.Contains(StrikeSanctionKinds(), t.Kind):
 			f.Add("thresholds", "The sanction of threshold %d must be warn, premoderate, mute or ban.", i+1)
 		case t.Hours < 1 || t.Hours > int(MaxSuspension/time.Hour):

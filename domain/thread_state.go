@@ -28,9 +28,9 @@ func (l ThreadLock) At(now, autoLockAt time.Time) ThreadLock {
 func (l ThreadLock) Err() error {
 	switch l {
 	case LockManual:
-		return CodeThreadLocked.Errorf("A moderator has locked this thread.")
+		return CodeThreadLocked.Errorf("A moderator has locked this topic.")
 	case LockExpired:
-		return CodeThreadLocked.Errorf("This thread was locked automatically because of its age.")
+		return CodeThreadLocked.Errorf("This topic was locked automatically because of its age.")
 	}
 	return nil
 }

@@ -38,7 +38,7 @@ func TestStoryPinAndLock(t *testing.T) {
 	s.equal("editing a comment", isLocked(ada.EditComment(s.ctx, post.ID, comment.ID, "*", "Sharper")), true)
 	s.equal("editing the post", isLocked(ada.EditPost(s.ctx, post.ID, "*", "Sharper", "Sharper")), true)
 	status, page := s.request(ada.Token(), "POST", "/posts/"+post.ID.String()+"/comments", "text=My+last+word")
-	s.equal("the form", []any{status, strings.Contains(page, "has locked this thread"),
+	s.equal("the form", []any{status, strings.Contains(page, "has locked this topic"),
 		strings.Contains(page, "My last word")}, []any{403, true, true})
 	must(ada.LikeComment(s.ctx, post.ID, comment.ID))
 	must(moe.CreateComment(s.ctx, "", post.ID, domain.ID{}, "Locked for a while."))
