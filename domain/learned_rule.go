@@ -19,6 +19,16 @@ func RunsInSpaces(rule string) bool { return rule != LearnedRule }
 // Learned reports whether the outcome is from a space's learned models.
 func (o *RuleOutcome) Learned() bool { return path.Base(o.Rule) == LearnedRule }
 
+// ScoringRule returns the built-in rule whose score a policy's learned model builds on, or "" if there is none.
+func (s *PolicySet) ScoringRule(policy string) string {
+	for _, name := range []string{"spam", "toxicity"} {
+		if s.ForOutcome(&RuleOutcome{Rule: name}).ID == policy {
+			return name
+		}
+	}
+	return ""
+}
+
 // Releasable reports whether the outcome is a hold that a learned model may release: an estimate of the spam or
 // toxicity rule, and not a flood, a threat or a member in crisis.
 func (o *RuleOutcome) Releasable() bool {

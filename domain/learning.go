@@ -75,6 +75,18 @@ type LearningResult struct {
 	Groups     []string          `cbor:"8,keyasint,omitempty" json:"groups,omitempty"`
 	LocalModel bool              `cbor:"9,keyasint,omitempty" json:"localModel"` // it also uses embeddings
 	Moderators []ModeratorLabels `cbor:"10,keyasint,omitempty" json:"moderators,omitempty"`
+
+	// Fewer and More are the next settings that would hold less and more content. Each is nil if there is none whose
+	// candidate could be activated. They need [Format9].
+	Fewer *LearningAlternative `cbor:"11,keyasint,omitempty" json:"fewer,omitempty"`
+	More  *LearningAlternative `cbor:"12,keyasint,omitempty" json:"more,omitempty"`
+}
+
+// A LearningAlternative estimates the effect of training a candidate again with another [LearningSettings.Share].
+type LearningAlternative struct {
+	Share   float64        `cbor:"1,keyasint" json:"share"`
+	Changed int            `cbor:"2,keyasint" json:"changed"`                   // past items with another outcome
+	Items   []LearningItem `cbor:"3,keyasint,omitempty" json:"items,omitempty"` // up to five of them
 }
 
 // A LearningChange says what a candidate would change about one class of content.
