@@ -51,6 +51,9 @@ type Record struct {
 	// ExportedBy is the user who made the export. The notes about them are left out.
 	ExportedBy domain.ID `json:"exportedBy,omitzero"`
 
+	// PrivateForum, in the record of the default space, says that only members can read the site.
+	PrivateForum bool `json:"privateForum,omitzero"`
+
 	Name         string                `json:"name,omitempty"`
 	Public       bool                  `json:"public,omitzero"`
 	AutoLockDays int                   `json:"autoLockDays,omitzero"`

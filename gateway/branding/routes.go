@@ -9,7 +9,7 @@ import (
 func (g *Handlers) Routes() []edge.Route {
 	return []edge.Route{
 		{Method: "GET", Pattern: "/api/branding", Handler: g.Get, Access: edge.Anyone, Where: edge.InQuery,
-			Scope: domain.ScopeRead},
+			Scope: domain.ScopeRead, NonMembers: true},
 		{Method: "PATCH", Pattern: "/api/branding", Handler: g.Change, Access: edge.Operator, Where: edge.InQuery,
 			Audit: "branding.change"},
 		{Method: "PUT", Pattern: "/api/branding/logo", Handler: g.PutLogo, Access: edge.Operator, Where: edge.InQuery,
@@ -18,11 +18,12 @@ func (g *Handlers) Routes() []edge.Route {
 			Where: edge.InQuery, Audit: "branding.change"},
 
 		{Method: "GET", Pattern: "/logos/{file}", Handler: g.Logo, Page: true, Access: edge.Anyone,
-			Where: edge.InQuery},
+			Where: edge.InQuery, NonMembers: true},
 		{Method: "GET", Pattern: "/accents/{file}", Handler: g.Stylesheet, Page: true, Access: edge.Open,
-			Preferred: true},
-		{Method: "GET", Pattern: "/manifest.webmanifest", Handler: g.Manifest, Page: true, Access: edge.Open},
-		{Method: "GET", Pattern: "/app-icon.png", Handler: g.AppIcon, Page: true, Access: edge.Open},
+			Preferred: true, NonMembers: true},
+		{Method: "GET", Pattern: "/manifest.webmanifest", Handler: g.Manifest, Page: true, Access: edge.Open,
+			NonMembers: true},
+		{Method: "GET", Pattern: "/app-icon.png", Handler: g.AppIcon, Page: true, Access: edge.Open, NonMembers: true},
 		{Method: "GET", Pattern: "/appearance", Handler: g.SettingsPage, Page: true, Access: edge.Operator,
 			Where: edge.InQuery},
 		{Method: "POST", Pattern: "/appearance", Form: g.SettingsForm, Page: true, Access: edge.Operator,

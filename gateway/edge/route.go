@@ -45,6 +45,10 @@ type Route struct {
 	// LesserScope also admits a space's own API keys that have it. The handler must limit what those keys can do.
 	LesserScope domain.Scopes
 
+	// NonMembers keeps the route reachable for those who are not members of a private forum. Access still applies.
+	// The handler must not show them other people's content.
+	NonMembers bool
+
 	RecentAuth   bool // a browser session must have authenticated within ProofLife
 	Publishes    bool // writes content that others read, so suspended, banned and muted users are refused
 	AllowMuted   bool // exempts muted users from Publishes

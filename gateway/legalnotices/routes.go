@@ -21,17 +21,19 @@ func New(w *web.Web, a *account.Handlers) *Handlers { return &Handlers{w, a} }
 // Routes returns the routes that this package serves.
 func (g *Handlers) Routes() []edge.Route {
 	return []edge.Route{
-		{Method: "POST", Pattern: "/api/legal-notices", Handler: g.Create, Access: edge.Open, IgnoreCookie: true},
+		{Method: "POST", Pattern: "/api/legal-notices", Handler: g.Create, Access: edge.Open, IgnoreCookie: true,
+			NonMembers: true},
 		{Method: "DELETE", Pattern: "/api/legal-notices/{id}/sender", Handler: g.Erase, Access: edge.Operator,
 			Scope: domain.ScopeModerate, Audit: "notice.erase"},
 
 		{Method: "GET", Pattern: "/legal-notices", Handler: g.FormPage, Page: true, Access: edge.Anyone,
-			PreSession: true},
-		{Method: "POST", Pattern: "/legal-notices", Form: g.SendForm, Page: true, Access: edge.Anyone, PreSession: true},
+			PreSession: true, NonMembers: true},
+		{Method: "POST", Pattern: "/legal-notices", Form: g.SendForm, Page: true, Access: edge.Anyone, PreSession: true,
+			NonMembers: true},
 		{Method: "GET", Pattern: "/legal-notices/{signed}", Handler: g.StatusPage, Page: true, Access: edge.Anyone,
-			PreSession: true},
+			PreSession: true, NonMembers: true},
 		{Method: "POST", Pattern: "/legal-notices/{signed}", Form: g.StatusForm, Page: true, Access: edge.Anyone,
-			PreSession: true},
+			PreSession: true, NonMembers: true},
 		{Method: "POST", Pattern: "/queue/{id}/notice", Form: g.TicketForm, Page: true, Access: edge.Moderator,
 			Where: edge.OfTicket, Audit: "notice.reply"},
 	}

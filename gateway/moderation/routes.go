@@ -30,8 +30,8 @@ func (g *Handlers) Routes() []edge.Route {
 			Scope: domain.ScopeJudge, Audit: edge.NotAudited, Class: edge.Unlimited},
 
 		{Method: "GET", Pattern: "/appeals/{signed}", Handler: g.AppealPage, Page: true, Access: edge.Anyone,
-			PreSession: true},
+			PreSession: true, NonMembers: true},
 		{Method: "POST", Pattern: "/appeals/{signed}", Handler: g.AppealForm, Page: true, Access: edge.Anyone,
-			PreSession: true},
+			PreSession: true, NonMembers: true},
 	}
 }

@@ -5,8 +5,10 @@ import "ticketing/gateway/edge"
 // Routes returns the routes that this package serves.
 func (g *Handlers) Routes() []edge.Route {
 	return []edge.Route{
-		{Method: "GET", Pattern: "/api/users/me/email-settings", Handler: g.GetSettings, Access: edge.User},
-		{Method: "PATCH", Pattern: "/api/users/me/email-settings", Handler: g.PatchSettings, Access: edge.User},
+		{Method: "GET", Pattern: "/api/users/me/email-settings", Handler: g.GetSettings, Access: edge.User,
+			NonMembers: true},
+		{Method: "PATCH", Pattern: "/api/users/me/email-settings", Handler: g.PatchSettings, Access: edge.User,
+			NonMembers: true},
 		{Method: "GET", Pattern: "/api/users/me/follows", Handler: g.ListFollows, Access: edge.User, ReadModel: true},
 		{Method: "GET", Pattern: "/api/posts/{post}/follow", Handler: g.GetFollow, Access: edge.User,
 			Widget: edge.WidgetMembers, ReadModel: true},
@@ -23,14 +25,17 @@ func (g *Handlers) Routes() []edge.Route {
 		{Method: "GET", Pattern: "/api/mentions", Handler: g.SuggestMentions, Access: edge.User, Where: edge.InQuery,
 			Widget: edge.WidgetMembers, ReadModel: true},
 
-		{Method: "GET", Pattern: "/account/notifications", Handler: g.SettingsPage, Page: true, Access: edge.User},
-		{Method: "POST", Pattern: "/account/notifications", Form: g.SettingsForm, Page: true, Access: edge.User},
+		{Method: "GET", Pattern: "/account/notifications", Handler: g.SettingsPage, Page: true, Access: edge.User,
+			NonMembers: true},
+		{Method: "POST", Pattern: "/account/notifications", Form: g.SettingsForm, Page: true, Access: edge.User,
+			NonMembers: true},
 		{Method: "POST", Pattern: "/account/notifications/unfollow", Form: g.UnfollowForm, Page: true,
 			Access: edge.User},
 		{Method: "POST", Pattern: "/account/notifications/space", Form: g.FollowSpaceForm, Page: true,
 			Access: edge.User},
-		{Method: "GET", Pattern: "/unsubscribe", Handler: g.UnsubscribePage, Page: true, Access: edge.Anyone},
+		{Method: "GET", Pattern: "/unsubscribe", Handler: g.UnsubscribePage, Page: true, Access: edge.Anyone,
+			NonMembers: true},
 		{Method: "POST", Pattern: "/unsubscribe", Handler: g.Unsubscribe, Page: true, Access: edge.Open,
-			IgnoreCookie: true},
+			IgnoreCookie: true, NonMembers: true},
 	}
 }

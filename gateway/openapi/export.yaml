@@ -101,6 +101,7 @@ components:
         autoLockDays: {type: integer, description: The age at which the space's threads lock.}
         purpose: {type: string, enum: [forum, comments, moderation], description: 'What the space is used for. It selects the setup checklist.'}
         trial: {type: boolean, description: 'Whether the space is in a trial. A space that the import creates starts a new one.'}
+        privateForum: {type: boolean, description: 'In the record of the default space: the forum is private. Importing the record makes this forum private.'}
         forbidKeyTrials: {type: boolean, description: Whether API keys are forbidden to start a trial.}
         staffThreads: {type: boolean, description: 'Whether only moderators and operators can start threads in the space.'}
         imageUploads: {type: boolean, description: Whether the space stores images.}

@@ -17,14 +17,14 @@ func (g *Handlers) Routes() []edge.Route {
 		{Method: "GET", Pattern: "/api/sanctions", Handler: g.List, Access: edge.Moderator,
 			Scope: domain.ScopeModerate},
 		{Method: "GET", Pattern: "/api/sanctions/{id}", Handler: g.Get, Access: edge.User, Where: edge.Anywhere,
-			Scope: domain.ScopeModerate},
+			Scope: domain.ScopeModerate, NonMembers: true},
 		{Method: "DELETE", Pattern: "/api/sanctions/{id}", Handler: g.Lift, Access: edge.Moderator,
 			Where: edge.Anywhere, Scope: domain.ScopeModerate, Audit: "sanction.lift"},
 		{Method: "POST", Pattern: "/api/sanctions/{id}/undo", Handler: g.Undo, Access: edge.Moderator,
 			Where: edge.Anywhere, Scope: domain.ScopeModerate, Audit: "sanction.undo"},
 		{Method: "POST", Pattern: "/api/sanctions/{id}/appeal", Handler: g.Appeal, Access: edge.User,
-			Where: edge.Anywhere, Scope: domain.ScopeModerate},
-		{Method: "GET", Pattern: "/api/users/me/sanctions", Handler: g.Own, Access: edge.User},
+			Where: edge.Anywhere, Scope: domain.ScopeModerate, NonMembers: true},
+		{Method: "GET", Pattern: "/api/users/me/sanctions", Handler: g.Own, Access: edge.User, NonMembers: true},
 
 		{Method: "GET", Pattern: "/moderation/sanctions", Handler: g.ListPage, Page: true, Access: edge.Moderator,
 			Where: edge.InQuery},
@@ -41,8 +41,8 @@ func (g *Handlers) Routes() []edge.Route {
 		{Method: "POST", Pattern: "/moderation/sanctions/{id}/undo", Handler: g.UndoForm, Page: true,
 			Access: edge.Moderator, Where: edge.Anywhere, Audit: "sanction.undo"},
 		{Method: "GET", Pattern: "/sanctions/{id}", Handler: g.OwnPage, Page: true, Access: edge.User,
-			Where: edge.Anywhere},
+			Where: edge.Anywhere, NonMembers: true},
 		{Method: "POST", Pattern: "/sanctions/{id}/appeal", Handler: g.AppealForm, Page: true, Access: edge.User,
-			Where: edge.Anywhere},
+			Where: edge.Anywhere, NonMembers: true},
 	}
 }

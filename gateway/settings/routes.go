@@ -27,7 +27,7 @@ func (g *Handlers) Routes() []edge.Route {
 		{Method: "GET", Pattern: "/api/status", Handler: g.GetStatus, Access: edge.Operator},
 		{Method: "POST", Pattern: "/api/status/test-email", Handler: g.SendTestEmail, Access: edge.Operator,
 			Audit: edge.NotAudited, Timeout: testEmailTimeout},
-		{Method: "GET", Pattern: "/api/site", Handler: g.Get, Access: edge.Open},
+		{Method: "GET", Pattern: "/api/site", Handler: g.Get, Access: edge.Open, NonMembers: true},
 		{Method: "PATCH", Pattern: "/api/site", Handler: g.Change, Access: edge.Operator, Audit: "settings.change",
 			Limit: edge.RuleLimit},
 
@@ -57,11 +57,11 @@ func (g *Handlers) Routes() []edge.Route {
 		{Method: "GET", Pattern: "/site", Handler: g.SettingsPage, Page: true, Access: edge.Operator},
 		{Method: "POST", Pattern: "/site", Form: g.SettingsForm, Page: true, Access: edge.Operator,
 			Audit: "settings.change", Limit: edge.RuleLimit},
-		{Method: "GET", Pattern: "/rules", Handler: g.RulesPage, Page: true, Access: edge.Anyone},
-		{Method: "GET", Pattern: "/privacy", Handler: g.PrivacyPage, Page: true, Access: edge.Anyone},
+		{Method: "GET", Pattern: "/rules", Handler: g.RulesPage, Page: true, Access: edge.Anyone, NonMembers: true},
+		{Method: "GET", Pattern: "/privacy", Handler: g.PrivacyPage, Page: true, Access: edge.Anyone, NonMembers: true},
 		{Method: "POST", Pattern: "/announcement", Form: g.PutAwayForm, Page: true, Access: edge.Open,
 			IgnoreCookie: true},
 		{Method: "POST", Pattern: "/language", Form: g.LanguageForm, Page: true, Access: edge.Open,
-			IgnoreCookie: true},
+			IgnoreCookie: true, NonMembers: true},
 	}
 }

@@ -19,7 +19,8 @@ func (g *Handlers) Routes() []edge.Route {
 		{Method: "DELETE", Pattern: "/api/transparency/published/{period}", Handler: g.Withdraw, Access: edge.Operator,
 			Audit: "transparency.withdraw"},
 
-		{Method: "GET", Pattern: "/transparency", Handler: g.PublishedPage, Page: true, Access: edge.Anyone},
+		{Method: "GET", Pattern: "/transparency", Handler: g.PublishedPage, Page: true, Access: edge.Anyone,
+			NonMembers: true},
 		{Method: "GET", Pattern: "/statistics/transparency", Handler: g.PreviewPage, Page: true, Access: edge.Operator},
 		{Method: "POST", Pattern: "/statistics/transparency", Form: g.PublishForm, Page: true, Access: edge.Operator,
 			Audit: "transparency.publish"},
