@@ -68,7 +68,7 @@ func (p *goProgram) useExport() {
 	p.ok(p.DeleteSpace(p.ctx, "archive"))
 }
 
-func TestDeletingASpaceNeedsItsSlug(t *testing.T) {
+func TestDeletingASpaceNeedsConfirmation(t *testing.T) {
 	t.Parallel()
 	const page, form = "/spaces/blog/settings/export", "application/x-www-form-urlencoded"
 	op := newSite(t).signedIn("op", domain.RoleOperator)
@@ -80,6 +80,6 @@ func TestDeletingASpaceNeedsItsSlug(t *testing.T) {
 		t.Errorf("%d %s", refused.Status, refused.Body)
 	}
 	op.do("GET", "/api/spaces/blog", "").want(200)
-	op.do("POST", page, "confirm=blog", "Content-Type", form).want(200) // after the redirect
+	op.do("POST", page, "confirm=Blog", "Content-Type", form).want(200) // after the redirect
 	op.do("GET", "/api/spaces/blog", "").want(404)
 }

@@ -169,7 +169,7 @@ func (g *Handlers) sendVerification(c *edge.Call, user domain.ID, email string) 
 	}
 	return g.queueEmail(c, domain.Mail{Kind: verifyMail, To: email, User: user,
 		Until: g.Now().Add(domain.VerifyLife), Language: g.LanguageOf(c),
-		Words: []string{"SITE", cmp.Or(g.popUpHost(c, authorizePath), g.SenderName())}})
+		Words: []string{"SITE", cmp.Or(g.popUpSite(c, authorizePath), g.SenderName())}})
 }
 
 func (g *Handlers) ConfirmVerify(c *edge.Call) error { return redeemToken(c, g.verifyEmail) }

@@ -71,7 +71,7 @@ func (g *Handlers) showSignInWithForm(c *edge.Call, next string, kept edge.Kept)
 
 func (g *Handlers) showSignIn(c *edge.Call, status int, in authView, f *web.Faults) error {
 	v := web.View{Title: "Sign in", Tab: "login", Here: in.Next, Faults: f, Data: &in}
-	v.PopUp = g.popUpHost(c, in.Next)
+	v.PopUp = g.popUpSite(c, in.Next)
 	in.PasskeyForm = g.offerPasskeySignIn(c, &v)
 	g.offerProviders(c, &v, &in)
 	return g.Render(c, status, "login.html", v)
@@ -103,7 +103,7 @@ func (g *Handlers) SignUpPage(c *edge.Call) error {
 
 func (g *Handlers) showSignUp(c *edge.Call, status int, in authView, f *web.Faults) error {
 	v := web.View{Title: "Create an account", Tab: "signup", Here: in.Next, Faults: f, Data: &in}
-	v.PopUp = g.popUpHost(c, in.Next)
+	v.PopUp = g.popUpSite(c, in.Next)
 	in.HasHandles = g.HasProfiles() && v.PopUp == ""
 	v.Assets = []string{"challenge.js"}
 	invitation, err := g.checkMode(c, in.Invitation)
@@ -212,7 +212,7 @@ func (g *Handlers) showReset(c *edge.Call, status int, in authView, f *web.Fault
 		title = "Claim your account"
 	}
 	return g.Render(c, status, "reset.html", web.View{Title: title, Here: in.Next, Faults: f, Data: &in,
-		PopUp: g.popUpHost(c, in.Next)})
+		PopUp: g.popUpSite(c, in.Next)})
 }
 
 func (g *Handlers) ResetForm(c *edge.Call, f *edge.Form) error {

@@ -215,7 +215,7 @@ func (g *Handlers) showSecondStep(c *edge.Call, status int, user domain.ID, page
 	}
 	page.TOTP, page.TOTPLost = len(f.TOTP) > 0, f.TOTPLost()
 	v := web.View{Title: "Two-factor authentication", Tab: "login", Here: page.Next, Faults: faults, Data: &page}
-	v.PopUp = g.popUpHost(c, page.Next)
+	v.PopUp = g.popUpSite(c, page.Next)
 	if page.PasskeyForm, err = g.offerOwnPasskeys(c, &v, &f.User, secondStepPath+"/passkey"); err != nil {
 		return err
 	}

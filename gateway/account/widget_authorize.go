@@ -36,6 +36,7 @@ type authorization struct {
 	Host    string
 	Closed  bool // the user is not a member of the private space
 
+	space           *domain.Space // nil for the default space
 	scope           domain.SessionScope
 	challenge, page string
 	route           string // the page's fragment, if it is the route of a single-page app
@@ -82,7 +83,7 @@ func readAuthorization(c *edge.Call, request string) (*authorization, error) {
 	if a.scope = (domain.SessionScope{Space: spaceSlug(fields[0]), Origin: originOf(a.page)}); a.scope.Origin == "" {
 		return nil, errAuthorizeLink
 	}
-	_, err = c.EmbeddedSpace(a.scope.Space, a.scope.Origin)
+	a.space, err = c.EmbeddedSpace(a.scope.Space, a.scope.Origin)
 	_, a.Host, _ = strings.Cut(a.scope.Origin, "://")
 	return a, err
 }
@@ -105,8 +106,8 @@ func spaceSlug(name string) string {
 	return name
 }
 
-// popUpHost returns the host of the embedding site if a sign-in that continues at next is in the widget's pop-up.
-func (g *Handlers) popUpHost(c *edge.Call, next string) string {
+// popUpSite returns the name of the embedding site if a sign-in that continues at next is in the widget's pop-up.
+func (g *Handlers) popUpSite(c *edge.Call, next string) string {
 	if next != authorizePath {
 		return ""
 	}
@@ -114,7 +115,7 @@ func (g *Handlers) popUpHost(c *edge.Call, next string) string {
 	if err != nil {
 		return ""
 	}
-	return a.Host
+	return g.EmbeddingSiteName(c, a.space, a.Host)
 }
 
 // authorizationOf reads a request on behalf of the signed-in user.
@@ -139,7 +140,7 @@ func (g *Handlers) AuthorizePage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	v := web.View{Title: "Confirm sign-in", PopUp: a.Host, Data: a}
+	v := web.View{Title: "Confirm sign-in", PopUp: g.EmbeddingSiteName(c, a.space, a.Host), Data: a}
 	if err := g.Render(c, http.StatusOK, "authorize.html", v); err != nil {
 		return err
 	}

@@ -27,7 +27,7 @@ type pageView struct {
 type entryView struct {
 	api.AuditEntry
 	Link string // to the target's page, if it has one
-	// Name is the current name of the account or API key that the action affected, if there is one.
+	// Name is the current name of the account, API key or space that the action affected, if there is one.
 	Name string
 	// Ticket is the target, if it is a ticket that the viewer may read, and Excerpt is the start of its content.
 	Ticket  *domain.Ticket
@@ -107,6 +107,9 @@ func (g *Handlers) Page(c *edge.Call) error {
 		}
 		target, _ := domain.ParseID(e.Target.ID) // zero for a name
 		row := entryView{AuditEntry: e, Link: out.link(e.Target), Name: nameOf(cmp.Or(e.Person, target))}
+		if e.Target.Type == "space" && e.Action != domain.AuditDeleteSpace {
+			row.Name = g.SpaceName(c, e.Target.ID)
+		}
 		if e.Target.Type == "ticket" && !target.IsZero() {
 			row.Ticket, row.Excerpt = g.ticketOf(c, target)
 		}

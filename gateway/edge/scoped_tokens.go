@@ -49,6 +49,9 @@ func (id *Identity) restrict(scope domain.SessionScope, guest bool) {
 	}
 }
 
+// InWidget reports whether the caller has a restricted session that did not come from an app's single sign-on.
+func (id *Identity) InWidget() bool { return !id.scope.IsZero() && !id.byApp }
+
 // inOneSpace reports whether the caller's API key or access token is restricted to the space home.
 func (id *Identity) inOneSpace() bool { return id.home != "" || !id.scope.IsZero() }
 

@@ -44,7 +44,7 @@ func (g *Handlers) checkOrigin(c *edge.Call) error {
 		return err
 	}
 	if origin := foreignOrigin(c); origin != "" && !g.EmbedSettings(c.Space).Allows(origin) {
-		return domain.CodeOtherOrigin.Errorf("This site is not allowed to embed comments from this space. "+
+		return domain.CodeOtherOrigin.Errorf("This site is not allowed to embed these comments. "+
 			"An operator can allow it at %s.", g.Home()+setupPath)
 	}
 	return nil

@@ -62,14 +62,9 @@ func (g *Handlers) showSetup(c *edge.Call, status int, f *web.Faults) (err error
 
 func (g *Handlers) describeSpace(c *edge.Call, v *setupView) {
 	settings := g.EmbedSettings(c.Space)
-	attribute := ""
-	if c.Space != nil {
-		attribute = ` space="` + c.Slug() + `"`
-		v.Private = !c.Space.Public
-	}
+	v.Private = c.Space != nil && !c.Space.Public
 	v.Here, v.Guests, v.Refused = setupURL(c.Slug()), settings.Guests, g.visits.refusals(c.Slug(), settings)
-	v.Snippet = fmt.Sprintf("<script src=\"%s/embed.js\" async></script>\n<ticketing-comments%s></ticketing-comments>",
-		g.Home(), attribute)
+	v.Snippet = g.snippet(c.Space)
 	for _, origin := range settings.Origins {
 		v.Sites = append(v.Sites, siteStatus{Origin: origin, SeenAt: g.visits.lastAccepted(c.Slug(), origin),
 			Insecure: strings.HasPrefix(origin, "https:") && strings.HasPrefix(g.Home(), "http:")})
@@ -188,7 +183,7 @@ func (g *Handlers) spaceFor(c *edge.Call, site pageurl.Page) (domain.Space, erro
 	host, name := site.Site, domain.ImportedName(site.Site)
 	if isPreview(site.Origin) { // the slug outlasts the preview
 		host = "comments"
-		name = previewSpaceName
+		name = web.PreviewSpaceName
 	}
 	space := domain.Space{Slug: freeSlug(host, spaces), Name: name, Link: site.Origin, Public: true}
 	if g.Knows(domain.Format7) {
@@ -200,9 +195,6 @@ func (g *Handlers) spaceFor(c *edge.Call, site pageurl.Page) (domain.Space, erro
 		domain.CreateSpace{Meta: c.FreshMeta(), By: c.Who.Principal(), Space: space})
 	return space, domain.Wrap("embed.spaceFor", err)
 }
-
-// previewSpaceName is the name of a space until it has a site other than a local preview.
-const previewSpaceName = "Comments"
 
 // isPreview reports whether an origin is on the visitor's own machine.
 func isPreview(origin string) bool {
@@ -216,7 +208,7 @@ func (g *Handlers) nameAfterSite(c *edge.Call, site pageurl.Page) error {
 		return nil
 	}
 	to := domain.SpaceChange{Link: &site.Origin}
-	if c.Space.Name == previewSpaceName {
+	if c.Space.Name == web.PreviewSpaceName {
 		to.Name = new(domain.ImportedName(site.Site))
 	}
 	_, err := g.Services.Spaces.ChangeSpace(c.Context(),

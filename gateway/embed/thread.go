@@ -39,6 +39,7 @@ func (g *Handlers) GetThread(c *edge.Call) error {
 			CanUpload: c.OffersImageUploads(c.Space)}
 		g.Byline(c, &out.Viewer.Author, c.Slug()) // a widget's token does not carry the user's roles
 		out.Viewer.Avatar = g.avatar(out.Viewer.Author)
+		g.addWaiting(c, out.Viewer)
 		if u, _ := g.Services.Query.User(c.Context(), c.Who.User); g.Services.Mail != nil && !u.Verified &&
 			u.Emails.Enabled()&domain.EmailReplies != 0 && !strings.HasSuffix(u.Email, ".invalid") {
 			out.Viewer.ConfirmURL = g.Home() + "/account"

@@ -52,9 +52,9 @@ func (l *visitLog) record(c *edge.Call, err error) {
 func problemOf(err error) string {
 	switch domain.KindOf(err) {
 	case domain.Forbidden:
-		return "This site is not allowed in that space."
+		return "This address is not allowed to show those comments."
 	case domain.NotFound:
-		return "That space does not exist, or it is private and the reader is not a member."
+		return "That site does not exist, or it is private and the reader is not a member."
 	}
 	return edge.Sentence(err)
 }

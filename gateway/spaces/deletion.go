@@ -14,13 +14,14 @@ import (
 // Delete closes a space and starts erasing its data. ?confirm= must repeat the slug.
 func (g *Handlers) Delete(c *edge.Call) error {
 	confirm, err := c.Query("confirm")
-	if err == nil {
-		err = g.delete(c, confirm)
+	if err != nil {
+		return err
 	}
-	return c.NoContent(err)
+	return c.NoContent(g.delete(c, confirm, "slug of the space"))
 }
 
-func (g *Handlers) delete(c *edge.Call, confirm string) error {
+// delete requires confirm to be the space's slug. asked names what the caller was asked to enter.
+func (g *Handlers) delete(c *edge.Call, confirm, asked string) error {
 	meta, err := c.Meta()
 	if err = cmp.Or(c.Needs(domain.Format6), err); err != nil {
 		return err
@@ -29,7 +30,7 @@ func (g *Handlers) delete(c *edge.Call, confirm string) error {
 	case !c.Who.Principal().Operates(domain.FirstSpace):
 		return domain.Errorf(domain.Forbidden, "Only a server operator can delete a space.")
 	case confirm != c.Slug():
-		return domain.InvalidField("confirm", "Enter the slug of the space to confirm.")
+		return domain.InvalidField("confirm", "Enter the %s to confirm.", asked)
 	}
 	cmd := domain.DeleteSpace{Meta: meta, By: c.Who.Principal(), Slug: c.Slug()}
 	if err := g.Services.SpaceDeletion.DeleteSpace(c.Context(), cmd); err != nil {
@@ -59,10 +60,15 @@ func (g *Handlers) showExport(c *edge.Call, status int, confirm string, f *web.F
 		web.View{Title: "Export or delete", Tab: "settings", Faults: f, Data: &v})
 }
 
-// DeleteForm deletes a space.
+// DeleteForm deletes a space. The form must repeat its name or its slug.
 func (g *Handlers) DeleteForm(c *edge.Call, f *edge.Form) error {
 	confirm := strings.TrimSpace(f.Get("confirm"))
-	if err := g.delete(c, confirm); err != nil {
+	slug := confirm
+	if confirm == c.Space.Name {
+		slug = c.Slug()
+	}
+
+	if err := g.delete(c, slug, "name of the site"); err != nil {
 		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error {
 			return g.showExport(c, status, confirm, fs)
 		})

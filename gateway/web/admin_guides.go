@@ -42,6 +42,7 @@ var adminGuides = map[string]string{
 	"/spaces/{space}/trial":    "guides/trial",
 	"/statistics":              "operations/site-settings#statistics",
 	"/webhooks":                "guides/webhooks",
+	exportPage:                 "guides/exporting",
 	LearningPath:               "guides/learning",
 	sanctionsPage:              "guides/users#warn-mute-or-ban-someone",
 }

@@ -18,6 +18,7 @@ type navEntry struct {
 	tabs     []navEntry // if set, the section links to its first tab that the viewer may open
 	pinned   bool       // stays visible while the menu of a narrow screen is closed
 	advanced bool       // listed under Advanced
+	ofSite   bool       // without a selected space, the entry opens in [Web.OnlySite]
 }
 
 const (
@@ -27,6 +28,8 @@ const (
 	builderPage  = "/moderation/rules"
 	spacesPage   = "/admin/spaces"
 	trialPage    = "/spaces/{space}/trial"
+	settingsPage = "/spaces/{space}/settings"
+	exportPage   = settingsPage + "/export"
 	contentPage  = "/moderation/investigate"
 	embedPage    = "/admin/embed"
 	importsPage  = "/admin/imports"
@@ -57,10 +60,12 @@ var adminSections = []navEntry{
 		{label: "Policies", pages: []string{"/admin/policies", LearningPath}},
 	}},
 	{label: "Settings", icon: icons["settings"], tabs: []navEntry{
-		{label: "General", pages: []string{"/site", "/spaces/{space}/settings"}},
+		{label: "General", pages: []string{"/site"}},
+		{label: "Site details", pages: []string{settingsPage}, ofSite: true},
 		{label: "Appearance", pages: []string{"/appearance"}},
 		{label: "Embed comments", pages: []string{embedPage}},
 		{label: "Imports", pages: []string{importsPage}},
+		{label: "Export", pages: []string{exportPage}, ofSite: true},
 		{label: "Security", pages: []string{"/admin/security"}},
 	}},
 	{label: "Statistics", advanced: true, tabs: []navEntry{
@@ -97,7 +102,10 @@ type adminNav struct {
 	Space    spaceView   // the selected space; its slug is empty if there is none
 	Switch   bool        // the viewer has other spaces to choose from
 	Trials   []spaceView // the spaces whose trial the page announces
+
 	call     *edge.Call
+	spaces   []domain.Space // that the viewer moderates
+	onlySite string         // see [Web.OnlySite]
 }
 
 // CanOpen reports whether the viewer may open the admin page with the given route pattern, in the selected space.
@@ -139,12 +147,14 @@ func (g *Web) adminNavOf(c *edge.Call, moderated edge.Reach) *adminNav {
 	slug := selectedSpace(c, moderated)
 	current := currentPage(c.Route.Pattern)
 	// A server for one blog or app keeps that site in a space, which its owner need not notice in everyday work.
-	everyday := []string{overviewPage, queuePage, contentPage, embedPage, importsPage, LearningPath}
-	if slug != "" && slices.Contains(everyday, current) && g.OnlySite(c) != "" {
+	everyday := []string{overviewPage, queuePage, contentPage, embedPage, importsPage, LearningPath, settingsPage,
+		exportPage}
+	onlySite := g.OnlySite(c)
+	if onlySite != "" && slices.Contains(everyday, current) {
 		slug = ""
 	}
 	nav := &adminNav{Switch: len(spaces) > 1 || (moderated.All && slug != ""), Trials: trialsOn(current, slug, spaces),
-		call: c}
+		call: c, spaces: spaces, onlySite: onlySite}
 	if i := slices.IndexFunc(spaces, func(s domain.Space) bool { return s.Slug == slug }); i >= 0 {
 		nav.Space = spaceView{Slug: slug, Name: spaces[i].Name, Public: spaces[i].Public}
 	}
@@ -170,7 +180,7 @@ func (g *Web) adminNavOf(c *edge.Call, moderated edge.Reach) *adminNav {
 func (g *Web) sectionApplies(c *edge.Call, page, slug string) bool {
 	switch page {
 	case overviewPage:
-		return c.MayOpen("/site", slug) || c.MayOpen("/spaces/{space}/settings", slug)
+		return c.MayOpen("/site", slug) || c.MayOpen(settingsPage, slug)
 	case spacesPage:
 		return slug == "" && (g.AnySpace() || c.MayOpen("/site", slug))
 	case clusterPage:
@@ -182,7 +192,7 @@ func (g *Web) sectionApplies(c *edge.Call, page, slug string) bool {
 // trialsOn returns the spaces in a trial that a page announces: the selected space on all of its pages, and without a
 // selection every moderated space on the pages that suggest that rules are enforced.
 func trialsOn(page, selected string, moderated []domain.Space) (trials []spaceView) {
-	serverWide := []string{overviewPage, queuePage, pluginsPage, builderPage, spacesPage, "/site"}
+	serverWide := []string{overviewPage, queuePage, pluginsPage, builderPage, spacesPage, "/site", settingsPage}
 	if page == trialPage || (selected == "" && !slices.Contains(serverWide, page)) {
 		return nil
 	}
@@ -210,6 +220,9 @@ func (n *adminNav) link(e *navEntry, current string) navLink {
 	link := navLink{Label: e.label, Icon: e.icon, Current: slices.Contains(pages, current),
 		Pinned: e.pinned, Queue: pages[0] == queuePage}
 	slug := n.Space.Slug
+	if slug == "" && e.ofSite {
+		slug = n.onlySite
+	}
 	i := slices.IndexFunc(pages, func(page string) bool { return n.call.MayOpen(page, slug) })
 	switch {
 	case i < 0:

@@ -85,7 +85,7 @@ type View struct {
 	Tally   Tally
 	Site    siteView
 	Space   spaceView
-	PopUp   string     // in the widget's sign-in pop-up, the host of the embedding site; the page has no navigation
+	PopUp   string     // in the widget's sign-in pop-up, the name of the embedding site; the page has no navigation
 	Others  []*edition // the languages to choose from
 	Data    any
 

@@ -29,15 +29,16 @@ func RuleTitle(rule string) string {
 	return schemaform.Humanize(name)
 }
 
-// qualifiedRuleTitle also names the space of an ID such as chess/spam, and the label of one such as toxicity:threat.
-func qualifiedRuleTitle(say func(string) string, rule string) string {
+// qualifiedRuleTitle also names the label of an ID such as toxicity:threat. Given a page, it names the site of an ID
+// such as chess/spam, which tells that rule from the server's and from those of other sites.
+func qualifiedRuleTitle(say func(string) string, rule string, page ...*View) string {
 	rule, label, labeled := strings.Cut(rule, ":")
 	title := say(RuleTitle(rule))
 	if labeled {
 		title += ": " + label
 	}
-	if space, _, own := strings.Cut(rule, "/"); own {
-		return title + " (" + space + ")"
+	if space, _, own := strings.Cut(rule, "/"); own && len(page) > 0 {
+		return title + " (" + page[0].SiteName(space) + ")"
 	}
 	return title
 }

@@ -80,7 +80,7 @@ func localizedFuncs(l *translation.Language) template.FuncMap {
 		"notice":   func(n NoticeView) string { return sayAbout(l, n.Headline()) },
 		"thread":   func(s api.ThreadStatus) string { return l.Say(threadStatusText(s)) },
 		"status":   func(status any) string { return l.Say(statusWord(status)) },
-		"rule":     func(rule string) string { return qualifiedRuleTitle(l.Say, rule) },
+		"rule":     func(rule string, page ...*View) string { return qualifiedRuleTitle(l.Say, rule, page...) },
 		"person":   func(name string) string { return personName(l, name) },
 		"withalt":  func(images *domain.Images, text string) string { return withAltText(l, images, text) },
 		"prose":    func(h template.HTML) template.HTML { return template.HTML(TranslateHiddenQuotes(l, string(h))) },

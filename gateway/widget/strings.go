@@ -34,6 +34,8 @@ var english = map[string]string{
 	"newComments.one": "Show {1} new comment",
 	"moreReplies":     "{1} more replies",
 	"moreReplies.one": "{1} more reply",
+	"waiting":         "Review {1} comments waiting on this site",
+	"waiting.one":     "Review {1} comment waiting on this site",
 	"sortOrder":       "Sort order",
 	"oldest":          "Oldest",
 	"newest":          "Newest",

@@ -388,7 +388,7 @@ func explainsRefusals(r *reader) {
 	r.expect(`widget.innerText === "Fallback"`)
 
 	r.leave(`location.assign(%s)`, strings.Replace(b.origin, "localhost", "127.0.0.1", 1)+"/tomatoes/")
-	r.sees("This site is not allowed to embed comments")
+	r.sees("This site is not allowed to embed these comments")
 	r.expect(`!all("article, form").length`)
 }
 

@@ -43,8 +43,8 @@ export class Composer extends Form {
       this.picker.allowed && this.picker.button,
       access === "open" ? this.#guestName : h("small", {}, text.get("markdown")),
       this.parent && button("ghost", () => this.#close(), text.get("cancel")),
-      access === "open" && h("button", {class: "secondary"}, text.get("commentAsGuest")),
-      access === "open" && button("primary", () => this.thread.signIn(), text.get("signIn")),
+      access === "open" && button("ghost", () => this.thread.signIn(), text.get("signIn")),
+      access === "open" && h("button", {class: "primary"}, text.get("commentAsGuest")),
       access === "anonymous" && h("button", {class: "primary", formnovalidate: true}, text.get("signInToComment")),
       access === "signedIn" && h("button", {class: "primary"}, submit),
     ]);

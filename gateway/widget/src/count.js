@@ -12,7 +12,7 @@ const waiting = new Set();
 
 /** <ticketing-count> shows the number of comments on a page. Its own content shows until then, or if that fails. */
 export class CountElement extends HTMLElement {
-  static observedAttributes = ["space", "page-key", "page-url"];
+  static observedAttributes = ["site", "space", "page-key", "page-url"];
 
   #shadow = this.attachShadow({mode: "open"});
 

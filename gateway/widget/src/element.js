@@ -11,8 +11,14 @@ import {Thread} from "./thread.js";
 /** @type {ReturnType<typeof finishSignIn>} the sign-in that this page load completes */
 let returning;
 
-/** @param {Element} element */
-export const spaceOf = (element) => element.getAttribute("space")?.trim().replace(/^-$/, "") ?? "";
+/**
+ * Returns the slug of an element's space. The attribute `site` can spell it as the host that it was derived from.
+ * @param {Element} element
+ */
+export function spaceOf(element) {
+  const name = element.getAttribute("space") ?? element.getAttribute("site")?.replaceAll(".", "-") ?? "";
+  return name.trim().replace(/^-$/, "");
+}
 
 export function defineCommentsElement() {
   returning = finishSignIn();
@@ -23,7 +29,7 @@ export function defineCommentsElement() {
 
 /** <ticketing-comments> shows the thread of the current page, and replaces it when the page changes. */
 export class CommentsElement extends HTMLElement {
-  static observedAttributes = ["space", "page-key", "page-url", "lang", "sso-token"];
+  static observedAttributes = ["site", "space", "page-key", "page-url", "lang", "sso-token"];
 
   #theme = applyTheme(this.attachShadow({mode: "open"}));
   /** @type {Thread | undefined} */

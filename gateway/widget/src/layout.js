@@ -8,6 +8,7 @@ import {parseMarkup} from "./markup.js";
 export class Layout {
   #heading = h("h2", {tabindex: -1, part: "heading"});
   #account = h("div", {class: "account"});
+  #waiting = h("div", {role: "status"});
   #note = h("div");
   #topics = h("div");
   #sort = h("div", {class: "sort", role: "group"});
@@ -32,6 +33,7 @@ export class Layout {
     const composer = this.#composer ??= this.#build(data);
     render(this.#heading, [count], () => [count ? text.count("comments", count) : text.get("noComments")]);
     render(this.#account, [data.viewer, thread.access], () => this.#accountOf(data));
+    this.#updateWaiting(data);
     const closed = data.viewer?.suspended ? text.get("suspended") : data.closed;
     // Guests and the site's own accounts cannot sign in to the server's pages.
     const member = data.viewer?.author.guest || thread.session.tokens?.subject ? undefined : data.viewer;
@@ -94,9 +96,9 @@ export class Layout {
       h("button", {type: "button", value, click: () => thread.open({sort: value})}, label)));
     this.element.lang = language;
     for (const [name, color] of Object.entries(palette ?? {})) this.element.style.setProperty(`--site-${name}`, color);
-    fill(this.element, h("header", {}, this.#heading, this.#account), this.#note, composer.element, this.#topics,
-      this.#sort, this.#arrivals, this.#before, thread.tree.list, h("footer", {}, this.#after), this.#problem,
-      this.#announcement);
+    fill(this.element, h("header", {}, this.#heading, this.#account), this.#waiting, this.#note, composer.element,
+      this.#topics, this.#sort, this.#arrivals, this.#before, thread.tree.list, h("footer", {}, this.#after),
+      this.#problem, this.#announcement);
     return composer;
   }
 
@@ -116,6 +118,16 @@ export class Layout {
       viewer.author.guest && button("ghost", () => thread.signIn(), text.get("signIn")),
       !session.tokens?.subject && button("ghost", signOut, text.get("signOut")),
     ];
+  }
+
+  /**
+   * Links a moderator to the review queue, because the widget's token can neither read nor decide held comments.
+   * @param {ThreadData} data
+   */
+  #updateWaiting({viewer}) {
+    const {text} = this.thread, count = viewer?.waiting ?? 0, href = viewer?.queueUrl;
+    render(this.#waiting, [count, href], () => [count > 0 && h("p", {class: "note"},
+      h("a", {href, target: "_blank", rel: "noopener"}, text.count("waiting", count)))]);
   }
 
   #updatePaging() {

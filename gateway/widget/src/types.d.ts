@@ -69,7 +69,7 @@ interface ThreadData {
   next?: string;
   closed?: string;
   viewer?: {author: Author; avatar: string; suspended?: boolean; canUpload?: boolean; sanctionUrl?: string;
-    confirmUrl?: string};
+    confirmUrl?: string; waiting?: number; queueUrl?: string};
   siteName: string;
   guests?: string;
   palette?: {fill: string; lightText: string; darkText: string};

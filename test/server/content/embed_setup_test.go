@@ -21,7 +21,7 @@ func TestSetupPageReportsRequests(t *testing.T) {
 	s.equal("the new space", setup, "/admin/embed?space=shop-example")
 	s.equal("adding it again", s.request(s.operator, "POST", "/admin/embed", "site="+shop).Header.Get("Location"),
 		setup)
-	s.contains(s.request(s.operator, "GET", setup, "").Body, s.URL+"/embed.js", "space=&#34;shop-example&#34;",
+	s.contains(s.request(s.operator, "GET", setup, "").Body, s.URL+"/embed.js", "site=&#34;shop.example&#34;",
 		"Waiting", "canonical link")
 
 	from := func(origin, route, space string) widgetauth.Response {
@@ -35,7 +35,7 @@ func TestSetupPageReportsRequests(t *testing.T) {
 		s.equal(route+" from another space's site", from(blog, route, "shop-example").Status, 403)
 	}
 	s.equal("a misspelled space", from(shop, "thread", "shpo").Status, 404)
-	s.contains(s.request(s.operator, "GET", setup, "").Body, "Working", blog, "not allowed in that space", "shpo")
+	s.contains(s.request(s.operator, "GET", setup, "").Body, "Working", blog, "not allowed to show", "shpo")
 
 	s.request(s.operator, "POST", setup, "guests=held")
 	s.contains(from(shop, "thread", "shop-example").Body, `"guests":"held"`)
@@ -65,7 +65,7 @@ func TestSetupAttachesEarlierImports(t *testing.T) {
 
 	setup := s.request(s.operator, "POST", "/admin/embed", "site=https://old.example").Header.Get("Location")
 	s.equal("the space", setup, "/admin/embed?space=-")
-	s.equal("a space in the snippet", strings.Contains(s.request(s.operator, "GET", setup, "").Body, "space=&#34;"),
+	s.equal("a space in the snippet", strings.Contains(s.request(s.operator, "GET", setup, "").Body, "site=&#34;"),
 		false)
 	s.visitor = s.Client("", "")
 	poll.Until(t, "the pages have their comments", func() bool {

@@ -122,7 +122,7 @@ func TestStorySecondReviewIsBlind(t *testing.T) {
 	s.equal("recall, with a miss that stands for two samples", stats.Overall.Recall.Value, 0.3333)
 	s.equal("agreement", []any{stats.Moderators[0].Moderator.Name, stats.Agreement.Share.Value}, "[Moe 1]")
 	s.pageShows(moe.Token(), "en", "/moderation/quality?space=chess", "Samples reviewed: 3 of 4",
-		"Blocked words and domains (chess)", "Too few to tell")
+		"Blocked words and domains (The chess club)", "Too few to tell")
 	s.pageShows(s.Operator.Token(), "en", "/admin/audit", "reviewed 3 samples")
 
 	must(moe.Undo(s.ctx, ticket.ID))

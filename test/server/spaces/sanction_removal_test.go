@@ -58,7 +58,7 @@ func TestStoryBanRemovesContentAndUndoRestoresIt(t *testing.T) {
 	inGolf := must(ada.Report(s.ctx, domain.KindPost, elsewhere.ID, "Spam."))
 
 	from := "/queue/" + tickets[0].ID.String()
-	s.equal("the button", strings.Contains(s.page(moe.Token(), from), "Ban this author from this space?"), true)
+	s.equal("the button", strings.Contains(s.page(moe.Token(), from), "Ban this author from this site?"), true)
 	form := url.Values{"kind": {"ban"}, "reason": {"spam"}, "removeContent": {"1"}}
 	s.submitSanctionForm(moe, from+"/sanctions", form)
 	ban := must(moe.Sanctions(s.ctx, "chess", client.SanctionFilter{}, client.Page{})).Items[0]
