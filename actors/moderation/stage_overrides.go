@@ -1,7 +1,10 @@
 package moderation
 
 import (
+	"slices"
+
 	"ticketing/domain"
+	"ticketing/internal/conditions"
 	"ticketing/runtime/shard"
 )
 
@@ -63,6 +66,9 @@ func (s *service) holdUntrustedAuthor(tx *shard.Tx, d *domain.Decision, item *do
 	}
 
 	// Each hold replaces the reason of the previous one.
+	if tx.Format() >= domain.Format9 && slices.ContainsFunc(d.Rules, conditions.Premoderates) {
+		hold(tx.Format(), d, domain.ReasonPremoderation, item.Post)
+	}
 	if s.mayBeNewcomer(tx, item, d.Kind) && s.raids.Site().LockdownHolds(item) {
 		hold(tx.Format(), d, domain.ReasonLockdown, item.Post)
 	}

@@ -121,6 +121,9 @@ func (d *draft) rule(stored *conditions.Rule) (r conditions.Rule, err error) {
 		r.Exempt = d.Exempt
 		r.Message = ""
 	}
+	if d.Action == conditions.Premoderate { // the form hides the field
+		r.Message = ""
+	}
 	if d.Action.OpensTicket() {
 		r.QueuePriority = d.QueuePriority
 	}

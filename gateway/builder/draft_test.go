@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"ticketing/gateway/conditionform"
+	"ticketing/gateway/web"
 	"ticketing/internal/conditions"
 )
 
@@ -26,7 +27,7 @@ func FuzzParseDraft(f *testing.F) {
 			}
 			keys[c.Key] = true
 		})
-		set := &ruleSet{Config: &conditions.Config{}}
+		set := &ruleSet{&web.BuilderRules{Config: &conditions.Config{}}}
 		if d.apply(set, nil) != nil {
 			return
 		}

@@ -56,7 +56,7 @@ func (g *Handlers) newEditor(c *edge.Call, d *draft, set *ruleSet) (*editorView,
 		v.Session = c.Sent.Get("session")
 	}
 	for _, r := range set.Rules {
-		if r.Name != d.Original && r.Action != conditions.Allow {
+		if r.Name != d.Original && r.Action != conditions.Allow && r.Action != conditions.Premoderate {
 			v.Exemptable = append(v.Exemptable, r.Name)
 		}
 	}

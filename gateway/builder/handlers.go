@@ -9,7 +9,6 @@ package builder
 import (
 	"slices"
 
-	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 	"ticketing/internal/conditions"
@@ -24,30 +23,12 @@ func New(w *web.Web) *Handlers { return &Handlers{w} }
 // Path is the path of the list of rules.
 const Path = "/moderation/rules"
 
-// saveAttempts bounds how often a change is applied again because another moderator saved first.
-const saveAttempts = 5
-
 // A ruleSet is the stored config of the request's space.
-type ruleSet struct {
-	*conditions.Config
-	stored domain.Rule
-}
+type ruleSet struct{ *web.BuilderRules }
 
-// load reads the space's rules. Conditions in the format of the plugin's first version appear as rules.
 func (g *Handlers) load(c *edge.Call) (*ruleSet, error) {
-	stored, err := g.Services.RuleEditor.Conditions(c.Context(), c.Slug())
-	if err != nil {
-		return nil, domain.Wrap("builder.load", err)
-	}
-	config, err := conditions.Decode(stored.Config)
-	if err != nil {
-		return nil, domain.Errorf(domain.Conflict, "The rule builder cannot read the current configuration: %v.", err)
-	}
-	config.Upgrade()
-	if stored.Changed == 0 { // a space's first rules
-		config.FoldLetters = g.Knows(domain.Format9)
-	}
-	return &ruleSet{config, stored}, nil
+	set, err := g.BuilderRules(c, c.Slug())
+	return &ruleSet{set}, err
 }
 
 // index returns the position of the rule with a name, or -1.
@@ -63,29 +44,9 @@ func (s *ruleSet) find(name string) *conditions.Rule {
 	return nil
 }
 
-// update applies a change to the current rules and saves them. If another moderator saves in between, it applies the
-// change to their version, so that edits of different rules never conflict. change must be idempotent.
+// update is [web.Web.UpdateBuilderRules] in the request's space.
 func (g *Handlers) update(c *edge.Call, change func(*ruleSet) error) error {
-	if _, err := c.Meta(); err != nil { // refuses a form that was only restored after signing in
-		return err
-	}
-	for attempt := 1; ; attempt++ {
-		set, err := g.load(c)
-		if err == nil {
-			err = change(set)
-		}
-		if err != nil {
-			return err
-		}
-		config, err := set.Marshal()
-		if err == nil {
-			_, err = g.Services.RuleEditor.SaveConditions(c.Context(), domain.SaveConditions{Meta: c.FreshMeta(),
-				By: c.Who.Principal(), Space: c.Slug(), Config: config, IfMatch: set.stored.Changed})
-		}
-		if domain.KindOf(err) != domain.Precondition || attempt == saveAttempts {
-			return domain.Wrap("builder.update", err)
-		}
-	}
+	return g.UpdateBuilderRules(c, c.Slug(), func(set *web.BuilderRules) error { return change(&ruleSet{set}) })
 }
 
 func (g *Handlers) render(c *edge.Call, status int, name string, v web.View) error {

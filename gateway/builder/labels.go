@@ -17,6 +17,7 @@ var actions = []action{
 	{conditions.Review, "Publish and queue", "Visible at once, and reviewed afterward."},
 	{conditions.Flag, "Label only", "Published, with a label on the decision."},
 	{conditions.Allow, "Allow", "Exempt from other rules."},
+	{conditions.Premoderate, "Pre-moderate", "Waits for approval, without counting as suspicious."},
 }
 
 // ageText describes an account's age, given in milliseconds, in whole minutes, hours or days.

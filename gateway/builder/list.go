@@ -77,7 +77,7 @@ func (g *Handlers) showList(c *edge.Call, status int, f *web.Faults) error {
 		return err
 	}
 	v := &listView{Query: web.InSpace(c.Slug()), Staff: set.JudgeStaff, Templates: templateViews(c),
-		Paused: len(set.Rules) > 0 && set.stored.Active.IsZero(), Saved: set.stored.Changed != 0,
+		Paused: set.Paused(), Saved: set.Stored.Changed != 0,
 		Fold: set.FoldLetters, Legacy: len(set.Match)+len(set.Regex)+len(set.Any) > 0}
 	lists, err := g.Services.RuleEditor.NamedLists(c.Context(), c.Slug())
 	if err != nil {
@@ -91,7 +91,7 @@ func (g *Handlers) showList(c *edge.Call, status int, f *web.Faults) error {
 		if flaw := new(conditions.Error); valid && errors.As(set.Flaw(env, i), &flaw) {
 			r.Flaw = flaw.Problem
 		}
-		r.Names = r.Names && namecheck.Covers(&set.stored)
+		r.Names = r.Names && namecheck.Covers(&set.Stored)
 		v.Rules = append(v.Rules, r)
 	}
 	slices.SortStableFunc(v.Rules, func(a, b *RuleView) int { return b.Priority - a.Priority })

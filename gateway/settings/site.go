@@ -10,6 +10,7 @@ import (
 	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
 	"ticketing/internal/text/lists"
 )
 
@@ -65,7 +66,11 @@ func (g *Handlers) Get(c *edge.Call) error { return g.sendSite(c, g.Site()) }
 
 func (g *Handlers) sendSite(c *edge.Call, s *domain.Site) error {
 	c.SetETag(s.Moved)
-	return c.Reply(http.StatusOK, siteOf(c, s))
+	out := siteOf(c, s)
+	if c.Who != nil && c.Who.Roles.Moderates() {
+		out.Hold, _ = g.HoldMode(c, g.OnlySite(c)) // the other settings stay readable while the rules are not
+	}
+	return c.Reply(http.StatusOK, out)
 }
 
 // Change updates the site settings that are present in the request.
@@ -85,6 +90,8 @@ func (g *Handlers) Change(c *edge.Call) error {
 		ImageUploads *bool             `json:"imageUploads"`
 
 		Private *bool `json:"private"`
+
+		Hold *domain.HoldMode `json:"hold"`
 
 		Queue *domain.QueueSettingsChange `json:"queue"`
 
@@ -116,7 +123,16 @@ func (g *Handlers) Change(c *edge.Call) error {
 			return err
 		}
 	}
+	if in.Hold != nil {
+		if err := web.CheckHoldMode(c, *in.Hold); err != nil {
+			return err
+		}
+	}
+
 	s, err := g.change(c, cmd)
+	if err == nil && in.Hold != nil { // second, so that a stale If-Match or an invalid setting changes no rule
+		err = g.SetHoldMode(c, g.OnlySite(c), *in.Hold)
+	}
 	if err != nil {
 		return err
 	}

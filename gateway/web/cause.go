@@ -9,6 +9,7 @@ import (
 	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
+	"ticketing/internal/conditions"
 )
 
 // A Cause is the data of the template "cause": one sentence that tells a moderator why content is in the queue. It
@@ -67,6 +68,8 @@ func (g *Web) CauseOf(c *edge.Call, t *domain.Ticket) Cause {
 			return Cause{Text: "Images from new members need approval."}
 		case d.ReasonCode() == domain.ReasonLinked:
 			return Cause{Text: linkedCause(g.linksBehind(c, d.ID))}
+		case d.ReasonCode() == domain.ReasonPremoderation && slices.ContainsFunc(d.Rules, conditions.Premoderates):
+			return g.premoderationCause(c, &d)
 		case d.ReasonCode() == domain.ReasonPremoderation:
 			return Cause{Text: "Everything that this author posts needs approval."}
 		}
@@ -74,6 +77,17 @@ func (g *Web) CauseOf(c *edge.Call, t *domain.Ticket) Cause {
 	}
 	return Cause{Text: t.Text}
 }
+
+// premoderationCause explains a hold by a pre-moderation rule. A rule that asks for a review has more to say.
+func (g *Web) premoderationCause(c *edge.Call, d *domain.Decision) Cause {
+	if o := d.Deciding(); o.Review && o.Detail != "" {
+		return g.ruleCause(c, d, o.Message())
+	}
+	return Cause{Text: PremoderationCause}
+}
+
+// PremoderationCause tells staff why a pre-moderation rule holds content.
+const PremoderationCause = "It waits for approval because of your pre-moderation setting."
 
 // applicantCause warns of an applicant who is linked to an active ban.
 func (g *Web) applicantCause(c *edge.Call, t *domain.Ticket) Cause {

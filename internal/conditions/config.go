@@ -76,10 +76,12 @@ const (
 	Hold   Action = "hold"
 	Reject Action = "reject"
 	Allow  Action = "allow" // exempt from other rules
+	// Premoderate holds content without objecting to it: see [PremoderationLabel]. It needs cluster format 9.
+	Premoderate Action = "premoderate"
 )
 
 // Actions returns all actions.
-func Actions() []Action { return []Action{Flag, Review, Hold, Reject, Allow} }
+func Actions() []Action { return []Action{Flag, Review, Hold, Reject, Allow, Premoderate} }
 
 // OpensTicket reports whether the action sends content to the review queue.
 func (a Action) OpensTicket() bool { return a == "" || a == Hold || a == Review }

@@ -30,6 +30,7 @@ type Sample struct {
 	Tags    domain.Tags  `json:"tags,omitzero"`
 	IsEdit  bool         `json:"isEdit,omitzero"`
 	IsReply bool         `json:"isReply,omitzero"`
+	Source  string       `json:"source,omitzero"` // an author with an ID makes it SourceAPI
 	Author  SampleAuthor `json:"author,omitzero"`
 
 	Images []domain.RuleImage `json:"images,omitempty"`
@@ -80,6 +81,9 @@ func SampleOf(r *Rule, item *domain.Item, outcomes []domain.RuleOutcome) Sample 
 		s.Author.Role = "operator"
 	} else if item.Roles.Has(domain.RoleModerator) {
 		s.Author.Role = "moderator"
+	}
+	if r.Uses(FieldSource) {
+		s.Source = SourceOf(item)
 	}
 	if r.Uses(FieldTags) {
 		s.Tags = item.Tags
@@ -159,6 +163,12 @@ func (s *Sample) Item() (*domain.Item, []domain.RuleOutcome) {
 	if s.Kind == "post" {
 		item.Kind = domain.KindPost
 	}
+	switch s.Source {
+	case SourceSpace:
+		item.Space = "sample"
+	case SourceAPI:
+		item.ExternalAuthor = item.AuthorID()
+	}
 	item.Signals.Links = s.Linked.counts()
 	if a.ChallengePassed != nil {
 		item.Signals.Challenge = domain.AnswerOf(*a.ChallengePassed)
@@ -192,6 +202,8 @@ func (s *Sample) validate(path string) error {
 	switch {
 	case s.Kind != "" && !slices.Contains(kinds.Choices, s.Kind):
 		return unknown(path+".kind", "kind", s.Kind, kinds.Choices)
+	case s.Source != "" && !slices.Contains(sources, s.Source):
+		return unknown(path+".source", "source", s.Source, sources)
 	case s.Author.Role != "" && !slices.Contains(roles.Choices, s.Author.Role):
 		return unknown(path+".author.role", "role", s.Author.Role, roles.Choices)
 	case !(s.Author.AgeHours >= 0 && s.Author.AgeHours <= maxCount):

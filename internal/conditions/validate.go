@@ -44,6 +44,14 @@ func (c *Config) NeedsFormat8() bool {
 	return v.config(c) == nil && v.format8
 }
 
+// NeedsFormat9 is [Config.NeedsFormat7] for the rules' additions in cluster format 9.
+func (c *Config) NeedsFormat9() bool {
+	return slices.ContainsFunc(c.Rules, func(r Rule) bool {
+		return r.Action == Premoderate || r.Uses(FieldSource) ||
+			slices.ContainsFunc(r.Tests, func(t Test) bool { return t.Item.Source != "" })
+	})
+}
+
 func (v *validator) config(c *Config) error {
 	if len(c.Rules) > MaxRules {
 		return errorAt("rules", "there are %d rules; the limit is %d", len(c.Rules), MaxRules)
@@ -98,6 +106,8 @@ func (v *validator) rule(path string, r *Rule) error {
 		return errorAt(path+".priority", "must be from %d to %d", -MaxPriority, MaxPriority)
 	case !r.Expires.IsZero() && r.Expires.UnixMilli() <= 0:
 		return errorAt(path+".expires", "must be after 1970")
+	case r.Action == Premoderate && r.Message != "":
+		return errorAt(path+".message", "pre-moderation has a standard message in the author's language; remove this one")
 	case len(r.Label) > MaxLabel:
 		return errorAt(path+".label", "has more than %d bytes", MaxLabel)
 	case utf8.RuneCountInString(r.Note) > MaxNote:
@@ -135,6 +145,8 @@ func checkQueuePriority(path string, r *Rule) error {
 	case r.QueuePriority == "":
 	case new(domain.TicketPriority).UnmarshalText([]byte(r.QueuePriority)) != nil:
 		return unknown(path, "priority", r.QueuePriority, []string{"urgent", "normal", "low"})
+	case r.Action == Premoderate:
+		return errorAt(path, "pre-moderation cannot set a priority")
 	case !r.Action.OpensTicket():
 		return errorAt(path, `only a rule with the action "hold" or "review" opens a ticket`)
 	}

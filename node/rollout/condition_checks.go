@@ -63,6 +63,9 @@ func (m *Controller) checkConditions(ctx context.Context, space string, rule *do
 	if config.NeedsFormat8() && m.format() < domain.Format8 {
 		return domain.NeedsFormat(m.format(), domain.Format8)
 	}
+	if config.NeedsFormat9() && m.format() < domain.Format9 {
+		return domain.NeedsFormat(m.format(), domain.Format9)
+	}
 	env, err := m.environment(ctx, space, versions)
 	if err != nil || config.NewFlaw(env, decodeAll(rule.Name, earlier)...) == nil {
 		return err

@@ -219,6 +219,11 @@ func (c *ruleCompiler) compileRule(i int) (_ guestRule, err error) {
 	if g.Action == "" {
 		g.Action = conditions.Hold
 	}
+	if g.Action == conditions.Premoderate { // for the guest, an allow rule that adds a label and exempts from nothing
+		g.Action = conditions.Allow
+		g.Exempt = []int{}
+		g.PriorityLabel = c.internText(conditions.PremoderationLabel)
+	}
 	if r.QueuePriority != "" {
 		g.PriorityLabel = c.internText(domain.PriorityLabelPrefix + r.QueuePriority)
 	}

@@ -1,0 +1,78 @@
+package web
+
+import (
+	"slices"
+
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/internal/conditions"
+)
+
+// saveAttempts bounds how often a change is applied again because another moderator saved first.
+const saveAttempts = 5
+
+// BuilderRules are a space's configuration of the conditions plugin.
+type BuilderRules struct {
+	*conditions.Config
+	Stored domain.Rule
+}
+
+// Paused reports whether there are rules, but an operator has turned their plugin off.
+func (s *BuilderRules) Paused() bool { return len(s.Rules) > 0 && s.Stored.Active.IsZero() }
+
+// CheckResume returns Conflict if saving would turn paused rules on again, other than those that the user means.
+func (s *BuilderRules) CheckResume(meant func(*conditions.Rule) bool) error {
+	if s.Paused() && slices.ContainsFunc(s.Rules, func(r conditions.Rule) bool { return !r.Disabled && !meant(&r) }) {
+		return domain.Errorf(domain.Conflict, "This needs the rule builder, which is turned off. Turn it on first.")
+	}
+	return nil
+}
+
+// BuilderRules reads a space's rules. Conditions in the format of the plugin's first version appear as rules.
+func (g *Web) BuilderRules(c *edge.Call, space string) (*BuilderRules, error) {
+	stored, err := g.Services.RuleEditor.Conditions(c.Context(), space)
+	if err != nil {
+		return nil, domain.Wrap("web.BuilderRules", err)
+	}
+	config, err := conditions.Decode(stored.Config)
+	if err != nil {
+		return nil, domain.Errorf(domain.Conflict, "The rule builder cannot read the current configuration: %v.", err)
+	}
+
+	config.Upgrade()
+	if stored.Changed == 0 { // a space's first rules
+		config.FoldLetters = g.Knows(domain.Format9)
+	}
+	return &BuilderRules{config, stored}, nil
+}
+
+// UpdateBuilderRules applies a change to a space's rules and saves them. If another moderator saves in between, it
+// applies the change to their version, so that edits of different rules never conflict. change must be idempotent.
+func (g *Web) UpdateBuilderRules(c *edge.Call, space string, change func(*BuilderRules) error) error {
+	if _, err := c.Meta(); err != nil { // refuses a form that was only restored after signing in
+		return err
+	}
+	by := c.Who
+	if space != c.Slug() {
+		by = c.Self()
+	}
+
+	for attempt := 1; ; attempt++ {
+		set, err := g.BuilderRules(c, space)
+		if err != nil {
+			return err
+		}
+		if err := change(set); err != nil {
+			return err
+		}
+
+		config, err := set.Marshal()
+		if err == nil {
+			_, err = g.Services.RuleEditor.SaveConditions(c.Context(), domain.SaveConditions{Meta: c.FreshMeta(),
+				By: by.Principal(), Space: space, Config: config, IfMatch: set.Stored.Changed})
+		}
+		if domain.KindOf(err) != domain.Precondition || attempt == saveAttempts {
+			return domain.Wrap("web.UpdateBuilderRules", err)
+		}
+	}
+}
