@@ -267,6 +267,7 @@ func (n *Node) catchUp(running context.Context) bool {
 	}
 	n.readMap()
 	n.current.Store(true)
+	n.readSite()
 	n.wakeReplicas()
 	return true
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"maps"
 	"sync/atomic"
+	"time"
 
 	"ticketing/actors/control"
 	"ticketing/domain"
@@ -15,6 +16,8 @@ import (
 type site struct {
 	control control.Client
 	known   atomic.Pointer[domain.Site] // nil until the first load
+
+	confirmed atomic.Bool
 }
 
 var _ domain.SiteService = (*site)(nil)
@@ -26,6 +29,10 @@ func (s *site) Site() *domain.Site {
 	}
 	return &domain.Site{}
 }
+
+// Confirmed reports whether the settings are at least as new as the node's start. Until then, the gateway treats the
+// forum as private, because it may have become so while this node was down.
+func (s *site) Confirmed() bool { return s.confirmed.Load() }
 
 // ChangeSite implements domain.SiteService. The change is visible on this node at once.
 func (s *site) ChangeSite(ctx context.Context, c domain.ChangeSite) (domain.Site, error) {
@@ -84,6 +91,7 @@ func (n *Node) readSite() {
 	if a == nil {
 		return
 	}
+	current := n.current.Load() // before the read, which must see what the replica has caught up on
 	var next domain.Site
 	err := a.Read(func(v *shard.View) error {
 		next = control.ReadSite(v)
@@ -95,4 +103,20 @@ func (n *Node) readSite() {
 		return
 	}
 	n.site.load(&next)
+	if current {
+		n.site.confirmed.Store(true)
+	}
+}
+
+// sitePatience is how long a starting node waits for current settings before it serves members only.
+const sitePatience = 3 * time.Second
+
+// awaitSite waits until the settings are confirmed, so that an ordinary restart refuses no visitor.
+func (n *Node) awaitSite(ctx context.Context) {
+	ctx, cancel := context.WithTimeout(ctx, min(sitePatience, n.opts.patience))
+	defer cancel()
+
+	if retryUntil(ctx, n.site.Confirmed) != nil {
+		n.log.Warn("serving only members until a majority of the cluster confirms the site settings")
+	}
 }

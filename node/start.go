@@ -221,6 +221,7 @@ func (n *Node) awaitServing(ctx, running context.Context) error {
 	case <-ctx.Done():
 		return fmt.Errorf("the read model has not caught up: %w", ctx.Err())
 	}
+	n.awaitSite(ctx)
 	select {
 	case <-n.background.StartHandleSweep(running):
 	case <-time.After(migrationPatience):

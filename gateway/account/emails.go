@@ -98,7 +98,7 @@ var mailTexts = map[string]mailText{
 	promotedMail: {"You are now a moderator", "/admin/welcome",
 		"You can now moderate SITE. This page explains the basics:\n\n", "\n", false, 0},
 	suspendedMail: {"You were banned", standingPath,
-		"A moderator banned you until UNTIL. You can still sign in and read, but you cannot post.\n\n" +
+		"A moderator banned you until UNTIL. You can still sign in, but you cannot post.\n\n" +
 			"Reason: REASON\n\nRead the statement of reasons, and how to appeal:\n\n", "\n", false, 0},
 	webhookMail: {"A webhook was disabled", "/webhooks/WEBHOOK",
 		"The webhook for ADDRESS was disabled. REASON\n\n" +

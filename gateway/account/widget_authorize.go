@@ -34,7 +34,7 @@ var routePattern = regexp.MustCompile(`^[/!][!"$-~]*$`)
 type authorization struct {
 	Request string // its encoded form, for the cookie and the confirmation form
 	Host    string
-	Closed  bool // the user is not a member of the private space
+	Closed  bool // the user is not a member of the private space or forum
 
 	space           *domain.Space // nil for the default space
 	scope           domain.SessionScope
@@ -127,7 +127,7 @@ func authorizationOf(c *edge.Call, request string) (*authorization, error) {
 	if c.Use != edge.ForBrowser { // an access token must not outlive its own session this way
 		return nil, errAuthorizeLink
 	}
-	if err = c.CheckScope(c.Who.User, a.scope); domain.KindOf(err) == domain.NotFound {
+	if err = c.CheckScope(c.Who.User, a.scope); domain.KindOf(err) == domain.NotFound || c.Excluded() {
 		a.Closed = true
 		err = nil
 	}

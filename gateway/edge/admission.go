@@ -65,6 +65,9 @@ func (g *Edge) locate(c *Call) (err error) {
 	case InQuery:
 		slug, err = c.spaceInQuery()
 	case OfPost:
+		if c.Excluded() { // also in the default space, which anybody can enter
+			return errNoSpace()
+		}
 		slug, err = g.spaceOfPost(c)
 	case OfTicket, OfKey, OfWebhook:
 		slug, err = g.spaceOfResource(c)

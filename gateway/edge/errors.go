@@ -122,7 +122,8 @@ func (g *Edge) fail(c *Call, err error) {
 	}
 	RetryAfter(c, status, e)
 	if status == http.StatusUnauthorized {
-		if c.Route.Page && c.Route.Access > Anyone && c.Use != ForAPI && len(c.Request.Header.Peek("Authorization")) == 0 {
+		needsSession := c.Route.Access > Anyone || errors.Is(err, errSignInToRead)
+		if c.Route.Page && needsSession && c.Use != ForAPI && len(c.Request.Header.Peek("Authorization")) == 0 {
 			g.askSignIn(c)
 			return
 		}

@@ -178,6 +178,7 @@ func (g *Edge) stream(s *Stream, w *bufio.Writer) {
 	for {
 		c, err := s.next()
 		g.checkStaffPolicy(s)
+		g.checkStreamMembership(s)
 		if s.Ctx.Err() != nil || (err != nil && !errors.Is(err, context.DeadlineExceeded)) {
 			s.Goodbye(w)
 			return
@@ -236,6 +237,7 @@ func (g *Edge) GoesOn(s *Stream, w *bufio.Writer) bool {
 	}
 
 	g.checkStaffPolicy(s)
+	g.checkStreamMembership(s)
 	if err := g.checkSpaceRoles(s); err != nil {
 		s.Cancel(err)
 	}

@@ -13,10 +13,10 @@ var (
 	guestSpaceComments = quota{"guest-space", 300, time.Hour}   // per space, which protects its review queue
 )
 
-// GuestPolicy returns a space's policy for guests, as far as the sign-up mode permits it.
+// GuestPolicy returns a space's policy for guests, as far as the sign-up mode permits it. A private forum has none.
 func (g *Edge) GuestPolicy(space *domain.Space) domain.GuestPolicy {
 	switch policy, mode := g.EmbedSettings(space).Guests, g.SignUpSettings().Mode(); {
-	case mode.Restricted():
+	case mode.Restricted(), g.Private():
 		return domain.GuestsOff
 	case mode == domain.SignUpsApproval && policy == domain.GuestsAllowed:
 		return domain.GuestsHeld

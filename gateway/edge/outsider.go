@@ -20,6 +20,10 @@ func (c *Call) OutOfReach(post domain.ID, space string, closed error) bool {
 	if domain.KindOf(closed) != domain.NotFound {
 		return domain.KindOf(closed) == domain.Forbidden && c.leftTokenSpace(post)
 	}
+	if space == domain.FirstSpace {
+		return true
+	}
+
 	_, err := c.Edge.Services.Spaces.Space(c.Context(), space)
 	return err == nil
 }

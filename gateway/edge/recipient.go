@@ -9,7 +9,17 @@ import (
 // PrincipalIn returns a user's roles in a space, for work that is not part of that user's request. If the user cannot
 // read the space, or it does not exist, ok is false.
 func (g *Edge) PrincipalIn(ctx context.Context, u *domain.User, space string) (p domain.Principal, ok bool, err error) {
-	_, who, err := g.visit(ctx, &Identity{User: u.ID, Roles: u.Roles}, space)
+	who := Identity{User: u.ID, Roles: u.Roles, Guest: u.Guest, Approval: u.SignUpReview.State,
+		Suspended: u.Suspension.Until}
+	if g.excludes(&who) {
+		return p, false, nil
+	}
+	return g.RankIn(ctx, u, space)
+}
+
+// RankIn is [Edge.PrincipalIn] for comparing ranks. A user keeps their rank while a private forum excludes them.
+func (g *Edge) RankIn(ctx context.Context, u *domain.User, space string) (p domain.Principal, ok bool, err error) {
+	_, who, err := g.rolesIn(ctx, &Identity{User: u.ID, Roles: u.Roles}, space)
 	if domain.KindOf(err) == domain.NotFound {
 		return p, false, nil
 	} else if err != nil {

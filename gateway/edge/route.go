@@ -249,6 +249,7 @@ func (g *Edge) dispatch(c *Call) error {
 		return err
 	}
 
+	c.restrictCaching()
 	c.markStale()
 	c.sendPosition()
 	g.markSent(c)

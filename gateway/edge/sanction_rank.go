@@ -47,7 +47,7 @@ func (c *Call) CheckAppealRank(roles domain.Roles, t *domain.Ticket) error {
 }
 
 func (c *Call) checkOutranks(roles domain.Roles, u *domain.User, space string) (member bool, err error) {
-	there, member, err := c.Edge.PrincipalIn(c.Context(), u, space)
+	there, member, err := c.Edge.RankIn(c.Context(), u, space)
 	own := staffRank(c.Self().Roles, roles)
 	if err == nil && own < serverOperatorRank && own <= staffRank(u.Roles, there.Roles) {
 		err = domain.Errorf(domain.Forbidden,

@@ -90,6 +90,10 @@ func bearer(value []byte) ([]byte, bool) {
 // invalid cookie counts as absent. So does a cookie that cannot be verified, unless the route sets StrictCookie. An
 // invalid bearer token is always an error.
 func (g *Edge) authenticate(c *Call) error {
+	if c.Route.Access == Open && c.needsMember() {
+		c.Route = c.Route.withCredentials()
+	}
+
 	a := c.Route.Access
 	if a == Open {
 		return nil
@@ -100,6 +104,7 @@ func (g *Edge) authenticate(c *Call) error {
 		return err
 	}
 	if len(token) > 0 {
+		strict := c.Route.StrictCookie || c.needsMember()
 		id, err := g.identify(c, u, token)
 		if err == nil {
 			c.Who = g.applyStaffPolicy(id)
@@ -107,12 +112,15 @@ func (g *Edge) authenticate(c *Call) error {
 			if err := id.checkRoute(c.Route); err != nil {
 				return err
 			}
-		} else if a > Anyone || u != ForBrowser || (c.Route.StrictCookie && domain.KindOf(err) != domain.Unauthorized) {
+		} else if a > Anyone || u != ForBrowser || (strict && domain.KindOf(err) != domain.Unauthorized) {
 			return err
 		}
 	}
 	if c.Who == nil && a > Anyone {
 		return unauthorized()
+	}
+	if err := c.checkMembership(); err != nil {
+		return err
 	}
 
 	switch err := g.admit(c); {
@@ -336,7 +344,7 @@ func (g *Edge) suspended(c *Call) error {
 		why = " Reason: " + u.Suspension.Reason
 	}
 	return domain.CodeSuspended.Errorf(
-		"You are banned until %s. You can still read and contact the moderators, but you cannot post.%s",
+		"You are banned until %s. You can still contact the moderators, but you cannot post.%s",
 		c.Who.Suspended.UTC().Format("2 January 2006, 15:04 UTC"), why)
 }
 

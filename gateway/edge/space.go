@@ -87,7 +87,7 @@ func (c *Call) Memberships() (map[string]domain.Roles, error) {
 // Spaces lists the spaces that the caller can read, sorted by slug.
 func (c *Call) Spaces() ([]domain.Space, error) {
 	roles, err := c.Memberships()
-	if err != nil || !c.Edge.hasSpaces() {
+	if err != nil || !c.Edge.hasSpaces() || c.Excluded() {
 		return nil, err
 	}
 	all, err := c.Edge.Services.Spaces.Spaces(c.Context())
@@ -106,6 +106,14 @@ func (id *Identity) admitted(s *domain.Space, roles domain.Roles) bool {
 // visit returns a space, or nil for the default space, and the identity with its roles in that space. A space that the
 // identity cannot read is NotFound, like one that does not exist.
 func (g *Edge) visit(ctx context.Context, who *Identity, slug string) (*domain.Space, *Identity, error) {
+	if g.excludes(who) {
+		return nil, nil, errNoSpace()
+	}
+	return g.rolesIn(ctx, who, slug)
+}
+
+// rolesIn is visit without regard to whether the forum is private.
+func (g *Edge) rolesIn(ctx context.Context, who *Identity, slug string) (*domain.Space, *Identity, error) {
 	switch {
 	case who != nil && who.inOneSpace() && who.home != slug:
 		return nil, nil, who.errOtherSpace()
@@ -148,7 +156,7 @@ func (id *Identity) errOtherSpace() error {
 // In returns the caller with their roles in a space, or nil if anonymous. A space that they cannot read is NotFound. In
 // does not change the request, and may be called concurrently once the request has its Context.
 func (c *Call) In(slug string) (*Identity, error) {
-	if slug == c.Slug() && (c.Space != nil || c.Who == nil || c.Who.home == "") {
+	if slug == c.Slug() && (c.Space != nil || c.Who == nil || c.Who.home == "") && !c.Excluded() {
 		return c.Who, nil
 	}
 	_, who, err := c.Edge.visit(c.Context(), c.Self(), slug)
@@ -243,6 +251,10 @@ func (c *Call) Reach(a Access) (Reach, error) {
 		return Reach{All: true}, nil
 	}
 	r := Reach{Spaces: []string{}}
+	if c.Excluded() {
+		return r, nil
+	}
+
 	roles, err := c.Memberships()
 	for space := range roles {
 		if a.grants(roles[space]) {

@@ -15,7 +15,7 @@ func (g *Handlers) linkImages(c *edge.Call, images *api.Attachments, item *domai
 		switch published := item.Visible() && (item.ShownRev == item.Rev || item.ShownImages.Has(image.ID)); {
 		case !published:
 			c.SignImage(image, item.Space, edge.UnpublishedAudience(item, image.ID))
-		case c.Space != nil && !c.Space.Public:
+		case !g.IsPublic(c.Space):
 			c.SignImage(image, item.Space, edge.ImageReaders)
 		}
 		image.URL, image.ThumbnailURL = g.Home()+image.URL, g.Home()+image.ThumbnailURL
@@ -25,7 +25,7 @@ func (g *Handlers) linkImages(c *edge.Call, images *api.Attachments, item *domai
 // fragmentImages returns a published comment's thumbnails for the HTML fragment. A site may cache the fragment for
 // longer than a signed URL lasts, so that of a private space has none.
 func (g *Handlers) fragmentImages(c *edge.Call, m *domain.Comment) []api.Attachment {
-	if c.Space != nil && !c.Space.Public {
+	if !g.IsPublic(c.Space) {
 		return nil
 	}
 	images := api.Attachments(web.Thumbnails(m.Author, m.Images))

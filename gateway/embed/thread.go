@@ -38,7 +38,7 @@ func (g *Handlers) GetThread(c *edge.Call) error {
 		out.Viewer = &api.EmbedViewer{Author: c.Byline(), Suspended: c.Suspended(),
 			CanUpload: c.OffersImageUploads(c.Space)}
 		g.Byline(c, &out.Viewer.Author, c.Slug()) // a widget's token does not carry the user's roles
-		out.Viewer.Avatar = g.avatar(out.Viewer.Author)
+		out.Viewer.Avatar = g.avatar(c, out.Viewer.Author)
 		g.addWaiting(c, out.Viewer)
 		if u, _ := g.Services.Query.User(c.Context(), c.Who.User); g.Services.Mail != nil && !u.Verified &&
 			u.Emails.Enabled()&domain.EmailReplies != 0 && !strings.HasSuffix(u.Email, ".invalid") {
@@ -111,7 +111,14 @@ func (g *Handlers) mergedPosts(c *edge.Call, posts []domain.Post) (out []api.Emb
 
 func threadPath(thread domain.ID) string { return "/posts/" + thread.String() }
 
-func (g *Handlers) avatar(a domain.Author) string { return g.Home() + web.PictureURL(a) }
+// avatar returns the URL of an author's picture. In a private forum it is signed, because the widget sends no cookies.
+func (g *Handlers) avatar(c *edge.Call, a domain.Author) string {
+	picture := api.Attachment{ID: a.Picture, URL: g.Home() + web.PictureURL(a)}
+	if g.Private() && !a.Picture.IsZero() {
+		c.SignImage(&picture, domain.FirstSpace, edge.ImageReaders)
+	}
+	return picture.URL
+}
 
 func (g *Handlers) rows(c *edge.Call, rows []domain.TreeRow, language *translation.Language) ([]api.EmbedRow, error) {
 	muted, err := c.Mutes()
@@ -126,7 +133,7 @@ func (g *Handlers) rows(c *edge.Call, rows []domain.TreeRow, language *translati
 		shown := out[i].Comment
 		if shown != nil {
 			out[i].HTML = web.TranslateHiddenQuotes(language, g.render(c.Context(), &m.Content, m.Text))
-			out[i].Avatar, out[i].Muted = g.avatar(m.Author), muted.Has(m.Author.ID)
+			out[i].Avatar, out[i].Muted = g.avatar(c, m.Author), muted.Has(m.Author.ID)
 			g.linkImages(c, shown.Images, &m.Content)
 			shown.Reason = language.Reason(shown.Reason)
 			helpline.Add(c, m.ID, m.Author.ID, &m.Content, &out[i].Helpline)

@@ -170,7 +170,7 @@ func (r *restorer) store(rec *api.Record) (result api.RecordResult, err error) {
 	case api.RecordHashList, api.RecordSanction, api.RecordStrike, api.RecordPreferences:
 		return r.storeFormat7(rec)
 	case api.RecordSpace:
-		result.Created, err = r.space(rec)
+		return r.spaceWithPrivacy(rec)
 	case api.RecordLike:
 		result.Created, err = r.inThread(rec, r.like)
 	case api.RecordPage:

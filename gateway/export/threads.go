@@ -34,6 +34,7 @@ func (e *exporter) writeSpaces() error {
 			r.StaffThreads = site.StaffThreads
 		}
 		r.ImageUploads = e.g.ImageUploads(space)
+		e.markPrivate(r)
 		if err := e.write(r); err != nil {
 			return err
 		}

@@ -44,6 +44,7 @@ func toVersion1(r *api.Record) bool {
 		r.Purpose = ""
 		r.StaffThreads = false
 		r.Trial = false
+		r.PrivateForum = false
 		r.ForbidKeyTrials = false
 		r.InheritImageUploads = false
 		r.Description = ""

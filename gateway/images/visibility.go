@@ -31,6 +31,9 @@ func (g *Handlers) find(c *edge.Call, token string) (im image, err error) {
 			err = g.locateSigned(c, &im, token)
 		}
 	}
+	if err == nil && im.pictureOf != nil && !maySeePicture(c, &im, token) {
+		return image{}, edge.NotFound() // without pictureOf, which would show the owner's initial
+	}
 	if err == nil {
 		err = g.checkLists(c, &im)
 	}
@@ -41,6 +44,15 @@ func (g *Handlers) find(c *edge.Call, token string) (im image, err error) {
 		err = edge.NotFound()
 	}
 	return im, domain.Wrap("images.find", err)
+}
+
+// maySeePicture limits a private forum's profile pictures to members, their owners and the widget's signed URLs.
+func maySeePicture(c *edge.Call, im *image, token string) bool {
+	if !c.Excluded() || c.Viewer().ID == im.Owner {
+		return true
+	}
+	_, valid := c.SignedAudience(token, im.Image.Upload, domain.FirstSpace)
+	return valid
 }
 
 // locate looks up an image's item or profile, and returns NotFound if the viewer may not see the image there.

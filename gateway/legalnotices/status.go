@@ -85,7 +85,7 @@ func (g *Handlers) showStatus(c *edge.Call, status int, all []domain.LegalNotice
 // itself. The page can do without it, so it is empty after an error.
 func (g *Handlers) threadStatus(c *edge.Call, n *domain.LegalNotice) api.ThreadStatus {
 	gone := n.Outcome == domain.LegalDeleted || (n.Outcome == domain.LegalRemoved && n.Detail == "")
-	if n.Private || gone {
+	if n.Private || g.Private() || gone {
 		return ""
 	}
 

@@ -148,7 +148,7 @@ func (g *Handlers) knowsAuthor(c *edge.Call, t *domain.NoticeTarget) bool {
 
 // isPrivate reports whether a signed-out reader may be unable to see a target.
 func (g *Handlers) isPrivate(c *edge.Call, t *domain.NoticeTarget) bool {
-	if t.Subject.IsZero() || (t.Item == domain.KindComment && c.ThreadStatus(t.Post) != "") {
+	if g.Private() || t.Subject.IsZero() || (t.Item == domain.KindComment && c.ThreadStatus(t.Post) != "") {
 		return true
 	} else if t.Space == domain.FirstSpace {
 		return false

@@ -214,7 +214,7 @@ func (g *Handlers) appealQueue(c *edge.Call, s *domain.Sanction) (string, error)
 	if err != nil {
 		return "", err
 	}
-	there, _, err := g.PrincipalIn(c.Context(), &u, s.Space)
+	there, _, err := g.RankIn(c.Context(), &u, s.Space)
 	if u.Roles.Moderates() || there.Roles.Has(domain.RoleOperator) {
 		return domain.FirstSpace, err
 	}

@@ -31,6 +31,8 @@ type page struct {
 	CanRestrictThreads bool
 	CanRestrictSignUps bool
 	CanSetHelpline     bool
+	CanBePrivate       bool
+	EmbedsComments     bool // on other websites, where visitors can read them unless the forum is private
 
 	Email domain.HealthCheck
 }
@@ -64,6 +66,8 @@ func (g *Handlers) showSettings(c *edge.Call, status int, form page, f *web.Faul
 	form.CanRestrictThreads = g.Knows(domain.Format7)
 	form.CanRestrictSignUps = g.Knows(domain.Format8)
 	form.CanSetHelpline = g.Knows(domain.Format9)
+	form.CanBePrivate = g.Knows(domain.Format9)
+	form.EmbedsComments = g.embedsPublicComments(c)
 	form.CanDescribe = g.Knows(domain.Format6)
 	form.HasPolicies = g.Knows(domain.Format6) && g.Services.Policies != nil
 	if g.Services.Checks != nil {
@@ -89,6 +93,12 @@ func (g *Handlers) SettingsForm(c *edge.Call, f *edge.Form) error {
 		Announcement: &form.Announcement, IfMatch: version}
 	if f.Values.Has("description") {
 		form.Description, cmd.Description = f.Get("description"), &form.Description
+	}
+	wasPrivate := g.Site().Private
+	form.Private = wasPrivate
+	if f.Values.Has("readers") {
+		form.Private = f.Get("readers") != "everyone"
+		cmd.Private = &form.Private
 	}
 	if f.Values.Has("helpline") {
 		form.Helpline = f.Get("helpline")
@@ -133,7 +143,7 @@ func (g *Handlers) SettingsForm(c *edge.Call, f *edge.Form) error {
 			return g.showSettings(c, status, form, faults)
 		})
 	}
-	return web.SeeNotice(c, "/site", "site")
+	return web.SeeNotice(c, "/site", savedNotice(wasPrivate, form.Private))
 }
 
 func signUpChange(f *edge.Form) (domain.SignUpSettings, domain.SignUpChange) {

@@ -62,7 +62,15 @@ func notADomain(line string) error {
 }
 
 // Get returns the site settings.
-func (g *Handlers) Get(c *edge.Call) error { return g.sendSite(c, g.Site()) }
+func (g *Handlers) Get(c *edge.Call) error {
+	if !c.ExcludedByCredentials() {
+		return g.sendSite(c, g.Site())
+	}
+
+	s := g.Site()
+	c.SetETag(s.Moved)
+	return c.Reply(http.StatusOK, siteForNonMembers(s))
+}
 
 func (g *Handlers) sendSite(c *edge.Call, s *domain.Site) error {
 	c.SetETag(s.Moved)

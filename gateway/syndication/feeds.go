@@ -83,6 +83,9 @@ func (g *Handlers) publicSpace(c *edge.Call, slug string) (*domain.Space, error)
 		return nil, lookupError(err)
 	}
 	space, err := g.Services.Spaces.Space(c.Context(), slug)
+	if err == nil && !space.Public {
+		return nil, edge.NotFound()
+	}
 	return &space, lookupError(err)
 }
 

@@ -22,6 +22,14 @@ Sitemap: `
 
 // Robots serves robots.txt (RFC 9309).
 func (g *Handlers) Robots(c *edge.Call) error {
+	if err := g.CheckSiteConfirmed(); err != nil {
+		return err
+	}
+	if g.Private() {
+		send(c, "text/plain", []byte("User-agent: *\nDisallow: /\n"))
+		return nil
+	}
+
 	send(c, "text/plain", []byte(robots+g.Home()+"/sitemap.xml\n"))
 	return nil
 }

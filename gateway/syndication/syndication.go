@@ -1,5 +1,5 @@
 // Package syndication serves the documents that feed readers and crawlers fetch: Atom feeds, the sitemap and
-// robots.txt. Its routes are open, so credentials are never read and every response is that of an anonymous reader.
+// robots.txt. Every reader gets the same documents. Credentials only decide who can read those of a private forum.
 // Absolute URLs begin with the configured public URL, never with the request's Host header.
 package syndication
 

@@ -36,7 +36,7 @@ func (g *Web) tallyOf(c *edge.Call, moderated edge.Reach, space string) (t Tally
 // it counts keys first and loads notifications only if a space could hide some of them.
 func (g *Web) unread(c *edge.Call) int {
 	n, _ := g.Services.Query.Unread(c.Context(), c.Who.User, c.At.Add(-domain.NoticeAge))
-	if (n == 0 || !g.AnySpace()) && len(heldIn(c)) == 0 {
+	if (n == 0 || (!g.AnySpace() && !c.Excluded())) && len(heldIn(c)) == 0 {
 		return n
 	}
 	found, _ := g.NoticesOf(c, domain.Page{Limit: 1})

@@ -106,6 +106,8 @@ var notices = map[string]string{
 	"signup-approved": "The sign-up was approved.",
 	"enabled":         "The account was enabled.",
 	"site":            "The site settings were saved.",
+	"site-private":    "The forum is now private. Only members can read it.",
+	"site-public":     "The forum is now public. Everyone can read it.",
 	"lockdown-on":     "The lockdown is active.",
 	"lockdown-off":    "The lockdown has ended. Content that it held stays in the queue.",
 	"restored":        "The removal was undone.",

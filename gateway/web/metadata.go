@@ -50,7 +50,7 @@ func (g *Web) SiteName() string { return cmp.Or(g.Site().Name, Product) }
 
 // metadataOf returns nil for a page that must not be indexed, which is every page that is not listed here.
 func (g *Web) metadataOf(c *edge.Call, status int, v *View) *metadata {
-	if status != http.StatusOK || c.IsPost() || (c.Space != nil && !c.Space.Public) {
+	if status != http.StatusOK || c.IsPost() || !g.IsPublic(c.Space) {
 		return nil
 	}
 	m := &metadata{SiteName: g.SiteName(), Title: v.Title}

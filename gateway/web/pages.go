@@ -284,6 +284,10 @@ func (g *Web) failPage(c *edge.Call, status int, detail string) {
 		detail = edge.Details[status]
 	}
 	title := cmp.Or(titles[status], "Request failed")
+	if status == http.StatusForbidden && c.Who != nil && !c.Route.NonMembers && c.Excluded() {
+		title = "This forum is private"
+	}
+
 	err := g.Render(c, status, "error.html", View{Title: title, Data: struct {
 		Status            int
 		Detail, RequestID string

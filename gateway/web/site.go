@@ -19,6 +19,7 @@ type siteView struct {
 	News *domain.Announcement // nil if there is none, or if this browser has dismissed it
 
 	SendsEmail bool
+	Excluded   bool // the forum is private, and the viewer is not a member
 }
 
 // Called returns the site's name, or else [Product].
@@ -40,8 +41,8 @@ func (g *Web) SenderName() string {
 
 // siteOf returns the siteView for a request.
 func (g *Web) siteOf(c *edge.Call) siteView {
-	v := siteView{Site: g.Site(), SendsEmail: g.Services.Mail != nil}
-	if a := &v.Announcement; a.Shown(c.At) {
+	v := siteView{Site: g.Site(), SendsEmail: g.Services.Mail != nil, Excluded: c.Excluded()}
+	if a := &v.Announcement; a.Shown(c.At) && !v.Excluded {
 		if away, _ := edge.OneCookie(&c.Request.Header, g.AwayName()); string(away) != announcementKey(a.Since) {
 			v.News = a
 		}

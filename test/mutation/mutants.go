@@ -402,4 +402,10 @@ var mutants = []mutant{
 		"byCluster[cluster] = append(byCluster[cluster], name)",
 		`byCluster["wiped"] = append(byCluster["wiped"], name)`, "./node/backup",
 		"TestWipedServerKeepsTheBackupsOfItsPredecessor"},
+	{"31", "A private forum admits non-members to every route", "gateway/edge/private_forum.go",
+		"if !c.Route.NonMembers {", "if false {", "./gateway", "TestPrivateForumClosesEveryRoute"},
+	{"31", "A banned user reads replies in a private forum", "gateway/edge/space.go", "if g.excludes(who) {",
+		"if false {", "./test/server/spaces", "TestPrivateForumLeavesNonMembersTheirOwnData"},
+	{"31", "A restarted node trusts its outdated settings", "node/site.go", "if current {", "if current || true {",
+		"./node", "TestPrivateForumOnANodeThatMissedTheChange"},
 }

@@ -52,6 +52,7 @@
       await new Promise((done) => { setTimeout(done, pause * (0.5 + Math.random())); }); // not everybody at once
       const answer = await fetch(path, { method: "HEAD" }).catch(() => null);
       if (answer?.status === 401) over();
+      else if (answer?.status === 403) connected(true); // no longer a member of a private forum
       else listen(path, attend, true, Math.min(2 * pause, 20000));
     });
   }
@@ -291,7 +292,7 @@
       });
     });
   }
-  if (body.dataset.user && window.EventSource) {
+  if (body.dataset.user && !("excluded" in body.dataset) && window.EventSource) {
     const name = "ticketing-" + body.dataset.user;
     if (window.BroadcastChannel && navigator.locks) {
       const channel = new BroadcastChannel(name);
