@@ -481,7 +481,7 @@ func (n *Node) Services() gateway.Services {
 		Plugins: n.rules, Query: n.lists,
 		Mail: n.mail, Setup: n.setup, Cluster: n, Backups: n.backups, Backtests: n.backtests, Scorer: n.scorer,
 		Suggestions: n.control, Spaces: n.spaces, Programs: n.apiKeys, Apps: n.control,
-		Previews: n.previews, Explanations: n.explanations, Locator: n.locator,
+		Previews: n.previews, RuleTester: n.previews, Explanations: n.explanations, Locator: n.locator,
 		Site: n.site, Webhooks: hooks.NewClient(n.sys), RuleEditor: rollout.NewEditor(n.spaces),
 		HashLists: n.hashLists, ImageMatcher: n.hashLists,
 		Policies: n.site, Strikes: n.moderation, Quality: n.moderation,

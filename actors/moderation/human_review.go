@@ -118,6 +118,7 @@ func appendHumanDecision(tx *shard.Tx, d *domain.Decision) bool {
 		return false
 	}
 
+	defer trackApprovals(tx, d.Author, d.Subject)()
 	d.ID = decisionID(d.Author.Slot(), d.Subject, d.Rev, number, d.At)
 	key := decisionKey(d.Author, d.Subject, d.Rev, number)
 	tx.Put(key, d)
@@ -135,6 +136,8 @@ func appendHumanDecision(tx *shard.Tx, d *domain.Decision) bool {
 // undoTicketDecisions deletes the decisions that a ticket has made, and announces the earlier decisions that now stand
 // again.
 func undoTicketDecisions(tx *shard.Tx, t *domain.Ticket) {
+	defer trackApprovals(tx, t.Author, t.Subject)()
+
 	var taken []uint32
 	scanDecisions(tx, t.Author, t.Subject, func(k shard.Key, one *domain.Decision) {
 		if one.Ticket == t.ID && !staysUnpublished(&tx.View, one) {

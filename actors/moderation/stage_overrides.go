@@ -66,9 +66,7 @@ func (s *service) holdUntrustedAuthor(tx *shard.Tx, d *domain.Decision, item *do
 	}
 
 	// Each hold replaces the reason of the previous one.
-	if tx.Format() >= domain.Format9 && slices.ContainsFunc(d.Rules, conditions.Premoderates) {
-		hold(tx.Format(), d, domain.ReasonPremoderation, item.Post)
-	}
+	applyPremoderationRules(tx.Format(), d, item)
 	if s.mayBeNewcomer(tx, item, d.Kind) && s.raids.Site().LockdownHolds(item) {
 		hold(tx.Format(), d, domain.ReasonLockdown, item.Post)
 	}
@@ -82,6 +80,13 @@ func (s *service) holdUntrustedAuthor(tx *shard.Tx, d *domain.Decision, item *do
 		hold(tx.Format(), d, domain.ReasonLinked, item.Post)
 	}
 	applyPremoderation(tx, d, item, sanction)
+}
+
+// applyPremoderationRules holds d if a rule asks for approval. The caller has checked that d would be published.
+func applyPremoderationRules(format int, d *domain.Decision, item *domain.Item) {
+	if format >= domain.Format9 && slices.ContainsFunc(d.Rules, conditions.Premoderates) {
+		hold(format, d, domain.ReasonPremoderation, item.Post)
+	}
 }
 
 // applyPremoderation holds d if the author's sanction, active, is pre-moderation or stricter. The caller has checked

@@ -162,6 +162,10 @@ var builderSentences = map[string]string{
 	"off":    "turned off the rule",
 	"on":     "turned on the rule",
 	"test":   "added a test to the rule",
+
+	"hold":     "changed which comments are held",
+	"swearing": "changed whether swearing is allowed",
+	"words":    "changed the blocked words",
 }
 
 // sentence describes an entry. Its parts are separate so that the page can link and isolate the target's name.

@@ -80,6 +80,10 @@ func (g *Handlers) showEditor(c *edge.Call, status int, v *editorView) error {
 // EditorPage opens a stored rule (?rule=), or a new one: empty, from a template (?template=), from a ticket
 // (?ticket=) or from a search (?when=).
 func (g *Handlers) EditorPage(c *edge.Call) error {
+	if string(c.QueryArgs().Peek("template")) == "words" { // the target of Block a word
+		return c.SeeOther(rulesURL(c) + "#words")
+	}
+
 	set, err := g.load(c)
 	if err != nil {
 		return err

@@ -27,7 +27,7 @@ const Path = "/moderation/rules"
 type ruleSet struct{ *web.BuilderRules }
 
 func (g *Handlers) load(c *edge.Call) (*ruleSet, error) {
-	set, err := g.BuilderRules(c, c.Slug())
+	set, err := g.BuilderRules(c.Context(), c.Slug())
 	return &ruleSet{set}, err
 }
 
@@ -51,7 +51,7 @@ func (g *Handlers) update(c *edge.Call, change func(*ruleSet) error) error {
 
 func (g *Handlers) render(c *edge.Call, status int, name string, v web.View) error {
 	v.Tab = "plugins"
-	v.Assets = []string{"builder.css", "builder.js"}
+	v.Assets = append(v.Assets, "builder.css", "builder.js")
 	return g.Render(c, status, name, v)
 }
 

@@ -59,6 +59,7 @@ func editorLink(space, param, value string) string {
 type listView struct {
 	Rules     []*RuleView // in the order of evaluation
 	Others    []otherRule // set for viewers who cannot open the list of all rules
+	Basics    *Basics     // likewise
 	Templates []templateView
 	Query     string
 	Staff     bool
@@ -69,9 +70,10 @@ type listView struct {
 }
 
 // ListPage lists the space's rules.
-func (g *Handlers) ListPage(c *edge.Call) error { return g.showList(c, http.StatusOK, nil) }
+func (g *Handlers) ListPage(c *edge.Call) error { return g.ShowList(c, http.StatusOK, nil) }
 
-func (g *Handlers) showList(c *edge.Call, status int, f *web.Faults) error {
+// ShowList renders the list. For a moderator it is the Rules page, and starts with the everyday choices.
+func (g *Handlers) ShowList(c *edge.Call, status int, f *web.Faults) error {
 	set, err := g.load(c)
 	if err != nil {
 		return err
@@ -81,7 +83,7 @@ func (g *Handlers) showList(c *edge.Call, status int, f *web.Faults) error {
 		Fold: set.FoldLetters, Legacy: len(set.Match)+len(set.Regex)+len(set.Any) > 0}
 	lists, err := g.Services.RuleEditor.NamedLists(c.Context(), c.Slug())
 	if err != nil {
-		return domain.Wrap("builder.showList", err)
+		return domain.Wrap("builder.ShowList", err)
 	}
 	env := conditions.EnvironmentOf(lists)
 	valid := set.Validate() == nil
@@ -101,8 +103,11 @@ func (g *Handlers) showList(c *edge.Call, status int, f *web.Faults) error {
 		if v.Others, err = g.otherRules(c); err != nil {
 			return err
 		}
+		if v.Basics, err = g.Basics(c); err != nil {
+			return err
+		}
 	}
-	return g.render(c, status, "builder.html", web.View{Title: title, Faults: f, Data: v})
+	return g.render(c, status, "builder.html", web.View{Title: title, Assets: []string{"rules.css"}, Faults: f, Data: v})
 }
 
 // ListForm applies a change that needs no editor. The field do is one of:
@@ -141,7 +146,7 @@ func (g *Handlers) ListForm(c *edge.Call, f *edge.Form) (err error) {
 	if err == nil {
 		return web.SeeNotice(c, next, notice)
 	}
-	return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showList(c, status, f) })
+	return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.ShowList(c, status, f) })
 }
 
 func (g *Handlers) updateRule(c *edge.Call, name string, change func(*conditions.Rule)) error {

@@ -26,8 +26,6 @@ var templates = []template{
 		conditions.Hold, []conditions.Node{
 			leaf(conditions.FieldLinkDomain, conditions.OpContains, []string{"casino", "poker", "betting"}),
 			leaf(conditions.FieldAge, conditions.OpLess, 7*24)}},
-	{"words", "Blocked words", "Reject content that contains one of the words you enter.",
-		conditions.Reject, []conditions.Node{leaf(conditions.FieldContent, conditions.OpContainsWord, nil)}},
 	{"reports", "Reported content", "Hold content once three people have reported it.",
 		conditions.Hold, []conditions.Node{leaf(conditions.FieldReports, conditions.OpAtLeast, 3)}},
 	{"first-post", "First contributions", "Publish what new members write, and queue it for a second look.",

@@ -70,6 +70,7 @@ type Services struct {
 	Backups    Backups // nil: backups are unavailable
 	Backtests  domain.BacktestService
 	Previews   domain.RulePreviewService
+	RuleTester RuleTester // nil: comments cannot be tried
 	Scripts    domain.ScriptService
 	Logos      domain.LogoSource
 	Sitemap    domain.SitemapQuery

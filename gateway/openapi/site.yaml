@@ -98,7 +98,7 @@ components:
         signups: {$ref: '#/components/schemas/SignUpMode'}
         mailboxLinks: {type: boolean, description: Whether authors with the same mailbox are linked. For operators only.}
         networkLinks: {type: boolean, description: Whether authors on the same network are linked. For operators only.}
-        hold: {type: string, enum: [suspicious, first, all], description: 'Which posts and comments wait for a moderator: those that the rules hold, also everything by authors without approved content, or all. It applies to the main forum, or to the only site of a server for one blog, and never to staff or the Moderation API. Only staff can read it.'}
+        hold: {type: string, enum: [suspicious, first, all], description: 'Which posts and comments wait for a moderator: those that the rules hold, also everything by authors without approved content, or all. It applies to the main forum, or to the only site of a server for one blog, and never to staff or the Moderation API. It is absent while the rules cannot be read.'}
         holdLinked: {type: boolean, description: Whether a newcomer who is linked to an active ban or mute is held. For operators only.}
         refusedDomains:
           type: array
@@ -151,7 +151,7 @@ components:
         signups: {$ref: '#/components/schemas/SignUpMode'}
         mailboxLinks: {type: boolean, description: Whether authors with the same mailbox are linked. For operators only.}
         networkLinks: {type: boolean, description: Whether authors on the same network are linked. For operators only.}
-        hold: {type: string, enum: [suspicious, first, all], description: 'Which posts and comments wait for a moderator: those that the rules hold, also everything by authors without approved content, or all. It applies to the main forum, or to the only site of a server for one blog, and never to staff or the Moderation API. Only staff can read it.'}
+        hold: {type: string, enum: [suspicious, first, all], description: 'Which posts and comments wait for a moderator: those that the rules hold, also everything by authors without approved content, or all. It applies to the main forum, or to the only site of a server for one blog, and never to staff or the Moderation API.'}
         holdLinked: {type: boolean, description: Whether a newcomer who is linked to an active ban or mute is held. For operators only.}
         refusedDomains:
           type: array

@@ -2,6 +2,7 @@
 package rules
 
 import (
+	"ticketing/gateway/builder"
 	"ticketing/gateway/cluster"
 	"ticketing/gateway/web"
 )
@@ -10,7 +11,10 @@ import (
 type Handlers struct {
 	*web.Web
 	cluster *cluster.Handlers
+	builder *builder.Handlers
 }
 
 // New returns the handlers.
-func New(w *web.Web, cluster *cluster.Handlers) *Handlers { return &Handlers{Web: w, cluster: cluster} }
+func New(w *web.Web, cluster *cluster.Handlers) *Handlers {
+	return &Handlers{Web: w, cluster: cluster, builder: builder.New(w)}
+}

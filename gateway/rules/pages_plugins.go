@@ -7,6 +7,7 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"ticketing/domain"
+	"ticketing/gateway/builder"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
@@ -27,35 +28,47 @@ type rulesPage struct {
 	Cards     []ruleCard
 	Built     []builderCard
 	Name      string // in the upload form
-	Here      string
+	Refused   bool   // the page's faults are those of an upload
 	Backtests []domain.Backtest
-	AnyOn     bool   // the space has an active rule of its own
-	Trial     string // text to test
-	Tried     []triedRule
+	Basics    *builder.Basics
 }
 
 // PluginsPage lists the rules that apply on the server, or in the request's space.
-func (g *Handlers) PluginsPage(c *edge.Call) error { return g.showPlugins(c, http.StatusOK, "", nil) }
+func (g *Handlers) PluginsPage(c *edge.Call) error {
+	return g.showPlugins(c, http.StatusOK, &rulesPage{}, nil)
+}
 
-func (g *Handlers) showPlugins(c *edge.Call, status int, name string, f *web.Faults) error {
+func (g *Handlers) showPlugins(c *edge.Call, status int, p *rulesPage, f *web.Faults) error {
 	const op = "gateway.showPlugins"
 	cards, err := g.ruleCards(c)
 	if err != nil {
 		return domain.Wrap(op, err)
 	}
-	backtests, err := g.backtests(c, recentBacktests)
+	p.Backtests, err = g.backtests(c, recentBacktests)
 	if err != nil {
 		return domain.Wrap(op, err)
 	}
 
-	p := rulesPage{Name: name, Here: "/plugins", Backtests: backtests}
-	if c.Space == nil {
-		p.Cards, p.Built = splitBuilderCards(c, cards)
-	} else if err := g.addSpaceRules(c, &p, cards); err != nil {
+	if p.Basics, err = g.builder.Basics(c); err != nil {
 		return err
 	}
+
+	cards = slices.DeleteFunc(cards, func(card ruleCard) bool { // the policies are among the everyday choices
+		return card.Learned() && (card.Rule == nil || card.Rule.SuspendedUntil.IsZero())
+	})
+	if c.Space == nil {
+		p.Cards, p.Built = splitBuilderCards(c, cards)
+	} else if err := g.addSpaceRules(c, p, cards); err != nil {
+		return err
+	}
+	p.Built = slices.DeleteFunc(p.Built, func(card builderCard) bool {
+		if card.Inherited {
+			return card.SetsHoldMode() || p.Basics.Shows(domain.FirstSpace, card.RuleView)
+		}
+		return p.Basics.Shows(c.Slug(), card.RuleView)
+	})
 	return g.Render(c, status, "plugins.html",
-		web.View{Title: "Rules", Assets: []string{"rules.css"}, Faults: f, Data: &p})
+		web.View{Title: "Rules", Assets: []string{"rules.css"}, Faults: f, Data: p})
 }
 
 // pluginCards lists the plugins by name, with their rules in the request's space.
@@ -120,7 +133,9 @@ func (g *Handlers) UploadForm(c *edge.Call, f *edge.Form) error {
 	name := f.Get("name")
 	existed, err := g.uploadFormModule(c, name, f.File)
 	if err != nil {
-		return g.ShowAgain(c, inField("file", err), func(status int, fs *web.Faults) error { return g.showPlugins(c, status, name, fs) })
+		return g.ShowAgain(c, inField("file", err), func(status int, fs *web.Faults) error {
+			return g.showPlugins(c, status, &rulesPage{Name: name, Refused: true}, fs)
+		})
 	}
 	if existed {
 		return web.SeeNotice(c, "/plugins/"+name, "uploaded-as")

@@ -10,21 +10,12 @@ import (
 	"ticketing/gateway/web"
 )
 
-// triedRule is the verdict of one of the space's rules on the text to test.
-type triedRule struct {
-	playground
-	Rule string
-}
-
-// addSpaceRules adds each rule with its effective state in a space. With ?text=, it also tests the space's own rules.
+// addSpaceRules adds each rule with its effective state in a space.
 func (g *Handlers) addSpaceRules(c *edge.Call, p *rulesPage, cards []ruleCard) error {
-	server, serverErr := g.Services.Plugins.RuleSet(c.Context())
-	trial, err := c.Query("text")
-	if err := cmp.Or(serverErr, err); err != nil {
+	server, err := g.Services.Plugins.RuleSet(c.Context())
+	if err != nil {
 		return domain.Wrap("gateway.addSpaceRules", err)
 	}
-	p.Trial = trial
-	p.Here = web.LinkToSpace(c.Slug()) + "/rules"
 	for i, card := range cards {
 		r := web.FindRule(&server, card.Name)
 		if r != nil && !r.Active.IsZero() && domain.RunsInSpaces(r.Name) {
@@ -32,14 +23,6 @@ func (g *Handlers) addSpaceRules(c *edge.Call, p *rulesPage, cards []ruleCard) e
 			cards[i].Inherited = !off
 			cards[i].OffHere = off
 			cards[i].MaySwitch = c.Who.Principal().Operates(domain.FirstSpace)
-		}
-		p.AnyOn = p.AnyOn || card.Judges()
-		if trial != "" && card.Judges() {
-			result, err := g.try(c, card.Name, &tryInput{Kind: domain.KindComment, Text: trial})
-			if err != nil {
-				return err
-			}
-			p.Tried = append(p.Tried, triedRule{playground{Result: result}, card.Title()})
 		}
 	}
 	p.Cards, p.Built = splitBuilderCards(c, cards)

@@ -110,6 +110,11 @@ func (g *Handlers) apiRoutes() []edge.Route {
 
 func (g *Handlers) pageRoutes() []edge.Route {
 	return []edge.Route{
+		{Method: "POST", Pattern: "/moderation/rules/basics", Form: g.BasicsForm, Page: true, Access: edge.Moderator,
+			Where: edge.InQuery, RecentAuth: true, Audit: "rule.change", Limit: edge.RuleLimit,
+			Timeout: edge.ImportExpiry},
+		{Method: "POST", Pattern: "/moderation/rules/try", Form: g.TryCommentForm, Page: true, Access: edge.Moderator,
+			Where: edge.InQuery, Audit: edge.NotAudited, Class: edge.Reads, Limit: edge.RuleLimit},
 		{Method: "GET", Pattern: "/plugins", Handler: g.PluginsPage, Page: true, Access: edge.Operator},
 		{Method: "POST", Pattern: "/plugins", Form: g.UploadForm, Page: true, Access: edge.Operator,
 			RecentAuth: true, Audit: "plugin.upload", Class: edge.Uploads,

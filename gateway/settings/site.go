@@ -75,9 +75,7 @@ func (g *Handlers) Get(c *edge.Call) error {
 func (g *Handlers) sendSite(c *edge.Call, s *domain.Site) error {
 	c.SetETag(s.Moved)
 	out := siteOf(c, s)
-	if c.Who != nil && c.Who.Roles.Moderates() {
-		out.Hold, _ = g.HoldMode(c, g.OnlySite(c)) // the other settings stay readable while the rules are not
-	}
+	out.Hold = g.SiteHoldMode(c)
 	return c.Reply(http.StatusOK, out)
 }
 

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"ticketing/domain"
+	"ticketing/internal/conditions"
 )
 
 // readTimeline finds the reasons that the cause does not cover, and the notes that a moderator should not miss.
@@ -60,7 +61,7 @@ type labelView struct {
 // labelNames are the display names of the toxicity rule's labels.
 var labelNames = map[string]string{
 	"toxicity": "Toxicity", "severe_toxicity": "Severe toxicity", "insult": "Insult", "profanity": "Profanity",
-	"threat": "Threat", "identity_attack": "Identity attack",
+	"threat": "Threat", "identity_attack": "Identity attack", conditions.PremoderationLabel: "Pre-moderation",
 }
 
 // Labels returns the labels that a rule was sure of or acted on, the highest score first.

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"context"
 	"slices"
 
 	"ticketing/domain"
@@ -29,8 +30,8 @@ func (s *BuilderRules) CheckResume(meant func(*conditions.Rule) bool) error {
 }
 
 // BuilderRules reads a space's rules. Conditions in the format of the plugin's first version appear as rules.
-func (g *Web) BuilderRules(c *edge.Call, space string) (*BuilderRules, error) {
-	stored, err := g.Services.RuleEditor.Conditions(c.Context(), space)
+func (g *Web) BuilderRules(ctx context.Context, space string) (*BuilderRules, error) {
+	stored, err := g.Services.RuleEditor.Conditions(ctx, space)
 	if err != nil {
 		return nil, domain.Wrap("web.BuilderRules", err)
 	}
@@ -58,7 +59,7 @@ func (g *Web) UpdateBuilderRules(c *edge.Call, space string, change func(*Builde
 	}
 
 	for attempt := 1; ; attempt++ {
-		set, err := g.BuilderRules(c, space)
+		set, err := g.BuilderRules(c.Context(), space)
 		if err != nil {
 			return err
 		}

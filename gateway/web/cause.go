@@ -83,11 +83,8 @@ func (g *Web) premoderationCause(c *edge.Call, d *domain.Decision) Cause {
 	if o := d.Deciding(); o.Review && o.Detail != "" {
 		return g.ruleCause(c, d, o.Message())
 	}
-	return Cause{Text: PremoderationCause}
+	return Cause{Text: "It waits for approval because of your pre-moderation setting."}
 }
-
-// PremoderationCause tells staff why a pre-moderation rule holds content.
-const PremoderationCause = "It waits for approval because of your pre-moderation setting."
 
 // applicantCause warns of an applicant who is linked to an active ban.
 func (g *Web) applicantCause(c *edge.Call, t *domain.Ticket) Cause {

@@ -1,6 +1,9 @@
 package web
 
 import (
+	"context"
+	"time"
+
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/internal/conditions"
@@ -8,14 +11,41 @@ import (
 
 // HoldMode returns which of a space's posts and comments wait for a moderator. It follows from the space's own rules.
 func (g *Web) HoldMode(c *edge.Call, space string) (domain.HoldMode, error) {
-	set, err := g.BuilderRules(c, space)
+	return g.holdMode(c.Context(), space, c.At)
+}
+
+// holdModeWait limits how long the site settings, which every node has in memory, wait for the rules.
+const holdModeWait = time.Second
+
+// SiteHoldMode returns the mode of the main forum, or of the only site of a server for one blog, whoever the caller is.
+// It returns "" if the rules cannot be read in time.
+func (g *Web) SiteHoldMode(c *edge.Call) domain.HoldMode {
+	ctx, cancel := context.WithTimeout(c.Context(), holdModeWait)
+	defer cancel()
+
+	space := domain.FirstSpace
+	if g.AnySpace() && g.Site().Purpose.StaffThreads() {
+		spaces, err := g.Services.Spaces.Spaces(ctx)
+		if err != nil {
+			return ""
+		}
+		if len(spaces) == 1 {
+			space = spaces[0].Slug
+		}
+	}
+	mode, _ := g.holdMode(ctx, space, c.At)
+	return mode
+}
+
+func (g *Web) holdMode(ctx context.Context, space string, at time.Time) (domain.HoldMode, error) {
+	set, err := g.BuilderRules(ctx, space)
 	if err != nil {
 		return "", err
 	}
 	if set.Paused() {
 		return domain.HoldSuspicious, nil
 	}
-	return set.HoldMode(c.At), nil
+	return set.HoldMode(at), nil
 }
 
 // CheckHoldMode returns an error if a mode is unknown, or needs a newer cluster format.

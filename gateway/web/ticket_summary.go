@@ -65,7 +65,8 @@ func foundPersonalInfo(d domain.Decision) bool {
 }
 
 // neutralCondition matches the conditions of the rule builder that say nothing about the wording.
-var neutralCondition = regexp.MustCompile(`^(Account age|Author's (approved|role)|Number of (links|images)|A link's)`)
+var neutralCondition = regexp.MustCompile(
+	`^(Account age|Source is|Author's (approved|role)|Number of (links|images)|A link's)`)
 
 // suspectsAbuse reports whether a rule objected to anything but spam, links, flooding or the author's being new.
 func suspectsAbuse(o domain.RuleOutcome) bool {

@@ -81,16 +81,20 @@ func TestOwnerOnAPhone(t *testing.T) {
 	for _, word := range []string{"turnip", "radish"} {
 		b.click(".drawer summary")
 		b.goes(`.sidebar a[href="/plugins"]`, "/plugins")
-		b.goes(`main a[href$="template=words"]`, "/moderation/rules/edit?*")
-		b.run(chromedp.SendKeys(chromedp.CSS(`textarea[aria-label="Values"]`), "\n"+word+"\n"))
+		b.run(chromedp.SendKeys(chromedp.CSS("#f-words"), word+"\n"))
 		b.picture("block-" + word)
-		b.goes("#save", "/moderation/rules")
+		b.goes("#words button", "/plugins")
 	}
 	for _, text := range []string{"I grew a turnip.", "Have a radish."} {
 		if c, _ := decided(t, ada, post, text); c.str("status") != "rejected" {
 			t.Errorf("%q is %s", text, c.str("status"))
 		}
 	}
+	b.click(`#hold [value="first"]`)
+	b.goes("#hold button", "/plugins")
+	b.fill("text", "Hello, everyone.")
+	b.click("#test button")
+	b.shows("#tried", "pre-moderation setting")
 	b.click(".drawer summary")
 	b.goes(`.sidebar a[href="/admin"]`, "/admin")
 	b.goes(`main li:first-child a[href^="/people/"]`, "/people/*")

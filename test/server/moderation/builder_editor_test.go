@@ -111,7 +111,7 @@ func TestTemplatesAndExemptions(t *testing.T) {
 	for _, id := range []string{"new-links", "gambling", "reports", "first-post"} {
 		s.open(s.Operator, edit+"&template="+id).submit(edit).expect(http.StatusOK)
 	}
-	s.open(s.Operator, edit+"&template=words").submit(edit, "c1-text", "zebra").expect(http.StatusOK)
+	s.open(s.Operator, edit).submit(edit, "name", "Blocked words", "c1-text", "zebra").expect(http.StatusOK)
 	s.open(s.Operator, edit+"&template=trusted").submit(edit, "exempt", "Blocked words").expect(http.StatusOK)
 	s.open(s.Operator, edit+"&rule=Blocked+words").submit(edit, "name", "Zebras").
 		expect(http.StatusOK, "Exempts from Zebras")

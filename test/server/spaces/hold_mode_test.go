@@ -40,6 +40,15 @@ func TestHoldFirstComments(t *testing.T) {
 	s.pageShows(op, "en", "/queue/"+s.ticketAbout(second).ID.String(), "your pre-moderation setting",
 		"Pre-moderation of first comments")
 
+	ticket := s.ticketAbout(second).ID
+	must(s.Operator.Decide(s.ctx, ticket, "*", "approve", ""))
+	s.sendAnyVersion(op, "POST", "/api/tickets/"+ticket.String()+"/undo", map[string]any{})
+	third := s.comment(ada, topic.ID, "Is anybody there?")
+	s.equal("after an undo", third.Reason, neutralReason)
+	s.approveHeld(third)
+	s.removeComment(must(s.Operator.Comment(s.ctx, topic.ID, third.ID)), "Off topic.")
+	s.equal("after a removal", s.comment(ada, topic.ID, "Sorry about that").Reason, neutralReason)
+
 	s.approveHeld(first)
 	s.equal("after an approval", s.comment(ada, topic.ID, "Thanks for the welcome").Status, domain.Approved)
 	s.equal("an edit", s.rewriteComment(ada.Token(), first, "Very glad to be here").Status, domain.Approved)
@@ -60,7 +69,7 @@ func TestHoldModeFollowsTheRules(t *testing.T) {
 	s.hold(domain.HoldAll)
 	ada := s.person("ada", "member")
 	s.equal("another rule", s.post(ada, "", "Mind the bunker").Status, domain.Rejected)
-	s.equal("for members", must(ada.Site(s.ctx)).Hold, domain.HoldMode(""))
+	s.equal("for members", must(ada.Site(s.ctx)).Hold, domain.HoldAll)
 
 	s.expect(op, "POST", "/moderation/rules", "do=off&name=Pre-moderation+of+all+comments", 303)
 	s.equal("after the builder's switch", must(s.Operator.Site(s.ctx)).Hold, domain.HoldSuspicious)

@@ -139,6 +139,9 @@ func checkPagesOfALearnedHold(r *pageReader) {
 	r.open("/moderation/rules/edit?space=chess&when="+url.QueryEscape(`{"field":"labelScore.x","op":"gte","value":60}`),
 		`<option value="no-job-posts">`)
 	r.open("/spaces/chess/rules", "Learned policies")
+	r.submit(`role="switch" aria-checked="true"`, "", "No job posts", "Ready to turn on.")
+	r.submit("no-job-posts/activate", "", "Holds similar comments")
+	r.equal("still kept up to date", must(r.as(r.token, "chess").Learning(r.ctx, "no-job-posts")).Settings.AutoUpdate, true)
 	r.equal("has a switch", strings.Contains(r.page, "learned-policies/switch"), false)
 	r.open("/plugins/learned-policies/history?space=chess", "Revision")
 	r.equal("shows a diff", strings.Contains(r.page, "<ins"), false)

@@ -1,0 +1,186 @@
+package builder
+
+import (
+	"slices"
+
+	"ticketing/domain"
+	"ticketing/gateway/conditionform"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+)
+
+// Basics are the everyday choices at the top of the Rules page. Each is read from the rules, and stored in them.
+type Basics struct {
+	Site     string // the slug of the space that the choices are about
+	Here     string // the page that shows them
+	Others   bool   // the page is the server's, and other sites inherit from it
+	Operates bool
+	OwnRules bool // the page is the server's, and its only site has rules that the page does not list
+
+	Hold     domain.HoldMode // empty if the choice does not apply
+	Swearing swearingView
+	Words    *wordsView // nil if the builder cannot read the rules
+	Learns   bool
+	Taught   []taughtPolicy
+	Try      *tryView
+}
+
+// A taughtPolicy is a policy that has answers or a model.
+type taughtPolicy struct {
+	domain.Learning
+	Name string
+}
+
+// Ready reports whether the latest training can be turned on.
+func (p taughtPolicy) Ready() bool { return p.Latest != nil && p.Latest.Better }
+
+// A site is the place that a Rules page is about: the request's space, the only site of a server for one blog, or else
+// the main forum.
+type site struct {
+	space *domain.Space // nil for the main forum
+	slug  string
+	whole bool // the site stands for the server, so its choices may change the server's rules
+	rules []siteRule
+}
+
+// A siteRule is an active rule that applies in a site.
+type siteRule struct {
+	domain.Rule
+	owner string // the space whose rule set has it
+}
+
+func (g *Handlers) siteOf(c *edge.Call) (*site, error) {
+	const op = "builder.siteOf"
+	only := g.OnlySite(c)
+	s := &site{space: c.Space, slug: c.Slug(), whole: c.Space == nil || only != ""}
+	if c.Space == nil && only != "" {
+		space, err := g.Services.Spaces.Space(c.Context(), only)
+		if err != nil {
+			return nil, domain.Wrap(op, err)
+		}
+		s.space = &space
+		s.slug = only
+	}
+
+	for _, owner := range slices.Compact([]string{domain.FirstSpace, s.slug}) {
+		set, err := g.rulesOf(owner).RuleSet(c.Context())
+		if err != nil {
+			return nil, domain.Wrap(op, err)
+		}
+		for _, r := range set.Rules {
+			if !r.Active.IsZero() && (owner == s.slug || s.inherits(r.Name)) {
+				s.rules = append(s.rules, siteRule{r, owner})
+			}
+		}
+	}
+	return s, nil
+}
+
+// inherits reports whether one of the server's rules applies in the site.
+func (s *site) inherits(rule string) bool {
+	return s.space == nil || (domain.RunsInSpaces(rule) && !slices.Contains(s.space.Without, rule))
+}
+
+func (g *Handlers) rulesOf(space string) domain.PluginService {
+	if space == domain.FirstSpace {
+		return g.Services.Plugins
+	}
+	return g.Services.Spaces.Rules(space)
+}
+
+// rulesURL returns the page that Rules opens for the viewer.
+func rulesURL(c *edge.Call) string {
+	switch {
+	case !c.Operates():
+		return Path + web.InSpace(c.Slug())
+	case c.Space == nil:
+		return "/plugins"
+	}
+	return web.LinkToSpace(c.Slug()) + "/rules"
+}
+
+// Basics reads the everyday choices, and tries the comment in the request's field "text".
+func (g *Handlers) Basics(c *edge.Call) (*Basics, error) {
+	s, err := g.siteOf(c)
+	if err != nil {
+		return nil, err
+	}
+	b := &Basics{Site: s.slug, Here: rulesURL(c), Operates: c.Operates(), Others: s.space == nil && g.AnySpace(),
+		Learns: g.Services.Learning != nil && g.Knows(domain.Format8)}
+	b.OwnRules = s.slug != c.Slug() && slices.ContainsFunc(s.rules, func(r siteRule) bool {
+		return r.owner == s.slug && r.Name != domain.LearnedRule && !onlySetsHoldMode(c, r)
+	})
+
+	// A configuration that the builder cannot read must not hide the page on which an operator repairs it.
+	if s.space == nil || s.space.Purpose != domain.PurposeModeration {
+		if b.Hold, err = g.HoldMode(c, s.slug); err != nil && domain.KindOf(err) != domain.Conflict {
+			return nil, err
+		}
+	}
+	if b.Words, err = g.blockedWords(c, s); err != nil && domain.KindOf(err) != domain.Conflict {
+		return nil, err
+	}
+
+	if b.Swearing, err = g.swearing(c, s); err != nil {
+		return nil, err
+	}
+	if b.Learns {
+		if b.Taught, err = g.taughtPolicies(c, s.slug); err != nil {
+			return nil, err
+		}
+	}
+	b.Try, err = g.tryComment(c, s)
+	return b, err
+}
+
+func onlySetsHoldMode(c *edge.Call, r siteRule) bool {
+	return r.Name == domain.ConditionsRule &&
+		!slices.ContainsFunc(Views(c, r.owner, r.Config), func(v *RuleView) bool { return !v.SetsHoldMode() })
+}
+
+// Shows reports whether the choices stand for one of a space's rules, which then needs no card of its own.
+func (b *Basics) Shows(space string, r *RuleView) bool {
+	if r.SetsHoldMode() {
+		return space == b.Site && b.Hold != ""
+	}
+	return b.Words != nil && space == b.Words.owner && blockedWordsOf(r.Rule) != nil
+}
+
+func (g *Handlers) taughtPolicies(c *edge.Call, space string) (taught []taughtPolicy, _ error) {
+	all, err := g.Services.Learning.LearningOverview(c.Context(), space)
+	for _, state := range all {
+		p := g.Policies(space).Find(state.Policy)
+		if p == nil {
+			continue
+		}
+		if t := (taughtPolicy{state, p.Name}); t.Active != nil || t.Ready() || t.Stopped != "" || t.Yes+t.No > 0 {
+			taught = append(taught, t)
+		}
+	}
+	return taught, domain.Wrap("builder.taughtPolicies", err)
+}
+
+// SaveBasics saves the choice that the field "do" names, and returns to the Rules page.
+func (g *Handlers) SaveBasics(c *edge.Call, f *edge.Form) error {
+	s, err := g.siteOf(c)
+	if err != nil {
+		return err
+	}
+
+	do := f.Get("do")
+	c.AuditDetail("change", do)
+	switch do {
+	case "hold":
+		err = g.SetHoldMode(c, s.slug, domain.HoldMode(f.Get("hold")))
+	case "swearing":
+		err = g.allowSwearing(c, s, f.Get("state") == "on")
+	case "words":
+		err = g.saveBlockedWords(c, s, f.Get("before"), f.Get("words"))
+	default:
+		err = conditionform.ErrBadForm
+	}
+	if err != nil {
+		return err
+	}
+	return web.SeeNotice(c, rulesURL(c), "noted")
+}

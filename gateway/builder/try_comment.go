@@ -1,0 +1,87 @@
+package builder
+
+import (
+	"strings"
+	"unicode/utf8"
+
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+	"ticketing/internal/conditions"
+)
+
+// tryView is the box for trying a comment.
+type tryView struct {
+	Text         string
+	Problem      string
+	Decision     *domain.Decision
+	Premoderated bool // no rule objects, but the comment would wait
+	Findings     []tryFinding
+}
+
+// A tryFinding is a rule that objects to the comment, or could not check it.
+type tryFinding struct {
+	Rule, Name, Link string
+	Detail           string
+	Failed           bool
+}
+
+func (g *Handlers) tryComment(c *edge.Call, s *site) (*tryView, error) {
+	if g.Services.RuleTester == nil {
+		return nil, nil
+	}
+	text, err := c.Query("text")
+	if c.Sent != nil {
+		text = c.Sent.Get("text")
+	}
+	v := &tryView{Text: text}
+	if err != nil || strings.TrimSpace(text) == "" {
+		return v, err
+	}
+
+	if utf8.RuneCountInString(text) > domain.MaxBody {
+		v.Problem = "This text is too long for a comment."
+		return v, nil
+	}
+	v.Decision, err = g.Services.RuleTester.TryComment(c.Context(), s.space, text, c.At)
+	if problem, ok := problemOf(err); ok {
+		v.Problem = problem
+		return v, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+
+	v.Premoderated = v.Decision.ReasonCode() == domain.ReasonPremoderation
+	for _, o := range v.Decision.Rules {
+		if o.Effect() >= domain.ActionFlag || o.Failure != "" {
+			v.Findings = append(v.Findings, findingOf(c, s, &o))
+		}
+	}
+	return v, nil
+}
+
+// findingOf names and links a rule as far as the viewer may open it.
+func findingOf(c *edge.Call, s *site, o *domain.RuleOutcome) tryFinding {
+	f := tryFinding{Rule: conditions.PluginOf(o), Detail: web.Cause{Text: o.Message()}.Finding(),
+		Failed: o.Failure != ""}
+	owner := domain.FirstSpace
+	if f.Rule != o.Rule {
+		owner = s.slug
+	}
+	if len(o.Matches) > 0 && c.MayOpen(Path, owner) {
+		f.Name = o.Matches[0].Name
+	}
+
+	switch {
+	case o.Learned():
+		f.Link = web.LearningURL(owner)
+	case f.Rule == conditions.Plugin && f.Name == blockedWordsRule && owner == s.wordsOwner():
+		f.Link = "#words"
+	case f.Rule == conditions.Plugin && f.Name != "":
+		f.Link = editorLink(owner, "rule", f.Name)
+	case c.MayOpen("/plugins/{name}", owner):
+		f.Link = "/plugins/" + f.Rule + web.InSpace(owner)
+	}
+	return f
+}
