@@ -134,6 +134,8 @@ func (w *world) as(op *openapi.Operation) *client {
 		w.op.do("POST", "/api/spaces", `{"slug":"my-game","name":"My game"}`).want(201)
 	case "getImport", "finishImport", "planImportUndo", "undoImport":
 		w.real = strings.NewReplacer(exampleImport, w.op.do("POST", "/api/imports", `{"name":"a.csv"}`).want(201).str("id"))
+	case "changeCategory", "deleteCategory", "followCategory":
+		w.op.do("POST", "/api/categories", `{"name":"Help"}`).want(201)
 	case "withdrawTransparencyReport":
 		w.op.do("POST", "/api/transparency/published", `{"from":"2026-01","to":"2026-12"}`).want(201)
 	case "revokeInvitation":

@@ -133,6 +133,7 @@ var describedTypes = map[string]any{
 	"Raid": api.Raid{}, "RaidCopy": api.RaidCopy{}, "Lockdown": api.Lockdown{}, "NewLockdown": api.NewLockdown{},
 	"RaidDetection": api.RaidDetection{}, "RaidDetectionChange": api.RaidDetectionChange{},
 	"AllowedText": api.AllowedText{}, "NewAllowedText": api.NewAllowedText{},
+	"Category": api.Category{}, "CategoryChange": api.CategoryChange{}, "CategoryList": api.List[api.Category]{},
 	"AllowedTextList": api.List[api.AllowedText]{},
 
 	"ExternalPerson": api.ExternalPerson{}, "ExternalItem": api.ExternalItem{}, "ExternalTicket": api.ExternalTicket{},

@@ -106,6 +106,7 @@ func TestGoClient(t *testing.T) {
 	w.useEmbedding(w.programOf(t, r, w.op))
 	w.useOIDC(w.programOf(t, r, w.signedIn("sso", domain.RoleOperator))) // unlinking needs a recent sign-in
 	w.useLockdown(w.programOf(t, r, w.op))
+	w.useCategories(w.programOf(t, r, w.op))
 	w.usePolicies(w.programOf(t, r, w.op))
 	w.programOf(t, r, w.mod).usePreview()
 	w.programOf(t, r, w.mod).useExplanations()

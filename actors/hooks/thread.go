@@ -26,6 +26,10 @@ func (s *service) threadChanged(tx *shard.Tx, ev *domain.Event, c *domain.Thread
 
 // threadMoved reports a move to the webhooks of the server and of both spaces. Neither space learns the other's slug.
 func (s *service) threadMoved(tx *shard.Tx, ev *domain.Event, m *domain.ThreadMoved) error {
+	if m.From == m.To { // only the category has changed, and receivers expect two different spaces
+		return nil
+	}
+
 	e := domain.WebhookEvent{ID: eventID(ev, domain.HookThreadMoved), Type: domain.HookThreadMoved, At: ev.At,
 		Kind: domain.KindPost, Subject: m.Post, Rev: m.Rev, Author: m.Author, Space: m.To,
 		Move: domain.ThreadMove{From: cmp.Or(m.From, "-"), To: cmp.Or(m.To, "-")}}

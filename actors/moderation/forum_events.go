@@ -26,7 +26,7 @@ func (s *service) postEdited(tx *shard.Tx, ev *domain.Event, e *domain.PostEdite
 	switch {
 	case e.SpaceChanged:
 		return itemMoved(tx, ev, &domain.ItemMoved{Subject: p.ID, Author: p.Author.ID, Space: p.Space})
-	case e.TagsChanged: // there is no new revision
+	case e.TagsChanged || e.CategoryChanged: // there is no new revision
 		return nil
 	case e.Removal != nil:
 		return s.recordRemoval(tx, &domain.Decision{Kind: domain.KindPost, Subject: p.ID, Rev: p.Rev,

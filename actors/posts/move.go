@@ -8,9 +8,12 @@ import (
 	"ticketing/runtime/system"
 )
 
-// move changes a post's space. It makes no revision, so no rule runs and every decision stands.
+// move changes a post's space or category. It makes no revision, so no rule runs and every decision stands.
 func move(tx *shard.Tx, c *domain.MovePost) (domain.PostChange, error) {
 	if err := domain.NeedsFormat(tx.Format(), domain.Format7); err != nil {
+		return domain.PostChange{}, err
+	}
+	if err := domain.CheckCategoryIn(c.Category, c.To, tx.Format()); err != nil {
 		return domain.PostChange{}, err
 	}
 
@@ -20,16 +23,20 @@ func move(tx *shard.Tx, c *domain.MovePost) (domain.PostChange, error) {
 		return domain.PostChange{}, domain.Errorf(domain.NotFound, "Post not found.")
 	case !c.By.Moderates(c.From):
 		return domain.PostChange{}, domain.Errorf(domain.Forbidden, "Only a moderator can move a thread.")
-	case p.Space == c.To:
+	case p.Space == c.To && p.Category == c.Category:
 		return domain.PostChange{Post: p}, nil
 	case p.Space != c.From:
 		return domain.PostChange{}, domain.Errorf(domain.Conflict, "This thread has just been moved to another space.")
+	case p.Space == c.To:
+		changeCategory(tx, &p, c)
+		return domain.PostChange{Post: p}, nil
 	case isMerged(tx, p.ID):
 		return domain.PostChange{}, domain.Errorf(domain.Conflict,
 			"This thread is merged with another one. Undo the merge before you move it.")
 	}
 
 	p.Space = c.To
+	p.Category = c.Category
 	p.Relocated = true
 	p.Moved++
 	announced := tx.Format() >= domain.Format8
@@ -43,6 +50,18 @@ func move(tx *shard.Tx, c *domain.MovePost) (domain.PostChange, error) {
 		tx.Emit(&domain.ThreadMoved{Post: p.ID, Author: p.Author.ID, Rev: p.Rev, From: c.From, To: c.To})
 	}
 	return domain.PostChange{Post: p}, nil
+}
+
+// changeCategory moves a post within the default space. The author is not notified of a post's first category, because
+// an owner who adds categories sorts many old topics into them.
+func changeCategory(tx *shard.Tx, p *domain.Post, c *domain.MovePost) {
+	p.Relocation.At = tx.At()
+	p.Relocation.Notify = p.Author.ID != c.By.ID && !p.Embedded && p.Category != ""
+	p.Category = c.Category
+	p.Moved++
+	tx.Put(key(p.ID), p)
+	tx.Emit(&domain.PostEdited{Post: *p, CategoryChanged: true})
+	tx.Emit(&domain.ThreadMoved{Post: p.ID, Author: p.Author.ID, Rev: p.Rev})
 }
 
 // MovePost implements domain.PostService.

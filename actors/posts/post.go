@@ -24,6 +24,10 @@ func (s *service) create(tx *shard.Tx, c *domain.CreatePost) (domain.Created, er
 		return domain.Created{}, domain.Wrap(op, err)
 	}
 
+	if err := domain.CheckCategoryIn(c.Category, c.Space, tx.Format()); err != nil {
+		return domain.Created{}, domain.Wrap(op, err)
+	}
+
 	var have domain.Post
 	if (c.Import || !c.Fresh) && tx.Get(key(c.ID), &have) { // a fresh ID cannot exist yet
 		if c.Import {
@@ -39,7 +43,7 @@ func (s *service) create(tx *shard.Tx, c *domain.CreatePost) (domain.Created, er
 	if !c.Dated.IsZero() {
 		at = c.Dated
 	}
-	p := domain.Post{ID: c.ID, Author: c.Author, Embedded: c.Embedded,
+	p := domain.Post{ID: c.ID, Author: c.Author, Embedded: c.Embedded, Category: c.Category,
 		Content: domain.Content{Rev: 1, Status: domain.Pending, CreatedAt: at, Moved: 1, Locale: c.Locale,
 			Roles: c.Roles, Format: c.Format, Space: c.Space}}
 	p.Mention(c.Mentions, at)

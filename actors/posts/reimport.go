@@ -9,7 +9,7 @@ import (
 func reimport(tx *shard.Tx, have *domain.Post, c *domain.CreatePost) domain.Created {
 	s := c.Standing
 	outcome := have.Reimport(s)
-	if outcome == domain.RestoreUnchanged && retaggedAtSource(have, c) {
+	if outcome == domain.RestoreUnchanged && refiledAtSource(have, c) {
 		outcome = domain.RestoreUpdated
 	}
 	switch {
@@ -21,6 +21,9 @@ func reimport(tx *shard.Tx, have *domain.Post, c *domain.CreatePost) domain.Crea
 		have.Update(s)
 		have.SetPublicFields(fieldsOf(c))
 		restoreShown(have, s.Restored)
+		if have.Space == c.Space {
+			have.Category = c.Category
+		}
 		tx.Put(key(have.ID), have)
 		tx.Emit(&domain.PostEdited{Post: *have, By: s.By, Restored: s.Restored})
 	}
@@ -28,12 +31,13 @@ func reimport(tx *shard.Tx, have *domain.Post, c *domain.CreatePost) domain.Crea
 		Changed: outcome == domain.RestoreUpdated, Kept: outcome == domain.RestoreKept}
 }
 
-// retaggedAtSource reports whether a later export has other tags for the same revision, and nothing has changed here.
-func retaggedAtSource(have *domain.Post, c *domain.CreatePost) bool {
+// refiledAtSource reports whether a later export has other tags or another category for the same revision, and nothing
+// has changed here.
+func refiledAtSource(have *domain.Post, c *domain.CreatePost) bool {
 	r := c.Standing.Restored
 	hasTags := r.Digest != 0 // the first version of the export format has neither
 	return hasTags && !have.Deleted && have.LastChangedByImport() && r.ExportedAt.After(have.Baseline.ExportedAt) &&
-		r.Rev == have.Rev && (c.Tags != have.Tags || r.ShownTags != have.ShownTags)
+		r.Rev == have.Rev && (c.Tags != have.Tags || r.ShownTags != have.ShownTags || c.Category != have.Category)
 }
 
 // restoreShown sets the texts of the earlier published revision from an export. r is nil for other imports.

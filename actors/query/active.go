@@ -140,6 +140,9 @@ func (c *change) move(b *pebble.Batch, post domain.ID) error {
 	if now.present {
 		m.to = &feedEntry{place{activity(now, is), post}, author, now.visible}
 	}
+	if err := listInCategory(b, s, m); err != nil {
+		return err
+	}
 	if s.before.leaves(m.space) {
 		if err := c.writeMove(b, move{from: m.from, space: s.before.space}); err != nil {
 			return err

@@ -53,12 +53,13 @@ type commentState struct {
 }
 
 type postState struct {
-	before     itemSummary
-	tagsBefore domain.Tags  // the published ones
-	moveBefore int64        // see moveNotice
-	retagged   bool         // the tags of a revision have changed in place, so search has to index it again
-	now        *domain.Post // nil if the post is unknown; replaced, never modified in place
-	dirty      bool
+	before         itemSummary
+	tagsBefore     domain.Tags // the published ones
+	categoryBefore string
+	moveBefore     int64        // see moveNotice
+	retagged       bool         // the tags of a revision have changed in place, so search has to index it again
+	now            *domain.Post // nil if the post is unknown; replaced, never modified in place
+	dirty          bool
 }
 
 type userState struct {

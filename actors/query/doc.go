@@ -91,6 +91,9 @@
 // end with the slug. Its search terms are prefixed with the slug. The cost of reading a space therefore depends only on
 // that space's size.
 //
+// A category has keys of the kinds f, h and m in the same form, with its [domain.CategoryKey] as the slug. Its posts are
+// also in the lists of the default space, and its totals count only listed topics and their comments.
+//
 // # Notifications
 //
 // A notification is a function of the current state of an item or ticket. Its key is derived from that state, and its

@@ -163,6 +163,7 @@ func (c *change) post(id domain.ID) (*postState, error) {
 			s.before = summarizeItem(&have.Content)
 			s.tagsBefore = publishedTags(have)
 			s.moveBefore = moveNotice(have)
+			s.categoryBefore = have.Category
 		}
 		c.posts[id] = s
 	}

@@ -21,7 +21,11 @@ func (in *inbox) appendSpaceRefs(refs []noticeRef, follows []place, since int64)
 			continue
 		}
 		slug, err := in.p.followedSlug(f.id)
-		if err == nil && in.canRead(slug) {
+		space := slug
+		if isCategoryKey(slug) {
+			space = domain.FirstSpace
+		}
+		if err == nil && in.canRead(space) {
 			found, err = in.appendSpace(found, slug, max(since, f.ms))
 		}
 		if err == nil && slices.Contains(in.heldIn, slug) {
@@ -32,13 +36,21 @@ func (in *inbox) appendSpaceRefs(refs []noticeRef, follows []place, since int64)
 		}
 	}
 
-	found = slices.DeleteFunc(found, func(ref noticeRef) bool {
-		return slices.ContainsFunc(refs, func(have noticeRef) bool { return have.at.id == ref.at.id })
-	})
-	return append(refs, found...), nil
+	// An item can be in a followed thread, a followed category and the followed main forum at once.
+	listed := make(map[domain.ID]bool, len(refs))
+	for _, ref := range refs {
+		listed[ref.at.id] = true
+	}
+	for _, ref := range found {
+		if !listed[ref.at.id] {
+			listed[ref.at.id] = true
+			refs = append(refs, ref)
+		}
+	}
+	return refs, nil
 }
 
-// appendSpace adds the news in the most recently active threads of a space.
+// appendSpace adds the news in the most recently active threads of a space, or of a [domain.CategoryKey].
 func (in *inbox) appendSpace(refs []noticeRef, slug string, since int64) ([]noticeRef, error) {
 	it, err := in.p.db.NewIter(&pebble.IterOptions{LowerBound: keyInSpace(slug, postsKey(kindActive, place{ms: since})),
 		UpperBound: prefixEnd(keyInSpace(slug, []byte{kindActive}))})
@@ -61,7 +73,14 @@ func (in *inbox) appendSpace(refs []noticeRef, slug string, since int64) ([]noti
 		if post == nil || !post.Visible() {
 			continue
 		}
-		from := max(since, post.Relocation.At.UnixMilli()) // what appeared before a move is no news in this space
+		category, inCategory := domain.ParseCategoryKey(slug)
+		if inCategory && post.Category != category { // the listed post was merged into a topic of another category
+			continue
+		}
+		from := since
+		if post.Relocated || inCategory { // content that appeared before a move is not new here
+			from = max(since, post.Relocation.At.UnixMilli())
+		}
 		if at := placeOf(post.AppearedAt(), root); at.ms >= from && !root.Timeless() && !post.Embedded &&
 			in.isNews(post.Author.ID, &post.Content) {
 			refs = append(refs, noticeRef{at: at, class: classSpace})

@@ -262,6 +262,9 @@ func (p *Projection) hit(h *searchPlan, d document) (hit domain.SearchHit, ok bo
 	if err != nil || have == nil || have.Deleted || !h.spaces[have.Space] {
 		return hit, false, err
 	}
+	if h.Category != "" && have.Category != h.Category {
+		return hit, false, nil
+	}
 	if d.post.IsZero() {
 		shown := *have
 		if h.Status <= domain.Approved {

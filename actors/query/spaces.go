@@ -85,8 +85,10 @@ func (p *Projection) totalsIn(spaces ...string) (sum totals) {
 			continue
 		}
 		sum.add(p.totals, 1)
-		for _, other := range p.spaces {
-			sum.add(other, ^uint64(0))
+		for key, other := range p.spaces {
+			if !isCategoryKey(key) { // categories are part of the default space
+				sum.add(other, ^uint64(0))
+			}
 		}
 	}
 	return sum

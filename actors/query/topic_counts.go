@@ -10,7 +10,7 @@ import (
 type topicCounts struct{ topics, comments uint64 }
 
 // CountTopics returns how many topics the readers of a space see, and how many published comments those have. Merged
-// posts are one topic.
+// posts are one topic. It also accepts a [domain.CategoryKey].
 func (p *Projection) CountTopics(space string) (topics, comments uint64) {
 	sum := p.totalsIn(space)
 	if p.limits.noTopicCounts { // the closest figures until the rebuild is complete
@@ -93,7 +93,7 @@ func (c *change) addTopic(post *domain.Post, t domain.Thread, countsOf func(doma
 		return nil
 	}
 
-	for _, ledger := range ledgers(post.Space) {
+	for _, ledger := range topicLedgers(post) {
 		listed := &c.totalsOf(ledger).listed
 		listed.topics += uint64(sign)
 		listed.comments += uint64(sign) * uint64(topic.Comments)

@@ -160,7 +160,9 @@ func (p *Projection) openTopics() error {
 	p.topics = map[string]*spaceTopics{}
 	p.topicsOf(domain.FirstSpace)
 	for space := range p.spaces {
-		p.topicsOf(space)
+		if !isCategoryKey(space) {
+			p.topicsOf(space)
+		}
 	}
 
 	for space, t := range p.topics {

@@ -22,6 +22,9 @@ func (p *Projection) listTopics(s domain.Scope, pg domain.Page) (page domain.Top
 	limit := p.pager(pg).limit
 	m := topicMerge{p: p, scope: s, window: &p.window, found: newestPlaces{most: limit + 1}, horizon: place{ms: never},
 		viewers: map[domain.ID]domain.Viewer{}, pinned: map[domain.ID]bool{}, tag: pg.Tag}
+	if pg.Tag == "" {
+		m.category = pg.Category
+	}
 	list := byte(listTopics)
 	if pg.Active && pg.Tag == "" {
 		list = listActiveTopics
@@ -52,11 +55,12 @@ func (p *Projection) listTopics(s domain.Scope, pg domain.Page) (page domain.Top
 // activity, and stops at the first that cannot reach the page. A first page therefore reads about as many spaces as it
 // has posts, at most.
 type topicMerge struct {
-	p      *Projection
-	scope  domain.Scope
-	window *window // selects the order
-	before *place  // the cursor
-	tag    string  // selects the lists of a tag, which no pins lead
+	p        *Projection
+	scope    domain.Scope
+	window   *window // selects the order
+	before   *place  // the cursor
+	tag      string  // selects the lists of a tag, which no pins lead
+	category string  // selects the lists of a category of the default space
 
 	found   newestPlaces
 	viewers map[domain.ID]domain.Viewer // for each post found: who the viewer is in its space
@@ -65,8 +69,14 @@ type topicMerge struct {
 	horizon place
 }
 
-func (m *topicMerge) run() error {
+func (m *topicMerge) run() (err error) {
 	spaces, pins := m.candidates()
+	if m.category != "" {
+		if pins, err = m.p.pinsInCategory(pins, m.category); err != nil {
+			return err
+		}
+	}
+
 	for _, pin := range pins {
 		if m.pinned[pin.at.id] { // by another post of its thread
 			continue
@@ -96,7 +106,7 @@ func (m *topicMerge) candidates() (spaces spaceHeap, pins []visiblePin) {
 	m.p.mu.RLock()
 	for i, space := range m.scope.Spaces {
 		t := m.p.topics[space.Slug]
-		if t == nil {
+		if t == nil || (m.category != "" && space.Slug != domain.FirstSpace) {
 			continue
 		}
 		latest := t.newest
@@ -120,7 +130,7 @@ func (m *topicMerge) candidates() (spaces spaceHeap, pins []visiblePin) {
 	m.p.mu.RUnlock()
 
 	slices.SortFunc(pins, func(a, b visiblePin) int { return b.at.compare(a.at) })
-	if len(m.scope.Spaces) > 1 {
+	if len(m.scope.Spaces) > 1 && m.category == "" {
 		pins = pins[:min(len(pins), domain.MaxPinnedAcrossSpaces)]
 	}
 	return spaces, pins
@@ -159,6 +169,9 @@ func (m *topicMerge) scan(space domain.SpaceAccess) error {
 	}
 	if m.tag != "" {
 		return m.p.eachStoredPost(taggedPrefix(m.tag, space.Slug), m.before, visit)
+	}
+	if m.category != "" {
+		return m.p.eachStoredPost(categoryList(m.category, m.window.list), m.before, visit)
 	}
 	return m.p.eachPost(space.Slug, m.window, m.before, visit)
 }

@@ -3,6 +3,7 @@ package content
 import (
 	"cmp"
 	"net/http"
+	"slices"
 
 	"ticketing/api"
 	"ticketing/domain"
@@ -10,20 +11,25 @@ import (
 	"ticketing/gateway/web"
 )
 
-// MovePost moves the thread in the path to another space.
+// MovePost moves the thread in the path to another space or category.
 func (g *Handlers) MovePost(c *edge.Call) error {
 	var in api.PostMove
 	if err := c.JSON(&in); err != nil {
 		return err
 	}
-	if in.Space == "" {
+	if in.Space == "" && in.Category == "" {
 		return domain.InvalidField("space", "Name a space, or %s for the default space.", edge.FirstSpaceName)
 	}
 	post, err := g.editablePost(c)
 	if err != nil {
 		return err
 	}
-	moved, err := g.move(c, &post, in.Space)
+	to := edge.SlugOf(in.Space)
+	category := edge.SlugOf(in.Category)
+	if in.Category == "" && to == post.Space { // naming only the thread's own space changes nothing
+		category = post.Category
+	}
+	moved, err := g.move(c, &post, to, category)
 	if err != nil {
 		return err
 	}
@@ -50,7 +56,8 @@ func (g *Handlers) MoveForm(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	if _, err := g.move(c, &post, f.Get("space")); err != nil {
+	to, category := parsePlaceKey(edge.SlugOf(f.Get("space")))
+	if _, err := g.move(c, &post, to, category); err != nil {
 		return g.ShowAgain(c, err, func(status int, faults *web.Faults) error {
 			return g.showMove(c, status, &post, f.Get("space"), faults)
 		})
@@ -69,42 +76,49 @@ func (g *Handlers) showMove(c *edge.Call, status int, post *domain.Post, chosen 
 	if err != nil {
 		return err
 	}
-	picker, err := pickSpaces(c, func(s *domain.Space) bool {
-		slug := cmp.Or(s, &domain.Space{}).Slug
-		return slug != post.Space && reach.Has(slug)
-	})
+	picker, err := pickSpaces(c, func(s *domain.Space) bool { return reach.Has(cmp.Or(s, &domain.Space{}).Slug) })
 	if err != nil {
 		return err
 	}
+	category, _ := g.Categories().Find(post.Category)
+	here := placeKey(post.Space, category.Slug)
+	picker.Options = slices.DeleteFunc(picker.Options, func(l spaceLabel) bool { return l.Slug == here })
 	picker.Chosen = chosen
 	return g.Render(c, status, "move.html",
 		web.View{Title: "Move this discussion", Tab: "feed", Faults: f, Data: &moveView{post, picker}})
 }
 
-// move returns when this node's read model has the post in its new space.
-func (g *Handlers) move(c *edge.Call, post *domain.Post, to string) (domain.Post, error) {
+// move returns when this node's read model has the post in its new space and category.
+func (g *Handlers) move(c *edge.Call, post *domain.Post, to, category string) (domain.Post, error) {
 	if err := c.Needs(domain.Format7); err != nil {
 		return domain.Post{}, err
-	}
-	if to == edge.FirstSpaceName {
-		to = domain.FirstSpace
 	}
 	if err := checkDestination(c, to); err != nil {
 		return domain.Post{}, err
 	}
-	if err := g.checkMovable(c, post); err != nil {
-		return domain.Post{}, err
+	if category != post.Category {
+		if err := c.CheckCategory(category); err != nil {
+			return domain.Post{}, err
+		}
 	}
+	if to != post.Space {
+		if err := g.checkMovable(c, post); err != nil {
+			return domain.Post{}, err
+		}
+	}
+
 	who, err := c.In(post.Space)
 	if err != nil {
 		return domain.Post{}, err
 	}
-	cmd := domain.MovePost{By: who.Principal(), ID: post.ID, From: post.Space, To: to}
+	cmd := domain.MovePost{By: who.Principal(), ID: post.ID, From: post.Space, To: to, Category: category}
 	if cmd.Meta, err = c.Meta(); err != nil {
 		return domain.Post{}, err
 	}
 	c.AuditDetail("from", cmp.Or(cmd.From, edge.FirstSpaceName))
 	c.AuditDetail("to", cmp.Or(cmd.To, edge.FirstSpaceName))
+	c.AuditDetail("fromCategory", post.Category)
+	c.AuditDetail("toCategory", category)
 	changed, err := g.Services.Posts.MovePost(c.Context(), cmd)
 	if err != nil {
 		return domain.Post{}, domain.Wrap("gateway.move", err)

@@ -19,6 +19,8 @@ type searchView struct {
 	Whole bool   // the viewer may see unpublished content
 	By    string // the author's name, if the search is limited to one author
 
+	Categories domain.Categories // that the search can be limited to
+
 	Results   []searchResult
 	Highlight web.Highlighter
 }
@@ -36,7 +38,7 @@ type searchResult struct {
 // searchResults describes hits for the page.
 func (g *Handlers) searchResults(c *edge.Call, hits []domain.SearchHit, spaces []spaceLabel) []searchResult {
 	results := make([]searchResult, len(hits))
-	titles := map[domain.ID]string{}
+	roots := map[domain.ID]*domain.Post{}
 	for i, hit := range hits {
 		p := hit.Post
 		m := hit.Comment
@@ -44,15 +46,16 @@ func (g *Handlers) searchResults(c *edge.Call, hits []domain.SearchHit, spaces [
 			results[i] = searchResult{Content: &p.Content, Author: p.Author, URL: "/posts/" + p.ID.String(), Title: p.Title,
 				Text: p.Body, Tags: p.Tags}
 		} else {
-			if _, known := titles[m.Post]; !known { // after an error, the result has no title
+			if roots[m.Post] == nil { // after an error, the result has no title
 				root := g.ThreadOf(m.Post).Root
 				thread, _ := g.Services.Query.Thread(c.Context(), c.Viewer(), root, domain.Page{Limit: 1})
-				titles[m.Post] = thread.Post.Post.Title
+				roots[m.Post] = &thread.Post.Post
 			}
+			p = roots[m.Post]
 			results[i] = searchResult{Content: &m.Content, Author: m.Author, URL: web.LinkToComment(m.Post, m.ID),
-				Title: titles[m.Post], Text: m.Text, IsComment: true}
+				Title: p.Title, Text: m.Text, IsComment: true}
 		}
-		results[i].In = labelOf(spaces, hit.Space())
+		results[i].In = g.labelIn(spaces, hit.Space(), p.Category)
 	}
 	return results
 }
@@ -108,11 +111,12 @@ func (s *searchView) Choices() (rows []choice) {
 func (s *searchView) Kept() url.Values {
 	kept := maps.Clone(s.Values)
 	kept.Del("q")
+	kept.Del("category") // the form has a field for it
 	return kept
 }
 
 // Narrow reports whether any filter is set.
-func (s *searchView) Narrow() bool { return len(s.Kept()) > 0 }
+func (s *searchView) Narrow() bool { return len(s.Kept()) > 0 || s.Category != "" }
 
 func (g *Handlers) SearchPage(c *edge.Call) error {
 	s, err := g.searchOf(c, domain.SearchRelevance)
@@ -120,6 +124,9 @@ func (g *Handlers) SearchPage(c *edge.Call) error {
 		return err
 	}
 	out := searchView{search: s, Asked: s.hasCriteria(), Whole: c.Viewer().Sees(s.Author)}
+	if c.Space == nil {
+		out.Categories = g.Categories()
+	}
 	within, err := c.Query("within")
 	if err != nil {
 		return err

@@ -3,61 +3,78 @@ package content
 import (
 	"cmp"
 	"net/http"
-	"slices"
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
 
-// maxLatestTopics is the number of spaces for which the list of spaces reads the latest topic.
+// maxLatestTopics is the number of rows for which the list of categories reads the latest topic.
 const maxLatestTopics = 100
 
-// A category is a row of the list of spaces.
-type category struct {
-	domain.Space
-	Color            int
+// A categoryRow is a category, a space or the main forum in the list of categories.
+type categoryRow struct {
+	spaceLabel
+	Description      string
+	Public           bool
 	Role             string
 	Topics, Comments uint64 // that readers see
 	Latest           *domain.FeedPost
 }
 
-// SpacesPage lists the default space and the others that the caller can read, with their counts and latest activity.
+// SpacesPage lists the main forum, its categories and the spaces that the caller can read, with their counts and latest
+// activity.
 func (g *Handlers) SpacesPage(c *edge.Call) error {
-	spaces, err := c.Spaces()
+	rows, err := g.categoryRows(c)
 	if err != nil {
 		return err
 	}
-	roles, err := c.Memberships()
-	if err != nil {
-		return err
-	}
-	slices.SortFunc(spaces, domain.CompareSpaces)
-	spaces = slices.Insert(spaces, 0, domain.Space{Public: true, Description: g.Site().Description})
-	rows := make([]category, len(spaces))
+
 	budget := maxLatestTopics
-	for i, s := range spaces {
+	for i := range rows {
 		row := &rows[i]
-		*row = category{Space: s, Color: web.AvatarColor(s.ID), Role: roles[s.Slug].SpaceRole()}
-		row.Topics, row.Comments = g.Services.TopicCounts.CountTopics(s.Slug)
+		row.Topics, row.Comments = g.Services.TopicCounts.CountTopics(row.Slug)
 		if row.Topics == 0 || budget == 0 {
 			continue
 		}
 
 		budget--
-		row.Latest, err = g.latestTopic(c, s.Slug)
+		row.Latest, err = g.latestTopic(c, row.Slug)
 		if err != nil {
 			return domain.Wrap("gateway.SpacesPage", err)
 		}
 	}
 	return g.Render(c, http.StatusOK, "spaces.html",
-		web.View{Title: "Spaces", Tab: "spaces", Assets: []string{"forum.css"}, Data: rows})
+		web.View{Title: "Categories", Tab: "spaces", Assets: []string{"forum.css"}, Data: rows})
 }
 
-// latestTopic returns the published topic of a space that has the latest activity, or nil.
-func (g *Handlers) latestTopic(c *edge.Call, space string) (latest *domain.FeedPost, err error) {
+func (g *Handlers) categoryRows(c *edge.Call) ([]categoryRow, error) {
+	spaces, err := c.Spaces()
+	if err != nil {
+		return nil, err
+	}
+	roles, err := c.Memberships()
+	if err != nil {
+		return nil, err
+	}
+
+	rows := []categoryRow{{Description: g.Site().Description, Public: true}}
+	for _, category := range g.Categories() {
+		rows = append(rows,
+			categoryRow{spaceLabel: categoryLabel(category), Description: category.Description, Public: true})
+	}
+	for i, label := range spaceLabels(spaces) { // which sorts the spaces
+		rows = append(rows, categoryRow{spaceLabel: label, Description: spaces[i].Description, Public: spaces[i].Public,
+			Role: roles[label.Slug].SpaceRole()})
+	}
+	return rows, nil
+}
+
+// latestTopic returns the published topic under a placeKey that has the latest activity, or nil.
+func (g *Handlers) latestTopic(c *edge.Call, key string) (latest *domain.FeedPost, err error) {
+	space, category := parsePlaceKey(key)
 	scope := domain.Scope{Spaces: []domain.SpaceAccess{{Slug: space}}}
-	next := domain.Page{Active: true, Limit: 3}
+	next := domain.Page{Active: true, Limit: 3, Category: category}
 	for { // pinned topics lead the list, whatever their activity
 		page, err := g.Services.Forum.Topics(c.Context(), scope, next)
 		for i := range page.Topics {

@@ -70,6 +70,7 @@ type openingPost struct {
 	Moderates bool
 	Merged    bool // it opens a topic that was merged into the thread
 	Renames   web.Renames
+	In        spaceLabel // the category, if the post has one
 }
 
 // nameEditor gives the moderator who edited an item their current name. The item stores the name that they had then.
@@ -84,7 +85,7 @@ func (g *Handlers) nameEditor(c *edge.Call, item *domain.Content) {
 func (g *Handlers) newOpeningPost(c *edge.Call, post *domain.Post, shared controls) openingPost {
 	g.nameEditor(c, &post.Content)
 	return openingPost{Post: *post, controls: shared.over(c.Viewer(), post.Author.ID), Moderates: c.Viewer().Moderates,
-		Renames: g.RenamesIn(c.Context(), &post.Content, post.Body)}
+		Renames: g.RenamesIn(c.Context(), &post.Content, post.Body), In: g.labelIn(nil, post.Space, post.Category)}
 }
 
 // Amended describes a moderator's edit of the post, or returns nil if there is none to show.

@@ -6,7 +6,6 @@ import (
 	"io"
 	"net/http"
 	"net/url"
-	"slices"
 
 	"github.com/a-h/templ"
 
@@ -17,16 +16,20 @@ import (
 
 // topicsView is the data of the topic list.
 type topicsView struct {
-	Topics   []topicRow
-	Spaces   []spaceLabel // the spaces that the home page covers
-	Active   bool         // sorted by latest activity; otherwise newest first
-	Unread   bool         // the home page has an unread topic
-	Sample   string       // see sampleOffer
-	Tag      string       // that all topics have; empty for the whole list
-	SortURL  string       // the list's URL, without the value of its last parameter, sort
-	MayStart bool         // the caller can start a thread
+	Topics     []topicRow
+	Spaces     []spaceLabel    // the spaces that the home page covers
+	Categories []spaceLabel    // empty in a space
+	Category   domain.Category // that all topics are in; zero for the whole list
+	Place      string          // the placeKey of the list
+	NewURL     string          // of the form for a new topic
+	Active     bool            // sorted by latest activity; otherwise newest first
+	Unread     bool            // the home page has an unread topic
+	Sample     string          // see sampleOffer
+	Tag        string          // that all topics have; empty for the whole list
+	SortURL    string          // the list's URL, without the value of its last parameter, sort
+	MayStart   bool            // the caller can start a thread
 
-	CanFollow, Following bool // the space
+	CanFollow, Following bool // the space or the category
 }
 
 // Rows shows the topics.
@@ -38,34 +41,6 @@ func (v *topicsView) Rows() web.Component {
 		}
 		return templ.Join(rows...)
 	}
-}
-
-// spaceLabel names a space in a list that covers several. It is zero for the first space, which has no name.
-type spaceLabel struct {
-	Slug, Name string
-	Color      int // an index in web.AvatarPalette
-}
-
-// Link shows the label, unless it is zero.
-func (l spaceLabel) Link() web.Component { return l.link }
-
-// spaceLabels sorts spaces for display, and returns their labels.
-func spaceLabels(spaces []domain.Space) []spaceLabel {
-	slices.SortFunc(spaces, domain.CompareSpaces)
-	labels := make([]spaceLabel, len(spaces))
-	for i, s := range spaces {
-		labels[i] = spaceLabel{s.Slug, s.Name, web.AvatarColor(s.ID)}
-	}
-	return labels
-}
-
-func labelOf(labels []spaceLabel, slug string) spaceLabel {
-	for _, l := range labels {
-		if l.Slug == slug {
-			return l
-		}
-	}
-	return spaceLabel{}
 }
 
 // topicRow is a row of the topic list. It is a cache key, so it must stay comparable.
@@ -116,7 +91,7 @@ func (g *Handlers) pageScope(c *edge.Call) (domain.Scope, []spaceLabel, error) {
 	return scope, spaceLabels(spaces), err
 }
 
-// FeedPage shows the topic list of the home page or of one space.
+// FeedPage shows the topic list of the home page, a category or a space.
 func (g *Handlers) FeedPage(c *edge.Call) error {
 	active, err := g.orderOf(c)
 	if err != nil {
@@ -131,15 +106,20 @@ func (g *Handlers) FeedPage(c *edge.Call) error {
 		return err
 	}
 	cursor, _ := c.Query("cursor")
-	tag, _, _ := tagFilter(c) // topics has checked both
+	category, _ := c.CategoryInQuery()
+	tag, _, _ := tagFilter(c) // topics has checked all three
 	out := topicsView{Topics: make([]topicRow, len(page.Topics)), Spaces: spaces, Active: active, Tag: tag,
-		Sample: g.sampleOffer(c, len(page.Topics) == 0 && cursor == "" && tag == "")}
+		Category: category, Place: placeKey(c.Slug(), category.Slug), NewURL: "/new" + web.InSpace(c.Slug()),
+		Sample: g.sampleOffer(c, len(page.Topics) == 0 && cursor == "" && tag == "" && category.Slug == "")}
+	if c.Space == nil {
+		out.Categories = categoryLabels(g.Categories())
+	}
 	if out.MayStart, err = mayStartThread(c); err != nil {
 		return err
 	}
 	for i := range page.Topics {
 		t := &page.Topics[i]
-		out.Topics[i] = newTopicRow(t, labelOf(spaces, t.Post.Space))
+		out.Topics[i] = newTopicRow(t, g.labelIn(spaces, t.Post.Space, t.Post.Category))
 		out.Unread = out.Unread || (c.Space == nil && t.Unread != domain.UnreadState{})
 	}
 	follows, err := c.Follows()
@@ -147,11 +127,19 @@ func (g *Handlers) FeedPage(c *edge.Call) error {
 		return err
 	}
 	out.CanFollow = c.Who != nil && g.CanFollowSpaces()
-	out.Following = edge.FollowsSpace(follows, c.Slug())
+	out.Following = edge.FollowsSpace(follows, out.Place)
 	v := web.View{Title: "Discussions", Tab: "feed", Assets: forumAssets(c), Data: &out}
-	path := web.LinkToSpace(c.Slug())
+	path := web.LinkToSpace(out.Place)
 	join := "?"
-	if c.Space == nil && c.QueryArgs().Has("space") {
+	if category.Slug != "" {
+		join = "&"
+		v.Title = category.Name
+		v.Quoted = true
+		v.Tab = "spaces"
+		out.Unread = false
+		out.NewURL = "/new?category=" + category.Slug
+		out.MayStart = c.MayStartThread(nil)
+	} else if c.Space == nil && c.QueryArgs().Has("space") {
 		path = "/?space="
 		join = "&"
 		v.Title = "Main forum"

@@ -77,7 +77,11 @@ func otherAuthor(c *edge.Call, a domain.Author) string {
 }
 
 func (g *Handlers) NewPostPage(c *edge.Call) error {
-	return g.showNewPost(c, http.StatusOK, postInput{}, nil, nil)
+	category, err := c.CategoryInQuery()
+	if err != nil {
+		return err
+	}
+	return g.showNewPost(c, http.StatusOK, postInput{Category: category.Slug}, nil, nil)
 }
 
 func (g *Handlers) showNewPost(c *edge.Call, status int, in postInput, f *web.Faults, seen *web.Written) error {
@@ -89,7 +93,7 @@ func (g *Handlers) showNewPost(c *edge.Call, status int, in postInput, f *web.Fa
 			return err
 		}
 		if slices.ContainsFunc(picker.Options, func(s spaceLabel) bool { return s.Slug != domain.FirstSpace }) {
-			picker.Chosen = cmp.Or(in.Space, c.Slug())
+			picker.Chosen = placeKey(cmp.Or(in.Space, c.Slug()), in.Category)
 			w.Action = "/new"
 			w.Back = "/"
 			w.Spaces = picker
@@ -107,8 +111,8 @@ func (g *Handlers) showNewPost(c *edge.Call, status int, in postInput, f *web.Fa
 }
 
 func (g *Handlers) NewPost(c *edge.Call, f *edge.Form) (err error) {
-	in := postInput{Title: f.Get("title"), Body: f.Get("body"), Format: c.Writes(), Space: f.Get("space"),
-		Tags: splitTags(f.Get("tags"))}
+	in := postInput{Title: f.Get("title"), Body: f.Get("body"), Format: c.Writes(), Tags: splitTags(f.Get("tags"))}
+	in.Space, in.Category = parsePlaceKey(f.Get("space"))
 	if len(f.Images) > 0 && c.Choose(in.Space) != nil { // publish reports why
 		f.Images = nil
 	}

@@ -13,13 +13,14 @@ import (
 
 // postInput is a submitted post, from JSON or from a form.
 type postInput struct {
-	Title  string              `json:"title"`
-	Body   string              `json:"body"`
-	Locale string              `json:"locale"`
-	Format domain.TextFormat   `json:"format"`
-	Space  string              `json:"space"`
-	Tags   []string            `json:"tags"`
-	Images *api.AttachmentRefs `json:"images"`
+	Title    string              `json:"title"`
+	Body     string              `json:"body"`
+	Locale   string              `json:"locale"`
+	Format   domain.TextFormat   `json:"format"`
+	Space    string              `json:"space"`
+	Category string              `json:"category"`
+	Tags     []string            `json:"tags"`
+	Images   *api.AttachmentRefs `json:"images"`
 
 	attached *domain.Images // set by publish
 }
@@ -35,6 +36,7 @@ func (g *Handlers) CreatePost(c *edge.Call) error {
 	}
 	p := domain.Post{
 		ID: made.ID, Author: c.Byline(), Title: in.Title, Body: in.Body, Tags: domain.Tags(strings.Join(in.Tags, " ")),
+		Category: in.Category,
 		Content: domain.Content{Rev: 1, Moved: 1, Status: made.Status, CreatedAt: made.CreatedAt, Locale: in.Locale,
 			Format: in.Format, Space: c.Slug(), Images: in.attached},
 	}
@@ -54,6 +56,9 @@ func (g *Handlers) publish(c *edge.Call, in *postInput) (domain.Created, error) 
 		return domain.Created{}, err
 	}
 	if err := c.CheckNewThread(); err != nil {
+		return domain.Created{}, err
+	}
+	if err := c.CheckCategory(in.Category); err != nil {
 		return domain.Created{}, err
 	}
 	if err := domain.CheckPostWithImages(in.Title, in.Body, in.Images.Images()); err != nil {
@@ -76,7 +81,7 @@ func (g *Handlers) publish(c *edge.Call, in *postInput) (domain.Created, error) 
 	}
 	return g.sendNewPost(c, in, domain.CreatePost{Meta: meta, Author: c.Author(), Title: in.Title, Body: in.Body,
 		Locale: in.Locale, Roles: c.Who.Principal().Roles, Format: in.Format, Space: c.Slug(),
-		Email: authorEmail(c), Tags: tags})
+		Email: authorEmail(c), Tags: tags, Category: in.Category})
 }
 
 // sendNewPost gives a command its ID and the input's images, and sends it.

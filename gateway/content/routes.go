@@ -123,6 +123,7 @@ func (g *Handlers) pageRoutes() []edge.Route {
 			Access: edge.User, NonMembers: true},
 		{Method: "POST", Pattern: "/posts/{post}/comments/{comment}/delete", Handler: g.RemoveComment, Page: true,
 			Access: edge.User, Audit: "comment.remove", NonMembers: true},
+		{Method: "GET", Pattern: "/categories", Handler: g.SpacesPage, Page: true, Access: edge.Anyone},
 		{Method: "GET", Pattern: "/spaces", Handler: g.SpacesPage, Page: true, Access: edge.Anyone},
 		{Method: "GET", Pattern: "/spaces/{space}", Handler: g.FeedPage, Page: true, Access: edge.Anyone},
 	}

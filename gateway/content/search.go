@@ -18,7 +18,7 @@ type search struct {
 var searchOrders = map[string]domain.SearchOrder{"newest": domain.SearchNewest, "relevance": domain.SearchRelevance,
 	"similar": domain.SearchSimilar}
 
-// searchOf reads ?q=, author=, kind=, status= and sort=.
+// searchOf reads ?q=, category=, author=, kind=, status= and sort=.
 func (g *Handlers) searchOf(c *edge.Call, defaultOrder domain.SearchOrder) (s search, err error) {
 	s.Values = url.Values{}
 	s.Order = defaultOrder
@@ -26,6 +26,14 @@ func (g *Handlers) searchOf(c *edge.Call, defaultOrder domain.SearchOrder) (s se
 	if s.Space = c.Slug(); s.Space != domain.FirstSpace {
 		s.Set("space", s.Space)
 	}
+	category, err := c.CategoryInQuery()
+	if err != nil {
+		return s, err
+	}
+	if s.Category = category.Slug; s.Category != "" {
+		s.Set("category", s.Category)
+	}
+
 	for _, name := range []string{"q", "author", "kind", "status", "sort"} {
 		value, err := c.Query(name)
 		if err != nil {

@@ -7,14 +7,14 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// A spacePicker is the data of a form's list of spaces.
+// A spacePicker is the data of a form's list of categories and spaces.
 type spacePicker struct {
 	Options []spaceLabel // the zero value is the default space
-	Chosen  string
+	Chosen  string       // see placeKey
 }
 
 // pickSpaces lists the spaces that the caller can read and that offer accepts: the default space, which offer gets as
-// nil, and then the others.
+// nil, with its categories, and then the others.
 func pickSpaces(c *edge.Call, offer func(*domain.Space) bool) (*spacePicker, error) {
 	spaces, err := c.Spaces()
 	if err != nil {
@@ -22,7 +22,7 @@ func pickSpaces(c *edge.Call, offer func(*domain.Space) bool) (*spacePicker, err
 	}
 	p := &spacePicker{Options: spaceLabels(slices.DeleteFunc(spaces, func(s domain.Space) bool { return !offer(&s) }))}
 	if _, err := c.In(domain.FirstSpace); err == nil && offer(nil) {
-		p.Options = slices.Insert(p.Options, 0, spaceLabel{})
+		p.Options = slices.Concat([]spaceLabel{{}}, categoryLabels(c.Edge.Categories()), p.Options)
 	}
 	return p, nil
 }

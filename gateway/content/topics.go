@@ -40,13 +40,21 @@ func (g *Handlers) forumScope(c *edge.Call) (scope domain.Scope, spaces []domain
 	return scope, spaces, nil
 }
 
-// topics reads the page of a topic list that ?tag=, ?cursor= and ?limit= select, and seals its cursor.
+// topics reads the page of a topic list that ?category=, ?tag=, ?cursor= and ?limit= select, and seals its cursor.
 func (g *Handlers) topics(c *edge.Call, scope domain.Scope, active bool) (domain.TopicPage, error) {
 	tag, possible, err := tagFilter(c)
 	if err != nil || !possible {
 		return domain.TopicPage{}, err
 	}
-	list := "topics/" + c.Slug() + "/" + feedScope(active)
+	category, err := c.CategoryInQuery()
+	if err != nil {
+		return domain.TopicPage{}, err
+	}
+	if tag != "" && category.Slug != "" {
+		return domain.TopicPage{}, domain.InvalidField("category", "Filter by either a tag or a category.")
+	}
+
+	list := "topics/" + placeKey(c.Slug(), category.Slug) + "/" + feedScope(active)
 	if tag != "" {
 		list = "tags/" + c.Slug() + "/" + tag
 	}
@@ -56,6 +64,7 @@ func (g *Handlers) topics(c *edge.Call, scope domain.Scope, active bool) (domain
 	}
 	page.Active = active
 	page.Tag = tag
+	page.Category = category.Slug
 	found, err := g.Services.Forum.Topics(c.Context(), scope, page)
 	found.Next = c.Next(list, found.Next)
 	hasMarkers := g.Knows(domain.Format6)

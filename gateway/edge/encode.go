@@ -18,7 +18,7 @@ func PostOf(p *domain.Post, comments uint32) api.Post {
 		CreatedAt: p.CreatedAt.UTC(), EditedAt: p.EditedAt.UTC(), Version: p.Moved, EditedByModerator: p.Amendment != nil, CommentCount: int(comments),
 		Tags: p.Tags, Images: AttachmentsOf(&p.Author, p.Images),
 		Format: p.Format, Space: p.Space, Likes: int(p.Likes), Liked: p.Liked, Pinned: p.Pinned(), Locked: p.Locked(),
-		Inaccessible: p.Inaccessible,
+		Inaccessible: p.Inaccessible, Category: p.Category,
 	}
 }
 
@@ -187,6 +187,9 @@ func appendPostFields(b []byte, p *api.Post) []byte {
 	if p.Tags != "" {
 		b = appendList(append(b, `,"tags":`...), p.Tags.List(),
 			func(b []byte, tag *string) []byte { return appendString(b, *tag) })
+	}
+	if p.Category != "" {
+		b = appendString(append(b, `,"category":`...), p.Category)
 	}
 	b = appendFormat(b, p.Format)
 	b = appendState(b, p.Status, p.Reason, p.Locale)

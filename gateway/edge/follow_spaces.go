@@ -23,16 +23,26 @@ func FollowsSpace(follows []domain.Follow, slug string) bool {
 }
 
 // FollowSpace makes the caller follow a space, and sets the response's position. A space that the caller cannot read
-// is NotFound.
+// is NotFound. Like the other functions for follows of spaces, it also accepts a [domain.CategoryKey].
 func (c *Call) FollowSpace(slug string) error {
 	if err := c.Needs(domain.Format7); err != nil {
 		return err
 	}
-	if _, err := c.In(slug); err != nil {
+	if err := c.CheckFollowable(slug); err != nil {
 		return err
 	}
 	return c.changeFollows(domain.ChangeFollows{Follow: domain.SpaceFollowID(slug), Space: slug,
 		Unfollow: c.deletedFollows()})
+}
+
+// CheckFollowable returns NotFound unless the caller can read a space or a category.
+func (c *Call) CheckFollowable(slug string) (err error) {
+	if category, ok := domain.ParseCategoryKey(slug); ok {
+		_, err = c.Category(category)
+	} else {
+		_, err = c.In(slug)
+	}
+	return err
 }
 
 // UnfollowSpace reverses [Call.FollowSpace]. It succeeds even if the space is gone or closed to the caller.

@@ -131,6 +131,7 @@ type exporter struct {
 
 	caller         domain.ID
 	serverOperator bool                     // the caller may see what was decided about accounts
+	categories     domain.Categories        // as the export lists them
 	exported       map[string]*domain.Space // by slug; the default space is the zero value
 
 	out            *bufio.Writer

@@ -255,6 +255,12 @@ func (e *exporter) writePreferencesOf(u *domain.User) error {
 		return err
 	}
 	for _, f := range follows {
+		if slug, ok := domain.ParseCategoryKey(f.Space); ok {
+			if category, ok := e.categories.Find(slug); ok {
+				p.Follows = append(p.Follows, api.RecordFollow{Category: category.Name, Since: f.Since.UTC()})
+			}
+			continue
+		}
 		if f.OfSpace() {
 			if e.exported[f.Space] != nil {
 				p.Follows = append(p.Follows, api.RecordFollow{Space: cmp.Or(f.Space, edge.FirstSpaceName), Since: f.Since.UTC()})

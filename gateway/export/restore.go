@@ -28,6 +28,8 @@ type restorer struct {
 	posts     lookup[domain.ID, domain.Post]
 	sanctions lookup[domain.ID, domain.Sanction]
 	spaces    lookup[string, domain.Space]
+
+	categorySlugs lookup[string, string] // by name
 }
 
 // lookup reads each key once, however many goroutines ask for it.
@@ -47,6 +49,7 @@ func (g *Handlers) newRestorer(c *edge.Call, in *api.RecordBatch) *restorer {
 	r.users.read = g.Services.Users.User
 	r.posts.read = g.Services.Posts.Post
 	r.spaces.read = r.readSpace
+	r.categorySlugs.read = r.readCategorySlug
 	if r.format7 {
 		r.origins.read = g.Services.AccountRestorer.AccountOrigin
 		r.sanctions.read = g.Services.Sanctions.Sanction
@@ -170,7 +173,10 @@ func (r *restorer) store(rec *api.Record) (result api.RecordResult, err error) {
 	case api.RecordHashList, api.RecordSanction, api.RecordStrike, api.RecordPreferences:
 		return r.storeFormat7(rec)
 	case api.RecordSpace:
-		return r.spaceWithPrivacy(rec)
+		result, err = r.spaceWithPrivacy(rec)
+		if err == nil {
+			err = r.categories(rec, &result)
+		}
 	case api.RecordLike:
 		result.Created, err = r.inThread(rec, r.like)
 	case api.RecordPage:

@@ -87,6 +87,9 @@ func (r *restorer) post(rec *api.Record) (result api.RecordResult, err error) {
 	if cmd.Author, err = r.restoreHistory(rec, standing.Restored, rec.Space, &result); err != nil {
 		return result, err
 	}
+	if cmd.Category, err = r.categorySlug(rec.Space, rec.Category); err != nil {
+		return result, err
+	}
 	if cmd.ID, err = r.postID(rec); err != nil {
 		return result, err
 	}

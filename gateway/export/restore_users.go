@@ -276,7 +276,17 @@ func (r *restorer) preferences(rec *api.Record) (result api.RecordResult, err er
 		cmd.Emails.Language = ""
 	}
 	for _, f := range p.Follows {
-		if f.Space != "" {
+		if f.Category != "" {
+			slug, err := r.categorySlug(rec.Space, f.Category)
+			if err != nil {
+				return result, err
+			}
+			if slug != "" {
+				key := domain.CategoryKey(slug)
+				cmd.Follows = append(cmd.Follows,
+					domain.Follow{Post: domain.SpaceFollowID(key), Space: key, Since: r.meta(f.Since).At})
+			}
+		} else if f.Space != "" {
 			slug := edge.SlugOf(f.Space)
 			if r.g.Knows(domain.Format7) {
 				cmd.Follows = append(cmd.Follows,

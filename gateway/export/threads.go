@@ -30,6 +30,8 @@ func (e *exporter) writeSpaces() error {
 			server := edge.DurableKey(e.g.Keys, domain.DurableExportKey)
 			r.ID = domain.NewID(0, time.Time{}, domain.Hash64(server))
 			site := e.g.Site()
+			e.categories = site.Categories
+			r.Categories = site.Categories
 			r.Purpose = site.Purpose
 			r.StaffThreads = site.StaffThreads
 		}
@@ -47,6 +49,12 @@ func (e *exporter) writeSpaces() error {
 
 // writeContent writes the members and threads of each space.
 func (e *exporter) writeContent() error {
+	for _, category := range e.categories {
+		if err := e.writeFollowers(domain.SpaceFollowID(domain.CategoryKey(category.Slug))); err != nil {
+			return err
+		}
+	}
+
 	for _, space := range e.spaces {
 		if err := e.writeMembers(slugOf(space)); err != nil {
 			return err
@@ -143,6 +151,9 @@ func (e *exporter) writeThreads(slug string) (merges []api.Record, err error) {
 			}
 
 			records[i] = postRecord(&f.Post)
+			if category, ok := e.categories.Find(f.Post.Category); ok {
+				records[i].Category = category.Name
+			}
 			if err := e.addMentions(records[i], &f.Post.Content); err != nil {
 				return nil, err
 			}

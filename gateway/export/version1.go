@@ -38,6 +38,8 @@ func toVersion1(r *api.Record) bool {
 	r.Restrictions = nil
 	r.ModeratorEdit = nil
 	r.Mentions = nil
+	r.Categories = nil
+	r.Category = ""
 	r.Tags, r.Bio, r.Text = "", "", textWithout(r.Images, r.Text)
 	if r.Type == api.RecordSpace {
 		r.ID = domain.ID{}

@@ -42,7 +42,8 @@ func (d *dispatcher) event(ev *domain.Event) error {
 	case *domain.PostModerated:
 		return d.item(ev, ev.Subject)
 	case *domain.PostEdited:
-		if e.Restored == nil && !e.SpaceChanged { // the server that exported a change has sent its emails
+		moved := e.SpaceChanged || e.CategoryChanged
+		if e.Restored == nil && !moved { // the server that exported a change has sent its emails
 			return d.item(ev, ev.Subject)
 		}
 	case *domain.CommentModerated:

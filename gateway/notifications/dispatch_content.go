@@ -1,8 +1,6 @@
 package notifications
 
 import (
-	"time"
-
 	"ticketing/domain"
 )
 
@@ -42,7 +40,7 @@ func (d *dispatcher) item(ev *domain.Event, post domain.ID) error {
 	if !content.Visible() || (n.Kind == domain.KindPost && thread.Post.Post.Embedded) {
 		return nil
 	}
-	return d.published(ev, n, content, repliesTo, thread.Post.Post.Relocation.At)
+	return d.published(ev, n, content, repliesTo, &thread.Post.Post)
 }
 
 // addressees returns who is replied to or mentioned in the revision that an event has published.
@@ -61,16 +59,20 @@ func addressees(ev *domain.Event, c *domain.Content, repliesTo domain.ID) map[do
 	return users
 }
 
-// published notifies an item's addressees and, if it is new, the followers of its thread and of its space. Each user
-// gets one notification with all reasons for it. An item that appeared before its thread was moved is no news to the
-// followers of the new space.
+// published notifies an item's addressees and, if it is new, the followers of its thread, category and space. Each
+// user gets one notification with all reasons for it. An item that appeared before its thread was moved is not new to
+// the followers of the destination.
 func (d *dispatcher) published(ev *domain.Event, n domain.EmailNotification, c *domain.Content,
-	repliesTo domain.ID, movedAt time.Time) error {
+	repliesTo domain.ID, root *domain.Post) error {
 	users := addressees(ev, c, repliesTo)
 	if fresh(c.AppearedAt(), ev) {
 		var err error
-		if !movedAt.After(c.AppearedAt()) {
+		movedSince := root.Relocation.At.After(c.AppearedAt())
+		if !movedSince || !root.Relocated {
 			err = d.addFollowers(users, domain.SpaceFollowID(c.Space), domain.EmailSpaces, c)
+		}
+		if _, exists := d.Categories().Find(root.Category); exists && !movedSince && err == nil {
+			err = d.addFollowers(users, domain.SpaceFollowID(domain.CategoryKey(root.Category)), domain.EmailSpaces, c)
 		}
 		for _, post := range d.ThreadOf(n.Post).Posts() {
 			if err == nil && n.Kind == domain.KindComment {

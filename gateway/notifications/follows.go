@@ -89,14 +89,15 @@ func threadTitle(c *edge.Call, post domain.ID) (string, error) {
 // followCategories are the email categories that depend on a follow.
 const followCategories = domain.EmailThreads | domain.EmailSpaces
 
-// followed returns the categories under which a user follows a thread: directly, through its space, or both.
+// followed returns the email categories under which a user follows a thread: directly, through its space or forum
+// category, or both.
 func (g *Handlers) followed(ctx context.Context, user, post domain.ID,
-	space string) (categories domain.EmailCategories, err error) {
+	root *domain.Post) (categories domain.EmailCategories, err error) {
 	follows, err := g.Services.Follows.Follows(ctx, user)
 	if len(g.FollowsOfThread(follows, post)) > 0 {
 		categories |= domain.EmailThreads
 	}
-	if edge.FollowsSpace(follows, space) {
+	if edge.FollowsSpace(follows, root.Space) || edge.FollowsSpace(follows, domain.CategoryKey(root.Category)) {
 		categories |= domain.EmailSpaces
 	}
 	return categories, err

@@ -36,6 +36,6 @@ func (g *Handlers) moveEntry(ctx context.Context, u *domain.User, n *domain.Emai
 		e.title = post.Title
 	}
 	e.headline = web.NoticeText(domain.Notice{Kind: domain.NoticeMoved, Post: &post,
-		SpaceName: g.NameOfSpace(ctx, post.Space)})
+		SpaceName: g.NameOfSpace(ctx, post.Space), CategoryName: g.CategoryName(post.Category)})
 	return e, nil
 }

@@ -20,6 +20,8 @@ func (g *Handlers) Routes() []edge.Route {
 			Where: edge.Anywhere},
 		{Method: "DELETE", Pattern: "/api/spaces/{space}/follow", Handler: g.UnfollowSpace, Access: edge.User,
 			Where: edge.Anywhere},
+		{Method: "PUT", Pattern: "/api/categories/{category}/follow", Handler: g.FollowSpace, Access: edge.User},
+		{Method: "DELETE", Pattern: "/api/categories/{category}/follow", Handler: g.UnfollowSpace, Access: edge.User},
 		{Method: "GET", Pattern: "/api/posts/{post}/mentions", Handler: g.SuggestThreadMentions, Access: edge.User,
 			Widget: edge.WidgetMembers, ReadModel: true},
 		{Method: "GET", Pattern: "/api/mentions", Handler: g.SuggestMentions, Access: edge.User, Where: edge.InQuery,

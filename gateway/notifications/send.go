@@ -169,7 +169,7 @@ func (g *Handlers) conversationEntry(ctx context.Context, u *domain.User, n *dom
 		return nil, err
 	}
 	if n.Categories&^followCategories == 0 {
-		followed, err := g.followed(ctx, u.ID, n.Post, s.root.Space)
+		followed, err := g.followed(ctx, u.ID, n.Post, &s.root)
 		n.Categories &= followed
 		if n.Categories == 0 {
 			return nil, err

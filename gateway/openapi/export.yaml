@@ -108,6 +108,17 @@ components:
         inheritImageUploads: {type: boolean, description: Whether `imageUploads` follows the site's setting.}
         description: {type: string, description: The description of a space.}
         order: {type: integer, description: The position of a space in lists.}
+        categories:
+          type: array
+          description: The categories of the default space, in display order.
+          items:
+            type: object
+            required: [slug, name]
+            properties:
+              slug: {type: string}
+              name: {type: string}
+              description: {type: string}
+        category: {type: string, description: "The name of a post's category."}
         embed: {$ref: '#/components/schemas/EmbedSettings'}
         handle: {type: string, description: The user's handle.}
         email: {type: string, description: The user's email address.}
@@ -220,6 +231,7 @@ components:
                 properties:
                   post: {$ref: '#/components/schemas/Id'}
                   space: {type: string, description: 'The slug of a followed space, or `-` for the default space.'}
+                  category: {type: string, description: The name of a followed category.}
                   since: {$ref: '#/components/schemas/Time'}
             bookmarks: {type: array, items: {$ref: '#/components/schemas/ExportedBookmark'}}
             mutes: {type: array, items: {$ref: '#/components/schemas/Id'}, description: The muted users.}

@@ -165,6 +165,7 @@ components:
         body: {type: string, maxLength: 20000, description: The body of the post. Required unless it has images. Line breaks are preserved.}
         images: {$ref: '#/components/schemas/AttachmentRefs'}
         tags: {$ref: '#/components/schemas/NewTags'}
+        category: {type: string, description: The slug of a category. Only the default space has categories.}
         format: {$ref: '#/components/schemas/TextFormat'}
         locale: {$ref: '#/components/schemas/OptionalLocale'}
         space: {type: string, description: The slug of the space to post in. Omit to use the default space.}
@@ -237,6 +238,7 @@ components:
         liked: {type: boolean, description: 'Whether you like the post. Included, if true, in threads and for a single post.'}
         inaccessible: {type: boolean, description: 'In lists of your own content, whether you cannot read its space. The post then has your own words, and no `space`.'}
         tags: {$ref: '#/components/schemas/Tags'}
+        category: {type: string, description: 'The slug of the category. If that category has been deleted, treat the topic as having none.'}
         pinned: {type: boolean, description: Whether a moderator has pinned the post. Omitted if false.}
         locked: {type: boolean, description: 'Whether the thread is locked, by a moderator or by age. Omitted if false.'}
         commentCount: {type: integer, minimum: 0, description: The number of approved comments. Omitted in search results.}

@@ -85,6 +85,7 @@ paths:
           description: The search query, up to 200 bytes.
           schema: {type: string, minLength: 1, maxLength: 200}
           example: wide tyres
+        - {$ref: '#/components/parameters/InCategory'}
         - {$ref: '#/components/parameters/AuthorOf'}
         - name: sort
           in: query

@@ -43,11 +43,11 @@ paths:
     put:
       operationId: movePost
       tags: [Posts]
-      summary: Move a thread to another space
+      summary: Move a thread to another space or category
       description: |
         Moves the post with its comments, decisions and tickets. You must moderate both spaces. The rules do not run
         again; those of the new space apply to later comments and edits. A thread that belongs to a page, is merged, or
-        has more than 10,000 comments cannot be moved (409).
+        has more than 10,000 comments cannot be moved to another space (409).
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -60,10 +60,10 @@ components:
   schemas:
     PostMove:
       type: object
-      required: [space]
       additionalProperties: false
       properties:
-        space: {type: string, minLength: 1, description: 'The slug of the new space, or `-` for the default space.'}
+        space: {type: string, minLength: 1, description: 'The slug of the new space, or `-` for the default space. Required without `category`.'}
+        category: {type: string, description: 'The slug of a category of the default space, or `-` for none.'}
   responses:
     ChangedThread:
       description: The post after the change.

@@ -22,6 +22,7 @@ paths:
           description: Lists only published posts with this tag, newest first. Pins do not change that order.
           schema: {type: string}
           example: touring
+        - {$ref: '#/components/parameters/InCategory'}
         - {$ref: '#/components/parameters/IfNoneMatch'}
         - {$ref: '#/components/parameters/AllowStale'}
         - {$ref: '#/components/parameters/InSpace'}

@@ -35,7 +35,7 @@ func (g *Handlers) showList(c *edge.Call, status int, in api.NewSpace, f *web.Fa
 		return err
 	}
 	all = slices.DeleteFunc(all, func(s api.Space) bool { return !moderated.Has(s.Slug) })
-	return g.Render(c, status, "admin_spaces.html", web.View{Title: "Spaces", Faults: f,
+	return g.Render(c, status, "admin_spaces.html", web.View{Title: "Sites", Faults: f,
 		Data: &listView{all, in, g.Knows(domain.Format7)}})
 }
 

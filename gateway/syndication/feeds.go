@@ -20,8 +20,16 @@ const (
 	feedComments = 50
 )
 
-// SiteFeed serves the newest posts of all public spaces.
+// SiteFeed serves the newest posts of all public spaces, or of the category that ?category= names.
 func (g *Handlers) SiteFeed(c *edge.Call) error {
+	category, err := c.CategoryInQuery()
+	if err != nil {
+		return err
+	}
+	if category.Slug != "" {
+		return g.categoryFeed(c, category)
+	}
+
 	spaces, err := publicSpaces(c)
 	if err != nil {
 		return err
@@ -32,6 +40,20 @@ func (g *Handlers) SiteFeed(c *edge.Call) error {
 	}
 	f := feed{ID: g.Home() + web.FeedPath("/"), Title: g.SiteName(), Subtitle: g.Site().Description, Entries: posts}
 	return g.sendFeed(c, &f, "/", nil)
+}
+
+func (g *Handlers) categoryFeed(c *edge.Call, category domain.Category) error {
+	posts, err := g.newestAcross(c, []string{domain.FirstSpace}, category.Slug)
+	if err != nil {
+		return domain.Wrap("syndication.categoryFeed", err)
+	}
+
+	page := web.LinkToSpace(domain.CategoryKey(category.Slug))
+	f := feed{ID: g.Home() + web.FeedPath(page), Title: category.Name, Subtitle: category.Description}
+	for i := range posts {
+		f.Entries = append(f.Entries, g.postEntry(&posts[i].Post))
+	}
+	return g.sendFeed(c, &f, page, nil)
 }
 
 // SpaceFeed serves the newest posts of a public space.
@@ -103,7 +125,7 @@ func (g *Handlers) newestPosts(c *edge.Call, spaces []string) (entries []entry, 
 	if len(spaces) == 1 {
 		page, err = g.Services.Query.Feed(c.Context(), domain.Viewer{}, domain.Page{Limit: feedPosts, Space: spaces[0]})
 	} else {
-		page.Posts, err = g.newestAcross(c, spaces)
+		page.Posts, err = g.newestAcross(c, spaces, "")
 	}
 	for i := range page.Posts {
 		entries = append(entries, g.postEntry(&page.Posts[i].Post))
@@ -111,13 +133,13 @@ func (g *Handlers) newestPosts(c *edge.Call, spaces []string) (entries []entry, 
 	return entries, domain.Wrap("syndication.newestPosts", err)
 }
 
-func (g *Handlers) newestAcross(c *edge.Call, spaces []string) (posts []domain.FeedPost, err error) {
+func (g *Handlers) newestAcross(c *edge.Call, spaces []string, category string) (posts []domain.FeedPost, err error) {
 	var scope domain.Scope
 	for _, slug := range spaces {
 		scope.Spaces = append(scope.Spaces, domain.SpaceAccess{Slug: slug})
 	}
 	page, err := g.Services.Forum.Topics(c.Context(), scope,
-		domain.Page{Limit: feedPosts + domain.MaxPinnedAcrossSpaces})
+		domain.Page{Limit: feedPosts + domain.MaxPinnedAcrossSpaces, Category: category})
 	for i := range page.Topics {
 		posts = append(posts, page.Topics[i].FeedPost)
 	}

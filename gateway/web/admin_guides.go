@@ -6,6 +6,7 @@ import "ticketing/internal/manual"
 var adminGuides = map[string]string{
 	"/admin":                   "guides/admin-area",
 	"/admin/audit":             "guides/audit-log",
+	"/admin/categories":        "guides/spaces#add-a-category",
 	"/admin/embed":             "guides/embed",
 	"/admin/imports":           "guides/importing",
 	"/admin/policies":          "guides/policies",

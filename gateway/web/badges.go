@@ -55,10 +55,17 @@ func (g *Web) NoticesOf(c *edge.Call, p domain.Page) (domain.NoticePage, error) 
 		}
 		if n.Kind == domain.NoticeMoved {
 			n.Space = n.Post.Space
+			n.CategoryName = g.CategoryName(n.Post.Category)
 		}
 		n.SpaceName = g.SpaceName(c, n.Space)
 	}
 	return found, domain.Wrap("gateway.NoticesOf", err)
+}
+
+// CategoryName returns the name of a category, or "" if there is none with that slug.
+func (g *Web) CategoryName(slug string) string {
+	category, _ := g.Categories().Find(slug)
+	return category.Name
 }
 
 // NameOfSpace returns the name of a space, or its slug if the lookup fails. Unlike [Web.SpaceName], it does not check
@@ -80,7 +87,8 @@ func heldIn(c *edge.Call) (spaces []string) {
 	}
 	follows, _ := c.Follows()
 	for _, f := range follows {
-		if f.OfSpace() && moderated.Has(f.Space) {
+		_, ofCategory := domain.ParseCategoryKey(f.Space)
+		if f.OfSpace() && !ofCategory && moderated.Has(f.Space) {
 			spaces = append(spaces, f.Space)
 		}
 	}

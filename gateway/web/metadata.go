@@ -42,8 +42,11 @@ func (m *metadata) Tags() []Fragment {
 	return []Fragment{{Template: "metadata", Data: m, Key: key, Bytes: len(m.Canonical) + len(m.Description)}}
 }
 
-// FeedPath returns the path of the Atom feed of a page: the home page, a space or a thread.
-func FeedPath(page string) string { return strings.TrimSuffix(page, "/") + "/feed.atom" }
+// FeedPath returns the path of the Atom feed of a page: the home page, a category, a space or a thread.
+func FeedPath(page string) string {
+	path, _, _ := strings.Cut(page, "?")
+	return strings.TrimSuffix(path, "/") + "/feed.atom" + page[len(path):]
+}
 
 // SiteName returns the site's name, or the product's if none is set.
 func (g *Web) SiteName() string { return cmp.Or(g.Site().Name, Product) }
@@ -60,9 +63,14 @@ func (g *Web) metadataOf(c *edge.Call, status int, v *View) *metadata {
 		m.addFeed(c.Space.Name, g.Home()+FeedPath(LinkToSpace(c.Space.Slug)))
 	}
 	switch path {
-	case "/spaces":
+	case "/categories", "/spaces":
 	case "/":
 		m.Title = g.SiteName()
+		if category, err := c.CategoryInQuery(); err == nil && category.Slug != "" {
+			m.Title = category.Name
+			m.Description = category.Description
+			m.addFeed(category.Name, g.Home()+FeedPath(LinkToSpace(domain.CategoryKey(category.Slug))))
+		}
 	case "/spaces/{space}":
 		path = LinkToSpace(c.Space.Slug)
 		m.Title = c.Space.Name
@@ -104,17 +112,20 @@ func (g *Web) publishedPost(c *edge.Call, shown *domain.FeedPost) *domain.FeedPo
 	return &page.Posts[0]
 }
 
-// pagingQuery keeps the parameters that select a later page of a list. Such a page is not a duplicate of the first.
+// pagingQuery keeps the parameters that select a category or a later page of a list, neither of which is a duplicate.
 func pagingQuery(c *edge.Call) string {
 	args := c.QueryArgs()
-	if len(args.Peek("cursor")) == 0 {
-		return ""
-	}
 	kept := url.Values{}
+	if category := args.Peek("category"); len(category) > 0 && c.Route.Pattern == "/" {
+		kept.Set("category", string(category))
+	}
 	for _, name := range [...]string{"cursor", "sort", "space"} {
-		if value := args.Peek(name); len(value) > 0 {
+		if value := args.Peek(name); len(value) > 0 && len(args.Peek("cursor")) > 0 {
 			kept.Set(name, string(value))
 		}
+	}
+	if len(kept) == 0 {
+		return ""
 	}
 	return "?" + kept.Encode()
 }

@@ -62,6 +62,7 @@ var adminSections = []navEntry{
 	{label: "Settings", icon: icons["settings"], tabs: []navEntry{
 		{label: "General", pages: []string{"/site"}},
 		{label: "Site details", pages: []string{settingsPage}, ofSite: true},
+		{label: "Categories", pages: []string{"/admin/categories"}},
 		{label: "Appearance", pages: []string{"/appearance"}},
 		{label: "Embed comments", pages: []string{embedPage}},
 		{label: "Imports", pages: []string{importsPage}},
@@ -81,7 +82,7 @@ var adminSections = []navEntry{
 		{label: "Webhooks", pages: []string{"/webhooks"}},
 		{label: "External models", pages: []string{"/moderation/models"}},
 	}},
-	{label: "Spaces", advanced: true, pages: []string{spacesPage, "/spaces"}},
+	{label: "Sites", advanced: true, pages: []string{spacesPage, "/spaces"}},
 	{label: "Audit log", advanced: true, pages: []string{"/admin/audit"}},
 	{label: "Cluster", advanced: true, pages: []string{clusterPage}},
 }

@@ -14,7 +14,7 @@ type spaceView struct {
 	Public              bool
 	Moderates, Operates bool   // the viewer's roles in the space
 	Tab                 string // the current tab of the space's navigation
-	Others              bool   // the navigation links to the list of spaces
+	Others              bool   // the navigation links to the list of categories and spaces
 	CanStartThread      bool
 }
 
@@ -29,8 +29,11 @@ func (s spaceView) BlockWordURL() string {
 	return builderPage + "/edit?template=words" + strings.Replace(s.Query(), "?", "&", 1)
 }
 
-// LinkToSpace returns the path of a space's thread list.
+// LinkToSpace returns the local URL of the topic list of a space, or of a [domain.CategoryKey].
 func LinkToSpace(slug string) string {
+	if category, ok := domain.ParseCategoryKey(slug); ok {
+		return "/?category=" + category
+	}
 	if slug == domain.FirstSpace {
 		return "/"
 	}
@@ -53,5 +56,5 @@ func (g *Web) setSpace(c *edge.Call, v *View) {
 		v.Tab = "spaces"
 	}
 	v.Space.CanStartThread = c.MayStartThread(c.Space)
-	v.Space.Others = c.Operates() || g.AnySpace()
+	v.Space.Others = c.Operates() || g.AnySpace() || len(g.Categories()) > 0
 }

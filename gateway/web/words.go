@@ -197,6 +197,9 @@ func NoticeText(n domain.Notice) string {
 		if c.Inaccessible {
 			return "A moderator moved your topic to a private site"
 		}
+		if n.CategoryName != "" {
+			return "A moderator moved your topic to the category " + domain.Isolated(n.CategoryName)
+		}
 		if n.SpaceName == "" {
 			return "A moderator moved your topic to the main forum"
 		}

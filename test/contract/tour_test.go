@@ -92,6 +92,8 @@ func tour(w *world) []visitor {
 			{"explanation", "/decisions/" + w.decision + "/explanation"},
 			{"exception", "/moderation/rules/exception?from=spam&words=gardens"},
 			{"replay", "/decisions/" + w.decision + "/replay"},
+			{"categories", "/categories"}, {"category", "/?category=help"}, {"admin-categories", "/admin/categories"},
+			{"edit-category", "/admin/categories/help"},
 			{"spaces", "/spaces"}, {"space", "/spaces/my-game"}, {"space-members", "/spaces/my-game/members"},
 			{"admin-policies", "/admin/policies"}, {"policy-editor", "/admin/policies/edit?id=spam"},
 			{"learning", "/moderation/learning"}, {"learned-policy", "/moderation/learning/spam"},
@@ -294,6 +296,7 @@ func furnishSite(t *testing.T, s *server, w *world) {
 	op.must(t, 200, "POST", "/api/hash-lists/scam-images/hashes",
 		map[string]any{"hashes": []string{"db2a507aa754ca9595bd692b966eacc0118a6354d4a5adcdeb181a63eb863e3c"}})
 	op.must(t, 201, "PUT", "/api/lists/casino-words", map[string]any{"kind": "words", "entries": []string{"casino"}})
+	op.must(t, 201, "POST", "/api/categories", map[string]string{"name": "Help", "description": "Ask the others."})
 	op.must(t, 201, "POST", "/api/spaces", map[string]string{"slug": "my-game", "name": "My game"})
 	op.must(t, 200, "POST", "/api/spaces/my-game/members", map[string]string{"email": "mira@example.org"})
 	op.must(t, 201, "PUT", "/api/rules/blocklist?space=my-game", map[string]any{

@@ -12,7 +12,7 @@ import (
 // crawled without a change here.
 func (w *world) values(r route, name string, items []*item) []string {
 	ids := map[string][]string{"webhooks": {w.webhookID}, "space": {blog, club}, "name": {"conditions"},
-		"list": {"posts", "comments", "tickets"}, "policy": {taughtPolicy}}
+		"list": {"posts", "comments", "tickets"}, "policy": {taughtPolicy}, "category": {"help"}}
 	for _, it := range items {
 		ids["statements"] = append(ids["statements"], it.id)
 		if id := w.heldTickets[it]; id != "" {

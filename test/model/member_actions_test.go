@@ -60,7 +60,7 @@ func (s *step) post() {
 			"tags", it.current.tag()))
 	} else {
 		it.id = createdID(s.call(p, "POST", "/api/posts", object{"title": title, "body": text, "space": space,
-			"tags": []string{it.current.tag()}}))
+			"tags": []string{it.current.tag()}, "category": map[string]string{forum: "help"}[space]}))
 	}
 }
 

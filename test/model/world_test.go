@@ -163,6 +163,7 @@ func (w *world) configure() {
 	}
 	w.setRules(true)
 	w.call(w.operator, "PUT", "/api/quality/settings", object{"allowedPercent": 50, "stoppedPercent": 50})
+	w.call(w.operator, "POST", "/api/categories", object{"name": "Help"})
 	w.call(w.operator, "POST", "/api/spaces", object{"slug": blog, "name": "Blog", "public": true})
 	w.call(w.operator, "POST", "/api/spaces", object{"slug": club, "name": "Club"})
 	w.call(w.operator, "PUT", "/api/embed/settings?space=blog",

@@ -145,7 +145,8 @@
      * @param {Element} placeholder
      */
     async upload(file, placeholder) {
-      const space = this.form.elements.namedItem("space") ? this.value("space") || "-" : this.box.dataset.space;
+      const place = this.form.elements.namedItem("space") ? this.value("space") || "-" : this.box.dataset.space;
+      const space = place?.startsWith("/") ? "-" : place; // a category is part of the default space
       const headers = {"Content-Type": "application/octet-stream", "X-CSRF-Token": this.value("csrf_token")};
       const send = async (/** @type {Blob} */ body) => {
         const response = await fetch("/api/images?space=" + space, {method: "POST", headers, body});

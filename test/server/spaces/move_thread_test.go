@@ -72,7 +72,7 @@ func TestMoveIsRefused(t *testing.T) {
 	s.equal("to an unknown space", statusOf(moe.MovePost(s.ctx, post.ID, "polo")), 400)
 	s.equal("to another moderator's space", statusOf(moe.MovePost(s.ctx, post.ID, "")), 403)
 	form := "/posts/" + post.ID.String() + "/move"
-	s.expect(moe.Token(), "GET", form, "", 200, "You do not moderate another space")
+	s.expect(moe.Token(), "GET", form, "", 200, "There is no other category or site")
 
 	must(moe.MergeThread(s.ctx, twin.ID, post.ID))
 	s.equal("a merged topic", statusOf(s.Operator.MovePost(s.ctx, twin.ID, "golf")), 409)

@@ -1,0 +1,49 @@
+package edge
+
+import "ticketing/domain"
+
+// Categories lists the categories of the main forum in display order. The caller must not modify the list.
+func (g *Edge) Categories() domain.Categories {
+	if g.Services.Site == nil {
+		return nil
+	}
+	return g.Services.Site.Site().Categories
+}
+
+// Category returns the category with a slug. It is NotFound if the caller cannot read the main forum.
+func (c *Call) Category(slug string) (domain.Category, error) {
+	if _, err := c.In(domain.FirstSpace); err != nil {
+		return domain.Category{}, err
+	}
+	category, ok := c.Edge.Categories().Find(slug)
+	if !ok {
+		return category, domain.Errorf(domain.NotFound, "Category not found.")
+	}
+	return category, nil
+}
+
+// CategoryInPath returns the category that the path names.
+func (c *Call) CategoryInPath() (domain.Category, error) {
+	slug, _ := c.UserValue("category").(string)
+	return c.Category(slug)
+}
+
+// CategoryInQuery returns the category that ?category= names. Without that parameter, the result is zero.
+func (c *Call) CategoryInQuery() (domain.Category, error) {
+	slug, err := c.Query("category")
+	if err != nil || slug == "" {
+		return domain.Category{}, err
+	}
+	if err := domain.CheckCategoryIn(slug, c.Slug(), domain.Format9); err != nil {
+		return domain.Category{}, err
+	}
+	return c.Category(slug)
+}
+
+// CheckCategory returns an Invalid error unless the slug is empty or names a category.
+func (c *Call) CheckCategory(slug string) error {
+	if _, ok := c.Edge.Categories().Find(slug); !ok && slug != "" {
+		return domain.InvalidField("category", "Category not found.")
+	}
+	return nil
+}

@@ -1,0 +1,75 @@
+package settings
+
+import (
+	"net/http"
+	"strconv"
+	"strings"
+
+	"ticketing/api"
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+)
+
+// categoriesView is the data of the page that lists the categories, with a form to add one or to edit one.
+type categoriesView struct {
+	Categories []api.Category
+	Form       domain.Category // its slug is empty for a new category
+	Position   string          // as typed
+}
+
+// CategoriesPage shows the categories, and the form for a new one.
+func (g *Handlers) CategoriesPage(c *edge.Call) error {
+	return g.showCategories(c, http.StatusOK, &categoriesView{}, nil)
+}
+
+// CategoryPage shows the form that edits or deletes a category.
+func (g *Handlers) CategoryPage(c *edge.Call) error {
+	category, err := c.CategoryInPath()
+	if err != nil {
+		return err
+	}
+
+	v := &categoriesView{Form: category}
+	for i, other := range g.Categories() {
+		if other.Slug == category.Slug {
+			v.Position = strconv.Itoa(i + 1)
+		}
+	}
+	return g.showCategories(c, http.StatusOK, v, nil)
+}
+
+func (g *Handlers) showCategories(c *edge.Call, status int, v *categoriesView, f *web.Faults) error {
+	v.Categories = g.allCategories()
+	return g.Render(c, status, "admin_categories.html", web.View{Title: "Categories", Tab: "site", Faults: f, Data: v})
+}
+
+// CategoryForm adds a category, or edits or deletes the one in the path.
+func (g *Handlers) CategoryForm(c *edge.Call, f *edge.Form) error {
+	slug, _ := c.UserValue("category").(string)
+	v := &categoriesView{Form: domain.Category{Slug: slug, Name: f.Get("name"), Description: f.Get("description")},
+		Position: strings.TrimSpace(f.Get("position"))}
+	in := api.CategoryChange{Name: &v.Form.Name, Description: &v.Form.Description}
+	if v.Position != "" {
+		position, _ := strconv.Atoi(v.Position) // anything but a number becomes 0, which the change refuses
+		in.Position = &position
+	}
+
+	action := domain.EditCategory
+	notice := "edited"
+	switch {
+	case slug == "":
+		action = domain.AddCategory
+		notice = "category-added"
+	case f.Get("delete") != "":
+		action = domain.DeleteCategory
+		notice = "category-deleted"
+		in = api.CategoryChange{}
+	}
+	if _, err := g.changeCategory(c, action, in); err != nil {
+		return g.ShowAgain(c, err, func(status int, faults *web.Faults) error {
+			return g.showCategories(c, status, v, faults)
+		})
+	}
+	return web.SeeNotice(c, "/admin/categories", notice)
+}
