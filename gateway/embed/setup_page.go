@@ -24,9 +24,12 @@ type setupView struct {
 	Here, Typed string
 	Spaces      []domain.Space // with sites; the default space has the slug "-"
 
+	OfferGuests, PreselectGuests bool
+
 	Selected bool
 	Private  bool
 	Guests   domain.GuestPolicy
+	Hold     domain.HoldMode // empty if the rules cannot be read
 	Snippet  string
 	Sites    []siteStatus
 	Refused  []visit
@@ -56,6 +59,9 @@ func (g *Handlers) showSetup(c *edge.Call, status int, f *web.Faults) (err error
 	} else if v.Spaces, err = g.embeddedSpaces(c); err != nil {
 		return err
 	}
+
+	v.OfferGuests = g.Knows(domain.Format9) && len(v.Sites) == 0 && !v.Private
+	v.PreselectGuests = v.OfferGuests && g.preselectsGuests(c)
 	return g.Render(c, status, "embed_setup.html",
 		web.View{Title: "Embed comments", Assets: []string{"embed_admin.css"}, Faults: f, Data: &v})
 }
@@ -64,6 +70,7 @@ func (g *Handlers) describeSpace(c *edge.Call, v *setupView) {
 	settings := g.EmbedSettings(c.Space)
 	v.Private = c.Space != nil && !c.Space.Public
 	v.Here, v.Guests, v.Refused = setupURL(c.Slug()), settings.Guests, g.visits.refusals(c.Slug(), settings)
+	v.Hold, _ = g.HoldMode(c, c.Slug())
 	v.Snippet = g.snippet(c.Space)
 	for _, origin := range settings.Origins {
 		v.Sites = append(v.Sites, siteStatus{Origin: origin, SeenAt: g.visits.lastAccepted(c.Slug(), origin),
@@ -99,7 +106,7 @@ func (g *Handlers) SetupForm(c *edge.Call) error {
 		settings.Guests = domain.GuestPolicy(f.Get("guests"))
 		err = g.save(c, space, settings)
 	default:
-		space, err = g.addSite(c, f.Get("site"))
+		space, err = g.addSite(c, f)
 	}
 	if err != nil {
 		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showSetup(c, status, f) })
@@ -136,8 +143,8 @@ func (g *Handlers) WidgetSeen(space, origin string) bool {
 }
 
 // addSite allows a site's origin, and attaches its imported threads. It returns the slug of the site's space.
-func (g *Handlers) addSite(c *edge.Call, text string) (string, error) {
-	site, err := parseSite("site", text)
+func (g *Handlers) addSite(c *edge.Call, f *edge.Form) (string, error) {
+	site, err := parseSite("site", f.Get("site"))
 	if err != nil {
 		return "", err
 	}
@@ -147,6 +154,15 @@ func (g *Handlers) addSite(c *edge.Call, text string) (string, error) {
 			return "", err
 		}
 	}
+
+	if f.Values.Has(guestOfferField) && len(space.Embed.Origins) == 0 {
+		// The hold comes first, so that a failure cannot leave guests without review.
+		if err := g.holdFirstComments(c, space.Slug); err != nil {
+			return "", err
+		}
+		space.Embed.Guests = cmp.Or(space.Embed.Guests, domain.GuestsAllowed)
+	}
+
 	if err := g.save(c, space.Slug, withOrigin(space.Embed, site.Origin)); err != nil {
 		return "", err
 	}

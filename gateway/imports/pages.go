@@ -184,6 +184,7 @@ type importPage struct {
 	Mapping      *importer.Mapping
 	Fields       []string
 	MissingSites []missingSite
+	OfferGuests  bool // when one of them is added as a new site
 	UndoFailed   bool
 }
 
@@ -223,6 +224,7 @@ func (g *Handlers) showImport(c *edge.Call, status int, faults *web.Faults) (err
 	}
 	if page.Summary != nil && page.State.Draft() {
 		page.MissingSites = missingSites(page.Summary.UnshownThreads, page.Space, g.embeddedSpaces(page.Spaces))
+		page.OfferGuests = g.Knows(domain.Format9)
 	}
 	page.ByName = g.Called(c)(page.By)
 	return g.render(c, status, "import.html", faults, &page)

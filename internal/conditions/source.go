@@ -8,7 +8,7 @@ const FieldSource = "source"
 // The values of [FieldSource].
 const (
 	SourceForum = "forum" // a post or comment in the main forum
-	SourceSpace = "space" // a post or comment in any other space
+	SourceSpace = "site"  // a post or comment in any other space
 	SourceAPI   = "api"   // external content
 )
 

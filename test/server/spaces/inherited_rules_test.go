@@ -13,7 +13,7 @@ func TestInheritedRules(t *testing.T) {
 	s := newSite(t)
 	op, ola := s.Operator.Token(), s.person("ola", "operator", "chess").Token()
 	must(s.Operator.SetRule(s.ctx, "links", "*", client.RuleChange{Active: s.digest("links")}))
-	const page, inherited, off = "/spaces/chess/rules", "On, inherited from the server", "Off in this space"
+	const page, inherited, off = "/spaces/chess/rules", "On, inherited from the server", "Off on this site"
 	s.pageShows(op, "en", page, inherited, "Turn off here", "Customize")
 	if text := s.page(ola, page); !strings.Contains(text, inherited) || strings.Contains(text, "Turn off here") {
 		t.Error("a space's operator must see the state, but no switch")
