@@ -49,6 +49,9 @@ func (g *Handlers) verifyQuotes(c *edge.Call, m *domain.Comment, text string,
 	if m.Format != domain.Markdown || !g.Knows(domain.Format8) {
 		return 0, 0
 	}
+	if !g.Knows(domain.Format9) && markdown.QuotesDependOnRelease(text) { // an older node would skip the wrong passage
+		return 0, 0
+	}
 
 	for i, q := range markdown.Quotes(text) {
 		id := cmp.Or(m.Parent, m.Post)

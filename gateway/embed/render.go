@@ -17,19 +17,17 @@ import (
 // render returns the text of a post or comment as sanitized HTML whose links work on any origin.
 func (g *Handlers) render(ctx context.Context, m *domain.Content, text string) string {
 	renames := g.RenamesIn(ctx, m, text)
-	profiles := func(handle string) string {
-		if path := renames.ProfilePath(handle); path != "" {
-			return g.Home() + path
-		}
-		return ""
-	}
+
+	var rendered string
 	switch {
 	case m.Format != domain.Markdown:
-		return renderPlainText(markdown.PartsWithMentions(text, profiles))
+		rendered = renderPlainText(markdown.PartsWithMentions(text, renames.ProfilePath))
 	case g.Reevaluating():
-		return markdown.LegacyHTML(text)
+		rendered = markdown.LegacyHTML(text)
+	default:
+		rendered = web.Decorate(markdown.HTMLWithMentions(text, renames.ProfilePath))
 	}
-	return web.Decorate(markdown.HTMLWithMentions(text, profiles))
+	return markdown.AbsoluteLinks(rendered, g.Home())
 }
 
 func renderPlainText(parts []markdown.Part) string {

@@ -28,6 +28,9 @@ func renderHTML(p parser.Parser, source string) string {
 }
 
 func renderTree(doc ast.Node, in []byte, source string) string {
+	if strings.Contains(source, www) {
+		linkWWW(doc, in)
+	}
 	if hasRightToLeft(source) { // otherwise everything inherits left to right
 		setDirections(doc, in)
 	}
@@ -58,7 +61,7 @@ var attrHref = []byte("href")
 
 // allowedElements need no attributes to pass the sanitizer.
 var allowedElements = []string{"p", "br", "em", "strong", "code", "pre", "blockquote", "ul", "ol", "li", "h3", "h4",
-	"h5", "h6", "small", "var", "del", "table", "thead", "tbody", "tr", "th", "td"}
+	"h5", "h6", "small", "var", "del", "table", "thead", "tbody", "tr", "th", "td", "hr"}
 
 // policy is a sanitizer that allows only the markup that the renderer produces.
 var policy = sync.OnceValue(func() *bluemonday.Policy {
@@ -69,7 +72,9 @@ var policy = sync.OnceValue(func() *bluemonday.Policy {
 	p.AllowAttrs("class").Matching(regexp.MustCompile("^spoiler$")).OnElements("span")
 	p.AllowAttrs("dir").Globally()
 	p.AllowAttrs("start").Matching(bluemonday.Integer).OnElements("ol")
-	p.AllowAttrs("href", "title").OnElements("a")
+	p.AllowAttrs("title").OnElements("a")
+	p.AllowAttrs("href").Matching(regexp.MustCompile(`^((?i:https?)://|/$|/[^/\\\s])`)).OnElements("a")
+	p.AllowRelativeURLs(true)
 	p.AllowAttrs("rel").Matching(regexp.MustCompile("^" + rel + "$")).OnElements("a")
 	p.AllowURLSchemes("http", "https")
 	p.RequireParseableURLs(true)

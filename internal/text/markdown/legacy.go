@@ -13,9 +13,7 @@ import (
 // and what follows them, link titles, link targets that are not web URLs, and the info strings of code fences. Until
 // the cluster has re-evaluated that content, pages leave those parts out.
 
-var legacyParser = sync.OnceValue(func() parser.Parser {
-	return newParser(links{InlineParser: parser.NewLinkParser(), legacy: true}, spoilers{})
-})
+var legacyParser = sync.OnceValue(func() parser.Parser { return newParser(legacyGrammar, spoilers{}) })
 
 // LegacyHTML is [HTML] without the parts that an earlier release did not evaluate.
 func LegacyHTML(source string) string { return renderHTML(legacyParser(), source) }
@@ -41,7 +39,7 @@ func MayHaveHiddenText(source string) bool {
 
 // HasHiddenText reports whether the source has parts that an earlier release did not evaluate.
 func HasHiddenText(source string) bool {
-	return MayHaveHiddenText(source) && LegacyText(source) != Text(source)
+	return MayHaveHiddenText(source) && LegacyText(source) != renderText(firstRulesParser(), source)
 }
 
 // fences parses fenced code blocks.

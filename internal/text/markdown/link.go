@@ -2,6 +2,7 @@ package markdown
 
 import (
 	"bytes"
+	"cmp"
 
 	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/parser"
@@ -12,10 +13,10 @@ import (
 // links parses links, and images as links. It stops trying after maxBrokenLinks failures.
 type links struct {
 	parser.InlineParser
-	legacy bool // drop titles and refused targets; see [LegacyHTML]
+	grammar grammar
 }
 
-// refusedLink is a link that does not lead to the web. Its children spell it as it was typed.
+// refusedLink is a link that leads neither to the web nor to this site. Its children spell it as it was typed.
 type refusedLink struct{ ast.BaseInline }
 
 var kindRefusedLink = ast.NewNodeKind("RefusedLink")
@@ -53,9 +54,16 @@ func (l links) Parse(parent ast.Node, r text.Reader, pc parser.Context) ast.Node
 func (l links) link(parsed ast.Node, opener string, destination, title []byte) ast.Node {
 	target := unescape(destination)
 	href := web(target)
+	if href == "" && l.grammar == currentGrammar {
+		href = localHref(target)
+		if parsed.HasChildren() { // otherwise the text for rules could be longer than the source
+			href = cmp.Or(href, wwwHref(string(target)))
+		}
+	}
+
 	if href == "" {
 		n := moveChildren(&refusedLink{}, parsed)
-		if !l.legacy {
+		if l.grammar != legacyGrammar {
 			closer := append([]byte("]("), target...)
 			if len(title) > 0 {
 				closer = append(append(append(closer, ` "`...), unescape(title)...), '"')
@@ -68,7 +76,7 @@ func (l links) link(parsed ast.Node, opener string, destination, title []byte) a
 	n := ast.NewLink()
 	n.Destination = target
 	n.SetAttribute(attrHref, href)
-	if !l.legacy {
+	if l.grammar != legacyGrammar {
 		n.Title = unescape(title)
 	}
 	moveChildren(n, parsed)

@@ -10,10 +10,12 @@ import (
 )
 
 // CommonMark renumbers ordered lists, which turns the dates "3. Mai" and "7. Juni" into "3. Mai" and "4. Juni". Here a
-// list stays a list only if that shows the numbers that were typed.
+// list stays a list only if that shows the numbers that were typed, or if every number is 1 and the items are
+// not dates.
 
 var (
 	attrMarker      = []byte("marker") // of an item in an ordered list, such as "7."
+	attrDate        = []byte("date")   // of an item numbered 1, in the current grammar: whether a month follows
 	orderedListsKey = parser.NewContextKey()
 )
 
@@ -31,7 +33,10 @@ func (p numberedLists) Open(parent ast.Node, r text.Reader, pc parser.Context) (
 }
 
 // numberedItems records the marker of each item in an ordered list.
-type numberedItems struct{ parser.BlockParser }
+type numberedItems struct {
+	parser.BlockParser
+	grammar grammar
+}
 
 // Open implements [parser.BlockParser].
 func (p numberedItems) Open(parent ast.Node, r text.Reader, pc parser.Context) (ast.Node, parser.State) {
@@ -40,6 +45,9 @@ func (p numberedItems) Open(parent ast.Node, r text.Reader, pc parser.Context) (
 	if list, ok := parent.(*ast.List); n != nil && ok && list.IsOrdered() {
 		line = bytes.TrimLeft(line, " ")
 		n.SetAttribute(attrMarker, string(line[:bytes.IndexByte(line, list.Marker)+1]))
+		if rest, isOne := bytes.CutPrefix(line, []byte{'1', list.Marker}); isOne && p.grammar == currentGrammar {
+			n.SetAttribute(attrDate, list.Marker == '.' && startsWithMonth(rest))
+		}
 	}
 	return n, state
 }
@@ -51,10 +59,15 @@ func marker(item ast.Node) string {
 	return s
 }
 
-// unwrapIrregularLists replaces each ordered list that does not count up by its content, with the markers as text.
+// unwrapIrregularLists replaces each ordered list that neither counts up nor repeats 1 by its content, with the
+// markers as text.
 func unwrapIrregularLists(pc parser.Context) {
 	lists, _ := pc.Get(orderedListsKey).([]*ast.List)
 	for _, list := range lists {
+		if repeatsOne(list) {
+			continue
+		}
+
 		number := list.Start
 		for item := list.FirstChild(); item != nil; item = item.NextSibling() {
 			if m := marker(item); m != strconv.Itoa(number)+string(list.Marker) {
@@ -64,6 +77,24 @@ func unwrapIrregularLists(pc parser.Context) {
 			number++
 		}
 	}
+}
+
+// repeatsOne reports whether a list leaves the counting to the renderer. One month does not make it a list of dates,
+// because an item can start with "May I".
+func repeatsOne(list *ast.List) bool {
+	dates := 0
+	for item := list.FirstChild(); item != nil; item = item.NextSibling() {
+		isDate, isOne := item.Attribute(attrDate)
+		if !isOne {
+			return false
+		}
+		if isDate.(bool) {
+			dates++
+		}
+	}
+
+	// The first grammar moved such a list's quotes to the top level, and only there do they stay verified.
+	return dates < 2 && len(allBlockQuotes(list)) == 0
 }
 
 func unwrap(list *ast.List) {

@@ -1,6 +1,6 @@
 // Package markdown renders posts and comments: plain text, in which URLs become links, and a subset of Markdown with
-// emphasis, strikethrough, spoilers, lists, quotes, code, links, tables, emoji shortcodes and small headings. It has
-// neither raw HTML nor images, and a newline is a line break. Unsupported syntax stays as it was typed.
+// emphasis, strikethrough, spoilers, lists, quotes, code, links, tables, emoji shortcodes, thematic breaks and small
+// headings. It has neither raw HTML nor images, and a newline is a line break. Unsupported syntax stays as typed.
 //
 // [HTML] and [Text] come from the same grammar, and both contain every word of the source, including link targets,
 // link titles and the info strings of code fences. API clients get the source, so no part of it may be hidden from the
@@ -8,7 +8,6 @@
 package markdown
 
 import (
-	"slices"
 	"sync"
 
 	"github.com/yuin/goldmark/ast"
@@ -19,8 +18,8 @@ import (
 	"ticketing/domain"
 )
 
-// Plain returns a text of either format without markup, for rules and search. Stored decisions depend on the result, so
-// it must not change. To show a text to people, use [Readable].
+// Plain returns a text of either format without markup, for rules and search. Stored evidence is compared with the
+// result, so a change needs a fallback like that in first_grammar.go. To show a text to people, use [Readable].
 func Plain(f domain.TextFormat, text string) string {
 	if f != domain.Markdown {
 		return text
@@ -37,31 +36,43 @@ func Readable(f domain.TextFormat, text string) string {
 	return (&writer{readable: true}).render(theParser(), text)
 }
 
-// Both parsers are safe for concurrent use. They differ only in which bars delimit spoilers: the text that rules get
-// must be the same in every release.
+// Both parsers are safe for concurrent use. They differ only in which bars delimit spoilers.
 var (
-	theParser   = sync.OnceValue(func() parser.Parser { return newFullParser(spoilers{loose: true}) })
-	rulesParser = sync.OnceValue(func() parser.Parser { return newFullParser(spoilers{}) })
+	theParser   = sync.OnceValue(func() parser.Parser { return newParser(currentGrammar, spoilers{loose: true}) })
+	rulesParser = sync.OnceValue(func() parser.Parser { return newParser(currentGrammar, spoilers{}) })
 )
 
-func newFullParser(s spoilers) parser.Parser {
-	// Without a parser for indented lines, goldmark silently drops them.
-	return newParser(links{InlineParser: parser.NewLinkParser()}, s, util.Prioritized(parser.NewCodeBlockParser(), 500))
-}
+// A grammar is a version of the syntax. The older ones reproduce what rules got of stored content.
+type grammar int
 
-func newParser(l links, s spoilers, blocks ...util.PrioritizedValue) parser.Parser {
+const (
+	legacyGrammar grammar = iota // see legacy.go
+	firstGrammar                 // see first_grammar.go
+	currentGrammar
+)
+
+func newParser(g grammar, s spoilers) parser.Parser {
+	blocks := []util.PrioritizedValue{
+		util.Prioritized(depthLimited{numberedLists{parser.NewListParser()}}, 300),
+		util.Prioritized(numberedItems{parser.NewListItemParser(), g}, 400),
+		util.Prioritized(parser.NewATXHeadingParser(), 600),
+		util.Prioritized(fences{parser.NewFencedCodeBlockParser(), g == legacyGrammar}, 700),
+		util.Prioritized(depthLimited{parser.NewBlockquoteParser()}, 800),
+		util.Prioritized(parser.NewParagraphParser(), 1000),
+	}
+	if g != legacyGrammar { // without a parser for indented lines, goldmark silently drops them
+		blocks = append(blocks, util.Prioritized(parser.NewCodeBlockParser(), 500))
+	}
+	if g == currentGrammar {
+		blocks = append(blocks, util.Prioritized(underlinedHeadings{parser.NewSetextHeadingParser()}, 100),
+			util.Prioritized(parser.NewThematicBreakParser(), 200))
+	}
+
 	return parser.NewParser(
-		parser.WithBlockParsers(slices.Concat(blocks, []util.PrioritizedValue{
-			util.Prioritized(depthLimited{numberedLists{parser.NewListParser()}}, 300),
-			util.Prioritized(numberedItems{parser.NewListItemParser()}, 400),
-			util.Prioritized(parser.NewATXHeadingParser(), 600),
-			util.Prioritized(fences{parser.NewFencedCodeBlockParser(), l.legacy}, 700),
-			util.Prioritized(depthLimited{parser.NewBlockquoteParser()}, 800),
-			util.Prioritized(parser.NewParagraphParser(), 1000),
-		})...),
+		parser.WithBlockParsers(blocks...),
 		parser.WithInlineParsers(
 			util.Prioritized(codeSpans{parser.NewCodeSpanParser()}, 100),
-			util.Prioritized(l, 200),
+			util.Prioritized(links{parser.NewLinkParser(), g}, 200),
 			util.Prioritized(parser.NewAutoLinkParser(), 300),
 			util.Prioritized(emphasis{}, 500),
 			util.Prioritized(strikethrough{}, 500),

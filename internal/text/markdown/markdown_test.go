@@ -43,8 +43,8 @@ var texts = []struct{ name, source, html, text string }{
 	{"HTML", "<b onclick=x>a</b> <script>", "<p>&lt;b onclick=x&gt;a&lt;/b&gt; &lt;script&gt;</p>",
 		"<b onclick=x>a</b> <script>"},
 	{"what stands for itself", `\*a\* &#98;ad &amp;lt; C:\dir`, `<p>*a* bad &amp;lt; C:\dir</p>`, `*a* bad &lt; C:\dir`},
-	{"what it does not know", "a\n---\n==b== | c\n[d]: https://x.example", "<p>a<br>\n---<br>\n==b== | c<br>\n[d]: " +
-		`<a href="https://x.example"` + attributes + ">https://x.example</a></p>", "a\n---\n==b== | c\n[d]: https://x.example"},
+	{"what it does not know", "a\n--\n==b== | c\n[d]: https://x.example", "<p>a<br>\n--<br>\n==b== | c<br>\n[d]: " +
+		`<a href="https://x.example"` + attributes + ">https://x.example</a></p>", "a\n--\n==b== | c\n[d]: https://x.example"},
 	{"indented code", "Run this:\n\n    make run\n\nThen open the page.",
 		"<p>Run this:</p>\n<pre><code>make run\n</code></pre>\n<p>Then open the page.</p>",
 		"Run this:\nmake run\nThen open the page."},
@@ -67,6 +67,10 @@ var texts = []struct{ name, source, html, text string }{
 	{"a header that does not fit", "a|b|c\n-|-", "<p>a|b|c<br>\n-|-</p>", "a|b|c\n-|-"},
 	{"emoji", ":tada::+1: :no_such: `:x:` 10:100:5 std::x::y a[:-1:]",
 		"<p>🎉👍 :no_such: <code>:x:</code> 10:100:5 std::x::y a[:-1:]</p>", "🎉👍 :no_such: :x: 10:100:5 std::x::y a[:-1:]"},
+	{"a local link", "ba[dw](/rules)ord", `<p>ba<a href="/rules"` + attributes + ">dw</a>ord</p>", "badword\n/rules"},
+	{"a target without a scheme", "[a](www.x.example)", `<p><a href="http://www.x.example"` + attributes + ">a</a></p>",
+		"a\nwww.x.example"},
+	{"a break ends a code span", "`\n***\nb&#97;d`", "<p>`</p>\n<hr>\n<p>bad`</p>", "`\n---\nbad`"},
 	{"nothing", "", "", ""},
 }
 

@@ -29,7 +29,7 @@ func HTMLWithMentions(source string, link ProfileLinker) string {
 }
 
 // A mention passes the sanitizer as a var element and becomes a link afterwards, so that the sanitizer can keep
-// refusing relative URLs. Users cannot write this element, because their "<" is always escaped.
+// refusing classes on links. Users cannot write this element, because their "<" is always escaped.
 var mentionMarker = regexp.MustCompile(`<var>[^<]+</var>`)
 
 func renderMention(w util.BufWriter, _ []byte, n ast.Node, entering bool) (ast.WalkStatus, error) {

@@ -127,7 +127,7 @@ func cutAttribution(quote ast.Node, in []byte) (author, link string) {
 	}
 	p := passageOf(last, in)
 	label := passageOf(last.LastChild(), in).prose
-	if len(p.other) != 1 || p.prose != attributionMark+label {
+	if len(p.other) != 1 || p.prose != attributionMark+label || web([]byte(p.other[0])) == "" {
 		return "", ""
 	}
 	quote.RemoveChild(quote, last)

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/parser"
 
 	"ticketing/domain"
 )
@@ -22,15 +23,26 @@ func Omitted(source, evaluated string) Omissions {
 		return Omissions{}
 	}
 
-	s := omissionSearch{source: source, evaluated: evaluated, quotes: ruleQuotes(source)}
+	found, ok := omittedUnder(rulesParser(), source, evaluated)
+	if ok || !mayDependOnGrammar(source) {
+		return found
+	}
+
+	found, _ = omittedUnder(firstRulesParser(), source, evaluated)
+	return renumberQuotes(source, found)
+}
+
+// omittedUnder is [Omitted] for one grammar. It reports whether that grammar reproduces the evidence.
+func omittedUnder(p parser.Parser, source, evaluated string) (Omissions, bool) {
+	s := omissionSearch{parser: p, source: source, evaluated: evaluated, quotes: ruleQuotes(p, source)}
 	read := compact(evaluated)
-	found, _ := s.match(0, read, Omissions{})
+	found, ok := s.match(0, read, Omissions{})
 	for i, q := range s.quotes {
 		if containsAll(read, q.lines) {
 			found.Quotes &^= 1 << i
 		}
 	}
-	return found
+	return found, ok
 }
 
 // A ruleQuote is what rules would get of a top-level quote, in compact form.
@@ -40,8 +52,8 @@ type ruleQuote struct {
 	lines          []string // of the passage, and its link targets and titles
 }
 
-func ruleQuotes(source string) (quotes []ruleQuote) {
-	doc, in := parse(rulesParser(), source)
+func ruleQuotes(p parser.Parser, source string) (quotes []ruleQuote) {
+	doc, in := parse(p, source)
 	var before strings.Builder
 	for n := doc.FirstChild(); n != nil && len(quotes) < domain.MaxQuotes; n = n.NextSibling() {
 		if !isBlockQuote(n) {
@@ -70,6 +82,7 @@ func compact(text string) string { return strings.Join(compactLines(text), "") }
 
 // An omissionSearch aligns a text with its evidence by backtracking.
 type omissionSearch struct {
+	parser            parser.Parser
 	source, evaluated string
 	quotes            []ruleQuote
 	checks            int
@@ -82,7 +95,7 @@ func (s *omissionSearch) match(i int, rest string, o Omissions) (Omissions, bool
 	}
 	if i == len(s.quotes) {
 		s.checks++
-		return o, ForRulesWithout(domain.Markdown, s.source, o.Quotes, o.Attributions) == s.evaluated
+		return o, renderForRules(s.parser, s.source, o) == s.evaluated
 	}
 
 	q := s.quotes[i]

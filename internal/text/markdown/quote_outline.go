@@ -8,6 +8,7 @@ import (
 	"unicode"
 
 	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/parser"
 
 	"ticketing/domain"
 )
@@ -64,7 +65,20 @@ func NewOutline(f domain.TextFormat, text string) *Outline {
 	if f != domain.Markdown {
 		text = escape(text)
 	}
-	doc, in := parse(theParser(), text)
+
+	o := outlineUnder(theParser(), text)
+	if mayDependOnGrammar(text) { // a stored quote has the words that pages showed at its time
+		first := outlineUnder(firstPageParser(), text)
+		if first.all != o.all {
+			o.all += "\n" + first.all
+			o.own += "\n" + first.own
+		}
+	}
+	return o
+}
+
+func outlineUnder(p parser.Parser, text string) *Outline {
+	doc, in := parse(p, text)
 	o := &Outline{text: text, all: strings.Join(fragmentsOf(doc, in), "")}
 
 	// Positions depend on the neighboring nodes, so they are read before the tree changes.
@@ -110,7 +124,7 @@ func NewOutline(f domain.TextFormat, text string) *Outline {
 
 // Size estimates the outline's memory in bytes.
 func (o *Outline) Size() int {
-	return 200 + 6*len(o.text) + 32*strings.Count(o.text, "\n") + 250*len(o.Blocks)
+	return 200 + 4*len(o.text) + len(o.all) + len(o.own) + 32*strings.Count(o.text, "\n") + 250*len(o.Blocks)
 }
 
 // Has reports whether the text has everything that a quote says.
@@ -136,7 +150,9 @@ func allBlockQuotes(parent ast.Node) (quotes []ast.Node) {
 // fragmentsOf returns the lines and the link targets of a node, in the form in which they are compared.
 func fragmentsOf(n ast.Node, in []byte) []string {
 	p := passageOf(n, in)
-	links := slices.DeleteFunc(p.other, func(s string) bool { return !isURL(s) })
+	links := slices.DeleteFunc(p.other, func(s string) bool {
+		return !isURL(s) && !isLocalPath(s) && !strings.HasPrefix(s, www)
+	})
 	if strings.Contains(p.prose, "…") || strings.Contains(p.prose, "...") { // much faster than the regular expression
 		p.prose = ellipsis.ReplaceAllString(p.prose, "\n")
 	}

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/yuin/goldmark/parser"
+
 	"ticketing/domain"
 )
 
@@ -27,11 +29,15 @@ func ForRulesWithout(f domain.TextFormat, source string, quotes, attributions do
 	if f != domain.Markdown {
 		return source
 	}
-	doc, in := parse(rulesParser(), source)
+	return renderForRules(rulesParser(), source, Omissions{quotes, attributions})
+}
+
+func renderForRules(p parser.Parser, source string, omit Omissions) string {
+	doc, in := parse(p, source)
 	for i, quote := range blockQuotes(doc) {
-		if quotes.Has(i) {
+		if omit.Quotes.Has(i) {
 			doc.RemoveChild(doc, quote)
-		} else if attributions.Has(i) {
+		} else if omit.Attributions.Has(i) {
 			cutAttribution(quote, in)
 		}
 	}
@@ -64,7 +70,7 @@ func ForRulesWithout(f domain.TextFormat, source string, quotes, attributions do
 	return out.String()
 }
 
-func hasLink(text string) bool { return isURL(text) || strings.Contains(text, "www.") }
+func hasLink(text string) bool { return isURL(text) || strings.Contains(text, www) }
 
 func isURL(word string) bool { return strings.Contains(word, "://") }
 

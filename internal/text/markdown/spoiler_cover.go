@@ -10,16 +10,18 @@ import (
 // spoilerMask replaces a spoiler where the reader cannot uncover it.
 const spoilerMask = "▒▒▒▒"
 
-// Covered is [Readable] without the text of spoilers, and the attributions of quoted items. It is for emails and
-// notifications.
-func Covered(f domain.TextFormat, text string) string {
+// Covered is [Readable] without the text of spoilers, and the attributions of quoted items. It is for notifications.
+func Covered(f domain.TextFormat, text string) string { return ForEmail(f, text, "") }
+
+// ForEmail is [Covered] with the site's URL before the targets of local links.
+func ForEmail(f domain.TextFormat, text, home string) string {
 	if f != domain.Markdown {
 		return text
 	}
 
 	doc, in := parse(theParser(), text)
 	cutItemAttributions(doc, in)
-	return (&writer{readable: true, cover: true}).renderNode(doc, in)
+	return (&writer{readable: true, cover: true, home: home}).renderNode(doc, in)
 }
 
 // CoveredHTML is [HTML] without the text of spoilers. It is for feeds, which have no stylesheet to cover them.

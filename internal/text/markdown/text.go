@@ -87,11 +87,12 @@ func (w *writer) renderNode(n ast.Node, in []byte) string {
 }
 
 type writer struct {
-	bare     bool // see Words
-	readable bool // see Readable
-	cover    bool // replace the text of spoilers
-	markCode bool // see ForRules
-	inCell   bool // of a table, and readable is set
+	bare     bool   // see Words
+	readable bool   // see Readable
+	cover    bool   // replace the text of spoilers
+	markCode bool   // see ForRules
+	inCell   bool   // of a table, and readable is set
+	home     string // precedes the targets of local links
 	source   []byte
 	out      strings.Builder
 	newlines int      // to write before the next text
@@ -158,6 +159,11 @@ func (w *writer) visit(n ast.Node, entering bool) (ast.WalkStatus, error) {
 		}
 	case *ast.Paragraph, *ast.TextBlock, *ast.Heading, *gfm.TableHeader, *gfm.TableRow:
 		w.separateBlock(n)
+	case *ast.ThematicBreak:
+		if !w.bare {
+			w.separateBlock(n)
+			w.say("---")
+		}
 	case *gfm.TableCell:
 		w.space = true
 	case *ast.FencedCodeBlock, *ast.CodeBlock:
@@ -198,7 +204,9 @@ func (w *writer) delimit(n ast.Node, entering bool) {
 func (w *writer) leave(n ast.Node) {
 	switch n := n.(type) {
 	case *ast.Link:
-		if !labelIsTarget(n, w.source) {
+		if w.home != "" && isLocalPath(string(n.Destination)) {
+			w.notes = append(w.notes, w.home+localHref(n.Destination))
+		} else if !labelIsTarget(n, w.source) || wwwNeedsNote(n, w.out.String(), w.source) {
 			w.notes = append(w.notes, string(n.Destination))
 		}
 		if len(n.Title) > 0 {
