@@ -6,6 +6,7 @@ package node
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"ticketing/domain"
@@ -28,6 +29,10 @@ func TestBulkActionSurvivesANodeAndAppliesOnce(t *testing.T) {
 	for _, n := range nodes { // followers too see what was acknowledged
 		if r := search(n); r.Matched != items {
 			t.Fatalf("%s finds %d items, want %d", n.name, r.Matched, items)
+		}
+		newest, err := n.searches.Investigate(ctx, domain.InvestigationSearch{Limit: 1})
+		if err != nil || len(newest.Items) != 1 || !strings.Contains(newest.Items[0].Text, "apple") {
+			t.Fatalf("%s lists %+v: %v", n.name, newest.Items, err)
 		}
 	}
 	first, spared := search(f.Node).Items[0], search(f.Node).Items[1]

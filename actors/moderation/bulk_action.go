@@ -48,6 +48,7 @@ func (s *service) investigationHandlers() []shard.Handler {
 	return []shard.Handler{
 		shard.Query(opScanBase, scanBase),
 		shard.Query(opScanCandidates, s.scanCandidatesOf),
+		shard.Query(opNewest, newestInBucket),
 		shard.Query(opMatches, loadMatches),
 		shard.Command(opStartBulk, startBulk),
 		shard.Command(opUndoBulk, undoBulk),

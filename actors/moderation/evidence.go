@@ -53,7 +53,7 @@ func storeEvidence(tx *shard.Tx, decision domain.ID, item *domain.Item, reads []
 		e.Item.ExternalAuthor = "" // outside has the author's ID
 	}
 
-	tx.Put(evidenceKey(decision), &e)
+	tx.PutIndexed(tableWritten, writtenRows(decision, item), func() { tx.Put(evidenceKey(decision), &e) })
 	if decision.Time().Before(tx.Now().Add(-lateEvidence)) { // the search index may already be past this time
 		evidenceChanged(tx, decision)
 	}

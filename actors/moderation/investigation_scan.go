@@ -177,6 +177,11 @@ func (r *candidateReader) inRange(at int64) bool {
 	return (q.From.IsZero() || !time.UnixMilli(at).Before(q.From)) && (q.To.IsZero() || time.UnixMilli(at).Before(q.To))
 }
 
+// selects reports whether a search that is limited to some decisions has this one.
+func (r *candidateReader) selects(decision domain.ID) bool {
+	return len(r.filter.Search.Only) == 0 || slices.Contains(r.filter.Search.Only, decision)
+}
+
 func (r *candidateReader) count(at int64) {
 	r.out.Examined++
 	if r.out.Examined == 1 || at < r.out.Oldest {
@@ -192,7 +197,7 @@ func (r *candidateReader) examine(k shard.Key, id domain.ID, val []byte) {
 	}
 
 	r.count(p.at.UnixMilli())
-	if q.Image != nil && !p.hasImages {
+	if (q.Image != nil && !p.hasImages) || !r.selects(id) {
 		return
 	}
 

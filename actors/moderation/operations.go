@@ -110,6 +110,7 @@ const (
 	opApplyBulk      = 609
 	opRevertBulk     = 610
 	opBulkCounts     = 611
+	opNewest         = 612
 
 	opReserveImage         = 720
 	opCommitImage          = 721

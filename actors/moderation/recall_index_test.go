@@ -100,6 +100,7 @@ func TestRecallIndexEqualsTheScan(t *testing.T) {
 			for i := range 160 {
 				if w.step(); i%4 == 0 {
 					w.compareFilters()
+					w.compareWrittenIndex()
 				}
 			}
 			if len(w.seen) != 6 {
@@ -107,6 +108,7 @@ func TestRecallIndexEqualsTheScan(t *testing.T) {
 			}
 			ok(w.EraseSpace(t.Context(), "game"))
 			w.compareFilters()
+			w.compareWrittenIndex()
 		})
 	}
 }

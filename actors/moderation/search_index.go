@@ -244,7 +244,7 @@ func (c *indexCursor) skip(head domain.ID) domain.ID {
 		}
 		switch {
 		case !c.searched[row.space] || !r.inRange(row.at):
-		case q.Image != nil && !row.images, !row.partial && !r.signatures.Passes(c.signature(i)):
+		case q.Image != nil && !row.images, !r.selects(row.decision), !row.partial && !r.signatures.Passes(c.signature(i)):
 			r.count(row.at)
 		case i == end-1:
 			return head

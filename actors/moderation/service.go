@@ -146,7 +146,7 @@ func New(engine domain.RuleEngine, raids *raid.Detector, shards int, log *slog.L
 		Tidy: s.expireSamples,
 
 		Codec:   &decisionCodec{},
-		Indexes: []shard.Index{stoppedIndex()},
+		Indexes: []shard.Index{stoppedIndex(), writtenIndex()},
 		Eraser:  eraser(),
 	}
 }

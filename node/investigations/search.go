@@ -36,9 +36,15 @@ func (v *Service) CancelInvestigation(key string) {
 	v.opts.Requests.Cancel(workers.Key("search", key))
 }
 
-// Investigate implements domain.InvestigationService.
+// Investigate implements domain.InvestigationService. Without words, conditions or an image, it lists the content of
+// the search's spaces and time range, and sets only Items and Next.
 func (v *Service) Investigate(ctx context.Context,
 	s domain.InvestigationSearch) (result domain.InvestigationResult, err error) {
+	if len(s.When) == 0 && s.Words == "" && s.Image == nil {
+		result, err = v.newest(ctx, &s)
+		return result, domain.Wrap("investigations.Investigate", err)
+	}
+
 	ctx, release := v.opts.Requests.Supersede(ctx, workers.Key("search", s.Key))
 	defer release()
 	leave, ok := v.opts.Pool.Admit()

@@ -18,35 +18,42 @@ const (
 )
 
 // StartIndexBackfill starts the job that builds the stored indexes of services for their existing data, given their
-// numbers of shards. The leader of the control service drives it, and the shards store the progress.
+// numbers of shards. The leader of the control service drives it, and the shards store the progress. A higher
+// cluster format can add indexes, so the job then visits all shards again.
 func (r *Runner) StartIndexBackfill(ctx context.Context, services map[string]int) {
 	type shardName struct {
 		service string
 		index   int
 	}
-	var pending []shardName
+	var all, pending []shardName
 	for service, shards := range services {
 		for i := range shards {
-			pending = append(pending, shardName{service, i})
+			all = append(all, shardName{service, i})
 		}
 	}
-	ctx, finish := context.WithCancel(ctx)
+
+	format := 0 // that pending is for
 	r.start(ctx, Job{Name: "index backfill", Every: backfillPoll,
-		Ready: func() bool { return r.LeadsControl() && r.Format() >= domain.Format7 },
+		Ready: func() bool {
+			return (len(pending) > 0 || r.Format() > format) && r.LeadsControl() && r.Format() >= domain.Format7
+		},
 		Step: func(ctx context.Context) (more bool, err error) {
+			if current := r.Format(); current > format {
+				format = current
+				pending = slices.Clone(all)
+			}
+
 			start := time.Now()
 			pending = slices.DeleteFunc(pending, func(s shardName) (done bool) {
 				step, cancel := context.WithTimeout(ctx, backfillStepTimeout)
 				defer cancel()
-				unfinished, failure := system.Backfill(step, r.System, s.service, s.index)
+				unfinished, failure := system.BackfillAt(step, r.System, s.service, s.index, format)
 				err = errors.Join(err, failure)
 				return !unfinished && failure == nil
 			})
-			if len(pending) == 0 {
-				finish()
-			} else if err == nil {
+			if len(pending) > 0 && err == nil {
 				pause(ctx, backfillRest*time.Since(start))
 			}
-			return true, err
+			return len(pending) > 0, err
 		}})
 }

@@ -13,6 +13,8 @@ import (
 // therefore cannot forget to update an index. Read it only where [View.IndexReady] says so.
 type Index struct {
 	Table byte
+	// Format is the cluster format from which the index is built. Zero means [domain.Format7].
+	Format int
 	// Sources are the tables that the backfill reads, in ascending order. Dependencies are further tables that Rows
 	// reads.
 	Sources, Dependencies string
@@ -67,7 +69,7 @@ type changedGroup struct {
 func (tx *Tx) noteChange(k Key) {
 	for i := range tx.indexes {
 		x := &tx.indexes[i]
-		if x.Table == tx.bypassed || !x.reads(k.Table()) || !tx.maintains(x.Table, k.slot()) {
+		if slices.Contains(tx.bypassed[:], x.Table) || !x.reads(k.Table()) || !tx.maintains(x.Table, k.slot()) {
 			continue
 		}
 		group := x.Group(&tx.View, k)
@@ -106,10 +108,12 @@ func (tx *Tx) updateIndexes() {
 
 // PutIndexed lets a hot path avoid the two calls of [Index.Rows]. It calls write with maintenance of the given index
 // table turned off, and then stores rows, which must be the only change to that index. Use it for a new group.
+// write may call PutIndexed for one other index.
 func (tx *Tx) PutIndexed(table byte, rows []Row, write func()) {
-	tx.bypassed = table
+	outer := tx.bypassed
+	tx.bypassed = [2]byte{table, outer[0]}
 	write()
-	tx.bypassed = 0
+	tx.bypassed = outer
 	if len(rows) > 0 && tx.maintains(table, rows[0].Key.slot()) {
 		for _, row := range rows {
 			tx.Put(row.Key, row.Value)

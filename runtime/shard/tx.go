@@ -305,7 +305,7 @@ type Tx struct {
 
 	indexes  []Index
 	changed  []changedGroup
-	bypassed byte // the table of an index that ignores writes; see PutIndexed
+	bypassed [2]byte // the tables of the indexes that ignore writes; see PutIndexed
 }
 
 // InOrder reports whether the current event is being delivered in log order, so that neither it nor a later event of
