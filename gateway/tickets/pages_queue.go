@@ -54,6 +54,7 @@ type queueView struct {
 	PendingPicture *web.PictureReview // the profile picture that the ticket is about
 	Profile        *web.ProfileReview // of a reported user
 	Picture        *web.PictureReview // likewise
+	url            string             // of this page of the list
 	links          func(*web.View)    // adds the pagination links
 }
 
@@ -217,7 +218,9 @@ func (g *Handlers) QueuePage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	v := web.View{Title: "Queue", Tab: "queue", Wide: true, Data: &q}
+
+	q.url = string(c.URI().RequestURI())
+	v := web.View{Title: "Queue", Tab: "queue", Wide: true, Data: &q, Assets: []string{"queue.js"}}
 	q.links(&v)
 	return g.Render(c, http.StatusOK, "queue.html", v)
 }

@@ -1,6 +1,8 @@
 package tickets
 
 import (
+	"strconv"
+
 	"ticketing/domain"
 	"ticketing/gateway/web"
 )
@@ -16,4 +18,17 @@ func (t *queueTicket) setDecidable(item domain.SearchHit) {
 		t.Begins = text
 		t.Revision = revision
 	}
+}
+
+// ReturnTo returns the URL to open after a decision in a row: this page, at the row that then takes its place.
+func (v *queueView) ReturnTo(row int) string {
+	if len(v.Tickets) == 1 {
+		return "/queue" + v.Filter.Query()
+	}
+
+	row = min(row, len(v.Tickets)-2)
+	if row == 0 {
+		return v.url
+	}
+	return v.url + "#row-" + strconv.Itoa(row)
 }
