@@ -17,10 +17,14 @@ const exampleBulkAction = "000g38g89hy40b75xy2asam58g"
 type memoryInvestigations struct {
 	mu      sync.Mutex
 	actions []domain.BulkAction
+	old     *bool // moderation runs an older release
 }
 
-func (*memoryInvestigations) Investigate(context.Context,
+func (m *memoryInvestigations) Investigate(context.Context,
 	domain.InvestigationSearch) (domain.InvestigationResult, error) {
+	if *m.old {
+		return domain.InvestigationResult{}, domain.Errorf(domain.Unavailable, "This node does not know the operation.")
+	}
 	return domain.InvestigationResult{Coverage: domain.InvestigationCoverage{Complete: true}}, nil
 }
 

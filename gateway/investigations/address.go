@@ -34,7 +34,7 @@ type address struct {
 func parseAddress(c *edge.Call, get func(name string) string) (address, error) {
 	var faults domain.Fields
 	a := address{space: c.Slug(), InvestigationFilter: api.InvestigationFilter{When: json.RawMessage(get("when")),
-		Words: strings.TrimSpace(get("words")), Rule: get("rule"), AllSpaces: get("all") != "",
+		Words: strings.TrimSpace(get("words")), Rule: get("rule"), AllSpaces: get("all") != "" && get("all") != "0",
 		ExceptStaff: get("members") != ""}}
 	if status := get("status"); status != "" && a.Status.UnmarshalText([]byte(status)) != nil {
 		faults.Add("status", "Choose a status from the list.")
@@ -76,6 +76,9 @@ func queryAddress(c *edge.Call) (address, error) {
 		bad = cmp.Or(bad, err)
 		return value
 	})
+	if a.Browses() && !c.QueryArgs().Has("all") {
+		a.AllSpaces = a.space == domain.FirstSpace
+	}
 	return a, cmp.Or(bad, err)
 }
 
@@ -86,7 +89,21 @@ func addressOf(q *domain.Investigation) address {
 		Only: q.Only, Except: q.Except}}
 }
 
-func (a address) empty() bool { return len(a.When) == 0 && a.Words == "" }
+// Browses reports whether there are neither words nor conditions. A bulk action then needs a list of items.
+func (a address) Browses() bool { return len(a.When) == 0 && a.Words == "" }
+
+// needsSearch reports whether the address filters by more than space and time.
+func (a address) needsSearch() bool {
+	return !a.Browses() || a.Status != 0 || a.Rule != "" || a.ExceptStaff
+}
+
+// searchable returns the address with a condition, which searches and bulk actions require.
+func (a address) searchable() address {
+	if a.Browses() {
+		a.When = json.RawMessage(web.AllContent)
+	}
+	return a
+}
 
 // Fields is the inverse of parseAddress.
 func (a address) Fields() url.Values {
@@ -103,6 +120,7 @@ func (a address) Fields() url.Values {
 	add("from", a.From.UTC().Format(time.RFC3339Nano), !a.From.IsZero())
 	add("to", a.To.UTC().Format(time.RFC3339Nano), !a.To.IsZero())
 	add("all", "1", a.AllSpaces)
+	add("all", "0", !a.AllSpaces && a.Browses() && a.space == domain.FirstSpace)
 	add("members", "1", a.ExceptStaff)
 	add("only", strings.Trim(fmt.Sprint(a.Only), "[]"), true)
 	add("except", strings.Trim(fmt.Sprint(a.Except), "[]"), true)

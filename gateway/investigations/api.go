@@ -23,6 +23,7 @@ const (
 	maxSearchName  = 200 // bytes in a search's key, and in the name of its rule
 
 	nothingSelected = "Select at least one result."
+	emptyTimeRange  = "The end of the time range must be after its start."
 )
 
 // conditionsOf checks a filter, and returns the conditions of a rule that comes closest to it. Unlike the search, that
@@ -76,7 +77,7 @@ func investigationOf(c *edge.Call, f *api.InvestigationFilter) (q domain.Investi
 	case err != nil:
 		return q, err
 	case !f.To.IsZero() && !f.From.Before(f.To):
-		return q, domain.InvalidField("to", "The end of the time range must be after its start.")
+		return q, domain.InvalidField("to", emptyTimeRange)
 	case len(f.Rule) > maxSearchName+4*conditions.MaxName:
 		return q, domain.InvalidField("rule", "No rule has such a long name.")
 	case f.Only != nil && len(f.Only) == 0:
@@ -96,12 +97,17 @@ func investigationOf(c *edge.Call, f *api.InvestigationFilter) (q domain.Investi
 		}
 	}
 	if f.AllSpaces {
-		var reach edge.Reach
-		reach, err = c.Reach(edge.Moderator)
-		q.AllSpaces = reach.All
-		q.OtherSpaces = slices.DeleteFunc(reach.Spaces, func(slug string) bool { return slug == q.Space })
+		err = widen(c, &q)
 	}
 	return q, cmp.Or(err, c.Needs(domain.Format7))
+}
+
+// widen extends a search to all spaces that the caller moderates.
+func widen(c *edge.Call, q *domain.Investigation) error {
+	reach, err := c.Reach(edge.Moderator)
+	q.AllSpaces = reach.All
+	q.OtherSpaces = slices.DeleteFunc(reach.Spaces, func(slug string) bool { return slug == q.Space })
+	return err
 }
 
 func searchKey(c *edge.Call, key string) string {

@@ -27,6 +27,7 @@ type investigateView struct {
 	When       *conditionform.Condition
 	Search     address
 	ManySpaces bool // the moderator can widen the search
+	OneSite    bool // the server hides its only space
 	Results    *resultsView
 	Actions    []domain.BulkAction // listed while there is no search
 }
@@ -39,7 +40,9 @@ func (*investigateView) Statuses() []domain.Status {
 // HasFilters reports whether one of the collapsed fields is in use.
 func (v *investigateView) HasFilters() bool {
 	s := &v.Search
-	return s.Status != 0 || s.Rule != "" || !s.From.IsZero() || !s.To.IsZero() || s.ExceptStaff
+	hasTimes := !s.From.IsZero() || !s.To.IsZero()
+	editing := v.Results == nil // after a button of the conditions, or a fault
+	return editing || len(s.When) > 0 || s.Status != 0 || s.Rule != "" || s.ExceptStaff || (hasTimes && !s.Browses())
 }
 
 func (g *Handlers) newInvestigateView(c *edge.Call, a address,
@@ -52,7 +55,7 @@ func (g *Handlers) newInvestigateView(c *edge.Call, a address,
 	if err == nil {
 		form, err = conditionform.New(c, g.Services.RuleEditor, investigatePath)
 	}
-	v := &investigateView{Form: form, When: when, Search: a, ManySpaces: many}
+	v := &investigateView{Form: form, When: when, Search: a, ManySpaces: many, OneSite: g.OnlySite(c) != ""}
 	return v, domain.Wrap("investigations.newInvestigateView", err)
 }
 
@@ -73,7 +76,8 @@ func (g *Handlers) showSearch(c *edge.Call, v *investigateView, refused error) e
 	return show(http.StatusOK, nil)
 }
 
-// InvestigatePage runs the search in its URL. The page comes with quick results, and then loads the complete ones
+// InvestigatePage lists the newest content, narrowed by the search in its URL.
+// A search comes with quick results, and then loads the complete ones
 // (?full=1) unless the moderator stops that (?stop=1). With ?ticket=, it starts a search for similar content.
 func (g *Handlers) InvestigatePage(c *edge.Call) error {
 	if ticket, err := c.Query("ticket"); err != nil || ticket != "" {
@@ -100,14 +104,15 @@ func (g *Handlers) showResults(c *edge.Call, a address, refused error) error {
 	case err != nil:
 		return err
 	case refused != nil && !errors.Is(refused, errNothingSelected):
-	case a.empty():
-		v.Search.AllSpaces = c.Slug() == domain.FirstSpace
-		if v.Actions, err = g.earlierActions(c); err != nil {
-			return err
-		}
 	default:
 		v.Results, err = g.results(c, a)
 		refused = cmp.Or(err, refused)
+	}
+
+	if !a.needsSearch() && !c.QueryArgs().Has("before") {
+		if v.Actions, err = g.earlierActions(c); err != nil {
+			return err
+		}
 	}
 	return g.showSearch(c, v, refused)
 }
@@ -194,8 +199,6 @@ func (g *Handlers) SearchForm(c *edge.Call, form *edge.Form) error {
 	}
 	switch {
 	case refused != nil:
-	case a.empty():
-		refused = domain.InvalidField("words", "Enter words or conditions to search for.")
 	case len(a.URL()) > maxAddress:
 		refused = domain.Errorf(domain.Invalid, "This search is too long for a URL. Move its entries into a list.")
 	default:
@@ -210,6 +213,10 @@ func (g *Handlers) BulkForm(c *edge.Call, form *edge.Form) error {
 	if err != nil {
 		return err
 	}
+	if len(a.Only) > 0 { // otherwise startBulk requires words or conditions
+		a = a.searchable()
+	}
+
 	started, err := g.startBulk(c, &api.NewBulkAction{InvestigationFilter: a.InvestigationFilter,
 		Action: domain.BulkKind(form.Get("bulk")), IncludeReviewed: form.Get("reviewed") != "",
 		Policy: form.Get("policy"), Reason: form.Get("reason"), BanAuthors: form.Get("ban") != ""})

@@ -34,6 +34,7 @@ type resultsView struct {
 type matchView struct {
 	*domain.InvestigationMatch
 	Pieces []web.Piece
+	Topic  string // the title of a comment's topic, while there are no words or conditions
 }
 
 // URL returns the content's page. For external content, that is the page of its decision.
@@ -76,10 +77,7 @@ func (g *Handlers) results(c *edge.Call, a address) (*resultsView, error) {
 	if err := cmp.Or(err1, err2, err3, err4); err != nil {
 		return nil, err
 	}
-	all := a.InvestigationFilter
-	all.Only, all.Except = nil, nil // the list has the unselected results too
-	r, err := g.search(c, &api.InvestigationSearch{InvestigationFilter: all, Limit: resultsPerPage,
-		Before: cursor, Quick: full == "", Key: pageSearchKey})
+	r, err := g.resultPage(c, a, api.InvestigationSearch{Before: cursor, Quick: full == ""})
 	if err != nil {
 		return nil, err
 	}
@@ -93,14 +91,30 @@ func (g *Handlers) results(c *edge.Call, a address) (*resultsView, error) {
 	case r.Next.IsZero():
 		v.FullURL = a.URL("full", "1", "before", before)
 	}
-	when, _ := conditionsOf(&a.InvestigationFilter) // the search has checked them
+	when, _ := conditionsOf(new(a.searchable().InvestigationFilter)) // the search has checked them
 	h := conditionform.NewHighlighter(conditionform.Of(&when)).WithWords(a.Words)
 	for i := range r.Items {
-		v.Matches = append(v.Matches, matchView{&r.Items[i], h.Pieces(r.Items[i].Text)})
+		v.Matches = append(v.Matches, matchView{InvestigationMatch: &r.Items[i], Pieces: h.Pieces(r.Items[i].Text)})
+	}
+	if a.Browses() {
+		g.addTopics(c, v.Matches)
 	}
 	v.drawChart()
 	v.listFacets()
 	return v, nil
+}
+
+// resultPage completes a search with an address's filter, and returns one page.
+func (g *Handlers) resultPage(c *edge.Call, a address, s api.InvestigationSearch) (domain.InvestigationResult, error) {
+	if !a.needsSearch() {
+		return g.newest(c, a, s.Before)
+	}
+
+	s.InvestigationFilter = a.searchable().InvestigationFilter
+	s.Only, s.Except = nil, nil // the list has the unselected results too
+	s.Limit = resultsPerPage
+	s.Key = pageSearchKey
+	return g.search(c, &s)
 }
 
 func (v *resultsView) drawChart() {
@@ -141,7 +155,7 @@ func (v *resultsView) listFacets() {
 	})
 	add("rules", v.Rules, func(a *address, name string) { a.Rule = name })
 	add("statuses", v.Statuses, func(a *address, status string) { _ = a.Status.UnmarshalText([]byte(status)) })
-	if v.Search.AllSpaces {
+	if len(v.Spaces) > 1 || !v.CanAct {
 		add("spaces", v.Spaces, func(a *address, slug string) { a.space, a.AllSpaces = slug, false })
 	}
 	v.Facets = slices.DeleteFunc(v.Facets, func(f facetView) bool { return len(f.Values) == 0 })

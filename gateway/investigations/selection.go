@@ -18,6 +18,9 @@ var errNothingSelected = domain.Errorf(domain.Invalid, nothingSelected)
 
 // Selects reports whether a result's checkbox is checked.
 func (a address) Selects(id domain.ID) bool {
+	if a.Browses() {
+		return slices.Contains(a.Only, id)
+	}
 	return !slices.Contains(a.Except, id) && (len(a.Only) == 0 || slices.Contains(a.Only, id))
 }
 
@@ -33,13 +36,17 @@ func (g *Handlers) submitSelection(c *edge.Call, form *edge.Form) error {
 	}
 	a.Except = append(without(a.Except, shown), without(shown, checked)...)
 	a.Only = append(without(a.Only, shown), checked...)
-	if form.Values["rest"] != nil {
+	rest := form.Values["rest"] != nil && !a.Browses()
+	if a.Browses() { // nothing was preselected, so nothing was spared
+		a.Only = checked
+		a.Except = nil
+	} else if rest {
 		a.Only = nil
 	}
 	err = cmp.Or(err, faults.Err())
 	switch {
 	case err != nil:
-	case len(a.Only) == 0 && form.Values["rest"] == nil:
+	case len(a.Only) == 0 && !rest:
 		err = errNothingSelected
 	case len(a.URL()) > maxAddress:
 		err = domain.Errorf(domain.Invalid, "This selection is too long for a URL. Narrow the search instead.")
@@ -63,13 +70,18 @@ type confirmView struct {
 
 // confirmBulk counts what an action would change. It leaves out content written after the results were shown (?at=).
 func (g *Handlers) confirmBulk(c *edge.Call, a address) error {
+	if a.Browses() && len(a.Only) == 0 {
+		return g.showResults(c, a, errNothingSelected)
+	}
+
 	v := &confirmView{Search: a, Back: a.URL(), Policies: g.Policies(c.Slug()).Policies,
 		Removes: domain.BulkKind(c.QueryArgs().Peek("confirm")) == domain.BulkRemove}
 	shownAt, _ := time.Parse(time.RFC3339, string(c.QueryArgs().Peek("at")))
 	if shownAt = cmp.Or(shownAt, c.At); a.To.IsZero() || a.To.After(shownAt) {
 		v.Search.To = shownAt
 	}
-	r, err := g.search(c, &api.InvestigationSearch{InvestigationFilter: v.Search.InvestigationFilter, Key: pageSearchKey})
+	r, err := g.search(c, &api.InvestigationSearch{InvestigationFilter: v.Search.searchable().InvestigationFilter,
+		Key: pageSearchKey})
 	if domain.KindOf(err) == domain.Invalid {
 		a.Except = nil // a spared result may have been erased, and would fail every later search
 	} else if err == nil && r.Matched == 0 && r.Coverage.Complete {

@@ -1,7 +1,6 @@
 package settings
 
 import (
-	"cmp"
 	"net/http"
 	"slices"
 
@@ -10,8 +9,8 @@ import (
 	"ticketing/gateway/web"
 )
 
-// The overview shows latestShown items, which it finds among the last latestScanned decisions.
-const latestShown, latestScanned = 8, 100
+// The overview shows latestShown items, which it finds among the last latestScanned revisions.
+const latestShown, latestScanned = 8, 32
 
 // overview is the data of the admin area's start page.
 type overview struct {
@@ -22,7 +21,7 @@ type overview struct {
 	Lockdown  bool
 	Unscored  bool // the Perspective API could not score an attribute or a language
 	Stopped   []domain.StoppedJob
-	Latest    []web.DecisionRow
+	Latest    []latestItem
 	Unread    bool       // the latest content could not be read
 	Setup     *checklist // nil once it is complete or dismissed
 	Dismissed bool
@@ -113,20 +112,26 @@ func openNotices(c *edge.Call, reach edge.Reach) []domain.Ticket {
 	return notices[:min(len(notices), shown)]
 }
 
-// latestContent returns the newest content that the rules have evaluated, each item once and with its current status.
-func (g *Handlers) latestContent(c *edge.Call) (rows []web.DecisionRow, _ error) {
-	log, err := g.Services.Moderation.DecisionLog(c.Context(), domain.DecisionFilter{Space: c.Slug()},
-		domain.Page{Limit: latestScanned})
-	current := make(map[domain.ID]domain.Status)
-	for _, d := range log.Decisions {
-		d.Status = cmp.Or(current[d.Subject], d.Status)
-		current[d.Subject] = d.Status
-		listed := slices.ContainsFunc(rows, func(r web.DecisionRow) bool { return r.Subject == d.Subject })
-		if listed || d.ByPerson() || d.InTrial() || len(rows) == latestShown {
-			continue
-		}
-		if row := g.DecisionRows(c, d)[0]; row.Excerpt != "" || row.ImageCount > 0 {
-			rows = append(rows, row)
+// latestItem is a row of the overview's latest content.
+type latestItem struct{ domain.InvestigationMatch }
+
+// Path returns the item's page, or "" for external content.
+func (m latestItem) Path() string {
+	if m.Kind == domain.KindText {
+		return ""
+	}
+	return domain.ItemPath(m.Kind, m.Subject, m.Post)
+}
+
+// latestContent returns the content that was written last, each item once. It leaves out the items of a trial, so that
+// their reviews stay blind.
+func (g *Handlers) latestContent(c *edge.Call) (rows []latestItem, _ error) {
+	found, err := g.Services.Investigations.Investigate(c.Context(), domain.InvestigationSearch{Limit: latestScanned,
+		Investigation: domain.Investigation{Space: c.Slug(), AllSpaces: c.Space == nil}})
+	for _, m := range found.Items {
+		listed := slices.ContainsFunc(rows, func(r latestItem) bool { return r.Subject == m.Subject })
+		if !listed && !m.Trial && len(rows) < latestShown {
+			rows = append(rows, latestItem{m})
 		}
 	}
 	return rows, err

@@ -1,6 +1,6 @@
 // @ts-check
 // Copies the unchecked results into the search form and into the links that refine the search, so that they stay
-// unchecked on the next page.
+// unchecked on the next page. Makes "Today" and "Yesterday" mean the days of the reader's time zone.
 (() => {
   "use strict";
 
@@ -21,6 +21,24 @@
       link.setAttribute("href", url.pathname + url.search + url.hash);
     }
   }
+
+  /** @param {number} daysAgo */
+  function midnight(daysAgo) {
+    const now = new Date();
+    return new Date(now.getFullYear(), now.getMonth(), now.getDate() - daysAgo).toISOString();
+  }
+
+  function localizeDays() {
+    for (const link of document.querySelectorAll("a[data-days-ago]")) {
+      const daysAgo = Number(link.getAttribute("data-days-ago"));
+      const url = new URL(link.getAttribute("href") ?? "", location.href);
+      url.searchParams.set("from", midnight(daysAgo));
+      url.searchParams.set("to", midnight(daysAgo - 1));
+      link.setAttribute("href", url.pathname + url.search);
+    }
+  }
+  localizeDays();
+  document.addEventListener("htmx:afterSettle", localizeDays);
 
   // "Select none" also leaves out the matches on other pages.
   document.addEventListener("click", ({target}) => {

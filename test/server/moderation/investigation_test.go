@@ -397,8 +397,8 @@ func TestInvestigateWithoutScripts(t *testing.T) {
 	s.say("chess", "lee", "2", "Lessons at https://prizes.example/x")
 	ticket := s.queue(1)[0].ID.String()
 
-	p := s.open(s.moe, path).expect(200, "Searches all stored")
-	p.submit(path).expect(400, "Enter words or conditions")
+	p := s.open(s.moe, path).expect(200, "Lessons at", "<b>at</b>")
+	p.submit(path).expect(200, "Lessons at", "<b>at</b>")
 	p.submit(path, "words", "lessons").expect(200, "1 match", "Searched the whole history")
 	p.submit(path, "words", "less").expect(200, "0 matches", "Include longer words")
 	p = p.submit(path, "do", "add:0").submit(path, "c1-text", "rook").expect(200, "1 match", "<b>at</b>")
