@@ -121,10 +121,10 @@ func (g *Handlers) subjectOf(ctx context.Context, n *domain.EmailNotification) (
 	public, _ := s.root.Public()
 	s.title = public.Title
 	s.space = g.NameOfSpace(ctx, s.root.Space)
-	s.text = markdown.Covered(public.Format, public.Body)
+	s.text = markdown.ForEmail(public.Format, public.Body, g.Home())
 	if s.Comment != nil {
 		m, _ := s.Comment.Public()
-		s.text, s.ThreadStatus = markdown.Covered(m.Format, m.Text), edge.ThreadStatusOf(&s.root)
+		s.text, s.ThreadStatus = markdown.ForEmail(m.Format, m.Text, g.Home()), edge.ThreadStatusOf(&s.root)
 	}
 	if s.content.ReviewedAt.IsZero() {
 		return s, nil

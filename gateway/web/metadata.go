@@ -156,7 +156,7 @@ func (g *Web) ContentHTML(format domain.TextFormat, text string) string {
 	case g.Reevaluating():
 		return markdown.LegacyCoveredHTML(text)
 	}
-	return markdown.CoveredHTML(text)
+	return markdown.AbsoluteLinks(markdown.CoveredHTML(text), g.Home())
 }
 
 // SendCompressed sends a generated document, with gzip if the client accepts it.
