@@ -18,6 +18,9 @@
 // test then repeats the checks on new servers, after a backup and restore, and after an export and import. Instead of
 // exporting, some sequences let a day pass and check that backups no longer have deleted content.
 //
+// The forum is private during each move. Before and after it, visitors, guests and banned users must find nothing that
+// others have written.
+//
 // The server is eventually consistent, so a failed check is repeated until a timeout. A marker that its reader was
 // never allowed to see fails at once.
 //

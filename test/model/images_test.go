@@ -88,7 +88,7 @@ func (r *revision) result() string {
 // shownTo reports whether a person may see a revision that has the upload.
 func (u *upload) shownTo(p *person) bool {
 	if u.item == nil {
-		return p.is(u.owner) || u.isPicture
+		return p.is(u.owner) || (u.isPicture && !p.excluded)
 	}
 	return slices.ContainsFunc(u.revisions, func(r *revision) bool { return u.item.maySee(p, r) })
 }
@@ -109,7 +109,7 @@ func (m *model) hiddenFrom(u *upload, p *person) bool {
 
 // dueTo reports whether a person must get the upload.
 func (u *upload) dueTo(p *person) bool {
-	if u.erased() || p.kind != visitor && !p.active() {
+	if u.erased() || p.excluded || p.kind != visitor && !p.active() {
 		return false
 	}
 	if u.item == nil {

@@ -32,6 +32,7 @@ type person struct {
 	roles                  map[string]string // by space
 	serverRole             string
 	deleted, disabled      bool
+	excluded               bool // from a private forum
 	displayName, bio       *marker
 	picture                *upload
 	pictureRemoved         bool // by a moderator, so the next one needs a review
@@ -40,10 +41,13 @@ type person struct {
 func (p *person) operator() bool { return p.serverRole == "operator" }
 
 func (p *person) moderates(space string) bool {
-	return !p.deleted && (p.serverRole != "" || p.roles[space] == "moderator")
+	return !p.deleted && !p.excluded && (p.serverRole != "" || p.roles[space] == "moderator")
 }
 
 func (p *person) reads(space string) bool {
+	if p.excluded {
+		return false
+	}
 	return space != club || p.moderates(space) || p.active() && p.roles[space] != ""
 }
 

@@ -42,7 +42,7 @@ func (w *world) checkResponse(p *person, url string) {
 		text := r.Body + r.Header.Get("Location")
 		w.checkEverAllowed(p, url, text)
 		for _, m := range w.markersIn(text) {
-			if !m.may(p) {
+			if !m.may(p) || (p.excluded && p.kind == visitor) {
 				return leak(p, m, url, text)
 			}
 		}

@@ -102,7 +102,13 @@ func (w *world) play(seeds []uint64) {
 			w.waitADay()
 			return
 		}
+		w.setPrivate(true)
+		if w.progress.moves == 1 {
+			w.checkPrivateForum(max(w.sample, 8))
+		}
 		move()
+		w.checkPrivateForum(50)
+		w.setPrivate(false)
 		w.checkDisabled()
 		w.checkEverything(shortrun.Size(8*(*sample), 50))
 	}
