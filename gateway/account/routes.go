@@ -15,7 +15,7 @@ func (g *Handlers) apiRoutes() []edge.Route {
 		{Method: "GET", Pattern: "/api/challenge", Handler: g.Challenge, Access: edge.Open, IgnoreCookie: true,
 			Preferred: true, NonMembers: true},
 		{Method: "GET", Pattern: "/api/embed/challenge", Handler: g.GuestChallenge, Access: edge.Open, Preferred: true,
-			Widget: edge.WidgetGuests, IgnoreCookie: true},
+			Widget: edge.WidgetGuests, IgnoreCookie: true, NonMembers: true},
 		{Method: "GET", Pattern: "/api/invitations", Handler: g.ListInvitations, Access: edge.Operator},
 		{Method: "POST", Pattern: "/api/invitations", Handler: g.CreateInvitation, Access: edge.Operator,
 			Audit: "invitation.create"},
