@@ -48,6 +48,14 @@ func (g *Web) holdMode(ctx context.Context, space string, at time.Time) (domain.
 	return set.HoldMode(at), nil
 }
 
+// actionWord names an outcome's action for staff. Pre-moderation is stored as "allow", but holds the content.
+func actionWord(o domain.RuleOutcome) string {
+	if o.Action == domain.ActionAllow && conditions.Premoderates(o) {
+		return domain.ActionHold.String()
+	}
+	return o.Action.String()
+}
+
 // CheckHoldMode returns an error if a mode is unknown, or needs a newer cluster format.
 func CheckHoldMode(c *edge.Call, mode domain.HoldMode) error {
 	switch mode {

@@ -27,6 +27,7 @@ const (
 	pluginsPage  = "/plugins"
 	builderPage  = "/moderation/rules"
 	spacesPage   = "/admin/spaces"
+	presetsPage  = "/spaces/{space}/rules/presets"
 	trialPage    = "/spaces/{space}/trial"
 	settingsPage = "/spaces/{space}/settings"
 	exportPage   = settingsPage + "/export"
@@ -151,7 +152,7 @@ func (g *Web) adminNavOf(c *edge.Call, moderated edge.Reach) *adminNav {
 	everyday := []string{overviewPage, queuePage, contentPage, embedPage, importsPage, LearningPath, settingsPage,
 		exportPage}
 	onlySite := g.OnlySite(c)
-	if onlySite != "" && slices.Contains(everyday, current) {
+	if onlySite != "" && (slices.Contains(everyday, current) || c.Route.Pattern == presetsPage) {
 		slug = ""
 	}
 	nav := &adminNav{Switch: len(spaces) > 1 || (moderated.All && slug != ""), Trials: trialsOn(current, slug, spaces),

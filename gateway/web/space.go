@@ -24,7 +24,7 @@ func (s spaceView) Home() string { return LinkToSpace(s.Slug) }
 // Query returns the query string that selects the space.
 func (s spaceView) Query() string { return InSpace(s.Slug) }
 
-// BlockWordURL opens the space's rule for blocked words in the rule builder.
+// BlockWordURL redirects to the box of blocked words, on the Rules page that the viewer may open.
 func (s spaceView) BlockWordURL() string {
 	return builderPage + "/edit?template=words" + strings.Replace(s.Query(), "?", "&", 1)
 }

@@ -45,6 +45,7 @@ func templateFuncs(a *assets, l *translation.Language) template.FuncMap {
 		"few":         badgeCount,
 		"passed":      passed,
 		"average":     func(sum, n uint64) string { return Decimal(PerCall(sum, n)) },
+		"actionword":  actionWord,
 		"stateword":   stateWord,
 		"thumbnails":  Thumbnails,
 		"staffimages": StaffImages,
