@@ -46,7 +46,8 @@ func TestHoldFirstComments(t *testing.T) {
 	third := s.comment(ada, topic.ID, "Is anybody there?")
 	s.equal("after an undo", third.Reason, neutralReason)
 	s.approveHeld(third)
-	s.removeComment(must(s.Operator.Comment(s.ctx, topic.ID, third.ID)), "Off topic.")
+	third = must(s.Operator.Comment(s.ctx, topic.ID, third.ID))
+	must(s.Operator.RemoveComment(s.ctx, topic.ID, third.ID, third.ETag, "Off topic."))
 	s.equal("after a removal", s.comment(ada, topic.ID, "Sorry about that").Reason, neutralReason)
 
 	s.approveHeld(first)
