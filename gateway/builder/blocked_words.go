@@ -33,6 +33,7 @@ type wordsView struct {
 
 // A wordSource is another rule or list that stops words in the site.
 type wordSource struct {
+	Plugin     string // that has the list; empty for the builder
 	Name, Link string
 	Entries    []string // the first ones
 	More       int
@@ -40,7 +41,7 @@ type wordSource struct {
 
 func newWordSource(name, link string, entries []string) wordSource {
 	shown := min(len(entries), 20)
-	return wordSource{name, link, entries[:shown], len(entries) - shown}
+	return wordSource{Name: name, Link: link, Entries: entries[:shown], More: len(entries) - shown}
 }
 
 // blockedWordsOf returns the condition that holds a rule's words, or nil if the box does not stand for the rule. A rule
@@ -125,6 +126,7 @@ func (v *wordsView) addBuilderRules(c *edge.Call, plugin siteRule) {
 	}
 }
 
+// addPluginLists links to a plugin's lists. It quotes no entries, because the built-in ones are slurs.
 func (v *wordsView) addPluginLists(r siteRule) {
 	for _, l := range ruleconfig.Lists(r.Config) {
 		query := url.Values{"list": {l.Name}, "kind": {l.Kind}}
@@ -132,7 +134,7 @@ func (v *wordsView) addPluginLists(r siteRule) {
 			query.Set("space", r.owner)
 		}
 		link := "/plugins/" + r.Name + "/lists?" + query.Encode()
-		v.Elsewhere = append(v.Elsewhere, newWordSource(l.Title, link, l.Entries))
+		v.Elsewhere = append(v.Elsewhere, wordSource{Plugin: r.Name, Name: l.Title, Link: link})
 	}
 }
 

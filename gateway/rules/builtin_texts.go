@@ -72,7 +72,7 @@ var commonFields = map[string]fieldText{
 var builtinTexts = map[string]builtinText{
 	domain.LearnedRule: {description: "Learns what your moderators remove, and holds similar content for review."},
 	"blocklist": {
-		"Holds or rejects content that contains a word or links to a domain on one of your lists.",
+		"Comes with lists of slurs and link shorteners. Add your own words under Blocked words, at the top of Rules.",
 		map[string]fieldText{"match": {"Lists", "Each list has its own action and message."}}},
 	"conditions": {
 		"Runs all rules from the rule builder. Turning it off stops all of them.", nil},
