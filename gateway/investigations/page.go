@@ -160,9 +160,12 @@ func (g *Handlers) searchLikeTicket(c *edge.Call, ticket string, err error) erro
 	if !when.Blank() {
 		a.When = encodeWhen(when.Node())
 	}
-	if a.AllSpaces, err = g.moderatesManySpaces(c); err != nil { // a campaign does not stay in one
+
+	many, err := g.moderatesManySpaces(c)
+	if err != nil {
 		return err
 	}
+	a.AllSpaces = many && g.OnlySite(c) == "" // a campaign does not stay in one space
 	return c.SeeOther(a.URL() + "#results")
 }
 

@@ -12,7 +12,7 @@ func TestModeratorSeesOtherRules(t *testing.T) {
 	s := newSite(t, 1)
 	must(s.Operator.ChangeSpace(s.ctx, "chess", domain.SpaceChange{Without: &[]string{"toxicity"}}))
 	s.open(s.user("Mo", "chess", "moderator"), "/moderation/rules?space=chess").expect(200,
-		"Managed by operators", "Spam filter On, inherited from the server", "Toxicity Off in this space")
+		"Managed by operators", "Spam filter On, inherited from the server", "Toxicity Off on this site")
 	s.open(s.user("Gil", "golf", "moderator"), "/moderation/rules?space=golf").expect(200,
 		"Toxicity On, inherited from the server")
 }

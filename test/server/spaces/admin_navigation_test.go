@@ -76,14 +76,14 @@ func TestStoryAdminNavigation(t *testing.T) {
 	tom := s.person("max", "moderator", "chess", "golf").Token()
 	for _, tc := range []struct{ who, token, start, want string }{
 		{"operator", operator, "/admin",
-			"Overview Queue Content People Rules Settings Statistics Quality Integrations Spaces Audit log"},
+			"Overview Queue Content People Rules Settings Statistics Quality Integrations Sites Audit log"},
 		{"operator in a space", operator, "/queue?space=golf",
 			"Overview Queue Content People Rules Settings Statistics Quality Integrations Audit log"},
-		{"moderator", sam.Token(), "/queue", "Queue Content People Rules Statistics Quality Spaces"},
+		{"moderator", sam.Token(), "/queue", "Queue Content People Rules Statistics Quality Sites"},
 		{"space operator", ola, "/queue",
 			"Overview Queue Content People Rules Settings Statistics Quality Integrations Audit log"},
 		{"space moderator", mia, "/queue", "Queue Content People Rules Statistics Quality"},
-		{"moderator of two spaces", tom, "/queue", "Queue Spaces"},
+		{"moderator of two spaces", tom, "/queue", "Queue Sites"},
 		{"the same in one of them", tom, "/queue?space=golf", "Queue Content People Rules Statistics Quality"},
 	} {
 		s.equal(tc.who, s.crawlNavigation(tc.token, tc.start), tc.want)
