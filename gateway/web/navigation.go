@@ -49,7 +49,7 @@ var adminSections = []navEntry{
 		{label: "Spam waves", pages: []string{"/moderation/lockdown"}},
 	}},
 	{label: "Content", icon: icons["search"], pinned: true, tabs: []navEntry{
-		{label: "Search", pages: []string{contentPage}},
+		{label: "Comments", pages: []string{contentPage}},
 		{label: "Decisions", pages: []string{"/decisions"}},
 		{label: "Restore", pages: []string{"/moderation/recall"}},
 	}},

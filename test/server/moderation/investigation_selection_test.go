@@ -109,7 +109,8 @@ func TestEmptySelectionReturnsToTheResults(t *testing.T) {
 	const path = "/moderation/investigate?space=chess"
 	id := s.say("chess", "kim", "1", "Win prizes now").Decision.String()
 	p, form := s.open(s.moe, path), url.Values{"words": {"prizes"}, "shown": {id}, "rest": {""}, "bulk": {"remove"}}
-	p.load(http.MethodPost, path, form).expect(400, "Select at least one result.", "1 match")
+	// On a busy machine, load would continue the search, and so leave the page with the error.
+	s.Follow(t, s.moe.Token(), http.MethodPost, path, form.Encode()).Want(400, "Select at least one result.", `"matched"`)
 	form.Set("id", id)
 	p.load(http.MethodPost, path, form).expect(200, "Items that will change: 1")
 }

@@ -93,7 +93,7 @@ func TestStoryAdminNavigation(t *testing.T) {
 	tabs := strings.Join(s.navigation(mia, "/moderation/rules?space=chess").tabs, " ")
 	s.contains("a space moderator's tabs", tabs, "Rules*", "Lists")
 	s.equal("the queue's tabs", s.navigation(mia, "/queue").tabs, "[Queue* Spam waves]")
-	s.equal("the tabs of Content", s.navigation(operator, "/decisions").tabs, "[Search Decisions* Restore]")
+	s.equal("the tabs of Content", s.navigation(operator, "/decisions").tabs, "[Comments Decisions* Restore]")
 	s.equal("tabs below a page", s.navigation(operator, "/plugins/spam/history").tabs[0], "Rules*")
 
 	member := s.person("ada", "member", "chess")
