@@ -3,6 +3,7 @@ package settings
 import (
 	"net/http"
 	"slices"
+	"strings"
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
@@ -114,6 +115,15 @@ func openNotices(c *edge.Call, reach edge.Reach) []domain.Ticket {
 
 // latestItem is a row of the overview's latest content.
 type latestItem struct{ domain.InvestigationMatch }
+
+// Excerpt returns a topic's title, or the start of any other text.
+func (m latestItem) Excerpt() string {
+	if m.Kind != domain.KindPost {
+		return m.Text
+	}
+	title, _, _ := strings.Cut(m.Text, "\n")
+	return title
+}
 
 // Path returns the item's page, or "" for external content.
 func (m latestItem) Path() string {
