@@ -8,7 +8,9 @@ func TestPrivateForumOnAPhone(t *testing.T) {
 	owner := s.open(t)
 	owner.dress(390, "light")
 	owner.signIn(operatorEmail, operatorPassword)
-	owner.visit("/site")
+	owner.goes(`header a[href="/admin"]`, "/admin")
+	owner.click(".sidebar summary")
+	owner.goes(`.sidebar a[href="/site"]`, "/site")
 
 	for _, step := range []struct {
 		choice string
