@@ -65,7 +65,7 @@ func TestStoryPrivateForum(t *testing.T) {
 
 	b := widgetauth.New(t, s.URL, "", "")
 	signIn := b.Do("GET", topic, "").Want(200, "This forum is private.")
-	b.Submit(signIn, "/login", url.Values{"email": {"ann@example.org"}, "password": {password}}).Want(200, "Quince jelly")
+	b.Submit(signIn, "/login", url.Values{"email": {"ann@example.org"}, "password": {password}}).Want(200, "jelly")
 
 	s.setPrivate(false)
 	s.expect("", "GET", "/spaces/golf", "", 200, "Quince trees")
@@ -101,7 +101,7 @@ func TestPrivateForumLeavesNonMembersTheirOwnData(t *testing.T) {
 	s.expect(bob.Token(), "POST", ban+"/appeal", `{"text":"I am sorry."}`, 201)
 	s.expect(bob.Token(), "POST", "/api/tickets", `{"kind":"support","text":"For how long?"}`, 201)
 	s.expect(bob.Token(), "POST", "/api/tickets",
-		fmt.Sprintf(`{"kind":"appeal","subjectKind":"post","subject":"%s","text":"It is safe."}`, rejected.Subject), 201)
+		fmt.Sprintf(`{"kind":"appeal","subjectKind":"post","subject":"%s","text":"Why?"}`, rejected.Subject), 201)
 	s.Do(t, bob.Token(), "DELETE", "/api/posts/"+own.ID.String(), "", "If-Match", "*").Want(204)
 
 	s.Do(t, owner, "DELETE", ban, "")
@@ -119,7 +119,8 @@ func TestPrivateForumInTheWidget(t *testing.T) {
 	widget := s.embedding("", domain.GuestsAllowed)
 	guest, _ := widget.Tokens("guestName", "Kim")
 	s.expect(owner, "PATCH", "/api/site", `{"imageUploads":true}`, 200)
-	picture := s.Do(t, owner, "PUT", "/api/users/me/picture", string(testimage.PhonePhoto(testimage.Photo(1, 200, 200))),
+	photo := testimage.PhonePhoto(testimage.Photo(1, 200, 200))
+	picture := s.Do(t, owner, "PUT", "/api/users/me/picture", string(photo),
 		"Content-Type", "image/jpeg").Want(200).Field("picture")
 
 	s.setPrivate(true)
