@@ -56,15 +56,20 @@ func withOrigin(s domain.EmbedSettings, origin string) domain.EmbedSettings {
 	return s
 }
 
+// auditSettings describes a change for the audit log, which records it with the next command.
+func auditSettings(c *edge.Call, space string, settings domain.EmbedSettings) {
+	c.AuditAction("embed.change")
+	c.AuditSpace(space)
+	c.AuditDetail("origins", cmp.Or(strings.Join(settings.Origins, ", "), "none"))
+	c.AuditDetail("guests", string(settings.Guests))
+}
+
 func (g *Handlers) save(c *edge.Call, space string, settings domain.EmbedSettings) error {
 	if err := g.available(c); err != nil {
 		return err
 	}
 	var err error
-	c.AuditAction("embed.change")
-	c.AuditSpace(space)
-	c.AuditDetail("origins", cmp.Or(strings.Join(settings.Origins, ", "), "none"))
-	c.AuditDetail("guests", string(settings.Guests))
+	auditSettings(c, space, settings)
 	meta := c.FreshMeta()
 	by := c.Who.Principal()
 	if space == domain.FirstSpace {

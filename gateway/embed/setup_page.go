@@ -155,15 +155,17 @@ func (g *Handlers) addSite(c *edge.Call, f *edge.Form) (string, error) {
 		}
 	}
 
+	settings := withOrigin(space.Embed, site.Origin)
 	if f.Values.Has(guestOfferField) && len(space.Embed.Origins) == 0 {
+		settings.Guests = cmp.Or(settings.Guests, domain.GuestsAllowed)
+		auditSettings(c, space.Slug, settings)
 		// The hold comes first, so that a failure cannot leave guests without review.
 		if err := g.holdFirstComments(c, space.Slug); err != nil {
 			return "", err
 		}
-		space.Embed.Guests = cmp.Or(space.Embed.Guests, domain.GuestsAllowed)
 	}
 
-	if err := g.save(c, space.Slug, withOrigin(space.Embed, site.Origin)); err != nil {
+	if err := g.save(c, space.Slug, settings); err != nil {
 		return "", err
 	}
 	if err := g.nameAfterSite(c, site); err != nil {

@@ -54,8 +54,6 @@ func TestBloggersFirstWeek(t *testing.T) {
 	b.goes(`.setup a[href="/admin/embed"]`, "/admin/embed")
 	b.fill("site", site.origin)
 	b.goes(`[aria-labelledby="l-sites"] button`, "/admin/embed?space=*")
-	_, space, _ := strings.Cut(b.at(), "space=")
-	space, _, _ = strings.Cut(space, "#")
 	if b.is(`!!document.querySelector(".sidebar .scope")`) {
 		t.Error("the only site has a space switcher")
 	}
@@ -85,9 +83,6 @@ func TestBloggersFirstWeek(t *testing.T) {
 
 	const held = "Tomatoes like the sun."
 	site.staff = site.operator()
-	b.visit("/admin/embed?space=" + space)
-	b.click(`[name="guests"][value="held"]`)
-	b.goes(`[aria-labelledby="l-guests"] button`, "/admin/embed?space=*")
 	guestTab := site.open(t)
 	guest := site.reader(t, newChromiumDriver(guestTab))
 	guest.visit("/tomatoes/")
@@ -105,6 +100,20 @@ func TestBloggersFirstWeek(t *testing.T) {
 	if !strings.Contains(mail.Text, "· Robin ·") || !strings.Contains(mail.Text, "> "+held) {
 		t.Errorf("the email does not say what it is about: %s", mail.Text)
 	}
+
+	owner := site.reader(t, newChromiumDriver(b))
+	owner.visit("/tomatoes/")
+	owner.eval(`window.open = () => null`) // signs in by a redirect
+	owner.click("", "Sign in")
+	owner.until(`document.readyState === "complete" && document.querySelector("[name=allow]")`)
+	b.shows("h1", "Garden notes")
+	owner.leave(`document.querySelector("[name=allow]").click()`)
+	owner.sees("Review 1 comment waiting")
+	owner.seesNo(held)
+	b.look("widget-waiting")
+	owner.leave(`location.assign(all("[role=status] a")[0].href)`)
+	b.shows("main", held)
+
 	b.visit(link[1])
 	b.visit(link[1]) // opening the link decides nothing
 	b.shows("main", held)

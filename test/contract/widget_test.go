@@ -66,6 +66,7 @@ func TestWidgetInChromium(t *testing.T) {
 	r.step("sign-in on a hash route", signsInOnHashRoute)
 	r.step("single sign-on", followsSiteSignIn)
 	r.step("lock, private space and other origin", explainsRefusals)
+	r.step("the attribute site", readsDotsAsHyphens)
 	r.step("guest", func(r *reader) { commentsAsGuest(r, d.tab) })
 	r.step("server down", keepsDraftWhileDown)
 }
@@ -390,6 +391,16 @@ func explainsRefusals(r *reader) {
 	r.leave(`location.assign(%s)`, strings.Replace(b.origin, "localhost", "127.0.0.1", 1)+"/tomatoes/")
 	r.sees("This site is not allowed to embed these comments")
 	r.expect(`!all("article, form").length`)
+}
+
+func readsDotsAsHyphens(r *reader) {
+	staff := r.blog.staff
+	staff.must(r.t, 201, "POST", "/api/spaces", map[string]any{"slug": "my-shop-example", "name": "Shop", "public": true})
+	staff.must(r.t, 200, "PUT", "/api/embed/settings?space=my-shop-example",
+		map[string]any{"origins": []string{r.blog.origin}, "guests": "held"})
+	r.visit("/shop/")
+	r.eval(`(widget.setAttribute("site", "my.shop.example"), widget.removeAttribute("space"))`)
+	r.sees("Comment as guest")
 }
 
 func commentsAsGuest(r *reader, page *tab) {

@@ -100,7 +100,7 @@ func TestStoryUploadPreviewImportAndUndo(t *testing.T) {
 	b.submit(here, nil, "do", "confirm", "preview", "1") // the options have changed since that preview
 	b.await("has changed in the meantime")
 	b.submit(here, nil, "do", "confirm")
-	b.await("finished", "<dt>comments</dt><dd>2</dd>", "<dt>accounts</dt><dd>3</dd>", "space blog")
+	b.await("finished", "<dt>comments</dt><dd>2</dd>", "<dt>accounts</dt><dd>3</dd>", "<bdi>Blog</bdi>")
 	id, _ := domain.ParseID(here[strings.LastIndex(here, "/")+1:])
 	if _, err := s.Node.Services().Imports.ImportFile(t.Context(), id); domain.KindOf(err) != domain.NotFound {
 		t.Errorf("the file is still stored: %v", err)

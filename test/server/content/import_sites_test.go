@@ -25,7 +25,7 @@ func TestPreviewOffersTheSiteAndItsSpace(t *testing.T) {
 			"csrf_token": {html.UnescapeString(hiddenField.FindStringSubmatch(b.page)[2])}}
 		b.show(b.Do("POST", action, form.Encode(), "Content-Type", "application/x-www-form-urlencoded",
 			"Origin", b.Server))
-		if b.await("space blog-example", "tom thank you"); strings.Contains(b.page, "will not show") {
+		if b.await("<bdi>blog.example</bdi> <span>", "tom thank you"); strings.Contains(b.page, "will not show") {
 			t.Error("the preview still warns about the site")
 		}
 	}

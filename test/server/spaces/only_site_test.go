@@ -101,6 +101,8 @@ func (b *oneBlog) ticketAbout(comment widgetauth.Response) domain.ID {
 func TestStoryFirstCommentOnANewBlog(t *testing.T) {
 	t.Parallel()
 	b := newBlog(t)
+	b.expect(b.Operator.Token(), "GET", "/api/audit?action=embed.change", "", 200, `"hold":"first"`, `"allowed"`)
+
 	robin := b.guest("Robin")
 	first := b.write(robin, "Mine ripen in August.")
 	b.equal("comments before the approval", len(b.read("").Rows), 0)
