@@ -44,7 +44,8 @@ var texts = []struct{ name, source, html, text string }{
 		"<b onclick=x>a</b> <script>"},
 	{"what stands for itself", `\*a\* &#98;ad &amp;lt; C:\dir`, `<p>*a* bad &amp;lt; C:\dir</p>`, `*a* bad &lt; C:\dir`},
 	{"what it does not know", "a\n--\n==b== | c\n[d]: https://x.example", "<p>a<br>\n--<br>\n==b== | c<br>\n[d]: " +
-		`<a href="https://x.example"` + attributes + ">https://x.example</a></p>", "a\n--\n==b== | c\n[d]: https://x.example"},
+		`<a href="https://x.example"` + attributes + ">https://x.example</a></p>",
+		"a\n--\n==b== | c\n[d]: https://x.example"},
 	{"indented code", "Run this:\n\n    make run\n\nThen open the page.",
 		"<p>Run this:</p>\n<pre><code>make run\n</code></pre>\n<p>Then open the page.</p>",
 		"Run this:\nmake run\nThen open the page."},

@@ -7,8 +7,8 @@ import (
 
 // months has the names of months as they follow a day with a period: in German, English, Danish, Norwegian, Czech,
 // Slovak, Croatian and Finnish. Each name has a space on both sides.
-const months = " januar jänner februar feber märz maerz april mai juni juli august september oktober november dezember" +
-	" jan feb mär mrz mar apr jun jul aug sep sept okt oct nov dez dec des" +
+const months = " januar jänner februar feber märz maerz april mai juni juli august september oktober november" +
+	" dezember jan feb mär mrz mar apr jun jul aug sep sept okt oct nov dez dec des" +
 	" january february march may june july october december marts mars maj desember" +
 	" ledna února března dubna května června července srpna září října listopadu prosince" +
 	" januára februára marca apríla mája júna júla augusta septembra októbra novembra decembra" +
