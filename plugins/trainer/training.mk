@@ -39,6 +39,12 @@ learning: build bin/python
 	$(if $(MODEL),./bin/ticketing model download $(MODEL))
 	$(if $(MODEL),$(SIMULATE) -bench 'Sites/^[a-z]+$$/queue' -model $(abspath $(MODEL)))
 
+## teaching: measure the error rates of policies that are taught with 50 answers
+.PHONY: teaching
+teaching: bin/python
+	$(DATASETS) plugins/trainer/scorecard/learning_topics.py $(REPOS) bin/sites
+	nice $(SIMULATE) -benchtime 1x -bench Teaching/test
+
 ## corpus: merge the labeled text; DATA=… is the folder with the toxicity data
 corpus: bin/python
 	$(DATASETS) plugins/trainer/corpus/build.py $(DATA) $(REPOS) bin/corpus.csv.gz

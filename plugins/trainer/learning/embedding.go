@@ -39,7 +39,7 @@ func (r *run) trainEmbedding(margins []float64) (_ *Stage, refined []float64, er
 			refined[i], scores = scores[0], scores[1:]
 		}
 	}
-	subtract(r.threshold(refined), l, refined)
+	subtract(r.threshold(refined, r.Share), l, refined)
 	for i, mean := range means {
 		l.bias -= l.weights[i] * mean
 	}

@@ -25,6 +25,7 @@ type Example struct {
 	ID        domain.ID
 	Item      *domain.Item
 	Label     Label
+	Answered  bool // the label is an answer from teaching, and not a decision
 	Recent    bool // it is among the space's latest content, on which the threshold is set
 	Published bool // the rules published it
 	Waiting   bool // it is held, and no moderator has decided yet

@@ -50,6 +50,10 @@ func passesGate(examples []*Example, margins []float64) bool {
 		}
 	}
 	consistent := held[Violation] >= 8+4*held[Harmless] || rankSum(examples, margins) > 2
+	if isTaught(examples) {
+		// Even a random Yes leads to questions about similar items, whose answers then raise its score.
+		consistent = rankSum(examples, margins) > 3
+	}
 	return sum > math.Sqrt(squares) && held[Violation] >= 5 && consistent
 }
 

@@ -42,6 +42,8 @@ type Model struct {
 	Since     time.Time   `json:"since,omitzero"` // an operator turned it on
 	Share     float64     `json:"share"`
 	Ignore    []domain.ID `json:"ignore,omitempty"`
+	// Calibrated means that training told answers from decisions: see [Example.Answered]. Earlier releases did not.
+	Calibrated bool `json:"calibrated,omitzero"`
 
 	Embedding *Stage `json:"embedding,omitempty"`
 	Ngrams    Stage  `json:"ngrams"`

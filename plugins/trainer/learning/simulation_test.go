@@ -23,7 +23,10 @@ var (
 )
 
 // A site has texts with their true labels, and the outcomes of the policy's built-in rule.
-type site struct{ harmless, violations []*Example }
+type site struct {
+	harmless, violations []*Example
+	hint                 string // with which teaching starts
+}
 
 func newSite(t testing.TB, rule string, harmless, violations []string) (s site) {
 	var judge domain.Judge
@@ -143,19 +146,30 @@ func (w *world) reportTopic(words ...string) {
 	w.test.harmless = slices.DeleteFunc(w.test.harmless, func(e *Example) bool { return !w.reported(e) })
 }
 
-// teach answers questions about past content that nobody has moderated.
-func (w *world) teach(t testing.TB, past, answers int, hint string) domain.LearningResult {
-	truth := map[*Example]bool{}
-	for range past {
-		e, violation := w.next()
-		truth[e] = violation
+// teach gives 50 answers about past content that nobody has moderated, and of which a share are violations. There are
+// 2,000 items, or as many as the site can supply without repeating a text.
+func (w *world) teach(t testing.TB, prevalence float64, hint string) domain.LearningResult {
+	past := min(2000, float64(len(w.violations))/prevalence, float64(len(w.harmless))/(1-prevalence))
+	violations := int(past * prevalence)
+	for _, e := range slices.Concat(w.violations[:violations], w.harmless[:int(past*(1-prevalence))]) {
+		e = new(*e)
+		e.Published = !e.Stopped
+		e.Recent = true
+		w.history = append(w.history, e)
 	}
-	for len(w.decided) < answers {
-		if count(w.history, Violation) >= 3 {
+	return w.answer(t, hint)
+}
+
+// answer answers 50 questions. It drops the hint when the teaching page does.
+func (w *world) answer(t testing.TB, hint string) domain.LearningResult {
+	unanswered := func(e *Example) bool { return !w.decided[e.ID] }
+	for range 50 / lessonSize {
+		if yes := count(w.history, Violation); yes >= 10 || (yes >= 3 && yes < count(w.history, Harmless)) {
 			hint = ""
 		}
-		for _, e := range must(Questions(w.history, func(e *Example) bool { return !w.decided[e.ID] }, hint, w.Pause))(t) {
-			w.decide(e, truth[e])
+		for _, e := range must(Questions(w.history, unanswered, hint, w.Pause))(t) {
+			w.decide(e, slices.ContainsFunc(w.violations, func(v *Example) bool { return v.ID == e.ID }))
+			e.Answered = true
 		}
 	}
 	return w.train(t)
@@ -202,11 +216,13 @@ func must[V any](v V, err error) func(testing.TB) V {
 
 func readSite(t testing.TB, name string) site {
 	var file struct {
-		Rule                 string
+		Rule, Hint           string
 		Harmless, Violations []string
 	}
 	must(0, json.Unmarshal(must(os.ReadFile(filepath.Join(*sitesDir, name+".json")))(t), &file))(t)
-	return newSite(t, file.Rule, file.Harmless, file.Violations)
+	s := newSite(t, file.Rule, file.Harmless, file.Violations)
+	s.hint = file.Hint
+	return s
 }
 
 func localEmbeddings(t testing.TB) func(*domain.Item) ([]byte, error) {
@@ -257,7 +273,6 @@ func BenchmarkSites(b *testing.B) {
 			}
 			if strings.HasPrefix(name, "topic") {
 				decisions = []int{25, 50}
-				measure("taught", func(w *world) domain.LearningResult { return w.teach(b, 1200, 50, "we are hiring") })
 			}
 			measure("queue", func(w *world) domain.LearningResult { return w.moderate(b, decisions...) })
 			measure("mass-reports", func(w *world) domain.LearningResult {

@@ -48,16 +48,20 @@ func above(sorted []float64, t float64) []float64 {
 }
 
 // threshold returns the score above which at most a share of the harmless traffic is expected.
-func (r *run) threshold(scores []float64) float64 {
+func (r *run) threshold(scores []float64, share float64) float64 {
+	if r.risks != nil {
+		return r.calibratedThreshold(scores, share)
+	}
+
 	traffic := trafficOf(r.examples, scores)
 	violations := scoresOf(r.examples, scores, Violation)
-	budget := r.Share * (float64(len(traffic)) - r.hidden)
+	budget := share * (float64(len(traffic)) - r.hidden)
 	dismissed := sortedScores(r.examples, scores, func(e *Example) bool { return e.Label == Harmless && e.Published })
 	t := traffic[len(traffic)-1]
 	for i, score := range slices.Backward(traffic) {
 		found := float64(len(above(violations, score)))
 		// Many dismissed reports get the same share, with room for violations that were approved by mistake.
-		fair := len(dismissed) < 50 || float64(len(above(dismissed, score))) <= r.Share*float64(len(dismissed))+found/5
+		fair := len(dismissed) < 50 || float64(len(above(dismissed, score))) <= share*float64(len(dismissed))+found/5
 		if fair && float64(len(traffic)-1-i)-r.hidden*found/float64(len(violations)) <= budget {
 			t = score
 		}
@@ -67,7 +71,7 @@ func (r *run) threshold(scores []float64) float64 {
 	// related but harmless content passes. Spam and abuse, which have a built-in rule, give up none.
 	found := above(violations, t)
 	faintest := 0.1
-	if slices.ContainsFunc(r.examples, func(e *Example) bool { return e.Score > 0 }) {
+	if hasBuiltinScores(r.examples) {
 		faintest = 0
 	}
 	if len(found) > len(violations)/2 {

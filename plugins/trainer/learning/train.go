@@ -38,7 +38,8 @@ func Train(examples []*Example, o Options) (*Model, domain.LearningResult, error
 		r.Outcome = domain.LearningTooFewHarmless
 		return nil, r, nil
 	}
-	m, margins, err := o.trainStages(examples)
+	training := &run{Options: o, examples: examples, samples: samplesOf(examples), words: vocabularyOf(examples)}
+	m, margins, err := training.trainStages()
 	if err != nil {
 		return nil, r, err
 	}
@@ -51,6 +52,7 @@ func Train(examples []*Example, o Options) (*Model, domain.LearningResult, error
 		r.Better = true
 		r.Outcome = domain.LearningBetter
 	}
+	r.Fewer, r.More = training.alternatives(margins)
 	r.Groups, err = heldGroups(m, o)
 	return m, r, err
 }
@@ -62,14 +64,55 @@ type run struct {
 	samples  []sample
 	words    *vocabulary
 	hidden   float64 // see hiddenViolations
+	risks    []risk  // highest score first; nil unless the first stage is a propagation
 }
 
 // trainStages also returns the margin of each example, from a model that has not seen it.
-//
-// A stiff model goes first, and finds the unreviewed violations that must not count as harmless. Another then competes
-// with a flexible one, which learns finer distinctions, but also more from wrong decisions.
-func (o Options) trainStages(examples []*Example) (*Model, []float64, error) {
-	r := run{Options: o, examples: examples, samples: samplesOf(examples), words: vocabularyOf(examples)}
+func (r *run) trainStages() (*Model, []float64, error) {
+	first, margins, err := r.trainFirstStage()
+	if err != nil {
+		return nil, nil, err
+	}
+	m := &Model{Ngrams: first.encode()}
+	if r.Embed == nil {
+		return m, margins, nil
+	}
+
+	second, refined, err := r.trainEmbedding(margins)
+	if err == nil && benefit(r.examples, refined) > benefit(r.examples, margins) {
+		m.Embedding = second
+		margins = refined
+	}
+	return m, margins, err
+}
+
+// trainFirstStage uses a propagation for answers and a regression for decisions. With both kinds of evidence, or with a
+// built-in rule, the two compete.
+func (r *run) trainFirstStage() (*linear, []float64, error) {
+	if !isTaught(r.examples) {
+		return r.trainRegression()
+	}
+	rival := *r
+	l, margins, err := r.trainPropagation()
+	if err != nil || onlyTaught(r.examples) {
+		return l, margins, err
+	}
+
+	rival.samples = samplesOf(r.examples)
+	other, theirs, err := rival.trainRegression()
+	if err != nil {
+		return nil, nil, err
+	}
+	if benefit(r.examples, theirs) > benefit(r.examples, margins) {
+		*r = rival
+		return other, theirs, nil
+	}
+	return l, margins, nil
+}
+
+// trainRegression starts with a stiff model, which finds the unreviewed violations that must not count as harmless.
+// Another then competes with a flexible one, which learns finer distinctions, but also more from wrong decisions.
+func (r *run) trainRegression() (*linear, []float64, error) {
 	probe := r.words.prior(stiff)
 	probe.question = 0 // it would spread ordinary scores, by which hiddenViolations measures
 	_, margins, err := r.trainNgrams(probe)
@@ -81,22 +124,14 @@ func (o Options) trainStages(examples []*Example) (*Model, []float64, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	if other, theirs, err := r.trainNgrams(r.words.prior(flexible)); err != nil {
+	other, theirs, err := r.trainNgrams(r.words.prior(flexible))
+	if err != nil {
 		return nil, nil, err
-	} else if benefit(examples, theirs) > benefit(examples, margins) {
-		first = other
-		margins = theirs
 	}
-	m := &Model{Ngrams: first.encode()}
-	if o.Embed == nil {
-		return m, margins, nil
+	if benefit(r.examples, theirs) > benefit(r.examples, margins) {
+		return other, theirs, nil
 	}
-	second, refined, err := r.trainEmbedding(margins)
-	if err == nil && benefit(examples, refined) > benefit(examples, margins) {
-		m.Embedding = second
-		margins = refined
-	}
-	return m, margins, err
+	return first, margins, nil
 }
 
 func (r *run) trainNgrams(prior *linear) (*linear, []float64, error) {
@@ -110,7 +145,7 @@ func (r *run) trainNgrams(prior *linear) (*linear, []float64, error) {
 		return l, err
 	})
 	if err == nil {
-		subtract(r.threshold(margins), l, margins)
+		subtract(r.threshold(margins, r.Share), l, margins)
 	}
 	return l, margins, err
 }

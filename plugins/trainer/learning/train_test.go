@@ -53,7 +53,7 @@ func TestSimulatedSite(t *testing.T) {
 	for name, run := range map[string]func(*world){
 		"the queue": func(w *world) { w.moderate(t, 25, 50, 75) },
 		// Most violations stay unlabeled, and exceed the budget of wrong holds.
-		"teaching": func(w *world) { w.teach(t, 1000, 50, "hiring") },
+		"teaching": func(w *world) { w.teach(t, 0.25, "hiring") },
 		"dismissed mass reports": func(w *world) {
 			w.reportTopic("garlic", "oven")
 			w.moderate(t, 100, 200)
