@@ -50,6 +50,9 @@ func Summarize(ctx context.Context, g *edge.Edge, t *domain.Ticket) (s TicketSum
 		return s
 	}
 	s.Reason = t.Text
+	if resemblesHarm(g.Policies(t.Space), decisions) {
+		return s
+	}
 	if post.ID == t.Subject && post.Rev == t.Rev {
 		s.Title, s.Excerpt = post.Title, Excerpt(markdown.Readable(post.Format, post.Body))
 	} else if m, err := g.Services.Comments.Comment(ctx, t.Subject); err == nil && m.Rev == t.Rev {
@@ -64,13 +67,30 @@ func foundPersonalInfo(d domain.Decision) bool {
 	})
 }
 
+// resemblesHarm reports whether a learned policy held the text for more than a house rule such as "No job posts".
+func resemblesHarm(policies *domain.PolicySet, decisions []domain.Decision) bool {
+	harmful := func(id string) bool {
+		p := policies.Find(id)
+		return p == nil || p.Category != domain.PolicyCategoryOther || p.Severity == domain.PolicyHigh
+	}
+	for _, d := range decisions {
+		for _, o := range d.Rules {
+			if o.Learned() && slices.ContainsFunc(o.Sure(), harmful) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
 // neutralCondition matches the conditions of the rule builder that say nothing about the wording.
 var neutralCondition = regexp.MustCompile(
 	`^(Account age|Source is|Author's (approved|role)|Number of (links|images)|A link's)`)
 
 // suspectsAbuse reports whether a rule objected to anything but spam, links, flooding or the author's being new.
+// Learned policies are left to resemblesHarm.
 func suspectsAbuse(o domain.RuleOutcome) bool {
-	if o.Action < domain.ActionFlag || slices.Equal(o.Labels, []string{"link-shortener"}) ||
+	if o.Action < domain.ActionFlag || o.Learned() || slices.Equal(o.Labels, []string{"link-shortener"}) ||
 		slices.Contains([]string{"spam", "links", "repeat", "velocity"}, path.Base(o.Rule)) {
 		return false
 	}
