@@ -109,8 +109,8 @@ var describedTypes = map[string]any{
 	"LearningResult": domain.LearningResult{}, "LearningChange": domain.LearningChange{},
 	"ActiveModel": domain.ActiveModel{}, "LearningItem": domain.LearningItem{},
 	"LearningActivation": api.LearningActivation{}, "LearningLabel": api.LearningAnswer{},
-	"ModeratorLabels": domain.ModeratorLabels{},
-	"Tuning":          api.Tuning{}, "TuningPeriod": api.TuningPeriod{}, "TuningPoint": api.TuningPoint{},
+	"ModeratorLabels": domain.ModeratorLabels{}, "LearningAlternative": domain.LearningAlternative{},
+	"Tuning": api.Tuning{}, "TuningPeriod": api.TuningPeriod{}, "TuningPoint": api.TuningPoint{},
 	"TuningEstimate": api.TuningEstimate{}, "TuningDrift": api.TuningDrift{}, "TuningChange": api.TuningChange{},
 	"TuningShadows": api.TuningShadows{}, "UntunedRule": api.UntunedRule{}, "IneffectiveRule": api.IneffectiveRule{},
 

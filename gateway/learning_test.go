@@ -28,7 +28,8 @@ func TestLearningPageExplainsEachState(t *testing.T) {
 		{w.op, outcome(domain.LearningTooFewViolations), "at least 10 different violations", "/activate"},
 		{w.op, outcome(domain.LearningTooFewHarmless), "at least 20 acceptable", "/activate"},
 		{w.op, outcome(domain.LearningNoGain), "Nothing to gain", "/activate"},
-		{w.op, proposed, "<strong>31</strong> more of the 40", "/deactivate"},
+		{w.op, proposed, "<strong>31</strong> of the 40", "/deactivate"},
+		{w.op, proposed, "in addition to those of the built-in rule", "Hold more"},
 		{w.op, proposed, "&lt;b&gt;fine", "<b>fine"},
 		{w.op, proposed, "Women, Immigrants", "Only an operator"},
 		{w.mod, proposed, "Only an operator", "/activate"},
@@ -55,8 +56,9 @@ func TestTeachPageChoosesItsItem(t *testing.T) {
 		query, want string
 	}{
 		{2, "hint=jobs&last=" + examplePost, "like [jobs]"},
-		{3, "hint=jobs&last=" + examplePost, "like []"},
-		{3, "hint=jobs", "like [jobs]"},
+		{9, "hint=jobs&last=" + examplePost, "like [jobs]"},
+		{10, "hint=jobs&last=" + examplePost, "like []"},
+		{10, "hint=jobs", "like [jobs]"},
 		{3, "items=" + examplePost + "+" + exampleComment, "item " + examplePost},
 		{60, "", `<progress value="40"`},
 	} {

@@ -272,7 +272,7 @@ func TestLearningProposesAndFallsBack(t *testing.T) {
 	n, clock := openForLearning(t)
 	s := newSchool(t, n, "club", "off-topic")
 	s.reject(topics.Jobs.Texts(1, 10))
-	if notice := s.after(clock, time.Hour); !strings.Contains(notice, "found 10 more of the 10 violations") {
+	if notice := s.after(clock, time.Hour); !strings.Contains(notice, "newly held 10 of the 10 violations") {
 		t.Fatalf("the proposal is %q", notice)
 	}
 	s.want(domain.ActionAllow, textOn(topics.Jobs))

@@ -32,7 +32,10 @@ func (v stateView) Proposed() bool {
 type policyView struct {
 	stateView
 	Operates   bool
-	Percent    string // the share, as typed
+	HasBuiltin bool // the result counts only what differs from a built-in rule
+	Upgraded   bool // the cluster's format lets results have alternatives
+	Adjusted   bool // the operator has just chosen to hold fewer or more
+	Try        *tryView
 	Moderators []moderatorView
 	RecallURL  string
 	Searched   bool // for Matches
@@ -61,6 +64,15 @@ func (v *policyView) Changes() []changeView {
 // Upheld returns the percentage of the reviewed holds that moderators upheld.
 func (v *policyView) Upheld() int { return 100 * v.Active.Upheld / max(v.Active.Reviewed, 1) }
 
+// UnreviewedPercent returns how much of the unreviewed content the latest training would newly hold, rounded up.
+func (v *policyView) UnreviewedPercent() int {
+	total := max(v.Latest.Unreviewed.Total, 1)
+	return (100*v.Latest.Unreviewed.Held + total - 1) / total
+}
+
+// Percent formats a share for the settings form.
+func (v *policyView) Percent(share float64) string { return strconv.FormatFloat(100*share, 'g', 4, 64) }
+
 // Needed returns the minimum number of the examples that the latest training lacked.
 func (v *policyView) Needed() int {
 	if v.Latest.Outcome == domain.LearningTooFewHarmless {
@@ -82,10 +94,10 @@ func (g *Handlers) PolicyPage(c *edge.Call) error {
 	if space := g.impliedSpace(c); space != "" && g.Policies(space).Find(id) != nil {
 		return c.SeeOther(web.LearningURL(space, id))
 	}
-	return g.showPolicy(c, http.StatusOK, &edge.Form{}, nil)
+	return g.showPolicy(c, http.StatusOK, nil)
 }
 
-func (g *Handlers) showPolicy(c *edge.Call, status int, sent *edge.Form, faults *web.Faults) error {
+func (g *Handlers) showPolicy(c *edge.Call, status int, faults *web.Faults) error {
 	p, err := g.policy(c)
 	if err != nil {
 		return err
@@ -97,8 +109,8 @@ func (g *Handlers) showPolicy(c *edge.Call, status int, sent *edge.Form, faults 
 		return domain.Wrap("learning.showPolicy", err)
 	}
 	v := &policyView{stateView: stateView{state, p.Name}, Operates: c.Operates(),
-		Percent:    cmp.Or(sent.Get("share"), strconv.FormatFloat(100*state.Settings.Share, 'g', 4, 64)),
-		Moderators: moderatorsOf(&state, g.Called(c))}
+		HasBuiltin: g.Policies(c.Slug()).ScoringRule(p.ID) != "", Upgraded: c.Needs(domain.Format9) == nil,
+		Moderators: moderatorsOf(&state, g.Called(c)), Adjusted: c.QueryArgs().Has("adjusted")}
 	v.RecallURL = recallURL(c, v.stateView)
 	if c.QueryArgs().Has("matches") { // the search is slow; if it fails, the page offers it again
 		v.Matches, err = service.PastMatches(c.Context(), key)
@@ -106,7 +118,14 @@ func (g *Handlers) showPolicy(c *edge.Call, status int, sent *edge.Form, faults 
 		first, _ := service.LessonOf(c.Context(), key, v.Matches[:min(len(v.Matches), matchesShown)])
 		v.Shown = first.Items
 	}
-	return g.render(c, status, "learning_policy.html", web.View{Title: p.Name, Faults: faults, Data: v})
+
+	show := func(status int, f *web.Faults) error {
+		return g.render(c, status, "learning_policy.html", web.View{Title: p.Name, Faults: f, Data: v})
+	}
+	if v.Try, err = g.try(c, key, state.Latest); err != nil {
+		return g.ShowAgain(c, err, show)
+	}
+	return show(status, faults)
 }
 
 // recallURL links to the recall of a model's holds. It is empty if the space has never turned on a model.
@@ -145,7 +164,7 @@ func (g *Handlers) submit(c *edge.Call, run func(*edge.Form, domain.LearningComm
 		err = domain.Wrap("learning.submit", run(form, cmd))
 	}
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showPolicy(c, status, form, f) })
+		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showPolicy(c, status, f) })
 	}
 	if next := form.Get("next"); next != "" {
 		return c.SeeOther(g.SafeNext(next))
@@ -154,6 +173,9 @@ func (g *Handlers) submit(c *edge.Call, run func(*edge.Form, domain.LearningComm
 	page := web.LearningURL(cmd.Space, cmd.Policy)
 	if form.Get("past") != "" {
 		page += "&matches=1"
+	}
+	if form.Get("adjust") != "" {
+		page += "&adjusted=1"
 	}
 	return c.SeeOther(page)
 }
@@ -198,15 +220,31 @@ func (g *Handlers) DeactivateForm(c *edge.Call) error {
 // SettingsForm saves the settings, and trains with them.
 func (g *Handlers) SettingsForm(c *edge.Call) error {
 	return g.submit(c, func(form *edge.Form, cmd domain.LearningCommand) error {
-		percent, _ := strconv.ParseFloat(strings.TrimSpace(form.Get("share")), 64) // validation refuses zero
-		ignore, err := parseIDs(strings.Join(form.Values["ignore"], " "))
-		if err == nil {
-			err = g.configure(c, cmd, api.LearningSettingsChange{Share: new(percent / 100), Ignore: &ignore,
-				AutoUpdate: new(form.Get("auto") != "")})
+		change, err := settingsChange(form)
+		if err != nil {
+			return err
 		}
-		if err == nil {
-			_, err = g.Services.Learning.TrainModel(c.Context(), followUp(c, cmd, "learning.train"))
+		if err := g.configure(c, cmd, change); err != nil {
+			return err
 		}
+
+		_, err = g.Services.Learning.TrainModel(c.Context(), followUp(c, cmd, "learning.train"))
 		return err
 	})
+}
+
+// settingsChange reads a settings form. "Hold fewer" and "Hold more" send adjust, and change only the share.
+func settingsChange(form *edge.Form) (change api.LearningSettingsChange, _ error) {
+	if text := form.Get("share"); text != "" {
+		percent, _ := strconv.ParseFloat(strings.TrimSpace(text), 64) // validation refuses zero
+		change.Share = new(percent / 100)
+	}
+	if form.Get("adjust") != "" {
+		return change, nil
+	}
+
+	ignore, err := parseIDs(strings.Join(form.Values["ignore"], " "))
+	change.Ignore = &ignore
+	change.AutoUpdate = new(form.Get("auto") != "")
+	return change, err
 }

@@ -16,7 +16,7 @@ import (
 const (
 	answersWanted = 50
 	eachWanted    = domain.MinLearningViolations // of yes and of no
-	// hintUntil is the number of yes answers from which the model picks better items than the hint does.
+	// hintUntil is the number of yes answers from which the model can pick items without the hint.
 	hintUntil = 3
 )
 
@@ -33,6 +33,12 @@ type teachView struct {
 // Progress counts the answers toward Wanted, which it reaches only with enough of both kinds.
 func (v *teachView) Progress() int {
 	return min(v.Yes+v.No, answersWanted-max(eachWanted-v.Yes, 0)-max(eachWanted-v.No, 0))
+}
+
+// hintHelps reports whether the hint should choose the next items. It stays for as long as it finds mostly violations,
+// until there are enough to train on, because a model of a few answers finds only more of the same.
+func (v *teachView) hintHelps() bool {
+	return v.Yes < hintUntil || (v.Yes < eachWanted && v.Yes >= v.No)
 }
 
 // parseIDs reads IDs that are separated by spaces.
@@ -79,11 +85,15 @@ func (g *Handlers) loadLesson(c *edge.Call, key domain.LearningKey, v *teachView
 
 	// Load the lesson even if a parameter is invalid, because the page shows it together with the error.
 	v.Lesson, err = g.Services.Learning.LessonOf(c.Context(), key, ids)
-	if last == "" || v.Yes < hintUntil { // a hint that was just entered always applies
+	if last == "" || v.hintHelps() { // a hint that was just entered always applies
 		v.Hint = hint
 	}
 	if err = cmp.Or(err, hintErr, itemsErr, lastErr, idsErr); err == nil && len(v.Items) == 0 {
 		v.Lesson, err = g.Services.Learning.NextLesson(c.Context(), key, v.Hint)
+	}
+	if err == nil && len(v.Items) == 0 && last != "" && v.Hint != "" && v.Yes >= hintUntil { // the hint is used up
+		v.Hint = ""
+		v.Lesson, err = g.Services.Learning.NextLesson(c.Context(), key, "")
 	}
 	for _, item := range v.Items {
 		v.Pending += " " + item.Decision.String()

@@ -221,6 +221,18 @@ components:
           items: {type: string}
         localModel: {type: boolean, description: Whether it also uses the local model's embeddings.}
         moderators: {type: array, items: {$ref: '#/components/schemas/ModeratorLabels'}}
+        fewer: {$ref: '#/components/schemas/LearningAlternative'}
+        more: {$ref: '#/components/schemas/LearningAlternative'}
+    LearningAlternative:
+      type: object
+      description: |
+        The next setting that would hold fewer or more items. To use it, save its `share`, train, and activate the
+        result. It is absent if no such candidate could be activated, and before cluster format 9.
+      required: [share, changed]
+      properties:
+        share: {type: number}
+        changed: {type: integer, description: The estimated number of past items with another outcome.}
+        items: {type: array, description: Up to five of them., items: {$ref: '#/components/schemas/LearningItem'}}
     LearningChange:
       type: object
       description: What the candidate would change about one class of content, with up to five examples of each change.

@@ -168,7 +168,11 @@ func (v *visit) maintain(k domain.LearningKey) error {
 	}
 	candidate := s.candidate()
 	if v.due(s) {
-		m, r, err := v.trainCandidate(v.newHistory(v.ctx, v.space, v.pace), s, domain.LearningCommand{LearningKey: k})
+		h := v.newHistory(v.ctx, v.space, v.pace)
+		if active != nil {
+			h.calibrated = active.Calibrated // only an operator changes the method of an active policy
+		}
+		m, r, err := v.trainCandidate(h, s, domain.LearningCommand{LearningKey: k})
 		if err != nil {
 			return err
 		}
@@ -180,7 +184,7 @@ func (v *visit) maintain(k domain.LearningKey) error {
 	}
 	age := v.pace.Time().Sub(active.TrainedAt)
 	if s.Settings.AutoUpdate && age >= day && candidate != nil && candidate.TrainedAt.After(active.TrainedAt) &&
-		s.Latest.Better && len(s.Latest.Groups) == 0 {
+		s.Latest.Better && len(s.Latest.Groups) == 0 && candidate.Calibrated == active.Calibrated {
 		return v.set(rule, k.Policy, candidate, "updated the model of "+k.Policy)
 	}
 	if age >= maxAge && v.daily {
@@ -214,6 +218,7 @@ func (v *visit) refresh(rule *learnedRule, active *learning.Model, s *subject) e
 	h := v.newHistory(v.ctx, v.space, v.pace)
 	h.until = active.Until
 	h.folded = active.Folded
+	h.calibrated = active.Calibrated
 	s.Settings.Share = active.Share
 	s.Settings.Ignore = active.Ignore
 	m, _, err := v.train(h, s)

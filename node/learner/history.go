@@ -37,13 +37,15 @@ type history struct {
 	space      string
 	until      time.Time // if set, later content and labels are ignored
 	folded     bool      // examples are read in plain letters
+	calibrated bool      // see [learning.Model.Calibrated]
 	pause      func() error
 	revisions  map[domain.ID]*revision
 }
 
 func (l *Learner) newHistory(ctx context.Context, space string, t *workers.Throttle) *history {
+	upgraded := l.opts.Format() >= domain.Format9
 	return &history{ctx: ctx, moderation: l.opts.Moderation, space: space, revisions: map[domain.ID]*revision{},
-		folded: l.opts.Format() >= domain.Format9, pause: func() error { return t.Wait(ctx) }}
+		folded: upgraded, calibrated: upgraded, pause: func() error { return t.Wait(ctx) }}
 }
 
 // add reads cases. If window is not 0, it stops after that many, and marks them as recent.

@@ -27,14 +27,7 @@ func (r *revision) review() *domain.Decision {
 }
 
 // builtinRule returns the scoring rule that enforces the whole policy, or "".
-func (s *subject) builtinRule() string {
-	for _, name := range []string{spam.Rule, "toxicity"} {
-		if s.policies.ForOutcome(&domain.RuleOutcome{Rule: name}).ID == s.Policy {
-			return name
-		}
-	}
-	return ""
-}
+func (s *subject) builtinRule() string { return s.policies.ScoringRule(s.Policy) }
 
 // cites reports whether a rejection is for the policy. Callers and earlier releases may give only a reason.
 func (s *subject) cites(r *revision, d *domain.Decision) bool {
@@ -99,8 +92,9 @@ func (h *history) examples(s *subject) (all []*learning.Example, by map[domain.I
 		if chosen.Label == learning.Unreviewed && (!r.recent || r.last().Status == domain.Rejected) {
 			continue
 		}
-		e := h.newExample(r)
+		e := h.newExample(r.id(), r.item)
 		e.Label = chosen.Label
+		e.Answered = h.calibrated && chosen.Label != learning.Unreviewed && h.answered(s, answers[r.id()])
 		e.Recent = r.recent
 		e.Published = r.decisions[0].Status == domain.Approved
 		e.Waiting = r.last().Status == domain.Held
@@ -112,9 +106,18 @@ func (h *history) examples(s *subject) (all []*learning.Example, by map[domain.I
 	return all, by, nil
 }
 
-func (h *history) newExample(r *revision) *learning.Example {
-	if h.folded {
-		return learning.NewFoldedExample(r.id(), r.item)
+// answered reports whether an answer counts in this training. It still does if a later decision replaces its label,
+// as happens when past matches are sent to review.
+func (h *history) answered(s *subject, a control.Answer) bool {
+	if a.Answer != domain.AnswerYes && a.Answer != domain.AnswerNo {
+		return false
 	}
-	return learning.NewExample(r.id(), r.item)
+	return !slices.Contains(s.Settings.Ignore, a.By) && (h.until.IsZero() || !a.At.After(h.until))
+}
+
+func (h *history) newExample(id domain.ID, item *domain.Item) *learning.Example {
+	if h.folded {
+		return learning.NewFoldedExample(id, item)
+	}
+	return learning.NewExample(id, item)
 }

@@ -163,8 +163,14 @@ func exampleLists(r *domain.LearningResult) []*[]domain.LearningItem {
 	if r == nil {
 		return nil
 	}
-	return []*[]domain.LearningItem{&r.Violations.HeldItems, &r.Violations.ReleasedItems, &r.Approved.HeldItems,
+	lists := []*[]domain.LearningItem{&r.Violations.HeldItems, &r.Violations.ReleasedItems, &r.Approved.HeldItems,
 		&r.Approved.ReleasedItems, &r.Unreviewed.HeldItems, &r.Unreviewed.ReleasedItems}
+	for _, alternative := range []*domain.LearningAlternative{r.Fewer, r.More} {
+		if alternative != nil {
+			lists = append(lists, &alternative.Items)
+		}
+	}
+	return lists
 }
 
 // addTexts replaces each list with those of its items that still exist in the space, with their texts.

@@ -58,6 +58,10 @@ func (l *Learner) trainCandidate(h *history, s *subject,
 	if err != nil {
 		return nil, r, err
 	}
+	if l.opts.Format() < domain.Format9 {
+		r.Fewer = nil
+		r.More = nil
+	}
 	change := control.ChangeLearning{Trained: new(r)}
 	if r.Better {
 		change.Candidate, _ = json.Marshal(m) // none of its types can fail
@@ -69,11 +73,11 @@ func (l *Learner) trainCandidate(h *history, s *subject,
 }
 
 func proposal(policy string, r *domain.LearningResult) string {
-	text := fmt.Sprintf("The server has learned the policy “%s” from your moderators. It would have found "+
-		"%d more of the %d violations that they identified, and held %d of the %d items that they approved.",
+	text := fmt.Sprintf("The server has learned the policy “%s” from your moderators. In a test, it newly held "+
+		"%d of the %d violations that they identified, and %d of the %d items that they approved.",
 		policy, r.Violations.Held, r.Violations.Total, r.Approved.Held, r.Approved.Total)
 	if r.Violations.Released+r.Approved.Released > 0 {
-		text += fmt.Sprintf(" It would have released %d of the violations and %d of the approved items.",
+		text += fmt.Sprintf(" It released %d of the violations and %d of the approved items.",
 			r.Violations.Released, r.Approved.Released)
 	}
 	return text + " Nothing changes until an operator turns it on."
@@ -105,6 +109,7 @@ func (l *Learner) train(h *history, s *subject) (m *learning.Model, r domain.Lea
 		p := s.policies.Find(s.Policy)
 		m.Policy, m.Name, m.Reason, m.Rule = p.ID, p.Name, p.Reason, s.builtinRule()
 		m.Folded = h.folded
+		m.Calibrated = h.calibrated
 		m.TrainedAt = now
 		m.Until = cmp.Or(h.until, now)
 		m.Share = s.Settings.Share

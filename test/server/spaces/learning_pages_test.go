@@ -104,7 +104,7 @@ func TestStoryTeachAPolicyWithoutScripts(t *testing.T) {
 		mia.submit("Skip", "answer="+map[bool]string{true: "yes", false: "no"}[strings.Contains(mia.find(item), "hiring")])
 	}
 	s.contains("after 50 answers", mia.page, "That should be enough")
-	mia.submit("Finish", "", "It would have found", "Only an operator")
+	mia.submit("Finish", "", "In a test, it held", "Only an operator")
 	matches := mia.find(`Send (\d+) past matches`)
 	mia.submit("past matches", "")
 	mia.awaitBulkAction("chess", `id="changed">`+matches+"<")
@@ -124,13 +124,38 @@ func TestStoryTeachAPolicyWithoutScripts(t *testing.T) {
 	ola.open(page)
 	ola.open(ola.find(`id="recall" href="([^"]*)`), "remote backend developer")
 	ola.open(page)
-	ola.submit("Turn off", "", "Ready to turn on")
-	ola.submit("Save and train", "share=0.5&ignore="+moderator.id.String(), "Too few examples", `value="0.5"`)
+	checkAdjustingALearnedPolicy(ola, page)
+	ola.submit("Turn off", "next=//example.org/")
+	s.equal("the page after a foreign next", ola.path, "/dashboard")
+	ola.open(page, "Ready to turn on")
+	ola.submit("Save and train", "ignore="+moderator.id.String(), "Too few examples")
 	ola.open("/admin/audit?space=chess", "taught the policy", "turned on the learned policy", "trained the policy",
 		"turned off the learned policy", "changed the learning settings")
 }
 
+func checkAdjustingALearnedPolicy(r *pageReader, page string) {
+	r.open(page+"&hint=We+are+hiring+a+senior+remote+backend+developer", "would hold the sentence")
+	r.expect(r.token, "GET", page+"&hint="+strings.Repeat("a", 301), "", 400, "at most 300")
+	r.open(page+"&hint=A+lovely+%3Cb%3Eendgame", "would not hold the sentence", "&lt;b&gt;endgame")
+
+	api := r.as(r.token, "chess")
+	before := must(api.Learning(r.ctx, "no-job-posts"))
+	share := r.find(`value="([\d.]+)">Hold more`)
+	r.contains("the examples", r.page, before.Latest.More.Items[0].Text)
+	r.submit("Hold more", "share="+share, "The new result is below", "Hold fewer", "kept up to date")
+	after := must(api.Learning(r.ctx, "no-job-posts"))
+	r.equal("the share", after.Settings.Share, before.Latest.More.Share)
+	r.equal("the active model", after.Active.Version, before.Active.Version)
+	r.submit("Use this update", "auto=1")
+}
+
 func checkPagesOfALearnedHold(r *pageReader) {
+	r.open("/spaces/chess/rules", "Learned policies")
+	r.submit(`role="switch" aria-checked="true"`, "", "No job posts", "Ready to turn on.")
+	r.submit("no-job-posts/activate", "", "Holds similar comments")
+	r.equal("still kept up to date", must(r.as(r.token, "chess").Learning(r.ctx, "no-job-posts")).Settings.AutoUpdate, true)
+	r.equal("has a switch", strings.Contains(r.page, "learned-policies/switch"), false)
+
 	post := line("new", "We are hiring a senior remote backend developer, apply to our startup team")
 	post.Keep = true
 	r.equal("the next job post", must(r.Operator.Judge(r.ctx, "chess", post)).Action, "hold")
@@ -138,11 +163,6 @@ func checkPagesOfALearnedHold(r *pageReader) {
 		`value="No job posts" selected`)
 	r.open("/moderation/rules/edit?space=chess&when="+url.QueryEscape(`{"field":"labelScore.x","op":"gte","value":60}`),
 		`<option value="no-job-posts">`)
-	r.open("/spaces/chess/rules", "Learned policies")
-	r.submit(`role="switch" aria-checked="true"`, "", "No job posts", "Ready to turn on.")
-	r.submit("no-job-posts/activate", "", "Holds similar comments")
-	r.equal("still kept up to date", must(r.as(r.token, "chess").Learning(r.ctx, "no-job-posts")).Settings.AutoUpdate, true)
-	r.equal("has a switch", strings.Contains(r.page, "learned-policies/switch"), false)
 	r.open("/plugins/learned-policies/history?space=chess", "Revision")
 	r.equal("shows a diff", strings.Contains(r.page, "<ins"), false)
 	r.expect(r.token, "GET", "/plugins/learned-policies/change/shadow?space=chess", "", 404)
