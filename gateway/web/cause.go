@@ -68,7 +68,7 @@ func (g *Web) CauseOf(c *edge.Call, t *domain.Ticket) Cause {
 			return Cause{Text: "Images from new members need approval."}
 		case d.ReasonCode() == domain.ReasonLinked:
 			return Cause{Text: linkedCause(g.linksBehind(c, d.ID))}
-		case d.ReasonCode() == domain.ReasonPremoderation && slices.ContainsFunc(d.Rules, conditions.Premoderates):
+		case premoderatedByRule(&d):
 			return g.premoderationCause(c, &d)
 		case d.ReasonCode() == domain.ReasonPremoderation:
 			return Cause{Text: "Everything that this author posts needs approval."}
@@ -78,12 +78,19 @@ func (g *Web) CauseOf(c *edge.Call, t *domain.Ticket) Cause {
 	return Cause{Text: t.Text}
 }
 
+// premoderationText replaces the author's reason for staff.
+const premoderationText = "It waits for approval because of your pre-moderation setting."
+
+func premoderatedByRule(d *domain.Decision) bool {
+	return d.ReasonCode() == domain.ReasonPremoderation && slices.ContainsFunc(d.Rules, conditions.Premoderates)
+}
+
 // premoderationCause explains a hold by a pre-moderation rule. A rule that asks for a review has more to say.
 func (g *Web) premoderationCause(c *edge.Call, d *domain.Decision) Cause {
 	if o := d.Deciding(); o.Review && o.Detail != "" {
 		return g.ruleCause(c, d, o.Message())
 	}
-	return Cause{Text: "It waits for approval because of your pre-moderation setting."}
+	return Cause{Text: premoderationText}
 }
 
 // applicantCause warns of an applicant who is linked to an active ban.

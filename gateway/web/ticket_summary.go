@@ -53,6 +53,9 @@ func Summarize(ctx context.Context, g *edge.Edge, t *domain.Ticket) (s TicketSum
 	if resemblesHarm(g.Policies(t.Space), decisions) {
 		return s
 	}
+	if n := len(decisions); n > 0 && premoderatedByRule(&decisions[n-1]) {
+		s.Reason = premoderationText
+	}
 	if post.ID == t.Subject && post.Rev == t.Rev {
 		s.Title, s.Excerpt = post.Title, Excerpt(markdown.Readable(post.Format, post.Body))
 	} else if m, err := g.Services.Comments.Comment(ctx, t.Subject); err == nil && m.Rev == t.Rev {
