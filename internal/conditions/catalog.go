@@ -171,7 +171,7 @@ var catalog = slices.Concat(
 		Field{Name: FieldIsEdit, Label: "Edited", Operators: is(Boolean), Yes: "It is an edit", No: "It is not an edit"},
 		Field{Name: FieldIsReply, Label: "Reply to a comment", Operators: is(Boolean),
 			Yes: "It is a reply to a comment", No: "It is not a reply to a comment"},
-		Field{Name: FieldSource, Label: "Source", Operators: is(Choice), Choices: sources},
+		Field{Name: FieldOrigin, Label: "Origin", Operators: is(Choice), Choices: origins},
 	),
 	group("Links",
 		Field{Name: FieldLinkDomain, Label: "A link's domain", Operators: domainOps},

@@ -9,7 +9,7 @@ func (r *Rule) AppliesToNames() bool {
 	readsName := slices.ContainsFunc([]string{FieldContent, FieldText, FieldLength, FieldLanguage, FieldLinkDomain,
 		FieldLinkURL, FieldLinkCount, FieldName}, r.Uses)
 	return (readsName || r.Action == Allow) && !slices.ContainsFunc([]string{FieldKind, FieldIsReply, FieldIsEdit,
-		FieldTags, FieldSource}, r.Uses)
+		FieldTags, FieldOrigin}, r.Uses)
 }
 
 // StopsNames reports whether a rule can hold or reject a display name.

@@ -49,7 +49,7 @@ func (c *Config) HoldMode(at time.Time) domain.HoldMode {
 }
 
 // SetHoldMode replaces the rule behind the hold mode in the configuration of a space. The server's rules also run in
-// other spaces and on external content, so the rule names its source.
+// other spaces and on external content, so the rule names its origin.
 func (c *Config) SetHoldMode(space string, mode domain.HoldMode) {
 	c.Rules = slices.DeleteFunc(c.Rules, func(r Rule) bool { return r.SetsHoldMode() })
 	if mode == domain.HoldSuspicious {
@@ -58,7 +58,7 @@ func (c *Config) SetHoldMode(space string, mode domain.HoldMode) {
 
 	r := Rule{Name: holdAllRule, Action: Premoderate, When: Node{All: []Node{
 		{Field: FieldRole, Op: OpIs, Value: "member"},
-		{Field: FieldSource, Op: OpIs, Value: SourceOf(&domain.Item{Space: space})},
+		{Field: FieldOrigin, Op: OpIs, Value: OriginOf(&domain.Item{Space: space})},
 	}}}
 	if mode == domain.HoldFirst {
 		r.Name = holdFirstRule

@@ -30,7 +30,7 @@ type Sample struct {
 	Tags    domain.Tags  `json:"tags,omitzero"`
 	IsEdit  bool         `json:"isEdit,omitzero"`
 	IsReply bool         `json:"isReply,omitzero"`
-	Source  string       `json:"source,omitzero"` // an author with an ID makes it SourceAPI
+	Origin  string       `json:"origin,omitzero"` // an author with an ID makes it OriginAPI
 	Author  SampleAuthor `json:"author,omitzero"`
 
 	Images []domain.RuleImage `json:"images,omitempty"`
@@ -82,8 +82,8 @@ func SampleOf(r *Rule, item *domain.Item, outcomes []domain.RuleOutcome) Sample 
 	} else if item.Roles.Has(domain.RoleModerator) {
 		s.Author.Role = "moderator"
 	}
-	if r.Uses(FieldSource) {
-		s.Source = SourceOf(item)
+	if r.Uses(FieldOrigin) {
+		s.Origin = OriginOf(item)
 	}
 	if r.Uses(FieldTags) {
 		s.Tags = item.Tags
@@ -163,10 +163,10 @@ func (s *Sample) Item() (*domain.Item, []domain.RuleOutcome) {
 	if s.Kind == "post" {
 		item.Kind = domain.KindPost
 	}
-	switch s.Source {
-	case SourceSpace:
+	switch s.Origin {
+	case OriginSpace:
 		item.Space = "sample"
-	case SourceAPI:
+	case OriginAPI:
 		item.ExternalAuthor = item.AuthorID()
 	}
 	item.Signals.Links = s.Linked.counts()
@@ -202,8 +202,8 @@ func (s *Sample) validate(path string) error {
 	switch {
 	case s.Kind != "" && !slices.Contains(kinds.Choices, s.Kind):
 		return unknown(path+".kind", "kind", s.Kind, kinds.Choices)
-	case s.Source != "" && !slices.Contains(sources, s.Source):
-		return unknown(path+".source", "source", s.Source, sources)
+	case s.Origin != "" && !slices.Contains(origins, s.Origin):
+		return unknown(path+".origin", "origin", s.Origin, origins)
 	case s.Author.Role != "" && !slices.Contains(roles.Choices, s.Author.Role):
 		return unknown(path+".author.role", "role", s.Author.Role, roles.Choices)
 	case !(s.Author.AgeHours >= 0 && s.Author.AgeHours <= maxCount):

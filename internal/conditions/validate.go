@@ -47,8 +47,8 @@ func (c *Config) NeedsFormat8() bool {
 // NeedsFormat9 is [Config.NeedsFormat7] for the rules' additions in cluster format 9.
 func (c *Config) NeedsFormat9() bool {
 	return slices.ContainsFunc(c.Rules, func(r Rule) bool {
-		return r.Action == Premoderate || r.Uses(FieldSource) ||
-			slices.ContainsFunc(r.Tests, func(t Test) bool { return t.Item.Source != "" })
+		return r.Action == Premoderate || r.Uses(FieldOrigin) ||
+			slices.ContainsFunc(r.Tests, func(t Test) bool { return t.Item.Origin != "" })
 	})
 }
 

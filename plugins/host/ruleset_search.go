@@ -170,7 +170,7 @@ func (c *call) runSearch(s *search) (result truth, entry string) {
 		return isUnknown, ""
 	case searchSource: // recorded, because moving a topic changes the space in its evidence
 		c.charge(costState)
-		found := truthOf(slices.Contains(s.entries, conditions.SourceOf(c.view.item)))
+		found := truthOf(slices.Contains(s.entries, conditions.OriginOf(c.view.item)))
 		return truth(c.recordedInput(func() int64 { return int64(found) })), ""
 	case searchModelVerdict:
 		c.charge(costState)

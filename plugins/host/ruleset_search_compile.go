@@ -29,7 +29,7 @@ var searchedFields = map[string]abi.Fields{
 	conditions.FieldHandle:      1 << abi.FieldAuthorHandle,
 	conditions.FieldAuthorID:    1 << abi.FieldAuthorID,
 	conditions.FieldAttribute:   1 << abi.FieldAttributes,
-	conditions.FieldSource:      1 << abi.FieldKind,
+	conditions.FieldOrigin:      1 << abi.FieldKind,
 	conditions.FieldLabels:      0,
 	conditions.FieldScore:       0,
 	conditions.FieldLabelScore:  0,
@@ -71,7 +71,7 @@ type search struct {
 	// alternative is tried if the patterns do not match.
 	alternative *search
 
-	entries       []string // languages, labels, verdicts, sources, hash lists or sorted identifiers
+	entries       []string // languages, labels, verdicts, origins, hash lists or sorted identifiers
 	field         string   // of an identifier, of images or about a newcomer
 	plugin, label string   // of a score
 	op            string
@@ -187,7 +187,7 @@ func (c *ruleCompiler) newSearch(path string, n *conditions.Node, of subject) (s
 		return search{kind: searchLinkCount, op: n.Op, number: number}, nil
 	case conditions.FieldLanguage:
 		return search{kind: searchLanguage, entries: n.Strings()}, nil
-	case conditions.FieldSource:
+	case conditions.FieldOrigin:
 		return search{kind: searchSource, entries: n.Strings()}, nil
 	case conditions.FieldLabels:
 		return search{kind: searchLabels, entries: n.Strings()}, nil

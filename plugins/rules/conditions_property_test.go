@@ -173,7 +173,7 @@ func valuesOf(field string, s *conditions.Sample) (values []string, known bool) 
 	add("author.emailDomain", a.EmailDomain != "", a.EmailDomain)
 	add("author.handle", a.Handle != "", a.Handle)
 	add("author.id", true, a.ID)
-	add("source", true, "api") // the author has an external ID
+	add("origin", true, "api") // the author has an external ID
 	add("author.name", a.Name != "", a.Name)
 	for _, key := range []string{"x", "y"} {
 		attribute, ok := a.Attributes[key]
