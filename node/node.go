@@ -297,7 +297,7 @@ func Open(ctx context.Context, cfg config.Config, opts Options) (n *Node, err er
 		return n, err
 	}
 	n.jobs = n.newJobGuard()
-	n.site = &site{control: n.control}
+	n.site = &site{control: n.control, isolated: n.isolated}
 	n.raids = n.newRaidDetector()
 	if err := n.openRules(); err != nil {
 		return n, err

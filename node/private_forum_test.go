@@ -5,12 +5,13 @@ import (
 	"testing"
 	"time"
 
+	"ticketing/actors/posts"
 	"ticketing/domain"
 	"ticketing/test/testutil/cleanup"
 	"ticketing/test/testutil/widgetauth"
 )
 
-// A node that was down when the forum became private must not serve visitors from its outdated settings.
+// A node that was down when the forum became private must not serve newer content under its outdated settings.
 func TestPrivateForumOnANodeThatMissedTheChange(t *testing.T) {
 	t.Parallel()
 	nodes := three(t)
@@ -31,12 +32,18 @@ func TestPrivateForumOnANodeThatMissedTheChange(t *testing.T) {
 	closeNode(t, nodes[1])
 	closeNode(t, nodes[2])
 
-	server := serveForPositions(t, reopen(nodes[0]))
+	outdated := reopen(nodes[0])
+	server := serveForPositions(t, outdated)
 	get := func(path string) widgetauth.Response {
 		return widgetauth.Send(t, http.DefaultClient, "GET", server+path, "")
 	}
+	get("/api/feed").Want(http.StatusOK) // by itself, the node has only what was public
+
 	for _, path := range []string{"/", "/api/feed", "/feed.atom", "/robots.txt"} {
-		get(path).Want(http.StatusServiceUnavailable)
+		eventually(t, path+" is refused while newer posts can arrive", func() bool {
+			outdated.sys.Shard(posts.Name, 0).SetLeader(nodes[2].name)
+			return get(path).Status == http.StatusServiceUnavailable
+		})
 	}
 	get("/healthz").Want(http.StatusOK)
 

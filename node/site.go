@@ -7,7 +7,10 @@ import (
 	"sync/atomic"
 	"time"
 
+	"ticketing/actors/comments"
 	"ticketing/actors/control"
+	"ticketing/actors/posts"
+	"ticketing/actors/users"
 	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
@@ -17,7 +20,8 @@ type site struct {
 	control control.Client
 	known   atomic.Pointer[domain.Site] // nil until the first load
 
-	confirmed atomic.Bool
+	confirmed atomic.Bool // the settings are at least as new as the node's start
+	isolated  func() bool
 }
 
 var _ domain.SiteService = (*site)(nil)
@@ -30,9 +34,24 @@ func (s *site) Site() *domain.Site {
 	return &domain.Site{}
 }
 
-// Confirmed reports whether the settings are at least as new as the node's start. Until then, the gateway treats the
-// forum as private, because it may have become so while this node was down.
-func (s *site) Confirmed() bool { return s.confirmed.Load() }
+// Confirmed reports whether the settings apply to all content that this node has. Otherwise the gateway treats the
+// forum as private, because it may have become so while this node was down. An isolated node receives no newer content,
+// so it keeps a public forum readable.
+func (s *site) Confirmed() bool {
+	return s.confirmed.Load() || (s.known.Load() != nil && s.isolated())
+}
+
+// isolated reports whether this node knows no leader that could send it newer content or settings.
+func (n *Node) isolated() bool {
+	for _, service := range [...]string{control.Name, users.Name, posts.Name, comments.Name} {
+		for _, sh := range n.sys.Shards(service) {
+			if sh.Leader() != "" {
+				return false
+			}
+		}
+	}
+	return true
+}
 
 // ChangeSite implements domain.SiteService. The change is visible on this node at once.
 func (s *site) ChangeSite(ctx context.Context, c domain.ChangeSite) (domain.Site, error) {
@@ -108,7 +127,7 @@ func (n *Node) readSite() {
 	}
 }
 
-// sitePatience is how long a starting node waits for current settings before it serves members only.
+// sitePatience is how long a starting node waits for current settings.
 const sitePatience = 3 * time.Second
 
 // awaitSite waits until the settings are confirmed, so that an ordinary restart refuses no visitor.
@@ -116,7 +135,7 @@ func (n *Node) awaitSite(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, min(sitePatience, n.opts.patience))
 	defer cancel()
 
-	if retryUntil(ctx, n.site.Confirmed) != nil {
-		n.log.Warn("serving only members until a majority of the cluster confirms the site settings")
+	if retryUntil(ctx, n.site.confirmed.Load) != nil {
+		n.log.Warn("starting before a majority of the cluster has confirmed the site settings")
 	}
 }

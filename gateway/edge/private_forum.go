@@ -17,7 +17,7 @@ var (
 
 // A siteCache is a [domain.SiteService] that may have missed changes while its node was down.
 type siteCache interface {
-	// Confirmed reports whether the settings are at least as new as the node's start.
+	// Confirmed reports whether the settings apply to all content that the node has.
 	Confirmed() bool
 }
 
