@@ -19,6 +19,7 @@ type navEntry struct {
 	pinned   bool       // stays visible while the menu of a narrow screen is closed
 	advanced bool       // listed under Advanced
 	ofSite   bool       // without a selected space, the entry opens in [Web.OnlySite]
+	ofForum  bool       // a server with a [Web.OnlySite] lists the entry only if it has categories
 }
 
 const (
@@ -63,7 +64,7 @@ var adminSections = []navEntry{
 	{label: "Settings", icon: icons["settings"], tabs: []navEntry{
 		{label: "General", pages: []string{"/site"}},
 		{label: "Site details", pages: []string{settingsPage}, ofSite: true},
-		{label: "Categories", pages: []string{"/admin/categories"}},
+		{label: "Categories", pages: []string{"/admin/categories"}, ofForum: true},
 		{label: "Appearance", pages: []string{"/appearance"}},
 		{label: "Embed comments", pages: []string{embedPage}},
 		{label: "Imports", pages: []string{importsPage}},
@@ -209,6 +210,9 @@ func trialsOn(page, selected string, moderated []domain.Space) (trials []spaceVi
 // links returns the entries that the viewer may open.
 func (n *adminNav) links(entries []navEntry, current string) (links []navLink) {
 	for i := range entries {
+		if entries[i].ofForum && n.onlySite != "" && len(n.call.Edge.Categories()) == 0 {
+			continue
+		}
 		if link := n.link(&entries[i], current); link.URL != "" {
 			links = append(links, link)
 		}
