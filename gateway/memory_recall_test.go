@@ -39,7 +39,7 @@ func (m *memory) Recall(ctx context.Context, id domain.ID) (domain.Recall, error
 	if i := slices.IndexFunc(all, func(r domain.Recall) bool { return r.ID == id }); i >= 0 {
 		return all[i], nil
 	}
-	return domain.Recall{}, domain.Errorf(domain.NotFound, "Recall not found.")
+	return domain.Recall{}, domain.Errorf(domain.NotFound, "Restore not found.")
 }
 
 func (m *memory) Recalls(context.Context, string) ([]domain.Recall, error) {

@@ -29,7 +29,7 @@ func (s *service) changeThread(tx *shard.Tx, c *domain.ChangeThread) (struct{}, 
 	post, _ := s.post(tx, c.Post.ID, &c.Post)
 	switch {
 	case !c.By.Moderates(post.Space):
-		return struct{}{}, domain.Errorf(domain.Forbidden, "Only a moderator can pin or lock a thread.")
+		return struct{}{}, domain.Errorf(domain.Forbidden, "Only a moderator can pin or lock a topic.")
 	case post.Deleted:
 		return struct{}{}, domain.Errorf(domain.NotFound, "Post not found.")
 	}

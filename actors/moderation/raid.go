@@ -11,7 +11,7 @@ import (
 )
 
 // raidRejectedReason is what authors read if the moderator gives no reason.
-const raidRejectedReason = "It was part of a raid: several new accounts posted similar content within a short time."
+const raidRejectedReason = "It was part of a spam wave: several new accounts posted similar content within a short time."
 
 // maxRaidDelay is the age beyond which external content is a backfill. Raid detection counts by arrival, so it would
 // take the similar comments of several years for a raid.

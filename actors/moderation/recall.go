@@ -86,7 +86,7 @@ func startRecall(tx *shard.Tx, c *domain.StartRecall) (none domain.Recall, err e
 
 	active, _ := activeRecalls(&tx.View, nil)
 	if slices.ContainsFunc(active, func(r storedRecall) bool { return r.Recall.Filter.Space == f.Space }) {
-		return none, domain.Errorf(domain.Conflict, "Another recall is in progress. Try again when it has finished.")
+		return none, domain.Errorf(domain.Conflict, "Another restore is in progress. Try again when it has finished.")
 	}
 
 	r := storedRecall{Recall: domain.Recall{ID: c.ID, Filter: f, State: domain.RecallRunning, By: c.By.ID, At: tx.At()}}
@@ -159,7 +159,7 @@ func advanceRecall(tx *shard.Tx, c *recallProgress) (struct{}, error) {
 
 func findRecall(v *shard.View, q *byID) (r storedRecall, err error) {
 	if !v.Get(recallKey(0, rowRecall, q.ID[:]), &r) {
-		err = domain.Errorf(domain.NotFound, "Recall not found.")
+		err = domain.Errorf(domain.NotFound, "Restore not found.")
 	}
 	return r, err
 }

@@ -21,7 +21,7 @@ func (c Client) StepRecallsWith(ctx context.Context, run func(domain.Job, func()
 	active, err := queryConcurrently[[]storedRecall](ctx, c, 0, opActiveRecalls, &struct{}{})
 	for i := range active {
 		r := &active[i]
-		job := domain.Job{ID: "recall-" + r.Recall.ID.String(), Name: "Recall " + r.Recall.ID.String(),
+		job := domain.Job{ID: "recall-" + r.Recall.ID.String(), Name: "Restore " + r.Recall.ID.String(),
 			Stage: fmt.Sprint(r.Recall.State, r.Cursor)}
 		if e := run(job, func() error { return c.stepRecall(ctx, r) }); !errors.Is(e, domain.ErrJobStopped) {
 			busy = true

@@ -22,17 +22,17 @@ func move(tx *shard.Tx, c *domain.MovePost) (domain.PostChange, error) {
 	case !tx.Get(key(c.ID), &p) || p.Deleted:
 		return domain.PostChange{}, domain.Errorf(domain.NotFound, "Post not found.")
 	case !c.By.Moderates(c.From):
-		return domain.PostChange{}, domain.Errorf(domain.Forbidden, "Only a moderator can move a thread.")
+		return domain.PostChange{}, domain.Errorf(domain.Forbidden, "Only a moderator can move a topic.")
 	case p.Space == c.To && p.Category == c.Category:
 		return domain.PostChange{Post: p}, nil
 	case p.Space != c.From:
-		return domain.PostChange{}, domain.Errorf(domain.Conflict, "This thread has just been moved to another space.")
+		return domain.PostChange{}, domain.Errorf(domain.Conflict, "This topic has just been moved to another site.")
 	case p.Space == c.To:
 		changeCategory(tx, &p, c)
 		return domain.PostChange{Post: p}, nil
 	case isMerged(tx, p.ID):
 		return domain.PostChange{}, domain.Errorf(domain.Conflict,
-			"This thread is merged with another one. Undo the merge before you move it.")
+			"This topic is merged with another one. Undo the merge before you move it.")
 	}
 
 	p.Space = c.To

@@ -63,7 +63,7 @@ func (s *service) mergeThread(tx *shard.Tx, c *domain.MergeThread) (merged domai
 	case !tx.Has(key(c.Thread)):
 		return merged, domain.Errorf(domain.NotFound, "Post not found.")
 	case c.Thread == c.Into:
-		return merged, domain.InvalidField("into", "A thread cannot be merged into itself.")
+		return merged, domain.InvalidField("into", "A topic cannot be merged into itself.")
 	}
 
 	tx.Get(shard.KeyOf(tableMerge, c.Thread), &merged)

@@ -223,7 +223,7 @@ func mergeIntoRaid(tx *shard.Tx, d *domain.Decision) {
 	}
 	for _, kind := range []domain.TicketKind{domain.TicketHeld, domain.TicketReport} {
 		if t, ok := findOpenTicket(tx, d.Author, kind, d.Subject); ok && t.Rev == d.Rev && len(t.Reporters) == 0 {
-			closeObsolete(tx, &t, domain.OutcomeSuperseded, "It is now reviewed as part of a raid.")
+			closeObsolete(tx, &t, domain.OutcomeSuperseded, "It is now reviewed as part of a spam wave.")
 		}
 	}
 }

@@ -35,7 +35,7 @@ func (s *service) separateCopy(tx *shard.Tx, c *separateCopy) (domain.TicketChan
 	copies := slices.DeleteFunc(raidCopies(&tx.View, t.ID, domain.MaxRaidCopies),
 		func(one domain.RaidCopy) bool { return one.Subject != c.Subject })
 	if len(copies) == 0 {
-		return domain.TicketChange{}, domain.Errorf(domain.Conflict, "This copy is no longer part of the raid.")
+		return domain.TicketChange{}, domain.Errorf(domain.Conflict, "This copy is no longer part of the spam wave.")
 	}
 
 	for i := range copies {

@@ -32,14 +32,14 @@ func recalled(tx *shard.Tx, e *domain.Moderated) (done bool) {
 				return true
 			}
 			tx.Put(recalledKey(e, kind), t.ID)
-			closeObsolete(tx, &t, domain.OutcomeSuperseded, "The rule was recalled, so the content was published.")
+			closeObsolete(tx, &t, domain.OutcomeSuperseded, "The content was restored after a faulty rule.")
 		}
 	}
 	return d.Status != domain.Held
 }
 
 func undoRecall(tx *shard.Tx, e *domain.Moderated) (done bool) {
-	const why = "The recall was undone."
+	const why = "The restore was undone."
 	d := &e.Decision
 	if t, ok := findOpenTicket(tx, d.Author, domain.TicketReport, d.Subject); ok && t.Automatic && t.Rev == d.Rev &&
 		len(t.Reporters) == 0 && t.Notices == 0 {

@@ -85,7 +85,7 @@ func (g *Handlers) showMove(c *edge.Call, status int, post *domain.Post, chosen 
 	picker.Options = slices.DeleteFunc(picker.Options, func(l spaceLabel) bool { return l.Slug == here })
 	picker.Chosen = chosen
 	return g.Render(c, status, "move.html",
-		web.View{Title: "Move this discussion", Tab: "feed", Faults: f, Data: &moveView{post, picker}})
+		web.View{Title: "Move this topic", Tab: "feed", Faults: f, Data: &moveView{post, picker}})
 }
 
 // move returns when this node's read model has the post in its new space and category.
@@ -134,7 +134,7 @@ func checkDestination(c *edge.Call, slug string) error {
 	case domain.KindOf(err) == domain.NotFound:
 		return domain.InvalidField("space", "Space not found.")
 	case err == nil && !who.Viewer().Moderates:
-		return domain.Errorf(domain.Forbidden, "You can only move a thread to a space that you moderate.")
+		return domain.Errorf(domain.Forbidden, "You can only move a topic to a site that you moderate.")
 	}
 	return err
 }
@@ -143,7 +143,7 @@ func checkDestination(c *edge.Call, slug string) error {
 func (g *Handlers) checkMovable(c *edge.Call, post *domain.Post) error {
 	if len(g.ThreadOf(post.ID).Merged) > 0 {
 		return domain.Errorf(domain.Conflict,
-			"This thread is merged with another one. Undo the merge before you move it.")
+			"This topic is merged with another one. Undo the merge before you move it.")
 	}
 	links, err := g.Services.Pages.PageLinksTo(c.Context(), post.ID)
 	if err != nil {
@@ -151,12 +151,12 @@ func (g *Handlers) checkMovable(c *edge.Call, post *domain.Post) error {
 	}
 	if len(links) > 0 {
 		return domain.Errorf(domain.Conflict,
-			"This thread holds the comments of a page on another site. Unlink the page before you move it.")
+			"This topic holds the comments of a page on another site. Unlink the page before you move it.")
 	}
 	listed, err := g.Services.Query.Feed(c.Context(), c.Viewer(),
 		domain.Page{Space: post.Space, IDs: []domain.ID{post.ID}})
 	if err == nil && len(listed.Posts) == 1 && listed.Posts[0].Comments > domain.MaxMovedComments {
-		return domain.Errorf(domain.Conflict, "A thread with more than %d comments cannot be moved.",
+		return domain.Errorf(domain.Conflict, "A topic with more than %d comments cannot be moved.",
 			domain.MaxMovedComments)
 	}
 	return domain.Wrap("gateway.checkMovable", err)

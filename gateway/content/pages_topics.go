@@ -128,7 +128,7 @@ func (g *Handlers) FeedPage(c *edge.Call) error {
 	}
 	out.CanFollow = c.Who != nil && g.CanFollowSpaces()
 	out.Following = edge.FollowsSpace(follows, out.Place)
-	v := web.View{Title: "Discussions", Tab: "feed", Assets: forumAssets(c), Data: &out}
+	v := web.View{Title: "Topics", Tab: "feed", Assets: forumAssets(c), Data: &out}
 	path := web.LinkToSpace(out.Place)
 	join := "?"
 	if category.Slug != "" {

@@ -107,7 +107,7 @@ func (g *Handlers) showNewPost(c *edge.Call, status int, in postInput, f *web.Fa
 			return err
 		}
 	}
-	return g.showWriting(c, status, "Start a discussion", &w, f)
+	return g.showWriting(c, status, "Start a topic", &w, f)
 }
 
 func (g *Handlers) NewPost(c *edge.Call, f *edge.Form) (err error) {

@@ -34,7 +34,7 @@ var sampleMembers = []string{sampleMaya, sampleJonas, samplePriya, sampleTomas, 
 // sampleThreads is the sample content, oldest first.
 var sampleThreads = []sampleThread{
 	{author: sampleMaya, title: "Welcome! Start here", pinned: true, likes: 4,
-		body: "These sample threads show how the forum and its moderation work.\n\n" +
+		body: "These sample topics show how the forum and its moderation work.\n\n" +
 			"1. Every post and comment goes through the rules.\n" +
 			"2. Comments that the rules cannot decide are held for review.\n" +
 			"3. Open the **Queue** in the admin area to approve or reject them.",
@@ -42,7 +42,7 @@ var sampleThreads = []sampleThread{
 			{sampleJonas, "Write a comment of your own below. Type `@` to mention someone, like @priya_nair.", 0, 2},
 		}},
 	{author: sampleTomas, title: "Spring repair café: all places are taken", locked: true, likes: 2,
-		body: "Thank you, everyone. Registration is closed, so this thread is locked.",
+		body: "Thank you, everyone. Registration is closed, so this topic is locked.",
 		comments: []sampleComment{
 			{sampleLena, "I will bring the sewing machine and a box of spare zippers.", 0, 3},
 		}},

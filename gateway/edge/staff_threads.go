@@ -29,5 +29,5 @@ func (c *Call) CheckNewThread() error {
 	if c.MayStartThread(c.Space) {
 		return nil
 	}
-	return domain.Errorf(domain.Forbidden, "Only moderators can start threads here.")
+	return domain.Errorf(domain.Forbidden, "Only moderators can start topics here.")
 }

@@ -113,7 +113,7 @@ func (g *Handlers) addPage(c *edge.Call, post *domain.Post, in api.EmbedPage) er
 		return err
 	}
 	if !post.Visible() {
-		return domain.Errorf(domain.Conflict, "Only published threads can be linked or merged.")
+		return domain.Errorf(domain.Conflict, "Only published topics can be linked or merged.")
 	}
 	for _, name := range []domain.PageName{p.byKey(), p.byAddress()} {
 		if name.Key == "" && name.Address == "" {
@@ -166,13 +166,13 @@ func (g *Handlers) merge(c *edge.Call, post *domain.Post, into domain.ID) error 
 	target, err := g.content.Post(c, g.Services.Pages.MergedInto(into))
 	switch {
 	case domain.KindOf(err) == domain.NotFound, err == nil && target.Space != post.Space:
-		return domain.InvalidField("into", "There is no such thread on this site.")
+		return domain.InvalidField("into", "There is no such topic on this site.")
 	case err != nil:
 		return err
 	case target.ID == post.ID:
-		return domain.InvalidField("into", "A thread cannot be merged into itself.")
+		return domain.InvalidField("into", "A topic cannot be merged into itself.")
 	case !post.Visible() || !target.Visible():
-		return domain.Errorf(domain.Conflict, "Only published threads can be linked or merged.")
+		return domain.Errorf(domain.Conflict, "Only published topics can be linked or merged.")
 	}
 	pos, err := g.content.MergeThread(c, post, target.ID)
 	return g.mergeChanged(c, "thread merged", post.ID, pos, err)

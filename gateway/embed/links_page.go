@@ -82,7 +82,7 @@ func (g *Handlers) applyLinksForm(c *edge.Call, post *domain.Post, f *edge.Form)
 		var into domain.ID
 		match := threadReference.FindStringSubmatch(strings.TrimSpace(f.Get("into")))
 		if match == nil || into.UnmarshalText([]byte(match[1])) != nil {
-			return domain.InvalidField("into", "Enter the link to a thread on this server.")
+			return domain.InvalidField("into", "Enter the link to a topic on this server.")
 		}
 		return g.merge(c, post, into)
 	}

@@ -242,7 +242,7 @@ func (r *restorer) comment(rec *api.Record) (result api.RecordResult, err error)
 	have, err := r.g.Services.Comments.Comment(r.ctx, rec.ID)
 	if have.ImportUndone && !standing.Deleted {
 		err = domain.Errorf(domain.Conflict,
-			"An undo removed this comment but kept its thread. Import into a new space.")
+			"An undo removed this comment but kept its topic. Import into a new space.")
 	}
 	if err == nil {
 		err = r.compareExisting(rec, standing, &have.Content, have.Author.ID, &result)

@@ -82,7 +82,7 @@ func (r *restorer) page(rec *api.Record, post domain.PostRef) (created bool, err
 	case err != nil || link.Thread == post.ID:
 		return err == nil, err
 	case link.Trusted:
-		return false, domain.Errorf(domain.Conflict, "The page already shows another thread.")
+		return false, domain.Errorf(domain.Conflict, "The page already shows another topic.")
 	}
 	_, err = r.g.Services.PageLinks.MergeThread(r.ctx,
 		domain.MergeThread{Meta: r.meta(r.at), Thread: link.Thread, Into: post.ID})
@@ -107,7 +107,7 @@ func (r *restorer) merge(rec *api.Record, post domain.PostRef) (created bool, er
 		return false, err
 	}
 	if into.Space != post.Space {
-		return false, domain.InvalidField("into", "Both threads must be in the same space.")
+		return false, domain.InvalidField("into", "Both topics must be in the same space.")
 	}
 	// A merge is applied once, so that it stays undone after a moderator has undone it here.
 	_, err = r.mergeSetting(rec, &setting{owner: post.ID, name: "merge " + into.ID.String(), file: "merged"},

@@ -40,7 +40,7 @@ type scopeBox struct {
 }
 
 var scopeWords = []scopeBox{
-	{Name: "read", Words: "Read: view discussions and the key's own content"},
+	{Name: "read", Words: "Read: view topics and the key's own content"},
 	{Name: "write", Words: "Write: post, comment and report"},
 	{Name: "moderate", Words: "Moderate: view the queue and act as a moderator"},
 	{Name: "rules", Words: "Rules: upload plugins and change rules"},

@@ -19,7 +19,7 @@ func urgency(t *domain.Ticket) string {
 	case t.LearnedPolicy() != "":
 		return "A learned policy needs your decision"
 	case t.Raid != nil:
-		return "A raid was detected"
+		return "A spam wave was detected"
 	case t.Rank().Priority != domain.PriorityUrgent:
 	case t.Kind == domain.TicketRule:
 		return "A rule needs attention"

@@ -27,8 +27,8 @@ func settingsIn(s *api.EmailSettings) []setting {
 	return []setting{
 		{"replies", "Replies to your posts and comments", &s.Replies, domain.EmailReplies},
 		{"mentions", "Mentions of your handle", &s.Mentions, domain.EmailMentions},
-		{"threads", "New comments in threads you follow", &s.Threads, domain.EmailThreads},
-		{"spaces", "New posts and comments on sites you follow", &s.Spaces, domain.EmailSpaces},
+		{"threads", "New comments in topics you follow", &s.Threads, domain.EmailThreads},
+		{"spaces", "New posts and comments in categories and on sites you follow", &s.Spaces, domain.EmailSpaces},
 		{"decisions", "Moderation decisions and replies from moderators", &s.Decisions, domain.EmailDecisions},
 		{"tickets", "Urgent tickets in the review queue", &s.Tickets, domain.EmailTickets},
 		{"held", "Posts and comments that are held for review", &s.Held, domain.EmailHeld},

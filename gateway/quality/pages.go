@@ -64,7 +64,7 @@ func (g *Handlers) show(c *edge.Call, status int, one *api.QualitySample, f *web
 		}
 	}
 	page.ThenPath = samplePath(c, page.Then)
-	return g.Render(c, status, "quality.html", web.View{Title: "Second review", Wide: true, Faults: f,
+	return g.Render(c, status, "quality.html", web.View{Title: "Spot checks", Wide: true, Faults: f,
 		Assets: []string{"quality.css"}, Data: &page})
 }
 

@@ -147,9 +147,9 @@ func (g *Handlers) correct(c *edge.Call) (ticket domain.ID, err error) {
 	}
 	cmd := domain.OpenTicket{By: c.Who.Principal(), Kind: domain.TicketReport, Space: c.Slug(), Item: s.Kind,
 		Subject: s.Item.ID, Rev: s.Item.Rev, Author: s.Item.Author.ID, Post: s.Item.Post, Outside: s.Outside,
-		Text: "A second review found that this content should be removed."}
+		Text: "A spot check found that this content should be removed."}
 	if cmd.Report.Unpublished = s.Result.Current == domain.Rejected; cmd.Report.Unpublished {
-		cmd.Text = "A second review found that this content should be published. Keeping it publishes it."
+		cmd.Text = "A spot check found that this content should be published. Keeping it publishes it."
 	}
 	if cmd.Meta, err = c.Meta(); err != nil {
 		return ticket, err

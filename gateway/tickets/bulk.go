@@ -176,7 +176,7 @@ func (g *Handlers) loadSelected(c *edge.Call, id domain.ID) selectedTicket {
 	case out.Busy && !out.Mine:
 		out.Why = domain.Isolated(t.ClaimedBy.Name) + " is working on this ticket."
 	case t.Raid != nil:
-		out.Why = "This ticket is a raid. Open it to review the copies."
+		out.Why = "This ticket is a spam wave. Open it to review the copies."
 	case t.Subject.IsZero():
 		out.Why = "This ticket is not about a post or comment. Open it to reply."
 	case out.Item == nil:

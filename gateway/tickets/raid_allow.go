@@ -28,7 +28,7 @@ func (g *Handlers) AllowText(c *edge.Call) error {
 	case in.Ticket.IsZero() && in.Decision.IsZero():
 		entry, err = domain.NewAllowedText(c.Slug(), "", in.Text, c.At)
 	case in.Ticket.IsZero() || in.Text != "":
-		err = domain.InvalidField("ticket", "Provide either a text or the ticket of a raid.")
+		err = domain.InvalidField("ticket", "Provide either a text or the ticket of a spam wave.")
 	default:
 		entry, err = g.raidText(c, in.Ticket, in.Decision)
 	}
@@ -75,7 +75,7 @@ func (g *Handlers) raidText(c *edge.Call, ticket, decision domain.ID) (none doma
 
 	t := &found.Ticket
 	if !canAllowText(t) {
-		return none, domain.Errorf(domain.Conflict, "Only the text of an open or approved raid can be allowed.")
+		return none, domain.Errorf(domain.Conflict, "Only the text of an open or approved spam wave can be allowed.")
 	}
 
 	decision = cmp.Or(decision, t.Raid.Example.Decision)

@@ -184,6 +184,9 @@ func (l *Language) Say(english string) string {
 
 // Reason translates the reason for a decision. A moderator's free text after the standard sentence stays unchanged.
 func (l *Language) Reason(text string) string {
+	if current, ok := renamedReasons[text]; ok {
+		text = current
+	}
 	if l == nil || text == "" {
 		return text
 	}

@@ -139,7 +139,7 @@ var notices = map[string]string{
 	"quality-agreed": "Saved. You agree with the first decision.",
 	"quality-gone":   "This sample is not available. Someone else may have reviewed it.",
 
-	"category-added":   "The category was added. Your rules and taught policies already apply in it.",
+	"category-added":   "The category was added. Your rules and learned policies already apply in it.",
 	"category-deleted": "The category was deleted. To undo this, add a category with the same name.",
 
 	"sample-loaded":  "Sample content loaded.",

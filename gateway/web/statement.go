@@ -165,7 +165,7 @@ func strikeSentence(s *domain.Statement) string {
 	if s.Points == 0 || s.Reversed {
 		return ""
 	}
-	return fmt.Sprintf("Strike points for this decision: %d.", s.Points)
+	return fmt.Sprintf("Strikes for this decision: %d.", s.Points)
 }
 
 func groundText(l *translation.Language, s *domain.Statement) string {

@@ -10,11 +10,11 @@ import (
 func threadStatusText(s api.ThreadStatus) string {
 	switch s {
 	case api.ThreadDeleted:
-		return "The thread was deleted."
+		return "The topic was deleted."
 	case api.ThreadRemoved:
-		return "The thread was removed."
+		return "The topic was removed."
 	case api.ThreadUnpublished:
-		return "The thread is not published."
+		return "The topic is not published."
 	}
 	return ""
 }
@@ -52,11 +52,11 @@ func NoticeViews(c *edge.Call, notices []domain.Notice) []NoticeView {
 func (n NoticeView) Headline() string {
 	switch approved := n.Kind == domain.NoticeApproved; {
 	case n.ThreadStatus == api.ThreadDeleted && (approved || n.Kind == domain.NoticeHeld):
-		return "The thread of your comment was deleted"
+		return "The topic of your comment was deleted"
 	case n.ThreadStatus == api.ThreadRemoved && approved:
-		return "Your comment was approved, but its thread was removed"
+		return "Your comment was approved, but its topic was removed"
 	case n.ThreadStatus == api.ThreadUnpublished && approved:
-		return "Your comment was approved, but its thread is not published"
+		return "Your comment was approved, but its topic is not published"
 	}
 	return NoticeText(n.Notice)
 }

@@ -181,12 +181,12 @@ func NoticeText(n domain.Notice) string {
 		}
 		return liker + " liked your " + what
 	case domain.NoticeThread:
-		return who + " commented in a thread you follow"
+		return who + " commented in a topic you follow"
 	case domain.NoticeSpace:
 		if n.Comment != nil {
-			return who + " commented on a site you follow"
+			return who + " wrote a new comment"
 		}
-		return who + " posted on a site you follow"
+		return who + " started a topic"
 	case domain.NoticeReview:
 		return "A " + itemWord(n.Ticket.Item) + " is waiting for review"
 	case domain.NoticePromoted:

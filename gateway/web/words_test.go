@@ -17,8 +17,8 @@ func wordsOf() (all []string) {
 	all = append(all, domain.Approved.String(), domain.Held.String(), domain.Rejected.String()) // decisions
 	all = append(all, domain.StrikeSanctionReason, "Account standing", "Moderation policies", "Policy history")
 	all = append(all, "Second review", "There is nothing to correct for this sample.",
-		"A second review found that this content should be removed.",
-		"A second review found that this content should be published. Keeping it publishes it.")
+		"A spot check found that this content should be removed.",
+		"A spot check found that this content should be published. Keeping it publishes it.")
 	for _, policy := range new(domain.Site).Policies(domain.FirstSpace).Policies {
 		all = append(all, policy.Name, policy.Description)
 	}

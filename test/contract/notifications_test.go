@@ -72,7 +72,7 @@ func TestReplyEmailInBrowser(t *testing.T) {
 	ann.goes(`form[action="/account/notifications"] button`, "/account/notifications")
 	ann.shows(`[name="mentions"] [selected]`, "Daily digest")
 	ann.goes(".rows button", "/account/notifications")
-	ann.shows("main", "Follow a thread to be notified")
+	ann.shows("main", "Follow a topic to be notified")
 	ann.calm()
 	other.calm()
 }

@@ -26,7 +26,7 @@ func TestStoryOneEmailForEachCommentAndRecipient(t *testing.T) {
 	f.set(cy, client.EmailSettings{Language: "de"})
 	id := f.comment(f.bob, f.post, top, "Wide tires, @ann. What do @Cy, @eve and @nobody think? Not `@dee`.")
 	mails := f.expect("ann: Bob replied to you · Bicycles", "cy: Bob hat dich erwähnt · Bicycles",
-		"dee: Bob commented in a thread you follow · Bicycles")
+		"dee: Bob commented in a topic you follow · Bicycles")
 	f.contains(mails[0].Text, "> Wide tires, @ann.", fmt.Sprintf("%s/posts/%s?comment=%s#c-%[3]s", f.URL, f.post, id))
 	for name, want := range map[string]string{"Subject": "Re: Bicycles", "Auto-Submitted": "auto-generated",
 		"References":            "<thread-" + f.post.String() + "@example.org>",
@@ -147,7 +147,7 @@ func TestFloodGoesToTheDigestAndIsCheckedAgain(t *testing.T) {
 	must(f.bob.DeleteComment(f.ctx, f.post, ids[5], "*"))
 
 	f.skipped.Add(int64(24*time.Hour + time.Minute))
-	mails := f.expect("ann: Bob replied to you · Bicycles", "cy: Bob commented in a thread you follow · Bicycles")
+	mails := f.expect("ann: Bob replied to you · Bicycles", "cy: Bob commented in a topic you follow · Bicycles")
 	f.contains(mails[0].Header.Get("Subject")+mails[0].Text, "Your daily digest", "> Chains")
 	f.contains(mails[1].Text, "> Brakes", "> Bells", "There is more than fits in this email")
 	if text := mails[0].Text + mails[1].Text; strings.Contains(text, "Frames") || strings.Contains(text, "Pedals") {

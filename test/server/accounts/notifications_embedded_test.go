@@ -32,6 +32,6 @@ func TestAPagesFirstCommentNotifiesOnce(t *testing.T) {
 	f.set(f.ann, client.EmailSettings{Spaces: "immediate"})
 	f.Do(t, f.bob.Token(), "POST", "/api/embed/comments", `{"url":"https://blog.example/a","title":"Tents","text":"Light."}`)
 	f.notices(f.ann, "space")
-	f.expect("ann: Bob commented on a site you follow · Tents",
-		"ann: "+must(f.Operator.Me(f.ctx)).Name+" commented on a site you follow · Markers")
+	f.expect("ann: Bob wrote a new comment · Tents",
+		"ann: "+must(f.Operator.Me(f.ctx)).Name+" wrote a new comment · Markers")
 }

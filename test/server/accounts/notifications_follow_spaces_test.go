@@ -30,10 +30,10 @@ func TestFollowSpace(t *testing.T) {
 	f.comment(f.ann, post, top, "One notification for two follows.")
 	f.notices(f.bob, "thread", "space", "space")
 	f.expect("ann: Bob replied to you · Bicycles",
-		"bob: Ann commented on a site you follow · Tents",
-		"bob: Ann commented in a thread you follow · Tents",
-		"bob: Ann posted on a site you follow · Tents",
-		"bob: "+must(f.Operator.Me(f.ctx)).Name+" commented on a site you follow · Markers")
+		"bob: Ann wrote a new comment · Tents",
+		"bob: Ann commented in a topic you follow · Tents",
+		"bob: Ann started a topic · Tents",
+		"bob: "+must(f.Operator.Me(f.ctx)).Name+" wrote a new comment · Markers")
 
 	must(f.bob.Follows(f.ctx, must(f.bob.UnfollowSpace(f.ctx, "-")).Position))
 	f.notices(f.bob, "thread")

@@ -72,7 +72,7 @@ func TestFollowersBeyondOneBatch(t *testing.T) {
 	f.comment(f.ann, f.post, top, "News for everyone.")
 	var want []string
 	for i := range followers {
-		want = append(want, fmt.Sprintf("reader%05d: Ann commented in a thread you follow · Bicycles", i))
+		want = append(want, fmt.Sprintf("reader%05d: Ann commented in a topic you follow · Bicycles", i))
 	}
 	f.expect(want...)
 }

@@ -60,7 +60,7 @@ func TestFollowsCoverMergedThreads(t *testing.T) {
 	f.equal("the title in the notification", f.notices(f.bob, "merged")[0].Title, "Bicycles")
 
 	f.comment(f.ann, f.post, top, "Steel frames last.")
-	const news = ": Ann commented in a thread you follow · Bicycles"
+	const news = ": Ann commented in a topic you follow · Bicycles"
 	f.expect("bob"+news, "cy"+news, "dee"+news)
 	f.notices(cy, "thread")
 	for _, m := range []member{cy, dee} {

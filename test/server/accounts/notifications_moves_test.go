@@ -69,7 +69,7 @@ func TestApprovalEmailNamesARemovedThread(t *testing.T) {
 	must(f.Operator.RemovePost(f.ctx, f.post, "*", "Off topic"))
 	f.expect("ann: Your post was removed")
 	must(f.Operator.Decide(f.ctx, held.ID, "*", "approve", ""))
-	f.contains(f.expect("bob: Your comment was approved, but its thread was removed")[0].Text, "/dashboard/notices")
+	f.contains(f.expect("bob: Your comment was approved, but its topic was removed")[0].Text, "/dashboard/notices")
 }
 
 func TestTextForPeopleKeepsItsMeaning(t *testing.T) {

@@ -15,7 +15,7 @@ func TestOnlyStaffStartThreadsInANewSitesSpace(t *testing.T) {
 	s.request(s.operator, "POST", "/admin/embed", "site=https://shop.example")
 	member := s.Member(t, "ada", slug).Client
 	s.equal("a member's thread", statusOf(member.CreatePost(s.ctx, "", "Used car", "For sale")), 403)
-	s.equal("New post is offered", strings.Contains(s.request(member, "GET", "/spaces/"+slug, "").Body, "New post"),
+	s.equal("New post is offered", strings.Contains(s.request(member, "GET", "/spaces/"+slug, "").Body, "New topic"),
 		false)
 	must(s.Client(s.Operator.Token(), slug).CreatePost(s.ctx, "", "Opening hours", "Nine to five"))
 	s.comment(member, client.EmbedPage{URL: "https://shop.example/a"}, "The first comment on this page")

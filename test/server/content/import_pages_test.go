@@ -130,9 +130,9 @@ func TestUploadReportsAndMapsPages(t *testing.T) {
 	b.await("closed in the file: 1", "no page will show: 1", "<code>http://old.example/a</code>", "their replies: 1")
 	here := b.path
 	b.submit(here, nil, "format", "csv", "mapUrl", "\r\nold.example = https://blog.example\r\n")
-	b.await("another thread of their page: 1", "https://blog.example</textarea>")
+	b.await("another topic of their page: 1", "https://blog.example</textarea>")
 	b.submit(here, nil, "do", "confirm")
-	b.await("finished", "another thread of their page: 1", "closed in the file: 1")
+	b.await("finished", "another topic of their page: 1", "closed in the file: 1")
 }
 
 func TestUploadLimits(t *testing.T) {

@@ -43,10 +43,10 @@ func TestLargePreviewIsAnEstimate(t *testing.T) {
 			}
 		}
 	}
-	shows("A recall evaluates all 8,000 items again.", "random sample of 1,000.", "This rule is still in use")
+	shows("A restore evaluates all 8,000 items again.", "random sample of 1,000.", "This rule is still in use")
 
 	saveConditions(t, s, "stalemate")
-	shows("Recall and publish", "Examples that would be published")
+	shows("Restore and publish", "Examples that would be published")
 	p := must(s.Operator.PreviewRecall(t.Context(), domain.RecallFilter{Rule: domain.ConditionsRule}))
 	if e := p.Estimate; e == nil || e.Items != 8_000 || e.Publish+e.Stopped != e.Items || e.Stopped < 1_300 ||
 		e.Stopped > 2_700 {

@@ -129,7 +129,7 @@ func TestSpacesAsCategories(t *testing.T) {
 	if _, page := s.request("", "GET", "/spaces", ""); strings.Contains(page, "golf") {
 		t.Error("a visitor sees a private space")
 	}
-	s.expect(ann.Token(), "GET", "/?space=", "", 200, "Main forum", "No posts yet")
+	s.expect(ann.Token(), "GET", "/?space=", "", 200, "Main forum", "No topics yet")
 
 	must(s.Operator.CreateSpaceWith(s.ctx, client.NewSpace{Slug: "app", Name: "App", Purpose: domain.PurposeModeration}))
 	s.expect(operator, "PATCH", "/api/spaces/golf", `{"imageUploads":false}`, 200)

@@ -155,7 +155,7 @@ func TestRecallUndoSkipsOtherSpaces(t *testing.T) {
 		s.equal("the posts", statuses, step.statuses)
 		page := s.page(cid.Token(), "/moderation/recall/"+recall.ID.String()+"?space=chess")
 		skipped := strings.Contains(step.statuses, "approved")
-		s.equal("the page", []bool{strings.Contains(page, "and skipped"), strings.Contains(page, "Undo recall"),
+		s.equal("the page", []bool{strings.Contains(page, "and skipped"), strings.Contains(page, "Undo restore"),
 			strings.Contains(page, "changed since")}, []bool{skipped, skipped, false})
 	}
 }

@@ -94,7 +94,7 @@ func TestNewPostHasASpacePicker(t *testing.T) {
 
 	s.expect(s.Operator.Token(), "PATCH", "/api/site", `{"staffThreads":true}`, 200)
 	s.until("only the space is offered", func() bool { return !offers(ada, "/new", `<option value="">`) })
-	s.equal("New post", []bool{offers(ada, "/", `href="/new"`), offers(bob, "/", `href="/new"`)}, "[true false]")
+	s.equal("New topic", []bool{offers(ada, "/", `href="/new"`), offers(bob, "/", `href="/new"`)}, "[true false]")
 	s.expect(bob.Token(), "GET", "/new", "", 403)
 }
 

@@ -120,7 +120,7 @@ func TestCommentsOfADeletedThread(t *testing.T) {
 	s.lacks(bob, []string{"/dashboard", "/dashboard/notices", "/dashboard/comments", "/statements/" + removed.ID.String()},
 		"badge held", "is held", "will see this", link, "/appeal?")
 	s.lacks(bob, []string{"/dashboard/comments?status=held", "/api/users/me/comments?status=held"}, shortened)
-	s.expect(bob.Token(), "GET", "/dashboard", "", 200, "The thread was deleted.")
+	s.expect(bob.Token(), "GET", "/dashboard", "", 200, "The topic was deleted.")
 	for _, path := range []string{"comments", "notices", "export"} {
 		s.expect(bob.Token(), "GET", "/api/users/me/"+path, "", 200, shortened, `"threadStatus":"deleted"`)
 	}
@@ -139,12 +139,12 @@ func TestCommentsOfARemovedThread(t *testing.T) {
 	must(rae.Report(s.ctx, domain.KindComment, s.comment(bob, post.ID, "Nice gravel.").ID, "Dull"))
 	must(s.Operator.RemovePost(s.ctx, post.ID, "*", "Off topic"))
 
-	s.expect(s.Operator.Token(), "GET", "/queue", "", 200, "The thread was removed.")
+	s.expect(s.Operator.Token(), "GET", "/queue", "", 200, "The topic was removed.")
 	s.expect(s.Operator.Token(), "GET", "/queue/"+held.String(), "", 200, "even if it is approved")
 	s.expect(s.Operator.Token(), "GET", "/api/tickets/"+held.String(), "", 200, `"threadStatus":"removed"`)
 	must(s.Operator.Decide(s.ctx, held, "*", "approve", ""))
-	s.expect(bob.Token(), "GET", "/dashboard/notices", "", 200, "Your comment was approved, but its thread was removed")
-	s.expect(bob.Token(), "GET", "/tickets/"+held.String(), "", 200, "The thread was removed.")
+	s.expect(bob.Token(), "GET", "/dashboard/notices", "", 200, "Your comment was approved, but its topic was removed")
+	s.expect(bob.Token(), "GET", "/tickets/"+held.String(), "", 200, "The topic was removed.")
 	s.lacks(bob, s.ownPaths(bob), "/posts/"+post.ID.String())
 	s.lacks(rae, s.ownPaths(rae), "gravel")
 

@@ -110,7 +110,7 @@ func TestRecallPages(t *testing.T) {
 	saved := must(s.Operator.Rule(s.ctx, "conditions")).Config
 	s.equal("the appeal is a test", strings.Contains(string(saved), rejection), true)
 	s.conditions("", onWord("pears", "reject"))
-	shows("/moderation/recall?rule=conditions", "On &lt;b&gt;apples", "Recall and publish")
+	shows("/moderation/recall?rule=conditions", "On &lt;b&gt;apples", "Restore and publish")
 	status, page := s.request(op, http.MethodGet, "/moderation/recall?from=2026-01-02T00:00&to=2026-01-01T00:00", "")
 	s.equal("a reversed range", []any{status, strings.Contains(page, `value="2026-01-02T00:00"`)}, "[400 true]")
 

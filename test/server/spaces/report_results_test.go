@@ -261,6 +261,6 @@ func TestResultsOfIndirectRemovals(t *testing.T) {
 	lee := s.notice("Lee", s.linkTo(d.Post)+"/comments/"+comment.ID.String())
 	must(s.Operator.CreateSanction(s.ctx, "", client.NewSanction{User: d.author.id, Kind: "ban", Policy: "privacy",
 		RemoveContent: true}))
-	s.until("the thread is gone", func() bool { return strings.Contains(s.page("", lee.path()), "The thread ") })
+	s.until("the thread is gone", func() bool { return strings.Contains(s.page("", lee.path()), "The topic ") })
 	d.sender.reads("We removed the content.", "Private information")
 }

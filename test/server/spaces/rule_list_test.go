@@ -61,7 +61,7 @@ func TestSpaceChecklist(t *testing.T) {
 	s.pageShows(op, "en", api, "1 of 5 steps")
 
 	forum := create("club", "forum")
-	s.pageShows(op, "en", forum, "0 of 3 steps", "Start the first thread")
+	s.pageShows(op, "en", forum, "0 of 3 steps", "Start the first topic")
 	s.post(s.person("moe", "moderator", "club"), "club", "Welcome")
 	s.pageShows(op, "en", forum, "2 of 3 steps")
 }

@@ -49,7 +49,7 @@ func TestStoryTaggedTopics(t *testing.T) {
 	next := must(ada.TaggedTopics(s.ctx, "help", client.Page{Limit: 1})).Next
 	s.equal("the second page", titlesOf(ada.TaggedTopics(s.ctx, "help", client.Page{Cursor: next})), "[First]")
 	s.expect(ada.Token(), "GET", "/api/topics?tag=%3Cb%3E", "", 200, `"items":[]`)
-	s.expect(ada.Token(), "GET", "/?tag=a/b", "", 200, "No discussion has this tag.")
+	s.expect(ada.Token(), "GET", "/?tag=a/b", "", 200, "No topic has this tag.")
 	s.decidedPost(must(ada.CreateTaggedPost(s.ctx, "", "Third", "A third text", "Straße")))
 	s.equal("another case", titlesOf(ada.TaggedTopics(s.ctx, "STRASSE", all)), "[Third]")
 	s.expect(ada.Token(), "GET", "/search?kind=tag", "", 400, "The kind must be post or comment.")
