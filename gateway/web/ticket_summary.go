@@ -88,7 +88,7 @@ func resemblesHarm(policies *domain.PolicySet, decisions []domain.Decision) bool
 
 // neutralCondition matches the conditions of the rule builder that say nothing about the wording.
 var neutralCondition = regexp.MustCompile(
-	`^(Account age|Source is|Author's (approved|role)|Number of (links|images)|A link's)`)
+	`^(Account age|Origin is|Author's (approved|role)|Number of (links|images)|A link's)`)
 
 // suspectsAbuse reports whether a rule objected to anything but spam, links, flooding or the author's being new.
 // Learned policies are left to resemblesHarm.

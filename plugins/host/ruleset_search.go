@@ -168,7 +168,7 @@ func (c *call) runSearch(s *search) (result truth, entry string) {
 			return s.compare(float64(value)), ""
 		}
 		return isUnknown, ""
-	case searchSource: // recorded, because moving a topic changes the space in its evidence
+	case searchOrigin: // recorded, because moving a topic changes the space in its evidence
 		c.charge(costState)
 		found := truthOf(slices.Contains(s.entries, conditions.OriginOf(c.view.item)))
 		return truth(c.recordedInput(func() int64 { return int64(found) })), ""

@@ -93,7 +93,7 @@ const (
 	searchIdentifier
 	searchImages
 	searchNewcomer
-	searchSource
+	searchOrigin
 )
 
 // A wordSet is one set of the rule set's finder.
@@ -188,7 +188,7 @@ func (c *ruleCompiler) newSearch(path string, n *conditions.Node, of subject) (s
 	case conditions.FieldLanguage:
 		return search{kind: searchLanguage, entries: n.Strings()}, nil
 	case conditions.FieldOrigin:
-		return search{kind: searchSource, entries: n.Strings()}, nil
+		return search{kind: searchOrigin, entries: n.Strings()}, nil
 	case conditions.FieldLabels:
 		return search{kind: searchLabels, entries: n.Strings()}, nil
 	case conditions.FieldScore:
