@@ -2,6 +2,7 @@ package moderation
 
 import (
 	"reflect"
+	"slices"
 
 	"ticketing/domain"
 	"ticketing/runtime/shard"
@@ -25,13 +26,21 @@ type storedNames struct {
 
 func namesKey(author domain.ID) shard.Key { return shard.KeyOf(tableNames, author) }
 
+// cachedNames returns an author's storedNames, which every post and comment needs twice. The caller may append to the
+// slices, but must not change their elements.
+func cachedNames(tx *shard.Tx, author domain.ID) (n storedNames) {
+	shard.DecodedOf[storedNames](tx).Get(tx, namesKey(author), &n)
+	n.Names = slices.Clip(n.Names)
+	n.Emails = slices.Clip(n.Emails)
+	return n
+}
+
 // internAuthorName returns the 1-based position of the author's name and email signals in their storedNames, and stores
 // them if they are new. It returns 0 if they may not be stored. It removes the email signals from the item.
 func internAuthorName(tx *shard.Tx, item *domain.Item) uint32 {
 	a := &item.Author
 	email := takeEmail(item)
-	var n storedNames
-	tx.Get(namesKey(a.ID), &n)
+	n := cachedNames(tx, a.ID)
 	for i, name := range n.Names {
 		if name == a.Name && n.email(i) == email {
 			return uint32(i + 1)
@@ -45,7 +54,7 @@ func internAuthorName(tx *shard.Tx, item *domain.Item) uint32 {
 		n.Emails = append(append(n.Emails, make([]domain.AuthorEmail, len(n.Names)-len(n.Emails))...), email)
 	}
 	n.Names = append(n.Names, a.Name)
-	tx.Put(namesKey(a.ID), &n)
+	tx.Put(namesKey(a.ID), n)
 	return uint32(len(n.Names))
 }
 
@@ -118,7 +127,7 @@ func takeEmail(item *domain.Item) domain.AuthorEmail {
 	rest.EmailVerified = nil
 	rest.Handle = ""
 	item.Signals = nil
-	if !reflect.ValueOf(&rest).Elem().IsZero() {
+	if rest.Links.Counted || !reflect.ValueOf(&rest).Elem().IsZero() { // the first test spares newcomers the slow one
 		*item.EnsureSignals() = rest
 	}
 	return email

@@ -126,11 +126,7 @@ func repeatsRemoved(tx *shard.Tx, item *domain.Item) bool {
 		return false
 	}
 
-	var author struct { // of storedNames, which a post or a comment reads anyway, so it is cached
-		Fingerprinted bool `cbor:"10,keyasint,omitempty"`
-	}
-	tx.Get(namesKey(item.Author.ID), &author)
-	if !author.Fingerprinted {
+	if !cachedNames(tx, item.Author.ID).Fingerprinted {
 		return false
 	}
 

@@ -21,6 +21,7 @@ type arena struct {
 	answers []answer
 	writes  []keyedWrite   // the batch's newest write of each key
 	overlay map[string]int // kind + key → index in writes
+	decoded []any          // the caches of DecodedOf
 
 	lastEvents int // number of events in the previous entry, as a capacity hint
 }

@@ -24,6 +24,19 @@ type decoded[T any] struct {
 	value T
 }
 
+// DecodedOf returns the shard's cache for a type, for functions that have only the transaction.
+func DecodedOf[T any](tx *Tx) *Decoded[T] {
+	for _, cache := range tx.batch.decoded {
+		if d, ok := cache.(*Decoded[T]); ok {
+			return d
+		}
+	}
+
+	d := new(Decoded[T])
+	tx.batch.decoded = append(tx.batch.decoded, d)
+	return d
+}
+
 // Get is like [View.Get], but overwrites all of value.
 func (d *Decoded[T]) Get(tx *Tx, k Key, value *T) bool {
 	return tx.read(store.KindState, k, func(b []byte) {
