@@ -36,6 +36,7 @@ func readDocument(b []byte) document {
 // memIndex is the in-memory search segment that receives new documents. It maps each term to the numbers of the
 // documents that contain it, in insertion order.
 type memIndex struct {
+	recent   termCache // a subset of words; first, so that its entries are aligned
 	docs     []document
 	words    map[string]*posting
 	byPrefix map[string][]string // terms grouped by prefixTerm
@@ -92,20 +93,33 @@ func (m *memIndex) addWords(n uint32, mark int, text string) {
 
 // addPosting adds document n to the posting list of the term in m.key.
 func (m *memIndex) addPosting(n uint32) {
-	l := m.words[string(m.key)]
+	cached := m.recent.entry(m.key)
+	l := cached.get(m.key)
 	if l == nil {
-		l = &posting{}
-		term := string(m.key)
-		m.words[term] = l
-		if b := prefixTerm(term); b != "" {
-			m.byPrefix[b] = append(m.byPrefix[b], term)
-		}
+		l = m.ensurePosting(m.key)
+		cached.set(m.key, l)
 	}
+
 	if l.next <= n {
 		l.docs = append(l.docs, n)
 		l.next = n + 1
 		m.postings++
 	}
+}
+
+// ensurePosting returns the posting list of a term, and creates it if the term is new.
+func (m *memIndex) ensurePosting(key []byte) *posting {
+	if l := m.words[string(key)]; l != nil {
+		return l
+	}
+
+	l := &posting{}
+	term := string(key)
+	m.words[term] = l
+	if b := prefixTerm(term); b != "" {
+		m.byPrefix[b] = append(m.byPrefix[b], term)
+	}
+	return l
 }
 
 // matching returns the sorted numbers of the documents that match a term.
@@ -133,8 +147,14 @@ func (m *memIndex) matching(t words.Term) []uint32 {
 }
 
 // union returns the sorted union of the lists. All their elements must be less than numbers.
-func union(lists [][]uint32, numbers int) (all []uint32) {
-	set := make([]uint64, numbers/64+1)
+func union(lists [][]uint32, numbers int) []uint32 {
+	return appendUnion(nil, make([]uint64, numbers/64+1), lists...)
+}
+
+// appendUnion appends the sorted union of the lists to all, which may overlap them. set is scratch space, with a bit
+// for every possible element.
+func appendUnion(all []uint32, set []uint64, lists ...[]uint32) []uint32 {
+	clear(set)
 	for _, l := range lists {
 		for _, n := range l {
 			set[n/64] |= 1 << (n % 64)

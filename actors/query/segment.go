@@ -98,12 +98,17 @@ func documentKey(b []byte, id uint32, chunk int) []byte {
 func (m *memIndex) writeWords(b *pebble.Batch, id uint32, words []string, rank []uint32) error {
 	var v, list []byte
 	var docs []uint32
+	set := make([]uint64, len(rank)/64+1)
 	for i, w := range words {
 		docs = docs[:0]
 		for _, d := range m.words[w].docs {
 			docs = append(docs, rank[d])
 		}
-		slices.Sort(docs)
+		if len(docs) < len(set)/16 {
+			slices.Sort(docs)
+		} else { // a bitmap sorts a dense list faster
+			docs = appendUnion(docs[:0], set, docs)
+		}
 		list = binary.AppendUvarint(list[:0], uint64(len(docs)))
 		last := uint32(0)
 		for _, d := range docs {
