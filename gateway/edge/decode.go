@@ -115,6 +115,10 @@ func fieldName(pointer string) string {
 
 // checkShape refuses JSON that would take far more memory than its text.
 func checkShape(b []byte) error {
+	if len(b) <= maxObjects && bytes.Count(b, []byte("{"))+bytes.Count(b, []byte("[")) <= maxDepth {
+		return nil // counting is much faster than following the strings
+	}
+
 	switch depth, objects := textfile.JSONShape(b); {
 	case depth > maxDepth:
 		return domain.CodeInvalidJSON.Errorf("The JSON is nested more than %d levels deep.", maxDepth)
