@@ -43,8 +43,12 @@ func savePublished(tx *shard.Tx, row shard.Key, c *domain.Comment, ticket domain
 // undoTakedown republishes an older revision after its takedown is undone, and reports whether it did. The current
 // revision needs no restoring, because the decision alone publishes it.
 func undoTakedown(tx *shard.Tx, c *domain.Comment, e *domain.Moderated) bool {
+	if !e.Undone {
+		return false
+	}
+
 	var t takedown
-	if !e.Undone || !tx.Get(takenKey(c.ID), &t) || t.Ticket != e.Decision.Ticket {
+	if !tx.Get(takenKey(c.ID), &t) || t.Ticket != e.Decision.Ticket {
 		return false
 	}
 	tx.Delete(takenKey(c.ID))

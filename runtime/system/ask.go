@@ -272,8 +272,9 @@ func ask[R any](ctx context.Context, s *System, service string, slot domain.Slot
 		}
 	}
 	if b, ok := reply.Value.(encoded); ok {
-		err := wire.Unmarshal(b, &r)
-		return r, reply.Position, domain.Wrap(service, err)
+		var decoded R // escapes to the heap, which a local reply need not
+		err := wire.Unmarshal(b, &decoded)
+		return decoded, reply.Position, domain.Wrap(service, err)
 	}
 
 	r, ok := reply.Value.(R)
