@@ -16,7 +16,7 @@ func wordsOf() (all []string) {
 	}
 	all = append(all, domain.Approved.String(), domain.Held.String(), domain.Rejected.String()) // decisions
 	all = append(all, domain.StrikeSanctionReason, "Account standing", "Moderation policies", "Policy history")
-	all = append(all, "Second review", "There is nothing to correct for this sample.",
+	all = append(all, "Spot checks", "There is nothing to correct for this sample.",
 		"A spot check found that this content should be removed.",
 		"A spot check found that this content should be published. Keeping it publishes it.")
 	for _, policy := range new(domain.Site).Policies(domain.FirstSpace).Policies {
