@@ -100,6 +100,9 @@ func (d *Decision) Statement() *Statement {
 		s.Source = SourceOwnInitiative
 	}
 
+	if d.Status == Held && d.ReasonCode() == ReasonPremoderation && !d.Raid { // nothing was found in the content
+		s.AutomatedDetection = false
+	}
 	if d.Basis.Strike {
 		s.Points = d.Policy.Weight
 	}

@@ -47,7 +47,8 @@ func (s *service) changeFollows(tx *shard.Tx, c *domain.ChangeFollows) (none str
 
 	if !c.Follow.IsZero() && !slices.ContainsFunc(kept, func(f domain.Follow) bool { return f.Post == c.Follow }) {
 		if len(kept) >= domain.MaxFollows {
-			return none, domain.Errorf(domain.Conflict, "You can follow at most %d topics, categories and sites. Unfollow one first.",
+			return none, domain.Errorf(domain.Conflict,
+				"You can follow at most %d topics, categories and sites. Unfollow one first.",
 				domain.MaxFollows)
 		}
 		changed.Added = []domain.Follow{{Post: c.Follow, Since: tx.At(), Space: c.Space}}
