@@ -2,10 +2,8 @@ package edge
 
 import (
 	"crypto/sha256"
-	"encoding/binary"
 	"errors"
 	"fmt"
-	"hash/maphash"
 	"strconv"
 	"sync"
 	"time"
@@ -111,14 +109,13 @@ type Tokens struct {
 	keys    Keys
 	now     func() time.Time
 	parsers map[Use]*jwt.Parser
-	seed    maphash.Seed
 
 	mu       sync.RWMutex
 	verified map[[sha256.Size]byte]*Identity
 }
 
 func newTokens(k Keys, now func() time.Time) *Tokens {
-	t := &Tokens{keys: k, now: now, seed: maphash.MakeSeed(), verified: make(map[[sha256.Size]byte]*Identity)}
+	t := &Tokens{keys: k, now: now, verified: make(map[[sha256.Size]byte]*Identity)}
 	t.parsers = map[Use]*jwt.Parser{ForBrowser: newParser(ForBrowser, now), ForAPI: newParser(ForAPI, now)}
 	return t
 }
@@ -196,17 +193,9 @@ func (t *Tokens) cached(sum [sha256.Size]byte) *Identity {
 	return t.verified[sum]
 }
 
-// sum returns a token's cache key. SHA-256 covers the signature at the token's end, so only somebody who has that
-// signature can find the entry, and gets the identity that was signed. The much longer header and claims are covered by
-// a faster, seeded hash.
 func (t *Tokens) sum(u Use, token []byte) [sha256.Size]byte {
-	const signatureLen = 86 // 64 bytes in base64
-	split := max(len(token)-signatureLen, 0)
-
-	var buf [2 * sha256.BlockSize]byte
-	b := append(buf[:0], u...)
-	b = binary.BigEndian.AppendUint64(b, maphash.Bytes(t.seed, token[:split]))
-	return sha256.Sum256(append(b, token[split:]...))
+	var buf [1024]byte
+	return sha256.Sum256(append(append(buf[:0], u...), token...))
 }
 
 // parse verifies a token's signature and claims. An expired token is validated as of the time when it was issued.

@@ -130,7 +130,7 @@ func (a *Actor) submit(b *batch) {
 	if a.cfg.Proposing != nil && len(b.events) > 0 {
 		b.committed = a.cfg.Proposing(b.events)
 	}
-	a.cfg.Machine.proposed.Store(&proposal{entry: &entry[0], ops: b.body, events: b.events})
+	a.cfg.Machine.typed.Store(&typedEvents{&entry[0], b.events})
 	go func() {
 		res, index, err := a.log.Propose(entry)
 		a.self.Send(committed{b: b, res: res, index: index, err: err})
@@ -276,7 +276,6 @@ func (a *Actor) settle(c committed) {
 		return
 	}
 	if !c.checkOnly {
-		a.cfg.Machine.proposed.Store(nil)
 		a.recent.commit(c.b, c.index)
 		a.Stats.Entries.Add(1)
 		a.Stats.Events.Add(uint64(len(c.b.events)))
@@ -297,7 +296,6 @@ func (a *Actor) settle(c committed) {
 func (a *Actor) fail(b *batch, err error) {
 	a.takeOpen()
 	a.abandon(b)
-	b.body = nil // the entry may still be applied from this buffer, so the next batch needs another
 	failed := retry("The outcome is unknown. It is safe to retry the same request.")
 	if errors.Is(err, replica.ErrNotLeader) {
 		failed = a.redirect("This shard is changing leaders.")

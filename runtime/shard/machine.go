@@ -42,16 +42,15 @@ type Machine struct {
 	public atomic.Pointer[Meta]
 	fresh  []*tailEvent
 	slab   []tailEvent // backing array for the events of the entry being applied
-	// proposed is the local actor's in-flight proposal, or nil.
-	proposed atomic.Pointer[proposal]
-	key      []byte
-	reader   wire.EntryReader
+	// typed holds the events of the local actor's in-flight proposal, so that they need not be decoded.
+	typed  atomic.Pointer[typedEvents]
+	key    []byte
+	reader wire.EntryReader
 }
 
-// A proposal holds what an entry was encoded from, so that its proposer need not decode it.
-type proposal struct {
-	entry  *byte  // address of the entry's first byte, which identifies the proposal
-	ops    []byte // uncompressed
+// typedEvents holds the decoded events of a proposed entry.
+type typedEvents struct {
+	entry  *byte // address of the entry's first byte, which identifies the proposal
 	events []domain.Event
 }
 
@@ -128,8 +127,7 @@ func (m *Machine) Feed() *Feed { return m.feed }
 // Apply implements [replica.StateMachine]. It executes one committed entry, unless fencing rejects it.
 func (m *Machine) Apply(index uint64, data []byte, b *pebble.Batch) any {
 	r := &m.reader
-	typed, err := m.openEntry(data)
-	if err != nil {
+	if err := r.Reset(data); err != nil {
 		m.fatal(fmt.Errorf("shard: entry %d: %w", index, err))
 		return result{stale: true}
 	}
@@ -146,6 +144,10 @@ func (m *Machine) Apply(index uint64, data []byte, b *pebble.Batch) any {
 
 	next := Meta{Base: index, Head: m.meta.Head, First: m.meta.First, Time: max(h.Time, m.meta.Time), Epoch: m.meta.Epoch,
 		Freeze: m.meta.Freeze}
+	var typed []domain.Event
+	if t := m.typed.Load(); t != nil && len(data) > 0 && t.entry == &data[0] {
+		typed = t.events
+	}
 	m.slab = make([]tailEvent, 0, min(h.Events, tailEvents))
 	if err := m.execute(r, b, &next, typed); err != nil {
 		m.fatal(fmt.Errorf("shard: entry %d: %w", index, err))
@@ -158,14 +160,6 @@ func (m *Machine) Apply(index uint64, data []byte, b *pebble.Batch) any {
 	}
 	m.meta = next
 	return result{}
-}
-
-// openEntry points m.reader at an entry. If the local actor proposed the entry, it also returns the decoded events.
-func (m *Machine) openEntry(data []byte) ([]domain.Event, error) {
-	if p := m.proposed.Load(); p != nil && len(data) > 0 && p.entry == &data[0] {
-		return p.events, m.reader.ResetWithOps(data, p.ops)
-	}
-	return nil, m.reader.Reset(data)
 }
 
 func (m *Machine) execute(r *wire.EntryReader, b *pebble.Batch, next *Meta, typed []domain.Event) error {

@@ -107,24 +107,6 @@ func ReadEntry(b []byte) (*EntryReader, error) {
 
 // Reset is like [ReadEntry], but reuses the reader's memory.
 func (r *EntryReader) Reset(b []byte) error {
-	if err := r.readHeader(b); err != nil {
-		return err
-	}
-	if len(r.rest) > 0 && r.rest[0] == opCompressed && r.Header.Format >= domain.Format6 {
-		return r.decompress(r.rest[1:])
-	}
-	return nil
-}
-
-// ResetWithOps is like Reset for the writer of an entry, who still has the operations that it passed to [AppendOps].
-// It saves their decompression.
-func (r *EntryReader) ResetWithOps(b, ops []byte) error {
-	err := r.readHeader(b)
-	r.rest = ops
-	return err
-}
-
-func (r *EntryReader) readHeader(b []byte) error {
 	if len(b) == 0 {
 		return fmt.Errorf("%w: it is empty", ErrEntry)
 	}
@@ -145,6 +127,9 @@ func (r *EntryReader) readHeader(b []byte) error {
 	r.Header.Events, ok[3] = r.uvarint()
 	if ok != [4]bool{true, true, true, true} {
 		return fmt.Errorf("%w: header", ErrEntry)
+	}
+	if len(r.rest) > 0 && r.rest[0] == opCompressed && r.Header.Format >= domain.Format6 {
+		return r.decompress(r.rest[1:])
 	}
 	return nil
 }
