@@ -13,6 +13,9 @@ const (
 	MaxCategoryName = 50 // characters
 )
 
+// mainForumName is reserved, because lists of categories begin with the default space under this name.
+const mainForumName = "Main forum"
+
 // A Category groups topics of the default space. Unlike a [Space], it isolates nothing: its topics have the forum's
 // readers, moderators, rules, strikes and learned policies. Categories need [Format9].
 type Category struct {
@@ -144,7 +147,7 @@ func (c *CategoryChange) insert(s *Site, category Category, position int) error 
 
 	var f Fields
 	category.check(&f)
-	if _, taken := s.Categories.Named(category.Name); taken {
+	if _, taken := s.Categories.Named(category.Name); taken || strings.EqualFold(category.Name, mainForumName) {
 		f.Add("name", "A category with this name already exists.")
 	}
 	if position < 1 {

@@ -173,7 +173,7 @@ func (g *Handlers) ownPage(c *edge.Call, path, title string,
 }
 
 func (g *Handlers) OwnPostsPage(c *edge.Call) error {
-	return g.ownPage(c, "/dashboard/posts", "Your posts",
+	return g.ownPage(c, "/dashboard/posts", "Your topics",
 		func(s domain.Status, p domain.Page, out *ownList) (string, error) {
 			found, err := g.ownPosts(c, s, p)
 			out.Posts = found.Posts

@@ -52,7 +52,7 @@ func TestMoveNotifiesTheAuthor(t *testing.T) {
 			}
 		}
 	}
-	f.contains(seen["/dashboard"], "On a private site that you cannot read")
+	f.contains(seen["/dashboard"], "In a private area that you cannot read")
 	f.contains(seen["/api/users/me/posts"], `"inaccessible":true`)
 
 	must(f.Operator.MovePost(f.ctx, post, "-"))

@@ -33,6 +33,7 @@ func TestStoryCategorySharesTheForumsModeration(t *testing.T) {
 	s.expect(moderator.Token(), "POST", "/admin/categories", "name=Help", 403)
 	s.expect(owner, "POST", "/admin/categories", "name=Help&description=Ask+<here>", 303)
 	s.expect(owner, "POST", "/admin/categories", "name=+HELP&description=Kept", 400, "already exists", "Kept")
+	s.expect(owner, "POST", "/admin/categories", "name=Main+Forum", 400, "already exists")
 
 	s.expect(ada.Token(), "GET", "/?category=help", "", 200, "Ask &lt;here&gt;", `href="/new?category=help"`)
 	s.expect(ada.Token(), "GET", "/new?category=help", "", 200, `value="/help" selected`)
