@@ -6,6 +6,7 @@ import (
 	"net/url"
 	"slices"
 	"strings"
+	"unicode"
 	"unicode/utf8"
 
 	"ticketing/domain"
@@ -168,7 +169,7 @@ func wordChanges(before, after string) (added []string, removed map[string]bool,
 	for line := range strings.Lines(after) {
 		entries := []string{line}
 		if !known[strings.TrimSpace(line)] {
-			entries = strings.FieldsFunc(line, func(r rune) bool { return strings.ContainsRune(",，、\t", r) })
+			entries = splitPastedLine(line)
 		}
 		for _, entry := range entries {
 			entry = strings.TrimSpace(entry)
@@ -184,6 +185,23 @@ func wordChanges(before, after string) (added []string, removed map[string]bool,
 		}
 	}
 	return added, removed, nil
+}
+
+// splitPastedLine splits a new line of the box into entries. It removes what lists in documents and spreadsheets add: a
+// byte order mark, a bullet, and quotation marks around an entry.
+func splitPastedLine(line string) []string {
+	line = strings.TrimLeft(line, "\ufeff \t")
+	for _, bullet := range [...]string{"- ", "* ", "•"} {
+		line = strings.TrimPrefix(line, bullet)
+	}
+
+	entries := strings.FieldsFunc(line, func(r rune) bool { return strings.ContainsRune(",;，；、\t", r) })
+	for i, entry := range entries {
+		entries[i] = strings.TrimFunc(entry, func(r rune) bool {
+			return unicode.In(r, unicode.Quotation_Mark, unicode.White_Space)
+		})
+	}
+	return entries
 }
 
 func checkWord(entry string) error {
