@@ -30,8 +30,11 @@ type spaceLabel struct {
 	Color int // an index in web.AvatarPalette
 }
 
-// URL leads to the label's topic list. Slugs need no escaping.
-func (l spaceLabel) URL() string { return web.LinkToSpace(l.Slug) }
+// URL leads to the label's topic list.
+func (l spaceLabel) URL() string {
+	space, category := parsePlaceKey(l.Slug)
+	return web.LinkToSpace(placeKey(web.URLValue(space), web.URLValue(category)))
+}
 
 // Link shows the label, unless it is zero.
 func (l spaceLabel) Link() web.Component { return l.link }
