@@ -40,7 +40,7 @@ func TestQueueKeepsThePlace(t *testing.T) {
 	if to := follow(b.send("GET", "/queue/next", "")); to != "/queue/"+ids[0] {
 		t.Errorf("the first is %s", to)
 	}
-	rows := regexp.MustCompile(`<li( class="here")?><input`)
+	rows := regexp.MustCompile(`<li id="row-\d+"( class="here")?><input`)
 	for id, want := range map[string]int{ids[9]: 4, ids[1]: 1, ids[6]: 6} {
 		page := string(b.send("GET", "/queue/"+id, "").want(200).Body)
 		at := -1

@@ -100,6 +100,8 @@ var notPublicFields = []string{
 	"Reason", "Space", "Promotion", "Relocation", "Locale", "Suspension", "Mentions", "Amendment.By", "Amendment.Reason",
 	"Images.List.Format", "Images.List.Matches", "ShownImages.List.Format", "ShownImages.List.Matches",
 	"Amendment.Images.List.Format", "Amendment.Images.List.Matches",
+	// Authors choose among the slugs of the operator's categories.
+	"Category",
 	// Only the owner and staff read these.
 	"Email", "Emails", "SignUpReview", "Removals",
 	// Names have their own checks and their own review.

@@ -18,7 +18,7 @@ func TestFollowCategory(t *testing.T) {
 	f.comment(f.ann, post, top, "It has to fit in a pannier.")
 	f.publishPost(f.ann, "Stoves", "This topic has no category.")
 	f.notices(f.bob, "space", "space")
-	f.expect("bob: Ann wrote a new comment · Tents", "bob: Ann started a topic · Tents")
+	f.expect("bob: Ann started a topic · Tents", "bob: Ann wrote a new comment · Tents")
 
 	f.followSpace(f.bob, "-")
 	f.comment(f.ann, post, top, "One notification for two follows.")

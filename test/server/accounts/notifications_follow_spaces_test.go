@@ -30,9 +30,9 @@ func TestFollowSpace(t *testing.T) {
 	f.comment(f.ann, post, top, "One notification for two follows.")
 	f.notices(f.bob, "thread", "space", "space")
 	f.expect("ann: Bob replied to you · Bicycles",
-		"bob: Ann wrote a new comment · Tents",
 		"bob: Ann commented in a topic you follow · Tents",
 		"bob: Ann started a topic · Tents",
+		"bob: Ann wrote a new comment · Tents",
 		"bob: "+must(f.Operator.Me(f.ctx)).Name+" wrote a new comment · Markers")
 
 	must(f.bob.Follows(f.ctx, must(f.bob.UnfollowSpace(f.ctx, "-")).Position))

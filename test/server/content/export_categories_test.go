@@ -18,7 +18,7 @@ func TestExportKeepsCategories(t *testing.T) {
 	to.restore(from.export(from.Operator, ""), nil)
 	to.equal("the categories", must(to.Operator.Categories(to.ctx)),
 		"[{c C#  0 0} {c-2 C++ Native 1 0} {news News  0 0}]")
-	wantText(t, to.page("/api/export"), true, `Z","category":"News"}]`)
+	wantText(t, to.export(to.Operator, ""), true, `Z","category":"News"}]`)
 
 	must(to.Operator.ChangeCategory(to.ctx, "news", client.CategoryChange{Name: new("Updates")}))
 	must(0, to.Operator.DeleteCategory(to.ctx, "c-2"))

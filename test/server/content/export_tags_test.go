@@ -28,5 +28,6 @@ func TestExportKeepsTags(t *testing.T) {
 	must(from.Operator.SetTags(from.ctx, id, "*", "links", "node.js"))
 	to.restore(from.export(from.Operator, ""), nil)
 	to.equal("a moderator's later tags", must(to.Client("", "").Post(to.ctx, id)).Tags, "help node.js")
-	wantText(t, from.page("/api/export?version=1"), false, `"tags"`)
+	version1 := from.Do(t, from.Operator.Token(), "GET", "/api/export?version=1", "").Want(200).Body
+	wantText(t, version1, false, `"tags"`)
 }

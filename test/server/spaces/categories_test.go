@@ -54,7 +54,7 @@ func TestStoryCategorySharesTheForumsModeration(t *testing.T) {
 
 func TestCategoryListsFollowTheirTopics(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s := newPublicSite(t)
 	ada, visitor := s.person("ada", "member", "chess"), s.as("", "")
 	help, news := s.addCategory("Help"), s.addCategory("News")
 	s.setRules("", `{"name":"golf","when":{"field":"text","op":"containsWord","value":"bunker"}}`)
@@ -88,7 +88,7 @@ func TestCategoryListsFollowTheirTopics(t *testing.T) {
 	must(s.Operator.MergeThread(s.ctx, first.ID, second.ID))
 	s.equal("the counts after a merge", s.categoryCounts(), "[help:1/1 news:0/0]")
 	s.equal("the lists after a merge", lists(news), "[[] [] 0 false]")
-	s.expect(s.Operator.Token(), "DELETE", "/api/posts/"+first.ID.String()+"/merge", "", 204)
+	s.expect(s.Operator.Token(), "DELETE", "/api/posts/"+first.ID.String()+"/merge", "", 200)
 	s.equal("the counts after its undo", s.categoryCounts(), "[help:1/0 news:1/1]")
 
 	s.equal("the category in a private space", must(s.Operator.MovePost(s.ctx, first.ID, "chess")).Category, "")

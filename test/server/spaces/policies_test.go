@@ -108,8 +108,8 @@ func TestStoryStrikesAndStatements(t *testing.T) {
 	s.equal("the points", s.points(ann.id), "chess:3 golf:1")
 	s.equal("spaces that a moderator sees", len(must(golfMod.Strikes(s.ctx, ann.id))), 1)
 	s.equal("another member's strikes", statusOf(bob.Strikes(s.ctx, ann.id)), 403)
-	s.pageShows(ann.Token(), "en", "/account/standing", "The chess club", "3 points", "Private information")
-	s.pageShows(s.Operator.Token(), "en", "/people/"+ann.id.String(), "3 points")
+	s.pageShows(ann.Token(), "en", "/account/standing", "The chess club", "3 strikes", "Private information")
+	s.pageShows(s.Operator.Token(), "en", "/people/"+ann.id.String(), "3 strikes")
 
 	// Editing the policy changes neither the strike nor the statement.
 	must(s.Operator.PutPolicy(s.ctx, "privacy", client.NewPolicy{Name: "Doxxing", Description: "New wording.",
@@ -160,7 +160,7 @@ func TestSuggestedSanctionTakesOneClick(t *testing.T) {
 	st := must(ann.Statement(s.ctx, mute.ID))
 	s.equal("its statement", []any{st.Restriction, st.Space, st.Source, st.Policy.ID, st.AutomatedDecision},
 		"[mute chess strikes privacy false]")
-	if strings.Contains(s.pageShows(mod.Token(), "en", path, "3 points"), "suggested-sanction") {
+	if strings.Contains(s.pageShows(mod.Token(), "en", path, "3 strikes"), "suggested-sanction") {
 		t.Error("the ticket still suggests the sanction")
 	}
 }
