@@ -17,6 +17,7 @@ type categoryRow struct {
 	spaceLabel
 	Description      string
 	Public           bool
+	Separate         bool // the row is a space
 	Role             string
 	Topics, Comments uint64 // that readers see
 	Latest           *domain.FeedPost
@@ -65,7 +66,7 @@ func (g *Handlers) categoryRows(c *edge.Call) ([]categoryRow, error) {
 	}
 	for i, label := range spaceLabels(spaces) { // which sorts the spaces
 		rows = append(rows, categoryRow{spaceLabel: label, Description: spaces[i].Description, Public: spaces[i].Public,
-			Role: roles[label.Slug].SpaceRole()})
+			Role: roles[label.Slug].SpaceRole(), Separate: true})
 	}
 	return rows, nil
 }
