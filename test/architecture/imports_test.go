@@ -30,7 +30,8 @@ var arrows = map[string][]string{
 	"internal/accent":   {},
 	"internal/auditlog": {"domain", "api"},
 	"internal/conditions": {"domain", "internal/text/langdetect", "internal/text/lists", "internal/text/nearest",
-		"internal/text/words"},
+		"internal/text/words", "internal/rulefield"},
+	"internal/rulefield":       {"domain"},
 	"internal/benchsite":       {"domain", "api"},
 	"internal/chat":            {"domain", "internal/secretbox"},
 	"internal/freeport":        {},
@@ -78,7 +79,7 @@ var arrows = map[string][]string{
 
 	"plugins": {"domain", "config", "internal/text/lists", "internal/text/locale", "internal/text/nearest",
 		"internal/textfile", "internal/text/words", "internal/conditions", "internal/text/langdetect",
-		"internal/text/letters"},
+		"internal/text/letters", "internal/rulefield"},
 	"plugins/trainer/encoder": {"domain", "plugins", "internal/localmodel"},
 	"plugins/authoring":       {"domain", "plugins", "internal/importer/labels", "internal/ruleconfig", "internal/textfile"},
 
