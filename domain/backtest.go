@@ -101,6 +101,11 @@ type BacktestReport struct {
 	Micros    uint64    `cbor:"14,keyasint,omitempty" json:"micros"` // the time spent in the rule
 	// Unseen counts the decisions that were made before the server started to store evidence.
 	Unseen uint64 `cbor:"15,keyasint,omitempty" json:"unseen"`
+	// Unrecorded counts the evaluated items from before [Format9], if the candidate reads a field that they lack.
+	Unrecorded uint64 `cbor:"700,keyasint,omitempty" json:"unrecorded,omitzero"`
+	// WouldLabel counts the items whose author the candidate would have labeled. A backtest does not simulate these
+	// labels, so later items do not see them.
+	WouldLabel uint64 `cbor:"701,keyasint,omitempty" json:"wouldLabel,omitzero"`
 }
 
 // A Confusion is a confusion matrix, which compares verdicts with the ground truth.

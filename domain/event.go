@@ -73,6 +73,8 @@ type (
 		TagsChanged bool `cbor:"230,keyasint,omitempty"`
 		// CategoryChanged says that the post was moved within its space, and that nothing else has changed.
 		CategoryChanged bool `cbor:"231,keyasint,omitempty"`
+		// AddedTags are the tags that a moderator has added with this change, from Format9 on.
+		AddedTags Tags `cbor:"700,keyasint,omitempty"`
 	}
 	// PostDeleted records the deletion of a post.
 	PostDeleted struct {

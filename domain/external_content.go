@@ -58,6 +58,10 @@ type JudgeText struct {
 	NewUntilEstablished bool `cbor:"31,keyasint,omitempty"`
 	// Chat is set for an event of a federated chat. It needs [Format8].
 	Chat *ChatEvent `cbor:"460,keyasint,omitempty"`
+	// Source is the HTML from which Text.Text was extracted, and BodySize is the number of bytes before the hidden text
+	// and link targets in Text.Text. Both are zero for plain text, and need [Format9].
+	Source   string `cbor:"700,keyasint,omitempty"`
+	BodySize uint32 `cbor:"701,keyasint,omitempty"`
 }
 
 // KeptText is stored external content with its current decision.
@@ -129,6 +133,11 @@ func (c *JudgeText) Item(at time.Time) *Item {
 	it := &Item{Kind: KindComment, Rev: c.Rev, Title: t.Title, Text: t.ruleText(), Author: by,
 		AuthorAge: age.Milliseconds(), At: at, Locale: c.Locale, ID: externalItemID(t.Space, t.Key, by.ID),
 		Roles: c.Roles, Space: t.Space, ExternalAuthor: t.Writer}
+	if c.Source == "" {
+		it.SetBody(t.Text, t.Text)
+	} else {
+		it.SetBody(t.Text[:min(int(c.BodySize), len(t.Text))], c.Source)
+	}
 	if c.Kind == KindPost || (c.Kind == 0 && t.Title != "") {
 		it.Kind = KindPost
 	}

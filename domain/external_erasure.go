@@ -124,6 +124,10 @@ func (d *Decision) RemoveReasons() (removed bool) {
 		removed = removed || o.Detail != "" || o.Matches != nil
 		o.Detail = ""
 		o.Matches = nil
+		if o.Effects != nil && o.Effects.Messages != nil {
+			removed = true
+			o.Effects = &RuleEffects{Labels: o.Effects.Labels} // copies of the decision share the old value
+		}
 	}
 	return removed
 }

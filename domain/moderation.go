@@ -129,6 +129,17 @@ type Item struct {
 	ExternalAuthor string `cbor:"60,keyasint,omitempty"`
 	// Tags are a post's tags. They are also the last line of Text, so that every rule reads them.
 	Tags Tags `cbor:"200,keyasint,omitempty"`
+
+	// The remaining fields exist from [Format9] on.
+
+	// Appended is one more than the number of bytes that follow the body in Text. Source is the body as it was typed,
+	// if that differs. Use [Item.SetBody], [Item.Body] and [Item.TypedSource].
+	Appended uint32 `cbor:"21,keyasint,omitempty"`
+	Source   string `cbor:"22,keyasint,omitempty"`
+	// Type is the caller's name for this kind of external content, or the part of a profile that is being checked.
+	Type string `cbor:"700,keyasint,omitempty"`
+	// Event marks external content that has a Type, but no title, text or image. Only rules that read Type see it.
+	Event bool `cbor:"701,keyasint,omitempty"`
 }
 
 // AuthorID returns the ID by which staff know the author: that of the account, or the one in the external system.
@@ -194,6 +205,8 @@ type RuleOutcome struct {
 	Exempt bool `cbor:"24,keyasint,omitempty" json:"exempt,omitzero"`
 	// Downgraded reports that a rejection counted as a hold, because the rule suddenly rejected far more than usual.
 	Downgraded bool `cbor:"30,keyasint,omitempty" json:"downgraded,omitzero"`
+	// Effects is nil unless the rule asks for any.
+	Effects *RuleEffects `cbor:"700,keyasint,omitempty" json:"effects,omitzero"`
 }
 
 // FailedQuarantined is the failure of a rule that did not run because a quarantine left it no usable version.
@@ -289,7 +302,8 @@ type Decision struct {
 }
 
 // ForAuthor returns the decision as the item's author reads it, who does not learn which moderator acted,
-// which conditions matched, what an external model wrote, or that an image is close to a listed one.
+// which conditions matched, which labels they were given, what an external model wrote, or that an image is close to a
+// listed one.
 func (d Decision) ForAuthor() Decision {
 	d.By = ID{}
 	d.Editor = nil
@@ -298,6 +312,7 @@ func (d Decision) ForAuthor() Decision {
 	for i := range d.Rules {
 		d.Rules[i].Matches = nil
 		d.Rules[i].Exempts = nil
+		d.Rules[i].Effects = nil
 	}
 	return d
 }

@@ -191,6 +191,15 @@ type GoldenItem struct {
 	Repeat int `json:"repeat,omitzero"`
 
 	Images *[]RuleImage `json:"images,omitzero"` // a pointer, so that the struct stays comparable
+
+	// The remaining fields need [Format9]. Source defaults to Text, and PreviousSource makes the item an edit.
+	Source         string             `json:"source,omitzero"`
+	PreviousSource *string            `json:"previousSource,omitzero"`
+	Type           string             `json:"type,omitzero"`
+	Tags           Tags               `json:"tags,omitzero"`
+	StaffTags      Tags               `json:"staffTags,omitzero"`
+	ItemAttributes *map[string]string `json:"itemAttributes,omitzero"`
+	AuthorLabels   *[]string          `json:"authorLabels,omitzero"`
 }
 
 // GoldenWant is the expected verdict. Nil or empty fields are not compared.
@@ -201,6 +210,8 @@ type GoldenWant struct {
 	Code    *uint32  `json:"code,omitzero"`
 	Labels  []string `json:"labels,omitzero"`
 	Detail  string   `json:"detail,omitzero"`
+	// Effects needs [Format9]. An empty object expects none.
+	Effects *RuleEffects `json:"effects,omitzero"`
 }
 
 // GoldenFault is a golden test that did not pass.

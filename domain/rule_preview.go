@@ -85,6 +85,8 @@ type RulePreview struct {
 	MatchCounts
 	// Failed counts the evaluated content on which the plugin failed, for example by running out of fuel.
 	Failed uint64 `json:"failed"`
+	// Unrecorded counts the evaluated content from before [Format9], if a rule reads a field that it lacks.
+	Unrecorded uint64 `json:"unrecorded,omitzero"`
 	// Truncated reports that the preview reached its time limit before it had evaluated all recent content.
 	Truncated bool              `json:"truncated"`
 	Since     time.Time         `json:"since,omitzero"` // the time of the oldest evaluated decision

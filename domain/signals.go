@@ -37,6 +37,17 @@ type Signals struct {
 	// Links and Challenge are set only for newcomers, from [Format8] on.
 	Links     LinkCounts `cbor:"500,keyasint,omitzero"`
 	Challenge Answer     `cbor:"501,keyasint,omitempty"` // see [Application]
+
+	// The remaining fields exist from [Format9] on.
+
+	// PreviousSource is the source of the preceding revision. It is nil for a new item, and if that is not stored.
+	PreviousSource *string `cbor:"700,keyasint,omitempty"`
+	// Tags is set if a post's tags differ from those of its revision, or if moderators have added some of them.
+	Tags *PostTags `cbor:"701,keyasint,omitempty"`
+	// ItemAttributes are the item's attributes that a caller passed to the Moderation API, like Attributes.
+	ItemAttributes map[string]string `cbor:"702,keyasint,omitempty"`
+	// AuthorLabels are the sorted names of the author's labels in the item's space.
+	AuthorLabels []string `cbor:"703,keyasint,omitempty"`
 }
 
 // MaxExternalHandle is the most characters that the handle of a Moderation API author can have.

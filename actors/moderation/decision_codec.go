@@ -130,7 +130,7 @@ func moderatedEvent(tx *shard.Tx, d *domain.Decision) *domain.Moderated {
 
 	e.Decision.Rules = nil
 	for _, o := range d.Rules {
-		if o.Action >= domain.ActionFlag || o.Review || o.Exempt || o.Failure != "" ||
+		if o.Action >= domain.ActionFlag || o.Review || o.Exempt || o.Failure != "" || o.Effects != nil ||
 			len(o.Labels)+len(o.Matches)+len(o.Exempts) > 0 {
 			o.Rule = takeVersion(&o).Rule
 			o.Fuel = 0

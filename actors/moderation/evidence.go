@@ -45,6 +45,9 @@ func evidenceKey(decision domain.ID) shard.Key { return shard.KeyOf(tableEvidenc
 // state. outside identifies external content, and is nil for a post or a comment.
 func storeEvidence(tx *shard.Tx, decision domain.ID, item *domain.Item, reads [][]byte, outside *domain.OutsideText) {
 	e := storedEvidence{Item: *item, Reads: reads, Outside: outside}
+	if tx.Format() < domain.Format9 {
+		e.Item.ForgetBody()
+	}
 	if outside == nil { // an external author has no account, and their name is erased with the text
 		e.Name = internAuthorName(tx, &e.Item)
 		e.Item.Author.Name = ""
@@ -78,7 +81,7 @@ func storeExternalEvidence(tx *shard.Tx, d *domain.Decision, item *domain.Item, 
 
 // withdraw removes the evidence and the reasons from all decisions about a deleted post or comment, and announces the
 // deletion. The decisions stay, so that an author cannot get rid of a strike by deleting the content. It also discards
-// the item's images and report count, and takes it out of raids. It fills in the rest of gone before it emits that
+// the item's images, report count and tags, and takes it out of raids. It fills in the rest of gone before it emits that
 // event.
 func (s *service) withdraw(tx *shard.Tx, gone *domain.Withdrawn) error {
 	var ds []domain.Decision
@@ -104,6 +107,9 @@ func (s *service) withdraw(tx *shard.Tx, gone *domain.Withdrawn) error {
 	s.stats.removeReasons(gone.Subject)
 	discardImages(tx, itemPrefix(gone.Author, gone.Subject))
 	tx.Delete(reportsKey(gone.Author, gone.Subject))
+	if gone.Kind == domain.KindPost && tx.Format() >= domain.Format9 {
+		tx.Delete(staffTagsKey(gone.Author, gone.Subject))
+	}
 	leaveRaids(tx, ds, math.MaxUint32)
 	tx.Emit(gone)
 	return nil

@@ -66,10 +66,18 @@ func readItem(w *wire.Reader, it *domain.Item) {
 			it.FromZero = w.Bool()
 		case 20:
 			it.Signals = readSignals(w)
+		case 21:
+			it.Appended = uint32(w.Uint())
+		case 22:
+			it.Source = string(w.Text())
 		case 60:
 			it.ExternalAuthor = string(w.Text())
 		case 200:
 			it.Tags = domain.Tags(w.Text())
+		case 700:
+			it.Type = string(w.Text())
+		case 701:
+			it.Event = w.Bool()
 		default:
 			w.Skip()
 		}
@@ -143,6 +151,14 @@ func readSignals(w *wire.Reader) *domain.Signals {
 			w.Decode(&s.Links)
 		case 501:
 			s.Challenge = domain.Answer(w.Uint())
+		case 700:
+			s.PreviousSource = new(string(w.Text()))
+		case 701:
+			w.Decode(&s.Tags)
+		case 702:
+			w.Decode(&s.ItemAttributes)
+		case 703:
+			w.Decode(&s.AuthorLabels)
 		default:
 			w.Skip()
 		}

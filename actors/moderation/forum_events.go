@@ -26,7 +26,10 @@ func (s *service) postEdited(tx *shard.Tx, ev *domain.Event, e *domain.PostEdite
 	switch {
 	case e.SpaceChanged:
 		return itemMoved(tx, ev, &domain.ItemMoved{Subject: p.ID, Author: p.Author.ID, Space: p.Space})
-	case e.TagsChanged || e.CategoryChanged: // there is no new revision
+	case e.CategoryChanged:
+		return nil
+	case e.TagsChanged: // there is no new revision
+		trackStaffTags(tx, e)
 		return nil
 	case e.Removal != nil:
 		return s.recordRemoval(tx, &domain.Decision{Kind: domain.KindPost, Subject: p.ID, Rev: p.Rev,
@@ -45,6 +48,8 @@ func (s *service) postEdited(tx *shard.Tx, ev *domain.Event, e *domain.PostEdite
 
 	item := postItem(p, writtenAt(&p.Content))
 	e.Email.AddTo(item)
+	trackStaffTags(tx, e)
+	addCurrentTags(tx, item, nil)
 	return s.moderateEdit(tx, item, p.Amendment)
 }
 

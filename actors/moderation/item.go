@@ -27,19 +27,25 @@ func newItem(item *domain.Item, c *domain.Content, f domain.PublicFields) *domai
 	item.Space = c.Space
 	item.AuthorAge = accountAge(item.Author.ID, item.At)
 	item.Markdown = markdownSource(c.Format, f.Text)
-	f.Text = markdown.ForRules(c.Format, f.Text)
-	item.SetPublicFields(f)
+	setFields(item, c.Format, f, markdown.Omissions{})
 	return item
+}
+
+// setFields gives an item the fields of a revision, with its text converted from format.
+func setFields(item *domain.Item, format domain.TextFormat, f domain.PublicFields, omit markdown.Omissions) {
+	source := f.Text
+	text, body := markdown.ForRulesAndBody(format, source, omit)
+	f.Text = text
+	item.SetPublicFields(f)
+	item.SetBody(body, source)
 }
 
 // omitQuotes removes the selected block quotes from the text that rules get. They repeat what another user has
 // published in the thread, so they must not count against the comment's author. Neither must the attributions of other
 // quotes, which the server wrote.
 func omitQuotes(item *domain.Item, c *domain.Comment, quotes, attributions domain.QuoteSet) {
-	f := c.PublicFields()
 	if quotes != 0 || attributions != 0 {
-		f.Text = markdown.ForRulesWithout(c.Format, f.Text, quotes, attributions)
-		item.SetPublicFields(f)
+		setFields(item, c.Format, c.PublicFields(), markdown.Omissions{Quotes: quotes, Attributions: attributions})
 	}
 }
 

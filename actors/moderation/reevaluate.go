@@ -52,12 +52,25 @@ func (s *service) standingInput(v *shard.View, id domain.ID) (d domain.Decision,
 // rerunRules runs the current rules on an item, and applies their exemptions. The rules have already counted the item,
 // so they get an empty state. A space's own rules are charged to its fuel quota; see [service.refundFuel].
 func (s *service) rerunRules(tx *shard.Tx, item *domain.Item) (j domain.Judgement, generation uint64, err error) {
+	return s.rerunRulesWith(tx, item, emptyRuleState{})
+}
+
+// rerunRulesOnReport is [service.rerunRules] with the rules' current state, because a rule about reports often asks
+// what else the author has done. Nothing that the rules write is kept.
+func (s *service) rerunRulesOnReport(tx *shard.Tx, item *domain.Item) (domain.Judgement, uint64, error) {
+	state := &currentRuleState{ruleState{tx: tx, slot: item.Author.ID.Slot(), space: item.Space}}
+	defer tx.Rewind(tx.Mark())
+	return s.rerunRulesWith(tx, item, state)
+}
+
+func (s *service) rerunRulesWith(tx *shard.Tx, item *domain.Item,
+	state domain.RuleState) (j domain.Judgement, generation uint64, err error) {
 	judge, generation, err := s.currentRules(&tx.View)
 	if err != nil {
 		return j, generation, err
 	}
 
-	j = s.runRules(&tx.View, judge, item, emptyRuleState{})
+	j = s.runRules(&tx.View, judge, item, state)
 	applyExemptions(&j)
 	return j, generation, nil
 }
@@ -135,6 +148,25 @@ func (s *service) recordReevaluation(tx *shard.Tx, d *domain.Decision, input *st
 func markLate(tx *shard.Tx, d *domain.Decision) {
 	d.Ticket = d.ID
 	d.Told = tx.Now()
+}
+
+// currentRuleState is the rules' state at the time of the transaction, for a revision that they have already counted.
+// Counters therefore ignore additions. The caller must roll back the values that are written.
+type currentRuleState struct{ ruleState }
+
+func (c *currentRuleState) AddCounter(rule string, ns uint32, key []byte, _ int64, window time.Duration,
+	_ time.Time) (int64, bool) {
+	var counter domain.WindowCounter
+	c.tx.Get(counterKey(c.slot, domain.SpaceRuleName(c.space, rule), ns, key), &counter)
+	return counter.Add(0, window, c.tx.Now()), true
+}
+
+func (c *currentRuleState) Value(rule string, key []byte, _ time.Time) ([]byte, bool) {
+	return c.ruleState.Value(rule, key, c.tx.Now())
+}
+
+func (c *currentRuleState) SetValue(rule string, key, value []byte, ttl time.Duration, _ time.Time) bool {
+	return c.ruleState.SetValue(rule, key, value, ttl, c.tx.Now())
 }
 
 // emptyRuleState is an empty rule state that discards writes. Rules have already counted a revision that is

@@ -84,6 +84,7 @@ func (s *service) reevaluate(tx *shard.Tx, c *reevaluate) (stopped bool, err err
 	if all[i].Status == domain.Approved {
 		restoreAuthorName(&tx.View, &e)
 		e.Item.Text = text
+		e.Item.ForgetBody()
 		if r, err = s.evaluateInFull(tx, &e.Item, &all[i], superseded); err != nil {
 			return false, domain.Wrap("moderation.reevaluate", err)
 		}

@@ -55,6 +55,7 @@ func (s *service) handleReport(tx *shard.Tx, t *domain.Ticket) error {
 	}
 
 	s.routeReport(tx, last, &e.Item, t.Reporters) // a hold because of the reports cancels it again
+	addCurrentTags(tx, &e.Item, last.Rules)
 	return domain.Wrap("moderation.reported", s.evaluateReports(tx, &e, last.Kind, uint32(len(t.Reporters))))
 }
 
@@ -118,13 +119,13 @@ func (n *storedNames) addReports(v *shard.View, item *domain.Item) {
 func (s *service) evaluateReports(tx *shard.Tx, e *storedEvidence, kind domain.ItemKind, reports uint32) error {
 	signals := e.Item.EnsureSignals()
 	signals.Reports = 0
-	without, _, err := s.rerunRules(tx, &e.Item)
+	without, _, err := s.rerunRulesOnReport(tx, &e.Item)
 	if err != nil {
 		return err
 	}
 
 	signals.Reports = reports
-	with, generation, err := s.rerunRules(tx, &e.Item)
+	with, generation, err := s.rerunRulesOnReport(tx, &e.Item)
 	if err != nil {
 		return err
 	}

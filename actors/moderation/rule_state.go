@@ -29,6 +29,10 @@ func counterPrefix(slot domain.Slot, rule string) shard.Key {
 	return shard.KeyAt(tableCounter, slot, []byte(rule), []byte{0})
 }
 
+func counterKey(slot domain.Slot, rule string, ns uint32, key []byte) shard.Key {
+	return append(binary.BigEndian.AppendUint32(counterPrefix(slot, rule), ns), key...)
+}
+
 func valuePrefix(slot domain.Slot, rule string) shard.Key {
 	return shard.KeyAt(tableValue, slot, []byte(rule), []byte{0})
 }
@@ -37,7 +41,7 @@ func valuePrefix(slot domain.Slot, rule string) shard.Key {
 func (m *ruleState) AddCounter(rule string, ns uint32, key []byte, delta int64, window time.Duration,
 	at time.Time) (int64, bool) {
 	rule = domain.SpaceRuleName(m.space, rule)
-	k := append(binary.BigEndian.AppendUint32(counterPrefix(m.slot, rule), ns), key...)
+	k := counterKey(m.slot, rule, ns, key)
 	var n domain.WindowCounter
 	if !m.tx.Get(k, &n) && !m.chargeUsage(rule, k, usageDelta{rows: 1, bytes: domain.CounterSize(key)}) {
 		return 0, false

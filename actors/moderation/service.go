@@ -177,6 +177,7 @@ const (
 	tableConfig     = 'f' // slot 0, sha256 → the configuration of a rule
 	tableUnasked    = 'q' // author id, subject id → unasked
 	tableReports    = 'D' // author id, subject id → storedReports
+	tableStaffTags  = 'j' // author id, post id → storedTags
 	tableRecall     = 'E' // see recall.go and bulk_action.go
 	tableSurge      = 'F' // see surge.go
 	tableRemoved    = 'x' // author id → []fingerprint, the oldest first

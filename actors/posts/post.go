@@ -137,6 +137,8 @@ func (s *service) edit(tx *shard.Tx, c *domain.EditPost) (domain.PostChange, err
 	edited := &domain.PostEdited{Post: p}
 	if p.Author.ID == c.By.ID {
 		edited.Email = c.Email
+	} else {
+		edited.AddedTags = addedTags(tx, before.Tags, f.Tags)
 	}
 	tx.Emit(edited)
 	return domain.PostChange{Post: p}, nil
@@ -167,12 +169,21 @@ func retag(tx *shard.Tx, p *domain.Post, tags domain.Tags) {
 	if p.ShownRev != 0 && p.ShownRev != p.Rev {
 		p.ShownTags = p.ShownTags.WithChange(p.Tags, tags)
 	}
+	added := addedTags(tx, p.Tags, tags)
 	p.Moved++
 	p.Tags = tags
 	p.Retagged = true
 	p.Written = p.Moved // a form that was opened earlier must not restore the old tags
 	tx.Put(key(p.ID), p)
-	tx.Emit(&domain.PostEdited{Post: *p, TagsChanged: true})
+	tx.Emit(&domain.PostEdited{Post: *p, TagsChanged: true, AddedTags: added})
+}
+
+// addedTags returns the value of [domain.PostEdited.AddedTags] for a moderator's change.
+func addedTags(tx *shard.Tx, before, after domain.Tags) domain.Tags {
+	if tx.Format() < domain.Format9 {
+		return ""
+	}
+	return after.WithChange(before, "")
 }
 
 // delete deletes the caller's own post, or removes another user's. A deleted post remains as a tombstone for late

@@ -31,7 +31,7 @@ func (g *Handlers) checkHandle(c *edge.Call, u domain.User, handle string) error
 	if u.Renamed && !u.Roles.Moderates() {
 		return domain.InvalidField("handle", "You can change your handle after a moderator has approved your new name.")
 	}
-	held, err := g.judgeName(c, u, words)
+	held, err := g.judgeNameOrHandle(c, u, domain.TypeHandle, words)
 	if held != "" || domain.KindOf(err) == domain.Invalid {
 		return domain.InvalidField("handle", "This handle is not allowed here. Choose another.")
 	}

@@ -135,7 +135,12 @@ func (g *Handlers) CheckProgramName(c *edge.Call, name string) error {
 // judgeName evaluates a name with the server's rules, except those that are limited to one kind of content. It returns
 // Invalid if a rule rejects the name. why is set if a moderator must approve it, as always after a name was reset.
 func (g *Handlers) judgeName(c *edge.Call, u domain.User, name string) (why string, err error) {
-	held, err := g.judgeProfileField(c, u, "name", name)
+	return g.judgeNameOrHandle(c, u, domain.TypeName, name)
+}
+
+// judgeNameOrHandle is judgeName for either field.
+func (g *Handlers) judgeNameOrHandle(c *edge.Call, u domain.User, field, name string) (why string, err error) {
+	held, err := g.judgeProfileField(c, u, field, name)
 	why = held.why
 	if err == nil && u.Renamed && !u.Roles.Moderates() {
 		why = "A moderator removed the previous name, so a person has to check this one first."
@@ -143,8 +148,8 @@ func (g *Handlers) judgeName(c *edge.Call, u domain.User, name string) (why stri
 	return why, err
 }
 
-// judgeProfileField evaluates a name or a bio. It returns Invalid if a rule rejects the text, unless it is a bio whose
-// author is in crisis, which a moderator must see.
+// judgeProfileField evaluates a name, a handle or a bio. It returns Invalid if a rule rejects the text, unless it is a
+// bio whose author is in crisis, which a moderator must see.
 func (g *Handlers) judgeProfileField(c *edge.Call, u domain.User, field, text string) (held profileHold, err error) {
 	const op = "gateway.judgeProfileField"
 	set, err := g.Services.Plugins.RuleSet(c.Context())
@@ -161,12 +166,12 @@ func (g *Handlers) judgeProfileField(c *edge.Call, u domain.User, field, text st
 		r.Canary = nil
 		r.ForNames = true
 		out, err := namecheck.Evaluate(func(item *domain.Item) (domain.RuleOutcome, error) {
-			if field != "name" { // conditions about the author's name do not apply to a bio
+			if field == domain.TypeBio { // conditions about the author's name do not apply to a bio
 				item.Author.Name = u.Name
 			}
 			out, _, err := g.Services.Plugins.Try(c.Context(), r, item)
 			return out, err
-		}, &u, text, c.At)
+		}, &u, field, text, c.At)
 		switch {
 		case err != nil:
 			return held, domain.Wrap(op, err)

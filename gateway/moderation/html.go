@@ -15,23 +15,39 @@ const formatHTML = "html"
 const maxHTML = 200_000
 
 // readFormat replaces an item's texts by the plain text that they have in a format. It adds every fault to f.
-func readFormat(f *domain.Fields, format string, t *domain.OutsideText) {
+func readFormat(f *domain.Fields, format string, t *domain.JudgeText) {
 	switch format {
 	case "", domain.PlainText.String():
 	case formatHTML:
-		t.Text, t.ParentText = readHTML(f, "text", t.Text), readHTML(f, "parent.text", t.ParentText)
+		t.Source = firstChars(t.Text.Text, domain.MaxBody)
+		text, body := readHTML(f, "text", t.Text.Text)
+		t.Text.Text = text
+		t.BodySize = uint32(len(body))
+		t.Text.ParentText, _ = readHTML(f, "parent.text", t.Text.ParentText)
 	default:
 		f.Add("format", "The format must be text or html.")
 	}
 }
 
-// readHTML refuses HTML that rules cannot read in full, because a shortened text would hide the rest from them.
-func readHTML(f *domain.Fields, field, source string) string {
+// firstChars returns up to n characters from the start of a text.
+func firstChars(text string, n int) string {
+	for at := range text {
+		if n == 0 {
+			return text[:at]
+		}
+		n--
+	}
+	return text
+}
+
+// readHTML returns the text for rules, and its start that a browser shows. It refuses HTML that rules cannot read in
+// full, because a shortened text would hide the rest from them.
+func readHTML(f *domain.Fields, field, source string) (text, body string) {
 	if len(source) > maxHTML {
 		f.Say(domain.CodeTooLong, field, "HTML must be at most %d bytes.", maxHTML)
-		return ""
+		return "", ""
 	}
-	text, err := hypertext.ForRules(source)
+	text, body, err := hypertext.ForRulesAndBody(source)
 	if err != nil {
 		f.Add(field, "The HTML has too many nested or unclosed elements.")
 	} else if utf8.RuneCountInString(text) > domain.MaxBody {
@@ -39,7 +55,7 @@ func readHTML(f *domain.Fields, field, source string) string {
 			domain.MaxBody)
 	}
 	// Markup without any text, such as <hr>, still needs a verdict and something for moderators to see.
-	return cmp.Or(withoutControls(text), (&domain.Item{Text: source}).Excerpt(domain.MaxTitle))
+	return cmp.Or(withoutControls(text), (&domain.Item{Text: source}).Excerpt(domain.MaxTitle)), withoutControls(body)
 }
 
 // authorURL returns an author's website on one line.

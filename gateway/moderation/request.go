@@ -192,7 +192,7 @@ func textOf(space string, in *item) (t domain.JudgeText, err error) {
 	t.Signals = in.Author.signals(&f)
 	t.Text.Images = readImages(&f, in.Images)
 	in.sighting = in.Author.sighting(&f)
-	readFormat(&f, in.Format, &t.Text)
+	readFormat(&f, in.Format, &t)
 	if !in.CreatedAt.IsZero() && in.CreatedAt.Unix() < 0 {
 		f.Add("createdAt", "The time must not be before 1970.")
 	}

@@ -354,6 +354,7 @@ func (g *Handlers) try(c *edge.Call, name string, in *tryInput) (*api.Tried, err
 func (in *tryInput) item(c *edge.Call) *domain.Item {
 	item := &domain.Item{Kind: in.Kind, ID: domain.NewID(c.Who.User.Slot(), c.At, edge.Entropy()), Rev: 1, Title: in.Title, Text: in.Text,
 		Author: c.Author(), AuthorAge: in.AuthorAge, Counts: in.Counts, At: c.At, Locale: in.Locale}
+	item.SetBody(in.Text, in.Text)
 	if item.Kind == 0 {
 		item.Kind = domain.KindComment
 	}

@@ -36,7 +36,9 @@ func alphabetOf(field string) alphabet {
 			singleLine: true, hint: "a tag has hyphens instead of spaces"}
 	case FieldHandle:
 		return alphabet{allows: isTextChar, optional: true, singleLine: true}
-	case FieldTitle, FieldAttribute:
+	case FieldType:
+		return alphabet{allows: isTextChar, optional: true, singleLine: true}
+	case FieldTitle, FieldAttribute, FieldItemAttribute, FieldPreviousSource, FieldAddedLines:
 		return alphabet{allows: isTextChar, optional: true, mayBeEmpty: true, singleLine: field == FieldTitle}
 	}
 	return alphabet{allows: isTextChar, singleLine: field == FieldName}

@@ -80,7 +80,7 @@ func (l literal) conflicts(o literal) bool {
 	switch {
 	case l.holds && o.holds:
 		hasSeveral := l.field == FieldLinkDomain || l.field == FieldLinkURL || l.field == FieldLabels ||
-			l.field == FieldTags || isAboutImages(l.field)
+			l.field == FieldTags || l.field == FieldStaffTags || l.field == FieldAuthorLabels || isAboutImages(l.field)
 		return !hasSeveral && (l.excludes(o.atom) || o.excludes(l.atom))
 	case l.holds:
 		return l.implies(o.atom)
@@ -142,7 +142,7 @@ func rangeOf(f Field) (low, high float64) {
 		return 0, float64(len(f.Choices) - 1)
 	case f.No != "":
 		return 0, 1
-	case f.Name == FieldAttribute:
+	case f.Name == FieldAttribute, f.Name == FieldItemAttribute:
 		return math.Inf(-1), math.Inf(1)
 	case f.Name == FieldLength: // content with images needs no text
 		return 0, domain.MaxBody

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"ticketing/domain"
+	"ticketing/internal/rulefield"
 )
 
 // The names of the fields. Those that end with a dot take a parameter, as in "score.toxicity".
@@ -163,15 +164,21 @@ var catalog = slices.Concat(
 		Field{Name: FieldContent, Label: "Title or text", Operators: textOps},
 		Field{Name: FieldText, Label: "Text", Operators: textOps},
 		Field{Name: FieldTitle, Label: "Title", Operators: textOps},
+		declared(rulefield.Source),
 		Field{Name: FieldTags, Label: "A tag", Operators: []Operator{{OpEquals, "is exactly", Words, false}, contains,
 			{OpStartsWith, "starts with", Words, false}, matches}},
+		declared(rulefield.StaffTags),
 		count(FieldLength, "Text length", "characters"),
 		Field{Name: FieldLanguage, Label: "Language", Operators: is(Languages)},
 		Field{Name: FieldKind, Label: "Content type", Operators: is(Choice), Choices: []string{"post", "comment"}},
 		Field{Name: FieldIsEdit, Label: "Edited", Operators: is(Boolean), Yes: "It is an edit", No: "It is not an edit"},
+		declared(rulefield.AddedLines),
+		declared(rulefield.PreviousSource),
 		Field{Name: FieldIsReply, Label: "Reply to a comment", Operators: is(Boolean),
 			Yes: "It is a reply to a comment", No: "It is not a reply to a comment"},
 		Field{Name: FieldOrigin, Label: "Origin", Operators: is(Choice), Choices: origins},
+		declared(rulefield.Type),
+		declared(rulefield.ItemAttributes),
 	),
 	group("Links",
 		Field{Name: FieldLinkDomain, Label: "A link's domain", Operators: domainOps},
@@ -205,6 +212,7 @@ var catalog = slices.Concat(
 			Yes: "The author's ID matches the rule"},
 		Field{Name: FieldAttribute, Label: "Author's attribute", Param: "attribute",
 			Operators: slices.Concat(textOps, numberOps)},
+		declared(rulefield.AuthorLabels),
 	),
 	group("New accounts",
 		linkCount(FieldMailboxBanned, "Number of banned authors with the same mailbox"),

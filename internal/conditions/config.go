@@ -31,9 +31,9 @@ const (
 	MaxPatternSize = 6_000 // of all regular expressions together; see [PatternSize]
 	MaxName        = 80
 	MaxNote        = 500
-	MaxMessage     = 500 // bytes
-	MaxLabel       = 48  // bytes
-	MaxExempt      = 16  // names in one rule
+	MaxMessage     = 1_024 // bytes
+	MaxLabel       = 48    // bytes
+	MaxExempt      = 16    // names in one rule
 	MaxPriority    = 1_000
 	MaxTests       = 200 // in all rules
 )
@@ -44,6 +44,9 @@ const (
 	format6Pattern     = 1_024
 	format6PatternSize = 2_000
 )
+
+// format8Message is MaxMessage before cluster format 9.
+const format8Message = 500
 
 // A Config is the configuration of the plugin.
 type Config struct {
@@ -78,10 +81,12 @@ const (
 	Allow  Action = "allow" // exempt from other rules
 	// Premoderate holds content without objecting to it: see [PremoderationLabel]. It needs cluster format 9.
 	Premoderate Action = "premoderate"
+	// Notify publishes content, and sends the rule's message to its author. It needs cluster format 9.
+	Notify Action = "notify"
 )
 
 // Actions returns all actions.
-func Actions() []Action { return []Action{Flag, Review, Hold, Reject, Allow, Premoderate} }
+func Actions() []Action { return []Action{Flag, Review, Hold, Reject, Allow, Premoderate, Notify} }
 
 // OpensTicket reports whether the action sends content to the review queue.
 func (a Action) OpensTicket() bool { return a == "" || a == Hold || a == Review }
@@ -101,8 +106,14 @@ type Rule struct {
 	// Exempt names the rules of this configuration, or else the plugins, from which [Allow] exempts. Without names it
 	// exempts from all rules of this configuration that do not have a higher priority.
 	Exempt []string `json:"exempt,omitempty"`
-	When   Node     `json:"when"`
-	Tests  []Test   `json:"tests,omitempty"`
+	// LabelAuthor gives the author of matching content a label. It needs cluster format 9, as does BodyOnly.
+	LabelAuthor *domain.LabelRequest `json:"labelAuthor,omitzero"`
+	// BodyOnly makes conditions about the text's length, equality and anchors ignore what is appended to the body. It
+	// is nil in rules that earlier releases saved; see [Config.SetBodyDefaults].
+	BodyOnly *bool `json:"bodyOnly,omitzero"`
+
+	When  Node   `json:"when"`
+	Tests []Test `json:"tests,omitempty"`
 }
 
 // A Node is a condition. It has exactly one of All, Any, Not and Field; a node with Field is a leaf.

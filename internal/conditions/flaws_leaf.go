@@ -21,9 +21,13 @@ func (env Environment) leafFlaw(path string, n *Node) error {
 	entries := n.Strings()
 	isFilled := func(list string) bool { return !slices.Contains(env.EmptyLists, list) }
 	switch {
-	case f.Name == FieldAttribute && !domain.ValidAttributeName(param):
+	case f.Param == "attribute" && !domain.ValidAttributeName(param):
 		return errorAt(path+".field", "no attribute can have the name %q; use up to %d letters, digits, hyphens and "+
 			"underscores", param, domain.MaxAttributeName)
+	case f.Name == FieldType && n.Op == OpEquals && slices.Equal(entries, []string{"post"}) && env.Advisory,
+		f.Name == FieldType && n.Op == OpEquals && slices.Equal(entries, []string{"comment"}) && env.Advisory:
+		return errorAt(path+".field", `posts and comments have a type only if the Moderation API gives them one; `+
+			`did you mean %q?`, FieldKind)
 	case f.Name == FieldScore && param == Plugin:
 		return errorAt(path+".field", "a rule cannot read the score of its own plugin; name another plugin")
 	case f.Name == FieldScore && env.Plugins != nil && param != domain.ModelRule &&

@@ -48,6 +48,17 @@ func NewcomerValue(field string, s *domain.Signals) int {
 	return -1
 }
 
+// LinkCountsOf returns the known counts of linked authors, by the names of their fields without the prefix.
+func LinkCountsOf(s *domain.Signals) map[string]int {
+	counts := map[string]int{}
+	for _, f := range catalog {
+		if name, ok := strings.CutPrefix(f.Name, "linked."); ok && NewcomerValue(f.Name, s) >= 0 {
+			counts[name] = NewcomerValue(f.Name, s)
+		}
+	}
+	return counts
+}
+
 func (r *Rule) usesLinkCounts() bool {
 	return slices.ContainsFunc(catalog, func(f Field) bool { return isLinkCount(f.Name) && r.Uses(f.Name) })
 }

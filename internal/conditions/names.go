@@ -7,9 +7,9 @@ import "slices"
 // does. An allow rule hides no verdict, but is meant to overrule it.
 func (r *Rule) AppliesToNames() bool {
 	readsName := slices.ContainsFunc([]string{FieldContent, FieldText, FieldLength, FieldLanguage, FieldLinkDomain,
-		FieldLinkURL, FieldLinkCount, FieldName}, r.Uses)
+		FieldLinkURL, FieldLinkCount, FieldName, FieldSource}, r.Uses)
 	return (readsName || r.Action == Allow) && !slices.ContainsFunc([]string{FieldKind, FieldIsReply, FieldIsEdit,
-		FieldTags, FieldOrigin}, r.Uses)
+		FieldTags, FieldOrigin, FieldStaffTags, FieldPreviousSource, FieldAddedLines}, r.Uses)
 }
 
 // StopsNames reports whether a rule can hold or reject a display name.

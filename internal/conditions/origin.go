@@ -14,6 +14,9 @@ const (
 
 var origins = []string{OriginForum, OriginSpace, OriginAPI}
 
+// Origins returns the values of [FieldOrigin]. Decisions record positions in this list. Callers must not modify it.
+func Origins() []string { return origins }
+
 // OriginOf returns an item's value of [FieldOrigin].
 func OriginOf(item *domain.Item) string {
 	switch {

@@ -104,6 +104,10 @@ func conform(path string, value any, t reflect.Type) (any, error) {
 		return value, expect(path, new(domain.Digest).UnmarshalText([]byte(text)) == nil, "the digest of a stored list")
 	case t == reflect.TypeFor[[]string]() && isText:
 		return []any{text}, nil
+	case t == reflect.TypeFor[domain.Tags]() && isText:
+		return []any{text}, nil
+	case t == reflect.TypeFor[domain.Tags]():
+		return value, conformList(path, value, reflect.TypeFor[string]())
 	}
 	number, isNumber := value.(float64)
 	whole := isNumber && number == math.Trunc(number) && math.Abs(number) <= math.MaxInt32

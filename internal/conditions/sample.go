@@ -35,6 +35,14 @@ type Sample struct {
 
 	Images []domain.RuleImage `json:"images,omitempty"`
 
+	// These need cluster format 9. Body is the start of Text, and defaults to all of it. Source defaults to Body.
+	Body           *string           `json:"body,omitzero"`
+	Source         string            `json:"source,omitzero"`
+	PreviousSource *string           `json:"previousSource,omitzero"` // makes the sample an edit
+	Type           string            `json:"type,omitzero"`
+	StaffTags      domain.Tags       `json:"staffTags,omitzero"`
+	Attributes     map[string]string `json:"attributes,omitempty"`
+
 	Scores         map[string]float64 `json:"scores,omitempty"` // by plugin, in percent
 	Labels         map[string]float64 `json:"labels,omitempty"` // the score of each, in percent
 	Reports        uint32             `json:"reports,omitzero"`
@@ -58,7 +66,8 @@ type SampleAuthor struct {
 	EmailDomain   string            `json:"emailDomain,omitzero"`
 	Attributes    map[string]string `json:"attributes,omitempty"`
 
-	ChallengePassed *bool `json:"challengePassed,omitzero"`
+	ChallengePassed *bool    `json:"challengePassed,omitzero"`
+	Labels          []string `json:"labels,omitempty"`
 }
 
 const millisPerHour = 3_600_000
@@ -86,7 +95,7 @@ func SampleOf(r *Rule, item *domain.Item, outcomes []domain.RuleOutcome) Sample 
 		s.Origin = OriginOf(item)
 	}
 	if r.Uses(FieldTags) {
-		s.Tags = item.Tags
+		s.Tags = item.CurrentTags().All
 	}
 	if slices.ContainsFunc(catalog, func(f Field) bool { return isAboutImages(f.Name) && r.Uses(f.Name) }) {
 		s.Images = sampleImagesOf(item)
@@ -118,6 +127,7 @@ func SampleOf(r *Rule, item *domain.Item, outcomes []domain.RuleOutcome) Sample 
 	if r.Uses(FieldModelVerdict) || r.Uses(FieldModelScore) || r.Uses(FieldModelLabelScore) {
 		s.Model = sampleModelOf(signals.Model)
 	}
+	s.copyDeclared(r, item)
 	return s
 }
 
@@ -182,6 +192,7 @@ func (s *Sample) Item() (*domain.Item, []domain.RuleOutcome) {
 	if s.IsReply {
 		item.Parent = domain.NewID(1, at, 3)
 	}
+	s.setDeclared(item)
 	return item, s.outcomes()
 }
 
@@ -222,7 +233,7 @@ func (s *Sample) validate(path string) error {
 	if err := s.Tags.Check(domain.Format8); err != nil {
 		return errorAt(path+".tags", "must be up to %d tags as a post has them, such as \"bug-report\"", domain.MaxTags)
 	}
-	return s.Model.validate(path + ".model")
+	return cmp.Or(s.validateDeclared(path), s.Model.validate(path+".model"))
 }
 
 func outOfRange(percent float64) bool { return !(percent >= 0 && percent <= 100) }

@@ -46,10 +46,7 @@ func (c *Config) NeedsFormat8() bool {
 
 // NeedsFormat9 is [Config.NeedsFormat7] for the rules' additions in cluster format 9.
 func (c *Config) NeedsFormat9() bool {
-	return slices.ContainsFunc(c.Rules, func(r Rule) bool {
-		return r.Action == Premoderate || r.Uses(FieldOrigin) ||
-			slices.ContainsFunc(r.Tests, func(t Test) bool { return t.Item.Origin != "" })
-	})
+	return slices.ContainsFunc(c.Rules, func(r Rule) bool { return r.needsFormat9() })
 }
 
 func (v *validator) config(c *Config) error {
@@ -58,6 +55,10 @@ func (v *validator) config(c *Config) error {
 	}
 	for i := range c.Rules {
 		v.names = append(v.names, c.Rules[i].Name)
+	}
+	if c.Uses(FieldType) { // the host adds a group and a leaf that keep events from each of the other rules
+		v.groups += len(c.Rules)
+		v.leaves += len(c.Rules)
 	}
 	if len(c.Rules) > 0 { // without rules, version 1 keeps its own limits
 		for path, pattern := range legacyPatterns(c.Regex) {
@@ -119,6 +120,9 @@ func (v *validator) rule(path string, r *Rule) error {
 		return err
 	}
 	if err := checkMessage(path+".message", r); err != nil {
+		return err
+	}
+	if err := checkEffects(path, r); err != nil {
 		return err
 	}
 	if r.Action == Reject && r.usesLinkCounts() {

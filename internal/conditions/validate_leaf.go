@@ -18,7 +18,7 @@ const maxParam = 64
 
 // synonyms map names from other rule languages to ours, for suggestions.
 var synonyms = map[string]string{
-	"body": FieldText, "title+body": FieldContent, "type": FieldKind, "account_age": FieldAge, "is": OpEquals,
+	"body": FieldText, "title+body": FieldContent, "account_age": FieldAge, "is": OpEquals,
 	"<": OpLess, "<=": OpAtMost, ">=": OpAtLeast, ">": OpMore, "==": OpEq, "lessThan": OpLess, "greaterThan": OpMore,
 	"regex": OpMatches, "prefix": OpStartsWith, "suffix": OpEndsWith, "includes-word": OpContainsWord,
 }
@@ -136,7 +136,12 @@ func (v *validator) entry(path, entry string, f Field, t ValueType) error {
 		return unknown(path, "value", entry, f.Choices)
 	case t == Languages && !languageCode.MatchString(entry):
 		return errorAt(path, `%q is not a language code such as "en" or "de"`, entry)
-	case t == Labels && len(entry) > maxParam:
+	case f.Name == FieldAuthorLabels && !domain.ValidAuthorLabel(entry):
+		return errorAt(path, "%s", authorLabelProblem(entry))
+	case f.Name == FieldStaffTags && domain.Tags(entry).Check(domain.Format8) != nil,
+		f.Name == FieldStaffTags && strings.Contains(entry, " "):
+		return errorAt(path, `%q is not a tag as a post has it, such as "bug-report"`, entry)
+	case t == Labels && f.Name != FieldStaffTags && len(entry) > maxParam:
 		return errorAt(path, "a label has at most %d bytes", maxParam)
 	case t == HashLists && !domain.ValidPluginName(entry):
 		return errorAt(path, "%q is not the name of an image list", entry)

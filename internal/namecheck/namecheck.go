@@ -22,12 +22,13 @@ func Stops(o *domain.RuleOutcome) bool { return !o.Abstain && o.Action >= domain
 
 // Evaluate returns a rule's outcome for the name that a user wants at a time. The rule gets the name as the text and
 // the author of a comment, and then of a post. The milder outcome counts, so that a plugin whose own code limits it to
-// one kind stops no name.
-func Evaluate(try Try, u *domain.User, name string, at time.Time) (domain.RuleOutcome, error) {
+// one kind stops no name. part is the item's type, such as [domain.TypeName].
+func Evaluate(try Try, u *domain.User, part, name string, at time.Time) (domain.RuleOutcome, error) {
 	id := domain.NewID(u.ID.Slot(), at, domain.Hash64([]byte(name)))
 	age := max(0, at.Sub(u.ID.Time()))
 	item := domain.Item{Kind: domain.KindComment, ID: id, Rev: 1, Text: name, At: at, Roles: u.Roles,
-		Author: domain.Author{ID: u.ID, Name: name}, AuthorAge: age.Milliseconds()}
+		Author: domain.Author{ID: u.ID, Name: name}, AuthorAge: age.Milliseconds(), Type: part}
+	item.SetBody(name, name)
 	domain.AuthorEmail{Handle: u.Handle}.AddTo(&item)
 	asComment, err := aboutName(try, item)
 	if err != nil || !Stops(&asComment) || asComment.Failure != "" {

@@ -3,9 +3,11 @@ package rollout
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	"ticketing/actors/control"
 	"ticketing/domain"
+	"ticketing/internal/conditions"
 	"ticketing/internal/ruleconfig"
 	"ticketing/plugins/rules"
 )
@@ -67,6 +69,9 @@ func (e Editor) DraftConditions(ctx context.Context, space string, config []byte
 
 	draft := domain.Rule{Name: r.Name, Active: v.Digest, Version: v.Version, Trusted: v.Builtin, Scope: r.Scope,
 		OnFailure: r.OnFailure, Limits: cmp.Or(r.Limits, rules.LimitsOf(v.Digest)), Changed: r.Changed}
+	if config, err = e.withBodyDefaults(ctx, space, &r, config); err != nil {
+		return r, domain.Wrap(op, err)
+	}
 	draft.Config, err = m.pinLists(ctx, space, r.Name, config)
 	if err == nil {
 		err = m.checkConditions(ctx, space, &r, domain.Candidate{Digest: v.Digest, Config: draft.Config})
@@ -104,7 +109,10 @@ func (e Editor) SaveConditions(ctx context.Context, c domain.SaveConditions) (do
 	if err != nil || (r.Changed == 0 && ruleconfig.NoConditions(c.Config)) {
 		return r, domain.Wrap(op, err)
 	}
-	if cmd.Config, err = m.pinLists(ctx, c.Space, r.Name, c.Config); err == nil {
+	if cmd.Config, err = e.withBodyDefaults(ctx, c.Space, &r, c.Config); err != nil {
+		return r, domain.Wrap(op, err)
+	}
+	if cmd.Config, err = m.pinLists(ctx, c.Space, r.Name, cmd.Config); err == nil {
 		change, err = cmd.Change(&set, versions)
 	}
 	if err != nil {
@@ -115,6 +123,35 @@ func (e Editor) SaveConditions(ctx context.Context, c domain.SaveConditions) (do
 		return m.control.SaveConditions(ctx, cmd)
 	})
 	return control.ConditionsOf(&set), domain.Wrap(op, err)
+}
+
+// withBodyDefaults applies [conditions.Config.SetBodyDefaults] to a new configuration of a rule. It returns a malformed
+// configuration as it is, for validation to report.
+func (e Editor) withBodyDefaults(ctx context.Context, space string, rule *domain.Rule, text []byte) ([]byte, error) {
+	config, err := conditions.Decode(text)
+	if err != nil || e.spaces.rules.format() < domain.Format9 {
+		return text, nil
+	}
+	if !slices.ContainsFunc(config.Rules, func(r conditions.Rule) bool { return r.BodyOnly == nil && r.DependsOnBody() }) {
+		return text, nil
+	}
+
+	revisions, err := e.Revisions(ctx, space, rule.Name)
+	if err != nil {
+		return nil, err
+	}
+	var earlier [][]byte
+	for _, candidate := range running(rule) {
+		earlier = append(earlier, candidate.Config)
+	}
+	for _, r := range revisions {
+		earlier = append(earlier, r.Config)
+	}
+
+	if !config.SetBodyDefaults(decodeConditions(rule.Name, rule.Config), decodeAll(rule.Name, earlier)...) {
+		return text, nil
+	}
+	return config.Marshal()
 }
 
 // Revisions implements domain.RuleEditor.

@@ -49,7 +49,7 @@ func (r *previewRun) names(ctx context.Context, rule domain.Rule) (*domain.NameP
 	}
 	result := &domain.NamePreview{Evaluated: uint64(len(r.authors.users)), Samples: []string{}}
 	for _, u := range r.authors.users {
-		outcome, err := namecheck.Evaluate(try, &u, u.Name, u.ID.Time())
+		outcome, err := namecheck.Evaluate(try, &u, domain.TypeName, u.Name, u.ID.Time())
 		if err != nil {
 			return nil, err
 		}

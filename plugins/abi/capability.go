@@ -28,6 +28,10 @@ const (
 	CanExplain       // explain, review
 	CanExempt        // exempt
 	CanUseConditions // condition, rule_text
+
+	// CanAffectAuthors allows no host function, but the effects [NotifyLabel] and [AuthorLabelPrefix]. It requires
+	// cluster format 9.
+	CanAffectAuthors
 )
 
 // AllCapabilities are the capabilities that every cluster format supports.
@@ -37,7 +41,7 @@ const AllCapabilities = CanWASI<<1 - 1
 const ExtendedCapabilities = CanReadOutcomes | CanExplain | CanExempt | CanUseConditions
 
 var capabilityWords = [...]string{"match", "regex", "norm", "hash", "lists", "counters", "kv", "rand", "time",
-	"log", "wasi", "outcomes", "explain", "exempt", "conditions"}
+	"log", "wasi", "outcomes", "explain", "exempt", "conditions", "author_effects"}
 
 // CapabilitiesOf parses a manifest's capability names. An unknown or duplicate name is a [domain.Invalid] error.
 func CapabilitiesOf(words []string) (Capabilities, error) {

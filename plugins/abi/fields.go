@@ -1,11 +1,6 @@
 package abi
 
-import (
-	"slices"
-	"strings"
-
-	"ticketing/domain"
-)
+import "ticketing/internal/rulefield"
 
 // Fields is a set of fields. Bit n represents the field with ID n.
 type Fields uint32
@@ -48,24 +43,16 @@ func (id FieldID) String() string {
 	if int(id) < len(fieldWords) {
 		return fieldWords[id]
 	}
+	if f := rulefield.ByID(rulefield.ID(id)); f != nil {
+		return f.Name
+	}
 	return ""
 }
 
-// FieldsOf parses a manifest's field names. An unknown or duplicate name is a [domain.Invalid] error.
+// FieldsOf is [FieldSetOf] without the fields from [FieldSlots] on, which it accepts and leaves out.
 func FieldsOf(words []string) (Fields, error) {
-	var set Fields
-	for _, w := range words {
-		id := slices.Index(fieldWords[:], w)
-		switch {
-		case id <= 0:
-			return 0, domain.Errorf(domain.Invalid, "Unknown field %q; valid fields are %s.", short(w),
-				strings.Join(fieldWords[1:], ", "))
-		case set.Has(FieldID(id)):
-			return 0, domain.Errorf(domain.Invalid, "The field %q is listed twice.", w)
-		}
-		set |= 1 << id
-	}
-	return set, nil
+	set, err := FieldSetOf(words)
+	return Fields(set), err
 }
 
 // Has reports whether a field is in the set.

@@ -72,7 +72,7 @@ const FieldImages = FieldAuthorID + 1
 // FieldEmbedding is the only one of the [EmbeddingFields]. It is never in a frame.
 const FieldEmbedding = FieldImages + 1
 
-// FieldSlots is greater than the number of any field, now and in the future.
+// FieldSlots is greater than the number of any field in a frame, now and in the future. See [FieldSet] for the others.
 const FieldSlots = 32
 
 // A Type is the type of a field's value.

@@ -85,13 +85,13 @@ func checkManifest(m *domain.Manifest) error {
 		return err
 	}
 
-	in, err := FieldsOf(m.MatchIn)
+	in, err := FieldSetOf(m.MatchIn)
+	unsearchable := in &^ FieldSet(fields&SearchedFields)
 	switch {
 	case err != nil:
 		return err
-	case in&^(fields&SearchedFields) != 0:
-		return fault("matchIn lists %q, which is not a text field that the module declares",
-			(in &^ (fields & SearchedFields)).Words()[0])
+	case unsearchable != 0:
+		return fault("matchIn lists %q, which is not a text field that the module declares", unsearchable.Words()[0])
 	case in != 0 && !can.Has(CanMatch):
 		return fault("matchIn requires the capability match")
 	}

@@ -3,6 +3,7 @@
 package golden
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"strings"
@@ -27,6 +28,7 @@ func Item(g *domain.GoldenItem, n int) *domain.Item {
 	if g.Images != nil {
 		item.EnsureSignals().Images = domain.ImagesOf(*g.Images)
 	}
+	addFormat9Fields(item, g)
 	if g.Moderator {
 		item.Roles |= domain.RoleModerator
 	}
@@ -41,6 +43,37 @@ func Item(g *domain.GoldenItem, n int) *domain.Item {
 		item.Post = domain.NewID(1, start, 0)
 	}
 	return item
+}
+
+// addFormat9Fields gives an item the fields of package rulefield that a test sets.
+func addFormat9Fields(item *domain.Item, g *domain.GoldenItem) {
+	item.Type = g.Type
+	item.Event = g.Type != "" && g.Title == "" && g.Text == "" && g.Images == nil
+	if g.Tags != "" {
+		item.SetPublicFields(domain.PublicFields{Title: g.Title, Text: g.Text, Tags: g.Tags})
+	}
+	item.SetBody(g.Text, cmp.Or(g.Source, g.Text))
+
+	if g.PreviousSource != nil {
+		item.Rev = max(item.Rev, 2)
+		item.EnsureSignals().PreviousSource = g.PreviousSource
+	}
+	if g.StaffTags != "" {
+		item.EnsureSignals().Tags = &domain.PostTags{All: g.Tags.WithChange("", g.StaffTags), ByStaff: g.StaffTags}
+	}
+	if g.ItemAttributes != nil {
+		item.EnsureSignals().ItemAttributes = *g.ItemAttributes
+	}
+	if g.AuthorLabels != nil {
+		item.EnsureSignals().AuthorLabels = *g.AuthorLabels
+	}
+}
+
+// NeedsFormat9 reports whether a test has a property that releases before cluster format 9 refuse.
+func NeedsFormat9(c domain.GoldenCase) bool {
+	g := &c.Item
+	return g.Source != "" || g.PreviousSource != nil || g.Type != "" || g.Tags != "" || g.StaffTags != "" ||
+		g.ItemAttributes != nil || g.AuthorLabels != nil || c.Want.Effects != nil
 }
 
 // Compare checks the outcome for a test's last item against the expectations that the test sets. It returns the
@@ -68,6 +101,9 @@ func Compare(o *domain.RuleOutcome, w *domain.GoldenWant) *domain.GoldenFault {
 	if w.Detail != "" {
 		d.compare("detail", w.Detail, o.Detail)
 	}
+	if w.Effects != nil {
+		d.compare("effects", w.Effects, cmp.Or(o.Effects, &domain.RuleEffects{}))
+	}
 	return d.fault()
 }
 
@@ -84,6 +120,7 @@ func Differ(fresh, used *domain.RuleOutcome) *domain.GoldenFault {
 	d.compare("labels", append([]string{}, fresh.Labels...), append([]string{}, used.Labels...))
 	d.compare("label scores", append([]uint16{}, fresh.LabelScores...), append([]uint16{}, used.LabelScores...))
 	d.compare("detail", fresh.Detail, used.Detail)
+	d.compare("effects", fresh.Effects, used.Effects)
 	f := d.fault()
 	if f != nil {
 		f.Want += ", as on a fresh instance"

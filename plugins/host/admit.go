@@ -5,6 +5,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/plugins/abi"
+	"ticketing/plugins/golden"
 	"ticketing/plugins/meter"
 )
 
@@ -15,6 +16,7 @@ type admittedModule struct {
 	manifest domain.Manifest
 	golden   []domain.GoldenCase
 	fields   abi.Fields
+	declared abi.FieldSet // fields, and those of package rulefield
 	can      abi.Capabilities
 	matchIn  abi.Fields // if not empty, the rule runs only when its words match in one of these fields
 	schema   *schema    // the schema for configurations; nil accepts any
@@ -30,23 +32,26 @@ func (h *Host) Check(wasm []byte) (domain.Manifest, error) {
 	if err := checkNewSchema(wasm); err != nil {
 		return domain.Manifest{}, domain.Wrap("host.Check", err)
 	}
-	m, err := h.check(wasm)
-	if err == nil && h.opts.Format != nil {
-		err = domain.NeedsFormat(h.opts.Format(), formatOf(&m))
+	a, err := h.admitStored(wasm)
+	if a == nil {
+		return domain.Manifest{}, err
 	}
-	return m, err
+	if err == nil && h.opts.Format != nil {
+		err = domain.NeedsFormat(h.opts.Format(), a.format())
+	}
+	return a.manifest, err
 }
 
-// formatOf returns the cluster format from which every node can provide what a valid manifest declares, or 0.
-func formatOf(m *domain.Manifest) int {
-	fields, _ := abi.FieldsOf(m.Fields)
-	can, _ := abi.CapabilitiesOf(m.Capabilities)
+// format returns the cluster format from which every node can read the manifest and provide what it declares, or 0.
+func (a *admittedModule) format() int {
 	switch {
-	case fields&abi.EmbeddingFields != 0:
+	case a.declared.NeedsFormat9(), a.can.Has(abi.CanAffectAuthors), slices.ContainsFunc(a.golden, golden.NeedsFormat9):
+		return domain.Format9
+	case a.fields&abi.EmbeddingFields != 0:
 		return domain.Format8
-	case fields&(abi.IdentityFields|abi.ImageFields) != 0:
+	case a.fields&(abi.IdentityFields|abi.ImageFields) != 0:
 		return domain.Format7
-	case fields&abi.ExtendedFields != 0 || can&abi.ExtendedCapabilities != 0:
+	case a.fields&abi.ExtendedFields != 0 || a.can&abi.ExtendedCapabilities != 0:
 		return domain.Format6
 	}
 	return 0
@@ -54,20 +59,30 @@ func formatOf(m *domain.Manifest) int {
 
 // check is Check for a stored module: it ignores the cluster format and the size of the schema.
 func (h *Host) check(wasm []byte) (domain.Manifest, error) {
+	a, err := h.admitStored(wasm)
+	if a == nil {
+		return domain.Manifest{}, err
+	}
+	return a.manifest, err
+}
+
+// admitStored validates a module for [Host.check]. If only its memory limit is too high, it returns the module with
+// the error.
+func (h *Host) admitStored(wasm []byte) (*admittedModule, error) {
 	const op = "host.Check"
 	m, err := meter.Inspect(wasm, admissionLimits())
 	if err != nil {
-		return domain.Manifest{}, domain.Wrap(op, err)
+		return nil, domain.Wrap(op, err)
 	}
 	a, err := admit(wasm, m)
 	if err != nil {
-		return domain.Manifest{}, domain.Wrap(op, err)
+		return nil, domain.Wrap(op, err)
 	}
 	if err := a.checkGoldenKinds(); err != nil {
-		return domain.Manifest{}, domain.Wrap(op, err)
+		return nil, domain.Wrap(op, err)
 	}
 	_, err = h.memoryLimit(a, 0)
-	return a.manifest, domain.Wrap(op, err)
+	return a, domain.Wrap(op, err)
 }
 
 // admit checks a parsed module against the ABI and its own manifest. A module without a manifest gets abi.AllFields,
@@ -100,9 +115,10 @@ func (a *admittedModule) loadManifest(section []byte) (err error) {
 	if a.manifest, a.golden, err = abi.ParseManifest(section); err != nil {
 		return err
 	}
-	if a.fields, err = abi.FieldsOf(a.manifest.Fields); err != nil {
+	if a.declared, err = abi.FieldSetOf(a.manifest.Fields); err != nil {
 		return err
 	}
+	a.fields = abi.Fields(a.declared)
 	if a.can, err = abi.CapabilitiesOf(a.manifest.Capabilities); err != nil {
 		return err
 	}

@@ -21,6 +21,8 @@ const (
 	failedReads    = "reads too much from its memory"
 	failedStart    = "cannot start"
 	failedHost     = "host error" // the server's fault, which does not count against the plugin
+
+	failedAuthorLabel = "bad output: an author label must look like author:watch:30d, with 1 to 90 days"
 )
 
 // deadlineCheckInterval is the number of host calls between two deadline checks. Host functions can take longer than
@@ -51,8 +53,9 @@ type call struct {
 	scores     []uint16 // parallel to labels; nil if all are abi.MaxScore
 	lastLabels []string // the labels of earlier calls; see internLabel
 	detail     string
-	failure    string     // why a host function aborted the call
-	denied     abi.Fields // fields that the guest requested but its manifest does not declare
+	failure    string       // why a host function aborted the call
+	denied     abi.FieldSet // fields that the guest requested but its manifest does not declare
+	effects    requestedEffects
 	explanation
 
 	// Resource use, for the limits.
@@ -102,6 +105,7 @@ func (c *call) begin(v *itemView, state domain.RuleState) {
 	c.detail = ""
 	c.failure = ""
 	c.denied = 0
+	c.effects = requestedEffects{}
 	c.explanation = explanation{}
 
 	c.hostCalls = 0

@@ -181,6 +181,7 @@ func (r *versionRunner) recordOutcome(ev *evaluation, verdict abi.Verdict, failu
 	o.Review = c.review
 	o.Matches = c.matches
 	o.Exempts = c.exempts
+	c.addEffects(o)
 	return reads
 }
 

@@ -17,7 +17,7 @@ const languageSample = 2 << 10
 // errors for their numbers as in earlier releases, so that its decisions replay.
 func (a *admittedModule) knownFields() abi.Fields {
 	switch {
-	case a.fields&abi.EmbeddingFields != 0:
+	case a.fields&abi.EmbeddingFields != 0, a.declared.NeedsFormat9():
 		return abi.KnownFields | abi.EmbeddingFields
 	case a.fields&(abi.IdentityFields|abi.ImageFields) != 0:
 		return abi.KnownFields

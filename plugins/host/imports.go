@@ -164,7 +164,9 @@ func (c *call) field(id uint32) (*abi.Field, abi.ErrorCode) {
 	switch {
 	case c.view == nil:
 		return nil, abi.Denied
-	case id >= abi.FieldSlots || !c.loaded.version.knownFields().Has(abi.FieldID(id)):
+	case id >= abi.FieldSlots:
+		return c.onDemandField(id)
+	case !c.loaded.version.knownFields().Has(abi.FieldID(id)):
 		return nil, abi.BadArgument
 	case !c.loaded.version.fields.Has(abi.FieldID(id)):
 		c.denied |= 1 << id
@@ -213,8 +215,8 @@ func importField(c *call, memory api.Memory, stack []uint64) {
 	stack[0] = api.EncodeI32(int32(n))
 }
 
-// importLabel implements label(ptr, len, score), which adds a label to the outcome. An invalid label or too much output
-// aborts the call, but a score above abi.MaxScore only returns BadArgument.
+// importLabel implements label(ptr, len, score), which adds a label or an effect to the outcome. An invalid label or too
+// much output aborts the call, but a score above abi.MaxScore only returns BadArgument.
 func importLabel(c *call, memory api.Memory, stack []uint64) {
 	if c.view == nil {
 		stack[0] = errorResult(abi.Denied)
@@ -233,7 +235,9 @@ func importLabel(c *call, memory api.Memory, stack []uint64) {
 	}
 
 	c.countOutput(len(label))
-	c.addLabel(c.internLabel(label), uint16(stack[2]))
+	if !c.loaded.version.can.Has(abi.CanAffectAuthors) || !c.requestEffect(string(label)) {
+		c.addLabel(c.internLabel(label), uint16(stack[2]))
+	}
 	stack[0] = 0
 }
 

@@ -29,6 +29,13 @@ type judgeRule struct {
 	shadow   *versionRunner // its outcome is reported, but decides nothing
 }
 
+// seesEvents reports whether any version of the rule runs on events.
+func (r *judgeRule) seesEvents() bool {
+	return slices.ContainsFunc([]*versionRunner{r.active, r.canary, r.shadow}, func(v *versionRunner) bool {
+		return v != nil && v.loaded.seesEvents()
+	})
+}
+
 // numKinds is one more than the highest kind of item.
 const numKinds = domain.KindTicket + 1
 
@@ -52,7 +59,7 @@ func (j *judge) judgeInto(item *domain.Item, state domain.RuleState, out *domain
 	j.beginItem(item, supplied)
 	for i := range j.rules {
 		r := &j.rules[i]
-		if scope != nil && !scope.Asks(r.rule.Name) {
+		if (scope != nil && !scope.Asks(r.rule.Name)) || (item.Event && !r.seesEvents()) {
 			continue
 		}
 

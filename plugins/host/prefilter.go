@@ -10,6 +10,10 @@ import (
 // without one. Any other guest is skipped if it evaluates conditions and has none that could match. Rules share the
 // search, but each pays in full, so that its fuel does not depend on other rules.
 func (r *versionRunner) prefilter(v *itemView) (mayMatch bool, searchFuel int) {
+	if v.item.Event && !r.loaded.seesEvents() { // another version of the rule does, or this is a test
+		return false, 0
+	}
+
 	fields := r.loaded.version.matchIn
 	if fields == 0 {
 		return !r.loaded.config.idle, 0

@@ -3,6 +3,7 @@ package host
 import (
 	"context"
 	"fmt"
+	"reflect"
 	"slices"
 
 	"ticketing/domain"
@@ -46,7 +47,7 @@ func (h *Host) Replay(ctx context.Context, item *domain.Item, stored domain.Rule
 	defer j.Close()
 
 	state := newReplayState(reads)
-	r.Now = j.Judge(item, state).Outcomes[0]
+	r.Now = firstOutcome(j.Judge(item, state))
 
 	// These fields come from the rule set and the moderation service, which a replay does not run.
 	r.Now.Canary = stored.Canary
@@ -124,6 +125,8 @@ func sameOutcome(a, b *domain.RuleOutcome) (same bool, note string) {
 		// The sentences are not compared, because a later release may word them differently.
 		!slices.EqualFunc(a.Matches, b.Matches, func(a, b domain.RuleMatch) bool { return a.Name == b.Name }):
 		return false, "The verdict is the same, but its matches, its exemptions or its request for review differ."
+	case !reflect.DeepEqual(a.Effects, b.Effects):
+		return false, "The verdict is the same, but its messages to the author or its author labels differ."
 	case a.Meter != meter.Version:
 		return true, fmt.Sprintf("The original fuel was counted by meter version %d; the current version is %d.",
 			a.Meter, meter.Version)
@@ -133,4 +136,13 @@ func sameOutcome(a, b *domain.RuleOutcome) (same bool, note string) {
 				a.Fuel, b.Fuel)
 	}
 	return true, ""
+}
+
+// firstOutcome returns the outcome of a judge that has one rule. A rule that does not see the item, which is then an
+// event, has no action.
+func firstOutcome(j domain.Judgement) domain.RuleOutcome {
+	if len(j.Outcomes) == 0 {
+		return domain.RuleOutcome{}
+	}
+	return j.Outcomes[0]
 }

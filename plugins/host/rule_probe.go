@@ -36,7 +36,7 @@ func (p *ruleProbe) ReadsOutcomes() bool { return p.rules[0].active.readsOutcome
 // Run implements domain.RuleProbe. Only the first run consumes the recorded reads; see pastState.
 func (p *ruleProbe) Run(v *domain.Variant, earlier []domain.RuleOutcome) domain.RuleOutcome {
 	p.state.begin(v)
-	o := p.Judge(&v.Item, &domain.StateWithOutcomes{RuleState: &p.state, Outcomes: earlier}).Outcomes[0]
+	o := firstOutcome(p.Judge(&v.Item, &domain.StateWithOutcomes{RuleState: &p.state, Outcomes: earlier}))
 	p.state.recording = nil
 	return o
 }

@@ -31,6 +31,8 @@ type ruleSet struct {
 	wordSets      []wordSet
 	words         *words.Finder // of all wordSets; nil if there are none
 	readsOutcomes bool
+	testsType     bool // an enabled rule tests the item's type, so the set runs on events
+	hasEffects    bool // see addRuleSetEffects
 }
 
 // A guestRule is a rule in the form that package abi documents.
@@ -78,6 +80,7 @@ type ruleCompiler struct {
 
 	list      *words.List
 	listBytes int
+	readsBody bool // of the rule that is being compiled
 	// The numbers of what has been compiled already.
 	textOf, searchOf, wordSetOf map[string]int
 }
@@ -187,6 +190,7 @@ func (c *ruleCompiler) compile(config []byte) (err error) {
 	}
 
 	c.source = c.config.Rules
+	c.testsType = c.config.Uses(conditions.FieldType)
 	for i := range c.source {
 		r, err := c.compileRule(i)
 		if err != nil {
@@ -219,10 +223,17 @@ func (c *ruleCompiler) compileRule(i int) (_ guestRule, err error) {
 	if g.Action == "" {
 		g.Action = conditions.Hold
 	}
-	if g.Action == conditions.Premoderate { // for the guest, an allow rule that adds a label and exempts from nothing
-		g.Action = conditions.Allow
+	if r.Action == conditions.Premoderate || r.Action == conditions.Notify {
+		g.Action = conditions.Allow // for the guest, an allow rule that exempts from nothing
 		g.Exempt = []int{}
+		g.Message = nil
+		c.hasEffects = true
+	}
+	if r.Action == conditions.Premoderate {
 		g.PriorityLabel = c.internText(conditions.PremoderationLabel)
+	}
+	if r.LabelAuthor != nil {
+		c.hasEffects = true
 	}
 	if r.QueuePriority != "" {
 		g.PriorityLabel = c.internText(domain.PriorityLabelPrefix + r.QueuePriority)
@@ -241,8 +252,24 @@ func (c *ruleCompiler) compileRule(i int) (_ guestRule, err error) {
 		}
 	}
 
+	c.readsBody = r.ReadsBody()
 	g.When, err = c.compileNode(fmt.Sprintf("rules[%d].when", i), &r.When)
+	if c.testsType && !r.Uses(conditions.FieldType) {
+		g.When = c.exceptEvents(g.When)
+	}
 	return g, err
+}
+
+// exceptEvents returns a condition that is false for events, and otherwise equals n. The added leaf has no sentence, so
+// explanations leave it out.
+func (c *ruleCompiler) exceptEvents(n guestNode) guestNode {
+	const noText = -1
+	number := slices.IndexFunc(c.searches, func(s search) bool { return s.kind == searchNotEvent })
+	if number < 0 {
+		number = len(c.searches)
+		c.searches = append(c.searches, search{kind: searchNotEvent})
+	}
+	return guestNode{All: []guestNode{{Search: &number, Text: new(noText)}, n}}
 }
 
 // internText adds s to the texts for rule_text unless it is there, and returns its index. It returns nil for "".
@@ -288,7 +315,7 @@ func (c *ruleCompiler) compileNodes(path string, list []conditions.Node) (all []
 func (c *ruleCompiler) compileLeaf(path string, n *conditions.Node) (guestNode, error) {
 	f, _, _ := conditions.FieldOf(n.Field)
 	g := guestNode{Text: c.internText(n.Explanation())}
-	if _, searched := searchedFields[f.Name]; searched {
+	if _, searched := neededFields(f.Name); searched || c.readsBodyFor(n) {
 		number, err := c.compileSearch(path, n)
 		g.Search = &number
 		g.Several = len(n.Strings()) > 1 || usesLists(n)

@@ -26,19 +26,25 @@ const maxGroupProgram = conditions.MaxPatternSize
 
 // patternSearch compiles a leaf with regular expressions. From words.V4 on they run on the result of
 // [conditions.NormalizeSpace], unless they test an identifier or look only for what normalization removes. If a leaf
-// has both kinds, the search of the original text becomes the alternative of the other.
+// reads the body, its expressions without anchors still run on the whole text. Expressions that need different texts
+// get a search each, and each search becomes the alternative of the next.
 func (c *ruleCompiler) patternSearch(n *conditions.Node, of subject) (s search, err error) {
-	var verbatim, normalized []string
+	const normalized, body = 1, 2 // bits of an index into groups
+	var groups [4][]string
 	for _, p := range n.Strings() {
-		if c.version < words.V4 || conditions.IsIdentifier(n.Field) || conditions.NeedsVerbatimText(p) {
-			verbatim = append(verbatim, p)
-		} else {
-			normalized = append(normalized, p)
+		i := 0
+		if c.version >= words.V4 && !conditions.IsIdentifier(n.Field) && !conditions.NeedsVerbatimText(p) {
+			i |= normalized
 		}
+		if of.body && conditions.HasAnchor(p) {
+			i |= body
+		}
+		groups[i] = append(groups[i], p)
 	}
 
-	for i, patterns := range [...][]string{verbatim, normalized} {
-		of.normalized = i == 1
+	for i, patterns := range groups {
+		of.normalized = i&normalized != 0
+		of.body = i&body != 0
 		if len(patterns) == 0 {
 			continue
 		}

@@ -11,6 +11,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/internal/conditions"
+	"ticketing/internal/rulefield"
 	"ticketing/internal/text/letters"
 	"ticketing/internal/text/words"
 	"ticketing/plugins/abi"
@@ -152,6 +153,12 @@ func (c *call) runSearch(s *search) (result truth, entry string) {
 	switch s.kind {
 	case searchLinkCount:
 		return s.compare(float64(len(c.links()))), ""
+	case searchBodyLength:
+		body := strings.TrimSpace(c.view.item.Body())
+		c.charge(len(body) / 16)
+		return s.compare(float64(countChars(body))), ""
+	case searchNotEvent:
+		return truthOf(!c.view.item.Event), ""
 	case searchLanguage:
 		if c.language() == "" {
 			return isUnknown, ""
@@ -211,6 +218,11 @@ func (c *call) searchSubject(s *search, n int, state *subjectState) (result trut
 		return s.compare(value), ""
 	case searchIdentifier: // the entry is not returned, because decisions keep it after the author is erased
 		return truthOf(c.matchIdentifier(s, state.strings[0])), ""
+	case searchIncludes: // the entry is not returned, because a rule's message could show a label to the author
+		c.charge(costState * len(s.entries))
+		return truthOf(slices.ContainsFunc(state.strings, func(have string) bool {
+			return slices.Contains(s.entries, have)
+		})), ""
 	case searchPatterns:
 		return truthOf(c.matchPatterns(s.patterns, state)), ""
 	}
@@ -261,13 +273,23 @@ func (c *call) subject(n int) *subjectState {
 // without links, and finding the links costs fuel.
 func (c *call) stringsOf(s subject, to []string) (_ []string, known bool) {
 	item := c.view.item
+	if s.field == conditions.FieldAddedLines {
+		c.charge(costNorm * comparedBytes(item))
+	}
+	if declared := rulefield.ByCondition(s.field); declared != nil {
+		return declared.Strings(to, item, s.param)
+	}
+	if s.body {
+		return append(to, item.Body()), true
+	}
+
 	switch s.field {
 	case conditions.FieldText:
 		return append(to, item.Text), true
 	case conditions.FieldTitle:
 		return append(to, item.Title), item.Kind == domain.KindPost || item.Title != ""
 	case conditions.FieldTags:
-		return append(to, item.Tags.List()...), item.Kind == domain.KindPost
+		return rulefield.ByID(rulefield.Tags).Strings(to, item, "")
 	case conditions.FieldName:
 		return append(to, item.Author.Name), item.Author.Name != ""
 	case conditions.FieldHandle:
@@ -332,9 +354,10 @@ func (c *call) scanSubject(n int, state *subjectState) {
 	}
 	clear(state.found)
 	c.searcher.budget = maxCandidates
+	of := rules.subjects[n]
 	for _, s := range state.strings {
 		text := &c.searcher.folded
-		if f := c.view.field(uint32(abi.FieldText)); f != nil && rules.subjects[n].field == conditions.FieldText {
+		if f := c.view.field(uint32(abi.FieldText)); f != nil && of.field == conditions.FieldText && !of.body {
 			text = c.view.matchText(f) // other rules and the links need it too
 		} else {
 			c.view.folder.Fold(text, s)
@@ -346,18 +369,18 @@ func (c *call) scanSubject(n int, state *subjectState) {
 	state.scanned = true
 	state.overflow = c.searcher.budget < 0
 	if c.loaded.config.foldLetters && !state.overflow {
-		c.scanPlainLetters(rules.subjects[n].field, state)
+		c.scanPlainLetters(of, state)
 	}
 }
 
 // scanPlainLetters adds the matches that a title, a text or a name has only after letter folding. It uses what is left
 // of the budget.
-func (c *call) scanPlainLetters(field string, state *subjectState) {
+func (c *call) scanPlainLetters(of subject, state *subjectState) {
 	var plain string
-	switch field {
-	case conditions.FieldText:
+	switch {
+	case of.field == conditions.FieldText && !of.body:
 		plain = c.view.inPlainLetters().item.Text
-	case conditions.FieldTitle, conditions.FieldName:
+	case of.body, of.field == conditions.FieldTitle, of.field == conditions.FieldName:
 		plain = letters.Fold(state.strings[0])
 	default:
 		return

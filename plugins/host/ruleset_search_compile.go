@@ -7,6 +7,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/internal/conditions"
+	"ticketing/internal/rulefield"
 	"ticketing/plugins/abi"
 )
 
@@ -53,6 +54,19 @@ var searchedFields = map[string]abi.Fields{
 	conditions.FieldModelLabelScore: 0,
 }
 
+// neededFields returns what a manifest must declare for a field of the catalog, and whether the host evaluates it. The
+// guest learns only whether a search matched, so the fields of package rulefield need no declaration of their own.
+func neededFields(field string) (need abi.Fields, searched bool) {
+	if rulefield.ByCondition(field) != nil {
+		return 1 << abi.FieldText, true
+	}
+	need, searched = searchedFields[field]
+	return need, searched
+}
+
+// readsBodyFor reports whether a leaf of the current rule reads the body in place of the text.
+func (c *ruleCompiler) readsBodyFor(n *conditions.Node) bool { return c.readsBody && n.DependsOnBody() }
+
 // newcomerFields stands for the facts about newcomers, which have no field of their own in the ABI.
 const newcomerFields abi.Fields = 1 << abi.FieldAccountAge
 
@@ -60,6 +74,7 @@ const newcomerFields abi.Fields = 1 << abi.FieldAccountAge
 type subject struct {
 	field, param string
 	normalized   bool // by [conditions.NormalizeSpace]
+	body         bool // the field text stands for the body
 }
 
 // A search is a leaf that the host evaluates.
@@ -94,6 +109,9 @@ const (
 	searchImages
 	searchNewcomer
 	searchOrigin
+	searchBodyLength
+	searchIncludes // a string of the subject equals an entry
+	searchNotEvent
 )
 
 // A wordSet is one set of the rule set's finder.
@@ -147,13 +165,17 @@ func wordSetKey(n *conditions.Node) string {
 // compileSearch compiles a leaf and returns its index in c.searches, which equal leaves share. It fails if the manifest
 // lacks a field or capability that the leaf needs, and sets c.readsOutcomes if the leaf reads outcomes.
 func (c *ruleCompiler) compileSearch(path string, n *conditions.Node) (int, error) {
-	key := fmt.Sprintf("%q %s %#v %q", n.Field, n.Op, n.Value, n.Except)
+	body := c.readsBodyFor(n)
+	key := fmt.Sprintf("%q %s %#v %q %t", n.Field, n.Op, n.Value, n.Except, body)
 	if number, ok := c.searchOf[key]; ok {
 		return number, nil
 	}
 
 	f, param, _ := conditions.FieldOf(n.Field)
-	need := searchedFields[f.Name]
+	need, _ := neededFields(f.Name)
+	if f.Name == conditions.FieldLength {
+		need = 1 << abi.FieldLength
+	}
 	if missing := need &^ c.module.fields; missing != 0 {
 		return 0, conditionError(path+".field",
 			"the plugin does not declare the field %q; activate a version that does",
@@ -166,7 +188,7 @@ func (c *ruleCompiler) compileSearch(path string, n *conditions.Node) (int, erro
 		return 0, conditionError(path+".field", `the plugin does not declare the capability "outcomes"`)
 	}
 
-	s, err := c.newSearch(path, n, subject{field: f.Name, param: param})
+	s, err := c.newSearch(path, n, subject{field: f.Name, param: param, body: body})
 	c.searchOf[key] = len(c.searches)
 	c.searches = append(c.searches, s)
 	return len(c.searches) - 1, err
@@ -185,6 +207,8 @@ func (c *ruleCompiler) newSearch(path string, n *conditions.Node, of subject) (s
 	switch of.field {
 	case conditions.FieldLinkCount:
 		return search{kind: searchLinkCount, op: n.Op, number: number}, nil
+	case conditions.FieldLength: // the guest compares the length of the whole text
+		return search{kind: searchBodyLength, op: n.Op, number: number}, nil
 	case conditions.FieldLanguage:
 		return search{kind: searchLanguage, entries: n.Strings()}, nil
 	case conditions.FieldOrigin:
@@ -214,6 +238,9 @@ func (c *ruleCompiler) newSearch(path string, n *conditions.Node, of subject) (s
 		s.kind = searchNumber
 		s.op = n.Op
 		s.number = number
+	case n.Op == conditions.OpIncludes:
+		s.kind = searchIncludes
+		s.entries = n.Strings()
 	case conditions.IsIdentifier(n.Field):
 		return c.identifierSearch(path, n, s)
 	default:
@@ -239,6 +266,7 @@ func (c *ruleCompiler) subjectsOf(n *conditions.Node, of subject) (numbers []int
 
 	for _, s := range list {
 		s.normalized = of.normalized
+		s.body = of.body && s.field == conditions.FieldText
 		if !slices.Contains(c.subjects, s) {
 			c.subjects = append(c.subjects, s)
 		}

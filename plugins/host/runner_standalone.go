@@ -15,7 +15,7 @@ type standaloneRunner struct {
 
 	outcome domain.RuleOutcome // the outcome for the last item
 	took    time.Duration      // the time spent on the last item
-	denied  abi.Fields         // the undeclared fields that the guest requested for any item
+	denied  abi.FieldSet       // the undeclared fields that the guest requested for any item
 }
 
 // newStandaloneRunner returns a runner for l. It does not increment l.refs, so the caller must keep l loaded while the

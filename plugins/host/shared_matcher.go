@@ -3,6 +3,7 @@ package host
 import (
 	"slices"
 
+	"ticketing/internal/rulefield"
 	"ticketing/internal/text/words"
 	"ticketing/plugins/abi"
 )
@@ -72,7 +73,9 @@ type scanner struct {
 
 // wordFields lists the fields that can be searched for words.
 var wordFields = [...]abi.FieldID{abi.FieldText, abi.FieldTitle, abi.FieldAuthorName, abi.FieldLocale,
-	abi.FieldEmailDomain, abi.FieldAuthorHandle, abi.FieldAuthorID}
+	abi.FieldEmailDomain, abi.FieldAuthorHandle, abi.FieldAuthorID,
+	abi.FieldID(rulefield.Source), abi.FieldID(rulefield.Body), abi.FieldID(rulefield.PreviousSource),
+	abi.FieldID(rulefield.AddedLines), abi.FieldID(rulefield.Type)}
 
 // registerScanner adds a scanner for a rule's words to the view if necessary, and prefers the shared matcher. It
 // returns the scanner's index, or -1 if the rule has no words, and the index of the rule's first set in that scanner.

@@ -20,7 +20,7 @@ func (h *Host) Try(ctx context.Context, rule domain.Rule, item *domain.Item) (do
 	defer j.Close()
 	var lines []domain.RuleLog
 	c.log = func(l domain.RuleLog) { lines = append(lines, l) }
-	return j.Judge(item, memstate.New()).Outcomes[0], lines, nil
+	return firstOutcome(j.Judge(item, memstate.New())), lines, nil
 }
 
 // Consult implements domain.RuleConsole. It first runs the inline tests, as Try does.

@@ -14,11 +14,11 @@ import (
 type itemView struct {
 	item    *domain.Item
 	seed    uint64
-	fields  []abi.Field                    // the fields that the item has
-	index   [abi.FieldSlots]uint8          // by field ID: the index in fields plus one, or 0 if absent
-	frames  []frame                        // one for each distinct shape among the rules
-	visible []abi.Field                    // scratch space for encodeFrame
-	folded  [abi.FieldAuthorID + 1]folding // by field ID, for text fields
+	fields  []abi.Field                // the fields that the item has
+	index   [abi.FieldSlots]uint8      // by field ID: the index in fields plus one, or 0 if absent
+	frames  []frame                    // one for each distinct shape among the rules
+	visible []abi.Field                // scratch space for encodeFrame
+	folded  [lastTextField + 1]folding // by field ID, for text fields
 
 	extended bool   // a rule declares a field outside abi.AllFields
 	language string // the detected one, if detected is set

@@ -42,13 +42,19 @@ var (
 //
 // Unlike [Convert], it follows the HTML standard in what counts as a tag, and never drops text.
 func ForRules(source string) (string, error) {
+	text, _, err := ForRulesAndBody(source)
+	return text, err
+}
+
+// ForRulesAndBody is [ForRules], and also returns the start of the text that a browser shows.
+func ForRulesAndBody(source string) (text, body string, err error) {
 	if strings.Count(source, "<") > maxTags || copiesTooMuch(source) {
-		return "", ErrTooComplex
+		return "", "", ErrTooComplex
 	}
 	root := &html.Node{Type: html.ElementNode, Data: "div", DataAtom: atom.Div}
 	nodes, err := html.ParseFragmentWithOptions(strings.NewReader(source), root, html.ParseOptionEnableScripting(false))
 	if err != nil {
-		return "", ErrTooComplex
+		return "", "", ErrTooComplex
 	}
 	for _, n := range nodes {
 		root.AppendChild(n)
@@ -57,7 +63,8 @@ func ForRules(source string) (string, error) {
 	r.children(root)
 	r.endLine()
 	r.notes = append(r.notes, html.UnescapeString(unfinishedTag(source)))
-	return r.text(), nil
+	text, body = r.text()
+	return text, body, nil
 }
 
 // A reader collects the text of a tree.
@@ -146,8 +153,12 @@ func (r *reader) endLine() {
 }
 
 // text joins what was collected. It leaves out repetitions, which rules would count as further links or words.
-func (r *reader) text() string {
-	lines, seen := slices.DeleteFunc(r.lines, func(line string) bool { return line == "" }), map[string]bool{"": true}
+// text returns the shown lines with and without the notes and targets that follow them.
+func (r *reader) text() (text, body string) {
+	lines := slices.DeleteFunc(r.lines, func(line string) bool { return line == "" })
+	body = strings.Join(lines, "\n")
+
+	seen := map[string]bool{"": true}
 	for _, line := range lines {
 		for word := range strings.FieldsSeq(line) {
 			seen[word] = true
@@ -155,10 +166,11 @@ func (r *reader) text() string {
 	}
 	for _, line := range slices.Concat(r.notes, r.targets) {
 		if line = collapseSpace(line); !seen[line] {
-			lines, seen[line] = append(lines, line), true
+			lines = append(lines, line)
+			seen[line] = true
 		}
 	}
-	return strings.Join(lines, "\n")
+	return strings.Join(lines, "\n"), body
 }
 
 // collapseSpace reduces each run of HTML white space to a space, or to a line break if it has one: many platforms

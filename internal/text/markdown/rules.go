@@ -26,13 +26,27 @@ func ForRules(f domain.TextFormat, source string) string { return ForRulesWithou
 
 // ForRulesWithout is [ForRules] without some of the text's [Quotes], and without the attributions of others.
 func ForRulesWithout(f domain.TextFormat, source string, quotes, attributions domain.QuoteSet) string {
+	text, _ := ForRulesAndBody(f, source, Omissions{quotes, attributions})
+	return text
+}
+
+// ForRulesAndBody is [ForRulesWithout], and also returns the start of the text that readers see: without the link
+// targets and the repeated passages.
+func ForRulesAndBody(f domain.TextFormat, source string, omit Omissions) (text, body string) {
 	if f != domain.Markdown {
-		return source
+		return source, source
 	}
-	return renderForRules(rulesParser(), source, Omissions{quotes, attributions})
+	body, text = renderWithNotes(rulesParser(), source, omit)
+	return withJoinedWords(text), body
 }
 
 func renderForRules(p parser.Parser, source string, omit Omissions) string {
+	_, text := renderWithNotes(p, source, omit)
+	return withJoinedWords(text)
+}
+
+// renderWithNotes returns the plain text without and with the link targets and titles that follow it.
+func renderWithNotes(p parser.Parser, source string, omit Omissions) (body, text string) {
 	doc, in := parse(p, source)
 	for i, quote := range blockQuotes(doc) {
 		if omit.Quotes.Has(i) {
@@ -41,10 +55,18 @@ func renderForRules(p parser.Parser, source string, omit Omissions) string {
 			cutAttribution(quote, in)
 		}
 	}
-	text := (&writer{markCode: true}).renderNode(doc, in)
+
+	w := &writer{markCode: true}
+	text = w.renderNode(doc, in)
 	if utf8.RuneCountInString(text) > domain.MaxBody {
-		text = new(writer).renderNode(doc, in)
+		w = new(writer)
+		text = w.renderNode(doc, in)
 	}
+	return text[:w.bodySize], text
+}
+
+// withJoinedWords appends the passages in which asterisks split a word, without the asterisks.
+func withJoinedWords(text string) string {
 	if strings.Count(text, "*") < 2 {
 		return text
 	}

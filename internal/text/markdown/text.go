@@ -77,6 +77,7 @@ func (w *writer) renderNode(n ast.Node, in []byte) string {
 	if err := ast.Walk(n, w.visit); err != nil {
 		panic(err) // visit never returns an error
 	}
+	w.bodySize = w.out.Len()
 	for i, note := range w.notes {
 		if !slices.Contains(w.notes[:i], note) {
 			w.newlines = 1
@@ -100,6 +101,7 @@ type writer struct {
 	numbers  string   // markers of the ordered items that have no text yet
 	mark     string   // the marker of a quote or list item that has no text yet
 	notes    []string // link targets and titles
+	bodySize int      // the bytes of the result that precede the notes
 }
 
 func (w *writer) say(s string) {

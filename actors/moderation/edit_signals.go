@@ -1,0 +1,72 @@
+package moderation
+
+import (
+	"ticketing/domain"
+	"ticketing/runtime/shard"
+)
+
+// addPreviousSource gives an edit the source of the newest earlier revision, if that is still stored. All revisions
+// are in the author's slot, and are erased together.
+func addPreviousSource(tx *shard.Tx, item *domain.Item) {
+	if item.RuleRevision() <= 1 || tx.Format() < domain.Format9 {
+		return
+	}
+
+	// A moderator's decision has no evidence, so this looks for the revision's first decision.
+	var previous domain.ID
+	scanDecisions(tx, item.Author.ID, item.ID, func(k shard.Key, d *domain.Decision) {
+		if d.Rev < item.Rev && numberOf(k) == 0 {
+			previous = d.ID
+		}
+	})
+
+	var e storedEvidence
+	if previous.IsZero() || !tx.Get(evidenceKey(previous), &e) || e.Gone {
+		return
+	}
+	if source, known := e.Item.TypedSource(); known {
+		item.EnsureSignals().PreviousSource = &source
+	}
+}
+
+func staffTagsKey(author, post domain.ID) shard.Key {
+	return shard.KeyOf(tableStaffTags, author, post[:])
+}
+
+// storedTags are a post's tags since a moderator last changed them.
+type storedTags struct {
+	Tags domain.PostTags `cbor:"1,keyasint"`
+	Rev  uint32          `cbor:"2,keyasint"` // the revision that had Tags.All
+}
+
+// trackStaffTags records which of a post's tags moderators have added. A tag stops being theirs when anyone removes it.
+func trackStaffTags(tx *shard.Tx, e *domain.PostEdited) {
+	p := &e.Post
+	key := staffTagsKey(p.Author.ID, p.ID)
+	var stored storedTags
+	if tx.Format() < domain.Format9 || (!tx.Get(key, &stored) && !e.TagsChanged && e.AddedTags == "") {
+		return
+	}
+
+	before := stored.Tags.ByStaff
+	removed := before.WithChange(p.Tags, "")
+	byStaff := before.WithChange(removed, "").WithChange("", e.AddedTags)
+	tx.Put(key, &storedTags{Tags: domain.PostTags{All: p.Tags, ByStaff: byStaff}, Rev: p.Rev})
+}
+
+// addCurrentTags gives a post the tags that moderators have set since it was written. earlier are the outcomes of the
+// revision's standing decision, whose labels may have added tags too.
+func addCurrentTags(tx *shard.Tx, item *domain.Item, earlier []domain.RuleOutcome) {
+	if item.Kind != domain.KindPost || tx.Format() < domain.Format9 {
+		return
+	}
+
+	tags := domain.PostTags{All: item.Tags.WithLabels(earlier)}
+	var stored storedTags
+	if tx.Get(staffTagsKey(item.Author.ID, item.ID), &stored) && stored.Rev == item.Rev {
+		tags = stored.Tags
+	}
+	if tags != item.CurrentTags() {
+		item.EnsureSignals().Tags = &tags
+	}
+}

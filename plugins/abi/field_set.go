@@ -1,0 +1,69 @@
+package abi
+
+import (
+	"strings"
+
+	"ticketing/domain"
+	"ticketing/internal/rulefield"
+)
+
+// A FieldSet is like [Fields], but also holds the fields from [FieldSlots] on. Those require cluster format 9, and a
+// manifest that declares them.
+type FieldSet uint64
+
+// fieldSetSlots is the number of bits in a FieldSet.
+const fieldSetSlots = 64
+
+// EveryField returns all fields of this release.
+func EveryField() (all FieldSet) {
+	for id := range FieldID(fieldSetSlots) {
+		if id.String() != "" {
+			all |= 1 << id
+		}
+	}
+	return all
+}
+
+// FieldSetOf parses a manifest's field names. An unknown or duplicate name is a [domain.Invalid] error.
+func FieldSetOf(words []string) (FieldSet, error) {
+	var set FieldSet
+	for _, w := range words {
+		id := fieldNamed(w)
+		switch {
+		case id == 0:
+			return 0, domain.Errorf(domain.Invalid, "Unknown field %q; valid fields are %s.", short(w),
+				strings.Join(EveryField().Words(), ", "))
+		case set.Has(id):
+			return 0, domain.Errorf(domain.Invalid, "The field %q is listed twice.", w)
+		}
+		set |= 1 << id
+	}
+	return set, nil
+}
+
+// fieldNamed returns the field with a manifest name, or 0.
+func fieldNamed(name string) FieldID {
+	for id := FieldKind; id < fieldSetSlots && name != ""; id++ {
+		if id.String() == name {
+			return id
+		}
+	}
+	return 0
+}
+
+// Has reports whether a field is in the set.
+func (s FieldSet) Has(id FieldID) bool { return s>>id&1 != 0 }
+
+// NeedsFormat9 reports whether the set has a field from [FieldSlots] on.
+func (s FieldSet) NeedsFormat9() bool { return s>>FieldSlots != 0 }
+
+// Words returns the manifest names of the fields in the set, ordered by ID.
+func (s FieldSet) Words() []string {
+	words := Fields(s).Words()
+	for _, f := range rulefield.All() {
+		if s.Has(FieldID(f.ID)) {
+			words = append(words, f.Name)
+		}
+	}
+	return words
+}
