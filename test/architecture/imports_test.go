@@ -167,7 +167,7 @@ var arrows = map[string][]string{
 	"node/models": {"domain", "runtime/shard", "actors/moderation", "internal/modelclient", "internal/localmodel",
 		"internal/secretbox"},
 	"node/rollout": {"domain", "actors/control", "actors/moderation", "plugins", "internal/ruleconfig",
-		"internal/conditions", "internal/namecheck", "internal/text/nearest", "node/replay", "node/workers"},
+		"internal/conditions", "internal/namecheck", "internal/rulefield", "internal/text/nearest", "node/replay", "node/workers"},
 	"node/replay":       {"domain", "internal/conditions"},
 	"node/workers":      {"domain"},
 	"node/explanations": {"domain", "actors/moderation", "plugins/explain", "node/workers"},
