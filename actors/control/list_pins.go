@@ -1,6 +1,7 @@
 package control
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -11,7 +12,7 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// A conditions configuration pins the version of each named list that it uses. A decision records the digest of the
+// A configuration pins the version of each named list that it uses. A decision records the digest of the
 // configuration, so it is replayed with exactly the entries that it was made with.
 
 // maxMovedConfigs limits the bytes of space rules that one change of a server-wide list rewrites in one Raft entry.
@@ -19,7 +20,7 @@ const maxMovedConfigs = 16 << 20
 
 // checkPins verifies that a change pins the current versions of lists that the space may use, and retains them.
 func checkPins(tx *shard.Tx, space string, c *domain.SetRule) error {
-	if c.Name != domain.ConditionsRule || c.Rollback || tx.Format() < domain.Format6 {
+	if c.Rollback || tx.Format() < domain.Format6 {
 		return nil
 	}
 
@@ -28,7 +29,7 @@ func checkPins(tx *shard.Tx, space string, c *domain.SetRule) error {
 		configs = configs[1:]
 	}
 	for _, config := range configs {
-		for name, pin := range ruleconfig.Pins(config) {
+		for name, pin := range managedPins(c.Name, config) {
 			l, ok := findList(&tx.View, scopedName{space, name})
 			if !ok || l.Digest.String() != pin.Digest {
 				return domain.Errorf(domain.Conflict, "A list was changed by another request. Try again.")
@@ -37,6 +38,15 @@ func checkPins(tx *shard.Tx, space string, c *domain.SetRule) error {
 		}
 	}
 	return nil
+}
+
+// managedPins returns the pins that the server keeps up to date: those of the conditions rule, and those of another
+// rule whose sets name a list.
+func managedPins(rule string, config []byte) map[string]ruleconfig.Pin {
+	if rule != domain.ConditionsRule && len(ruleconfig.SetRefs(config)) == 0 {
+		return nil
+	}
+	return ruleconfig.Pins(config)
 }
 
 // retainList keeps the text of a list forever, as the moderation service keeps the configurations that pin it.
@@ -62,11 +72,11 @@ func retainListsOf(tx *shard.Tx, configs [][]byte) {
 	}
 }
 
-// repinned returns a set's conditions rule with another version of a list, and reports whether the rule uses the list.
+// repinned returns a rule with another version of a list, and reports whether the rule uses the list.
 // The previous configuration moves too, so that a rollback of the rule does not bring back an old version of the list.
-func repinned(set *domain.RuleSet, list string, d domain.Digest) (r domain.Rule, uses bool) {
+func repinned(r domain.Rule, list string, d domain.Digest) (_ domain.Rule, uses bool) {
 	repin := func(config []byte) []byte {
-		pins := ruleconfig.Pins(config)
+		pins := managedPins(r.Name, config)
 		if pin, ok := pins[list]; !ok || pin.Digest == d.String() {
 			return config
 		}
@@ -74,7 +84,6 @@ func repinned(set *domain.RuleSet, list string, d domain.Digest) (r domain.Rule,
 		uses = true
 		return ruleconfig.WithPins(config, pins)
 	}
-	r = ConditionsOf(set)
 	r.Config = repin(r.Config)
 	r.PrevConf = repin(r.PrevConf)
 	for _, c := range []**domain.Candidate{&r.Shadow, &r.Canary} {
@@ -88,10 +97,12 @@ func repinned(set *domain.RuleSet, list string, d domain.Digest) (r domain.Rule,
 }
 
 // WithListVersion returns the generation in which a set uses another version of a named list, or the set itself if it
-// does not use the list.
+// does not use the list. Each rule that uses it takes one generation.
 func WithListVersion(set domain.RuleSet, list string, d domain.Digest, at time.Time) domain.RuleSet {
-	if r, uses := repinned(&set, list, d); uses {
-		return withRule(set, r, at)
+	for _, r := range set.Rules {
+		if r, uses := repinned(r, list, d); uses {
+			set = withRule(set, r, at)
+		}
 	}
 	return set
 }
@@ -115,52 +126,68 @@ func eachListScope(v *shard.View, list scopedName, fn func(space string, set *do
 	}
 }
 
-// listUses returns the rules that refer to a list.
+// listUses returns the rules that refer to a list: named rules of the conditions plugin, and other plugins.
 func listUses(v *shard.View, list scopedName) (uses []domain.ListUse) {
 	eachListScope(v, list, func(space string, set *domain.RuleSet) {
-		r := ConditionsOf(set)
-		first := len(uses)
-		for i, config := range configsOf(r.Config, r.Shadow, r.Canary) {
-			if _, ok := ruleconfig.Pins(config)[list.Name]; !ok {
-				continue
-			}
-			for _, ref := range ruleconfig.ListRefs(config) {
-				listed := slices.ContainsFunc(uses[first:], func(u domain.ListUse) bool { return u.Rule == ref.Rule })
-				if ref.List == list.Name && !listed {
-					uses = append(uses, domain.ListUse{Space: space, Rule: ref.Rule, Shadow: i > 0})
-				}
-			}
+		for _, r := range set.Rules {
+			uses = append(uses, usesInRule(space, &r, list.Name)...)
 		}
 	})
 	return uses
 }
 
-// moveRules commits a new generation of every rule set that uses a list. It returns the server-wide set if it changed.
+func usesInRule(space string, r *domain.Rule, list string) (uses []domain.ListUse) {
+	for i, config := range configsOf(r.Config, r.Shadow, r.Canary) {
+		if _, ok := managedPins(r.Name, config)[list]; !ok {
+			continue
+		}
+
+		refs := ruleconfig.SetRefs(config)
+		if r.Name == domain.ConditionsRule {
+			refs = ruleconfig.ListRefs(config)
+		}
+		for _, ref := range refs {
+			name := cmp.Or(ref.Rule, r.Name)
+			listed := slices.ContainsFunc(uses, func(u domain.ListUse) bool { return u.Rule == name })
+			if ref.List == list && !listed {
+				uses = append(uses, domain.ListUse{Space: space, Rule: name, Shadow: i > 0})
+			}
+		}
+	}
+	return uses
+}
+
+// moveRules commits a new generation for every rule that uses a list. It returns the server-wide set if it changed.
 func (s *service) moveRules(tx *shard.Tx, l *domain.NamedList, c *saveNamedList) (server domain.RuleSet, err error) {
 	why := fmt.Sprintf("list %s changed to version %d", l.Name, l.Version)
 	moved := 0
-	eachListScope(&tx.View, scopedName{l.Space, l.Name}, func(space string, set *domain.RuleSet) {
-		r, uses := repinned(set, l.Name, l.Digest)
-		if !uses || err != nil {
-			return
-		}
-		retainList(tx, l.Digest)
-		moved += totalSize(configsOf(r.Config, r.Shadow)) + len(r.PrevConf)
-		switch {
-		case space == domain.FirstSpace && c.Prepared != set.Generation:
-			err = errRuleSetChanged
-		case space == domain.FirstSpace:
-			server, err = s.commit(tx, *set, r, changeCause{by: c.By.ID, why: why, generation: set.Generation + 1})
-		case c.Size > domain.MaxSpaceLists:
-			err = domain.InvalidField("entries", "The space %s uses this list, so it must be at most %d bytes.", space,
-				domain.MaxSpaceLists)
-		case moved > maxMovedConfigs:
-			err = domain.InvalidField("entries", "The rules that use this list must total at most %d bytes.",
-				maxMovedConfigs)
-		default:
-			next := withRule(*set, r, tx.At())
-			next.By = c.By.ID
-			err = s.commitSpaceRules(tx, scopedName{space, r.Name}, &next, why)
+	eachListScope(&tx.View, scopedName{l.Space, l.Name}, func(space string, before *domain.RuleSet) {
+		set := *before
+		for _, r := range before.Rules {
+			r, uses := repinned(r, l.Name, l.Digest)
+			if !uses || err != nil {
+				continue
+			}
+
+			retainList(tx, l.Digest)
+			moved += totalSize(configsOf(r.Config, r.Shadow)) + len(r.PrevConf)
+			switch {
+			case space == domain.FirstSpace && c.Prepared != before.Generation:
+				err = errRuleSetChanged
+			case space == domain.FirstSpace:
+				set, err = s.commit(tx, set, r, changeCause{by: c.By.ID, why: why, generation: set.Generation + 1})
+				server = set
+			case c.Size > domain.MaxSpaceLists:
+				err = domain.InvalidField("entries", "The space %s uses this list, so it must be at most %d bytes.",
+					space, domain.MaxSpaceLists)
+			case moved > maxMovedConfigs:
+				err = domain.InvalidField("entries", "The rules that use this list must total at most %d bytes.",
+					maxMovedConfigs)
+			default:
+				set = withRule(set, r, tx.At())
+				set.By = c.By.ID
+				err = s.commitSpaceRules(tx, scopedName{space, r.Name}, &set, why)
+			}
 		}
 	})
 	return server, err

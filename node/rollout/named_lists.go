@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 
 	"ticketing/actors/control"
 	"ticketing/domain"
@@ -13,16 +14,24 @@ import (
 
 // pinLists returns a rule's configuration with the current versions of the named lists that it refers to.
 func (m *Controller) pinLists(ctx context.Context, space, rule string, config []byte) ([]byte, error) {
-	if rule != domain.ConditionsRule {
+	refs := ruleconfig.SetRefs(config)
+	format := domain.Format9
+	if rule == domain.ConditionsRule {
+		refs = ruleconfig.ListRefs(config)
+		format = domain.Format6
+	}
+
+	switch {
+	case len(refs) > 0:
+	case rule == domain.ConditionsRule, hasUnusedPins(rule, config):
+		return ruleconfig.WithPins(config, nil), nil
+	default:
 		return config, nil
 	}
-	refs := ruleconfig.ListRefs(config)
-	if len(refs) == 0 {
-		return ruleconfig.WithPins(config, nil), nil
-	}
-	if err := m.needsFormat6(); err != nil {
+	if err := domain.NeedsFormat(m.format(), format); err != nil {
 		return nil, err
 	}
+
 	lists, err := m.control.NamedLists(ctx, space)
 	if err != nil {
 		return nil, err
@@ -43,6 +52,17 @@ func (m *Controller) pinLists(ctx context.Context, space, rule string, config []
 		pins[ref.List] = ruleconfig.Pin{Digest: lists[i].Digest.String()}
 	}
 	return ruleconfig.WithPins(config, pins), nil
+}
+
+// hasUnusedPins reports whether the configuration of a plugin whose sets name no list still has pins from when they
+// did. A plugin with a rule set of its own has pins that its operator wrote.
+func hasUnusedPins(rule string, config []byte) bool {
+	for _, pin := range ruleconfig.Pins(config) {
+		if strings.HasPrefix(pin.Digest, "sha256:") {
+			return len(decodeConditions(rule, config).Rules) == 0
+		}
+	}
+	return false
 }
 
 func unknownList(ref ruleconfig.ListRef, lists []domain.NamedList) error {
@@ -131,6 +151,19 @@ func (e Editor) SaveNamedList(ctx context.Context, c domain.SaveNamedList) (doma
 	return saved.List, domain.Wrap(op, err)
 }
 
+// startsChanged applies [spaceRules.starts] to each rule that has changed since the set before.
+func (s spaceRules) startsChanged(ctx context.Context, before, next *domain.RuleSet) error {
+	for _, r := range next.Rules {
+		if r.Changed <= before.Generation {
+			continue
+		}
+		if err := s.starts(ctx, before, next, r.Name); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // trySpaces loads the rule of every space that uses a list with the list's new version, and runs its tests. A rule that
 // no longer loads would hold all content of its space.
 func (e Editor) trySpaces(ctx context.Context, c *domain.SaveNamedList, d domain.Digest) error {
@@ -147,7 +180,7 @@ func (e Editor) trySpaces(ctx context.Context, c *domain.SaveNamedList, d domain
 		set, err := space.RuleSet(ctx)
 		if err == nil {
 			next := control.WithListVersion(set, c.Name, d, m.now())
-			err = space.starts(ctx, &set, &next, domain.ConditionsRule)
+			err = space.startsChanged(ctx, &set, &next)
 		}
 		if domain.KindOf(err) == domain.Invalid {
 			return domain.Errorf(domain.Invalid, "The space %s cannot use this version of the list. %s", use.Space,

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 
 	"ticketing/domain"
+	"ticketing/internal/conditions"
 )
 
 // listRefPrefix starts a reference to a long list. Such lists are stored beside the modules, and a configuration holds
@@ -42,8 +43,27 @@ func withoutLists(config []byte) []byte {
 	return short
 }
 
-// replaceLists replaces each list reference in the member "match" with the result of entries. It leaves malformed parts
-// unchanged.
+// pinsMember maps the names of the lists that a configuration uses to their digests.
+const pinsMember = "namedLists"
+
+// listDigest returns the stored list that a set's words or domains refer to, by its digest or by a pinned name. ok is
+// false for any other value.
+func listDigest(value json.RawMessage, pins map[string]conditions.NamedList) (d domain.Digest, named, ok bool) {
+	if bytes.HasPrefix(value, []byte(listRefPrefix)) {
+		err := json.Unmarshal(value, &d)
+		return d, false, err == nil
+	}
+
+	var ref struct{ List string }
+	if json.Unmarshal(value, &ref) != nil {
+		return d, false, false
+	}
+	pin, ok := pins[ref.List]
+	return pin.Digest, true, ok
+}
+
+// replaceLists replaces each list reference in the member "match" with the result of entries. If a reference has a
+// name, it also removes the pins, which the plugin's schema does not expect. It leaves malformed parts unchanged.
 func replaceLists(config []byte, entries func(domain.Digest) (any, error)) ([]byte, error) {
 	var members map[string]json.RawMessage
 	var match []json.RawMessage
@@ -52,15 +72,21 @@ func replaceLists(config []byte, entries func(domain.Digest) (any, error)) ([]by
 		return config, nil
 	}
 
+	var pins map[string]conditions.NamedList
+	_ = json.Unmarshal(members[pinsMember], &pins) // without pins, a named reference is reported as malformed
+
 	for i, raw := range match {
 		var set map[string]json.RawMessage
 		if json.Unmarshal(raw, &set) != nil {
 			continue
 		}
 		for _, kind := range []string{"words", "domains"} {
-			var d domain.Digest
-			if !bytes.HasPrefix(set[kind], []byte(listRefPrefix)) || json.Unmarshal(set[kind], &d) != nil {
+			d, named, ok := listDigest(set[kind], pins)
+			if !ok {
 				continue
+			}
+			if named {
+				delete(members, pinsMember)
 			}
 			list, err := entries(d)
 			if err != nil {
