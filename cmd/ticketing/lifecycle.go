@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"time"
 
@@ -164,10 +165,23 @@ func (a *app) pluginRetire() *cobra.Command {
 				return err
 			}
 			r, err = api.Retire(ctx, args[0], r.ETag, why)
+			if err == nil {
+				a.warnOfNoRules(ctx, api)
+			}
 			return a.printRule(r, err, asJSON)
 		})
 	c.Flags().StringVar(&why, "why", "", "reason to record in the plugin's history")
 	return c
+}
+
+// warnOfNoRules says what happens to content if no rule is active. A failed check is ignored, because the change that
+// led to it has succeeded.
+func (a *app) warnOfNoRules(ctx context.Context, api *client.Client) {
+	rules, err := api.Rules(ctx)
+	if err == nil && !slices.ContainsFunc(rules, func(r client.Rule) bool { return r.Active != "" }) {
+		fmt.Fprintln(a.err, "warning: this was the last active rule here; content that no rule evaluates is held for "+
+			"review, also that of staff")
+	}
 }
 
 func (a *app) pluginResume() *cobra.Command {

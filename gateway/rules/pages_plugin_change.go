@@ -174,6 +174,12 @@ func retireEffects(q *ruleChangeView) []string {
 	if q.Rule.Shadow != nil || q.Rule.Canary != nil {
 		says = append(says, "The test of its new version also stops.")
 	}
+	othersRun := slices.ContainsFunc(q.set.Rules, func(r domain.Rule) bool {
+		return r.Name != q.Rule.Name && !r.Active.IsZero()
+	})
+	if !othersRun && !q.inSpace {
+		says = append(says, "This is the last rule that is on. Without one, every topic and comment waits for a moderator.")
+	}
 	return append(says, "You can turn the rule on again at any time.")
 }
 
