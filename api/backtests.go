@@ -53,6 +53,10 @@ type BacktestReport struct {
 	Micros     uint64          `json:"microseconds"`
 	MeanFuel   uint64          `json:"meanFuel"`
 	MeanMicros float64         `json:"meanMicroseconds"`
+	// Unrecorded counts the evaluated items for which a field that the version reads is unknown, because they are older.
+	Unrecorded uint64 `json:"unrecorded,omitzero"`
+	// WouldLabel counts the items whose author the version would have labeled. Later items do not see those labels.
+	WouldLabel uint64 `json:"wouldLabel,omitzero"`
 }
 
 // Labelled returns the comparison with the provided labels, or the zero value if no evaluated item has a label.

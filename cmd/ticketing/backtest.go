@@ -285,6 +285,13 @@ func (a *app) printBacktest(b client.Backtest, html string, asJSON bool) error {
 	if r.Judged > 0 {
 		fmt.Fprintf(a.out, "; %.1f µs and %d fuel each", r.MeanMicros, r.MeanFuel)
 	}
+	if r.Unrecorded > 0 {
+		fmt.Fprintf(a.out, "\n%d were stored before the server recorded a field that this version reads, so it was unknown",
+			r.Unrecorded)
+	}
+	if r.WouldLabel > 0 {
+		fmt.Fprintf(a.out, "\n%d would have labeled their author; a backtest does not simulate these labels", r.WouldLabel)
+	}
 	fmt.Fprint(a.out, "\n\n")
 	var rows [][]string
 	for _, m := range r.Matrix {

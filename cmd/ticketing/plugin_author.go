@@ -47,6 +47,9 @@ func (a *app) pluginBuild() *cobra.Command {
 		if asJSON {
 			return a.json(b)
 		}
+		for _, warning := range b.Warnings {
+			fmt.Fprintln(a.err, "warning:", warning)
+		}
 		_, err = fmt.Fprintf(a.out, "%s: %d bytes\n%s\n", b.Path, b.Bytes, b.Digest)
 		return err
 	}
@@ -283,6 +286,16 @@ func verdict(o *domain.RuleOutcome) string {
 	}
 	if len(o.Labels) > 0 {
 		text += " (" + strings.Join(o.Labels, ", ") + ")"
+	}
+	if o.Effects == nil {
+		return text
+	}
+
+	if len(o.Effects.Messages) > 0 {
+		text += ", tells the author"
+	}
+	for _, l := range o.Effects.Labels {
+		text += fmt.Sprintf(", labels the author %s for %s", l.Name, plural(l.Days, "day"))
 	}
 	return text
 }

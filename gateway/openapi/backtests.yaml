@@ -235,6 +235,8 @@ components:
         failed: {type: integer, minimum: 0, description: The number of items on which the version failed. These items are excluded from the comparisons.}
         missing: {type: integer, minimum: 0, description: The number of decisions whose item was deleted.}
         unseen: {type: integer, minimum: 0, description: The number of decisions made before the server stored the rules' input.}
+        unrecorded: {type: integer, minimum: 0, description: 'The number of evaluated items that were stored before the server recorded a field that the version reads, such as `source`. The field is unknown for them.'}
+        wouldLabel: {type: integer, minimum: 0, description: The number of items whose author the version would have labeled. A backtest does not simulate these labels.}
         matrix:
           type: array
           description: Counts of the version's actions, by the item's current status.

@@ -210,6 +210,28 @@ components:
         exempts: {type: array, items: {type: string}, description: The plugins from which this rule exempts the item. Visible to moderators only.}
         exempt: {type: boolean, description: 'Whether this result did not count, because another rule exempted the item from it.'}
         downgraded: {type: boolean, description: 'Whether a rejection counted as a hold, because the rule suddenly rejected far more than usual.'}
+        effects:
+          type: object
+          description: What the rule asked the server to do about the author. Authors do not get this property.
+          properties:
+            messages:
+              type: array
+              description: Messages for the author of published content.
+              items:
+                type: object
+                required: [text]
+                properties:
+                  match: {type: string, description: The name of the builder rule that sends the message.}
+                  text: {type: string}
+            authorLabels:
+              type: array
+              description: Labels for the author.
+              items:
+                type: object
+                required: [name, days]
+                properties:
+                  name: {type: string}
+                  days: {type: integer, minimum: 1, maximum: 90}
     DecisionList:
       type: object
       required: [items]

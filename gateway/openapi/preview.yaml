@@ -61,6 +61,10 @@ components:
           type: integer
           minimum: 0
           description: Content on which the plugin failed, for example by running out of fuel.
+        unrecorded:
+          type: integer
+          minimum: 0
+          description: Content that was stored before the server recorded a field that a rule reads, such as `source`.
         truncated: {type: boolean, description: The preview stopped early because it reached its limit of 5 seconds.}
         since: {type: string, format: date-time, description: The time of the oldest evaluated decision.}
         rules:

@@ -33,6 +33,8 @@ func backtestOf(b *domain.Backtest, called func(domain.ID) string) api.Backtest 
 func reportOf(r *domain.BacktestReport) *api.BacktestReport {
 	v := &api.BacktestReport{Judged: r.Judged, Failed: r.Failed, Missing: r.Missing, Unseen: r.Unseen, Automatic: confusionOf(r.Automatic), Human: confusionOf(r.Human),
 		NewCaught: r.NewCaught, NewFree: r.NewFree, Caught: edge.OrEmpty(r.Caught), Released: edge.OrEmpty(r.Released), Fuel: r.Fuel, MaxFuel: r.MaxFuel, Micros: r.Micros}
+	v.Unrecorded = r.Unrecorded
+	v.WouldLabel = r.WouldLabel
 	if r.Labels.Total() > 0 {
 		labels := confusionOf(r.Labels)
 		v.Labels = &labels

@@ -53,6 +53,8 @@ type Field struct {
 	Name  string // in a manifest
 	Shape Shape
 	Doc   string // whole sentences
+	// Optional says that the field can be absent.
+	Optional bool
 
 	// Condition is the field's name in the rule builder, where Label starts its sentences. The name of a Map ends with
 	// a dot, which a key follows. Both are empty if the builder has conditions of its own for the value.
@@ -65,7 +67,7 @@ type Field struct {
 
 var fields = []Field{
 	{
-		ID: Source, Name: "source", Shape: Text, Condition: "source", Label: "Text as typed",
+		ID: Source, Name: "source", Shape: Text, Optional: true, Condition: "source", Label: "Text as typed",
 		Doc:  "The body as it was typed, with its Markdown or HTML and its quotes.",
 		Text: (*domain.Item).TypedSource,
 	},
@@ -75,13 +77,14 @@ var fields = []Field{
 		Text: func(it *domain.Item) (string, bool) { return it.Body(), true },
 	},
 	{
-		ID: PreviousSource, Name: "previous_source", Shape: Text, Condition: "previousSource",
+		ID: PreviousSource, Name: "previous_source", Shape: Text, Optional: true, Condition: "previousSource",
 		Label: "Text as typed before the edit",
 		Doc:   "The source of the preceding revision. Absent for a new item.",
 		Text:  previousSource,
 	},
 	{
-		ID: AddedLines, Name: "added_lines", Shape: Text, Condition: "addedLines", Label: "Added text",
+		ID: AddedLines, Name: "added_lines", Shape: Text, Optional: true,
+		Condition: "addedLines", Label: "Added text",
 		Doc:  "The lines of the source that the preceding revision lacks. For a new item, the whole source.",
 		Text: addedLines,
 	},
@@ -92,14 +95,15 @@ var fields = []Field{
 		Text: func(it *domain.Item) (string, bool) { return it.Type, true },
 	},
 	{
-		ID: Tags, Name: "tags", Shape: List,
+		ID: Tags, Name: "tags", Shape: List, Optional: true,
 		Doc: "A post's tags at this evaluation. Absent for a comment.",
 		List: func(it *domain.Item) ([]string, bool) {
 			return it.CurrentTags().All.List(), it.Kind == domain.KindPost
 		},
 	},
 	{
-		ID: StaffTags, Name: "staff_tags", Shape: List, Condition: "staffTags", Label: "Tags from moderators",
+		ID: StaffTags, Name: "staff_tags", Shape: List, Optional: true,
+		Condition: "staffTags", Label: "Tags from moderators",
 		Doc: "The tags that moderators have added to a post. Absent for a comment.",
 		List: func(it *domain.Item) ([]string, bool) {
 			return it.CurrentTags().ByStaff.List(), it.Kind == domain.KindPost && it.BodyRecorded()
@@ -111,7 +115,8 @@ var fields = []Field{
 		Map: func(it *domain.Item) (map[string]string, bool) { return signalsOf(it).ItemAttributes, true },
 	},
 	{
-		ID: AuthorLabels, Name: "author_labels", Shape: List, Condition: "author.labels", Label: "Author's labels",
+		ID: AuthorLabels, Name: "author_labels", Shape: List, Optional: true,
+		Condition: "author.labels", Label: "Author's labels",
 		Doc:  "The names of the author's labels in this space.",
 		List: func(it *domain.Item) ([]string, bool) { return signalsOf(it).AuthorLabels, it.BodyRecorded() },
 	},
@@ -129,7 +134,7 @@ var fields = []Field{
 			"networkNewcomers and networkEstablished.",
 	},
 	{
-		ID: ChallengePassed, Name: "challenge_passed", Shape: Boolean,
+		ID: ChallengePassed, Name: "challenge_passed", Shape: Boolean, Optional: true,
 		Doc: "Whether a newcomer solved the sign-up challenge. Absent for other authors.",
 	},
 }

@@ -40,6 +40,13 @@ func (b *Backtests) resume(ctx context.Context, t *domain.Backtest, judge domain
 		t.Report = nil // there is no checkpoint, or it has an unknown encoding
 	}
 	r.run = backtest.New(judge, domain.SpaceRuleName(t.Space, t.Rule), t.Report)
+
+	unrecorded, err := b.rules.needsFormat9Evidence(ctx, t.Rule, domain.Candidate{Digest: t.Digest, Config: t.Config})
+	if err != nil {
+		return nil, err
+	}
+	r.run.CountUnrecorded = unrecorded
+
 	if t.Labels > 0 {
 		labels, err := b.control.Labels(ctx, t.ID)
 		if err != nil {

@@ -69,6 +69,7 @@ func (p *Previews) run(ctx context.Context, r *domain.PreviewRequest,
 		fillHandle: p.rules.accounts.HandleFiller(ctx, r.Config), authors: recentNames{seen: map[string]bool{}},
 		filter: moderation.RecentFilter{Space: r.Space, Rule: conditions.Plugin,
 			Outcomes: replay.ReadsOutcomes(r.Config)}}
+	run.preview.CountUnrecorded = decodeConditions(rule.Name, rule.Config).NeedsFormat9Evidence()
 	tests, err := run.tests(ctx, r.Tests)
 	if err == nil && !r.TestsOnly {
 		err = run.scan(ctx)

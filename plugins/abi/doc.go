@@ -131,6 +131,19 @@
 //
 //	28  embedding  bytes  384 signed bytes that represent the start of the content; never in the frame
 //
+// The fields from 32 on are listed under On-demand fields. They must be declared, and are never in the frame.
+//
+// # Effects
+//
+// With the capability author_effects, two labels ask the server to do something about the author. They are part of the
+// outcome, and not among its labels. Shadows, previews, backtests, trials and replays apply nothing.
+//
+//	notify:author     sends the verdict's detail to the author, once per item, if the item is published
+//	author:NAME:30d   gives the author the label NAME for that many days, from 1 to 90
+//
+// NAME has up to 40 bytes of lowercase letters, digits, hyphens and underscores. Any other label that starts with
+// "author:" is a rule failure. Without the capability, all of these are ordinary labels.
+//
 // # Host functions
 //
 // A plugin imports host functions from the module "ticketing". The server rejects an upload that imports anything else
@@ -250,6 +263,11 @@
 // counts the posts and comments of all authors in that slot. To store one value per author, include the author's ID in
 // the key.
 //
+// A counter therefore cannot count across authors, whatever its key.
+//
+// After a report, the rules run again with their current state. counter_add then returns the sum without adding, because
+// the item has been counted, and writes are discarded.
+//
 // A key longer than 64 bytes is replaced by its SHA-256 hash. If a tk_eval call fails, its writes are rolled back.
 //
 // A rule can store 1 MiB per slot, and one tk_eval call can write 64 KiB. A counter takes 64 bytes plus its key. An
@@ -325,6 +343,10 @@
 // lists. A set is either an array of strings, or an object that has its arrays in words and domains, in patterns, or in
 // entries.
 //
+// In place of an array, words and domains can name a list from the Lists page: {"words": {"list": "slurs"}}. The server
+// then keeps the list's digest in the property namedLists, which the guest does not receive, and updates it whenever
+// the list changes.
+//
 // The host compiles these arrays and removes them from the configuration. The guest receives the rest in tk_init, as
 // compact JSON. A set that was an array becomes {}. A set that was an object keeps its other properties, so a plugin
 // can use them for settings that apply to one set.
@@ -351,6 +373,8 @@
 // ages are in milliseconds. A leaf about strings, links, attributes or other rules becomes a search, which is an
 // argument for condition; several means that it has more than one entry. For the operator is, value has one bit for each
 // choice, in the order of conditions.md, or bit 0 for false and bit 1 for true.
+//
+// The host applies the actions premoderate and notify, which the guest receives as allow, and labelAuthor.
 //
 // To run a rule's tests, the host starts an instance with only that rule, and checks whether the plugin calls explain
 // with its name. The default fuel limit of such a plugin is 200 million units. The host does not call the plugin while

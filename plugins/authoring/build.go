@@ -15,6 +15,7 @@ import (
 	"ticketing/internal/textfile"
 	"ticketing/plugins/abi"
 	"ticketing/plugins/host"
+	"ticketing/plugins/javascript"
 	"ticketing/plugins/sdk"
 )
 
@@ -24,6 +25,7 @@ type Built struct {
 	Bytes    int             `json:"bytes"`
 	Digest   domain.Digest   `json:"digest"`
 	Manifest domain.Manifest `json:"manifest"`
+	Warnings []string        `json:"warnings,omitempty"`
 }
 
 // Build compiles the rule in a directory with its language's toolchain, appends the manifest, and writes NAME.wasm next
@@ -118,7 +120,9 @@ func (d *description) pack(module []byte, out string) (Built, error) {
 	if err != nil {
 		return Built{}, err
 	}
-	return Built{out, len(module), domain.DigestOf(module), d.manifest}, writeAtomically(out, module)
+	built := Built{Path: out, Bytes: len(module), Digest: domain.DigestOf(module), Manifest: d.manifest,
+		Warnings: javascript.Warnings(module)}
+	return built, writeAtomically(out, module)
 }
 
 // withConfig embeds config in the manifest as the default of its schema, so that an uploaded module starts with that

@@ -75,6 +75,9 @@ type Run struct {
 	states map[string]*memstate.State // the current slot's rule state, by space
 	slot   domain.Slot
 	report domain.BacktestReport
+
+	// CountUnrecorded says that the candidate reads a field that evidence from before [domain.Format9] lacks.
+	CountUnrecorded bool
 }
 
 // New starts a run with a judge that has one rule. To resume a run, pass its report so far. The next case must then
@@ -124,6 +127,12 @@ func (r *Run) Judge(c *Case) {
 	o.Rule = r.rule
 	p := &r.report
 	p.Judged++
+	if r.CountUnrecorded && !c.Item.BodyRecorded() {
+		p.Unrecorded++
+	}
+	if o.Effects != nil && len(o.Effects.Labels) > 0 {
+		p.WouldLabel++
+	}
 	p.Fuel += o.Fuel
 	p.MaxFuel = max(p.MaxFuel, o.Fuel)
 	p.Micros += uint64(o.Micros)

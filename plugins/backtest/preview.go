@@ -16,6 +16,9 @@ type Preview struct {
 	rules    map[string]*domain.RuleMatchCounts
 	approved []domain.PreviewSample // matches that moderators approved: the likely false positives
 	others   []domain.PreviewSample
+
+	// CountUnrecorded says that a rule reads a field that evidence from before [domain.Format9] lacks.
+	CountUnrecorded bool
 }
 
 // NewPreview returns an empty preview for a judge that has one rule.
@@ -27,6 +30,9 @@ func NewPreview(judge domain.Judge) *Preview {
 // the outcomes that the rule may read in Rules.
 func (p *Preview) Add(decision *domain.Decision, c *Case) uint64 {
 	p.result.Evaluated++
+	if p.CountUnrecorded && !c.Item.BodyRecorded() {
+		p.result.Unrecorded++
+	}
 	p.result.Since = decision.ID.Time()
 	switch o := p.evaluate(c); {
 	case o.Failure != "":

@@ -5,6 +5,7 @@ import (
 	"regexp"
 
 	"ticketing/domain"
+	"ticketing/internal/rulefield"
 	"ticketing/plugins/abi"
 )
 
@@ -25,7 +26,7 @@ type property struct {
 }
 
 func properties() []property {
-	return []property{
+	all := []property{
 		{"kind", "kind", abi.FieldKind},
 		{"id", "id", abi.FieldItem},
 		{"post", "id", abi.FieldPost},
@@ -54,11 +55,23 @@ func properties() []property {
 		{"authorId", "text", abi.FieldAuthorID},
 		{"images", "array", abi.FieldImages},
 	}
+
+	for _, f := range rulefield.All() {
+		p := property{f.Property(), "optionalJSON", abi.FieldID(f.ID)}
+		switch f.Shape {
+		case rulefield.Text, rulefield.Word:
+			p.typ = "optionalText"
+		case rulefield.Boolean:
+			p.typ = "boolean"
+		}
+		all = append(all, p)
+	}
+	return all
 }
 
 // permissions are what a manifest declares, or what a script needs.
 type permissions struct {
-	fields       abi.Fields
+	fields       abi.FieldSet
 	capabilities abi.Capabilities
 }
 
@@ -72,6 +85,7 @@ func helpers() map[string]permissions {
 		"increment": {author, abi.CanCount}, "kv": {0, abi.CanKeep}, "randomBits": {0, abi.CanRandom},
 		"scoreOf": {0, abi.CanReadOutcomes}, "explain": {0, abi.CanExplain}, "requestReview": {0, abi.CanExplain},
 		"exempt": {0, abi.CanExempt}, "ruleCondition": {0, abi.CanUseConditions}, "ruleText": {0, abi.CanUseConditions},
+		"tellAuthor": {0, abi.CanAffectAuthors}, "labelAuthor": {0, abi.CanAffectAuthors},
 	}
 }
 
@@ -82,6 +96,12 @@ var (
 	namedImports = regexp.MustCompile(`import\s*(\{[^}]*\})\s*from\s*["']ticketing["']`)
 	wholeImport  = regexp.MustCompile(`import\s*\*\s*as\s+[\w$]+\s+from\s*["']ticketing["']`)
 	word         = regexp.MustCompile(`\w+`)
+
+	// A property is read from a variable named item, is destructured from it or in the exported function's parameter,
+	// or is the field argument of a search. A bundler may append a number to the variable's name.
+	ofItem = regexp.MustCompile(`\bitem\d*\??\.(\w+)|(\{[^{}]*\})\s*=\s*item\d*\b|` +
+		`default\s*=?\s*(?:function\s*\w*\s*)?\(\s*(\{[^{}]*\})|` +
+		`\b(?:findWords?|findPattern|inList|normalized|textHash|simHash)\d*\((?:[^(),]*,\s*)?["'](\w+)["']\s*\)`)
 )
 
 // namesIn returns the words in the groups of a pattern's matches.
@@ -101,11 +121,15 @@ func namesIn(script string, patterns ...*regexp.Regexp) map[string]bool {
 
 // infer returns what a script appears to need. It only looks at names, so it may find too much. If it misses a computed
 // name, using that field throws an error that says what to declare.
+//
+// The fields of package rulefield count only where they are clearly read from the item. Libraries use names such as
+// type and source everywhere, and a script that declared type by accident would run on events.
 func infer(script string) (p permissions) {
 	mentioned := namesIn(script, accessed, destructured)
 	imported := namesIn(script, namedImports)
+	readFromItem := namesIn(script, ofItem)
 	for _, prop := range properties() {
-		if mentioned[prop.name] {
+		if readFromItem[prop.name] || (mentioned[prop.name] && prop.id < abi.FieldSlots) {
 			p.fields |= 1 << prop.id
 		}
 	}
@@ -129,7 +153,7 @@ func declare(manifest []byte, script string) ([]byte, permissions, error) {
 	}
 	p := infer(script)
 	if m.Fields != nil {
-		p.fields, _ = abi.FieldsOf(m.Fields) // ParseManifest has checked both lists
+		p.fields, _ = abi.FieldSetOf(m.Fields) // ParseManifest has checked both lists
 	}
 	if m.Capabilities != nil {
 		p.capabilities, _ = abi.CapabilitiesOf(m.Capabilities)

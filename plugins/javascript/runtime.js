@@ -70,6 +70,12 @@ function readText(id) {
 }
 
 /** @param {number} id */
+function readOptionalText(id) {
+	const text = host.fieldText(id)
+	return typeof text === "string" ? text : undefined
+}
+
+/** @param {number} id */
 function readID(id) {
 	if (host.fieldBytes(id) < 0) return undefined
 	view.setUint8(16, 0) // pads the 128 bits to 26 digits of 5 bits
@@ -89,6 +95,11 @@ const readers = {
 	boolean: id => [false, true][readNumber(id) ?? 2],
 	json: id => JSON.parse(readText(id) || "{}"),
 	array: id => JSON.parse(readText(id) || "[]"),
+	optionalText: readOptionalText,
+	optionalJSON: id => {
+		const text = readOptionalText(id)
+		return text === undefined ? undefined : JSON.parse(text)
+	},
 }
 
 /** @type {Record<string, any>} */
@@ -123,7 +134,7 @@ Object.freeze(item)
 /** @type {(property: string, type?: string) => number} */
 function fieldID(property, type) {
 	const field = fieldsByProperty.get(property)
-	if (!field || type && field[3] !== type) {
+	if (!field || type && field[3] !== type && field[3] !== "optionalText") {
 		throw new TypeError(`${show(property)} is not a ${type ? "text " : ""}field of the item`)
 	}
 	if (!field[4]) throw undeclared(field[1])
@@ -281,6 +292,19 @@ export const ruleText = number => {
 	const text = host.ruleText(number | 0)
 	if (typeof text !== "string") throw new RangeError(`the rule set has no text ${number}`)
 	return text
+}
+
+/** @type {API["tellAuthor"]} */
+export const tellAuthor = message => {
+	need("author_effects")
+	host.detail(truncate("the message", message, 1024))
+	host.label("notify:author", MAX_SCORE)
+}
+
+/** @type {API["labelAuthor"]} */
+export const labelAuthor = (name, days) => {
+	need("author_effects")
+	host.label(`author:${string("the label's name", name)}:${integer("days", days, 1, 90)}d`, MAX_SCORE)
 }
 
 /** @param {number} level */

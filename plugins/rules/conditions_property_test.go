@@ -99,6 +99,19 @@ func (g generator) sample() *conditions.Sample {
 	for range g.IntN(3) {
 		s.Text += " http://" + pick(g, hosts...) + pick(g, "", "/1")
 	}
+
+	s.Source = strings.TrimSpace("a " + g.phrase())
+	s.Attributes = map[string]string{pick(g, "x", "y"): pick(g, g.phrase(), "1", "1.5")}
+	s.Author.Labels = g.some("x", "y", "z")
+	if s.Text != "" { // otherwise it would be an event
+		s.Type = pick(g, "", "a", "ab")
+	}
+	if s.IsEdit && small() > 0 {
+		s.PreviousSource = new(pick(g, s.Source, g.phrase()))
+	}
+	if s.Kind == "post" {
+		s.StaffTags = pick[domain.Tags](g, "", "x", "z")
+	}
 	return s
 }
 
@@ -167,7 +180,19 @@ func valuesOf(field string, s *conditions.Sample) (values []string, known bool) 
 	}
 	maps.Copy(all, imageValues(s.Images))
 	add("title", post, s.Title)
-	add("tags", post, s.Tags.List())
+	add("tags", post, append(s.Tags.List(), s.StaffTags.List()...))
+	add("staffTags", post, s.StaffTags.List())
+	add("source", true, s.Source)
+	add("addedLines", !s.IsEdit, s.Source)
+	if previous := s.PreviousSource; previous != nil {
+		all["previousSource"] = *previous
+		all["addedLines"] = s.Source
+		if strings.TrimSpace(*previous) == strings.TrimSpace(s.Source) {
+			all["addedLines"] = ""
+		}
+	}
+	add("type", true, s.Type)
+	add("author.labels", true, a.Labels)
 	add("author.ageHours", !a.AgeUnknown, a.AgeHours)
 	add("author.emailVerified", a.EmailVerified != nil, a.EmailVerified != nil && *a.EmailVerified)
 	add("author.emailDomain", a.EmailDomain != "", a.EmailDomain)
@@ -178,6 +203,8 @@ func valuesOf(field string, s *conditions.Sample) (values []string, known bool) 
 	for _, key := range []string{"x", "y"} {
 		attribute, ok := a.Attributes[key]
 		add("author.attributes."+key, ok, attribute)
+		attribute, ok = s.Attributes[key]
+		add("attributes."+key, ok, attribute)
 		score, ok := s.Scores[key]
 		add("score."+key, ok, score)
 		score, ok = s.Labels[key]

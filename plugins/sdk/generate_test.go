@@ -11,7 +11,7 @@ import (
 	"ticketing/plugins/abi"
 )
 
-var update = flag.Bool("update", false, "regenerate the ABI definitions of the Rust and AssemblyScript SDKs")
+var update = flag.Bool("update", false, "regenerate the ABI definitions of the SDKs")
 
 const generated = "// Generated from plugins/abi by `go test ./plugins/sdk -update`. DO NOT EDIT.\n"
 
@@ -59,7 +59,7 @@ type enum struct {
 
 func enums() []enum {
 	var fields []constant
-	for id := range abi.FieldID(abi.FieldSlots) {
+	for id := range abi.FieldID(64) {
 		var name string
 		for word := range strings.FieldsSeq(strings.ReplaceAll(id.String(), "_", " ")) {
 			name += strings.ToUpper(word[:1]) + word[1:]

@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 
+	"ticketing/internal/rulefield"
 	"ticketing/plugins/abi"
 )
 
@@ -48,9 +49,9 @@ func Document(path string) ([]byte, error) {
 
 	fmt.Fprintf(&b, "\nThe functions of `%s` require the capability `%s`.\n", abi.WASIModule,
 		strings.Join(abi.Needs(abi.WASIModule, "").Words(), " "))
-	fields := abi.KnownFields | abi.EmbeddingFields
-	b.WriteString("\n## Field and capability names\n\n" + list("fields", fields.Words()) +
-		list("capabilities", (abi.AllCapabilities|abi.ExtendedCapabilities).Words()))
+	b.WriteString(onDemandFields())
+	b.WriteString("\n## Field and capability names\n\n" + list("fields", abi.EveryField().Words()) +
+		list("capabilities", (abi.AllCapabilities|abi.ExtendedCapabilities|abi.CanAffectAuthors).Words()))
 	b.WriteString("\n## Limits\n\n| Limit | Value |\n|---|--:|\n")
 	for _, l := range []struct {
 		what string
@@ -68,6 +69,29 @@ func Document(path string) ([]byte, error) {
 		fmt.Fprintf(&b, "| %s | %d |\n", l.what, l.n)
 	}
 	return b.Bytes(), nil
+}
+
+// onDemandFields returns the section about the fields of package rulefield.
+func onDemandFields() string {
+	encodings := map[rulefield.Shape]string{
+		rulefield.Text:    "text",
+		rulefield.Word:    "bytes",
+		rulefield.Boolean: "number",
+		rulefield.List:    "JSON array",
+		rulefield.Map:     "JSON object",
+		rulefield.Counts:  "JSON object",
+		rulefield.Objects: "JSON array",
+	}
+
+	var b strings.Builder
+	b.WriteString("\n## On-demand fields\n\n" +
+		"Read these with `field`, which returns -1 if the value is unknown, and 0 if it is known to be empty. `match`,\n" +
+		"`regex`, `norm` and `hash` accept those of the type text. Letter folding does not apply to them.\n\n" +
+		"| Number | Name | Type | Value |\n|--:|---|---|---|\n")
+	for _, f := range rulefield.All() {
+		fmt.Fprintf(&b, "| %d | `%s` | %s | %s |\n", f.ID, f.Name, encodings[f.Shape], f.Doc)
+	}
+	return b.String()
 }
 
 // list formats a Markdown list item with six words per line.

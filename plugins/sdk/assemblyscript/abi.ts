@@ -30,6 +30,19 @@ export enum Field {
   AuthorId = 26,
   Images = 27,
   Embedding = 28,
+  Source = 32,
+  Body = 33,
+  PreviousSource = 34,
+  AddedLines = 35,
+  Type = 36,
+  Tags = 37,
+  StaffTags = 38,
+  ItemAttributes = 39,
+  AuthorLabels = 40,
+  Links = 41,
+  Origin = 42,
+  LinkedAuthors = 43,
+  ChallengePassed = 44,
 }
 
 /** The type of an item. */

@@ -19,7 +19,7 @@ export class Match {
 
 /** Reports whether a field is never in the frame. */
 function isComputed(field: Field): bool {
-  return field == Field.Language || field == Field.Attributes || field == Field.Images;
+  return field == Field.Language || field == Field.Attributes || field == Field.Images || field >= Field.Source;
 }
 
 function firstMatch(result: i64): Match | null {
@@ -74,11 +74,12 @@ export class Item {
 
   /** Returns a numeric field, or 0 if it is absent. */
   number(field: Field): i64 {
+    if (isComputed(field)) return this.read(field) == 8 ? load<i64>(output()) : 0;
     const entry = this.entry(field);
     return entry && load<i32>(entry, 8) == 8 ? load<i64>(this.frame + load<u32>(entry, 4)) : 0;
   }
 
-  /** Returns the whole value of a text field. */
+  /** Returns the whole value of a text field, or the JSON of a list or an object. */
   string(field: Field): string | null {
     if (isComputed(field)) return outputText(this.read(field));
     const entry = this.entry(field);

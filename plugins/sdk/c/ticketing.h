@@ -29,6 +29,41 @@ enum {
 	TK_EMBEDDING /* never in the frame */
 };
 
+/* From cluster format 9 on. These are never in the frame: read them with tk_field. Lists and objects are JSON. */
+enum {
+	// Begin of the fields that `go test ./plugins/sdk -update` generates.
+
+	// The body as it was typed, with its Markdown or HTML and its quotes.
+	TK_SOURCE = 32,
+	// The text without what is appended to it: link targets, tags, alt texts and the author's website.
+	TK_BODY = 33,
+	// The source of the preceding revision. Absent for a new item.
+	TK_PREVIOUS_SOURCE = 34,
+	// The lines of the source that the preceding revision lacks. For a new item, the whole source.
+	TK_ADDED_LINES = 35,
+	// The type from the Moderation API, or name, handle or bio for a profile. Empty for other content.
+	// A plugin that declares this field also gets events.
+	TK_TYPE = 36,
+	// A post's tags at this evaluation. Absent for a comment.
+	TK_TAGS = 37,
+	// The tags that moderators have added to a post. Absent for a comment.
+	TK_STAFF_TAGS = 38,
+	// The item's attributes from the Moderation API. Numbers and booleans are in their JSON spelling.
+	TK_ITEM_ATTRIBUTES = 39,
+	// The names of the author's labels in this space.
+	TK_AUTHOR_LABELS = 40,
+	// The links in the title and the text, in lowercase. Each has a host, and a path that includes the query.
+	TK_LINKS = 41,
+	// Where the item was written: forum, site (any other space) or api.
+	TK_ORIGIN = 42,
+	// The known counts of a newcomer's linked authors: mailboxBanned, networkBanned, keyBanned,
+	// networkNewcomers and networkEstablished.
+	TK_LINKED_AUTHORS = 43,
+	// Whether a newcomer solved the sign-up challenge. Absent for other authors.
+	TK_CHALLENGE_PASSED = 44,
+	// End of the generated fields.
+};
+
 enum { TK_KIND_POST = 1, TK_KIND_COMMENT, TK_KIND_TICKET }; /* the last is reserved: rules do not judge tickets */
 enum { TK_NONE, TK_ALLOW, TK_FLAG, TK_HOLD, TK_REJECT };
 enum { TK_LOWER = 1, TK_FOLDED, TK_SKELETON }; /* forms of tk_norm */

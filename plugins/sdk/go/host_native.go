@@ -29,12 +29,14 @@ type HostFuncs struct {
 	Language   string            // what Language returns
 	Attributes map[string]string // what Attributes returns
 	Images     []Image           // what Images returns
-	Outcome    func(rule, label string) (score uint16, ok bool)
-	Explain    func(part int, text string) // 1: a match's name, 2: its note, 3: a condition
-	Review     func()
-	Exempt     func(rule string)
-	Condition  func(search int) (matched, known bool, entry string)
-	RuleText   func(number int) string
+	// Field returns a field from [Source] on, as text or JSON.
+	Field     func(f Field) (value string, known bool)
+	Outcome   func(rule, label string) (score uint16, ok bool)
+	Explain   func(part int, text string) // 1: a match's name, 2: its note, 3: a condition
+	Review    func()
+	Exempt    func(rule string)
+	Condition func(search int) (matched, known bool, entry string)
+	RuleText  func(number int) string
 }
 
 // The ABI's error codes for a missing entry, and for a function that the host does not provide.
@@ -144,6 +146,11 @@ func hostField(f Field, buf []byte) int32 {
 	case f == images && Host.Images != nil:
 		array, _ := json.Marshal(Host.Images) // none of its types can fail
 		return fit(buf, string(array))
+	case f >= Source && Host.Field != nil:
+		if value, known := Host.Field(f); known {
+			return fit(buf, value)
+		}
+		return noEntry
 	}
 	return unavailable
 }

@@ -74,6 +74,72 @@ declare module "ticketing" {
 		readonly authorId: string
 		/** The item's images, of which there are up to 4. */
 		readonly images: readonly Image[]
+
+		// The following fields require cluster format 9. One that the item does not have is undefined.
+		// Begin of the fields that `go test ./plugins/sdk -update` generates.
+
+		/**
+		 * The body as it was typed, with its Markdown or HTML and its quotes.
+		 */
+		readonly source: string | undefined
+		/**
+		 * The text without what is appended to it: link targets, tags, alt texts and the author's website.
+		 */
+		readonly body: string
+		/**
+		 * The source of the preceding revision. Absent for a new item.
+		 */
+		readonly previousSource: string | undefined
+		/**
+		 * The lines of the source that the preceding revision lacks. For a new item, the whole source.
+		 */
+		readonly addedLines: string | undefined
+		/**
+		 * The type from the Moderation API, or name, handle or bio for a profile. Empty for other content.
+		 * A plugin that declares this field also gets events.
+		 */
+		readonly type: string
+		/**
+		 * A post's tags at this evaluation. Absent for a comment.
+		 */
+		readonly tags: readonly string[] | undefined
+		/**
+		 * The tags that moderators have added to a post. Absent for a comment.
+		 */
+		readonly staffTags: readonly string[] | undefined
+		/**
+		 * The item's attributes from the Moderation API. Numbers and booleans are in their JSON spelling.
+		 */
+		readonly itemAttributes: Readonly<Record<string, string>>
+		/**
+		 * The names of the author's labels in this space.
+		 */
+		readonly authorLabels: readonly string[] | undefined
+		/**
+		 * The links in the title and the text, in lowercase. Each has a host, and a path that includes the query.
+		 */
+		readonly links: readonly Link[]
+		/**
+		 * Where the item was written: forum, site (any other space) or api.
+		 */
+		readonly origin: string
+		/**
+		 * The known counts of a newcomer's linked authors: mailboxBanned, networkBanned, keyBanned,
+		 * networkNewcomers and networkEstablished.
+		 */
+		readonly linkedAuthors: Readonly<Record<string, number>>
+		/**
+		 * Whether a newcomer solved the sign-up challenge. Absent for other authors.
+		 */
+		readonly challengePassed: boolean | undefined
+		// End of the generated fields.
+	}
+
+	/** A web address in the title or the text, in lowercase. */
+	export interface Link {
+		readonly host: string
+		/** The path and the query, or "" if the link has none. */
+		readonly path: string
 	}
 
 	/** The facts about an image. Rules never see pixels. */
@@ -127,7 +193,8 @@ declare module "ticketing" {
 	}
 
 	/** A field that can be searched. Every function that takes one defaults to "text". */
-	export type TextField = "text" | "title" | "authorName" | "locale"
+	export type TextField = "text" | "title" | "authorName" | "locale" |
+		"source" | "body" | "previousSource" | "addedLines" | "type"
 
 	/** A set in the configuration: its "label", or its position, counted from 0. */
 	export type SetName = string | number
@@ -160,7 +227,11 @@ declare module "ticketing" {
 
 	/** The options of increment. */
 	export interface CounterOptions {
-		/** The field whose value has its own count. The default is "author". */
+		/**
+		 * The field whose value has its own count. The default is "author". A counter is stored with the item's author,
+		 * so it cannot count other authors: "post" counts this author's comments in a topic, and "text" their repeats.
+		 * One in 1,024 other authors shares the count. To detect a text that many authors post, read similarAuthors.
+		 */
 		per?: "author" | "post" | "parent" | TextField
 		/** The integer to add. The default is 1, and 0 only reads the counter. */
 		amount?: number
@@ -196,6 +267,13 @@ declare module "ticketing" {
 	export function ruleCondition(search: number): string | null | undefined
 	/** Returns a text of config.rules by its number. */
 	export function ruleText(text: number): string
+
+	// The following functions require cluster format 9.
+
+	/** Sends the author a message of up to 1 KiB, once, if the item is published. The verdict's detail replaces it. */
+	export function tellAuthor(message: string): void
+	/** Gives the author a label, such as "watch", for 1 to 90 days. Rules see it in authorLabels from the next item on. */
+	export function labelAuthor(name: string, days: number): void
 }
 
 /** The functions of console, which write a line to the rule's log. */

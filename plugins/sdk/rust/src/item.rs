@@ -13,7 +13,7 @@ const TRUNCATED: usize = 1 << 15;
 pub struct Item<'a> {
     frame: &'a [u8],
     /// One bit for each absent field that the host has been told about.
-    reported: Cell<u32>,
+    reported: Cell<u64>,
 }
 
 /// Reads a little-endian integer of N bytes.
@@ -38,7 +38,7 @@ impl<'a> Item<'a> {
             }
         }
         // Asking the host lets it report an undeclared field. Ask only once, because host calls are limited.
-        let bit = 1 << field as u32;
+        let bit = 1u64 << field as u32;
         if self.reported.replace(self.reported.get() | bit) & bit == 0 {
             unsafe { abi::host_field(field as i32, 0, 0) };
         }
@@ -69,8 +69,8 @@ impl<'a> Item<'a> {
         matches!(self.entry(field), Some((kind, _)) if kind & TRUNCATED != 0)
     }
 
-    /// Copies the whole value of a field from the host. This also works for `Language`, `Attributes` and `Images`,
-    /// which are never in the frame.
+    /// Copies the whole value of a field from the host. This also works for `Language`, `Attributes`, `Images` and the
+    /// fields from `Source` on, which are never in the frame.
     pub fn read_into<'b>(&self, field: Field, buffer: &'b mut [u8]) -> Result<&'b [u8], ErrorCode> {
         ffi::fill(buffer, |ptr, cap| unsafe { abi::host_field(field as i32, ptr, cap) })
     }
@@ -124,7 +124,9 @@ impl<'a> Item<'a> {
 
 #[cfg(feature = "alloc")]
 impl<'a> Item<'a> {
-    fn read(&self, field: Field) -> Option<String> {
+    /// Copies a text or JSON field from the host, or returns `None` if the item does not have it. Use it for the fields
+    /// from `Source` on, and parse lists and objects with [`Json`](crate::Json).
+    pub fn read(&self, field: Field) -> Option<String> {
         ffi::collect(256, |ptr, cap| unsafe { abi::host_field(field as i32, ptr, cap) }).ok().map(ffi::string)
     }
 
