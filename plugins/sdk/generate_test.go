@@ -16,7 +16,11 @@ var update = flag.Bool("update", false, "regenerate the ABI definitions of the S
 const generated = "// Generated from plugins/abi by `go test ./plugins/sdk -update`. DO NOT EDIT.\n"
 
 func TestGeneratedFilesMatchTheABI(t *testing.T) {
-	for path, want := range map[string]string{"rust/src/abi.rs": rustABI(), "assemblyscript/abi.ts": scriptABI()} {
+	for path, want := range map[string]string{
+		"rust/src/abi.rs":       rustABI(),
+		"assemblyscript/abi.ts": scriptABI(),
+		"go/field_numbers.go":   goFields(),
+	} {
 		if *update {
 			if err := os.WriteFile(path, []byte(want), 0o644); err != nil {
 				t.Fatal(err)

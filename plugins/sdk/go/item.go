@@ -46,45 +46,6 @@ const (
 	images
 )
 
-// These fields require cluster format 9, and are never in the frame. Read them with [ReadText], [ReadBool] or
-// [ReadJSON].
-const (
-	// Begin of the fields that `go test ./plugins/sdk -update` generates.
-
-	// Source: The body as it was typed, with its Markdown or HTML and its quotes.
-	Source Field = 32
-	// Body: The text without what is appended to it: link targets, tags, alt texts and the author's website.
-	Body Field = 33
-	// PreviousSource: The source of the preceding revision. Absent for a new item.
-	PreviousSource Field = 34
-	// AddedLines: The lines of the source that the preceding revision lacks. For a new item, the whole source.
-	AddedLines Field = 35
-	// Type: The type from the Moderation API, or name, handle or bio for a profile. Empty for other content.
-	// A plugin that declares this field also gets events.
-	Type Field = 36
-	// Tags: A post's tags at this evaluation. Absent for a comment.
-	Tags Field = 37
-	// StaffTags: The tags that moderators have added to a post. Absent for a comment.
-	StaffTags Field = 38
-	// ItemAttributes: The item's attributes from the Moderation API. Numbers and booleans are in their JSON
-	// spelling.
-	ItemAttributes Field = 39
-	// AuthorLabels: The names of the author's labels in this space.
-	AuthorLabels Field = 40
-	// Links: The links in the title and the text, in lowercase. Each has a host, and a path that includes the
-	// query.
-	Links Field = 41
-	// Origin: Where the item was written: forum, site (any other space) or api.
-	Origin Field = 42
-	// LinkedAuthors: The known counts of a newcomer's linked authors: mailboxBanned, networkBanned, keyBanned,
-	// networkNewcomers and networkEstablished.
-	LinkedAuthors Field = 43
-	// ChallengePassed: Whether a newcomer solved the sign-up challenge. Absent for other authors.
-	ChallengePassed Field = 44
-
-// End of the generated fields.
-)
-
 // The values of the field Kind.
 const (
 	KindPost    = 1
