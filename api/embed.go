@@ -80,6 +80,8 @@ type EmbedRow struct {
 	Appeal string `json:"appeal,omitempty"`
 	// Helpline is a URL for the viewer, who wrote in this comment that they may harm themselves.
 	Helpline string `json:"helpline,omitempty"`
+	// Message is what rules have told the viewer about this comment of theirs, with a blank line between messages.
+	Message string `json:"message,omitempty"`
 	// ReadUpTo is set if the viewer may not have read the comment. A [ThreadReadMarker] with this time marks only the
 	// comments that it lists.
 	ReadUpTo time.Time `json:"readUpTo,omitzero"`

@@ -34,6 +34,7 @@ const (
 	RecordDeletedUser = "deletedUser"
 	RecordHashList    = "hashList"
 	RecordAuthorNote  = "authorNote"
+	RecordAuthorLabel = "authorLabel"
 )
 
 // A Record is one line of an export. Type determines which fields are set; docs/reference/import-export.md lists them.
@@ -48,7 +49,7 @@ type Record struct {
 	Items     int  `json:"items,omitzero"`     // the approximate number of posts and comments, for progress displays
 	Records   int  `json:"records,omitzero"`   // the number of records between the first line and the last
 	AllSpaces bool `json:"allSpaces,omitzero"` // the whole server is exported
-	// ExportedBy is the user who made the export. The notes about them are left out.
+	// ExportedBy is the user who made the export. Their notes and labels are left out.
 	ExportedBy domain.ID `json:"exportedBy,omitzero"`
 
 	// PrivateForum, in the record of the default space, says that only members can read the site.
@@ -87,8 +88,12 @@ type Record struct {
 	Into    domain.ID `json:"into,omitzero"`
 	Author  domain.ID `json:"author,omitzero"`
 	User    domain.ID `json:"user,omitzero"`
-	// ExternalID replaces User in a note about an external author.
+	// ExternalID replaces User in a note or label of an external author.
 	ExternalID string `json:"externalId,omitempty"`
+	// Rule, Match and ExpiresAt are those of an [AuthorLabel].
+	Rule      string    `json:"rule,omitempty"`
+	Match     string    `json:"match,omitempty"`
+	ExpiresAt time.Time `json:"expiresAt,omitzero"`
 
 	Title    string      `json:"title,omitempty"`
 	Text     string      `json:"text,omitempty"`

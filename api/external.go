@@ -36,6 +36,8 @@ type ExternalItem struct {
 	DecidedAt  time.Time      `json:"decidedAt"`
 	// Trial means that Action is that of the caller's current filter during a trial.
 	Trial bool `json:"trial,omitzero"`
+	// Messages are those that were sent to the author about this revision, while it is published.
+	Messages []string `json:"messages,omitempty"`
 	// Statement is the statement of reasons, if the item is held or rejected.
 	Statement *Statement `json:"statement,omitzero"`
 	// Tickets are the newest 20 about all revisions, oldest first. An author's history omits them.
@@ -74,9 +76,10 @@ type ExternalAuthor struct {
 	// Strikes and Sanctions are the same on every page. Sanctions has the active and the recent ones.
 	Strikes   domain.StrikeRecord `json:"strikes"`
 	Sanctions []Sanction          `json:"sanctions"`
-	// Notes and Links are the same on every page, too.
-	Notes []AuthorNote `json:"notes,omitempty"`
-	Links []LinkUse    `json:"links,omitempty"`
+	// Labels, Notes and Links are the same on every page, too.
+	Labels []AuthorLabel `json:"labels,omitempty"`
+	Notes  []AuthorNote  `json:"notes,omitempty"`
+	Links  []LinkUse     `json:"links,omitempty"`
 
 	Items []ExternalItem `json:"items"`
 	// Tickets are the author's own reports and appeals, and the tickets of their held items.

@@ -131,6 +131,8 @@ type Notice struct {
 	ThreadStatus ThreadStatus `json:"threadStatus,omitempty"`
 	// Likes is, for the kind like, the number of other users who like the subject. By is the latest of them.
 	Likes int `json:"likes,omitzero"`
+	// Message is, for the kind message, what rules have told the caller, with a blank line between messages.
+	Message string `json:"message,omitempty"`
 	// Result says what has become of the content of a closed report.
 	Result domain.ReportResult `json:"result,omitzero"`
 	// Statement is the ID of the statement of reasons for a removal from the caller's profile.

@@ -135,6 +135,8 @@ type Verdict struct {
 	Helpline string `json:"helpline,omitempty"`
 	// Trial means that Action repeats the incumbent's, and that the verdict says nothing about what the rules found.
 	Trial bool `json:"trial,omitzero"`
+	// Messages are for the author of published content. Show them privately. They are no restriction.
+	Messages []string `json:"messages,omitempty"`
 	// Error is set for an item of a batch that has no verdict. Action is then "hold", and no event follows.
 	Error *ItemError `json:"error,omitempty"`
 }

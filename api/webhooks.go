@@ -69,6 +69,9 @@ type EventData struct {
 	Undone   bool           `json:"undone,omitzero"`  // a decision was undone, and this is the restored outcome
 	Until    time.Time      `json:"until,omitzero"`   // when a suspension or a quarantine ends
 
+	// Messages are what rules tell the author now that the item is published. No other event repeats them.
+	Messages []string `json:"messages,omitempty"`
+
 	// Caller means that the system which sent the item reported this decision, so it has nothing to apply.
 	Caller bool `json:"caller,omitzero"`
 
@@ -126,7 +129,7 @@ func NewCloudEvent(e *domain.WebhookEvent, site string, cluster []byte) CloudEve
 	out := CloudEvent{SpecVersion: "1.0", ID: e.ID, Source: site, Type: e.Type, Time: e.At.UTC(),
 		ContentType: "application/json"}
 	d := EventData{Reason: e.Reason, Decision: e.Decision, Undone: e.Undone, Until: e.Until, Caller: e.Caller,
-		Move: e.Move, Notice: e.Notice}
+		Move: e.Move, Notice: e.Notice, Messages: e.Messages}
 	for _, l := range e.Labels {
 		d.Labels = append(d.Labels, VerdictLabel{l.Name, float64(l.Score) / domain.FullScore})
 	}

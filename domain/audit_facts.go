@@ -278,6 +278,13 @@ func (c *ChangeAuthorNote) auditFacts(ID) auditFacts {
 		target: c.Note.Author.String(), person: c.Note.Author}
 }
 
+func (c *ChangeAuthorLabel) auditFacts(ID) auditFacts {
+	l := &c.Label
+	until := auditChoice(l.Removed, "", auditTime(l.ExpiresAt))
+	return auditFacts{noun: "author", verb: auditChoice(l.Removed, "unlabel", "label"), target: l.Author.String(),
+		person: l.Author, details: []string{"label", l.Name, "until", until}}
+}
+
 func (c *MarkDistinct) auditFacts(ID) auditFacts {
 	return auditFacts{noun: "author", verb: auditChoice(c.Undo, "relink", "unlink"), target: c.Author.String(),
 		person: c.Author}

@@ -26,6 +26,8 @@ type EmailNotification struct {
 	Version int64 `cbor:"6,keyasint,omitempty"`
 	// Move says that the notification is about the move of a post at the time in Version. It needs [Format8].
 	Move bool `cbor:"7,keyasint,omitempty"`
+	// Message says that it is about the rules' messages that were sent at the time in Version. It needs [Format9].
+	Message bool `cbor:"710,keyasint,omitempty"`
 }
 
 // AddressedNotification is a notification with its recipient.

@@ -166,6 +166,9 @@ type (
 		// Retains lists the earlier revisions of reported content from which an edit has taken nothing out. Only the
 		// edit's first decision has it, from [Format9] on.
 		Retains []uint32 `cbor:"640,keyasint,omitempty"`
+		// Messages are what rules tell the author now that the revision is published, from [Format9] on. No other event
+		// repeats them.
+		Messages []string `cbor:"710,keyasint,omitempty"`
 	}
 	// Withdrawn records that an item was deleted, which closes its tickets.
 	Withdrawn struct {

@@ -88,6 +88,8 @@ type Explanation struct {
 	Note      string `json:"note,omitempty"` // why there is nothing to explain
 	// Reason is the decision's reason, if something other than a rule stopped the item.
 	Reason string `json:"reason,omitempty"`
+	// Applied is that of the decision.
+	Applied *AppliedEffects `json:"applied,omitzero"`
 }
 
 // StoppedByRules reports whether this is an automatic decision for which a rule held, rejected or queued the item.

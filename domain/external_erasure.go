@@ -112,13 +112,20 @@ func (d *Decision) Redact(es Erasures) bool {
 	if covered {
 		d.RemoveReasons()
 	}
+	if es.CoversAuthor(d.Author) {
+		d.Applied = nil
+		for i := range d.Rules {
+			d.Rules[i].Effects = nil
+		}
+	}
 	return covered
 }
 
 // RemoveReasons removes everything that can quote the content, and reports whether there was anything.
 func (d *Decision) RemoveReasons() (removed bool) {
-	removed = d.Reason != ""
+	removed = d.Reason != "" || d.SentMessages() != nil
 	d.ClearReason()
+	d.SetApplied(nil, d.AddedLabels())
 	for i := range d.Rules {
 		o := &d.Rules[i]
 		removed = removed || o.Detail != "" || o.Matches != nil
@@ -141,6 +148,10 @@ func (v *Verdict) Redact(es Erasures) bool {
 	v.Subject = ID{}
 	v.Reason = ""
 	v.Objectors = nil
+	v.Messages = nil
+	if v.ModelCheck != nil && v.ModelCheck.Released != nil {
+		v.ModelCheck.Released.Redact(es)
+	}
 	return true
 }
 
@@ -193,6 +204,9 @@ func (e *TicketDecided) Redact(es Erasures) bool { return e.Ticket.Redact(es) }
 func (e *Moderated) Redact(es Erasures) bool {
 	text := es.redactText(e.Text, e.Decision.Author, e.Decision.Subject)
 	covered := e.Decision.Redact(es)
+	if covered {
+		e.Messages = nil
+	}
 	if covered && e.Removal != nil {
 		e.Removal.Reason = ""
 	}

@@ -296,6 +296,8 @@ type Decision struct {
 	Caller bool `cbor:"211,keyasint,omitempty" json:"caller,omitzero"`
 	// StoredCode exists from [Format8] on. Use [Decision.ReasonCode] and [Decision.SetReason].
 	StoredCode ReasonCode `cbor:"240,keyasint,omitempty" json:"-"`
+	// Applied is nil unless the decision's rules have told or labeled the author.
+	Applied *AppliedEffects `cbor:"710,keyasint,omitempty" json:"applied,omitzero"`
 	// AuthorName and ByName are the display names of Author and By. They are set in API responses, and never stored.
 	AuthorName string `cbor:"-" json:"authorName,omitempty"`
 	ByName     string `cbor:"-" json:"byName,omitempty"`
@@ -308,6 +310,7 @@ func (d Decision) ForAuthor() Decision {
 	d.By = ID{}
 	d.Editor = nil
 	d.Model = nil
+	d.Applied = nil
 	d.Rules = slices.DeleteFunc(slices.Clone(d.Rules), func(o RuleOutcome) bool { return o.HiddenFromAuthor() })
 	for i := range d.Rules {
 		d.Rules[i].Matches = nil

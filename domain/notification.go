@@ -32,10 +32,11 @@ const (
 	NoticeProfile                        // a moderator has removed a part of their profile
 	NoticePromoted                       // they have become a moderator
 	NoticeLike                           // a post or comment of theirs was liked
+	NoticeMessage                        // a rule has a message about a published post or comment of theirs
 )
 
 var noticeKindNames = [...]string{"", "held", "rejected", "approved", "reply", "answered", "decided", "edited",
-	"mention", "thread", "sanction", "merged", "space", "review", "moved", "profile", "promoted", "like"}
+	"mention", "thread", "sanction", "merged", "space", "review", "moved", "profile", "promoted", "like", "message"}
 
 func (k NoticeKind) String() string {
 	if int(k) < len(noticeKindNames) {
@@ -79,6 +80,17 @@ type Notice struct {
 	// Liker is the latest of the users who like the item, and Likes their number. Neither includes its author.
 	Liker Author
 	Likes int
+}
+
+// Messages returns the texts of a [NoticeMessage], oldest first, and nil for any other kind.
+func (n Notice) Messages() []string {
+	switch {
+	case n.Kind != NoticeMessage:
+		return nil
+	case n.Comment != nil:
+		return n.Comment.Messages.Texts()
+	}
+	return n.Post.Messages.Texts()
 }
 
 // NoticePage is a page of notifications, newest first.

@@ -115,6 +115,8 @@ type Content struct {
 	// Images belong to Rev, and ShownImages to ShownRev while a newer revision waits or was rejected.
 	Images      *Images `cbor:"220,keyasint,omitempty"`
 	ShownImages *Images `cbor:"221,keyasint,omitempty"`
+	// Messages are what rules have told the author, from [Format9] on. Public views have none.
+	Messages *ItemMessages `cbor:"710,keyasint,omitempty"`
 }
 
 // Publish makes Rev the published revision. The caller must first update ReviewedAt for the approving decision.
@@ -208,6 +210,7 @@ func (c *Content) redactForPublic() {
 	c.Reason = ""
 	c.StoredCode = ReasonNone
 	c.Locale = ""
+	c.Messages = nil
 	c.Amendment = nil
 	if c.ShownAmended {
 		c.Amendment = new(Amendment)

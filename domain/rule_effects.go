@@ -23,6 +23,8 @@ type AuthorMessage struct {
 type LabelRequest struct {
 	Name string `cbor:"1,keyasint" json:"name"`
 	Days int    `cbor:"2,keyasint" json:"days"` // from 1 to [MaxRuleLabelDays]
+	// Match is as in [AuthorMessage]. The host sets it, so it is no part of a rule's configuration or of a test.
+	Match string `cbor:"710,keyasint,omitempty" json:"-"`
 }
 
 // Limits of author labels.

@@ -28,6 +28,8 @@ type Verdict struct {
 	ModelResult string `cbor:"-"`
 	// Trial means that Action is the incumbent's. The verdict then says nothing about what the rules found.
 	Trial bool `cbor:"210,keyasint,omitempty"`
+	// Messages are what rules tell the author of published content. They exist from [Format9] on.
+	Messages []string `cbor:"710,keyasint,omitempty"`
 }
 
 // AddLabels adds labels to the verdict. A label that it already has keeps the higher score.
@@ -64,7 +66,10 @@ func (d *Decision) Verdict() Verdict {
 		}
 	}
 
-	if v.Reason != "" || len(v.Objectors) > 0 {
+	if d.Status == Approved {
+		v.Messages = MessageTexts(d.SentMessages())
+	}
+	if v.Reason != "" || len(v.Objectors) > 0 || len(v.Messages) > 0 {
 		v.Author = d.Author
 		v.Subject = d.Subject
 	}

@@ -115,6 +115,8 @@ type WebhookEvent struct {
 	// Ticket and Problem are set for the types of [IsOptInEvent].
 	Ticket  *TicketAlert   `cbor:"22,keyasint,omitempty"`
 	Problem *ServerProblem `cbor:"23,keyasint,omitempty"`
+	// Messages is as in [Moderated].
+	Messages []string `cbor:"710,keyasint,omitempty"`
 }
 
 // ThreadMove names the spaces of a move by their slugs, with "-" for the default space. A space's webhook gets only its

@@ -143,6 +143,10 @@ func (w *world) as(op *openapi.Operation) *client {
 	case "deleteAuthorNote":
 		note := w.op.do("POST", "/api/author-notes", `{"user":"`+w.author.user.String()+`","text":"x"}`).want(201)
 		w.real = strings.NewReplacer(exampleNote, note.str("id"))
+	case "deleteAuthorLabel":
+		w.op.do("POST", "/api/author-labels", `{"user":"`+w.author.user.String()+`","name":"trusted"}`).want(201)
+	case "createSpaceAuthorLabel", "listSpaceAuthorLabels", "deleteSpaceAuthorLabel":
+		w.op.do("POST", "/api/spaces", `{"slug":"my-game","name":"My game"}`).want(201)
 	case "markLinkedAuthor":
 		w.m.authors.linked, _ = domain.ParseID(exampleLinked)
 	case "createSpaceSanction", "listSpaceSanctions", "createSpaceAuthorNote", "listSpaceAuthorNotes":

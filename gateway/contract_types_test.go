@@ -153,6 +153,7 @@ var describedTypes = map[string]any{
 
 	"Invitation": api.Invitation{}, "NewInvitation": api.NewInvitation{}, "Challenge": altcha.Challenge{},
 	"Challenge.parameters": altcha.Parameters{}, "AuthorNote": api.AuthorNote{}, "NewAuthorNote": api.NewAuthorNote{},
+	"AuthorLabel": api.AuthorLabel{}, "NewAuthorLabel": api.NewAuthorLabel{}, "AppliedEffects": domain.AppliedEffects{},
 	"LinkUse": api.LinkUse{}, "LinkedAuthor": api.LinkedAuthor{}, "SamePerson": api.SamePerson{},
 
 	"Sanction": api.Sanction{}, "Sanction.content": api.SanctionContent{}, "NewSanction": api.NewSanction{},

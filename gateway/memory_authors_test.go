@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"sync"
+	"time"
 
 	goclient "ticketing/client"
 	"ticketing/domain"
@@ -15,11 +16,12 @@ const (
 	exampleLinked     = "06p038g88zm60p8em2bqvgmsnm"
 )
 
-// memoryAuthors has invitations and notes, enough for the API's examples. The real services are tested in test/server.
+// memoryAuthors has invitations, notes and labels, enough for the API's examples. test/server has the real services.
 type memoryAuthors struct {
 	mu          sync.Mutex
 	invitations []domain.Invitation
 	notes       []domain.AuthorNote
+	labels      []domain.AuthorLabel
 	linked      domain.ID // shares a link with everyone, if it is set
 }
 
@@ -72,6 +74,27 @@ func (m *memoryAuthors) AuthorNotes(_ context.Context, slot domain.Slot, author 
 	}), nil
 }
 
+func (m *memoryAuthors) ChangeAuthorLabel(_ context.Context, c domain.ChangeAuthorLabel) (time.Time, error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.labels = slices.DeleteFunc(m.labels, func(l domain.AuthorLabel) bool {
+		return l.Author == c.Label.Author && l.Space == c.Label.Space && l.Name == c.Label.Name
+	})
+	if !c.Label.Removed {
+		m.labels = append(m.labels, c.Label)
+	}
+	return c.Label.CreatedAt, nil
+}
+
+func (m *memoryAuthors) AuthorLabels(_ context.Context, f domain.AuthorLabelFilter,
+	_ domain.Page) (domain.AuthorLabelPage, error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return domain.AuthorLabelPage{Labels: slices.DeleteFunc(slices.Clone(m.labels), func(l domain.AuthorLabel) bool {
+		return (!f.AllSpaces && l.Space != f.Space) || (!f.Author.IsZero() && l.Author != f.Author)
+	})}, nil
+}
+
 func (m *memoryAuthors) RecordLinks(context.Context, []domain.AuthorLinks) error { return nil }
 
 func (m *memoryAuthors) MarkDistinct(context.Context, domain.MarkDistinct) error { return nil }
@@ -104,6 +127,14 @@ func (w *world) useAuthors(p *goProgram) {
 		notes, failed := p.AuthorNotes(p.ctx, space, goclient.SanctionFilter{User: w.author.user})
 		if p.ok(err, failed, p.DeleteAuthorNote(p.ctx, note.ID)); len(notes) != 1 || notes[0].Text != "Warned." {
 			p.t.Errorf("the notes are %+v", notes)
+		}
+
+		trusted := goclient.AuthorLabelFilter{User: w.author.user, Name: "trusted"}
+		label, err := p.CreateAuthorLabel(p.ctx, space, goclient.NewAuthorLabel{User: trusted.User, Name: trusted.Name})
+		labels, failed := p.AuthorLabels(p.ctx, space, trusted, goclient.Page{})
+		p.ok(err, failed, p.DeleteAuthorLabel(p.ctx, space, trusted))
+		if !slices.Equal(labels.Items, []goclient.AuthorLabel{label}) {
+			p.t.Errorf("the labels are %+v, want %+v", labels, label)
 		}
 	}
 	w.m.authors.linked = w.mod.user

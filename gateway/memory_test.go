@@ -107,7 +107,7 @@ func (m *memory) services() edge.Services {
 		SpaceDeletion: &m.spaces, Exports: emptyExports{}, Likes: emptyExports{},
 		Investigations: &memoryInvestigations{old: &m.old},
 		Audit:          fixedAudit{}, Quality: reviewedSamples{}, Tuner: memoryTuner{},
-		Learning: newMemoryLearning(), SignUps: &m.authors, AuthorNotes: &m.authors, AuthorLinks: &m.authors,
+		Learning: newMemoryLearning(), SignUps: &m.authors, AuthorLabels: &m.authors, AuthorNotes: &m.authors, AuthorLinks: &m.authors,
 		LinkLists: &m.authors, Notices: anyNotices{}, Totals: anyNotices{},
 		TopicCounts: &m.forum,
 		Forum:       &m.forum, ReadMarkers: &m.forum, Factors: memoryFactors{m}, DeviceGrants: memoryDeviceGrants{},

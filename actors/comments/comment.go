@@ -223,6 +223,7 @@ func erase(tx *shard.Tx, c *domain.Comment) {
 	c.ShownRev = 0
 	c.Locale = ""
 	c.Amendment = nil
+	c.Messages = nil
 	c.Author.Name = ""
 	c.Mentions = nil
 	c.SetPublicFields(domain.PublicFields{})
@@ -269,6 +270,8 @@ func (s *service) decided(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) er
 	if d.Kind == domain.KindText || !s.comments.Get(tx, key(d.Subject), &c) {
 		return nil
 	}
+	defer addMessages(tx, &c, e.Messages)
+
 	if c.TakesBack(d) {
 		saveTakedown(tx, &c, d.Ticket)
 		hideShownRevision(tx, &c)
@@ -291,6 +294,15 @@ func (s *service) decided(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) er
 	tx.Emit(&domain.CommentModerated{ID: c.ID, Post: c.Post, Author: c.Author.ID, Rev: c.Rev, Moved: c.Moved,
 		Status: c.Status, Reason: c.Reason, StoredCode: c.StoredCode, ReviewedAt: c.ReviewedAt})
 	return nil
+}
+
+// addMessages stores the rules' messages for the author. They are sent only once, so it also stores those of a decision
+// that an edit has overtaken. It emits CommentEdited, because CommentModerated cannot carry them.
+func addMessages(tx *shard.Tx, c *domain.Comment, messages []string) {
+	if c.AddMessages(messages, tx.At()) {
+		tx.Put(key(c.ID), c)
+		tx.Emit(&domain.CommentEdited{Comment: *c})
+	}
 }
 
 func decide(tx *shard.Tx, c *domain.Comment, d *domain.Decision) {

@@ -14,7 +14,7 @@ import (
 // aboutKey returns the key of an event's row in tableAbout, or nil if it needs none. event is the event's own key.
 func aboutKey(e *domain.WebhookEvent, event shard.Key) shard.Key {
 	about := cmp.Or(e.Sanction, e.Subject, e.Author)
-	if about.IsZero() || e.Outside != nil || (e.Reason == "" && e.Sanction.IsZero()) {
+	if about.IsZero() || e.Outside != nil || (e.Reason == "" && e.Messages == nil && e.Sanction.IsZero()) {
 		return nil
 	}
 	return at(tableAbout, about[:], event[len(at(tableEvent)):])
@@ -31,13 +31,14 @@ func eachEventAbout(tx *shard.Tx, about domain.ID, fn func(*shard.Tx, shard.Key)
 	})
 }
 
-// removeReason keeps an event, but without its reason.
+// removeReason keeps an event, but without its reason and messages.
 func removeReason(tx *shard.Tx, k shard.Key) {
 	var e domain.WebhookEvent
 	if !tx.Get(k, &e) {
 		return
 	}
 	e.Reason = ""
+	e.Messages = nil
 	if e.Statement != nil {
 		e.Statement.Reason = ""
 	}

@@ -36,6 +36,7 @@ func (s *service) moderated(tx *shard.Tx, ev *domain.Event, m *domain.Moderated)
 	e.Action = v.Action
 	e.Reason = v.Reason
 	e.Labels = v.Labels
+	e.Messages = m.Messages
 	if e.Action == domain.ActionHold {
 		e.Type = domain.HookItemHeld
 	}

@@ -91,7 +91,7 @@ func (n *storedNames) restoreName(e *storedEvidence) bool {
 }
 
 // userChanged mirrors an account's suspension, and reviews its replaced pictures. If the account was deleted, it erases
-// the author's names, fingerprints, strikes and images. The evidence stays, under [domain.RemovedName].
+// the author's names, fingerprints, strikes, labels and images. The evidence stays, under [domain.RemovedName].
 func (s *service) userChanged(tx *shard.Tx, _ *domain.Event, e *domain.UserChanged) error {
 	mirrorSuspension(tx, e.User.ID, e.User.Suspension)
 	if e.User.Removed {
@@ -104,9 +104,11 @@ func (s *service) userChanged(tx *shard.Tx, _ *domain.Event, e *domain.UserChang
 		tx.Put(namesKey(e.User.ID), &storedNames{Removed: true})
 		if !known {
 			withdrawAccount(tx, e.User.ID)
+			eraseLabelHistory(tx, e.User.ID)
 		}
 		tx.Delete(removedKey(e.User.ID))
 		eraseStrikes(tx, e.User.ID)
+		eraseEffects(tx, e.User.ID)
 		eraseOwnerImages(tx, e.User.ID)
 	}
 

@@ -33,6 +33,7 @@ func (s *service) callerDecision(tx *shard.Tx, c *callerDecisionCommand) (v doma
 		d = s.overrule(tx, c, &it)
 	}
 	v = d.Verdict()
+	addEarlierMessages(tx, &v, d)
 	v.Superseded = it.Superseded
 	return v, nil
 }

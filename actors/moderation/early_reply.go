@@ -16,10 +16,10 @@ func (s *service) allowEarlyReply(tx *shard.Tx, texts []domain.JudgeText) {
 }
 
 // isCounter reports whether a crash may lose the last writes to a row. A check that writes anything else, such as a
-// rule's value or the counts of a trial, waits for its commit.
+// rule's value, an author label or the counts of a trial, waits for its commit.
 func isCounter(k shard.Key) bool {
 	switch k.Table() {
-	case tableCounts, tableCounter:
+	case tableCounts, tableCounter, tableMessageCounts:
 		return true
 	case tableUsed: // accounts for the counters in the same entry
 		return true

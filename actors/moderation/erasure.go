@@ -185,6 +185,7 @@ func eraseAuthor(tx *shard.Tx, e *domain.Erasure) {
 	tx.Delete(namesKey(e.Author))
 	tx.Delete(removedKey(e.Author))
 	eraseStrikes(tx, e.Author)
+	eraseEffects(tx, e.Author)
 	eraseOwnerImages(tx, e.Author)
 	scrubSanctions(tx, e.Author, func(*domain.Sanction) bool { return true })
 }

@@ -168,5 +168,5 @@ func undoTicketDecisions(tx *shard.Tx, t *domain.Ticket) {
 // is redelivered after a newer one.
 func announce(tx *shard.Tx, m domain.Moderated) {
 	m.Decision.Told = tx.Now()
-	tx.Emit(&m)
+	tx.Emit(withMessages(tx, &m))
 }

@@ -3,6 +3,7 @@ package moderation
 import (
 	"cmp"
 	"context"
+	"reflect"
 	"slices"
 
 	"ticketing/domain"
@@ -89,6 +90,9 @@ func (s *service) applyAnswer(tx *shard.Tx, p *pendingRequest, answer domain.Mod
 	}
 
 	s.recordReevaluation(tx, d, &p.evidence, j.Reads)
+	if old.Editor == nil {
+		labelAfterReevaluation(tx, d, item, old.Rules)
+	}
 	recount(tx, d, old.Status)
 	if len(j.Shadows) > 0 {
 		shadows := domain.Judgement{Shadows: j.Shadows}
@@ -130,15 +134,19 @@ func explainModelHold(format int, d *domain.Decision, a *domain.ModelAnswer) {
 	}
 }
 
-// announceAnswer emits a decision unless the content is published and stays as it is.
+// announceAnswer emits a decision unless the content is published, stays as it is, and gets no message.
 func announceAnswer(tx *shard.Tx, p *pendingRequest, d *domain.Decision) {
 	old := &p.decision
-	unchanged := d.Verdict().Action == old.Verdict().Action && d.Review == old.Review
-	if (!p.Waiting && unchanged) || (p.edited && d.Status == domain.Approved) {
+	if p.edited && d.Status == domain.Approved {
 		return
 	}
 
-	e := moderatedEvent(tx, d)
+	e := withMessages(tx, moderatedEvent(tx, d))
+	unchanged := d.Verdict().Action == old.Verdict().Action && d.Review == old.Review && e.Messages == nil
+	if !p.Waiting && unchanged {
+		return
+	}
+
 	e.Text = p.evidence.externalSummary()
 	e.Decision.Review = d.Review && !old.Review
 	if p.Waiting { // as a first decision it applies only to pending content, so it cannot overtake a removal
@@ -216,12 +224,13 @@ func mergeOutcome(j *domain.Judgement, o *domain.RuleOutcome, reads []byte, with
 	}
 }
 
-// sameVerdict reports whether two outcomes agree in their action, score, labels and matches. It ignores messages and
-// costs.
+// sameVerdict reports whether two outcomes agree in their action, score, labels, matches and effects. It ignores
+// reasons and costs.
 func sameVerdict(a, b *domain.RuleOutcome) bool {
 	return a.Abstain == b.Abstain && a.Action == b.Action && a.Score == b.Score && a.Review == b.Review &&
 		a.Failure == b.Failure && slices.Equal(a.Labels, b.Labels) && slices.Equal(a.Exempts, b.Exempts) &&
-		slices.EqualFunc(a.Matches, b.Matches, func(a, b domain.RuleMatch) bool { return a.Name == b.Name })
+		slices.EqualFunc(a.Matches, b.Matches, func(a, b domain.RuleMatch) bool { return a.Name == b.Name }) &&
+		reflect.DeepEqual(a.Effects, b.Effects)
 }
 
 // maxReleaseScore is the highest score of an answer that releases content. A model that stays just below its own

@@ -36,6 +36,7 @@ func (s *service) modelCheck(tx *shard.Tx, d *domain.Decision, item *domain.Item
 			released.Kind = d.Kind
 			s.holdUntrustedAuthor(tx, released, item, sanction)
 			if released.Status == domain.Approved {
+				released.SetApplied(requestedMessages(released), nil)
 				check.Released = new(released.Verdict())
 			}
 		}
@@ -55,6 +56,7 @@ func ApplyModelAnswer(v domain.Verdict, s *domain.ModelSettings, a *domain.Model
 		v = *v.ModelCheck.Released
 	case o.Action == domain.ActionHold && v.Action < domain.ActionHold:
 		v.Action = domain.ActionHold
+		v.Messages = nil
 		_, v.Reason = outcomeReason(domain.Format8, &o, "")
 		if v.MentionsSelfHarm() {
 			v.Reason = neutralHoldMessage

@@ -112,6 +112,10 @@ const (
 	opBulkCounts     = 611
 	opNewest         = 612
 
+	opChangeAuthorLabel = 710
+	opAuthorLabels      = 711
+	opRecallLabels      = 712
+
 	opReserveImage         = 720
 	opCommitImage          = 721
 	opAbortImage           = 722

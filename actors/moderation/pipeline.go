@@ -6,7 +6,7 @@ import (
 )
 
 // moderate makes the first decision about a revision, and leaves it in e.decision. New posts and comments, their edits
-// and external content all pass through the same six stages. Each stage has a file, stage_<name>.go.
+// and external content all pass through the same seven stages. Each stage has a file, stage_<name>.go.
 //
 // The order matters:
 //
@@ -17,14 +17,17 @@ import (
 //  4. Overrides hold content that the rules would publish. They follow the rules, so no rule can exempt an item.
 //  5. Models follow the overrides, so that content which only an override holds goes straight to a moderator. The shard
 //     never waits for a model: the answer arrives in a later command.
-//  6. Recording comes last, because strikes, counts and events depend on the final status. They commit in one
+//  6. Effects follow the models, because only published content gets a message. The rules have run by then, so a label
+//     applies from the next item.
+//  7. Recording comes last, because strikes, counts and events depend on the final status. They commit in one
 //     transaction with the decision and the rule state.
 //
 // Reports, model answers and recalls repeat some of the stages: see reevaluate.go.
 func (s *service) moderate(tx *shard.Tx, e *evaluation) error {
 	s.stats.beginBatch(&tx.View)
 
-	if rejected := applySanctions(tx, e); rejected {
+	e.mayBeRestricted = mayBeRestricted(tx, e.item.Author.ID)
+	if rejected := e.mayBeRestricted && applySanctions(tx, e); rejected {
 		recordSanctioned(tx, e)
 		return nil
 	}
@@ -38,6 +41,7 @@ func (s *service) moderate(tx *shard.Tx, e *evaluation) error {
 	s.applyRules(tx, e, judge, generation)
 	s.applyOverrides(tx, e)
 	s.consultModels(tx, e)
+	applyEffects(tx, e)
 	s.record(tx, e)
 	return nil
 }
@@ -50,6 +54,9 @@ type evaluation struct {
 	request   *domain.JudgeText // nil for forum content; source, not request.Keep, says whether it is stored
 	amendment *domain.Amendment // set for a moderator's edit, which does not count for or against the author
 	newItem   bool              // guarantees that no revision of the item has a decision, which saves scans
+
+	// mayBeRestricted is false if the author certainly has neither sanctions nor labels.
+	mayBeRestricted bool
 
 	// The stages set these fields.
 	sanction    *domain.Sanction // the author's strictest active sanction, or nil

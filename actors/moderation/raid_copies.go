@@ -161,5 +161,5 @@ func (h *copyHistory) replace(tx *shard.Tx, d domain.Decision, text *domain.Outs
 	noteRestorable(tx, &d, &h.automatic)
 	tx.Put(h.key, &d)
 	recount(tx, &d, h.automatic.Status)
-	tx.Emit(&domain.Moderated{Decision: d, Text: text})
+	tx.Emit(withMessages(tx, &domain.Moderated{Decision: d, Text: text}))
 }

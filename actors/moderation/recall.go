@@ -38,6 +38,8 @@ type storedRecall struct {
 	Recall domain.Recall `cbor:"1,keyasint"`
 	Cursor scanCursor    `cbor:"2,keyasint"` // where the current phase continues
 	Undo   undoScope     `cbor:"3,keyasint,omitzero"`
+	// Labels says that the recall also covers author labels, as it does from [domain.Format9] on.
+	Labels bool `cbor:"710,keyasint,omitempty"`
 }
 
 // An undoScope selects the content that one undo of a recall handles.
@@ -90,6 +92,7 @@ func startRecall(tx *shard.Tx, c *domain.StartRecall) (none domain.Recall, err e
 	}
 
 	r := storedRecall{Recall: domain.Recall{ID: c.ID, Filter: f, State: domain.RecallRunning, By: c.By.ID, At: tx.At()}}
+	r.Labels = tx.Format() >= domain.Format9
 	putRecall(tx, &r)
 	tx.Put(recallKey(0, rowSpace, []byte(f.Space), []byte{0}, c.ID[:]), true)
 	return r.Recall, nil

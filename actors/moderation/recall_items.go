@@ -152,7 +152,7 @@ func recordRecalled(tx *shard.Tx, d, old *domain.Decision, e *storedEvidence) {
 		}
 	})
 	recount(tx, d, old.Status)
-	tx.Emit(&domain.Moderated{Decision: *d, Text: e.externalSummary(), Recall: d.Recall})
+	tx.Emit(withMessages(tx, &domain.Moderated{Decision: *d, Text: e.externalSummary(), Recall: d.Recall}))
 	if d.Raid {
 		tx.Emit(&domain.RaidCandidate{Space: d.Space, Held: true, Recalled: old.Basis.RaidMatch,
 			Copy: domain.RaidCopy{Kind: d.Kind, Subject: d.Subject, Rev: d.Rev, Author: d.Author, Post: d.Post,

@@ -42,6 +42,9 @@ func (c Client) stepRecall(ctx context.Context, stored *storedRecall) (err error
 		step.To, err = c.recallPage(ctx, r, step.From)
 	}
 	if err == nil {
+		err = c.recallLabelsIn(ctx, stored, step.From.Slot, step.To.Slot)
+	}
+	if err == nil {
 		step.Counts, err = c.sumRecallCounts(ctx, r.ID)
 	}
 	if err == nil {

@@ -133,6 +133,7 @@ func (s *service) reevaluateAfterQuarantine(tx *shard.Tx, judge domain.Judge, ge
 	d.ID = old.ID
 	d.Kind = old.Kind
 	d.Editor = old.Editor
+	d.Applied = old.Applied
 	d.Generation = generation
 	d.At = tx.Now()
 	s.reapplyOverrides(tx, d, item)
@@ -141,11 +142,12 @@ func (s *service) reevaluateAfterQuarantine(tx *shard.Tx, judge domain.Judge, ge
 	s.citePolicy(tx, d, item)
 	tx.Put(key, d)
 	storeEvidence(tx, d.ID, item, judgement.Reads, input.Outside)
+	labelAfterReevaluation(tx, d, item, old.Rules)
 	recount(tx, d, old.Status)
 
 	stillHeld := d.Status == domain.Held && old.Status == domain.Held
 	if !stillHeld { // content that is still held keeps its ticket
-		tx.Emit(&domain.Moderated{Decision: *d, Text: input.externalSummary()})
+		tx.Emit(withMessages(tx, &domain.Moderated{Decision: *d, Text: input.externalSummary()}))
 	}
 }
 

@@ -56,6 +56,7 @@ func (s *service) handleReport(tx *shard.Tx, t *domain.Ticket) error {
 
 	s.routeReport(tx, last, &e.Item, t.Reporters) // a hold because of the reports cancels it again
 	addCurrentTags(tx, &e.Item, last.Rules)
+	addAuthorLabels(tx, &e.Item)
 	return domain.Wrap("moderation.reported", s.evaluateReports(tx, &e, last.Kind, uint32(len(t.Reporters))))
 }
 
@@ -145,6 +146,7 @@ func (s *service) evaluateReports(tx *shard.Tx, e *storedEvidence, kind domain.I
 	}
 
 	s.recordReevaluation(tx, d, e, caused.Reads)
+	labelAfterReevaluation(tx, d, &e.Item, without.Outcomes)
 	recount(tx, d, domain.Approved)
 	tx.Emit(&domain.Moderated{Decision: *d, Text: e.externalSummary()})
 	return nil

@@ -80,6 +80,7 @@ func (r revisions) verdictIfStored(tx *shard.Tx, item *domain.Item) (v domain.Ve
 	}
 
 	v = current.Verdict()
+	addEarlierMessages(tx, &v, &current)
 	v.Superseded = r.next > rev
 	return v, true
 }

@@ -53,7 +53,8 @@ type service struct {
 	routes     cachedRoutes
 	modelIndex modelIndex
 
-	nextBucket domain.Slot // where expireSamples continues
+	nextBucket     domain.Slot // where expireSamples continues
+	effectsCleanup effectsCleanup
 }
 
 // New returns the handlers and subscriptions of one shard. engine loads the rules, and shards is the number of
@@ -103,7 +104,8 @@ func New(engine domain.RuleEngine, raids *raid.Detector, shards int, log *slog.L
 			shard.Command(opReevaluate, s.reevaluate),
 			shard.Query(opReevaluationCursor, reevaluationCursor),
 			shard.Command(opAdvanceReevaluation, advanceReevaluationCursor),
-		}, s.qualityHandlers(), s.erasureHandlers(), s.investigationHandlers(), imageHandlers()),
+		}, s.qualityHandlers(), s.erasureHandlers(), s.investigationHandlers(), s.labelHandlers(),
+			imageHandlers()),
 		Subscriptions: []shard.Subscription{{
 			// New content is pending until the rules have run, so its author's reads do not wait for them.
 			Producer: "posts", Route: shard.ByAuthor, Background: []domain.EventType{domain.EvPostCreated},
@@ -143,7 +145,7 @@ func New(engine domain.RuleEngine, raids *raid.Detector, shards int, log *slog.L
 		}},
 		Gain: s.gainLeadership,
 		Lose: s.loseLeadership,
-		Tidy: s.expireSamples,
+		Tidy: s.tidy,
 
 		Codec:   &decisionCodec{},
 		Indexes: []shard.Index{stoppedIndex(), writtenIndex()},

@@ -23,7 +23,7 @@ func inSpace(slug string, k shard.Key, decode func(any)) bool {
 		var d domain.Decision
 		decode(&d)
 		return d.Space == slug
-	case tableCounts:
+	case tableCounts, tableLabels, tableMessageCounts:
 		return string(rest[len(domain.ID{}):]) == slug
 	case tableCounter, tableValue, tableUsed, tableStats:
 		return bytes.HasPrefix(rest, []byte(domain.SpaceRuleName(slug, "")))

@@ -132,6 +132,7 @@ func storeDecision(tx *shard.Tx, key shard.Key, e *evaluation) {
 func announceFirstDecision(tx *shard.Tx, e *evaluation) {
 	event := moderatedEvent(tx, e.decision)
 	event.First = e.newItem
+	event.Messages = domain.MessageTexts(e.decision.SentMessages())
 	if e.item.Rev > 1 || (e.item.FromZero && !e.newItem) {
 		event.Retains = retainedRevisions(tx, e.item)
 	}

@@ -48,13 +48,13 @@ func rejectBySanction(tx *shard.Tx, item *domain.Item, kind domain.ItemKind, act
 	return d
 }
 
-// filterKey returns the key of the Bloom filter of the authors in one slot who have ever had a sanction above a
-// warning.
+// filterKey returns the key of the Bloom filter of the authors in one slot who have ever had a label, or a sanction
+// above a warning. Both share the filter, so that one read rules out both.
 func filterKey(author domain.ID) shard.Key {
 	return shard.KeyAt(tableSanction, author.Slot(), []byte{rowRestricted})
 }
 
-// markRestricted adds an author to the filter of sanctioned authors. Authors are never removed from it.
+// markRestricted adds an author to their slot's filter. Authors are never removed from it.
 func markRestricted(tx *shard.Tx, author domain.ID) {
 	var f authorFilter
 	tx.Get(filterKey(author), &f)
@@ -62,8 +62,8 @@ func markRestricted(tx *shard.Tx, author domain.ID) {
 	tx.Put(filterKey(author), &f)
 }
 
-// mayBeRestricted reports whether an author may ever have had a sanction above a warning. Only false is certain, and it
-// spares most authors the lookup of their sanctions.
+// mayBeRestricted reports whether an author may ever have had a label, or a sanction above a warning. Only false is
+// certain, and it spares most authors the lookup of their sanctions and labels.
 func mayBeRestricted(tx *shard.Tx, author domain.ID) bool {
 	var f authorFilter
 	tx.Get(filterKey(author), &f)

@@ -7,9 +7,12 @@ import (
 
 // gatherSignals is the signals stage. It submits a newcomer's revision to raid detection, which adds the raid counts to
 // the item, and leaves the result in e.raid for the overrides. For any author's edit, it also adds the preceding
-// source, and removes the earlier revisions from their raids. Signals that other services know, such as the author's
-// email domain, arrive with the event or the request, and are already in the item.
+// source, and removes the earlier revisions from their raids. It adds the author's labels. Signals that other services
+// know, such as the author's email domain, arrive with the event or the request, and are already in the item.
 func (s *service) gatherSignals(tx *shard.Tx, e *evaluation) {
+	if e.mayBeRestricted && !e.anonymous() {
+		addAuthorLabels(tx, e.item)
+	}
 	if e.source != statelessCheck {
 		addPreviousSource(tx, e.item)
 	}

@@ -69,6 +69,10 @@ func (s *service) evaluateInTrial(tx *shard.Tx, e *evaluation, judge domain.Judg
 	item := e.item
 	stored := e.source != statelessCheck
 
+	if mayBeRestricted(tx, item.Author.ID) && !e.anonymous() {
+		addAuthorLabels(tx, item)
+	}
+
 	beforeRules := tx.Mark()
 	e.judgement, e.decision = s.decideByRules(tx, judge, item)
 	d := e.decision

@@ -205,6 +205,7 @@ func erase(tx *shard.Tx, p *domain.Post) {
 	p.Deleted = true
 	p.ShownRev = 0
 	p.Amendment = nil
+	p.Messages = nil
 	p.Author.Name = ""
 	p.Mentions = nil
 	p.Locale = ""
@@ -252,6 +253,8 @@ func (s *service) decided(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) er
 	if !tx.Get(key(d.Subject), &p) {
 		return nil
 	}
+	defer addMessages(tx, &p, e.Messages)
+
 	if p.TakesBack(d) {
 		saveTakedown(tx, &p, d.Ticket)
 		hideShownRevision(tx, &p)
@@ -274,6 +277,15 @@ func (s *service) decided(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) er
 	tx.Emit(&domain.PostModerated{Ref: p.Ref(), Reason: p.Reason, StoredCode: p.StoredCode, ReviewedAt: p.ReviewedAt,
 		Tags: p.Tags})
 	return nil
+}
+
+// addMessages stores the rules' messages for the author. They are sent only once, so it also stores those of a decision
+// that an edit has overtaken. It emits PostEdited, because PostModerated cannot carry them.
+func addMessages(tx *shard.Tx, p *domain.Post, messages []string) {
+	if p.AddMessages(messages, tx.At()) {
+		tx.Put(key(p.ID), p)
+		tx.Emit(&domain.PostEdited{Post: *p})
+	}
 }
 
 func decide(tx *shard.Tx, p *domain.Post, d *domain.Decision) {

@@ -20,11 +20,11 @@ import (
 // of the comment and its post are in the key. Told, ShownTold, Written and Roles are omitted: only the comments service
 // needs the order of decisions and the text of each version, and only rules need the author's roles.
 //
-// A comment with images has version 2, and the CBOR of its commentImages as a text after the locale. If the status
-// has the bit statusHasCode, which needs [domain.Format8], the reason code follows the author as a uvarint.
+// A comment with images or messages has version 2, and the CBOR of its commentExtras as a text after the locale. If the
+// status has the bit statusHasCode, which needs [domain.Format8], the reason code follows the author as a uvarint.
 const (
 	commentVersion           = 1
-	commentVersionWithImages = 2
+	commentVersionWithExtras = 2
 	statusHasCode            = 1 << 7
 )
 
@@ -84,9 +84,9 @@ func appendComment(b []byte, c *domain.Comment) []byte {
 		flags |= flagRare
 	}
 	version := byte(commentVersion)
-	images := imagesOf(c)
-	if images != (commentImages{}) {
-		version = commentVersionWithImages
+	extras := extrasOf(c)
+	if extras != (commentExtras{}) {
+		version = commentVersionWithExtras
 	}
 	b = appendHead(append(b, version, flags), c)
 	b = binary.AppendUvarint(b, uint64(c.Rev))
@@ -112,8 +112,8 @@ func appendComment(b []byte, c *domain.Comment) []byte {
 	if flags&flagLocale != 0 {
 		b = appendText(b, c.Locale)
 	}
-	if version == commentVersionWithImages {
-		b = appendImages(b, images)
+	if version == commentVersionWithExtras {
+		b = appendExtras(b, extras)
 	}
 	if rare != 0 {
 		b = append(b, rare)
@@ -184,7 +184,7 @@ func appendText(b []byte, s string) []byte {
 
 // commentHead returns the flags and the author of an encoded comment without decoding the rest.
 func commentHead(v []byte) (flags byte, author domain.ID, err error) {
-	if len(v) < commentAuthor+16 || (v[0] != commentVersion && v[0] != commentVersionWithImages) {
+	if len(v) < commentAuthor+16 || (v[0] != commentVersion && v[0] != commentVersionWithExtras) {
 		return 0, domain.ID{}, errFormat
 	}
 	return v[1], domain.ID(v[commentAuthor : commentAuthor+16]), nil
@@ -229,14 +229,14 @@ func decodeComment(post, id domain.ID, v []byte) (domain.Comment, error) {
 	if flags&flagLocale != 0 {
 		c.Locale = r.string()
 	}
-	var images string
-	if v[0] == commentVersionWithImages {
-		images = r.string()
+	var extras string
+	if v[0] == commentVersionWithExtras {
+		extras = r.string()
 	}
 	if flags&flagRare != 0 {
 		r.rare(&c)
 	}
-	if r.bad || (images != "" && decodeImages(images, &c) != nil) {
+	if r.bad || (extras != "" && decodeExtras(extras, &c) != nil) {
 		return domain.Comment{}, errFormat
 	}
 	return c, nil

@@ -199,7 +199,7 @@ func (c *change) postHints(id domain.ID, s *postState, add func(hint)) {
 	}
 	add(hint{Hint: domain.Hint{Kind: domain.HintItem, Item: domain.KindPost, ID: id, Status: now.status,
 		Space: s.now.Space}, user: author})
-	if s.before.outcomeNoticeTime() != now.outcomeNoticeTime() || s.moveBefore != moveNotice(s.now) {
+	if s.before.notifiesAuthor(now) || s.moveBefore != moveNotice(s.now) {
 		add(noticeHint(author))
 	}
 }
@@ -213,7 +213,7 @@ func (c *change) commentHints(id domain.ID, s *commentState, add func(hint)) {
 	}
 	add(hint{Hint: domain.Hint{Kind: domain.HintItem, Item: domain.KindComment, ID: id, Post: m.Post,
 		Status: now.status, Space: m.Space}, user: m.Author.ID})
-	if s.before.outcomeNoticeTime() != now.outcomeNoticeTime() {
+	if s.before.notifiesAuthor(now) {
 		add(noticeHint(m.Author.ID))
 	}
 	if !m.Answers.IsZero() && s.before.replyNoticeTime(s.at.ms) != now.replyNoticeTime(s.at.ms) {

@@ -18,6 +18,7 @@ type itemSummary struct {
 	// none.
 	reviewed int64
 	appeared int64 // in ms
+	messaged int64 // the time in ms of the rules' latest message about a published item, or 0
 	mentions *domain.Mentions
 	space    string
 }
@@ -27,6 +28,9 @@ func summarizeItem(c *domain.Content) itemSummary {
 		appeared: c.AppearedAt().UnixMilli(), mentions: c.Mentions, space: c.Space}
 	if !c.ReviewedAt.IsZero() {
 		s.reviewed = c.ReviewedAt.UnixMilli()
+	}
+	if c.Messages != nil && s.visible {
+		s.messaged = c.Messages.LatestAt().UnixMilli()
 	}
 	return s
 }
@@ -74,6 +78,7 @@ func withdrawPost(p *domain.Post) {
 	p.StoredCode = domain.ReasonNone
 	p.ShownRev = 0
 	p.Amendment = nil
+	p.Messages = nil
 	p.SetPublicFields(domain.PublicFields{})
 	p.ClearShown()
 }
@@ -83,6 +88,7 @@ func withdrawComment(c *domain.Comment) {
 	c.StoredCode = domain.ReasonNone
 	c.ShownRev = 0
 	c.Amendment = nil
+	c.Messages = nil
 	c.SetPublicFields(domain.PublicFields{})
 	c.ClearShown()
 }

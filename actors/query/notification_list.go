@@ -293,6 +293,8 @@ func (in *inbox) resolve(ref noticeRef) (n domain.Notice, ok bool, err error) {
 		n, err = in.published(ref, domain.NoticeSpace)
 	case classLike:
 		n, err = in.liked(ref)
+	case classMessage:
+		n, err = in.messaged(ref)
 	case classMerge:
 		n, err = in.merged(ref)
 	case className, classBio, classPicture:

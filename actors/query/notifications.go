@@ -16,6 +16,7 @@ const (
 	classMerge   = 'g' // a topic of the user's that was merged
 	classMove    = 'v' // a topic of the user's that was moved
 	classLike    = 'l' // a post or comment of the user's that others like
+	classMessage = 'x' // the rules' messages about a post or comment of the user's
 	classThread  = 'f' // a comment in a followed thread; never stored
 	classSpace   = 'a' // a post or comment in a followed space; never stored
 	classReview  = 'h' // a ticket for held content in a followed space; never stored
@@ -45,6 +46,11 @@ func (s itemSummary) outcomeNoticeTime() int64 {
 	return s.reviewed
 }
 
+// notifiesAuthor reports whether a change of the item to now changes one of its author's notifications about it.
+func (s itemSummary) notifiesAuthor(now itemSummary) bool {
+	return s.outcomeNoticeTime() != now.outcomeNoticeTime() || s.messaged != now.messaged
+}
+
 // replyNoticeTime returns the time in ms of the notification about a reply that was written at the given time, or 0 if
 // there is none.
 func (s itemSummary) replyNoticeTime(written int64) int64 {
@@ -54,7 +60,12 @@ func (s itemSummary) replyNoticeTime(written int64) int64 {
 	return max(written, s.reviewed)
 }
 
+// noticeItem updates an author's notifications about the outcome of their item, and about the rules' messages.
 func (c *change) noticeItem(b *pebble.Batch, n note, before, now itemSummary) error {
+	messages := note{user: n.user, class: classMessage, subject: messageSubject(n.subject), post: n.post}
+	if err := c.updateNotice(b, messages, before.messaged, now.messaged); err != nil {
+		return err
+	}
 	return c.updateNotice(b, n, before.outcomeNoticeTime(), now.outcomeNoticeTime())
 }
 

@@ -15,7 +15,7 @@ import (
 const (
 	tableNotificationMail = 'Q' // mail ID → Mail
 	tableDue              = 'D' // Mail.Next(8), mail ID → nothing
-	tableNotified         = 'K' // user ID, subject ID, version(8) → when to forget that the user was notified
+	tableNotified         = 'K' // user ID, subject ID, versionOf → when to forget that the user was notified
 	tableEmailHistory     = 'L' // user ID → emailHistory
 	tableNotifiedUpTo     = 'C' // service, shard(2) → Position
 )
@@ -70,7 +70,7 @@ func (s *service) queueNotifications(tx *shard.Tx, c *domain.QueueNotifications)
 	}
 	for i := range c.Notifications {
 		n := &c.Notifications[i]
-		notified := shard.KeyAt(tableNotified, mailSlot, n.User[:], n.Subject[:], int64Bytes(n.Version))
+		notified := shard.KeyAt(tableNotified, mailSlot, n.User[:], n.Subject[:], versionOf(n))
 		if !tx.Has(notified) && queueNotification(tx, n) {
 			tx.Put(notified, tx.At().Add(domain.NotificationWindow))
 		}
@@ -91,7 +91,7 @@ func queueNotification(tx *shard.Tx, n *domain.AddressedNotification) bool {
 }
 
 func newMail(tx *shard.Tx, kind string, n *domain.AddressedNotification, due time.Time) *domain.Mail {
-	id := domain.NewID(mailSlot, tx.At(), domain.Hash64(n.User[:], n.Subject[:], int64Bytes(n.Version)))
+	id := domain.NewID(mailSlot, tx.At(), domain.Hash64(n.User[:], n.Subject[:], versionOf(n)))
 	return &domain.Mail{ID: id, Kind: kind, User: n.User, Next: due, Until: due.Add(notificationLife), Change: 1,
 		Notifications: []domain.EmailNotification{n.EmailNotification}}
 }
@@ -139,4 +139,12 @@ func (c Client) NotifiedUpTo(ctx context.Context, service string, shard int) (do
 // DueNotifications implements domain.NotificationQueue.
 func (c Client) DueNotifications(ctx context.Context, by time.Time) ([]domain.Mail, error) {
 	return system.Query[[]domain.Mail](ctx, c.sys, Name, mailSlot, opDueNotifications, &byTime{by})
+}
+
+// versionOf tells the notifications about one subject apart. An approval and its messages have the same Version.
+func versionOf(n *domain.AddressedNotification) []byte {
+	if n.Message {
+		return append(int64Bytes(n.Version), 'm')
+	}
+	return int64Bytes(n.Version)
 }

@@ -17,6 +17,8 @@ var sentences = map[string]string{
 	"audit.erase":           "erased personal data from the audit log",
 	"audit.export":          "exported the audit log",
 	"author.delete_note":    "deleted a note about the author %s",
+	"author.label":          "labeled the author %s",
+	"author.unlabel":        "removed a label from the author %s",
 	"author.note":           "added a note about the author %s",
 	"author.relink":         "restored a link of the author %s",
 	"author.unlink":         "dismissed a link of the author %s",

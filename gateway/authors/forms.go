@@ -33,7 +33,7 @@ func (g *Handlers) PersonForm(c *edge.Call, f *edge.Form) error {
 	return g.submit(c, f, s, "/people/"+id.String())
 }
 
-// submit acts on the note or the linked author that the pressed button names, or else adds a note.
+// submit acts on the note, label or linked author that the pressed button names, or else adds a label or a note.
 func (g *Handlers) submit(c *edge.Call, f *edge.Form, s subject, back string) error {
 	id, err := edge.OptionalID(cmp.Or(f.Get("delete"), f.Get("distinct"), f.Get("same")))
 	notice := "noted"
@@ -47,6 +47,11 @@ func (g *Handlers) submit(c *edge.Call, f *edge.Form, s subject, back string) er
 		notice = "distinct"
 	case f.Get("same") != "":
 		err = g.mark(c, s, api.SamePerson{ID: id, SamePerson: true})
+	case f.Get("unlabel") != "":
+		err = g.submitUnlabel(c, f.Get("unlabel"), s)
+		notice = "unlabeled"
+	case f.Values.Has("label"):
+		err = g.submitLabel(c, f, s)
 	case strings.TrimSpace(f.Get("author-note")) == "":
 		notice = "empty-note"
 	default:

@@ -21,9 +21,16 @@ func (g *Handlers) authorOfTicket(c *edge.Call) (s subject, err error) {
 	if err != nil || t.MemberView || t.Author.IsZero() || t.Author == c.Who.User {
 		return s, cmp.Or(err, edge.NotFound())
 	}
-	s = (subject{id: t.Author, space: t.Space})
+
+	s = subject{id: t.Author, space: t.Space}
 	if t.Outside != nil {
 		s.externalID = t.Outside.Writer
+	} else if !t.Sanction.IsZero() { // the appeal of a sanction has no item that names an external author
+		sanction, err := g.Services.Sanctions.Sanction(c.Context(), t.Sanction)
+		if err != nil {
+			return s, domain.Wrap("authors.authorOfTicket", err)
+		}
+		s.externalID = sanction.ExternalID
 	}
 	return s, nil
 }

@@ -38,6 +38,20 @@ func (g *Handlers) find(c *edge.Call, user domain.ID, externalID string) (subjec
 	return s, f.Err()
 }
 
+// authorInQuery reads ?user= and ?author=, which may both be missing.
+func authorInQuery(c *edge.Call) (user domain.ID, externalID string, err error) {
+	externalID, err = c.Query("author")
+	text, failed := c.Query("user")
+	if err = cmp.Or(err, failed); err != nil || text == "" {
+		return user, externalID, err
+	}
+
+	if user, err = domain.ParseID(text); err != nil {
+		return user, externalID, domain.InvalidField("user", "This is not an account's ID.")
+	}
+	return user, externalID, nil
+}
+
 func (g *Handlers) addNote(c *edge.Call, s subject, text string) (n domain.AuthorNote, err error) {
 	meta, err := c.Meta()
 	if err = cmp.Or(domain.CheckTicketText("text", text), err); err != nil {
@@ -103,14 +117,9 @@ func (g *Handlers) CreateNote(c *edge.Call) error {
 
 // ListNotes returns the notes about ?user= or ?author= in the path's space, or in all spaces.
 func (g *Handlers) ListNotes(c *edge.Call) error {
-	externalID, err := c.Query("author")
-	text, failed := c.Query("user")
-	if err = cmp.Or(g.available(c), err, failed); err != nil {
+	user, externalID, err := authorInQuery(c)
+	if err = cmp.Or(g.available(c), err); err != nil {
 		return err
-	}
-	user, err := domain.ParseID(text)
-	if err != nil && text != "" {
-		return domain.InvalidField("user", "This is not an account's ID.")
 	}
 	s, err := g.find(c, user, externalID)
 	if err != nil {

@@ -110,7 +110,8 @@ func (p *openingPost) fragment() web.Fragment {
 	if p.Merged {
 		f.Template = "mergedpost"
 	}
-	if p.Why == nil && p.Post.EditedAt.IsZero() && !hasImages(&p.Post.Content) { // the cache tracks one relative time
+	// The cache tracks one relative time, and the pointers differ in every request.
+	if p.Why == nil && p.Post.EditedAt.IsZero() && p.Post.Messages == nil && !hasImages(&p.Post.Content) {
 		f.Key = *p
 	}
 	return f
@@ -148,7 +149,8 @@ func (t *threadComment) Collapsed() bool {
 
 // hasNotes reports whether the template "commentnotes" has anything to tell the author or a moderator.
 func (t *threadComment) hasNotes() bool {
-	return t.Ours && (t.Status != domain.Approved || t.Helpline != "" || !t.Ticket.IsZero() || t.Amendment != nil)
+	return (t.Mine && t.Messages != nil) ||
+		(t.Ours && (t.Status != domain.Approved || t.Helpline != "" || !t.Ticket.IsZero() || t.Amendment != nil))
 }
 
 func (t *threadComment) replyURL() string {
@@ -173,7 +175,7 @@ func hasImages(c *domain.Content) bool { return c.Images != nil || c.ShownImages
 
 func cachedComment(r *web.Renderer, c *threadComment) templ.Component {
 	// These pointers differ in every request, so the key would never match.
-	if c.Why != nil || c.Amendment != nil || hasImages(&c.Content) {
+	if c.Why != nil || c.Amendment != nil || c.Messages != nil || hasImages(&c.Content) {
 		return commentArticle(r, c)
 	}
 

@@ -2,6 +2,7 @@ package dashboard
 
 import (
 	"cmp"
+	"strings"
 	"time"
 
 	"ticketing/api"
@@ -117,6 +118,10 @@ func noticeOf(n *web.NoticeView) api.Notice {
 		v.Outcome = n.Ticket.Outcome
 		v.Result = n.Ticket.Result
 		v.Reason = n.Ticket.Note
+	}
+	if n.Kind == domain.NoticeMessage {
+		v.Message = strings.Join(n.Messages(), "\n\n")
+		v.Reason = ""
 	}
 	if n.Kind == domain.NoticeLike {
 		v.By = &n.Liker

@@ -162,6 +162,8 @@ type Services struct {
 	AuthorLinks domain.AuthorLinkService
 	LinkLists   domain.AuthorLinkQuery
 	NetworkKeys domain.NetworkKeySource
+
+	AuthorLabels domain.AuthorLabelService // nil: there are no author labels
 }
 
 // Raids changes raid tickets.

@@ -62,6 +62,10 @@ func AppendVerdict(b []byte, v *api.Verdict) []byte {
 	if v.Trial {
 		b = append(b, `,"trial":true`...)
 	}
+	if len(v.Messages) > 0 {
+		b = append(b, `,"messages":`...)
+		b = appendList(b, v.Messages, func(b []byte, s *string) []byte { return appendString(b, *s) })
+	}
 	if v.Error != nil {
 		b = appendItemError(append(b, `,"error":`...), v.Error)
 	}

@@ -122,6 +122,7 @@ func (g *Handlers) mayPublish(c *edge.Call, p page, title string) bool {
 	verdicts, err := g.Services.Moderation.Judge(c.Context(), c.FreshMeta(), []domain.JudgeText{{
 		Text:  domain.OutsideText{Space: p.space, Key: id, Writer: id, Title: title, Text: readable(p.Target)},
 		Since: c.Who.User.Time(), Rev: 1, Kind: domain.KindPost,
+		Anonymous: g.Knows(domain.Format9), // rules must not label a page as if it were an author
 	}})
 	return err == nil && verdicts[0].Action == domain.ActionAllow
 }

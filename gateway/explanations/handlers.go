@@ -43,7 +43,7 @@ func (g *Handlers) Explain(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	e.Sentences = writer{}.sentences(&e)
+	e.Sentences = writer{}.withEffects(&e)
 	e.Rules, e.Causes, e.Alternatives = edge.OrEmpty(e.Rules), edge.OrEmpty(e.Causes), edge.OrEmpty(e.Alternatives)
 	return c.Reply(http.StatusOK, &e)
 }
@@ -141,7 +141,7 @@ func (g *Handlers) ExplanationPage(c *edge.Call) error {
 		return err
 	}
 	w := pageWriter(g.Web, c)
-	v := &explanationView{Panel: w.panel(&e)}
+	v := &explanationView{Panel: &Panel{e.Decision, w.withEffects(&e), e.Replays}}
 	switch item, err := g.Services.Moderation.Seen(c.Context(), e.Decision); {
 	case err == nil && e.Note == "":
 		v.Item, v.Fields = &item, g.markedFields(c, &item, e.Decision)

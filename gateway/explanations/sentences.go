@@ -1,6 +1,7 @@
 package explanations
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -88,6 +89,24 @@ func (w writer) sentences(e *domain.Explanation) (all []string) {
 		all = append(all, w.say("No variant that was tried passed the rules."))
 	}
 	return append(all, w.caveats(e)...)
+}
+
+// withEffects returns the sentences, followed by what the rules did about the author. A ticket lists that with its
+// decisions instead.
+func (w writer) withEffects(e *domain.Explanation) []string {
+	all := w.sentences(e)
+	if e.Applied == nil {
+		return all
+	}
+
+	name := func(rule, match string) string { return w.quote(cmp.Or(match, w.say(web.RuleTitle(rule)))) }
+	for _, m := range e.Applied.Messages {
+		all = append(all, w.say("The rule {1} told the author {2}.", name(m.Rule, m.Match), w.quote(m.Text)))
+	}
+	for _, l := range e.Applied.Labels {
+		all = append(all, w.say("The rule {1} gave the author the label {2}.", name(l.Rule, l.Match), w.quote(l.Name)))
+	}
+	return all
 }
 
 // conclusion describes changes with which the item passed all rules.

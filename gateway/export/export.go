@@ -160,7 +160,8 @@ func (e *exporter) run() error {
 		CreatedAt: e.at, ExportedBy: e.caller})
 	// Sanctions precede content, so that they apply before an import shows anything.
 	parts := []func() error{e.writeSpaces, e.writeSanctions, e.writeContent, e.writeDeletedPosts, e.writeStrikes,
-		e.writeAuthorNotes, e.writeOtherUsers, e.writePreferences, e.writeDeletedUsers, e.writeHashLists}
+		e.writeAuthorNotes, e.writeAuthorLabels, e.writeOtherUsers, e.writePreferences, e.writeDeletedUsers,
+		e.writeHashLists}
 	if e.version == 1 {
 		parts = []func() error{e.writeSpaces, e.writeContent, e.writeOtherUsers}
 	}

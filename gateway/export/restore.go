@@ -166,6 +166,8 @@ func (r *restorer) store(rec *api.Record) (result api.RecordResult, err error) {
 		return r.member(rec)
 	case api.RecordAuthorNote:
 		return r.authorNote(rec)
+	case api.RecordAuthorLabel:
+		return r.authorLabel(rec)
 	case api.RecordPolicies:
 		return r.policies(rec)
 	case api.RecordEnd:

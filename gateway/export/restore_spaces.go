@@ -100,14 +100,19 @@ func (r *restorer) setRole(rec *api.Record, user domain.ID, roles domain.Roles) 
 	return err
 }
 
-// endOfSpace removes the members and notes that an earlier import has added, and that this export does not have. The
-// baselines of all others already have this export's time.
+// endOfSpace removes the members, notes and labels that an earlier import has added, and that this export does not
+// have. The baselines of all others already have this export's time.
 func (r *restorer) endOfSpace(rec *api.Record) (result api.RecordResult, err error) {
 	if !r.hasBaselines(rec) || rec.Origin.Space.IsZero() {
 		return result, nil
 	}
 
-	result.Changed, err = r.deleteAbsentNotes(rec)
+	notes, err := r.deleteAbsentNotes(rec)
+	if err != nil {
+		return result, err
+	}
+	labels, err := r.deleteAbsentLabels(rec)
+	result.Changed = notes || labels
 	if err != nil || rec.Space == domain.FirstSpace {
 		return result, err
 	}

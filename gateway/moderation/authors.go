@@ -54,6 +54,9 @@ func (g *Handlers) GetAuthor(c *edge.Call) error {
 	if err := g.addNotesAndLinks(c, &out, ids); err != nil {
 		return domain.Wrap(op, err)
 	}
+	if out.Labels, err = g.AuthorLabels(c, ids.Author().ID, edge.Reach{Spaces: []string{ids.Space}}); err != nil {
+		return domain.Wrap(op, err)
+	}
 
 	if nextItems != endOfList || nextTickets != endOfList {
 		out.Next = c.Next(scope, nextItems+"/"+nextTickets)
@@ -72,7 +75,7 @@ func (g *Handlers) GetAuthor(c *edge.Call) error {
 
 func isUnknown(a *api.ExternalAuthor) bool {
 	return a.Counts == (domain.Counts{}) && a.Next == "" &&
-		len(a.Strikes.Strikes)+len(a.Sanctions)+len(a.Items)+len(a.Tickets)+len(a.Notes)+len(a.Links) == 0
+		len(a.Strikes.Strikes)+len(a.Sanctions)+len(a.Items)+len(a.Tickets)+len(a.Notes)+len(a.Links)+len(a.Labels) == 0
 }
 
 // addStanding adds the author's strikes and sanctions.

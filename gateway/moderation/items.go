@@ -64,6 +64,7 @@ func (g *Handlers) externalItem(it *domain.ExternalItem) api.ExternalItem {
 	t, d := &it.Text, it.Current()
 	decided := d.Verdict()
 	decided.Superseded = it.Superseded
+	decided.AddMessages(it.Decisions)
 	v := g.verdict(&decided, &domain.JudgeText{Keep: true, Text: *t, Locale: it.Locale})
 	out := api.ExternalItem{ID: t.Key, Revision: d.Rev, Author: api.Writer{ID: t.Writer, Name: t.Name}, Title: t.Title,
 		Text: t.Text, Language: it.Locale, Link: t.Link, Parent: api.Answered{ID: t.ParentKey, Text: t.ParentText},
@@ -74,6 +75,7 @@ func (g *Handlers) externalItem(it *domain.ExternalItem) api.ExternalItem {
 	out.Author.URL = t.WriterURL
 	out.Author.Established = it.Established
 	out.Trial = v.Trial
+	out.Messages = v.Messages
 	if len(it.Attributes) > 0 {
 		out.Author.Attributes = map[string]any{}
 	}

@@ -65,6 +65,9 @@ func raise(v *api.Verdict, least domain.Action) {
 	}
 	v.Action = least.String()
 	v.Trial = false
+	if least >= domain.ActionHold {
+		v.Messages = nil
+	}
 	if least == domain.ActionReject {
 		v.Reason = domain.ImageRejectedReason
 	}

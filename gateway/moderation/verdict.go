@@ -19,7 +19,7 @@ func (g *Handlers) verdict(d *domain.Verdict, in *domain.JudgeText) api.Verdict 
 	}
 	v := api.Verdict{Action: d.Action.String(), Reason: g.translate(d.Reason, in.Locale), Decision: d.Decision,
 		Labels: make([]api.VerdictLabel, 0, len(d.Labels)), Superseded: d.Superseded, Sanction: d.Sanction,
-		ModelResult: d.ModelResult, Trial: d.Trial}
+		ModelResult: d.ModelResult, Trial: d.Trial, Messages: d.Messages}
 	for _, l := range d.Labels {
 		v.Labels = append(v.Labels, api.VerdictLabel{Name: l.Name, Score: float64(l.Score) / domain.FullScore})
 	}

@@ -36,6 +36,10 @@ func (d *dispatcher) item(ev *domain.Event, post domain.ID) error {
 			return err
 		}
 	}
+	if err := d.messages(ev, n, content); err != nil {
+		return err
+	}
+
 	n.Author = ev.Author
 	if !content.Visible() || (n.Kind == domain.KindPost && thread.Post.Post.Embedded) {
 		return nil

@@ -82,6 +82,8 @@ func (g *Handlers) entry(ctx context.Context, u *domain.User, n *domain.EmailNot
 	}
 	s, err := g.subjectOf(ctx, n)
 	switch {
+	case err == nil && n.Message:
+		return g.messageEntry(ctx, u, n, s)
 	case err != nil || s.root.Deleted || s.decision.By == u.ID || (s.decision.Editor != nil && s.decision.Editor.ID == u.ID):
 		return nil, err // nobody is emailed about their own action
 	case n.Categories == domain.EmailDecisions:

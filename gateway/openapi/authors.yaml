@@ -98,6 +98,143 @@ paths:
       responses:
         '204': {description: The note was deleted.}
         '409': {$ref: '#/components/responses/Conflict'}
+  /api/spaces/{space}/author-labels:
+    post:
+      operationId: createSpaceAuthorLabel
+      tags: [People]
+      summary: Label an author in a space
+      description: |
+        Rules can test the label from the author's next item on, and moderators see it on tickets. If the author has the
+        label, its source and end are replaced. An author can have 32 labels in each space. Requires cluster format 9.
+      parameters:
+        - {$ref: '#/components/parameters/SpaceSlug'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewAuthorLabel'}
+            example: {author: {id: player-7}, name: trusted, days: 90}
+      responses:
+        '201':
+          description: The label.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AuthorLabel'}
+              example: &label
+                author: {id: player-7}
+                space: my-game
+                name: trusted
+                by: 06p038g88zm60p8em2bqvgmsng
+                byName: Max
+                createdAt: '2026-11-23T12:00:00Z'
+                expiresAt: '2027-02-21T12:00:00Z'
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+    get:
+      operationId: listSpaceAuthorLabels
+      tags: [People]
+      summary: List the author labels in a space
+      description: |
+        Returns the labels that are in force, grouped by author. Nobody gets their own labels. A page can be short or
+        empty even though more pages follow.
+      parameters:
+        - {$ref: '#/components/parameters/SpaceSlug'}
+        - {name: name, in: query, description: Only the labels with this name., schema: {type: string}, example: trusted}
+        - {name: author, in: query, description: The ID of an external author in your system., schema: {type: string}, example: player-7}
+        - {$ref: '#/components/parameters/SanctionedUser'}
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/Cursor'}
+        - {$ref: '#/components/parameters/AllowStale'}
+      responses:
+        '200':
+          description: A page of labels.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AuthorLabelList'}
+              example: {items: [*label]}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+    delete:
+      operationId: deleteSpaceAuthorLabel
+      tags: [People]
+      summary: Remove a label from an author in a space
+      description: Rules cannot give the author this label again for 30 days.
+      parameters:
+        - {$ref: '#/components/parameters/SpaceSlug'}
+        - {name: name, in: query, required: true, description: The label's name., schema: {type: string}, example: trusted}
+        - {name: author, in: query, description: The ID of an external author in your system., schema: {type: string}, example: player-7}
+        - {$ref: '#/components/parameters/SanctionedUser'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      responses:
+        '204': {description: The label was removed.}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+  /api/author-labels:
+    post:
+      operationId: createAuthorLabel
+      tags: [People]
+      summary: Label an account in the default space
+      description: |
+        Rules can test the label from the author's next item on, and moderators see it on tickets. If the author has the
+        label, its source and end are replaced. An author can have 32 labels in each space. Requires cluster format 9.
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewAuthorLabel'}
+            example: {user: 0d8g38g88vz00mpm4aw6ne0za4, name: trusted}
+      responses:
+        '201':
+          description: The label.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AuthorLabel'}
+              example: &accountLabel
+                user: 0d8g38g88vz00mpm4aw6ne0za4
+                name: trusted
+                by: 06p038g88zm60p8em2bqvgmsng
+                byName: Max
+                createdAt: '2026-11-23T12:00:00Z'
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+    get:
+      operationId: listAuthorLabels
+      tags: [People]
+      summary: List the author labels of all spaces
+      description: |
+        Returns the labels that are in force, grouped by author. Nobody gets their own labels. A page can be short or
+        empty even though more pages follow.
+      parameters:
+        - {name: name, in: query, description: Only the labels with this name., schema: {type: string}, example: trusted}
+        - {$ref: '#/components/parameters/SanctionedUser'}
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/Cursor'}
+        - {$ref: '#/components/parameters/AllowStale'}
+      responses:
+        '200':
+          description: A page of labels.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AuthorLabelList'}
+              example: {items: [*accountLabel]}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+    delete:
+      operationId: deleteAuthorLabel
+      tags: [People]
+      summary: Remove a label from an account in the default space
+      description: Rules cannot give the author this label again for 30 days.
+      parameters:
+        - {name: name, in: query, required: true, description: The label's name., schema: {type: string}, example: trusted}
+        - {name: user, in: query, required: true, description: The account's ID., schema: {$ref: '#/components/schemas/Id'}, example: 0d8g38g88vz00mpm4aw6ne0za4}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      responses:
+        '204': {description: The label was removed.}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
   /api/tickets/{id}/linked-authors:
     get:
       operationId: listLinkedAuthors
@@ -160,6 +297,37 @@ components:
       required: [items]
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/AuthorNote'}}
+    NewAuthorLabel:
+      type: object
+      required: [name]
+      additionalProperties: false
+      properties:
+        author: {$ref: '#/components/schemas/SanctionedAuthor'}
+        user: {$ref: '#/components/schemas/Id'}
+        name: {type: string, minLength: 1, maxLength: 40, description: 'Lowercase letters, digits, hyphens and underscores, in at most 40 bytes.'}
+        days: {type: integer, minimum: 0, maximum: 3650, description: 'How long the label lasts. If it is omitted or 0, the label has no end.'}
+    AuthorLabel:
+      type: object
+      description: A name that marks an external author (`author`) or an account (`user`) in one space.
+      required: [name, createdAt]
+      properties:
+        author: {$ref: '#/components/schemas/SanctionedAuthor'}
+        user: {$ref: '#/components/schemas/Id'}
+        space: {type: string, description: Omitted for the default space.}
+        name: {type: string}
+        by: {$ref: '#/components/schemas/Id', description: The moderator who set the label.}
+        byName: {type: string}
+        rule: {type: string, description: The plugin that set the label.}
+        match: {type: string, description: The plugin's named rule that set the label.}
+        decision: {$ref: '#/components/schemas/Id', description: The decision that set the label. Omitted for a stateless check.}
+        createdAt: {$ref: '#/components/schemas/Time'}
+        expiresAt: {$ref: '#/components/schemas/Time', description: Omitted if the label has no end.}
+    AuthorLabelList:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/AuthorLabel'}}
+        next: {$ref: '#/components/schemas/Cursor'}
     LinkKind: {type: string, description: What two authors share., enum: [mailbox, network, key]}
     LinkUse:
       type: object

@@ -163,6 +163,30 @@ components:
         model: {$ref: '#/components/schemas/ModelAnswer', description: The external model's answer that led to this decision. Visible to moderators only.}
         reports: {type: integer, minimum: 0, description: 'The number of reporters, if a report triggered this decision.'}
         review: {type: boolean, description: Whether the content was published and also queued for review.}
+        applied: {$ref: '#/components/schemas/AppliedEffects'}
+    AppliedEffects:
+      type: object
+      description: The messages that a decision's rules have sent to the author, and the labels that they have set. Visible to moderators only.
+      properties:
+        messages:
+          type: array
+          items:
+            type: object
+            required: [rule, text]
+            properties:
+              rule: {type: string, description: The plugin.}
+              match: {type: string, description: The plugin's named rule.}
+              text: {type: string}
+        authorLabels:
+          type: array
+          items:
+            type: object
+            required: [rule, name, expiresAt]
+            properties:
+              rule: {type: string, description: The plugin.}
+              match: {type: string, description: The plugin's named rule.}
+              name: {type: string}
+              expiresAt: {$ref: '#/components/schemas/Time'}
     RuleMatch:
       type: object
       description: A named rule of a plugin that matched.

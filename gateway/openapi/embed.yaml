@@ -452,6 +452,7 @@ components:
           description: Set if you may not have read the comment. To mark only this comment as read, send this time and
             its ID to `POST /api/feed/{post}/read`.
         appeal: {type: string, enum: [available, open, closed], description: Set on your own rejected comments.}
+        message: {type: string, description: 'What rules have told you about the current revision of your own comment. A blank line separates messages.'}
         helpline: {type: string, description: 'A URL, set on a recent comment of your own that states an intent to self-harm.'}
     EmbedPreview:
       type: object

@@ -145,6 +145,7 @@ components:
           type: array
           items: {type: string}
           description: The rules whose results could not be reproduced. They kept their stored result in every variant.
+        applied: {$ref: '#/components/schemas/AppliedEffects'}
         storedModel: {type: boolean, description: The variants had an external model's answer about the original.}
         replays: {type: integer, description: How often the rules ran.}
         truncated: {type: boolean, description: 'The search reached its limit, so fewer changes may be enough.'}

@@ -87,8 +87,11 @@ components:
       type: object
       description: One line of an export. The manual's page "Import and export formats" lists the fields of each type.
       properties:
-        type: {type: string, description: '`export`, `space`, `policies`, `user`, `sanction`, `member`, `post`, `comment`, `like`, `page`, `merge`, `deletedPost`, `deletedUser`, `strike`, `preferences`, `hashList`, `authorNote` or `end`.'}
-        externalId: {type: string, description: The external author whom a note is about.}
+        type: {type: string, description: '`export`, `space`, `policies`, `user`, `sanction`, `member`, `post`, `comment`, `like`, `page`, `merge`, `deletedPost`, `deletedUser`, `strike`, `preferences`, `hashList`, `authorNote`, `authorLabel` or `end`.'}
+        externalId: {type: string, description: The external author whom a note or label is about.}
+        rule: {type: string, description: The plugin that set an author label.}
+        match: {type: string, description: The plugin's named rule that set an author label.}
+        expiresAt: {$ref: '#/components/schemas/Time', description: 'The end of an author label, or of its removal.'}
         id: {$ref: '#/components/schemas/OptionalId'}
         space: {type: string, description: The slug of the space. Omitted for the default space.}
         version: {type: integer, description: The version of the format.}
@@ -96,7 +99,7 @@ components:
         records: {type: integer, description: The number of records between the first line and the last.}
         allSpaces: {type: boolean, description: Whether the whole server is exported.}
         exportedBy: {$ref: '#/components/schemas/OptionalId'}
-        name: {type: string, description: The name of a space or user.}
+        name: {type: string, description: 'The name of a space, user or author label.'}
         public: {type: boolean, description: Whether everyone can read the space.}
         autoLockDays: {type: integer, description: The age at which the space's threads lock.}
         purpose: {type: string, enum: [forum, comments, moderation], description: 'What the space is used for. It selects the setup checklist.'}

@@ -221,6 +221,7 @@ components:
         parent: {$ref: '#/components/schemas/ItemParent'}
         action: {type: string, enum: [allow, flag, hold, reject], description: The action that currently counts.}
         labels: {type: array, items: {$ref: '#/components/schemas/VerdictLabel'}}
+        messages: {type: array, items: {type: string}, description: 'The messages that rules have sent to the author about this revision, if it is published.'}
         reason: {type: string, description: An explanation that you can show to the author.}
         decision: {$ref: '#/components/schemas/Id'}
         by: {type: string, enum: [moderator], description: Present after human review.}
@@ -267,6 +268,7 @@ components:
         counts: {$ref: '#/components/schemas/AuthorCounts'}
         strikes: {$ref: '#/components/schemas/StrikeRecord'}
         sanctions: {type: array, description: The active and the recent sanctions., items: {$ref: '#/components/schemas/Sanction'}}
+        labels: {type: array, description: The author's labels that are in force., items: {$ref: '#/components/schemas/AuthorLabel'}}
         notes: {type: array, items: {$ref: '#/components/schemas/AuthorNote'}}
         links: {type: array, items: {$ref: '#/components/schemas/LinkUse'}}
         items: {type: array, description: The stored revisions., items: {$ref: '#/components/schemas/ExternalItem'}}

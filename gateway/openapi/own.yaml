@@ -125,11 +125,12 @@ components:
       properties:
         kind:
           type: string
-          enum: [held, rejected, approved, edited, reply, mention, thread, answered, decided, sanction, merged, space, review, moved, profile, promoted, like]
+          enum: [held, rejected, approved, edited, reply, mention, thread, answered, decided, sanction, merged, space, review, moved, profile, promoted, like, message]
           description: |
             The type of notification. Clients should tolerate types that they do not know.
             * `held`, `rejected`, `approved`: the moderation outcome for your post or comment.
             * `edited`: a moderator edited your post or comment.
+            * `message`: a rule has a message about your published post or comment. There is one notification for each item.
             * `reply`: someone replied to you.
             * `like`: others like your post or comment. There is one notification for each item.
             * `mention`: a post or comment mentions you.
@@ -150,6 +151,7 @@ components:
         excerpt: {type: string}
         reason: {type: string}
         by: {allOf: [{$ref: '#/components/schemas/Author'}], description: 'The author of the subject, for `reply`, `mention`, `thread` and `review`. For `like`, the latest user who liked it.'}
+        message: {type: string, description: 'For `message`, its text. A blank line separates several messages.'}
         likes: {type: integer, description: 'For `like`, the number of other users who like the subject.'}
         title: {type: string, description: 'The title of the thread, if the subject is a comment by another user or a merged topic.'}
         space: {type: string, description: 'For `moved`, the slug of the new space if you can read it, or `-` for the default space.'}

@@ -424,6 +424,10 @@ components:
         decision: {$ref: '#/components/schemas/Id'}
         appeal: {type: string, description: The URL of a page where the author can appeal. Present if the item is stored and rejected. Share it only with the author.}
         timedOut: {type: boolean, description: 'Whether the request timed out, in which case `action` is the request''s `onTimeout` value. An item with `keep` is still evaluated, and the decision is sent as an event.'}
+        messages:
+          type: array
+          items: {type: string}
+          description: Messages from rules for the author of published content. Show them privately. A rule sends one for each stored item, and an author gets at most 10 a day.
         helpline:
           type: string
           description: Present if the author may intend to harm themselves. Show this URL to them privately.

@@ -339,6 +339,7 @@ components:
         link: {type: string, description: The URL of a page about the event's subject.}
         action: {type: string, enum: [allow, flag, hold, reject]}
         reason: {type: string}
+        messages: {type: array, items: {type: string}, description: Messages from rules for the author of the item that this decision publishes. No other event repeats them.}
         labels:
           type: array
           items:

@@ -31,6 +31,41 @@ func (g *Web) AuthorNoteOf(c *edge.Call, n *domain.AuthorNote) api.AuthorNote {
 		CreatedAt: n.CreatedAt.UTC()}
 }
 
+// HasAuthorLabels reports whether the cluster stores author labels.
+func (g *Web) HasAuthorLabels() bool {
+	return g.Services.AuthorLabels != nil && g.Knows(domain.Format9)
+}
+
+// AuthorLabels returns an author's labels in some spaces. Nobody reads their own.
+func (g *Web) AuthorLabels(c *edge.Call, author domain.ID, spaces edge.Reach) (all []api.AuthorLabel, err error) {
+	if !g.HasAuthorLabels() || author == c.Who.User {
+		return nil, nil
+	}
+
+	filter := domain.AuthorLabelFilter{At: c.At, AllSpaces: true, Author: author}
+	labels, err := domain.AllAuthorLabels(c.Context(), g.Services.AuthorLabels, filter)
+	for i := range labels {
+		if spaces.Has(labels[i].Space) {
+			all = append(all, g.AuthorLabelOf(c, &labels[i]))
+		}
+	}
+	return all, domain.Wrap("gateway.AuthorLabels", err)
+}
+
+// AuthorLabelOf converts a label to the API type, and adds the moderator's name.
+func (g *Web) AuthorLabelOf(c *edge.Call, l *domain.AuthorLabel) api.AuthorLabel {
+	out := api.AuthorLabel{Space: l.Space, Name: l.Name, By: l.By, Rule: l.Rule, Match: l.Match, Decision: l.Decision,
+		CreatedAt: l.CreatedAt.UTC(), ExpiresAt: l.ExpiresAt.UTC()}
+	out.Author.ID = l.ExternalID
+	if l.ExternalID == "" {
+		out.User = l.Author
+	}
+	if !l.By.IsZero() {
+		out.ByName = g.Called(c)(l.By)
+	}
+	return out
+}
+
 // LinkUses returns an author's stored links, for an export of their data.
 func (g *Web) LinkUses(c *edge.Call, author domain.ID) (all []api.LinkUse, err error) {
 	if !g.HasAuthorLinks() {
@@ -78,11 +113,13 @@ func (g *Web) wroteIn(c *edge.Call, space string, user domain.ID) bool {
 	return len(items.Recent) > 0
 }
 
-// AuthorPanel has the notes about an author and the authors who are linked to them, on a ticket or a person's page.
+// AuthorPanel has an author's labels, notes and linked authors, on a ticket or a person's page.
 type AuthorPanel struct {
 	Action         string // of its forms
 	Notes          []api.AuthorNote
 	Banned, Others []api.LinkedAuthor
+	Labels         []api.AuthorLabel
+	CanLabel       bool
 }
 
 // AuthorPanelOf returns nil if there is no panel, or if it cannot be read. The page is still useful without it.
@@ -95,13 +132,22 @@ func (g *Web) AuthorPanelOf(c *edge.Call, author domain.ID, space, action string
 		spaces = moderated
 	}
 	notes, err := g.AuthorNotes(c, author, spaces)
-	linked, failed := g.LinkedAuthors(c, author, space)
-	if err != nil || failed != nil {
+	if err != nil {
 		return nil
 	}
+	labels, err := g.AuthorLabels(c, author, spaces)
+	if err != nil {
+		return nil
+	}
+	linked, err := g.LinkedAuthors(c, author, space)
+	if err != nil {
+		return nil
+	}
+
 	banned := 0
 	for banned < len(linked) && linked[banned].Sanction != "" {
 		banned++
 	}
-	return &AuthorPanel{action, notes, linked[:banned], linked[banned:]}
+	return &AuthorPanel{Action: action, Notes: notes, Banned: linked[:banned], Others: linked[banned:], Labels: labels,
+		CanLabel: g.HasAuthorLabels()}
 }

@@ -18,6 +18,7 @@ var notices = map[string]string{
 	"asked":            "Your request was sent. A moderator will reply here.",
 	"appealed":         "Your appeal was sent. The decision will be reviewed.",
 	"empty-note":       "The note was empty, so nothing was saved.",
+	"unlabeled":        "The label was removed. Rules cannot add it again for 30 days.",
 	"noted":            "Saved.",
 	"escalated":        "The ticket was escalated to the operators.",
 	"account-claimed":  "Your password is set. You can now sign in.",

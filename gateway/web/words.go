@@ -168,6 +168,8 @@ func NoticeText(n domain.Notice) string {
 		return "Your " + what + " was published"
 	case domain.NoticeEdited:
 		return "A moderator edited your " + what
+	case domain.NoticeMessage:
+		return "An automatic message about your " + what
 	case domain.NoticeReply:
 		return who + " replied to you"
 	case domain.NoticeMention:

@@ -119,6 +119,8 @@ func wordsOfNotices() (all []string) {
 		like.Comment = &domain.Comment{}
 		all = append(all, strings.Replace(NoticeText(like), "2", "{2}", 1))
 	}
+	all = append(all, NoticeText(domain.Notice{Kind: domain.NoticeMessage}),
+		NoticeText(domain.Notice{Kind: domain.NoticeMessage, Comment: &domain.Comment{}}))
 	for kind := domain.NoticeHeld; kind <= domain.NoticeEdited; kind++ {
 		for _, removed := range []bool{false, true} {
 			c, by := domain.Content{Removed: removed}, domain.Author{Name: "{1}"}

@@ -60,6 +60,7 @@ var english = map[string]string{
 	"held":               "Held for review. Others will see this once a moderator approves it.",
 	"helplineNote":       "It sounds like you are going through a very hard time. You do not have to face it alone.",
 	"helplineLink":       "Talk to someone now",
+	"ruleMessage":        "This is an automatic message. Only you can see it.",
 	"helplinePrivate":    "Only you can see this note.",
 	"rejected":           "This was rejected or removed. Others cannot see it.",
 	"reason":             "Reason: {1}",

@@ -86,6 +86,7 @@ func explainWithin(ctx context.Context, r *moderation.Reconstruction,
 	e.Decision = d.ID
 	e.Space = d.Space
 	e.Status = d.Status
+	e.Applied = d.Applied
 	return e, ctx.Err()
 }
 

@@ -78,7 +78,9 @@ func (c *call) addRuleSetEffects(o *domain.RuleOutcome, effects *domain.RuleEffe
 
 		premoderated = premoderated || r.Action == conditions.Premoderate
 		if r.LabelAuthor != nil && len(effects.Labels) < domain.MaxAuthorLabels {
-			effects.Labels = append(effects.Labels, *r.LabelAuthor)
+			request := *r.LabelAuthor
+			request.Match = r.Name
+			effects.Labels = append(effects.Labels, request)
 		}
 		if r.Action == conditions.Notify {
 			text := r.MessageFor(c.view.item.Kind, c.matchedEntry(&set.guest[i].When))

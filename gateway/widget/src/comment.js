@@ -61,8 +61,8 @@ export class CommentView {
         muted ? button("link", () => this.#unmute(), text.get("muted")) : text.get("unavailableComment")]);
     render(this.#body, [row.html, muted, comment?.images?.map(({id, alt}) => [id, alt])], () =>
       shown ? [parseMarkup(row.html ?? "", text), gallery(this.thread, shown.images)] : []);
-    render(this.#status, [shown?.status, shown?.reason, row.appeal, row.helpline],
-      () => shown ? [...this.#helpline(), ...this.#statusOf(shown)] : []);
+    render(this.#status, [shown?.status, shown?.reason, row.appeal, row.helpline, row.message],
+      () => shown ? [...this.#helpline(), ...this.#ruleMessage(), ...this.#statusOf(shown)] : []);
     render(this.#actions, [shown?.status, canWrite, data?.viewer], () => shown ? this.#actionsOf(shown) : []);
     if (row.readUpTo) this.thread.unread.observe(this.article);
     this.setLikes({});
@@ -136,6 +136,14 @@ export class CommentView {
     if (!helpline) return [];
     const link = h("a", {href: helpline, target: "_blank", rel: "noopener noreferrer"}, text.get("helplineLink"));
     return [h("p", {class: "helpline"}, text.get("helplineNote"), link, h("small", {}, text.get("helplinePrivate")))];
+  }
+
+  /** Returns what rules have told the author about this comment. */
+  #ruleMessage() {
+    const {text} = this.thread;
+    const {message} = this.row;
+    if (!message) return [];
+    return [h("p", {class: "told"}, h("span", {dir: "auto"}, message), h("small", {}, text.get("ruleMessage")))];
   }
 
   /** @param {CommentData} comment */

@@ -55,6 +55,7 @@ interface Row {
   readUpTo?: string;
   appeal?: "available" | "open" | "closed";
   helpline?: string;
+  message?: string;
 }
 
 type CommentRow = Row & {comment: CommentData};

@@ -25,7 +25,7 @@ var ErrTruncated = errors.New("the export is incomplete: its last line is missin
 var phases = [][]string{{api.RecordSpace}, {api.RecordPolicies, api.RecordUser}, {api.RecordSanction}, {api.RecordPost},
 	{api.RecordComment}, {api.RecordMember, api.RecordLike, api.RecordPage}, {api.RecordMerge},
 	{api.RecordDeletedPost, api.RecordDeletedUser}, {api.RecordStrike, api.RecordPreferences, api.RecordHashList,
-		api.RecordAuthorNote}}
+		api.RecordAuthorNote, api.RecordAuthorLabel}}
 
 var recordTypes = slices.Concat(phases...)
 

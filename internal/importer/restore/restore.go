@@ -198,7 +198,7 @@ func (s *sender) note(line *Line, result api.RecordResult) {
 	}
 	if result.Error != "" {
 		s.memberFailed = s.memberFailed || line.Type == api.RecordMember
-		s.noteFailed = s.noteFailed || line.Type == api.RecordAuthorNote
+		s.noteFailed = s.noteFailed || line.Type == api.RecordAuthorNote || line.Type == api.RecordAuthorLabel
 		s.result.Failed++
 		if len(s.result.Faults) < maxFaults {
 			s.result.Faults = append(s.result.Faults, Fault{line.Number, result.Error})

@@ -14,7 +14,7 @@ import (
 // spaceTypes are the types of the records that name their space.
 var spaceTypes = []string{api.RecordSpace, api.RecordPolicies, api.RecordSanction, api.RecordMember, api.RecordPost,
 	api.RecordDeletedPost, api.RecordStrike, api.RecordPreferences, api.RecordHashList, api.RecordAuthorNote,
-	api.RecordEnd}
+	api.RecordAuthorLabel, api.RecordEnd}
 
 // translate replaces the references in a record by those on the server, and adds its origin.
 func (s *sender) translate(r api.Record) (api.Record, error) {
@@ -22,7 +22,7 @@ func (s *sender) translate(r api.Record) (api.Record, error) {
 	if !s.AddOnly {
 		origin := s.origin
 		origin.User = cmp.Or(r.User, r.Author)
-		if r.Type == api.RecordEnd && !s.noteFailed { // without this user, the server deletes no notes
+		if r.Type == api.RecordEnd && !s.noteFailed { // without this user, the server deletes no notes or labels
 			origin.User = s.exportedBy
 		}
 		origin.Space = s.spaces[r.Space]
