@@ -52,10 +52,6 @@ func (c *Config) HoldMode(at time.Time) domain.HoldMode {
 // other spaces and on external content, so the rule names its origin.
 func (c *Config) SetHoldMode(space string, mode domain.HoldMode) {
 	c.Rules = slices.DeleteFunc(c.Rules, func(r Rule) bool { return r.SetsHoldMode() })
-	if mode == domain.HoldSuspicious {
-		return
-	}
-
 	r := Rule{Name: holdAllRule, Action: Premoderate, When: Node{All: []Node{
 		{Field: FieldRole, Op: OpIs, Value: "member"},
 		{Field: FieldOrigin, Op: OpIs, Value: OriginOf(&domain.Item{Space: space})},
@@ -64,5 +60,24 @@ func (c *Config) SetHoldMode(space string, mode domain.HoldMode) {
 		r.Name = holdFirstRule
 		r.When.All = slices.Insert(r.When.All, 0, Node{Field: FieldApproved, Op: OpEq, Value: 0})
 	}
-	c.Rules = append(c.Rules, r)
+
+	// Exemptions follow the rule. Without a mode, a disabled rule remains for them, because an exemption that lost its
+	// only name would cover all rules.
+	r.Disabled = mode == domain.HoldSuspicious
+	if named := c.renameHoldExemptions(r.Name); named || !r.Disabled {
+		c.Rules = append(c.Rules, r)
+	}
+}
+
+// renameHoldExemptions makes all exemptions from a hold mode's rule refer to name, and reports whether there are any.
+func (c *Config) renameHoldExemptions(name string) (found bool) {
+	for _, r := range c.Rules {
+		for i, exempt := range r.Exempt {
+			if exempt == holdFirstRule || exempt == holdAllRule {
+				r.Exempt[i] = name
+				found = true
+			}
+		}
+	}
+	return found
 }
