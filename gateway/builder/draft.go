@@ -20,6 +20,9 @@ import (
 // markPrefix starts the name of the form field that says whether the rule should match a decision's content.
 const markPrefix = "mark-"
 
+// defaultLabelDays is how long an author label lasts unless the moderator enters another number.
+const defaultLabelDays = "30"
+
 // A draft is a rule in the editor, with its values as they were typed.
 type draft struct {
 	Original string // the name under which the rule is stored; empty for a new rule
@@ -30,7 +33,12 @@ type draft struct {
 	Priority, Expires          string
 	QueuePriority              string
 	Exempt                     []string
+	AuthorLabel, LabelDays     string
 	When                       *conditionform.Condition
+
+	// CorrectsBody says that the moderator has accepted the correction for a rule that counts appended text.
+	CorrectsBody bool
+	format9      bool // the cluster has reached that format
 
 	// The tests are stored as changes, so that tests which another moderator adds in the meantime are kept.
 	Marks   map[string]bool // by decision ID: whether the rule should match
@@ -43,6 +51,11 @@ func draftOf(r *conditions.Rule) *draft {
 	d := &draft{Name: r.Name, Label: r.Label, Note: r.Note, Message: r.Message, Action: cmp.Or(r.Action, conditions.Hold),
 		Priority: strconv.Itoa(r.Priority), Exempt: r.Exempt, When: conditionform.Of(&r.When), Marks: map[string]bool{}}
 	d.QueuePriority = r.QueuePriority
+	d.LabelDays = defaultLabelDays
+	if r.LabelAuthor != nil {
+		d.AuthorLabel = r.LabelAuthor.Name
+		d.LabelDays = strconv.Itoa(r.LabelAuthor.Days)
+	}
 	if !r.Expires.IsZero() {
 		d.Expires = r.Expires.UTC().Format(web.FormTime)
 	}
@@ -54,7 +67,8 @@ func parseDraft(form url.Values) (*draft, error) {
 	d := &draft{Original: form.Get("original"), Base: get("base"), Name: get("name"), Label: get("label"),
 		Note: get("note"), Message: get("message"), Action: conditions.Action(get("then")), Priority: get("priority"),
 		Expires: get("expires"), Exempt: form["exempt"], Marks: map[string]bool{}, Removed: form["removed"],
-		Warned: get("warned") != "", QueuePriority: get("queuePriority")}
+		Warned: get("warned") != "", QueuePriority: get("queuePriority"), AuthorLabel: get("authorLabel"),
+		LabelDays: cmp.Or(get("labelDays"), defaultLabelDays), CorrectsBody: get("body") != "" || get("do") == "body"}
 	for name := range form {
 		if id, ok := strings.CutPrefix(name, markPrefix); ok {
 			if _, err := domain.ParseID(id); err != nil {
@@ -116,7 +130,7 @@ func withTest(all []conditions.Test, decision string, match bool) []conditions.T
 func (d *draft) rule(stored *conditions.Rule) (r conditions.Rule, err error) {
 	var faults domain.Fields
 	r = conditions.Rule{Name: d.Name, Action: d.Action, Label: d.Label, Note: d.Note, Message: d.Message,
-		When: d.When.Node(), Tests: d.tests(stored)}
+		When: d.When.Node(), Tests: d.tests(stored), BodyOnly: d.bodyOnly(stored)}
 	if d.Action == conditions.Allow {
 		r.Exempt = d.Exempt
 		r.Message = ""
@@ -130,6 +144,10 @@ func (d *draft) rule(stored *conditions.Rule) (r conditions.Rule, err error) {
 	if d.Name == "" {
 		faults.Add("name", "Enter a name for the rule.")
 	}
+	if d.Action == conditions.Notify && d.Message == "" {
+		faults.Add("message", "Enter the message that the author should get.")
+	}
+	r.LabelAuthor = d.labelRequest(&faults)
 	d.When.Walk(func(c *conditionform.Condition) {
 		switch {
 		case c.Mode == "" && c.Blank():
@@ -153,6 +171,22 @@ func (d *draft) rule(stored *conditions.Rule) (r conditions.Rule, err error) {
 	return r, faults.Err()
 }
 
+// labelRequest returns the label that the rule gives authors, or nil. It adds any problems to faults.
+func (d *draft) labelRequest(faults *domain.Fields) *domain.LabelRequest {
+	if d.AuthorLabel == "" {
+		return nil
+	}
+
+	if !domain.ValidAuthorLabel(d.AuthorLabel) {
+		faults.Add("authorLabel", "Use up to 40 lowercase letters, digits, hyphens and underscores.")
+	}
+	days, err := strconv.Atoi(d.LabelDays)
+	if err != nil || days < 1 || days > domain.MaxRuleLabelDays {
+		faults.Add("labelDays", "Enter a whole number from 1 to 90.")
+	}
+	return &domain.LabelRequest{Name: d.AuthorLabel, Days: days}
+}
+
 // explain turns a validation error about the rule at an index into an error about the draft's form field.
 func (d *draft) explain(err error, index int) error {
 	invalid, ok := errors.AsType[*conditions.Error](err)
@@ -163,6 +197,9 @@ func (d *draft) explain(err error, index int) error {
 	field, own := strings.CutPrefix(invalid.Path, rule)
 	if own && slices.Contains([]string{"name", "label", "note", "message", "priority", "expires"}, field) {
 		return domain.InvalidField(field, "This value cannot be used: %s.", invalid.Problem)
+	}
+	if own && field == "labelAuthor.name" {
+		return domain.InvalidField("authorLabel", "This value cannot be used: %s.", invalid.Problem)
 	}
 	return d.When.Explain(invalid, rule+"when")
 }

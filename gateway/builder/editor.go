@@ -23,6 +23,7 @@ type editorView struct {
 	Staff   bool      // the rules also run on content by staff
 
 	set        *ruleSet
+	actions    []action
 	Exemptable []string // other rules and plugins
 }
 
@@ -32,7 +33,19 @@ func (v *editorView) Exemptions() []conditionform.Option {
 }
 
 // Actions returns the choices under "Then", the most common first.
-func (v *editorView) Actions() []action { return actions }
+func (v *editorView) Actions() []action { return v.actions }
+
+// OffersAuthorLabel reports whether the rule can label authors.
+func (v *editorView) OffersAuthorLabel() bool { return v.format9 }
+
+// KnownLabels returns the author labels that the space's rules set or test.
+func (v *editorView) KnownLabels() []string { return conditionform.AuthorLabelsOf(v.set.Rules) }
+
+// InvolvesLabels reports whether the rule sets or tests an author label.
+func (v *editorView) InvolvesLabels() bool {
+	r := conditions.Rule{When: v.When.Node()}
+	return v.AuthorLabel != "" || r.Uses(conditions.FieldAuthorLabels)
+}
 
 // Placeholders returns what a message to the author can contain.
 func (v *editorView) Placeholders() []conditions.Placeholder { return conditions.Placeholders() }
@@ -47,6 +60,8 @@ func (g *Handlers) newEditor(c *edge.Call, d *draft, set *ruleSet) (*editorView,
 	if err != nil {
 		return nil, domain.Wrap("builder.newEditor", err)
 	}
+
+	d.format9 = g.Knows(domain.Format9)
 	stored := set.find(d.Original)
 	v := &editorView{draft: d, Form: form, set: set, Staff: set.JudgeStaff, Off: stored != nil && stored.Disabled,
 		Preview: newPreview(d, d.tests(stored))}
@@ -55,8 +70,14 @@ func (g *Handlers) newEditor(c *edge.Call, d *draft, set *ruleSet) (*editorView,
 	if c.Sent != nil {
 		v.Session = c.Sent.Get("session")
 	}
+	for _, a := range actions {
+		if a.Name == d.Action || clusterSupports(c, conditions.Rule{Action: a.Name}) {
+			v.actions = append(v.actions, a)
+		}
+	}
+
 	for _, r := range set.Rules {
-		if r.Name != d.Original && r.Action != conditions.Allow && r.Action != conditions.Premoderate {
+		if r.Name != d.Original && r.Action != conditions.Allow {
 			v.Exemptable = append(v.Exemptable, r.Name)
 		}
 	}

@@ -15,6 +15,7 @@ var actions = []action{
 	{conditions.Hold, "Hold for review", "Hidden until a moderator approves it."},
 	{conditions.Reject, "Reject", "Not published. The author can appeal."},
 	{conditions.Review, "Publish and queue", "Visible at once, and reviewed afterward."},
+	{conditions.Notify, "Publish and tell the author", "Published, and the author gets your message."},
 	{conditions.Flag, "Label only", "Published, with a label on the decision."},
 	{conditions.Allow, "Allow", "Exempt from other rules."},
 	{conditions.Premoderate, "Pre-moderate", "Waits for approval, without counting as suspicious."},

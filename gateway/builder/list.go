@@ -25,6 +25,8 @@ type RuleView struct {
 	Link    string // to its editor
 	Names   bool   // it can stop a display name
 	Flaw    string // why its condition cannot work, if an earlier release saved it or its list is empty
+	// OffersBody says that the list offers the correction for a rule that counts appended text.
+	OffersBody bool
 }
 
 func newRuleView(c *edge.Call, space string, r *conditions.Rule) *RuleView {
@@ -60,7 +62,7 @@ type listView struct {
 	Rules     []*RuleView // in the order of evaluation
 	Others    []otherRule // set for viewers who cannot open the list of all rules
 	Basics    *Basics     // likewise
-	Templates []templateView
+	Templates []templateGroupView
 	Query     string
 	Staff     bool
 	Fold      bool // see [conditions.Config.FoldLetters]
@@ -94,6 +96,7 @@ func (g *Handlers) ShowList(c *edge.Call, status int, f *web.Faults) error {
 			r.Flaw = flaw.Problem
 		}
 		r.Names = r.Names && namecheck.Covers(&set.Stored)
+		r.OffersBody = g.Knows(domain.Format9) && countsAppendedText(r.Rule)
 		v.Rules = append(v.Rules, r)
 	}
 	slices.SortStableFunc(v.Rules, func(a, b *RuleView) int { return b.Priority - a.Priority })
@@ -113,6 +116,7 @@ func (g *Handlers) ShowList(c *edge.Call, status int, f *web.Faults) error {
 // ListForm applies a change that needs no editor. The field do is one of:
 //
 //   - on, off, delete: for the rule in the field name
+//   - body: makes that rule's conditions about length, equality and anchors refer to the body
 //   - test: adds the content of a decision to that rule's tests, with the fields decision and match
 //   - staff: sets whether the rules run on content by moderators and operators, with the field staff
 //   - fold: sets whether words are also found in disguised letters, with the field fold
@@ -127,6 +131,8 @@ func (g *Handlers) ListForm(c *edge.Call, f *edge.Form) (err error) {
 	switch do {
 	case "on", "off":
 		err = g.updateRule(c, name, func(r *conditions.Rule) { r.Disabled = do == "off" })
+	case "body":
+		err = g.updateRule(c, name, func(r *conditions.Rule) { r.BodyOnly = new(true) })
 	case "delete":
 		err = g.update(c, func(set *ruleSet) error { return set.remove(name) })
 	case "test":

@@ -104,13 +104,14 @@ func newPreview(d *draft, tests []conditions.Test) *previewView {
 
 // evaluate runs the draft's conditions, without those that have no value yet, and its tests.
 func (g *Handlers) evaluate(c *edge.Call, d *draft, set *ruleSet, r domain.PreviewRequest) (*previewView, error) {
-	tests := d.tests(set.find(d.Original))
+	stored := set.find(d.Original)
+	tests := d.tests(stored)
 	v := newPreview(d, tests)
 	if d.When.Blank() {
 		return v, nil
 	}
 	config := &conditions.Config{JudgeStaff: set.JudgeStaff, FoldLetters: set.FoldLetters,
-		Rules: []conditions.Rule{{Name: "draft", When: d.When.Node()}}}
+		Rules: []conditions.Rule{{Name: "draft", When: d.When.Node(), BodyOnly: d.bodyOnly(stored)}}}
 	if err := config.Validate(); err != nil {
 		return v, d.explain(err, 0)
 	}

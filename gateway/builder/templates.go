@@ -3,61 +3,193 @@ package builder
 import (
 	"slices"
 
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/internal/conditions"
 )
 
-// A template is a starting point for a rule.
+// A template is a starting point for a rule. The templates are also the source of the cookbook in the manual.
 type template struct {
-	ID, Name, About string
-	Action          conditions.Action
-	all             []conditions.Node
+	ID, About string
+	conditions.Rule
+}
+
+// A templateGroup has the templates under one heading.
+type templateGroup struct {
+	Title     string
+	Templates []template
 }
 
 func leaf(field, op string, value any) conditions.Node {
 	return conditions.Node{Field: field, Op: op, Value: value}
 }
 
-var templates = []template{
-	{"new-links", "Links from new accounts", "Hold anything with a link while the account is less than a day old.",
-		conditions.Hold, []conditions.Node{
-			leaf(conditions.FieldLinkCount, conditions.OpAtLeast, 1), leaf(conditions.FieldAge, conditions.OpLess, 24)}},
-	{"gambling", "Gambling links", "Hold links to casino and betting sites from accounts in their first week.",
-		conditions.Hold, []conditions.Node{
-			leaf(conditions.FieldLinkDomain, conditions.OpContains, []string{"casino", "poker", "betting"}),
-			leaf(conditions.FieldAge, conditions.OpLess, 7*24)}},
-	{"reports", "Reported content", "Hold content once three people have reported it.",
-		conditions.Hold, []conditions.Node{leaf(conditions.FieldReports, conditions.OpAtLeast, 3)}},
-	{"first-post", "First contributions", "Publish what new members write, and queue it for a second look.",
-		conditions.Review, []conditions.Node{leaf(conditions.FieldApproved, conditions.OpLess, 1)}},
-	{"trusted", "Trusted members", "Exempt established members with a clean record from your other rules.",
-		conditions.Allow, []conditions.Node{
-			leaf(conditions.FieldApproved, conditions.OpAtLeast, 20), leaf(conditions.FieldRejected, conditions.OpEq, 0),
-			leaf(conditions.FieldAge, conditions.OpAtLeast, 30*24)}},
+func allOf(nodes ...conditions.Node) conditions.Node { return conditions.Node{All: nodes} }
+
+func not(n conditions.Node) conditions.Node { return conditions.Node{Not: &n} }
+
+var (
+	isPost    = leaf(conditions.FieldKind, conditions.OpIs, []string{"post"})
+	isComment = leaf(conditions.FieldKind, conditions.OpIs, []string{"comment"})
+	isNotEdit = leaf(conditions.FieldIsEdit, conditions.OpIs, false)
+	noImages  = leaf(conditions.FieldImageCount, conditions.OpEq, 0)
+	firstWeek = leaf(conditions.FieldAge, conditions.OpLess, 7*24)
+)
+
+var templateGroups = []templateGroup{
+	{"Spam and scams", spamTemplates},
+	{"Post quality", qualityTemplates},
+	{"New and trusted members", memberTemplates},
+	{"Reports and listings", reportTemplates},
 }
 
-type templateView struct {
-	template
-	Link string
+var spamTemplates = []template{
+	{"new-links", "Hold anything with a link while the account is less than a day old.", conditions.Rule{
+		Name: "Links from new accounts", Action: conditions.Hold,
+		When: allOf(leaf(conditions.FieldLinkCount, conditions.OpAtLeast, 1),
+			leaf(conditions.FieldAge, conditions.OpLess, 24)),
+	}},
+	{"gambling", "Hold links to casino and betting sites from accounts in their first week.", conditions.Rule{
+		Name: "Gambling links", Action: conditions.Hold,
+		When: allOf(leaf(conditions.FieldLinkDomain, conditions.OpContains, []string{"casino", "poker", "betting"}),
+			firstWeek),
+	}},
+	{"short-links", "Reject links that hide their target, and ask for the full address.", conditions.Rule{
+		Name: "Shortened links", Action: conditions.Reject,
+		Message: "Links to {{match}} hide their target. Please use the full address.",
+		When: allOf(leaf(conditions.FieldLinkDomain, conditions.OpInDomains,
+			[]string{"bit.ly", "tinyurl.com", "cutt.ly", "is.gd"})),
+	}},
+	{"edited-links", "Hold an edit that adds the first link to a newcomer's content.", conditions.Rule{
+		Name: "Links added later", Action: conditions.Hold,
+		When: allOf(leaf(conditions.FieldAddedLines, conditions.OpMatches, []string{`(?i)https?://|www\.`}),
+			not(leaf(conditions.FieldPreviousSource, conditions.OpMatches, []string{`(?i)https?://|www\.`})),
+			leaf(conditions.FieldApproved, conditions.OpLess, 10)),
+	}},
+	{"scam-phrases", "Hold typical scam offers, and label their author for a week.", conditions.Rule{
+		Name: "Scam phrases", Action: conditions.Hold, LabelAuthor: &domain.LabelRequest{Name: "watch", Days: 7},
+		When: allOf(leaf(conditions.FieldContent, conditions.OpContainsWord,
+			[]string{"guaranteed returns", "recovery expert", "double your bitcoin", "message me on telegram"})),
+	}},
+	{"watched", "Queue everything by authors who have the label “watch”.", conditions.Rule{
+		Name: "Watched authors", Action: conditions.Review,
+		When: allOf(leaf(conditions.FieldAuthorLabels, conditions.OpIncludes, []string{"watch"})),
+	}},
 }
 
-func templateViews(c *edge.Call) (all []templateView) {
-	for _, t := range templates {
-		all = append(all, templateView{t, editorLink(c.Slug(), "template", t.ID)})
+var qualityTemplates = []template{
+	{"short-posts", "Publish a very short post, and ask its author for details.", conditions.Rule{
+		Name: "Very short posts", Action: conditions.Notify,
+		Message: "Your post is published. You will get better replies if you edit it and add some details.",
+		When:    allOf(isPost, leaf(conditions.FieldLength, conditions.OpLess, 30), noImages),
+	}},
+	{"capitals", "Reject a post whose title is all in capital letters.", conditions.Rule{
+		Name: "Titles in capitals", Action: conditions.Reject, Message: "Please write the title without caps lock.",
+		When: allOf(leaf(conditions.FieldTitle, conditions.OpMatches, []string{`\p{Lu}{4}.+\p{Lu}{4}`}),
+			not(leaf(conditions.FieldTitle, conditions.OpMatches, []string{`[\p{Ll}\p{Lo}]`}))),
+	}},
+	{"empty-replies", "Reject comments such as “+1” and “bump”.", conditions.Rule{
+		Name: "Replies that add nothing", Action: conditions.Reject,
+		Message: "To agree with a post or comment, please like it instead.",
+		When: allOf(isComment,
+			leaf(conditions.FieldText, conditions.OpEquals, []string{"+1", "bump", "this", "same", "me too"}), noImages),
+	}},
+	{"questions", "Tag a post whose title ends with a question mark.", conditions.Rule{
+		Name: "Tag questions", Action: conditions.Flag, Label: "tag:question",
+		When: allOf(leaf(conditions.FieldTitle, conditions.OpEndsWith, []string{"?"})),
+	}},
+	{"code", "Tell authors who paste source code how to format it.", conditions.Rule{
+		Name: "Unformatted code", Action: conditions.Notify,
+		Message: "Code is easier to read with a line of three backticks (```) above and below it.",
+		When: allOf(leaf(conditions.FieldSource, conditions.OpMatches, []string{`(?m)[{;]\n.+[;}]$`}),
+			not(leaf(conditions.FieldSource, conditions.OpMatches, []string{"`{3}|~{3}", `\n\n( {4}|\t)`}))),
+	}},
+}
+
+var memberTemplates = []template{
+	{"first-post", "Publish what new members write, and queue it for a second look.", conditions.Rule{
+		Name: "First contributions", Action: conditions.Review,
+		When: allOf(leaf(conditions.FieldApproved, conditions.OpLess, 1)),
+	}},
+	{"welcome", "Greet members when their first contribution is published.", conditions.Rule{
+		Name: "Welcome message", Action: conditions.Notify,
+		Message: "Welcome, and thank you for joining in. Please take a minute to read our policies.",
+		When:    allOf(leaf(conditions.FieldApproved, conditions.OpLess, 1), isNotEdit),
+	}},
+	{"staff-names", "Hold content from new accounts with names such as “Admin”.", conditions.Rule{
+		Name: "Names that pose as staff", Action: conditions.Hold,
+		When: allOf(leaf(conditions.FieldName, conditions.OpContainsWord,
+			[]string{"admin", "administrator", "moderator", "support team"}), firstWeek),
+	}},
+	{"trusted", "Exempt established members with a clean record from your other rules.", conditions.Rule{
+		Name: "Trusted members", Action: conditions.Allow,
+		When: allOf(leaf(conditions.FieldApproved, conditions.OpAtLeast, 20),
+			leaf(conditions.FieldRejected, conditions.OpEq, 0), leaf(conditions.FieldAge, conditions.OpAtLeast, 30*24)),
+	}},
+	{"trusted-label", "Exempt authors whom a moderator has labeled “trusted” from your other rules.", conditions.Rule{
+		Name: "Regulars chosen by moderators", Action: conditions.Allow,
+		When: allOf(leaf(conditions.FieldAuthorLabels, conditions.OpIncludes, []string{"trusted"})),
+	}},
+}
+
+var reportTemplates = []template{
+	{"reports", "Hold content once three people have reported it.", conditions.Rule{
+		Name: "Reported content", Action: conditions.Hold,
+		When: allOf(leaf(conditions.FieldReports, conditions.OpAtLeast, 3)),
+	}},
+	{"off-topic", "Remove a post that a moderator has tagged “off-topic” as soon as someone reports it.", conditions.Rule{
+		Name: "Reported and off topic", Action: conditions.Reject, Message: "This post is off topic here.",
+		When: allOf(leaf(conditions.FieldStaffTags, conditions.OpIncludes, []string{"off-topic"}),
+			leaf(conditions.FieldReports, conditions.OpAtLeast, 1)),
+	}},
+	{"cheap-listing", "Hold a new seller's listing with a price below 50. It needs the Moderation API.", conditions.Rule{
+		Name: "Suspiciously cheap listings", Action: conditions.Hold,
+		When: allOf(leaf(conditions.FieldType, conditions.OpEquals, []string{"listing"}),
+			leaf(conditions.FieldItemAttribute+"price", conditions.OpLess, 50), firstWeek),
+	}},
+}
+
+type templateGroupView struct {
+	Title     string
+	Templates []templateView
+}
+
+type templateView struct{ Name, About, Link string }
+
+// templateViews returns the templates that the cluster can run. Each group has at least one.
+func templateViews(c *edge.Call) (groups []templateGroupView) {
+	for _, group := range templateGroups {
+		view := templateGroupView{Title: group.Title}
+		for _, t := range group.Templates {
+			if clusterSupports(c, t.Rule) {
+				view.Templates = append(view.Templates, templateView{t.Name, t.About, editorLink(c.Slug(), "template", t.ID)})
+			}
+		}
+		groups = append(groups, view)
 	}
-	return all
+	return groups
 }
 
-// draftFromTemplate returns a new draft. Without an ID, the draft has one empty condition.
+// clusterSupports reports whether a rule needs nothing of cluster format 9, or the cluster has reached that format.
+func clusterSupports(c *edge.Call, r conditions.Rule) bool {
+	config := conditions.Config{Rules: []conditions.Rule{r}}
+	return c.Edge.Knows(domain.Format9) || !config.NeedsFormat9()
+}
+
+// draftFromTemplate returns a new draft in the moderator's language. Without an ID, the draft has one empty condition.
 func (g *Handlers) draftFromTemplate(c *edge.Call, id string) (*draft, error) {
 	if id == "" {
 		return draftOf(&conditions.Rule{When: leaf(conditions.FieldContent, conditions.OpContainsWord, nil)}), nil
 	}
-	i := slices.IndexFunc(templates, func(t template) bool { return t.ID == id })
-	if i < 0 {
-		return nil, edge.NotFound()
+
+	for _, group := range templateGroups {
+		if i := slices.IndexFunc(group.Templates, func(t template) bool { return t.ID == id }); i >= 0 {
+			d := draftOf(&group.Templates[i].Rule)
+			language := g.Speech(g.LanguageOf(c))
+			d.Name = language.Say(d.Name)
+			d.Message = language.Say(d.Message)
+			return d, nil
+		}
 	}
-	t := &templates[i]
-	return draftOf(&conditions.Rule{Name: g.Speech(g.LanguageOf(c)).Say(t.Name), Action: t.Action,
-		When: conditions.Node{All: t.all}}), nil
+	return nil, edge.NotFound()
 }

@@ -17,6 +17,7 @@ type tryView struct {
 	Decision     *domain.Decision
 	Premoderated bool // no rule objects, but the comment would wait
 	Findings     []tryFinding
+	Effects      domain.RuleEffects // what the author would get
 }
 
 // A tryFinding is a rule that objects to the comment, or could not check it.
@@ -57,8 +58,19 @@ func (g *Handlers) tryComment(c *edge.Call, s *site) (*tryView, error) {
 		if o.Effect() >= domain.ActionFlag || o.Failure != "" {
 			v.Findings = append(v.Findings, findingOf(c, s, &o))
 		}
+		if o.Effects != nil && !o.Exempt {
+			v.addEffects(o.Effects)
+		}
 	}
 	return v, nil
+}
+
+// addEffects adds a rule's author labels, and its messages if the comment would be published.
+func (v *tryView) addEffects(effects *domain.RuleEffects) {
+	v.Effects.Labels = append(v.Effects.Labels, effects.Labels...)
+	if v.Decision.Status == domain.Approved {
+		v.Effects.Messages = append(v.Effects.Messages, effects.Messages...)
+	}
 }
 
 // findingOf names and links a rule as far as the viewer may open it.

@@ -22,8 +22,9 @@ type Form struct {
 	Focus     string // the form field that gets the focus
 	Faults    *web.Faults
 
-	lists []domain.NamedList
-	call  *edge.Call
+	lists       []domain.NamedList
+	suggestions suggestions // nil until a leaf needs them
+	call        *edge.Call
 }
 
 // New returns a form that offers the named lists of the request's space.
@@ -44,21 +45,6 @@ func (f *Form) View(c *Condition) conditionView { return conditionView{c, f} }
 // Fault returns what is wrong with one of the condition's form fields.
 func (v conditionView) Fault(part string) string { return v.Editor.Faults.Of(v.Name(part)) }
 
-// LearnedLabels suggests names for a condition on a label's score: the policies whose learned models are on.
-func (v conditionView) LearnedLabels() (labels []string) {
-	c := v.Editor.call
-	if v.Field.Name != conditions.FieldLabelScore || c.Edge.Services.Learning == nil {
-		return nil
-	}
-	all, _ := c.Edge.Services.Learning.LearningOverview(c.Context(), c.Slug()) // any name can still be typed
-	for _, l := range all {
-		if l.Active != nil {
-			labels = append(labels, l.Policy)
-		}
-	}
-	return labels
-}
-
 // Modes returns the ways in which a group can combine its conditions.
 func (conditionView) Modes() []string { return []string{ModeAll, ModeAny, ModeNone, ModeNotAll} }
 
@@ -67,6 +53,15 @@ func (conditionView) Units() []string { return []string{"minutes", "hours", "day
 
 // Hint returns the placeholder of the leaf's text field.
 func (v conditionView) Hint() string {
+	switch v.Field.Name {
+	case conditions.FieldType:
+		return "Types, such as listing, profile"
+	case conditions.FieldStaffTags:
+		return "Tags, separated by commas"
+	case conditions.FieldAuthorLabels:
+		return "Labels, separated by commas"
+	}
+
 	switch v.Op.Value {
 	case conditions.Domains:
 		return "Domains, separated by commas"
@@ -82,7 +77,21 @@ func (v conditionView) Hint() string {
 	return "Words, separated by commas"
 }
 
-// An option is a checkbox.
+// fieldHelp explains the fields whose labels do not say enough.
+var fieldHelp = map[string]string{
+	conditions.FieldSource:         "This includes Markdown, HTML and quotes.",
+	conditions.FieldAddedLines:     "These are the lines that an edit adds or changes. In new content, all lines count.",
+	conditions.FieldPreviousSource: "Only edits can match this condition.",
+	conditions.FieldStaffTags:      "Rules see a moderator's tag the next time the post is reported or edited.",
+	conditions.FieldType:           "Your app sends the type through the Moderation API. This condition also lets the rule run on events.",
+	conditions.FieldItemAttribute:  "Your app sends attributes through the Moderation API. An item without this one does not match.",
+	conditions.FieldAuthorLabels:   "Moderators and rules give authors these labels.",
+}
+
+// Help returns a sentence or two about the leaf's field, or "".
+func (v conditionView) Help() string { return fieldHelp[v.Field.Name] }
+
+// An Option is a checkbox.
 type Option struct {
 	Value   string
 	Checked bool
@@ -112,13 +121,22 @@ func (v conditionView) Options() []Option {
 	return Options(names, v.Picked)
 }
 
-// FieldGroups returns the catalog of fields by heading.
-func (*Form) FieldGroups() (groups [][]conditions.Field) {
+// FieldGroups returns the fields that the leaf can choose from, by heading.
+func (v conditionView) FieldGroups() (groups [][]conditions.Field) {
+	format9 := v.Editor.call.Edge.Knows(domain.Format9)
 	for _, f := range conditions.Fields() {
+		if !format9 && f.Name != v.Field.Name && needsFormat9(f.Name) {
+			continue
+		}
 		if len(groups) == 0 || groups[len(groups)-1][0].Group != f.Group {
 			groups = append(groups, nil)
 		}
 		groups[len(groups)-1] = append(groups[len(groups)-1], f)
 	}
 	return groups
+}
+
+func needsFormat9(field string) bool {
+	config := conditions.Config{Rules: []conditions.Rule{{When: conditions.Node{Field: field}}}}
+	return config.NeedsFormat9()
 }

@@ -32,7 +32,8 @@ func NewHighlighter(root *Condition) Highlighter {
 			}
 		}
 		if c.Mode != "" || !slices.Contains([]string{conditions.FieldContent, conditions.FieldText, conditions.FieldTitle,
-			conditions.FieldLinkDomain, conditions.FieldLinkURL}, c.Field.Name) {
+			conditions.FieldLinkDomain, conditions.FieldLinkURL, conditions.FieldSource, conditions.FieldAddedLines},
+			c.Field.Name) {
 			return
 		}
 		for _, entry := range c.entries() {

@@ -81,6 +81,7 @@ var notices = map[string]string{
 	"builder-off":     "The rule is off.",
 	"builder-draft":   "The rule was saved. It stays off until you turn it on.",
 	"builder-delete":  "The rule was deleted. You can restore it from the history.",
+	"builder-body":    "The rule now checks only what the author wrote.",
 	"builder-test":    "The content was added to the rule's tests.",
 	"hook-made":       "The webhook was created.",
 	"hook-deleted":    "The webhook was deleted.",

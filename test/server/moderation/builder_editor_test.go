@@ -91,6 +91,12 @@ func TestInvalidDraftsKeepTheirInput(t *testing.T) {
 		{[]string{"c1-op", "not:matches", "c1-text", "<b>("}, "invalid regular expression"},
 		{[]string{"c1-field", "length", "c1-op", "lt", "c1-number", "many"}, "must be a number"},
 		{[]string{"message", "See {{rul}}"}, "{{rule}}"},
+		{[]string{"then", "notify"}, "Enter the message that the author should get."},
+		{[]string{"then", "notify", "message", strings.Repeat("é", 513)}, "more than 1024 bytes"},
+		{[]string{"authorLabel", "Watch list"}, "Use up to 40 lowercase letters"},
+		{[]string{"authorLabel", "watch", "labelDays", "91"}, "from 1 to 90"},
+		{[]string{"c1-field", "author.labels", "c1-text", "watch", "authorLabel", "watch"}, "renew it forever"},
+		{[]string{"c1-field", "attributes.", "c1-param", "a b"}, "no attribute can have the name"},
 		{[]string{"priority", "5000"}, "from -1000 to 1000"},
 		{[]string{"expires", "soon"}, "Enter a date and a time"},
 	} {

@@ -159,3 +159,12 @@ func (p *page) expect(status int, texts ...string) *page {
 	}
 	return p
 }
+
+// lacks checks that the page does not contain a text.
+func (p *page) lacks(text string) *page {
+	p.site.t.Helper()
+	if strings.Contains(p.text, text) {
+		p.site.t.Errorf("the page has %q:\n%s", text, p.text)
+	}
+	return p
+}

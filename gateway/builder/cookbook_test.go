@@ -1,0 +1,49 @@
+package builder
+
+import (
+	"flag"
+	"strings"
+	"testing"
+
+	"ticketing/gateway/conditionform"
+	"ticketing/test/testutil/doctable"
+)
+
+var update = flag.Bool("update", false, "rewrite the tables of the cookbook")
+
+func TestCookbookListsTheTemplates(t *testing.T) {
+	for _, group := range templateGroups {
+		table := doctable.Table{Path: "../../docs/guides/rule-cookbook.md", Name: group.Title, Wide: true,
+			Head: []string{"Template", "What it does", "Conditions, which must all be true"}}
+		for _, template := range group.Templates {
+			var sentences []string
+			for _, c := range conditionform.Of(&template.When).Children {
+				sentences = append(sentences, describe(c))
+			}
+			table.Add(template.Name, template.About, strings.Join(sentences, " "))
+		}
+
+		if *update {
+			table.Write(t)
+		}
+		table.Check(t)
+	}
+}
+
+// describe returns a leaf as the builder's list shows it, in Markdown.
+func describe(c *conditionform.Condition) string {
+	s := c.Sentence()
+	values := s.Terms
+	for _, entry := range s.Entries {
+		if strings.Contains(entry, "`") {
+			entry = "` " + entry + " `"
+		}
+		values = append(values, "`"+entry+"`")
+	}
+
+	sentence := s.Subject
+	if s.Param != "" {
+		sentence += " `" + s.Param + "`"
+	}
+	return strings.TrimSpace(sentence+" "+s.Verb+" "+strings.Join(values, " or ")) + "."
+}
