@@ -23,7 +23,9 @@ type ExternalItem struct {
 	Link     string   `json:"link,omitempty"`
 	Parent   Answered `json:"parent,omitzero"`
 
-	Images []ItemImage `json:"images,omitempty"`
+	Images     []ItemImage    `json:"images,omitempty"`
+	Type       string         `json:"type,omitempty"`
+	Attributes map[string]any `json:"attributes,omitempty"`
 
 	Action     string         `json:"action"` // allow, flag, hold or reject
 	Labels     []VerdictLabel `json:"labels"`
@@ -87,7 +89,18 @@ type ExternalAuthor struct {
 	Next    string           `json:"next,omitempty"`
 }
 
-// ExternalReport reports external content.
+// ItemReport reports external content, which it describes as a check does. Keep, Incumbent, TimeoutMs and OnTimeout
+// have no effect. Without a Revision, the report is about the newest stored one.
+type ItemReport struct {
+	Judged
+	Reporter ExternalPerson `json:"reporter,omitzero"`
+	Reason   string         `json:"reason"`
+	Policy   string         `json:"policy,omitempty"` // the ID of the policy that the reporter chose
+	// Notice makes the report a legal notice, with Reason as its explanation. It then needs no Reporter.
+	Notice NoticeSender `json:"notice,omitzero"`
+}
+
+// ExternalReport reports external content that is stored, or that has only text. [ItemReport] takes any item.
 type ExternalReport struct {
 	ID       string         `json:"id"`
 	Author   ExternalPerson `json:"author"`

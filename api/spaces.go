@@ -55,7 +55,14 @@ type Judged struct {
 	Keep     bool            `json:"keep,omitzero"`  // store the item, and queue it for review if it is held
 	// Images has up to four images. Text may be empty if there is one.
 	Images []JudgedImage `json:"images,omitempty"`
-	// Format is "html" if Text and Parent.Text are HTML. The default is "text".
+	// Type is the caller's name for this kind of item, such as "listing". An item with a type, but without a title, a
+	// text or an image, is an event, such as "signup".
+	Type string `json:"type,omitempty"`
+	// Attributes are facts about the item for rules to test. Values are strings, numbers or booleans.
+	Attributes map[string]any `json:"attributes,omitempty"`
+	// Context is the conversation around the item, oldest first. Only the moderators of its ticket see it.
+	Context []ContextMessage `json:"context,omitempty"`
+	// Format is "html" if Text, Parent.Text and the texts of Context are HTML. The default is "text".
 	Format string `json:"format,omitempty"`
 	// CreatedAt is when the revision was written. The default is when it arrives.
 	CreatedAt time.Time `json:"createdAt,omitzero"`
@@ -97,6 +104,13 @@ type Answered struct {
 	Text string `json:"text,omitempty"` // context for moderators; rules do not evaluate it
 }
 
+// ContextMessage is a message of the conversation around external content.
+type ContextMessage struct {
+	ID     string `json:"id"`
+	Author Writer `json:"author"` // only the ID and the name are stored
+	Text   string `json:"text"`
+}
+
 // Outside is the external content in a ticket.
 type Outside struct {
 	Space  string   `json:"space"`
@@ -106,8 +120,11 @@ type Outside struct {
 	Parent Answered `json:"parent,omitzero"`
 	Link   string   `json:"link,omitempty"`
 	Author Writer   `json:"author"`
+	Type   string   `json:"type,omitempty"`
 
 	Images []ItemImage `json:"images,omitempty"`
+	// Attributes, like those of the Author, are set only when a moderator reads one ticket.
+	Attributes map[string]any `json:"attributes,omitempty"`
 }
 
 // Verdict is the Moderation API's response for one item.
@@ -159,4 +176,17 @@ type Place struct {
 	Field string `json:"field"` // title or text
 	Start int    `json:"start"`
 	End   int    `json:"end"`
+}
+
+// AttributesOf converts stored attributes, whose values are all strings. It returns nil if there are none.
+func AttributesOf(stored map[string]string) map[string]any {
+	if len(stored) == 0 {
+		return nil
+	}
+
+	out := make(map[string]any, len(stored))
+	for name, value := range stored {
+		out[name] = value
+	}
+	return out
 }

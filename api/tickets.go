@@ -75,6 +75,18 @@ type Case struct {
 	// OtherVersions are the reported versions that differ from the current one, and a newer revision of external
 	// content that the ticket does not decide. Only moderators get them.
 	OtherVersions []TicketVersion `json:"otherVersions,omitempty"`
+	// Context is the conversation around external content, oldest first. Only moderators get it.
+	Context []TicketMessage `json:"context,omitempty"`
+}
+
+// TicketMessage is a message of the conversation that came with external content or with its reports.
+type TicketMessage struct {
+	ID         string         `json:"id"`
+	Author     ExternalPerson `json:"author"`
+	Text       string         `json:"text"`
+	Truncated  bool           `json:"truncated,omitzero"`
+	ByAuthor   bool           `json:"byAuthor,omitzero"`   // the author of the ticket's item wrote it
+	ByReporter bool           `json:"byReporter,omitzero"` // one of the ticket's reporters wrote it
 }
 
 // TicketVersion is a version of a ticket's item, without Markdown.

@@ -103,6 +103,7 @@ type EventItem struct {
 	Revision uint32          `json:"revision"`
 	PostID   domain.ID       `json:"postId,omitzero"` // a comment's post
 	Author   string          `json:"author"`          // the account ID or the external author's ID
+	Type     string          `json:"type,omitempty"`  // the caller's type of external content
 }
 
 // EventAccount is the account that an event is about.
@@ -151,14 +152,15 @@ func NewCloudEvent(e *domain.WebhookEvent, site string, cluster []byte) CloudEve
 	case !e.Sanction.IsZero():
 		out.Subject = d.setSanction(e, site)
 	case o != nil:
-		d.Item = &EventItem{ID: o.Key, Space: o.Space, Kind: e.Kind, Revision: e.Rev, Author: o.Writer}
+		d.Item = &EventItem{ID: o.Key, Space: o.Space, Kind: e.Kind, Revision: e.Rev, Author: o.Writer, Type: o.Type}
 		out.Subject = o.Key
 		d.Link = o.Link
 		if e.Action == domain.ActionReject {
 			d.Appeal = site + domain.AppealPath(cluster, e.Decision)
 		}
 	case e.Kind != 0:
-		d.Item = &EventItem{e.Subject.String(), e.Space, e.Kind, e.Rev, e.Post, e.Author.String()}
+		d.Item = &EventItem{ID: e.Subject.String(), Space: e.Space, Kind: e.Kind, Revision: e.Rev, PostID: e.Post,
+			Author: e.Author.String()}
 		out.Subject = e.Subject.String()
 		d.Link = site + domain.ItemPath(e.Kind, e.Subject, e.Post)
 	case e.Rule != "":

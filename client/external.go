@@ -19,6 +19,10 @@ type (
 
 	ExternalDecision = api.ExternalDecision
 	Incumbent        = api.Incumbent
+
+	ItemReport     = api.ItemReport
+	ContextMessage = api.ContextMessage
+	TicketMessage  = api.TicketMessage
 )
 
 // ExternalItem returns the newest stored revision of an item, by the caller's own IDs.
@@ -38,6 +42,21 @@ func (c *Client) ExternalAuthor(ctx context.Context, space, id string, p Page) (
 // ReportExternal reports an item, and returns the ticket that the report opened or joined.
 func (c *Client) ReportExternal(ctx context.Context, space string, r ExternalReport) (t ExternalTicket, err error) {
 	_, err = c.send(ctx, request{method: http.MethodPost, path: spacePath(space) + "/reports", keyed: true}, r, &t)
+	return t, err
+}
+
+// ReportItem is like [Client.ReportExternal], but takes the same item as [Client.Judge], with its images, attributes
+// and context.
+func (c *Client) ReportItem(ctx context.Context, space string, r ItemReport) (t ExternalTicket, err error) {
+	body := struct {
+		ItemReport
+		Revision *uint32 `json:"revision,omitzero"`
+	}{ItemReport: r}
+	if r.Revision != 0 || r.FromZero {
+		body.Revision = &r.Revision
+	}
+
+	_, err = c.send(ctx, request{method: http.MethodPost, path: spacePath(space) + "/reports", keyed: true}, body, &t)
 	return t, err
 }
 

@@ -19,6 +19,8 @@ type TicketFilter struct {
 
 	Priority   domain.TicketPriority // selects one band
 	ByPriority bool                  // selects the open tickets, urgent ones first and then by due time
+
+	Type string // selects tickets about external content of this type
 }
 
 func (f TicketFilter) query() url.Values {
@@ -32,6 +34,9 @@ func (f TicketFilter) query() url.Values {
 		}
 	}
 
+	if f.Type != "" {
+		q.Set("type", f.Type)
+	}
 	if f.Priority != 0 {
 		q.Set("priority", f.Priority.String())
 	}

@@ -169,6 +169,8 @@ type (
 		// Messages are what rules tell the author now that the revision is published, from [Format9] on. No other event
 		// repeats them.
 		Messages []string `cbor:"710,keyasint,omitempty"`
+		// Context is for the ticket that a first decision about external content opens. No other consumer reads it.
+		Context *Conversation `cbor:"740,keyasint,omitempty"`
 	}
 	// Withdrawn records that an item was deleted, which closes its tickets.
 	Withdrawn struct {

@@ -31,6 +31,9 @@ type OutsideText struct {
 	WriterURL string `cbor:"210,keyasint,omitempty"`
 	// Images need [Format7]. Text may be empty if there are any.
 	Images *Images `cbor:"220,keyasint,omitempty"`
+	// Type and Event are those of the [Item]. They need [Format9], as does a Title without text or images.
+	Type  string `cbor:"740,keyasint,omitempty"`
+	Event bool   `cbor:"741,keyasint,omitempty"`
 }
 
 // JudgeText runs the rules on external content. If Keep is set, the item is stored with its decision, and gets a ticket
@@ -44,7 +47,7 @@ type JudgeText struct {
 	Keep   bool        `cbor:"6,keyasint,omitempty"`
 	Kind   ItemKind    `cbor:"7,keyasint,omitempty"` // 0: a post if it has a title, else a comment
 	Roles  Roles       `cbor:"8,keyasint,omitempty"` // the author's roles in the external system
-	// Signals holds the author's attributes and handle, if the caller passed any.
+	// Signals holds the attributes and the author's handle, if the caller passed any.
 	Signals *Signals `cbor:"14,keyasint,omitempty"`
 	// CreatedAt is when the revision was written, from [Format7] on. Zero or a future time means on arrival.
 	CreatedAt time.Time `cbor:"210,keyasint,omitzero"`
@@ -62,6 +65,8 @@ type JudgeText struct {
 	// and link targets in Text.Text. Both are zero for plain text, and need [Format9].
 	Source   string `cbor:"700,keyasint,omitempty"`
 	BodySize uint32 `cbor:"701,keyasint,omitempty"`
+	// Context is stored only if the decision opens a ticket. It needs [Format9].
+	Context *Conversation `cbor:"740,keyasint,omitempty"`
 }
 
 // KeptText is stored external content with its current decision.
@@ -105,12 +110,25 @@ func (t *OutsideText) ruleText() string {
 	return t.Text + t.afterText()
 }
 
-// HasContent reports whether there is a text or an image. An item has neither after it was deleted, or after its
-// retention period.
-func (t *OutsideText) HasContent() bool { return t.Text != "" || t.Images != nil }
+// HasContent reports whether the item has a title, a text or an image, or is an event. It is false after the item was
+// deleted, and after its retention period.
+func (t *OutsideText) HasContent() bool {
+	return t.Text != "" || t.Title != "" || t.Images != nil || t.Event
+}
 
-// WithContent returns t with the title and the text of the item that [JudgeText.Item] made of it.
+// WithoutContent returns a [OutsideText.Brief] copy without the fields that [OutsideText.WithContent] restores.
+func (t OutsideText) WithoutContent() *OutsideText {
+	t.Type = ""
+	t.Event = false
+	t.Title = ""
+	t.Text = ""
+	return t.Brief()
+}
+
+// WithContent returns t with the type, the title and the text of the item that [JudgeText.Item] made of it.
 func (t OutsideText) WithContent(item *Item) OutsideText {
+	t.Type = item.Type
+	t.Event = item.Event
 	t.Title = item.Title
 	t.Text = ""
 	if item.Text != t.ruleText() {
@@ -132,7 +150,7 @@ func (c *JudgeText) Item(at time.Time) *Item {
 	}
 	it := &Item{Kind: KindComment, Rev: c.Rev, Title: t.Title, Text: t.ruleText(), Author: by,
 		AuthorAge: age.Milliseconds(), At: at, Locale: c.Locale, ID: externalItemID(t.Space, t.Key, by.ID),
-		Roles: c.Roles, Space: t.Space, ExternalAuthor: t.Writer}
+		Roles: c.Roles, Space: t.Space, ExternalAuthor: t.Writer, Type: t.Type, Event: t.Event}
 	if c.Source == "" {
 		it.SetBody(t.Text, t.Text)
 	} else {
@@ -180,6 +198,17 @@ func (t *OutsideText) Validate() error {
 	return f.Err()
 }
 
+// ValidateItemType adds a fault for the field "type" to f, unless name can be an [Item.Type].
+func ValidateItemType(f *Fields, name string) {
+	if !ValidAttributeName(name) {
+		f.Add("type", "The type must be 1 to %d letters, digits, hyphens or underscores.", MaxAttributeName)
+	}
+}
+
+// OtherTypeMessage explains the [CodeRevisionReused] error for an item that is stored with another type.
+const OtherTypeMessage = "This id is stored with another type. Give each type its own IDs, such as listing-7 and " +
+	"review-7."
+
 func checkExternalText(f *Fields, field, s string, limit int) {
 	switch {
 	case len(s) > limit && utf8.RuneCountInString(s) > limit:
@@ -222,7 +251,7 @@ func (t *OutsideText) Comment(about *Ticket) Comment {
 	}
 	text := t.Text + t.urlLine()
 	if t.Title != "" {
-		text = t.Title + "\n\n" + text
+		text = strings.TrimSuffix(t.Title+"\n\n"+text, "\n\n")
 	}
 	c := Comment{ID: about.Subject, Author: by, Text: text}
 	c.Rev = about.Rev

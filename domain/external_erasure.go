@@ -210,7 +210,10 @@ func (e *Moderated) Redact(es Erasures) bool {
 	if covered && e.Removal != nil {
 		e.Removal.Reason = ""
 	}
-	return covered || text
+	if covered {
+		e.Context = nil
+	}
+	return e.Context.Redact(es) || covered || text
 }
 
 // Redact implements [Redactable].

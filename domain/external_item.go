@@ -18,6 +18,8 @@ type ExternalItem struct {
 	WrittenAt time.Time `cbor:"210,keyasint,omitzero"`
 	// Established is [Signals.Established].
 	Established bool `cbor:"291,keyasint,omitempty"`
+	// ItemAttributes is [Signals.ItemAttributes].
+	ItemAttributes map[string]string `cbor:"740,keyasint,omitempty"`
 }
 
 // Current returns the decision that counts.
@@ -48,7 +50,8 @@ type ExternalContentService interface {
 	// ExternalHistory returns the page that follows the Next of an earlier one, or the first page. With a limit of
 	// 0, it returns only the counts.
 	ExternalHistory(ctx context.Context, ids OutsideText, after ID, limit int) (ExternalHistory, error)
-	// StorePublished stores a revision as approved without running rules, unless it was stored before.
+	// StorePublished stores a revision as approved without running rules, unless it was stored before. A revision
+	// without a type gets that of the stored item, and one with another type fails with [CodeRevisionReused].
 	StorePublished(ctx context.Context, m Meta, t JudgeText) error
 	// EraseExternal starts to erase an item, or its author if Key is empty, and waits for a few seconds. If done is
 	// false, the erasure continues in the background, even if this node fails.

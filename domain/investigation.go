@@ -90,6 +90,8 @@ type InvestigationMatch struct {
 	Images     []Image  `cbor:"260,keyasint,omitempty" json:"-"`
 	// Quoted means that it matches only with its verified quotes. Bulk actions spare it and its author.
 	Quoted bool `cbor:"491,keyasint,omitempty" json:"quoted,omitzero"`
+	// Type is the [Item.Type] of external content.
+	Type string `cbor:"740,keyasint,omitempty" json:"type,omitempty"`
 }
 
 // An InvestigationSearch asks for a page of results and for their summary.

@@ -213,6 +213,7 @@ type NoticeTarget struct {
 	Outside  *OutsideText     `cbor:"8,keyasint,omitempty"`
 	Reported *ReportedVersion `cbor:"9,keyasint,omitempty"`
 	Policy   PolicyRef        `cbor:"10,keyasint,omitzero"` // of the notice's category
+	Context  *Conversation    `cbor:"740,keyasint,omitempty"`
 }
 
 // RegisterNotice stores the IDs of a submission's notices. A retry returns those of the first attempt.

@@ -298,6 +298,8 @@ type Decision struct {
 	StoredCode ReasonCode `cbor:"240,keyasint,omitempty" json:"-"`
 	// Applied is nil unless the decision's rules have told or labeled the author.
 	Applied *AppliedEffects `cbor:"710,keyasint,omitempty" json:"applied,omitzero"`
+	// Event is [Item.Event]. Such a decision is in no count of its author, and is no sample.
+	Event bool `cbor:"740,keyasint,omitempty" json:"-"`
 	// AuthorName and ByName are the display names of Author and By. They are set in API responses, and never stored.
 	AuthorName string `cbor:"-" json:"authorName,omitempty"`
 	ByName     string `cbor:"-" json:"byName,omitempty"`

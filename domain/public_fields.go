@@ -208,11 +208,14 @@ func (f PublicFields) AsReported(rev uint32) *ReportedVersion {
 	return &ReportedVersion{Rev: rev, Tags: f.Tags, Bio: f.Bio}
 }
 
+// Supplied reports whether the report came with a title or a text of its own.
+func (v ReportedVersion) Supplied() bool { return v.Title != "" || v.Text != "" }
+
 // PublicFields returns the reported fields, given those of revision Rev.
 func (v ReportedVersion) PublicFields(revision PublicFields) PublicFields {
 	revision.Tags = v.Tags
 	revision.Bio = v.Bio
-	if v.Text != "" {
+	if v.Supplied() {
 		revision.Title = v.Title
 		revision.Text = v.Text
 	}

@@ -147,6 +147,8 @@ type TicketFilter struct {
 	Own    ID
 	// Priority selects one band.
 	Priority TicketPriority
+	// Type selects the tickets about external content with this [Item.Type].
+	Type string
 	// Due, unless it is zero, selects the open tickets in queue order under these settings: urgent tickets first, and
 	// then by due time. Oldest then means from the top, and From comes from [TicketFilter.PlaceOf].
 	Due QueueSettings

@@ -228,6 +228,8 @@ type OpenTicket struct {
 	OriginBy ID `cbor:"25,keyasint,omitzero"`
 	// Reported is the version that a report is about. It is stored from [Format8] on.
 	Reported *ReportedVersion `cbor:"26,keyasint,omitempty"`
+	// Context is the conversation around reported external content.
+	Context *Conversation `cbor:"740,keyasint,omitempty"`
 }
 
 // DecideTicket closes a ticket. [OutcomeApprove] and [OutcomeReject] also decide the item's revision, whereas

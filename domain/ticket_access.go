@@ -56,6 +56,7 @@ func (c TicketCase) For(p Principal) TicketCase {
 	}
 
 	c.Reported = nil
+	c.Context = nil
 	c.Notices = nil
 	c.Timeline = timelineFor(c.Timeline, p.ID)
 	if !staff {

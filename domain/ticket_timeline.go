@@ -77,6 +77,8 @@ type TicketCase struct {
 	Reported []ReportedVersion `cbor:"15,keyasint,omitempty"`
 	// Notices lists the legal notices, oldest first. It is only for staff.
 	Notices []LegalNotice `cbor:"510,keyasint,omitempty"`
+	// Context is the conversation around external content, oldest first. It is only for staff.
+	Context []ContextMessage `cbor:"740,keyasint,omitempty"`
 	// LastResort is set by [TicketCase.ForLastResort], and never stored.
 	LastResort bool `cbor:"-"`
 }

@@ -172,7 +172,7 @@ func (s *trainingSet) add(ctx context.Context, t *domain.Ticket) error {
 	s.seen[id] = true
 	decisions, err := s.node.moderation.Decisions(ctx, author, id.subject)
 	first := slices.IndexFunc(decisions, func(d domain.Decision) bool { return d.Rev == id.rev && !d.ByPerson() })
-	if err != nil || first < 0 {
+	if err != nil || first < 0 || decisions[first].Event { // an event has no text to learn from
 		return err
 	}
 	review := spam.Review{Rejected: rejected, Reason: t.Note, Rules: decisions[first].Rules}

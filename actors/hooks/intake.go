@@ -52,12 +52,12 @@ func (s *service) moderated(tx *shard.Tx, ev *domain.Event, m *domain.Moderated)
 	return nil
 }
 
-// externalRef returns the identifiers of external content, without its text.
+// externalRef returns the identifiers and the type of external content, without its text.
 func externalRef(t *domain.OutsideText) *domain.OutsideText {
 	if t == nil {
 		return nil
 	}
-	return &domain.OutsideText{Space: t.Space, Key: t.Key, Writer: t.Writer, Link: t.Link}
+	return &domain.OutsideText{Space: t.Space, Key: t.Key, Writer: t.Writer, Link: t.Link, Type: t.Type}
 }
 
 func (s *service) disputed(tx *shard.Tx, ev *domain.Event, d *domain.Disputed) error {

@@ -16,17 +16,20 @@ func loadAuthorCounts(tx *shard.Tx, item *domain.Item) {
 }
 
 // countItem adds a revision with the status s to its author's stored counts. item.Counts must be loaded. It stays
-// unchanged, because the evidence must have the counts that the rules saw.
+// unchanged, because the evidence must have the counts that the rules saw. An event is not counted, or a few sign-ins
+// would establish a spammer. It still writes the row, by which the rule statistics learn that the batch committed.
 func countItem(tx *shard.Tx, item *domain.Item, s domain.Status) {
 	counts := item.Counts
-	incrementCount(&counts, s)
+	if !item.Event {
+		incrementCount(&counts, s)
+	}
 	tx.Put(countsKey(item.Space, item.Author.ID), &counts)
 }
 
 // recount moves one revision in its author's counts from the status from to the status of d. It skips a moderator's
-// edit, which was never counted.
+// edit and an event, which were never counted.
 func recount(tx *shard.Tx, d *domain.Decision, from domain.Status) {
-	if d.Editor == nil {
+	if d.Editor == nil && !d.Event {
 		moveCount(tx, d, from)
 	}
 }

@@ -61,7 +61,7 @@ func reviews(v *shard.View, q *reviewQuery) (p reviewPage, err error) {
 		}
 		var key shard.Key
 		var d, first domain.Decision
-		if v.Get(humanDecisionKey(id), &key) && v.Get(key, &d) && d.HumanLabel() &&
+		if v.Get(humanDecisionKey(id), &key) && v.Get(key, &d) && d.HumanLabel() && !d.Event &&
 			v.Get(decisionKey(d.Author, d.Subject, d.Rev, 0), &first) {
 			p.Reviews = append(p.Reviews, Review{first.ID, d.Space, d.At})
 		}

@@ -78,7 +78,7 @@ func storeFingerprint(tx *shard.Tx, d *domain.Decision, rev uint32) {
 	}
 
 	seen, ok := firstEvidence(&tx.View, &domain.Decision{Author: d.Author, Subject: d.Subject, Rev: rev})
-	if !ok || seen.Gone {
+	if !ok || seen.Gone || seen.Item.Event {
 		return
 	}
 
@@ -122,7 +122,7 @@ func deleteFingerprints(tx *shard.Tx, author, subject domain.ID) {
 // repeatsRemoved reports whether an item repeats removed content of its author. If moderators decided about several
 // copies, the latest decision counts.
 func repeatsRemoved(tx *shard.Tx, item *domain.Item) bool {
-	if item.ExternalAuthor != "" && !mayBeFingerprinted(tx, item.Author.ID) {
+	if item.Event || (item.ExternalAuthor != "" && !mayBeFingerprinted(tx, item.Author.ID)) {
 		return false
 	}
 

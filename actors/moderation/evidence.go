@@ -19,7 +19,7 @@ type storedEvidence struct {
 	Gone  bool        `cbor:"3,keyasint,omitempty"`
 	// Name is a 1-based position in the author's storedNames. If it is 0, the name is in Item or is not stored.
 	Name uint32 `cbor:"4,keyasint,omitempty"`
-	// Outside identifies external content. Its title and text are in Item.
+	// Outside identifies external content. Its type, title and text are in Item.
 	Outside *domain.OutsideText `cbor:"5,keyasint,omitempty"`
 	// Content is the contentDigest of external content. It outlasts the text. Release 916abab did not store it.
 	Content domain.Digest `cbor:"10,keyasint,omitzero"`
@@ -67,10 +67,7 @@ func storeEvidence(tx *shard.Tx, decision domain.ID, item *domain.Item, reads []
 // storeEvidence directly.
 func storeExternalEvidence(tx *shard.Tx, d *domain.Decision, item *domain.Item, reads [][]byte,
 	text *domain.OutsideText) {
-	rest := text.Brief()
-	rest.Title = "" // the item has the title and the text
-	rest.Text = ""
-	storeEvidence(tx, d.ID, item, reads, rest)
+	storeEvidence(tx, d.ID, item, reads, text.WithoutContent())
 
 	useImages(tx, item, domain.KindText, item.Images())
 	tx.Put(keptKey(d.Space, d.ID), true)

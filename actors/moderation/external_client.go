@@ -54,6 +54,7 @@ func (c Client) judgeOnShard(ctx context.Context, m domain.Meta,
 		n := 0
 		for size := 0; n < min(len(texts), maxCommandTexts) && size < maxCommandBytes; n++ {
 			size += len(texts[n].Text.Text) + len(texts[n].Text.ParentText) + len(texts[n].Text.Link)
+			size += len(texts[n].Source) + texts[n].Context.Size()
 			for _, image := range texts[n].Text.Images.All() {
 				size += imageFactBytes + len(image.Alt)
 			}

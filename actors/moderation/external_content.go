@@ -67,15 +67,20 @@ func (s *service) moderateExternal(tx *shard.Tx, c *domain.JudgeText, judge doma
 	if c.Keep && !beingErased(&tx.View, item.Author.ID, item.ID) {
 		scopeToAuthor(tx, item)
 		stored = storedRevisions(tx, item)
-		if v, ok := stored.verdictIfStored(tx, item); ok {
-			return v, 0, nil
+		e.newItem = item.Rev <= 1 && stored == revisions{}
+		earlier, known := stored.verdictIfStored(tx, item)
+		isRetry := known && !earlier.Conflict
+		if !e.newItem && !isRetry && changesType(tx, item) {
+			return conflict(domain.OtherTypeMessage), 0, nil
+		}
+		if known {
+			return earlier, 0, nil
 		}
 
 		e.source = storedExternal
 		if stored.next > item.Rev {
 			e.source = supersededExternal
 		}
-		e.newItem = item.Rev <= 1 && stored == revisions{}
 	}
 	item.FromZero = (item.Rev == 0 || stored.hasZero) && tx.Format() >= domain.Format6
 

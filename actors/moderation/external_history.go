@@ -79,6 +79,7 @@ func loadRevision(v *shard.View, author, subject domain.ID, rev uint32) (it doma
 	}
 	if s := e.Item.Signals; s != nil {
 		it.Attributes = s.Attributes
+		it.ItemAttributes = s.ItemAttributes
 		it.Handle = s.Handle
 		it.Established = s.Established
 	}
@@ -141,11 +142,17 @@ func storePublished(tx *shard.Tx, c *judgeTexts) (struct{}, error) {
 	erasing := beingErased(&tx.View, item.Author.ID, item.ID)
 	scopeToAuthor(tx, item)
 	if key := firstDecisionKey(item); !erasing && !tx.Has(key) {
+		if item.Type == "" {
+			item.Type = storedType(tx, item)
+		} else if changesType(tx, item) {
+			return struct{}{}, domain.CodeRevisionReused.Errorf(domain.OtherTypeMessage)
+		}
+
 		item.FromZero = item.Rev == 0 || storedRevisions(tx, item).hasZero
 		loadAuthorCounts(tx, item)
 		d := &domain.Decision{ID: decisionID(item.Author.ID.Slot(), item.ID, item.Rev, 0, tx.At()),
 			Kind: domain.KindText, Subject: item.ID, Rev: item.Rev, Author: item.Author.ID, Status: domain.Approved,
-			At: tx.At(), Space: item.Space}
+			At: tx.At(), Space: item.Space, Event: item.Event}
 		tx.Put(key, d)
 		storeExternalEvidence(tx, d, item, nil, &t.Text)
 	}

@@ -110,6 +110,7 @@ func appendHumanDecision(tx *shard.Tx, d *domain.Decision) bool {
 		dropModelRequest(tx, one.ID)
 		number = numberOf(k) + 1 // not a count, because an undo leaves a gap
 		overruled = one.Prevails() && one.At.After(d.At)
+		d.Event = one.Event
 		notePublished(tx, d, &one)
 		noteRestorable(tx, d, &one)
 		return true

@@ -50,6 +50,7 @@ func matchOf(v *shard.View, id domain.ID, e *storedEvidence, h itemHistory) (m d
 	if e.Outside != nil {
 		m.ID = e.Outside.Key
 		m.Link = e.Outside.Link
+		m.Type = item.Type
 	}
 	return m, true
 }

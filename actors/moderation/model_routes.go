@@ -78,8 +78,11 @@ func (r *modelRoute) seesImages(item *domain.Item) bool {
 	return !slices.ContainsFunc(item.Images(), func(im domain.Image) bool { return !r.SendImages || !im.Viewable() })
 }
 
-// seesNothing reports whether an item consists only of images that the model would not receive.
+// seesNothing reports whether an item is an event, or consists only of images that the model would not receive.
 func (r *modelRoute) seesNothing(item *domain.Item) bool {
+	if item.Event {
+		return true
+	}
 	return len(item.Images()) > 0 && item.Title == "" && item.Text == "" && !(r.SendImages && hasViewableImage(item))
 }
 

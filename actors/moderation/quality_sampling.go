@@ -167,8 +167,13 @@ func (s *service) sampleHuman(tx *shard.Tx, d *domain.Decision) {
 	}
 }
 
-// addSample stores a new sample for a decision's revision, unless the backlog is full. It reports whether it did.
+// addSample stores a new sample for a decision's revision, unless that is an event or the backlog is full. It reports
+// whether it did.
 func (s *service) addSample(tx *shard.Tx, d *domain.Decision, x *storedSample) bool {
+	if d.Event {
+		return false
+	}
+
 	x.Space = d.Space
 	x.Author = d.Author
 	x.Subject = d.Subject

@@ -24,9 +24,10 @@ type raidCheck struct {
 }
 
 // mayBeNewcomer reports whether raid detection or a lockdown can apply to an item, without reading the state.
+// Neither applies to an event.
 func (s *service) mayBeNewcomer(tx *shard.Tx, item *domain.Item, kind domain.ItemKind) bool {
 	imported := kind != domain.KindText && item.ID.Timeless()
-	return item.ByNewAccount() && !imported && s.raids != nil && tx.Format() >= domain.Format6
+	return item.ByNewAccount() && !imported && !item.Event && s.raids != nil && tx.Format() >= domain.Format6
 }
 
 // checkRaid submits a newcomer's revision to raid detection, and adds the numbers of authors with similar content to

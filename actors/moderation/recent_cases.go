@@ -33,7 +33,7 @@ type RecentFilter struct {
 	// Outcomes is passed on as [Query.Outcomes].
 	Outcomes bool `cbor:"3,keyasint,omitempty"`
 	// Judgments selects each revision's first decision, with complete outcomes and with Case.Judgments. It requires
-	// [domain.Format7].
+	// [domain.Format7]. Like History, it leaves out events.
 	Judgments bool `cbor:"30,keyasint,omitempty"`
 	// History selects each revision's first decision with Case.History, and makes [domain.FirstSpace] mean the default
 	// space alone. It requires [domain.Format8].
@@ -191,7 +191,9 @@ func (r *recentReader) add(decision domain.ID) {
 	}
 
 	c := &r.page.Cases[before]
-	if (r.filter.Judgments && !r.addJudgments(c, decision)) || (r.filter.History && !r.addHistory(c, decision)) {
+	contentOnly := r.filter.Judgments || r.filter.History // tuning and training need a text
+	if (contentOnly && c.Evidence.Item.Event) || (r.filter.Judgments && !r.addJudgments(c, decision)) ||
+		(r.filter.History && !r.addHistory(c, decision)) {
 		r.page.Cases = r.page.Cases[:before]
 	}
 	c.Was.ID = decision // a revision that was evaluated again has several decisions with evidence

@@ -3,6 +3,7 @@ package moderation
 import (
 	"crypto/sha256"
 	"encoding/binary"
+	"maps"
 	"slices"
 
 	"ticketing/domain"
@@ -85,6 +86,29 @@ func (r revisions) verdictIfStored(tx *shard.Tx, item *domain.Item) (v domain.Ve
 	return v, true
 }
 
+// storedType returns the type of an external item's newest revision, or "" if it has none or its content is gone.
+func storedType(tx *shard.Tx, item *domain.Item) string {
+	var newest domain.ID
+	scanDecisions(tx, item.Author.ID, item.ID, func(k shard.Key, d *domain.Decision) {
+		if numberOf(k) == 0 {
+			newest = d.ID
+		}
+	})
+
+	var e storedEvidence
+	if !newest.IsZero() {
+		tx.Get(evidenceKey(newest), &e)
+	}
+	return e.Item.Type
+}
+
+// changesType reports whether an item is stored with another type, which usually means that two items share an ID. An
+// item without a type can get one, so that a caller can start to send types.
+func changesType(tx *shard.Tx, item *domain.Item) bool {
+	stored := storedType(tx, item)
+	return stored != "" && stored != item.Type
+}
+
 // conflict returns the verdict for a revision that was sent before and cannot be confirmed to have the same content.
 func conflict(reason string) domain.Verdict {
 	return domain.Verdict{Action: domain.ActionHold, Reason: reason, Conflict: true}
@@ -118,14 +142,37 @@ func (e *storedEvidence) digest() domain.Digest {
 // and roles, may change between retries and are left out.
 func contentDigest(item *domain.Item) domain.Digest {
 	b := slices.Concat(item.ID[:], item.Parent[:], []byte{byte(item.Kind)})
-	for _, field := range []string{item.Locale, item.Title, item.Text} {
-		b = append(binary.AppendUvarint(b, uint64(len(field))), field...)
-	}
+	b = appendFields(b, item.Locale, item.Title, item.Text)
 	for _, image := range item.Images() { // Text ends with their alt texts
 		b = append(b, image.SHA256[:]...)
 		if image.SHA256.IsZero() {
 			b = append(append(b, image.PDQ[:]...), image.Quality)
 		}
 	}
+	return withTypeAndAttributes(sha256.Sum256(b), item)
+}
+
+// withTypeAndAttributes extends a digest. An item that has neither keeps the digest that earlier releases stored.
+func withTypeAndAttributes(digest domain.Digest, item *domain.Item) domain.Digest {
+	var attributes map[string]string
+	if item.Signals != nil {
+		attributes = item.Signals.ItemAttributes
+	}
+	if item.Type == "" && len(attributes) == 0 {
+		return digest
+	}
+
+	b := appendFields(slices.Clone(digest[:]), item.Type)
+	for _, name := range slices.Sorted(maps.Keys(attributes)) {
+		b = appendFields(b, name, attributes[name])
+	}
 	return sha256.Sum256(b)
+}
+
+// appendFields appends each field after its length.
+func appendFields(b []byte, fields ...string) []byte {
+	for _, field := range fields {
+		b = append(binary.AppendUvarint(b, uint64(len(field))), field...)
+	}
+	return b
 }

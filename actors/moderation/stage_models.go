@@ -60,11 +60,12 @@ func (s *service) routeToModel(tx *shard.Tx, d *domain.Decision, item *domain.It
 	return s.requestEmbedding(tx, d, routes)
 }
 
-// routable reports whether a first decision may go to a model. Rejections, copies of a raid, imports and content that
-// staff wrote never do.
+// routable reports whether a first decision may go to a model. Rejections, copies of a raid, imports, events and
+// content that staff wrote never do.
 func routable(d *domain.Decision, item *domain.Item) bool {
 	imported := d.Kind != domain.KindText && item.ID.Timeless()
-	return d.Status != domain.Rejected && !d.Raid && d.Editor == nil && !imported && !item.Roles.Moderates()
+	return d.Status != domain.Rejected && !d.Raid && d.Editor == nil && !imported && !item.Event &&
+		!item.Roles.Moderates()
 }
 
 // requestEmbedding queues a request to the local model for the embedding that a learned model (a rule trained on a

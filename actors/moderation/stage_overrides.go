@@ -67,6 +67,9 @@ func (s *service) holdUntrustedAuthor(tx *shard.Tx, d *domain.Decision, item *do
 
 	// Each hold replaces the reason of the previous one.
 	applyPremoderationRules(tx.Format(), d, item)
+	if item.Event { // the other holds keep content from readers, and an event has none
+		return
+	}
 	if s.mayBeNewcomer(tx, item, d.Kind) && s.raids.Site().LockdownHolds(item) {
 		hold(tx.Format(), d, domain.ReasonLockdown, item.Post)
 	}

@@ -140,6 +140,9 @@ func announceFirstDecision(tx *shard.Tx, e *evaluation) {
 		event.Decision.Post = e.item.Post // consumers may need the post to find a comment
 	} else {
 		event.Text = textForEvent(e.decision, &e.request.Text)
+		if needsOwnTicket(e.decision) {
+			event.Context = e.request.Context
+		}
 	}
 
 	if e.awaitsModel {
@@ -148,11 +151,18 @@ func announceFirstDecision(tx *shard.Tx, e *evaluation) {
 	tx.Emit(event)
 }
 
+// needsOwnTicket reports whether a first decision opens or joins a ticket about its item, possibly after a model's
+// answer. A raid's ticket is about many items.
+func needsOwnTicket(d *domain.Decision) bool {
+	return (d.Status == domain.Held && !d.Raid) || d.Review || d.Crisis()
+}
+
 // textForEvent returns the part of external content that the event of a decision carries. Only tickets show the text,
-// so a plain approval carries just the item's IDs and link.
+// so a plain approval carries just the item's IDs, type and link.
 func textForEvent(d *domain.Decision, text *domain.OutsideText) *domain.OutsideText {
 	if d.Status == domain.Approved && !d.Review {
-		return &domain.OutsideText{Space: text.Space, Key: text.Key, Writer: text.Writer, Link: text.Link}
+		return &domain.OutsideText{Space: text.Space, Key: text.Key, Writer: text.Writer, Link: text.Link,
+			Type: text.Type}
 	}
 	return text.Brief()
 }

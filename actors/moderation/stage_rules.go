@@ -101,7 +101,7 @@ func (s *service) adjustOutcomes(tx *shard.Tx, item *domain.Item, j *domain.Judg
 // if every rule abstained, the item is held for review, unless it is an event. format is the cluster format.
 func conclude(format int, item *domain.Item, outcomes []domain.RuleOutcome) *domain.Decision {
 	d := &domain.Decision{Kind: item.Kind, Subject: item.ID, Rev: item.Rev, Author: item.Author.ID, Rules: outcomes,
-		Space: item.Space}
+		Space: item.Space, Event: item.Event}
 
 	switch strictest := d.Deciding(); {
 	case strictest == nil && item.Event:

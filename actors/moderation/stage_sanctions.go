@@ -25,12 +25,18 @@ func applySanctions(tx *shard.Tx, e *evaluation) (rejected bool) {
 }
 
 // sanctionOn returns the summary of the strictest sanction that now applies to an item's author in its space, or nil.
-// It may return nil for an author who has only had warnings.
+// It may return nil for an author who has only had warnings. Only a ban applies to an event: the other sanctions
+// restrict what an author says.
 func sanctionOn(tx *shard.Tx, item *domain.Item) *domain.Sanction {
 	if !mayBeRestricted(tx, item.Author.ID) {
 		return nil
 	}
-	return domain.StrictestSanction(activeSanctions(&tx.View, item.Author.ID), item.Space, tx.At())
+
+	strictest := domain.StrictestSanction(activeSanctions(&tx.View, item.Author.ID), item.Space, tx.At())
+	if item.Event && strictest != nil && strictest.Kind < domain.SanctionBan {
+		return nil
+	}
+	return strictest
 }
 
 // rejectBySanction returns a rejection of the item if active, the author's sanction, is a mute or a ban. Otherwise it
@@ -42,7 +48,7 @@ func rejectBySanction(tx *shard.Tx, item *domain.Item, kind domain.ItemKind, act
 	s, _ := findSanction(&tx.View, active.ID)
 	d := &domain.Decision{ID: decisionID(item.Author.ID.Slot(), item.ID, item.Rev, 0, tx.At()), Kind: kind,
 		Subject: item.ID, Rev: item.Rev, Author: item.Author.ID, Status: domain.Rejected,
-		At: tx.At(), Post: item.Post, Space: item.Space, Sanction: s.ID,
+		At: tx.At(), Post: item.Post, Space: item.Space, Sanction: s.ID, Event: item.Event,
 		Basis: domain.DecisionBasis{Locale: item.Locale}}
 	d.SetReason(tx.Format(), domain.ReasonOther, s.Explanation())
 	return d

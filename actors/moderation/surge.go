@@ -85,9 +85,11 @@ func (s *service) applyFallbacks(tx *shard.Tx, item *domain.Item, outcomes []dom
 	}
 }
 
-// countTraffic counts an evaluation. Imports are left out, because they are a burst of old content.
+// countTraffic counts an evaluation. Imports are left out, because they are a burst of old content. So are
+// events, whose number would hide a rule that suddenly rejects most texts.
 func (s *service) countTraffic(item *domain.Item, outcomes []domain.RuleOutcome) {
-	if item.ID.Timeless() && !item.Author.ID.Timeless() { // external content has no time in either ID
+	imported := item.ID.Timeless() && !item.Author.ID.Timeless() // external content has no time in either ID
+	if imported || item.Event {
 		return
 	}
 	s.traffic.addEvaluated(domain.FirstSpace, 1)

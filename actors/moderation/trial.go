@@ -98,9 +98,11 @@ func (s *service) evaluateInTrial(tx *shard.Tx, e *evaluation, judge domain.Judg
 	}
 
 	countTrial(tx, d.Space, d.Author, c.Trial.Trial, func(counts *domain.TrialCounts) {
-		if c.Trial.Incumbent == domain.ActionNone {
+		switch {
+		case item.Event: // a trial compares verdicts about content
+		case c.Trial.Incumbent == domain.ActionNone:
 			counts.Uncompared++
-		} else if stored {
+		case stored:
 			s.countComparison(tx, d, &storedSample{Judgments: rules, Trial: c.Trial.Trial, Actions: d.Trial}, counts)
 		}
 	})

@@ -72,6 +72,7 @@ func matchesTicketFilter(f *domain.TicketFilter, t *domain.Ticket) bool {
 		!f.Author.IsZero() && t.Author != f.Author,
 		!f.Claimant.IsZero() && (t.ClaimedBy.ID != f.Claimant || !t.Claimed(f.At)),
 		f.Priority != 0 && t.Rank().Priority != f.Priority,
+		f.Type != "" && (t.Outside == nil || t.Outside.Type != f.Type),
 		f.Escalated && t.EscalatedAt.IsZero(),
 		f.NoRules && t.Kind == domain.TicketRule && !t.Automatic:
 		return false

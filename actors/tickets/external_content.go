@@ -14,7 +14,7 @@ import (
 const maxExternalTickets = 20
 
 func eraser() *shard.Eraser {
-	return &shard.Eraser{Tables: string([]byte{tableTicket}), Match: concernsTicket, Erase: redactTicket,
+	return &shard.Eraser{Tables: string([]byte{tableContext, tableTicket}), Match: concernsRow, Erase: redactRow,
 		Reply: redactChange}
 }
 
@@ -33,6 +33,7 @@ func (s *service) externalTickets(v *shard.View, q *externalSubject) (cases []do
 	slices.SortStableFunc(ids, func(a, b domain.ID) int { return a.Time().Compare(b.Time()) })
 	for _, id := range ids[max(0, len(ids)-maxExternalTickets):] {
 		if c, err := s.timeline(v, &byID{id}); err == nil {
+			c.Context = nil // the caller's system and the item's author read these cases
 			cases = append(cases, c)
 		}
 	}
@@ -45,15 +46,34 @@ func (c Client) ExternalTickets(ctx context.Context, author, subject domain.ID) 
 	return system.Query[[]domain.TicketCase](ctx, c.sys, Name, author.Slot(), opExternalTickets, q)
 }
 
-// concernsTicket implements shard.Eraser.
-func concernsTicket(es domain.Erasures, _ shard.Key, decode func(any)) bool {
+// concernsRow implements shard.Eraser.
+func concernsRow(es domain.Erasures, k shard.Key, decode func(any)) bool {
+	if k.Table() == tableContext {
+		var row storedContext
+		decode(&row)
+		return row.redact(es)
+	}
+
 	var t domain.Ticket
 	decode(&t)
 	return t.Redact(es)
 }
 
-// redactTicket implements shard.Eraser. It erases the ticket of an erased author, closes that of a deleted item, and
-// removes erased reports and quotes from the tickets of others.
+// redactRow implements shard.Eraser.
+func redactRow(tx *shard.Tx, es domain.Erasures, k shard.Key) {
+	if k.Table() != tableContext {
+		redactTicket(tx, es, k)
+		return
+	}
+
+	var row storedContext
+	if tx.Get(k, &row) && row.redact(es) {
+		row.save(tx, k)
+	}
+}
+
+// redactTicket erases the ticket of an erased author, closes that of a deleted item, and removes erased reports and
+// quotes from the tickets of others.
 func redactTicket(tx *shard.Tx, es domain.Erasures, k shard.Key) {
 	var t domain.Ticket
 	if !tx.Get(k, &t) {
@@ -67,6 +87,9 @@ func redactTicket(tx *shard.Tx, es domain.Erasures, k shard.Key) {
 		forgetBanned(tx, t.Author, t.Subject)
 		eraseExternalNotices(tx, &t)
 		deleteReportedVersions(tx, &t)
+		if tx.Has(contextKey(&t)) { // a report can join after the erasure has looked for conversations
+			tx.Delete(contextKey(&t))
+		}
 		defer forgetHistory(tx, t.Author, t.Subject) // after the ticket closes, because the caller can reuse the ID
 	}
 	if !t.Redact(es) {

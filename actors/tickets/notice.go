@@ -93,6 +93,7 @@ func (s *service) queueNotice(tx *shard.Tx, n *domain.LegalNotice, to domain.Not
 	}
 	if to.Found {
 		keepReport(tx, &t, to.Rev, to.Reported)
+		addContext(tx, &t, to.Rev, to.Context.All())
 	}
 	t.OriginBy = cmp.Or(objectedTo, t.OriginBy)
 	n.Rev = t.Rev

@@ -16,12 +16,14 @@ func outsideTicketKey(t *domain.Ticket) shard.Key {
 }
 
 func identifiersOf(o *domain.OutsideText) *domain.OutsideText {
-	return &domain.OutsideText{Space: o.Space, Key: o.Key, Writer: o.Writer}
+	return &domain.OutsideText{Space: o.Space, Key: o.Key, Writer: o.Writer, Type: o.Type}
 }
 
-// eraseExternalContent erases external content from its tickets, together with the author's name and appeal text.
-// Moderators' actions are kept. Open tickets are closed as withdrawn, unless a newer revision was reported too.
+// eraseExternalContent erases external content from its tickets, together with its context and the author's name and
+// appeal text. Moderators' actions are kept. Open tickets are closed as withdrawn, unless a newer revision was reported
+// too.
 func eraseExternalContent(tx *shard.Tx, e *domain.Withdrawn) {
+	expireContext(tx, e)
 	tx.Scan(outsideKey(e.Author, e.Subject, e.Rev), func(k shard.Key, decode func(any)) bool {
 		var id domain.ID
 		var t domain.Ticket
@@ -40,6 +42,9 @@ func eraseExternalContent(tx *shard.Tx, e *domain.Withdrawn) {
 		}
 
 		moved := expireReportedRevision(tx, &t)
+		if !moved {
+			t.Outside.Type = ""
+		}
 		if t.State == domain.TicketOpen && !moved {
 			closeObsolete(tx, &t, domain.OutcomeWithdrawn, "It was deleted.")
 		} else {

@@ -8,7 +8,7 @@ import (
 	"ticketing/runtime/system"
 )
 
-// spaceTickets finds the next tickets, notes and links of a deleted space.
+// spaceTickets finds the next tickets, conversations, notes and links of a deleted space.
 func (s *service) spaceTickets(v *shard.View, q *shard.SpaceScan) (shard.FoundKeys, error) {
 	return v.FindKeys(q.From, func(k shard.Key, decode func(any)) bool {
 		switch k.Table() {
@@ -16,6 +16,10 @@ func (s *service) spaceTickets(v *shard.View, q *shard.SpaceScan) (shard.FoundKe
 			var t domain.Ticket
 			decode(&t)
 			return t.Space == q.Space
+		case tableContext:
+			var row storedContext
+			decode(&row)
+			return row.Space == q.Space
 		case tableNote:
 			var n domain.AuthorNote
 			decode(&n)
@@ -37,7 +41,7 @@ func (s *service) eraseTickets(tx *shard.Tx, c *shard.EraseKeys) (struct{}, erro
 
 	for _, k := range c.Keys {
 		var t domain.Ticket
-		if k.Table() == tableNote {
+		if k.Table() == tableNote || k.Table() == tableContext {
 			tx.Delete(k)
 		} else if s := new(storedLinks); k.Table() == tableLinks && tx.Get(k, s) && s.dropSpace(c.Space) {
 			saveLinks(tx, s.AuthorLinks)
@@ -55,7 +59,8 @@ func (s *service) eraseTickets(tx *shard.Tx, c *shard.EraseKeys) (struct{}, erro
 
 // eraseRows deletes a ticket's timeline and the rows that lead to the ticket.
 func eraseRows(tx *shard.Tx, t *domain.Ticket) {
-	prefixes := []shard.Key{shard.KeyOf(tableEntry, t.ID), shard.KeyOf(tableRaidCopy, t.ID), reportedKey(t)}
+	prefixes := []shard.Key{shard.KeyOf(tableEntry, t.ID), shard.KeyOf(tableRaidCopy, t.ID), reportedKey(t),
+		contextKey(t)}
 	if !t.Subject.IsZero() {
 		prefixes = append(prefixes, historyKey(t.Author, t.Subject))
 		for _, table := range []byte{tableAppeal, tableOutside, tableRecalled, tableBanned, tableSubjectNotice} {

@@ -35,10 +35,12 @@ func (s *service) open(tx *shard.Tx, c *domain.OpenTicket) (domain.TicketChange,
 	case domain.TicketReport:
 		if joined, ok := s.join(tx, c); ok {
 			keepReport(tx, &joined, c.Rev, c.Reported)
+			addContext(tx, &joined, c.Rev, c.Context.All())
 			return domain.TicketChange{Ticket: joined}, nil
 		}
 		setSubject(tx, &t, c)
 		keepReport(tx, &t, c.Rev, c.Reported)
+		addContext(tx, &t, c.Rev, c.Context.All())
 		t.Reporters = []domain.ID{c.By.ID}
 		s.rankFirstReport(tx, &t, c)
 	case domain.TicketAppeal:
@@ -268,6 +270,10 @@ func putWithoutAlert(tx *shard.Tx, t *domain.Ticket) {
 func (s *service) moderated(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) error {
 	if decidedBeforeImport(tx, e) {
 		return nil
+	}
+
+	if e.Decision.Kind == domain.KindText {
+		defer addDecisionContext(tx, e) // after the ticket is open
 	}
 
 	countDecision(tx, e)

@@ -154,6 +154,7 @@ func (s *service) timeline(v *shard.View, q *byID) (domain.TicketCase, error) {
 	if c.Ticket.Kind == domain.TicketReport {
 		v.Get(reportedKey(&c.Ticket), &c.Reported)
 	}
+	c.Context = contextOf(v, &c.Ticket)
 	if c.Ticket.Notices > 0 {
 		c.Notices = noticesOf(v, q.ID)
 	}

@@ -72,8 +72,10 @@ func CheckTextSize(c *edge.Call, parsed error, imageBytes, limit int) error {
 	return domain.Errorf(domain.TooLarge, "The request body must be at most %d bytes, not counting images.", limit)
 }
 
-func imageBytes(items []item) (n int) {
+// attachedBytes returns the size of the items' files and contexts, which do not count as the request's text.
+func attachedBytes(items []item) (n int) {
 	for i := range items {
+		n += items[i].Context.size
 		for j := range items[i].Images {
 			n += items[i].Images[j].Data.Size
 		}

@@ -76,12 +76,9 @@ func (g *Handlers) externalItem(it *domain.ExternalItem) api.ExternalItem {
 	out.Author.Established = it.Established
 	out.Trial = v.Trial
 	out.Messages = v.Messages
-	if len(it.Attributes) > 0 {
-		out.Author.Attributes = map[string]any{}
-	}
-	for name, value := range it.Attributes {
-		out.Author.Attributes[name] = value
-	}
+	out.Author.Attributes = api.AttributesOf(it.Attributes)
+	out.Type = t.Type
+	out.Attributes = api.AttributesOf(it.ItemAttributes)
 	return out
 }
 

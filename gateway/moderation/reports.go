@@ -2,27 +2,71 @@ package moderation
 
 import (
 	"cmp"
+	"errors"
 	"net/http"
+	"slices"
 
 	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
-// ReportItem opens a ticket for a report of external content, or adds the report to the item's open ticket.
-func (g *Handlers) ReportItem(c *edge.Call) error {
-	var in api.ExternalReport
-	if err := cmp.Or(c.Needs(domain.Format6), c.LenientJSON(&in)); err != nil {
+// A report is the body of a report: an item as in a check, and who reports it for what.
+type report struct {
+	item
+	Reporter api.ExternalPerson `json:"reporter"`
+	Reason   string             `json:"reason"`
+	Policy   string             `json:"policy"`
+	Notice   api.NoticeSender   `json:"notice"`
+
+	sent    domain.JudgeText // the item, as far as the report describes it
+	invalid error            // why sent cannot be stored
+}
+
+// readReport parses a report, and validates the fields that are wrong whether or not the item is stored.
+func readReport(c *edge.Call) (*report, error) {
+	if err := c.Needs(domain.Format6); err != nil {
+		return nil, err
+	}
+
+	in := new(report)
+	err := c.LenientJSON(in)
+	if err := CheckTextSize(c, err, attachedBytes([]item{in.item}), edge.TextLimit); err != nil {
+		return nil, err
+	}
+
+	in.sent, in.invalid = readItem(c, c.Slug(), &in.item)
+	return in, withoutContentFaults(in.invalid)
+}
+
+// withoutContentFaults removes the faults that matter only if a report has to store its item. The report of a stored
+// item needs no text, and must not fail because its text is too long. The IDs are validated with the reporter's.
+func withoutContentFaults(err error) error {
+	e, ok := errors.AsType[*domain.Error](err)
+	if !ok {
 		return err
 	}
-	if in.Notice != (api.NoticeSender{}) {
-		return g.passNotice(c, &in)
-	}
-	cmd, err := reportOf(c, &in)
+
+	content := []string{"id", "author.id", "author.name", "title", "text", "language", "link", "parent.id", "parent.text"}
+	return domain.Fields(slices.DeleteFunc(slices.Clone(e.Fields), func(f domain.FieldError) bool {
+		return slices.Contains(content, f.Field)
+	})).Err()
+}
+
+// ReportItem opens a ticket for a report of external content, or adds the report to the item's open ticket.
+func (g *Handlers) ReportItem(c *edge.Call) error {
+	in, err := readReport(c)
 	if err != nil {
 		return err
 	}
-	item, err := g.reportedItem(c, &in)
+	if in.Notice != (api.NoticeSender{}) {
+		return g.passNotice(c, in)
+	}
+	cmd, err := reportOf(c, in)
+	if err != nil {
+		return err
+	}
+	item, err := g.reportedItem(c, in)
 	if err != nil {
 		return domain.Wrap("moderation.ReportItem", err)
 	}
@@ -31,7 +75,8 @@ func (g *Handlers) ReportItem(c *edge.Call) error {
 	cmd.Subject = d.Subject
 	cmd.Rev = d.Rev
 	cmd.Author = d.Author
-	cmd.Reported = g.suppliedVersion(&in, &item)
+	cmd.Reported = g.suppliedVersion(in, &item)
+	cmd.Context = in.sent.Context
 	cmd.Report.Unpublished = d.Status != domain.Approved
 	opened, err := g.Services.Tickets.OpenTicket(c.Context(), cmd)
 	if err != nil {
@@ -41,7 +86,7 @@ func (g *Handlers) ReportItem(c *edge.Call) error {
 }
 
 // passNotice files a legal notice that the caller has received. The caller answers the sender.
-func (g *Handlers) passNotice(c *edge.Call, in *api.ExternalReport) error {
+func (g *Handlers) passNotice(c *edge.Call, in *report) error {
 	var f domain.Fields
 	domain.ValidateExternalID(&f, "id", in.ID)
 	domain.ValidateExternalID(&f, "author.id", in.Author.ID)
@@ -61,7 +106,7 @@ func (g *Handlers) passNotice(c *edge.Call, in *api.ExternalReport) error {
 	d := item.Current()
 	filed, err := c.FileNotices(meta, notices, []domain.NoticeTarget{{Found: true, Item: domain.KindText,
 		Subject: d.Subject, Rev: d.Rev, Author: d.Author, Space: c.Slug(), Outside: item.Text.Brief(),
-		Reported: g.suppliedVersion(in, &item)}})
+		Reported: g.suppliedVersion(in, &item), Context: in.sent.Context}})
 	if err != nil {
 		return err
 	}
@@ -69,7 +114,7 @@ func (g *Handlers) passNotice(c *edge.Call, in *api.ExternalReport) error {
 }
 
 // reportOf validates a report, and returns its command without the item.
-func reportOf(c *edge.Call, in *api.ExternalReport) (cmd domain.OpenTicket, err error) {
+func reportOf(c *edge.Call, in *report) (cmd domain.OpenTicket, err error) {
 	var f domain.Fields
 	domain.ValidateExternalID(&f, "id", in.ID)
 	domain.ValidateExternalID(&f, "author.id", in.Author.ID)
@@ -90,43 +135,8 @@ func reportOf(c *edge.Call, in *api.ExternalReport) (cmd domain.OpenTicket, err 
 	return cmd, err
 }
 
-// reportedItem returns the revision that a report is about, and stores it first if the report supplies it.
-func (g *Handlers) reportedItem(c *edge.Call, in *api.ExternalReport) (it domain.ExternalItem, err error) {
-	ids := domain.OutsideText{Space: c.Slug(), Writer: in.Author.ID, Key: in.ID}
-	it, err = g.Services.External.ExternalItem(c.Context(), ids, in.Revision)
-	if domain.KindOf(err) == domain.NotFound {
-		if in.Text == "" {
-			return it, domain.Errorf(domain.NotFound, "This item is not stored. Send its text with the report.")
-		}
-		if err := g.storeReported(c, in); err != nil {
-			return it, err
-		}
-		it, err = g.Services.External.ExternalItem(c.Context(), ids, in.Revision)
-	} else if err == nil && isNextRevision(in, &it) {
-		next := *in
-		next.Revision = new(it.Current().Rev + 1)
-		return g.reportedItem(c, &next)
-	}
-
-	if domain.KindOf(err) == domain.NotFound || (err == nil && !it.Text.HasContent()) {
-		err = errContentGone()
-	}
-	return it, err
-}
-
 func errContentGone() error {
 	return domain.Errorf(domain.NotFound, "This item was deleted, or its retention period is over.")
-}
-
-func (g *Handlers) storeReported(c *edge.Call, in *api.ExternalReport) error {
-	text, err := textOf(c.Slug(), &item{Revision: in.Revision,
-		Author: writer{Writer: api.Writer{ID: in.Author.ID, Name: in.Author.Name}},
-		Judged: api.Judged{ID: in.ID, Title: in.Title, Text: in.Text, Language: in.Language, Link: in.Link,
-			Parent: in.Parent}})
-	if err != nil {
-		return err
-	}
-	return g.Services.External.StorePublished(c.Context(), c.FreshMeta(), text)
 }
 
 // AppealItem appeals against the rejection of external content, on its author's behalf.

@@ -2,36 +2,121 @@ package moderation
 
 import (
 	"cmp"
+	"maps"
 	"math"
+	"slices"
 
-	"ticketing/api"
 	"ticketing/domain"
+	"ticketing/gateway/edge"
 )
 
-// suppliesOtherText reports whether a report has a text or a title that differs from the stored revision's.
-func suppliesOtherText(in *api.ExternalReport, stored *domain.ExternalItem) bool {
-	otherTitle := in.Title != "" && withoutControls(in.Title) != stored.Text.Title
-	return in.Text != "" && (otherTitle || withoutControls(in.Text) != stored.Text.Text)
+// reportedItem returns the revision that a report is about, and stores it first if the report supplies it.
+func (g *Handlers) reportedItem(c *edge.Call, in *report) (it domain.ExternalItem, err error) {
+	ids := domain.OutsideText{Space: c.Slug(), Writer: in.Author.ID, Key: in.ID}
+	it, err = g.Services.External.ExternalItem(c.Context(), ids, in.Revision)
+	switch {
+	case domain.KindOf(err) == domain.NotFound:
+		if in.Text == "" && !in.sent.Text.HasContent() {
+			return it, domain.Errorf(domain.NotFound, "This item is not stored. Send its text with the report.")
+		}
+		if err := g.storeReported(c, in); err != nil {
+			return it, err
+		}
+		it, err = g.Services.External.ExternalItem(c.Context(), ids, in.Revision)
+	case err != nil:
+		return it, err
+	case in.Type != "" && it.Text.Type != "" && in.Type != it.Text.Type:
+		return it, domain.CodeRevisionReused.Errorf(domain.OtherTypeMessage)
+	case in.isNextRevision(&it):
+		in.sent.Rev = it.Current().Rev + 1
+		in.Revision = &in.sent.Rev
+		return g.reportedItem(c, in)
+	}
+
+	if domain.KindOf(err) == domain.NotFound || (err == nil && !it.Text.HasContent()) {
+		err = errContentGone()
+	}
+	return it, err
+}
+
+// storeReported stores a report's item as published, with copies of its images.
+func (g *Handlers) storeReported(c *edge.Call, in *report) error {
+	if in.invalid != nil {
+		return in.invalid
+	}
+
+	r := &request{space: c.Slug(), valid: []*item{&in.item}, texts: []domain.JudgeText{in.sent}}
+	text := &r.texts[0]
+	text.Keep = true
+	text.Context = nil // it belongs to the report's ticket
+	if err := g.checkImages(c, r); err != nil {
+		return err
+	}
+	defer r.linkAuthors(c)()
+
+	if domain.AnyRestricted(text.Text.Images.All()) { // such an item is rejected, however it arrives
+		_, err := g.Services.Moderation.Judge(c.Context(), c.FreshMeta(), r.texts)
+		return err
+	}
+
+	err := g.Services.External.StorePublished(c.Context(), c.FreshMeta(), *text)
+	if in.check != nil && in.check.store {
+		g.storedImages(c.Context(), in.check) // deletes the copies if another request came first
+	}
+	return err
+}
+
+// hasOtherText reports whether a report has a text or a title that differs from the stored revision's.
+func (in *report) hasOtherText(stored *domain.ExternalItem) bool {
+	sent := &in.sent.Text
+	return (sent.Title != "" && sent.Title != stored.Text.Title) || (sent.Text != "" && sent.Text != stored.Text.Text)
+}
+
+// hasOtherAttributes reports whether a report has item attributes that differ from the stored revision's.
+func (in *report) hasOtherAttributes(stored *domain.ExternalItem) bool {
+	signals := in.sent.Signals
+	return signals != nil && signals.ItemAttributes != nil && !maps.Equal(signals.ItemAttributes, stored.ItemAttributes)
+}
+
+// hasOtherImages reports whether a report has an image that the stored revision lacks.
+func (in *report) hasOtherImages(stored *domain.ExternalItem) bool {
+	for i, image := range in.sent.Text.Images.All() {
+		if file := in.Images[i].Data.File; len(file) > 0 {
+			image.SHA256 = domain.DigestOf(file)
+		}
+
+		same := func(known domain.Image) bool {
+			return known.SHA256 == image.SHA256 && (!image.SHA256.IsZero() || known.PDQ == image.PDQ)
+		}
+		if !slices.ContainsFunc(stored.Text.Images.All(), same) {
+			return true
+		}
+	}
+	return false
 }
 
 // isNextRevision reports whether a report brings a new revision of an item that only reports store, such as a profile.
 // A caller who sends the item to the rules numbers its revisions, and needs the next number for the next edit.
-func isNextRevision(in *api.ExternalReport, newest *domain.ExternalItem) bool {
+func (in *report) isNextRevision(newest *domain.ExternalItem) bool {
 	first := &newest.Decisions[0]
 	storedByReport := first.Generation == 0 && len(first.Rules) == 0 && first.Status != domain.Rejected
-	return storedByReport && in.Revision == nil && first.Rev < math.MaxUint32 && suppliesOtherText(in, newest)
+	if !storedByReport || in.Revision != nil || first.Rev == math.MaxUint32 {
+		return false
+	}
+
+	sent := &in.sent.Text
+	omitsContent := !sent.HasContent() || (sent.Event && !newest.Text.Event) ||
+		(sent.Text == "" && newest.Text.Text != "")
+	return !omitsContent && (in.hasOtherText(newest) || in.hasOtherAttributes(newest) || in.hasOtherImages(newest))
 }
 
 // suppliedVersion returns a report's own text for the ticket, or nil if it is that of the stored revision.
-func (g *Handlers) suppliedVersion(in *api.ExternalReport, stored *domain.ExternalItem) *domain.ReportedVersion {
-	if !suppliesOtherText(in, stored) || !g.Knows(domain.Format9) {
+func (g *Handlers) suppliedVersion(in *report, stored *domain.ExternalItem) *domain.ReportedVersion {
+	if !in.hasOtherText(stored) || !g.Knows(domain.Format9) {
 		return nil
 	}
 
-	clean := func(s string, limit int) string {
-		runes := []rune(withoutControls(s))
-		return string(runes[:min(len(runes), limit)])
-	}
-	return &domain.ReportedVersion{Rev: stored.Current().Rev, Text: clean(in.Text, domain.MaxBody),
-		Title: clean(cmp.Or(in.Title, stored.Text.Title), domain.MaxTitle)}
+	return &domain.ReportedVersion{Rev: stored.Current().Rev,
+		Title: firstChars(cmp.Or(in.sent.Text.Title, stored.Text.Title), domain.MaxTitle),
+		Text:  firstChars(cmp.Or(in.sent.Text.Text, stored.Text.Text), domain.MaxBody)}
 }

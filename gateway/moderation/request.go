@@ -9,6 +9,8 @@ import (
 	"time"
 	"unicode"
 
+	"github.com/go-json-experiment/json/jsontext"
+
 	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
@@ -28,7 +30,9 @@ type item struct {
 	Revision *uint32 `json:"revision"`
 	Author   writer  `json:"author"`
 
-	Images []sentImage `json:"images"`
+	Images     []sentImage               `json:"images"`
+	Attributes map[string]jsontext.Value `json:"attributes"` // as in [writer]
+	Context    sentContext               `json:"context"`
 
 	err   error       // why the item is invalid
 	check *imageCheck // nil until the check of its images starts
@@ -60,7 +64,7 @@ type requestKey struct{}
 func readOne(c *edge.Call) *request {
 	r := &request{items: make([]item, 1)}
 	err := c.LenientJSON(&r.items[0])
-	if r.err = CheckTextSize(c, err, imageBytes(r.items), edge.TextLimit); r.err == nil {
+	if r.err = CheckTextSize(c, err, attachedBytes(r.items), edge.TextLimit); r.err == nil {
 		r.validate(c)
 		r.err = r.items[0].err
 	}
@@ -74,7 +78,7 @@ func readBatch(c *edge.Call) *request {
 		Partial bool   `json:"partial"`
 	}
 	err := c.LenientJSON(&in)
-	if err := CheckTextSize(c, err, imageBytes(in.Items), edge.ImportLimit); err != nil {
+	if err := CheckTextSize(c, err, attachedBytes(in.Items), edge.ImportLimit); err != nil {
 		return &request{err: err}
 	}
 	if n := len(in.Items); n == 0 || n > MaxBatch {
@@ -94,29 +98,56 @@ func (r *request) validate(c *edge.Call) {
 	r.valid = make([]*item, 0, len(r.items))
 	r.texts = make([]domain.JudgeText, 0, len(r.items))
 	for i := range r.items {
-		if !c.Edge.Knows(domain.Format7) { // ignored, as on the nodes that run an earlier release
-			it := &r.items[i]
-			it.Author.Handle = ""
-			it.Author.URL = ""
-			it.CreatedAt = time.Time{}
-		}
-		if author := &r.items[i].Author; author.Established {
-			author.Established = c.Edge.Knows(domain.Format8) // likewise
-		}
-		text, err := textOf(r.space, &r.items[i])
-		if err == nil && text.Signals != nil && !c.Edge.Knows(domain.Format6) {
-			err = domain.InvalidField("author.attributes", "Attributes require a completed cluster upgrade.")
-		}
-		if err == nil && text.Text.Images != nil && !c.Edge.Knows(domain.Format7) {
-			err = domain.InvalidField("images", "Images require a completed cluster upgrade.")
-		}
+		text, err := readItem(c, r.space, &r.items[i])
 		r.items[i].err = err
+		if !text.Keep { // a stateless check opens no ticket
+			text.Context = nil
+		}
 		if err == nil {
-			markOnTopic(c, &text)
 			r.valid = append(r.valid, &r.items[i])
 			r.texts = append(r.texts, text)
 		}
 	}
+}
+
+// readItem is [textOf] for what the cluster's format supports.
+func readItem(c *edge.Call, space string, in *item) (domain.JudgeText, error) {
+	if !c.Edge.Knows(domain.Format7) { // ignored, as on the nodes that run an earlier release
+		in.Author.Handle = ""
+		in.Author.URL = ""
+		in.CreatedAt = time.Time{}
+	}
+	if in.Author.Established {
+		in.Author.Established = c.Edge.Knows(domain.Format8) // likewise
+	}
+
+	text, err := textOf(space, in)
+	if !c.Edge.Knows(domain.Format9) {
+		err = cmp.Or(checkFormat(c, &text), err)
+	}
+	if err == nil {
+		markOnTopic(c, &text)
+	}
+	return text, err
+}
+
+// checkFormat refuses the fields that a cluster before [domain.Format9] cannot store.
+func checkFormat(c *edge.Call, t *domain.JudgeText) error {
+	switch {
+	case t.Text.Type != "":
+		return domain.InvalidField("type", "Types require a completed cluster upgrade.")
+	case t.Signals != nil && t.Signals.ItemAttributes != nil:
+		return domain.InvalidField("attributes", "Attributes require a completed cluster upgrade.")
+	case t.Context != nil:
+		return domain.InvalidField("context", "Context requires a completed cluster upgrade.")
+	case t.Signals != nil && !c.Edge.Knows(domain.Format6):
+		return domain.InvalidField("author.attributes", "Attributes require a completed cluster upgrade.")
+	case t.Text.Images != nil && !c.Edge.Knows(domain.Format7):
+		return domain.InvalidField("images", "Images require a completed cluster upgrade.")
+	case t.Text.Title != "" && t.Text.Text == "" && t.Text.Images == nil:
+		return domain.InvalidField("text", "A title without text requires a completed cluster upgrade.")
+	}
+	return nil
 }
 
 // markOnTopic sets [domain.Signals.OnTopicLink]. The parent stands for the thread.
@@ -193,6 +224,8 @@ func textOf(space string, in *item) (t domain.JudgeText, err error) {
 	t.Text.Images = readImages(&f, in.Images)
 	in.sighting = in.Author.sighting(&f)
 	readFormat(&f, in.Format, &t)
+	in.readType(&f, &t)
+	t.Context = in.readContext(&f, space)
 	if !in.CreatedAt.IsZero() && in.CreatedAt.Unix() < 0 {
 		f.Add("createdAt", "The time must not be before 1970.")
 	}

@@ -25,7 +25,8 @@ func (g *Handlers) Routes() []edge.Route {
 		{Method: "DELETE", Pattern: "/api/spaces/{space}/authors", Handler: g.EraseAuthor, Access: edge.Moderator,
 			Scope: domain.ScopeModerate, Audit: domain.AuditEraseAuthor},
 		{Method: "POST", Pattern: "/api/spaces/{space}/reports", Handler: g.ReportItem, Access: edge.Moderator,
-			Scope: domain.ScopeJudge, Audit: edge.NotAudited, Class: edge.Unlimited},
+			Scope: domain.ScopeJudge, Audit: edge.NotAudited, Class: edge.Unlimited, Limit: edge.ImageJSONLimit,
+			Images: true},
 		{Method: "POST", Pattern: "/api/spaces/{space}/appeals", Handler: g.AppealItem, Access: edge.Moderator,
 			Scope: domain.ScopeJudge, Audit: edge.NotAudited, Class: edge.Unlimited},
 

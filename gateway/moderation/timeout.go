@@ -72,7 +72,8 @@ func (g *Handlers) admitInTime(c *edge.Call, r *request, serve func(*edge.Call) 
 		untimed := *r
 		untimed.deadline = time.Time{}
 		retry.SetUserValue(requestKey{}, &untimed)
-		if !g.finishInBackground(r, len(c.PostBody())+imageBytes(r.items), func() error { return retry.RunFor(backgroundTimeout, serve) }) {
+		finish := func() error { return retry.RunFor(backgroundTimeout, serve) }
+		if !g.finishInBackground(r, len(c.PostBody())+attachedBytes(r.items), finish) {
 			return errBacklogFull
 		}
 	}
@@ -129,7 +130,7 @@ func (g *Handlers) decide(c *edge.Call, meta domain.Meta, r *request) ([]domain.
 	switch {
 	case !r.keeps():
 		cancel()
-	case !g.finishInBackground(r, imageBytes(r.items), func() error { return <-done }):
+	case !g.finishInBackground(r, attachedBytes(r.items), func() error { return <-done }):
 		cancel()
 		return nil, errBacklogFull
 	}

@@ -112,7 +112,8 @@ paths:
       summary: Report external content
       description: |
         Opens a report ticket, or adds the report to the item's open one. Each reporter counts once. If the item is not
-        stored, send its `text`: it is then stored as published.
+        stored, send it as you would to `/judge`: it is then stored as published. The `context` is added to the ticket in
+        either case. A stored ID with another `type` returns 422 with the code `revision_reused`.
       parameters:
         - {$ref: '#/components/parameters/SpaceSlug'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -214,7 +215,9 @@ components:
         revision: {type: integer, minimum: 0}
         author: {$ref: '#/components/schemas/ItemAuthor'}
         title: {type: string}
-        text: {type: string, description: 'Empty after the space''s retention period, or if the item has only images.'}
+        text: {type: string, description: 'Empty after the space''s retention period, or if the item has none.'}
+        type: {$ref: '#/components/schemas/ItemType'}
+        attributes: {$ref: '#/components/schemas/ItemAttributes'}
         images: {type: array, items: {$ref: '#/components/schemas/ItemImage'}, description: 'The facts about the item''s images, in the order in which they were sent.'}
         language: {type: string}
         link: {type: string}
@@ -292,17 +295,28 @@ components:
       required: [id, author]
       properties:
         id: {type: string, minLength: 1, maxLength: 200, description: Your ID for the item.}
-        author: {$ref: '#/components/schemas/ExternalPerson'}
+        author: {$ref: '#/components/schemas/ItemAuthor'}
         revision: {type: integer, minimum: 0, description: 'Defaults to the newest stored revision, or to 1.'}
         reporter: {$ref: '#/components/schemas/ExternalPerson'}
         notice: {$ref: '#/components/schemas/NoticeSender'}
         reason: {type: string, maxLength: 5000, description: 'What the reporter says, in up to 4,000 characters, or the explanation of a notice. Required without `policy`.'}
         policy: {type: string, description: The ID of the policy that the reporter chose.}
-        text: {type: string, maxLength: 20000, description: 'The content. Required if the revision is not stored. Moderators also see it if it differs.'}
+        text: {type: string, maxLength: 200000, description: 'The content, as in a check. A revision that is not stored needs a text, a title, a type or an image. Moderators also see a text that differs from the stored one.'}
         title: {type: string}
         language: {type: string}
         link: {type: string}
         parent: {$ref: '#/components/schemas/ItemParent'}
+        type: {$ref: '#/components/schemas/ItemType'}
+        attributes: {$ref: '#/components/schemas/ItemAttributes'}
+        context: {$ref: '#/components/schemas/ItemContext'}
+        images: {type: array, maxItems: 4, items: {$ref: '#/components/schemas/JudgedImage'}}
+        format: {type: string, enum: [text, html], description: As in a check.}
+        kind: {type: string, enum: [post, comment], description: As in a check.}
+        createdAt: {type: string, format: date-time, description: When this revision was written.}
+        keep: {type: boolean, description: 'Has no effect, because a reported item is always stored.'}
+        incumbent: {$ref: '#/components/schemas/Incumbent'}
+        timeoutMs: {type: integer, minimum: 0, maximum: 10000, description: Has no effect on a report.}
+        onTimeout: {type: string, enum: [allow, flag, hold, reject], description: Has no effect on a report.}
       additionalProperties: false
     ExternalAppeal:
       type: object

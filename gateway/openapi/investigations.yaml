@@ -237,6 +237,7 @@ components:
         revision: {type: integer, description: The number of the revision.}
         postId: {$ref: '#/components/schemas/Id', description: The post of a comment.}
         link: {type: string, description: The address of Moderation API content.}
+        type: {type: string, description: 'The `type` of Moderation API content, if it has one.'}
         space: {type: string, description: Omitted for the default space.}
         at: {type: string, format: date-time, description: When the revision was written.}
         text: {type: string, description: 'The first 1,000 bytes of the title and text.'}

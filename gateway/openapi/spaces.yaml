@@ -177,11 +177,12 @@ paths:
 
         With `keep`, the decision is stored, each ID and revision is evaluated only once, and held content opens a
         ticket in the review queue. Sending a stored revision again returns its current verdict, including a moderator's
-        decision. Sending different content with the same ID and revision returns 422 with the code `revision_reused`.
+        decision. Sending different content with the same ID and revision, or a stored ID with another `type`, returns
+        422 with the code `revision_reused`.
 
         An item can have up to four `images`, as files or as hashes. The server looks them up in its hash lists, and the
         rules see the results. A file that cannot be decoded, or that exceeds a limit, returns 400. Not counting the
-        files, the request body can have 256 KiB.
+        files and `context`, the request body can have 256 KiB.
       parameters:
         - {$ref: '#/components/parameters/SpaceSlug'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -206,7 +207,7 @@ paths:
       description: |
         Evaluates up to 1,000 items and returns one verdict per item, in request order. Items by the same author are
         evaluated in order, and the shortest `timeoutMs` applies to the whole batch. Not counting the files of
-        images, the request body can have 8 MiB.
+        images and `context`, the request body can have 8 MiB.
 
         An item that reuses a revision gets an `error` instead of a verdict. An invalid item fails the whole request
         before any item is evaluated. If you set `partial`, the invalid item gets an `error` instead.
@@ -328,8 +329,8 @@ components:
         revision: {type: integer, minimum: 0, maximum: 4294967295, description: 'The revision number, starting at 0 or 1. Increase it whenever the content changes. Defaults to 1.'}
         title: {type: string, maxLength: 200}
         images: {type: array, maxItems: 4, items: {$ref: '#/components/schemas/JudgedImage'}}
-        text: {type: string, maxLength: 200000, description: 'Required unless there are `images`. Up to 20,000 characters. HTML can have 200,000 bytes, if its text and link targets stay within 20,000 characters.'}
-        format: {type: string, enum: [text, html], description: 'The format of `text` and `parent.text`. HTML is evaluated and stored as the text that a reader sees, followed by hidden text and link targets. Defaults to `text`.'}
+        text: {type: string, maxLength: 200000, description: 'Required unless there is a `title`, a `type` or an image. Up to 20,000 characters. HTML can have 200,000 bytes, if its text and link targets stay within 20,000 characters.'}
+        format: {type: string, enum: [text, html], description: 'The format of `text`, `parent.text` and the texts in `context`. HTML is evaluated and stored as the text that a reader sees, followed by hidden text and link targets. Defaults to `text`.'}
         createdAt: {type: string, format: date-time, description: 'When this revision was written. Rules use it for rates and for the age of the account. Defaults to the time of the request, which also replaces a future time.'}
         incumbent: {$ref: '#/components/schemas/Incumbent'}
         language: {type: string, description: A BCP 47 language tag. The verdict's `reason` is in this language if the server has a translation.}
@@ -338,8 +339,38 @@ components:
         keep: {type: boolean, description: Whether to store the decision and send held content to the review queue.}
         timeoutMs: {type: integer, minimum: 0, maximum: 10000, description: 'The timeout for the whole request, including authentication, in milliseconds. 0 means the standard request timeout.'}
         onTimeout: {type: string, enum: [allow, flag, hold, reject], description: 'The action to return if `timeoutMs` expires. If omitted, a timeout returns 503.'}
-        kind: {type: string, enum: [post, comment], description: 'The type of content. Defaults to `post` if the item has a title, and to `comment` otherwise.'}
+        kind: {type: string, enum: [post, comment], description: 'How rules treat the content. Defaults to `post` if the item has a title, and to `comment` otherwise.'}
         parent: {$ref: '#/components/schemas/ItemParent'}
+        type: {$ref: '#/components/schemas/ItemType'}
+        attributes: {$ref: '#/components/schemas/ItemAttributes'}
+        context: {$ref: '#/components/schemas/ItemContext'}
+    ItemType:
+      type: string
+      pattern: '^[A-Za-z0-9_-]{1,40}$'
+      description: |
+        Your name for this kind of item, such as `listing`. An item with a type, but without a title, a text or an image,
+        is an event, such as `signup`. Only rules that test `type` run on events. A stored item keeps its type.
+    ItemAttributes:
+      type: object
+      maxProperties: 16
+      additionalProperties: {type: [string, number, boolean, 'null']}
+      description: |
+        Facts about the item for rules to test, such as a price. A name has 1 to 40 letters, digits, hyphens or
+        underscores. A value has at most 200 bytes, and `null` is ignored. Responses have every value as a string.
+    ItemContext:
+      type: array
+      items: {$ref: '#/components/schemas/ContextMessage'}
+      description: |
+        The conversation around the item, oldest first, from your own records. It is stored only with a ticket, and only
+        moderators see it. The server keeps the newest 20 messages, and shortens the longest texts to fit into 16 KiB.
+    ContextMessage:
+      type: object
+      additionalProperties: false
+      required: [id, author]
+      properties:
+        id: {type: string, minLength: 1, maxLength: 200, description: Your ID for the message.}
+        author: {$ref: '#/components/schemas/ItemAuthor', description: Only `id` and `name` are stored.}
+        text: {type: string}
     JudgedImage:
       type: object
       additionalProperties: false
@@ -391,7 +422,9 @@ components:
         space: {type: string, description: The slug of the item's space.}
         id: {type: string, description: The ID of the item in the external system.}
         title: {type: string}
-        text: {type: string, description: 'The text of the item, truncated if it is long. Empty after the retention period ends, or if the item has only images.'}
+        text: {type: string, description: 'The text of the item, truncated if it is long. Empty after the retention period ends, or if the item has none.'}
+        type: {$ref: '#/components/schemas/ItemType'}
+        attributes: {$ref: '#/components/schemas/ItemAttributes', description: 'Like the author''s attributes, present only when you get one ticket.'}
         images: {type: array, items: {$ref: '#/components/schemas/ItemImage'}, description: 'The facts about the item''s images, in the order in which they were sent.'}
         link: {type: string}
         author: {$ref: '#/components/schemas/ItemAuthor'}

@@ -81,6 +81,10 @@ paths:
           in: query
           description: Only return tickets that are escalated and waiting for an operator.
           schema: {type: string, enum: ['true', 'false']}
+        - name: type
+          in: query
+          description: Only return tickets about external content of this type.
+          schema: {type: string, pattern: '^[A-Za-z0-9_-]{1,40}$'}
         - name: sort
           in: query
           schema: {type: string, enum: [newest, oldest, priority], default: newest}
@@ -577,6 +581,21 @@ components:
               type: array
               description: The reported versions that differ from the current one, and a newer revision of external content that the ticket does not decide. Visible only to moderators.
               items: {$ref: '#/components/schemas/TicketVersion'}
+            context:
+              type: array
+              description: The conversation that came with external content or with its reports, oldest first. Visible only to moderators.
+              items: {$ref: '#/components/schemas/TicketMessage'}
+    TicketMessage:
+      type: object
+      description: A message of the conversation around external content.
+      required: [id, author, text]
+      properties:
+        id: {type: string, description: The ID of the message in the external system.}
+        author: {$ref: '#/components/schemas/ExternalPerson'}
+        text: {type: string}
+        truncated: {type: boolean, description: Whether the server has shortened the text.}
+        byAuthor: {type: boolean, description: Whether the author of the ticket's item wrote the message.}
+        byReporter: {type: boolean, description: Whether one of the ticket's reporters wrote the message.}
     TicketVersion:
       type: object
       description: A version of a ticket's item, without Markdown.

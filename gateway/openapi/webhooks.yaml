@@ -393,6 +393,7 @@ components:
         revision: {type: integer, minimum: 0}
         postId: {$ref: '#/components/schemas/Id'}
         author: {type: string, description: 'The ID of the author. For external content, this is the ID in the external system.'}
+        type: {type: string, description: 'The `type` of external content, if it has one. Missing in `item.deleted`.'}
     EventAuthor:
       type: object
       description: The external author that the event is about.

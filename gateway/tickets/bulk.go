@@ -143,6 +143,8 @@ type selectedTicket struct {
 	Fields   web.StaffFields // of Item
 	Others   []*earlierVersion
 	TextsTag string // see suppliedTextsTag
+
+	Conversation []api.TicketMessage
 }
 
 // bulkView is the data of the confirmation and result pages of a bulk decision.
@@ -196,12 +198,13 @@ func (g *Handlers) addSelectedVersions(c *edge.Call, t *selectedTicket) error {
 	t.Fields = web.NewStaffFields(t.Space, t.Item.PublicFields, markers...)
 
 	var found domain.TicketCase
-	if t.Kind == domain.TicketReport && !t.Withheld {
+	if (t.Kind == domain.TicketReport || t.Outside != nil) && !t.Withheld {
 		if found, err = g.Services.Tickets.Case(c.Context(), t.ID); err != nil {
 			return err
 		}
 	}
 
+	t.Conversation = conversationOf(&found)
 	t.TextsTag = suppliedTextsTag(found.Reported)
 	t.Others, err = g.otherVersions(c, &t.Ticket, t.Item, found.Reported, decisions)
 	return err

@@ -69,7 +69,7 @@ func (g *Handlers) otherVersions(c *edge.Call, t *domain.Ticket, now *subjectVie
 		other.Rev = version.Rev
 		other.reported = i < len(reported)
 		other.Newer = version.Rev > now.Content.Rev
-		other.Supplied = version.Text != ""
+		other.Supplied = version.Supplied()
 		if otherRevision || len(other.Changed) > 0 {
 			all = append(all, other)
 		}
@@ -81,7 +81,8 @@ func (g *Handlers) otherVersions(c *edge.Call, t *domain.Ticket, now *subjectVie
 	return all, nil
 }
 
-// addVersions adds the versions that the ticket's page shows to a moderator's case, which must have its decisions.
+// addVersions adds the versions and attributes that the ticket's page shows to a moderator's case, which must have its
+// decisions.
 func (g *Handlers) addVersions(c *edge.Call, out *api.Case, found *domain.TicketCase) error {
 	now, err := g.subject(c, &found.Ticket)
 	if err != nil || now == nil {
@@ -91,6 +92,11 @@ func (g *Handlers) addVersions(c *edge.Call, out *api.Case, found *domain.Ticket
 	others, err := g.otherVersions(c, &found.Ticket, now, found.Reported, out.Decisions)
 	if err != nil {
 		return err
+	}
+
+	if out.Outside != nil {
+		out.Outside.Attributes = api.AttributesOf(now.Attributes)
+		out.Outside.Author.Attributes = api.AttributesOf(now.AuthorAttributes)
 	}
 
 	out.CurrentRevision = &now.Content.Rev

@@ -87,7 +87,7 @@ func (g *Handlers) externalSubject(c *edge.Call, t *domain.Ticket) (*subjectView
 	}
 
 	v := &subjectView{Link: s.text.Link, Author: s.comment.Author, Content: s.comment.Content, Outside: true,
-		ParentText:   s.text.ParentText,
+		ParentText: s.text.ParentText, Type: s.text.Type,
 		PublicFields: domain.PublicFields{Title: s.text.Title, Text: s.text.Text, Images: s.text.Images}}
 	for _, d := range s.decisions {
 		if t.Kind == domain.TicketReport && d.Rev == v.Content.Rev { // the last decision stands
@@ -102,6 +102,10 @@ func (g *Handlers) externalSubject(c *edge.Call, t *domain.Ticket) (*subjectView
 	}
 	if seen != nil {
 		v.Text = seen.PublicFields().Text
+	}
+	if seen != nil && seen.Signals != nil {
+		v.Attributes = seen.Signals.ItemAttributes
+		v.AuthorAttributes = seen.Signals.Attributes
 	}
 	return v, nil
 }
@@ -136,16 +140,16 @@ func (g *Handlers) refreshExternalReports(c *edge.Call, page *domain.TicketPage)
 	})
 }
 
-// hasOtherReportedText reports whether the reports of external content may be about a text that its row does not show.
-func (g *Handlers) hasOtherReportedText(c *edge.Call, t *domain.Ticket) bool {
+// hasUnlistedEvidence reports whether a report of external content may have something that its row does not show:
+// another text, or the conversation around it.
+func (g *Handlers) hasUnlistedEvidence(c *edge.Call, t *domain.Ticket) bool {
 	if t.Outside == nil || t.Kind != domain.TicketReport {
 		return false
 	}
 
 	found, err := g.Services.Tickets.Case(c.Context(), t.ID)
-	return err != nil || slices.ContainsFunc(found.Reported, func(v domain.ReportedVersion) bool {
-		return v != domain.ReportedVersion{Rev: t.Rev}
-	})
+	otherVersion := func(v domain.ReportedVersion) bool { return v != domain.ReportedVersion{Rev: t.Rev} }
+	return err != nil || len(found.Context) > 0 || slices.ContainsFunc(found.Reported, otherVersion)
 }
 
 // maxEarlierTickets limits the other tickets about an external author that a review shows.

@@ -91,6 +91,7 @@ type reviewView struct {
 	Explanation  *explanations.Panel
 	Applicant    *applicantView // whose sign-up the ticket is about
 	LegalNotices []domain.LegalNotice
+	Conversation []api.TicketMessage
 
 	LastResort    bool            // the viewer reads a complaint about themselves, because nobody else can decide it
 	NoticeTickets []domain.Ticket // other tickets, with legal notices about the same content
@@ -133,7 +134,7 @@ func (g *Handlers) queue(c *edge.Call, open *reviewView) (out queueView, err err
 			if m := found.Items[i].Comment; m != nil && t.Outside == nil {
 				t.ThreadStatus = c.ThreadStatus(m.Post)
 			}
-			if open == nil && !g.hasOtherReportedText(c, &t.Ticket) {
+			if open == nil && !g.hasUnlistedEvidence(c, &t.Ticket) {
 				t.setDecidable(found.Items[i])
 			}
 		}
@@ -325,6 +326,7 @@ func (g *Handlers) review(c *edge.Call) (*reviewView, error) {
 	}
 	out := &reviewView{queueTicket: g.inQueue(c, t), Timeline: tc.Timeline, reported: tc.Reported,
 		LegalNotices: tc.Notices, LastResort: tc.LastResort, TextsTag: suppliedTextsTag(tc.Reported)}
+	out.Conversation = conversationOf(&tc)
 	out.Undo = t.Undoable(c.Who.Principal(), c.At)
 	out.Talks = t.Kind == domain.TicketSupport || t.Kind == domain.TicketAppeal
 	out.Cause = g.CauseOf(c, t)

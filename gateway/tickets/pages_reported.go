@@ -60,7 +60,7 @@ func (g *Handlers) checkRevisionSeen(c *edge.Call, read string, id domain.ID) er
 func suppliedTextsTag(versions []domain.ReportedVersion) string {
 	var texts [][]byte
 	for _, v := range versions {
-		if v.Text != "" {
+		if v.Supplied() {
 			texts = append(texts, []byte(v.Title), []byte(v.Text))
 		}
 	}

@@ -121,6 +121,9 @@ type subjectView struct {
 	source       string           // the text as it was typed; empty for external content
 	ParentText   string           // that external content replies to
 
+	Type                         string // of external content, like the attributes
+	Attributes, AuthorAttributes map[string]string
+
 	domain.PublicFields                     // without Markdown
 	shown               domain.PublicFields // of the published revision, while a newer one is not approved
 }

@@ -24,6 +24,9 @@ func (g *Handlers) ListTickets(c *edge.Call) error {
 	}
 	scope := fmt.Sprintf("tickets/%d/%d/%v/%v/%v/%v/%v", f.State, f.Kind, f.Opener, f.Author, f.Claimant, f.Escalated, f.Oldest)
 	scope += f.Priority.String()
+	if f.Type != "" {
+		scope += "/" + f.Type
+	}
 	page, err := c.Page(scope)
 	if err != nil {
 		return err
@@ -60,7 +63,8 @@ func (g *Handlers) ListTickets(c *edge.Call) error {
 	return c.Reply(200, api.List[api.Ticket]{Items: items, Next: c.Next(scope, found.Next)})
 }
 
-// ticketFilter reads ?state=, kind, author, priority, sort, and the switches mine (claimed by the caller) and escalated.
+// ticketFilter reads ?state=, kind, author, type, priority, sort, and the switches mine (claimed by the caller) and
+// escalated.
 func (g *Handlers) ticketFilter(c *edge.Call, moderated edge.Reach) (domain.TicketFilter, error) {
 	f := domain.TicketFilter{At: c.At, NoRules: !c.Operates()}
 	v := c.Viewer()
@@ -80,6 +84,7 @@ func (g *Handlers) ticketFilter(c *edge.Call, moderated edge.Reach) (domain.Tick
 		"state":     func(s string) error { return f.State.UnmarshalText([]byte(s)) },
 		"kind":      func(s string) error { return f.Kind.UnmarshalText([]byte(s)) },
 		"author":    func(s string) error { return f.Author.UnmarshalText([]byte(s)) },
+		"type":      func(s string) error { return parseType(s, &f.Type) },
 		"mine":      func(s string) error { return parseSwitch(s, &mine) },
 		"escalated": func(s string) error { return parseSwitch(s, &f.Escalated) },
 		"priority":  func(s string) error { return f.Priority.UnmarshalText([]byte(s)) },
@@ -122,6 +127,16 @@ func parseSwitch(s string, on *bool) error {
 	case "false":
 	default:
 		return domain.Errorf(domain.Invalid, "The value must be true or false.")
+	}
+	return nil
+}
+
+func parseType(s string, name *string) error {
+	*name = s
+	var f domain.Fields
+	domain.ValidateItemType(&f, s)
+	if len(f) > 0 {
+		return domain.Errorf(domain.Invalid, "%s", f[0].Message)
 	}
 	return nil
 }

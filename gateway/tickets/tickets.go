@@ -22,6 +22,7 @@ func TicketOf(t *domain.Ticket, at time.Time) api.Ticket {
 	}
 	if o := t.Outside; o != nil {
 		out.Outside = &api.Outside{Space: o.Space, ID: o.Key, Title: o.Title, Text: o.Text, Link: o.Link,
+			Type:   o.Type,
 			Author: api.Writer{ID: o.Writer, Name: o.Name, URL: o.WriterURL},
 			Parent: api.Answered{ID: o.ParentKey, Text: o.ParentText}, Images: api.ItemImagesOf(o.Images)}
 	}

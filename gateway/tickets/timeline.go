@@ -34,6 +34,7 @@ func (g *Handlers) GetTicket(c *edge.Call) error {
 	out := api.Case{Ticket: TicketOf(t, c.At), Timeline: timelineOf(found.Timeline)}
 	out.TicketDue = g.dueFor(c, t)
 	out.Notices = api.LegalNoticesOf(found.Notices)
+	out.Context = conversationOf(&found)
 	if !t.Subject.IsZero() && v.Sees(t.Author) {
 		if err := g.addItem(c, &out, t); err != nil {
 			return domain.Wrap("gateway.getTicket", err)

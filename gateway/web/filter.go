@@ -11,6 +11,7 @@ import (
 type QueueFilter struct {
 	Kind      string // "" for all
 	Space     string // the parameter "space"; "" for all spaces that the viewer moderates
+	Type      string // of external content; "" for all
 	Mine      bool   // claimed by the viewer
 	Escalated bool
 	Urgent    bool
@@ -25,6 +26,9 @@ func (f QueueFilter) Query() string {
 	}
 	if f.Space != "" {
 		q.Set("space", f.Space)
+	}
+	if f.Type != "" {
+		q.Set("type", f.Type)
 	}
 	if f.Mine {
 		q.Set("mine", "1")
@@ -57,6 +61,9 @@ func (g *Web) FilterOf(c *edge.Call) (f QueueFilter, t domain.TicketFilter, err 
 	if f.Kind, err = c.Query("kind"); err != nil {
 		return f, t, err
 	}
+	if f.Type, err = c.Query("type"); err != nil {
+		return f, t, err
+	}
 	if mine, err = c.Query("mine"); err != nil {
 		return f, t, err
 	}
@@ -70,7 +77,7 @@ func (g *Web) FilterOf(c *edge.Call) (f QueueFilter, t domain.TicketFilter, err 
 	f.Escalated = escalated != ""
 	f.Urgent = urgent != ""
 	t = domain.TicketFilter{State: domain.TicketOpen, Escalated: f.Escalated, NoRules: !operator, Oldest: true,
-		Due: g.Site().QueueSettings()}
+		Due: g.Site().QueueSettings(), Type: f.Type}
 	if f.Urgent {
 		t.Priority = domain.PriorityUrgent
 	}

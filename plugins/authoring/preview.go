@@ -65,7 +65,10 @@ func (p *Preview) evaluate(ctx context.Context, b *bench, config []byte, samples
 			state = memstate.New()
 			states[item.Author.Name] = state
 		}
-		o := j.Judge(item, state).Outcomes[0]
+		o := domain.RuleOutcome{Abstain: true} // a rule that does not read the type has no outcome for an event
+		if outcomes := j.Judge(item, state).Outcomes; len(outcomes) > 0 {
+			o = outcomes[0]
+		}
 		state.Settle()
 		p.Outcomes = append(p.Outcomes, o)
 		if o.Failure != "" {

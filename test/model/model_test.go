@@ -267,6 +267,9 @@ type externalItem struct {
 	id, author            string
 	photo                 *photo
 	deleted, authorErased bool
+	// partner wrote the message in the item's context, whose ID is the item's.
+	partner       string
+	partnerErased bool
 }
 
 // model is what the test expects the server to hold.

@@ -284,14 +284,18 @@ func (s *step) undoImport() {
 	s.closeTickets(func(t *ticket) bool { return t.item != nil && t.item.deleted })
 }
 
-// storeExternal sends an item to the club's Moderation API, and sometimes a report about it.
+// storeExternal sends an item with its context to the club's Moderation API, and sometimes a report about it.
 func (s *step) storeExternal() {
-	x := &externalItem{key: key(s.next()), id: fmt.Sprint(s.seed), author: fmt.Sprint("player-", s.seed)}
-	erasable := func(what string) string {
-		m := s.marker(what, func(p *person) bool { return !x.deleted && p.moderates(club) })
-		m.erased, m.immediate = func() bool { return x.deleted }, true
-		return m.word
+	x := &externalItem{key: key(s.next()), id: fmt.Sprint(s.seed), author: fmt.Sprint("player-", s.seed),
+		partner: fmt.Sprint("partner-", s.seed)}
+	erasedIf := func(what string, erased func() bool) *marker {
+		m := s.marker(what, func(p *person) bool { return !erased() && p.moderates(club) })
+		m.erased = erased
+		m.immediate = true
+		return m
 	}
+	erasable := func(what string) string { return erasedIf(what, func() bool { return x.deleted }).word }
+
 	text := erasable("external content") + s.oneOf("", " "+holdWord, " "+rejectWord)
 	s.say(s.clubKey, "stores %q", text)
 	author := object{"id": x.author, "name": erasable("an external author's name")}
@@ -300,18 +304,34 @@ func (s *step) storeExternal() {
 		x.photo = &photo{motif: s.seed}
 		body["images"] = []object{{"data": x.photo.file(), "alt": erasable("an external alt text")}}
 	}
+
+	// No rule may act on the context.
+	context := erasedIf("an external item's context", func() bool { return x.deleted || x.partnerErased })
+	attribute := erasedIf("an external item's attribute", func() bool { return x.deleted })
+	body["context"] = []object{{"id": x.id, "author": object{"id": x.partner}, "text": context.word + " " + rejectWord}}
+	body["attributes"] = object{"color": attribute.word}
+	body["type"] = erasable("an external item's type")
 	s.call(s.clubKey, "POST", "/api/spaces/club/judge", body)
+	s.expect(s.clubKey, "/api/spaces/club/authors?id="+x.author, attribute)
+
 	if !strings.Contains(text, " ") {
-		s.call(s.clubKey, "POST", "/api/spaces/club/reports", object{"id": x.id, "author": author,
-			"reporter": object{"id": "witness"}, "reason": erasable("an external report")})
+		body["reporter"] = object{"id": "witness"}
+		body["reason"] = erasable("an external report")
+		ticket := s.call(s.clubKey, "POST", "/api/spaces/club/reports", body).Header.Get("Location")
+		s.expect(s.clubKey, ticket, context, attribute)
 	}
 	s.external = append(s.external, x)
 }
 
+// eraseExternal deletes an item or erases its author. Sometimes it does that to the message in its context instead.
 func (s *step) eraseExternal() {
 	x := pick(s, s.external, func(x *externalItem) bool { return !x.authorErased })
 	path := "/api/spaces/club/items?author=" + x.author + "&id=" + x.id
-	if x.authorErased = x.deleted || s.oneIn(2); x.authorErased {
+	erased := &x.deleted
+	if !x.deleted && !x.partnerErased && s.oneIn(3) {
+		erased = &x.partnerErased
+		path = s.oneOf("/api/spaces/club/authors?id="+x.partner, "/api/spaces/club/items?author="+x.partner+"&id="+x.id)
+	} else if x.authorErased = x.deleted || s.oneIn(2); x.authorErased {
 		path = "/api/spaces/club/authors?id=" + x.author
 	}
 	s.say(s.clubKey, "calls DELETE %s", path)
@@ -321,6 +341,6 @@ func (s *step) eraseExternal() {
 		}
 		return nil
 	})
-	x.deleted = true
+	*erased = true
 	s.checkBackup(func(m *marker) bool { return m.immediate })
 }
