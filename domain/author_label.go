@@ -53,7 +53,7 @@ func CheckAuthorLabel(f *Fields, name string) {
 	}
 }
 
-// ChangeAuthorLabel replaces everything that is stored about one of an author's labels by Label, which may be a removal.
+// ChangeAuthorLabel replaces what is stored about one of an author's labels by Label, which may be a removal.
 type ChangeAuthorLabel struct {
 	Meta  `cbor:"1,keyasint"`
 	Label AuthorLabel `cbor:"2,keyasint"`
@@ -81,11 +81,11 @@ type AuthorLabelPage struct {
 // AuthorLabelService owns author labels. The caller checks permissions.
 type AuthorLabelService interface {
 	// ChangeAuthorLabel returns the label's CreatedAt, which for a repeated command is that of the first attempt. It
-	// returns NotFound for the removal of a label that is not in force, and Conflict if the author has too many labels or
-	// was erased.
+	// returns NotFound for the removal of a label that is not in force, and Conflict if the author has too many labels
+	// or was erased.
 	ChangeAuthorLabel(ctx context.Context, c ChangeAuthorLabel) (time.Time, error)
-	// AuthorLabels returns a page of labels. With a selective filter, a page may be short or empty even though more pages
-	// follow.
+	// AuthorLabels returns a page of labels. With a selective filter, a page may be short or empty even though more
+	// pages follow.
 	AuthorLabels(ctx context.Context, f AuthorLabelFilter, p Page) (AuthorLabelPage, error)
 }
 

@@ -9,8 +9,8 @@ import (
 )
 
 const (
-	// effectsCleanupInterval is the time between passes over the labels and message counts. Reads ignore expired rows, so
-	// it bounds only how long they are stored.
+	// effectsCleanupInterval is the time between passes over the labels and message counts. Reads ignore expired rows,
+	// so it bounds only how long they are stored.
 	effectsCleanupInterval = time.Hour
 	// maxKeysPerStep is how many rows one command or query of a scan over all authors examines.
 	maxKeysPerStep = 512
@@ -70,8 +70,8 @@ func deleteExpired(tx *shard.Tx, k shard.Key) {
 	}
 }
 
-// keysFrom returns up to maxKeysPerStep keys of a table, from the key from on and in the slots before end. next is where
-// to continue, or nil if there are no more.
+// keysFrom returns up to maxKeysPerStep keys of a table, from the key from on and in the slots before end. next is
+// where to continue, or nil if there are no more.
 func keysFrom(v *shard.View, from shard.Key, end domain.Slot) (keys []shard.Key, next shard.Key) {
 	rows := v.Scanner(nil)
 	defer rows.Close()

@@ -32,9 +32,9 @@ func hasEffects(outcomes []domain.RuleOutcome) bool {
 
 // requestsLabel reports whether an outcome that counts asks for a label.
 func requestsLabel(outcomes []domain.RuleOutcome, name string) bool {
+	named := func(r domain.LabelRequest) bool { return r.Name == name }
 	for i := range outcomes {
-		effects := effectsOf(&outcomes[i])
-		if effects != nil && slices.ContainsFunc(effects.Labels, func(r domain.LabelRequest) bool { return r.Name == name }) {
+		if effects := effectsOf(&outcomes[i]); effects != nil && slices.ContainsFunc(effects.Labels, named) {
 			return true
 		}
 	}
@@ -184,7 +184,8 @@ func labelAfterReevaluation(tx *shard.Tx, d *domain.Decision, item *domain.Item,
 		return
 	}
 
-	labeling{decision: d, externalID: item.ExternalAuthor, stopped: d.Status != domain.Approved, earlier: earlier}.apply(tx)
+	stopped := d.Status != domain.Approved
+	labeling{decision: d, externalID: item.ExternalAuthor, stopped: stopped, earlier: earlier}.apply(tx)
 	tx.Put(keyOf(d), d)
 }
 

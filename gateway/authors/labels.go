@@ -66,7 +66,8 @@ func (g *Handlers) changeLabel(c *edge.Call, s subject, l domain.AuthorLabel, da
 	l.By = c.Who.User
 	l.SetTerm(c.At, days)
 
-	created, err := g.Services.AuthorLabels.ChangeAuthorLabel(c.Context(), domain.ChangeAuthorLabel{Meta: meta, Label: l})
+	cmd := domain.ChangeAuthorLabel{Meta: meta, Label: l}
+	created, err := g.Services.AuthorLabels.ChangeAuthorLabel(c.Context(), cmd)
 	l.SetTerm(created, days) // a retry gets the first attempt's times
 	return l, domain.Wrap("authors.changeLabel", err)
 }

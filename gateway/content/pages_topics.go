@@ -71,7 +71,7 @@ func newTopicRow(t *domain.Topic, in spaceLabel) topicRow {
 }
 
 func cachedTopic(r *web.Renderer, t *topicRow) templ.Component {
-	if t.Post.Amendment != nil || t.Post.Messages != nil { // the pointers differ in every request, so the key would never match
+	if t.Post.Amendment != nil || t.Post.Messages != nil { // the pointers differ in every request
 		return topicItem(r, t)
 	}
 

@@ -40,8 +40,9 @@ func (e *exporter) writeAuthorLabels() error {
 			return nil
 		}
 
-		r := &api.Record{Type: api.RecordAuthorLabel, Space: l.Space, ExternalID: l.ExternalID, Name: l.Name, Author: l.By,
-			Rule: l.Rule, Match: l.Match, Removed: l.Removed, CreatedAt: l.CreatedAt.UTC(), ExpiresAt: l.ExpiresAt.UTC()}
+		r := &api.Record{Type: api.RecordAuthorLabel, Space: l.Space, ExternalID: l.ExternalID, Name: l.Name,
+			Author: l.By, Rule: l.Rule, Match: l.Match, Removed: l.Removed, CreatedAt: l.CreatedAt.UTC(),
+			ExpiresAt: l.ExpiresAt.UTC()}
 		if l.ExternalID == "" {
 			r.User = l.Author
 		}

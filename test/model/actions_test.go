@@ -78,6 +78,11 @@ var actions = []*action{
 	{"sanction", 4, (*step).sanction, []string{"POST /api/sanctions", "POST /api/spaces/{space}/sanctions"}},
 	{"end a sanction", 3, (*step).endSanction, []string{"DELETE /api/sanctions/{id}", "POST /api/sanctions/{id}/undo"}},
 	{"appeal a sanction", 2, (*step).appealSanction, []string{"POST /api/sanctions/{id}/appeal"}},
+	{"trigger effects", 2, (*step).triggerEffects, []string{"POST /api/posts"}},
+	{"label an author", 2, (*step).labelAuthor, []string{"POST /api/author-labels",
+		"POST /api/spaces/{space}/author-labels", "POST /people/{id}/author"}},
+	{"remove a label", 1, (*step).removeLabel, []string{"DELETE /api/author-labels",
+		"DELETE /api/spaces/{space}/author-labels"}},
 
 	{"recall", 1, (*step).recall, []string{"PUT /api/conditions", "POST /api/recalls"}},
 	{"undo a recall", 3, (*step).undoRecall, []string{"POST /api/recalls/{id}/undo"}},
@@ -100,7 +105,7 @@ var actions = []*action{
 		"POST /api/users/{id}/enable", "POST /api/token"}},
 	{"delete an account", 1, (*step).deleteAccount, []string{"DELETE /api/users/me"}},
 	{"store external content", 3, (*step).storeExternal, []string{"POST /api/spaces/{space}/judge",
-		"POST /api/spaces/{space}/reports"}},
+		"POST /api/spaces/{space}/reports", "POST /api/spaces/{space}/author-labels"}},
 	{"erase external content", 2, (*step).eraseExternal, []string{"DELETE /api/spaces/{space}/items",
 		"DELETE /api/spaces/{space}/authors"}},
 }

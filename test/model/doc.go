@@ -4,7 +4,8 @@
 // through the HTTP API or a page's form. A small model predicts the result. Every free-text field contains a unique
 // marker, and the model knows who may read it. After each step, the test checks:
 //
-//   - State: statuses, locks, open tickets and sanctions are as predicted. An undo restores the model's earlier state.
+//   - State: statuses, locks, open tickets, sanctions and author labels are as predicted. An undo restores the model's
+//     earlier state.
 //   - Restrictions: every write that the model forbids is refused.
 //   - Privacy and erasure: no response, email or webhook event has a marker that its reader may not see, and readers
 //     find the markers that they should.

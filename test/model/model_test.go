@@ -33,6 +33,7 @@ type person struct {
 	serverRole             string
 	deleted, disabled      bool
 	excluded               bool // from a private forum
+	advised                bool // has written something about which a rule tells its author
 	displayName, bio       *marker
 	picture                *upload
 	pictureRemoved         bool // by a moderator, so the next one needs a review
@@ -287,8 +288,11 @@ type model struct {
 	blocks    []block
 	imports   []*batch
 	external  []*externalItem
+	labels    []*authorLabel
 	claims    map[string]*person // by ticket ID; an undo claims the ticket
 	pages     map[string]*item   // the post that stores a page's new comments
+
+	ruleLabel, advice *marker // the label and the message of the rules
 
 	otherReports int // about profiles and external content
 }

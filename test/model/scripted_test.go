@@ -80,3 +80,11 @@ func TestNoticeSequence(t *testing.T) {
 			"sends a notice") == 4
 	})
 }
+
+func TestEffectsSequence(t *testing.T) {
+	shortrun.Skip(t, "plays a long sequence")
+	const trigger, label = "trigger effects", "label an author"
+	script := []string{trigger, label, trigger, label, trigger, label, label, "store external content",
+		"review held content", "remove a label", "erase external content", "delete an account"}
+	playScript(t, script, nil, func(w *world) bool { return slices.ContainsFunc(w.labels, (*authorLabel).inForce) })
+}

@@ -314,6 +314,10 @@ func (s *step) storeExternal() {
 	s.call(s.clubKey, "POST", "/api/spaces/club/judge", body)
 	s.expect(s.clubKey, "/api/spaces/club/authors?id="+x.author, attribute)
 
+	label := s.marker("an external author's label", func(p *person) bool { return !x.authorErased && p.moderates(club) })
+	label.erased = func() bool { return x.authorErased }
+	s.call(s.clubKey, "POST", labelsPath(club), object{"author": object{"id": x.author}, "name": label.word})
+
 	if !strings.Contains(text, " ") {
 		body["reporter"] = object{"id": "witness"}
 		body["reason"] = erasable("an external report")

@@ -40,6 +40,7 @@ func (w *world) checkState() {
 	w.eventually("reviewers", w.compareReviewers)
 	w.eventually("counts", w.compareTotals)
 	w.eventually("notices", w.compareNotices)
+	w.eventually("labels", w.compareLabels)
 	w.noteShown()
 	w.eventually("outcomes", w.compareOutcomes)
 	w.eventually("transparency", w.compareTransparency)

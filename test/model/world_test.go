@@ -147,8 +147,11 @@ func (w *world) setRules(enabled bool) {
 	var rules []object
 	for action, word := range map[string]string{"hold": holdWord, "reject": rejectWord} {
 		rules = append(rules, object{"name": word, "action": action, "disabled": !enabled,
-			"when": object{"field": "text", "op": "containsWord", "value": []string{word}}})
+			"labelAuthor": object{"name": w.ruleLabel.word, "days": 30},
+			"when":        object{"field": "text", "op": "containsWord", "value": []string{word}}})
 	}
+	rules = append(rules, object{"name": adviceWord, "action": "notify", "message": "Please check " + w.advice.word,
+		"when": object{"field": "text", "op": "containsWord", "value": []string{adviceWord}}})
 	w.call(w.operator, "PUT", "/api/conditions", object{"config": object{"rules": rules, "judge_staff": true}})
 }
 
@@ -161,6 +164,7 @@ func (w *world) configure() {
 			w.call(w.operator, "DELETE", "/api/rules/"+rule.Name, nil)
 		}
 	}
+	w.addEffectMarkers()
 	w.setRules(true)
 	w.call(w.operator, "PUT", "/api/quality/settings", object{"allowedPercent": 50, "stoppedPercent": 50})
 	w.call(w.operator, "POST", "/api/categories", object{"name": "Help"})
