@@ -85,10 +85,12 @@ type Panel struct {
 	Decision  domain.ID
 	Sentences []string // none if the explanation was not ready in time
 	Replays   int
+	Published bool // the decision published the content without a review
 }
 
 func (w writer) panel(e *domain.Explanation) *Panel {
-	return &Panel{e.Decision, w.sentences(e), e.Replays}
+	published := e.Status == domain.Approved && len(e.Rules) == 0
+	return &Panel{Decision: e.Decision, Sentences: w.sentences(e), Replays: e.Replays, Published: published}
 }
 
 // panelTimeout is how long another page waits for its explanation, before it links to it instead.
@@ -141,7 +143,8 @@ func (g *Handlers) ExplanationPage(c *edge.Call) error {
 		return err
 	}
 	w := pageWriter(g.Web, c)
-	v := &explanationView{Panel: &Panel{e.Decision, w.withEffects(&e), e.Replays}}
+	v := &explanationView{Panel: w.panel(&e)}
+	v.Sentences = w.withEffects(&e)
 	switch item, err := g.Services.Moderation.Seen(c.Context(), e.Decision); {
 	case err == nil && e.Note == "":
 		v.Item, v.Fields = &item, g.markedFields(c, &item, e.Decision)

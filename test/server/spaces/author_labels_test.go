@@ -316,3 +316,18 @@ func TestLabelsAreExportedAndErased(t *testing.T) {
 	to.importExportOf(from)
 	to.labelsAre("chess", kimsLabels)
 }
+
+func TestLabelsAreErasedWithTheirSpace(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	for _, space := range []string{"chess", "golf"} {
+		must(s.Operator.CreateAuthorLabel(s.ctx, space, labelForKim("in-"+space, 0)))
+	}
+
+	s.page(s.Operator.Token(), "/api/export?space=chess")
+	must(0, s.Operator.DeleteSpace(s.ctx, "chess"))
+	s.until("the labels of the space are gone", func() bool {
+		return len(must(s.Operator.AuthorLabels(s.ctx, "", client.AuthorLabelFilter{}, client.Page{})).Items) == 1
+	})
+	s.labelsAre("", client.AuthorLabelFilter{}, "in-golf")
+}

@@ -122,3 +122,23 @@ func TestMessagesInTheModerationAPI(t *testing.T) {
 	skip(1)
 	s.equal("the next day", s.says("", "One more xylophone").Messages, want)
 }
+
+func TestGuestsReadMessagesInTheWidget(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	s.conditions("", tells("crash", "Name your version."))
+	b := s.embedding("", domain.GuestsHeld)
+	gil, _ := b.Tokens("guestName", "Gil")
+	other, _ := b.Tokens("guestName", "Gus")
+	const page = "https://default.example/article"
+	told := func(token string) bool {
+		return strings.Contains(b.Fetch(token, "GET", "/api/embed/thread?url="+page, "").Want(200).Body, "Name your")
+	}
+
+	made := b.Fetch(gil, "POST", "/api/embed/comments", `{"url":"`+page+`","text":"I had a crash."}`).Want(201)
+	s.equal("while it is held", told(gil), false)
+
+	ticket := s.ticket(func(t client.Ticket) bool { return t.Subject.String() == made.Field("id") })
+	must(s.Operator.Decide(s.ctx, ticket.ID, "*", "approve", ""))
+	s.equal("who reads it", []bool{told(gil), told(other), told("")}, "[true false false]")
+}
