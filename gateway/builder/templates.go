@@ -137,7 +137,7 @@ var reportTemplates = []template{
 		Name: "Reported content", Action: conditions.Hold,
 		When: allOf(leaf(conditions.FieldReports, conditions.OpAtLeast, 3)),
 	}},
-	{"off-topic", "Remove a post that a moderator has tagged “off-topic” as soon as someone reports it.", conditions.Rule{
+	{"off-topic", "Remove a post that a moderator has tagged “off-topic” once it is reported.", conditions.Rule{
 		Name: "Reported and off topic", Action: conditions.Reject, Message: "This post is off topic here.",
 		When: allOf(leaf(conditions.FieldStaffTags, conditions.OpIncludes, []string{"off-topic"}),
 			leaf(conditions.FieldReports, conditions.OpAtLeast, 1)),
@@ -162,7 +162,8 @@ func templateViews(c *edge.Call) (groups []templateGroupView) {
 		view := templateGroupView{Title: group.Title}
 		for _, t := range group.Templates {
 			if clusterSupports(c, t.Rule) {
-				view.Templates = append(view.Templates, templateView{t.Name, t.About, editorLink(c.Slug(), "template", t.ID)})
+				link := editorLink(c.Slug(), "template", t.ID)
+				view.Templates = append(view.Templates, templateView{t.Name, t.About, link})
 			}
 		}
 		groups = append(groups, view)

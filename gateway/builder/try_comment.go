@@ -65,10 +65,10 @@ func (g *Handlers) tryComment(c *edge.Call, s *site) (*tryView, error) {
 	return v, nil
 }
 
-// addEffects adds a rule's author labels, and its messages if the comment would be published.
+// addEffects adds a rule's author labels, and its messages unless the comment would be rejected.
 func (v *tryView) addEffects(effects *domain.RuleEffects) {
 	v.Effects.Labels = append(v.Effects.Labels, effects.Labels...)
-	if v.Decision.Status == domain.Approved {
+	if v.Decision.Status != domain.Rejected {
 		v.Effects.Messages = append(v.Effects.Messages, effects.Messages...)
 	}
 }

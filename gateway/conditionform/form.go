@@ -83,9 +83,11 @@ var fieldHelp = map[string]string{
 	conditions.FieldAddedLines:     "These are the lines that an edit adds or changes. In new content, all lines count.",
 	conditions.FieldPreviousSource: "Only edits can match this condition.",
 	conditions.FieldStaffTags:      "Rules see a moderator's tag the next time the post is reported or edited.",
-	conditions.FieldType:           "Your app sends the type through the Moderation API. This condition also lets the rule run on events.",
-	conditions.FieldItemAttribute:  "Your app sends attributes through the Moderation API. An item without this one does not match.",
-	conditions.FieldAuthorLabels:   "Moderators and rules give authors these labels.",
+	conditions.FieldType: "Your app sends the type through the Moderation API. " +
+		"This condition also lets the rule run on events.",
+	conditions.FieldItemAttribute: "Your app sends attributes through the Moderation API. " +
+		"An item without this one does not match.",
+	conditions.FieldAuthorLabels: "Moderators and rules give authors these labels.",
 }
 
 // Help returns a sentence or two about the leaf's field, or "".

@@ -9,7 +9,7 @@ import (
 	"ticketing/internal/conditions"
 )
 
-// Suggestions come from the external items among the latest decisions.
+// Types and attributes are taken from the external items among the latest decisions.
 const (
 	suggestionDecisions = 100
 	suggestionItems     = 20
@@ -67,7 +67,19 @@ func (s suggestions) addRecentItems(c *edge.Call) {
 		s.add(conditions.FieldType, item.Type)
 		s.add(conditions.FieldItemAttribute, slices.Sorted(maps.Keys(signals.ItemAttributes))...)
 		s.add(conditions.FieldAttribute, slices.Sorted(maps.Keys(signals.Attributes))...)
-		s.add(conditions.FieldAuthorLabels, signals.AuthorLabels...)
+	}
+}
+
+func (s suggestions) addLabelsInForce(c *edge.Call) {
+	service := c.Edge.Services.AuthorLabels
+	if service == nil || !c.Edge.Knows(domain.Format9) {
+		return
+	}
+
+	filter := domain.AuthorLabelFilter{At: c.At, Space: c.Slug(), AllSpaces: c.Space == nil}
+	page, _ := service.AuthorLabels(c.Context(), filter, domain.Page{Limit: domain.MaxLimit})
+	for _, label := range page.Labels {
+		s.add(conditions.FieldAuthorLabels, label.Name)
 	}
 }
 
@@ -86,6 +98,7 @@ func (f *Form) suggested(field string) []string {
 			f.suggestions.addRules(config.Rules)
 		}
 		f.suggestions.addRecentItems(c)
+		f.suggestions.addLabelsInForce(c)
 	}
 	return slices.Sorted(slices.Values(f.suggestions[field]))
 }

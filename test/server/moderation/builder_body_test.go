@@ -67,8 +67,8 @@ var bodyCases = []bodyCase{
 	{name: "question with a link", when: `{"not":{"field":"text","op":"endsWith","value":"?"}}`,
 		form: []string{"c1-field", "text", "c1-op", "not:endsWith", "c1-text", "?"},
 		body: "Is [this guide](https://example.org/guide) current?", want: domain.Approved},
-	{name: "short post with a tag", when: `{"field":"length","op":"lt","value":12}`,
-		form: []string{"c1-field", "length", "c1-op", "lt", "c1-number", "12"},
+	{name: "short post with a tag", when: `{"field":"length","op":"lt","value":20}`,
+		form: []string{"c1-field", "length", "c1-op", "lt", "c1-number", "20"},
 		body: "help", tags: []string{"bug-report"}, want: domain.Rejected},
 	{name: "+1 with a website", when: `{"field":"text","op":"equals","value":"+1"}`,
 		form: []string{"c1-field", "text", "c1-op", "equals", "c1-text", "+1"},
@@ -175,7 +175,7 @@ func TestPreviewAgreesWithSaving(t *testing.T) {
 	decision, _ := c.submit(s, s.markdownAuthor("ann"))
 	s.saveAsEarlierRelease(c.config())
 
-	old := s.open(s.Operator, forumEdit+"?rule=Rule").submit(forumDraft, "c1-number", "11",
+	old := s.open(s.Operator, forumEdit+"?rule=Rule").submit(forumDraft, "c1-number", "19",
 		"mark-"+decision.String(), "match")
 	old.expect(http.StatusOK, "matched 0 of the last 1", "1 failing")
 	old.submit(forumDraft, "do", "body").expect(http.StatusOK, "matched 1 of the last 1", "passes")
