@@ -9,8 +9,8 @@ import (
 )
 
 // The releases of cluster formats 6 to 8 showed these as typed: thematic breaks, underlined headings, lists that repeat
-// the number 1, and links without a scheme. Their evidence and their quotes are still stored, so the results of these
-// parsers must never change.
+// the number 1, and links without a scheme. They showed consecutive dates as a list. Their evidence and their quotes
+// are still stored, so the results of these parsers must never change.
 var (
 	firstPageParser  = sync.OnceValue(func() parser.Parser { return newParser(firstGrammar, spoilers{loose: true}) })
 	firstRulesParser = sync.OnceValue(func() parser.Parser { return newParser(firstGrammar, spoilers{}) })
@@ -25,11 +25,17 @@ func mayDependOnGrammar(source string) bool {
 
 	for line := range strings.Lines(source) {
 		ending := line[len(strings.TrimRight(line, "-*_ \t\v\f\r\n")):]
-		if len(compact(ending)) >= len("---") {
+		if len(compact(ending)) >= len("---") || mayStartWithDate(line) {
 			return true
 		}
 	}
 	return false
+}
+
+// mayStartWithDate reports whether a month follows a line's first period, as in a numbered line that [isDates] accepts.
+func mayStartWithDate(line string) bool {
+	day, rest, found := strings.Cut(line, ".")
+	return found && strings.TrimRight(day, "0123456789") != day && startsWithMonth([]byte(rest))
 }
 
 // A span is a range of bytes in a source.

@@ -16,6 +16,7 @@ import (
 var (
 	attrMarker      = []byte("marker") // of an item in an ordered list, such as "7."
 	attrDate        = []byte("date")   // of an item numbered 1, in the current grammar: whether a month follows
+	attrMonth       = []byte("month")  // of an item with any number, in the current grammar, if a month follows
 	orderedListsKey = parser.NewContextKey()
 )
 
@@ -48,6 +49,9 @@ func (p numberedItems) Open(parent ast.Node, r text.Reader, pc parser.Context) (
 		if rest, isOne := bytes.CutPrefix(line, []byte{'1', list.Marker}); isOne && p.grammar == currentGrammar {
 			n.SetAttribute(attrDate, list.Marker == '.' && startsWithMonth(rest))
 		}
+		if list.Marker == '.' && p.grammar == currentGrammar && startsWithMonth(line[len(marker(n)):]) {
+			n.SetAttribute(attrMonth, true)
+		}
 	}
 	return n, state
 }
@@ -59,11 +63,15 @@ func marker(item ast.Node) string {
 	return s
 }
 
-// unwrapIrregularLists replaces each ordered list that neither counts up nor repeats 1 by its content, with the
-// markers as text.
+// unwrapIrregularLists replaces each ordered list that consists of dates, or that neither counts up nor repeats 1, by
+// its content, with the markers as text.
 func unwrapIrregularLists(pc parser.Context) {
 	lists, _ := pc.Get(orderedListsKey).([]*ast.List)
 	for _, list := range lists {
+		if isDates(list) {
+			unwrap(list)
+			continue
+		}
 		if repeatsOne(list) {
 			continue
 		}
@@ -77,6 +85,20 @@ func unwrapIrregularLists(pc parser.Context) {
 			number++
 		}
 	}
+}
+
+// isDates reports whether every item of a list is one paragraph that starts with a month.
+func isDates(list *ast.List) bool {
+	for item := list.FirstChild(); item != nil; item = item.NextSibling() {
+		_, hasMonth := item.Attribute(attrMonth)
+		if !hasMonth || item.ChildCount() != 1 {
+			return false
+		}
+		if kind := item.FirstChild().Kind(); kind != ast.KindParagraph && kind != ast.KindTextBlock {
+			return false
+		}
+	}
+	return list.HasChildren()
 }
 
 // repeatsOne reports whether a list leaves the counting to the renderer. One month does not make it a list of dates,

@@ -39,6 +39,7 @@ func TestOrdinaryProseSurvives(t *testing.T) {
 		"2*3*4", "a*b*c", "(a+b)*(c+d)*(e+f)", "2*(3)*4 + 2*(5)", "2 * 3 * 4", "x**2 + y**2", "2**3**4",
 		"f**k this s**t", "f***ing s***", "*.txt and *.md", "snake_case_name",
 		"3. Mai\n7. Juni\n9. Juli", "1. Mai\n1. Juni", "03. Mai\n04. Mai", "3. Mai\n\n7. Juni", "5) a\n2) b",
+		"3. Mai", "3. Mai war gut", "24. Dezember\n25. Dezember",
 		"1. Jan. frei\n1. MÄRZ zu", "1. ledna\n1. května", "Thanks\n--\nAnn", "awww.so.cute", "www.a",
 		`[s](#top "Top")`, "handlers[i](request)", "![cat](cat.png)", "[a]()",
 	} {
