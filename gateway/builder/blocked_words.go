@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"net/url"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -197,11 +198,23 @@ func splitPastedLine(line string) []string {
 
 	entries := strings.FieldsFunc(line, func(r rune) bool { return strings.ContainsRune(",;，；、\t", r) })
 	for i, entry := range entries {
-		entries[i] = strings.TrimFunc(entry, func(r rune) bool {
+		entries[i] = bareAddress(strings.TrimFunc(entry, func(r rune) bool {
 			return unicode.In(r, unicode.Quotation_Mark, unicode.White_Space)
-		})
+		}))
 	}
 	return entries
+}
+
+// pastedAddress matches a web address as a browser shows it. Its group is the part that every link to it contains.
+var pastedAddress = regexp.MustCompile(`^(?i:https?://(?:www\.)?|www\.)([^\s/]+\.[^\s/]+(?:/\S*?)?)/*$`)
+
+// bareAddress removes the scheme, the "www." and the final slash from a web address, so that the entry blocks every
+// spelling of it. It returns any other entry unchanged.
+func bareAddress(entry string) string {
+	if m := pastedAddress.FindStringSubmatch(entry); m != nil {
+		return strings.TrimSuffix(m[1], "/")
+	}
+	return entry
 }
 
 func checkWord(entry string) error {

@@ -14,3 +14,11 @@ func TestPastedBlockedWords(t *testing.T) {
 		}
 	}
 }
+
+func TestPastedAddressesBlockEverySpelling(t *testing.T) {
+	pasted := "https://junk.example/\nWww.evil.example\nhttp://www.bad.example/x/\nwww.example\nhttps://www.com\nhttp://"
+	want := []string{"junk.example", "evil.example", "bad.example/x", "www.example", "www.com", "http://"}
+	if added, _, err := wordChanges("", pasted); err != nil || !slices.Equal(added, want) {
+		t.Errorf("got %q, %v", added, err)
+	}
+}
