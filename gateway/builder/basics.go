@@ -160,22 +160,19 @@ func (g *Handlers) taughtPolicies(c *edge.Call, space string) (taught []taughtPo
 	return taught, domain.Wrap("builder.taughtPolicies", err)
 }
 
-// SaveBasics saves the choice that the field "do" names, and returns to the Rules page.
+// SaveBasics saves the choices that the field "do" names, and returns to the Rules page.
 func (g *Handlers) SaveBasics(c *edge.Call, f *edge.Form) error {
 	s, err := g.siteOf(c)
 	if err != nil {
 		return err
 	}
 
-	do := f.Get("do")
-	c.AuditDetail("change", do)
-	switch do {
-	case "hold":
-		err = g.SetHoldMode(c, s.slug, domain.HoldMode(f.Get("hold")))
+	switch f.Get("do") {
+	case "hold", "words":
+		err = g.saveHoldAndWords(c, s, f)
 	case "swearing":
+		c.AuditDetail("change", "swearing")
 		err = g.allowSwearing(c, s, f.Get("state") == "on")
-	case "words":
-		err = g.saveBlockedWords(c, s, f.Get("before"), f.Get("words"))
 	default:
 		err = conditionform.ErrBadForm
 	}
@@ -183,4 +180,19 @@ func (g *Handlers) SaveBasics(c *edge.Call, f *edge.Form) error {
 		return err
 	}
 	return web.SeeNotice(c, rulesURL(c), "noted")
+}
+
+// saveHoldAndWords saves the two choices that share a form. Each is saved only if the viewer has changed it, so that it
+// does not undo what others saved meanwhile.
+func (g *Handlers) saveHoldAndWords(c *edge.Call, s *site, f *edge.Form) error {
+	mode := f.Get("hold")
+	if mode == "" || mode == f.Get("holdBefore") {
+		c.AuditDetail("change", "words")
+	} else {
+		c.AuditDetail("change", "hold")
+		if err := g.SetHoldMode(c, s.slug, domain.HoldMode(mode)); err != nil {
+			return err
+		}
+	}
+	return g.saveBlockedWords(c, s, f.Get("before"), f.Get("words"))
 }

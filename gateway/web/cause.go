@@ -79,7 +79,7 @@ func (g *Web) CauseOf(c *edge.Call, t *domain.Ticket) Cause {
 }
 
 // premoderationText replaces the author's reason for staff.
-const premoderationText = "It waits for approval because of your pre-moderation setting."
+const premoderationText = "It waits because of your choice under “Hold for approval”."
 
 func premoderatedByRule(d *domain.Decision) bool {
 	return d.ReasonCode() == domain.ReasonPremoderation && slices.ContainsFunc(d.Rules, conditions.Premoderates)

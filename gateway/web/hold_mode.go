@@ -23,18 +23,30 @@ func (g *Web) SiteHoldMode(c *edge.Call) domain.HoldMode {
 	ctx, cancel := context.WithTimeout(c.Context(), holdModeWait)
 	defer cancel()
 
-	space := domain.FirstSpace
-	if g.AnySpace() && g.Site().Purpose.StaffThreads() {
-		spaces, err := g.Services.Spaces.Spaces(ctx)
-		if err != nil {
-			return ""
-		}
-		if len(spaces) == 1 {
-			space = spaces[0].Slug
-		}
+	if !g.AnySpace() {
+		mode, _ := g.holdMode(ctx, domain.FirstSpace, c.At)
+		return mode
+	}
+
+	space, err := g.blogSpace(ctx)
+	if err != nil {
+		return ""
 	}
 	mode, _ := g.holdMode(ctx, space, c.At)
 	return mode
+}
+
+// blogSpace returns the only site of a server for one blog, and [domain.FirstSpace] on any other server. Unlike
+// [Web.OnlySite], it does not depend on the caller, and finds a site that the request has just created.
+func (g *Web) blogSpace(ctx context.Context) (string, error) {
+	if !g.Site().Purpose.StaffThreads() {
+		return domain.FirstSpace, nil
+	}
+	spaces, err := g.Services.Spaces.Spaces(ctx)
+	if err != nil || len(spaces) != 1 {
+		return domain.FirstSpace, domain.Wrap("web.blogSpace", err)
+	}
+	return spaces[0].Slug, nil
 }
 
 func (g *Web) holdMode(ctx context.Context, space string, at time.Time) (domain.HoldMode, error) {
@@ -67,12 +79,28 @@ func CheckHoldMode(c *edge.Call, mode domain.HoldMode) error {
 	return domain.InvalidField("hold", "The value must be suspicious, first or all.")
 }
 
-// SetHoldMode changes a space's rules on behalf of the caller, unless they already have the mode. It does not affect
+// SetHoldMode changes a space's rules on behalf of the caller, unless they already have the mode. On a server for one
+// blog, the pages offer only one choice, so it also covers the comments on the main forum's topics. It does not affect
 // other spaces or external content.
 func (g *Web) SetHoldMode(c *edge.Call, space string, mode domain.HoldMode) error {
 	if err := CheckHoldMode(c, mode); err != nil {
 		return err
 	}
+	if err := g.setHoldModeOf(c, space, mode); err != nil {
+		return err
+	}
+	if space == domain.FirstSpace || !c.Self().Roles.Moderates() {
+		return nil
+	}
+
+	only, err := g.blogSpace(c.Context())
+	if err != nil || only != space {
+		return err
+	}
+	return g.setHoldModeOf(c, domain.FirstSpace, mode)
+}
+
+func (g *Web) setHoldModeOf(c *edge.Call, space string, mode domain.HoldMode) error {
 	current, err := g.HoldMode(c, space)
 	if err != nil || current == mode {
 		return err

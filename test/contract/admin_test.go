@@ -94,7 +94,7 @@ func TestOwnerOnAPhone(t *testing.T) {
 	b.goes("#hold button", "/plugins")
 	b.fill("text", "Hello, everyone.")
 	b.click("#test button")
-	b.shows("#tried", "pre-moderation setting")
+	b.shows("#tried", "Hold for approval")
 	b.click(".drawer summary")
 	b.goes(`.sidebar a[href="/admin"]`, "/admin")
 	b.goes(`main li:first-child a[href^="/people/"]`, "/people/*")

@@ -37,7 +37,7 @@ func TestHoldFirstComments(t *testing.T) {
 	d := s.lastDecision(second)
 	s.equal("a rule objects", d.StoppedByRules(), false)
 	s.equal("cites no policy", d.Policy.IsZero(), true)
-	s.pageShows(op, "en", "/queue/"+s.ticketAbout(second).ID.String(), "your pre-moderation setting",
+	s.pageShows(op, "en", "/queue/"+s.ticketAbout(second).ID.String(), "your choice under",
 		"Pre-moderation of first comments")
 
 	ticket := s.ticketAbout(second).ID

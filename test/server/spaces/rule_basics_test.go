@@ -28,11 +28,14 @@ func TestStoryEverydayRulesOfABlog(t *testing.T) {
 	s.equal("a blocked word", s.comment(ada, post, "I grew a Turnip").Status, domain.Rejected)
 	r.submit("unblock", "words=")
 
-	r.submit("All comments", "hold=first", `value="first" checked`)
-	r.submit("Try it", "text=A+turnip", "only because of your pre-moderation setting")
+	r.submit("unblock", "hold=first&words=https://www.weeds.example/", `value="first" checked`, "\nweeds.example\n")
+	r.submit("Try it", "text=weeds.example", "would be rejected")
+	r.submit("Try it", "text=A+turnip", "only because of your choice under")
 	s.equal("tickets from trying", len(s.openTickets()), 0)
 	s.equal("the API's mode", must(s.Operator.Site(s.ctx)).Hold, domain.HoldFirst)
 	s.equal("an unblocked word", s.comment(ada, post, "Another turnip").Reason, neutralReason)
+	news := s.post(s.soleOwner(), "", "News from the garden").ID
+	s.equal("the main forum", s.comment(ada, news, "Good to hear").Reason, neutralReason)
 	s.equal("the Moderation API", s.verdicts()("blog", "Nice weather"), "allow")
 	r.open("/admin/audit", "changed the blocked words", "changed which comments are held")
 }
