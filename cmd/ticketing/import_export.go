@@ -67,6 +67,10 @@ func (a *app) importOwnExport(ctx context.Context, c *cobra.Command, server *cli
 		fmt.Fprintf(a.out, "the export is complete: %s, %s\n", plural(len(contents.Spaces), "space"),
 			describeRecords(contents.ByType))
 	}
+	if dryRun && target == nil && slices.ContainsFunc(contents.Spaces, func(r api.Record) bool { return r.PrivateForum }) {
+		fmt.Fprintln(a.err, "warning: the export is of a private forum; importing it lets only members read this "+
+			"server, including its embedded comments")
+	}
 	if dryRun && earlier {
 		return a.describeExport(contents, asJSON)
 	}

@@ -78,7 +78,7 @@ var choices = []struct {
 	options     [][2]string
 }{
 	{"sort", "Sort order", false, [][2]string{{"", "Best match"}, {"newest", "Newest"}}},
-	{"kind", "Type", false, [][2]string{{"", "All"}, {"post", "Posts"}, {"comment", "Comments"}}},
+	{"kind", "Type", false, [][2]string{{"", "All"}, {"post", "Topics"}, {"comment", "Comments"}}},
 	{"within", "Time", false, [][2]string{{"", "Any time"}, {"day", "Past day"}, {"week", "Past week"},
 		{"month", "Past month"}, {"year", "Past year"}}},
 	{"status", "Status", true, [][2]string{{"", "Published"}, {"held", "Held for review"}, {"rejected", "Rejected"}}},

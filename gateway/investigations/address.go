@@ -92,6 +92,9 @@ func addressOf(q *domain.Investigation) address {
 // Browses reports whether there are neither words nor conditions. A bulk action then needs a list of items.
 func (a address) Browses() bool { return len(a.When) == 0 && a.Words == "" }
 
+// HasPeriod reports whether the address limits the time of writing.
+func (a address) HasPeriod() bool { return !a.From.IsZero() || !a.To.IsZero() }
+
 // needsSearch reports whether the address filters by more than space and time.
 func (a address) needsSearch() bool {
 	return !a.Browses() || a.Status != 0 || a.Rule != "" || a.ExceptStaff
