@@ -13,6 +13,11 @@ const { default: openapiTS, astToString } = tools("openapi-typescript")
 const ts = tools("typescript")
 
 const TAGS = ["Moderation", "Webhooks"]
+/** The operations with other tags that the clients offer. */
+const OPERATIONS = [
+	"createSpaceSanction", "listSpaceSanctions", "appealSanction", "createSpaceAuthorNote", "listSpaceAuthorNotes",
+	"createSpaceAuthorLabel", "listSpaceAuthorLabels", "listPolicies", "savePolicy",
+]
 const HEADER = "Generated from the OpenAPI description by `make clients`. Do not edit."
 const PREFIX = "#/components/schemas/"
 
@@ -39,7 +44,8 @@ function referenced(schemas, value, names = new Set()) {
 
 /** Returns a description with only the schemas of the clients. Enums that the server may extend get `x-open`. */
 function subset({ openapi, info, paths, webhooks, components: { schemas } }) {
-	const operations = Object.values(paths).flatMap(Object.values).filter((op) => TAGS.includes(op.tags?.[0]))
+	const operations = Object.values(paths).flatMap(Object.values)
+		.filter((op) => TAGS.includes(op.tags?.[0]) || OPERATIONS.includes(op.operationId))
 	const json = (body) => body?.content?.["application/json"]
 	schemas.WebhookEntry.properties.event = { $ref: `${PREFIX}WebhookEvent` }
 	const sent = referenced(schemas, operations.map((op) => json(op.requestBody)))

@@ -103,6 +103,97 @@ export class Client {
      */
     eraseAuthor(id: string): Promise<boolean>;
     /**
+     * Warns, pre-moderates, mutes or bans an author. Sanctions, notes and labels need the scope moderate.
+     * @param {api.NewSanction} sanction
+     * @returns {Promise<api.Sanction>}
+     */
+    createSanction(sanction: api.NewSanction): Promise<api.Sanction>;
+    /**
+     * Yields the space's active sanctions, or one author's active and recent ones.
+     * @param {{author?: string}} [filter]
+     * @returns {AsyncGenerator<api.Sanction, void>}
+     */
+    sanctions({ author }?: {
+        author?: string;
+    }): AsyncGenerator<api.Sanction, void>;
+    /**
+     * @param {string} id
+     * @returns {Promise<api.Sanction>}
+     */
+    getSanction(id: string): Promise<api.Sanction>;
+    /**
+     * Ends a sanction. Content that it removed stays removed.
+     * @param {string} id
+     * @returns {Promise<api.Sanction>}
+     */
+    liftSanction(id: string): Promise<api.Sanction>;
+    /**
+     * Ends a sanction, and restores the content that it removed.
+     * @param {string} id
+     * @returns {Promise<api.Sanction>}
+     */
+    undoSanction(id: string): Promise<api.Sanction>;
+    /**
+     * Passes on an author's appeal against a sanction.
+     * @param {string} id
+     * @param {api.SanctionAppeal} appeal
+     * @returns {Promise<api.Sanction>}
+     */
+    appealSanction(id: string, appeal: api.SanctionAppeal): Promise<api.Sanction>;
+    /**
+     * Adds a note that moderators see on the author's tickets.
+     * @param {api.NewAuthorNote} note
+     * @returns {Promise<api.AuthorNote>}
+     */
+    createAuthorNote(note: api.NewAuthorNote): Promise<api.AuthorNote>;
+    /**
+     * @param {string} author
+     * @returns {Promise<api.AuthorNote[]>}
+     */
+    listAuthorNotes(author: string): Promise<api.AuthorNote[]>;
+    /** @param {string} id */
+    deleteAuthorNote(id: string): Promise<void>;
+    /**
+     * Gives an author a label that rules can test.
+     * @param {api.NewAuthorLabel} label
+     * @returns {Promise<api.AuthorLabel>}
+     */
+    createAuthorLabel(label: api.NewAuthorLabel): Promise<api.AuthorLabel>;
+    /**
+     * Yields the labels that are in force, of all authors or of one.
+     * @param {{author?: string, name?: string}} [filter]
+     * @returns {AsyncGenerator<api.AuthorLabel, void>}
+     */
+    authorLabels({ author, name }?: {
+        author?: string;
+        name?: string;
+    }): AsyncGenerator<api.AuthorLabel, void>;
+    /**
+     * Removes a label. Rules cannot give it to this author again for 30 days.
+     * @param {{name: string, author: string}} label
+     */
+    deleteAuthorLabel({ name, author }: {
+        name: string;
+        author: string;
+    }): Promise<void>;
+    /**
+     * Returns the policies in force, such as for the choices of a report form. Scope: judge or read.
+     * @returns {Promise<api.PolicySet>}
+     */
+    getPolicies(): Promise<api.PolicySet>;
+    /**
+     * Creates a policy, or saves its next version. Scope: rules.
+     * @param {string} id
+     * @param {api.NewPolicy} policy
+     * @returns {Promise<api.Policy>}
+     */
+    savePolicy(id: string, policy: api.NewPolicy): Promise<api.Policy>;
+    /**
+     * Takes a policy out of force. Scope: rules.
+     * @param {string} id
+     */
+    retirePolicy(id: string): Promise<void>;
+    /**
      * Creates a webhook for the space. Save its `secret`. This and the other webhook methods need the scope events.
      * @param {api.NewWebhook} [webhook] Without a `url`, events are stored for {@link Client.events}.
      * @returns {Promise<api.Webhook>}

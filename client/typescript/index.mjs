@@ -172,6 +172,134 @@ export class Client {
 	}
 
 	/**
+	 * Warns, pre-moderates, mutes or bans an author. Sanctions, notes and labels need the scope moderate.
+	 * @param {api.NewSanction} sanction
+	 * @returns {Promise<api.Sanction>}
+	 */
+	async createSanction(sanction) {
+		return (await this.#send("POST", `${this.#space}/sanctions`, sanction)).body
+	}
+
+	/**
+	 * Yields the space's active sanctions, or one author's active and recent ones.
+	 * @param {{author?: string}} [filter]
+	 * @returns {AsyncGenerator<api.Sanction, void>}
+	 */
+	async *sanctions({ author } = {}) {
+		for await (const page of this.#pages(`${this.#space}/sanctions`, { author })) yield* page.items
+	}
+
+	/**
+	 * @param {string} id
+	 * @returns {Promise<api.Sanction>}
+	 */
+	async getSanction(id) {
+		return (await this.#send("GET", pathOf("sanctions", id))).body
+	}
+
+	/**
+	 * Ends a sanction. Content that it removed stays removed.
+	 * @param {string} id
+	 * @returns {Promise<api.Sanction>}
+	 */
+	async liftSanction(id) {
+		return (await this.#send("DELETE", pathOf("sanctions", id))).body
+	}
+
+	/**
+	 * Ends a sanction, and restores the content that it removed.
+	 * @param {string} id
+	 * @returns {Promise<api.Sanction>}
+	 */
+	async undoSanction(id) {
+		return (await this.#send("POST", `${pathOf("sanctions", id)}/undo`)).body
+	}
+
+	/**
+	 * Passes on an author's appeal against a sanction.
+	 * @param {string} id
+	 * @param {api.SanctionAppeal} appeal
+	 * @returns {Promise<api.Sanction>}
+	 */
+	async appealSanction(id, appeal) {
+		return (await this.#send("POST", `${pathOf("sanctions", id)}/appeal`, appeal)).body
+	}
+
+	/**
+	 * Adds a note that moderators see on the author's tickets.
+	 * @param {api.NewAuthorNote} note
+	 * @returns {Promise<api.AuthorNote>}
+	 */
+	async createAuthorNote(note) {
+		return (await this.#send("POST", `${this.#space}/author-notes`, note)).body
+	}
+
+	/**
+	 * @param {string} author
+	 * @returns {Promise<api.AuthorNote[]>}
+	 */
+	async listAuthorNotes(author) {
+		return (await this.#send("GET", `${this.#space}/author-notes${query({ author })}`)).body.items
+	}
+
+	/** @param {string} id */
+	async deleteAuthorNote(id) {
+		await this.#send("DELETE", pathOf("author-notes", id))
+	}
+
+	/**
+	 * Gives an author a label that rules can test.
+	 * @param {api.NewAuthorLabel} label
+	 * @returns {Promise<api.AuthorLabel>}
+	 */
+	async createAuthorLabel(label) {
+		return (await this.#send("POST", `${this.#space}/author-labels`, label)).body
+	}
+
+	/**
+	 * Yields the labels that are in force, of all authors or of one.
+	 * @param {{author?: string, name?: string}} [filter]
+	 * @returns {AsyncGenerator<api.AuthorLabel, void>}
+	 */
+	async *authorLabels({ author, name } = {}) {
+		for await (const page of this.#pages(`${this.#space}/author-labels`, { author, name })) yield* page.items
+	}
+
+	/**
+	 * Removes a label. Rules cannot give it to this author again for 30 days.
+	 * @param {{name: string, author: string}} label
+	 */
+	async deleteAuthorLabel({ name, author }) {
+		await this.#send("DELETE", `${this.#space}/author-labels${query({ name, author })}`)
+	}
+
+	/**
+	 * Returns the policies in force, such as for the choices of a report form. Scope: judge or read.
+	 * @returns {Promise<api.PolicySet>}
+	 */
+	async getPolicies() {
+		return (await this.#send("GET", `/api/policies${query({ space: this.#options.space })}`)).body
+	}
+
+	/**
+	 * Creates a policy, or saves its next version. Scope: rules.
+	 * @param {string} id
+	 * @param {api.NewPolicy} policy
+	 * @returns {Promise<api.Policy>}
+	 */
+	async savePolicy(id, policy) {
+		return (await this.#send("PUT", pathOf("policies", id) + query({ space: this.#options.space }), policy)).body
+	}
+
+	/**
+	 * Takes a policy out of force. Scope: rules.
+	 * @param {string} id
+	 */
+	async retirePolicy(id) {
+		await this.#send("DELETE", pathOf("policies", id) + query({ space: this.#options.space }))
+	}
+
+	/**
 	 * Creates a webhook for the space. Save its `secret`. This and the other webhook methods need the scope events.
 	 * @param {api.NewWebhook} [webhook] Without a `url`, events are stored for {@link Client.events}.
 	 * @returns {Promise<api.Webhook>}
@@ -247,7 +375,7 @@ export class Client {
 
 	/**
 	 * @param {string} path
-	 * @param {Record<string, string | number>} parameters
+	 * @param {Record<string, string | number | undefined>} parameters
 	 */
 	async *#pages(path, parameters) {
 		let cursor
@@ -322,9 +450,17 @@ function query(parameters) {
 	return `?${new URLSearchParams(given.map(([name, value]) => [name, String(value)]))}`
 }
 
+/**
+ * @param {string} collection
+ * @param {string} id
+ */
+function pathOf(collection, id) {
+	return `/api/${collection}/${encodeURIComponent(id)}`
+}
+
 /** @param {string} id */
 function webhookPath(id) {
-	return `/api/webhooks/${encodeURIComponent(id)}`
+	return pathOf("webhooks", id)
 }
 
 /**

@@ -33,6 +33,30 @@ export interface components {
         AuthorEventData: {
             author: components["schemas"]["EventAuthor"];
         };
+        /** @description A name that marks an external author (`author`) or an account (`user`) in one space. */
+        AuthorLabel: {
+            author?: components["schemas"]["SanctionedAuthor"];
+            user?: components["schemas"]["Id"];
+            /** @description Omitted for the default space. */
+            space?: string;
+            name: string;
+            /** @description The moderator who set the label. */
+            by?: components["schemas"]["Id"];
+            byName?: string;
+            /** @description The plugin that set the label. */
+            rule?: string;
+            /** @description The plugin's named rule that set the label. */
+            match?: string;
+            /** @description The decision that set the label. Omitted for a stateless check. */
+            decision?: components["schemas"]["Id"];
+            createdAt: components["schemas"]["Time"];
+            /** @description Omitted if the label has no end. */
+            expiresAt?: components["schemas"]["Time"];
+        };
+        AuthorLabelList: {
+            items: components["schemas"]["AuthorLabel"][];
+            next?: components["schemas"]["Cursor"];
+        };
         AuthorNote: {
             id: components["schemas"]["Id"];
             /** @description Omitted for the default space. */
@@ -41,6 +65,16 @@ export interface components {
             by?: components["schemas"]["Id"];
             byName?: string;
             createdAt: components["schemas"]["Time"];
+        };
+        AuthorNoteList: {
+            items: components["schemas"]["AuthorNote"][];
+        };
+        ContextMessage: {
+            /** @description Your ID for the message. */
+            id: string;
+            /** @description Only `id` and `name` are stored. */
+            author: components["schemas"]["ItemAuthor"];
+            text?: string;
         };
         /** @description The cursor for the next page. Omitted on the last page. */
         Cursor: string;
@@ -108,6 +142,8 @@ export interface components {
             postId?: components["schemas"]["Id"];
             /** @description The ID of the author. For external content, this is the ID in the external system. */
             author: string;
+            /** @description The `type` of external content, if it has one. Missing in `item.deleted`. */
+            type?: string;
         };
         /** @description The spaces of a `thread.moved` event. The webhook of a space gets only the field that names its space. */
         EventMove: {
@@ -176,6 +212,8 @@ export interface components {
             strikes: components["schemas"]["StrikeRecord"];
             /** @description The active and the recent sanctions. */
             sanctions: components["schemas"]["Sanction"][];
+            /** @description The author's labels that are in force. */
+            labels?: components["schemas"]["AuthorLabel"][];
             notes?: components["schemas"]["AuthorNote"][];
             links?: components["schemas"]["LinkUse"][];
             /** @description The stored revisions. */
@@ -204,8 +242,10 @@ export interface components {
             revision: number;
             author: components["schemas"]["ItemAuthor"];
             title?: string;
-            /** @description Empty after the space's retention period, or if the item has only images. */
+            /** @description Empty after the space's retention period, or if the item has none. */
             text: string;
+            type?: components["schemas"]["ItemType"];
+            attributes?: components["schemas"]["ItemAttributes"];
             /** @description The facts about the item's images, in the order in which they were sent. */
             images?: components["schemas"]["ItemImage"][];
             language?: string;
@@ -217,6 +257,8 @@ export interface components {
              */
             action: "allow" | "flag" | "hold" | "reject" | (string & {});
             labels: components["schemas"]["VerdictLabel"][];
+            /** @description The messages that rules have sent to the author about this revision, if it is published. */
+            messages?: string[];
             /** @description An explanation that you can show to the author. */
             reason?: string;
             decision: components["schemas"]["Id"];
@@ -247,7 +289,7 @@ export interface components {
         ExternalReport: {
             /** @description Your ID for the item. */
             id: string;
-            author: components["schemas"]["ExternalPerson"];
+            author: components["schemas"]["ItemAuthor"];
             /** @description Defaults to the newest stored revision, or to 1. */
             revision?: number;
             reporter?: components["schemas"]["ExternalPerson"];
@@ -256,12 +298,38 @@ export interface components {
             reason?: string;
             /** @description The ID of the policy that the reporter chose. */
             policy?: string;
-            /** @description The content. Required if the revision is not stored. Moderators also see it if it differs. */
+            /** @description The content, as in a check. A revision that is not stored needs a text, a title, a type or an image. Moderators also see a text that differs from the stored one. */
             text?: string;
             title?: string;
             language?: string;
             link?: string;
             parent?: components["schemas"]["ItemParent"];
+            type?: components["schemas"]["ItemType"];
+            attributes?: components["schemas"]["ItemAttributes"];
+            context?: components["schemas"]["ItemContext"];
+            images?: components["schemas"]["JudgedImage"][];
+            /**
+             * @description As in a check.
+             * @enum {string}
+             */
+            format?: "text" | "html";
+            /**
+             * @description As in a check.
+             * @enum {string}
+             */
+            kind?: "post" | "comment";
+            /** @description When this revision was written. */
+            createdAt?: string;
+            /** @description Has no effect, because a reported item is always stored. */
+            keep?: boolean;
+            incumbent?: components["schemas"]["Incumbent"];
+            /** @description Has no effect on a report. */
+            timeoutMs?: number;
+            /**
+             * @description Has no effect on a report.
+             * @enum {string}
+             */
+            onTimeout?: "allow" | "flag" | "hold" | "reject";
         };
         /** @description A ticket about external content. It names no reporter and no moderator. */
         ExternalTicket: {
@@ -317,6 +385,13 @@ export interface components {
             /** @enum {string} */
             action: "allow" | "flag" | "hold" | "reject";
         };
+        /**
+         * @description Facts about the item for rules to test, such as a price. A name has 1 to 40 letters, digits, hyphens or
+         *     underscores. A value has at most 200 bytes, and `null` is ignored. Responses have every value as a string.
+         */
+        ItemAttributes: {
+            [key: string]: string | number | boolean | null;
+        };
         /** @description The author, as identified by the external system. */
         ItemAuthor: {
             id: string;
@@ -348,6 +423,11 @@ export interface components {
                 [key: string]: string | number | boolean | null;
             };
         };
+        /**
+         * @description The conversation around the item, oldest first, from your own records. It is stored only with a ticket, and only
+         *     moderators see it. The server keeps the newest 20 messages, and shortens the longest texts to fit into 16 KiB.
+         */
+        ItemContext: components["schemas"]["ContextMessage"][];
         /**
          * @description The reason an item in a batch has no verdict. The item's `action` is `hold`, the item is not stored, and no
          *     event is sent.
@@ -417,6 +497,11 @@ export interface components {
             /** @description The text of the parent. Moderators see the beginning of it. Rules do not evaluate it. */
             text?: string;
         };
+        /**
+         * @description Your name for this kind of item, such as `listing`. An item with a type, but without a title, a text or an image,
+         *     is an event, such as `signup`. Only rules that test `type` run on events. A stored item keeps its type.
+         */
+        ItemType: string;
         /** @description An image, either as a file in `data`, or as hashes in `pdq`, `sha256` or both. */
         JudgedImage: {
             /** @description A JPEG, PNG, GIF or WebP file in base64, of at most 10 MiB, 25 megapixels and 16,384 pixels on a side. */
@@ -452,10 +537,10 @@ export interface components {
             revision?: number;
             title?: string;
             images?: components["schemas"]["JudgedImage"][];
-            /** @description Required unless there are `images`. Up to 20,000 characters. HTML can have 200,000 bytes, if its text and link targets stay within 20,000 characters. */
+            /** @description Required unless there is a `title`, a `type` or an image. Up to 20,000 characters. HTML can have 200,000 bytes, if its text and link targets stay within 20,000 characters. */
             text?: string;
             /**
-             * @description The format of `text` and `parent.text`. HTML is evaluated and stored as the text that a reader sees, followed by hidden text and link targets. Defaults to `text`.
+             * @description The format of `text`, `parent.text` and the texts in `context`. HTML is evaluated and stored as the text that a reader sees, followed by hidden text and link targets. Defaults to `text`.
              * @enum {string}
              */
             format?: "text" | "html";
@@ -477,11 +562,68 @@ export interface components {
              */
             onTimeout?: "allow" | "flag" | "hold" | "reject";
             /**
-             * @description The type of content. Defaults to `post` if the item has a title, and to `comment` otherwise.
+             * @description How rules treat the content. Defaults to `post` if the item has a title, and to `comment` otherwise.
              * @enum {string}
              */
             kind?: "post" | "comment";
             parent?: components["schemas"]["ItemParent"];
+            type?: components["schemas"]["ItemType"];
+            attributes?: components["schemas"]["ItemAttributes"];
+            context?: components["schemas"]["ItemContext"];
+        };
+        NewAuthorLabel: {
+            author?: components["schemas"]["SanctionedAuthor"];
+            user?: components["schemas"]["Id"];
+            /** @description Lowercase letters, digits, hyphens and underscores, in at most 40 bytes. */
+            name: string;
+            /** @description How long the label lasts. If it is omitted or 0, the label has no end. */
+            days?: number;
+        };
+        NewAuthorNote: {
+            author?: components["schemas"]["SanctionedAuthor"];
+            user?: components["schemas"]["Id"];
+            text: string;
+        };
+        /** @description By default, `reason` is the name, `weight` 1, `severity` medium and `category` other_violation_tc. */
+        NewPolicy: {
+            /** @description Shown in menus and in statements of reasons. */
+            name: string;
+            /** @description The strike points. With 0, a violation is no strike. */
+            weight?: number;
+            /**
+             * @description Reports of severe violations come first in the queue.
+             * @enum {string}
+             */
+            severity?: "low" | "medium" | "high";
+            category?: components["schemas"]["PolicyCategory"];
+            /** @description The legal provision, if the content is illegal. */
+            law?: string;
+            /** @description The sentence that the author reads. */
+            reason?: string;
+            /** @description What is not allowed. */
+            description?: string;
+            /** @description The plugins that enforce the policy, as `toxicity` or, for one of its labels, `toxicity:threat`. */
+            rules?: string[];
+        };
+        /**
+         * @description Provide either `author` or `user`. Without `hours` or `until`, a warning lasts 30 days, and other kinds last
+         *     until they are lifted.
+         */
+        NewSanction: {
+            author?: components["schemas"]["SanctionedAuthor"];
+            /** @description The ID of an account. */
+            user?: components["schemas"]["Id"];
+            kind: components["schemas"]["SanctionKind"];
+            /** @description The duration, which must be above 0. Fractions are allowed. */
+            hours?: number;
+            /** @description The end, instead of `hours`. */
+            until?: components["schemas"]["Time"];
+            /** @description Shown to the author. Required unless `policy` is set. */
+            reason?: string;
+            /** @description The ID of the policy that the author violated. */
+            policy?: string;
+            /** @description For a ban: also remove all of the author's content, and close the open tickets about it. */
+            removeContent?: boolean;
         };
         NewWebhook: {
             /** @description The `https` or `http` endpoint URL that receives events. Without a URL, events are stored but not sent. */
@@ -541,6 +683,34 @@ export interface components {
          * @enum {string}
          */
         OutcomeDetail: "edited" | "rewritten" | "name" | "bio" | "picture" | "profile" | (string & {});
+        /** @description One version of a policy. */
+        Policy: {
+            /** @description The policy's ID. */
+            id: string;
+            version: number;
+            /** @description The space that wrote this version. Absent for the server's. */
+            space?: string;
+            /** @description Shown in menus and in statements of reasons. */
+            name: string;
+            /** @description The strike points. With 0, a violation is no strike. */
+            weight: number;
+            /**
+             * @description Reports of severe violations come first in the queue.
+             * @enum {string}
+             */
+            severity: "low" | "medium" | "high" | (string & {});
+            category: components["schemas"]["PolicyCategory"];
+            /** @description The legal provision, if the content is illegal. */
+            law?: string;
+            /** @description The sentence that the author reads. */
+            reason: string;
+            /** @description What is not allowed. */
+            description?: string;
+            /** @description The plugins that enforce the policy, as `toxicity` or, for one of its labels, `toxicity:threat`. */
+            rules?: string[];
+            /** @description When this version was saved. Absent if it was never edited. */
+            since?: string;
+        };
         /**
          * @description A category of the EU's DSA Transparency Database, in lowercase and without `STATEMENT_CATEGORY_`.
          * @enum {string}
@@ -565,6 +735,13 @@ export interface components {
             category: components["schemas"]["PolicyCategory"];
             /** @description The legal provision, if the content is illegal. */
             law?: string;
+        };
+        /** @description The policies that are in force. */
+        PolicySet: {
+            /** @description Whether a space uses the server's policies. */
+            inherited: boolean;
+            policies: components["schemas"]["Policy"][];
+            strikes: components["schemas"]["StrikeSettings"];
         };
         /** @description An error response in the RFC 9457 problem details format, extended with `errors`. */
         Problem: {
@@ -645,6 +822,9 @@ export interface components {
             /** @description The ticket from which it was applied. Visible to moderators only. */
             ticket?: components["schemas"]["Id"];
         };
+        SanctionAppeal: {
+            text: string;
+        };
         /** @description A sanction was applied or lifted. */
         SanctionEvent: components["schemas"]["EventEnvelope"] & {
             /** @enum {string} */
@@ -669,6 +849,10 @@ export interface components {
          * @enum {string}
          */
         SanctionKind: "warn" | "premoderate" | "mute" | "ban" | (string & {});
+        SanctionList: {
+            items: components["schemas"]["Sanction"][];
+            next?: components["schemas"]["Cursor"];
+        };
         SanctionedAuthor: {
             /** @description The ID of the author in your system. Empty after the author was erased. */
             id: string;
@@ -751,6 +935,24 @@ export interface components {
             points: number;
             strikes: components["schemas"]["Strike"][];
         };
+        /** @description How strikes count, and what follows from them. */
+        StrikeSettings: {
+            /** @description The number of days after which a strike expires. */
+            days: number;
+            /** @description Whether a rule's rejections are strikes. Off by default. */
+            countRules: boolean;
+            thresholds: components["schemas"]["StrikeThreshold"][];
+        };
+        /** @description The sanction for authors who reach a number of points. */
+        StrikeThreshold: {
+            points: number;
+            /** @enum {string} */
+            kind: "warn" | "premoderate" | "mute" | "ban" | (string & {});
+            /** @description How long the sanction lasts. */
+            hours: number;
+            /** @description Whether the server applies the sanction. Otherwise tickets suggest it. */
+            automatic?: boolean;
+        };
         /** @description A test event was requested. */
         TestEvent: components["schemas"]["EventEnvelope"] & {
             /** @enum {string} */
@@ -785,6 +987,8 @@ export interface components {
             appeal?: string;
             /** @description Whether the request timed out, in which case `action` is the request's `onTimeout` value. An item with `keep` is still evaluated, and the decision is sent as an event. */
             timedOut?: boolean;
+            /** @description Messages from rules for the author of published content. Show them privately. A rule sends one for each stored item, and an author gets at most 10 a day. */
+            messages?: string[];
             /** @description Present if the author may intend to harm themselves. Show this URL to them privately. */
             helpline?: string;
             /**
@@ -929,7 +1133,11 @@ export type AccountEventData = components['schemas']['AccountEventData'];
 export type AuthorCounts = components['schemas']['AuthorCounts'];
 export type AuthorEvent = components['schemas']['AuthorEvent'];
 export type AuthorEventData = components['schemas']['AuthorEventData'];
+export type AuthorLabel = components['schemas']['AuthorLabel'];
+export type AuthorLabelList = components['schemas']['AuthorLabelList'];
 export type AuthorNote = components['schemas']['AuthorNote'];
+export type AuthorNoteList = components['schemas']['AuthorNoteList'];
+export type ContextMessage = components['schemas']['ContextMessage'];
 export type Cursor = components['schemas']['Cursor'];
 export type DecisionEvent = components['schemas']['DecisionEvent'];
 export type DecisionEventData = components['schemas']['DecisionEventData'];
@@ -955,7 +1163,9 @@ export type FieldError = components['schemas']['FieldError'];
 export type HitPlace = components['schemas']['HitPlace'];
 export type Id = components['schemas']['Id'];
 export type Incumbent = components['schemas']['Incumbent'];
+export type ItemAttributes = components['schemas']['ItemAttributes'];
 export type ItemAuthor = components['schemas']['ItemAuthor'];
+export type ItemContext = components['schemas']['ItemContext'];
 export type ItemError = components['schemas']['ItemError'];
 export type ItemEvent = components['schemas']['ItemEvent'];
 export type ItemEventData = components['schemas']['ItemEventData'];
@@ -963,33 +1173,44 @@ export type ItemImage = components['schemas']['ItemImage'];
 export type ItemImageMatch = components['schemas']['ItemImageMatch'];
 export type ItemKind = components['schemas']['ItemKind'];
 export type ItemParent = components['schemas']['ItemParent'];
+export type ItemType = components['schemas']['ItemType'];
 export type JudgedImage = components['schemas']['JudgedImage'];
 export type LinkKind = components['schemas']['LinkKind'];
 export type LinkUse = components['schemas']['LinkUse'];
 export type ModerationBatch = components['schemas']['ModerationBatch'];
 export type ModerationRequest = components['schemas']['ModerationRequest'];
+export type NewAuthorLabel = components['schemas']['NewAuthorLabel'];
+export type NewAuthorNote = components['schemas']['NewAuthorNote'];
+export type NewPolicy = components['schemas']['NewPolicy'];
+export type NewSanction = components['schemas']['NewSanction'];
 export type NewWebhook = components['schemas']['NewWebhook'];
 export type NoticeEvent = components['schemas']['NoticeEvent'];
 export type NoticeEventData = components['schemas']['NoticeEventData'];
 export type NoticeOutcome = components['schemas']['NoticeOutcome'];
 export type NoticeSender = components['schemas']['NoticeSender'];
 export type OutcomeDetail = components['schemas']['OutcomeDetail'];
+export type Policy = components['schemas']['Policy'];
 export type PolicyCategory = components['schemas']['PolicyCategory'];
 export type PolicyRef = components['schemas']['PolicyRef'];
+export type PolicySet = components['schemas']['PolicySet'];
 export type Problem = components['schemas']['Problem'];
 export type ProblemEvent = components['schemas']['ProblemEvent'];
 export type ProblemEventData = components['schemas']['ProblemEventData'];
 export type RuleEvent = components['schemas']['RuleEvent'];
 export type RuleEventData = components['schemas']['RuleEventData'];
 export type Sanction = components['schemas']['Sanction'];
+export type SanctionAppeal = components['schemas']['SanctionAppeal'];
 export type SanctionEvent = components['schemas']['SanctionEvent'];
 export type SanctionEventData = components['schemas']['SanctionEventData'];
 export type SanctionKind = components['schemas']['SanctionKind'];
+export type SanctionList = components['schemas']['SanctionList'];
 export type SanctionedAuthor = components['schemas']['SanctionedAuthor'];
 export type Statement = components['schemas']['Statement'];
 export type StatementText = components['schemas']['StatementText'];
 export type Strike = components['schemas']['Strike'];
 export type StrikeRecord = components['schemas']['StrikeRecord'];
+export type StrikeSettings = components['schemas']['StrikeSettings'];
+export type StrikeThreshold = components['schemas']['StrikeThreshold'];
 export type TestEvent = components['schemas']['TestEvent'];
 export type TicketEvent = components['schemas']['TicketEvent'];
 export type TicketEventData = components['schemas']['TicketEventData'];

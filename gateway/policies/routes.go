@@ -9,7 +9,7 @@ import (
 func (g *Handlers) Routes() []edge.Route {
 	return []edge.Route{
 		{Method: "GET", Pattern: "/api/policies", Handler: g.List, Access: edge.Anyone, Where: edge.InQuery,
-			Scope: domain.ScopeRead, NonMembers: true},
+			Scope: domain.ScopeRead, LesserScope: domain.ScopeJudge, NonMembers: true},
 		{Method: "DELETE", Pattern: "/api/policies", Handler: g.Inherit, Access: edge.Operator, Where: edge.InQuery,
 			Scope: domain.ScopeRules, RecentAuth: true, Audit: "policy.inherit"},
 		{Method: "PUT", Pattern: "/api/policies/{policy}", Handler: g.Put, Access: edge.Operator, Where: edge.InQuery,

@@ -86,6 +86,66 @@ class Client:
         """Erase an author. Return False if the erasure is still running on the server. Scope: moderate."""
         return bool(self._send("DELETE", f"{self._space}/authors{_query(id=id)}"))
 
+    def create_sanction(self, sanction: types.NewSanction) -> types.Sanction:
+        """Warn, pre-moderate, mute or ban an author. Sanctions, notes and labels need the scope moderate."""
+        return cast(types.Sanction, self._send("POST", f"{self._space}/sanctions", sanction))
+
+    def sanctions(self, *, author: str | None = None) -> Iterator[types.Sanction]:
+        """Yield the space's active sanctions, or one author's active and recent ones."""
+        for page in self._pages(f"{self._space}/sanctions", author=author):
+            yield from page["items"]
+
+    def get_sanction(self, id: str) -> types.Sanction:
+        return cast(types.Sanction, self._send("GET", _path("sanctions", id)))
+
+    def lift_sanction(self, id: str) -> types.Sanction:
+        """End a sanction. Content that it removed stays removed."""
+        return cast(types.Sanction, self._send("DELETE", _path("sanctions", id)))
+
+    def undo_sanction(self, id: str) -> types.Sanction:
+        """End a sanction, and restore the content that it removed."""
+        return cast(types.Sanction, self._send("POST", f"{_path('sanctions', id)}/undo"))
+
+    def appeal_sanction(self, id: str, appeal: types.SanctionAppeal) -> types.Sanction:
+        """Pass on an author's appeal against a sanction."""
+        return cast(types.Sanction, self._send("POST", f"{_path('sanctions', id)}/appeal", appeal))
+
+    def create_author_note(self, note: types.NewAuthorNote) -> types.AuthorNote:
+        """Add a note that moderators see on the author's tickets."""
+        return cast(types.AuthorNote, self._send("POST", f"{self._space}/author-notes", note))
+
+    def list_author_notes(self, author: str) -> list[types.AuthorNote]:
+        path = f"{self._space}/author-notes{_query(author=author)}"
+        return cast(types.AuthorNoteList, self._send("GET", path))["items"]
+
+    def delete_author_note(self, id: str) -> None:
+        self._send("DELETE", _path("author-notes", id))
+
+    def create_author_label(self, label: types.NewAuthorLabel) -> types.AuthorLabel:
+        """Give an author a label that rules can test."""
+        return cast(types.AuthorLabel, self._send("POST", f"{self._space}/author-labels", label))
+
+    def author_labels(self, *, author: str | None = None, name: str | None = None) -> Iterator[types.AuthorLabel]:
+        """Yield the labels that are in force, of all authors or of one."""
+        for page in self._pages(f"{self._space}/author-labels", author=author, name=name):
+            yield from page["items"]
+
+    def delete_author_label(self, name: str, *, author: str) -> None:
+        """Remove a label. Rules cannot give it to this author again for 30 days."""
+        self._send("DELETE", f"{self._space}/author-labels{_query(name=name, author=author)}")
+
+    def get_policies(self) -> types.PolicySet:
+        """Return the policies in force, such as for the choices of a report form. Scope: judge or read."""
+        return cast(types.PolicySet, self._send("GET", f"/api/policies{_query(space=self._slug)}"))
+
+    def save_policy(self, id: str, policy: types.NewPolicy) -> types.Policy:
+        """Create a policy, or save its next version. Scope: rules."""
+        return cast(types.Policy, self._send("PUT", _path("policies", id) + _query(space=self._slug), policy))
+
+    def retire_policy(self, id: str) -> None:
+        """Take a policy out of force. Scope: rules."""
+        self._send("DELETE", _path("policies", id) + _query(space=self._slug))
+
     def create_webhook(self, webhook: types.NewWebhook | None = None) -> types.Webhook:
         """Create a webhook for the space. Save its `secret`. This and the other webhook methods need the scope events.
 
@@ -123,7 +183,7 @@ class Client:
         for page in self._pages(f"{_webhook_path(id)}/events", after=after):
             yield from page["items"]
 
-    def _pages(self, path: str, **parameters: str | int) -> Iterator[Any]:
+    def _pages(self, path: str, **parameters: str | int | None) -> Iterator[Any]:
         cursor = None
         while True:
             page = self._send("GET", path + _query(**parameters, limit=100, cursor=cursor))
@@ -149,13 +209,13 @@ class Client:
                 time.sleep(seconds)
 
     def _attempt(self, request: httpx2.Request) -> Any:
-        """Return the JSON of the response, or for a deletion, whether it is complete."""
+        """Return the JSON of the response, or if it has none, whether the deletion is complete."""
         try:
             response = self._http.send(request)
             if not response.is_success:
                 raise api_error(response)
             self._writes.record(response.headers.get("Position", ""))
-            return response.status_code == 204 if request.method == "DELETE" else response.json()
+            return response.status_code == 204 if response.status_code in (202, 204) else response.json()
         except (httpx2.RequestError, ValueError) as cause:
             raise ApiConnectionError(f"No usable response from {self._http.base_url}: {cause!r}") from cause
 
@@ -172,5 +232,9 @@ def _query(**parameters: str | int | None) -> str:
     return f"?{httpx2.QueryParams({name: value for name, value in parameters.items() if value is not None})}"
 
 
+def _path(collection: str, id: str) -> str:
+    return f"/api/{collection}/{quote(id, safe='')}"
+
+
 def _webhook_path(id: str) -> str:
-    return f"/api/webhooks/{quote(id, safe='')}"
+    return _path("webhooks", id)

@@ -104,6 +104,14 @@ class Incumbent(TypedDict):
     action: Literal["allow", "flag", "hold", "reject"]
 
 
+ItemAttributes: TypeAlias = dict[str, str | float | bool | None]
+"""
+Facts about the item for rules to test, such as a price. A name has 1 to 40 letters, digits, hyphens or
+underscores. A value has at most 200 bytes, and `null` is ignored. Responses have every value as a string.
+
+"""
+
+
 LinkKey: TypeAlias = str
 
 
@@ -176,6 +184,14 @@ class ItemParent(TypedDict):
     """The text of the parent. Moderators see the beginning of it. Rules do not evaluate it."""
 
 
+ItemType: TypeAlias = str
+"""
+Your name for this kind of item, such as `listing`. An item with a type, but without a title, a text or an image,
+is an event, such as `signup`. Only rules that test `type` run on events. A stored item keeps its type.
+
+"""
+
+
 class JudgedImage(TypedDict):
     """An image, either as a file in `data`, or as hashes in `pdq`, `sha256` or both."""
 
@@ -193,36 +209,6 @@ class JudgedImage(TypedDict):
 
 LinkKind: TypeAlias = Literal["mailbox", "network", "key"] | str
 """What two authors share."""
-
-
-class ModerationRequest(TypedDict):
-    id: str
-    """The ID of the item in the external system."""
-    revision: NotRequired[int]
-    """The revision number, starting at 0 or 1. Increase it whenever the content changes. Defaults to 1."""
-    title: NotRequired[str]
-    images: NotRequired[list[JudgedImage]]
-    text: NotRequired[str]
-    """Required unless there are `images`. Up to 20,000 characters. HTML can have 200,000 bytes, if its text and link targets stay within 20,000 characters."""
-    format: NotRequired[Literal["text", "html"]]
-    """The format of `text` and `parent.text`. HTML is evaluated and stored as the text that a reader sees, followed by hidden text and link targets. Defaults to `text`."""
-    createdAt: NotRequired[str]
-    """When this revision was written. Rules use it for rates and for the age of the account. Defaults to the time of the request, which also replaces a future time."""
-    incumbent: NotRequired[Incumbent]
-    language: NotRequired[str]
-    """A BCP 47 language tag. The verdict's `reason` is in this language if the server has a translation."""
-    author: ItemAuthor
-    link: NotRequired[str]
-    """A URL where moderators can view the content in context. App links, such as `mygame://match/7`, are displayed as plain text."""
-    keep: NotRequired[bool]
-    """Whether to store the decision and send held content to the review queue."""
-    timeoutMs: NotRequired[int]
-    """The timeout for the whole request, including authentication, in milliseconds. 0 means the standard request timeout."""
-    onTimeout: NotRequired[Literal["allow", "flag", "hold", "reject"]]
-    """The action to return if `timeoutMs` expires. If omitted, a timeout returns 503."""
-    kind: NotRequired[Literal["post", "comment"]]
-    """The type of content. Defaults to `post` if the item has a title, and to `comment` otherwise."""
-    parent: NotRequired[ItemParent]
 
 
 NoticeOutcome: TypeAlias = (
@@ -321,6 +307,10 @@ class Content(TypedDict):
     restored: int
 
 
+class SanctionAppeal(TypedDict):
+    text: str
+
+
 SanctionKind: TypeAlias = Literal["warn", "premoderate", "mute", "ban"] | str
 """
 * `warn`: notifies the author and restricts nothing.
@@ -373,6 +363,17 @@ class StrikeRecord(TypedDict):
     """Absent for the default space, and for one that you cannot read."""
     points: int
     strikes: list[Strike]
+
+
+class StrikeThreshold(TypedDict):
+    """The sanction for authors who reach a number of points."""
+
+    points: int
+    kind: Literal["warn", "premoderate", "mute", "ban"] | str
+    hours: int
+    """How long the sanction lasts."""
+    automatic: NotRequired[bool]
+    """Whether the server applies the sanction. Otherwise tickets suggest it."""
 
 
 Time: TypeAlias = str
@@ -468,6 +469,33 @@ class AuthorEventData(TypedDict):
     author: EventAuthor
 
 
+class AuthorLabel(TypedDict):
+    """A name that marks an external author (`author`) or an account (`user`) in one space."""
+
+    author: NotRequired[SanctionedAuthor]
+    user: NotRequired[Id]
+    space: NotRequired[str]
+    """Omitted for the default space."""
+    name: str
+    by: NotRequired[Id]
+    """The moderator who set the label."""
+    byName: NotRequired[str]
+    rule: NotRequired[str]
+    """The plugin that set the label."""
+    match: NotRequired[str]
+    """The plugin's named rule that set the label."""
+    decision: NotRequired[Id]
+    """The decision that set the label. Omitted for a stateless check."""
+    createdAt: Time
+    expiresAt: NotRequired[Time]
+    """Omitted if the label has no end."""
+
+
+class AuthorLabelList(TypedDict):
+    items: list[AuthorLabel]
+    next: NotRequired[Cursor]
+
+
 class AuthorNote(TypedDict):
     id: Id
     space: NotRequired[str]
@@ -476,6 +504,18 @@ class AuthorNote(TypedDict):
     by: NotRequired[Id]
     byName: NotRequired[str]
     createdAt: Time
+
+
+class AuthorNoteList(TypedDict):
+    items: list[AuthorNote]
+
+
+class ContextMessage(TypedDict):
+    id: str
+    """Your ID for the message."""
+    author: ItemAuthor
+    """Only `id` and `name` are stored."""
+    text: NotRequired[str]
 
 
 class EventAccount(TypedDict):
@@ -505,6 +545,8 @@ class EventItem(TypedDict):
     postId: NotRequired[Id]
     author: str
     """The ID of the author. For external content, this is the ID in the external system."""
+    type: NotRequired[str]
+    """The `type` of external content, if it has one. Missing in `item.deleted`."""
 
 
 class EventNotice(TypedDict):
@@ -592,6 +634,14 @@ class ExternalTicket(TypedDict):
     """The moderators' replies to an appeal."""
 
 
+ItemContext: TypeAlias = list[ContextMessage]
+"""
+The conversation around the item, oldest first, from your own records. It is stored only with a ticket, and only
+moderators see it. The server keeps the newest 20 messages, and shortens the longest texts to fit into 16 KiB.
+
+"""
+
+
 class ItemEventData(TypedDict):
     item: EventItem
     move: NotRequired[EventMove]
@@ -635,10 +685,95 @@ class LinkUse(TypedDict):
     lastUsedAt: Time
 
 
-class ModerationBatch(TypedDict):
-    items: list[ModerationRequest]
-    partial: NotRequired[bool]
-    """Whether an invalid item gets an `error` in its verdict instead of failing the whole request."""
+class ModerationRequest(TypedDict):
+    id: str
+    """The ID of the item in the external system."""
+    revision: NotRequired[int]
+    """The revision number, starting at 0 or 1. Increase it whenever the content changes. Defaults to 1."""
+    title: NotRequired[str]
+    images: NotRequired[list[JudgedImage]]
+    text: NotRequired[str]
+    """Required unless there is a `title`, a `type` or an image. Up to 20,000 characters. HTML can have 200,000 bytes, if its text and link targets stay within 20,000 characters."""
+    format: NotRequired[Literal["text", "html"]]
+    """The format of `text`, `parent.text` and the texts in `context`. HTML is evaluated and stored as the text that a reader sees, followed by hidden text and link targets. Defaults to `text`."""
+    createdAt: NotRequired[str]
+    """When this revision was written. Rules use it for rates and for the age of the account. Defaults to the time of the request, which also replaces a future time."""
+    incumbent: NotRequired[Incumbent]
+    language: NotRequired[str]
+    """A BCP 47 language tag. The verdict's `reason` is in this language if the server has a translation."""
+    author: ItemAuthor
+    link: NotRequired[str]
+    """A URL where moderators can view the content in context. App links, such as `mygame://match/7`, are displayed as plain text."""
+    keep: NotRequired[bool]
+    """Whether to store the decision and send held content to the review queue."""
+    timeoutMs: NotRequired[int]
+    """The timeout for the whole request, including authentication, in milliseconds. 0 means the standard request timeout."""
+    onTimeout: NotRequired[Literal["allow", "flag", "hold", "reject"]]
+    """The action to return if `timeoutMs` expires. If omitted, a timeout returns 503."""
+    kind: NotRequired[Literal["post", "comment"]]
+    """How rules treat the content. Defaults to `post` if the item has a title, and to `comment` otherwise."""
+    parent: NotRequired[ItemParent]
+    type: NotRequired[ItemType]
+    attributes: NotRequired[ItemAttributes]
+    context: NotRequired[ItemContext]
+
+
+class NewAuthorLabel(TypedDict):
+    author: NotRequired[SanctionedAuthor]
+    user: NotRequired[Id]
+    name: str
+    """Lowercase letters, digits, hyphens and underscores, in at most 40 bytes."""
+    days: NotRequired[int]
+    """How long the label lasts. If it is omitted or 0, the label has no end."""
+
+
+class NewAuthorNote(TypedDict):
+    author: NotRequired[SanctionedAuthor]
+    user: NotRequired[Id]
+    text: str
+
+
+class NewPolicy(TypedDict):
+    """By default, `reason` is the name, `weight` 1, `severity` medium and `category` other_violation_tc."""
+
+    name: str
+    """Shown in menus and in statements of reasons."""
+    weight: NotRequired[int]
+    """The strike points. With 0, a violation is no strike."""
+    severity: NotRequired[Literal["low", "medium", "high"]]
+    """Reports of severe violations come first in the queue."""
+    category: NotRequired[PolicyCategory]
+    law: NotRequired[str]
+    """The legal provision, if the content is illegal."""
+    reason: NotRequired[str]
+    """The sentence that the author reads."""
+    description: NotRequired[str]
+    """What is not allowed."""
+    rules: NotRequired[list[str]]
+    """The plugins that enforce the policy, as `toxicity` or, for one of its labels, `toxicity:threat`."""
+
+
+class NewSanction(TypedDict):
+    """
+    Provide either `author` or `user`. Without `hours` or `until`, a warning lasts 30 days, and other kinds last
+    until they are lifted.
+
+    """
+
+    author: NotRequired[SanctionedAuthor]
+    user: NotRequired[Id]
+    """The ID of an account."""
+    kind: SanctionKind
+    hours: NotRequired[float]
+    """The duration, which must be above 0. Fractions are allowed."""
+    until: NotRequired[Time]
+    """The end, instead of `hours`."""
+    reason: NotRequired[str]
+    """Shown to the author. Required unless `policy` is set."""
+    policy: NotRequired[str]
+    """The ID of the policy that the author violated."""
+    removeContent: NotRequired[bool]
+    """For a ban: also remove all of the author's content, and close the open tickets about it."""
 
 
 class NewWebhook(TypedDict):
@@ -689,6 +824,33 @@ class NoticeSender(TypedDict):
     """Must be `true`. The sender believes that the notice is accurate and complete."""
 
 
+class Policy(TypedDict):
+    """One version of a policy."""
+
+    id: str
+    """The policy's ID."""
+    version: int
+    space: NotRequired[str]
+    """The space that wrote this version. Absent for the server's."""
+    name: str
+    """Shown in menus and in statements of reasons."""
+    weight: int
+    """The strike points. With 0, a violation is no strike."""
+    severity: Literal["low", "medium", "high"] | str
+    """Reports of severe violations come first in the queue."""
+    category: PolicyCategory
+    law: NotRequired[str]
+    """The legal provision, if the content is illegal."""
+    reason: str
+    """The sentence that the author reads."""
+    description: NotRequired[str]
+    """What is not allowed."""
+    rules: NotRequired[list[str]]
+    """The plugins that enforce the policy, as `toxicity` or, for one of its labels, `toxicity:threat`."""
+    since: NotRequired[str]
+    """When this version was saved. Absent if it was never edited."""
+
+
 class ProblemEvent(EventEnvelope):
     """A health check of the server failed."""
 
@@ -736,6 +898,11 @@ class Sanction(TypedDict):
     """Visible to moderators only."""
     ticket: NotRequired[Id]
     """The ticket from which it was applied. Visible to moderators only."""
+
+
+class SanctionList(TypedDict):
+    items: list[Sanction]
+    next: NotRequired[Cursor]
 
 
 class Statement(TypedDict):
@@ -790,6 +957,16 @@ class Statement(TypedDict):
     text: StatementText
 
 
+class StrikeSettings(TypedDict):
+    """How strikes count, and what follows from them."""
+
+    days: int
+    """The number of days after which a strike expires."""
+    countRules: bool
+    """Whether a rule's rejections are strikes. Off by default."""
+    thresholds: list[StrikeThreshold]
+
+
 class TestEvent(EventEnvelope):
     """A test event was requested."""
 
@@ -817,6 +994,8 @@ class Verdict(TypedDict):
     """The URL of a page where the author can appeal. Present if the item is stored and rejected. Share it only with the author."""
     timedOut: NotRequired[bool]
     """Whether the request timed out, in which case `action` is the request's `onTimeout` value. An item with `keep` is still evaluated, and the decision is sent as an event."""
+    messages: NotRequired[list[str]]
+    """Messages from rules for the author of published content. Show them privately. A rule sends one for each stored item, and an author gets at most 10 a day."""
     helpline: NotRequired[str]
     """Present if the author may intend to harm themselves. Show this URL to them privately."""
     modelResult: NotRequired[
@@ -933,7 +1112,9 @@ class ExternalItem(TypedDict):
     author: ItemAuthor
     title: NotRequired[str]
     text: str
-    """Empty after the space's retention period, or if the item has only images."""
+    """Empty after the space's retention period, or if the item has none."""
+    type: NotRequired[ItemType]
+    attributes: NotRequired[ItemAttributes]
     images: NotRequired[list[ItemImage]]
     """The facts about the item's images, in the order in which they were sent."""
     language: NotRequired[str]
@@ -942,6 +1123,8 @@ class ExternalItem(TypedDict):
     action: Literal["allow", "flag", "hold", "reject"] | str
     """The action that currently counts."""
     labels: list[VerdictLabel]
+    messages: NotRequired[list[str]]
+    """The messages that rules have sent to the author about this revision, if it is published."""
     reason: NotRequired[str]
     """An explanation that you can show to the author."""
     decision: Id
@@ -965,7 +1148,7 @@ class ExternalReport(TypedDict):
 
     id: str
     """Your ID for the item."""
-    author: ExternalPerson
+    author: ItemAuthor
     revision: NotRequired[int]
     """Defaults to the newest stored revision, or to 1."""
     reporter: NotRequired[ExternalPerson]
@@ -975,11 +1158,28 @@ class ExternalReport(TypedDict):
     policy: NotRequired[str]
     """The ID of the policy that the reporter chose."""
     text: NotRequired[str]
-    """The content. Required if the revision is not stored. Moderators also see it if it differs."""
+    """The content, as in a check. A revision that is not stored needs a text, a title, a type or an image. Moderators also see a text that differs from the stored one."""
     title: NotRequired[str]
     language: NotRequired[str]
     link: NotRequired[str]
     parent: NotRequired[ItemParent]
+    type: NotRequired[ItemType]
+    attributes: NotRequired[ItemAttributes]
+    context: NotRequired[ItemContext]
+    images: NotRequired[list[JudgedImage]]
+    format: NotRequired[Literal["text", "html"]]
+    """As in a check."""
+    kind: NotRequired[Literal["post", "comment"]]
+    """As in a check."""
+    createdAt: NotRequired[str]
+    """When this revision was written."""
+    keep: NotRequired[bool]
+    """Has no effect, because a reported item is always stored."""
+    incumbent: NotRequired[Incumbent]
+    timeoutMs: NotRequired[int]
+    """Has no effect on a report."""
+    onTimeout: NotRequired[Literal["allow", "flag", "hold", "reject"]]
+    """Has no effect on a report."""
 
 
 class ItemEvent(EventEnvelope):
@@ -999,11 +1199,26 @@ class ItemEvent(EventEnvelope):
     data: ItemEventData
 
 
+class ModerationBatch(TypedDict):
+    items: list[ModerationRequest]
+    partial: NotRequired[bool]
+    """Whether an invalid item gets an `error` in its verdict instead of failing the whole request."""
+
+
 class NoticeEvent(EventEnvelope):
     """The outcome of a legal notice has changed."""
 
     type: Literal["notice.decided"]
     data: NoticeEventData
+
+
+class PolicySet(TypedDict):
+    """The policies that are in force."""
+
+    inherited: bool
+    """Whether a space uses the server's policies."""
+    policies: list[Policy]
+    strikes: StrikeSettings
 
 
 class RuleEvent(EventEnvelope):
@@ -1052,6 +1267,8 @@ class ExternalAuthor(TypedDict):
     strikes: StrikeRecord
     sanctions: list[Sanction]
     """The active and the recent sanctions."""
+    labels: NotRequired[list[AuthorLabel]]
+    """The author's labels that are in force."""
     notes: NotRequired[list[AuthorNote]]
     links: NotRequired[list[LinkUse]]
     items: list[ExternalItem]

@@ -82,13 +82,21 @@ func proxy(t *testing.T, server string) string {
 	return s.URL
 }
 
+const cheapListings = `{"rules": [{"name": "Cheap listing after a chargeback", "when": {"all": [
+	{"field": "type", "op": "equals", "value": "listing"},
+	{"field": "attributes.price", "op": "lt", "value": 50},
+	{"field": "author.labels", "op": "includes", "value": "chargeback"}]}}]}`
+
 // runner starts a server, and returns a function that runs commands in a copy of testdata with access to it.
 func runner(t *testing.T) func(command ...string) {
 	t.Parallel()
 	s, dir := testserver.Start(t), t.TempDir()
 	must(s.Operator.CreateSpace(t.Context(), "my-game", "App"))
 	key := must(s.Operator.CreateKey(t.Context(),
-		client.NewKey{Name: "App", Space: "my-game", Scopes: []string{"judge", "moderate", "events"}}))
+		client.NewKey{Name: "App", Space: "my-game", Scopes: []string{"judge", "moderate", "events", "rules"}}))
+	space := s.Client(s.Operator.Token(), "my-game")
+	must(space.SaveConditions(t.Context(), must(space.Conditions(t.Context())).ETag,
+		client.ConditionsChange{Config: []byte(cheapListings)}))
 	must(0, os.CopyFS(dir, os.DirFS("testdata")))
 	must(0, os.WriteFile(filepath.Join(dir, "photo.jpg"), testimage.JPEG(testimage.Photo(1, 640, 480)), 0o600))
 	saveExample("python", filepath.Join(dir, "example.py"), s.URL)

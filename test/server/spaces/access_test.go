@@ -51,8 +51,9 @@ func newStage(t *testing.T) *stage {
 	with, without, other := map[string]string{}, map[string]string{}, map[string]string{}
 	for _, scope := range append(domain.AllScopes(), "closed") {
 		with[scope], other[scope] = s.key("chess", all...).Key, s.key("golf", all...).Key
+		// The scope judge also reads the policies.
 		without[scope] = s.key("chess", slices.DeleteFunc(slices.Clone(all),
-			func(n string) bool { return n == scope })...).Key
+			func(n string) bool { return n == scope || (scope == "read" && n == "judge") })...).Key
 	}
 	s.callers = []caller{
 		{name: "nobody", outside: true, person: person{Client: s.as("", "")}},

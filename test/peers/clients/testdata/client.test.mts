@@ -40,6 +40,42 @@ test("the life of an item", async () => {
 	await assert.rejects(client.getItem({ id: "x", author }), { status: 404 })
 })
 
+test("a marketplace", async () => {
+	const listBike = async (id: string, price: number) => {
+		const listing = { id, type: "listing", title: `Bike ${id}`, author: { id: "lee" }, attributes: { price }, keep: true }
+		return (await client.judge(listing)).action
+	}
+	assert.equal(await listBike("one", 40), "allow")
+	await client.createAuthorLabel({ author: { id: "lee" }, name: "chargeback", days: 90 })
+	assert.equal((await all(client.authorLabels({ author: "lee" })))[0].name, "chargeback")
+	assert.deepEqual([await listBike("two", 40), await listBike("three", 400)], ["hold", "allow"])
+	await client.deleteAuthorLabel({ name: "chargeback", author: "lee" })
+	assert.deepEqual(await all(client.authorLabels({ name: "chargeback" })), [])
+
+	const message = { id: "m2", type: "message", text: "See you at three.", author: { id: "lee" } }
+	const context = [{ id: "m1", author: { id: "max" }, text: "Please stop." }]
+	const policy = (await client.getPolicies()).policies[0].id
+	assert.equal((await client.report({ ...message, context, reporter: { id: "max" }, policy })).kind, "report")
+})
+
+test("sanctions, notes and policies", async () => {
+	assert.equal((await client.savePolicy("scams", { name: "Scams" })).name, "Scams")
+	const { id } = await client.createSanction({ author: { id: "sam" }, kind: "ban", policy: "scams" })
+	assert.equal((await all(client.sanctions({ author: "sam" })))[0].id, id)
+	assert.equal((await client.judge(item("s1", "Hello", "sam"))).action, "reject")
+	assert.ok((await client.appealSanction(id, { text: "It was not me." })).appeal)
+	assert.equal((await client.liftSanction(id)).state, "lifted")
+	await client.undoSanction(id)
+	assert.notEqual((await client.getSanction(id)).state, "active")
+	await client.retirePolicy("scams")
+	assert.ok((await client.getPolicies()).policies.every((policy) => policy.id !== "scams"))
+
+	const note = await client.createAuthorNote({ author: { id: "sam" }, text: "Warned by email." })
+	assert.deepEqual(await client.listAuthorNotes("sam"), [note])
+	await client.deleteAuthorNote(note.id)
+	assert.deepEqual(await client.listAuthorNotes("sam"), [])
+})
+
 test("reads send the newest position of each log", async () => {
 	const client = connect({ url: PROXY + "/positions" })
 	for (const id of ["tickets/1@1:9", "moderation/0@1:5,tickets/1@1:10", "tickets/1@1:2"]) {

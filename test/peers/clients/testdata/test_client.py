@@ -37,6 +37,57 @@ class ClientTest(unittest.TestCase):
         with self.assertRaisesRegex(ApiError, "^404 "):
             client.get_item("x", author=author)
 
+    def test_marketplace(self) -> None:
+        client = self.connect()
+
+        def list_bike(id: str, price: int) -> str:
+            listing: types.ModerationRequest = {
+                "id": id,
+                "type": "listing",
+                "title": f"Bike {id}",
+                "keep": True,
+                "author": {"id": "lee"},
+                "attributes": {"price": price},
+            }
+            return client.judge(listing)["action"]
+
+        self.assertEqual(list_bike("one", 40), "allow")
+        client.create_author_label({"author": {"id": "lee"}, "name": "chargeback", "days": 90})
+        self.assertEqual([label["name"] for label in client.author_labels(author="lee")], ["chargeback"])
+        self.assertEqual([list_bike("two", 40), list_bike("three", 400)], ["hold", "allow"])
+        client.delete_author_label("chargeback", author="lee")
+        self.assertEqual(list(client.author_labels(name="chargeback")), [])
+
+        policy = client.get_policies()["policies"][0]["id"]
+        report: types.ExternalReport = {
+            "id": "m2",
+            "type": "message",
+            "text": "See you at three.",
+            "author": {"id": "lee"},
+            "reporter": {"id": "max"},
+            "policy": policy,
+            "context": [{"id": "m1", "author": {"id": "max"}, "text": "Please stop."}],
+        }
+        self.assertEqual(client.report(report)["kind"], "report")
+
+    def test_sanctions_notes_and_policies(self) -> None:
+        client = self.connect()
+        self.assertEqual(client.save_policy("scams", {"name": "Scams"})["name"], "Scams")
+        ban = client.create_sanction({"author": {"id": "sam"}, "kind": "ban", "policy": "scams"})["id"]
+        self.assertEqual([s["id"] for s in client.sanctions(author="sam")], [ban])
+        self.assertEqual(client.judge(item("s1", "Hello", "sam"))["action"], "reject")
+        self.assertIn("appeal", client.appeal_sanction(ban, {"text": "It was not me."}))
+        self.assertEqual(client.lift_sanction(ban)["state"], "lifted")
+        client.undo_sanction(ban)
+        self.assertNotEqual(client.get_sanction(ban)["state"], "active")
+        client.retire_policy("scams")
+        self.assertNotIn("scams", [p["id"] for p in client.get_policies()["policies"]])
+
+        note = client.create_author_note({"author": {"id": "sam"}, "text": "Warned by email."})
+        self.assertEqual(client.list_author_notes("sam"), [note])
+        client.delete_author_note(note["id"])
+        self.assertEqual(client.list_author_notes("sam"), [])
+
     def test_reads_send_the_newest_position_of_each_log(self) -> None:
         client = self.connect(PROXY + "/positions")
         for position in ["tickets/1@1:9", "moderation/0@1:5,tickets/1@1:10", "tickets/1@1:2"]:
