@@ -408,4 +408,12 @@ var mutants = []mutant{
 		"if false {", "./test/server/spaces", "TestPrivateForumLeavesNonMembersTheirOwnData"},
 	{"31", "A restarted node trusts its outdated settings", "node/site.go", "if current {", "if current || true {",
 		"./node", "TestPrivateForumOnANodeThatMissedTheChange"},
+	{"32", "A plugin labels authors without the capability", "plugins/host/imports.go",
+		"!c.loaded.version.can.Has(abi.CanAffectAuthors) || ", "", "./plugins/javascript",
+		"TestEffectsNeedTheCapability"},
+	{"32", "A label outlasts the decision that set it", "actors/moderation/author_labels.go",
+		"!(g.Stopped && g.overturned(v, author))", "!(false && g.overturned(v, author))", "./test/server/spaces",
+		"TestRuleLabelsFollowTheirDecisions"},
+	{"32", "The evaluation after a report keeps its writes", "actors/moderation/reevaluate.go",
+		"\tdefer tx.Rewind(tx.Mark())\n", "", "./test/server/moderation", "TestRulesReadTheirStateAfterAReport"},
 }
