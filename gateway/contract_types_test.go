@@ -141,7 +141,8 @@ var describedTypes = map[string]any{
 	"ExternalDecision": api.ExternalDecision{}, "Incumbent": api.Incumbent{}, "Decision.trial": domain.TrialActions{},
 	"TrialReport": api.TrialReport{}, "TrialGroup": api.TrialGroup{}, "TrialEstimate": api.TrialEstimate{},
 	"TrialExample": api.TrialExample{}, "EarlierTrial": api.EarlierTrial{},
-	"ExternalReport": api.ExternalReport{}, "ExternalAppeal": api.ExternalAppeal{},
+	"ExternalReport": api.ItemReport{}, "ExternalAppeal": api.ExternalAppeal{},
+	"ContextMessage": api.ContextMessage{}, "TicketMessage": api.TicketMessage{},
 	"WebhookEventData.author": api.EventAuthor{}, "AuthorCounts": domain.Counts{},
 
 	"NewLegalNotice": api.NewLegalNotice{}, "NoticeSender": api.NoticeSender{}, "NoticeReceipt": api.NoticeReceipt{},
@@ -258,6 +259,7 @@ func TestTypesAreDescribed(t *testing.T) {
 		"AttachmentRefs":      "is a list of AttachmentRef",
 		"ReviewImages":        "is a list of ReviewImage",
 		"TuningQuery":         "is in the query",
+		"ExternalReport":      "is the part of ItemReport that released clients send",
 		"ThreadStatus":        "is a string",
 		"Thresholds":          "is a map in TuningPoint and TuningChange",
 	}

@@ -51,6 +51,16 @@ func TestStoryFromPostToDeletion(t *testing.T) {
 	})
 }
 
+func TestExternalContentSequence(t *testing.T) {
+	shortrun.Skip(t, "plays a long sequence")
+	const store, erase = "store external content", "erase external content"
+	script := slices.Concat(slices.Repeat([]string{store}, 7), slices.Repeat([]string{erase}, 10))
+	playScript(t, script, nil, func(w *world) bool {
+		log := strings.Join(w.log, "\n") // the final export and import clears w.external
+		return strings.Contains(log, "=partner-") && strings.Contains(log, "=player-")
+	})
+}
+
 func TestSampleSequence(t *testing.T) {
 	write := []string{"post", "post", "comment", "comment", "comment"}
 	script := slices.Concat(write, []string{"try thresholds"}, write, slices.Repeat([]string{"delete"}, 8))

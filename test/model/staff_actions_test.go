@@ -332,7 +332,7 @@ func (s *step) eraseExternal() {
 	x := pick(s, s.external, func(x *externalItem) bool { return !x.authorErased })
 	path := "/api/spaces/club/items?author=" + x.author + "&id=" + x.id
 	erased := &x.deleted
-	if !x.deleted && !x.partnerErased && s.oneIn(3) {
+	if !x.deleted && !x.partnerErased && s.oneIn(2) {
 		erased = &x.partnerErased
 		path = s.oneOf("/api/spaces/club/authors?id="+x.partner, "/api/spaces/club/items?author="+x.partner+"&id="+x.id)
 	} else if x.authorErased = x.deleted || s.oneIn(2); x.authorErased {
