@@ -30,8 +30,9 @@ const (
 	ChangeEmailDomain   ChangeKind = "emailDomain"
 	ChangeName          ChangeKind = "name" // replaces the display name and the handle
 	ChangeAuthor        ChangeKind = "authorId"
-	ChangeAttribute     ChangeKind = "attribute" // removes the author's attribute named Text
-	ChangeEdit          ChangeKind = "edit"      // makes an edit new content
+	ChangeAttribute     ChangeKind = "attribute"   // removes the author's attribute named Text
+	ChangeLabel         ChangeKind = "authorLabel" // removes the author's label named Text
+	ChangeEdit          ChangeKind = "edit"        // makes an edit new content
 	ChangeReports       ChangeKind = "reports"
 	ChangeRaid          ChangeKind = "raid"          // no other new authors have posted the same text or domain
 	ChangeLinked        ChangeKind = "linkedAuthors" // the author is linked to nobody

@@ -236,6 +236,7 @@ var factNames = map[domain.ChangeKind]string{
 	domain.ChangeName:          "the author’s name or handle",
 	domain.ChangeAuthor:        "the author’s ID",
 	domain.ChangeAttribute:     "the author’s attribute {1}",
+	domain.ChangeLabel:         "the author’s label {1}",
 	domain.ChangeEdit:          "the edit",
 	domain.ChangeReports:       "the reports about it",
 	domain.ChangeRaid:          "similar content by other new authors",

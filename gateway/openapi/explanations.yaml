@@ -86,12 +86,12 @@ components:
         `words` and `link` remove `text` from the content, and `domain` makes a link lead to `text`. `accountAge` makes
         the account older than `value` minutes, and `approvedCount` gives the author `value` approved items. `record`
         clears the author's rejected, held and reported items. `emailVerified` verifies the address. `emailDomain`,
-        `name` and `authorId` replace those facts, and `attribute` removes the attribute named `text`. `edit` makes an
-        edit new content. `reports`, `raid` and `linkedAuthors` set those counts to 0. `challenge` solves the
+        `name` and `authorId` replace those facts, and `attribute` and `authorLabel` remove the one named `text`.
+        `edit` makes an edit new content. `reports`, `raid` and `linkedAuthors` set those counts to 0. `challenge` solves the
         sign-up challenge. `history` empties the rules' counters and stored
         values, and `model` removes an external model's answer.
       enum: [words, link, domain, accountAge, approvedCount, record, emailVerified, emailDomain, name, authorId,
-        attribute, edit, reports, raid, linkedAuthors, challenge, history, model]
+        attribute, authorLabel, edit, reports, raid, linkedAuthors, challenge, history, model]
     Change:
       type: object
       description: One difference between an item and a variant that was replayed.

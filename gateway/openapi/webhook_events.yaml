@@ -162,6 +162,7 @@ components:
         decision: {$ref: '#/components/schemas/Id'}
         reason: &reason {type: string, description: An explanation that you can show to the author.}
         labels: {type: array, items: {$ref: '#/components/schemas/VerdictLabel'}}
+        messages: {type: array, items: {type: string}, description: Messages from rules for the author of the published item. No other event repeats them.}
         appeal: {type: string, description: The URL of a page where the author can appeal. Share it only with the author.}
         statement: {$ref: '#/components/schemas/Statement'}
         undone: {type: boolean, description: Whether a moderator undid a decision. The event describes the restored state.}

@@ -41,6 +41,9 @@ func factsOf(item *domain.Item) (all []edit) {
 	add(signals.Challenge == domain.No, domain.ChangeChallenge, func(v *domain.Variant) {
 		v.Signals.Challenge = domain.Yes
 	})
+	for _, name := range signals.AuthorLabels {
+		all = append(all, withoutLabel(name))
+	}
 	add(item.RuleRevision() > 1, domain.ChangeEdit, func(v *domain.Variant) { v.Rev, v.FromZero = 1, false })
 	if item.AuthorAgeKnown() && item.AuthorAge < oldAccount*time.Minute.Milliseconds() {
 		all = append(all, olderThan(oldAccount))
@@ -68,6 +71,13 @@ func factsOf(item *domain.Item) (all []edit) {
 			}})
 	}
 	return all
+}
+
+func withoutLabel(name string) edit {
+	return edit{Change: domain.Change{Kind: domain.ChangeLabel, Text: name}, set: func(v *domain.Variant) {
+		labels := slices.Clone(v.Signals.AuthorLabels)
+		v.Signals.AuthorLabels = slices.DeleteFunc(labels, func(other string) bool { return other == name })
+	}}
 }
 
 func rename(v *domain.Variant) {

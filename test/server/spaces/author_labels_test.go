@@ -146,6 +146,9 @@ func TestLabelsExpireAndModeratorsOutrankRules(t *testing.T) {
 	watched := s.says("1", "Good morning")
 	s.equal("the next item", watched.Action, "hold")
 
+	s.expect(s.Operator.Token(), "GET", "/api/decisions/"+watched.Decision.String()+"/explanation", "", 200,
+		"Held only because of the author’s label “watch”.")
+
 	first := end()
 	skip(6)
 	s.says("2", "Back at the casino")
