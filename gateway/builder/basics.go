@@ -17,7 +17,10 @@ type Basics struct {
 	Operates bool
 	OwnRules bool // the page is the server's, and its only site has rules that the page does not list
 
-	Hold     domain.HoldMode // empty if the choice does not apply
+	Hold domain.HoldMode // empty if the choice does not apply
+	// HoldBefore is the stored choice. It is empty if a blog's main forum has another one, so that saving aligns them.
+	HoldBefore domain.HoldMode
+
 	Swearing swearingView
 	Words    *wordsView // nil if the builder cannot read the rules
 	Learns   bool
@@ -113,7 +116,7 @@ func (g *Handlers) Basics(c *edge.Call) (*Basics, error) {
 
 	// A configuration that the builder cannot read must not hide the page on which an operator repairs it.
 	if s.space == nil || s.space.Purpose != domain.PurposeModeration {
-		if b.Hold, err = g.HoldMode(c, s.slug); err != nil && domain.KindOf(err) != domain.Conflict {
+		if err = g.readHold(c, s, b); err != nil && domain.KindOf(err) != domain.Conflict {
 			return nil, err
 		}
 	}
@@ -131,6 +134,25 @@ func (g *Handlers) Basics(c *edge.Call) (*Basics, error) {
 	}
 	b.Try, err = g.tryComment(c, s)
 	return b, err
+}
+
+// readHold sets the hold choice that the page shows. After a refused form, that is the choice that was sent.
+func (g *Handlers) readHold(c *edge.Call, s *site, b *Basics) (err error) {
+	if b.Hold, err = g.HoldMode(c, s.slug); err != nil {
+		return err
+	}
+
+	b.HoldBefore = b.Hold
+	if s.whole && s.space != nil {
+		if forum, err := g.HoldMode(c, domain.FirstSpace); err == nil && forum != b.Hold {
+			b.HoldBefore = ""
+		}
+	}
+
+	if c.Sent != nil && c.Sent.Get("hold") != "" {
+		b.Hold = domain.HoldMode(c.Sent.Get("hold"))
+	}
+	return nil
 }
 
 func onlySetsHoldMode(c *edge.Call, r siteRule) bool {
@@ -183,16 +205,21 @@ func (g *Handlers) SaveBasics(c *edge.Call, f *edge.Form) error {
 }
 
 // saveHoldAndWords saves the two choices that share a form. Each is saved only if the viewer has changed it, so that it
-// does not undo what others saved meanwhile.
+// does not undo what others saved meanwhile. The words come first, so that a refused word leaves both unchanged.
 func (g *Handlers) saveHoldAndWords(c *edge.Call, s *site, f *edge.Form) error {
 	mode := f.Get("hold")
-	if mode == "" || mode == f.Get("holdBefore") {
-		c.AuditDetail("change", "words")
-	} else {
+	holdChanged := mode != "" && mode != f.Get("holdBefore")
+
+	// The request has one audit entry, which its first command stores.
+	c.AuditDetail("change", "words")
+	if holdChanged {
 		c.AuditDetail("change", "hold")
-		if err := g.SetHoldMode(c, s.slug, domain.HoldMode(mode)); err != nil {
-			return err
-		}
+		c.AuditDetail("hold", mode)
 	}
-	return g.saveBlockedWords(c, s, f.Get("before"), f.Get("words"))
+
+	err := g.saveBlockedWords(c, s, f.Get("before"), f.Get("words"))
+	if err != nil || !holdChanged {
+		return err
+	}
+	return g.SetHoldMode(c, s.slug, domain.HoldMode(mode))
 }

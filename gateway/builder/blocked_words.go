@@ -196,6 +196,10 @@ func splitPastedLine(line string) []string {
 		line = strings.TrimPrefix(line, bullet)
 	}
 
+	if address := strings.TrimSpace(line); addressWithPath.MatchString(address) && strings.Count(address, "://") <= 1 {
+		return []string{bareAddress(address)} // its commas separate nothing
+	}
+
 	entries := strings.FieldsFunc(line, func(r rune) bool { return strings.ContainsRune(",;，；、\t", r) })
 	for i, entry := range entries {
 		entries[i] = bareAddress(strings.TrimFunc(entry, func(r rune) bool {
@@ -207,6 +211,9 @@ func splitPastedLine(line string) []string {
 
 // pastedAddress matches a web address as a browser shows it. Its group is the part that every link to it contains.
 var pastedAddress = regexp.MustCompile(`^(?i:https?://(?:www\.)?|www\.)([^\s/]+\.[^\s/]+(?:/\S*?)?)/*$`)
+
+// addressWithPath matches a line that is one web address with a path or a query.
+var addressWithPath = regexp.MustCompile(`^(?i:https?://|www\.)[^\s/?,;]+[/?][^\s,;]\S*[^\s,;]$`)
 
 // bareAddress removes the scheme, the "www." and the final slash from a web address, so that the entry blocks every
 // spelling of it. It returns any other entry unchanged.

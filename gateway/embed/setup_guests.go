@@ -1,6 +1,8 @@
 package embed
 
 import (
+	"cmp"
+
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
@@ -22,11 +24,27 @@ func (g *Handlers) preselectsGuests(c *edge.Call) bool {
 	return err == nil && totals.Posts[domain.Approved.String()] == 0
 }
 
-// holdFirstComments makes a space hold first comments, unless it already holds all of them.
-func (g *Handlers) holdFirstComments(c *edge.Call, space string) error {
+// setFirstHold chooses the hold mode of a space that gets its first address, unless it has one. The only site of a
+// server for one blog takes over what the owner chose before the site existed. With guests, the mode is at least
+// [domain.HoldFirst].
+func (g *Handlers) setFirstHold(c *edge.Call, space string, guests bool) error {
 	mode, err := g.HoldMode(c, space)
+	if !guests && domain.KindOf(err) == domain.Conflict { // the rule builder cannot read the rules
+		return nil
+	}
 	if err != nil || mode != domain.HoldSuspicious {
 		return err
 	}
-	return g.SetHoldMode(c, space, domain.HoldFirst)
+
+	if blog, _ := g.BlogSpace(c.Context()); blog == space {
+		earlier, _ := g.HoldMode(c, domain.FirstSpace)
+		mode = cmp.Or(earlier, mode)
+	}
+	if guests && mode == domain.HoldSuspicious {
+		mode = domain.HoldFirst
+	}
+	if mode == domain.HoldSuspicious {
+		return nil
+	}
+	return g.SetHoldMode(c, space, mode)
 }

@@ -156,11 +156,15 @@ func (g *Handlers) addSite(c *edge.Call, f *edge.Form) (string, error) {
 	}
 
 	settings := withOrigin(space.Embed, site.Origin)
-	if f.Values.Has(guestOfferField) && len(space.Embed.Origins) == 0 {
-		settings.Guests = cmp.Or(settings.Guests, domain.GuestsAllowed)
+	if len(space.Embed.Origins) == 0 {
+		guests := f.Values.Has(guestOfferField)
+		if guests {
+			settings.Guests = cmp.Or(settings.Guests, domain.GuestsAllowed)
+		}
 		auditSettings(c, space.Slug, settings)
+
 		// The hold comes first, so that a failure cannot leave guests without review.
-		if err := g.holdFirstComments(c, space.Slug); err != nil {
+		if err := g.setFirstHold(c, space.Slug, guests); err != nil {
 			return "", err
 		}
 	}

@@ -28,7 +28,7 @@ func (g *Web) SiteHoldMode(c *edge.Call) domain.HoldMode {
 		return mode
 	}
 
-	space, err := g.blogSpace(ctx)
+	space, err := g.BlogSpace(ctx)
 	if err != nil {
 		return ""
 	}
@@ -36,15 +36,15 @@ func (g *Web) SiteHoldMode(c *edge.Call) domain.HoldMode {
 	return mode
 }
 
-// blogSpace returns the only site of a server for one blog, and [domain.FirstSpace] on any other server. Unlike
+// BlogSpace returns the only site of a server for one blog, and [domain.FirstSpace] on any other server. Unlike
 // [Web.OnlySite], it does not depend on the caller, and finds a site that the request has just created.
-func (g *Web) blogSpace(ctx context.Context) (string, error) {
+func (g *Web) BlogSpace(ctx context.Context) (string, error) {
 	if !g.Site().Purpose.StaffThreads() {
 		return domain.FirstSpace, nil
 	}
 	spaces, err := g.Services.Spaces.Spaces(ctx)
 	if err != nil || len(spaces) != 1 {
-		return domain.FirstSpace, domain.Wrap("web.blogSpace", err)
+		return domain.FirstSpace, domain.Wrap("web.BlogSpace", err)
 	}
 	return spaces[0].Slug, nil
 }
@@ -93,7 +93,7 @@ func (g *Web) SetHoldMode(c *edge.Call, space string, mode domain.HoldMode) erro
 		return nil
 	}
 
-	only, err := g.blogSpace(c.Context())
+	only, err := g.BlogSpace(c.Context())
 	if err != nil || only != space {
 		return err
 	}

@@ -64,3 +64,20 @@ func TestBlockedWordsKeepEarlierRules(t *testing.T) {
 	mia.submit("Try it", "text=roulette", "would be held")
 	s.equal("names the server's rule", strings.Contains(mia.page, "Secret"), false)
 }
+
+func TestABlogKeepsTheHoldChoiceFromBeforeItsSite(t *testing.T) {
+	t.Parallel()
+	const save = "/moderation/rules/basics"
+	s := &site{testserver.Start(t), t, t.Context()}
+	op := s.Operator.Token()
+	mode := func() domain.HoldMode { return must(s.Operator.Site(s.ctx)).Hold }
+	s.request(op, "POST", "/admin/checklist", "purpose=comments")
+	s.expect(op, "POST", save, "do=words&hold=all&holdBefore=suspicious", 303)
+
+	s.expect(op, "POST", "/admin/embed", "site=https://blog.example", 303)
+	s.equal("sites", len(must(s.Operator.Spaces(s.ctx))), 1)
+	s.equal("with the new site", mode(), domain.HoldAll)
+
+	s.expect(op, "POST", save, "do=words&hold=first&holdBefore=all&words=*", 400, `value="first" checked`)
+	s.equal("after a refused word", mode(), domain.HoldAll)
+}
