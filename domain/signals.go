@@ -40,7 +40,7 @@ type Signals struct {
 
 	// The remaining fields exist from [Format9] on.
 
-	// PreviousSource is the source of the preceding revision. It is nil for a new item, and if that is not stored.
+	// PreviousSource is the source of the last published revision. It is nil for a new item, and if that is not stored.
 	PreviousSource *string `cbor:"700,keyasint,omitempty"`
 	// Tags is set if a post's tags differ from those of its revision, or if moderators have added some of them.
 	Tags *PostTags `cbor:"701,keyasint,omitempty"`

@@ -1,30 +1,35 @@
 package moderation
 
 import (
+	"slices"
+
 	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
-// addPreviousSource gives an edit the source of the newest earlier revision, if that is still stored. All revisions
-// are in the author's slot, and are erased together.
+// addPreviousSource gives an edit the source of the newest published revision, if that is still stored, or an empty one
+// if no revision was published. Comparing with a held or rejected revision would let a second edit publish what a rule
+// has stopped in the first. All revisions are in the author's slot, and are erased together.
 func addPreviousSource(tx *shard.Tx, item *domain.Item) {
 	if item.RuleRevision() <= 1 || tx.Format() < domain.Format9 {
 		return
 	}
 
-	// A moderator's decision has no evidence, so this looks for the revision's first decision.
-	var previous domain.ID
-	scanDecisions(tx, item.Author.ID, item.ID, func(k shard.Key, d *domain.Decision) {
-		if d.Rev < item.Rev && numberOf(k) == 0 {
-			previous = d.ID
-		}
+	earlier := slices.DeleteFunc(standingDecisions(tx, item.Author.ID, item.ID), func(d domain.Decision) bool {
+		return d.Rev >= item.Rev
 	})
-
-	var e storedEvidence
-	if previous.IsZero() || !tx.Get(evidenceKey(previous), &e) || e.Gone {
+	if len(earlier) == 0 { // the caller has not sent the earlier revisions of external content
 		return
 	}
-	if source, known := e.Item.TypedSource(); known {
+
+	published := slices.DeleteFunc(earlier, func(d domain.Decision) bool { return d.Status != domain.Approved })
+	if len(published) == 0 {
+		item.EnsureSignals().PreviousSource = new("")
+		return
+	}
+
+	e, ok := firstEvidence(&tx.View, &published[len(published)-1])
+	if source, known := e.Item.TypedSource(); ok && known && !e.Gone {
 		item.EnsureSignals().PreviousSource = &source
 	}
 }

@@ -6,7 +6,7 @@ import (
 )
 
 // gatherSignals is the signals stage. It submits a newcomer's revision to raid detection, which adds the raid counts to
-// the item, and leaves the result in e.raid for the overrides. For any author's edit, it also adds the preceding
+// the item, and leaves the result in e.raid for the overrides. For any author's edit, it also adds the published
 // source, and removes the earlier revisions from their raids. It adds the author's labels. Signals that other services
 // know, such as the author's email domain, arrive with the event or the request, and are already in the item.
 func (s *service) gatherSignals(tx *shard.Tx, e *evaluation) {

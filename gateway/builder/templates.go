@@ -62,8 +62,8 @@ var spamTemplates = []template{
 	}},
 	{"edited-links", "Hold an edit that adds the first link to a newcomer's content.", conditions.Rule{
 		Name: "Links added later", Action: conditions.Hold,
-		When: allOf(leaf(conditions.FieldAddedLines, conditions.OpMatches, []string{`(?i)https?://|www\.`}),
-			not(leaf(conditions.FieldPreviousSource, conditions.OpMatches, []string{`(?i)https?://|www\.`})),
+		When: allOf(leaf(conditions.FieldAddedLines, conditions.OpMatches, []string{linkPattern}),
+			not(leaf(conditions.FieldPreviousSource, conditions.OpMatches, []string{linkPattern})),
 			leaf(conditions.FieldApproved, conditions.OpLess, 10)),
 	}},
 	{"scam-phrases", "Hold typical scam offers, and label their author for a week.", conditions.Rule{
@@ -194,3 +194,6 @@ func (g *Handlers) draftFromTemplate(c *edge.Call, id string) (*draft, error) {
 	}
 	return nil, edge.NotFound()
 }
+
+// linkPattern finds a link in a text as it was typed: with a scheme, with "www.", or with a common ending.
+const linkPattern = `(?i)https?://|www\.|\w\.(com|net|org|info|biz|io|ru|xyz)\b`

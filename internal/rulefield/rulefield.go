@@ -79,13 +79,13 @@ var fields = []Field{
 	{
 		ID: PreviousSource, Name: "previous_source", Shape: Text, Optional: true, Condition: "previousSource",
 		Label: "Text as typed before the edit",
-		Doc:   "The source of the preceding revision. Absent for a new item.",
+		Doc:   "The source of the last published revision, or empty if none was published. Absent for a new item.",
 		Text:  previousSource,
 	},
 	{
 		ID: AddedLines, Name: "added_lines", Shape: Text, Optional: true,
 		Condition: "addedLines", Label: "Added text",
-		Doc:  "The lines of the source that the preceding revision lacks. For a new item, the whole source.",
+		Doc:  "The lines of the source that the last published revision lacks. For a new item, the whole source.",
 		Text: addedLines,
 	},
 	{
@@ -117,7 +117,7 @@ var fields = []Field{
 	{
 		ID: AuthorLabels, Name: "author_labels", Shape: List, Optional: true,
 		Condition: "author.labels", Label: "Author's labels",
-		Doc:  "The names of the author's labels in this space.",
+		Doc:  "The names of the author's labels on this site.",
 		List: func(it *domain.Item) ([]string, bool) { return signalsOf(it).AuthorLabels, it.BodyRecorded() },
 	},
 	{
@@ -126,7 +126,7 @@ var fields = []Field{
 	},
 	{
 		ID: Origin, Name: "origin", Shape: Word,
-		Doc: "Where the item was written: forum, site (any other space) or api.",
+		Doc: "Where the item was written: forum, site (any other site) or api.",
 	},
 	{
 		ID: LinkedAuthors, Name: "linked_authors", Shape: Counts,
@@ -205,7 +205,7 @@ func previousSource(it *domain.Item) (string, bool) {
 }
 
 // addedLines compares lines without their surrounding white space. A line that has only moved is not added, but a
-// further copy of it is. The result is unknown for an edit whose preceding revision is not stored.
+// further copy of it is. The result is unknown for an edit whose published revision is not stored.
 func addedLines(it *domain.Item) (string, bool) {
 	source, known := it.TypedSource()
 	if !known || it.RuleRevision() <= 1 {

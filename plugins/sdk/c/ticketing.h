@@ -37,9 +37,9 @@ enum {
 	TK_SOURCE = 32,
 	// The text without what is appended to it: link targets, tags, alt texts and the author's website.
 	TK_BODY = 33,
-	// The source of the preceding revision. Absent for a new item.
+	// The source of the last published revision, or empty if none was published. Absent for a new item.
 	TK_PREVIOUS_SOURCE = 34,
-	// The lines of the source that the preceding revision lacks. For a new item, the whole source.
+	// The lines of the source that the last published revision lacks. For a new item, the whole source.
 	TK_ADDED_LINES = 35,
 	// The type from the Moderation API, or name, handle or bio for a profile. Empty for other content.
 	// A plugin that declares this field also gets events.
@@ -50,11 +50,11 @@ enum {
 	TK_STAFF_TAGS = 38,
 	// The item's attributes from the Moderation API. Numbers and booleans are in their JSON spelling.
 	TK_ITEM_ATTRIBUTES = 39,
-	// The names of the author's labels in this space.
+	// The names of the author's labels on this site.
 	TK_AUTHOR_LABELS = 40,
 	// The links in the title and the text, in lowercase. Each has a host, and a path that includes the query.
 	TK_LINKS = 41,
-	// Where the item was written: forum, site (any other space) or api.
+	// Where the item was written: forum, site (any other site) or api.
 	TK_ORIGIN = 42,
 	// The known counts of a newcomer's linked authors: mailboxBanned, networkBanned, keyBanned,
 	// networkNewcomers and networkEstablished.

@@ -9,9 +9,9 @@ const (
 	Source Field = 32
 	// The text without what is appended to it: link targets, tags, alt texts and the author's website.
 	Body Field = 33
-	// The source of the preceding revision. Absent for a new item.
+	// The source of the last published revision, or empty if none was published. Absent for a new item.
 	PreviousSource Field = 34
-	// The lines of the source that the preceding revision lacks. For a new item, the whole source.
+	// The lines of the source that the last published revision lacks. For a new item, the whole source.
 	AddedLines Field = 35
 	// The type from the Moderation API, or name, handle or bio for a profile. Empty for other content.
 	// A plugin that declares this field also gets events.
@@ -22,11 +22,11 @@ const (
 	StaffTags Field = 38
 	// The item's attributes from the Moderation API. Numbers and booleans are in their JSON spelling.
 	ItemAttributes Field = 39
-	// The names of the author's labels in this space.
+	// The names of the author's labels on this site.
 	AuthorLabels Field = 40
 	// The links in the title and the text, in lowercase. Each has a host, and a path that includes the query.
 	Links Field = 41
-	// Where the item was written: forum, site (any other space) or api.
+	// Where the item was written: forum, site (any other site) or api.
 	Origin Field = 42
 	// The known counts of a newcomer's linked authors: mailboxBanned, networkBanned, keyBanned,
 	// networkNewcomers and networkEstablished.

@@ -55,7 +55,7 @@ declare module "ticketing" {
 		readonly emailVerified: boolean | undefined
 		/** The domain of the author's email address, in lowercase. */
 		readonly emailDomain: string
-		/** The number of users who have reported this revision. */
+		/** The number of users who have reported the item. An edit keeps it until a moderator decides. */
 		readonly itemReports: number
 		/** The number of other new authors who recently posted a near-duplicate. */
 		readonly similarAuthors: number
@@ -87,11 +87,11 @@ declare module "ticketing" {
 		 */
 		readonly body: string
 		/**
-		 * The source of the preceding revision. Absent for a new item.
+		 * The source of the last published revision, or empty if none was published. Absent for a new item.
 		 */
 		readonly previousSource: string | undefined
 		/**
-		 * The lines of the source that the preceding revision lacks. For a new item, the whole source.
+		 * The lines of the source that the last published revision lacks. For a new item, the whole source.
 		 */
 		readonly addedLines: string | undefined
 		/**
@@ -112,7 +112,7 @@ declare module "ticketing" {
 		 */
 		readonly itemAttributes: Readonly<Record<string, string>>
 		/**
-		 * The names of the author's labels in this space.
+		 * The names of the author's labels on this site.
 		 */
 		readonly authorLabels: readonly string[] | undefined
 		/**
@@ -120,7 +120,7 @@ declare module "ticketing" {
 		 */
 		readonly links: readonly Link[]
 		/**
-		 * Where the item was written: forum, site (any other space) or api.
+		 * Where the item was written: forum, site (any other site) or api.
 		 */
 		readonly origin: string
 		/**

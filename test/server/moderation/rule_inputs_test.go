@@ -77,6 +77,8 @@ func TestStoryRulesSeeEditsAndModeratorsTags(t *testing.T) {
 	s.equal("an edit that moves a heading", s.standing(post.ID), domain.Approved)
 	must(ann.EditPost(s.ctx, post.ID, "*", "Roses", "Cut in April.\n# Pruning\n# Feeding"))
 	s.equal("an edit that adds a heading", s.standing(post.ID), domain.Held)
+	must(ann.EditPost(s.ctx, post.ID, "*", "Roses", "Cut in May.\n# Pruning\n# Feeding"))
+	s.equal("a second edit that keeps the heading", s.standing(post.ID), domain.Held)
 
 	own := must(bob.CreateTaggedPost(s.ctx, "", "Tulips", "When do they flower?", "duplicate"))
 	must(ann.Report(s.ctx, domain.KindPost, own.ID, "Seen before."))
