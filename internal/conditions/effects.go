@@ -34,6 +34,10 @@ func checkEffects(path string, r *Rule) error {
 		return errorAt(path+".message", "a rule that tells the author needs a message")
 	}
 
+	if r.Action == Notify && r.Uses(FieldReports) {
+		return errorAt(path+".when", "a rule that tells the author cannot test reports, because a report sends no message")
+	}
+
 	l := r.LabelAuthor
 	switch {
 	case l == nil:

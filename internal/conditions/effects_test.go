@@ -13,7 +13,9 @@ func TestEffectsAreValidated(t *testing.T) {
 	const watched = `{"field": "author.labels", "op": "includes", "value": "watch"}`
 	const watch = `"labelAuthor": {"name": "watch", "days": 7}`
 	for rule, want := range map[string]string{
-		`"action": "notify", ` + word:                            "rules[0].message",
+		`"action": "notify", ` + word: "rules[0].message",
+		`"action": "notify", "message": "Hi", "when": {"field": "reports", "op": "gte", "value": 1}`: "reports",
+
 		`"labelAuthor": {"name": "Watch", "days": 7}, ` + word:   "rules[0].labelAuthor.name",
 		`"labelAuthor": {"name": "watch"}, ` + word:              "rules[0].labelAuthor.days",
 		`"labelAuthor": {"name": "watch", "days": 91}, ` + word:  "rules[0].labelAuthor.days",

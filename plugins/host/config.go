@@ -124,6 +124,9 @@ func extractSets(members map[string]json.RawMessage, name string, lists ...strin
 		for _, l := range lists {
 			if m, ok := set.rest[l]; !ok {
 				continue
+			} else if bytes.HasPrefix(m, []byte("{")) && name == "match" {
+				return nil, fmt.Errorf("%s[%d].%s must be a list of strings, or name a list of the server; "+
+					"give a golden test a config that has the entries", name, i, l)
 			} else if err := json.Unmarshal(m, &plain); err != nil {
 				return nil, fmt.Errorf("%s[%d].%s must be a list of strings", name, i, l)
 			}
