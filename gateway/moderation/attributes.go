@@ -38,6 +38,11 @@ func (in *item) readType(f *domain.Fields, t *domain.JudgeText) {
 	if in.Type != "" {
 		domain.ValidateItemType(f, in.Type)
 		t.Text.Type = in.Type
+		if strings.TrimSpace(t.Text.Title+t.Text.Text) == "" { // white space must not turn an event into content
+			t.Text.Title = ""
+			t.Text.Text = ""
+			t.Source = ""
+		}
 		t.Text.Event = !t.Text.HasContent()
 	}
 

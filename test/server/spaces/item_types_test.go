@@ -154,6 +154,7 @@ func TestEventsEarnNoStanding(t *testing.T) {
 		g.staffSees("POST", "/api/spaces/chess/judge", `{"id":"x","type":"login","author":{"id":"kim"}}`, 200, "allow")
 	}
 
+	g.staffSees("POST", "/api/spaces/chess/judge", `{"id":"y","type":"login","text":" ","author":{"id":"kim"}}`, 200)
 	g.equal("a held event", g.event("kim", "payout", "payout").Action, "hold")
 	g.decide(must(domain.ParseID(g.heldTicketOf("payout"))), "kim", "payout", "reject", "reject")
 	g.equal("an event like a rejected one", g.event("kim", "again", "login").Action, "allow")

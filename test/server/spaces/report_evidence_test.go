@@ -199,3 +199,18 @@ func TestReportLeavesTheRevisionsOfACheckedEvent(t *testing.T) {
 	s.staffSees("POST", "/api/spaces/chess/reports",
 		`{"reporter":{"id":"ada"},"reason":"Odd.","attributes":{"sum":9},`+event+"}", 201, `"revision":1`)
 }
+
+func TestParentInTheContextIsErasedWithItsAuthor(t *testing.T) {
+	t.Parallel()
+	g := newSite(t).game("chess")
+	g.staffSees("POST", "/api/spaces/chess/reports", `{"id":"m5","author":{"id":"buyer"},"text":"Soon.",
+		"reporter":{"id":"friend"},"reason":"A threat.","parent":{"id":"m4","text":"Leave my llamas alone."},
+		"context":[{"id":"m4","author":{"id":"seller"},"text":"Leave my llamas alone."}]}`, 201)
+	page := "/queue/" + g.reportTicketOf("m5")
+	g.staffSees("GET", page, "", 200, "llamas", "The item to decide")
+
+	g.until("the parent's author is erased", func() bool { return g.erased("authors?id=seller") })
+	for _, path := range []string{page, "/api/tickets", "/api/spaces/chess/items?author=buyer&id=m5"} {
+		g.equal(path+" has their words", strings.Contains(g.staffSees("GET", path, "", 200), "llamas"), false)
+	}
+}
