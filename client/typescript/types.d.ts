@@ -96,6 +96,8 @@ export interface components {
             /** @description An explanation that you can show to the author. */
             reason?: string;
             labels?: components["schemas"]["VerdictLabel"][];
+            /** @description Messages from rules for the author of the published item. No other event repeats them. */
+            messages?: string[];
             /** @description The URL of a page where the author can appeal. Share it only with the author. */
             appeal?: string;
             statement?: components["schemas"]["Statement"];

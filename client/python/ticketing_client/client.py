@@ -7,6 +7,7 @@ import random
 import time
 import uuid
 from collections.abc import Iterator, Sequence
+from decimal import Decimal
 from typing import Any, Self, cast
 from urllib.parse import quote
 
@@ -197,7 +198,7 @@ class Client:
         content = None
         if body is not None:
             headers.append(("Content-Type", "application/json"))
-            content = json.dumps(body)  # with escapes, because half of an emoji has no UTF-8 encoding
+            content = json.dumps(body, default=_number)  # with escapes, because half of an emoji has no UTF-8 encoding
         request = self._http.build_request(method, path, headers=headers, content=content)
         for attempt in itertools.count():
             try:
@@ -226,6 +227,13 @@ def _retry_delay(error: ApiError | ApiConnectionError, attempt: int) -> float:
     if not isinstance(error, ApiError):
         return backoff
     return (error.retry_after or backoff) if error.status in RETRY_STATUSES else math.inf
+
+
+def _number(value: object) -> float:
+    """Convert a Decimal, such as a price from a database, for JSON."""
+    if isinstance(value, Decimal):
+        return float(value)
+    raise TypeError(f"{type(value).__name__} cannot be sent as JSON")
 
 
 def _query(**parameters: str | int | None) -> str:

@@ -1096,6 +1096,8 @@ class DecisionEventData(TypedDict):
     reason: NotRequired[str]
     """An explanation that you can show to the author."""
     labels: NotRequired[list[VerdictLabel]]
+    messages: NotRequired[list[str]]
+    """Messages from rules for the author of the published item. No other event repeats them."""
     appeal: NotRequired[str]
     """The URL of a page where the author can appeal. Share it only with the author."""
     statement: NotRequired[Statement]
