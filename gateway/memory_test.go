@@ -109,7 +109,7 @@ func (m *memory) services() edge.Services {
 		Audit:          fixedAudit{}, Quality: reviewedSamples{}, Tuner: memoryTuner{},
 		Learning: newMemoryLearning(), SignUps: &m.authors, AuthorNotes: &m.authors, AuthorLinks: &m.authors,
 		AuthorLabels: &m.authors,
-		LinkLists: &m.authors, Notices: anyNotices{}, Totals: anyNotices{},
+		LinkLists:    &m.authors, Notices: anyNotices{}, Totals: anyNotices{},
 		TopicCounts: &m.forum,
 		Forum:       &m.forum, ReadMarkers: &m.forum, Factors: memoryFactors{m}, DeviceGrants: memoryDeviceGrants{},
 		Previews: m, Explanations: m, HashLists: &memoryHashLists{},

@@ -93,7 +93,7 @@ func TestRuleSetEffects(t *testing.T) {
 		{"name": "Trusted", "action": "allow", "exempt": ["First"],
 			"when": {"field": "author.labels", "op": "includes", "value": "trusted"}}]}`
 	tip := []domain.AuthorMessage{{Match: "Tip", Text: "Your comment mentions error."}}
-	watch := []domain.LabelRequest{{Name: "watch", Days: 7}}
+	watch := []domain.LabelRequest{{Name: "watch", Days: 7, Match: "Phrase"}}
 
 	for _, c := range []struct {
 		text, label  string

@@ -100,6 +100,8 @@ var notPublicFields = []string{
 	"Reason", "Space", "Promotion", "Relocation", "Locale", "Suspension", "Mentions", "Amendment.By", "Amendment.Reason",
 	"Images.List.Format", "Images.List.Matches", "ShownImages.List.Format", "ShownImages.List.Matches",
 	"Amendment.Images.List.Format", "Amendment.Images.List.Matches",
+	// A rule writes these, and only the author and staff read them.
+	"Messages",
 	// Authors choose among the slugs of the operator's categories.
 	"Category",
 	// Only the owner and staff read these.
