@@ -212,8 +212,10 @@ func splitPastedLine(line string) []string {
 // pastedAddress matches a web address as a browser shows it. Its group is the part that every link to it contains.
 var pastedAddress = regexp.MustCompile(`^(?i:https?://(?:www\.)?|www\.)([^\s/]+\.[^\s/]+(?:/\S*?)?)/*$`)
 
-// addressWithPath matches a line that is one web address with a path or a query.
-var addressWithPath = regexp.MustCompile(`^(?i:https?://|www\.)[^\s/?,;]+[/?][^\s,;]\S*[^\s,;]$`)
+// addressWithPath matches a line that is one web address with a path or a query. Without a scheme or "www.", it needs a
+// query, because "a.example/x,spam" is more likely a list.
+var addressWithPath = regexp.MustCompile(
+	`^(?i:(?:https?://|www\.)[^\s/?,;]+[/?]|[^\s/?,;]+\.[^\s?,;]+\?)[^\s,;]\S*[^\s,;]$`)
 
 // bareAddress removes the scheme, the "www." and the final slash from a web address, so that the entry blocks every
 // spelling of it. It returns any other entry unchanged.

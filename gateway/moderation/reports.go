@@ -36,13 +36,8 @@ func readReport(c *edge.Call) (*report, error) {
 	}
 
 	in.sent, in.invalid = readItem(c, c.Slug(), &in.item)
-	if in.sent.Context != nil && slices.ContainsFunc(in.sent.Context.Messages, in.isParent) {
-		in.sent.Text.ParentText = "" // unlike the context, this copy could not be erased with its author
-	}
 	return in, withoutContentFaults(in.invalid)
 }
-
-func (in *report) isParent(m domain.ContextMessage) bool { return m.Key == in.Parent.ID }
 
 // withoutContentFaults removes the faults that matter only if a report has to store its item. The report of a stored
 // item needs no text, and must not fail because its text is too long. The IDs are validated with the reporter's.

@@ -128,7 +128,17 @@ func readItem(c *edge.Call, space string, in *item) (domain.JudgeText, error) {
 	if err == nil {
 		markOnTopic(c, &text)
 	}
+	dropRepeatedParent(&text)
 	return text, err
+}
+
+// dropRepeatedParent removes the parent's text if the context has the parent. Unlike the context, that copy names no
+// author, and so could not be erased with them.
+func dropRepeatedParent(t *domain.JudgeText) {
+	isParent := func(m domain.ContextMessage) bool { return m.Key == t.Text.ParentKey }
+	if t.Context != nil && slices.ContainsFunc(t.Context.Messages, isParent) {
+		t.Text.ParentText = ""
+	}
 }
 
 // checkFormat refuses the fields that a cluster before [domain.Format9] cannot store.

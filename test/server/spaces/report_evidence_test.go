@@ -203,9 +203,10 @@ func TestReportLeavesTheRevisionsOfACheckedEvent(t *testing.T) {
 func TestParentInTheContextIsErasedWithItsAuthor(t *testing.T) {
 	t.Parallel()
 	g := newSite(t).game("chess")
-	g.staffSees("POST", "/api/spaces/chess/reports", `{"id":"m5","author":{"id":"buyer"},"text":"Soon.",
-		"reporter":{"id":"friend"},"reason":"A threat.","parent":{"id":"m4","text":"Leave my llamas alone."},
-		"context":[{"id":"m4","author":{"id":"seller"},"text":"Leave my llamas alone."}]}`, 201)
+	const item = `{"id":"m5","author":{"id":"buyer"},"text":"Soon.","parent":{"id":"m4","text":"Leave my llamas alone."},
+		"context":[{"id":"m4","author":{"id":"seller"},"text":"Leave my llamas alone."}],`
+	g.staffSees("POST", "/api/spaces/chess/judge", item+`"keep":true}`, 200)
+	g.staffSees("POST", "/api/spaces/chess/reports", item+`"reporter":{"id":"friend"},"reason":"A threat."}`, 201)
 	page := "/queue/" + g.reportTicketOf("m5")
 	g.staffSees("GET", page, "", 200, "llamas", "The item to decide")
 
