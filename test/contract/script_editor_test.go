@@ -113,6 +113,8 @@ func (b *tab) completesScriptAPI() {
 	b.run(chromedp.KeyEvent("item.authorA"))
 	b.editorShows("script", ".cm-tooltip-autocomplete [aria-selected]", "authorAge")
 	b.picture("script-completion")
+	b.run(chromedp.KeyEvent(kb.Escape + " + item.staffT"))
+	b.editorShows("script", ".cm-completionInfo", "The tags that moderators have added")
 	b.run(chromedp.KeyEvent(kb.Escape + " + findPat"))
 	b.editorShows("script", ".cm-tooltip-autocomplete [aria-selected]", "findPattern")
 	ask[bool](b, inEditor("script", ".cm-tooltip-autocomplete li")+
@@ -126,11 +128,11 @@ func (b *tab) completesScriptAPI() {
 
 func (b *tab) marksScriptErrors() {
 	b.t.Helper()
-	b.replaceFile("script", strings.Replace(refundScript, "item.text.length", "item.body.length", 1))
+	b.replaceFile("script", strings.Replace(refundScript, "item.text.length", "item.typo.length", 1))
 	b.press("#tab-config")
 	b.press("#try") // selects the tab with the error
 	b.shows("#problem", "Script, line 3")
-	b.editorShows("script", ".cm-line:has(.cm-lintRange-error)", "item.body.length")
+	b.editorShows("script", ".cm-line:has(.cm-lintRange-error)", "item.typo.length")
 	b.review("script-error")
 }
 

@@ -15,13 +15,14 @@
 
   /**
    * Returns the members of each interface and object by its lowercase name, and the module's exports under "".
-   * @param {string} declarations has one member per line, below its one-line doc comment
+   * @param {string} declarations has one member per line, below its doc comment
    */
   function parse(declarations) {
     /** @type {Map<string, Entry[]>} */
     const scopes = new Map();
     let scope = "", info;
-    for (const line of declarations.split("\n").map((l) => l.trim())) {
+    const withOneLineComments = declarations.replace(/\n\s*(?:\* |(?=\*\/))/g, " ");
+    for (const line of withOneLineComments.split("\n").map((l) => l.trim())) {
       const member = line.match(/^(?:readonly |export (?:const|function) )?(\w+)\??([:(].*)/);
       if (member) {
         const [, label, rest] = member, callable = rest.startsWith("(");
