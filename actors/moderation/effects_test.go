@@ -11,7 +11,7 @@ import (
 
 // labelsAndTells is a configuration of the conditions plugin with both effects on every item.
 const labelsAndTells = `{"rules":[{"name":"all","action":"notify","message":"Hello.",
-	"labelAuthor":{"name":"watch","days":1},"when":{"field":"reports","op":"eq","value":0}}]}`
+	"labelAuthor":{"name":"watch","days":1},"when":{"field":"length","op":"gte","value":0}}]}`
 
 // committed reports whether a row exists, without the open batch.
 func (w *world) committed(k shard.Key) (exists bool) {
