@@ -37,12 +37,11 @@ func hasBuiltinScores(examples []*Example) bool {
 // trainPropagation trains the first stage of a taught policy.
 func (r *run) trainPropagation() (*linear, []float64, error) {
 	p := newPropagation(r.examples, r.words, r.Pause)
-	scores, err := p.run(propagationRounds)
-	if err != nil {
+	if _, err := p.run(propagationRounds); err != nil {
 		return nil, nil, err
 	}
 	l := p.prune(r.words)
-	scores = p.scores()
+	scores := p.scores()
 	if err := r.crossValidateLabels(scores); err != nil {
 		return nil, nil, err
 	}
