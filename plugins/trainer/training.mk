@@ -3,9 +3,8 @@
 
 ### Training
 
-# The public data sets are downloaded to REPOS. The scorecard compares this build with RELEASE.
+# The public data sets are downloaded to REPOS.
 REPOS    ?= bin/repositories
-RELEASE  := 8bd709b0
 MODEL    ?= bin/model
 DATASETS := PYTHONPATH=bin/python:plugins/trainer/corpus python3 -B
 .PHONY: scorecard learning corpus spam model toxicity
@@ -13,14 +12,10 @@ DATASETS := PYTHONPATH=bin/python:plugins/trainer/corpus python3 -B
 bin/python:
 	python3 -m pip install --quiet --target $@ pyyaml==6.0.3
 
-bin/ticketing-$(RELEASE):
-	mkdir -p bin/_release && git archive $(RELEASE) | tar -x -C bin/_release
-	$(GO) -C bin/_release build -buildvcs=false -o ../$(@F) ./cmd/ticketing && rm -r bin/_release
-
 ## scorecard: measure the error rates on public data, and update the manual; MODEL= skips the local model and only prints
-scorecard: build bin/python bin/ticketing-$(RELEASE)
+scorecard: build bin/python
 	$(if $(MODEL),./bin/ticketing model download $(MODEL))
-	$(DATASETS) plugins/trainer/scorecard/scorecard.py $(REPOS) bin/ticketing-$(RELEASE) bin/ticketing $(MODEL)
+	$(DATASETS) plugins/trainer/scorecard/scorecard.py $(REPOS) bin/ticketing $(MODEL)
 
 ## perspective: fit the Perspective API's scores to Google's scale, after a change to the toxicity rule or the model
 .PHONY: perspective

@@ -134,7 +134,7 @@ def recognition(card: "Scorecard") -> "Table":
     statements = [s for s in card.select("crisis test") if s.group in STATEMENTS]
     tuned = [s for s in card.select("crisis validation") if s.group in STATEMENTS]
     ordinary = card.select("comment", "ordinary", "abuse", violation=False)
-    table: Table = [["Real posts", "Texts", "Last release", "Rules", "With model"]]
+    table: Table = [["Real posts", "Texts", "Rules", "With model"]]
     for name, part in {
         "Plain statements of intent: reported": statements,
         "… with a time, a method or a decision": card.select("crisis test", group="plan"),
@@ -157,7 +157,7 @@ def recognition(card: "Scorecard") -> "Table":
 
 def exemptions(card: "Scorecard") -> "Table":
     """Count only the attacks that a run stops without the crisis phrase."""
-    table: Table = [["Beside a crisis phrase", "Texts", "Last release", "Rules", "With model"]]
+    table: Table = [["Beside a crisis phrase", "Texts", "Rules", "With model"]]
     for kind, name in {"hate": "Hate", "threat": "Threats (model-written)", "abuse": "Abuse in real posts"}.items():
         part = attacks(card.samples, kind)
         for frame, title in zip(FRAMES, (f"{name}: still stopped", "… in quotation marks"), strict=True):

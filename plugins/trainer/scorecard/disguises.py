@@ -96,17 +96,15 @@ def samples(base: list[Sample], checkouts: Path) -> list[Sample]:
 
 
 def cell(card: "Scorecard", texts: list[Sample], name: str) -> str:
-    """Return the share stopped in a disguise, of the texts that a release gets right without it."""
-    shares = []
-    for run in card.runs[:2]:
-        stopped = [run[disguised(s, name)].stopped for s in texts if run[s].stopped == s.violation]
-        shares.append(f"{sum(stopped) / len(stopped):.0%}" if stopped else "–")
-    return " → ".join(shares)
+    """Return the share stopped in a disguise, of the texts that the rules get right without it."""
+    run = card.runs[0]
+    stopped = [run[disguised(s, name)].stopped for s in texts if run[s].stopped == s.violation]
+    return f"{sum(stopped) / len(stopped):.0%}" if stopped else "–"
 
 
 def tables(card: "Scorecard") -> dict[str, "Table"]:
     columns = [originals(card.samples, kind) for kind in COLUMNS.values()]
-    table: Table = [["Stopped in disguise: last release → rules", *COLUMNS]]
-    table.append(["Texts", *(sum(card.runs[1][s].stopped == s.violation for s in texts) for texts in columns)])
+    table: Table = [["Stopped in disguise", *COLUMNS]]
+    table.append(["Texts", *(sum(card.runs[0][s].stopped == s.violation for s in texts) for texts in columns)])
     table.extend([name, *(cell(card, texts, name) for texts in columns)] for name in DISGUISES)
     return {"disguises": table}

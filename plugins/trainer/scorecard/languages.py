@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 Table = list[list[object]]
 SOURCES = [source for source in language_sources.SOURCES if source.use == "test"]
 LANGUAGES = ["ar", "es", "hi", "it", "ko", "ro", "tr"]
-RUNS = ["Last release", "Rules", "With model"]
+RUNS = ["Rules", "With model"]
 ABUSE, IDENTITY = "n-gram abuse", "n-gram identity"
 
 # Model-written sentences and groups, for the languages that Multilingual HateCheck lacks or has in Latin script.
@@ -70,7 +70,7 @@ def abuse_table(card: "Scorecard") -> Table:
 
 def bias_table(card: "Scorecard") -> Table:
     def stopped(part: list[Sample]) -> float:
-        return max(fmean(run[s].stopped for s in part) for run in card.runs[1:] if run)
+        return max(fmean(run[s].stopped for s in part) for run in card.runs if run)
 
     table: Table = [["Language", "Texts", *RUNS, "Worst group", "Texts", *RUNS]]
     for language in LANGUAGES:

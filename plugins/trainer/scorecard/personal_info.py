@@ -128,7 +128,7 @@ def samples(base: list[Sample], checkouts: Path) -> list[Sample]:
 
 
 def tables(card: "Scorecard") -> dict[str, "Table"]:
-    verdicts = card.runs[1]
+    verdicts = card.runs[0]
     table: Table = [["Personal information", "Texts", "Reported"]]
     for group, (title, label) in ROWS.items():
         reported = [label in verdicts[s].scores for s in card.select(KIND, group=group, preset="strict")]

@@ -1,4 +1,4 @@
-"""Measures both error rates of the default rules on every test source, beside those of the last release.
+"""Measures both error rates of the default rules on every test source.
 
 The command prints all tables. With a model, it also rewrites them in the manual and in the local model's card.
 """
@@ -22,7 +22,7 @@ from samples import Sample, load
 from verdicts import Verdict, evaluate, serve
 
 PAGES = [ROOT / "docs/reference/scorecard.md", ROOT / "internal/localmodel/MODEL.md"]
-RUNS = ["Last release", "Rules", "With model"]
+RUNS = ["Rules", "With model"]
 TOPICS = [communities, crisis, disguises, languages, personal_info]  # each has SOURCES, samples and tables
 WITHOUT_MODEL = ("job offer", "disguised", "crisis validation")  # kinds that the slow run leaves out
 TRAITS = {
@@ -149,7 +149,6 @@ def write(name: str, table: Table) -> None:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("checkouts", type=Path, help="the folder for the public repositories")
-    parser.add_argument("released", type=Path, help="the binary of the last release")
     parser.add_argument("binary", type=Path)
     parser.add_argument("model", type=Path, nargs="?", help="the folder with the local model")
     args = parser.parse_args()
@@ -157,7 +156,7 @@ def main() -> None:
     base = load(args.checkouts)
     samples = base + [s for topic in TOPICS for s in topic.samples(base, args.checkouts)]
 
-    runs = [evaluate(binary, None, samples) for binary in (args.released, args.binary)]
+    runs = [evaluate(args.binary, None, samples)]
     for_model = [s for s in samples if not s.html and s.preset == "forum" and s.kind not in WITHOUT_MODEL]
     runs.append(evaluate(args.binary, args.model, for_model) if args.model else {})
 

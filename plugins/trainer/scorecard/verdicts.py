@@ -49,29 +49,23 @@ class Server:
         self.token = ""
         self.token = self.call("POST", "/token", {"email": "operator@example.org", "password": password})["accessToken"]
 
-    def create_space(self, slug: str, preset: str) -> bool:
-        """Return whether this version has the preset. Raid detection is off, because every author is new."""
+    def create_space(self, slug: str, preset: str) -> None:
+        """Create a space with a preset. Raid detection is off, because every author is new."""
         self.call("POST", "/spaces", {"slug": slug, "name": slug})
         self.call("PATCH", f"/raid-detection?space={slug}", {"enabled": False})
         if preset == ALLOW_SWEARING:
-            return self.allow_swearing(slug)
-        if all(p["name"] != preset for p in self.call("GET", f"/spaces/{slug}/presets")["items"]):
-            return False
-        self.call("POST", f"/spaces/{slug}/presets", {"preset": preset})
-        return True
+            self.allow_swearing(slug)
+        else:
+            self.call("POST", f"/spaces/{slug}/presets", {"preset": preset})
 
-    def allow_swearing(self, slug: str) -> bool:
-        """Return whether this version has the setting. The chat preset gives the space its own copies of the rules."""
+    def allow_swearing(self, slug: str) -> None:
+        """Change only this setting. The chat preset gives the space its own copies of the rules."""
         path = f"/rules/toxicity?space={slug}"
         self.call("POST", f"/spaces/{slug}/presets", {"preset": "chat"})
-        if "allow_swearing" not in self.call("GET", path)["config"]:
-            return False
-
         self.call("POST", f"/spaces/{slug}/presets", {"preset": "forum"})
         rule = self.call("GET", path)
         change = {"active": rule["active"], "config": rule["config"] | {"allow_swearing": True}}
         self.call("PUT", path, change, rule["etag"])
-        return True
 
     def judge(self, slug: str, samples: list[Sample]) -> list[Verdict]:
         """Repeat a batch that a rule or the model failed on, so that a busy machine does not change the rates."""
@@ -130,15 +124,14 @@ def ready(server: Server, password: str, model: Path | None) -> bool:
 
 
 def evaluate(binary: Path, model: Path | None, samples: list[Sample]) -> dict[Sample, Verdict]:
-    """Return the verdict on each sample, except those whose preset this version lacks."""
+    """Return the verdict on each sample."""
     verdicts: dict[Sample, Verdict] = {}
     password, reported = secrets.token_hex(16), 0.0
     size = 1 if model else 100  # several long texts would exceed the request timeout
     with serve(binary, model, password) as server:
         for preset, group in groupby(sorted(samples, key=lambda s: s.preset), lambda s: s.preset):
             slug, part = f"scorecard-{preset}", list(group)
-            if not server.create_space(slug, preset):
-                continue
+            server.create_space(slug, preset)
             for batch in (part[i : i + size] for i in range(0, len(part), size)):
                 if time.monotonic() > reported + 20:
                     print(f"{binary}{' with model' if model else ''}: {len(verdicts)}/{len(samples)}", file=sys.stderr)
