@@ -8,7 +8,10 @@ import "embed"
 // many more in the same directory.
 //
 //go:embed README.md guides/*.md operations/*.md reference/*.md internals/*.md
-//go:embed images/comments-checklist.png images/imported-comments.png images/investigate.png
-//go:embed images/moderate-in-thread.png images/notifications.png images/reply.png
-//go:embed images/rule-builder.png images/ticket.png images/topics.png
+//go:embed images/add-category.png images/apply-sanction.png images/comments-checklist.png
+//go:embed images/decide-notice.png images/imported-comments.png images/investigate.png
+//go:embed images/linked-to-ban.png images/moderate-in-thread.png images/notifications.png
+//go:embed images/policy-list.png images/reply.png images/rule-builder.png
+//go:embed images/spam-wave.png images/spot-check.png images/teach-policy.png
+//go:embed images/ticket.png images/topics.png images/who-can-join.png
 var Files embed.FS
