@@ -125,7 +125,8 @@ func (in *instance) instantiate(v *version) error {
 		collapse(first)
 	}
 	if v.payload != nil {
-		in.memory.Write(javascript.PayloadAddress, v.payload) // Payload has checked that it fits
+		in.memory.Grow(v.module.Memory.Min - in.memory.Size()/pageSize) // memoryLimit has checked that it may
+		in.memory.Write(javascript.PayloadAddress, v.payload)           // Payload has checked that it fits
 	}
 	return nil
 }

@@ -16,7 +16,7 @@ import (
 const ScriptFile = "rule.js"
 
 // MaxScript is the maximum size of a script in bytes. The default startup fuel is enough to parse that much.
-const MaxScript = 128 << 10
+const MaxScript = 1 << 20
 
 const (
 	projectSection  = "ticketing.project"

@@ -19,13 +19,25 @@ const PayloadAddress = 512 << 10
 // of a text such as "rule.js:12", packed like the result of tk_buf.
 const ExportLocate = "tk_locate"
 
-// maxPayload is the rest of the engine's initial memory.
-const maxPayload = 512 << 10
+// maxPayload leaves room for the runtime and the origins of lines beside the largest script.
+const maxPayload = 2 * MaxScript
+
+const (
+	pageSize    = 64 << 10
+	enginePages = 16 // the initial memory of the engine alone
+)
+
+// initialPages returns the size of the memory, in pages, with which the engine must start for a payload.
+func initialPages(payload []byte) uint64 {
+	const alignment = 8 // of the heap, which follows the payload, and whose first page must exist
+	return uint64(max(enginePages, (PayloadAddress+len(payload)+alignment)/pageSize+1))
+}
 
 const (
 	header        = "\x00asm\x01\x00\x00\x00"
 	customSection = 0
 	importSection = 2
+	memorySection = 5
 	dataSection   = 11
 
 	// segmentHeader starts an active data segment at PayloadAddress: flags, i32.const, the address, end.
@@ -62,6 +74,8 @@ func link(payload []byte, can abi.Capabilities) []byte {
 		switch s.id {
 		case importSection:
 			s.body = restrictImports(s.body, can)
+		case memorySection:
+			s.body = binary.AppendUvarint([]byte{1, 0}, initialPages(payload)) // one memory, without a maximum
 		case dataSection:
 			count, n := binary.Uvarint(s.body)
 			s.body = slices.Concat(binary.AppendUvarint(nil, count+1), s.body[n:],
