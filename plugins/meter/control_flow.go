@@ -193,6 +193,6 @@ func (w *walker) countBranches(n int) {
 	w.branches += n
 	w.live += n * (w.params + w.declared + w.height)
 	if limit := w.p.limits.Branches; w.branches > limit {
-		w.r.fail("has more than %d branches", limit)
+		w.r.fail("has more than %d branches"+inliningHint, limit)
 	}
 }

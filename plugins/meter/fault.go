@@ -6,6 +6,9 @@ import (
 	"ticketing/domain"
 )
 
+// inliningHint is the remedy for a function that exceeds a limit, which is usually the work of an optimizer.
+const inliningHint = "; split it, or inline less: in Cargo.toml, remove lto and codegen-units"
+
 // A Fault describes why a module was rejected, and where the problem is.
 type Fault struct {
 	Section  string // such as "code" or "import"; empty for the module as a whole

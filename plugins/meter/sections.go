@@ -297,7 +297,7 @@ func (p *parser) readBodies(s *reader) {
 		size := s.u32()
 		p.inFunction = p.numImports() + i
 		if limit := p.limits.BodyBytes; uint64(size) > uint64(limit) {
-			s.failAt(at, "has %d bytes; at most %d are allowed", size, limit)
+			s.failAt(at, "has %d bytes; at most %d are allowed"+inliningHint, size, limit)
 			return
 		}
 		body := s.subReader(size)

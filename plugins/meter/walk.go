@@ -98,8 +98,8 @@ func (w *walker) walk(body reader, t FuncType) {
 	}
 	if limit := w.p.limits.LocalsTimesBranches; w.live > limit && w.r.ok() {
 		w.r.failAt(w.codeAt,
-			"has %d locals and values live across its %d branches; at most %d are allowed in total", w.live,
-			w.branches, limit)
+			"has %d locals and values live across its %d branches; at most %d are allowed in total"+inliningHint,
+			w.live, w.branches, limit)
 	}
 
 	w.mergeSegments()
@@ -114,7 +114,7 @@ func (w *walker) readLocals() {
 		count := w.r.u32()
 		checkValueType(&w.r, w.r.byte())
 		if limit := w.p.limits.Locals; uint64(count)+uint64(w.params)+uint64(w.declared) > uint64(limit) {
-			w.r.failAt(at, "has more than %d locals", limit)
+			w.r.failAt(at, "has more than %d locals"+inliningHint, limit)
 			return
 		}
 		w.declared += int(count)
