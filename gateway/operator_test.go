@@ -210,8 +210,8 @@ func TestModuleSize(t *testing.T) {
 		op.do("POST", path, wasm+strings.Repeat("x", size-len(wasm)), "Content-Type", "application/wasm").want(201)
 		for _, expects := range []string{"", "Expect: 100-continue\r\n"} {
 			status, text := s.announce(t, fmt.Sprintf("POST %s HTTP/1.1\r\nHost: %s\r\nCookie: session=%s\r\n%sContent-Length: %d\r\n\r\n", path, s.addr, op.cookie, expects, 20<<20))
-			if want := fmt.Sprintf("The request body must be at most %d bytes.",
-				size+edge.ModuleExcess); status != 413 || !strings.Contains(text, want) {
+			if want := fmt.Sprintf("at most %d KiB. To allow more, raise the setting rules.module_size.",
+				size>>10); status != 413 || !strings.Contains(text, want) {
 				t.Errorf("%q: %d %s, want %s", expects, status, text, want)
 			}
 		}

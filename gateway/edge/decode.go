@@ -40,7 +40,7 @@ func (c *Call) Body(types ...string) ([]byte, error) {
 	b := c.PostBody()
 	if len(b) > c.Route.Limit {
 		c.SetConnectionClose()
-		return nil, domain.Errorf(domain.TooLarge, "The request body must be at most %d bytes.", c.Route.Limit)
+		return nil, domain.Errorf(domain.TooLarge, "%s", c.Route.oversizeMessage())
 	}
 	return b, nil
 }

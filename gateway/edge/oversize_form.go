@@ -48,6 +48,11 @@ func (c *Call) exceededLimit() int {
 	return 0
 }
 
+// oversizeMessage tells a client other than a browser that its body exceeds the route's limit.
+func (r *Route) oversizeMessage() string {
+	return cmp.Or(r.TooLarge, fmt.Sprintf("The request body must be at most %d bytes.", r.Limit))
+}
+
 // refuseOversizeForm shows the page of a form again, with the limit.
 func (g *Edge) refuseOversizeForm(c *Call, limit int) error {
 	message := c.Route.TooLarge

@@ -63,7 +63,7 @@ type Route struct {
 
 	Class    Class         // the rate limit class; zero selects it by Method
 	Limit    int           // maximum body size in bytes; zero means TextLimit, or no body for GET
-	TooLarge string        // tells the user of a form that exceeds Limit what to do; empty states the limit
+	TooLarge string        // tells the sender of a body that exceeds Limit what to do; empty states the limit
 	Timeout  time.Duration // for all service calls together; zero means Config.RequestTimeout
 
 	// Images lets every caller whose credentials grant Access send up to Limit, within the node's budget for large

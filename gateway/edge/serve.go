@@ -31,7 +31,8 @@ func (g *Edge) Mount(all []Route) {
 		} else if rt.Limit > bodyLimit || rt.Class == Uploads {
 			prefix, rest, named := strings.Cut(rt.Pattern, "{")
 			_, suffix, _ := strings.Cut(rest, "}")
-			g.bounds = append(g.bounds, bodyBound{[]byte(rt.Method), []byte(prefix), []byte(suffix), named, rt.Limit})
+			g.bounds = append(g.bounds, bodyBound{[]byte(rt.Method), []byte(prefix), []byte(suffix), named, rt.Limit,
+				rt.oversizeMessage()})
 		}
 		if IsTarget(&rt) {
 			g.targets = append(g.targets, rt.Pattern)

@@ -219,7 +219,7 @@ func (g *Edge) boundOf(h *fasthttp.RequestHeader) *bodyBound {
 // route's limit may be lower than the default.
 func (g *Edge) tooLarge(h *fasthttp.RequestHeader) string {
 	if b := g.boundOf(h); b != nil {
-		return fmt.Sprintf("The request body must be at most %d bytes.", b.limit)
+		return b.message
 	}
 	return ""
 }
@@ -263,6 +263,7 @@ type bodyBound struct {
 	method, prefix, suffix []byte
 	named                  bool // a path parameter lies between prefix and suffix
 	limit                  int
+	message                string // for a larger body
 }
 
 func (b *bodyBound) match(h *fasthttp.RequestHeader) bool {
