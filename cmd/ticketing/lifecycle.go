@@ -40,6 +40,7 @@ func (a *app) candidate(ctx context.Context, api *client.Client, args []string, 
 func (a *app) pluginShadow() *cobra.Command {
 	var config, why string
 	var off bool
+	var limits []string
 	c := a.pluginCommand("shadow NAME [DIGEST|VERSION]",
 		"Run a plugin version in shadow mode, without affecting decisions", between(1, 2),
 		func(ctx context.Context, api *client.Client, args []string, asJSON bool) error {
@@ -58,6 +59,9 @@ func (a *app) pluginShadow() *cobra.Command {
 			return a.changeRule(ctx, api, args[0], asJSON,
 				func(change *client.RuleChange, _ bool) (chosen domain.Preset, err error) {
 					change.Why = why
+					if err := changeLimits(change, limits); err != nil {
+						return chosen, err
+					}
 					if off {
 						change.Shadow = nil
 						return chosen, nil
@@ -68,6 +72,7 @@ func (a *app) pluginShadow() *cobra.Command {
 		})
 	c.Flags().StringVar(&config, "config", "", configUsage)
 	c.Flags().BoolVar(&off, "off", false, "remove the shadow")
+	limitFlag(c, &limits)
 	c.Flags().StringVar(&why, "why", "", "reason to record in the plugin's history")
 	return c
 }

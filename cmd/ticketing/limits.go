@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"ticketing/client"
 	"ticketing/domain"
 )
 
@@ -32,6 +33,20 @@ func setLimits(l *domain.RuleLimits, changes []string) error {
 	return nil
 }
 
+// changeLimits applies the values of --limit to a change of a rule.
+func changeLimits(change *client.RuleChange, values []string) error {
+	if len(values) == 0 {
+		return nil
+	}
+
+	next := domain.RuleLimits{}
+	if change.Limits != nil {
+		next = *change.Limits
+	}
+	change.Limits = &next
+	return setLimits(&next, values)
+}
+
 // limitsText formats limits in the syntax of --limit.
 func limitsText(l domain.RuleLimits) string {
 	var all []string
@@ -47,8 +62,8 @@ func limitsText(l domain.RuleLimits) string {
 func (a *app) printGaps(gaps []domain.LimitGap) error {
 	for _, g := range gaps {
 		_, err := fmt.Fprintf(a.out,
-			"the module requests %d %s but is limited to %d; raise the rule's limits to allow more\n",
-			g.Asked, g.Limit, g.Granted)
+			"the module requests %d %s but is limited to %d; to grant it, activate it with --limit %s=%d\n",
+			g.Asked, g.Limit, g.Granted, g.Limit, g.Asked)
 		if err != nil {
 			return err
 		}

@@ -141,15 +141,8 @@ func (a *app) pluginActivate() *cobra.Command {
 					before = change.Config
 					after = chosen.Config
 				}
-				if len(limits) > 0 {
-					next := domain.RuleLimits{}
-					if change.Limits != nil {
-						next = *change.Limits
-					}
-					if err := setLimits(&next, limits); err != nil {
-						return chosen, err
-					}
-					change.Limits = &next
+				if err := changeLimits(change, limits); err != nil {
+					return chosen, err
 				}
 				change.Canary = remainingCandidate(change.Canary, change.Active, digest, chosen.Config)
 				change.Shadow = remainingCandidate(change.Shadow, change.Active, digest, chosen.Config)

@@ -105,6 +105,9 @@ func (a *app) printInstallPlan(p *installPlan) error {
 		{"capabilities", listChanges(old.Capabilities, m.Capabilities)},
 		{"limits", limitChanges(old.Limits, m.Limits)},
 	}
+	if host.HasLargeLimits(*m) {
+		rows = append(rows, []string{"larger defaults", limitsText(host.LargeLimits())})
+	}
 	for _, s := range p.Signatures {
 		rows = append(rows, []string{"signature", p.describeSignature(s)})
 	}

@@ -285,7 +285,7 @@ func TestLimitsOfARule(t *testing.T) {
 	}
 	succeed(t, "", "plugin", "shadow", "counts", "v1", "--config", "{}")
 	for change, want := range map[string]string{
-		"fuel=200000001":       "The fuel limit must be a number from 1 to 200000000, or 0 for the server default.",
+		"fuel=5000000001":      "The fuel limit must be a number from 1 to 5000000000, or 0 for the server default.",
 		"callDepth=4294967296": "The callDepth limit must be a number from 1 to 4096",
 		"fuel":                 "--limit fuel: expected NAME=INTEGER, such as fuel=20000000",
 		"fuel=-1":              "--limit fuel=-1: expected",

@@ -314,7 +314,8 @@
 //	              then makes that call.
 //	limits        Resource limits. A manifest can lower the defaults (10 million units of fuel, 20 ms, 1,000 host
 //	              calls) and raise the memory limit. An operator must allow any other increase in the rule's limits.
-//	              See domain.RuleLimits.
+//	              With "x-limits": "large" in config, the defaults are 200 million units of fuel, 2 billion for
+//	              startup, and 32 MiB. Golden tests get the fuel that the manifest requests. See domain.RuleLimits.
 //	golden        Golden tests. They must pass on a server before the version can run there. Each test runs on a fresh
 //	              instance and on one that has run other tests, and must get the same verdict on both. See
 //	              domain.GoldenCase.
@@ -427,6 +428,7 @@
 // Regular expressions use Go's RE2 syntax. They run on the first 64 KiB of the field, without folding. If several
 // patterns match, the one with the lowest number wins.
 //
+// A configuration may have 256 patterns of up to 1 KiB each, in up to 64 sets, and with 20,000 instructions in total.
 // The patterns of one set may compile to at most 2,000 instructions in total. A pattern needs about one instruction per
 // character, multiplied by any repetition count. Each byte of text uses 16 units of fuel, plus one unit for every two
 // instructions.

@@ -47,6 +47,8 @@ func (a *admittedModule) format() int {
 	switch {
 	case a.declared.NeedsFormat9(), a.can.Has(abi.CanAffectAuthors), slices.ContainsFunc(a.golden, golden.NeedsFormat9):
 		return domain.Format9
+	case isLargeScript(a.wasm):
+		return domain.Format9
 	case a.fields&abi.EmbeddingFields != 0:
 		return domain.Format8
 	case a.fields&(abi.IdentityFields|abi.ImageFields) != 0:

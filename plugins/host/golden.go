@@ -18,9 +18,6 @@ import (
 // cause first and then a long stack trace.
 const maxTrialLogLines = 20
 
-// goldenFuel is the total fuel for a module's golden tests, including instance starts. It lasts a few seconds.
-const goldenFuel = 2_000_000_000
-
 // A Trial is the result of a golden test. Outcome, Took and Log come from the run on a fresh instance.
 type Trial struct {
 	Case    string
@@ -64,7 +61,7 @@ func (h *Host) runGolden(ctx context.Context, d domain.Digest, wasm []byte, matc
 			return nil, err
 		}
 	}
-	return h.runTrials(ctx, v, matching, goldenFuel)
+	return h.runTrials(ctx, v, matching, goldenFuelFor(v.manifest))
 }
 
 // runTrials runs a version's golden tests on fresh instances, and then the passing ones on one shared instance per
@@ -72,6 +69,7 @@ func (h *Host) runGolden(ctx context.Context, d domain.Digest, wasm []byte, matc
 func (h *Host) runTrials(ctx context.Context, tested *version, matching words.Version,
 	fuelLeft uint64) ([]Trial, error) {
 	v := &testedVersion{version: tested, words: matching}
+	defer v.closeSpare()
 	trials := make([]Trial, len(v.golden))
 	for i := range v.golden {
 		if err := h.runOnFreshInstance(ctx, v, &v.golden[i], &trials[i], &fuelLeft); err != nil {
@@ -101,7 +99,7 @@ func (h *Host) runOnFreshInstance(ctx context.Context, v *testedVersion, g *doma
 		t.setFault(&domain.GoldenFault{Want: "a valid configuration", Got: userMessage(err)})
 		return nil
 	}
-	defer s.close()
+	defer v.closeRunner(s)
 
 	hostLog := s.runner.call.log
 	s.runner.call.log = func(l domain.RuleLog) {
@@ -131,7 +129,7 @@ func (h *Host) rerunOnSharedInstance(ctx context.Context, v *testedVersion, conf
 	if err != nil {
 		return nil // these tests have already failed with this error
 	}
-	defer s.close()
+	defer v.closeRunner(s)
 
 	for n := range 2 * len(trials) {
 		t := &trials[n%len(trials)]
@@ -168,6 +166,7 @@ type testedVersion struct {
 	words    words.Version
 	config   []byte
 	compiled *compiledConfig
+	spare    *instance // started with config; see closeRunner
 }
 
 // newGoldenRunner returns a runner for the golden tests of one configuration, or an error if the configuration is
@@ -185,13 +184,20 @@ func (h *Host) newGoldenRunner(v *testedVersion, config []byte) (*standaloneRunn
 		if err != nil {
 			return nil, err
 		}
+		v.closeSpare()
 		v.config = config
 		v.compiled = compiled
 	}
 
-	rule := domain.Rule{Name: v.manifest.Name, Version: v.manifest.Version, Active: v.key.digest, Config: config}
+	rule := domain.Rule{Name: v.manifest.Name, Version: v.manifest.Version, Active: v.key.digest, Config: config,
+		Limits: TestLimits(v.manifest)}
 	l := &loadedRule{key: ruleKey{v.key, domain.DigestOf(config), v.words}, version: v.version, config: v.compiled}
-	return h.newStandaloneRunner(&rule, l), nil
+	s := h.newStandaloneRunner(&rule, l)
+	if v.spare != nil {
+		s.runner.adoptInstance(&s.view, v.spare)
+		v.spare = nil
+	}
+	return s, nil
 }
 
 // runGoldenCase evaluates the items of a golden test, starting with empty rule state, and stops at the first failed
@@ -208,7 +214,7 @@ func (s *standaloneRunner) runGoldenCase(ctx context.Context, g *domain.GoldenCa
 		// Starting the instance here preserves the error message, which evaluate would reduce to "cannot start".
 		if s.runner.instance == nil {
 			err := s.runner.startInstance(&s.view)
-			if e := spendGoldenFuel(fuelLeft, s.runner.call.fuelUsed()); e != nil {
+			if e := s.spendGoldenFuel(fuelLeft, s.runner.call.fuelUsed()); e != nil {
 				return nil, e
 			}
 			if err != nil {
@@ -218,7 +224,7 @@ func (s *standaloneRunner) runGoldenCase(ctx context.Context, g *domain.GoldenCa
 
 		s.evaluate(golden.Item(&g.Item, i), nil, state)
 		state.Settle()
-		if err := spendGoldenFuel(fuelLeft, s.outcome.Fuel); err != nil {
+		if err := s.spendGoldenFuel(fuelLeft, s.outcome.Fuel); err != nil {
 			return nil, err
 		}
 		if s.outcome.Failure != "" {
@@ -229,10 +235,10 @@ func (s *standaloneRunner) runGoldenCase(ctx context.Context, g *domain.GoldenCa
 }
 
 // spendGoldenFuel deducts used from the fuel that all golden tests share. It returns Invalid if too little is left.
-func spendGoldenFuel(fuelLeft *uint64, used uint64) error {
+func (s *standaloneRunner) spendGoldenFuel(fuelLeft *uint64, used uint64) error {
 	if used > *fuelLeft {
 		return invalid("The golden tests use more than %d million units of fuel in total (each runs three times). "+
-			"Use fewer or shorter items.", goldenFuel/1_000_000)
+			"Use fewer or shorter items.", goldenFuelFor(s.runner.loaded.version.manifest)/1_000_000)
 	}
 	*fuelLeft -= used
 	return nil

@@ -32,10 +32,13 @@ func (r *versionRunner) reuseInstance(v *itemView, predecessor *judge) {
 	if in == nil {
 		in = r.host.takeSpare(k)
 	}
-	if in == nil {
-		return
+	if in != nil {
+		r.adoptInstance(v, in)
 	}
+}
 
+// adoptInstance makes the runner own an instance that another runner has started.
+func (r *versionRunner) adoptInstance(v *itemView, in *instance) {
 	in.ctx = &callContext{context.Background(), r.call}
 	r.call.budget.attach(in.module, r.call.limits.CallDepth)
 	r.setInstance(v, in)

@@ -34,13 +34,13 @@ func defaultLimits() domain.RuleLimits {
 // maxLimits returns the defaults for Options.Most.
 func maxLimits() domain.RuleLimits {
 	return domain.RuleLimits{
-		Fuel:        200_000_000,
+		Fuel:        5_000_000_000,
 		MemoryPages: 64 << 20 / pageSize,
 		WallMicros:  500_000,
 		HostCalls:   10 * abi.MaxHostCalls,
 		CallDepth:   maxCallDepth,
 		KVBytes:     abi.MaxKey + abi.MaxValue,
-		InitFuel:    1_000_000_000,
+		InitFuel:    5_000_000_000,
 		InitMicros:  10_000_000,
 		LogBytes:    64 << 10,
 		OutputBytes: 1 << 20,
@@ -73,20 +73,30 @@ func (h *Host) Limits() (usual, most domain.RuleLimits) { return h.opts.Usual, h
 
 // Effective implements domain.RuleConsole. Each limit is the lowest of the operator's setting (or the server's
 // default), the manifest's request and the server's maximum. Without the operator, a manifest can exceed the defaults
-// in only two ways: in memory, which some language runtimes need to start, and in fuel for a rule set or a script.
+// in only two ways: in memory, which some language runtimes need to start, and by its kind (see defaultsFor).
 func (h *Host) Effective(rule domain.Rule, m domain.Manifest) domain.RuleLimits {
-	allowed := fillLimits(rule.Limits, h.opts.Usual)
+	allowed := fillLimits(rule.Limits, h.defaultsFor(m))
 	if rule.Limits.MemoryPages == 0 && m.Limits.MemoryPages > 0 {
 		allowed.MemoryPages = h.opts.Most.MemoryPages
 	}
-	if rule.Limits.Fuel == 0 && slices.Contains(m.Capabilities, abi.CanUseConditions.Words()[0]) {
-		allowed.Fuel = max(allowed.Fuel, ruleSetFuel)
-	}
-	if javascript.IsScript(m) {
-		allowed = withScriptFuel(allowed, rule.Limits)
-	}
 	l := allowed.Least(m.Limits).Least(h.opts.Most)
 	l.CallDepth = min(l.CallDepth, maxCallDepth)
+	return l
+}
+
+// defaultsFor returns the limits of a module for which the operator has set none.
+func (h *Host) defaultsFor(m domain.Manifest) domain.RuleLimits {
+	l := h.opts.Usual
+	if slices.Contains(m.Capabilities, abi.CanUseConditions.Words()[0]) {
+		l.Fuel = max(l.Fuel, ruleSetFuel)
+	}
+
+	switch {
+	case HasLargeLimits(m):
+		return raiseLimits(l, LargeLimits())
+	case javascript.IsScript(m):
+		return raiseLimits(l, domain.RuleLimits{Fuel: scriptFuel, InitFuel: scriptInitFuel})
+	}
 	return l
 }
 

@@ -51,7 +51,8 @@ func (h *Host) goldenFaults(ctx context.Context, d domain.Digest, wasm []byte,
 // reason other than a rejected configuration.
 func (h *Host) checkStarts(v *version) error {
 	l := &loadedRule{key: ruleKey{versionKey: v.key}, version: v, config: &compiledConfig{guest: []byte("{}")}}
-	c := newCall(h, v.manifest.Name, v.manifest.Version, l, h.Effective(domain.Rule{}, v.manifest))
+	limits := h.Effective(domain.Rule{Limits: TestLimits(v.manifest)}, v.manifest)
+	c := newCall(h, v.manifest.Name, v.manifest.Version, l, limits)
 	in, err := l.newInstance(c)
 	if err == nil {
 		in.close()

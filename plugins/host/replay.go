@@ -89,8 +89,16 @@ func (h *Host) openAsRecorded(ctx context.Context, stored *domain.RuleOutcome, c
 	c := j.rules[0].active.call
 	c.limits.WallMicros = h.opts.Most.WallMicros
 	c.log = func(domain.RuleLog) {}
-	restoreScriptFuel(c, stored)
+	restoreFuelLimit(c, stored)
 	return j, nil
+}
+
+// restoreFuelLimit limits the replay of a call that ran out of fuel to the recorded fuel, which was its limit. Earlier
+// releases give less than this one to scripts, to modules with large limits, and to rules with a very high grant.
+func restoreFuelLimit(c *call, stored *domain.RuleOutcome) {
+	if stored.Failure == failedFuel && stored.Meter == meter.Version && c.limits.Fuel > defaultLimits().Fuel {
+		c.limits.Fuel = min(c.limits.Fuel, stored.Fuel)
+	}
 }
 
 // externalFailures maps each failure that the item does not determine to the note that a replay shows for it.

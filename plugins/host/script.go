@@ -11,29 +11,17 @@ import (
 	"ticketing/plugins/meter"
 )
 
-// The default fuel limits of a script: enough to search the longest post several times and to parse the largest script.
+// The default fuel limits of a script without large limits, which an earlier release has built.
 const (
 	scriptFuel     = 100_000_000
 	scriptInitFuel = 400_000_000
 )
 
-// withScriptFuel raises the allowed fuel to the defaults of a script, where the operator has set no limit.
-func withScriptFuel(allowed, operator domain.RuleLimits) domain.RuleLimits {
-	if operator.Fuel == 0 {
-		allowed.Fuel = max(allowed.Fuel, scriptFuel)
-	}
-	if operator.InitFuel == 0 {
-		allowed.InitFuel = max(allowed.InitFuel, scriptInitFuel)
-	}
-	return allowed
-}
-
-// restoreScriptFuel limits the replay of a script that ran out of fuel to the recorded fuel, which was its limit.
-// Releases without script support run scripts with the default limit of other plugins.
-func restoreScriptFuel(c *call, stored *domain.RuleOutcome) {
-	if stored.Failure == failedFuel && stored.Meter == meter.Version && javascript.IsScript(c.loaded.version.manifest) {
-		c.limits.Fuel = min(c.limits.Fuel, stored.Fuel)
-	}
+// isLargeScript reports whether a module is a script that is too large for scriptInitFuel, which is all that it would
+// get on a node of an earlier release.
+func isLargeScript(wasm []byte) bool {
+	p, ok := javascript.Project(wasm)
+	return ok && len(p.Script) > 128<<10
 }
 
 // scriptEngines is shared by all hosts of the process, because the editor and the plugin commands create a host for
