@@ -159,7 +159,10 @@ func writeMistakes(path string, all []authoring.Mistake) error {
 }
 
 func (a *app) printTest(r *authoring.Report, verbose bool) error {
-	if err := a.printCases(r.Golden, verbose); err != nil || r.Data == nil {
+	if err := a.printCases(r.Golden, verbose); err != nil {
+		return err
+	}
+	if err := a.printBudget(r.Budget); err != nil || r.Data == nil {
 		return err
 	}
 	d := r.Data

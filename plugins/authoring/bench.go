@@ -8,9 +8,9 @@ import (
 	"ticketing/plugins/host"
 )
 
-// testWallMicros is a rule's time limit per item in local tests. It is generous, because tests check verdicts and the
-// machine may be busy.
-const testWallMicros = 500_000
+// testWallMicros is a rule's time limit per item and per start in local tests. It is generous, because tests check
+// verdicts and fuel, and the machine may be busy.
+const testWallMicros = 10_000_000
 
 // A bench runs one module on the real host, for testing.
 type bench struct {
@@ -33,7 +33,8 @@ func (s source) Module(_ context.Context, d domain.Digest) ([]byte, error) {
 // open validates a module and creates a host for it. It returns an Invalid error if the host rejects the module.
 func open(module []byte) (*bench, error) {
 	b := &bench{module: module, digest: domain.DigestOf(module)}
-	b.host = host.New(source(module), host.Options{Usual: domain.RuleLimits{WallMicros: testWallMicros}})
+	slow := domain.RuleLimits{WallMicros: testWallMicros, InitMicros: testWallMicros}
+	b.host = host.New(source(module), host.Options{Usual: slow, Most: slow})
 	var err error
 	if b.manifest, err = b.host.Check(module); err != nil {
 		b.host.Close()
@@ -51,7 +52,7 @@ func (b *bench) judge(ctx context.Context, config []byte) (domain.Judge, error) 
 		name = "rule"
 	}
 	return b.host.Open(ctx, domain.RuleSet{Rules: []domain.Rule{
-		{Name: name, Version: b.manifest.Version, Active: b.digest, Config: config},
+		{Name: name, Version: b.manifest.Version, Active: b.digest, Config: config, Limits: host.TestLimits(b.manifest)},
 	}})
 }
 

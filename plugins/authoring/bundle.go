@@ -51,15 +51,16 @@ func bundle(dir, entry string) (bundled, error) {
 	return b, err
 }
 
-// decodeSources lets esbuild read files that were saved as UTF-16.
+// decodeSources lets esbuild read files that were saved as UTF-16, and makes a bundle independent of line endings.
 func decodeSources(build esbuild.PluginBuild) {
-	build.OnLoad(esbuild.OnLoadOptions{Filter: `\.([cm]?[jt]s|json)$`},
+	build.OnLoad(esbuild.OnLoadOptions{Filter: `\.([cm]?[jt]s|json|txt)$`},
 		func(file esbuild.OnLoadArgs) (esbuild.OnLoadResult, error) {
 			text, err := textfile.Read(file.Path)
 			if err != nil {
 				return esbuild.OnLoadResult{}, fmt.Errorf("%s: %w", filepath.Base(file.Path), err)
 			}
-			return esbuild.OnLoadResult{Contents: new(string(text)), Loader: esbuild.LoaderDefault}, nil
+			contents := strings.ReplaceAll(string(text), "\r\n", "\n")
+			return esbuild.OnLoadResult{Contents: &contents, Loader: esbuild.LoaderDefault}, nil
 		})
 }
 

@@ -22,6 +22,7 @@ type Report struct {
 	Manifest domain.Manifest `json:"manifest"`
 	Golden   []Case          `json:"golden"`
 	Failed   int             `json:"failed"` // golden tests that did not pass
+	Budget   *Budget         `json:"budget"`
 	Data     *Score          `json:"data,omitzero"`
 }
 
@@ -37,8 +38,8 @@ type Data struct {
 	labels.Meaning
 }
 
-// Test runs a rule's golden tests, and scores the rule on data unless data is nil. path is a module, or a source
-// directory, which is built first.
+// Test runs a rule's golden tests, tries the longest texts, and scores the rule on data unless data is nil. path is a
+// module, or a source directory, which is built first.
 func Test(ctx context.Context, path string, data *Data) (Report, error) {
 	dir := filepath.Dir(path)
 	if info, err := os.Stat(path); err == nil && info.IsDir() {
@@ -59,7 +60,11 @@ func Test(ctx context.Context, path string, data *Data) (Report, error) {
 	}
 	defer b.close()
 	r := Report{Path: path, Digest: b.digest, Manifest: b.manifest}
+	r.Budget = b.measureBudget(ctx, dir, data)
 	if r.Golden, err = b.run(ctx); err != nil {
+		if r.Budget.Grant.InitFuel > 0 {
+			return r, fmt.Errorf("%s: %s; %s", path, message(err), grantAdvice(b.manifest, r.Budget.Grant))
+		}
 		return r, fmt.Errorf("%s: %s", path, message(err))
 	}
 	for _, c := range r.Golden {

@@ -1,0 +1,32 @@
+package main
+
+import (
+	"fmt"
+	"time"
+
+	"ticketing/plugins/authoring"
+)
+
+// printBudget prints what a rule needs to start and for the longest texts, and the warnings about its limits.
+func (a *app) printBudget(b *authoring.Budget) error {
+	fmt.Fprintln(a.out)
+	if len(b.Texts) > 0 {
+		rows := [][]string{{"startup", number(b.StartFuel), number(b.Limits.InitFuel), "-"}}
+		for _, t := range b.Texts {
+			cost := number(t.Fuel)
+			if t.Failure != "" {
+				cost = "failed: " + t.Failure
+			}
+			rows = append(rows, []string{fmt.Sprintf("%v of %d characters", t.Kind, t.Length), cost,
+				number(b.Limits.Fuel), t.Took.Round(time.Microsecond).String()})
+		}
+		if err := a.table([]string{"BUDGET", "COST", "LIMIT", "TIME"}, rows); err != nil {
+			return err
+		}
+	}
+
+	for _, warning := range b.Warnings {
+		fmt.Fprintln(a.err, "warning:", printable(warning))
+	}
+	return nil
+}
