@@ -57,6 +57,9 @@ func newPlugin(t *testing.T, lang string, files map[string]string) string {
 		t.Fatal(err)
 	}
 	for name, text := range files {
+		if err := os.MkdirAll(filepath.Dir(filepath.Join(dir, name)), 0o755); err != nil {
+			t.Fatal(err)
+		}
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o644); err != nil {
 			t.Fatal(err)
 		}
@@ -131,7 +134,7 @@ func TestBuildRefusesBrokenScripts(t *testing.T) {
 		"export default () => {\n\tlet = = 1\n}":           "rule.js:2:",
 		"\nimport x from './missing.js'; export default x": "rule.js:2:",
 		"// caf\xe9\nexport default () => {}":              "line 1",
-		strings.Repeat("// A long script.\n", 10_000):      "at most 131072",
+		strings.Repeat("// A long script.\n", 60_000):      "at most 1048576",
 	} {
 		_, err := authoring.Build(t.Context(), newPlugin(t, "javascript", map[string]string{"rule.js": script}))
 		if err == nil || !strings.Contains(err.Error(), want) {

@@ -15,7 +15,7 @@ import (
 // ScriptFile is the name of a script, in a plugin's directory and in error messages.
 const ScriptFile = "rule.js"
 
-// MaxScript is the maximum size of a script in bytes. The default startup fuel is enough to parse that much.
+// MaxScript is the maximum size of a script in bytes. The default startup fuel parses that much typical code.
 const MaxScript = 1 << 20
 
 const (
@@ -64,7 +64,7 @@ func Build(s Source) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	payload := slices.Concat(declared.metadata(s.Lines), []byte("\x00"+runtime+"\x00"+script+"\x00"))
+	payload := slices.Concat(declared.metadata(s.Lines), []byte("\x00"+runtime+globalsFor(script)+"\x00"+script+"\x00"))
 	if len(payload) > maxPayload {
 		return nil, domain.InvalidField("script", "The script has too many lines.")
 	}

@@ -6,6 +6,7 @@
 // A module is engine/engine.wasm (QuickJS and engine/*.c, built by plugins/buildwasm) with these changes:
 //
 //   - One more data segment holds the payload: metadata as JSON, runtime.js and the script, each followed by a zero.
+//     The runtime includes URL and TextEncoder if the script names them. The initial memory grows to fit the payload.
 //   - Each import whose capability the manifest does not declare is replaced by the import field, which needs none. The
 //     number of imports is constant and the engine calls them through its table, so the code is always the same.
 //   - Custom sections hold the manifest, the project's JSON files and the engine's licenses.

@@ -2,7 +2,7 @@
 
 interface Host {
 	readonly config: string
-	readonly metadata: string
+	metadata: string
 	/** Receives the output of fieldBytes, matchAll and condition. */
 	readonly buffer: ArrayBuffer
 	bufferText(length: number): string
@@ -45,4 +45,14 @@ interface ErrorConstructor {
 
 interface ImportMeta {
 	readonly host: Host
+}
+
+// The engine has these, but TypeScript's library for ES2024 does not.
+
+interface Uint8ArrayConstructor {
+	fromBase64(text: string): Uint8Array
+}
+
+interface Uint8Array {
+	toBase64(): string
 }

@@ -3,6 +3,7 @@ package javascript
 import (
 	"encoding/json"
 	"regexp"
+	"strings"
 
 	"ticketing/domain"
 	"ticketing/internal/rulefield"
@@ -119,15 +120,33 @@ func namesIn(script string, patterns ...*regexp.Regexp) map[string]bool {
 	return names
 }
 
+// bundledFile matches the comment that esbuild puts before the code of each file.
+var bundledFile = regexp.MustCompile(`^// .+\.([cm]?[jt]sx?|json)\n`)
+
+// withoutPackages returns a script without the code that was bundled from node_modules.
+func withoutPackages(script string) string {
+	var own strings.Builder
+	inPackage := false
+	for line := range strings.Lines(script) {
+		if bundledFile.MatchString(line) {
+			inPackage = strings.Contains(line, "node_modules/")
+		}
+		if !inPackage {
+			own.WriteString(line)
+		}
+	}
+	return own.String()
+}
+
 // infer returns what a script appears to need. It only looks at names, so it may find too much. If it misses a computed
 // name, using that field throws an error that says what to declare.
 //
-// The fields of package rulefield count only where they are clearly read from the item. Libraries use names such as
-// type and source everywhere, and a script that declared type by accident would run on events.
+// The fields of package rulefield count only where the author's own code clearly reads them from the item. Libraries
+// use names such as item.type everywhere, and a script that declared type by accident would run on events.
 func infer(script string) (p permissions) {
 	mentioned := namesIn(script, accessed, destructured)
 	imported := namesIn(script, namedImports)
-	readFromItem := namesIn(script, ofItem)
+	readFromItem := namesIn(withoutPackages(script), ofItem)
 	for _, prop := range properties() {
 		if readFromItem[prop.name] || (mentioned[prop.name] && prop.id < abi.FieldSlots) {
 			p.fields |= 1 << prop.id
@@ -171,6 +190,7 @@ func declare(manifest []byte, script string) ([]byte, permissions, error) {
 		}
 	}
 	schema[runtimeKeyword] = mustJSON("javascript")
+	schema["x-limits"] = mustJSON("large") // see host.HasLargeLimits
 	all["config"], all["capabilities"] = mustJSON(schema), mustJSON(p.capabilities.Words())
 	all["fields"] = mustJSON(append([]string{}, p.fields.Words()...))
 	return mustJSON(all), p, nil
@@ -182,5 +202,5 @@ func (p permissions) metadata(lines []string) []byte {
 	for _, prop := range properties() {
 		fields = append(fields, []any{prop.name, prop.id.String(), prop.id, prop.typ, p.fields.Has(prop.id)})
 	}
-	return mustJSON(map[string]any{"fields": fields, "capabilities": p.capabilities.Words(), "lines": lines})
+	return mustJSON(map[string]any{"fields": fields, "capabilities": p.capabilities.Words(), "origins": packOrigins(lines)})
 }

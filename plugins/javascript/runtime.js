@@ -6,9 +6,11 @@ const view = new DataView(host.buffer)
 
 /**
  * What the linker knows. Each field has its property, manifest name, number and type, and whether it is declared.
- * @type {{fields: [string, string, number, string, boolean][], capabilities: string[], lines?: string[]}}
+ * @type {{fields: [string, string, number, string, boolean][], capabilities: string[],
+ *   origins: {files: string[], lines: string}}}
  */
-const { fields, capabilities, lines } = JSON.parse(host.metadata)
+const { fields, capabilities, origins } = JSON.parse(host.metadata)
+host.metadata = "" // keeps the text out of the snapshot
 export const config = JSON.parse(host.config || "{}")
 
 const ACTIONS = ["none", "allow", "flag", "hold", "reject"]
@@ -386,7 +388,11 @@ host.ruleOf = exports => {
 }
 
 /** Returns the source file and line from which a line of the script was built. @param {number} line */
-const origin = line => lines?.[line - 1] || `rule.js:${line}`
+function origin(line) {
+	const digits = origins.lines.slice(8 * (line - 1), 8 * line) // see origins.go
+	const original = parseInt(digits.slice(4), 36)
+	return original ? `${origins.files[parseInt(digits.slice(0, 4), 36)]}:${original}` : `rule.js:${line}`
+}
 
 /** Returns the file and line of the innermost call in the script. @param {any} stack */
 function place(stack) {

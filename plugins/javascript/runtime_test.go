@@ -221,8 +221,9 @@ func TestDefaultLimitsSuitTheLargestScriptAndPost(t *testing.T) {
 		return { code: spaces + /\bspam\b/i.test(item.text) }
 	}
 	`
-	for i := 0; len(script) < javascript.MaxScript-100; i++ {
-		script += fmt.Sprintf("export function f%d(text) {\n\treturn text.length > %d ? [text] : null\n}\n", i, i)
+	body := strings.Repeat("\tif (text.length > 100) return [text.toLowerCase()]\n", 10)
+	for i := 0; len(script) < javascript.MaxScript-1000; i++ {
+		script += fmt.Sprintf("export function f%d(text) {\n%s}\n", i, body)
 	}
 	r := start(t, domain.ScriptProject{Script: script})
 	if o := r.run(strings.Repeat("wörd ", domain.MaxBody/5)); o.Code != domain.MaxBody/5 {
@@ -254,14 +255,14 @@ func TestHeapKeepsBlocksApart(t *testing.T) {
 }
 
 func TestScriptsKeepTheirOwnMemoryLimits(t *testing.T) {
-	const script = `export default () => ({ code: new ArrayBuffer(20 << 20).byteLength >> 20 })`
+	const script = `export default () => ({ code: new ArrayBuffer(40 << 20).byteLength >> 20 })`
 	small := start(t, domain.ScriptProject{Script: script})
 	large := start(t, domain.ScriptProject{Script: script,
-		Manifest: `{"name": "test", "abi": "ticketing/1", "limits": {"memoryPages": 512}}`})
-	if o := large.run("x"); o.Code != 20 {
-		t.Errorf("with 32 MiB: %+v", o)
+		Manifest: `{"name": "test", "abi": "ticketing/1", "limits": {"memoryPages": 1024}}`})
+	if o := large.run("x"); o.Code != 40 {
+		t.Errorf("with 64 MiB: %+v", o)
 	}
 	if o := small.run("x"); o.Failure != "memory" {
-		t.Errorf("with 16 MiB: %+v", o)
+		t.Errorf("with 32 MiB: %+v", o)
 	}
 }

@@ -24,12 +24,12 @@
     const withOneLineComments = declarations.replace(/\n\s*(?:\* |(?=\*\/))/g, " ");
     for (const line of withOneLineComments.split("\n").map((l) => l.trim())) {
       const member = line.match(/^(?:readonly |export (?:const|function) )?(\w+)\??([:(].*)/);
-      if (member) {
+      if (member && member[1] !== "constructor") {
         const [, label, rest] = member, callable = rest.startsWith("(");
         const entry = {label, type: callable ? "function" : "property", detail: rest.replace(/^: (\{$)?/, ""), info};
         scopes.set(scope, [...scopes.get(scope) ?? [], entry]);
       }
-      const opened = line.match(/(?:interface|const) (\w+):? \{$/);
+      const opened = line.match(/(?:interface|const|class) (\w+):? \{$/);
       if (opened || line === "}") scope = opened?.[1].toLowerCase() ?? "";
       info = line.match(/^\/\*\* (.*) \*\/$/)?.[1];
     }

@@ -286,3 +286,64 @@ interface Console {
 }
 
 declare var console: Console
+
+/** A URL, parsed as in a browser. International domains become Punycode. */
+declare class URL {
+	/** Throws a TypeError if the URL is invalid. For a member's text, use URL.parse. */
+	constructor(url: string | URL, base?: string | URL)
+	/** Returns null if the URL is invalid. */
+	static parse(url: string | URL, base?: string | URL): URL | null
+	static canParse(url: string | URL, base?: string | URL): boolean
+	href: string
+	readonly origin: string
+	protocol: string
+	username: string
+	password: string
+	host: string
+	hostname: string
+	port: string
+	pathname: string
+	search: string
+	readonly searchParams: URLSearchParams
+	hash: string
+	toJSON(): string
+}
+
+/** The decoded names and values of a query string. */
+declare class URLSearchParams {
+	constructor(init?: string | Record<string, string> | Iterable<readonly string[]>)
+	readonly size: number
+	get(name: string): string | null
+	getAll(name: string): string[]
+	has(name: string, value?: string): boolean
+	append(name: string, value: string): void
+	set(name: string, value: string): void
+	delete(name: string, value?: string): void
+	sort(): void
+	forEach(callback: (value: string, name: string, params: URLSearchParams) => void, self?: unknown): void
+	entries(): IterableIterator<[string, string]>
+	keys(): IterableIterator<string>
+	values(): IterableIterator<string>
+	[Symbol.iterator](): IterableIterator<[string, string]>
+}
+
+/** Encodes text as UTF-8. */
+declare class TextEncoder {
+	readonly encoding: string
+	encode(text?: string): Uint8Array
+	encodeInto(text: string, destination: Uint8Array): { read: number; written: number }
+}
+
+/** Decodes UTF-8. The label of any other encoding is a RangeError. */
+declare class TextDecoder {
+	constructor(label?: string, options?: { fatal?: boolean; ignoreBOM?: boolean })
+	readonly encoding: string
+	readonly fatal: boolean
+	readonly ignoreBOM: boolean
+	decode(data?: ArrayBuffer | ArrayBufferView, options?: { stream?: boolean }): string
+}
+
+/** Decodes Base64 to a string with one character per byte. */
+declare function atob(base64: string): string
+/** Encodes a string with one character per byte as Base64. */
+declare function btoa(bytes: string): string
