@@ -24,8 +24,8 @@ func TestLimits(m domain.Manifest) domain.RuleLimits {
 	return domain.RuleLimits{Fuel: m.Limits.Fuel, InitFuel: m.Limits.InitFuel}
 }
 
-// closeRunner closes a runner from newGoldenRunner, but keeps a script's instance for the next test. The engine restores
-// its heap for each item, so that instance is as good as a fresh one, and starting it can cost more than all tests.
+// closeRunner closes a runner from newGoldenRunner, but keeps a script's instance for the next test. The engine
+// restores its heap for each item, so that instance is as good as a fresh one, and a start can cost more than all tests.
 func (v *testedVersion) closeRunner(s *standaloneRunner) {
 	if javascript.IsScript(v.manifest) && HasLargeLimits(v.manifest) {
 		v.spare = s.runner.instance

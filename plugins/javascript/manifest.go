@@ -202,5 +202,6 @@ func (p permissions) metadata(lines []string) []byte {
 	for _, prop := range properties() {
 		fields = append(fields, []any{prop.name, prop.id.String(), prop.id, prop.typ, p.fields.Has(prop.id)})
 	}
-	return mustJSON(map[string]any{"fields": fields, "capabilities": p.capabilities.Words(), "origins": packOrigins(lines)})
+	return mustJSON(map[string]any{"fields": fields, "capabilities": p.capabilities.Words(),
+		"origins": packOrigins(lines)})
 }

@@ -37,9 +37,12 @@ for (const [property, choices] of Object.entries(values)) {
 for (const method of ["get", "getAll", "has", "append", "set", "delete", "sort", "keys", "values", "entries"]) {
 	for (const name of ["b", "é !~*"]) record("params", "b=1&a=2&b=3", method, name, "3")
 }
-for (const init of ["?a=b", { a: 1, "\ud800": "&" }, [["a", "b"], ["a", "c"]], [["a"]], ["ab"]]) record("newParams", init)
+for (const init of ["?a=b", { a: 1, "\ud800": "&" }, [["a", "b"], ["a", "c"]], [["a"]], ["ab"]]) {
+	record("newParams", init)
+}
 
-const sequences = [0, 0x25, 0x80, 0xa0, 0xc0, 0xc3, 0xe0, 0xed, 0xf0, 0xf4, [0xef, 0xbb, 0xbf], [0xf0, 0x9f, 0x98, 0x80]]
+const sequences = [0, 0x25, 0x80, 0xa0, 0xc0, 0xc3, 0xe0, 0xed, 0xf0, 0xf4, [0xef, 0xbb, 0xbf],
+	[0xf0, 0x9f, 0x98, 0x80]]
 for (let i = 0; i < (process.argv[2] ?? 60); i++) {
 	const start = [schemes, users, hosts, ports].map(pick).join("")
 	record("parse", start + path() + pick(queries) + pick(fragments), pick(bases))
