@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -21,13 +22,10 @@ const tests = `[
 	{"name": "no link", "item": {"text": "Hello"}, "want": {"action": "none"}}
 ]`
 
-// crates pins regex and its dependencies to versions that build with the oldest supported Rust.
+// crates pins regex to a version that builds with the oldest supported Rust. Its optional engines would double the
+// time to compile it.
 const crates = `[dependencies]
-regex = "=1.9.6"
-regex-automata = { version = "=0.3.9", default-features = false }
-regex-syntax = "=0.7.5"
-aho-corasick = "=1.1.3"
-memchr = "=2.7.4"
+regex = { version = "=1.9.6", default-features = false, features = ["std", "unicode-case", "unicode-perl"] }
 `
 
 // Each plugin labels content with the domain of its last link.
@@ -67,6 +65,9 @@ func addCrates(t *testing.T, dir string) {
 	manifest, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatal(err)
+	}
+	if regexp.MustCompile(`(?m)^(lto|codegen-units)\b`).Match(manifest) { // only newer compilers would show this
+		t.Error("the template's profile makes functions of regex 1.13 too large with Rust 1.96")
 	}
 	write(t, path, strings.Replace(string(manifest), "[dependencies]\n", crates, 1))
 
