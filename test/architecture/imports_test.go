@@ -55,7 +55,7 @@ var arrows = map[string][]string{
 	"internal/pemfile":         {"internal/textfile"},
 	"internal/presets":         {"domain", "internal/ruleconfig"},
 	"internal/raid":            {"domain", "internal/text/words", "internal/text/letters", "internal/hashlist"},
-	"internal/ruleconfig":      {"internal/text/lists", "internal/conditions"},
+	"internal/ruleconfig":      {"domain", "internal/text/lists", "internal/conditions"},
 	"internal/schemaform":      {},
 	"internal/secretbox":       {},
 	"internal/text":            {"domain"},
@@ -82,6 +82,9 @@ var arrows = map[string][]string{
 		"internal/text/letters", "internal/rulefield"},
 	"plugins/trainer/encoder": {"domain", "plugins", "internal/localmodel"},
 	"plugins/authoring":       {"domain", "plugins", "internal/importer/labels", "internal/ruleconfig", "internal/textfile"},
+
+	"plugins/rulesync": {"domain", "client", "plugins", "internal/conditions", "internal/ruleconfig",
+		"internal/text/lists", "internal/textfile"},
 
 	"integrations": {},
 
