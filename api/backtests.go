@@ -57,6 +57,8 @@ type BacktestReport struct {
 	Unrecorded uint64 `json:"unrecorded,omitzero"`
 	// WouldLabel counts the items whose author the version would have labeled. Later items do not see those labels.
 	WouldLabel uint64 `json:"wouldLabel,omitzero"`
+	// Failures are samples of the items on which the version failed.
+	Failures []domain.Sample `json:"failures,omitempty"`
 }
 
 // Labelled returns the comparison with the provided labels, or the zero value if no evaluated item has a label.

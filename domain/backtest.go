@@ -106,6 +106,8 @@ type BacktestReport struct {
 	// WouldLabel counts the items whose author the candidate would have labeled. A backtest does not simulate these
 	// labels, so later items do not see them.
 	WouldLabel uint64 `cbor:"701,keyasint,omitempty" json:"wouldLabel,omitzero"`
+	// Failures are samples of the items on which the candidate failed. They require [Format9].
+	Failures []Sample `cbor:"702,keyasint,omitempty" json:"failures,omitzero"`
 }
 
 // A Confusion is a confusion matrix, which compares verdicts with the ground truth.
@@ -164,7 +166,7 @@ func ratio(a, b uint64) float64 {
 	return float64(a) / float64(b)
 }
 
-// A Sample is an item for which the candidate's verdict differs from the actual decision.
+// A Sample is an item for which the candidate's verdict differs from the actual decision, or on which it failed.
 type Sample struct {
 	Kind    ItemKind `cbor:"1,keyasint" json:"kind"`
 	Subject ID       `cbor:"2,keyasint" json:"subject"`
@@ -174,6 +176,10 @@ type Sample struct {
 	Now     Action   `cbor:"6,keyasint" json:"now"`
 	Detail  string   `cbor:"7,keyasint,omitempty" json:"detail,omitzero"`
 	Human   bool     `cbor:"8,keyasint,omitempty" json:"human,omitzero"` // whether a moderator decided
+
+	// Decision and Failure, the cause of the candidate's failure, require [Format9].
+	Decision ID     `cbor:"9,keyasint,omitzero" json:"decisionId,omitzero"`
+	Failure  string `cbor:"10,keyasint,omitempty" json:"failure,omitzero"`
 }
 
 // StartBacktest queues a backtest.

@@ -47,11 +47,12 @@ func redactBacktest(tx *shard.Tx, es domain.Erasures, k shard.Key) {
 // withoutErased returns a copy of a report without the samples of erased content, or r if it has none.
 func withoutErased(es domain.Erasures, r *domain.BacktestReport) *domain.BacktestReport {
 	erased := func(s domain.Sample) bool { return es.Covers(s.Author, s.Subject) }
-	if r == nil || (!slices.ContainsFunc(r.Caught, erased) && !slices.ContainsFunc(r.Released, erased)) {
+	if r == nil || !slices.ContainsFunc(slices.Concat(r.Caught, r.Released, r.Failures), erased) {
 		return r
 	}
 	clean := *r
 	clean.Caught = slices.DeleteFunc(slices.Clone(r.Caught), erased)
 	clean.Released = slices.DeleteFunc(slices.Clone(r.Released), erased)
+	clean.Failures = slices.DeleteFunc(slices.Clone(r.Failures), erased)
 	return &clean
 }

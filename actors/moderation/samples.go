@@ -156,7 +156,7 @@ func shadowSamples(stats ...domain.VersionStats) (samples []Sample) {
 
 // BacktestSamples returns the samples in a report.
 func BacktestSamples(r *domain.BacktestReport) (samples []Sample) {
-	for _, list := range [][]domain.Sample{r.Caught, r.Released} {
+	for _, list := range [][]domain.Sample{r.Caught, r.Released, r.Failures} {
 		for i := range list {
 			s := &list[i]
 			samples = append(samples, Sample{s.Author, s.Subject, &s.Text, []*string{&s.Detail}})

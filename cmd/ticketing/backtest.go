@@ -320,7 +320,23 @@ func (a *app) printBacktest(b client.Backtest, html string, asJSON bool) error {
 	}
 	a.printSamples("newly caught", r.NewCaught, r.Caught)
 	a.printSamples("newly released", r.NewFree, r.Released)
+	a.printFailures(r)
 	return nil
+}
+
+// testHint follows a list of decisions on whose content a rule fails.
+const testHint = "To reproduce a failure, run: ticketing decision replay ID --test"
+
+func (a *app) printFailures(r *client.BacktestReport) {
+	if len(r.Failures) == 0 {
+		return
+	}
+
+	fmt.Fprintf(a.out, "\n%d failed\n", r.Failed)
+	for _, s := range r.Failures[:min(len(r.Failures), fewSamples)] {
+		fmt.Fprintf(a.out, "  decision %s  %s\n", s.Decision, printable(s.Failure))
+	}
+	fmt.Fprintln(a.out, testHint)
 }
 
 // fewSamples is the number of samples shown in the terminal. The HTML report has all of them.

@@ -254,6 +254,10 @@ components:
           type: array
           description: Up to 50 of the newly released items.
           items: {$ref: '#/components/schemas/BacktestSample'}
+        failures:
+          type: array
+          description: Up to 50 of the items on which the version failed.
+          items: {$ref: '#/components/schemas/BacktestSample'}
         fuel: {type: integer, minimum: 0}
         maxFuel: {type: integer, minimum: 0, description: The most fuel used for a single item.}
         microseconds: {type: integer, minimum: 0, description: 'Total time spent in the rule, in microseconds.'}
@@ -291,6 +295,8 @@ components:
         now: {type: string, enum: [none, allow, flag, hold, reject]}
         detail: {type: string}
         human: {type: boolean, description: Whether the item has a human decision.}
+        decisionId: {$ref: '#/components/schemas/Id', description: The recorded decision about the item.}
+        failure: {type: string, description: The cause of the version's failure.}
     BacktestList:
       type: object
       required: [items]

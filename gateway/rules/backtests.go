@@ -35,6 +35,7 @@ func reportOf(r *domain.BacktestReport) *api.BacktestReport {
 		NewCaught: r.NewCaught, NewFree: r.NewFree, Caught: edge.OrEmpty(r.Caught), Released: edge.OrEmpty(r.Released), Fuel: r.Fuel, MaxFuel: r.MaxFuel, Micros: r.Micros}
 	v.Unrecorded = r.Unrecorded
 	v.WouldLabel = r.WouldLabel
+	v.Failures = r.Failures
 	if r.Labels.Total() > 0 {
 		labels := confusionOf(r.Labels)
 		v.Labels = &labels

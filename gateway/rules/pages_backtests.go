@@ -63,6 +63,9 @@ func (g *Handlers) BacktestPage(c *edge.Call) error {
 			{"Newly caught", "This version would not catch any additional content.", r.NewCaught, r.Caught},
 			{"Newly released", "This version would not release any content that only this rule catches today.", r.NewFree, r.Released},
 		}
+		if len(r.Failures) > 0 {
+			p.Lists = append(p.Lists, sampleList{"Failed", "", r.Failed, r.Failures})
+		}
 	}
 	return g.Render(c, http.StatusOK, "backtest.html", web.View{Title: "Backtest of " + b.Rule + " " + b.Version, Tab: "plugins", Wide: true, Data: &p})
 }

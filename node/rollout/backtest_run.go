@@ -143,6 +143,9 @@ func (r *backtestRun) judge(c *moderation.Case) {
 	if r.format() >= domain.Format6 {
 		one.Excerpt = moderation.ExcerptRef(c.Was.ID)
 	}
+	if r.format() >= domain.Format9 {
+		one.Decision = c.Was.ID
+	}
 	r.run.Judge(&one)
 }
 

@@ -14,7 +14,7 @@ import (
 
 // Limits of a report.
 const (
-	maxSamples  = 50  // samples each of newly caught and newly released items
+	maxSamples  = 50  // samples each of newly caught, newly released and failed items
 	SampleBytes = 300 // bytes of text per sample
 )
 
@@ -61,6 +61,8 @@ type Case struct {
 	Label  Label
 	// Excerpt, if set, replaces the start of the item as a sample's text.
 	Excerpt string
+	// Decision is the ID of the recorded decision. Without it, a failure is counted but not sampled.
+	Decision domain.ID
 }
 
 // caught reports whether a status prevents immediate publication.
@@ -95,6 +97,7 @@ func Clone(report *domain.BacktestReport) domain.BacktestReport {
 	c := *report
 	c.Caught = slices.Clone(c.Caught)
 	c.Released = slices.Clone(c.Released)
+	c.Failures = slices.Clone(c.Failures)
 	return c
 }
 
@@ -138,6 +141,9 @@ func (r *Run) Judge(c *Case) {
 	p.Micros += uint64(o.Micros)
 	if o.Failure != "" {
 		p.Failed++ // there is no verdict to compare
+		if !c.Decision.IsZero() {
+			p.Failures = sample(p.Failures, c, o)
+		}
 		return
 	}
 	if slices.ContainsFunc(c.Rules, func(by domain.RuleOutcome) bool { return by.ExemptsFrom(o) }) {
@@ -227,7 +233,7 @@ func sample(have []domain.Sample, c *Case, o *domain.RuleOutcome) []domain.Sampl
 		return bytes.Compare(a.Subject[:], b.Subject[:])
 	}
 	s := domain.Sample{Kind: c.Item.Kind, Subject: c.Item.ID, Author: c.Item.Author.ID, Was: c.Status, Now: o.Action,
-		Human: c.Human}
+		Human: c.Human, Decision: c.Decision, Failure: o.Failure}
 	if len(have) == maxSamples && less(&s, &have[maxSamples-1]) >= 0 {
 		return have
 	}
