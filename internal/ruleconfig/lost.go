@@ -15,11 +15,29 @@ func Lost(old, next []byte) []string {
 	if json.Unmarshal(old, &was) != nil || (len(next) > 0 && json.Unmarshal(next, &is) != nil) {
 		return nil
 	}
-	all := lost("", was, is)
+	delete(was, pinsMember) // the server adds the pins again
+	all := lostRules(old, next)
+	if len(all) > 0 {
+		delete(was, "rules")
+	}
+	all = append(all, lost("", was, is)...)
 	if slices.ContainsFunc(all, func(s string) bool { return strings.HasPrefix(s, "match: ") }) {
 		return all
 	}
 	return append(all, lostWords(Lists(old), Lists(next))...)
+}
+
+// lostRules names every rule of the rule builder that the next configuration lacks. A moderator may have added it.
+func lostRules(old, next []byte) (all []string) {
+	var was, is struct{ Rules []struct{ Name string } }
+	_ = json.Unmarshal(old, &was) // another plugin's configuration has no such rules
+	_ = json.Unmarshal(next, &is)
+	for _, r := range was.Rules {
+		if r.Name != "" && !slices.Contains(is.Rules, r) {
+			all = append(all, fmt.Sprintf("the rule %q", r.Name))
+		}
+	}
+	return all
 }
 
 // lostWords describes the words and domains that are no longer in any list, if they are the majority of at least three,
