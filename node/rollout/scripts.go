@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"io/fs"
 	"slices"
-	"strings"
 
 	"ticketing/domain"
 	"ticketing/plugins/abi"
@@ -84,20 +83,10 @@ func (s *Scripts) readExamples() ([]domain.ScriptProject, error) {
 // Declarations implements domain.ScriptService.
 func (s *Scripts) Declarations() string { return sdk.Declarations() }
 
-// Files implements domain.ScriptService. The starter's README is left out, because it describes the starter's rule.
+// Files implements domain.ScriptService.
 func (s *Scripts) Files(name string, p domain.ScriptProject) (map[string][]byte, error) {
-	files, err := authoring.ScriptFiles(name)
-	if err != nil {
-		return nil, domain.Wrap("rollout.ScriptFiles", err)
-	}
-	for path, text := range map[string]string{javascript.ScriptFile: p.Script, abi.ManifestFile: p.Manifest,
-		abi.GoldenFile: p.Tests, abi.ConfigFile: p.Config, "README.md": ""} {
-		files[path] = []byte(text)
-		if strings.TrimSpace(text) == "" {
-			delete(files, path)
-		}
-	}
-	return files, nil
+	files, err := authoring.ProjectFiles(name, p)
+	return files, domain.Wrap("rollout.ScriptFiles", err)
 }
 
 // Build implements domain.ScriptService.

@@ -122,7 +122,7 @@ func (d *description) pack(module []byte, out string) (Built, error) {
 	}
 	built := Built{Path: out, Bytes: len(module), Digest: domain.DigestOf(module), Manifest: d.manifest,
 		Warnings: javascript.Warnings(module)}
-	return built, writeAtomically(out, module)
+	return built, textfile.WriteAtomically(out, module)
 }
 
 // withConfig embeds config in the manifest as the default of its schema, so that an uploaded module starts with that
@@ -152,22 +152,6 @@ func withConfig(manifest, config []byte) (with []byte, err error) {
 		return manifest, nil
 	}
 	return json.Marshal(all)
-}
-
-// writeAtomically replaces a file by renaming a temporary file over it.
-func writeAtomically(path string, data []byte) error {
-	f, err := os.CreateTemp(filepath.Dir(path), ".build-")
-	if err != nil {
-		return err
-	}
-	defer os.Remove(f.Name())
-	if _, err = f.Write(data); err == nil {
-		err = f.Chmod(0o644)
-	}
-	if err = errors.Join(err, f.Close()); err != nil {
-		return err
-	}
-	return os.Rename(f.Name(), path)
 }
 
 func compileGo(ctx context.Context, j job) ([]byte, error) {
