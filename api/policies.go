@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"time"
 
 	"ticketing/domain"
@@ -25,6 +26,13 @@ type NewPolicy struct {
 	Category    string                `json:"category,omitempty"` // default: other_violation_tc
 	Law         string                `json:"law,omitempty"`
 	Rules       []string              `json:"rules,omitempty"`
+}
+
+// Policy returns the policy with this content and the given ID. It has no version yet.
+func (p *NewPolicy) Policy(id string) domain.Policy {
+	ref := domain.PolicyRef{ID: id, Name: p.Name, Weight: *cmp.Or(p.Weight, new(1)), Severity: p.Severity,
+		Category: p.Category, Law: p.Law}
+	return domain.Policy{PolicyRef: ref, Reason: p.Reason, Description: p.Description, Rules: p.Rules}
 }
 
 // Statement is the statement of reasons for one restriction. See [domain.Statement] for its fields.

@@ -35,6 +35,12 @@ func (c *Client) Upload(ctx context.Context, name string, module []byte) (v doma
 	return v, rep.status == http.StatusOK, err
 }
 
+// Module downloads the WebAssembly module of a version. It needs a signed-in operator, and refuses API keys.
+func (c *Client) Module(ctx context.Context, name string, d domain.Digest) (module []byte, err error) {
+	_, err = c.get(ctx, "/api/plugins/"+url.PathEscape(name)+"/module", url.Values{"digest": {d.String()}}, &module)
+	return module, err
+}
+
 // Rules returns the rule set in evaluation order.
 func (c *Client) Rules(ctx context.Context) ([]Rule, error) {
 	l, err := list[Rule](ctx, c, "/api/rules", nil, Page{})

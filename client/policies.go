@@ -29,7 +29,13 @@ func (c *Client) Policies(ctx context.Context) (set PolicySet, err error) {
 
 // PutPolicy creates a policy or saves its next version. It requires the operator role.
 func (c *Client) PutPolicy(ctx context.Context, id string, p NewPolicy) (saved domain.Policy, err error) {
-	_, err = c.send(ctx, request{method: http.MethodPut, path: policyPath(id), keyed: true}, p, &saved)
+	return c.UpdatePolicy(ctx, id, "", p)
+}
+
+// UpdatePolicy is like [Client.PutPolicy], but fails unless the policy still has the ETag, which is its version in
+// double quotes.
+func (c *Client) UpdatePolicy(ctx context.Context, id, etag string, p NewPolicy) (saved domain.Policy, err error) {
+	_, err = c.send(ctx, request{method: http.MethodPut, path: policyPath(id), keyed: true, match: etag}, p, &saved)
 	return saved, err
 }
 

@@ -253,7 +253,7 @@ func (w *world) target(op *openapi.Operation) (string, []string) {
 		case p.In == "path":
 			path = strings.Replace(path, "{"+p.Name+"}", p.Example.Value, 1)
 		case p.In == "query" && p.Example.Value != "":
-			query.Set(p.Name, p.Example.Value)
+			query.Set(p.Name, w.real.Replace(p.Example.Value))
 		case p.In == "query" && len(p.Example.Content) > 0: // a list
 			query.Set(p.Name, p.Example.Content[0].Value)
 		case p.Name == "Origin":

@@ -60,6 +60,11 @@ var describedTypes = map[string]any{
 	"PreviewInput": api.PreviewInput{}, "RulePreview": domain.RulePreview{}, "PreviewSample": domain.PreviewSample{},
 	"RuleMatchCounts": domain.RuleMatchCounts{},
 
+	"Deployment": domain.Deployment{}, "AppliedObject": domain.AppliedObject{}, "AppliedObjects": api.AppliedObjects{},
+	"DryRun": domain.DryRun{}, "DraftRule": domain.DraftRule{}, "DraftList": domain.DraftList{},
+	"DryRunResult": domain.DryRunResult{}, "DraftProblem": domain.DraftProblem{}, "Impact": domain.Impact{},
+	"ImpactGroup": domain.ImpactGroup{}, "ImpactSample": domain.ImpactSample{},
+
 	"Conditions": api.Conditions{}, "ConditionsChange": api.ConditionsChange{}, "RuleRevision": api.RuleRevision{},
 	"HashList": api.HashList{}, "HashListSettings": api.HashListSettings{}, "HashListVersion": api.HashListVersion{},
 	"Hashes": api.Hashes{}, "HashListRestore": api.HashListRestore{},

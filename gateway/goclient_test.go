@@ -109,6 +109,7 @@ func TestGoClient(t *testing.T) {
 	w.useCategories(w.programOf(t, r, w.op))
 	w.usePolicies(w.programOf(t, r, w.op))
 	w.programOf(t, r, w.mod).usePreview()
+	w.programOf(t, r, w.op).useDeployment()
 	w.programOf(t, r, w.mod).useExplanations()
 	w.programOf(t, r, w.op).useAudit()
 	w.programOf(t, r, w.op).useQuality()

@@ -97,6 +97,10 @@ func (m *memory) Upload(_ context.Context, c domain.UploadPlugin) (domain.Plugin
 		Size: len(c.Module), State: domain.VersionProbed, UploadedBy: c.By.ID, UploadedAt: c.At, ChangedAt: c.At,
 		Manifest: domain.Manifest{Name: c.Name, Version: "1.0", ABI: "ticketing/1", Limits: domain.RuleLimits{Fuel: 1000}}}
 	m.plugins = append(m.plugins, v)
+	if m.lists == nil {
+		m.lists = map[domain.Digest][]byte{}
+	}
+	m.lists[v.Digest] = c.Module
 	m.steps = append(m.steps, domain.VersionChange{Name: v.Name, Version: v.Version, Digest: v.Digest, To: v.State, By: c.By.ID, At: c.At})
 	return v, false, nil
 }

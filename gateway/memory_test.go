@@ -112,7 +112,7 @@ func (m *memory) services() edge.Services {
 		LinkLists:    &m.authors, Notices: anyNotices{}, Totals: anyNotices{},
 		TopicCounts: &m.forum,
 		Forum:       &m.forum, ReadMarkers: &m.forum, Factors: memoryFactors{m}, DeviceGrants: memoryDeviceGrants{},
-		Previews: m, Explanations: m, HashLists: &memoryHashLists{},
+		Deployments: &memoryDeployments{}, Previews: m, Explanations: m, HashLists: &memoryHashLists{},
 		Passkeys: memoryPasskeys{m: m}, ThreadState: memoryThreadState{}, SpamTrainer: memoryTrainer{}, Models: &m.models,
 		Profiles: profiles, ProfileEdits: profiles, Bios: profiles, Follows: notifications, Notifications: notifications,
 		Cluster: m, Backtests: &m.backtests, Scorer: m.scorer, Suggestions: &m.suggested, Spaces: &m.spaces,

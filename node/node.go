@@ -197,6 +197,7 @@ type Node struct {
 	backtests    *rollout.Backtests
 	spamTraining *spamTraining
 	previews     *rollout.Previews
+	deployments  *rollout.Deployments
 	explanations *explanations.Service
 	tuner        *tuner.Tuner
 	learner      *learner.Learner
@@ -482,7 +483,8 @@ func (n *Node) Services() gateway.Services {
 		Mail: n.mail, Setup: n.setup, Cluster: n, Backups: n.backups, Backtests: n.backtests, Scorer: n.scorer,
 		Suggestions: n.control, Spaces: n.spaces, Programs: n.apiKeys, Apps: n.control,
 		Previews: n.previews, RuleTester: n.previews, Explanations: n.explanations, Locator: n.locator,
-		Site: n.site, Webhooks: hooks.NewClient(n.sys), RuleEditor: rollout.NewEditor(n.spaces),
+		Deployments: n.deployments,
+		Site:        n.site, Webhooks: hooks.NewClient(n.sys), RuleEditor: rollout.NewEditor(n.spaces),
 		HashLists: n.hashLists, ImageMatcher: n.hashLists,
 		Policies: n.site, Strikes: n.moderation, Quality: n.moderation,
 		CallerDecisions: n.moderation, Trials: n.moderation, Tuner: n.tuner, Investigations: n.searches,

@@ -136,6 +136,9 @@ func listUses(v *shard.View, list scopedName) (uses []domain.ListUse) {
 	return uses
 }
 
+// UsesList reports whether a rule keeps a named list from being deleted. A rule that is off does so too.
+func UsesList(r *domain.Rule, list string) bool { return len(usesInRule("", r, list)) > 0 }
+
 func usesInRule(space string, r *domain.Rule, list string) (uses []domain.ListUse) {
 	for i, config := range configsOf(r.Config, r.Shadow, r.Canary) {
 		if _, ok := managedPins(r.Name, config)[list]; !ok {

@@ -82,6 +82,9 @@ const (
 	opSaveNamedList   = 164
 	opDeleteNamedList = 165
 
+	opDeployment    = 170
+	opRecordApplied = 171
+
 	opLogo = 186
 
 	opStartImport    = 210

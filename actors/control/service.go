@@ -62,6 +62,8 @@ func New(p Policy) shard.Spec {
 			shard.Query(opLearning, learningRecord),
 			shard.Command(opRotateNetworkKey, rotateNetworkKey),
 			shard.Query(opNetworkKeys, readNetworkKeys),
+			shard.Query(opDeployment, deployment),
+			shard.Command(opRecordApplied, s.recordApplied),
 			shard.Command(opChangeSite, s.changeSite),
 		}...),
 		Redact: redact,

@@ -149,7 +149,7 @@ func (s *service) spaceKeys(v *shard.View, q *shard.SpaceScan) (shard.FoundKeys,
 	return v.FindKeys(q.From, func(k shard.Key, decode func(any)) bool {
 		switch k.Table() {
 		case tableMembership, tableNamedList, tableRevision, tableRevisionIndex, tablePolicyVersion, tableHashList,
-			tableHashVersion, tableHashPart, tableLearning:
+			tableHashVersion, tableHashPart, tableLearning, tableApplied:
 			return bytes.HasPrefix(k[3:], []byte(q.Space+"\x00"))
 		case tableBacktest:
 			var b storedBacktest

@@ -83,6 +83,7 @@ type Services struct {
 	Quotes domain.QuoteQuery // nil: quotes are shown as they were written
 
 	Investigations domain.InvestigationService
+	Deployments    domain.DeploymentService
 
 	ImageDecoder domain.ImageDecoder
 	ImageMatcher domain.ImageMatcher

@@ -41,7 +41,8 @@ paths:
         The returned version is `probed`, or `rejected` with a reason. No rule uses the version until you activate it.
 
         Uploading the same bytes again returns the existing version. If its processing was interrupted, the server
-        resumes it. If it was rejected, the server checks it again.
+        resumes it. If it was rejected, the server checks it again. A version that has passed its checks does not count
+        toward the rate limit again.
 
         The request times out after 60 seconds. The maximum module size is 4 MiB by default; the `rules.module_size`
         setting can change it, up to 16 MiB.
@@ -80,6 +81,30 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/PluginVersionList'}
               example: {items: [*version]}
+  /api/plugins/{name}/module:
+    parameters: [{$ref: '#/components/parameters/PluginName'}]
+    get:
+      operationId: downloadModule
+      tags: [Plugins]
+      summary: Download a plugin version
+      description: |
+        Returns the WebAssembly module of a version. API keys cannot call this operation, because a module's golden
+        tests or trained model can contain members' words.
+      parameters:
+        - {$ref: '#/components/parameters/AllowStale'}
+        - name: digest
+          in: query
+          required: true
+          description: The digest of the version.
+          schema: {$ref: '#/components/schemas/Digest'}
+          example: sha256:e9526e247f3d9cc11ea0e04661c75d50c7f35e2a36e45a057c56d75befe2a77a
+      responses:
+        '200':
+          description: The module.
+          content:
+            application/wasm:
+              schema: {$ref: '#/components/schemas/Module'}
+              example: (the bytes of the module)
   /api/plugins/{name}/history:
     parameters: [{$ref: '#/components/parameters/PluginName'}]
     get:
@@ -231,6 +256,7 @@ components:
       schema: {$ref: '#/components/schemas/PluginName'}
       example: links
   schemas:
+    Module: {type: string, format: binary, description: A WebAssembly module.}
     PluginName:
       type: string
       pattern: '^[a-z][a-z0-9-]{0,39}$'

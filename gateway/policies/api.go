@@ -70,9 +70,7 @@ func (g *Handlers) Put(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	p := domain.Policy{Reason: in.Reason, Description: in.Description, Rules: in.Rules, PolicyRef: domain.PolicyRef{
-		ID: policyID(c), Name: in.Name, Weight: *cmp.Or(in.Weight, new(1)), Severity: in.Severity,
-		Category: in.Category, Law: in.Law}}
+	p := in.Policy(policyID(c))
 	if given && version != domain.AnyMatch {
 		if p.Version = uint32(version); version == 0 || uint64(p.Version) != version {
 			return domain.Errorf(domain.Precondition, "The policy has no such version.")

@@ -14,10 +14,6 @@ import (
 	"ticketing/internal/text/lists"
 )
 
-// maxInlineList is the size in bytes above which a list is stored separately from the config, because every node and
-// shard holds the config with each rule set.
-const maxInlineList = 32 << 10
-
 // ListRuleLists returns a rule's lists. If the query selects one list, it returns only that list, with its entries.
 func (g *Handlers) ListRuleLists(c *edge.Call) error {
 	r, err := g.listedRule(c)
@@ -298,31 +294,19 @@ func (g *Handlers) withList(c *edge.Call, config []byte, l *ruleconfig.List, ent
 	next := *l
 	next.Entries = entries
 	next.Stored = ""
-	if err := g.storeIfLong(c, &next); err != nil {
+	if err := next.StoreIfLong(listStore(c)); err != nil {
 		return nil, err
 	}
 	return ruleconfig.Put(config, &next)
 }
 
-// storeIfLong stores a list that exceeds maxInlineList, and replaces its entries with the stored list's digest.
-func (g *Handlers) storeIfLong(c *edge.Call, l *ruleconfig.List) error {
-	entries := make([]string, len(l.Entries))
-	for i, e := range l.Entries {
-		entries[i] = strings.Join(strings.Fields(e), " ") // collapse whitespace, including line breaks
+// listStore stores long lists in the request's space.
+func listStore(c *edge.Call) ruleconfig.ListStore {
+	return func(text []byte) (domain.Digest, error) {
+		// Use a fresh command ID, because the request's own ID is needed for the rule change.
+		d, err := c.Rules().KeepList(c.Context(), domain.KeepList{Meta: c.FreshMeta(), By: c.Who.Principal(), Text: text})
+		return d, domain.Wrap("gateway.listStore", err)
 	}
-	text := domain.ListText(entries)
-	if l.Stored != "" || len(text) <= maxInlineList {
-		return nil
-	}
-	// Use a fresh command ID, because the request's own ID is needed for the rule change.
-	keep := domain.KeepList{Meta: c.FreshMeta(), By: c.Who.Principal(), Text: text}
-	d, err := c.Rules().KeepList(c.Context(), keep)
-	if err != nil {
-		return domain.Wrap("gateway.storeIfLong", err)
-	}
-	l.Entries = nil
-	l.Stored = d.String()
-	return nil
 }
 
 // storeLongLists moves long lists out of the configs that exceed [domain.MaxRuleConfig].
@@ -334,10 +318,7 @@ func (g *Handlers) storeLongLists(c *edge.Call, cmd *domain.SetRule) (err error)
 		}
 	}
 	for _, config := range configs {
-		if len(*config) <= domain.MaxRuleConfig {
-			continue
-		}
-		*config, err = ruleconfig.Each(*config, func(l *ruleconfig.List) error { return g.storeIfLong(c, l) })
+		*config, err = ruleconfig.StoreLongLists(*config, listStore(c))
 		if err != nil {
 			return err
 		}

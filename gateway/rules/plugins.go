@@ -38,6 +38,57 @@ func (g *Handlers) ListVersions(c *edge.Call) error {
 	return c.Reply(200, api.List[domain.PluginVersion]{Items: versions})
 }
 
+// versionInPath returns a version of the plugin in the request's path.
+func (g *Handlers) versionInPath(c *edge.Call, d domain.Digest) (*domain.PluginVersion, error) {
+	name, err := c.PathName()
+	if err != nil {
+		return nil, err
+	}
+	versions, err := g.Services.Plugins.Plugins(c.Context())
+	if err != nil {
+		return nil, domain.Wrap("gateway.versionInPath", err)
+	}
+
+	v := findVersion(versions, name, d)
+	if v == nil {
+		return nil, edge.NotFound()
+	}
+	return v, nil
+}
+
+// DownloadModule returns the Wasm module of the version whose digest is in the query.
+func (g *Handlers) DownloadModule(c *edge.Call) error {
+	text, err := c.Query("digest")
+	if err != nil {
+		return err
+	}
+	var d domain.Digest
+	if d.UnmarshalText([]byte(text)) != nil {
+		return domain.InvalidField("digest", "The digest of a version is required.")
+	}
+	if _, err := g.versionInPath(c, d); err != nil {
+		return err
+	}
+
+	module, err := g.Services.Plugins.List(c.Context(), d) // modules and lists share one store
+	if err != nil {
+		return domain.Wrap("gateway.DownloadModule", err)
+	}
+	c.SetContentType("application/wasm")
+	c.Response.SetBodyRaw(module)
+	return nil
+}
+
+// isKnownModule reports whether an operator uploads a module that has already passed its checks. Such a request stores
+// and compiles nothing, so it does not count as an upload.
+func (g *Handlers) isKnownModule(c *edge.Call) bool {
+	if c.Who == nil || !c.Who.Principal().Operates(domain.FirstSpace) {
+		return false
+	}
+	v, err := g.versionInPath(c, domain.DigestOf(c.PostBody()))
+	return err == nil && v.State.Runnable()
+}
+
 // UploadPlugin registers a Wasm module. It returns 201, or 200 if the same module is already registered.
 func (g *Handlers) UploadPlugin(c *edge.Call) error {
 	name, err := c.NewName()

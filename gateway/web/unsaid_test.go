@@ -3,7 +3,7 @@ package web
 // forPrograms are files whose sentences are for programs or operators alone, or are found another way.
 var forPrograms = []string{
 	"domain/sso_app.go", "domain/backtest.go", "domain/cluster.go", "domain/error_code.go", "domain/error.go",
-	"domain/event.go", "domain/text_format.go", "domain/id.go", "domain/backtest_label.go",
+	"domain/event.go", "domain/text_format.go", "domain/id.go", "domain/backtest_label.go", "domain/deployment.go",
 	"domain/plugin_manifest.go", "domain/moderation.go", "domain/plugin.go", "domain/position.go", "domain/rule.go",
 	"domain/api_key_scope.go", "domain/space.go", "domain/external_content.go", "domain/ticket.go",
 	"domain/policy.go", "domain/policy_set.go", "domain/strike.go", "gateway/tickets/policies.go",

@@ -53,7 +53,7 @@ func (m *Controller) checkConditions(ctx context.Context, space string, rule *do
 	if len(config.Rules)+len(config.Regex) == 0 || config.Validate() != nil {
 		return nil
 	}
-	versions, err := m.control.Versions(ctx)
+	versions, err := m.registry.Versions(ctx)
 	if err != nil || (rule.Name != domain.ConditionsRule && !hasRuleSets(versions, c.Digest)) {
 		return err
 	}
@@ -114,7 +114,7 @@ func (m *Controller) environment(ctx context.Context, space string,
 	versions []domain.PluginVersion) (env conditions.Environment, err error) {
 	var lists []domain.NamedList
 	if m.needsFormat6() == nil {
-		lists, err = m.control.NamedLists(ctx, space)
+		lists, err = m.registry.NamedLists(ctx, space)
 	}
 	env = conditions.EnvironmentOf(lists)
 	for i := range versions {

@@ -30,6 +30,7 @@ const reconcileEvery = 2 * time.Second
 // set before the commit, and then moves every shard to the new generation.
 type Controller struct {
 	control    control.Client
+	registry   registry // control, except in a dry run
 	moderation moderation.Client
 	engine     domain.RuleEngine
 	policy     control.Policy
@@ -88,7 +89,8 @@ type Options struct {
 func New(o Options) *Controller {
 	return &Controller{control: o.Control, moderation: o.Moderation, engine: o.Engine, console: o.Console,
 		policy: o.Policy, moduleSize: o.ModuleSize, shards: o.Shards, log: o.Log, now: o.Now, leads: o.Leads,
-		format: o.Format, others: o.PrepareOthers, usage: o.Usage, logs: o.Logs, accounts: o.Accounts, jobs: o.Jobs}
+		format: o.Format, others: o.PrepareOthers, usage: o.Usage, logs: o.Logs, accounts: o.Accounts, jobs: o.Jobs,
+		registry: o.Control}
 }
 
 // System is the principal of changes that the server makes on its own.

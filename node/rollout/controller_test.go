@@ -38,7 +38,8 @@ func TestTakingUpHoldsNothingUp(t *testing.T) {
 	e := &gatedEngine{c.engine, make(chan struct{})}
 	rounds := make(chan struct{})
 	ctx, cancel := context.WithCancel(t.Context())
-	m := &Controller{control: c.control, moderation: c.moderation, engine: e, console: c.console, shards: 1, log: c.log, format: c.format, now: c.now,
+	m := &Controller{control: c.control, registry: c.registry,
+		moderation: c.moderation, engine: e, console: c.console, shards: 1, log: c.log, format: c.format, now: c.now,
 		jobs: c.jobs,
 		leads: func() bool {
 			select {

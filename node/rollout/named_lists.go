@@ -32,7 +32,7 @@ func (m *Controller) pinLists(ctx context.Context, space, rule string, config []
 		return nil, err
 	}
 
-	lists, err := m.control.NamedLists(ctx, space)
+	lists, err := m.registry.NamedLists(ctx, space)
 	if err != nil {
 		return nil, err
 	}

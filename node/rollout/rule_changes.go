@@ -96,7 +96,7 @@ func (m *Controller) trySet(ctx context.Context, c domain.SetRule,
 // changed returns the rule set that control would commit for a change.
 func (m *Controller) changed(ctx context.Context, set domain.RuleSet, c *domain.SetRule) (domain.RuleSet,
 	error) {
-	versions, err := m.control.Versions(ctx)
+	versions, err := m.registry.Versions(ctx)
 	if err != nil {
 		return set, err
 	}
@@ -128,7 +128,7 @@ func (m *Controller) KeepList(ctx context.Context, c domain.KeepList) (domain.Di
 
 // List implements domain.PluginService.
 func (m *Controller) List(ctx context.Context, d domain.Digest) ([]byte, error) {
-	return m.control.Module(ctx, d)
+	return m.registry.Module(ctx, d)
 }
 
 // Resume implements domain.PluginService.

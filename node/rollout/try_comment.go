@@ -43,7 +43,7 @@ func (p *Previews) TryComment(ctx context.Context, space *domain.Space, text str
 	return d, domain.Wrap("rollout.TryComment", err)
 }
 
-// commentRules returns those of owner's rules that check a comment in a space. Rules that read outcomes come last.
+// commentRules returns those of owner's rules that check a comment in a space, in the order of evaluation.
 func (p *Previews) commentRules(ctx context.Context, owner string, space *domain.Space) ([]domain.Rule, error) {
 	set, err := NewEditor(NewSpaces(p.rules)).scope(owner).RuleSet(ctx)
 	if err != nil {
@@ -54,13 +54,20 @@ func (p *Previews) commentRules(ctx context.Context, owner string, space *domain
 		return nil, err
 	}
 
+	rules := rulesInOrder(&set, owner, space, versions)
+	return slices.DeleteFunc(rules, func(r domain.Rule) bool { return !r.Applies(domain.KindComment) }), nil
+}
+
+// rulesInOrder returns the rules of owner's set that run in a space. Rules that read outcomes come last.
+func rulesInOrder(set *domain.RuleSet, owner string, space *domain.Space,
+	versions []domain.PluginVersion) []domain.Rule {
 	var first, learned, readers []domain.Rule
 	for _, r := range set.Rules {
 		if owner != domain.FirstSpace {
 			r.Limits = spaceLimits(&r)
 		}
 		switch {
-		case !r.Applies(domain.KindComment):
+		case r.Active.IsZero():
 		case owner != space.Slug && (!domain.RunsInSpaces(r.Name) || slices.Contains(space.Without, r.Name)):
 		case r.Name == domain.LearnedRule:
 			learned = append(learned, r)
@@ -70,7 +77,7 @@ func (p *Previews) commentRules(ctx context.Context, owner string, space *domain
 			first = append(first, r)
 		}
 	}
-	return slices.Concat(first, learned, readers), nil
+	return slices.Concat(first, learned, readers)
 }
 
 func readsOutcomes(r *domain.Rule, versions []domain.PluginVersion) bool {

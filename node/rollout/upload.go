@@ -114,7 +114,7 @@ func (m *Controller) advance(ctx context.Context, v domain.PluginVersion) (domai
 }
 
 func (m *Controller) admit(ctx context.Context, s *control.Step) error {
-	module, err := m.control.Module(ctx, s.Digest)
+	module, err := m.registry.Module(ctx, s.Digest)
 	if err == nil {
 		s.Manifest, err = m.engine.Check(module)
 	}

@@ -9,10 +9,15 @@ import (
 // Sandbox returns a host for one module that is not stored. It has the limits and the compiler of h, but none of its
 // locks, logs or statistics, so the module cannot delay a rule change or trip a circuit breaker. The caller closes it.
 func (h *Host) Sandbox(module []byte) *Host {
+	return h.SandboxFor(overlay{h.source, domain.DigestOf(module), module})
+}
+
+// SandboxFor is like [Host.Sandbox], but reads all modules and lists from the given source.
+func (h *Host) SandboxFor(source domain.ModuleSource) *Host {
 	opts := h.opts
 	opts.Log = nil
 	opts.Tripped = nil
-	return New(overlay{h.source, domain.DigestOf(module), module}, opts)
+	return New(source, opts)
 }
 
 // overlay adds one module to a source, which still provides the lists that a config refers to.

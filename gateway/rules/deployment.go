@@ -1,0 +1,97 @@
+package rules
+
+import (
+	"net/http"
+
+	"github.com/go-json-experiment/json/jsontext"
+
+	"ticketing/api"
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+)
+
+// GetDeployment returns what rules directories have applied in the request's space, and its policies.
+func (g *Handlers) GetDeployment(c *edge.Call) error {
+	d, err := g.Services.Deployments.Deployment(c.Context(), c.Slug())
+	d.Applied = edge.OrEmpty(d.Applied)
+	return c.Respond(&d, err)
+}
+
+// RecordApplied stores what a rules directory has applied.
+func (g *Handlers) RecordApplied(c *edge.Call) error {
+	var in api.AppliedObjects
+	if err := c.JSON(&in); err != nil {
+		return err
+	}
+	meta, err := c.Meta()
+	if err != nil {
+		return err
+	}
+
+	cmd := domain.RecordApplied{Meta: meta, By: c.Who.Principal(), Space: c.Slug(), Applied: in.Applied}
+	if err := g.Services.Deployments.RecordApplied(c.Context(), cmd); err != nil {
+		return err
+	}
+	c.SetStatusCode(http.StatusNoContent)
+	return nil
+}
+
+// DryRun validates and backtests changes to rules and lists.
+func (g *Handlers) DryRun(c *edge.Call) error {
+	var in domain.DryRun
+	if err := c.JSON(&in); err != nil {
+		return err
+	}
+	switch {
+	case in.Items < 0 || in.Items > domain.PreviewDecisions:
+		return domain.InvalidField("items", "A dry run covers 0 to %d items.", domain.PreviewDecisions)
+	case len(in.Rules) > domain.MaxRules:
+		return domain.InvalidField("rules", "A rule set can have at most %d rules.", domain.MaxRules)
+	case len(in.Lists) > domain.MaxNamedLists:
+		return domain.InvalidField("lists", "A dry run can change at most %d lists.", domain.MaxNamedLists)
+	}
+
+	if err := normalizeDraftRules(c, in.Rules); err != nil {
+		return err
+	}
+	for i := range in.Lists {
+		l := &in.Lists[i]
+		read, err := listParser{kind: l.Kind, limit: listLimit(c, domain.MaxNamedList)}.parse("lists", l.Text)
+		if err != nil {
+			return err
+		}
+		l.Text = string(domain.ListText(read.Entries))
+	}
+
+	result, err := g.Services.Deployments.DryRun(c.Context(), c.Who.Principal(), c.Slug(), &in)
+	return c.Respond(&result, err)
+}
+
+// normalizeDraftRules checks and normalizes rules as PutRule does.
+func normalizeDraftRules(c *edge.Call, rules []domain.DraftRule) error {
+	set, err := c.Rules().RuleSet(c.Context())
+	if err != nil {
+		return domain.Wrap("gateway.DryRun", err)
+	}
+
+	for i := range rules {
+		r := &rules[i]
+		if err := domain.CheckPluginName(r.Name); err != nil {
+			return err
+		}
+		if err := checkKinds("scope", r.Scope); err != nil {
+			return err
+		}
+		if err := checkConfig("config", (*jsontext.Value)(&r.Config)); err != nil {
+			return err
+		}
+
+		cmd := domain.SetRule{Config: r.Config}
+		if err := normalizeDomains(&cmd, web.FindRule(&set, r.Name)); err != nil {
+			return err
+		}
+		r.Config = cmd.Config
+	}
+	return nil
+}
