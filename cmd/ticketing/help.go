@@ -22,7 +22,7 @@ type helpSection struct {
 var helpSections = []helpSection{
 	{"Everyday commands", []string{"init", "serve", "status", "backup", "restore", "login", "logout"}},
 	{"Content and accounts", []string{"import", "export", "user", "space"}},
-	{"Moderation", []string{"plugin", "model", "hash-list", "decision", "audit"}},
+	{"Moderation", []string{"plugin", "rules", "model", "hash-list", "decision", "audit"}},
 	{"Integrations", []string{"webhook", "api-key", "openapi"}},
 	{"Server administration", []string{"config", "cluster", "session-key"}},
 }

@@ -91,7 +91,7 @@ const exitInterrupted = 130
 func (a *app) root() *cobra.Command {
 	root := group("ticketing", "A self-hosted server for comments, forums and content moderation",
 		a.initCommand(), a.serve(), a.status(), a.cluster(), a.config(), a.user(), a.apiKey(), a.space(),
-		a.sessionKey(), a.plugin(), a.decision(), a.webhook(),
+		a.sessionKey(), a.plugin(), a.rules(), a.decision(), a.webhook(),
 		a.hashList(), a.model(), a.audit(), a.imports(), a.export(), a.backup(), a.restore(), a.demo(), a.bench(),
 		a.login(), a.logout(), a.openapi(), a.version(), a.compile())
 	root.SilenceErrors = true

@@ -1,0 +1,71 @@
+package rulesync
+
+import (
+	"strings"
+
+	"ticketing/domain"
+	"ticketing/internal/text/lists"
+)
+
+type namedList struct {
+	Kind        string   `json:"kind"`
+	Description string   `json:"description,omitempty"`
+	Entries     []string `json:"entries,omitempty"`
+}
+
+// descriptionPrefix starts the optional first line of a list file.
+const descriptionPrefix = "# Description:"
+
+func (l namedList) text() string {
+	if l.Description == "" {
+		return lists.Text(l.Entries)
+	}
+	return descriptionPrefix + " " + l.Description + "\n" + lists.Text(l.Entries)
+}
+
+// parseList reads a list file, and also returns the parser's notes.
+func parseList(kind, text string) (namedList, *lists.List) {
+	parse := lists.Limit(domain.MaxNamedList).Words
+	if kind == domain.ListDomains {
+		parse = lists.Limit(domain.MaxNamedList).Domains
+	}
+	read := parse(text)
+
+	l := namedList{Kind: kind, Entries: read.Entries}
+	first, _, _ := strings.Cut(strings.TrimSpace(text), "\n")
+	if description, ok := strings.CutPrefix(first, descriptionPrefix); ok {
+		l.Description = strings.TrimSpace(description)
+	}
+	return l, read
+}
+
+// textKeepingComments is like text, but keeps the comments and blank lines of the old file, which the server does not
+// store. Each stays above the next entry that the list still has.
+func (l namedList) textKeepingComments(old string) string {
+	above := make(map[string]string, len(l.Entries))
+	for _, entry := range l.Entries {
+		above[entry] = ""
+	}
+
+	var pending strings.Builder
+	for line := range strings.Lines(old) {
+		line = strings.TrimSpace(line)
+		parsed, _ := parseList(l.Kind, line)
+		if len(parsed.Entries) == 0 && !strings.HasPrefix(line, descriptionPrefix) {
+			pending.WriteString(line + "\n")
+		}
+		for _, entry := range parsed.Entries {
+			if comments, stays := above[entry]; stays && comments == "" {
+				above[entry] = pending.String()
+				pending.Reset()
+			}
+		}
+	}
+
+	var b strings.Builder
+	b.WriteString(namedList{Description: l.Description}.text())
+	for _, entry := range l.Entries {
+		b.WriteString(above[entry] + lists.Text([]string{entry}))
+	}
+	return b.String() + pending.String()
+}
