@@ -18,3 +18,13 @@ func TestPreviewWaitsForFormat6(t *testing.T) {
 		t.Errorf("got %v, want a conflict", err)
 	}
 }
+
+// A node of release 8bd709b0 has no deployment records.
+func TestDeploymentsWaitForFormat9(t *testing.T) {
+	t.Parallel()
+	n := program{newest: domain.Format8}.open(t, vfs.NewMem())
+	defer closeNode(t, n)
+	if _, err := n.Services().Deployments.Deployment(t.Context(), ""); domain.KindOf(err) != domain.Conflict {
+		t.Errorf("got %v, want a conflict", err)
+	}
+}

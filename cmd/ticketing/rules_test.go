@@ -14,6 +14,7 @@ import (
 	"ticketing/config"
 	"ticketing/domain"
 	"ticketing/plugins/rules"
+	wait "ticketing/test/testutil/poll"
 	"ticketing/test/testutil/testserver"
 )
 
@@ -80,6 +81,31 @@ func TestRulesConflicts(t *testing.T) {
 
 	r.saveInBuilder("../Weeds", "moss")
 	r.ok("apply --force", "update   condition ../Weeds")
+}
+
+// The server's own fallback does not block a fix, but an operator's rollback does.
+func TestRulesAfterAFallback(t *testing.T) {
+	r := newRulesRepo(t)
+	for _, body := range []string{"return", `throw new Error("broken")`} {
+		r.script("garden", body)
+		r.ok("apply")
+	}
+	for _, name := range []string{"Ann", "Ben", "Cem", "Dora", "Eli"} {
+		r.posts(r.Member(t, name, ""), "Hello from "+name, domain.Approved)
+	}
+	wait.Until(t, "the fallback", func() bool {
+		return testserver.Must(r.Operator.Rule(t.Context(), "garden")).Version == "v1"
+	})
+	r.script("garden", `return { action: "flag" }`)
+	r.ok("apply", "update   rule garden")
+
+	testserver.Must(r.Operator.Rollback(t.Context(), "garden", ""))
+	r.script("garden", `return { action: "hold" }`)
+	r.readOnly(1, "apply", "1 conflict")
+	r.ok("pull --force", "remove it to deploy your code")
+	r.readOnly(0, "apply", "is not used", "No changes.")
+	r.remove("settings/garden.json")
+	r.ok("apply", "update   rule garden")
 }
 
 func TestRulesAreCheckedBeforeTheFirstWrite(t *testing.T) {
