@@ -183,6 +183,9 @@ type AgreementRow struct {
 // A Trial is the request to run a rule on a sample item, without side effects. Digest and Config optionally override
 // the rule's version and configuration.
 type Trial struct {
+	// Item describes the item as a test does. It cannot be combined with fields other than Digest and Config.
+	Item *domain.TestItem `json:"item,omitempty"`
+
 	Kind   string          `json:"kind,omitempty"` // post or comment; default comment
 	Title  string          `json:"title,omitempty"`
 	Text   string          `json:"text"`

@@ -68,3 +68,17 @@ func (c *Client) Replay(ctx context.Context, decision domain.ID) (domain.Replay,
 	_, err := c.get(ctx, "/api/decisions/"+decision.String()+"/replay", nil, &r)
 	return r, err
 }
+
+// DecisionTest returns a golden test with the input that a rule had in a decision. Unless keepIdentifiers is set, the
+// server replaces the identifiers that the verdict does not depend on. An API key needs the rules and moderate scopes.
+func (c *Client) DecisionTest(ctx context.Context, decision domain.ID, rule string,
+	keepIdentifiers bool) (domain.DecisionTest, error) {
+	query := url.Values{"rule": {rule}}
+	if keepIdentifiers {
+		query.Set("identifiers", "keep")
+	}
+
+	var t domain.DecisionTest
+	_, err := c.get(ctx, "/api/decisions/"+decision.String()+"/test", query, &t)
+	return t, err
+}

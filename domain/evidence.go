@@ -21,6 +21,8 @@ type Replay struct {
 	Rules    []RuleReplay `json:"rules"`
 	// Note explains why nothing could be recomputed. Rules is then empty, and Same is false.
 	Note string `json:"note,omitzero"`
+	// LogsWithheld reports that rules have logged lines which the caller may not read, because they can quote the item.
+	LogsWithheld bool `json:"logsWithheld,omitzero"`
 }
 
 // A RuleReplay compares one outcome with its recomputation.
@@ -36,6 +38,8 @@ type RuleReplay struct {
 	Stored  RuleOutcome `json:"stored"`
 	Now     RuleOutcome `json:"now"`
 	Note    string      `json:"note,omitzero"` // why it could not be recomputed, or what differs
+	// Logs is what the rule logged in the replay. After a fallback, it starts with the lines of the version that failed.
+	Logs []RuleLog `json:"logs,omitempty"`
 }
 
 // Replayer recomputes outcomes. It is implemented by package plugins/host.

@@ -164,7 +164,17 @@ func minNonZero[N uint32 | uint64](a, b N) N {
 	return min(a, b)
 }
 
-// GoldenCase is a golden test that is embedded in a module: an item and the expected verdict.
+// A GoldenTest is a test that is embedded in a module: an item and the expected verdict.
+type GoldenTest struct {
+	Name   string          `json:"name"`
+	Config json.RawMessage `json:"config,omitzero"` // default: the empty object
+	// Lists has the entries of the named lists that Config uses. A missing list is empty.
+	Lists map[string][]string `json:"lists,omitempty"`
+	Item  TestItem            `json:"item"`
+	Want  GoldenWant          `json:"want"`
+}
+
+// GoldenCase is the part of a [GoldenTest] that releases before [Format9] read.
 type GoldenCase struct {
 	Name   string          `json:"name"`
 	Config json.RawMessage `json:"config,omitzero"` // default: the empty object
@@ -172,8 +182,8 @@ type GoldenCase struct {
 	Want   GoldenWant      `json:"want"`
 }
 
-// GoldenItem is the input of a golden test. Kind defaults to comment, and other fields to zero unless noted. The item's
-// time is fixed.
+// GoldenItem is the part of a [TestItem] that a [GoldenCase] has. Kind defaults to comment, and other fields to zero
+// unless noted.
 type GoldenItem struct {
 	Kind      ItemKind `json:"kind,omitzero"`
 	Title     string   `json:"title,omitzero"`
@@ -191,15 +201,6 @@ type GoldenItem struct {
 	Repeat int `json:"repeat,omitzero"`
 
 	Images *[]RuleImage `json:"images,omitzero"` // a pointer, so that the struct stays comparable
-
-	// The remaining fields need [Format9]. Source defaults to Text, and PreviousSource makes the item an edit.
-	Source         string             `json:"source,omitzero"`
-	PreviousSource *string            `json:"previousSource,omitzero"`
-	Type           string             `json:"type,omitzero"`
-	Tags           Tags               `json:"tags,omitzero"`
-	StaffTags      Tags               `json:"staffTags,omitzero"`
-	ItemAttributes *map[string]string `json:"itemAttributes,omitzero"`
-	AuthorLabels   *[]string          `json:"authorLabels,omitzero"`
 }
 
 // GoldenWant is the expected verdict. Nil or empty fields are not compared.

@@ -42,8 +42,8 @@ type RuleConsole interface {
 	Usage() []RuleUsage
 	// Logs returns the newest lines that a rule logged on this node, oldest first.
 	Logs(rule string, limit int) []RuleLog
-	// Try runs one rule on an item with empty state, and stores nothing. It also returns the lines that the rule
-	// logged.
+	// Try runs one rule on an item with empty state, or after the item's [Scenario], and stores nothing. It also returns
+	// the lines that the rule logged.
 	Try(ctx context.Context, rule Rule, item *Item) (RuleOutcome, []RuleLog, error)
 	// Consult returns a Judge for the active version of one rule, for items that must leave no trace. The rule's log is
 	// discarded, and its usage is not recorded. The caller must close the Judge.
@@ -80,6 +80,8 @@ type RuleLog struct {
 	// Author and ItemAt identify the revision of Item, so that the line can be withheld once that is deleted.
 	Author ID        `cbor:"8,keyasint,omitzero" json:"-"`
 	ItemAt time.Time `cbor:"9,keyasint,omitzero" json:"-"`
+	// Decision is the decision about that revision in which the rule failed, if any. It is set in API responses.
+	Decision ID `cbor:"-" json:"decision,omitzero"`
 }
 
 // RuleTrip reports that a node's circuit breaker has tripped for a version. This happens when the version fails for 5

@@ -137,8 +137,12 @@ func TestScopesAreKept(t *testing.T) {
 		if need == "-" {
 			continue
 		}
-		if keys[need] != nil {
-			if got := keys[need].tries(login, method, pattern); got != letIn && !slices.Contains(askForMore, pattern) {
+		key := keys[need]
+		if pattern == "/api/decisions/{id}/test" { // it has a member's text
+			key = s.program("debugger", domain.ScopeRules|domain.ScopeModerate)
+		}
+		if key != nil {
+			if got := key.tries(login, method, pattern); got != letIn && !slices.Contains(askForMore, pattern) {
 				t.Errorf("%s: a key with the scope is %s", row, got)
 			}
 		}

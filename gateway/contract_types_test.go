@@ -71,6 +71,7 @@ var describedTypes = map[string]any{
 	"ChangedHashes": api.ChangedHashes{}, "Record.hashList": api.RecordHashes{}, "RecordImage": api.RecordImage{},
 	"RuleRestore": api.RuleRestore{}, "NamedList": api.NamedList{}, "NamedListChange": api.NamedListChange{},
 	"ListVersion": api.ListVersion{}, "ListUse": domain.ListUse{},
+	"DecisionTest": domain.DecisionTest{}, "GoldenTest": domain.GoldenTest{},
 	"RuleTrial": api.Trial{}, "RuleTried": api.Tried{}, "TrialCounts": domain.Counts{},
 	"VersionStats": api.RuleStats{}, "VersionStats.failures": api.Cause{}, "VersionStats.matrix": api.AgreementRow{}, "VersionStats.samples": domain.StatsSample{},
 	"PluginVersion": domain.PluginVersion{}, "Manifest": domain.Manifest{}, "RuleLimits": domain.RuleLimits{}, "Signature": domain.Signature{},

@@ -55,6 +55,9 @@ func (w *world) useBacktests(p *goProgram) {
 		p.t.Errorf("%+v", one)
 	}
 	decision := w.m.decisions[0]
+	if made, err := p.DecisionTest(p.ctx, decision.ID, "links", true); err != nil || made.Test.Item.Text != "Hello" {
+		p.t.Errorf("the decision's test: %+v, %v", made, err)
+	}
 	if r, err := p.Replay(p.ctx, decision.ID); err != nil || !r.Same || r.Decision.ID != decision.ID {
 		p.t.Errorf("%+v, %v", r, err)
 	}

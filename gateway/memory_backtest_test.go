@@ -117,3 +117,15 @@ func (m *memory) Seen(_ context.Context, id domain.ID) (domain.Item, error) {
 	}
 	return domain.Item{}, edge.NotFound()
 }
+
+// memoryDebugger returns fixed results. The tests in test/server/moderation use the real service.
+type memoryDebugger struct{}
+
+func (memoryDebugger) Test(context.Context, domain.ID, string, bool) (domain.DecisionTest, error) {
+	return domain.DecisionTest{Test: domain.GoldenTest{Name: "comment", Item: domain.TestItem{Text: "Hello"}},
+		Outcome: domain.RuleOutcome{Rule: "links", Digest: domain.Digest{1}}, Reproduced: true}, nil
+}
+
+func (memoryDebugger) FailureLog(context.Context, domain.ID, string) ([]domain.RuleLog, error) {
+	return nil, nil
+}

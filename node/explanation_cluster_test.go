@@ -14,7 +14,7 @@ import (
 	"ticketing/node/workers"
 )
 
-// Every node explains the decisions of all shards, whichever node leads them.
+// Every node explains and reproduces the decisions of all shards, whichever node leads them.
 func TestExplanationOnCluster(t *testing.T) {
 	t.Parallel()
 	nodes := three(t)
@@ -34,6 +34,10 @@ func TestExplanationOnCluster(t *testing.T) {
 					t.Fatal(err)
 				}
 				return len(e.Causes) > 0 && e.NotReplayed == nil
+			})
+			eventually(t, n.name+" turns the decision into a test", func() bool {
+				test, err := n.Services().RuleDebugger.Test(t.Context(), d.ID, "spam", false)
+				return err == nil && test.Reproduced
 			})
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"ticketing/domain"
+	"ticketing/internal/ruleitem"
 	"ticketing/internal/text/markdown"
 )
 
@@ -18,8 +19,7 @@ func commentItem(c *domain.Comment, at time.Time) *domain.Item {
 	return newItem(item, &c.Content, c.PublicFields())
 }
 
-// newItem fills in the fields that posts and comments share, and returns item. Rules get the text as people read it,
-// along with the targets of links, so markup neither hides a word nor adds one.
+// newItem fills in the fields that posts and comments share, and returns item.
 func newItem(item *domain.Item, c *domain.Content, f domain.PublicFields) *domain.Item {
 	item.Rev = c.Rev
 	item.Locale = c.Locale
@@ -27,17 +27,8 @@ func newItem(item *domain.Item, c *domain.Content, f domain.PublicFields) *domai
 	item.Space = c.Space
 	item.AuthorAge = accountAge(item.Author.ID, item.At)
 	item.Markdown = markdownSource(c.Format, f.Text)
-	setFields(item, c.Format, f, markdown.Omissions{})
+	ruleitem.SetFields(item, c.Format, f, markdown.Omissions{})
 	return item
-}
-
-// setFields gives an item the fields of a revision, with its text converted from format.
-func setFields(item *domain.Item, format domain.TextFormat, f domain.PublicFields, omit markdown.Omissions) {
-	source := f.Text
-	text, body := markdown.ForRulesAndBody(format, source, omit)
-	f.Text = text
-	item.SetPublicFields(f)
-	item.SetBody(body, source)
 }
 
 // omitQuotes removes the selected block quotes from the text that rules get. They repeat what another user has
@@ -45,7 +36,8 @@ func setFields(item *domain.Item, format domain.TextFormat, f domain.PublicField
 // quotes, which the server wrote.
 func omitQuotes(item *domain.Item, c *domain.Comment, quotes, attributions domain.QuoteSet) {
 	if quotes != 0 || attributions != 0 {
-		setFields(item, c.Format, c.PublicFields(), markdown.Omissions{Quotes: quotes, Attributions: attributions})
+		omit := markdown.Omissions{Quotes: quotes, Attributions: attributions}
+		ruleitem.SetFields(item, c.Format, c.PublicFields(), omit)
 	}
 }
 

@@ -14,6 +14,7 @@ type Reconstruction struct {
 	Decision domain.Decision
 	Item     domain.Item
 	Note     string // why the decision cannot be reconstructed; Item is then empty
+	Nameless bool   // the author's account was deleted
 	// NotReplayed names the rules whose stored outcome Open could not reproduce. They keep it in every variant.
 	NotReplayed []string
 
@@ -36,6 +37,7 @@ func (c Client) Reconstruct(ctx context.Context, id domain.ID) (*Reconstruction,
 	if r.Note == "" {
 		r.Item = record.Evidence.Item
 		r.reads = record.Evidence.Reads
+		r.Nameless = record.Nameless
 	}
 	return r, nil
 }
@@ -134,6 +136,25 @@ func (r *Reconstruction) Evaluate(v *domain.Variant) *domain.Decision {
 		}
 	}
 	return conclude(domain.Format8, &v.Item, j.Outcomes) // the result is never stored
+}
+
+// Input opens the reconstruction, which must have no Note, and returns what the plugin of the i-th outcome had.
+func (r *Reconstruction) Input(ctx context.Context, i int) (*domain.RuleInput, error) {
+	stored := r.Decision.Rules
+	which := &whichConfig{stored[i].Config}
+	config, err := queryConcurrently[[]byte](ctx, r.client, r.Decision.ID.Slot(), opConfig, which)
+	if err != nil {
+		return nil, err
+	}
+	if err := r.Open(ctx); err != nil {
+		return nil, err
+	}
+
+	in := &domain.RuleInput{Item: r.Item, Outcome: stored[i], Config: config, Reads: readsOf(r.reads, i)}
+	for _, earlier := range r.order[:slices.Index(r.order, i)] {
+		in.Outcomes = append(in.Outcomes, stored[earlier])
+	}
+	return in, nil
 }
 
 // Close frees the rules' instances.

@@ -44,6 +44,9 @@ func (c Client) Replay(ctx context.Context, id domain.ID) (domain.Replay, error)
 			again.Note = "The fuel differs because the author's account was deleted, including the name and the " +
 				"email domain that the rule could read."
 		}
+		if r.Nameless {
+			again.Logs = nil // as in the rule's log, because a line can quote what the rule had stored about the author
+		}
 		out.Same = out.Same && again.Same
 		out.SameFuel = out.SameFuel && again.SameFuel
 		out.Rules = append(out.Rules, again)

@@ -258,6 +258,25 @@ func (a *app) pluginHistory() *cobra.Command {
 	return c
 }
 
+// printRuleLogs names a failed decision after each of its errors, and after its last line.
+func (a *app) printRuleLogs(lines []domain.RuleLog) error {
+	var rows [][]string
+	var failed domain.ID
+	for i, l := range lines {
+		if !l.Decision.IsZero() && (l.Level == "error" || i+1 == len(lines) || lines[i+1].Decision != l.Decision) {
+			failed = l.Decision
+			l.Text += " (decision " + failed.String() + ")"
+		}
+		rows = append(rows, []string{short(l.At), l.Node, l.Version, l.Level, l.Text})
+	}
+
+	err := a.table([]string{"TIME", "NODE", "VERSION", "LEVEL", "TEXT"}, rows)
+	if !failed.IsZero() {
+		fmt.Fprintf(a.err, "\nTo turn the last failure into a test, run: ticketing decision replay %s --test DIR\n", failed)
+	}
+	return err
+}
+
 func (a *app) pluginLogs() *cobra.Command {
 	var limit int
 	c := a.pluginCommand("logs NAME", "Show a rule's most recent log lines", between(1, 1),
@@ -272,11 +291,7 @@ func (a *app) pluginLogs() *cobra.Command {
 			if asJSON {
 				return a.json(lines)
 			}
-			var rows [][]string
-			for _, l := range lines {
-				rows = append(rows, []string{short(l.At), l.Node, l.Version, l.Level, l.Text})
-			}
-			return a.table([]string{"TIME", "NODE", "VERSION", "LEVEL", "TEXT"}, rows)
+			return a.printRuleLogs(lines)
 		})
 	c.Flags().IntVar(&limit, "limit", maxLines, "maximum number of lines to show, up to 100")
 	return c

@@ -58,7 +58,7 @@ func TestPluginDev(t *testing.T) {
 }
 
 func TestVerdictsFollowSamplesThatMove(t *testing.T) {
-	sample := func(text string) authoring.Sample { return authoring.Sample{Item: domain.GoldenItem{Text: text}} }
+	sample := func(text string) authoring.Sample { return authoring.Sample{Item: domain.TestItem{Text: text}} }
 	a, b, none, hold := sample("a"), sample("b"), domain.RuleOutcome{}, domain.RuleOutcome{Action: domain.ActionHold}
 	history, _ := verdictHistory{}.update([]authoring.Sample{a, a}, []domain.RuleOutcome{none, hold})
 	history, _ = history.update([]authoring.Sample{a, a}, nil) // a round that ended early

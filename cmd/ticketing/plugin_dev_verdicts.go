@@ -2,6 +2,7 @@ package main
 
 import (
 	"cmp"
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -15,8 +16,8 @@ const maxListedVerdicts = 15
 
 // sampleKey identifies a sample by its content, so that inserting a line does not look like a change to later lines.
 type sampleKey struct {
-	item       domain.GoldenItem
-	occurrence int // among samples with the same content
+	item       string // as JSON
+	occurrence int    // among samples with the same content
 }
 
 // verdictHistory holds the last outcome of each sample.
@@ -45,11 +46,12 @@ func (c verdictChange) rank() int {
 // as a change only if the rule acts on it.
 func (h verdictHistory) update(samples []authoring.Sample,
 	outcomes []domain.RuleOutcome) (next verdictHistory, changes []verdictChange) {
-	next, seen := verdictHistory{}, map[domain.GoldenItem]int{}
+	next, seen := verdictHistory{}, map[string]int{}
 	for i := range samples {
 		s := &samples[i]
-		key := sampleKey{s.Item, seen[s.Item]}
-		seen[s.Item]++
+		content, _ := json.Marshal(&s.Item) // it was read from text
+		key := sampleKey{string(content), seen[string(content)]}
+		seen[key.item]++
 		next[key] = h[key]
 		if i >= len(outcomes) {
 			continue

@@ -20,9 +20,18 @@ func (a *app) decision() *cobra.Command {
 var errNotSame = errors.New("the replay does not match the stored decision")
 
 func (a *app) decisionReplay() *cobra.Command {
-	c := a.pluginCommand("replay ID",
-		"Replay an automatic decision and verify that the result is identical", between(1, 1),
+	var asTest bool
+	var options replayTestOptions
+	c := a.pluginCommand("replay ID [--test [DIR]]",
+		"Replay an automatic decision to verify it, or turn it into a test", between(1, 2),
 		func(ctx context.Context, api *client.Client, args []string, asJSON bool) error {
+			if len(args) > 1 {
+				options.dir = args[1]
+			}
+			if !asTest && options != (replayTestOptions{}) {
+				return errors.New("a directory, --rule, --want, --name and --keep-identifiers need --test")
+			}
+
 			id, err := domain.ParseID(args[0])
 			if err != nil {
 				return err
@@ -31,6 +40,10 @@ func (a *app) decisionReplay() *cobra.Command {
 			if err != nil {
 				return err
 			}
+			if asTest {
+				return a.writeReplayTest(ctx, api, &r, options)
+			}
+
 			if err := a.printReplay(&r, asJSON); err != nil {
 				return err
 			}
@@ -46,7 +59,20 @@ A rule failure that was caused by a deadline, a quarantine or the server does no
 content, so it is not compared. The output explains the failure and shows the rule's current result.
 Decisions by moderators and decisions on deleted content cannot be replayed.
 
-To find decision IDs, run "ticketing plugin decisions".`
+With --test, the command writes one rule's recorded input and state as a golden test that fails until
+the rule is fixed. It appends the test to golden.json in the plugin directory DIR, or else prints it.
+Names and IDs are replaced unless the result depends on them, but the member's text is copied.
+
+For the rules' logs and for --test, an API key needs the scopes rules and moderate.
+
+To find decision IDs, run "ticketing plugin decisions" or "ticketing plugin logs".`
+
+	f := c.Flags()
+	f.BoolVar(&asTest, "test", false, "write the decision as a golden test")
+	f.StringVar(&options.rule, "rule", "", "rule to test (default: the plugin in DIR, or the one that failed or decided)")
+	f.StringVar(&options.want, "want", "", "action that the test expects: none, allow, flag, hold or reject")
+	f.StringVar(&options.name, "name", "", "name of the test")
+	f.BoolVar(&options.keepIdentifiers, "keep-identifiers", false, "keep the real names, IDs and attributes in the test")
 	return c
 }
 
@@ -79,6 +105,10 @@ func (a *app) printReplay(r *domain.Replay, asJSON bool) error {
 	if err := a.table([]string{"RULE", "VERSION", "STORED", "NOW", "FUEL", ""}, rows); err != nil {
 		return err
 	}
+	if err := a.printReplayLogs(r); err != nil {
+		return err
+	}
+
 	var err error
 	switch {
 	case r.Same && r.SameFuel:
@@ -86,6 +116,31 @@ func (a *app) printReplay(r *domain.Replay, asJSON bool) error {
 	case r.Same:
 		_, err = fmt.Fprintln(a.out, "Every outcome matches what is stored, bit for bit; the fuel differs.")
 	}
+	return err
+}
+
+func (a *app) printReplayLogs(r *domain.Replay) error {
+	var rows [][]string
+	for i := range r.Rules {
+		o := &r.Rules[i]
+		if o.Stored.FellBack != "" {
+			fmt.Fprintln(a.out, printable(fmt.Sprintf("%s fell back to %s, because another version failed: %s",
+				o.Rule, o.Stored.Version, o.Stored.FellBack)))
+		}
+		for _, l := range o.Logs {
+			rows = append(rows, []string{o.Rule, l.Version, l.Level, l.Text})
+		}
+	}
+	if r.LogsWithheld {
+		fmt.Fprintln(a.out, "The rules' logs can quote the content. To see them, the API key needs the moderate scope.")
+	}
+	if len(rows) == 0 {
+		return nil
+	}
+
+	fmt.Fprintln(a.out)
+	err := a.table([]string{"RULE", "VERSION", "LEVEL", "LOG"}, rows)
+	fmt.Fprintln(a.out)
 	return err
 }
 

@@ -123,7 +123,7 @@ func withTest(all []conditions.Test, decision string, match bool) []conditions.T
 		all[i].Match = match
 		return all
 	}
-	return append(all, conditions.Test{Item: conditions.Sample{Decision: decision}, Match: match})
+	return append(all, conditions.Test{Item: domain.TestItem{Decision: decision}, Match: match})
 }
 
 // rule converts the draft, and reports every field that is missing or malformed. stored may be nil.

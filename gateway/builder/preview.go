@@ -11,6 +11,7 @@ import (
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 	"ticketing/internal/conditions"
+	"ticketing/internal/ruleitem"
 )
 
 // Preview answers POST /api/rules/conditions/preview.
@@ -129,12 +130,13 @@ func (g *Handlers) evaluate(c *edge.Call, d *draft, set *ruleSet, r domain.Previ
 	return v, nil
 }
 
-func previewTest(s *conditions.Sample) (t domain.PreviewTest) {
+func previewTest(s *domain.TestItem) (t domain.PreviewTest) {
 	if s.Decision != "" {
 		t.Decision, _ = domain.ParseID(s.Decision) // a malformed ID finds no content
 		return t
 	}
-	t.Item, t.Outcomes = s.Item()
+	t.Item = ruleitem.Build(s)
+	t.Outcomes = t.Item.Scenario.Outcomes
 	return t
 }
 

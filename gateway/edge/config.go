@@ -56,27 +56,28 @@ type TopicCounter interface {
 
 // Services are the backends that handlers call.
 type Services struct {
-	Users      domain.UserService
-	Posts      domain.PostService
-	Comments   domain.CommentService
-	Moderation domain.ModerationService
-	Tickets    domain.TicketService
-	Queue      domain.QueueQuery // nil: urgent and overdue tickets are not counted
-	Plugins    domain.PluginService
-	Query      domain.QueryService
-	Mail       Mailer  // nil: email is not configured
-	Setup      Setup   // nil: there is no first-run setup
-	Cluster    Cluster // nil: there is no cluster administration
-	Backups    Backups // nil: backups are unavailable
-	Backtests  domain.BacktestService
-	Previews   domain.RulePreviewService
-	RuleTester RuleTester // nil: comments cannot be tried
-	Scripts    domain.ScriptService
-	Logos      domain.LogoSource
-	Sitemap    domain.SitemapQuery
-	Imports    domain.ImportService
-	Scorer     Scorer  // nil: the Perspective API is unavailable
-	Locator    Locator // nil: personal information has no places
+	Users        domain.UserService
+	Posts        domain.PostService
+	Comments     domain.CommentService
+	Moderation   domain.ModerationService
+	Tickets      domain.TicketService
+	Queue        domain.QueueQuery // nil: urgent and overdue tickets are not counted
+	Plugins      domain.PluginService
+	Query        domain.QueryService
+	Mail         Mailer  // nil: email is not configured
+	Setup        Setup   // nil: there is no first-run setup
+	Cluster      Cluster // nil: there is no cluster administration
+	Backups      Backups // nil: backups are unavailable
+	Backtests    domain.BacktestService
+	Previews     domain.RulePreviewService
+	RuleTester   RuleTester   // nil: comments cannot be tried
+	RuleDebugger RuleDebugger // nil: decisions cannot become tests
+	Scripts      domain.ScriptService
+	Logos        domain.LogoSource
+	Sitemap      domain.SitemapQuery
+	Imports      domain.ImportService
+	Scorer       Scorer  // nil: the Perspective API is unavailable
+	Locator      Locator // nil: personal information has no places
 
 	Positions PositionWaiter // nil: reads wait only for Query
 

@@ -82,7 +82,11 @@ func (g *Handlers) try(c *edge.Call, p *page, f *edge.Form) error {
 	if err != nil {
 		return err
 	}
-	item, err := rules.SampleItem(c, f)
+	sample, err := rules.SampleItem(f)
+	if err != nil {
+		return err
+	}
+	item, err := rules.BuildItem(c, sample)
 	if err != nil {
 		return err
 	}
@@ -131,7 +135,11 @@ func (g *Handlers) runTests(c *edge.Call, p *page, module []byte) (err error) {
 
 // addTest appends the sample to the tests file, and runs the tests.
 func (g *Handlers) addTest(c *edge.Call, p *page, f *edge.Form) error {
-	item, err := rules.SampleItem(c, f)
+	sample, err := rules.SampleItem(f)
+	if err != nil {
+		return err
+	}
+	item, err := rules.BuildItem(c, sample)
 	if err != nil {
 		return err
 	}
@@ -139,7 +147,10 @@ func (g *Handlers) addTest(c *edge.Call, p *page, f *edge.Form) error {
 	if want.UnmarshalText([]byte(f.Get("expect"))) != nil {
 		return domain.InvalidField("expect", "Choose the verdict that the test expects.")
 	}
-	tests, err := appendTest(p.project.Tests, item, want)
+	if sample.Format != "html" && item.Text == sample.Text {
+		sample.Format = "" // it makes no difference, and releases before cluster format 9 refuse it
+	}
+	tests, err := appendTest(p.project.Tests, &sample, want)
 	if err != nil {
 		return err
 	}

@@ -11,7 +11,7 @@ import (
 
 func TestAppendTestKeepsTheFile(t *testing.T) {
 	const before = "[\n\t{ \"name\": \"a <b>\",\n\t  \"item\": {\"text\": \"]\"} }"
-	got, err := appendTest(before+"\n]\n\n", &domain.Item{Kind: domain.KindComment, Text: "a\n<b>"}, domain.ActionHold)
+	got, err := appendTest(before+"\n]\n\n", &domain.TestItem{Text: "a\n<b>"}, domain.ActionHold)
 	want := before + ",\n  " + `{"name":"a <b> (2)","item":{"text":"a\n<b>"},"want":{"action":"hold"}}` + "\n]\n"
 	if err != nil || got != want {
 		t.Errorf("got %v:\n%s\nwant:\n%s", err, got, want)
@@ -25,7 +25,7 @@ func FuzzAppendTest(f *testing.F) {
 		f.Add(file, strings.Repeat("€", 99)+"\"")
 	}
 	f.Fuzz(func(t *testing.T, file, text string) {
-		out, err := appendTest(file, &domain.Item{Kind: domain.KindPost, Text: text}, domain.ActionFlag)
+		out, err := appendTest(file, &domain.TestItem{Kind: "post", Text: text}, domain.ActionFlag)
 		if domain.KindOf(err) == domain.Invalid || !utf8.ValidString(text) { // forms refuse invalid UTF-8
 			return
 		}

@@ -9,6 +9,7 @@ import (
 
 	"ticketing/api"
 	"ticketing/domain"
+	"ticketing/internal/ruleitem"
 	"ticketing/internal/text/hypertext"
 )
 
@@ -69,7 +70,7 @@ func (in *item) readContext(f *domain.Fields, space string) *domain.Conversation
 // contextText returns a message as plain text. HTML that cannot be parsed is shown as it was sent.
 func contextText(format, sent string) string {
 	text := firstChars(sent, domain.MaxContextBytes+1) // enough for the conversation to see that it is too long
-	if format == formatHTML && len(sent) <= maxHTML {
+	if format == formatHTML && len(sent) <= ruleitem.MaxHTML {
 		if plain, _, err := hypertext.ForRulesAndBody(sent); err == nil {
 			text = plain
 		}

@@ -1,18 +1,14 @@
 package moderation
 
 import (
-	"cmp"
 	"strings"
 	"unicode/utf8"
 
 	"ticketing/domain"
-	"ticketing/internal/text/hypertext"
+	"ticketing/internal/ruleitem"
 )
 
 const formatHTML = "html"
-
-// maxHTML is the most bytes of HTML, including markup, that one text can have.
-const maxHTML = 200_000
 
 // readFormat replaces an item's texts by the plain text that they have in a format. It adds every fault to f.
 func readFormat(f *domain.Fields, format string, t *domain.JudgeText) {
@@ -43,19 +39,18 @@ func firstChars(text string, n int) string {
 // readHTML returns the text for rules, and its start that a browser shows. It refuses HTML that rules cannot read in
 // full, because a shortened text would hide the rest from them.
 func readHTML(f *domain.Fields, field, source string) (text, body string) {
-	if len(source) > maxHTML {
-		f.Say(domain.CodeTooLong, field, "HTML must be at most %d bytes.", maxHTML)
+	if len(source) > ruleitem.MaxHTML {
+		f.Say(domain.CodeTooLong, field, "HTML must be at most %d bytes.", ruleitem.MaxHTML)
 		return "", ""
 	}
-	text, body, err := hypertext.ForRulesAndBody(source)
+	text, body, err := ruleitem.FromHTML(source)
 	if err != nil {
 		f.Add(field, "The HTML has too many nested or unclosed elements.")
 	} else if utf8.RuneCountInString(text) > domain.MaxBody {
 		f.Say(domain.CodeTooLong, field, "The text and link targets of the HTML must be at most %d characters.",
 			domain.MaxBody)
 	}
-	// Markup without any text, such as <hr>, still needs a verdict and something for moderators to see.
-	return cmp.Or(withoutControls(text), (&domain.Item{Text: source}).Excerpt(domain.MaxTitle)), withoutControls(body)
+	return text, body
 }
 
 // authorURL returns an author's website on one line.

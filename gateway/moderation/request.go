@@ -7,13 +7,13 @@ import (
 	"strconv"
 	"strings"
 	"time"
-	"unicode"
 
 	"github.com/go-json-experiment/json/jsontext"
 
 	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
+	"ticketing/internal/ruleitem"
 	"ticketing/internal/text/locale"
 	"ticketing/internal/text/topic"
 )
@@ -257,13 +257,4 @@ func textOf(space string, in *item) (t domain.JudgeText, err error) {
 	return t, cmp.Or(f.Err(), t.Text.Validate())
 }
 
-// withoutControls replaces each control character other than white space by a zero-width space. Readers see neither,
-// but rules skip only the latter, so a control character cannot split a listed word. Code point offsets do not change.
-func withoutControls(s string) string {
-	return strings.Map(func(r rune) rune {
-		if unicode.IsControl(r) && !unicode.IsSpace(r) {
-			return '\u200b'
-		}
-		return r
-	}, s)
-}
+func withoutControls(s string) string { return ruleitem.WithoutControls(s) }

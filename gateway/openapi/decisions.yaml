@@ -118,6 +118,45 @@ paths:
                       config: sha256:44136fa355b3678a1146ad16f7e8649e94fb4fc21fe77e8310c060f61caaff8a
                       fuel: 4120
                     now: *outcome
+  /api/decisions/{id}/test:
+    parameters:
+      - name: id
+        in: path
+        required: true
+        description: The ID of the decision.
+        schema: {$ref: '#/components/schemas/Id'}
+        example: 04t038g89hy40b75xy2asam56g
+    get:
+      operationId: getDecisionTest
+      tags: [Decisions]
+      summary: Get a decision as a golden test
+      description: |
+        Returns the input, state and configuration that one rule had in an automatic decision. The test contains the
+        member's text, so an API key also needs the `moderate` scope. Erasure cannot reach a copy that you keep.
+      parameters:
+        - name: rule
+          in: query
+          required: true
+          description: The name of the rule, as in the decision's outcomes.
+          schema: {type: string}
+          example: links
+        - name: identifiers
+          in: query
+          description: Whether to replace the names and IDs that the verdict does not depend on.
+          schema: {type: string, enum: [replace, keep], default: replace}
+        - {$ref: '#/components/parameters/AllowStale'}
+      responses:
+        '200':
+          description: The test.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/DecisionTest'}
+              example:
+                test: {name: comment from 2026-11-23, config: {}, item: {text: Look at this., author: {name: Member}}, want: {}}
+                outcome: *outcome
+                reproduced: true
+                replaced: [author.name, ids.author, ids.item, ids.post, at]
+        '409': {$ref: '#/components/responses/Conflict'}
 components:
   schemas:
     Decision:
@@ -275,7 +314,26 @@ components:
         rules:
           type: array
           items: {$ref: '#/components/schemas/RuleReplay'}
+        logsWithheld: {type: boolean, description: 'Whether logs were left out. They can quote the content, so an API key needs the `moderate` scope for them.'}
         note: {type: string, description: Why the decision could not be replayed.}
+    DecisionTest:
+      type: object
+      required: [test, outcome, reproduced]
+      properties:
+        test: {$ref: '#/components/schemas/GoldenTest'}
+        outcome: {$ref: '#/components/schemas/RuleOutcome', description: 'The recorded outcome. After a fallback, it is the failure that caused the fallback.'}
+        reproduced: {type: boolean, description: Whether that version has the same verdict or failure in the test.}
+        replaced: {type: array, items: {type: string}, description: The identifiers that were replaced or removed.}
+        kept: {type: array, items: {type: string}, description: The identifiers that the test still has.}
+    GoldenTest:
+      type: object
+      required: [name, item, want]
+      properties:
+        name: {type: string}
+        config: {type: object, description: The rule's configuration at the time.}
+        lists: {type: object, additionalProperties: {type: array, items: {type: string}}, description: The entries of the named lists that the configuration uses.}
+        item: {$ref: '#/components/schemas/TestItem'}
+        want: {type: object, description: Empty. Add the verdict that the rule should have returned.}
     RuleReplay:
       type: object
       required: [rule, same, sameFuel, stored, now]
@@ -286,4 +344,5 @@ components:
         outside: {type: boolean, description: 'Whether the stored outcome is a failure unrelated to the item, such as a timeout. If so, `now` is the rule''s current result and the outcomes are not compared.'}
         stored: {$ref: '#/components/schemas/RuleOutcome'}
         now: {$ref: '#/components/schemas/RuleOutcome'}
+        logs: {type: array, items: {$ref: '#/components/schemas/RuleLog'}, description: 'What the rule logged in the replay. After a fallback, the lines of the version that failed come first.'}
         note: {type: string, description: 'How the outcomes differ, or why the rule could not be replayed.'}

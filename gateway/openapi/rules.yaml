@@ -352,6 +352,7 @@ components:
         level: {type: string, enum: [debug, info, warn, error]}
         text: {type: string}
         item: {$ref: '#/components/schemas/Id'}
+        decision: {$ref: '#/components/schemas/Id', description: 'The decision about the item in which the rule failed, if it did.'}
     RuleLogList:
       type: object
       required: [items]
@@ -360,6 +361,7 @@ components:
       type: object
       additionalProperties: false
       properties:
+        item: {oneOf: [{$ref: '#/components/schemas/TestItem'}, {type: 'null'}], description: 'The item, as in a golden test. Only `digest` and `config` can accompany it.'}
         kind: {oneOf: [{$ref: '#/components/schemas/ItemKind'}, {type: 'null'}], description: Defaults to `comment`.}
         title: {type: [string, 'null']}
         text: {type: [string, 'null'], description: The text to evaluate. Empty by default.}
@@ -369,6 +371,13 @@ components:
         authorAge: {type: [integer, 'null'], minimum: 0, maximum: 9007199254740991, description: 'The age of the author''s account, in milliseconds. Defaults to 0.'}
         locale: {$ref: '#/components/schemas/OptionalLocale'}
         counts: {oneOf: [{$ref: '#/components/schemas/TrialCounts'}, {type: 'null'}], description: 'The author''s moderation history, as counts by outcome. Defaults to no history.'}
+    TestItem:
+      type: object
+      additionalProperties: true
+      description: |
+        Content for a golden test, a builder rule's test or a dry run, such as
+        `{"kind": "post", "text": "**Hi**", "format": "markdown", "tags": ["news"], "reports": 2}`. The manual lists
+        [all properties](/docs/manual/reference/rules#test-items).
     TrialCounts:
       type: object
       additionalProperties: false

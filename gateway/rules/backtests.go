@@ -199,22 +199,3 @@ func (g *Handlers) stopBacktest(c *edge.Call) (domain.Backtest, error) {
 	b, err := g.Services.Backtests.CancelBacktest(c.Context(), c.Who.Principal(), id)
 	return b, domain.Wrap("gateway.stopBacktest", err)
 }
-
-// ReplayDecision runs the rules of a stored decision again, and returns the comparison.
-func (g *Handlers) ReplayDecision(c *edge.Call) error {
-	r, err := g.replay(c)
-	if err != nil {
-		return err
-	}
-	edge.NameDecision(&r.Decision, g.Called(c))
-	return c.Reply(http.StatusOK, &r)
-}
-
-func (g *Handlers) replay(c *edge.Call) (domain.Replay, error) {
-	id, err := c.ID("id")
-	if err != nil {
-		return domain.Replay{}, err
-	}
-	r, err := g.Services.Moderation.Replay(c.Context(), id)
-	return r, domain.Wrap("gateway.replay", err)
-}

@@ -1,20 +1,14 @@
 package rules
 
 import (
-	"bytes"
 	"log/slog"
 	"maps"
 	"slices"
-	"time"
-	"unicode/utf8"
-
-	"github.com/go-json-experiment/json/jsontext"
 
 	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
-	"ticketing/internal/text/locale"
 )
 
 // PluginHistory lists the latest state changes of a plugin's versions.
@@ -256,110 +250,4 @@ func (g *Handlers) RuleLogs(c *edge.Call) error {
 		return domain.Wrap("gateway.ruleLogs", err)
 	}
 	return c.Reply(200, api.List[domain.RuleLog]{Items: edge.OrEmpty(lines)})
-}
-
-// tryInput is an item for a dry run. Digest and Config optionally override the rule's version and config.
-type tryInput struct {
-	Kind   domain.ItemKind `json:"kind"`
-	Title  string          `json:"title"`
-	Text   string          `json:"text"`
-	Digest domain.Digest   `json:"digest"`
-	Config jsontext.Value  `json:"config"`
-
-	Author    string        `json:"author"`    // the author's name
-	AuthorAge int64         `json:"authorAge"` // ms
-	Counts    domain.Counts `json:"counts"`
-	Locale    string        `json:"locale"`
-}
-
-// maxAuthorName limits the author's name in a dry run, in characters.
-const maxAuthorName = 200
-
-func (in *tryInput) check() (err error) {
-	if in.Locale, err = locale.Parse(in.Locale); err != nil {
-		return err
-	}
-	switch {
-	case len(in.Title)+len(in.Text) > edge.TextLimit:
-		return domain.InvalidField("text", "The text must be at most %d bytes.", edge.TextLimit)
-	case utf8.RuneCountInString(in.Author) > maxAuthorName:
-		return domain.InvalidField("author", "The name must be at most %d characters.", maxAuthorName)
-	case in.AuthorAge < 0:
-		return domain.InvalidField("authorAge", "The age must be 0 or greater.")
-	}
-	return checkConfig("config", &in.Config)
-}
-
-// TryRule evaluates an item with a rule, without side effects.
-func (g *Handlers) TryRule(c *edge.Call) error {
-	var in tryInput
-	name, err := c.NamedJSON(&in)
-	if err != nil {
-		return err
-	}
-	out, err := g.try(c, name, &in)
-	return c.Respond(out, err)
-}
-
-// try evaluates an item with the requested version, or else with the active one. It also works for a plugin that has no
-// rule.
-func (g *Handlers) try(c *edge.Call, name string, in *tryInput) (*api.Tried, error) {
-	const op = "gateway.try"
-	if err := in.check(); err != nil {
-		return nil, err
-	}
-	set, err := c.Rules().RuleSet(c.Context())
-	if err != nil {
-		return nil, domain.Wrap(op, err)
-	}
-	versions, err := g.Services.Plugins.Plugins(c.Context())
-	if err != nil {
-		return nil, domain.Wrap(op, err)
-	}
-	rule := domain.Rule{Name: name}
-	if r := web.FindRule(&set, name); r != nil {
-		rule = *r
-	}
-	if !in.Digest.IsZero() {
-		rule.Active = in.Digest
-	}
-	v := findVersion(versions, name, rule.Active)
-	if v == nil {
-		return nil, edge.NotFound()
-	}
-	if !v.State.Runnable() && v.State != domain.VersionQuarantined {
-		return nil, domain.Errorf(domain.Conflict, "Version %s of %s is %s and cannot run.", v.Version, name, v.State)
-	}
-	rule.Version = v.Version
-	rule.Trusted = v.Builtin
-	rule.Shadow = nil
-	rule.Canary = nil
-	rule.SuspendedUntil = time.Time{}
-	rule.Scope = nil
-	if len(in.Config) > 0 {
-		config := bytes.Clone(in.Config)
-		if err := normalizeConfigDomains("config", &config, rule.Config); err != nil {
-			return nil, err
-		}
-		rule.Config = config
-	}
-	outcome, logs, err := c.Rules().Try(c.Context(), rule, in.item(c))
-	if err != nil {
-		return nil, domain.Wrap(op, err)
-	}
-	return &api.Tried{Outcome: outcome, Logs: edge.OrEmpty(logs)}, nil
-}
-
-// item builds the item for a dry run. Its author is the caller, with any details that the input overrides.
-func (in *tryInput) item(c *edge.Call) *domain.Item {
-	item := &domain.Item{Kind: in.Kind, ID: domain.NewID(c.Who.User.Slot(), c.At, edge.Entropy()), Rev: 1, Title: in.Title, Text: in.Text,
-		Author: c.Author(), AuthorAge: in.AuthorAge, Counts: in.Counts, At: c.At, Locale: in.Locale}
-	item.SetBody(in.Text, in.Text)
-	if item.Kind == 0 {
-		item.Kind = domain.KindComment
-	}
-	if in.Author != "" {
-		item.Author.Name = in.Author
-	}
-	return item
 }

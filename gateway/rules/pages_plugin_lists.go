@@ -78,7 +78,7 @@ func (g *Handlers) ListsPage(c *edge.Call) error {
 		return err
 	}
 	if p.Trial != "" && p.Judges() {
-		in := &tryInput{Kind: domain.KindComment, Text: p.Trial}
+		in := &tryInput{shortItem: shortItem{Text: p.Trial}}
 		if p.Result, err = g.try(c, p.Name, in); err != nil {
 			return err
 		}

@@ -1,7 +1,9 @@
 package rules
 
 import (
+	"cmp"
 	"net/http"
+	"strings"
 	"time"
 
 	"ticketing/api"
@@ -26,6 +28,7 @@ type playground struct {
 // Sample holds the form fields that describe an item on which a rule is tried.
 type Sample struct {
 	Kind, Headline, Text              string
+	Format, Tags, More                string // More has further properties of the item, as JSON
 	Author, Days, Locale              string
 	Approved, Rejected, Held, Reports string
 }
@@ -33,6 +36,7 @@ type Sample struct {
 // SampleOf returns the sample as it was typed.
 func SampleOf(f *edge.Form) Sample {
 	return Sample{Kind: f.Get("kind"), Headline: f.Get("title"), Text: f.Get("text"),
+		Format: f.Get("format"), Tags: f.Get("tags"), More: f.Get("item"),
 		Author: f.Get("author"), Days: f.Get("days"), Locale: f.Get("locale"),
 		Approved: f.Get("approved"), Rejected: f.Get("rejected"), Held: f.Get("held"), Reports: f.Get("reports")}
 }
@@ -106,11 +110,22 @@ func (g *Handlers) TryForm(c *edge.Call) error {
 
 // evaluate runs the selected version on the form's item, and highlights the words that its config lists.
 func (p *playground) evaluate(g *Handlers, c *edge.Call, f *edge.Form) error {
-	in, err := trialOf(f)
+	var in tryInput
+	var err error
+	if in.Digest, in.Config, err = formVersionConfig(f, "digest"); err != nil {
+		return err
+	}
+	sample, err := SampleItem(f)
 	if err != nil {
 		return err
 	}
-	if p.Result, err = g.try(c, p.Name, in); err != nil {
+	sample.Author.Name = cmp.Or(sample.Author.Name, c.Who.Name)
+	item, err := BuildItem(c, sample)
+	if err != nil {
+		return err
+	}
+
+	if p.Result, err = g.tryItem(c, p.Name, &in, item); err != nil {
 		return err
 	}
 	p.Tried = p.Version(p.Result.Outcome.Digest)
@@ -121,34 +136,50 @@ func (p *playground) evaluate(g *Handlers, c *edge.Call, f *edge.Form) error {
 
 	builtin := p.Tried != nil && p.Tried.Builtin
 	listed := g.RuleMarker(c.Context(), &domain.Rule{Name: p.Name, Trusted: builtin, Config: config})
-	p.HeadlineMarks = web.Marked(p.Headline, listed)
-	p.TextMarks = web.Marked(p.Text, listed)
+	p.HeadlineMarks = web.Marked(item.Title, listed)
+	p.TextMarks = web.Marked(item.Text, listed)
 	for _, m := range append(p.HeadlineMarks, p.TextMarks...) {
 		p.Marked = p.Marked || m.Mark
 	}
 	return nil
 }
 
-// trialOf parses the playground's form.
-func trialOf(f *edge.Form) (*tryInput, error) {
-	in, sampleErr := sampleInput(f)
-	var err error
-	if in.Digest, in.Config, err = formVersionConfig(f, "digest"); err != nil {
-		return nil, err
-	}
-	return in, sampleErr
-}
+// SampleItem parses the fields of a [Sample]. It uses the spellings that every release accepts in a golden test.
+func SampleItem(f *edge.Form) (domain.TestItem, error) {
+	s := SampleOf(f)
+	t := domain.TestItem{Title: s.Headline, Text: s.Text, Format: s.Format, Locale: s.Locale,
+		Author: domain.TestAuthor{Name: s.Author, AsString: s.Author != ""}}
 
-// sampleInput parses the fields of a [Sample]. The result is not nil, even with an error.
-func sampleInput(f *edge.Form) (*tryInput, error) {
-	in := &tryInput{Title: f.Get("title"), Text: f.Get("text"), Author: f.Get("author"), Locale: f.Get("locale")}
 	var faults domain.Fields
-	if in.Kind.UnmarshalText([]byte(f.Get("kind"))) != nil {
+	if s.Kind == "post" {
+		t.Kind = s.Kind
+	} else if s.Kind != "comment" {
 		faults.Add("kind", "The kind must be post or comment.")
 	}
-	in.AuthorAge = int64(formNumber(&faults, f, "days", 36_500)) * (24 * time.Hour).Milliseconds()
+
 	const most = 1_000_000
-	in.Counts = domain.Counts{Approved: formNumber(&faults, f, "approved", most), Rejected: formNumber(&faults, f, "rejected", most),
-		Held: formNumber(&faults, f, "held", most), Reports: formNumber(&faults, f, "reports", most)}
-	return in, faults.Err()
+	t.AuthorAge = int64(formNumber(&faults, f, "days", 36_500)) * (24 * time.Hour).Milliseconds()
+	t.Counts = domain.Counts{
+		Approved: formNumber(&faults, f, "approved", most),
+		Rejected: formNumber(&faults, f, "rejected", most),
+		Held:     formNumber(&faults, f, "held", most),
+		Reports:  formNumber(&faults, f, "reports", most),
+	}
+	if err := faults.Err(); err != nil {
+		return t, err
+	}
+
+	var err error
+	t.Tags, err = domain.ParseTags(strings.Split(s.Tags, ",")...)
+	if err != nil || strings.TrimSpace(s.More) == "" {
+		return t, err
+	}
+
+	// A pasted item with a text of its own has its own format too.
+	var pasted domain.TestItem
+	if decodeItem([]byte(s.More), &pasted) == nil && pasted.Text != "" {
+		t.Format = ""
+	}
+	err = decodeItem([]byte(s.More), &t)
+	return t, err
 }

@@ -104,6 +104,8 @@ func (g *Handlers) apiRoutes() []edge.Route {
 			Scope: domain.ScopeModerate},
 		{Method: "GET", Pattern: "/api/decisions/{id}/replay", Handler: g.ReplayDecision, Access: edge.Operator,
 			Scope: domain.ScopeRules},
+		{Method: "GET", Pattern: "/api/decisions/{id}/test", Handler: g.DecisionTest, Access: edge.Operator,
+			Scope: domain.ScopeRules, Timeout: edge.ImportExpiry},
 		{Method: "POST", Pattern: "/api/backtests", Handler: g.StartBacktest, Access: edge.Operator,
 			Where: edge.InQuery, Scope: domain.ScopeRules, Audit: "backtest.start", Limit: edge.LabelsLimit,
 			Timeout: edge.ImportExpiry},

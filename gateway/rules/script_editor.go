@@ -52,17 +52,6 @@ func FormConfig(f *edge.Form) ([]byte, error) {
 	return config, err
 }
 
-// SampleItem returns the item that the fields of a [Sample] describe.
-func SampleItem(c *edge.Call, f *edge.Form) (*domain.Item, error) {
-	in, err := sampleInput(f)
-	if err = cmp.Or(err, in.check()); err != nil {
-		return nil, err
-	}
-	item := in.item(c)
-	item.Author.Name = in.Author // as in a golden test, which knows nothing of the operator
-	return item, nil
-}
-
 // HasScript reports whether the viewer can open a version in the script editor.
 func (p *pluginTop) HasScript(v domain.PluginVersion) bool {
 	scripts := p.call.Edge.Services.Scripts

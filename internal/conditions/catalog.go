@@ -119,6 +119,8 @@ type Field struct {
 
 const maxCount = 1_000_000
 
+var modelVerdicts = []string{domain.ModelViolation, domain.ModelClean, domain.ModelUnknown}
+
 var (
 	contains = Operator{OpContains, "contains", Words, true}
 	matches  = Operator{OpMatches, "matches the regular expression", Patterns, false}

@@ -6,7 +6,6 @@ import (
 	"reflect"
 	"strings"
 	"testing"
-	"time"
 
 	"ticketing/domain"
 	"ticketing/internal/conditions"
@@ -146,15 +145,20 @@ func TestUpgradeKeepsWhatItCannotConvert(t *testing.T) {
 	}
 }
 
-func TestSampleOfCopiesOnlyPersonalDataThatTheRuleReads(t *testing.T) {
-	item := &domain.Item{Kind: domain.KindPost, Rev: 2, Title: "t", Text: "x", AuthorAge: 1234567, At: time.Now(),
-		Author: domain.Author{Name: "Ann"}, Signals: &domain.Signals{EmailDomain: "a.example", Reports: 2}}
-	r := &conditions.Rule{When: conditions.Node{All: []conditions.Node{{Field: "author.emailDomain"}, {Field: "labels"}}}}
-	s := conditions.SampleOf(r, item, []domain.RuleOutcome{{Rule: "s/spam", Score: 1234}, {Rule: "failed", Failure: "fuel"}})
-	got, outcomes := s.Item()
-	if got.Author.Name != "" || !reflect.DeepEqual(got.Signals, item.Signals) || got.AuthorAge != item.AuthorAge ||
-		got.Kind != item.Kind || got.Rev != 2 || !reflect.DeepEqual(outcomes, []domain.RuleOutcome{{Rule: "spam", Score: 1234}}) {
-		t.Errorf("%+v, %+v", got, outcomes)
+func TestOnlyNewPropertiesOfTestsNeedFormat9(t *testing.T) {
+	for item, want := range map[string]bool{
+		`{"tags": ["a"], "author": {"name": "Ann"}, "images": [{}], "linked": {}}`: false,
+
+		`{"author": "Ann"}`:                                        true,
+		`{"format": "markdown", "earlier": [{}]}`:                  true,
+		`{"ids": {"item": "04t038g89hy40b75xy2asam56g"}}`:          true,
+		`{"state": {"counters": [{"namespace": 4000000000}]}}`:     true,
+		`{"images": [{"pdq": "` + strings.Repeat("a", 64) + `"}]}`: true,
+	} {
+		c, err := conditions.Parse([]byte(with(`"tests": [{"item": ` + item + `}]`)))
+		if err != nil || c.NeedsFormat9() != want {
+			t.Errorf("%s: want %v; error %v", item, want, err)
+		}
 	}
 }
 

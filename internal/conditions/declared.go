@@ -59,5 +59,5 @@ func (r *Rule) needsFormat9() bool {
 		return true
 	}
 	return r.usesDeclared(func(*rulefield.Field) bool { return true }) ||
-		slices.ContainsFunc(r.Tests, func(t Test) bool { return t.Item.needsFormat9() })
+		slices.ContainsFunc(r.Tests, Test.NeedsFormat9)
 }

@@ -1,15 +1,18 @@
 package conditions
 
-import "ticketing/domain"
+import (
+	"ticketing/domain"
+	"ticketing/internal/ruleitem"
+)
 
 // FieldOrigin says where content was written. It needs cluster format 9.
 const FieldOrigin = "origin"
 
 // The values of [FieldOrigin].
 const (
-	OriginForum = "forum" // a post or comment in the main forum
-	OriginSpace = "site"  // a post or comment in any other space
-	OriginAPI   = "api"   // external content
+	OriginForum = ruleitem.OriginForum
+	OriginSpace = ruleitem.OriginSpace
+	OriginAPI   = ruleitem.OriginAPI
 )
 
 var origins = []string{OriginForum, OriginSpace, OriginAPI}
@@ -18,12 +21,4 @@ var origins = []string{OriginForum, OriginSpace, OriginAPI}
 func Origins() []string { return origins }
 
 // OriginOf returns an item's value of [FieldOrigin].
-func OriginOf(item *domain.Item) string {
-	switch {
-	case item.ExternalAuthor != "":
-		return OriginAPI
-	case item.Space != domain.FirstSpace:
-		return OriginSpace
-	}
-	return OriginForum
-}
+func OriginOf(item *domain.Item) string { return ruleitem.OriginOf(item) }

@@ -102,6 +102,12 @@ func conform(path string, value any, t reflect.Type) (any, error) {
 			`a time such as "2027-01-31T18:00:00Z"`)
 	case t == reflect.TypeFor[domain.Digest]():
 		return value, expect(path, new(domain.Digest).UnmarshalText([]byte(text)) == nil, "the digest of a stored list")
+	case t == reflect.TypeFor[domain.ID]():
+		return value, expect(path, isText && new(domain.ID).UnmarshalText([]byte(text)) == nil, "an ID")
+	case t == reflect.TypeFor[domain.PDQ](), t == reflect.TypeFor[domain.RuleImageDigest]():
+		return value, expect(path, new(domain.PDQ).UnmarshalText([]byte(text)) == nil, "64 hexadecimal digits")
+	case t == reflect.TypeFor[domain.TestAuthor]() && isText:
+		return value, nil
 	case t == reflect.TypeFor[[]string]() && isText:
 		return []any{text}, nil
 	case t == reflect.TypeFor[domain.Tags]() && isText:
@@ -126,6 +132,9 @@ func conform(path string, value any, t reflect.Type) (any, error) {
 	case reflect.Int:
 		return value, expect(path, whole, "a whole number")
 	case reflect.Uint32:
+		if strings.HasSuffix(path, ".namespace") { // a hash, which has all 32 bits
+			whole = isNumber && number == float64(uint32(number))
+		}
 		return value, expect(path, whole && !math.Signbit(number), "a whole number that is not negative")
 	}
 	return value, expect(path, isNumber, "a number")
@@ -157,6 +166,9 @@ func conformObject(path string, value any, t reflect.Type) (err error) {
 	if t == reflect.TypeFor[Node]() && strings.Count(path, ".") > maxNesting {
 		return tooDeep(path)
 	}
+	if t == reflect.TypeFor[domain.TestItem]() && strings.Count(path, ".earlier[") > 1 {
+		return errorAt(path, "earlier items cannot be nested")
+	}
 	names := propertiesOf(t)
 	for _, name := range slices.Sorted(maps.Keys(object)) {
 		var member reflect.Type
@@ -175,13 +187,16 @@ func conformObject(path string, value any, t reflect.Type) (err error) {
 	return nil
 }
 
-// propertiesOf returns the JSON names of a struct's fields, in order.
+// propertiesOf returns the JSON names of a struct's fields, in order, up to the first field that JSON omits.
 func propertiesOf(t reflect.Type) (names []string) {
 	if t.Kind() != reflect.Struct {
 		return nil
 	}
 	for i := range t.NumField() {
 		name, _, _ := strings.Cut(t.Field(i).Tag.Get("json"), ",")
+		if name == "-" {
+			break
+		}
 		names = append(names, name)
 	}
 	return names

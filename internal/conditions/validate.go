@@ -137,7 +137,7 @@ func (v *validator) rule(path string, r *Rule) error {
 			return errorAt(at, "the rules have more than %d tests in total", MaxTests)
 		}
 		v.format7 = v.format7 || r.Tests[i].Item.Author.Handle+r.Tests[i].Item.Author.ID != ""
-		if err := r.Tests[i].Item.validate(at + ".item"); err != nil {
+		if err := validateItem(at+".item", r.Tests[i].Item); err != nil {
 			return err
 		}
 	}

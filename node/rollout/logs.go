@@ -33,15 +33,15 @@ func (m *Controller) Logs(ctx context.Context, rule string, limit int) ([]domain
 	all := m.logs(ctx, rule, domain.MaxRuleLogLines)
 	slices.SortStableFunc(all, func(a, b domain.RuleLog) int { return a.At.Compare(b.At) })
 	all = all[max(0, len(all)-max(limit, domain.MaxRuleLogLines)):]
-	stored := map[loggedRevision]*bool{}
+	stored := map[loggedRevision]*revisionStatus{}
 	var lookups errgroup.Group
 	lookups.SetLimit(lookupConcurrency)
 	for _, l := range all {
 		if r := revisionOf(l); stored[r] == nil {
-			found := new(bool)
+			found := new(revisionStatus)
 			stored[r] = found
 			lookups.Go(func() error {
-				*found = r.item.IsZero() || m.isStored(ctx, r)
+				*found = m.statusOf(ctx, r, rule)
 				return nil
 			})
 		}
@@ -49,7 +49,8 @@ func (m *Controller) Logs(ctx context.Context, rule string, limit int) ([]domain
 	_ = lookups.Wait() // no lookup returns an error
 	shown := all[:0]
 	for _, l := range all {
-		if *stored[revisionOf(l)] {
+		if status := stored[revisionOf(l)]; status.stored {
+			l.Decision = status.failed
 			shown = append(shown, l)
 		} else if l.Level == "warn" || l.Level == "error" {
 			l.Text = withheldLine
@@ -60,14 +61,33 @@ func (m *Controller) Logs(ctx context.Context, rule string, limit int) ([]domain
 	return shown[max(0, len(shown)-limit):], nil
 }
 
-// isStored reports whether a revision and its author are known to exist.
-func (m *Controller) isStored(ctx context.Context, r loggedRevision) bool {
+// A revisionStatus is what the moderation service knows about a logged revision.
+type revisionStatus struct {
+	stored bool      // the revision and its author are known to exist
+	failed domain.ID // the newest decision about the revision in which the rule failed
+}
+
+func (m *Controller) statusOf(ctx context.Context, r loggedRevision, rule string) revisionStatus {
+	if r.item.IsZero() {
+		return revisionStatus{stored: true}
+	}
+
 	decisions, _ := m.moderation.Decisions(ctx, r.author, r.item)
 	for _, d := range slices.Backward(decisions) {
 		item, err := m.moderation.Seen(ctx, d.ID)
 		if err == nil && item.At.Truncate(time.Millisecond).Equal(r.at) {
-			return item.Author.Name != domain.RemovedName
+			return revisionStatus{item.Author.Name != domain.RemovedName, lastFailure(decisions, d.Rev, rule)}
 		}
 	}
-	return false
+	return revisionStatus{}
+}
+
+func lastFailure(decisions []domain.Decision, rev uint32, rule string) domain.ID {
+	failed := func(o domain.RuleOutcome) bool { return o.Rule == rule && (o.Failure != "" || o.FellBack != "") }
+	for _, d := range slices.Backward(decisions) {
+		if d.Rev == rev && !d.ByPerson() && slices.ContainsFunc(d.Rules, failed) {
+			return d.ID
+		}
+	}
+	return domain.ID{}
 }

@@ -318,7 +318,7 @@
 //	              startup, and 32 MiB. Golden tests get the fuel that the manifest requests. See domain.RuleLimits.
 //	golden        Golden tests. They must pass on a server before the version can run there. Each test runs on a fresh
 //	              instance and on one that has run other tests, and must get the same verdict on both. See
-//	              domain.GoldenCase.
+//	              domain.GoldenTest.
 //
 // A module without a manifest gets fields 1 to 15, and the capabilities that its imports require.
 //

@@ -7,9 +7,9 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"strings"
 
 	"ticketing/domain"
+	"ticketing/internal/ruleitem"
 	"ticketing/internal/text/locale"
 	"ticketing/internal/textfile"
 )
@@ -17,15 +17,31 @@ import (
 // ManifestSection is the name of the custom section that holds a module's manifest.
 const ManifestSection = "ticketing.manifest"
 
-// maxRepeat is the maximum number of times that a golden test may evaluate its item.
-const maxRepeat = 1_000
-
-// ParseManifest parses the contents of a manifest section. It rejects unknown properties, fields and capabilities, and
-// any data after the JSON object. Errors have the kind [domain.Invalid], and say where the problem is.
+// ParseManifest is [ParseManifestTests], but returns only those properties of the tests that a [domain.GoldenCase] has.
 func ParseManifest(section []byte) (domain.Manifest, []domain.GoldenCase, error) {
+	m, tests, err := ParseManifestTests(section)
+	var cases []domain.GoldenCase
+	for i := range tests {
+		t := &tests[i].Item
+		item := domain.GoldenItem{Title: t.Title, Text: t.Text, Author: t.Author.Name, AuthorAge: t.AuthorAge,
+			Rev: t.Rev, Counts: t.Counts, Moderator: t.Moderator, Operator: t.Operator, Repeat: t.Repeat}
+		item.Locale, _ = locale.Parse(t.Locale)     // checkGolden has parsed it
+		_ = item.Kind.UnmarshalText([]byte(t.Kind)) // an empty kind stays zero
+		if t.Images != nil {
+			item.Images = &t.Images
+		}
+		cases = append(cases,
+			domain.GoldenCase{Name: tests[i].Name, Config: tests[i].Config, Item: item, Want: tests[i].Want})
+	}
+	return m, cases, err
+}
+
+// ParseManifestTests parses the contents of a manifest section. It rejects unknown properties, fields and capabilities,
+// and any data after the JSON object. Errors have the kind [domain.Invalid], and say where the problem is.
+func ParseManifestTests(section []byte) (domain.Manifest, []domain.GoldenTest, error) {
 	var m struct {
 		domain.Manifest
-		Golden []domain.GoldenCase `json:"golden"`
+		Golden []domain.GoldenTest `json:"golden"`
 	}
 	if len(section) > domain.MaxManifest {
 		return domain.Manifest{}, nil, fault("it has %d bytes; at most %d are allowed", len(section),
@@ -33,15 +49,12 @@ func ParseManifest(section []byte) (domain.Manifest, []domain.GoldenCase, error)
 	}
 
 	d := json.NewDecoder(bytes.NewReader(section))
-	d.DisallowUnknownFields()
-	if err := d.Decode(&m); err != nil {
-		var kind *json.UnmarshalTypeError
-		if unknown := unknownMember(section); unknown != nil {
-			err = unknown
-		} else if errors.As(err, &kind) {
-			err = errors.New(textfile.Mismatch(kind))
-		}
-		return domain.Manifest{}, nil, fault("%s", strings.TrimSuffix(err.Error(), "."))
+	var object json.RawMessage
+	if err := d.Decode(&object); err != nil {
+		return domain.Manifest{}, nil, fault("%v", err)
+	}
+	if err := textfile.Strict(object, &m); err != nil {
+		return domain.Manifest{}, nil, faultAt(err)
 	}
 	if _, err := d.Token(); !errors.Is(err, io.EOF) {
 		return domain.Manifest{}, nil, fault("unexpected data after the JSON object")
@@ -60,6 +73,18 @@ func ParseManifest(section []byte) (domain.Manifest, []domain.GoldenCase, error)
 func fault(format string, args ...any) error {
 	return domain.Errorf(domain.Invalid, "The module's manifest is invalid: %s.", fmt.Sprintf(format, args...))
 }
+
+// faultAt is like fault, and wraps a [*textfile.PathError], with which [ReadManifest] finds the line.
+func faultAt(cause error) error {
+	return &locatedFault{fault("%v", cause), cause}
+}
+
+type locatedFault struct {
+	error
+	cause error
+}
+
+func (f *locatedFault) Unwrap() []error { return []error{f.error, f.cause} }
 
 func checkManifest(m *domain.Manifest) error {
 	switch {
@@ -98,31 +123,41 @@ func checkManifest(m *domain.Manifest) error {
 	return nil
 }
 
-func checkGolden(cases []domain.GoldenCase) error {
+func checkGolden(cases []domain.GoldenTest) error {
 	if len(cases) > domain.MaxGoldenCases {
 		return fault("it has %d golden tests; at most %d are allowed", len(cases), domain.MaxGoldenCases)
 	}
 
 	names := map[string]bool{}
 	for i := range cases {
-		c := &cases[i]
-		tag, err := locale.Parse(c.Item.Locale)
-		switch {
-		case err != nil:
-			return fault("golden[%d].item.locale is not a valid language tag", i)
-		case c.Name == "" || len(c.Name) > 100:
-			return fault("golden[%d].name must have 1 to 100 bytes", i)
-		case names[c.Name]:
-			return fault("two golden tests are named %q", c.Name)
-		case len(c.Config) > 0 && !isObject(c.Config):
-			return fault("golden[%d].config is not an object", i)
-		case c.Item.Repeat < 0 || c.Item.Repeat > maxRepeat:
-			return fault("golden[%d].item.repeat must be 0 to %d", i, maxRepeat)
+		if p := checkTest(&cases[i], names); p != nil {
+			path := fmt.Sprintf("golden[%d].%s", i, p.Path)
+			return faultAt(&textfile.PathError{Path: path, Message: path + ": " + p.Message})
 		}
-		names[c.Name] = true
-		c.Item.Locale = tag
+		names[cases[i].Name] = true
 	}
 	return nil
+}
+
+func checkTest(c *domain.GoldenTest, taken map[string]bool) *ruleitem.Problem {
+	switch {
+	case c.Name == "" || len(c.Name) > 100:
+		return &ruleitem.Problem{Path: "name", Message: "must have 1 to 100 bytes"}
+	case taken[c.Name]:
+		return &ruleitem.Problem{Path: "name", Message: fmt.Sprintf("two golden tests are named %q", c.Name)}
+	case len(c.Config) > 0 && !isObject(c.Config):
+		return &ruleitem.Problem{Path: "config", Message: "must be an object"}
+	}
+
+	item := c.Item
+	if new(domain.ItemKind).UnmarshalText([]byte(item.Kind)) == nil {
+		item.Kind = "" // a stored module may test a kind that rules never evaluate, and must still load
+	}
+	p := ruleitem.Check(&item)
+	if p != nil {
+		p.Path = "item." + p.Path
+	}
+	return p
 }
 
 func isObject(raw json.RawMessage) bool {

@@ -45,7 +45,7 @@ func TestParseManifestRefuses(t *testing.T) {
 		{`"kv"`, `"match"`, `capability "match" is listed twice`},
 		{`{"type": "object"}`, `[]`, "config must be a JSON Schema"},
 		{`"action": "hold"`, `"action": "burn"`, `Unknown action "burn"`},
-		{`"kind": "post"`, `"kind": "poem"`, `Unknown kind "poem"`},
+		{`"kind": "post"`, `"kind": "poem"`, `kind: unknown value "poem"`},
 		{`"name": "link"`, `"name": "plain"`, `two golden tests are named "plain"`},
 		{`"repeat": 3`, `"author_age": 3`, "golden[1].item may have kind, title, text"},
 		{`"repeat": 3`, `"locale": "Klingon"`, "golden[1].item.locale"},

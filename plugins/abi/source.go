@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"strings"
 
 	"ticketing/domain"
 	"ticketing/internal/textfile"
@@ -19,7 +20,7 @@ const (
 
 // ReadManifest builds the manifest of the rule in a directory from plugin.json and, if it exists, golden.json. Golden
 // tests without a configuration use config.json, if it exists. The result passes [ParseManifest]. Validation errors
-// have the kind [domain.Invalid], and name the file.
+// have the kind [domain.Invalid], and name the file. For a mistake in a test, they also name the line.
 func ReadManifest(dir fs.FS) ([]byte, error) {
 	manifest := map[string]json.RawMessage{}
 	if err := readJSON(dir, ManifestFile, &manifest); err != nil {
@@ -40,7 +41,7 @@ func ReadManifest(dir fs.FS) ([]byte, error) {
 	// Validate without the additional tests first, so that an error names the right file.
 	if len(more) > 0 {
 		if _, err := withGolden(manifest, golden); err != nil {
-			return nil, inFile(ManifestFile, err)
+			return nil, inFile(dir, ManifestFile, 0, err)
 		}
 	}
 
@@ -52,15 +53,27 @@ func ReadManifest(dir fs.FS) ([]byte, error) {
 	out, err := withGolden(manifest, golden)
 	switch {
 	case err != nil && len(more) > 0:
-		return nil, inFile(GoldenFile, err)
+		return nil, inFile(dir, GoldenFile, len(golden)-len(more), err)
 	case err != nil:
-		return nil, inFile(ManifestFile, err)
+		return nil, inFile(dir, ManifestFile, 0, err)
 	}
 	return out, nil
 }
 
-// inFile prefixes an error with the name of a file.
-func inFile(file string, err error) error {
+// inFile prefixes an error with the name of a file, and with the position if it is known. skipped is the number of tests
+// that precede those of the file.
+func inFile(dir fs.FS, file string, skipped int, err error) error {
+	if e, ok := errors.AsType[*textfile.PathError](err); ok {
+		path := e.Path
+		if file == GoldenFile {
+			var i int
+			_, _ = fmt.Sscanf(path, "golden[%d]", &i) // the rest of the manifest was valid
+			_, inTest, _ := strings.Cut(path, "]")
+			path = fmt.Sprintf("[%d]%s", i-skipped, inTest)
+		}
+		text, _ := readText(dir, file) // it was just read
+		return domain.Errorf(domain.Invalid, "%s: %s: %s.", file, textfile.PlaceOf(text, path), e.Message)
+	}
 	if e := new(domain.Error); errors.As(err, &e) {
 		return domain.Errorf(e.Kind, "%s: %s", file, e.Msg)
 	}
@@ -99,7 +112,7 @@ func fillConfig(dir fs.FS, golden []map[string]json.RawMessage) error {
 	}
 
 	for _, c := range golden {
-		if _, ok := c["config"]; !ok {
+		if _, ok := c["config"]; !ok && c != nil {
 			c["config"] = raw
 		}
 	}
@@ -108,17 +121,31 @@ func fillConfig(dir fs.FS, golden []map[string]json.RawMessage) error {
 
 // readJSON reads a file strictly as one JSON value.
 func readJSON(dir fs.FS, name string, v any) error {
-	f, err := dir.Open(name)
+	text, err := readText(dir, name)
 	if err != nil {
-		return fmt.Errorf("%s: %w", name, err)
+		return err
 	}
-	defer f.Close()
-	text, err := textfile.All(f)
-	if err == nil {
-		err = textfile.JSON(text, v)
+
+	err = textfile.Strict(text, v)
+	if e, ok := errors.AsType[*textfile.PathError](err); ok && e.Path != "" {
+		err = fmt.Errorf("%s: %w", textfile.PlaceOf(text, e.Path), err)
 	}
 	if err != nil {
 		return domain.Errorf(domain.Invalid, "%s: %v", name, err)
 	}
 	return nil
+}
+
+func readText(dir fs.FS, name string) ([]byte, error) {
+	f, err := dir.Open(name)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", name, err)
+	}
+	defer f.Close()
+
+	text, err := textfile.All(f)
+	if err != nil {
+		return nil, domain.Errorf(domain.Invalid, "%s: %v", name, err)
+	}
+	return text, nil
 }

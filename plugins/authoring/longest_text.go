@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"ticketing/domain"
+	"ticketing/internal/ruleitem"
 	"ticketing/plugins/abi"
-	"ticketing/plugins/golden"
 	"ticketing/plugins/host"
 )
 
@@ -130,12 +130,13 @@ func (t *lengthTrial) measure(ctx context.Context, kind domain.ItemKind, length 
 // worst returns the first failure among the texts of a length with its log, or else the most expensive outcome.
 func (t *lengthTrial) worst(kind domain.ItemKind, length int, fuel uint64) (worst domain.RuleOutcome, logged string) {
 	for _, ending := range t.endings {
-		sample := domain.GoldenItem{Kind: kind, Author: "Ann", Text: proseEndingWith(ending, length)}
+		sample := domain.TestItem{Kind: kind.String(), Author: domain.TestAuthor{Name: "Ann"},
+			Text: proseEndingWith(ending, length)}
 		if kind == domain.KindPost {
 			sample.Title = "Notes from my first week"
 		}
 
-		o, logged := t.gauge.Run(golden.Item(&sample, 0), fuel)
+		o, logged := t.gauge.Run(ruleitem.Build(&sample), fuel)
 		if o.Failure != "" {
 			return o, logged
 		}

@@ -5,8 +5,9 @@ import (
 	"fmt"
 
 	"ticketing/domain"
+	"ticketing/internal/ruleitem"
 	"ticketing/plugins/golden"
-	"ticketing/plugins/memstate"
+	"ticketing/plugins/host"
 )
 
 // maxPreviewFailures ends a preview early, because each failure can take as long as the rule's limits allow.
@@ -42,7 +43,7 @@ func BuildPreview(ctx context.Context, dir string, samples []Sample) (p Preview,
 		p.Golden, err = b.run(ctx)
 	}
 	if err == nil {
-		err = p.evaluate(ctx, b, config, samples)
+		err = p.evaluate(ctx, b, host.WithEmptyLists(config), samples)
 	}
 	if err != nil {
 		return p, fmt.Errorf("%s: %s", p.Path, message(err))
@@ -56,20 +57,19 @@ func (p *Preview) evaluate(ctx context.Context, b *bench, config []byte, samples
 		return err
 	}
 	defer j.Close()
-	states := map[string]*memstate.State{}
+	states := map[string]*golden.State{}
 	failures := 0
 	for i := 0; i < len(samples) && failures < maxPreviewFailures && ctx.Err() == nil; i++ {
-		item := golden.Item(&samples[i].Item, i)
+		sample := samples[i].Item
+		sample.Repeat = 0 // each sample is evaluated once
+		item := ruleitem.BuildNth(&sample, i)
 		state := states[item.Author.Name]
-		if state == nil || item.Author.Name == "" {
-			state = memstate.New()
+		if state == nil || item.Author.Name == "" || sample.State != nil {
+			state = golden.NewState(b.manifest.Name, sample.State)
 			states[item.Author.Name] = state
 		}
-		o := domain.RuleOutcome{Abstain: true} // a rule that does not read the type has no outcome for an event
-		if outcomes := j.Judge(item, state).Outcomes; len(outcomes) > 0 {
-			o = outcomes[0]
-		}
-		state.Settle()
+
+		o := lastOutcome(j, state, item)
 		p.Outcomes = append(p.Outcomes, o)
 		if o.Failure != "" {
 			failures++
@@ -79,4 +79,18 @@ func (p *Preview) evaluate(ctx context.Context, b *bench, config []byte, samples
 		}
 	}
 	return ctx.Err()
+}
+
+// lastOutcome evaluates an item after its earlier items. It stops at the first failure.
+func lastOutcome(j domain.Judge, initial *golden.State, item *domain.Item) (o domain.RuleOutcome) {
+	for next, state := range initial.Play(item) {
+		o = domain.RuleOutcome{Abstain: true} // a rule that does not read the type has no outcome for an event
+		if outcomes := j.Judge(next, state).Outcomes; len(outcomes) > 0 {
+			o = outcomes[0]
+		}
+		if o.Failure != "" {
+			break
+		}
+	}
+	return o
 }

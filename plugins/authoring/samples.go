@@ -7,12 +7,14 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 
 	"ticketing/domain"
+	"ticketing/internal/ruleitem"
 	"ticketing/internal/textfile"
 )
 
@@ -24,7 +26,7 @@ const (
 
 // A Sample is an item without an expected verdict.
 type Sample struct {
-	Item domain.GoldenItem
+	Item domain.TestItem
 	Line int // where it starts in its file
 }
 
@@ -102,7 +104,7 @@ func lineSamples(data []byte) (samples []Sample) {
 	for line := range strings.Lines(string(data)) {
 		number++
 		if text := strings.TrimRight(line, "\r\n"); text != "" {
-			samples = append(samples, Sample{domain.GoldenItem{Text: text}, number})
+			samples = append(samples, Sample{domain.TestItem{Text: text}, number})
 		}
 	}
 	return samples
@@ -125,7 +127,7 @@ func columnSamples(data []byte, headerLine int, comma rune) (samples []Sample, e
 			fields = fields[:len(fields)-1]
 		}
 		if line, _ := r.FieldPos(0); line > headerLine {
-			samples = append(samples, Sample{domain.GoldenItem{Text: strings.Join(fields, string(comma))}, line})
+			samples = append(samples, Sample{domain.TestItem{Text: strings.Join(fields, string(comma))}, line})
 		}
 	}
 }
@@ -148,7 +150,8 @@ func tableSamples(data []byte, textColumns []string) (samples []Sample, err erro
 		} else if err != nil {
 			return nil, fmt.Errorf("line %d: %w", t.Line(), err)
 		}
-		item := domain.GoldenItem{Text: t.Value(text), Title: t.Value(title), Author: strings.TrimSpace(t.Value(author))}
+		item := domain.TestItem{Text: t.Value(text), Title: t.Value(title)}
+		item.Author.Name = strings.TrimSpace(t.Value(author))
 		samples = append(samples, Sample{item, t.Line()})
 	}
 }
@@ -180,10 +183,10 @@ func jsonSamples(data []byte, textProperties []string) (samples []Sample, err er
 	return samples, nil
 }
 
-// jsonItem converts a string, or an object with the properties of a golden test's item. It ignores other properties.
-func jsonItem(value any, textProperties []string) (item domain.GoldenItem, err error) {
+// jsonItem converts a string, or an object with the properties of a test item. It ignores other properties.
+func jsonItem(value any, textProperties []string) (item domain.TestItem, err error) {
 	if text, ok := value.(string); ok {
-		return domain.GoldenItem{Text: text}, nil
+		return domain.TestItem{Text: text}, nil
 	}
 	object, ok := value.(map[string]any)
 	if !ok {
@@ -200,15 +203,39 @@ func jsonItem(value any, textProperties []string) (item domain.GoldenItem, err e
 		}
 	}
 	properties["text"] = text
-	if _, ok := properties["author"].(string); !ok { // exports often have an ID or an object here
-		delete(properties, "author")
+	if properties["body"] == text {
+		delete(properties, "body")
 	}
-	encoded, _ := json.Marshal(properties) // it was decoded from JSON
-	err = json.Unmarshal(encoded, &item)
+
+	// Exports use names such as "author", "labels" and "state" for other data, so only the basic properties must fit.
+	basic := maps.Clone(properties)
+	delete(basic, "author")
+	encoded, _ := json.Marshal(basic) // it was decoded from JSON
+	err = json.Unmarshal(encoded, new(domain.GoldenItem))
 	if mismatch, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
 		return item, errors.New(textfile.Mismatch(mismatch))
 	} else if err != nil {
 		return item, errors.New(message(err))
 	}
-	return item, nil
+	return fittingProperties(properties), nil
+}
+
+// itemProperties are the properties of a test item. Each follows those that its validity depends on.
+var itemProperties = textfile.Members[domain.TestItem]()
+
+// fittingProperties returns an item with those of the properties that are valid for it. Their names are in lowercase.
+func fittingProperties(properties map[string]any) (item domain.TestItem) {
+	for _, name := range itemProperties {
+		value, ok := properties[strings.ToLower(name)]
+		if !ok {
+			continue
+		}
+
+		extended := item
+		encoded, _ := json.Marshal(map[string]any{name: value}) // it was decoded from JSON
+		if json.Unmarshal(encoded, &extended) == nil && ruleitem.Check(&extended) == nil {
+			item = extended
+		}
+	}
+	return item
 }

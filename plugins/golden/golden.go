@@ -1,79 +1,27 @@
-// Package golden defines the semantics of golden tests: which items they evaluate, and when an outcome matches the
-// expectation. The host runs them when it validates a version, and authors can run them before uploading.
+// Package golden defines the semantics of golden tests: the state that they start with, and when an outcome matches
+// the expectation. The host runs them when it validates a version, and authors can run them before uploading.
 package golden
 
 import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
-	"time"
 
 	"ticketing/domain"
+	"ticketing/internal/textfile"
 )
 
-// start is the event time of a golden test's first item.
-var start = time.Date(2026, 1, 1, 12, 0, 0, 0, time.UTC)
-
-// Times returns how many times a golden test evaluates its item.
-func Times(g *domain.GoldenItem) int { return max(g.Repeat, 1) }
-
-// Item returns item n of a golden test, counting from 0. The items have the same author and are one second apart.
-func Item(g *domain.GoldenItem, n int) *domain.Item {
-	item := &domain.Item{
-		Kind: g.Kind, Rev: max(g.Rev, 1), Title: g.Title, Text: g.Text, AuthorAge: g.AuthorAge, Counts: g.Counts,
-		Locale: g.Locale, Author: domain.Author{ID: domain.NewID(1, start, 1), Name: g.Author},
-		At: start.Add(time.Duration(n) * time.Second),
+// NeedsFormat9 reports whether the tests of a valid manifest have a property that releases before cluster format 9
+// refuse.
+func NeedsFormat9(manifest []byte) bool {
+	var released struct {
+		domain.Manifest
+		Golden []domain.GoldenCase `json:"golden"`
 	}
-	if g.Images != nil {
-		item.EnsureSignals().Images = domain.ImagesOf(*g.Images)
-	}
-	addFormat9Fields(item, g)
-	if g.Moderator {
-		item.Roles |= domain.RoleModerator
-	}
-	if g.Operator {
-		item.Roles |= domain.RoleOperator
-	}
-	item.ID = domain.NewID(1, item.At, uint64(2+n))
-	if item.Kind == 0 {
-		item.Kind = domain.KindComment
-	}
-	if item.Kind == domain.KindComment {
-		item.Post = domain.NewID(1, start, 0)
-	}
-	return item
-}
-
-// addFormat9Fields gives an item the fields of package rulefield that a test sets.
-func addFormat9Fields(item *domain.Item, g *domain.GoldenItem) {
-	item.Type = g.Type
-	item.Event = g.Type != "" && g.Title == "" && g.Text == "" && g.Images == nil
-	if g.Tags != "" {
-		item.SetPublicFields(domain.PublicFields{Title: g.Title, Text: g.Text, Tags: g.Tags})
-	}
-	item.SetBody(g.Text, cmp.Or(g.Source, g.Text))
-
-	if g.PreviousSource != nil {
-		item.Rev = max(item.Rev, 2)
-		item.EnsureSignals().PreviousSource = g.PreviousSource
-	}
-	if g.StaffTags != "" {
-		item.EnsureSignals().Tags = &domain.PostTags{All: g.Tags.WithChange("", g.StaffTags), ByStaff: g.StaffTags}
-	}
-	if g.ItemAttributes != nil {
-		item.EnsureSignals().ItemAttributes = *g.ItemAttributes
-	}
-	if g.AuthorLabels != nil {
-		item.EnsureSignals().AuthorLabels = *g.AuthorLabels
-	}
-}
-
-// NeedsFormat9 reports whether a test has a property that releases before cluster format 9 refuse.
-func NeedsFormat9(c domain.GoldenCase) bool {
-	g := &c.Item
-	return g.Source != "" || g.PreviousSource != nil || g.Type != "" || g.Tags != "" || g.StaffTags != "" ||
-		g.ItemAttributes != nil || g.AuthorLabels != nil || c.Want.Effects != nil
+	return textfile.Strict(manifest, &released) != nil ||
+		slices.ContainsFunc(released.Golden, func(c domain.GoldenCase) bool { return c.Want.Effects != nil })
 }
 
 // Compare checks the outcome for a test's last item against the expectations that the test sets. It returns the

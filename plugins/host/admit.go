@@ -14,7 +14,7 @@ type admittedModule struct {
 	wasm     []byte // as uploaded
 	module   *meter.Module
 	manifest domain.Manifest
-	golden   []domain.GoldenCase
+	golden   []domain.GoldenTest
 	fields   abi.Fields
 	declared abi.FieldSet // fields, and those of package rulefield
 	can      abi.Capabilities
@@ -45,7 +45,7 @@ func (h *Host) Check(wasm []byte) (domain.Manifest, error) {
 // format returns the cluster format from which every node can read the manifest and provide what it declares, or 0.
 func (a *admittedModule) format() int {
 	switch {
-	case a.declared.NeedsFormat9(), a.can.Has(abi.CanAffectAuthors), slices.ContainsFunc(a.golden, golden.NeedsFormat9):
+	case a.declared.NeedsFormat9(), a.can.Has(abi.CanAffectAuthors), a.testsNeedFormat9():
 		return domain.Format9
 	case isLargeScript(a.wasm):
 		return domain.Format9
@@ -114,7 +114,7 @@ func admit(wasm []byte, m *meter.Module) (*admittedModule, error) {
 // loadManifest parses the manifest section into a, checks that it declares the capabilities that the imports need, and
 // compiles the configuration's schema.
 func (a *admittedModule) loadManifest(section []byte) (err error) {
-	if a.manifest, a.golden, err = abi.ParseManifest(section); err != nil {
+	if a.manifest, a.golden, err = abi.ParseManifestTests(section); err != nil {
 		return err
 	}
 	if a.declared, err = abi.FieldSetOf(a.manifest.Fields); err != nil {
@@ -139,11 +139,17 @@ func (a *admittedModule) loadManifest(section []byte) (err error) {
 	return err
 }
 
+// testsNeedFormat9 reports whether releases before cluster format 9 would refuse or fail the golden tests.
+func (a *admittedModule) testsNeedFormat9() bool {
+	return slices.ContainsFunc(a.module.Custom(abi.ManifestSection), golden.NeedsFormat9) ||
+		slices.ContainsFunc(a.golden, func(g domain.GoldenTest) bool { return len(a.listRefs(g.Config)) > 0 })
+}
+
 // checkGoldenKinds rejects golden tests for kinds of items that rules never evaluate. It is not part of admit, so that
 // stored modules with such tests still load for Open and Replay. Prove and Prepare reject them.
 func (a *admittedModule) checkGoldenKinds() error {
 	for i := range a.golden {
-		if k := a.golden[i].Item.Kind; k != 0 && !k.Judged() {
+		if k := a.golden[i].Item.Kind; k != "" && k != "post" && k != "comment" {
 			return invalid("The golden test %q uses a %v; rules run only on posts and comments.", a.golden[i].Name, k)
 		}
 	}

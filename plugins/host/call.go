@@ -80,6 +80,7 @@ type call struct {
 	stream         uint32 // the file descriptor that partialLine was written to
 	lastStartupLog string // the last line logged during startup, for error messages
 	logRate        logRateLimiter
+	loggedError    bool // the last line of this call was an error
 
 	// Searches.
 	scanner  int                   // the index of the view's scanner for the rule's words, or -1
@@ -111,6 +112,7 @@ func (c *call) begin(v *itemView, state domain.RuleState) {
 	c.hostCalls = 0
 	c.outputBytes = 0
 	c.logBytes = 0
+	c.loggedError = false
 	c.streamBytes = 0
 	c.stateBytes = 0
 

@@ -126,7 +126,7 @@ func extractSets(members map[string]json.RawMessage, name string, lists ...strin
 				continue
 			} else if bytes.HasPrefix(m, []byte("{")) && name == "match" {
 				return nil, fmt.Errorf("%s[%d].%s must be a list of strings, or name a list of the server; "+
-					"give a golden test a config that has the entries", name, i, l)
+					"without a server, use a config that has the entries", name, i, l)
 			} else if err := json.Unmarshal(m, &plain); err != nil {
 				return nil, fmt.Errorf("%s[%d].%s must be a list of strings", name, i, l)
 			}

@@ -14,8 +14,8 @@ import (
 	"time"
 
 	"ticketing/domain"
+	"ticketing/internal/ruleitem"
 	"ticketing/plugins/abi"
-	"ticketing/plugins/golden"
 	"ticketing/plugins/host"
 	"ticketing/plugins/memstate"
 	"ticketing/plugins/meter"
@@ -144,15 +144,14 @@ func goldenSessions(t *testing.T, module []byte) (all []session) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, cases, err := abi.ParseManifest(m.Custom(abi.ManifestSection)[0])
+	_, cases, err := abi.ParseManifestTests(m.Custom(abi.ManifestSection)[0])
 	if err != nil || len(cases) == 0 {
 		t.Fatalf("%d golden tests: %v", len(cases), err)
 	}
 	for _, c := range cases {
 		s := session{config: string(c.Config)}
-		for n := range golden.Times(&c.Item) {
-			s.items = append(s.items, golden.Item(&c.Item, n))
-		}
+		item := ruleitem.Build(&c.Item)
+		s.items = append(item.Scenario.Earlier, item)
 		all = append(all, s)
 	}
 	return all

@@ -24,7 +24,7 @@ func (h *Host) OpenGauge(ctx context.Context, wasm, config []byte) (*Gauge, erro
 		return nil, err
 	}
 
-	s, err := h.newGoldenRunner(&testedVersion{version: v, words: h.wordsVersion()}, config)
+	s, err := h.newGoldenRunner(&testedVersion{version: v, words: h.wordsVersion()}, &domain.GoldenTest{Config: config})
 	if err == nil {
 		s.runner.call.limits.InitFuel = h.opts.Most.InitFuel
 		err = s.runner.startInstance(&s.view)

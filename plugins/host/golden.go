@@ -4,14 +4,15 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"maps"
 	"slices"
 	"time"
 
 	"ticketing/domain"
+	"ticketing/internal/ruleitem"
 	"ticketing/internal/text/words"
 	"ticketing/plugins/golden"
 	"ticketing/plugins/javascript"
-	"ticketing/plugins/memstate"
 )
 
 // maxTrialLogLines limits the log of a golden test. The first lines are kept, because a crashing runtime prints the
@@ -33,9 +34,9 @@ type Trial struct {
 }
 
 // Golden runs a module's golden tests. Each test runs on a fresh instance, and if it passes, twice more on a shared
-// one. Every run starts with empty rule state. A test fails if its outcome changes on the shared instance, because the
-// rule's decisions could then not be replayed. Only the fuel may differ. A module without tests is started once, and is
-// allowed to reject the empty configuration.
+// one. Every run starts with the test's rule state. A test fails if its outcome changes on the shared instance, because
+// the rule's decisions could then not be replayed. Only the fuel may differ. A module without tests is started once, and
+// is allowed to reject the empty configuration.
 func (h *Host) Golden(ctx context.Context, d domain.Digest) ([]Trial, error) {
 	const op = "host.Golden"
 	wasm, err := h.fetch(ctx, d)
@@ -78,23 +79,28 @@ func (h *Host) runTrials(ctx context.Context, tested *version, matching words.Ve
 	}
 
 	for i := range v.golden {
-		config := v.golden[i].Config
-		if slices.ContainsFunc(v.golden[:i], func(g domain.GoldenCase) bool { return bytes.Equal(g.Config, config) }) {
+		first := &v.golden[i]
+		if slices.ContainsFunc(v.golden[:i], func(g domain.GoldenTest) bool { return sameSettings(&g, first) }) {
 			continue
 		}
-		if err := h.rerunOnSharedInstance(ctx, v, config, trials, &fuelLeft); err != nil {
+		if err := h.rerunOnSharedInstance(ctx, v, first, trials, &fuelLeft); err != nil {
 			return nil, err
 		}
 	}
 	return trials, nil
 }
 
+// sameSettings reports whether two tests can share an instance.
+func sameSettings(a, b *domain.GoldenTest) bool {
+	return bytes.Equal(a.Config, b.Config) && maps.EqualFunc(a.Lists, b.Lists, slices.Equal)
+}
+
 // runOnFreshInstance runs a golden test on its own instance, and stores the result in t. A failing test is not an
 // error: errors mean that the whole suite must stop.
-func (h *Host) runOnFreshInstance(ctx context.Context, v *testedVersion, g *domain.GoldenCase, t *Trial,
+func (h *Host) runOnFreshInstance(ctx context.Context, v *testedVersion, g *domain.GoldenTest, t *Trial,
 	fuelLeft *uint64) error {
 	t.Case = g.Name
-	s, err := h.newGoldenRunner(v, g.Config)
+	s, err := h.newGoldenRunner(v, g)
 	if err != nil {
 		t.setFault(&domain.GoldenFault{Want: "a valid configuration", Got: userMessage(err)})
 		return nil
@@ -123,9 +129,9 @@ func (h *Host) runOnFreshInstance(ctx context.Context, v *testedVersion, g *doma
 // rerunOnSharedInstance detects guests that carry data from one item to the next. It runs the passing tests of one
 // configuration in two rounds on one instance, so that each runs after all others and after itself, and fails those
 // whose outcome changes.
-func (h *Host) rerunOnSharedInstance(ctx context.Context, v *testedVersion, config []byte, trials []Trial,
+func (h *Host) rerunOnSharedInstance(ctx context.Context, v *testedVersion, first *domain.GoldenTest, trials []Trial,
 	fuelLeft *uint64) error {
-	s, err := h.newGoldenRunner(v, config)
+	s, err := h.newGoldenRunner(v, first)
 	if err != nil {
 		return nil // these tests have already failed with this error
 	}
@@ -134,7 +140,7 @@ func (h *Host) rerunOnSharedInstance(ctx context.Context, v *testedVersion, conf
 	for n := range 2 * len(trials) {
 		t := &trials[n%len(trials)]
 		g := &v.golden[n%len(trials)]
-		if t.Fault != nil || !bytes.Equal(g.Config, config) {
+		if t.Fault != nil || !sameSettings(g, first) {
 			continue
 		}
 		fault, err := s.runGoldenCase(ctx, g, fuelLeft)
@@ -169,14 +175,24 @@ type testedVersion struct {
 	spare    *instance // started with config; see closeRunner
 }
 
-// newGoldenRunner returns a runner for the golden tests of one configuration, or an error if the configuration is
+// newGoldenRunner returns a runner for the golden tests that have the settings of g, or an error if those are
 // invalid. The caller must close the runner.
-func (h *Host) newGoldenRunner(v *testedVersion, config []byte) (*standaloneRunner, error) {
+func (h *Host) newGoldenRunner(v *testedVersion, g *domain.GoldenTest) (*standaloneRunner, error) {
+	config, lists, err := v.pinTestLists(g)
+	if err != nil {
+		return nil, err
+	}
+
 	if v.compiled == nil || !bytes.Equal(v.config, config) {
-		compiled, err := compileConfig(v.words, config)
+		inlined, err := lists.inline(config)
+		if err != nil {
+			return nil, err
+		}
+
+		compiled, err := compileConfig(v.words, inlined)
 		if err == nil {
 			compiled.foldLetters = foldsLetters(v.manifest.Config, config, v.words)
-			err = compiled.compileRules(v.admittedModule, v.words, config, noLists)
+			err = compiled.compileRules(v.admittedModule, v.words, config, lists.fetch)
 		}
 		if err == nil {
 			err = checkSchema(v.schema, config)
@@ -200,13 +216,12 @@ func (h *Host) newGoldenRunner(v *testedVersion, config []byte) (*standaloneRunn
 	return s, nil
 }
 
-// runGoldenCase evaluates the items of a golden test, starting with empty rule state, and stops at the first failed
+// runGoldenCase evaluates the items of a golden test, starting with its rule state, and stops at the first failed
 // call. The last outcome is left in s.outcome. It returns a fault if the instance does not start, and an error if ctx
 // or fuelLeft runs out.
-func (s *standaloneRunner) runGoldenCase(ctx context.Context, g *domain.GoldenCase,
+func (s *standaloneRunner) runGoldenCase(ctx context.Context, g *domain.GoldenTest,
 	fuelLeft *uint64) (*domain.GoldenFault, error) {
-	state := memstate.New()
-	for i := range golden.Times(&g.Item) {
+	for item, state := range golden.NewState(s.runner.call.rule, g.Item.State).Play(ruleitem.Build(&g.Item)) {
 		if err := ctx.Err(); err != nil {
 			return nil, &domain.Error{Kind: domain.Unavailable, Msg: "The golden tests timed out.", Err: err}
 		}
@@ -222,8 +237,12 @@ func (s *standaloneRunner) runGoldenCase(ctx context.Context, g *domain.GoldenCa
 			}
 		}
 
-		s.evaluate(golden.Item(&g.Item, i), nil, state)
-		state.Settle()
+		if item.Event && !s.runner.loaded.seesEvents() {
+			s.outcome = domain.RuleOutcome{}
+			continue
+		}
+
+		s.evaluate(item, state.Outcomes, state.RuleState)
 		if err := s.spendGoldenFuel(fuelLeft, s.outcome.Fuel); err != nil {
 			return nil, err
 		}

@@ -15,6 +15,7 @@ type judge struct {
 	versions     []ruleVersions // the references to release on Close
 	instanceKeys []instanceKey  // the instances that the judge was opened with
 	usage        usagePublisher
+	single       bool // from openSingle, whose caller gets failures with the outcome and not in the log
 }
 
 // A judgeRule is a rule with a runner for each of its versions. Unused roles are nil.
@@ -125,6 +126,9 @@ func (j *judge) runWithFallback(r *judgeRule, state domain.RuleState, o *domain.
 	}
 
 	reads = first.run(&j.evaluation, state, o)
+	if o.Failure != "" && !j.single {
+		first.call.logFailure(o.Failure)
+	}
 	if o.Failure == "" || second == nil {
 		return reads
 	}

@@ -163,5 +163,14 @@ func (c *call) logLine(level uint32, text []byte) {
 		c.lastStartupLog = l.Text
 	}
 
+	c.loggedError = level >= levelError
 	c.log(l)
+}
+
+// logFailure logs a failure that the guest has not reported, so that the log leads to every decision that failed.
+func (c *call) logFailure(failure string) {
+	if c.view != nil && !c.loggedError {
+		c.logBytes = 0 // the guest may have used up the limit
+		c.logLine(levelError, []byte("The rule failed: "+failure))
+	}
 }

@@ -34,7 +34,7 @@ func TestGoldenTestsEnd(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer v.close()
-		v.golden = []domain.GoldenCase{{Name: "often", Item: domain.GoldenItem{Text: "x", Repeat: 1_000}}}
+		v.golden = []domain.GoldenTest{{Name: "often", Item: domain.TestItem{Text: "x", Repeat: 1_000}}}
 		ctx = &shortContext{t.Context(), 0, ends}
 		trials, err := h.runTrials(ctx, v, h.wordsVersion(), left)
 		if len(trials) > 0 {

@@ -11,6 +11,8 @@ import (
 	"ticketing/plugins/meter"
 )
 
+const newerRelease = "A newer release made this decision. Replay it on a node that runs that release."
+
 // Replay implements domain.Replayer. It runs the version on a fresh instance, with the recorded limits and state reads.
 // Same means that the verdict or failure is the same. The fuel can differ if the guest keeps data between items, and
 // the note then says so. If the stored failure had an external cause, such as a deadline or a quarantine, the rule
@@ -27,7 +29,7 @@ func (h *Host) Replay(ctx context.Context, item *domain.Item, stored domain.Rule
 
 	v := max(words.Version(stored.Words), words.Oldest)
 	if v > words.Newest {
-		r.Note = "A newer release made this decision. Replay it on a node that runs that release."
+		r.Note = newerRelease
 		return r, nil
 	}
 
@@ -46,6 +48,7 @@ func (h *Host) Replay(ctx context.Context, item *domain.Item, stored domain.Rule
 	}
 	defer j.Close()
 
+	j.rules[0].active.call.log = func(l domain.RuleLog) { r.Logs = append(r.Logs, l) }
 	state := newReplayState(reads)
 	r.Now = firstOutcome(j.Judge(item, state))
 

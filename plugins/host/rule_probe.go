@@ -20,8 +20,7 @@ func (h *Host) OpenProbe(ctx context.Context, stored domain.RuleOutcome, config,
 	if err != nil {
 		return nil, domain.Wrap("host.OpenProbe", err)
 	}
-	return &ruleProbe{j, pastState{recording: newReplayState(reads), known: map[stateKey]stateRead{},
-		current: map[stateKey]stateRead{}}}, nil
+	return &ruleProbe{j, newPastState(reads)}, nil
 }
 
 // A ruleProbe reruns the rule of a stored decision on variants of the item, to find out what caused the decision.
@@ -65,6 +64,10 @@ type pastState struct {
 	order     []stateKey             // the keys of known, in the order of their first reads
 	current   map[stateKey]stateRead // the keys that this run has read or written
 	empty     bool                   // this run ignores known
+}
+
+func newPastState(reads []byte) pastState {
+	return pastState{recording: newReplayState(reads), known: map[stateKey]stateRead{}, current: map[stateKey]stateRead{}}
 }
 
 // begin discards the previous run's changes.

@@ -66,10 +66,6 @@ type guestNode struct {
 // A listSource reads a stored list.
 type listSource func(domain.Digest) ([]byte, error)
 
-func noLists(domain.Digest) ([]byte, error) {
-	return nil, invalid("golden tests cannot use named lists.")
-}
-
 // A ruleCompiler builds a ruleSet.
 type ruleCompiler struct {
 	*ruleSet

@@ -8,6 +8,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/internal/conditions"
+	"ticketing/internal/ruleitem"
 )
 
 // ruleTestFuel bounds the fuel that all tests of a rule set use, and so the time that saving it takes.
@@ -47,12 +48,18 @@ func (h *Host) testRule(l *loadedRule, i int, fuel *int64) error {
 		if test.Item.Decision != "" {
 			continue
 		}
-		item, outcomes := test.Item.Item()
 		path := fmt.Sprintf("rules[%d].tests[%d]", i, n)
-		o := s.evaluate(item, outcomes, nil)
 		sample := describeSample(&test.Item)
-		matched := slices.ContainsFunc(o.Matches, func(m domain.RuleMatch) bool { return m.Name == r.Name })
+		o, matched := s.matches(r, &test.Item)
 		*fuel -= int64(o.Fuel)
+
+		// Earlier releases did not append a test's tags to its text. A test that relies on that must not block changes.
+		if matched != test.Match && test.Item.Tags != "" && !test.NeedsFormat9() {
+			test.Item.Body = &test.Item.Text
+			o, matched = s.matches(r, &test.Item)
+			*fuel -= int64(o.Fuel)
+		}
+
 		switch {
 		case o.Failure == failedDeadline: // a busy machine must not fail a test
 		case o.Failure != "":
@@ -67,6 +74,14 @@ func (h *Host) testRule(l *loadedRule, i int, fuel *int64) error {
 		}
 	}
 	return nil
+}
+
+// matches evaluates a test item, and reports whether the rule matched. Conditions have no state, so it skips the earlier
+// items.
+func (s *standaloneRunner) matches(r *conditions.Rule, t *domain.TestItem) (*domain.RuleOutcome, bool) {
+	item := ruleitem.Build(t)
+	o := s.evaluate(item, item.Scenario.Outcomes, nil)
+	return o, slices.ContainsFunc(o.Matches, func(m domain.RuleMatch) bool { return m.Name == r.Name })
 }
 
 // legacyGroups are the members of a configuration that hold the conditions of version 1.
@@ -91,7 +106,7 @@ func (l *loadedRule) withGuest(members map[string]json.RawMessage, rules []guest
 }
 
 // describeSample quotes the start of a sample's title and text for an error message.
-func describeSample(s *conditions.Sample) string {
+func describeSample(s *domain.TestItem) string {
 	const shown = 60 // bytes
 	item := domain.Item{Title: s.Title, Text: s.Text}
 	excerpt := item.Excerpt(shown)

@@ -6,11 +6,12 @@ import (
 
 	"ticketing/domain"
 	"ticketing/internal/text/words"
-	"ticketing/plugins/memstate"
+	"ticketing/plugins/golden"
 )
 
-// Try implements domain.RuleConsole. It runs only the rule's active version, with the rule's limits and empty state.
-// Unless the rule has ForNames, it fails if one of the configuration's inline tests does.
+// Try implements domain.RuleConsole. It runs only the rule's active version, with the rule's limits. As in a golden test,
+// a failure on an earlier item is the result. Unless the rule has ForNames, Try fails if one of the configuration's
+// inline tests does.
 func (h *Host) Try(ctx context.Context, rule domain.Rule, item *domain.Item) (domain.RuleOutcome,
 	[]domain.RuleLog, error) {
 	j, c, err := h.openTested(ctx, rule)
@@ -18,9 +19,26 @@ func (h *Host) Try(ctx context.Context, rule domain.Rule, item *domain.Item) (do
 		return domain.RuleOutcome{}, nil, domain.Wrap("host.Try", err)
 	}
 	defer j.Close()
+
+	var outcome domain.RuleOutcome
 	var lines []domain.RuleLog
+	var fuel uint64
 	c.log = func(l domain.RuleLog) { lines = append(lines, l) }
-	return firstOutcome(j.Judge(item, memstate.New())), lines, nil
+	for next, state := range golden.NewState(rule.Name, golden.ScenarioOf(item).State).Play(item) {
+		if next != item && (ctx.Err() != nil || fuel > goldenFuelFor(c.loaded.version.manifest)) {
+			return domain.RuleOutcome{}, nil, invalid("The earlier items take too long. Use fewer or shorter ones.")
+		}
+
+		lines = nil
+		c.logRate = logRateLimiter{}
+		judgement := j.Judge(next, state)
+		outcome = firstOutcome(judgement)
+		fuel += outcome.Fuel + judgement.RestartFuel
+		if outcome.Failure != "" {
+			break
+		}
+	}
+	return outcome, lines, nil
 }
 
 // Consult implements domain.RuleConsole. It first runs the inline tests, as Try does.
@@ -62,5 +80,11 @@ func (h *Host) openSingle(ctx context.Context, rule domain.Rule, v words.Version
 	rule.Canary = nil
 	rule.Previous = domain.Digest{}
 	rule.SuspendedUntil = time.Time{}
-	return h.open(ctx, domain.RuleSet{Rules: []domain.Rule{rule}}, v, nil)
+
+	j, err := h.open(ctx, domain.RuleSet{Rules: []domain.Rule{rule}}, v, nil)
+	if err != nil {
+		return nil, err
+	}
+	j.single = true
+	return j, nil
 }

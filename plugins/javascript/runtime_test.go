@@ -58,7 +58,7 @@ func TestFindingTheLineHasNoEffects(t *testing.T) {
 			Array.prototype.find = () => { ` + find + ` }
 			for (;;);
 		}`})
-		if o := r.run("loop"); o.Failure != "fuel" || o.Fuel != 1_000_000 || r.log() != "" {
+		if o := r.run("loop"); o.Failure != "fuel" || o.Fuel != 1_000_000 || r.log() != "The rule failed: fuel" {
 			t.Errorf("%s: %+v, log %q", find, o, r.log())
 		}
 		if o := r.run("read"); o.Code != 7 {

@@ -14,6 +14,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/internal/conditions"
+	"ticketing/internal/ruleitem"
 )
 
 // A generator makes random rules and samples from a vocabulary that is small enough for them to match often.
@@ -71,19 +72,19 @@ func (g generator) node(depth int) conditions.Node {
 		conditions.Node{Not: &a})
 }
 
-func (g generator) sample() *conditions.Sample {
+func (g generator) sample() *domain.TestItem {
 	small := func() uint32 { return g.Uint32N(3) }
 	scores := func() map[string]float64 {
 		return map[string]float64{pick(g, "x", "y", "z"): pick(g, 0, 1, 1.5, 69.99, 70)}
 	}
-	s := &conditions.Sample{Kind: pick(g, "post", "comment"), Text: g.phrase(), IsEdit: small() == 0, IsReply: small() == 0,
+	s := &domain.TestItem{Kind: pick(g, "post", "comment"), Text: g.phrase(), IsEdit: small() == 0, IsReply: small() == 0,
 		Scores: scores(), Labels: scores(), Reports: small(), SimilarAuthors: small(), DomainAuthors: small(),
-		Author: conditions.SampleAuthor{Name: g.phrase(), AgeHours: float64(g.IntN(5)) / 2, AgeUnknown: small() == 0,
+		Author: domain.TestAuthor{Name: g.phrase(), AgeHours: float64(g.IntN(5)) / 2, AgeUnknown: small() == 0,
 			Approved: small(), Rejected: small(), Role: pick(g, "member", "moderator", "operator"),
 			EmailVerified: pick(g, nil, new(true), new(false)), EmailDomain: pick(g, "", pick(g, hosts...)),
 			Attributes: map[string]string{pick(g, "x", "y"): pick(g, g.phrase(), "1", "1.5")}}}
 	if small() > 0 {
-		s.Model = &conditions.SampleModel{Verdict: pick(g, "violation", "clean", "unknown"), Score: pick(g, 0, 1.5, 70),
+		s.Model = &domain.TestModel{Verdict: pick(g, "violation", "clean", "unknown"), Score: pick(g, 0, 1.5, 70),
 			Labels: scores()}
 	}
 	s.Author.Handle, s.Author.ID = pick(g, "", "a", "AB", "ba1"), pick(g, "a", "ab", "ba1")
@@ -100,6 +101,7 @@ func (g generator) sample() *conditions.Sample {
 		s.Text += " http://" + pick(g, hosts...) + pick(g, "", "/1")
 	}
 
+	s.Body = &s.Text // the reference evaluator appends no tags
 	s.Source = strings.TrimSpace("a " + g.phrase())
 	s.Attributes = map[string]string{pick(g, "x", "y"): pick(g, g.phrase(), "1", "1.5")}
 	s.Author.Labels = g.some("x", "y", "z")
@@ -124,7 +126,7 @@ const (
 
 func truth(b bool) int { return map[bool]int{true: yes}[b] }
 
-func reference(n *conditions.Node, s *conditions.Sample) int {
+func reference(n *conditions.Node, s *domain.TestItem) int {
 	if n.Not != nil {
 		return yes - reference(n.Not, s)
 	}
@@ -151,7 +153,7 @@ func reference(n *conditions.Node, s *conditions.Sample) int {
 	return truth(slices.ContainsFunc(values, func(v string) bool { return satisfies(n, v) }))
 }
 
-func valuesOf(field string, s *conditions.Sample) (values []string, known bool) {
+func valuesOf(field string, s *domain.TestItem) (values []string, known bool) {
 	var urls, domains, labels []string
 	for _, rest := range strings.Split(s.Text, " http://")[1:] {
 		urls, domains = append(urls, rest), append(domains, strings.TrimSuffix(rest, "/1"))
@@ -287,7 +289,8 @@ func TestConditionsAgreeWithReference(t *testing.T) {
 		j := h.open(t, builtinRule("conditions", string(text)))
 		for range 30 {
 			s := g.sample()
-			item, outcomes := s.Item()
+			item := ruleitem.Build(s)
+			outcomes := item.Scenario.Outcomes
 			o := j.Judge(item, &domain.StateWithOutcomes{Outcomes: outcomes}).Outcomes[0]
 			for _, r := range config.Rules {
 				want := reference(&r.When, s)
@@ -354,7 +357,7 @@ func TestConditionsAgreeWithVersion1(t *testing.T) {
 		old := h.open(t, domain.Rule{Name: "conditions", Active: domain.DigestOf(v1), Config: config})
 		same, converted := h.open(t, builtinRule("conditions", string(config))), h.open(t, builtinRule("conditions", string(upgraded)))
 		for range 30 {
-			item, _ := g.sample().Item()
+			item := ruleitem.Build(g.sample())
 			// Version 1 counts a URL without a path as two links, and links.count does not.
 			item.Text = strings.NewReplacer(".com", ".com/", ".org", ".org/").Replace(item.Text)
 			want, got := old.Judge(item, nil).Outcomes[0], converted.Judge(item, nil).Outcomes[0]

@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"testing"
 
+	"ticketing/domain"
 	"ticketing/internal/conditions"
 )
 
@@ -65,7 +66,7 @@ func TestTemplatesPassTheirTests(t *testing.T) {
 	for i, link := range links {
 		tests := templateTests[link[1]]
 		for match, items := range map[bool]string{true: tests.match, false: tests.skip} {
-			var samples []conditions.Sample
+			var samples []domain.TestItem
 			if err := json.Unmarshal([]byte("["+items+"]"), &samples); err != nil || len(samples) == 0 {
 				t.Fatalf("%s needs items with the result %v: %v", link[1], match, err)
 			}

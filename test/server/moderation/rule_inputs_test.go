@@ -17,7 +17,9 @@ func (s *site) activateScript(name, script, config string) {
 		Manifest: fmt.Sprintf(`{"name": %q, "abi": "ticketing/1"}`, name)}))
 	v, _, err := s.Operator.Upload(s.ctx, name, module)
 	must(0, err)
-	must(s.Operator.SetRule(s.ctx, name, "", client.RuleChange{Active: v.Digest.String(), Config: []byte(config)}))
+	current, _ := s.Operator.Rule(s.ctx, name) // a new rule has no ETag
+	change := client.RuleChange{Active: v.Digest.String(), Config: []byte(config)}
+	must(s.Operator.SetRule(s.ctx, name, current.ETag, change))
 }
 
 // standing returns the status of an item's latest decision, and checks that all its decisions replay.
