@@ -38,7 +38,8 @@ type RuleReplay struct {
 	Stored  RuleOutcome `json:"stored"`
 	Now     RuleOutcome `json:"now"`
 	Note    string      `json:"note,omitzero"` // why it could not be recomputed, or what differs
-	// Logs is what the rule logged in the replay. After a fallback, it starts with the lines of the version that failed.
+	// Logs is what the rule logged in the replay. After a fallback, it starts with the lines of the version that
+	// failed.
 	Logs []RuleLog `json:"logs,omitempty"`
 }
 

@@ -42,8 +42,8 @@ type RuleConsole interface {
 	Usage() []RuleUsage
 	// Logs returns the newest lines that a rule logged on this node, oldest first.
 	Logs(rule string, limit int) []RuleLog
-	// Try runs one rule on an item with empty state, or after the item's [Scenario], and stores nothing. It also returns
-	// the lines that the rule logged.
+	// Try runs one rule on an item with empty state, or after the item's [Scenario], and stores nothing. It also
+	// returns the lines that the rule logged.
 	Try(ctx context.Context, rule Rule, item *Item) (RuleOutcome, []RuleLog, error)
 	// Consult returns a Judge for the active version of one rule, for items that must leave no trace. The rule's log is
 	// discarded, and its usage is not recorded. The caller must close the Judge.

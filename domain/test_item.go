@@ -48,8 +48,8 @@ type TestItem struct {
 
 	// Repeat is the number of evaluations, 1 by default. They are one second apart, and the last one counts.
 	Repeat int `json:"repeat,omitzero"`
-	// Earlier are items by the same author that the rule evaluates first, oldest first. Only they have SecondsAgo, which
-	// defaults to just before the next item.
+	// Earlier are items by the same author that the rule evaluates first, oldest first. Only they have SecondsAgo,
+	// which defaults to just before the next item.
 	Earlier    []TestItem `json:"earlier,omitempty"`
 	SecondsAgo uint32     `json:"secondsAgo,omitzero"`
 	State      *TestState `json:"state,omitzero"`
@@ -84,7 +84,8 @@ type TestAuthor struct {
 	ChallengePassed *bool             `json:"challengePassed,omitzero"`
 	Labels          []string          `json:"labels,omitempty"`
 
-	// AsString selects the string form. Before [Format9], golden tests have only that, and builder rules only the object.
+	// AsString selects the string form. Before [Format9], golden tests have only that, and builder rules only the
+	// object.
 	AsString bool `json:"-"`
 }
 

@@ -272,7 +272,7 @@ func (a *app) printRuleLogs(lines []domain.RuleLog) error {
 
 	err := a.table([]string{"TIME", "NODE", "VERSION", "LEVEL", "TEXT"}, rows)
 	if !failed.IsZero() {
-		fmt.Fprintf(a.err, "\nTo turn the last failure into a test, run: ticketing decision replay %s --test DIR\n", failed)
+		fmt.Fprintf(a.err, "\nTurn the last failure into a test: ticketing decision replay %s --test DIR\n", failed)
 	}
 	return err
 }

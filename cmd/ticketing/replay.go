@@ -69,10 +69,11 @@ To find decision IDs, run "ticketing plugin decisions" or "ticketing plugin logs
 
 	f := c.Flags()
 	f.BoolVar(&asTest, "test", false, "write the decision as a golden test")
-	f.StringVar(&options.rule, "rule", "", "rule to test (default: the plugin in DIR, or the one that failed or decided)")
+	f.StringVar(&options.rule, "rule", "",
+		"rule to test (default: the plugin in DIR, or the one that failed or decided)")
 	f.StringVar(&options.want, "want", "", "action that the test expects: none, allow, flag, hold or reject")
 	f.StringVar(&options.name, "name", "", "name of the test")
-	f.BoolVar(&options.keepIdentifiers, "keep-identifiers", false, "keep the real names, IDs and attributes in the test")
+	f.BoolVar(&options.keepIdentifiers, "keep-identifiers", false, "keep the real names, IDs and attributes")
 	return c
 }
 

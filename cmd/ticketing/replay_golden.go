@@ -22,9 +22,9 @@ type replayTestOptions struct {
 	keepIdentifiers       bool
 }
 
-const erasureWarning = `Warning: the test contains a member's text, and what the rule had stored. Deleting the content or
-the account cannot erase a copy in Git, or in a module that is built with the test. Reduce the test
-to what the rule needs before you commit it.`
+const erasureWarning = `Warning: the test contains a member's text, and what the rule had stored. Deleting the
+content or the account cannot erase a copy in Git, or in a module that is built with the test.
+Reduce the test to what the rule needs before you commit it.`
 
 // writeReplayTest adds a decision to a plugin's golden tests, or prints it as a golden.json.
 func (a *app) writeReplayTest(ctx context.Context, api *client.Client, r *domain.Replay, o replayTestOptions) error {
@@ -79,10 +79,12 @@ func (o replayTestOptions) chooseRule(d *domain.Decision) (name string, err erro
 		}
 	}
 
-	switch deciding := d.Deciding(); {
+	deciding := d.Deciding()
+	objected := deciding != nil && deciding.IsPlugin() && deciding.Action >= domain.ActionFlag
+	switch {
 	case len(found) == 1:
 		return found[0], nil
-	case name == "" && len(found) == 0 && deciding != nil && deciding.IsPlugin() && deciding.Action >= domain.ActionFlag:
+	case name == "" && len(found) == 0 && objected:
 		return deciding.Rule, nil
 	case name != "" && len(found) == 0:
 		return "", fmt.Errorf("the rule %q did not run for this decision; pass --rule with one of: %s", name,

@@ -89,7 +89,7 @@ func checkOne(t *domain.TestItem) *Problem {
 	_, localeErr := locale.Parse(t.Locale)
 	switch {
 	case t.Decision != "":
-		return problem("decision", `only a builder rule can refer to a decision; use "ticketing decision replay --test"`)
+		return problem("decision", `only a builder rule can refer to a decision; use "decision replay --test"`)
 	case localeErr != nil:
 		return problem("locale", "must be a language tag, such as pt-BR")
 	case t.Repeat < 0 || t.Repeat > maxEvaluations:

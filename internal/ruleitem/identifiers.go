@@ -14,7 +14,8 @@ import (
 // An Identifier is a part of a test item that can point to a person.
 type Identifier struct {
 	Name string // for users
-	// Replace puts a made-up value in its place, if the item has one. It modifies nothing that copies of the item share.
+	// Replace puts a made-up value in its place, if the item has one. It modifies nothing that copies of the item
+	// share.
 	Replace func(*domain.TestItem)
 }
 

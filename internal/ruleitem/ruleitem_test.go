@@ -14,8 +14,9 @@ const everyField = `{"kind": "post", "title": "For @bob", "text": "**Hi** [there
 	"format": "markdown", "tags": ["bug-report"], "staffTags": ["bug-report"], "previousSource": "Hi @bob",
 	"revision": 3, "isReply": true, "origin": "site", "locale": "pt-BR", "type": "listing", "attributes": {"by": "ann"},
 	"images": [{"width": 2, "matches": [{"list": "scams", "distance": 3}]}], "altTexts": ["A cat"],
-	"author": {"name": "Ann", "handle": "ann", "ageHours": 1.2345, "approved": 1, "rejected": 2, "held": 3, "reports": 4,
-		"role": "moderator", "emailVerified": true, "emailDomain": "b.example", "attributes": {"plan": "free"},
+	"author": {"name": "Ann", "handle": "ann", "ageHours": 1.2345, "approved": 1, "rejected": 2, "held": 3,
+		"reports": 4, "role": "moderator",
+		"emailVerified": true, "emailDomain": "b.example", "attributes": {"plan": "free"},
 		"challengePassed": false, "labels": ["watch"]},
 	"reports": 5, "similarAuthors": 6, "domainAuthors": 7, "onTopicLink": true, "linked": {"networkBanned": 1},
 	"model": {"verdict": "clean", "score": 1.5, "labels": {"spam": 2}, "embedding": [-1, 2]}}`
@@ -43,7 +44,8 @@ func TestItemsCanSetEverySignal(t *testing.T) {
 func TestBothSpellingsBuildTheSameItem(t *testing.T) {
 	flat := Build(parse(t, `{"author": "Ann", "authorAge": 7200000, "counts": {"held": 1}, "operator": true,
 		"revision": 2}`))
-	nested := Build(parse(t, `{"author": {"name": "Ann", "ageHours": 2, "held": 1, "role": "operator"}, "isEdit": true}`))
+	nested := Build(parse(t, `{"author": {"name": "Ann", "ageHours": 2, "held": 1, "role": "operator"},
+		"isEdit": true}`))
 	if !reflect.DeepEqual(flat, nested) {
 		t.Errorf("%+v\n%+v", flat, nested)
 	}

@@ -60,8 +60,8 @@ func ReadManifest(dir fs.FS) ([]byte, error) {
 	return out, nil
 }
 
-// inFile prefixes an error with the name of a file, and with the position if it is known. skipped is the number of tests
-// that precede those of the file.
+// inFile prefixes an error with the name of a file, and with the position if it is known. skipped is the number of
+// tests that precede those of the file.
 func inFile(dir fs.FS, file string, skipped int, err error) error {
 	if e, ok := errors.AsType[*textfile.PathError](err); ok {
 		path := e.Path

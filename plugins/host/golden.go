@@ -35,8 +35,8 @@ type Trial struct {
 
 // Golden runs a module's golden tests. Each test runs on a fresh instance, and if it passes, twice more on a shared
 // one. Every run starts with the test's rule state. A test fails if its outcome changes on the shared instance, because
-// the rule's decisions could then not be replayed. Only the fuel may differ. A module without tests is started once, and
-// is allowed to reject the empty configuration.
+// the rule's decisions could then not be replayed. Only the fuel may differ. A module without tests is started once,
+// and is allowed to reject the empty configuration.
 func (h *Host) Golden(ctx context.Context, d domain.Digest) ([]Trial, error) {
 	const op = "host.Golden"
 	wasm, err := h.fetch(ctx, d)

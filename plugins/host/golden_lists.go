@@ -68,7 +68,8 @@ func (l testLists) inline(config []byte) ([]byte, error) {
 	})
 }
 
-// WithEmptyLists returns a configuration whose sets have no entries in place of named lists, for a run without a server.
+// WithEmptyLists returns a configuration whose sets have no entries in place of named lists, for a run without a
+// server.
 func WithEmptyLists(config []byte) []byte {
 	pinned, lists, _ := new(admittedModule).pinTestLists(&domain.GoldenTest{Config: config}) // it has no list to refuse
 	if len(lists) == 0 {

@@ -76,8 +76,8 @@ func (h *Host) testRule(l *loadedRule, i int, fuel *int64) error {
 	return nil
 }
 
-// matches evaluates a test item, and reports whether the rule matched. Conditions have no state, so it skips the earlier
-// items.
+// matches evaluates a test item, and reports whether the rule matched. Conditions have no state, so it skips the
+// earlier items.
 func (s *standaloneRunner) matches(r *conditions.Rule, t *domain.TestItem) (*domain.RuleOutcome, bool) {
 	item := ruleitem.Build(t)
 	o := s.evaluate(item, item.Scenario.Outcomes, nil)

@@ -9,9 +9,9 @@ import (
 	"ticketing/plugins/golden"
 )
 
-// Try implements domain.RuleConsole. It runs only the rule's active version, with the rule's limits. As in a golden test,
-// a failure on an earlier item is the result. Unless the rule has ForNames, Try fails if one of the configuration's
-// inline tests does.
+// Try implements domain.RuleConsole. It runs only the rule's active version, with the rule's limits. As in a golden
+// test, a failure on an earlier item is the result. Unless the rule has ForNames, Try fails if one of the
+// configuration's inline tests does.
 func (h *Host) Try(ctx context.Context, rule domain.Rule, item *domain.Item) (domain.RuleOutcome,
 	[]domain.RuleLog, error) {
 	j, c, err := h.openTested(ctx, rule)

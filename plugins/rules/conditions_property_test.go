@@ -77,7 +77,8 @@ func (g generator) sample() *domain.TestItem {
 	scores := func() map[string]float64 {
 		return map[string]float64{pick(g, "x", "y", "z"): pick(g, 0, 1, 1.5, 69.99, 70)}
 	}
-	s := &domain.TestItem{Kind: pick(g, "post", "comment"), Text: g.phrase(), IsEdit: small() == 0, IsReply: small() == 0,
+	s := &domain.TestItem{Kind: pick(g, "post", "comment"), Text: g.phrase(),
+		IsEdit: small() == 0, IsReply: small() == 0,
 		Scores: scores(), Labels: scores(), Reports: small(), SimilarAuthors: small(), DomainAuthors: small(),
 		Author: domain.TestAuthor{Name: g.phrase(), AgeHours: float64(g.IntN(5)) / 2, AgeUnknown: small() == 0,
 			Approved: small(), Rejected: small(), Role: pick(g, "member", "moderator", "operator"),

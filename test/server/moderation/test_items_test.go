@@ -64,7 +64,8 @@ func TestAMarkdownPostGetsOneVerdictEverywhere(t *testing.T) {
 
 	// The second test has the spelling of earlier releases, which did not append tags to the text.
 	must(0, s.save(s.Operator, `{"rules": [{"name": "Bugs", "when": {"all": [
-		{"field": "text", "op": "matches", "value": "this a bug"}, {"field": "text", "op": "matches", "value": "report"}]},
+		{"field": "text", "op": "matches", "value": "this a bug"},
+		{"field": "text", "op": "matches", "value": "report"}]},
 		"tests": [{"item": `+item+`, "match": true},
 			{"item": {"text": "this a bug", "tags": ["report"]}, "match": false}]}]}`))
 }
@@ -167,5 +168,5 @@ func TestStoryAFailedDecisionBecomesATest(t *testing.T) {
 	s.equal("the kept name", kept.Test.Item.Author.Name, "Annabel")
 
 	must(ann.DeleteComment(s.ctx, kept.Test.Item.IDs.Post, comment, "*"))
-	s.equal("the test after deletion", s.Do(t, s.Operator.Token(), http.MethodGet, path, "").Status, http.StatusConflict)
+	s.equal("after deletion", s.Do(t, s.Operator.Token(), http.MethodGet, path, "").Status, http.StatusConflict)
 }
