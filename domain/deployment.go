@@ -22,6 +22,8 @@ type AppliedObject struct {
 	// Checkout identifies the copy of the directory, and Commit is the Git commit that has the content, if any.
 	Checkout string `cbor:"4,keyasint,omitempty" json:"checkout,omitzero"`
 	Commit   string `cbor:"5,keyasint,omitempty" json:"commit,omitzero"`
+	// CommitTime is the time of Commit in Unix seconds, for clones without history.
+	CommitTime int64 `cbor:"7,keyasint,omitempty" json:"commitTime,omitzero"`
 	// Serial orders the records. The server derives it from the time, so that it also increases after a restore.
 	Serial int64 `cbor:"6,keyasint,omitempty" json:"serial,omitzero"`
 }

@@ -110,7 +110,9 @@ func (r *rulesRepo) git(args ...string) {
 	r.t.Helper()
 	cmd := exec.Command("git", append([]string{"-c", "user.name=Test", "-c", "user.email=test@example.org"}, args...)...)
 	cmd.Dir = r.dir
-	cmd.Env = append(os.Environ(), "GIT_CONFIG_GLOBAL="+os.DevNull)
+	log, _ := os.ReadFile(filepath.Join(r.dir, ".git", "logs", "HEAD")) // it grows with each commit, and so does the date
+	cmd.Env = append(os.Environ(), "GIT_CONFIG_GLOBAL="+os.DevNull,
+		fmt.Sprintf("GIT_COMMITTER_DATE=%d +0000", 1_700_000_000+len(log)))
 	if out, err := cmd.CombinedOutput(); err != nil {
 		r.t.Fatalf("git %v: %v: %s", args, err, out)
 	}

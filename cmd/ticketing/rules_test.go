@@ -27,6 +27,7 @@ func TestRulesDeployAndRevertFromGit(t *testing.T) {
 	r.commit()
 	r.clone().ok("apply", "create   rule garden")
 	stale := r.clone()
+	oldJob := r.clone("--depth=1")
 	r.saveInBuilder("By a moderator", "nettles")
 
 	r.script("garden", `if (item.text.includes("roses")) return { action: "hold" }`)
@@ -35,6 +36,7 @@ func TestRulesDeployAndRevertFromGit(t *testing.T) {
 	r.clone("--depth=1").ok("apply --prune", "Applied 2 changes.", "By a moderator (added on the server)")
 	r.clone().readOnly(0, "apply --prune", "No changes.")
 	stale.readOnly(1, "apply --prune", "which this checkout does not include")
+	oldJob.readOnly(1, "apply --prune", "which this checkout does not include")
 	r.posts(ann, "The roses are out.", domain.Held)
 	r.posts(ann, "The thistles are back.", domain.Held)
 
@@ -125,6 +127,7 @@ func TestRulesAreCheckedBeforeTheFirstWrite(t *testing.T) {
 			"line 2, column 43: There is no list"},
 		{"conditions/x.json", `{"name": "X", ` + when + ",\n" + `"tests": [{"item": {"text": "y"}, "match": true}]}`,
 			"line 2"},
+		{"conditions/x.json", "{\"name\": \"X\",\n\"acton\": 1}", "line 2, column 1: unknown property"},
 		{"lists/x.domains.txt", "example.org\nnot a domain\n", "line 2"},
 		{"lists/x.words.txt", "a\n<<<<<<< HEAD\n", "line 2, column 1: resolve this merge conflict"},
 		{"policies/x.json", "{\"name\": \"X\",\n\"weight\": 900}", "line 2, column 1: The weight"},
@@ -164,6 +167,8 @@ func TestRulesDryRun(t *testing.T) {
 		t.Errorf("the backtest names no failed decision:\n%s", out)
 	}
 
+	r.remove("lists/plants.words.txt")
+	r.readOnly(1, "apply --prune", "conditions/plants.json: line 1")
 	r.write("lists/plants.words.txt", "nettles\n")
 	r.readOnly(0, "apply --dry-run --show-text", "hold 1, reject 0 and release 1 of", "The nettles grow well")
 	r.script("garden", `if (increment("posts", 3600) > 4) return { action: "reject" }`)

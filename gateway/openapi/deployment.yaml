@@ -104,6 +104,7 @@ components:
         fingerprint: {type: string, description: A hash of the applied content. Omitted for a deletion.}
         checkout: {type: string, description: The ID of one copy of the directory.}
         commit: {type: string, description: The Git commit that has the content.}
+        commitTime: {type: integer, format: int64, description: The time of that commit in Unix seconds.}
         serial: {type: integer, format: int64, description: Orders the records. The server sets it.}
     DryRun:
       type: object

@@ -190,7 +190,7 @@ func (d *draft) upload(ctx context.Context, r *domain.DraftRule) error {
 func (d *draft) load(ctx context.Context, r domain.Rule) error {
 	for _, l := range d.registry.lists {
 		if l.Digest.IsZero() && control.UsesList(&r, l.Name) {
-			return domain.Errorf(domain.Conflict, "The list %s cannot be deleted, because this rule uses it.", l.Name)
+			return listInUse(&r, l.Name)
 		}
 	}
 	if r.Active.IsZero() || r.Changed <= d.before.Generation {
@@ -215,6 +215,16 @@ func (d *draft) load(ctx context.Context, r domain.Rule) error {
 	}
 	judge.Close()
 	return nil
+}
+
+// listInUse returns the error for the deletion of a list, with the place where a rule refers to it.
+func listInUse(r *domain.Rule, list string) error {
+	for _, ref := range slices.Concat(ruleconfig.ListRefs(r.Config), ruleconfig.SetRefs(r.Config)) {
+		if ref.List == list {
+			return domain.InvalidField(ref.Path, "The list %s cannot be deleted, because this rule uses it.", list)
+		}
+	}
+	return domain.Errorf(domain.Conflict, "The list %s cannot be deleted, because a shadow or a canary uses it.", list)
 }
 
 // ruleSets returns the current and the proposed rules of the server or of any space. A server-wide list also changes

@@ -75,7 +75,7 @@ func unknownList(ref ruleconfig.ListRef, lists []domain.NamedList) error {
 	if name := nearest.Name(ref.List, names); name != "" {
 		return domain.InvalidField(ref.Path, "There is no list named “%.64s”. Did you mean “%s”?", ref.List, name)
 	}
-	return domain.InvalidField(ref.Path, "There is no list named “%.64s”. Create it on the Lists page first.", ref.List)
+	return domain.InvalidField(ref.Path, "There is no list named “%.64s”. Create the list first.", ref.List)
 }
 
 // pinChange pins the lists of every configuration that a change puts into effect.

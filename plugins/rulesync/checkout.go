@@ -3,6 +3,7 @@ package rulesync
 import (
 	"context"
 	"encoding/hex"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -16,6 +17,7 @@ type checkout struct {
 	dir      string
 	id       string
 	head     string          // empty outside a repository
+	headTime int64           // in Unix seconds
 	includes map[string]bool // a cache, by commit
 }
 
@@ -28,7 +30,8 @@ func openCheckout(ctx context.Context, dir string) *checkout {
 	}
 
 	c := &checkout{dir: dir, id: fingerprint([]string{host, path}), includes: map[string]bool{}}
-	c.head, _ = c.git(ctx, "rev-parse", "--verify", "--quiet", "HEAD")
+	head, _ := c.git(ctx, "log", "-1", "--no-show-signature", "--format=%H %ct")
+	_, _ = fmt.Sscan(head, &c.head, &c.headTime) // fails outside a repository
 	return c
 }
 
@@ -52,7 +55,7 @@ func (c *checkout) commitOf(ctx context.Context, paths ...string) string {
 }
 
 // knows reports whether the checkout has seen the content that a record describes. Otherwise a stale clone would look
-// like a revert, and undo a colleague's change. A shallow clone, as in CI, cannot tell, and is assumed to be current.
+// like a revert, and undo a colleague's change. A shallow clone, as in CI, can compare only the commits' times.
 func (c *checkout) knows(ctx context.Context, a *domain.AppliedObject) bool {
 	if a.Checkout == c.id {
 		return true
@@ -64,7 +67,7 @@ func (c *checkout) knows(ctx context.Context, a *domain.AppliedObject) bool {
 	if _, cached := c.includes[a.Commit]; !cached {
 		_, ancestor := c.git(ctx, "merge-base", "--is-ancestor", a.Commit, "HEAD")
 		shallow, _ := c.git(ctx, "rev-parse", "--is-shallow-repository")
-		c.includes[a.Commit] = ancestor || shallow == "true"
+		c.includes[a.Commit] = ancestor || (shallow == "true" && c.headTime >= a.CommitTime)
 	}
 	return c.includes[a.Commit]
 }

@@ -3,6 +3,7 @@ package rulesync
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"regexp"
 	"slices"
 	"strconv"
@@ -146,5 +147,12 @@ func locateCondition(message string, files []file, other file) error {
 	if err != nil || i >= len(files) {
 		return other.errorAt(nil, message)
 	}
-	return files[i].errorAt(splitPath(message[at[4]:at[5]]), message[at[1]:])
+
+	member := splitPath(message[at[4]:at[5]])
+	problem := message[at[1]:]
+	var property string
+	if _, err := fmt.Sscanf(problem, "unknown property %q", &property); err == nil {
+		member = append(member, property)
+	}
+	return files[i].errorAt(member, problem)
 }
