@@ -55,7 +55,7 @@ const MarkdownFormat = 5
 // WebhookFormat introduced webhooks, and the moderation events that only webhooks need.
 const WebhookFormat = 5
 
-// Format6 is the cluster format of release bfddd1e7. The upgrade guide lists what it adds.
+// Format6 is the cluster format of release bfddd1e7.
 const Format6 = 6
 
 // Format7 is the cluster format of release c4763763.
