@@ -14,8 +14,11 @@ import (
 const (
 	// maxSpaceRuleSets limits how many spaces have their rules loaded on one shard.
 	maxSpaceRuleSets = 256
-	// fuelBurst is the longest period for which a space can save up unused fuel.
+	// fuelBurst is the period for which a space can save up unused fuel; see burstFuel.
 	fuelBurst = 10 * time.Second
+	// minBurstFuel covers two calls at the highest default limit and leaves some over, so that a long item does not
+	// use up a shard's share however many shards there are.
+	minBurstFuel = 500_000_000
 	// shadowBurst is the part of fuelBurst that shadows may use. Beyond it they are skipped, so that a shadow does not
 	// starve the active rules.
 	shadowBurst = fuelBurst / 4
@@ -54,7 +57,7 @@ func (s *service) runSpaceRules(v *shard.View, space *storedSpace, item *domain.
 	switch {
 	case p.judge == nil:
 		return p.failAll(item, domain.FailedLoading)
-	case p.spent >= share*fuelBurst.Seconds():
+	case p.spent >= burstFuel(space, share):
 		return p.failAll(item, domain.FailedShare)
 	}
 
@@ -72,6 +75,16 @@ func (s *service) runSpaceRules(v *shard.View, space *storedSpace, item *domain.
 		p.charge(&judged.Shadows[i].RuleOutcome)
 	}
 	return judged
+}
+
+// burstFuel returns how much fuel a space can save up on a shard that gets share per second. minBurstFuel does not
+// apply if the operator has lowered the space's quota.
+func burstFuel(space *storedSpace, share float64) float64 {
+	saved := share * fuelBurst.Seconds()
+	if space.Fuel < domain.UsualSpaceFuel {
+		return saved
+	}
+	return max(saved, minBurstFuel)
 }
 
 // charge adds an outcome's fuel to the amount spent. A call that ran and failed costs at least failureFuel.
@@ -126,12 +139,12 @@ func (s *service) spaceRuleSetOf(v *shard.View, slug string, changed uint64) *sp
 		p.allowsAds = slices.ContainsFunc(p.rules, allowsAds)
 		p.shadowed = nil
 		if slices.ContainsFunc(p.rules, func(r domain.Rule) bool { return r.Shadow != nil }) {
-			p.shadowed = s.openSpaceRules(slug, domain.RuleSet{Rules: slices.Clone(p.rules)})
+			p.shadowed = s.openSpaceRules(slug, domain.RuleSet{Rules: slices.Clone(p.rules)}, old.shadowed)
 		}
 		for i := range p.rules {
 			p.rules[i].Shadow = nil
 		}
-		p.judge = s.openSpaceRules(slug, domain.RuleSet{Rules: p.rules})
+		p.judge = s.openSpaceRules(slug, domain.RuleSet{Rules: p.rules}, old.judge)
 	}
 	return p
 }
@@ -153,13 +166,18 @@ func rulesOf(v *shard.View, slug string) (rules []domain.Rule) {
 }
 
 // openSpaceRules tests and loads a space's rules. On failure it logs the error and returns nil, so that the shard keeps
-// serving other spaces.
-func (s *service) openSpaceRules(slug string, set domain.RuleSet) (j domain.Judge) {
+// serving other spaces. Unchanged rules take over their instances from previous, which may be nil.
+func (s *service) openSpaceRules(slug string, set domain.RuleSet, previous domain.Judge) (j domain.Judge) {
+	open := s.engine.Open
+	if previous != nil {
+		open = previous.Next
+	}
+
 	ctx, cancel := s.openContext()
 	defer cancel()
 	err := s.engine.Prove(ctx, set)
 	if err == nil {
-		j, err = s.engine.Open(ctx, set)
+		j, err = open(ctx, set)
 	}
 	if err != nil {
 		s.log.Warn("failed to load the rules of a space; applying their failure policies", "space", slug, "error", err)

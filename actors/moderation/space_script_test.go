@@ -7,13 +7,14 @@ import (
 
 	"ticketing/domain"
 	"ticketing/plugins/authoring"
+	"ticketing/plugins/host"
 )
 
-// A script that throws uses little fuel for an item, but its top-level code runs again before the next one.
-func TestRestartsUseTheFuelBudgetOfASpace(t *testing.T) {
+// newScriptWorld returns a world, and a rule for it that runs a script.
+func newScriptWorld(t *testing.T, script string) (*world, domain.Rule) {
+	t.Helper()
 	module, err := authoring.BuildScript(domain.ScriptProject{Manifest: `{"name": "test", "abi": "ticketing/1"}`,
-		Script: `for (let i = 0; i < 100000; i++) Math.abs(i)
-		export default () => { throw new Error("always") }`})
+		Script: script})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -22,11 +23,51 @@ func TestRestartsUseTheFuelBudgetOfASpace(t *testing.T) {
 	if err := w.host.Compile(t.Context(), domain.DigestOf(module)); err != nil {
 		t.Fatal(err)
 	}
-	const budget = 4 * failureFuel // on one shard: less than one restart
-	w.space(domain.Space{Slug: "game", FuelPerSecond: budget / 10 * worldShards}, []domain.Rule{rule("js", module, "")})
-	for i, want := range []string{"trap", "trap", domain.FailedShare} {
-		if got := failureOf(w.inSpace("game", strconv.Itoa(i))); !strings.HasPrefix(got, want) {
-			t.Errorf("item %d: the failure is %q, want %q", i, got, want)
+	return w, rule("js", module, "")
+}
+
+// wantFailures evaluates one item in a space for each prefix of a failure.
+func (w *world) wantFailures(space string, prefixes ...string) {
+	w.t.Helper()
+	for i, want := range prefixes {
+		if got := failureOf(w.inSpace(space, strconv.Itoa(i))); !strings.HasPrefix(got, want) {
+			w.t.Errorf("item %d: the failure is %q, want %q", i, got, want)
+		}
+	}
+}
+
+// A script that throws pays for the copy of its memory, but not for its top-level code.
+func TestRestartsUseTheFuelBudgetOfASpace(t *testing.T) {
+	w, js := newScriptWorld(t, `for (let i = 0; i < 100000; i++) Math.abs(i)
+		export default () => { throw new Error("always") }`)
+	const budget = 4*failureFuel + 1000 // on one shard: less than one start, and a fifth call if copies were free
+	w.space(domain.Space{Slug: "game", FuelPerSecond: budget / 10 * worldShards}, []domain.Rule{js})
+	w.wantFailures("game", "trap", "trap", "trap", "trap", domain.FailedShare)
+}
+
+func TestDefaultQuotaOutlastsTwoOfTheMostExpensiveCalls(t *testing.T) {
+	space := &storedSpace{Fuel: domain.UsualSpaceFuel}
+	for shards := 1.0; shards <= 64; shards *= 2 {
+		if got := burstFuel(space, domain.UsualSpaceFuel/shards); got <= float64(2*host.LargeLimits().Fuel) {
+			t.Errorf("with %v shards, each can save up only %v", shards, got)
+		}
+	}
+}
+
+func TestUnchangedRulesOfASpaceKeepTheirInstances(t *testing.T) {
+	w, js := newScriptWorld(t, `console.log("started"); export default () => {}`)
+	other := js
+	other.Name = "other"
+	for i, rules := range [][]domain.Rule{{js}, {js, other}} {
+		w.space(domain.Space{Slug: "game"}, rules)
+		outcomes := w.inSpace("game", strconv.Itoa(i)).Rules
+		if len(outcomes) != len(rules) {
+			t.Fatalf("got %+v", outcomes)
+		}
+		for _, o := range outcomes {
+			if starts := len(w.host.Logs(o.Rule, 10)); starts != 1 || o.Failure != "" {
+				t.Errorf("%d starts for %+v", starts, o)
+			}
 		}
 	}
 }

@@ -21,7 +21,7 @@ import (
 //  3. beginCall clears the previous output, and marks the rule state before the guest can write to it.
 //  4. invokeGuest calls tk_eval under the fuel limit and the deadline, and validates the verdict.
 //  5. endCall rolls back the writes of a failed call, before a fallback can read them.
-//  6. recordOutcome copies out the verdict or failure, while the instance is open to tell where a script stopped.
+//  6. recordOutcome copies out the verdict or failure, while the instance still holds the fuel balance.
 //  7. retireIfUnusable closes an instance that failed or is leaking memory, so that it cannot affect the next item.
 //  8. recordUsage updates the statistics and the circuit breaker. It comes last, so that the time covers all stages.
 func (r *versionRunner) run(ev *evaluation, state domain.RuleState, o *domain.RuleOutcome) (reads []byte) {
@@ -79,21 +79,26 @@ func (r *versionRunner) timeLimits() (timeout, extension time.Duration) {
 	return timeout, longest
 }
 
-// ensureInstance starts an instance if the runner has none. The fuel for a successful start counts toward the version's
-// usage and the item's RestartFuel.
+// ensureInstance starts an instance if the runner has none, and charges for the start even if it fails.
 func (r *versionRunner) ensureInstance(ev *evaluation) error {
 	if r.instance != nil {
 		return nil
 	}
-	if err := r.startInstance(&ev.view); err != nil {
-		return err
-	}
 
+	err := r.startInstance(&ev.view)
 	fuel := r.call.fuelUsed()
+	if err != nil {
+		fuel -= min(fuel, r.call.limits.Fuel) // the failed outcome reports this part
+	}
+	r.chargeRestart(ev, fuel)
+	ev.readClock() // the call's timeout starts now
+	return err
+}
+
+// chargeRestart counts the fuel for replacing an instance toward the version's usage and the item's RestartFuel.
+func (r *versionRunner) chargeRestart(ev *evaluation, fuel uint64) {
 	r.usage.recordStart(fuel)
 	ev.restartFuel += fuel
-	ev.readClock() // the call's timeout starts now
-	return nil
 }
 
 // beginCall prepares the call for the current item. If the prefilter has charged searchFuel, the guest may search the
@@ -164,7 +169,6 @@ func (r *versionRunner) recordOutcome(ev *evaluation, verdict abi.Verdict, failu
 	if failure != "" {
 		o.Failure = failure
 		o.Action = r.onFailure.Action()
-		r.instance.logScriptStop(c, failure)
 		r.host.opts.Log.Debug("rule failed", "rule", o.Rule, "version", o.Version, "item", ev.view.item.ID,
 			"failure", failure)
 		return reads
@@ -190,11 +194,11 @@ func (r *versionRunner) recordOutcome(ev *evaluation, verdict abi.Verdict, failu
 const minCallsPerInstance = 10
 
 // retireIfUnusable closes the instance after a failure, which may have left its memory inconsistent, or if its memory
-// has grown close to the limit. The next call starts a new one. Filling the memory in fewer than minCallsPerInstance
-// calls counts as a failure for the circuit breaker, but the verdict stands.
+// has grown close to the limit. Filling the memory in fewer than minCallsPerInstance calls counts as a failure for the
+// circuit breaker, but the verdict stands.
 func (r *versionRunner) retireIfUnusable(ev *evaluation, failure string) {
 	if failure != "" {
-		r.closeInstance()
+		r.retireInstance(ev, failure)
 		return
 	}
 
@@ -205,9 +209,26 @@ func (r *versionRunner) retireIfUnusable(ev *evaluation, failure string) {
 		return
 	}
 
-	r.closeInstance()
+	r.retireInstance(ev, "")
 	if in.served < minCallsPerInstance {
 		r.usage.recordMemoryLeak(ev.view.item.Author.ID)
+	}
+}
+
+// retireInstance closes the runner's instance, if it has one, and logs where a failure stopped a script. A script gets
+// a restored instance at once. For other modules, the next call starts one.
+func (r *versionRunner) retireInstance(ev *evaluation, failure string) {
+	if r.instance == nil {
+		return
+	}
+
+	// logScriptStop runs the engine on an inconsistent heap, which could damage the snapshot, so the copy comes first.
+	restored := r.instance.restoreScript(r.call, failure)
+	r.instance.logScriptStop(r.call, failure)
+	r.closeInstance()
+	if restored != nil {
+		r.adoptInstance(&ev.view, restored)
+		r.chargeRestart(ev, uint64(restored.initialMemory/restoreBytesPerFuel))
 	}
 }
 

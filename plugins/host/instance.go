@@ -27,6 +27,14 @@ type instance struct {
 	host          *Host           // counts the instance; nil until it has started
 }
 
+// markStarted records the size of the memory, and counts the instance as live until it is closed.
+func (in *instance) markStarted(h *Host) {
+	in.initialMemory = in.memory.Size()
+	in.host = h
+	h.liveInstances.Add(1)
+	h.instanceBytes.Add(int64(in.initialMemory))
+}
+
 func (in *instance) close() {
 	in.module.Close(context.Background())
 	if in.host != nil {
@@ -44,10 +52,7 @@ func (l *loadedRule) newInstance(c *call) (*instance, error) {
 	err := in.init(c)
 	c.flushLine()
 	if err == nil {
-		in.initialMemory = in.memory.Size()
-		in.host = c.host
-		in.host.liveInstances.Add(1)
-		in.host.instanceBytes.Add(int64(in.initialMemory))
+		in.markStarted(c.host)
 		return in, nil
 	}
 
@@ -86,6 +91,7 @@ func (in *instance) init(c *call) error {
 
 	c.budget.attach(in.module, c.limits.CallDepth)
 	c.budget.reset(c.limits.InitFuel, 0, c.clock(), initTimeout(&c.limits))
+	c.extension = initTimeout(&c.host.opts.Most) // for a busy machine, as in timeLimits
 	if err := in.runInitializers(); err != nil {
 		return err
 	}

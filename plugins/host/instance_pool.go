@@ -25,11 +25,11 @@ func (r *versionRunner) instanceKey() instanceKey {
 type instancePool map[instanceKey][]*instance
 
 // reuseInstance takes over a matching instance from the judge that is being replaced, or else a spare. It does nothing
-// if there is neither. predecessor may be nil.
-func (r *versionRunner) reuseInstance(v *itemView, predecessor *judge) {
+// if there is neither. predecessor may be nil. Spares are reserved for rule sets that have a generation.
+func (r *versionRunner) reuseInstance(v *itemView, predecessor *judge, generation uint64) {
 	k := r.instanceKey()
 	in := predecessor.takeInstance(k)
-	if in == nil {
+	if in == nil && generation != 0 {
 		in = r.host.takeSpare(k)
 	}
 	if in != nil {
@@ -37,7 +37,7 @@ func (r *versionRunner) reuseInstance(v *itemView, predecessor *judge) {
 	}
 }
 
-// adoptInstance makes the runner own an instance that another runner has started.
+// adoptInstance makes the runner own an instance that it has not started itself.
 func (r *versionRunner) adoptInstance(v *itemView, in *instance) {
 	in.ctx = &callContext{context.Background(), r.call}
 	r.call.budget.attach(in.module, r.call.limits.CallDepth)

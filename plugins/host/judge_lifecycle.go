@@ -32,8 +32,7 @@ func newJudge(h *Host, set domain.RuleSet, versions []ruleVersions, v words.Vers
 }
 
 // addRule appends the set's i-th rule, with a runner for each of its loaded versions. Each runner but the fallback
-// reuses an instance if it can, and otherwise starts one. A trial (generation 0) always starts its own. After an error,
-// the caller must call closeRunners.
+// reuses an instance if it can, and otherwise starts one. After an error, the caller must call closeRunners.
 func (j *judge) addRule(set *domain.RuleSet, i int, predecessor *judge) error {
 	j.rules = append(j.rules, judgeRule{rule: set.Rules[i], position: i})
 	r := &j.rules[len(j.rules)-1]
@@ -64,9 +63,7 @@ func (j *judge) addRule(set *domain.RuleSet, i int, predecessor *judge) error {
 		}
 
 		j.instanceKeys = append(j.instanceKeys, runner.instanceKey())
-		if set.Generation != 0 {
-			runner.reuseInstance(&j.view, predecessor)
-		}
+		runner.reuseInstance(&j.view, predecessor, set.Generation)
 		if err := runner.startInstance(&j.view); err != nil {
 			return err
 		}

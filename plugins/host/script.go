@@ -129,6 +129,9 @@ const (
 	levelError = 3         // in levelNames
 )
 
+// failedException is the failure of a script that throws: the engine logs the exception and traps.
+const failedException = "trap: unreachable"
+
 // stopCauses describes the failures of a script that the engine cannot report, because the host ends the call.
 var stopCauses = map[string]string{
 	failedFuel:     "the script ran out of fuel",
@@ -139,10 +142,10 @@ var stopCauses = map[string]string{
 
 // logScriptStop logs where a script was when the host ended its call, and reports whether it found the line. During
 // startup, [instance.scriptError] then returns that message as the error. The instance is unusable afterward. It does
-// nothing if in is nil or is not a script, or if failure is not in stopCauses.
+// nothing if in is not a script, or if failure is not in stopCauses.
 func (in *instance) logScriptStop(c *call, failure string) bool {
 	cause := stopCauses[failure]
-	if cause == "" || in == nil || in.module == nil || c.loaded.version.payload == nil {
+	if cause == "" || in.module == nil || c.loaded.version.payload == nil {
 		return false
 	}
 	defer c.fuel.Set(c.fuel.Get()) // the search for the line is not part of the call's fuel
@@ -170,7 +173,7 @@ func (in *instance) logScriptStop(c *call, failure string) bool {
 // logs the error, with its line, just before it traps. If the host ended the start instead, scriptError first calls
 // logScriptStop, which runs guest code.
 func (in *instance) scriptError(c *call, failure string) error {
-	logged := failure == "trap: unreachable" || failure == failedMemory || in.logScriptStop(c, failure)
+	logged := failure == failedException || failure == failedMemory || in.logScriptStop(c, failure)
 	if !logged || c.lastStartupLog == "" || !javascript.IsScript(c.loaded.version.manifest) {
 		return nil
 	}

@@ -18,4 +18,5 @@
 //
 // The engine evaluates the script's top-level code in tk_init and then copies its heap. Each tk_eval starts by
 // restoring that copy, so variables, prototypes and the allocator's state are the same for every item, as is the fuel.
+// After a failed call, the host copies the memory into a new instance, and does not call tk_init again.
 package javascript

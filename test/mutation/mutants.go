@@ -279,7 +279,7 @@ var mutants = []mutant{
 		"./test/server/spaces", "TestStoryEvents"},
 	{"22", "Rule state is shared across spaces", "actors/moderation/stage_rules.go", ", space: item.Space}", "}",
 		"./test/server/spaces", "TestStoryRulesOfASpace"},
-	{"22", "A space has no fuel quota", "actors/moderation/space_rules.go", "p.spent >= share*fuelBurst.Seconds()",
+	{"22", "A space has no fuel quota", "actors/moderation/space_rules.go", "p.spent >= burstFuel(space, share)",
 		"false", "./actors/moderation", "TestShareOfFuel"},
 	{"13", "A shared domain hides published content", "actors/moderation/raid_copies.go",
 		"if e.DomainOnly && (h.automatic", "if false && (h.automatic", "./node",
