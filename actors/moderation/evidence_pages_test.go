@@ -21,7 +21,9 @@ func fill(v reflect.Value) {
 			return
 		}
 		for i := range v.NumField() {
-			fill(v.Field(i))
+			if v.Type().Field(i).Tag.Get("cbor") != "-" {
+				fill(v.Field(i))
+			}
 		}
 	case reflect.Array:
 		for i := range v.Len() {
