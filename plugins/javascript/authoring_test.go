@@ -142,3 +142,14 @@ func TestBuildRefusesBrokenScripts(t *testing.T) {
 		}
 	}
 }
+
+func TestErrorWithoutALineNamesTheEntryPoint(t *testing.T) {
+	r := startModule(t, buildDir(t, newPlugin(t, "typescript", map[string]string{
+		"rule.ts":  "import { check } from './check'\nexport default async () => check()\n",
+		"check.ts": "export function check() { return { code: 1 } }\n",
+	})), "{}")
+	r.run("x")
+	if want := "rule.ts: invalid verdict: the exported function must not be async"; r.log() != want {
+		t.Errorf("got %q, want %q", r.log(), want)
+	}
+}

@@ -397,7 +397,8 @@ function origin(line) {
 /** Returns the file and line of the innermost call in the script. @param {any} stack */
 function place(stack) {
 	const line = syntaxErrorLine || Number(/[( ]rule\.js:(\d+)/.exec(stack)?.[1])
-	return line > 0 ? origin(line) : "rule.js"
+	if (line > 0) return origin(line)
+	return origins.files?.findLast(Boolean) ?? "rule.js" // a bundle ends with its entry point
 }
 
 /** @type {Host["describe"]} */
