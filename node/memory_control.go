@@ -6,6 +6,7 @@ import (
 	"runtime/debug"
 	"runtime/metrics"
 
+	"ticketing/internal/hugepages"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/store"
 )
@@ -16,6 +17,8 @@ type memoryControl struct {
 	budget Memory
 	pacer  pacer
 	warned bool // that the limit is too low
+
+	nextCollapse int // in the pacer's samples
 }
 
 // startMemoryControl applies [Options.Memory]. The limit is in force when it returns.
@@ -40,6 +43,9 @@ func (c *memoryControl) run(ctx context.Context) {
 
 		if c.budget.GCPercent > 0 && c.pacer.shouldRelease() {
 			c.release()
+		}
+		if c.wantsHugePages() {
+			c.collapseHeap()
 		}
 
 		c.node.pause(ctx, shard.UntilMultiple(memoryInterval))
@@ -79,6 +85,22 @@ func (c *memoryControl) release() {
 	}
 	debug.FreeOSMemory()
 	c.pacer.released(sampleHeap())
+}
+
+// wantsHugePages reports whether to move the heap to huge pages now. Near its limit, the runtime keeps releasing small
+// ranges, which would split them again, so a server with little memory does without.
+func (c *memoryControl) wantsHugePages() bool {
+	const minLimit = 1 << 30
+	ample := c.budget.Limit == 0 || c.budget.Limit >= max(minLimit, 2*c.pacer.last.retained)
+	return ample && c.pacer.busy() && c.pacer.samples >= c.nextCollapse
+}
+
+// collapseHeap moves the heap to huge pages. A failure only costs speed, and postpones the next attempt.
+func (c *memoryControl) collapseHeap() {
+	if err := hugepages.CollapseHeap(memoryInterval / 2); err != nil {
+		c.node.log.Debug("huge pages are not available", "error", err)
+		c.nextCollapse = c.pacer.samples + int(loadWindow/memoryInterval)
+	}
 }
 
 // setLimit sets the runtime's soft limit, and warns once if the budget is too small.

@@ -77,6 +77,9 @@ func (p *pacer) countRuleCalls(total int64) {
 	p.countedAt = p.samples
 }
 
+// busy reports whether the rules have reached busyRuleCalls within the last loadWindow.
+func (p *pacer) busy() bool { return p.samples < p.busyUntil }
+
 // gcPercent returns the value for GOGC, which is at most maxPercent. buffers is the part of the live heap that has no
 // pointers. It adds nothing to the cost of a collection, so it earns no headroom.
 func (p *pacer) gcPercent(maxPercent int, buffers int64) int {
@@ -85,7 +88,7 @@ func (p *pacer) gcPercent(maxPercent int, buffers int64) int {
 	least := max(minHeadroom, objects/3)
 	most := max(objects, baseHeap) * int64(maxPercent) / 100
 	headroom := min(max(wanted, least), most)
-	if p.samples < p.busyUntil {
+	if p.busy() {
 		headroom = most
 	}
 

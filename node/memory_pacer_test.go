@@ -90,3 +90,27 @@ func TestPacerExceedsTheBudgetOnlyAsNeeded(t *testing.T) {
 		t.Errorf("160 MiB are live within %d MiB", got)
 	}
 }
+
+func TestOnlyABusyServerWithAmpleMemoryWantsHugePages(t *testing.T) {
+	for _, tc := range []struct {
+		name            string
+		calls           int64
+		limit, retained int64 // MiB
+		nextCollapse    int
+		want            bool
+	}{
+		{"busy", 1000, 1024, 400, 0, true},
+		{"no limit", 1000, 0, 400, 0, true},
+		{"quiet", 10, 1024, 400, 0, false},
+		{"a small server", 1000, 512, 100, 0, false},
+		{"near the limit", 1000, 1024, 600, 0, false},
+		{"after a failure", 1000, 1024, 400, 100, false},
+	} {
+		c := memoryControl{budget: Memory{Limit: tc.limit << 20}, nextCollapse: tc.nextCollapse}
+		c.pacer.simulate(time.Second, 1, 50, tc.retained)
+		c.pacer.countRuleCalls(tc.calls)
+		if got := c.wantsHugePages(); got != tc.want {
+			t.Errorf("%s: got %v", tc.name, got)
+		}
+	}
+}
