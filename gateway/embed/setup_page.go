@@ -212,6 +212,7 @@ func (g *Handlers) spaceFor(c *edge.Call, site pageurl.Page) (domain.Space, erro
 		space.Purpose = domain.PurposeComments
 		space.StaffThreads = true
 	}
+	space.InheritImageUploads = g.Knows(domain.Format8)
 	c.AuditAction("space.create")
 	space, err = g.Services.Spaces.CreateSpace(c.Context(),
 		domain.CreateSpace{Meta: c.FreshMeta(), By: c.Who.Principal(), Space: space})

@@ -56,3 +56,11 @@ func TestSpaceOfALocalPreviewTakesTheRealSitesName(t *testing.T) {
 	space := must(s.Operator.Space(s.ctx, "comments"))
 	s.equal("the name and the link", space.Name+" "+space.Link, "shop.example https://shop.example")
 }
+
+func TestNewSiteFollowsTheServersImageSetting(t *testing.T) {
+	t.Parallel()
+	s := newEmbedSite(t)
+	s.request(s.operator, "POST", "/admin/embed", "site=https://shop.example")
+	must(s.Operator.ChangeSite(s.ctx, client.AnyVersion, client.SiteChange{ImageUploads: new(true)}))
+	s.equal("uploads", must(s.Operator.Space(s.ctx, "shop-example")).ImageUploads, true)
+}
