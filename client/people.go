@@ -72,6 +72,19 @@ func (c *Client) EndSessionsOf(ctx context.Context, id domain.ID) error {
 	return err
 }
 
+// PersonDeletion selects the content that is deleted with an account. The rest stays under the name "deleted user".
+type PersonDeletion struct {
+	Comments bool `json:"comments"`
+	Posts    bool `json:"posts"` // this also hides other users' comments on them
+}
+
+// DeletePerson deletes another user's account, unless it belongs to staff or an API key. Repeating the call deletes the
+// selected content that remains. It requires the operator role.
+func (c *Client) DeletePerson(ctx context.Context, id domain.ID, also PersonDeletion) error {
+	_, err := c.send(ctx, request{method: http.MethodDelete, path: "/api/users/" + id.String(), slow: true}, also, nil)
+	return err
+}
+
 // ReportUser reports a user to the moderators, and returns the ID of the ticket.
 func (c *Client) ReportUser(ctx context.Context, id domain.ID, text string) (domain.ID, error) {
 	var out struct {

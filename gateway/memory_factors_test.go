@@ -51,6 +51,7 @@ func (w *world) useFactors(p, operator *goProgram) {
 	first, err2 := p.ConfirmTOTP(p.ctx, "123456")
 	second, err3 := p.ReplaceRecoveryCodes(p.ctx, proof)
 	p.ok(err1, err2, err3, p.RemoveTOTP(p.ctx, proof), operator.ResetFactors(p.ctx, u.ID))
+	p.ok(operator.DeletePerson(p.ctx, u.ID, goclient.PersonDeletion{Comments: true}))
 	if setup.Secret == "" || len(first) != domain.RecoveryCodeCount || len(second) != len(first) {
 		p.t.Errorf("%+v, %v, %v", setup, first, second)
 	}

@@ -104,7 +104,7 @@ func (m *memory) services() edge.Services {
 		Imports:  &memoryImports{}, ImportUndoer: &memoryImports{}, Jobs: memoryJobs{},
 		External: rejectedItems{}, CallerDecisions: rejectedItems{}, Trials: rejectedItems{},
 		Sanctions: &m.sanctions, SanctionLists: &m.sanctions,
-		SpaceDeletion: &m.spaces, Exports: emptyExports{}, Likes: emptyExports{},
+		SpaceDeletion: &m.spaces, Exports: emptyExports{}, Likes: emptyExports{}, AccountDeleter: m,
 		Investigations: &memoryInvestigations{old: &m.old},
 		Audit:          fixedAudit{}, Quality: reviewedSamples{}, Tuner: memoryTuner{},
 		Learning: newMemoryLearning(), SignUps: &m.authors, AuthorNotes: &m.authors, AuthorLinks: &m.authors,

@@ -310,3 +310,8 @@ func (m *memory) waitingMails() int {
 	defer m.mu.Unlock()
 	return len(m.mails)
 }
+
+// DeleteAccount leaves the account in place. The tests in test/server/accounts use the real service.
+func (m *memory) DeleteAccount(ctx context.Context, _ domain.Principal, c domain.RemoveUser) (domain.User, error) {
+	return m.User(ctx, c.User)
+}

@@ -214,6 +214,9 @@ func (s *service) removeUser(tx *shard.Tx, c *removeCommand) (domain.User, error
 	if !c.Source.IsZero() {
 		return s.removeImported(tx, c)
 	}
+	if c.By != nil {
+		return s.removeForOperator(tx, c)
+	}
 
 	a, err := activeAccount(&tx.View, c.User)
 	if err != nil {

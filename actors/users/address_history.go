@@ -80,6 +80,8 @@ type removeCommand struct {
 	domain.RemoveUser
 	Address addressHash `cbor:"100,keyasint,omitempty"` // of the account's current address
 	Source  domain.ID   `cbor:"101,keyasint,omitzero"`  // the exported user, if the deletion comes from an export
+	// By is the operator who deletes the account, or nil if its owner does. It needs [domain.Format9].
+	By *domain.Principal `cbor:"102,keyasint,omitempty"`
 }
 
 type claimReply struct {

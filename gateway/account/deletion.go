@@ -1,7 +1,9 @@
 package account
 
 import (
+	"context"
 	"log/slog"
+	"strings"
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
@@ -42,7 +44,7 @@ func (g *Handlers) DeleteAppUser(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	if err := g.removeAccount(c, domain.RemoveUser{User: u.ID, SSO: true}); err != nil {
+	if err := g.removeAccount(c, domain.RemoveUser{User: u.ID, SSO: true}, g.Services.Users.RemoveUser); err != nil {
 		return err
 	}
 	return replyRemoved(c)
@@ -58,7 +60,7 @@ func replyRemoved(c *edge.Call) error {
 func (g *Handlers) removeOwnAccount(c *edge.Call, proof deletionProof) error {
 	cmd, err := g.proveOwner(c, proof)
 	if err == nil {
-		err = g.removeAccount(c, cmd)
+		err = g.removeAccount(c, cmd, g.Services.Users.RemoveUser)
 	}
 	if err == nil {
 		g.clearBrowserState(c)
@@ -94,8 +96,44 @@ func (g *Handlers) proveOwner(c *edge.Call, proof deletionProof) (domain.RemoveU
 	return domain.RemoveUser{User: c.Who.User, PasswordHash: known.PasswordHash}, err
 }
 
-// removeAccount deletes an account whose owner has been authenticated.
-func (g *Handlers) removeAccount(c *edge.Call, cmd domain.RemoveUser) error {
+// DeleteAccountOf deletes a user's account on behalf of the calling operator, unless it is deleted already. It is
+// Conflict for staff and API keys.
+func (g *Handlers) DeleteAccountOf(c *edge.Call, user domain.ID) error {
+	const op = "gateway.DeleteAccountOf"
+	if err := c.Needs(domain.Format9); err != nil {
+		return err
+	}
+	if g.Services.AccountDeleter == nil {
+		return edge.NotFound()
+	}
+
+	u, err := g.Services.Users.User(c.Context(), user)
+	if err != nil || u.Removed {
+		return domain.Wrap(op, err)
+	}
+	if strings.HasSuffix(u.Email, "@key.invalid") {
+		return domain.Errorf(domain.Conflict, "This account belongs to an API key. Revoke the key instead.")
+	}
+
+	spaces, err := g.Services.Spaces.RolesOf(c.Context(), user)
+	if err != nil {
+		return domain.Wrap(op, err)
+	}
+	for space, roles := range spaces {
+		if roles.Moderates() {
+			return domain.Errorf(domain.Conflict, "This account has a staff role in %s. Remove that role first.", space)
+		}
+	}
+
+	return g.removeAccount(c, domain.RemoveUser{User: user},
+		func(ctx context.Context, cmd domain.RemoveUser) (domain.User, error) {
+			return g.Services.AccountDeleter.DeleteAccount(ctx, c.Who.Principal(), cmd)
+		})
+}
+
+// removeAccount deletes an account by calling remove, and then revokes its tokens and memberships.
+func (g *Handlers) removeAccount(c *edge.Call, cmd domain.RemoveUser,
+	remove func(context.Context, domain.RemoveUser) (domain.User, error)) error {
 	const op = "gateway.removeAccount"
 	switch before, err := g.Services.Query.User(c.Context(), cmd.User); {
 	case err == nil:
@@ -105,7 +143,7 @@ func (g *Handlers) removeAccount(c *edge.Call, cmd domain.RemoveUser) error {
 	}
 
 	cmd.Meta = c.FreshMeta()
-	u, err := g.Services.Users.RemoveUser(c.Context(), cmd)
+	u, err := remove(c.Context(), cmd)
 	if err != nil {
 		return domain.Wrap(op, err)
 	}

@@ -142,6 +142,8 @@ var sentences = map[string]string{
 	"user.reject_picture":   "rejected the profile picture of %s",
 	"user.remove_picture":   "removed the profile picture of %s",
 	"user.remove_bio":       "removed the bio of %s",
+	"user.delete":           "deleted the account %s",
+	"user.delete_content":   "deleted content of the account %s",
 	"user.disable":          "disabled the account %s",
 	"user.enable":           "enabled the account %s",
 	"user.password_link":    "created a password link for the account %s",

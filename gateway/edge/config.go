@@ -137,6 +137,7 @@ type Services struct {
 	CallerDecisions domain.CallerDecisionService
 	Trials          domain.TrialService
 
+	AccountDeleter   AccountDeleter         // nil: only owners can delete accounts
 	AccountRestorer  domain.AccountRestorer // nil: imports work as in format 6, and SanctionRestorer is nil too
 	SanctionRestorer domain.SanctionRestorer
 	SignUpRestorer   domain.SignUpRestorer

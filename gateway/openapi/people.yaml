@@ -34,6 +34,30 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Person'}
               example: {id: 0d8g38g88vz00mpm4aw6ne0za4, name: Ann, roles: [user], createdAt: '2026-11-23T12:00:00Z', verified: true, log: [{at: '2026-12-23T12:00:00Z', by: {id: 0d8g38g88vz00mpm4aw6ne0za8, name: Olga}, act: restored}]}
+    delete:
+      operationId: deletePerson
+      tags: [People]
+      summary: Delete a user's account
+      description: |
+        Deletes the account of a member, a guest or an imported author, with the same effects as `DELETE /api/users/me`.
+        Their content stays under the name "deleted user" unless you select it. Repeating the request deletes the
+        selected content that remains, for example after a timeout. Accounts of staff and API keys are refused with 409.
+        Requires cluster format 9.
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: [object, 'null']
+              additionalProperties: false
+              properties:
+                comments: {type: [boolean, 'null'], description: Also delete all of the user's comments.}
+                posts: {type: [boolean, 'null'], description: Also delete all of the user's posts. This hides all comments on them.}
+            example: {comments: true}
+      responses:
+        '204':
+          description: The account and the selected content are deleted.
+        '409': {$ref: '#/components/responses/Conflict'}
   /api/users/{id}/suspend:
     parameters: [{$ref: '#/components/parameters/UserId'}]
     post:

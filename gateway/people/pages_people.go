@@ -67,6 +67,7 @@ type personView struct {
 	Sessions  int
 	Operates  bool // the viewer is an operator
 	Manages   bool // the viewer may suspend and rename this user
+	Deletes   bool // the viewer is offered to delete the account, or the content that it has left
 	Self      bool
 	Here      string
 	CanMail   bool
@@ -148,6 +149,8 @@ func (g *Handlers) showPerson(c *edge.Call, status int, out personView, f *web.F
 	if err := g.addActivity(c, &out); err != nil {
 		return domain.Wrap(op, err)
 	}
+	out.Deletes = out.Operates && !u.Roles.Moderates() && g.Knows(domain.Format9) &&
+		(!u.Removed || len(out.Items.Recent) > 0)
 
 	noticed, err := web.OpenNoticeTicket(c, id, domain.ID{})
 	if err != nil {

@@ -14,6 +14,8 @@ func (g *Handlers) Routes() []edge.Route {
 			ReadModel: true},
 		{Method: "GET", Pattern: "/api/users/{id}", Handler: g.Get, Access: edge.Moderator,
 			Scope: domain.ScopeModerate},
+		{Method: "DELETE", Pattern: "/api/users/{id}", Handler: g.Delete, Access: edge.Operator, RecentAuth: true,
+			Timeout: edge.ImportExpiry, Audit: "user.delete"},
 		{Method: "POST", Pattern: "/api/users/{id}/suspend", Handler: g.Suspend, Access: edge.Moderator,
 			Scope: domain.ScopeModerate, Audit: "user.suspend"},
 		{Method: "POST", Pattern: "/api/users/{id}/unsuspend", Handler: g.Unsuspend, Access: edge.Moderator,
@@ -51,6 +53,8 @@ func (g *Handlers) Routes() []edge.Route {
 			Access: edge.Operator, RecentAuth: true, Audit: "user.reset_factors"},
 		{Method: "POST", Pattern: "/people/{id}/sessions", Handler: g.SessionsForm, Page: true, Access: edge.Operator,
 			Audit: "user.sign_out"},
+		{Method: "POST", Pattern: "/people/{id}/delete", Handler: g.DeleteForm, Page: true, Access: edge.Operator,
+			RecentAuth: true, Timeout: edge.ImportExpiry, Audit: "user.delete"},
 		{Method: "POST", Pattern: "/people/{id}/disable", Form: g.DisableForm, Page: true, Access: edge.Operator,
 			RecentAuth: true, Audit: "user.disable"},
 	}

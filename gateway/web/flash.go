@@ -52,6 +52,7 @@ var notices = map[string]string{
 	"recovery-used":   "You signed in with a recovery code. You can create new codes on your account page.",
 	"totp-removed":    "The authenticator app was removed.",
 	"factors-reset":   "Two-factor authentication was reset, and the user was signed out everywhere.",
+	"person-deleted":  "The account and any content that you selected were deleted.",
 	"moved":           "Your email address was changed.",
 	"verified":        "Your email address is confirmed.",
 	"uploaded":        "The version was uploaded. It has no effect until you activate it.",

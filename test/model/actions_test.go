@@ -103,7 +103,7 @@ var actions = []*action{
 		"DELETE /api/spaces/{space}/members/{id}", "POST /api/spaces/{space}/leave"}},
 	{"disable or enable an account", 1, (*step).disable, []string{"POST /api/users/{id}/disable",
 		"POST /api/users/{id}/enable", "POST /api/token"}},
-	{"delete an account", 1, (*step).deleteAccount, []string{"DELETE /api/users/me"}},
+	{"delete an account", 1, (*step).deleteAccount, []string{"DELETE /api/users/me", "DELETE /api/users/{id}"}},
 	{"store external content", 3, (*step).storeExternal, []string{"POST /api/spaces/{space}/judge",
 		"POST /api/spaces/{space}/reports", "POST /api/spaces/{space}/author-labels"}},
 	{"erase external content", 2, (*step).eraseExternal, []string{"DELETE /api/spaces/{space}/items",

@@ -261,8 +261,13 @@ func (s *step) changeMembership() {
 
 func (s *step) deleteAccount() {
 	p := s.someone((*person).ordinary)
-	s.say(p, "deletes their account")
-	s.call(p, "DELETE", "/api/users/me", object{"password": testserver.Password})
+	if len(s.items)%2 == 0 { // a random draw would change the sequences of known seeds
+		s.say(p, "deletes their account")
+		s.call(p, "DELETE", "/api/users/me", object{"password": testserver.Password})
+	} else {
+		s.say(s.operator, "deletes the account of %s", p.name)
+		s.call(s.operator, "DELETE", "/api/users/"+p.id, nil)
+	}
 	p.deleted = true
 	for _, it := range s.items {
 		delete(it.likes, p)
