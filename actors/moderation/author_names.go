@@ -65,8 +65,8 @@ func (n *storedNames) email(i int) (e domain.AuthorEmail) {
 	return e
 }
 
-// restoreAuthorName puts the author's name and email signals back into evidence, and reports whether the name is still
-// stored.
+// restoreAuthorName puts the author's name and email signals back into evidence. It returns false if they were
+// erased with the account. An empty name is no sign of that: external authors need none, and see maxNames.
 func restoreAuthorName(v *shard.View, e *storedEvidence) bool {
 	var n storedNames
 	v.Get(namesKey(e.Item.Author.ID), &n)
@@ -87,7 +87,7 @@ func (n *storedNames) restoreName(e *storedEvidence) bool {
 		e.Item.Author.Name = n.Names[i]
 		n.email(i).AddTo(&e.Item)
 	}
-	return e.Item.Author.Name != "" // evidence from before storedNames has the name in its item
+	return true // external content and evidence from before storedNames have the name in their item
 }
 
 // userChanged mirrors an account's suspension, and reviews its replaced pictures. If the account was deleted, it erases

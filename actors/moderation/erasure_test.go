@@ -107,6 +107,29 @@ func TestErasureOfRuleStateAndSamples(t *testing.T) {
 	}
 }
 
+func TestAnAuthorWithoutANameIsReplayedUntilErasureBegins(t *testing.T) {
+	for _, key := range []string{"1", ""} {
+		w, _ := newErasureWorld(t)
+		text := outsideText("1", true)
+		text.Text.Name = ""
+		d, err := w.judgeOne(text)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if r, err := w.Reconstruct(t.Context(), d.ID); err != nil || r.Nameless || r.Item.Text == "" {
+			t.Errorf("before the erasure: %+v, %v", r, err)
+		}
+
+		ids := domain.OutsideText{Space: "game", Writer: "kim", Key: key}
+		if err := w.BeginErasure(t.Context(), domain.Meta{At: w.at}, ids); err != nil {
+			t.Fatal(err)
+		}
+		if r, err := w.Reconstruct(t.Context(), d.ID); err != nil || r.Note == "" || r.Item.Text != "" {
+			t.Errorf("key %q, during the erasure: %+v, %v", key, r, err)
+		}
+	}
+}
+
 // Neither a request during the erasure nor a late decision of a moderator stores the content again.
 func TestErasedContentStaysErased(t *testing.T) {
 	for _, key := range []string{"1", ""} {

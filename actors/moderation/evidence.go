@@ -172,8 +172,8 @@ func (s *service) decision(v *shard.View, q *byID) (Record, error) {
 	key := shard.Key(nil)
 	if v.Get(evidenceKey(q.ID), &e) {
 		key = decisionKey(e.Item.Author.ID, e.Item.ID, e.Item.Rev, evidenceNumber(q.ID, &e.Item))
-		r.Gone = e.Gone
-		if !e.Gone {
+		r.Gone = e.Gone || (e.Outside != nil && beingErased(v, e.Item.Author.ID, e.unscopedID()))
+		if !r.Gone {
 			r.Nameless = !restoreAuthorName(v, &e)
 			r.Evidence = &domain.Evidence{Item: e.Item, Reads: e.Reads}
 		}

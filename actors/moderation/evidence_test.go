@@ -188,6 +188,9 @@ func TestRemovedAccount(t *testing.T) {
 		}
 	}
 	for _, d := range []domain.Decision{first, second} {
+		if r, err := w.Reconstruct(t.Context(), d.ID); err != nil || !r.Nameless {
+			t.Errorf("%+v, %v", r, err)
+		}
 		if r := w.replay(d.ID); r.Same || !strings.Contains(r.Rules[0].Note, "account was deleted") {
 			t.Errorf("%+v", r)
 		}
