@@ -12,9 +12,9 @@ import (
 // decision. It writes nothing, and is for one goroutine.
 type Reconstruction struct {
 	Decision domain.Decision
-	Item     domain.Item
-	Note     string // why the decision cannot be reconstructed; Item is then empty
-	Nameless bool   // the author's account was deleted
+	Item     domain.Item // empty if there is no evidence
+	Note     string      // why the decision cannot be reconstructed
+	Nameless bool        // the author's account was deleted
 	// NotReplayed names the rules whose stored outcome Open could not reproduce. They keep it in every variant.
 	NotReplayed []string
 
@@ -34,7 +34,7 @@ func (c Client) Reconstruct(ctx context.Context, id domain.ID) (*Reconstruction,
 		return nil, domain.Wrap("moderation.Reconstruct", err)
 	}
 	r := &Reconstruction{Decision: record.Decision, Note: whyNotReplayable(&record), client: c}
-	if r.Note == "" {
+	if record.Evidence != nil {
 		r.Item = record.Evidence.Item
 		r.reads = record.Evidence.Reads
 		r.Nameless = record.Nameless

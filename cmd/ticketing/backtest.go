@@ -325,7 +325,7 @@ func (a *app) printBacktest(b client.Backtest, html string, asJSON bool) error {
 }
 
 // testHint follows a list of decisions on whose content a rule fails.
-const testHint = "To reproduce a failure, run: ticketing decision replay ID --test"
+const testHint = "To reproduce a failure, run: ticketing decision replay ID --test PLUGIN_DIR"
 
 func (a *app) printFailures(r *client.BacktestReport) {
 	if len(r.Failures) == 0 {

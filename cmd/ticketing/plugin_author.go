@@ -265,6 +265,9 @@ func (a *app) printCase(c *authoring.Case, verbose bool) {
 	if !c.Passed {
 		fmt.Fprintf(a.out, "  want %s\n  got  %s\n", printable(c.Want), printable(c.Got))
 	}
+	if c.Place != "" {
+		fmt.Fprintf(a.out, "  in   %s\n", printable(c.Place))
+	}
 	for _, l := range c.Log {
 		fmt.Fprintf(a.out, "  log  %s: %s\n", l.Level, printable(l.Text))
 	}

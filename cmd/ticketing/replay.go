@@ -61,9 +61,11 @@ Decisions by moderators and decisions on deleted content cannot be replayed.
 
 With --test, the command writes one rule's recorded input and state as a golden test that fails until
 the rule is fixed. It appends the test to golden.json in the plugin directory DIR, or else prints it.
+With DIR, it also builds and runs that code, so it can reproduce a failure from a backtest.
 Names and IDs are replaced unless the result depends on them, but the member's text is copied.
 
-For the rules' logs and for --test, an API key needs the scopes rules and moderate.
+Replays need an operator or a server-wide API key. For the rules' logs and for --test, the key needs
+the scopes rules and moderate.
 
 To find decision IDs, run "ticketing plugin decisions" or "ticketing plugin logs".`
 

@@ -7,6 +7,7 @@ import (
 	"io"
 	"path"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"ticketing/client"
@@ -28,16 +29,13 @@ Reduce the test to what the rule needs before you commit it.`
 
 // writeReplayTest adds a decision to a plugin's golden tests, or prints it as a golden.json.
 func (a *app) writeReplayTest(ctx context.Context, api *client.Client, r *domain.Replay, o replayTestOptions) error {
-	if r.Note != "" {
-		return errors.New(printable(r.Note))
+	makeTest := a.localTest
+	if o.dir == "" {
+		makeTest = recordedTest
 	}
-	rule, err := o.chooseRule(&r.Decision)
+	t, err := makeTest(ctx, api, r, o)
 	if err != nil {
-		return err
-	}
-	t, err := api.DecisionTest(ctx, r.Decision.ID, rule, o.keepIdentifiers)
-	if err != nil {
-		return err
+		return a.toolError(err)
 	}
 
 	if t.Test.Want.Action, err = o.expectedAction(&t.Outcome); err != nil {
@@ -54,7 +52,67 @@ func (a *app) writeReplayTest(ctx context.Context, api *client.Client, r *domain
 	return nil
 }
 
-// chooseRule returns the rule that --rule or the directory names, or else the one that failed or decided.
+// recordedTest returns a test for the version that ran in a decision.
+func recordedTest(ctx context.Context, api *client.Client, r *domain.Replay,
+	o replayTestOptions) (t domain.DecisionTest, err error) {
+	if r.Note != "" {
+		return t, errors.New(printable(r.Note))
+	}
+	rule, err := o.chooseRule(&r.Decision)
+	if err != nil {
+		return t, err
+	}
+	return api.DecisionTest(ctx, r.Decision.ID, rule, o.keepIdentifiers)
+}
+
+// localTest returns a test for the code in o.dir. It has that code's outcome if the code fails or the rule did not run
+// in the decision, and otherwise the recorded outcome.
+func (a *app) localTest(ctx context.Context, api *client.Client, r *domain.Replay,
+	o replayTestOptions) (t domain.DecisionTest, err error) {
+	rule, err := o.chooseRule(&r.Decision)
+	if err != nil {
+		return t, err
+	}
+	item, err := api.DecisionTest(ctx, r.Decision.ID, "", true)
+	if err != nil {
+		return t, err
+	}
+
+	var input *domain.GoldenTest
+	if rule != "" {
+		recorded, err := api.DecisionTest(ctx, r.Decision.ID, rule, true)
+		if err != nil {
+			return t, err
+		}
+		input = &recorded.Test
+	}
+
+	local, err := authoring.Reproduce(ctx, o.dir, item.Test, input, o.keepIdentifiers)
+	local.Outcome.Rule = "in " + o.dir
+	if err != nil || local.Outcome.Failure != "" {
+		return local, err
+	}
+
+	fmt.Fprintf(a.err, "The code in %s runs without an error on this content, and returns %s.\n", o.dir,
+		local.Outcome.Action)
+	if rule == "" {
+		return local, nil
+	}
+	if t, err = recordedTest(ctx, api, r, o); err != nil {
+		return t, err
+	}
+
+	// The local code can depend on an identifier that the recorded version ignored.
+	if slices.ContainsFunc(local.Kept, func(name string) bool { return slices.Contains(t.Replaced, name) }) {
+		t.Test = local.Test
+		t.Kept = local.Kept
+		t.Replaced = local.Replaced
+	}
+	return t, nil
+}
+
+// chooseRule returns the rule that --rule or the directory names, or else the one that failed or decided. It returns ""
+// if the directory's rule did not run.
 func (o replayTestOptions) chooseRule(d *domain.Decision) (name string, err error) {
 	if o.dir != "" {
 		if name, err = authoring.NameOf(o.dir); err != nil {
@@ -86,11 +144,14 @@ func (o replayTestOptions) chooseRule(d *domain.Decision) (name string, err erro
 		return found[0], nil
 	case name == "" && len(found) == 0 && objected:
 		return deciding.Rule, nil
+	case o.dir != "" && len(found) == 0 && o.rule == "":
+		return "", nil
 	case name != "" && len(found) == 0:
-		return "", fmt.Errorf("the rule %q did not run for this decision; pass --rule with one of: %s", name,
-			strings.Join(all, ", "))
+		return "", fmt.Errorf("the rule %q did not run for this decision; pass its directory without --rule, "+
+			"or --rule with one of: %s", name, strings.Join(all, ", "))
 	}
-	return "", fmt.Errorf("pass --rule with one of the decision's rules: %s", strings.Join(all, ", "))
+	return "", fmt.Errorf("pass a plugin's directory, or --rule with one of the decision's rules: %s",
+		strings.Join(all, ", "))
 }
 
 // expectedAction returns --want, or else the opposite of the recorded verdict. After a failure, any verdict will do.

@@ -47,6 +47,54 @@ func TestAWrongDecisionFailsATestUntilTheRuleIsFixed(t *testing.T) {
 	wantAll(t, succeed(t, "", "plugin", "test", dir), "gardens")
 }
 
+func TestAFailureOfUndeployedCodeBecomesATest(t *testing.T) {
+	api := server(t).api
+	t.Chdir(t.TempDir())
+	succeed(t, "", "plugin", "new", "shop", "--lang", "javascript")
+	write := func(name, text string) {
+		if err := os.WriteFile(filepath.Join("shop", name), []byte(text), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	write("plugin.json", `{"name": "shop", "version": "v1", "abi": "ticketing/1"}`)
+	write("config.json", "{}")
+	write("golden.json", "[]")
+	write("rule.js", `import { kv } from "ticketing"
+		export default item => { kv.get(item.author); kv.set(item.author, item.authorName) }`)
+
+	before := decisionAbout(t, api, "Ask @bob or ann@a.example")
+	succeed(t, "", "plugin", "push", "shop", "shop")
+	succeed(t, "", "plugin", "activate", "shop", "v1")
+	first := decisionAbout(t, api, "Tell @bob or ann@a.example")
+	second := decisionAbout(t, api, "Call @bob or ann@a.example")
+
+	for _, tc := range []struct {
+		name, condition string
+		decision        domain.ID
+	}{
+		{"new rule", "true", before},
+		{"new version", "true", first},
+		{"recorded state", "kv.get(item.author) === item.authorName", second},
+	} {
+		t.Run(tc.name, func(t *testing.T) {
+			script := `import { kv } from "ticketing"
+				export default item => {
+					if (item.text.includes("@member")) throw new Error("another failure")
+					if (` + tc.condition + `) throw new Error(item.authorName + " boom")
+				}`
+			write("rule.js", script)
+			write("golden.json", "[]")
+			_, _, said := command(t, "", "decision", "replay", tc.decision.String(), "--test", "shop")
+			wantAll(t, said, "in shop failed", "any verdict", "Replaced: author.name", "depends on them: mentions.")
+			_, out, _ := command(t, "", "plugin", "test", "shop")
+			wantAll(t, out, "1 failed", "Member boom", "rule.js:4", "golden.json: line 2")
+
+			write("rule.js", strings.Replace(script, tc.condition, "false", 1))
+			wantAll(t, succeed(t, "", "plugin", "test", "shop"), "1 passed")
+		})
+	}
+}
+
 // decisionAbout writes a post as the operator, and returns the ID of its decision.
 func decisionAbout(t *testing.T, api *client.Client, text string) domain.ID {
 	post, err := api.CreatePost(t.Context(), "", "Hello", text)

@@ -136,8 +136,9 @@ paths:
       parameters:
         - name: rule
           in: query
-          required: true
-          description: The name of the rule, as in the decision's outcomes.
+          description: |
+            The name of the rule, as in the decision's outcomes. Omit it to test a rule that did not run: the test then
+            has only the item and the rules' scores, and `outcome` is empty.
           schema: {type: string}
           example: links
         - name: identifiers

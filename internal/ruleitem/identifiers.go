@@ -99,6 +99,29 @@ func Renamer(actual, standIn *domain.Item) *strings.Replacer {
 	return strings.NewReplacer(pairs...)
 }
 
+// RenameState returns a copy of an item's state, with the identifiers of a stand-in in its keys and values.
+func RenameState(actual, standIn *domain.TestItem) *domain.TestState {
+	if actual.State == nil {
+		return nil
+	}
+	renamer := Renamer(Build(actual), Build(standIn))
+	rename := func(encoded string) string {
+		raw, _ := DecodeBytes(encoded) // the item has passed Check
+		return EncodeBytes(renamer.Replace(raw))
+	}
+
+	state := *actual.State
+	state.Values = map[string]string{}
+	for key, value := range actual.State.Values {
+		state.Values[rename(key)] = rename(value)
+	}
+	state.Counters = slices.Clone(state.Counters)
+	for i, counter := range state.Counters {
+		state.Counters[i].Key = rename(counter.Key)
+	}
+	return &state
+}
+
 func identifiersOf(item *domain.Item) []string {
 	var s domain.Signals
 	if item.Signals != nil {

@@ -20,7 +20,8 @@ type Debugger struct {
 // NewDebugger returns a node's debugger.
 func NewDebugger(c *Controller, h *host.Host) *Debugger { return &Debugger{c, h} }
 
-// Test returns a golden test with the input that a rule had in a decision.
+// Test returns a golden test with the input that a rule had in a decision. Without a rule, the test has only the
+// item and the scores, for code that did not take part.
 func (d *Debugger) Test(ctx context.Context, decision domain.ID, rule string,
 	keepIdentifiers bool) (domain.DecisionTest, error) {
 	in, err := d.input(ctx, decision, rule)
@@ -28,8 +29,14 @@ func (d *Debugger) Test(ctx context.Context, decision domain.ID, rule string,
 		return domain.DecisionTest{}, domain.Wrap("rollout.DecisionTest", err)
 	}
 
+	var t domain.DecisionTest
+	if rule == "" {
+		t, err = host.ItemTest(in, keepIdentifiers)
+	} else {
+		t, err = d.host.Reproduce(ctx, in, keepIdentifiers)
+	}
+
 	// The name has no decision ID, which would lead back to the author.
-	t, err := d.host.Reproduce(ctx, in, keepIdentifiers)
 	t.Test.Name = in.Item.Kind.String() + " from " + in.Item.At.UTC().Format(time.DateOnly)
 	return t, domain.Wrap("rollout.DecisionTest", err)
 }
@@ -53,10 +60,12 @@ func (d *Debugger) input(ctx context.Context, decision domain.ID, rule string) (
 
 	i := slices.IndexFunc(r.Decision.Rules, func(o domain.RuleOutcome) bool { return o.Rule == rule && o.IsPlugin() })
 	switch {
-	case r.Note != "":
+	case r.Note != "" && (rule != "" || r.Item.ID.IsZero()):
 		return nil, domain.Errorf(domain.Conflict, "%s", r.Note)
 	case r.Nameless:
 		return nil, domain.Errorf(domain.Conflict, "The author's account was deleted, so their data cannot be copied.")
+	case rule == "":
+		return &domain.RuleInput{Item: r.Item, Outcomes: r.Decision.Rules}, nil
 	case i < 0:
 		return nil, domain.Errorf(domain.NotFound, "The decision has no outcome of a plugin with this name.")
 	}

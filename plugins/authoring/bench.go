@@ -59,6 +59,7 @@ func (b *bench) judge(ctx context.Context, config []byte) (domain.Judge, error) 
 // Case is the result of a golden test.
 type Case struct {
 	Name    string             `json:"name"`
+	Place   string             `json:"place,omitzero"` // the file and line of a failed test, if its source is known
 	Passed  bool               `json:"passed"`
 	Want    string             `json:"want,omitzero"` // the expected values that differ, if the test failed
 	Got     string             `json:"got,omitzero"`

@@ -67,15 +67,32 @@ func Test(ctx context.Context, path string, data *Data) (Report, error) {
 		}
 		return r, fmt.Errorf("%s: %s", path, message(err))
 	}
-	for _, c := range r.Golden {
+	for i, c := range r.Golden {
 		if !c.Passed {
 			r.Failed++
+			r.Golden[i].Place = placeOfTest(dir, r.Golden, i)
 		}
 	}
 	if data != nil {
 		r.Data, err = b.score(ctx, dir, data)
 	}
 	return r, err
+}
+
+// placeOfTest returns the file and line of the i-th test, or "" if the directory's golden.json does not have it.
+func placeOfTest(dir string, all []Case, i int) string {
+	path := filepath.Join(dir, abi.GoldenFile)
+	text, err := textfile.Read(path)
+	var tests []struct{ Name string }
+	if err != nil || textfile.JSON(text, &tests) != nil {
+		return ""
+	}
+
+	n := i - (len(all) - len(tests)) // the tests in plugin.json come first
+	if n < 0 || tests[n].Name != all[i].Name {
+		return ""
+	}
+	return path + ": " + textfile.PlaceOf(text, fmt.Sprintf("[%d]", n))
 }
 
 // ReadModule reads a module file. It rejects files above the largest size that a server can be configured to accept.

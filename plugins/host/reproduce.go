@@ -27,8 +27,8 @@ func (h *Host) Reproduce(ctx context.Context, in *domain.RuleInput, keepIdentifi
 	if r.tested.runner.readsOutcomes() {
 		addOutcomes(&out.Test.Item, in.Outcomes)
 	}
-	if p := ruleitem.Check(&out.Test.Item); p != nil {
-		return out, domain.Errorf(domain.Conflict, "A test cannot describe this item: %s: %s.", p.Path, p.Message)
+	if err := checkDescribed(&out.Test.Item); err != nil {
+		return out, err
 	}
 
 	verdict, err := r.run(ctx, &out.Test)
@@ -37,19 +37,42 @@ func (h *Host) Reproduce(ctx context.Context, in *domain.RuleInput, keepIdentifi
 	}
 	out.Reproduced = sameVerdict(&verdict, &out.Outcome)
 
+	replaceIdentifiers(&out, func(next *domain.GoldenTest) bool {
+		return !keepIdentifiers && r.gives(ctx, next, &verdict)
+	})
+	return out, domain.Wrap(op, ctx.Err())
+}
+
+// ItemTest is like [Host.Reproduce], but for no particular rule. It replaces all identifiers or none.
+func ItemTest(in *domain.RuleInput, keepIdentifiers bool) (domain.DecisionTest, error) {
+	var out domain.DecisionTest
+	out.Test.Item = ruleitem.Describe(&in.Item)
+	addOutcomes(&out.Test.Item, in.Outcomes)
+	replaceIdentifiers(&out, func(*domain.GoldenTest) bool { return !keepIdentifiers })
+	return out, checkDescribed(&out.Test.Item)
+}
+
+func checkDescribed(item *domain.TestItem) error {
+	if p := ruleitem.Check(item); p != nil {
+		return domain.Errorf(domain.Conflict, "A test cannot describe this item: %s: %s.", p.Path, p.Message)
+	}
+	return nil
+}
+
+// replaceIdentifiers replaces each identifier in out.Test, if accept agrees to the result. accept may adapt its state.
+func replaceIdentifiers(out *domain.DecisionTest, accept func(next *domain.GoldenTest) bool) {
 	for _, identifier := range ruleitem.Identifiers() {
 		next := out.Test
 		identifier.Replace(&next.Item)
 		switch {
 		case reflect.DeepEqual(next.Item, out.Test.Item):
-		case !keepIdentifiers && r.gives(ctx, &next, &verdict):
+		case accept(&next):
 			out.Test = next
 			out.Replaced = append(out.Replaced, identifier.Name)
 		default:
 			out.Kept = append(out.Kept, identifier.Name)
 		}
 	}
-	return out, domain.Wrap(op, ctx.Err())
 }
 
 // FailureLog runs in.Failed, the version whose failure caused a fallback, and returns its log. Evidence has only the

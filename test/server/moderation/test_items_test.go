@@ -169,4 +169,6 @@ func TestStoryAFailedDecisionBecomesATest(t *testing.T) {
 
 	must(ann.DeleteComment(s.ctx, kept.Test.Item.IDs.Post, comment, "*"))
 	s.equal("after deletion", s.Do(t, s.Operator.Token(), http.MethodGet, path, "").Status, http.StatusConflict)
+	path = strings.TrimSuffix(path, "?rule=memory")
+	s.equal("without a rule", s.Do(t, s.Operator.Token(), http.MethodGet, path, "").Status, http.StatusConflict)
 }
