@@ -25,7 +25,8 @@ func (n *Node) openRules() error {
 		Tripped: func(trip domain.RuleTrip) { n.rules.Trip(trip) }})
 	n.moderation = moderation.NewClient(n.sys, n.host)
 	n.rules = rollout.New(n.rolloutOptions())
-	n.backtests, n.scorer = rollout.NewBacktests(n.rules, n.name, n.opts.rest), newScorer(n)
+	n.backtests = rollout.NewBacktests(n.rules, n.host, n.name, n.opts.rest)
+	n.scorer = newScorer(n)
 	n.locator = locator.New(n.host, n.log)
 	n.spamTraining = &spamTraining{node: n}
 	n.scripts = rollout.NewScripts(n.rules, n.host, n.opts.Examples)

@@ -12,6 +12,7 @@ import (
 	"ticketing/actors/moderation"
 	"ticketing/domain"
 	"ticketing/plugins/backtest"
+	"ticketing/plugins/host"
 	"ticketing/plugins/rules"
 )
 
@@ -27,7 +28,7 @@ const (
 type Backtests struct {
 	control    control.Client
 	moderation moderation.Client
-	engine     domain.RuleEngine
+	host       *host.Host
 	rules      *Controller
 	policy     control.Policy
 	leads      func() bool // whether this node leads control
@@ -42,8 +43,8 @@ type Backtests struct {
 var _ domain.BacktestService = (*Backtests)(nil)
 
 // NewBacktests returns the backtest runner of a node. A run calls pause to stay within its share of the CPU.
-func NewBacktests(c *Controller, node string, pause func(context.Context, time.Duration)) *Backtests {
-	return &Backtests{control: c.control, moderation: c.moderation, engine: c.engine, rules: c, policy: c.policy,
+func NewBacktests(c *Controller, h *host.Host, node string, pause func(context.Context, time.Duration)) *Backtests {
+	return &Backtests{control: c.control, moderation: c.moderation, host: h, rules: c, policy: c.policy,
 		leads: c.leads, format: c.format, log: c.log, now: c.now, pause: pause, name: node + " " + rand.Text(),
 		asked: make(chan struct{}, 1)}
 }
@@ -153,7 +154,7 @@ func (b *Backtests) OpenCandidate(ctx context.Context, t *domain.Backtest) (doma
 		if err := (spaceRules{Controller: b.rules}).affords(ctx, rule); err != nil {
 			return nil, err
 		}
-		return b.engine.Open(ctx, domain.RuleSet{Rules: []domain.Rule{rule}})
+		return b.host.OpenUnlogged(ctx, rule)
 	}
 	set, err := b.rules.RuleSet(ctx)
 	if err != nil {
@@ -164,7 +165,7 @@ func (b *Backtests) OpenCandidate(ctx context.Context, t *domain.Backtest) (doma
 			rule.Limits = r.Limits
 		}
 	}
-	return b.engine.Open(ctx, domain.RuleSet{Rules: []domain.Rule{rule}})
+	return b.host.OpenUnlogged(ctx, rule)
 }
 
 // Run runs the queued backtests while this node leads control, until ctx ends.

@@ -51,6 +51,17 @@ func (h *Host) Consult(ctx context.Context, rule domain.Rule) (domain.Judge, err
 	return j, nil
 }
 
+// OpenUnlogged opens a rule's active version for items of every kind. Its evaluations stay out of the rule's log, where
+// they would look like live ones.
+func (h *Host) OpenUnlogged(ctx context.Context, rule domain.Rule) (domain.Judge, error) {
+	j, err := h.openSingle(ctx, rule, h.wordsVersion())
+	if err != nil {
+		return nil, domain.Wrap("host.OpenUnlogged", err)
+	}
+	j.rules[0].active.call.log = func(domain.RuleLog) {}
+	return j, nil
+}
+
 // openTested is like openSingle, but the configuration's inline tests must pass, unless the rule has ForNames. Prepare,
 // Open and Replay do not run those tests, so that a stored configuration still loads if a later release matches text
 // differently. It also returns the rule's call, so that the caller can redirect its log.
