@@ -37,12 +37,16 @@ func (g *Handlers) LogsPage(c *edge.Call) error {
 		return err
 	}
 	from := max(slices.Index(logLevels, out.Level), 0)
-	lines, err := g.Services.Plugins.Logs(c.Context(), top.Name, logLength)
+	lines, err := c.Rules().Logs(c.Context(), top.Name, logLength)
 	if err != nil {
 		return domain.Wrap("gateway.logsPage", err)
 	}
 	out.Kept = len(lines)
+	mayReplay := c.MayOpen("/decisions/{id}/replay", domain.FirstSpace)
 	for _, l := range slices.Backward(lines) {
+		if !mayReplay {
+			l.Decision = domain.ID{} // the page would link to the replay
+		}
 		if slices.Index(logLevels, l.Level) >= from {
 			out.Lines = append(out.Lines, l)
 		}
