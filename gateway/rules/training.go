@@ -21,6 +21,10 @@ func (g *Handlers) TrainSpam(c *edge.Call) error {
 	if err := c.OptionalJSON(&in); err != nil {
 		return err
 	}
+	if _, err := c.Meta(); err != nil { // a malformed Idempotency-Key would otherwise fail only after the training
+		return err
+	}
+
 	report, err := g.train(c, in)
 	return c.Respond(report, err)
 }
