@@ -40,6 +40,7 @@ type spaceRuleSet struct {
 	used     time.Time
 	busy     bool    // used since the last closeIdleSpaceRules
 	spent    float64 // a leaky bucket of fuel, which drains at the rate of the shard's share
+	failures failureCosts
 
 	allowsAds bool // see [service.isMarketplace]
 }
@@ -53,11 +54,14 @@ func (s *service) runSpaceRules(v *shard.View, space *storedSpace, item *domain.
 	p.spent = max(p.spent-share*v.Now().Sub(p.used).Seconds(), 0)
 	p.used = v.Now()
 	p.busy = true
+	if p.spent == 0 {
+		clear(p.failures)
+	}
 
-	switch {
+	switch burst := burstFuel(space, share); {
 	case p.judge == nil:
 		return p.failAll(item, domain.FailedLoading)
-	case p.spent >= burstFuel(space, share):
+	case p.spent >= burst, p.spent >= burst/2 && p.failures.exceeded(item.Author.ID):
 		return p.failAll(item, domain.FailedShare)
 	}
 
@@ -66,9 +70,13 @@ func (s *service) runSpaceRules(v *shard.View, space *storedSpace, item *domain.
 		judge = p.shadowed
 	}
 	judged := judge.Judge(item, state)
+	before := p.spent
 	p.spent += float64(judged.RestartFuel)
 	for i := range judged.Outcomes {
 		p.charge(&judged.Outcomes[i])
+	}
+	if slices.ContainsFunc(judged.Outcomes, func(o domain.RuleOutcome) bool { return ranAndFailed(&o) }) {
+		p.failures.add(item.Author.ID, p.spent-before)
 	}
 
 	for i := range judged.Shadows {
@@ -89,11 +97,15 @@ func burstFuel(space *storedSpace, share float64) float64 {
 
 // charge adds an outcome's fuel to the amount spent. A call that ran and failed costs at least failureFuel.
 func (p *spaceRuleSet) charge(o *domain.RuleOutcome) {
-	if o.Failure == "" || o.Failure == domain.FailedQuarantined {
-		p.spent += float64(o.Fuel)
-	} else {
+	if ranAndFailed(o) {
 		p.spent += float64(max(o.Fuel, failureFuel))
+	} else {
+		p.spent += float64(o.Fuel)
 	}
+}
+
+func ranAndFailed(o *domain.RuleOutcome) bool {
+	return o.Failure != "" && o.Failure != domain.FailedQuarantined
 }
 
 func (p *spaceRuleSet) close() {
@@ -126,7 +138,7 @@ func (s *service) spaceRuleSetOf(v *shard.View, slug string, changed uint64) *sp
 				func(a, b *spaceRuleSet) int { return a.used.Compare(b.used) })
 			s.closeSpaceRules(func(p *spaceRuleSet) bool { return p == oldest })
 		}
-		p = &spaceRuleSet{}
+		p = &spaceRuleSet{failures: failureCosts{}}
 		s.spaceRules[slug] = p
 	}
 

@@ -71,3 +71,21 @@ func TestUnchangedRulesOfASpaceKeepTheirInstances(t *testing.T) {
 		}
 	}
 }
+
+func TestFailuresOfOneAuthorLeaveFuelForOthers(t *testing.T) {
+	w, js := newScriptWorld(t, `export default (item) => { decodeURIComponent(item.text) }`)
+	w.space(domain.Space{Slug: "game"}, []domain.Rule{js})
+	for i := range 150 {
+		failing := outsideText("shirt-"+strconv.Itoa(i), true)
+		failing.Text.Text = "100% cotton"
+		if d, err := w.judgeOne(failing); err != nil || d.Status != domain.Held {
+			t.Fatalf("failing item %d: %+v, %v", i, d, err)
+		}
+
+		harmless := outsideText("table-"+strconv.Itoa(i), true)
+		harmless.Text.Writer = "seller-" + strconv.Itoa(i)
+		if d, err := w.judgeOne(harmless); err != nil || failureOf(d) != "" {
+			t.Fatalf("harmless item %d: %+v, %v", i, d, err)
+		}
+	}
+}
