@@ -30,7 +30,7 @@ func TestOversizeFormIsShownAgain(t *testing.T) {
 		{"/appearance", "/appearance", 1_500_000, "", []string{"at most 1 MB", `type="file"`}},
 		{"/admin/imports", "/admin/imports", 40 << 20, "", []string{"15 MB", "ticketing import", `type="file"`}},
 		{"/elsewhere", "/admin/imports", 16 << 20, "100-continue", []string{"15 MB", `type="file"`}},
-		{"/plugins/scripts", "/plugins/scripts/save", 3 << 20, "", []string{"at most 1 MB"}},
+		{"/plugins/scripts", "/plugins/scripts/save", 5 << 20, "", []string{"at most 4 MB"}},
 		{"/moderation/lists", "/moderation/lists", 5 << 20, "", []string{"at most 4 MB", `type="file"`}},
 		{"/new", "/new", 42 << 20, "", []string{"at most 40 MB", "<textarea"}},
 	} {
