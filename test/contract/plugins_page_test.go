@@ -79,7 +79,7 @@ func TestPluginsInBrowser(t *testing.T) {
 		b.fill("limits.fuel", "20000000")
 		b.goes("form[action$='/rule'] button", "/plugins/"+name)
 		b.shows("h1", "active: v1")
-		b.shows("[id='h-limits.fuel']", "Effective: 20,000,000. Maximum: 200,000,000")
+		b.shows("[id='h-limits.fuel']", "Effective: 20,000,000. Maximum: 5,000,000,000")
 		look("limits")
 		b.choose("#f-labels", noLabels)
 		b.goes("form button[formaction$='/backtest']", "/plugins/"+name+"/backtest")
