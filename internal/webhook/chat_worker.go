@@ -2,6 +2,7 @@ package webhook
 
 import (
 	"context"
+	"math/rand/v2"
 	"slices"
 	"time"
 
@@ -19,8 +20,9 @@ const (
 // pending tests share one, and so do all pending tickets. Only its own goroutine may use it.
 type chatWorker struct {
 	*Sender
-	hook domain.Webhook
-	read uint64 // the number of the last event that was read from the spool
+	hook   domain.Webhook
+	jitter *rand.Rand
+	read   uint64 // the number of the last event that was read from the spool
 
 	tests, problems, tickets []chatEvent // pending, ordered by number
 
@@ -42,7 +44,8 @@ func (e chatEvent) urgent() bool { return e.ticket != nil && e.ticket.Urgent() }
 
 // newChatWorker assumes that the last message was about urgent tickets, so that a failover sends no extra summary.
 func newChatWorker(s *Sender, h domain.Webhook) *chatWorker {
-	return &chatWorker{Sender: s, hook: h, read: h.Done, ticketsAt: h.ArrivedAt, urgentAt: h.ArrivedAt}
+	return &chatWorker{Sender: s, hook: h, read: h.Done, ticketsAt: h.ArrivedAt, urgentAt: h.ArrivedAt,
+		jitter: newJitter(&h)}
 }
 
 func (w *chatWorker) run(ctx context.Context, news <-chan domain.Webhook) {
@@ -225,7 +228,7 @@ func (w *chatWorker) post(ctx context.Context, m chat.Message) (status int, retr
 // have thousands.
 func (w *chatWorker) recordFailure(ctx context.Context, e chatEvent, attempt domain.Attempt, retryAfter time.Duration) {
 	w.failures++
-	w.pausedUntil = w.sentAt.Add(max(backOff(w.failures, downWait), retryAfter))
+	w.pausedUntil = w.sentAt.Add(max(backOff(w.jitter, w.failures, downWait), retryAfter))
 
 	retry := w.pausedUntil.UTC().Truncate(time.Millisecond)
 	taken := w.saveResults(ctx, &w.hook, []domain.Delivered{{Number: e.number, Attempt: attempt, Next: retry}})

@@ -140,10 +140,14 @@ func (r *chatRig) respond(status int, header http.Header) {
 
 // failOver stops the sender's workers, and starts new ones.
 func (r *chatRig) failOver() {
-	for _, follower := range []bool{true, false} {
-		r.change(func() { r.follower = follower })
-		r.advance(time.Second)
-	}
+	r.setLeader(false)
+	r.setLeader(true)
+}
+
+// setLeader changes the node's role, and lets the sender notice it.
+func (r *chatRig) setLeader(leader bool) {
+	r.change(func() { r.follower = !leader })
+	r.advance(time.Second)
 }
 
 // want checks the ends of the accepted messages after another hour.
@@ -191,9 +195,11 @@ func TestOutageEndsWithOneSummaryAndEveryProblem(t *testing.T) {
 		}
 		r.problem("Second.")
 		r.advance(time.Hour)
-		r.failOver()
 
+		// The outage ends between two leaders. A worker that has had a failure may start with either kind of message.
+		r.setLeader(false)
 		r.respond(0, nil)
+		r.setLeader(true)
 		r.want("Server problem: First.", "Server problem: Second.", " 1001 new tickets.")
 		for _, e := range r.entries {
 			if e.Delivery.State != domain.DeliveryDelivered {

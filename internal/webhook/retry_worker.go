@@ -27,6 +27,7 @@ type worker struct {
 	read     uint64 // the number of the last event that was read from the spool
 	finished chan attemptResult
 	inFlight int
+	jitter   *rand.Rand
 
 	failures    int       // consecutive failures; attempts that were in flight together count as one
 	failed      time.Time // when the last failure was counted
@@ -50,7 +51,8 @@ type attemptResult struct {
 }
 
 func newWorker(s *Sender, h domain.Webhook) *worker {
-	return &worker{Sender: s, hook: h, read: h.Done, finished: make(chan attemptResult, maxInFlight)}
+	return &worker{Sender: s, hook: h, read: h.Done, finished: make(chan attemptResult, maxInFlight),
+		jitter: newJitter(&h)}
 }
 
 func (w *worker) run(ctx context.Context, news <-chan domain.Webhook) {
@@ -206,9 +208,9 @@ func (w *worker) finishAttempt(l attemptResult) {
 		w.failed = now
 	}
 	j.Delivery.Tries++
-	j.next = now.Add(backOff(j.Delivery.Tries, eventWait))
+	j.next = now.Add(backOff(w.jitter, j.Delivery.Tries, eventWait))
 	if w.failures >= downAfter { // the endpoint is down, so the event is not the cause
-		w.pausedUntil = now.Add(backOff(w.failures-downAfter+1, downWait))
+		w.pausedUntil = now.Add(backOff(w.jitter, w.failures-downAfter+1, downWait))
 		j.next = time.Time{}
 	}
 	if l.after > 0 {
@@ -226,10 +228,15 @@ func (w *worker) remove(number uint64) {
 	w.jobs = slices.DeleteFunc(w.jobs, func(j *job) bool { return j.Number == number })
 }
 
+// newJitter returns a worker's source of jitter. It differs between webhooks, and repeats in tests.
+func newJitter(h *domain.Webhook) *rand.Rand {
+	return rand.New(rand.NewPCG(domain.Hash64(h.ID[:]), h.Last))
+}
+
 // backOff returns the delay after a number of failures. It doubles up to limit, and has 10% of jitter.
-func backOff(failures int, limit time.Duration) time.Duration {
+func backOff(jitter *rand.Rand, failures int, limit time.Duration) time.Duration {
 	d := min(firstWait<<min(failures-1, 20), limit)
-	return d - d/10 + rand.N(d/5)
+	return d - d/10 + time.Duration(jitter.Int64N(int64(d/5)))
 }
 
 // report saves the results of the finished attempts.
