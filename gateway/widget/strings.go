@@ -114,6 +114,7 @@ var english = map[string]string{
 	"removeImage":   "Remove image",
 	"alt":           "Image description",
 	"altHint":       "Describe the image for people who cannot see it",
+	"noImage":       "This image is not available.",
 	"noAlt":         "Image without a description",
 	"uploading":     "Uploading…",
 	"tooManyImages": "You can attach at most 4 images.",

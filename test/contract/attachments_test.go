@@ -1,6 +1,7 @@
 package contract
 
 import (
+	"crypto/sha256"
 	"encoding/base64"
 	"fmt"
 	"net/http"
@@ -8,6 +9,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/chromedp"
 
 	"ticketing/test/testutil/testimage"
@@ -149,10 +151,11 @@ func TestImagesInWidget(t *testing.T) {
 	d.blockThirdPartyCookies()
 	r := b.reader(t, d)
 	const shown = `all(".images img").map(i => (i.loading = "eager", [i.alt, i.naturalWidth])).join() === %s`
+	phone := testimage.PhonePhoto(testimage.Photo(1, 600, 800))
 	r.step("paste, reload and send", func(r *reader) {
 		r.visit("/tomatoes/")
 		r.signInWithPopup("Sign in to comment", "ann")
-		r.expect(transfer(`all("textarea")[0]`, "paste", "phone.jpg", testimage.PhonePhoto(testimage.Photo(1, 600, 800))))
+		r.expect(transfer(`all("textarea")[0]`, "paste", "phone.jpg", phone))
 		r.write("Image description", "Sungold")
 		r.reload()
 		r.until(`all(".attachments input")[0].value === "Sungold"`)
@@ -183,5 +186,20 @@ func TestImagesInWidget(t *testing.T) {
 		r.until(shown, "Sungold,480,Image without a description,96,Image without a description,1")
 		r.expect(`all(".images img").every(i => i.offsetHeight <= 482)`)
 		d.inspectDressed("widget-converted")
+	})
+	r.step("blocked image", func(r *reader) {
+		b.staff.must(t, 201, "PUT", "/api/hash-lists/scams", map[string]string{"action": "reject"})
+		b.staff.must(t, 200, "POST", "/api/hash-lists/scams/hashes",
+			map[string][]string{"hashes": {fmt.Sprintf("sha256 %x", sha256.Sum256(phone))}})
+		d.run(command(network.SetCacheDisabled, network.SetCacheDisabledParams{CacheDisabled: true}))
+		r.reload()
+		r.until(shown, "Image without a description,96,Image without a description,1")
+		r.sees("This image is not available.")
+		r.expect(`all(".images a").length === 2`)
+		d.picture("widget-blocked-image")
+
+		r.choose("", "Edit")
+		r.until(`all(".attachments img").map(i => i.loading = "eager").length === 2`)
+		r.expect(`all(".attachments li")[0].innerText.includes("This image is not available.")`)
 	})
 }

@@ -8,17 +8,22 @@ import {explain, urlOf} from "./http.js";
 const maxImages = 4, shownWidth = 640, shownHeight = 480;
 
 /**
- * Creates a thumbnail. If its signed URL has expired, it asks for a new one.
+ * Creates a thumbnail. If its signed URL has expired, it asks for a new one. If that does not help, as with a blocked
+ * image, a note replaces the thumbnail and its link.
  * @param {Thread} thread
  * @param {Attachment} image
  * @param {string} alt
  */
-function thumbnail({api}, image, alt) {
+function thumbnail({api, text}, image, alt) {
   const scale = Math.min(1, shownWidth / image.width, shownHeight / image.height);
   const element = h("img", {alt, width: Math.ceil(image.width * scale), height: Math.ceil(image.height * scale),
     loading: "lazy", referrerpolicy: "no-referrer", src: urlOf(image.thumbnailUrl).href});
-  element.addEventListener("error", () => api.signImage(image.id)
-    .then((signed) => element.src = urlOf(signed.thumbnailUrl).href, () => {}), {once: true});
+  const showNote = () => (element.closest("a") ?? element)
+    .replaceWith(h("span", {class: "note"}, icon("image"), text.get("noImage")));
+  element.addEventListener("error", () => api.signImage(image.id).then((signed) => {
+    element.addEventListener("error", showNote);
+    element.src = urlOf(signed.thumbnailUrl).href;
+  }, showNote), {once: true});
   return element;
 }
 
