@@ -91,7 +91,7 @@ func (g *Handlers) CreateListForm(c *edge.Call, f *edge.Form) error {
 	if err != nil {
 		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showAllLists(c, status, f, fs) })
 	}
-	return web.SeeNotice(c, namedListsPath+"/"+in.Name+web.InSpace(c.Slug()), "list-saved")
+	return web.SeeNotice(c, namedListsPath+"/"+in.Name+web.InSpace(c.Slug()), "list-created")
 }
 
 // entries returns the entries that a form asks for: those of the text area, followed by those of the file.

@@ -150,6 +150,20 @@ func (s *site) upload(token, path string, file []byte, fields ...string) (int, s
 	return r.Status, r.Body
 }
 
+func TestUnusedListIsNotCalledActive(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	token := s.Operator.Token()
+	for _, step := range []struct{ path, form, want string }{
+		{"/moderation/lists", "name=games&kind=words&entries=poker", "It has no effect until a rule uses it."},
+		{"/moderation/lists/games", "version=1&entries=roulette", "The list was saved."},
+	} {
+		saved := s.Do(t, token, "POST", step.path, step.form)
+		flash, _, _ := strings.Cut(saved.Header.Get("Set-Cookie"), ";")
+		s.contains(step.path, s.Do(t, token, "GET", saved.Header.Get("Location"), "", "Cookie", flash).Body, step.want)
+	}
+}
+
 func TestListPages(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
