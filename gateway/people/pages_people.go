@@ -167,11 +167,41 @@ func (p *personView) allowPartial(err error) error {
 	return err
 }
 
+// markPermanentBans clears the end dates in the view that stand for a permanent ban. The account stores such a ban as a
+// long suspension: see [domain.Sanction.SuspensionEnd].
+func (g *Handlers) markPermanentBans(c *edge.Call, out *personView) error {
+	if !g.HasSanctions() {
+		return nil
+	}
+	sanctions, err := g.Services.Sanctions.SanctionsOf(c.Context(), out.ID)
+	if err != nil {
+		return out.allowPartial(err)
+	}
+	permanent := func(end time.Time) bool {
+		return slices.ContainsFunc(sanctions, func(s domain.Sanction) bool {
+			return s.Suspends() && s.Until.IsZero() && s.SuspensionEnd().Equal(end)
+		})
+	}
+
+	for i := range out.Log {
+		if permanent(out.Log[i].Until) {
+			out.Log[i].Until = time.Time{}
+		}
+	}
+	if out.Suspension != nil && permanent(out.Suspension.Until) {
+		out.Suspension.Until = time.Time{}
+	}
+	return nil
+}
+
 // addActivity adds the user's account log, content, decisions, strikes and tickets and, for operators, their session
 // count.
 func (g *Handlers) addActivity(c *edge.Call, out *personView) (err error) {
 	out.Log, err = g.Services.Users.AccountLog(c.Context(), out.ID)
 	if err = out.allowPartial(err); err != nil {
+		return err
+	}
+	if err = g.markPermanentBans(c, out); err != nil {
 		return err
 	}
 	if out.Items, err = g.Services.Query.AuthorItems(c.Context(), out.ID); err != nil {

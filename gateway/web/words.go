@@ -128,6 +128,9 @@ var actWords = map[string]string{
 func actWord(e domain.AccountEntry) string {
 	switch e.Act {
 	case domain.ActSuspended:
+		if e.Until.IsZero() {
+			return "banned the account permanently"
+		}
 		return "banned the account until " + WhenText(e.Until)
 	case domain.ActRoles:
 		return "changed the roles to: " + e.Text

@@ -103,10 +103,11 @@ func wordsOfTimelines() (all []string) {
 	for _, act := range []string{domain.ActSuspended, domain.ActRestored, domain.ActDisabled,
 		domain.ActEnabled, domain.ActRoles, domain.ActNamed, domain.ActHandover, domain.ActSignedOut,
 		domain.ActFactorsReset, domain.ActPicture, domain.ActBio} {
-		did := actWord(domain.AccountEntry{Act: act, Text: "{1}"})
-		all = append(all, strings.Replace(did, WhenText(time.Time{}), "{1}", 1))
+		until := time.Unix(0, 0)
+		did := actWord(domain.AccountEntry{Act: act, Text: "{1}", Until: until})
+		all = append(all, strings.Replace(did, WhenText(until), "{1}", 1))
 	}
-	return all
+	return append(all, actWord(domain.AccountEntry{Act: domain.ActSuspended}))
 }
 
 func wordsOfNotices() (all []string) {

@@ -196,6 +196,22 @@ func TestWhoMaySanctionWhom(t *testing.T) {
 	s.equal("who acted", must(ada.Sanction(s.ctx, serverWide.ID)).By.IsZero(), true)
 }
 
+func TestPermanentBanShowsNoEndDate(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	ada := s.person("ada", "")
+	path := "/people/" + ada.id.String()
+
+	must(s.Operator.Suspend(s.ctx, ada.id, time.Now().Add(domain.MaxSuspension-time.Hour), "For ten years."))
+	must(s.Operator.Unsuspend(s.ctx, ada.id))
+	must(s.Operator.CreateSanction(s.ctx, "", client.NewSanction{User: ada.id, Kind: "ban", Reason: "For good."}))
+	page := s.pageShows(s.Operator.Token(), "en", path, "banned the account permanently")
+	s.equal("bans with an end date", strings.Count(page, "banned the account until"), 1)
+
+	must(0, ada.RemoveMe(s.ctx, password))
+	s.pageShows(s.Operator.Token(), "en", path, "Banned permanently")
+}
+
 func TestSuspensionIsAServerWideBan(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
