@@ -150,9 +150,19 @@ func checkAdjustingALearnedPolicy(r *pageReader, page string) {
 }
 
 func checkPagesOfALearnedHold(r *pageReader) {
+	const jobPost = "text=We+are+hiring+a+senior+remote+backend+developer,+apply+to+our+startup+team"
+	const skipped = "This learned policy is off, so it was not checked:"
+	owner := &pageReader{site: r.site, token: r.Operator.Token()}
+	owner.open("/plugins")
+	owner.submit("Try it", jobPost, "It would be published.", "This result is for the main forum.")
+
 	r.open("/spaces/chess/rules", "Learned policies")
 	r.submit(`role="switch" aria-checked="true"`, "", "No job posts", "Ready to turn on.")
+	r.submit("Try it", jobPost, "It would be published.", skipped)
 	r.submit("no-job-posts/activate", "", "Holds similar comments")
+	r.submit("Try it", jobPost, "It would be held")
+	r.equal("the cause", r.find(`(?s)id="tried".*?<li><a[^>]*>([^<]*)`), "No job posts")
+	r.equal("calls an active policy off", strings.Contains(r.page, skipped), false)
 	r.equal("still kept up to date", must(r.as(r.token, "chess").Learning(r.ctx, "no-job-posts")).Settings.AutoUpdate, true)
 	r.equal("has a switch", strings.Contains(r.page, "learned-policies/switch"), false)
 
