@@ -102,5 +102,27 @@ func TestOwnerOnAPhone(t *testing.T) {
 	b.goes("main button.danger", "/people/*")
 	b.shows("main", "in force")
 	b.picture("banned")
+	checkErasureDialog(b)
 	b.calm()
+}
+
+// checkErasureDialog checks that the confirmation repeats the choices, also to screen readers.
+func checkErasureDialog(b *tab) {
+	for _, step := range []struct{ toggle, want string }{
+		{"comments", "All of their comments will be deleted.\nTheir topics will be kept."},
+		{"posts", "All of their comments will be deleted.\nAll of their topics will be deleted."},
+		{"comments", "Their comments will be kept.\nAll of their topics will be deleted."},
+	} {
+		b.click(`[action$="/delete"] [name=` + step.toggle + `]`)
+		b.click(`[action$="/delete"] summary`)
+		if got := ask[string](b, `document.querySelector("dialog.confirm ul")?.innerText ?? ""`); got != step.want {
+			b.t.Fatalf("the dialog lists %q, want %q", got, step.want)
+		}
+		b.waitFor("the description has the choices",
+			`document.querySelector("dialog.confirm").ariaDescription.includes(`+quoted(step.want)+`)`)
+		b.picture("erasure-dialog")
+
+		b.click("dialog.confirm [type=button]")
+		b.waitFor("the dialog is closed", `!document.querySelector("dialog.confirm")`)
+	}
 }

@@ -18,7 +18,6 @@
     dialog.className = "confirm";
     dialog.role = "alertdialog";
     dialog.ariaLabel = question.textContent;
-    dialog.setAttribute("aria-description", effect?.textContent ?? "");
     cancel.type = "button";
     cancel.className = "plain";
     cancel.textContent = "Cancel";
@@ -36,6 +35,9 @@
     dialog.append(panel);
     details.after(dialog); // inside the same form
     dialog.showModal();
+
+    const choices = panel.querySelector("ul")?.innerText; // only the visible lines, now that the dialog is open
+    dialog.setAttribute("aria-description", [choices, effect?.textContent].filter(Boolean).join(" "));
   }
 
   document.addEventListener("click", (e) => {
