@@ -10,7 +10,7 @@ import (
 )
 
 // ticketWithButtons selects a ticket from its heading down to the buttons that decide it.
-const ticketWithButtons = `[aria-label="Ticket"] .headline, .decide > *`
+const ticketWithButtons = `[aria-label="Ticket"] .headline, .decide > details, .decide button`
 
 // follow selects links and buttons by their labels, as the reader of a guide does. Each must load a page.
 func (b *tab) follow(labels ...string) {
@@ -49,6 +49,7 @@ func (b *tab) openQueued(text string) {
 }
 
 // TestManualPicturesOfGuides follows the steps of the owners' guides by their labels, with model-written content.
+// It also takes the README's picture.
 func TestManualPicturesOfGuides(t *testing.T) {
 	t.Parallel()
 	s := serve(t, t.TempDir())
@@ -68,8 +69,15 @@ func TestManualPicturesOfGuides(t *testing.T) {
 	illustrateLegalNotice(s, b, post)
 	illustrateBanEvasion(s, b, post)
 	illustrateSpamWave(s, b, post)
+
+	readme := &overview{tab: b}
+	readme.addForum(s, ann) // while the forum is the only site
+	b.dress(1400, "light")
 	illustrateLearning(s, b)
 	b.calm()
+
+	readme.addBlog(s)
+	readme.save()
 }
 
 func illustrateSettings(b *tab) {

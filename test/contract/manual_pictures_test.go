@@ -28,21 +28,36 @@ const boundsScript = `(selector => {
 // checks that they are visible.
 func (b *tab) illustrate(name, selector string) {
 	b.t.Helper()
-	clip := ask[page.Viewport](b, fmt.Sprintf(boundsScript, quoted(selector)))
+	clip := b.bounds(selector)
 	if *images == "" {
 		return
 	}
+	if err := os.WriteFile(filepath.Join(*images, name+".png"), b.capture(clip), 0o644); err != nil {
+		b.t.Fatal(err)
+	}
+}
+
+func (b *tab) bounds(selector string) page.Viewport {
+	b.t.Helper()
+	return ask[page.Viewport](b, fmt.Sprintf(boundsScript, quoted(selector)))
+}
+
+// capture takes a screenshot of a part of the page.
+func (b *tab) capture(clip page.Viewport) (png []byte) {
+	b.t.Helper()
 	b.run(chromedp.Func(func(ctx context.Context, target *chromedp.Target) error {
 		shot, err := cdp.Call(ctx, target, page.CaptureScreenshot,
 			page.CaptureScreenshotParams{Clip: &clip, CaptureBeyondViewport: new(true)})
 		if err != nil {
 			return err
 		}
-		return os.WriteFile(filepath.Join(*images, name+".png"), shot.Data, 0o644)
+		png = shot.Data
+		return nil
 	}))
+	return png
 }
 
-// TestManualPictures reaches the pages that the README and the guides show, with model-written content.
+// TestManualPictures reaches the pages that the guides show, with model-written content.
 func TestManualPictures(t *testing.T) {
 	t.Parallel()
 	s := serve(t, t.TempDir())

@@ -35,7 +35,14 @@ type blog struct {
 // startBlog follows the example's README.
 func startBlog(t *testing.T, env ...string) *blog {
 	t.Helper()
-	b := &blog{server: serveWith(t, t.TempDir(), append(operatorEnv(), env...))}
+	return serveWith(t, t.TempDir(), append(operatorEnv(), env...)).hostBlog()
+}
+
+// hostBlog starts the example site, with its comments on s.
+func (s *server) hostBlog() *blog {
+	t := s.t
+	t.Helper()
+	b := &blog{server: s}
 	site := httptest.NewUnstartedServer(b)
 	b.origin = "http://" + strings.Replace(site.Listener.Addr().String(), "127.0.0.1", "localhost", 1)
 	site.Start()
