@@ -33,14 +33,16 @@ type group struct {
 	stopErr  error
 }
 
-// stop stops the actor and then the replica. After an error, the replica may still be using the store. Further calls
+// stop stops the actor and then the replica. After an error, either one may still be using the store. Further calls
 // return the same result.
 func (g *group) stop() error {
 	g.stopping.Do(func() {
 		g.cancel()
-		g.shard.Stop()
-		g.actor.Stop()
-		g.stopErr = g.replica.Close()
+		err := g.shard.Stop()
+		if err == nil {
+			g.actor.Stop()
+		}
+		g.stopErr = errors.Join(err, g.replica.Close())
 	})
 	return g.stopErr
 }

@@ -64,11 +64,12 @@ func (sh *Shard) Spawn(a *shard.Actor) (Ref, error) {
 	return ref, err
 }
 
-// Stop stops the actor of this node's replica.
-func (sh *Shard) Stop() {
+// Stop stops the actor of this node's replica. After an error, the actor may still be reading the store.
+func (sh *Shard) Stop() error {
 	if l := sh.local.Swap(nil); l != nil {
-		l.stop()
+		return l.stop()
 	}
+	return nil
 }
 
 // Local returns the actor of this node's replica, or nil if there is none.

@@ -23,6 +23,7 @@ import (
 	"runtime/debug"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"github.com/asynkron/protoactor-go/actor"
 	"google.golang.org/protobuf/types/known/wrapperspb"
@@ -52,8 +53,9 @@ type Receiver interface{ Receive(msg any) }
 
 // A Ref is an actor's mailbox.
 type Ref struct {
-	sys *actor.ActorSystem
-	pid *actor.PID
+	sys     *actor.ActorSystem
+	pid     *actor.PID
+	stopped <-chan struct{} // closed after the actor has handled its last message
 }
 
 // Send puts a message into the mailbox. It never blocks; a message to a stopped actor is dropped.
@@ -91,11 +93,19 @@ func (s *System) Spawn(name string, r Receiver) (Ref, error) {
 
 // spawn starts an actor that can receive remote messages.
 func (s *System) spawn(name string, receive func(actor.Context)) (Ref, error) {
-	pid, err := s.actors.Root.SpawnNamed(actor.PropsFromFunc(receive, actor.WithDispatcher(s.run)), name)
+	stopped := make(chan struct{})
+	props := actor.PropsFromFunc(func(c actor.Context) {
+		receive(c)
+		if _, last := c.Message().(*actor.Stopped); last {
+			close(stopped)
+		}
+	}, actor.WithDispatcher(s.run))
+
+	pid, err := s.actors.Root.SpawnNamed(props, name)
 	if err != nil {
 		return Ref{}, fmt.Errorf("system: %s: %w", name, err)
 	}
-	return Ref{s.actors, pid}, nil
+	return Ref{s.actors, pid, stopped}, nil
 }
 
 // guard recovers from a panic in an actor. A restart would lose the actor's queue, and with it replies that callers are
@@ -122,16 +132,27 @@ func (s *System) spawnShard(name string, a *shard.Actor) (Ref, error) {
 	})
 }
 
-// stop stops the actor, and waits for it.
-func (r Ref) stop() { _ = r.sys.Root.StopFuture(r.pid).Wait() }
+// stopTimeout is how long an actor may take to finish its current message.
+const stopTimeout = time.Minute
+
+// stop stops the actor, and waits for it. proto.actor's StopFuture would give up after 10 seconds.
+func (r Ref) stop() error {
+	r.sys.Root.Stop(r.pid)
+	select {
+	case <-r.stopped:
+		return nil
+	case <-time.After(stopTimeout):
+		return fmt.Errorf("system: %s is still busy after %v", r.pid.Id, stopTimeout)
+	}
+}
 
 // Stop stops all actors, inbound calls and connections to other nodes. After it returns, none of them reads a database.
 func (s *System) Stop() {
 	s.inbound.stop()
 	for _, shards := range *s.shards.Load() {
 		for _, sh := range shards {
-			if l := sh.local.Load(); l != nil {
-				l.stop()
+			if err := sh.Stop(); err != nil {
+				s.log.Error("failed to stop an actor", "error", err)
 			}
 		}
 	}
