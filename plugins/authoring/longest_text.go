@@ -5,6 +5,8 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"reflect"
+	"slices"
 	"strings"
 	"time"
 
@@ -23,6 +25,7 @@ const prose = "I tried this on my own server last week, and it worked well. The 
 const (
 	lengthStep   = 100   // characters; the precision of LongText.FailsAt
 	maxTestTexts = 1_000 // characters of the golden tests that a long text includes
+	maxVariants  = 8     // combinations of fields with which a long text is tried
 )
 
 // A Budget compares what a rule needs with what a server gives it by default.
@@ -62,7 +65,7 @@ func (b *bench) measureBudget(ctx context.Context, dir string, data *Data) *Budg
 	defer gauge.Close()
 
 	budget.StartFuel = gauge.StartFuel
-	trial := lengthTrial{gauge: gauge, endings: []string{"", b.testTexts()}, usual: budget.Limits.Fuel, most: most.Fuel}
+	trial := lengthTrial{gauge: gauge, samples: b.longSamples(), usual: budget.Limits.Fuel, most: most.Fuel}
 	budget.Texts = []LongText{
 		trial.measure(ctx, domain.KindComment, domain.MaxComment),
 		trial.measure(ctx, domain.KindPost, domain.MaxBody),
@@ -86,25 +89,55 @@ func (b *bench) openGauge(ctx context.Context, dir string, data *Data) (*host.Ga
 	return b.host.OpenGauge(ctx, b.module, config)
 }
 
-// testTexts joins the texts of the golden tests. They contain the words that make the rule do its work.
-func (b *bench) testTexts() string {
+// longSamples returns the items to lengthen. The golden tests have the words and the fields that make the rule do its
+// work. Each item comes with and without those words: some rules stop at their first match, and others start there.
+func (b *bench) longSamples() (samples []domain.TestItem) {
 	raw, _ := abi.FindManifest(b.module) // open has checked the manifest, if there is one
-	_, tests, _ := abi.ParseManifest(raw)
+	_, tests, _ := abi.ParseManifestTests(raw)
 
-	var all []rune
+	var texts []string
+	variants := []domain.TestItem{withoutContent(&domain.TestItem{})}
 	for i := range tests {
-		text := []rune("\n" + tests[i].Item.Text)
-		all = append(all, text[:min(len(text), max(lengthStep, maxTestTexts/len(tests)))]...)
+		texts = append(texts, tests[i].Item.Text)
+		variant := withoutContent(&tests[i].Item)
+		known := slices.ContainsFunc(variants, func(v domain.TestItem) bool { return reflect.DeepEqual(v, variant) })
+		if !known && len(variants) < maxVariants {
+			variants = append(variants, variant)
+		}
+	}
+
+	words := joinTexts(texts)
+	for _, plain := range variants {
+		withWords := plain
+		withWords.Text = words
+		samples = append(samples, plain, withWords)
+	}
+	return samples
+}
+
+// withoutContent returns the fields by which a rule typically selects the items that it reads.
+func withoutContent(t *domain.TestItem) domain.TestItem {
+	author := t.Author
+	author.Name = cmp.Or(author.Name, "Ann")
+	return domain.TestItem{Type: t.Type, Origin: t.Origin, Locale: t.Locale, Attributes: t.Attributes, Tags: t.Tags,
+		IsEdit: t.IsEdit, Reports: t.Reports, Author: author}
+}
+
+// joinTexts joins the beginnings of the golden tests' texts.
+func joinTexts(texts []string) string {
+	var all []rune
+	for i := range texts {
+		text := []rune("\n" + texts[i])
+		all = append(all, text[:min(len(text), max(lengthStep, maxTestTexts/len(texts)))]...)
 	}
 	return string(all[:min(len(all), maxTestTexts)])
 }
 
 // A lengthTrial runs a rule on prose of different lengths.
 type lengthTrial struct {
-	gauge *host.Gauge
-	// endings has one entry for each text to try. Some rules stop at their first match, and others only start there.
-	endings     []string
-	usual, most uint64 // fuel limits
+	gauge       *host.Gauge
+	samples     []domain.TestItem // their texts follow the prose
+	usual, most uint64            // fuel limits
 }
 
 func (t *lengthTrial) measure(ctx context.Context, kind domain.ItemKind, length int) LongText {
@@ -129,9 +162,9 @@ func (t *lengthTrial) measure(ctx context.Context, kind domain.ItemKind, length 
 
 // worst returns the first failure among the texts of a length with its log, or else the most expensive outcome.
 func (t *lengthTrial) worst(kind domain.ItemKind, length int, fuel uint64) (worst domain.RuleOutcome, logged string) {
-	for _, ending := range t.endings {
-		sample := domain.TestItem{Kind: kind.String(), Author: domain.TestAuthor{Name: "Ann"},
-			Text: proseEndingWith(ending, length)}
+	for _, sample := range t.samples {
+		sample.Kind = kind.String()
+		sample.Text = proseEndingWith(sample.Text, length)
 		if kind == domain.KindPost {
 			sample.Title = "Notes from my first week"
 		}

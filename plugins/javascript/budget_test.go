@@ -140,3 +140,15 @@ func TestLargePackage(t *testing.T) {
 		t.Errorf("an item costs %d fuel, as if it paid for the start", o.Fuel)
 	}
 }
+
+func TestLongestTextHasTheFieldsOfTheTests(t *testing.T) {
+	files := map[string]string{
+		"plugin.json": manifestWith(""),
+		"golden.json": `[{"name": "any", "item": {"text": "A sofa", "type": "listing"}, "want": {}}]`,
+		"rule.js":     `export default item => { if (item.type === "listing" && item.text.length > 5000) throw "long" }`,
+	}
+	report, err := authoring.Test(t.Context(), newPlugin(t, "javascript", files), nil)
+	if err != nil || !strings.Contains(strings.Join(report.Budget.Warnings, "\n"), "fails on a comment of about 5") {
+		t.Errorf("got %+v, %v", report.Budget, err)
+	}
+}
