@@ -39,6 +39,7 @@ func (s *service) cleanup(tx *shard.Tx) (more bool) {
 		switch {
 		case gone && spool.First > spool.Last:
 			tx.Delete(k)
+			tx.Delete(numberingKey(id))
 		case spool.First != before:
 			tx.Put(k, &spool)
 		}

@@ -55,6 +55,11 @@ func (c Client) WebhookEvents(ctx context.Context, q domain.ListWebhookEvents) (
 	return system.Query[[]domain.WebhookEntry](ctx, c.sys, Name, 0, opEvents, &q)
 }
 
+// SpooledEvents is WebhookEvents for the sender, which counts in the positions of [domain.WebhookSpool].
+func (c Client) SpooledEvents(ctx context.Context, q domain.ListWebhookEvents) ([]domain.WebhookEntry, error) {
+	return system.Query[[]domain.WebhookEntry](ctx, c.sys, Name, 0, opSpooled, &q)
+}
+
 // Report records the results of delivery attempts.
 func (c Client) Report(ctx context.Context, r domain.DeliveryReport) (domain.ReportTaken, error) {
 	t, _, err := system.Command[domain.ReportTaken](ctx, c.sys, Name, 0, opReport, &r)

@@ -13,4 +13,5 @@ const (
 	opReport = 8
 
 	opAnnounce = 9
+	opSpooled  = 10
 )

@@ -33,6 +33,7 @@ func New(producers int, news func()) shard.Spec {
 			shard.Command(opReplay, s.replay),
 			shard.Query(opList, s.list),
 			shard.Query(opEvents, s.events),
+			shard.Query(opSpooled, s.spooledEvents),
 			shard.Command(opReport, s.report),
 			shard.Essential(shard.Command(opAnnounce, s.announceProblem)), // the problem may be a full disk
 			shard.BackfillHandler(),
@@ -77,6 +78,7 @@ const (
 	tableSpool     = 's' // id → WebhookSpool
 	tableEvent     = 'e' // id, number(8) → WebhookEvent
 	tableDelivery  = 'd' // id, number(8) → Delivery; absent before the first attempt
+	tableNumbering = 'n' // id → numbering; absent before a restore or a recovery
 	tableInterests = 'i' // space slug, or empty for all spaces → []interest, the webhooks' subscriptions
 	tableAbout     = 'a' // id of an item, sanction or account, webhook id, number(8) → true; see deletion.go
 	tableSuspended = 'u' // user id → end of the suspension that was last reported

@@ -36,7 +36,7 @@ func (s *service) appendToSpool(tx *shard.Tx, to *interest, e *domain.WebhookEve
 	var spool domain.WebhookSpool
 	tx.Get(spoolKey(id), &spool)
 	spool.Last++
-	number := spool.Last
+	number := assignNumber(tx, id, spool.Last)
 	e.Spooled = tx.Now()
 	tx.Put(eventKey(id, spool.Last), e)
 	if about := aboutKey(e, eventKey(id, spool.Last)); about != nil && tx.Format() >= domain.Format7 {
@@ -264,8 +264,8 @@ func numberOf(v *shard.View, w *domain.Webhook, from uint64, id domain.ID) (n ui
 	return n
 }
 
-// events lists events with their deliveries.
-func (s *service) events(v *shard.View, q *domain.ListWebhookEvents) ([]domain.WebhookEntry, error) {
+// spooledEvents lists events with their deliveries, by their positions in the spool.
+func (s *service) spooledEvents(v *shard.View, q *domain.ListWebhookEvents) ([]domain.WebhookEntry, error) {
 	w, err := find(v, q.ID)
 	if err != nil {
 		return nil, err

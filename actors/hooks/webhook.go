@@ -168,6 +168,7 @@ func create(tx *shard.Tx, c *domain.SetWebhook) (w domain.Webhook, err error) {
 		return w, domain.Errorf(domain.Conflict, limitReached, domain.MaxWebhooksAll)
 	}
 
+	startNumbering(tx, c.ID)
 	return domain.Webhook{ID: c.ID, Space: c.Space, CreatedAt: tx.At(), Key: 1, Format: c.Format,
 		Deletions: tx.Format() >= domain.Format6, WebhookSpool: domain.WebhookSpool{First: 1}}, nil
 }

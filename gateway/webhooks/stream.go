@@ -21,15 +21,15 @@ func (g *Handlers) Stream(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	from, err := streamFrom(c, hook.Last)
+	from, err := g.streamFrom(c, &hook)
 	if err != nil {
 		return err
 	}
 	return g.Follow(c, func(s *edge.Stream, w *bufio.Writer) { g.follow(s, w, hook.ID, from) })
 }
 
-// streamFrom returns the number of the event after which a stream starts. The default is now.
-func streamFrom(c *edge.Call, now uint64) (uint64, error) {
+// streamFrom returns the number of the event after which a stream starts. The default is the newest.
+func (g *Handlers) streamFrom(c *edge.Call, hook *domain.Webhook) (uint64, error) {
 	after, err := c.Query("after")
 	if err != nil {
 		return 0, err
@@ -41,10 +41,17 @@ func streamFrom(c *edge.Call, now uint64) (uint64, error) {
 	if last != "" {
 		after = last
 	}
-	if after == "" {
-		return now, nil
+	if after != "" {
+		return parseEventNumber(after)
 	}
-	return parseEventNumber(after)
+
+	// After a restore, the numbers are ahead of the spool's positions.
+	newest, err := g.Services.Webhooks.WebhookEvents(c.Context(),
+		domain.ListWebhookEvents{ID: hook.ID, Newest: true, Limit: 1})
+	if len(newest) == 0 {
+		return hook.Last, domain.Wrap("gateway.streamFrom", err)
+	}
+	return max(hook.Last, newest[0].Number), nil
 }
 
 // follow writes new events, with heartbeats in between. It first sends the starting position, so that a client that

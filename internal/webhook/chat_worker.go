@@ -96,7 +96,7 @@ func (w *chatWorker) remove(settled func(number uint64) bool) {
 func (w *chatWorker) fill(ctx context.Context) {
 	for w.read < w.hook.Last {
 		request, cancel := context.WithTimeout(ctx, spoolTimeout)
-		entries, err := w.Spool.WebhookEvents(request,
+		entries, err := w.Spool.SpooledEvents(request,
 			domain.ListWebhookEvents{ID: w.hook.ID, From: w.read, Limit: chatPage})
 		cancel()
 		if err != nil || len(entries) == 0 {

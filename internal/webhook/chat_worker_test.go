@@ -62,7 +62,7 @@ func (r *chatRig) Webhooks(context.Context) ([]domain.Webhook, error) {
 	return []domain.Webhook{r.hook}, nil
 }
 
-func (r *chatRig) WebhookEvents(_ context.Context, q domain.ListWebhookEvents) ([]domain.WebhookEntry, error) {
+func (r *chatRig) SpooledEvents(_ context.Context, q domain.ListWebhookEvents) ([]domain.WebhookEntry, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	rest := r.entries[q.From:]

@@ -99,7 +99,7 @@ func (w *worker) update(h domain.Webhook) {
 func (w *worker) fill(ctx context.Context) {
 	for len(w.jobs) <= window/2 && w.read < w.hook.Last && ctx.Err() == nil {
 		asking, cancel := context.WithTimeout(ctx, spoolTimeout)
-		entries, err := w.Spool.WebhookEvents(asking,
+		entries, err := w.Spool.SpooledEvents(asking,
 			domain.ListWebhookEvents{ID: w.hook.ID, From: w.read, Limit: window - len(w.jobs)})
 		cancel()
 		if err != nil || len(entries) == 0 {

@@ -13,7 +13,7 @@ type shelf struct{ domain.WebhookEntry }
 
 func (s shelf) Webhooks(context.Context) ([]domain.Webhook, error) { return nil, nil }
 
-func (s shelf) WebhookEvents(context.Context, domain.ListWebhookEvents) ([]domain.WebhookEntry, error) {
+func (s shelf) SpooledEvents(context.Context, domain.ListWebhookEvents) ([]domain.WebhookEntry, error) {
 	return []domain.WebhookEntry{s.WebhookEntry}, nil
 }
 

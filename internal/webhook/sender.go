@@ -26,7 +26,7 @@ const (
 // A Spool stores the webhooks and their queued events.
 type Spool interface {
 	Webhooks(ctx context.Context) ([]domain.Webhook, error)
-	WebhookEvents(ctx context.Context, q domain.ListWebhookEvents) ([]domain.WebhookEntry, error)
+	SpooledEvents(ctx context.Context, q domain.ListWebhookEvents) ([]domain.WebhookEntry, error)
 	// Report saves the results of delivery attempts.
 	Report(ctx context.Context, r domain.DeliveryReport) (domain.ReportTaken, error)
 }
