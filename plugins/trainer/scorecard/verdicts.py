@@ -19,6 +19,9 @@ from typing import Any
 from communities import ALLOW_SWEARING
 from samples import Sample
 
+# The server holds a text that a rule fails on, such as by a timeout. Only the reason shows that this is not a finding.
+FAILURE_REASONS = ("It could not be checked automatically", "No rule could decide")
+
 
 @dataclass(frozen=True)
 class Verdict:
@@ -84,7 +87,8 @@ class Server:
 
 def failed(result: dict[str, Any]) -> bool:
     model_failed = result.get("modelResult") not in (None, "violation", "clean", "unknown")
-    return model_failed or "error" in result or "decision" not in result or "could decide" in result.get("reason", "")
+    rule_failed = result.get("reason", "").startswith(FAILURE_REASONS)
+    return model_failed or rule_failed or "error" in result or "decision" not in result
 
 
 def verdict(result: dict[str, Any]) -> Verdict:
