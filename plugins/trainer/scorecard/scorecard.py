@@ -24,7 +24,7 @@ from verdicts import Verdict, evaluate, serve
 PAGES = [ROOT / "docs/reference/scorecard.md", ROOT / "internal/localmodel/MODEL.md"]
 RUNS = ["Rules", "With model"]
 TOPICS = [communities, crisis, disguises, languages, personal_info]  # each has SOURCES, samples and tables
-WITHOUT_MODEL = ("job offer", "disguised", "crisis validation")  # kinds that the slow run leaves out
+WITHOUT_MODEL = ("disguised", personal_info.KIND)  # kinds whose tables have no column for the model
 TRAITS = {
     "a link": r"https?://|www\.",
     "code": r"`|[{};]\s*\n",
@@ -157,7 +157,7 @@ def main() -> None:
     samples = base + [s for topic in TOPICS for s in topic.samples(base, args.checkouts)]
 
     runs = [evaluate(args.binary, None, samples)]
-    for_model = [s for s in samples if not s.html and s.preset == "forum" and s.kind not in WITHOUT_MODEL]
+    for_model = [s for s in samples if s.kind not in WITHOUT_MODEL]
     runs.append(evaluate(args.binary, args.model, for_model) if args.model else {})
 
     tables = Scorecard(samples, runs).tables()
