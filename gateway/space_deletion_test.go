@@ -74,7 +74,10 @@ func TestDeletingASpaceNeedsConfirmation(t *testing.T) {
 	op := newSite(t).signedIn("op", domain.RoleOperator)
 	op.do("POST", "/api/spaces", `{"slug":"blog","name":"Blog"}`).want(201)
 	op.do("DELETE", "/api/spaces/blog?confirm=other", "").want(400)
-	op.do("GET", page, "").want(200)
+	shown := string(op.do("GET", page, "").want(200).Body)
+	if strings.Count(shown, "does not contain Moderation API items") != 2 {
+		t.Errorf("the export and the confirmation must both say what an export omits: %s", shown)
+	}
 	refused := op.do("POST", page, url.Values{"confirm": {"blgo"}}.Encode(), "Content-Type", form)
 	if refused.Status < 400 || !strings.Contains(string(refused.Body), `value="blgo"`) {
 		t.Errorf("%d %s", refused.Status, refused.Body)

@@ -61,7 +61,8 @@ func (s *service) deleteSpace(tx *shard.Tx, c *domain.DeleteSpace) (struct{}, er
 		return struct{}{}, err
 	}
 	if space.ExportedAt.IsZero() {
-		return struct{}{}, domain.Errorf(domain.Conflict, "Export the space before you delete it.")
+		return struct{}{}, domain.Errorf(domain.Conflict, "Export the space before you delete it. "+
+			"An export does not contain Moderation API items, tickets or rules. Only a backup keeps them.")
 	}
 
 	tx.Delete(at(tableSpace, []byte(c.Slug)))

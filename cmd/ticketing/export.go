@@ -14,6 +14,10 @@ import (
 	"ticketing/internal/importer/restore"
 )
 
+// exportOmissions summarizes "What does not move" in docs/reference/import-export.md.
+const exportOmissions = `An export does not contain Moderation API items and their decisions, tickets, rules, word lists,
+earlier revisions, the audit log, API keys or webhooks. Only a backup keeps them (ticketing backup).`
+
 func (a *app) export() *cobra.Command {
 	var o client.ExportOptions
 	c := &cobra.Command{Use: "export", Short: "Write a space or the whole server to standard output as JSON Lines",
@@ -22,7 +26,9 @@ func (a *app) export() *cobra.Command {
 output as JSON Lines. Read the file back with ticketing import jsonl, on this or another server.
 
 The export contains unpublished content and, for server operators, email addresses. It never
-contains passwords or other secrets. If the export is incomplete, the command fails.`,
+contains passwords or other secrets. If the export is incomplete, the command fails.
+
+` + exportOmissions,
 		Example: "  ticketing export --space blog > blog.jsonl"}
 	c.Flags().StringVar(&o.Space, "space", "", "slug of the space to export, or - for the default space (default: all)")
 	c.Flags().BoolVar(&o.OmitEmails, "no-emails", false,
@@ -57,7 +63,7 @@ func (a *app) copyExport(body io.Reader) error {
 		return err
 	}
 	a.warnOfVersion(contents)
-	_, err = fmt.Fprintf(a.err, "exported %s\n", describeRecords(contents.ByType))
+	_, err = fmt.Fprintf(a.err, "exported %s\n%s\n", describeRecords(contents.ByType), exportOmissions)
 	return err
 }
 
@@ -100,7 +106,9 @@ func (a *app) spaceDelete() *cobra.Command {
 			return err
 		})
 	c.Long = `Permanently delete a space with its content, tickets, decisions, rules, API keys and webhooks. Its
-members keep their accounts. Export it first, with ticketing export --space SLUG.`
+members keep their accounts. Export it first, with ticketing export --space SLUG.
+
+` + exportOmissions
 	c.Flags().StringVar(&confirm, "confirm", "", "the slug again, to delete without a prompt")
 	return c
 }
@@ -108,11 +116,13 @@ members keep their accounts. Export it first, with ticketing export --space SLUG
 // confirmDeletion requires the slug a second time, from --confirm or from the terminal.
 func (a *app) confirmDeletion(slug, given string) error {
 	if _, interactive := terminal(a.in); given == "" && interactive {
+		fmt.Fprintln(a.err, exportOmissions)
 		fmt.Fprintf(a.err, "This permanently deletes %s and all its content. Type the slug to confirm: ", slug)
 		given, _ = bufio.NewReader(a.in).ReadString('\n') // a read error leaves it unconfirmed
 	}
 	if strings.TrimSpace(given) != slug {
-		return fmt.Errorf("nothing was deleted; to confirm, pass --confirm %s", slug)
+		return fmt.Errorf("nothing was deleted; to confirm, pass --confirm %s. %s", slug,
+			strings.ReplaceAll(exportOmissions, "\n", " "))
 	}
 	return nil
 }

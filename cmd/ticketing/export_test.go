@@ -20,6 +20,17 @@ func TestExportImportAndDelete(t *testing.T) {
 	if code != 0 || !strings.Contains(errs, "1 post, 2 comments") || !strings.Contains(export, `"type":"page"`) {
 		t.Fatalf("exit code %d: %s%s", code, export, errs)
 	}
+	for where, text := range map[string]string{
+		"the export":               errs,
+		"the export's help":        succeed(t, "", "export", "--help"),
+		"the deletion's help":      succeed(t, "", "space", "delete", "--help"),
+		"the refused deletion":     refusal,
+		"the unconfirmed deletion": fail(t, "", "space", "delete", "blog"),
+	} {
+		if !strings.Contains(text, "does not contain Moderation API items") || !strings.Contains(text, "a backup") {
+			t.Errorf("%s does not say what an export omits: %s", where, text)
+		}
+	}
 
 	truncated := export[:strings.LastIndex(export, `{"type":"end"`)]
 	if errs := fail(t, truncated, "import", "jsonl", "-", "--space", "copy"); !strings.Contains(errs, "incomplete") {

@@ -60,6 +60,8 @@ paths:
         Permanently deletes a space. Only server-wide operators can do this, and only after the space has been exported
         with `GET /api/export`. Access ends immediately, and the data is erased in the background. The slug cannot be
         reused until then. Requires cluster format 6.
+
+        An export does not contain Moderation API items, tickets or rules. Only a backup keeps them.
       parameters:
         - {$ref: '#/components/parameters/SpaceSlug'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
