@@ -100,6 +100,9 @@ func TestCanaryEnds(t *testing.T) {
 			OnFailure: domain.FailReject, Scope: []domain.ItemKind{domain.KindComment}}
 		c.Canary = w.half(tc.name)
 		c.Canary.Digest, c.Canary.Auto, c.Canary.MinJudged, c.Canary.MinSeconds = next, true, 12, 1
+		if tc.state == domain.VersionActive {
+			c.Shadow = &domain.Candidate{Digest: next} // the promotion must end it
+		}
 		if _, err := n.rules.SetRule(t.Context(), c); err != nil {
 			t.Fatal(err)
 		}
@@ -119,6 +122,9 @@ func TestCanaryEnds(t *testing.T) {
 		}
 		if now.Active != want || now.OnFailure != c.OnFailure || now.Limits != c.Limits || len(now.Scope) != 1 {
 			t.Errorf("%s: %+v", tc.name, now)
+		}
+		if now.Shadow != nil {
+			t.Errorf("%s: the active version is its own shadow", tc.name)
 		}
 		stands(t, n, tc.name, next, tc.state)
 		steps, err := n.rules.History(t.Context(), tc.name, 10)

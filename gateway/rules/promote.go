@@ -68,6 +68,7 @@ func promotionCommand(r *domain.Rule, in *api.Promotion) (domain.SetRule, error)
 		cmd.Active = from.Digest
 		cmd.Config = from.Config
 		cmd.Canary = nil
+		cmd.Shadow = remainingCandidate(r.Shadow, r, &cmd)
 	case to == "canary" && r.Shadow != nil:
 		next := *r.Shadow
 		if next.Share = in.Share; next.Share == 0 {

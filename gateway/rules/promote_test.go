@@ -33,3 +33,13 @@ func TestPromotionSetsLimits(t *testing.T) {
 		}
 	}
 }
+
+func TestPromotionEndsOnlyTheShadowOfThePromotedVersion(t *testing.T) {
+	for shadow, stays := range map[domain.Digest]bool{{2}: false, {3}: true} {
+		r := &domain.Rule{Active: domain.Digest{1}, Canary: &domain.Candidate{Digest: domain.Digest{2}},
+			Shadow: &domain.Candidate{Digest: shadow}}
+		if c, err := promotionCommand(r, &api.Promotion{}); err != nil || (c.Shadow != nil) != stays {
+			t.Errorf("shadow %v: %+v, %v", shadow, c.Shadow, err)
+		}
+	}
+}

@@ -1,6 +1,7 @@
 package rollout
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -194,6 +195,9 @@ func (m *Controller) endCanary(ctx context.Context, r *domain.Rule, v canaryVerd
 		c.Config = r.Canary.Config
 		c.Older = true
 		c.Why = "canary promoted: " + why
+		if s := r.Shadow; s != nil && s.Digest == c.Active && bytes.Equal(s.Config, c.Config) {
+			c.Shadow = nil
+		}
 	}
 	_, err := m.SetRule(ctx, c)
 	if domain.KindOf(err) == domain.Precondition {
