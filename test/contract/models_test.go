@@ -2,6 +2,10 @@ package contract
 
 import (
 	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"net/http/httputil"
+	"net/url"
 	"strings"
 	"testing"
 
@@ -140,4 +144,49 @@ func TestExternalModelInBrowser(t *testing.T) {
 	b.confirms("#delete", "/moderation/models")
 	b.shows("main", "No external models")
 	b.calm()
+}
+
+// A model holds a published comment after its author's page was rendered, but before the event stream connects.
+func TestHoldBeforeTheStreamConnects(t *testing.T) {
+	t.Parallel()
+	rendered, held := make(chan struct{}), make(chan struct{})
+	model := fakemodel.Start(t)
+	model.Script(func(fakemodel.Request) fakemodel.Reply { return fakemodel.Reply{Violation: true, Wait: rendered} })
+	front := httptest.NewUnstartedServer(nil)
+	t.Cleanup(front.Close)
+	s := serveWith(t, t.TempDir(), append(operatorEnv(), "TICKETING_HOSTS="+front.Listener.Addr().String()))
+	ada, post := thread(t, s, "ada")
+	s.operator().must(t, 201, "POST", "/api/models", map[string]any{"name": "guard", "url": model.URL + "/v1",
+		"format": "chat", "policy": modelPolicy, "enabled": true, "samplePercent": 100, "timeoutSeconds": 60})
+	target, err := url.Parse(s.url)
+	if err != nil {
+		t.Fatal(err)
+	}
+	proxy := httputil.NewSingleHostReverseProxy(target)
+	comments := "/api/posts/" + post + "/comments/"
+	front.Config.Handler = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path == "/api/events" {
+			select {
+			case <-held:
+			case <-r.Context().Done():
+				return
+			}
+		}
+		proxy.ServeHTTP(w, r)
+	})
+	front.Start()
+
+	b := s.open(t)
+	b.signIn("ada@example.org", password)
+	b.url = front.URL
+	b.visit("/posts/" + post)
+	b.fill("text", "Read the manual.")
+	ask[bool](b, `document.querySelector("textarea[name=text]").form.requestSubmit(), true`)
+	b.shows(".thread", "Read the manual.")
+	// A pending badge would also cause a refresh. Whether the page has one depends on the speed of the rules.
+	ask[bool](b, `document.querySelector("#thread .badge.pending")?.remove(), true`)
+	close(rendered)
+	until(t, ada, comments+ask[string](b, `new URLSearchParams(location.search).get("comment")`), "held")
+	close(held)
+	b.shows(".thread", "Held for review")
 }

@@ -263,6 +263,8 @@
     latest = at || latest;
     if (kind === "connected") connected(data); else tell(namesOf(kind, data));
   }
+  // After a write, a decision can follow at any moment. An external model can even hold what is already published.
+  const expectsDecision = () => $("#thread .badge.pending, #notice:has(*) ~ #thread");
   function follow(channel) {
     const spread = (kind, data, at) => {
       channel?.postMessage({kind, data, at});
@@ -278,7 +280,7 @@
         body.dataset.live = "leads";
         spread("connected", true);
         // A new stream does not report what was missed, such as a decision that followed the page's rendering.
-        if (again || $("#thread .badge.pending, #notice:has(form) ~ #thread")) spread("reset", {});
+        if (again || expectsDecision()) spread("reset", {});
         again = false;
       });
       source.addEventListener("error", () => {
@@ -298,6 +300,9 @@
       const channel = new BroadcastChannel(name);
       channel.onmessage = (e) => hear(e.data);
       body.dataset.live = "follows";
+      navigator.locks.query().then(({held}) => { // another tab may have relayed the decision while this page loaded
+        if (expectsDecision() && held.some((lock) => lock.name === name)) tell(namesOf("reset", {}));
+      });
       navigator.locks.request(name, () => new Promise(() => follow(channel))); // until this tab closes
     } else follow(null);
   }
