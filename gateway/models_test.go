@@ -1,6 +1,7 @@
 package gateway
 
 import (
+	"context"
 	"encoding/json"
 	"slices"
 	"strings"
@@ -106,5 +107,25 @@ func TestPolicyTrialStopsWhenCallsFail(t *testing.T) {
 	trial := stepTrial(t, s.signedIn("op", domain.RoleOperator), "")
 	if trial.Next != "" || trial.Done != 4 || trial.Total != 20 || trial.LastError != "Down." {
 		t.Errorf("%+v", trial)
+	}
+}
+
+type slowModels struct{ domain.ModelService }
+
+func (slowModels) AskModel(context.Context, domain.ModelDraft, *domain.Item) (domain.ModelAnswer, error) {
+	return domain.ModelAnswer{Verdict: "unknown", Failure: domain.ModelFailedTimeout}, nil
+}
+
+func TestModelTestNamesItsOwnTimeLimit(t *testing.T) {
+	t.Parallel()
+	op := newSite(t).signedIn("op", domain.RoleOperator)
+	services := &op.site.g.edge.Services
+	services.Models = slowModels{services.Models}
+	for timeout, capped := range map[string]bool{"45": false, "120": true} {
+		body := `{"text":"Hello","endpoint":{"url":"https://model.example","timeoutSeconds":` + timeout + `}}`
+		answer := string(op.do("POST", "/api/model-tests", body).want(200).Body)
+		if strings.Contains(answer, "at most 45 seconds") != capped {
+			t.Errorf("with a timeout of %s seconds: %s", timeout, answer)
+		}
 	}
 }

@@ -4,6 +4,7 @@ package models
 
 import (
 	"context"
+	"fmt"
 	"log/slog"
 	"slices"
 	"strings"
@@ -115,7 +116,12 @@ func (g *Handlers) ask(ctx context.Context, draft domain.ModelDraft, item *domai
 	if err := draft.Settings.Validate(); err != nil {
 		return domain.ModelAnswer{}, err
 	}
-	draft.Settings.TimeoutSeconds = min(draft.Settings.TimeoutSeconds, maxCallSeconds)
+	timeout := draft.Settings.TimeoutSeconds
+	draft.Settings.TimeoutSeconds = min(timeout, maxCallSeconds)
 	answer, err := g.Services.Models.AskModel(ctx, draft, item)
+	if answer.Failure == domain.ModelFailedTimeout && timeout > maxCallSeconds {
+		answer.Rationale += fmt.Sprintf(" Tests and trials wait at most %d seconds. "+
+			"The model's timeout of %d seconds applies only to live content.", maxCallSeconds, timeout)
+	}
 	return answer, domain.Wrap("gateway.askModel", err)
 }
