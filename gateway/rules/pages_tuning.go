@@ -130,8 +130,11 @@ func (p *tuningPage) Short() bool { return p.Earlier.Days+p.Later.Days < 6.5 }
 // Spare reports whether the proposal leaves much of the budget unused.
 func (p *tuningPage) Spare() bool { return p.Proposal.Queue < 0.85*float64(p.Tuning.Budget) }
 
-// Over reports whether the proposal exceeds the budget in the later period by more than 15%.
-func (p *tuningPage) Over() bool { return p.Proposal.Queue > 1.15*float64(p.Tuning.Budget) }
+// Over reports whether the proposal's queue, as the page shows it, exceeds the budget in the later period.
+func (p *tuningPage) Over() bool {
+	budget := float64(p.Tuning.Budget)
+	return p.Proposal.Queue > budget && p.Amount(p.Proposal.Queue) != p.Amount(budget)
+}
 
 // MostlyViolations reports whether the queue has to shrink, although at most a tenth of it is legitimate content.
 func (p *tuningPage) MostlyViolations() bool {

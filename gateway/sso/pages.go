@@ -113,7 +113,7 @@ func (g *Handlers) showEditor(c *edge.Call, status int, e *editor, faults *web.F
 	slices.Sort(e.Spaces)
 	e.Spaces = slices.DeleteFunc(slices.Compact(e.Spaces), func(slug string) bool { return slug == "" })
 	return g.Render(c, status, "sso_edit.html",
-		web.View{Title: "Identity provider", Faults: faults, Assets: []string{"sso.css"}, Data: e})
+		web.View{Title: "Identity provider", Faults: faults, Assets: []string{"sso.css", "sso.js"}, Data: e})
 }
 
 // EditorPage shows a provider, or the preset for a new one.

@@ -56,6 +56,11 @@ func TestOIDCInChromium(t *testing.T) {
 	operator := site.open(t)
 	operator.signIn(operatorEmail, operatorPassword)
 	operator.visit("/admin/sso/edit?type=oidc")
+	for _, name := range []string{"company", "oidc"} {
+		operator.fill("name", "")
+		operator.typeInto("#f-name", name)
+		operator.shows("#redirect-uri", site.url+"/oidc/"+name+"/callback")
+	}
 	for name, value := range map[string]string{"label": "Acme ID", "issuer": issuer, "clientId": "forum",
 		"secret": "s3cret/with+symbols", "scopes": "groups", "group": "team-ann"} {
 		operator.fill(name, value)

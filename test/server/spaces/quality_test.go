@@ -57,6 +57,7 @@ func TestQualitySettings(t *testing.T) {
 	s.post(ann, "golf", "Written under the default rate")
 	id := s.samplesAre(golf, "Written under the default rate")[0]
 	s.samplesAre(chess)
+	s.pageShows(s.Operator.Token(), "en", "/moderation/quality", "only the Main forum", "?space=golf#s-quality")
 	s.equal("another space's sample", statusOf(chess.QualitySample(s.ctx, id)), 404)
 	s.equal("reviewing it", statusOf(chess.ReviewQualitySample(s.ctx, id, "approve")), 404)
 	s.equal("its statistics", must(chess.QualityStatistics(s.ctx, 0)).Sampled, 0)
