@@ -36,7 +36,7 @@ func (a *app) pluginInstall() *cobra.Command {
 plugin requests, asks for confirmation, and uploads the module like plugin push. It does not activate the version.
 
 ` + registryHelp
-	c.Example = "  ticketing plugin install oci://ghcr.io/acme/my-rule:1.0.0"
+	c.Example = "  ticketing plugin install oci://ghcr.io/acme/my-rule:0.1.0"
 	in.registry.add(c)
 	f := c.Flags()
 	f.StringVar(&in.name, "name", "", "install under this plugin name (default: the name it was published with)")

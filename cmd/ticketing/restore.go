@@ -77,7 +77,8 @@ func (o restoreOptions) nodeConfig(cfg config.Config) (config.Config, error) {
 // The effects of a restore, as docs/operations/backup.md lists them.
 const (
 	restoreEffects = `webhooks and external models are disabled until you enable them, and queued emails are dropped
-if you have webhooks or chats, enable them under Advanced → Integrations; ticketing status fails until then
+if you have webhooks or chats, enable them under Advanced → Integrations
+ticketing status fails until you have enabled or deleted each one that has a URL
 `
 	keylessRestoreEffects = `without the keys, these have ended:
   invitations: create new ones
