@@ -45,7 +45,9 @@
     const details = summary?.parentElement, panel = summary?.nextElementSibling;
     if (!(details instanceof HTMLDetailsElement) || details.open || !panel) return;
     e.preventDefault();
-    if (details.closest("form")?.reportValidity() !== false) confirm(details, panel);
+    // The confirmation's own fields can be filled in only after it opens.
+    const form = details.closest("form"), invalid = [...form?.querySelectorAll(":invalid") ?? []];
+    if (invalid.every((field) => panel.contains(field)) || form?.reportValidity()) confirm(details, panel);
   });
 
   // A browser cannot report an invalid field that is collapsed, so expand everything around it.
