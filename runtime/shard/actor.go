@@ -200,6 +200,7 @@ func (a *Actor) Receive(msg any) {
 		a.tidy()
 		a.countDeadLetters()
 		a.thawExpired()
+		a.Feed().releaseIfIdle()
 	}
 }
 

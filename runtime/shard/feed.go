@@ -77,6 +77,7 @@ type Feed struct {
 	meta    Meta
 	tail    []*tailEvent // the newest events, contiguous up to meta.Head
 	bytes   int
+	active  bool // events were published since the last call of releaseIfIdle
 	waiting map[*waiter]struct{}
 	acks    map[ack]uint64
 	// complete is set if this replica has applied every committed entry. While a restarted replica replays its Raft
@@ -110,6 +111,7 @@ func (f *Feed) publish(fresh []*tailEvent, meta Meta) {
 		return
 	}
 
+	f.active = true
 	f.tail = append(f.tail, fresh...)
 	for _, t := range fresh {
 		f.bytes += t.size
@@ -126,6 +128,18 @@ func (f *Feed) publish(fresh []*tailEvent, meta Meta) {
 	for w := range f.waiting {
 		f.offer(w, fresh)
 	}
+}
+
+// releaseIfIdle drops the cached events if none was published since the last call. Consumers have normally read them by
+// then, and a quiet server would otherwise keep megabytes of pointers for the garbage collector to scan.
+func (f *Feed) releaseIfIdle() {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if !f.active {
+		f.tail = nil
+		f.bytes = 0
+	}
+	f.active = false
 }
 
 // offer wakes a waiter if it wants one of the events, and advances its position otherwise. f.mu must be held.
