@@ -51,7 +51,7 @@ type Writer struct {
 
 // NewWriter writes a stream's header, and returns its Writer.
 func NewWriter(dst io.Writer, id uint16) *Writer {
-	w := &Writer{dst: dst}
+	w := &Writer{dst: dst, frame: make([]byte, 0, frameTarget+frameTarget/8)} // the last pair exceeds the target
 	w.write(binary.BigEndian.AppendUint16(bytes.Clone(magic), id))
 	return w
 }
