@@ -101,12 +101,32 @@ func measureTasks(b *testing.B, s *blog) map[string]float64 {
 	s.step(b, "import", s.importer(b, Binary(b), cmp.Or(*siteComments, 30_000)))
 	s.step(b, "removals", s.removeAsSpam)
 
-	cpu := map[string]float64{"pages": s.step(b, "pages", s.crawl)}
+	cpu := map[string]float64{}
+	measure := func(task string, do func(context.Context) error) {
+		s.awaitIdle(b)
+		cpu[task] += s.step(b, task, do)
+	}
+
+	measure("pages", s.crawl)
 	for range 3 {
-		cpu["training"] += s.step(b, "training", s.train)
-		cpu["backup"] += s.step(b, "backup", s.command(Binary(b), "backup", b.TempDir()))
+		measure("training", s.train)
+		measure("backup", s.command(Binary(b), "backup", b.TempDir(), "--token", s.operator.Token())) // no sign-in
 	}
 	return cpu
+}
+
+// awaitIdle waits for the background work of earlier steps, such as indexing, which would count toward the next one.
+func (s *blog) awaitIdle(b *testing.B) {
+	const idleCores, maxSeconds = 0.05, 120
+	tick := time.Tick(time.Second)
+	for range maxSeconds {
+		before := processCPU(s.node.Pid())
+		<-tick
+		if processCPU(s.node.Pid())-before < idleCores {
+			return
+		}
+	}
+	b.Fatalf("the server is still busy after %d seconds", maxSeconds)
 }
 
 // BenchmarkLargeSite runs a site with 300,000 comments on one core and 448 MiB, which is about what a machine with
