@@ -12,11 +12,15 @@ var minified = []string{"app.css", "components.css", "forum.css", "app.js", "cod
 // commentLines matches indentation, and comments that have their lines to themselves.
 var commentLines = regexp.MustCompile(`(?m)^ *(?://.*\n|/\*(?:[^*]|\*+[^*/])*\*+/\n)?`)
 
+// trailingComment matches a comment after a statement or a brace. It has no quote or slash, and so cannot be the rest
+// of a string, a regular expression or a block comment.
+var trailingComment = regexp.MustCompile("(?m)([;{]) // [^\"'`/\n]*$")
+
 // minify removes comments and indentation from the files that every reader loads, so that the sources can be documented
 // without a build step and without slowing down the first page. Other files are returned unchanged.
 func minify(name string, source []byte) []byte {
 	if !slices.Contains(minified, name) {
 		return source
 	}
-	return commentLines.ReplaceAll(source, nil)
+	return trailingComment.ReplaceAll(commentLines.ReplaceAll(source, nil), []byte("$1"))
 }

@@ -6,8 +6,8 @@ import (
 )
 
 func TestMinifyKeepsCode(t *testing.T) {
-	const source = "// a\n  /**\n   * b\n   */\n  f(\"//x\", /** c */ y); // d\n  /** e */ (g).h();\n  i(/* j */);\n"
-	const want = "f(\"//x\", /** c */ y); // d\n/** e */ (g).h();\ni(/* j */);\n"
+	const source = "// a\n  /**\n   * b\n   */\n  f(\"//x\", /** c */ y); // d\n  /** e */ (g).h();\n  i(/* j */'; // k');\n"
+	const want = "f(\"//x\", /** c */ y);\n/** e */ (g).h();\ni(/* j */'; // k');\n"
 	if got := string(minify("app.js", []byte(source))); got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
