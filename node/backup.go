@@ -215,8 +215,8 @@ func (b *backups) freeze(ctx context.Context, _ string, q freezeShard) (nothing,
 }
 
 func (b *backups) actor(service string, index int) (*shard.Actor, error) {
-	if sh := b.n.sys.Shard(service, index); sh != nil && sh.Local() != nil {
-		return sh.Local(), nil
+	if a := b.n.sys.Shard(service, index).Local(); a != nil {
+		return a, nil
 	}
 	return nil, domain.Errorf(domain.Unavailable, "This node has no replica of %s.", system.Name(service, index))
 }

@@ -206,11 +206,7 @@ func readEvents(raw [][]byte) ([]domain.Event, error) {
 
 // poll serves another node's Poll.
 func (f feeds) poll(ctx context.Context, _ string, q pollLog) (polled, error) {
-	sh := f.n.sys.Shard(q.Producer, q.Index)
-	if sh == nil || sh.Local() == nil {
-		return polled{Fault: logNone}, nil
-	}
-	a := f.local(sh, q.After)
+	a := f.local(f.n.sys.Shard(q.Producer, q.Index), q.After)
 	if a == nil {
 		return polled{Fault: logNone}, nil
 	}
@@ -351,11 +347,11 @@ func boundsOf(a *shard.Actor, since time.Time) (b logBounds, err error) {
 }
 
 func (f feeds) bounds(_ context.Context, _ string, q whichLog) (logBounds, error) {
-	sh := f.n.sys.Shard(q.Producer, q.Index)
-	if sh == nil || sh.Local() == nil {
+	a := f.n.sys.Shard(q.Producer, q.Index).Local()
+	if a == nil {
 		return logBounds{Fault: logNone}, nil
 	}
-	return boundsOf(sh.Local(), q.Since)
+	return boundsOf(a, q.Since)
 }
 
 // answerFeeds registers the handlers with which other nodes read this node's logs.

@@ -415,7 +415,7 @@ func (n *Node) Ready() (bool, any) {
 			missing = append(missing, system.Name(p.Service, p.Shard))
 		}
 		sh := n.sys.Shard(p.Service, p.Shard)
-		if sh == nil || p.Founding() || (sh.Leader() != "" && (sh.Leader() != n.name || (sh.Local() != nil && sh.Local().Leading()))) {
+		if sh == nil || p.Founding() || n.hasLeader(sh) {
 			continue
 		}
 		leaderless = append(leaderless, system.Name(p.Service, p.Shard))
@@ -434,6 +434,15 @@ func (n *Node) Ready() (bool, any) {
 	return ok, map[string]any{"leaderless": leaderless, "missing": missing, "parkedEvents": parked,
 		"replicas": len(running), "catchingUp": n.catchingUp(), "draining": n.draining(),
 		"diskHangs": n.store.Hangs(), "diskFull": n.store.Full(), "clockAhead": ahead.Seconds()}
+}
+
+// hasLeader reports whether a shard has a known leader. This node counts only once its actor accepts requests.
+func (n *Node) hasLeader(sh *system.Shard) bool {
+	if leader := sh.Leader(); leader != n.name {
+		return leader != ""
+	}
+	local := sh.Local()
+	return local != nil && local.Leading()
 }
 
 // lacks reports whether the map assigns this node a voting replica that is not running. It returns false while the map

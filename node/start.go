@@ -112,7 +112,8 @@ func (n *Node) found(ctx, running context.Context, ctl *group) error {
 func (n *Node) firstMap(ctx context.Context) error {
 	for {
 		n.readMap()
-		if m, ok := n.members.Current(); ok && !n.sys.Shard(control.Name, 0).Local().Empty() {
+		local := n.sys.Shard(control.Name, 0).Local()
+		if m, ok := n.members.Current(); ok && local != nil && !local.Empty() {
 			if self := m.Member(n.name); self != nil && self.Incarnation == n.record.Incarnation {
 				n.record.Joining = false
 				return writeCluster(n.opts.FS, n.cfg.Data, n.record)

@@ -73,11 +73,11 @@ func (f feeds) export(conn net.Conn, _ string, arg []byte) {
 	if err := wire.Unmarshal(arg, &q); err != nil {
 		return
 	}
-	sh := f.n.sys.Shard(q.Producer, q.Index)
-	if sh == nil || f.local(sh, shard.Cursor{}) == nil {
+	a := f.local(f.n.sys.Shard(q.Producer, q.Index), shard.Cursor{})
+	if a == nil {
 		return
 	}
-	at, err := sh.Local().Export(func(evs []domain.Event) error {
+	at, err := a.Export(func(evs []domain.Event) error {
 		b := wire.Marshal(appendEvents(evs))
 		if err := f.n.pace.Wait(f.n.life.Done(), len(b)); err != nil {
 			return err

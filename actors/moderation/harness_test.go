@@ -166,11 +166,11 @@ func (w *world) Acked(string, int, shard.Consumer, uint64) {} // polls tell
 // Poll implements shard.Source.
 func (w *world) Poll(ctx context.Context, name string, index int, c shard.Consumer, after shard.Cursor, durable uint64,
 	wait time.Duration) ([]domain.Event, shard.Cursor, error) {
-	sh := w.sys.Shard(name, index)
-	if sh == nil || sh.Local() == nil {
+	a := w.sys.Shard(name, index).Local()
+	if a == nil {
 		return nil, after, errors.New("there is no such producer")
 	}
-	return sh.Local().Feed().Poll(ctx, c, after, durable, wait)
+	return a.Feed().Poll(ctx, c, after, durable, wait)
 }
 
 // rules makes every shard judge by rules.

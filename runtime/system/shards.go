@@ -72,8 +72,12 @@ func (sh *Shard) Stop() error {
 	return nil
 }
 
-// Local returns the actor of this node's replica, or nil if there is none.
+// Local returns the actor of this node's replica, or nil if there is none or sh is nil. The replica can stop at any
+// time, so callers must keep the result instead of calling Local again.
 func (sh *Shard) Local() *shard.Actor {
+	if sh == nil {
+		return nil
+	}
 	if l := sh.local.Load(); l != nil {
 		return l.Actor
 	}
