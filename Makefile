@@ -263,7 +263,7 @@ test-peers: deps
 
 ## race: run everything that make test-full runs with the race detector
 race:
-	CGO_ENABLED=1 $(TEST) $(RACE) $(UNIT)
+	CGO_ENABLED=1 $(TEST) $(RACE) -timeout 90m $(UNIT)
 
 ## screenshots: save every page, light and dark, narrow and wide, in docs/images; git tracks those that the docs use
 screenshots: deps build
