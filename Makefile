@@ -185,6 +185,7 @@ any      = "$$(echo '$(1)' | tr ' ' '|')"
 WAZEVO  := github.com/tetratelabs/wazero/internal/engine/wazevo
 # With cgo, Pebble would compile a C library for zstd. The tag selects the Go one, which the packaged binary uses too.
 RACE    := -race -tags pebblegozstd $(foreach p,frontend ssa backend/...,-gcflags=$(WAZEVO)/$(p)=-race=false)
+RACE    += -toolexec '"$(CURDIR)/.ci/race-toolexec"' '-gcflags=github.com/cockroachdb/pebble/v2=-dwarf=false -no-iterator-stacks'
 # .ci/run replaces go test with a wrapper that records durations.
 GOTEST  ?= $(GO) test
 # Compiling is half of a short run. The compiler collects garbage as rarely as in make build, and does not optimize the
