@@ -109,9 +109,9 @@ func TestHumanDecides(t *testing.T) {
 		r := op.must(t, 200, "GET", "/api/tickets/"+second, nil)
 		return r.str("state") == "closed" && r.str("outcome") == "withdrawn"
 	})
-	if r := bob.must(t, 200, "GET", "/api/feed/"+post, nil); strings.Contains(r.raw, held) {
-		t.Errorf("the deleted comment is still shown: %s", r.raw)
-	}
+	wait(t, "other readers no longer see the deleted comment", func() bool {
+		return !strings.Contains(bob.must(t, 200, "GET", "/api/feed/"+post, nil).raw, held)
+	})
 }
 
 // A comment on a post that its shard has not heard of yet is accepted; on a rejected or deleted one it is not.
