@@ -33,7 +33,8 @@ func (n *Node) newModelDispatcher() (*models.Dispatcher, error) {
 	}
 	return &models.Dispatcher{
 		Service: &models.Service{Moderation: n.moderation, Client: client, Images: n.images, ImageMatcher: n.hashLists,
-			ClusterSecret: func() []byte { return n.keys.Secret() }, Space: control.NewDirectory(n.control).Space},
+			ClusterSecret: func() []byte { return n.keys.Secret() }, Space: control.NewDirectory(n.control).Space,
+			HasQuoteSource: n.hasQuoteSource},
 		Leads: func() bool {
 			a := n.sys.Shard(moderation.Name, 0).Local()
 			return a != nil && a.Leading() && n.Format() >= domain.Format6

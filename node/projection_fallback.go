@@ -29,6 +29,7 @@ type lists interface {
 	ConfirmPostQuotes(*domain.Post) error
 	ConfirmCommentQuotes(*domain.Comment) error
 	BorrowedQuotes(*domain.Comment) (domain.QuoteSet, error)
+	HasQuoteSource(post, id domain.ID) (bool, error)
 	PublishedPost(id domain.ID) (domain.Post, bool)
 	domain.SanctionQuery
 	domain.AuthorLinkQuery

@@ -27,6 +27,14 @@ func (n *Node) storedComment(post, id domain.ID) domain.Comment {
 	return c
 }
 
+// hasQuoteSource asks the read model, which opens after the shards have started.
+func (n *Node) hasQuoteSource(post, id domain.ID) (bool, error) {
+	if !n.listsOpen.Load() {
+		return false, domain.Errorf(domain.Unavailable, "The read model is not open yet.")
+	}
+	return n.lists.HasQuoteSource(post, id)
+}
+
 // resolvedComment is storedComment with the quotes that readers see.
 func (n *Node) resolvedComment(post, id domain.ID) (domain.Comment, error) {
 	c := n.storedComment(post, id)

@@ -249,7 +249,7 @@ func (s *service) modelInput(v *shard.View, q *byID) (domain.Item, error) {
 		return domain.Item{}, domain.Errorf(domain.NotFound, "The request is no longer needed.")
 	}
 	item := &p.evidence.Item
-	input := domain.Item{Title: item.Title, Text: item.Text, Locale: item.Locale}
+	input := domain.Item{Title: item.Title, Text: item.Text, Source: item.Source, Locale: item.Locale}
 	if images := item.Images(); len(images) > 0 {
 		input.Kind = item.Kind
 		input.Space = item.Space

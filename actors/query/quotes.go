@@ -78,6 +78,18 @@ func (p *Projection) ResolveComment(c *domain.Comment) (err error) {
 	return err
 }
 
+// HasQuoteSource reports whether a quote's link leads to an item, which may be hidden or deleted.
+func (p *Projection) HasQuoteSource(post, id domain.ID) (bool, error) {
+	s, err := p.quoteSource(post, id)
+	return s != nil, domain.Wrap("query.HasQuoteSource", err)
+}
+
+// HasQuoteSource calls [Projection.HasQuoteSource].
+func (r *Relay) HasQuoteSource(post, id domain.ID) (bool, error) {
+	defer r.mu.RUnlock()
+	return r.acquire().HasQuoteSource(post, id)
+}
+
 // A quoteResolver resolves the texts of one item.
 type quoteResolver struct {
 	p       *Projection

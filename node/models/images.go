@@ -25,6 +25,9 @@ func textInput(item *domain.Item) input {
 // inputOf adds the stored images to an item's text if the endpoint takes them. It looks them up in the hash lists again,
 // because a list may have been restricted since the item was written.
 func (s *Service) inputOf(ctx context.Context, e *domain.ModelEndpoint, item *domain.Item) (input, error) {
+	if e.Format != domain.ModelFormatLocal {
+		item = s.withoutAttributions(item)
+	}
 	in := textInput(item)
 	if !e.SendImages {
 		return in, nil

@@ -172,7 +172,7 @@ var arrows = map[string][]string{
 	"node/images":        {"domain", "config", "runtime/store", "actors/moderation", "node/bucket"},
 	"node/membership":    {"domain", "actors/control/placement"},
 	"node/models": {"domain", "runtime/shard", "actors/moderation", "internal/modelclient", "internal/localmodel",
-		"internal/secretbox"},
+		"internal/secretbox", "internal/text/markdown"},
 	"node/rollout": {"domain", "actors/control", "actors/moderation", "plugins", "internal/ruleconfig",
 		"internal/conditions", "internal/namecheck", "internal/rulefield", "internal/text/nearest", "node/replay", "node/workers"},
 	"node/replay":       {"domain", "internal/conditions"},
