@@ -1,3 +1,8 @@
+//go:build !race
+
+// With the race detector, evaluating the sample can take longer than a request may. TestRecallEstimate in
+// actors/moderation has no such deadline, and runs with it.
+
 package moderation_test
 
 import (
