@@ -97,15 +97,18 @@ func (s *site) serve() {
 		"redirect_to": {s.url + "/wp-admin/profile.php"}}).Want(200, "Profile")
 }
 
+// startDatabase starts MariaDB with its own temporary directory. At startup, MariaDB deletes the temporary tables in
+// that directory, which can crash another test's server if they share it.
 func (s *site) startDatabase() {
 	socket, data := filepath.Join(s.dir, "db.sock"), filepath.Join(s.dir, "db")
 	must(0, os.MkdirAll(filepath.Join(data, "site"), 0o755)) // an empty directory is an empty database
 	s.start("unix", socket, "/usr/sbin/mariadbd", "--no-defaults", "--skip-networking", "--skip-grant-tables",
-		"--user="+must(user.Current()).Username, "--datadir="+data, "--socket="+socket,
+		"--user="+must(user.Current()).Username, "--datadir="+data, "--socket="+socket, "--tmpdir="+s.dir,
 		"--innodb-log-file-size=8M", "--innodb-flush-log-at-trx-commit=0")
 }
 
-// start runs a server until the test ends, and waits until it accepts connections.
+// start runs a server until the test ends, and waits until it accepts connections. If the server exits earlier, the
+// test fails with the server's output.
 func (s *site) start(network, address string, command ...string) {
 	cmd := exec.CommandContext(s.t.Context(), command[0], command[1:]...)
 	var output bytes.Buffer
@@ -113,14 +116,17 @@ func (s *site) start(network, address string, command ...string) {
 	must(0, cmd.Start())
 	ended := make(chan struct{})
 	go func() {
-		_ = cmd.Wait() // it is killed
-		close(ended)
+		defer close(ended)
+		err := cmd.Wait()
+		if s.t.Context().Err() == nil {
+			s.t.Errorf("%s exited during the test: %v\n%s", command[0], err, &output)
+		}
 	}()
 	s.t.Cleanup(func() { <-ended })
 	poll.Until(s.t, command[0]+" listens", func() bool {
 		select {
 		case <-ended:
-			s.t.Fatalf("%s ended:\n%s", command[0], &output)
+			s.t.FailNow()
 		default:
 		}
 		conn, err := net.Dial(network, address)
