@@ -39,6 +39,16 @@ func newSite(t testing.TB, changes ...func(*config.Config)) *site {
 
 func must[T any](v T, err error) T { return testserver.Must(v, err) }
 
+// judgeInBatches evaluates items in requests of 100. With the race detector or on a busy machine, a request with 1,000
+// items can exceed the server's timeout.
+func (s *site) judgeInBatches(c *client.Client, space string, items []client.JudgedText) []client.Verdict {
+	var verdicts []client.Verdict
+	for batch := range slices.Chunk(items, 100) {
+		verdicts = append(verdicts, must(c.JudgeMany(s.ctx, space, batch))...)
+	}
+	return verdicts
+}
+
 const password = testserver.Password
 
 // person makes an account with a role in some spaces.

@@ -81,7 +81,7 @@ func (s *site) storeJobPosts(space string, n int) {
 		all = append(all, line(fmt.Sprint(i), text))
 		all[i].Keep = true
 	}
-	must(s.Operator.JudgeMany(s.ctx, space, all))
+	s.judgeInBatches(s.Operator, space, all)
 }
 
 func TestStoryTeachAPolicyWithoutScripts(t *testing.T) {

@@ -110,7 +110,7 @@ func (g game) tryMany(n int, text, incumbent string) client.TrialReport {
 		items[i] = client.JudgedText{ID: "1", Text: text, Author: client.Writer{ID: fmt.Sprint(text, i)},
 			Incumbent: client.Incumbent{Action: incumbent}}
 	}
-	must(g.api.JudgeMany(g.ctx, g.space, items))
+	g.judgeInBatches(g.api, g.space, items)
 	return g.trial()
 }
 

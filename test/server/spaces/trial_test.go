@@ -6,7 +6,6 @@ import (
 	"io"
 	"io/fs"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -162,16 +161,8 @@ func TestTrialWithAFullBacklog(t *testing.T) {
 	t.Parallel()
 	g := newSite(t, func(c *config.Config) { c.Shards = 1 }).game("chess")
 	g.setTrial(true)
-	for _, text := range []string{"An early move", "A late move"} {
-		items := make([]client.JudgedText, domain.MaxQualityBacklog)
-		for i := range items {
-			items[i] = client.JudgedText{ID: "1", Text: text, Author: client.Writer{ID: fmt.Sprint(text, i)},
-				Incumbent: client.Incumbent{Action: "reject"}}
-		}
-		for batch := range slices.Chunk(items, 100) { // on a busy machine, one batch would exceed the request timeout
-			must(g.api.JudgeMany(g.ctx, g.space, batch))
-		}
-	}
+	g.tryMany(domain.MaxQualityBacklog, "An early move", "reject")
+	g.tryMany(domain.MaxQualityBacklog, "A late move", "reject")
 	g.equal("the backlog", []any{g.trial().Open, g.trial().Skipped}, "[1000 1000]")
 	g.reviewSamples(100, func(text string) bool { return strings.Contains(text, "late") })
 	if e := g.trial().Groups[1].Violations; e.Value < 500 || e.Value > 1_500 { // 5 standard deviations
@@ -200,8 +191,7 @@ func TestTrialOverTheSampleComments(t *testing.T) {
 			items, spam = append(items, item), append(spam, row[4] == "1")
 		}
 	}
-	verdicts := append(must(g.api.JudgeMany(s.ctx, "chess", items[:800])),
-		must(g.api.JudgeMany(s.ctx, "chess", items[800:]))...)
+	verdicts := s.judgeInBatches(g.api, "chess", items)
 	labels, moreCaught := map[string]bool{}, 0
 	for i, v := range verdicts {
 		stored := must(s.Node.Services().Moderation.Kept(s.ctx, v.Decision))
