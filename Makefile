@@ -174,7 +174,7 @@ SLOW      := ticketing/node ticketing/cmd/ticketing ticketing/gateway ticketing/
 GOFUN     := github.com/asynkron/gofun/set
 UNIT       = $(SLOW) $(GOFUN) $$($(GO) list ./... | grep -vFx $(PROCESSES:%=-e %) $(TOOLED:%=-e %))
 # The race detector makes a test three to ten times slower. CI uses it for the packages whose goroutines share state
-# (except their BULK tests), and for the BUSY tests of whole gateways and nodes. make race uses it for everything.
+# (except their BULK tests), and for the BUSY tests of whole gateways and nodes. make race uses it for all packages.
 SHARING := ./runtime/... ./actors/... ./plugins/host ./gateway/edge ./client
 BULK    := PowerLoss Crash TestRebuild$$ PlacementChaos JoinMovesFew SendTables BadPieces TestSplit$$ EndedRowsGo \
            SentState LogStoreModel CompactInTurn Suggestions Bounded$$ StatsAreExact WhatIsRare EncodersWrite
@@ -262,7 +262,7 @@ test-peers: deps
 	for install in .ci/peers/*/install; do $$install || exit; done
 	$(TEST) -p 1 -tags peers ./test/peers/...
 
-## race: run everything that make test-full runs with the race detector
+## race: run the tests of make test-full with the race detector, except the files tagged !race
 race:
 	CGO_ENABLED=1 $(TEST) $(RACE) -timeout 90m $(UNIT)
 
