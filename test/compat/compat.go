@@ -1,9 +1,9 @@
 // Package compat tests backward compatibility: clients, scripts and plugins that were written against a release must
-// keep working. release.sh records each release in testdata/RELEASE and names/RELEASE, and a test fails when the
-// current code offers less than any of them:
+// keep working. release.sh records each release in testdata/RELEASE, and adds its Go names to names/released. A test
+// fails when the current code offers less than any release:
 //
 //   - openapi.json: the API description (api_test.go)
-//   - names/RELEASE: Go files that use every exported name of the public packages, and compare the comparable structs
+//   - names/released: Go files that use every exported name of the public packages, and compare the comparable structs
 //   - commands.txt: commands and flags (cmd/ticketing)
 //   - settings.txt: settings with their defaults and environment variables (settings_test.go)
 //   - metrics.txt: metrics and their labels (node)

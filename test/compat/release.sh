@@ -1,6 +1,7 @@
 #!/bin/sh
 # Records a release for the compatibility tests, beside the earlier ones: runs today's tests on the code of that commit
 # to write down what it offers, then lets its binary create the data directories in test/compat/fixtures/testdata.
+# Record releases in order, because they share one list of Go names.
 #
 #   test/compat/release.sh COMMIT
 set -eu
@@ -20,10 +21,12 @@ cd "$old"
 if [ ! -d internal/gofun ]; then
 	go mod edit -replace "github.com/asynkron/gofun=$here/internal/gofun"
 fi
-data=test/compat/testdata/$release names=test/compat/names/$release
-rm -rf "$data" "$names"
-mkdir -p "$data/guests" "$names"
+data=test/compat/testdata/$release names=test/compat/names/released
+rm -rf "$data"
+mkdir -p "$data/guests"
 go run ./test/compat/names "$names"
+# The list keeps the entries of all earlier releases, so it does not compile if this release has broken one.
+go test -vet=off "./$names"
 go test -mod=mod -vet=off -count=1 -run 'Stays?$' ./test/compat ./test/compat/protocol ./cmd/ticketing ./node \
 	-args -release "$release"
 for folder in "$data" "$names"; do

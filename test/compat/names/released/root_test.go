@@ -3786,3 +3786,2495 @@ var _ interface {
 	Header() (domain.EventType, domain.ID, domain.ID, uint32)
 } = *new(ticketing.Withdrawn)
 var _ func(op string, err error) error = ticketing.Wrap
+var _ = func(v *ticketing.APIKey) {
+	var _ *ticketing.ID = &v.ID
+	var _ *string = &v.Name
+	var _ *ticketing.Scopes = &v.Scopes
+	var _ *string = &v.Space
+	var _ *ticketing.Digest = &v.Hash
+	var _ *string = &v.Start
+	var _ *ticketing.Digest = &v.Former
+	var _ *time.Time = &v.FormerEnd
+	var _ *time.Time = &v.CreatedAt
+	var _ *ticketing.ID = &v.CreatedBy
+	var _ *time.Time = &v.ExpiresAt
+	var _ *time.Time = &v.UsedAt
+}
+var _ interface {
+	Opens(hash ticketing.Digest, at time.Time) bool
+	Over(at time.Time) bool
+} = new(ticketing.APIKey)
+var _ = func(v *ticketing.AccountEntry) {
+	var _ *time.Time = &v.At
+	var _ *ticketing.Author = &v.By
+	var _ *string = &v.Act
+	var _ *string = &v.Text
+	var _ *time.Time = &v.Until
+}
+var _ = map[bool]ticketing.Action{false: ticketing.ActionAllow, ticketing.ActionAllow == 1: ticketing.ActionAllow}
+var _ = map[bool]ticketing.Action{false: ticketing.ActionFlag, ticketing.ActionFlag == 2: ticketing.ActionFlag}
+var _ = map[bool]ticketing.Action{false: ticketing.ActionHold, ticketing.ActionHold == 3: ticketing.ActionHold}
+var _ = map[bool]ticketing.Action{false: ticketing.ActionNone, ticketing.ActionNone == 0: ticketing.ActionNone}
+var _ = map[bool]ticketing.Action{false: ticketing.ActionReject, ticketing.ActionReject == 4: ticketing.ActionReject}
+var _ = func(v *ticketing.Amendment) {
+	var _ *ticketing.Author = &v.By
+	var _ *string = &v.Reason
+	var _ *string = &v.Title
+	var _ *string = &v.Text
+}
+var _ = func(v *ticketing.AnnounceMember) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *string = &v.Node
+	var _ *uint64 = &v.Incarnation
+	var _ *string = &v.Address
+	var _ *string = &v.Version
+	var _ *ticketing.Formats = &v.Formats
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.AnnounceMember)
+var _ = func(v *ticketing.App) {
+	var _ *ticketing.ID = &v.ID
+	var _ *string = &v.Name
+	var _ *[]byte = &v.PublicKey
+	var _ *[]string = &v.Claims
+	var _ *time.Time = &v.CreatedAt
+	var _ *ticketing.ID = &v.CreatedBy
+}
+var _ = func(v *ticketing.AppUser) {
+	var _ *ticketing.User = &v.User
+	var _ *string = &v.Said
+}
+var _ = map[bool]ticketing.Status{false: ticketing.Approved, ticketing.Approved == 2: ticketing.Approved}
+var _ = func(v *ticketing.AssignReplica) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *string = &v.Service
+	var _ *int = &v.Shard
+	var _ *string = &v.Node
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.AssignReplica)
+var _ = func(v *ticketing.Author) {
+	var _ *ticketing.ID = &v.ID
+	var _ *string = &v.Name
+}
+var _ = func(v *ticketing.AuthorItems) {
+	var _ *map[string]int = &v.Posts
+	var _ *map[string]int = &v.Comments
+	var _ *bool = &v.More
+	var _ *[]ticketing.SearchHit = &v.Recent
+}
+var _ = func(v *ticketing.AuthorRecord) {
+	var _ *ticketing.Counts = &v.Counts
+	var _ *[]ticketing.Decision = &v.Decisions
+}
+var _ = func(v *ticketing.Backtest) {
+	var _ *ticketing.ID = &v.ID
+	var _ *string = &v.Rule
+	var _ *ticketing.Digest = &v.Digest
+	var _ *string = &v.Version
+	var _ *[]byte = &v.Config
+	var _ *[]ticketing.ItemKind = &v.Kinds
+	var _ *time.Time = &v.From
+	var _ *time.Time = &v.To
+	var _ *float64 = &v.CPU
+	var _ *ticketing.BacktestState = &v.State
+	var _ *uint64 = &v.Done
+	var _ *uint64 = &v.Total
+	var _ *string = &v.Why
+	var _ *ticketing.ID = &v.By
+	var _ *time.Time = &v.At
+	var _ *time.Time = &v.EndedAt
+	var _ **ticketing.BacktestReport = &v.Report
+	var _ *[]byte = &v.Progress
+	var _ *int = &v.Labels
+	var _ *ticketing.ConfigSource = &v.ConfigFrom
+}
+var _ = map[bool]ticketing.BacktestState{false: ticketing.BacktestCancelled, ticketing.BacktestCancelled == "cancelled": ticketing.BacktestCancelled}
+var _ = func(v *ticketing.BacktestChanged) {
+	var _ *ticketing.Backtest = &v.Backtest
+}
+var _ interface {
+	Header() (ticketing.EventType, ticketing.ID, ticketing.ID, uint32)
+} = *new(ticketing.BacktestChanged)
+var _ = map[bool]ticketing.BacktestState{false: ticketing.BacktestDone, ticketing.BacktestDone == "done": ticketing.BacktestDone}
+var _ = map[bool]ticketing.BacktestState{false: ticketing.BacktestFailed, ticketing.BacktestFailed == "failed": ticketing.BacktestFailed}
+var _ = map[bool]ticketing.BacktestState{false: ticketing.BacktestQueued, ticketing.BacktestQueued == "queued": ticketing.BacktestQueued}
+var _ = func(v *ticketing.BacktestReport) {
+	var _ *uint64 = &v.Judged
+	var _ *uint64 = &v.Failed
+	var _ *uint64 = &v.Missing
+	var _ *[5][4]uint64 = &v.Matrix
+	var _ *ticketing.Confusion = &v.Human
+	var _ *ticketing.Confusion = &v.Automatic
+	var _ *ticketing.Confusion = &v.Labels
+	var _ *[]ticketing.Sample = &v.Caught
+	var _ *[]ticketing.Sample = &v.Released
+	var _ *uint64 = &v.NewCaught
+	var _ *uint64 = &v.NewFree
+	var _ *uint64 = &v.Fuel
+	var _ *uint64 = &v.MaxFuel
+	var _ *uint64 = &v.Micros
+	var _ *uint64 = &v.Unseen
+}
+var _ = map[bool]ticketing.BacktestState{false: ticketing.BacktestRunning, ticketing.BacktestRunning == "running": ticketing.BacktestRunning}
+var _ interface {
+	Backtest(ctx context.Context, id ticketing.ID) (ticketing.Backtest, error)
+	Backtests(ctx context.Context, limit int) ([]ticketing.Backtest, error)
+	CancelBacktest(ctx context.Context, by ticketing.Principal, id ticketing.ID) (ticketing.Backtest, error)
+	StartBacktest(ctx context.Context, c ticketing.StartBacktest) (ticketing.Backtest, error)
+} = ticketing.BacktestService(nil)
+var _ = map[bool]ticketing.Kind{false: ticketing.BadRequest, ticketing.BadRequest == 2: ticketing.BadRequest}
+var _ = func(v *ticketing.Candidate) {
+	var _ *ticketing.Digest = &v.Digest
+	var _ *string = &v.Version
+	var _ *[]byte = &v.Config
+	var _ *uint32 = &v.Share
+	var _ *bool = &v.Auto
+	var _ *time.Time = &v.Since
+	var _ *ticketing.ID = &v.By
+	var _ *uint32 = &v.MinJudged
+	var _ *uint32 = &v.MinSeconds
+}
+var _ interface {
+	Chosen(rule string, author ticketing.ID) bool
+	Same(other *ticketing.Candidate) bool
+} = new(ticketing.Candidate)
+var _ = func(v *ticketing.ChangeEmail) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.ID = &v.User
+	var _ *[]byte = &v.Token
+	var _ *[]byte = &v.Undo
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.ChangeEmail)
+var _ = func(v *ticketing.ChangeSite) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.Principal = &v.By
+	var _ **string = &v.Name
+	var _ **ticketing.Announcement = &v.Announcement
+	var _ **string = &v.Rules
+	var _ **string = &v.Privacy
+	var _ **[]string = &v.Reasons
+	var _ *uint64 = &v.IfMatch
+	var _ **[]string = &v.RefusedDomains
+}
+var _ interface {
+	Apply(s ticketing.Site, at time.Time) (ticketing.Site, error)
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.ChangeSite)
+var _ = func(v *ticketing.ChangeSpace) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.Principal = &v.By
+	var _ *string = &v.Slug
+	var _ *ticketing.SpaceChange = &v.To
+}
+var _ interface {
+	Apply(s ticketing.Space) (ticketing.Space, error)
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.ChangeSpace)
+var _ = func(v *ticketing.Changes) {
+	var _ *[]ticketing.Hint = &v.Hints
+	var _ *bool = &v.Reset
+	var _ *string = &v.At
+}
+var _ = func(v *ticketing.ClaimTicket) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.Principal = &v.By
+	var _ *ticketing.ID = &v.ID
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.ClaimTicket)
+var _ interface {
+	Header() (ticketing.EventType, ticketing.ID, ticketing.ID, uint32)
+} = *new(ticketing.ClusterChanged)
+var _ = func(v *ticketing.ClusterMap) {
+	var _ *uint64 = &v.Version
+	var _ *string = &v.Cluster
+	var _ *int = &v.Format
+	var _ *int = &v.Replication
+	var _ *int = &v.Shards
+	var _ *uint64 = &v.Next
+	var _ *[]ticketing.Member = &v.Members
+	var _ *[]ticketing.Placement = &v.Placements
+	var _ *uint64 = &v.Recovery
+}
+var _ interface {
+	Common() (format int)
+	Member(node string) *ticketing.Member
+	Placement(service string, shard int) *ticketing.Placement
+} = new(ticketing.ClusterMap)
+var _ = func(v *ticketing.ClusterStatus) {
+	var _ *string = &v.Cluster
+	var _ *uint64 = &v.Version
+	var _ *int = &v.Replication
+	var _ *int = &v.Shards
+	var _ *[]ticketing.NodeStatus = &v.Nodes
+	var _ *[]ticketing.ShardStatus = &v.Groups
+	var _ *[]ticketing.ReplicaStatus = &v.Moves
+	var _ *[]string = &v.Faults
+	var _ *int = &v.Format
+	var _ *int = &v.Common
+}
+var _ interface {
+	Errorf(format string, args ...any) error
+	Field(field string, format string, args ...any) error
+	Kind() ticketing.Kind
+} = *new(ticketing.Code)
+var _ = map[bool]ticketing.Code{false: ticketing.CodeAccountDisabled, ticketing.CodeAccountDisabled == "account_disabled": ticketing.CodeAccountDisabled}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeAppealed, ticketing.CodeAppealed == "already_appealed": ticketing.CodeAppealed}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeAssertionInvalid, ticketing.CodeAssertionInvalid == "assertion_invalid": ticketing.CodeAssertionInvalid}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeAssertionUsed, ticketing.CodeAssertionUsed == "assertion_used": ticketing.CodeAssertionUsed}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeBadRequest, ticketing.CodeBadRequest == "bad_request": ticketing.CodeBadRequest}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeBusy, ticketing.CodeBusy == "busy": ticketing.CodeBusy}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeCSRFInvalid, ticketing.CodeCSRFInvalid == "csrf_token_invalid": ticketing.CodeCSRFInvalid}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeCSRFNeeded, ticketing.CodeCSRFNeeded == "csrf_token_required": ticketing.CodeCSRFNeeded}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeChanged, ticketing.CodeChanged == "version_conflict": ticketing.CodeChanged}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeConflict, ticketing.CodeConflict == "conflict": ticketing.CodeConflict}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeCursorInvalid, ticketing.CodeCursorInvalid == "cursor_invalid": ticketing.CodeCursorInvalid}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeForbidden, ticketing.CodeForbidden == "forbidden": ticketing.CodeForbidden}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeFull, ticketing.CodeFull == "disk_full": ticketing.CodeFull}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeInternal, ticketing.CodeInternal == "internal_error": ticketing.CodeInternal}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeInvalid, ticketing.CodeInvalid == "invalid": ticketing.CodeInvalid}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeInvalidJSON, ticketing.CodeInvalidJSON == "invalid_json": ticketing.CodeInvalidJSON}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeInvalidRequest, ticketing.CodeInvalidRequest == "invalid_request": ticketing.CodeInvalidRequest}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeKeyExpired, ticketing.CodeKeyExpired == "key_expired": ticketing.CodeKeyExpired}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeKeyMistyped, ticketing.CodeKeyMistyped == "key_mistyped": ticketing.CodeKeyMistyped}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeKeyReused, ticketing.CodeKeyReused == "idempotency_key_reused": ticketing.CodeKeyReused}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeKeyUnknown, ticketing.CodeKeyUnknown == "key_unknown": ticketing.CodeKeyUnknown}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeLimited, ticketing.CodeLimited == "rate_limited": ticketing.CodeLimited}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeLinkOver, ticketing.CodeLinkOver == "link_expired": ticketing.CodeLinkOver}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeManyStreams, ticketing.CodeManyStreams == "too_many_streams": ticketing.CodeManyStreams}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeMatchNeeded, ticketing.CodeMatchNeeded == "if_match_required": ticketing.CodeMatchNeeded}
+var _ = func(v *ticketing.CodeMeaning) {
+	var _ *ticketing.Code = &v.Code
+	var _ *ticketing.Kind = &v.Kind
+	var _ *string = &v.Meaning
+}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeMedia, ticketing.CodeMedia == "unsupported_media_type": ticketing.CodeMedia}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeNotAuthor, ticketing.CodeNotAuthor == "not_the_author": ticketing.CodeNotAuthor}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeNotFound, ticketing.CodeNotFound == "not_found": ticketing.CodeNotFound}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeNotYours, ticketing.CodeNotYours == "wrong_password": ticketing.CodeNotYours}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeNothingToAppeal, ticketing.CodeNothingToAppeal == "nothing_to_appeal": ticketing.CodeNothingToAppeal}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeOtherOrigin, ticketing.CodeOtherOrigin == "origin_not_allowed": ticketing.CodeOtherOrigin}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeOtherSpace, ticketing.CodeOtherSpace == "other_space": ticketing.CodeOtherSpace}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeOutcomeUnknown, ticketing.CodeOutcomeUnknown == "outcome_unknown": ticketing.CodeOutcomeUnknown}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeOwnCase, ticketing.CodeOwnCase == "own_case": ticketing.CodeOwnCase}
+var _ = map[bool]ticketing.Code{false: ticketing.CodePersonNeeded, ticketing.CodePersonNeeded == "person_required": ticketing.CodePersonNeeded}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeProofNeeded, ticketing.CodeProofNeeded == "recent_password_required": ticketing.CodeProofNeeded}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeRefreshInvalid, ticketing.CodeRefreshInvalid == "refresh_token_invalid": ticketing.CodeRefreshInvalid}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeRequired, ticketing.CodeRequired == "required": ticketing.CodeRequired}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeReserved, ticketing.CodeReserved == "reserved": ticketing.CodeReserved}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeSessionEnded, ticketing.CodeSessionEnded == "session_ended": ticketing.CodeSessionEnded}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeSuspended, ticketing.CodeSuspended == "account_suspended": ticketing.CodeSuspended}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeTaken, ticketing.CodeTaken == "taken": ticketing.CodeTaken}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeTicketClaimed, ticketing.CodeTicketClaimed == "ticket_claimed": ticketing.CodeTicketClaimed}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeTicketClosed, ticketing.CodeTicketClosed == "ticket_closed": ticketing.CodeTicketClosed}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeTicketOpen, ticketing.CodeTicketOpen == "ticket_open": ticketing.CodeTicketOpen}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeTokenExpired, ticketing.CodeTokenExpired == "token_expired": ticketing.CodeTokenExpired}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeTokenInvalid, ticketing.CodeTokenInvalid == "token_invalid": ticketing.CodeTokenInvalid}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeTooLarge, ticketing.CodeTooLarge == "too_large": ticketing.CodeTooLarge}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeTooLong, ticketing.CodeTooLong == "too_long": ticketing.CodeTooLong}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeTooShort, ticketing.CodeTooShort == "too_short": ticketing.CodeTooShort}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeUnauthorized, ticketing.CodeUnauthorized == "authentication_required": ticketing.CodeUnauthorized}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeUnavailable, ticketing.CodeUnavailable == "unavailable": ticketing.CodeUnavailable}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeUndoTooLate, ticketing.CodeUndoTooLate == "undo_too_late": ticketing.CodeUndoTooLate}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeUnknown, ticketing.CodeUnknown == "unknown": ticketing.CodeUnknown}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeVerified, ticketing.CodeVerified == "already_verified": ticketing.CodeVerified}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeWeak, ticketing.CodeWeak == "too_common": ticketing.CodeWeak}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeWrongPassword, ticketing.CodeWrongPassword == "wrong_credentials": ticketing.CodeWrongPassword}
+var _ = map[bool]ticketing.Code{false: ticketing.CodeWrongType, ticketing.CodeWrongType == "wrong_type": ticketing.CodeWrongType}
+var _ = func(v *ticketing.Comment) {
+	var _ *ticketing.ID = &v.ID
+	var _ *ticketing.ID = &v.Post
+	var _ *ticketing.ID = &v.Parent
+	var _ *ticketing.Author = &v.Author
+	var _ *string = &v.Text
+	var _ *ticketing.Content = &v.Content
+	var _ *string = &v.ShownText
+	var _ *ticketing.ID = &v.Answers
+}
+var _ interface {
+	AppearedAt() time.Time
+	Awaits(d *ticketing.Decision) bool
+	Matches(version uint64) bool
+	Public() (ticketing.Comment, bool)
+	Reviewed(s ticketing.Status, at time.Time) time.Time
+	TakesBack(d *ticketing.Decision) bool
+	Visible() bool
+} = *new(ticketing.Comment)
+var _ interface {
+	Amend(a ticketing.Amendment, at time.Time)
+	AppearedAt() time.Time
+	Awaits(d *ticketing.Decision) bool
+	Correct(s *ticketing.Standing) (by ticketing.ID)
+	Corrects(id ticketing.ID, same bool, s *ticketing.Standing) bool
+	Decide(d *ticketing.Decision, at time.Time)
+	Edit(at time.Time)
+	Keep(s *ticketing.Standing)
+	Matches(version uint64) bool
+	Public() (ticketing.Comment, bool)
+	Publish()
+	Remove(reason string, at time.Time) bool
+	Restore(rev uint32, amended bool, told time.Time)
+	Reviewed(s ticketing.Status, at time.Time) time.Time
+	TakesBack(d *ticketing.Decision) bool
+	Visible() bool
+} = new(ticketing.Comment)
+var _ = func(v *ticketing.CommentChange) {
+	var _ *ticketing.Comment = &v.Comment
+	var _ *ticketing.Position = &v.Position
+	var _ **ticketing.Removal = &v.Removal
+}
+var _ = func(v *ticketing.CommentCreated) {
+	var _ *ticketing.Comment = &v.Comment
+	var _ *ticketing.ID = &v.By
+}
+var _ interface {
+	Header() (ticketing.EventType, ticketing.ID, ticketing.ID, uint32)
+} = *new(ticketing.CommentCreated)
+var _ = func(v *ticketing.CommentDeleted) {
+	var _ *ticketing.Comment = &v.Comment
+}
+var _ interface {
+	Header() (ticketing.EventType, ticketing.ID, ticketing.ID, uint32)
+} = *new(ticketing.CommentDeleted)
+var _ = func(v *ticketing.CommentEdited) {
+	var _ *ticketing.Comment = &v.Comment
+	var _ **ticketing.Removal = &v.Removal
+	var _ *ticketing.ID = &v.By
+}
+var _ interface {
+	Header() (ticketing.EventType, ticketing.ID, ticketing.ID, uint32)
+} = *new(ticketing.CommentEdited)
+var _ = func(v *ticketing.CommentModerated) {
+	var _ *ticketing.ID = &v.ID
+	var _ *ticketing.ID = &v.Post
+	var _ *ticketing.ID = &v.Author
+	var _ *uint32 = &v.Rev
+	var _ *uint64 = &v.Moved
+	var _ *ticketing.Status = &v.Status
+	var _ *string = &v.Reason
+	var _ *time.Time = &v.ReviewedAt
+}
+var _ interface {
+	Header() (ticketing.EventType, ticketing.ID, ticketing.ID, uint32)
+} = *new(ticketing.CommentModerated)
+var _ = func(v *ticketing.CommentPage) {
+	var _ *[]ticketing.Comment = &v.Comments
+	var _ *string = &v.Next
+}
+var _ interface {
+	Comment(ctx context.Context, id ticketing.ID) (ticketing.Comment, error)
+	CreateComment(ctx context.Context, c ticketing.CreateComment) (ticketing.Created, error)
+	DeleteComment(ctx context.Context, c ticketing.DeleteItem) (ticketing.CommentChange, error)
+	EditComment(ctx context.Context, c ticketing.EditComment) (ticketing.CommentChange, error)
+} = ticketing.CommentService(nil)
+var _ = map[bool]ticketing.ConfigSource{false: ticketing.ConfigBuiltin, ticketing.ConfigBuiltin == "builtin": ticketing.ConfigBuiltin}
+var _ = map[bool]ticketing.ConfigSource{false: ticketing.ConfigGiven, ticketing.ConfigGiven == "given": ticketing.ConfigGiven}
+var _ = map[bool]ticketing.ConfigSource{false: ticketing.ConfigNone, ticketing.ConfigNone == "none": ticketing.ConfigNone}
+var _ = map[bool]ticketing.ConfigSource{false: ticketing.ConfigOfRule, ticketing.ConfigOfRule == "rule": ticketing.ConfigOfRule}
+var _ = map[bool]ticketing.Kind{false: ticketing.Conflict, ticketing.Conflict == 7: ticketing.Conflict}
+var _ = func(v *ticketing.Content) {
+	var _ *uint32 = &v.Rev
+	var _ *ticketing.Status = &v.Status
+	var _ *string = &v.Reason
+	var _ *time.Time = &v.CreatedAt
+	var _ *time.Time = &v.EditedAt
+	var _ *bool = &v.Deleted
+	var _ *uint32 = &v.ShownRev
+	var _ *uint64 = &v.Moved
+	var _ *time.Time = &v.ReviewedAt
+	var _ *string = &v.Locale
+	var _ *time.Time = &v.Told
+	var _ *time.Time = &v.ShownTold
+	var _ *ticketing.Roles = &v.Roles
+	var _ *uint64 = &v.Written
+	var _ *bool = &v.Removed
+	var _ **ticketing.Amendment = &v.Amendment
+	var _ *bool = &v.ShownAmended
+	var _ *time.Time = &v.PublishedAt
+	var _ *ticketing.TextFormat = &v.Format
+	var _ *string = &v.Space
+}
+var _ interface {
+	AppearedAt() time.Time
+	Awaits(d *ticketing.Decision) bool
+	Matches(version uint64) bool
+	Reviewed(s ticketing.Status, at time.Time) time.Time
+	TakesBack(d *ticketing.Decision) bool
+	Visible() bool
+} = *new(ticketing.Content)
+var _ interface {
+	Amend(a ticketing.Amendment, at time.Time)
+	AppearedAt() time.Time
+	Awaits(d *ticketing.Decision) bool
+	Correct(s *ticketing.Standing) (by ticketing.ID)
+	Corrects(id ticketing.ID, same bool, s *ticketing.Standing) bool
+	Decide(d *ticketing.Decision, at time.Time)
+	Edit(at time.Time)
+	Keep(s *ticketing.Standing)
+	Matches(version uint64) bool
+	Publish()
+	Remove(reason string, at time.Time) bool
+	Restore(rev uint32, amended bool, told time.Time)
+	Reviewed(s ticketing.Status, at time.Time) time.Time
+	TakesBack(d *ticketing.Decision) bool
+	Visible() bool
+} = new(ticketing.Content)
+var _ = func(v *ticketing.CreateApp) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.Principal = &v.By
+	var _ *ticketing.App = &v.App
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.CreateApp)
+var _ = func(v *ticketing.CreateComment) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.ID = &v.ID
+	var _ *ticketing.ID = &v.Post
+	var _ *ticketing.ID = &v.Parent
+	var _ *ticketing.Author = &v.Author
+	var _ *string = &v.Text
+	var _ *time.Time = &v.Dated
+	var _ *bool = &v.Import
+	var _ **ticketing.PostRef = &v.Known
+	var _ *string = &v.Locale
+	var _ *ticketing.Roles = &v.Roles
+	var _ **ticketing.Standing = &v.Standing
+	var _ *ticketing.TextFormat = &v.Format
+}
+var _ interface {
+	Check() error
+	CommandMeta() *ticketing.Meta
+	OpenTo(post ticketing.PostRef) bool
+} = new(ticketing.CreateComment)
+var _ = func(v *ticketing.CreateKey) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.Principal = &v.By
+	var _ *ticketing.APIKey = &v.Key
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.CreateKey)
+var _ = func(v *ticketing.CreatePost) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.ID = &v.ID
+	var _ *ticketing.Author = &v.Author
+	var _ *string = &v.Title
+	var _ *string = &v.Body
+	var _ *time.Time = &v.Dated
+	var _ *bool = &v.Import
+	var _ *string = &v.Locale
+	var _ *ticketing.Roles = &v.Roles
+	var _ **ticketing.Standing = &v.Standing
+	var _ *ticketing.TextFormat = &v.Format
+	var _ *string = &v.Space
+}
+var _ interface {
+	Check() error
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.CreatePost)
+var _ = func(v *ticketing.CreateSpace) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.Principal = &v.By
+	var _ *ticketing.Space = &v.Space
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.CreateSpace)
+var _ = func(v *ticketing.Created) {
+	var _ *ticketing.ID = &v.ID
+	var _ *time.Time = &v.CreatedAt
+	var _ *ticketing.Status = &v.Status
+	var _ *bool = &v.Existed
+	var _ *ticketing.Position = &v.Position
+	var _ *bool = &v.Changed
+}
+var _ = func(v *ticketing.Credentials) {
+	var _ *ticketing.User = &v.User
+	var _ *string = &v.PasswordHash
+}
+var _ = func(v *ticketing.DeadLetter) {
+	var _ *ticketing.LetterID = &v.ID
+	var _ *string = &v.Event
+	var _ *ticketing.ID = &v.Subject
+	var _ *time.Time = &v.ParkedAt
+	var _ *string = &v.Error
+}
+var _ = func(v *ticketing.DecideTicket) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.Principal = &v.By
+	var _ *ticketing.ID = &v.ID
+	var _ *string = &v.Outcome
+	var _ *string = &v.Note
+	var _ *uint64 = &v.IfMatch
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.DecideTicket)
+var _ = func(v *ticketing.Decision) {
+	var _ *ticketing.ID = &v.ID
+	var _ *ticketing.ItemKind = &v.Kind
+	var _ *ticketing.ID = &v.Subject
+	var _ *uint32 = &v.Rev
+	var _ *ticketing.ID = &v.Author
+	var _ *ticketing.Status = &v.Status
+	var _ *string = &v.Reason
+	var _ *uint64 = &v.Generation
+	var _ *[]ticketing.RuleOutcome = &v.Rules
+	var _ *ticketing.ID = &v.By
+	var _ *ticketing.ID = &v.Ticket
+	var _ *time.Time = &v.At
+	var _ *ticketing.ID = &v.Post
+	var _ *time.Time = &v.Told
+	var _ **ticketing.Author = &v.Editor
+	var _ *string = &v.Space
+	var _ *string = &v.AuthorName
+	var _ *string = &v.ByName
+}
+var _ interface {
+	ForAuthor() ticketing.Decision
+} = *new(ticketing.Decision)
+var _ interface {
+	ForAuthor() ticketing.Decision
+	Late() bool
+	Verdict() ticketing.Verdict
+} = new(ticketing.Decision)
+var _ = func(v *ticketing.DecisionFilter) {
+	var _ *ticketing.Status = &v.Status
+	var _ *string = &v.Rule
+	var _ *time.Time = &v.Before
+	var _ *string = &v.Space
+}
+var _ = func(v *ticketing.DecisionPage) {
+	var _ *[]ticketing.Decision = &v.Decisions
+	var _ *string = &v.Next
+}
+var _ = func(v *ticketing.DeleteItem) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.Principal = &v.By
+	var _ *ticketing.ID = &v.ID
+	var _ *uint64 = &v.IfMatch
+	var _ *string = &v.Reason
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.DeleteItem)
+var _ = func(v *ticketing.Delivered) {
+	var _ *uint64 = &v.Number
+	var _ *ticketing.Attempt = &v.Attempt
+	var _ *time.Time = &v.Next
+}
+var _ = func(v *ticketing.Delivery) {
+	var _ *string = &v.State
+	var _ *int = &v.Tries
+	var _ *time.Time = &v.Since
+	var _ *time.Time = &v.Next
+	var _ *[]ticketing.Attempt = &v.Attempts
+	var _ *uint32 = &v.Round
+}
+var _ = func(v *ticketing.DeliveryReport) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.ID = &v.ID
+	var _ *uint32 = &v.Round
+	var _ *[]ticketing.Delivered = &v.Results
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.DeliveryReport)
+var _ = func(v *ticketing.Disputed) {
+	var _ *ticketing.TicketKind = &v.Kind
+	var _ *ticketing.ID = &v.Ticket
+	var _ *ticketing.ItemKind = &v.Item
+	var _ *ticketing.ID = &v.Subject
+	var _ *uint32 = &v.Rev
+	var _ *ticketing.ID = &v.Author
+	var _ *ticketing.ID = &v.Post
+	var _ **ticketing.OutsideText = &v.Text
+	var _ *string = &v.Space
+}
+var _ interface {
+	Header() (ticketing.EventType, ticketing.ID, ticketing.ID, uint32)
+} = *new(ticketing.Disputed)
+var _ = func(v *ticketing.DropReplica) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *string = &v.Service
+	var _ *int = &v.Shard
+	var _ *string = &v.ID
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.DropReplica)
+var _ = func(v *ticketing.EditComment) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.Principal = &v.By
+	var _ *ticketing.ID = &v.ID
+	var _ *string = &v.Text
+	var _ *uint64 = &v.IfMatch
+	var _ *string = &v.Reason
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.EditComment)
+var _ = func(v *ticketing.EditPost) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.Principal = &v.By
+	var _ *ticketing.ID = &v.ID
+	var _ *string = &v.Title
+	var _ *string = &v.Body
+	var _ *uint64 = &v.IfMatch
+	var _ *string = &v.Reason
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.EditPost)
+var _ = func(v *ticketing.EmailChanged) {
+	var _ *ticketing.User = &v.User
+	var _ *string = &v.Before
+	var _ *bool = &v.Proved
+}
+var _ = func(v *ticketing.EndApp) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.Principal = &v.By
+	var _ *ticketing.ID = &v.ID
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.EndApp)
+var _ = func(v *ticketing.EndKey) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.Principal = &v.By
+	var _ *ticketing.ID = &v.ID
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.EndKey)
+var _ = func(v *ticketing.EndSession) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.ID = &v.User
+	var _ *ticketing.ID = &v.Session
+	var _ *ticketing.ID = &v.Except
+	var _ *ticketing.Principal = &v.By
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.EndSession)
+var _ = func(v *ticketing.EnterByApp) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.ID = &v.ID
+	var _ *string = &v.Foreign
+	var _ *string = &v.Said
+	var _ *string = &v.Name
+	var _ *[]byte = &v.Assertion
+	var _ *time.Time = &v.Until
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.EnterByApp)
+var _ = map[bool]ticketing.EntryKind{false: ticketing.EntryClaimed, ticketing.EntryClaimed == 3: ticketing.EntryClaimed}
+var _ = map[bool]ticketing.EntryKind{false: ticketing.EntryClosed, ticketing.EntryClosed == 9: ticketing.EntryClosed}
+var _ = map[bool]ticketing.EntryKind{false: ticketing.EntryDecided, ticketing.EntryDecided == 8: ticketing.EntryDecided}
+var _ = map[bool]ticketing.EntryKind{false: ticketing.EntryEscalated, ticketing.EntryEscalated == 7: ticketing.EntryEscalated}
+var _ = map[bool]ticketing.EntryKind{false: ticketing.EntryJoined, ticketing.EntryJoined == 2: ticketing.EntryJoined}
+var _ = map[bool]ticketing.EntryKind{false: ticketing.EntryMessage, ticketing.EntryMessage == 6: ticketing.EntryMessage}
+var _ = map[bool]ticketing.EntryKind{false: ticketing.EntryNote, ticketing.EntryNote == 5: ticketing.EntryNote}
+var _ = map[bool]ticketing.EntryKind{false: ticketing.EntryOpened, ticketing.EntryOpened == 1: ticketing.EntryOpened}
+var _ = map[bool]ticketing.EntryKind{false: ticketing.EntryReleased, ticketing.EntryReleased == 4: ticketing.EntryReleased}
+var _ = map[bool]ticketing.EntryKind{false: ticketing.EntryReopened, ticketing.EntryReopened == 10: ticketing.EntryReopened}
+var _ = func(v *ticketing.Error) {
+	var _ *ticketing.Kind = &v.Kind
+	var _ *string = &v.Msg
+	var _ *[]ticketing.FieldError = &v.Fields
+	var _ *time.Duration = &v.RetryAfter
+	var _ *ticketing.Code = &v.Code
+	var _ *string = &v.Op
+	var _ *error = &v.Err
+}
+var _ = func(v *ticketing.EscalateTicket) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.Principal = &v.By
+	var _ *ticketing.ID = &v.ID
+	var _ *string = &v.Text
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.EscalateTicket)
+var _ = map[bool]ticketing.EventType{false: ticketing.EvBacktestChanged, ticketing.EvBacktestChanged == 104: ticketing.EvBacktestChanged}
+var _ = map[bool]ticketing.EventType{false: ticketing.EvClusterChanged, ticketing.EvClusterChanged == 102: ticketing.EvClusterChanged}
+var _ = map[bool]ticketing.EventType{false: ticketing.EvCommentCreated, ticketing.EvCommentCreated == 40: ticketing.EvCommentCreated}
+var _ = map[bool]ticketing.EventType{false: ticketing.EvCommentDeleted, ticketing.EvCommentDeleted == 42: ticketing.EvCommentDeleted}
+var _ = map[bool]ticketing.EventType{false: ticketing.EvCommentEdited, ticketing.EvCommentEdited == 41: ticketing.EvCommentEdited}
+var _ = map[bool]ticketing.EventType{false: ticketing.EvCommentModerated, ticketing.EvCommentModerated == 43: ticketing.EvCommentModerated}
+var _ = map[bool]ticketing.EventType{false: ticketing.EvDisputed, ticketing.EvDisputed == 63: ticketing.EvDisputed}
+var _ = map[bool]ticketing.EventType{false: ticketing.EvModerated, ticketing.EvModerated == 60: ticketing.EvModerated}
+var _ = map[bool]ticketing.EventType{false: ticketing.EvNoticesRead, ticketing.EvNoticesRead == 15: ticketing.EvNoticesRead}
+var _ = map[bool]ticketing.EventType{false: ticketing.EvPluginChanged, ticketing.EvPluginChanged == 103: ticketing.EvPluginChanged}
+var _ = map[bool]ticketing.EventType{false: ticketing.EvPluginUploaded, ticketing.EvPluginUploaded == 100: ticketing.EvPluginUploaded}
+var _ = map[bool]ticketing.EventType{false: ticketing.EvPostCreated, ticketing.EvPostCreated == 20: ticketing.EvPostCreated}
+var _ = map[bool]ticketing.EventType{false: ticketing.EvPostDecided, ticketing.EvPostDecided == 62: ticketing.EvPostDecided}
+var _ = map[bool]ticketing.EventType{false: ticketing.EvPostDeleted, ticketing.EvPostDeleted == 22: ticketing.EvPostDeleted}
+var _ = map[bool]ticketing.EventType{false: ticketing.EvPostEdited, ticketing.EvPostEdited == 21: ticketing.EvPostEdited}
+var _ = map[bool]ticketing.EventType{false: ticketing.EvPostModerated, ticketing.EvPostModerated == 23: ticketing.EvPostModerated}
+var _ = map[bool]ticketing.EventType{false: ticketing.EvRuleSetChanged, ticketing.EvRuleSetChanged == 101: ticketing.EvRuleSetChanged}
+var _ = map[bool]ticketing.EventType{false: ticketing.EvSessionEnded, ticketing.EvSessionEnded == 3: ticketing.EvSessionEnded}
+var _ = map[bool]ticketing.EventType{false: ticketing.EvSiteChanged, ticketing.EvSiteChanged == 105: ticketing.EvSiteChanged}
+var _ = map[bool]ticketing.EventType{false: ticketing.EvTicketChanged, ticketing.EvTicketChanged == 81: ticketing.EvTicketChanged}
+var _ = map[bool]ticketing.EventType{false: ticketing.EvTicketDecided, ticketing.EvTicketDecided == 82: ticketing.EvTicketDecided}
+var _ = map[bool]ticketing.EventType{false: ticketing.EvTicketOpened, ticketing.EvTicketOpened == 80: ticketing.EvTicketOpened}
+var _ = map[bool]ticketing.EventType{false: ticketing.EvUserChanged, ticketing.EvUserChanged == 2: ticketing.EvUserChanged}
+var _ = map[bool]ticketing.EventType{false: ticketing.EvUserSignedUp, ticketing.EvUserSignedUp == 1: ticketing.EvUserSignedUp}
+var _ = map[bool]ticketing.EventType{false: ticketing.EvWithdrawn, ticketing.EvWithdrawn == 61: ticketing.EvWithdrawn}
+var _ = func(v *ticketing.Event) {
+	var _ *uint64 = &v.Seq
+	var _ *ticketing.EventType = &v.Type
+	var _ *time.Time = &v.At
+	var _ *ticketing.ID = &v.Subject
+	var _ *ticketing.ID = &v.Author
+	var _ *uint32 = &v.Rev
+	var _ *any = &v.Data
+}
+var _ interface {
+	Header() (t ticketing.EventType, subject ticketing.ID, author ticketing.ID, rev uint32)
+} = ticketing.EventData(nil)
+var _ = func(v *ticketing.Evidence) {
+	var _ *ticketing.Item = &v.Item
+	var _ *[][]byte = &v.Reads
+}
+var _ = func(v *ticketing.ExtendCluster) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *[]ticketing.ServiceShards = &v.Services
+	var _ *[]string = &v.Nodes
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.ExtendCluster)
+var _ = map[bool]ticketing.FailurePolicy{false: ticketing.FailAllow, ticketing.FailAllow == 1: ticketing.FailAllow}
+var _ = map[bool]ticketing.FailurePolicy{false: ticketing.FailHold, ticketing.FailHold == 0: ticketing.FailHold}
+var _ = map[bool]ticketing.FailurePolicy{false: ticketing.FailReject, ticketing.FailReject == 2: ticketing.FailReject}
+var _ interface {
+	Action() ticketing.Action
+	MarshalText() ([]byte, error)
+	String() string
+} = *new(ticketing.FailurePolicy)
+var _ interface {
+	Action() ticketing.Action
+	MarshalText() ([]byte, error)
+	String() string
+	UnmarshalText(text []byte) error
+} = new(ticketing.FailurePolicy)
+var _ = func(v *ticketing.FeedPage) {
+	var _ *[]ticketing.FeedPost = &v.Posts
+	var _ *string = &v.Next
+}
+var _ = func(v *ticketing.FeedPost) {
+	var _ *ticketing.Post = &v.Post
+	var _ *uint32 = &v.Comments
+	var _ *time.Time = &v.ActiveAt
+}
+var _ = func(v *ticketing.FieldError) {
+	var _ *string = &v.Message
+	var _ *string = &v.Field
+	var _ *ticketing.Code = &v.Code
+}
+var _ = (*[]ticketing.FieldError)((*ticketing.Fields)(nil))
+var _ interface {
+	Add(field string, format string, args ...any)
+	Err() error
+	Say(code ticketing.Code, field string, format string, args ...any)
+} = new(ticketing.Fields)
+var _ = func(v *ticketing.Figures) {
+	var _ *time.Time = &v.From
+	var _ *uint64 = &v.Posts
+	var _ *uint64 = &v.Comments
+	var _ *uint64 = &v.Rejected
+	var _ *uint64 = &v.Held
+	var _ *uint64 = &v.Reports
+	var _ *uint64 = &v.Appeals
+	var _ *uint64 = &v.Reviewed
+	var _ *uint64 = &v.Won
+	var _ *uint64 = &v.Opened
+	var _ *uint64 = &v.Closed
+	var _ *[9]uint64 = &v.Waits
+	var _ *map[ticketing.ID]ticketing.Decided = &v.By
+}
+var _ interface {
+	Add(more *ticketing.Figures)
+	Half() (step time.Duration, ok bool)
+	Numbers() []uint64
+	SetNumbers(numbers []uint64)
+} = new(ticketing.Figures)
+var _ = func(v *ticketing.FinishMember) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *string = &v.Node
+	var _ *uint64 = &v.Incarnation
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.FinishMember)
+var _ = map[bool]ticketing.Kind{false: ticketing.Forbidden, ticketing.Forbidden == 6: ticketing.Forbidden}
+var _ = func(v *ticketing.ForgetSuggestions) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.Principal = &v.By
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.ForgetSuggestions)
+var _ = func(v *ticketing.FoundCluster) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *string = &v.Cluster
+	var _ *string = &v.Node
+	var _ *string = &v.Address
+	var _ *string = &v.Version
+	var _ *ticketing.Formats = &v.Formats
+	var _ *int = &v.Format
+	var _ *int = &v.Replication
+	var _ *int = &v.Shards
+	var _ *[]ticketing.ServiceShards = &v.Services
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.FoundCluster)
+var _ = func(v *ticketing.GiveName) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.Principal = &v.By
+	var _ *ticketing.ID = &v.User
+	var _ *string = &v.Name
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.GiveName)
+var _ = func(v *ticketing.GoldenCase) {
+	var _ *string = &v.Name
+	var _ *json.RawMessage = &v.Config
+	var _ *ticketing.GoldenItem = &v.Item
+	var _ *ticketing.GoldenWant = &v.Want
+}
+var _ = func(v *ticketing.GoldenItem) {
+	var _ *ticketing.ItemKind = &v.Kind
+	var _ *string = &v.Title
+	var _ *string = &v.Text
+	var _ *string = &v.Author
+	var _ *int64 = &v.AuthorAge
+	var _ *uint32 = &v.Rev
+	var _ *ticketing.Counts = &v.Counts
+	var _ *string = &v.Locale
+	var _ *bool = &v.Moderator
+	var _ *bool = &v.Operator
+	var _ *int = &v.Repeat
+}
+var _ = func(v *ticketing.GoldenWant) {
+	var _ **ticketing.Action = &v.Action
+	var _ **bool = &v.Abstain
+	var _ **uint16 = &v.Score
+	var _ **uint32 = &v.Code
+	var _ *[]string = &v.Labels
+	var _ *string = &v.Detail
+}
+var _ = func(v *ticketing.GoneComment) {
+	var _ *ticketing.ID = &v.ID
+	var _ *ticketing.ID = &v.Parent
+}
+var _ = func(v *ticketing.GroupReport) {
+	var _ *string = &v.Service
+	var _ *int = &v.Shard
+	var _ *string = &v.ID
+	var _ *string = &v.State
+	var _ *string = &v.Leader
+	var _ *uint64 = &v.Term
+	var _ *uint64 = &v.Last
+	var _ *uint64 = &v.Commit
+	var _ *uint64 = &v.Applied
+	var _ *bool = &v.Serving
+	var _ *[]ticketing.GroupMember = &v.Members
+	var _ *uint64 = &v.Size
+	var _ *time.Duration = &v.Lag
+	var _ *string = &v.Slowest
+}
+var _ = map[bool]ticketing.Status{false: ticketing.Held, ticketing.Held == 4: ticketing.Held}
+var _ = func(v *ticketing.Hint) {
+	var _ *ticketing.HintKind = &v.Kind
+	var _ *ticketing.ItemKind = &v.Item
+	var _ *ticketing.ID = &v.ID
+	var _ *ticketing.ID = &v.Post
+	var _ *ticketing.Status = &v.Status
+	var _ *ticketing.TicketState = &v.State
+	var _ *string = &v.Space
+	var _ *bool = &v.Staff
+}
+var _ = map[bool]ticketing.HintKind{false: ticketing.HintComment, ticketing.HintComment == 2: ticketing.HintComment}
+var _ = map[bool]ticketing.HintKind{false: ticketing.HintFeed, ticketing.HintFeed == 1: ticketing.HintFeed}
+var _ = map[bool]ticketing.HintKind{false: ticketing.HintItem, ticketing.HintItem == 3: ticketing.HintItem}
+var _ = map[bool]ticketing.HintKind{false: ticketing.HintNotice, ticketing.HintNotice == 5: ticketing.HintNotice}
+var _ = map[bool]ticketing.HintKind{false: ticketing.HintTicket, ticketing.HintTicket == 4: ticketing.HintTicket}
+var _ interface {
+	Append(b []byte) []byte
+	Imported() ticketing.ID
+	IsZero() bool
+	MarshalText() ([]byte, error)
+	Slot() ticketing.Slot
+	String() string
+	Time() time.Time
+	Timeless() bool
+} = *new(ticketing.ID)
+var _ interface {
+	Append(b []byte) []byte
+	Imported() ticketing.ID
+	IsZero() bool
+	MarshalText() ([]byte, error)
+	Slot() ticketing.Slot
+	String() string
+	Time() time.Time
+	Timeless() bool
+	UnmarshalText(text []byte) error
+} = new(ticketing.ID)
+var _ = func(v *ticketing.Interest) {
+	var _ *ticketing.Viewer = &v.Viewer
+	var _ *ticketing.ID = &v.Post
+}
+var _ = map[bool]ticketing.Kind{false: ticketing.Internal, ticketing.Internal == 1: ticketing.Internal}
+var _ = map[bool]ticketing.Kind{false: ticketing.Invalid, ticketing.Invalid == 3: ticketing.Invalid}
+var _ = func(v *ticketing.Item) {
+	var _ *ticketing.ItemKind = &v.Kind
+	var _ *ticketing.ID = &v.ID
+	var _ *uint32 = &v.Rev
+	var _ *ticketing.ID = &v.Post
+	var _ *ticketing.ID = &v.Parent
+	var _ *string = &v.Title
+	var _ *string = &v.Text
+	var _ *ticketing.Author = &v.Author
+	var _ *int64 = &v.AuthorAge
+	var _ *ticketing.Counts = &v.Counts
+	var _ *time.Time = &v.At
+	var _ *string = &v.Locale
+	var _ *ticketing.Roles = &v.Roles
+	var _ *string = &v.Space
+}
+var _ = func(v *ticketing.JoinCluster) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *string = &v.Node
+	var _ *string = &v.Address
+	var _ *string = &v.Version
+	var _ *ticketing.Formats = &v.Formats
+	var _ *string = &v.Token
+	var _ *int = &v.Shards
+	var _ *bool = &v.Alive
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.JoinCluster)
+var _ = func(v *ticketing.Joined) {
+	var _ *uint64 = &v.Incarnation
+	var _ *string = &v.Control
+	var _ *ticketing.ClusterMap = &v.Map
+}
+var _ interface {
+	Close()
+	Judge(item *ticketing.Item, state ticketing.RuleState) ticketing.Judgement
+	Next(ctx context.Context, set ticketing.RuleSet) (ticketing.Judge, error)
+} = ticketing.Judge(nil)
+var _ = func(v *ticketing.JudgeText) {
+	var _ *ticketing.OutsideText = &v.Text
+	var _ *uint32 = &v.Rev
+	var _ *time.Time = &v.Since
+	var _ *string = &v.Locale
+	var _ *bool = &v.Keep
+	var _ *ticketing.ItemKind = &v.Kind
+	var _ *ticketing.Roles = &v.Roles
+}
+var _ interface {
+	Item(at time.Time) *ticketing.Item
+} = new(ticketing.JudgeText)
+var _ = func(v *ticketing.Judgement) {
+	var _ *[]ticketing.RuleOutcome = &v.Outcomes
+	var _ *[]ticketing.ShadowOutcome = &v.Shadows
+	var _ *[]ticketing.RuleOutcome = &v.Failed
+	var _ *[][]byte = &v.Reads
+}
+var _ = func(v *ticketing.KeepList) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.Principal = &v.By
+	var _ *[]byte = &v.Text
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.KeepList)
+var _ = func(v *ticketing.KeepMail) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.Mail = &v.Mail
+	var _ *bool = &v.Done
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.KeepMail)
+var _ = func(v *ticketing.KeptText) {
+	var _ *ticketing.OutsideText = &v.Text
+	var _ *ticketing.Decision = &v.Decision
+}
+var _ = func(v *ticketing.KeyUse) {
+	var _ *ticketing.ID = &v.ID
+	var _ *time.Time = &v.At
+}
+var _ interface {
+	Code() ticketing.Code
+	String() string
+} = *new(ticketing.Kind)
+var _ = map[bool]ticketing.ItemKind{false: ticketing.KindComment, ticketing.KindComment == 2: ticketing.KindComment}
+var _ = map[bool]ticketing.ItemKind{false: ticketing.KindPost, ticketing.KindPost == 1: ticketing.KindPost}
+var _ = map[bool]ticketing.ItemKind{false: ticketing.KindText, ticketing.KindText == 4: ticketing.KindText}
+var _ = map[bool]ticketing.ItemKind{false: ticketing.KindTicket, ticketing.KindTicket == 3: ticketing.KindTicket}
+var _ = func(v *ticketing.Labels) {
+	var _ *[]ticketing.ID = &v.Good
+	var _ *[]ticketing.ID = &v.Bad
+}
+var _ = map[bool]ticketing.Kind{false: ticketing.Limited, ticketing.Limited == 12: ticketing.Limited}
+var _ = func(v *ticketing.ListWebhookEvents) {
+	var _ *ticketing.ID = &v.ID
+	var _ *uint64 = &v.From
+	var _ *bool = &v.Newest
+	var _ *int = &v.Limit
+}
+var _ = func(v *ticketing.Mail) {
+	var _ *ticketing.ID = &v.ID
+	var _ *string = &v.Kind
+	var _ *string = &v.To
+	var _ *ticketing.ID = &v.User
+	var _ *[]string = &v.Words
+	var _ *time.Time = &v.Until
+	var _ *time.Time = &v.Next
+	var _ *int = &v.Tries
+	var _ *bool = &v.Handed
+	var _ *int = &v.Change
+	var _ *string = &v.Language
+}
+var _ = func(v *ticketing.Manifest) {
+	var _ *string = &v.Name
+	var _ *string = &v.Version
+	var _ *string = &v.ABI
+	var _ *string = &v.Description
+	var _ *[]string = &v.Fields
+	var _ *[]string = &v.Capabilities
+	var _ *json.RawMessage = &v.Config
+	var _ *ticketing.RuleLimits = &v.Limits
+	var _ *int = &v.Golden
+	var _ *[]string = &v.MatchIn
+}
+var _ = map[bool]ticketing.TextFormat{false: ticketing.Markdown, ticketing.Markdown == 1: ticketing.Markdown}
+var _ = func(v *ticketing.Member) {
+	var _ *string = &v.Node
+	var _ *uint64 = &v.Incarnation
+	var _ *string = &v.Address
+	var _ *ticketing.MemberState = &v.State
+	var _ *string = &v.Version
+	var _ *ticketing.Formats = &v.Formats
+	var _ *time.Time = &v.JoinedAt
+	var _ *time.Time = &v.BeganAt
+}
+var _ = map[bool]ticketing.MemberState{false: ticketing.MemberDraining, ticketing.MemberDraining == 2: ticketing.MemberDraining}
+var _ = map[bool]ticketing.MemberState{false: ticketing.MemberLeaving, ticketing.MemberLeaving == 3: ticketing.MemberLeaving}
+var _ = map[bool]ticketing.MemberState{false: ticketing.MemberRemoved, ticketing.MemberRemoved == 4: ticketing.MemberRemoved}
+var _ = map[bool]ticketing.MemberState{false: ticketing.MemberUp, ticketing.MemberUp == 1: ticketing.MemberUp}
+var _ = func(v *ticketing.Membership) {
+	var _ *ticketing.ID = &v.User
+	var _ *ticketing.Roles = &v.Roles
+	var _ *time.Time = &v.Since
+}
+var _ = func(v *ticketing.Meta) {
+	var _ *ticketing.CommandID = &v.ID
+	var _ *uint64 = &v.Body
+	var _ *time.Time = &v.At
+	var _ *bool = &v.Fresh
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.Meta)
+var _ = func(v *ticketing.Moderated) {
+	var _ *ticketing.Decision = &v.Decision
+	var _ **ticketing.Removal = &v.Removal
+	var _ *bool = &v.Undone
+	var _ **ticketing.OutsideText = &v.Text
+}
+var _ interface {
+	Header() (ticketing.EventType, ticketing.ID, ticketing.ID, uint32)
+} = *new(ticketing.Moderated)
+var _ interface {
+	DecisionLog(ctx context.Context, f ticketing.DecisionFilter, p ticketing.Page) (ticketing.DecisionPage, error)
+	Decisions(ctx context.Context, author ticketing.ID, subject ticketing.ID) ([]ticketing.Decision, error)
+	Judge(ctx context.Context, m ticketing.Meta, texts []ticketing.JudgeText) ([]ticketing.Verdict, error)
+	Kept(ctx context.Context, decision ticketing.ID) (ticketing.KeptText, error)
+	Record(ctx context.Context, author ticketing.ID, subjects []ticketing.ID) (ticketing.AuthorRecord, error)
+	RecordIn(ctx context.Context, space string, author ticketing.ID, subjects []ticketing.ID) (ticketing.AuthorRecord, error)
+	Replay(ctx context.Context, id ticketing.ID) (ticketing.Replay, error)
+	Seen(ctx context.Context, id ticketing.ID) (ticketing.Item, error)
+	Stats(ctx context.Context, rule string) ([]ticketing.VersionStats, error)
+} = ticketing.ModerationService(nil)
+var _ interface {
+	Module(ctx context.Context, d ticketing.Digest) ([]byte, error)
+} = ticketing.ModuleSource(nil)
+var _ ticketing.ModuleSource = (interface {
+	Module(ctx context.Context, d ticketing.Digest) ([]byte, error)
+})(nil)
+var _ = func(v *ticketing.MoveEmail) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.ID = &v.User
+	var _ *string = &v.PasswordHash
+	var _ *string = &v.Email
+	var _ *[]byte = &v.Token
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.MoveEmail)
+var _ = func(v *ticketing.NameWish) {
+	var _ *string = &v.Name
+	var _ *ticketing.ID = &v.Ticket
+}
+var _ = func(v *ticketing.NodeReport) {
+	var _ *string = &v.Node
+	var _ *uint64 = &v.Incarnation
+	var _ *string = &v.Version
+	var _ *string = &v.Address
+	var _ *time.Time = &v.StartedAt
+	var _ *uint64 = &v.DiskUsed
+	var _ *uint64 = &v.DiskFree
+	var _ *bool = &v.Draining
+	var _ *bool = &v.Ready
+	var _ *uint64 = &v.Generation
+	var _ *string = &v.RuleError
+	var _ *[]ticketing.GroupReport = &v.Groups
+	var _ *time.Time = &v.Clock
+	var _ *string = &v.DiskError
+	var _ *bool = &v.DiskFull
+	var _ *string = &v.CertificateError
+}
+var _ = func(v *ticketing.NodeStatus) {
+	var _ *string = &v.Node
+	var _ *ticketing.MemberState = &v.State
+	var _ *string = &v.Address
+	var _ *string = &v.Version
+	var _ *bool = &v.Alive
+	var _ *time.Time = &v.SeenAt
+	var _ *time.Time = &v.StartedAt
+	var _ *int = &v.Replicas
+	var _ *int = &v.Leaders
+	var _ *uint64 = &v.Lag
+	var _ *uint64 = &v.DiskUsed
+	var _ *uint64 = &v.DiskFree
+	var _ *bool = &v.Ready
+	var _ *uint64 = &v.Generation
+	var _ *string = &v.RuleError
+	var _ *float64 = &v.ClockAhead
+	var _ *string = &v.DiskError
+	var _ *bool = &v.DiskFull
+	var _ *string = &v.CertificateError
+}
+var _ = map[bool]ticketing.Kind{false: ticketing.NotFound, ticketing.NotFound == 4: ticketing.NotFound}
+var _ = func(v *ticketing.NoteTicket) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.Principal = &v.By
+	var _ *ticketing.ID = &v.ID
+	var _ *string = &v.Text
+	var _ *bool = &v.Visible
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.NoteTicket)
+var _ = func(v *ticketing.Notice) {
+	var _ *ticketing.NoticeKind = &v.Kind
+	var _ *time.Time = &v.At
+	var _ **ticketing.Post = &v.Post
+	var _ **ticketing.Comment = &v.Comment
+	var _ **ticketing.Ticket = &v.Ticket
+	var _ *bool = &v.Read
+}
+var _ = map[bool]ticketing.NoticeKind{false: ticketing.NoticeAnswered, ticketing.NoticeAnswered == 5: ticketing.NoticeAnswered}
+var _ = map[bool]ticketing.NoticeKind{false: ticketing.NoticeApproved, ticketing.NoticeApproved == 3: ticketing.NoticeApproved}
+var _ = map[bool]ticketing.NoticeKind{false: ticketing.NoticeDecided, ticketing.NoticeDecided == 6: ticketing.NoticeDecided}
+var _ = map[bool]ticketing.NoticeKind{false: ticketing.NoticeEdited, ticketing.NoticeEdited == 7: ticketing.NoticeEdited}
+var _ = map[bool]ticketing.NoticeKind{false: ticketing.NoticeHeld, ticketing.NoticeHeld == 1: ticketing.NoticeHeld}
+var _ = func(v *ticketing.NoticePage) {
+	var _ *[]ticketing.Notice = &v.Notices
+	var _ *int = &v.Unread
+	var _ *string = &v.Next
+}
+var _ = map[bool]ticketing.NoticeKind{false: ticketing.NoticeRejected, ticketing.NoticeRejected == 2: ticketing.NoticeRejected}
+var _ = map[bool]ticketing.NoticeKind{false: ticketing.NoticeReply, ticketing.NoticeReply == 4: ticketing.NoticeReply}
+var _ = func(v *ticketing.NoticesRead) {
+	var _ *ticketing.ID = &v.User
+	var _ *time.Time = &v.UpTo
+}
+var _ interface {
+	Header() (ticketing.EventType, ticketing.ID, ticketing.ID, uint32)
+} = *new(ticketing.NoticesRead)
+var _ = map[bool]ticketing.Kind{false: ticketing.OK, ticketing.OK == 0: ticketing.OK}
+var _ = func(v *ticketing.Objector) {
+	var _ *string = &v.Rule
+	var _ *ticketing.Digest = &v.Config
+}
+var _ = func(v *ticketing.OpenTicket) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.Principal = &v.By
+	var _ *ticketing.ID = &v.ID
+	var _ *ticketing.TicketKind = &v.Kind
+	var _ *ticketing.ItemKind = &v.Item
+	var _ *ticketing.ID = &v.Subject
+	var _ *uint32 = &v.Rev
+	var _ *ticketing.ID = &v.Author
+	var _ *string = &v.Text
+	var _ *ticketing.ID = &v.Origin
+	var _ *ticketing.ID = &v.Post
+	var _ **ticketing.OutsideText = &v.Outside
+	var _ *string = &v.Space
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.OpenTicket)
+var _ interface {
+	Brief() *ticketing.OutsideText
+} = *new(ticketing.OutsideText)
+var _ interface {
+	Author() ticketing.Author
+	Brief() *ticketing.OutsideText
+	Comment(about *ticketing.Ticket) ticketing.Comment
+	Validate() error
+} = new(ticketing.OutsideText)
+var _ interface {
+	AuthorItems(ctx context.Context, author ticketing.ID) (ticketing.AuthorItems, error)
+	Notices(ctx context.Context, user ticketing.ID, since time.Time, p ticketing.Page) (ticketing.NoticePage, error)
+	OwnComments(ctx context.Context, author ticketing.ID, only ticketing.Status, p ticketing.Page) (ticketing.CommentPage, error)
+	OwnPosts(ctx context.Context, author ticketing.ID, only ticketing.Status, p ticketing.Page) (ticketing.FeedPage, error)
+	Unread(ctx context.Context, user ticketing.ID, since time.Time) (int, error)
+	Watch(in ticketing.Interest, after string) (ticketing.Watch, error)
+} = ticketing.OwnQuery(nil)
+var _ = func(v *ticketing.Page) {
+	var _ *int = &v.Limit
+	var _ *string = &v.After
+	var _ *bool = &v.Newest
+	var _ *string = &v.Space
+	var _ *bool = &v.Active
+	var _ *ticketing.ID = &v.Author
+	var _ *[]ticketing.ID = &v.IDs
+}
+var _ = map[bool]ticketing.Status{false: ticketing.Pending, ticketing.Pending == 1: ticketing.Pending}
+var _ = func(v *ticketing.PeopleFilter) {
+	var _ *string = &v.Text
+	var _ *bool = &v.Emails
+	var _ *ticketing.Roles = &v.Role
+	var _ *time.Time = &v.Suspended
+}
+var _ = func(v *ticketing.PeoplePage) {
+	var _ *[]ticketing.User = &v.People
+	var _ *string = &v.Next
+}
+var _ = func(v *ticketing.Placement) {
+	var _ *string = &v.Service
+	var _ *int = &v.Shard
+	var _ *[]ticketing.ReplicaPlace = &v.Replicas
+}
+var _ interface {
+	Founding() bool
+	Replica(id string) *ticketing.ReplicaPlace
+} = new(ticketing.Placement)
+var _ = map[bool]ticketing.TextFormat{false: ticketing.PlainText, ticketing.PlainText == 0: ticketing.PlainText}
+var _ = func(v *ticketing.PluginChanged) {
+	var _ *ticketing.VersionChange = &v.Change
+}
+var _ interface {
+	Header() (ticketing.EventType, ticketing.ID, ticketing.ID, uint32)
+} = *new(ticketing.PluginChanged)
+var _ interface {
+	Effective(rule ticketing.Rule, m ticketing.Manifest) ticketing.RuleLimits
+	History(ctx context.Context, name string, limit int) ([]ticketing.VersionChange, error)
+	KeepList(ctx context.Context, c ticketing.KeepList) (ticketing.Digest, error)
+	Limits() (usual ticketing.RuleLimits, most ticketing.RuleLimits)
+	List(ctx context.Context, d ticketing.Digest) ([]byte, error)
+	Logs(ctx context.Context, rule string, limit int) ([]ticketing.RuleLog, error)
+	Plugins(ctx context.Context) ([]ticketing.PluginVersion, error)
+	Preset(v ticketing.PluginVersion, present ...ticketing.Preset) (ticketing.Preset, error)
+	Resume(ctx context.Context, c ticketing.ResumeVersion) (ticketing.RuleSet, error)
+	RuleSet(ctx context.Context) (ticketing.RuleSet, error)
+	SetRule(ctx context.Context, c ticketing.SetRule) (ticketing.RuleSet, error)
+	SetSigner(ctx context.Context, c ticketing.SetSigner) ([]ticketing.SignerKey, error)
+	Sign(ctx context.Context, c ticketing.SignVersion) (ticketing.PluginVersion, error)
+	Signers(ctx context.Context) ([]ticketing.SignerKey, error)
+	Stats(ctx context.Context, rule string) ([]ticketing.VersionStats, error)
+	Try(ctx context.Context, rule ticketing.Rule, item *ticketing.Item) (ticketing.RuleOutcome, []ticketing.RuleLog, error)
+	Upload(ctx context.Context, c ticketing.UploadPlugin) (v ticketing.PluginVersion, existed bool, err error)
+	Usage(ctx context.Context) ([]ticketing.RuleUsage, error)
+} = ticketing.PluginService(nil)
+var _ = func(v *ticketing.PluginUploaded) {
+	var _ *ticketing.PluginVersion = &v.Version
+}
+var _ interface {
+	Header() (ticketing.EventType, ticketing.ID, ticketing.ID, uint32)
+} = *new(ticketing.PluginUploaded)
+var _ = func(v *ticketing.PluginVersion) {
+	var _ *string = &v.Name
+	var _ *string = &v.Version
+	var _ *ticketing.Digest = &v.Digest
+	var _ *int = &v.Size
+	var _ *ticketing.VersionState = &v.State
+	var _ *bool = &v.Builtin
+	var _ *ticketing.ID = &v.UploadedBy
+	var _ *time.Time = &v.UploadedAt
+	var _ *string = &v.Reason
+	var _ *time.Time = &v.Until
+	var _ *uint32 = &v.Trips
+	var _ *ticketing.Manifest = &v.Manifest
+	var _ *[]ticketing.Signature = &v.Signatures
+	var _ *time.Time = &v.ChangedAt
+	var _ *[]ticketing.GoldenFault = &v.Golden
+	var _ *uint64 = &v.Generation
+	var _ *[]ticketing.LimitGap = &v.Gaps
+}
+var _ = func(v *ticketing.Post) {
+	var _ *ticketing.ID = &v.ID
+	var _ *ticketing.Author = &v.Author
+	var _ *string = &v.Title
+	var _ *string = &v.Body
+	var _ *ticketing.Content = &v.Content
+	var _ *string = &v.ShownTitle
+	var _ *string = &v.ShownBody
+}
+var _ interface {
+	AppearedAt() time.Time
+	Awaits(d *ticketing.Decision) bool
+	Matches(version uint64) bool
+	Public() (ticketing.Post, bool)
+	Ref() ticketing.PostRef
+	Reviewed(s ticketing.Status, at time.Time) time.Time
+	TakesBack(d *ticketing.Decision) bool
+	Visible() bool
+} = *new(ticketing.Post)
+var _ interface {
+	Amend(a ticketing.Amendment, at time.Time)
+	AppearedAt() time.Time
+	Awaits(d *ticketing.Decision) bool
+	Correct(s *ticketing.Standing) (by ticketing.ID)
+	Corrects(id ticketing.ID, same bool, s *ticketing.Standing) bool
+	Decide(d *ticketing.Decision, at time.Time)
+	Edit(at time.Time)
+	Keep(s *ticketing.Standing)
+	Matches(version uint64) bool
+	Public() (ticketing.Post, bool)
+	Publish()
+	Ref() ticketing.PostRef
+	Remove(reason string, at time.Time) bool
+	Restore(rev uint32, amended bool, told time.Time)
+	Reviewed(s ticketing.Status, at time.Time) time.Time
+	TakesBack(d *ticketing.Decision) bool
+	Visible() bool
+} = new(ticketing.Post)
+var _ = func(v *ticketing.PostChange) {
+	var _ *ticketing.Post = &v.Post
+	var _ *ticketing.Position = &v.Position
+	var _ **ticketing.Removal = &v.Removal
+}
+var _ = func(v *ticketing.PostCreated) {
+	var _ *ticketing.Post = &v.Post
+	var _ *ticketing.ID = &v.By
+}
+var _ interface {
+	Header() (ticketing.EventType, ticketing.ID, ticketing.ID, uint32)
+} = *new(ticketing.PostCreated)
+var _ = func(v *ticketing.PostDeleted) {
+	var _ *ticketing.Post = &v.Post
+}
+var _ interface {
+	Header() (ticketing.EventType, ticketing.ID, ticketing.ID, uint32)
+} = *new(ticketing.PostDeleted)
+var _ = func(v *ticketing.PostEdited) {
+	var _ *ticketing.Post = &v.Post
+	var _ **ticketing.Removal = &v.Removal
+	var _ *ticketing.ID = &v.By
+}
+var _ interface {
+	Header() (ticketing.EventType, ticketing.ID, ticketing.ID, uint32)
+} = *new(ticketing.PostEdited)
+var _ = func(v *ticketing.PostModerated) {
+	var _ *ticketing.PostRef = &v.Ref
+	var _ *string = &v.Reason
+	var _ *time.Time = &v.ReviewedAt
+}
+var _ interface {
+	Header() (ticketing.EventType, ticketing.ID, ticketing.ID, uint32)
+} = *new(ticketing.PostModerated)
+var _ = func(v *ticketing.PostRef) {
+	var _ *ticketing.ID = &v.ID
+	var _ *ticketing.ID = &v.Author
+	var _ *uint32 = &v.Rev
+	var _ *uint64 = &v.Moved
+	var _ *ticketing.Status = &v.Status
+	var _ *bool = &v.Shown
+	var _ *bool = &v.Deleted
+	var _ *string = &v.Space
+}
+var _ interface {
+	Open() bool
+	OpenTo(who ticketing.ID, roles ticketing.Roles) bool
+} = *new(ticketing.PostRef)
+var _ interface {
+	CreatePost(ctx context.Context, c ticketing.CreatePost) (ticketing.Created, error)
+	DeletePost(ctx context.Context, c ticketing.DeleteItem) (ticketing.PostChange, error)
+	EditPost(ctx context.Context, c ticketing.EditPost) (ticketing.PostChange, error)
+	Post(ctx context.Context, id ticketing.ID) (ticketing.Post, error)
+} = ticketing.PostService(nil)
+var _ = map[bool]ticketing.Kind{false: ticketing.Precondition, ticketing.Precondition == 8: ticketing.Precondition}
+var _ = func(v *ticketing.Principal) {
+	var _ *ticketing.ID = &v.ID
+	var _ *string = &v.Name
+	var _ *ticketing.Roles = &v.Roles
+	var _ *string = &v.Space
+}
+var _ = map[bool]ticketing.ProofKind{false: ticketing.ProveAddress, ticketing.ProveAddress == 4: ticketing.ProveAddress}
+var _ = map[bool]ticketing.ProofKind{false: ticketing.ProveHandover, ticketing.ProveHandover == 3: ticketing.ProveHandover}
+var _ = map[bool]ticketing.ProofKind{false: ticketing.ProveReset, ticketing.ProveReset == 1: ticketing.ProveReset}
+var _ = map[bool]ticketing.ProofKind{false: ticketing.ProveVerify, ticketing.ProveVerify == 2: ticketing.ProveVerify}
+var _ interface {
+	AuthorItems(ctx context.Context, author ticketing.ID) (ticketing.AuthorItems, error)
+	AuthorItemsIn(ctx context.Context, space string, author ticketing.ID) (ticketing.AuthorItems, error)
+	Feed(ctx context.Context, v ticketing.Viewer, p ticketing.Page) (ticketing.FeedPage, error)
+	FeedVersion() uint64
+	Find(ctx context.Context, v ticketing.Viewer, f ticketing.SearchFilter, p ticketing.Page) (ticketing.SearchPage, error)
+	Notices(ctx context.Context, user ticketing.ID, since time.Time, p ticketing.Page) (ticketing.NoticePage, error)
+	OwnComments(ctx context.Context, author ticketing.ID, only ticketing.Status, p ticketing.Page) (ticketing.CommentPage, error)
+	OwnPosts(ctx context.Context, author ticketing.ID, only ticketing.Status, p ticketing.Page) (ticketing.FeedPage, error)
+	People(ctx context.Context, f ticketing.PeopleFilter, p ticketing.Page) (ticketing.PeoplePage, error)
+	Search(ctx context.Context, text string, p ticketing.Page) (ticketing.SearchPage, error)
+	SpaceOf(post ticketing.ID) (space string, known bool, err error)
+	Statistics(ctx context.Context, since time.Time) (ticketing.Statistics, error)
+	StatisticsIn(ctx context.Context, space string, since time.Time) (ticketing.Statistics, error)
+	Thread(ctx context.Context, v ticketing.Viewer, post ticketing.ID, p ticketing.Page) (ticketing.ThreadPage, error)
+	Tickets(ctx context.Context, f ticketing.TicketFilter, p ticketing.Page) (ticketing.TicketPage, error)
+	Totals(ctx context.Context) (ticketing.Totals, error)
+	TotalsIn(ctx context.Context, spaces ...string) (ticketing.Totals, error)
+	Unread(ctx context.Context, user ticketing.ID, since time.Time) (int, error)
+	User(ctx context.Context, id ticketing.ID) (ticketing.User, error)
+	Wait(ctx context.Context, p ticketing.Position) error
+	WaitShown(ctx context.Context, at string) error
+	Watch(in ticketing.Interest, after string) (ticketing.Watch, error)
+} = ticketing.QueryService(nil)
+var _ = func(v *ticketing.RaiseFormat) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.Principal = &v.By
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.RaiseFormat)
+var _ = func(v *ticketing.ReadNotices) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.ID = &v.User
+	var _ *time.Time = &v.UpTo
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.ReadNotices)
+var _ = func(v *ticketing.Redeliver) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.Principal = &v.By
+	var _ *ticketing.LetterID = &v.Letter
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.Redeliver)
+var _ = func(v *ticketing.RefreshSession) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.ID = &v.User
+	var _ *ticketing.ID = &v.Session
+	var _ *[]byte = &v.Old
+	var _ *[]byte = &v.New
+	var _ *time.Duration = &v.Idle
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.RefreshSession)
+var _ = func(v *ticketing.Refreshed) {
+	var _ *ticketing.UserSession = &v.UserSession
+	var _ *bool = &v.Reused
+}
+var _ = map[bool]ticketing.Status{false: ticketing.Rejected, ticketing.Rejected == 3: ticketing.Rejected}
+var _ = func(v *ticketing.ReleaseTicket) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.Principal = &v.By
+	var _ *ticketing.ID = &v.ID
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.ReleaseTicket)
+var _ = func(v *ticketing.Removal) {
+	var _ *ticketing.Author = &v.By
+	var _ *string = &v.Reason
+	var _ *ticketing.ID = &v.Ticket
+}
+var _ = func(v *ticketing.RemoveUser) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.ID = &v.User
+	var _ *string = &v.PasswordHash
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.RemoveUser)
+var _ = func(v *ticketing.RenewSession) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.ID = &v.User
+	var _ *ticketing.ID = &v.Session
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.RenewSession)
+var _ = func(v *ticketing.Replay) {
+	var _ *ticketing.Decision = &v.Decision
+	var _ *bool = &v.Same
+	var _ *bool = &v.SameFuel
+	var _ *[]ticketing.RuleReplay = &v.Rules
+	var _ *string = &v.Note
+}
+var _ = func(v *ticketing.ReplayWebhook) {
+	var _ *ticketing.WebhookCommand = &v.WebhookCommand
+	var _ *time.Time = &v.Since
+	var _ *ticketing.ID = &v.Event
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.ReplayWebhook)
+var _ interface {
+	Replay(ctx context.Context, item *ticketing.Item, stored ticketing.RuleOutcome, config []byte, reads []byte) (ticketing.RuleReplay, error)
+} = ticketing.Replayer(nil)
+var _ = func(v *ticketing.ReplicaPlace) {
+	var _ *string = &v.Node
+	var _ *string = &v.ID
+	var _ *ticketing.ReplicaStage = &v.Stage
+}
+var _ = func(v *ticketing.ReplicaStatus) {
+	var _ *string = &v.Service
+	var _ *int = &v.Shard
+	var _ *string = &v.Node
+	var _ *string = &v.ID
+	var _ *ticketing.ReplicaStage = &v.Stage
+	var _ *bool = &v.Alive
+	var _ *uint64 = &v.Lag
+}
+var _ = func(v *ticketing.ReportTaken) {
+	var _ *[]uint64 = &v.Refused
+	var _ **ticketing.Webhook = &v.Off
+}
+var _ = map[bool]ticketing.Kind{false: ticketing.Required, ticketing.Required == 14: ticketing.Required}
+var _ = func(v *ticketing.ResetPassword) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.ID = &v.User
+	var _ *[]byte = &v.Token
+	var _ *string = &v.PasswordHash
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.ResetPassword)
+var _ = func(v *ticketing.RestoreEmail) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.ID = &v.User
+	var _ *[]byte = &v.Token
+	var _ *string = &v.PasswordHash
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.RestoreEmail)
+var _ = func(v *ticketing.ResumeVersion) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.Principal = &v.By
+	var _ *string = &v.Name
+	var _ *ticketing.Digest = &v.Digest
+	var _ *string = &v.Why
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.ResumeVersion)
+var _ = map[bool]ticketing.Kind{false: ticketing.Reused, ticketing.Reused == 11: ticketing.Reused}
+var _ = map[bool]ticketing.Roles{false: ticketing.RoleModerator, ticketing.RoleModerator == 2: ticketing.RoleModerator}
+var _ = map[bool]ticketing.Roles{false: ticketing.RoleOperator, ticketing.RoleOperator == 4: ticketing.RoleOperator}
+var _ = map[bool]ticketing.Roles{false: ticketing.RoleUser, ticketing.RoleUser == 1: ticketing.RoleUser}
+var _ interface {
+	Has(r ticketing.Roles) bool
+	Moderates() bool
+	Names() []string
+	SpaceRole() string
+} = *new(ticketing.Roles)
+var _ = func(v *ticketing.RotateKey) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.Principal = &v.By
+	var _ *ticketing.ID = &v.ID
+	var _ *ticketing.Digest = &v.Hash
+	var _ *string = &v.Start
+	var _ *time.Duration = &v.Overlap
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.RotateKey)
+var _ = func(v *ticketing.Rule) {
+	var _ *string = &v.Name
+	var _ *ticketing.Digest = &v.Active
+	var _ *string = &v.Version
+	var _ *bool = &v.Trusted
+	var _ *[]byte = &v.Config
+	var _ *ticketing.FailurePolicy = &v.OnFailure
+	var _ *[]ticketing.ItemKind = &v.Scope
+	var _ *ticketing.Digest = &v.Previous
+	var _ *[]byte = &v.PrevConf
+	var _ *uint64 = &v.Changed
+	var _ *string = &v.PrevVersion
+	var _ **ticketing.Candidate = &v.Shadow
+	var _ **ticketing.Candidate = &v.Canary
+	var _ *ticketing.RuleLimits = &v.Limits
+	var _ *bool = &v.Signed
+	var _ *time.Time = &v.SuspendedUntil
+	var _ *bool = &v.Barred
+}
+var _ interface {
+	Applies(k ticketing.ItemKind) bool
+	Idle() bool
+	Watches(k ticketing.ItemKind) bool
+} = *new(ticketing.Rule)
+var _ interface {
+	Consult(ctx context.Context, rule ticketing.Rule) (ticketing.Judge, error)
+	Effective(rule ticketing.Rule, m ticketing.Manifest) ticketing.RuleLimits
+	Limits() (usual ticketing.RuleLimits, most ticketing.RuleLimits)
+	Logs(rule string, limit int) []ticketing.RuleLog
+	Try(ctx context.Context, rule ticketing.Rule, item *ticketing.Item) (ticketing.RuleOutcome, []ticketing.RuleLog, error)
+	Usage() []ticketing.RuleUsage
+} = ticketing.RuleConsole(nil)
+var _ interface {
+	Check(module []byte) (ticketing.Manifest, error)
+	Compile(ctx context.Context, d ticketing.Digest) error
+	Open(ctx context.Context, set ticketing.RuleSet) (ticketing.Judge, error)
+	Prepare(ctx context.Context, set ticketing.RuleSet) error
+	Probe(ctx context.Context, d ticketing.Digest) ([]ticketing.GoldenFault, error)
+	Prove(ctx context.Context, set ticketing.RuleSet) error
+} = ticketing.RuleEngine(nil)
+var _ interface {
+	Beyond(granted ticketing.RuleLimits) (gaps []ticketing.LimitGap)
+	Get(name string) uint64
+	Least(o ticketing.RuleLimits) ticketing.RuleLimits
+	Within(most ticketing.RuleLimits) error
+} = *new(ticketing.RuleLimits)
+var _ interface {
+	Beyond(granted ticketing.RuleLimits) (gaps []ticketing.LimitGap)
+	Get(name string) uint64
+	Least(o ticketing.RuleLimits) ticketing.RuleLimits
+	Set(name string, n uint64) error
+	Within(most ticketing.RuleLimits) error
+} = new(ticketing.RuleLimits)
+var _ = func(v *ticketing.RuleLog) {
+	var _ *time.Time = &v.At
+	var _ *string = &v.Node
+	var _ *string = &v.Rule
+	var _ *string = &v.Version
+	var _ *string = &v.Level
+	var _ *string = &v.Text
+	var _ *ticketing.ID = &v.Item
+}
+var _ = func(v *ticketing.RuleOutcome) {
+	var _ *string = &v.Rule
+	var _ *string = &v.Version
+	var _ *ticketing.Digest = &v.Digest
+	var _ *bool = &v.Abstain
+	var _ *ticketing.Action = &v.Action
+	var _ *uint16 = &v.Score
+	var _ *uint8 = &v.Severe
+	var _ *uint32 = &v.Code
+	var _ *[]string = &v.Labels
+	var _ *string = &v.Detail
+	var _ *string = &v.Failure
+	var _ *ticketing.Digest = &v.Config
+	var _ *uint64 = &v.Fuel
+	var _ *uint32 = &v.Micros
+	var _ *bool = &v.Canary
+	var _ *uint8 = &v.Meter
+	var _ *string = &v.FellBack
+	var _ **ticketing.RuleLimits = &v.Limits
+	var _ *[]uint16 = &v.LabelScores
+	var _ *uint8 = &v.Words
+}
+var _ = func(v *ticketing.RuleReplay) {
+	var _ *string = &v.Rule
+	var _ *bool = &v.Same
+	var _ *bool = &v.SameFuel
+	var _ *bool = &v.Outside
+	var _ *ticketing.RuleOutcome = &v.Stored
+	var _ *ticketing.RuleOutcome = &v.Now
+	var _ *string = &v.Note
+}
+var _ = func(v *ticketing.RuleSet) {
+	var _ *uint64 = &v.Generation
+	var _ *[]ticketing.Rule = &v.Rules
+	var _ *ticketing.ID = &v.By
+	var _ *time.Time = &v.At
+}
+var _ = func(v *ticketing.RuleSetChanged) {
+	var _ *ticketing.RuleSet = &v.Set
+}
+var _ interface {
+	Header() (ticketing.EventType, ticketing.ID, ticketing.ID, uint32)
+} = *new(ticketing.RuleSetChanged)
+var _ = func(v *ticketing.RuleTrip) {
+	var _ *string = &v.Rule
+	var _ *ticketing.Digest = &v.Digest
+	var _ *string = &v.Cause
+	var _ *string = &v.Role
+	var _ *ticketing.Digest = &v.Config
+}
+var _ = func(v *ticketing.RuleUsage) {
+	var _ *string = &v.Node
+	var _ *string = &v.Rule
+	var _ *string = &v.Version
+	var _ *ticketing.Digest = &v.Digest
+	var _ *string = &v.Role
+	var _ *uint64 = &v.Calls
+	var _ *uint64 = &v.Failed
+	var _ *uint64 = &v.Fuel
+	var _ *uint64 = &v.Micros
+	var _ *float64 = &v.Share
+	var _ *time.Time = &v.Since
+}
+var _ = func(v *ticketing.Sample) {
+	var _ *ticketing.ItemKind = &v.Kind
+	var _ *ticketing.ID = &v.Subject
+	var _ *ticketing.ID = &v.Author
+	var _ *string = &v.Text
+	var _ *ticketing.Status = &v.Was
+	var _ *ticketing.Action = &v.Now
+	var _ *string = &v.Detail
+	var _ *bool = &v.Human
+}
+var _ = map[bool]ticketing.Scopes{false: ticketing.ScopeEvents, ticketing.ScopeEvents == 32: ticketing.ScopeEvents}
+var _ = map[bool]ticketing.Scopes{false: ticketing.ScopeJudge, ticketing.ScopeJudge == 1: ticketing.ScopeJudge}
+var _ = map[bool]ticketing.Scopes{false: ticketing.ScopeModerate, ticketing.ScopeModerate == 8: ticketing.ScopeModerate}
+var _ = map[bool]ticketing.Scopes{false: ticketing.ScopeRead, ticketing.ScopeRead == 2: ticketing.ScopeRead}
+var _ = map[bool]ticketing.Scopes{false: ticketing.ScopeRules, ticketing.ScopeRules == 16: ticketing.ScopeRules}
+var _ = map[bool]ticketing.Scopes{false: ticketing.ScopeWrite, ticketing.ScopeWrite == 4: ticketing.ScopeWrite}
+var _ interface {
+	Has(s ticketing.Scopes) bool
+	Lacking() ticketing.Code
+	Names() []string
+	Roles(need ticketing.Scopes) ticketing.Roles
+} = *new(ticketing.Scopes)
+var _ = func(v *ticketing.SearchFilter) {
+	var _ *string = &v.Text
+	var _ *ticketing.ID = &v.Author
+	var _ *ticketing.ItemKind = &v.Kind
+	var _ *ticketing.Status = &v.Status
+	var _ *time.Time = &v.Since
+	var _ *time.Time = &v.Until
+	var _ *string = &v.Space
+}
+var _ = func(v *ticketing.SearchHit) {
+	var _ **ticketing.Post = &v.Post
+	var _ **ticketing.Comment = &v.Comment
+}
+var _ = func(v *ticketing.SearchPage) {
+	var _ *[]ticketing.SearchHit = &v.Hits
+	var _ *string = &v.Next
+}
+var _ = func(v *ticketing.Session) {
+	var _ *ticketing.ID = &v.ID
+	var _ *ticketing.ID = &v.User
+	var _ *time.Time = &v.StartedAt
+	var _ *time.Time = &v.SeenAt
+	var _ *time.Time = &v.ProvenAt
+	var _ *string = &v.Agent
+	var _ *string = &v.Address
+	var _ *uint64 = &v.Refreshes
+	var _ *time.Duration = &v.Idle
+	var _ *ticketing.ID = &v.App
+}
+var _ = func(v *ticketing.SessionEnded) {
+	var _ *ticketing.ID = &v.User
+	var _ *ticketing.ID = &v.Session
+	var _ *time.Time = &v.At
+}
+var _ interface {
+	Header() (ticketing.EventType, ticketing.ID, ticketing.ID, uint32)
+} = *new(ticketing.SessionEnded)
+var _ = func(v *ticketing.SetAppEmail) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.ID = &v.User
+	var _ *string = &v.Email
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.SetAppEmail)
+var _ = func(v *ticketing.SetDisabled) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.Principal = &v.By
+	var _ *ticketing.ID = &v.User
+	var _ *bool = &v.Disabled
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.SetDisabled)
+var _ = func(v *ticketing.SetMember) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.Principal = &v.By
+	var _ *string = &v.Node
+	var _ *ticketing.MemberState = &v.State
+	var _ *bool = &v.Alive
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.SetMember)
+var _ = func(v *ticketing.SetMembership) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.Principal = &v.By
+	var _ *string = &v.Space
+	var _ *ticketing.ID = &v.User
+	var _ *ticketing.Roles = &v.Roles
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.SetMembership)
+var _ = func(v *ticketing.SetName) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.ID = &v.User
+	var _ *string = &v.Name
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.SetName)
+var _ = func(v *ticketing.SetPassword) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.ID = &v.User
+	var _ *string = &v.Old
+	var _ *string = &v.New
+	var _ *ticketing.StartSession = &v.Session
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.SetPassword)
+var _ = func(v *ticketing.SetRoles) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.Principal = &v.By
+	var _ *ticketing.ID = &v.User
+	var _ *ticketing.Roles = &v.Roles
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.SetRoles)
+var _ = func(v *ticketing.SetRule) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.Principal = &v.By
+	var _ *string = &v.Name
+	var _ *ticketing.Digest = &v.Active
+	var _ *[]byte = &v.Config
+	var _ *ticketing.FailurePolicy = &v.OnFailure
+	var _ *[]ticketing.ItemKind = &v.Scope
+	var _ *uint64 = &v.IfMatch
+	var _ *bool = &v.Rollback
+	var _ *uint64 = &v.Prepared
+	var _ **ticketing.Candidate = &v.Shadow
+	var _ **ticketing.Candidate = &v.Canary
+	var _ *ticketing.RuleLimits = &v.Limits
+	var _ *bool = &v.Signed
+	var _ *string = &v.Why
+	var _ *bool = &v.Older
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.SetRule)
+var _ = func(v *ticketing.SetSigner) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.Principal = &v.By
+	var _ *ticketing.SignerKey = &v.Key
+	var _ *bool = &v.Remove
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.SetSigner)
+var _ = func(v *ticketing.SetWebhook) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.Principal = &v.By
+	var _ *ticketing.ID = &v.ID
+	var _ *bool = &v.New
+	var _ **string = &v.URL
+	var _ **[]string = &v.Events
+	var _ **bool = &v.On
+	var _ *string = &v.Space
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.SetWebhook)
+var _ = func(v *ticketing.ShadowOutcome) {
+	var _ *ticketing.RuleOutcome = &v.RuleOutcome
+	var _ *ticketing.Action = &v.Actual
+	var _ *bool = &v.Alone
+}
+var _ interface {
+	Catches() bool
+	Sure() (labels []string)
+	Would() ticketing.Action
+} = new(ticketing.ShadowOutcome)
+var _ = func(v *ticketing.ShardStatus) {
+	var _ *string = &v.Service
+	var _ *int = &v.Shard
+	var _ *string = &v.Leader
+	var _ *uint64 = &v.Term
+	var _ *bool = &v.Serving
+	var _ *[]ticketing.ReplicaStatus = &v.Replicas
+	var _ *uint64 = &v.Size
+}
+var _ = func(v *ticketing.SignUp) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.ID = &v.ID
+	var _ *string = &v.Email
+	var _ *string = &v.Name
+	var _ *string = &v.PasswordHash
+	var _ *ticketing.Roles = &v.Roles
+	var _ *bool = &v.Existing
+	var _ *bool = &v.Verified
+	var _ *bool = &v.Discreet
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.SignUp)
+var _ = func(v *ticketing.SignVersion) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.Principal = &v.By
+	var _ *string = &v.Name
+	var _ *ticketing.Digest = &v.Digest
+	var _ *ticketing.Signature = &v.Signature
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.SignVersion)
+var _ = func(v *ticketing.SignerKey) {
+	var _ *string = &v.Name
+	var _ *[]byte = &v.Public
+	var _ *ticketing.ID = &v.AddedBy
+	var _ *time.Time = &v.AddedAt
+}
+var _ interface {
+	ID() string
+	Verify(sig []byte, d ticketing.Digest, name string, version string) bool
+} = *new(ticketing.SignerKey)
+var _ = func(v *ticketing.Site) {
+	var _ *string = &v.Name
+	var _ *ticketing.Announcement = &v.Announcement
+	var _ *string = &v.Rules
+	var _ *string = &v.Privacy
+	var _ *[]string = &v.Reasons
+	var _ *uint64 = &v.Moved
+	var _ *[]string = &v.RefusedDomains
+}
+var _ interface {
+	Header() (ticketing.EventType, ticketing.ID, ticketing.ID, uint32)
+} = *new(ticketing.SiteChanged)
+var _ interface {
+	ChangeSite(ctx context.Context, c ticketing.ChangeSite) (ticketing.Site, error)
+	Site() *ticketing.Site
+} = ticketing.SiteService(nil)
+var _ = func(v *ticketing.Space) {
+	var _ *ticketing.ID = &v.ID
+	var _ *string = &v.Slug
+	var _ *string = &v.Name
+	var _ *time.Time = &v.CreatedAt
+	var _ *ticketing.ID = &v.CreatedBy
+	var _ *string = &v.Link
+	var _ *bool = &v.Public
+	var _ *int = &v.RetentionDays
+	var _ *int = &v.TextsPerMinute
+	var _ *int64 = &v.FuelPerSecond
+	var _ *[]string = &v.Without
+	var _ *uint64 = &v.Changed
+}
+var _ = func(v *ticketing.SpaceRules) {
+	var _ *ticketing.Space = &v.Space
+	var _ *[]ticketing.Rule = &v.Rules
+}
+var _ interface {
+	Any() bool
+	ChangeSpace(ctx context.Context, c ticketing.ChangeSpace) (ticketing.Space, error)
+	CreateSpace(ctx context.Context, c ticketing.CreateSpace) (ticketing.Space, error)
+	Members(ctx context.Context, slug string, after ticketing.ID, limit int) ([]ticketing.Membership, error)
+	RolesOf(ctx context.Context, user ticketing.ID) (map[string]ticketing.Roles, error)
+	Rules(slug string) ticketing.PluginService
+	SetMembership(ctx context.Context, c ticketing.SetMembership) (ticketing.Membership, error)
+	Space(ctx context.Context, slug string) (ticketing.Space, error)
+	Spaces(ctx context.Context) ([]ticketing.Space, error)
+} = ticketing.SpaceService(nil)
+var _ = map[bool]ticketing.ReplicaStage{false: ticketing.StageAdding, ticketing.StageAdding == 1: ticketing.StageAdding}
+var _ = map[bool]ticketing.ReplicaStage{false: ticketing.StageLearner, ticketing.StageLearner == 2: ticketing.StageLearner}
+var _ = map[bool]ticketing.ReplicaStage{false: ticketing.StageLeaving, ticketing.StageLeaving == 4: ticketing.StageLeaving}
+var _ = func(v *ticketing.StageReplica) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *string = &v.Service
+	var _ *int = &v.Shard
+	var _ *string = &v.ID
+	var _ *ticketing.ReplicaStage = &v.From
+	var _ *ticketing.ReplicaStage = &v.To
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.StageReplica)
+var _ = map[bool]ticketing.ReplicaStage{false: ticketing.StageVoter, ticketing.StageVoter == 3: ticketing.StageVoter}
+var _ = func(v *ticketing.Standing) {
+	var _ *ticketing.ID = &v.By
+	var _ *ticketing.Status = &v.Status
+	var _ *bool = &v.Deleted
+}
+var _ = func(v *ticketing.StartBacktest) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.Principal = &v.By
+	var _ *string = &v.Rule
+	var _ *ticketing.Digest = &v.Digest
+	var _ *[]byte = &v.Config
+	var _ *[]ticketing.ItemKind = &v.Kinds
+	var _ *time.Time = &v.From
+	var _ *time.Time = &v.To
+	var _ *float64 = &v.CPU
+	var _ *ticketing.Labels = &v.Labels
+	var _ *ticketing.ConfigSource = &v.ConfigFrom
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.StartBacktest)
+var _ = func(v *ticketing.StartHandover) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.Principal = &v.By
+	var _ *ticketing.ID = &v.User
+	var _ *[]byte = &v.Token
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.StartHandover)
+var _ = func(v *ticketing.StartProof) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.ID = &v.User
+	var _ *ticketing.ProofKind = &v.Kind
+	var _ *[]byte = &v.Token
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.StartProof)
+var _ = func(v *ticketing.StartSession) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.ID = &v.User
+	var _ *ticketing.ID = &v.ID
+	var _ *string = &v.PasswordHash
+	var _ *string = &v.Agent
+	var _ *string = &v.Address
+	var _ *[]byte = &v.Refresh
+	var _ *time.Duration = &v.Idle
+	var _ *ticketing.ID = &v.App
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.StartSession)
+var _ = func(v *ticketing.Statistics) {
+	var _ *[]ticketing.Figures = &v.Days
+	var _ *[]ticketing.Waiting = &v.Waiting
+}
+var _ = func(v *ticketing.StatsSample) {
+	var _ *ticketing.ItemKind = &v.Kind
+	var _ *ticketing.ID = &v.Subject
+	var _ *ticketing.ID = &v.Author
+	var _ *ticketing.Action = &v.Actual
+	var _ *ticketing.Action = &v.Shadow
+	var _ *string = &v.Text
+	var _ *time.Time = &v.At
+	var _ *ticketing.ID = &v.Post
+	var _ *string = &v.ActualWhy
+	var _ *string = &v.ShadowWhy
+}
+var _ = func(v *ticketing.Suggest) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.Suggestion = &v.Suggestion
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.Suggest)
+var _ = func(v *ticketing.Suggestion) {
+	var _ *ticketing.ID = &v.ID
+	var _ *string = &v.Text
+	var _ *map[string]float64 = &v.Scores
+	var _ *string = &v.Language
+	var _ *string = &v.Community
+	var _ *time.Time = &v.At
+}
+var _ = func(v *ticketing.Suspend) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.Principal = &v.By
+	var _ *ticketing.ID = &v.User
+	var _ *time.Time = &v.Until
+	var _ *string = &v.Reason
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.Suspend)
+var _ = func(v *ticketing.Suspension) {
+	var _ *time.Time = &v.Until
+	var _ *string = &v.Reason
+	var _ *ticketing.Author = &v.By
+}
+var _ = func(v *ticketing.ThreadPage) {
+	var _ *ticketing.FeedPost = &v.Post
+	var _ *[]ticketing.Comment = &v.Comments
+	var _ *[]ticketing.GoneComment = &v.Gone
+	var _ *string = &v.Next
+}
+var _ = func(v *ticketing.Ticket) {
+	var _ *ticketing.ID = &v.ID
+	var _ *ticketing.TicketKind = &v.Kind
+	var _ *ticketing.TicketState = &v.State
+	var _ *ticketing.ItemKind = &v.Item
+	var _ *ticketing.ID = &v.Subject
+	var _ *uint32 = &v.Rev
+	var _ *ticketing.ID = &v.Author
+	var _ *ticketing.ID = &v.Opener
+	var _ *[]ticketing.ID = &v.Reporters
+	var _ *string = &v.Text
+	var _ *time.Time = &v.CreatedAt
+	var _ *time.Time = &v.ClosedAt
+	var _ *string = &v.Outcome
+	var _ *string = &v.Note
+	var _ *ticketing.ID = &v.DecidedBy
+	var _ *uint64 = &v.Moved
+	var _ *ticketing.Author = &v.ClaimedBy
+	var _ *time.Time = &v.ClaimedUntil
+	var _ *time.Time = &v.EscalatedAt
+	var _ *time.Time = &v.AnsweredAt
+	var _ *ticketing.ID = &v.Origin
+	var _ *uint32 = &v.Entries
+	var _ *uint32 = &v.Notes
+	var _ *ticketing.ID = &v.Post
+	var _ *string = &v.Rule
+	var _ **ticketing.OutsideText = &v.Outside
+	var _ *string = &v.Space
+}
+var _ interface {
+	Claimed(at time.Time) bool
+	Impartial(by ticketing.Principal, origin ticketing.Ticket) error
+	Place() ticketing.TicketPlace
+	Removal() bool
+	Undoable(by ticketing.Principal, at time.Time) bool
+	VisibleTo(p ticketing.Principal) bool
+} = *new(ticketing.Ticket)
+var _ = map[bool]ticketing.TicketKind{false: ticketing.TicketAppeal, ticketing.TicketAppeal == 4: ticketing.TicketAppeal}
+var _ = func(v *ticketing.TicketCase) {
+	var _ *ticketing.Ticket = &v.Ticket
+	var _ *[]ticketing.TicketEntry = &v.Timeline
+}
+var _ = func(v *ticketing.TicketChange) {
+	var _ *ticketing.Ticket = &v.Ticket
+	var _ *ticketing.Position = &v.Position
+}
+var _ = func(v *ticketing.TicketChanged) {
+	var _ *ticketing.Ticket = &v.Ticket
+	var _ *bool = &v.Reported
+}
+var _ interface {
+	Header() (ticketing.EventType, ticketing.ID, ticketing.ID, uint32)
+} = *new(ticketing.TicketChanged)
+var _ = map[bool]ticketing.TicketState{false: ticketing.TicketClosed, ticketing.TicketClosed == 2: ticketing.TicketClosed}
+var _ = func(v *ticketing.TicketDecided) {
+	var _ *ticketing.Ticket = &v.Ticket
+}
+var _ interface {
+	Header() (ticketing.EventType, ticketing.ID, ticketing.ID, uint32)
+} = *new(ticketing.TicketDecided)
+var _ = func(v *ticketing.TicketEntry) {
+	var _ *uint32 = &v.N
+	var _ *ticketing.EntryKind = &v.Kind
+	var _ *time.Time = &v.At
+	var _ *ticketing.Author = &v.By
+	var _ *bool = &v.Staff
+	var _ *string = &v.Text
+	var _ *string = &v.Outcome
+}
+var _ interface {
+	Internal() bool
+	VisibleTo(p ticketing.Principal) (ticketing.TicketEntry, bool)
+} = *new(ticketing.TicketEntry)
+var _ = func(v *ticketing.TicketFilter) {
+	var _ *ticketing.TicketState = &v.State
+	var _ *ticketing.TicketKind = &v.Kind
+	var _ *ticketing.ID = &v.Opener
+	var _ *ticketing.ID = &v.Author
+	var _ *ticketing.ID = &v.Claimant
+	var _ *time.Time = &v.At
+	var _ *bool = &v.Escalated
+	var _ *bool = &v.NoRules
+	var _ *bool = &v.Oldest
+	var _ *ticketing.TicketPlace = &v.From
+	var _ *[]string = &v.Spaces
+	var _ *ticketing.ID = &v.Own
+}
+var _ = map[bool]ticketing.TicketKind{false: ticketing.TicketHeld, ticketing.TicketHeld == 1: ticketing.TicketHeld}
+var _ *[5]ticketing.TicketKind = &ticketing.TicketKinds
+var _ = map[bool]ticketing.TicketState{false: ticketing.TicketOpen, ticketing.TicketOpen == 1: ticketing.TicketOpen}
+var _ = func(v *ticketing.TicketOpened) {
+	var _ *ticketing.Ticket = &v.Ticket
+}
+var _ interface {
+	Header() (ticketing.EventType, ticketing.ID, ticketing.ID, uint32)
+} = *new(ticketing.TicketOpened)
+var _ = func(v *ticketing.TicketPage) {
+	var _ *[]ticketing.Ticket = &v.Tickets
+	var _ *[]ticketing.SearchHit = &v.Items
+	var _ *string = &v.Next
+}
+var _ = func(v *ticketing.TicketPlace) {
+	var _ *time.Time = &v.At
+	var _ *ticketing.ID = &v.ID
+}
+var _ = map[bool]ticketing.TicketKind{false: ticketing.TicketReport, ticketing.TicketReport == 2: ticketing.TicketReport}
+var _ = map[bool]ticketing.TicketKind{false: ticketing.TicketRule, ticketing.TicketRule == 5: ticketing.TicketRule}
+var _ interface {
+	Case(ctx context.Context, id ticketing.ID) (ticketing.TicketCase, error)
+	ClaimTicket(ctx context.Context, c ticketing.ClaimTicket) (ticketing.TicketChange, error)
+	DecideTicket(ctx context.Context, c ticketing.DecideTicket) (ticketing.TicketChange, error)
+	EscalateTicket(ctx context.Context, c ticketing.EscalateTicket) (ticketing.TicketChange, error)
+	NoteTicket(ctx context.Context, c ticketing.NoteTicket) (ticketing.TicketChange, error)
+	OpenTicket(ctx context.Context, c ticketing.OpenTicket) (ticketing.TicketChange, error)
+	ReleaseTicket(ctx context.Context, c ticketing.ReleaseTicket) (ticketing.TicketChange, error)
+	Ticket(ctx context.Context, id ticketing.ID) (ticketing.Ticket, error)
+	UndoTicket(ctx context.Context, c ticketing.UndoTicket) (ticketing.TicketChange, error)
+} = ticketing.TicketService(nil)
+var _ = map[bool]ticketing.TicketKind{false: ticketing.TicketSupport, ticketing.TicketSupport == 3: ticketing.TicketSupport}
+var _ = map[bool]ticketing.Kind{false: ticketing.TooLarge, ticketing.TooLarge == 9: ticketing.TooLarge}
+var _ = map[bool]ticketing.Kind{false: ticketing.Unauthorized, ticketing.Unauthorized == 5: ticketing.Unauthorized}
+var _ = map[bool]ticketing.Kind{false: ticketing.Unavailable, ticketing.Unavailable == 10: ticketing.Unavailable}
+var _ = func(v *ticketing.UndoTicket) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.Principal = &v.By
+	var _ *ticketing.ID = &v.ID
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.UndoTicket)
+var _ = map[bool]ticketing.Kind{false: ticketing.Unsupported, ticketing.Unsupported == 13: ticketing.Unsupported}
+var _ = func(v *ticketing.UploadPlugin) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.Principal = &v.By
+	var _ *string = &v.Name
+	var _ *[]byte = &v.Module
+	var _ *bool = &v.Builtin
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.UploadPlugin)
+var _ = func(v *ticketing.User) {
+	var _ *ticketing.ID = &v.ID
+	var _ *string = &v.Email
+	var _ *string = &v.Name
+	var _ *ticketing.Roles = &v.Roles
+	var _ *time.Time = &v.CreatedAt
+	var _ *bool = &v.Verified
+	var _ *bool = &v.Disabled
+	var _ *bool = &v.Removed
+	var _ *ticketing.Suspension = &v.Suspension
+	var _ *ticketing.NameWish = &v.Wish
+	var _ *bool = &v.Renamed
+}
+var _ = func(v *ticketing.UserChanged) {
+	var _ *ticketing.User = &v.User
+}
+var _ interface {
+	Header() (ticketing.EventType, ticketing.ID, ticketing.ID, uint32)
+} = *new(ticketing.UserChanged)
+var _ interface {
+	AccountLog(ctx context.Context, user ticketing.ID) ([]ticketing.AccountEntry, error)
+	AppUser(ctx context.Context, foreign string) (ticketing.AppUser, error)
+	ChangeEmail(ctx context.Context, c ticketing.ChangeEmail) (ticketing.EmailChanged, error)
+	Credentials(ctx context.Context, email string) (ticketing.Credentials, error)
+	EndSession(ctx context.Context, c ticketing.EndSession) error
+	EnterByApp(ctx context.Context, c ticketing.EnterByApp) (ticketing.User, error)
+	GiveName(ctx context.Context, c ticketing.GiveName) (ticketing.User, error)
+	KeepMail(ctx context.Context, c ticketing.KeepMail) error
+	Mails(ctx context.Context, by time.Time) ([]ticketing.Mail, error)
+	MoveEmail(ctx context.Context, c ticketing.MoveEmail) (ticketing.User, error)
+	Proven(ctx context.Context, user ticketing.ID, token []byte) (ticketing.User, error)
+	ReadNotices(ctx context.Context, c ticketing.ReadNotices) (ticketing.Position, error)
+	RefreshSession(ctx context.Context, c ticketing.RefreshSession) (ticketing.Refreshed, error)
+	RemoveUser(ctx context.Context, c ticketing.RemoveUser) (ticketing.User, error)
+	RenewSession(ctx context.Context, c ticketing.RenewSession) (ticketing.UserSession, error)
+	ResetPassword(ctx context.Context, c ticketing.ResetPassword) (ticketing.User, error)
+	RestoreEmail(ctx context.Context, c ticketing.RestoreEmail) (ticketing.EmailChanged, error)
+	Session(ctx context.Context, user ticketing.ID, session ticketing.ID) (ticketing.UserSession, error)
+	Sessions(ctx context.Context, user ticketing.ID) ([]ticketing.Session, error)
+	SetAppEmail(ctx context.Context, c ticketing.SetAppEmail) (ticketing.User, error)
+	SetDisabled(ctx context.Context, c ticketing.SetDisabled) (ticketing.User, error)
+	SetName(ctx context.Context, c ticketing.SetName) (ticketing.User, error)
+	SetPassword(ctx context.Context, c ticketing.SetPassword) (ticketing.UserSession, error)
+	SetRoles(ctx context.Context, c ticketing.SetRoles) (ticketing.User, error)
+	SignUp(ctx context.Context, c ticketing.SignUp) (ticketing.User, error)
+	StartHandover(ctx context.Context, c ticketing.StartHandover) (ticketing.User, error)
+	StartProof(ctx context.Context, c ticketing.StartProof) (ticketing.User, error)
+	StartSession(ctx context.Context, c ticketing.StartSession) (ticketing.UserSession, error)
+	Suspend(ctx context.Context, c ticketing.Suspend) (ticketing.User, error)
+	User(ctx context.Context, id ticketing.ID) (ticketing.User, error)
+	UserID(ctx context.Context, email string, at time.Time) (ticketing.ID, error)
+	VerifyEmail(ctx context.Context, c ticketing.VerifyEmail) (ticketing.User, error)
+	WishName(ctx context.Context, c ticketing.WishName) (ticketing.User, error)
+} = ticketing.UserService(nil)
+var _ = func(v *ticketing.UserSession) {
+	var _ *ticketing.Session = &v.Session
+	var _ *ticketing.User = &v.User
+}
+var _ = func(v *ticketing.UserSignedUp) {
+	var _ *ticketing.User = &v.User
+}
+var _ interface {
+	Header() (ticketing.EventType, ticketing.ID, ticketing.ID, uint32)
+} = *new(ticketing.UserSignedUp)
+var _ = func(v *ticketing.Verdict) {
+	var _ *ticketing.ID = &v.Decision
+	var _ *ticketing.Action = &v.Action
+	var _ *string = &v.Reason
+	var _ *[]ticketing.Scored = &v.Labels
+	var _ *[]ticketing.Objector = &v.Objectors
+}
+var _ = func(v *ticketing.VerifyEmail) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.ID = &v.User
+	var _ *[]byte = &v.Token
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.VerifyEmail)
+var _ = map[bool]ticketing.VersionState{false: ticketing.VersionActive, ticketing.VersionActive == "active": ticketing.VersionActive}
+var _ = map[bool]ticketing.VersionState{false: ticketing.VersionAdmitted, ticketing.VersionAdmitted == "admitted": ticketing.VersionAdmitted}
+var _ = map[bool]ticketing.VersionState{false: ticketing.VersionCanary, ticketing.VersionCanary == "canary": ticketing.VersionCanary}
+var _ = func(v *ticketing.VersionChange) {
+	var _ *string = &v.Name
+	var _ *string = &v.Version
+	var _ *ticketing.Digest = &v.Digest
+	var _ *ticketing.VersionState = &v.From
+	var _ *ticketing.VersionState = &v.To
+	var _ *ticketing.ID = &v.By
+	var _ *string = &v.Why
+	var _ *uint64 = &v.Generation
+	var _ *time.Time = &v.At
+	var _ *time.Time = &v.Until
+	var _ *ticketing.VersionState = &v.GivenUp
+}
+var _ = map[bool]ticketing.VersionState{false: ticketing.VersionCompiled, ticketing.VersionCompiled == "compiled": ticketing.VersionCompiled}
+var _ = map[bool]ticketing.VersionState{false: ticketing.VersionDraining, ticketing.VersionDraining == "draining": ticketing.VersionDraining}
+var _ = map[bool]ticketing.VersionState{false: ticketing.VersionProbed, ticketing.VersionProbed == "probed": ticketing.VersionProbed}
+var _ = map[bool]ticketing.VersionState{false: ticketing.VersionQuarantined, ticketing.VersionQuarantined == "quarantined": ticketing.VersionQuarantined}
+var _ = map[bool]ticketing.VersionState{false: ticketing.VersionRejected, ticketing.VersionRejected == "rejected": ticketing.VersionRejected}
+var _ = map[bool]ticketing.VersionState{false: ticketing.VersionRetired, ticketing.VersionRetired == "retired": ticketing.VersionRetired}
+var _ = map[bool]ticketing.VersionState{false: ticketing.VersionShadow, ticketing.VersionShadow == "shadow": ticketing.VersionShadow}
+var _ = map[bool]ticketing.VersionState{false: ticketing.VersionStandby, ticketing.VersionStandby == "standby": ticketing.VersionStandby}
+var _ interface {
+	CanBecome(next ticketing.VersionState) bool
+	Known() bool
+	Runnable() bool
+} = *new(ticketing.VersionState)
+var _ = func(v *ticketing.VersionStats) {
+	var _ *string = &v.Rule
+	var _ *ticketing.Digest = &v.Digest
+	var _ *string = &v.Role
+	var _ *uint64 = &v.Judged
+	var _ *uint64 = &v.Abstain
+	var _ *[5]uint64 = &v.Actions
+	var _ *uint64 = &v.Failed
+	var _ *map[string]uint64 = &v.Failures
+	var _ *uint64 = &v.Fuel
+	var _ *uint64 = &v.Micros
+	var _ *uint64 = &v.MaxFuel
+	var _ *[5][5]uint64 = &v.Matrix
+	var _ *[]ticketing.StatsSample = &v.Samples
+	var _ *time.Time = &v.Since
+}
+var _ = map[bool]ticketing.VersionState{false: ticketing.VersionUploaded, ticketing.VersionUploaded == "uploaded": ticketing.VersionUploaded}
+var _ = func(v *ticketing.Viewer) {
+	var _ *ticketing.ID = &v.ID
+	var _ *bool = &v.Moderates
+}
+var _ interface {
+	Sees(author ticketing.ID) bool
+} = *new(ticketing.Viewer)
+var _ = func(v *ticketing.Waiting) {
+	var _ *ticketing.TicketKind = &v.Kind
+	var _ *uint64 = &v.Open
+	var _ *time.Time = &v.Oldest
+}
+var _ interface {
+	Close()
+	Next(ctx context.Context) (ticketing.Changes, error)
+} = ticketing.Watch(nil)
+var _ = func(v *ticketing.Webhook) {
+	var _ *ticketing.ID = &v.ID
+	var _ *string = &v.URL
+	var _ *string = &v.Space
+	var _ *[]string = &v.Events
+	var _ *time.Time = &v.CreatedAt
+	var _ *time.Time = &v.OffSince
+	var _ *string = &v.OffReason
+	var _ *uint32 = &v.Key
+	var _ *time.Time = &v.OverlapUntil
+	var _ *uint64 = &v.Changed
+	var _ *ticketing.WebhookSpool = &v.WebhookSpool
+	var _ *time.Time = &v.ChangedAt
+}
+var _ = func(v *ticketing.WebhookCommand) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.Principal = &v.By
+	var _ *ticketing.ID = &v.ID
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.WebhookCommand)
+var _ = func(v *ticketing.WebhookEntry) {
+	var _ *uint64 = &v.Number
+	var _ *ticketing.WebhookEvent = &v.Event
+	var _ *ticketing.Delivery = &v.Delivery
+}
+var _ = func(v *ticketing.WebhookEvent) {
+	var _ *ticketing.ID = &v.ID
+	var _ *string = &v.Type
+	var _ *time.Time = &v.At
+	var _ *ticketing.ItemKind = &v.Kind
+	var _ *ticketing.ID = &v.Subject
+	var _ *uint32 = &v.Rev
+	var _ *ticketing.ID = &v.Post
+	var _ *ticketing.ID = &v.Author
+	var _ *ticketing.Action = &v.Action
+	var _ *string = &v.Reason
+	var _ *[]ticketing.Scored = &v.Labels
+	var _ *ticketing.ID = &v.Decision
+	var _ *bool = &v.Human
+	var _ *bool = &v.Undone
+	var _ *time.Time = &v.Until
+	var _ *string = &v.Rule
+	var _ *string = &v.Version
+	var _ *string = &v.State
+	var _ *time.Time = &v.Spooled
+	var _ **ticketing.OutsideText = &v.Outside
+	var _ *string = &v.Space
+}
+var _ interface {
+	DeleteWebhook(ctx context.Context, c ticketing.WebhookCommand) error
+	ReplayWebhook(ctx context.Context, c ticketing.ReplayWebhook) (ticketing.Webhook, error)
+	RotateWebhook(ctx context.Context, c ticketing.WebhookCommand) (ticketing.Webhook, error)
+	SetWebhook(ctx context.Context, c ticketing.SetWebhook) (ticketing.Webhook, error)
+	TestWebhook(ctx context.Context, c ticketing.WebhookCommand) (ticketing.WebhookEntry, error)
+	WebhookEvents(ctx context.Context, q ticketing.ListWebhookEvents) ([]ticketing.WebhookEntry, error)
+	Webhooks(ctx context.Context) ([]ticketing.Webhook, error)
+} = ticketing.WebhookService(nil)
+var _ = func(v *ticketing.WishName) {
+	var _ *ticketing.Meta = &v.Meta
+	var _ *ticketing.ID = &v.User
+	var _ *ticketing.NameWish = &v.Wish
+}
+var _ interface {
+	CommandMeta() *ticketing.Meta
+} = new(ticketing.WishName)
+var _ = func(v *ticketing.Withdrawn) {
+	var _ *ticketing.ItemKind = &v.Kind
+	var _ *ticketing.ID = &v.Subject
+	var _ *ticketing.ID = &v.Author
+	var _ *uint32 = &v.Rev
+}
+var _ interface {
+	Header() (ticketing.EventType, ticketing.ID, ticketing.ID, uint32)
+} = *new(ticketing.Withdrawn)

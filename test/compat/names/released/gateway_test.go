@@ -13,6 +13,7 @@ import (
 	"net"
 	"net/http"
 	"net/netip"
+	"ticketing"
 	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway"
@@ -66,6 +67,9 @@ var _ = func(v *gateway.Config) {
 	var _ *int = &v.MaxConns
 	var _ *string = &v.PublicURL
 	var _ *int = &v.PasswordMin
+	var _ *time.Duration = &v.ReplyEmailDelay
+	var _ *uint32 = &v.PasswordMemory
+	var _ *int64 = &v.MemoryLimit
 	var _ *string = &v.Language
 	var _ *bool = &v.SignUpStrict
 	var _ *int = &v.ModuleSize
@@ -75,6 +79,7 @@ var _ = func(v *gateway.Config) {
 	var _ *time.Duration = &v.ProgramIdle
 	var _ *func() time.Time = &v.Now
 	var _ *bool = &v.StaffSecondFactor
+	var _ *bool = &v.Clustered
 }
 var _ interface {
 	Complete() error
@@ -87,6 +92,7 @@ var _ interface {
 	Drain()
 	Home() string
 	QueueEmails(ctx context.Context, events []domain.Event) error
+	QueueNoticeEmails(ctx context.Context, ticket domain.ID) error
 	Redirect() http.Handler
 	Registry() prometheus.Gatherer
 	Revoke(user domain.ID, session domain.ID, at time.Time)
@@ -118,6 +124,7 @@ var _ interface {
 } = gateway.Mailer(nil)
 var _ func(c gateway.Config, s gateway.Services, k gateway.Keys, h gateway.Health, log *slog.Logger) (*gateway.Gateway, error) = gateway.New
 var _ func(address string) (string, error) = gateway.NormalizeEmail
+var _ func() ([]byte, error) = gateway.OpenAPI
 var _ interface {
 	APIKeys(ctx context.Context) ([]domain.APIKey, error)
 	CreateKey(ctx context.Context, c domain.CreateKey) (domain.APIKey, error)
@@ -149,11 +156,21 @@ var _ = func(v *gateway.Services) {
 	var _ *domain.SitemapQuery = &v.Sitemap
 	var _ *domain.ImportService = &v.Imports
 	var _ *edge.Scorer = &v.Scorer
+	var _ *edge.PositionWaiter = &v.Positions
+	var _ *domain.InvestigationService = &v.Investigations
+	var _ *domain.ImageDecoder = &v.ImageDecoder
+	var _ *domain.ImageMatcher = &v.ImageMatcher
+	var _ *domain.HashListService = &v.HashLists
+	var _ *domain.ImageService = &v.Images
 	var _ *domain.ImportUndoer = &v.ImportUndoer
+	var _ *domain.JobGuard = &v.Jobs
 	var _ *domain.DeviceGrantService = &v.DeviceGrants
+	var _ *domain.ExplanationService = &v.Explanations
 	var _ *domain.QualityService = &v.Quality
 	var _ *domain.AuditService = &v.Audit
 	var _ *edge.SpamTrainer = &v.SpamTrainer
+	var _ *edge.Tuner = &v.Tuner
+	var _ *domain.LearningService = &v.Learning
 	var _ *domain.FactorService = &v.Factors
 	var _ *domain.ForumQuery = &v.Forum
 	var _ *domain.ReadMarkerService = &v.ReadMarkers
@@ -168,6 +185,7 @@ var _ = func(v *gateway.Services) {
 	var _ *domain.RuleEditor = &v.RuleEditor
 	var _ *edge.Raids = &v.Raids
 	var _ *domain.ModelService = &v.Models
+	var _ *edge.LocalModel = &v.LocalModel
 	var _ *domain.PolicyService = &v.Policies
 	var _ *domain.StrikeService = &v.Strikes
 	var _ *domain.PasskeyService = &v.Passkeys
@@ -176,6 +194,10 @@ var _ = func(v *gateway.Services) {
 	var _ *domain.ExportSource = &v.Exports
 	var _ *domain.SpaceDeletionService = &v.SpaceDeletion
 	var _ *domain.ExternalContentService = &v.External
+	var _ *domain.CallerDecisionService = &v.CallerDecisions
+	var _ *domain.TrialService = &v.Trials
+	var _ *domain.AccountRestorer = &v.AccountRestorer
+	var _ *domain.SanctionRestorer = &v.SanctionRestorer
 	var _ *domain.SanctionService = &v.Sanctions
 	var _ *domain.SanctionQuery = &v.SanctionLists
 	var _ *domain.FollowQuery = &v.Follows
@@ -185,6 +207,16 @@ var _ = func(v *gateway.Services) {
 	var _ *domain.PageLinkService = &v.PageLinks
 	var _ *domain.ProfileQuery = &v.Profiles
 	var _ *domain.ProfileService = &v.ProfileEdits
+	var _ *domain.PictureService = &v.Pictures
+	var _ *domain.BioService = &v.Bios
+	var _ *domain.PromotionService = &v.Promotions
+	var _ *domain.SignUpService = &v.SignUps
+	var _ *domain.LegalNoticeService = &v.Notices
+	var _ *domain.TotalsSource = &v.Totals
+	var _ *domain.AuthorNoteService = &v.AuthorNotes
+	var _ *domain.AuthorLinkService = &v.AuthorLinks
+	var _ *domain.AuthorLinkQuery = &v.LinkLists
+	var _ *domain.NetworkKeySource = &v.NetworkKeys
 }
 var _ map[gateway.Services]bool
 var _ interface {
@@ -192,3 +224,98 @@ var _ interface {
 	Open(token string) bool
 } = gateway.Setup(nil)
 var _ = map[bool]string{false: gateway.SetupPath, gateway.SetupPath == "/setup": gateway.SetupPath}
+var _ interface {
+	App(ctx context.Context, id ticketing.ID) (ticketing.App, error)
+	Apps(ctx context.Context) ([]ticketing.App, error)
+	CreateApp(ctx context.Context, c ticketing.CreateApp) (ticketing.App, error)
+	EndApp(ctx context.Context, c ticketing.EndApp) error
+} = gateway.Apps(nil)
+var _ interface {
+	ClusterStatus(ctx context.Context) (ticketing.ClusterStatus, error)
+	DeadLetters(ctx context.Context, limit int) ([]ticketing.DeadLetter, error)
+	RaiseFormat(ctx context.Context, c ticketing.RaiseFormat) (int, error)
+	Redeliver(ctx context.Context, c ticketing.Redeliver) error
+	SetMember(ctx context.Context, c ticketing.SetMember) error
+} = gateway.Cluster(nil)
+var _ interface {
+	Dismiss()
+	Drain()
+	Home() string
+	Redirect() http.Handler
+	Registry() prometheus.Gatherer
+	Revoke(user ticketing.ID, session ticketing.ID, at time.Time)
+	RoleChanged(user ticketing.ID)
+	Serve(ln net.Listener) error
+	Shutdown(ctx context.Context) error
+	TellWebhookOff(ctx context.Context, w *ticketing.Webhook)
+	URL(ln net.Addr) string
+} = new(gateway.Gateway)
+var _ interface {
+	Behind() bool
+	Format() int
+	HearsOf(user ticketing.ID) bool
+	Ready() (ok bool, detail any)
+} = gateway.Health(nil)
+var _ interface {
+	Published() []edge.PublicKey
+	Rotate(ctx context.Context, by ticketing.Principal, m ticketing.Meta) (kid string, err error)
+	Secret() []byte
+	Signing() (kid string, key ed25519.PrivateKey)
+	Verifying(kid string) (ed25519.PublicKey, bool)
+} = gateway.Keys(nil)
+var _ interface {
+	APIKeys(ctx context.Context) ([]ticketing.APIKey, error)
+	CreateKey(ctx context.Context, c ticketing.CreateKey) (ticketing.APIKey, error)
+	EndKey(ctx context.Context, c ticketing.EndKey) error
+	KeyOf(ctx context.Context, text ticketing.Digest) (ticketing.APIKey, error)
+	RotateKey(ctx context.Context, c ticketing.RotateKey) (ticketing.APIKey, error)
+} = gateway.Programs(nil)
+var _ = func(v *gateway.Services) {
+	var _ *ticketing.UserService = &v.Users
+	var _ *ticketing.PostService = &v.Posts
+	var _ *ticketing.CommentService = &v.Comments
+	var _ *ticketing.ModerationService = &v.Moderation
+	var _ *ticketing.TicketService = &v.Tickets
+	var _ *ticketing.PluginService = &v.Plugins
+	var _ *ticketing.QueryService = &v.Query
+	var _ *edge.Mailer = &v.Mail
+	var _ *edge.Setup = &v.Setup
+	var _ *edge.Cluster = &v.Cluster
+	var _ *edge.Backups = &v.Backups
+	var _ *ticketing.BacktestService = &v.Backtests
+	var _ *edge.Scorer = &v.Scorer
+	var _ *edge.Suggestions = &v.Suggestions
+	var _ *ticketing.SpaceService = &v.Spaces
+	var _ *ticketing.SiteService = &v.Site
+	var _ *edge.Programs = &v.Programs
+	var _ *edge.Apps = &v.Apps
+	var _ *ticketing.WebhookService = &v.Webhooks
+}
+var _ interface {
+	Claim(ctx context.Context, token string, c ticketing.SignUp) (ticketing.User, error)
+	Open(token string) bool
+} = gateway.Setup(nil)
+var _ interface {
+	BeginBackup(ctx context.Context, recipient string) (gateway.Backup, error)
+} = gateway.Backups(nil)
+var _ interface {
+	Published() []gateway.PublicKey
+	Rotate(ctx context.Context, by ticketing.Principal, m ticketing.Meta) (kid string, err error)
+	Secret() []byte
+	Signing() (kid string, key ed25519.PrivateKey)
+	Verifying(kid string) (ed25519.PublicKey, bool)
+} = gateway.Keys(nil)
+var _ = func(v *gateway.Services) {
+	var _ *ticketing.UserService = &v.Users
+	var _ *ticketing.PostService = &v.Posts
+	var _ *ticketing.CommentService = &v.Comments
+	var _ *ticketing.ModerationService = &v.Moderation
+	var _ *ticketing.TicketService = &v.Tickets
+	var _ *ticketing.PluginService = &v.Plugins
+	var _ *ticketing.QueryService = &v.Query
+	var _ *gateway.Mailer = &v.Mail
+	var _ *gateway.Setup = &v.Setup
+	var _ *gateway.Cluster = &v.Cluster
+	var _ *gateway.Backups = &v.Backups
+	var _ *ticketing.BacktestService = &v.Backtests
+}

@@ -6,6 +6,7 @@ import (
 	"context"
 	"encoding/json"
 	"io"
+	"ticketing"
 	"ticketing/api"
 	"ticketing/client"
 	"ticketing/domain"
@@ -63,6 +64,15 @@ var _ = func(v *client.AuditFilter) {
 	var _ *time.Time = &v.Until
 }
 var _ map[client.AuditFilter]bool
+var _ = func(v *client.AuthorNote) {
+	var _ *domain.ID = &v.ID
+	var _ *string = &v.Space
+	var _ *string = &v.Text
+	var _ *domain.ID = &v.By
+	var _ *string = &v.ByName
+	var _ *time.Time = &v.CreatedAt
+}
+var _ map[client.AuthorNote]bool
 var _ = func(v *client.Backtest) {
 	var _ *domain.ID = &v.ID
 	var _ *string = &v.Rule
@@ -124,6 +134,13 @@ var _ = func(v *client.BacktestRow) {
 	var _ *uint64 = &v.Held
 }
 var _ map[client.BacktestRow]bool
+var _ = func(v *client.Bookmark) {
+	var _ *domain.ID = &v.ID
+	var _ *time.Time = &v.CreatedAt
+	var _ **api.Post = &v.Post
+	var _ **api.Comment = &v.Comment
+}
+var _ map[client.Bookmark]bool
 var _ = func(v *client.Branding) {
 	var _ *string = &v.Accent
 	var _ **api.Logo = &v.Logo
@@ -148,6 +165,7 @@ var _ = func(v *client.Case) {
 	var _ *[]domain.Decision = &v.Decisions
 	var _ **api.History = &v.History
 	var _ *[]api.RaidCopy = &v.Copies
+	var _ *[]api.LegalNotice = &v.Notices
 }
 var _ = func(v *client.ChangedHashes) {
 	var _ *api.HashList = &v.List
@@ -156,11 +174,14 @@ var _ = func(v *client.ChangedHashes) {
 	var _ *int = &v.Ignored
 	var _ *int = &v.Invalid
 	var _ *[]api.ListNote = &v.Refused
+	var _ *int = &v.Unconfirmed
 }
 var _ = func(v *client.Client) {
 }
 var _ interface {
 	APIKeys(ctx context.Context) ([]client.Key, error)
+	ActivateLearning(ctx context.Context, policy string, version string) (l client.Learning, err error)
+	AddBookmark(ctx context.Context, item domain.ID) error
 	AddSigner(ctx context.Context, name string, public []byte) error
 	Appeal(ctx context.Context, kind domain.ItemKind, subject domain.ID, text string) (client.Ticket, error)
 	AppealExternal(ctx context.Context, space string, a client.ExternalAppeal) (t client.ExternalTicket, err error)
@@ -175,11 +196,13 @@ var _ interface {
 	AttachImportedThreads(ctx context.Context) (int, error)
 	AuditCheckpoint(ctx context.Context) (signed api.AuditCheckpoint, err error)
 	AuditLog(ctx context.Context, f client.AuditFilter, p client.Page) (client.List[api.AuditEntry], error)
+	AuthorNotes(ctx context.Context, space string, about client.SanctionFilter) ([]client.AuthorNote, error)
 	Backtest(ctx context.Context, id domain.ID) (client.Backtest, error)
 	Backtests(ctx context.Context, limit int) ([]client.Backtest, error)
 	Backup(ctx context.Context, recipient string) (io.ReadCloser, error)
 	BeginTOTP(ctx context.Context, proof client.FactorProof) (client.TOTPSetup, error)
 	BlockImage(ctx context.Context, n client.NewImageBlock) (a domain.BulkAction, err error)
+	Bookmarks(ctx context.Context, p client.Page) (client.List[client.Bookmark], error)
 	Branding(ctx context.Context) (b client.Branding, err error)
 	BulkAction(ctx context.Context, id domain.ID) (a domain.BulkAction, err error)
 	BulkActions(ctx context.Context) ([]domain.BulkAction, error)
@@ -207,6 +230,7 @@ var _ interface {
 	CommentTreeAt(ctx context.Context, post domain.ID, comment domain.ID, p client.Page) (client.CommentTree, error)
 	Comments(ctx context.Context, post domain.ID, p client.Page) (client.List[client.Comment], error)
 	Conditions(ctx context.Context) (r client.Conditions, err error)
+	ConfigureLearning(ctx context.Context, policy string, change client.LearningSettingsChange) (l client.Learning, err error)
 	ConfirmEmail(ctx context.Context, token string) (client.User, error)
 	ConfirmReset(ctx context.Context, token string, password string) (client.User, error)
 	ConfirmTOTP(ctx context.Context, code string) ([]string, error)
@@ -214,8 +238,10 @@ var _ interface {
 	CorrectQualitySample(ctx context.Context, id domain.ID) (ticket domain.ID, err error)
 	CountTickets(ctx context.Context) (client.Queue, error)
 	CreateApp(ctx context.Context, n client.NewApp) (a client.App, err error)
+	CreateAuthorNote(ctx context.Context, space string, in client.NewAuthorNote) (n client.AuthorNote, err error)
 	CreateComment(ctx context.Context, key string, post domain.ID, parent domain.ID, text string) (client.Comment, error)
 	CreateCommentWithImages(ctx context.Context, key string, m client.NewComment) (client.Comment, error)
+	CreateInvitation(ctx context.Context, in client.NewInvitation) (i client.Invitation, err error)
 	CreateKey(ctx context.Context, n client.NewKey) (k client.Key, err error)
 	CreateModel(ctx context.Context, in client.ModelChange) (e domain.ModelEndpoint, err error)
 	CreatePost(ctx context.Context, key string, title string, body string) (client.Post, error)
@@ -226,12 +252,14 @@ var _ interface {
 	CreateTaggedPost(ctx context.Context, key string, title string, body string, tags ...string) (client.Post, error)
 	CreateWebhook(ctx context.Context, w client.NewWebhook) (client.Webhook, error)
 	CurrentUser(ctx context.Context) (*client.User, error)
+	DeactivateLearning(ctx context.Context, policy string) (l client.Learning, err error)
 	DeadLetters(ctx context.Context, limit int) ([]domain.DeadLetter, error)
 	Decide(ctx context.Context, id domain.ID, etag string, outcome string, note string) (client.Ticket, error)
 	DecideAll(ctx context.Context, ids []domain.ID, outcome string, note string) ([]client.Decided, error)
 	DecideExternal(ctx context.Context, space string, d client.ExternalDecision) (v client.Verdict, err error)
 	DecisionLog(ctx context.Context, f domain.DecisionFilter, p client.Page) (client.List[domain.Decision], error)
 	Decisions(ctx context.Context, subject domain.ID) ([]domain.Decision, error)
+	DeleteAuthorNote(ctx context.Context, id domain.ID) error
 	DeleteComment(ctx context.Context, post domain.ID, id domain.ID, etag string) (client.Meta, error)
 	DeleteExternalItem(ctx context.Context, space string, author string, id string) error
 	DeleteHashList(ctx context.Context, name string, etag string) error
@@ -247,6 +275,7 @@ var _ interface {
 	DownloadData(ctx context.Context) (io.ReadCloser, error)
 	DownloadImage(ctx context.Context, id domain.ID, size domain.ImageSize) (file []byte, err error)
 	Drain(ctx context.Context, node string) error
+	EarlierTrial(ctx context.Context, space string, id int64) (r client.TrialReport, err error)
 	EditComment(ctx context.Context, post domain.ID, id domain.ID, etag string, text string) (client.Comment, error)
 	EditPost(ctx context.Context, id domain.ID, etag string, title string, body string) (client.Post, error)
 	EmailSettings(ctx context.Context) (s client.EmailSettings, err error)
@@ -263,6 +292,7 @@ var _ interface {
 	EndSession(ctx context.Context, id domain.ID) error
 	EndSessionsOf(ctx context.Context, id domain.ID) error
 	EraseExternalAuthor(ctx context.Context, space string, id string) error
+	EraseNoticeSender(ctx context.Context, reference domain.ID) error
 	Escalate(ctx context.Context, id domain.ID, text string) (client.Ticket, error)
 	Events(ctx context.Context, post domain.ID, handle func(client.Event) error) error
 	Explanation(ctx context.Context, decision domain.ID) (e domain.Explanation, err error)
@@ -294,20 +324,25 @@ var _ interface {
 	InheritPolicies(ctx context.Context) error
 	InheritQualityRates(ctx context.Context) error
 	Investigate(ctx context.Context, s client.InvestigationSearch) (r domain.InvestigationResult, err error)
+	Invitations(ctx context.Context) ([]client.Invitation, error)
 	Judge(ctx context.Context, space string, t client.JudgedText) (client.Verdict, error)
 	JudgeEach(ctx context.Context, space string, texts []client.JudgedText) ([]client.Verdict, error)
 	JudgeMany(ctx context.Context, space string, texts []client.JudgedText) ([]client.Verdict, error)
 	Keys(ctx context.Context) (json.RawMessage, error)
 	Leaderless(ctx context.Context) ([]string, error)
+	Learning(ctx context.Context, policy string) (l client.Learning, err error)
+	LearningOverview(ctx context.Context) ([]client.Learning, error)
 	LeaveSpace(ctx context.Context, slug string) error
 	LiftSanction(ctx context.Context, id domain.ID) (s client.Sanction, err error)
 	LikeComment(ctx context.Context, post domain.ID, id domain.ID) (client.Likes, error)
 	LikePost(ctx context.Context, post domain.ID) (client.Likes, error)
 	LinkPage(ctx context.Context, thread domain.ID, page client.EmbedPage) (client.ThreadPages, error)
+	LinkedAuthors(ctx context.Context, ticket domain.ID) ([]client.LinkedAuthor, error)
 	LinkedIdentities(ctx context.Context) ([]client.LinkedIdentity, error)
 	LockPost(ctx context.Context, id domain.ID) (client.Post, error)
 	Lockdown(ctx context.Context) (l client.Lockdown, err error)
 	MarkAllThreadsRead(ctx context.Context, upTo time.Time) (client.Meta, error)
+	MarkLinkedAuthor(ctx context.Context, ticket domain.ID, in client.SamePerson) error
 	MarkThreadRead(ctx context.Context, post domain.ID, upTo time.Time) (client.Meta, error)
 	MarkTreeRead(ctx context.Context, page *client.CommentTree) (client.Meta, error)
 	Me(ctx context.Context) (client.User, error)
@@ -325,6 +360,7 @@ var _ interface {
 	NamedLists(ctx context.Context) ([]client.NamedList, error)
 	Names(ctx context.Context, people ...domain.ID) ([]domain.Author, error)
 	NewestWebhookEvents(ctx context.Context, id domain.ID, p client.Page) (client.List[client.WebhookEntry], error)
+	NextLesson(ctx context.Context, policy string, hint string) (l client.Lesson, err error)
 	Note(ctx context.Context, id domain.ID, text string) (client.Ticket, error)
 	Notices(ctx context.Context, p client.Page) (client.Notices, error)
 	OIDCSettings(ctx context.Context) (s client.OIDCSettings, err error)
@@ -332,6 +368,7 @@ var _ interface {
 	OwnSanctions(ctx context.Context) ([]client.Sanction, error)
 	Passkeys(ctx context.Context) ([]client.Passkey, error)
 	PasswordLink(ctx context.Context, id domain.ID) (client.PasswordLink, error)
+	PastMatches(ctx context.Context, policy string) ([]domain.ID, error)
 	People(ctx context.Context, f client.PeopleFilter, p client.Page) (client.List[client.Person], error)
 	Person(ctx context.Context, id domain.ID) (client.Person, error)
 	PinPost(ctx context.Context, id domain.ID) (client.Post, error)
@@ -349,6 +386,7 @@ var _ interface {
 	PreviewRecords(ctx context.Context, records []api.Record) ([]api.RecordResult, error)
 	Profile(ctx context.Context, handle string) (p client.Profile, err error)
 	Promote(ctx context.Context, name string, p client.Promotion) (client.Rule, error)
+	PublishTransparencyReport(ctx context.Context, in client.PublishReport) (r client.TransparencyReport, err error)
 	PutOIDCProvider(ctx context.Context, in client.NewOIDCProvider) (p client.OIDCProvider, err error)
 	PutPolicy(ctx context.Context, id string, p client.NewPolicy) (saved domain.Policy, err error)
 	QualitySample(ctx context.Context, id domain.ID) (s client.QualitySample, err error)
@@ -369,6 +407,7 @@ var _ interface {
 	Release(ctx context.Context, id domain.ID) (client.Ticket, error)
 	RemoveAppUser(ctx context.Context, assertion string) error
 	RemoveBio(ctx context.Context, user domain.ID) error
+	RemoveBookmark(ctx context.Context, item domain.ID) error
 	RemoveComment(ctx context.Context, post domain.ID, id domain.ID, etag string, reason string) (client.Meta, error)
 	RemoveDeadNode(ctx context.Context, node string) error
 	RemoveMe(ctx context.Context, password string) error
@@ -397,6 +436,7 @@ var _ interface {
 	RetirePolicy(ctx context.Context, id string) error
 	RetryJob(ctx context.Context, id string) error
 	ReviewQualitySample(ctx context.Context, id domain.ID, outcome string) (s client.QualitySample, err error)
+	RevokeInvitation(ctx context.Context, id domain.ID) error
 	Rollback(ctx context.Context, name string, why string) (client.Rule, error)
 	RotateKey(ctx context.Context, id domain.ID, overlap time.Duration) (k client.Key, err error)
 	RotateKeys(ctx context.Context) (kid string, err error)
@@ -417,6 +457,7 @@ var _ interface {
 	Search(ctx context.Context, text string, p client.Page) (client.List[client.Hit], error)
 	SearchAllSpaces(ctx context.Context, text string, p client.Page) (client.List[client.Hit], error)
 	SecurityPolicy(ctx context.Context) (p client.SecurityPolicy, err error)
+	SendLegalNotice(ctx context.Context, in client.NewLegalNotice) (r client.NoticeReceipt, err error)
 	Sessions(ctx context.Context) ([]client.Session, error)
 	SetAccent(ctx context.Context, color string) (b client.Branding, err error)
 	SetBio(ctx context.Context, bio string) (client.User, error)
@@ -444,6 +485,7 @@ var _ interface {
 	SignOut(ctx context.Context) error
 	SignOutOfWidgets(ctx context.Context, assertion string) error
 	SignUp(ctx context.Context, email string, password string, name string) (client.User, error)
+	SignUpWith(ctx context.Context, in client.NewAccount) (client.User, error)
 	SignUpWithHandle(ctx context.Context, email string, password string, name string, handle string) (client.User, error)
 	Signers(ctx context.Context) ([]client.Signer, error)
 	Site(ctx context.Context) (client.Site, error)
@@ -465,6 +507,7 @@ var _ interface {
 	Suggestions(ctx context.Context, p client.Page) (client.List[domain.Suggestion], error)
 	Suspend(ctx context.Context, id domain.ID, until time.Time, reason string) (client.Person, error)
 	TaggedTopics(ctx context.Context, tag string, p client.Page) (client.List[client.Topic], error)
+	Teach(ctx context.Context, policy string, answer string, decisions ...domain.ID) error
 	TestModel(ctx context.Context, in client.NewModelTest) (a domain.ModelAnswer, err error)
 	TestWebhook(ctx context.Context, id domain.ID) (client.WebhookEntry, error)
 	Thread(ctx context.Context, post domain.ID, p client.Page) (client.Thread, error)
@@ -473,7 +516,9 @@ var _ interface {
 	Tickets(ctx context.Context, f client.TicketFilter, p client.Page) (client.List[client.Ticket], error)
 	Token() string
 	Topics(ctx context.Context, p client.Page) (client.List[client.Topic], error)
+	TrainPolicy(ctx context.Context, policy string) (r client.LearningResult, err error)
 	TrainSpam(ctx context.Context, in client.NewTraining) (t client.Training, err error)
+	TransparencyReport(ctx context.Context, from string, to string) (r client.TransparencyReport, err error)
 	Trial(ctx context.Context, space string) (r client.TrialReport, err error)
 	Try(ctx context.Context, name string, t client.Trial) (out client.Tried, err error)
 	Tune(ctx context.Context, q client.TuningQuery) (t client.Tuning, err error)
@@ -502,6 +547,7 @@ var _ interface {
 	Webhook(ctx context.Context, id domain.ID) (client.Webhook, error)
 	WebhookEvents(ctx context.Context, id domain.ID, after uint64, p client.Page) (client.List[client.WebhookEntry], error)
 	Webhooks(ctx context.Context) ([]client.Webhook, error)
+	WithdrawTransparencyReport(ctx context.Context, from string, to string) error
 } = new(client.Client)
 var _ = func(v *client.CloudEvent) {
 	var _ *string = &v.SpecVersion
@@ -532,6 +578,8 @@ var _ = func(v *client.Comment) {
 	var _ *bool = &v.EditedByModerator
 	var _ *int = &v.Likes
 	var _ *bool = &v.Liked
+	var _ *bool = &v.Inaccessible
+	var _ *api.ThreadStatus = &v.ThreadStatus
 }
 var _ map[client.Comment]bool
 var _ = func(v *client.CommentTree) {
@@ -670,6 +718,8 @@ var _ = func(v *client.EventData) {
 	var _ *time.Time = &v.Until
 	var _ *bool = &v.Caller
 	var _ **api.Statement = &v.Statement
+	var _ *domain.ThreadMove = &v.Move
+	var _ *domain.NoticeResult = &v.Notice
 }
 var _ = func(v *client.ExportOptions) {
 	var _ *string = &v.Space
@@ -688,6 +738,8 @@ var _ = func(v *client.ExternalAuthor) {
 	var _ *domain.Counts = &v.Counts
 	var _ *domain.StrikeRecord = &v.Strikes
 	var _ *[]api.Sanction = &v.Sanctions
+	var _ *[]api.AuthorNote = &v.Notes
+	var _ *[]api.LinkUse = &v.Links
 	var _ *[]api.ExternalItem = &v.Items
 	var _ *[]api.ExternalTicket = &v.Tickets
 	var _ *string = &v.Next
@@ -698,6 +750,7 @@ var _ = func(v *client.ExternalDecision) {
 	var _ *string = &v.Reason
 	var _ *api.ExternalPerson = &v.Author
 	var _ **uint32 = &v.Revision
+	var _ *string = &v.Policy
 }
 var _ map[client.ExternalDecision]bool
 var _ = func(v *client.ExternalItem) {
@@ -735,6 +788,7 @@ var _ = func(v *client.ExternalReport) {
 	var _ *api.ExternalPerson = &v.Reporter
 	var _ *string = &v.Reason
 	var _ *string = &v.Policy
+	var _ *api.NoticeSender = &v.Notice
 	var _ *string = &v.Text
 	var _ *string = &v.Title
 	var _ *string = &v.Language
@@ -754,6 +808,7 @@ var _ = func(v *client.ExternalTicket) {
 	var _ *time.Time = &v.CreatedAt
 	var _ *string = &v.Reason
 	var _ *[]api.ExternalMessage = &v.Messages
+	var _ *domain.ID = &v.Reference
 }
 var _ = func(v *client.FactorProof) {
 	var _ *string = &v.Password
@@ -773,6 +828,7 @@ var _ = func(v *client.HashChange) {
 	var _ *domain.HashType = &v.Type
 	var _ *bool = &v.Skip
 	var _ *string = &v.ETag
+	var _ *bool = &v.Unconfirmed
 }
 var _ = func(v *client.HashList) {
 	var _ *string = &v.Name
@@ -818,6 +874,7 @@ var _ = func(v *client.ImageHashes) {
 var _ = func(v *client.ImageToBlock) {
 	var _ *domain.ID = &v.ID
 	var _ **api.ImageHashes = &v.Hashes
+	var _ **bool = &v.Everywhere
 }
 var _ map[client.ImageToBlock]bool
 var _ = func(v *client.Incumbent) {
@@ -833,6 +890,8 @@ var _ = func(v *client.InvestigationFilter) {
 	var _ *time.Time = &v.To
 	var _ *bool = &v.AllSpaces
 	var _ *bool = &v.ExceptStaff
+	var _ *[]domain.ID = &v.Only
+	var _ *[]domain.ID = &v.Except
 }
 var _ = func(v *client.InvestigationSearch) {
 	var _ *api.InvestigationFilter = &v.InvestigationFilter
@@ -841,6 +900,16 @@ var _ = func(v *client.InvestigationSearch) {
 	var _ *bool = &v.Quick
 	var _ *string = &v.Key
 }
+var _ = func(v *client.Invitation) {
+	var _ *domain.ID = &v.ID
+	var _ *string = &v.URL
+	var _ *string = &v.Label
+	var _ *int = &v.Uses
+	var _ *int = &v.MaxUses
+	var _ *time.Time = &v.ExpiresAt
+	var _ *bool = &v.Suspended
+}
+var _ map[client.Invitation]bool
 var _ = func(v *client.ItemError) {
 	var _ *int = &v.Status
 	var _ *domain.Code = &v.Code
@@ -913,12 +982,53 @@ var _ = func(v *client.Label) {
 	var _ *string = &v.Label
 }
 var _ map[client.Label]bool
+var _ = func(v *client.Learning) {
+	var _ *string = &v.Policy
+	var _ *domain.LearningSettings = &v.Settings
+	var _ **domain.ActiveModel = &v.Active
+	var _ **domain.LearningResult = &v.Latest
+	var _ *string = &v.Stopped
+	var _ *int = &v.Yes
+	var _ *int = &v.No
+}
+var _ = func(v *client.LearningResult) {
+	var _ *bool = &v.Better
+	var _ *string = &v.Outcome
+	var _ *string = &v.Version
+	var _ *time.Time = &v.TrainedAt
+	var _ *domain.LearningChange = &v.Violations
+	var _ *domain.LearningChange = &v.Approved
+	var _ *domain.LearningChange = &v.Unreviewed
+	var _ *[]string = &v.Groups
+	var _ *bool = &v.LocalModel
+	var _ *[]domain.ModeratorLabels = &v.Moderators
+}
+var _ = func(v *client.LearningSettingsChange) {
+	var _ **float64 = &v.Share
+	var _ **bool = &v.AutoUpdate
+	var _ **[]domain.ID = &v.Ignore
+}
+var _ map[client.LearningSettingsChange]bool
+var _ = func(v *client.Lesson) {
+	var _ *[]domain.LearningItem = &v.Items
+	var _ *int = &v.Yes
+	var _ *int = &v.No
+}
 var _ = func(v *client.Likes) {
 	var _ *api.Meta = &v.Meta
 	var _ *int = &v.Likes
 	var _ *bool = &v.Liked
 }
 var _ map[client.Likes]bool
+var _ = func(v *client.LinkedAuthor) {
+	var _ *domain.ID = &v.ID
+	var _ *string = &v.Name
+	var _ *bool = &v.External
+	var _ *[]domain.LinkKind = &v.Kinds
+	var _ *string = &v.Sanction
+	var _ *bool = &v.Unconfirmed
+	var _ *bool = &v.Distinct
+}
 var _ = func(v *client.LinkedIdentity) {
 	var _ *string = &v.ID
 	var _ *string = &v.Provider
@@ -1036,12 +1146,27 @@ var _ = func(v *client.NamedListChange) {
 	var _ *bool = &v.Skip
 }
 var _ func(base string, o client.Options) (*client.Client, error) = client.New
+var _ = func(v *client.NewAccount) {
+	var _ *string = &v.Email
+	var _ *string = &v.Password
+	var _ *string = &v.Name
+	var _ *string = &v.Handle
+	var _ *string = &v.Invitation
+	var _ *string = &v.Message
+}
+var _ map[client.NewAccount]bool
 var _ = func(v *client.NewApp) {
 	var _ *string = &v.Name
 	var _ *string = &v.PublicKey
 	var _ *[]string = &v.Claims
 	var _ *string = &v.Space
 }
+var _ = func(v *client.NewAuthorNote) {
+	var _ *api.SanctionedAuthor = &v.Author
+	var _ *domain.ID = &v.User
+	var _ *string = &v.Text
+}
+var _ map[client.NewAuthorNote]bool
 var _ = func(v *client.NewBacktest) {
 	var _ *string = &v.Rule
 	var _ *string = &v.Digest
@@ -1058,6 +1183,7 @@ var _ = func(v *client.NewBulkAction) {
 	var _ *bool = &v.IncludeReviewed
 	var _ *string = &v.Policy
 	var _ *string = &v.Reason
+	var _ *bool = &v.BanAuthors
 }
 var _ = func(v *client.NewComment) {
 	var _ *domain.ID = &v.Post
@@ -1087,11 +1213,27 @@ var _ = func(v *client.NewImport) {
 	var _ *string = &v.Source
 }
 var _ map[client.NewImport]bool
+var _ = func(v *client.NewInvitation) {
+	var _ *string = &v.Label
+	var _ **int = &v.MaxUses
+	var _ **int = &v.Days
+}
+var _ map[client.NewInvitation]bool
 var _ = func(v *client.NewKey) {
 	var _ *string = &v.Name
 	var _ *string = &v.Space
 	var _ *[]string = &v.Scopes
 	var _ *time.Time = &v.ExpiresAt
+}
+var _ = func(v *client.NewLegalNotice) {
+	var _ *[]string = &v.URLs
+	var _ *string = &v.Explanation
+	var _ *string = &v.Category
+	var _ *string = &v.Name
+	var _ *string = &v.Email
+	var _ *bool = &v.GoodFaith
+	var _ *string = &v.Language
+	var _ *string = &v.Solution
 }
 var _ = func(v *client.NewModelTest) {
 	var _ *api.ModelChange = &v.Endpoint
@@ -1145,6 +1287,7 @@ var _ = func(v *client.NewSpace) {
 	var _ *bool = &v.Public
 	var _ *string = &v.Preset
 	var _ *domain.Purpose = &v.Purpose
+	var _ *string = &v.Description
 }
 var _ map[client.NewSpace]bool
 var _ = func(v *client.NewSpaceMember) {
@@ -1177,8 +1320,24 @@ var _ = func(v *client.Notice) {
 	var _ *string = &v.Outcome
 	var _ **api.Words = &v.Before
 	var _ *string = &v.Title
+	var _ *string = &v.Space
+	var _ *bool = &v.Inaccessible
+	var _ *api.ThreadStatus = &v.ThreadStatus
+	var _ *int = &v.Likes
 }
 var _ map[client.Notice]bool
+var _ = func(v *client.NoticeReceipt) {
+	var _ *domain.ID = &v.Reference
+	var _ *string = &v.URL
+}
+var _ map[client.NoticeReceipt]bool
+var _ = func(v *client.NoticeSender) {
+	var _ *string = &v.Category
+	var _ *string = &v.Name
+	var _ *string = &v.Email
+	var _ *bool = &v.GoodFaith
+}
+var _ map[client.NoticeSender]bool
 var _ = func(v *client.Notices) {
 	var _ *api.List[api.Notice] = &v.List
 	var _ *int = &v.Unread
@@ -1261,6 +1420,7 @@ var _ = func(v *client.Person) {
 	var _ *bool = &v.Removed
 	var _ **api.Suspension = &v.Suspension
 	var _ *string = &v.WantedName
+	var _ *domain.Approval = &v.Approval
 	var _ *domain.ID = &v.Picture
 	var _ *domain.ID = &v.PendingPicture
 	var _ *[]domain.AccountEntry = &v.Log
@@ -1290,6 +1450,7 @@ var _ = func(v *client.Post) {
 	var _ *bool = &v.EditedByModerator
 	var _ *int = &v.Likes
 	var _ *bool = &v.Liked
+	var _ *bool = &v.Inaccessible
 	var _ *bool = &v.Pinned
 	var _ *bool = &v.Locked
 	var _ *int = &v.CommentCount
@@ -1325,6 +1486,12 @@ var _ = func(v *client.Promotion) {
 	var _ *string = &v.Match
 }
 var _ map[client.Promotion]bool
+var _ = func(v *client.PublishReport) {
+	var _ *string = &v.From
+	var _ *string = &v.To
+	var _ *string = &v.Note
+}
+var _ map[client.PublishReport]bool
 var _ = func(v *client.QualityRates) {
 	var _ *float64 = &v.AllowedPercent
 	var _ *float64 = &v.StoppedPercent
@@ -1548,6 +1715,11 @@ var _ = func(v *client.RuleStats) {
 	var _ *[]api.AgreementRow = &v.Matrix
 	var _ **float64 = &v.Agreement
 }
+var _ = func(v *client.SamePerson) {
+	var _ *domain.ID = &v.ID
+	var _ *bool = &v.SamePerson
+}
+var _ map[client.SamePerson]bool
 var _ = func(v *client.Sanction) {
 	var _ *domain.ID = &v.ID
 	var _ *domain.SanctionKind = &v.Kind
@@ -1564,6 +1736,7 @@ var _ = func(v *client.Sanction) {
 	var _ *time.Time = &v.LiftedAt
 	var _ *domain.ID = &v.Appeal
 	var _ **api.SanctionContent = &v.Content
+	var _ *bool = &v.Inaccessible
 	var _ *domain.ID = &v.By
 	var _ *domain.ID = &v.LiftedBy
 	var _ *domain.ID = &v.Ticket
@@ -1613,6 +1786,10 @@ var _ = func(v *client.Site) {
 	var _ *string = &v.Privacy
 	var _ *[]string = &v.Reasons
 	var _ *uint64 = &v.Version
+	var _ *domain.SignUpMode = &v.SignUps
+	var _ **bool = &v.MailboxLinks
+	var _ **bool = &v.NetworkLinks
+	var _ **bool = &v.HoldLinked
 	var _ *string = &v.Description
 	var _ *domain.QueueSettings = &v.Queue
 	var _ *int = &v.AutoLockDays
@@ -1634,6 +1811,10 @@ var _ = func(v *client.SiteChange) {
 	var _ **domain.Purpose = &v.Purpose
 	var _ **bool = &v.StaffThreads
 	var _ **bool = &v.ImageUploads
+	var _ **domain.SignUpMode = &v.SignUps
+	var _ **bool = &v.MailboxLinks
+	var _ **bool = &v.NetworkLinks
+	var _ **bool = &v.HoldLinked
 }
 var _ map[client.SiteChange]bool
 var _ = func(v *client.Space) {
@@ -1670,6 +1851,7 @@ var _ = func(v *client.Statement) {
 	var _ *bool = &v.AutomatedDetection
 	var _ *bool = &v.AutomatedDecision
 	var _ *bool = &v.Reversed
+	var _ *bool = &v.Inaccessible
 	var _ *string = &v.URL
 	var _ *string = &v.Language
 	var _ *api.StatementText = &v.Text
@@ -1772,6 +1954,21 @@ var _ = func(v *client.Training) {
 	var _ *api.TrainingChanges = &v.Losses
 	var _ *string = &v.Shadow
 }
+var _ = func(v *client.TransparencyReport) {
+	var _ *string = &v.From
+	var _ *string = &v.To
+	var _ *time.Time = &v.CountingSince
+	var _ *map[string]map[string]uint64 = &v.Totals
+	var _ *map[string]domain.MedianTime = &v.HandlingTimes
+	var _ *[]domain.TransparencyMonth = &v.Months
+	var _ *domain.ErrorRates = &v.ErrorRates
+	var _ *bool = &v.Rounded
+	var _ *string = &v.Note
+	var _ *time.Time = &v.PublishedAt
+}
+var _ interface {
+	Period() string
+} = new(client.TransparencyReport)
 var _ = func(v *client.TreeRow) {
 	var _ *int = &v.Depth
 	var _ **api.Comment = &v.Comment
@@ -1793,6 +1990,7 @@ var _ = func(v *client.Trial) {
 	var _ *string = &v.Locale
 }
 var _ = func(v *client.TrialReport) {
+	var _ *int64 = &v.ID
 	var _ *bool = &v.Active
 	var _ *time.Time = &v.StartedAt
 	var _ *time.Time = &v.EndedAt
@@ -1808,6 +2006,7 @@ var _ = func(v *client.TrialReport) {
 	var _ **api.TrialEstimate = &v.MoreViolationsCaught
 	var _ **api.TrialEstimate = &v.MoreGoodItemsStopped
 	var _ *[]api.TrialGroup = &v.Groups
+	var _ *[]api.EarlierTrial = &v.Earlier
 }
 var _ = func(v *client.Tried) {
 	var _ *domain.RuleOutcome = &v.Outcome
@@ -1852,7 +2051,9 @@ var _ = func(v *client.User) {
 	var _ **api.Token = &v.Tokens
 	var _ **api.Suspension = &v.Suspension
 	var _ *string = &v.WantedName
+	var _ *domain.Approval = &v.Approval
 	var _ *string = &v.Bio
+	var _ *string = &v.PendingBio
 	var _ *domain.ID = &v.Picture
 	var _ *domain.ID = &v.PendingPicture
 	var _ *bool = &v.StaffRightsWithheld
@@ -1906,5 +2107,825 @@ var _ = func(v *client.Writer) {
 	var _ *string = &v.URL
 	var _ *time.Time = &v.CreatedAt
 	var _ *[]string = &v.Roles
+	var _ *bool = &v.Established
 	var _ *map[string]any = &v.Attributes
+	var _ *string = &v.IP
+	var _ *string = &v.Email
+	var _ *[]string = &v.LinkKeys
+}
+var _ = func(v *client.AgreementRow) {
+	var _ *ticketing.Action = &v.Actual
+	var _ *map[string]uint64 = &v.Shadow
+}
+var _ = func(v *client.App) {
+	var _ *ticketing.ID = &v.ID
+	var _ *string = &v.Name
+	var _ *string = &v.PublicKey
+	var _ *[]string = &v.Claims
+	var _ *time.Time = &v.CreatedAt
+	var _ *ticketing.ID = &v.CreatedBy
+	var _ *string = &v.Secret
+}
+var _ = func(v *client.Backtest) {
+	var _ *ticketing.ID = &v.ID
+	var _ *string = &v.Rule
+	var _ *string = &v.Version
+	var _ *string = &v.Digest
+	var _ *ticketing.BacktestState = &v.State
+	var _ *[]string = &v.Kinds
+	var _ *time.Time = &v.From
+	var _ *time.Time = &v.To
+	var _ *float64 = &v.CPU
+	var _ *int = &v.Labels
+	var _ *uint64 = &v.Done
+	var _ *uint64 = &v.Total
+	var _ *string = &v.Why
+	var _ *ticketing.ID = &v.By
+	var _ *string = &v.ByName
+	var _ *time.Time = &v.At
+	var _ *time.Time = &v.EndedAt
+	var _ *json.RawMessage = &v.Config
+	var _ *ticketing.ConfigSource = &v.ConfigFrom
+	var _ **api.BacktestReport = &v.Report
+}
+var _ = func(v *client.BacktestProgress) {
+	var _ *string = &v.Type
+	var _ *ticketing.BacktestState = &v.State
+	var _ *uint64 = &v.Done
+	var _ *uint64 = &v.Total
+	var _ *string = &v.Why
+}
+var _ = func(v *client.BacktestReport) {
+	var _ *uint64 = &v.Judged
+	var _ *uint64 = &v.Failed
+	var _ *uint64 = &v.Missing
+	var _ *uint64 = &v.Unseen
+	var _ *[]api.BacktestRow = &v.Matrix
+	var _ *api.Confusion = &v.Automatic
+	var _ *api.Confusion = &v.Human
+	var _ **api.Confusion = &v.Labels
+	var _ *uint64 = &v.NewCaught
+	var _ *uint64 = &v.NewFree
+	var _ *[]ticketing.Sample = &v.Caught
+	var _ *[]ticketing.Sample = &v.Released
+	var _ *uint64 = &v.Fuel
+	var _ *uint64 = &v.MaxFuel
+	var _ *uint64 = &v.Micros
+	var _ *uint64 = &v.MeanFuel
+	var _ *float64 = &v.MeanMicros
+}
+var _ = func(v *client.BacktestRow) {
+	var _ *ticketing.Action = &v.Action
+	var _ *uint64 = &v.Pending
+	var _ *uint64 = &v.Approved
+	var _ *uint64 = &v.Rejected
+	var _ *uint64 = &v.Held
+}
+var _ = func(v *client.Case) {
+	var _ *api.Ticket = &v.Ticket
+	var _ *[]api.Entry = &v.Timeline
+	var _ **api.Hit = &v.Item
+	var _ *[]ticketing.Decision = &v.Decisions
+	var _ **api.History = &v.History
+}
+var _ interface {
+	APIKeys(ctx context.Context) ([]client.Key, error)
+	AddSigner(ctx context.Context, name string, public []byte) error
+	Appeal(ctx context.Context, kind ticketing.ItemKind, subject ticketing.ID, text string) (client.Ticket, error)
+	AppealTicket(ctx context.Context, id ticketing.ID, text string) (client.Ticket, error)
+	Apps(ctx context.Context) ([]client.App, error)
+	Ask(ctx context.Context, text string) (client.Ticket, error)
+	AskReset(ctx context.Context, email string) error
+	AskVerification(ctx context.Context) error
+	Backtest(ctx context.Context, id ticketing.ID) (client.Backtest, error)
+	Backtests(ctx context.Context, limit int) ([]client.Backtest, error)
+	Backup(ctx context.Context, recipient string) (io.ReadCloser, error)
+	CSRFToken(ctx context.Context) (string, error)
+	CancelBacktest(ctx context.Context, id ticketing.ID) (client.Backtest, error)
+	ChangeEmail(ctx context.Context, email string, password string) error
+	ChangeRuleList(ctx context.Context, rule string, change client.RuleListChange) (client.RuleListChanged, error)
+	ChangeSite(ctx context.Context, version uint64, s client.SiteChange) (client.Site, error)
+	ChangeSpace(ctx context.Context, slug string, to ticketing.SpaceChange) (s client.Space, err error)
+	ChangeWebhook(ctx context.Context, id ticketing.ID, w client.NewWebhook) (client.Webhook, error)
+	Claim(ctx context.Context, id ticketing.ID) (client.Ticket, error)
+	Cluster(ctx context.Context) (ticketing.ClusterStatus, error)
+	Comment(ctx context.Context, post ticketing.ID, id ticketing.ID) (client.Comment, error)
+	Comments(ctx context.Context, post ticketing.ID, p client.Page) (client.List[client.Comment], error)
+	ConfirmEmail(ctx context.Context, token string) (client.User, error)
+	ConfirmReset(ctx context.Context, token string, password string) (client.User, error)
+	ConfirmVerification(ctx context.Context, token string) (client.User, error)
+	CountTickets(ctx context.Context) (client.Queue, error)
+	CreateApp(ctx context.Context, n client.NewApp) (a client.App, err error)
+	CreateComment(ctx context.Context, key string, post ticketing.ID, parent ticketing.ID, text string) (client.Comment, error)
+	CreateKey(ctx context.Context, n client.NewKey) (k client.Key, err error)
+	CreatePost(ctx context.Context, key string, title string, body string) (client.Post, error)
+	CreateSpace(ctx context.Context, slug string, name string) (client.Space, error)
+	CreateWebhook(ctx context.Context, w client.NewWebhook) (client.Webhook, error)
+	CurrentUser(ctx context.Context) (*client.User, error)
+	DeadLetters(ctx context.Context, limit int) ([]ticketing.DeadLetter, error)
+	Decide(ctx context.Context, id ticketing.ID, etag string, outcome string, note string) (client.Ticket, error)
+	DecideAll(ctx context.Context, ids []ticketing.ID, outcome string, note string) ([]client.Decided, error)
+	DecisionLog(ctx context.Context, f ticketing.DecisionFilter, p client.Page) (client.List[ticketing.Decision], error)
+	Decisions(ctx context.Context, subject ticketing.ID) ([]ticketing.Decision, error)
+	DeleteComment(ctx context.Context, post ticketing.ID, id ticketing.ID, etag string) (client.Meta, error)
+	DeletePost(ctx context.Context, id ticketing.ID, etag string) (client.Meta, error)
+	DeleteWebhook(ctx context.Context, id ticketing.ID) error
+	Description(ctx context.Context) (json.RawMessage, error)
+	Disable(ctx context.Context, id ticketing.ID) (client.User, error)
+	Drain(ctx context.Context, node string) error
+	EditComment(ctx context.Context, post ticketing.ID, id ticketing.ID, etag string, text string) (client.Comment, error)
+	EditPost(ctx context.Context, id ticketing.ID, etag string, title string, body string) (client.Post, error)
+	Enable(ctx context.Context, id ticketing.ID) (client.User, error)
+	EndAllSessions(ctx context.Context) error
+	EndApp(ctx context.Context, id ticketing.ID) error
+	EndKey(ctx context.Context, id ticketing.ID) error
+	EndOtherSessions(ctx context.Context) error
+	EndSession(ctx context.Context, id ticketing.ID) error
+	EndSessionsOf(ctx context.Context, id ticketing.ID) error
+	Escalate(ctx context.Context, id ticketing.ID, text string) (client.Ticket, error)
+	Events(ctx context.Context, post ticketing.ID, handle func(client.Event) error) error
+	Export(ctx context.Context) (json.RawMessage, error)
+	Feed(ctx context.Context, p client.Page) (client.List[client.Post], error)
+	Find(ctx context.Context, f ticketing.SearchFilter, p client.Page) (client.List[client.Hit], error)
+	FollowBacktest(ctx context.Context, id ticketing.ID, handle func(client.BacktestProgress) error) error
+	FollowWebhook(ctx context.Context, id ticketing.ID, after uint64, handle func(client.WebhookEntry) error) error
+	ForgetSuggestions(ctx context.Context) error
+	Healthy(ctx context.Context) bool
+	History(ctx context.Context, author ticketing.ID) (client.History, error)
+	Import(ctx context.Context, rows []client.Row) ([]client.RowResult, error)
+	Judge(ctx context.Context, space string, t client.JudgedText) (client.Verdict, error)
+	JudgeMany(ctx context.Context, space string, texts []client.JudgedText) ([]client.Verdict, error)
+	Keys(ctx context.Context) (json.RawMessage, error)
+	Leaderless(ctx context.Context) ([]string, error)
+	LeaveSpace(ctx context.Context, slug string) error
+	Me(ctx context.Context) (client.User, error)
+	Message(ctx context.Context, id ticketing.ID, text string) (client.Ticket, error)
+	MyComments(ctx context.Context, only ticketing.Status, p client.Page) (client.List[client.Comment], error)
+	MyPosts(ctx context.Context, only ticketing.Status, p client.Page) (client.List[client.Post], error)
+	NameUser(ctx context.Context, id ticketing.ID, name string) (client.Person, error)
+	Names(ctx context.Context, people ...ticketing.ID) ([]ticketing.Author, error)
+	NewestWebhookEvents(ctx context.Context, id ticketing.ID, p client.Page) (client.List[client.WebhookEntry], error)
+	Note(ctx context.Context, id ticketing.ID, text string) (client.Ticket, error)
+	Notices(ctx context.Context, p client.Page) (client.Notices, error)
+	PasswordLink(ctx context.Context, id ticketing.ID) (client.PasswordLink, error)
+	People(ctx context.Context, f client.PeopleFilter, p client.Page) (client.List[client.Person], error)
+	Person(ctx context.Context, id ticketing.ID) (client.Person, error)
+	PluginHistory(ctx context.Context, name string, limit int) ([]client.VersionChange, error)
+	Plugins(ctx context.Context) ([]ticketing.PluginVersion, error)
+	Post(ctx context.Context, id ticketing.ID) (client.Post, error)
+	Promote(ctx context.Context, name string, p client.Promotion) (client.Rule, error)
+	RaiseFormat(ctx context.Context) (format int, err error)
+	ReadNotices(ctx context.Context, upTo time.Time) (client.Meta, error)
+	Ready(ctx context.Context) bool
+	Redeliver(ctx context.Context, id ticketing.LetterID) error
+	Release(ctx context.Context, id ticketing.ID) (client.Ticket, error)
+	RemoveComment(ctx context.Context, post ticketing.ID, id ticketing.ID, etag string, reason string) (client.Meta, error)
+	RemoveDeadNode(ctx context.Context, node string) error
+	RemoveMe(ctx context.Context, password string) error
+	RemoveNode(ctx context.Context, node string) error
+	RemovePost(ctx context.Context, id ticketing.ID, etag string, reason string) (client.Meta, error)
+	RemoveSigner(ctx context.Context, id string) error
+	RemoveSpaceMember(ctx context.Context, slug string, user ticketing.ID) error
+	Replay(ctx context.Context, decision ticketing.ID) (ticketing.Replay, error)
+	ReplayWebhook(ctx context.Context, id ticketing.ID, r client.WebhookReplay) (client.Webhook, error)
+	Report(ctx context.Context, kind ticketing.ItemKind, subject ticketing.ID, text string) (client.Ticket, error)
+	ReportUser(ctx context.Context, id ticketing.ID, text string) (ticketing.ID, error)
+	Resume(ctx context.Context, name string, d ticketing.Digest, why string) (v ticketing.PluginVersion, err error)
+	Retire(ctx context.Context, name string, etag string, why string) (client.Rule, error)
+	Rollback(ctx context.Context, name string, why string) (client.Rule, error)
+	RotateKey(ctx context.Context, id ticketing.ID, overlap time.Duration) (k client.Key, err error)
+	RotateKeys(ctx context.Context) (kid string, err error)
+	RotateWebhook(ctx context.Context, id ticketing.ID) (client.Webhook, error)
+	Rule(ctx context.Context, name string) (client.Rule, error)
+	RuleList(ctx context.Context, rule string, name string, kind string) (client.RuleList, error)
+	RuleLists(ctx context.Context, rule string) ([]client.RuleList, error)
+	RuleLogs(ctx context.Context, name string, limit int) ([]ticketing.RuleLog, error)
+	RuleStats(ctx context.Context, name string) ([]client.RuleStats, error)
+	Rules(ctx context.Context) ([]client.Rule, error)
+	Search(ctx context.Context, text string, p client.Page) (client.List[client.Hit], error)
+	Sessions(ctx context.Context) ([]client.Session, error)
+	SetName(ctx context.Context, name string) (client.User, error)
+	SetPassword(ctx context.Context, current string, password string) error
+	SetRoles(ctx context.Context, id ticketing.ID, roles ...string) (client.User, error)
+	SetRule(ctx context.Context, name string, etag string, change client.RuleChange) (client.Rule, error)
+	SetSpaceMember(ctx context.Context, slug string, who client.NewSpaceMember) (m client.SpaceMember, err error)
+	SetUp(ctx context.Context, token string, email string, password string, name string) (client.User, error)
+	Sign(ctx context.Context, name string, d ticketing.Digest, key string, signature []byte) (v ticketing.PluginVersion, err error)
+	SignIn(ctx context.Context, email string, password string) error
+	SignInByApp(ctx context.Context, assertion string) error
+	SignOut(ctx context.Context) error
+	SignUp(ctx context.Context, email string, password string, name string) (client.User, error)
+	Signers(ctx context.Context) ([]client.Signer, error)
+	Site(ctx context.Context) (client.Site, error)
+	Space(ctx context.Context, slug string) (s client.Space, err error)
+	SpaceMembers(ctx context.Context, slug string, p client.Page) (client.List[client.SpaceMember], error)
+	Spaces(ctx context.Context) ([]client.Space, error)
+	StartBacktest(ctx context.Context, n client.NewBacktest) (client.Backtest, error)
+	Statistics(ctx context.Context, by string) (client.Statistics, error)
+	Stats(ctx context.Context) (ticketing.Totals, error)
+	Suggestions(ctx context.Context, p client.Page) (client.List[ticketing.Suggestion], error)
+	Suspend(ctx context.Context, id ticketing.ID, until time.Time, reason string) (client.Person, error)
+	TestWebhook(ctx context.Context, id ticketing.ID) (client.WebhookEntry, error)
+	Thread(ctx context.Context, post ticketing.ID, p client.Page) (client.Thread, error)
+	Ticket(ctx context.Context, id ticketing.ID) (client.Case, error)
+	Tickets(ctx context.Context, f client.TicketFilter, p client.Page) (client.List[client.Ticket], error)
+	Token() string
+	Try(ctx context.Context, name string, t client.Trial) (out client.Tried, err error)
+	Undo(ctx context.Context, id ticketing.ID) (client.Ticket, error)
+	UndoEmail(ctx context.Context, token string, password string) (client.User, error)
+	Undrain(ctx context.Context, node string) error
+	Unsuspend(ctx context.Context, id ticketing.ID) (client.Person, error)
+	Upload(ctx context.Context, name string, module []byte) (v ticketing.PluginVersion, existed bool, err error)
+	Usage(ctx context.Context) ([]ticketing.RuleUsage, error)
+	Versions(ctx context.Context, name string) ([]ticketing.PluginVersion, error)
+	Webhook(ctx context.Context, id ticketing.ID) (client.Webhook, error)
+	WebhookEvents(ctx context.Context, id ticketing.ID, after uint64, p client.Page) (client.List[client.WebhookEntry], error)
+	Webhooks(ctx context.Context) ([]client.Webhook, error)
+} = new(client.Client)
+var _ = func(v *client.CloudEvent) {
+	var _ *string = &v.SpecVersion
+	var _ *ticketing.ID = &v.ID
+	var _ *string = &v.Source
+	var _ *string = &v.Type
+	var _ *string = &v.Subject
+	var _ *time.Time = &v.Time
+	var _ *string = &v.ContentType
+	var _ *api.EventData = &v.Data
+}
+var _ = func(v *client.Comment) {
+	var _ *api.Meta = &v.Meta
+	var _ *ticketing.ID = &v.ID
+	var _ *string = &v.Space
+	var _ *ticketing.ID = &v.PostID
+	var _ *ticketing.ID = &v.ParentID
+	var _ *ticketing.Author = &v.Author
+	var _ *string = &v.Text
+	var _ *ticketing.TextFormat = &v.Format
+	var _ *ticketing.Status = &v.Status
+	var _ *string = &v.Reason
+	var _ *string = &v.Locale
+	var _ *time.Time = &v.CreatedAt
+	var _ *time.Time = &v.EditedAt
+	var _ *uint64 = &v.Version
+	var _ *bool = &v.EditedByModerator
+}
+var _ = func(v *client.Confusion) {
+	var _ *ticketing.Confusion = &v.Confusion
+	var _ *float64 = &v.Precision
+	var _ *float64 = &v.Recall
+	var _ *float64 = &v.F1
+}
+var _ = func(v *client.Decided) {
+	var _ *ticketing.ID = &v.ID
+	var _ *bool = &v.Decided
+	var _ *string = &v.Error
+}
+var _ = func(v *client.Entry) {
+	var _ *string = &v.Kind
+	var _ *time.Time = &v.At
+	var _ **ticketing.Author = &v.By
+	var _ *bool = &v.Staff
+	var _ *string = &v.Text
+	var _ *string = &v.Outcome
+}
+var _ = func(v *client.Error) {
+	var _ *int = &v.Status
+	var _ *ticketing.Code = &v.Code
+	var _ *string = &v.Detail
+	var _ *[]ticketing.FieldError = &v.Fields
+	var _ *string = &v.RequestID
+	var _ *time.Duration = &v.RetryAfter
+}
+var _ = func(v *client.Event) {
+	var _ *string = &v.Type
+	var _ *ticketing.ID = &v.ID
+	var _ *string = &v.Kind
+	var _ *ticketing.ID = &v.PostID
+	var _ *string = &v.Status
+	var _ *string = &v.State
+	var _ *string = &v.Reason
+}
+var _ = func(v *client.EventData) {
+	var _ **api.EventItem = &v.Item
+	var _ **api.EventAccount = &v.Account
+	var _ **api.EventRule = &v.Rule
+	var _ *string = &v.Link
+	var _ *string = &v.Action
+	var _ *string = &v.Reason
+	var _ *[]api.VerdictLabel = &v.Labels
+	var _ *ticketing.ID = &v.Decision
+	var _ *string = &v.Appeal
+	var _ *string = &v.By
+	var _ *bool = &v.Undone
+	var _ *time.Time = &v.Until
+}
+var _ = func(v *client.History) {
+	var _ *ticketing.ID = &v.Author
+	var _ *string = &v.Name
+	var _ *ticketing.Counts = &v.Rules
+	var _ *map[string]int = &v.Posts
+	var _ *map[string]int = &v.Comments
+	var _ *bool = &v.More
+	var _ *[]api.Past = &v.Recent
+}
+var _ = func(v *client.JudgedText) {
+	var _ *string = &v.ID
+	var _ *uint32 = &v.Revision
+	var _ *ticketing.ItemKind = &v.Kind
+	var _ *api.Answered = &v.Parent
+	var _ *string = &v.Title
+	var _ *string = &v.Text
+	var _ *string = &v.Language
+	var _ *api.Writer = &v.Author
+	var _ *string = &v.Link
+	var _ *bool = &v.Keep
+	var _ *int = &v.TimeoutMs
+	var _ *string = &v.OnTimeout
+}
+var _ = func(v *client.Key) {
+	var _ *ticketing.ID = &v.ID
+	var _ *string = &v.Name
+	var _ *[]string = &v.Scopes
+	var _ *string = &v.Space
+	var _ *string = &v.Start
+	var _ *time.Time = &v.CreatedAt
+	var _ *ticketing.ID = &v.CreatedBy
+	var _ *time.Time = &v.ExpiresAt
+	var _ *time.Time = &v.UsedAt
+	var _ *time.Time = &v.FormerEndsAt
+	var _ *string = &v.Key
+}
+var _ = func(v *client.Label) {
+	var _ *ticketing.ID = &v.ID
+	var _ *string = &v.Key
+	var _ *string = &v.Label
+}
+var _ = func(v *client.NewSpaceMember) {
+	var _ *ticketing.ID = &v.ID
+	var _ *string = &v.Email
+	var _ *string = &v.Role
+}
+var _ = func(v *client.Notice) {
+	var _ *string = &v.Kind
+	var _ *time.Time = &v.At
+	var _ *bool = &v.Read
+	var _ *string = &v.SubjectKind
+	var _ *ticketing.ID = &v.Subject
+	var _ *ticketing.ID = &v.PostID
+	var _ *string = &v.Excerpt
+	var _ *string = &v.Reason
+	var _ **ticketing.Author = &v.By
+	var _ *string = &v.Outcome
+	var _ **api.Words = &v.Before
+}
+var _ = func(v *client.Options) {
+	var _ *string = &v.Token
+	var _ *string = &v.Refresh
+	var _ *[]byte = &v.CA
+	var _ *string = &v.Fingerprint
+	var _ *func(client.Tokens) = &v.Renewed
+	var _ *func() client.Tokens = &v.Kept
+	var _ *ticketing.TextFormat = &v.Format
+	var _ *string = &v.Space
+}
+var _ = func(v *client.Page) {
+	var _ *int = &v.Limit
+	var _ *string = &v.Cursor
+	var _ *string = &v.Position
+	var _ *bool = &v.Newest
+	var _ *bool = &v.Active
+	var _ *ticketing.ID = &v.Author
+	var _ *[]ticketing.ID = &v.IDs
+}
+var _ = func(v *client.Person) {
+	var _ *ticketing.ID = &v.ID
+	var _ *string = &v.Email
+	var _ *string = &v.Name
+	var _ *[]string = &v.Roles
+	var _ *time.Time = &v.CreatedAt
+	var _ *bool = &v.Verified
+	var _ *bool = &v.Disabled
+	var _ *bool = &v.Removed
+	var _ **api.Suspension = &v.Suspension
+	var _ *string = &v.WantedName
+	var _ *[]ticketing.AccountEntry = &v.Log
+}
+var _ = func(v *client.Post) {
+	var _ *api.Meta = &v.Meta
+	var _ *ticketing.ID = &v.ID
+	var _ *string = &v.Space
+	var _ *ticketing.Author = &v.Author
+	var _ *string = &v.Title
+	var _ *string = &v.Body
+	var _ *ticketing.TextFormat = &v.Format
+	var _ *ticketing.Status = &v.Status
+	var _ *string = &v.Reason
+	var _ *string = &v.Locale
+	var _ *time.Time = &v.CreatedAt
+	var _ *time.Time = &v.EditedAt
+	var _ *uint64 = &v.Version
+	var _ *bool = &v.EditedByModerator
+	var _ *int = &v.CommentCount
+	var _ *time.Time = &v.ActiveAt
+}
+var _ = func(v *client.Promotion) {
+	var _ *string = &v.To
+	var _ *uint32 = &v.Share
+	var _ *bool = &v.Auto
+	var _ *uint32 = &v.MinJudged
+	var _ *uint32 = &v.MinSeconds
+	var _ *string = &v.Why
+	var _ *bool = &v.AllowOlder
+	var _ **ticketing.RuleLimits = &v.Limits
+	var _ *string = &v.Match
+}
+var _ = func(v *client.Row) {
+	var _ *string = &v.Type
+	var _ *string = &v.Key
+	var _ *string = &v.Name
+	var _ *string = &v.Email
+	var _ *string = &v.Author
+	var _ *ticketing.ID = &v.AuthorID
+	var _ *string = &v.Title
+	var _ *string = &v.Body
+	var _ *string = &v.Link
+	var _ *string = &v.Post
+	var _ *ticketing.ID = &v.PostID
+	var _ *string = &v.Parent
+	var _ *ticketing.ID = &v.ParentID
+	var _ *string = &v.Text
+	var _ *string = &v.Format
+	var _ *string = &v.Status
+	var _ *string = &v.Locale
+	var _ *time.Time = &v.CreatedAt
+}
+var _ = func(v *client.RowResult) {
+	var _ *int = &v.Line
+	var _ *ticketing.ID = &v.ID
+	var _ *bool = &v.Created
+	var _ *bool = &v.Changed
+	var _ *string = &v.Error
+}
+var _ = func(v *client.Rule) {
+	var _ *string = &v.Name
+	var _ *string = &v.Active
+	var _ *string = &v.Version
+	var _ *bool = &v.Trusted
+	var _ *json.RawMessage = &v.Config
+	var _ *string = &v.OnFailure
+	var _ *[]string = &v.Scope
+	var _ *string = &v.Previous
+	var _ *string = &v.PreviousVersion
+	var _ **api.Candidate = &v.Shadow
+	var _ **api.Candidate = &v.Canary
+	var _ *ticketing.RuleLimits = &v.Limits
+	var _ *ticketing.RuleLimits = &v.Effective
+	var _ *bool = &v.Signed
+	var _ *time.Time = &v.SuspendedUntil
+	var _ *string = &v.ETag
+	var _ *uint64 = &v.Generation
+}
+var _ = func(v *client.RuleChange) {
+	var _ *string = &v.Active
+	var _ *json.RawMessage = &v.Config
+	var _ *string = &v.OnFailure
+	var _ *[]string = &v.Scope
+	var _ **api.Candidate = &v.Shadow
+	var _ **api.Candidate = &v.Canary
+	var _ **ticketing.RuleLimits = &v.Limits
+	var _ **bool = &v.Signed
+	var _ *string = &v.Why
+	var _ *bool = &v.AllowOlder
+}
+var _ = func(v *client.RuleStats) {
+	var _ *string = &v.Rule
+	var _ *ticketing.Digest = &v.Digest
+	var _ *string = &v.Role
+	var _ *uint64 = &v.Judged
+	var _ *uint64 = &v.Abstained
+	var _ *uint64 = &v.Failed
+	var _ *uint64 = &v.Fuel
+	var _ *uint64 = &v.Micros
+	var _ *uint64 = &v.MaxFuel
+	var _ *[]ticketing.StatsSample = &v.Samples
+	var _ *time.Time = &v.Since
+	var _ *string = &v.Version
+	var _ *map[string]uint64 = &v.Actions
+	var _ *[]api.Cause = &v.Failures
+	var _ *[]api.AgreementRow = &v.Matrix
+	var _ **float64 = &v.Agreement
+}
+var _ = func(v *client.Session) {
+	var _ *ticketing.ID = &v.ID
+	var _ *time.Time = &v.StartedAt
+	var _ *time.Time = &v.SeenAt
+	var _ *bool = &v.Current
+	var _ *string = &v.Agent
+	var _ *string = &v.Address
+}
+var _ = func(v *client.Signer) {
+	var _ *string = &v.ID
+	var _ *ticketing.SignerKey = &v.SignerKey
+}
+var _ interface {
+	Verify(sig []byte, d ticketing.Digest, name string, version string) bool
+} = *new(client.Signer)
+var _ = func(v *client.Space) {
+	var _ *ticketing.Space = &v.Space
+	var _ *string = &v.Role
+}
+var _ = func(v *client.SpaceMember) {
+	var _ *ticketing.ID = &v.ID
+	var _ *string = &v.Name
+	var _ *string = &v.Role
+	var _ *time.Time = &v.Since
+}
+var _ = func(v *client.Statistics) {
+	var _ *string = &v.By
+	var _ *[]api.Period = &v.Periods
+	var _ *[]ticketing.Waiting = &v.Waiting
+}
+var _ = func(v *client.Thread) {
+	var _ *api.Post = &v.Post
+	var _ *[]api.Comment = &v.Comments
+	var _ *[]ticketing.GoneComment = &v.Gone
+	var _ *string = &v.Next
+}
+var _ = func(v *client.Ticket) {
+	var _ *api.Meta = &v.Meta
+	var _ *ticketing.ID = &v.ID
+	var _ *string = &v.Space
+	var _ *ticketing.TicketKind = &v.Kind
+	var _ *ticketing.TicketState = &v.State
+	var _ *string = &v.SubjectKind
+	var _ *ticketing.ID = &v.Subject
+	var _ *int = &v.Revision
+	var _ *ticketing.ID = &v.Author
+	var _ *string = &v.Text
+	var _ *time.Time = &v.CreatedAt
+	var _ *time.Time = &v.ClosedAt
+	var _ *string = &v.Outcome
+	var _ *string = &v.Note
+	var _ *ticketing.ID = &v.Opener
+	var _ *[]ticketing.ID = &v.Reporters
+	var _ *ticketing.ID = &v.DecidedBy
+	var _ *ticketing.ID = &v.PostID
+	var _ *string = &v.Rule
+	var _ *string = &v.Excerpt
+	var _ *string = &v.AuthorName
+	var _ *string = &v.OpenerName
+	var _ *[]string = &v.ReporterNames
+	var _ *string = &v.DecidedByName
+	var _ **ticketing.Author = &v.ClaimedBy
+	var _ *time.Time = &v.ClaimedUntil
+	var _ *time.Time = &v.EscalatedAt
+	var _ *ticketing.ID = &v.Origin
+	var _ *int = &v.Notes
+	var _ **api.Outside = &v.Outside
+}
+var _ = func(v *client.TicketFilter) {
+	var _ *ticketing.TicketState = &v.State
+	var _ *ticketing.TicketKind = &v.Kind
+	var _ *ticketing.ID = &v.Author
+	var _ *bool = &v.Mine
+	var _ *bool = &v.Escalated
+	var _ *bool = &v.Oldest
+}
+var _ = func(v *client.Trial) {
+	var _ *string = &v.Kind
+	var _ *string = &v.Title
+	var _ *string = &v.Text
+	var _ *string = &v.Digest
+	var _ *json.RawMessage = &v.Config
+	var _ *string = &v.Author
+	var _ *int64 = &v.AuthorAge
+	var _ *ticketing.Counts = &v.Counts
+	var _ *string = &v.Locale
+}
+var _ = func(v *client.Tried) {
+	var _ *ticketing.RuleOutcome = &v.Outcome
+	var _ *[]ticketing.RuleLog = &v.Logs
+}
+var _ = func(v *client.User) {
+	var _ *ticketing.ID = &v.ID
+	var _ *string = &v.Email
+	var _ *string = &v.Name
+	var _ *[]string = &v.Roles
+	var _ *time.Time = &v.CreatedAt
+	var _ *bool = &v.Verified
+	var _ *bool = &v.Disabled
+	var _ **api.Token = &v.Tokens
+	var _ **api.Suspension = &v.Suspension
+	var _ *string = &v.WantedName
+}
+var _ = func(v *client.Verdict) {
+	var _ *string = &v.ID
+	var _ *string = &v.Action
+	var _ *[]api.VerdictLabel = &v.Labels
+	var _ *[]string = &v.Hits
+	var _ *[]api.Place = &v.Places
+	var _ *string = &v.Reason
+	var _ *ticketing.ID = &v.Decision
+	var _ *string = &v.Appeal
+	var _ *bool = &v.TimedOut
+}
+var _ = func(v *client.VersionChange) {
+	var _ *ticketing.VersionChange = &v.VersionChange
+	var _ *string = &v.ByName
+}
+var _ = func(v *client.Webhook) {
+	var _ *ticketing.Webhook = &v.Webhook
+	var _ *bool = &v.Enabled
+	var _ *uint64 = &v.Waiting
+	var _ *string = &v.Secret
+}
+var _ = func(v *client.WebhookEntry) {
+	var _ *uint64 = &v.Number
+	var _ *api.CloudEvent = &v.Event
+	var _ *ticketing.Delivery = &v.Delivery
+}
+var _ = func(v *client.WebhookReplay) {
+	var _ *time.Time = &v.Since
+	var _ *ticketing.ID = &v.Event
+}
+var _ = func(v *client.Backtest) {
+	var _ *ticketing.ID = &v.ID
+	var _ *string = &v.Rule
+	var _ *string = &v.Version
+	var _ *string = &v.Digest
+	var _ *ticketing.BacktestState = &v.State
+	var _ *[]string = &v.Kinds
+	var _ *time.Time = &v.From
+	var _ *time.Time = &v.To
+	var _ *float64 = &v.CPU
+	var _ *int = &v.Labels
+	var _ *uint64 = &v.Done
+	var _ *uint64 = &v.Total
+	var _ *string = &v.Why
+	var _ *ticketing.ID = &v.By
+	var _ *time.Time = &v.At
+	var _ *time.Time = &v.EndedAt
+	var _ *json.RawMessage = &v.Config
+	var _ **client.BacktestReport = &v.Report
+	var _ *ticketing.ConfigSource = &v.ConfigFrom
+}
+var _ = func(v *client.BacktestReport) {
+	var _ *uint64 = &v.Judged
+	var _ *uint64 = &v.Failed
+	var _ *uint64 = &v.Missing
+	var _ *uint64 = &v.Unseen
+	var _ *[]client.BacktestRow = &v.Matrix
+	var _ *client.Confusion = &v.Automatic
+	var _ *client.Confusion = &v.Human
+	var _ **client.Confusion = &v.Labels
+	var _ *uint64 = &v.NewCaught
+	var _ *uint64 = &v.NewFree
+	var _ *[]ticketing.Sample = &v.Caught
+	var _ *[]ticketing.Sample = &v.Released
+	var _ *uint64 = &v.Fuel
+	var _ *uint64 = &v.MaxFuel
+	var _ *uint64 = &v.Micros
+	var _ *uint64 = &v.MeanFuel
+	var _ *float64 = &v.MeanMicros
+}
+var _ interface {
+	Labelled() (c client.Confusion)
+} = new(client.BacktestReport)
+var _ = func(v *client.Case) {
+	var _ *client.Ticket = &v.Ticket
+	var _ *[]client.Entry = &v.Timeline
+	var _ **client.Hit = &v.Item
+	var _ *[]ticketing.Decision = &v.Decisions
+	var _ **client.History = &v.History
+}
+var _ = func(v *client.Comment) {
+	var _ *client.Meta = &v.Meta
+	var _ *ticketing.ID = &v.ID
+	var _ *ticketing.ID = &v.PostID
+	var _ *ticketing.ID = &v.ParentID
+	var _ *ticketing.Author = &v.Author
+	var _ *string = &v.Text
+	var _ *ticketing.Status = &v.Status
+	var _ *string = &v.Reason
+	var _ *string = &v.Locale
+	var _ *time.Time = &v.CreatedAt
+	var _ *time.Time = &v.EditedAt
+}
+var _ = func(v *client.History) {
+	var _ *ticketing.ID = &v.Author
+	var _ *ticketing.Counts = &v.Rules
+	var _ *map[string]int = &v.Posts
+	var _ *map[string]int = &v.Comments
+	var _ *bool = &v.More
+	var _ *[]struct {
+		Item     client.Hit          "json:\"item\""
+		Decision *ticketing.Decision "json:\"decision\""
+	} = &v.Recent
+}
+var _ = func(v *client.Hit) {
+	var _ **client.Post = &v.Post
+	var _ **client.Comment = &v.Comment
+}
+var _ = func(v *client.NewBacktest) {
+	var _ *string = &v.Rule
+	var _ *string = &v.Digest
+	var _ *json.RawMessage = &v.Config
+	var _ *[]string = &v.Kinds
+	var _ *time.Time = &v.From
+	var _ *time.Time = &v.To
+	var _ *float64 = &v.CPU
+	var _ *[]client.Label = &v.Labels
+}
+var _ = func(v *client.Notices) {
+	var _ *client.List[client.Notice] = &v.List
+	var _ *int = &v.Unread
+}
+var _ = func(v *client.Post) {
+	var _ *client.Meta = &v.Meta
+	var _ *ticketing.ID = &v.ID
+	var _ *ticketing.Author = &v.Author
+	var _ *string = &v.Title
+	var _ *string = &v.Body
+	var _ *ticketing.Status = &v.Status
+	var _ *string = &v.Reason
+	var _ *string = &v.Locale
+	var _ *time.Time = &v.CreatedAt
+	var _ *time.Time = &v.EditedAt
+	var _ *int = &v.CommentCount
+}
+var _ = func(v *client.Rule) {
+	var _ *string = &v.Name
+	var _ *string = &v.Active
+	var _ *string = &v.Version
+	var _ *bool = &v.Trusted
+	var _ *json.RawMessage = &v.Config
+	var _ *string = &v.OnFailure
+	var _ *[]string = &v.Scope
+	var _ *string = &v.Previous
+	var _ *string = &v.PreviousVersion
+	var _ **client.Candidate = &v.Shadow
+	var _ **client.Candidate = &v.Canary
+	var _ *ticketing.RuleLimits = &v.Limits
+	var _ *ticketing.RuleLimits = &v.Effective
+	var _ *bool = &v.Signed
+	var _ *time.Time = &v.SuspendedUntil
+	var _ *string = &v.ETag
+	var _ *uint64 = &v.Generation
+}
+var _ interface {
+	Change() client.RuleChange
+} = new(client.Rule)
+var _ = func(v *client.RuleChange) {
+	var _ *string = &v.Active
+	var _ *json.RawMessage = &v.Config
+	var _ *string = &v.OnFailure
+	var _ *[]string = &v.Scope
+	var _ **client.Candidate = &v.Shadow
+	var _ **client.Candidate = &v.Canary
+	var _ **ticketing.RuleLimits = &v.Limits
+	var _ **bool = &v.Signed
+	var _ *string = &v.Why
+	var _ *bool = &v.AllowOlder
+}
+var _ = func(v *client.RuleStats) {
+	var _ *string = &v.Role
+	var _ *string = &v.Version
+	var _ *ticketing.Digest = &v.Digest
+	var _ *uint64 = &v.Judged
+	var _ *uint64 = &v.Failed
+	var _ *map[string]uint64 = &v.Actions
+	var _ **float64 = &v.Agreement
+	var _ *[]client.AgreementRow = &v.Matrix
+	var _ *[]ticketing.StatsSample = &v.Samples
+	var _ *uint64 = &v.Fuel
+	var _ *uint64 = &v.Micros
+}
+var _ = func(v *client.Thread) {
+	var _ *client.Post = &v.Post
+	var _ *[]client.Comment = &v.Comments
+	var _ *string = &v.Next
+}
+var _ = func(v *client.Ticket) {
+	var _ *client.Meta = &v.Meta
+	var _ *ticketing.ID = &v.ID
+	var _ *ticketing.TicketKind = &v.Kind
+	var _ *ticketing.TicketState = &v.State
+	var _ *string = &v.SubjectKind
+	var _ *ticketing.ID = &v.Subject
+	var _ *ticketing.ID = &v.PostID
+	var _ *int = &v.Revision
+	var _ *ticketing.ID = &v.Author
+	var _ *ticketing.ID = &v.Opener
+	var _ *[]ticketing.ID = &v.Reporters
+	var _ *string = &v.Text
+	var _ *time.Time = &v.CreatedAt
+	var _ *time.Time = &v.ClosedAt
+	var _ *string = &v.Outcome
+	var _ *string = &v.Note
+	var _ *ticketing.ID = &v.DecidedBy
+	var _ **ticketing.Author = &v.ClaimedBy
+	var _ *time.Time = &v.ClaimedUntil
+	var _ *time.Time = &v.EscalatedAt
+	var _ *ticketing.ID = &v.Origin
+	var _ *int = &v.Notes
 }

@@ -4,6 +4,7 @@ package names
 
 import (
 	"io/fs"
+	"ticketing"
 	"ticketing/domain"
 	"ticketing/plugins/abi"
 )
@@ -36,6 +37,7 @@ var _ interface {
 var _ func(words []string) (abi.Capabilities, error) = abi.CapabilitiesOf
 var _ = map[bool]string{false: abi.ConfigFile, abi.ConfigFile == "config.json": abi.ConfigFile}
 var _ = map[bool]abi.ErrorCode{false: abi.Denied, abi.Denied == -2: abi.Denied}
+var _ = map[bool]abi.Fields{false: abi.EmbeddingFields, abi.EmbeddingFields == 268435456: abi.EmbeddingFields}
 var _ = map[bool]int{false: abi.EntrySize, abi.EntrySize == 12: abi.EntrySize}
 var _ = (*int32)((*abi.ErrorCode)(nil))
 var _ = map[bool]int{false: abi.ExplainCondition, abi.ExplainCondition == 3: abi.ExplainCondition}
@@ -69,16 +71,20 @@ var _ = map[bool]abi.FieldID{false: abi.FieldApproved, abi.FieldApproved == 9: a
 var _ = map[bool]abi.FieldID{false: abi.FieldAttributes, abi.FieldAttributes == 24: abi.FieldAttributes}
 var _ = map[bool]abi.FieldID{false: abi.FieldAuthor, abi.FieldAuthor == 7: abi.FieldAuthor}
 var _ = map[bool]abi.FieldID{false: abi.FieldAuthorAge, abi.FieldAuthorAge == 8: abi.FieldAuthorAge}
+var _ = map[bool]abi.FieldID{false: abi.FieldAuthorHandle, abi.FieldAuthorHandle == 25: abi.FieldAuthorHandle}
+var _ = map[bool]abi.FieldID{false: abi.FieldAuthorID, abi.FieldAuthorID == 26: abi.FieldAuthorID}
 var _ = map[bool]abi.FieldID{false: abi.FieldAuthorName, abi.FieldAuthorName == 15: abi.FieldAuthorName}
 var _ = map[bool]abi.FieldID{false: abi.FieldDomainAuthors, abi.FieldDomainAuthors == 22: abi.FieldDomainAuthors}
 var _ = map[bool]abi.FieldID{false: abi.FieldEmailDomain, abi.FieldEmailDomain == 19: abi.FieldEmailDomain}
 var _ = map[bool]abi.FieldID{false: abi.FieldEmailVerified, abi.FieldEmailVerified == 18: abi.FieldEmailVerified}
+var _ = map[bool]abi.FieldID{false: abi.FieldEmbedding, abi.FieldEmbedding == 28: abi.FieldEmbedding}
 var _ = map[bool]abi.FieldID{false: abi.FieldEnd, abi.FieldEnd == 16: abi.FieldEnd}
 var _ = map[bool]abi.FieldID{false: abi.FieldHeld, abi.FieldHeld == 11: abi.FieldHeld}
 var _ = (*uint16)((*abi.FieldID)(nil))
 var _ interface {
 	String() string
 } = *new(abi.FieldID)
+var _ = map[bool]abi.FieldID{false: abi.FieldImages, abi.FieldImages == 27: abi.FieldImages}
 var _ = map[bool]abi.FieldID{false: abi.FieldItem, abi.FieldItem == 2: abi.FieldItem}
 var _ = map[bool]abi.FieldID{false: abi.FieldItemReports, abi.FieldItemReports == 20: abi.FieldItemReports}
 var _ = map[bool]abi.FieldID{false: abi.FieldKind, abi.FieldKind == 1: abi.FieldKind}
@@ -103,6 +109,7 @@ var _ func(words []string) (abi.Fields, error) = abi.FieldsOf
 var _ func(module []byte) ([]byte, error) = abi.FindManifest
 var _ = map[bool]int{false: abi.FlagEdit, abi.FlagEdit == 1: abi.FlagEdit}
 var _ = map[bool]int{false: abi.FlagModerator, abi.FlagModerator == 2: abi.FlagModerator}
+var _ = map[bool]int{false: abi.FlagOnTopicLink, abi.FlagOnTopicLink == 8: abi.FlagOnTopicLink}
 var _ = map[bool]int{false: abi.FlagOperator, abi.FlagOperator == 4: abi.FlagOperator}
 var _ = func(v *abi.Frame) {
 	var _ *abi.Header = &v.Header
@@ -123,6 +130,8 @@ var _ map[abi.Header]bool
 var _ = map[bool]int{false: abi.HeaderSize, abi.HeaderSize == 32: abi.HeaderSize}
 var _ = map[bool]abi.ValueType{false: abi.I32, abi.I32 == 127: abi.I32}
 var _ = map[bool]abi.ValueType{false: abi.I64, abi.I64 == 126: abi.I64}
+var _ = map[bool]abi.Fields{false: abi.IdentityFields, abi.IdentityFields == 100663296: abi.IdentityFields}
+var _ = map[bool]abi.Fields{false: abi.ImageFields, abi.ImageFields == 134217728: abi.ImageFields}
 var _ = map[bool]string{false: abi.ImportCondition, abi.ImportCondition == "condition": abi.ImportCondition}
 var _ = map[bool]string{false: abi.ImportCounterAdd, abi.ImportCounterAdd == "counter_add": abi.ImportCounterAdd}
 var _ = map[bool]string{false: abi.ImportDetail, abi.ImportDetail == "detail": abi.ImportDetail}
@@ -145,6 +154,7 @@ var _ = map[bool]string{false: abi.ImportRegex, abi.ImportRegex == "regex": abi.
 var _ = map[bool]string{false: abi.ImportReview, abi.ImportReview == "review": abi.ImportReview}
 var _ = map[bool]string{false: abi.ImportRuleText, abi.ImportRuleText == "rule_text": abi.ImportRuleText}
 var _ func() []abi.Signature = abi.Imports
+var _ = map[bool]abi.Fields{false: abi.KnownFields, abi.KnownFields == 268435454: abi.KnownFields}
 var _ = map[bool]abi.ErrorCode{false: abi.Limit, abi.Limit == -3: abi.Limit}
 var _ = map[bool]rune{false: abi.Magic, abi.Magic == 19284: abi.Magic}
 var _ = map[bool]string{false: abi.ManifestFile, abi.ManifestFile == "plugin.json": abi.ManifestFile}
@@ -218,3 +228,11 @@ var _ = map[bool]int{false: abi.Version, abi.Version == 1: abi.Version}
 var _ = map[bool]string{false: abi.WASIExit, abi.WASIExit == "proc_exit": abi.WASIExit}
 var _ func() []abi.Signature = abi.WASIImports
 var _ = map[bool]string{false: abi.WASIModule, abi.WASIModule == "wasi_snapshot_preview1": abi.WASIModule}
+var _ func(section []byte) (ticketing.Manifest, []ticketing.GoldenCase, error) = abi.ParseManifest
+var _ = func(v *abi.Verdict) {
+	var _ *abi.Status = &v.Status
+	var _ *ticketing.Action = &v.Action
+	var _ *uint16 = &v.Score
+	var _ *uint8 = &v.Severity
+	var _ *uint32 = &v.Code
+}
