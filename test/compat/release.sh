@@ -7,6 +7,9 @@
 set -eu
 cd "$(git rev-parse --show-toplevel)"
 here=$PWD
+# The flags of the Makefile, so that the release's temporary checkout shares its build cache.
+GOFLAGS="$(go env GOFLAGS) -trimpath -gcflags=all=-dwarf=false"
+export GOFLAGS CGO_ENABLED=0
 release=$(git rev-parse --short="${#1}" "$1")
 old=$(mktemp -d)
 trap 'rm -rf "$old"' EXIT
@@ -33,7 +36,7 @@ for folder in "$data" "$names"; do
 	rm -rf "${here:?}/$folder"
 	cp -R "$folder" "$here/$folder"
 done
-go build -o "$old/ticketing" ./cmd/ticketing
+go build -ldflags='-s -w' -o "$old/ticketing" ./cmd/ticketing
 cd "$here"
 for kind in alone cluster; do
 	go run ./test/compat/fixtures/generate "$old/ticketing" $kind "test/compat/fixtures/testdata/$release-$kind.tar.zst"
