@@ -13,7 +13,9 @@ var _ = map[bool]abi.Capabilities{false: abi.AllCapabilities, abi.AllCapabilitie
 var _ = map[bool]abi.Fields{false: abi.AllFields, abi.AllFields == 65534: abi.AllFields}
 var _ func(b []byte, h abi.Header, fields []abi.Field, limit int) []byte = abi.AppendFrame
 var _ func(module []byte, manifest []byte) ([]byte, error) = abi.AppendManifest
+var _ = map[bool]string{false: abi.AuthorLabelPrefix, abi.AuthorLabelPrefix == "author:": abi.AuthorLabelPrefix}
 var _ = map[bool]abi.ErrorCode{false: abi.BadArgument, abi.BadArgument == -4: abi.BadArgument}
+var _ = map[bool]abi.Capabilities{false: abi.CanAffectAuthors, abi.CanAffectAuthors == 32768: abi.CanAffectAuthors}
 var _ = map[bool]abi.Capabilities{false: abi.CanCount, abi.CanCount == 32: abi.CanCount}
 var _ = map[bool]abi.Capabilities{false: abi.CanExempt, abi.CanExempt == 8192: abi.CanExempt}
 var _ = map[bool]abi.Capabilities{false: abi.CanExplain, abi.CanExplain == 4096: abi.CanExplain}
@@ -40,6 +42,7 @@ var _ = map[bool]abi.ErrorCode{false: abi.Denied, abi.Denied == -2: abi.Denied}
 var _ = map[bool]abi.Fields{false: abi.EmbeddingFields, abi.EmbeddingFields == 268435456: abi.EmbeddingFields}
 var _ = map[bool]int{false: abi.EntrySize, abi.EntrySize == 12: abi.EntrySize}
 var _ = (*int32)((*abi.ErrorCode)(nil))
+var _ func() (all abi.FieldSet) = abi.EveryField
 var _ = map[bool]int{false: abi.ExplainCondition, abi.ExplainCondition == 3: abi.ExplainCondition}
 var _ = map[bool]int{false: abi.ExplainMatch, abi.ExplainMatch == 1: abi.ExplainMatch}
 var _ = map[bool]int{false: abi.ExplainNote, abi.ExplainNote == 2: abi.ExplainNote}
@@ -96,6 +99,13 @@ var _ = map[bool]abi.FieldID{false: abi.FieldPost, abi.FieldPost == 3: abi.Field
 var _ = map[bool]abi.FieldID{false: abi.FieldRejected, abi.FieldRejected == 10: abi.FieldRejected}
 var _ = map[bool]abi.FieldID{false: abi.FieldReports, abi.FieldReports == 12: abi.FieldReports}
 var _ = map[bool]abi.FieldID{false: abi.FieldRevision, abi.FieldRevision == 14: abi.FieldRevision}
+var _ = (*uint64)((*abi.FieldSet)(nil))
+var _ interface {
+	Has(id abi.FieldID) bool
+	NeedsFormat9() bool
+	Words() []string
+} = *new(abi.FieldSet)
+var _ func(words []string) (abi.FieldSet, error) = abi.FieldSetOf
 var _ = map[bool]abi.FieldID{false: abi.FieldSimilarAuthors, abi.FieldSimilarAuthors == 21: abi.FieldSimilarAuthors}
 var _ = map[bool]int{false: abi.FieldSlots, abi.FieldSlots == 32: abi.FieldSlots}
 var _ = map[bool]abi.FieldID{false: abi.FieldText, abi.FieldText == 6: abi.FieldText}
@@ -108,6 +118,7 @@ var _ interface {
 var _ func(words []string) (abi.Fields, error) = abi.FieldsOf
 var _ func(module []byte) ([]byte, error) = abi.FindManifest
 var _ = map[bool]int{false: abi.FlagEdit, abi.FlagEdit == 1: abi.FlagEdit}
+var _ = map[bool]int{false: abi.FlagMixedAlphabets, abi.FlagMixedAlphabets == 16: abi.FlagMixedAlphabets}
 var _ = map[bool]int{false: abi.FlagModerator, abi.FlagModerator == 2: abi.FlagModerator}
 var _ = map[bool]int{false: abi.FlagOnTopicLink, abi.FlagOnTopicLink == 8: abi.FlagOnTopicLink}
 var _ = map[bool]int{false: abi.FlagOperator, abi.FlagOperator == 4: abi.FlagOperator}
@@ -184,8 +195,11 @@ var _ = map[bool]abi.ErrorCode{false: abi.NoEntry, abi.NoEntry == -1: abi.NoEntr
 var _ = map[bool]int{false: abi.NormFolded, abi.NormFolded == 2: abi.NormFolded}
 var _ = map[bool]int{false: abi.NormLower, abi.NormLower == 1: abi.NormLower}
 var _ = map[bool]int{false: abi.NormSkeleton, abi.NormSkeleton == 3: abi.NormSkeleton}
+var _ = map[bool]string{false: abi.NotifyLabel, abi.NotifyLabel == "notify:author": abi.NotifyLabel}
+var _ func(label string) (r domain.LabelRequest, ok bool) = abi.ParseAuthorLabel
 var _ func(b []byte) (abi.Frame, error) = abi.ParseFrame
 var _ func(section []byte) (domain.Manifest, []domain.GoldenCase, error) = abi.ParseManifest
+var _ func(section []byte) (domain.Manifest, []domain.GoldenTest, error) = abi.ParseManifestTests
 var _ func(dir fs.FS) ([]byte, error) = abi.ReadManifest
 var _ = map[bool]abi.Fields{false: abi.SearchedFields, abi.SearchedFields == 41056: abi.SearchedFields}
 var _ = func(v *abi.Signature) {

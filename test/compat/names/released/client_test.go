@@ -17,6 +17,13 @@ var _ = func(v *client.AgreementRow) {
 	var _ *domain.Action = &v.Actual
 	var _ *map[string]uint64 = &v.Shadow
 }
+var _ = func(v *client.AllowedText) {
+	var _ *domain.ID = &v.ID
+	var _ *string = &v.Excerpt
+	var _ *domain.ID = &v.Ticket
+	var _ *time.Time = &v.CreatedAt
+}
+var _ map[client.AllowedText]bool
 var _ = func(v *client.Announcement) {
 	var _ *string = &v.Text
 	var _ *time.Time = &v.Until
@@ -64,6 +71,26 @@ var _ = func(v *client.AuditFilter) {
 	var _ *time.Time = &v.Until
 }
 var _ map[client.AuditFilter]bool
+var _ = func(v *client.AuthorLabel) {
+	var _ *api.SanctionedAuthor = &v.Author
+	var _ *domain.ID = &v.User
+	var _ *string = &v.Space
+	var _ *string = &v.Name
+	var _ *domain.ID = &v.By
+	var _ *string = &v.ByName
+	var _ *string = &v.Rule
+	var _ *string = &v.Match
+	var _ *domain.ID = &v.Decision
+	var _ *time.Time = &v.CreatedAt
+	var _ *time.Time = &v.ExpiresAt
+}
+var _ map[client.AuthorLabel]bool
+var _ = func(v *client.AuthorLabelFilter) {
+	var _ *string = &v.Author
+	var _ *domain.ID = &v.User
+	var _ *string = &v.Name
+}
+var _ map[client.AuthorLabelFilter]bool
 var _ = func(v *client.AuthorNote) {
 	var _ *domain.ID = &v.ID
 	var _ *string = &v.Space
@@ -122,6 +149,9 @@ var _ = func(v *client.BacktestReport) {
 	var _ *uint64 = &v.Micros
 	var _ *uint64 = &v.MeanFuel
 	var _ *float64 = &v.MeanMicros
+	var _ *uint64 = &v.Unrecorded
+	var _ *uint64 = &v.WouldLabel
+	var _ *[]domain.Sample = &v.Failures
 }
 var _ interface {
 	Labelled() (c api.Confusion)
@@ -166,7 +196,24 @@ var _ = func(v *client.Case) {
 	var _ **api.History = &v.History
 	var _ *[]api.RaidCopy = &v.Copies
 	var _ *[]api.LegalNotice = &v.Notices
+	var _ *[]domain.ID = &v.NoticeTickets
+	var _ *[]api.TicketVersion = &v.OtherVersions
+	var _ *[]api.TicketMessage = &v.Context
 }
+var _ = func(v *client.Category) {
+	var _ *string = &v.Slug
+	var _ *string = &v.Name
+	var _ *string = &v.Description
+	var _ *uint64 = &v.Topics
+	var _ *uint64 = &v.Comments
+}
+var _ map[client.Category]bool
+var _ = func(v *client.CategoryChange) {
+	var _ **string = &v.Name
+	var _ **string = &v.Description
+	var _ **int = &v.Position
+}
+var _ map[client.CategoryChange]bool
 var _ = func(v *client.ChangedHashes) {
 	var _ *api.HashList = &v.List
 	var _ *int = &v.Added
@@ -183,6 +230,8 @@ var _ interface {
 	ActivateLearning(ctx context.Context, policy string, version string) (l client.Learning, err error)
 	AddBookmark(ctx context.Context, item domain.ID) error
 	AddSigner(ctx context.Context, name string, public []byte) error
+	AllowText(ctx context.Context, in client.NewAllowedText) (a client.AllowedText, err error)
+	AllowedTexts(ctx context.Context) ([]client.AllowedText, error)
 	Appeal(ctx context.Context, kind domain.ItemKind, subject domain.ID, text string) (client.Ticket, error)
 	AppealExternal(ctx context.Context, space string, a client.ExternalAppeal) (t client.ExternalTicket, err error)
 	AppealSanction(ctx context.Context, id domain.ID, text string) (s client.Sanction, err error)
@@ -196,6 +245,7 @@ var _ interface {
 	AttachImportedThreads(ctx context.Context) (int, error)
 	AuditCheckpoint(ctx context.Context) (signed api.AuditCheckpoint, err error)
 	AuditLog(ctx context.Context, f client.AuditFilter, p client.Page) (client.List[api.AuditEntry], error)
+	AuthorLabels(ctx context.Context, space string, f client.AuthorLabelFilter, p client.Page) (api.List[client.AuthorLabel], error)
 	AuthorNotes(ctx context.Context, space string, about client.SanctionFilter) ([]client.AuthorNote, error)
 	Backtest(ctx context.Context, id domain.ID) (client.Backtest, error)
 	Backtests(ctx context.Context, limit int) ([]client.Backtest, error)
@@ -211,6 +261,9 @@ var _ interface {
 	CancelExplanation(ctx context.Context, decision domain.ID) error
 	CancelInvestigation(ctx context.Context, key string) error
 	CancelTuning(ctx context.Context) error
+	Categories(ctx context.Context) ([]client.Category, error)
+	CategoryTopics(ctx context.Context, slug string, p client.Page) (client.List[client.Topic], error)
+	ChangeCategory(ctx context.Context, slug string, in client.CategoryChange) (out client.Category, err error)
 	ChangeEmail(ctx context.Context, email string, password string) error
 	ChangeEmailSettings(ctx context.Context, to client.EmailSettings) (s client.EmailSettings, err error)
 	ChangeHashes(ctx context.Context, name string, change client.HashChange) (out client.ChangedHashes, err error)
@@ -238,13 +291,16 @@ var _ interface {
 	CorrectQualitySample(ctx context.Context, id domain.ID) (ticket domain.ID, err error)
 	CountTickets(ctx context.Context) (client.Queue, error)
 	CreateApp(ctx context.Context, n client.NewApp) (a client.App, err error)
+	CreateAuthorLabel(ctx context.Context, space string, in client.NewAuthorLabel) (l client.AuthorLabel, err error)
 	CreateAuthorNote(ctx context.Context, space string, in client.NewAuthorNote) (n client.AuthorNote, err error)
+	CreateCategory(ctx context.Context, in client.CategoryChange) (out client.Category, err error)
 	CreateComment(ctx context.Context, key string, post domain.ID, parent domain.ID, text string) (client.Comment, error)
 	CreateCommentWithImages(ctx context.Context, key string, m client.NewComment) (client.Comment, error)
 	CreateInvitation(ctx context.Context, in client.NewInvitation) (i client.Invitation, err error)
 	CreateKey(ctx context.Context, n client.NewKey) (k client.Key, err error)
 	CreateModel(ctx context.Context, in client.ModelChange) (e domain.ModelEndpoint, err error)
 	CreatePost(ctx context.Context, key string, title string, body string) (client.Post, error)
+	CreatePostInCategory(ctx context.Context, key string, slug string, title string, body string) (client.Post, error)
 	CreatePostWithImages(ctx context.Context, key string, title string, body string, images ...client.AttachmentRef) (client.Post, error)
 	CreateSanction(ctx context.Context, space string, in client.NewSanction) (s client.Sanction, err error)
 	CreateSpace(ctx context.Context, slug string, name string) (client.Space, error)
@@ -257,9 +313,13 @@ var _ interface {
 	Decide(ctx context.Context, id domain.ID, etag string, outcome string, note string) (client.Ticket, error)
 	DecideAll(ctx context.Context, ids []domain.ID, outcome string, note string) ([]client.Decided, error)
 	DecideExternal(ctx context.Context, space string, d client.ExternalDecision) (v client.Verdict, err error)
+	DecideRevision(ctx context.Context, id domain.ID, revision uint32, outcome string, note string) (client.Ticket, error)
 	DecisionLog(ctx context.Context, f domain.DecisionFilter, p client.Page) (client.List[domain.Decision], error)
+	DecisionTest(ctx context.Context, decision domain.ID, rule string, keepIdentifiers bool) (domain.DecisionTest, error)
 	Decisions(ctx context.Context, subject domain.ID) ([]domain.Decision, error)
+	DeleteAuthorLabel(ctx context.Context, space string, label client.AuthorLabelFilter) error
 	DeleteAuthorNote(ctx context.Context, id domain.ID) error
+	DeleteCategory(ctx context.Context, slug string) error
 	DeleteComment(ctx context.Context, post domain.ID, id domain.ID, etag string) (client.Meta, error)
 	DeleteExternalItem(ctx context.Context, space string, author string, id string) error
 	DeleteHashList(ctx context.Context, name string, etag string) error
@@ -267,14 +327,17 @@ var _ interface {
 	DeleteModel(ctx context.Context, name string) error
 	DeleteNamedList(ctx context.Context, name string, etag string) error
 	DeleteOIDCProvider(ctx context.Context, name string) error
+	DeletePerson(ctx context.Context, id domain.ID, also client.PersonDeletion) error
 	DeletePost(ctx context.Context, id domain.ID, etag string) (client.Meta, error)
 	DeleteSpace(ctx context.Context, slug string) error
 	DeleteWebhook(ctx context.Context, id domain.ID) error
+	Deployment(ctx context.Context) (d domain.Deployment, err error)
 	Description(ctx context.Context) (json.RawMessage, error)
 	Disable(ctx context.Context, id domain.ID) (client.User, error)
 	DownloadData(ctx context.Context) (io.ReadCloser, error)
 	DownloadImage(ctx context.Context, id domain.ID, size domain.ImageSize) (file []byte, err error)
 	Drain(ctx context.Context, node string) error
+	DryRun(ctx context.Context, d *domain.DryRun) (result domain.DryRunResult, err error)
 	EarlierTrial(ctx context.Context, space string, id int64) (r client.TrialReport, err error)
 	EditComment(ctx context.Context, post domain.ID, id domain.ID, etag string, text string) (client.Comment, error)
 	EditPost(ctx context.Context, id domain.ID, etag string, title string, body string) (client.Post, error)
@@ -307,6 +370,7 @@ var _ interface {
 	FinishImport(ctx context.Context, id domain.ID) (domain.Import, error)
 	Follow(ctx context.Context, post domain.ID) (client.Meta, error)
 	FollowBacktest(ctx context.Context, id domain.ID, handle func(client.BacktestProgress) error) error
+	FollowCategory(ctx context.Context, slug string) (client.Meta, error)
 	FollowSpace(ctx context.Context, slug string) (client.Meta, error)
 	FollowWebhook(ctx context.Context, id domain.ID, after uint64, handle func(client.WebhookEntry) error) error
 	Following(ctx context.Context, post domain.ID, position string) (bool, error)
@@ -350,7 +414,9 @@ var _ interface {
 	Message(ctx context.Context, id domain.ID, text string) (client.Ticket, error)
 	Model(ctx context.Context, name string) (e domain.ModelEndpoint, err error)
 	Models(ctx context.Context) ([]domain.ModelEndpoint, error)
+	Module(ctx context.Context, name string, d domain.Digest) (module []byte, err error)
 	MovePost(ctx context.Context, id domain.ID, space string) (client.Post, error)
+	MovePostToCategory(ctx context.Context, id domain.ID, slug string) (client.Post, error)
 	Mute(ctx context.Context, user domain.ID) error
 	Mutes(ctx context.Context) ([]domain.Author, error)
 	MyComments(ctx context.Context, only domain.Status, p client.Page) (client.List[client.Comment], error)
@@ -401,12 +467,14 @@ var _ interface {
 	Recall(ctx context.Context, id domain.ID) (r domain.Recall, err error)
 	RecallCandidates(ctx context.Context, from time.Time, to time.Time) (all domain.RecallCandidates, err error)
 	Recalls(ctx context.Context) ([]domain.Recall, error)
+	RecordApplied(ctx context.Context, applied []domain.AppliedObject) error
 	Redeliver(ctx context.Context, id domain.LetterID) error
 	RejectPicture(ctx context.Context, user domain.ID, picture domain.ID) error
 	RejectViolation(ctx context.Context, id domain.ID, etag string, policy string, note string) (client.Ticket, error)
 	Release(ctx context.Context, id domain.ID) (client.Ticket, error)
 	RemoveAppUser(ctx context.Context, assertion string) error
 	RemoveBio(ctx context.Context, user domain.ID) error
+	RemoveBioFor(ctx context.Context, user domain.ID, policy string, reason string) error
 	RemoveBookmark(ctx context.Context, item domain.ID) error
 	RemoveComment(ctx context.Context, post domain.ID, id domain.ID, etag string, reason string) (client.Meta, error)
 	RemoveDeadNode(ctx context.Context, node string) error
@@ -416,6 +484,7 @@ var _ interface {
 	RemovePasskey(ctx context.Context, id domain.ID) error
 	RemovePassword(ctx context.Context) error
 	RemovePicture(ctx context.Context, user domain.ID) error
+	RemovePictureFor(ctx context.Context, user domain.ID, policy string, reason string) error
 	RemovePost(ctx context.Context, id domain.ID, etag string, reason string) (client.Meta, error)
 	RemoveSigner(ctx context.Context, id string) error
 	RemoveSpaceMember(ctx context.Context, slug string, user domain.ID) error
@@ -426,6 +495,7 @@ var _ interface {
 	ReplayWebhook(ctx context.Context, id domain.ID, r client.WebhookReplay) (client.Webhook, error)
 	Report(ctx context.Context, kind domain.ItemKind, subject domain.ID, text string) (client.Ticket, error)
 	ReportExternal(ctx context.Context, space string, r client.ExternalReport) (t client.ExternalTicket, err error)
+	ReportItem(ctx context.Context, space string, r client.ItemReport) (t client.ExternalTicket, err error)
 	ReportUser(ctx context.Context, id domain.ID, text string) (domain.ID, error)
 	ReportViolation(ctx context.Context, kind domain.ItemKind, subject domain.ID, policy string, text string) (client.Ticket, error)
 	ResetFactors(ctx context.Context, id domain.ID) error
@@ -458,6 +528,7 @@ var _ interface {
 	SearchAllSpaces(ctx context.Context, text string, p client.Page) (client.List[client.Hit], error)
 	SecurityPolicy(ctx context.Context) (p client.SecurityPolicy, err error)
 	SendLegalNotice(ctx context.Context, in client.NewLegalNotice) (r client.NoticeReceipt, err error)
+	SendTestEmail(ctx context.Context) (result client.TestEmail, err error)
 	Sessions(ctx context.Context) ([]client.Session, error)
 	SetAccent(ctx context.Context, color string) (b client.Branding, err error)
 	SetBio(ctx context.Context, bio string) (client.User, error)
@@ -501,6 +572,7 @@ var _ interface {
 	Statement(ctx context.Context, id domain.ID) (s client.Statement, err error)
 	Statistics(ctx context.Context, by string) (client.Statistics, error)
 	Stats(ctx context.Context) (domain.Totals, error)
+	Status(ctx context.Context) (report domain.HealthReport, err error)
 	Strikes(ctx context.Context, author domain.ID) ([]domain.StrikeRecord, error)
 	SuggestMentions(ctx context.Context, space string, prefix string) ([]domain.Author, error)
 	SuggestThreadMentions(ctx context.Context, post domain.ID, prefix string) ([]domain.Author, error)
@@ -530,6 +602,7 @@ var _ interface {
 	UndoSanction(ctx context.Context, id domain.ID) (s client.Sanction, err error)
 	Undrain(ctx context.Context, node string) error
 	Unfollow(ctx context.Context, post domain.ID) (client.Meta, error)
+	UnfollowCategory(ctx context.Context, slug string) (client.Meta, error)
 	UnfollowSpace(ctx context.Context, slug string) (client.Meta, error)
 	UnlikeComment(ctx context.Context, post domain.ID, id domain.ID) (client.Likes, error)
 	UnlikePost(ctx context.Context, post domain.ID) (client.Likes, error)
@@ -540,6 +613,7 @@ var _ interface {
 	Unmute(ctx context.Context, user domain.ID) error
 	UnpinPost(ctx context.Context, id domain.ID) (client.Post, error)
 	Unsuspend(ctx context.Context, id domain.ID) (client.Person, error)
+	UpdatePolicy(ctx context.Context, id string, etag string, p client.NewPolicy) (saved domain.Policy, err error)
 	Upload(ctx context.Context, name string, module []byte) (v domain.PluginVersion, existed bool, err error)
 	UploadImage(ctx context.Context, file []byte) (image client.Attachment, err error)
 	Usage(ctx context.Context) ([]domain.RuleUsage, error)
@@ -547,6 +621,7 @@ var _ interface {
 	Webhook(ctx context.Context, id domain.ID) (client.Webhook, error)
 	WebhookEvents(ctx context.Context, id domain.ID, after uint64, p client.Page) (client.List[client.WebhookEntry], error)
 	Webhooks(ctx context.Context) ([]client.Webhook, error)
+	WithdrawAllowedText(ctx context.Context, id domain.ID) error
 	WithdrawTransparencyReport(ctx context.Context, from string, to string) error
 } = new(client.Client)
 var _ = func(v *client.CloudEvent) {
@@ -620,6 +695,11 @@ var _ interface {
 	Ratios() domain.Ratios
 	Total() uint64
 } = new(client.Confusion)
+var _ = func(v *client.ContextMessage) {
+	var _ *string = &v.ID
+	var _ *api.Writer = &v.Author
+	var _ *string = &v.Text
+}
 var _ = func(v *client.Decided) {
 	var _ *domain.ID = &v.ID
 	var _ *bool = &v.Decided
@@ -716,10 +796,13 @@ var _ = func(v *client.EventData) {
 	var _ *string = &v.By
 	var _ *bool = &v.Undone
 	var _ *time.Time = &v.Until
+	var _ *[]string = &v.Messages
 	var _ *bool = &v.Caller
 	var _ **api.Statement = &v.Statement
 	var _ *domain.ThreadMove = &v.Move
 	var _ *domain.NoticeResult = &v.Notice
+	var _ **api.EventTicket = &v.Ticket
+	var _ **domain.ServerProblem = &v.Problem
 }
 var _ = func(v *client.ExportOptions) {
 	var _ *string = &v.Space
@@ -738,6 +821,7 @@ var _ = func(v *client.ExternalAuthor) {
 	var _ *domain.Counts = &v.Counts
 	var _ *domain.StrikeRecord = &v.Strikes
 	var _ *[]api.Sanction = &v.Sanctions
+	var _ *[]api.AuthorLabel = &v.Labels
 	var _ *[]api.AuthorNote = &v.Notes
 	var _ *[]api.LinkUse = &v.Links
 	var _ *[]api.ExternalItem = &v.Items
@@ -763,6 +847,8 @@ var _ = func(v *client.ExternalItem) {
 	var _ *string = &v.Link
 	var _ *api.Answered = &v.Parent
 	var _ *[]api.ItemImage = &v.Images
+	var _ *string = &v.Type
+	var _ *map[string]any = &v.Attributes
 	var _ *string = &v.Action
 	var _ *[]api.VerdictLabel = &v.Labels
 	var _ *string = &v.Reason
@@ -773,6 +859,7 @@ var _ = func(v *client.ExternalItem) {
 	var _ *time.Time = &v.CreatedAt
 	var _ *time.Time = &v.DecidedAt
 	var _ *bool = &v.Trial
+	var _ *[]string = &v.Messages
 	var _ **api.Statement = &v.Statement
 	var _ *[]api.ExternalTicket = &v.Tickets
 }
@@ -908,6 +995,8 @@ var _ = func(v *client.Invitation) {
 	var _ *int = &v.MaxUses
 	var _ *time.Time = &v.ExpiresAt
 	var _ *bool = &v.Suspended
+	var _ *domain.Author = &v.CreatedBy
+	var _ *bool = &v.CreatorBarred
 }
 var _ map[client.Invitation]bool
 var _ = func(v *client.ItemError) {
@@ -937,6 +1026,13 @@ var _ = func(v *client.ItemImageMatch) {
 	var _ *bool = &v.Restricted
 }
 var _ map[client.ItemImageMatch]bool
+var _ = func(v *client.ItemReport) {
+	var _ *api.Judged = &v.Judged
+	var _ *api.ExternalPerson = &v.Reporter
+	var _ *string = &v.Reason
+	var _ *string = &v.Policy
+	var _ *api.NoticeSender = &v.Notice
+}
 var _ = func(v *client.JudgedImage) {
 	var _ *[]byte = &v.Data
 	var _ *string = &v.PDQ
@@ -956,6 +1052,9 @@ var _ = func(v *client.JudgedText) {
 	var _ *string = &v.Link
 	var _ *bool = &v.Keep
 	var _ *[]api.JudgedImage = &v.Images
+	var _ *string = &v.Type
+	var _ *map[string]any = &v.Attributes
+	var _ *[]api.ContextMessage = &v.Context
 	var _ *string = &v.Format
 	var _ *time.Time = &v.CreatedAt
 	var _ *api.Incumbent = &v.Incumbent
@@ -1002,6 +1101,8 @@ var _ = func(v *client.LearningResult) {
 	var _ *[]string = &v.Groups
 	var _ *bool = &v.LocalModel
 	var _ *[]domain.ModeratorLabels = &v.Moderators
+	var _ **domain.LearningAlternative = &v.Fewer
+	var _ **domain.LearningAlternative = &v.More
 }
 var _ = func(v *client.LearningSettingsChange) {
 	var _ **float64 = &v.Share
@@ -1155,12 +1256,25 @@ var _ = func(v *client.NewAccount) {
 	var _ *string = &v.Message
 }
 var _ map[client.NewAccount]bool
+var _ = func(v *client.NewAllowedText) {
+	var _ *string = &v.Text
+	var _ *domain.ID = &v.Ticket
+	var _ *domain.ID = &v.Decision
+}
+var _ map[client.NewAllowedText]bool
 var _ = func(v *client.NewApp) {
 	var _ *string = &v.Name
 	var _ *string = &v.PublicKey
 	var _ *[]string = &v.Claims
 	var _ *string = &v.Space
 }
+var _ = func(v *client.NewAuthorLabel) {
+	var _ *api.SanctionedAuthor = &v.Author
+	var _ *domain.ID = &v.User
+	var _ *string = &v.Name
+	var _ *int = &v.Days
+}
+var _ map[client.NewAuthorLabel]bool
 var _ = func(v *client.NewAuthorNote) {
 	var _ *api.SanctionedAuthor = &v.Author
 	var _ *domain.ID = &v.User
@@ -1269,6 +1383,9 @@ var _ = func(v *client.NewPolicy) {
 	var _ *string = &v.Law
 	var _ *[]string = &v.Rules
 }
+var _ interface {
+	Policy(id string) domain.Policy
+} = new(client.NewPolicy)
 var _ = func(v *client.NewSanction) {
 	var _ *api.SanctionedAuthor = &v.Author
 	var _ *domain.ID = &v.User
@@ -1305,6 +1422,7 @@ var _ = func(v *client.NewWebhook) {
 	var _ *string = &v.Space
 	var _ **[]string = &v.Events
 	var _ **bool = &v.Enabled
+	var _ *string = &v.Format
 }
 var _ map[client.NewWebhook]bool
 var _ = func(v *client.Notice) {
@@ -1324,6 +1442,9 @@ var _ = func(v *client.Notice) {
 	var _ *bool = &v.Inaccessible
 	var _ *api.ThreadStatus = &v.ThreadStatus
 	var _ *int = &v.Likes
+	var _ *string = &v.Message
+	var _ *domain.ReportResult = &v.Result
+	var _ *domain.ID = &v.Statement
 }
 var _ map[client.Notice]bool
 var _ = func(v *client.NoticeReceipt) {
@@ -1425,6 +1546,11 @@ var _ = func(v *client.Person) {
 	var _ *domain.ID = &v.PendingPicture
 	var _ *[]domain.AccountEntry = &v.Log
 }
+var _ = func(v *client.PersonDeletion) {
+	var _ *bool = &v.Comments
+	var _ *bool = &v.Posts
+}
+var _ map[client.PersonDeletion]bool
 var _ = func(v *client.PolicySet) {
 	var _ *api.Meta = &v.Meta
 	var _ *bool = &v.Inherited
@@ -1440,6 +1566,7 @@ var _ = func(v *client.Post) {
 	var _ *string = &v.Body
 	var _ **api.Attachments = &v.Images
 	var _ *domain.Tags = &v.Tags
+	var _ *string = &v.Category
 	var _ *domain.TextFormat = &v.Format
 	var _ *domain.Status = &v.Status
 	var _ *string = &v.Reason
@@ -1668,6 +1795,7 @@ var _ = func(v *client.RulePreview) {
 	var _ *uint64 = &v.Evaluated
 	var _ *domain.MatchCounts = &v.MatchCounts
 	var _ *uint64 = &v.Failed
+	var _ *uint64 = &v.Unrecorded
 	var _ *bool = &v.Truncated
 	var _ *time.Time = &v.Since
 	var _ *[]domain.RuleMatchCounts = &v.Rules
@@ -1786,11 +1914,16 @@ var _ = func(v *client.Site) {
 	var _ *string = &v.Privacy
 	var _ *[]string = &v.Reasons
 	var _ *uint64 = &v.Version
+	var _ *bool = &v.Private
+	var _ *domain.HoldMode = &v.Hold
 	var _ *domain.SignUpMode = &v.SignUps
 	var _ **bool = &v.MailboxLinks
 	var _ **bool = &v.NetworkLinks
 	var _ **bool = &v.HoldLinked
+	var _ **bool = &v.PerspectiveDropIn
+	var _ *[]domain.PerspectiveGap = &v.PerspectiveGaps
 	var _ *string = &v.Description
+	var _ *string = &v.Helpline
 	var _ *domain.QueueSettings = &v.Queue
 	var _ *int = &v.AutoLockDays
 	var _ *domain.Purpose = &v.Purpose
@@ -1806,11 +1939,15 @@ var _ = func(v *client.SiteChange) {
 	var _ **[]string = &v.Reasons
 	var _ **domain.QueueSettingsChange = &v.Queue
 	var _ **string = &v.Description
+	var _ **string = &v.Helpline
 	var _ **[]string = &v.RefusedDomains
 	var _ **int = &v.AutoLockDays
 	var _ **domain.Purpose = &v.Purpose
 	var _ **bool = &v.StaffThreads
 	var _ **bool = &v.ImageUploads
+	var _ **bool = &v.PerspectiveDropIn
+	var _ **bool = &v.Private
+	var _ **domain.HoldMode = &v.Hold
 	var _ **domain.SignUpMode = &v.SignUps
 	var _ **bool = &v.MailboxLinks
 	var _ **bool = &v.NetworkLinks
@@ -1848,6 +1985,7 @@ var _ = func(v *client.Statement) {
 	var _ *string = &v.Source
 	var _ **domain.PolicyRef = &v.Policy
 	var _ *int = &v.Points
+	var _ *domain.OutcomeDetail = &v.Part
 	var _ *bool = &v.AutomatedDetection
 	var _ *bool = &v.AutomatedDecision
 	var _ *bool = &v.Reversed
@@ -1873,6 +2011,12 @@ var _ = func(v *client.TOTPSetup) {
 	var _ *string = &v.URI
 }
 var _ map[client.TOTPSetup]bool
+var _ = func(v *client.TestEmail) {
+	var _ *string = &v.To
+	var _ *bool = &v.Accepted
+	var _ *string = &v.Error
+}
+var _ map[client.TestEmail]bool
 var _ = func(v *client.Thread) {
 	var _ *api.Post = &v.Post
 	var _ *[]api.Post = &v.MergedPosts
@@ -1907,6 +2051,8 @@ var _ = func(v *client.Ticket) {
 	var _ *string = &v.Rule
 	var _ *domain.PolicyRef = &v.Policy
 	var _ *domain.PolicyRef = &v.DecidedPolicy
+	var _ *domain.ReportResult = &v.Result
+	var _ **uint32 = &v.CurrentRevision
 	var _ *string = &v.Excerpt
 	var _ *[]api.ReviewImage = &v.Images
 	var _ *string = &v.AuthorName
@@ -1931,8 +2077,18 @@ var _ = func(v *client.TicketFilter) {
 	var _ *bool = &v.Oldest
 	var _ *domain.TicketPriority = &v.Priority
 	var _ *bool = &v.ByPriority
+	var _ *string = &v.Type
 }
 var _ map[client.TicketFilter]bool
+var _ = func(v *client.TicketMessage) {
+	var _ *string = &v.ID
+	var _ *api.ExternalPerson = &v.Author
+	var _ *string = &v.Text
+	var _ *bool = &v.Truncated
+	var _ *bool = &v.ByAuthor
+	var _ *bool = &v.ByReporter
+}
+var _ map[client.TicketMessage]bool
 var _ = func(v *client.Tokens) {
 	var _ *string = &v.Access
 	var _ *string = &v.Refresh
@@ -1979,6 +2135,7 @@ var _ = func(v *client.TreeRow) {
 }
 var _ map[client.TreeRow]bool
 var _ = func(v *client.Trial) {
+	var _ **domain.TestItem = &v.Item
 	var _ *string = &v.Kind
 	var _ *string = &v.Title
 	var _ *string = &v.Text
@@ -2073,7 +2230,9 @@ var _ = func(v *client.Verdict) {
 	var _ *domain.ID = &v.Sanction
 	var _ *bool = &v.Superseded
 	var _ *string = &v.ModelResult
+	var _ *string = &v.Helpline
 	var _ *bool = &v.Trial
+	var _ *[]string = &v.Messages
 	var _ **api.ItemError = &v.Error
 }
 var _ = func(v *client.VersionChange) {
@@ -2086,8 +2245,11 @@ var _ = func(v *client.Webhook) {
 	var _ *bool = &v.Enabled
 	var _ *uint64 = &v.Waiting
 	var _ *string = &v.Secret
+	var _ *string = &v.Warning
 }
 var _ interface {
+	DisabledOnPurpose() bool
+	IsChat() bool
 	Secrets(cluster []byte, at time.Time) [][]byte
 } = new(client.Webhook)
 var _ = func(v *client.WebhookEntry) {

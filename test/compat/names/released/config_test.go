@@ -82,6 +82,10 @@ var _ = func(v *config.Config) {
 	var _ *string = &v.S3Prefix
 	var _ *string = &v.S3AccessKey
 	var _ *string = &v.S3SecretKey
+	var _ *string = &v.BackupTo
+	var _ *time.Duration = &v.BackupEvery
+	var _ *int = &v.BackupKeep
+	var _ *string = &v.BackupRecipient
 	var _ *string = &v.Log
 }
 var _ interface {
@@ -134,3 +138,4 @@ var _ = func(v *config.OIDCRole) {
 var _ map[config.OIDCRole]bool
 var _ func(path string, environ []string, flags *pflag.FlagSet) (config.Config, error) = config.Read
 var _ func(value string) ([]byte, error) = config.ReadPEM
+var _ func(location string) (bucket string, key string, ok bool) = config.SplitBucketURL

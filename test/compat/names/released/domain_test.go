@@ -106,7 +106,15 @@ var _ = func(v *domain.ActivityItem) {
 	var _ **domain.Comment = &v.Comment
 }
 var _ map[domain.ActivityItem]bool
+var _ = map[bool]domain.CategoryAction{false: domain.AddCategory, domain.AddCategory == 1: domain.AddCategory}
 var _ = map[bool]domain.HashMode{false: domain.AddHashes, domain.AddHashes == "add": domain.AddHashes}
+var _ = func(v *domain.AddedLabel) {
+	var _ *string = &v.Rule
+	var _ *string = &v.Match
+	var _ *string = &v.Name
+	var _ *time.Time = &v.ExpiresAt
+}
+var _ map[domain.AddedLabel]bool
 var _ = func(v *domain.AddressedNotification) {
 	var _ *domain.EmailNotification = &v.EmailNotification
 	var _ *domain.ID = &v.User
@@ -114,10 +122,26 @@ var _ = func(v *domain.AddressedNotification) {
 	var _ *time.Duration = &v.Delay
 }
 var _ map[domain.AddressedNotification]bool
+var _ func(ctx context.Context, s domain.AuthorLabelService, f domain.AuthorLabelFilter) (all []domain.AuthorLabel, err error) = domain.AllAuthorLabels
 var _ func() []domain.PublicField = domain.AllPublicFields
 var _ func() []string = domain.AllScopes
 var _ = map[bool]string{false: domain.AllSpaces, domain.AllSpaces == "*": domain.AllSpaces}
 var _ func(ctx context.Context) (_ context.Context, used func() bool) = domain.AllowStale
+var _ = func(v *domain.AllowedText) {
+	var _ *domain.ID = &v.ID
+	var _ *string = &v.Space
+	var _ *string = &v.Excerpt
+	var _ *domain.Digest = &v.Text
+	var _ *domain.Digest = &v.Title
+	var _ *domain.ID = &v.Ticket
+	var _ *time.Time = &v.At
+}
+var _ map[domain.AllowedText]bool
+var _ = func(v *domain.AllowedTextChange) {
+	var _ *domain.AllowedText = &v.Entry
+	var _ *bool = &v.Withdraw
+}
+var _ map[domain.AllowedTextChange]bool
 var _ = func(v *domain.Amendment) {
 	var _ *domain.Author = &v.By
 	var _ *string = &v.Reason
@@ -143,6 +167,15 @@ var _ map[domain.AnnounceMember]bool
 var _ interface {
 	CommandMeta() *domain.Meta
 } = new(domain.AnnounceMember)
+var _ = func(v *domain.AnnounceProblem) {
+	var _ *domain.Meta = &v.Meta
+	var _ *string = &v.Check
+	var _ *string = &v.Message
+}
+var _ map[domain.AnnounceProblem]bool
+var _ interface {
+	CommandMeta() *domain.Meta
+} = new(domain.AnnounceProblem)
 var _ = func(v *domain.Announcement) {
 	var _ *string = &v.Text
 	var _ *time.Time = &v.Until
@@ -190,6 +223,20 @@ var _ map[domain.Application]bool
 var _ interface {
 	Check() error
 } = *new(domain.Application)
+var _ = func(v *domain.AppliedEffects) {
+	var _ *[]domain.SentMessage = &v.Messages
+	var _ *[]domain.AddedLabel = &v.Labels
+}
+var _ = func(v *domain.AppliedObject) {
+	var _ *string = &v.Directory
+	var _ *string = &v.Object
+	var _ *string = &v.Fingerprint
+	var _ *string = &v.Checkout
+	var _ *string = &v.Commit
+	var _ *int64 = &v.CommitTime
+	var _ *int64 = &v.Serial
+}
+var _ map[domain.AppliedObject]bool
 var _ = func(v *domain.ApplySanction) {
 	var _ *domain.Meta = &v.Meta
 	var _ *domain.Sanction = &v.Sanction
@@ -362,6 +409,41 @@ var _ = func(v *domain.AuthorItems) {
 	var _ *bool = &v.More
 	var _ *[]domain.SearchHit = &v.Recent
 }
+var _ = func(v *domain.AuthorLabel) {
+	var _ *domain.ID = &v.Author
+	var _ *string = &v.ExternalID
+	var _ *string = &v.Space
+	var _ *string = &v.Name
+	var _ *time.Time = &v.CreatedAt
+	var _ *time.Time = &v.ExpiresAt
+	var _ *domain.ID = &v.By
+	var _ *string = &v.Rule
+	var _ *string = &v.Match
+	var _ *domain.ID = &v.Decision
+	var _ *bool = &v.Removed
+}
+var _ map[domain.AuthorLabel]bool
+var _ interface {
+	Expired(at time.Time) bool
+	SetTerm(start time.Time, days int)
+} = new(domain.AuthorLabel)
+var _ = func(v *domain.AuthorLabelFilter) {
+	var _ *time.Time = &v.At
+	var _ *string = &v.Space
+	var _ *bool = &v.AllSpaces
+	var _ *domain.ID = &v.Author
+	var _ *string = &v.Name
+	var _ *bool = &v.Removals
+}
+var _ map[domain.AuthorLabelFilter]bool
+var _ = func(v *domain.AuthorLabelPage) {
+	var _ *[]domain.AuthorLabel = &v.Labels
+	var _ *string = &v.Next
+}
+var _ interface {
+	AuthorLabels(ctx context.Context, f domain.AuthorLabelFilter, p domain.Page) (domain.AuthorLabelPage, error)
+	ChangeAuthorLabel(ctx context.Context, c domain.ChangeAuthorLabel) (time.Time, error)
+} = domain.AuthorLabelService(nil)
 var _ = func(v *domain.AuthorLink) {
 	var _ *domain.LinkKind = &v.Kind
 	var _ *[16]byte = &v.Hash
@@ -385,6 +467,7 @@ var _ = func(v *domain.AuthorLinks) {
 	var _ *[]domain.AuthorLink = &v.Links
 	var _ *[]domain.DistinctAuthor = &v.Distinct
 	var _ *string = &v.ExternalID
+	var _ *bool = &v.Deleted
 }
 var _ interface {
 	IsDistinct(other domain.ID, space string) bool
@@ -395,6 +478,11 @@ var _ = func(v *domain.AuthorLinksChanged) {
 var _ interface {
 	Header() (domain.EventType, domain.ID, domain.ID, uint32)
 } = *new(domain.AuthorLinksChanged)
+var _ = func(v *domain.AuthorMessage) {
+	var _ *string = &v.Match
+	var _ *string = &v.Text
+}
+var _ map[domain.AuthorMessage]bool
 var _ = func(v *domain.AuthorNote) {
 	var _ *domain.ID = &v.ID
 	var _ *domain.ID = &v.Author
@@ -462,6 +550,9 @@ var _ = func(v *domain.BacktestReport) {
 	var _ *uint64 = &v.MaxFuel
 	var _ *uint64 = &v.Micros
 	var _ *uint64 = &v.Unseen
+	var _ *uint64 = &v.Unrecorded
+	var _ *uint64 = &v.WouldLabel
+	var _ *[]domain.Sample = &v.Failures
 }
 var _ = map[bool]domain.BacktestState{false: domain.BacktestRunning, domain.BacktestRunning == "running": domain.BacktestRunning}
 var _ interface {
@@ -588,6 +679,27 @@ var _ interface {
 	Chosen(rule string, author domain.ID) bool
 	Same(other *domain.Candidate) bool
 } = new(domain.Candidate)
+var _ = (*[]domain.Category)((*domain.Categories)(nil))
+var _ interface {
+	Find(slug string) (domain.Category, bool)
+	Named(name string) (domain.Category, bool)
+} = *new(domain.Categories)
+var _ = func(v *domain.Category) {
+	var _ *string = &v.Slug
+	var _ *string = &v.Name
+	var _ *string = &v.Description
+}
+var _ map[domain.Category]bool
+var _ = (*uint8)((*domain.CategoryAction)(nil))
+var _ = func(v *domain.CategoryChange) {
+	var _ *domain.CategoryAction = &v.Action
+	var _ *string = &v.Slug
+	var _ **string = &v.Name
+	var _ **string = &v.Description
+	var _ **int = &v.Position
+}
+var _ map[domain.CategoryChange]bool
+var _ func(slug string) string = domain.CategoryKey
 var _ = map[bool]domain.PriorityCause{false: domain.CauseCrisis, domain.CauseCrisis == "crisis": domain.CauseCrisis}
 var _ = map[bool]domain.PriorityCause{false: domain.CauseDanger, domain.CauseDanger == "danger": domain.CauseDanger}
 var _ = map[bool]domain.PriorityCause{false: domain.CauseEscalated, domain.CauseEscalated == "escalated": domain.CauseEscalated}
@@ -610,6 +722,15 @@ var _ = map[bool]domain.ChangeKind{false: domain.ChangeAge, domain.ChangeAge == 
 var _ = map[bool]domain.ChangeKind{false: domain.ChangeApproved, domain.ChangeApproved == "approvedCount": domain.ChangeApproved}
 var _ = map[bool]domain.ChangeKind{false: domain.ChangeAttribute, domain.ChangeAttribute == "attribute": domain.ChangeAttribute}
 var _ = map[bool]domain.ChangeKind{false: domain.ChangeAuthor, domain.ChangeAuthor == "authorId": domain.ChangeAuthor}
+var _ = func(v *domain.ChangeAuthorLabel) {
+	var _ *domain.Meta = &v.Meta
+	var _ *domain.AuthorLabel = &v.Label
+	var _ *bool = &v.Imported
+}
+var _ map[domain.ChangeAuthorLabel]bool
+var _ interface {
+	CommandMeta() *domain.Meta
+} = new(domain.ChangeAuthorLabel)
 var _ = func(v *domain.ChangeAuthorNote) {
 	var _ *domain.Meta = &v.Meta
 	var _ *domain.AuthorNote = &v.Note
@@ -706,6 +827,7 @@ var _ interface {
 	CommandMeta() *domain.Meta
 } = new(domain.ChangeInvitation)
 var _ = (*string)((*domain.ChangeKind)(nil))
+var _ = map[bool]domain.ChangeKind{false: domain.ChangeLabel, domain.ChangeLabel == "authorLabel": domain.ChangeLabel}
 var _ = map[bool]domain.ChangeKind{false: domain.ChangeLink, domain.ChangeLink == "link": domain.ChangeLink}
 var _ = map[bool]domain.ChangeKind{false: domain.ChangeLinked, domain.ChangeLinked == "linkedAuthors": domain.ChangeLinked}
 var _ = map[bool]domain.ChangeKind{false: domain.ChangeModel, domain.ChangeModel == "model": domain.ChangeModel}
@@ -719,6 +841,7 @@ var _ = func(v *domain.ChangeNotice) {
 	var _ *domain.NoticeTarget = &v.Target
 	var _ *domain.ID = &v.MovedTo
 	var _ *uint32 = &v.Version
+	var _ *bool = &v.SenderHidden
 }
 var _ map[domain.ChangeNotice]bool
 var _ interface {
@@ -744,6 +867,7 @@ var _ = func(v *domain.ChangePicture) {
 	var _ *domain.PictureAction = &v.Action
 	var _ *domain.ID = &v.Upload
 	var _ *domain.ID = &v.Ticket
+	var _ *domain.RemovalGrounds = &v.Grounds
 }
 var _ map[domain.ChangePicture]bool
 var _ interface {
@@ -779,9 +903,11 @@ var _ = func(v *domain.ChangeSite) {
 	var _ *uint64 = &v.IfMatch
 	var _ **[]string = &v.RefusedDomains
 	var _ **int = &v.AutoLockDays
+	var _ *domain.PerspectiveChange = &v.Perspective
 	var _ **domain.OIDCChange = &v.OIDC
 	var _ **domain.BrandingChange = &v.Branding
 	var _ **string = &v.Description
+	var _ **string = &v.Helpline
 	var _ **domain.EmbedSettings = &v.Embed
 	var _ **domain.Purpose = &v.Purpose
 	var _ **bool = &v.StaffThreads
@@ -791,9 +917,12 @@ var _ = func(v *domain.ChangeSite) {
 	var _ **bool = &v.RaidDetection
 	var _ **[]string = &v.TrustedDomains
 	var _ **domain.Lockdown = &v.Lockdown
+	var _ **domain.AllowedTextChange = &v.AllowedText
 	var _ **bool = &v.StaffSecondFactor
 	var _ *domain.SignUpChange = &v.SignUps
 	var _ **domain.PublishReport = &v.Publish
+	var _ **bool = &v.Private
+	var _ **domain.CategoryChange = &v.Category
 }
 var _ map[domain.ChangeSite]bool
 var _ interface {
@@ -838,31 +967,51 @@ var _ = func(v *domain.Changes) {
 	var _ *bool = &v.Reset
 	var _ *string = &v.At
 }
+var _ = map[bool]domain.ChatFormat{false: domain.ChatDiscord, domain.ChatDiscord == "discord": domain.ChatDiscord}
 var _ = func(v *domain.ChatEvent) {
 	var _ *string = &v.Names
 	var _ *string = &v.Addresses
 	var _ *string = &v.Hold
 }
 var _ map[domain.ChatEvent]bool
+var _ func() []string = domain.ChatEvents
+var _ = (*string)((*domain.ChatFormat)(nil))
+var _ = map[bool]domain.ChatFormat{false: domain.ChatSlack, domain.ChatSlack == "slack": domain.ChatSlack}
+var _ = map[bool]domain.ChatFormat{false: domain.ChatTelegram, domain.ChatTelegram == "telegram": domain.ChatTelegram}
+var _ = map[bool]domain.ChatFormat{false: domain.ChatText, domain.ChatText == "text": domain.ChatText}
 var _ func(images []domain.Image) error = domain.CheckApprovable
+var _ func(f *domain.Fields, name string) = domain.CheckAuthorLabel
+var _ = map[bool]string{false: domain.CheckBackup, domain.CheckBackup == "backup": domain.CheckBackup}
 var _ func(bio string) error = domain.CheckBio
+var _ func(category string, space string, format int) error = domain.CheckCategoryIn
+var _ = map[bool]string{false: domain.CheckCertificate, domain.CheckCertificate == "certificate": domain.CheckCertificate}
+var _ func(events []string) error = domain.CheckChatEvents
+var _ = map[bool]string{false: domain.CheckCluster, domain.CheckCluster == "cluster": domain.CheckCluster}
 var _ func(text string) error = domain.CheckComment
 var _ func(text string, images *domain.Images) error = domain.CheckCommentWithImages
+var _ = map[bool]string{false: domain.CheckDisk, domain.CheckDisk == "disk": domain.CheckDisk}
+var _ = map[bool]string{false: domain.CheckEmail, domain.CheckEmail == "email": domain.CheckEmail}
 var _ func(handle string) error = domain.CheckHandle
+var _ = map[bool]string{false: domain.CheckJobs, domain.CheckJobs == "jobs": domain.CheckJobs}
 var _ func(name string) error = domain.CheckName
 var _ func(f *domain.Fields, n *domain.LegalNotice, prefix string, explanation string) = domain.CheckNotice
 var _ func(f *domain.Fields, urls []string) = domain.CheckNoticeURLs
+var _ = map[bool]string{false: domain.CheckNotices, domain.CheckNotices == "notices": domain.CheckNotices}
 var _ func(secret string) error = domain.CheckOIDCSecret
 var _ func(key string) error = domain.CheckPageKey
 var _ func(name string) error = domain.CheckPasskeyName
 var _ func(name string) error = domain.CheckPluginName
 var _ func(title string, body string) error = domain.CheckPost
 var _ func(title string, body string, images *domain.Images) error = domain.CheckPostWithImages
+var _ = map[bool]string{false: domain.CheckProxy, domain.CheckProxy == "proxy": domain.CheckProxy}
 var _ func(text string) error = domain.CheckReason
+var _ = map[bool]string{false: domain.CheckRules, domain.CheckRules == "rules": domain.CheckRules}
 var _ func(until time.Time, at time.Time, reason string) error = domain.CheckSuspension
 var _ func(field string, text string) error = domain.CheckTicketText
+var _ = map[bool]string{false: domain.CheckUpgrade, domain.CheckUpgrade == "upgrade": domain.CheckUpgrade}
 var _ func(events []string, space string) error = domain.CheckWebhookEvents
 var _ func(address string) error = domain.CheckWebhookURL
+var _ = map[bool]string{false: domain.CheckWebhooks, domain.CheckWebhooks == "webhooks": domain.CheckWebhooks}
 var _ = map[bool]string{false: domain.ClaimEmail, domain.ClaimEmail == "email": domain.ClaimEmail}
 var _ = map[bool]string{false: domain.ClaimName, domain.ClaimName == "name": domain.ClaimName}
 var _ = func(v *domain.ClaimTicket) {
@@ -1022,6 +1171,7 @@ var _ interface {
 	Visible() bool
 } = *new(domain.Comment)
 var _ interface {
+	AddMessages(texts []string, at time.Time) bool
 	Amend(a domain.Amendment, at time.Time)
 	AppealDenied() bool
 	AppearedAt() time.Time
@@ -1029,6 +1179,7 @@ var _ interface {
 	ClearShown()
 	Correct(s *domain.Standing) (by domain.ID)
 	Corrects(id domain.ID, same bool, s *domain.Standing) bool
+	CurrentMessages() []string
 	Decide(d *domain.Decision, at time.Time)
 	Edit(at time.Time)
 	EditedImages(edit *domain.Images) *domain.Images
@@ -1068,6 +1219,7 @@ var _ = func(v *domain.CommentCreated) {
 	var _ *domain.AuthorEmail = &v.Email
 	var _ *bool = &v.OnTopicLink
 	var _ *domain.QuoteSet = &v.Quotes
+	var _ *domain.QuoteSet = &v.Attributions
 	var _ *uint64 = &v.Epoch
 	var _ **domain.Restored = &v.Restored
 }
@@ -1089,6 +1241,7 @@ var _ = func(v *domain.CommentEdited) {
 	var _ *domain.AuthorEmail = &v.Email
 	var _ *bool = &v.OnTopicLink
 	var _ *domain.QuoteSet = &v.Quotes
+	var _ *domain.QuoteSet = &v.Attributions
 	var _ **domain.Restored = &v.Restored
 }
 var _ map[domain.CommentEdited]bool
@@ -1188,6 +1341,7 @@ var _ = func(v *domain.Content) {
 	var _ **domain.ContentBaseline = &v.Baseline
 	var _ **domain.Images = &v.Images
 	var _ **domain.Images = &v.ShownImages
+	var _ **domain.ItemMessages = &v.Messages
 }
 var _ map[domain.Content]bool
 var _ interface {
@@ -1202,12 +1356,14 @@ var _ interface {
 	Visible() bool
 } = *new(domain.Content)
 var _ interface {
+	AddMessages(texts []string, at time.Time) bool
 	Amend(a domain.Amendment, at time.Time)
 	AppealDenied() bool
 	AppearedAt() time.Time
 	Awaits(d *domain.Decision) bool
 	Correct(s *domain.Standing) (by domain.ID)
 	Corrects(id domain.ID, same bool, s *domain.Standing) bool
+	CurrentMessages() []string
 	Decide(d *domain.Decision, at time.Time)
 	Edit(at time.Time)
 	EditedImages(edit *domain.Images) *domain.Images
@@ -1259,6 +1415,26 @@ var _ = func(v *domain.ContentState) {
 	var _ *domain.Status = &v.Status
 }
 var _ map[domain.ContentState]bool
+var _ = func(v *domain.ContextMessage) {
+	var _ *domain.ID = &v.Author
+	var _ *domain.ID = &v.Item
+	var _ *string = &v.Key
+	var _ *string = &v.Writer
+	var _ *string = &v.Name
+	var _ *string = &v.Text
+	var _ *bool = &v.Truncated
+	var _ *uint32 = &v.Rev
+}
+var _ map[domain.ContextMessage]bool
+var _ = func(v *domain.Conversation) {
+	var _ *[]domain.ContextMessage = &v.Messages
+}
+var _ interface {
+	All() []domain.ContextMessage
+	Merge(messages []domain.ContextMessage, rev uint32)
+	Redact(es domain.Erasures) bool
+	Size() int
+} = new(domain.Conversation)
 var _ func(key []byte) int = domain.CounterSize
 var _ = func(v *domain.Counts) {
 	var _ *uint32 = &v.Approved
@@ -1292,6 +1468,7 @@ var _ = func(v *domain.CreateComment) {
 	var _ *domain.AuthorEmail = &v.Email
 	var _ *bool = &v.OnTopicLink
 	var _ *domain.QuoteSet = &v.Quotes
+	var _ *domain.QuoteSet = &v.Attributions
 	var _ *domain.ID = &v.ImportID
 	var _ *time.Time = &v.AutoLockAt
 	var _ **domain.Mentions = &v.Mentions
@@ -1331,6 +1508,7 @@ var _ = func(v *domain.CreatePost) {
 	var _ *domain.ID = &v.ImportID
 	var _ *bool = &v.Embedded
 	var _ *domain.Tags = &v.Tags
+	var _ *string = &v.Category
 	var _ **domain.Images = &v.Images
 }
 var _ map[domain.CreatePost]bool
@@ -1391,6 +1569,7 @@ var _ = func(v *domain.DecideTicket) {
 	var _ *string = &v.Note
 	var _ *uint64 = &v.IfMatch
 	var _ *domain.PolicyRef = &v.Policy
+	var _ *bool = &v.OnlyOperator
 }
 var _ map[domain.DecideTicket]bool
 var _ interface {
@@ -1434,6 +1613,8 @@ var _ = func(v *domain.Decision) {
 	var _ *domain.TrialActions = &v.Trial
 	var _ *bool = &v.Caller
 	var _ *domain.ReasonCode = &v.StoredCode
+	var _ **domain.AppliedEffects = &v.Applied
+	var _ *bool = &v.Event
 	var _ *string = &v.AuthorName
 	var _ *string = &v.ByName
 }
@@ -1442,6 +1623,7 @@ var _ interface {
 } = *new(domain.Decision)
 var _ interface {
 	AboutAuthor() bool
+	AddedLabels() []domain.AddedLabel
 	AppealDenied() bool
 	Automated() bool
 	ByPerson() bool
@@ -1452,6 +1634,7 @@ var _ interface {
 	HumanLabel() bool
 	InTrial() bool
 	Late() bool
+	MentionsSelfHarm() bool
 	Ordered() bool
 	Origin() domain.Origin
 	Overturned(later []domain.Decision) bool
@@ -1460,6 +1643,8 @@ var _ interface {
 	Redact(es domain.Erasures) bool
 	RemoveReasons() (removed bool)
 	RulePriority() (highest domain.TicketPriority)
+	SentMessages() []domain.SentMessage
+	SetApplied(messages []domain.SentMessage, labels []domain.AddedLabel)
 	SetReason(format int, code domain.ReasonCode, text string)
 	Statement() *domain.Statement
 	StoppedByRules() bool
@@ -1489,7 +1674,15 @@ var _ = func(v *domain.DecisionPage) {
 	var _ *[]domain.Decision = &v.Decisions
 	var _ *string = &v.Next
 }
+var _ = func(v *domain.DecisionTest) {
+	var _ *domain.GoldenTest = &v.Test
+	var _ *domain.RuleOutcome = &v.Outcome
+	var _ *bool = &v.Reproduced
+	var _ *[]string = &v.Replaced
+	var _ *[]string = &v.Kept
+}
 var _ func(language string) domain.EmailSettings = domain.DefaultEmailSettings
+var _ = map[bool]string{false: domain.DefaultHelpline, domain.DefaultHelpline == "https://findahelpline.com": domain.DefaultHelpline}
 var _ = map[bool]int{false: domain.DefaultInvestigationItems, domain.DefaultInvestigationItems == 100: domain.DefaultInvestigationItems}
 var _ = map[bool]float64{false: domain.DefaultLearningShare, domain.DefaultLearningShare == 1.0*1/50: domain.DefaultLearningShare}
 var _ = map[bool]int{false: domain.DefaultLimit, domain.DefaultLimit == 20: domain.DefaultLimit}
@@ -1497,6 +1690,7 @@ var _ func() domain.ModelSettings = domain.DefaultLocalModelSettings
 var _ func() domain.ModelSettings = domain.DefaultModelSettings
 var _ func() domain.StrikeSettings = domain.DefaultStrikeSettings
 var _ = map[bool]time.Duration{false: domain.DefaultWarningDuration, domain.DefaultWarningDuration == 2592000000000000: domain.DefaultWarningDuration}
+var _ = map[bool]domain.CategoryAction{false: domain.DeleteCategory, domain.DeleteCategory == 3: domain.DeleteCategory}
 var _ = func(v *domain.DeleteHashList) {
 	var _ *domain.Meta = &v.Meta
 	var _ *domain.Principal = &v.By
@@ -1577,7 +1771,25 @@ var _ interface {
 } = new(domain.DeliveryReport)
 var _ = map[bool]string{false: domain.DeliveryWaiting, domain.DeliveryWaiting == "waiting": domain.DeliveryWaiting}
 var _ func(original string, note string) string = domain.DeniedAppealReason
+var _ = func(v *domain.Deployment) {
+	var _ *string = &v.Cluster
+	var _ *string = &v.Space
+	var _ *[]domain.AppliedObject = &v.Applied
+	var _ *[]domain.Policy = &v.Policies
+	var _ *domain.StrikeSettings = &v.Strikes
+}
+var _ interface {
+	Deployment(ctx context.Context, space string) (domain.Deployment, error)
+	DryRun(ctx context.Context, by domain.Principal, space string, d *domain.DryRun) (domain.DryRunResult, error)
+	RecordApplied(ctx context.Context, c domain.RecordApplied) error
+} = domain.DeploymentService(nil)
 var _ func(cause string, parts ...[]byte) domain.CommandID = domain.DerivedCommandID
+var _ = map[bool]domain.OutcomeDetail{false: domain.DetailBio, domain.DetailBio == "bio": domain.DetailBio}
+var _ = map[bool]domain.OutcomeDetail{false: domain.DetailEdited, domain.DetailEdited == "edited": domain.DetailEdited}
+var _ = map[bool]domain.OutcomeDetail{false: domain.DetailName, domain.DetailName == "name": domain.DetailName}
+var _ = map[bool]domain.OutcomeDetail{false: domain.DetailPicture, domain.DetailPicture == "picture": domain.DetailPicture}
+var _ = map[bool]domain.OutcomeDetail{false: domain.DetailProfile, domain.DetailProfile == "profile": domain.DetailProfile}
+var _ = map[bool]domain.OutcomeDetail{false: domain.DetailRewritten, domain.DetailRewritten == "rewritten": domain.DetailRewritten}
 var _ = func(v *domain.DeviceGrant) {
 	var _ *string = &v.UserCode
 	var _ *[]byte = &v.Hash
@@ -1635,6 +1847,31 @@ var _ = func(v *domain.DistinctAuthor) {
 	var _ *string = &v.Space
 }
 var _ map[domain.DistinctAuthor]bool
+var _ = func(v *domain.DraftList) {
+	var _ *string = &v.Name
+	var _ *string = &v.Kind
+	var _ *string = &v.Description
+	var _ *string = &v.Text
+	var _ *bool = &v.Delete
+}
+var _ map[domain.DraftList]bool
+var _ = func(v *domain.DraftProblem) {
+	var _ *string = &v.Rule
+	var _ *string = &v.List
+	var _ *string = &v.Field
+	var _ *string = &v.Message
+}
+var _ map[domain.DraftProblem]bool
+var _ = func(v *domain.DraftRule) {
+	var _ *string = &v.Name
+	var _ *domain.Digest = &v.Active
+	var _ *[]byte = &v.Module
+	var _ *json.RawMessage = &v.Config
+	var _ *domain.FailurePolicy = &v.OnFailure
+	var _ *[]domain.ItemKind = &v.Scope
+	var _ *domain.RuleLimits = &v.Limits
+	var _ *bool = &v.Signed
+}
 var _ = func(v *domain.DropReplica) {
 	var _ *domain.Meta = &v.Meta
 	var _ *string = &v.Service
@@ -1645,6 +1882,21 @@ var _ map[domain.DropReplica]bool
 var _ interface {
 	CommandMeta() *domain.Meta
 } = new(domain.DropReplica)
+var _ = func(v *domain.DryRun) {
+	var _ *[]domain.DraftRule = &v.Rules
+	var _ *[]domain.DraftList = &v.Lists
+	var _ *int = &v.Items
+	var _ *bool = &v.Excerpts
+}
+var _ = func(v *domain.DryRunResult) {
+	var _ *[]domain.DraftProblem = &v.Problems
+	var _ **domain.Impact = &v.Impact
+}
+var _ = map[bool]domain.DurableKey{false: domain.DurableExportKey, domain.DurableExportKey == "ticketing default space": domain.DurableExportKey}
+var _ = (*string)((*domain.DurableKey)(nil))
+var _ func() []domain.DurableKey = domain.DurableKeys
+var _ = map[bool]domain.DurableKey{false: domain.DurableLinkKey, domain.DurableLinkKey == "ticketing author links 1": domain.DurableLinkKey}
+var _ = map[bool]domain.CategoryAction{false: domain.EditCategory, domain.EditCategory == 2: domain.EditCategory}
 var _ = func(v *domain.EditComment) {
 	var _ *domain.Meta = &v.Meta
 	var _ *domain.Principal = &v.By
@@ -1655,6 +1907,7 @@ var _ = func(v *domain.EditComment) {
 	var _ *domain.AuthorEmail = &v.Email
 	var _ *bool = &v.OnTopicLink
 	var _ *domain.QuoteSet = &v.Quotes
+	var _ *domain.QuoteSet = &v.Attributions
 	var _ *time.Time = &v.AutoLockAt
 	var _ **domain.Mentions = &v.Mentions
 	var _ *bool = &v.Merged
@@ -1709,6 +1962,7 @@ var _ = func(v *domain.EmailNotification) {
 	var _ *domain.ID = &v.Author
 	var _ *int64 = &v.Version
 	var _ *bool = &v.Move
+	var _ *bool = &v.Message
 }
 var _ map[domain.EmailNotification]bool
 var _ = map[bool]domain.EmailCategories{false: domain.EmailReplies, domain.EmailReplies == 1: domain.EmailReplies}
@@ -1894,6 +2148,7 @@ var _ = map[bool]domain.EventType{false: domain.EvThreadChanged, domain.EvThread
 var _ = map[bool]domain.EventType{false: domain.EvThreadMerged, domain.EvThreadMerged == 130: domain.EvThreadMerged}
 var _ = map[bool]domain.EventType{false: domain.EvThreadMoved, domain.EvThreadMoved == 471: domain.EvThreadMoved}
 var _ = map[bool]domain.EventType{false: domain.EvThreadRead, domain.EvThreadRead == 117: domain.EvThreadRead}
+var _ = map[bool]domain.EventType{false: domain.EvTicketAlert, domain.EvTicketAlert == 510: domain.EvTicketAlert}
 var _ = map[bool]domain.EventType{false: domain.EvTicketChanged, domain.EvTicketChanged == 81: domain.EvTicketChanged}
 var _ = map[bool]domain.EventType{false: domain.EvTicketDecided, domain.EvTicketDecided == 82: domain.EvTicketDecided}
 var _ = map[bool]domain.EventType{false: domain.EvTicketOpened, domain.EvTicketOpened == 80: domain.EvTicketOpened}
@@ -1942,6 +2197,7 @@ var _ = func(v *domain.Explanation) {
 	var _ *bool = &v.Truncated
 	var _ *string = &v.Note
 	var _ *string = &v.Reason
+	var _ **domain.AppliedEffects = &v.Applied
 }
 var _ interface {
 	CancelExplanation(key string)
@@ -2012,6 +2268,7 @@ var _ = func(v *domain.ExternalItem) {
 	var _ *string = &v.Handle
 	var _ *time.Time = &v.WrittenAt
 	var _ *bool = &v.Established
+	var _ *map[string]string = &v.ItemAttributes
 }
 var _ interface {
 	CreatedAt() time.Time
@@ -2178,6 +2435,8 @@ var _ interface {
 var _ = map[bool]int{false: domain.Format6, domain.Format6 == 6: domain.Format6}
 var _ = map[bool]int{false: domain.Format7, domain.Format7 == 7: domain.Format7}
 var _ = map[bool]int{false: domain.Format8, domain.Format8 == 8: domain.Format8}
+var _ func(address string) string = domain.Format8Mailbox
+var _ = map[bool]int{false: domain.Format9, domain.Format9 == 9: domain.Format9}
 var _ func(positions []domain.Position, separator string) string = domain.FormatPositions
 var _ = func(v *domain.Formats) {
 	var _ *int = &v.Oldest
@@ -2248,6 +2507,13 @@ var _ = func(v *domain.GoldenItem) {
 	var _ **[]domain.RuleImage = &v.Images
 }
 var _ map[domain.GoldenItem]bool
+var _ = func(v *domain.GoldenTest) {
+	var _ *string = &v.Name
+	var _ *json.RawMessage = &v.Config
+	var _ *map[string][]string = &v.Lists
+	var _ *domain.TestItem = &v.Item
+	var _ *domain.GoldenWant = &v.Want
+}
 var _ = func(v *domain.GoldenWant) {
 	var _ **domain.Action = &v.Action
 	var _ **bool = &v.Abstain
@@ -2255,6 +2521,7 @@ var _ = func(v *domain.GoldenWant) {
 	var _ **uint32 = &v.Code
 	var _ *[]string = &v.Labels
 	var _ *string = &v.Detail
+	var _ **domain.RuleEffects = &v.Effects
 }
 var _ = func(v *domain.GoneComment) {
 	var _ *domain.ID = &v.ID
@@ -2358,6 +2625,33 @@ var _ interface {
 	String() string
 } = *new(domain.HashType)
 var _ func(im *domain.Image) domain.ImageHashes = domain.HashesOf
+var _ = func(v *domain.HealthCheck) {
+	var _ *string = &v.Name
+	var _ *domain.HealthState = &v.State
+	var _ *string = &v.Summary
+	var _ *string = &v.Remedy
+	var _ *string = &v.Detail
+	var _ *time.Time = &v.At
+	var _ *string = &v.Link
+}
+var _ map[domain.HealthCheck]bool
+var _ = (*[]domain.HealthCheck)((*domain.HealthChecks)(nil))
+var _ interface {
+	Failing() domain.HealthChecks
+} = *new(domain.HealthChecks)
+var _ = map[bool]domain.HealthState{false: domain.HealthFailing, domain.HealthFailing == "failing": domain.HealthFailing}
+var _ = map[bool]domain.HealthState{false: domain.HealthOK, domain.HealthOK == "ok": domain.HealthOK}
+var _ = map[bool]domain.HealthState{false: domain.HealthOff, domain.HealthOff == "off": domain.HealthOff}
+var _ = func(v *domain.HealthReport) {
+	var _ *bool = &v.Healthy
+	var _ *domain.HealthChecks = &v.Checks
+}
+var _ interface {
+	CheckHealth(ctx context.Context) domain.HealthReport
+	EmailHealth() domain.HealthCheck
+} = domain.HealthService(nil)
+var _ = (*string)((*domain.HealthState)(nil))
+var _ = map[bool]domain.HealthState{false: domain.HealthUnknown, domain.HealthUnknown == "unknown": domain.HealthUnknown}
 var _ = map[bool]domain.Status{false: domain.Held, domain.Held == 4: domain.Held}
 var _ = map[bool]string{false: domain.HiddenByReportsReason, domain.HiddenByReportsReason == "It was reported by trusted members, so it is hidden until a moderator has reviewed it.": domain.HiddenByReportsReason}
 var _ = func(v *domain.Hint) {
@@ -2382,6 +2676,10 @@ var _ interface {
 var _ = map[bool]domain.HintKind{false: domain.HintLike, domain.HintLike == 6: domain.HintLike}
 var _ = map[bool]domain.HintKind{false: domain.HintNotice, domain.HintNotice == 5: domain.HintNotice}
 var _ = map[bool]domain.HintKind{false: domain.HintTicket, domain.HintTicket == 4: domain.HintTicket}
+var _ = map[bool]domain.HoldMode{false: domain.HoldAll, domain.HoldAll == "all": domain.HoldAll}
+var _ = map[bool]domain.HoldMode{false: domain.HoldFirst, domain.HoldFirst == "first": domain.HoldFirst}
+var _ = (*string)((*domain.HoldMode)(nil))
+var _ = map[bool]domain.HoldMode{false: domain.HoldSuspicious, domain.HoldSuspicious == "suspicious": domain.HoldSuspicious}
 var _ = map[bool]string{false: domain.HookAccountRestored, domain.HookAccountRestored == "account.restored": domain.HookAccountRestored}
 var _ = map[bool]string{false: domain.HookAccountSuspended, domain.HookAccountSuspended == "account.suspended": domain.HookAccountSuspended}
 var _ = map[bool]string{false: domain.HookAuthorErased, domain.HookAuthorErased == "author.erased": domain.HookAuthorErased}
@@ -2396,12 +2694,15 @@ var _ = map[bool]string{false: domain.HookRuleChanged, domain.HookRuleChanged ==
 var _ = map[bool]string{false: domain.HookRuleQuarantined, domain.HookRuleQuarantined == "rule.quarantined": domain.HookRuleQuarantined}
 var _ = map[bool]string{false: domain.HookSanctionCreated, domain.HookSanctionCreated == "sanction.created": domain.HookSanctionCreated}
 var _ = map[bool]string{false: domain.HookSanctionLifted, domain.HookSanctionLifted == "sanction.lifted": domain.HookSanctionLifted}
+var _ = map[bool]string{false: domain.HookServerProblem, domain.HookServerProblem == "server.problem": domain.HookServerProblem}
 var _ = map[bool]string{false: domain.HookTest, domain.HookTest == "webhook.test": domain.HookTest}
 var _ = map[bool]string{false: domain.HookThreadLocked, domain.HookThreadLocked == "thread.locked": domain.HookThreadLocked}
 var _ = map[bool]string{false: domain.HookThreadMoved, domain.HookThreadMoved == "thread.moved": domain.HookThreadMoved}
 var _ = map[bool]string{false: domain.HookThreadPinned, domain.HookThreadPinned == "thread.pinned": domain.HookThreadPinned}
 var _ = map[bool]string{false: domain.HookThreadUnlocked, domain.HookThreadUnlocked == "thread.unlocked": domain.HookThreadUnlocked}
 var _ = map[bool]string{false: domain.HookThreadUnpinned, domain.HookThreadUnpinned == "thread.unpinned": domain.HookThreadUnpinned}
+var _ = map[bool]string{false: domain.HookTicketOpened, domain.HookTicketOpened == "ticket.opened": domain.HookTicketOpened}
+var _ = map[bool]string{false: domain.HookTicketUrgent, domain.HookTicketUrgent == "ticket.urgent": domain.HookTicketUrgent}
 var _ = (*[16]byte)((*domain.ID)(nil))
 var _ interface {
 	Append(b []byte) []byte
@@ -2568,6 +2869,31 @@ var _ interface {
 	Has(upload domain.ID) bool
 } = new(domain.Images)
 var _ func(images []domain.RuleImage) (all []domain.Image) = domain.ImagesOf
+var _ = func(v *domain.Impact) {
+	var _ *int = &v.Evaluated
+	var _ *bool = &v.Truncated
+	var _ *domain.ImpactGroup = &v.Held
+	var _ *domain.ImpactGroup = &v.Rejected
+	var _ *domain.ImpactGroup = &v.Released
+	var _ *domain.ImpactGroup = &v.Failed
+	var _ *int = &v.FailedBefore
+}
+var _ interface {
+	Changed() int
+} = new(domain.Impact)
+var _ = func(v *domain.ImpactGroup) {
+	var _ *int = &v.Count
+	var _ *int = &v.Contradicted
+	var _ *[]domain.ImpactSample = &v.Samples
+}
+var _ = func(v *domain.ImpactSample) {
+	var _ *domain.ID = &v.Decision
+	var _ *string = &v.Space
+	var _ *string = &v.Rule
+	var _ *string = &v.Failure
+	var _ *string = &v.Text
+}
+var _ map[domain.ImpactSample]bool
 var _ = func(v *domain.Import) {
 	var _ *domain.ID = &v.ID
 	var _ *domain.ImportState = &v.State
@@ -2724,6 +3050,8 @@ var _ = func(v *domain.InvestigationMatch) {
 	var _ *bool = &v.Trial
 	var _ *bool = &v.Sanctioned
 	var _ *[]domain.Image = &v.Images
+	var _ *bool = &v.Quoted
+	var _ *string = &v.Type
 }
 var _ = func(v *domain.InvestigationPeriod) {
 	var _ *time.Time = &v.From
@@ -2774,6 +3102,7 @@ var _ = func(v *domain.Invitation) {
 	var _ *int = &v.MaxUses
 	var _ *int = &v.Uses
 	var _ *bool = &v.WhileClosed
+	var _ *domain.ID = &v.CreatedBy
 }
 var _ map[domain.Invitation]bool
 var _ interface {
@@ -2782,6 +3111,7 @@ var _ interface {
 var _ func(name string) bool = domain.IsBlockList
 var _ func(b byte) bool = domain.IsHandleByte
 var _ func(token string) bool = domain.IsKeyText
+var _ func(event string) bool = domain.IsOptInEvent
 var _ func(handle string) bool = domain.IsReservedHandle
 var _ func(event string) bool = domain.IsSpaceEvent
 var _ func(name string) string = domain.Isolated
@@ -2803,18 +3133,27 @@ var _ = func(v *domain.Item) {
 	var _ *bool = &v.FromZero
 	var _ **domain.Signals = &v.Signals
 	var _ *string = &v.Markdown
+	var _ **domain.Scenario = &v.Scenario
 	var _ *string = &v.ExternalAuthor
 	var _ *domain.Tags = &v.Tags
+	var _ *uint32 = &v.Appended
+	var _ *string = &v.Source
+	var _ *string = &v.Type
+	var _ *bool = &v.Event
 }
 var _ map[domain.Item]bool
 var _ interface {
 	AuthorAgeKnown() bool
 	AuthorID() string
+	Body() string
+	BodyRecorded() bool
 	ByNewAccount() bool
 	ByNewcomer() bool
+	CurrentTags() domain.PostTags
 	EnsureSignals() *domain.Signals
 	Excerpt(n int) string
 	ForgetAuthorAge()
+	ForgetBody()
 	HasNewcomerUpload() bool
 	HeldByLinks() bool
 	Images() []domain.Image
@@ -2822,7 +3161,9 @@ var _ interface {
 	PublicFields() domain.PublicFields
 	RuleCounts() domain.Counts
 	RuleRevision() uint64
+	SetBody(body string, source string)
 	SetPublicFields(f domain.PublicFields)
+	TypedSource() (source string, known bool)
 } = new(domain.Item)
 var _ = (*uint8)((*domain.ItemKind)(nil))
 var _ interface {
@@ -2838,6 +3179,20 @@ var _ interface {
 	String() string
 	UnmarshalText(text []byte) error
 } = new(domain.ItemKind)
+var _ = func(v *domain.ItemMessage) {
+	var _ *string = &v.Text
+	var _ *time.Time = &v.At
+	var _ *uint32 = &v.Rev
+}
+var _ map[domain.ItemMessage]bool
+var _ = func(v *domain.ItemMessages) {
+	var _ *[]domain.ItemMessage = &v.List
+}
+var _ interface {
+	LatestAt() time.Time
+	SentAt(ms int64) []string
+	Texts() []string
+} = new(domain.ItemMessages)
 var _ = func(v *domain.ItemMoved) {
 	var _ *domain.ID = &v.Subject
 	var _ *domain.ID = &v.Author
@@ -2905,6 +3260,9 @@ var _ = func(v *domain.JudgeText) {
 	var _ *bool = &v.Anonymous
 	var _ *bool = &v.NewUntilEstablished
 	var _ **domain.ChatEvent = &v.Chat
+	var _ *string = &v.Source
+	var _ *uint32 = &v.BodySize
+	var _ **domain.Conversation = &v.Context
 }
 var _ map[domain.JudgeText]bool
 var _ interface {
@@ -2960,6 +3318,14 @@ var _ = map[bool]domain.ItemKind{false: domain.KindPost, domain.KindPost == 1: d
 var _ = map[bool]domain.ItemKind{false: domain.KindSignUp, domain.KindSignUp == 6: domain.KindSignUp}
 var _ = map[bool]domain.ItemKind{false: domain.KindText, domain.KindText == 4: domain.KindText}
 var _ = map[bool]domain.ItemKind{false: domain.KindTicket, domain.KindTicket == 3: domain.KindTicket}
+var _ = map[bool]string{false: domain.LabelLimitedLanguage, domain.LabelLimitedLanguage == "limited_language": domain.LabelLimitedLanguage}
+var _ = map[bool]int{false: domain.LabelRemovalDays, domain.LabelRemovalDays == 30: domain.LabelRemovalDays}
+var _ = func(v *domain.LabelRequest) {
+	var _ *string = &v.Name
+	var _ *int = &v.Days
+	var _ *string = &v.Match
+}
+var _ map[domain.LabelRequest]bool
 var _ = map[bool]string{false: domain.LabelSelfHarmIntent, domain.LabelSelfHarmIntent == "self_harm_intent": domain.LabelSelfHarmIntent}
 var _ = map[bool]string{false: domain.LabelUnsupportedLanguage, domain.LabelUnsupportedLanguage == "unsupported_language": domain.LabelUnsupportedLanguage}
 var _ = func(v *domain.Labels) {
@@ -2980,6 +3346,11 @@ var _ = func(v *domain.Learning) {
 	var _ *string = &v.Stopped
 	var _ *int = &v.Yes
 	var _ *int = &v.No
+}
+var _ = func(v *domain.LearningAlternative) {
+	var _ *float64 = &v.Share
+	var _ *int = &v.Changed
+	var _ *[]domain.LearningItem = &v.Items
 }
 var _ = map[bool]string{false: domain.LearningBetter, domain.LearningBetter == "better": domain.LearningBetter}
 var _ = func(v *domain.LearningChange) {
@@ -3037,6 +3408,8 @@ var _ = func(v *domain.LearningResult) {
 	var _ *[]string = &v.Groups
 	var _ *bool = &v.LocalModel
 	var _ *[]domain.ModeratorLabels = &v.Moderators
+	var _ **domain.LearningAlternative = &v.Fewer
+	var _ **domain.LearningAlternative = &v.More
 }
 var _ interface {
 	ActivateModel(ctx context.Context, c domain.LearningCommand, version string) error
@@ -3062,6 +3435,9 @@ var _ = map[bool]string{false: domain.LearningTooFewHarmless, domain.LearningToo
 var _ = map[bool]string{false: domain.LearningTooFewViolations, domain.LearningTooFewViolations == "too_few_violations": domain.LearningTooFewViolations}
 var _ = map[bool]domain.LegalOutcome{false: domain.LegalClosed, domain.LegalClosed == "closed": domain.LegalClosed}
 var _ = map[bool]domain.LegalOutcome{false: domain.LegalDeleted, domain.LegalDeleted == "deleted": domain.LegalDeleted}
+var _ func(category string, law string) (domain.PolicyRef, error) = domain.LegalGround
+var _ = map[bool]string{false: domain.LegalGroundPrefix, domain.LegalGroundPrefix == "illegal:": domain.LegalGroundPrefix}
+var _ = map[bool]string{false: domain.LegalGroundReason, domain.LegalGroundReason == "We consider this content illegal.": domain.LegalGroundReason}
 var _ = map[bool]domain.LegalOutcome{false: domain.LegalKept, domain.LegalKept == "kept": domain.LegalKept}
 var _ = func(v *domain.LegalNotice) {
 	var _ *domain.ID = &v.ID
@@ -3073,6 +3449,7 @@ var _ = func(v *domain.LegalNotice) {
 	var _ *string = &v.Language
 	var _ *domain.NoticeDetails = &v.Details
 	var _ *bool = &v.Erased
+	var _ *bool = &v.SenderHidden
 	var _ *bool = &v.First
 	var _ *bool = &v.External
 	var _ *bool = &v.Private
@@ -3081,9 +3458,11 @@ var _ = func(v *domain.LegalNotice) {
 	var _ *time.Time = &v.DecidedAt
 	var _ *domain.PolicyRef = &v.Policy
 	var _ *bool = &v.Indirect
+	var _ *domain.OutcomeDetail = &v.Detail
 	var _ *time.Time = &v.ObjectedAt
 	var _ *domain.LegalOutcome = &v.FirstOutcome
 	var _ *time.Time = &v.FirstDecidedAt
+	var _ *string = &v.ReviewResult
 	var _ *domain.ID = &v.MovedTo
 	var _ *uint32 = &v.Version
 	var _ *uint32 = &v.Emailed
@@ -3094,6 +3473,7 @@ var _ interface {
 	CanAnswer() bool
 	CanObject() bool
 	NeedsEmail() bool
+	Result() domain.ReportResult
 	Shown() domain.LegalOutcome
 } = new(domain.LegalNotice)
 var _ = func(v *domain.LegalNoticeDecided) {
@@ -3121,6 +3501,7 @@ var _ = func(v *domain.LegalReply) {
 	var _ *time.Time = &v.At
 	var _ *string = &v.Text
 	var _ *bool = &v.FromSender
+	var _ *bool = &v.SenderHidden
 }
 var _ map[domain.LegalReply]bool
 var _ = map[bool]domain.LegalOutcome{false: domain.LegalRestored, domain.LegalRestored == "restored": domain.LegalRestored}
@@ -3239,6 +3620,7 @@ var _ = func(v *domain.LinkMatch) {
 	var _ *string = &v.Space
 	var _ *time.Time = &v.At
 	var _ *time.Time = &v.Since
+	var _ *bool = &v.Deleted
 }
 var _ map[domain.LinkMatch]bool
 var _ = map[bool]domain.LinkKind{false: domain.LinkNetwork, domain.LinkNetwork == "network": domain.LinkNetwork}
@@ -3391,24 +3773,36 @@ var _ interface {
 var _ = map[bool]int{false: domain.MaxAccountEntries, domain.MaxAccountEntries == 200: domain.MaxAccountEntries}
 var _ = map[bool]int{false: domain.MaxActiveSanctions, domain.MaxActiveSanctions == 20: domain.MaxActiveSanctions}
 var _ = map[bool]int{false: domain.MaxAgent, domain.MaxAgent == 200: domain.MaxAgent}
+var _ = map[bool]int{false: domain.MaxAllowedTexts, domain.MaxAllowedTexts == 100: domain.MaxAllowedTexts}
 var _ = map[bool]int{false: domain.MaxAnnouncement, domain.MaxAnnouncement == 500: domain.MaxAnnouncement}
 var _ = map[bool]int{false: domain.MaxApplication, domain.MaxApplication == 500: domain.MaxApplication}
+var _ = map[bool]int{false: domain.MaxAppliedField, domain.MaxAppliedField == 400: domain.MaxAppliedField}
+var _ = map[bool]int{false: domain.MaxAppliedObjects, domain.MaxAppliedObjects == 1000: domain.MaxAppliedObjects}
 var _ = map[bool]int{false: domain.MaxApps, domain.MaxApps == 100: domain.MaxApps}
 var _ = map[bool]int{false: domain.MaxAttempts, domain.MaxAttempts == 10: domain.MaxAttempts}
 var _ = map[bool]int{false: domain.MaxAttributeName, domain.MaxAttributeName == 40: domain.MaxAttributeName}
 var _ = map[bool]int{false: domain.MaxAttributeValue, domain.MaxAttributeValue == 200: domain.MaxAttributeValue}
 var _ = map[bool]int{false: domain.MaxAttributes, domain.MaxAttributes == 16: domain.MaxAttributes}
+var _ = map[bool]int{false: domain.MaxAuthorLabel, domain.MaxAuthorLabel == 40: domain.MaxAuthorLabel}
+var _ = map[bool]int{false: domain.MaxAuthorLabelDays, domain.MaxAuthorLabelDays == 3650: domain.MaxAuthorLabelDays}
+var _ = map[bool]int{false: domain.MaxAuthorLabels, domain.MaxAuthorLabels == 32: domain.MaxAuthorLabels}
 var _ = map[bool]int{false: domain.MaxAuthorNotes, domain.MaxAuthorNotes == 100: domain.MaxAuthorNotes}
 var _ = map[bool]int{false: domain.MaxAutoLockDays, domain.MaxAutoLockDays == 3650: domain.MaxAutoLockDays}
 var _ = map[bool]int{false: domain.MaxBio, domain.MaxBio == 300: domain.MaxBio}
 var _ = map[bool]int{false: domain.MaxBody, domain.MaxBody == 20000: domain.MaxBody}
 var _ = map[bool]int{false: domain.MaxBookmarks, domain.MaxBookmarks == 500: domain.MaxBookmarks}
 var _ = map[bool]int{false: domain.MaxBoundHandles, domain.MaxBoundHandles == 30: domain.MaxBoundHandles}
+var _ = map[bool]int{false: domain.MaxCategories, domain.MaxCategories == 100: domain.MaxCategories}
+var _ = map[bool]int{false: domain.MaxCategoryName, domain.MaxCategoryName == 50: domain.MaxCategoryName}
 var _ = map[bool]int{false: domain.MaxChoice, domain.MaxChoice == 200: domain.MaxChoice}
 var _ = map[bool]int{false: domain.MaxChoices, domain.MaxChoices == 20: domain.MaxChoices}
 var _ = map[bool]int{false: domain.MaxComment, domain.MaxComment == 10000: domain.MaxComment}
+var _ = map[bool]int{false: domain.MaxContextBytes, domain.MaxContextBytes == 16384: domain.MaxContextBytes}
+var _ = map[bool]int{false: domain.MaxContextMessages, domain.MaxContextMessages == 20: domain.MaxContextMessages}
 var _ = map[bool]int{false: domain.MaxControlVoters, domain.MaxControlVoters == 5: domain.MaxControlVoters}
+var _ = map[bool]int{false: domain.MaxDailyMessages, domain.MaxDailyMessages == 10: domain.MaxDailyMessages}
 var _ = map[bool]int{false: domain.MaxDescription, domain.MaxDescription == 1000: domain.MaxDescription}
+var _ = map[bool]int{false: domain.MaxDryRun, domain.MaxDryRun == 33554432: domain.MaxDryRun}
 var _ = map[bool]int{false: domain.MaxDueMinutes, domain.MaxDueMinutes == 43200: domain.MaxDueMinutes}
 var _ = map[bool]int{false: domain.MaxEmail, domain.MaxEmail == 254: domain.MaxEmail}
 var _ = map[bool]int{false: domain.MaxEmbedOrigins, domain.MaxEmbedOrigins == 20: domain.MaxEmbedOrigins}
@@ -3497,6 +3891,7 @@ var _ = map[bool]int{false: domain.MaxPolicyRules, domain.MaxPolicyRules == 20: 
 var _ = map[bool]int{false: domain.MaxPolicyVersions, domain.MaxPolicyVersions == 2000: domain.MaxPolicyVersions}
 var _ = map[bool]int{false: domain.MaxPolicyWeight, domain.MaxPolicyWeight == 100: domain.MaxPolicyWeight}
 var _ = map[bool]int{false: domain.MaxPositions, domain.MaxPositions == 64: domain.MaxPositions}
+var _ = map[bool]int{false: domain.MaxProblemMessage, domain.MaxProblemMessage == 500: domain.MaxProblemMessage}
 var _ = map[bool]int{false: domain.MaxPublishedReports, domain.MaxPublishedReports == 24: domain.MaxPublishedReports}
 var _ = map[bool]int{false: domain.MaxQualityBacklog, domain.MaxQualityBacklog == 1000: domain.MaxQualityBacklog}
 var _ = map[bool]int{false: domain.MaxQuotes, domain.MaxQuotes == 8: domain.MaxQuotes}
@@ -3511,12 +3906,14 @@ var _ = map[bool]int{false: domain.MaxRetentionDays, domain.MaxRetentionDays == 
 var _ = map[bool]int{false: domain.MaxReviewedSamples, domain.MaxReviewedSamples == 200: domain.MaxReviewedSamples}
 var _ = map[bool]int{false: domain.MaxRuleConfig, domain.MaxRuleConfig == 262144: domain.MaxRuleConfig}
 var _ = map[bool]int{false: domain.MaxRuleHistory, domain.MaxRuleHistory == 2097152: domain.MaxRuleHistory}
+var _ = map[bool]int{false: domain.MaxRuleLabelDays, domain.MaxRuleLabelDays == 90: domain.MaxRuleLabelDays}
 var _ = map[bool]int{false: domain.MaxRuleLogLines, domain.MaxRuleLogLines == 200: domain.MaxRuleLogLines}
 var _ = map[bool]int{false: domain.MaxRuleMemory, domain.MaxRuleMemory == 1048576: domain.MaxRuleMemory}
 var _ = map[bool]int{false: domain.MaxRuleRevisions, domain.MaxRuleRevisions == 100: domain.MaxRuleRevisions}
 var _ = map[bool]int{false: domain.MaxRules, domain.MaxRules == 32: domain.MaxRules}
 var _ = map[bool]int{false: domain.MaxSearch, domain.MaxSearch == 200: domain.MaxSearch}
 var _ = map[bool]int{false: domain.MaxSeenComments, domain.MaxSeenComments == 500: domain.MaxSeenComments}
+var _ = map[bool]int{false: domain.MaxServerAllowedTexts, domain.MaxServerAllowedTexts == 2000: domain.MaxServerAllowedTexts}
 var _ = map[bool]int{false: domain.MaxServerHashes, domain.MaxServerHashes == 5000000: domain.MaxServerHashes}
 var _ = map[bool]int{false: domain.MaxSessions, domain.MaxSessions == 50: domain.MaxSessions}
 var _ = map[bool]int{false: domain.MaxSiteDescription, domain.MaxSiteDescription == 200: domain.MaxSiteDescription}
@@ -3541,6 +3938,8 @@ var _ = map[bool]time.Duration{false: domain.MaxSuspension, domain.MaxSuspension
 var _ = map[bool]int{false: domain.MaxTag, domain.MaxTag == 30: domain.MaxTag}
 var _ = map[bool]int{false: domain.MaxTags, domain.MaxTags == 8: domain.MaxTags}
 var _ = map[bool]int{false: domain.MaxTaughtAnswers, domain.MaxTaughtAnswers == 1000: domain.MaxTaughtAnswers}
+var _ = map[bool]int{false: domain.MaxTicketContextBytes, domain.MaxTicketContextBytes == 65536: domain.MaxTicketContextBytes}
+var _ = map[bool]int{false: domain.MaxTicketContextMessages, domain.MaxTicketContextMessages == 100: domain.MaxTicketContextMessages}
 var _ = map[bool]int{false: domain.MaxTicketEntries, domain.MaxTicketEntries == 500: domain.MaxTicketEntries}
 var _ = map[bool]int{false: domain.MaxTicketNotes, domain.MaxTicketNotes == 200: domain.MaxTicketNotes}
 var _ = map[bool]int{false: domain.MaxTicketText, domain.MaxTicketText == 4000: domain.MaxTicketText}
@@ -3630,6 +4029,7 @@ var _ map[domain.MergeThread]bool
 var _ interface {
 	CommandMeta() *domain.Meta
 } = new(domain.MergeThread)
+var _ func(messages []domain.SentMessage) (texts []string) = domain.MessageTexts
 var _ = func(v *domain.Meta) {
 	var _ *domain.CommandID = &v.ID
 	var _ *uint64 = &v.Body
@@ -3786,6 +4186,9 @@ var _ = func(v *domain.Moderated) {
 	var _ *domain.ID = &v.BulkAction
 	var _ *bool = &v.First
 	var _ *bool = &v.Imported
+	var _ *[]uint32 = &v.Retains
+	var _ *[]string = &v.Messages
+	var _ **domain.Conversation = &v.Context
 }
 var _ interface {
 	Header() (domain.EventType, domain.ID, domain.ID, uint32)
@@ -3846,6 +4249,7 @@ var _ = func(v *domain.MovePost) {
 	var _ *domain.ID = &v.ID
 	var _ *string = &v.From
 	var _ *string = &v.To
+	var _ *string = &v.Category
 }
 var _ map[domain.MovePost]bool
 var _ interface {
@@ -3886,7 +4290,9 @@ var _ interface {
 	NetworkKeys(ctx context.Context) ([][]byte, error)
 } = domain.NetworkKeySource(nil)
 var _ = map[bool]int{false: domain.NeverAutoLock, domain.NeverAutoLock == -1: domain.NeverAutoLock}
+var _ func(space string, title string, text string, at time.Time) (domain.AllowedText, error) = domain.NewAllowedText
 var _ func(at time.Time, entropy uint64) domain.CommandID = domain.NewCommandID
+var _ func(messages []domain.ContextMessage) *domain.Conversation = domain.NewConversation
 var _ func(t domain.EventType) domain.EventData = domain.NewEventData
 var _ func(slot domain.Slot, at time.Time, entropy uint64) domain.ID = domain.NewID
 var _ func(list []domain.Image) *domain.Images = domain.NewImages
@@ -3912,6 +4318,8 @@ var _ = func(v *domain.NodeReport) {
 	var _ *string = &v.DiskError
 	var _ *bool = &v.DiskFull
 	var _ *string = &v.CertificateError
+	var _ *uint64 = &v.DiskTotal
+	var _ *string = &v.ProxyError
 }
 var _ = func(v *domain.NodeStatus) {
 	var _ *string = &v.Node
@@ -3933,6 +4341,8 @@ var _ = func(v *domain.NodeStatus) {
 	var _ *string = &v.DiskError
 	var _ *bool = &v.DiskFull
 	var _ *string = &v.CertificateError
+	var _ *uint64 = &v.DiskTotal
+	var _ *string = &v.ProxyError
 }
 var _ map[domain.NodeStatus]bool
 var _ func(email string) (string, error) = domain.NormalizeEmail
@@ -3969,12 +4379,17 @@ var _ = func(v *domain.Notice) {
 	var _ **domain.Sanction = &v.Sanction
 	var _ *string = &v.Space
 	var _ *string = &v.SpaceName
+	var _ *string = &v.CategoryName
 	var _ *domain.ID = &v.User
 	var _ *string = &v.Part
+	var _ **domain.ProfileRemoval = &v.Removal
 	var _ *domain.Author = &v.Liker
 	var _ *int = &v.Likes
 }
 var _ map[domain.Notice]bool
+var _ interface {
+	Messages() []string
+} = *new(domain.Notice)
 var _ = (*string)((*domain.NoticeAction)(nil))
 var _ = map[bool]time.Duration{false: domain.NoticeAge, domain.NoticeAge == 7776000000000000: domain.NoticeAge}
 var _ = map[bool]domain.NoticeKind{false: domain.NoticeAnswered, domain.NoticeAnswered == 5: domain.NoticeAnswered}
@@ -4004,6 +4419,7 @@ var _ interface {
 var _ = map[bool]domain.NoticeKind{false: domain.NoticeLike, domain.NoticeLike == 17: domain.NoticeLike}
 var _ = map[bool]domain.NoticeKind{false: domain.NoticeMention, domain.NoticeMention == 8: domain.NoticeMention}
 var _ = map[bool]domain.NoticeKind{false: domain.NoticeMerged, domain.NoticeMerged == 11: domain.NoticeMerged}
+var _ = map[bool]domain.NoticeKind{false: domain.NoticeMessage, domain.NoticeMessage == 18: domain.NoticeMessage}
 var _ = map[bool]domain.NoticeKind{false: domain.NoticeMoved, domain.NoticeMoved == 14: domain.NoticeMoved}
 var _ = func(v *domain.NoticePage) {
 	var _ *[]domain.Notice = &v.Notices
@@ -4020,6 +4436,7 @@ var _ = func(v *domain.NoticeResult) {
 	var _ *string = &v.Category
 	var _ *domain.LegalOutcome = &v.Outcome
 	var _ *domain.PolicyRef = &v.Policy
+	var _ *domain.OutcomeDetail = &v.Detail
 }
 var _ map[domain.NoticeResult]bool
 var _ = map[bool]time.Duration{false: domain.NoticeRetention, domain.NoticeRetention == 15811200000000000: domain.NoticeRetention}
@@ -4037,6 +4454,7 @@ var _ = func(v *domain.NoticeTarget) {
 	var _ **domain.OutsideText = &v.Outside
 	var _ **domain.ReportedVersion = &v.Reported
 	var _ *domain.PolicyRef = &v.Policy
+	var _ **domain.Conversation = &v.Context
 }
 var _ map[domain.NoticeTarget]bool
 var _ = map[bool]domain.NoticeKind{false: domain.NoticeThread, domain.NoticeThread == 9: domain.NoticeThread}
@@ -4135,6 +4553,7 @@ var _ = func(v *domain.OpenTicket) {
 	var _ *domain.ID = &v.Sanction
 	var _ *domain.ID = &v.OriginBy
 	var _ **domain.ReportedVersion = &v.Reported
+	var _ **domain.Conversation = &v.Context
 }
 var _ map[domain.OpenTicket]bool
 var _ interface {
@@ -4150,8 +4569,10 @@ var _ = map[bool]domain.Origin{false: domain.OriginRaid, domain.OriginRaid == 6:
 var _ = map[bool]domain.Origin{false: domain.OriginRecall, domain.OriginRecall == 2: domain.OriginRecall}
 var _ = map[bool]domain.Origin{false: domain.OriginRules, domain.OriginRules == 0: domain.OriginRules}
 var _ = map[bool]domain.Origin{false: domain.OriginSanction, domain.OriginSanction == 3: domain.OriginSanction}
+var _ = map[bool]string{false: domain.OtherTypeMessage, domain.OtherTypeMessage == "This id is stored with another type. Give each type its own IDs, such as listing-7 and review-7.": domain.OtherTypeMessage}
 var _ = map[bool]string{false: domain.OutcomeAnswered, domain.OutcomeAnswered == "answered": domain.OutcomeAnswered}
 var _ = map[bool]string{false: domain.OutcomeApprove, domain.OutcomeApprove == "approve": domain.OutcomeApprove}
+var _ = (*string)((*domain.OutcomeDetail)(nil))
 var _ = map[bool]string{false: domain.OutcomeReject, domain.OutcomeReject == "reject": domain.OutcomeReject}
 var _ = map[bool]string{false: domain.OutcomeSuperseded, domain.OutcomeSuperseded == "superseded": domain.OutcomeSuperseded}
 var _ = map[bool]string{false: domain.OutcomeWithdrawn, domain.OutcomeWithdrawn == "withdrawn": domain.OutcomeWithdrawn}
@@ -4168,22 +4589,27 @@ var _ = func(v *domain.OutsideText) {
 	var _ *string = &v.ParentText
 	var _ *string = &v.WriterURL
 	var _ **domain.Images = &v.Images
+	var _ *string = &v.Type
+	var _ *bool = &v.Event
 }
 var _ map[domain.OutsideText]bool
 var _ interface {
 	Brief() *domain.OutsideText
 	WithContent(item *domain.Item) domain.OutsideText
+	WithoutContent() *domain.OutsideText
 } = *new(domain.OutsideText)
 var _ interface {
 	Author() domain.Author
 	Brief() *domain.OutsideText
 	Comment(about *domain.Ticket) domain.Comment
+	ContextMessage() domain.ContextMessage
 	Erasure() domain.Erasure
 	HasContent() bool
 	ItemID() domain.ID
 	ItemIDOf(author domain.ID) domain.ID
 	Validate() error
 	WithContent(item *domain.Item) domain.OutsideText
+	WithoutContent() *domain.OutsideText
 } = new(domain.OutsideText)
 var _ = func(v *domain.OverturnedCause) {
 	var _ *string = &v.Rule
@@ -4242,6 +4668,7 @@ var _ = func(v *domain.Page) {
 	var _ *string = &v.Tag
 	var _ *domain.ID = &v.Author
 	var _ *[]domain.ID = &v.IDs
+	var _ *string = &v.Category
 }
 var _ = func(v *domain.PageLink) {
 	var _ *domain.PageName = &v.Name
@@ -4284,6 +4711,8 @@ var _ interface {
 	ID() domain.ID
 } = *new(domain.PageName)
 var _ func(names []string) (m domain.AuthMethods) = domain.ParseAuthMethods
+var _ func(key string) (slug string, ok bool) = domain.ParseCategoryKey
+var _ func(name string) (domain.ChatFormat, error) = domain.ParseChatFormat
 var _ func(name string) (domain.CommentOrder, error) = domain.ParseCommentOrder
 var _ func(text string) (domain.ID, error) = domain.ParseID
 var _ func(s string) (id domain.LetterID, err error) = domain.ParseLetterID
@@ -4344,6 +4773,26 @@ var _ = func(v *domain.PeoplePage) {
 	var _ *[]domain.User = &v.People
 	var _ *string = &v.Next
 }
+var _ = func(v *domain.PerspectiveChange) {
+	var _ **bool = &v.DropIn
+	var _ *bool = &v.DismissGaps
+	var _ **[]domain.PerspectiveGap = &v.Gaps
+}
+var _ map[domain.PerspectiveChange]bool
+var _ = func(v *domain.PerspectiveGap) {
+	var _ *string = &v.Attribute
+	var _ *string = &v.Language
+	var _ *time.Time = &v.LastAt
+	var _ *bool = &v.Dismissed
+}
+var _ map[domain.PerspectiveGap]bool
+var _ = func(v *domain.PerspectiveSettings) {
+	var _ *bool = &v.DropIn
+	var _ *[]domain.PerspectiveGap = &v.Gaps
+}
+var _ interface {
+	RecentGaps(at time.Time) []domain.PerspectiveGap
+} = new(domain.PerspectiveSettings)
 var _ = (*uint8)((*domain.PictureAction)(nil))
 var _ = map[bool]domain.PictureAction{false: domain.PictureApprove, domain.PictureApprove == 3: domain.PictureApprove}
 var _ = func(v *domain.PictureChange) {
@@ -4431,9 +4880,11 @@ var _ = func(v *domain.Policy) {
 	var _ *time.Time = &v.Since
 }
 var _ interface {
+	IsLegalGround() bool
 	IsZero() bool
 } = *new(domain.Policy)
 var _ interface {
+	IsLegalGround() bool
 	IsZero() bool
 	Validate() error
 } = new(domain.Policy)
@@ -4454,6 +4905,7 @@ var _ = func(v *domain.PolicyRef) {
 }
 var _ map[domain.PolicyRef]bool
 var _ interface {
+	IsLegalGround() bool
 	IsZero() bool
 } = *new(domain.PolicyRef)
 var _ interface {
@@ -4471,6 +4923,7 @@ var _ interface {
 	ForCategory(category string) (found domain.PolicyRef)
 	ForOutcome(o *domain.RuleOutcome) domain.PolicyRef
 	Reasons() []string
+	ScoringRule(policy string) string
 	WithReasons(reasons []string) *domain.PolicySet
 } = new(domain.PolicySet)
 var _ = (*uint8)((*domain.PolicySeverity)(nil))
@@ -4516,6 +4969,7 @@ var _ = func(v *domain.Post) {
 	var _ *bool = &v.Relocated
 	var _ *domain.Relocation = &v.Relocation
 	var _ *bool = &v.Retagged
+	var _ *string = &v.Category
 }
 var _ map[domain.Post]bool
 var _ interface {
@@ -4536,6 +4990,7 @@ var _ interface {
 	Visible() bool
 } = *new(domain.Post)
 var _ interface {
+	AddMessages(texts []string, at time.Time) bool
 	Amend(a domain.Amendment, at time.Time)
 	AppealDenied() bool
 	AppearedAt() time.Time
@@ -4545,6 +5000,7 @@ var _ interface {
 	ClearShown()
 	Correct(s *domain.Standing) (by domain.ID)
 	Corrects(id domain.ID, same bool, s *domain.Standing) bool
+	CurrentMessages() []string
 	Decide(d *domain.Decision, at time.Time)
 	Edit(at time.Time)
 	EditedImages(edit *domain.Images) *domain.Images
@@ -4608,6 +5064,8 @@ var _ = func(v *domain.PostEdited) {
 	var _ **domain.Restored = &v.Restored
 	var _ *bool = &v.SpaceChanged
 	var _ *bool = &v.TagsChanged
+	var _ *bool = &v.CategoryChanged
+	var _ *domain.Tags = &v.AddedTags
 }
 var _ map[domain.PostEdited]bool
 var _ interface {
@@ -4647,6 +5105,11 @@ var _ interface {
 	Post(ctx context.Context, id domain.ID) (domain.Post, error)
 } = domain.PostService(nil)
 var _ func(author domain.ID, key string, entropy []byte) domain.Slot = domain.PostSlot
+var _ = func(v *domain.PostTags) {
+	var _ *domain.Tags = &v.All
+	var _ *domain.Tags = &v.ByStaff
+}
+var _ map[domain.PostTags]bool
 var _ = map[bool]domain.Kind{false: domain.Precondition, domain.Precondition == 8: domain.Precondition}
 var _ = func(v *domain.Preset) {
 	var _ *json.RawMessage = &v.Config
@@ -4705,12 +5168,25 @@ var _ interface {
 	UserByHandle(ctx context.Context, handle string) (domain.User, error)
 	UsersByHandlePrefix(ctx context.Context, prefix string, limit int) ([]domain.User, error)
 } = domain.ProfileQuery(nil)
+var _ = func(v *domain.ProfileRemoval) {
+	var _ *domain.ID = &v.Ticket
+	var _ *domain.OutcomeDetail = &v.Part
+	var _ *time.Time = &v.At
+	var _ *domain.RemovalGrounds = &v.Grounds
+}
+var _ map[domain.ProfileRemoval]bool
 var _ = func(v *domain.ProfileRemovals) {
 	var _ *time.Time = &v.Name
 	var _ *time.Time = &v.Bio
 	var _ *time.Time = &v.Picture
+	var _ **domain.ProfileRemoval = &v.NameRecord
+	var _ **domain.ProfileRemoval = &v.BioRecord
+	var _ **domain.ProfileRemoval = &v.PictureRecord
 }
 var _ map[domain.ProfileRemovals]bool
+var _ interface {
+	Records() (all []*domain.ProfileRemoval)
+} = new(domain.ProfileRemovals)
 var _ interface {
 	SetBookmark(ctx context.Context, c domain.SetBookmark) (domain.Position, error)
 	SetHandle(ctx context.Context, c domain.SetHandle) (domain.User, domain.Position, error)
@@ -4906,6 +5382,11 @@ var _ = func(v *domain.QueueSettingsChange) {
 	var _ **int = &v.HideAfterReports
 }
 var _ map[domain.QueueSettingsChange]bool
+var _ interface {
+	EvaluatedText(author domain.ID, comment domain.ID, rev uint32) (text string, known bool)
+	ResolveComment(c *domain.Comment) error
+	ResolvePost(p *domain.Post) error
+} = domain.QuoteQuery(nil)
 var _ = (*uint8)((*domain.QuoteSet)(nil))
 var _ interface {
 	Has(i int) bool
@@ -5137,6 +5618,16 @@ var _ interface {
 } = *new(domain.RecallState)
 var _ = map[bool]domain.RecallState{false: domain.RecallUndoing, domain.RecallUndoing == "undoing": domain.RecallUndoing}
 var _ = map[bool]domain.RecallState{false: domain.RecallUndone, domain.RecallUndone == "undone": domain.RecallUndone}
+var _ = func(v *domain.RecordApplied) {
+	var _ *domain.Meta = &v.Meta
+	var _ *domain.Principal = &v.By
+	var _ *string = &v.Space
+	var _ *[]domain.AppliedObject = &v.Applied
+}
+var _ interface {
+	CommandMeta() *domain.Meta
+	Validate() error
+} = new(domain.RecordApplied)
 var _ = func(v *domain.RecordCallerDecision) {
 	var _ *domain.Meta = &v.Meta
 	var _ *domain.Principal = &v.By
@@ -5221,6 +5712,11 @@ var _ = func(v *domain.Removal) {
 }
 var _ map[domain.Removal]bool
 var _ = map[bool]int{false: domain.RemovalFormat, domain.RemovalFormat == 5: domain.RemovalFormat}
+var _ = func(v *domain.RemovalGrounds) {
+	var _ *string = &v.Reason
+	var _ *domain.PolicyRef = &v.Policy
+}
+var _ map[domain.RemovalGrounds]bool
 var _ = map[bool]domain.HashMode{false: domain.RemoveHashes, domain.RemoveHashes == "remove": domain.RemoveHashes}
 var _ = func(v *domain.RemoveUser) {
 	var _ *domain.Meta = &v.Meta
@@ -5249,6 +5745,7 @@ var _ = func(v *domain.Replay) {
 	var _ *bool = &v.SameFuel
 	var _ *[]domain.RuleReplay = &v.Rules
 	var _ *string = &v.Note
+	var _ *bool = &v.LogsWithheld
 }
 var _ = func(v *domain.ReplayWebhook) {
 	var _ *domain.WebhookCommand = &v.WebhookCommand
@@ -5299,6 +5796,11 @@ var _ map[domain.ReportFacts]bool
 var _ interface {
 	Rank(severity domain.PolicySeverity, text string, at time.Time) domain.TicketRank
 } = *new(domain.ReportFacts)
+var _ = func(v *domain.ReportResult) {
+	var _ *domain.LegalOutcome = &v.Outcome
+	var _ *domain.OutcomeDetail = &v.Detail
+}
+var _ map[domain.ReportResult]bool
 var _ = func(v *domain.ReportTaken) {
 	var _ *[]uint64 = &v.Refused
 	var _ **domain.Webhook = &v.Off
@@ -5313,10 +5815,13 @@ var _ = func(v *domain.ReportedVersion) {
 	var _ *uint32 = &v.Rev
 	var _ *domain.Tags = &v.Tags
 	var _ *string = &v.Bio
+	var _ *string = &v.Title
+	var _ *string = &v.Text
 }
 var _ map[domain.ReportedVersion]bool
 var _ interface {
 	PublicFields(revision domain.PublicFields) domain.PublicFields
+	Supplied() bool
 } = *new(domain.ReportedVersion)
 var _ = map[bool]domain.ReporterStanding{false: domain.ReporterEstablished, domain.ReporterEstablished == 2: domain.ReporterEstablished}
 var _ = map[bool]int{false: domain.ReporterHistory, domain.ReporterHistory == 50: domain.ReporterHistory}
@@ -5403,6 +5908,18 @@ var _ map[domain.RestoreSanction]bool
 var _ interface {
 	CommandMeta() *domain.Meta
 } = new(domain.RestoreSanction)
+var _ = func(v *domain.RestoreSignUp) {
+	var _ *domain.Meta = &v.Meta
+	var _ *domain.ID = &v.Ticket
+	var _ *domain.Author = &v.Applicant
+	var _ *string = &v.Message
+	var _ *domain.Approval = &v.State
+	var _ *string = &v.Reason
+}
+var _ map[domain.RestoreSignUp]bool
+var _ interface {
+	CommandMeta() *domain.Meta
+} = new(domain.RestoreSignUp)
 var _ = func(v *domain.RestoreStrike) {
 	var _ *domain.Meta = &v.Meta
 	var _ *domain.Decision = &v.Decision
@@ -5434,6 +5951,9 @@ var _ interface {
 	NeedsFormat7() bool
 	Shown() (title string, text string)
 } = new(domain.Restored)
+var _ interface {
+	RestoredKey(name domain.DurableKey) []byte
+} = domain.RestoredKeySource(nil)
 var _ = map[bool]string{false: domain.RestrictionHeld, domain.RestrictionHeld == "held": domain.RestrictionHeld}
 var _ = map[bool]string{false: domain.RestrictionHidden, domain.RestrictionHidden == "hidden": domain.RestrictionHidden}
 var _ = map[bool]string{false: domain.RestrictionRejected, domain.RestrictionRejected == "rejected": domain.RestrictionRejected}
@@ -5534,6 +6054,10 @@ var _ interface {
 	SaveConditions(ctx context.Context, c domain.SaveConditions) (domain.Rule, error)
 	SaveNamedList(ctx context.Context, c domain.SaveNamedList) (domain.NamedList, error)
 } = domain.RuleEditor(nil)
+var _ = func(v *domain.RuleEffects) {
+	var _ *[]domain.AuthorMessage = &v.Messages
+	var _ *[]domain.LabelRequest = &v.Labels
+}
 var _ interface {
 	Check(module []byte) (domain.Manifest, error)
 	Compile(ctx context.Context, d domain.Digest) error
@@ -5568,6 +6092,14 @@ var _ = func(v *domain.RuleImageMatch) {
 }
 var _ map[domain.RuleImageMatch]bool
 var _ func(images []domain.Image) (all []domain.RuleImage) = domain.RuleImagesOf
+var _ = func(v *domain.RuleInput) {
+	var _ *domain.Item = &v.Item
+	var _ *domain.RuleOutcome = &v.Outcome
+	var _ *[]byte = &v.Config
+	var _ *[]byte = &v.Reads
+	var _ *[]domain.RuleOutcome = &v.Outcomes
+	var _ **domain.Candidate = &v.Failed
+}
 var _ = func(v *domain.RuleLimits) {
 	var _ *uint64 = &v.Fuel
 	var _ *uint32 = &v.MemoryPages
@@ -5604,6 +6136,7 @@ var _ = func(v *domain.RuleLog) {
 	var _ *domain.ID = &v.Item
 	var _ *domain.ID = &v.Author
 	var _ *time.Time = &v.ItemAt
+	var _ *domain.ID = &v.Decision
 }
 var _ map[domain.RuleLog]bool
 var _ = func(v *domain.RuleMatch) {
@@ -5645,6 +6178,7 @@ var _ = func(v *domain.RuleOutcome) {
 	var _ *[]string = &v.Exempts
 	var _ *bool = &v.Exempt
 	var _ *bool = &v.Downgraded
+	var _ **domain.RuleEffects = &v.Effects
 }
 var _ interface {
 	Catches() bool
@@ -5663,6 +6197,7 @@ var _ = func(v *domain.RulePreview) {
 	var _ *uint64 = &v.Evaluated
 	var _ *domain.MatchCounts = &v.MatchCounts
 	var _ *uint64 = &v.Failed
+	var _ *uint64 = &v.Unrecorded
 	var _ *bool = &v.Truncated
 	var _ *time.Time = &v.Since
 	var _ *[]domain.RuleMatchCounts = &v.Rules
@@ -5689,6 +6224,7 @@ var _ = func(v *domain.RuleReplay) {
 	var _ *domain.RuleOutcome = &v.Stored
 	var _ *domain.RuleOutcome = &v.Now
 	var _ *string = &v.Note
+	var _ *[]domain.RuleLog = &v.Logs
 }
 var _ = func(v *domain.RuleRevision) {
 	var _ *uint64 = &v.Generation
@@ -5787,6 +6323,8 @@ var _ = func(v *domain.Sample) {
 	var _ *domain.Action = &v.Now
 	var _ *string = &v.Detail
 	var _ *bool = &v.Human
+	var _ *domain.ID = &v.Decision
+	var _ *string = &v.Failure
 }
 var _ map[domain.Sample]bool
 var _ = func(v *domain.Sanction) {
@@ -5945,6 +6483,11 @@ var _ interface {
 	CommandMeta() *domain.Meta
 	Validate() error
 } = new(domain.SaveNamedList)
+var _ = func(v *domain.Scenario) {
+	var _ **domain.TestState = &v.State
+	var _ *[]*domain.Item = &v.Earlier
+	var _ *[]domain.RuleOutcome = &v.Outcomes
+}
 var _ = func(v *domain.Scope) {
 	var _ *domain.ID = &v.Viewer
 	var _ *[]domain.SpaceAccess = &v.Spaces
@@ -6017,6 +6560,7 @@ var _ = func(v *domain.SearchFilter) {
 	var _ *string = &v.Space
 	var _ *domain.SearchOrder = &v.Order
 	var _ *string = &v.Language
+	var _ *string = &v.Category
 }
 var _ map[domain.SearchFilter]bool
 var _ = func(v *domain.SearchHit) {
@@ -6044,7 +6588,18 @@ var _ = (*[]domain.SeenComment)((*domain.SeenComments)(nil))
 var _ interface {
 	All() []domain.SeenComment
 } = new(domain.SeenComments)
+var _ = func(v *domain.SentMessage) {
+	var _ *string = &v.Rule
+	var _ *string = &v.Match
+	var _ *string = &v.Text
+}
+var _ map[domain.SentMessage]bool
 var _ = map[bool]string{false: domain.ServerBlockList, domain.ServerBlockList == "blocked-images-everywhere": domain.ServerBlockList}
+var _ = func(v *domain.ServerProblem) {
+	var _ *string = &v.Check
+	var _ *string = &v.Message
+}
+var _ map[domain.ServerProblem]bool
 var _ = map[bool]string{false: domain.ServiceAudit, domain.ServiceAudit == "audit": domain.ServiceAudit}
 var _ = map[bool]string{false: domain.ServiceControl, domain.ServiceControl == "control": domain.ServiceControl}
 var _ = map[bool]string{false: domain.ServiceModeration, domain.ServiceModeration == "moderation": domain.ServiceModeration}
@@ -6109,6 +6664,7 @@ var _ = func(v *domain.SetBio) {
 	var _ *domain.ID = &v.Ticket
 	var _ *string = &v.Reason
 	var _ *bool = &v.Crisis
+	var _ *domain.RemovalGrounds = &v.Grounds
 }
 var _ map[domain.SetBio]bool
 var _ interface {
@@ -6256,6 +6812,8 @@ var _ = func(v *domain.SetWebhook) {
 	var _ **[]string = &v.Events
 	var _ **bool = &v.On
 	var _ *string = &v.Space
+	var _ *domain.ChatFormat = &v.Format
+	var _ **[]byte = &v.SealedURL
 }
 var _ map[domain.SetWebhook]bool
 var _ interface {
@@ -6326,6 +6884,9 @@ var _ = (*string)((*domain.SignUpMode)(nil))
 var _ interface {
 	Restricted() bool
 } = *new(domain.SignUpMode)
+var _ interface {
+	RestoreSignUp(ctx context.Context, c domain.RestoreSignUp) error
+} = domain.SignUpRestorer(nil)
 var _ = func(v *domain.SignUpReview) {
 	var _ *domain.ID = &v.Ticket
 	var _ *domain.Approval = &v.State
@@ -6378,6 +6939,10 @@ var _ = func(v *domain.Signals) {
 	var _ *bool = &v.Established
 	var _ *domain.LinkCounts = &v.Links
 	var _ *domain.Answer = &v.Challenge
+	var _ **string = &v.PreviousSource
+	var _ **domain.PostTags = &v.Tags
+	var _ *map[string]string = &v.ItemAttributes
+	var _ *[]string = &v.AuthorLabels
 }
 var _ = func(v *domain.Signature) {
 	var _ *string = &v.Key
@@ -6405,9 +6970,11 @@ var _ = func(v *domain.Site) {
 	var _ *uint64 = &v.Moved
 	var _ *[]string = &v.RefusedDomains
 	var _ *int = &v.AutoLockDays
+	var _ *domain.PerspectiveSettings = &v.Perspective
 	var _ *domain.OIDCSettings = &v.OIDC
 	var _ *domain.Branding = &v.Branding
 	var _ *string = &v.Description
+	var _ *string = &v.Helpline
 	var _ *domain.EmbedSettings = &v.Embed
 	var _ *domain.Purpose = &v.Purpose
 	var _ *bool = &v.StaffThreads
@@ -6417,16 +6984,22 @@ var _ = func(v *domain.Site) {
 	var _ *bool = &v.RaidDetectionOff
 	var _ *[]string = &v.TrustedDomains
 	var _ *[]domain.Lockdown = &v.Lockdowns
+	var _ *[]domain.AllowedText = &v.AllowedTexts
 	var _ **domain.PolicySet = &v.PolicySet
 	var _ *map[string]*domain.PolicySet = &v.SpacePolicies
 	var _ *bool = &v.StaffSecondFactor
 	var _ *domain.SignUpSettings = &v.SignUps
+	var _ *bool = &v.Private
+	var _ *domain.Categories = &v.Categories
+	var _ *domain.Categories = &v.DeletedCategories
 	var _ *[]domain.TransparencyReport = &v.Reports
 }
 var _ interface {
+	AllowedTextsIn(space string) []domain.AllowedText
 	AutoLockDaysIn(space *domain.Space) int
 	Check() error
 	Choices() []string
+	HelplineURL() string
 	InLockdown(space string, at time.Time) bool
 	LockdownHolds(it *domain.Item) bool
 	LockdownUntil(space string, at time.Time) time.Time
@@ -6710,6 +7283,7 @@ var _ = func(v *domain.Statement) {
 	var _ *bool = &v.External
 	var _ *bool = &v.Reversed
 	var _ *bool = &v.Bulk
+	var _ *domain.OutcomeDetail = &v.Part
 }
 var _ map[domain.Statement]bool
 var _ func(id domain.ID) string = domain.StatementPath
@@ -6883,6 +7457,106 @@ var _ interface {
 	CommandMeta() *domain.Meta
 	TicketRule() string
 } = new(domain.Teach)
+var _ = func(v *domain.TestAuthor) {
+	var _ *string = &v.Name
+	var _ *string = &v.Handle
+	var _ *string = &v.ID
+	var _ *string = &v.URL
+	var _ *float64 = &v.AgeHours
+	var _ *bool = &v.AgeUnknown
+	var _ *uint32 = &v.Approved
+	var _ *uint32 = &v.Rejected
+	var _ *uint32 = &v.Held
+	var _ *uint32 = &v.Reports
+	var _ *string = &v.Role
+	var _ **bool = &v.EmailVerified
+	var _ *string = &v.EmailDomain
+	var _ *map[string]string = &v.Attributes
+	var _ **bool = &v.ChallengePassed
+	var _ *[]string = &v.Labels
+	var _ *bool = &v.AsString
+}
+var _ interface {
+	MarshalJSON() ([]byte, error)
+} = *new(domain.TestAuthor)
+var _ interface {
+	MarshalJSON() ([]byte, error)
+	UnmarshalJSON(data []byte) error
+} = new(domain.TestAuthor)
+var _ = func(v *domain.TestCounter) {
+	var _ *string = &v.Name
+	var _ *uint32 = &v.Namespace
+	var _ *string = &v.Key
+	var _ *int64 = &v.Count
+}
+var _ map[domain.TestCounter]bool
+var _ = func(v *domain.TestIDs) {
+	var _ *domain.ID = &v.Item
+	var _ *domain.ID = &v.Post
+	var _ *domain.ID = &v.Parent
+	var _ *domain.ID = &v.Author
+}
+var _ map[domain.TestIDs]bool
+var _ = func(v *domain.TestItem) {
+	var _ *string = &v.Kind
+	var _ *string = &v.Title
+	var _ *string = &v.Text
+	var _ *string = &v.Format
+	var _ *domain.Tags = &v.Tags
+	var _ **string = &v.Body
+	var _ *string = &v.Source
+	var _ **string = &v.PreviousSource
+	var _ *bool = &v.IsEdit
+	var _ *uint32 = &v.Rev
+	var _ *bool = &v.IsReply
+	var _ *string = &v.Origin
+	var _ *string = &v.Locale
+	var _ *string = &v.Type
+	var _ *domain.Tags = &v.StaffTags
+	var _ *map[string]string = &v.Attributes
+	var _ *[]domain.RuleImage = &v.Images
+	var _ *[]string = &v.AltTexts
+	var _ *domain.TestAuthor = &v.Author
+	var _ *uint32 = &v.Reports
+	var _ *uint32 = &v.SimilarAuthors
+	var _ *uint32 = &v.DomainAuthors
+	var _ *bool = &v.OnTopicLink
+	var _ **domain.TestLinks = &v.Linked
+	var _ *map[string]float64 = &v.Scores
+	var _ *map[string]float64 = &v.Labels
+	var _ *map[string]map[string]float64 = &v.PluginLabels
+	var _ **domain.TestModel = &v.Model
+	var _ *time.Time = &v.At
+	var _ *domain.TestIDs = &v.IDs
+	var _ *int = &v.Repeat
+	var _ *[]domain.TestItem = &v.Earlier
+	var _ *uint32 = &v.SecondsAgo
+	var _ **domain.TestState = &v.State
+	var _ *string = &v.Decision
+	var _ *int64 = &v.AuthorAge
+	var _ *domain.Counts = &v.Counts
+	var _ *bool = &v.Moderator
+	var _ *bool = &v.Operator
+}
+var _ = func(v *domain.TestLinks) {
+	var _ *uint8 = &v.MailboxBanned
+	var _ *uint8 = &v.KeyBanned
+	var _ **uint8 = &v.NetworkBanned
+	var _ **uint8 = &v.NetworkNewcomers
+	var _ **uint8 = &v.NetworkEstablished
+}
+var _ map[domain.TestLinks]bool
+var _ = func(v *domain.TestModel) {
+	var _ *string = &v.Verdict
+	var _ *float64 = &v.Score
+	var _ *map[string]float64 = &v.Labels
+	var _ *[]int8 = &v.Embedding
+}
+var _ = func(v *domain.TestState) {
+	var _ *[]domain.TestCounter = &v.Counters
+	var _ *map[string]string = &v.Values
+	var _ *bool = &v.Full
+}
 var _ = (*uint8)((*domain.TextFormat)(nil))
 var _ interface {
 	Check(cluster int) error
@@ -7013,6 +7687,10 @@ var _ = func(v *domain.Ticket) {
 	var _ *string = &v.Space
 	var _ *domain.PolicyRef = &v.Policy
 	var _ *domain.PolicyRef = &v.DecidedPolicy
+	var _ *domain.ReportResult = &v.Result
+	var _ *time.Time = &v.CorrectedAt
+	var _ *domain.OutcomeDetail = &v.RemovedPart
+	var _ *string = &v.RemovalSource
 	var _ *domain.TicketRank = &v.Ranked
 	var _ *domain.ReportTally = &v.Tally
 	var _ *bool = &v.Automatic
@@ -7031,6 +7709,7 @@ var _ = func(v *domain.Ticket) {
 }
 var _ interface {
 	AboutTrial() bool
+	Approval() domain.Approval
 	CheckHandler(p domain.Principal) error
 	Claimed(at time.Time) bool
 	Contests(origin domain.ID) bool
@@ -7042,6 +7721,7 @@ var _ interface {
 	Notice() (domain.NoticeKind, time.Time)
 	NoticeRecipients() map[domain.ID]bool
 	Place() domain.TicketPlace
+	ProfileStatement() *domain.Statement
 	Rank() domain.TicketRank
 	Removal() bool
 	Undoable(by domain.Principal, at time.Time) bool
@@ -7049,6 +7729,7 @@ var _ interface {
 } = *new(domain.Ticket)
 var _ interface {
 	AboutTrial() bool
+	Approval() domain.Approval
 	CheckHandler(p domain.Principal) error
 	Claimed(at time.Time) bool
 	Contests(origin domain.ID) bool
@@ -7060,6 +7741,7 @@ var _ interface {
 	Notice() (domain.NoticeKind, time.Time)
 	NoticeRecipients() map[domain.ID]bool
 	Place() domain.TicketPlace
+	ProfileStatement() *domain.Statement
 	Rank() domain.TicketRank
 	Redact(es domain.Erasures) bool
 	Removal() bool
@@ -7067,6 +7749,24 @@ var _ interface {
 	Undoable(by domain.Principal, at time.Time) bool
 	VisibleTo(p domain.Principal) bool
 } = new(domain.Ticket)
+var _ = func(v *domain.TicketAlert) {
+	var _ *domain.ID = &v.Ticket
+	var _ *domain.TicketKind = &v.Kind
+	var _ *domain.TicketPriority = &v.Priority
+	var _ *string = &v.Space
+	var _ *bool = &v.Opened
+	var _ *int = &v.Reports
+	var _ *bool = &v.Raid
+	var _ *bool = &v.SignUp
+	var _ *bool = &v.LegalNotice
+	var _ *bool = &v.Escalated
+}
+var _ map[domain.TicketAlert]bool
+var _ interface {
+	Header() (domain.EventType, domain.ID, domain.ID, uint32)
+	Path() string
+	Urgent() bool
+} = *new(domain.TicketAlert)
 var _ = map[bool]domain.TicketKind{false: domain.TicketAppeal, domain.TicketAppeal == 4: domain.TicketAppeal}
 var _ = func(v *domain.TicketCase) {
 	var _ *domain.Ticket = &v.Ticket
@@ -7074,9 +7774,13 @@ var _ = func(v *domain.TicketCase) {
 	var _ *[]domain.RaidCopy = &v.Copies
 	var _ *[]domain.ReportedVersion = &v.Reported
 	var _ *[]domain.LegalNotice = &v.Notices
+	var _ *[]domain.ContextMessage = &v.Context
+	var _ *bool = &v.LastResort
 }
 var _ interface {
+	ConcealedFrom(p domain.Principal) bool
 	For(p domain.Principal) domain.TicketCase
+	ForLastResort(p domain.Principal, staff []domain.Principal) domain.TicketCase
 } = *new(domain.TicketCase)
 var _ = func(v *domain.TicketChange) {
 	var _ *domain.Ticket = &v.Ticket
@@ -7132,6 +7836,7 @@ var _ = func(v *domain.TicketFilter) {
 	var _ *[]string = &v.Spaces
 	var _ *domain.ID = &v.Own
 	var _ *domain.TicketPriority = &v.Priority
+	var _ *string = &v.Type
 	var _ *domain.QueueSettings = &v.Due
 }
 var _ interface {
@@ -7370,6 +8075,9 @@ var _ = func(v *domain.TrialTally) {
 }
 var _ map[domain.TrialTally]bool
 var _ func(space string) string = domain.TrialTicketRule
+var _ = map[bool]string{false: domain.TypeBio, domain.TypeBio == "bio": domain.TypeBio}
+var _ = map[bool]string{false: domain.TypeHandle, domain.TypeHandle == "handle": domain.TypeHandle}
+var _ = map[bool]string{false: domain.TypeName, domain.TypeName == "name": domain.TypeName}
 var _ = map[bool]time.Duration{false: domain.UnattachedImageLife, domain.UnattachedImageLife == 86400000000000: domain.UnattachedImageLife}
 var _ = map[bool]domain.Kind{false: domain.Unauthorized, domain.Unauthorized == 5: domain.Unauthorized}
 var _ = map[bool]domain.Kind{false: domain.Unavailable, domain.Unavailable == 10: domain.Unavailable}
@@ -7534,9 +8242,11 @@ var _ interface {
 var _ = map[bool]int{false: domain.UsualModule, domain.UsualModule == 4194304: domain.UsualModule}
 var _ = map[bool]int{false: domain.UsualSpaceFuel, domain.UsualSpaceFuel == 100000000: domain.UsualSpaceFuel}
 var _ func(name string) bool = domain.ValidAttributeName
+var _ func(name string) bool = domain.ValidAuthorLabel
 var _ func(name string) bool = domain.ValidNode
 var _ func(name string) bool = domain.ValidPluginName
 var _ func(f *domain.Fields, field string, id string) = domain.ValidateExternalID
+var _ func(f *domain.Fields, name string) = domain.ValidateItemType
 var _ func(key []byte, value []byte) int = domain.ValueSize
 var _ = func(v *domain.Variant) {
 	var _ *domain.Item = &v.Item
@@ -7546,11 +8256,15 @@ var _ map[domain.Variant]bool
 var _ interface {
 	AuthorAgeKnown() bool
 	AuthorID() string
+	Body() string
+	BodyRecorded() bool
 	ByNewAccount() bool
 	ByNewcomer() bool
+	CurrentTags() domain.PostTags
 	EnsureSignals() *domain.Signals
 	Excerpt(n int) string
 	ForgetAuthorAge()
+	ForgetBody()
 	HasNewcomerUpload() bool
 	HeldByLinks() bool
 	Images() []domain.Image
@@ -7558,7 +8272,9 @@ var _ interface {
 	PublicFields() domain.PublicFields
 	RuleCounts() domain.Counts
 	RuleRevision() uint64
+	SetBody(body string, source string)
 	SetPublicFields(f domain.PublicFields)
+	TypedSource() (source string, known bool)
 } = new(domain.Variant)
 var _ = func(v *domain.Verdict) {
 	var _ *domain.ID = &v.Decision
@@ -7575,9 +8291,13 @@ var _ = func(v *domain.Verdict) {
 	var _ **domain.ModelCheck = &v.ModelCheck
 	var _ *string = &v.ModelResult
 	var _ *bool = &v.Trial
+	var _ *[]string = &v.Messages
 }
 var _ interface {
 	AddLabels(labels []domain.Scored)
+	AddMessages(all []domain.Decision)
+	Crisis() bool
+	MentionsSelfHarm() bool
 	Redact(es domain.Erasures) bool
 } = new(domain.Verdict)
 var _ = func(v *domain.VerifyEmail) {
@@ -7675,8 +8395,12 @@ var _ = func(v *domain.Webhook) {
 	var _ *[]time.Time = &v.OlderUntil
 	var _ *bool = &v.NeedsSecret
 	var _ *bool = &v.Deletions
+	var _ *domain.ChatFormat = &v.Format
+	var _ *[]byte = &v.SealedURL
 }
 var _ interface {
+	DisabledOnPurpose() bool
+	IsChat() bool
 	Secret(cluster []byte, number uint32) []byte
 	Secrets(cluster []byte, at time.Time) [][]byte
 	Waiting() uint64
@@ -7724,6 +8448,9 @@ var _ = func(v *domain.WebhookEvent) {
 	var _ *string = &v.Space
 	var _ *domain.ThreadMove = &v.Move
 	var _ *domain.NoticeResult = &v.Notice
+	var _ **domain.TicketAlert = &v.Ticket
+	var _ **domain.ServerProblem = &v.Problem
+	var _ *[]string = &v.Messages
 }
 var _ interface {
 	Topic() string
@@ -7733,6 +8460,7 @@ var _ = map[bool]time.Duration{false: domain.WebhookEventLife, domain.WebhookEve
 var _ func() []string = domain.WebhookEventTypes
 var _ *[9]string = &domain.WebhookEvents
 var _ = map[bool]int{false: domain.WebhookFormat, domain.WebhookFormat == 5: domain.WebhookFormat}
+var _ = map[bool]string{false: domain.WebhookOffByOperator, domain.WebhookOffByOperator == "An operator switched it off.": domain.WebhookOffByOperator}
 var _ = map[bool]time.Duration{false: domain.WebhookOverlap, domain.WebhookOverlap == 86400000000000: domain.WebhookOverlap}
 var _ = map[bool]time.Duration{false: domain.WebhookPatience, domain.WebhookPatience == 432000000000000: domain.WebhookPatience}
 var _ interface {
@@ -7803,5 +8531,6 @@ var _ interface {
 	Header() (domain.EventType, domain.ID, domain.ID, uint32)
 } = *new(domain.Withdrawn)
 var _ func(ctx context.Context) context.Context = domain.WithoutAudit
+var _ func(text string) domain.Digest = domain.WordingDigest
 var _ func(op string, err error) error = domain.Wrap
 var _ = map[bool]domain.Answer{false: domain.Yes, domain.Yes == 2: domain.Yes}

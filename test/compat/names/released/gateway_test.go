@@ -78,6 +78,7 @@ var _ = func(v *gateway.Config) {
 	var _ *bool = &v.AnalyzeKeep
 	var _ *time.Duration = &v.ProgramIdle
 	var _ *func() time.Time = &v.Now
+	var _ *domain.Digest = &v.ToxicityModule
 	var _ *bool = &v.StaffSecondFactor
 	var _ *bool = &v.Clustered
 }
@@ -88,9 +89,12 @@ var _ = func(v *gateway.Gateway) {
 }
 var _ map[gateway.Gateway]bool
 var _ interface {
+	AlertLastResort(ctx context.Context) error
 	Dismiss()
 	Drain()
 	Home() string
+	LocalProxy() (addr netip.Addr, known bool)
+	ProxyError() string
 	QueueEmails(ctx context.Context, events []domain.Event) error
 	QueueNoticeEmails(ctx context.Context, ticket domain.ID) error
 	Redirect() http.Handler
@@ -101,6 +105,7 @@ var _ interface {
 	Serve(ln net.Listener) error
 	Shutdown(ctx context.Context) error
 	Statement(s *domain.Statement) *api.Statement
+	TellProblem(ctx context.Context, check domain.HealthCheck, cause domain.CommandID) (int, error)
 	TellWebhookOff(ctx context.Context, w *domain.Webhook)
 	URL(ln net.Addr) string
 } = new(gateway.Gateway)
@@ -151,19 +156,25 @@ var _ = func(v *gateway.Services) {
 	var _ *edge.Backups = &v.Backups
 	var _ *domain.BacktestService = &v.Backtests
 	var _ *domain.RulePreviewService = &v.Previews
+	var _ *edge.RuleTester = &v.RuleTester
+	var _ *edge.RuleDebugger = &v.RuleDebugger
 	var _ *domain.ScriptService = &v.Scripts
 	var _ *domain.LogoSource = &v.Logos
 	var _ *domain.SitemapQuery = &v.Sitemap
 	var _ *domain.ImportService = &v.Imports
 	var _ *edge.Scorer = &v.Scorer
+	var _ *edge.Locator = &v.Locator
 	var _ *edge.PositionWaiter = &v.Positions
+	var _ *domain.QuoteQuery = &v.Quotes
 	var _ *domain.InvestigationService = &v.Investigations
+	var _ *domain.DeploymentService = &v.Deployments
 	var _ *domain.ImageDecoder = &v.ImageDecoder
 	var _ *domain.ImageMatcher = &v.ImageMatcher
 	var _ *domain.HashListService = &v.HashLists
 	var _ *domain.ImageService = &v.Images
 	var _ *domain.ImportUndoer = &v.ImportUndoer
 	var _ *domain.JobGuard = &v.Jobs
+	var _ *domain.HealthService = &v.Checks
 	var _ *domain.DeviceGrantService = &v.DeviceGrants
 	var _ *domain.ExplanationService = &v.Explanations
 	var _ *domain.QualityService = &v.Quality
@@ -173,6 +184,7 @@ var _ = func(v *gateway.Services) {
 	var _ *domain.LearningService = &v.Learning
 	var _ *domain.FactorService = &v.Factors
 	var _ *domain.ForumQuery = &v.Forum
+	var _ *edge.TopicCounter = &v.TopicCounts
 	var _ *domain.ReadMarkerService = &v.ReadMarkers
 	var _ *edge.Suggestions = &v.Suggestions
 	var _ *domain.SpaceService = &v.Spaces
@@ -192,12 +204,15 @@ var _ = func(v *gateway.Services) {
 	var _ *domain.IdentityService = &v.Identities
 	var _ *domain.MembershipMapper = &v.MembershipMapper
 	var _ *domain.ExportSource = &v.Exports
+	var _ *edge.ExportQuotes = &v.ExportQuotes
 	var _ *domain.SpaceDeletionService = &v.SpaceDeletion
 	var _ *domain.ExternalContentService = &v.External
 	var _ *domain.CallerDecisionService = &v.CallerDecisions
 	var _ *domain.TrialService = &v.Trials
+	var _ *edge.AccountDeleter = &v.AccountDeleter
 	var _ *domain.AccountRestorer = &v.AccountRestorer
 	var _ *domain.SanctionRestorer = &v.SanctionRestorer
+	var _ *domain.SignUpRestorer = &v.SignUpRestorer
 	var _ *domain.SanctionService = &v.Sanctions
 	var _ *domain.SanctionQuery = &v.SanctionLists
 	var _ *domain.FollowQuery = &v.Follows
@@ -217,6 +232,7 @@ var _ = func(v *gateway.Services) {
 	var _ *domain.AuthorLinkService = &v.AuthorLinks
 	var _ *domain.AuthorLinkQuery = &v.LinkLists
 	var _ *domain.NetworkKeySource = &v.NetworkKeys
+	var _ *domain.AuthorLabelService = &v.AuthorLabels
 }
 var _ map[gateway.Services]bool
 var _ interface {

@@ -207,6 +207,9 @@ var _ = func(v *ticketing.BacktestReport) {
 	var _ *uint64 = &v.MaxFuel
 	var _ *uint64 = &v.Micros
 	var _ *uint64 = &v.Unseen
+	var _ *uint64 = &v.Unrecorded
+	var _ *uint64 = &v.WouldLabel
+	var _ *[]domain.Sample = &v.Failures
 }
 var _ = map[bool]domain.BacktestState{false: ticketing.BacktestRunning, ticketing.BacktestRunning == "running": ticketing.BacktestRunning}
 var _ interface {
@@ -262,9 +265,11 @@ var _ = func(v *ticketing.ChangeSite) {
 	var _ *uint64 = &v.IfMatch
 	var _ **[]string = &v.RefusedDomains
 	var _ **int = &v.AutoLockDays
+	var _ *domain.PerspectiveChange = &v.Perspective
 	var _ **domain.OIDCChange = &v.OIDC
 	var _ **domain.BrandingChange = &v.Branding
 	var _ **string = &v.Description
+	var _ **string = &v.Helpline
 	var _ **domain.EmbedSettings = &v.Embed
 	var _ **domain.Purpose = &v.Purpose
 	var _ **bool = &v.StaffThreads
@@ -274,9 +279,12 @@ var _ = func(v *ticketing.ChangeSite) {
 	var _ **bool = &v.RaidDetection
 	var _ **[]string = &v.TrustedDomains
 	var _ **domain.Lockdown = &v.Lockdown
+	var _ **domain.AllowedTextChange = &v.AllowedText
 	var _ **bool = &v.StaffSecondFactor
 	var _ *domain.SignUpChange = &v.SignUps
 	var _ **domain.PublishReport = &v.Publish
+	var _ **bool = &v.Private
+	var _ **domain.CategoryChange = &v.Category
 }
 var _ map[ticketing.ChangeSite]bool
 var _ interface {
@@ -463,6 +471,7 @@ var _ interface {
 	Visible() bool
 } = *new(ticketing.Comment)
 var _ interface {
+	AddMessages(texts []string, at time.Time) bool
 	Amend(a domain.Amendment, at time.Time)
 	AppealDenied() bool
 	AppearedAt() time.Time
@@ -470,6 +479,7 @@ var _ interface {
 	ClearShown()
 	Correct(s *domain.Standing) (by domain.ID)
 	Corrects(id domain.ID, same bool, s *domain.Standing) bool
+	CurrentMessages() []string
 	Decide(d *domain.Decision, at time.Time)
 	Edit(at time.Time)
 	EditedImages(edit *domain.Images) *domain.Images
@@ -509,6 +519,7 @@ var _ = func(v *ticketing.CommentCreated) {
 	var _ *domain.AuthorEmail = &v.Email
 	var _ *bool = &v.OnTopicLink
 	var _ *domain.QuoteSet = &v.Quotes
+	var _ *domain.QuoteSet = &v.Attributions
 	var _ *uint64 = &v.Epoch
 	var _ **domain.Restored = &v.Restored
 }
@@ -530,6 +541,7 @@ var _ = func(v *ticketing.CommentEdited) {
 	var _ *domain.AuthorEmail = &v.Email
 	var _ *bool = &v.OnTopicLink
 	var _ *domain.QuoteSet = &v.Quotes
+	var _ *domain.QuoteSet = &v.Attributions
 	var _ **domain.Restored = &v.Restored
 }
 var _ map[ticketing.CommentEdited]bool
@@ -622,6 +634,7 @@ var _ = func(v *ticketing.Content) {
 	var _ **domain.ContentBaseline = &v.Baseline
 	var _ **domain.Images = &v.Images
 	var _ **domain.Images = &v.ShownImages
+	var _ **domain.ItemMessages = &v.Messages
 }
 var _ map[ticketing.Content]bool
 var _ interface {
@@ -636,12 +649,14 @@ var _ interface {
 	Visible() bool
 } = *new(ticketing.Content)
 var _ interface {
+	AddMessages(texts []string, at time.Time) bool
 	Amend(a domain.Amendment, at time.Time)
 	AppealDenied() bool
 	AppearedAt() time.Time
 	Awaits(d *domain.Decision) bool
 	Correct(s *domain.Standing) (by domain.ID)
 	Corrects(id domain.ID, same bool, s *domain.Standing) bool
+	CurrentMessages() []string
 	Decide(d *domain.Decision, at time.Time)
 	Edit(at time.Time)
 	EditedImages(edit *domain.Images) *domain.Images
@@ -696,6 +711,7 @@ var _ = func(v *ticketing.CreateComment) {
 	var _ *domain.AuthorEmail = &v.Email
 	var _ *bool = &v.OnTopicLink
 	var _ *domain.QuoteSet = &v.Quotes
+	var _ *domain.QuoteSet = &v.Attributions
 	var _ *domain.ID = &v.ImportID
 	var _ *time.Time = &v.AutoLockAt
 	var _ **domain.Mentions = &v.Mentions
@@ -735,6 +751,7 @@ var _ = func(v *ticketing.CreatePost) {
 	var _ *domain.ID = &v.ImportID
 	var _ *bool = &v.Embedded
 	var _ *domain.Tags = &v.Tags
+	var _ *string = &v.Category
 	var _ **domain.Images = &v.Images
 }
 var _ map[ticketing.CreatePost]bool
@@ -781,6 +798,7 @@ var _ = func(v *ticketing.DecideTicket) {
 	var _ *string = &v.Note
 	var _ *uint64 = &v.IfMatch
 	var _ *domain.PolicyRef = &v.Policy
+	var _ *bool = &v.OnlyOperator
 }
 var _ map[ticketing.DecideTicket]bool
 var _ interface {
@@ -824,6 +842,8 @@ var _ = func(v *ticketing.Decision) {
 	var _ *domain.TrialActions = &v.Trial
 	var _ *bool = &v.Caller
 	var _ *domain.ReasonCode = &v.StoredCode
+	var _ **domain.AppliedEffects = &v.Applied
+	var _ *bool = &v.Event
 	var _ *string = &v.AuthorName
 	var _ *string = &v.ByName
 }
@@ -832,6 +852,7 @@ var _ interface {
 } = *new(ticketing.Decision)
 var _ interface {
 	AboutAuthor() bool
+	AddedLabels() []domain.AddedLabel
 	AppealDenied() bool
 	Automated() bool
 	ByPerson() bool
@@ -842,6 +863,7 @@ var _ interface {
 	HumanLabel() bool
 	InTrial() bool
 	Late() bool
+	MentionsSelfHarm() bool
 	Ordered() bool
 	Origin() domain.Origin
 	Overturned(later []domain.Decision) bool
@@ -850,6 +872,8 @@ var _ interface {
 	Redact(es domain.Erasures) bool
 	RemoveReasons() (removed bool)
 	RulePriority() (highest domain.TicketPriority)
+	SentMessages() []domain.SentMessage
+	SetApplied(messages []domain.SentMessage, labels []domain.AddedLabel)
 	SetReason(format int, code domain.ReasonCode, text string)
 	Statement() *domain.Statement
 	StoppedByRules() bool
@@ -961,6 +985,7 @@ var _ = func(v *ticketing.EditComment) {
 	var _ *domain.AuthorEmail = &v.Email
 	var _ *bool = &v.OnTopicLink
 	var _ *domain.QuoteSet = &v.Quotes
+	var _ *domain.QuoteSet = &v.Attributions
 	var _ *time.Time = &v.AutoLockAt
 	var _ **domain.Mentions = &v.Mentions
 	var _ *bool = &v.Merged
@@ -1289,6 +1314,7 @@ var _ = func(v *ticketing.GoldenWant) {
 	var _ **uint32 = &v.Code
 	var _ *[]string = &v.Labels
 	var _ *string = &v.Detail
+	var _ **domain.RuleEffects = &v.Effects
 }
 var _ = func(v *ticketing.GoneComment) {
 	var _ *domain.ID = &v.ID
@@ -1413,18 +1439,27 @@ var _ = func(v *ticketing.Item) {
 	var _ *bool = &v.FromZero
 	var _ **domain.Signals = &v.Signals
 	var _ *string = &v.Markdown
+	var _ **domain.Scenario = &v.Scenario
 	var _ *string = &v.ExternalAuthor
 	var _ *domain.Tags = &v.Tags
+	var _ *uint32 = &v.Appended
+	var _ *string = &v.Source
+	var _ *string = &v.Type
+	var _ *bool = &v.Event
 }
 var _ map[ticketing.Item]bool
 var _ interface {
 	AuthorAgeKnown() bool
 	AuthorID() string
+	Body() string
+	BodyRecorded() bool
 	ByNewAccount() bool
 	ByNewcomer() bool
+	CurrentTags() domain.PostTags
 	EnsureSignals() *domain.Signals
 	Excerpt(n int) string
 	ForgetAuthorAge()
+	ForgetBody()
 	HasNewcomerUpload() bool
 	HeldByLinks() bool
 	Images() []domain.Image
@@ -1432,7 +1467,9 @@ var _ interface {
 	PublicFields() domain.PublicFields
 	RuleCounts() domain.Counts
 	RuleRevision() uint64
+	SetBody(body string, source string)
 	SetPublicFields(f domain.PublicFields)
+	TypedSource() (source string, known bool)
 } = new(ticketing.Item)
 var _ = (*uint8)((*ticketing.ItemKind)(nil))
 var _ interface {
@@ -1487,6 +1524,9 @@ var _ = func(v *ticketing.JudgeText) {
 	var _ *bool = &v.Anonymous
 	var _ *bool = &v.NewUntilEstablished
 	var _ **domain.ChatEvent = &v.Chat
+	var _ *string = &v.Source
+	var _ *uint32 = &v.BodySize
+	var _ **domain.Conversation = &v.Context
 }
 var _ map[ticketing.JudgeText]bool
 var _ interface {
@@ -1730,6 +1770,9 @@ var _ = func(v *ticketing.Moderated) {
 	var _ *domain.ID = &v.BulkAction
 	var _ *bool = &v.First
 	var _ *bool = &v.Imported
+	var _ *[]uint32 = &v.Retains
+	var _ *[]string = &v.Messages
+	var _ **domain.Conversation = &v.Context
 }
 var _ interface {
 	Header() (domain.EventType, domain.ID, domain.ID, uint32)
@@ -1799,6 +1842,8 @@ var _ = func(v *ticketing.NodeReport) {
 	var _ *string = &v.DiskError
 	var _ *bool = &v.DiskFull
 	var _ *string = &v.CertificateError
+	var _ *uint64 = &v.DiskTotal
+	var _ *string = &v.ProxyError
 }
 var _ = func(v *ticketing.NodeStatus) {
 	var _ *string = &v.Node
@@ -1820,6 +1865,8 @@ var _ = func(v *ticketing.NodeStatus) {
 	var _ *string = &v.DiskError
 	var _ *bool = &v.DiskFull
 	var _ *string = &v.CertificateError
+	var _ *uint64 = &v.DiskTotal
+	var _ *string = &v.ProxyError
 }
 var _ map[ticketing.NodeStatus]bool
 var _ func(email string) (string, error) = ticketing.NormalizeEmail
@@ -1846,12 +1893,17 @@ var _ = func(v *ticketing.Notice) {
 	var _ **domain.Sanction = &v.Sanction
 	var _ *string = &v.Space
 	var _ *string = &v.SpaceName
+	var _ *string = &v.CategoryName
 	var _ *domain.ID = &v.User
 	var _ *string = &v.Part
+	var _ **domain.ProfileRemoval = &v.Removal
 	var _ *domain.Author = &v.Liker
 	var _ *int = &v.Likes
 }
 var _ map[ticketing.Notice]bool
+var _ interface {
+	Messages() []string
+} = *new(ticketing.Notice)
 var _ = map[bool]time.Duration{false: ticketing.NoticeAge, ticketing.NoticeAge == 7776000000000000: ticketing.NoticeAge}
 var _ = map[bool]domain.NoticeKind{false: ticketing.NoticeAnswered, ticketing.NoticeAnswered == 5: ticketing.NoticeAnswered}
 var _ = map[bool]domain.NoticeKind{false: ticketing.NoticeApproved, ticketing.NoticeApproved == 3: ticketing.NoticeApproved}
@@ -1905,6 +1957,7 @@ var _ = func(v *ticketing.OpenTicket) {
 	var _ *domain.ID = &v.Sanction
 	var _ *domain.ID = &v.OriginBy
 	var _ **domain.ReportedVersion = &v.Reported
+	var _ **domain.Conversation = &v.Context
 }
 var _ map[ticketing.OpenTicket]bool
 var _ interface {
@@ -1928,22 +1981,27 @@ var _ = func(v *ticketing.OutsideText) {
 	var _ *string = &v.ParentText
 	var _ *string = &v.WriterURL
 	var _ **domain.Images = &v.Images
+	var _ *string = &v.Type
+	var _ *bool = &v.Event
 }
 var _ map[ticketing.OutsideText]bool
 var _ interface {
 	Brief() *domain.OutsideText
 	WithContent(item *domain.Item) domain.OutsideText
+	WithoutContent() *domain.OutsideText
 } = *new(ticketing.OutsideText)
 var _ interface {
 	Author() domain.Author
 	Brief() *domain.OutsideText
 	Comment(about *domain.Ticket) domain.Comment
+	ContextMessage() domain.ContextMessage
 	Erasure() domain.Erasure
 	HasContent() bool
 	ItemID() domain.ID
 	ItemIDOf(author domain.ID) domain.ID
 	Validate() error
 	WithContent(item *domain.Item) domain.OutsideText
+	WithoutContent() *domain.OutsideText
 } = new(ticketing.OutsideText)
 var _ interface {
 	AuthorItems(ctx context.Context, author domain.ID) (domain.AuthorItems, error)
@@ -1964,6 +2022,7 @@ var _ = func(v *ticketing.Page) {
 	var _ *string = &v.Tag
 	var _ *domain.ID = &v.Author
 	var _ *[]domain.ID = &v.IDs
+	var _ *string = &v.Category
 }
 var _ func(text string) (ticketing.ID, error) = ticketing.ParseID
 var _ func(s string) (id ticketing.LetterID, err error) = ticketing.ParseLetterID
@@ -2073,6 +2132,7 @@ var _ = func(v *ticketing.Post) {
 	var _ *bool = &v.Relocated
 	var _ *domain.Relocation = &v.Relocation
 	var _ *bool = &v.Retagged
+	var _ *string = &v.Category
 }
 var _ map[ticketing.Post]bool
 var _ interface {
@@ -2093,6 +2153,7 @@ var _ interface {
 	Visible() bool
 } = *new(ticketing.Post)
 var _ interface {
+	AddMessages(texts []string, at time.Time) bool
 	Amend(a domain.Amendment, at time.Time)
 	AppealDenied() bool
 	AppearedAt() time.Time
@@ -2102,6 +2163,7 @@ var _ interface {
 	ClearShown()
 	Correct(s *domain.Standing) (by domain.ID)
 	Corrects(id domain.ID, same bool, s *domain.Standing) bool
+	CurrentMessages() []string
 	Decide(d *domain.Decision, at time.Time)
 	Edit(at time.Time)
 	EditedImages(edit *domain.Images) *domain.Images
@@ -2165,6 +2227,8 @@ var _ = func(v *ticketing.PostEdited) {
 	var _ **domain.Restored = &v.Restored
 	var _ *bool = &v.SpaceChanged
 	var _ *bool = &v.TagsChanged
+	var _ *bool = &v.CategoryChanged
+	var _ *domain.Tags = &v.AddedTags
 }
 var _ map[ticketing.PostEdited]bool
 var _ interface {
@@ -2339,6 +2403,7 @@ var _ = func(v *ticketing.Replay) {
 	var _ *bool = &v.SameFuel
 	var _ *[]domain.RuleReplay = &v.Rules
 	var _ *string = &v.Note
+	var _ *bool = &v.LogsWithheld
 }
 var _ = func(v *ticketing.ReplayWebhook) {
 	var _ *domain.WebhookCommand = &v.WebhookCommand
@@ -2515,6 +2580,7 @@ var _ = func(v *ticketing.RuleLog) {
 	var _ *domain.ID = &v.Item
 	var _ *domain.ID = &v.Author
 	var _ *time.Time = &v.ItemAt
+	var _ *domain.ID = &v.Decision
 }
 var _ map[ticketing.RuleLog]bool
 var _ = func(v *ticketing.RuleOutcome) {
@@ -2543,6 +2609,7 @@ var _ = func(v *ticketing.RuleOutcome) {
 	var _ *[]string = &v.Exempts
 	var _ *bool = &v.Exempt
 	var _ *bool = &v.Downgraded
+	var _ **domain.RuleEffects = &v.Effects
 }
 var _ interface {
 	Catches() bool
@@ -2565,6 +2632,7 @@ var _ = func(v *ticketing.RuleReplay) {
 	var _ *domain.RuleOutcome = &v.Stored
 	var _ *domain.RuleOutcome = &v.Now
 	var _ *string = &v.Note
+	var _ *[]domain.RuleLog = &v.Logs
 }
 var _ interface {
 	AddCounter(rule string, ns uint32, key []byte, delta int64, window time.Duration, at time.Time) (sum int64, ok bool)
@@ -2639,6 +2707,8 @@ var _ = func(v *ticketing.Sample) {
 	var _ *domain.Action = &v.Now
 	var _ *string = &v.Detail
 	var _ *bool = &v.Human
+	var _ *domain.ID = &v.Decision
+	var _ *string = &v.Failure
 }
 var _ map[ticketing.Sample]bool
 var _ = map[bool]domain.Scopes{false: ticketing.ScopeEvents, ticketing.ScopeEvents == 32: ticketing.ScopeEvents}
@@ -2669,6 +2739,7 @@ var _ = func(v *ticketing.SearchFilter) {
 	var _ *string = &v.Space
 	var _ *domain.SearchOrder = &v.Order
 	var _ *string = &v.Language
+	var _ *string = &v.Category
 }
 var _ map[ticketing.SearchFilter]bool
 var _ = func(v *ticketing.SearchHit) {
@@ -2830,6 +2901,8 @@ var _ = func(v *ticketing.SetWebhook) {
 	var _ **[]string = &v.Events
 	var _ **bool = &v.On
 	var _ *string = &v.Space
+	var _ *domain.ChatFormat = &v.Format
+	var _ **[]byte = &v.SealedURL
 }
 var _ map[ticketing.SetWebhook]bool
 var _ interface {
@@ -2919,9 +2992,11 @@ var _ = func(v *ticketing.Site) {
 	var _ *uint64 = &v.Moved
 	var _ *[]string = &v.RefusedDomains
 	var _ *int = &v.AutoLockDays
+	var _ *domain.PerspectiveSettings = &v.Perspective
 	var _ *domain.OIDCSettings = &v.OIDC
 	var _ *domain.Branding = &v.Branding
 	var _ *string = &v.Description
+	var _ *string = &v.Helpline
 	var _ *domain.EmbedSettings = &v.Embed
 	var _ *domain.Purpose = &v.Purpose
 	var _ *bool = &v.StaffThreads
@@ -2931,16 +3006,22 @@ var _ = func(v *ticketing.Site) {
 	var _ *bool = &v.RaidDetectionOff
 	var _ *[]string = &v.TrustedDomains
 	var _ *[]domain.Lockdown = &v.Lockdowns
+	var _ *[]domain.AllowedText = &v.AllowedTexts
 	var _ **domain.PolicySet = &v.PolicySet
 	var _ *map[string]*domain.PolicySet = &v.SpacePolicies
 	var _ *bool = &v.StaffSecondFactor
 	var _ *domain.SignUpSettings = &v.SignUps
+	var _ *bool = &v.Private
+	var _ *domain.Categories = &v.Categories
+	var _ *domain.Categories = &v.DeletedCategories
 	var _ *[]domain.TransparencyReport = &v.Reports
 }
 var _ interface {
+	AllowedTextsIn(space string) []domain.AllowedText
 	AutoLockDaysIn(space *domain.Space) int
 	Check() error
 	Choices() []string
+	HelplineURL() string
 	InLockdown(space string, at time.Time) bool
 	LockdownHolds(it *domain.Item) bool
 	LockdownUntil(space string, at time.Time) time.Time
@@ -3241,6 +3322,10 @@ var _ = func(v *ticketing.Ticket) {
 	var _ *string = &v.Space
 	var _ *domain.PolicyRef = &v.Policy
 	var _ *domain.PolicyRef = &v.DecidedPolicy
+	var _ *domain.ReportResult = &v.Result
+	var _ *time.Time = &v.CorrectedAt
+	var _ *domain.OutcomeDetail = &v.RemovedPart
+	var _ *string = &v.RemovalSource
 	var _ *domain.TicketRank = &v.Ranked
 	var _ *domain.ReportTally = &v.Tally
 	var _ *bool = &v.Automatic
@@ -3259,6 +3344,7 @@ var _ = func(v *ticketing.Ticket) {
 }
 var _ interface {
 	AboutTrial() bool
+	Approval() domain.Approval
 	CheckHandler(p domain.Principal) error
 	Claimed(at time.Time) bool
 	Contests(origin domain.ID) bool
@@ -3270,6 +3356,7 @@ var _ interface {
 	Notice() (domain.NoticeKind, time.Time)
 	NoticeRecipients() map[domain.ID]bool
 	Place() domain.TicketPlace
+	ProfileStatement() *domain.Statement
 	Rank() domain.TicketRank
 	Removal() bool
 	Undoable(by domain.Principal, at time.Time) bool
@@ -3277,6 +3364,7 @@ var _ interface {
 } = *new(ticketing.Ticket)
 var _ interface {
 	AboutTrial() bool
+	Approval() domain.Approval
 	CheckHandler(p domain.Principal) error
 	Claimed(at time.Time) bool
 	Contests(origin domain.ID) bool
@@ -3288,6 +3376,7 @@ var _ interface {
 	Notice() (domain.NoticeKind, time.Time)
 	NoticeRecipients() map[domain.ID]bool
 	Place() domain.TicketPlace
+	ProfileStatement() *domain.Statement
 	Rank() domain.TicketRank
 	Redact(es domain.Erasures) bool
 	Removal() bool
@@ -3302,9 +3391,13 @@ var _ = func(v *ticketing.TicketCase) {
 	var _ *[]domain.RaidCopy = &v.Copies
 	var _ *[]domain.ReportedVersion = &v.Reported
 	var _ *[]domain.LegalNotice = &v.Notices
+	var _ *[]domain.ContextMessage = &v.Context
+	var _ *bool = &v.LastResort
 }
 var _ interface {
+	ConcealedFrom(p domain.Principal) bool
 	For(p domain.Principal) domain.TicketCase
+	ForLastResort(p domain.Principal, staff []domain.Principal) domain.TicketCase
 } = *new(ticketing.TicketCase)
 var _ = func(v *ticketing.TicketChange) {
 	var _ *domain.Ticket = &v.Ticket
@@ -3360,6 +3453,7 @@ var _ = func(v *ticketing.TicketFilter) {
 	var _ *[]string = &v.Spaces
 	var _ *domain.ID = &v.Own
 	var _ *domain.TicketPriority = &v.Priority
+	var _ *string = &v.Type
 	var _ *domain.QueueSettings = &v.Due
 }
 var _ interface {
@@ -3563,9 +3657,13 @@ var _ = func(v *ticketing.Verdict) {
 	var _ **domain.ModelCheck = &v.ModelCheck
 	var _ *string = &v.ModelResult
 	var _ *bool = &v.Trial
+	var _ *[]string = &v.Messages
 }
 var _ interface {
 	AddLabels(labels []domain.Scored)
+	AddMessages(all []domain.Decision)
+	Crisis() bool
+	MentionsSelfHarm() bool
 	Redact(es domain.Erasures) bool
 } = new(ticketing.Verdict)
 var _ = func(v *ticketing.VerifyEmail) {
@@ -3663,8 +3761,12 @@ var _ = func(v *ticketing.Webhook) {
 	var _ *[]time.Time = &v.OlderUntil
 	var _ *bool = &v.NeedsSecret
 	var _ *bool = &v.Deletions
+	var _ *domain.ChatFormat = &v.Format
+	var _ *[]byte = &v.SealedURL
 }
 var _ interface {
+	DisabledOnPurpose() bool
+	IsChat() bool
 	Secret(cluster []byte, number uint32) []byte
 	Secrets(cluster []byte, at time.Time) [][]byte
 	Waiting() uint64
@@ -3712,6 +3814,9 @@ var _ = func(v *ticketing.WebhookEvent) {
 	var _ *string = &v.Space
 	var _ *domain.ThreadMove = &v.Move
 	var _ *domain.NoticeResult = &v.Notice
+	var _ **domain.TicketAlert = &v.Ticket
+	var _ **domain.ServerProblem = &v.Problem
+	var _ *[]string = &v.Messages
 }
 var _ interface {
 	Topic() string

@@ -15,6 +15,7 @@ var _ = map[bool]rule.Action{false: rule.ActionFlag, rule.ActionFlag == 2: rule.
 var _ = map[bool]rule.Action{false: rule.ActionHold, rule.ActionHold == 3: rule.ActionHold}
 var _ = map[bool]rule.Action{false: rule.ActionNone, rule.ActionNone == 0: rule.ActionNone}
 var _ = map[bool]rule.Action{false: rule.ActionReject, rule.ActionReject == 4: rule.ActionReject}
+var _ = map[bool]rule.Field{false: rule.AddedLines, rule.AddedLines == 35: rule.AddedLines}
 var _ func() rule.Verdict = rule.Allow
 var _ = map[bool]rule.Field{false: rule.Approved, rule.Approved == 9: rule.Approved}
 var _ func() (all map[string]string) = rule.Attributes
@@ -22,7 +23,10 @@ var _ = map[bool]rule.Field{false: rule.Author, rule.Author == 7: rule.Author}
 var _ = map[bool]rule.Field{false: rule.AuthorAge, rule.AuthorAge == 8: rule.AuthorAge}
 var _ = map[bool]rule.Field{false: rule.AuthorHandle, rule.AuthorHandle == 25: rule.AuthorHandle}
 var _ = map[bool]rule.Field{false: rule.AuthorID, rule.AuthorID == 26: rule.AuthorID}
+var _ = map[bool]rule.Field{false: rule.AuthorLabels, rule.AuthorLabels == 40: rule.AuthorLabels}
 var _ = map[bool]rule.Field{false: rule.AuthorName, rule.AuthorName == 15: rule.AuthorName}
+var _ = map[bool]rule.Field{false: rule.Body, rule.Body == 33: rule.Body}
+var _ = map[bool]rule.Field{false: rule.ChallengePassed, rule.ChallengePassed == 44: rule.ChallengePassed}
 var _ func(search int) (matched bool, known bool, entry string) = rule.Condition
 var _ func(ns uint32, key rule.Field, delta int64, window time.Duration) (sum int64, ok bool) = rule.Count
 var _ = map[bool]rule.Level{false: rule.Debug, rule.Debug == 0: rule.Debug}
@@ -63,6 +67,7 @@ var _ = func(v *rule.HostFuncs) {
 	var _ *string = &v.Language
 	var _ *map[string]string = &v.Attributes
 	var _ *[]rule.Image = &v.Images
+	var _ *func(f rule.Field) (value string, known bool) = &v.Field
 	var _ *func(rule string, label string) (score uint16, ok bool) = &v.Outcome
 	var _ *func(part int, text string) = &v.Explain
 	var _ *func() = &v.Review
@@ -111,6 +116,7 @@ var _ interface {
 	Title() string
 	Whole(f rule.Field) []byte
 } = *new(rule.Item)
+var _ = map[bool]rule.Field{false: rule.ItemAttributes, rule.ItemAttributes == 39: rule.ItemAttributes}
 var _ = func(v *rule.ItemBuilder) {
 }
 var _ interface {
@@ -133,6 +139,13 @@ var _ = map[bool]int{false: rule.KindTicket, rule.KindTicket == 3: rule.KindTick
 var _ func() string = rule.Language
 var _ = map[bool]rule.Field{false: rule.Length, rule.Length == 17: rule.Length}
 var _ = (*int32)((*rule.Level)(nil))
+var _ = func(v *rule.Link) {
+	var _ *string = &v.Host
+	var _ *string = &v.Path
+}
+var _ map[rule.Link]bool
+var _ = map[bool]rule.Field{false: rule.LinkedAuthors, rule.LinkedAuthors == 43: rule.LinkedAuthors}
+var _ = map[bool]rule.Field{false: rule.Links, rule.Links == 41: rule.Links}
 var _ func(list int, f rule.Field) bool = rule.ListHas
 var _ = map[bool]rule.Field{false: rule.Locale, rule.Locale == 13: rule.Locale}
 var _ func(level rule.Level, line string) = rule.Log
@@ -141,13 +154,18 @@ var _ func(set int, f rule.Field) (pattern int, ok bool) = rule.Match
 var _ func(hits []rule.Hit, set int, f rule.Field) []rule.Hit = rule.MatchAll
 var _ func() rule.Verdict = rule.None
 var _ func(form rule.Form, f rule.Field) string = rule.Normalized
+var _ = map[bool]rule.Field{false: rule.Origin, rule.Origin == 42: rule.Origin}
 var _ func(rule string, label string) (score uint16, ok bool) = rule.Outcome
 var _ = map[bool]rule.Field{false: rule.Parent, rule.Parent == 4: rule.Parent}
 var _ = map[bool]rule.Field{false: rule.Post, rule.Post == 3: rule.Post}
+var _ = map[bool]rule.Field{false: rule.PreviousSource, rule.PreviousSource == 34: rule.PreviousSource}
 var _ func(key string, value []byte, ttl time.Duration) bool = rule.Put
 var _ func() uint64 = rule.Rand
+var _ func(f rule.Field) (value bool, known bool) = rule.ReadBool
+var _ func(f rule.Field) (value string, known bool) = rule.ReadJSON[string]
+var _ func(f rule.Field) (text string, known bool) = rule.ReadText
 var _ func(set int, f rule.Field) (pattern int, ok bool) = rule.Regex
-var _ func(judges func(item rule.Item) rule.Verdict) = rule.Register
+var _ func(evaluate func(item rule.Item) rule.Verdict) = rule.Register
 var _ func(begin func(config string) (func(item rule.Item) rule.Verdict, error)) = rule.RegisterConfigured[string]
 var _ func(detail string) rule.Verdict = rule.Reject
 var _ = map[bool]rule.Field{false: rule.Rejected, rule.Rejected == 10: rule.Rejected}
@@ -158,9 +176,13 @@ var _ func(number int) string = rule.RuleText
 var _ func(f rule.Field) uint64 = rule.SimHash
 var _ = map[bool]rule.Field{false: rule.SimilarAuthors, rule.SimilarAuthors == 21: rule.SimilarAuthors}
 var _ = map[bool]rule.Form{false: rule.Skeleton, rule.Skeleton == 3: rule.Skeleton}
+var _ = map[bool]rule.Field{false: rule.Source, rule.Source == 32: rule.Source}
+var _ = map[bool]rule.Field{false: rule.StaffTags, rule.StaffTags == 38: rule.StaffTags}
 var _ func(config []byte) error = rule.Start
+var _ = map[bool]rule.Field{false: rule.Tags, rule.Tags == 37: rule.Tags}
 var _ = map[bool]rule.Field{false: rule.Text, rule.Text == 6: rule.Text}
 var _ = map[bool]rule.Field{false: rule.Title, rule.Title == 5: rule.Title}
+var _ = map[bool]rule.Field{false: rule.Type, rule.Type == 36: rule.Type}
 var _ = func(v *rule.Verdict) {
 	var _ *rule.Action = &v.Action
 	var _ *uint16 = &v.Score
@@ -171,7 +193,10 @@ var _ = func(v *rule.Verdict) {
 }
 var _ interface {
 	Coded(code uint32) rule.Verdict
+	LabelAuthor(name string, days int) rule.Verdict
 	Labelled(labels ...string) rule.Verdict
 	Scored(score uint16) rule.Verdict
+	TellAuthor(message string) rule.Verdict
 } = *new(rule.Verdict)
 var _ = map[bool]rule.Level{false: rule.Warn, rule.Warn == 2: rule.Warn}
+var _ func(judges func(item rule.Item) rule.Verdict) = rule.Register
