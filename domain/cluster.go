@@ -64,9 +64,12 @@ const Format7 = 7
 // Format8 is the cluster format of release 8bd709b0.
 const Format8 = 8
 
-// Format9 is the cluster format for data that release 8bd709b0 would drop or misread. A command must check for it
-// before it stores or sends such data.
+// Format9 is the cluster format of release 1b88f14d.
 const Format9 = 9
+
+// Format10 is the cluster format for data that release 1b88f14d would drop or misread. A command must check for it
+// before it stores or sends such data.
+const Format10 = 10
 
 // NeedsFormat returns a Conflict error if the cluster's format (have) is older than a feature requires (want).
 func NeedsFormat(have, want int) error {
