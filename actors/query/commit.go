@@ -278,6 +278,7 @@ func (c *change) publish(published func()) {
 		}
 	}
 
+	c.publishDeletions()
 	c.publishTopics()
 	p.totals = c.totals
 	for space, n := range c.spaces {

@@ -114,8 +114,9 @@
 // documents, newest first, and a posting list for each term. The terms are the words, as tokenized by
 // internal/text/words, and the author. Held and rejected content is indexed too, with a distinct term prefix (term.go).
 // An in-memory Bloom filter for each segment tells whether the segment may contain a term or a prefix. Keys of kind l
-// list the documents that are indexed only in memory, so that Open can index them again. Segments are immutable, so
-// every hit is checked against the current item.
+// list the documents that are indexed only in memory, so that Open can index them again. Edits and deletions do not
+// change a segment, so every hit is checked against the current item. [Projection.PurgeSearch] later removes the terms
+// of deleted items.
 //
 // The words of a published title are also indexed under their own prefix, so that ranked search finds old titles without
 // reading newer comments. Word forms are not indexed: a query scans the terms that begin like a word's stem. One more

@@ -22,6 +22,12 @@ type postingIter struct {
 // beforeFirst is the position of a postingIter before its first document.
 const beforeFirst = ^uint32(0)
 
+// newPostingIter returns an iterator over an encoded posting list, which it does not copy.
+func newPostingIter(list []byte) postingIter {
+	count, used := binary.Uvarint(list)
+	return postingIter{b: list[used:], left: count, at: beforeFirst}
+}
+
 // seek advances to the first document number that is at least n. ok is false if there is none.
 func (l *postingIter) seek(n uint32) (at uint32, ok bool) {
 	if l.set != nil {
@@ -79,8 +85,7 @@ func (s segment) find(it iterator, term words.Term) (postingIter, bool) {
 		if term.Forms != nil && !accepts(term, string(word)) {
 			return true
 		}
-		count, used := binary.Uvarint(list)
-		one := postingIter{b: list[used:], left: count, at: beforeFirst}
+		one := newPostingIter(list)
 		found++
 		switch found {
 		case 1:
@@ -92,7 +97,7 @@ func (s segment) find(it iterator, term words.Term) (postingIter, bool) {
 			fallthrough
 		default:
 			all.join(one)
-			all.left += count
+			all.left += one.left
 		}
 		return term.Begins
 	}

@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"maps"
 	"slices"
+	"sync/atomic"
 
 	"github.com/cockroachdb/pebble/v2"
 )
@@ -14,12 +15,14 @@ const (
 	blockSize = 4 << 10 // minimum size in bytes of a kindWords value, except for a segment's last
 )
 
-// A segment is an immutable part of the search index. Only this metadata is kept in memory.
+// A segment is a part of the search index, which only a purge rewrites. Only this metadata is kept in memory.
 type segment struct {
 	id             uint32
 	docs           int
 	newest, oldest place
 	filter         bloomFilter // contains the segment's terms and their prefixes
+
+	purged *atomic.Bool // the segment is known to have no terms of deleted items; not stored
 }
 
 func (s segment) append(b []byte) []byte {
@@ -33,7 +36,14 @@ func decodeSegment(id uint32, v []byte) (segment, error) {
 		return segment{}, errFormat
 	}
 	v = v[used:]
-	return segment{id, int(n), readPlace(v), readPlace(v[placeLen:]), bytes.Clone(v[2*placeLen:])}, nil
+	return segment{
+		id:     id,
+		docs:   int(n),
+		newest: readPlace(v),
+		oldest: readPlace(v[placeLen:]),
+		filter: bytes.Clone(v[2*placeLen:]),
+		purged: new(atomic.Bool),
+	}, nil
 }
 
 // write encodes the in-memory index as a segment and adds it to the batch.
@@ -45,8 +55,14 @@ func (m *memIndex) write(b *pebble.Batch, id uint32) (segment, error) {
 
 	slices.SortStableFunc(order, func(i, j uint32) int { return m.docs[j].at.compare(m.docs[i].at) })
 	terms := slices.Sorted(maps.Keys(m.words))
-	s := segment{id, len(order), m.docs[order[0]].at, m.docs[order[len(order)-1]].at,
-		newBloomFilter(slices.Concat(terms, slices.Collect(maps.Keys(m.byPrefix)), longPrefixTerms(terms)))}
+	s := segment{
+		id:     id,
+		docs:   len(order),
+		newest: m.docs[order[0]].at,
+		oldest: m.docs[order[len(order)-1]].at,
+		filter: newBloomFilter(slices.Concat(terms, slices.Collect(maps.Keys(m.byPrefix)), longPrefixTerms(terms))),
+		purged: new(atomic.Bool),
+	}
 	if err := m.writeDocuments(b, id, order); err != nil {
 		return s, err
 	}

@@ -1,0 +1,190 @@
+package query
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"ticketing/domain"
+)
+
+// PurgeSearch removes the terms of deleted posts and comments from the search index. Searches already skip such items,
+// but their words would stay on disk. Document numbers do not change, so searches can run meanwhile. Calls must not
+// overlap with each other, or with the closing of the database.
+func (p *Projection) PurgeSearch(ctx context.Context) error {
+	if err := p.purgeMemIndex(); err != nil {
+		return fmt.Errorf("query: search index: %w", err)
+	}
+
+	p.mu.RLock()
+	segments := p.segments
+	p.mu.RUnlock()
+
+	for _, s := range segments {
+		if err := ctx.Err(); err != nil {
+			return err
+		}
+		if s.purged.Swap(true) { // set first, so that a deletion during the purge clears it
+			continue
+		}
+		if err := p.purgeSegment(s); err != nil {
+			s.purged.Store(false)
+			return fmt.Errorf("query: search segment %d: %w", s.id, err)
+		}
+	}
+	return nil
+}
+
+// publishDeletions marks the segments that may contain an item that the change has deleted. The caller holds mu.
+func (c *change) publishDeletions() {
+	mark := func(at place) {
+		for _, s := range c.p.segments {
+			if !at.newer(s.newest) && !s.oldest.newer(at) {
+				s.purged.Store(false)
+			}
+		}
+	}
+
+	for id, s := range c.posts {
+		if s.dirty && s.before.present && s.now.Deleted {
+			mark(placeOf(s.now.CreatedAt, id))
+		}
+	}
+	for _, s := range c.comments {
+		if s.dirty && s.before.present && s.now.Deleted {
+			mark(s.at)
+		}
+	}
+}
+
+// purgeMemIndex purges the in-memory index, which a quiet site may write to disk months after a deletion.
+func (p *Projection) purgeMemIndex() error {
+	p.write.Lock()
+	index := p.index
+	docs := index.docs // the writer only appends
+	p.write.Unlock()
+
+	deleted, err := p.deletedDocuments(docs)
+	if err != nil {
+		return err
+	}
+
+	p.write.Lock()
+	if p.index == index && len(deleted) > 0 {
+		p.indexing.Lock()
+		index.removePostings(deleted)
+		p.indexing.Unlock()
+	}
+	flushDone := p.flushDone
+	p.write.Unlock()
+
+	<-flushDone // an index that is being written is purged as a segment
+	return nil
+}
+
+// purgeSegment rewrites a segment if it has terms of deleted items. Its Bloom filter in memory stays valid.
+func (p *Projection) purgeSegment(s segment) error {
+	index := newMemIndex(p.limits.words)
+	err := p.scan(segmentKey(kindDocument, s.id), func(_, chunk []byte) error {
+		for ; len(chunk) >= documentLen; chunk = chunk[documentLen:] {
+			index.docs = append(index.docs, readDocument(chunk))
+		}
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+
+	deleted, err := p.deletedDocuments(index.docs)
+	if err != nil || len(deleted) == 0 {
+		return err
+	}
+	if err := p.loadPostings(s, index); err != nil {
+		return err
+	}
+	if !index.removePostings(deleted) {
+		return nil
+	}
+
+	b := p.db.NewBatch()
+	defer b.Close()
+	blocks := segmentKey(kindWords, s.id)
+	if err := b.DeleteRange(blocks, prefixEnd(blocks), nil); err != nil {
+		return err
+	}
+	if _, err := index.write(b, s.id); err != nil {
+		return err
+	}
+	return p.db.counter.Commit(b)
+}
+
+// deletedDocuments returns the numbers of the documents whose items are deleted.
+func (p *Projection) deletedDocuments(docs []document) (map[uint32]bool, error) {
+	deleted := map[uint32]bool{}
+	for n, d := range docs {
+		gone, err := p.isDeleted(d)
+		if err != nil {
+			return nil, err
+		}
+		if gone {
+			deleted[uint32(n)] = true
+		}
+	}
+	return deleted, nil
+}
+
+// isDeleted reads the database directly, so that a purge evicts no cached posts.
+func (p *Projection) isDeleted(d document) (bool, error) {
+	if d.post.IsZero() {
+		var post domain.Post
+		_, err := p.read(idKey(kindPost, d.at.id), &post)
+		return post.Deleted, err
+	}
+
+	comment, _, err := p.commentAt(d.post, d.at)
+	return comment.Deleted, err
+}
+
+// loadPostings reads a segment's posting lists into an index.
+func (p *Projection) loadPostings(s segment, index *memIndex) error {
+	it, err := p.iterate(segmentKey(kindWords, s.id))
+	if err != nil {
+		return err
+	}
+
+	s.words(it, nil, func(word, encoded []byte) bool {
+		list := index.ensurePosting(word)
+		docs := newPostingIter(encoded)
+		for n, ok := docs.seek(0); ok; n, ok = docs.seek(n + 1) {
+			list.docs = append(list.docs, n)
+		}
+		index.postings += len(list.docs)
+		return true
+	})
+	return errors.Join(it.Error(), it.Close())
+}
+
+// removePostings removes documents from all posting lists, and the terms that no other document has. It reports whether
+// the index has changed.
+func (m *memIndex) removePostings(docs map[uint32]bool) bool {
+	before := m.postings
+	for term, list := range m.words {
+		kept := slices.DeleteFunc(list.docs, func(n uint32) bool { return docs[n] })
+		m.postings -= len(list.docs) - len(kept)
+		list.docs = kept
+		if len(kept) == 0 {
+			delete(m.words, term)
+		}
+	}
+
+	for prefix, terms := range m.byPrefix {
+		m.byPrefix[prefix] = slices.DeleteFunc(terms, func(term string) bool { return m.words[term] == nil })
+		if len(m.byPrefix[prefix]) == 0 {
+			delete(m.byPrefix, prefix)
+		}
+	}
+
+	m.recent = termCache{}
+	return m.postings < before
+}
