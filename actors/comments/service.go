@@ -43,7 +43,8 @@ func New() shard.Spec {
 				domain.EvWithdrawn: shard.On(continueWithdrawal),
 			},
 		}},
-		Export: export,
+		Export:         export,
+		HasDeletedData: hasDeletedData,
 	}
 }
 
@@ -64,6 +65,13 @@ const (
 func key(id domain.ID) shard.Key { return shard.KeyOf(tableComment, id) }
 
 func postKey(id domain.ID) shard.Key { return shard.KeyOf(tablePost, id) }
+
+// hasDeletedData implements [shard.Spec.HasDeletedData]. The replies to a creation and to a deletion have no text.
+func hasDeletedData(v *shard.View, reply shard.EncodedReply) bool {
+	var change domain.CommentChange
+	var current domain.Comment
+	return reply.As(&change) && !change.Comment.Deleted && v.Get(key(change.Comment.ID), &current) && current.Deleted
+}
 
 // export emits every comment, like, pin and lock in its current state, to bootstrap a read model.
 func export(v *shard.View, emit func(domain.EventData) error) (err error) {

@@ -35,7 +35,8 @@ func New() shard.Spec {
 			Producer: "moderation", Route: shard.BySubject,
 			On: map[domain.EventType]shard.EventHandler{domain.EvPostDecided: shard.On(s.decided)},
 		}},
-		Export: export,
+		Export:         export,
+		HasDeletedData: hasDeletedData,
 	}
 }
 
@@ -48,6 +49,13 @@ const (
 )
 
 func key(id domain.ID) shard.Key { return shard.KeyOf(tablePost, id) }
+
+// hasDeletedData implements [shard.Spec.HasDeletedData]. The replies to a creation and to a deletion have no text.
+func hasDeletedData(v *shard.View, reply shard.EncodedReply) bool {
+	var change domain.PostChange
+	var current domain.Post
+	return reply.As(&change) && !change.Post.Deleted && v.Get(key(change.Post.ID), &current) && current.Deleted
+}
 
 // export emits every post, page link and merge in its current state, to bootstrap a read model.
 func export(v *shard.View, emit func(domain.EventData) error) (err error) {

@@ -91,6 +91,23 @@ func removeRuleReasons(tx *shard.Tx, e *domain.Withdrawn) {
 	})
 }
 
+// hasDeletedData implements [shard.Spec.HasDeletedData], for the texts that a deletion removes from a ticket.
+func hasDeletedData(v *shard.View, reply shard.EncodedReply) bool {
+	var change domain.TicketChange
+	if !reply.As(&change) && !reply.As(&change.Ticket) {
+		return false
+	}
+
+	var current domain.Ticket
+	if !v.Get(key(change.Ticket.ID), &current) {
+		return false
+	}
+
+	textErased := change.Ticket.Text != "" && current.Text == ""
+	noteErased := change.Ticket.Note != "" && current.Note == "" && current.State == domain.TicketClosed
+	return textErased || noteErased
+}
+
 // scanAbout visits all tickets about a post or comment. Closed tickets have no index by subject, so it reads the slot's
 // tickets that are younger than the item.
 func scanAbout(tx *shard.Tx, author, subject domain.ID, visit func(*domain.Ticket)) {

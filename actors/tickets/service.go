@@ -72,9 +72,11 @@ func New(raids *raid.Detector) shard.Spec {
 				domain.EvTrialStarted:    shard.On(trialStarted),
 			},
 		}},
-		Tidy:   s.cleanup,
-		Export: export,
-		Eraser: eraser(),
+		Tidy: s.cleanup,
+
+		HasDeletedData: hasDeletedData,
+		Export:         export,
+		Eraser:         eraser(),
 	}
 }
 

@@ -115,8 +115,10 @@ func New() shard.Spec {
 			shard.Command(opRestoreAddress, restoreAddress),
 			shard.Command(opRestorePreferences, restorePreferences),
 		},
-		Tidy:   s.cleanup,
-		Export: export,
+		Tidy: s.cleanup,
+
+		HasDeletedData: hasDeletedData,
+		Export:         export,
 	}
 }
 

@@ -133,11 +133,13 @@ type Actor struct {
 	gainErr  atomic.Pointer[error] // why the shard does not lead although its replica does, or nil
 	yielded  time.Time             // time of the last leadership transfer after Gain failed
 	tidied   time.Time             // end of the last complete cleanup pass
-	readers  func() map[uint16]*Handler
-	codec    func() Codec // for readers
-	leadOnce sync.Once
-	feeds    atomic.Pointer[[]*puller] // nil unless the shard leads
-	led      chan struct{}             // closed when the shard leads for the first time
+
+	redactFrom []byte // the expiry key of the next reply to check for deleted data; nil is the first
+	readers    func() map[uint16]*Handler
+	codec      func() Codec // for readers
+	leadOnce   sync.Once
+	feeds      atomic.Pointer[[]*puller] // nil unless the shard leads
+	led        chan struct{}             // closed when the shard leads for the first time
 }
 
 // Messages that the actor sends to itself.

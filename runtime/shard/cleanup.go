@@ -1,16 +1,21 @@
 package shard
 
-import "time"
+import (
+	"time"
+
+	"ticketing/runtime/store"
+)
 
 // tidyEvery is the pause between two complete cleanup passes.
 const tidyEvery = time.Hour
 
-// tidyUp is the internal request for one step of [Spec.Tidy].
+// tidyUp is the internal request for one step of [Spec.Tidy] and of the redaction of replies.
 type tidyUp struct{}
 
 // tidy enqueues a cleanup step if a pass is due. A pass takes one step per tick until it has covered the whole state.
 func (a *Actor) tidy() {
-	if a.leading && a.spec.Tidy != nil && a.cfg.Now().Sub(a.tidied) >= tidyEvery {
+	hasWork := a.spec.Tidy != nil || a.spec.HasDeletedData != nil
+	if a.leading && hasWork && a.cfg.Now().Sub(a.tidied) >= tidyEvery {
 		a.enqueue(&Request{Cmd: &tidyUp{}})
 	}
 }
@@ -19,11 +24,15 @@ func (a *Actor) tidyUp(b *batch) {
 	tx := a.begin(b)
 	more := false
 	_, err := a.guarded(tx, func() (any, error) {
-		more = a.spec.Tidy(tx)
+		more = a.redactReplies(tx)
+		if a.spec.Tidy != nil && a.spec.Tidy(tx) {
+			more = true
+		}
 		tx.updateIndexes()
 		return nil, nil
 	})
 	if err != nil {
+		a.redactFrom = nil
 		a.cfg.Logger.Error("failed to clean up expired records", "service", a.spec.Service, "shard", a.cfg.Index,
 			"error", err)
 	} else {
@@ -32,4 +41,17 @@ func (a *Actor) tidyUp(b *batch) {
 	if !more {
 		a.tidied = a.cfg.Now()
 	}
+}
+
+// deleteExpired deletes a range from its first committed key on, if it has one. Successive deletions then do not
+// overlap. Overlapping ones cost Pebble quadratic time and memory until the memtable is flushed. from and to must have
+// the same first byte.
+func (a *Actor) deleteExpired(b *batch, kind store.Kind, from, to []byte) {
+	v := a.committedView()
+	v.scanFrom(kind, from[:1], from, func(first, _ []byte) bool {
+		if string(first) < string(to) {
+			b.deleteRange(kind, first, to)
+		}
+		return false
+	})
 }

@@ -36,6 +36,9 @@ func expiryKey(minute uint32, id []byte) []byte {
 	return append(binary.BigEndian.AppendUint32([]byte{dedupeExpiry}, minute), id...)
 }
 
+// expiringKey returns the key of the dedupe record that an expiry key refers to.
+func expiringKey(expiry []byte) Key { return append(Key{dedupeDerived}, expiry[5:]...) }
+
 // storedReply returns the reply of a command that has already been executed. It fails if the ID was used with a
 // different body, or if a generated ID is older than the deduplication window.
 func (a *Actor) storedReply(tx *Tx, h *Handler, m *domain.Meta, cmd any) (reply any, found bool, err error) {
@@ -50,6 +53,10 @@ func (a *Actor) storedReply(tx *Tx, h *Handler, m *domain.Meta, cmd any) (reply 
 	}
 
 	found = tx.read(store.KindDedupe, dedupeKey(m.ID), func(v []byte) {
+		if len(v) == bodyHashLen { // see withoutReply
+			err = domain.Errorf(domain.Reused, "This idempotency key was already used, for data that has since been deleted.")
+			return
+		}
 		if body := binary.BigEndian.Uint64(v); body != m.Body {
 			err = domain.Errorf(domain.Reused, "This idempotency key was already used for a different request.")
 			return
@@ -91,7 +98,8 @@ func (a *Actor) expireReplies(b *batch) {
 	now := time.UnixMilli(b.now)
 	if b.base.Time != 0 && minuteOf(now) != minuteOf(time.UnixMilli(b.base.Time)) {
 		old := minuteOf(now.Add(-domain.GeneratedTTL)) // this minute is kept: its IDs may still be valid
-		b.deleteRange(store.KindDedupe, []byte{dedupeGenerated}, binary.BigEndian.AppendUint32([]byte{dedupeGenerated}, old))
+		end := binary.BigEndian.AppendUint32([]byte{dedupeGenerated}, old)
+		a.deleteExpired(b, store.KindDedupe, []byte{dedupeGenerated}, end)
 		a.unindexReplies(b, old)
 		if a.expired == nil {
 			a.expired = []byte{dedupeExpiry}
@@ -115,7 +123,7 @@ func (a *Actor) expireReplies(b *batch) {
 		}
 		n++
 		b.drop(store.KindDedupe, k)
-		reply := append([]byte{dedupeDerived}, k[5:]...)
+		reply := expiringKey(k)
 		a.unindexReply(b, reply)
 		b.drop(store.KindDedupe, reply)
 		return true

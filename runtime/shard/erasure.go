@@ -157,8 +157,8 @@ func (e *Eraser) redactReply(es domain.Erasures, val []byte) []byte {
 			return wire.Append(slices.Clone(val[:bodyHashLen]), reply)
 		}
 	}
-	if es.MentionedIn(val) { // the record must stay, or a retry would take effect again
-		return binary.BigEndian.AppendUint64(nil, ^binary.BigEndian.Uint64(val))
+	if es.MentionedIn(val) {
+		return withoutReply(val)
 	}
 	return nil
 }

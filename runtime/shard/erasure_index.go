@@ -136,20 +136,20 @@ func (a *Actor) unindexReply(b *batch, k Key) {
 
 // unindexReplies deletes the rows of the replies to command IDs that were generated before a minute.
 func (a *Actor) unindexReplies(b *batch, minute uint32) {
-	a.unindexSegments(b, replySegment(0), replySegment(minute))
+	if a.hasErasureIndex(b) {
+		a.unindexSegments(b, replySegment(0), replySegment(minute))
+	}
 }
 
 // unindexEvents deletes the rows of the events before first. In the partly retained segment, it may leave some rows for
 // the next call.
 func (a *Actor) unindexEvents(b *batch, first uint64) {
-	if first > b.head() {
-		a.unindexSegments(b, eventSegment(0), segmentKey(store.KindEvent+1, 0))
+	if !a.hasErasureIndex(b) {
 		return
 	}
-	if !a.unindexSegments(b, eventSegment(0), eventSegment(first)) {
-		return
-	}
+	a.unindexSegments(b, eventSegment(0), eventSegment(first))
 
+	// A quiet shard stays in one segment for years, so deleting that by range each time would overlap.
 	v := a.committedView()
 	n := 0
 	it := v.iterator(store.KindErasureIndex, eventSegment(first))
@@ -161,16 +161,28 @@ func (a *Actor) unindexEvents(b *batch, first uint64) {
 		}
 		return n < maxUnlinked
 	})
+
+	if first > b.head() && (n == maxUnlinked || b.backfills()) { // without events, there may be no next call
+		b.deleteRange(store.KindErasureIndex, eventSegment(first), eventSegment(first+segmentEvents))
+	}
 }
 
-// unindexSegments deletes a range of segments, and reports whether the shard has an index.
-func (a *Actor) unindexSegments(b *batch, from, to []byte) bool {
+func (a *Actor) hasErasureIndex(b *batch) bool {
 	v := View{shard: a.shard, db: a.log.DB(), batch: b, fatal: a.fatal, counter: a.cfg.Counter}
-	if !a.spec.Eraser.indexed(store.KindEvent, nil) || !v.erasureIndexBegun() {
-		return false
-	}
-	if string(from) < string(to) {
-		b.deleteRange(store.KindErasureIndex, from, to)
-	}
-	return true
+	return a.spec.Eraser.indexed(store.KindEvent, nil) && v.erasureIndexBegun()
 }
+
+// unindexSegments deletes a range of segments.
+func (a *Actor) unindexSegments(b *batch, from, to []byte) {
+	if string(from) >= string(to) {
+		return
+	}
+	if b.backfills() {
+		b.deleteRange(store.KindErasureIndex, from, to)
+		return
+	}
+	a.deleteExpired(b, store.KindErasureIndex, from, to)
+}
+
+// backfills reports whether the batch has a step of the backfill, whose rows for old records are not committed yet.
+func (b *batch) backfills() bool { return b.wrote(store.KindErasureIndex, erasureMarker) }

@@ -296,6 +296,7 @@ func (a *Actor) settle(c committed) {
 func (a *Actor) fail(b *batch, err error) {
 	a.takeOpen()
 	a.abandon(b)
+	a.redactFrom = nil // the batch may have had redactions
 	failed := retry("The outcome is unknown. It is safe to retry the same request.")
 	if errors.Is(err, replica.ErrNotLeader) {
 		failed = a.redirect("This shard is changing leaders.")

@@ -20,6 +20,9 @@ type Spec struct {
 	Lose func()
 	// Tidy, if set, is called periodically to delete some expired records. It reports whether its pass is incomplete.
 	Tidy func(tx *Tx) (more bool)
+	// HasDeletedData, if set, reports whether the stored reply to an idempotency key has data that was deleted since.
+	// The cleanup removes such a reply before it expires, and a retry of its command is then refused.
+	HasDeletedData func(v *View, reply EncodedReply) bool
 	// Export, if set, emits the whole state as the events that create it, to bootstrap a [Projection].
 	Export func(v *View, emit func(domain.EventData) error) error
 	// Redact, if set, removes secrets from a state value before it is written to a [Cut], which leaves the cluster.
