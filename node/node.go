@@ -108,6 +108,8 @@ type Options struct {
 	PasswordMemory uint32
 	// ReplyEmailDelay replaces the default of five seconds, in which an open page can mark a reply as read.
 	ReplyEmailDelay time.Duration
+	// PurgeInterval lets tests replace the six hours between two purges of deleted data.
+	PurgeInterval time.Duration
 	// Listener is the listener that will be passed to Serve. If it is set, health checks are served during startup.
 	Listener net.Listener
 	Memory   Memory

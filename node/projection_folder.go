@@ -34,6 +34,18 @@ func (n *Node) pruneOldQueries() {
 	}
 }
 
+// deleteReplacedQueries is like pruneOldQueries for a running node, whose upgrade may have been finalized since it
+// started. The next start needs an old read model until the current one is complete and durable.
+func (n *Node) deleteReplacedQueries() error {
+	if n.Format() < n.formats().Newest || !n.complete(n.query) {
+		return nil
+	}
+	if err := n.store.FlushState(queryFolder()); err != nil {
+		return err
+	}
+	return n.deleteOtherQueries()
+}
+
 func (n *Node) deleteOtherQueries() error {
 	fs := n.store.FS()
 	names, err := n.otherQueries()

@@ -1,40 +1,44 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"time"
 )
 
-// Schedule for purging deleted content from Raft logs and database files. A log entry is dropped by the second purge
-// that finds it, so within a day, even on a server that restarts every night.
+// Schedule for purging deleted data from the disk. A Raft log entry is dropped by the second purge that finds it, or by
+// the first one after a restart.
 const (
-	forgetFirst = time.Hour // after startup
-	forgetEvery = 6 * time.Hour
+	firstPurgeDelay = time.Hour // after startup
+	purgeInterval   = 6 * time.Hour
 )
 
-// runPurge purges deleted content periodically, until ctx ends.
+// runPurge purges deleted data periodically, until ctx ends. Every node runs it for its own files.
 func (n *Node) runPurge(ctx context.Context) {
-	t := time.NewTimer(forgetFirst)
-	defer t.Stop()
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-t.C:
-			t.Reset(forgetEvery)
-			if err := n.forget(ctx); err != nil && ctx.Err() == nil {
-				n.log.Warn("failed to purge deleted content from old log entries and files; retrying in a few hours", "error", err)
-			}
+	interval := cmp.Or(n.opts.PurgeInterval, purgeInterval)
+	n.pause(ctx, min(firstPurgeDelay, interval))
+	for ctx.Err() == nil {
+		began := time.Now()
+		err := n.purge(ctx)
+		if err == nil {
+			n.log.Info("purged deleted data from disk", "took", time.Since(began))
+		} else if ctx.Err() == nil {
+			n.log.Warn("failed to purge deleted data from disk; retrying in six hours", "error", err)
 		}
+
+		n.pause(ctx, interval)
 	}
 }
 
-// forget drops the Raft log entries that existed at its previous call, and purges deleted data from the database files.
-func (n *Node) forget(ctx context.Context) error {
-	var errs []error
+// purge deletes the copies of deleted data in old read models, the search index and the Raft logs, and then removes
+// their bytes from the database files. A step that fails does not keep the others from running.
+func (n *Node) purge(ctx context.Context) error {
+	errs := []error{n.deleteReplacedQueries(), n.query.PurgeSearch(ctx)}
 	for _, g := range n.replicas() {
-		errs = append(errs, g.replica.Forget())
+		errs = append(errs, g.replica.Purge())
 	}
-	return errors.Join(append(errs, n.store.Forget(ctx))...)
+
+	errs = append(errs, n.store.Purge(ctx))
+	return errors.Join(errs...)
 }

@@ -2,13 +2,9 @@ package node
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"fmt"
-	"io"
-	"math/rand/v2"
-	"os"
-	"path/filepath"
-	"strings"
 	"testing"
 	"time"
 
@@ -16,6 +12,8 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"ticketing/domain"
+	"ticketing/test/testutil/cleanup"
+	"ticketing/test/testutil/storetest"
 )
 
 // holding lists the values of a database that hold a text.
@@ -36,84 +34,84 @@ func holding(t *testing.T, db *pebble.DB, text string) (keys []string) {
 	return keys
 }
 
-// TestDeletedMeansDeleted: a day after a post and an account were deleted, nothing of them is left where nobody writes any more: in the state, which is
-// what backups have, in the logs, and in files. One with a write-ahead log may wait to be written over.
-func TestDeletedMeansDeleted(t *testing.T) {
-	const mark = "sesame"
-	clock, fs, r := &later{}, vfs.NewMem(), rand.New(rand.NewPCG(1, 0))
-	n := open(t, fs, clock)
-	b := &bench{T: t, users: n.Services().Users, at: clock.now().UTC().Truncate(time.Millisecond)}
-	u := b.signUp(mark+"@example.org", mark, domain.RoleUser)
-	c := domain.CreatePost{Meta: b.meta(), Author: domain.Author{ID: u.ID, Name: mark}, Title: "Open", Body: mark}
-	c.Meta.ID = domain.KeyCommandID(u.ID, "POST /api/posts", "key")
-	c.ID = domain.NewID(domain.SlotOf(u.ID[:]), c.At, r.Uint64())
-	_, err := n.Services().Posts.CreatePost(t.Context(), c)
-	b.must(err)
-	waitIdle(t, n)
-	if p, err := n.Services().Posts.Post(t.Context(), c.ID); err != nil || p.Status == domain.Pending {
-		t.Fatalf("the post is %v: %v", p.Status, err)
-	}
-	m := domain.CreateComment{Meta: b.meta(), Author: c.Author, Post: c.ID, Text: mark}
-	m.ID = domain.NewID(c.ID.Slot(), m.At, r.Uint64())
-	b.must(second(n.Services().Comments.CreateComment(t.Context(), m)))
-	gone := domain.DeleteItem{Meta: b.meta(), ID: m.ID, By: domain.Principal{ID: u.ID, Roles: u.Roles},
-		IfMatch: domain.AnyMatch}
-	b.must(second(n.Services().Comments.DeleteComment(t.Context(), gone)))
-	gone.Meta, gone.ID = b.meta(), c.ID
-	_, err = n.Services().Posts.DeletePost(t.Context(), gone)
-	b.must(err)
-	_, err = n.Services().Users.RemoveUser(t.Context(), domain.RemoveUser{Meta: b.meta(), User: u.ID, PasswordHash: mark})
-	b.must(err)
-
-	clock.by.Add(int64(26 * time.Hour))
-	for _, s := range n.services() {
-		eventually(t, s.name+" has forgotten", func() bool {
-			for _, g := range n.replicas() {
-				g.actor.Tidy()
-			}
-			return len(holding(t, n.store.State(s.name), mark)) == 0
-		})
-	}
-	for range 2 { // as it happens twice within the day
-		b.must(n.forget(t.Context()))
-	}
-	if left := holding(t, n.store.Log(), mark); len(left) > 0 {
-		t.Errorf("the logs hold %q", left)
-	}
-	eventually(t, "no file holds it", func() bool { // those that a database has replaced go a moment later
-		held := false
-		eachFile(t, fs, "/data", func(path string, content []byte) {
-			held = held || bytes.Contains(content, []byte(mark)) && !strings.HasSuffix(path, ".log")
-		})
-		return !held
-	})
-}
-
-func eachFile(t *testing.T, fs vfs.FS, dir string, each func(path string, content []byte)) {
+// openPurging starts a standalone node that purges often.
+func openPurging(t *testing.T, opts Options) *Node {
 	t.Helper()
-	names, err := fs.List(dir)
+	opts.PurgeInterval = 200 * time.Millisecond
+	n, err := Open(t.Context(), smallConfig(1), opts)
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, name := range names {
-		path := filepath.Join(dir, name)
-		info, err := fs.Stat(path)
-		switch {
-		case errors.Is(err, os.ErrNotExist): // the databases go on working
-		case err != nil:
-			t.Fatal(err)
-		case info.IsDir():
-			eachFile(t, fs, path, each)
-		default:
-			f, err := fs.Open(path)
-			if err != nil {
-				continue
-			}
-			content, err := io.ReadAll(f)
-			if err := errors.Join(err, f.Close()); err != nil {
-				t.Fatal(err)
-			}
-			each(path, content)
+
+	cleanup.Add(t, func() {
+		if err := n.Close(context.Background()); err != nil {
+			t.Error(err)
 		}
+	})
+	return n
+}
+
+// writeAndDelete lets a member with the marker in their name and address write a post, a comment and a support request
+// that contain it, and then deletes everything. The requests have idempotency keys, as those of the pages do. It returns
+// a function that retries the deletions.
+func writeAndDelete(t *testing.T, n *Node, at time.Time, marker string) (retry func()) {
+	ctx, services := t.Context(), n.Services()
+	b := &bench{T: t, users: services.Users, at: at}
+	u := b.signUp(marker+"@example.org", marker, domain.RoleUser)
+	keyed := func(key string) domain.Meta { return domain.Meta{ID: domain.KeyCommandID(u.ID, "test", key), At: at} }
+	by := domain.Principal{ID: u.ID, Name: marker, Roles: u.Roles}
+	author := domain.Author{ID: u.ID, Name: marker}
+	post := domain.NewID(u.ID.Slot(), at, 1)
+	comment := domain.NewID(post.Slot(), at, 2)
+
+	b.must(second(services.Users.SetName(ctx, domain.SetName{Meta: keyed("name"), User: u.ID, Name: marker})))
+	b.must(second(services.Posts.CreatePost(ctx,
+		domain.CreatePost{Meta: keyed("post"), ID: post, Author: author, Title: "Open", Body: marker})))
+	waitIdle(t, n)
+	b.must(second(services.Comments.CreateComment(ctx,
+		domain.CreateComment{Meta: keyed("comment"), ID: comment, Author: author, Post: post, Text: marker})))
+
+	edited := marker + ", please"
+	b.must(second(services.Comments.EditComment(ctx,
+		domain.EditComment{Meta: keyed("edit comment"), ID: comment, By: by, Text: edited, IfMatch: domain.AnyMatch})))
+	b.must(second(services.Posts.EditPost(ctx,
+		domain.EditPost{Meta: keyed("edit post"), ID: post, By: by, Title: "Open", Body: edited,
+			IfMatch: domain.AnyMatch})))
+	b.must(second(services.Tickets.OpenTicket(ctx, domain.OpenTicket{
+		Meta: keyed("ticket"),
+		ID:   domain.NewID(u.ID.Slot(), at, 3),
+		Kind: domain.TicketSupport,
+		By:   by,
+		Text: marker,
+	})))
+	waitIdle(t, n)
+
+	retry = func() {
+		b.must(second(services.Comments.DeleteComment(ctx,
+			domain.DeleteItem{Meta: keyed("delete comment"), ID: comment, By: by, IfMatch: domain.AnyMatch})))
+		b.must(second(services.Posts.DeletePost(ctx,
+			domain.DeleteItem{Meta: keyed("delete post"), ID: post, By: by, IfMatch: domain.AnyMatch})))
 	}
+	retry()
+	b.must(second(services.Users.RemoveUser(ctx,
+		domain.RemoveUser{Meta: keyed("leave"), User: u.ID, PasswordHash: marker})))
+	eventually(t, "the support request is erased", func() bool {
+		return len(holding(t, n.store.State(queryFolder()), marker)) == 0
+	})
+	return retry
+}
+
+// The test calls no job, so it also fails if a standalone node does not start one.
+func TestDeletedMeansDeleted(t *testing.T) {
+	const marker = "zqsesame"
+	clock, fs := &later{}, vfs.NewMem()
+	copyTemplate(t, fs, 1)
+	opts := quietOptions(t, fs)
+	opts.Now = clock.now
+	n := openPurging(t, opts)
+	retryDeletions := writeAndDelete(t, n, clock.now().UTC().Truncate(time.Millisecond), marker)
+
+	clock.by.Add(int64(24*time.Hour - purgeInterval))
+	storetest.AwaitPurge(t, fs, "/data", marker)
+	retryDeletions()
 }

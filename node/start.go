@@ -68,7 +68,6 @@ func (n *Node) openReplicas(ctx, running context.Context) error {
 	n.running.Go(func() { n.announce(running) })
 	n.running.Go(func() { n.runReplicas(running) })
 	n.running.Go(func() { n.runPlacement(running) })
-	n.running.Go(func() { n.runPurge(running) })
 	return nil
 }
 
@@ -168,6 +167,7 @@ func (n *Node) startServices(ctx, running context.Context) error {
 	if err := n.openQuery(running); err != nil {
 		return err
 	}
+	n.running.Go(func() { n.runPurge(running) })
 	if n.peers != nil {
 		n.peers.Handle(copyPurpose, n.sendCopy)
 	}

@@ -18,7 +18,8 @@ type compactor struct {
 	bytes   atomic.Uint64 // size of the entries appended since the last compaction
 	retry   atomic.Uint64 // after a failure, the log index at which to try again
 	held    atomic.Int64  // outgoing snapshots that pin the log
-	seen    atomic.Uint64 // last index of the log at the previous call of Forget
+
+	purgeable atomic.Uint64 // last index of the log at the previous call of Purge, or when it was opened
 }
 
 const (
@@ -31,6 +32,9 @@ const (
 func (c *compactor) init(r *Replica) {
 	c.due = make(chan struct{}, 1)
 	r.log.grown = r.grown
+
+	_, last := r.log.bounds()
+	c.purgeable.Store(last)
 }
 
 // grown accounts for appended entries, and schedules a compaction if one is due.
@@ -136,29 +140,6 @@ func (r *Replica) compact() error {
 	}
 	r.compactor.bytes.Add(-size)
 	return nil
-}
-
-// Forget makes the state durable, and deletes the log entries that already existed at the previous call, regardless of
-// the compaction thresholds. Otherwise an idle group would retain deleted user data for years. A follower that was down
-// for longer than the interval between two calls needs a snapshot.
-func (r *Replica) Forget() error {
-	if r.held.Load() > 0 || r.running.Swap(true) {
-		return nil // a follower still needs the entries, or a compaction is running
-	}
-	defer r.running.Store(false)
-
-	first, last := r.log.bounds()
-	old := min(r.seen.Swap(last), max(last, 1)-1) // Raft needs the last entry
-	if first == 0 || old < first {
-		return nil
-	}
-	if err := r.compact(); err != nil {
-		return err
-	}
-	if old = min(old, r.compacted()); old < first {
-		return nil
-	}
-	return r.log.DeleteRange(first, old)
 }
 
 // boundTrailing lowers Raft's TrailingLogs if the entries are large.

@@ -4,8 +4,6 @@ import (
 	"sync/atomic"
 	"testing"
 	"time"
-
-	"ticketing/test/testutil/storetest"
 )
 
 // TestCompactionRests: a log that is long because its end is not committed cannot be compacted, and that
@@ -93,37 +91,4 @@ func TestLogIsKept(t *testing.T) {
 	c.connect()
 	c.mu.Unlock()
 	eventually(t, "the log is compacted", func() bool { return compactions.Load() > before })
-}
-
-// TestForget: a log loses what it held at the call before, however little that is, and the group goes
-// on, also after a power loss.
-func TestForget(t *testing.T) {
-	s := openSingle(t, storetest.NewDisk(), nil)
-	s.propose(1, 10)
-	_, end := s.log.bounds()
-	forget := func() (first uint64) {
-		t.Helper()
-		if err := s.Forget(); err != nil {
-			t.Fatal(err)
-		}
-		first, _ = s.log.bounds()
-		return first
-	}
-	if first := forget(); first > end-10 {
-		t.Errorf("the log begins with %d: entries that were there for the first time are gone", first)
-	}
-	s.propose(11, 20)
-	if first := forget(); first != end+1 {
-		t.Errorf("the log begins with %d, not %d", first, end+1)
-	}
-	for range 2 {
-		if first := forget(); first != end+10 {
-			t.Errorf("of a quiet log %d is the first, and not the last, %d", first, end+10)
-		}
-	}
-	s = openSingle(t, s.crash(), nil)
-	s.expect(20)
-	s.propose(21, 25)
-	s.expect(25)
-	s.close()
 }

@@ -31,7 +31,7 @@ func TestCompactedAndTransferredTablesAreCompressed(t *testing.T) {
 	if err := to.take(replace(t, to), sent(t, from, nil)); err != nil {
 		t.Fatal(err)
 	}
-	if err := from.Forget(t.Context()); err != nil {
+	if err := from.Purge(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	for name, n := range map[string]*Node{"compacted": from, "transferred": to} {

@@ -37,6 +37,11 @@
 //
 // Package replica documents the values.
 //
+// # Purge
+//
+// Deleting a key leaves its bytes in the files until [Node.Purge] runs. The purge reserves Pebble's range keys, and the
+// keys from ff ff fe on: neither kind of database may store any.
+//
 // # Format record
 //
 // In both kinds of database, the format record is "ticketing", a zero byte, the format version (2 bytes) and the

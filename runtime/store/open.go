@@ -181,8 +181,9 @@ func (n *Node) createDB(name, dir string, cache *pebble.Cache) error {
 }
 
 func (n *Node) dbOptions(name string, cache *pebble.Cache) *pebble.Options {
+	disk := &failStop{n.fs, n.opts.Patience, &n.slow, &n.space, n.Fatal}
 	o := &pebble.Options{
-		FS:                 bufferedTables{&failStop{n.fs, n.opts.Patience, &n.slow, &n.space, n.Fatal}},
+		FS:                 bufferedTables{optionalRecycling{disk, &n.noRecycling}},
 		Cache:              cache,
 		MemTableSize:       jitter(n.opts.memTableSize(name)),
 		FormatMajorVersion: pebble.FormatTableFormatV6, // WAL sync chunks and footer checksums; pinned on purpose
@@ -194,6 +195,7 @@ func (n *Node) dbOptions(name string, cache *pebble.Cache) *pebble.Options {
 			},
 		},
 	}
+	o.MaxManifestFileSize = 1 // only the number of edits decides on a new manifest; see rotateFiles
 	o.Experimental.CompactionScheduler = &compactor{all: &n.compactions}
 	for i := range o.Levels {
 		o.Levels[i].BlockSize = blockSize

@@ -59,6 +59,9 @@ type Node struct {
 
 	compactions compactions
 	withheld    cacheReservation
+
+	purging     sync.Mutex  // serializes Purge
+	noRecycling atomic.Bool // write-ahead logs get new files, during a purge
 }
 
 // state is the database of a service's shards.

@@ -1,4 +1,4 @@
-// Package storetest provides a simulated disk for crash tests.
+// Package storetest provides a simulated disk for crash tests, and searches the files of databases.
 package storetest
 
 import (
