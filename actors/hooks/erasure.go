@@ -29,11 +29,16 @@ func (s *service) externalErased(tx *shard.Tx, ev *domain.Event, x *domain.Exter
 	return nil
 }
 
-// concernsEvent implements shard.Eraser. Receivers still need the events about the deletions themselves.
+// concernsEvent implements shard.Eraser.
 func concernsEvent(es domain.Erasures, _ shard.Key, decode func(any)) bool {
 	var e domain.WebhookEvent
 	decode(&e)
-	return es.Covers(e.Author, e.Subject) && e.Type != domain.HookItemDeleted && e.Type != domain.HookAuthorErased
+	return es.Covers(e.Author, e.Subject) && !announcesDeletion(&e)
+}
+
+// announcesDeletion reports whether an event is about a deletion. Receivers still need such events after an erasure.
+func announcesDeletion(e *domain.WebhookEvent) bool {
+	return e.Type == domain.HookItemDeleted || e.Type == domain.HookAuthorErased
 }
 
 // eraseEvent leaves only an event's place in the spool.

@@ -14,4 +14,7 @@ const (
 
 	opAnnounce = 9
 	opSpooled  = 10
+
+	opSpaceEvents = 11
+	opEraseEvents = 12
 )

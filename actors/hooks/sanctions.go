@@ -20,7 +20,7 @@ func (s *service) sanctionChanged(tx *shard.Tx, ev *domain.Event, c *domain.Sanc
 	default:
 		if sanction.Erased {
 			eachEventAbout(tx, sanction.ID, eraseEvent)
-		} else if sanction.Reason == "" && sanction.Suspends() { // a ban outlasts its account, without the reason
+		} else if sanction.Reason == "" { // a ban or mute outlasts its account, without the reason
 			eachEventAbout(tx, sanction.ID, removeReason)
 		}
 		return nil

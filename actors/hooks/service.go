@@ -36,6 +36,8 @@ func New(producers int, news func()) shard.Spec {
 			shard.Query(opSpooled, s.spooledEvents),
 			shard.Command(opReport, s.report),
 			shard.Essential(shard.Command(opAnnounce, s.announceProblem)), // the problem may be a full disk
+			shard.Query(opSpaceEvents, spaceEvents),
+			shard.Command(opEraseEvents, eraseEvents),
 			shard.BackfillHandler(),
 		},
 		Subscriptions: []shard.Subscription{{

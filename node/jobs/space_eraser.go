@@ -65,7 +65,7 @@ func (r *Runner) eraseSpace(ctx context.Context, d control.SpaceDeletion, erased
 	// Webhooks go first, so that their receivers are not sent an event for every deleted comment.
 	for _, erase := range []func(context.Context, string) (int, error){r.eraseWebhooks, r.dropFromModels,
 		r.Control.EraseSpace, threads, r.erasePageLinks, r.eraseFollows, r.Moderation.EraseSpace,
-		tickets.NewClient(r.System).EraseSpace} {
+		tickets.NewClient(r.System).EraseSpace, hooks.NewClient(r.System).EraseSpace} {
 		// A node that has lost the leadership stops, because the next leader may release the slug.
 		if !slices.ContainsFunc(r.Control.PendingDeletions(),
 			func(p control.SpaceDeletion) bool { return p.Slug == d.Slug }) {
