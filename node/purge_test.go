@@ -52,8 +52,8 @@ func openPurging(t *testing.T, opts Options) *Node {
 }
 
 // writeAndDelete lets a member with the marker in their name and address write a post, a comment and a support request
-// that contain it, and then deletes everything. The requests have idempotency keys, as those of the pages do. It returns
-// a function that retries the deletions.
+// that contain it, warns them with it, and then deletes everything. The requests have idempotency keys, as those of the
+// pages do. It returns a function that retries the deletions.
 func writeAndDelete(t *testing.T, n *Node, at time.Time, marker string) (retry func()) {
 	ctx, services := t.Context(), n.Services()
 	b := &bench{T: t, users: services.Users, at: at}
@@ -83,6 +83,15 @@ func writeAndDelete(t *testing.T, n *Node, at time.Time, marker string) (retry f
 		Kind: domain.TicketSupport,
 		By:   by,
 		Text: marker,
+	})))
+	b.must(second(services.Sanctions.ApplySanction(ctx, domain.ApplySanction{
+		Meta: keyed("warning"),
+		Sanction: domain.Sanction{
+			ID:     domain.NewID(u.ID.Slot(), at, 5),
+			Kind:   domain.SanctionWarn,
+			Author: u.ID,
+			Reason: marker,
+		},
 	})))
 	waitIdle(t, n)
 

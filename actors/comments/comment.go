@@ -217,9 +217,21 @@ func (s *service) delete(tx *shard.Tx, cmd *domain.DeleteItem) (domain.CommentCh
 	return domain.CommentChange{Comment: c}, nil
 }
 
+// eraseReason removes a deleted comment's reason, which can quote it, and reports whether it had one. Releases up to
+// 1b88f14d left the reason in the tombstone.
+func eraseReason(c *domain.Comment) bool {
+	if !c.Deleted || c.Reason == "" {
+		return false
+	}
+	c.Reason = ""
+	c.StoredCode = domain.ReasonNone
+	return true
+}
+
 // erase turns a comment into a tombstone.
 func erase(tx *shard.Tx, c *domain.Comment) {
 	c.Deleted = true
+	eraseReason(c)
 	c.ShownRev = 0
 	c.Locale = ""
 	c.Amendment = nil

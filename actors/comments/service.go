@@ -44,6 +44,7 @@ func New() shard.Spec {
 			},
 		}},
 		Export:         export,
+		Tidy:           shard.RepairOnce(tableComment, eraseReason),
 		HasDeletedData: hasDeletedData,
 	}
 }

@@ -226,6 +226,17 @@ func scrubSanctions(tx *shard.Tx, author domain.ID, keep func(*domain.Sanction) 
 	}
 }
 
+// hasErasedSanction implements [shard.Spec.HasDeletedData], for a sanction whose reason has been erased.
+func hasErasedSanction(v *shard.View, reply shard.EncodedReply) bool {
+	var s domain.Sanction
+	if !reply.Is(&s) || s.Reason == "" {
+		return false
+	}
+
+	current, _ := findSanction(v, s.ID) // zero if it was erased
+	return current.Reason == ""
+}
+
 // sanctionInSpace reports whether a row of tableSanction is a sanction in a space.
 func sanctionInSpace(slug string, k shard.Key, decode func(any)) bool {
 	var s domain.Sanction

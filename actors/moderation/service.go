@@ -147,6 +147,8 @@ func New(engine domain.RuleEngine, raids *raid.Detector, shards int, log *slog.L
 		Lose: s.loseLeadership,
 		Tidy: s.tidy,
 
+		HasDeletedData: hasErasedSanction,
+
 		Codec:   &decisionCodec{},
 		Indexes: []shard.Index{stoppedIndex(), writtenIndex()},
 		Eraser:  eraser(),

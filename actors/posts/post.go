@@ -200,9 +200,21 @@ func (s *service) delete(tx *shard.Tx, c *domain.DeleteItem) (domain.PostChange,
 	return domain.PostChange{Post: p}, nil
 }
 
+// eraseReason removes a deleted post's reason, which can quote it, and reports whether it had one. Releases up to
+// 1b88f14d left the reason in the tombstone.
+func eraseReason(p *domain.Post) bool {
+	if !p.Deleted || p.Reason == "" {
+		return false
+	}
+	p.Reason = ""
+	p.StoredCode = domain.ReasonNone
+	return true
+}
+
 // erase turns a post into a tombstone.
 func erase(tx *shard.Tx, p *domain.Post) {
 	p.Deleted = true
+	eraseReason(p)
 	p.ShownRev = 0
 	p.Amendment = nil
 	p.Messages = nil

@@ -36,6 +36,7 @@ func New() shard.Spec {
 			On: map[domain.EventType]shard.EventHandler{domain.EvPostDecided: shard.On(s.decided)},
 		}},
 		Export:         export,
+		Tidy:           shard.RepairOnce(tablePost, eraseReason),
 		HasDeletedData: hasDeletedData,
 	}
 }

@@ -74,21 +74,56 @@ func eraseAccount(tx *shard.Tx, c *eraseAccountCommand) (done struct{}, err erro
 	return done, nil
 }
 
-// removeRuleReasons removes the rules' reasons, which can quote the content, from the held tickets about a deleted post
-// or comment.
-func removeRuleReasons(tx *shard.Tx, e *domain.Withdrawn) {
-	scanAbout(tx, e.Author, e.Subject, func(t *domain.Ticket) {
-		if t.Kind != domain.TicketHeld || t.Text == "" {
-			return
+// HasReasons reports whether a ticket has a rule's reason for holding a post or comment, or a moderator's for rejecting
+// it. Both can quote the content.
+func HasReasons(t *domain.Ticket) bool {
+	if t.Item != domain.KindPost && t.Item != domain.KindComment {
+		return false
+	}
+	return (t.Kind == domain.TicketHeld && t.Text != "") || (t.Outcome == domain.OutcomeReject && t.Note != "")
+}
+
+// eraseReasons removes the reasons from a ticket about a deleted post or comment, including those of undone rejections.
+func eraseReasons(tx *shard.Tx, t *domain.Ticket) {
+	held := t.Kind == domain.TicketHeld
+	touched := editEntries(tx, t.ID, func(e *domain.TicketEntry) {
+		rejection := e.Kind == domain.EntryDecided && e.Outcome == domain.OutcomeReject
+		if rejection || (held && e.Kind == domain.EntryOpened) {
+			e.Text = ""
 		}
-		t.Text = ""
-		editEntries(tx, t.ID, func(e *domain.TicketEntry) {
-			if e.Kind == domain.EntryOpened {
-				e.Text = ""
-			}
-		})
-		saveAndEmit(tx, t)
 	})
+	if !touched && !HasReasons(t) {
+		return
+	}
+
+	if held {
+		t.Text = ""
+	}
+	if t.Outcome == domain.OutcomeReject {
+		t.Note = ""
+	}
+	saveAndEmit(tx, t)
+}
+
+type eraseReasonsCommand struct {
+	domain.Meta `cbor:"1,keyasint"`
+	Ticket      domain.ID `cbor:"2,keyasint"`
+}
+
+// EraseReasons removes the reasons from a ticket whose post or comment an earlier release has deleted. It can be
+// repeated, and is Unavailable while such a release leads the ticket's shard.
+func (c Client) EraseReasons(ctx context.Context, ticket domain.ID) error {
+	cmd := &eraseReasonsCommand{Ticket: ticket}
+	_, _, err := system.Command[struct{}](ctx, c.sys, Name, ticket.Slot(), opEraseReasons, cmd)
+	return err
+}
+
+func eraseOldReasons(tx *shard.Tx, c *eraseReasonsCommand) (done struct{}, err error) {
+	var t domain.Ticket
+	if tx.Get(key(c.Ticket), &t) {
+		eraseReasons(tx, &t)
+	}
+	return done, nil
 }
 
 // hasDeletedData implements [shard.Spec.HasDeletedData], for the texts that a deletion removes from a ticket.

@@ -20,6 +20,7 @@ const (
 	opExternalTickets = 440
 
 	opEraseAccount = 530
+	opEraseReasons = 531
 
 	opSyncBio = 640
 

@@ -33,6 +33,7 @@ func New(raids *raid.Detector) shard.Spec {
 			shard.Query(opSpaceTickets, s.spaceTickets),
 			shard.Command(opEraseTickets, s.eraseTickets),
 			shard.Command(opEraseAccount, eraseAccount),
+			shard.Command(opEraseReasons, eraseOldReasons),
 			shard.Command(opSyncBio, syncBio),
 			shard.Command(opRecordProfileRemoval, recordProfileRemoval),
 			shard.Command(opOpenSignUp, openSignUp),

@@ -369,7 +369,7 @@ func (s *service) withdrawn(tx *shard.Tx, _ *domain.Event, e *domain.Withdrawn) 
 	eraseReportedVersions(tx, e)
 	forgetHistory(tx, e.Author, e.Subject)
 	if e.HadReasons {
-		removeRuleReasons(tx, e)
+		scanAbout(tx, e.Author, e.Subject, func(t *domain.Ticket) { eraseReasons(tx, t) })
 	}
 	return nil
 }

@@ -5,11 +5,15 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// hasDeletedData implements [shard.Spec.HasDeletedData], for replies with an account that has since been deleted.
+// hasDeletedData implements [shard.Spec.HasDeletedData], for replies with an account or a bio that has since been
+// deleted.
 func hasDeletedData(v *shard.View, reply shard.EncodedReply) bool {
 	user := userInReply(reply)
 	var current account
-	return !user.ID.IsZero() && v.Get(accountKey(user.ID), &current) && current.User.Removed
+	if user.ID.IsZero() || !v.Get(accountKey(user.ID), &current) {
+		return false
+	}
+	return current.User.Removed || (user.Bio != "" && current.User.Bio == "")
 }
 
 // userInReply returns the account in one of the service's replies, or the zero value. Replies have no stored type, so it

@@ -96,10 +96,11 @@ func (r *Runner) StartCleanup(ctx context.Context) {
 	r.startImageJobs(ctx)
 	r.startOnLeader(ctx, r.suspensionSync())
 	r.startOnLeader(ctx, r.sampleErasure())
-	// The next three run on every node, because they are idempotent.
+	// The next four run on every node, because they are idempotent.
 	r.start(ctx, Job{Name: "bio reviews", Wake: r.Query.BioChanged(), Retry: eraseRetry, Step: r.syncBios})
 	r.start(ctx, Job{Name: "like erasure", Wake: r.Query.LikesOrphaned(), Retry: eraseRetry, Step: r.eraseLikes})
 	r.start(ctx, Job{Name: "ticket erasure", Wake: r.Query.AccountDeleted(), Retry: eraseRetry, Step: r.eraseTickets})
+	r.start(ctx, Job{Name: "reason erasure", Retry: 30 * time.Second, Step: r.eraseOldReasons})
 	r.start(ctx, r.commentWithdrawal())
 	r.start(ctx, r.spaceErasure())
 	r.start(ctx, Job{Name: "external content erasure", Every: deletionPoll, Wake: r.erasureBegun, Retry: deletionPoll,

@@ -1,6 +1,7 @@
 package shard
 
 import (
+	"bytes"
 	"encoding/binary"
 	"time"
 
@@ -22,6 +23,11 @@ type EncodedReply []byte
 
 // As decodes the reply into the zero value that target points to, and reports whether its fields fit.
 func (r EncodedReply) As(target any) bool { return wire.Unmarshal(r, target) == nil }
+
+// Is is like As, but also requires that the reply has exactly the fields that target's type encodes.
+func (r EncodedReply) Is(target any) bool {
+	return r.As(target) && bytes.Equal(wire.Marshal(target), r)
+}
 
 // withoutReply returns a dedupe record that refuses retries, because its body hash matches none. Without a record, a
 // retry would take effect again.

@@ -49,3 +49,31 @@ func (v *View) FindKeys(from Key, match func(k Key, decode func(value any)) bool
 	})
 	return found
 }
+
+// RepairOnce returns a [Spec.Tidy] that makes one pass over a table, and stores each row for which repair returns true.
+// Every new leader repeats the pass, which also covers what an older release wrote during an upgrade or a rollback.
+func RepairOnce[T any](table byte, repair func(*T) bool) func(*Tx) (more bool) {
+	var next Key
+	done := false
+	return func(tx *Tx) bool {
+		if done {
+			return false
+		}
+
+		next = tx.FindKeys(next, func(k Key, decode func(any)) bool {
+			if k.Table() != table {
+				return false
+			}
+
+			var row T
+			decode(&row)
+			repaired := repair(&row)
+			if repaired {
+				tx.Put(k, &row)
+			}
+			return repaired
+		}).Next
+		done = len(next) == 0
+		return !done
+	}
+}

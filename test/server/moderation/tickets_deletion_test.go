@@ -45,7 +45,7 @@ func TestStoryDeletionErasesCopies(t *testing.T) {
 		ann := s.member("Ann")
 		comment := s.comment(ann, "You are a worthless idiot and a moron", domain.Held)
 		held := s.queue(1)[0]
-		s.decide(held.ID, domain.OutcomeReject)
+		s.settled(s.Operator.Decide(s.ctx, held.ID, "", domain.OutcomeReject, "Do not call anyone a moron."))
 		s.wantStatus(comment, domain.Rejected)
 		paths := []string{events, "/api/decisions", "/api/decisions?subject=" + comment.String(), "/api/tickets",
 			"/api/tickets/" + held.ID.String(), "/queue/" + held.ID.String()}
@@ -90,6 +90,33 @@ func TestStoryDeletionErasesCopies(t *testing.T) {
 			"/posts/" + s.thread.String()}
 		s.awaitErased(map[string][]string{"Monalisa": paths}, func() { must(0, mod.RemoveMe(s.ctx, queuePassword)) })
 		poll.Until(t, "the claim is released", func() bool { return s.queue(1)[0].ClaimedBy == nil })
+	})
+
+	t.Run("a muted account", func(t *testing.T) {
+		s.t = t
+		fay := s.member("Fay")
+		must(s.Operator.CreateSanction(s.ctx, "",
+			client.NewSanction{User: must(fay.Me(s.ctx)).ID, Kind: "mute", Reason: "why she was muted"}))
+		s.awaitErased(map[string][]string{"why she was muted": {events}}, func() {
+			must(0, fay.RemoveMe(s.ctx, queuePassword))
+			delete(s.members, "fay@example.org")
+		})
+	})
+
+	t.Run("a space", func(t *testing.T) {
+		s.t = t
+		for _, slug := range []string{"chess", "darts"} {
+			must(s.Operator.CreateSpace(s.ctx, slug, slug))
+			must(s.Operator.Judge(s.ctx, slug,
+				client.JudgedText{ID: "1", Text: "Good game.", Author: client.Writer{ID: slug + "-player"}, Keep: true}))
+		}
+		s.get(s.Operator, "/api/export?space=chess")
+		s.awaitErased(map[string][]string{"chess-player": {events}}, func() {
+			must(0, s.Operator.DeleteSpace(s.ctx, "chess"))
+		})
+		if !s.staffSee("darts-player", events) {
+			t.Error("another space's event was erased")
+		}
 	})
 
 	t.Run("a repeated erasure is recorded once", func(t *testing.T) {
