@@ -21,7 +21,9 @@ func (r *Replica) Purge() error {
 	if err := r.compact(); err != nil {
 		return err
 	}
-	if old = min(old, r.compacted()); old < first {
+
+	old = min(old, r.compacted())
+	if old < first {
 		return nil
 	}
 	return r.log.DeleteRange(first, old)
