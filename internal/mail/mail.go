@@ -51,6 +51,11 @@ type Mailer struct {
 	sent, failed atomic.Uint64
 	refusals     refusalHistory
 	observer     Observer // may be nil
+
+	// relayed counts the emails sent to other domains than the sender's. Only these isolate a refusal to relay, because
+	// a misconfigured server still accepts email for its own domain.
+	relayed       atomic.Uint64
+	relayRefusals refusalHistory
 }
 
 // New validates the configuration and returns a Mailer. It does not connect.
@@ -64,7 +69,7 @@ func New(c Config) (*Mailer, error) {
 	if m.from, err = mail.ParseAddress(c.From); err != nil {
 		return nil, fmt.Errorf("mail: %q is not a valid sender, such as \"Ticketing <noreply@example.org>\"", c.From)
 	}
-	m.domain = m.from.Address[strings.LastIndexByte(m.from.Address, '@')+1:]
+	m.domain = domainOf(m.from.Address)
 	port := 587
 	if m.implicit {
 		port = 465
@@ -155,11 +160,7 @@ func (m *Mailer) SendMessage(ctx context.Context, email domain.EmailMessage, beg
 	}
 	err = client.SendWithSMTPClient(session, msg)
 	if err == nil || msg.IsDelivered() {
-		m.sent.Add(1)
-		m.refusals.accepted(email.To)
-		if m.observer != nil {
-			m.observer.EmailSent()
-		}
+		m.recordSent(email.To)
 		return nil
 	}
 

@@ -1,6 +1,7 @@
 package mail
 
 import (
+	"strings"
 	"time"
 
 	"ticketing/domain"
@@ -21,6 +22,21 @@ type Observer interface {
 // Observe sets the observer of all later emails. Call it before the Mailer is shared.
 func (m *Mailer) Observe(o Observer) { m.observer = o }
 
+// recordSent records that the server has accepted an email.
+func (m *Mailer) recordSent(to string) {
+	m.sent.Add(1)
+	if !strings.EqualFold(domainOf(to), m.domain) {
+		m.relayed.Add(1)
+	}
+	m.refusals.accepted(to)
+	m.relayRefusals.accepted(to)
+	if m.observer != nil {
+		m.observer.EmailSent()
+	}
+}
+
+func domainOf(address string) string { return address[strings.LastIndexByte(address, '@')+1:] }
+
 // assess records a failure after the login. outage means that other emails are likely to fail too. final means that the
 // server has clearly and permanently rejected the mailbox or the message.
 func (m *Mailer) assess(email domain.EmailMessage, err error, reply string) (outage, final bool) {
@@ -28,6 +44,9 @@ func (m *Mailer) assess(email domain.EmailMessage, err error, reply string) (out
 	switch concerns {
 	case scopeServer:
 		return true, false
+	case scopeRelay:
+		isolated, _ := m.relayRefusals.add(email.To, successMark{local: m.relayed.Load()})
+		return !isolated, false
 	case scopeMailbox:
 		return false, permanent
 	}

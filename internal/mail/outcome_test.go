@@ -89,7 +89,10 @@ func (s *scenario) send(to string, r refusal, want string) {
 	s.t.Helper()
 	s.failures = nil
 	go r.serve(s.ln)
-	err := s.mailer.Send(s.t.Context(), to+"@example.org", "s", "t")
+	if !strings.Contains(to, "@") {
+		to += "@example.org"
+	}
+	err := s.mailer.Send(s.t.Context(), to, "s", "t")
 
 	outcomes := map[domain.Kind]string{domain.OK: "sent", domain.Unavailable: "kept", domain.BadRequest: "dropped"}
 	got := outcomes[domain.KindOf(err)]
@@ -150,6 +153,17 @@ func TestOtherEmailsDecideWhetherARefusalIsAnOutage(t *testing.T) {
 		s.send("ann", r, alone)
 		s.send("bob", r, alone)
 	}
+}
+
+func TestOnlyARelayedEmailIsolatesARefusalToRelay(t *testing.T) {
+	s := newScenario(t)
+	denied := refusal{atRCPT, "554 5.7.1 Relay access denied"}
+	s.send("ann@example.net", denied, "kept, outage")
+	s.send("operator@Example.org", refusal{}, "sent")
+	s.send("ann@example.net", denied, "kept, outage")
+	s.send("bob@example.com", refusal{}, "sent")
+	s.send("ann@example.net", denied, "kept")
+	s.send("eve@example.com", denied, "kept, outage")
 }
 
 func TestSuccessOnAnotherNodeIsolatesARefusal(t *testing.T) {

@@ -15,6 +15,7 @@ type scope int
 const (
 	scopeUnknown   scope = iota
 	scopeServer          // the connection, the sender or the volume
+	scopeRelay           // the recipient's domain, or every domain but the server's own
 	scopeMailbox         // the mailbox does not exist, is full, or greylists
 	scopeRecipient       // the recipient, without a reason; Postfix also refuses unauthenticated clients this way
 	scopeContent         // the message's text or size
@@ -22,7 +23,8 @@ const (
 
 // The enhanced status codes are those of RFC 3463.
 var (
-	serverReply = regexp.MustCompile(`(?i)\brelay(ing|\s+(access|not|denied))|\bauth(enticat\w+)?\b|\bsender\b|` +
+	relayReply  = regexp.MustCompile(`(?i)\brelay(ing|\s+(access|not|denied))`)
+	serverReply = regexp.MustCompile(`(?i)\bauth(enticat\w+)?\b|\bsender\b|` +
 		`\bclient host\b|\bhelo\b|(sending|submission|daily|hourly|monthly|rate) ?(quota|limit)|` +
 		`\bper (minute|hour|day|month)|\b[45]\d\d[ -]"?[45]\.(3\.[125]|4\.5)\b|: 421[ -]`)
 	mailboxReply = regexp.MustCompile(`(?i)\b[45]\d\d[ -]"?[45]\.(1\.([12346]|10)|2\.[0-4])\b|gr[ae]ylist|` +
@@ -49,6 +51,8 @@ func classify(err error, reply string) (_ scope, permanent bool) {
 	switch {
 	case (!atRecipient && !afterText) || serverReply.MatchString(reply):
 		return scopeServer, permanent
+	case relayReply.MatchString(reply):
+		return scopeRelay, permanent
 	case atRecipient && mailboxReply.MatchString(reply):
 		return scopeMailbox, permanent
 	case afterText && sizeReply.MatchString(reply):
