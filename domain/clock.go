@@ -6,6 +6,9 @@ import "time"
 // correction.
 const ClockLeeway = time.Minute
 
+// MaxZoneOffset is how wrong a hardware clock can be if it has the local time instead of UTC.
+const MaxZoneOffset = 15 * time.Hour
+
 // FutureDated reports whether t, the time of something that has already happened, is too far after now for both clocks
 // to have been right.
 func FutureDated(t, now time.Time) bool { return t.Sub(now) > ClockLeeway }

@@ -91,6 +91,9 @@ func (s Session) Proven() time.Time {
 type UserSession struct {
 	Session Session `cbor:"1,keyasint"`
 	User    User    `cbor:"2,keyasint"`
+	// LatestTime is the latest time that the users service has seen, even if its clock was set back since. It is zero
+	// in a stale read, and before [Format10].
+	LatestTime time.Time `cbor:"800,keyasint,omitzero"`
 }
 
 // StartSession creates a session for a user who has just authenticated.

@@ -298,7 +298,6 @@ func TestForgedTokens(t *testing.T) {
 		"other key":     forge(t, k, "k1", none),
 		"jku":           with(func(_ jwt.MapClaims, h map[string]any) { delete(h, "kid"); h["jku"] = "https://evil.example/keys" }),
 		"no exp":        with(func(c jwt.MapClaims, _ map[string]any) { delete(c, "exp") }),
-		"future iat":    with(func(c jwt.MapClaims, _ map[string]any) { c["iat"] = now.Unix() + 120 }),
 		"wrong aud":     with(func(c jwt.MapClaims, _ map[string]any) { c["aud"] = "elsewhere" }),
 		"browser's aud": with(func(c jwt.MapClaims, _ map[string]any) { c["aud"] = string(edge.ForBrowser) }),
 		"wrong iss":     with(func(c jwt.MapClaims, _ map[string]any) { c["iss"] = "evil" }),
@@ -341,6 +340,8 @@ func TestForgedTokens(t *testing.T) {
 	}
 	for token, want := range map[string][2]string{
 		"nonsense": {"token_invalid", `Bearer realm="ticketing", error="invalid_token"`},
+		with(func(c jwt.MapClaims, _ map[string]any) { c["iat"] = now.Unix() + 120 }): {"token_expired",
+			`Bearer realm="ticketing", error="invalid_token", error_description="The access token expired"`},
 		with(func(c jwt.MapClaims, _ map[string]any) { c["exp"] = now.Unix() - 1 }): {"token_expired",
 			`Bearer realm="ticketing", error="invalid_token", error_description="The access token expired"`},
 	} {

@@ -2,6 +2,8 @@ package node
 
 import (
 	"slices"
+	"strconv"
+	"strings"
 	"testing"
 	"time"
 
@@ -162,6 +164,56 @@ func TestClockSetBackRevivesNothing(t *testing.T) {
 	if keys, err := b.node.control.APIKeys(t.Context()); err != nil || !keys[0].Over(b.at) {
 		t.Errorf("the API key is valid again: %+v, %v", keys, err)
 	}
+}
+
+func TestRestartWithClockSetBackRevivesNothing(t *testing.T) {
+	t.Parallel()
+	b := newClockBench(t)
+	b.invite(10 * time.Minute)
+	key := domain.APIKey{ID: domain.NewID(0, b.at, 1), Name: "bot", ExpiresAt: b.at.Add(10 * time.Minute)}
+	b.must(second(b.node.control.CreateKey(t.Context(), domain.CreateKey{Meta: b.meta(), By: rollout.System, Key: key})))
+
+	b.clock.by.Add(int64(20 * time.Minute)) // without a write
+	closeNode(t, b.node)
+	b.clock.by.Store(0)
+	b.open()
+
+	b.wantInvitations(0)
+	if keys, err := b.node.control.APIKeys(t.Context()); err != nil || !keys[0].Over(b.at) {
+		t.Errorf("the API key is valid again: %+v, %v", keys, err)
+	}
+}
+
+func TestUsedJWTStaysUsedAfterClockSetBack(t *testing.T) {
+	t.Parallel()
+	b := newClockBench(t)
+	user := domain.NewID(0, b.at, 1)
+	redeem := func(jti string) error {
+		return second(b.node.users.EnterByApp(t.Context(), domain.EnterByApp{
+			Meta:      b.meta(),
+			ID:        user,
+			Foreign:   domain.ForeignUser(user, "bob"),
+			Name:      "Bob",
+			Assertion: []byte(jti),
+			Until:     b.at.Add(5 * time.Minute),
+		}))
+	}
+	b.must(redeem("first"))
+	b.must(redeem("second"))
+
+	b.move(48 * time.Hour)
+	b.move(-48 * time.Hour)
+	for _, jti := range []string{"first", "second"} {
+		if err := redeem(jti); err == nil || !strings.Contains(err.Error(), "already been used") {
+			t.Errorf("the %s JWT was not refused as used: %v", jti, err)
+		}
+	}
+
+	for i := range 128 { // fills the archive, which must not grow any further
+		b.must(redeem(strconv.Itoa(i)))
+	}
+	b.move(48 * time.Hour)
+	b.must(redeem("first"))
 }
 
 func TestFutureDatedRecordsDoNotWaitForTheirDate(t *testing.T) {

@@ -24,6 +24,7 @@ func (n *Node) Close(ctx context.Context) error {
 		if n.gateway != nil {
 			errs = append(errs, n.gateway.Shutdown(ctx))
 		}
+		n.recordTime()
 		n.handOver()
 		n.stop() // stops the background goroutines
 		n.running.Wait()

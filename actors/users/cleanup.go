@@ -40,7 +40,7 @@ func (s *service) cleanup(tx *shard.Tx) (more bool) {
 // mayExpire skips most of the rows that every account has, without allocating. They add up over the years.
 func mayExpire(k shard.Key, value []byte) bool {
 	switch k.Table() {
-	case tableEmail, tableNotices, tableHistory, tableLog:
+	case tableEmail, tableNotices, tableHistory, tableLog, tableSpentArchive:
 		return false
 	case tableAccount:
 		return hasDeadlines(value)
@@ -95,9 +95,7 @@ func cleanupRow(tx *shard.Tx, k shard.Key, decode func(any)) {
 	case tableEmailHistory:
 		over = emailHistoryExpired(tx, k)
 	case tableSpent:
-		var until time.Time
-		decode(&until)
-		over = tx.At().Sub(until) >= spentRetention
+		archiveSpent(tx, k, decode)
 	case tableInherited, tableCopies, tableNotified:
 		var until time.Time
 		decode(&until)

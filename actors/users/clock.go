@@ -9,13 +9,8 @@ import (
 	"ticketing/runtime/shard"
 )
 
-const (
-	// spentRetention is how long the use of a single-use credential is remembered after its expiry, in case the clock is
-	// set back. It covers every time zone.
-	spentRetention = 15 * time.Hour
-	// maxQuotaPeriod is the longest period of a quota.
-	maxQuotaPeriod = 24 * time.Hour
-)
+// maxQuotaPeriod is the longest period of a quota.
+const maxQuotaPeriod = 24 * time.Hour
 
 // keepExpired implements [shard.Spec.KeepExpired] for the records that grant access.
 func keepExpired(tx *shard.Tx, passed func(time.Time) bool) {

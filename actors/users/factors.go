@@ -48,7 +48,7 @@ func beginTOTP(tx *shard.Tx, c *domain.ChangeFactors) (domain.UserSession, error
 	f.Pending = c.Secret
 	f.PendingUntil = tx.At().Add(domain.TOTPSetupLife)
 	tx.Put(factorsKey(c.User), &f)
-	return sessionWithUser(o.Session, a.User), nil
+	return sessionWithUser(&tx.View, o.Session, a.User), nil
 }
 
 func confirmTOTP(tx *shard.Tx, c *domain.ChangeFactors) (domain.UserSession, error) {
@@ -68,7 +68,7 @@ func confirmTOTP(tx *shard.Tx, c *domain.ChangeFactors) (domain.UserSession, err
 
 	tx.Put(factorsKey(c.User), &factors{TOTP: f.Pending, LastStep: c.Code.Step, Recovery: c.RecoveryCodes})
 	addMethod(tx, &a, &o, domain.AuthTOTP)
-	return sessionWithUser(o.Session, a.User), nil
+	return sessionWithUser(&tx.View, o.Session, a.User), nil
 }
 
 func (s *service) removeTOTP(tx *shard.Tx, c *domain.ChangeFactors) (domain.UserSession, error) {
@@ -93,7 +93,7 @@ func replaceRecoveryCodes(tx *shard.Tx, c *domain.ChangeFactors) (domain.UserSes
 		return domain.UserSession{}, errNoFactors
 	}
 	setRecoveryCodes(tx, c.User, c.RecoveryCodes)
-	return sessionWithUser(o.Session, a.User), nil
+	return sessionWithUser(&tx.View, o.Session, a.User), nil
 }
 
 func setRecoveryCodes(tx *shard.Tx, user domain.ID, hashes [][]byte) {
@@ -114,7 +114,7 @@ func verifyFactor(tx *shard.Tx, c *domain.ChangeFactors) (domain.UserSession, er
 	o.Methods |= method
 	tx.Put(sessionKey(o.User, o.ID), o)
 	tx.Emit(&domain.UserChanged{User: a.User}) // so that every gateway reads the session again
-	return sessionWithUser(o.Session, a.User), nil
+	return sessionWithUser(&tx.View, o.Session, a.User), nil
 }
 
 func (s *service) resetFactors(tx *shard.Tx, c *domain.ResetFactors) (domain.User, error) {

@@ -34,8 +34,8 @@ func findPasskey(tx *shard.Tx, c *domain.ChangePasskey) ([]domain.Passkey, int, 
 
 // spendChallenge accepts an unexpired challenge once.
 func spendChallenge(tx *shard.Tx, c *domain.ChangePasskey) error {
-	key := shard.KeyAt(tableSpent, c.User.Slot(), c.Challenge.Hash)
-	if tx.Has(key) || !tx.At().Before(c.Challenge.Expires) {
+	key := spentKey(c.User, c.Challenge.Hash)
+	if isSpent(tx, key) || !tx.At().Before(c.Challenge.Expires) {
 		return domain.InvalidField("", "The passkey request has expired. Try again.")
 	}
 	tx.Put(key, c.Challenge.Expires)
@@ -181,7 +181,7 @@ func removePassword(tx *shard.Tx, c *domain.ChangeFactors) (domain.UserSession, 
 	a.Hash = ""
 	tx.Put(accountKey(c.User), a)
 	forgetAccessProofs(tx, c.User)
-	return sessionWithUser(o.Session, a.User), nil
+	return sessionWithUser(&tx.View, o.Session, a.User), nil
 }
 
 // unchanged reports whether the password hash is still the one that the gateway saw when it confirmed the owner. An

@@ -45,7 +45,7 @@ func (s *service) setPassword(tx *shard.Tx, c *domain.SetPassword) (domain.UserS
 	tx.Put(accountKey(c.User), a)
 	s.revokeAccess(tx, c.User)
 	n := s.createSession(tx, &c.Session, c.User, methods)
-	return domain.UserSession{Session: n, User: a.User}, nil
+	return sessionWithUser(&tx.View, n, a.User), nil
 }
 
 // startProof stores the token hash of a link that is about to be emailed.

@@ -27,8 +27,8 @@ func authorizeScoped(tx *shard.Tx, c *domain.StartSession, a *account) error {
 		return nil
 	}
 
-	spent := shard.KeyAt(tableSpent, c.User.Slot(), c.Code.Hash)
-	if _, _, err := activeSession(tx, c.User, c.Code.Session); err != nil || tx.Has(spent) {
+	spent := spentKey(c.User, c.Code.Hash)
+	if _, _, err := activeSession(tx, c.User, c.Code.Session); err != nil || isSpent(tx, spent) {
 		return errCodeUsed
 	}
 

@@ -24,6 +24,19 @@ type bySession struct {
 
 var errNoSession = domain.CodeSessionEnded.Errorf("Sign in to continue.")
 
+// sessionWithUser combines a session with its user. SSO app sessions and restricted sessions have only the user role,
+// regardless of the account's roles.
+func sessionWithUser(v *shard.View, o domain.Session, u domain.User) domain.UserSession {
+	us := domain.UserSession{Session: o, User: u}
+	if !o.App.IsZero() || !o.Scope.IsZero() {
+		us.User.Roles = domain.RoleUser
+	}
+	if v.Format() >= domain.Format10 {
+		us.LatestTime = v.LatestSeen()
+	}
+	return us
+}
+
 // startSession creates a session and deletes the user's expired sessions.
 func (s *service) startSession(tx *shard.Tx, c *domain.StartSession) (domain.UserSession, error) {
 	a, err := activeAccount(&tx.View, c.User)
@@ -55,7 +68,7 @@ func (s *service) startSession(tx *shard.Tx, c *domain.StartSession) (domain.Use
 			return a.SeenAt.Compare(b.SeenAt)
 		}).Session)
 	}
-	return sessionWithUser(s.createSession(tx, c, c.User, methods), a.User), nil
+	return sessionWithUser(&tx.View, s.createSession(tx, c, c.User, methods), a.User), nil
 }
 
 // createSession writes a new session.
@@ -149,7 +162,7 @@ func (s *service) renewSession(tx *shard.Tx, c *domain.RenewSession) (domain.Use
 		return domain.UserSession{}, err
 	}
 	o.touch(tx)
-	return sessionWithUser(o.Session, a.User), nil
+	return sessionWithUser(&tx.View, o.Session, a.User), nil
 }
 
 // refreshSession rotates a refresh token. Reuse of an old token ends the session. That is reported in the reply,
@@ -160,7 +173,7 @@ func (s *service) refreshSession(tx *shard.Tx, c *domain.RefreshSession) (domain
 		return domain.Refreshed{}, errNoSession
 	}
 
-	r := domain.Refreshed{UserSession: sessionWithUser(o.Session, a.User)}
+	r := domain.Refreshed{UserSession: sessionWithUser(&tx.View, o.Session, a.User)}
 	idle := tx.At().Sub(o.effective().SeenAt)
 	if subtle.ConstantTimeCompare(o.Refresh, c.New) == 1 && idle <= domain.RefreshAgain {
 		return r, nil // a retry of a rotation that has just succeeded
@@ -208,7 +221,7 @@ func (s *service) session(v *shard.View, q *bySession) (domain.UserSession, erro
 		return domain.UserSession{}, errNoSession
 	}
 	a, err := activeAccount(v, q.User)
-	return sessionWithUser(o.Session, a.User), err
+	return sessionWithUser(v, o.Session, a.User), err
 }
 
 // listSessions lists a user's stored sessions, including expired ones, ordered by start time.

@@ -11,11 +11,8 @@ import (
 	"ticketing/runtime/system"
 )
 
-// Tables for the users of SSO apps. Rows are in the slot of the user's placeholder address.
-const (
-	tableForeign = 'f' // slot, address → foreign
-	tableSpent   = 'u' // slot, hash of a used JWT → its expiration time
-)
+// tableForeign has the users of SSO apps, in the slot of their placeholder address: slot, address → foreign.
+const tableForeign = 'f'
 
 // foreign links the user of an SSO app to an account.
 type foreign struct {
@@ -47,8 +44,7 @@ type enterCommand struct {
 
 // enter asks the client to claim a handle first if the app's user is new.
 func (s *service) enter(tx *shard.Tx, c *enterCommand) (r signUpReply, err error) {
-	if needsHandle(tx, c.Claimed) && !tx.Has(foreignKey(c.ID, c.Foreign)) &&
-		!tx.Has(shard.KeyAt(tableSpent, c.ID.Slot(), c.Assertion)) {
+	if needsHandle(tx, c.Claimed) && !tx.Has(foreignKey(c.ID, c.Foreign)) && !isSpent(tx, spentKey(c.ID, c.Assertion)) {
 		return signUpReply{NeedsHandle: c.ID}, nil
 	}
 	r.User, err = s.enterByApp(tx, c)
@@ -62,8 +58,8 @@ func (s *service) enterByApp(tx *shard.Tx, c *enterCommand) (domain.User, error)
 		return domain.User{}, err
 	}
 
-	spent := shard.KeyAt(tableSpent, c.ID.Slot(), c.Assertion)
-	if tx.Has(spent) {
+	spent := spentKey(c.ID, c.Assertion)
+	if isSpent(tx, spent) {
 		return domain.User{}, domain.CodeAssertionUsed.Errorf(
 			"This JWT has already been used. Create a new one with a different jti.")
 	}
@@ -142,15 +138,6 @@ func (s *service) setAppEmail(tx *shard.Tx, c *domain.SetAppEmail) (domain.Email
 	save(tx, &a)
 	out.User = a.User
 	return out, nil
-}
-
-// sessionWithUser combines a session with its user. SSO app sessions and restricted sessions have only the user role,
-// regardless of the account's roles.
-func sessionWithUser(o domain.Session, u domain.User) domain.UserSession {
-	if !o.App.IsZero() || !o.Scope.IsZero() {
-		u.Roles = domain.RoleUser
-	}
-	return domain.UserSession{Session: o, User: u}
 }
 
 // AppUser implements domain.UserService.

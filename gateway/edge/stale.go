@@ -130,7 +130,7 @@ func (g *Edge) identifyBySession(c *Call, u Use, id *Identity) (*Identity, error
 	old := c.staleUsed()
 	switch {
 	case !us.Session.Alive(c.At),
-		old && c.At.Sub(id.Expires) > staleLife,
+		old && c.At.Sub(id.Expires).Abs() > staleLife,
 		!old && u != ForBrowser: // the leader is reachable, so the client can refresh its token
 		return nil, domain.CodeTokenExpired.Errorf("")
 	}

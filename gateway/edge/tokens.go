@@ -53,6 +53,9 @@ type claims struct {
 
 	Approval  domain.Approval `json:"approval,omitempty"`
 	Challenge domain.Answer   `json:"challenge,omitempty"`
+
+	// LatestTime is [domain.UserSession.LatestTime] at the time of issue, if the clock was behind it.
+	LatestTime *jwt.NumericDate `json:"latest_time,omitempty"`
 }
 
 // Identity is an authenticated caller. It is immutable, because the token cache shares it between requests.
@@ -67,6 +70,7 @@ type Identity struct {
 	known         time.Time // when the user's data was read; later changes invalidate it
 	Expires       time.Time
 	deadline      time.Time // of a cached token: Expires on the monotonic clock, which is never set back
+	latestExpiry  time.Time // Expires, as measured by domain.UserSession.LatestTime
 	confirmed     bool      // this node has found the token's session in the users service
 
 	key    domain.Digest // digest of the API key; zero for a session
@@ -102,7 +106,8 @@ func (id *Identity) Principal() domain.Principal {
 	return domain.Principal{ID: id.User, Name: id.Name, Roles: id.Roles, Space: id.Space}
 }
 
-// errExpired means that a token has expired but is otherwise valid. It is returned together with the identity.
+// errExpired means that a token has expired or is future-dated, but is otherwise valid. It is returned together with
+// the identity.
 var errExpired = errors.New("token expired")
 
 // Tokens issues and verifies access tokens, which are JWTs signed with Ed25519. Verifying a signature takes 77 µs, so
@@ -161,6 +166,9 @@ func (t *Tokens) Issue(u Use, us domain.UserSession) (string, error) {
 	if us.User.Suspension.Active(now) {
 		said.Silent = jwt.NewNumericDate(us.User.Suspension.Until)
 	}
+	if us.LatestTime.Sub(now) > tokenLeeway {
+		said.LatestTime = jwt.NewNumericDate(us.LatestTime)
+	}
 	said.restrict(&us)
 	tok := jwt.NewWithClaims(jwt.SigningMethodEdDSA, said)
 	tok.Header["kid"] = kid
@@ -183,6 +191,9 @@ func (t *Tokens) verify(u Use, token []byte) (*Identity, error) {
 		if id, err = t.parse(u, string(token)); err != nil {
 			return nil, unauthorized()
 		}
+		if id.known.After(now) { // the clock is behind, or was ahead at the time of issue
+			return id, errExpired
+		}
 		id.deadline = now.Add(id.Expires.Sub(now))
 		t.remember(sum, id)
 	}
@@ -204,11 +215,13 @@ func (t *Tokens) sum(u Use, token []byte) [sha256.Size]byte {
 	return sha256.Sum256(append(append(buf[:0], u...), token...))
 }
 
-// parse verifies a token's signature and claims. An expired token is validated as of the time when it was issued.
+// parse verifies a token's signature and claims. An expired or future-dated token is validated as of the time when it
+// was issued.
 func (t *Tokens) parse(u Use, token string) (*Identity, error) {
 	var c claims
 	_, err := t.parsers[u].ParseWithClaims(token, &c, t.key)
-	if errors.Is(err, jwt.ErrTokenExpired) && c.IssuedAt != nil && !c.IssuedAt.After(t.now()) {
+	untimely := errors.Is(err, jwt.ErrTokenExpired) || errors.Is(err, jwt.ErrTokenUsedBeforeIssued)
+	if untimely && c.IssuedAt != nil {
 		issued := c.IssuedAt.Time
 		c = claims{}
 		_, err = newParser(u, func() time.Time { return issued }).ParseWithClaims(token, &c, t.key)
@@ -257,6 +270,10 @@ func (c *claims) identity() (*Identity, error) {
 	id.Methods = domain.ParseAuthMethods(c.Methods)
 	id.Approval = c.Approval
 	id.restrict(domain.SessionScope{Space: c.Space, Origin: c.Origin}, c.Guest)
+	id.latestExpiry = id.Expires
+	if c.LatestTime != nil {
+		id.latestExpiry = c.LatestTime.Add(TokenLife)
+	}
 	if c.Proven != nil {
 		id.proven = c.Proven.Time
 	}
@@ -285,18 +302,15 @@ func (t *Tokens) remember(sum [sha256.Size]byte, id *Identity) {
 	t.verified[sum] = id
 }
 
-// sweep deletes long-expired entries once per idleSweepEvery, because a quiet site takes years to fill the cache. The
-// caller holds mu.
+// sweep deletes long-expired entries once per idleSweepEvery, because a quiet site takes years to fill the cache. Until
+// then, an entry keeps its token expired if the clock is set back. The caller holds mu.
 func (t *Tokens) sweep(now time.Time) {
-	// An entry keeps its token expired if the clock is set back. This period covers every time zone.
-	const keepExpired = 15 * time.Hour
-
 	if now.Sub(t.swept).Abs() < idleSweepEvery {
 		return
 	}
 	t.swept = now
 	maps.DeleteFunc(t.verified, func(_ [sha256.Size]byte, id *Identity) bool {
-		return !id.deadline.IsZero() && now.Sub(id.deadline) > keepExpired // an API key has no deadline
+		return !id.deadline.IsZero() && now.Sub(id.deadline) > domain.MaxZoneOffset // an API key has no deadline
 	})
 }
 

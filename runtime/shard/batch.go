@@ -27,7 +27,10 @@ type batch struct {
 	written   writeFilter
 	format    int // the cluster format; 0 means the first
 	expiryRan bool
-	jumped    bool // see View.ClockJumped
+
+	jumped        bool  // see View.ClockJumped
+	latestReading int64 // see clockWatch.latest
+	recordsTime   bool  // the entry is needed for its time, even without a write
 
 	opened       time.Time   // when the first round began
 	closed       bool        // all further replies wait for the commit
@@ -56,8 +59,8 @@ func (b *batch) head() uint64 { return b.base.Head + uint64(len(b.events)) }
 // latest returns the shard's latest time, including the batch's own.
 func (b *batch) latest() int64 { return max(b.now, b.base.Time) }
 
-// empty reports whether there is nothing to commit: no write, and no step back of the clock.
-func (b *batch) empty() bool { return b.size() == 0 && b.now >= b.base.entryTime() }
+// empty reports whether there is nothing to commit: no write, and no time to record.
+func (b *batch) empty() bool { return b.size() == 0 && !b.recordsTime }
 
 func (b *batch) size() int { return len(b.body) + b.deferred }
 

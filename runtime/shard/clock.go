@@ -1,6 +1,7 @@
 package shard
 
 import (
+	"context"
 	"time"
 
 	"ticketing/domain"
@@ -61,9 +62,19 @@ func (tx *Tx) ClockInDoubt() bool { return tx.batch.base.setBackWithin(doubtPeri
 // meanwhile. It is false outside of a batch.
 func (v *View) ClockJumped() bool { return v.batch != nil && v.batch.jumped }
 
+// LatestSeen is like [View.Latest], but includes the leader's clock readings while the shard was idle. It can therefore
+// decrease after a failover. It is zero outside of a batch.
+func (v *View) LatestSeen() time.Time {
+	if v.batch == nil {
+		return time.Time{}
+	}
+	return time.UnixMilli(max(v.batch.latest(), v.batch.latestReading)).UTC()
+}
+
 // A clockWatch notices steps of the wall clock between two readings.
 type clockWatch struct {
 	last     time.Time
+	latest   int64 // the highest reading, in Unix milliseconds
 	jumpedAt time.Time
 	// setBackFrom is the reading before a step back, in Unix milliseconds, until a batch has handled that step.
 	setBackFrom int64
@@ -82,6 +93,7 @@ func newClockWatch(m Meta, now time.Time) clockWatch {
 func (w *clockWatch) observe(now time.Time, elapsed time.Duration) {
 	last := w.last.UnixMilli()
 	w.last = now
+	w.latest = max(w.latest, now.UnixMilli())
 	if wentBack(last, now) {
 		w.setBackFrom = max(w.setBackFrom, last)
 	} else if now.Sub(time.UnixMilli(last))-elapsed > minJump {
@@ -98,6 +110,19 @@ func (a *Actor) readClock() time.Time {
 	now := a.cfg.Now()
 	a.clock.observe(now, now.Sub(a.clock.last))
 	return now
+}
+
+// recordTime is the internal request for an entry with the current time.
+type recordTime struct{}
+
+// RecordTime stores the current time in an idle shard before it stops, so that [Spec.KeepExpired] also runs if it
+// starts with an earlier clock. It does nothing on a follower.
+func (a *Actor) RecordTime(ctx context.Context) error {
+	idle := a.cfg.Now().Sub(time.UnixMilli(a.cfg.Machine.Meta().entryTime()))
+	if !a.Leading() || idle <= domain.ClockLeeway {
+		return nil
+	}
+	return domain.Wrap("shard.RecordTime", a.sendInternal(ctx, &recordTime{}))
 }
 
 // clockSetBack is the internal request for a batch, so that an idle shard follows its clock too.
@@ -118,12 +143,14 @@ func (a *Actor) followClock(b *batch, now time.Time) {
 	from := max(b.now, a.clock.setBackFrom)
 	a.clock.setBackFrom = 0
 	b.jumped = a.clock.jumped()
+	b.latestReading = a.clock.latest
 	if !wentBack(from, now) || clockUnset(now) {
 		b.now = max(now.UnixMilli(), b.now)
 		return
 	}
 
 	b.now = now.UnixMilli()
+	b.recordsTime = b.now < b.base.entryTime()
 	b.closed = true
 	a.redactFrom = nil
 	if a.spec.KeepExpired != nil {

@@ -150,6 +150,10 @@ func (a *Actor) evaluateRequest(b *batch, r *Request) (more bool) {
 		return false
 	case *clockSetBack: // nextBatch has handled it
 		return false
+	case *recordTime:
+		b.recordsTime = true
+		b.answer(r, Reply{})
+		return false
 	case *tidyUp:
 		a.tidyUp(b)
 		return false

@@ -46,8 +46,6 @@ func backfillKey(table byte, slot domain.Slot) Key {
 	return KeyAt(tableBackfill, slot/BucketSlots*BucketSlots, []byte{table})
 }
 
-func (k Key) slot() domain.Slot { return domain.Slot(k[0])<<8 | domain.Slot(k[1]) }
-
 // IndexReady reports whether the index in a table is complete for the bucket of a slot.
 func (v *View) IndexReady(table byte, slot domain.Slot) bool {
 	var state backfillState
@@ -69,7 +67,7 @@ type changedGroup struct {
 func (tx *Tx) noteChange(k Key) {
 	for i := range tx.indexes {
 		x := &tx.indexes[i]
-		if slices.Contains(tx.bypassed[:], x.Table) || !x.reads(k.Table()) || !tx.maintains(x.Table, k.slot()) {
+		if slices.Contains(tx.bypassed[:], x.Table) || !x.reads(k.Table()) || !tx.maintains(x.Table, k.Slot()) {
 			continue
 		}
 		group := x.Group(&tx.View, k)
@@ -114,7 +112,7 @@ func (tx *Tx) PutIndexed(table byte, rows []Row, write func()) {
 	tx.bypassed = [2]byte{table, outer[0]}
 	write()
 	tx.bypassed = outer
-	if len(rows) > 0 && tx.maintains(table, rows[0].Key.slot()) {
+	if len(rows) > 0 && tx.maintains(table, rows[0].Key.Slot()) {
 		for _, row := range rows {
 			tx.Put(row.Key, row.Value)
 		}

@@ -43,6 +43,9 @@ func appendAll(k Key, rest [][]byte) Key {
 // Table returns the table of a key.
 func (k Key) Table() byte { return k[2] }
 
+// Slot returns the key's slot.
+func (k Key) Slot() domain.Slot { return domain.Slot(k[0])<<8 | domain.Slot(k[1]) }
+
 // A write is one buffered change.
 type write struct {
 	kind     store.Kind

@@ -483,6 +483,10 @@ var mutants = []mutant{
 		"m.deletions[id] = true", "", "./actors/query", "TestPurgeRemovesWordsOfDeletedItems"},
 	{"33", "A provisional deadline outlasts the clock's correction", "actors/users/clock.go",
 		"q.ProvisionalUntil = time.Time{}", "", "./node", "TestClockBehindForDaysEndsNothingEarly"},
+	{"33", "A stop does not record the time", "node/stop.go",
+		"n.recordTime()", "", "./node", "TestRestartWithClockSetBackRevivesNothing"},
+	{"33", "A used JWT is forgotten", "actors/users/spent.go",
+		"hashes = append(hashes, domain.Hash64(spent))", "", "./node", "TestUsedJWTStaysUsedAfterClockSetBack"},
 	{"34", "Training examples expire", "node/expiry/items.go",
 		"training.uses(decisions)", "training == nil", "./test/server/moderation", "TestSpamExpirySparesContent"},
 }
