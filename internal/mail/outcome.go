@@ -10,6 +10,8 @@ import (
 // An Observer learns whether the SMTP server works. Its methods must not block.
 type Observer interface {
 	EmailSent()
+	// LocalEmailSent is called instead of EmailSent for a recipient in the sender's domain.
+	LocalEmailSent()
 	// LastEmailSent returns when the server last accepted an email from any node.
 	LastEmailSent() time.Time
 	// EmailFailed is not called for a failure that concerns only one email. unreachable means that the failure
@@ -25,12 +27,19 @@ func (m *Mailer) Observe(o Observer) { m.observer = o }
 // recordSent records that the server has accepted an email.
 func (m *Mailer) recordSent(to string) {
 	m.sent.Add(1)
-	if !strings.EqualFold(domainOf(to), m.domain) {
-		m.relayed.Add(1)
-	}
 	m.refusals.accepted(to)
 	m.relayRefusals.accepted(to)
-	if m.observer != nil {
+
+	local := strings.EqualFold(domainOf(to), m.domain)
+	if !local {
+		m.relayed.Add(1)
+	}
+
+	switch {
+	case m.observer == nil:
+	case local:
+		m.observer.LocalEmailSent()
+	default:
 		m.observer.EmailSent()
 	}
 }

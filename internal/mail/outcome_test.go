@@ -15,6 +15,7 @@ import (
 type failures []string
 
 func (*failures) EmailSent()                         {}
+func (*failures) LocalEmailSent()                    {}
 func (*failures) LastEmailSent() time.Time           { return time.Time{} }
 func (f *failures) EmailFailed(cause string, _ bool) { *f = append(*f, cause) }
 func (f *failures) LoginsPaused() bool               { return slices.ContainsFunc(*f, LoginFailed) }

@@ -38,6 +38,9 @@ var (
 	recipientReply = regexp.MustCompile(`(?i)\b(recipient|mailbox)\b`)
 )
 
+// RelayRefused reports whether the cause of a failure is a refusal to relay email to another domain.
+func RelayRefused(cause string) bool { return relayReply.MatchString(cause) }
+
 // classify returns the scope of a failure after the login, and whether the reply's code is permanent.
 func classify(err error, reply string) (_ scope, permanent bool) {
 	sent, ok := errors.AsType[*smtp.SendError](err)
@@ -51,7 +54,7 @@ func classify(err error, reply string) (_ scope, permanent bool) {
 	switch {
 	case (!atRecipient && !afterText) || serverReply.MatchString(reply):
 		return scopeServer, permanent
-	case relayReply.MatchString(reply):
+	case RelayRefused(reply):
 		return scopeRelay, permanent
 	case atRecipient && mailboxReply.MatchString(reply):
 		return scopeMailbox, permanent

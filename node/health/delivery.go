@@ -103,9 +103,9 @@ func (m *Monitor) deliverToChats(ctx context.Context, d *delivery, message domai
 }
 
 // deliverByEmail tries email even while its check fails, because that may concern only an earlier message. The
-// exception is the alert about email itself, whose arrival would disprove it.
+// exception is the alert about email itself, whose arrival would disprove it, unless only relaying fails.
 func (m *Monitor) deliverByEmail(ctx context.Context, d *delivery, message domain.HealthMessage) bool {
-	if m.ProbeMail == nil || (d.check == domain.CheckEmail && !message.Solved) {
+	if m.ProbeMail == nil || (d.check == domain.CheckEmail && !message.Solved && !m.refusesToRelay()) {
 		return false
 	}
 	recovered := d.emailOutage && m.emailResult().Error == ""

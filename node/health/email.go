@@ -14,6 +14,9 @@ import (
 // sentPrecision is how exactly the record has the time of the last email, which saves a write for most emails.
 const sentPrecision = time.Minute
 
+// relayRefusalLife is how long only a relayed email disproves a refusal to relay.
+const relayRefusalLife = 14 * day
+
 // emailWatch has this node's latest email result, which may not be in the record yet.
 type emailWatch struct {
 	mu       sync.Mutex
@@ -40,6 +43,20 @@ func (m *Monitor) EmailSent() {
 	}
 }
 
+// LocalEmailSent is EmailSent for a recipient in the sender's domain, which does not disprove a refusal to relay.
+func (m *Monitor) LocalEmailSent() {
+	if !m.refusesToRelay() {
+		m.EmailSent()
+	}
+}
+
+// refusesToRelay reports whether the latest result is a recent refusal to relay. An old one lapses, because a site may
+// have no members outside its own domain.
+func (m *Monitor) refusesToRelay() bool {
+	last := m.emailResult()
+	return !last.Unreachable && mail.RelayRefused(last.Error) && m.Now().Sub(last.At) < relayRefusalLife
+}
+
 // LastEmailSent returns when the SMTP server last accepted an email from any node, to within sentPrecision.
 func (m *Monitor) LastEmailSent() time.Time { return m.emailResult().SentAt }
 
@@ -55,7 +72,9 @@ func (m *Monitor) EmailFailed(cause string, unreachable bool) {
 	}
 
 	known := last.Error != "" && last.Unreachable == unreachable && m.isConfirmed(&last)
-	if !known || mail.LoginFailed(cause) || (cause != last.Error && m.Now().Sub(last.At) >= sentPrecision) {
+	age := m.Now().Sub(last.At)
+	outdated := age >= day || (cause != last.Error && age >= sentPrecision)
+	if !known || mail.LoginFailed(cause) || outdated {
 		m.setEmailResult(control.EmailRecord{SentAt: last.SentAt, Error: cause, Unreachable: unreachable}, &last)
 	}
 }
@@ -117,6 +136,11 @@ func (m *Monitor) EmailHealth() domain.HealthCheck {
 		check.Detail = last.Error
 		check.At = last.FailingSince
 		check.Link = manual + "email#delivery-failures"
+		if m.refusesToRelay() {
+			check.Summary = "The mail server refuses to relay email to at least one address."
+			check.Remedy = "Check the login in smtp.url, and that your mail server relays email for this server. " +
+				"The problem ends when it accepts an email to another domain."
+		}
 		if mail.LoginFailed(last.Error) {
 			check.Remedy = "Check your mail server and the user name and password in smtp.url. " +
 				"Sending is paused to avoid a ban. A successful test email resumes it."

@@ -125,7 +125,7 @@ func (m *Monitor) probeMail(ctx context.Context) time.Duration {
 // retestRefusal emails the operators about an old refusal, at most once a day. Only an accepted email disproves a
 // refusal, and a quiet site may have no other to send.
 func (m *Monitor) retestRefusal(ctx context.Context, since time.Time) {
-	if m.Now().Sub(since) < retestDelay || m.Now().Sub(m.retestedAt).Abs() < day {
+	if m.Now().Sub(since) < retestDelay || m.Now().Sub(m.retestedAt).Abs() < day || m.refusesToRelay() {
 		return
 	}
 

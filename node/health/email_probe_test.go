@@ -66,3 +66,29 @@ func TestOldRefusalIsRetestedDaily(t *testing.T) {
 	w.now = w.now.Add(day)
 	w.run(m, time.Hour, "email")
 }
+
+func TestLocalEmailDoesNotEndARefusalToRelay(t *testing.T) {
+	for name, end := range map[string]func(*world, *Monitor){
+		"an email is relayed": func(_ *world, m *Monitor) { m.EmailSent() },
+		"the refusal lapses": func(w *world, m *Monitor) {
+			w.now = w.now.Add(relayRefusalLife)
+			m.LocalEmailSent()
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t)
+			w.hasChat = false
+			m := w.leader()
+			for range 4 {
+				w.now = w.now.Add(reminderInterval)
+				m.EmailFailed("554 5.7.1 Relay access denied", false)
+				m.LocalEmailSent()
+				w.run(m, time.Hour, "email")
+				w.wantText("refuses to relay")
+			}
+
+			end(w, m)
+			w.run(m, time.Hour, "email solved")
+		})
+	}
+}
