@@ -91,9 +91,9 @@ func (s Session) Proven() time.Time {
 type UserSession struct {
 	Session Session `cbor:"1,keyasint"`
 	User    User    `cbor:"2,keyasint"`
-	// LatestTime is the latest time that the users service has seen, even if its clock was set back since. It is zero
-	// in a stale read, and before [Format10].
-	LatestTime time.Time `cbor:"800,keyasint,omitzero"`
+	// ClockResets increases whenever the clock is set back, from [Format10] on. Access tokens that were issued with a
+	// lower value count as expired, because their age is unknown.
+	ClockResets uint32 `cbor:"800,keyasint,omitempty"`
 }
 
 // StartSession creates a session for a user who has just authenticated.

@@ -40,7 +40,7 @@ func (s *service) cleanup(tx *shard.Tx) (more bool) {
 // mayExpire skips most of the rows that every account has, without allocating. They add up over the years.
 func mayExpire(k shard.Key, value []byte) bool {
 	switch k.Table() {
-	case tableEmail, tableNotices, tableHistory, tableLog, tableSpentArchive:
+	case tableEmail, tableNotices, tableHistory, tableLog, tableSpentArchive, tableClockResets:
 		return false
 	case tableAccount:
 		return hasDeadlines(value)

@@ -9,11 +9,15 @@ import (
 	"ticketing/runtime/shard"
 )
 
+// tableClockResets has [domain.UserSession.ClockResets] for each slot that had a session when the clock was set back.
+const tableClockResets = 'R'
+
 // maxQuotaPeriod is the longest period of a quota.
 const maxQuotaPeriod = 24 * time.Hour
 
 // keepExpired implements [shard.Spec.KeepExpired] for the records that grant access.
 func keepExpired(tx *shard.Tx, passed func(time.Time) bool) {
+	var sessionSlots [domain.Slots]bool
 	tx.Scan(nil, func(k shard.Key, decode func(any)) bool {
 		if importlog.IsEntry(k) {
 			return true
@@ -25,6 +29,7 @@ func keepExpired(tx *shard.Tx, passed func(time.Time) bool) {
 			var o session
 			decode(&o)
 			expired = passed(o.ExpiresAt())
+			sessionSlots[k.Slot()] = true
 		case tableProof:
 			var p proof
 			decode(&p)
@@ -52,6 +57,19 @@ func keepExpired(tx *shard.Tx, passed func(time.Time) bool) {
 		}
 		return true
 	})
+
+	for slot, hasSession := range sessionSlots {
+		if hasSession && tx.Format() >= domain.Format10 {
+			countClockReset(tx, domain.Slot(slot))
+		}
+	}
+}
+
+func countClockReset(tx *shard.Tx, slot domain.Slot) {
+	key := shard.KeyAt(tableClockResets, slot)
+	var resets uint32
+	tx.Get(key, &resets)
+	tx.Put(key, resets+1)
 }
 
 // A record is future-dated if the clock was ahead when it was written, or is behind now. Sessions and invitations keep

@@ -31,9 +31,7 @@ func sessionWithUser(v *shard.View, o domain.Session, u domain.User) domain.User
 	if !o.App.IsZero() || !o.Scope.IsZero() {
 		us.User.Roles = domain.RoleUser
 	}
-	if v.Format() >= domain.Format10 {
-		us.LatestTime = v.LatestSeen()
-	}
+	v.Get(shard.KeyAt(tableClockResets, o.User.Slot()), &us.ClockResets)
 	return us
 }
 

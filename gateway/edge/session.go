@@ -168,7 +168,7 @@ func (g *Edge) identify(c *Call, u Use, token []byte) (*Identity, error) {
 		if c.IsStale() { // a stale read must not be cached
 			return identityOf(us, g.Now()), nil
 		}
-		if u == ForAPI && us.LatestTime.Sub(id.latestExpiry) > tokenLeeway { // it expired before the clock was set back
+		if u == ForAPI && id.clockResets < us.ClockResets { // the token may have expired before the clock was set back
 			return nil, domain.CodeTokenExpired.Errorf("")
 		}
 		return g.Tokens.refresh(u, token, id, us, asked), nil

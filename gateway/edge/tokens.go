@@ -54,8 +54,7 @@ type claims struct {
 	Approval  domain.Approval `json:"approval,omitempty"`
 	Challenge domain.Answer   `json:"challenge,omitempty"`
 
-	// LatestTime is [domain.UserSession.LatestTime] at the time of issue, if the clock was behind it.
-	LatestTime *jwt.NumericDate `json:"latest_time,omitempty"`
+	ClockResets uint32 `json:"clock_resets,omitempty"` // see domain.UserSession
 }
 
 // Identity is an authenticated caller. It is immutable, because the token cache shares it between requests.
@@ -70,7 +69,7 @@ type Identity struct {
 	known         time.Time // when the user's data was read; later changes invalidate it
 	Expires       time.Time
 	deadline      time.Time // of a cached token: Expires on the monotonic clock, which is never set back
-	latestExpiry  time.Time // Expires, as measured by domain.UserSession.LatestTime
+	clockResets   uint32    // when the token was issued
 	confirmed     bool      // this node has found the token's session in the users service
 
 	key    domain.Digest // digest of the API key; zero for a session
@@ -166,9 +165,7 @@ func (t *Tokens) Issue(u Use, us domain.UserSession) (string, error) {
 	if us.User.Suspension.Active(now) {
 		said.Silent = jwt.NewNumericDate(us.User.Suspension.Until)
 	}
-	if us.LatestTime.Sub(now) > tokenLeeway {
-		said.LatestTime = jwt.NewNumericDate(us.LatestTime)
-	}
+	said.ClockResets = us.ClockResets
 	said.restrict(&us)
 	tok := jwt.NewWithClaims(jwt.SigningMethodEdDSA, said)
 	tok.Header["kid"] = kid
@@ -270,10 +267,7 @@ func (c *claims) identity() (*Identity, error) {
 	id.Methods = domain.ParseAuthMethods(c.Methods)
 	id.Approval = c.Approval
 	id.restrict(domain.SessionScope{Space: c.Space, Origin: c.Origin}, c.Guest)
-	id.latestExpiry = id.Expires
-	if c.LatestTime != nil {
-		id.latestExpiry = c.LatestTime.Add(TokenLife)
-	}
+	id.clockResets = c.ClockResets
 	if c.Proven != nil {
 		id.proven = c.Proven.Time
 	}

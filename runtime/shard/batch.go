@@ -28,9 +28,8 @@ type batch struct {
 	format    int // the cluster format; 0 means the first
 	expiryRan bool
 
-	jumped        bool  // see View.ClockJumped
-	latestReading int64 // see clockWatch.latest
-	recordsTime   bool  // the entry is needed for its time, even without a write
+	jumped      bool // see View.ClockJumped
+	recordsTime bool // the entry is needed for its time, even without a write
 
 	opened       time.Time   // when the first round began
 	closed       bool        // all further replies wait for the commit

@@ -62,19 +62,9 @@ func (tx *Tx) ClockInDoubt() bool { return tx.batch.base.setBackWithin(doubtPeri
 // meanwhile. It is false outside of a batch.
 func (v *View) ClockJumped() bool { return v.batch != nil && v.batch.jumped }
 
-// LatestSeen is like [View.Latest], but includes the leader's clock readings while the shard was idle. It can therefore
-// decrease after a failover. It is zero outside of a batch.
-func (v *View) LatestSeen() time.Time {
-	if v.batch == nil {
-		return time.Time{}
-	}
-	return time.UnixMilli(max(v.batch.latest(), v.batch.latestReading)).UTC()
-}
-
 // A clockWatch notices steps of the wall clock between two readings.
 type clockWatch struct {
 	last     time.Time
-	latest   int64 // the highest reading, in Unix milliseconds
 	jumpedAt time.Time
 	// setBackFrom is the reading before a step back, in Unix milliseconds, until a batch has handled that step.
 	setBackFrom int64
@@ -93,7 +83,6 @@ func newClockWatch(m Meta, now time.Time) clockWatch {
 func (w *clockWatch) observe(now time.Time, elapsed time.Duration) {
 	last := w.last.UnixMilli()
 	w.last = now
-	w.latest = max(w.latest, now.UnixMilli())
 	if wentBack(last, now) {
 		w.setBackFrom = max(w.setBackFrom, last)
 	} else if now.Sub(time.UnixMilli(last))-elapsed > minJump {
@@ -143,7 +132,6 @@ func (a *Actor) followClock(b *batch, now time.Time) {
 	from := max(b.now, a.clock.setBackFrom)
 	a.clock.setBackFrom = 0
 	b.jumped = a.clock.jumped()
-	b.latestReading = a.clock.latest
 	if !wentBack(from, now) || clockUnset(now) {
 		b.now = max(now.UnixMilli(), b.now)
 		return

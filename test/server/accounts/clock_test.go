@@ -28,16 +28,18 @@ func TestAccessTokenStaysExpiredAfterRestartWithClockSetBack(t *testing.T) {
 	dir := ramdir.New(t)
 	inDir := func(c *config.Config) { c.Data = dir }
 	s := testserver.StartWithClock(t, clock.now, inDir)
-	old := s.Operator.Token()
 
-	clock.move(20 * time.Minute)
-	wantTokenExpired(t, s, old)
-	testserver.Must(0, s.Node.Close(t.Context()))
+	for _, step := range []time.Duration{3 * time.Hour, 20 * time.Minute} {
+		old := s.Operator.Token()
+		clock.move(step)
+		wantTokenExpired(t, s, old)
+		testserver.Must(0, s.Node.Close(t.Context()))
 
-	clock.move(-20 * time.Minute)
-	s = testserver.StartWithClock(t, clock.now, inDir)
-	wantTokenExpired(t, s, old)
-	s.Do(t, s.Operator.Token(), "GET", "/api/users/me", "").Want(200)
+		clock.move(-step)
+		s = testserver.StartWithClock(t, clock.now, inDir)
+		wantTokenExpired(t, s, old)
+		s.Do(t, s.Operator.Token(), "GET", "/api/users/me", "").Want(200)
+	}
 }
 
 func TestClientRefreshesTokenAfterClockSetBack(t *testing.T) {
