@@ -80,6 +80,15 @@ func TestBackupIsAnnouncedOnlyAfterItsRetryFails(t *testing.T) {
 	w.wantText("The last backup failed.")
 }
 
+func TestBackupHasTimeToRunAfterClockSetBack(t *testing.T) {
+	w := newWorld(t)
+	m := w.backupLeader()
+	w.backupSucceeds()
+	w.now = w.now.Add(-2 * day)
+	w.run(m, time.Hour)
+	w.run(m, backupPatience, "chat: backup")
+}
+
 func TestQueuedMessageIsNotDelivered(t *testing.T) {
 	w := newWorld(t)
 	w.chatDown = true

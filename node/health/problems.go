@@ -23,7 +23,11 @@ func (m *Monitor) graceTime(check string) time.Duration {
 			return max(m.confirmationDelay(&last), probeInterval) + probeInterval
 		}
 	case domain.CheckBackup:
-		if r := m.backupRecord(); r.Error != "" && (r.Attempts == 1 || (r.Attempts == 2 && r.Unfinished)) {
+		r := m.backupRecord()
+		if r.Error != "" && (r.Attempts == 1 || (r.Attempts == 2 && r.Unfinished)) {
+			return backupPatience
+		}
+		if r.Error == "" && domain.FutureDated(r.Last.At, m.Now()) { // the clock was set back, which starts a backup
 			return backupPatience
 		}
 	case domain.CheckWebhooks, domain.CheckCertificate:
