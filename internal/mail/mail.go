@@ -50,12 +50,8 @@ type Mailer struct {
 
 	sent, failed atomic.Uint64
 	refusals     refusalHistory
+	relays       relayHistory
 	observer     Observer // may be nil
-
-	// relayed counts the emails sent to other domains than the sender's. Only these isolate a refusal to relay, because
-	// a misconfigured server still accepts email for its own domain.
-	relayed       atomic.Uint64
-	relayRefusals refusalHistory
 }
 
 // New validates the configuration and returns a Mailer. It does not connect.

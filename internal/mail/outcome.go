@@ -1,7 +1,6 @@
 package mail
 
 import (
-	"strings"
 	"time"
 
 	"ticketing/domain"
@@ -10,7 +9,7 @@ import (
 // An Observer learns whether the SMTP server works. Its methods must not block.
 type Observer interface {
 	EmailSent()
-	// LocalEmailSent is called instead of EmailSent for a recipient in the sender's domain.
+	// LocalEmailSent is called instead of EmailSent if the server may host the recipient's domain.
 	LocalEmailSent()
 	// LastEmailSent returns when the server last accepted an email from any node.
 	LastEmailSent() time.Time
@@ -28,23 +27,17 @@ func (m *Mailer) Observe(o Observer) { m.observer = o }
 func (m *Mailer) recordSent(to string) {
 	m.sent.Add(1)
 	m.refusals.accepted(to)
-	m.relayRefusals.accepted(to)
-
-	local := strings.EqualFold(domainOf(to), m.domain)
-	if !local {
-		m.relayed.Add(1)
+	relayed := m.relays.accepted(m.from.Address, to)
+	if m.observer == nil {
+		return
 	}
 
-	switch {
-	case m.observer == nil:
-	case local:
-		m.observer.LocalEmailSent()
-	default:
+	if relayed {
 		m.observer.EmailSent()
+	} else {
+		m.observer.LocalEmailSent()
 	}
 }
-
-func domainOf(address string) string { return address[strings.LastIndexByte(address, '@')+1:] }
 
 // assess records a failure after the login. outage means that other emails are likely to fail too. final means that the
 // server has clearly and permanently rejected the mailbox or the message.
@@ -54,8 +47,7 @@ func (m *Mailer) assess(email domain.EmailMessage, err error, reply string) (out
 	case scopeServer:
 		return true, false
 	case scopeRelay:
-		isolated, _ := m.relayRefusals.add(email.To, successMark{local: m.relayed.Load()})
-		return !isolated, false
+		return !m.relays.refused(email.To), false
 	case scopeMailbox:
 		return false, permanent
 	}

@@ -157,14 +157,19 @@ func TestOtherEmailsDecideWhetherARefusalIsAnOutage(t *testing.T) {
 }
 
 func TestOnlyARelayedEmailIsolatesARefusalToRelay(t *testing.T) {
-	s := newScenario(t)
 	denied := refusal{atRCPT, "554 5.7.1 Relay access denied"}
-	s.send("ann@example.net", denied, "kept, outage")
-	s.send("operator@Example.org", refusal{}, "sent")
-	s.send("ann@example.net", denied, "kept, outage")
-	s.send("bob@example.com", refusal{}, "sent")
-	s.send("ann@example.net", denied, "kept")
-	s.send("eve@example.com", denied, "kept, outage")
+	for _, relayed := range []string{"bob@example.net", "bob@example.com"} {
+		s := newScenario(t)
+		s.send("ann@example.net", denied, "kept, outage")
+		for _, hosted := range []string{"Example.org", "lists.example.org", "owner.example", "mail.owner.example"} {
+			s.send("operator@"+hosted, refusal{}, "sent")
+			s.send("ann@example.net", denied, "kept, outage")
+		}
+
+		s.send(relayed, refusal{}, "sent")
+		s.send("ann@example.net", denied, "kept")
+		s.send("eve@example.com", denied, "kept, outage")
+	}
 }
 
 func TestSuccessOnAnotherNodeIsolatesARefusal(t *testing.T) {

@@ -43,7 +43,7 @@ func (m *Monitor) EmailSent() {
 	}
 }
 
-// LocalEmailSent is EmailSent for a recipient in the sender's domain, which does not disprove a refusal to relay.
+// LocalEmailSent is EmailSent for a domain that the SMTP server may host. It does not disprove a refusal to relay.
 func (m *Monitor) LocalEmailSent() {
 	if !m.refusesToRelay() {
 		m.EmailSent()
@@ -139,7 +139,7 @@ func (m *Monitor) EmailHealth() domain.HealthCheck {
 		if m.refusesToRelay() {
 			check.Summary = "The mail server refuses to relay email to at least one address."
 			check.Remedy = "Check the login in smtp.url, and that your mail server relays email for this server. " +
-				"The problem ends when it accepts an email to another domain."
+				"A test email to yourself can arrive despite this problem."
 		}
 		if mail.LoginFailed(last.Error) {
 			check.Remedy = "Check your mail server and the user name and password in smtp.url. " +
