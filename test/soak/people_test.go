@@ -127,6 +127,11 @@ func (p *person) do(route string, body any) response {
 	p.site.t.Helper()
 	p.renew()
 	r := p.try(route, body)
+	if r.status == http.StatusUnauthorized && r.field("code") == "token_expired" { // the clock was set back
+		p.renewed = time.Time{}
+		p.renew()
+		r = p.try(route, body)
+	}
 	if r.status >= http.StatusMultipleChoices {
 		p.site.t.Fatalf("day %d: %s: %d %s", p.site.day(), route, r.status, r.body)
 	}
