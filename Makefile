@@ -75,7 +75,7 @@ TAGS := integration,chaos,netns,released,mutants,peers
 check: deps
 	@test -z "$$(gofmt -l $$(git ls-files '*.go'))" || { gofmt -l $$(git ls-files '*.go'); echo "run gofmt"; exit 1; }
 	$(GO) vet -tags $(TAGS) ./... $(GOFUN)
-	GOARCH=arm64 $(GO) vet ./internal/localmodel/encoder
+	GOARCH=arm64 $(GO) vet ./internal/models/localmodel/encoder
 	$(GO) tool staticcheck -tags $(TAGS) ./... $(GOFUN)
 	shellcheck $$(git grep -lE '^#!.*[/ ](ba)?sh$$')
 	.ci/eslint/node_modules/.bin/eslint --config .ci/eslint/eslint.config.js .
@@ -102,7 +102,7 @@ check-components:
 
 ## check-python: run Ruff and mypy, as make check does
 PYTHON_SOURCES := examples/model-server/*.py .ci/llama/*.py plugins/trainer/corpus/*.py plugins/trainer/encoder/*.py \
-                  plugins/trainer/ngrams/*.py plugins/trainer/scorecard/*.py internal/imaging/testdata/*.py
+                  plugins/trainer/ngrams/*.py plugins/trainer/scorecard/*.py internal/images/imaging/testdata/*.py
 .PHONY: check-python
 check: check-python
 check-python: deps
@@ -238,7 +238,7 @@ race-build:
 ## test-arm64: test the local model's arm64 kernels under emulation, with and without the dot product extension
 .PHONY: test-arm64 test-arm64-package
 test-arm64:
-	GOARCH=arm64 $(GO) test -vet=off -c -o bin/encoder-arm64.test ./internal/localmodel/encoder
+	GOARCH=arm64 $(GO) test -vet=off -c -o bin/encoder-arm64.test ./internal/models/localmodel/encoder
 	qemu-aarch64 -cpu cortex-a72 bin/encoder-arm64.test -kernel multiplyNEON
 	qemu-aarch64 -cpu neoverse-n1 bin/encoder-arm64.test -kernel multiplyDot
 

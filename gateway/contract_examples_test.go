@@ -22,7 +22,7 @@ import (
 	"ticketing/gateway/edge"
 	"ticketing/gateway/openapi"
 	"ticketing/gateway/web"
-	"ticketing/internal/mail"
+	"ticketing/internal/delivery/mail"
 	"ticketing/test/testutil/mailtest"
 )
 

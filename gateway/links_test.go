@@ -7,7 +7,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
-	"ticketing/internal/mail"
+	"ticketing/internal/delivery/mail"
 	"ticketing/test/testutil/mailtest"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
-	"ticketing/internal/imaging"
+	"ticketing/internal/images/imaging"
 )
 
 // memory is the root's interfaces over maps: what the services promise, without shards, logs or rules. Tests decide

@@ -8,7 +8,7 @@ import (
 
 	"ticketing/api"
 	"ticketing/domain"
-	"ticketing/internal/tuning"
+	"ticketing/internal/rules/tuning"
 )
 
 // timedOutReports reach their limits before they find anything.

@@ -13,7 +13,7 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway"
 	"ticketing/gateway/web"
-	"ticketing/internal/localmodel"
+	"ticketing/internal/models/localmodel"
 	"ticketing/node/backup"
 	"ticketing/node/clusterconfig"
 )

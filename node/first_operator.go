@@ -17,7 +17,7 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway"
 	"ticketing/gateway/account"
-	"ticketing/internal/mail"
+	"ticketing/internal/delivery/mail"
 	"ticketing/internal/pemfile"
 )
 

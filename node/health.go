@@ -9,7 +9,7 @@ import (
 	"ticketing/actors/control/placement"
 	"ticketing/actors/hooks"
 	"ticketing/domain"
-	"ticketing/internal/mail"
+	"ticketing/internal/delivery/mail"
 	"ticketing/node/backup"
 	"ticketing/node/health"
 )

@@ -1,7 +1,7 @@
 package node
 
 import (
-	"ticketing/internal/imaging"
+	"ticketing/internal/images/imaging"
 	"ticketing/runtime/store"
 )
 

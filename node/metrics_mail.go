@@ -3,7 +3,7 @@ package node
 import (
 	"github.com/prometheus/client_golang/prometheus"
 
-	"ticketing/internal/mail"
+	"ticketing/internal/delivery/mail"
 )
 
 var mailDeliveries = prometheus.NewDesc("ticketing_mail_deliveries_total",

@@ -10,7 +10,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"ticketing/domain"
-	"ticketing/internal/localmodel"
+	"ticketing/internal/models/localmodel"
 	"ticketing/test/testutil/cleanup"
 	"ticketing/test/testutil/fakemodel"
 )

@@ -7,7 +7,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"ticketing/domain"
-	"ticketing/internal/presets"
+	"ticketing/internal/rules/presets"
 	"ticketing/node/rollout"
 	"ticketing/plugins/rules"
 	"ticketing/test/testutil/hosttest"

@@ -6,7 +6,7 @@ import (
 	"ticketing/actors/hooks"
 	"ticketing/api"
 	"ticketing/domain"
-	"ticketing/internal/webhook"
+	"ticketing/internal/delivery/webhook"
 )
 
 // newWebhooks returns the webhook sender, which is active while this node leads the webhook service.

@@ -11,7 +11,7 @@ import (
 
 	"ticketing/actors/hooks"
 	"ticketing/domain"
-	"ticketing/internal/chat"
+	"ticketing/internal/delivery/chat"
 	"ticketing/test/testutil/poll"
 )
 

@@ -5,7 +5,7 @@ import (
 	"context"
 
 	"ticketing/domain"
-	"ticketing/internal/ruleconfig"
+	"ticketing/internal/rules/ruleconfig"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
 )

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"ticketing/domain"
-	"ticketing/internal/ruleconfig"
+	"ticketing/internal/rules/ruleconfig"
 	"ticketing/runtime/shard"
 )
 

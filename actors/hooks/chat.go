@@ -4,7 +4,7 @@ import (
 	"net/http"
 
 	"ticketing/domain"
-	"ticketing/internal/chat"
+	"ticketing/internal/delivery/chat"
 	"ticketing/runtime/shard"
 )
 

@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"ticketing/domain"
-	"ticketing/internal/ruleitem"
+	"ticketing/internal/rules/ruleitem"
 	"ticketing/internal/text/markdown"
 )
 

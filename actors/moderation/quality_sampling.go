@@ -9,7 +9,7 @@ import (
 
 	"ticketing/actors/totals"
 	"ticketing/domain"
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 	"ticketing/runtime/shard"
 )
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"ticketing/domain"
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 	"ticketing/runtime/shard"
 )
 

@@ -16,7 +16,7 @@ import (
 	"ticketing/api"
 	"ticketing/client"
 	"ticketing/domain"
-	"ticketing/internal/hashlist"
+	"ticketing/internal/images/hashlist"
 	"ticketing/internal/textfile"
 )
 

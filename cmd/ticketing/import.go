@@ -16,7 +16,7 @@ import (
 	"ticketing/client"
 	"ticketing/internal/importer"
 	"ticketing/internal/importer/upload"
-	"ticketing/internal/pageurl"
+	"ticketing/internal/pages/pageurl"
 	"ticketing/internal/textfile"
 )
 

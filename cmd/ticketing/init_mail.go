@@ -14,7 +14,7 @@ import (
 	"strings"
 
 	"ticketing/config"
-	"ticketing/internal/mail"
+	"ticketing/internal/delivery/mail"
 	"ticketing/internal/pemfile"
 	"ticketing/internal/text/lists"
 )

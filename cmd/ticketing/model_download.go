@@ -11,7 +11,7 @@ import (
 	"github.com/schollz/progressbar/v3"
 	"github.com/spf13/cobra"
 
-	"ticketing/internal/localmodel"
+	"ticketing/internal/models/localmodel"
 )
 
 func (a *app) modelDownload() *cobra.Command {

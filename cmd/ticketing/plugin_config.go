@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"ticketing/client"
-	"ticketing/internal/ruleconfig"
+	"ticketing/internal/rules/ruleconfig"
 	"ticketing/internal/text/lists"
 )
 

@@ -12,7 +12,7 @@ import (
 
 	"ticketing/client"
 	"ticketing/domain"
-	"ticketing/internal/goldenfile"
+	"ticketing/internal/rules/goldenfile"
 	"ticketing/plugins/abi"
 	"ticketing/plugins/authoring"
 )

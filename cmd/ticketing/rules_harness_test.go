@@ -11,7 +11,7 @@ import (
 
 	"ticketing/client"
 	"ticketing/domain"
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 	"ticketing/test/testutil/testserver"
 )
 

@@ -11,7 +11,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
-	"ticketing/internal/namecheck"
+	"ticketing/internal/rules/namecheck"
 	"ticketing/internal/text/words"
 )
 

@@ -11,8 +11,8 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
-	"ticketing/internal/accent"
-	"ticketing/internal/logo"
+	"ticketing/internal/images/logo"
+	"ticketing/internal/pages/accent"
 )
 
 // Handlers serves the branding API, its settings page, the logos and the accent stylesheets.

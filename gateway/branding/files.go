@@ -6,8 +6,8 @@ import (
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
-	"ticketing/internal/accent"
-	"ticketing/internal/logo"
+	"ticketing/internal/images/logo"
+	"ticketing/internal/pages/accent"
 )
 
 // Logo serves a logo to anyone who can read its space.

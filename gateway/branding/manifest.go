@@ -15,7 +15,7 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
-	"ticketing/internal/accent"
+	"ticketing/internal/pages/accent"
 )
 
 const (

@@ -13,8 +13,8 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
-	"ticketing/internal/conditions"
-	"ticketing/internal/ruleconfig"
+	"ticketing/internal/rules/conditions"
+	"ticketing/internal/rules/ruleconfig"
 )
 
 // The names of the rule behind the box of blocked words. Earlier releases named it in the moderator's language.

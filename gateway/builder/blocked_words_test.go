@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"ticketing/gateway/web"
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 )
 
 // The box shows what was saved, saving it again changes nothing, and emptying it leaves no rule.

@@ -1,6 +1,6 @@
 package builder
 
-import "ticketing/internal/conditions"
+import "ticketing/internal/rules/conditions"
 
 // countsAppendedText reports whether a saved rule's conditions about length, equality or anchors also read the tags and
 // link targets that the server appends to the body. The list and the editor offer to correct such a rule.

@@ -14,7 +14,7 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway/conditionform"
 	"ticketing/gateway/web"
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 )
 
 // markPrefix starts the name of the form field that says whether the rule should match a decision's content.

@@ -6,7 +6,7 @@ import (
 
 	"ticketing/gateway/conditionform"
 	"ticketing/gateway/web"
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 )
 
 func FuzzParseDraft(f *testing.F) {

@@ -9,7 +9,7 @@ import (
 	"ticketing/gateway/conditionform"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 )
 
 // editorView is the data of the editor and of its parts.

@@ -9,7 +9,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 )
 
 // An Exception describes content that a rule should have let pass, by one of Words, Domain and Authors.

@@ -8,7 +8,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 	"ticketing/internal/text/lists"
 	"ticketing/internal/text/words"
 )

@@ -11,7 +11,7 @@ import (
 
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 )
 
 // Handlers serve the rule builder's pages and the preview API.

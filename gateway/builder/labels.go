@@ -2,7 +2,7 @@ package builder
 
 import (
 	"ticketing/gateway/web"
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 )
 
 // An action is a [conditions.Action] as the builder presents it.

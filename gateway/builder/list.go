@@ -10,8 +10,8 @@ import (
 	"ticketing/gateway/conditionform"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
-	"ticketing/internal/conditions"
-	"ticketing/internal/namecheck"
+	"ticketing/internal/rules/conditions"
+	"ticketing/internal/rules/namecheck"
 )
 
 var errNoRule = domain.Errorf(domain.NotFound, "This rule does not exist. It may have been renamed or deleted.")

@@ -10,8 +10,8 @@ import (
 	"ticketing/gateway/conditionform"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
-	"ticketing/internal/conditions"
-	"ticketing/internal/ruleitem"
+	"ticketing/internal/rules/conditions"
+	"ticketing/internal/rules/ruleitem"
 )
 
 // Preview answers POST /api/rules/conditions/preview.

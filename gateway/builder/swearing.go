@@ -10,7 +10,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
-	"ticketing/internal/ruleconfig"
+	"ticketing/internal/rules/ruleconfig"
 )
 
 const (

@@ -5,7 +5,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 )
 
 // A template is a starting point for a rule. The templates are also the source of the cookbook in the manual.

@@ -7,7 +7,7 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 )
 
 // tryView is the box for trying a comment.

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 )
 
 // The modes of a group.

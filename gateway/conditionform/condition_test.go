@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"ticketing/gateway/translation"
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 )
 
 // randomNode returns a valid condition. It never negates a group of one, which the editor writes more simply.

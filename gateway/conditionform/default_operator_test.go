@@ -3,7 +3,7 @@ package conditionform
 import (
 	"testing"
 
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 )
 
 func TestLinkDomainDefaultsToContains(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"ticketing/gateway/web"
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 	"ticketing/internal/text/words"
 )
 

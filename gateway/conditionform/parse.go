@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"ticketing/domain"
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 )
 
 const (

@@ -3,7 +3,7 @@ package conditionform
 import (
 	"strings"
 
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 )
 
 // shownEntries is how many entries of a leaf its sentence shows.

@@ -6,7 +6,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 )
 
 // Types and attributes are taken from the external items among the latest decisions.

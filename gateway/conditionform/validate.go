@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"ticketing/domain"
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 )
 
 // ParseJSON decodes and validates a condition tree that stands alone, such as that of a search.

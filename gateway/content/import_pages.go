@@ -5,7 +5,7 @@ import (
 
 	"ticketing/api"
 	"ticketing/domain"
-	"ticketing/internal/pageurl"
+	"ticketing/internal/pages/pageurl"
 )
 
 func (im *importer) origins() []string { return im.g.EmbedSettings(im.target.Space).Origins }

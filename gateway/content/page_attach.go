@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"ticketing/domain"
-	"ticketing/internal/pageurl"
+	"ticketing/internal/pages/pageurl"
 )
 
 // maxMergeChain ends the search for a thread's root if concurrent merges have formed a cycle.

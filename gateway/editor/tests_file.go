@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"ticketing/domain"
-	"ticketing/internal/goldenfile"
+	"ticketing/internal/rules/goldenfile"
 )
 
 // maxTestName limits the part of a test's name that comes from its sample, in bytes.

@@ -10,7 +10,7 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway/content"
 	"ticketing/gateway/edge"
-	"ticketing/internal/pageurl"
+	"ticketing/internal/pages/pageurl"
 )
 
 // An importedThread is a thread from an import, which stores the page's URL as the last line of the body.

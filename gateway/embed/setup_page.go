@@ -13,7 +13,7 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
-	"ticketing/internal/pageurl"
+	"ticketing/internal/pages/pageurl"
 )
 
 const setupPath = "/admin/embed"

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"ticketing/domain"
-	"ticketing/internal/pageurl"
+	"ticketing/internal/pages/pageurl"
 )
 
 // snippet returns the HTML that embeds a space's comments. A nil space is the default space.

@@ -8,7 +8,7 @@ import (
 	"ticketing/gateway/builder"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 )
 
 // Overturned answers GET /api/overturned-decisions.

@@ -6,7 +6,7 @@ import (
 
 	"ticketing/api"
 	"ticketing/domain"
-	"ticketing/internal/hashlist"
+	"ticketing/internal/images/hashlist"
 )
 
 // hashesPerRecord keeps a line below 2 MB.

@@ -6,7 +6,7 @@ import (
 
 	"ticketing/api"
 	"ticketing/domain"
-	"ticketing/internal/pageurl"
+	"ticketing/internal/pages/pageurl"
 )
 
 var lockActions = map[string]domain.ThreadAction{"locked": domain.LockThread, "unlocked": domain.UnlockThread}

@@ -7,7 +7,7 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/internal/importer/upload"
-	"ticketing/internal/pageurl"
+	"ticketing/internal/pages/pageurl"
 )
 
 // maxMissingSites limits the offers in a preview, because an export can link to any number of sites.

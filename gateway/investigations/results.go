@@ -10,7 +10,7 @@ import (
 	"ticketing/gateway/conditionform"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 )
 
 // resultsView is the part of the Investigate page below the form.

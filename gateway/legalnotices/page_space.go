@@ -6,7 +6,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
-	"ticketing/internal/pageurl"
+	"ticketing/internal/pages/pageurl"
 )
 
 // spaceOfPage returns the space whose staff get a notice about a page without an author: a space's own page, or one

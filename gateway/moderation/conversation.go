@@ -9,7 +9,7 @@ import (
 
 	"ticketing/api"
 	"ticketing/domain"
-	"ticketing/internal/ruleitem"
+	"ticketing/internal/rules/ruleitem"
 	"ticketing/internal/text/hypertext"
 )
 

@@ -5,7 +5,7 @@ import (
 	"unicode/utf8"
 
 	"ticketing/domain"
-	"ticketing/internal/ruleitem"
+	"ticketing/internal/rules/ruleitem"
 )
 
 const formatHTML = "html"

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"ticketing/domain"
-	"ticketing/internal/schemaform"
+	"ticketing/internal/pages/schemaform"
 )
 
 // builtinText is the wording of a built-in rule's card and settings form. The manifests have no titles, and are part of

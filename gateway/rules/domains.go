@@ -7,7 +7,7 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"ticketing/domain"
-	"ticketing/internal/ruleconfig"
+	"ticketing/internal/rules/ruleconfig"
 )
 
 // normalizeDomains normalizes the domain lists in all configs of a command, since users paste domains in many forms.

@@ -14,7 +14,7 @@ import (
 	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
-	"ticketing/internal/hashlist"
+	"ticketing/internal/images/hashlist"
 	"ticketing/internal/textfile"
 )
 

@@ -10,7 +10,7 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
-	"ticketing/internal/ruleconfig"
+	"ticketing/internal/rules/ruleconfig"
 	"ticketing/internal/text/lists"
 )
 

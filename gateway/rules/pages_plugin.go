@@ -15,7 +15,7 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
-	"ticketing/internal/ruleconfig"
+	"ticketing/internal/rules/ruleconfig"
 )
 
 // pluginTop is the header that all pages of a plugin share: its name, its active version and the tabs.

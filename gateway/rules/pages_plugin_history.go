@@ -12,7 +12,7 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
-	"ticketing/internal/ruleconfig"
+	"ticketing/internal/rules/ruleconfig"
 )
 
 // historyPage is the data of a rule's history page. Operators also see the plugin's tabs and, outside a space, the

@@ -16,8 +16,8 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
-	"ticketing/internal/schemaform"
-	"ticketing/internal/tuning"
+	"ticketing/internal/pages/schemaform"
+	"ticketing/internal/rules/tuning"
 )
 
 const tuningPath = "/admin/tuning"

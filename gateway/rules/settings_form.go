@@ -9,8 +9,8 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
-	"ticketing/internal/ruleconfig"
-	"ticketing/internal/schemaform"
+	"ticketing/internal/pages/schemaform"
+	"ticketing/internal/rules/ruleconfig"
 )
 
 // settingsForm is the form that is generated from a plugin's config schema.

@@ -12,7 +12,7 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
-	"ticketing/internal/ruleitem"
+	"ticketing/internal/rules/ruleitem"
 	"ticketing/internal/text/locale"
 	"ticketing/internal/textfile"
 )

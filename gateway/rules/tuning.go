@@ -11,7 +11,7 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
-	"ticketing/internal/tuning"
+	"ticketing/internal/rules/tuning"
 )
 
 const (

@@ -9,7 +9,7 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
-	"ticketing/internal/presets"
+	"ticketing/internal/rules/presets"
 )
 
 // presetState reads the rules that apply to a space.

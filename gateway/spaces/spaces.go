@@ -8,7 +8,7 @@ import (
 	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
-	"ticketing/internal/presets"
+	"ticketing/internal/rules/presets"
 )
 
 // spaceViews converts spaces for the API. It omits staff-only settings where the caller is not a moderator.

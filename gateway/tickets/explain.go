@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"ticketing/domain"
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 )
 
 // readTimeline finds the reasons that the cause does not cover, and the notes that a moderator should not miss.

@@ -1,6 +1,6 @@
 package web
 
-import "ticketing/internal/manual"
+import "ticketing/internal/pages/manual"
 
 // adminGuides maps each page of the admin navigation to the page of the manual that explains it.
 var adminGuides = map[string]string{

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing/internal/manual"
+	"ticketing/internal/pages/manual"
 )
 
 func TestEveryAdminPageHasAGuide(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
-	"ticketing/internal/accent"
+	"ticketing/internal/pages/accent"
 )
 
 // BrandingOf returns the settings of a space, or of the site if space is nil.

@@ -6,7 +6,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 )
 
 // saveAttempts bounds how often a change is applied again because another moderator saved first.

@@ -9,7 +9,7 @@ import (
 	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 )
 
 // A Cause is the data of the template "cause": one sentence that tells a moderator why content is in the queue. It

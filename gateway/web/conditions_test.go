@@ -1,6 +1,6 @@
 package web
 
-import "ticketing/internal/conditions"
+import "ticketing/internal/rules/conditions"
 
 // addConditions adds the labels of the catalog from which the rule builder composes its sentences.
 func (all *heard) addConditions() {
@@ -16,7 +16,7 @@ func (all *heard) addConditions() {
 	}
 	for _, label := range labels {
 		if label != "" {
-			all.add("internal/conditions/catalog.go", label)
+			all.add("internal/rules/conditions/catalog.go", label)
 		}
 	}
 }

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"ticketing/domain"
-	"ticketing/internal/pageurl"
+	"ticketing/internal/pages/pageurl"
 )
 
 // ExecuteIn renders a template that is not a whole page, in the language with the given tag.

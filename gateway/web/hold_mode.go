@@ -6,7 +6,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 )
 
 // HoldMode returns which of a space's posts and comments wait for a moderator. It follows from the space's own rules.

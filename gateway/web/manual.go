@@ -9,7 +9,7 @@ import (
 	"ticketing/docs"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
-	"ticketing/internal/manual"
+	"ticketing/internal/pages/manual"
 )
 
 // loadManual renders the manual on first use, so that it adds nothing to the startup time.

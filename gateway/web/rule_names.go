@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"ticketing/domain"
-	"ticketing/internal/schemaform"
+	"ticketing/internal/pages/schemaform"
 )
 
 var ruleTitles = map[string]string{

@@ -55,7 +55,7 @@ func sentences(t *testing.T) (all heard) {
 	all.addConditions()
 	all.add("gateway/web/words.go", wordsOf()...)
 	for _, dir := range []string{"domain", "gateway/account", "gateway/content", "gateway/edge", "gateway/dashboard",
-		"gateway/images", "gateway/sso", "internal/imaging",
+		"gateway/images", "gateway/sso", "internal/images/imaging",
 		"gateway/people", "gateway/recall", "gateway/settings", "gateway/statistics", "gateway/tickets", "gateway/web",
 		"actors/comments", "actors/moderation", "actors/posts", "actors/query", "actors/tickets", "actors/users"} {
 		all.addSources(t, dir)
@@ -188,7 +188,7 @@ func allSources(t *testing.T) string {
 		"plugins/rules/*/*.[ch]", "plugins/rules/*/config.json", "node/backpressure/*.go", "node/images/disk_space.go",
 		"node/health/*.go",
 		"test/compat/testdata/916abab/guests/spam.wasm", // a configured rule keeps its version and its messages
-		"internal/conditions/catalog.go", "node/rollout/preview.go", "node/workers/pool.go", "node/explanations/*.go"} {
+		"internal/rules/conditions/catalog.go", "node/rollout/preview.go", "node/workers/pool.go", "node/explanations/*.go"} {
 		for _, f := range sourceFiles(t, pattern) {
 			all.WriteString(source(t, f))
 		}

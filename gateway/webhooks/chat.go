@@ -7,7 +7,7 @@ import (
 	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
-	"ticketing/internal/chat"
+	"ticketing/internal/delivery/chat"
 )
 
 // setNewFormat adds the format of a new webhook to cmd. For a chat format, it also encrypts the URL.

@@ -10,7 +10,7 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
-	"ticketing/internal/chat"
+	"ticketing/internal/delivery/chat"
 )
 
 const (

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"ticketing/domain"
-	"ticketing/internal/hashlist"
+	"ticketing/internal/images/hashlist"
 )
 
 // maxImageScan is how many of a space's latest entries with images a lookup compares.

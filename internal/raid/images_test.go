@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"ticketing/domain"
-	"ticketing/internal/hashlist"
+	"ticketing/internal/images/hashlist"
 )
 
 // An imagePoster feeds a detector with comments that consist of one image.

@@ -9,7 +9,7 @@ import (
 
 	"ticketing/actors/control"
 	"ticketing/domain"
-	"ticketing/internal/hashlist"
+	"ticketing/internal/images/hashlist"
 )
 
 // HashLists implements [domain.HashListService].

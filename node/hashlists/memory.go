@@ -2,7 +2,7 @@ package hashlists
 
 import (
 	"ticketing/domain"
-	"ticketing/internal/hashlist"
+	"ticketing/internal/images/hashlist"
 )
 
 // memoryWith returns the bytes that the lists of all spaces take if l has that many hashes. Any node may have to load

@@ -8,7 +8,7 @@ import (
 
 	"ticketing/actors/control"
 	"ticketing/domain"
-	"ticketing/internal/mail"
+	"ticketing/internal/delivery/mail"
 )
 
 // sentPrecision is how exactly the record has the time of the last email, which saves a write for most emails.

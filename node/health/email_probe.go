@@ -8,7 +8,7 @@ import (
 
 	"ticketing/actors/control"
 	"ticketing/domain"
-	"ticketing/internal/mail"
+	"ticketing/internal/delivery/mail"
 )
 
 const (

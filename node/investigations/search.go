@@ -10,7 +10,7 @@ import (
 
 	"ticketing/actors/moderation"
 	"ticketing/domain"
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 	"ticketing/node/replay"
 	"ticketing/node/workers"
 	"ticketing/plugins/memstate"

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"ticketing/internal/modelclient"
+	"ticketing/internal/models/modelclient"
 )
 
 func TestBackoffDoubles(t *testing.T) {

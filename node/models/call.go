@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"ticketing/domain"
-	"ticketing/internal/modelclient"
+	"ticketing/internal/models/modelclient"
 )
 
 // A call is one attempt to get an answer about a text.

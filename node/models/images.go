@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"ticketing/domain"
-	"ticketing/internal/modelclient"
+	"ticketing/internal/models/modelclient"
 )
 
 // imageTimeout limits the reading of an item's images, which occupies one of the endpoint's concurrent calls.

@@ -7,7 +7,7 @@ import (
 
 	"ticketing/actors/moderation"
 	"ticketing/domain"
-	"ticketing/internal/modelclient"
+	"ticketing/internal/models/modelclient"
 )
 
 // A 429 response with a Retry-After of up to maxTrustedPause pauses all calls without a probe. That happens at most

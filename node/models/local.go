@@ -9,7 +9,7 @@ import (
 
 	"ticketing/actors/moderation"
 	"ticketing/domain"
-	"ticketing/internal/localmodel"
+	"ticketing/internal/models/localmodel"
 )
 
 // localName is the name under which the server registers its local model.

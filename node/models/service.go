@@ -12,7 +12,7 @@ import (
 
 	"ticketing/actors/moderation"
 	"ticketing/domain"
-	"ticketing/internal/modelclient"
+	"ticketing/internal/models/modelclient"
 )
 
 // distributeTimeout is how long a change waits for the shards to take it. It allows for a failover.

@@ -7,7 +7,7 @@ import (
 	"context"
 
 	"ticketing/domain"
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 )
 
 // Accounts reads an account from the read model.

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"ticketing/domain"
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 	"ticketing/plugins/abi"
 	"ticketing/plugins/host"
 )

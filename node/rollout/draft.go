@@ -8,7 +8,7 @@ import (
 
 	"ticketing/actors/control"
 	"ticketing/domain"
-	"ticketing/internal/ruleconfig"
+	"ticketing/internal/rules/ruleconfig"
 	"ticketing/plugins/host"
 )
 

@@ -7,8 +7,8 @@ import (
 
 	"ticketing/actors/control"
 	"ticketing/domain"
-	"ticketing/internal/conditions"
-	"ticketing/internal/ruleconfig"
+	"ticketing/internal/rules/conditions"
+	"ticketing/internal/rules/ruleconfig"
 	"ticketing/plugins/rules"
 )
 

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"ticketing/domain"
-	"ticketing/internal/conditions"
-	"ticketing/internal/namecheck"
+	"ticketing/internal/rules/conditions"
+	"ticketing/internal/rules/namecheck"
 	"ticketing/plugins/memstate"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"ticketing/domain"
-	"ticketing/internal/rulefield"
+	"ticketing/internal/rules/rulefield"
 )
 
 // needsFormat9Evidence reports whether a candidate reads a field that is unknown for content from before

@@ -8,8 +8,8 @@ import (
 	"ticketing/actors/moderation"
 	"ticketing/api"
 	"ticketing/domain"
-	"ticketing/internal/conditions"
-	"ticketing/internal/tuning"
+	"ticketing/internal/rules/conditions"
+	"ticketing/internal/rules/tuning"
 	"ticketing/plugins/memstate"
 	"ticketing/plugins/rules"
 )

@@ -11,7 +11,7 @@ import (
 	"ticketing/actors/moderation"
 	"ticketing/api"
 	"ticketing/domain"
-	"ticketing/internal/tuning"
+	"ticketing/internal/rules/tuning"
 	"ticketing/node/replay"
 	"ticketing/node/workers"
 )

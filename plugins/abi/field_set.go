@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"ticketing/domain"
-	"ticketing/internal/rulefield"
+	"ticketing/internal/rules/rulefield"
 )
 
 // A FieldSet is like [Fields], but also holds the fields from [FieldSlots] on. Those require cluster format 9, and a

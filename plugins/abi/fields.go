@@ -1,6 +1,6 @@
 package abi
 
-import "ticketing/internal/rulefield"
+import "ticketing/internal/rules/rulefield"
 
 // Fields is a set of fields. Bit n represents the field with ID n.
 type Fields uint32

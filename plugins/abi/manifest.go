@@ -9,7 +9,7 @@ import (
 	"io"
 
 	"ticketing/domain"
-	"ticketing/internal/ruleitem"
+	"ticketing/internal/rules/ruleitem"
 	"ticketing/internal/text/locale"
 	"ticketing/internal/textfile"
 )

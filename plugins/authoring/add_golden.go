@@ -11,7 +11,7 @@ import (
 	"testing/fstest"
 
 	"ticketing/domain"
-	"ticketing/internal/goldenfile"
+	"ticketing/internal/rules/goldenfile"
 	"ticketing/internal/textfile"
 	"ticketing/plugins/abi"
 )

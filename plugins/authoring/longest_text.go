@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"ticketing/domain"
-	"ticketing/internal/ruleitem"
+	"ticketing/internal/rules/ruleitem"
 	"ticketing/plugins/abi"
 	"ticketing/plugins/host"
 )

@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"ticketing/domain"
-	"ticketing/internal/ruleitem"
+	"ticketing/internal/rules/ruleitem"
 	"ticketing/plugins/golden"
 	"ticketing/plugins/host"
 )

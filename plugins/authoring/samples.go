@@ -14,7 +14,7 @@ import (
 	"strings"
 
 	"ticketing/domain"
-	"ticketing/internal/ruleitem"
+	"ticketing/internal/rules/ruleitem"
 	"ticketing/internal/textfile"
 )
 

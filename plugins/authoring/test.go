@@ -10,7 +10,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/internal/importer/labels"
-	"ticketing/internal/ruleconfig"
+	"ticketing/internal/rules/ruleconfig"
 	"ticketing/internal/textfile"
 	"ticketing/plugins/abi"
 )

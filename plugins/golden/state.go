@@ -9,7 +9,7 @@ import (
 	"unicode/utf16"
 
 	"ticketing/domain"
-	"ticketing/internal/ruleitem"
+	"ticketing/internal/rules/ruleitem"
 	"ticketing/plugins/abi"
 	"ticketing/plugins/memstate"
 )

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"ticketing/domain"
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 	"ticketing/plugins/abi"
 )
 

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"ticketing/domain"
-	"ticketing/internal/conditions"
-	"ticketing/internal/rulefield"
+	"ticketing/internal/rules/conditions"
+	"ticketing/internal/rules/rulefield"
 	"ticketing/plugins/abi"
 )
 

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"ticketing/domain"
-	"ticketing/internal/ruleitem"
+	"ticketing/internal/rules/ruleitem"
 	"ticketing/internal/text/words"
 	"ticketing/plugins/golden"
 	"ticketing/plugins/javascript"

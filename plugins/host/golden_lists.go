@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"ticketing/domain"
-	"ticketing/internal/ruleconfig"
+	"ticketing/internal/rules/ruleconfig"
 	"ticketing/plugins/abi"
 )
 

@@ -6,7 +6,7 @@ import (
 	"encoding/json"
 
 	"ticketing/domain"
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 )
 
 // listRefPrefix starts a reference to a long list. Such lists are stored beside the modules, and a configuration holds

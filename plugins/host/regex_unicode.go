@@ -5,7 +5,7 @@ import (
 	"slices"
 	"unicode/utf8"
 
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 	"ticketing/internal/text/words"
 )
 

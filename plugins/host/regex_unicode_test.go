@@ -9,7 +9,7 @@ import (
 	"testing"
 	"unicode"
 
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 	"ticketing/internal/text/words"
 )
 

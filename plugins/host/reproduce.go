@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"ticketing/domain"
-	"ticketing/internal/conditions"
-	"ticketing/internal/ruleitem"
+	"ticketing/internal/rules/conditions"
+	"ticketing/internal/rules/ruleitem"
 	"ticketing/internal/text/words"
 )
 

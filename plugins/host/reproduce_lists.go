@@ -10,7 +10,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"ticketing/domain"
-	"ticketing/internal/ruleconfig"
+	"ticketing/internal/rules/ruleconfig"
 	"ticketing/internal/text/words"
 )
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"ticketing/domain"
-	"ticketing/internal/ruleitem"
+	"ticketing/internal/rules/ruleitem"
 	"ticketing/internal/text/words"
 )
 

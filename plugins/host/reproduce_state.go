@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"ticketing/domain"
-	"ticketing/internal/ruleitem"
+	"ticketing/internal/rules/ruleitem"
 )
 
 // stateFor returns the recorded state for a stand-in of the recorded item, or nil if the state was empty. Evidence has

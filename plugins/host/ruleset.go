@@ -9,7 +9,7 @@ import (
 	"slices"
 
 	"ticketing/domain"
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 	"ticketing/internal/text/words"
 	"ticketing/plugins/abi"
 )

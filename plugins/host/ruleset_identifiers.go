@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 )
 
 // identifierSearch compiles a leaf about the author's handle or ID. These are not folded like words, because two

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"ticketing/domain"
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 )
 
 // numberSearch compiles a leaf about images or newcomers into a numeric comparison, in which true is 1 and false is 0.

@@ -9,7 +9,7 @@ import (
 	"unicode/utf8"
 
 	"ticketing/domain"
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 	"ticketing/internal/text/words"
 )
 

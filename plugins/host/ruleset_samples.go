@@ -7,8 +7,8 @@ import (
 	"slices"
 
 	"ticketing/domain"
-	"ticketing/internal/conditions"
-	"ticketing/internal/ruleitem"
+	"ticketing/internal/rules/conditions"
+	"ticketing/internal/rules/ruleitem"
 )
 
 // ruleTestFuel bounds the fuel that all tests of a rule set use, and so the time that saving it takes.

@@ -10,8 +10,8 @@ import (
 	"github.com/tetratelabs/wazero/api"
 
 	"ticketing/domain"
-	"ticketing/internal/conditions"
-	"ticketing/internal/rulefield"
+	"ticketing/internal/rules/conditions"
+	"ticketing/internal/rules/rulefield"
 	"ticketing/internal/text/letters"
 	"ticketing/internal/text/words"
 	"ticketing/plugins/abi"

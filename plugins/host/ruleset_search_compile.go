@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"ticketing/domain"
-	"ticketing/internal/conditions"
-	"ticketing/internal/rulefield"
+	"ticketing/internal/rules/conditions"
+	"ticketing/internal/rules/rulefield"
 	"ticketing/plugins/abi"
 )
 

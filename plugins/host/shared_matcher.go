@@ -3,7 +3,7 @@ package host
 import (
 	"slices"
 
-	"ticketing/internal/rulefield"
+	"ticketing/internal/rules/rulefield"
 	"ticketing/internal/text/words"
 	"ticketing/plugins/abi"
 )

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"ticketing/domain"
-	"ticketing/internal/rulefield"
+	"ticketing/internal/rules/rulefield"
 	"ticketing/plugins/abi"
 )
 

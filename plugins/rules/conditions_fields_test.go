@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"ticketing/domain"
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 )
 
 func TestBodyOnlyIgnoresWhatIsAppended(t *testing.T) {

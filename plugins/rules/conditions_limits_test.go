@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"ticketing/domain"
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 	"ticketing/plugins/host"
 	"ticketing/plugins/rules"
 	"ticketing/test/testutil/hosttest"

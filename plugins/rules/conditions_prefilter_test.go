@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"ticketing/domain"
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 	"ticketing/internal/text/words"
 	"ticketing/plugins/memstate"
 )

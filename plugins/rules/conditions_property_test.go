@@ -13,8 +13,8 @@ import (
 	"testing"
 
 	"ticketing/domain"
-	"ticketing/internal/conditions"
-	"ticketing/internal/ruleitem"
+	"ticketing/internal/rules/conditions"
+	"ticketing/internal/rules/ruleitem"
 )
 
 // A generator makes random rules and samples from a vocabulary that is small enough for them to match often.

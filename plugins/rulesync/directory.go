@@ -12,7 +12,7 @@ import (
 
 	"ticketing/client"
 	"ticketing/domain"
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 )
 
 // The entries of a rules directory.

@@ -11,8 +11,8 @@ import (
 	"strings"
 
 	"ticketing/domain"
-	"ticketing/internal/conditions"
-	"ticketing/internal/ruleconfig"
+	"ticketing/internal/rules/conditions"
+	"ticketing/internal/rules/ruleconfig"
 	"ticketing/plugins/abi"
 	"ticketing/plugins/authoring"
 	"ticketing/plugins/host"

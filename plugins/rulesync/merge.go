@@ -11,7 +11,7 @@ import (
 
 	"ticketing/client"
 	"ticketing/domain"
-	"ticketing/internal/ruleconfig"
+	"ticketing/internal/rules/ruleconfig"
 )
 
 // Options are the inputs of [Pull] and [NewPlan].

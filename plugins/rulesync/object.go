@@ -10,8 +10,8 @@ import (
 
 	"ticketing/client"
 	"ticketing/domain"
-	"ticketing/internal/conditions"
-	"ticketing/internal/ruleconfig"
+	"ticketing/internal/rules/conditions"
+	"ticketing/internal/rules/ruleconfig"
 	"ticketing/plugins/rules"
 )
 

@@ -10,8 +10,8 @@ import (
 
 	"ticketing/client"
 	"ticketing/domain"
-	"ticketing/internal/conditions"
-	"ticketing/internal/ruleconfig"
+	"ticketing/internal/rules/conditions"
+	"ticketing/internal/rules/ruleconfig"
 )
 
 // planConditions plans one write for all changed conditions and their settings, which the server stores as one rule.

@@ -9,7 +9,7 @@ import (
 
 	"ticketing/client"
 	"ticketing/domain"
-	"ticketing/internal/ruleconfig"
+	"ticketing/internal/rules/ruleconfig"
 	"ticketing/internal/text/lists"
 )
 

@@ -12,7 +12,7 @@ import (
 
 	"ticketing/client"
 	"ticketing/domain"
-	"ticketing/internal/ruleconfig"
+	"ticketing/internal/rules/ruleconfig"
 )
 
 // maxRuleRequest is the API's limit for a rule as JSON, in bytes.

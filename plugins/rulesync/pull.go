@@ -11,7 +11,7 @@ import (
 	"unicode"
 
 	"ticketing/domain"
-	"ticketing/internal/ruleconfig"
+	"ticketing/internal/rules/ruleconfig"
 	"ticketing/plugins/authoring"
 	"ticketing/plugins/javascript"
 )

@@ -11,8 +11,8 @@ import (
 
 	"ticketing/client"
 	"ticketing/domain"
-	"ticketing/internal/conditions"
-	"ticketing/internal/ruleconfig"
+	"ticketing/internal/rules/conditions"
+	"ticketing/internal/rules/ruleconfig"
 )
 
 // server is a snapshot of the rules of a server or of a space.

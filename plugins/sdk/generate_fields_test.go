@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing/internal/rulefield"
+	"ticketing/internal/rules/rulefield"
 )
 
 const (

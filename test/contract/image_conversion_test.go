@@ -15,7 +15,7 @@ import (
 
 // unsupportedJPEG is progressive, subsampled and has restart markers. Browsers can decode it, and the server cannot.
 func unsupportedJPEG(t *testing.T) []byte {
-	file, err := os.ReadFile("../../internal/imaging/testdata/progressive-restarts.jpg")
+	file, err := os.ReadFile("../../internal/images/imaging/testdata/progressive-restarts.jpg")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// serveWithModel runs the two commands of the guide. internal/localmodel's tests use the same folder.
+// serveWithModel runs the two commands of the guide. internal/models/localmodel's tests use the same folder.
 func serveWithModel(t *testing.T, env ...string) *server {
 	cache, err := os.UserCacheDir()
 	if err != nil {

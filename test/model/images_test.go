@@ -8,7 +8,7 @@ import (
 	"sync"
 
 	"ticketing/domain"
-	"ticketing/internal/imaging"
+	"ticketing/internal/images/imaging"
 	"ticketing/test/testutil/testimage"
 )
 

@@ -1,4 +1,4 @@
-// Decides which URLs name the same page, by the rules of internal/pageurl. Both must pass the same test vectors.
+// Decides which URLs name the same page, by the rules of internal/pages/pageurl. Both must pass the same test vectors.
 
 const ignoredParameter = new RegExp("^((utm|mtm|pk|hsa|gad|vero|oly)_.*|(fb|g|d|tw|tt|y|ys)clid|msclkid|" +
   "[gw]braid|srsltid|igshid|igsh|mibextid|li_fat_id|mc_[ce]id|mkt_tok|_ga|_gl|_hs(enc|mi)|__hs(tc|sc|fp)|" +

@@ -9,7 +9,7 @@ import (
 
 	"ticketing/api"
 	"ticketing/internal/importer"
-	"ticketing/internal/pageurl"
+	"ticketing/internal/pages/pageurl"
 )
 
 // Options say how [Files] reads and imports files.

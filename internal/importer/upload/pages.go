@@ -7,7 +7,7 @@ import (
 
 	"ticketing/api"
 	"ticketing/domain"
-	"ticketing/internal/pageurl"
+	"ticketing/internal/pages/pageurl"
 )
 
 // UnshownThread is an imported thread that no page will show by its URL.

@@ -12,7 +12,7 @@ import (
 	"slices"
 	"strings"
 
-	"ticketing/internal/rulefield"
+	"ticketing/internal/rules/rulefield"
 	"ticketing/plugins/abi"
 )
 

@@ -52,14 +52,14 @@ def export(base: Path, folder: Path) -> Path:
 def main() -> None:
     base = Path(sys.argv[1])
     tokenizer = open_tokenizer(base)
-    with (ROOT / "internal/localmodel/testdata/reference.jsonl").open(encoding="utf-8") as file:
+    with (ROOT / "internal/models/localmodel/testdata/reference.jsonl").open(encoding="utf-8") as file:
         texts = [case["text"] for case in map(json.loads, file) if "logits" in case]
     inputs = [{"ids": np.array([tokenizer.encode(prepare(text)).ids])} for text in texts]
     options = onnxruntime.SessionOptions()
     options.intra_op_num_threads = 1
     with tempfile.TemporaryDirectory() as folder:
         session = onnxruntime.InferenceSession(export(base, Path(folder)), options)
-    command = f"go test -tags integration -run - -bench Score -cpu 1 -benchtime {len(texts)}x ./internal/localmodel"
+    command = f"go test -tags integration -run - -bench Score -cpu 1 -benchtime {len(texts)}x ./internal/models/localmodel"
     theirs, ours = [], []
     for _ in range(ROUNDS):
         began = time.process_time()

@@ -12,7 +12,7 @@ from scoring import CALIBRATION, HOLD, LABELS, ROOT, padded, run, sample
 
 Array = NDArray[np.float32]
 
-# These mirror internal/localmodel: exits.go and sentences.go.
+# These mirror internal/models/localmodel: exits.go and sentences.go.
 EXITS, FEATURES, UNITS = 8, 768, 32
 SENTENCE_OFFSETS, FOREIGN_PENALTY = {"threat": 1, "identity_attack": -2.5}, 1.5
 
@@ -100,7 +100,7 @@ def main() -> None:
     # Without padded violations, the exits learn that one harmless sentence makes the whole text harmless.
     training = examples(rows + padded(rows, 2), model)
     validations = [examples(others, model), examples(padded(others, 2), model)]
-    (ROOT / "internal/localmodel/exits.bin").write_bytes(encode(training, validations))
+    (ROOT / "internal/models/localmodel/exits.bin").write_bytes(encode(training, validations))
 
 
 if __name__ == "__main__":

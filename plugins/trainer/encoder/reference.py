@@ -25,12 +25,12 @@ def main() -> None:
     tokenizer = open_tokenizer(base)
     network = Network(load_file(base / "model.safetensors"), len(LABELS))
     gains = {"up": ADAPTER_GAIN, "head": HEAD_GAIN}
-    adapter = load_file(ROOT / "internal/localmodel/adapter.safetensors")
+    adapter = load_file(ROOT / "internal/models/localmodel/adapter.safetensors")
     network.load_state_dict({k: v.float() / gains.get(k.split(".")[-1], 1) for k, v in adapter.items()}, strict=False)
     texts = list(HARD)
     for path in sorted((ROOT / "plugins/trainer/corpus/examples/spam").glob("*.txt")):
         texts += rng.sample([line for line in path.read_text("utf-8").split("\n")[1:] if "[" not in line], 5)
-    with (ROOT / "internal/localmodel/testdata/reference.jsonl").open("w", encoding="utf-8") as file:
+    with (ROOT / "internal/models/localmodel/testdata/reference.jsonl").open("w", encoding="utf-8") as file:
         for text in texts:
             case = {"text": text, "ids": tokenizer.encode(text).ids[1:-1]}
             ids = tokenizer.encode(prepare(text)).ids

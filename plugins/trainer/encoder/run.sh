@@ -8,7 +8,7 @@ if [ ! -e "$env/installed" ]; then # PyPI's PyTorch would bring gigabytes of CUD
 	"$env/bin/pip" install --quiet huggingface_hub==1.33.0 safetensors==0.8.0 tokenizers==0.22.1
 	touch "$env/installed"
 fi
-"$env/bin/python" $here/train.py "$corpus" internal/localmodel/adapter.safetensors bin/base-model
+"$env/bin/python" $here/train.py "$corpus" internal/models/localmodel/adapter.safetensors bin/base-model
 go run ./$here/score -pin bin/base-model bin/model
 "$env/bin/python" $here/calibrate.py "$corpus" bin/model
 "$env/bin/python" $here/exits.py "$corpus" bin/model

@@ -13,7 +13,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 ROOT = Path(__file__).parents[3]
-CALIBRATION = ROOT / "internal/localmodel/calibration.json"
+CALIBRATION = ROOT / "internal/models/localmodel/calibration.json"
 LABELS = ["toxicity", "severe_toxicity", "insult", "profanity", "threat", "identity_attack", "spam"]
 ABUSE = [LABELS.index(label) for label in ["toxicity", "insult", "threat", "identity_attack"]]  # those that hold
 SPAM = LABELS.index("spam")

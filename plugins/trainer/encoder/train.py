@@ -48,7 +48,7 @@ def open_tokenizer(base: Path) -> Any:  # the class differs between the library'
 
 
 def prepare(text: str) -> str:
-    """Hide what varies between sources, as prepare in internal/localmodel does."""
+    """Hide what varies between sources, as prepare in internal/models/localmodel does."""
     text = re.sub(r"(https?://|www\.)\S+", " http ", text.lower())
     return re.sub(r"\B@\w+", "@user", text, flags=re.ASCII)
 

@@ -12,7 +12,7 @@ import (
 
 	"context"
 	"ticketing/domain"
-	"ticketing/internal/localmodel"
+	"ticketing/internal/models/localmodel"
 	"ticketing/plugins/host"
 	"ticketing/plugins/rules"
 )

@@ -54,7 +54,7 @@ def model_scores(binary: Path, model: Path, texts: list[str], cache: Path) -> li
     """Cache the scores for each version of the model's weights, because they take minutes."""
     key = hashlib.sha256(json.dumps(texts).encode())
     for name in ("adapter.safetensors", "calibration.json", "weights.sha256"):
-        key.update((ROOT / "internal/localmodel" / name).read_bytes())
+        key.update((ROOT / "internal/models/localmodel" / name).read_bytes())
 
     file = cache / f"perspective-{key.hexdigest()[:16]}.json"
     if not file.exists():

@@ -21,7 +21,7 @@ from build import ROOT, SOURCES
 from samples import Sample, load
 from verdicts import Verdict, evaluate, serve
 
-PAGES = [ROOT / "docs/reference/scorecard.md", ROOT / "internal/localmodel/MODEL.md"]
+PAGES = [ROOT / "docs/reference/scorecard.md", ROOT / "internal/models/localmodel/MODEL.md"]
 RUNS = ["Rules", "With model"]
 TOPICS = [communities, crisis, disguises, languages, personal_info]  # each has SOURCES, samples and tables
 WITHOUT_MODEL = ("disguised", personal_info.KIND)  # kinds whose tables have no column for the model

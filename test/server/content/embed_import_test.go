@@ -8,7 +8,7 @@ import (
 	"ticketing/client"
 	"ticketing/domain"
 	"ticketing/internal/importer/upload"
-	"ticketing/internal/pageurl"
+	"ticketing/internal/pages/pageurl"
 	"ticketing/test/testutil/pagevectors"
 	"ticketing/test/testutil/widgetauth"
 )

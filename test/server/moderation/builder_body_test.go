@@ -8,7 +8,7 @@ import (
 
 	"ticketing/client"
 	"ticketing/domain"
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 )
 
 // The rule builder of the main forum.

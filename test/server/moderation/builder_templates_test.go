@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"ticketing/domain"
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 )
 
 // templateTests has the items that each template must match, and those that it must not.

@@ -18,7 +18,7 @@ import (
 	"ticketing/client"
 	"ticketing/config"
 	"ticketing/domain"
-	"ticketing/internal/conditions"
+	"ticketing/internal/rules/conditions"
 	"ticketing/test/testutil/poll"
 	"ticketing/test/testutil/testserver"
 )

@@ -1,0 +1,63 @@
+package conditions
+
+import (
+	"slices"
+
+	"ticketing/internal/rules/rulefield"
+)
+
+// The names of the fields that package rulefield declares. They need cluster format 9.
+const (
+	FieldSource         = "source"
+	FieldPreviousSource = "previousSource"
+	FieldAddedLines     = "addedLines"
+	FieldType           = "type"
+	FieldStaffTags      = "staffTags"
+	FieldItemAttribute  = "attributes."
+	FieldAuthorLabels   = "author.labels"
+)
+
+// declared returns the catalog's entry for a field of package rulefield. Its operators follow from its shape.
+func declared(id rulefield.ID) Field {
+	spec := rulefield.ByID(id)
+	f := Field{Name: spec.Condition, Label: spec.Label}
+	switch {
+	case id == rulefield.Type:
+		f.Operators = []Operator{{OpEquals, "is exactly", Words, false}, {OpStartsWith, "starts with", Words, false}}
+	case spec.Shape == rulefield.List:
+		f.Operators = includes(Labels)
+	case spec.Shape == rulefield.Map:
+		f.Param = "attribute"
+		f.Operators = slices.Concat(textOps, numberOps)
+	default:
+		f.Operators = textOps
+	}
+	return f
+}
+
+// usesDeclared reports whether a rule reads a field of package rulefield for which is returns true.
+func (r *Rule) usesDeclared(is func(*rulefield.Field) bool) bool {
+	return slices.ContainsFunc(rulefield.All(), func(f rulefield.Field) bool {
+		return f.Condition != "" && is(&f) && r.Uses(f.Condition)
+	})
+}
+
+// NeedsFormat9Evidence reports whether an enabled rule reads a field that is unknown for content from before cluster
+// format 9.
+func (c *Config) NeedsFormat9Evidence() bool {
+	return slices.ContainsFunc(c.Rules, func(r Rule) bool {
+		return !r.Disabled && r.usesDeclared((*rulefield.Field).NeedsFormat9Evidence)
+	})
+}
+
+// needsFormat9 reports whether a rule has something that releases before cluster format 9 refuse.
+func (r *Rule) needsFormat9() bool {
+	switch {
+	case r.Action == Premoderate, r.Action == Notify, r.LabelAuthor != nil, r.BodyOnly != nil:
+		return true
+	case len(r.Message) > format8Message, r.Uses(FieldOrigin):
+		return true
+	}
+	return r.usesDeclared(func(*rulefield.Field) bool { return true }) ||
+		slices.ContainsFunc(r.Tests, Test.NeedsFormat9)
+}
