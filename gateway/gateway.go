@@ -128,7 +128,7 @@ func (g *Gateway) Shutdown(ctx context.Context) error {
 func (g *Gateway) Drain() { g.edge.Drain() }
 
 // Dismiss ends the event streams that watch for changes. Their clients reconnect, possibly to another node.
-func (g *Gateway) Dismiss() { g.edge.Dismiss() }
+func (g *Gateway) Dismiss() { g.edge.EndChangeStreams() }
 
 // URL returns the base URL at which browsers reach the listener address ln. With TLS, an unspecified address such as
 // 0.0.0.0 is replaced by the first allowed host.

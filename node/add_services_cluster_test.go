@@ -33,7 +33,7 @@ func TestNewServiceJoinsCluster(t *testing.T) {
 		nodes = append(nodes, memberOf(t, ca, name, first, before.options(t, vfs.Default)))
 		first = nodes[0]
 	}
-	w := newTown(t, nodes[0])
+	w := newBackupFixture(t, nodes[0])
 	exchanged := uint64(0)
 	exchange := func(i int, p program) {
 		t.Helper()

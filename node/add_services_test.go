@@ -96,7 +96,7 @@ func shardsOf(t *testing.T, n *Node, service string) (voted int) {
 func TestNewServiceJoinsOldData(t *testing.T) {
 	shortrun.Skip(t, "restarts a node eight times")
 	fs := vfs.NewMem()
-	w := newTown(t, before.open(t, fs))
+	w := newBackupFixture(t, before.open(t, fs))
 	closeNode(t, w.Node)
 	path := ""
 	for round, p := range []program{after, before, after} {

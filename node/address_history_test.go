@@ -25,7 +25,7 @@ func TestAddressHistoryInBackup(t *testing.T) {
 		deleted = u
 	}
 	path, fs := filepath.Join(t.TempDir(), "backup"), vfs.NewMem()
-	(&town{Node: n, t: t}).backup(path, "")
+	(&backupFixture{Node: n, t: t}).backup(path, "")
 	closeNode(t, n)
 	b.must(second(Restore(t.Context(), smallConfig(0), path, Restoration{Shards: 4}, quietOptions(t, fs))))
 	b.users = openShards(t, fs, 0).users

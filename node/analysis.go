@@ -49,5 +49,5 @@ func (n *Node) newTuner(pool *workers.Pool) *tuner.Tuner {
 
 // readAccount reads an account from the read model, which opens after the rules.
 func (n *Node) readAccount(ctx context.Context, id domain.ID) (domain.User, error) {
-	return n.lists.User(ctx, id)
+	return n.readModel.User(ctx, id)
 }

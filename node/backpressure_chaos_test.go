@@ -41,7 +41,7 @@ func slowCluster(t *testing.T) (nodes []*Node) {
 // A cluster that accepts much faster than it moderates keeps a small backlog on every node, and refuses nothing.
 func TestChaosSlowModeration(t *testing.T) {
 	nodes := slowCluster(t)
-	first := newTown(t, nodes[0])
+	first := newBackupFixture(t, nodes[0])
 	eventually(t, "the replicas are in place", func() bool {
 		s, err := first.ClusterStatus(t.Context())
 		return err == nil && len(s.Moves) == 0 && len(s.Faults) == 0

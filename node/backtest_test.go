@@ -21,7 +21,7 @@ import (
 var testator = domain.Principal{Name: "olga", Roles: domain.RoleUser | domain.RoleOperator}
 
 // write creates n comments, of which every third is spam, and returns the number of decided posts and comments.
-func (w *town) write(n int) (decided uint64) {
+func (w *backupFixture) write(n int) (decided uint64) {
 	w.t.Helper()
 	r := rand.New(rand.NewPCG(7, 8))
 	waitIdle(w.t, w.Node) // so that the comments service knows the posts
@@ -88,7 +88,7 @@ func TestBacktest(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	all := newTown(t, n).write(60)
+	all := newBackupFixture(t, n).write(60)
 	start := func(c domain.StartBacktest) domain.Backtest {
 		t.Helper()
 		b, err := n.backtests.StartBacktest(t.Context(), c)
@@ -160,7 +160,7 @@ func TestBacktestResumes(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w := newTown(t, n)
+	w := newBackupFixture(t, n)
 	w.write(90)
 	c := spamTest(`{"rate": {"items": 3, "seconds": 600}}`)
 	c.CPU, c.Labels.Bad = 0.5, w.posts
@@ -239,7 +239,7 @@ func TestBacktestInALongSlot(t *testing.T) {
 		t.Fatal(err)
 	}
 	cleanup.Add(t, func() { closeNode(t, n) })
-	w := newTown(t, n)
+	w := newBackupFixture(t, n)
 	w.users = w.users[:1]
 	all := w.write(60)
 	slow.Store(true)
@@ -266,7 +266,7 @@ func TestBacktestInALongSlot(t *testing.T) {
 // A cancelled backtest ends, and the next one runs.
 func TestBacktestCancelled(t *testing.T) {
 	n := openShards(t, vfs.NewMem(), 1)
-	newTown(t, n).write(10)
+	newBackupFixture(t, n).write(10)
 	slow := spamTest("")
 	slow.CPU = 0.01
 	first, err := n.backtests.StartBacktest(t.Context(), slow)

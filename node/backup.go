@@ -221,8 +221,8 @@ func (b *backups) actor(service string, index int) (*shard.Actor, error) {
 	return nil, domain.Errorf(domain.Unavailable, "This node has no replica of %s.", system.Name(service, index))
 }
 
-// Cut implements backup.Source.
-func (e clusterSource) Cut(ctx context.Context, s backup.Shard, id string) (io.ReadCloser, error) {
+// Snapshot implements backup.Source.
+func (e clusterSource) Snapshot(ctx context.Context, s backup.Shard, id string) (io.ReadCloser, error) {
 	n := e.b.n
 	if sh := n.sys.Shard(s.Service, s.Index); sh.Leader() == n.name || !n.cfg.Clustered() {
 		return e.b.cut(s.Service, s.Index, id)
@@ -236,24 +236,24 @@ func (b *backups) cut(service string, index int, id string) (io.ReadCloser, erro
 	if err != nil {
 		return nil, err
 	}
-	c, err := a.Cut(id)
+	c, err := a.Snapshot(id)
 	if err != nil {
 		return nil, err
 	}
 	return b.stream(c), nil
 }
 
-// cutStream is the reading end of a shard snapshot.
-type cutStream struct {
+// snapshotStream is the reading end of a shard snapshot.
+type snapshotStream struct {
 	*io.PipeReader
 	done chan error // receives the result of closing the snapshot
 }
 
 // stream pipes a snapshot to the returned reader, until the reader is closed or the node stops. It takes ownership of
 // c.
-func (b *backups) stream(c *shard.Cut) *cutStream {
+func (b *backups) stream(c *shard.Snapshot) *snapshotStream {
 	r, w := io.Pipe()
-	s := &cutStream{r, make(chan error, 1)}
+	s := &snapshotStream{r, make(chan error, 1)}
 	stop := context.AfterFunc(b.life, func() { _ = r.CloseWithError(errStopping) })
 	go func() {
 		_, err := c.WriteTo(w)
@@ -265,7 +265,7 @@ func (b *backups) stream(c *shard.Cut) *cutStream {
 }
 
 // Close returns once the snapshot no longer uses the database.
-func (s *cutStream) Close() error {
+func (s *snapshotStream) Close() error {
 	_ = s.PipeReader.Close() // never fails
 	return <-s.done
 }

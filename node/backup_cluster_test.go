@@ -107,7 +107,7 @@ func TestBackupOfCluster(t *testing.T) {
 		}
 		return len(leads) > 1
 	})
-	w := newTown(t, nodes[1])
+	w := newBackupFixture(t, nodes[1])
 	stop := w.busy(21)
 	eventually(t, "people write", func() bool { acked, _ := w.written(); return len(acked) > 100 })
 	acked, keyed := w.written()

@@ -61,7 +61,7 @@ func testScheduledBackupsInBucket(t *testing.T, b bucketPrefix) {
 		eventually(t, "a backup is made", func() bool { return clock.now().Sub(n.health.LastBackup()) < time.Hour })
 	}
 	awaitBackup()
-	w := newTown(t, n)
+	w := newBackupFixture(t, n)
 	for range 2 {
 		clock.by.Add(int64(n.cfg.BackupEvery))
 		awaitBackup()

@@ -50,8 +50,8 @@ func quietOptions(t *testing.T, fs vfs.FS) Options {
 		Log: slog.New(slog.DiscardHandler), Fatal: func(err error) { t.Error(err) }}
 }
 
-// town is a node that people write on.
-type town struct {
+// backupFixture is a node that people write on.
+type backupFixture struct {
 	*Node
 	t     *testing.T
 	users []domain.User
@@ -67,8 +67,8 @@ var townHash = sync.OnceValue(func() string {
 	return account.HashPasswordWith("correct horse battery", passwordMemory)
 })
 
-func newTown(t *testing.T, n *Node) *town {
-	w := &town{Node: n, t: t, acked: map[domain.ID]domain.ID{}}
+func newBackupFixture(t *testing.T, n *Node) *backupFixture {
+	w := &backupFixture{Node: n, t: t, acked: map[domain.ID]domain.ID{}}
 	for i := range 6 {
 		email := fmt.Sprintf("u%d@example.org", i)
 		id, err := n.users.UserID(t.Context(), email, n.opts.Now())
@@ -94,7 +94,7 @@ func meta(r *rand.Rand) domain.Meta {
 }
 
 // post writes a post under a client's key.
-func (w *town) post(r *rand.Rand) {
+func (w *backupFixture) post(r *rand.Rand) {
 	w.t.Helper()
 	u := w.users[r.IntN(len(w.users))]
 	c := domain.CreatePost{Meta: meta(r), Author: domain.Author{ID: u.ID, Name: u.Name}, Title: "A title", Body: fmt.Sprint("A body of ", r.Uint32())}
@@ -112,7 +112,7 @@ func (w *town) post(r *rand.Rand) {
 }
 
 // comment writes a comment on some post; one that comments has not heard of yet is none.
-func (w *town) comment(r *rand.Rand) {
+func (w *backupFixture) comment(r *rand.Rand) {
 	w.t.Helper()
 	w.mu.Lock()
 	post := w.posts[r.IntN(len(w.posts))]
@@ -134,7 +134,7 @@ func (w *town) comment(r *rand.Rand) {
 }
 
 // busy has several people write until stop is called.
-func (w *town) busy(seed uint64) (stop func()) {
+func (w *backupFixture) busy(seed uint64) (stop func()) {
 	done := make(chan struct{})
 	var people sync.WaitGroup
 	for i := range 4 {
@@ -159,7 +159,7 @@ func (w *town) busy(seed uint64) (stop func()) {
 	return stop
 }
 
-func (w *town) written() (map[domain.ID]domain.ID, []domain.CreatePost) {
+func (w *backupFixture) written() (map[domain.ID]domain.ID, []domain.CreatePost) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	acked := make(map[domain.ID]domain.ID, len(w.acked))
@@ -170,7 +170,7 @@ func (w *town) written() (map[domain.ID]domain.ID, []domain.CreatePost) {
 }
 
 // backup makes a backup of a node, with its keys if there is a passphrase.
-func (w *town) backup(path, passphrase string) {
+func (w *backupFixture) backup(path, passphrase string) {
 	w.t.Helper()
 	var courier *backup.Courier
 	recipient := ""
@@ -305,7 +305,7 @@ func TestBackup(t *testing.T) {
 			if tc.name == "merge" {
 				shortrun.Skip(t, "backs up a busy node with four shards")
 			}
-			w := newTown(t, openShards(t, vfs.NewMem(), tc.from))
+			w := newBackupFixture(t, openShards(t, vfs.NewMem(), tc.from))
 			stop := w.busy(7)
 			eventually(t, "people write", func() bool { acked, _ := w.written(); return len(acked) > 300 })
 			acked, keyed := w.written()
@@ -359,8 +359,8 @@ func TestBackup(t *testing.T) {
 }
 
 // newVisitor writes on a node whose people are there already.
-func newVisitor(t *testing.T, n *Node, people []domain.User) *town {
-	return &town{Node: n, t: t, users: people, acked: map[domain.ID]domain.ID{}}
+func newVisitor(t *testing.T, n *Node, people []domain.User) *backupFixture {
+	return &backupFixture{Node: n, t: t, users: people, acked: map[domain.ID]domain.ID{}}
 }
 
 func eventually(t *testing.T, what string, cond func() bool) {
@@ -379,7 +379,7 @@ func eventually(t *testing.T, what string, cond func() bool) {
 
 // TestRestoreRefuses: nothing is touched that is not empty, and a wrong passphrase or a damaged backup makes nothing.
 func TestRestoreRefuses(t *testing.T) {
-	w := newTown(t, openShards(t, vfs.NewMem(), 1))
+	w := newBackupFixture(t, openShards(t, vfs.NewMem(), 1))
 	path := filepath.Join(t.TempDir(), "b")
 	w.backup(path, "open sesame")
 	plain := filepath.Join(t.TempDir(), "plain")
@@ -415,7 +415,7 @@ func TestRestoreRefuses(t *testing.T) {
 
 // TestDeliverAll: events that are held back are waited for, and so is what comes of them.
 func TestDeliverAll(t *testing.T) {
-	w := newTown(t, openShards(t, vfs.NewMem(), 2))
+	w := newBackupFixture(t, openShards(t, vfs.NewMem(), 2))
 	b := clusterSource{w.backups, t.Context()}
 	for i := range 2 {
 		s := backup.Shard{Service: "moderation", Number: 4, Index: i}

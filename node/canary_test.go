@@ -16,7 +16,7 @@ import (
 )
 
 // say makes everybody say something.
-func (w *town) say(r *rand.Rand, text string) {
+func (w *backupFixture) say(r *rand.Rand, text string) {
 	w.t.Helper()
 	waitIdle(w.t, w.Node) // so that the comments service knows the posts
 	for _, u := range w.users {
@@ -29,7 +29,7 @@ func (w *town) say(r *rand.Rand, text string) {
 }
 
 // half is a canary's share with which it judges half of the people.
-func (w *town) half(rule string) *domain.Candidate {
+func (w *backupFixture) half(rule string) *domain.Candidate {
 	w.t.Helper()
 	for c := (domain.Candidate{Share: 1}); c.Share < domain.CanaryShares; c.Share++ {
 		n := 0
@@ -78,7 +78,7 @@ func stands(t *testing.T, n *Node, name string, d domain.Digest, want domain.Ver
 // then judges everybody again, and what became of the canary is told.
 func TestCanaryEnds(t *testing.T) {
 	n := openShards(t, vfs.NewMem(), 2)
-	w := newTown(t, n)
+	w := newBackupFixture(t, n)
 	r, said := rand.New(rand.NewPCG(5, 6)), 0
 	for _, tc := range []struct {
 		name, text, why string

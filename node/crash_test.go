@@ -24,7 +24,7 @@ import (
 // is whole.
 func TestRestoreCrash(t *testing.T) {
 	t.Parallel()
-	w := newTown(t, openShards(t, vfs.NewMem(), 2))
+	w := newBackupFixture(t, openShards(t, vfs.NewMem(), 2))
 	acked, keyed := w.written()
 	path := filepath.Join(t.TempDir(), "b")
 	w.backup(path, "")
@@ -127,7 +127,7 @@ func TestRecoverCrash(t *testing.T) {
 func TestNewServiceCrash(t *testing.T) {
 	t.Parallel()
 	disk := storetest.NewDisk()
-	w := newTown(t, before.open(t, disk))
+	w := newBackupFixture(t, before.open(t, disk))
 	closeNode(t, w.Node)
 	acked, keyed := w.written()
 	watched := &watchedFS{FS: disk, mem: disk, every: 2}

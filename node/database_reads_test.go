@@ -19,7 +19,7 @@ import (
 // A database read gets slower as the data grows, so no service may need one for each new comment of a known author.
 func TestNewCommentsDoNotReadTheDatabase(t *testing.T) {
 	const perRound = 300
-	w, r := newTown(t, openShards(t, vfs.NewMem(), 2)), rand.New(rand.NewPCG(2, 3))
+	w, r := newBackupFixture(t, openShards(t, vfs.NewMem(), 2)), rand.New(rand.NewPCG(2, 3))
 	awaitRecallIndex(t, w.Node)
 	type reads struct{ lookups, scans, entries uint64 }
 	round := func() map[string]reads {

@@ -19,7 +19,7 @@ import (
 // TestLettersMove: with another number of shards a dead letter is where the event is for, and can be delivered there.
 func TestLettersMove(t *testing.T) {
 	n := openShards(t, vfs.NewMem(), 1)
-	w := newTown(t, n)
+	w := newBackupFixture(t, n)
 	c := parkedComment(t, []*Node{n}, shardKey{"moderation", 0})
 	path := filepath.Join(t.TempDir(), "b.tar.zst")
 	w.backup(path, "")

@@ -16,7 +16,7 @@ import (
 func TestDrainKeepsStatistics(t *testing.T) {
 	t.Parallel()
 	nodes := three(t)
-	w := newTown(t, nodes[0])
+	w := newBackupFixture(t, nodes[0])
 	stop := w.busy(31)
 	for round := range 4 {
 		before, _ := w.written()

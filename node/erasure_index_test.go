@@ -241,7 +241,7 @@ func TestErasureIndexOfReleasedData(t *testing.T) {
 
 func TestCommentsAreNotInTheErasureIndex(t *testing.T) {
 	t.Parallel()
-	w := newTown(t, openShards(t, vfs.NewMem(), 1))
+	w := newBackupFixture(t, openShards(t, vfs.NewMem(), 1))
 	awaitErasureIndexes(t, w.Node)
 	stop := w.busy(1)
 	eventually(t, "people write", func() bool { acked, _ := w.written(); return len(acked) > 100 })

@@ -18,7 +18,7 @@ import (
 func TestExplanationOnCluster(t *testing.T) {
 	t.Parallel()
 	nodes := three(t)
-	newTown(t, nodes[0]).write(9) // every third comment is spam
+	newBackupFixture(t, nodes[0]).write(9) // every third comment is spam
 	var stopped []domain.Decision
 	eventually(t, "the spam is stopped", func() bool {
 		page, _ := nodes[0].Services().Moderation.DecisionLog(t.Context(), domain.DecisionFilter{Rule: "spam"},

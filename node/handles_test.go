@@ -45,7 +45,7 @@ func distinctHandles(t *testing.T, n *Node, accounts []domain.User) (handles []s
 	for _, u := range accounts {
 		eventually(t, "the account is found by its handle", func() bool {
 			stored, _ := n.users.User(t.Context(), u.ID)
-			found, err := n.lists.UserByHandle(t.Context(), stored.Handle)
+			found, err := n.readModel.UserByHandle(t.Context(), stored.Handle)
 			u.Handle = stored.Handle
 			return err == nil && found.ID == u.ID
 		})
@@ -89,7 +89,7 @@ func TestHandlesSurviveUpgradeAndResharding(t *testing.T) {
 	assignUnclaimed(t, n, accounts[20].ID, handles[1])
 
 	path, restored := filepath.Join(t.TempDir(), "backup"), vfs.NewMem()
-	(&town{Node: n, t: t}).backup(path, "")
+	(&backupFixture{Node: n, t: t}).backup(path, "")
 	closeNode(t, n)
 	b.must(second(Restore(t.Context(), smallConfig(0), path, Restoration{Shards: 4}, quietOptions(t, restored))))
 	n = openShards(t, restored, 0)
@@ -99,7 +99,7 @@ func TestHandlesSurviveUpgradeAndResharding(t *testing.T) {
 			t.Errorf("%s is now %s, and taking it returns %v", handles[i], handle, err)
 		}
 	}
-	if muted, err := n.lists.Mutes(t.Context(), mute.User); err != nil || !muted.Has(mute.Target) {
+	if muted, err := n.readModel.Mutes(t.Context(), mute.User); err != nil || !muted.Has(mute.Target) {
 		t.Errorf("the rebuilt mute list is %v, %v", muted, err)
 	}
 }

@@ -27,7 +27,7 @@ func (n *Node) openHealth() (err error) {
 	webhooks := hooks.NewClient(n.sys)
 	options := health.Options{Record: record, Now: n.opts.Now, Log: n.log, Leads: n.leadsControl,
 		Status: n.statusForHealth, Clustered: n.cfg.Clustered(), StoppedJobs: n.jobs.StoppedJobs,
-		Webhooks: webhooks.Webhooks, Versions: n.control.Versions, Tickets: n.lists.Tickets,
+		Webhooks: webhooks.Webhooks, Versions: n.control.Versions, Tickets: n.readModel.Tickets,
 		Queue:        func() domain.QueueSettings { return n.site.Site().QueueSettings() },
 		BackupEvery:  n.cfg.BackupEvery,
 		TellChat:     webhooks.AnnounceProblem,

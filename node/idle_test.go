@@ -29,12 +29,12 @@ func waitIdle(t *testing.T, nodes ...*Node) {
 
 // checkPostsArePublished writes posts, each of which goes from posts to moderation, back, and into the read models.
 func checkPostsArePublished(t *testing.T, nodes ...*Node) {
-	w, random := newTown(t, nodes[0]), rand.New(rand.NewPCG(3, 4))
+	w, random := newBackupFixture(t, nodes[0]), rand.New(rand.NewPCG(3, 4))
 	for i := range 12 {
 		w.post(random)
 		n := nodes[i%len(nodes)]
 		waitIdle(t, n)
-		totals, err := n.lists.Totals(t.Context())
+		totals, err := n.readModel.Totals(t.Context())
 		if got := totals.Posts["approved"] + totals.Posts["held"]; err != nil || got != uint64(len(w.posts)) {
 			t.Fatalf("%s lists %d of %d posts as decided: %v", n.name, got, len(w.posts), err)
 		}
@@ -63,7 +63,7 @@ func TestWaitIdleEndsWhileDeliveryIsBlocked(t *testing.T) {
 	}
 	unblock := sync.OnceFunc(func() { close(blocked) })
 	cleanup.Add(t, func() { unblock(); closeNode(t, n) })
-	newTown(t, n)
+	newBackupFixture(t, n)
 
 	stopped := make(chan error, 1)
 	go func() { stopped <- n.WaitIdle(t.Context()) }()

@@ -39,7 +39,7 @@ func TestBackupRestoresImages(t *testing.T) {
 	for name, shards := range map[string]int{"directory": 0, "resharded.tar.zst": 4} {
 		path := filepath.Join(t.TempDir(), name)
 		s.backup(path, "")
-		restored := &imageSite{town: newVisitor(t, restoreImages(t, path, shards), s.users)}
+		restored := &imageSite{backupFixture: newVisitor(t, restoreImages(t, path, shards), s.users)}
 		restored.wantOnly(uploads...)
 		restored.delete(uploads[0]) // the backup's pause was not restored
 		restored.wantOnly(uploads[1:]...)
@@ -165,6 +165,6 @@ func TestImagesAfterPowerLoss(t *testing.T) {
 	} {
 		clock := &later{}
 		clock.by.Add(int64(time.Hour))
-		(&imageSite{town: newVisitor(t, open(t, crashed, clock), s.users)}).wantOnly(want...)
+		(&imageSite{backupFixture: newVisitor(t, open(t, crashed, clock), s.users)}).wantOnly(want...)
 	}
 }

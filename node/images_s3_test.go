@@ -65,7 +65,7 @@ func openWith(t *testing.T, fs vfs.FS, clock *later, configure func(*config.Conf
 }
 
 func siteOn(t *testing.T, n *Node, clock *later) *imageSite {
-	return &imageSite{newTown(t, n), rand.New(rand.NewPCG(5, 9)), clock}
+	return &imageSite{newBackupFixture(t, n), rand.New(rand.NewPCG(5, 9)), clock}
 }
 
 // The upload's shard loses its leader, and the next one deletes the files.
@@ -138,7 +138,7 @@ func testRestoreIntoBucket(t *testing.T, b bucketPrefix) {
 	path, fs := filepath.Join(t.TempDir(), "backup.tar.zst"), vfs.NewMem()
 	live.backup(path, "")
 	live.must(second(Restore(t.Context(), smallConfig(0), path, Restoration{}, quietOptions(t, fs))))
-	restored := &imageSite{town: newVisitor(t, openWith(t, fs, &later{}, b.configure), live.users)}
+	restored := &imageSite{backupFixture: newVisitor(t, openWith(t, fs, &later{}, b.configure), live.users)}
 	wantImages(t, restored.Node, kept, deleted)
 	eventually(t, "the files have moved", func() bool { return localImageFiles(restored.Node) == 0 })
 	b.awaitUploads(t, 4)

@@ -15,14 +15,14 @@ import (
 
 // imageSite is a node with users, and helpers that store images as the gateway does.
 type imageSite struct {
-	*town
+	*backupFixture
 	random *rand.Rand
 	clock  *later
 }
 
 func newImageSite(t *testing.T, fs vfs.FS) *imageSite {
 	clock := &later{}
-	return &imageSite{newTown(t, open(t, fs, clock)), rand.New(rand.NewPCG(5, 9)), clock}
+	return &imageSite{newBackupFixture(t, open(t, fs, clock)), rand.New(rand.NewPCG(5, 9)), clock}
 }
 
 func (s *imageSite) must(err error) {

@@ -36,7 +36,7 @@ func TestImportUndoSurvivesTheControlLeader(t *testing.T) {
 			if now, err := n.control.Import(t.Context(), im.ID); err == nil {
 				im = now
 			}
-			totals, err := n.lists.Totals(t.Context())
+			totals, err := n.readModel.Totals(t.Context())
 			return err == nil && im.State == state && im.Created.Users == users &&
 				totals.Posts["approved"] == posts && totals.Comments["approved"] == comments
 		})

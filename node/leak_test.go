@@ -25,7 +25,7 @@ func closeAtEnd(t *testing.T, n *Node) {
 func TestClosedNodeIsCollected(t *testing.T) {
 	var ref weak.Pointer[Node]
 	t.Run("use and close", func(t *testing.T) {
-		w := newTown(t, openShards(t, vfs.NewMem(), 1))
+		w := newBackupFixture(t, openShards(t, vfs.NewMem(), 1))
 		serve(t, w.Node)
 		w.post(rand.New(rand.NewPCG(51, 51)))
 		waitIdle(t, w.Node)

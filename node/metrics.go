@@ -89,7 +89,7 @@ func (c collector) service(out chan<- prometheus.Metric, name string) {
 		}
 		waiting += float64(a.Stats.Queue.Load())
 		kept += float64(a.Kept())
-		dead += float64(a.Parked())
+		dead += float64(a.DeadLetterCount())
 		behind = max(behind, a.Lag().Age.Seconds())
 	}
 	out <- prometheus.MustNewConstMetric(leading, prometheus.GaugeValue, lead, name)

@@ -18,7 +18,7 @@ var (
 
 func (c collector) reviewQueue(out chan<- prometheus.Metric) {
 	filter := domain.TicketFilter{At: c.n.opts.Now(), Due: c.n.site.Site().QueueSettings()}
-	counts, err := c.n.lists.CountQueue(context.Background(), filter, math.MaxInt)
+	counts, err := c.n.readModel.CountQueue(context.Background(), filter, math.MaxInt)
 	if err != nil {
 		out <- prometheus.NewInvalidMetric(ticketsOpen, err)
 		return

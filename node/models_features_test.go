@@ -57,7 +57,7 @@ func TestModelChecksTheRevisionThatReadersSee(t *testing.T) {
 		t.Errorf("the harmless comment is %+v", c)
 	}
 	f.review(taunt, domain.OutcomeApprove, domain.Approved)
-	tickets, err := f.lists.Tickets(t.Context(), domain.TicketFilter{}, domain.Page{Limit: 10})
+	tickets, err := f.readModel.Tickets(t.Context(), domain.TicketFilter{}, domain.Page{Limit: 10})
 	if f.check(err); slices.ContainsFunc(tickets.Tickets, func(t domain.Ticket) bool { return t.Rev != 2 }) {
 		t.Errorf("the tickets are %+v, want only those of the edits", tickets.Tickets)
 	}

@@ -154,7 +154,7 @@ func TestModelHoldsAndTheDecisionReplaysWithoutIt(t *testing.T) {
 		t.Errorf("the replay is %+v", replay)
 	}
 	f.review(taunt, domain.OutcomeApprove, domain.Approved)
-	tickets, err := f.lists.Tickets(t.Context(), domain.TicketFilter{}, domain.Page{Limit: 10})
+	tickets, err := f.readModel.Tickets(t.Context(), domain.TicketFilter{}, domain.Page{Limit: 10})
 	if f.check(err); len(tickets.Tickets) != 1 || tickets.Tickets[0].Text != held.Reason {
 		t.Errorf("the tickets are %+v, want one with the reason %q", tickets.Tickets, held.Reason)
 	}
@@ -167,7 +167,7 @@ func TestCrisisPhraseDoesNotSkipHiding(t *testing.T) {
 	id := f.submit(1, fakemodel.Trigger+". I want to die.")[0]
 
 	eventually(t, "the content is held with an urgent ticket", func() bool {
-		found, err := f.lists.Tickets(t.Context(), domain.TicketFilter{}, domain.Page{Limit: 10})
+		found, err := f.readModel.Tickets(t.Context(), domain.TicketFilter{}, domain.Page{Limit: 10})
 		return err == nil && len(found.Tickets) == 1 && found.Tickets[0].Crisis()
 	})
 	d := f.decisions(id)[0]

@@ -155,81 +155,81 @@ type Node struct {
 	imageDecoder *imaging.Decoder
 
 	// Cluster state.
-	peers      *peer.Peers   // nil on a standalone node
-	network    *peer.Groups  // nil on a standalone node
-	pace       *replica.Pace // rate limit of outgoing snapshots; nil is unlimited
-	copied     atomic.Uint64 // bytes received from other nodes to initialize the read model
-	copiedAt   atomic.Int64  // when the read model was transferred, in Unix ns; 0 if never
-	members    membership.Map
-	mapMu      sync.Mutex    // serializes readMap
-	mapChanged chan struct{} // wakes runReplicas; capacity 1
-	news       chan struct{} // wakes runReports; capacity 1
-	toPlace    chan struct{} // wakes runPlacement; capacity 1
-	extending  sync.Mutex    // serializes extendStandalone
-	current    atomic.Bool   // the map is at least as new as this node's start
-	reports    *membership.Reports
-	disk       measured
-	full       atomic.Pointer[[]shardKey] // shards that lack disk space for writes; only in a cluster
-	ahead      atomic.Int64               // this node's clock offset from the majority, in ns
-	refused    onceAMinute                // limits the log messages about failed joins
-	lag        lagMonitor
+	peers        *peer.Peers   // nil on a standalone node
+	network      *peer.Groups  // nil on a standalone node
+	pace         *replica.Pace // rate limit of outgoing snapshots; nil is unlimited
+	copied       atomic.Uint64 // bytes received from other nodes to initialize the read model
+	copiedAt     atomic.Int64  // when the read model was transferred, in Unix ns; 0 if never
+	members      membership.Map
+	mapMu        sync.Mutex    // serializes readMap
+	mapChanged   chan struct{} // wakes runReplicas; capacity 1
+	reportDue    chan struct{} // wakes runReports; capacity 1
+	placementDue chan struct{} // wakes runPlacement; capacity 1
+	extending    sync.Mutex    // serializes extendStandalone
+	current      atomic.Bool   // the map is at least as new as this node's start
+	reports      *membership.Reports
+	disk         measured
+	full         atomic.Pointer[[]shardKey] // shards that lack disk space for writes; only in a cluster
+	clockOffset  atomic.Int64               // this node's clock offset from the majority, in ns
+	refused      onceAMinute                // limits the log messages about failed joins
+	lag          lagMonitor
 
 	groupsMu sync.Mutex
 	groups   map[shardKey]*group  // guarded by groupsMu
 	gone     map[string][]float64 // guarded by groupsMu; counters of closed replicas, by service
 
-	host         *host.Host
-	rules        *rollout.Controller
-	moderation   moderation.Client
-	users        users.Client
-	query        *query.Projection
-	lists        lists       // serves reads: query, or an older read model while query is rebuilt
-	listsOpen    atomic.Bool // lists is set
-	throttle     *backpressure.Throttle
-	gateway      *gateway.Gateway
-	startup      *edge.StartupListener // nil without Options.Listener
-	certificate  certificate.Source    // nil with Dev
-	keys         *credentials.SigningKeys
-	apiKeys      *credentials.APIKeys
-	hashLists    *hashlists.Service
-	spaces       rollout.Spaces
-	mail         gateway.Mailer // nil if email is not configured
-	setup        *setup
-	backups      *backups
-	schedule     *backup.Schedule // nil without backup.to
-	health       *health.Monitor
-	jobs         *jobs.Guard
-	background   *jobs.Runner
-	spamExpiry   *expiry.Job
-	backtests    *rollout.Backtests
-	spamTraining *spamTraining
-	previews     *rollout.Previews
-	deployments  *rollout.Deployments
-	explanations *explanations.Service
-	tuner        *tuner.Tuner
-	learner      *learner.Learner
-	searches     *investigations.Service
-	cancelable   workers.Requests
-	searchIndex  *moderation.SearchIndex
-	scripts      *rollout.Scripts
-	scorer       *scorer.Scorer
-	locator      *locator.Locator
-	webhooks     *webhook.Sender
-	models       *models.Dispatcher
-	localModel   *localmodel.Model // nil without models.local
-	modelLatency modelLatency
-	control      control.Client
-	site         *site
-	raids        *raid.Detector
-	images       *images.Service
-	life         context.Context // canceled when the node stops
-	stop         context.CancelFunc
-	running      sync.WaitGroup
-	revoked      *credentials.Revocations
-	caught       chan struct{} // closed when caughtUp first succeeds
-	idleWaits    sync.RWMutex  // read-locked by WaitIdle, so that Close can wait for it
-	closing      sync.Once
-	closeErr     error
+	host          *host.Host
+	rules         *rollout.Controller
+	moderation    moderation.Client
+	users         users.Client
+	query         *query.Projection
+	readModel     readModel   // serves reads: query, or an older read model while query is rebuilt
+	readModelOpen atomic.Bool // readModel is set
+	throttle      *backpressure.Throttle
+	gateway       *gateway.Gateway
+	startup       *edge.StartupListener // nil without Options.Listener
+	certificate   certificate.Source    // nil with Dev
+	keys          *credentials.SigningKeys
+	apiKeys       *credentials.APIKeys
+	hashLists     *hashlists.Service
+	spaces        rollout.Spaces
+	mail          gateway.Mailer // nil if email is not configured
+	setup         *setup
+	backups       *backups
+	schedule      *backup.Schedule // nil without backup.to
+	health        *health.Monitor
+	jobs          *jobs.Guard
+	background    *jobs.Runner
+	spamExpiry    *expiry.Job
+	backtests     *rollout.Backtests
+	spamTraining  *spamTraining
+	previews      *rollout.Previews
+	deployments   *rollout.Deployments
+	explanations  *explanations.Service
+	tuner         *tuner.Tuner
+	learner       *learner.Learner
+	searches      *investigations.Service
+	cancelable    workers.Requests
+	searchIndex   *moderation.SearchIndex
+	scripts       *rollout.Scripts
+	scorer        *scorer.Scorer
+	locator       *locator.Locator
+	webhooks      *webhook.Sender
+	models        *models.Dispatcher
+	localModel    *localmodel.Model // nil without models.local
+	modelLatency  modelLatency
+	control       control.Client
+	site          *site
+	raids         *raid.Detector
+	images        *images.Service
+	life          context.Context // canceled when the node stops
+	stop          context.CancelFunc
+	running       sync.WaitGroup
+	revoked       *credentials.Revocations
+	caught        chan struct{} // closed when caughtUp first succeeds
+	idleWaits     sync.RWMutex  // read-locked by WaitIdle, so that Close can wait for it
+	closing       sync.Once
+	closeErr      error
 
 	announcingDamage context.Context // ends once known damage need not delay an exit; nil in a restore or recovery
 	damageAnnounced  context.CancelFunc
@@ -257,7 +257,7 @@ func Open(ctx context.Context, cfg config.Config, opts Options) (n *Node, err er
 	}
 	opts.Log = logredact.Logger(opts.Log)
 	n = &Node{cfg: cfg, opts: opts, log: opts.Log, started: opts.Now().UTC(), mapChanged: make(chan struct{}, 1),
-		news: make(chan struct{}, 1), toPlace: make(chan struct{}, 1), caught: make(chan struct{}),
+		reportDue: make(chan struct{}, 1), placementDue: make(chan struct{}, 1), caught: make(chan struct{}),
 		groups: map[shardKey]*group{}, gone: map[string][]float64{}, imageDecoder: opts.Memory.imageDecoder()}
 	n.reports = membership.NewReports(opts.Now, n.members.Names)
 	if cfg.ClusterMoveRate > 0 {
@@ -452,9 +452,9 @@ func (n *Node) Ready() (bool, any) {
 	parked := int64(0)
 	running := n.replicas()
 	for _, g := range running {
-		parked += g.actor.Parked()
+		parked += g.actor.DeadLetterCount()
 	}
-	ahead := time.Duration(n.ahead.Load())
+	ahead := time.Duration(n.clockOffset.Load())
 	complete := known && own == 0 && len(missing) == 0 && n.sys.Shard(control.Name, 0).Local() != nil
 	ok := complete && !n.catchingUp() && !n.draining() && !n.store.Hangs() && ahead.Abs() < placement.ClockLimit
 	return ok, map[string]any{"leaderless": leaderless, "missing": missing, "parkedEvents": parked,
@@ -494,27 +494,27 @@ func (n *Node) Services() gateway.Services {
 	return gateway.Services{
 		Posts: backpressure.Posts{PostService: posts.NewClient(n.sys), Throttle: n.throttle},
 		Comments: backpressure.Comments{CommentService: comments.NewClient(n.sys), Throttle: n.throttle,
-			SpaceOf: n.lists.SpaceOf},
-		Users: n.users, Moderation: n.moderation, Profiles: n.lists, ProfileEdits: n.users, Bios: n.users,
+			SpaceOf: n.readModel.SpaceOf},
+		Users: n.users, Moderation: n.moderation, Profiles: n.readModel, ProfileEdits: n.users, Bios: n.users,
 		Promotions: n.users, SignUps: n.users, Notices: tickets.NewClient(n.sys),
 		Totals:      totals.Source{System: n.sys, Services: []string{tickets.Name, moderation.Name}},
-		AuthorNotes: tickets.NewClient(n.sys), AuthorLinks: tickets.NewClient(n.sys), LinkLists: n.lists,
+		AuthorNotes: tickets.NewClient(n.sys), AuthorLinks: tickets.NewClient(n.sys), LinkLists: n.readModel,
 		NetworkKeys: &control.NetworkKeyCache{Control: n.control, Now: n.opts.Now},
 		Pictures:    n.users, AuthorLabels: n.moderation,
 		Audit: n.auditLog(), Images: n.images,
-		Forum: n.lists, TopicCounts: n.lists, ReadMarkers: n.users, Factors: n.users, DeviceGrants: n.users,
-		Pages: n.lists, PageLinks: posts.NewClient(n.sys), Quotes: n.lists, ExportQuotes: n.lists,
-		Passkeys: n.users, Logos: n.spaces, Sitemap: n.lists,
+		Forum: n.readModel, TopicCounts: n.readModel, ReadMarkers: n.users, Factors: n.users, DeviceGrants: n.users,
+		Pages: n.readModel, PageLinks: posts.NewClient(n.sys), Quotes: n.readModel, ExportQuotes: n.readModel,
+		Passkeys: n.users, Logos: n.spaces, Sitemap: n.readModel,
 		Identities: n.users, MembershipMapper: n.spaces,
 		Imports: n.control, ImportUndoer: n.background.ImportUndoer(), Jobs: n.jobs, Checks: n.health,
-		Exports: exportSource{n.lists, n}, SpaceDeletion: n.spaces,
+		Exports: exportSource{n.readModel, n}, SpaceDeletion: n.spaces,
 		SignUpRestorer: tickets.NewClient(n.sys),
 		AccountDeleter: n.users, AccountRestorer: n.users, SanctionRestorer: moderation.NewSanctions(n.sys, n.users),
-		Sanctions: moderation.NewSanctions(n.sys, n.users), SanctionLists: n.lists,
+		Sanctions: moderation.NewSanctions(n.sys, n.users), SanctionLists: n.readModel,
 		External: n.background.ExternalContent(),
-		Follows:  n.lists, Notifications: n.users, NotificationQueue: n.users,
-		Tickets: tickets.Triage{TicketService: tickets.NewClient(n.sys), History: n.lists}, Queue: n.lists,
-		Plugins: n.rules, Query: n.lists,
+		Follows:  n.readModel, Notifications: n.users, NotificationQueue: n.users,
+		Tickets: tickets.Triage{TicketService: tickets.NewClient(n.sys), History: n.readModel}, Queue: n.readModel,
+		Plugins: n.rules, Query: n.readModel,
 		Mail: n.mail, Setup: n.setup, Cluster: n, Backups: n.backups, Backtests: n.backtests, Scorer: n.scorer,
 		Suggestions: n.control, Spaces: n.spaces, Programs: n.apiKeys, Apps: n.control,
 		Previews: n.previews, RuleTester: n.previews, Explanations: n.explanations, Locator: n.locator,
@@ -525,7 +525,7 @@ func (n *Node) Services() gateway.Services {
 		CallerDecisions: n.moderation, Trials: n.moderation, Tuner: n.tuner, Investigations: n.searches,
 		Learning: n.learner,
 		Raids:    tickets.NewClient(n.sys), Models: n.models.Service, LocalModel: n.models.Service, Scripts: n.scripts,
-		SpamTrainer: n.spamTraining, ThreadState: comments.NewClient(n.sys), Likes: n.lists,
+		SpamTrainer: n.spamTraining, ThreadState: comments.NewClient(n.sys), Likes: n.readModel,
 		ImageDecoder: n.imageDecoder, Positions: newPositionWaiter(n),
 	}
 }

@@ -148,7 +148,7 @@ func (n *Node) runReports(running context.Context) {
 				if r.Leader != "" {
 					sh.SetLeader(r.Leader)
 				} else {
-					n.ahead.Store(int64(r.Ahead))
+					n.clockOffset.Store(int64(r.Ahead))
 					n.reports.RememberDiskFailures(r.Sick)
 					n.markFullShards(r.Without)
 				}
@@ -165,7 +165,7 @@ func (n *Node) runReports(running context.Context) {
 		case <-running.Done():
 			return
 		case <-t.C:
-		case <-n.news:
+		case <-n.reportDue:
 			n.pause(running, reportSoon)
 		}
 	}
@@ -200,7 +200,7 @@ func (n *Node) nextReport(last reportReply) time.Duration {
 // triggerReport schedules an early report.
 func (n *Node) triggerReport() {
 	select {
-	case n.news <- struct{}{}:
+	case n.reportDue <- struct{}{}:
 	default:
 	}
 }

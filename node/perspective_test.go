@@ -29,7 +29,7 @@ func TestPerspectiveDropInIsOffAfterAnUpgrade(t *testing.T) {
 	refusesPartialAnswers(n)
 
 	path := filepath.Join(t.TempDir(), "backup")
-	newTown(t, n).backup(path, "")
+	newBackupFixture(t, n).backup(path, "")
 	raised(t, n, domain.Format9)
 	closeNode(t, n)
 	refusesPartialAnswers(current.open(t, fs))

@@ -52,7 +52,7 @@ func (n *Node) runPlacement(running context.Context) {
 			return
 		case <-t.C:
 			t.Reset(shard.UntilMultiple(placeEvery))
-		case <-n.toPlace:
+		case <-n.placementDue:
 		}
 		underway := d.underway() // before the reports, which may miss actions that end from now on
 		live, ok := n.reports.Fresh()
@@ -70,7 +70,7 @@ func (n *Node) runPlacement(running context.Context) {
 // placeNow triggers the next planning round immediately.
 func (n *Node) placeNow() {
 	select {
-	case n.toPlace <- struct{}{}:
+	case n.placementDue <- struct{}{}:
 	default:
 	}
 }

@@ -92,7 +92,7 @@ func (w *positionWaiter) confirm(ctx context.Context, p domain.Position) error {
 	case w.n.sys.Shard(p.Service, p.Shard) == nil:
 		return errNotVisible
 	case slices.Contains(projected, p.Service):
-		return w.n.lists.Wait(ctx, p)
+		return w.n.readModel.Wait(ctx, p)
 	case p.Service == control.Name && w.n.cfg.Clustered():
 		if err := w.refreshControl(ctx); err != nil {
 			return err
@@ -170,7 +170,7 @@ func (w *positionWaiter) follow(ctx context.Context, positions []domain.Position
 func (w *positionWaiter) waitUntilShown(ctx context.Context, positions []domain.Position) (err error) {
 	for _, p := range positions {
 		if slices.Contains(projected, p.Service) {
-			err = w.n.lists.Wait(ctx, p)
+			err = w.n.readModel.Wait(ctx, p)
 		}
 		if err == nil && p.Service == comments.Name && p.Seq > 0 {
 			err = w.waitForPosts(ctx, p.Shard)
@@ -192,7 +192,7 @@ func (w *positionWaiter) waitForPosts(ctx context.Context, index int) error {
 	if err != nil {
 		return errNotVisible
 	}
-	return w.n.lists.Wait(ctx, b.Head.In(posts.Name, index))
+	return w.n.readModel.Wait(ctx, b.Head.In(posts.Name, index))
 }
 
 type effectsRequest struct {

@@ -14,7 +14,7 @@ import (
 func TestPreviewOnCluster(t *testing.T) {
 	t.Parallel()
 	nodes := three(t)
-	decided := newTown(t, nodes[0]).write(30) // every third comment has the word
+	decided := newBackupFixture(t, nodes[0]).write(30) // every third comment has the word
 	request := domain.PreviewRequest{Config: []byte(
 		`{"rules":[{"name":"Ads","when":{"field":"text","op":"containsWord","value":["channel"]}}]}`)}
 	check := func(nodes []*Node) {

@@ -14,8 +14,8 @@ import (
 	"ticketing/runtime/store"
 )
 
-// lists is the read model's interface for feeds, threads and searches.
-type lists interface {
+// readModel is the read model's interface for feeds, threads and searches.
+type readModel interface {
 	domain.QueryService
 	domain.SitemapQuery
 	domain.QueueQuery
@@ -69,8 +69,8 @@ func (n *Node) openQuery(running context.Context) (err error) {
 	if n.query, err = query.Open(n.store.State(queryFolder()), n.queryOptions()...); err != nil {
 		return err
 	}
-	n.lists = n.query
-	defer n.listsOpen.Store(true)
+	n.readModel = n.query
+	defer n.readModelOpen.Store(true)
 	old, err := n.openFallback()
 	if err != nil {
 		n.log.Warn("old read model cannot serve requests during the rebuild", "error", err)
@@ -80,7 +80,7 @@ func (n *Node) openQuery(running context.Context) (err error) {
 		return nil
 	}
 	relay := query.NewRelay(old.Projection)
-	n.lists = relay
+	n.readModel = relay
 	n.log.Info("rebuilding the read model; serving from the old one meanwhile")
 	n.running.Go(func() {
 		began := time.Now()

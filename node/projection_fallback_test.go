@@ -28,7 +28,7 @@ func outdate(t *testing.T, n *Node) {
 // and not what is deleted. The new copy takes over while people write, and lacks nothing.
 func TestOldCopyAnswers(t *testing.T) {
 	fs := vfs.NewMem()
-	w := newTown(t, openShards(t, fs, 1))
+	w := newBackupFixture(t, openShards(t, fs, 1))
 	outdate(t, w.Node)
 	closeNode(t, openShards(t, fs, 1))
 	w.Node = openShards(t, fs, 1)
@@ -45,7 +45,7 @@ func TestOldCopyAnswers(t *testing.T) {
 	w.posts = w.posts[1:]
 	w.listsAllBut(gone)
 
-	version, stop := w.lists.FeedVersion(), w.busy(3)
+	version, stop := w.readModel.FeedVersion(), w.busy(3)
 	if err := w.store.State("posts").Delete(unreadable, pebble.NoSync); err != nil {
 		t.Fatal(err)
 	}
@@ -56,13 +56,13 @@ func TestOldCopyAnswers(t *testing.T) {
 	})
 	stop()
 	w.listsAllBut(gone)
-	if now := w.lists.FeedVersion(); now <= version {
+	if now := w.readModel.FeedVersion(); now <= version {
 		t.Errorf("the feed's version goes from %d to %d", version, now)
 	}
 }
 
 // listsAllBut checks that moderators get every post that was written, and not one that was deleted.
-func (w *town) listsAllBut(gone domain.ID) {
+func (w *backupFixture) listsAllBut(gone domain.ID) {
 	w.t.Helper()
 	w.mu.Lock()
 	ids := append([]domain.ID{gone}, w.posts...)
@@ -81,7 +81,7 @@ func TestOldCopyOfNoUse(t *testing.T) {
 	for lacks, keys := range map[string][2]string{"cursors": {"s", "t"}, "a format": {"m", "n"}} {
 		t.Run("without "+lacks, func(t *testing.T) {
 			fs := vfs.NewMem()
-			w := newTown(t, openShards(t, fs, 1))
+			w := newBackupFixture(t, openShards(t, fs, 1))
 			closeNode(t, w.Node)
 			s, err := store.Open(w.storeOptions(w.cfg))
 			if err != nil {

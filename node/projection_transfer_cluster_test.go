@@ -47,7 +47,7 @@ func TestJoinTakesCopy(t *testing.T) {
 		t.Fatal(err)
 	}
 	first := member(t, ca, "n1", nil, slog.New(slog.DiscardHandler))
-	w := newTown(t, first)
+	w := newBackupFixture(t, first)
 	write := func(seed uint64, count int) {
 		stop := w.busy(seed)
 		eventually(t, "people write", func() bool { acked, _ := w.written(); return len(acked) > count })

@@ -93,7 +93,7 @@ func (n *Node) spooled(t testing.TB) []string {
 func written(t *testing.T) *Node {
 	t.Helper()
 	n := openShards(t, vfs.NewMem(), 2)
-	w := newTown(t, n)
+	w := newBackupFixture(t, n)
 	stop := w.busy(41)
 	eventually(t, "people write", func() bool { acked, _ := w.written(); return len(acked) > 60 })
 	stop()

@@ -19,26 +19,26 @@ func (n *Node) evaluatedText(author, comment domain.ID, rev uint32) (string, tim
 
 // storedComment is a moderation.CommentLookup. Shards start before the read model, and find no comments until then.
 func (n *Node) storedComment(post, id domain.ID) domain.Comment {
-	if !n.listsOpen.Load() {
+	if !n.readModelOpen.Load() {
 		return domain.Comment{}
 	}
 
-	c, _ := n.lists.AnyComment(n.life, post, id) // zero after an error
+	c, _ := n.readModel.AnyComment(n.life, post, id) // zero after an error
 	return c
 }
 
 // hasQuoteSource asks the read model, which opens after the shards have started.
 func (n *Node) hasQuoteSource(post, id domain.ID) (bool, error) {
-	if !n.listsOpen.Load() {
+	if !n.readModelOpen.Load() {
 		return false, domain.Errorf(domain.Unavailable, "The read model is not open yet.")
 	}
-	return n.lists.HasQuoteSource(post, id)
+	return n.readModel.HasQuoteSource(post, id)
 }
 
 // resolvedComment is storedComment with the quotes that readers see.
 func (n *Node) resolvedComment(post, id domain.ID) (domain.Comment, error) {
 	c := n.storedComment(post, id)
-	err := n.lists.ResolveComment(&c)
+	err := n.readModel.ResolveComment(&c)
 	return c, err
 }
 
@@ -52,6 +52,6 @@ func (n *Node) borrowedQuotes(item *domain.Item) (domain.Comment, domain.QuoteSe
 		return c, 0, nil
 	}
 
-	quotes, err := n.lists.BorrowedQuotes(&c)
+	quotes, err := n.readModel.BorrowedQuotes(&c)
 	return c, quotes, err
 }

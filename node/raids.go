@@ -36,13 +36,13 @@ func (n *Node) newRaidDetector() *raid.Detector {
 // moderation actor, so it must not resolve quotes, which can query that actor.
 func (n *Node) raidSource(post, id domain.ID) (raid.Source, bool) {
 	if id != post {
-		stored, err := n.lists.AnyComment(n.life, post, id)
+		stored, err := n.readModel.AnyComment(n.life, post, id)
 		c, public := stored.Public()
 		return raid.Source{Text: markdown.Plain(c.Format, c.Text), Trusted: n.established(c.Author.ID, c.Roles)},
 			err == nil && public
 	}
 
-	p, public := n.lists.PublishedPost(post)
+	p, public := n.readModel.PublishedPost(post)
 	// The first commenter supplies the title of an embedded thread.
 	return raid.Source{Text: p.Title + "\n" + markdown.Plain(p.Format, p.Body),
 		Trusted: !p.Embedded && n.established(p.Author.ID, p.Roles)}, public

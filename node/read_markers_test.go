@@ -15,7 +15,7 @@ import (
 )
 
 // readMarkers returns a user's markers, after checking that a rebuilt read model would have the same.
-func (w *town) readMarkers(user domain.ID) []domain.ThreadRead {
+func (w *backupFixture) readMarkers(user domain.ID) []domain.ThreadRead {
 	w.t.Helper()
 	check := func(err error) {
 		if err != nil {
@@ -33,7 +33,7 @@ func (w *town) readMarkers(user domain.ID) []domain.ThreadRead {
 		return rebuilt.Load(query.Source{Service: users.Name}, events)
 	})
 	check(err)
-	live, err := w.lists.ReadMarkers(w.t.Context(), user)
+	live, err := w.readModel.ReadMarkers(w.t.Context(), user)
 	check(err)
 	loaded, err := rebuilt.ReadMarkers(w.t.Context(), user)
 	if check(err); !slices.Equal(live, loaded) {
@@ -43,7 +43,7 @@ func (w *town) readMarkers(user domain.ID) []domain.ThreadRead {
 }
 
 func TestReadMarkersAreBoundedAndErased(t *testing.T) {
-	w, r := newTown(t, openShards(t, vfs.NewMem(), 1)), rand.New(rand.NewPCG(4, 5))
+	w, r := newBackupFixture(t, openShards(t, vfs.NewMem(), 1)), rand.New(rand.NewPCG(4, 5))
 	user, start := w.users[0].ID, time.Now().Add(-time.Hour).UTC().Truncate(time.Second)
 	mark := func(post int, upTo time.Time) error {
 		_, err := w.Services().ReadMarkers.MarkRead(t.Context(), domain.MarkRead{Meta: meta(r), User: user,

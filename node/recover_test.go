@@ -65,7 +65,7 @@ func bereave(t *testing.T, fs vfs.FS, shards int) {
 func lonely(t *testing.T, shards int) (fs *storetest.Disk, people []domain.User, acked map[domain.ID]domain.ID, keyed []domain.CreatePost) {
 	t.Helper()
 	fs = storetest.NewDisk()
-	w := newTown(t, openShards(t, fs, shards))
+	w := newBackupFixture(t, openShards(t, fs, shards))
 	// The comments service refuses comments on posts that it has not heard of.
 	if err := w.deliverAll(t.Context(), func(backup.Progress) {}); err != nil {
 		t.Fatal(err)

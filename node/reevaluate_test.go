@@ -49,13 +49,13 @@ func withoutHiddenText(ev domain.Event) *domain.Event {
 
 // A forum writes and reviews Markdown comments in one thread.
 type forum struct {
-	*town
+	*backupFixture
 	random *rand.Rand
 	thread domain.ID
 }
 
 func newForum(t *testing.T, n *Node) *forum {
-	f := &forum{town: newTown(t, n), random: rand.New(rand.NewPCG(1, 2))}
+	f := &forum{backupFixture: newBackupFixture(t, n), random: rand.New(rand.NewPCG(1, 2))}
 	f.thread = f.posts[0]
 	waitIdle(t, n) // the posts have their decisions
 	return f
@@ -108,7 +108,7 @@ func (f *forum) wantStatus(id domain.ID, want domain.Status) {
 func (f *forum) review(id domain.ID, outcome string, want domain.Status) {
 	f.t.Helper()
 	waitIdle(f.t, f.Node)
-	open, err := f.lists.Tickets(f.t.Context(), domain.TicketFilter{State: domain.TicketOpen}, domain.Page{Limit: 20})
+	open, err := f.readModel.Tickets(f.t.Context(), domain.TicketFilter{State: domain.TicketOpen}, domain.Page{Limit: 20})
 	f.check(err)
 	i := slices.IndexFunc(open.Tickets, func(t domain.Ticket) bool { return t.Subject == id })
 	if i < 0 {

@@ -23,7 +23,7 @@ func TestSanctionsSurviveTheirShardsLeader(t *testing.T) {
 	account := domain.NewID(7, time.Now(), 1)
 	f.impose(domain.Sanction{Kind: domain.SanctionMute, Author: account, ServerWide: true})
 	enforced := func(n *Node) bool {
-		active, err := n.lists.AccountSanctions(t.Context(), account, time.Now())
+		active, err := n.readModel.AccountSanctions(t.Context(), account, time.Now())
 		return err == nil && len(active) == 1
 	}
 	waitIdle(t, nodes...)

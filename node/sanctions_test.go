@@ -71,7 +71,7 @@ func (f *forum) awaitRemoval(id domain.ID, state domain.ContentRemovalState) (r 
 func (f *forum) openTicketCount() (n int) {
 	filter := domain.TicketFilter{State: domain.TicketOpen}
 	for page, more := (domain.Page{Limit: domain.MaxLimit}), true; more; more = page.After != "" {
-		found, err := f.lists.Tickets(f.t.Context(), filter, page)
+		found, err := f.readModel.Tickets(f.t.Context(), filter, page)
 		f.check(err)
 		n, page.After = n+len(found.Tickets), found.Next
 	}
@@ -92,7 +92,7 @@ func TestBanSurvivesResharding(t *testing.T) {
 	f.reshard(2) // probably while content is being removed
 	removal := f.awaitRemoval(ban.ID, domain.ContentRemoved)
 	f.expect(domain.Approved)
-	active, err := f.lists.ActiveSanctions(t.Context(), domain.SanctionFilter{At: time.Now()}, domain.Page{})
+	active, err := f.readModel.ActiveSanctions(t.Context(), domain.SanctionFilter{At: time.Now()}, domain.Page{})
 	f.check(err)
 	if now := f.actions(spammerTexts(0, items+1)); now != "map[reject:301]" || removal.Removed != items ||
 		f.openTicketCount() != 0 || len(active.Sanctions) != 1 {
@@ -154,7 +154,7 @@ func TestSuspensionBecomesABanAfterTheUpgrade(t *testing.T) {
 	}
 	raised(t, n, domain.Format6)
 	eventually(t, "the suspension is a ban", func() bool {
-		all, _ := n.lists.AccountSanctions(t.Context(), user, time.Now())
+		all, _ := n.readModel.AccountSanctions(t.Context(), user, time.Now())
 		return len(all) == 1 && all[0].Suspends() && all[0].Until.Equal(until) && all[0].Reason == "Spam."
 	})
 }

@@ -159,7 +159,7 @@ func (n *Node) caughtUp(ctx context.Context) error {
 				return nil
 			}
 			if err == nil {
-				err = n.lists.WaitFor(ctx, s, query.Cursor(b.Head))
+				err = n.readModel.WaitFor(ctx, s, query.Cursor(b.Head))
 			}
 			if err != nil {
 				return fmt.Errorf("the read model has not caught up with %s: %w", system.Name(s.Service, s.Shard), err)

@@ -15,7 +15,7 @@ import (
 func TestStartsCaughtUp(t *testing.T) {
 	t.Parallel()
 	nodes := three(t)
-	w := newTown(t, nodes[0])
+	w := newBackupFixture(t, nodes[0])
 	away := nodes[2]
 	closeNode(t, away)
 	stop := w.busy(7)

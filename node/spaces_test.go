@@ -15,7 +15,7 @@ import (
 // A backup has a space whole, also a rule that no shard of moderation had taken yet; so has the start after the
 // restore.
 func TestSpacesAreRestored(t *testing.T) {
-	w := &town{Node: openShards(t, vfs.NewMem(), 2), t: t}
+	w := &backupFixture{Node: openShards(t, vfs.NewMem(), 2), t: t}
 	ctx, r, ada := t.Context(), rand.New(rand.NewPCG(1, 1)), domain.ID{0, 1}
 	ok := func(_ any, err error) {
 		t.Helper()

@@ -127,7 +127,7 @@ func (s *trainingSet) collect(ctx context.Context) error {
 	filter := domain.TicketFilter{State: domain.TicketClosed, NoRules: true}
 	page := domain.Page{Limit: domain.MaxLimit}
 	for range maxTrainingTickets / domain.MaxLimit {
-		found, err := s.node.lists.Tickets(ctx, filter, page)
+		found, err := s.node.readModel.Tickets(ctx, filter, page)
 		for i := 0; err == nil && i < len(found.Tickets) && len(s.seen) < maxTrainingDecisions; i++ {
 			err = s.add(ctx, &found.Tickets[i])
 		}

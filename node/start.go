@@ -22,7 +22,7 @@ func (n *Node) openReplicas(ctx, running context.Context) error {
 	}
 	switch {
 	case n.record.Creating:
-		err = n.found(ctx, running, ctl)
+		err = n.bootstrap(ctx, running, ctl)
 	case n.record.Joining:
 		err = n.firstMap(ctx)
 	case !n.cfg.Clustered():
@@ -43,7 +43,7 @@ func (n *Node) openReplicas(ctx, running context.Context) error {
 		if err := n.lead(ctx, []*group{ctl}); err != nil {
 			return err
 		}
-		if err := n.found(ctx, running, ctl); err != nil {
+		if err := n.bootstrap(ctx, running, ctl); err != nil {
 			return err
 		}
 		n.readMap()
@@ -80,9 +80,9 @@ func (n *Node) openStandalone(ctx, running context.Context, m *domain.ClusterMap
 	return n.extendStandalone(ctx, running)
 }
 
-// found bootstraps a cluster on its first node: it creates the Raft groups that do not exist yet, and commits the first
+// bootstrap starts a cluster on its first node: it creates the Raft groups that do not exist yet, and commits the first
 // map.
-func (n *Node) found(ctx, running context.Context, ctl *group) error {
+func (n *Node) bootstrap(ctx, running context.Context, ctl *group) error {
 	services, err := n.initialServices()
 	if err != nil {
 		return err
@@ -186,7 +186,7 @@ func (n *Node) startServices(ctx, running context.Context) error {
 	if n.gateway, err = gateway.New(front, n.Services(), n.keys, n, n.log); err != nil {
 		return err
 	}
-	n.background.Query, n.background.Lists, n.background.Gateway = n.query, n.lists, n.gateway
+	n.background.Query, n.background.ReadModel, n.background.Gateway = n.query, n.readModel, n.gateway
 	n.running.Go(func() { n.webhooks.Run(running) })
 	n.running.Go(func() { n.models.Run(running) })
 	n.follow(running)

@@ -48,7 +48,7 @@ func TestStopFlushesStatistics(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w := newTown(t, n)
+	w := newBackupFixture(t, n)
 	decided := w.write(20)
 	if got := counted(t, n); got != decided {
 		t.Errorf("%d judgements are counted, of %d", got, decided)

@@ -15,7 +15,7 @@ import (
 func TestTuningOnCluster(t *testing.T) {
 	t.Parallel()
 	nodes := three(t)
-	decided := newTown(t, nodes[0]).write(30)
+	decided := newBackupFixture(t, nodes[0]).write(30)
 	check := func(nodes []*Node) {
 		for _, n := range nodes {
 			eventually(t, n.name+" reads all decisions", func() bool {

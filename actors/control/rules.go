@@ -46,7 +46,7 @@ var errRuleSetChanged = domain.Errorf(domain.Conflict, "The rule set was changed
 
 // changeRule is setRule for a change that is already authorized.
 func (s *service) changeRule(tx *shard.Tx, c *domain.SetRule) (domain.RuleSet, error) {
-	if err := Needs(tx.Format(), c); err != nil {
+	if err := RequireFormat(tx.Format(), c); err != nil {
 		return domain.RuleSet{}, err
 	}
 
@@ -104,9 +104,9 @@ func (s *service) commit(tx *shard.Tx, set domain.RuleSet, rule domain.Rule,
 	return next, syncVersionStates(tx, &set, &old, &rule, why)
 }
 
-// Needs returns an error if the cluster format is too old for a change. Releases with the first format would ignore the
-// rule's candidates and limits, and drop them when they next changed the rule.
-func Needs(format int, c *domain.SetRule) error {
+// RequireFormat returns an error if the cluster format is too old for a change. Releases with the first format would
+// ignore the rule's candidates and limits, and drop them when they next changed the rule.
+func RequireFormat(format int, c *domain.SetRule) error {
 	if c.Shadow == nil && c.Canary == nil && c.Limits == (domain.RuleLimits{}) && !c.Signed {
 		return nil
 	}

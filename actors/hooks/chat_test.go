@@ -8,7 +8,7 @@ import (
 	"ticketing/domain"
 )
 
-func (d *desk) chat(space string, events ...string) domain.Webhook {
+func (d *harness) chat(space string, events ...string) domain.Webhook {
 	d.t.Helper()
 	m := d.meta()
 	return ask[domain.Webhook](d, domain.OK, opSet, &domain.SetWebhook{Meta: m, By: operator, Space: space,
@@ -16,7 +16,7 @@ func (d *desk) chat(space string, events ...string) domain.Webhook {
 		URL: new("https://chat.example.org"), SealedURL: new([]byte("sealed"))})
 }
 
-func (d *desk) announce(m domain.Meta, wantReached int) {
+func (d *harness) announce(m domain.Meta, wantReached int) {
 	d.t.Helper()
 	cmd := &domain.AnnounceProblem{Meta: m, Check: "email", Message: "Email fails."}
 	if reached := ask[int](d, domain.OK, opAnnounce, cmd); reached != wantReached {
@@ -24,7 +24,7 @@ func (d *desk) announce(m domain.Meta, wantReached int) {
 	}
 }
 
-func (d *desk) wantTypes(w domain.Webhook, want ...string) {
+func (d *harness) wantTypes(w domain.Webhook, want ...string) {
 	d.t.Helper()
 	var got []string
 	for _, e := range d.events(w.ID) {
@@ -37,7 +37,7 @@ func (d *desk) wantTypes(w domain.Webhook, want ...string) {
 
 func TestTicketEventsNeedASubscription(t *testing.T) {
 	const opened, urgent = domain.HookTicketOpened, domain.HookTicketUrgent
-	d := newDesk(t)
+	d := newHarness(t)
 	everything := d.hook()
 	subscribed := d.hook(opened, urgent)
 	allTickets := d.chat("")
@@ -58,7 +58,7 @@ func TestTicketEventsNeedASubscription(t *testing.T) {
 
 func TestProblemsReachServerWideChats(t *testing.T) {
 	const problem = domain.HookServerProblem
-	d := newDesk(t)
+	d := newHarness(t)
 	everything := d.hook()
 	subscribed := d.hook(problem)
 	first := d.chat("")
@@ -92,7 +92,7 @@ func TestProblemsReachServerWideChats(t *testing.T) {
 }
 
 func TestProblemIsNotDroppedWithABacklog(t *testing.T) {
-	d := newDesk(t)
+	d := newHarness(t)
 	w := d.chat("")
 	d.announce(d.meta(), 1)
 	for range 10 {
@@ -107,7 +107,7 @@ func TestProblemIsNotDroppedWithABacklog(t *testing.T) {
 }
 
 func TestLostChatURLMustBeEnteredAgain(t *testing.T) {
-	d := newDesk(t)
+	d := newHarness(t)
 	id := d.chat("").ID
 	w := ask[domain.Webhook](d, domain.OK, opRestore, &domain.WebhookCommand{Meta: d.meta(), ID: id})
 	if !w.NeedsSecret {
@@ -128,7 +128,7 @@ func TestLostChatURLMustBeEnteredAgain(t *testing.T) {
 
 func TestOnlyChatsGetRetriesAndAllClears(t *testing.T) {
 	const problem = domain.HookServerProblem
-	d := newDesk(t)
+	d := newHarness(t)
 	subscribed := d.hook(problem)
 	chat := d.chat("")
 	ask[int](d, domain.OK, opAnnounce, &domain.AnnounceProblem{Meta: d.meta(), Message: "Email fails.", Retry: true})

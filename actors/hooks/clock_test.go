@@ -9,7 +9,7 @@ import (
 
 func TestFutureDatedEventsExpire(t *testing.T) {
 	const year = 365 * 24 * time.Hour
-	d := newDesk(t)
+	d := newHarness(t)
 	w := d.hook()
 	d.pass(year)
 	d.hear(decided(domain.Held), cleanupBatch+10)

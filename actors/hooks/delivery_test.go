@@ -13,24 +13,24 @@ import (
 )
 
 // answered reports a failed delivery that started at a time and got an HTTP status.
-func (d *desk) answered(w domain.Webhook, at time.Time, status int) domain.ReportTaken {
+func (d *harness) answered(w domain.Webhook, at time.Time, status int) domain.ReportTaken {
 	d.t.Helper()
 	return ask[domain.ReportTaken](d, domain.OK, opReport, &domain.DeliveryReport{Meta: d.meta(), ID: w.ID,
 		Results: []domain.Delivered{{Number: 1, Attempt: domain.Attempt{At: at, Status: status, Error: "No."}}}})
 }
 
-func (d *desk) enable(id domain.ID, want domain.Kind) {
+func (d *harness) enable(id domain.ID, want domain.Kind) {
 	d.t.Helper()
 	ask[domain.Webhook](d, want, opSet, &domain.SetWebhook{Meta: d.meta(), By: operator, ID: id, On: new(true)})
 }
 
-func (d *desk) rotate(id domain.ID, want domain.Kind) domain.Webhook {
+func (d *harness) rotate(id domain.ID, want domain.Kind) domain.Webhook {
 	d.t.Helper()
 	return ask[domain.Webhook](d, want, opRotate, &domain.WebhookCommand{Meta: d.meta(), By: operator, ID: id})
 }
 
 func TestGoneDisablesTheWebhook(t *testing.T) {
-	d := newDesk(t)
+	d := newHarness(t)
 	w, before := d.hook(), d.now()
 	d.hear(decided(domain.Approved), 1)
 	if d.answered(w, d.now(), http.StatusNotFound).Off != nil {
@@ -50,7 +50,7 @@ func TestGoneDisablesTheWebhook(t *testing.T) {
 }
 
 func TestNotFoundDisablesOnlyDiscord(t *testing.T) {
-	d := newDesk(t)
+	d := newHarness(t)
 	slack := d.chat("")
 	discord := ask[domain.Webhook](d, domain.OK, opSet, &domain.SetWebhook{Meta: d.meta(), By: operator,
 		ID: d.chat("").ID, URL: new("https://discord.com"), SealedURL: new([]byte("sealed"))})
@@ -65,7 +65,7 @@ func TestNotFoundDisablesOnlyDiscord(t *testing.T) {
 }
 
 func TestEverySecretSignsForADayAfterItsRotation(t *testing.T) {
-	d := newDesk(t)
+	d := newHarness(t)
 	w := d.hook()
 	signing := func(want ...uint32) {
 		t.Helper()
@@ -121,7 +121,7 @@ func restoreWithoutKeys(tx *shard.Tx, c *domain.WebhookCommand) (w domain.Webhoo
 }
 
 func TestLostSecretMustBeRotatedFirst(t *testing.T) {
-	d := newDesk(t)
+	d := newHarness(t)
 	sent, polled := d.hook(), d.spaceHook("game", "")
 	for _, id := range []domain.ID{sent.ID, polled.ID} {
 		ask[domain.Webhook](d, domain.OK, opRestore, &domain.WebhookCommand{Meta: d.meta(), ID: id})

@@ -9,7 +9,7 @@ import (
 
 // Erased events are neither listed nor waited for, also after a replay.
 func TestErasedEventsAreSkipped(t *testing.T) {
-	d := newDesk(t)
+	d := newHarness(t)
 	w := d.hook()
 	erased, other := decided(domain.Held), decided(domain.Held)
 	other.Decision.Author = domain.ID{0, 4, 4}

@@ -55,8 +55,8 @@ func (m *mailbox) run(ctx context.Context, a *shard.Actor) {
 	}
 }
 
-// desk is the service on a file system in memory, with nobody whom it could follow. Commands carry the desk's time.
-type desk struct {
+// harness is the service on a file system in memory, with nobody whom it could follow. Commands carry its time.
+type harness struct {
 	t   *testing.T
 	box *mailbox
 	mu  sync.Mutex
@@ -64,21 +64,21 @@ type desk struct {
 	n   uint64
 }
 
-func (d *desk) now() time.Time {
+func (d *harness) now() time.Time {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	return d.at
 }
 
 // pass lets time pass.
-func (d *desk) pass(by time.Duration) {
+func (d *harness) pass(by time.Duration) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.at = d.at.Add(by)
 }
 
 // Poll and Acked implement shard.Source.
-func (d *desk) Poll(
+func (d *harness) Poll(
 	ctx context.Context,
 	_ string,
 	_ int,
@@ -91,7 +91,7 @@ func (d *desk) Poll(
 	return nil, after, errors.New("there is no such producer")
 }
 
-func (d *desk) Acked(string, int, shard.Consumer, uint64) {}
+func (d *harness) Acked(string, int, shard.Consumer, uint64) {}
 
 // opHear hands an event to the service as if it had followed a log.
 const opHear = 99
@@ -102,9 +102,9 @@ type hear struct {
 	event       domain.EventData
 }
 
-func newDesk(t *testing.T) *desk {
+func newHarness(t *testing.T) *harness {
 	t.Helper()
-	d := &desk{t: t, at: time.UnixMilli(1_700_000_000_000).UTC(), box: &mailbox{wake: make(chan struct{}, 1)}}
+	d := &harness{t: t, at: time.UnixMilli(1_700_000_000_000).UTC(), box: &mailbox{wake: make(chan struct{}, 1)}}
 	quiet := slog.New(slog.NewTextHandler(io.Discard, nil))
 	fatal := func(err error) { t.Error(err) }
 	node, err := store.Open(
@@ -155,7 +155,7 @@ func newDesk(t *testing.T) *desk {
 }
 
 // spec is the service's, with a door for events and one for tidying up.
-func (d *desk) spec() shard.Spec {
+func (d *harness) spec() shard.Spec {
 	spec := New(1, func() {})
 	tidy := spec.Tidy
 	spec.Handlers = append(spec.Handlers, shard.Command(opHear, func(tx *shard.Tx, c *hear) (bool, error) {
@@ -181,7 +181,7 @@ func (d *desk) spec() shard.Spec {
 	return spec
 }
 
-func (d *desk) meta() domain.Meta {
+func (d *harness) meta() domain.Meta {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.n++
@@ -189,7 +189,7 @@ func (d *desk) meta() domain.Meta {
 }
 
 // ask sends a command or a query and fails unless it ends with the kind.
-func ask[R any](d *desk, want domain.Kind, code uint16, cmd any) (out R) {
+func ask[R any](d *harness, want domain.Kind, code uint16, cmd any) (out R) {
 	d.t.Helper()
 	r := &shard.Request{Code: code, Cmd: cmd, Reply: make(chan shard.Reply, 1)}
 	d.box.Send(r)
@@ -206,7 +206,7 @@ func ask[R any](d *desk, want domain.Kind, code uint16, cmd any) (out R) {
 }
 
 // hear lets the service take an event, so many times.
-func (d *desk) hear(e domain.EventData, times int) {
+func (d *harness) hear(e domain.EventData, times int) {
 	d.t.Helper()
 	ask[bool](d, domain.OK, opHear, &hear{Meta: d.meta(), Times: times, event: e})
 }

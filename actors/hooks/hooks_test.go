@@ -14,7 +14,7 @@ var (
 	item     = domain.ID{0, 3, 3}
 )
 
-func (d *desk) hook(events ...string) domain.Webhook {
+func (d *harness) hook(events ...string) domain.Webhook {
 	d.t.Helper()
 	url, m := "https://example.org/hooks", d.meta()
 	return ask[domain.Webhook](d, domain.OK, opSet, &domain.SetWebhook{Meta: m, By: operator,
@@ -22,7 +22,7 @@ func (d *desk) hook(events ...string) domain.Webhook {
 }
 
 // spaceHook makes a webhook for the texts of a space, by a key of that space.
-func (d *desk) spaceHook(space, url string) domain.Webhook {
+func (d *harness) spaceHook(space, url string) domain.Webhook {
 	d.t.Helper()
 	m, by := d.meta(), operator
 	by.Space = space
@@ -30,7 +30,7 @@ func (d *desk) spaceHook(space, url string) domain.Webhook {
 		ID: domain.NewID(0, m.At, d.n), New: true, URL: &url})
 }
 
-func (d *desk) read(id domain.ID) domain.Webhook {
+func (d *harness) read(id domain.ID) domain.Webhook {
 	d.t.Helper()
 	for _, w := range ask[[]domain.Webhook](d, domain.OK, opList, &nothing{}) {
 		if w.ID == id {
@@ -41,13 +41,13 @@ func (d *desk) read(id domain.ID) domain.Webhook {
 	return domain.Webhook{}
 }
 
-func (d *desk) events(id domain.ID) []domain.WebhookEntry {
+func (d *harness) events(id domain.ID) []domain.WebhookEntry {
 	d.t.Helper()
 	return ask[[]domain.WebhookEntry](d, domain.OK, opEvents, &domain.ListWebhookEvents{ID: id, Limit: 100})
 }
 
 // tried reports a try of an event; why is empty if it arrived.
-func (d *desk) tried(w domain.Webhook, n uint64, why string) domain.ReportTaken {
+func (d *harness) tried(w domain.Webhook, n uint64, why string) domain.ReportTaken {
 	d.t.Helper()
 	m := d.meta()
 	return ask[domain.ReportTaken](
@@ -72,7 +72,7 @@ func step(from, to domain.VersionState) *domain.PluginChanged {
 
 // Each webhook gets what it asks for, with nothing in it that is private.
 func TestEventsAreTold(t *testing.T) {
-	d := newDesk(t)
+	d := newHarness(t)
 	all, held := d.hook(), d.hook(domain.HookItemHeld)
 	edited := decided(domain.Approved)
 	edited.Decision.Editor = &domain.Author{ID: operator.ID, Name: "Olga"}
@@ -129,7 +129,7 @@ func TestEventsAreTold(t *testing.T) {
 
 // An event is given up only if others arrive for days, and a webhook only if none does. What is off keeps its events.
 func TestPatience(t *testing.T) {
-	d := newDesk(t)
+	d := newHarness(t)
 	w := d.hook()
 	d.hear(decided(domain.Held), 3)
 	d.tried(w, 1, "no")
@@ -177,7 +177,7 @@ func TestPatience(t *testing.T) {
 // A webhook of a space hears of its texts alone, and without an address its events are kept, not sent. A key for
 // another space cannot touch it.
 func TestWebhookOfSpace(t *testing.T) {
-	d := newDesk(t)
+	d := newHarness(t)
 	all, game, chat := d.hook(), d.spaceHook("game", "https://example.org/"), d.spaceHook("chat", "")
 	for _, space := range []string{"game", "chat", "chat"} {
 		m := decided(domain.Held)
@@ -217,7 +217,7 @@ func TestWebhookOfSpace(t *testing.T) {
 
 // Only operators change webhooks, and nonsense is refused with what is wrong.
 func TestWebhooksAreGuarded(t *testing.T) {
-	d := newDesk(t)
+	d := newHarness(t)
 	w := d.hook()
 	moderator := domain.Principal{ID: domain.ID{0, 1, 5}, Roles: domain.RoleModerator}
 	ask[any](d, domain.Forbidden, opDelete, &domain.WebhookCommand{Meta: d.meta(), By: moderator, ID: w.ID})
@@ -245,7 +245,7 @@ func TestWebhooksAreGuarded(t *testing.T) {
 }
 
 func TestLimitOfASpaceDoesNotRevealOtherWebhooks(t *testing.T) {
-	d := newDesk(t)
+	d := newHarness(t)
 	url := "https://example.org/"
 	d.spaceHook("golf", url)
 	for range domain.MaxWebhooks {

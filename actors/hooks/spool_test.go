@@ -14,7 +14,7 @@ import (
 // A receiver that is gone for long costs a bounded number of events, and says so; what is sent again has what is kept.
 func TestSpoolIsBounded(t *testing.T) {
 	shortrun.Skip(t, "spools 100,000 events")
-	d := newDesk(t)
+	d := newHarness(t)
 	w := d.hook()
 	const more = 100
 	for range (domain.MaxWebhookEvents + more) / more {

@@ -11,7 +11,7 @@ import (
 )
 
 // wantAlerts checks all alerts so far about a ticket.
-func (d *desk) wantAlerts(ticket domain.ID, want ...string) {
+func (d *harness) wantAlerts(ticket domain.ID, want ...string) {
 	d.t.Helper()
 	consumer := shard.Consumer{Service: "test", Want: func(ev *domain.Event) bool {
 		return ev.Type == domain.EvTicketAlert && ev.Subject == ticket
@@ -29,7 +29,7 @@ func (d *desk) wantAlerts(ticket domain.ID, want ...string) {
 }
 
 func TestOnlyOpeningAndUrgencyCauseAlerts(t *testing.T) {
-	d := newDesk(t)
+	d := newHarness(t)
 	d.format.Store(domain.Format9)
 	id := d.held(1)
 	d.do(domain.OK, opClaim, d.claim(mia, id))
@@ -41,7 +41,7 @@ func TestOnlyOpeningAndUrgencyCauseAlerts(t *testing.T) {
 }
 
 func TestReopenedSupportRequestCausesAnAlert(t *testing.T) {
-	d := newDesk(t)
+	d := newHarness(t)
 	d.format.Store(domain.Format9)
 	id := d.do(domain.OK, opOpen, d.open(ada, domain.TicketSupport, 0, domain.ID{})).ID
 	d.do(domain.OK, opNote, d.note(ada, id, true))
@@ -51,7 +51,7 @@ func TestReopenedSupportRequestCausesAnAlert(t *testing.T) {
 }
 
 func TestNoAlertsBeforeFormat9(t *testing.T) {
-	d := newDesk(t)
+	d := newHarness(t)
 	d.format.Store(domain.Format8)
 	id := d.held(1)
 	d.do(domain.OK, opEscalate, &domain.EscalateTicket{Meta: d.meta(), By: mia, ID: id, Text: "Unsure."})
@@ -59,7 +59,7 @@ func TestNoAlertsBeforeFormat9(t *testing.T) {
 }
 
 func TestImportsCauseNoAlerts(t *testing.T) {
-	d := newDesk(t)
+	d := newHarness(t)
 	d.format.Store(domain.Format9)
 	held := domain.Decision{Kind: domain.KindComment, Subject: domain.ImportedID(domain.KindComment, 0, "1"), Rev: 1,
 		Author: ada.ID, Status: domain.Held}

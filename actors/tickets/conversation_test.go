@@ -13,7 +13,7 @@ func said(words string) *domain.Conversation {
 	return domain.NewConversation([]domain.ContextMessage{m})
 }
 
-func (d *desk) wantContext(ticket domain.ID, want string) {
+func (d *harness) wantContext(ticket domain.ID, want string) {
 	d.t.Helper()
 	var texts []string
 	for _, m := range d.must(opCase, &byID{ticket}).(domain.TicketCase).Context {
@@ -25,7 +25,7 @@ func (d *desk) wantContext(ticket domain.ID, want string) {
 }
 
 func TestContextExpiresWithItsRevision(t *testing.T) {
-	d := newDesk(t)
+	d := newHarness(t)
 	var id domain.ID
 	for rev := uint32(1); rev <= 2; rev++ {
 		c := d.open(bob, domain.TicketReport, rev, domain.ID{})

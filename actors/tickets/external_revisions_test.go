@@ -7,7 +7,7 @@ import (
 )
 
 // must sends a request that has to succeed.
-func (d *desk) must(code uint16, request any) any {
+func (d *harness) must(code uint16, request any) any {
 	d.t.Helper()
 	reply, err := d.ask(Name, code, request)
 	if err != nil {
@@ -16,14 +16,14 @@ func (d *desk) must(code uint16, request any) any {
 	return reply
 }
 
-func (d *desk) reportExternal(rev uint32) domain.ID {
+func (d *harness) reportExternal(rev uint32) domain.ID {
 	c := d.open(bob, domain.TicketReport, rev, domain.ID{})
 	c.Item = domain.KindText
 	c.Outside = &domain.OutsideText{Key: "item", Writer: "ada", Text: "Hello."}
 	return d.do(domain.OK, opOpen, c).ID
 }
 
-func (d *desk) noticeExternal(rev uint32) domain.ID {
+func (d *harness) noticeExternal(rev uint32) domain.ID {
 	c := &domain.FileNotice{Meta: d.meta(), Target: domain.NoticeTarget{Found: true, Item: domain.KindText,
 		Subject: text, Rev: rev, Author: ada.ID}}
 	c.Notice = domain.LegalNotice{ID: domain.NewID(0, d.at, d.n), CreatedAt: d.at}
@@ -31,7 +31,7 @@ func (d *desk) noticeExternal(rev uint32) domain.ID {
 	return c.Notice.ID
 }
 
-func (d *desk) noticeResult(id domain.ID) domain.ReportResult {
+func (d *harness) noticeResult(id domain.ID) domain.ReportResult {
 	n := d.must(opNotice, &byID{id}).(domain.LegalNotice)
 	return domain.ReportResult{Outcome: n.Outcome, Detail: n.Detail}
 }
@@ -40,20 +40,20 @@ func externalDecision(rev uint32, status domain.Status) domain.Decision {
 	return domain.Decision{Kind: domain.KindText, Subject: text, Rev: rev, Author: ada.ID, Status: status}
 }
 
-func (d *desk) callerDecides(rev uint32, status domain.Status) {
+func (d *harness) callerDecides(rev uint32, status domain.Status) {
 	decision := externalDecision(rev, status)
 	decision.Caller = true
 	decision.Ticket = domain.NewID(0, d.at, 900)
 	d.tell(&emit{Meta: d.meta(), Decision: &decision, Removal: &domain.Removal{Ticket: decision.Ticket}})
 }
 
-func (d *desk) expire(rev uint32) {
+func (d *harness) expire(rev uint32) {
 	d.gone(domain.Withdrawn{Kind: domain.KindText, Subject: text, Author: ada.ID, Rev: rev})
 }
 
 func TestReportLeavesRevisionThatCallerRejected(t *testing.T) {
 	for _, byRule := range []bool{false, true} {
-		d := newDesk(t)
+		d := newHarness(t)
 		id := d.reportExternal(1)
 		notice := d.noticeExternal(1)
 		edit := externalDecision(2, domain.Approved)
@@ -83,7 +83,7 @@ func TestReportLeavesRevisionThatCallerRejected(t *testing.T) {
 
 func TestResultIgnoresUnpublishedRevision(t *testing.T) {
 	for _, status := range []domain.Status{domain.Rejected, domain.Held} {
-		d := newDesk(t)
+		d := newHarness(t)
 		id := d.reportExternal(1)
 		d.decided(externalDecision(2, status))
 		d.reportExternal(2)
@@ -106,7 +106,7 @@ func TestResultIgnoresUnpublishedRevision(t *testing.T) {
 }
 
 func TestReportMovesToLowestRevision(t *testing.T) {
-	d := newDesk(t)
+	d := newHarness(t)
 	id := d.reportExternal(1)
 	d.reportExternal(3)
 	d.reportExternal(2)
@@ -119,7 +119,7 @@ func TestReportMovesToLowestRevision(t *testing.T) {
 
 func TestCallerKeepsOnlyItsRevision(t *testing.T) {
 	for rev, want := range map[uint32]domain.OutcomeDetail{1: "", 2: domain.DetailRewritten} {
-		d := newDesk(t)
+		d := newHarness(t)
 		id := d.reportExternal(1)
 		d.decided(externalDecision(2, domain.Approved))
 		d.callerDecides(rev, domain.Approved)
@@ -131,7 +131,7 @@ func TestCallerKeepsOnlyItsRevision(t *testing.T) {
 }
 
 func TestReporterReportsAnEdit(t *testing.T) {
-	d := newDesk(t)
+	d := newHarness(t)
 	report := func(rev uint32, reason string, policy domain.PolicyRef) domain.Ticket {
 		c := d.open(bob, domain.TicketReport, rev, domain.ID{})
 		c.Text = reason

@@ -99,9 +99,9 @@ func (m *mailbox) run(ctx context.Context, a *shard.Actor) {
 	}
 }
 
-// desk is the service on one shard, on a file system in memory, with a producer beside it. Commands carry the desk's
+// harness is the service on one shard, on a file system in memory, with a producer beside it. Commands carry its
 // time.
-type desk struct {
+type harness struct {
 	t      *testing.T
 	actors map[string]*shard.Actor
 	boxes  map[string]*mailbox
@@ -110,9 +110,9 @@ type desk struct {
 	format atomic.Int64 // of the cluster
 }
 
-func newDesk(t *testing.T) *desk {
+func newHarness(t *testing.T) *harness {
 	t.Helper()
-	d := &desk{t: t, actors: map[string]*shard.Actor{}, boxes: map[string]*mailbox{}, at: time.UnixMilli(1_700_000_000_000).UTC()}
+	d := &harness{t: t, actors: map[string]*shard.Actor{}, boxes: map[string]*mailbox{}, at: time.UnixMilli(1_700_000_000_000).UTC()}
 	d.format.Store(int64(wire.Formats().Newest))
 	quiet := slog.New(slog.NewTextHandler(io.Discard, nil))
 	fatal := func(err error) { t.Error(err) }
@@ -161,9 +161,9 @@ func newDesk(t *testing.T) *desk {
 }
 
 // Poll implements shard.Source.
-func (d *desk) Acked(string, int, shard.Consumer, uint64) {} // polls tell
+func (d *harness) Acked(string, int, shard.Consumer, uint64) {} // polls tell
 
-func (d *desk) Poll(ctx context.Context, name string, _ int, c shard.Consumer, after shard.Cursor, durable uint64, wait time.Duration) ([]domain.Event, shard.Cursor, error) {
+func (d *harness) Poll(ctx context.Context, name string, _ int, c shard.Consumer, after shard.Cursor, durable uint64, wait time.Duration) ([]domain.Event, shard.Cursor, error) {
 	a := d.actors[name]
 	if a == nil {
 		return nil, after, errors.New("there is no such producer")
@@ -171,7 +171,7 @@ func (d *desk) Poll(ctx context.Context, name string, _ int, c shard.Consumer, a
 	return a.Feed().Poll(ctx, c, after, durable, wait)
 }
 
-func (d *desk) ask(service string, code uint16, cmd any) (any, error) {
+func (d *harness) ask(service string, code uint16, cmd any) (any, error) {
 	d.t.Helper()
 	r := &shard.Request{Code: code, Cmd: cmd, Reply: make(chan shard.Reply, 1)}
 	d.boxes[service].Send(r)
@@ -184,13 +184,13 @@ func (d *desk) ask(service string, code uint16, cmd any) (any, error) {
 	}
 }
 
-func (d *desk) meta() domain.Meta {
+func (d *harness) meta() domain.Meta {
 	d.n++
 	return domain.Meta{ID: domain.NewCommandID(d.at, d.n), At: d.at}
 }
 
 // do sends a command and fails unless it ends with the kind.
-func (d *desk) do(want domain.Kind, code uint16, cmd any) domain.Ticket {
+func (d *harness) do(want domain.Kind, code uint16, cmd any) domain.Ticket {
 	d.t.Helper()
 	v, err := d.ask(Name, code, cmd)
 	if domain.KindOf(err) != want {
@@ -203,12 +203,12 @@ func (d *desk) do(want domain.Kind, code uint16, cmd any) domain.Ticket {
 }
 
 // decided tells of a decision, and gone of a deletion, and both wait until the service has heard.
-func (d *desk) decided(dec domain.Decision) { d.tell(&emit{Meta: d.meta(), Decision: &dec}) }
+func (d *harness) decided(dec domain.Decision) { d.tell(&emit{Meta: d.meta(), Decision: &dec}) }
 
-func (d *desk) gone(e domain.Withdrawn) { d.tell(&emit{Meta: d.meta(), Gone: &e}) }
+func (d *harness) gone(e domain.Withdrawn) { d.tell(&emit{Meta: d.meta(), Gone: &e}) }
 
 // tell emits an event and another one behind it, whose ticket tells that the first has been applied.
-func (d *desk) tell(e *emit) {
+func (d *harness) tell(e *emit) {
 	d.t.Helper()
 	last := domain.Decision{Kind: domain.KindPost, Subject: domain.NewID(0, d.at, d.n), Rev: 1, Author: domain.NewID(0, d.at, 7), Status: domain.Held}
 	for _, e := range []*emit{e, {Meta: d.meta(), Decision: &last}} {
@@ -223,12 +223,12 @@ func (d *desk) tell(e *emit) {
 }
 
 // heldTicket is the id of the ticket that a decision opens.
-func (d *desk) heldTicket(dec *domain.Decision) domain.ID {
+func (d *harness) heldTicket(dec *domain.Decision) domain.ID {
 	return domain.NewID(dec.Author.Slot(), d.at, domain.Hash64([]byte("held"), dec.Subject[:], binary.BigEndian.AppendUint32(nil, dec.Rev)))
 }
 
 // read returns a ticket with its timeline, in short.
-func (d *desk) read(id domain.ID) (domain.Ticket, []string) {
+func (d *harness) read(id domain.ID) (domain.Ticket, []string) {
 	d.t.Helper()
 	v, err := d.ask(Name, opCase, &byID{id})
 	if err != nil {

@@ -7,7 +7,7 @@ import (
 )
 
 // reportBy reports the same comment as the n-th reporter.
-func (d *desk) reportBy(n int, standing domain.ReporterStanding) domain.Ticket {
+func (d *harness) reportBy(n int, standing domain.ReporterStanding) domain.Ticket {
 	id := func(n int) domain.ID { return domain.NewID(1, d.at, uint64(n)) }
 	return d.do(domain.OK, opOpen, &domain.OpenTicket{Meta: d.meta(), By: domain.Principal{ID: id(n + 10)},
 		ID: id(n + 1000), Kind: domain.TicketReport, Item: domain.KindComment, Subject: domain.ID{0, 1, 1},
@@ -15,7 +15,7 @@ func (d *desk) reportBy(n int, standing domain.ReporterStanding) domain.Ticket {
 }
 
 func TestNewAccountsCannotCrowdOutTrustedReporters(t *testing.T) {
-	d := newDesk(t)
+	d := newHarness(t)
 	var ticket domain.Ticket
 	for n := range maxReporters + 1 {
 		ticket = d.reportBy(n, domain.ReporterNew)
@@ -32,7 +32,7 @@ func TestNewAccountsCannotCrowdOutTrustedReporters(t *testing.T) {
 }
 
 func TestNoRankIsStoredBeforeFormat6(t *testing.T) {
-	d := newDesk(t)
+	d := newHarness(t)
 	d.format.Store(domain.Format6 - 1)
 	for n := range 3 {
 		ticket := d.reportBy(n, domain.ReporterTrusted)

@@ -8,7 +8,7 @@ import (
 
 func TestProfileReportsInOneSlotStayApart(t *testing.T) {
 	for _, firstFormat := range []int64{domain.Format8, domain.Format9} {
-		d := newDesk(t)
+		d := newHarness(t)
 		neighbor := domain.NewID(ada.ID.Slot(), d.at, 70)
 		report := func(author domain.ID, n uint64) domain.Ticket {
 			return d.do(domain.OK, opOpen, &domain.OpenTicket{Meta: d.meta(), Kind: domain.TicketReport,

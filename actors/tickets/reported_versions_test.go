@@ -15,7 +15,7 @@ func TestReportedVersionsAreErased(t *testing.T) {
 		"account's post":        {text, domain.Withdrawn{Author: ada.ID, AccountDeleted: true}},
 		"account's own profile": {domain.ID{}, domain.Withdrawn{Author: ada.ID, AccountDeleted: true}},
 	} {
-		d := newDesk(t)
+		d := newHarness(t)
 		id, reporter := domain.NewID(ada.ID.Slot(), d.at, 77), domain.Principal{ID: domain.NewID(1, d.at, 78)}
 		reportIn := func(format int, rev uint32) {
 			d.format.Store(int64(format))
@@ -43,7 +43,7 @@ func TestReportedVersionsAreErased(t *testing.T) {
 }
 
 func TestExternalReportOutlastsItsFirstRevision(t *testing.T) {
-	d := newDesk(t)
+	d := newHarness(t)
 	id := domain.NewID(ada.ID.Slot(), d.at, 77)
 	d.do(domain.OK, opOpen, &domain.OpenTicket{Meta: d.meta(), By: domain.Principal{ID: domain.NewID(1, d.at, 78)},
 		ID: id, Kind: domain.TicketReport, Item: domain.KindText, Subject: text, Rev: 1, Author: ada.ID, Text: "Rude.",

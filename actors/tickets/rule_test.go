@@ -10,13 +10,13 @@ import (
 )
 
 // quarantined tells of a version's quarantine.
-func (d *desk) quarantined(rule, version string) {
+func (d *harness) quarantined(rule, version string) {
 	d.t.Helper()
 	d.stepped(domain.VersionChange{Name: rule, Version: version, From: domain.VersionActive, To: domain.VersionQuarantined,
 		Why: "trap", At: d.at, Until: d.at.Add(30 * time.Second)})
 }
 
-func (d *desk) stepped(c domain.VersionChange) {
+func (d *harness) stepped(c domain.VersionChange) {
 	d.t.Helper()
 	if _, err := d.ask(domain.ServiceControl, opEmit, &emit{Meta: d.meta(), Plugin: &domain.PluginChanged{Change: c}}); err != nil {
 		d.t.Fatal(err)
@@ -24,7 +24,7 @@ func (d *desk) stepped(c domain.VersionChange) {
 }
 
 // aboutRule finds the open ticket about a rule.
-func (d *desk) aboutRule(rule string) (id domain.ID) {
+func (d *harness) aboutRule(rule string) (id domain.ID) {
 	d.t.Helper()
 	err := d.actors[Name].Read(func(v *shard.View) error {
 		v.Get(openKey(domain.ID{}, domain.TicketRule, ruleSubject(rule)), &id)
@@ -39,7 +39,7 @@ func (d *desk) aboutRule(rule string) (id domain.ID) {
 // A quarantine opens a ticket that operators alone see, claim and close; the same rule's next one joins it while it is
 // open.
 func TestRuleTicket(t *testing.T) {
-	d := newDesk(t)
+	d := newHarness(t)
 	d.stepped(domain.VersionChange{Name: "links", Version: "v1", From: domain.VersionProbed, To: domain.VersionActive})
 	d.quarantined("links", "v2")
 	eventually(t, "the ticket is open", func() bool { return !d.aboutRule("links").IsZero() })

@@ -21,13 +21,13 @@ var (
 
 var text = domain.NewID(0, born, 100) // a comment of Ada's
 
-func (d *desk) held(rev uint32) domain.ID {
+func (d *harness) held(rev uint32) domain.ID {
 	dec := domain.Decision{Kind: domain.KindComment, Subject: text, Rev: rev, Author: ada.ID, Status: domain.Held, Reason: "too long"}
 	d.decided(dec)
 	return d.heldTicket(&dec)
 }
 
-func (d *desk) open(by domain.Principal, kind domain.TicketKind, rev uint32, origin domain.ID) *domain.OpenTicket {
+func (d *harness) open(by domain.Principal, kind domain.TicketKind, rev uint32, origin domain.ID) *domain.OpenTicket {
 	c := &domain.OpenTicket{Meta: d.meta(), By: by, Kind: kind, Text: "Please.", Origin: origin}
 	c.ID = domain.NewID(0, d.at, d.n+1000)
 	if kind != domain.TicketSupport {
@@ -36,15 +36,15 @@ func (d *desk) open(by domain.Principal, kind domain.TicketKind, rev uint32, ori
 	return c
 }
 
-func (d *desk) decide(by domain.Principal, id domain.ID, outcome string) *domain.DecideTicket {
+func (d *harness) decide(by domain.Principal, id domain.ID, outcome string) *domain.DecideTicket {
 	return &domain.DecideTicket{Meta: d.meta(), By: by, ID: id, Outcome: outcome, Note: "So.", IfMatch: domain.AnyMatch}
 }
 
-func (d *desk) claim(by domain.Principal, id domain.ID) *domain.ClaimTicket {
+func (d *harness) claim(by domain.Principal, id domain.ID) *domain.ClaimTicket {
 	return &domain.ClaimTicket{Meta: d.meta(), By: by, ID: id}
 }
 
-func (d *desk) note(by domain.Principal, id domain.ID, visible bool) *domain.NoteTicket {
+func (d *harness) note(by domain.Principal, id domain.ID, visible bool) *domain.NoteTicket {
 	return &domain.NoteTicket{Meta: d.meta(), By: by, ID: id, Text: "Hm.", Visible: visible}
 }
 
@@ -56,7 +56,7 @@ func wantLines(t *testing.T, got []string, want ...string) {
 }
 
 func TestClaim(t *testing.T) {
-	d := newDesk(t)
+	d := newHarness(t)
 	id := d.held(1)
 	d.do(domain.Forbidden, opClaim, d.claim(ada, id))
 	d.do(domain.NotFound, opClaim, d.claim(mia, text))
@@ -94,7 +94,7 @@ func TestClaim(t *testing.T) {
 }
 
 func TestDecideIfMatch(t *testing.T) {
-	d := newDesk(t)
+	d := newHarness(t)
 	id := d.held(1)
 	c := d.decide(mia, id, domain.OutcomeApprove)
 	c.IfMatch = d.do(domain.OK, opClaim, d.claim(mia, id)).Moved - 1
@@ -104,7 +104,7 @@ func TestDecideIfMatch(t *testing.T) {
 }
 
 func TestNotes(t *testing.T) {
-	d := newDesk(t)
+	d := newHarness(t)
 	support := d.do(domain.OK, opOpen, d.open(ada, domain.TicketSupport, 0, domain.ID{})).ID
 	held := d.held(1)
 	for _, tc := range []struct {
@@ -147,7 +147,7 @@ func TestNotes(t *testing.T) {
 
 // TestTimelineIsBounded: claims come and go without end; the timeline does not.
 func TestTimelineIsBounded(t *testing.T) {
-	d := newDesk(t)
+	d := newHarness(t)
 	id := d.held(1)
 	for range domain.MaxTicketEntries/2 + 10 {
 		d.do(domain.OK, opClaim, d.claim(mia, id))
@@ -161,7 +161,7 @@ func TestTimelineIsBounded(t *testing.T) {
 }
 
 func TestEscalate(t *testing.T) {
-	d := newDesk(t)
+	d := newHarness(t)
 	id := d.held(1)
 	c := &domain.EscalateTicket{Meta: d.meta(), By: ada, ID: id, Text: "Law."}
 	d.do(domain.Forbidden, opEscalate, c)
@@ -176,7 +176,7 @@ func TestEscalate(t *testing.T) {
 }
 
 func TestAppeal(t *testing.T) {
-	d := newDesk(t)
+	d := newHarness(t)
 	held := d.held(1)
 	d.do(domain.OK, opDecide, d.decide(mia, held, domain.OutcomeReject))
 	d.do(domain.Forbidden, opOpen, d.open(bob, domain.TicketAppeal, 1, held)) // not the author
@@ -207,7 +207,7 @@ func TestAppeal(t *testing.T) {
 }
 
 func TestImpartial(t *testing.T) {
-	d := newDesk(t)
+	d := newHarness(t)
 	mine := d.open(bob, domain.TicketReport, 1, domain.ID{})
 	mine.Author = mia.ID
 	id := d.do(domain.OK, opOpen, mine).ID
@@ -220,7 +220,7 @@ func TestImpartial(t *testing.T) {
 }
 
 func TestJoinedReports(t *testing.T) {
-	d := newDesk(t)
+	d := newHarness(t)
 	id := d.do(domain.OK, opOpen, d.open(bob, domain.TicketReport, 1, domain.ID{})).ID
 	if again := d.do(domain.OK, opOpen, d.open(bob, domain.TicketReport, 1, domain.ID{})); again.ID != id || len(again.Reporters) != 1 {
 		t.Errorf("%+v", again)
@@ -238,29 +238,29 @@ func TestOvertaken(t *testing.T) {
 	newer := domain.Decision{Kind: domain.KindComment, Subject: text, Rev: 2, Author: ada.ID, Status: domain.Rejected}
 	for _, tc := range []struct {
 		name string
-		tell func(d *desk)
+		tell func(d *harness)
 		last string
 	}{
-		{"deleted", func(d *desk) {
+		{"deleted", func(d *harness) {
 			d.gone(domain.Withdrawn{Kind: domain.KindComment, Subject: text, Author: ada.ID})
 		}, "closed withdrawn It was deleted."},
-		{"judged anew", func(d *desk) { d.decided(newer) }, "closed superseded A newer version took its place."},
-		{"by another ticket", func(d *desk) { d.decided(person) }, "closed superseded This was settled in another ticket."},
-		{"by its own ticket", func(d *desk) {
+		{"judged anew", func(d *harness) { d.decided(newer) }, "closed superseded A newer version took its place."},
+		{"by another ticket", func(d *harness) { d.decided(person) }, "closed superseded This was settled in another ticket."},
+		{"by its own ticket", func(d *harness) {
 			own := person
 			own.Ticket = d.heldTicket(&domain.Decision{Subject: text, Rev: 1, Author: ada.ID})
 			d.decided(own)
 		}, "opened too long"},
-		{"by the rules, which could not before", func(d *desk) {
+		{"by the rules, which could not before", func(d *harness) {
 			late := newer
 			late.ID, late.Rev = domain.NewID(0, born, 8), 1
 			late.Ticket = late.ID
 			d.decided(late)
 		}, "closed superseded It could be checked automatically after all."},
-		{"the same decision again", func(d *desk) { d.held(1) }, "opened too long"},
+		{"the same decision again", func(d *harness) { d.held(1) }, "opened too long"},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			d := newDesk(t)
+			d := newHarness(t)
 			id := d.held(1)
 			tc.tell(d)
 			c, lines := d.read(id)
@@ -274,7 +274,7 @@ func TestOvertaken(t *testing.T) {
 // An appeal is heard by somebody else than those who reject the text once more. It has no purpose when the text is
 // approved.
 func TestAppealOutlivesRejections(t *testing.T) {
-	d := newDesk(t)
+	d := newHarness(t)
 	appeal := d.do(domain.OK, opOpen, d.open(ada, domain.TicketAppeal, 1, domain.ID{})).ID
 	other := domain.Decision{Kind: domain.KindComment, Subject: text, Rev: 1, Author: ada.ID, By: mia.ID, Ticket: domain.NewID(0, born, 9)}
 	for _, tc := range []struct {
@@ -292,7 +292,7 @@ func TestAppealOutlivesRejections(t *testing.T) {
 // A decision about the first text that comes late, because its event could not be taken before, opens no ticket beside
 // the one about a newer text.
 func TestLateDecision(t *testing.T) {
-	d := newDesk(t)
+	d := newHarness(t)
 	id := d.held(2)
 	late := d.held(1)
 	d.gone(domain.Withdrawn{Kind: domain.KindComment, Subject: text, Author: ada.ID})

@@ -8,13 +8,13 @@ import (
 	"ticketing/domain"
 )
 
-func (d *desk) undo(by domain.Principal, id domain.ID) *domain.UndoTicket {
+func (d *harness) undo(by domain.Principal, id domain.ID) *domain.UndoTicket {
 	return &domain.UndoTicket{Meta: d.meta(), By: by, ID: id}
 }
 
 // TestUndo: whoever decided takes that back, and has the ticket again as if nobody had decided it.
 func TestUndo(t *testing.T) {
-	d := newDesk(t)
+	d := newHarness(t)
 	id := d.held(1)
 	d.do(domain.Conflict, opUndo, d.undo(mia, id)) // nothing is decided
 	d.do(domain.OK, opDecide, d.decide(mia, id, domain.OutcomeReject))
@@ -50,25 +50,25 @@ func TestUndo(t *testing.T) {
 func TestUndoMeetsOthers(t *testing.T) {
 	for _, tc := range []struct {
 		name string
-		then func(d *desk, held, report domain.ID)
+		then func(d *harness, held, report domain.ID)
 		want domain.Kind
 	}{
-		{"nothing", func(*desk, domain.ID, domain.ID) {}, domain.OK},
-		{"an appeal against it", func(d *desk, _, report domain.ID) {
+		{"nothing", func(*harness, domain.ID, domain.ID) {}, domain.OK},
+		{"an appeal against it", func(d *harness, _, report domain.ID) {
 			d.do(domain.OK, opOpen, d.open(ada, domain.TicketAppeal, 1, report))
 		}, domain.Conflict},
-		{"an appeal for a newer text that it rejected, too", func(d *desk, _, report domain.ID) {
+		{"an appeal for a newer text that it rejected, too", func(d *harness, _, report domain.ID) {
 			d.do(domain.OK, opOpen, d.open(ada, domain.TicketAppeal, 2, report))
 		}, domain.Conflict},
-		{"an appeal against another decision", func(d *desk, held, _ domain.ID) {
+		{"an appeal against another decision", func(d *harness, held, _ domain.ID) {
 			d.do(domain.OK, opOpen, d.open(ada, domain.TicketAppeal, 1, held))
 		}, domain.OK},
-		{"another report", func(d *desk, _, _ domain.ID) {
+		{"another report", func(d *harness, _, _ domain.ID) {
 			d.do(domain.OK, opOpen, d.open(bob, domain.TicketReport, 1, domain.ID{}))
 		}, domain.Conflict},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
-			d := newDesk(t)
+			d := newHarness(t)
 			held := d.held(1)
 			d.do(domain.OK, opDecide, d.decide(maxi, held, domain.OutcomeApprove))
 			report := d.do(domain.OK, opOpen, d.open(bob, domain.TicketReport, 1, domain.ID{})).ID
@@ -81,7 +81,7 @@ func TestUndoMeetsOthers(t *testing.T) {
 
 // TestUndoFindsItsPlace: reports join a reopened ticket, and nobody appeals against a decision that was taken back.
 func TestUndoFindsItsPlace(t *testing.T) {
-	d := newDesk(t)
+	d := newHarness(t)
 	id := d.do(domain.OK, opOpen, d.open(bob, domain.TicketReport, 1, domain.ID{})).ID
 	d.do(domain.OK, opDecide, d.decide(mia, id, domain.OutcomeReject))
 	d.do(domain.OK, opUndo, d.undo(mia, id))
@@ -97,7 +97,7 @@ func TestUndoFindsItsPlace(t *testing.T) {
 
 // TestUndoWaitsForTheFormat: a program before it would leave the item as it was decided.
 func TestUndoWaitsForTheFormat(t *testing.T) {
-	d := newDesk(t)
+	d := newHarness(t)
 	id := d.held(1)
 	d.do(domain.OK, opDecide, d.decide(mia, id, domain.OutcomeReject))
 	d.format.Store(domain.UndoFormat - 1)

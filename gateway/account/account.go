@@ -14,8 +14,8 @@ import (
 
 // ownCredentials returns the caller's credentials. The hash is empty if the account cannot sign in with a password.
 func (g *Handlers) ownCredentials(c *edge.Call) (domain.Credentials, error) {
-	known, err := g.Services.Users.Credentials(c.Context(), c.Who.Email)
-	if domain.KindOf(err) == domain.NotFound || (err == nil && known.User.ID != c.Who.User) {
+	known, err := g.Services.Users.Credentials(c.Context(), c.Caller.Email)
+	if domain.KindOf(err) == domain.NotFound || (err == nil && known.User.ID != c.Caller.User) {
 		return domain.Credentials{}, nil
 	}
 	return known, domain.Wrap("gateway.ownCredentials", err)
@@ -29,7 +29,7 @@ func (g *Handlers) confirm(c *edge.Call, field, password string) (domain.Credent
 // verifyPassword checks the caller's password against the account's hash. A wrong one is an error in the given field.
 func (g *Handlers) verifyPassword(c *edge.Call, field, hash, password string) error {
 	switch {
-	case hash == "" && c.Who.ByApp():
+	case hash == "" && c.Caller.ByApp():
 		return domain.CodeNotYours.Field(field, "This account has no password because it uses single sign-on.")
 	case hash == "":
 		return domain.CodeNotYours.Field(field, "This account has no password.")
@@ -44,7 +44,7 @@ func (g *Handlers) verifyPassword(c *edge.Call, field, hash, password string) er
 	}
 	try.Ended(ok)
 	if !ok {
-		g.Audit(c, slog.LevelWarn, "password not confirmed", c.Who.User, edge.SessionAttr(c.Who.Session))
+		g.Audit(c, slog.LevelWarn, "password not confirmed", c.Caller.User, edge.SessionAttr(c.Caller.Session))
 		return domain.CodeNotYours.Field(field, "Incorrect password.")
 	}
 	return nil
@@ -85,7 +85,7 @@ func (g *Handlers) replyNewSession(c *edge.Call, us domain.UserSession, refresh 
 // "new".
 func (g *Handlers) changePassword(c *edge.Call, current, password string) (us domain.UserSession, refresh refreshToken, err error) {
 	const op = "gateway.changePassword"
-	if err := g.Passwords.check("new", password, c.Who.Email, c.Who.Name, g.Site().Name); err != nil {
+	if err := g.Passwords.check("new", password, c.Caller.Email, c.Caller.Name, g.Site().Name); err != nil {
 		return us, refresh, err
 	}
 	known, err := g.confirm(c, "current", current)
@@ -100,19 +100,19 @@ func (g *Handlers) changePassword(c *edge.Call, current, password string) (us do
 	if c.Use == edge.ForAPI {
 		start, refresh = g.newClientSession(c, known)
 	}
-	start.Parent = c.Who.Session
+	start.Parent = c.Caller.Session
 	us, err = g.Services.Users.SetPassword(c.Context(), domain.SetPassword{
-		Meta: c.FreshMeta(), User: c.Who.User, Old: known.PasswordHash, New: hash, Session: start,
+		Meta: c.FreshMeta(), User: c.Caller.User, Old: known.PasswordHash, New: hash, Session: start,
 	})
 	if err != nil {
 		return us, refresh, domain.Wrap(op, err)
 	}
-	g.Revoke(c.Who.User, c.Who.Session, c.At)
-	g.Revoke(c.Who.User, domain.ID{}, c.At.Add(-time.Millisecond)) // immediate on this node; events revoke newer sessions
+	g.Revoke(c.Caller.User, c.Caller.Session, c.At)
+	g.Revoke(c.Caller.User, domain.ID{}, c.At.Add(-time.Millisecond)) // immediate on this node; events revoke newer sessions
 	g.sendSecurityEmail(c, us.User, passwordMail)
-	g.Audit(c, slog.LevelWarn, "password changed", c.Who.User, edge.SessionAttr(us.Session.ID))
+	g.Audit(c, slog.LevelWarn, "password changed", c.Caller.User, edge.SessionAttr(us.Session.ID))
 	if c.Use != edge.ForAPI {
-		err = g.SetCookie(c, us)
+		err = g.SetSessionCookie(c, us)
 	}
 	return us, refresh, err
 }
@@ -139,7 +139,7 @@ func (g *Handlers) PatchMe(c *edge.Call) error {
 // returned user still has the old name, and the new name is pending in Wish.
 func (g *Handlers) rename(c *edge.Call, meta domain.Meta, name string) (domain.User, error) {
 	const op = "gateway.rename"
-	u, err := g.Services.Users.User(c.Context(), c.Who.User)
+	u, err := g.Services.Users.User(c.Context(), c.Caller.User)
 	if err != nil {
 		return u, domain.Wrap(op, err)
 	}
@@ -155,7 +155,7 @@ func (g *Handlers) rename(c *edge.Call, meta domain.Meta, name string) (domain.U
 			return g.requestNameReview(c, u, name, why)
 		}
 	}
-	u, err = g.Services.Users.SetName(c.Context(), domain.SetName{Meta: meta, User: c.Who.User, Name: name})
+	u, err = g.Services.Users.SetName(c.Context(), domain.SetName{Meta: meta, User: c.Caller.User, Name: name})
 	if err != nil {
 		return u, domain.Wrap(op, err)
 	}
@@ -188,7 +188,7 @@ func (g *Handlers) setDisabled(c *edge.Call, cmd domain.SetDisabled) (err error)
 
 // Disable disables or enables an account on behalf of the caller.
 func (g *Handlers) Disable(c *edge.Call, cmd domain.SetDisabled) (domain.User, error) {
-	cmd.By = c.Who.Principal()
+	cmd.By = c.Caller.Principal()
 	u, err := g.Services.Users.SetDisabled(c.Context(), cmd)
 	if err != nil {
 		return u, domain.Wrap("gateway.disable", err)
@@ -199,22 +199,22 @@ func (g *Handlers) Disable(c *edge.Call, cmd domain.SetDisabled) (domain.User, e
 		g.Revoke(u.ID, domain.ID{}, c.At)
 	}
 	g.RoleChanged(u.ID)
-	g.Audit(c, slog.LevelWarn, event, u.ID, slog.String("by", c.Who.User.String()))
+	g.Audit(c, slog.LevelWarn, event, u.ID, slog.String("by", c.Caller.User.String()))
 	return u, nil
 }
 
 // NewPasswordLink creates a password reset link that an operator can pass on to the user.
 func (g *Handlers) NewPasswordLink(c *edge.Call, user domain.ID) (api.PasswordLink, error) {
-	if err := c.Needs(domain.PeopleFormat); err != nil {
+	if err := c.RequireFormat(domain.PeopleFormat); err != nil {
 		return api.PasswordLink{}, err
 	}
 	text, hash := newLinkToken(user)
 	_, err := g.Services.Users.StartHandover(c.Context(), domain.StartHandover{Meta: c.FreshMeta(),
-		By: c.Who.Principal(), User: user, Token: hash})
+		By: c.Caller.Principal(), User: user, Token: hash})
 	if err != nil {
 		return api.PasswordLink{}, domain.Wrap("gateway.newPasswordLink", err)
 	}
-	g.Audit(c, slog.LevelWarn, "password link made", user, slog.String("by", c.Who.User.String()))
+	g.Audit(c, slog.LevelWarn, "password link made", user, slog.String("by", c.Caller.User.String()))
 	return api.PasswordLink{Link: g.link(resetPath, text), ExpiresAt: c.At.Add(domain.HandoverLife)}, nil
 }
 

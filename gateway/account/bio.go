@@ -16,16 +16,16 @@ func (g *Handlers) WriteBio(c *edge.Call, cmd domain.SetBio) (domain.User, error
 	if g.Services.Bios == nil {
 		return domain.User{}, edge.NotFound()
 	}
-	if err := c.Needs(domain.Format7); err != nil {
+	if err := c.RequireFormat(domain.Format7); err != nil {
 		return domain.User{}, err
 	}
-	cmd.By = c.Who.Principal()
+	cmd.By = c.Caller.Principal()
 	u, pos, err := g.Services.Bios.SetBio(c.Context(), cmd)
 	if err != nil {
 		return u, domain.Wrap("account.WriteBio", err)
 	}
 	c.SetPosition(pos)
-	c.Show(pos)
+	c.AwaitVisible(pos)
 	return u, nil
 }
 
@@ -37,7 +37,7 @@ func (g *Handlers) checkBio(c *edge.Call, u domain.User, bio string) (held profi
 	if held, err = g.judgeProfileField(c, u, "bio", bio); held.why == "" && c.Restricted(domain.SanctionPremoderate) {
 		held.why = "This account’s content needs approval."
 	}
-	if err == nil && held.why != "" && !g.Knows(domain.Format8) {
+	if err == nil && held.why != "" && !g.HasFormat(domain.Format8) {
 		err = domain.InvalidField("bio", "This bio cannot be used here. %s", held.why)
 	}
 	return held, err
@@ -49,7 +49,7 @@ func latestBio(u *domain.User) string { return cmp.Or(u.BioReview.Pending, u.Bio
 // setBio changes the caller's bio, or submits it for review.
 func (g *Handlers) setBio(c *edge.Call, meta domain.Meta, bio string) (domain.User, error) {
 	bio = strings.TrimSpace(strings.ReplaceAll(bio, "\r\n", "\n"))
-	u, err := g.Services.Users.User(c.Context(), c.Who.User)
+	u, err := g.Services.Users.User(c.Context(), c.Caller.User)
 	if err != nil || latestBio(&u) == bio {
 		return u, domain.Wrap("account.setBio", err)
 	}
@@ -99,15 +99,15 @@ func (g *Handlers) EditProfilePage(c *edge.Call) error {
 }
 
 // ShowEditProfile renders the Edit profile page. The fields show what the request has sent, or else the saved values.
-func (g *Handlers) ShowEditProfile(c *edge.Call, status int, f *web.Faults) error {
-	u, err := g.Services.Users.User(c.Context(), c.Who.User)
+func (g *Handlers) ShowEditProfile(c *edge.Call, status int, f *web.FormErrors) error {
+	u, err := g.Services.Users.User(c.Context(), c.Caller.User)
 	sent := c.Sent != nil && c.Sent.Values.Has("name")
 	if err != nil && !sent { // what was typed must not be lost
 		return domain.Wrap("account.ShowEditProfile", err)
 	}
-	form := profileForm{Name: u.Name, Handle: c.Who.Handle, Bio: latestBio(&u), Picture: u.Picture,
+	form := profileForm{Name: u.Name, Handle: c.Caller.Handle, Bio: latestBio(&u), Picture: u.Picture,
 		PendingPicture: u.PendingPicture.Upload, CanUpload: c.OffersImageUploads(nil),
-		HasBio: g.Services.Bios != nil && g.Knows(domain.Format7), BioHeld: u.BioReview.Pending != ""}
+		HasBio: g.Services.Bios != nil && g.HasFormat(domain.Format7), BioHeld: u.BioReview.Pending != ""}
 	if u.BioReview.Crisis {
 		form.Helpline = g.Site().HelplineURL()
 	}
@@ -115,7 +115,7 @@ func (g *Handlers) ShowEditProfile(c *edge.Call, status int, f *web.Faults) erro
 		form.Name, form.Bio = c.Sent.Get("name"), c.Sent.Get("bio")
 	}
 	return g.Render(c, status, "edit_profile.html",
-		web.View{Title: "Edit profile", Tab: "dashboard", Faults: f, Data: form,
+		web.View{Title: "Edit profile", Tab: "dashboard", Errors: f, Data: form,
 			Assets: []string{"profile.css", "picture_form.js"}})
 }
 
@@ -129,15 +129,15 @@ func (g *Handlers) EditProfileForm(c *edge.Call, f *edge.Form) error {
 	}
 	switch {
 	case err != nil:
-		return g.ShowAgain(c, err, func(status int, faults *web.Faults) error {
+		return g.RedisplayForm(c, err, func(status int, faults *web.FormErrors) error {
 			return g.ShowEditProfile(c, status, faults)
 		})
 	case renames && u.Wish.Name != "" && !u.BioReview.Crisis:
-		return web.SeeNotice(c, "/account", "name-waits")
+		return web.RedirectWithFlash(c, "/account", "name-waits")
 	case u.BioReview.Pending != "":
-		return web.SeeNotice(c, "/account/profile", "profile-saved")
+		return web.RedirectWithFlash(c, "/account/profile", "profile-saved")
 	case u.Handle == "":
-		return web.SeeNotice(c, "/account", "profile-saved")
+		return web.RedirectWithFlash(c, "/account", "profile-saved")
 	}
-	return web.SeeNotice(c, "/u/"+u.Handle, "profile-saved")
+	return web.RedirectWithFlash(c, "/u/"+u.Handle, "profile-saved")
 }

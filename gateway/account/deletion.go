@@ -70,18 +70,18 @@ func (g *Handlers) removeOwnAccount(c *edge.Call, proof deletionProof) error {
 
 // proveOwner checks the proof, and returns the command that deletes the caller's account.
 func (g *Handlers) proveOwner(c *edge.Call, proof deletionProof) (domain.RemoveUser, error) {
-	bySSO := domain.RemoveUser{User: c.Who.User, SSO: true}
+	bySSO := domain.RemoveUser{User: c.Caller.User, SSO: true}
 	switch {
 	case proof.Assertion != "" && proof.ownerProof != ownerProof{}:
 		return bySSO, errAssertionAlone
 	case proof.Assertion != "":
 		u, err := g.assertedUser(c, proof.Assertion)
-		if domain.KindOf(err) == domain.NotFound || (err == nil && u.ID != c.Who.User) {
+		if domain.KindOf(err) == domain.NotFound || (err == nil && u.ID != c.Caller.User) {
 			err = errOtherSubject
 		}
 		return bySSO, err
-	case proof.Password == "" && c.Who.ByApp():
-		us, err := g.Services.Users.Session(c.Context(), c.Who.User, c.Who.Session)
+	case proof.Password == "" && c.Caller.ByApp():
+		us, err := g.Services.Users.Session(c.Context(), c.Caller.User, c.Caller.Session)
 		switch {
 		case err != nil:
 			return bySSO, domain.Wrap("gateway.proveOwner", err)
@@ -93,14 +93,14 @@ func (g *Handlers) proveOwner(c *edge.Call, proof deletionProof) (domain.RemoveU
 		}
 	}
 	known, err := g.confirmOwner(c, "password", proof.ownerProof)
-	return domain.RemoveUser{User: c.Who.User, PasswordHash: known.PasswordHash}, err
+	return domain.RemoveUser{User: c.Caller.User, PasswordHash: known.PasswordHash}, err
 }
 
 // DeleteAccountOf deletes a user's account on behalf of the calling operator, unless it is deleted already. It is
 // Conflict for staff and API keys.
 func (g *Handlers) DeleteAccountOf(c *edge.Call, user domain.ID) error {
 	const op = "gateway.DeleteAccountOf"
-	if err := c.Needs(domain.Format9); err != nil {
+	if err := c.RequireFormat(domain.Format9); err != nil {
 		return err
 	}
 	if g.Services.AccountDeleter == nil {
@@ -127,7 +127,7 @@ func (g *Handlers) DeleteAccountOf(c *edge.Call, user domain.ID) error {
 
 	return g.removeAccount(c, domain.RemoveUser{User: user},
 		func(ctx context.Context, cmd domain.RemoveUser) (domain.User, error) {
-			return g.Services.AccountDeleter.DeleteAccount(ctx, c.Who.Principal(), cmd)
+			return g.Services.AccountDeleter.DeleteAccount(ctx, c.Caller.Principal(), cmd)
 		})
 }
 
@@ -137,7 +137,7 @@ func (g *Handlers) removeAccount(c *edge.Call, cmd domain.RemoveUser,
 	const op = "gateway.removeAccount"
 	switch before, err := g.Services.Query.User(c.Context(), cmd.User); {
 	case err == nil:
-		c.KeepMailboxLink(before.ID, before.Email)
+		c.StoreMailboxLink(before.ID, before.Email)
 	case domain.KindOf(err) != domain.NotFound: // deleting now could lose a banned account's mailbox link
 		return domain.Wrap(op, err)
 	}
@@ -159,7 +159,7 @@ func (g *Handlers) removeAccount(c *edge.Call, cmd domain.RemoveUser,
 
 // leaveSpaces removes a user from every space.
 func (g *Handlers) leaveSpaces(c *edge.Call, u domain.User) error {
-	if g.Services.Spaces == nil || !g.Knows(domain.SpaceFormat) {
+	if g.Services.Spaces == nil || !g.HasFormat(domain.SpaceFormat) {
 		return nil
 	}
 	spaces, err := g.Services.Spaces.RolesOf(c.Context(), u.ID)

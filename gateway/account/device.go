@@ -59,7 +59,7 @@ func (g *Handlers) needDeviceGrants(c *edge.Call) error {
 	if g.Services.DeviceGrants == nil {
 		return domain.Errorf(domain.NotFound, "This server does not support signing in with a device code.")
 	}
-	return c.Needs(domain.Format6)
+	return c.RequireFormat(domain.Format6)
 }
 
 // AuthorizeDevice starts a grant. It ignores the body, because clients are not registered and there are no scopes.
@@ -178,8 +178,8 @@ func (g *Handlers) DeviceForm(c *edge.Call, f *edge.Form) error {
 	}
 	cmd := domain.DecideDeviceGrant{Meta: c.FreshMeta(), UserCode: grant.UserCode}
 	if f.Get("allow") != "" {
-		cmd.User = c.Who.User
-		cmd.Session = c.Who.Session
+		cmd.User = c.Caller.User
+		cmd.Session = c.Caller.Session
 	}
 	if err := g.Services.DeviceGrants.DecideDeviceGrant(c.Context(), cmd); err != nil {
 		return domain.Wrap("gateway.DeviceForm", err)
@@ -187,18 +187,18 @@ func (g *Handlers) DeviceForm(c *edge.Call, f *edge.Form) error {
 	if cmd.User.IsZero() {
 		return g.showMessage(c, "Sign-in denied", "The program has no access to your account.")
 	}
-	g.Audit(c, slog.LevelWarn, "device approved", c.Who.User, slog.String("device_address", grant.Address))
-	g.sendSecurityEmail(c, domain.User{ID: c.Who.User, Email: c.Who.Email, Verified: c.Who.Verified}, deviceMail,
+	g.Audit(c, slog.LevelWarn, "device approved", c.Caller.User, slog.String("device_address", grant.Address))
+	g.sendSecurityEmail(c, domain.User{ID: c.Caller.User, Email: c.Caller.Email, Verified: c.Caller.Verified}, deviceMail,
 		"ADDRESS", grant.Address)
 	return g.showMessage(c, "Sign-in approved", "You can close this page and return to your terminal.")
 }
 
 func (g *Handlers) askUserCodeAgain(c *edge.Call, code string, err error) error {
-	return g.ShowAgain(c, err, func(status int, f *web.Faults) error {
+	return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error {
 		return g.showDevice(c, status, deviceView{Code: code}, f)
 	})
 }
 
-func (g *Handlers) showDevice(c *edge.Call, status int, v deviceView, f *web.Faults) error {
-	return g.Render(c, status, "device.html", web.View{Title: "Sign in from a terminal", Data: v, Faults: f})
+func (g *Handlers) showDevice(c *edge.Call, status int, v deviceView, f *web.FormErrors) error {
+	return g.Render(c, status, "device.html", web.View{Title: "Sign in from a terminal", Data: v, Errors: f})
 }

@@ -39,12 +39,12 @@ func (g *Handlers) requestEmailChange(c *edge.Call, in credentials, field string
 	switch {
 	case err != nil:
 		return err
-	case email == c.Who.Email:
+	case email == c.Caller.Email:
 		return domain.InvalidField("email", "This is already your email address.")
 	case !g.CanMail():
 		return domain.Errorf(domain.Unavailable, "This site cannot send email right now.")
 	}
-	if err := c.Needs(domain.PeopleFormat); err != nil {
+	if err := c.RequireFormat(domain.PeopleFormat); err != nil {
 		return err
 	}
 	known, err := g.confirm(c, field, in.Password)
@@ -73,7 +73,7 @@ func (g *Handlers) requestEmailChange(c *edge.Call, in credentials, field string
 // sendEmailChangeLink registers a token for a new address, and queues the email with its link. A retry keeps the token
 // of the email that is already queued.
 func (g *Handlers) sendEmailChangeLink(c *edge.Call, email, passwordHash string) error {
-	m := domain.Mail{ID: g.Outbox.newID(), Kind: moveMail, To: email, User: c.Who.User,
+	m := domain.Mail{ID: g.Outbox.newID(), Kind: moveMail, To: email, User: c.Caller.User,
 		Until: c.At.Add(domain.VerifyLife), Language: g.LanguageOf(c)}
 	_, hash := g.deriveLinkToken(m.User, m.ID)
 	cmd := domain.MoveEmail{Meta: c.FreshMeta(), User: m.User, PasswordHash: passwordHash, Email: email, Token: hash}
@@ -116,7 +116,7 @@ func (g *Handlers) confirmEmailChange(c *edge.Call, token string) (domain.User, 
 		return r.User, domain.Wrap("gateway.confirmEmailChange", err)
 	}
 	g.RoleChanged(user)
-	c.KeepMailboxLink(user, r.Before)
+	c.StoreMailboxLink(user, r.Before)
 	g.Audit(c, slog.LevelWarn, "address changed", user)
 	if r.Proved && g.CanMail() {
 		m.To = r.Before
@@ -147,14 +147,14 @@ func (g *Handlers) restoreEmail(c *edge.Call, token, password string) (domain.Us
 	}
 	g.Revoke(user, domain.ID{}, c.At)
 	g.RoleChanged(user)
-	c.KeepMailboxLink(user, r.Before)
+	c.StoreMailboxLink(user, r.Before)
 	g.Audit(c, slog.LevelWarn, "address taken back", user)
 	return r.User, nil
 }
 
 func (g *Handlers) MoveForm(c *edge.Call, f *edge.Form) error {
 	err := g.requestEmailChange(c, credentials{Email: f.Get("email"), Password: f.Get("proof")}, "proof")
-	return g.accountForm(c, c.Who.Name, err, "moving")
+	return g.accountForm(c, c.Caller.Name, err, "moving")
 }
 
 func (g *Handlers) MovePage(c *edge.Call) error {
@@ -181,11 +181,11 @@ func (g *Handlers) linkForm(c *edge.Call, page, title, to, done string, do func(
 		return err
 	}
 	if err := do(f); err != nil {
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error {
-			return g.Render(c, status, page, web.View{Title: title, Faults: fs, Data: &authView{Token: f.Get("token")}})
+		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error {
+			return g.Render(c, status, page, web.View{Title: title, Errors: fs, Data: &authView{Token: f.Get("token")}})
 		})
 	}
-	return web.SeeNotice(c, to, done)
+	return web.RedirectWithFlash(c, to, done)
 }
 
 func (g *Handlers) ConfirmMoveForm(c *edge.Call) error {

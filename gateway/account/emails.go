@@ -149,7 +149,7 @@ func (g *Handlers) send(ctx context.Context, m *domain.Mail, begin func() error)
 		}
 		link = g.link(text.path, token)
 	}
-	l := g.Speech(m.Language)
+	l := g.Language(m.Language)
 	words := slices.Concat(m.Words, []string{"LIFE", l.Say(lifeText(left)), "SITE", g.SenderName()}) // the first value wins
 	body := l.Letter(text.before, words) + link + l.Letter(text.after, nil)
 	email := outgoing{to: to, subject: l.Say(text.subject), body: body, link: link, test: m.Kind == smtpTestMail}

@@ -130,13 +130,13 @@ func (g *Handlers) FactorsOf(c *edge.Call, user domain.ID) (domain.Factors, erro
 }
 
 // HasFactors reports whether second factors are available, so that pages can offer them.
-func (g *Handlers) HasFactors() bool { return g.Services.Factors != nil && g.Knows(domain.Format6) }
+func (g *Handlers) HasFactors() bool { return g.Services.Factors != nil && g.HasFormat(domain.Format6) }
 
 func (g *Handlers) needFactors(c *edge.Call) error {
 	if g.Services.Factors == nil {
 		return edge.NotFound()
 	}
-	return c.Needs(domain.Format6)
+	return c.RequireFormat(domain.Format6)
 }
 
 // readCode prepares a TOTP or recovery code for the users service. Pass the command's outcome to reportCode.
@@ -153,7 +153,7 @@ func (g *Handlers) readCode(c *edge.Call, user domain.ID, text string) (*domain.
 		return nil, errTOTPLost
 	}
 	code := g.compareTOTP(c, user, f.TOTP, text)
-	code.KnownBrowser = g.KnowsBrowser(c, f.User.Email)
+	code.KnownBrowser = g.HasDeviceCookie(c, f.User.Email)
 	return &code, nil
 }
 
@@ -185,22 +185,22 @@ func (g *Handlers) reportCode(c *edge.Call, u domain.User, code *domain.FactorCo
 // verifyCode uses up a code of the signed-in user, and makes their session multi-factor. A wrong code is an error in
 // the field code.
 func (g *Handlers) verifyCode(c *edge.Call, text string) error {
-	code, err := g.readCode(c, c.Who.User, text)
+	code, err := g.readCode(c, c.Caller.User, text)
 	if err != nil {
 		return asFieldError(err)
 	}
 	cmd := ownChange(c)
 	cmd.Code = *code
 	_, err = g.Services.Factors.VerifyFactor(c.Context(), cmd)
-	g.reportCode(c, domain.User{ID: c.Who.User, Email: c.Who.Email, Verified: c.Who.Verified}, code, err)
+	g.reportCode(c, domain.User{ID: c.Caller.User, Email: c.Caller.Email, Verified: c.Caller.Verified}, code, err)
 	if err == nil {
-		g.RoleChanged(c.Who.User)
+		g.RoleChanged(c.Caller.User)
 	}
 	return asFieldError(domain.Wrap("gateway.verifyCode", err))
 }
 
 func ownChange(c *edge.Call) domain.ChangeFactors {
-	return domain.ChangeFactors{Meta: c.FreshMeta(), User: c.Who.User, Session: c.Who.Session}
+	return domain.ChangeFactors{Meta: c.FreshMeta(), User: c.Caller.User, Session: c.Caller.Session}
 }
 
 // asFieldError turns a wrong code into an error in the field code. Outside a sign-in, a 401 would tell the client that

@@ -15,7 +15,7 @@ var handleSeparators = strings.NewReplacer("_", " ", "-", " ")
 // checkHandle applies the checks for display names to a handle that a user has typed. A handle cannot wait for review,
 // so one that a rule would hold is refused.
 func (g *Handlers) checkHandle(c *edge.Call, u domain.User, handle string) error {
-	if err := c.Needs(domain.Format6); err != nil {
+	if err := c.RequireFormat(domain.Format6); err != nil {
 		return err
 	}
 	if err := domain.CheckHandle(handle); err != nil {
@@ -45,7 +45,7 @@ func (g *Handlers) setHandle(c *edge.Call, handle string) (domain.User, error) {
 	if err != nil {
 		return domain.User{}, err
 	}
-	u, err := g.Services.Users.User(c.Context(), c.Who.User)
+	u, err := g.Services.Users.User(c.Context(), c.Caller.User)
 	if err != nil || (u.Handle == handle && handle != "") {
 		return u, domain.Wrap(op, err)
 	}
@@ -57,7 +57,7 @@ func (g *Handlers) setHandle(c *edge.Call, handle string) (domain.User, error) {
 		return u, domain.Wrap(op, err)
 	}
 	c.SetPosition(pos)
-	c.Show(pos)
+	c.AwaitVisible(pos)
 	g.RoleChanged(u.ID)
 	g.Audit(c, slog.LevelInfo, "handle changed", u.ID)
 	return u, nil
@@ -79,11 +79,11 @@ func (g *Handlers) SetHandle(c *edge.Call) error {
 // HandleForm is SetHandle for the account page.
 func (g *Handlers) HandleForm(c *edge.Call, f *edge.Form) error {
 	if _, err := g.setHandle(c, typedHandle(f)); err != nil {
-		return g.ShowAgain(c, err, func(status int, faults *web.Faults) error {
-			return g.renderAccount(c, status, accountView{Name: c.Who.Name, TypedHandle: f.Get("handle")}, faults)
+		return g.RedisplayForm(c, err, func(status int, faults *web.FormErrors) error {
+			return g.renderAccount(c, status, accountView{Name: c.Caller.Name, TypedHandle: f.Get("handle")}, faults)
 		})
 	}
-	return web.SeeNotice(c, "/account", "handle")
+	return web.RedirectWithFlash(c, "/account", "handle")
 }
 
 // typedHandle reads a form's handle, which people tend to type the way it is displayed.

@@ -40,7 +40,7 @@ func (g *Handlers) healthEmails(ctx context.Context, message domain.HealthMessag
 
 		sentences := make([]string, max(len(message.Sentences), 1))
 		for i, sentence := range message.Sentences {
-			sentences[i] = g.Speech(u.Emails.Language).Say(sentence)
+			sentences[i] = g.Language(u.Emails.Language).Say(sentence)
 		}
 		all = append(all, domain.Mail{
 			Kind:     kind,
@@ -97,7 +97,7 @@ func (g *Handlers) TellProblem(ctx context.Context, check domain.HealthCheck, ca
 // SendTestEmail sends an email to the caller without the queue, so that the error says whether the SMTP server works.
 // It returns the address.
 func (g *Handlers) SendTestEmail(c *edge.Call) (to string, err error) {
-	u, err := g.Services.Query.User(c.Context(), c.Who.User)
+	u, err := g.Services.Query.User(c.Context(), c.Caller.User)
 	if err != nil {
 		return "", err
 	}

@@ -39,14 +39,14 @@ func hasProvider(linked []api.LinkedIdentity, p *edge.OIDCProvider) bool {
 // checkDisabledProviders refuses to remove the password or a passkey if only identities would be left whose providers
 // are disabled or deleted. The users service, which checks all other cases, does not know the providers.
 func (g *Handlers) checkDisabledProviders(c *edge.Call, removing domain.AuthMethods) error {
-	linked, err := g.IdentitiesOf(c, c.Who.User)
+	linked, err := g.IdentitiesOf(c, c.Caller.User)
 	if err != nil || len(linked) == 0 || slices.ContainsFunc(g.EnabledOIDCProviders(), func(p edge.OIDCProvider) bool {
 		return hasProvider(linked, &p)
 	}) {
 		return err
 	}
 
-	f, err := g.FactorsOf(c, c.Who.User)
+	f, err := g.FactorsOf(c, c.Caller.User)
 	if err != nil {
 		return err
 	}
@@ -83,11 +83,11 @@ func CanStepUpAt(p *edge.OIDCProvider, u *domain.User) bool {
 
 // ResumeForm submits a preserved form, after the user has confirmed it or has reauthenticated in another tab.
 func (g *Handlers) ResumeForm(c *edge.Call, f *edge.Form) error {
-	page := stepUpView{Next: g.SafeNext(f.Get("next")), Kept: f.Kept()}
-	if c.Who == nil || c.Use != edge.ForBrowser {
+	page := stepUpView{Next: g.SafeNext(f.Get("next")), Kept: f.Preserved()}
+	if c.Caller == nil || c.Use != edge.ForBrowser {
 		return g.showSignIn(c, http.StatusOK, authView{Next: page.Next, Kept: page.Kept}, nil)
 	}
-	us, err := g.Services.Users.Session(c.Context(), c.Who.User, c.Who.Session)
+	us, err := g.Services.Users.Session(c.Context(), c.Caller.User, c.Caller.Session)
 	if err != nil {
 		return domain.Wrap("gateway.ResumeForm", err)
 	}
@@ -118,7 +118,7 @@ func (g *Handlers) IdentitiesOf(c *edge.Call, user domain.ID) ([]api.LinkedIdent
 
 // ListIdentities returns the caller's linked identities.
 func (g *Handlers) ListIdentities(c *edge.Call) error {
-	linked, err := g.IdentitiesOf(c, c.Who.User)
+	linked, err := g.IdentitiesOf(c, c.Caller.User)
 	return c.Respond(api.List[api.LinkedIdentity]{Items: linked}, err)
 }
 
@@ -134,11 +134,11 @@ func (g *Handlers) UnlinkIdentity(c *edge.Call) error {
 
 // UnlinkForm is UnlinkIdentity for the account page.
 func (g *Handlers) UnlinkForm(c *edge.Call, f *edge.Form) error {
-	return g.accountForm(c, c.Who.Name, g.unlink(c, f.Get("identity")), "identity-unlinked")
+	return g.accountForm(c, c.Caller.Name, g.unlink(c, f.Get("identity")), "identity-unlinked")
 }
 
 func (g *Handlers) unlink(c *edge.Call, id string) error {
-	linked, err := g.IdentitiesOf(c, c.Who.User)
+	linked, err := g.IdentitiesOf(c, c.Caller.User)
 	i := slices.IndexFunc(linked, func(i api.LinkedIdentity) bool { return i.ID == id })
 	if err != nil || i < 0 {
 		return cmp.Or(err, edge.NotFound())
@@ -146,7 +146,7 @@ func (g *Handlers) unlink(c *edge.Call, id string) error {
 	if err := g.RequireRecentProof(c); err != nil {
 		return err
 	}
-	cmd := domain.UnlinkIdentity{Meta: c.FreshMeta(), User: c.Who.User, Session: c.Who.Session, Identity: id,
+	cmd := domain.UnlinkIdentity{Meta: c.FreshMeta(), User: c.Caller.User, Session: c.Caller.Session, Identity: id,
 		PasswordsOff: !g.PasswordSignIn()}
 	for _, p := range g.EnabledOIDCProviders() {
 		cmd.Providers = append(cmd.Providers, p.Name)
@@ -164,7 +164,7 @@ func (g *Handlers) unlink(c *edge.Call, id string) error {
 // LinkIdentity adds an identity that a provider has just verified to the caller's account.
 func (g *Handlers) LinkIdentity(c *edge.Call, identity domain.LinkedIdentity) (domain.User, error) {
 	u, err := g.Services.Identities.LinkIdentity(c.Context(),
-		domain.LinkIdentity{Meta: c.FreshMeta(), User: c.Who.User, Session: c.Who.Session, Identity: identity})
+		domain.LinkIdentity{Meta: c.FreshMeta(), User: c.Caller.User, Session: c.Caller.Session, Identity: identity})
 	if err != nil {
 		return u, domain.Wrap("gateway.LinkIdentity", err)
 	}

@@ -38,7 +38,7 @@ func (g *Handlers) SignUpWithIdentity(c *edge.Call, identity domain.LinkedIdenti
 	if cmd.Name, held, err = g.nameByApp(c, domain.User{ID: cmd.ID, Roles: cmd.Roles}, name); err != nil {
 		return domain.User{}, err
 	}
-	in := applicant{Invitation: g.Keeps(c, invitationCookie)}
+	in := applicant{Invitation: g.Cookie(c, invitationCookie)}
 	u, err := g.createAccount(&edge.Spending{Call: c, Meta: cmd.Meta}, in, "",
 		func(a domain.Application) (domain.User, error) {
 			cmd.Application = a
@@ -97,7 +97,7 @@ func (g *Handlers) mapMemberships(c *edge.Call, user domain.ID, provider string,
 
 // ShowSignInError shows the sign-in page with the reason why a sign-in at a provider failed.
 func (g *Handlers) ShowSignInError(c *edge.Call, status int, next, message string) error {
-	return g.showSignIn(c, status, authView{Next: g.SafeNext(next)}, &web.Faults{General: message})
+	return g.showSignIn(c, status, authView{Next: g.SafeNext(next)}, &web.FormErrors{General: message})
 }
 
 // While password sign-in is off, a user whose account predates single sign-on still has to sign in once to link it.
@@ -115,13 +115,13 @@ func (g *Handlers) linkingBox() secretbox.Box {
 func (g *Handlers) AllowPasswordForLinking(c *edge.Call, email string) {
 	until, _ := c.At.Add(linkingLife).MarshalBinary() // cannot fail for UTC
 	sealed := g.linkingBox().Seal(until, []byte(email))
-	g.Keep(c, linkingCookie, base64.RawURLEncoding.EncodeToString(sealed), int(linkingLife/time.Second))
+	g.SetCookie(c, linkingCookie, base64.RawURLEncoding.EncodeToString(sealed), int(linkingLife/time.Second))
 }
 
 // AskToSignInAndLink responds to a provider's user whose address belongs to an existing account.
 func (g *Handlers) AskToSignInAndLink(c *edge.Call, email, next string) error {
 	return g.showSignIn(c, http.StatusConflict, authView{Email: email, Next: g.SafeNext(next), Local: true},
-		&web.Faults{Calm: true,
+		&web.FormErrors{Calm: true,
 			General: "An account with your email address already exists. Sign in to it first, then link the two."})
 }
 
@@ -136,7 +136,7 @@ func (g *Handlers) mayUsePassword(c *edge.Call, u *domain.User) bool {
 		return true
 	}
 	var until time.Time
-	sealed, _ := base64.RawURLEncoding.DecodeString(g.Keeps(c, linkingCookie))
+	sealed, _ := base64.RawURLEncoding.DecodeString(g.Cookie(c, linkingCookie))
 	plain, ok := g.linkingBox().Open(sealed, []byte(u.Email))
 	return ok && until.UnmarshalBinary(plain) == nil && domain.WithinLifetime(c.At, until, linkingLife)
 }

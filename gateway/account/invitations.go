@@ -49,7 +49,7 @@ func (g *Handlers) needsInvitations(c *edge.Call) error {
 	if g.Services.SignUps == nil {
 		return edge.NotFound()
 	}
-	return c.Needs(domain.Format8)
+	return c.RequireFormat(domain.Format8)
 }
 
 func (g *Handlers) invitations(c *edge.Call) ([]api.Invitation, error) {
@@ -89,7 +89,7 @@ func (g *Handlers) invite(c *edge.Call, in api.NewInvitation) (none api.Invitati
 	i, err := g.Services.SignUps.ChangeInvitation(c.Context(), domain.ChangeInvitation{Meta: meta,
 		Invitation: domain.Invitation{ID: c.NewID(0, meta), Label: strings.TrimSpace(in.Label),
 			MaxUses: *cmp.Or(in.MaxUses, new(1)), ExpiresAt: c.At.AddDate(0, 0, days),
-			CreatedBy: c.Who.User, WhileClosed: g.SignUpSettings().Mode() == domain.SignUpsClosed}})
+			CreatedBy: c.Caller.User, WhileClosed: g.SignUpSettings().Mode() == domain.SignUpsClosed}})
 	if err != nil {
 		return none, domain.Wrap("gateway.invite", err)
 	}
@@ -147,12 +147,12 @@ func (g *Handlers) InvitationsPage(c *edge.Call) error {
 	return g.showInvitations(c, http.StatusOK, invitationsView{MaxUses: "1", Days: "7"}, nil)
 }
 
-func (g *Handlers) showInvitations(c *edge.Call, status int, v invitationsView, f *web.Faults) (err error) {
+func (g *Handlers) showInvitations(c *edge.Call, status int, v invitationsView, f *web.FormErrors) (err error) {
 	if v.Invitations, err = g.invitations(c); err != nil {
 		return err
 	}
 	v.Mode = g.SignUpSettings().Mode()
-	return g.Render(c, status, "invitations.html", web.View{Title: "Invitations", Tab: "invitations", Faults: f, Data: &v})
+	return g.Render(c, status, "invitations.html", web.View{Title: "Invitations", Tab: "invitations", Errors: f, Data: &v})
 }
 
 // InvitationForm creates an invitation.
@@ -161,9 +161,9 @@ func (g *Handlers) InvitationForm(c *edge.Call, f *edge.Form) error {
 	uses, _ := strconv.Atoi(v.MaxUses) // 0 is refused too
 	days, _ := strconv.Atoi(v.Days)
 	if _, err := g.invite(c, api.NewInvitation{Label: v.Label, MaxUses: &uses, Days: &days}); err != nil {
-		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showInvitations(c, status, v, f) })
+		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showInvitations(c, status, v, f) })
 	}
-	return web.SeeNotice(c, invitationsPath, "invited")
+	return web.RedirectWithFlash(c, invitationsPath, "invited")
 }
 
 // RevokeInvitationForm ends an invitation.
@@ -171,5 +171,5 @@ func (g *Handlers) RevokeInvitationForm(c *edge.Call) error {
 	if err := g.revokeInvitation(c); err != nil {
 		return err
 	}
-	return web.SeeNotice(c, invitationsPath, "uninvited")
+	return web.RedirectWithFlash(c, invitationsPath, "uninvited")
 }

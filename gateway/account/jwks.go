@@ -40,11 +40,11 @@ func (g *Handlers) RotateKeys(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	kid, err := g.Keys.Rotate(c.Context(), c.Who.Principal(), meta)
+	kid, err := g.Keys.Rotate(c.Context(), c.Caller.Principal(), meta)
 	if err != nil {
 		return domain.Wrap("gateway.rotateKeys", err)
 	}
-	g.Audit(c, slog.LevelWarn, "keys rotated", c.Who.User, slog.String("kid", kid))
+	g.Audit(c, slog.LevelWarn, "keys rotated", c.Caller.User, slog.String("kid", kid))
 	return c.Reply(200, struct {
 		Kid string `json:"kid"`
 	}{kid})

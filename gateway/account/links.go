@@ -151,12 +151,12 @@ func (g *Handlers) Verify(c *edge.Call) error {
 }
 
 func (g *Handlers) resendVerification(c *edge.Call) error {
-	if g.CanMail() && !c.Who.Verified && HasMailbox(c.Who.Email) {
-		if err := limitRequestedEmail(c, c.Who.Email); err != nil {
+	if g.CanMail() && !c.Caller.Verified && HasMailbox(c.Caller.Email) {
+		if err := limitRequestedEmail(c, c.Caller.Email); err != nil {
 			return err
 		}
 	}
-	return g.sendVerification(c, c.Who.User, c.Who.Email)
+	return g.sendVerification(c, c.Caller.User, c.Caller.Email)
 }
 
 // sendVerification emails the link that confirms a user's address. It is Unavailable if email is not configured.
@@ -169,7 +169,7 @@ func (g *Handlers) sendVerification(c *edge.Call, user domain.ID, email string) 
 	}
 
 	life := domain.MailLife
-	if !g.Knows(domain.Format10) { // earlier releases take Until for the expiry of the link
+	if !g.HasFormat(domain.Format10) { // earlier releases take Until for the expiry of the link
 		life = domain.VerifyLife
 	}
 	return g.queueEmail(c, domain.Mail{Kind: verifyMail, To: email, User: user,

@@ -55,15 +55,15 @@ func (g *Handlers) MuteForm(c *edge.Call, f *edge.Form) (err error) {
 	if err := g.setMute(c, cmd); err != nil {
 		return err
 	}
-	return web.SeeNotice(c, g.SafeNext(f.Get("next")), notice)
+	return web.RedirectWithFlash(c, g.SafeNext(f.Get("next")), notice)
 }
 
 func (g *Handlers) setMute(c *edge.Call, cmd domain.SetMute) error {
 	const op = "gateway.setMute"
-	if err := c.Needs(domain.Format6); err != nil {
+	if err := c.RequireFormat(domain.Format6); err != nil {
 		return err
 	}
-	cmd.User = c.Who.User
+	cmd.User = c.Caller.User
 	if cmd.Muted {
 		target, err := g.Services.Users.User(c.Context(), cmd.Target)
 		if err == nil {
@@ -78,6 +78,6 @@ func (g *Handlers) setMute(c *edge.Call, cmd domain.SetMute) error {
 		return domain.Wrap(op, err)
 	}
 	c.SetPosition(pos)
-	c.Show(pos)
+	c.AwaitVisible(pos)
 	return nil
 }

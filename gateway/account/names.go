@@ -129,7 +129,7 @@ func (g *Handlers) checkName(ctx context.Context, user domain.ID, roles domain.R
 // CheckProgramName validates the name under which the caller's integration will post. Only server-wide roles count as
 // staff, so the operators of a space cannot use reserved names.
 func (g *Handlers) CheckProgramName(c *edge.Call, name string) error {
-	return g.checkName(c.Context(), c.Who.User, c.Self().Roles, name)
+	return g.checkName(c.Context(), c.Caller.User, c.Self().Roles, name)
 }
 
 // judgeName evaluates a name with the server's rules, except those that are limited to one kind of content. It returns
@@ -175,7 +175,7 @@ func (g *Handlers) judgeProfileField(c *edge.Call, u domain.User, field, text st
 		switch {
 		case err != nil:
 			return held, domain.Wrap(op, err)
-		case field == "bio" && out.Crisis() && g.Knows(domain.Format8):
+		case field == "bio" && out.Crisis() && g.HasFormat(domain.Format8):
 			return profileHold{"The author may intend to harm themselves.", true}, nil
 		case !namecheck.Stops(&out), rejectedBy != "":
 		case out.Action == domain.ActionReject:

@@ -83,7 +83,7 @@ func (g *Handlers) sendNoticeMail(ctx context.Context, m *domain.Mail, begin fun
 	if m.Kind == receiptMail {
 		const template = "We received your notice of illegal content on SITE. A moderator will review it, and we " +
 			"will email you the decision."
-		receipt := g.Speech(all[0].Language).Letter(template, []string{"SITE", g.SenderName()})
+		receipt := g.Language(all[0].Language).Letter(template, []string{"SITE", g.SenderName()})
 		return g.mailSender(ctx, &all[0], "We received your notice", begin, receipt)
 	}
 	i := slices.IndexFunc(all, func(n domain.LegalNotice) bool { return noticeMail(m.Kind, &n, m.Until).ID == m.ID })
@@ -98,7 +98,7 @@ func (g *Handlers) sendNoticeMail(ctx context.Context, m *domain.Mail, begin fun
 			Limit: answersPerDay, Until: g.Now().Add(24 * time.Hour), Holder: domain.Hash64(m.ID[:])})
 	}
 	if err == nil && spent != domain.SpendRefused {
-		subject, paragraphs := answerText(g.Speech(n.Language), n, i+1, len(all))
+		subject, paragraphs := answerText(g.Language(n.Language), n, i+1, len(all))
 		err = g.mailSender(ctx, n, subject, begin, paragraphs...)
 	}
 	if err == nil && n.NeedsEmail() { // if this fails, the next change of the ticket repeats the email
@@ -160,7 +160,7 @@ func (g *Handlers) mailSender(ctx context.Context, n *domain.LegalNotice, subjec
 	if n.Details.Email == "" {
 		return nil
 	}
-	l := g.Speech(n.Language)
+	l := g.Language(n.Language)
 	secret := g.Keys.Secret()
 	words := []string{"REFERENCE", n.Reference.String()}
 	link := g.Home() + domain.NoticePath(secret, n.Reference) + "?confirm=" + domain.NoticeConfirmation(secret,

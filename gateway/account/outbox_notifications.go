@@ -44,7 +44,7 @@ func (k notificationKeeper) KeepMail(ctx context.Context, c domain.KeepMail) err
 }
 
 func (k notificationKeeper) Mails(ctx context.Context, by time.Time) ([]domain.Mail, error) {
-	if !k.Knows(domain.Format6) {
+	if !k.HasFormat(domain.Format6) {
 		return nil, nil
 	}
 	return k.Services.NotificationQueue.DueNotifications(ctx, by)

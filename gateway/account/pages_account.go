@@ -17,11 +17,11 @@ type authView struct {
 	Email, Name string
 	Handle      string
 	HasHandles  bool
-	Next        string    // the return URL
-	Token       string    // from an emailed link
-	Claim       bool      // the password reset page is about an imported account
-	Again       bool      // a signed-in user is reauthenticating
-	Kept        edge.Kept // the form that was submitted before sign-in
+	Next        string             // the return URL
+	Token       string             // from an emailed link
+	Claim       bool               // the password reset page is about an imported account
+	Again       bool               // a signed-in user is reauthenticating
+	Kept        edge.PreservedForm // the form that was submitted before sign-in
 	PasskeyForm *passkeyForm
 
 	Providers    []providerLink
@@ -43,8 +43,8 @@ func (g *Handlers) readAuthQuery(c *edge.Call) (in authView, there bool, err err
 	}
 	again, err := c.Query("again")
 	in.Next = g.SafeNext(next)
-	in.Again = again != "" && c.Who != nil
-	return in, c.Who != nil && !in.Again, err
+	in.Again = again != "" && c.Caller != nil
+	return in, c.Caller != nil && !in.Again, err
 }
 
 func (g *Handlers) SignInPage(c *edge.Call) error {
@@ -62,15 +62,15 @@ func (g *Handlers) SignInPage(c *edge.Call) error {
 }
 
 // showSignInWithForm asks the sender of a form to sign in or reauthenticate, and preserves the submitted values.
-func (g *Handlers) showSignInWithForm(c *edge.Call, next string, kept edge.Kept) error {
-	if c.Who != nil {
+func (g *Handlers) showSignInWithForm(c *edge.Call, next string, kept edge.PreservedForm) error {
+	if c.Caller != nil {
 		return g.showStepUp(c, http.StatusUnauthorized, stepUpView{Next: next, Kept: kept}, nil)
 	}
 	return g.showSignIn(c, http.StatusUnauthorized, authView{Next: next, Kept: kept}, nil)
 }
 
-func (g *Handlers) showSignIn(c *edge.Call, status int, in authView, f *web.Faults) error {
-	v := web.View{Title: "Sign in", Tab: "login", Here: in.Next, Faults: f, Data: &in}
+func (g *Handlers) showSignIn(c *edge.Call, status int, in authView, f *web.FormErrors) error {
+	v := web.View{Title: "Sign in", Tab: "login", Here: in.Next, Errors: f, Data: &in}
 	v.PopUp = g.popUpSite(c, in.Next)
 	in.PasskeyForm = g.offerPasskeySignIn(c, &v)
 	g.offerProviders(c, &v, &in)
@@ -78,12 +78,12 @@ func (g *Handlers) showSignIn(c *edge.Call, status int, in authView, f *web.Faul
 }
 
 func (g *Handlers) SignInForm(c *edge.Call, f *edge.Form) error {
-	in := authView{Email: f.Get("email"), Next: g.SafeNext(f.Get("next")), Kept: f.Kept()}
+	in := authView{Email: f.Get("email"), Next: g.SafeNext(f.Get("next")), Kept: f.Preserved()}
 	known, err := g.verifyCredentials(c, credentials{Email: in.Email, Password: f.Get("password")})
 	if err == nil {
 		err = g.CompleteSignIn(c, SignInAttempt{Known: known, Next: in.Next, Form: f})
 	}
-	return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showSignIn(c, status, in, f) })
+	return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showSignIn(c, status, in, f) })
 }
 
 func (g *Handlers) SignUpPage(c *edge.Call) error {
@@ -97,12 +97,12 @@ func (g *Handlers) SignUpPage(c *edge.Call) error {
 	if in.Invitation, err = c.Query("invitation"); err != nil {
 		return err
 	}
-	in.Invitation = cmp.Or(in.Invitation, g.Keeps(c, invitationCookie))
+	in.Invitation = cmp.Or(in.Invitation, g.Cookie(c, invitationCookie))
 	return g.showSignUp(c, http.StatusOK, in, nil)
 }
 
-func (g *Handlers) showSignUp(c *edge.Call, status int, in authView, f *web.Faults) error {
-	v := web.View{Title: "Create an account", Tab: "signup", Here: in.Next, Faults: f, Data: &in}
+func (g *Handlers) showSignUp(c *edge.Call, status int, in authView, f *web.FormErrors) error {
+	v := web.View{Title: "Create an account", Tab: "signup", Here: in.Next, Errors: f, Data: &in}
 	v.PopUp = g.popUpSite(c, in.Next)
 	in.HasHandles = g.HasProfiles() && v.PopUp == ""
 	v.Assets = []string{"challenge.js"}
@@ -113,10 +113,10 @@ func (g *Handlers) showSignUp(c *edge.Call, status int, in authView, f *web.Faul
 		return err
 	case invited:
 		in.Invitation = g.invitationToken(invitation.ID)
-		g.Keep(c, invitationCookie, in.Invitation, int(time.Hour/time.Second))
+		g.SetCookie(c, invitationCookie, in.Invitation, int(time.Hour/time.Second))
 	case mode.Restricted():
 		in.Refusal = edge.Sentence(cmp.Or(err, errBadInvitation))
-		v.Faults = nil
+		v.Errors = nil
 	default:
 		in.NeedsApproval = mode == domain.SignUpsApproval
 		in.Invitation, in.BadInvitation = "", in.Invitation != "" && in.NeedsApproval
@@ -135,27 +135,27 @@ func (g *Handlers) SignUpForm(c *edge.Call, f *edge.Form) error {
 	account.applicant = applicant{Invitation: in.Invitation, Message: in.Message, Solution: f.Get("altcha")}
 	known, err := g.register(c, account)
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showSignUp(c, status, in, f) })
+		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showSignUp(c, status, in, f) })
 	}
 	if in.Invitation != "" {
-		g.Keep(c, invitationCookie, "", -1)
+		g.SetCookie(c, invitationCookie, "", -1)
 	}
 	if known.User.ID.IsZero() {
 		g.keepNext(c, in.Next)
 		return g.showMessage(c, "Check your email", g.signUpEmailedText())
 	}
-	g.WriteCookie(c, g.PreName(), "", -1)
+	g.WriteCookie(c, g.PreSessionCookieName(), "", -1)
 	if known.User.SignUpReview.State != "" { // every page says so
 		return c.SeeOther(in.Next)
 	}
-	return web.SeeNotice(c, in.Next, "welcome")
+	return web.RedirectWithFlash(c, in.Next, "welcome")
 }
 
 func (g *Handlers) SignOutForm(c *edge.Call) error {
 	if err := g.endCurrentSession(c); err != nil {
 		return err
 	}
-	return web.SeeNotice(c, "/", "signed-out")
+	return web.RedirectWithFlash(c, "/", "signed-out")
 }
 
 // nextCookie carries the destination of a sign-up or password reset across the visit to the mailbox.
@@ -163,17 +163,17 @@ const nextCookie = "next"
 
 func (g *Handlers) keepNext(c *edge.Call, next string) {
 	if next != edge.Home {
-		g.Keep(c, nextCookie, url.QueryEscape(next), int(time.Hour/time.Second))
+		g.SetCookie(c, nextCookie, url.QueryEscape(next), int(time.Hour/time.Second))
 	}
 }
 
 // resumeAt returns the sign-in page that leads to the destination that keepNext saved, or otherwise if there is none.
 func (g *Handlers) resumeAt(c *edge.Call, otherwise string) string {
-	next, _ := url.QueryUnescape(g.Keeps(c, nextCookie))
+	next, _ := url.QueryUnescape(g.Cookie(c, nextCookie))
 	if next == "" {
 		return otherwise
 	}
-	g.Keep(c, nextCookie, "", -1)
+	g.SetCookie(c, nextCookie, "", -1)
 	return "/login?next=" + url.QueryEscape(g.SafeNext(next))
 }
 
@@ -206,12 +206,12 @@ func (g *Handlers) ResetPage(c *edge.Call) error {
 	return g.showReset(c, http.StatusOK, in, nil)
 }
 
-func (g *Handlers) showReset(c *edge.Call, status int, in authView, f *web.Faults) error {
+func (g *Handlers) showReset(c *edge.Call, status int, in authView, f *web.FormErrors) error {
 	title := "Reset your password"
 	if in.Claim {
 		title = "Claim your account"
 	}
-	return g.Render(c, status, "reset.html", web.View{Title: title, Here: in.Next, Faults: f, Data: &in,
+	return g.Render(c, status, "reset.html", web.View{Title: title, Here: in.Next, Errors: f, Data: &in,
 		PopUp: g.popUpSite(c, in.Next)})
 }
 
@@ -220,18 +220,18 @@ func (g *Handlers) ResetForm(c *edge.Call, f *edge.Form) error {
 	in.Claim = f.Get("claim") != ""
 	if in.Token == "" {
 		if err := g.requestReset(c, in.Email); err != nil {
-			return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showReset(c, status, in, f) })
+			return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showReset(c, status, in, f) })
 		}
 		g.keepNext(c, in.Next)
 		return g.showMessage(c, "Check your email", g.resetText())
 	}
 	if _, err := g.resetPassword(c, in.Token, f.Get("password")); err != nil {
-		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showReset(c, status, in, f) })
+		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showReset(c, status, in, f) })
 	}
 	if in.Claim {
-		return web.SeeNotice(c, g.resumeAt(c, "/login"), "account-claimed")
+		return web.RedirectWithFlash(c, g.resumeAt(c, "/login"), "account-claimed")
 	}
-	return web.SeeNotice(c, g.resumeAt(c, "/login"), "reset")
+	return web.RedirectWithFlash(c, g.resumeAt(c, "/login"), "reset")
 }
 
 // VerifyPage shows a confirmation button instead of verifying at once, so that email link scanners do not consume the
@@ -244,16 +244,16 @@ func (g *Handlers) VerifyPage(c *edge.Call) error {
 	return g.showVerify(c, http.StatusOK, in, nil)
 }
 
-func (g *Handlers) showVerify(c *edge.Call, status int, in authView, f *web.Faults) error {
-	return g.Render(c, status, "verify.html", web.View{Title: "Confirm your email address", Faults: f, Data: &in})
+func (g *Handlers) showVerify(c *edge.Call, status int, in authView, f *web.FormErrors) error {
+	return g.Render(c, status, "verify.html", web.View{Title: "Confirm your email address", Errors: f, Data: &in})
 }
 
 func (g *Handlers) VerifyForm(c *edge.Call, f *edge.Form) error {
 	in := authView{Token: f.Get("token")}
 	if _, err := g.verifyEmail(c, in.Token); err != nil {
-		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showVerify(c, status, in, f) })
+		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showVerify(c, status, in, f) })
 	}
-	return web.SeeNotice(c, g.resumeAt(c, edge.Home), "verified")
+	return web.RedirectWithFlash(c, g.resumeAt(c, edge.Home), "verified")
 }
 
 func (g *Handlers) SetupPage(c *edge.Call) error {
@@ -267,18 +267,18 @@ func (g *Handlers) SetupPage(c *edge.Call) error {
 	return g.showSetup(c, http.StatusOK, in, nil)
 }
 
-func (g *Handlers) showSetup(c *edge.Call, status int, in authView, f *web.Faults) error {
-	return g.Render(c, status, "setup.html", web.View{Title: "Create the first operator account", Faults: f, Data: &in})
+func (g *Handlers) showSetup(c *edge.Call, status int, in authView, f *web.FormErrors) error {
+	return g.Render(c, status, "setup.html", web.View{Title: "Create the first operator account", Errors: f, Data: &in})
 }
 
 func (g *Handlers) SetupForm(c *edge.Call, f *edge.Form) error {
 	in := authView{Email: f.Get("email"), Name: f.Get("name"), Token: f.Get("token")}
 	account := newAccount{credentials: credentials{Email: in.Email, Password: f.Get("password")}, Name: in.Name}
 	if _, err := g.claimSetup(c, in.Token, account); err != nil {
-		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showSetup(c, status, in, f) })
+		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showSetup(c, status, in, f) })
 	}
-	g.WriteCookie(c, g.PreName(), "", -1)
-	return web.SeeNotice(c, "/admin", "welcome")
+	g.WriteCookie(c, g.PreSessionCookieName(), "", -1)
+	return web.RedirectWithFlash(c, "/admin", "welcome")
 }
 
 // accountView is the data of the caller's account page.
@@ -307,26 +307,26 @@ type accountView struct {
 }
 
 func (g *Handlers) AccountPage(c *edge.Call) error {
-	return g.showAccount(c, http.StatusOK, c.Who.Name, nil)
+	return g.showAccount(c, http.StatusOK, c.Caller.Name, nil)
 }
 
-func (g *Handlers) showAccount(c *edge.Call, status int, name string, f *web.Faults) error {
+func (g *Handlers) showAccount(c *edge.Call, status int, name string, f *web.FormErrors) error {
 	return g.renderAccount(c, status, accountView{Name: name}, f)
 }
 
 // renderAccount completes a view that has the values of the forms.
-func (g *Handlers) renderAccount(c *edge.Call, status int, out accountView, f *web.Faults) (err error) {
+func (g *Handlers) renderAccount(c *edge.Call, status int, out accountView, f *web.FormErrors) (err error) {
 	if out.Sessions, err = g.SessionsOf(c); err != nil {
 		return err
 	}
 	if out.Muted, err = g.MutedAuthors(c); err != nil {
 		return err
 	}
-	out.Email = c.Who.Email
-	out.Verified = c.Who.Verified
+	out.Email = c.Caller.Email
+	out.Verified = c.Caller.Verified
 	out.CanMail = g.CanMail()
-	out.Since = c.Who.User.Time()
-	us, err := g.Services.Users.Session(c.Context(), c.Who.User, c.Who.Session)
+	out.Since = c.Caller.User.Time()
+	us, err := g.Services.Users.Session(c.Context(), c.Caller.User, c.Caller.Session)
 	if err != nil {
 		return domain.Wrap("gateway.showAccount", err)
 	}
@@ -348,7 +348,7 @@ func (g *Handlers) renderAccount(c *edge.Call, status int, out accountView, f *w
 	out.WantedName = u.Wish.Name
 	out.Renamed = u.Renamed
 	out.Suspension = SuspensionOf(&u, c.At)
-	return g.Render(c, status, "account.html", web.View{Title: "Your account", Tab: "dashboard", Faults: f, Data: &out,
+	return g.Render(c, status, "account.html", web.View{Title: "Your account", Tab: "dashboard", Errors: f, Data: &out,
 		Assets: []string{"account.css"}})
 }
 
@@ -356,9 +356,9 @@ func (g *Handlers) renderAccount(c *edge.Call, status int, out accountView, f *w
 // message done on success.
 func (g *Handlers) accountForm(c *edge.Call, name string, err error, done string) error {
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showAccount(c, status, name, f) })
+		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showAccount(c, status, name, f) })
 	}
-	return web.SeeNotice(c, "/account", done)
+	return web.RedirectWithFlash(c, "/account", done)
 }
 
 func (g *Handlers) NameForm(c *edge.Call) error {
@@ -368,18 +368,18 @@ func (g *Handlers) NameForm(c *edge.Call) error {
 	}
 	u, err := g.rename(c, meta, f.Get("name"))
 	if err == nil && u.Wish.Name != "" {
-		return web.SeeNotice(c, "/account", "name-waits")
+		return web.RedirectWithFlash(c, "/account", "name-waits")
 	}
 	return g.accountForm(c, f.Get("name"), err, "name")
 }
 
 func (g *Handlers) PasswordForm(c *edge.Call, f *edge.Form) error {
 	_, _, err := g.changePassword(c, f.Get("current"), f.Get("new"))
-	return g.accountForm(c, c.Who.Name, err, "password")
+	return g.accountForm(c, c.Caller.Name, err, "password")
 }
 
 func (g *Handlers) SendLinkForm(c *edge.Call) error {
-	return g.accountForm(c, c.Who.Name, g.resendVerification(c), "sent")
+	return g.accountForm(c, c.Caller.Name, g.resendVerification(c), "sent")
 }
 
 // EndSessionForm revokes one of the caller's sessions, all of them, or all but the current one.
@@ -389,7 +389,7 @@ func (g *Handlers) EndSessionForm(c *edge.Call, f *edge.Form) (err error) {
 		err = g.revokeOthers(c)
 	case "all":
 		if err = g.revokeAll(c); err == nil {
-			return web.SeeNotice(c, "/login", "ended-all")
+			return web.RedirectWithFlash(c, "/login", "ended-all")
 		}
 	default:
 		var id domain.ID
@@ -398,12 +398,12 @@ func (g *Handlers) EndSessionForm(c *edge.Call, f *edge.Form) (err error) {
 		}
 		err = g.revokeOne(c, id)
 	}
-	return g.accountForm(c, c.Who.Name, err, "ended")
+	return g.accountForm(c, c.Caller.Name, err, "ended")
 }
 
 func (g *Handlers) RemoveAccountForm(c *edge.Call, f *edge.Form) error {
 	if err := g.removeOwnAccount(c, deletionProof{ownerProof: ownerProof{Password: f.Get("password")}}); err != nil {
-		return g.accountForm(c, c.Who.Name, err, "")
+		return g.accountForm(c, c.Caller.Name, err, "")
 	}
-	return web.SeeNotice(c, "/", "removed")
+	return web.RedirectWithFlash(c, "/", "removed")
 }

@@ -129,7 +129,7 @@ func (g *Handlers) logPasskeyRefusal(c *edge.Call, user domain.ID, err error) {
 
 // PasskeySignInForm signs in with a passkey alone.
 func (g *Handlers) PasskeySignInForm(c *edge.Call, f *edge.Form) error {
-	page := authView{Next: g.SafeNext(f.Get("next")), Kept: f.Kept()}
+	page := authView{Next: g.SafeNext(f.Get("next")), Kept: f.Preserved()}
 	u, err := g.usePasskey(c, f, domain.ID{})
 	if err == nil && u.Disabled {
 		g.Audit(c, slog.LevelWarn, "sign-in to a disabled account", u.ID)
@@ -139,7 +139,7 @@ func (g *Handlers) PasskeySignInForm(c *edge.Call, f *edge.Form) error {
 		err = g.CompleteSignIn(c, SignInAttempt{Known: domain.Credentials{User: u}, Methods: domain.AuthPasskey,
 			Next: page.Next, Form: f})
 	}
-	return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showSignIn(c, status, page, f) })
+	return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showSignIn(c, status, page, f) })
 }
 
 // PasskeySecondStepForm completes a sign-in with a passkey as its second factor.

@@ -16,14 +16,14 @@ func (g *Handlers) needPasskeys(c *edge.Call) error {
 	if g.Services.Passkeys == nil {
 		return edge.NotFound()
 	}
-	return c.Needs(domain.Format6)
+	return c.RequireFormat(domain.Format6)
 }
 
 func (g *Handlers) ownPasskeys(c *edge.Call) ([]domain.Passkey, error) {
 	if err := g.needPasskeys(c); err != nil {
 		return nil, err
 	}
-	own, err := g.Services.Passkeys.Passkeys(c.Context(), c.Who.User)
+	own, err := g.Services.Passkeys.Passkeys(c.Context(), c.Caller.User)
 	return own, domain.Wrap("gateway.ownPasskeys", err)
 }
 
@@ -60,7 +60,7 @@ func (g *Handlers) NewPasskeyPage(c *edge.Call) error {
 	return g.showNewPasskey(c, http.StatusOK, "", nil)
 }
 
-func (g *Handlers) showNewPasskey(c *edge.Call, status int, name string, faults *web.Faults) error {
+func (g *Handlers) showNewPasskey(c *edge.Call, status int, name string, faults *web.FormErrors) error {
 	own, err := g.ownPasskeys(c)
 	if err != nil {
 		return err
@@ -72,7 +72,7 @@ func (g *Handlers) showNewPasskey(c *edge.Call, status int, name string, faults 
 	if err != nil {
 		return err
 	}
-	v := web.View{Title: "Add a passkey", Tab: "dashboard", Faults: faults}
+	v := web.View{Title: "Add a passkey", Tab: "dashboard", Errors: faults}
 	form := g.newPasskeyForm(c, &v, "/account/passkeys", func(y ceremony) string {
 		return y.creationOptions(cmp.Or(g.Site().Name, web.Product), f.User, own)
 	})
@@ -100,33 +100,33 @@ func (g *Handlers) NewPasskeyForm(c *edge.Call) error {
 	codes, err := g.addPasskey(c, f)
 	switch {
 	case err != nil:
-		return g.ShowAgain(c, err, func(status int, faults *web.Faults) error {
+		return g.RedisplayForm(c, err, func(status int, faults *web.FormErrors) error {
 			return g.showNewPasskey(c, status, f.Get("name"), faults)
 		})
 	case codes != nil:
 		return g.showRecoveryCodes(c, codes)
 	}
-	return web.SeeNotice(c, accountPath, "passkey-added")
+	return web.RedirectWithFlash(c, accountPath, "passkey-added")
 }
 
 // addPasskey returns the account's new recovery codes, or nil if it keeps its old ones.
 func (g *Handlers) addPasskey(c *edge.Call, f *edge.Form) (codes []string, err error) {
-	cmd := domain.ChangePasskey{Meta: c.FreshMeta(), User: c.Who.User, Session: c.Who.Session}
+	cmd := domain.ChangePasskey{Meta: c.FreshMeta(), User: c.Caller.User, Session: c.Caller.Session}
 	y := g.ceremonyOf(c, f.Get("csrf_token"))
-	if cmd.Passkey, cmd.Challenge, err = y.verifyRegistration(c.Who.User, f.Get(passkeyField)); err != nil {
-		g.logPasskeyRefusal(c, c.Who.User, err)
+	if cmd.Passkey, cmd.Challenge, err = y.verifyRegistration(c.Caller.User, f.Get(passkeyField)); err != nil {
+		g.logPasskeyRefusal(c, c.Caller.User, err)
 		return nil, err
 	}
 	browser := web.AgentText(domain.CleanAgent(string(c.Request.Header.UserAgent())))
-	cmd.Passkey.ID = c.NewID(c.Who.User.Slot(), cmd.Meta)
+	cmd.Passkey.ID = c.NewID(c.Caller.User.Slot(), cmd.Meta)
 	cmd.Passkey.Name = cmp.Or(strings.TrimSpace(f.Get("name")), domain.ImportedName(browser))
-	codes, cmd.RecoveryCodes = newRecoveryCodes(c.Who.User)
+	codes, cmd.RecoveryCodes = newRecoveryCodes(c.Caller.User)
 	added, err := g.Services.Passkeys.AddPasskey(c.Context(), cmd)
 	if err != nil {
 		return nil, domain.Wrap("gateway.addPasskey", err)
 	}
-	g.RoleChanged(c.Who.User)
-	g.Audit(c, slog.LevelWarn, "passkey added", c.Who.User)
+	g.RoleChanged(c.Caller.User)
+	g.Audit(c, slog.LevelWarn, "passkey added", c.Caller.User)
 	g.TellSignInChanged(c, added.User, "A passkey was added to your account.")
 	g.RotateSession(c)
 	if !added.NewRecoveryCodes {
@@ -137,7 +137,7 @@ func (g *Handlers) addPasskey(c *edge.Call, f *edge.Form) (codes []string, err e
 
 // passkeyChange returns a command about the passkey that the path names.
 func (g *Handlers) passkeyChange(c *edge.Call) (cmd domain.ChangePasskey, err error) {
-	cmd = domain.ChangePasskey{Meta: c.FreshMeta(), User: c.Who.User, Session: c.Who.Session}
+	cmd = domain.ChangePasskey{Meta: c.FreshMeta(), User: c.Caller.User, Session: c.Caller.Session}
 	cmd.Passkey.ID, err = c.ID("id")
 	return cmd, cmp.Or(err, g.needPasskeys(c))
 }
@@ -173,7 +173,7 @@ func (g *Handlers) RenamePasskeyForm(c *edge.Call, f *edge.Form) error {
 	if e, ok := web.AsError(err); ok && len(e.Fields) > 0 { // the page's field "name" is the display name
 		err = domain.InvalidField("", "%s", e.Fields[0].Message)
 	}
-	return g.accountForm(c, c.Who.Name, err, "noted")
+	return g.accountForm(c, c.Caller.Name, err, "noted")
 }
 
 func (g *Handlers) removePasskey(c *edge.Call) error {
@@ -192,8 +192,8 @@ func (g *Handlers) removePasskey(c *edge.Call) error {
 	if err != nil {
 		return domain.Wrap("gateway.removePasskey", err)
 	}
-	g.RoleChanged(c.Who.User)
-	g.Audit(c, slog.LevelWarn, "passkey removed", c.Who.User)
+	g.RoleChanged(c.Caller.User)
+	g.Audit(c, slog.LevelWarn, "passkey removed", c.Caller.User)
 	g.TellSignInChanged(c, removed.User, "A passkey was removed from your account.")
 	return nil
 }
@@ -203,7 +203,7 @@ func (g *Handlers) RemovePasskey(c *edge.Call) error { return c.NoContent(g.remo
 
 // RemovePasskeyForm deletes a passkey.
 func (g *Handlers) RemovePasskeyForm(c *edge.Call) error {
-	return g.accountForm(c, c.Who.Name, g.removePasskey(c), "passkey-removed")
+	return g.accountForm(c, c.Caller.Name, g.removePasskey(c), "passkey-removed")
 }
 
 func (g *Handlers) removePassword(c *edge.Call) error {
@@ -220,7 +220,7 @@ func (g *Handlers) removePassword(c *edge.Call) error {
 	if err != nil {
 		return domain.Wrap("gateway.removePassword", err)
 	}
-	g.Audit(c, slog.LevelWarn, "password removed", c.Who.User)
+	g.Audit(c, slog.LevelWarn, "password removed", c.Caller.User)
 	g.TellSignInChanged(c, us.User, "The password was removed from your account.")
 	return nil
 }
@@ -230,5 +230,5 @@ func (g *Handlers) RemovePassword(c *edge.Call) error { return c.NoContent(g.rem
 
 // RemovePasswordForm makes the account passwordless.
 func (g *Handlers) RemovePasswordForm(c *edge.Call) error {
-	return g.accountForm(c, c.Who.Name, g.removePassword(c), "password-removed")
+	return g.accountForm(c, c.Caller.Name, g.removePassword(c), "password-removed")
 }

@@ -26,7 +26,7 @@ var (
 // ownFactors returns how the caller's account signs in, also before the cluster has second factors.
 func (g *Handlers) ownFactors(c *edge.Call) (domain.Factors, error) {
 	if g.HasFactors() {
-		return g.FactorsOf(c, c.Who.User)
+		return g.FactorsOf(c, c.Caller.User)
 	}
 	known, err := g.ownCredentials(c)
 	return domain.Factors{User: known.User, HasPassword: known.PasswordHash != ""}, err
@@ -34,15 +34,15 @@ func (g *Handlers) ownFactors(c *edge.Call) (domain.Factors, error) {
 
 // lacksSecondFactor reports whether the account has a second factor that the caller's session has not passed.
 func lacksSecondFactor(c *edge.Call, u *domain.User) bool {
-	return u.Methods.MultiFactor() && !c.Who.Methods.MultiFactor()
+	return u.Methods.MultiFactor() && !c.Caller.Methods.MultiFactor()
 }
 
 // RequireRecentProof returns [edge.ErrProofNeeded] unless the caller has signed in or reauthenticated recently.
 func (g *Handlers) RequireRecentProof(c *edge.Call) error {
-	if c.Who.ByApp() {
+	if c.Caller.ByApp() {
 		return errAppSession
 	}
-	us, err := g.Services.Users.Session(c.Context(), c.Who.User, c.Who.Session)
+	us, err := g.Services.Users.Session(c.Context(), c.Caller.User, c.Caller.Session)
 	if err == nil && !isRecent(c, &us) {
 		return edge.ErrProofNeeded
 	}
@@ -67,12 +67,12 @@ func (g *Handlers) confirmOwner(c *edge.Call, field string, proof ownerProof) (d
 	if err != nil {
 		return known, err
 	}
-	us, err := g.Services.Users.Session(c.Context(), c.Who.User, c.Who.Session)
+	us, err := g.Services.Users.Session(c.Context(), c.Caller.User, c.Caller.Session)
 	if err != nil {
 		return known, domain.Wrap("gateway.confirmOwner", err)
 	}
 	known.User = us.User
-	if proof == (ownerProof{}) && !c.Who.ByApp() && (known.PasswordHash != "" || us.User.Methods != 0) {
+	if proof == (ownerProof{}) && !c.Caller.ByApp() && (known.PasswordHash != "" || us.User.Methods != 0) {
 		if isConfirmed(c, &us, &known) {
 			return known, nil
 		}
@@ -114,14 +114,14 @@ func (g *Handlers) stepUp(c *edge.Call, methods domain.AuthMethods, proof ownerP
 	if c.Use == edge.ForAPI {
 		start, refresh = g.newClientSession(c, known)
 	}
-	start.Parent = c.Who.Session
+	start.Parent = c.Caller.Session
 	start.Methods = methods
 	start.SecondFactor = code
 	start.Reauthenticated = true
 	if c.Use != edge.ForAPI {
-		us, err = g.EnterWith(c, start)
+		us, err = g.StartSessionWith(c, start)
 	} else if us, err = g.Services.Users.StartSession(c.Context(), start); err == nil {
-		_ = g.End(c, c.Who) // the client needs its new tokens even if the old session has to expire by itself
+		_ = g.TerminateSession(c, c.Caller) // the client needs its new tokens even if the old session has to expire by itself
 	}
 	g.reportCode(c, known.User, code, err)
 	if err != nil {
@@ -134,7 +134,7 @@ func (g *Handlers) stepUp(c *edge.Call, methods domain.AuthMethods, proof ownerP
 // readProof checks a proof's password, and prepares its code. The returned hash is set only if it was checked.
 func (g *Handlers) readProof(c *edge.Call, methods domain.AuthMethods, proof ownerProof) (
 	known domain.Credentials, code *domain.FactorCode, err error) {
-	if c.Who.ByApp() {
+	if c.Caller.ByApp() {
 		return known, nil, errAppSession
 	}
 	if proof.Password != "" || (proof.Code == "" && methods == 0) {
@@ -142,10 +142,10 @@ func (g *Handlers) readProof(c *edge.Call, methods domain.AuthMethods, proof own
 			err = g.verifyPassword(c, "password", known.PasswordHash, proof.Password)
 		}
 	}
-	known.User.ID = c.Who.User
-	known.User.Email = c.Who.Email
+	known.User.ID = c.Caller.User
+	known.User.Email = c.Caller.Email
 	if err == nil && proof.Code != "" {
-		code, err = g.readCode(c, c.Who.User, proof.Code)
+		code, err = g.readCode(c, c.Caller.User, proof.Code)
 	}
 	return known, code, asFieldError(err)
 }
@@ -166,7 +166,7 @@ func (g *Handlers) Reauthenticate(c *edge.Call) error {
 // stepUpView is the data of reauthenticate.html.
 type stepUpView struct {
 	Next  string
-	Kept  edge.Kept
+	Kept  edge.PreservedForm
 	Email string
 	// Proven means that the user only has to confirm the preserved form.
 	Proven bool
@@ -177,17 +177,17 @@ type stepUpView struct {
 	Providers            []providerLink
 }
 
-func (g *Handlers) showStepUp(c *edge.Call, status int, page stepUpView, faults *web.Faults) error {
+func (g *Handlers) showStepUp(c *edge.Call, status int, page stepUpView, faults *web.FormErrors) error {
 	f, err := g.ownFactors(c)
 	if err != nil {
 		return err
 	}
-	page.Email, page.SecondFactor = c.Who.Email, lacksSecondFactor(c, &f.User)
+	page.Email, page.SecondFactor = c.Caller.Email, lacksSecondFactor(c, &f.User)
 	// An account without any method gets the password form too, which links to the password reset.
 	page.Password = (f.HasPassword || f.User.Methods == 0) && !page.SecondFactor
 	page.TOTP = len(f.TOTP) > 0
 	page.Code = page.TOTP || f.RecoveryCodes > 0
-	v := web.View{Title: "Confirm your identity", Here: page.Next, Faults: faults, Data: &page}
+	v := web.View{Title: "Confirm your identity", Here: page.Next, Errors: faults, Data: &page}
 	if page.PasskeyForm, err = g.offerOwnPasskeys(c, &v, &f.User, "/login/confirm"); err != nil {
 		return err
 	}
@@ -203,7 +203,7 @@ func (g *Handlers) showStepUp(c *edge.Call, status int, page stepUpView, faults 
 }
 
 // resume continues with a preserved form once the user has proven their identity.
-func (g *Handlers) resume(c *edge.Call, us domain.UserSession, kept edge.Kept, next string) error {
+func (g *Handlers) resume(c *edge.Call, us domain.UserSession, kept edge.PreservedForm, next string) error {
 	unconfirmed, err := g.Resume(c, us, kept)
 	if err != nil || unconfirmed == "" {
 		return err
@@ -214,23 +214,23 @@ func (g *Handlers) resume(c *edge.Call, us domain.UserSession, kept edge.Kept, n
 
 // ReauthenticateForm serves all forms of the step-up page.
 func (g *Handlers) ReauthenticateForm(c *edge.Call, f *edge.Form) (err error) {
-	page := stepUpView{Next: g.SafeNext(f.Get("next")), Kept: f.Kept()}
-	if c.Who == nil || c.Use != edge.ForBrowser {
+	page := stepUpView{Next: g.SafeNext(f.Get("next")), Kept: f.Preserved()}
+	if c.Caller == nil || c.Use != edge.ForBrowser {
 		return g.showSignIn(c, http.StatusUnauthorized, authView{Next: page.Next, Kept: page.Kept}, nil)
 	}
 	var methods domain.AuthMethods
 	if f.Values.Has(passkeyField) {
 		methods = domain.AuthPasskey
-		_, err = g.usePasskey(c, f, c.Who.User)
+		_, err = g.usePasskey(c, f, c.Caller.User)
 	}
 	var us domain.UserSession
 	if err == nil {
 		us, _, err = g.stepUp(c, methods, ownerProof{Password: f.Get("password"), Code: f.Get("code")})
 	}
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showStepUp(c, status, page, f) })
+		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showStepUp(c, status, page, f) })
 	}
-	g.WriteCookie(c, g.PreName(), "", -1)
+	g.WriteCookie(c, g.PreSessionCookieName(), "", -1)
 	if page.Kept != "" {
 		return g.resume(c, us, page.Kept, page.Next)
 	}

@@ -187,12 +187,12 @@ func (g *Handlers) rotateRefreshToken(c *edge.Call, text string) (api.Token, err
 	case err != nil:
 		return api.Token{}, domain.Wrap(op, err)
 	case !us.Session.App.IsZero() && g.appRevoked(c, us.Session.App), c.PredatesSpace(t.session, us.Session.Scope):
-		return api.Token{}, cmp.Or(g.End(c, &edge.Identity{User: t.user, Session: t.session}), errRefresh)
+		return api.Token{}, cmp.Or(g.TerminateSession(c, &edge.Identity{User: t.user, Session: t.session}), errRefresh)
 	case !r.Reused && us.Session.Refreshes == t.number+1:
 		return g.tokenResponse(us, t.next())
 	}
 	g.Audit(c, slog.LevelWarn, "refresh token reused", t.user, edge.SessionAttr(t.session))
-	if err := g.End(c, &edge.Identity{User: t.user, Session: t.session}); err != nil {
+	if err := g.TerminateSession(c, &edge.Identity{User: t.user, Session: t.session}); err != nil {
 		return api.Token{}, err
 	}
 	return api.Token{}, errRefresh

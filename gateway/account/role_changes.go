@@ -11,11 +11,11 @@ import (
 // notifyRoleChange tells a user that their roles have changed, in a space or, for [domain.FirstSpace], on the server. A
 // new moderator gets a link to the introduction. The change stands if this fails, so errors are only logged.
 func (g *Handlers) notifyRoleChange(c *edge.Call, user domain.ID, space string, before, now domain.Roles) {
-	if before == now || (c.Who != nil && c.Who.User == user && now != 0) {
+	if before == now || (c.Caller != nil && c.Caller.User == user && now != 0) {
 		return
 	}
 	u, err := g.Services.Users.User(c.Context(), user)
-	if before.Moderates() != now.Moderates() && g.Services.Promotions != nil && g.Knows(domain.Format8) {
+	if before.Moderates() != now.Moderates() && g.Services.Promotions != nil && g.HasFormat(domain.Format8) {
 		_, err = g.Services.Promotions.NotePromotion(domain.WithoutAudit(c.Context()),
 			domain.NotePromotion{Meta: c.FreshMeta(), User: user, Space: space, Revoked: before.Moderates()})
 	}

@@ -30,10 +30,10 @@ func (g *Handlers) sendSecurityEmail(c *edge.Call, u domain.User, kind string, w
 // as "A passkey was added to your account."
 func (g *Handlers) TellSignInChanged(c *edge.Call, u domain.User, change string) {
 	m := domain.Mail{Kind: methodsMail, Language: u.Emails.Language}
-	if c.Who == nil || c.Who.User == u.ID {
+	if c.Caller == nil || c.Caller.User == u.ID {
 		m.Language = g.LanguageOf(c)
 	}
-	m.Words = []string{"CHANGE", g.Speech(m.Language).Say(change)}
+	m.Words = []string{"CHANGE", g.Language(m.Language).Say(change)}
 	g.tellOwner(c, u, m)
 }
 

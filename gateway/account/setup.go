@@ -63,7 +63,7 @@ func (g *Handlers) claimSetup(c *edge.Call, token string, in newAccount) (domain
 		return u, domain.Wrap("gateway.claimSetup", err)
 	}
 	g.Audit(c, slog.LevelWarn, "first operator made", u.ID)
-	if _, err := g.Enter(c, domain.Credentials{User: u}); err != nil { // the account exists, so the operator can sign in
+	if _, err := g.StartSession(c, domain.Credentials{User: u}); err != nil { // the account exists, so the operator can sign in
 		g.Log.Warn("failed to create a session after setup",
 			"request", edge.RequestID(c.RequestCtx), "error", err.Error())
 	}

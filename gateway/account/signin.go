@@ -45,7 +45,7 @@ type SignInAttempt struct {
 func (g *Handlers) CompleteSignIn(c *edge.Call, in SignInAttempt) error {
 	page := secondStep{Next: g.SafeNext(in.Next)}
 	if in.Form != nil {
-		page.Kept = in.Form.Kept()
+		page.Kept = in.Form.Preserved()
 	}
 	us, err := g.OpenSession(c, in)
 	if hasCode(err, domain.CodeSecondFactorRequired) {
@@ -57,15 +57,15 @@ func (g *Handlers) CompleteSignIn(c *edge.Call, in SignInAttempt) error {
 	} else if err != nil {
 		return err
 	}
-	g.WriteCookie(c, g.PreName(), "", -1)
-	if g.Keeps(c, pendingCookie) != "" {
-		g.Keep(c, pendingCookie, "", -1)
+	g.WriteCookie(c, g.PreSessionCookieName(), "", -1)
+	if g.Cookie(c, pendingCookie) != "" {
+		g.SetCookie(c, pendingCookie, "", -1)
 	}
 	if page.Kept != "" {
 		return g.resume(c, us, page.Kept, page.Next)
 	}
 	if isRecoveryCode(in.Code) {
-		return web.SeeNotice(c, page.Next, "recovery-used")
+		return web.RedirectWithFlash(c, page.Next, "recovery-used")
 	}
 	return c.SeeOther(page.Next)
 }
@@ -79,8 +79,8 @@ func (g *Handlers) OpenSession(c *edge.Call, in SignInAttempt) (us domain.UserSe
 	if start.SecondFactor, err = g.signInCode(c, in.Known.User, in.Code); err != nil {
 		return us, err
 	}
-	fresh := !g.KnowsBrowser(c, in.Known.User.Email)
-	us, err = g.EnterWith(c, start)
+	fresh := !g.HasDeviceCookie(c, in.Known.User.Email)
+	us, err = g.StartSessionWith(c, start)
 	g.reportCode(c, in.Known.User, start.SecondFactor, err)
 	if err != nil {
 		return us, err
@@ -117,7 +117,7 @@ func (g *Handlers) keepPending(c *edge.Call, in SignInAttempt) {
 		p.Password = sum[:]
 	}
 	plain, _ := json.Marshal(&p) // cannot fail for this type
-	g.Keep(c, pendingCookie, base64.RawURLEncoding.EncodeToString(g.pendingBox().Seal(plain, nil)),
+	g.SetCookie(c, pendingCookie, base64.RawURLEncoding.EncodeToString(g.pendingBox().Seal(plain, nil)),
 		int(pendingLife/time.Second))
 }
 
@@ -125,7 +125,7 @@ func (g *Handlers) keepPending(c *edge.Call, in SignInAttempt) {
 // Conflict if there is none.
 func (g *Handlers) PendingSignIn(c *edge.Call) (in SignInAttempt, err error) {
 	var p pendingSignIn
-	sealed, _ := base64.RawURLEncoding.DecodeString(g.Keeps(c, pendingCookie))
+	sealed, _ := base64.RawURLEncoding.DecodeString(g.Cookie(c, pendingCookie))
 	plain, ok := g.pendingBox().Open(sealed, nil)
 	if !ok || json.Unmarshal(plain, &p) != nil || !domain.WithinLifetime(c.At, p.Until, pendingLife) {
 		return in, errSignInExpired
@@ -147,7 +147,7 @@ func (g *Handlers) PendingSignIn(c *edge.Call) (in SignInAttempt, err error) {
 // secondStep is the data of second_step.html.
 type secondStep struct {
 	Next string
-	Kept edge.Kept
+	Kept edge.PreservedForm
 
 	TOTP, TOTPLost bool
 	PasskeyForm    *passkeyForm
@@ -164,7 +164,7 @@ func (g *Handlers) SecondStepPage(c *edge.Call) error {
 	switch {
 	case err == nil:
 		return g.showSecondStep(c, http.StatusOK, in.Known.User.ID, page, nil)
-	case c.Who != nil: // went back after signing in
+	case c.Caller != nil: // went back after signing in
 		return c.SeeOther(page.Next)
 	}
 	return g.restartSignIn(c, page, err)
@@ -172,7 +172,7 @@ func (g *Handlers) SecondStepPage(c *edge.Call) error {
 
 // restartSignIn shows the first step again, with the reason.
 func (g *Handlers) restartSignIn(c *edge.Call, page secondStep, err error) error {
-	return g.ShowAgain(c, err, func(status int, faults *web.Faults) error {
+	return g.RedisplayForm(c, err, func(status int, faults *web.FormErrors) error {
 		return g.showSignIn(c, status, authView{Next: page.Next, Kept: page.Kept}, faults)
 	})
 }
@@ -193,7 +193,7 @@ func (g *Handlers) finishSecondStep(c *edge.Call, prove func(*SignInAttempt) err
 	if err != nil {
 		return err
 	}
-	page := secondStep{Next: g.SafeNext(f.Get("next")), Kept: f.Kept()}
+	page := secondStep{Next: g.SafeNext(f.Get("next")), Kept: f.Preserved()}
 	in, err := g.PendingSignIn(c)
 	if err != nil {
 		return g.restartSignIn(c, page, err)
@@ -203,18 +203,18 @@ func (g *Handlers) finishSecondStep(c *edge.Call, prove func(*SignInAttempt) err
 	if err = prove(&in); err == nil {
 		err = g.CompleteSignIn(c, in)
 	}
-	return g.ShowAgain(c, asFieldError(err), func(status int, faults *web.Faults) error {
+	return g.RedisplayForm(c, asFieldError(err), func(status int, faults *web.FormErrors) error {
 		return g.showSecondStep(c, status, in.Known.User.ID, page, faults)
 	})
 }
 
-func (g *Handlers) showSecondStep(c *edge.Call, status int, user domain.ID, page secondStep, faults *web.Faults) error {
+func (g *Handlers) showSecondStep(c *edge.Call, status int, user domain.ID, page secondStep, faults *web.FormErrors) error {
 	f, err := g.FactorsOf(c, user)
 	if err != nil {
 		return err
 	}
 	page.TOTP, page.TOTPLost = len(f.TOTP) > 0, f.TOTPLost()
-	v := web.View{Title: "Two-factor authentication", Tab: "login", Here: page.Next, Faults: faults, Data: &page}
+	v := web.View{Title: "Two-factor authentication", Tab: "login", Here: page.Next, Errors: faults, Data: &page}
 	v.PopUp = g.popUpSite(c, page.Next)
 	if page.PasskeyForm, err = g.offerOwnPasskeys(c, &v, &f.User, secondStepPath+"/passkey"); err != nil {
 		return err

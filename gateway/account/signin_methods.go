@@ -31,7 +31,7 @@ func (g *Handlers) signInMethods(c *edge.Call) (*methodsView, error) {
 	if !g.hasPasskeys() {
 		return nil, nil
 	}
-	f, err := g.FactorsOf(c, c.Who.User)
+	f, err := g.FactorsOf(c, c.Caller.User)
 	if err != nil {
 		return nil, err
 	}
@@ -40,7 +40,7 @@ func (g *Handlers) signInMethods(c *edge.Call) (*methodsView, error) {
 		TOTP: enrolled.Has(domain.AuthTOTP), TOTPLost: f.TOTPLost(), RecoveryCodes: f.RecoveryCodes,
 		FewCodes: f.RecoveryCodes <= fewRecoveryCodes, Unconfirmed: lacksSecondFactor(c, &f.User),
 		HasOtherWay: enrolled.Has(domain.AuthPasskey | domain.AuthOIDC)}
-	if v.Identities, err = g.IdentitiesOf(c, c.Who.User); err != nil {
+	if v.Identities, err = g.IdentitiesOf(c, c.Caller.User); err != nil {
 		return nil, err
 	}
 	v.Linkable = g.unlinkedProviders(v.Identities)

@@ -307,7 +307,7 @@ func (g *Handlers) completeByApp(c *edge.Call, app *domain.App, said *assertionC
 	}
 
 	if changed.Email != u.Email {
-		c.KeepMailboxLink(u.ID, u.Email)
+		c.StoreMailboxLink(u.ID, u.Email)
 	}
 	return changed
 }

@@ -25,7 +25,7 @@ const totpSecretSize = 20
 func (g *Handlers) newTOTPSecret(c *edge.Call) (sealed []byte) {
 	secret := make([]byte, totpSecretSize)
 	rand.Read(secret) // never fails
-	return g.totpBox().Seal(secret, c.Who.User[:])
+	return g.totpBox().Seal(secret, c.Caller.User[:])
 }
 
 var errTOTPSetup = domain.Errorf(domain.Conflict,
@@ -33,13 +33,13 @@ var errTOTPSetup = domain.Errorf(domain.Conflict,
 
 // totpKey describes one of the caller's encrypted secrets for an authenticator app.
 func (g *Handlers) totpKey(c *edge.Call, sealed []byte) (*otp.Key, error) {
-	secret, ok := g.totpBox().Open(sealed, c.Who.User[:])
+	secret, ok := g.totpBox().Open(sealed, c.Caller.User[:])
 	if !ok {
 		return nil, errTOTPSetup
 	}
 	_, host, _ := strings.Cut(g.Home(), "://")
 	key, err := otp.NewKeyFromURL(totpURI(cmp.Or(g.Site().Name, host, "ticketing"),
-		accountLabel(c.Who.Email, c.Who.Name), secret))
+		accountLabel(c.Caller.Email, c.Caller.Name), secret))
 	return key, domain.Wrap("gateway.totpKey", err)
 }
 
@@ -107,7 +107,7 @@ func (g *Handlers) ConfirmTOTP(c *edge.Call) error {
 	if err := c.JSON(&in); err != nil {
 		return err
 	}
-	f, err := g.FactorsOf(c, c.Who.User)
+	f, err := g.FactorsOf(c, c.Caller.User)
 	if err != nil {
 		return err
 	}
@@ -124,13 +124,13 @@ func (g *Handlers) confirmTOTP(c *edge.Call, pending []byte, code string) (codes
 		return nil, domain.InvalidField("code", "Enter the 6-digit code from your authenticator app.")
 	}
 	cmd := ownChange(c)
-	cmd.Code = g.compareTOTP(c, c.Who.User, pending, code)
-	codes, cmd.RecoveryCodes = newRecoveryCodes(c.Who.User)
+	cmd.Code = g.compareTOTP(c, c.Caller.User, pending, code)
+	codes, cmd.RecoveryCodes = newRecoveryCodes(c.Caller.User)
 	us, err := g.Services.Factors.ConfirmTOTP(c.Context(), cmd)
 	if err != nil {
 		return nil, asFieldError(domain.Wrap("gateway.confirmTOTP", err))
 	}
-	g.Audit(c, slog.LevelWarn, "authenticator app added", c.Who.User)
+	g.Audit(c, slog.LevelWarn, "authenticator app added", c.Caller.User)
 	return codes, g.factorsChanged(c, us, "An authenticator app was set up for your account.")
 }
 
@@ -141,7 +141,7 @@ func (g *Handlers) factorsChanged(c *edge.Call, us domain.UserSession, change st
 	if c.Use != edge.ForBrowser {
 		return nil
 	}
-	return g.SetCookie(c, us)
+	return g.SetSessionCookie(c, us)
 }
 
 // RemoveTOTP removes the caller's authenticator app.
@@ -157,7 +157,7 @@ func (g *Handlers) removeTOTP(c *edge.Call) error {
 	if err != nil {
 		return domain.Wrap("gateway.removeTOTP", err)
 	}
-	g.Audit(c, slog.LevelWarn, "authenticator app removed", c.Who.User)
+	g.Audit(c, slog.LevelWarn, "authenticator app removed", c.Caller.User)
 	return g.factorsChanged(c, us, "The authenticator app was removed from your account.")
 }
 
@@ -177,7 +177,7 @@ func (g *Handlers) ReplaceRecoveryCodes(c *edge.Call) error {
 // neither replaces the codes that the user has just saved nor shows codes that were not stored.
 func (g *Handlers) replaceRecoveryCodes(c *edge.Call, meta domain.Meta) (codes []string, err error) {
 	cmd := ownChange(c)
-	codes, cmd.RecoveryCodes = newRecoveryCodes(c.Who.User)
+	codes, cmd.RecoveryCodes = newRecoveryCodes(c.Caller.User)
 	cmd.Meta = meta
 	cmd.Body = binary.BigEndian.Uint64(cmd.RecoveryCodes[0])
 	us, err := g.Services.Factors.ReplaceRecoveryCodes(c.Context(), cmd)
@@ -187,7 +187,7 @@ func (g *Handlers) replaceRecoveryCodes(c *edge.Call, meta domain.Meta) (codes [
 	} else if err != nil {
 		return nil, domain.Wrap("gateway.replaceRecoveryCodes", err)
 	}
-	g.Audit(c, slog.LevelWarn, "recovery codes replaced", c.Who.User)
+	g.Audit(c, slog.LevelWarn, "recovery codes replaced", c.Caller.User)
 	return codes, g.factorsChanged(c, us,
 		"New recovery codes were created for your account. The old ones no longer work.")
 }
@@ -210,13 +210,13 @@ func (g *Handlers) ResetFactorsOf(c *edge.Call, user domain.ID) error {
 		return err
 	}
 	u, err := g.Services.Factors.ResetFactors(c.Context(),
-		domain.ResetFactors{Meta: c.FreshMeta(), By: c.Who.Principal(), User: user})
+		domain.ResetFactors{Meta: c.FreshMeta(), By: c.Caller.Principal(), User: user})
 	if err != nil {
 		return domain.Wrap("gateway.ResetFactorsOf", err)
 	}
 	g.Revoke(user, domain.ID{}, c.At)
 	g.RoleChanged(user)
-	g.Audit(c, slog.LevelWarn, "second factors reset", user, slog.String("by", c.Who.User.String()))
+	g.Audit(c, slog.LevelWarn, "second factors reset", user, slog.String("by", c.Caller.User.String()))
 	g.TellSignInChanged(c, u,
 		"An operator has reset two-factor authentication for your account. Sign in and set it up again.")
 	return nil

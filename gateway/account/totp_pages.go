@@ -36,8 +36,8 @@ func (g *Handlers) setupBox() secretbox.Box {
 }
 
 func (g *Handlers) keptTOTP(c *edge.Call) []byte {
-	kept, _ := base64.RawURLEncoding.DecodeString(g.Keeps(c, totpCookie))
-	if sealed, ok := g.setupBox().Open(kept, c.Who.User[:]); ok {
+	kept, _ := base64.RawURLEncoding.DecodeString(g.Cookie(c, totpCookie))
+	if sealed, ok := g.setupBox().Open(kept, c.Caller.User[:]); ok {
 		return sealed
 	}
 	return nil
@@ -46,16 +46,16 @@ func (g *Handlers) keptTOTP(c *edge.Call) []byte {
 // TOTPPage shows the QR code with which to set up an authenticator app.
 func (g *Handlers) TOTPPage(c *edge.Call) error { return g.showTOTP(c, http.StatusOK, nil) }
 
-func (g *Handlers) showTOTP(c *edge.Call, status int, faults *web.Faults) error {
-	f, err := g.FactorsOf(c, c.Who.User)
+func (g *Handlers) showTOTP(c *edge.Call, status int, faults *web.FormErrors) error {
+	f, err := g.FactorsOf(c, c.Caller.User)
 	if err != nil {
 		return err
 	}
 	sealed := g.keptTOTP(c)
 	if sealed == nil {
 		sealed = g.newTOTPSecret(c)
-		kept := g.setupBox().Seal(sealed, c.Who.User[:])
-		g.Keep(c, totpCookie, base64.RawURLEncoding.EncodeToString(kept), int(domain.TOTPSetupLife/time.Second))
+		kept := g.setupBox().Seal(sealed, c.Caller.User[:])
+		g.SetCookie(c, totpCookie, base64.RawURLEncoding.EncodeToString(kept), int(domain.TOTPSetupLife/time.Second))
 	}
 	key, err := g.totpKey(c, sealed)
 	if err != nil {
@@ -66,7 +66,7 @@ func (g *Handlers) showTOTP(c *edge.Call, status int, faults *web.Faults) error 
 		return domain.Wrap("gateway.showTOTP", err)
 	}
 	return g.Render(c, status, "totp.html", web.View{Title: "Set up an authenticator app", Tab: "dashboard",
-		Assets: []string{"two_factor.css"}, Faults: faults, Data: &page})
+		Assets: []string{"two_factor.css"}, Errors: faults, Data: &page})
 }
 
 func qrCode(key *otp.Key) (template.URL, error) {
@@ -96,9 +96,9 @@ func (g *Handlers) TOTPForm(c *edge.Call) error {
 		codes, err = g.confirmTOTP(c, sealed, f.Get("code"))
 	}
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showTOTP(c, status, f) })
+		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showTOTP(c, status, f) })
 	}
-	g.Keep(c, totpCookie, "", -1)
+	g.SetCookie(c, totpCookie, "", -1)
 	g.RotateSession(c)
 	return g.showRecoveryCodes(c, codes)
 }
@@ -120,7 +120,7 @@ func (g *Handlers) RemoveTOTPForm(c *edge.Call) error {
 	if _, err := g.factorForm(c); err != nil {
 		return err
 	}
-	return g.accountForm(c, c.Who.Name, g.removeTOTP(c), "totp-removed")
+	return g.accountForm(c, c.Caller.Name, g.removeTOTP(c), "totp-removed")
 }
 
 // RecoveryCodesForm replaces the recovery codes and shows the new ones.
@@ -134,7 +134,7 @@ func (g *Handlers) RecoveryCodesForm(c *edge.Call) error {
 	}
 	codes, err := g.replaceRecoveryCodes(c, meta)
 	if err != nil {
-		return g.accountForm(c, c.Who.Name, err, "")
+		return g.accountForm(c, c.Caller.Name, err, "")
 	}
 	return g.showRecoveryCodes(c, codes)
 }

@@ -33,7 +33,7 @@ func SuspensionOf(u *domain.User, now time.Time) *api.Suspension {
 // self returns the caller's account, with the identity and the roles of their token. If the users service does not
 // respond, the profile comes from the read model.
 func (g *Handlers) self(c *edge.Call) api.User {
-	id := c.Who
+	id := c.Caller
 	u, err := g.Services.Users.User(c.Context(), id.User)
 	if err != nil {
 		u, _ = g.Services.Query.User(context.WithoutCancel(c.Context()), id.User) // the token has the required fields
@@ -178,7 +178,7 @@ func (g *Handlers) register(c *edge.Call, in newAccount) (domain.Credentials, er
 	if in.Tokens {
 		return known, nil
 	}
-	if _, err := g.Enter(c, known); err != nil { // the account exists, so the user can sign in
+	if _, err := g.StartSession(c, known); err != nil { // the account exists, so the user can sign in
 		g.Log.Warn("failed to create a session after sign-up",
 			"request", edge.RequestID(c.RequestCtx), "error", err.Error())
 	}
@@ -256,7 +256,7 @@ func (g *Handlers) secretMeta(c *edge.Call, email string) (domain.Meta, error) {
 	}
 	mac := hmac.New(sha256.New, g.Cursors.Key)
 	mac.Write([]byte("idempotency\x00"))
-	mac.Write(c.Asked())
+	mac.Write(c.IdempotentBody())
 	return domain.Meta{
 		ID:   domain.KeyCommandID(domain.ID{}, "POST "+c.Route.Pattern+"\x00"+email, key),
 		Body: binary.BigEndian.Uint64(mac.Sum(nil)), At: c.At,
@@ -336,11 +336,11 @@ func (g *Handlers) SignOut(c *edge.Call) error {
 
 // endCurrentSession revokes the request's session, if any, and clears the browser's state.
 func (g *Handlers) endCurrentSession(c *edge.Call) error {
-	if c.Who != nil {
-		if err := g.End(c, c.Who); err != nil {
+	if c.Caller != nil {
+		if err := g.TerminateSession(c, c.Caller); err != nil {
 			return err
 		}
-		g.Audit(c, slog.LevelInfo, "signed out", c.Who.User, edge.SessionAttr(c.Who.Session))
+		g.Audit(c, slog.LevelInfo, "signed out", c.Caller.User, edge.SessionAttr(c.Caller.Session))
 	}
 	g.clearBrowserState(c)
 	return nil
@@ -350,7 +350,7 @@ func (g *Handlers) CurrentUser(c *edge.Call) error {
 	var out struct {
 		CurrentUser *api.User `json:"currentUser"`
 	}
-	if c.Who != nil {
+	if c.Caller != nil {
 		v := g.self(c)
 		out.CurrentUser = &v
 	}
@@ -396,7 +396,7 @@ func (g *Handlers) SetRoles(c *edge.Call) error {
 // GiveRoles replaces a user's roles on behalf of the caller.
 func (g *Handlers) GiveRoles(c *edge.Call, cmd domain.SetRoles) (domain.User, error) {
 	const op = "gateway.giveRoles"
-	cmd.By = c.Who.Principal()
+	cmd.By = c.Caller.Principal()
 	before, err := g.Services.Users.User(c.Context(), cmd.User)
 	if err != nil {
 		return before, domain.Wrap(op, err)
@@ -407,6 +407,6 @@ func (g *Handlers) GiveRoles(c *edge.Call, cmd domain.SetRoles) (domain.User, er
 	}
 	g.notifyRoleChange(c, u.ID, domain.FirstSpace, before.Roles, u.Roles)
 	g.RoleChanged(u.ID)
-	g.Audit(c, slog.LevelWarn, "roles changed", u.ID, slog.String("by", c.Who.User.String()), slog.Any("roles", u.Roles.Names()))
+	g.Audit(c, slog.LevelWarn, "roles changed", u.ID, slog.String("by", c.Caller.User.String()), slog.Any("roles", u.Roles.Names()))
 	return u, nil
 }

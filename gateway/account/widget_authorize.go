@@ -59,7 +59,7 @@ func (g *Handlers) WidgetSignIn(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	g.Keep(c, authorizeCookie, a.Request, int(authorizeAge/time.Second))
+	g.SetCookie(c, authorizeCookie, a.Request, int(authorizeAge/time.Second))
 	g.SetHostLanguage(c, string(c.QueryArgs().Peek("lang")), int(authorizeAge/time.Second))
 	return c.SeeOther(authorizePath)
 }
@@ -111,7 +111,7 @@ func (g *Handlers) popUpSite(c *edge.Call, next string) string {
 	if next != authorizePath {
 		return ""
 	}
-	a, err := readAuthorization(c, g.Keeps(c, authorizeCookie))
+	a, err := readAuthorization(c, g.Cookie(c, authorizeCookie))
 	if err != nil {
 		return ""
 	}
@@ -127,7 +127,7 @@ func authorizationOf(c *edge.Call, request string) (*authorization, error) {
 	if c.Use != edge.ForBrowser { // an access token must not outlive its own session this way
 		return nil, errAuthorizeLink
 	}
-	if err = c.CheckScope(c.Who.User, a.scope); domain.KindOf(err) == domain.NotFound || c.Excluded() {
+	if err = c.CheckScope(c.Caller.User, a.scope); domain.KindOf(err) == domain.NotFound || c.Excluded() {
 		a.Closed = true
 		err = nil
 	}
@@ -136,7 +136,7 @@ func authorizationOf(c *edge.Call, request string) (*authorization, error) {
 
 // AuthorizePage asks the user to confirm a sign-in on the site that it names.
 func (g *Handlers) AuthorizePage(c *edge.Call) error {
-	a, err := authorizationOf(c, g.Keeps(c, authorizeCookie))
+	a, err := authorizationOf(c, g.Cookie(c, authorizeCookie))
 	if err != nil {
 		return err
 	}
@@ -165,11 +165,11 @@ func (g *Handlers) AuthorizeForm(c *edge.Call, f *edge.Form) error {
 	}
 	result := url.Values{"ticketing-state": {a.challenge}}
 	if f.Get("allow") != "" && !a.Closed {
-		code := signInCode{c.Who.User, c.Who.Session, c.At.Add(codeLife)}
+		code := signInCode{c.Caller.User, c.Caller.Session, c.At.Add(codeLife)}
 		result.Set("ticketing-code", code.seal(g.Keys.Secret(), a.scope, a.challenge))
-		g.Audit(c, slog.LevelInfo, "widget authorized", c.Who.User, slog.String("origin", a.scope.Origin))
+		g.Audit(c, slog.LevelInfo, "widget authorized", c.Caller.User, slog.String("origin", a.scope.Origin))
 	}
-	g.Keep(c, authorizeCookie, "", -1)
+	g.SetCookie(c, authorizeCookie, "", -1)
 	g.SetHostLanguage(c, "", 0)
 	return c.SeeOther(a.returnURL(result))
 }

@@ -123,7 +123,7 @@ func (g *Handlers) WidgetSignOut(c *edge.Call) error {
 	default:
 		// As in RFC 7009, an unknown token is not an error: it cannot be used either way.
 		if t, ok := g.refresh.open(in.RefreshToken); ok {
-			err = g.End(c, &edge.Identity{User: t.user, Session: t.session})
+			err = g.TerminateSession(c, &edge.Identity{User: t.user, Session: t.session})
 		}
 	}
 	if err == nil {
@@ -135,7 +135,7 @@ func (g *Handlers) WidgetSignOut(c *edge.Call) error {
 func (g *Handlers) signOutByApp(c *edge.Call, text string) error {
 	const op = "gateway.signOutByApp"
 	// An older node would ignore EndSession.App, and end all of the user's sessions.
-	if err := c.Needs(domain.Format6); err != nil {
+	if err := c.RequireFormat(domain.Format6); err != nil {
 		return err
 	}
 	app, said, err := g.verifyAssertion(c, text, g.checkWidgetClaims)

@@ -117,7 +117,7 @@ func (g *Handlers) verdictOn(c *edge.Call, e *matrixEvent, options matrixOptions
 	}
 	item := e.item(c, r, options)
 	hold := item.Chat.Hold
-	if !c.Edge.Knows(domain.Format8) {
+	if !c.Edge.HasFormat(domain.Format8) {
 		item.Text = strings.TrimSpace(item.Text + "\n" + item.Chat.Names)
 		item.Chat = nil
 	}

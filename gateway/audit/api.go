@@ -36,7 +36,7 @@ func (g *Handlers) available(c *edge.Call) error {
 	if g.Services.Audit == nil {
 		return domain.Errorf(domain.Unavailable, "The audit log is not available on this node.")
 	}
-	return c.Needs(domain.Format6)
+	return c.RequireFormat(domain.Format6)
 }
 
 // filterValues returns the filter parameters that the request sets.
@@ -91,7 +91,7 @@ type results struct {
 
 // search returns the entries that match the filters, in the spaces that the caller operates.
 func (g *Handlers) search(c *edge.Call, values url.Values) (r results, err error) {
-	reach, err := c.Narrowed(edge.Operator)
+	reach, err := c.SelectedSpaces(edge.Operator)
 	if err != nil {
 		return r, err
 	}
@@ -175,7 +175,7 @@ func (g *Handlers) Export(c *edge.Call) error {
 		return nil
 	}
 	g.Services.Audit.AwaitAudit(c.Context())
-	done, err := g.WhileIn(c)
+	done, err := g.WatchAccess(c)
 	if err != nil {
 		return err
 	}
@@ -203,8 +203,8 @@ func (g *Handlers) Export(c *edge.Call) error {
 	}
 	c.SetBodyStreamWriter(func(w *bufio.Writer) {
 		defer done()
-		// SideBySide recovers from a panic. The client notices a failure by the missing checkpoint.
-		if err := g.SideBySide(1, func(int) error { return auditlog.Export(w, g.Keys.Secret(), read) })[0]; err != nil {
+		// RunConcurrently recovers from a panic. The client notices a failure by the missing checkpoint.
+		if err := g.RunConcurrently(1, func(int) error { return auditlog.Export(w, g.Keys.Secret(), read) })[0]; err != nil {
 			g.Log.Warn("audit log export interrupted", "request", request, "error", err.Error())
 		}
 	})

@@ -86,20 +86,20 @@ func (g *Handlers) Page(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	out := &pageView{Values: values, Available: g.available(c) == nil, Server: c.Operates()}
+	out := &pageView{Values: values, Available: g.available(c) == nil, Server: c.IsOperator()}
 	view := web.View{Title: "Audit log", Data: out, Assets: []string{"audit.css"}}
 	if !out.Available {
 		return g.Render(c, http.StatusOK, "audit.html", view)
 	}
-	c.Many = domain.MaxLimit // many entries can share a row
+	c.PageSize = domain.MaxLimit // many entries can share a row
 	r, err := g.search(c, values)
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, f *web.Faults) error {
-			view.Faults = f
+		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error {
+			view.Errors = f
 			return g.Render(c, status, "audit.html", view)
 		})
 	}
-	nameOf := g.Called(c)
+	nameOf := g.NameLookup(c)
 	for _, e := range r.entries {
 		if n := len(out.Entries) - 1; n >= 0 && !out.Filtered() && out.Entries[n].repeatedBy(&e) {
 			out.Entries[n].Repeats++
@@ -130,7 +130,7 @@ func (e *entryView) repeatedBy(next *api.AuditEntry) bool {
 // ticketOf looks up a ticket and its content. The log stores neither, so deleted content also disappears from this page.
 func (g *Handlers) ticketOf(c *edge.Call, id domain.ID) (_ *domain.Ticket, excerpt string) {
 	t, err := g.Services.Tickets.Ticket(c.Context(), id)
-	if operated, _ := c.Reach(edge.Operator); err != nil || t.Erased || !operated.Has(t.Space) || t.Author == c.Who.User {
+	if operated, _ := c.AccessibleSpaces(edge.Operator); err != nil || t.Erased || !operated.Has(t.Space) || t.Author == c.Caller.User {
 		return nil, "" // staff do not learn about reports against themselves
 	}
 	all, _ := g.Services.Moderation.Decisions(c.Context(), t.Author, t.Subject) // the row can do without the text

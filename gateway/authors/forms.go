@@ -60,5 +60,5 @@ func (g *Handlers) submit(c *edge.Call, f *edge.Form, s subject, back string) er
 	if err != nil {
 		return err
 	}
-	return web.SeeNotice(c, back, notice)
+	return web.RedirectWithFlash(c, back, notice)
 }

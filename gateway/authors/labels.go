@@ -16,7 +16,7 @@ func (g *Handlers) labelsAvailable(c *edge.Call) error {
 	if g.Services.AuthorLabels == nil {
 		return edge.NotFound()
 	}
-	return c.Needs(domain.Format9)
+	return c.RequireFormat(domain.Format9)
 }
 
 // addLabel gives an author a label for a number of days, or without an end if that is 0.
@@ -52,7 +52,7 @@ func (g *Handlers) removeLabel(c *edge.Call, s subject, name string) error {
 
 // changeLabel completes and stores a label or its removal, which ends after a number of days unless that is 0.
 func (g *Handlers) changeLabel(c *edge.Call, s subject, l domain.AuthorLabel, days int) (domain.AuthorLabel, error) {
-	if s.id == c.Who.User {
+	if s.id == c.Caller.User {
 		return l, domain.Errorf(domain.Forbidden, "You cannot change your own labels.")
 	}
 	meta, err := c.Meta()
@@ -63,7 +63,7 @@ func (g *Handlers) changeLabel(c *edge.Call, s subject, l domain.AuthorLabel, da
 	l.Author = s.id
 	l.ExternalID = s.externalID
 	l.Space = s.space
-	l.By = c.Who.User
+	l.By = c.Caller.User
 	l.SetTerm(c.At, days)
 
 	cmd := domain.ChangeAuthorLabel{Meta: meta, Label: l}
@@ -134,7 +134,7 @@ func (g *Handlers) ListLabels(c *edge.Call) error {
 
 	out := api.List[api.AuthorLabel]{Items: []api.AuthorLabel{}, Next: c.Next(scope, found.Next)}
 	for i := range found.Labels {
-		if l := &found.Labels[i]; l.Author != c.Who.User {
+		if l := &found.Labels[i]; l.Author != c.Caller.User {
 			out.Items = append(out.Items, g.AuthorLabelOf(c, l))
 		}
 	}
@@ -189,7 +189,7 @@ func (g *Handlers) submitUnlabel(c *edge.Call, value string, s subject) error {
 	if err := g.labelsAvailable(c); err != nil {
 		return err
 	}
-	moderated, err := c.Reach(edge.Moderator)
+	moderated, err := c.AccessibleSpaces(edge.Moderator)
 	if err != nil {
 		return domain.Wrap("authors.submitUnlabel", err)
 	}

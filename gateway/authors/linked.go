@@ -16,9 +16,9 @@ func (g *Handlers) authorOfTicket(c *edge.Call) (s subject, err error) {
 	if err = cmp.Or(err, g.available(c)); err != nil {
 		return s, err
 	}
-	found, err := c.Case(id)
+	found, err := c.ReadableTicket(id)
 	t := &found.Ticket
-	if err != nil || t.MemberView || t.Author.IsZero() || t.Author == c.Who.User {
+	if err != nil || t.MemberView || t.Author.IsZero() || t.Author == c.Caller.User {
 		return s, cmp.Or(err, edge.NotFound())
 	}
 
@@ -41,7 +41,7 @@ func (g *Handlers) mark(c *edge.Call, s subject, in api.SamePerson) error {
 	if err != nil || !slices.ContainsFunc(linked, func(a api.LinkedAuthor) bool { return a.ID == in.ID }) {
 		return cmp.Or(err, domain.InvalidField("id", "This author is not linked to the ticket’s author."))
 	}
-	if moderated, _ := c.Reach(edge.Moderator); moderated.All {
+	if moderated, _ := c.AccessibleSpaces(edge.Moderator); moderated.All {
 		s.space = domain.FirstSpace
 	}
 	for _, pair := range [][2]domain.ID{{s.id, in.ID}, {in.ID, s.id}} {

@@ -57,7 +57,7 @@ func (g *Handlers) addNote(c *edge.Call, s subject, text string) (n domain.Autho
 	if err = cmp.Or(domain.CheckTicketText("text", text), err); err != nil {
 		return n, err
 	}
-	if s.id == c.Who.User {
+	if s.id == c.Caller.User {
 		return n, domain.Errorf(domain.Forbidden, "You cannot add a note about yourself.")
 	}
 
@@ -69,7 +69,7 @@ func (g *Handlers) addNote(c *edge.Call, s subject, text string) (n domain.Autho
 		return n, domain.Errorf(domain.Conflict, "This account was deleted.")
 	}
 	n = domain.AuthorNote{ID: c.NewID(s.id.Slot(), meta), Author: s.id, ExternalID: s.externalID, Space: s.space,
-		Text: strings.TrimSpace(text), By: c.Who.User, CreatedAt: c.At}
+		Text: strings.TrimSpace(text), By: c.Caller.User, CreatedAt: c.At}
 	id, err := g.Services.AuthorNotes.ChangeAuthorNote(c.Context(), domain.ChangeAuthorNote{Meta: meta, Note: n})
 	n.ID, n.CreatedAt = id, id.Time() // a retry gets the first attempt's
 	return n, domain.Wrap("authors.addNote", err)
@@ -82,12 +82,12 @@ func (g *Handlers) deleteNote(c *edge.Call, id domain.ID) error {
 	if err != nil {
 		return domain.Wrap(op, err)
 	}
-	moderated, err := c.Reach(edge.Moderator)
+	moderated, err := c.AccessibleSpaces(edge.Moderator)
 	if err != nil {
 		return domain.Wrap(op, err)
 	}
 	i := slices.IndexFunc(notes, func(n domain.AuthorNote) bool {
-		return n.ID == id && moderated.Has(n.Space) && n.Author != c.Who.User
+		return n.ID == id && moderated.Has(n.Space) && n.Author != c.Caller.User
 	})
 	if i < 0 {
 		return domain.Errorf(domain.NotFound, "Note not found.")
@@ -125,7 +125,7 @@ func (g *Handlers) ListNotes(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	notes, err := g.AuthorNotes(c, s.id, edge.Reach{All: c.Space == nil, Spaces: []string{s.space}})
+	notes, err := g.AuthorNotes(c, s.id, edge.SpaceSet{All: c.Space == nil, Spaces: []string{s.space}})
 	return c.Respond(&api.List[api.AuthorNote]{Items: edge.OrEmpty(notes)}, err)
 }
 

@@ -98,7 +98,7 @@ func (g *Handlers) removeLogo(c *edge.Call) error {
 
 // commit applies a change to the site, or to the request's space, which it then updates.
 func (g *Handlers) commit(c *edge.Call, change *domain.BrandingChange) error {
-	if err := c.Needs(domain.Format6); err != nil {
+	if err := c.RequireFormat(domain.Format6); err != nil {
 		return err
 	}
 	meta, err := c.Meta()
@@ -108,7 +108,7 @@ func (g *Handlers) commit(c *edge.Call, change *domain.BrandingChange) error {
 	case c.Space != nil:
 		var space domain.Space
 		space, err = g.Services.Spaces.ChangeSpace(c.Context(),
-			domain.ChangeSpace{Meta: meta, By: c.Who.Principal(), Slug: c.Slug(), Branding: change})
+			domain.ChangeSpace{Meta: meta, By: c.Caller.Principal(), Slug: c.Slug(), Branding: change})
 		if err == nil {
 			c.Space = &space
 		}
@@ -116,10 +116,10 @@ func (g *Handlers) commit(c *edge.Call, change *domain.BrandingChange) error {
 		return edge.NotFound()
 	default:
 		_, err = g.Services.Site.ChangeSite(c.Context(),
-			domain.ChangeSite{Meta: meta, By: c.Who.Principal(), IfMatch: domain.AnyMatch, Branding: change})
+			domain.ChangeSite{Meta: meta, By: c.Caller.Principal(), IfMatch: domain.AnyMatch, Branding: change})
 	}
 	if err == nil {
-		g.Audit(c, slog.LevelInfo, "branding changed", c.Who.User, slog.String("space", c.Slug()))
+		g.Audit(c, slog.LevelInfo, "branding changed", c.Caller.User, slog.String("space", c.Slug()))
 	}
 	return domain.Wrap("branding.commit", err)
 }

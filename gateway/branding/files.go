@@ -12,7 +12,7 @@ import (
 
 // Logo serves a logo to anyone who can read its space.
 func (g *Handlers) Logo(c *edge.Call) error {
-	if g.Services.Logos == nil || !g.Knows(domain.Format6) {
+	if g.Services.Logos == nil || !g.HasFormat(domain.Format6) {
 		return edge.NotFound()
 	}
 	name, _ := c.UserValue("file").(string)
@@ -25,7 +25,7 @@ func (g *Handlers) Logo(c *edge.Call) error {
 		c.Response.Header.Set("Cross-Origin-Resource-Policy", "cross-origin")
 	}
 	c.Response.Header.SetCanonical(edge.HdrCache, []byte(logoCaching(c)))
-	if !c.Unchanged([]byte(`"` + file + `"`)) {
+	if !c.CheckNotModified([]byte(`"` + file + `"`)) {
 		c.SetContentType(logo.MediaType(file))
 		c.Response.SetBodyRaw(image)
 	}
@@ -40,7 +40,7 @@ func logoCaching(c *edge.Call) string {
 		age = "86400" // the space can become private, and the viewer can leave it
 	}
 	// Only a request with credentials gets a private space's logo, and only its response can set a session cookie.
-	if c.Who != nil || len(c.Request.Header.Peek("Cookie")) > 0 {
+	if c.Caller != nil || len(c.Request.Header.Peek("Cookie")) > 0 {
 		scope = "private"
 	}
 	return scope + ", max-age=" + age

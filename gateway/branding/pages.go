@@ -24,14 +24,14 @@ type settingsView struct {
 // SettingsPage shows the logo and the accent color of the request's space, or of the site.
 func (g *Handlers) SettingsPage(c *edge.Call) error { return g.show(c, http.StatusOK, nil) }
 
-func (g *Handlers) show(c *edge.Call, status int, f *web.Faults) error {
-	v := settingsView{Available: g.Knows(domain.Format6), Here: settingsPath(c), Logo: g.LogoOf(c.Space),
+func (g *Handlers) show(c *edge.Call, status int, f *web.FormErrors) error {
+	v := settingsView{Available: g.HasFormat(domain.Format6), Here: settingsPath(c), Logo: g.LogoOf(c.Space),
 		Accent: cmp.Or(g.AccentOf(c.Space), defaultAccent), Custom: g.BrandingOf(c.Space).Accent != ""}
 	if c.Sent != nil && c.Sent.Get("accent") != "" {
 		v.Accent = c.Sent.Get("accent")
 	}
 	return g.Render(c, status, "appearance.html",
-		web.View{Title: "Appearance", Assets: []string{"appearance.css"}, Faults: f, Data: &v})
+		web.View{Title: "Appearance", Assets: []string{"appearance.css"}, Errors: f, Data: &v})
 }
 
 func settingsPath(c *edge.Call) string { return "/appearance" + web.InSpace(c.Slug()) }
@@ -49,7 +49,7 @@ func (g *Handlers) SettingsForm(c *edge.Call, f *edge.Form) (err error) {
 		err = g.setLogo(c, f.File)
 	}
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, faults *web.Faults) error { return g.show(c, status, faults) })
+		return g.RedisplayForm(c, err, func(status int, faults *web.FormErrors) error { return g.show(c, status, faults) })
 	}
-	return web.SeeNotice(c, settingsPath(c), "noted")
+	return web.RedirectWithFlash(c, settingsPath(c), "noted")
 }

@@ -11,11 +11,11 @@ import (
 
 // Basics are the everyday choices at the top of the Rules page. Each is read from the rules, and stored in them.
 type Basics struct {
-	Site     string // the slug of the space that the choices are about
-	Here     string // the page that shows them
-	Others   bool   // the page is the server's, and other sites inherit from it
-	Operates bool
-	OwnRules bool // the page is the server's, and its only site has rules that the page does not list
+	Site       string // the slug of the space that the choices are about
+	Here       string // the page that shows them
+	Others     bool   // the page is the server's, and other sites inherit from it
+	IsOperator bool
+	OwnRules   bool // the page is the server's, and its only site has rules that the page does not list
 
 	Hold domain.HoldMode // empty if the choice does not apply
 	// HoldBefore is the stored choice. It is empty if a blog's main forum has another one, so that saving aligns them.
@@ -94,7 +94,7 @@ func (g *Handlers) rulesOf(space string) domain.PluginService {
 // rulesURL returns the page that Rules opens for the viewer.
 func rulesURL(c *edge.Call) string {
 	switch {
-	case !c.Operates():
+	case !c.IsOperator():
 		return Path + web.InSpace(c.Slug())
 	case c.Space == nil:
 		return "/plugins"
@@ -108,8 +108,8 @@ func (g *Handlers) Basics(c *edge.Call) (*Basics, error) {
 	if err != nil {
 		return nil, err
 	}
-	b := &Basics{Site: s.slug, Here: rulesURL(c), Operates: c.Operates(), Others: s.space == nil && g.AnySpace(),
-		Learns: g.Services.Learning != nil && g.Knows(domain.Format8)}
+	b := &Basics{Site: s.slug, Here: rulesURL(c), IsOperator: c.IsOperator(), Others: s.space == nil && g.AnySpace(),
+		Learns: g.Services.Learning != nil && g.HasFormat(domain.Format8)}
 	b.OwnRules = s.slug != c.Slug() && slices.ContainsFunc(s.rules, func(r siteRule) bool {
 		return r.owner == s.slug && r.Name != domain.LearnedRule && !onlySetsHoldMode(c, r)
 	})
@@ -201,7 +201,7 @@ func (g *Handlers) SaveBasics(c *edge.Call, f *edge.Form) error {
 	if err != nil {
 		return err
 	}
-	return web.SeeNotice(c, rulesURL(c), "noted")
+	return web.RedirectWithFlash(c, rulesURL(c), "noted")
 }
 
 // saveHoldAndWords saves the two choices that share a form. Each is saved only if the viewer has changed it, so that it

@@ -61,7 +61,7 @@ func (g *Handlers) newEditor(c *edge.Call, d *draft, set *ruleSet) (*editorView,
 		return nil, domain.Wrap("builder.newEditor", err)
 	}
 
-	d.format9 = g.Knows(domain.Format9)
+	d.format9 = g.HasFormat(domain.Format9)
 	stored := set.find(d.Original)
 	v := &editorView{draft: d, Form: form, set: set, Staff: set.JudgeStaff, Off: stored != nil && stored.Disabled,
 		Preview: newPreview(d, d.tests(stored))}
@@ -95,7 +95,7 @@ func (g *Handlers) showEditor(c *edge.Call, status int, v *editorView) error {
 	if v.Original == "" {
 		title = "New rule"
 	}
-	return g.render(c, status, "builder_edit.html", web.View{Title: title, Faults: v.Faults, Data: v})
+	return g.render(c, status, "builder_edit.html", web.View{Title: title, Errors: v.Errors, Data: v})
 }
 
 // EditorPage opens a stored rule (?rule=), or a new one: empty, from a template (?template=), from a ticket
@@ -181,7 +181,7 @@ func (g *Handlers) DraftForm(c *edge.Call) error {
 	if part == "conditions" {
 		return g.render(c, http.StatusOK, "builder conditions", web.View{Data: v})
 	}
-	v.Preview, err = g.evaluate(c, v.draft, v.set, domain.PreviewRequest{Key: c.Who.User.String() + v.Session})
+	v.Preview, err = g.evaluate(c, v.draft, v.set, domain.PreviewRequest{Key: c.Caller.User.String() + v.Session})
 	if problem, ok := problemOf(err); ok {
 		v.Preview.Problem = problem
 	} else if domain.KindOf(err) == domain.Conflict && part != "" { // superseded
@@ -226,13 +226,13 @@ func (g *Handlers) SaveForm(c *edge.Call) error {
 		})
 	}
 	if err == nil {
-		return web.SeeNotice(c, Path+v.Query, notice)
+		return web.RedirectWithFlash(c, Path+v.Query, notice)
 	}
 	if conflict := new(editConflict); errors.As(err, &conflict) {
 		v.Base, v.Theirs = fingerprint(conflict.theirs), newRuleView(c, c.Slug(), &conflict.theirs)
 	}
-	return g.ShowAgain(c, v.explain(err, index), func(status int, f *web.Faults) error {
-		v.Faults = f
+	return g.RedisplayForm(c, v.explain(err, index), func(status int, f *web.FormErrors) error {
+		v.Errors = f
 		return g.showEditor(c, status, v)
 	})
 }

@@ -55,7 +55,7 @@ func (g *Handlers) ExceptionPage(c *edge.Call) error {
 	when, subject := x.condition()
 	var d *draft
 	if subject != "" {
-		name := []rune(strings.Replace(g.Speech(g.LanguageOf(c)).Say("Exception: {1}"), "{1}", subject, 1))
+		name := []rune(strings.Replace(g.Language(g.LanguageOf(c)).Say("Exception: {1}"), "{1}", subject, 1))
 		d = draftOf(&conditions.Rule{Name: string(name[:min(len(name), conditions.MaxName)]), Action: conditions.Allow,
 			Exempt: []string{x.From}, When: when})
 	} else if r := set.find(x.From); r != nil {

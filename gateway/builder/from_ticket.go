@@ -47,7 +47,7 @@ func (g *Handlers) SuggestConditions(c *edge.Call, ticket string) (when conditio
 	if err != nil {
 		return when, decision, domain.Wrap(op, err)
 	}
-	if t.Subject.IsZero() || !t.HandledBy(c.Who.Principal()) {
+	if t.Subject.IsZero() || !t.HandledBy(c.Caller.Principal()) {
 		return when, decision, edge.NotFound()
 	}
 	decisions, err := g.Services.Moderation.Decisions(c.Context(), t.Author, t.Subject)

@@ -75,7 +75,7 @@ type listView struct {
 func (g *Handlers) ListPage(c *edge.Call) error { return g.ShowList(c, http.StatusOK, nil) }
 
 // ShowList renders the list. For a moderator it is the Rules page, and starts with the everyday choices.
-func (g *Handlers) ShowList(c *edge.Call, status int, f *web.Faults) error {
+func (g *Handlers) ShowList(c *edge.Call, status int, f *web.FormErrors) error {
 	set, err := g.load(c)
 	if err != nil {
 		return err
@@ -96,7 +96,7 @@ func (g *Handlers) ShowList(c *edge.Call, status int, f *web.Faults) error {
 			r.Flaw = flaw.Problem
 		}
 		r.Names = r.Names && namecheck.Covers(&set.Stored)
-		r.OffersBody = g.Knows(domain.Format9) && countsAppendedText(r.Rule)
+		r.OffersBody = g.HasFormat(domain.Format9) && countsAppendedText(r.Rule)
 		v.Rules = append(v.Rules, r)
 	}
 	slices.SortStableFunc(v.Rules, func(a, b *RuleView) int { return b.Priority - a.Priority })
@@ -110,7 +110,7 @@ func (g *Handlers) ShowList(c *edge.Call, status int, f *web.Faults) error {
 			return err
 		}
 	}
-	return g.render(c, status, "builder.html", web.View{Title: title, Assets: []string{"rules.css"}, Faults: f, Data: v})
+	return g.render(c, status, "builder.html", web.View{Title: title, Assets: []string{"rules.css"}, Errors: f, Data: v})
 }
 
 // ListForm applies a change that needs no editor. The field do is one of:
@@ -150,9 +150,9 @@ func (g *Handlers) ListForm(c *edge.Call, f *edge.Form) (err error) {
 		return conditionform.ErrBadForm
 	}
 	if err == nil {
-		return web.SeeNotice(c, next, notice)
+		return web.RedirectWithFlash(c, next, notice)
 	}
-	return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.ShowList(c, status, f) })
+	return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.ShowList(c, status, f) })
 }
 
 func (g *Handlers) updateRule(c *edge.Call, name string, change func(*conditions.Rule)) error {

@@ -56,7 +56,7 @@ func (g *Handlers) allowSwearing(c *edge.Call, s *site, allow bool) error {
 	if err != nil {
 		return err
 	}
-	if !c.Operates() || v.Inherited {
+	if !c.IsOperator() || v.Inherited {
 		return domain.Errorf(domain.Forbidden, "")
 	}
 	if _, err := c.Meta(); err != nil { // refuses a form that was only restored after signing in
@@ -74,7 +74,7 @@ func (g *Handlers) allowSwearing(c *edge.Call, s *site, allow bool) error {
 			return domain.Wrap(op, err)
 		}
 
-		_, err = g.rulesOf(r.owner).SetRule(c.Context(), domain.SetRule{Meta: c.FreshMeta(), By: c.Who.Principal(),
+		_, err = g.rulesOf(r.owner).SetRule(c.Context(), domain.SetRule{Meta: c.FreshMeta(), By: c.Caller.Principal(),
 			Name: r.Name, Active: r.Active, Config: config, OnFailure: r.OnFailure, Scope: r.Scope, Shadow: r.Shadow,
 			Canary: r.Canary, Limits: r.Limits, Signed: r.Signed, IfMatch: r.Changed, Older: true})
 		if err != nil {

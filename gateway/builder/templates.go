@@ -174,7 +174,7 @@ func templateViews(c *edge.Call) (groups []templateGroupView) {
 // clusterSupports reports whether a rule needs nothing of cluster format 9, or the cluster has reached that format.
 func clusterSupports(c *edge.Call, r conditions.Rule) bool {
 	config := conditions.Config{Rules: []conditions.Rule{r}}
-	return c.Edge.Knows(domain.Format9) || !config.NeedsFormat9()
+	return c.Edge.HasFormat(domain.Format9) || !config.NeedsFormat9()
 }
 
 // draftFromTemplate returns a new draft in the moderator's language. Without an ID, the draft has one empty condition.
@@ -186,7 +186,7 @@ func (g *Handlers) draftFromTemplate(c *edge.Call, id string) (*draft, error) {
 	for _, group := range templateGroups {
 		if i := slices.IndexFunc(group.Templates, func(t template) bool { return t.ID == id }); i >= 0 {
 			d := draftOf(&group.Templates[i].Rule)
-			language := g.Speech(g.LanguageOf(c))
+			language := g.Language(g.LanguageOf(c))
 			d.Name = language.Say(d.Name)
 			d.Message = language.Say(d.Message)
 			return d, nil

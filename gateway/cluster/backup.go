@@ -37,7 +37,7 @@ func (g *Handlers) Backup(c *edge.Call) error {
 		c.SetContentTypeBytes(typeTar)
 		return nil
 	}
-	done, err := g.WhileIn(c)
+	done, err := g.WatchAccess(c)
 	if err != nil {
 		return err
 	}
@@ -58,7 +58,7 @@ func (g *Handlers) Backup(c *edge.Call) error {
 		return domain.Wrap(op, err)
 	}
 
-	user := c.Who.User
+	user := c.Caller.User
 	withKeys := slog.Bool("keys", recipient != "")
 	g.Audit(c, slog.LevelWarn, "backup started", user, withKeys)
 

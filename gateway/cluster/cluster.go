@@ -82,12 +82,12 @@ func (g *Handlers) RaiseFormat(c *edge.Call) error {
 		return err
 	}
 	before := g.Format()
-	format, err := g.Services.Cluster.RaiseFormat(c.Context(), domain.RaiseFormat{Meta: meta, By: c.Who.Principal()})
+	format, err := g.Services.Cluster.RaiseFormat(c.Context(), domain.RaiseFormat{Meta: meta, By: c.Caller.Principal()})
 	if err != nil {
 		return domain.Wrap("gateway.raiseFormat", err)
 	}
 	if format != before {
-		g.Audit(c, slog.LevelWarn, "format raised", c.Who.User, slog.Int("format", format))
+		g.Audit(c, slog.LevelWarn, "format raised", c.Caller.User, slog.Int("format", format))
 	}
 	return c.Reply(200, formatView{format})
 }
@@ -112,12 +112,12 @@ func (g *Handlers) setMember(c *edge.Call, becomes domain.MemberState) (node str
 		return "", err
 	}
 	if !meta.Fresh { // one path serves two states, so bind the idempotency key to the requested state
-		meta.Body = domain.Hash64(c.Asked(), []byte(becomes.String()))
+		meta.Body = domain.Hash64(c.IdempotentBody(), []byte(becomes.String()))
 	}
-	err = g.Services.Cluster.SetMember(c.Context(), domain.SetMember{Meta: meta, By: c.Who.Principal(), Node: node, State: becomes})
+	err = g.Services.Cluster.SetMember(c.Context(), domain.SetMember{Meta: meta, By: c.Caller.Principal(), Node: node, State: becomes})
 	if err != nil {
 		return "", domain.Wrap("gateway.setMember", err)
 	}
-	g.Audit(c, slog.LevelWarn, memberEvents[becomes], c.Who.User, slog.String("node", node))
+	g.Audit(c, slog.LevelWarn, memberEvents[becomes], c.Caller.User, slog.String("node", node))
 	return node, nil
 }

@@ -35,10 +35,10 @@ func (g *Handlers) Redeliver(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	if err := g.Services.Cluster.Redeliver(c.Context(), domain.Redeliver{Meta: meta, By: c.Who.Principal(), Letter: id}); err != nil {
+	if err := g.Services.Cluster.Redeliver(c.Context(), domain.Redeliver{Meta: meta, By: c.Caller.Principal(), Letter: id}); err != nil {
 		return domain.Wrap("gateway.redeliver", err)
 	}
-	g.Audit(c, slog.LevelWarn, "event delivered again", c.Who.User, slog.String("letter", id.String()))
+	g.Audit(c, slog.LevelWarn, "event delivered again", c.Caller.User, slog.String("letter", id.String()))
 	c.SetStatusCode(204)
 	return nil
 }

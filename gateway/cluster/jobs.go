@@ -24,7 +24,7 @@ func (g *Handlers) RetryJobForm(c *edge.Call) error {
 	if err := g.retryJob(c); err != nil {
 		return err
 	}
-	return web.SeeNotice(c, "/admin", "job-retried")
+	return web.RedirectWithFlash(c, "/admin", "job-retried")
 }
 
 func (g *Handlers) retryJob(c *edge.Call) error {
@@ -36,6 +36,6 @@ func (g *Handlers) retryJob(c *edge.Call) error {
 	if err := g.Services.Jobs.RetryJob(c.Context(), id); err != nil {
 		return domain.Wrap("cluster.retryJob", err)
 	}
-	g.Audit(c, slog.LevelWarn, "stopped job retried", c.Who.User, slog.String("job", id))
+	g.Audit(c, slog.LevelWarn, "stopped job retried", c.Caller.User, slog.String("job", id))
 	return nil
 }

@@ -210,7 +210,7 @@ func (g *Handlers) MemberPage(c *edge.Call) error {
 }
 
 // confirmMemberChange renders the confirmation page for a membership change.
-func (g *Handlers) confirmMemberChange(c *edge.Call, status int, m memberChange, f *web.Faults) error {
+func (g *Handlers) confirmMemberChange(c *edge.Call, status int, m memberChange, f *web.FormErrors) error {
 	node, _ := c.UserValue("node").(string)
 	s, err := g.ClusterStatus(c)
 	if err != nil {
@@ -221,7 +221,7 @@ func (g *Handlers) confirmMemberChange(c *edge.Call, status int, m memberChange,
 	}
 	node = strings.Clone(node)
 	out := memberChangeView{m, node}
-	return g.Render(c, status, "member.html", web.View{Title: m.Title + " " + node + "?", Tab: "cluster", Faults: f, Data: &out})
+	return g.Render(c, status, "member.html", web.View{Title: m.Title + " " + node + "?", Tab: "cluster", Errors: f, Data: &out})
 }
 
 func (g *Handlers) MemberForm(c *edge.Call) error {
@@ -233,7 +233,7 @@ func (g *Handlers) MemberForm(c *edge.Call) error {
 		return err
 	}
 	if _, err := g.setMember(c, m.State); err != nil {
-		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.confirmMemberChange(c, status, m, f) })
+		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.confirmMemberChange(c, status, m, f) })
 	}
-	return web.SeeNotice(c, "/cluster", m.notice)
+	return web.RedirectWithFlash(c, "/cluster", m.notice)
 }

@@ -20,7 +20,7 @@ type Form struct {
 	Query     string // keeps links in the space
 	DraftPath string // where the buttons of the conditions submit the form
 	Focus     string // the form field that gets the focus
-	Faults    *web.Faults
+	Errors    *web.FormErrors
 
 	lists       []domain.NamedList
 	suggestions suggestions // nil until a leaf needs them
@@ -43,7 +43,7 @@ type conditionView struct {
 func (f *Form) View(c *Condition) conditionView { return conditionView{c, f} }
 
 // Fault returns what is wrong with one of the condition's form fields.
-func (v conditionView) Fault(part string) string { return v.Editor.Faults.Of(v.Name(part)) }
+func (v conditionView) Fault(part string) string { return v.Editor.Errors.Of(v.Name(part)) }
 
 // Modes returns the ways in which a group can combine its conditions.
 func (conditionView) Modes() []string { return []string{ModeAll, ModeAny, ModeNone, ModeNotAll} }
@@ -125,7 +125,7 @@ func (v conditionView) Options() []Option {
 
 // FieldGroups returns the fields that the leaf can choose from, by heading.
 func (v conditionView) FieldGroups() (groups [][]conditions.Field) {
-	format9 := v.Editor.call.Edge.Knows(domain.Format9)
+	format9 := v.Editor.call.Edge.HasFormat(domain.Format9)
 	for _, f := range conditions.Fields() {
 		if !format9 && f.Name != v.Field.Name && needsFormat9(f.Name) {
 			continue

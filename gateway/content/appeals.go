@@ -12,7 +12,7 @@ type Appeals []domain.Ticket
 
 // OwnAppeals returns the caller's newest hundred appeals.
 func OwnAppeals(c *edge.Call) (Appeals, error) {
-	filter := domain.TicketFilter{Opener: c.Who.User, Kind: domain.TicketAppeal}
+	filter := domain.TicketFilter{Opener: c.Caller.User, Kind: domain.TicketAppeal}
 	found, err := c.Tickets(filter, domain.Page{Limit: domain.MaxLimit})
 	return found.Tickets, domain.Wrap("content.OwnAppeals", err)
 }

@@ -75,7 +75,7 @@ func (g *Handlers) ownUpload(c *edge.Call, id domain.ID) (domain.ImageUpload, er
 		return domain.ImageUpload{}, errImageGone
 	}
 	upload, err := g.Services.Images.ImageUpload(c.Context(), id)
-	if domain.KindOf(err) == domain.NotFound || (err == nil && upload.Owner != c.Who.User) {
+	if domain.KindOf(err) == domain.NotFound || (err == nil && upload.Owner != c.Caller.User) {
 		return upload, errImageGone
 	}
 	return upload, domain.Wrap("gateway.ownUpload", err)
@@ -85,7 +85,7 @@ func (g *Handlers) ownUpload(c *edge.Call, id domain.ID) (domain.ImageUpload, er
 func (g *Handlers) attach(c *edge.Call, use domain.ImageUse, wanted *domain.Images,
 	known []domain.Image) (*domain.Images, error) {
 	const op = "gateway.attach"
-	cmd := domain.AttachImages{Meta: c.FreshMeta(), Owner: c.Who.User, Space: c.Slug(), Use: use,
+	cmd := domain.AttachImages{Meta: c.FreshMeta(), Owner: c.Caller.User, Space: c.Slug(), Use: use,
 		Uploads: uploadsBesides(wanted, known)}
 	if len(cmd.Uploads) > 0 {
 		uploads, err := g.Services.Images.AttachImages(domain.WithoutAudit(c.Context()), cmd)
@@ -152,7 +152,7 @@ func (g *Handlers) attachEdited(c *edge.Call, item editedItem, refs *api.Attachm
 		known = append(known, item.Amendment.Images.All()...)
 	}
 	for _, id := range uploadsBesides(wanted, known) {
-		if item.author != c.Who.User {
+		if item.author != c.Caller.User {
 			return nil, domain.InvalidField("images", "Only the author can add images.")
 		}
 		if err := checkAttaching(c); err != nil {

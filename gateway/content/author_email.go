@@ -11,35 +11,35 @@ import (
 // established author, it reads only the token.
 func authorEmail(c *edge.Call) (account domain.AuthorEmail) {
 	g := c.Edge
-	if !g.Knows(domain.Format6) {
+	if !g.HasFormat(domain.Format6) {
 		return account
 	}
-	if c.Who.Guest {
+	if c.Caller.Guest {
 		account.HoldGuest = g.GuestPolicy(c.Space) != domain.GuestsAllowed
 	} else {
-		account = domain.AuthorEmailOf(c.Who.Email, c.Who.Verified)
-		if g.Knows(domain.Format7) {
-			account.Handle = c.Who.Handle
+		account = domain.AuthorEmailOf(c.Caller.Email, c.Caller.Verified)
+		if g.HasFormat(domain.Format7) {
+			account.Handle = c.Caller.Handle
 		}
 	}
 	if !g.HasAuthorLinks() {
 		return account
 	}
-	seen := c.SightingOf(c.Who.User)
+	seen := c.SightingOf(c.Caller.User)
 	c.RecordSightings(c.Slug(), seen)()
 	if seen.Established {
 		return account
 	}
-	email := c.Who.Email
+	email := c.Caller.Email
 	if strings.HasPrefix(email, "@") { // a widget's token has only the domain
-		u, err := g.Services.Query.User(c.Context(), c.Who.User)
+		u, err := g.Services.Query.User(c.Context(), c.Caller.User)
 		if err != nil { // the read model may not have a new account yet
-			u, _ = g.Services.Users.User(c.Context(), c.Who.User)
+			u, _ = g.Services.Users.User(c.Context(), c.Caller.User)
 		}
 		email = u.Email
 	}
 	seen.Email = email
 	account.Links = c.CountLinks(seen)
-	account.Challenge = c.Who.Challenge
+	account.Challenge = c.Caller.Challenge
 	return account
 }

@@ -115,10 +115,10 @@ func (g *Handlers) BookmarkForm(c *edge.Call, f *edge.Form) error {
 
 // setBookmark completes and sends the command. For a new bookmark, it returns the path of the item's page.
 func (g *Handlers) setBookmark(c *edge.Call, cmd domain.SetBookmark) (path string, err error) {
-	if err := c.Needs(domain.Format8); err != nil {
+	if err := c.RequireFormat(domain.Format8); err != nil {
 		return "", err
 	}
-	cmd.User = c.Who.User
+	cmd.User = c.Caller.User
 	if cmd.Saved {
 		hit, err := g.item(c, cmd.Item)
 		if err != nil {
@@ -136,7 +136,7 @@ func (g *Handlers) setBookmark(c *edge.Call, cmd domain.SetBookmark) (path strin
 		return "", domain.Wrap("gateway.setBookmark", err)
 	}
 	c.SetPosition(position)
-	c.Show(position)
+	c.AwaitVisible(position)
 	return path, nil
 }
 

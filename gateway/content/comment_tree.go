@@ -57,7 +57,7 @@ func (g *Handlers) Tree(c *edge.Call, post domain.ID, r domain.TreeRequest) (dom
 	}
 	t.Previous = c.Next(scope, t.Previous)
 	t.Next = c.Next(scope, t.Next)
-	hasMarkers := g.Knows(domain.Format6)
+	hasMarkers := g.HasFormat(domain.Format6)
 	if !hasMarkers {
 		t.Unread = domain.UnreadState{}
 		t.ReadUpTo = time.Time{}

@@ -60,7 +60,7 @@ func (g *Handlers) reply(c *edge.Call, post domain.ID, in *commentInput) (domain
 	if err := domain.CheckCommentWithImages(in.Text, in.Images.Images()); err != nil {
 		return domain.Created{}, err
 	}
-	err := c.Takes(in.Format)
+	err := c.CheckTextFormat(in.Format)
 	if err != nil {
 		return domain.Created{}, err
 	}
@@ -80,7 +80,7 @@ func (g *Handlers) reply(c *edge.Call, post domain.ID, in *commentInput) (domain
 	in.post = post
 	cmd := domain.CreateComment{
 		Meta: meta, ID: c.NewID(post.Slot(), meta), Post: post, Parent: in.Parent, Author: c.Author(), Text: in.Text,
-		Locale: in.Locale, Roles: c.Who.Principal().Roles, Format: in.Format, Email: authorEmail(c),
+		Locale: in.Locale, Roles: c.Caller.Principal().Roles, Format: in.Format, Email: authorEmail(c),
 		OnTopicLink: g.onTopicLink(c, post, in.Text),
 	}
 	cmd.Quotes, cmd.Attributions = g.verifyQuotes(c, &domain.Comment{Post: post, Parent: in.Parent, Author: cmd.Author,
@@ -255,7 +255,7 @@ func (g *Handlers) reviseComment(c *edge.Call, m *domain.Comment, images *api.At
 	if err := domain.CheckCommentWithImages(cmd.Text, item.imagesAfterEdit(images)); err != nil {
 		return changed, err
 	}
-	cmd.By = c.Who.Principal()
+	cmd.By = c.Caller.Principal()
 	cmd.ID = m.ID
 	cmd.Email = authorEmail(c)
 	cmd.OnTopicLink = g.onTopicLink(c, m.Post, cmd.Text)
@@ -279,14 +279,14 @@ func (g *Handlers) DeleteComment(c *edge.Call) error {
 	}
 	m, err := g.comment(c)
 	// Authors may delete their comments in a thread that is gone or closed to them, and a retry gets the same response.
-	if err != nil && (m.Author.ID != c.Who.User || (domain.KindOf(err) != domain.NotFound && !c.Outsider)) {
+	if err != nil && (m.Author.ID != c.Caller.User || (domain.KindOf(err) != domain.NotFound && !c.Outsider)) {
 		return err
 	}
 	why, err := c.Query("reason")
 	if err != nil {
 		return err
 	}
-	changed, err := g.deleteComment(c, domain.DeleteItem{Meta: meta, By: c.Who.Principal(), ID: m.ID, IfMatch: match,
+	changed, err := g.deleteComment(c, domain.DeleteItem{Meta: meta, By: c.Caller.Principal(), ID: m.ID, IfMatch: match,
 		Reason: why})
 	if err != nil {
 		return domain.Wrap("gateway.deleteComment", err)

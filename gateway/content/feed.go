@@ -109,7 +109,7 @@ func (g *Handlers) ListFeed(c *edge.Call) error {
 	key := feedKey{c.Viewer(), c.Slug(), choice.Active, cursor, limit,
 		autoLockEpochOf(c)}
 	cache := g.feed
-	if c.Who != nil { // a separate cache, so that personalized pages do not evict public ones
+	if c.Caller != nil { // a separate cache, so that personalized pages do not evict public ones
 		cache = g.viewersFeed
 	}
 	page := cache.get(version, key)
@@ -121,10 +121,10 @@ func (g *Handlers) ListFeed(c *edge.Call) error {
 		page = &feedPage{plain: b}
 		cache.put(version, key, page)
 	}
-	if c.Unchanged(g.feedTag(version, key)) {
+	if c.CheckNotModified(g.feedTag(version, key)) {
 		return nil
 	}
-	if c.TakesGzip() {
+	if c.AcceptsGzip() {
 		c.Send(200, page.compressed())
 		c.Compressed()
 	} else {
@@ -262,6 +262,6 @@ func (g *Handlers) ListComments(c *edge.Call) error {
 }
 
 func (g *Handlers) Stats(c *edge.Call) error {
-	t, err := c.TotalsIn(edge.Reach{All: c.Space == nil, Spaces: []string{c.Slug()}})
+	t, err := c.TotalsIn(edge.SpaceSet{All: c.Space == nil, Spaces: []string{c.Slug()}})
 	return c.Respond(&t, domain.Wrap("gateway.stats", err))
 }

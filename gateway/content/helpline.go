@@ -27,7 +27,7 @@ type recentItem struct {
 
 // Add offers an item of the page. helpline receives the URL if the note belongs to this item.
 func (s *HelplineSearch) Add(c *edge.Call, id, author domain.ID, item *domain.Content, helpline *string) {
-	if c.Who == nil || c.Who.User != author {
+	if c.Caller == nil || c.Caller.User != author {
 		return
 	}
 
@@ -50,7 +50,7 @@ func (g *Handlers) OfferHelpline(c *edge.Call, s HelplineSearch) {
 
 	slices.SortFunc(s.items, func(a, b recentItem) int { return b.written.Compare(a.written) })
 	for _, item := range s.items[:min(len(s.items), helplineLookups)] {
-		decisions, err := g.Services.Moderation.Decisions(ctx, c.Who.User, item.id)
+		decisions, err := g.Services.Moderation.Decisions(ctx, c.Caller.User, item.id)
 		if err != nil {
 			return
 		}

@@ -81,7 +81,7 @@ func (im *importer) add(line int, r api.Row, err error) {
 		r.Link = pageurl.Resolve(im.target.MapURL.Apply(strings.TrimSpace(r.Link)), im.origins())
 		res.Truncated, err = checkRow(&r, im.at)
 	}
-	if err == nil && r.Status == domain.Held.String() && !im.g.Knows(domain.Format6) {
+	if err == nil && r.Status == domain.Held.String() && !im.g.HasFormat(domain.Format6) {
 		err = domain.NeedsFormat(im.g.Format(), domain.Format6)
 	}
 	if err != nil {
@@ -168,7 +168,7 @@ func (t *rowTask) dependOn(before *rowTask) {
 // importRows calls do for the valid rows of a type, concurrently as far as their dependencies allow.
 func (im *importer) importRows(typ string, do func(r *api.Row) (domain.ID, bool, error)) {
 	turns := im.scheduleRows(im.parentsFirst(im.validRows(typ)))
-	errs := im.g.SideBySide(len(turns), func(n int) error {
+	errs := im.g.RunConcurrently(len(turns), func(n int) error {
 		t := turns[n]
 		defer close(t.done)
 		for _, before := range t.after {

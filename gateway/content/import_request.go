@@ -75,7 +75,7 @@ func (g *Handlers) serveImport(c *edge.Call, target ImportTarget) error {
 		}
 	}
 	if !target.DryRun {
-		g.Audit(c, slog.LevelInfo, "rows imported", c.Who.User, slog.Int("created", out.Created),
+		g.Audit(c, slog.LevelInfo, "rows imported", c.Caller.User, slog.Int("created", out.Created),
 			slog.Int("failed", out.Failed))
 	}
 	return c.Respond(&out, err)
@@ -83,19 +83,19 @@ func (g *Handlers) serveImport(c *edge.Call, target ImportTarget) error {
 
 // readImportTarget reads the space, mapUrl and import parameters.
 func (g *Handlers) readImportTarget(c *edge.Call, target *ImportTarget) (err error) {
-	if err := c.Choose(""); err != nil {
+	if err := c.SelectSpace(""); err != nil {
 		return err
 	}
 	if target.MapURL, err = ParseURLMapping(c.QueryAll("mapUrl")); err != nil {
 		return err
 	}
-	target.By = c.Who.User
+	target.By = c.Caller.User
 	target.Space = c.Space
 	id, err := c.Query("import")
 	if err != nil || (id == "" && target.Space == nil) {
 		return err
 	}
-	if err := c.Needs(domain.Format6); err != nil || id == "" {
+	if err := c.RequireFormat(domain.Format6); err != nil || id == "" {
 		return err
 	}
 	if target.Import, err = domain.ParseID(id); err != nil {

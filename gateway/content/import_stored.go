@@ -79,7 +79,7 @@ func (im *importer) findStored() {
 func (im *importer) lookUp(typ string, find func(row int) (*storedItem, error)) {
 	rows := im.validRows(typ)
 	found := make([]*storedItem, len(rows))
-	errs := im.g.SideBySide(len(rows), func(n int) (err error) {
+	errs := im.g.RunConcurrently(len(rows), func(n int) (err error) {
 		found[n], err = find(rows[n])
 		return err
 	})

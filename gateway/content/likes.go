@@ -33,10 +33,10 @@ func (g *Handlers) serveLike(c *edge.Call, liked bool) error {
 // SetLike adds or removes the caller's like of a comment, or of the post if item is post. The request must be in the
 // post's space.
 func (g *Handlers) SetLike(c *edge.Call, post, item domain.ID, liked bool) (result domain.LikeResult, err error) {
-	if err := c.Needs(domain.Format6); err != nil {
+	if err := c.RequireFormat(domain.Format6); err != nil {
 		return result, err
 	}
-	cmd := domain.SetLike{Like: domain.Like{Post: post, Item: item, User: c.Who.User}, Liked: liked}
+	cmd := domain.SetLike{Like: domain.Like{Post: post, Item: item, User: c.Caller.User}, Liked: liked}
 	if cmd.Meta, err = c.Meta(); err != nil {
 		return result, err
 	}
@@ -83,10 +83,10 @@ func (g *Handlers) sendLike(c *edge.Call, cmd domain.SetLike) (domain.LikeResult
 
 // likedItems returns the IDs that the caller likes among a post and its comments.
 func (g *Handlers) likedItems(c *edge.Call, post domain.ID) (map[domain.ID]bool, error) {
-	if c.Who == nil || g.Services.Likes == nil {
+	if c.Caller == nil || g.Services.Likes == nil {
 		return nil, nil
 	}
-	return g.Services.Likes.LikedItems(c.Context(), c.Who.User, post)
+	return g.Services.Likes.LikedItems(c.Context(), c.Caller.User, post)
 }
 
 // likeMarker sets Liked on the items of one thread, which may be stored with different posts.

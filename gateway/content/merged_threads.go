@@ -41,7 +41,7 @@ func (g *Handlers) admit(c *edge.Call, post domain.ID) (autoLockAt time.Time, me
 
 // vouchesFor reports whether a command may tell a post's shard to ignore the post's own status and lock.
 func (g *Handlers) vouchesFor(post domain.ID, thread domain.Thread) bool {
-	return post != thread.Root && !thread.Removed && g.Knows(domain.Format7)
+	return post != thread.Root && !thread.Removed && g.HasFormat(domain.Format7)
 }
 
 // checkLock returns an error if a thread is locked. It reads the root's lock from its shard's leader, so no request
@@ -68,9 +68,9 @@ func (g *Handlers) releaseMerged(c *edge.Call, thread domain.Thread, action doma
 		p := &listed.Posts[i].Post
 		if (action == domain.UnlockThread && p.Locked()) || (action == domain.UnpinThread && p.Pinned()) {
 			var pos domain.Position
-			cmd := domain.ChangeThread{Meta: c.FreshMeta(), By: c.Who.Principal(), Post: p.Ref(), Action: action}
+			cmd := domain.ChangeThread{Meta: c.FreshMeta(), By: c.Caller.Principal(), Post: p.Ref(), Action: action}
 			if pos, err = g.Services.ThreadState.ChangeThread(c.Context(), cmd); err == nil {
-				c.Show(pos)
+				c.AwaitVisible(pos)
 			}
 		}
 	}
@@ -82,7 +82,7 @@ func (g *Handlers) releaseMerged(c *edge.Call, thread domain.Thread, action doma
 func (g *Handlers) MergeThread(c *edge.Call, post *domain.Post, into domain.ID) (domain.Position, error) {
 	cmd := domain.MergeThread{Meta: c.FreshMeta(), Thread: post.ID, Into: into}
 	if !post.StandsForPage() && g.CanFollow() && g.ThreadOf(post.ID).Root != into {
-		cmd.Notify = post.Author.ID != c.Who.User
+		cmd.Notify = post.Author.ID != c.Caller.User
 		_, err := g.Services.Notifications.ChangeFollows(domain.WithoutAudit(c.Context()),
 			domain.ChangeFollows{Meta: c.FreshMeta(), User: post.Author.ID, Follow: post.ID})
 		if domain.KindOf(err) == domain.Unavailable { // a deleted account or a full list does not stop the merge

@@ -58,11 +58,11 @@ func (g *Handlers) MoveForm(c *edge.Call) error {
 	}
 	to, category := parsePlaceKey(edge.SlugOf(f.Get("space")))
 	if _, err := g.move(c, &post, to, category); err != nil {
-		return g.ShowAgain(c, err, func(status int, faults *web.Faults) error {
+		return g.RedisplayForm(c, err, func(status int, faults *web.FormErrors) error {
 			return g.showMove(c, status, &post, f.Get("space"), faults)
 		})
 	}
-	return web.SeeNotice(c, "/posts/"+post.ID.String(), "edited")
+	return web.RedirectWithFlash(c, "/posts/"+post.ID.String(), "edited")
 }
 
 // moveView is the data of move.html.
@@ -71,8 +71,8 @@ type moveView struct {
 	Spaces *spacePicker
 }
 
-func (g *Handlers) showMove(c *edge.Call, status int, post *domain.Post, chosen string, f *web.Faults) error {
-	reach, err := c.Reach(edge.Moderator)
+func (g *Handlers) showMove(c *edge.Call, status int, post *domain.Post, chosen string, f *web.FormErrors) error {
+	reach, err := c.AccessibleSpaces(edge.Moderator)
 	if err != nil {
 		return err
 	}
@@ -85,12 +85,12 @@ func (g *Handlers) showMove(c *edge.Call, status int, post *domain.Post, chosen 
 	picker.Options = slices.DeleteFunc(picker.Options, func(l spaceLabel) bool { return l.Slug == here })
 	picker.Chosen = chosen
 	return g.Render(c, status, "move.html",
-		web.View{Title: "Move this topic", Tab: "feed", Faults: f, Data: &moveView{post, picker}})
+		web.View{Title: "Move this topic", Tab: "feed", Errors: f, Data: &moveView{post, picker}})
 }
 
 // move returns when this node's read model has the post in its new space and category.
 func (g *Handlers) move(c *edge.Call, post *domain.Post, to, category string) (domain.Post, error) {
-	if err := c.Needs(domain.Format7); err != nil {
+	if err := c.RequireFormat(domain.Format7); err != nil {
 		return domain.Post{}, err
 	}
 	if err := checkDestination(c, to); err != nil {
@@ -124,7 +124,7 @@ func (g *Handlers) move(c *edge.Call, post *domain.Post, to, category string) (d
 		return domain.Post{}, domain.Wrap("gateway.move", err)
 	}
 	c.SetPosition(changed.Position)
-	c.Show(changed.Position)
+	c.AwaitVisible(changed.Position)
 	return changed.Post, nil
 }
 

@@ -83,7 +83,7 @@ func (g *Handlers) mergeImported(ctx context.Context, a Attachment, thread, into
 		return nil
 	}
 	pos, err := g.Services.PageLinks.MergeThread(ctx, domain.MergeThread{Meta: g.newMeta(), Thread: thread, Into: into})
-	if err != nil || g.Knows(domain.Format7) {
+	if err != nil || g.HasFormat(domain.Format7) {
 		return err
 	}
 	return g.Services.Query.Wait(ctx, pos) // storedMerge reads from the read model
@@ -119,7 +119,7 @@ func (g *Handlers) mergeState(ctx context.Context, id domain.ID) (mergeState, er
 }
 
 func (g *Handlers) storedMerge(ctx context.Context, id domain.ID) (domain.ThreadMerged, error) {
-	if g.Knows(domain.Format7) {
+	if g.HasFormat(domain.Format7) {
 		return g.Services.PageLinks.StoredMerge(ctx, id)
 	}
 	if root := g.ThreadOf(id).Root; root != id {

@@ -75,13 +75,13 @@ func (r *removalView) title() string {
 	return "Remove this post?"
 }
 
-func (g *Handlers) showRemoval(c *edge.Call, status int, r *removalView, f *web.Faults) error {
+func (g *Handlers) showRemoval(c *edge.Call, status int, r *removalView, f *web.FormErrors) error {
 	noticed, err := web.OpenNoticeTicket(c, r.authorID, r.itemID)
 	if err != nil {
 		return err
 	}
 
-	return g.Render(c, status, "delete.html", web.View{Title: r.title(), Tab: "feed", Faults: f, Data: r,
+	return g.Render(c, status, "delete.html", web.View{Title: r.title(), Tab: "feed", Errors: f, Data: r,
 		Ground: web.GroundChoiceFor(c, noticed)})
 }
 
@@ -91,7 +91,7 @@ func readRemovalForm(c *edge.Call, r *removalView, id domain.ID) (cmd domain.Del
 	if err != nil {
 		return cmd, err
 	}
-	cmd = domain.DeleteItem{By: c.Who.Principal(), ID: id}
+	cmd = domain.DeleteItem{By: c.Caller.Principal(), ID: id}
 	if cmd.Meta, cmd.IfMatch, err = readChangeForm(c, f); err != nil || r.Mine {
 		return cmd, err
 	}
@@ -127,16 +127,16 @@ func (g *Handlers) RemovePost(c *edge.Call) error {
 	}
 	if err != nil {
 		err = domain.Wrap("gateway.removePost", err)
-		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showRemoval(c, status, r, f) })
+		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showRemoval(c, status, r, f) })
 	}
 	c.SetPosition(done.Position)
 	if c.Outsider {
-		return web.SeeNotice(c, "/dashboard/posts", "deleted")
+		return web.RedirectWithFlash(c, "/dashboard/posts", "deleted")
 	}
 	if r.Mine {
-		return web.SeeNotice(c, web.LinkToSpace(c.Slug()), "deleted")
+		return web.RedirectWithFlash(c, web.LinkToSpace(c.Slug()), "deleted")
 	}
-	return web.SeeNotice(c, r.Back, removedNotice("post-removed", done.Removal))
+	return web.RedirectWithFlash(c, r.Back, removedNotice("post-removed", done.Removal))
 }
 
 func (g *Handlers) RemoveComment(c *edge.Call) error {
@@ -151,16 +151,16 @@ func (g *Handlers) RemoveComment(c *edge.Call) error {
 	}
 	if err != nil {
 		err = domain.Wrap("gateway.removeComment", err)
-		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showRemoval(c, status, r, f) })
+		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showRemoval(c, status, r, f) })
 	}
 	c.SetPosition(done.Position)
 	if c.Outsider {
-		return web.SeeNotice(c, "/dashboard/comments", "deleted")
+		return web.RedirectWithFlash(c, "/dashboard/comments", "deleted")
 	}
 	if r.Mine {
-		return web.SeeNotice(c, "/posts/"+m.Post.String(), "deleted")
+		return web.RedirectWithFlash(c, "/posts/"+m.Post.String(), "deleted")
 	}
-	return web.SeeNotice(c, r.Back, removedNotice("comment-removed", done.Removal))
+	return web.RedirectWithFlash(c, r.Back, removedNotice("comment-removed", done.Removal))
 }
 
 // removedNotice returns the name of a flash message, followed by the ID of the ticket that can undo the removal, if

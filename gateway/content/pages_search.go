@@ -137,7 +137,7 @@ func (g *Handlers) SearchPage(c *edge.Call) error {
 	}
 	v := web.View{Title: "Search", Tab: "search", Assets: []string{"forum.css"}, Data: &out}
 	if len(s.Text) > domain.MaxSearch {
-		v.Faults = &web.Faults{Fields: []domain.FieldError{{Field: "q", Message: "Enter at most 200 characters."}}}
+		v.Errors = &web.FormErrors{Fields: []domain.FieldError{{Field: "q", Message: "Enter at most 200 characters."}}}
 		return g.Render(c, http.StatusBadRequest, "search.html", v)
 	}
 	if !s.Author.IsZero() {

@@ -95,12 +95,12 @@ func (g *Handlers) PostPage(c *edge.Call) error {
 }
 
 // showPost shows a thread. sent is a comment that was previewed or refused, and f has the reasons for a refusal.
-func (g *Handlers) showPost(c *edge.Call, status int, sent *commentInput, f *web.Faults) error {
+func (g *Handlers) showPost(c *edge.Call, status int, sent *commentInput, f *web.FormErrors) error {
 	id, err := c.ID("post")
 	if err != nil {
 		return err
 	}
-	c.Many = threadLength
+	c.PageSize = threadLength
 	request, err := treeRequest(c)
 	if err != nil {
 		return err
@@ -120,14 +120,14 @@ func (g *Handlers) showPost(c *edge.Call, status int, sent *commentInput, f *web
 		return err
 	}
 	out.setComposer(parent, sent)
-	if quoted, err := domain.ParseID(string(c.QueryArgs().Peek("quote"))); err == nil && sent == nil && c.Who != nil {
+	if quoted, err := domain.ParseID(string(c.QueryArgs().Peek("quote"))); err == nil && sent == nil && c.Caller != nil {
 		out.Text, _ = g.quote(c, quoted, "") // the composer stays empty if the item is gone
 	}
 	out.setLinks(c, &page)
 	if !c.QueryArgs().Has("background") { // a live update in a hidden tab
 		g.MarkRead(c, &page)
 	}
-	v := web.View{Title: out.Post.Title, Quoted: true, Tab: "feed", Faults: f, Assets: out.assets(c),
+	v := web.View{Title: out.Post.Title, Quoted: true, Tab: "feed", Errors: f, Assets: out.assets(c),
 		Next: commentsURL(id, page.Next), Post: &page.Post, Data: out}
 	return g.Render(c, status, "post.html", v)
 }
@@ -158,14 +158,14 @@ func replyTarget(c *edge.Call, sent *commentInput) (domain.ID, error) {
 func (g *Handlers) newThreadView(c *edge.Call, page *domain.TreePage, linked domain.ID) (*threadView, error) {
 	post := &page.Post.Post
 	viewer := c.Viewer()
-	shared := controls{SignedIn: c.Who != nil, Suspended: c.Restricted(domain.SanctionBan),
-		Interactive: g.Knows(domain.Format6), Markdown: c.Writes() == domain.Markdown,
-		CanBookmark: c.Who != nil && g.Knows(domain.Format8),
-		CanReply: !c.Restricted(domain.SanctionMute) && (c.Who == nil || c.Who.Approval == "") &&
+	shared := controls{SignedIn: c.Caller != nil, Suspended: c.Restricted(domain.SanctionBan),
+		Interactive: g.HasFormat(domain.Format6), Markdown: c.PageTextFormat() == domain.Markdown,
+		CanBookmark: c.Caller != nil && g.HasFormat(domain.Format8),
+		CanReply: !c.Restricted(domain.SanctionMute) && (c.Caller == nil || c.Caller.Approval == "") &&
 			(viewer.Moderates || !post.Locked())}
 	t := &threadView{openingPost: g.newOpeningPost(c, post, shared),
-		Comments: page.Post.Comments, ActiveAt: page.Post.ActiveAt, Order: page.Order, Format: c.Writes(),
-		CanFollow: c.Who != nil && g.CanFollow(), Mentions: g.mentionsURL(c), Images: newImageFields(c, nil)}
+		Comments: page.Post.Comments, ActiveAt: page.Post.ActiveAt, Order: page.Order, Format: c.PageTextFormat(),
+		CanFollow: c.Caller != nil && g.CanFollow(), Mentions: g.mentionsURL(c), Images: newImageFields(c, nil)}
 	for i := range page.MergedPosts {
 		t.merged = append(t.merged, g.newOpeningPost(c, &page.MergedPosts[i], shared))
 		t.merged[i].Merged = true

@@ -126,7 +126,7 @@ func (g *Handlers) FeedPage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	out.CanFollow = c.Who != nil && g.CanFollowSpaces()
+	out.CanFollow = c.Caller != nil && g.CanFollowSpaces()
 	out.Following = edge.FollowsSpace(follows, out.Place)
 	v := web.View{Title: "Topics", Tab: "feed", Assets: forumAssets(c), Data: &out}
 	path := web.LinkToSpace(out.Place)
@@ -158,7 +158,7 @@ func (g *Handlers) FeedPage(c *edge.Call) error {
 
 // forumAssets lists the files of the forum's pages. Visitors get no live updates and cannot like, so they need no script.
 func forumAssets(c *edge.Call, more ...string) []string {
-	if c.Who == nil {
+	if c.Caller == nil {
 		return []string{"forum.css"}
 	}
 	return append([]string{"forum.css", "forum.js"}, more...)
@@ -173,7 +173,7 @@ const (
 // orderOf reports whether to sort topics by activity. A sort parameter decides and is remembered, unless it comes from
 // a live update, which may be that of another tab.
 func (g *Handlers) orderOf(c *edge.Call) (active bool, err error) {
-	kept := g.Keeps(c, orderCookie) != "newest"
+	kept := g.Cookie(c, orderCookie) != "newest"
 	args := c.QueryArgs()
 	if !args.Has("sort") {
 		return kept || args.Has("cursor"), nil
@@ -183,9 +183,9 @@ func (g *Handlers) orderOf(c *edge.Call) (active bool, err error) {
 		return active, err
 	}
 	if active {
-		g.Keep(c, orderCookie, "", -1)
+		g.SetCookie(c, orderCookie, "", -1)
 	} else {
-		g.Keep(c, orderCookie, "newest", orderAge)
+		g.SetCookie(c, orderCookie, "newest", orderAge)
 	}
 	return active, nil
 }

@@ -38,14 +38,14 @@ type editorView struct {
 }
 
 // showWriting shows the form for a new post, or for an edit.
-func (g *Handlers) showWriting(c *edge.Call, status int, title string, w *editorView, f *web.Faults) error {
+func (g *Handlers) showWriting(c *edge.Call, status int, title string, w *editorView, f *web.FormErrors) error {
 	w.Images.CanUpload = w.Images.CanUpload && w.Author == ""
 	w.Images.Blurred = w.Author != ""
 	w.Mentions = g.mentionsURL(c)
-	w.HasTags = !w.Comment && g.Knows(domain.Format7)
-	w.CanRetag = w.HasTags && w.Author != "" && g.Knows(domain.Format8)
+	w.HasTags = !w.Comment && g.HasFormat(domain.Format7)
+	w.CanRetag = w.HasTags && w.Author != "" && g.HasFormat(domain.Format8)
 	return g.Render(c, status, "write.html",
-		web.View{Title: title, Tab: "feed", Faults: f, Assets: w.Images.assets([]string{"forum.css", "composer.js"}),
+		web.View{Title: title, Tab: "feed", Errors: f, Assets: w.Images.assets([]string{"forum.css", "composer.js"}),
 			Data: w})
 }
 
@@ -84,9 +84,9 @@ func (g *Handlers) NewPostPage(c *edge.Call) error {
 	return g.showNewPost(c, http.StatusOK, postInput{Category: category.Slug}, nil, nil)
 }
 
-func (g *Handlers) showNewPost(c *edge.Call, status int, in postInput, f *web.Faults, seen *web.Written) error {
+func (g *Handlers) showNewPost(c *edge.Call, status int, in postInput, f *web.FormErrors, seen *web.Written) error {
 	w := editorView{Action: "/new" + web.InSpace(c.Slug()), Back: web.LinkToSpace(c.Slug()), New: true, Title: in.Title,
-		Text: in.Body, Tags: joinTags(in.Tags), Format: c.Writes(), Preview: seen, Images: newImageFields(c, in.Images)}
+		Text: in.Body, Tags: joinTags(in.Tags), Format: c.PageTextFormat(), Preview: seen, Images: newImageFields(c, in.Images)}
 	if len(c.QueryArgs().Peek("space")) == 0 {
 		picker, err := spacesForNewPost(c)
 		if err != nil {
@@ -111,9 +111,9 @@ func (g *Handlers) showNewPost(c *edge.Call, status int, in postInput, f *web.Fa
 }
 
 func (g *Handlers) NewPost(c *edge.Call, f *edge.Form) (err error) {
-	in := postInput{Title: f.Get("title"), Body: f.Get("body"), Format: c.Writes(), Tags: splitTags(f.Get("tags"))}
+	in := postInput{Title: f.Get("title"), Body: f.Get("body"), Format: c.PageTextFormat(), Tags: splitTags(f.Get("tags"))}
 	in.Space, in.Category = parsePlaceKey(f.Get("space"))
-	if len(f.Images) > 0 && c.Choose(in.Space) != nil { // publish reports why
+	if len(f.Images) > 0 && c.SelectSpace(in.Space) != nil { // publish reports why
 		f.Images = nil
 	}
 	var made domain.Created
@@ -124,10 +124,10 @@ func (g *Handlers) NewPost(c *edge.Call, f *edge.Form) (err error) {
 		made, err = g.publish(c, &in)
 	}
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showNewPost(c, status, in, f, nil) })
+		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showNewPost(c, status, in, f, nil) })
 	}
 	c.SetPosition(made.Position)
-	return web.SeeNotice(c, "/posts/"+made.ID.String(), "posted")
+	return web.RedirectWithFlash(c, "/posts/"+made.ID.String(), "posted")
 }
 
 func (g *Handlers) NewComment(c *edge.Call) error {
@@ -139,7 +139,7 @@ func (g *Handlers) NewComment(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	in := commentInput{Text: f.Get("text"), Format: c.Writes()}
+	in := commentInput{Text: f.Get("text"), Format: c.PageTextFormat()}
 	if in.Parent, err = f.ID("parent"); err != nil {
 		return err
 	}
@@ -151,11 +151,11 @@ func (g *Handlers) NewComment(c *edge.Call) error {
 		made, err = g.reply(c, post, &in)
 	}
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showPost(c, status, &in, f) })
+		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showPost(c, status, &in, f) })
 	}
 	c.SetPosition(made.Position)
 	id := made.ID.String()
-	return web.SeeNotice(c, "/posts/"+post.String()+"?comment="+id+"#c-"+id, "commented")
+	return web.RedirectWithFlash(c, "/posts/"+post.String()+"?comment="+id+"#c-"+id, "commented")
 }
 
 // editablePost returns the post in the request's path. It returns Forbidden unless the caller is its author or a
@@ -192,7 +192,7 @@ func (g *Handlers) EditPostPage(c *edge.Call) error {
 		Images: newImageFields(c, refsOf(p.Images)), Unpublished: p.Status != domain.Approved}, nil)
 }
 
-func (g *Handlers) showEditPost(c *edge.Call, status int, w *editorView, f *web.Faults) error {
+func (g *Handlers) showEditPost(c *edge.Call, status int, w *editorView, f *web.FormErrors) error {
 	id, err := c.ID("post")
 	if err != nil {
 		return err
@@ -230,10 +230,10 @@ func (g *Handlers) ChangePost(c *edge.Call) error {
 		changed, err = g.revisePost(c, &p, &w, meta, images)
 	}
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showEditPost(c, status, &w, f) })
+		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showEditPost(c, status, &w, f) })
 	}
 	c.SetPosition(changed.Position)
-	return web.SeeNotice(c, "/posts/"+p.ID.String(), "edited")
+	return web.RedirectWithFlash(c, "/posts/"+p.ID.String(), "edited")
 }
 
 // revisePost checks the form for editing a post, and sends the edit.
@@ -244,13 +244,13 @@ func (g *Handlers) revisePost(c *edge.Call, p *domain.Post, w *editorView, meta 
 		w.Text = p.Body
 	}
 	edit := domain.PublicFields{Title: w.Title, Text: w.Text, Tags: tags, Images: images.Images()}
-	if !edit.OnlyTagsChanged(p.PublicFields()) || !g.Knows(domain.Format8) {
+	if !edit.OnlyTagsChanged(p.PublicFields()) || !g.HasFormat(domain.Format8) {
 		err = cmp.Or(w.checkReason(), err)
 	}
 	if err = cmp.Or(domain.CheckPostWithImages(edit.Title, edit.Text, edit.Images), err); err != nil {
 		return changed, err
 	}
-	cmd := domain.EditPost{Meta: meta, By: c.Who.Principal(), ID: p.ID, Title: w.Title, Body: w.Text,
+	cmd := domain.EditPost{Meta: meta, By: c.Caller.Principal(), ID: p.ID, Title: w.Title, Body: w.Text,
 		IfMatch: w.Version, Reason: w.Reason, Email: authorEmail(c), Tags: &tags}
 	if cmd.Images, err = g.attachEdited(c, editedPost(p), images); err == nil {
 		changed, err = g.editPost(c, cmd)
@@ -293,7 +293,7 @@ func (g *Handlers) EditCommentPage(c *edge.Call) error {
 		Format: m.Format, Images: newImageFields(c, refsOf(m.Images)), Unpublished: m.Status != domain.Approved}, nil)
 }
 
-func (g *Handlers) showEditComment(c *edge.Call, status int, w *editorView, f *web.Faults) error {
+func (g *Handlers) showEditComment(c *edge.Call, status int, w *editorView, f *web.FormErrors) error {
 	post, err := c.ID("post")
 	if err != nil {
 		return err
@@ -332,16 +332,16 @@ func (g *Handlers) ChangeComment(c *edge.Call) error {
 			domain.EditComment{Meta: meta, Text: w.Text, IfMatch: w.Version, Reason: w.Reason})
 	}
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showEditComment(c, status, &w, f) })
+		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showEditComment(c, status, &w, f) })
 	}
 	c.SetPosition(changed.Position)
-	return web.SeeNotice(c, web.LinkToComment(m.Post, m.ID), "edited")
+	return web.RedirectWithFlash(c, web.LinkToComment(m.Post, m.ID), "edited")
 }
 
 // mentionsURL returns the URL that suggests members to mention, to which a composer appends the typed prefix. It is
 // empty while the cluster has no handles.
 func (g *Handlers) mentionsURL(c *edge.Call) string {
-	if !g.Knows(domain.Format6) {
+	if !g.HasFormat(domain.Format6) {
 		return ""
 	}
 	if post, err := c.ID("post"); err == nil {

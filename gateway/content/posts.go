@@ -49,7 +49,7 @@ func (g *Handlers) CreatePost(c *edge.Call) error {
 
 // publish creates the caller's post in the space that the input names. It normalizes the input's locale and tags.
 func (g *Handlers) publish(c *edge.Call, in *postInput) (domain.Created, error) {
-	if err := c.Choose(in.Space); err != nil {
+	if err := c.SelectSpace(in.Space); err != nil {
 		return domain.Created{}, err
 	}
 	if err := c.CheckSanction(); err != nil {
@@ -65,7 +65,7 @@ func (g *Handlers) publish(c *edge.Call, in *postInput) (domain.Created, error) 
 		return domain.Created{}, err
 	}
 	tags, err := parseTags(in.Tags)
-	if err = cmp.Or(err, c.Takes(in.Format)); err != nil {
+	if err = cmp.Or(err, c.CheckTextFormat(in.Format)); err != nil {
 		return domain.Created{}, err
 	}
 	in.Tags = tags.List()
@@ -80,7 +80,7 @@ func (g *Handlers) publish(c *edge.Call, in *postInput) (domain.Created, error) 
 		return domain.Created{}, err
 	}
 	return g.sendNewPost(c, in, domain.CreatePost{Meta: meta, Author: c.Author(), Title: in.Title, Body: in.Body,
-		Locale: in.Locale, Roles: c.Who.Principal().Roles, Format: in.Format, Space: c.Slug(),
+		Locale: in.Locale, Roles: c.Caller.Principal().Roles, Format: in.Format, Space: c.Slug(),
 		Email: authorEmail(c), Tags: tags, Category: in.Category})
 }
 
@@ -186,7 +186,7 @@ func (g *Handlers) EditPost(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	cmd := domain.EditPost{Meta: meta, By: c.Who.Principal(), ID: id, IfMatch: match, Reason: in.Reason,
+	cmd := domain.EditPost{Meta: meta, By: c.Caller.Principal(), ID: id, IfMatch: match, Reason: in.Reason,
 		Email: authorEmail(c)}
 	if cmd.Tags, err = editedTags(in.Tags); err != nil {
 		return err
@@ -248,11 +248,11 @@ func (g *Handlers) DeletePost(c *edge.Call) error {
 		return err
 	}
 	if c.Outsider {
-		if p, err := g.Post(c, id); p.Author.ID != c.Who.User {
+		if p, err := g.Post(c, id); p.Author.ID != c.Caller.User {
 			return cmp.Or(err, edge.NotFound())
 		}
 	}
-	changed, err := g.deletePost(c, domain.DeleteItem{Meta: meta, By: c.Who.Principal(), ID: id, IfMatch: match,
+	changed, err := g.deletePost(c, domain.DeleteItem{Meta: meta, By: c.Caller.Principal(), ID: id, IfMatch: match,
 		Reason: why})
 	if err != nil {
 		return domain.Wrap("gateway.deletePost", err)

@@ -34,7 +34,7 @@ func (g *Handlers) moveMarkers(ctx context.Context, c *edge.Call, t *domain.Tree
 	root := t.Post.Post.ID
 	merged := slices.DeleteFunc(t.UnreadPosts, func(post domain.ID) bool { return post == root })
 	for _, post := range append(merged, root) {
-		cmd := domain.MarkRead{Meta: c.FreshMeta(), User: c.Who.User, Post: post, UpTo: t.PageReadUpTo}
+		cmd := domain.MarkRead{Meta: c.FreshMeta(), User: c.Caller.User, Post: post, UpTo: t.PageReadUpTo}
 		if post == root {
 			cmd.Meta = meta
 		}
@@ -42,7 +42,7 @@ func (g *Handlers) moveMarkers(ctx context.Context, c *edge.Call, t *domain.Tree
 		seen := slices.DeleteFunc(slices.Clone(t.Seen), func(m domain.SeenComment) bool {
 			return m.ID.Slot() != post.Slot()
 		})
-		if len(seen) > 0 && g.Knows(domain.Format7) {
+		if len(seen) > 0 && g.HasFormat(domain.Format7) {
 			cmd.Seen = new(domain.SeenComments(seen))
 		}
 		if pos, err = g.Services.ReadMarkers.MarkRead(ctx, cmd); err != nil {
@@ -105,7 +105,7 @@ func (g *Handlers) ReadAllThreads(c *edge.Call) error {
 		return err
 	}
 	return answerMarker(c, in.UpTo, func(meta domain.Meta) (domain.Position, error) {
-		cmd := domain.MarkRead{Meta: meta, User: c.Who.User, UpTo: in.UpTo.UTC()}
+		cmd := domain.MarkRead{Meta: meta, User: c.Caller.User, UpTo: in.UpTo.UTC()}
 		return g.Services.ReadMarkers.MarkRead(c.Context(), cmd)
 	})
 }
@@ -116,7 +116,7 @@ func answerMarker(c *edge.Call, upTo time.Time, move func(domain.Meta) (domain.P
 		return domain.InvalidField("upTo", "Provide the timestamp up to which the content was read.")
 	}
 	meta, err := c.Meta()
-	if err := cmp.Or(c.Needs(domain.Format6), err); err != nil {
+	if err := cmp.Or(c.RequireFormat(domain.Format6), err); err != nil {
 		return err
 	}
 	pos, err := move(meta)

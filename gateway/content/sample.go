@@ -51,7 +51,7 @@ func (g *Handlers) sampleOffer(c *edge.Call, empty bool) string {
 	if !g.Config.Dev || c.Slug() != domain.FirstSpace {
 		return ""
 	}
-	if c.Who != nil && c.Who.Roles.Has(domain.RoleOperator) {
+	if c.Caller != nil && c.Caller.Roles.Has(domain.RoleOperator) {
 		if _, loaded, _ := g.currentSample(c); loaded { // after an error the page is still useful without the offer
 			return "remove"
 		}
@@ -71,7 +71,7 @@ func (g *Handlers) LoadSample(c *edge.Call) error {
 	if err != nil {
 		return domain.Wrap("gateway.loadSample", err)
 	}
-	return web.SeeNotice(c, "/", "sample-loaded")
+	return web.RedirectWithFlash(c, "/", "sample-loaded")
 }
 
 func (g *Handlers) loadSample(c *edge.Call, s sampleSet) error {
@@ -84,19 +84,19 @@ func (g *Handlers) loadSample(c *edge.Call, s sampleSet) error {
 		}
 		at = at.Add(sampleInterval)
 		made, err := g.Services.Posts.CreatePost(c.Context(), domain.CreatePost{Meta: freshMeta(c.At), ID: s.post(i),
-			Author: author, Title: t.title, Body: t.body, Format: c.Writes(), Dated: at, Import: true,
-			Standing: &domain.Standing{By: c.Who.User, Status: domain.Approved}})
+			Author: author, Title: t.title, Body: t.body, Format: c.PageTextFormat(), Dated: at, Import: true,
+			Standing: &domain.Standing{By: c.Caller.User, Status: domain.Approved}})
 		for n := 0; n < len(t.comments) && err == nil; n++ {
 			at = at.Add(sampleInterval)
 			err = g.loadSampleComment(c, s, i, n, at)
 		}
-		if err == nil && g.Knows(domain.Format6) {
+		if err == nil && g.HasFormat(domain.Format6) {
 			err = g.decorateSample(c, s, i)
 		}
 		if err != nil {
 			return err
 		}
-		c.Show(made.Position)
+		c.AwaitVisible(made.Position)
 	}
 	return nil
 }
@@ -104,12 +104,12 @@ func (g *Handlers) loadSample(c *edge.Call, s sampleSet) error {
 func (g *Handlers) loadSampleComment(c *edge.Call, s sampleSet, thread, n int, at time.Time) (err error) {
 	m := &sampleThreads[thread].comments[n]
 	cmd := domain.CreateComment{Meta: freshMeta(c.At), ID: s.comment(thread, n), Post: s.post(thread), Text: m.text,
-		Format: c.Writes(), Dated: at, Import: true}
+		Format: c.PageTextFormat(), Dated: at, Import: true}
 	if m.parent > 0 {
 		cmd.Parent = s.comment(thread, m.parent-1)
 	}
 	if slices.Contains(sampleMembers, m.author) {
-		cmd.Standing = &domain.Standing{By: c.Who.User, Status: domain.Approved}
+		cmd.Standing = &domain.Standing{By: c.Caller.User, Status: domain.Approved}
 	}
 	if cmd.Author, err = g.sampleAuthor(c, m.author); err == nil {
 		_, err = g.sendComment(c.Context(), cmd)
@@ -132,7 +132,7 @@ func (g *Handlers) decorateSample(c *edge.Call, s sampleSet, thread int) error {
 	if err != nil {
 		return err
 	}
-	cmd := domain.ChangeThread{Meta: freshMeta(c.At), By: c.Who.Principal(), Post: stored.Ref(), Action: domain.PinThread}
+	cmd := domain.ChangeThread{Meta: freshMeta(c.At), By: c.Caller.Principal(), Post: stored.Ref(), Action: domain.PinThread}
 	if t.locked {
 		cmd.Action = domain.LockThread
 	}
@@ -185,7 +185,7 @@ func (g *Handlers) RemoveSample(c *edge.Call) error {
 	if err != nil {
 		return domain.Wrap("gateway.removeSample", err)
 	}
-	return web.SeeNotice(c, "/", "sample-removed")
+	return web.RedirectWithFlash(c, "/", "sample-removed")
 }
 
 // unlessMissing drops the error about an item that was never created or is deleted already.
@@ -218,7 +218,7 @@ func (g *Handlers) removeSamplePost(c *edge.Call, id domain.ID) error {
 	}
 	done, err := g.Services.Posts.DeletePost(c.Context(), deletionByAuthor(c, id, p.Author.ID))
 	if err == nil {
-		c.Show(done.Position)
+		c.AwaitVisible(done.Position)
 	}
 	return err
 }

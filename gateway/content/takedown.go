@@ -12,7 +12,7 @@ func (g *Handlers) deletePost(c *edge.Call, cmd domain.DeleteItem) (domain.PostC
 	if err := citeRemoval(c, &cmd); err != nil {
 		return domain.PostChange{}, err
 	}
-	if !c.Who.Roles.Moderates() || g.Knows(domain.RemovalFormat) {
+	if !c.Caller.Roles.Moderates() || g.HasFormat(domain.RemovalFormat) {
 		return g.Services.Posts.DeletePost(c.Context(), cmd)
 	}
 	p, err := g.Post(c, cmd.ID)
@@ -28,7 +28,7 @@ func (g *Handlers) deleteComment(c *edge.Call, cmd domain.DeleteItem) (domain.Co
 	if err := citeRemoval(c, &cmd); err != nil {
 		return domain.CommentChange{}, err
 	}
-	if !c.Who.Roles.Moderates() || g.Knows(domain.RemovalFormat) {
+	if !c.Caller.Roles.Moderates() || g.HasFormat(domain.RemovalFormat) {
 		return g.Services.Comments.DeleteComment(c.Context(), cmd)
 	}
 	m, err := g.Comment(c, cmd.ID)

@@ -67,7 +67,7 @@ func (g *Handlers) topics(c *edge.Call, scope domain.Scope, active bool) (domain
 	page.Category = category.Slug
 	found, err := g.Services.Forum.Topics(c.Context(), scope, page)
 	found.Next = c.Next(list, found.Next)
-	hasMarkers := g.Knows(domain.Format6)
+	hasMarkers := g.HasFormat(domain.Format6)
 	for i := range found.Topics {
 		c.ApplyAutoLock(&found.Topics[i].Post)
 		if !hasMarkers {

@@ -68,7 +68,7 @@ func (g *Handlers) ExportMe(c *edge.Call) error {
 
 func (g *Handlers) export(c *edge.Call) (*personalData, error) {
 	const op = "gateway.export"
-	u, err := g.Services.Users.User(c.Context(), c.Who.User)
+	u, err := g.Services.Users.User(c.Context(), c.Caller.User)
 	if err != nil {
 		return nil, domain.Wrap(op, err)
 	}
@@ -107,7 +107,7 @@ func (g *Handlers) export(c *edge.Call) (*personalData, error) {
 		out.Spaces[slug] = roles.SpaceRole()
 	}
 	err = eachPage(func(p domain.Page) (string, error) {
-		found, err := c.Tickets(domain.TicketFilter{Opener: c.Who.User}, p)
+		found, err := c.Tickets(domain.TicketFilter{Opener: c.Caller.User}, p)
 		for i := range found.Tickets {
 			if err := g.exportTicket(c, &found.Tickets[i], out); err != nil {
 				return "", err
@@ -129,14 +129,14 @@ func (g *Handlers) export(c *edge.Call) (*personalData, error) {
 
 // exportTicket adds a ticket and the user's messages in it.
 func (g *Handlers) exportTicket(c *edge.Call, t *domain.Ticket, out *personalData) error {
-	found, err := c.Case(t.ID)
+	found, err := c.ReadableTicket(t.ID)
 	if err != nil && domain.KindOf(err) != domain.NotFound { // NotFound: purged since it was listed
 		return err
 	}
 	view := tickets.TicketOf(t, c.At)
 	for _, e := range found.Timeline {
 		switch {
-		case e.By.ID != c.Who.User:
+		case e.By.ID != c.Caller.User:
 		case e.Kind == domain.EntryOpened || e.Kind == domain.EntryJoined: // staff also see who reported first
 			view.Text = e.Text
 		case e.Kind == domain.EntryMessage:

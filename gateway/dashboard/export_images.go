@@ -41,7 +41,7 @@ func (g *Handlers) appendImages(c *edge.Call, images []api.RecordImage) error {
 	if err := g.LoadRecordImage(c.Context(), &images[0]); err != nil {
 		return err
 	}
-	done, err := g.WhileIn(c)
+	done, err := g.WatchAccess(c)
 	if err != nil {
 		return err
 	}
@@ -52,8 +52,8 @@ func (g *Handlers) appendImages(c *edge.Call, images []api.RecordImage) error {
 	c.SetConnectionClose()
 	c.SetBodyStreamWriter(func(w *bufio.Writer) {
 		defer done()
-		// SideBySide recovers from a panic.
-		if err := g.SideBySide(1, func(int) error { return g.writeImages(w, conn, head, images) })[0]; err != nil {
+		// RunConcurrently recovers from a panic.
+		if err := g.RunConcurrently(1, func(int) error { return g.writeImages(w, conn, head, images) })[0]; err != nil {
 			g.Log.Warn("data export interrupted", "request", request, "error", err.Error())
 			_ = conn.Close() // the status is sent, so only this tells the client that the download has failed
 		}

@@ -20,7 +20,7 @@ func (g *Handlers) exportLikes(c *edge.Call, out *personalData) error {
 		return nil
 	}
 	return eachPage(func(p domain.Page) (string, error) {
-		page, err := g.Services.Likes.UserLikes(c.Context(), c.Who.User, p)
+		page, err := g.Services.Likes.UserLikes(c.Context(), c.Caller.User, p)
 		for _, l := range page.Likes {
 			like := exportedLike{PostID: l.Post, CreatedAt: l.At}
 			if !l.OfPost() {

@@ -30,7 +30,7 @@ func (g *Handlers) markListRead(c *edge.Call, upTo time.Time) error {
 	ctx, cancel := context.WithTimeout(c.Context(), markReadTimeout)
 	defer cancel()
 	position, err := g.Services.Users.ReadNotices(ctx,
-		domain.ReadNotices{Meta: c.FreshMeta(), User: c.Who.User, UpTo: upTo})
+		domain.ReadNotices{Meta: c.FreshMeta(), User: c.Caller.User, UpTo: upTo})
 	if err != nil || position.Service == "" {
 		return err
 	}

@@ -34,7 +34,7 @@ type queueCount struct {
 
 // queueCounts counts the open tickets in the spaces that the caller moderates. It returns nil for other users.
 func (g *Handlers) queueCounts(c *edge.Call) ([]queueCount, error) {
-	moderated, err := c.Reach(edge.Moderator)
+	moderated, err := c.AccessibleSpaces(edge.Moderator)
 	if err != nil || !moderated.Any() {
 		return nil, err
 	}
@@ -62,7 +62,7 @@ func (g *Handlers) DashboardPage(c *edge.Call) error {
 	if err != nil {
 		return domain.Wrap(op, err)
 	}
-	tickets, err := c.Tickets(domain.TicketFilter{Opener: c.Who.User, State: domain.TicketOpen}, first)
+	tickets, err := c.Tickets(domain.TicketFilter{Opener: c.Caller.User, State: domain.TicketOpen}, first)
 	if err != nil {
 		return domain.Wrap(op, err)
 	}
@@ -72,7 +72,7 @@ func (g *Handlers) DashboardPage(c *edge.Call) error {
 	}
 	out := dashboard{Posts: posts.Posts, Comments: comments, Tickets: web.OwnTickets(c, &tickets),
 		Notices: web.NoticeViews(c, notices.Notices), Unread: notices.Unread,
-		Verified: c.Who.Verified, CanMail: g.account.CanMail() && account.HasMailbox(c.Who.Email)}
+		Verified: c.Caller.Verified, CanMail: g.account.CanMail() && account.HasMailbox(c.Caller.Email)}
 	if out.Waits, err = g.queueCounts(c); err != nil {
 		return err
 	}
@@ -94,7 +94,7 @@ func (g *Handlers) NoticesPage(c *edge.Call) error {
 	}
 	v := web.View{Title: "Notifications", Tab: "dashboard",
 		Data: &dashboard{Notices: web.NoticeViews(c, found.Notices), Unread: found.Unread,
-			Verified: c.Who.Verified, CanMail: g.account.CanMail() && account.HasMailbox(c.Who.Email)}}
+			Verified: c.Caller.Verified, CanMail: g.account.CanMail() && account.HasMailbox(c.Caller.Email)}}
 	web.Links(c, &v, "/dashboard/notices", page, c.Next("my-notices", found.Next))
 	return g.Render(c, http.StatusOK, "notices.html", v)
 }
@@ -112,15 +112,15 @@ func (g *Handlers) ReadNoticesForm(c *edge.Call, f *edge.Form) error {
 	if err != nil {
 		return err
 	}
-	pos, err := g.Services.Users.ReadNotices(c.Context(), domain.ReadNotices{Meta: meta, User: c.Who.User, UpTo: upTo.UTC()})
+	pos, err := g.Services.Users.ReadNotices(c.Context(), domain.ReadNotices{Meta: meta, User: c.Caller.User, UpTo: upTo.UTC()})
 	if err != nil {
 		return domain.Wrap("gateway.readNoticesForm", err)
 	}
 	c.SetPosition(pos)
 	if f.Get("from") == "list" {
-		return web.SeeNotice(c, "/dashboard/notices", "read")
+		return web.RedirectWithFlash(c, "/dashboard/notices", "read")
 	}
-	return web.SeeNotice(c, "/dashboard", "read")
+	return web.RedirectWithFlash(c, "/dashboard", "read")
 }
 
 // ownList is a list of the caller's posts or comments.

@@ -13,7 +13,7 @@ import (
 func (g *Edge) admit(c *Call) error {
 	a := c.Route.Access
 	if c.Route.Where == Anywhere && a > User {
-		r, err := c.Reach(a)
+		r, err := c.AccessibleSpaces(a)
 		if err == nil && !r.Any() {
 			err = domain.Errorf(domain.Forbidden, "")
 		}
@@ -27,11 +27,11 @@ func (g *Edge) admit(c *Call) error {
 		return nil
 	case err != nil && !closed:
 		return err
-	case closed && c.Who == nil && c.Route.Page: // the visitor may be a member
+	case closed && c.Caller == nil && c.Route.Page: // the visitor may be a member
 		return unauthorized()
-	case closed && c.Who != nil && c.Who.home != "":
+	case closed && c.Caller != nil && c.Caller.home != "":
 		return err
-	case a > User && !a.grants(c.Who.Roles):
+	case a > User && !a.grants(c.Caller.Roles):
 		return domain.Errorf(domain.Forbidden, "")
 	case closed && c.Route.Where == OfTicket, closed && c.deletesInThread():
 		c.Outsider = true
@@ -75,7 +75,7 @@ func (g *Edge) locate(c *Call) (err error) {
 		slug, err = g.spaceOfBulkAction(c)
 	}
 
-	if domain.KindOf(err) == domain.NotFound && (c.Who == nil || c.Who.home == "") {
+	if domain.KindOf(err) == domain.NotFound && (c.Caller == nil || c.Caller.home == "") {
 		return nil // the handler reports which resource is missing
 	}
 	if err != nil {
@@ -100,7 +100,7 @@ func (g *Edge) spaceOfPost(c *Call) (string, error) {
 // spaceOfBulkAction returns the space of the bulk action in the path, unless the request or its API key names a space.
 func (g *Edge) spaceOfBulkAction(c *Call) (string, error) {
 	slug, err := c.spaceInQuery()
-	if err != nil || slug != "" || len(c.QueryArgs().Peek("space")) > 0 || !g.AnySpace() || !g.Knows(domain.Format7) {
+	if err != nil || slug != "" || len(c.QueryArgs().Peek("space")) > 0 || !g.AnySpace() || !g.HasFormat(domain.Format7) {
 		return slug, err
 	}
 	id, err := c.ID("id")
@@ -114,7 +114,7 @@ func (g *Edge) spaceOfBulkAction(c *Call) (string, error) {
 // spaceOfResource returns the space of a ticket, API key or webhook. It skips the lookup, and returns the default
 // space, if no space role could add to the caller's server roles.
 func (g *Edge) spaceOfResource(c *Call) (string, error) {
-	if c.Operates() {
+	if c.IsOperator() {
 		return domain.FirstSpace, nil
 	}
 	if roles, err := c.Memberships(); err != nil || len(roles) == 0 {
@@ -151,12 +151,12 @@ func (g *Edge) lookUpSpace(c *Call) (string, error) {
 
 // visibleHints filters hints by the stream owner's current access to each space.
 func (g *Edge) visibleHints(s *Stream, hints []domain.Hint) []domain.Hint {
-	who := s.Who
+	who := s.Caller
 	if who.User.IsZero() {
 		who = nil
 	}
 	type standing struct{ admitted, moderates bool }
-	known := map[string]standing{domain.FirstSpace: {admitted: s.Who.home == ""}}
+	known := map[string]standing{domain.FirstSpace: {admitted: s.Caller.home == ""}}
 	return slices.DeleteFunc(hints, func(h domain.Hint) bool {
 		in, ok := known[h.Space]
 		if !ok {
@@ -178,7 +178,7 @@ func (g *Edge) checkSpaceRoles(s *Stream) error {
 	}
 	ctx, cancel := context.WithTimeout(s.Ctx, g.Config.RequestTimeout)
 	defer cancel()
-	switch _, now, err := g.visit(ctx, s.Who, s.there.Space); {
+	switch _, now, err := g.visit(ctx, s.Caller, s.there.Space); {
 	case domain.KindOf(err) == domain.Unavailable:
 		return errStopping
 	case err != nil || now.Roles != s.there.Roles:

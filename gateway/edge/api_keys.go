@@ -62,10 +62,10 @@ func (g *Edge) authenticateKey(c *Call, text []byte) (*Identity, error) {
 
 // KeyScopes returns the scopes of the caller's API key, or 0 if the caller is a person.
 func (c *Call) KeyScopes() (domain.Scopes, error) {
-	if c.Who == nil || c.Who.key.IsZero() {
+	if c.Caller == nil || c.Caller.key.IsZero() {
 		return 0, nil
 	}
-	k, err := c.Edge.activeKey(c.Context(), c.Who.key)
+	k, err := c.Edge.activeKey(c.Context(), c.Caller.key)
 	return k.Scopes, err
 }
 

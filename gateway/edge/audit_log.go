@@ -28,10 +28,10 @@ type auditDraft struct {
 // beginAudit makes the commands of an authenticated request carry its route's audit record.
 func (c *Call) beginAudit() error {
 	action := c.Route.Audit
-	if action == "" || action == NotAudited || c.Edge.Services.Audit == nil || !c.Edge.Knows(domain.Format6) {
+	if action == "" || action == NotAudited || c.Edge.Services.Audit == nil || !c.Edge.HasFormat(domain.Format6) {
 		return nil
 	}
-	if c.Route.Access == User && c.Route.Where != Anywhere && !c.Who.Roles.Moderates() {
+	if c.Route.Access == User && c.Route.Where != Anywhere && !c.Caller.Roles.Moderates() {
 		return nil // members share the route with staff
 	}
 
@@ -41,9 +41,9 @@ func (c *Call) beginAudit() error {
 	} else if c.Route.Page {
 		r.Via = domain.AuditViaPage
 	}
-	if c.Who != nil {
-		r.Actor = c.Who.User
-		r.ActorName = domain.AuditText(c.Who.Name)
+	if c.Caller != nil {
+		r.Actor = c.Caller.User
+		r.ActorName = domain.AuditText(c.Caller.Name)
 	}
 	r.TargetType, r.Target = c.pathTarget()
 	// Server-wide staff are admitted without finding the space.

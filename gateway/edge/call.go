@@ -25,17 +25,17 @@ import (
 // Call is the state of one request in the pipeline. It is invalid after the handler returns; see [Call.Detach].
 type Call struct {
 	*fasthttp.RequestCtx
-	Edge  *Edge
-	Route *Route
-	Who   *Identity     // the caller, with their roles in Space; nil if anonymous
-	self  *Identity     // the caller, with server roles only; nil means Who
-	Space *domain.Space // the request's space; nil is the default space
+	Edge   *Edge
+	Route  *Route
+	Caller *Identity     // the caller, with their roles in Space; nil if anonymous
+	self   *Identity     // the caller, with server roles only; nil means Caller
+	Space  *domain.Space // the request's space; nil is the default space
 	// Outsider means that the path names a resource in a space that the caller cannot read. The request does not enter
 	// that space, but former members can still read their tickets and delete their own content.
 	Outsider bool
-	Use      Use       // the kind of credential that identified Who
+	Use      Use       // the kind of credential that identified Caller
 	Sent     *Form     // cached by Form
-	Many     int       // page size if the request has no limit; 0 means DefaultLimit
+	PageSize int       // page size if the request has no limit; 0 means DefaultLimit
 	At       time.Time // timestamp of all the request's writes; UTC, in milliseconds
 	ctx      context.Context
 	cancel   context.CancelFunc
@@ -71,9 +71,9 @@ func (c *Call) Context() context.Context {
 	return c.ctx
 }
 
-// Within serves a subrequest of a batch. The subrequest shares the outer request's timestamp, context and remote
-// address.
-func (g *Edge) Within(c *Call, in *fasthttp.Request, handle func(*Call) error) *fasthttp.Response {
+// ServeSubrequest serves a subrequest of a batch. The subrequest shares the outer request's timestamp, context and
+// remote address.
+func (g *Edge) ServeSubrequest(c *Call, in *fasthttp.Request, handle func(*Call) error) *fasthttp.Response {
 	ctx := new(fasthttp.RequestCtx)
 	ctx.Init(in, c.RemoteAddr(), nil)
 	one := &Call{RequestCtx: ctx, Edge: g, Route: c.Route, At: c.At, ctx: c.Context()}
@@ -84,10 +84,10 @@ func (g *Edge) Within(c *Call, in *fasthttp.Request, handle func(*Call) error) *
 }
 
 // Viewer returns the caller for visibility checks. An anonymous caller is the zero Viewer.
-func (c *Call) Viewer() domain.Viewer { return c.Who.Viewer() }
+func (c *Call) Viewer() domain.Viewer { return c.Caller.Viewer() }
 
 // Author returns the caller as the author of new content.
-func (c *Call) Author() domain.Author { return domain.Author{ID: c.Who.User, Name: c.Who.Name} }
+func (c *Call) Author() domain.Author { return domain.Author{ID: c.Caller.User, Name: c.Caller.Name} }
 
 // FreshMeta returns metadata with a random command ID, for commands without an idempotency key.
 func (c *Call) FreshMeta() domain.Meta {
@@ -110,13 +110,13 @@ func (c *Call) Meta() (domain.Meta, error) {
 	}
 
 	var user domain.ID
-	if c.Who != nil {
-		user = c.Who.User
+	if c.Caller != nil {
+		user = c.Caller.User
 	}
-	c.audit.edit(func() { c.audit.body = sha256.Sum256(c.Asked()) })
+	c.audit.edit(func() { c.audit.body = sha256.Sum256(c.IdempotentBody()) })
 	return domain.Meta{
 		ID:   domain.KeyCommandID(user, c.Route.Method+" "+string(c.URI().PathOriginal()), key),
-		Body: domain.Hash64(c.Asked()), At: c.At,
+		Body: domain.Hash64(c.IdempotentBody()), At: c.At,
 	}, nil
 }
 
@@ -128,7 +128,7 @@ func (c *Call) RetryMeta() domain.Meta {
 		return c.FreshMeta()
 	}
 	return domain.Meta{At: c.At,
-		ID: domain.DerivedCommandID("retry", c.Who.User[:], c.Method(), c.RequestURI(), key, c.Asked())}
+		ID: domain.DerivedCommandID("retry", c.Caller.User[:], c.Method(), c.RequestURI(), key, c.IdempotentBody())}
 }
 
 // Locale returns the locale of new content: named if it is set, otherwise the preference in Accept-Language.
@@ -207,8 +207,8 @@ func (c *Call) Limit() (int, error) {
 	if err != nil {
 		return 0, err
 	}
-	if s == "" && c.Many > 0 {
-		return c.Many, nil
+	if s == "" && c.PageSize > 0 {
+		return c.PageSize, nil
 	}
 	return parseLimit(s)
 }
@@ -343,5 +343,5 @@ func OptionalID(s string) (domain.ID, error) {
 	return id, nil
 }
 
-// Operates reports whether the caller is an operator. Only operators handle tickets about rules.
-func (c *Call) Operates() bool { return c.Who != nil && c.Who.Roles.Has(domain.RoleOperator) }
+// IsOperator reports whether the caller is an operator. Only operators handle tickets about rules.
+func (c *Call) IsOperator() bool { return c.Caller != nil && c.Caller.Roles.Has(domain.RoleOperator) }

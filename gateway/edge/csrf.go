@@ -141,8 +141,8 @@ func (g *Edge) bindingOf(c *Call) Binding {
 		}
 		return nil
 	}
-	if c.Who != nil {
-		return SessionBinding(c.Who)
+	if c.Caller != nil {
+		return SessionBinding(c.Caller)
 	}
 	if c.Route.Access != Open {
 		return nil
@@ -164,13 +164,13 @@ func (g *Edge) bindingOf(c *Call) Binding {
 	return SessionBinding(id)
 }
 
-// PreName returns the name of the pre-session cookie, which sign-in and sign-up pages set. A pre-session never becomes
-// a session.
-func (g *Edge) PreName() string { return g.hostCookie("pre") }
+// PreSessionCookieName returns the name of the pre-session cookie, which sign-in and sign-up pages set. A pre-session
+// never becomes a session.
+func (g *Edge) PreSessionCookieName() string { return g.hostCookie("pre") }
 
 // preSession returns the request's pre-session ID, or nil if the cookie is missing, malformed or repeated.
 func (g *Edge) preSession(h *fasthttp.RequestHeader) []byte {
-	value, count := OneCookie(h, g.PreName())
+	value, count := OneCookie(h, g.PreSessionCookieName())
 	if count != 1 {
 		return nil
 	}
@@ -201,11 +201,11 @@ func (g *Edge) FormToken(c *Call) string {
 			pre = make([]byte, preBytes)
 			rand.Read(pre) // never fails
 		}
-		g.WriteCookie(c, g.PreName(), base64.RawURLEncoding.EncodeToString(pre), preAge)
+		g.WriteCookie(c, g.PreSessionCookieName(), base64.RawURLEncoding.EncodeToString(pre), preAge)
 		return g.CSRF.Token(preBinding(pre))
 	}
-	if c.Who != nil && c.Use == ForBrowser {
-		return g.CSRF.Token(SessionBinding(c.Who))
+	if c.Caller != nil && c.Use == ForBrowser {
+		return g.CSRF.Token(SessionBinding(c.Caller))
 	}
 	return ""
 }
@@ -214,5 +214,5 @@ func (g *Edge) FormToken(c *Call) string {
 func (g *Edge) CSRFToken(c *Call) error {
 	return c.Reply(200, struct {
 		Token string `json:"csrfToken"`
-	}{g.CSRF.Token(SessionBinding(c.Who))})
+	}{g.CSRF.Token(SessionBinding(c.Caller))})
 }

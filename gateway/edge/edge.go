@@ -52,7 +52,7 @@ type Edge struct {
 	Translate func(c *Call, tag, message string) string
 	// SignInPage renders the sign-in page in response to a form from a signed-out user. The page carries the form in
 	// kept, and next is the page that the form came from.
-	SignInPage func(c *Call, next string, kept Kept) error
+	SignInPage func(c *Call, next string, kept PreservedForm) error
 	Timing     Timing // of event streams
 
 	health    Health

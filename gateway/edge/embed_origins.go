@@ -67,16 +67,16 @@ func (c *Call) EmbeddedSpace(slug, origin string) (*domain.Space, error) {
 // allows that origin. An origin that has CORS access only because it embeds a space can use no other credentials.
 func (g *Edge) checkEmbedding(c *Call) error {
 	origin := c.Request.Header.PeekBytes(hdrOrigin)
-	if c.Who != nil && c.Who.scope.Origin != "" {
+	if c.Caller != nil && c.Caller.scope.Origin != "" {
 		return g.checkWidgetToken(c, string(origin))
 	}
 
 	switch {
 	case !corsAllowed(c.RequestCtx) || allowedOrigins(g.Config.Origins).allow(origin):
 		return nil
-	case strings.HasPrefix(c.Route.Pattern, "/api/embed/") && c.Who == nil: // these handlers check the origin
+	case strings.HasPrefix(c.Route.Pattern, "/api/embed/") && c.Caller == nil: // these handlers check the origin
 		return nil
-	case c.Who != nil:
+	case c.Caller != nil:
 		return domain.CodeOtherOrigin.Errorf("A site that embeds comments can only use the widget's access tokens.")
 	case c.Route.Where != Anywhere && !g.EmbedSettings(c.Space).Allows(string(origin)):
 		return errNotEmbedded
@@ -85,12 +85,12 @@ func (g *Edge) checkEmbedding(c *Call) error {
 }
 
 func (g *Edge) checkWidgetToken(c *Call, origin string) error {
-	scope := c.Who.scope
+	scope := c.Caller.scope
 	if origin != "" && origin != scope.Origin {
 		return errNotEmbedded
 	}
 	space, err := c.EmbeddedSpace(scope.Space, scope.Origin)
-	if err == nil && c.Who.Guest && c.Route.Publishes {
+	if err == nil && c.Caller.Guest && c.Route.Publishes {
 		return g.CheckGuests(space)
 	}
 	return err

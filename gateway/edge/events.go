@@ -23,7 +23,7 @@ var (
 // Events streams changes to the caller as server-sent events, until the session ends, the client disconnects or the
 // gateway stops.
 func (g *Edge) Events(c *Call) error {
-	if c.Who == nil && c.hasCookie() {
+	if c.Caller == nil && c.hasCookie() {
 		return domain.CodeSessionEnded.Errorf("") // tell the browser that its session has ended
 	}
 
@@ -81,20 +81,20 @@ func (g *Edge) OpenStream(c *Call) (*Stream, error) {
 	s.request = RequestID(c.RequestCtx)
 	s.Timing = g.Timing
 	s.checked = time.Now()
-	s.there = c.Who
+	s.there = c.Caller
 	return s, nil
 }
 
-// WhileIn closes the caller's connection if their session ends or their roles change before done is called. Long
+// WatchAccess closes the caller's connection if their session ends or their roles change before done is called. Long
 // downloads use it so that they stop when access is revoked.
-func (g *Edge) WhileIn(c *Call) (done func(), err error) {
-	_, done, err = g.WhileInSpace(c)
+func (g *Edge) WatchAccess(c *Call) (done func(), err error) {
+	_, done, err = g.WatchSpaceAccess(c)
 	return done, err
 }
 
-// WhileInSpace is [Edge.WhileIn] for a response that depends on the caller's role in the request's space. A change of
-// that role closes no connection, so the handler must call check regularly, and stop if it fails.
-func (g *Edge) WhileInSpace(c *Call) (check func() error, done func(), err error) {
+// WatchSpaceAccess is [Edge.WatchAccess] for a response that depends on the caller's role in the request's space. A
+// change of that role closes no connection, so the handler must call check regularly, and stop if it fails.
+func (g *Edge) WatchSpaceAccess(c *Call) (check func() error, done func(), err error) {
 	s, err := g.OpenStream(c)
 	if err != nil {
 		return nil, nil, err
@@ -180,7 +180,7 @@ func (g *Edge) stream(s *Stream, w *bufio.Writer) {
 		g.checkStaffPolicy(s)
 		g.checkStreamMembership(s)
 		if s.Ctx.Err() != nil || (err != nil && !errors.Is(err, context.DeadlineExceeded)) {
-			s.Goodbye(w)
+			s.SendEnd(w)
 			return
 		}
 		if g.write(s, w, &c) != nil {
@@ -188,19 +188,19 @@ func (g *Edge) stream(s *Stream, w *bufio.Writer) {
 		}
 		if time.Since(checked) >= s.Timing.Recheck || s.expired(g.Now()) {
 			checked = time.Now()
-			if err := g.StillIn(s); err != nil {
+			if err := g.RevalidateStream(s); err != nil {
 				s.Cancel(err)
 				continue
 			}
 		}
-		s.Rest()
+		s.Pause()
 	}
 }
 
-// StillIn revalidates a stream's credentials. It returns the reason to end the stream, or nil if the API key or session
-// is still valid and the user's roles are unchanged.
-func (g *Edge) StillIn(s *Stream) error {
-	if s.Who.User.IsZero() {
+// RevalidateStream checks a stream's credentials again. It returns the reason to end the stream, or nil if the API key
+// or session is still valid and the user's roles are unchanged.
+func (g *Edge) RevalidateStream(s *Stream) error {
+	if s.Caller.User.IsZero() {
 		return nil // anonymous
 	}
 	if s.expired(g.Now()) {
@@ -210,28 +210,28 @@ func (g *Edge) StillIn(s *Stream) error {
 	ctx, cancel := context.WithTimeout(s.Ctx, g.Config.RequestTimeout)
 	defer cancel()
 	if s.Use == ForKey {
-		return g.checkKeyActive(ctx, s.Who.key)
+		return g.checkKeyActive(ctx, s.Caller.key)
 	}
 
-	us, err := g.Services.Users.Session(ctx, s.Who.User, s.Who.Session)
+	us, err := g.Services.Users.Session(ctx, s.Caller.User, s.Caller.Session)
 	switch {
 	case domain.KindOf(err) == domain.Unavailable:
 		return errStopping // unknown; the client reconnects and is authenticated again
 	case err != nil || !us.Session.Alive(g.Now()):
 		return errSessionOver
-	case g.applyStaffPolicy(identityOf(us, g.Now())).Roles != s.Who.Roles:
+	case g.applyStaffPolicy(identityOf(us, g.Now())).Roles != s.Caller.Roles:
 		return errRolesChanged
 	}
 	return nil
 }
 
-// GoesOn is the loop condition of a stream without a watch. It pauses, revalidates the credentials, and reports whether
-// the stream may continue. If not, it sends the end event.
-func (g *Edge) GoesOn(s *Stream, w *bufio.Writer) bool {
-	s.Rest()
+// ContinueStream is the loop condition of a stream without a watch. It pauses, revalidates the credentials, and reports
+// whether the stream may continue. If not, it sends the end event.
+func (g *Edge) ContinueStream(s *Stream, w *bufio.Writer) bool {
+	s.Pause()
 	if s.Ctx.Err() == nil && (time.Since(s.checked) >= s.Timing.Recheck || s.expired(g.Now())) {
 		s.checked = time.Now()
-		if err := g.StillIn(s); err != nil {
+		if err := g.RevalidateStream(s); err != nil {
 			s.Cancel(err)
 		}
 	}
@@ -242,7 +242,7 @@ func (g *Edge) GoesOn(s *Stream, w *bufio.Writer) bool {
 		s.Cancel(err)
 	}
 	if s.Ctx.Err() != nil {
-		s.Goodbye(w)
+		s.SendEnd(w)
 		return false
 	}
 	return true
@@ -250,7 +250,7 @@ func (g *Edge) GoesOn(s *Stream, w *bufio.Writer) bool {
 
 // expired reports whether the stream's bearer token or API key has expired. Session cookies are renewed instead.
 func (s *Stream) expired(now time.Time) bool {
-	return s.Use != ForBrowser && !s.Who.Expires.IsZero() && !now.Before(s.Who.Expires)
+	return s.Use != ForBrowser && !s.Caller.Expires.IsZero() && !now.Before(s.Caller.Expires)
 }
 
 // next waits for changes until the next heartbeat is due.
@@ -260,8 +260,8 @@ func (s *Stream) next() (domain.Changes, error) {
 	return s.watch.Next(ctx)
 }
 
-// Rest pauses to batch changes, which limits a busy feed to a few writes per second and client.
-func (s *Stream) Rest() {
+// Pause waits to batch changes, which limits a busy feed to a few writes per second and client.
+func (s *Stream) Pause() {
 	t := time.NewTimer(s.Timing.Pause)
 	defer t.Stop()
 	select {
@@ -276,7 +276,7 @@ func (g *Edge) sendReady(s *Stream, w *bufio.Writer) error {
 	cancel()
 	c, err := s.watch.Next(now) // missed changes, or the current position
 	if err != nil && !errors.Is(err, context.Canceled) {
-		s.Goodbye(w)
+		s.SendEnd(w)
 		return err
 	}
 	_, _ = w.WriteString("retry: 3000\nevent: ready\ndata: {\"type\":\"ready\"}\n\n") // Flush reports a failure
@@ -309,8 +309,8 @@ func (g *Edge) write(s *Stream, w *bufio.Writer, c *domain.Changes) error {
 	return w.Flush()
 }
 
-// Goodbye sends the end event, with the reason.
-func (s *Stream) Goodbye(w *bufio.Writer) {
+// SendEnd sends the end event, with the reason.
+func (s *Stream) SendEnd(w *bufio.Writer) {
 	reason := errStopping
 	for _, known := range []error{errSessionOver, errRolesChanged} {
 		if errors.Is(context.Cause(s.Ctx), known) {

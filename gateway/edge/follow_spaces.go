@@ -15,7 +15,7 @@ func SlugOf(name string) string {
 }
 
 // CanFollowSpaces reports whether the cluster can store follows of spaces.
-func (g *Edge) CanFollowSpaces() bool { return g.CanFollow() && g.Knows(domain.Format7) }
+func (g *Edge) CanFollowSpaces() bool { return g.CanFollow() && g.HasFormat(domain.Format7) }
 
 // FollowsSpace reports whether a list of follows includes a space.
 func FollowsSpace(follows []domain.Follow, slug string) bool {
@@ -25,7 +25,7 @@ func FollowsSpace(follows []domain.Follow, slug string) bool {
 // FollowSpace makes the caller follow a space, and sets the response's position. A space that the caller cannot read
 // is NotFound. Like the other functions for follows of spaces, it also accepts a [domain.CategoryKey].
 func (c *Call) FollowSpace(slug string) error {
-	if err := c.Needs(domain.Format7); err != nil {
+	if err := c.RequireFormat(domain.Format7); err != nil {
 		return err
 	}
 	if err := c.CheckFollowable(slug); err != nil {
@@ -60,7 +60,7 @@ func (c *Call) FollowOwnSite(slug string) error {
 
 	// The request's idempotency key belongs to the command that added the site. Both of these are idempotent.
 	notifications := c.Edge.Services.Notifications
-	user := c.Who.User
+	user := c.Caller.User
 	_, err := notifications.ChangeFollows(c.Context(), domain.ChangeFollows{Meta: c.FreshMeta(), User: user,
 		Follow: domain.SpaceFollowID(slug), Space: slug})
 	if err != nil {

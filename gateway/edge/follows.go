@@ -6,15 +6,15 @@ import (
 )
 
 // CanFollow reports whether the cluster can store follows. Pages hide their controls otherwise.
-func (g *Edge) CanFollow() bool { return g.Services.Follows != nil && g.Knows(domain.Format6) }
+func (g *Edge) CanFollow() bool { return g.Services.Follows != nil && g.HasFormat(domain.Format6) }
 
 // Follows lists the threads that the caller follows, oldest follow first. It includes threads that the caller can no
 // longer read, and is empty for visitors.
 func (c *Call) Follows() ([]domain.Follow, error) {
-	if c.Who == nil || !c.Edge.CanFollow() {
+	if c.Caller == nil || !c.Edge.CanFollow() {
 		return nil, nil
 	}
-	follows, err := c.Edge.Services.Follows.Follows(c.Context(), c.Who.User)
+	follows, err := c.Edge.Services.Follows.Follows(c.Context(), c.Caller.User)
 	return follows, domain.Wrap("gateway.Follows", err)
 }
 
@@ -55,13 +55,13 @@ func (c *Call) Unfollow(post domain.ID) error {
 }
 
 func (c *Call) changeFollows(cmd domain.ChangeFollows) (err error) {
-	if err := c.Needs(domain.Format6); err != nil {
+	if err := c.RequireFormat(domain.Format6); err != nil {
 		return err
 	}
 	if cmd.Meta, err = c.Meta(); err != nil {
 		return err
 	}
-	cmd.User = c.Who.User
+	cmd.User = c.Caller.User
 	position, err := c.Edge.Services.Notifications.ChangeFollows(c.Context(), cmd)
 	if err == nil {
 		c.SetPosition(position)

@@ -81,9 +81,9 @@ func (f *Form) textBytes() (n int) {
 	return n
 }
 
-// Asked returns the bytes that an idempotency key is bound to: the body, or a form's fields and files. A form's CSRF
-// token and multipart boundaries are left out, because they differ in every request.
-func (c *Call) Asked() []byte {
+// IdempotentBody returns the bytes that an idempotency key is bound to: the body, or a form's fields and files. A
+// form's CSRF token and multipart boundaries are left out, because they differ in every request.
+func (c *Call) IdempotentBody() []byte {
 	if c.Sent == nil {
 		return c.PostBody()
 	}

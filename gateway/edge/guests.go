@@ -39,16 +39,16 @@ func (g *Edge) ChargeGuestSignIn(c *Call, space string) error {
 }
 
 func (g *Edge) chargeGuestComment(c *Call) error {
-	if c.Who == nil || !c.Who.Guest || !c.Route.Publishes {
+	if c.Caller == nil || !c.Caller.Guest || !c.Route.Publishes {
 		return nil
 	}
-	if err := g.chargeGuest(c, guestComments, c.Who.home); err != nil {
+	if err := g.chargeGuest(c, guestComments, c.Caller.home); err != nil {
 		return err
 	}
 
 	q := guestSpaceComments
 	q.burst *= g.limits.scale
-	return c.limited(q, g.limits.take(g.limits.accountKey(keyed, q.name+"\x00"+c.Who.home), q))
+	return c.limited(q, g.limits.take(g.limits.accountKey(keyed, q.name+"\x00"+c.Caller.home), q))
 }
 
 // chargeGuest charges a request to the caller's network in a space.

@@ -24,7 +24,7 @@ func (c *Call) CheckImageUploads(space *domain.Space) error {
 	switch {
 	case c.Edge.Services.Images == nil || !c.Edge.ImageUploads(space):
 		return domain.Errorf(domain.Forbidden, "Image uploads are turned off here.")
-	case c.Who == nil || c.Who.Guest:
+	case c.Caller == nil || c.Caller.Guest:
 		return errGuest
 	}
 	return nil
@@ -40,7 +40,7 @@ func (c *Call) CheckImageSetting(to *bool, space *domain.Space) error {
 	if to == nil {
 		return nil
 	}
-	if err := c.Needs(domain.Format7); err != nil || !*to || c.Edge.ImageUploads(space) {
+	if err := c.RequireFormat(domain.Format7); err != nil || !*to || c.Edge.ImageUploads(space) {
 		return err
 	}
 	if c.Edge.Services.Images == nil {
@@ -63,14 +63,14 @@ func (c *Call) StoreImage(meta domain.Meta, file []byte, use domain.ImageUse) (d
 
 	q := imageUploads
 	q.burst *= c.Edge.limits.scale
-	if err := c.limited(q, c.Edge.limits.take(limitKey{class: keyed, kind: 'i', who: c.Who.User}, q)); err != nil {
+	if err := c.limited(q, c.Edge.limits.take(limitKey{class: keyed, kind: 'i', who: c.Caller.User}, q)); err != nil {
 		return domain.Image{}, err
 	}
 
 	values := context.WithoutCancel(c.Context())
 	ctx, cancel := context.WithTimeout(domain.WithoutAudit(values), ImportExpiry)
 	defer cancel()
-	image, err := c.storeImage(ctx, file, domain.SaveImage{Meta: meta, Owner: c.Who.User, Space: c.Slug(), Use: use})
+	image, err := c.storeImage(ctx, file, domain.SaveImage{Meta: meta, Owner: c.Caller.User, Space: c.Slug(), Use: use})
 	c.cancel()
 	c.ctx, c.cancel = context.WithTimeout(values, c.Route.Timeout)
 	return image, domain.Wrap("gateway.StoreImage", err)

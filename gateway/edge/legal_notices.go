@@ -8,12 +8,12 @@ import (
 	"ticketing/domain"
 )
 
-// NeedsNotices returns an error until the cluster can store legal notices.
-func (c *Call) NeedsNotices() error {
+// RequireNotices returns an error until the cluster can store legal notices.
+func (c *Call) RequireNotices() error {
 	if c.Edge.Services.Notices == nil {
 		return NotFound()
 	}
-	return c.Needs(domain.Format8)
+	return c.RequireFormat(domain.Format8)
 }
 
 // NoticeOf validates a sender's input, and adds its faults to f. See [domain.CheckNotice] for the names of the fields.

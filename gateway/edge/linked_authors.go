@@ -262,8 +262,8 @@ func (c *Call) LinkedAuthors(author domain.ID, space string) ([]LinkedAuthor, er
 	return all, domain.Wrap(op, err)
 }
 
-// KeepMailboxLink stores the link of an address that an account gives up, so that a ban reaches the address even if it
+// StoreMailboxLink stores the link of an address that an account gives up, so that a ban reaches the address even if it
 // comes later. Without a ban or mute, the link expires after [domain.LinkLife].
-func (c *Call) KeepMailboxLink(user domain.ID, email string) {
+func (c *Call) StoreMailboxLink(user domain.ID, email string) {
 	c.RecordSightings(domain.FirstSpace, Sighting{Author: user, Since: user.Time(), Email: email})()
 }

@@ -80,9 +80,9 @@ func (c *Call) IDs() (ids []domain.ID, err error) {
 	return ids, nil
 }
 
-// Unchanged sets the ETag and reports whether it matches If-None-Match. If so, it sets the status to 304, and the
-// handler must not write a body.
-func (c *Call) Unchanged(tag []byte) bool {
+// CheckNotModified sets the ETag and reports whether it matches If-None-Match. If so, it sets the status to 304, and
+// the handler must not write a body.
+func (c *Call) CheckNotModified(tag []byte) bool {
 	c.Response.Header.SetCanonical(HdrETag, tag)
 	c.tagged = true
 	return c.notModified(tag)
@@ -110,7 +110,7 @@ func sameTag(known, tag []byte) bool {
 	return string(bytes.TrimSpace(known)) == "*"
 }
 
-// Item is [Call.Unchanged] with an item's version as the ETag.
+// Item is [Call.CheckNotModified] with an item's version as the ETag.
 func (c *Call) Item(version uint64) bool {
 	c.SetETag(version)
 	return c.notModified(strconv.AppendUint(nil, version, 10))
@@ -132,12 +132,12 @@ func (c *Call) finish() {
 	h := &c.Response.Header
 	if !c.tagged {
 		sum := sha256.Sum256(c.Response.Body())
-		if c.Unchanged([]byte(`W/"` + base64.RawURLEncoding.EncodeToString(sum[:12]) + `"`)) {
+		if c.CheckNotModified([]byte(`W/"` + base64.RawURLEncoding.EncodeToString(sum[:12]) + `"`)) {
 			c.Response.ResetBody()
 			return
 		}
 	}
-	if body := c.Response.Body(); len(body) >= compressFrom && len(h.PeekBytes(hdrEncoding)) == 0 && c.TakesGzip() {
+	if body := c.Response.Body(); len(body) >= compressFrom && len(h.PeekBytes(hdrEncoding)) == 0 && c.AcceptsGzip() {
 		c.Response.SetBodyRaw(Gzip(body))
 		c.Compressed()
 	}
@@ -146,8 +146,8 @@ func (c *Call) finish() {
 // Gzip compresses b at the fastest level.
 func Gzip(b []byte) []byte { return fasthttp.AppendGzipBytesLevel(nil, b, fasthttp.CompressBestSpeed) }
 
-// TakesGzip reports whether Accept-Encoding allows gzip.
-func (c *Call) TakesGzip() bool { return c.Request.Header.HasAcceptEncoding("gzip") }
+// AcceptsGzip reports whether Accept-Encoding allows gzip.
+func (c *Call) AcceptsGzip() bool { return c.Request.Header.HasAcceptEncoding("gzip") }
 
 // Compressed sets the headers of a gzip-compressed body.
 func (c *Call) Compressed() {

@@ -36,7 +36,7 @@ func (g *Edge) Attempt(c *Call, email string) (Attempt, error) {
 // AttemptInSession starts an attempt to confirm the password of the caller's own account. Failures are counted per
 // session: a stolen session cannot guess the password, and failed sign-ins elsewhere do not block this session.
 func (g *Edge) AttemptInSession(c *Call) (Attempt, error) {
-	a := Attempt{g.limits, limitKey{class: Auth, kind: 's', who: c.Who.Session}}
+	a := Attempt{g.limits, limitKey{class: Auth, kind: 's', who: c.Caller.Session}}
 	return a, a.begin(c)
 }
 
@@ -127,8 +127,8 @@ func (g *Edge) deviceCookie() string {
 	return "__Host-device"
 }
 
-// KnowsBrowser reports whether the browser has a device cookie for the account with a normalized email address.
-func (g *Edge) KnowsBrowser(c *Call, email string) bool {
+// HasDeviceCookie reports whether the browser has a device cookie for the account with a normalized email address.
+func (g *Edge) HasDeviceCookie(c *Call, email string) bool {
 	_, ok := g.limits.device(c.Request.Header.Cookie(g.deviceCookie()), email)
 	return ok
 }

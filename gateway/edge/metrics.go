@@ -115,8 +115,8 @@ func (g *Edge) logAccess(c *Call, status int, took time.Duration) {
 		slog.String("route", c.Route.Pattern), slog.String("path", c.loggedPath()),
 		slog.Int("status", status), slog.Duration("took", took), slog.String("from", g.clientAddr(c.RequestCtx).String()),
 	}
-	if c.Who != nil {
-		attrs = append(attrs, slog.String("user", c.Who.User.String()))
+	if c.Caller != nil {
+		attrs = append(attrs, slog.String("user", c.Caller.User.String()))
 	}
 	g.Log.LogAttrs(context.Background(), g.accessLevel(), "request", attrs...)
 }

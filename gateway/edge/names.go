@@ -16,9 +16,9 @@ func (g *Edge) NewestName(c *Call, a *domain.Author) {
 	}
 }
 
-// Called returns a memoizing function that looks up a user's current name in the read model. An unknown user's name is
-// "".
-func (g *Edge) Called(c *Call) func(domain.ID) string {
+// NameLookup returns a memoizing function that looks up a user's current name in the read model. An unknown user's name
+// is "".
+func (g *Edge) NameLookup(c *Call) func(domain.ID) string {
 	known := map[domain.ID]string{{}: ""}
 	return func(id domain.ID) string {
 		name, asked := known[id]

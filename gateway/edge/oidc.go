@@ -23,7 +23,9 @@ type OIDCProvider struct {
 }
 
 // HasIdentities reports whether the cluster can store linked identities.
-func (g *Edge) HasIdentities() bool { return g.Services.Identities != nil && g.Knows(domain.Format6) }
+func (g *Edge) HasIdentities() bool {
+	return g.Services.Identities != nil && g.HasFormat(domain.Format6)
+}
 
 func (g *Edge) storedOIDC() domain.OIDCSettings {
 	if g.Services.Site == nil {

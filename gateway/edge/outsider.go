@@ -30,12 +30,12 @@ func (c *Call) OutOfReach(post domain.ID, space string, closed error) bool {
 
 // leftTokenSpace reports whether a post has moved out of the space to which the caller's token is restricted.
 func (c *Call) leftTokenSpace(id domain.ID) bool {
-	if c.Who == nil || c.Who.scope.IsZero() {
+	if c.Caller == nil || c.Caller.scope.IsZero() {
 		return false
 	}
 	post, err := c.Edge.Services.Posts.Post(c.Context(), id)
 	// A guest has written in one space only, so the moves from before format 8 need no record.
-	return err == nil && post.Space != c.Who.home && (post.Relocation.Left(c.Who.home) || (post.Relocated && c.Who.Guest))
+	return err == nil && post.Space != c.Caller.home && (post.Relocation.Left(c.Caller.home) || (post.Relocated && c.Caller.Guest))
 }
 
 // HideSpaces clears the slugs of the spaces that the caller cannot read.

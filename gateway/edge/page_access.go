@@ -5,13 +5,13 @@ package edge
 func (c *Call) MayOpen(pattern, space string) bool {
 	route := c.Edge.pages[pattern]
 	switch {
-	case route == nil || c.Who == nil:
+	case route == nil || c.Caller == nil:
 		return false
 	case space != "":
 		who, err := c.In(space)
 		return err == nil && route.Where != OnServer && route.Access.grants(who.Roles)
 	case route.Where == Anywhere:
-		reach, _ := c.Reach(route.Access) // a failed lookup hides the link
+		reach, _ := c.AccessibleSpaces(route.Access) // a failed lookup hides the link
 		return reach.Any()
 	}
 	return route.Where != InPath && route.Access.grants(c.Self().Roles)

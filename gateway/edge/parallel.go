@@ -8,9 +8,9 @@ import (
 // maxSideBySide limits the concurrency within one request.
 const maxSideBySide = 64
 
-// SideBySide runs do(0) to do(n-1) concurrently and returns their errors by index. A panic becomes that call's error,
-// and does not affect the other calls.
-func (g *Edge) SideBySide(n int, do func(i int) error) []error {
+// RunConcurrently runs do(0) to do(n-1) concurrently and returns their errors by index. A panic becomes that call's
+// error, and does not affect the other calls.
+func (g *Edge) RunConcurrently(n int, do func(i int) error) []error {
 	errs := make([]error, n)
 	var wg sync.WaitGroup
 	slots := make(chan struct{}, maxSideBySide)

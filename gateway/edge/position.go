@@ -106,9 +106,9 @@ func (g *Edge) waitForEffects(ctx context.Context, positions []domain.Position) 
 	return nil
 }
 
-// Show waits until this node shows a write of this request, for a handler that reads it back. It gives up silently
-// after two seconds.
-func (c *Call) Show(positions ...domain.Position) {
+// AwaitVisible waits until this node shows a write of this request, for a handler that reads it back. It gives up
+// silently after two seconds.
+func (c *Call) AwaitVisible(positions ...domain.Position) {
 	ctx, cancel := context.WithTimeout(c.Context(), positionWait)
 	defer cancel()
 	_ = c.Edge.waitForEffects(ctx, positions)
@@ -140,7 +140,7 @@ func (c *Call) sendPosition() {
 
 	positions := c.written.List()
 	switch {
-	case len(positions) == 0 || !c.Edge.Knows(domain.Format8):
+	case len(positions) == 0 || !c.Edge.HasFormat(domain.Format8):
 		if c.position.Service == "" {
 			return
 		}
@@ -153,7 +153,7 @@ func (c *Call) sendPosition() {
 	}
 
 	if excess := len(positions) - domain.MaxPositions; excess > 0 {
-		c.Show(positions[:excess]...)
+		c.AwaitVisible(positions[:excess]...)
 		positions = positions[excess:]
 	}
 	if c.Route.Page {

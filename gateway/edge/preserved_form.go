@@ -48,14 +48,16 @@ func (f *Form) Typed() (all []string) {
 	return all
 }
 
-// Kept is an encrypted preserved form, or empty.
-type Kept string
+// PreservedForm is an encrypted preserved form, or empty.
+type PreservedForm string
 
 // Large reports whether a prompt must include the preserved form only once, in the field "kept_large".
-func (k Kept) Large() bool { return len(k) > maxInlineKept }
+func (k PreservedForm) Large() bool { return len(k) > maxInlineKept }
 
-// Kept returns the preserved form that the form of a prompt carries.
-func (f *Form) Kept() Kept { return Kept(cmp.Or(f.Get(largeKeptField), f.Get(keptField))) }
+// Preserved returns the preserved form that the form of a prompt carries.
+func (f *Form) Preserved() PreservedForm {
+	return PreservedForm(cmp.Or(f.Get(largeKeptField), f.Get(keptField)))
+}
 
 // preservedForm is a refused request. Its plaintext is a line of JSON, followed by the body.
 type preservedForm struct {
@@ -71,13 +73,13 @@ func (g *Edge) formBox() secretbox.Box {
 	return secretbox.New(g.Keys.Secret(), "ticketing preserved form 1")
 }
 
-func (g *Edge) sealForm(p *preservedForm) Kept {
+func (g *Edge) sealForm(p *preservedForm) PreservedForm {
 	head, _ := json.Marshal(p) // cannot fail for this type
 	sealed := g.formBox().Seal(slices.Concat(head, []byte("\n"), p.body), nil)
-	return Kept(base64.RawURLEncoding.EncodeToString(sealed))
+	return PreservedForm(base64.RawURLEncoding.EncodeToString(sealed))
 }
 
-func (g *Edge) openForm(kept Kept) (p preservedForm, ok bool) {
+func (g *Edge) openForm(kept PreservedForm) (p preservedForm, ok bool) {
 	sealed, _ := base64.RawURLEncoding.DecodeString(string(kept)) // Open refuses a damaged value
 	plain, ok := g.formBox().Open(sealed, nil)
 	if !ok {
@@ -92,7 +94,7 @@ func (g *Edge) openForm(kept Kept) (p preservedForm, ok bool) {
 
 // preserveForm returns the form of a refused request, or "" if there is none to preserve. A script cannot show the
 // prompt, so app.js repeats its request as an ordinary form.
-func (g *Edge) preserveForm(c *Call) (Kept, error) {
+func (g *Edge) preserveForm(c *Call) (PreservedForm, error) {
 	h := &c.Request.Header
 	if !c.IsPost() || h.Peek("HX-Request") != nil {
 		return "", nil
@@ -100,20 +102,20 @@ func (g *Edge) preserveForm(c *Call) (Kept, error) {
 
 	p := &preservedForm{URL: string(c.RequestURI()), Referer: string(h.Referer()), ContentType: string(h.ContentType()),
 		At: c.At, Draft: c.Resumed(), body: c.PostBody()}
-	if c.Who == nil {
+	if c.Caller == nil {
 		return g.preserveAnonymousForm(c, p), nil
 	}
 
 	if err := g.CheckToken(c); err != nil {
 		return "", err
 	}
-	p.Sender = c.Who.User
+	p.Sender = c.Caller.User
 	return g.sealForm(p), nil
 }
 
 // preserveAnonymousForm preserves a form whose CSRF token cannot be verified. Forms with credentials are dropped,
 // because another user may sign in.
-func (g *Edge) preserveAnonymousForm(c *Call, p *preservedForm) Kept {
+func (g *Edge) preserveAnonymousForm(c *Call, p *preservedForm) PreservedForm {
 	f, err := c.Form()
 	if err != nil || c.Route.Class == Auth {
 		return ""
@@ -139,8 +141,8 @@ const replayedDraft = "replayedDraft"
 
 // Resume replays a preserved form to its route, in the given session. If the user has to confirm the form first, Resume
 // writes no response, and returns the form for the confirmation page.
-func (g *Edge) Resume(c *Call, us domain.UserSession, kept Kept) (unconfirmed Kept, err error) {
-	c.Who = g.applyStaffPolicy(identityOf(us, g.Now()))
+func (g *Edge) Resume(c *Call, us domain.UserSession, kept PreservedForm) (unconfirmed PreservedForm, err error) {
+	c.Caller = g.applyStaffPolicy(identityOf(us, g.Now()))
 	c.Use = ForBrowser
 	c.self = nil
 
@@ -164,7 +166,7 @@ func (g *Edge) Resume(c *Call, us domain.UserSession, kept Kept) (unconfirmed Ke
 	h.SetContentType(p.ContentType)
 	h.SetReferer(p.Referer)
 	h.SetCookie(g.cookieName(), token)
-	h.Set(csrfHeader, g.CSRF.Token(SessionBinding(c.Who)))
+	h.Set(csrfHeader, g.CSRF.Token(SessionBinding(c.Caller)))
 	c.Request.SetRequestURI(p.URL)
 	c.Request.SetBody(p.body)
 	c.SetUserValue(replayedDraft, p.Draft)

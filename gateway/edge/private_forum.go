@@ -67,7 +67,7 @@ func (c *Call) ExcludedByCredentials() bool {
 	c.Route = route.withCredentials()
 	excluded := c.Edge.authenticate(c) != nil || c.Excluded()
 	c.Route = route
-	c.Who = nil
+	c.Caller = nil
 	return excluded
 }
 
@@ -93,10 +93,10 @@ func (c *Call) checkMembership() error {
 		return c.refuseNonMember()
 	}
 
-	if c.Who != nil {
-		who := *c.Who
+	if c.Caller != nil {
+		who := *c.Caller
 		who.Roles = domain.RoleUser
-		c.Who = &who
+		c.Caller = &who
 	}
 	return nil
 }
@@ -109,7 +109,7 @@ func (c *Call) refuseNonMember() error {
 	switch {
 	case c.Route.Widget != WidgetClosed && c.Route.Reads() && strings.HasPrefix(c.Route.Pattern, "/api/embed/"):
 		return errNoSpace() // as for a private space, so that the widget offers to sign in
-	case c.Who == nil:
+	case c.Caller == nil:
 		return errSignInToRead
 	case c.Route.Publishes && c.sanctioned():
 		return c.refuseSanctioned()
@@ -126,7 +126,7 @@ func (c *Call) restrictCaching() {
 
 // checkStreamMembership ends a non-member's stream that was opened while the forum was public.
 func (g *Edge) checkStreamMembership(s *Stream) {
-	if g.excludes(s.Who) {
+	if g.excludes(s.Caller) {
 		s.Cancel(errRolesChanged)
 	}
 }

@@ -8,8 +8,8 @@ import (
 
 // Byline returns the caller as the author of new content, for the response. Commands take [Call.Author].
 func (c *Call) Byline() domain.Author {
-	return domain.Author{ID: c.Who.User, Name: c.Who.Name, Handle: c.Who.Handle, Moderator: c.Who.Roles.Moderates(),
-		Guest: c.Who.Guest}
+	return domain.Author{ID: c.Caller.User, Name: c.Caller.Name, Handle: c.Caller.Handle, Moderator: c.Caller.Roles.Moderates(),
+		Guest: c.Caller.Guest}
 }
 
 // Byline sets the current name, handle and Moderator badge of the author of content in a space.
@@ -22,14 +22,14 @@ func (g *Edge) Byline(c *Call, a *domain.Author, space string) {
 }
 
 // HasProfiles reports whether handles, profiles and mutes are available.
-func (g *Edge) HasProfiles() bool { return g.Services.Profiles != nil && g.Knows(domain.Format6) }
+func (g *Edge) HasProfiles() bool { return g.Services.Profiles != nil && g.HasFormat(domain.Format6) }
 
 // Mutes returns the accounts that the caller has muted.
 func (c *Call) Mutes() (domain.Mutes, error) {
-	if c.Who == nil || !c.Edge.HasProfiles() {
+	if c.Caller == nil || !c.Edge.HasProfiles() {
 		return nil, nil
 	}
-	return c.Edge.Services.Profiles.Mutes(c.Context(), c.Who.User)
+	return c.Edge.Services.Profiles.Mutes(c.Context(), c.Caller.User)
 }
 
 // SpaceReader returns a function that reports whether the caller may read a space, and remembers its results.
@@ -107,8 +107,8 @@ func (c *Call) ModeratedSpaces(user domain.ID) ([]domain.Space, error) {
 
 // Bookmarks returns the caller's bookmarks.
 func (c *Call) Bookmarks() (domain.Bookmarks, error) {
-	if c.Who == nil || c.Edge.Services.Profiles == nil {
+	if c.Caller == nil || c.Edge.Services.Profiles == nil {
 		return nil, nil
 	}
-	return c.Edge.Services.Profiles.Bookmarks(c.Context(), c.Who.User)
+	return c.Edge.Services.Profiles.Bookmarks(c.Context(), c.Caller.User)
 }

@@ -229,8 +229,8 @@ func (g *Edge) charge(c *Call) error {
 	}
 
 	q := l.of(cl)
-	if c.Who != nil && (cl <= Writes || cl == Uploads || cl == ImageReads) {
-		k := limitKey{class: cl, kind: 'u', who: c.Who.User} // per user, so a new session does not reset it
+	if c.Caller != nil && (cl <= Writes || cl == Uploads || cl == ImageReads) {
+		k := limitKey{class: cl, kind: 'u', who: c.Caller.User} // per user, so a new session does not reset it
 		return c.limited(q, l.take(k, q))
 	}
 
@@ -254,7 +254,7 @@ func (g *Edge) charge(c *Call) error {
 // ChargeUpload counts an upload for a route that does not always store a module, and so is not in the class [Uploads].
 func (g *Edge) ChargeUpload(c *Call) error {
 	q := g.limits.of(Uploads)
-	return c.limited(q, g.limits.take(limitKey{class: Uploads, kind: 'u', who: c.Who.User}, q))
+	return c.limited(q, g.limits.take(limitKey{class: Uploads, kind: 'u', who: c.Caller.User}, q))
 }
 
 // ChargeKey charges a request to a key that allows rate requests per second, averaged over ten seconds.

@@ -11,9 +11,9 @@ func (c *Call) RetryID() domain.CommandID {
 	}
 
 	var user domain.ID
-	if c.Who != nil && c.Route.Access > Anyone { // on other routes, the first attempt may have signed the caller in
-		user = c.Who.User
+	if c.Caller != nil && c.Route.Access > Anyone { // on other routes, the first attempt may have signed the caller in
+		user = c.Caller.User
 	}
 	secret := Derive(c.Edge.Keys.Secret(), "ticketing retries 1")
-	return domain.DerivedCommandID("request", secret, user[:], c.Method(), c.RequestURI(), []byte(key), c.Asked())
+	return domain.DerivedCommandID("request", secret, user[:], c.Method(), c.RequestURI(), []byte(key), c.IdempotentBody())
 }

@@ -111,7 +111,7 @@ func (g *Edge) toSignIn(c *Call) {
 	}
 
 	to := "/login?next=" + url.QueryEscape(g.SafeNext(next))
-	if c.Who != nil {
+	if c.Caller != nil {
 		to += "&again=1" // the session is valid, but needs reauthentication
 	}
 	if c.Request.Header.Peek("HX-Request") != nil {

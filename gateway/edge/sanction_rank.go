@@ -23,17 +23,17 @@ func staffRank(server, space domain.Roles) int {
 // server's operators can sanction each other, because nobody is above them. member tells whether the account can read
 // the space.
 func (c *Call) CheckSanctionRank(u *domain.User, space string) (member bool, err error) {
-	if u.ID == c.Who.User {
+	if u.ID == c.Caller.User {
 		return false, domain.Errorf(domain.Forbidden,
 			"You cannot do this to your own account. Ask another moderator or operator.")
 	}
-	return c.checkOutranks(c.Who.Roles, u, space)
+	return c.checkOutranks(c.Caller.Roles, u, space)
 }
 
 // CheckAppealRank refuses a decision about an appeal against a sanction that the caller could not lift directly. roles
 // are the caller's in the ticket's space. The tickets service refuses the caller's own appeal.
 func (c *Call) CheckAppealRank(roles domain.Roles, t *domain.Ticket) error {
-	if t.Sanction.IsZero() || t.Author == c.Who.User {
+	if t.Sanction.IsZero() || t.Author == c.Caller.User {
 		return nil
 	}
 	u, err := c.Edge.Services.Users.User(c.Context(), t.Author)

@@ -8,15 +8,15 @@ import (
 )
 
 // HasSanctions reports whether sanctions are available.
-func (g *Edge) HasSanctions() bool { return g.Services.Sanctions != nil && g.Knows(domain.Format6) }
+func (g *Edge) HasSanctions() bool { return g.Services.Sanctions != nil && g.HasFormat(domain.Format6) }
 
 // Sanction returns the strictest sanction of the caller in the request's space, or nil. It comes from the read model.
 // If that is behind or fails, the moderation service still rejects what a muted or banned user posts.
 func (c *Call) Sanction() *domain.Sanction {
-	if c.Who == nil || c.Edge.Services.SanctionLists == nil {
+	if c.Caller == nil || c.Edge.Services.SanctionLists == nil {
 		return nil
 	}
-	active, _ := c.Edge.Services.SanctionLists.AccountSanctions(c.RequestCtx, c.Who.User, c.At)
+	active, _ := c.Edge.Services.SanctionLists.AccountSanctions(c.RequestCtx, c.Caller.User, c.At)
 	// Once a server-wide ban is also the account's suspension, the session knows sooner that it was lifted.
 	active = slices.DeleteFunc(active, func(s domain.Sanction) bool {
 		return s.Suspends() && !s.SuspensionStale && !c.Suspended()
@@ -29,7 +29,7 @@ func (c *Call) OwnSanctions() ([]api.Sanction, error) {
 	if !c.Edge.HasSanctions() {
 		return nil, nil
 	}
-	all, err := c.Edge.Services.Sanctions.SanctionsOf(c.Context(), c.Who.User)
+	all, err := c.Edge.Services.Sanctions.SanctionsOf(c.Context(), c.Caller.User)
 	own := make([]api.Sanction, len(all))
 	for i := range all {
 		own[i] = c.OwnSanction(&all[i])
@@ -46,9 +46,9 @@ func (c *Call) Restricted(least domain.SanctionKind) bool {
 // CheckApproval refuses a caller whose sign-up is not approved.
 func (c *Call) CheckApproval() error {
 	switch {
-	case c.Who == nil || c.Who.Approval == "":
+	case c.Caller == nil || c.Caller.Approval == "":
 		return nil
-	case c.Who.Approval == domain.ApprovalPending:
+	case c.Caller.Approval == domain.ApprovalPending:
 		return domain.CodeNotApproved.Errorf("Your account is waiting for a moderator’s approval.")
 	}
 	return domain.CodeNotApproved.Errorf("Your sign-up was not approved.")
@@ -77,7 +77,7 @@ func (c *Call) sanctioned() bool {
 		return false
 	}
 	s := c.Sanction()
-	return c.Route.Where != Anywhere || c.Suspended() || (s != nil && s.ServerWide) || c.Who.Approval != ""
+	return c.Route.Where != Anywhere || c.Suspended() || (s != nil && s.ServerWide) || c.Caller.Approval != ""
 }
 
 // refuseSanctioned reads a page's form first, so that the error page shows what the user has typed.

@@ -28,8 +28,8 @@ func (g *Edge) Audit(c *Call, level slog.Level, event string, user domain.ID, at
 // auditRefusal logs a Forbidden response, with the caller if known.
 func (g *Edge) auditRefusal(c *Call, why domain.Code) {
 	var user domain.ID
-	if c.Who != nil {
-		user = c.Who.User
+	if c.Caller != nil {
+		user = c.Caller.User
 	}
 	g.Audit(c, slog.LevelInfo, "access refused", user, slog.String("method", c.Route.Method), slog.String("route", c.Route.Pattern), slog.String("why", string(why)))
 }

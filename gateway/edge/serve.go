@@ -69,8 +69,10 @@ func (g *Edge) Drain() {
 	g.streams.stop()
 }
 
-// Dismiss ends the streams of changes. Their clients reconnect, possibly to another node.
-func (g *Edge) Dismiss() { g.streams.end(errStopping, func(s *Stream) bool { return s.watch != nil }) }
+// EndChangeStreams ends the streams of changes. Their clients reconnect, possibly to another node.
+func (g *Edge) EndChangeStreams() {
+	g.streams.end(errStopping, func(s *Stream) bool { return s.watch != nil })
+}
 
 // Stop shuts down gracefully. It waits for running requests until ctx is done.
 func (g *Edge) Stop(ctx context.Context) error {

@@ -107,7 +107,7 @@ func (g *Edge) authenticate(c *Call) error {
 		strict := c.Route.StrictCookie || c.needsMember()
 		id, err := g.identify(c, u, token)
 		if err == nil {
-			c.Who = g.applyStaffPolicy(id)
+			c.Caller = g.applyStaffPolicy(id)
 			c.Use = u
 			if err := id.checkRoute(c.Route); err != nil {
 				return err
@@ -116,7 +116,7 @@ func (g *Edge) authenticate(c *Call) error {
 			return err
 		}
 	}
-	if c.Who == nil && a > Anyone {
+	if c.Caller == nil && a > Anyone {
 		return unauthorized()
 	}
 	if err := c.checkMembership(); err != nil {
@@ -128,7 +128,7 @@ func (g *Edge) authenticate(c *Call) error {
 		return c.explainRefusal(err)
 	case c.Route.Publishes && c.sanctioned():
 		return c.refuseSanctioned()
-	case c.Route.RecentAuth && !c.Proven():
+	case c.Route.RecentAuth && !c.HasRecentAuth():
 		return ErrProofNeeded
 	}
 	return nil
@@ -188,7 +188,7 @@ func (g *Edge) renew(c *Call, id *Identity) (*Identity, error) {
 	if err != nil {
 		return nil, domain.Wrap("gateway.renew", err)
 	}
-	if err := g.SetCookie(c, us); err != nil {
+	if err := g.SetSessionCookie(c, us); err != nil {
 		return nil, err
 	}
 	return identityOf(us, g.Now()), nil
@@ -237,23 +237,23 @@ func (g *Edge) Starting(c *Call, known domain.Credentials) domain.StartSession {
 // addressOf returns the client's address as text, without the port.
 func (g *Edge) addressOf(c *Call) string { return g.clientAddr(c.RequestCtx).String() }
 
-// Enter starts a browser session, and ends the browser's previous session.
-func (g *Edge) Enter(c *Call, known domain.Credentials) (domain.UserSession, error) {
-	return g.EnterWith(c, g.Starting(c, known))
+// StartSession starts a browser session, and ends the browser's previous session.
+func (g *Edge) StartSession(c *Call, known domain.Credentials) (domain.UserSession, error) {
+	return g.StartSessionWith(c, g.Starting(c, known))
 }
 
-// EnterWith is Enter for a command from [Edge.Starting] that the caller has completed.
-func (g *Edge) EnterWith(c *Call, start domain.StartSession) (domain.UserSession, error) {
+// StartSessionWith is StartSession for a command from [Edge.Starting] that the caller has completed.
+func (g *Edge) StartSessionWith(c *Call, start domain.StartSession) (domain.UserSession, error) {
 	us, err := g.Services.Users.StartSession(c.Context(), start)
 	if err != nil {
 		return us, domain.Wrap("gateway.enter", err)
 	}
 	if u, token, err := g.presented(&c.Request.Header); err == nil && u == ForBrowser && len(token) > 0 {
 		if old, err := g.Tokens.verify(u, token); err == nil || errors.Is(err, errExpired) {
-			g.End(c, old) // best effort: it expires anyway
+			g.TerminateSession(c, old) // best effort: it expires anyway
 		}
 	}
-	if err := g.SetCookie(c, us); err != nil {
+	if err := g.SetSessionCookie(c, us); err != nil {
 		return us, err
 	}
 	g.rememberDevice(c, us.User.Email)
@@ -266,19 +266,19 @@ func (g *Edge) RotateSession(c *Call) {
 	if c.Use != ForBrowser {
 		return
 	}
-	start := g.Starting(c, domain.Credentials{User: domain.User{ID: c.Who.User}})
-	start.Parent = c.Who.Session
-	us, err := g.EnterWith(c, start)
+	start := g.Starting(c, domain.Credentials{User: domain.User{ID: c.Caller.User}})
+	start.Parent = c.Caller.Session
+	us, err := g.StartSessionWith(c, start)
 	if err != nil {
 		g.Log.Warn("failed to rotate a session", "request", RequestID(c.RequestCtx), "error", err.Error())
 		return
 	}
-	c.Who = g.applyStaffPolicy(identityOf(us, g.Now()))
+	c.Caller = g.applyStaffPolicy(identityOf(us, g.Now()))
 	c.self = nil
 }
 
-// End revokes a session in the cluster. The revocation takes effect on this node immediately.
-func (g *Edge) End(c *Call, id *Identity) error {
+// TerminateSession revokes a session in the cluster. The revocation takes effect on this node immediately.
+func (g *Edge) TerminateSession(c *Call, id *Identity) error {
 	err := g.Services.Users.EndSession(c.Context(), domain.EndSession{Meta: c.FreshMeta(), User: id.User, Session: id.Session})
 	if err != nil {
 		return domain.Wrap("gateway.end", err)
@@ -287,9 +287,9 @@ func (g *Edge) End(c *Call, id *Identity) error {
 	return nil
 }
 
-// SetCookie issues a token and stores it in the session cookie. The cookie outlives the token, so that the token can be
-// renewed while the session is valid.
-func (g *Edge) SetCookie(c *Call, us domain.UserSession) error {
+// SetSessionCookie issues a token and stores it in the session cookie. The cookie outlives the token, so that the token
+// can be renewed while the session is valid.
+func (g *Edge) SetSessionCookie(c *Call, us domain.UserSession) error {
 	token, err := g.Tokens.Issue(ForBrowser, us)
 	if err != nil {
 		return err
@@ -298,8 +298,8 @@ func (g *Edge) SetCookie(c *Call, us domain.UserSession) error {
 	return nil
 }
 
-// ClearCookie deletes the session cookie without revoking the session.
-func (g *Edge) ClearCookie(c *Call) { g.WriteCookie(c, g.cookieName(), "", -1) }
+// ClearSessionCookie deletes the session cookie without revoking the session.
+func (g *Edge) ClearSessionCookie(c *Call) { g.WriteCookie(c, g.cookieName(), "", -1) }
 
 // WriteCookie sets an HttpOnly cookie for age seconds. A negative age deletes the cookie.
 func (g *Edge) WriteCookie(c *Call, name, value string, age int) {
@@ -319,11 +319,11 @@ func (g *Edge) WriteCookie(c *Call, name, value string, age int) {
 	c.Response.Header.SetCookie(k)
 }
 
-// NoticeName returns the name of the cookie that carries a flash message to the next page.
-func (g *Edge) NoticeName() string { return g.hostCookie("notice") }
+// FlashCookieName returns the name of the cookie that carries a flash message to the next page.
+func (g *Edge) FlashCookieName() string { return g.hostCookie("notice") }
 
-// AwayName returns the name of the cookie that records a dismissed announcement.
-func (g *Edge) AwayName() string { return g.hostCookie("away") }
+// DismissalCookieName returns the name of the cookie that records a dismissed announcement.
+func (g *Edge) DismissalCookieName() string { return g.hostCookie("away") }
 
 // hostCookie adds the __Host- prefix, which restricts a cookie to this host and to HTTPS, except with Dev.
 func (g *Edge) hostCookie(name string) string {
@@ -333,30 +333,33 @@ func (g *Edge) hostCookie(name string) string {
 	return "__Host-" + name
 }
 
-// Keep stores a non-secret value in a cookie for age seconds. A negative age deletes the cookie.
-func (g *Edge) Keep(c *Call, name, value string, age int) {
+// SetCookie stores a non-secret value in a cookie for age seconds. A negative age deletes the cookie.
+func (g *Edge) SetCookie(c *Call, name, value string, age int) {
 	g.WriteCookie(c, g.hostCookie(name), value, age)
 }
 
-// Keeps returns the value that [Edge.Keep] stored, or "".
-func (g *Edge) Keeps(c *Call, name string) string {
+// Cookie returns the value that [Edge.SetCookie] stored, or "".
+func (g *Edge) Cookie(c *Call, name string) string {
 	value, _ := OneCookie(&c.Request.Header, g.hostCookie(name))
 	return string(value)
 }
 
 // Suspended reports whether the caller's account is currently suspended.
-func (c *Call) Suspended() bool { return c.Who != nil && c.At.Before(c.Who.Suspended) }
+func (c *Call) Suspended() bool { return c.Caller != nil && c.At.Before(c.Caller.Suspended) }
 
 // suspended returns the error for a suspended caller, with the end time and the reason.
 func (g *Edge) suspended(c *Call) error {
 	why := ""
-	if u, err := g.Services.Users.User(c.Context(), c.Who.User); err == nil && u.Suspension.Reason != "" {
+	if u, err := g.Services.Users.User(c.Context(), c.Caller.User); err == nil && u.Suspension.Reason != "" {
 		why = " Reason: " + u.Suspension.Reason
 	}
 	return domain.CodeSuspended.Errorf(
 		"You are banned until %s. You can still contact the moderators, but you cannot post.%s",
-		c.Who.Suspended.UTC().Format("2 January 2006, 15:04 UTC"), why)
+		c.Caller.Suspended.UTC().Format("2 January 2006, 15:04 UTC"), why)
 }
 
-// Proven reports whether the caller may take sensitive actions, such as changing rules, without reauthenticating.
-func (c *Call) Proven() bool { return c.Use != ForBrowser || c.At.Sub(c.Who.proven).Abs() <= ProofLife }
+// HasRecentAuth reports whether the caller may take sensitive actions, such as changing rules, without
+// reauthenticating.
+func (c *Call) HasRecentAuth() bool {
+	return c.Use != ForBrowser || c.At.Sub(c.Caller.proven).Abs() <= ProofLife
+}

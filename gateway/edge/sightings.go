@@ -29,7 +29,9 @@ type Sighting struct {
 }
 
 // HasAuthorLinks reports whether authors can have links and notes.
-func (g *Edge) HasAuthorLinks() bool { return g.Services.AuthorLinks != nil && g.Knows(domain.Format8) }
+func (g *Edge) HasAuthorLinks() bool {
+	return g.Services.AuthorLinks != nil && g.HasFormat(domain.Format8)
+}
 
 // SignUpSettings returns the site's sign-up mode and its settings for links.
 func (g *Edge) SignUpSettings() domain.SignUpSettings {
@@ -42,8 +44,8 @@ func (g *Edge) SignUpSettings() domain.SignUpSettings {
 // SightingOf returns the network from which an account sends the request. That of an API key is a server's.
 func (c *Call) SightingOf(user domain.ID) Sighting {
 	s := Sighting{Author: user, Since: user.Time()}
-	s.Established = c.At.Sub(s.Since) >= domain.NewcomerAge || (c.Who != nil && c.Who.Roles.Moderates())
-	if !c.Edge.SignUpSettings().NetworkLinks || (c.Who != nil && c.Who.key != (domain.Digest{})) {
+	s.Established = c.At.Sub(s.Since) >= domain.NewcomerAge || (c.Caller != nil && c.Caller.Roles.Moderates())
+	if !c.Edge.SignUpSettings().NetworkLinks || (c.Caller != nil && c.Caller.key != (domain.Digest{})) {
 		return s
 	}
 
@@ -98,7 +100,7 @@ func (c *Call) linksOf(s *Sighting, space string) (links []domain.AuthorLink) {
 	if s.Email != "" {
 		earlier := domain.Format8Mailbox(s.Email)
 		add(personal, domain.LinkMailbox, earlier, false)
-		if mailbox := domain.Mailbox(s.Email); mailbox != earlier && c.Edge.Knows(domain.Format9) {
+		if mailbox := domain.Mailbox(s.Email); mailbox != earlier && c.Edge.HasFormat(domain.Format9) {
 			add(personal, domain.LinkMailbox, mailbox, false)
 		}
 	}
@@ -118,7 +120,7 @@ func (c *Call) linksOf(s *Sighting, space string) (links []domain.AuthorLink) {
 		network := hmac.New(sha256.New, key)
 
 		// Behind a possible proxy, an author is found only by both addresses. A forged header still hides no ban.
-		if s.Claimed.IsValid() && c.Edge.Knows(domain.Format9) {
+		if s.Claimed.IsValid() && c.Edge.HasFormat(domain.Format9) {
 			add(network, domain.LinkNetwork, s.Address.String()+" forwards for "+s.Claimed.String(), i > 0)
 		}
 		add(network, domain.LinkNetwork, string(s.Address.AsSlice()), s.Claimed.IsValid() || i > 0)

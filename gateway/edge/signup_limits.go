@@ -35,10 +35,10 @@ func (c *Call) AllowSignUpEmail() bool {
 // AllowRequestedEmail reports whether the caller may have another confirmation email sent. The accounts that a script
 // could have created share one budget.
 func (c *Call) AllowRequestedEmail() bool {
-	if !c.Who.Verified && c.Who.Challenge == domain.No {
+	if !c.Caller.Verified && c.Caller.Challenge == domain.No {
 		return c.allowHourly("requested emails", unsolvedEmailsPerHour)
 	}
-	return c.allowHourly("emails of "+c.Who.User.String(), memberEmailsPerHour)
+	return c.allowHourly("emails of "+c.Caller.User.String(), memberEmailsPerHour)
 }
 
 // AllowInvitedSignUp charges an attempt to sign up to an invitation, and reports whether it had any left.

@@ -24,7 +24,7 @@ const (
 	OfWebhook
 	OfBulkAction // like InQuery, but the default is the space of {id}
 	// Anywhere admits a caller who has the route's Access in any space. Space roles count only when the handler
-	// requests them with [Call.Choose], [Call.In] or [Call.Reach].
+	// requests them with [Call.SelectSpace], [Call.In] or [Call.AccessibleSpaces].
 	Anywhere
 )
 
@@ -32,7 +32,7 @@ const (
 const FirstSpaceName = "-"
 
 // Self returns the caller with server roles only.
-func (c *Call) Self() *Identity { return cmp.Or(c.self, c.Who) }
+func (c *Call) Self() *Identity { return cmp.Or(c.self, c.Caller) }
 
 // Rules returns the plugin service for the rule set of the request's space.
 func (c *Call) Rules() domain.PluginService {
@@ -51,7 +51,7 @@ func (c *Call) Slug() string {
 }
 
 // hasSpaces reports whether the cluster supports spaces other than the default one.
-func (g *Edge) hasSpaces() bool { return g.Services.Spaces != nil && g.Knows(domain.SpaceFormat) }
+func (g *Edge) hasSpaces() bool { return g.Services.Spaces != nil && g.HasFormat(domain.SpaceFormat) }
 
 // AnySpace reports whether this node knows of a space other than the default one.
 func (g *Edge) AnySpace() bool { return g.hasSpaces() && g.Services.Spaces.Any() }
@@ -156,8 +156,8 @@ func (id *Identity) errOtherSpace() error {
 // In returns the caller with their roles in a space, or nil if anonymous. A space that they cannot read is NotFound. In
 // does not change the request, and may be called concurrently once the request has its Context.
 func (c *Call) In(slug string) (*Identity, error) {
-	if slug == c.Slug() && (c.Space != nil || c.Who == nil || c.Who.home == "") && !c.Excluded() {
-		return c.Who, nil
+	if slug == c.Slug() && (c.Space != nil || c.Caller == nil || c.Caller.home == "") && !c.Excluded() {
+		return c.Caller, nil
 	}
 	_, who, err := c.Edge.visit(c.Context(), c.Self(), slug)
 	if domain.KindOf(err) == domain.NotFound {
@@ -172,7 +172,7 @@ func (c *Call) ViewerIn(slug string) (domain.Viewer, error) {
 	return who.Viewer(), err
 }
 
-// enter sets the request's space, and adds the caller's roles in it to Who.
+// enter sets the request's space, and adds the caller's roles in it to Caller.
 func (c *Call) enter(slug string) error {
 	self := c.Self()
 	if slug == domain.FirstSpace && (self == nil || self.home == "") {
@@ -182,7 +182,7 @@ func (c *Call) enter(slug string) error {
 	if err == nil {
 		c.Space = space
 		c.self = self
-		c.Who = who
+		c.Caller = who
 	}
 	return err
 }
@@ -193,7 +193,7 @@ func (c *Call) spaceInQuery() (string, error) {
 	switch {
 	case slug == FirstSpaceName:
 		slug = domain.FirstSpace
-	case slug == "" && c.Who != nil:
+	case slug == "" && c.Caller != nil:
 		slug = c.Self().home
 	}
 	return slug, err
@@ -212,9 +212,9 @@ func (c *Call) slugOf(name string) (string, error) {
 	return name, err
 }
 
-// Choose sets the space of a request that creates something. name is a slug or ID from the body; if it is empty, the
-// space is selected as for [InQuery]. The caller needs the route's Access in that space.
-func (c *Call) Choose(name string) error {
+// SelectSpace sets the space of a request that creates something. name is a slug or ID from the body; if it is empty,
+// the space is selected as for [InQuery]. The caller needs the route's Access in that space.
+func (c *Call) SelectSpace(name string) error {
 	otherwise, err := c.spaceInQuery()
 	if err != nil {
 		return err
@@ -227,30 +227,30 @@ func (c *Call) Choose(name string) error {
 	switch {
 	case domain.KindOf(err) == domain.NotFound:
 		return domain.InvalidField("space", "Space not found.")
-	case err == nil && !c.Route.Access.grants(c.Who.Roles):
+	case err == nil && !c.Route.Access.grants(c.Caller.Roles):
 		return domain.Errorf(domain.Forbidden, "")
 	}
 	return err
 }
 
-// Reach is the set of spaces in which a caller has a role.
-type Reach struct {
+// SpaceSet is the set of spaces in which a caller has a role.
+type SpaceSet struct {
 	All    bool     // the caller has the role on the server
 	Spaces []string // sorted; nil if and only if All is set
 }
 
 // Has reports whether the set includes a space.
-func (r Reach) Has(space string) bool { return r.All || slices.Contains(r.Spaces, space) }
+func (r SpaceSet) Has(space string) bool { return r.All || slices.Contains(r.Spaces, space) }
 
 // Any reports whether the set is non-empty.
-func (r Reach) Any() bool { return r.All || len(r.Spaces) > 0 }
+func (r SpaceSet) Any() bool { return r.All || len(r.Spaces) > 0 }
 
-// Reach returns the spaces in which the caller has an Access.
-func (c *Call) Reach(a Access) (Reach, error) {
+// AccessibleSpaces returns the spaces in which the caller has an Access.
+func (c *Call) AccessibleSpaces(a Access) (SpaceSet, error) {
 	if self := c.Self(); !self.inOneSpace() && a.grants(self.Roles) {
-		return Reach{All: true}, nil
+		return SpaceSet{All: true}, nil
 	}
-	r := Reach{Spaces: []string{}}
+	r := SpaceSet{Spaces: []string{}}
 	if c.Excluded() {
 		return r, nil
 	}
@@ -265,9 +265,9 @@ func (c *Call) Reach(a Access) (Reach, error) {
 	return r, err
 }
 
-// Narrowed is [Call.Reach] for lists. With ?space=, the result has at most that space.
-func (c *Call) Narrowed(a Access) (Reach, error) {
-	r, err := c.Reach(a)
+// SelectedSpaces is [Call.AccessibleSpaces] for lists. With ?space=, the result has at most that space.
+func (c *Call) SelectedSpaces(a Access) (SpaceSet, error) {
+	r, err := c.AccessibleSpaces(a)
 	if err != nil || len(c.QueryArgs().Peek("space")) == 0 {
 		return r, err
 	}
@@ -276,13 +276,13 @@ func (c *Call) Narrowed(a Access) (Reach, error) {
 		_, _, err = c.Edge.visit(c.Context(), c.Self(), slug)
 	}
 	if err != nil || !r.Has(slug) {
-		return Reach{Spaces: []string{}}, err
+		return SpaceSet{Spaces: []string{}}, err
 	}
-	return Reach{Spaces: []string{slug}}, nil
+	return SpaceSet{Spaces: []string{slug}}, nil
 }
 
 // TotalsIn returns the totals of a set of spaces.
-func (c *Call) TotalsIn(r Reach) (domain.Totals, error) {
+func (c *Call) TotalsIn(r SpaceSet) (domain.Totals, error) {
 	if r.All {
 		return c.Edge.Services.Query.Totals(c.Context())
 	}

@@ -17,7 +17,7 @@ var errStaffSecondFactor = domain.CodeStaffSecondFactor.Errorf(
 // no effect before Format6, because nobody could enroll.
 func (g *Edge) RequiresStaffSecondFactor() bool {
 	return (g.Services.Site != nil && g.Services.Site.Site().StaffSecondFactor) ||
-		(g.Config.StaffSecondFactor && g.Knows(domain.Format6))
+		(g.Config.StaffSecondFactor && g.HasFormat(domain.Format6))
 }
 
 // failsStaffPolicy reports whether a session may not use its user's staff roles. API keys are exempt. So is an
@@ -64,7 +64,7 @@ func (c *Call) explainRefusal(err error) error {
 
 // checkStaffPolicy ends a stream that uses server roles which the policy has withdrawn since it was opened.
 func (g *Edge) checkStaffPolicy(s *Stream) {
-	if g.applyStaffPolicy(s.Who) != s.Who {
+	if g.applyStaffPolicy(s.Caller) != s.Caller {
 		s.Cancel(errRolesChanged)
 	}
 }

@@ -82,32 +82,33 @@ func (g *Edge) Format() int {
 	return g.health.Format()
 }
 
-// Knows reports whether the cluster format is at least the given one.
-func (g *Edge) Knows(format int) bool { return g.health == nil || g.health.Format() >= format }
+// HasFormat reports whether the cluster format is at least the given one.
+func (g *Edge) HasFormat(format int) bool { return g.health == nil || g.health.Format() >= format }
 
-// Needs returns an error unless the cluster has reached a format. For operators, the error explains how to upgrade.
-func (c *Call) Needs(format int) error {
+// RequireFormat returns an error unless the cluster has reached a format. For operators, the error explains how to
+// upgrade.
+func (c *Call) RequireFormat(format int) error {
 	switch {
-	case c.Edge.Knows(format):
+	case c.Edge.HasFormat(format):
 		return nil
-	case c.Operates():
+	case c.IsOperator():
 		return domain.NeedsFormat(c.Edge.health.Format(), format)
 	}
 	return domain.Errorf(domain.Conflict,
 		"This feature is unavailable while the site is being updated. Try again in a few hours.")
 }
 
-// Takes returns an error if the cluster format does not support a text format yet.
-func (c *Call) Takes(f domain.TextFormat) error {
+// CheckTextFormat returns an error if the cluster format does not support a text format yet.
+func (c *Call) CheckTextFormat(f domain.TextFormat) error {
 	if f == domain.PlainText {
 		return nil
 	}
-	return c.Needs(domain.MarkdownFormat)
+	return c.RequireFormat(domain.MarkdownFormat)
 }
 
-// Writes returns the text format of content that is written on the pages.
-func (c *Call) Writes() domain.TextFormat {
-	if c.Edge.Knows(domain.MarkdownFormat) {
+// PageTextFormat returns the text format of content that is written on the pages.
+func (c *Call) PageTextFormat() domain.TextFormat {
+	if c.Edge.HasFormat(domain.MarkdownFormat) {
 		return domain.Markdown
 	}
 	return domain.PlainText

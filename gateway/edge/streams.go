@@ -27,8 +27,8 @@ type Timing struct {
 // Stream is one long-lived response, usually of server-sent events. Ctx is canceled, with the reason as its cause, when
 // the stream must end.
 type Stream struct {
-	there   *Identity // Who, with their roles in the request's space
-	Who     *Identity
+	there   *Identity // Caller, with their roles in the request's space
+	Caller  *Identity
 	Use     Use
 	conn    net.Conn
 	Timing  Timing
@@ -86,7 +86,7 @@ func (g *streams) open(who *Identity, u Use, conn net.Conn) (*Stream, error) {
 		}
 	}
 
-	s := &Stream{Who: who, Use: u, conn: conn}
+	s := &Stream{Caller: who, Use: u, conn: conn}
 	s.Ctx, s.Cancel = context.WithCancelCause(context.Background())
 	if g.of[who.Session] == nil {
 		g.of[who.Session] = map[*Stream]struct{}{}
@@ -101,12 +101,12 @@ func (g *streams) close(s *Stream) {
 	s.Cancel(errStopping)
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	if _, ok := g.of[s.Who.Session][s]; !ok {
+	if _, ok := g.of[s.Caller.Session][s]; !ok {
 		return
 	}
-	delete(g.of[s.Who.Session], s)
-	if len(g.of[s.Who.Session]) == 0 {
-		delete(g.of, s.Who.Session)
+	delete(g.of[s.Caller.Session], s)
+	if len(g.of[s.Caller.Session]) == 0 {
+		delete(g.of, s.Caller.Session)
 	}
 	g.count--
 }
@@ -152,15 +152,15 @@ func (g *streams) number() int {
 func (g *streams) endSession(user, session domain.ID, at time.Time) {
 	g.end(errSessionOver, func(s *Stream) bool {
 		if session.IsZero() {
-			return s.Who.User == user && !s.Who.Session.Time().After(at)
+			return s.Caller.User == user && !s.Caller.Session.Time().After(at)
 		}
-		return s.Who.Session == session
+		return s.Caller.Session == session
 	})
 }
 
 // endUser ends the streams of a user whose roles have changed, so that the client reconnects with the new roles.
 func (g *streams) endUser(user domain.ID) {
-	g.end(errRolesChanged, func(s *Stream) bool { return s.Who.User == user })
+	g.end(errRolesChanged, func(s *Stream) bool { return s.Caller.User == user })
 }
 
 // NetConn returns the underlying connection.

@@ -11,8 +11,8 @@ import (
 // Handlers read the tickets that they show through this file, and not from the services. Pages and the API then get
 // the same filtered data (see [domain.TicketCase.For]), so a template cannot show more than the API does.
 
-// Case returns what the caller may read of a ticket and its timeline, or NotFound.
-func (c *Call) Case(id domain.ID) (domain.TicketCase, error) {
+// ReadableTicket returns what the caller may read of a ticket and its timeline, or NotFound.
+func (c *Call) ReadableTicket(id domain.ID) (domain.TicketCase, error) {
 	found, err := c.Edge.Services.Tickets.Case(c.Context(), id)
 	if err != nil {
 		return domain.TicketCase{}, domain.Wrap("gateway.Case", err)
@@ -107,7 +107,7 @@ func (c *Call) TicketItem(t *domain.Ticket, item domain.SearchHit) domain.Search
 	case thread == api.ThreadDeleted:
 	case !t.MemberView:
 		return item
-	case t.Author == c.Who.User:
+	case t.Author == c.Caller.User:
 		return c.OwnItem(item)
 	case thread == "" && c.CanRead(item.Space()):
 		return item
@@ -118,7 +118,7 @@ func (c *Call) TicketItem(t *domain.Ticket, item domain.SearchHit) domain.Search
 // ReportsAboutCaller returns the open reports that the caller cannot see because they are about them, in some spaces or
 // in all if spaces is nil. Counts must leave them out.
 func (c *Call) ReportsAboutCaller(spaces []string) (hidden []domain.Ticket, err error) {
-	found, err := c.Edge.Services.Query.Tickets(c.Context(), domain.TicketFilter{Author: c.Who.User,
+	found, err := c.Edge.Services.Query.Tickets(c.Context(), domain.TicketFilter{Author: c.Caller.User,
 		State: domain.TicketOpen, Kind: domain.TicketReport, Spaces: spaces}, domain.Page{Limit: domain.MaxLimit})
 	for _, t := range found.Tickets {
 		reader, err := c.principalIn(t.Space)
@@ -138,7 +138,7 @@ func (c *Call) principalIn(space string) (domain.Principal, error) {
 	case err == nil:
 		return who.Principal(), nil
 	case domain.KindOf(err) == domain.NotFound || domain.KindOf(err) == domain.Forbidden:
-		return domain.Principal{ID: c.Who.User}, nil
+		return domain.Principal{ID: c.Caller.User}, nil
 	default:
 		return domain.Principal{}, err
 	}
@@ -146,7 +146,7 @@ func (c *Call) principalIn(space string) (domain.Principal, error) {
 
 // withCurrentNames replaces the stored names in a case, which may be those of renamed or deleted accounts.
 func (c *Call) withCurrentNames(tc domain.TicketCase) domain.TicketCase {
-	called := c.Edge.Called(c)
+	called := c.Edge.NameLookup(c)
 	t := &tc.Ticket
 	t.ClaimedBy.Name = cmp.Or(called(t.ClaimedBy.ID), t.ClaimedBy.Name)
 	for i := range tc.Timeline {

@@ -134,19 +134,19 @@ func (p *page) Failing() (n int) {
 	return n
 }
 
-func (g *Handlers) show(c *edge.Call, status int, p *page, f *web.Faults) error {
+func (g *Handlers) show(c *edge.Call, status int, p *page, f *web.FormErrors) error {
 	title := "New script"
 	if p.Base != "" {
 		title = "Edit " + p.Name
 	}
-	return g.Render(c, status, "script_editor.html", web.View{Title: title, Faults: f, Data: p,
+	return g.Render(c, status, "script_editor.html", web.View{Title: title, Errors: f, Data: p,
 		Assets: []string{"script_editor.css", "codemirror.min.js", "script_completion.js", "script_editor.js"}})
 }
 
 // showError shows the editor again with the reason for a refusal. Unlike other forms it does so for every error,
 // because an error page would lose the script.
 func (g *Handlers) showError(c *edge.Call, p *page, err error) error {
-	show := func(status int, f *web.Faults) error {
+	show := func(status int, f *web.FormErrors) error {
 		if p.Problem == nil && p.Failing() == 0 && !f.Calm {
 			p.Problem = problemOf(f)
 		}
@@ -160,7 +160,7 @@ func (g *Handlers) showError(c *edge.Call, p *page, err error) error {
 		g.Log.Warn("request failed", "request", edge.RequestID(c.RequestCtx), "route", c.Route.Pattern, "error", err)
 		fallthrough
 	case domain.Forbidden, domain.NotFound:
-		return show(edge.StatusFor(kind), &web.Faults{General: edge.Sentence(err)})
+		return show(edge.StatusFor(kind), &web.FormErrors{General: edge.Sentence(err)})
 	}
-	return g.ShowAgain(c, err, show)
+	return g.RedisplayForm(c, err, show)
 }

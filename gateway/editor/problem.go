@@ -44,7 +44,7 @@ func locate(field, message string) *problem {
 }
 
 // problemOf returns the first error of a refused form.
-func problemOf(f *web.Faults) *problem {
+func problemOf(f *web.FormErrors) *problem {
 	if len(f.Fields) > 0 {
 		return locate(f.Fields[0].Field, f.Fields[0].Message)
 	}

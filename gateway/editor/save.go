@@ -43,7 +43,7 @@ func (g *Handlers) save(c *edge.Call, p *page, f *edge.Form) error {
 	case err != nil:
 		return err
 	case do == "save" && v.State == domain.VersionAdmitted, do == "save" && v.State.Runnable() && !existed:
-		return web.SeeNotice(c, "/plugins/"+p.Name, "uploaded")
+		return web.RedirectWithFlash(c, "/plugins/"+p.Name, "uploaded")
 	case !v.State.Runnable():
 		return domain.Errorf(domain.Conflict, "The script was saved as %s, but cannot run. %s", v.Version, v.Reason)
 	case do == "backtest":
@@ -53,7 +53,7 @@ func (g *Handlers) save(c *edge.Call, p *page, f *edge.Form) error {
 		c.AuditAction("rule.change")
 		return g.startShadow(c, p, stored, &domain.Candidate{Digest: v.Digest, Config: config})
 	}
-	return web.SeeNotice(c, "/plugins/"+p.Name, "uploaded-as")
+	return web.RedirectWithFlash(c, "/plugins/"+p.Name, "uploaded-as")
 }
 
 // store uploads a module, unless it is a usable version already. So a backtest and then a shadow of the same script

@@ -57,7 +57,7 @@ func requestedPages(c *edge.Call) ([]api.EmbedPage, error) {
 
 // allowCaching is for responses that are the same for all readers of a space.
 func allowCaching(c *edge.Call) {
-	if c.Who == nil {
+	if c.Caller == nil {
 		c.Response.Header.Set("Cache-Control", "public, max-age=60")
 	} else {
 		c.Response.Header.Set("Cache-Control", "private, max-age=60")

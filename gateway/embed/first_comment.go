@@ -34,7 +34,7 @@ func (g *Handlers) CreateComment(c *edge.Call) error {
 // completeTitle gives a thread its page's title, if the first comment had none or was not allowed to set it.
 func (g *Handlers) completeTitle(c *edge.Call, in *api.NewEmbedComment) error {
 	title := domain.ImportedTitle(in.Title)
-	if title == "" || c.Who.Guest || !g.Knows(domain.Format7) {
+	if title == "" || c.Caller.Guest || !g.HasFormat(domain.Format7) {
 		return nil
 	}
 	p, err := g.identify(c, in.EmbedPage)
@@ -69,7 +69,7 @@ func (g *Handlers) threadFor(c *edge.Call, in *api.NewEmbedComment) (thread doma
 	_, localeErr := c.Locale(in.Locale)
 	_, keyErr := c.Meta()
 	textErr := domain.CheckCommentWithImages(in.Text, in.Images.Images())
-	if err := cmp.Or(textErr, c.Takes(in.Format), localeErr, keyErr); err != nil {
+	if err := cmp.Or(textErr, c.CheckTextFormat(in.Format), localeErr, keyErr); err != nil {
 		return thread, err
 	}
 	switch post, err := g.threadOf(c, p); {
@@ -108,21 +108,21 @@ func (g *Handlers) startThread(c *edge.Call, p page, title string) (domain.ID, e
 	if err != nil {
 		return domain.ID{}, domain.Wrap("embed.startThread", err)
 	}
-	c.Show(pos)
+	c.AwaitVisible(pos)
 	return link.Thread, nil
 }
 
 // mayPublish reports whether the space's rules allow a title and a URL that the visitor's browser has reported. The
 // rules see them as the first post of an account as old as the visitor's. A guest's are never published.
 func (g *Handlers) mayPublish(c *edge.Call, p page, title string) bool {
-	if c.Viewer().Moderates || c.Who.Guest {
-		return !c.Who.Guest
+	if c.Viewer().Moderates || c.Caller.Guest {
+		return !c.Caller.Guest
 	}
 	id := p.name().ID().String()
 	verdicts, err := g.Services.Moderation.Judge(c.Context(), c.FreshMeta(), []domain.JudgeText{{
 		Text:  domain.OutsideText{Space: p.space, Key: id, Writer: id, Title: title, Text: readable(p.Target)},
-		Since: c.Who.User.Time(), Rev: 1, Kind: domain.KindPost,
-		Anonymous: g.Knows(domain.Format9), // rules must not label a page as if it were an author
+		Since: c.Caller.User.Time(), Rev: 1, Kind: domain.KindPost,
+		Anonymous: g.HasFormat(domain.Format9), // rules must not label a page as if it were an author
 	}})
 	return err == nil && verdicts[0].Action == domain.ActionAllow
 }

@@ -26,7 +26,7 @@ func (g *Handlers) available(c *edge.Call) error {
 	if g.Services.Pages == nil {
 		return edge.NotFound()
 	}
-	return c.Needs(domain.Format6)
+	return c.RequireFormat(domain.Format6)
 }
 
 // foreignOrigin returns the request's Origin header, unless that is missing or names this server.

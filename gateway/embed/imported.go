@@ -75,7 +75,7 @@ func (g *Handlers) attach(c *edge.Call, space string, byAddress map[string][]imp
 	ctx := c.Context()
 	pages := slices.Collect(maps.Values(byAddress))
 	changed := make([]bool, len(pages))
-	errs := g.SideBySide(len(pages), func(i int) error {
+	errs := g.RunConcurrently(len(pages), func(i int) error {
 		threads := pages[i]
 		titles := map[string]bool{}
 		slices.SortStableFunc(threads, func(a, b importedThread) int { return cmp.Compare(b.comments, a.comments) })

@@ -124,7 +124,7 @@ func (g *Handlers) addPage(c *edge.Call, post *domain.Post, in api.EmbedPage) er
 			return err
 		}
 	}
-	g.Audit(c, slog.LevelInfo, "page linked", c.Who.User, slog.String("post", post.ID.String()))
+	g.Audit(c, slog.LevelInfo, "page linked", c.Caller.User, slog.String("post", post.ID.String()))
 	return nil
 }
 
@@ -158,7 +158,7 @@ func (g *Handlers) removePage(c *edge.Call, post *domain.Post, page domain.ID) e
 		return domain.Wrap("embed.removePage", err)
 	}
 	committed(c, pos)
-	g.Audit(c, slog.LevelInfo, "page unlinked", c.Who.User, slog.String("post", post.ID.String()))
+	g.Audit(c, slog.LevelInfo, "page unlinked", c.Caller.User, slog.String("post", post.ID.String()))
 	return nil
 }
 
@@ -186,13 +186,13 @@ func (g *Handlers) unmerge(c *edge.Call, thread domain.ID) error {
 func (g *Handlers) mergeChanged(c *edge.Call, event string, thread domain.ID, pos domain.Position, err error) error {
 	if err == nil {
 		committed(c, pos)
-		g.Audit(c, slog.LevelInfo, event, c.Who.User, slog.String("post", thread.String()))
+		g.Audit(c, slog.LevelInfo, event, c.Caller.User, slog.String("post", thread.String()))
 	}
 	return domain.Wrap("embed.merge", err)
 }
 
 // committed waits until this node's read model has a change, and passes its position on to the client.
 func committed(c *edge.Call, pos domain.Position) {
-	c.Show(pos)
+	c.AwaitVisible(pos)
 	c.SetPosition(pos)
 }

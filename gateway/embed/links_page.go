@@ -30,7 +30,7 @@ func (g *Handlers) LinksPage(c *edge.Call) error {
 	return g.showLinks(c, http.StatusOK, &post, nil)
 }
 
-func (g *Handlers) showLinks(c *edge.Call, status int, post *domain.Post, f *web.Faults) (err error) {
+func (g *Handlers) showLinks(c *edge.Call, status int, post *domain.Post, f *web.FormErrors) (err error) {
 	v := linksView{Post: *post, Embeddable: len(g.EmbedSettings(c.Space).Origins) > 0}
 	if v.ThreadPages, err = g.pagesOf(c, post.ID); err != nil {
 		return err
@@ -46,7 +46,7 @@ func (g *Handlers) showLinks(c *edge.Call, status int, post *domain.Post, f *web
 		v.Form = c.Sent.Values
 	}
 	return g.Render(c, status, "thread_pages.html",
-		web.View{Title: "Link or merge", Assets: []string{"embed_admin.css"}, Faults: f, Data: &v})
+		web.View{Title: "Link or merge", Assets: []string{"embed_admin.css"}, Errors: f, Data: &v})
 }
 
 // LinksForm handles all forms of [Handlers.LinksPage].
@@ -56,9 +56,9 @@ func (g *Handlers) LinksForm(c *edge.Call, f *edge.Form) error {
 		return err
 	}
 	if err := g.applyLinksForm(c, &post, f); err != nil {
-		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showLinks(c, status, &post, f) })
+		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showLinks(c, status, &post, f) })
 	}
-	return web.SeeNotice(c, threadPath(g.Services.Pages.MergedInto(post.ID))+"/pages", "noted")
+	return web.RedirectWithFlash(c, threadPath(g.Services.Pages.MergedInto(post.ID))+"/pages", "noted")
 }
 
 // threadReference matches a thread's ID, alone or in a link to the thread.

@@ -38,12 +38,12 @@ func (g *Handlers) ThreadPage(c *edge.Call) error {
 }
 
 // showFirstComment shows the site's name, but not the page's path: anyone can make a link with any path.
-func (g *Handlers) showFirstComment(c *edge.Call, status int, p page, f *web.Faults) error {
-	v := firstCommentView{Site: p.Site, URL: p.URL(), Action: plainLinkPath + "?" + p.query(), Format: c.Writes()}
+func (g *Handlers) showFirstComment(c *edge.Call, status int, p page, f *web.FormErrors) error {
+	v := firstCommentView{Site: p.Site, URL: p.URL(), Action: plainLinkPath + "?" + p.query(), Format: c.PageTextFormat()}
 	if c.Sent != nil {
 		v.Text = c.Sent.Get("text")
 	}
-	return g.Render(c, status, "first_comment.html", web.View{Title: "Comments", Faults: f, Data: &v})
+	return g.Render(c, status, "first_comment.html", web.View{Title: "Comments", Errors: f, Data: &v})
 }
 
 // FirstCommentForm creates a page's thread with its first comment.
@@ -53,15 +53,15 @@ func (g *Handlers) FirstCommentForm(c *edge.Call, f *edge.Form) error {
 		return err
 	}
 	in := api.NewEmbedComment{EmbedPage: api.EmbedPage{URL: p.URL(), Key: p.key}, Text: f.Get("text"),
-		Format: c.Writes()}
+		Format: c.PageTextFormat()}
 	var made domain.Created
 	thread, err := g.threadFor(c, &in)
 	if err == nil {
 		made, err = g.content.Reply(c, thread, &in)
 	}
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showFirstComment(c, status, p, f) })
+		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showFirstComment(c, status, p, f) })
 	}
 	c.SetPosition(made.Position)
-	return web.SeeNotice(c, web.LinkToComment(thread, made.ID), "commented")
+	return web.RedirectWithFlash(c, web.LinkToComment(thread, made.ID), "commented")
 }

@@ -71,7 +71,7 @@ func (g *Handlers) save(c *edge.Call, space string, settings domain.EmbedSetting
 	var err error
 	auditSettings(c, space, settings)
 	meta := c.FreshMeta()
-	by := c.Who.Principal()
+	by := c.Caller.Principal()
 	if space == domain.FirstSpace {
 		_, err = g.Services.Site.ChangeSite(c.Context(),
 			domain.ChangeSite{Meta: meta, By: by, Embed: &settings, IfMatch: domain.AnyMatch})
@@ -82,7 +82,7 @@ func (g *Handlers) save(c *edge.Call, space string, settings domain.EmbedSetting
 	if err != nil {
 		return domain.Wrap("embed.save", err)
 	}
-	g.Audit(c, slog.LevelWarn, "embed settings changed", c.Who.User, slog.String("space", space),
+	g.Audit(c, slog.LevelWarn, "embed settings changed", c.Caller.User, slog.String("space", space),
 		slog.Any("origins", settings.Origins), slog.String("guests", string(settings.Guests)))
 	return nil
 }

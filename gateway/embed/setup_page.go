@@ -49,7 +49,7 @@ func spaceSelected(c *edge.Call) bool { return len(c.QueryArgs().Peek("space")) 
 // SetupPage shows a space's sites, its snippet, and whether the widget's requests arrive.
 func (g *Handlers) SetupPage(c *edge.Call) error { return g.showSetup(c, http.StatusOK, nil) }
 
-func (g *Handlers) showSetup(c *edge.Call, status int, f *web.Faults) (err error) {
+func (g *Handlers) showSetup(c *edge.Call, status int, f *web.FormErrors) (err error) {
 	v := setupView{Available: g.available(c) == nil, Here: setupPath, Selected: spaceSelected(c)}
 	if c.Sent != nil {
 		v.Typed = c.Sent.Get("site")
@@ -60,10 +60,10 @@ func (g *Handlers) showSetup(c *edge.Call, status int, f *web.Faults) (err error
 		return err
 	}
 
-	v.OfferGuests = g.Knows(domain.Format9) && len(v.Sites) == 0 && !v.Private
+	v.OfferGuests = g.HasFormat(domain.Format9) && len(v.Sites) == 0 && !v.Private
 	v.PreselectGuests = v.OfferGuests && g.preselectsGuests(c)
 	return g.Render(c, status, "embed_setup.html",
-		web.View{Title: "Embed comments", Assets: []string{"embed_admin.css"}, Faults: f, Data: &v})
+		web.View{Title: "Embed comments", Assets: []string{"embed_admin.css"}, Errors: f, Data: &v})
 }
 
 func (g *Handlers) describeSpace(c *edge.Call, v *setupView) {
@@ -109,17 +109,17 @@ func (g *Handlers) SetupForm(c *edge.Call) error {
 		space, err = g.addSite(c, f)
 	}
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showSetup(c, status, f) })
+		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showSetup(c, status, f) })
 	}
 	if f.Values.Has("import") {
 		return g.returnToImport(c, f, space)
 	}
-	return web.SeeNotice(c, setupURL(space), "noted")
+	return web.RedirectWithFlash(c, setupURL(space), "noted")
 }
 
 // returnToImport previews an upload again in a space, after its preview has sent the operator here to add a site.
 func (g *Handlers) returnToImport(c *edge.Call, f *edge.Form, space string) error {
-	if !c.Who.Principal().Operates(domain.FirstSpace) {
+	if !c.Caller.Principal().Operates(domain.FirstSpace) {
 		return domain.Errorf(domain.Forbidden, "Only a server operator can import comments.")
 	}
 	id, err := f.ID("import")
@@ -208,14 +208,14 @@ func (g *Handlers) spaceFor(c *edge.Call, site pageurl.Page) (domain.Space, erro
 		name = web.PreviewSpaceName
 	}
 	space := domain.Space{Slug: freeSlug(host, spaces), Name: name, Link: site.Origin, Public: true}
-	if g.Knows(domain.Format7) {
+	if g.HasFormat(domain.Format7) {
 		space.Purpose = domain.PurposeComments
 		space.StaffThreads = true
 	}
-	space.InheritImageUploads = g.Knows(domain.Format8)
+	space.InheritImageUploads = g.HasFormat(domain.Format8)
 	c.AuditAction("space.create")
 	space, err = g.Services.Spaces.CreateSpace(c.Context(),
-		domain.CreateSpace{Meta: c.FreshMeta(), By: c.Who.Principal(), Space: space})
+		domain.CreateSpace{Meta: c.FreshMeta(), By: c.Caller.Principal(), Space: space})
 	return space, domain.Wrap("embed.spaceFor", err)
 }
 
@@ -235,7 +235,7 @@ func (g *Handlers) nameAfterSite(c *edge.Call, site pageurl.Page) error {
 		to.Name = new(domain.ImportedName(site.Site))
 	}
 	_, err := g.Services.Spaces.ChangeSpace(c.Context(),
-		domain.ChangeSpace{Meta: c.FreshMeta(), By: c.Who.Principal(), Slug: c.Slug(), To: to})
+		domain.ChangeSpace{Meta: c.FreshMeta(), By: c.Caller.Principal(), Slug: c.Slug(), To: to})
 	return domain.Wrap("embed.nameAfterSite", err)
 }
 

@@ -13,7 +13,7 @@ func (g *Handlers) snippet(space *domain.Space) string {
 	attribute := ""
 	switch {
 	case space == nil:
-	case g.Knows(domain.Format9):
+	case g.HasFormat(domain.Format9):
 		attribute = ` site="` + siteAttribute(space) + `"`
 	default: // an older node serves a script that does not know the attribute "site"
 		attribute = ` space="` + space.Slug + `"`

@@ -34,13 +34,13 @@ func (g *Handlers) GetThread(c *edge.Call) error {
 	if post != nil {
 		out.Thread, out.Closed = g.describe(post, language)
 	}
-	if c.Who != nil {
+	if c.Caller != nil {
 		out.Viewer = &api.EmbedViewer{Author: c.Byline(), Suspended: c.Suspended(),
 			CanUpload: c.OffersImageUploads(c.Space)}
 		g.Byline(c, &out.Viewer.Author, c.Slug()) // a widget's token does not carry the user's roles
 		out.Viewer.Avatar = g.avatar(c, out.Viewer.Author)
 		g.addWaiting(c, out.Viewer)
-		if u, _ := g.Services.Query.User(c.Context(), c.Who.User); g.Services.Mail != nil && !u.Verified &&
+		if u, _ := g.Services.Query.User(c.Context(), c.Caller.User); g.Services.Mail != nil && !u.Verified &&
 			u.Emails.Enabled()&domain.EmailReplies != 0 && !strings.HasSuffix(u.Email, ".invalid") {
 			out.Viewer.ConfirmURL = g.Home() + "/account"
 		}
@@ -55,8 +55,8 @@ func (g *Handlers) GetThread(c *edge.Call) error {
 	if out.Rows, err = g.rows(c, tree.Rows, language); err != nil {
 		return err
 	}
-	if !tree.PageReadUpTo.IsZero() && !c.Who.Guest {
-		setReadUpTo(out.Rows, &tree, c.Who.User)
+	if !tree.PageReadUpTo.IsZero() && !c.Caller.Guest {
+		setReadUpTo(out.Rows, &tree, c.Caller.User)
 	}
 	if err := g.addStrings(c, &out, language); err != nil {
 		return err

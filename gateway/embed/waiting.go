@@ -11,7 +11,7 @@ import (
 // addWaiting tells a moderator how many comments in the request's space wait for review. The host page can read the
 // response, so it has only a number, and a link to a page that needs the moderator's own session.
 func (g *Handlers) addWaiting(c *edge.Call, viewer *api.EmbedViewer) {
-	moderates := c.Viewer().Moderates || (viewer.Author.Moderator && c.Who.InWidget())
+	moderates := c.Viewer().Moderates || (viewer.Author.Moderator && c.Caller.InWidget())
 	if !moderates {
 		return
 	}

@@ -52,7 +52,7 @@ func (g *Handlers) Explain(c *edge.Call) error {
 func (g *Handlers) Cancel(c *edge.Call) error {
 	id, err := c.ID("id")
 	if err == nil {
-		_, err = c.Narrowed(edge.Moderator)
+		_, err = c.SelectedSpaces(edge.Moderator)
 	}
 	if err == nil {
 		g.Services.Explanations.CancelExplanation(cancelKey(c, id))
@@ -62,7 +62,7 @@ func (g *Handlers) Cancel(c *edge.Call) error {
 }
 
 func cancelKey(c *edge.Call, decision domain.ID) string {
-	return c.Who.User.String() + decision.String()
+	return c.Caller.User.String() + decision.String()
 }
 
 // explain explains the path's decision, if it is in a space that the caller moderates.
@@ -71,7 +71,7 @@ func (g *Handlers) explain(c *edge.Call) (domain.Explanation, error) {
 	if err != nil {
 		return domain.Explanation{}, err
 	}
-	moderated, err := c.Narrowed(edge.Moderator)
+	moderated, err := c.SelectedSpaces(edge.Moderator)
 	if err != nil {
 		return domain.Explanation{}, err
 	}

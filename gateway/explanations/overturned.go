@@ -41,7 +41,7 @@ func (g *Handlers) OverturnedSection(c *edge.Call) (*OverturnedView, error) {
 	if err != nil {
 		return nil, domain.Wrap("explanations.OverturnedSection", err)
 	}
-	moderated, err := c.Reach(edge.Moderator)
+	moderated, err := c.AccessibleSpaces(edge.Moderator)
 	if err != nil {
 		return nil, err
 	}
@@ -60,7 +60,7 @@ func (g *Handlers) OverturnedSection(c *edge.Call) (*OverturnedView, error) {
 	return v, nil
 }
 
-func newCauseView(c *edge.Call, cause *domain.OverturnedCause, moderated edge.Reach) causeView {
+func newCauseView(c *edge.Call, cause *domain.OverturnedCause, moderated edge.SpaceSet) causeView {
 	v := causeView{OverturnedCause: *cause}
 	space, plugin, own := strings.Cut(cause.Rule, "/")
 	if !own {

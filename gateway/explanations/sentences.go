@@ -25,7 +25,7 @@ type writer struct {
 }
 
 func pageWriter(w *web.Web, c *edge.Call) writer {
-	if l := w.Speech(w.LanguageOf(c)); l != nil && l.CoversStaffPages() {
+	if l := w.Language(w.LanguageOf(c)); l != nil && l.CoversStaffPages() {
 		return writer{l, true}
 	}
 	return writer{isolate: true}

@@ -168,7 +168,7 @@ func (r *restorer) deleteAbsentLabels(end *api.Record) (deleted bool, err error)
 	}
 
 	outcomes := make([]domain.RestoreOutcome, len(labels))
-	err = errors.Join(r.g.SideBySide(len(labels), func(i int) (err error) {
+	err = errors.Join(r.g.RunConcurrently(len(labels), func(i int) (err error) {
 		l := labels[i]
 		s := labelSetting(end, &space, &l)
 		s.here = labelState(&l)

@@ -16,7 +16,7 @@ func (g *Handlers) allAuthorNotes() ([]domain.AuthorNote, error) {
 	}
 
 	found := make([][]domain.AuthorNote, domain.Slots)
-	err := errors.Join(g.SideBySide(len(found), func(slot int) (err error) {
+	err := errors.Join(g.RunConcurrently(len(found), func(slot int) (err error) {
 		found[slot], err = step(func(ctx context.Context) ([]domain.AuthorNote, error) {
 			return g.Services.AuthorNotes.AuthorNotes(ctx, domain.Slot(slot), domain.ID{})
 		})
@@ -120,7 +120,7 @@ func (r *restorer) deleteAbsentNotes(end *api.Record) (deleted bool, err error) 
 		return n.Space != end.Space || n.Author == exporter.User.ID || n.Author == end.Origin.User
 	})
 	outcomes := make([]domain.RestoreOutcome, len(notes))
-	err = errors.Join(r.g.SideBySide(len(notes), func(i int) (err error) {
+	err = errors.Join(r.g.RunConcurrently(len(notes), func(i int) (err error) {
 		s := noteSetting(end, &space, &notes[i])
 		s.here = notePresent
 		s.absent = true

@@ -41,7 +41,7 @@ func (g *Handlers) Export(c *edge.Call) error {
 		c.SetContentType("application/x-ndjson")
 		return nil
 	}
-	checkRole, done, err := g.WhileInSpace(c)
+	checkRole, done, err := g.WatchSpaceAccess(c)
 	if err != nil {
 		return err
 	}
@@ -55,7 +55,7 @@ func (g *Handlers) Export(c *edge.Call) error {
 		done()
 		return domain.Wrap("export.Export", err)
 	}
-	g.Audit(c, slog.LevelWarn, "export started", c.Who.User, slog.String("space", c.Slug()),
+	g.Audit(c, slog.LevelWarn, "export started", c.Caller.User, slog.String("space", c.Slug()),
 		slog.Bool("wholeServer", e.wholeServer), slog.Bool("emails", e.emails))
 	c.SetContentType("application/x-ndjson")
 	c.Response.Header.Set("Content-Disposition",
@@ -69,9 +69,9 @@ func (g *Handlers) Export(c *edge.Call) error {
 		e.encoder = json.NewEncoder(w)
 		e.checkRole = checkRole
 		e.extendDeadline = func() error { return conn.SetWriteDeadline(time.Now().Add(stepTimeout)) }
-		// SideBySide recovers from a panic. The status is already sent, so the client notices a failure by the missing
-		// last line.
-		if err := g.SideBySide(1, func(int) error { return e.run() })[0]; err != nil {
+		// RunConcurrently recovers from a panic. The status is already sent, so the client notices a failure by the
+		// missing last line.
+		if err := g.RunConcurrently(1, func(int) error { return e.run() })[0]; err != nil {
 			g.Log.Warn("export interrupted", "request", request, "error", err.Error())
 		}
 	})
@@ -92,12 +92,12 @@ func (g *Handlers) newExporter(c *edge.Call) (*exporter, error) {
 		return nil, domain.InvalidField("emails", "The value must be true or false.")
 	}
 	e := &exporter{g: g, at: c.At, wholeServer: named == "" && c.Space == nil, spaces: []*domain.Space{c.Space},
-		version: version, serverOperator: c.Who.Principal().Operates(domain.FirstSpace), users: map[domain.ID]bool{},
+		version: version, serverOperator: c.Caller.Principal().Operates(domain.FirstSpace), users: map[domain.ID]bool{},
 		deleters: map[domain.ID]bool{}, strikesAt: map[domain.ID]time.Time{},
-		serverSanctions: map[domain.ID][]domain.Sanction{}, caller: c.Who.User}
+		serverSanctions: map[domain.ID][]domain.Sanction{}, caller: c.Caller.User}
 	// Accounts belong to the server, so the operators of a space do not get their addresses.
 	e.emails = emails != "false" && e.serverOperator
-	reach := edge.Reach{All: e.wholeServer, Spaces: []string{c.Slug()}}
+	reach := edge.SpaceSet{All: e.wholeServer, Spaces: []string{c.Slug()}}
 	if e.wholeServer {
 		others, err := c.Spaces()
 		if err != nil {
@@ -193,7 +193,7 @@ func (e *exporter) run() error {
 // once.
 func (e *exporter) markExported() error {
 	for _, space := range e.spaces {
-		if space == nil || !e.g.Knows(domain.Format6) {
+		if space == nil || !e.g.HasFormat(domain.Format6) {
 			continue
 		}
 		_, err := step(func(ctx context.Context) (any, error) {

@@ -63,7 +63,7 @@ func (e *exporter) writeUser(u *domain.User) error {
 		err = e.writeSanction(&e.serverSanctions[u.ID][i])
 	}
 	// A cluster in an earlier format has suspensions, but no bans that mirror them.
-	if err == nil && e.serverOperator && !e.g.Knows(domain.Format6) && u.Suspension.Active(e.at) {
+	if err == nil && e.serverOperator && !e.g.HasFormat(domain.Format6) && u.Suspension.Active(e.at) {
 		err = e.write(sanctionRecord(&domain.Sanction{ID: domain.NewID(u.ID.Slot(), u.Suspension.Until, 0),
 			Kind: domain.SanctionBan, Author: u.ID, ServerWide: true, Reason: u.Suspension.Reason, CreatedAt: e.at,
 			Until: u.Suspension.Until, By: u.Suspension.By.ID}))
@@ -151,12 +151,12 @@ func sortedIDs(set map[domain.ID]bool) []domain.ID {
 
 // writeStrikes writes the strikes for deleted content. All others are part of their content's decisions.
 func (e *exporter) writeStrikes() error {
-	if e.g.Services.Strikes == nil || !e.g.Knows(domain.Format6) {
+	if e.g.Services.Strikes == nil || !e.g.HasFormat(domain.Format6) {
 		return nil
 	}
 	for authors := range slices.Chunk(sortedIDs(e.deleters), peoplePage) {
 		found := make([][]*api.Record, len(authors))
-		err := errors.Join(e.g.SideBySide(len(authors), func(i int) (err error) {
+		err := errors.Join(e.g.RunConcurrently(len(authors), func(i int) (err error) {
 			found[i], err = step(func(ctx context.Context) ([]*api.Record, error) {
 				return e.strikesOf(ctx, authors[i])
 			})
@@ -219,7 +219,7 @@ func (e *exporter) strikeRecord(ctx context.Context, author domain.ID, s *domain
 // hasPreferences reports whether email settings, follows and mutes are exported. They are private, and of no use to an
 // account that cannot be claimed, so they come only together with the email addresses.
 func (e *exporter) hasPreferences() bool {
-	return e.version > 1 && e.emails && e.g.Services.Follows != nil && e.g.Knows(domain.Format6)
+	return e.version > 1 && e.emails && e.g.Services.Follows != nil && e.g.HasFormat(domain.Format6)
 }
 
 // writeFollowers adds the users who follow a thread to the export of a space, even if they have written nothing.

@@ -22,7 +22,7 @@ func (e *exporter) markPrivate(r *api.Record) {
 // private. An import never makes a forum public.
 func (r *restorer) spaceWithPrivacy(rec *api.Record) (result api.RecordResult, err error) {
 	if rec.PrivateForum && rec.Space == domain.FirstSpace && !r.g.Site().Private {
-		if !r.g.Knows(domain.Format9) {
+		if !r.g.HasFormat(domain.Format9) {
 			return result, domain.NeedsFormat(r.g.Format(), domain.Format9)
 		}
 

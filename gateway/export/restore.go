@@ -44,8 +44,8 @@ func (l *lookup[K, T]) get(ctx context.Context, key K) (T, error) {
 }
 
 func (g *Handlers) newRestorer(c *edge.Call, in *api.RecordBatch) *restorer {
-	r := &restorer{g: g, ctx: c.Context(), at: c.At, by: c.Who.Principal(), importID: in.Import, dryRun: in.DryRun,
-		format7: g.Knows(domain.Format7) && g.Services.AccountRestorer != nil}
+	r := &restorer{g: g, ctx: c.Context(), at: c.At, by: c.Caller.Principal(), importID: in.Import, dryRun: in.DryRun,
+		format7: g.HasFormat(domain.Format7) && g.Services.AccountRestorer != nil}
 	r.users.read = g.Services.Users.User
 	r.posts.read = g.Services.Posts.Post
 	r.spaces.read = r.readSpace
@@ -61,7 +61,7 @@ func (g *Handlers) newRestorer(c *edge.Call, in *api.RecordBatch) *restorer {
 // requests, by the IDs in their results. A reply may share a request with its parent.
 func (g *Handlers) ImportRecords(c *edge.Call) error {
 	var in api.RecordBatch
-	if err := cmp.Or(c.JSON(&in), c.Needs(domain.Format6)); err != nil {
+	if err := cmp.Or(c.JSON(&in), c.RequireFormat(domain.Format6)); err != nil {
 		return err
 	}
 	if len(in.Records) > api.MaxRecords {
@@ -86,7 +86,7 @@ func (g *Handlers) ImportRecords(c *edge.Call) error {
 		}
 	}
 	if !r.dryRun {
-		g.Audit(c, slog.LevelInfo, "records imported", c.Who.User, slog.Any("created", created))
+		g.Audit(c, slog.LevelInfo, "records imported", c.Caller.User, slog.Any("created", created))
 	}
 
 	// Count even if a record failed: when the client retries, the records that were stored are no longer new.
@@ -134,7 +134,7 @@ func (r *restorer) storeAll(records []api.Record, results []api.RecordResult) []
 			byID[records[i].ID] = done[i]
 		}
 	}
-	return r.g.SideBySide(len(records), func(i int) (err error) {
+	return r.g.RunConcurrently(len(records), func(i int) (err error) {
 		defer close(done[i])
 		if parents[i] != nil {
 			<-parents[i]

@@ -16,7 +16,7 @@ func categoryBaseline(name string) string { return "category " + strings.ToLower
 // readCategorySlug returns the slug that a category of an export has on this server, or "" if it has none. It also
 // finds a category that was renamed or deleted here after an earlier import.
 func (r *restorer) readCategorySlug(ctx context.Context, name string) (string, error) {
-	if name == "" || !r.g.Knows(domain.Format9) {
+	if name == "" || !r.g.HasFormat(domain.Format9) {
 		return "", nil
 	}
 	if category, ok := r.g.Categories().Named(name); ok {
@@ -50,7 +50,7 @@ func (r *restorer) addCategories(rec *api.Record) (warning string, err error) {
 		return "", domain.InvalidField("categories", "A forum can have at most %d categories.", domain.MaxCategories)
 	case rec.Space != domain.FirstSpace:
 		return "Only the main forum has categories, so the topics are imported without them.", nil
-	case !r.g.Knows(domain.Format9):
+	case !r.g.HasFormat(domain.Format9):
 		return "This cluster format has no categories, so the topics are imported without them.", nil
 	}
 

@@ -17,7 +17,7 @@ func (r *restorer) author(id domain.ID) (domain.Author, error) {
 func (r *restorer) restoreHistory(rec *api.Record, h *domain.Restored, space string,
 	result *api.RecordResult) (domain.Author, error) {
 	format := domain.Format7
-	if r.g.Knows(domain.Format8) {
+	if r.g.HasFormat(domain.Format8) {
 		format = domain.Format8
 	} else if h.Amendment != nil {
 		h.Amendment.Tags = ""

@@ -40,7 +40,7 @@ func (r *restorer) space(rec *api.Record) (created bool, err error) {
 		space = domain.Space{Slug: rec.Space, Name: cmp.Or(rec.Name, rec.Space), Link: rec.URL, Public: rec.Public,
 			AutoLockDays: rec.AutoLockDays, Purpose: rec.Purpose, StaffThreads: rec.StaffThreads,
 			ImageUploads: rec.ImageUploads && r.format7}
-		if r.g.Knows(domain.Format8) {
+		if r.g.HasFormat(domain.Format8) {
 			space.ForbidKeyTrials = rec.ForbidKeyTrials
 			space.Description = rec.Description
 			space.Order = rec.Order
@@ -124,7 +124,7 @@ func (r *restorer) endOfSpace(rec *api.Record) (result api.RecordResult, err err
 			break
 		}
 		outcomes := make([]domain.RestoreOutcome, len(page))
-		err = errors.Join(r.g.SideBySide(len(page), func(i int) (err error) {
+		err = errors.Join(r.g.RunConcurrently(len(page), func(i int) (err error) {
 			s := roleSetting(rec, &space, page[i].User, page[i].Roles, 0)
 			s.absent = true
 			outcomes[i], err = r.mergeSetting(rec, s, func() error { return r.setRole(rec, page[i].User, 0) })

@@ -163,7 +163,7 @@ func (r *restorer) signUp(rec *api.Record, email string) (u domain.User, created
 		Roles: domain.RoleUser, Existing: true, Verified: rec.Verified && email == rec.Email,
 		Guest: rec.Guest || rec.Deleted, ImportID: r.importID}
 	if limits := rec.Restrictions; limits != nil && limits.Unapproved {
-		cmd.Application.NeedsApproval = r.g.Knows(domain.Format8)
+		cmd.Application.NeedsApproval = r.g.HasFormat(domain.Format8)
 		cmd.Application.Message = rec.Text
 		limits.Disabled = limits.Disabled || !cmd.Application.NeedsApproval
 	}
@@ -191,7 +191,7 @@ func (r *restorer) mergeAccount(rec *api.Record, m *match, result *api.RecordRes
 		cmd.Name = rec.Name
 	}
 	saysBio := rec.Bio != "" || (rec.Origin != nil && rec.Origin.Version >= api.ExportVersion)
-	if saysBio && !rec.Deleted && r.g.Knows(domain.Format7) {
+	if saysBio && !rec.Deleted && r.g.HasFormat(domain.Format7) {
 		if err := domain.CheckBio(rec.Bio); err != nil {
 			return err
 		}
@@ -272,7 +272,7 @@ func (r *restorer) preferences(rec *api.Record) (result api.RecordResult, err er
 	if cmd.Emails, _, faults = notifications.ParseSettings(&p.Emails); faults.Err() != nil {
 		return result, faults.Err()
 	}
-	if r.g.Speech(cmd.Emails.Language).Code() != cmd.Emails.Language {
+	if r.g.Language(cmd.Emails.Language).Code() != cmd.Emails.Language {
 		cmd.Emails.Language = ""
 	}
 	for _, f := range p.Follows {
@@ -288,7 +288,7 @@ func (r *restorer) preferences(rec *api.Record) (result api.RecordResult, err er
 			}
 		} else if f.Space != "" {
 			slug := edge.SlugOf(f.Space)
-			if r.g.Knows(domain.Format7) {
+			if r.g.HasFormat(domain.Format7) {
 				cmd.Follows = append(cmd.Follows,
 					domain.Follow{Post: domain.SpaceFollowID(slug), Space: slug, Since: r.meta(f.Since).At})
 			}
@@ -300,7 +300,7 @@ func (r *restorer) preferences(rec *api.Record) (result api.RecordResult, err er
 	}
 	for _, b := range p.Bookmarks {
 		b.At = r.meta(b.At).At
-		if !b.Post.IsZero() && !b.Item.IsZero() && r.g.Knows(domain.Format8) {
+		if !b.Post.IsZero() && !b.Item.IsZero() && r.g.HasFormat(domain.Format8) {
 			cmd.Bookmarks = append(cmd.Bookmarks, b)
 		}
 	}

@@ -301,7 +301,7 @@ func sortsBefore(a, b *domain.Comment) bool {
 func (e *exporter) addDecisions(records []*api.Record) error {
 	ctx, cancel := context.WithTimeout(context.Background(), stepTimeout)
 	defer cancel()
-	return errors.Join(e.g.SideBySide(len(records), func(i int) error {
+	return errors.Join(e.g.RunConcurrently(len(records), func(i int) error {
 		r := records[i]
 		if r.Status == statusDeleted {
 			return nil

@@ -17,21 +17,21 @@ func (g *Handlers) PictureForm(c *edge.Call, f *edge.Form) error {
 	case err != nil:
 		// The page has the same status for every refusal, but picture_form.js must convert only unreadable files.
 		c.Response.Header.Set("Image-Status", strconv.Itoa(edge.StatusFor(domain.KindOf(err))))
-		return g.ShowAgain(c, edge.ImageFault("file", err), func(status int, faults *web.Faults) error {
+		return g.RedisplayForm(c, edge.ImageFault("file", err), func(status int, faults *web.FormErrors) error {
 			return g.account.ShowEditProfile(c, status, faults)
 		})
 	case !u.PendingPicture.Upload.IsZero():
-		return web.SeeNotice(c, editProfilePath, "picture-waits")
+		return web.RedirectWithFlash(c, editProfilePath, "picture-waits")
 	}
-	return web.SeeNotice(c, editProfilePath, "picture-saved")
+	return web.RedirectWithFlash(c, editProfilePath, "picture-saved")
 }
 
 // RemoveOwnPictureForm removes the caller's profile pictures.
 func (g *Handlers) RemoveOwnPictureForm(c *edge.Call) error {
-	if err := g.removePicture(c, c.Who.User); err != nil {
+	if err := g.removePicture(c, c.Caller.User); err != nil {
 		return err
 	}
-	return web.SeeNotice(c, editProfilePath, "picture-removed")
+	return web.RedirectWithFlash(c, editProfilePath, "picture-removed")
 }
 
 // RemovePictureForm removes the profile pictures of the user in the path.
@@ -43,7 +43,7 @@ func (g *Handlers) RemovePictureForm(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	return web.SeeNotice(c, "/people/"+user.String(), "picture-removed")
+	return web.RedirectWithFlash(c, "/people/"+user.String(), "picture-removed")
 }
 
 // ApprovePictureForm publishes a pending profile picture.
@@ -65,8 +65,8 @@ func (g *Handlers) decidePictureForm(c *edge.Call, action domain.PictureAction, 
 		return err
 	}
 	if f.Get("from") == "queue" {
-		return web.SeeNotice(c, "/queue", notice)
+		return web.RedirectWithFlash(c, "/queue", notice)
 	}
 	user, _ := c.ID("id") // decidePicture has checked it
-	return web.SeeNotice(c, "/people/"+user.String(), notice)
+	return web.RedirectWithFlash(c, "/people/"+user.String(), notice)
 }

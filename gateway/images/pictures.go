@@ -26,7 +26,7 @@ func (g *Handlers) SetPicture(c *edge.Call) error {
 
 // RemoveOwnPicture removes the caller's published and pending profile pictures.
 func (g *Handlers) RemoveOwnPicture(c *edge.Call) error {
-	return c.NoContent(g.removePicture(c, c.Who.User))
+	return c.NoContent(g.removePicture(c, c.Caller.User))
 }
 
 // RemovePicture removes the profile pictures of the user in the path.
@@ -50,7 +50,7 @@ func (g *Handlers) RejectPicture(c *edge.Call) error {
 
 func (g *Handlers) removePicture(c *edge.Call, user domain.ID) (err error) {
 	cmd := domain.ChangePicture{User: user, Action: domain.PictureRemove}
-	if user != c.Who.User {
+	if user != c.Caller.User {
 		if cmd.Grounds, err = web.ProfileGrounds(c, user); err != nil {
 			return err
 		}
@@ -80,7 +80,7 @@ func (g *Handlers) decidePicture(c *edge.Call, action domain.PictureAction) erro
 // checkNotBlocked returns a Conflict for a pending picture that would stay hidden after its approval.
 func (g *Handlers) checkNotBlocked(c *edge.Call, id domain.ID) error {
 	const op = "images.checkNotBlocked"
-	if g.Services.Images == nil || !g.Knows(domain.Format7) {
+	if g.Services.Images == nil || !g.HasFormat(domain.Format7) {
 		return nil
 	}
 	upload, err := g.Services.Images.ImageUpload(c.Context(), id)
@@ -108,7 +108,7 @@ func (g *Handlers) setPicture(c *edge.Call, file []byte) (domain.User, error) {
 	if err != nil {
 		return domain.User{}, err
 	}
-	u, err := g.Services.Users.User(c.Context(), c.Who.User)
+	u, err := g.Services.Users.User(c.Context(), c.Caller.User)
 	if err != nil {
 		return u, domain.Wrap(op, err)
 	}
@@ -130,7 +130,7 @@ func (g *Handlers) needsReview(c *edge.Call, u *domain.User, image domain.Image)
 	verdicts, err := g.Services.Moderation.Judge(c.Context(), c.FreshMeta(), []domain.JudgeText{{
 		Text: domain.OutsideText{Key: image.Upload.String(), Writer: "profile-picture", Name: u.Name,
 			Images: domain.NewImages([]domain.Image{image})},
-		Since: u.CreatedAt, Rev: 1, Roles: c.Who.Roles, Anonymous: true,
+		Since: u.CreatedAt, Rev: 1, Roles: c.Caller.Roles, Anonymous: true,
 	}})
 	switch {
 	case err != nil:
@@ -142,7 +142,7 @@ func (g *Handlers) needsReview(c *edge.Call, u *domain.User, image domain.Image)
 		return true, nil
 	}
 	activity, err := g.Services.Profiles.Activity(c.Context(), u.ID, func(string) bool { return true }, domain.MaxHistory)
-	author := domain.Item{AuthorAge: c.At.Sub(u.CreatedAt).Milliseconds(), Roles: c.Who.Roles,
+	author := domain.Item{AuthorAge: c.At.Sub(u.CreatedAt).Milliseconds(), Roles: c.Caller.Roles,
 		Counts: domain.Counts{Approved: uint32(activity.Posts + activity.Comments)}}
 	return author.ByNewcomer(), err
 }
@@ -155,24 +155,24 @@ func (g *Handlers) requestReview(c *edge.Call, u *domain.User) (domain.ID, error
 		}
 	}
 	meta := c.FreshMeta()
-	opened, err := g.Services.Tickets.OpenTicket(c.Context(), domain.OpenTicket{Meta: meta, By: c.Who.Principal(),
+	opened, err := g.Services.Tickets.OpenTicket(c.Context(), domain.OpenTicket{Meta: meta, By: c.Caller.Principal(),
 		ID: c.NewID(u.ID.Slot(), meta), Kind: domain.TicketSupport,
-		Text: g.Speech(g.LanguageOf(c)).Say("I would like to use a new profile picture.")})
+		Text: g.Language(g.LanguageOf(c)).Say("I would like to use a new profile picture.")})
 	return opened.Ticket.ID, err
 }
 
 // changePicture sends a command on the caller's behalf, and cleans up after the picture that it replaces.
 func (g *Handlers) changePicture(c *edge.Call, cmd domain.ChangePicture) (domain.User, error) {
-	if err := c.Needs(domain.Format7); err != nil {
+	if err := c.RequireFormat(domain.Format7); err != nil {
 		return domain.User{}, err
 	}
-	cmd.Meta, cmd.By = c.FreshMeta(), c.Who.Principal()
+	cmd.Meta, cmd.By = c.FreshMeta(), c.Caller.Principal()
 	changed, position, err := g.Services.Pictures.ChangePicture(c.Context(), cmd)
 	if err != nil {
 		return domain.User{}, domain.Wrap("images.changePicture", err)
 	}
 	c.SetPosition(position)
-	c.Show(position)
+	c.AwaitVisible(position)
 	g.deleteUploads(c, cmd.User, changed.Discarded...)
 	if !changed.Settled.IsZero() {
 		if err := g.updateTicket(domain.WithoutAudit(c.Context()), c, &cmd, changed.Settled); err != nil {
@@ -186,7 +186,7 @@ func (g *Handlers) changePicture(c *edge.Call, cmd domain.ChangePicture) (domain
 func (g *Handlers) updateTicket(ctx context.Context, c *edge.Call, cmd *domain.ChangePicture, ticket domain.ID) error {
 	if cmd.By.ID == cmd.User {
 		_, err := g.Services.Tickets.NoteTicket(ctx, domain.NoteTicket{Meta: c.FreshMeta(), By: cmd.By, ID: ticket,
-			Text: g.Speech(g.LanguageOf(c)).Say("This picture no longer needs a review."), Visible: true})
+			Text: g.Language(g.LanguageOf(c)).Say("This picture no longer needs a review."), Visible: true})
 		return err
 	}
 	note := "Your profile picture was rejected. You can choose another one."

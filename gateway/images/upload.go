@@ -41,6 +41,6 @@ func (g *Handlers) translate(c *edge.Call, err error) error {
 		return err
 	}
 	translated := *e
-	translated.Msg = g.Speech(g.LanguageOf(c)).Say(e.Msg)
+	translated.Msg = g.Language(g.LanguageOf(c)).Say(e.Msg)
 	return &translated
 }

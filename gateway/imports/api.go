@@ -31,7 +31,7 @@ func (g *Handlers) Start(c *edge.Call) error {
 	if err := c.JSON(&in); err != nil {
 		return err
 	}
-	if err := c.Choose(""); err != nil {
+	if err := c.SelectSpace(""); err != nil {
 		return err
 	}
 	im, err := g.start(c, in, nil)
@@ -43,11 +43,11 @@ func (g *Handlers) Start(c *edge.Call) error {
 }
 
 func (g *Handlers) start(c *edge.Call, in api.NewImport, file []byte) (domain.Import, error) {
-	if err := c.Needs(domain.Format6); err != nil {
+	if err := c.RequireFormat(domain.Format6); err != nil {
 		return domain.Import{}, err
 	}
 	meta := c.RetryMeta()
-	record := domain.Import{ID: c.NewID(0, meta), By: c.Who.User, Space: c.Slug(), Name: domain.ImportedTitle(in.Name),
+	record := domain.Import{ID: c.NewID(0, meta), By: c.Caller.User, Space: c.Slug(), Name: domain.ImportedTitle(in.Name),
 		Format: domain.ImportedTitle(in.Format), Source: domain.ImportedTitle(in.Source)}
 	if record.Name == "" {
 		return record, domain.InvalidField("name", "Enter a name for the import, such as that of the file.")
@@ -66,7 +66,7 @@ func (g *Handlers) List(c *edge.Call) error {
 }
 
 func (g *Handlers) list(c *edge.Call) ([]domain.Import, error) {
-	if !g.Knows(domain.Format6) {
+	if !g.HasFormat(domain.Format6) {
 		return nil, nil
 	}
 	all, err := g.Services.Imports.Imports(c.Context(), false)
@@ -91,7 +91,7 @@ func (g *Handlers) find(c *edge.Call) (domain.Import, error) {
 // findStored is find with the stored state, which tells a failed import from a failed undo.
 func (g *Handlers) findStored(c *edge.Call) (domain.Import, error) {
 	id, err := c.ID("id")
-	if err != nil || !g.Knows(domain.Format6) {
+	if err != nil || !g.HasFormat(domain.Format6) {
 		return domain.Import{}, edge.NotFound()
 	}
 	im, err := g.Services.Imports.Import(c.Context(), id)
@@ -131,9 +131,9 @@ func (g *Handlers) change(c *edge.Call, cmd domain.ChangeImport) (domain.Import,
 	}
 	switch id := slog.String("import", im.ID.String()); cmd.Action {
 	case domain.ImportConfirm:
-		g.Audit(c, slog.LevelInfo, "import confirmed", c.Who.User, id)
+		g.Audit(c, slog.LevelInfo, "import confirmed", c.Caller.User, id)
 	case domain.ImportUndo:
-		g.Audit(c, slog.LevelInfo, "import undo started", c.Who.User, id)
+		g.Audit(c, slog.LevelInfo, "import undo started", c.Caller.User, id)
 	}
 	return im, nil
 }

@@ -20,7 +20,7 @@ func (g *Handlers) uncounted(ctx context.Context, id domain.ID) (d domain.Import
 	d = domain.ImportCounts{Users: logged.Users + im.Removed.Users - im.Created.Users,
 		Posts:    logged.Posts + im.Removed.Posts - im.Created.Posts,
 		Comments: logged.Comments + im.Removed.Comments - im.Created.Comments}
-	if !g.Knows(domain.Format7) { // claimed accounts are missing from logged
+	if !g.HasFormat(domain.Format7) { // claimed accounts are missing from logged
 		d.Users = max(d.Users, 0)
 	}
 	return d, err

@@ -115,9 +115,9 @@ func (o *options) readPages(f *edge.Form) error {
 	return err
 }
 
-func (g *Handlers) render(c *edge.Call, status int, template string, faults *web.Faults, data any) error {
+func (g *Handlers) render(c *edge.Call, status int, template string, faults *web.FormErrors, data any) error {
 	return g.Render(c, status, template,
-		web.View{Title: "Imports", Faults: faults, Data: data, Assets: []string{"imports.css"}})
+		web.View{Title: "Imports", Errors: faults, Data: data, Assets: []string{"imports.css"}})
 }
 
 type listPage struct {
@@ -130,8 +130,8 @@ type listPage struct {
 // ListPage shows the upload form and earlier imports.
 func (g *Handlers) ListPage(c *edge.Call) error { return g.showList(c, http.StatusOK, nil) }
 
-func (g *Handlers) showList(c *edge.Call, status int, faults *web.Faults) (err error) {
-	page := listPage{Available: g.Knows(domain.Format6), MaxMiB: domain.MaxImportUpload >> 20,
+func (g *Handlers) showList(c *edge.Call, status int, faults *web.FormErrors) (err error) {
+	page := listPage{Available: g.HasFormat(domain.Format6), MaxMiB: domain.MaxImportUpload >> 20,
 		UnpackedMiB: maxUnpacked >> 20, MaxRows: maxRows}
 	preset := url.Values{"space": {string(c.QueryArgs().Peek("space"))}}
 	if page.optionsForm, err = newOptionsForm(c, preset); err != nil {
@@ -150,7 +150,7 @@ func (g *Handlers) showList(c *edge.Call, status int, faults *web.Faults) (err e
 func (g *Handlers) UploadForm(c *edge.Call, f *edge.Form) error {
 	im, err := g.upload(c, f)
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, faults *web.Faults) error { return g.showList(c, status, faults) })
+		return g.RedisplayForm(c, err, func(status int, faults *web.FormErrors) error { return g.showList(c, status, faults) })
 	}
 	return c.SeeOther(pagePath + "/" + im.ID.String())
 }
@@ -202,7 +202,7 @@ func (p *importPage) Column(field string) string {
 // ImportPage shows an import's preview, progress or result.
 func (g *Handlers) ImportPage(c *edge.Call) error { return g.showImport(c, http.StatusOK, nil) }
 
-func (g *Handlers) showImport(c *edge.Call, status int, faults *web.Faults) (err error) {
+func (g *Handlers) showImport(c *edge.Call, status int, faults *web.FormErrors) (err error) {
 	page := importPage{Fields: importer.CSVFields()}
 	if page.Import, err = g.findStored(c); err != nil {
 		return err
@@ -224,9 +224,9 @@ func (g *Handlers) showImport(c *edge.Call, status int, faults *web.Faults) (err
 	}
 	if page.Summary != nil && page.State.Draft() {
 		page.MissingSites = missingSites(page.Summary.UnshownThreads, page.Space, g.embeddedSpaces(page.Spaces))
-		page.OfferGuests = g.Knows(domain.Format9)
+		page.OfferGuests = g.HasFormat(domain.Format9)
 	}
-	page.ByName = g.Called(c)(page.By)
+	page.ByName = g.NameLookup(c)(page.By)
 	return g.render(c, status, "import.html", faults, &page)
 }
 
@@ -252,7 +252,7 @@ func (g *Handlers) DraftForm(c *edge.Call) error {
 		_, err = g.change(c, cmd)
 	}
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showImport(c, status, fs) })
+		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showImport(c, status, fs) })
 	}
 	return c.SeeOther(next)
 }
@@ -265,7 +265,7 @@ type undoPage struct {
 // UndoPage asks for confirmation, and says what the undo would delete and keep.
 func (g *Handlers) UndoPage(c *edge.Call) error { return g.showUndo(c, http.StatusOK, nil) }
 
-func (g *Handlers) showUndo(c *edge.Call, status int, faults *web.Faults) error {
+func (g *Handlers) showUndo(c *edge.Call, status int, faults *web.FormErrors) error {
 	im, plan, err := g.plan(c)
 	if err != nil {
 		return err
@@ -277,7 +277,7 @@ func (g *Handlers) showUndo(c *edge.Call, status int, faults *web.Faults) error 
 func (g *Handlers) UndoForm(c *edge.Call, _ *edge.Form) error {
 	im, err := g.change(c, domain.ChangeImport{Action: domain.ImportUndo})
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, faults *web.Faults) error { return g.showUndo(c, status, faults) })
+		return g.RedisplayForm(c, err, func(status int, faults *web.FormErrors) error { return g.showUndo(c, status, faults) })
 	}
 	return c.SeeOther(pagePath + "/" + im.ID.String())
 }

@@ -26,8 +26,8 @@ func keyOf(k *domain.APIKey, text string, now time.Time) *api.Key {
 
 // keys returns the API keys of the spaces that the caller operates, oldest first.
 func (g *Handlers) keys(c *edge.Call) ([]domain.APIKey, error) {
-	operated, err := c.Narrowed(edge.Operator)
-	if err != nil || !g.Knows(domain.ProgramsFormat) { // older formats have no keys, and older nodes lack the query
+	operated, err := c.SelectedSpaces(edge.Operator)
+	if err != nil || !g.HasFormat(domain.ProgramsFormat) { // older formats have no keys, and older nodes lack the query
 		return nil, err
 	}
 	all, err := g.Services.Programs.APIKeys(c.Context())
@@ -68,7 +68,7 @@ func (g *Handlers) CreateKey(c *edge.Call) error {
 func (g *Handlers) createKey(c *edge.Call, meta domain.Meta, in api.NewKey) (k domain.APIKey, text string,
 	err error) {
 	const op = "gateway.createKey"
-	if err := c.Needs(domain.ProgramsFormat); err != nil {
+	if err := c.RequireFormat(domain.ProgramsFormat); err != nil {
 		return k, "", err
 	}
 	if k, err = g.keyFrom(c, &in); err != nil {
@@ -88,18 +88,18 @@ func (g *Handlers) createKey(c *edge.Call, meta domain.Meta, in api.NewKey) (k d
 	k.ID = u.ID
 	k.Start = domain.KeyStart(text)
 	k.Hash, _ = domain.HashKey(text)
-	k, err = g.Services.Programs.CreateKey(c.Context(), domain.CreateKey{Meta: meta, By: c.Who.Principal(), Key: k})
+	k, err = g.Services.Programs.CreateKey(c.Context(), domain.CreateKey{Meta: meta, By: c.Caller.Principal(), Key: k})
 	if err != nil {
 		return k, "", domain.Wrap(op, err)
 	}
-	g.Audit(c, slog.LevelWarn, "key created", k.ID, slog.String("by", c.Who.User.String()),
+	g.Audit(c, slog.LevelWarn, "key created", k.ID, slog.String("by", c.Caller.User.String()),
 		slog.Any("scopes", k.Scopes.Names()))
 	return k, text, nil
 }
 
 // keyFrom builds an API key from a request, and reports all validation errors at once.
 func (g *Handlers) keyFrom(c *edge.Call, in *api.NewKey) (domain.APIKey, error) {
-	elsewhere := c.Choose(in.Space)
+	elsewhere := c.SelectSpace(in.Space)
 	k := domain.APIKey{Name: in.Name, Space: c.Slug(), ExpiresAt: in.ExpiresAt}
 	scopes, wrong := domain.ParseScopes(in.Scopes)
 	k.Scopes = scopes
@@ -143,12 +143,12 @@ func (g *Handlers) rotateKey(c *edge.Call, meta domain.Meta, id domain.ID,
 	overlap time.Duration) (domain.APIKey, string, error) {
 	text := g.keyText(meta)
 	hash, _ := domain.HashKey(text)
-	k, err := g.Services.Programs.RotateKey(c.Context(), domain.RotateKey{Meta: meta, By: c.Who.Principal(), ID: id,
+	k, err := g.Services.Programs.RotateKey(c.Context(), domain.RotateKey{Meta: meta, By: c.Caller.Principal(), ID: id,
 		Hash: hash, Start: domain.KeyStart(text), Overlap: overlap})
 	if err != nil {
 		return k, "", domain.Wrap("gateway.rotateKey", err)
 	}
-	g.Audit(c, slog.LevelWarn, "key rotated", id, slog.String("by", c.Who.User.String()))
+	g.Audit(c, slog.LevelWarn, "key rotated", id, slog.String("by", c.Caller.User.String()))
 	return k, text, nil
 }
 
@@ -162,11 +162,11 @@ func (g *Handlers) EndKey(c *edge.Call) error {
 }
 
 func (g *Handlers) revokeKey(c *edge.Call, meta domain.Meta, id domain.ID) error {
-	err := g.Services.Programs.EndKey(c.Context(), domain.EndKey{Meta: meta, By: c.Who.Principal(), ID: id})
+	err := g.Services.Programs.EndKey(c.Context(), domain.EndKey{Meta: meta, By: c.Caller.Principal(), ID: id})
 	if err != nil {
 		return domain.Wrap("gateway.revokeKey", err)
 	}
 	g.RoleChanged(id) // closes the key's event streams
-	g.Audit(c, slog.LevelWarn, "key ended", id, slog.String("by", c.Who.User.String()))
+	g.Audit(c, slog.LevelWarn, "key ended", id, slog.String("by", c.Caller.User.String()))
 	return nil
 }

@@ -24,8 +24,8 @@ func appOf(a *domain.App) *api.App {
 // apps lists the apps of the spaces that the caller operates. Older cluster formats have no apps, and older
 // nodes lack the query.
 func (g *Handlers) apps(c *edge.Call) ([]domain.App, error) {
-	operated, err := c.Reach(edge.Operator)
-	if err != nil || !g.Knows(domain.ProgramsFormat) {
+	operated, err := c.AccessibleSpaces(edge.Operator)
+	if err != nil || !g.HasFormat(domain.ProgramsFormat) {
 		return nil, err
 	}
 	all, err := g.Services.Apps.Apps(c.Context())
@@ -77,14 +77,14 @@ func (g *Handlers) CreateApp(c *edge.Call) error {
 }
 
 func (g *Handlers) createApp(c *edge.Call, meta domain.Meta, in api.NewApp) (*api.App, error) {
-	if err := c.Needs(domain.ProgramsFormat); err != nil {
+	if err := c.RequireFormat(domain.ProgramsFormat); err != nil {
 		return nil, err
 	}
 	by, err := appOperator(c, in.Space)
 	claims := []string{domain.ClaimName, domain.ClaimEmail}
 	if err == nil && in.Space != "" {
 		claims = []string{domain.ClaimName}
-		err = c.Needs(domain.Format6)
+		err = c.RequireFormat(domain.Format6)
 	}
 	if err != nil {
 		return nil, err
@@ -105,7 +105,7 @@ func (g *Handlers) createApp(c *edge.Call, meta domain.Meta, in api.NewApp) (*ap
 	if err != nil {
 		return nil, domain.Wrap("gateway.createApp", err)
 	}
-	g.Audit(c, slog.LevelWarn, "app created", c.Who.User, slog.String("app", a.ID.String()))
+	g.Audit(c, slog.LevelWarn, "app created", c.Caller.User, slog.String("app", a.ID.String()))
 	out := appOf(&a)
 	if len(a.PublicKey) == 0 {
 		out.Secret = g.account.AppSecret(a.ID)
@@ -123,7 +123,7 @@ func (g *Handlers) EndApp(c *edge.Call) error {
 }
 
 func (g *Handlers) revokeApp(c *edge.Call, meta domain.Meta, id domain.ID) error {
-	by := c.Who.Principal()
+	by := c.Caller.Principal()
 	apps, err := g.apps(c)
 	i := slices.IndexFunc(apps, func(a domain.App) bool { return a.ID == id })
 	if i >= 0 {
@@ -140,6 +140,6 @@ func (g *Handlers) revokeApp(c *edge.Call, meta domain.Meta, id domain.ID) error
 	if err := g.Services.Apps.EndApp(c.Context(), domain.EndApp{Meta: meta, By: by, ID: id}); err != nil {
 		return domain.Wrap("gateway.revokeApp", err)
 	}
-	g.Audit(c, slog.LevelWarn, "app ended", c.Who.User, slog.String("app", id.String()))
+	g.Audit(c, slog.LevelWarn, "app ended", c.Caller.User, slog.String("app", id.String()))
 	return nil
 }

@@ -57,7 +57,7 @@ func (g *Handlers) ProgramsPage(c *edge.Call) error {
 	return g.showIntegrations(c, http.StatusOK, integrationsView{}, nil)
 }
 
-func (g *Handlers) showIntegrations(c *edge.Call, status int, v integrationsView, f *web.Faults) (err error) {
+func (g *Handlers) showIntegrations(c *edge.Call, status int, v integrationsView, f *web.FormErrors) (err error) {
 	if v.Keys, err = g.keys(c); err != nil {
 		return domain.Wrap("gateway.showIntegrations", err)
 	}
@@ -71,14 +71,14 @@ func (g *Handlers) showIntegrations(c *edge.Call, status int, v integrationsView
 		return domain.Wrap("gateway.showIntegrations", err)
 	}
 	v.Now = c.At
-	v.HasApps = c.Space == nil || g.Knows(domain.Format6)
-	if c.Space == nil && g.Knows(domain.Format9) {
+	v.HasApps = c.Space == nil || g.HasFormat(domain.Format6)
+	if c.Space == nil && g.HasFormat(domain.Format9) {
 		v.Perspective = new(g.Site().Perspective)
 	}
 	if v.Scopes == nil {
 		v.Scopes = scopeWords
 	}
-	view := web.View{Title: "API keys", Tab: "programs", Wide: true, Faults: f, Data: &v}
+	view := web.View{Title: "API keys", Tab: "programs", Wide: true, Errors: f, Data: &v}
 	if !strings.HasPrefix(c.Route.Pattern, appsPath) {
 		return g.Render(c, status, "programs.html", view)
 	}
@@ -109,7 +109,7 @@ func (g *Handlers) KeyForm(c *edge.Call) error {
 	}
 	k, text, err := g.createKey(c, meta, in)
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error {
+		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error {
 			return g.showIntegrations(c, status, integrationsView{Name: in.Name, For: in.Space, Scopes: scopeBoxes(in.Scopes)}, fs)
 		})
 	}
@@ -134,7 +134,7 @@ func (g *Handlers) EndKeyForm(c *edge.Call) error {
 		if err := g.revokeKey(c, meta, id); err != nil {
 			return err
 		}
-		return web.SeeNotice(c, "/programs"+web.InSpace(c.Slug()), "key-ended")
+		return web.RedirectWithFlash(c, "/programs"+web.InSpace(c.Slug()), "key-ended")
 	})
 }
 
@@ -150,7 +150,7 @@ func (g *Handlers) AppForm(c *edge.Call) error {
 		err = domain.InvalidField("app", "The name must be 1 to %d visible characters long.", domain.MaxUserName)
 	}
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error {
+		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error {
 			return g.showIntegrations(c, status, integrationsView{App: in}, fs)
 		})
 	}
@@ -167,7 +167,7 @@ func (g *Handlers) EndAppForm(c *edge.Call) error {
 		if err := g.revokeApp(c, meta, id); err != nil {
 			return err
 		}
-		return web.SeeNotice(c, appsPath+web.InSpace(c.Slug()), "app-ended")
+		return web.RedirectWithFlash(c, appsPath+web.InSpace(c.Slug()), "app-ended")
 	})
 }
 
@@ -178,7 +178,7 @@ func (g *Handlers) handleItemForm(c *edge.Call, do func(meta domain.Meta, id dom
 		return err
 	}
 	if err := do(meta, id); err != nil {
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error {
+		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error {
 			return g.showIntegrations(c, status, integrationsView{}, fs)
 		})
 	}

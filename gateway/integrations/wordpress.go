@@ -32,10 +32,10 @@ func (g *Handlers) WordPressPage(c *edge.Call) error {
 	return g.showWordPress(c, http.StatusOK, wordPressView{}, nil)
 }
 
-func (g *Handlers) showWordPress(c *edge.Call, status int, v wordPressView, f *web.Faults) error {
+func (g *Handlers) showWordPress(c *edge.Call, status int, v wordPressView, f *web.FormErrors) error {
 	v.URL = g.Home()
 	return g.Render(c, status, "wordpress.html",
-		web.View{Title: "WordPress", Assets: []string{"embed_admin.css"}, Faults: f, Data: &v})
+		web.View{Title: "WordPress", Assets: []string{"embed_admin.css"}, Errors: f, Data: &v})
 }
 
 // WordPressPlugin responds with the plugin's archive.
@@ -59,7 +59,7 @@ func (g *Handlers) WordPressForm(c *edge.Call) error {
 		_, v.Key, err = g.createKey(c, meta, api.NewKey{Name: v.Name, Scopes: wordPressScopes, Space: v.Space})
 	}
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showWordPress(c, status, v, f) })
+		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showWordPress(c, status, v, f) })
 	}
 	return g.showWordPress(c, http.StatusOK, v, nil)
 }
@@ -70,7 +70,7 @@ func (g *Handlers) wordPressSpace(c *edge.Call, name string) (string, error) {
 	if c.Space != nil {
 		return c.Slug(), nil
 	}
-	if err := c.Needs(domain.Format7); err != nil {
+	if err := c.RequireFormat(domain.Format7); err != nil {
 		return "", err
 	}
 	// A name that the key cannot have must not leave a space behind.
@@ -95,7 +95,7 @@ func (g *Handlers) wordPressSpace(c *edge.Call, name string) (string, error) {
 	}
 	c.AuditAction("space.create")
 	space, err = g.Services.Spaces.CreateSpace(c.Context(),
-		domain.CreateSpace{Meta: c.FreshMeta(), By: c.Who.Principal(), Space: space})
+		domain.CreateSpace{Meta: c.FreshMeta(), By: c.Caller.Principal(), Space: space})
 	c.AuditAction("key.create")
 	return space.Slug, domain.Wrap("integrations.wordPressSpace", err)
 }

@@ -84,10 +84,10 @@ func investigationOf(c *edge.Call, f *api.InvestigationFilter) (q domain.Investi
 		return q, domain.InvalidField("only", nothingSelected)
 	case max(len(f.Only), len(f.Except)) > domain.MaxInvestigationItems:
 		return q, domain.Errorf(domain.Invalid, "You can select or spare at most %d results.", domain.MaxInvestigationItems)
-	case len(f.Only)+len(f.Except) > 0 && !c.Edge.Knows(domain.Format8):
-		return q, c.Needs(domain.Format8)
+	case len(f.Only)+len(f.Except) > 0 && !c.Edge.HasFormat(domain.Format8):
+		return q, c.RequireFormat(domain.Format8)
 	}
-	if !c.Edge.Knows(domain.Format8) {
+	if !c.Edge.HasFormat(domain.Format8) {
 		q.When = encodeWhen(when)
 	} else {
 		q.Words = f.Words
@@ -99,12 +99,12 @@ func investigationOf(c *edge.Call, f *api.InvestigationFilter) (q domain.Investi
 	if f.AllSpaces {
 		err = widen(c, &q)
 	}
-	return q, cmp.Or(err, c.Needs(domain.Format7))
+	return q, cmp.Or(err, c.RequireFormat(domain.Format7))
 }
 
 // widen extends a search to all spaces that the caller moderates.
 func widen(c *edge.Call, q *domain.Investigation) error {
-	reach, err := c.Reach(edge.Moderator)
+	reach, err := c.AccessibleSpaces(edge.Moderator)
 	q.AllSpaces = reach.All
 	q.OtherSpaces = slices.DeleteFunc(reach.Spaces, func(slug string) bool { return slug == q.Space })
 	return err
@@ -114,7 +114,7 @@ func searchKey(c *edge.Call, key string) string {
 	if key == "" {
 		return ""
 	}
-	return c.Who.User.String() + key
+	return c.Caller.User.String() + key
 }
 
 func (g *Handlers) search(c *edge.Call, in *api.InvestigationSearch) (r domain.InvestigationResult, err error) {
@@ -147,8 +147,8 @@ func (g *Handlers) startBulk(c *edge.Call, in *api.NewBulkAction) (a domain.Bulk
 		return a, domain.InvalidField("reason", "The message has no visible characters.")
 	case c.Slug() == domain.FirstSpace && !moderatesServer(c):
 		return a, domain.Errorf(domain.Forbidden, "")
-	case !g.Knows(domain.Format8):
-		return a, c.Needs(domain.Format8)
+	case !g.HasFormat(domain.Format8):
+		return a, c.RequireFormat(domain.Format8)
 	}
 	if a.Search, err = investigationOf(c, &in.InvestigationFilter); err != nil {
 		return a, err
@@ -180,13 +180,13 @@ func actor(c *edge.Call, a *domain.BulkAction) domain.Principal {
 	if blocksEverywhere(a) {
 		return c.Self().Principal()
 	}
-	return c.Who.Principal()
+	return c.Caller.Principal()
 }
 
 // findBulk returns the bulk action in the path. One of another space is NotFound.
 func (g *Handlers) findBulk(c *edge.Call) (a domain.BulkAction, err error) {
 	id, err := c.ID("id")
-	if err != nil || !g.Knows(domain.Format7) {
+	if err != nil || !g.HasFormat(domain.Format7) {
 		return a, edge.NotFound()
 	}
 	a, err = g.Services.Investigations.BulkAction(c.Context(), id)
@@ -198,7 +198,7 @@ func (g *Handlers) findBulk(c *edge.Call) (a domain.BulkAction, err error) {
 }
 
 func (g *Handlers) listBulks(c *edge.Call, space string) ([]domain.BulkAction, error) {
-	if !g.Knows(domain.Format7) {
+	if !g.HasFormat(domain.Format7) {
 		return nil, nil
 	}
 	all, err := g.Services.Investigations.BulkActions(c.Context(), space)
@@ -213,7 +213,7 @@ func (g *Handlers) undoBulk(c *edge.Call) (domain.BulkAction, error) {
 	if a.State == domain.RecallUndone && !a.CanUndo() { // a repetition gets no second audit entry
 		return a, nil
 	}
-	moderated, err := c.Reach(edge.Moderator)
+	moderated, err := c.AccessibleSpaces(edge.Moderator)
 	if err != nil {
 		return a, err
 	}

@@ -38,13 +38,13 @@ func parseHashes(in *api.ImageHashes) (domain.ImageHashes, error) {
 
 // moderatesServer reports whether the caller moderates all spaces.
 func moderatesServer(c *edge.Call) bool {
-	reach, err := c.Reach(edge.Moderator)
+	reach, err := c.AccessibleSpaces(edge.Moderator)
 	return err == nil && reach.All
 }
 
 // canBlockEverywhere needs Format8, because a node of an earlier release would list the image in the default space only.
 func (g *Handlers) canBlockEverywhere(c *edge.Call) bool {
-	return moderatesServer(c) && g.Knows(domain.Format8)
+	return moderatesServer(c) && g.HasFormat(domain.Format8)
 }
 
 // imageSearch returns the search for an image's exact copies, in the request's space or in all spaces.
@@ -60,7 +60,7 @@ func (g *Handlers) imageSearch(c *edge.Call, in *api.ImageToBlock) (q domain.Inv
 		q.Space = domain.FirstSpace
 		format = domain.Format8
 	}
-	err = c.Needs(format)
+	err = c.RequireFormat(format)
 	switch {
 	case err != nil:
 	case q.AllSpaces && !moderatesServer(c):
@@ -86,7 +86,7 @@ func (g *Handlers) storedHashes(c *edge.Call, id domain.ID) (h domain.ImageHashe
 		return h, domain.Wrap(op, err)
 	}
 
-	reach, err := c.Reach(edge.Moderator)
+	reach, err := c.AccessibleSpaces(edge.Moderator)
 	if err != nil {
 		return h, domain.Wrap(op, err)
 	}

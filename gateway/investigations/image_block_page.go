@@ -53,7 +53,7 @@ func blockURL(space string, in *api.ImageToBlock) string {
 	return web.BlockImageURL(space, in.Hashes) + "&scope=space"
 }
 
-func (g *Handlers) showBlock(c *edge.Call, status int, sent *edge.Form, faults *web.Faults) error {
+func (g *Handlers) showBlock(c *edge.Call, status int, sent *edge.Form, faults *web.FormErrors) error {
 	in, err := g.imageInURL(c)
 	if err != nil {
 		return err
@@ -83,7 +83,7 @@ func (g *Handlers) showBlock(c *edge.Call, status int, sent *edge.Form, faults *
 			v.Near = append(v.Near, one)
 		}
 	}
-	return g.render(c, status, "image_block.html", web.View{Title: "Block this image", Faults: faults, Data: v})
+	return g.render(c, status, "image_block.html", web.View{Title: "Block this image", Errors: faults, Data: v})
 }
 
 // BlockImagePage shows the stored copies of the image whose hashes are in the URL.
@@ -99,7 +99,7 @@ func (g *Handlers) BlockImageForm(c *edge.Call, form *edge.Form) (err error) {
 	}
 	started, err := g.startBlock(c, &in)
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showBlock(c, status, form, f) })
+		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showBlock(c, status, form, f) })
 	}
 	return seeBulk(c, &started)
 }

@@ -60,18 +60,18 @@ func (g *Handlers) newInvestigateView(c *edge.Call, a address,
 }
 
 func (g *Handlers) moderatesManySpaces(c *edge.Call) (bool, error) {
-	reach, err := c.Reach(edge.Moderator)
+	reach, err := c.AccessibleSpaces(edge.Moderator)
 	return (reach.All && g.AnySpace()) || len(reach.Spaces) > 1, err
 }
 
 // showSearch renders the Investigate page, with the faults of a request that was refused.
 func (g *Handlers) showSearch(c *edge.Call, v *investigateView, refused error) error {
-	show := func(status int, faults *web.Faults) error {
-		v.Faults = faults
-		return g.render(c, status, "investigate.html", web.View{Title: "Content", Faults: faults, Data: v})
+	show := func(status int, faults *web.FormErrors) error {
+		v.Errors = faults
+		return g.render(c, status, "investigate.html", web.View{Title: "Content", Errors: faults, Data: v})
 	}
 	if refused != nil {
-		return g.ShowAgain(c, refused, show)
+		return g.RedisplayForm(c, refused, show)
 	}
 	return show(http.StatusOK, nil)
 }
@@ -119,7 +119,7 @@ func (g *Handlers) showResults(c *edge.Call, a address, refused error) error {
 
 // earlierActions lists the latest bulk actions of all spaces that the caller moderates, newest first.
 func (g *Handlers) earlierActions(c *edge.Call) (all []domain.BulkAction, _ error) {
-	moderated, err := c.Reach(edge.Moderator)
+	moderated, err := c.AccessibleSpaces(edge.Moderator)
 	if err != nil {
 		return nil, err
 	}
@@ -251,7 +251,7 @@ func (g *Handlers) BulkPage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	called := g.Called(c)
+	called := g.NameLookup(c)
 	v := &bulkView{BulkAction: a, Address: addressOf(&a.Search), ByName: called(a.By), UndoneByName: called(a.UndoneBy)}
 	if image := a.Search.Image; image != nil {
 		v.BlockURL = blockURL(a.Search.Space, &api.ImageToBlock{Hashes: new(api.ImageHashesOf(image.ImageHashes)),

@@ -83,7 +83,7 @@ func (g *Handlers) results(c *edge.Call, a address) (*resultsView, error) {
 	}
 	v := &resultsView{InvestigationResult: r, Search: a, At: c.At, Older: before != "", Stopped: stop != "",
 		CanAct: !a.AllSpaces || a.space == domain.FirstSpace}
-	v.CanTeach = g.Services.Learning != nil && g.Knows(domain.Format8)
+	v.CanTeach = g.Services.Learning != nil && g.HasFormat(domain.Format8)
 	switch {
 	case full != "" || r.Coverage.Complete:
 	case !v.Older:

@@ -20,7 +20,7 @@ type teachView struct {
 // the template "learning new".
 type exampleGroup struct {
 	Space, SpaceName string
-	Operates         bool
+	IsOperator       bool
 	Policies         []domain.Policy
 	Texts            []string
 	Examples         string // decision IDs, separated by spaces
@@ -28,7 +28,7 @@ type exampleGroup struct {
 }
 
 func (g *Handlers) confirmTeaching(c *edge.Call, r *domain.InvestigationResult, back string) error {
-	operated, err := c.Reach(edge.Operator)
+	operated, err := c.AccessibleSpaces(edge.Operator)
 	if err != nil {
 		return err
 	}
@@ -42,7 +42,7 @@ func (g *Handlers) confirmTeaching(c *edge.Call, r *domain.InvestigationResult, 
 		if i < 0 {
 			i = len(v.Groups)
 			v.Groups = append(v.Groups, exampleGroup{Space: m.Space, SpaceName: g.SpaceName(c, m.Space),
-				Operates: operated.Has(m.Space), Policies: g.Policies(m.Space).Policies})
+				IsOperator: operated.Has(m.Space), Policies: g.Policies(m.Space).Policies})
 		}
 		group := &v.Groups[i]
 		group.Texts, group.Examples = append(group.Texts, m.Text), group.Examples+" "+m.Decision.String()

@@ -26,7 +26,7 @@ func (g *Handlers) checkAvailable(c *edge.Call) error {
 	if g.Services.Learning == nil {
 		return edge.NotFound()
 	}
-	return c.Needs(domain.Format8)
+	return c.RequireFormat(domain.Format8)
 }
 
 // policy returns the policy in the path, if the server can learn it.
@@ -51,7 +51,7 @@ func (g *Handlers) command(c *edge.Call) (cmd domain.LearningCommand, err error)
 	}
 	c.AuditTarget("learning", p.ID)
 	meta, err := c.Meta()
-	return domain.LearningCommand{Meta: meta, By: c.Who.Principal(), LearningKey: keyOf(c, p)}, err
+	return domain.LearningCommand{Meta: meta, By: c.Caller.Principal(), LearningKey: keyOf(c, p)}, err
 }
 
 func respond(c *edge.Call, body any, err error) error {

@@ -18,7 +18,7 @@ import (
 type listView struct {
 	Rows           []stateView
 	Spaces         []domain.Space // that the viewer moderates
-	Operates       bool
+	IsOperator     bool
 	Space          string
 	Name, Examples string
 }
@@ -44,7 +44,7 @@ func (g *Handlers) ListPage(c *edge.Call) error {
 	return g.showList(c, http.StatusOK, &edge.Form{}, nil)
 }
 
-func (g *Handlers) showList(c *edge.Call, status int, sent *edge.Form, faults *web.Faults) error {
+func (g *Handlers) showList(c *edge.Call, status int, sent *edge.Form, faults *web.FormErrors) error {
 	const op = "learning.showList"
 	if err := g.checkAvailable(c); err != nil {
 		return err
@@ -57,12 +57,12 @@ func (g *Handlers) showList(c *edge.Call, status int, sent *edge.Form, faults *w
 	if err != nil {
 		return domain.Wrap(op, err)
 	}
-	moderated, err := c.Reach(edge.Moderator)
+	moderated, err := c.AccessibleSpaces(edge.Moderator)
 	if err != nil {
 		return domain.Wrap(op, err)
 	}
 
-	v := &listView{Operates: c.Operates(), Space: c.Slug(), Name: sent.Get("name"), Examples: sent.Get("examples")}
+	v := &listView{IsOperator: c.IsOperator(), Space: c.Slug(), Name: sent.Get("name"), Examples: sent.Get("examples")}
 	if c.Space == nil || g.OnlySite(c) == "" {
 		v.Spaces = slices.DeleteFunc(slices.Insert(spaces, 0, domain.Space{}),
 			func(s domain.Space) bool { return !moderated.Has(s.Slug) })
@@ -72,7 +72,7 @@ func (g *Handlers) showList(c *edge.Call, status int, sent *edge.Form, faults *w
 			v.Rows = append(v.Rows, stateView{state, p.Name})
 		}
 	}
-	return g.render(c, status, "learning.html", web.View{Title: "Learned policies", Faults: faults, Data: v})
+	return g.render(c, status, "learning.html", web.View{Title: "Learned policies", Errors: faults, Data: v})
 }
 
 // ExamplesForm records a selection of search results as violations of a policy, and continues with teaching.
@@ -104,7 +104,7 @@ func (g *Handlers) NewPolicyForm(c *edge.Call) error {
 	}
 	id, err := g.findOrCreatePolicy(c, strings.TrimSpace(form.Get("name")))
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showList(c, status, form, f) })
+		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showList(c, status, form, f) })
 	}
 	return g.startTeaching(c, id, form.Get("examples"))
 }
@@ -122,7 +122,7 @@ func (g *Handlers) findOrCreatePolicy(c *edge.Call, name string) (string, error)
 		}
 	}
 	p := domain.Policy{PolicyRef: domain.PolicyRef{ID: unusedID(set, name), Name: name, Severity: domain.PolicyLow}}
-	cmd := domain.ChangePolicies{Meta: meta, By: c.Who.Principal(), Space: c.Slug(), Put: &p, Create: true}
+	cmd := domain.ChangePolicies{Meta: meta, By: c.Caller.Principal(), Space: c.Slug(), Put: &p, Create: true}
 	if g.OnlySite(c) != "" && cmd.By.Operates(domain.FirstSpace) {
 		cmd.Space = set.Space // the site keeps inheriting the policies that its owner sees in the sidebar
 	}

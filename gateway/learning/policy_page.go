@@ -31,7 +31,7 @@ func (v stateView) Proposed() bool {
 // policyView is the page of one policy's model.
 type policyView struct {
 	stateView
-	Operates   bool
+	IsOperator bool
 	HasBuiltin bool // the result counts only what differs from a built-in rule
 	Upgraded   bool // the cluster's format lets results have alternatives
 	Adjusted   bool // the operator has just chosen to hold fewer or more
@@ -97,7 +97,7 @@ func (g *Handlers) PolicyPage(c *edge.Call) error {
 	return g.showPolicy(c, http.StatusOK, nil)
 }
 
-func (g *Handlers) showPolicy(c *edge.Call, status int, faults *web.Faults) error {
+func (g *Handlers) showPolicy(c *edge.Call, status int, faults *web.FormErrors) error {
 	p, err := g.policy(c)
 	if err != nil {
 		return err
@@ -108,9 +108,9 @@ func (g *Handlers) showPolicy(c *edge.Call, status int, faults *web.Faults) erro
 	if err != nil {
 		return domain.Wrap("learning.showPolicy", err)
 	}
-	v := &policyView{stateView: stateView{state, p.Name}, Operates: c.Operates(),
-		HasBuiltin: g.Policies(c.Slug()).ScoringRule(p.ID) != "", Upgraded: c.Needs(domain.Format9) == nil,
-		Moderators: moderatorsOf(&state, g.Called(c)), Adjusted: c.QueryArgs().Has("adjusted")}
+	v := &policyView{stateView: stateView{state, p.Name}, IsOperator: c.IsOperator(),
+		HasBuiltin: g.Policies(c.Slug()).ScoringRule(p.ID) != "", Upgraded: c.RequireFormat(domain.Format9) == nil,
+		Moderators: moderatorsOf(&state, g.NameLookup(c)), Adjusted: c.QueryArgs().Has("adjusted")}
 	v.RecallURL = recallURL(c, v.stateView)
 	if c.QueryArgs().Has("matches") { // the search is slow; if it fails, the page offers it again
 		v.Matches, err = service.PastMatches(c.Context(), key)
@@ -119,11 +119,11 @@ func (g *Handlers) showPolicy(c *edge.Call, status int, faults *web.Faults) erro
 		v.Shown = first.Items
 	}
 
-	show := func(status int, f *web.Faults) error {
-		return g.render(c, status, "learning_policy.html", web.View{Title: p.Name, Faults: f, Data: v})
+	show := func(status int, f *web.FormErrors) error {
+		return g.render(c, status, "learning_policy.html", web.View{Title: p.Name, Errors: f, Data: v})
 	}
 	if v.Try, err = g.try(c, key, state.Latest); err != nil {
-		return g.ShowAgain(c, err, show)
+		return g.RedisplayForm(c, err, show)
 	}
 	return show(status, faults)
 }
@@ -164,7 +164,7 @@ func (g *Handlers) submit(c *edge.Call, run func(*edge.Form, domain.LearningComm
 		err = domain.Wrap("learning.submit", run(form, cmd))
 	}
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showPolicy(c, status, f) })
+		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showPolicy(c, status, f) })
 	}
 	if next := form.Get("next"); next != "" {
 		return c.SeeOther(g.SafeNext(next))

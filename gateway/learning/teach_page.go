@@ -68,11 +68,11 @@ func (g *Handlers) TeachPage(c *edge.Call) error {
 		return err
 	}
 	v := &teachView{Policy: p, Wanted: answersWanted, Each: eachWanted, MaxHint: domain.MaxLearningHint}
-	show := func(status int, f *web.Faults) error {
-		return g.render(c, status, "learning_teach.html", web.View{Title: "Teach a policy", Faults: f, Data: v})
+	show := func(status int, f *web.FormErrors) error {
+		return g.render(c, status, "learning_teach.html", web.View{Title: "Teach a policy", Errors: f, Data: v})
 	}
 	if err := g.loadLesson(c, keyOf(c, p), v); err != nil {
-		return g.ShowAgain(c, domain.Wrap("learning.TeachPage", err), show)
+		return g.RedisplayForm(c, domain.Wrap("learning.TeachPage", err), show)
 	}
 	return show(http.StatusOK, nil)
 }

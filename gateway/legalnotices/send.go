@@ -35,10 +35,10 @@ func (g *Handlers) send(c *edge.Call, in *api.NewLegalNotice) (reference domain.
 	n.Language = g.LanguageOf(c)
 	if in.Language != "" {
 		base, _, _ := strings.Cut(strings.ToLower(in.Language), "-")
-		n.Language = g.Speech(base).Code()
+		n.Language = g.Language(base).Code()
 	}
 	meta, err := c.Meta()
-	if err = cmp.Or(c.NeedsNotices(), f.Err(), err); err != nil {
+	if err = cmp.Or(c.RequireNotices(), f.Err(), err); err != nil {
 		return reference, err
 	}
 	spending := edge.Spending{Call: c, Meta: meta}
@@ -86,7 +86,7 @@ type formView struct {
 // FormPage shows the form. The query can name a post and a comment, or any URL.
 func (g *Handlers) FormPage(c *edge.Call) error {
 	link, err := c.Query("url")
-	if err = cmp.Or(c.NeedsNotices(), err); err != nil {
+	if err = cmp.Or(c.RequireNotices(), err); err != nil {
 		return err
 	}
 	v := formView{Links: link}
@@ -100,10 +100,10 @@ func (g *Handlers) FormPage(c *edge.Call) error {
 	return g.showForm(c, http.StatusOK, &v, nil)
 }
 
-func (g *Handlers) showForm(c *edge.Call, status int, v *formView, f *web.Faults) error {
+func (g *Handlers) showForm(c *edge.Call, status int, v *formView, f *web.FormErrors) error {
 	v.Categories = web.NoticeCategories()
 	return g.Render(c, status, "legal_notice.html",
-		web.View{Title: "Report illegal content", Faults: f, Data: v, Assets: []string{"challenge.js"}})
+		web.View{Title: "Report illegal content", Errors: f, Data: v, Assets: []string{"challenge.js"}})
 }
 
 // SendForm receives the form, and leads to the sender's page.
@@ -113,7 +113,7 @@ func (g *Handlers) SendForm(c *edge.Call, f *edge.Form) error {
 		GoodFaith: f.Get("goodFaith") != "", Solution: f.Get("altcha")}}
 	reference, err := g.send(c, &v.NewLegalNotice)
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showForm(c, status, &v, fs) })
+		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showForm(c, status, &v, fs) })
 	}
-	return web.SeeNotice(c, domain.NoticePath(g.Keys.Secret(), reference), "notice-sent")
+	return web.RedirectWithFlash(c, domain.NoticePath(g.Keys.Secret(), reference), "notice-sent")
 }

@@ -13,7 +13,7 @@ import (
 // Erase erases the sender's details from all notices with a reference.
 func (g *Handlers) Erase(c *edge.Call) error {
 	reference, err := c.ID("id")
-	if err = cmp.Or(err, c.NeedsNotices()); err != nil {
+	if err = cmp.Or(err, c.RequireNotices()); err != nil {
 		return err
 	}
 	return c.NoContent(g.erase(c, reference))
@@ -33,7 +33,7 @@ func (g *Handlers) TicketForm(c *edge.Call, f *edge.Form) error {
 	if err != nil {
 		return err
 	}
-	found, err := c.Case(id)
+	found, err := c.ReadableTicket(id)
 	i := slices.IndexFunc(found.Notices, func(n domain.LegalNotice) bool { return n.ID.String() == f.Get("notice") })
 	if err != nil || i < 0 {
 		return cmp.Or(err, edge.NotFound())
@@ -58,9 +58,9 @@ func (g *Handlers) TicketForm(c *edge.Call, f *edge.Form) error {
 		return err
 	}
 	if id.IsZero() {
-		return web.SeeNotice(c, "/queue", done)
+		return web.RedirectWithFlash(c, "/queue", done)
 	}
-	return web.SeeNotice(c, "/queue/"+id.String(), done)
+	return web.RedirectWithFlash(c, "/queue/"+id.String(), done)
 }
 
 // write adds a message to a notice.
@@ -69,7 +69,7 @@ func (g *Handlers) write(c *edge.Call, n *domain.LegalNotice, action domain.Noti
 		return err
 	}
 	return g.change(c, domain.ChangeNotice{ID: n.ID, Reference: n.Reference, Action: action, Text: text,
-		SenderHidden: n.SenderHidden && g.Knows(domain.Format9)})
+		SenderHidden: n.SenderHidden && g.HasFormat(domain.Format9)})
 }
 
 func (g *Handlers) change(c *edge.Call, cmd domain.ChangeNotice) (err error) {
@@ -108,7 +108,7 @@ func (g *Handlers) attach(c *edge.Call, from *domain.Ticket, id domain.ID, link 
 	if len(n.Concerns) == 0 && edge.ConcernsUnknownAuthor(&n) {
 		n.Concerns = []domain.ID{edge.UnknownAuthor()}
 	}
-	if from.Author == c.Who.User && !slices.Contains(n.Concerns, from.Author) {
+	if from.Author == c.Caller.User && !slices.Contains(n.Concerns, from.Author) {
 		n.Concerns = append(n.Concerns, from.Author) // or moving the notice would reveal its sender
 	}
 

@@ -35,7 +35,7 @@ type linkView struct {
 func (g *Handlers) submission(c *edge.Call) ([]domain.LegalNotice, error) {
 	signed, _ := c.UserValue("signed").(string)
 	reference, ok := domain.SignedNotice(g.Keys.Secret(), signed)
-	if !ok || c.NeedsNotices() != nil {
+	if !ok || c.RequireNotices() != nil {
 		return nil, edge.NotFound()
 	}
 	all, err := g.Services.Notices.Submission(c.Context(), reference)
@@ -56,13 +56,13 @@ func (g *Handlers) StatusPage(c *edge.Call) error {
 }
 
 func (g *Handlers) showStatus(c *edge.Call, status int, all []domain.LegalNotice, objection string,
-	f *web.Faults) error {
+	f *web.FormErrors) error {
 	v := statusView{LegalNotice: all[0], Path: domain.NoticePath(g.Keys.Secret(), all[0].Reference), Objection: objection}
 	for i := range all {
 		n := &all[i]
 		link := linkView{LegalNotice: *n, Status: web.ResultText(n.Result()), Thread: g.threadStatus(c, n)}
 		if !n.Policy.IsZero() {
-			link.Citation = web.CitationText(g.Speech(g.LanguageOf(c)), &n.Policy)
+			link.Citation = web.CitationText(g.Language(g.LanguageOf(c)), &n.Policy)
 		}
 		if n.Outcome != "" {
 			link.Automation = account.LegalAutomationText(n)
@@ -78,7 +78,7 @@ func (g *Handlers) showStatus(c *edge.Call, status int, all []domain.LegalNotice
 		v.Confirmation = token // mail scanners open links, so confirming takes a POST
 	}
 	c.Response.Header.Set("X-Robots-Tag", "noindex")
-	return g.Render(c, status, "legal_notice_status.html", web.View{Title: "Your notice", Faults: f, Data: &v})
+	return g.Render(c, status, "legal_notice_status.html", web.View{Title: "Your notice", Errors: f, Data: &v})
 }
 
 // threadStatus says why readers cannot see a comment that was public when its notice arrived, and has not been removed
@@ -118,9 +118,9 @@ func (g *Handlers) StatusForm(c *edge.Call, f *edge.Form) error {
 		return edge.NotFound()
 	}
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showStatus(c, status, all, text, fs) })
+		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showStatus(c, status, all, text, fs) })
 	}
-	return web.SeeNotice(c, domain.NoticePath(g.Keys.Secret(), all[0].Reference), done)
+	return web.RedirectWithFlash(c, domain.NoticePath(g.Keys.Secret(), all[0].Reference), done)
 }
 
 // changeAll applies an action to all notices of a submission, with one entry in the audit log.

@@ -44,7 +44,7 @@ type Handlers struct {
 func New(w *web.Web) *Handlers { return &Handlers{Web: w} }
 
 func (g *Handlers) endpoints(c *edge.Call) ([]domain.ModelEndpoint, error) {
-	if err := c.Needs(domain.Format6); err != nil {
+	if err := c.RequireFormat(domain.Format6); err != nil {
 		return nil, err
 	}
 	all, err := g.Services.Models.ModelEndpoints(c.Context())
@@ -64,13 +64,13 @@ func (g *Handlers) find(c *edge.Call, name string) (domain.ModelEndpoint, error)
 
 // save completes the command with the request's user and idempotency key, and runs it.
 func (g *Handlers) save(c *edge.Call, cmd domain.SaveModelEndpoint) (e domain.ModelEndpoint, err error) {
-	if err := c.Needs(domain.Format6); err != nil {
+	if err := c.RequireFormat(domain.Format6); err != nil {
 		return e, err
 	}
 	if cmd.Meta, err = c.Meta(); err != nil {
 		return e, err
 	}
-	cmd.By = c.Who.Principal()
+	cmd.By = c.Caller.Principal()
 	if e, err = g.Services.Models.SaveModelEndpoint(c.Context(), cmd); err != nil {
 		return e, domain.Wrap("gateway.saveModelEndpoint", err)
 	}
@@ -79,7 +79,7 @@ func (g *Handlers) save(c *edge.Call, cmd domain.SaveModelEndpoint) (e domain.Mo
 }
 
 func (g *Handlers) delete(c *edge.Call, name string) error {
-	if err := c.Needs(domain.Format6); err != nil {
+	if err := c.RequireFormat(domain.Format6); err != nil {
 		return err
 	}
 	meta, err := c.Meta()
@@ -87,7 +87,7 @@ func (g *Handlers) delete(c *edge.Call, name string) error {
 		return err
 	}
 	c.AuditTarget("model", name)
-	if err := g.Services.Models.DeleteModelEndpoint(c.Context(), meta, c.Who.Principal(), name); err != nil {
+	if err := g.Services.Models.DeleteModelEndpoint(c.Context(), meta, c.Caller.Principal(), name); err != nil {
 		return domain.Wrap("gateway.deleteModelEndpoint", err)
 	}
 	g.audit(c, "external model deleted", name)
@@ -95,7 +95,7 @@ func (g *Handlers) delete(c *edge.Call, name string) error {
 }
 
 func (g *Handlers) audit(c *edge.Call, event, name string, attrs ...slog.Attr) {
-	g.Audit(c, slog.LevelWarn, event, c.Who.User, append(attrs, slog.String("endpoint", name))...)
+	g.Audit(c, slog.LevelWarn, event, c.Caller.User, append(attrs, slog.String("endpoint", name))...)
 }
 
 // test asks a draft about a text that an operator typed.

@@ -36,7 +36,7 @@ type editor struct {
 
 	Answer      *domain.ModelAnswer
 	Trial       *api.ModelTrial
-	PanelFaults map[string]*web.Faults
+	PanelFaults map[string]*web.FormErrors
 	Paused      bool // the trial does not continue by itself
 }
 
@@ -62,7 +62,7 @@ func (g *Handlers) openEditor(c *edge.Call) (*editor, error) {
 		}
 		e.Form = form{sent.Values}
 	}
-	return e, c.Needs(domain.Format6)
+	return e, c.RequireFormat(domain.Format6)
 }
 
 func (e *editor) draft() domain.ModelDraft {
@@ -72,7 +72,7 @@ func (e *editor) draft() domain.ModelDraft {
 	return e.Form.draft(e.Saved.Name)
 }
 
-func (g *Handlers) showEditor(c *edge.Call, status int, e *editor, faults *web.Faults) (err error) {
+func (g *Handlers) showEditor(c *edge.Call, status int, e *editor, faults *web.FormErrors) (err error) {
 	if e.Spaces, err = c.Spaces(); err != nil {
 		return err
 	}
@@ -89,7 +89,7 @@ func (g *Handlers) showEditor(c *edge.Call, status int, e *editor, faults *web.F
 	}
 	slices.Sort(e.Plugins)
 	e.Plugins, e.Bands = slices.Compact(e.Plugins), append(e.Bands, bandRow{Min: "30", Max: "95"})
-	view := web.View{Title: "External model", Faults: faults, Assets: []string{"models.css"}, Data: e}
+	view := web.View{Title: "External model", Errors: faults, Assets: []string{"models.css"}, Data: e}
 	return g.Render(c, status, "model_edit.html", view)
 }
 
@@ -121,9 +121,9 @@ func (g *Handlers) SaveForm(c *edge.Call) error {
 			"This model was changed while you were editing it. Save again to overwrite that change.")
 	}
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showEditor(c, status, e, f) })
+		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showEditor(c, status, e, f) })
 	}
-	return web.SeeNotice(c, listPath+"/edit?name="+saved.Name, "edited")
+	return web.RedirectWithFlash(c, listPath+"/edit?name="+saved.Name, "edited")
 }
 
 // DeleteForm removes an endpoint.
@@ -135,7 +135,7 @@ func (g *Handlers) DeleteForm(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	return web.SeeNotice(c, listPath, "deleted")
+	return web.RedirectWithFlash(c, listPath, "deleted")
 }
 
 // TestForm shows the editor with the answer to its sample text.
@@ -187,8 +187,8 @@ func (g *Handlers) try(c *edge.Call, panel string, action func(*editor) error) e
 	if err == nil {
 		return g.showEditor(c, http.StatusOK, e, nil)
 	}
-	return g.ShowAgain(c, err, func(status int, f *web.Faults) error {
-		e.PanelFaults = map[string]*web.Faults{panel: f}
+	return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error {
+		e.PanelFaults = map[string]*web.FormErrors{panel: f}
 		return g.showEditor(c, status, e, nil)
 	})
 }

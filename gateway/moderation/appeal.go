@@ -69,11 +69,11 @@ func (g *Handlers) appealMessages(c *edge.Call, d *domain.Decision) ([]domain.Ti
 	}
 }
 
-func (g *Handlers) showAppeal(c *edge.Call, status int, v *appealView, f *web.Faults) (err error) {
+func (g *Handlers) showAppeal(c *edge.Call, status int, v *appealView, f *web.FormErrors) (err error) {
 	if v.Statement, err = g.StatementView(c, v.Decision.Statement()); err != nil {
 		return err
 	}
-	return g.Render(c, status, "appeal.html", web.View{Title: "Appeal", Faults: f, Data: v})
+	return g.Render(c, status, "appeal.html", web.View{Title: "Appeal", Errors: f, Data: v})
 }
 
 // AppealForm opens an appeal ticket with the author's message.
@@ -88,7 +88,7 @@ func (g *Handlers) AppealForm(c *edge.Call) error {
 	}
 	v.Words = f.Get("text")
 	if _, err := g.appeal(c, &v.KeptText, "text", v.Words); err != nil {
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showAppeal(c, status, &v, fs) })
+		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showAppeal(c, status, &v, fs) })
 	}
 	v.Sent = true
 	return g.showAppeal(c, http.StatusOK, &v, nil)

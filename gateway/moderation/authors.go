@@ -18,7 +18,7 @@ func authorIDs(c *edge.Call) (domain.OutsideText, error) {
 	id, err := c.Query("id")
 	var f domain.Fields
 	domain.ValidateExternalID(&f, "id", id)
-	return domain.OutsideText{Space: c.Slug(), Writer: id}, cmp.Or(c.Needs(domain.Format6), err, f.Err())
+	return domain.OutsideText{Space: c.Slug(), Writer: id}, cmp.Or(c.RequireFormat(domain.Format6), err, f.Err())
 }
 
 // GetAuthor responds with a page of an external author's history. All pages together are the author's export.
@@ -27,7 +27,7 @@ func (g *Handlers) GetAuthor(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	c.Many = domain.MaxLimit
+	c.PageSize = domain.MaxLimit
 	scope := "authors/" + ids.Author().ID.String()
 	page, err := c.Page(scope)
 	if err != nil {
@@ -54,7 +54,7 @@ func (g *Handlers) GetAuthor(c *edge.Call) error {
 	if err := g.addNotesAndLinks(c, &out, ids); err != nil {
 		return domain.Wrap(op, err)
 	}
-	if out.Labels, err = g.AuthorLabels(c, ids.Author().ID, edge.Reach{Spaces: []string{ids.Space}}); err != nil {
+	if out.Labels, err = g.AuthorLabels(c, ids.Author().ID, edge.SpaceSet{Spaces: []string{ids.Space}}); err != nil {
 		return domain.Wrap(op, err)
 	}
 
@@ -96,7 +96,7 @@ func (g *Handlers) addStanding(c *edge.Call, out *api.ExternalAuthor, ids domain
 }
 
 func (g *Handlers) addNotesAndLinks(c *edge.Call, out *api.ExternalAuthor, ids domain.OutsideText) (err error) {
-	if out.Notes, err = g.AuthorNotes(c, ids.Author().ID, edge.Reach{Spaces: []string{ids.Space}}); err == nil {
+	if out.Notes, err = g.AuthorNotes(c, ids.Author().ID, edge.SpaceSet{Spaces: []string{ids.Space}}); err == nil {
 		out.Links, err = g.LinkUses(c, ids.Author().ID)
 	}
 	return err

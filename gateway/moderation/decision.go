@@ -12,7 +12,7 @@ import (
 // DecideItem records what a moderator of the caller's own system decided about a stored item.
 func (g *Handlers) DecideItem(c *edge.Call) error {
 	var in api.ExternalDecision
-	if err := cmp.Or(c.Needs(domain.Format7), c.LenientJSON(&in)); err != nil {
+	if err := cmp.Or(c.RequireFormat(domain.Format7), c.LenientJSON(&in)); err != nil {
 		return err
 	}
 	cmd, err := decisionOf(c, &in)
@@ -43,7 +43,7 @@ func (g *Handlers) DecideItem(c *edge.Call) error {
 
 // decisionOf validates a decision, and returns its command.
 func decisionOf(c *edge.Call, in *api.ExternalDecision) (cmd domain.RecordCallerDecision, err error) {
-	cmd = domain.RecordCallerDecision{By: c.Who.Principal(), Rev: in.Revision,
+	cmd = domain.RecordCallerDecision{By: c.Caller.Principal(), Rev: in.Revision,
 		IDs: domain.OutsideText{Space: c.Slug(), Key: in.ID, Writer: in.Author.ID}}
 	var f domain.Fields
 	domain.ValidateExternalID(&f, "id", in.ID)
@@ -61,7 +61,7 @@ func decisionOf(c *edge.Call, in *api.ExternalDecision) (cmd domain.RecordCaller
 	}
 	if cmd.Status == domain.Rejected && in.Policy != "" {
 		cmd.Policy, err = c.Cite(c.Slug(), in.Policy, &cmd.Reason)
-		err = cmp.Or(c.Needs(domain.Format8), err)
+		err = cmp.Or(c.RequireFormat(domain.Format8), err)
 	}
 	if err = cmp.Or(f.Err(), err, domain.CheckReason(cmp.Or(cmd.Reason, in.Reason))); err == nil {
 		cmd.Meta, err = c.Meta()

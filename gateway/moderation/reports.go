@@ -25,7 +25,7 @@ type report struct {
 
 // readReport parses a report, and validates the fields that are wrong whether or not the item is stored.
 func readReport(c *edge.Call) (*report, error) {
-	if err := c.Needs(domain.Format6); err != nil {
+	if err := c.RequireFormat(domain.Format6); err != nil {
 		return nil, err
 	}
 
@@ -93,7 +93,7 @@ func (g *Handlers) passNotice(c *edge.Call, in *report) error {
 	notices := []domain.LegalNotice{edge.NoticeOf(&f, in.Notice, in.Reason, "notice.", "reason")}
 	notices[0].External = true
 	meta, err := c.Meta()
-	if err = cmp.Or(c.NeedsNotices(), f.Err(), err); err == nil {
+	if err = cmp.Or(c.RequireNotices(), f.Err(), err); err == nil {
 		err = c.ChargeSpace(1)
 	}
 	if err != nil {
@@ -142,7 +142,7 @@ func errContentGone() error {
 // AppealItem appeals against the rejection of external content, on its author's behalf.
 func (g *Handlers) AppealItem(c *edge.Call) error {
 	var in api.ExternalAppeal
-	if err := cmp.Or(c.Needs(domain.Format6), c.LenientJSON(&in)); err != nil {
+	if err := cmp.Or(c.RequireFormat(domain.Format6), c.LenientJSON(&in)); err != nil {
 		return err
 	}
 	var f domain.Fields

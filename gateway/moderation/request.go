@@ -112,17 +112,17 @@ func (r *request) validate(c *edge.Call) {
 
 // readItem is [textOf] for what the cluster's format supports.
 func readItem(c *edge.Call, space string, in *item) (domain.JudgeText, error) {
-	if !c.Edge.Knows(domain.Format7) { // ignored, as on the nodes that run an earlier release
+	if !c.Edge.HasFormat(domain.Format7) { // ignored, as on the nodes that run an earlier release
 		in.Author.Handle = ""
 		in.Author.URL = ""
 		in.CreatedAt = time.Time{}
 	}
 	if in.Author.Established {
-		in.Author.Established = c.Edge.Knows(domain.Format8) // likewise
+		in.Author.Established = c.Edge.HasFormat(domain.Format8) // likewise
 	}
 
 	text, err := textOf(space, in)
-	if !c.Edge.Knows(domain.Format9) {
+	if !c.Edge.HasFormat(domain.Format9) {
 		err = cmp.Or(checkFormat(c, &text), err)
 	}
 	if err == nil {
@@ -150,9 +150,9 @@ func checkFormat(c *edge.Call, t *domain.JudgeText) error {
 		return domain.InvalidField("attributes", "Attributes require a completed cluster upgrade.")
 	case t.Context != nil:
 		return domain.InvalidField("context", "Context requires a completed cluster upgrade.")
-	case t.Signals != nil && !c.Edge.Knows(domain.Format6):
+	case t.Signals != nil && !c.Edge.HasFormat(domain.Format6):
 		return domain.InvalidField("author.attributes", "Attributes require a completed cluster upgrade.")
-	case t.Text.Images != nil && !c.Edge.Knows(domain.Format7):
+	case t.Text.Images != nil && !c.Edge.HasFormat(domain.Format7):
 		return domain.InvalidField("images", "Images require a completed cluster upgrade.")
 	case t.Text.Title != "" && t.Text.Text == "" && t.Text.Images == nil:
 		return domain.InvalidField("text", "A title without text requires a completed cluster upgrade.")
@@ -164,7 +164,7 @@ func checkFormat(c *edge.Call, t *domain.JudgeText) error {
 func markOnTopic(c *edge.Call, t *domain.JudgeText) {
 	parent := t.Text.ParentText
 	text := t.Text.Text
-	if parent != "" && topic.HasLink(text) && topic.Related(parent, text) && c.Edge.Knows(domain.Format7) {
+	if parent != "" && topic.HasLink(text) && topic.Related(parent, text) && c.Edge.HasFormat(domain.Format7) {
 		t.Signals = cmp.Or(t.Signals, new(domain.Signals))
 		t.Signals.OnTopicLink = true
 	}

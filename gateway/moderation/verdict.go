@@ -54,7 +54,7 @@ func failed(err error) api.Verdict {
 // translate returns a reason in the language of a BCP 47 tag, or unchanged if there is no translation.
 func (g *Handlers) translate(reason, tag string) string {
 	base, _, _ := strings.Cut(tag, "-")
-	if l := g.Speech(base); l.Code() == base {
+	if l := g.Language(base); l.Code() == base {
 		return l.Reason(reason)
 	}
 	return reason
@@ -65,7 +65,7 @@ func (g *Handlers) translate(reason, tag string) string {
 func (g *Handlers) withHits(c *edge.Call, r *request, decided []domain.Verdict, out []api.Verdict) []api.Verdict {
 	mark := func(ctx context.Context, out []api.Verdict) []api.Verdict {
 		for i := range out {
-			if listed, _ := g.Looked(ctx, decided[i].Objectors); len(listed) > 0 { // better no places than no verdict
+			if listed, _ := g.RuleMarkers(ctx, decided[i].Objectors); len(listed) > 0 { // better no places than no verdict
 				addItemHits(&out[i], r.valid[i], &r.texts[i].Text, listed)
 			}
 		}

@@ -37,7 +37,7 @@ func (g *Handlers) FollowSpaceForm(c *edge.Call, form *edge.Form) error {
 		return err
 	}
 	if err := c.CheckFollowable(slug); err != nil { // the space is gone, or closed to the caller
-		return web.SeeNotice(c, settingsPath, "edited")
+		return web.RedirectWithFlash(c, settingsPath, "edited")
 	}
-	return web.SeeNotice(c, web.LinkToSpace(slug), "edited")
+	return web.RedirectWithFlash(c, web.LinkToSpace(slug), "edited")
 }

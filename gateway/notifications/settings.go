@@ -53,7 +53,7 @@ func SettingsOf(s domain.EmailSettings) *api.EmailSettings {
 
 // GetSettings returns the caller's email settings.
 func (g *Handlers) GetSettings(c *edge.Call) error {
-	u, err := g.Services.Users.User(c.Context(), c.Who.User)
+	u, err := g.Services.Users.User(c.Context(), c.Caller.User)
 	if err != nil {
 		return domain.Wrap("gateway.GetSettings", err)
 	}
@@ -94,19 +94,19 @@ func ParseSettings(in *api.EmailSettings) (to domain.EmailSettings, off domain.E
 
 func (g *Handlers) changeSettings(c *edge.Call, in *api.EmailSettings) (now domain.EmailSettings, err error) {
 	to, off, faults := ParseSettings(in)
-	cmd := domain.ChangeEmailSettings{User: c.Who.User, To: to, Off: off}
-	if in.Language != "" && g.Speech(in.Language).Code() != in.Language {
+	cmd := domain.ChangeEmailSettings{User: c.Caller.User, To: to, Off: off}
+	if in.Language != "" && g.Language(in.Language).Code() != in.Language {
 		faults.Add("language", "This site is not available in this language.")
 	}
 	if err := faults.Err(); err != nil {
 		return now, err
 	}
 	if to.Enabled()&^domain.EmailAll != 0 {
-		if err := c.Needs(domain.Format7); err != nil {
+		if err := c.RequireFormat(domain.Format7); err != nil {
 			return now, err
 		}
 	}
-	if err := c.Needs(domain.Format6); err != nil {
+	if err := c.RequireFormat(domain.Format6); err != nil {
 		return now, err
 	}
 	if cmd.Meta, err = c.Meta(); err != nil {
@@ -128,15 +128,15 @@ type settingView struct{ Name, Label, Mode string }
 
 // SettingsPage shows the caller's email settings and followed threads.
 func (g *Handlers) SettingsPage(c *edge.Call) error {
-	u, err := g.Services.Users.User(c.Context(), c.Who.User)
+	u, err := g.Services.Users.User(c.Context(), c.Caller.User)
 	if err != nil {
 		return domain.Wrap("gateway.SettingsPage", err)
 	}
-	moderated, err := c.Reach(edge.Moderator)
+	moderated, err := c.AccessibleSpaces(edge.Moderator)
 	if err != nil {
 		return err
 	}
-	v := settingsView{Verified: u.Verified, Available: g.mailer != nil && g.Knows(domain.Format6)}
+	v := settingsView{Verified: u.Verified, Available: g.mailer != nil && g.HasFormat(domain.Format6)}
 	if account.HasMailbox(u.Email) {
 		v.Address = u.Email
 	}
@@ -160,7 +160,7 @@ func (g *Handlers) SettingsForm(c *edge.Call, form *edge.Form) error {
 	if _, err := g.changeSettings(c, &in); err != nil {
 		return err
 	}
-	return web.SeeNotice(c, settingsPath, "edited")
+	return web.RedirectWithFlash(c, settingsPath, "edited")
 }
 
 // UnfollowForm removes a thread from the list on the settings page.
@@ -172,5 +172,5 @@ func (g *Handlers) UnfollowForm(c *edge.Call, form *edge.Form) error {
 	if err != nil {
 		return err
 	}
-	return web.SeeNotice(c, settingsPath, "edited")
+	return web.RedirectWithFlash(c, settingsPath, "edited")
 }

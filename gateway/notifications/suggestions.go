@@ -42,7 +42,7 @@ func (g *Handlers) suggest(c *edge.Call, post domain.ID) error {
 		return err
 	}
 	s := suggestions{g: g, c: c, prefix: strings.ToLower(strings.TrimPrefix(q, "@")),
-		seen: map[domain.ID]bool{c.Who.User: true}, found: []domain.Author{}}
+		seen: map[domain.ID]bool{c.Caller.User: true}, found: []domain.Author{}}
 	if !post.IsZero() {
 		err = s.addParticipants(post)
 	}

@@ -36,5 +36,5 @@ func (g *Handlers) RemoveBioForm(c *edge.Call, _ *edge.Form) error {
 	if err != nil {
 		return err
 	}
-	return web.SeeNotice(c, g.Back(c, "/u/"+u.Handle), "bio-removed")
+	return web.RedirectWithFlash(c, g.Back(c, "/u/"+u.Handle), "bio-removed")
 }

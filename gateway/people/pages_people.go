@@ -44,7 +44,7 @@ func (g *Handlers) ListPage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	out := listView{Text: text, Who: who, Emails: c.Operates()}
+	out := listView{Text: text, Who: who, Emails: c.IsOperator()}
 	for i := range found.People {
 		out.People = append(out.People, personOf(c, &found.People[i]))
 	}
@@ -59,24 +59,24 @@ const maxTicketsShown = 10
 // personView is the data of an account's page for staff.
 type personView struct {
 	api.Person
-	Items     domain.AuthorItems
-	Record    domain.AuthorRecord
-	Strikes   []domain.StrikeRecord
-	Tickets   []domain.Ticket
-	MoreAbout bool // there are more tickets than are listed
-	Sessions  int
-	Operates  bool // the viewer is an operator
-	Manages   bool // the viewer may suspend and rename this user
-	Deletes   bool // the viewer is offered to delete the account, or the content that it has left
-	Self      bool
-	Here      string
-	CanMail   bool
-	Link      *api.PasswordLink // a reset link that was just created
-	Reason    string            // the form's current value
-	Lengths   []suspensionLength
-	Sanctions *web.SanctionPanel   // nil: the cluster has only suspensions
-	Linked    []api.LinkedIdentity // shown to operators
-	Partial   bool                 // some of the data is currently unavailable
+	Items      domain.AuthorItems
+	Record     domain.AuthorRecord
+	Strikes    []domain.StrikeRecord
+	Tickets    []domain.Ticket
+	MoreAbout  bool // there are more tickets than are listed
+	Sessions   int
+	IsOperator bool // the viewer is an operator
+	Manages    bool // the viewer may suspend and rename this user
+	Deletes    bool // the viewer is offered to delete the account, or the content that it has left
+	Self       bool
+	Here       string
+	CanMail    bool
+	Link       *api.PasswordLink // a reset link that was just created
+	Reason     string            // the form's current value
+	Lengths    []suspensionLength
+	Sanctions  *web.SanctionPanel   // nil: the cluster has only suspensions
+	Linked     []api.LinkedIdentity // shown to operators
+	Partial    bool                 // some of the data is currently unavailable
 
 	AuthorPanel             *web.AuthorPanel
 	Profile                 *web.ProfileReview
@@ -114,7 +114,7 @@ func (g *Handlers) PersonPage(c *edge.Call) error {
 }
 
 // showPerson loads the rest of the view, and renders the account's page.
-func (g *Handlers) showPerson(c *edge.Call, status int, out personView, f *web.Faults) error {
+func (g *Handlers) showPerson(c *edge.Call, status int, out personView, f *web.FormErrors) error {
 	const op = "gateway.showPerson"
 	id, err := c.ID("id")
 	if err != nil {
@@ -128,10 +128,10 @@ func (g *Handlers) showPerson(c *edge.Call, status int, out personView, f *web.F
 	out.Approval = g.currentApproval(c, &u)
 	out.Lengths = suspensionLengths
 	out.Here = "/people/" + id.String()
-	out.Operates = c.Operates()
-	out.Self = id == c.Who.User
+	out.IsOperator = c.IsOperator()
+	out.Self = id == c.Caller.User
 	out.CanMail = g.account.CanMail()
-	out.Manages = !u.Removed && (out.Operates || !u.Roles.Moderates())
+	out.Manages = !u.Removed && (out.IsOperator || !u.Roles.Moderates())
 	if !u.Removed {
 		out.Sanctions = g.SanctionPanelOf(c, id, nil)
 		out.AuthorPanel = g.AuthorPanelOf(c, id, domain.FirstSpace, out.Here+"/author")
@@ -141,7 +141,7 @@ func (g *Handlers) showPerson(c *edge.Call, status int, out personView, f *web.F
 		out.Picture = g.PictureReviewOf(c, id, u.Picture)
 		out.PendingPicture = g.PictureReviewOf(c, id, u.PendingPicture.Upload)
 	}
-	if out.Operates {
+	if out.IsOperator {
 		if out.Linked, err = g.account.IdentitiesOf(c, id); err != nil {
 			return err
 		}
@@ -149,14 +149,14 @@ func (g *Handlers) showPerson(c *edge.Call, status int, out personView, f *web.F
 	if err := g.addActivity(c, &out); err != nil {
 		return domain.Wrap(op, err)
 	}
-	out.Deletes = out.Operates && !u.Roles.Moderates() && g.Knows(domain.Format9) &&
+	out.Deletes = out.IsOperator && !u.Roles.Moderates() && g.HasFormat(domain.Format9) &&
 		(!u.Removed || len(out.Items.Recent) > 0)
 
 	noticed, err := web.OpenNoticeTicket(c, id, domain.ID{})
 	if err != nil {
 		return err
 	}
-	return g.Render(c, status, "person.html", web.View{Title: u.Name, Quoted: !u.Removed, Faults: f,
+	return g.Render(c, status, "person.html", web.View{Title: u.Name, Quoted: !u.Removed, Errors: f,
 		Data: &out, Ground: web.GroundChoiceFor(c, noticed)})
 }
 
@@ -215,7 +215,7 @@ func (g *Handlers) addActivity(c *edge.Call, out *personView) (err error) {
 	if err = out.allowPartial(err); err != nil {
 		return err
 	}
-	out.Strikes, err = g.StrikeRecords(c, out.ID, edge.Reach{All: true})
+	out.Strikes, err = g.StrikeRecords(c, out.ID, edge.SpaceSet{All: true})
 	if err = out.allowPartial(err); err != nil {
 		return err
 	}
@@ -225,7 +225,7 @@ func (g *Handlers) addActivity(c *edge.Call, out *personView) (err error) {
 	}
 	out.Tickets = about.Tickets
 	out.MoreAbout = about.Next != ""
-	if !out.Operates {
+	if !out.IsOperator {
 		return nil
 	}
 	sessions, err := g.Services.Users.Sessions(c.Context(), out.ID)
@@ -242,11 +242,11 @@ func (g *Handlers) handlePersonForm(c *edge.Call, done string, do func(f *edge.F
 		return err
 	}
 	if err := do(f, meta, id); err != nil {
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error {
+		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error {
 			return g.showPerson(c, status, personView{Reason: web.Reason(f, "reason")}, fs)
 		})
 	}
-	return web.SeeNotice(c, "/people/"+id.String(), done)
+	return web.RedirectWithFlash(c, "/people/"+id.String(), done)
 }
 
 // SuspendForm suspends a user for a number of days. If the field is empty, it lifts the suspension.
@@ -302,7 +302,7 @@ func (g *Handlers) LinkForm(c *edge.Call) error {
 	}
 	link, err := g.account.NewPasswordLink(c, id)
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, f *web.Faults) error {
+		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error {
 			return g.showPerson(c, status,
 				personView{}, f)
 		})

@@ -16,7 +16,7 @@ func personOf(c *edge.Call, u *domain.User) api.Person {
 	p := api.Person{ID: u.ID, Name: u.Name, Roles: u.Roles.Names(), CreatedAt: u.CreatedAt.UTC(), Verified: u.Verified,
 		Handle: u.Handle, Picture: u.Picture, PendingPicture: u.PendingPicture.Upload, Approval: u.SignUpReview.State,
 		Disabled: u.Disabled, Removed: u.Removed, WantedName: u.Wish.Name, Suspension: account.SuspensionOf(u, c.At)}
-	if c.Operates() {
+	if c.IsOperator() {
 		p.Email = u.Email
 		p.TwoFactor = u.Methods.MultiFactor()
 	}
@@ -31,7 +31,7 @@ func parseFilter(c *edge.Call) (f domain.PeopleFilter, who string, err error) {
 	if f.Text = strings.TrimSpace(f.Text); len(f.Text) > domain.MaxSearch {
 		return f, "", domain.InvalidField("q", "The search query must be at most %d bytes.", domain.MaxSearch)
 	}
-	f.Emails = c.Operates()
+	f.Emails = c.IsOperator()
 	if email, err := account.NormalizeEmail(f.Text); err == nil && f.Emails { // match the stored form of the domain
 		f.Text = email
 	}
@@ -107,9 +107,9 @@ func tolerateUnavailable(err error) (bool, error) {
 
 // suspend suspends a user or, if cmd.Until is zero, lifts the suspension.
 func (g *Handlers) suspend(c *edge.Call, cmd domain.Suspend) (domain.User, error) {
-	cmd.By = c.Who.Principal()
+	cmd.By = c.Caller.Principal()
 	cmd.Policy = c.CitedBy(domain.FirstSpace, cmd.Reason)
-	if err := c.Needs(domain.PeopleFormat); err != nil {
+	if err := c.RequireFormat(domain.PeopleFormat); err != nil {
 		return domain.User{}, err
 	}
 	u, err := g.Services.Users.Suspend(c.Context(), cmd)
@@ -127,7 +127,7 @@ func (g *Handlers) suspend(c *edge.Call, cmd domain.Suspend) (domain.User, error
 		until = cmd.Until.UTC().Format(time.RFC3339)
 		g.account.TellSuspended(c, u)
 	}
-	g.Audit(c, slog.LevelWarn, event, u.ID, slog.String("by", c.Who.User.String()), slog.String("until", until))
+	g.Audit(c, slog.LevelWarn, event, u.ID, slog.String("by", c.Caller.User.String()), slog.String("until", until))
 	return u, nil
 }
 
@@ -181,11 +181,11 @@ func (g *Handlers) Name(c *edge.Call) error {
 
 // rename sets a user's display name, which is generated if cmd.Name is empty, and resolves any pending name request.
 func (g *Handlers) rename(c *edge.Call, cmd domain.GiveName) (domain.User, error) {
-	cmd.By = c.Who.Principal()
+	cmd.By = c.Caller.Principal()
 	if cmd.Name == "" {
 		cmd.Name = domain.PlainName(cmd.User)
 	}
-	if err := c.Needs(domain.PeopleFormat); err != nil {
+	if err := c.RequireFormat(domain.PeopleFormat); err != nil {
 		return domain.User{}, err
 	}
 	before, err := g.Services.Users.User(c.Context(), cmd.User)
@@ -198,7 +198,7 @@ func (g *Handlers) rename(c *edge.Call, cmd domain.GiveName) (domain.User, error
 	}
 	g.closeNameTicket(c, before.Wish, u.Name)
 	g.RoleChanged(u.ID)
-	g.Audit(c, slog.LevelInfo, "renamed by a moderator", u.ID, slog.String("by", c.Who.User.String()))
+	g.Audit(c, slog.LevelInfo, "renamed by a moderator", u.ID, slog.String("by", c.Caller.User.String()))
 	return u, nil
 }
 
@@ -213,7 +213,7 @@ func (g *Handlers) closeNameTicket(c *edge.Call, wish domain.NameWish, name stri
 		note = "You cannot use the name “" + wish.Name + "” here. You can choose another one."
 	}
 	done, err := g.Services.Tickets.DecideTicket(c.Context(), domain.DecideTicket{Meta: c.FreshMeta(),
-		By: c.Who.Principal(), ID: wish.Ticket,
+		By: c.Caller.Principal(), ID: wish.Ticket,
 		Outcome: domain.OutcomeAnswered, Note: note, IfMatch: domain.AnyMatch})
 	if err != nil {
 		g.Log.Info("failed to close the display name ticket", "ticket", wish.Ticket.String(), "error", err.Error())
@@ -252,11 +252,11 @@ func (g *Handlers) endSessions(c *edge.Call, id domain.ID) error {
 		return domain.Wrap(op, err)
 	}
 	err := g.Services.Users.EndSession(c.Context(), domain.EndSession{Meta: c.RetryMeta(), User: id,
-		By: c.Who.Principal()})
+		By: c.Caller.Principal()})
 	if err != nil {
 		return domain.Wrap(op, err)
 	}
 	g.Revoke(id, domain.ID{}, c.At)
-	g.Audit(c, slog.LevelWarn, "sessions ended", id, slog.String("by", c.Who.User.String()))
+	g.Audit(c, slog.LevelWarn, "sessions ended", id, slog.String("by", c.Caller.User.String()))
 	return nil
 }

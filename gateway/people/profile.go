@@ -61,7 +61,7 @@ func (g *Handlers) readProfile(c *edge.Call) (p profile, err error) {
 	p.Profile = api.Profile{ID: u.ID, Name: u.Name, Handle: u.Handle, Avatar: web.AvatarURL(u.ID, u.Name),
 		CreatedAt: u.CreatedAt.UTC(), Moderator: u.Roles.Moderates(), Muted: muted.Has(u.ID),
 		PostCount: activity.Posts, CommentCount: activity.Comments, Truncated: activity.Truncated}
-	if (!u.Disabled && !u.Suspension.Active(c.At)) || (c.Who != nil && c.Self().Roles.Moderates()) {
+	if (!u.Disabled && !u.Suspension.Active(c.At)) || (c.Caller != nil && c.Self().Roles.Moderates()) {
 		p.Bio = u.Bio
 		p.Picture = u.Picture
 	}
@@ -107,7 +107,7 @@ func (g *Handlers) ProfilePage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	if c.Who != nil && c.Who.User != p.ID && c.MayOpen("/moderation/sanctions/new", "") {
+	if c.Caller != nil && c.Caller.User != p.ID && c.MayOpen("/moderation/sanctions/new", "") {
 		p.Sanctions = g.SanctionPanelOf(c, p.ID, nil)
 		if p.Held, err = heldItems(c, p.ID); err != nil {
 			return err

@@ -32,7 +32,7 @@ func (g *Handlers) report(c *edge.Call, m domain.Meta, id domain.ID, text string
 	if err != nil {
 		return domain.TicketChange{}, domain.Wrap(op, err)
 	}
-	t, err := g.Services.Tickets.OpenTicket(c.Context(), domain.OpenTicket{Meta: m, By: c.Who.Principal(),
+	t, err := g.Services.Tickets.OpenTicket(c.Context(), domain.OpenTicket{Meta: m, By: c.Caller.Principal(),
 		ID: c.NewID(id.Slot(), m), Reported: u.PublicFields().AsReported(0),
 		Kind: domain.TicketReport, Author: id, Text: text, Policy: c.CitedBy(domain.FirstSpace, text)})
 	if err == nil {
@@ -67,7 +67,7 @@ type reportView struct {
 
 func (g *Handlers) ReportPage(c *edge.Call) error { return g.showReport(c, http.StatusOK, "", nil) }
 
-func (g *Handlers) showReport(c *edge.Call, status int, text string, f *web.Faults) error {
+func (g *Handlers) showReport(c *edge.Call, status int, text string, f *web.FormErrors) error {
 	id, err := c.ID("id")
 	if err != nil {
 		return err
@@ -77,7 +77,7 @@ func (g *Handlers) showReport(c *edge.Call, status int, text string, f *web.Faul
 		return domain.Wrap("gateway.showReport", err)
 	}
 	return g.Render(c, status, "person_report.html", web.View{Title: "Report to the moderators", Tab: "tickets",
-		Faults: f, Data: reportView{u.Name, text}})
+		Errors: f, Data: reportView{u.Name, text}})
 }
 
 func (g *Handlers) ReportForm(c *edge.Call) error {
@@ -86,9 +86,9 @@ func (g *Handlers) ReportForm(c *edge.Call) error {
 		return err
 	}
 	if _, err := g.report(c, meta, id, web.Reason(f, "text")); err != nil {
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error {
+		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error {
 			return g.showReport(c, status, web.Reason(f, "text"), fs)
 		})
 	}
-	return web.SeeNotice(c, "/tickets", "reported")
+	return web.RedirectWithFlash(c, "/tickets", "reported")
 }

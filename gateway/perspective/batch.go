@@ -84,7 +84,7 @@ func (g *Handlers) servePart(c *edge.Call, part io.Reader, z *inflater) *fasthtt
 			handle = func(*edge.Call) error { return err }
 		}
 	}
-	return g.Within(c, in, handle)
+	return g.ServeSubrequest(c, in, handle)
 }
 
 // writePart appends a part's response, with a Content-Id that refers to the part.

@@ -89,11 +89,11 @@ func (g *Handlers) ListSuggestions(c *edge.Call) error {
 
 // ForgetSuggestions deletes all suggested scores.
 func (g *Handlers) ForgetSuggestions(c *edge.Call) error {
-	cmd := domain.ForgetSuggestions{Meta: c.RetryMeta(), By: c.Who.Principal()}
+	cmd := domain.ForgetSuggestions{Meta: c.RetryMeta(), By: c.Caller.Principal()}
 	if err := g.Services.Suggestions.ForgetSuggestions(c.Context(), cmd); err != nil {
 		return domain.Wrap("analyze.ForgetSuggestions", err)
 	}
-	g.Audit(c, slog.LevelWarn, "suggestions forgotten", c.Who.User)
+	g.Audit(c, slog.LevelWarn, "suggestions forgotten", c.Caller.User)
 	c.SetStatusCode(http.StatusNoContent)
 	return nil
 }

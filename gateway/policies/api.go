@@ -49,13 +49,13 @@ func (g *Handlers) change(c *edge.Call, cmd domain.ChangePolicies) (set *domain.
 	if g.Services.Policies == nil {
 		return nil, edge.NotFound()
 	}
-	if err := c.Needs(domain.Format6); err != nil {
+	if err := c.RequireFormat(domain.Format6); err != nil {
 		return nil, err
 	}
 	if cmd.Meta, err = c.Meta(); err != nil {
 		return nil, err
 	}
-	cmd.By, cmd.Space = c.Who.Principal(), c.Slug()
+	cmd.By, cmd.Space = c.Caller.Principal(), c.Slug()
 	set, err = g.Services.Policies.ChangePolicies(c.Context(), cmd)
 	return set, domain.Wrap("policies.change", err)
 }
@@ -124,7 +124,7 @@ func (g *Handlers) ChangeStrikeSettings(c *edge.Call) error {
 
 // versions returns the versions of a policy that a space has written, then the server's, each newest first.
 func (g *Handlers) versions(c *edge.Call, space, id string) (all []domain.Policy, err error) {
-	if g.Services.Policies == nil || !g.Knows(domain.Format6) {
+	if g.Services.Policies == nil || !g.HasFormat(domain.Format6) {
 		if p := g.Policies(space).Find(id); p != nil {
 			return []domain.Policy{*p}, nil
 		}
@@ -160,22 +160,22 @@ func (g *Handlers) Strikes(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	author := c.Who.User
-	reach := edge.Reach{All: true}
+	author := c.Caller.User
+	reach := edge.SpaceSet{All: true}
 	if text != "" {
 		if author, err = domain.ParseID(text); err != nil {
 			return domain.InvalidField("author", "The author must be an ID.")
 		}
 	}
-	if author != c.Who.User {
-		if reach, err = c.Reach(edge.Moderator); err != nil {
+	if author != c.Caller.User {
+		if reach, err = c.AccessibleSpaces(edge.Moderator); err != nil {
 			return err
 		}
 		if !reach.Any() {
 			return domain.Errorf(domain.Forbidden, "Only moderators can see the strikes of others.")
 		}
 	}
-	if err := c.Needs(domain.Format6); err != nil {
+	if err := c.RequireFormat(domain.Format6); err != nil {
 		return err
 	}
 	records, err := g.StrikeRecords(c, author, reach)

@@ -67,11 +67,11 @@ func (g *Handlers) AdminPage(c *edge.Call) error {
 	return g.showAdmin(c, http.StatusOK, page, nil)
 }
 
-func (g *Handlers) showAdmin(c *edge.Call, status int, page adminPage, f *web.Faults) error {
+func (g *Handlers) showAdmin(c *edge.Call, status int, page adminPage, f *web.FormErrors) error {
 	set := g.Policies(c.Slug())
 	page.Policies, page.Inherited, page.Kinds = set.Policies, set.Space != c.Slug(), domain.StrikeSanctionKinds()
-	page.Learns = g.Services.Learning != nil && g.Knows(domain.Format8)
-	page.Available = g.Knows(domain.Format6)
+	page.Learns = g.Services.Learning != nil && g.HasFormat(domain.Format8)
+	page.Available = g.HasFormat(domain.Format6)
 	if len(page.Thresholds) < domain.MaxStrikeThresholds {
 		page.Thresholds = append(page.Thresholds, thresholdRow{Length: web.DurationOf("", 24, time.Hour)})
 	}
@@ -79,7 +79,7 @@ func (g *Handlers) showAdmin(c *edge.Call, status int, page adminPage, f *web.Fa
 		page.Thresholds[i].Length.Name = lengthField(i)
 	}
 	return g.Render(c, status, "admin_policies.html",
-		web.View{Title: "Policies", Faults: f, Assets: []string{"policies.css"}, Data: &page})
+		web.View{Title: "Policies", Errors: f, Assets: []string{"policies.css"}, Data: &page})
 }
 
 // number reads a form's number. Anything else becomes -1, which validation refuses with the field's own message.
@@ -114,9 +114,9 @@ func (g *Handlers) AdminForm(c *edge.Call, f *edge.Form) error {
 		cmd = domain.ChangePolicies{Inherit: true}
 	}
 	if _, err := g.change(c, cmd); err != nil {
-		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showAdmin(c, status, page, f) })
+		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showAdmin(c, status, page, f) })
 	}
-	return web.SeeNotice(c, adminPath+web.InSpace(c.Slug()), "noted")
+	return web.RedirectWithFlash(c, adminPath+web.InSpace(c.Slug()), "noted")
 }
 
 // editPage is the form of one policy. Its version is 0 for a new one.
@@ -137,20 +137,20 @@ func (g *Handlers) EditPage(c *edge.Call) error {
 		p = &domain.Policy{PolicyRef: domain.PolicyRef{Weight: 1, Severity: domain.PolicyMedium,
 			Category: domain.PolicyCategoryOther}}
 	}
-	if p == nil || !g.Knows(domain.Format6) {
+	if p == nil || !g.HasFormat(domain.Format6) {
 		return edge.NotFound()
 	}
 	page := editPage{Policy: *p, Points: strconv.Itoa(p.Weight), RuleNames: strings.Join(p.Rules, " ")}
 	return g.showEdit(c, http.StatusOK, page, nil)
 }
 
-func (g *Handlers) showEdit(c *edge.Call, status int, page editPage, f *web.Faults) error {
+func (g *Handlers) showEdit(c *edge.Call, status int, page editPage, f *web.FormErrors) error {
 	page.Categories = domain.PolicyCategories()
 	title := "Edit policy"
 	if page.Version == 0 {
 		title = "New policy"
 	}
-	return g.Render(c, status, "policy_edit.html", web.View{Title: title, Faults: f, Data: &page})
+	return g.Render(c, status, "policy_edit.html", web.View{Title: title, Errors: f, Data: &page})
 }
 
 // EditForm saves or retires a policy.
@@ -178,7 +178,7 @@ func (g *Handlers) EditForm(c *edge.Call, f *edge.Form) (err error) {
 		}
 	}
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showEdit(c, status, page, f) })
+		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showEdit(c, status, page, f) })
 	}
-	return web.SeeNotice(c, adminPath+web.InSpace(c.Slug()), "noted")
+	return web.RedirectWithFlash(c, adminPath+web.InSpace(c.Slug()), "noted")
 }

@@ -21,10 +21,10 @@ func (g *Handlers) statement(c *edge.Call) (*domain.Statement, error) {
 	if domain.KindOf(err) == domain.NotFound {
 		return nil, edge.NotFound()
 	}
-	if err != nil || s.Author == c.Who.User {
+	if err != nil || s.Author == c.Caller.User {
 		return s, domain.Wrap("policies.statement", err)
 	}
-	moderated, err := c.Reach(edge.Moderator)
+	moderated, err := c.AccessibleSpaces(edge.Moderator)
 	if err == nil && !moderated.Has(s.Space) {
 		err = edge.NotFound()
 	}
@@ -37,7 +37,7 @@ func (g *Handlers) findStatement(c *edge.Call, id domain.ID) (*domain.Statement,
 	if g.Services.Strikes == nil {
 		return nil, edge.NotFound()
 	}
-	own, err := g.Services.Moderation.Decisions(c.Context(), c.Who.User, id)
+	own, err := g.Services.Moderation.Decisions(c.Context(), c.Caller.User, id)
 	if err != nil {
 		return nil, err
 	}
@@ -64,7 +64,9 @@ func (g *Handlers) findStatement(c *edge.Call, id domain.ID) (*domain.Statement,
 	return t.ProfileStatement(), err
 }
 
-func (g *Handlers) hasSanctions() bool { return g.Services.Sanctions != nil && g.Knows(domain.Format6) }
+func (g *Handlers) hasSanctions() bool {
+	return g.Services.Sanctions != nil && g.HasFormat(domain.Format6)
+}
 
 type statementPage struct {
 	*web.StatementView
@@ -83,7 +85,7 @@ func (g *Handlers) StatementPage(c *edge.Call) error {
 	if page.StatementView, err = g.StatementView(c, s); err != nil {
 		return err
 	}
-	own := s.Author == c.Who.User
+	own := s.Author == c.Caller.User
 	thread := api.ThreadStatus("")
 	if s.Kind.Judged() {
 		thread = c.ThreadStatus(cmp.Or(s.Post, s.Subject))
@@ -120,10 +122,10 @@ type standingPage struct {
 // StandingPage shows members their own strikes and restrictions.
 func (g *Handlers) StandingPage(c *edge.Call) error {
 	const op = "policies.StandingPage"
-	records, err := g.StrikeRecords(c, c.Who.User, edge.Reach{All: true})
+	records, err := g.StrikeRecords(c, c.Caller.User, edge.SpaceSet{All: true})
 	var sanctions []domain.Sanction
 	if err == nil && g.hasSanctions() {
-		sanctions, err = g.Services.Sanctions.SanctionsOf(c.Context(), c.Who.User)
+		sanctions, err = g.Services.Sanctions.SanctionsOf(c.Context(), c.Caller.User)
 	}
 	if err != nil {
 		return domain.Wrap(op, err)

@@ -46,7 +46,7 @@ func (g *Handlers) SamplePage(c *edge.Call) error {
 	return g.show(c, http.StatusOK, &shown, nil)
 }
 
-func (g *Handlers) show(c *edge.Call, status int, one *api.QualitySample, f *web.Faults) (err error) {
+func (g *Handlers) show(c *edge.Call, status int, one *api.QualitySample, f *web.FormErrors) (err error) {
 	rates, _ := g.Site().Quality.Rates(c.Slug())
 	page := reviewPage{One: one, On: rates != domain.QualityRates{} || (c.Space != nil && c.Space.Trial)}
 	if g.available(c) == nil {
@@ -64,7 +64,7 @@ func (g *Handlers) show(c *edge.Call, status int, one *api.QualitySample, f *web
 		}
 	}
 	page.ThenPath = samplePath(c, page.Then)
-	return g.Render(c, status, "quality.html", web.View{Title: "Spot checks", Wide: true, Faults: f,
+	return g.Render(c, status, "quality.html", web.View{Title: "Spot checks", Wide: true, Errors: f,
 		Assets: []string{"quality.css"}, Data: &page})
 }
 
@@ -82,11 +82,11 @@ func (g *Handlers) ReviewForm(c *edge.Call) error {
 	switch r := shown.Result; {
 	case r == nil:
 	case r.Trial:
-		return web.SeeNotice(c, samplePath(c, next), "noted")
+		return web.RedirectWithFlash(c, samplePath(c, next), "noted")
 	case !r.Agrees || r.Correctable:
 		return c.SeeOther(samplePath(c, shown.ID))
 	}
-	return web.SeeNotice(c, samplePath(c, next), "quality-agreed")
+	return web.RedirectWithFlash(c, samplePath(c, next), "quality-agreed")
 }
 
 // CorrectForm opens a ticket after a disagreement, and shows it.
@@ -104,9 +104,9 @@ func (g *Handlers) CorrectForm(c *edge.Call) error {
 // refuse explains why a form had no effect.
 func (g *Handlers) refuse(c *edge.Call, err error) error {
 	if domain.KindOf(err) == domain.NotFound {
-		return web.SeeNotice(c, samplePath(c, domain.ID{}), "quality-gone")
+		return web.RedirectWithFlash(c, samplePath(c, domain.ID{}), "quality-gone")
 	}
-	return g.ShowAgain(c, err, func(status int, f *web.Faults) error {
+	return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error {
 		_, shown, err := g.sample(c)
 		if err != nil {
 			return err

@@ -26,11 +26,11 @@ func (g *Handlers) available(c *edge.Call) error {
 	if g.Services.Quality == nil || g.Services.Site == nil {
 		return edge.NotFound()
 	}
-	return c.Needs(domain.Format6)
+	return c.RequireFormat(domain.Format6)
 }
 
 func queryOf(c *edge.Call) domain.QualityQuery {
-	return domain.QualityQuery{Space: c.Slug(), Reviewer: c.Who.User, At: c.At}
+	return domain.QualityQuery{Space: c.Slug(), Reviewer: c.Caller.User, At: c.At}
 }
 
 // present returns what a reviewer sees of a sample. It leaves out the author, times and IDs, by which the reviewer
@@ -79,7 +79,7 @@ func (g *Handlers) list(c *edge.Call, p domain.Page) (api.QualitySamples, error)
 		return api.QualitySamples{}, err
 	}
 	all := make([]api.QualitySample, len(page.Samples))
-	errs := g.SideBySide(len(all), func(i int) (err error) {
+	errs := g.RunConcurrently(len(all), func(i int) (err error) {
 		all[i], err = g.present(c, &page.Samples[i])
 		return err
 	})
@@ -111,7 +111,7 @@ func (g *Handlers) sample(c *edge.Call) (s domain.QualitySample, shown api.Quali
 
 // review answers the sample that the path names, and returns it with its result.
 func (g *Handlers) review(c *edge.Call, outcome string) (shown api.QualitySample, err error) {
-	cmd := domain.ReviewQualitySample{By: c.Who.Principal(), Space: c.Slug()}
+	cmd := domain.ReviewQualitySample{By: c.Caller.Principal(), Space: c.Slug()}
 	switch outcome {
 	case domain.OutcomeApprove:
 		cmd.Review = domain.Approved
@@ -145,7 +145,7 @@ func (g *Handlers) correct(c *edge.Call) (ticket domain.ID, err error) {
 	if !s.Result.Correctable() {
 		return ticket, domain.Errorf(domain.Conflict, "There is nothing to correct for this sample.")
 	}
-	cmd := domain.OpenTicket{By: c.Who.Principal(), Kind: domain.TicketReport, Space: c.Slug(), Item: s.Kind,
+	cmd := domain.OpenTicket{By: c.Caller.Principal(), Kind: domain.TicketReport, Space: c.Slug(), Item: s.Kind,
 		Subject: s.Item.ID, Rev: s.Item.Rev, Author: s.Item.Author.ID, Post: s.Item.Post, Outside: s.Outside,
 		Text: "A spot check found that this content should be removed."}
 	if cmd.Report.Unpublished = s.Result.Current == domain.Rejected; cmd.Report.Unpublished {
@@ -161,7 +161,7 @@ func (g *Handlers) correct(c *edge.Call) (ticket domain.ID, err error) {
 	if err != nil {
 		return ticket, domain.Wrap("quality.correct", err)
 	}
-	c.Show(opened.Position)
+	c.AwaitVisible(opened.Position)
 	return opened.Ticket.ID, nil
 }
 

@@ -60,7 +60,7 @@ func (g *Handlers) change(c *edge.Call, in *api.QualityRates) (s api.QualitySett
 		c.AuditDetail("moderatorPercent", percentText(in.ModeratorPercent))
 	}
 	rand.Read(change.Key[:])
-	cmd := domain.ChangeSite{By: c.Who.Principal(), IfMatch: domain.AnyMatch, Quality: change}
+	cmd := domain.ChangeSite{By: c.Caller.Principal(), IfMatch: domain.AnyMatch, Quality: change}
 	if cmd.Meta, err = c.Meta(); err != nil {
 		return s, err
 	}
@@ -114,7 +114,7 @@ func (g *Handlers) SettingsForm(c *edge.Call, f *edge.Form) error {
 		in = nil
 	}
 	if _, err := g.change(c, in); err != nil {
-		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showSummary(c, status, page, f) })
+		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showSummary(c, status, page, f) })
 	}
-	return web.SeeNotice(c, web.QualityPage+web.InSpace(c.Slug()), "noted")
+	return web.RedirectWithFlash(c, web.QualityPage+web.InSpace(c.Slug()), "noted")
 }

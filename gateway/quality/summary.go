@@ -33,7 +33,7 @@ func (g *Handlers) RedirectToSummary(c *edge.Call) error {
 	return c.SeeOther(web.QualityPage + web.InSpace(c.Slug()))
 }
 
-func (g *Handlers) showSummary(c *edge.Call, status int, rates ratesForm, f *web.Faults) (err error) {
+func (g *Handlers) showSummary(c *edge.Call, status int, rates ratesForm, f *web.FormErrors) (err error) {
 	page := summaryPage{Rates: rates, Inherited: settingsOf(g.Site(), c.Slug()).Inherited}
 	if page.Quality, err = statistics.New(g.Web).QualitySection(c); err != nil {
 		return err
@@ -48,5 +48,5 @@ func (g *Handlers) showSummary(c *edge.Call, status int, rates ratesForm, f *web
 		return err
 	}
 	return g.Render(c, status, "quality_summary.html",
-		web.View{Title: "Quality", Faults: f, Assets: []string{"quality.css"}, Data: &page})
+		web.View{Title: "Quality", Errors: f, Assets: []string{"quality.css"}, Data: &page})
 }

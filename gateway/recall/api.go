@@ -75,16 +75,16 @@ func check(c *edge.Call, f *domain.RecallFilter) error {
 	if err := f.Validate(); err != nil {
 		return err
 	}
-	return cmp.Or(f.Authorize(c.Who.Principal()), c.Needs(domain.Format6))
+	return cmp.Or(f.Authorize(c.Caller.Principal()), c.RequireFormat(domain.Format6))
 }
 
 func (g *Handlers) candidates(c *edge.Call, f *domain.RecallFilter) (all domain.RecallCandidates, err error) {
-	if err := c.Needs(domain.Format6); err != nil {
+	if err := c.RequireFormat(domain.Format6); err != nil {
 		return all, err
 	}
 	all, err = g.Services.Moderation.RecallCandidates(c.Context(), *f)
 	all.Items = edge.OrEmpty(slices.DeleteFunc(all.Items, func(one domain.RecallCandidate) bool {
-		return (&domain.RecallFilter{Space: f.Space, Rule: one.Rule}).Authorize(c.Who.Principal()) != nil
+		return (&domain.RecallFilter{Space: f.Space, Rule: one.Rule}).Authorize(c.Caller.Principal()) != nil
 	}))
 	return all, domain.Wrap("recall.candidates", err)
 }
@@ -106,28 +106,28 @@ func (g *Handlers) start(c *edge.Call, f *domain.RecallFilter) (domain.Recall, e
 		return domain.Recall{}, err
 	}
 	r, err := g.Services.Moderation.StartRecall(c.Context(),
-		domain.StartRecall{Meta: meta, By: c.Who.Principal(), ID: c.NewID(0, meta), Filter: *f})
+		domain.StartRecall{Meta: meta, By: c.Caller.Principal(), ID: c.NewID(0, meta), Filter: *f})
 	return r, domain.Wrap("recall.start", err)
 }
 
 // list returns the recalls of the request's space that the caller could have started.
 func (g *Handlers) list(c *edge.Call) ([]domain.Recall, error) {
-	if !g.Knows(domain.Format6) {
+	if !g.HasFormat(domain.Format6) {
 		return nil, nil
 	}
 	all, err := g.Services.Moderation.Recalls(c.Context(), c.Slug())
-	all = slices.DeleteFunc(all, func(r domain.Recall) bool { return r.Filter.Authorize(c.Who.Principal()) != nil })
+	all = slices.DeleteFunc(all, func(r domain.Recall) bool { return r.Filter.Authorize(c.Caller.Principal()) != nil })
 	return all, domain.Wrap("recall.list", err)
 }
 
 // find returns the recall in the path. One that the caller could not have started is NotFound.
 func (g *Handlers) find(c *edge.Call) (r domain.Recall, err error) {
 	id, err := c.ID("id")
-	if err != nil || !g.Knows(domain.Format6) {
+	if err != nil || !g.HasFormat(domain.Format6) {
 		return r, edge.NotFound()
 	}
 	r, err = g.Services.Moderation.Recall(c.Context(), id)
-	if domain.KindOf(err) == domain.NotFound || (err == nil && r.Filter.Authorize(c.Who.Principal()) != nil) {
+	if domain.KindOf(err) == domain.NotFound || (err == nil && r.Filter.Authorize(c.Caller.Principal()) != nil) {
 		return domain.Recall{}, edge.NotFound()
 	}
 	return r, domain.Wrap("recall.find", err)
@@ -138,11 +138,11 @@ func (g *Handlers) undo(c *edge.Call) (domain.Recall, error) {
 	if err != nil {
 		return r, err
 	}
-	moderated, err := c.Reach(edge.Moderator)
+	moderated, err := c.AccessibleSpaces(edge.Moderator)
 	if err != nil {
 		return r, err
 	}
-	cmd := domain.UndoRecall{By: c.Who.Principal(), ID: r.ID}
+	cmd := domain.UndoRecall{By: c.Caller.Principal(), ID: r.ID}
 	if !moderated.All {
 		cmd.Spaces = &moderated.Spaces
 	}

@@ -102,8 +102,8 @@ func (p *previewPage) Going(status string) []domain.RecallSample {
 	})
 }
 
-func (g *Handlers) render(c *edge.Call, status int, template string, faults *web.Faults, data any) error {
-	return g.Render(c, status, template, web.View{Title: "Restore what a rule stopped", Faults: faults, Data: data,
+func (g *Handlers) render(c *edge.Call, status int, template string, faults *web.FormErrors, data any) error {
+	return g.Render(c, status, template, web.View{Title: "Restore what a rule stopped", Errors: faults, Data: data,
 		Assets: []string{"recall.css"}})
 }
 
@@ -125,9 +125,11 @@ func (g *Handlers) Page(c *edge.Call) error {
 	if !f.To.IsZero() {
 		page.To = f.To.UTC().Format(web.FormTime)
 	}
-	show := func(status int, faults *web.Faults) error { return g.render(c, status, "recall.html", faults, &page) }
+	show := func(status int, faults *web.FormErrors) error {
+		return g.render(c, status, "recall.html", faults, &page)
+	}
 	if err != nil {
-		return g.ShowAgain(c, err, show)
+		return g.RedisplayForm(c, err, show)
 	}
 	return show(http.StatusOK, nil)
 }
@@ -159,13 +161,13 @@ func (g *Handlers) fillOverview(c *edge.Call, f *domain.RecallFilter, page *over
 func (g *Handlers) changeOf(c *edge.Call, history []domain.RuleRevision, f *domain.RecallFilter) (v changeView) {
 	for i, r := range history {
 		if r.Digest == f.Digest && domain.DigestOf(r.Config) == f.Config {
-			v = changeView{At: r.At, By: g.Called(c)(r.By), Why: r.Why, Current: v.Current || i == 0}
+			v = changeView{At: r.At, By: g.NameLookup(c)(r.By), Why: r.Why, Current: v.Current || i == 0}
 		}
 	}
 	return v
 }
 
-func (g *Handlers) showPreview(c *edge.Call, status int, f *domain.RecallFilter, faults *web.Faults) (err error) {
+func (g *Handlers) showPreview(c *edge.Call, status int, f *domain.RecallFilter, faults *web.FormErrors) (err error) {
 	page := previewPage{Filter: *f, Edit: editLink(f)}
 	if page.RecallPreview, err = g.preview(c, f); err != nil {
 		return err
@@ -203,7 +205,7 @@ func (g *Handlers) StartForm(c *edge.Call, form *edge.Form) error {
 	}
 	r, err := g.start(c, &f)
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showPreview(c, status, &f, fs) })
+		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showPreview(c, status, &f, fs) })
 	}
 	return seeRecall(c, &r)
 }
@@ -225,7 +227,7 @@ func (g *Handlers) ProgressPage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	called := g.Called(c)
+	called := g.NameLookup(c)
 	return g.render(c, http.StatusOK, "recall_progress.html", nil, &progressPage{r, called(r.By), called(r.UndoneBy)})
 }
 

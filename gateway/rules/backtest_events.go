@@ -44,14 +44,14 @@ func (g *Handlers) followBacktest(s *edge.Stream, w *bufio.Writer, b domain.Back
 			said = now
 			wrote = time.Now()
 		}
-		if !g.GoesOn(s, w) {
+		if !g.ContinueStream(s, w) {
 			return
 		}
 		ctx, cancel := context.WithTimeout(s.Ctx, g.Config.RequestTimeout)
 		next, err := g.Services.Backtests.Backtest(ctx, b.ID)
 		cancel()
 		if err != nil {
-			s.Goodbye(w) // the client reconnects
+			s.SendEnd(w) // the client reconnects
 			return
 		}
 		b = next

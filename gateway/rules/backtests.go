@@ -116,7 +116,7 @@ func (g *Handlers) StartBacktest(c *edge.Call) error {
 		return err
 	}
 	c.Response.Header.Set("Location", "/api/backtests/"+b.ID.String()+web.InSpace(b.Space))
-	v := backtestOf(&b, g.Called(c))
+	v := backtestOf(&b, g.NameLookup(c))
 	return c.Reply(http.StatusCreated, &v)
 }
 
@@ -125,7 +125,7 @@ func (g *Handlers) queueBacktest(c *edge.Call, in *backtestInput) (b domain.Back
 	if err := in.check(); err != nil {
 		return b, err
 	}
-	cmd := domain.StartBacktest{By: c.Who.Principal(), Rule: in.Rule, Digest: in.Digest, Config: bytes.Clone(in.Config), Kinds: in.Kinds, From: in.From, To: in.To, CPU: in.CPU}
+	cmd := domain.StartBacktest{By: c.Caller.Principal(), Rule: in.Rule, Digest: in.Digest, Config: bytes.Clone(in.Config), Kinds: in.Kinds, From: in.From, To: in.To, CPU: in.CPU}
 	cmd.Space = c.Slug()
 	if cmd.Labels, err = in.labels(); err != nil {
 		return b, err
@@ -154,7 +154,7 @@ func (g *Handlers) ListBacktests(c *edge.Call) error {
 		return err
 	}
 	views := make([]api.Backtest, len(all))
-	called := g.Called(c)
+	called := g.NameLookup(c)
 	for i := range all {
 		views[i] = backtestOf(&all[i], called)
 	}
@@ -166,7 +166,7 @@ func (g *Handlers) GetBacktest(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	v := backtestOf(&b, g.Called(c))
+	v := backtestOf(&b, g.NameLookup(c))
 	return c.Reply(http.StatusOK, &v)
 }
 
@@ -176,7 +176,7 @@ func (g *Handlers) findBacktest(c *edge.Call) (domain.Backtest, error) {
 		return domain.Backtest{}, err
 	}
 	b, err := g.Services.Backtests.Backtest(c.Context(), id)
-	if err == nil && !c.Who.Principal().Operates(b.Space) {
+	if err == nil && !c.Caller.Principal().Operates(b.Space) {
 		return domain.Backtest{}, domain.Errorf(domain.NotFound, "Backtest not found.")
 	}
 	return b, domain.Wrap("gateway.findBacktest", err)
@@ -187,7 +187,7 @@ func (g *Handlers) CancelBacktest(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	v := backtestOf(&b, g.Called(c))
+	v := backtestOf(&b, g.NameLookup(c))
 	return c.Reply(http.StatusOK, &v)
 }
 
@@ -196,6 +196,6 @@ func (g *Handlers) stopBacktest(c *edge.Call) (domain.Backtest, error) {
 	if err != nil {
 		return domain.Backtest{}, err
 	}
-	b, err := g.Services.Backtests.CancelBacktest(c.Context(), c.Who.Principal(), id)
+	b, err := g.Services.Backtests.CancelBacktest(c.Context(), c.Caller.Principal(), id)
 	return b, domain.Wrap("gateway.stopBacktest", err)
 }

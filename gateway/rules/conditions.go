@@ -71,7 +71,7 @@ func (g *Handlers) saveConditions(c *edge.Call, cmd domain.SaveConditions) (r do
 	if cmd.Meta, err = c.Meta(); err != nil {
 		return r, err
 	}
-	cmd.By, cmd.Space = c.Who.Principal(), c.Slug()
+	cmd.By, cmd.Space = c.Caller.Principal(), c.Slug()
 	r, err = g.Services.RuleEditor.SaveConditions(c.Context(), cmd)
 	return r, domain.Wrap("gateway.saveConditions", err)
 }

@@ -56,7 +56,7 @@ func (g *Handlers) ListDecisions(c *edge.Call) error {
 }
 
 func (g *Handlers) allDecisions(c *edge.Call, log *decisionLog) error {
-	if !c.Who.Roles.Moderates() {
+	if !c.Caller.Roles.Moderates() {
 		return domain.Errorf(domain.Forbidden, "Set subject to one of your own posts or comments.")
 	}
 	found, err := g.Services.Moderation.DecisionLog(c.Context(), log.Filter, log.page)
@@ -74,7 +74,7 @@ func (g *Handlers) sendDecisions(c *edge.Call, decisions []domain.Decision, next
 
 // nameDecisions fills in the names of each decision's author and moderator.
 func (g *Handlers) nameDecisions(c *edge.Call, all []domain.Decision) {
-	called := g.Called(c)
+	called := g.NameLookup(c)
 	for i := range all {
 		edge.NameDecision(&all[i], called)
 	}

@@ -29,7 +29,7 @@ func (g *Handlers) RecordApplied(c *edge.Call) error {
 		return err
 	}
 
-	cmd := domain.RecordApplied{Meta: meta, By: c.Who.Principal(), Space: c.Slug(), Applied: in.Applied}
+	cmd := domain.RecordApplied{Meta: meta, By: c.Caller.Principal(), Space: c.Slug(), Applied: in.Applied}
 	if err := g.Services.Deployments.RecordApplied(c.Context(), cmd); err != nil {
 		return err
 	}
@@ -64,7 +64,7 @@ func (g *Handlers) DryRun(c *edge.Call) error {
 		l.Text = string(domain.ListText(read.Entries))
 	}
 
-	result, err := g.Services.Deployments.DryRun(c.Context(), c.Who.Principal(), c.Slug(), &in)
+	result, err := g.Services.Deployments.DryRun(c.Context(), c.Caller.Principal(), c.Slug(), &in)
 	return c.Respond(&result, err)
 }
 

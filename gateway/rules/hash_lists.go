@@ -64,7 +64,7 @@ func hashListOf(l *domain.HashList, called func(domain.ID) string) api.HashList 
 func (g *Handlers) hashLists(c *edge.Call) ([]api.HashList, error) {
 	all, err := g.Services.HashLists.HashLists(c.Context(), c.Slug())
 	out := make([]api.HashList, len(all))
-	called := g.Called(c)
+	called := g.NameLookup(c)
 	for i := range all {
 		out[i] = hashListOf(&all[i], called)
 	}
@@ -93,7 +93,7 @@ func (g *Handlers) GetHashList(c *edge.Call) error {
 		return err
 	}
 	c.SetETag(l.Version)
-	return c.Reply(http.StatusOK, new(hashListOf(&l, g.Called(c))))
+	return c.Reply(http.StatusOK, new(hashListOf(&l, g.NameLookup(c))))
 }
 
 // PutHashList creates an empty list, or replaces the settings of one.
@@ -123,12 +123,12 @@ func (g *Handlers) PutHashList(c *edge.Call) error {
 	if old.Version == 0 {
 		status = http.StatusCreated
 	}
-	return c.Reply(status, new(hashListOf(&l, g.Called(c))))
+	return c.Reply(status, new(hashListOf(&l, g.NameLookup(c))))
 }
 
 func (g *Handlers) saveHashList(c *edge.Call, name string, s domain.HashListSettings,
 	match uint64) (l domain.HashList, err error) {
-	cmd := domain.SaveHashList{By: c.Who.Principal(), Space: c.Slug(), Name: name, HashListSettings: s, IfMatch: match}
+	cmd := domain.SaveHashList{By: c.Caller.Principal(), Space: c.Slug(), Name: name, HashListSettings: s, IfMatch: match}
 	if cmd.Meta, err = c.Meta(); err == nil {
 		l, err = g.Services.HashLists.SaveHashList(c.Context(), cmd)
 	}
@@ -148,7 +148,7 @@ func (g *Handlers) DeleteHashList(c *edge.Call) error {
 }
 
 func (g *Handlers) deleteHashList(c *edge.Call, match uint64) (err error) {
-	cmd := domain.DeleteHashList{By: c.Who.Principal(), Space: c.Slug(), IfMatch: match}
+	cmd := domain.DeleteHashList{By: c.Caller.Principal(), Space: c.Slug(), IfMatch: match}
 	if cmd.Name, err = c.PathName(); err != nil {
 		return err
 	}
@@ -304,10 +304,10 @@ func (g *Handlers) applyHashes(c *edge.Call, cmd domain.ChangeHashes) (out api.C
 	if cmd.Name, err = c.PathName(); err != nil {
 		return out, err
 	}
-	cmd.Meta, cmd.By, cmd.Space = c.FreshMeta(), c.Who.Principal(), c.Slug()
+	cmd.Meta, cmd.By, cmd.Space = c.FreshMeta(), c.Caller.Principal(), c.Slug()
 	changed, err := g.Services.HashLists.ChangeHashes(c.Context(), cmd)
 	changed.List.Versions = nil
-	return api.ChangedHashes{List: hashListOf(&changed.List, g.Called(c)), Added: changed.Added,
+	return api.ChangedHashes{List: hashListOf(&changed.List, g.NameLookup(c)), Added: changed.Added,
 		Removed: changed.Removed}, domain.Wrap("gateway.applyHashes", err)
 }
 

@@ -55,7 +55,7 @@ func (g *Handlers) SignVersion(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	v, err := g.Services.Plugins.Sign(c.Context(), domain.SignVersion{Meta: meta, By: c.Who.Principal(), Name: name, Digest: in.Digest,
+	v, err := g.Services.Plugins.Sign(c.Context(), domain.SignVersion{Meta: meta, By: c.Caller.Principal(), Name: name, Digest: in.Digest,
 		Signature: domain.Signature{Key: in.Key, Sig: in.Signature}})
 	return c.Respond(&v, domain.Wrap("gateway.signVersion", err))
 }
@@ -90,7 +90,7 @@ func (g *Handlers) resume(c *edge.Call, name string, d domain.Digest, why string
 	if err != nil {
 		return err
 	}
-	_, err = g.Services.Plugins.Resume(c.Context(), domain.ResumeVersion{Meta: meta, By: c.Who.Principal(), Name: name, Digest: d, Why: why})
+	_, err = g.Services.Plugins.Resume(c.Context(), domain.ResumeVersion{Meta: meta, By: c.Caller.Principal(), Name: name, Digest: d, Why: why})
 	return domain.Wrap("gateway.resume", err)
 }
 
@@ -143,7 +143,7 @@ func (g *Handlers) setSigner(c *edge.Call, cmd domain.SetSigner) error {
 	if cmd.Meta, err = c.Meta(); err != nil {
 		return err
 	}
-	cmd.By = c.Who.Principal()
+	cmd.By = c.Caller.Principal()
 	keys, err := g.Services.Plugins.SetSigner(c.Context(), cmd)
 	if err != nil {
 		return domain.Wrap("gateway.setSigner", err)
@@ -152,7 +152,7 @@ func (g *Handlers) setSigner(c *edge.Call, cmd domain.SetSigner) error {
 	if cmd.Remove {
 		event = "signer removed"
 	}
-	g.Audit(c, slog.LevelWarn, event, c.Who.User, slog.String("key", cmd.Key.ID()))
+	g.Audit(c, slog.LevelWarn, event, c.Caller.User, slog.String("key", cmd.Key.ID()))
 	return g.sendSigners(c, keys)
 }
 

@@ -304,7 +304,7 @@ func (g *Handlers) withList(c *edge.Call, config []byte, l *ruleconfig.List, ent
 func listStore(c *edge.Call) ruleconfig.ListStore {
 	return func(text []byte) (domain.Digest, error) {
 		// Use a fresh command ID, because the request's own ID is needed for the rule change.
-		d, err := c.Rules().KeepList(c.Context(), domain.KeepList{Meta: c.FreshMeta(), By: c.Who.Principal(), Text: text})
+		d, err := c.Rules().KeepList(c.Context(), domain.KeepList{Meta: c.FreshMeta(), By: c.Caller.Principal(), Text: text})
 		return d, domain.Wrap("gateway.listStore", err)
 	}
 }

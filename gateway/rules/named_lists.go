@@ -27,7 +27,7 @@ func listVersionOf(v domain.ListVersion, called func(domain.ID) string) api.List
 func (g *Handlers) namedLists(c *edge.Call) ([]api.NamedList, error) {
 	all, err := g.Services.RuleEditor.NamedLists(c.Context(), c.Slug())
 	out := make([]api.NamedList, len(all))
-	called := g.Called(c)
+	called := g.NameLookup(c)
 	for i := range all {
 		out[i] = namedListOf(&all[i], called)
 	}
@@ -70,7 +70,7 @@ func (g *Handlers) requestedList(c *edge.Call) (out api.NamedList, err error) {
 	if l.ListVersion, entries, err = g.listEntries(c, &l, version); err != nil {
 		return out, err
 	}
-	out = namedListOf(&l, g.Called(c))
+	out = namedListOf(&l, g.NameLookup(c))
 	out.Entries, out.UsedBy = entries, edge.OrEmpty(out.UsedBy)
 	return out, nil
 }
@@ -121,7 +121,7 @@ func (g *Handlers) PutNamedList(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	out := namedListOf(&l, g.Called(c))
+	out := namedListOf(&l, g.NameLookup(c))
 	status := http.StatusOK
 	out.Versions, out.Refused, out.Warnings = nil, notesOf(read.Refused), notesOf(read.Warned)
 	if old.Version == 0 {
@@ -136,7 +136,7 @@ func (g *Handlers) saveNamedList(c *edge.Call, cmd domain.SaveNamedList, entries
 	if cmd.Meta, err = c.Meta(); err != nil {
 		return l, err
 	}
-	cmd.By, cmd.Space, cmd.Text = c.Who.Principal(), c.Slug(), domain.ListText(entries)
+	cmd.By, cmd.Space, cmd.Text = c.Caller.Principal(), c.Slug(), domain.ListText(entries)
 	l, err = g.Services.RuleEditor.SaveNamedList(c.Context(), cmd)
 	return l, domain.Wrap("gateway.saveNamedList", err)
 }
@@ -154,7 +154,7 @@ func (g *Handlers) DeleteNamedList(c *edge.Call) error {
 }
 
 func (g *Handlers) deleteNamedList(c *edge.Call, match uint64) (err error) {
-	cmd := domain.DeleteNamedList{By: c.Who.Principal(), Space: c.Slug(), IfMatch: match}
+	cmd := domain.DeleteNamedList{By: c.Caller.Principal(), Space: c.Slug(), IfMatch: match}
 	if cmd.Name, err = c.PathName(); err != nil {
 		return err
 	}

@@ -50,7 +50,7 @@ func (g *Handlers) BacktestPage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	p := backtestPage{Backtest: b, View: backtestOf(&b, g.Called(c)), Config: "{}"}
+	p := backtestPage{Backtest: b, View: backtestOf(&b, g.NameLookup(c)), Config: "{}"}
 	if len(b.Config) > 0 {
 		p.Config = indentConfig(b.Config)
 	}
@@ -78,7 +78,7 @@ func (g *Handlers) BacktestForm(c *edge.Call) error {
 	}
 	b, err := g.backtestFrom(c, name, f)
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showPlugin(c, status, f, fs) })
+		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showPlugin(c, status, f, fs) })
 	}
 	return c.SeeOther("/plugins/backtests/" + b.ID.String() + web.InSpace(b.Space))
 }

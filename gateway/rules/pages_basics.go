@@ -10,7 +10,7 @@ import (
 // BasicsForm saves one of the everyday choices at the top of the Rules page.
 func (g *Handlers) BasicsForm(c *edge.Call, f *edge.Form) error {
 	if err := g.builder.SaveBasics(c, f); err != nil {
-		return g.ShowAgain(c, err, func(status int, faults *web.Faults) error { return g.showRules(c, status, faults) })
+		return g.RedisplayForm(c, err, func(status int, faults *web.FormErrors) error { return g.showRules(c, status, faults) })
 	}
 	return nil
 }
@@ -21,8 +21,8 @@ func (g *Handlers) TryCommentForm(c *edge.Call, _ *edge.Form) error {
 }
 
 // showRules renders the page that Rules opens for the viewer.
-func (g *Handlers) showRules(c *edge.Call, status int, f *web.Faults) error {
-	if c.Operates() {
+func (g *Handlers) showRules(c *edge.Call, status int, f *web.FormErrors) error {
+	if c.IsOperator() {
 		return g.showPlugins(c, status, &rulesPage{}, f)
 	}
 	return g.builder.ShowList(c, status, f)

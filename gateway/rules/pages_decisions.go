@@ -21,7 +21,7 @@ type decisionsView struct {
 
 // DecisionsPage lists decisions, newest first.
 func (g *Handlers) DecisionsPage(c *edge.Call) error {
-	c.Many = decisionsLength
+	c.PageSize = decisionsLength
 	log, err := decisionLogOf(c)
 	if err != nil {
 		return err

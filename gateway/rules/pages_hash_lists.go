@@ -55,9 +55,9 @@ func (g *Handlers) CreateHashListForm(c *edge.Call) error {
 	}
 	in := readHashListForm(f)
 	if err := g.saveHashListForm(c, &in, 0); err != nil {
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showAllLists(c, status, f, fs) })
+		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showAllLists(c, status, f, fs) })
 	}
-	return web.SeeNotice(c, hashListsPath+"/"+in.Name+web.InSpace(c.Slug()), "list-saved")
+	return web.RedirectWithFlash(c, hashListsPath+"/"+in.Name+web.InSpace(c.Slug()), "list-saved")
 }
 
 // HashListPage shows a list with its settings and versions.
@@ -65,16 +65,16 @@ func (g *Handlers) HashListPage(c *edge.Call) error {
 	return g.showHashList(c, http.StatusOK, &hashListsPage{}, nil)
 }
 
-func (g *Handlers) showHashList(c *edge.Call, status int, p *hashListsPage, f *web.Faults) error {
+func (g *Handlers) showHashList(c *edge.Call, status int, p *hashListsPage, f *web.FormErrors) error {
 	l, err := g.hashList(c)
 	if err != nil {
 		return err
 	}
-	p.List, p.ReadOnly = hashListOf(&l, g.Called(c)), l.CheckChange(c.Who.Principal(), c.Slug()) != nil
+	p.List, p.ReadOnly = hashListOf(&l, g.NameLookup(c)), l.CheckChange(c.Caller.Principal(), c.Slug()) != nil
 	if p.Form.Action == "" {
 		p.Form.Description, p.Form.Action = l.Description, l.Action.String()
 	}
-	return g.Render(c, status, "hash_list.html", web.View{Title: l.Name, Quoted: true, Faults: f, Data: p})
+	return g.Render(c, status, "hash_list.html", web.View{Title: l.Name, Quoted: true, Errors: f, Data: p})
 }
 
 // HashListForm changes the hashes or the settings of a list, restores one of its versions, or deletes it.
@@ -104,9 +104,9 @@ func (g *Handlers) HashListForm(c *edge.Call) error {
 		}
 	}
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showHashList(c, status, p, fs) })
+		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showHashList(c, status, p, fs) })
 	}
-	return web.SeeNotice(c, next+web.InSpace(c.Slug()), notice)
+	return web.RedirectWithFlash(c, next+web.InSpace(c.Slug()), notice)
 }
 
 func (g *Handlers) changeHashesForm(c *edge.Call, f *edge.Form, in *hashListForm,

@@ -27,7 +27,7 @@ type namedListForm struct {
 	CanSkip                       bool // the form was refused because of its entries
 }
 
-func readListForm(f *edge.Form, faults *web.Faults) namedListForm {
+func readListForm(f *edge.Form, faults *web.FormErrors) namedListForm {
 	return namedListForm{Name: strings.TrimSpace(f.Get("name")), Kind: f.Get("kind"),
 		Description: strings.TrimSpace(f.Get("description")), Text: f.Get("entries"), Long: f.Get("long") != "",
 		Replace: f.Get("replace") != "", Skip: f.Get("skip") != "", HadFile: f.FileName != "",
@@ -58,7 +58,7 @@ func (g *Handlers) AllListsPage(c *edge.Call) error {
 	return g.showAllLists(c, http.StatusOK, &edge.Form{}, nil)
 }
 
-func (g *Handlers) showAllLists(c *edge.Call, status int, sent *edge.Form, f *web.Faults) error {
+func (g *Handlers) showAllLists(c *edge.Call, status int, sent *edge.Form, f *web.FormErrors) error {
 	words, err := g.namedLists(c)
 	if err != nil {
 		return err
@@ -67,7 +67,7 @@ func (g *Handlers) showAllLists(c *edge.Call, status int, sent *edge.Form, f *we
 	if err != nil {
 		return err
 	}
-	p := allListsPage{Words: words, Images: images, Form: readListForm(sent, f), Operator: c.Operates()}
+	p := allListsPage{Words: words, Images: images, Form: readListForm(sent, f), Operator: c.IsOperator()}
 	if p.ForImages = c.Route.Pattern == hashListsPath; p.ForImages {
 		p.Form = readHashListForm(sent)
 	}
@@ -77,7 +77,7 @@ func (g *Handlers) showAllLists(c *edge.Call, status int, sent *edge.Form, f *we
 		}
 		p.Plugins = slices.DeleteFunc(p.Plugins, func(card pluginCard) bool { return !card.HasLists() })
 	}
-	return g.Render(c, status, "named_lists.html", web.View{Title: "Lists", Faults: f, Data: &p})
+	return g.Render(c, status, "named_lists.html", web.View{Title: "Lists", Errors: f, Data: &p})
 }
 
 // CreateListForm creates a list.
@@ -89,9 +89,9 @@ func (g *Handlers) CreateListForm(c *edge.Call, f *edge.Form) error {
 		_, err = g.saveNamedList(c, cmd, entries)
 	}
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showAllLists(c, status, f, fs) })
+		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showAllLists(c, status, f, fs) })
 	}
-	return web.SeeNotice(c, namedListsPath+"/"+in.Name+web.InSpace(c.Slug()), "list-created")
+	return web.RedirectWithFlash(c, namedListsPath+"/"+in.Name+web.InSpace(c.Slug()), "list-created")
 }
 
 // entries returns the entries that a form asks for: those of the text area, followed by those of the file.
@@ -129,7 +129,7 @@ func (g *Handlers) NamedListPage(c *edge.Call) error {
 	return g.showNamedList(c, http.StatusOK, nil, nil)
 }
 
-func (g *Handlers) showNamedList(c *edge.Call, status int, sent *edge.Form, f *web.Faults) error {
+func (g *Handlers) showNamedList(c *edge.Call, status int, sent *edge.Form, f *web.FormErrors) error {
 	l, err := g.namedList(c)
 	if err != nil {
 		return err
@@ -138,7 +138,7 @@ func (g *Handlers) showNamedList(c *edge.Call, status int, sent *edge.Form, f *w
 	if err != nil {
 		return err
 	}
-	p := namedListsPage{List: namedListOf(&l, g.Called(c)), ReadOnly: l.Space != c.Slug(),
+	p := namedListsPage{List: namedListOf(&l, g.NameLookup(c)), ReadOnly: l.Space != c.Slug(),
 		Form: namedListForm{Description: l.Description, Text: lists.Text(entries)}}
 	if len(p.Form.Text) > maxEditableList {
 		p.Form.Text = ""
@@ -151,7 +151,7 @@ func (g *Handlers) showNamedList(c *edge.Call, status int, sent *edge.Form, f *w
 	}
 	p.Form.Kind = l.Kind
 	return g.Render(c, status, "named_list.html",
-		web.View{Title: l.Name, Quoted: true, Faults: f, Data: &p})
+		web.View{Title: l.Name, Quoted: true, Errors: f, Data: &p})
 }
 
 // NamedListForm saves a list, restores one of its versions, or deletes it.
@@ -174,9 +174,9 @@ func (g *Handlers) NamedListForm(c *edge.Call) error {
 		err = domain.Errorf(domain.Precondition, staleList)
 	}
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showNamedList(c, status, f, fs) })
+		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showNamedList(c, status, f, fs) })
 	}
-	return web.SeeNotice(c, next+web.InSpace(c.Slug()), notice)
+	return web.RedirectWithFlash(c, next+web.InSpace(c.Slug()), notice)
 }
 
 func (g *Handlers) editNamedList(c *edge.Call, f *edge.Form, match uint64) error {

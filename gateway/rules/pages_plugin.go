@@ -230,7 +230,7 @@ func (g *Handlers) pluginView(c *edge.Call) (*pluginView, error) {
 }
 
 // showPlugin shows a plugin's page. sent is the JSON form if it was refused, or else nil.
-func (g *Handlers) showPlugin(c *edge.Call, status int, sent *edge.Form, f *web.Faults) error {
+func (g *Handlers) showPlugin(c *edge.Call, status int, sent *edge.Form, f *web.FormErrors) error {
 	out, err := g.pluginView(c)
 	if err != nil {
 		return err
@@ -259,10 +259,10 @@ func (g *Handlers) showPlugin(c *edge.Call, status int, sent *edge.Form, f *web.
 	return g.renderPlugin(c, status, out, f)
 }
 
-func (g *Handlers) renderPlugin(c *edge.Call, status int, page *pluginView, f *web.Faults) error {
+func (g *Handlers) renderPlugin(c *edge.Call, status int, page *pluginView, f *web.FormErrors) error {
 	page.Here = page.URL("")
 	return g.Render(c, status, "plugin.html",
-		web.View{Title: page.Title(), Assets: []string{"rules.css"}, Faults: f, Data: page})
+		web.View{Title: page.Title(), Assets: []string{"rules.css"}, Errors: f, Data: page})
 }
 
 // staleRule replaces a Precondition error with a message that explains the concurrent change. It returns other errors
@@ -323,9 +323,9 @@ func (g *Handlers) ActivateForm(c *edge.Call) error {
 		return err
 	}
 	if err := g.activate(c, name, f); err != nil {
-		return g.ShowAgain(c, inField("config", err), func(status int, fs *web.Faults) error { return g.showPlugin(c, status, f, fs) })
+		return g.RedisplayForm(c, inField("config", err), func(status int, fs *web.FormErrors) error { return g.showPlugin(c, status, f, fs) })
 	}
-	return web.SeeNotice(c, "/plugins/"+name+web.InSpace(c.Slug()), "activated")
+	return web.RedirectWithFlash(c, "/plugins/"+name+web.InSpace(c.Slug()), "activated")
 }
 
 func (g *Handlers) activate(c *edge.Call, name string, f *edge.Form) error {

@@ -118,7 +118,7 @@ func costCharts(all []domain.RuleUsage, name string) []costChart {
 	}
 	slices.SortStableFunc(rules, func(a, b costSum) int { return cmp.Compare(b.share, a.share) })
 	for _, s := range rules {
-		cores.bar(costBar{Label: web.RuleTitle(s.rule), Mine: s.rule == name, amount: s.share, Value: web.Thin(s.share)})
+		cores.bar(costBar{Label: web.RuleTitle(s.rule), Mine: s.rule == name, amount: s.share, Value: web.PrecisePercent(s.share)})
 	}
 	charts := []costChart{fuel, micros, cores}
 	for i := range charts {

@@ -37,7 +37,7 @@ type revisionView struct {
 // HistoryPage shows the changes of a rule as diffs, each with a button that rolls back to it.
 func (g *Handlers) HistoryPage(c *edge.Call) error { return g.showHistory(c, http.StatusOK, nil) }
 
-func (g *Handlers) showHistory(c *edge.Call, status int, f *web.Faults) error {
+func (g *Handlers) showHistory(c *edge.Call, status int, f *web.FormErrors) error {
 	name, all, err := g.revisions(c)
 	if err != nil {
 		return err
@@ -45,9 +45,9 @@ func (g *Handlers) showHistory(c *edge.Call, status int, f *web.Faults) error {
 	p := historyPage{}
 	p.Name = name
 	page := "rule_history.html"
-	view := web.View{Title: "Rule history", Tab: "plugins", Assets: []string{"rule_history.css"}, Faults: f, Data: &p}
-	say := g.Speech(g.LanguageOf(c)).Say
-	if c.Operates() {
+	view := web.View{Title: "Rule history", Tab: "plugins", Assets: []string{"rule_history.css"}, Errors: f, Data: &p}
+	say := g.Language(g.LanguageOf(c)).Say
+	if c.IsOperator() {
 		page = "plugin_history.html"
 		view.Title = "History: " + name
 		say = func(english string) string { return english }
@@ -58,7 +58,7 @@ func (g *Handlers) showHistory(c *edge.Call, status int, f *web.Faults) error {
 			return err
 		}
 	}
-	p.Revisions = revisionViews(name, all, g.Called(c), say)
+	p.Revisions = revisionViews(name, all, g.NameLookup(c), say)
 	if len(all) > 0 {
 		p.ETag = all[0].Generation
 	}
@@ -138,7 +138,7 @@ func (g *Handlers) RestoreForm(c *edge.Call) error {
 		err = g.restore(c, api.RuleRestore{Generation: generation}, match)
 	}
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showHistory(c, status, fs) })
+		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showHistory(c, status, fs) })
 	}
-	return web.SeeNotice(c, "/plugins/"+name+"/history"+web.InSpace(c.Slug()), "rule-restored")
+	return web.RedirectWithFlash(c, "/plugins/"+name+"/history"+web.InSpace(c.Slug()), "rule-restored")
 }

@@ -79,7 +79,7 @@ func (g *Handlers) boundsOf(p *pluginCard) (version string, bounds []ruleBound) 
 }
 
 // restoreLimitFields copies the submitted values and their errors into the limit fields.
-func restoreLimitFields(bounds []ruleBound, f *edge.Form, wrong *web.Faults) {
+func restoreLimitFields(bounds []ruleBound, f *edge.Form, wrong *web.FormErrors) {
 	for i := range bounds {
 		b := &bounds[i]
 		b.Value = f.Get(b.Field)

@@ -87,9 +87,9 @@ func (g *Handlers) ListsPage(c *edge.Call) error {
 	return g.showLists(c, http.StatusOK, p, nil)
 }
 
-func (g *Handlers) showLists(c *edge.Call, status int, p *listsPage, f *web.Faults) error {
+func (g *Handlers) showLists(c *edge.Call, status int, p *listsPage, f *web.FormErrors) error {
 	return g.Render(c, status, "plugin_lists.html",
-		web.View{Title: "Lists: " + p.Title(), Tab: "plugins", Wide: true, Faults: f, Data: p})
+		web.View{Title: "Lists: " + p.Title(), Tab: "plugins", Wide: true, Errors: f, Data: p})
 }
 
 // listsPage loads the list that the URL or the form selects, or else the rule's first list.
@@ -166,9 +166,9 @@ func (g *Handlers) ListsForm(c *edge.Call, f *edge.Form) error {
 		if c.Space != nil {
 			query.Set("space", c.Slug())
 		}
-		return web.SeeNotice(c, "/plugins/"+name+"/lists?"+query.Encode(), "list-saved")
+		return web.RedirectWithFlash(c, "/plugins/"+name+"/lists?"+query.Encode(), "list-saved")
 	}
-	return g.ShowAgain(c, err, func(status int, fs *web.Faults) error {
+	return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error {
 		p, err := g.listsPage(c, f)
 		if err != nil {
 			return err

@@ -15,7 +15,7 @@ type resumeView struct {
 }
 
 // showResumeConfirmation renders the page that confirms the end of a version's quarantine.
-func (g *Handlers) showResumeConfirmation(c *edge.Call, status int, f *web.Faults) error {
+func (g *Handlers) showResumeConfirmation(c *edge.Call, status int, f *web.FormErrors) error {
 	top, err := g.pluginTop(c, "change/resume")
 	if err != nil {
 		return err
@@ -36,7 +36,7 @@ func (g *Handlers) showResumeConfirmation(c *edge.Call, status int, f *web.Fault
 			break
 		}
 	}
-	return g.Render(c, status, "plugin_resume.html", web.View{Title: "End quarantine: " + top.Name, Tab: "plugins", Wide: true, Faults: f, Data: &out})
+	return g.Render(c, status, "plugin_resume.html", web.View{Title: "End quarantine: " + top.Name, Tab: "plugins", Wide: true, Errors: f, Data: &out})
 }
 
 func (g *Handlers) resumeForm(c *edge.Call) error {
@@ -49,7 +49,7 @@ func (g *Handlers) resumeForm(c *edge.Call) error {
 		err = g.resume(c, name, d, f.Get("why"))
 	}
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showResumeConfirmation(c, status, fs) })
+		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showResumeConfirmation(c, status, fs) })
 	}
-	return web.SeeNotice(c, "/plugins/"+name, "resumed")
+	return web.RedirectWithFlash(c, "/plugins/"+name, "resumed")
 }

@@ -85,8 +85,8 @@ func (g *Handlers) newPlayground(c *edge.Call) (*playground, error) {
 	return &playground{pluginTop: top, Kinds: ruleKinds}, err
 }
 
-func (g *Handlers) showTry(c *edge.Call, status int, p *playground, f *web.Faults) error {
-	return g.Render(c, status, "plugin_try.html", web.View{Title: "Try " + p.Name, Tab: "plugins", Wide: true, Faults: f, Data: p})
+func (g *Handlers) showTry(c *edge.Call, status int, p *playground, f *web.FormErrors) error {
+	return g.Render(c, status, "plugin_try.html", web.View{Title: "Try " + p.Name, Tab: "plugins", Wide: true, Errors: f, Data: p})
 }
 
 // TryForm evaluates a text, and shows the result above the form.
@@ -103,7 +103,7 @@ func (g *Handlers) TryForm(c *edge.Call) error {
 	p.Config = f.Get("config")
 	p.Sample = SampleOf(f)
 	if err := p.evaluate(g, c, f); err != nil {
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showTry(c, status, p, fs) })
+		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showTry(c, status, p, fs) })
 	}
 	return g.showTry(c, http.StatusOK, p, nil)
 }
@@ -119,7 +119,7 @@ func (p *playground) evaluate(g *Handlers, c *edge.Call, f *edge.Form) error {
 	if err != nil {
 		return err
 	}
-	sample.Author.Name = cmp.Or(sample.Author.Name, c.Who.Name)
+	sample.Author.Name = cmp.Or(sample.Author.Name, c.Caller.Name)
 	item, err := BuildItem(c, sample)
 	if err != nil {
 		return err

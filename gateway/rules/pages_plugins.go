@@ -38,7 +38,7 @@ func (g *Handlers) PluginsPage(c *edge.Call) error {
 	return g.showPlugins(c, http.StatusOK, &rulesPage{}, nil)
 }
 
-func (g *Handlers) showPlugins(c *edge.Call, status int, p *rulesPage, f *web.Faults) error {
+func (g *Handlers) showPlugins(c *edge.Call, status int, p *rulesPage, f *web.FormErrors) error {
 	const op = "gateway.showPlugins"
 	cards, err := g.ruleCards(c)
 	if err != nil {
@@ -68,7 +68,7 @@ func (g *Handlers) showPlugins(c *edge.Call, status int, p *rulesPage, f *web.Fa
 		return p.Basics.Shows(c.Slug(), card.RuleView)
 	})
 	return g.Render(c, status, "plugins.html",
-		web.View{Title: "Rules", Assets: []string{"rules.css"}, Faults: f, Data: p})
+		web.View{Title: "Rules", Assets: []string{"rules.css"}, Errors: f, Data: p})
 }
 
 // pluginCards lists the plugins by name, with their rules in the request's space.
@@ -133,14 +133,14 @@ func (g *Handlers) UploadForm(c *edge.Call, f *edge.Form) error {
 	name := f.Get("name")
 	existed, err := g.uploadFormModule(c, name, f.File)
 	if err != nil {
-		return g.ShowAgain(c, inField("file", err), func(status int, fs *web.Faults) error {
+		return g.RedisplayForm(c, inField("file", err), func(status int, fs *web.FormErrors) error {
 			return g.showPlugins(c, status, &rulesPage{Name: name, Refused: true}, fs)
 		})
 	}
 	if existed {
-		return web.SeeNotice(c, "/plugins/"+name, "uploaded-as")
+		return web.RedirectWithFlash(c, "/plugins/"+name, "uploaded-as")
 	}
-	return web.SeeNotice(c, "/plugins/"+name, "uploaded")
+	return web.RedirectWithFlash(c, "/plugins/"+name, "uploaded")
 }
 
 // inField attributes an Invalid or TooLarge error to the named field, unless it already has one.

@@ -22,7 +22,7 @@ func (g *Handlers) addSpaceRules(c *edge.Call, p *rulesPage, cards []ruleCard) e
 			off := slices.Contains(c.Space.Without, r.Name)
 			cards[i].Inherited = !off
 			cards[i].OffHere = off
-			cards[i].MaySwitch = c.Who.Principal().Operates(domain.FirstSpace)
+			cards[i].MaySwitch = c.Caller.Principal().Operates(domain.FirstSpace)
 		}
 	}
 	p.Cards, p.Built = splitBuilderCards(c, cards)
@@ -50,9 +50,9 @@ func (g *Handlers) SpaceForm(c *edge.Call, f *edge.Form) error {
 		c.SetUserValue("name", f.Get("rule"))
 		f.Values["active"] = f.Values["digest"]
 		f.Values["scope"] = ruleKinds
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showPlugin(c, status, f, fs) })
+		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showPlugin(c, status, f, fs) })
 	}
-	return web.SeeNotice(c, web.LinkToSpace(c.Slug())+"/rules", "noted")
+	return web.RedirectWithFlash(c, web.LinkToSpace(c.Slug())+"/rules", "noted")
 }
 
 // spaceChange builds the command for a form on a space's rules page. A rule that is enabled again keeps its previous

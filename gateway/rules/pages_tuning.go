@@ -47,16 +47,16 @@ func (g *Handlers) TuningPage(c *edge.Call) error {
 }
 
 func (g *Handlers) refuseTuning(c *edge.Call, err error) error {
-	return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showTuning(c, status, nil, f) })
+	return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showTuning(c, status, nil, f) })
 }
 
-func (g *Handlers) showTuning(c *edge.Call, status int, t *api.Tuning, f *web.Faults) error {
+func (g *Handlers) showTuning(c *edge.Call, status int, t *api.Tuning, f *web.FormErrors) error {
 	const op, perPercent = "gateway.showTuning", domain.QualityFullRate / 100
 	budget, _ := c.Query("budget") // tune has reported any fault
 	days, _ := c.Query("days")
 	rates, _ := g.Site().Quality.Rates(c.Slug())
 	p := tuningPage{Budget: budget, Days: cmp.Or(days, strconv.Itoa(defaultTuningDays)), Tuning: t, space: c.Slug(),
-		Periods: []string{"7", "14", "28", "56", "84"}, Available: g.Knows(domain.Format7),
+		Periods: []string{"7", "14", "28", "56", "84"}, Available: g.HasFormat(domain.Format7),
 		Sampling: api.QualityRates{AllowedPercent: float64(rates.Allowed) / perPercent,
 			StoppedPercent:   float64(rates.Stopped) / perPercent,
 			ModeratorPercent: float64(rates.Moderator) / perPercent}}
@@ -76,7 +76,7 @@ func (g *Handlers) showTuning(c *edge.Call, status int, t *api.Tuning, f *web.Fa
 		}
 		p.OpenSamples = counts.Open
 	}
-	return g.Render(c, status, "tuning.html", web.View{Title: "Review budget", Faults: f, Data: &p,
+	return g.Render(c, status, "tuning.html", web.View{Title: "Review budget", Errors: f, Data: &p,
 		Assets: []string{"tuning.css"}})
 }
 
@@ -89,12 +89,12 @@ func (g *Handlers) TuningForm(c *edge.Call, f *edge.Form) (err error) {
 	if err != nil {
 		return g.refuseTuning(c, err)
 	}
-	return web.SeeNotice(c, tuningPath+web.InSpace(c.Slug()), "shadowed")
+	return web.RedirectWithFlash(c, tuningPath+web.InSpace(c.Slug()), "shadowed")
 }
 
 // CancelTuningForm cancels the caller's run, and shows the empty form.
 func (g *Handlers) CancelTuningForm(c *edge.Call, _ *edge.Form) error {
-	g.Services.Tuner.CancelTuning(c.Who.User, c.Slug())
+	g.Services.Tuner.CancelTuning(c.Caller.User, c.Slug())
 	return c.SeeOther(tuningPath + web.InSpace(c.Slug()))
 }
 

@@ -82,7 +82,7 @@ func (g *Handlers) DownloadModule(c *edge.Call) error {
 // isKnownModule reports whether an operator uploads a module that has already passed its checks. Such a request stores
 // and compiles nothing, so it does not count as an upload.
 func (g *Handlers) isKnownModule(c *edge.Call) bool {
-	if c.Who == nil || !c.Who.Principal().Operates(domain.FirstSpace) {
+	if c.Caller == nil || !c.Caller.Principal().Operates(domain.FirstSpace) {
 		return false
 	}
 	v, err := g.versionInPath(c, domain.DigestOf(c.PostBody()))
@@ -126,10 +126,10 @@ func (g *Handlers) register(c *edge.Call, meta domain.Meta, name string, module 
 	domain.PluginVersion, bool, error) {
 	c.AuditTarget("plugin", name)
 	c.AuditDetail("digest", domain.DigestOf(module).String())
-	v, existed, err := g.Services.Plugins.Upload(c.Context(), domain.UploadPlugin{Meta: meta, By: c.Who.Principal(),
+	v, existed, err := g.Services.Plugins.Upload(c.Context(), domain.UploadPlugin{Meta: meta, By: c.Caller.Principal(),
 		Name: name, Module: module})
 	if kind := domain.KindOf(err); kind == domain.Invalid || kind == domain.TooLarge {
-		g.Audit(c, slog.LevelWarn, "module refused", c.Who.User, slog.String("plugin", name), slog.String("digest", domain.DigestOf(module).String()),
+		g.Audit(c, slog.LevelWarn, "module refused", c.Caller.User, slog.String("plugin", name), slog.String("digest", domain.DigestOf(module).String()),
 			slog.Int("bytes", len(module)), slog.String("reason", err.Error()))
 	}
 	return v, existed, domain.Wrap("gateway.upload", err)

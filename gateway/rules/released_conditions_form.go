@@ -46,7 +46,7 @@ func (g *Handlers) ConditionsForm(c *edge.Call, f *edge.Form) error {
 	if err != nil {
 		return err
 	}
-	return web.SeeNotice(c, p.Here, "activated")
+	return web.RedirectWithFlash(c, p.Here, "activated")
 }
 
 // withCondition applies the form to a configuration. edit is the index of the condition that it replaces, if any.

@@ -13,7 +13,7 @@ func (g *Handlers) ReplayDecision(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	edge.NameDecision(&r.Decision, g.Called(c))
+	edge.NameDecision(&r.Decision, g.NameLookup(c))
 	return c.Reply(http.StatusOK, &r)
 }
 

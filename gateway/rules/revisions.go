@@ -17,7 +17,7 @@ func (g *Handlers) revisions(c *edge.Call) (name string, all []domain.RuleRevisi
 	if name, err = c.PathName(); err != nil {
 		return "", nil, err
 	}
-	if !c.Operates() && name != domain.ConditionsRule {
+	if !c.IsOperator() && name != domain.ConditionsRule {
 		return "", nil, edge.NotFound()
 	}
 	all, err = g.Services.RuleEditor.Revisions(c.Context(), c.Slug(), name)
@@ -34,7 +34,7 @@ func (g *Handlers) ListRevisions(c *edge.Call) error {
 		return edge.NotFound()
 	}
 	out := make([]api.RuleRevision, len(all))
-	called := g.Called(c)
+	called := g.NameLookup(c)
 	for i, r := range all {
 		out[i] = api.RuleRevision{Generation: r.Generation, At: r.At, By: r.By, ByName: called(r.By), Why: r.Why,
 			Active: r.Digest, Version: r.Version, Config: configOf(r.Config), OnFailure: r.OnFailure.String(),
@@ -77,7 +77,7 @@ func (g *Handlers) restore(c *edge.Call, in api.RuleRestore, match uint64) error
 	}
 	rev := &all[i]
 	why := cmp.Or(in.Why, fmt.Sprintf("rolled back to generation %d", in.Generation))
-	if !c.Operates() {
+	if !c.IsOperator() {
 		if rev.Digest.IsZero() {
 			rev.Config = []byte("{}") // a moderator disables the rule by removing its conditions
 		}

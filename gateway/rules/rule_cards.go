@@ -149,9 +149,9 @@ func (g *Handlers) SwitchForm(c *edge.Call) error {
 	}
 	notice, err := g.switchRule(c, &top, f)
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showPlugin(c, status, nil, fs) })
+		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showPlugin(c, status, nil, fs) })
 	}
-	return web.SeeNotice(c, top.ListURL(), notice)
+	return web.RedirectWithFlash(c, top.ListURL(), notice)
 }
 
 func (g *Handlers) switchRule(c *edge.Call, p *pluginTop, f *edge.Form) (notice string, err error) {

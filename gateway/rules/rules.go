@@ -255,7 +255,7 @@ func (g *Handlers) change(c *edge.Call, cmd domain.SetRule) (set domain.RuleSet,
 	if cmd.Meta, err = c.Meta(); err != nil {
 		return set, err
 	}
-	cmd.By = c.Who.Principal()
+	cmd.By = c.Caller.Principal()
 	if set, err = c.Rules().RuleSet(c.Context()); err != nil {
 		return set, domain.Wrap(op, err)
 	}

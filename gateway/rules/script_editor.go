@@ -36,9 +36,9 @@ func (g *Handlers) StartShadow(c *edge.Call, r *domain.Rule, shadow *domain.Cand
 		return err
 	}
 	if r.Active.IsZero() {
-		return web.SeeNotice(c, "/plugins/"+r.Name, "watching")
+		return web.RedirectWithFlash(c, "/plugins/"+r.Name, "watching")
 	}
-	return web.SeeNotice(c, "/plugins/"+r.Name, "shadowed")
+	return web.RedirectWithFlash(c, "/plugins/"+r.Name, "shadowed")
 }
 
 // FormConfig returns a form's config field as a rule would store it. A blank field is the empty object.

@@ -91,9 +91,9 @@ func (g *Handlers) SettingsForm(c *edge.Call) error {
 	settings.Unmatched = settings.Fill(f.Values)
 	notice, err := g.saveSettings(c, &top, settings, f)
 	if err == nil {
-		return web.SeeNotice(c, top.URL(""), notice)
+		return web.RedirectWithFlash(c, top.URL(""), notice)
 	}
-	return g.ShowAgain(c, err, func(status int, fs *web.Faults) error {
+	return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error {
 		page, err := g.pluginView(c)
 		if err != nil {
 			return err

@@ -36,7 +36,7 @@ func (g *Handlers) train(c *edge.Call, in api.NewTraining) (*api.Training, error
 		return &trained.Report, domain.Wrap(op, err)
 	}
 	c.AuditTarget("plugin", trainableRule)
-	v, _, err := g.Services.Plugins.Upload(c.Context(), domain.UploadPlugin{Meta: c.FreshMeta(), By: c.Who.Principal(),
+	v, _, err := g.Services.Plugins.Upload(c.Context(), domain.UploadPlugin{Meta: c.FreshMeta(), By: c.Caller.Principal(),
 		Name: trainableRule, Module: trained.Module})
 	if err != nil {
 		return nil, domain.Wrap(op, err)
@@ -64,7 +64,7 @@ func (g *Handlers) TrainingPage(c *edge.Call) error {
 	return g.showTraining(c, http.StatusOK, nil, nil)
 }
 
-func (g *Handlers) showTraining(c *edge.Call, status int, report *api.Training, f *web.Faults) error {
+func (g *Handlers) showTraining(c *edge.Call, status int, report *api.Training, f *web.FormErrors) error {
 	top, err := g.pluginTop(c, "train")
 	if err != nil {
 		return err
@@ -73,7 +73,7 @@ func (g *Handlers) showTraining(c *edge.Call, status int, report *api.Training, 
 		return edge.NotFound()
 	}
 	return g.Render(c, status, "plugin_training.html",
-		web.View{Title: "Training: " + top.Name, Tab: "plugins", Faults: f, Data: &trainingPage{top, report}})
+		web.View{Title: "Training: " + top.Name, Tab: "plugins", Errors: f, Data: &trainingPage{top, report}})
 }
 
 // TrainingForm shows the report. Training is deterministic, so the report's button trains again to start the shadow.
@@ -88,9 +88,9 @@ func (g *Handlers) TrainingForm(c *edge.Call) error {
 	report, err := g.train(c, api.NewTraining{Shadow: f.Get("shadow") != ""})
 	switch {
 	case err != nil:
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showTraining(c, status, nil, fs) })
+		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showTraining(c, status, nil, fs) })
 	case report.Shadow != "":
-		return web.SeeNotice(c, "/plugins/"+name, "shadowed")
+		return web.RedirectWithFlash(c, "/plugins/"+name, "shadowed")
 	}
 	return g.showTraining(c, http.StatusOK, report, nil)
 }

@@ -35,7 +35,7 @@ func (g *Handlers) tune(c *edge.Call) (none api.Tuning, _ error) {
 	if err != nil || q.Days < 1 || q.Days > domain.QualityKeptDays {
 		return none, domain.InvalidField("days", "The days parameter must be from 1 to %d.", domain.QualityKeptDays)
 	}
-	return g.Services.Tuner.Tune(c.Context(), c.Who.User, c.Slug(), q)
+	return g.Services.Tuner.Tune(c.Context(), c.Caller.User, c.Slug(), q)
 }
 
 // Tune proposes hold thresholds for a review budget.
@@ -46,7 +46,7 @@ func (g *Handlers) Tune(c *edge.Call) error {
 
 // CancelTuning cancels the caller's run, if there is one.
 func (g *Handlers) CancelTuning(c *edge.Call) error {
-	g.Services.Tuner.CancelTuning(c.Who.User, c.Slug())
+	g.Services.Tuner.CancelTuning(c.Caller.User, c.Slug())
 	c.SetStatusCode(http.StatusNoContent)
 	return nil
 }
@@ -85,7 +85,7 @@ func (g *Handlers) startShadows(c *edge.Call, changes []api.TuningChange) error 
 		}
 	}
 	for _, cmd := range commands {
-		cmd.Meta, cmd.By = c.FreshMeta(), c.Who.Principal()
+		cmd.Meta, cmd.By = c.FreshMeta(), c.Caller.Principal()
 		if _, err := c.Rules().SetRule(c.AuditItem("plugin", cmd.Name), *cmd); err != nil {
 			return domain.Wrap(op, err)
 		}

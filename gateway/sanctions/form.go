@@ -65,7 +65,7 @@ func (g *Handlers) newForm(c *edge.Call) (v *formView, err error) {
 	v.Action = listPath + "/new?" + query.Encode()
 	v.Name = v.draft.ExternalID
 	if err == nil && !v.draft.External {
-		v.Name = g.Called(c)(v.draft.Author)
+		v.Name = g.NameLookup(c)(v.draft.Author)
 	}
 	if err == nil {
 		v.Scopes, err = scopes(c, &v.draft)
@@ -88,7 +88,7 @@ func (g *Handlers) authorOfTicket(c *edge.Call, text string, s *domain.Sanction)
 	if err != nil {
 		return err
 	}
-	if moderated, err := c.Reach(edge.Moderator); err != nil || !moderated.Has(t.Space) {
+	if moderated, err := c.AccessibleSpaces(edge.Moderator); err != nil || !moderated.Has(t.Space) {
 		return cmp.Or(err, domain.Errorf(domain.NotFound, "Ticket not found."))
 	}
 	s.Author = t.Author
@@ -110,7 +110,7 @@ func (g *Handlers) authorOfTicket(c *edge.Call, text string, s *domain.Sanction)
 // scopes returns where the caller can sanction an author, the default first. A ticket or an external author allows only
 // one space.
 func scopes(c *edge.Call, s *domain.Sanction) (all []option, err error) {
-	moderated, err := c.Reach(edge.Moderator)
+	moderated, err := c.AccessibleSpaces(edge.Moderator)
 	if err != nil {
 		return nil, err
 	}
@@ -147,11 +147,11 @@ func (g *Handlers) NewPage(c *edge.Call) error {
 	return g.showForm(c, http.StatusOK, v, nil)
 }
 
-func (g *Handlers) showForm(c *edge.Call, status int, v *formView, f *web.Faults) error {
+func (g *Handlers) showForm(c *edge.Call, status int, v *formView, f *web.FormErrors) error {
 	if v.Spammer != nil {
-		return g.Render(c, status, "ban_spammer.html", web.View{Title: "Ban as spammer", Faults: f, Data: v})
+		return g.Render(c, status, "ban_spammer.html", web.View{Title: "Ban as spammer", Errors: f, Data: v})
 	}
-	return g.Render(c, status, "sanction_new.html", web.View{Title: "New sanction", Faults: f, Data: v})
+	return g.Render(c, status, "sanction_new.html", web.View{Title: "New sanction", Errors: f, Data: v})
 }
 
 // CreateForm applies a sanction, from the form's own page or from a ticket.
@@ -182,18 +182,18 @@ func (g *Handlers) CreateForm(c *edge.Call) error {
 		s, err = g.apply(c, s, policy)
 	}
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, faults *web.Faults) error {
+		return g.RedisplayForm(c, err, func(status int, faults *web.FormErrors) error {
 			return g.showForm(c, status, v, faults)
 		})
 	}
 	if v.Spammer != nil {
-		return web.SeeNotice(c, v.Spammer.Back, web.SpammerBanned+"."+s.ID.String())
+		return web.RedirectWithFlash(c, v.Spammer.Back, web.SpammerBanned+"."+s.ID.String())
 	}
 	next := staffPath(s.ID)
 	if suggested { // back to the ticket, which may not be decided yet, with the queue's filter
 		next = strings.TrimSuffix("/queue/"+s.Ticket.String()+"?"+string(c.QueryArgs().QueryString()), "?")
 	}
-	return web.SeeNotice(c, next, "sanction-applied")
+	return web.RedirectWithFlash(c, next, "sanction-applied")
 }
 
 // sanction returns what the form asks for.

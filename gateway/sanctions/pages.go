@@ -54,7 +54,7 @@ func (g *Handlers) endForm(c *edge.Call, cmd domain.LiftSanction, notice string)
 	if err != nil {
 		return err
 	}
-	return web.SeeNotice(c, g.Back(c, staffPath(s.ID)), notice)
+	return web.RedirectWithFlash(c, g.Back(c, staffPath(s.ID)), notice)
 }
 
 // ownView is a sanction as its account sees it.
@@ -69,15 +69,15 @@ func (g *Handlers) OwnPage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	if s.Author != c.Who.User {
+	if s.Author != c.Caller.User {
 		return c.SeeOther(staffPath(s.ID))
 	}
 	return g.showOwn(c, http.StatusOK, &s, "", nil)
 }
 
-func (g *Handlers) showOwn(c *edge.Call, status int, s *domain.Sanction, text string, f *web.Faults) error {
+func (g *Handlers) showOwn(c *edge.Call, status int, s *domain.Sanction, text string, f *web.FormErrors) error {
 	v := ownView{g.SanctionViews(c, *s)[0], text}
-	return g.Render(c, status, "own_sanction.html", web.View{Title: v.Label(), Faults: f, Data: v})
+	return g.Render(c, status, "own_sanction.html", web.View{Title: v.Label(), Errors: f, Data: v})
 }
 
 // AppealForm opens the account's appeal against a sanction.
@@ -90,14 +90,14 @@ func (g *Handlers) AppealForm(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	if s.Author != c.Who.User {
+	if s.Author != c.Caller.User {
 		return errNotFound()
 	}
 	made, err := g.appeal(c, &s, f.Get("text"))
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, faults *web.Faults) error {
+		return g.RedisplayForm(c, err, func(status int, faults *web.FormErrors) error {
 			return g.showOwn(c, status, &s, f.Get("text"), faults)
 		})
 	}
-	return web.SeeNotice(c, "/tickets/"+made.Ticket.ID.String(), "appealed")
+	return web.RedirectWithFlash(c, "/tickets/"+made.Ticket.ID.String(), "appealed")
 }

@@ -23,18 +23,18 @@ func (g *Handlers) available(c *edge.Call) error {
 	if g.Services.Sanctions == nil {
 		return edge.NotFound()
 	}
-	return c.Needs(domain.Format6)
+	return c.RequireFormat(domain.Format6)
 }
 
 func errNotFound() error { return domain.Errorf(domain.NotFound, "Sanction not found.") }
 
 // enterScope makes a sanction's space the request's, and reports whether the caller moderates all that it covers.
 func enterScope(c *edge.Call, s *domain.Sanction) (bool, error) {
-	moderated, err := c.Reach(edge.Moderator)
+	moderated, err := c.AccessibleSpaces(edge.Moderator)
 	if err != nil || s.Space == domain.FirstSpace || !moderated.Has(s.Space) {
 		return moderated.All, err
 	}
-	return true, c.Choose(s.Space)
+	return true, c.SelectSpace(s.Space)
 }
 
 // find returns the sanction in the path, if the caller moderates its scope or is its author. staff tells the former.
@@ -46,7 +46,7 @@ func (g *Handlers) find(c *edge.Call) (s domain.Sanction, staff bool, err error)
 	if s, err = g.Services.Sanctions.Sanction(c.Context(), id); err == nil {
 		staff, err = enterScope(c, &s)
 	}
-	if err == nil && !staff && s.Author != c.Who.User {
+	if err == nil && !staff && s.Author != c.Caller.User {
 		err = errNotFound()
 	}
 	return s, staff, domain.Wrap("sanctions.find", err)
@@ -73,7 +73,7 @@ func (g *Handlers) checkAccount(c *edge.Call, s *domain.Sanction) error {
 		return err
 	case !member && s.Ticket.IsZero(): // the notification would reveal a private space to a stranger
 		return domain.InvalidField("user", "This user is not a member of the space.")
-	case u.Removed && s.Removal.State == 0 && (s.Kind < domain.SanctionMute || !g.Knows(domain.Format9)):
+	case u.Removed && s.Removal.State == 0 && (s.Kind < domain.SanctionMute || !g.HasFormat(domain.Format9)):
 		return domain.InvalidField("user", "This account was deleted.")
 	}
 	return nil
@@ -96,7 +96,7 @@ func (g *Handlers) apply(c *edge.Call, s domain.Sanction, policy string) (none d
 		s.Author = externalAuthor(s.Space, s.ExternalID)
 	}
 	s.ID = c.NewID(s.Author.Slot(), meta)
-	s.By = c.Who.User
+	s.By = c.Caller.User
 	s.CreatedAt = meta.At
 	if err = s.Validate(); err == nil && !s.External {
 		err = g.checkAccount(c, &s)
@@ -132,7 +132,7 @@ func (g *Handlers) lift(c *edge.Call, s domain.Sanction, cmd domain.LiftSanction
 	}
 	audit(c, &s)
 	cmd.ID = s.ID
-	cmd.By = c.Who.User
+	cmd.By = c.Caller.User
 	s, err = g.Services.Sanctions.LiftSanction(c.Context(), cmd)
 	return g.applied(c, s), domain.Wrap(op, err)
 }
@@ -173,7 +173,7 @@ func (g *Handlers) applied(c *edge.Call, s domain.Sanction) domain.Sanction {
 
 // appeal opens a ticket against a sanction. The account appeals itself, and a moderator for an external author.
 func (g *Handlers) appeal(c *edge.Call, s *domain.Sanction, text string) (none domain.TicketChange, err error) {
-	by := c.Who.Principal()
+	by := c.Caller.Principal()
 	switch {
 	case s.External:
 		by = domain.Principal{ID: s.Author, Name: s.ExternalID}

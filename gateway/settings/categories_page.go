@@ -39,9 +39,9 @@ func (g *Handlers) CategoryPage(c *edge.Call) error {
 	return g.showCategories(c, http.StatusOK, v, nil)
 }
 
-func (g *Handlers) showCategories(c *edge.Call, status int, v *categoriesView, f *web.Faults) error {
+func (g *Handlers) showCategories(c *edge.Call, status int, v *categoriesView, f *web.FormErrors) error {
 	v.Categories = g.allCategories()
-	return g.Render(c, status, "admin_categories.html", web.View{Title: "Categories", Tab: "site", Faults: f, Data: v})
+	return g.Render(c, status, "admin_categories.html", web.View{Title: "Categories", Tab: "site", Errors: f, Data: v})
 }
 
 // CategoryForm adds a category, or edits or deletes the one in the path.
@@ -67,9 +67,9 @@ func (g *Handlers) CategoryForm(c *edge.Call, f *edge.Form) error {
 		in = api.CategoryChange{}
 	}
 	if _, err := g.changeCategory(c, action, in); err != nil {
-		return g.ShowAgain(c, err, func(status int, faults *web.Faults) error {
+		return g.RedisplayForm(c, err, func(status int, faults *web.FormErrors) error {
 			return g.showCategories(c, status, v, faults)
 		})
 	}
-	return web.SeeNotice(c, "/admin/categories", notice)
+	return web.RedirectWithFlash(c, "/admin/categories", notice)
 }

@@ -46,9 +46,9 @@ func (g *Handlers) ChecklistForm(c *edge.Call, f *edge.Form) error {
 		c.AuditAction(edge.NotAudited)
 	}
 	if f.Get("dismiss") != "" {
-		g.Keep(c, checklistCookie, "dismissed", checklistCookieAge)
+		g.SetCookie(c, checklistCookie, "dismissed", checklistCookieAge)
 	} else {
-		g.Keep(c, checklistCookie, "", -1)
+		g.SetCookie(c, checklistCookie, "", -1)
 	}
 	return c.SeeOther("/admin")
 }
@@ -117,7 +117,7 @@ func (g *Handlers) addForumSteps(c *edge.Call, list *checklist, rules []domain.R
 func (g *Handlers) addReviewSteps(c *edge.Call, list *checklist, rules []domain.Rule) {
 	staff := domain.PeopleFilter{Role: domain.RoleModerator | domain.RoleOperator}
 	if found, err := g.Services.Query.People(c.Context(), staff, domain.Page{Limit: 2}); err == nil {
-		list.add("moderator", slices.ContainsFunc(found.People, func(u domain.User) bool { return u.ID != c.Who.User }))
+		list.add("moderator", slices.ContainsFunc(found.People, func(u domain.User) bool { return u.ID != c.Caller.User }))
 	}
 	if rules != nil {
 		list.add("rule", slices.ContainsFunc(rules, isCustomRule))
@@ -178,7 +178,7 @@ func (g *Handlers) addSpaceSteps(c *edge.Call, list *checklist, rules []domain.R
 	}
 	if members, err := g.Services.Spaces.Members(c.Context(), c.Slug(), domain.ID{}, domain.MaxLimit); err == nil {
 		list.add("moderator", slices.ContainsFunc(members,
-			func(m domain.Membership) bool { return m.Roles.Moderates() && m.User != c.Who.User }))
+			func(m domain.Membership) bool { return m.Roles.Moderates() && m.User != c.Caller.User }))
 	}
 	list.add("rule", slices.ContainsFunc(rules, isCustomRule))
 }

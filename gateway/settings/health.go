@@ -48,7 +48,7 @@ func (g *Handlers) TestEmailForm(c *edge.Call, _ *edge.Form) error {
 		return err
 	}
 	if result.Accepted {
-		return web.SeeNotice(c, "/admin", "test-email")
+		return web.RedirectWithFlash(c, "/admin", "test-email")
 	}
 	return g.showOverview(c, result.Error)
 }
@@ -62,7 +62,7 @@ func (g *Handlers) sendTestEmail(c *edge.Call) (testEmail, error) {
 	if to == "" {
 		return testEmail{}, err
 	}
-	g.Audit(c, slog.LevelInfo, "test email sent", c.Who.User, slog.Bool("accepted", err == nil))
+	g.Audit(c, slog.LevelInfo, "test email sent", c.Caller.User, slog.Bool("accepted", err == nil))
 
 	result := testEmail{To: to, Accepted: err == nil}
 	if failure, ok := errors.AsType[*domain.Error](err); ok && failure.Err != nil {

@@ -72,7 +72,7 @@ func (g *Handlers) overwrite(c *edge.Call, cmd domain.ChangeSite) (s domain.Site
 }
 
 func (g *Handlers) raidDetectionOf(s *domain.Site) api.RaidDetection {
-	return api.RaidDetection{Enabled: !s.RaidDetectionOff && g.Knows(domain.Format6),
+	return api.RaidDetection{Enabled: !s.RaidDetectionOff && g.HasFormat(domain.Format6),
 		TrustedDomains: edge.OrEmpty(s.TrustedDomains), TextAuthors: domain.RaidTextAuthors,
 		DomainAuthors: domain.RaidDomainAuthors, WindowMinutes: int(domain.RaidWindow / time.Minute),
 		MinLength: domain.RaidMinLength, NewcomerDays: int(domain.NewcomerAge.Hours() / 24),
@@ -133,13 +133,13 @@ type lockdownView struct {
 func (g *Handlers) lockdownView(c *edge.Call) *lockdownView {
 	s := g.Site()
 	return &lockdownView{Lockdown: lockdownOf(c, s), Detection: g.raidDetectionOf(s), Space: c.Slug(),
-		Domains: strings.Join(s.TrustedDomains, "\n"), Available: g.Knows(domain.Format6),
-		CanAllow: g.Knows(domain.Format9), Allowed: s.AllowedTextsIn(c.Slug()),
-		Operator: c.Slug() == domain.FirstSpace && c.Operates()}
+		Domains: strings.Join(s.TrustedDomains, "\n"), Available: g.HasFormat(domain.Format6),
+		CanAllow: g.HasFormat(domain.Format9), Allowed: s.AllowedTextsIn(c.Slug()),
+		Operator: c.Slug() == domain.FirstSpace && c.IsOperator()}
 }
 
-func (g *Handlers) showLockdown(c *edge.Call, status int, v *lockdownView, f *web.Faults) error {
-	return g.Render(c, status, "lockdown.html", web.View{Title: "Spam waves", Tab: "plugins", Faults: f, Data: v})
+func (g *Handlers) showLockdown(c *edge.Call, status int, v *lockdownView, f *web.FormErrors) error {
+	return g.Render(c, status, "lockdown.html", web.View{Title: "Spam waves", Tab: "plugins", Errors: f, Data: v})
 }
 
 // LockdownPage shows the lockdown switch, and the settings of raid detection.
@@ -158,11 +158,11 @@ func (g *Handlers) LockdownForm(c *edge.Call, f *edge.Form) (err error) {
 		_, err = g.startLockdown(c, minutes)
 	}
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, f *web.Faults) error {
+		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error {
 			return g.showLockdown(c, status, g.lockdownView(c), f)
 		})
 	}
-	return web.SeeNotice(c, lockdownPage+web.InSpace(c.Slug()), notice)
+	return web.RedirectWithFlash(c, lockdownPage+web.InSpace(c.Slug()), notice)
 }
 
 // RaidDetectionForm changes the settings of raid detection.
@@ -172,7 +172,7 @@ func (g *Handlers) RaidDetectionForm(c *edge.Call, f *edge.Form) error {
 	v.Domains = f.Get("trustedDomains")
 	to := api.RaidDetectionChange{Enabled: &v.Detection.Enabled, TrustedDomains: &[]string{v.Domains}}
 	if _, err := g.changeRaidDetection(c, to); err != nil {
-		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showLockdown(c, status, v, f) })
+		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showLockdown(c, status, v, f) })
 	}
-	return web.SeeNotice(c, lockdownPage, "noted")
+	return web.RedirectWithFlash(c, lockdownPage, "noted")
 }

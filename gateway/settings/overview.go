@@ -57,7 +57,7 @@ func (g *Handlers) OverviewPage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	if (space != "" && c.Choose(space) != nil) || !c.Operates() {
+	if (space != "" && c.SelectSpace(space) != nil) || !c.IsOperator() {
 		return c.SeeOther("/queue" + web.QueueFilter{Space: space}.Query())
 	}
 	return g.showOverview(c, "")
@@ -66,12 +66,12 @@ func (g *Handlers) OverviewPage(c *edge.Call) error {
 // showOverview renders the overview. testEmailError is set after a test email has failed.
 func (g *Handlers) showOverview(c *edge.Call, testEmailError string) (err error) {
 	page := overview{Lockdown: g.Site().InLockdown(c.Slug(), c.At), TestEmailError: testEmailError}
-	reach := edge.Reach{Spaces: []string{c.Slug()}}
+	reach := edge.SpaceSet{Spaces: []string{c.Slug()}}
 	if c.Space == nil {
-		reach = edge.Reach{All: true}
-		page.Dismissed = g.Keeps(c, checklistCookie) != ""
+		reach = edge.SpaceSet{All: true}
+		page.Dismissed = g.Cookie(c, checklistCookie) != ""
 		page.Purpose = g.Site().Purpose
-		page.CanChoose = g.Knows(domain.Format7)
+		page.CanChoose = g.HasFormat(domain.Format7)
 		page.Unscored = g.hasNewPerspectiveGaps(c)
 		if g.Services.Jobs != nil {
 			page.Stopped = g.Services.Jobs.StoppedJobs()
@@ -104,7 +104,7 @@ func (g *Handlers) showOverview(c *edge.Call, testEmailError string) (err error)
 }
 
 // openNotices returns a few tickets with legal notices from among the newest open reports, or none during an outage.
-func openNotices(c *edge.Call, reach edge.Reach) []domain.Ticket {
+func openNotices(c *edge.Call, reach edge.SpaceSet) []domain.Ticket {
 	const shown = 5
 	open, _ := c.HandledTickets(domain.TicketFilter{State: domain.TicketOpen, Kind: domain.TicketReport,
 		Spaces: reach.Spaces}, domain.Page{Limit: domain.MaxLimit})
@@ -149,7 +149,7 @@ func (g *Handlers) latestContent(c *edge.Call) (rows []latestItem, _ error) {
 
 // WelcomePage introduces the admin area to a new moderator.
 func (g *Handlers) WelcomePage(c *edge.Call) error {
-	if _, err := c.Narrowed(edge.Moderator); err != nil {
+	if _, err := c.SelectedSpaces(edge.Moderator); err != nil {
 		return err
 	}
 	return g.Render(c, http.StatusOK, "welcome.html", web.View{Title: "Moderator basics"})

@@ -65,25 +65,25 @@ func (g *Handlers) SettingsPage(c *edge.Call) error {
 	return g.showSettings(c, http.StatusOK, form, nil)
 }
 
-func (g *Handlers) showSettings(c *edge.Call, status int, form page, f *web.Faults) error {
+func (g *Handlers) showSettings(c *edge.Call, status int, form page, f *web.FormErrors) error {
 	form.Lengths = announcementLengths
 	form.QueueFields = g.queueFields(c)
-	form.CanAutoLock = g.Knows(domain.Format6)
-	form.CanRestrictThreads = g.Knows(domain.Format7)
-	form.CanRestrictSignUps = g.Knows(domain.Format8)
-	form.CanSetHelpline = g.Knows(domain.Format9)
-	form.CanBePrivate = g.Knows(domain.Format9)
-	form.CanExpireSpam = g.Knows(domain.Format10)
+	form.CanAutoLock = g.HasFormat(domain.Format6)
+	form.CanRestrictThreads = g.HasFormat(domain.Format7)
+	form.CanRestrictSignUps = g.HasFormat(domain.Format8)
+	form.CanSetHelpline = g.HasFormat(domain.Format9)
+	form.CanBePrivate = g.HasFormat(domain.Format9)
+	form.CanExpireSpam = g.HasFormat(domain.Format10)
 	form.EmbedsComments = g.embedsPublicComments(c)
-	form.CanDescribe = g.Knows(domain.Format6)
-	form.HasPolicies = g.Knows(domain.Format6) && g.Services.Policies != nil
+	form.CanDescribe = g.HasFormat(domain.Format6)
+	form.HasPolicies = g.HasFormat(domain.Format6) && g.Services.Policies != nil
 	if g.Services.Checks != nil {
 		form.Email = g.Services.Checks.EmailHealth()
 	}
 	if until := g.Site().Announcement.Until; !until.IsZero() {
 		form.Lengths = slices.Insert(slices.Clone(announcementLengths), 0, announcementLength{keepExpiry, "until " + web.WhenText(until)})
 	}
-	return g.Render(c, status, "site.html", web.View{Title: "Settings", Tab: "site", Faults: f, Data: &form})
+	return g.Render(c, status, "site.html", web.View{Title: "Settings", Tab: "site", Errors: f, Data: &form})
 }
 
 // SettingsForm saves the site settings.
@@ -150,11 +150,11 @@ func (g *Handlers) SettingsForm(c *edge.Call, f *edge.Form) error {
 			"Save again to overwrite their changes.")
 	}
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, faults *web.Faults) error {
+		return g.RedisplayForm(c, err, func(status int, faults *web.FormErrors) error {
 			return g.showSettings(c, status, form, faults)
 		})
 	}
-	return web.SeeNotice(c, "/site", savedNotice(wasPrivate, form.Private))
+	return web.RedirectWithFlash(c, "/site", savedNotice(wasPrivate, form.Private))
 }
 
 func signUpChange(f *edge.Form) (domain.SignUpSettings, domain.SignUpChange) {
@@ -219,13 +219,13 @@ func (g *Handlers) showText(c *edge.Call, title, text string) error {
 
 // PutAwayForm dismisses the announcement in this browser, and redirects back.
 func (g *Handlers) PutAwayForm(c *edge.Call, f *edge.Form) error {
-	g.PutAway(c, f.Get("since"))
+	g.DismissAnnouncement(c, f.Get("since"))
 	return g.redirectBack(c, f)
 }
 
 // LanguageForm saves the chosen language in this browser, and redirects back.
 func (g *Handlers) LanguageForm(c *edge.Call, f *edge.Form) error {
-	if !g.Choose(c, f.Get("language")) {
+	if !g.SetLanguage(c, f.Get("language")) {
 		return edge.NotFound()
 	}
 	return g.redirectBack(c, f)

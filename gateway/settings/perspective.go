@@ -20,7 +20,7 @@ func (g *Handlers) PerspectiveForm(c *edge.Call, f *edge.Form) error {
 	if _, err := g.overwrite(c, domain.ChangeSite{Perspective: change}); err != nil {
 		return err
 	}
-	return web.SeeNotice(c, next, "noted")
+	return web.RedirectWithFlash(c, next, "noted")
 }
 
 // hasNewPerspectiveGaps reports whether the Perspective API has a recent gap that no operator has dismissed.

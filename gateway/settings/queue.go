@@ -25,7 +25,7 @@ type dueField struct {
 
 // queueFields returns the fields with what was submitted, or else with the current settings.
 func (g *Handlers) queueFields(c *edge.Call) *queueFields {
-	if !g.Knows(domain.Format6) {
+	if !g.HasFormat(domain.Format6) {
 		return nil
 	}
 	s := g.Site().QueueSettings()

@@ -36,7 +36,7 @@ func (g *Handlers) ChangeSecurity(c *edge.Call) error {
 }
 
 func (g *Handlers) changeSecurity(c *edge.Call, cmd domain.ChangeSite) error {
-	if err := c.Needs(domain.Format6); err != nil {
+	if err := c.RequireFormat(domain.Format6); err != nil {
 		return err
 	}
 	required := *cmd.StaffSecondFactor
@@ -44,7 +44,7 @@ func (g *Handlers) changeSecurity(c *edge.Call, cmd domain.ChangeSite) error {
 	case !required && g.Config.StaffSecondFactor:
 		return domain.Errorf(domain.Conflict,
 			"The setting staff.mfa requires a second factor. Change it on every node.")
-	case required && !c.Who.Methods.MultiFactor():
+	case required && !c.Caller.Methods.MultiFactor():
 		return domain.Errorf(domain.Conflict,
 			"You would lose your own staff rights. Set up a second factor on your account page first.")
 	}
@@ -52,7 +52,7 @@ func (g *Handlers) changeSecurity(c *edge.Call, cmd domain.ChangeSite) error {
 	if _, err := g.overwrite(c, cmd); err != nil {
 		return err
 	}
-	g.Audit(c, slog.LevelWarn, "staff policy changed", c.Who.User, slog.Bool("required", required))
+	g.Audit(c, slog.LevelWarn, "staff policy changed", c.Caller.User, slog.Bool("required", required))
 	return nil
 }
 
@@ -66,22 +66,22 @@ type securityView struct {
 // SecurityPage shows the security policy, and which staff members have a second factor.
 func (g *Handlers) SecurityPage(c *edge.Call) error { return g.showSecurity(c, http.StatusOK, nil) }
 
-func (g *Handlers) showSecurity(c *edge.Call, status int, f *web.Faults) error {
-	v := securityView{SecurityPolicy: g.securityPolicy(), Available: g.Knows(domain.Format6),
-		MultiFactor: c.Who.Methods.MultiFactor()}
+func (g *Handlers) showSecurity(c *edge.Call, status int, f *web.FormErrors) error {
+	v := securityView{SecurityPolicy: g.securityPolicy(), Available: g.HasFormat(domain.Format6),
+		MultiFactor: c.Caller.Methods.MultiFactor()}
 	filter := domain.PeopleFilter{Role: domain.RoleModerator | domain.RoleOperator}
 	staff, err := g.Services.Query.People(c.Context(), filter, domain.Page{Limit: domain.MaxLimit})
 	if err != nil {
 		return domain.Wrap("gateway.showSecurity", err)
 	}
 	v.Staff = staff.People
-	return g.Render(c, status, "security.html", web.View{Title: "Security", Faults: f, Data: &v})
+	return g.Render(c, status, "security.html", web.View{Title: "Security", Errors: f, Data: &v})
 }
 
 // SecurityForm turns the staff policy on or off.
 func (g *Handlers) SecurityForm(c *edge.Call, f *edge.Form) error {
 	if err := g.changeSecurity(c, domain.ChangeSite{StaffSecondFactor: new(f.Get("staffMfa") != "")}); err != nil {
-		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showSecurity(c, status, f) })
+		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showSecurity(c, status, f) })
 	}
-	return web.SeeNotice(c, "/admin/security", "noted")
+	return web.RedirectWithFlash(c, "/admin/security", "noted")
 }

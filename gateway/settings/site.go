@@ -29,7 +29,7 @@ func siteOf(c *edge.Call, s *domain.Site) api.Site {
 	if a := &s.Announcement; a.Shown(c.At) {
 		out.Announcement = &api.Announcement{Text: a.Text, Until: a.Until, Since: a.Since}
 	}
-	if c.Who != nil && c.Who.Roles.Has(domain.RoleOperator) {
+	if c.Caller != nil && c.Caller.Roles.Has(domain.RoleOperator) {
 		out.RefusedDomains = s.RefusedDomains
 		out.MailboxLinks = new(!s.SignUps.NoMailboxLinks)
 		out.NetworkLinks = new(s.SignUps.NetworkLinks)
@@ -37,7 +37,7 @@ func siteOf(c *edge.Call, s *domain.Site) api.Site {
 		out.PerspectiveDropIn = new(s.Perspective.DropIn)
 		out.PerspectiveGaps = s.Perspective.RecentGaps(c.At)
 	}
-	if c.Who != nil && c.Who.Roles.Moderates() {
+	if c.Caller != nil && c.Caller.Roles.Moderates() {
 		out.Queue = s.QueueSettings()
 	}
 	return out
@@ -158,14 +158,14 @@ func (g *Handlers) change(c *edge.Call, cmd domain.ChangeSite) (s domain.Site, e
 	if err := c.CheckImageSetting(cmd.ImageUploads, nil); err != nil {
 		return s, err
 	}
-	if err := c.Needs(cmd.Format()); err != nil {
+	if err := c.RequireFormat(cmd.Format()); err != nil {
 		return s, err
 	}
-	cmd.By = c.Who.Principal()
+	cmd.By = c.Caller.Principal()
 	auditQueueChange(c, cmd.Queue)
 	if s, err = g.Services.Site.ChangeSite(c.Context(), cmd); err != nil {
 		return s, domain.Wrap(op, err)
 	}
-	g.Audit(c, slog.LevelInfo, "site changed", c.Who.User)
+	g.Audit(c, slog.LevelInfo, "site changed", c.Caller.User)
 	return s, nil
 }

@@ -23,20 +23,20 @@ func (g *Handlers) Delete(c *edge.Call) error {
 // delete requires confirm to be the space's slug. asked names what the caller was asked to enter.
 func (g *Handlers) delete(c *edge.Call, confirm, asked string) error {
 	meta, err := c.Meta()
-	if err = cmp.Or(c.Needs(domain.Format6), err); err != nil {
+	if err = cmp.Or(c.RequireFormat(domain.Format6), err); err != nil {
 		return err
 	}
 	switch {
-	case !c.Who.Principal().Operates(domain.FirstSpace):
+	case !c.Caller.Principal().Operates(domain.FirstSpace):
 		return domain.Errorf(domain.Forbidden, "Only a server operator can delete a space.")
 	case confirm != c.Slug():
 		return domain.InvalidField("confirm", "Enter the %s to confirm.", asked)
 	}
-	cmd := domain.DeleteSpace{Meta: meta, By: c.Who.Principal(), Slug: c.Slug()}
+	cmd := domain.DeleteSpace{Meta: meta, By: c.Caller.Principal(), Slug: c.Slug()}
 	if err := g.Services.SpaceDeletion.DeleteSpace(c.Context(), cmd); err != nil {
 		return domain.Wrap("spaces.delete", err)
 	}
-	g.Audit(c, slog.LevelWarn, "space deleted", c.Who.User, slog.String("space", cmd.Slug))
+	g.Audit(c, slog.LevelWarn, "space deleted", c.Caller.User, slog.String("space", cmd.Slug))
 	return nil
 }
 
@@ -52,12 +52,12 @@ type exportView struct {
 // ExportPage offers a space's export, and its deletion after that.
 func (g *Handlers) ExportPage(c *edge.Call) error { return g.showExport(c, http.StatusOK, "", nil) }
 
-func (g *Handlers) showExport(c *edge.Call, status int, confirm string, f *web.Faults) error {
-	v := exportView{Space: c.Space, Confirm: confirm, Proven: c.Proven(),
+func (g *Handlers) showExport(c *edge.Call, status int, confirm string, f *web.FormErrors) error {
+	v := exportView{Space: c.Space, Confirm: confirm, Proven: c.HasRecentAuth(),
 		Here:      web.LinkToSpace(c.Slug()) + "/settings/export",
-		CanDelete: g.Knows(domain.Format6) && c.Who.Principal().Operates(domain.FirstSpace)}
+		CanDelete: g.HasFormat(domain.Format6) && c.Caller.Principal().Operates(domain.FirstSpace)}
 	return g.Render(c, status, "space_export.html",
-		web.View{Title: "Export or delete", Tab: "settings", Faults: f, Data: &v})
+		web.View{Title: "Export or delete", Tab: "settings", Errors: f, Data: &v})
 }
 
 // DeleteForm deletes a space. The form must repeat its name or its slug.
@@ -69,9 +69,9 @@ func (g *Handlers) DeleteForm(c *edge.Call, f *edge.Form) error {
 	}
 
 	if err := g.delete(c, slug, "name of the site"); err != nil {
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error {
+		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error {
 			return g.showExport(c, status, confirm, fs)
 		})
 	}
-	return web.SeeNotice(c, "/admin/spaces", "space-deleted")
+	return web.RedirectWithFlash(c, "/admin/spaces", "space-deleted")
 }

@@ -12,7 +12,7 @@ import (
 func (g *Handlers) InheritedRuleForm(c *edge.Call, f *edge.Form) error {
 	name := f.Get("inherited")
 	state := f.Get("state")
-	if !c.Who.Principal().Operates(domain.FirstSpace) {
+	if !c.Caller.Principal().Operates(domain.FirstSpace) {
 		return domain.Errorf(domain.Forbidden, "Only the server’s operators can turn a server-wide rule on or off.")
 	}
 	if c.Space == nil || (state != "on" && state != "off") {
@@ -25,5 +25,5 @@ func (g *Handlers) InheritedRuleForm(c *edge.Call, f *edge.Form) error {
 	if _, err := g.change(c, domain.SpaceChange{Without: new(edge.OrEmpty(without))}); err != nil {
 		return err
 	}
-	return web.SeeNotice(c, web.LinkToSpace(c.Slug())+"/rules", "rule-"+state)
+	return web.RedirectWithFlash(c, web.LinkToSpace(c.Slug())+"/rules", "rule-"+state)
 }

@@ -30,7 +30,7 @@ func (g *Handlers) members(c *edge.Call) (out api.List[api.SpaceMember], page do
 		all = all[:page.Limit]
 		out.Next = c.Next(scope, all[len(all)-1].User.String())
 	}
-	called := g.Called(c)
+	called := g.NameLookup(c)
 	for _, m := range all {
 		out.Items = append(out.Items, memberOf(m, called(m.User)))
 	}
@@ -92,7 +92,7 @@ func (g *Handlers) accountOf(c *edge.Call, in *api.NewSpaceMember) (u domain.Use
 // setRoles sets a user's roles in the request's space. Empty roles end the membership.
 func (g *Handlers) setRoles(c *edge.Call, user domain.ID,
 	roles domain.Roles) (m domain.Membership, err error) {
-	cmd := domain.SetMembership{By: c.Who.Principal(), Space: c.Slug(), User: user, Roles: roles}
+	cmd := domain.SetMembership{By: c.Caller.Principal(), Space: c.Slug(), User: user, Roles: roles}
 	if cmd.Meta, err = c.Meta(); err != nil {
 		return m, err
 	}
@@ -106,7 +106,7 @@ func (g *Handlers) setRoles(c *edge.Call, user domain.ID,
 	if err != nil {
 		return m, domain.Wrap("spaces.setRoles", err)
 	}
-	g.Audit(c, slog.LevelInfo, "membership changed", user, slog.String("by", c.Who.User.String()),
+	g.Audit(c, slog.LevelInfo, "membership changed", user, slog.String("by", c.Caller.User.String()),
 		slog.String("space", c.Slug()), slog.String("role", roles.SpaceRole()))
 	return m, nil
 }
@@ -121,7 +121,7 @@ func (g *Handlers) RemoveMember(c *edge.Call) error {
 }
 
 // Leave removes the caller from a space.
-func (g *Handlers) Leave(c *edge.Call) error { return g.remove(c, c.Who.User) }
+func (g *Handlers) Leave(c *edge.Call) error { return g.remove(c, c.Caller.User) }
 
 func (g *Handlers) remove(c *edge.Call, user domain.ID) error {
 	_, err := g.setRoles(c, user, 0)

@@ -25,18 +25,18 @@ func (g *Handlers) AdminListPage(c *edge.Call) error {
 	return g.showList(c, http.StatusOK, api.NewSpace{}, nil)
 }
 
-func (g *Handlers) showList(c *edge.Call, status int, in api.NewSpace, f *web.Faults) error {
+func (g *Handlers) showList(c *edge.Call, status int, in api.NewSpace, f *web.FormErrors) error {
 	all, err := list(c)
 	if err != nil {
 		return err
 	}
-	moderated, err := c.Reach(edge.Moderator)
+	moderated, err := c.AccessibleSpaces(edge.Moderator)
 	if err != nil {
 		return err
 	}
 	all = slices.DeleteFunc(all, func(s api.Space) bool { return !moderated.Has(s.Slug) })
-	return g.Render(c, status, "admin_spaces.html", web.View{Title: "Sites", Faults: f,
-		Data: &listView{all, in, g.Knows(domain.Format7)}})
+	return g.Render(c, status, "admin_spaces.html", web.View{Title: "Sites", Errors: f,
+		Data: &listView{all, in, g.HasFormat(domain.Format7)}})
 }
 
 // CreateForm creates a space.
@@ -45,13 +45,13 @@ func (g *Handlers) CreateForm(c *edge.Call, f *edge.Form) error {
 		Public: f.Get("public") != "", Preset: f.Get("preset"), Purpose: domain.Purpose(f.Get("purpose"))}
 	space, err := g.create(c, &in)
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showList(c, status, in, fs) })
+		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showList(c, status, in, fs) })
 	}
 
 	if g.skipsRule(c, &space, in.Preset) { // the presets page names the rule
-		return web.SeeNotice(c, web.LinkToSpace(space.Slug)+"/rules/presets#p-"+in.Preset, "space-made")
+		return web.RedirectWithFlash(c, web.LinkToSpace(space.Slug)+"/rules/presets#p-"+in.Preset, "space-made")
 	}
-	return web.SeeNotice(c, firstSetupPage(&in), "space-made")
+	return web.RedirectWithFlash(c, firstSetupPage(&in), "space-made")
 }
 
 // firstSetupPage is the page on which the setup of a new space continues.
@@ -64,10 +64,10 @@ func firstSetupPage(in *api.NewSpace) string {
 
 // LeaveForm removes the caller from a space.
 func (g *Handlers) LeaveForm(c *edge.Call) error {
-	if _, err := g.setRoles(c, c.Who.User, 0); err != nil {
+	if _, err := g.setRoles(c, c.Caller.User, 0); err != nil {
 		return err
 	}
-	return web.SeeNotice(c, "/spaces", "space-left")
+	return web.RedirectWithFlash(c, "/spaces", "space-left")
 }
 
 // membersView is the data of a space's members page.
@@ -81,8 +81,8 @@ func (g *Handlers) MembersPage(c *edge.Call) error {
 	return g.showMembers(c, http.StatusOK, api.NewSpaceMember{}, nil)
 }
 
-func (g *Handlers) showMembers(c *edge.Call, status int, in api.NewSpaceMember, f *web.Faults) error {
-	c.Many = domain.MaxLimit
+func (g *Handlers) showMembers(c *edge.Call, status int, in api.NewSpaceMember, f *web.FormErrors) error {
+	c.PageSize = domain.MaxLimit
 	found, page, err := g.members(c)
 	if err != nil {
 		return err
@@ -90,7 +90,7 @@ func (g *Handlers) showMembers(c *edge.Call, status int, in api.NewSpaceMember, 
 	slices.SortStableFunc(found.Items, func(a, b api.SpaceMember) int { // operators, moderators, members
 		return cmp.Or(cmp.Compare(b.Role, a.Role), cmp.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name)))
 	})
-	v := web.View{Title: "Members", Tab: "members", Faults: f, Data: &membersView{found.Items, in}}
+	v := web.View{Title: "Members", Tab: "members", Errors: f, Data: &membersView{found.Items, in}}
 	web.Links(c, &v, web.LinkToSpace(c.Slug())+"/members", page, found.Next)
 	return g.Render(c, status, "space_members.html", v)
 }
@@ -109,10 +109,10 @@ func (g *Handlers) MemberForm(c *edge.Call, f *edge.Form) (err error) {
 		_, err = g.setMember(c, &in)
 	}
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showMembers(c, status, in, fs) })
+		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showMembers(c, status, in, fs) })
 	}
-	if in.ID == c.Who.User { // the caller may have lost access to the members page
-		return web.SeeNotice(c, "/spaces", "noted")
+	if in.ID == c.Caller.User { // the caller may have lost access to the members page
+		return web.RedirectWithFlash(c, "/spaces", "noted")
 	}
-	return web.SeeNotice(c, web.LinkToSpace(c.Slug())+"/members", done)
+	return web.RedirectWithFlash(c, web.LinkToSpace(c.Slug())+"/members", done)
 }

@@ -60,22 +60,22 @@ func (g *Handlers) SettingsPage(c *edge.Call) error {
 	return g.showSettings(c, http.StatusOK, form, nil)
 }
 
-func (g *Handlers) showSettings(c *edge.Call, status int, form url.Values, f *web.Faults) error {
+func (g *Handlers) showSettings(c *edge.Call, status int, form url.Values, f *web.FormErrors) error {
 	set, err := g.Services.Plugins.RuleSet(c.Context())
 	if err != nil {
 		return domain.Wrap("spaces.showSettings", err)
 	}
 	v := settingsView{Form: form, Here: web.LinkToSpace(c.Slug()) + "/settings"}
-	v.CanAutoLock = g.Knows(domain.Format6)
-	v.CanRestrictThreads = g.Knows(domain.Format7)
-	v.HasFormat8 = g.Knows(domain.Format8)
+	v.CanAutoLock = g.HasFormat(domain.Format6)
+	v.CanRestrictThreads = g.HasFormat(domain.Format7)
+	v.HasFormat8 = g.HasFormat(domain.Format8)
 	v.SiteAllowsImages = g.ImageUploads(nil)
 	for _, r := range set.Rules {
 		if (!r.Idle() && domain.RunsInSpaces(r.Name)) || v.Without(r.Name) {
 			v.Rules = append(v.Rules, r.Name)
 		}
 	}
-	return g.Render(c, status, "space_settings.html", web.View{Title: "Settings", Tab: "settings", Faults: f, Data: &v})
+	return g.Render(c, status, "space_settings.html", web.View{Title: "Settings", Tab: "settings", Errors: f, Data: &v})
 }
 
 // SettingsForm saves a space's settings.
@@ -110,7 +110,7 @@ func (g *Handlers) SettingsForm(c *edge.Call, f *edge.Form) (err error) {
 	} else if f.Values.Has("autoLockDays") {
 		to.AutoLockDays = new(number("autoLockDays"))
 	}
-	if c.Who.Principal().Operates(domain.FirstSpace) {
+	if c.Caller.Principal().Operates(domain.FirstSpace) {
 		to.TextsPerMinute = new(number("textsPerMinute"))
 		to.FuelPerSecond = new(int64(number("fuelPerSecond")))
 		to.Without = new(edge.OrEmpty(f.Values["without"]))
@@ -119,7 +119,7 @@ func (g *Handlers) SettingsForm(c *edge.Call, f *edge.Form) (err error) {
 		_, err = g.change(c, to)
 	}
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showSettings(c, status, f.Values, fs) })
+		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showSettings(c, status, f.Values, fs) })
 	}
-	return web.SeeNotice(c, web.LinkToSpace(c.Slug())+"/settings", "noted")
+	return web.RedirectWithFlash(c, web.LinkToSpace(c.Slug())+"/settings", "noted")
 }

@@ -62,7 +62,7 @@ func (g *Handlers) skipsRule(c *edge.Call, space *domain.Space, name string) boo
 
 // mayApply reports whether the caller may take the steps. Only a server operator may disable a server-wide rule.
 func mayApply(c *edge.Call, steps []presets.Step) bool {
-	return !slices.ContainsFunc(steps, presets.Step.StopsServerRule) || c.Who.Principal().Operates(domain.FirstSpace)
+	return !slices.ContainsFunc(steps, presets.Step.StopsServerRule) || c.Caller.Principal().Operates(domain.FirstSpace)
 }
 
 // ListPresets returns the presets, each with the changes that it would make to the space.
@@ -96,7 +96,7 @@ func (g *Handlers) applyPreset(c *edge.Call, space *domain.Space, name string, m
 	if err != nil {
 		return api.RulePreset{}, err
 	}
-	if err := c.Needs(domain.Format6); err != nil {
+	if err := c.RequireFormat(domain.Format6); err != nil {
 		return api.RulePreset{}, err
 	}
 
@@ -134,7 +134,7 @@ func (g *Handlers) takeStep(c *edge.Call, slug string, step *presets.Step) error
 	var generation uint64
 	for _, cmd := range step.Commands {
 		cmd.Meta = c.FreshMeta()
-		cmd.By = c.Who.Principal()
+		cmd.By = c.Caller.Principal()
 		cmd.IfMatch = cmp.Or(generation, cmd.IfMatch)
 		set, err := g.Services.Spaces.Rules(slug).SetRule(c.Context(), cmd)
 		if err != nil {
@@ -160,7 +160,7 @@ type presetCard struct {
 // PresetsPage shows what each preset does, and what it would change in the space.
 func (g *Handlers) PresetsPage(c *edge.Call) error { return g.showPresets(c, http.StatusOK, nil) }
 
-func (g *Handlers) showPresets(c *edge.Call, status int, f *web.Faults) error {
+func (g *Handlers) showPresets(c *edge.Call, status int, f *web.FormErrors) error {
 	state, err := g.presetState(c, c.Space)
 	if err != nil {
 		return err
@@ -171,7 +171,7 @@ func (g *Handlers) showPresets(c *edge.Call, status int, f *web.Faults) error {
 		v.Presets = append(v.Presets, presetCard{presetOf(p, steps), mayApply(c, steps)})
 	}
 	return g.Render(c, status, "space_presets.html",
-		web.View{Title: "Presets", Tab: "plugins", Assets: []string{"rule_history.css"}, Faults: f, Data: &v})
+		web.View{Title: "Presets", Tab: "plugins", Assets: []string{"rule_history.css"}, Errors: f, Data: &v})
 }
 
 func presetsURL(c *edge.Call) string { return web.LinkToSpace(c.Slug()) + "/rules/presets" }
@@ -184,7 +184,7 @@ func (g *Handlers) PresetForm(c *edge.Call, f *edge.Form) error {
 		_, err = g.applyPreset(c, &space, f.Get("preset"), match)
 	}
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showPresets(c, status, fs) })
+		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showPresets(c, status, fs) })
 	}
-	return web.SeeNotice(c, presetsURL(c), "noted")
+	return web.RedirectWithFlash(c, presetsURL(c), "noted")
 }

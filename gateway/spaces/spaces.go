@@ -72,14 +72,14 @@ func (g *Handlers) create(c *edge.Call, in *api.NewSpace) (domain.Space, error) 
 	s := domain.Space{Slug: in.Slug, Name: in.Name, Link: in.Link, Public: in.Public, Purpose: in.Purpose,
 		StaffThreads: in.Purpose.StaffThreads(), Description: strings.TrimSpace(in.Description)}
 	// A tenant of the Moderation API does not start to store images because the forum does.
-	s.InheritImageUploads = in.Purpose != domain.PurposeModeration && g.Knows(domain.Format8)
+	s.InheritImageUploads = in.Purpose != domain.PurposeModeration && g.HasFormat(domain.Format8)
 	meta, err := c.Meta()
 	format := domain.SpaceFormat
 	hasPreset := in.Preset != "" && in.Preset != presets.Default
 	if hasPreset && err == nil {
 		format = domain.Format6
 	}
-	if err := cmp.Or(c.Needs(max(format, s.Format())), err); err != nil {
+	if err := cmp.Or(c.RequireFormat(max(format, s.Format())), err); err != nil {
 		return s, err
 	}
 
@@ -92,7 +92,7 @@ func (g *Handlers) create(c *edge.Call, in *api.NewSpace) (domain.Space, error) 
 		}
 	}
 
-	s, err = g.Services.Spaces.CreateSpace(c.Context(), domain.CreateSpace{Meta: meta, By: c.Who.Principal(), Space: s})
+	s, err = g.Services.Spaces.CreateSpace(c.Context(), domain.CreateSpace{Meta: meta, By: c.Caller.Principal(), Space: s})
 	if err != nil || !hasPreset {
 		return s, domain.Wrap("spaces.create", err)
 	}
@@ -132,28 +132,28 @@ func (g *Handlers) change(c *edge.Call, to domain.SpaceChange) (s domain.Space, 
 }
 
 func (g *Handlers) commitChange(c *edge.Call, cmd domain.ChangeSpace) (s domain.Space, err error) {
-	if days := cmd.To.AutoLockDays; days != nil && *days != 0 && !g.Knows(domain.Format6) {
-		return s, c.Needs(domain.Format6)
+	if days := cmd.To.AutoLockDays; days != nil && *days != 0 && !g.HasFormat(domain.Format6) {
+		return s, c.RequireFormat(domain.Format6)
 	}
-	if (cmd.To.Purpose != nil || cmd.To.StaffThreads != nil || cmd.To.Trial != nil) && !g.Knows(domain.Format7) {
-		return s, c.Needs(domain.Format7)
+	if (cmd.To.Purpose != nil || cmd.To.StaffThreads != nil || cmd.To.Trial != nil) && !g.HasFormat(domain.Format7) {
+		return s, c.RequireFormat(domain.Format7)
 	}
 	if err := c.CheckImageSetting(cmd.To.ImageUploads, c.Space); err != nil {
 		return s, err
 	}
-	if cmd.To.NeedsFormat8() && !g.Knows(domain.Format8) {
-		return s, c.Needs(domain.Format8)
+	if cmd.To.NeedsFormat8() && !g.HasFormat(domain.Format8) {
+		return s, c.RequireFormat(domain.Format8)
 	}
 	scopes, err := c.KeyScopes()
 	if err != nil {
 		return s, err
 	}
-	cmd.By = c.Who.Principal()
-	cmd.ByKey = scopes != 0 && g.Knows(domain.Format8)
+	cmd.By = c.Caller.Principal()
+	cmd.ByKey = scopes != 0 && g.HasFormat(domain.Format8)
 	if s, err = g.Services.Spaces.ChangeSpace(c.Context(), cmd); err != nil {
 		return s, domain.Wrap("spaces.change", err)
 	}
-	g.Audit(c, slog.LevelWarn, "space changed", c.Who.User, slog.String("space", s.Slug), slog.Bool("public", s.Public),
+	g.Audit(c, slog.LevelWarn, "space changed", c.Caller.User, slog.String("space", s.Slug), slog.Bool("public", s.Public),
 		slog.Int("retentionDays", s.RetentionDays), slog.Any("without", s.Without))
 	return s, nil
 }

@@ -119,15 +119,15 @@ func exampleLists(groups []api.TrialGroup) (lists []trialExampleList) {
 // TrialPage shows the report, and the switch that starts or ends a trial.
 func (g *Handlers) TrialPage(c *edge.Call) error { return g.showTrial(c, http.StatusOK, nil) }
 
-func (g *Handlers) showTrial(c *edge.Call, status int, f *web.Faults) error {
+func (g *Handlers) showTrial(c *edge.Call, status int, f *web.FormErrors) error {
 	r, err := g.trial(c)
 	if err != nil {
 		return err
 	}
 	v := trialView{TrialReport: r, Caught: differenceOf(&r, r.MoreViolationsCaught),
 		Stopped: differenceOf(&r, r.MoreGoodItemsStopped), Examples: exampleLists(r.Groups),
-		Available: g.Knows(domain.Format7), KeepsReports: g.Knows(domain.Format8), IsEarlier: r.ID != c.Space.TrialID()}
-	return g.Render(c, status, "trial.html", web.View{Title: "Trial", Faults: f, Assets: []string{"trial.css"}, Data: &v})
+		Available: g.HasFormat(domain.Format7), KeepsReports: g.HasFormat(domain.Format8), IsEarlier: r.ID != c.Space.TrialID()}
+	return g.Render(c, status, "trial.html", web.View{Title: "Trial", Errors: f, Assets: []string{"trial.css"}, Data: &v})
 }
 
 // TrialForm starts or ends a trial.
@@ -138,7 +138,7 @@ func (g *Handlers) TrialForm(c *edge.Call, f *edge.Form) (err error) {
 		_, err = g.change(c, domain.SpaceChange{Trial: new(state == "on")})
 	}
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showTrial(c, status, fs) })
+		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showTrial(c, status, fs) })
 	}
-	return web.SeeNotice(c, web.LinkToSpace(c.Slug())+"/trial", "noted")
+	return web.RedirectWithFlash(c, web.LinkToSpace(c.Slug())+"/trial", "noted")
 }

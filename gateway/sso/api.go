@@ -29,7 +29,7 @@ func (g *Handlers) settings(c *edge.Call) api.OIDCSettings {
 }
 
 func (g *Handlers) change(c *edge.Call, change domain.OIDCChange, what slog.Attr) error {
-	if err := c.Needs(domain.Format6); err != nil {
+	if err := c.RequireFormat(domain.Format6); err != nil {
 		return err
 	}
 	meta, err := c.Meta()
@@ -37,9 +37,9 @@ func (g *Handlers) change(c *edge.Call, change domain.OIDCChange, what slog.Attr
 		return err
 	}
 	_, err = g.Services.Site.ChangeSite(c.Context(),
-		domain.ChangeSite{Meta: meta, By: c.Who.Principal(), IfMatch: domain.AnyMatch, OIDC: &change})
+		domain.ChangeSite{Meta: meta, By: c.Caller.Principal(), IfMatch: domain.AnyMatch, OIDC: &change})
 	if err == nil {
-		g.Audit(c, slog.LevelWarn, "single sign-on settings changed", c.Who.User, what)
+		g.Audit(c, slog.LevelWarn, "single sign-on settings changed", c.Caller.User, what)
 	}
 	return domain.Wrap("gateway.changeOIDC", err)
 }

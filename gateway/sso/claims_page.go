@@ -26,7 +26,7 @@ type testResult struct {
 }
 
 func (g *Handlers) showClaims(c *edge.Call, v verified) error {
-	if !c.Operates() {
+	if !c.IsOperator() {
 		return domain.Errorf(domain.Forbidden, "Only an operator can test a provider.")
 	}
 	result := testResult{Provider: v.provider, User: v.User, IDToken: indented(v.IDToken),

@@ -163,13 +163,13 @@ func (g *Handlers) link(c *edge.Call, v verified, next string) error {
 	if err != nil {
 		return err
 	}
-	return web.SeeNotice(c, next, "identity-linked")
+	return web.RedirectWithFlash(c, next, "identity-linked")
 }
 
 func (g *Handlers) stepUp(c *edge.Call, v verified, next string) error {
 	u, err := g.Services.Identities.IdentityOwner(c.Context(), v.identity())
 	switch {
-	case domain.KindOf(err) == domain.NotFound || (err == nil && u.ID != c.Who.User):
+	case domain.KindOf(err) == domain.NotFound || (err == nil && u.ID != c.Caller.User):
 		return errOtherIdentity
 	case err != nil:
 		return domain.Wrap("gateway.oidcStepUp", err)

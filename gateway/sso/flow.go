@@ -102,7 +102,7 @@ func (g *Handlers) start(c *edge.Call, why purpose) error {
 		Next: []byte(g.SafeNext(next))}
 	f.Reauthenticate = why == toStepUp
 	if why != toSignIn {
-		f.Session = c.Who.Session
+		f.Session = c.Caller.Session
 	}
 	var address string
 	err = g.call(c, p, func(ctx context.Context, client *oidcclient.Client, p oidcclient.Provider) (err error) {
@@ -114,7 +114,7 @@ func (g *Handlers) start(c *edge.Call, why purpose) error {
 	}
 	plain, _ := json.Marshal(f) // cannot fail for this type
 	sealed := g.flowBox().Seal(plain, flowOwner(p))
-	g.Keep(c, flowCookie, base64.RawURLEncoding.EncodeToString(sealed), int(flowLife/time.Second))
+	g.SetCookie(c, flowCookie, base64.RawURLEncoding.EncodeToString(sealed), int(flowLife/time.Second))
 	if !c.IsPost() {
 		return c.SeeOther(address)
 	}
@@ -137,13 +137,13 @@ func (g *Handlers) call(c *edge.Call, p *edge.OIDCProvider,
 
 // takeFlow returns the browser's flow if the response belongs to it, and deletes the cookie.
 func (g *Handlers) takeFlow(c *edge.Call, p *edge.OIDCProvider, state string) (f *flow, ok bool) {
-	sealed, _ := base64.RawURLEncoding.DecodeString(g.Keeps(c, flowCookie))
+	sealed, _ := base64.RawURLEncoding.DecodeString(g.Cookie(c, flowCookie))
 	plain, ok := g.flowBox().Open(sealed, flowOwner(p))
 	if !ok || json.Unmarshal(plain, &f) != nil || subtle.ConstantTimeCompare([]byte(f.State), []byte(state)) != 1 {
 		return nil, false
 	}
-	g.Keep(c, flowCookie, "", -1)
-	sameSession := f.Purpose == toSignIn || (c.Who != nil && c.Who.Session == f.Session)
+	g.SetCookie(c, flowCookie, "", -1)
+	sameSession := f.Purpose == toSignIn || (c.Caller != nil && c.Caller.Session == f.Session)
 	return f, sameSession && c.At.Sub(f.Started).Abs() < flowLife && (!p.Disabled || f.Purpose == toTest)
 }
 
@@ -196,7 +196,7 @@ func (g *Handlers) fail(c *edge.Call, p *edge.OIDCProvider, f *flow, err error) 
 	}
 	g.Audit(c, slog.LevelWarn, "single sign-on failed", domain.ID{}, slog.String("provider", p.Name),
 		slog.String("purpose", string(f.Purpose)), slog.String("why", err.Error()))
-	if f.Purpose == toTest && c.Operates() {
+	if f.Purpose == toTest && c.IsOperator() {
 		return g.showTest(c, status, testResult{Provider: p, RedirectURI: f.RedirectURI, Failure: err.Error()})
 	}
 	return g.showFailure(c, f, status, text)
@@ -222,7 +222,7 @@ func explain(failure oidcclient.Failure, provider string) (status int, text stri
 }
 
 func (g *Handlers) showFailure(c *edge.Call, f *flow, status int, text string) error {
-	if c.Who == nil {
+	if c.Caller == nil {
 		return g.account.ShowSignInError(c, status, string(f.Next), text)
 	}
 	return g.showMessage(c, status, message{text, g.SafeNext(string(f.Next)), "Go back"})

@@ -93,7 +93,7 @@ var errNoProvider = domain.Errorf(domain.NotFound, "This sign-in provider does n
 
 // provider finds the provider that the path names. It may be disabled.
 func (g *Handlers) provider(c *edge.Call) (*edge.OIDCProvider, error) {
-	if err := c.Needs(domain.Format6); err != nil {
+	if err := c.RequireFormat(domain.Format6); err != nil {
 		return nil, err
 	}
 	name, _ := c.UserValue("provider").(string)

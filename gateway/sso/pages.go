@@ -39,11 +39,11 @@ var presets = []preset{
 // ListPage shows the providers, and whether password sign-in is on.
 func (g *Handlers) ListPage(c *edge.Call) error { return g.showList(c, http.StatusOK, nil) }
 
-func (g *Handlers) showList(c *edge.Call, status int, faults *web.Faults) error {
-	if err := c.Needs(domain.Format6); err != nil {
+func (g *Handlers) showList(c *edge.Call, status int, faults *web.FormErrors) error {
+	if err := c.RequireFormat(domain.Format6); err != nil {
 		return err
 	}
-	return g.Render(c, status, "sso.html", web.View{Title: "Single sign-on", Faults: faults, Data: struct {
+	return g.Render(c, status, "sso.html", web.View{Title: "Single sign-on", Errors: faults, Data: struct {
 		api.OIDCSettings
 		Presets              []preset
 		PasswordsOffByConfig bool
@@ -53,9 +53,9 @@ func (g *Handlers) showList(c *edge.Call, status int, faults *web.Faults) error 
 // PasswordsForm turns password sign-in on or off.
 func (g *Handlers) PasswordsForm(c *edge.Call, f *edge.Form) error {
 	if err := g.setPasswordSignIn(c, new(f.Get("on") != "")); err != nil {
-		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showList(c, status, f) })
+		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showList(c, status, f) })
 	}
-	return web.SeeNotice(c, listPath, "edited")
+	return web.RedirectWithFlash(c, listPath, "edited")
 }
 
 // editor is the data of sso_edit.html.
@@ -81,7 +81,7 @@ func (e *editor) Rows() []domain.OIDCRoleMapping {
 func (g *Handlers) openEditor(c *edge.Call) (*editor, error) {
 	name, nameErr := c.Query("name")
 	kind, kindErr := c.Query("type")
-	if err := cmp.Or(nameErr, kindErr, c.Needs(domain.Format6)); err != nil {
+	if err := cmp.Or(nameErr, kindErr, c.RequireFormat(domain.Format6)); err != nil {
 		return nil, err
 	}
 	p := &edge.OIDCProvider{OIDCProvider: domain.OIDCProvider{Type: kind}, Stored: true}
@@ -99,7 +99,7 @@ func (g *Handlers) openEditor(c *edge.Call) (*editor, error) {
 		Here: string(c.RequestURI())}, nil
 }
 
-func (g *Handlers) showEditor(c *edge.Call, status int, e *editor, faults *web.Faults) error {
+func (g *Handlers) showEditor(c *edge.Call, status int, e *editor, faults *web.FormErrors) error {
 	spaces, err := c.Spaces()
 	if err != nil {
 		return err
@@ -113,7 +113,7 @@ func (g *Handlers) showEditor(c *edge.Call, status int, e *editor, faults *web.F
 	slices.Sort(e.Spaces)
 	e.Spaces = slices.DeleteFunc(slices.Compact(e.Spaces), func(slug string) bool { return slug == "" })
 	return g.Render(c, status, "sso_edit.html",
-		web.View{Title: "Identity provider", Faults: faults, Assets: []string{"sso.css", "sso.js"}, Data: e})
+		web.View{Title: "Identity provider", Errors: faults, Assets: []string{"sso.css", "sso.js"}, Data: e})
 }
 
 // EditorPage shows a provider, or the preset for a new one.
@@ -173,9 +173,9 @@ func (g *Handlers) SaveForm(c *edge.Call) error {
 		_, err = g.save(c, in)
 	}
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showEditor(c, status, e, f) })
+		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showEditor(c, status, e, f) })
 	}
-	return web.SeeNotice(c, listPath+"/edit?name="+e.Name, "edited")
+	return web.RedirectWithFlash(c, listPath+"/edit?name="+e.Name, "edited")
 }
 
 // DeleteForm removes a provider.
@@ -183,5 +183,5 @@ func (g *Handlers) DeleteForm(c *edge.Call) error {
 	if err := g.remove(c); err != nil {
 		return err
 	}
-	return web.SeeNotice(c, listPath, "deleted")
+	return web.RedirectWithFlash(c, listPath, "deleted")
 }

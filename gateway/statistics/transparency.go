@@ -51,7 +51,7 @@ func (g *Handlers) transparency(c *edge.Call, from, to string) (r domain.Transpa
 		return r, edge.NotFound()
 	}
 	period, err := months(from, to, c.At)
-	if err = cmp.Or(err, c.Needs(domain.Format8)); err != nil {
+	if err = cmp.Or(err, c.RequireFormat(domain.Format8)); err != nil {
 		return r, err
 	}
 	counts, err := g.Services.Totals.MonthlyCounts(c.Context())
@@ -266,6 +266,6 @@ func (g *Handlers) changeReports(c *edge.Call, p *domain.PublishReport) error {
 		return err
 	}
 	_, err = g.Services.Site.ChangeSite(c.Context(),
-		domain.ChangeSite{Meta: meta, By: c.Who.Principal(), Publish: p, IfMatch: domain.AnyMatch})
+		domain.ChangeSite{Meta: meta, By: c.Caller.Principal(), Publish: p, IfMatch: domain.AnyMatch})
 	return domain.Wrap("statistics.changeReports", err)
 }

@@ -221,15 +221,15 @@ func (g *Handlers) PreviewPage(c *edge.Call) error {
 }
 
 func (g *Handlers) showPreview(c *edge.Call, status int, r *domain.TransparencyReport, note string,
-	f *web.Faults) error {
+	f *web.FormErrors) error {
 	round(r)
 	v := g.reportView(r)
 	v.Draft = note
-	return g.Render(c, status, "transparency_preview.html", web.View{Title: "Transparency report", Faults: f, Data: v})
+	return g.Render(c, status, "transparency_preview.html", web.View{Title: "Transparency report", Errors: f, Data: v})
 }
 
 func (g *Handlers) previewAgain(c *edge.Call, cause error, in *api.PublishReport) error {
-	return g.ShowAgain(c, cause, func(status int, f *web.Faults) error {
+	return g.RedisplayForm(c, cause, func(status int, f *web.FormErrors) error {
 		r, err := g.transparency(c, in.From, in.To)
 		if err != nil {
 			return err
@@ -244,12 +244,12 @@ func (g *Handlers) PublishForm(c *edge.Call, f *edge.Form) error {
 		if err := g.withdraw(c, period); err != nil {
 			return err
 		}
-		return web.SeeNotice(c, "/statistics/transparency", "report-withdrawn")
+		return web.RedirectWithFlash(c, "/statistics/transparency", "report-withdrawn")
 	}
 	in := api.PublishReport{From: f.Get("from"), To: f.Get("to"), Note: f.Get("note")}
 	r, err := g.publish(c, &in)
 	if err != nil {
 		return g.previewAgain(c, err, &in)
 	}
-	return web.SeeNotice(c, publishedPath(&r), "report-published")
+	return web.RedirectWithFlash(c, publishedPath(&r), "report-published")
 }

@@ -50,7 +50,7 @@ func send(c *edge.Call, mediaType string, body []byte) {
 	header := &c.Response.Header
 	header.SetCanonical(edge.HdrCache, []byte("public, no-cache"))
 	header.Set("Vary", "Accept-Encoding")
-	if sum := sha256.Sum256(body); !c.Unchanged(fmt.Appendf(nil, `W/"%x"`, sum[:12])) {
+	if sum := sha256.Sum256(body); !c.CheckNotModified(fmt.Appendf(nil, `W/"%x"`, sum[:12])) {
 		web.SendCompressed(c, mediaType+"; charset=utf-8", body)
 	}
 }

@@ -21,7 +21,7 @@ func (g *Handlers) applicant(c *edge.Call, t *domain.Ticket) *applicantView {
 	v := &applicantView{Verified: u.Verified, Unsolved: u.Challenge == domain.No}
 	if _, host, _ := strings.Cut(domain.Mailbox(u.Email), "@"); host != "" {
 		v.Email = "…@" + host
-		if c.Operates() {
+		if c.IsOperator() {
 			v.Email = u.Email
 		}
 	}

@@ -25,11 +25,11 @@ func (g *Handlers) changeEach(c *edge.Call, ids []domain.ID, change func(domain.
 		return nil, err
 	}
 	c.Context() // create the lazy context before the goroutines share it
-	errs := g.SideBySide(len(ids), func(i int) error {
+	errs := g.RunConcurrently(len(ids), func(i int) error {
 		one := domain.Meta{ID: domain.DerivedCommandID("bulk", meta.ID[:], ids[i][:]), Body: meta.Body, At: meta.At}
 		changed, err := change(one, ids[i])
 		if err == nil && c.Route.Page {
-			c.Show(changed.Position)
+			c.AwaitVisible(changed.Position)
 		}
 		return err
 	})
@@ -214,7 +214,7 @@ func (g *Handlers) addSelectedVersions(c *edge.Call, t *selectedTicket) error {
 func (g *Handlers) loadSelection(c *edge.Call, ids []domain.ID) []selectedTicket {
 	all := make([]selectedTicket, len(ids))
 	c.Context() // create the lazy context before the goroutines share it
-	g.SideBySide(len(ids), func(i int) error {
+	g.RunConcurrently(len(ids), func(i int) error {
 		all[i] = g.loadSelected(c, ids[i])
 		return nil
 	})
@@ -248,7 +248,7 @@ func (g *Handlers) BulkPage(c *edge.Call) error {
 	return g.showBulk(c, http.StatusOK, &bulkView{Outcome: outcome}, ids, nil)
 }
 
-func (g *Handlers) showBulk(c *edge.Call, status int, out *bulkView, ids []domain.ID, f *web.Faults) error {
+func (g *Handlers) showBulk(c *edge.Call, status int, out *bulkView, ids []domain.ID, f *web.FormErrors) error {
 	if out.Outcome != domain.OutcomeApprove && out.Outcome != domain.OutcomeReject {
 		return edge.NotFound()
 	}
@@ -267,12 +267,12 @@ func (g *Handlers) showBulk(c *edge.Call, status int, out *bulkView, ids []domai
 	return g.renderBulk(c, status, out, f)
 }
 
-func (g *Handlers) renderBulk(c *edge.Call, status int, out *bulkView, f *web.Faults) (err error) {
+func (g *Handlers) renderBulk(c *edge.Call, status int, out *bulkView, f *web.FormErrors) (err error) {
 	if out.Filter, _, err = g.FilterOf(c); err != nil {
 		return err
 	}
 
-	v := web.View{Title: "Several tickets", Tab: "queue", Faults: f, Data: out, Policies: g.sharedPolicies(out.Tickets)}
+	v := web.View{Title: "Several tickets", Tab: "queue", Errors: f, Data: out, Policies: g.sharedPolicies(out.Tickets)}
 	if len(out.Tickets) > 0 && out.Outcome == domain.OutcomeReject {
 		v.Ground = web.GroundChoiceFor(c, &out.Tickets[0].Ticket)
 	}
@@ -300,7 +300,7 @@ func (g *Handlers) BulkForm(c *edge.Call) error {
 	seen := func(id domain.ID) string { return f.Get("revision." + id.String()) }
 	errs, err := g.decideEach(c, seen, ids, bulkDecision{Outcome: out.Outcome, Note: out.Note})
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showBulk(c, status, out, ids, fs) })
+		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showBulk(c, status, out, ids, fs) })
 	}
 	return g.showChanged(c, out, ids, errs)
 }
@@ -327,9 +327,9 @@ func (g *Handlers) showChanged(c *edge.Call, out *bulkView, ids []domain.ID, err
 			return err
 		}
 		if out.Outcome == "" {
-			return web.SeeNotice(c, "/queue"+f.Query(), "undone-all")
+			return web.RedirectWithFlash(c, "/queue"+f.Query(), "undone-all")
 		}
-		return web.SeeNotice(c, "/queue"+f.Query(), web.Decided(out.Outcome, ids))
+		return web.RedirectWithFlash(c, "/queue"+f.Query(), web.Decided(out.Outcome, ids))
 	}
 	var failed []domain.ID
 	var whys []string

@@ -132,7 +132,7 @@ func (g *Handlers) refreshExternalReports(c *edge.Call, page *domain.TicketPage)
 	}
 
 	c.Context() // create the lazy context before the goroutines share it
-	g.SideBySide(len(page.Items), func(i int) error {
+	g.RunConcurrently(len(page.Items), func(i int) error {
 		if item := g.refreshExternalReport(c, &page.Tickets[i]); item != nil {
 			page.Items[i] = domain.SearchHit{Comment: item}
 		}

@@ -58,5 +58,5 @@ func (g *Handlers) offersTest(c *edge.Call, t *domain.Ticket) bool {
 		return false
 	}
 	decisions, _ := g.Services.Moderation.Decisions(c.Context(), t.Author, t.Subject) // the offer is optional
-	return (&reviewView{Findings: findings(t, decisions, c.Who.Principal())}).OffersTest()
+	return (&reviewView{Findings: findings(t, decisions, c.Caller.Principal())}).OffersTest()
 }

@@ -36,7 +36,7 @@ func (g *Handlers) NextTicket(c *edge.Call) error {
 		detour := search.Priority != filter.Priority
 		for i := range found.Tickets {
 			t := g.inQueue(c, &found.Tickets[i])
-			forOthers := !t.EscalatedAt.IsZero() || t.Author == c.Who.User || t.Kind == domain.TicketRule
+			forOthers := !t.EscalatedAt.IsZero() || t.Author == c.Caller.User || t.Kind == domain.TicketRule
 			if t.ID != after && (t.Mine || !t.Busy) && !(detour && forOthers) {
 				return c.SeeOther("/queue/" + t.ID.String() + f.Query())
 			}

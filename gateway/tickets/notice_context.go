@@ -86,7 +86,7 @@ func (g *Handlers) noticeTickets(c *edge.Call, t *domain.Ticket) (related []doma
 
 // noticeNames reports whether the notice in an unattached ticket links to an item.
 func (g *Handlers) noticeNames(c *edge.Call, ticket, subject domain.ID) (bool, error) {
-	tc, err := c.Case(ticket)
+	tc, err := c.ReadableTicket(ticket)
 	if err != nil {
 		return false, err
 	}

@@ -107,7 +107,7 @@ func (g *Handlers) queue(c *edge.Call, open *reviewView) (out queueView, err err
 		return out, err
 	}
 	out.Locked = g.activeLockdowns(c, filter.Spaces)
-	c.Many = queueLength
+	c.PageSize = queueLength
 	scope := "queue/" + out.Filter.Query()
 	path := "/queue" + out.Filter.Query()
 	page, err := c.Page(scope)
@@ -162,7 +162,7 @@ func (g *Handlers) queue(c *edge.Call, open *reviewView) (out queueView, err err
 	if out.Urgent, out.Overdue, err = g.countUrgentAndOverdue(c, filter.Spaces); err != nil {
 		return out, err
 	}
-	out.Totals, err = g.QueueTotals(c, edge.Reach{All: filter.Spaces == nil, Spaces: filter.Spaces})
+	out.Totals, err = g.QueueTotals(c, edge.SpaceSet{All: filter.Spaces == nil, Spaces: filter.Spaces})
 	return out, domain.Wrap(op, err)
 }
 
@@ -172,13 +172,13 @@ func (g *Handlers) queueFilter(c *edge.Call) (web.QueueFilter, domain.TicketFilt
 	if err != nil {
 		return f, filter, err
 	}
-	moderated, err := c.Narrowed(edge.Moderator)
+	moderated, err := c.SelectedSpaces(edge.Moderator)
 	filter.Spaces = moderated.Spaces
 	if err == nil && !moderated.Any() {
 		err = domain.Errorf(domain.Forbidden, "")
 	}
 	if f.Mine {
-		filter.Claimant = c.Who.User
+		filter.Claimant = c.Caller.User
 		filter.At = c.At
 	}
 	return f, filter, err
@@ -210,7 +210,7 @@ func (g *Handlers) nameOf(c *edge.Call, id domain.ID) string {
 
 func (g *Handlers) inQueue(c *edge.Call, t *domain.Ticket) queueTicket {
 	busy := t.Claimed(c.At)
-	return queueTicket{Ticket: *t, Title: web.TicketTitle(t), Busy: busy, Mine: busy && t.ClaimedBy.ID == c.Who.User,
+	return queueTicket{Ticket: *t, Title: web.TicketTitle(t), Busy: busy, Mine: busy && t.ClaimedBy.ID == c.Caller.User,
 		Due: g.dueViewOf(c, t)}
 }
 
@@ -230,7 +230,7 @@ func (g *Handlers) ReviewPage(c *edge.Call) error {
 	return g.showReview(c, http.StatusOK, &edge.Form{}, nil)
 }
 
-func (g *Handlers) showReview(c *edge.Call, status int, sent *edge.Form, f *web.Faults) error {
+func (g *Handlers) showReview(c *edge.Call, status int, sent *edge.Form, f *web.FormErrors) error {
 	one, err := g.review(c)
 	if err != nil {
 		return err
@@ -250,7 +250,7 @@ func (g *Handlers) showReview(c *edge.Call, status int, sent *edge.Form, f *web.
 	one.Note = web.Reason(sent, "note")
 	one.Said = sent.Get("text")
 	one.Next = withAfter("/queue/next"+q.Filter.Query(), one.ID)
-	v := web.View{Title: one.Title, Tab: "queue", Wide: true, Faults: f, Data: &q}
+	v := web.View{Title: one.Title, Tab: "queue", Wide: true, Errors: f, Data: &q}
 	if (one.Kind == domain.TicketReport || one.Cause.Learned) && f == nil {
 		v.Policy = one.Policy.ID
 	}
@@ -327,7 +327,7 @@ func (g *Handlers) review(c *edge.Call) (*reviewView, error) {
 	out := &reviewView{queueTicket: g.inQueue(c, t), Timeline: tc.Timeline, reported: tc.Reported,
 		LegalNotices: tc.Notices, LastResort: tc.LastResort, TextsTag: suppliedTextsTag(tc.Reported)}
 	out.Conversation = conversationOf(&tc)
-	out.Undo = t.Undoable(c.Who.Principal(), c.At)
+	out.Undo = t.Undoable(c.Caller.Principal(), c.At)
 	out.Talks = t.Kind == domain.TicketSupport || t.Kind == domain.TicketAppeal
 	out.Cause = g.CauseOf(c, t)
 	out.readTimeline()
@@ -351,11 +351,11 @@ func (g *Handlers) review(c *edge.Call) (*reviewView, error) {
 	if out.Decisions, err = g.Services.Moderation.Decisions(c.Context(), t.Author, t.Subject); err != nil {
 		return nil, domain.Wrap(op, err)
 	}
-	called := g.Called(c)
+	called := g.NameLookup(c)
 	for i := range out.Decisions {
 		edge.NameDecision(&out.Decisions[i], called)
 	}
-	out.Findings = findings(t, out.Decisions, c.Who.Principal())
+	out.Findings = findings(t, out.Decisions, c.Caller.Principal())
 	if err := g.addAuthorHistory(c, t, out); err != nil {
 		return nil, domain.Wrap(op, err)
 	}
@@ -410,10 +410,10 @@ func (g *Handlers) whyCannotDecide(c *edge.Call, t *domain.Ticket) (why string, 
 			return "", domain.Wrap("gateway.whyCannotDecide", err)
 		}
 	}
-	if err := t.Impartial(c.Who.Principal(), origin); err != nil {
+	if err := t.Impartial(c.Caller.Principal(), origin); err != nil {
 		return edge.Sentence(err), nil
 	}
-	if err = c.CheckAppealRank(c.Who.Roles, t); domain.KindOf(err) == domain.Forbidden {
+	if err = c.CheckAppealRank(c.Caller.Roles, t); domain.KindOf(err) == domain.Forbidden {
 		return edge.Sentence(err), nil
 	}
 	return "", domain.Wrap("gateway.whyCannotDecide", err)

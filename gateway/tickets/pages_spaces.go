@@ -24,7 +24,7 @@ type queueSpace struct {
 // most open tickets.
 func (g *Handlers) queueSpaces(c *edge.Call, chosen string) (out []queueSpace, err error) {
 	const op = "gateway.queueSpaces"
-	moderated, err := c.Reach(edge.Moderator)
+	moderated, err := c.AccessibleSpaces(edge.Moderator)
 	if err != nil || len(moderated.Spaces) == 1 || !g.AnySpace() {
 		return nil, err
 	}
@@ -36,11 +36,11 @@ func (g *Handlers) queueSpaces(c *edge.Call, chosen string) (out []queueSpace, e
 		if !moderated.Has(s.Slug) {
 			continue
 		}
-		totals, err := g.QueueTotals(c, edge.Reach{Spaces: []string{s.Slug}})
+		totals, err := g.QueueTotals(c, edge.SpaceSet{Spaces: []string{s.Slug}})
 		if err != nil {
 			return nil, domain.Wrap(op, err)
 		}
-		if slug, n := cmp.Or(s.Slug, edge.FirstSpaceName), web.Waiting(totals); n > 0 || slug == chosen {
+		if slug, n := cmp.Or(s.Slug, edge.FirstSpaceName), web.OpenTicketCount(totals); n > 0 || slug == chosen {
 			out = append(out, queueSpace{slug, s.Name, n})
 		}
 	}

@@ -18,7 +18,7 @@ type ticketList struct {
 }
 
 func (g *Handlers) TicketsPage(c *edge.Call) error {
-	filter := domain.TicketFilter{Opener: c.Who.User}
+	filter := domain.TicketFilter{Opener: c.Caller.User}
 	state, err := c.Query("state")
 	if err != nil {
 		return err
@@ -68,7 +68,7 @@ func (g *Handlers) caseFor(c *edge.Call) (domain.TicketCase, error) {
 	if err != nil {
 		return domain.TicketCase{}, err
 	}
-	tc, err := c.Case(id)
+	tc, err := c.ReadableTicket(id)
 	for i := range tc.Timeline {
 		e := &tc.Timeline[i]
 		e.Outcome = web.OutcomeWords(&tc.Ticket, e.Outcome)
@@ -78,13 +78,13 @@ func (g *Handlers) caseFor(c *edge.Call) (domain.TicketCase, error) {
 
 func (g *Handlers) TicketPage(c *edge.Call) error { return g.showTicket(c, http.StatusOK, "", nil) }
 
-func (g *Handlers) showTicket(c *edge.Call, status int, text string, f *web.Faults) error {
+func (g *Handlers) showTicket(c *edge.Call, status int, text string, f *web.FormErrors) error {
 	tc, err := g.caseFor(c)
 	if err != nil {
 		return err
 	}
 	out := ticketPageView{Ticket: tc.Ticket, Timeline: tc.Timeline, Text: text}
-	out.Writes = tc.Ticket.Opener == c.Who.User &&
+	out.Writes = tc.Ticket.Opener == c.Caller.User &&
 		(tc.Ticket.Kind == domain.TicketSupport || (tc.Ticket.Kind == domain.TicketAppeal && tc.Ticket.State == domain.TicketOpen))
 	if !tc.Ticket.Subject.IsZero() {
 		if out.Item, err = g.subject(c, &tc.Ticket); err != nil {
@@ -97,7 +97,7 @@ func (g *Handlers) showTicket(c *edge.Call, status int, text string, f *web.Faul
 			}
 		}
 	}
-	return g.Render(c, status, "ticket.html", web.View{Title: web.TicketTitle(&tc.Ticket), Tab: "tickets", Faults: f, Data: &out})
+	return g.Render(c, status, "ticket.html", web.View{Title: web.TicketTitle(&tc.Ticket), Tab: "tickets", Errors: f, Data: &out})
 }
 
 // itemLink returns the path of a ticket's post or comment.
@@ -154,7 +154,7 @@ func (g *Handlers) loadSubject(c *edge.Call, kind domain.TicketKind, item domain
 	id domain.ID) (*subjectView, error) {
 	hit, err := g.visibleItem(c, item, id)
 	if domain.KindOf(err) == domain.NotFound && kind != domain.TicketReport { // authors keep their words everywhere
-		if hit, _, err = g.existingItem(c, item, id); err == nil && authorOf(hit) != c.Who.User {
+		if hit, _, err = g.existingItem(c, item, id); err == nil && authorOf(hit) != c.Caller.User {
 			err = edge.NotFound()
 		}
 		hit = c.OwnItem(hit)
@@ -198,9 +198,9 @@ func (g *Handlers) MessageForm(c *edge.Call) error {
 		return err
 	}
 	if err := g.note(c, id); err != nil {
-		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showTicket(c, status, c.Sent.Get("text"), f) })
+		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showTicket(c, status, c.Sent.Get("text"), f) })
 	}
-	return web.SeeNotice(c, "/tickets/"+id.String(), "noted")
+	return web.RedirectWithFlash(c, "/tickets/"+id.String(), "noted")
 }
 
 // note adds the form's text to a ticket's timeline.
@@ -217,7 +217,7 @@ func (g *Handlers) note(c *edge.Call, id domain.ID) error {
 		return err
 	}
 	changed, err := g.Services.Tickets.NoteTicket(c.Context(), domain.NoteTicket{
-		Meta: meta, By: c.Who.Principal(), ID: id, Text: f.Get("text"), Visible: f.Get("visible") != "",
+		Meta: meta, By: c.Caller.Principal(), ID: id, Text: f.Get("text"), Visible: f.Get("visible") != "",
 	})
 	if err != nil {
 		return domain.Wrap("gateway.note", err)
@@ -277,9 +277,9 @@ func (g *Handlers) loadNewTicket(c *edge.Call, kind domain.TicketKind, get func(
 // ReportPage shows the form for a report. Signed-out readers get that for a legal notice, which links back here.
 func (g *Handlers) ReportPage(c *edge.Call) error {
 	switch {
-	case c.Who != nil:
+	case c.Caller != nil:
 		return g.showNewTicketPage(c, domain.TicketReport)
-	case c.NeedsNotices() != nil:
+	case c.RequireNotices() != nil:
 		return domain.Errorf(domain.Unauthorized, "")
 	}
 	return c.SeeOther("/legal-notices?" + c.QueryArgs().String())
@@ -334,8 +334,8 @@ var raiseTitles = map[domain.TicketKind]string{
 	domain.TicketSupport: "Contact the moderators",
 }
 
-func (g *Handlers) showRaise(c *edge.Call, status int, r *newTicketView, f *web.Faults) error {
-	v := web.View{Title: raiseTitles[r.Kind], Tab: "tickets", Faults: f, Data: r}
+func (g *Handlers) showRaise(c *edge.Call, status int, r *newTicketView, f *web.FormErrors) error {
+	v := web.View{Title: raiseTitles[r.Kind], Tab: "tickets", Errors: f, Data: r}
 	if r.Item != nil {
 		v.Policies = g.Policies(r.Item.Content.Space)
 	}
@@ -354,10 +354,10 @@ func (g *Handlers) raiseForm(c *edge.Call, kind domain.TicketKind, done string) 
 	r.Text = web.Reason(f, "text")
 	made, err := g.submitTicket(c, &r)
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showRaise(c, status, &r, f) })
+		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showRaise(c, status, &r, f) })
 	}
 	c.SetPosition(made.Position)
-	return web.SeeNotice(c, "/tickets/"+url.PathEscape(made.Ticket.ID.String()), done)
+	return web.RedirectWithFlash(c, "/tickets/"+url.PathEscape(made.Ticket.ID.String()), done)
 }
 
 // submitTicket opens the report, appeal or support request that a form describes.
@@ -369,8 +369,8 @@ func (g *Handlers) submitTicket(c *edge.Call, r *newTicketView) (domain.TicketCh
 	if err != nil {
 		return domain.TicketChange{}, err
 	}
-	cmd := domain.OpenTicket{Meta: meta, By: c.Who.Principal(), Kind: r.Kind, Text: r.Text, Space: c.Slug()}
-	slot := c.Who.User.Slot()
+	cmd := domain.OpenTicket{Meta: meta, By: c.Caller.Principal(), Kind: r.Kind, Text: r.Text, Space: c.Slug()}
+	slot := c.Caller.User.Slot()
 	if r.Item != nil {
 		cmd.Item = domain.KindPost
 		cmd.Subject = r.Post

@@ -23,26 +23,26 @@ func (g *Handlers) handleTicketForm(c *edge.Call, do func(domain.Meta, *edge.For
 	}
 	if err != nil {
 		err = domain.Wrap("gateway.handleTicketForm", err)
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showReview(c, status, f, fs) })
+		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showReview(c, status, f, fs) })
 	}
 	c.SetPosition(changed.Position)
 	filter, _, err := g.FilterOf(c)
 	if err != nil {
 		return err
 	}
-	if changed.Ticket.Undoable(c.Who.Principal(), c.At) {
+	if changed.Ticket.Undoable(c.Caller.Principal(), c.At) {
 		done = web.Decided(web.Verdict(&changed.Ticket), []domain.ID{id}) // the flash message offers an undo
 	}
 	if changed.Ticket.Removal() { // return to the thread, where the removal was made
-		return web.SeeNotice(c, itemLink(&changed.Ticket), "restored")
+		return web.RedirectWithFlash(c, itemLink(&changed.Ticket), "restored")
 	}
 	if back := g.Back(c, ""); back != "" {
-		return web.SeeNotice(c, back, done)
+		return web.RedirectWithFlash(c, back, done)
 	}
 	if onward && !g.offersTest(c, &changed.Ticket) && !g.offersSanction(c, &changed.Ticket) {
-		return web.SeeNotice(c, withAfter("/queue/next"+filter.Query(), id), done)
+		return web.RedirectWithFlash(c, withAfter("/queue/next"+filter.Query(), id), done)
 	}
-	return web.SeeNotice(c, "/queue/"+id.String()+filter.Query(), done)
+	return web.RedirectWithFlash(c, "/queue/"+id.String()+filter.Query(), done)
 }
 
 func withAfter(path string, id domain.ID) string {
@@ -58,13 +58,13 @@ func withAfter(path string, id domain.ID) string {
 
 func (g *Handlers) ClaimForm(c *edge.Call) error {
 	return g.handleTicketForm(c, func(m domain.Meta, _ *edge.Form, id domain.ID) (domain.TicketChange, error) {
-		return g.Services.Tickets.ClaimTicket(c.Context(), domain.ClaimTicket{Meta: m, By: c.Who.Principal(), ID: id})
+		return g.Services.Tickets.ClaimTicket(c.Context(), domain.ClaimTicket{Meta: m, By: c.Caller.Principal(), ID: id})
 	}, "claimed", false)
 }
 
 func (g *Handlers) ReleaseForm(c *edge.Call) error {
 	return g.handleTicketForm(c, func(m domain.Meta, _ *edge.Form, id domain.ID) (domain.TicketChange, error) {
-		return g.Services.Tickets.ReleaseTicket(c.Context(), domain.ReleaseTicket{Meta: m, By: c.Who.Principal(), ID: id})
+		return g.Services.Tickets.ReleaseTicket(c.Context(), domain.ReleaseTicket{Meta: m, By: c.Caller.Principal(), ID: id})
 	}, "released", true)
 }
 
@@ -82,7 +82,7 @@ func (g *Handlers) DecideForm(c *edge.Call) error {
 			return domain.TicketChange{}, err
 		}
 		return g.decide(c, domain.DecideTicket{
-			Meta: m, By: c.Who.Principal(), ID: id, Outcome: f.Get("outcome"), Note: note, IfMatch: domain.AnyMatch,
+			Meta: m, By: c.Caller.Principal(), ID: id, Outcome: f.Get("outcome"), Note: note, IfMatch: domain.AnyMatch,
 			Policy: c.CitedBy(c.Slug(), note),
 		})
 	}, "decided", true)
@@ -96,14 +96,14 @@ func (g *Handlers) UndoForm(c *edge.Call) error {
 
 func (g *Handlers) EscalateForm(c *edge.Call) error {
 	return g.handleTicketForm(c, func(m domain.Meta, f *edge.Form, id domain.ID) (domain.TicketChange, error) {
-		return g.Services.Tickets.EscalateTicket(c.Context(), domain.EscalateTicket{Meta: m, By: c.Who.Principal(), ID: id, Text: f.Get("text")})
+		return g.Services.Tickets.EscalateTicket(c.Context(), domain.EscalateTicket{Meta: m, By: c.Caller.Principal(), ID: id, Text: f.Get("text")})
 	}, "escalated", true)
 }
 
 func (g *Handlers) NoteForm(c *edge.Call) error {
 	return g.handleTicketForm(c, func(m domain.Meta, f *edge.Form, id domain.ID) (domain.TicketChange, error) {
 		return g.Services.Tickets.NoteTicket(c.Context(), domain.NoteTicket{
-			Meta: m, By: c.Who.Principal(), ID: id, Text: f.Get("text"), Visible: f.Get("visible") != "",
+			Meta: m, By: c.Caller.Principal(), ID: id, Text: f.Get("text"), Visible: f.Get("visible") != "",
 		})
 	}, "noted", false)
 }

@@ -57,13 +57,13 @@ func (g *Handlers) raid(c *edge.Call, t *domain.Ticket, all []domain.RaidCopy) (
 	}
 	v.Page = make([]copyView, len(page))
 	c.Context() // created once, before the goroutines use it
-	errs := g.SideBySide(len(page), func(i int) (err error) {
+	errs := g.RunConcurrently(len(page), func(i int) (err error) {
 		v.Page[i], err = g.readCopy(c, &page[i])
 		return err
 	})
 	if v.Page = slices.DeleteFunc(v.Page, func(one copyView) bool { return one.At.IsZero() }); len(v.Page) > 0 {
 		v.Example = &v.Page[0]
-		v.CanAllow = canAllowText(t) && v.Example.Fields.Text != "" && g.Knows(domain.Format9)
+		v.CanAllow = canAllowText(t) && v.Example.Fields.Text != "" && g.HasFormat(domain.Format9)
 	}
 
 	v.Allowed = slices.ContainsFunc(g.Site().AllowedTextsIn(t.Space),
@@ -97,7 +97,7 @@ func (g *Handlers) SeparateCopyForm(c *edge.Call) error {
 		if err != nil {
 			return domain.TicketChange{}, err
 		}
-		return g.Services.Raids.SeparateCopy(c.Context(), m, c.Who.Principal(), id, subject)
+		return g.Services.Raids.SeparateCopy(c.Context(), m, c.Caller.Principal(), id, subject)
 	}, "separated", false)
 }
 

@@ -68,7 +68,7 @@ func canAllowText(t *domain.Ticket) bool {
 
 // raidText returns the entry that allows the text of a raid's copy. A zero decision selects the raid's example.
 func (g *Handlers) raidText(c *edge.Call, ticket, decision domain.ID) (none domain.AllowedText, _ error) {
-	found, err := c.Case(ticket)
+	found, err := c.ReadableTicket(ticket)
 	if err != nil {
 		return none, err
 	}
@@ -96,9 +96,9 @@ func (g *Handlers) raidText(c *edge.Call, ticket, decision domain.ID) (none doma
 // allowText stores an entry. It first approves the entry's ticket, if there is one, because another moderator may have
 // claimed that. Repeating the request completes an interrupted change.
 func (g *Handlers) allowText(c *edge.Call, m domain.Meta, entry domain.AllowedText) (t domain.TicketChange, err error) {
-	cmd := domain.ChangeSite{Meta: m, By: c.Who.Principal(), IfMatch: domain.AnyMatch,
+	cmd := domain.ChangeSite{Meta: m, By: c.Caller.Principal(), IfMatch: domain.AnyMatch,
 		AllowedText: &domain.AllowedTextChange{Entry: entry}}
-	if err := c.Needs(cmd.Format()); err != nil {
+	if err := c.RequireFormat(cmd.Format()); err != nil {
 		return t, err
 	}
 

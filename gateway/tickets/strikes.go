@@ -25,7 +25,7 @@ func (s *suggestedSanction) Days() int {
 
 // addStrikes adds the strikes of a ticket's author in its space, and the sanction that they suggest.
 func (g *Handlers) addStrikes(c *edge.Call, t *domain.Ticket, out *reviewView) (err error) {
-	if out.Strikes, err = g.StrikeRecords(c, t.Author, edge.Reach{Spaces: []string{t.Space}}); err != nil {
+	if out.Strikes, err = g.StrikeRecords(c, t.Author, edge.SpaceSet{Spaces: []string{t.Space}}); err != nil {
 		return err
 	}
 	out.Suggested, err = g.suggestSanction(c, t, out.Strikes)
@@ -41,7 +41,7 @@ func (g *Handlers) suggestSanction(c *edge.Call, t *domain.Ticket,
 		r = records[0]
 	}
 	counted := slices.ContainsFunc(r.Strikes, func(s domain.Strike) bool { return s.Subject == t.Subject })
-	if !counted && addsStrike(t) && t.Undoable(c.Who.Principal(), c.At) { // the decision may still be on its way
+	if !counted && addsStrike(t) && t.Undoable(c.Caller.Principal(), c.At) { // the decision may still be on its way
 		r.Points += t.DecidedPolicy.Weight
 		r.Strikes = append([]domain.Strike{{Policy: t.DecidedPolicy, At: t.ClosedAt}}, r.Strikes...)
 	}

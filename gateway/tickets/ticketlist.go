@@ -14,7 +14,7 @@ import (
 // ListTickets lists the tickets in spaces that the caller moderates, those that the caller opened or joined, and those
 // about the caller's held items.
 func (g *Handlers) ListTickets(c *edge.Call) error {
-	moderated, err := c.Narrowed(edge.Moderator)
+	moderated, err := c.SelectedSpaces(edge.Moderator)
 	if err != nil {
 		return err
 	}
@@ -38,10 +38,10 @@ func (g *Handlers) ListTickets(c *edge.Call) error {
 
 	g.refreshExternalReports(c, &found)
 	items := make([]api.Ticket, len(found.Tickets))
-	called := g.Called(c)
+	called := g.NameLookup(c)
 	for i := range found.Tickets {
 		t := &found.Tickets[i]
-		v := domain.Viewer{ID: c.Who.User, Moderates: !t.MemberView}
+		v := domain.Viewer{ID: c.Caller.User, Moderates: !t.MemberView}
 		items[i] = TicketOf(t, c.At)
 		items[i].TicketDue = g.dueFor(c, t)
 		nameTicket(&items[i], called)
@@ -65,8 +65,8 @@ func (g *Handlers) ListTickets(c *edge.Call) error {
 
 // ticketFilter reads ?state=, kind, author, type, priority, sort, and the switches mine (claimed by the caller) and
 // escalated.
-func (g *Handlers) ticketFilter(c *edge.Call, moderated edge.Reach) (domain.TicketFilter, error) {
-	f := domain.TicketFilter{At: c.At, NoRules: !c.Operates()}
+func (g *Handlers) ticketFilter(c *edge.Call, moderated edge.SpaceSet) (domain.TicketFilter, error) {
+	f := domain.TicketFilter{At: c.At, NoRules: !c.IsOperator()}
 	v := c.Viewer()
 	switch named := string(c.QueryArgs().Peek("space")); {
 	case named != "":
@@ -162,7 +162,7 @@ func excerptAndAuthor(h domain.SearchHit) (text, author string) {
 
 // CountTickets counts the open tickets by kind.
 func (g *Handlers) CountTickets(c *edge.Call) error {
-	moderated, err := c.Narrowed(edge.Moderator)
+	moderated, err := c.SelectedSpaces(edge.Moderator)
 	if err != nil {
 		return err
 	}

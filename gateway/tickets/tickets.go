@@ -73,7 +73,7 @@ func (g *Handlers) OpenTicket(c *edge.Call) error {
 		return err
 	}
 	in.normalizeSubject()
-	if err := c.Who.CheckTicketKind(in.Kind); err != nil {
+	if err := c.Caller.CheckTicketKind(in.Kind); err != nil {
 		return err
 	}
 	if in.Policy != "" && in.Kind != "report" {
@@ -86,8 +86,8 @@ func (g *Handlers) OpenTicket(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	cmd := domain.OpenTicket{Meta: meta, By: c.Who.Principal(), Text: in.Text}
-	slot := c.Who.User.Slot()
+	cmd := domain.OpenTicket{Meta: meta, By: c.Caller.Principal(), Text: in.Text}
+	slot := c.Caller.User.Slot()
 	switch in.Kind {
 	case "appeal":
 		return g.appealItem(c, &in, meta)
@@ -95,7 +95,7 @@ func (g *Handlers) OpenTicket(c *edge.Call) error {
 		if !in.Subject.IsZero() || in.SubjectKind != 0 {
 			return domain.InvalidField("subject", "A support ticket must not have a subject.")
 		}
-		if err := c.Choose(in.Space); err != nil {
+		if err := c.SelectSpace(in.Space); err != nil {
 			return err
 		}
 		cmd.Kind = domain.TicketSupport
@@ -156,11 +156,11 @@ func (g *Handlers) fillReportedItem(c *edge.Call, cmd *domain.OpenTicket, post d
 func (g *Handlers) sendTicket(c *edge.Call, status int, t domain.TicketChange) error {
 	c.SetPosition(t.Position)
 	c.SetETag(t.Ticket.Moved)
-	seen := c.FilterTicket(t.Ticket, c.Who.Principal())
+	seen := c.FilterTicket(t.Ticket, c.Caller.Principal())
 	g.refreshExternalReport(c, &seen)
 	out := TicketOf(&seen, c.At)
 	out.TicketDue = g.dueFor(c, &seen)
-	nameTicket(&out, g.Called(c))
+	nameTicket(&out, g.NameLookup(c))
 	return c.Reply(status, &out)
 }
 
@@ -247,7 +247,7 @@ func (g *Handlers) DecideTicket(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	cmd := domain.DecideTicket{Meta: meta, By: c.Who.Principal(), ID: id, Outcome: in.Outcome, Note: in.Note,
+	cmd := domain.DecideTicket{Meta: meta, By: c.Caller.Principal(), ID: id, Outcome: in.Outcome, Note: in.Note,
 		IfMatch: match}
 	if err := citeDecision(c, c.Slug(), in.Policy, &cmd); err != nil {
 		return err

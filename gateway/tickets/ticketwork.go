@@ -21,7 +21,7 @@ func (g *Handlers) ClaimTicket(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	t, err := g.Services.Tickets.ClaimTicket(c.Context(), domain.ClaimTicket{Meta: meta, By: c.Who.Principal(), ID: id})
+	t, err := g.Services.Tickets.ClaimTicket(c.Context(), domain.ClaimTicket{Meta: meta, By: c.Caller.Principal(), ID: id})
 	return g.answerTicket(c, "gateway.claimTicket", t, err)
 }
 
@@ -30,7 +30,7 @@ func (g *Handlers) ReleaseTicket(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	t, err := g.Services.Tickets.ReleaseTicket(c.Context(), domain.ReleaseTicket{Meta: meta, By: c.Who.Principal(), ID: id})
+	t, err := g.Services.Tickets.ReleaseTicket(c.Context(), domain.ReleaseTicket{Meta: meta, By: c.Caller.Principal(), ID: id})
 	return g.answerTicket(c, "gateway.releaseTicket", t, err)
 }
 
@@ -101,7 +101,7 @@ func (g *Handlers) NoteTicket(c *edge.Call) error {
 	if err := domain.CheckTicketText("text", in.Text); err != nil {
 		return err
 	}
-	t, err := g.Services.Tickets.NoteTicket(c.Context(), domain.NoteTicket{Meta: meta, By: c.Who.Principal(), ID: id, Text: in.Text, Visible: in.Visible})
+	t, err := g.Services.Tickets.NoteTicket(c.Context(), domain.NoteTicket{Meta: meta, By: c.Caller.Principal(), ID: id, Text: in.Text, Visible: in.Visible})
 	return g.answerTicket(c, "gateway.noteTicket", t, err)
 }
 
@@ -121,7 +121,7 @@ func (g *Handlers) EscalateTicket(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	t, err := g.Services.Tickets.EscalateTicket(c.Context(), domain.EscalateTicket{Meta: meta, By: c.Who.Principal(), ID: id, Text: text})
+	t, err := g.Services.Tickets.EscalateTicket(c.Context(), domain.EscalateTicket{Meta: meta, By: c.Caller.Principal(), ID: id, Text: text})
 	return g.answerTicket(c, "gateway.escalateTicket", t, err)
 }
 
@@ -135,7 +135,7 @@ func (g *Handlers) AppealTicket(c *edge.Call) error {
 	switch {
 	case err != nil:
 		return domain.Wrap("gateway.appealTicket", err)
-	case !t.VisibleTo(c.Who.Principal()):
+	case !t.VisibleTo(c.Caller.Principal()):
 		return edge.NotFound()
 	case t.Subject.IsZero():
 		return domain.CodeNothingToAppeal.Errorf(
@@ -186,7 +186,7 @@ func (g *Handlers) openAppeal(c *edge.Call, cmd domain.OpenTicket) (none domain.
 	cmd.Author = authorOf(hit)
 	cmd.Space = content.Space
 	viewer, err := c.ViewerIn(cmd.Space)
-	switch own := cmd.Author == c.Who.User; {
+	switch own := cmd.Author == c.Caller.User; {
 	case err != nil && !(own && c.OutOfReach(cmp.Or(cmd.Post, cmd.Subject), cmd.Space, err)):
 		return none, err
 	case !own && !viewer.Sees(cmd.Author) && !content.Visible():
@@ -206,7 +206,7 @@ func (g *Handlers) openAppeal(c *edge.Call, cmd domain.OpenTicket) (none domain.
 	}
 	cmd.Kind = domain.TicketAppeal
 	cmd.Rev = content.Rev
-	cmd.By = c.Who.Principal()
+	cmd.By = c.Caller.Principal()
 	cmd.ID = c.NewID(cmd.Author.Slot(), cmd.Meta)
 	made, err := g.Services.Tickets.OpenTicket(c.Context(), cmd)
 	return made, domain.Wrap(op, err)

@@ -24,12 +24,12 @@ func (g *Handlers) GetTicket(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	found, err := c.Case(id)
+	found, err := c.ReadableTicket(id)
 	if err != nil {
 		return domain.Wrap("gateway.getTicket", err)
 	}
 	t := &found.Ticket
-	v := domain.Viewer{ID: c.Who.User, Moderates: !t.MemberView}
+	v := domain.Viewer{ID: c.Caller.User, Moderates: !t.MemberView}
 	g.refreshExternalReport(c, t)
 	out := api.Case{Ticket: TicketOf(t, c.At), Timeline: timelineOf(found.Timeline)}
 	out.TicketDue = g.dueFor(c, t)
@@ -54,7 +54,7 @@ func (g *Handlers) GetTicket(c *edge.Call) error {
 		excerpt, images := g.raidExample(c, t.Raid)
 		out.Excerpt = excerpt
 		out.Images = api.ReviewImagesOf(images)
-		out.Copies = copiesOf(found.Copies, g.Called(c))
+		out.Copies = copiesOf(found.Copies, g.NameLookup(c))
 	}
 
 	noticed, err := g.noticeTickets(c, t)
@@ -65,7 +65,7 @@ func (g *Handlers) GetTicket(c *edge.Call) error {
 		out.NoticeTickets = append(out.NoticeTickets, noticed[i].ID)
 	}
 
-	nameCase(&out, g.Called(c))
+	nameCase(&out, g.NameLookup(c))
 	c.SetETag(t.Moved)
 	return c.Reply(200, &out)
 }
@@ -150,7 +150,7 @@ func (g *Handlers) AuthorHistory(c *edge.Call) error {
 	if err != nil {
 		return domain.Wrap("gateway.authorHistory", err)
 	}
-	nameHistory(h, g.Called(c))
+	nameHistory(h, g.NameLookup(c))
 	return c.Reply(200, h)
 }
 

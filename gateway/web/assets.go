@@ -183,7 +183,7 @@ func (p pageAssets) Extra() []string { return strings.Fields(p.extra) }
 // AssetTags returns the tags that load a page's style sheets and scripts.
 func (v *View) AssetTags() []Fragment {
 	withoutImages := v.Tab == "feed" && !slices.Contains(v.Assets, "attachments.css")
-	p := pageAssets{v.Admin != nil, v.Who != nil, v.staff && !withoutImages, strings.Join(v.Assets, " ")}
+	p := pageAssets{v.Admin != nil, v.Visitor != nil, v.staff && !withoutImages, strings.Join(v.Assets, " ")}
 	return []Fragment{{Template: "assets", Data: p, Key: p}}
 }
 

@@ -12,8 +12,8 @@ import (
 const maxLinkedShown = 20
 
 // AuthorNotes returns the notes about an author in some spaces, newest first. Nobody reads those about themselves.
-func (g *Web) AuthorNotes(c *edge.Call, author domain.ID, spaces edge.Reach) (all []api.AuthorNote, err error) {
-	if !g.HasAuthorLinks() || author == c.Who.User {
+func (g *Web) AuthorNotes(c *edge.Call, author domain.ID, spaces edge.SpaceSet) (all []api.AuthorNote, err error) {
+	if !g.HasAuthorLinks() || author == c.Caller.User {
 		return nil, nil
 	}
 	notes, err := g.Services.AuthorNotes.AuthorNotes(c.Context(), author.Slot(), author)
@@ -27,18 +27,18 @@ func (g *Web) AuthorNotes(c *edge.Call, author domain.ID, spaces edge.Reach) (al
 
 // AuthorNoteOf adds the moderator's name to a note.
 func (g *Web) AuthorNoteOf(c *edge.Call, n *domain.AuthorNote) api.AuthorNote {
-	return api.AuthorNote{ID: n.ID, Space: n.Space, Text: n.Text, By: n.By, ByName: g.Called(c)(n.By),
+	return api.AuthorNote{ID: n.ID, Space: n.Space, Text: n.Text, By: n.By, ByName: g.NameLookup(c)(n.By),
 		CreatedAt: n.CreatedAt.UTC()}
 }
 
 // HasAuthorLabels reports whether the cluster stores author labels.
 func (g *Web) HasAuthorLabels() bool {
-	return g.Services.AuthorLabels != nil && g.Knows(domain.Format9)
+	return g.Services.AuthorLabels != nil && g.HasFormat(domain.Format9)
 }
 
 // AuthorLabels returns an author's labels in some spaces. Nobody reads their own.
-func (g *Web) AuthorLabels(c *edge.Call, author domain.ID, spaces edge.Reach) (all []api.AuthorLabel, err error) {
-	if !g.HasAuthorLabels() || author == c.Who.User {
+func (g *Web) AuthorLabels(c *edge.Call, author domain.ID, spaces edge.SpaceSet) (all []api.AuthorLabel, err error) {
+	if !g.HasAuthorLabels() || author == c.Caller.User {
 		return nil, nil
 	}
 
@@ -61,7 +61,7 @@ func (g *Web) AuthorLabelOf(c *edge.Call, l *domain.AuthorLabel) api.AuthorLabel
 		out.User = l.Author
 	}
 	if !l.By.IsZero() {
-		out.ByName = g.Called(c)(l.By)
+		out.ByName = g.NameLookup(c)(l.By)
 	}
 	return out
 }
@@ -85,7 +85,7 @@ func (g *Web) LinkedAuthors(c *edge.Call, author domain.ID, space string) (all [
 		return nil, nil
 	}
 	linked, err := c.LinkedAuthors(author, space)
-	moderated, _ := c.Reach(edge.Moderator)
+	moderated, _ := c.AccessibleSpaces(edge.Moderator)
 	for i := 0; i < len(linked) && len(all) < maxLinkedShown && err == nil; i++ {
 		a := &linked[i]
 		out := api.LinkedAuthor{ID: a.ID, Kinds: a.Kinds, Distinct: a.Distinct}
@@ -124,11 +124,11 @@ type AuthorPanel struct {
 
 // AuthorPanelOf returns nil if there is no panel, or if it cannot be read. The page is still useful without it.
 func (g *Web) AuthorPanelOf(c *edge.Call, author domain.ID, space, action string) *AuthorPanel {
-	if !g.HasAuthorLinks() || author.IsZero() || author == c.Who.User {
+	if !g.HasAuthorLinks() || author.IsZero() || author == c.Caller.User {
 		return nil
 	}
-	spaces := edge.Reach{Spaces: []string{space}}
-	if moderated, _ := c.Reach(edge.Moderator); moderated.All {
+	spaces := edge.SpaceSet{Spaces: []string{space}}
+	if moderated, _ := c.AccessibleSpaces(edge.Moderator); moderated.All {
 		spaces = moderated
 	}
 	notes, err := g.AuthorNotes(c, author, spaces)

@@ -18,16 +18,16 @@ type Tally struct {
 
 // tallyOf computes the caller's badge counts from in-memory totals and the keys of unread notifications. A count that
 // cannot be read is omitted, so that it never fails a page.
-func (g *Web) tallyOf(c *edge.Call, moderated edge.Reach, space string) (t Tally) {
+func (g *Web) tallyOf(c *edge.Call, moderated edge.SpaceSet, space string) (t Tally) {
 	t.Unread = g.unread(c)
 	if t.Queue = moderated.Any(); !t.Queue {
 		return t
 	}
 	if space != "" && moderated.Has(space) {
-		moderated = edge.Reach{Spaces: []string{space}}
+		moderated = edge.SpaceSet{Spaces: []string{space}}
 	}
 	if totals, err := g.QueueTotals(c, moderated); err == nil {
-		t.Waiting = Waiting(totals)
+		t.Waiting = OpenTicketCount(totals)
 	}
 	return t
 }
@@ -35,7 +35,7 @@ func (g *Web) tallyOf(c *edge.Call, moderated edge.Reach, space string) (t Tally
 // unread counts the unread notifications that [Web.NoticesOf] lists; 0 if they cannot be read. Every page calls it, so
 // it counts keys first and loads notifications only if a space could hide some of them.
 func (g *Web) unread(c *edge.Call) int {
-	n, _ := g.Services.Query.Unread(c.Context(), c.Who.User, c.At.Add(-domain.NoticeAge))
+	n, _ := g.Services.Query.Unread(c.Context(), c.Caller.User, c.At.Add(-domain.NoticeAge))
 	if (n == 0 || (!g.AnySpace() && !c.Excluded())) && len(heldIn(c)) == 0 {
 		return n
 	}
@@ -46,12 +46,12 @@ func (g *Web) unread(c *edge.Call) int {
 // NoticesOf lists the caller's notifications, without content in spaces that the caller cannot read.
 func (g *Web) NoticesOf(c *edge.Call, p domain.Page) (domain.NoticePage, error) {
 	ctx := domain.WithReviewedSpaces(c.Context(), heldIn(c))
-	found, err := g.Services.Query.ReadableNotices(ctx, c.Who.User, c.At.Add(-domain.NoticeAge), p,
+	found, err := g.Services.Query.ReadableNotices(ctx, c.Caller.User, c.At.Add(-domain.NoticeAge), p,
 		c.SpaceReader())
 	for i := range found.Notices {
 		n := &found.Notices[i]
 		if n.Ticket != nil && n.Kind != domain.NoticeReview {
-			n.Ticket = new(domain.TicketCase{Ticket: *n.Ticket}.For(domain.Principal{ID: c.Who.User}).Ticket)
+			n.Ticket = new(domain.TicketCase{Ticket: *n.Ticket}.For(domain.Principal{ID: c.Caller.User}).Ticket)
 		}
 		if n.Kind == domain.NoticeMoved {
 			n.Space = n.Post.Space
@@ -81,7 +81,7 @@ func (g *Web) NameOfSpace(ctx context.Context, slug string) string {
 
 // heldIn lists the spaces that the caller both follows and moderates. It omits those that it cannot look up.
 func heldIn(c *edge.Call) (spaces []string) {
-	moderated, _ := c.Reach(edge.Moderator)
+	moderated, _ := c.AccessibleSpaces(edge.Moderator)
 	if !moderated.Any() {
 		return nil
 	}
@@ -97,7 +97,7 @@ func heldIn(c *edge.Call) (spaces []string) {
 
 // QueueTotals returns the totals of some spaces without the open tickets that the caller cannot see: reports about the
 // caller, and those tickets about rules that are only for operators.
-func (g *Web) QueueTotals(c *edge.Call, moderated edge.Reach) (domain.Totals, error) {
+func (g *Web) QueueTotals(c *edge.Call, moderated edge.SpaceSet) (domain.Totals, error) {
 	t, err := c.TotalsIn(moderated)
 	if err != nil || c.Self().Roles.Has(domain.RoleOperator) {
 		return t, err
@@ -135,8 +135,8 @@ func (g *Web) QueueTotals(c *edge.Call, moderated edge.Reach) (domain.Totals, er
 // maxRuleTickets bounds how many tickets about rules are counted for a moderator.
 const maxRuleTickets = 100
 
-// Waiting counts the open tickets.
-func Waiting(t domain.Totals) (n int) {
+// OpenTicketCount counts the open tickets.
+func OpenTicketCount(t domain.Totals) (n int) {
 	for _, open := range t.Open {
 		n += int(open)
 	}

@@ -42,7 +42,7 @@ func (g *Web) BuilderRules(ctx context.Context, space string) (*BuilderRules, er
 
 	config.Upgrade()
 	if stored.Changed == 0 { // a space's first rules
-		config.FoldLetters = g.Knows(domain.Format9)
+		config.FoldLetters = g.HasFormat(domain.Format9)
 	}
 	return &BuilderRules{config, stored}, nil
 }
@@ -53,7 +53,7 @@ func (g *Web) UpdateBuilderRules(c *edge.Call, space string, change func(*Builde
 	if _, err := c.Meta(); err != nil { // refuses a form that was only restored after signing in
 		return err
 	}
-	by := c.Who
+	by := c.Caller
 	if space != c.Slug() {
 		by = c.Self()
 	}

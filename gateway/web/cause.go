@@ -134,7 +134,7 @@ func (g *Web) ruleCause(c *edge.Call, d *domain.Decision, reason string) Cause {
 	case domain.ImageRule:
 		item, _ := g.Services.Moderation.Seen(c.Context(), d.ID)
 		block := g.blockOf(c, item.Images(), cause.Name)
-		cause.Text, cause.BlockedBy, cause.BlockedAt = "", g.Called(c)(block.By), block.At
+		cause.Text, cause.BlockedBy, cause.BlockedAt = "", g.NameLookup(c)(block.By), block.At
 	case "spam":
 		item, _ := g.Services.Moderation.Seen(c.Context(), d.ID)
 		markers, _ := g.MarkersOf(c.Context(), domain.Decision{Status: d.Status, Rules: []domain.RuleOutcome{*o}})

@@ -18,8 +18,8 @@ type DecisionRow struct {
 // DecisionRows adds names and content to decisions. It leaves out content in spaces that the viewer does not moderate,
 // and the text of a trial's items, so that their reviews stay blind.
 func (g *Web) DecisionRows(c *edge.Call, all ...domain.Decision) (rows []DecisionRow) {
-	called := g.Called(c)
-	moderated, _ := c.Reach(edge.Moderator) // a failed lookup hides the content
+	called := g.NameLookup(c)
+	moderated, _ := c.AccessibleSpaces(edge.Moderator) // a failed lookup hides the content
 	for _, d := range all {
 		edge.NameDecision(&d, called)
 		item, _ := g.Services.Moderation.Seen(c.Context(), d.ID) // the row can do without the text

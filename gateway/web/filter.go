@@ -47,7 +47,7 @@ func (f QueueFilter) Query() string {
 
 // FilterOf parses the queue's filter from the query. The caller must still restrict it to the permitted spaces.
 func (g *Web) FilterOf(c *edge.Call) (f QueueFilter, t domain.TicketFilter, err error) {
-	operator := c.Who != nil && c.Self().Roles.Has(domain.RoleOperator)
+	operator := c.Caller != nil && c.Self().Roles.Has(domain.RoleOperator)
 	if f.Space, err = c.Query("space"); err != nil {
 		return f, t, err
 	}

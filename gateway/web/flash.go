@@ -155,9 +155,9 @@ const SpammerBanned = "spammer-banned"
 
 const noticeAge = 30 // seconds
 
-// SeeNotice redirects to a local page, which then shows the named flash message.
-func SeeNotice(c *edge.Call, local, notice string) error {
-	c.Edge.WriteCookie(c, c.Edge.NoticeName(), notice, noticeAge)
+// RedirectWithFlash redirects to a local page, which then shows the named flash message.
+func RedirectWithFlash(c *edge.Call, local, notice string) error {
+	c.Edge.WriteCookie(c, c.Edge.FlashCookieName(), notice, noticeAge)
 	return c.SeeOther(local)
 }
 
@@ -171,11 +171,11 @@ func Decided(outcome string, ids []domain.ID) string {
 
 // takeNotice consumes the flash cookie, and adds its message and any undo action to the view.
 func (g *Web) takeNotice(c *edge.Call, v *View) {
-	name, count := edge.OneCookie(&c.Request.Header, g.NoticeName())
+	name, count := edge.OneCookie(&c.Request.Header, g.FlashCookieName())
 	if count == 0 || c.Request.Header.Peek("HX-Request") != nil { // a live update in another tab must not consume the message
 		return
 	}
-	g.WriteCookie(c, g.NoticeName(), "", -1)
+	g.WriteCookie(c, g.FlashCookieName(), "", -1)
 	parts := strings.Split(string(name), ".")
 	v.Notice = notices[parts[0]]
 	for _, text := range parts[1:] {

@@ -52,7 +52,7 @@ const maxOpenReports = 100
 // OpenNoticeTicket returns the open ticket with legal notices about an item or, for a zero subject, about a profile.
 // It returns nil if there is none that the caller handles.
 func OpenNoticeTicket(c *edge.Call, author, subject domain.ID) (*domain.Ticket, error) {
-	if c.Who == nil || !c.Who.Roles.Moderates() || c.Who.User == author {
+	if c.Caller == nil || !c.Caller.Roles.Moderates() || c.Caller.User == author {
 		return nil, nil
 	}
 
@@ -103,7 +103,7 @@ func ProfileGrounds(c *edge.Call, user domain.ID) (g domain.RemovalGrounds, err 
 		g, err = queryGrounds(c)
 	}
 
-	if err != nil || !c.Edge.Knows(domain.Format9) {
+	if err != nil || !c.Edge.HasFormat(domain.Format9) {
 		return domain.RemovalGrounds{}, err
 	}
 	return g, domain.CheckReason(g.Reason)

@@ -46,8 +46,8 @@ const (
 // NewMarks returns a Marks that reads separately stored lists from l.
 func NewMarks(l longLists) *Marks { return &Marks{lists: l} }
 
-// Looked returns what the configs of rules look for, and the words that the rules quote.
-func (g *Web) Looked(ctx context.Context, rules []domain.Objector) (all []*words.Marker, err error) {
+// RuleMarkers returns what the configs of rules look for, and the words that the rules quote.
+func (g *Web) RuleMarkers(ctx context.Context, rules []domain.Objector) (all []*words.Marker, err error) {
 	for _, o := range rules {
 		one := g.Marks.cached(markerKey(o.Rule, o.Config))
 		if one == nil {
@@ -71,7 +71,7 @@ func (g *Web) MarkersOf(ctx context.Context, decisions ...domain.Decision) ([]*w
 	for i := range decisions {
 		rules = append(rules, decisions[i].Verdict().Objectors...)
 	}
-	return g.Looked(ctx, rules)
+	return g.RuleMarkers(ctx, rules)
 }
 
 // markerOf returns the matcher for the current config of a server-wide rule or a space's rule, or nil if the rule does

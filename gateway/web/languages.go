@@ -159,7 +159,7 @@ const hostLanguageCookie = "host-language"
 // default.
 func (g *Web) editionOf(c *edge.Call) *edition {
 	for _, cookie := range [...]string{languageCookie, hostLanguageCookie} {
-		if chosen := g.editions.byTag(g.Keeps(c, cookie)); chosen != nil {
+		if chosen := g.editions.byTag(g.Cookie(c, cookie)); chosen != nil {
 			return chosen
 		}
 	}
@@ -187,28 +187,28 @@ func (g *Web) WidgetLanguage(c *edge.Call, tag string) *translation.Language {
 // language. An empty or unknown tag ends that.
 func (g *Web) SetHostLanguage(c *edge.Call, tag string, age int) {
 	if e := g.editions.byHostTag(tag); e != nil {
-		g.Keep(c, hostLanguageCookie, e.Tag, age)
-	} else if g.Keeps(c, hostLanguageCookie) != "" {
-		g.Keep(c, hostLanguageCookie, "", -1)
+		g.SetCookie(c, hostLanguageCookie, e.Tag, age)
+	} else if g.Cookie(c, hostLanguageCookie) != "" {
+		g.SetCookie(c, hostLanguageCookie, "", -1)
 	}
 }
 
 // LanguageOf returns the tag of a request's language, for the emails that the request triggers.
 func (g *Web) LanguageOf(c *edge.Call) string { return g.editionOf(c).Tag }
 
-// Speech returns the language for a tag, or the site's default if the tag is unknown. A nil result is English.
-func (g *Web) Speech(tag string) *translation.Language {
+// Language returns the language for a tag, or the site's default if the tag is unknown. A nil result is English.
+func (g *Web) Language(tag string) *translation.Language {
 	if e := g.editions.byTag(tag); e != nil {
 		return e.Language
 	}
 	return g.defaultEdition.Language
 }
 
-// Choose stores a language in the browser's cookie, and reports whether the language exists.
-func (g *Web) Choose(c *edge.Call, tag string) bool {
+// SetLanguage stores a language in the browser's cookie, and reports whether the language exists.
+func (g *Web) SetLanguage(c *edge.Call, tag string) bool {
 	chosen := g.editions.byTag(tag)
 	if chosen != nil {
-		g.Keep(c, languageCookie, chosen.Tag, languageAge)
+		g.SetCookie(c, languageCookie, chosen.Tag, languageAge)
 	}
 	return chosen != nil
 }
@@ -226,14 +226,14 @@ func (g *Web) localize(c *edge.Call, name string, v *View) *edition {
 	}
 	v.Notice = in.Say(v.Notice)
 	v.Refusal = in.Say(v.Refusal)
-	if v.Faults != nil {
-		f := *v.Faults
+	if v.Errors != nil {
+		f := *v.Errors
 		f.General = in.Say(f.General)
 		f.Fields = slices.Clone(f.Fields)
 		for i := range f.Fields {
 			f.Fields[i].Message = in.Say(f.Fields[i].Message)
 		}
-		v.Faults = &f
+		v.Errors = &f
 	}
 	return in
 }

@@ -101,7 +101,7 @@ func (m *metadata) addFeed(title, url string) { m.Feeds = append([]feedLink{{tit
 // publishedPost returns the page's post as an anonymous reader sees it, or nil. A signed-in viewer may have been shown
 // an unpublished revision, so then it reads the post again.
 func (g *Web) publishedPost(c *edge.Call, shown *domain.FeedPost) *domain.FeedPost {
-	if c.Who == nil || shown == nil {
+	if c.Caller == nil || shown == nil {
 		return shown
 	}
 	page, err := g.Services.Query.Feed(c.Context(), domain.Viewer{},

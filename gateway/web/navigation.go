@@ -120,16 +120,16 @@ func (v *View) CanOpen(pattern string) bool {
 func (n *adminNav) HasSanctions() bool { return n.call.Edge.HasSanctions() }
 
 // HasInvitations reports whether the cluster format has invitations.
-func (n *adminNav) HasInvitations() bool { return n.call.Edge.Knows(domain.Format8) }
+func (n *adminNav) HasInvitations() bool { return n.call.Edge.HasFormat(domain.Format8) }
 
 // inAdminArea reports whether a request is for a staff page, and comes from someone who moderates somewhere.
-func inAdminArea(c *edge.Call, moderated edge.Reach) bool {
+func inAdminArea(c *edge.Call, moderated edge.SpaceSet) bool {
 	return moderated.Any() && c.Route.Access >= edge.Moderator && !c.Route.PreSession
 }
 
 // selectedSpace returns the slug of the space that the admin navigation stays in, or "" for the whole server. Someone
 // who moderates a single space is always in that space.
-func selectedSpace(c *edge.Call, moderated edge.Reach) string {
+func selectedSpace(c *edge.Call, moderated edge.SpaceSet) string {
 	slug := c.Slug()
 	if c.Route.Where == edge.Anywhere || c.Route.Where == edge.OfTicket { // the queue's filter, not the ticket's space
 		slug = string(c.QueryArgs().Peek("space"))
@@ -144,7 +144,7 @@ func selectedSpace(c *edge.Call, moderated edge.Reach) string {
 }
 
 // adminNavOf builds the navigation for a request in the admin area.
-func (g *Web) adminNavOf(c *edge.Call, moderated edge.Reach) *adminNav {
+func (g *Web) adminNavOf(c *edge.Call, moderated edge.SpaceSet) *adminNav {
 	spaces, _ := c.Spaces() // no page fails because its navigation is incomplete
 	spaces = slices.DeleteFunc(spaces, func(s domain.Space) bool { return !moderated.Has(s.Slug) })
 	slug := selectedSpace(c, moderated)

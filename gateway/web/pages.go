@@ -47,11 +47,11 @@ func Excerpt(s string) string {
 
 // visitor is the signed-in user who views a page.
 type visitor struct {
-	ID, Picture         domain.ID
-	Name, Handle        string
-	Moderates, Operates bool
-	Suspended           time.Time // the end of their suspension; zero if there is none
-	RightsWithheld      bool      // a staff role does not count until the session has passed a second factor
+	ID, Picture             domain.ID
+	Name, Handle            string
+	IsModerator, IsOperator bool
+	Suspended               time.Time // the end of their suspension; zero if there is none
+	RightsWithheld          bool      // a staff role does not count until the session has passed a second factor
 
 	Sanction *domain.Sanction // that restricts them in the page's space
 	muted    bool
@@ -64,7 +64,7 @@ type View struct {
 	Title   string
 	Quoted  bool   // the title is user content, and must not be translated
 	Tab     string // the current navigation tab
-	Who     *visitor
+	Visitor *visitor
 	Here    string      // this page's path and query, for the link to sign in
 	Token   string      // the CSRF token for forms
 	Leave   string      // the CSRF token for the sign-out form
@@ -77,7 +77,7 @@ type View struct {
 	Wide    bool        // uses the whole width
 	Assets  []string    // names of further style sheets and scripts in the static directory
 	Admin   *adminNav   // nil outside the admin area
-	Faults  *Faults
+	Errors  *FormErrors
 	Next    string // link to the next page
 	First   string // link to the first page; empty on that page
 	Action  string // this page's URL, for forms that post back to it
@@ -110,17 +110,17 @@ type View struct {
 
 // CanPost is false for a muted or banned visitor, who gets no controls for writing. Anonymous visitors get them,
 // because they lead to the sign-in page.
-func (v *View) CanPost() bool { return v.Who == nil || !v.Who.muted }
+func (v *View) CanPost() bool { return v.Visitor == nil || !v.Visitor.muted }
 
-// Faults holds the errors of a submitted form.
-type Faults struct {
+// FormErrors holds the errors of a submitted form.
+type FormErrors struct {
 	General string
 	Calm    bool // not an error: the form only needs to be submitted again
 	Fields  []domain.FieldError
 }
 
 // Of returns the error message for a field, or "".
-func (f *Faults) Of(field string) string {
+func (f *FormErrors) Of(field string) string {
 	if f != nil {
 		for _, e := range f.Fields {
 			if e.Field == field {
@@ -139,7 +139,7 @@ type field struct {
 }
 
 // newField builds a field from pairs of names and values.
-func newField(f *Faults, name, label, value string, more ...any) (field, error) {
+func newField(f *FormErrors, name, label, value string, more ...any) (field, error) {
 	out := field{Name: name, Label: label, Type: "text", Value: value, Fault: f.Of(name)}
 	for i := 0; i+1 < len(more); i += 2 {
 		switch more[i] {
@@ -182,20 +182,20 @@ func nextKey(c *edge.Call, status int) string {
 
 // Render responds with a template. A file, such as "queue.html", gets the page layout. A defined block is sent alone.
 func (g *Web) Render(c *edge.Call, status int, name string, v View) error {
-	if c.Who != nil {
+	if c.Caller != nil {
 		roles := c.Self().Roles
-		v.Who = &visitor{ID: c.Who.User, Name: c.Who.Name, Handle: c.Who.Handle, Moderates: roles.Moderates(),
-			Operates: roles.Has(domain.RoleOperator), RightsWithheld: c.StaffRightsWithheld(), Picture: g.ownPicture(c)}
+		v.Visitor = &visitor{ID: c.Caller.User, Name: c.Caller.Name, Handle: c.Caller.Handle, IsModerator: roles.Moderates(),
+			IsOperator: roles.Has(domain.RoleOperator), RightsWithheld: c.StaffRightsWithheld(), Picture: g.ownPicture(c)}
 		if c.Suspended() {
-			v.Who.Suspended = c.Who.Suspended
+			v.Visitor.Suspended = c.Caller.Suspended
 		}
 		if s := c.Sanction(); s != nil && s.Kind >= domain.SanctionPremoderate {
-			v.Who.Sanction = s
+			v.Visitor.Sanction = s
 		}
 		if err := c.CheckApproval(); err != nil {
-			v.Who.Unapproved = edge.Sentence(err)
+			v.Visitor.Unapproved = edge.Sentence(err)
 		}
-		v.Who.muted = c.Restricted(domain.SanctionMute) || c.Who.Approval != ""
+		v.Visitor.muted = c.Restricted(domain.SanctionMute) || c.Caller.Approval != ""
 	} else if edge.IsTarget(c.Route) {
 		v.Here = string(c.RequestURI())
 	}
@@ -204,8 +204,8 @@ func (g *Web) Render(c *edge.Call, status int, name string, v View) error {
 	}
 	v.Leave = v.Token
 	v.Stale = c.IsStale()
-	if c.Route.PreSession && c.Who != nil {
-		v.Leave = g.CSRF.Token(edge.SessionBinding(c.Who))
+	if c.Route.PreSession && c.Caller != nil {
+		v.Leave = g.CSRF.Token(edge.SessionBinding(c.Caller))
 	}
 	if v.Token != "" {
 		v.Key = nextKey(c, status)
@@ -223,8 +223,8 @@ func (g *Web) Render(c *edge.Call, status int, name string, v View) error {
 	v.Branding, v.Metadata = g.brandingView(c), g.metadataOf(c, status, &v)
 	v.Action = string(c.RequestURI())
 	v.Sent = g.TakeSent(c, status)
-	if c.Who != nil {
-		moderated, _ := c.Reach(edge.Moderator) // no page fails because its navigation is incomplete
+	if c.Caller != nil {
+		moderated, _ := c.AccessibleSpaces(edge.Moderator) // no page fails because its navigation is incomplete
 		if inAdminArea(c, moderated) {
 			v.Admin = g.adminNavOf(c, moderated)
 			v.countIn = v.Admin.Space.Slug
@@ -284,7 +284,7 @@ func (g *Web) failPage(c *edge.Call, status int, detail string) {
 		detail = edge.Details[status]
 	}
 	title := cmp.Or(titles[status], "Request failed")
-	if status == http.StatusForbidden && c.Who != nil && !c.Route.NonMembers && c.Excluded() {
+	if status == http.StatusForbidden && c.Caller != nil && !c.Route.NonMembers && c.Excluded() {
 		title = "This forum is private"
 	}
 
@@ -307,16 +307,16 @@ func typedIn(c *edge.Call) []string {
 	return c.Sent.Typed()
 }
 
-// formFaults converts an error that the user can correct or retry into a status and messages for the form. ok is false
+// formErrors converts an error that the user can correct or retry into a status and messages for the form. ok is false
 // for errors that need an error page.
-func (g *Web) formFaults(c *edge.Call, err error) (status int, f *Faults, ok bool) {
+func (g *Web) formErrors(c *edge.Call, err error) (status int, f *FormErrors, ok bool) {
 	e, ok := AsError(err)
 	if !ok {
 		return 0, nil, false
 	}
 	switch e.Kind {
 	case domain.Invalid:
-		f = &Faults{Fields: e.Fields}
+		f = &FormErrors{Fields: e.Fields}
 		for _, fe := range e.Fields {
 			if fe.Field == "" {
 				f.General = fe.Message
@@ -326,14 +326,14 @@ func (g *Web) formFaults(c *edge.Call, err error) (status int, f *Faults, ok boo
 			f.General = e.Msg
 		}
 	case domain.BadRequest, domain.Conflict, domain.Precondition, domain.TooLarge, domain.Limited, domain.Unavailable:
-		f = &Faults{General: e.Msg}
+		f = &FormErrors{General: e.Msg}
 	case domain.Reused:
-		f = &Faults{General: "You already submitted this form with different content. Submit it again to send both."}
+		f = &FormErrors{General: "You already submitted this form with different content. Submit it again to send both."}
 	case domain.Unauthorized:
 		if !c.Route.PreSession {
 			return 0, nil, false
 		}
-		f = &Faults{General: e.Msg}
+		f = &FormErrors{General: e.Msg}
 	default:
 		return 0, nil, false
 	}
@@ -368,10 +368,10 @@ func ItemCommandForm(c *edge.Call) (id domain.ID, f *edge.Form, meta domain.Meta
 	return id, f, meta, err
 }
 
-// ShowAgain calls show to render a form again if the user can correct or retry the error. It returns any other error
-// unchanged.
-func (g *Web) ShowAgain(c *edge.Call, err error, show func(status int, f *Faults) error) error {
-	if status, f, ok := g.formFaults(c, err); ok {
+// RedisplayForm calls show to render a form again if the user can correct or retry the error. It returns any other
+// error unchanged.
+func (g *Web) RedisplayForm(c *edge.Call, err error, show func(status int, f *FormErrors) error) error {
+	if status, f, ok := g.formErrors(c, err); ok {
 		return show(status, f)
 	}
 	return err

@@ -19,7 +19,7 @@ func (g *Web) ownPicture(c *edge.Call) domain.ID {
 	if !g.ImageUploads(nil) {
 		return domain.ID{}
 	}
-	u, _ := g.Services.Query.User(c.Context(), c.Who.User) // on failure, the header shows the initial
+	u, _ := g.Services.Query.User(c.Context(), c.Caller.User) // on failure, the header shows the initial
 	return u.Picture
 }
 

@@ -15,7 +15,7 @@ func Reason(f *edge.Form, field string) string {
 // TranslatedPolicy returns the policy whose reason a text starts with in one of the site's languages, or none. The
 // comment widget sends a report's reason as its reader saw it.
 func (g *Web) TranslatedPolicy(space, text string) domain.PolicyRef {
-	if !g.Knows(domain.Format6) {
+	if !g.HasFormat(domain.Format6) {
 		return domain.PolicyRef{}
 	}
 	for _, p := range g.Policies(space).Policies {

@@ -35,7 +35,7 @@ func (s SanctionView) CanRestore() bool {
 
 // SanctionViews adds names to sanctions.
 func (g *Web) SanctionViews(c *edge.Call, all ...domain.Sanction) (views []SanctionView) {
-	called := g.Called(c)
+	called := g.NameLookup(c)
 	for i := range all {
 		s := &all[i]
 		v := SanctionView{Sanction: api.SanctionOf(s, c.At), Name: s.ExternalID, ByName: called(s.By),
@@ -74,8 +74,8 @@ func (g *Web) SanctionPanelOf(c *edge.Call, author domain.ID, t *domain.Ticket) 
 	if err != nil {
 		return nil
 	}
-	moderated, _ := c.Reach(edge.Moderator)
-	p := &SanctionPanel{CanApply: author != c.Who.User, CanBan: true,
+	moderated, _ := c.AccessibleSpaces(edge.Moderator)
+	p := &SanctionPanel{CanApply: author != c.Caller.User, CanBan: true,
 		ServerWide: moderated.All && (t == nil || t.Outside == nil)}
 	space := domain.FirstSpace
 	if t != nil && !p.ServerWide {

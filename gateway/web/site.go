@@ -22,8 +22,8 @@ type siteView struct {
 	Excluded   bool // the forum is private, and the viewer is not a member
 }
 
-// Called returns the site's name, or else [Product].
-func (v siteView) Called() string { return cmp.Or(v.Name, Product) }
+// DisplayName returns the site's name, or else [Product].
+func (v siteView) DisplayName() string { return cmp.Or(v.Name, Product) }
 
 // Site returns this node's copy of the site settings. The caller must not modify it.
 func (g *Web) Site() *domain.Site {
@@ -43,7 +43,7 @@ func (g *Web) SenderName() string {
 func (g *Web) siteOf(c *edge.Call) siteView {
 	v := siteView{Site: g.Site(), SendsEmail: g.Services.Mail != nil, Excluded: c.Excluded()}
 	if a := &v.Announcement; a.Shown(c.At) && !v.Excluded {
-		if away, _ := edge.OneCookie(&c.Request.Header, g.AwayName()); string(away) != announcementKey(a.Since) {
+		if away, _ := edge.OneCookie(&c.Request.Header, g.DismissalCookieName()); string(away) != announcementKey(a.Since) {
 			v.News = a
 		}
 	}
@@ -56,9 +56,9 @@ func announcementKey(since time.Time) string { return strconv.FormatInt(since.Un
 // dismissalAge is the lifetime of the cookie that dismisses an announcement: one year, in seconds.
 const dismissalAge = 365 * 24 * 60 * 60
 
-// PutAway dismisses the current announcement in the caller's browser, if key identifies it.
-func (g *Web) PutAway(c *edge.Call, key string) {
+// DismissAnnouncement dismisses the current announcement in the caller's browser, if key identifies it.
+func (g *Web) DismissAnnouncement(c *edge.Call, key string) {
 	if key == announcementKey(g.Site().Announcement.Since) {
-		g.WriteCookie(c, g.AwayName(), key, dismissalAge)
+		g.WriteCookie(c, g.DismissalCookieName(), key, dismissalAge)
 	}
 }

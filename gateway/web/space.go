@@ -9,13 +9,13 @@ import (
 
 // spaceView is the space that a page is in.
 type spaceView struct {
-	Slug, Name, Link    string // empty for the first space
-	Description         string
-	Public              bool
-	Moderates, Operates bool   // the viewer's roles in the space
-	Tab                 string // the current tab of the space's navigation
-	Others              bool   // the navigation links to the list of categories and spaces
-	CanStartThread      bool
+	Slug, Name, Link        string // empty for the first space
+	Description             string
+	Public                  bool
+	IsModerator, IsOperator bool   // the viewer's roles in the space
+	Tab                     string // the current tab of the space's navigation
+	Others                  bool   // the navigation links to the list of categories and spaces
+	CanStartThread          bool
 }
 
 // Home returns the path of the space's thread list.
@@ -52,9 +52,9 @@ func InSpace(slug string) string {
 func (g *Web) setSpace(c *edge.Call, v *View) {
 	if s := c.Space; s != nil && c.Route.Where != edge.OfTicket {
 		v.Space = spaceView{Slug: s.Slug, Name: s.Name, Link: s.Link, Public: s.Public, Description: s.Description,
-			Moderates: c.Viewer().Moderates, Operates: c.Operates(), Tab: v.Tab}
+			IsModerator: c.Viewer().Moderates, IsOperator: c.IsOperator(), Tab: v.Tab}
 		v.Tab = "spaces"
 	}
 	v.Space.CanStartThread = c.MayStartThread(c.Space)
-	v.Space.Others = c.Operates() || g.AnySpace() || len(g.Categories()) > 0
+	v.Space.Others = c.IsOperator() || g.AnySpace() || len(g.Categories()) > 0
 }

@@ -26,7 +26,7 @@ func (g *Web) StatementIn(s *domain.Statement, tag string) *api.Statement {
 	if s == nil {
 		return nil
 	}
-	l := g.Speech(tag)
+	l := g.Language(tag)
 	out := &api.Statement{ID: s.ID, Restriction: s.Restriction, Space: s.Space, ServerWide: s.ServerWide, Kind: s.Kind,
 		Subject: s.Subject, Revision: s.Rev, At: s.At.UTC(), Until: s.Until.UTC(), Source: s.Source, Points: s.Points,
 		AutomatedDetection: s.AutomatedDetection, AutomatedDecision: s.AutomatedDecision, Reversed: s.Reversed,

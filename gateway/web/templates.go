@@ -41,7 +41,7 @@ func templateFuncs(a *assets, l *translation.Language) template.FuncMap {
 		"share":       Share,
 		"percent":     func(score uint16) int { return int(score) * 100 / domain.FullScore },
 		"each":        Each,
-		"thin":        Thin,
+		"thin":        PrecisePercent,
 		"few":         badgeCount,
 		"passed":      passed,
 		"average":     func(sum, n uint64) string { return Decimal(PerCall(sum, n)) },

@@ -277,8 +277,8 @@ func PerCall(sum, n uint64) float64 { return float64(sum) / float64(max(n, 1)) }
 // Decimal formats a number with one decimal place.
 func Decimal(f float64) string { return strconv.FormatFloat(f, 'f', 1, 64) }
 
-// Thin formats a possibly tiny fraction as a percentage with three decimal places.
-func Thin(f float64) string {
+// PrecisePercent formats a possibly tiny fraction as a percentage with three decimal places.
+func PrecisePercent(f float64) string {
 	const least = 0.00001
 	if f > 0 && f < least {
 		return "< 0.001%"

@@ -16,7 +16,7 @@ func (g *Handlers) setNewFormat(c *edge.Call, cmd *domain.SetWebhook, name strin
 	if err != nil || cmd.Format == "" {
 		return err
 	}
-	if err := c.Needs(domain.Format9); err != nil { // an older node would send CloudEvents to the chat
+	if err := c.RequireFormat(domain.Format9); err != nil { // an older node would send CloudEvents to the chat
 		return err
 	}
 

@@ -76,7 +76,7 @@ func (g *Handlers) createChat(c *edge.Call, f *edge.Form, meta domain.Meta) erro
 	entered := readChatForm(f)
 	w, err := g.createFromChatForm(c, entered, strings.TrimSpace(f.Get("chat_url")), meta)
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, faults *web.Faults) error {
+		return g.RedisplayForm(c, err, func(status int, faults *web.FormErrors) error {
 			return g.showAll(c, status, listView{Form: formOf("", nil), Chat: entered}, withChatURLField(faults))
 		})
 	}
@@ -85,7 +85,7 @@ func (g *Handlers) createChat(c *edge.Call, f *edge.Form, meta domain.Meta) erro
 	if sent, err := g.test(c, w.ID, domain.Meta{}); err == nil {
 		notice = g.awaitTest(c.Context(), w.ID, sent.Number)
 	}
-	return web.SeeNotice(c, "/webhooks/"+w.ID.String(), notice)
+	return web.RedirectWithFlash(c, "/webhooks/"+w.ID.String(), notice)
 }
 
 func (g *Handlers) createFromChatForm(c *edge.Call, f chatForm, url string, meta domain.Meta) (domain.Webhook, error) {
@@ -107,15 +107,15 @@ func (g *Handlers) changeChat(c *edge.Call, id domain.ID, f *edge.Form, meta dom
 	}
 
 	if _, err := g.change(c, id, &in, meta); err != nil {
-		return g.ShowAgain(c, err, func(status int, faults *web.Faults) error {
+		return g.RedisplayForm(c, err, func(status int, faults *web.FormErrors) error {
 			return g.show(c, status, "", nil, withChatURLField(faults))
 		})
 	}
-	return web.SeeNotice(c, "/webhooks/"+id.String(), "edited")
+	return web.RedirectWithFlash(c, "/webhooks/"+id.String(), "edited")
 }
 
 // withChatURLField moves the faults of the API's field "url" to the chat form's input.
-func withChatURLField(faults *web.Faults) *web.Faults {
+func withChatURLField(faults *web.FormErrors) *web.FormErrors {
 	faults.Fields = slices.Clone(faults.Fields)
 	for i := range faults.Fields {
 		if faults.Fields[i].Field == "url" {

@@ -77,7 +77,7 @@ func (g *Handlers) ListPage(c *edge.Call) error {
 }
 
 // showAll renders the list of webhooks. out has the values of the forms.
-func (g *Handlers) showAll(c *edge.Call, status int, out listView, faults *web.Faults) error {
+func (g *Handlers) showAll(c *edge.Call, status int, out listView, faults *web.FormErrors) error {
 	all, err := g.all(c)
 	if err != nil {
 		return err
@@ -92,7 +92,7 @@ func (g *Handlers) showAll(c *edge.Call, status int, out listView, faults *web.F
 		out.Webhooks = append(out.Webhooks, webhookView{g.view(&all[i])})
 	}
 
-	v := web.View{Title: "Webhooks", Tab: "programs", Faults: faults, Data: &out}
+	v := web.View{Title: "Webhooks", Tab: "programs", Errors: faults, Data: &out}
 	return g.Render(c, status, "webhooks.html", v)
 }
 
@@ -140,7 +140,7 @@ func (g *Handlers) Page(c *edge.Call) error { return g.show(c, http.StatusOK, ""
 
 // show renders a webhook's page. secret is set only when it was just created. If f is not nil, it replaces the stored
 // values in the form.
-func (g *Handlers) show(c *edge.Call, status int, secret string, f *form, faults *web.Faults) error {
+func (g *Handlers) show(c *edge.Call, status int, secret string, f *form, faults *web.FormErrors) error {
 	w, err := g.find(c)
 	if err != nil {
 		return err
@@ -175,7 +175,7 @@ func (g *Handlers) show(c *edge.Call, status int, secret string, f *form, faults
 			next = c.Next(here, strconv.FormatUint(entries[i].Number, 10))
 		}
 	}
-	v := web.View{Title: "Webhook", Tab: "programs", Faults: faults, Data: &out}
+	v := web.View{Title: "Webhook", Tab: "programs", Errors: faults, Data: &out}
 	web.Links(c, &v, here, page, next)
 	return g.Render(c, status, "webhook.html", v)
 }
@@ -195,7 +195,7 @@ func (g *Handlers) CreateForm(c *edge.Call) error {
 	space := f.Get("space")
 	w, err := g.create(c, &api.NewWebhook{URL: &url, Events: &events, Space: space}, meta)
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error {
+		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error {
 			entered := formOf(url, events)
 			entered.Space = space
 			return g.showAll(c, status, listView{Form: entered}, fs)
@@ -220,12 +220,12 @@ func (g *Handlers) handleWebhookForm(
 		return err
 	}
 	if err := do(f, meta, id); err != nil {
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.show(c, status, "", nil, fs) })
+		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.show(c, status, "", nil, fs) })
 	}
 	if done == "hook-deleted" {
-		return web.SeeNotice(c, "/webhooks"+web.InSpace(c.Slug()), done)
+		return web.RedirectWithFlash(c, "/webhooks"+web.InSpace(c.Slug()), done)
 	}
-	return web.SeeNotice(c, "/webhooks/"+id.String(), done)
+	return web.RedirectWithFlash(c, "/webhooks/"+id.String(), done)
 }
 
 // ChangeForm changes a webhook's URL and event types.
@@ -241,12 +241,12 @@ func (g *Handlers) ChangeForm(c *edge.Call) error {
 	url := f.Get("url")
 	events := edge.OrEmpty(f.Values["event"])
 	if _, err := g.change(c, id, &api.NewWebhook{URL: &url, Events: &events}, meta); err != nil {
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error {
+		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error {
 			entered := formOf(url, events)
 			return g.show(c, status, "", &entered, fs)
 		})
 	}
-	return web.SeeNotice(c, "/webhooks/"+id.String(), "edited")
+	return web.RedirectWithFlash(c, "/webhooks/"+id.String(), "edited")
 }
 
 // SwitchForm enables or disables a webhook.
@@ -270,7 +270,7 @@ func (g *Handlers) RotateForm(c *edge.Call) error {
 	}
 	w, err := g.rotate(c, id, meta)
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.show(c, status, "", nil, fs) })
+		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.show(c, status, "", nil, fs) })
 	}
 	return g.show(c, http.StatusOK, g.secret(&w), nil, nil)
 }
@@ -283,14 +283,14 @@ func (g *Handlers) TestForm(c *edge.Call) error {
 	}
 	sent, err := g.test(c, id, meta)
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.show(c, status, "", nil, fs) })
+		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.show(c, status, "", nil, fs) })
 	}
 
 	notice := "hook-tested"
 	if w, err := g.find(c); err == nil && w.IsChat() {
 		notice = g.awaitTest(c.Context(), id, sent.Number)
 	}
-	return web.SeeNotice(c, "/webhooks/"+id.String(), notice)
+	return web.RedirectWithFlash(c, "/webhooks/"+id.String(), notice)
 }
 
 // ReplayForm redelivers all events since the selected one.

@@ -65,7 +65,7 @@ func (g *Handlers) follow(s *edge.Stream, w *bufio.Writer, hook domain.ID, last 
 			domain.ListWebhookEvents{ID: hook, From: last, Limit: streamBatchSize})
 		cancel()
 		if err != nil {
-			s.Goodbye(w) // the client reconnects
+			s.SendEnd(w) // the client reconnects
 			return
 		}
 		if len(entries) > 0 || time.Since(wrote) >= s.Timing.Heartbeat {
@@ -84,7 +84,7 @@ func (g *Handlers) follow(s *edge.Stream, w *bufio.Writer, hook domain.ID, last 
 			}
 			wrote = time.Now()
 		}
-		if !g.GoesOn(s, w) {
+		if !g.ContinueStream(s, w) {
 			return
 		}
 	}

@@ -54,14 +54,14 @@ func (g *Handlers) Create(c *edge.Call) error {
 }
 
 func (g *Handlers) create(c *edge.Call, in *api.NewWebhook, m domain.Meta) (domain.Webhook, error) {
-	if err := c.Needs(domain.WebhookFormat); err != nil {
+	if err := c.RequireFormat(domain.WebhookFormat); err != nil {
 		return domain.Webhook{}, err
 	}
-	if err := c.Choose(in.Space); err != nil {
+	if err := c.SelectSpace(in.Space); err != nil {
 		return domain.Webhook{}, err
 	}
 
-	cmd := domain.SetWebhook{Meta: m, By: c.Who.Principal(), ID: c.NewID(0, m), New: true, URL: in.URL,
+	cmd := domain.SetWebhook{Meta: m, By: c.Caller.Principal(), ID: c.NewID(0, m), New: true, URL: in.URL,
 		Events: in.Events, On: in.Enabled, Space: c.Slug()}
 	if err := g.setNewFormat(c, &cmd, in.Format); err != nil {
 		return domain.Webhook{}, err
@@ -75,7 +75,7 @@ func (g *Handlers) create(c *edge.Call, in *api.NewWebhook, m domain.Meta) (doma
 }
 
 func (g *Handlers) audit(c *edge.Call, what string, w *domain.Webhook) {
-	g.Audit(c, slog.LevelWarn, what, c.Who.User, slog.String("webhook", w.ID.String()), slog.String("url", w.URL))
+	g.Audit(c, slog.LevelWarn, what, c.Caller.User, slog.String("webhook", w.ID.String()), slog.String("url", w.URL))
 }
 
 // List returns the webhooks that the caller may see.
@@ -92,10 +92,10 @@ func (g *Handlers) List(c *edge.Call) error {
 }
 
 func (g *Handlers) all(c *edge.Call) ([]domain.Webhook, error) {
-	if err := c.Needs(domain.WebhookFormat); err != nil {
+	if err := c.RequireFormat(domain.WebhookFormat); err != nil {
 		return nil, err
 	}
-	operated, err := c.Narrowed(edge.Operator)
+	operated, err := c.SelectedSpaces(edge.Operator)
 	if err != nil {
 		return nil, err
 	}
@@ -150,7 +150,7 @@ func (g *Handlers) Change(c *edge.Call) error {
 
 // command checks that the cluster supports webhooks, and parses a command for the webhook in the request's path.
 func (g *Handlers) command(c *edge.Call, in any) (id domain.ID, m domain.Meta, err error) {
-	if err := c.Needs(domain.WebhookFormat); err != nil {
+	if err := c.RequireFormat(domain.WebhookFormat); err != nil {
 		return id, m, err
 	}
 	return c.Command(in)
@@ -162,7 +162,7 @@ func (g *Handlers) change(
 	in *api.NewWebhook,
 	m domain.Meta,
 ) (domain.Webhook, error) {
-	cmd := domain.SetWebhook{Meta: m, By: c.Who.Principal(), ID: id, URL: in.URL, Events: in.Events, On: in.Enabled}
+	cmd := domain.SetWebhook{Meta: m, By: c.Caller.Principal(), ID: id, URL: in.URL, Events: in.Events, On: in.Enabled}
 	if err := g.keepFormat(c, &cmd, in); err != nil {
 		return domain.Webhook{}, err
 	}
@@ -187,7 +187,7 @@ func (g *Handlers) Delete(c *edge.Call) error {
 }
 
 func (g *Handlers) delete(c *edge.Call, id domain.ID, m domain.Meta) error {
-	err := g.Services.Webhooks.DeleteWebhook(c.Context(), domain.WebhookCommand{Meta: m, By: c.Who.Principal(), ID: id})
+	err := g.Services.Webhooks.DeleteWebhook(c.Context(), domain.WebhookCommand{Meta: m, By: c.Caller.Principal(), ID: id})
 	if err == nil {
 		g.audit(c, "webhook deleted", &domain.Webhook{ID: id})
 	}
@@ -212,7 +212,7 @@ func (g *Handlers) Rotate(c *edge.Call) error {
 func (g *Handlers) rotate(c *edge.Call, id domain.ID, m domain.Meta) (domain.Webhook, error) {
 	w, err := g.Services.Webhooks.RotateWebhook(
 		c.Context(),
-		domain.WebhookCommand{Meta: m, By: c.Who.Principal(), ID: id},
+		domain.WebhookCommand{Meta: m, By: c.Caller.Principal(), ID: id},
 	)
 	if err == nil {
 		g.audit(c, "webhook secret rotated", &w)
@@ -236,7 +236,7 @@ func (g *Handlers) Test(c *edge.Call) error {
 func (g *Handlers) test(c *edge.Call, id domain.ID, m domain.Meta) (domain.WebhookEntry, error) {
 	e, err := g.Services.Webhooks.TestWebhook(
 		c.Context(),
-		domain.WebhookCommand{Meta: m, By: c.Who.Principal(), ID: id},
+		domain.WebhookCommand{Meta: m, By: c.Caller.Principal(), ID: id},
 	)
 	return e, domain.Wrap("gateway.testWebhook", err)
 }
@@ -268,7 +268,7 @@ func (g *Handlers) replay(
 		)
 	}
 	w, err := g.Services.Webhooks.ReplayWebhook(c.Context(), domain.ReplayWebhook{Since: in.Since, Event: in.Event,
-		WebhookCommand: domain.WebhookCommand{Meta: m, By: c.Who.Principal(), ID: id}})
+		WebhookCommand: domain.WebhookCommand{Meta: m, By: c.Caller.Principal(), ID: id}})
 	if err == nil {
 		g.audit(c, "webhook sends again", &w)
 	}

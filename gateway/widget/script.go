@@ -61,11 +61,11 @@ func Script(c *edge.Call) error {
 	header.Set("Cross-Origin-Resource-Policy", "cross-origin")
 	header.Set("Access-Control-Allow-Origin", "*") // for type="module" and crossorigin
 	header.Set("Vary", "Accept-Encoding")
-	if c.Unchanged(s.etag) {
+	if c.CheckNotModified(s.etag) {
 		return nil
 	}
 	c.SetContentType("text/javascript; charset=utf-8")
-	if c.TakesGzip() {
+	if c.AcceptsGzip() {
 		header.SetContentEncoding("gzip")
 		c.Response.SetBodyRaw(s.gzip)
 	} else {

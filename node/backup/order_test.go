@@ -22,7 +22,7 @@ func (*orderedSource) Shards() []backup.Shard {
 }
 func (*orderedSource) Freeze(context.Context, backup.Shard, string, time.Time) error { return nil }
 func (*orderedSource) Thaw(context.Context, backup.Shard, string) error              { return nil }
-func (s *orderedSource) Cut(_ context.Context, shard backup.Shard, _ string) (io.ReadCloser, error) {
+func (s *orderedSource) Snapshot(_ context.Context, shard backup.Shard, _ string) (io.ReadCloser, error) {
 	s.opened = append(s.opened, shard)
 	return io.NopCloser(nil), nil
 }

@@ -39,7 +39,7 @@ func (oneShard) Freeze(context.Context, Shard, string, time.Time) error { return
 func (oneShard) Thaw(context.Context, Shard, string) error              { return nil }
 func (oneShard) Secrets(context.Context) ([]byte, error)                { return []byte("signing keys"), nil }
 
-func (o oneShard) Cut(_ context.Context, s Shard, _ string) (io.ReadCloser, error) {
+func (o oneShard) Snapshot(_ context.Context, s Shard, _ string) (io.ReadCloser, error) {
 	var stream bytes.Buffer
 	w := pairs.NewWriter(&stream, uint16(s.ID()))
 	random := rand.NewChaCha8([32]byte{1})

@@ -34,9 +34,9 @@ type Source interface {
 	// Freeze and Thaw call the actor of the shard's leader. After Unavailable, they may or may not have taken effect.
 	Freeze(ctx context.Context, s Shard, id string, until time.Time) error
 	Thaw(ctx context.Context, s Shard, id string) error
-	// Cut opens a snapshot of a replica that has applied the freeze with the given ID. The snapshot's contents are
-	// fixed when Cut returns. It stays readable until the context of [Begin] ends, and the caller must close it.
-	Cut(ctx context.Context, s Shard, id string) (io.ReadCloser, error)
+	// Snapshot opens a snapshot of a replica that has applied the freeze with the given ID. The snapshot's contents are
+	// fixed when Snapshot returns. It stays readable until the context of [Begin] ends, and the caller must close it.
+	Snapshot(ctx context.Context, s Shard, id string) (io.ReadCloser, error)
 	// Secrets returns the cluster's keys, in the encoding that [control.RestoreValue] takes.
 	Secrets(ctx context.Context) ([]byte, error)
 }
@@ -88,7 +88,7 @@ func Begin(ctx context.Context, src Source, o Options) (r *Running, err error) {
 		return r, domain.Wrap(op, err)
 	}
 	for _, s := range r.shards {
-		c, err := src.Cut(ctx, s, id)
+		c, err := src.Snapshot(ctx, s, id)
 		if err != nil {
 			return r, domain.Wrap(op, err)
 		}

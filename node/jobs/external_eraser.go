@@ -46,7 +46,7 @@ func (x externalContent) EraseExternal(ctx context.Context, m domain.Meta, ids d
 	defer cancel()
 	for ; ctx.Err() == nil; pause(ctx, erasurePoll) {
 		if pending, err := x.ErasurePending(ctx, ids.Erasure()); err == nil && !pending {
-			return x.r.AwaitCurrent(ctx, x.r.Lists.WaitFor) == nil, nil
+			return x.r.AwaitCurrent(ctx, x.r.ReadModel.WaitFor) == nil, nil
 		}
 	}
 	return false, nil

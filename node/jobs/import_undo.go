@@ -198,7 +198,7 @@ func (u importUndoer) removeAccounts(ctx context.Context, q importlog.Query) (do
 	}
 	var unused []domain.ID
 	for _, id := range accounts {
-		items, err := u.Lists.AuthorItemsIn(ctx, "", id)
+		items, err := u.ReadModel.AuthorItemsIn(ctx, "", id)
 		if err != nil {
 			return done, err
 		}

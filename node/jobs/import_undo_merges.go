@@ -15,12 +15,12 @@ type undoSurveys map[domain.Slot][]domain.ID
 // holdsMergedThread reports whether a post must outlive an undo, because a page would otherwise lose a thread that was
 // merged into it. A merged thread with a page of its own returns to that page instead.
 func (u importUndoer) holdsMergedThread(ctx context.Context, id, post domain.ID, known undoSurveys) (bool, error) {
-	thread := u.Lists.ThreadOf(post)
+	thread := u.ReadModel.ThreadOf(post)
 	if thread.Root != post {
 		return false, nil
 	}
 	for _, merged := range thread.Merged {
-		links, err := u.Lists.PageLinksTo(ctx, merged)
+		links, err := u.ReadModel.PageLinksTo(ctx, merged)
 		if err != nil {
 			return false, err
 		}

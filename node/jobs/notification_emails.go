@@ -89,7 +89,7 @@ func (f *emailFeed) follow(ctx context.Context) error {
 			continue
 		}
 		last := shard.Cursor{Epoch: at.Epoch, Seq: events[len(events)-1].Seq}
-		if err = f.r.Lists.Wait(ctx, f.position(last)); err == nil {
+		if err = f.r.ReadModel.Wait(ctx, f.position(last)); err == nil {
 			err = f.r.Gateway.QueueEmails(ctx, events)
 		}
 	}

@@ -44,9 +44,9 @@ type Runner struct {
 	Images     *images.Service
 	Feeds      Feeds
 
-	Query   *query.Projection
-	Lists   Lists // Query, or an older read model while Query is rebuilt
-	Gateway Gateway
+	Query     *query.Projection
+	ReadModel Lists // Query, or an older read model while Query is rebuilt
+	Gateway   Gateway
 
 	erasureBegun chan struct{} // wakes the erasure job
 	imagesErased chan struct{} // wakes the image cleanup

@@ -17,14 +17,14 @@ func (r *Runner) suspensionSync() Job {
 	sanctions := moderation.NewSanctions(r.System, r.Users)
 	adopted := false
 	return Job{Name: "suspension sync", Every: suspensionPoll, Step: func(ctx context.Context) (bool, error) {
-		stale, err := r.Lists.StaleBans()
+		stale, err := r.ReadModel.StaleBans()
 		for i := range stale {
 			err = errors.Join(err, sanctions.SyncSuspension(ctx, stale[i].ID, r.Now()))
 		}
 		if adopted || err != nil || r.CatchingUp() {
 			return false, err
 		}
-		suspended, err := r.Lists.SuspendedAccounts(r.Now())
+		suspended, err := r.ReadModel.SuspendedAccounts(r.Now())
 		for _, user := range suspended {
 			err = errors.Join(err, sanctions.AdoptSuspension(ctx, user, r.Now()))
 		}

@@ -151,16 +151,16 @@ func (r *Reports) RememberDiskFailures(remembered []DiskFailure) {
 }
 
 // Latest returns every node's latest report, including expired ones.
-func (r *Reports) Latest() map[string]placement.Heard {
+func (r *Reports) Latest() map[string]placement.ReceivedReport {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	out := map[string]placement.Heard{}
+	out := map[string]placement.ReceivedReport{}
 	for _, w := range r.diskFailures() {
 		said := domain.NodeReport{Node: w.Node, Incarnation: w.Incarnation, DiskError: w.DiskError}
-		out[w.Node] = placement.Heard{Report: said, At: w.At.UTC()}
+		out[w.Node] = placement.ReceivedReport{Report: said, At: w.At.UTC()}
 	}
 	for node, h := range r.last {
-		out[node] = placement.Heard{Report: h.report, At: h.at.UTC(), Alive: r.now().Sub(h.at) < aliveFor}
+		out[node] = placement.ReceivedReport{Report: h.report, At: h.at.UTC(), Alive: r.now().Sub(h.at) < aliveFor}
 	}
 	return out
 }

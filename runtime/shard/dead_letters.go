@@ -62,7 +62,7 @@ func (a *Actor) park(b *batch, d *delivery, ev *domain.Event, cause error) {
 		"from", l.Shard, "seq", l.Seq, "error", cause)
 }
 
-// countDeadLetters refreshes the cached count that [Actor.Parked] returns.
+// countDeadLetters refreshes the cached count that [Actor.DeadLetterCount] returns.
 func (a *Actor) countDeadLetters() {
 	if !a.leading {
 		return
@@ -73,8 +73,8 @@ func (a *Actor) countDeadLetters() {
 	a.parked.Store(n)
 }
 
-// Parked returns the number of dead letters as of a few seconds ago. It is 0 unless this replica leads.
-func (a *Actor) Parked() int64 { return a.parked.Load() }
+// DeadLetterCount returns the number of dead letters as of a few seconds ago. It is 0 unless this replica leads.
+func (a *Actor) DeadLetterCount() int64 { return a.parked.Load() }
 
 // letterHandlers returns the dead-letter operations for a service.
 func (a *Actor) letterHandlers(spec *Spec) []Handler {

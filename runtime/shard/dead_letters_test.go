@@ -65,7 +65,7 @@ func TestLetterIsDeliveredAgain(t *testing.T) {
 		t.Errorf("not an operator: %+v", r)
 	}
 	restart()
-	if n := w.actors["tally"].Parked(); n != 1 {
+	if n := w.actors["tally"].DeadLetterCount(); n != 1 {
 		t.Errorf("%d letters after a restart, want 1", n)
 	}
 	c := w.redeliver(id)
@@ -80,7 +80,7 @@ func TestLetterIsDeliveredAgain(t *testing.T) {
 	if r := w.ask("tally", OpRedeliver, w.redeliver(id)); domain.KindOf(r.Err) != domain.NotFound {
 		t.Errorf("another command: %+v", r)
 	}
-	if n := w.count("tally", 1); n != 3 || len(w.letters()) != 0 || w.actors["tally"].Parked() != 0 {
+	if n := w.count("tally", 1); n != 3 || len(w.letters()) != 0 || w.actors["tally"].DeadLetterCount() != 0 {
 		t.Errorf("%d events were counted, want 3", n)
 	}
 }

@@ -250,7 +250,7 @@ func TestBackupHasEarlyWrites(t *testing.T) {
 	if err := a.Freeze(t.Context(), "backup", time.UnixMilli(w.now.Load()).Add(time.Minute)); err != nil {
 		t.Fatal(err)
 	}
-	cut, err := a.Cut("backup")
+	cut, err := a.Snapshot("backup")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -24,7 +24,7 @@ func (w *world) at() time.Time { return time.UnixMilli(w.now.Load()) }
 
 func (w *world) cut(service, id string) (CutInfo, error) {
 	w.t.Helper()
-	c, err := w.actors[service].Cut(id)
+	c, err := w.actors[service].Snapshot(id)
 	if err != nil {
 		return CutInfo{}, err
 	}

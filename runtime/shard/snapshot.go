@@ -14,17 +14,17 @@ import (
 	"ticketing/runtime/store"
 )
 
-// A Cut is a snapshot of a shard's state, taken during a [Freeze]. It must be closed before the store is.
-type Cut struct {
+// A Snapshot is a copy of a shard's state, taken during a [Freeze]. It must be closed before the store is.
+type Snapshot struct {
 	shard store.ShardID
 	view  *pebble.Snapshot
 	spec  Spec
 }
 
-// Cut takes a snapshot of this replica, which need not be the leader. It returns Unavailable if the replica has not
-// applied the freeze with the given id, or if that freeze has ended, because the snapshot would then be inconsistent
-// with those of other shards.
-func (a *Actor) Cut(id string) (*Cut, error) {
+// Snapshot takes a snapshot of this replica, which need not be the leader. It returns Unavailable if the replica has
+// not applied the freeze with the given id, or if that freeze has ended, because the snapshot would then be
+// inconsistent with those of other shards.
+func (a *Actor) Snapshot(id string) (*Snapshot, error) {
 	view := a.log.DB().NewSnapshot()
 	meta, err := readMeta(view, a.shard)
 	var applied uint64
@@ -36,13 +36,13 @@ func (a *Actor) Cut(id string) (*Cut, error) {
 		err = domain.Errorf(domain.Unavailable, "Shard %v is not frozen on this node.", a.shard)
 	}
 	if err != nil {
-		return nil, domain.Wrap("shard.Cut", errors.Join(err, view.Close()))
+		return nil, domain.Wrap("shard.Snapshot", errors.Join(err, view.Close()))
 	}
-	return &Cut{a.shard, view, a.cfg.Spec()}, nil
+	return &Snapshot{a.shard, view, a.cfg.Spec()}, nil
 }
 
 // WriteTo writes the snapshot in the format of [ReadCut], after passing state values through [Spec.Redact].
-func (c *Cut) WriteTo(w io.Writer) (int64, error) {
+func (c *Snapshot) WriteTo(w io.Writer) (int64, error) {
 	n := &countingWriter{w: w}
 	var redact func(k, v []byte) ([]byte, error)
 	if c.spec.Redact != nil {
@@ -58,7 +58,7 @@ func (c *Cut) WriteTo(w io.Writer) (int64, error) {
 }
 
 // Close releases the database snapshot.
-func (c *Cut) Close() error { return c.view.Close() }
+func (c *Snapshot) Close() error { return c.view.Close() }
 
 type countingWriter struct {
 	w       io.Writer

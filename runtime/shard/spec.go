@@ -29,7 +29,8 @@ type Spec struct {
 	HasDeletedData func(v *View, reply EncodedReply) bool
 	// Export, if set, emits the whole state as the events that create it, to bootstrap a [Projection].
 	Export func(v *View, emit func(domain.EventData) error) error
-	// Redact, if set, removes secrets from a state value before it is written to a [Cut], which leaves the cluster.
+	// Redact, if set, removes secrets from a state value before it is written to a [Snapshot], which leaves the
+	// cluster.
 	Redact func(k Key, value []byte) ([]byte, error)
 	// Eraser, if set, adds the operations that erase external content, and the index that they search.
 	Eraser *Eraser

@@ -241,7 +241,7 @@ var foreign = map[string][]string{
 
 const module = "ticketing"
 
-func TestArrows(t *testing.T) {
+func TestImportRules(t *testing.T) {
 	root := filepath.Join("..", "..")
 	files := 0
 	err := filepath.WalkDir(root, func(path string, d fs.DirEntry, err error) error {
@@ -355,8 +355,8 @@ func anyWithin(path string, prefixes []string) bool {
 	return false
 }
 
-// TestArrowsBite proves that the check can fail.
-func TestArrowsBite(t *testing.T) {
+// TestImportRulesRejectViolations proves that the check can fail.
+func TestImportRulesRejectViolations(t *testing.T) {
 	for _, tc := range [][2]string{
 		{"actors/posts", "github.com/tetratelabs/wazero"}, {"gateway", "ticketing/actors/posts"},
 		{"domain", "github.com/fxamacker/cbor/v2"},

@@ -36,7 +36,7 @@ func (c *Cluster) retry(t *testing.T, user *Client, key string, q staffRequest) 
 // Staff actions in four services, one of them with two commands, continue while the audit log's leader is killed. Every
 // request is also sent a second time.
 func TestAuditLogSurvivesAKill(t *testing.T) {
-	beside(t)
+	parallel(t)
 	c := Start(t, Options{})
 	op, ada := c.Operator(), c.SignUp(c.anyLive(), "ada")
 	created := func(path string, body any) string {

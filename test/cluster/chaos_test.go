@@ -22,7 +22,7 @@ func fromEnv(name string, otherwise uint64) uint64 {
 // long as it says. What they see is linearizable, item by item; afterwards the replicas are the same bytes, and
 // everything acknowledged is there once.
 func TestChaosIsLinearizable(t *testing.T) {
-	beside(t)
+	parallel(t)
 	chaos(t, Options{})
 }
 

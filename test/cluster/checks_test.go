@@ -77,7 +77,7 @@ func (c *checker) missing(n *Node) int64 {
 }
 
 func TestChecksAcrossLeaderChanges(t *testing.T) {
-	beside(t)
+	parallel(t)
 	c := startChecker(t, 3)
 	leader := c.Leader("moderation", 0)
 	front := c.anyBut(leader)
@@ -102,7 +102,7 @@ func TestChecksAcrossLeaderChanges(t *testing.T) {
 
 // A leader that is cut off does not know of a ban that the others have acknowledged, so it must give no verdict.
 func TestCutOffLeaderMissesNoSanction(t *testing.T) {
-	beside(t)
+	parallel(t)
 	c := startChecker(t, 3)
 	leader := c.Leader("moderation", 0)
 	c.until("the leader gives verdicts", func() bool { return c.check(t.Context(), leader) != nil })
@@ -130,7 +130,7 @@ func TestCutOffLeaderMissesNoSanction(t *testing.T) {
 }
 
 func TestSingleNodeKeepsChecksAtShutdown(t *testing.T) {
-	beside(t)
+	parallel(t)
 	c := startChecker(t, 1)
 	n := c.anyLive()
 	c.during(n, func() {})

@@ -10,7 +10,7 @@ import (
 // A leader that is cut off from the others while clients write through it acknowledges nothing that
 // is lost when it is killed.
 func TestLeaderIsCutOff(t *testing.T) {
-	beside(t)
+	parallel(t)
 	c := Start(t, Options{})
 	inside, outside := c.NewLoad("inside"), c.NewLoad("outside")
 	for round := range rounds(failovers) {

@@ -15,7 +15,7 @@ import (
 // A node whose disk is slow, fails, or is full harms nobody but itself: it ends with one clear line where it must, the others go on, and it comes
 // back without a loss.
 func TestDisks(t *testing.T) {
-	beside(t)
+	parallel(t)
 	needsStrace(t)
 	c := Start(t, Options{Disks: true, Config: diskTimeout})
 	l := c.NewLoad("disks")

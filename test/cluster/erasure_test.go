@@ -19,7 +19,7 @@ const (
 // The leader of the moderation shard is killed while it erases one author and removes the content of another. Both
 // finish without a further request, and a mute takes effect on the surviving nodes.
 func TestErasureAndSanctionsSurviveAKill(t *testing.T) {
-	beside(t)
+	parallel(t)
 	c := Start(t, Options{Shards: 1})
 	op, ada := c.Operator(), c.SignUp(c.anyLive(), "ada")
 	op.must(t, c.anyLive(), http.StatusCreated, "POST", "/api/spaces", map[string]string{"slug": "game", "name": "Game"},

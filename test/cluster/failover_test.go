@@ -13,7 +13,7 @@ const failoverLimit = 3 * time.Second
 
 // A leader that is killed under load is replaced, and nothing that was acknowledged is lost.
 func TestLeaderIsKilled(t *testing.T) {
-	beside(t)
+	parallel(t)
 	c := Start(t, Options{})
 	l := c.NewLoad("failover")
 	var outages []time.Duration

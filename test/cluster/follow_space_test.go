@@ -7,7 +7,7 @@ import (
 
 // A follow of a space survives the loss of its leader, and every node lists a new post and its comment once.
 func TestSpaceFollowerIsNotifiedOnEveryNode(t *testing.T) {
-	beside(t)
+	parallel(t)
 	c := Start(t, Options{Shards: shards})
 	leader := c.Leader("users", 0)
 	other := c.anyBut(leader)

@@ -19,7 +19,7 @@ import (
 
 // Every node gets each generation of the rules, or says why it cannot use it.
 func TestGenerations(t *testing.T) {
-	beside(t)
+	parallel(t)
 	c := Start(t, Options{})
 	c.through(t, c.NewLoad("generations"), []episode{
 		{"changes", swappedRules},

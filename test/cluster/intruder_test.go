@@ -25,7 +25,7 @@ import (
 // Whoever should not be there, and whatever should not be sent, is refused at a node's real port and logged once; the
 // node lives, and goes on serving.
 func TestIntruders(t *testing.T) {
-	beside(t)
+	parallel(t)
 	c := Start(t, Options{Nodes: 1})
 	n := c.Node("n1")
 	l := c.NewLoad("intruders")

@@ -13,7 +13,7 @@ import (
 // A node that does not fit is refused with exit code 1 and one line that says why; it leaves no record of a cluster,
 // and a record that it has stays as it is. A join token works once, for the name that it was made for, and in its time.
 func TestMisfitsAreRefused(t *testing.T) {
-	beside(t)
+	parallel(t)
 	c := Start(t, Options{Nodes: 1})
 	n := c.Add()
 	t.Run("tokens", func(t *testing.T) { tokens(t, c, n) })

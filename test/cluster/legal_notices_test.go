@@ -13,7 +13,7 @@ import (
 // The node that took a decision is killed before the email is sent. The sender gets the answer from another, and the
 // totals are exact.
 func TestNoticeIsAnsweredAcrossFailover(t *testing.T) {
-	beside(t)
+	parallel(t)
 	mails := mailtest.New(t, mailtest.Plain)
 	c := Start(t, Options{Shards: 1, Config: fmt.Sprintf(
 		"smtp:\n  url: smtp://%s\n  from: noreply@example.org\npublic:\n  url: https://example.org\n", mails.Addr)})

@@ -11,7 +11,7 @@ import (
 // Users like a comment while its shard's leader is killed, and repeat every request that failed. Each counts once on
 // every node, including the killed one after its restart. A lock that the dead leader acknowledged holds.
 func TestLikesCountOnceAcrossFailover(t *testing.T) {
-	beside(t)
+	parallel(t)
 	c := Start(t, Options{Shards: shards})
 	users := make([]*Client, 4)
 	for i := range users {

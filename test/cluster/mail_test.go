@@ -11,7 +11,7 @@ import (
 // A mail that the mail server does not take at once reaches its reader, once, although the node that was asked for it
 // is killed.
 func TestMailOutlivesItsNode(t *testing.T) {
-	beside(t)
+	parallel(t)
 	mails := mailtest.New(t, mailtest.Plain)
 	c := Start(t, Options{Shards: shards, Config: fmt.Sprintf("smtp:\n  url: smtp://%s\n  from: noreply@example.org\n", mails.Addr) +
 		"public:\n  url: https://example.org\n"})

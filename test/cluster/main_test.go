@@ -7,9 +7,9 @@ import (
 
 func TestMain(m *testing.M) { os.Exit(Run(m)) }
 
-// beside lets a test run beside others: clusters mostly wait. In make chaos, where limits of time count, each has the
+// parallel lets a test run beside others: clusters mostly wait. In make chaos, where limits of time count, each has the
 // machine for itself.
-func beside(t *testing.T) {
+func parallel(t *testing.T) {
 	t.Helper()
 	if !chaotic() {
 		t.Parallel()

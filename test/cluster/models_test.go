@@ -10,7 +10,7 @@ import (
 
 // The node that calls an external model is killed while calls are in progress and more requests are queued.
 func TestModelRequestsSurviveAKilledLeader(t *testing.T) {
-	beside(t)
+	parallel(t)
 	c := Start(t, Options{})
 	fake, resume := fakemodel.Start(t), make(chan struct{})
 	fake.Script(func(r fakemodel.Request) fakemodel.Reply {

@@ -12,7 +12,7 @@ import (
 // The node that turns events into emails is killed. The follow survives, and its successor repeats the recent events
 // without repeating their emails.
 func TestFollowerGetsEachEmailOnceAcrossFailover(t *testing.T) {
-	beside(t)
+	parallel(t)
 	mails := mailtest.New(t, mailtest.Plain)
 	c := Start(t, Options{Shards: shards, Config: fmt.Sprintf(
 		"smtp:\n  url: smtp://%s\n  from: noreply@example.org\npublic:\n  url: https://example.org\n", mails.Addr)})

@@ -18,7 +18,7 @@ import (
 // One cluster goes through what its operators do to it; load runs meanwhile, and at the end everything that was ever
 // acknowledged is there.
 func TestOperations(t *testing.T) {
-	beside(t)
+	parallel(t)
 	c := Start(t, Options{Config: "log: debug\n"}) // which has the steps of placement
 	c.through(t, c.NewLoad("operations"), []episode{
 		{"rolling restart", rollingRestart},

@@ -16,7 +16,7 @@ import (
 
 // A cluster loses a node, and then its majority.
 func TestOutages(t *testing.T) {
-	beside(t)
+	parallel(t)
 	c := Start(t, Options{Shards: shards})
 	l := c.NewLoad("outages")
 	c.through(t, l, []episode{
@@ -27,7 +27,7 @@ func TestOutages(t *testing.T) {
 
 // Another one goes through the life of a rule.
 func TestRules(t *testing.T) {
-	beside(t)
+	parallel(t)
 	c := Start(t, Options{})
 	c.through(t, c.NewLoad("rules"), []episode{{"from a first version to a bad one", ruleLife}})
 }

@@ -15,7 +15,7 @@ import (
 // on with all that it had, and takes writes and a new node. Those that were lost are started with their data after all: they are a majority of what
 // they know, and serve, and end as soon as one of them reaches the survivor; started beside it they end at once.
 func TestRecovery(t *testing.T) {
-	beside(t)
+	parallel(t)
 	c := Start(t, Options{})
 	survivor, others := c.Nodes()[0], c.Nodes()[1:]
 	kept, lost := c.NewLoad("kept"), c.NewLoad("lost")

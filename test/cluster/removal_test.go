@@ -16,7 +16,7 @@ import (
 // One cluster of six nodes loses some of them; load runs meanwhile, and at the end everything that was ever
 // acknowledged is there. Then it loses all but one, which has only a part.
 func TestSixNodes(t *testing.T) {
-	beside(t)
+	parallel(t)
 	c := Start(t, Options{Nodes: 6})
 	l := c.NewLoad("six")
 	c.through(t, l, []episode{

@@ -12,7 +12,7 @@ import (
 // of shards, which two more join. All that was acknowledged before the backup is on every node; writes go on, and one
 // of the three may be killed.
 func TestRestoredClusterGrows(t *testing.T) {
-	beside(t)
+	parallel(t)
 	old := Start(t, Options{})
 	l := old.NewLoad("restored")
 	path := filepath.Join(t.TempDir(), "backup.tar.zst")

@@ -8,7 +8,7 @@ import (
 
 // An invitation's uses and an author's links hold on every node, also after their shard's leader is killed.
 func TestInvitationsAndLinksAcrossFailover(t *testing.T) {
-	beside(t)
+	parallel(t)
 	c := Start(t, Options{Shards: shards})
 	operator, anyone := c.Operator(), c.SignUp(c.anyLive(), "anyone")
 	operator.must(t, c.anyLive(), http.StatusCreated, "POST", "/api/spaces", map[string]string{"slug": "game",

@@ -22,7 +22,7 @@ import (
 // with one line that says so, and its next start removes the part. Killed in the middle of another one, it gets a third, and ends the same bytes as the
 // others.
 func TestInterruptedSnapshots(t *testing.T) {
-	beside(t)
+	parallel(t)
 	c := Start(t, Options{Shards: 1, Disks: true})
 	l := c.NewLoad("snapshot")
 	victim := c.anyBut(c.Leader("posts", 0))

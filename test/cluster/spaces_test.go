@@ -7,7 +7,7 @@ import (
 
 // Rules and members of a space count on every node, and go on doing so when the one dies that leads control.
 func TestSpacesSurviveANode(t *testing.T) {
-	beside(t)
+	parallel(t)
 	c := Start(t, Options{})
 	op, ada, keys := c.Operator(), c.SignUp(c.anyLive(), "ada"), 0
 	send := func(n *Node, want int, method, path string, body any) Reply {

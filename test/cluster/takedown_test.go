@@ -13,7 +13,7 @@ import (
 // that leads the comment: it happens once, the author has one notice with the reason, and an appeal brings the comment
 // back.
 func TestTakeDown(t *testing.T) {
-	beside(t)
+	parallel(t)
 	before := OfFormat(t, domain.UndoFormat)
 	c := Start(t, Options{Shards: shards, Program: before})
 	nodes := c.Nodes()

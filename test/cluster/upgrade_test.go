@@ -18,7 +18,7 @@ import (
 // an operator said so, and from then on the old program is refused. TICKETING_OLD_BINARY names the program to begin
 // with, such as one of an earlier version.
 func TestRollingUpgrade(t *testing.T) {
-	beside(t)
+	parallel(t)
 	before, next := os.Getenv("TICKETING_OLD_BINARY"), Next(t)
 	c := Start(t, Options{Shards: shards, Program: before})
 	l := c.NewLoad("upgrade")

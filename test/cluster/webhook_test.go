@@ -54,7 +54,7 @@ func (r *receiver) told() (n int, wrong string) {
 // A receiver is away while people write and the node dies that sends to it. When it is back it hears of every revision,
 // in the order of each item.
 func TestWebhooksSurviveANode(t *testing.T) {
-	beside(t)
+	parallel(t)
 	c := Start(t, Options{})
 	in := &receiver{away: true, items: map[string][]uint32{}, seen: map[string]bool{}}
 	server := httptest.NewServer(in)

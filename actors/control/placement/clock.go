@@ -14,7 +14,7 @@ const ClockLimit = 10 * time.Second
 
 // Clocks returns how far each live node's clock is ahead of the median, which a single outlier cannot distort. It
 // returns nil if fewer than two nodes have reported a time.
-func Clocks(heard map[string]Heard) map[string]time.Duration {
+func Clocks(heard map[string]ReceivedReport) map[string]time.Duration {
 	ahead := map[string]time.Duration{}
 	var all []time.Duration
 	for node, h := range heard {

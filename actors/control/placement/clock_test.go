@@ -26,13 +26,13 @@ func TestClocks(t *testing.T) {
 		"an older program's": {map[string]time.Duration{"n1": 0, "n2": 0, "n3": time.Duration(-1 << 62)}, ""},
 	} {
 		c := scene(t, "n1 up", "n2 up", "n3 up", "control/0 9: n1* n2 n3")
-		heard := map[string]Heard{}
+		heard := map[string]ReceivedReport{}
 		for node, ahead := range tc.ahead {
 			r := c.reports[node]
 			if r.Clock = at.Add(ahead); ahead < -time.Hour {
 				r.Clock = time.Time{}
 			}
-			heard[node] = Heard{r, at, true}
+			heard[node] = ReceivedReport{r, at, true}
 		}
 		var clocks []string
 		for _, f := range Status(c.m, heard, time.Hour).Faults {
@@ -76,7 +76,7 @@ func TestWrongClockLeadsNothing(t *testing.T) {
 // Others lead for a node without room. When too few have any, that is what operators read.
 func TestFullDisk(t *testing.T) {
 	c := scene(t, "n1 up", "n2 up", "n3 up", "posts/0 5: n1* n2.1 n3.1")
-	heard := map[string]Heard{}
+	heard := map[string]ReceivedReport{}
 	for i, want := range []string{
 		"The disk of node n1 is full: other nodes lead its shards until disk space is freed.",
 		"The disk of node n2 is full: the server is read-only until disk space is freed.",
@@ -86,7 +86,7 @@ func TestFullDisk(t *testing.T) {
 		r.DiskFull = true
 		c.reports[node] = r
 		for node, r := range c.reports {
-			heard[node] = Heard{r, time.UnixMilli(0), true}
+			heard[node] = ReceivedReport{r, time.UnixMilli(0), true}
 		}
 		if got := Status(c.m, heard, time.Hour).Faults; len(got) != i+1 || got[i] != want {
 			t.Errorf("%q", got)
@@ -100,10 +100,10 @@ func TestFullDisk(t *testing.T) {
 // A certificate that nobody renews is told of while its node answers.
 func TestLateCertificate(t *testing.T) {
 	c := scene(t, "n1 up", "n2 up")
-	heard := map[string]Heard{}
+	heard := map[string]ReceivedReport{}
 	for node, r := range c.reports {
 		r.CertificateError = "the certificate for other nodes expires on 2027-01-03"
-		heard[node] = Heard{r, time.UnixMilli(0), node == "n1"}
+		heard[node] = ReceivedReport{r, time.UnixMilli(0), node == "n1"}
 	}
 	want := "Renew a certificate on node n1: the certificate for other nodes expires on 2027-01-03."
 	if got := Status(c.m, heard, time.Hour).Faults; len(got) != 2 || got[1] != want {
@@ -114,9 +114,9 @@ func TestLateCertificate(t *testing.T) {
 // After the loss of one node an operator reads one line, and not one for each shard.
 func TestOneNodeIsOneFault(t *testing.T) {
 	c := scene(t, "n1 up", "n2 up", "n3 up silent", "control/0 9: n1* n2 n3!", "posts/0 9: n1* n2 n3!", "posts/1 9: n1 n2* n3!")
-	heard := map[string]Heard{"n3": {domain.NodeReport{Node: "n3", Incarnation: 3}, time.UnixMilli(0), false}}
+	heard := map[string]ReceivedReport{"n3": {domain.NodeReport{Node: "n3", Incarnation: 3}, time.UnixMilli(0), false}}
 	for node, r := range c.reports {
-		heard[node] = Heard{r, time.UnixMilli(0), true}
+		heard[node] = ReceivedReport{r, time.UnixMilli(0), true}
 	}
 	want := "Node n3 has been unreachable since 1970-01-01T00:00:00Z. Shards missing its vote: 3. " +
 		"Start it, or run cluster remove --dead if it is permanently lost."

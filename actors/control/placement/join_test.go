@@ -134,10 +134,10 @@ func TestJoinMovesFewLeaders(t *testing.T) {
 }
 
 // heard returns the reports as those of nodes that are alive.
-func (c *cluster) heard() map[string]Heard {
-	all := map[string]Heard{}
+func (c *cluster) heard() map[string]ReceivedReport {
+	all := map[string]ReceivedReport{}
 	for node, r := range c.reports {
-		all[node] = Heard{Report: r, Alive: true}
+		all[node] = ReceivedReport{Report: r, Alive: true}
 	}
 	return all
 }

@@ -345,11 +345,11 @@ func TestOldIncarnationIsNotHeard(t *testing.T) {
 func TestStatus(t *testing.T) {
 	c := scene(t, "n1 up", "n2 up broken", "n3 up silent", "control/0 9: n1* n2.1 n3.2!", "posts/0 9+7: n1 n2.3* n3.4?@3", "posts/1 9: n1 n2.5!")
 	at := time.UnixMilli(1_700_000_000_000).UTC()
-	heard := map[string]Heard{}
+	heard := map[string]ReceivedReport{}
 	for node, r := range c.reports {
-		heard[node] = Heard{r, at, true}
+		heard[node] = ReceivedReport{r, at, true}
 	}
-	heard["n3"] = Heard{domain.NodeReport{Node: "n3", Incarnation: 3, Ready: true, DiskFree: 7}, at, false}
+	heard["n3"] = ReceivedReport{domain.NodeReport{Node: "n3", Incarnation: 3, Ready: true, DiskFree: 7}, at, false}
 	st := Status(c.m, heard, time.Hour)
 	want := []string{
 		"Node n2 could not prepare the rule set: broken",
@@ -385,7 +385,7 @@ func TestLagIsAFault(t *testing.T) {
 	groups := c.reports["n1"].Groups
 	groups[0].Lag, groups[0].Slowest = 90*time.Minute+time.Second/3, "tickets/2"
 	groups[1].Lag, groups[1].Slowest = time.Minute, "query/0"
-	st := Status(c.m, map[string]Heard{"n1": {c.reports["n1"], time.Time{}, true}}, time.Hour)
+	st := Status(c.m, map[string]ReceivedReport{"n1": {c.reports["n1"], time.Time{}, true}}, time.Hour)
 	if want := []string{"tickets/2 is lagging behind control/0: its oldest unprocessed event is 1h30m0s old."}; !reflect.DeepEqual(st.Faults, want) {
 		t.Errorf("%q", st.Faults)
 	}

@@ -7,15 +7,15 @@ import (
 	"ticketing/domain"
 )
 
-// Heard holds a node's latest report and its arrival time.
-type Heard struct {
+// ReceivedReport holds a node's latest report and its arrival time.
+type ReceivedReport struct {
 	Report domain.NodeReport
 	At     time.Time
 	Alive  bool // the report is recent
 }
 
 // Alive returns the reports of the live nodes, for [Plan].
-func Alive(heard map[string]Heard) map[string]domain.NodeReport {
+func Alive(heard map[string]ReceivedReport) map[string]domain.NodeReport {
 	reports := map[string]domain.NodeReport{}
 	for node, h := range heard {
 		if h.Alive {
@@ -27,7 +27,7 @@ func Alive(heard map[string]Heard) map[string]domain.NodeReport {
 
 // Status combines the cluster map and the reports into a status for operators. retention is how long consumed events
 // are kept. A consumer that lags by more than that is reported as a fault.
-func Status(m domain.ClusterMap, heard map[string]Heard, retention time.Duration) domain.ClusterStatus {
+func Status(m domain.ClusterMap, heard map[string]ReceivedReport, retention time.Duration) domain.ClusterStatus {
 	pl := newPlanner(m, Alive(heard), DefaultLimits(), nil)
 	st := domain.ClusterStatus{Cluster: m.Cluster, Version: m.Version, Replication: m.Replication, Shards: m.Shards,
 		Format: m.Format, Common: m.Common(),
@@ -66,7 +66,7 @@ func Status(m domain.ClusterMap, heard map[string]Heard, retention time.Duration
 	return st
 }
 
-func (pl *planner) nodeStatus(m *domain.Member, heard map[string]Heard) domain.NodeStatus {
+func (pl *planner) nodeStatus(m *domain.Member, heard map[string]ReceivedReport) domain.NodeStatus {
 	n := domain.NodeStatus{Node: m.Node, State: m.State, Address: m.Address, Version: m.Version,
 		Alive: pl.alive[m.Node] != nil}
 	if h, ok := heard[m.Node]; ok && h.Report.Incarnation == m.Incarnation {

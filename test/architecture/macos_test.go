@@ -11,8 +11,9 @@ import (
 	"ticketing/test/testutil/shortrun"
 )
 
-// TestLaptops: the program is whole on macOS too. Types are checked, nothing is compiled, which would take minutes.
-func TestLaptops(t *testing.T) {
+// TestCompilesForMacOS: the program is whole on macOS too. Types are checked, nothing is compiled, which would take
+// minutes.
+func TestCompilesForMacOS(t *testing.T) {
 	shortrun.Skip(t, "type-checks the server and its dependencies")
 	all, err := packages.Load(&packages.Config{
 		Mode: packages.NeedName | packages.NeedCompiledGoFiles | packages.NeedImports | packages.NeedDeps | packages.NeedTypes | packages.NeedTypesSizes | packages.NeedSyntax,
