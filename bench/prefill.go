@@ -127,7 +127,7 @@ func (b *bencher) prefill(ctx context.Context, n int, r *Report) error {
 			return fmt.Errorf("prefill: the server accepts no comments: %v", chunk.Errors)
 		}
 		chunks = append(chunks, chunk)
-		stored = stored + int(chunk.Figures.Accepted)
+		stored += int(chunk.Figures.Accepted)
 		all := median(chunks)
 		all.Figures.Accepted, r.Prefill = float64(stored), &all
 	}

@@ -54,7 +54,7 @@ func (o *removalDetector) look(ctx context.Context, n *Node) {
 	last := (*peer.Refused)(nil)
 	for range others {
 		if r := <-refusals; r != nil {
-			refused = refused + 1
+			refused++
 			last = r
 		}
 	}

@@ -115,7 +115,7 @@ func RequireFormat(format int, c *domain.SetRule) error {
 
 // withRule returns the next generation of a set, with the rule added or replaced. It does not modify the original.
 func withRule(set domain.RuleSet, rule domain.Rule, at time.Time) domain.RuleSet {
-	set.Generation = set.Generation + 1
+	set.Generation++
 	set.At = at
 	rule.Changed = set.Generation
 	set.Rules = slices.Clone(set.Rules)

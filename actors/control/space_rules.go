@@ -88,8 +88,8 @@ func FitsSpace(format int, set *domain.RuleSet) error {
 			shadowSize += len(r.Shadow.Config)
 		}
 		if !r.Idle() {
-			rules = rules + 1
-			size = size + len(r.Config)
+			rules++
+			size += len(r.Config)
 		}
 	}
 

@@ -78,8 +78,8 @@ func trimSuggestions(tx *shard.Tx, all *stock) {
 		var old domain.Suggestion
 		decode(&old)
 		oldest = append(oldest, old)
-		count = count - 1
-		bytes = bytes - len(old.Text)
+		count--
+		bytes -= len(old.Text)
 		return count > 0 || bytes > 0
 	})
 	for i := range oldest {

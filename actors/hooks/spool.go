@@ -176,7 +176,7 @@ func recordAttempt(tx *shard.Tx, w *domain.Webhook, r *domain.Delivered) string 
 	switch {
 	case r.Attempt.Error == "":
 		d.State = domain.DeliveryDelivered
-		w.Delivered = w.Delivered + 1
+		w.Delivered++
 		w.ArrivedAt = r.Attempt.At
 		w.FailingAt = time.Time{}
 		w.Failure = ""

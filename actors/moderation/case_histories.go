@@ -25,7 +25,7 @@ func (r *pageReader) addHistory(c *Case, evidence domain.ID) bool {
 	key = key[:len(key)-2]
 	r.decisions.Scan(key, key, func(k shard.Key, val []byte) bool {
 		c.History = append(c.History, domain.Decision{})
-		r.size = r.size + len(val)
+		r.size += len(val)
 		return !r.failed(k, r.readComplete(&c.History[len(c.History)-1], val))
 	})
 	return len(c.History) > 0 && c.History[0].ID == evidence

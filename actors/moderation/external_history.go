@@ -127,7 +127,7 @@ func externalHistory(v *shard.View, q *externalHistoryQuery) (h domain.ExternalH
 		if it, ok := loadRevision(v, q.Author, e.Item.ID, e.Item.Rev); ok &&
 			!beingErased(v, q.Author, e.Outside.ItemID()) {
 			h.Items = append(h.Items, it)
-			size = size + len(it.Text.Text) + len(it.Text.ParentText)
+			size += len(it.Text.Text) + len(it.Text.ParentText)
 		}
 		return true
 	})

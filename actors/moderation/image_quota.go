@@ -42,7 +42,7 @@ func chargeQuota(tx *shard.Tx, c *domain.SaveImage) error {
 			domain.MaxUnpublishedImageBytes>>20)}
 	}
 
-	q.Count = q.Count + 1
+	q.Count++
 	q.Space = c.Space
 	if tx.Format() >= domain.Format8 {
 		q.Bytes += size

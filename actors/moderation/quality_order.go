@@ -59,7 +59,7 @@ func draw(all []trialCandidate, reviewer domain.ID, trials []storedTrial) (drawn
 	for _, c := range all {
 		if group := &counts.Groups[c.Group]; c.Trial == all[0].Trial && group.Reviewed < domain.TrialReviews {
 			c.round = group.Reviewed
-			group.Reviewed = group.Reviewed + 1
+			group.Reviewed++
 			drawn = append(drawn, c)
 		}
 	}

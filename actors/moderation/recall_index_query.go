@@ -56,7 +56,7 @@ func (s *service) queryStoppedIndex(v *shard.View, q *stoppedQuery, end domain.S
 		}
 		if q.Summarize {
 			read += r.summarize(p.Summary, p.Next.Slot)
-			p.Next.Slot = p.Next.Slot + 1
+			p.Next.Slot++
 			full = read >= summaryPageRows
 		} else {
 			full = r.list(&p)
@@ -115,7 +115,7 @@ func (r *stoppedReader) list(p *stoppedPage) (full bool) {
 			return false
 		}
 		found = append(found, *e)
-		rows = rows + 1
+		rows++
 		if !e.Reviewed && !e.Edited {
 			open++
 		}

@@ -86,7 +86,7 @@ func (s *service) scanEvidence(v *shard.View, q *stoppedQuery, end domain.Slot) 
 				p.Items = append(p.Items, item)
 			}
 		}
-		looked = looked + page.Looked
+		looked += page.Looked
 		p.Next.After = page.Next
 		if page.Next.IsZero() {
 			p.Next.Slot++

@@ -57,11 +57,11 @@ func removalRound(tx *shard.Tx, s *domain.Sanction) {
 		r.After = item[0].Subject
 		switch {
 		case r.State == domain.ContentRemoving && s.Covers(item[0].Space) && removeItem(tx, s, item):
-			r.Removed = r.Removed + 1
-			changed = changed + 1
+			r.Removed++
+			changed++
 		case r.State == domain.ContentRestoring && restoreItem(tx, s, item): // also if it has moved to another space
-			r.Restored = r.Restored + 1
-			changed = changed + 1
+			r.Restored++
+			changed++
 			removeUnderOtherBan(tx, &item[0])
 		}
 	}
@@ -100,7 +100,7 @@ func nextItems(tx *shard.Tx, author, after domain.ID) (items [][]domain.Decision
 				return false
 			}
 			items = append(items, nil)
-			n = n + 1
+			n++
 		}
 		var d domain.Decision
 		decode(&d)

@@ -73,7 +73,7 @@ func (c *outlineCache) resize(e *outlineEntry, size int) {
 		return
 	}
 	size = min(size, c.maxNodes/4)
-	c.charged = c.charged + size - e.charged
+	c.charged += size - e.charged
 	e.charged = size
 	for c.charged > c.maxNodes {
 		c.removeLocked(c.recent.Back().Value.(*outlineEntry))

@@ -161,7 +161,7 @@ func (t *treeLayout) addReplies(parent *node, depth, budget int) int {
 			budget--
 		}
 		budget = t.addReplies(n, depth+1, budget)
-		remaining = remaining - t.replies(n)
+		remaining -= t.replies(n)
 		rest.after = sortKey{at: n.at}
 	}
 

@@ -195,7 +195,7 @@ func (e entryView) Sentence() sentence {
 	target := e.Target.ID
 	if t := e.Ticket; t != nil {
 		target = ticketSubject(t)
-		before = before + " about the"
+		before += " about the"
 		if e.Action == "ticket.decide" {
 			before = outcomeVerb(t, e.Details["outcome"]) + " the"
 		}

@@ -95,7 +95,7 @@ func (c *Condition) Edit(action string) (focus string) {
 	var target, parent *Condition
 	c.Walk(func(one *Condition) {
 		next = max(next, one.Key+1)
-		count = count + 1
+		count++
 		if strconv.Itoa(one.Key) == key {
 			target = one
 		}

@@ -47,8 +47,8 @@ func (c *Call) SignImage(image *api.Attachment, space string, audience ImageAudi
 	expires := c.At.Truncate(imageTokenStep).Add(2 * imageTokenStep).Unix()
 	query := "?token=" + c.Edge.Cursors.seal(audience.scope(image.ID, space), audience.Viewer(),
 		strconv.FormatInt(expires, 36))
-	image.URL = image.URL + query
-	image.ThumbnailURL = image.ThumbnailURL + query
+	image.URL += query
+	image.ThumbnailURL += query
 }
 
 // SignedAudience returns the audience of a token from [Call.SignImage]. It reports false if the token is invalid or has

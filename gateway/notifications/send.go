@@ -49,7 +49,7 @@ func (g *Handlers) send(ctx context.Context, m *domain.Mail, begin func() error)
 		}
 		if e != nil {
 			entries = append(entries, e)
-			categories = categories | n.Categories
+			categories |= n.Categories
 		}
 	}
 	if len(entries) == 0 {

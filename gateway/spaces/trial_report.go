@@ -53,8 +53,8 @@ func trialReport(results *domain.TrialResults) api.TrialReport {
 		}
 		r.Groups, r.Items, r.Reviewed = append(r.Groups, out), r.Items+t.Items, r.Reviewed+t.Reviewed
 		if g.group.Disagreement() {
-			r.Disagreements = r.Disagreements + t.Items
-			reviewed = reviewed + t.Reviewed
+			r.Disagreements += t.Items
+			reviewed += t.Reviewed
 			r.ReviewsNeeded += max(min(t.Items, domain.TrialReviews)-t.Reviewed, 0)
 		}
 	}

@@ -168,7 +168,7 @@ func (p *recordParser) writeBytes(text []byte) {
 		n++
 	}
 	e.text = append(e.text, text[:n]...)
-	p.size = p.size + n
+	p.size += n
 }
 
 // inCommentText reports whether tags are HTML that the exporter failed to escape.

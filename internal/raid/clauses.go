@@ -130,7 +130,7 @@ func (p *parser) addLink(l link) {
 		t.role = roleAddress
 	}
 	p.terms = append(p.terms, t)
-	p.open.length = p.open.length + length(l.text)
+	p.open.length += length(l.text)
 	p.open.hasLink = true
 }
 

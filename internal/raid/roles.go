@@ -91,8 +91,8 @@ func (p *parser) markQuotes() {
 		if c.quoted {
 			question, address = question || c.end == '?', address || p.hasAddress(c)
 			weight := ownWeight(p.terms[c.from:c.to])
-			quote = quote + weight
-			afterQuestion = afterQuestion + weight
+			quote += weight
+			afterQuestion += weight
 			if c.end == '?' {
 				afterQuestion = 0
 			}

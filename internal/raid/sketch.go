@@ -116,7 +116,7 @@ func hashUnquoted(terms []term) (_ uint32, n int) {
 	for _, t := range terms {
 		if isUnquoted(t) {
 			hash = mix(hash ^ t.hash)
-			n = n + 1
+			n++
 		}
 	}
 	return uint32(hash), n
@@ -134,7 +134,7 @@ func WithoutRoles(c *domain.RaidCandidate) *domain.RaidCandidate {
 	for i, r := range c.Roles {
 		if roleOf(r) == roleOwn {
 			out.Sketch = append(out.Sketch, c.Sketch[2*i:2*i+2]...)
-			weight = weight + int(r&weightMask)
+			weight += int(r & weightMask)
 		}
 	}
 	if weight < minCopy {

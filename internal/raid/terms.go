@@ -93,7 +93,7 @@ func (p *parser) addTerms(text string) (usages usage) {
 			previous = unit{}
 		}
 		units = units[n:]
-		usages = usages | found
+		usages |= found
 	}
 	return usages
 }

@@ -157,7 +157,7 @@ func (c *checked) Read(p []byte) (int, error) {
 	}
 	n := copy(p, c.have[:c.good])
 	c.have = c.have[n:]
-	c.good = c.good - n
+	c.good -= n
 	return n, nil
 }
 

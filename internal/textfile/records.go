@@ -102,8 +102,8 @@ func (r *Records) fill() error {
 		if size <= MaxRecord {
 			r.buf = append(r.buf, bytes.TrimSuffix(part, []byte{'\n'})...)
 		}
-		size = size + len(part)
-		r.fresh = r.fresh + len(part)
+		size += len(part)
+		r.fresh += len(part)
 		if err == nil || (errors.Is(err, io.EOF) && size > 0) {
 			r.buf = append(r.buf, '\n')
 			return nil

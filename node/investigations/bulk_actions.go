@@ -178,7 +178,7 @@ func (v *Service) revert(ctx context.Context,
 		var done moderation.BulkReverted
 		done, err = v.opts.Moderation.RevertBulkAction(ctx, j, at.Bucket)
 		at.Bucket = done.Bucket
-		items = items + done.Rows
+		items += done.Rows
 	}
 	return at, items, err
 }

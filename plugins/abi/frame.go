@@ -148,7 +148,7 @@ func AppendFrame(b []byte, h Header, fields []Field, limit int) []byte {
 		if typ == TypeText {
 			if n > left {
 				n = cut(f.Text, left)
-				typ = typ | typeCut
+				typ |= typeCut
 			}
 			left -= n
 		}

@@ -89,8 +89,8 @@ func lineOrigins(sources []string, mappings string) []string {
 			if len(deltas) < 4 {
 				continue
 			}
-			source = source + deltas[1]
-			line = line + deltas[2]
+			source += deltas[1]
+			line += deltas[2]
 			origin = fmt.Sprintf("%s:%d", sources[source], line+1)
 		}
 		origins = append(origins, origin)
@@ -104,8 +104,8 @@ func decodeVLQ(segment string) (numbers []int) {
 	shift := 0
 	for _, c := range segment {
 		digit := strings.IndexRune(alphabet, c)
-		value = value | digit&31<<shift
-		shift = shift + 5
+		value |= digit & 31 << shift
+		shift += 5
 		if digit&32 == 0 { // the last digit of a number, whose lowest bit is the sign
 			numbers = append(numbers, value>>1*(1-2*(value&1)))
 			value = 0

@@ -165,7 +165,7 @@ func jsonSamples(data []byte, textProperties []string) (samples []Sample, err er
 	counted := 0
 	for d.More() {
 		start := len(data) - len(bytes.TrimLeft(data[d.InputOffset():], " \t\r\n,"))
-		line = line + bytes.Count(data[counted:start], []byte("\n"))
+		line += bytes.Count(data[counted:start], []byte("\n"))
 		counted = start
 		var value any
 		if err := d.Decode(&value); err != nil {

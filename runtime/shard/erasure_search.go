@@ -124,7 +124,7 @@ func (s *searchStep) lookUp(from Key) (next Key, err error) {
 		}
 		if i == len(terms) {
 			i = 0
-			segment = segment + 1
+			segment++
 		}
 		ok = it.SeekGE(store.StateKey(s.view.shard, store.KindErasureIndex,
 			binary.BigEndian.AppendUint32(segmentKey(kind, segment), terms[i])))

@@ -91,7 +91,7 @@ func (r *Replacement) Part(key, value []byte) error {
 				return err
 			}
 		}
-		number = number + 1
+		number++
 		r.parts = 1
 	default:
 		return &BadTable{"parts are missing"}

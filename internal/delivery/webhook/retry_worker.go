@@ -209,7 +209,7 @@ func (w *worker) finishAttempt(l attemptResult) {
 		return
 	}
 	if !j.tried.Before(w.failed) { // the attempt started after the last counted failure
-		w.failures = w.failures + 1
+		w.failures++
 		w.failed = now
 	}
 	j.Delivery.Tries++

@@ -76,7 +76,7 @@ func (t *inkTable) lab(inks [4]uint8) vector {
 			steps[n] = steps[n-1]
 		}
 		steps[n].fraction, steps[n].stride = fraction, stride
-		at = at + i*stride
+		at += i * stride
 		stride = stride * t.points
 	}
 	var v vector
@@ -85,7 +85,7 @@ func (t *inkTable) lab(inks [4]uint8) vector {
 		for i := range v {
 			v[i] += (previous - step.fraction) * t.value(at+i)
 		}
-		at = at + step.stride
+		at += step.stride
 		previous = step.fraction
 	}
 	for i := range v {

@@ -107,7 +107,7 @@ func (r *raster) hashPlane(plane []uint8, stride int) pdq.Result {
 		fromStride := stride
 		if p.dy != 0 {
 			strip.load(plane, stride, r.width, p.x)
-			p.x = p.x - strip.left
+			p.x -= strip.left
 			from = strip.pix
 			fromStride = stripWidth
 		}

@@ -178,7 +178,7 @@ func (f *jpegFrame) bytesPerPixel() float64 {
 	samples := 0
 	most := 1
 	for _, n := range f.blocks {
-		samples = samples + int(n)
+		samples += int(n)
 		most = max(most, int(n))
 	}
 	size := float64(samples) / float64(most)

@@ -44,7 +44,7 @@ func (r *raster) shrink(size image.Point) *image.RGBA {
 		}
 		shrinkRow(out.Pix[y*out.Stride:][:4*width], sums, r.height)
 		clear(sums)
-		y = y + 1
+		y++
 		missing = r.height - (height - weight)
 		if weight < height {
 			accumulate(sums, colors, uint32(height-weight))

@@ -78,7 +78,7 @@ func findHeader(s *splitter) (h header, first error) {
 			return h, nil
 		}
 		first = cmp.Or(first, err)
-		passed = passed + 1
+		passed++
 	}
 	return h, cmp.Or(first, errors.New("the file is empty"))
 }

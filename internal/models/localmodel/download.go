@@ -130,7 +130,7 @@ func (d Download) transfer(ctx context.Context, hub *url.URL, path string, file 
 		return permanentError{fmt.Errorf("the server's file has %d bytes instead of %d", res.ContentLength, file.size)}
 	case status == http.StatusOK: // also from a server that ignores Range
 		offset = 0
-		flags = flags | os.O_TRUNC
+		flags |= os.O_TRUNC
 	case status == http.StatusPartialContent &&
 		strings.HasPrefix(res.Header.Get("Content-Range"), fmt.Sprintf("bytes %d-", offset)):
 	case offset > 0 && (status == http.StatusPartialContent || status == http.StatusRequestedRangeNotSatisfiable):

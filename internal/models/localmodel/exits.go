@@ -72,10 +72,10 @@ func (e *exit) predict(f *Features) (logits Outputs) {
 	for u := range e.Hidden {
 		var a, b, c, d float32 // four sums overlap their latencies
 		for i, w := 0, &e.Hidden[u]; i < len(f)-3; i += 4 {
-			a = a + w[i]*f[i]
-			b = b + w[i+1]*f[i+1]
-			c = c + w[i+2]*f[i+2]
-			d = d + w[i+3]*f[i+3]
+			a += w[i] * f[i]
+			b += w[i+1] * f[i+1]
+			c += w[i+2] * f[i+2]
+			d += w[i+3] * f[i+3]
 		}
 		active := max(0, a+b+c+d+e.HiddenBias[u])
 		for i := range logits {

@@ -65,7 +65,7 @@ func (m *Manual) Search(query string) (results []Result) {
 		}
 		result := Result{URL: found.page.URL, Page: found.page.Title, Excerpt: found.excerpt(terms)}
 		if found.section != found.page.sections[0] {
-			result.URL = result.URL + "#" + found.ID
+			result.URL += "#" + found.ID
 			result.Section = found.Title
 		}
 		results = append(results, result)

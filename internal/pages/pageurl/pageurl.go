@@ -195,7 +195,7 @@ func normalizeText(text string) string {
 		if b == '%' && i+2 < len(text) {
 			if n, err := strconv.ParseUint(text[i+1:i+3], 16, 8); err == nil {
 				b = byte(n)
-				i = i + 2
+				i += 2
 			}
 		}
 		decoded = append(decoded, b)

@@ -36,7 +36,7 @@ func copiesTooMuch(source string) bool {
 		case slices.Contains(formattingElements, t.Data):
 			e := element{t.Data, 1 + len(t.Attr)/2 + size/128}
 			open = append(open, e)
-			weight = weight + e.weight
+			weight += e.weight
 		default:
 			open = append(open, element{name: t.Data})
 		}

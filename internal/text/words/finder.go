@@ -106,7 +106,7 @@ func Join(finders []*Finder) *Finder {
 	sets := 0
 	for _, f := range finders {
 		for _, w := range f.words {
-			w.set = w.set + int32(sets)
+			w.set += int32(sets)
 			w.same = -1
 			all.words = append(all.words, w)
 		}

@@ -101,7 +101,7 @@ func (f *Folder) fold(x *Folded, s string, at *[]int32) {
 		r, n := utf8.DecodeRuneInString(s[i:])
 		if simple < i && f.attaches(s[i:], r) {
 			from = i - utf8.RuneLen(lastRune(s, i))
-			kept = kept - utf8.RuneLen(lastRune(x.Text, kept))
+			kept -= utf8.RuneLen(lastRune(x.Text, kept))
 			x.Text = x.Text[:kept]
 			x.traits = x.traits[:min(kept, len(x.traits))]
 			if at != nil {

@@ -61,7 +61,7 @@ func (t *letterTable) foldSimple(x *Folded, s string, i int) (end int) {
 		case c < utf8.RuneSelf && i+8 <= len(s) && s[i+1] < utf8.RuneSelf && c != 'I':
 			lower, n := lowerPrefix(binary.LittleEndian.Uint64([]byte(s[i : i+8])))
 			b = binary.LittleEndian.AppendUint64(b, lower)[:len(b)+n]
-			i = i + n
+			i += n
 			continue
 		case c < utf8.RuneSelf:
 		case c&0xe0 == 0xc0 && c >= 0xc2 && i+1 < len(s) && s[i+1]&0xc0 == 0x80:
@@ -73,7 +73,7 @@ func (t *letterTable) foldSimple(x *Folded, s string, i int) (end int) {
 				l = &t[r]
 			} else if r <= 0x9fff || (r >= 0xac00 && r <= 0xd7a3) { // Chinese characters and Korean syllables
 				b = append(b, s[i], s[i+1], s[i+2])
-				i = i + 3
+				i += 3
 				continue
 			} else {
 				l = &letter{}
@@ -84,7 +84,7 @@ func (t *letterTable) foldSimple(x *Folded, s string, i int) (end int) {
 		}
 		from := len(b)
 		b = binary.LittleEndian.AppendUint32(b, l.utf8)[:from+int(l.size)]
-		i = i + n
+		i += n
 		changed |= l.changed
 		if l.traits != 0 {
 			x.traits.set(from, len(b), l.traits)

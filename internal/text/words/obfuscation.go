@@ -47,8 +47,8 @@ func (d *Disguise) append(b []byte, x *Folded) []byte {
 		if end == i {
 			r, n := utf8.DecodeRune(folded[i:])
 			put(r, i)
-			i = i + n
-			between = between + 1
+			i += n
+			between++
 			continue
 		}
 		if letters == 1 && others == 0 {

@@ -28,13 +28,13 @@ func WithoutAccents(folded []byte) []byte {
 	for i := 0; i < len(folded); {
 		if c := folded[i]; c < utf8.RuneSelf {
 			out = append(out, c)
-			i = i + 1
+			i++
 		} else if r, n := utf8.DecodeRune(folded[i:]); n == 1 { // invalid UTF-8
 			out = append(out, c)
-			i = i + 1
+			i++
 		} else {
 			out = appendBase(out, r)
-			i = i + n
+			i += n
 		}
 	}
 	return out

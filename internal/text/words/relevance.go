@@ -74,7 +74,7 @@ func Keywords(v Version, title, language string, n int) *Query {
 		p := phrase{units: units[i : i+1], joins: true}
 		if units[i].single && i+1 < len(units) && units[i+1].single && units[i+1].next {
 			p.units = units[i : i+2]
-			i = i + 1
+			i++
 		} else if !units[i].canBePrefix() || units[i].isFunctionWord(language) {
 			continue
 		}

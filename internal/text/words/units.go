@@ -50,7 +50,7 @@ func (u *Units) Unit() []byte {
 				}
 			}
 			u.rest = u.rest[1:]
-			skipped = skipped + 1
+			skipped++
 			continue
 		}
 		r, n := utf8.DecodeRune(u.rest)
@@ -61,7 +61,7 @@ func (u *Units) Unit() []byte {
 			return u.take(u.pictograph(r, n))
 		}
 		u.rest = u.rest[n:]
-		skipped = skipped + 1
+		skipped++
 	}
 	return nil
 }
@@ -98,7 +98,7 @@ func (u *Units) word(r rune, n, skipped int) []byte {
 			break
 		}
 		r = next
-		n = n + size
+		n += size
 		u.unit = appendBase(u.unit, r)
 	}
 	u.rest = u.rest[n:]

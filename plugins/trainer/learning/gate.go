@@ -45,8 +45,8 @@ func passesGate(examples []*Example, margins []float64) bool {
 		}
 		w := weightOf(e)
 		if ours != theirs {
-			sum = sum + math.Copysign(w, margins[i])
-			squares = squares + w*w
+			sum += math.Copysign(w, margins[i])
+			squares += w * w
 		}
 	}
 	consistent := held[Violation] >= 8+4*held[Harmless] || rankSum(examples, margins) > 2

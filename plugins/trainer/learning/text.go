@@ -39,7 +39,7 @@ func questionShare(texts ...string) float64 {
 			if c := text[i]; i+1 < len(text) && text[i+1] > ' ' && c != '\n' { // as in a URL
 				continue
 			} else if c == '?' {
-				asked = asked + i + 1 - start
+				asked += i + 1 - start
 				start = i + 1
 			} else if c == '.' || c == '!' || c == '\n' {
 				start = i + 1

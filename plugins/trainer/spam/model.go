@@ -76,9 +76,9 @@ func appendFeatures(all []uint32, text string) []uint32 {
 		if byte(recent) == 0xd0 && c-0x90 < 0x10 { // Cyrillic capitals
 			c += 0x20
 		} else if byte(recent) == 0xd0 && c-0xa0 < 0x10 {
-			c = c - 0x20
-			recent = recent + 1
-			word = word + 0x100000001b3
+			c -= 0x20
+			recent++
+			word += 0x100000001b3
 		}
 		recent = recent<<8 | uint64(c)
 		switch {
