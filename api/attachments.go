@@ -73,8 +73,15 @@ func AttachmentOf(image *domain.Image) Attachment {
 	if width == 0 {
 		width, height = FitImage(int(image.Width), int(image.Height), FullImageSide)
 	}
-	return Attachment{ID: image.Upload, Alt: image.Alt, Width: width, Height: height, Animated: image.Animated,
-		URL: ImagePath(image.Upload, domain.ImageFull), ThumbnailURL: ImagePath(image.Upload, domain.ImageThumbnail)}
+	return Attachment{
+		ID:           image.Upload,
+		Alt:          image.Alt,
+		Width:        width,
+		Height:       height,
+		Animated:     image.Animated,
+		URL:          ImagePath(image.Upload, domain.ImageFull),
+		ThumbnailURL: ImagePath(image.Upload, domain.ImageThumbnail),
+	}
 }
 
 // AttachmentsOf describes the images of a revision. It returns nil if there are none.

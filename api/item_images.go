@@ -46,8 +46,16 @@ type ItemImageMatch struct {
 // ItemImagesOf describes the images of external content, which may be nil.
 func ItemImagesOf(images *domain.Images) (all []ItemImage) {
 	for _, image := range images.All() {
-		out := ItemImage{Quality: int(image.Quality), Alt: image.Alt, Width: int(image.Width), Height: int(image.Height),
-			Bytes: int(image.Bytes), Format: image.Format, Animated: image.Animated, Stored: !image.Upload.IsZero()}
+		out := ItemImage{
+			Quality:  int(image.Quality),
+			Alt:      image.Alt,
+			Width:    int(image.Width),
+			Height:   int(image.Height),
+			Bytes:    int(image.Bytes),
+			Format:   image.Format,
+			Animated: image.Animated,
+			Stored:   !image.Upload.IsZero(),
+		}
 		if !image.SHA256.IsZero() {
 			out.SHA256 = hex.EncodeToString(image.SHA256[:])
 		}

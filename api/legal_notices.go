@@ -54,9 +54,20 @@ func LegalNoticesOf(notices []domain.LegalNotice) (out []LegalNotice) {
 	for i := range notices {
 		n := &notices[i]
 		d := &notices[i].Details
-		out = append(out, LegalNotice{Reference: n.Reference, CreatedAt: n.CreatedAt.UTC(), Category: n.Category,
-			Outcome: n.Outcome, URL: d.URL, Explanation: d.Explanation, Name: d.Name, Email: d.Email,
-			Confirmed: n.Confirmed, Objection: d.Objection, Replies: d.Replies, SenderHidden: n.SenderHidden})
+		out = append(out, LegalNotice{
+			Reference:    n.Reference,
+			CreatedAt:    n.CreatedAt.UTC(),
+			Category:     n.Category,
+			Outcome:      n.Outcome,
+			URL:          d.URL,
+			Explanation:  d.Explanation,
+			Name:         d.Name,
+			Email:        d.Email,
+			Confirmed:    n.Confirmed,
+			Objection:    d.Objection,
+			Replies:      d.Replies,
+			SenderHidden: n.SenderHidden,
+		})
 	}
 	return out
 }

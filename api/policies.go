@@ -30,8 +30,14 @@ type NewPolicy struct {
 
 // Policy returns the policy with this content and the given ID. It has no version yet.
 func (p *NewPolicy) Policy(id string) domain.Policy {
-	ref := domain.PolicyRef{ID: id, Name: p.Name, Weight: *cmp.Or(p.Weight, new(1)), Severity: p.Severity,
-		Category: p.Category, Law: p.Law}
+	ref := domain.PolicyRef{
+		ID:       id,
+		Name:     p.Name,
+		Weight:   *cmp.Or(p.Weight, new(1)),
+		Severity: p.Severity,
+		Category: p.Category,
+		Law:      p.Law,
+	}
 	return domain.Policy{PolicyRef: ref, Reason: p.Reason, Description: p.Description, Rules: p.Rules}
 }
 

@@ -83,8 +83,15 @@ func ReviewImagesOf(images []domain.Image) []ReviewImage {
 func BlindImagesOf(images []domain.Image) (all []ReviewImage) {
 	for i := range images {
 		img := &images[i]
-		out := ReviewImage{Alt: img.Alt, Width: int(img.Width), Height: int(img.Height), Bytes: int(img.Bytes),
-			Format: img.Format, Animated: img.Animated, Restricted: img.IsRestricted()}
+		out := ReviewImage{
+			Alt:        img.Alt,
+			Width:      int(img.Width),
+			Height:     int(img.Height),
+			Bytes:      int(img.Bytes),
+			Format:     img.Format,
+			Animated:   img.Animated,
+			Restricted: img.IsRestricted(),
+		}
 		if img.Viewable() {
 			out.ID = img.Upload
 			out.URL = ImagePath(img.Upload, domain.ImageFull)

@@ -31,8 +31,15 @@ type Rule struct {
 
 // Change returns a RuleChange with the rule's current settings, as a starting point for an update.
 func (r *Rule) Change() RuleChange {
-	c := RuleChange{Active: r.Active, Config: r.Config, OnFailure: r.OnFailure, Scope: r.Scope,
-		Shadow: r.Shadow.forRequest(), Canary: r.Canary.forRequest(), Signed: &r.Signed}
+	c := RuleChange{
+		Active:    r.Active,
+		Config:    r.Config,
+		OnFailure: r.OnFailure,
+		Scope:     r.Scope,
+		Shadow:    r.Shadow.forRequest(),
+		Canary:    r.Canary.forRequest(),
+		Signed:    &r.Signed,
+	}
 	if r.Limits != (domain.RuleLimits{}) {
 		c.Limits = &r.Limits
 	}

@@ -66,9 +66,23 @@ type SanctionContent struct {
 
 // SanctionOf returns a sanction as moderators see it at a time.
 func SanctionOf(s *domain.Sanction, at time.Time) Sanction {
-	out := Sanction{ID: s.ID, Kind: s.Kind, State: "active", Space: s.Space, ServerWide: s.ServerWide, Reason: s.Reason,
-		Policy: s.Policy.ID, CreatedAt: s.CreatedAt.UTC(), Until: s.Until.UTC(), Automatic: s.Automatic,
-		LiftedAt: s.LiftedAt.UTC(), Appeal: s.Appeal, By: s.By, LiftedBy: s.LiftedBy, Ticket: s.Ticket}
+	out := Sanction{
+		ID:         s.ID,
+		Kind:       s.Kind,
+		State:      "active",
+		Space:      s.Space,
+		ServerWide: s.ServerWide,
+		Reason:     s.Reason,
+		Policy:     s.Policy.ID,
+		CreatedAt:  s.CreatedAt.UTC(),
+		Until:      s.Until.UTC(),
+		Automatic:  s.Automatic,
+		LiftedAt:   s.LiftedAt.UTC(),
+		Appeal:     s.Appeal,
+		By:         s.By,
+		LiftedBy:   s.LiftedBy,
+		Ticket:     s.Ticket,
+	}
 	if !s.LiftedAt.IsZero() {
 		out.State = "lifted"
 	} else if !s.Active(at) {

@@ -127,10 +127,24 @@ type EventRule struct {
 // NewCloudEvent converts an event to the form that webhook receivers get. site is the server's public URL, such as
 // https://example.org. cluster is the cluster secret, which signs appeal links.
 func NewCloudEvent(e *domain.WebhookEvent, site string, cluster []byte) CloudEvent {
-	out := CloudEvent{SpecVersion: "1.0", ID: e.ID, Source: site, Type: e.Type, Time: e.At.UTC(),
-		ContentType: "application/json"}
-	d := EventData{Reason: e.Reason, Decision: e.Decision, Undone: e.Undone, Until: e.Until, Caller: e.Caller,
-		Move: e.Move, Notice: e.Notice, Messages: e.Messages}
+	out := CloudEvent{
+		SpecVersion: "1.0",
+		ID:          e.ID,
+		Source:      site,
+		Type:        e.Type,
+		Time:        e.At.UTC(),
+		ContentType: "application/json",
+	}
+	d := EventData{
+		Reason:   e.Reason,
+		Decision: e.Decision,
+		Undone:   e.Undone,
+		Until:    e.Until,
+		Caller:   e.Caller,
+		Move:     e.Move,
+		Notice:   e.Notice,
+		Messages: e.Messages,
+	}
 	for _, l := range e.Labels {
 		d.Labels = append(d.Labels, VerdictLabel{l.Name, float64(l.Score) / domain.FullScore})
 	}
@@ -138,8 +152,15 @@ func NewCloudEvent(e *domain.WebhookEvent, site string, cluster []byte) CloudEve
 	switch o := e.Outside; {
 	case e.Ticket != nil:
 		t := e.Ticket
-		d.Ticket = &EventTicket{ID: t.Ticket, Kind: t.Kind, Priority: t.Priority, Space: t.Space, Reports: t.Reports,
-			Raid: t.Raid, Escalated: t.Escalated}
+		d.Ticket = &EventTicket{
+			ID:        t.Ticket,
+			Kind:      t.Kind,
+			Priority:  t.Priority,
+			Space:     t.Space,
+			Reports:   t.Reports,
+			Raid:      t.Raid,
+			Escalated: t.Escalated,
+		}
 		out.Subject = t.Ticket.String()
 		d.Link = site + t.Path()
 	case e.Problem != nil:
@@ -159,8 +180,14 @@ func NewCloudEvent(e *domain.WebhookEvent, site string, cluster []byte) CloudEve
 			d.Appeal = site + domain.AppealPath(cluster, e.Decision)
 		}
 	case e.Kind != 0:
-		d.Item = &EventItem{ID: e.Subject.String(), Space: e.Space, Kind: e.Kind, Revision: e.Rev, PostID: e.Post,
-			Author: e.Author.String()}
+		d.Item = &EventItem{
+			ID:       e.Subject.String(),
+			Space:    e.Space,
+			Kind:     e.Kind,
+			Revision: e.Rev,
+			PostID:   e.Post,
+			Author:   e.Author.String(),
+		}
 		out.Subject = e.Subject.String()
 		d.Link = site + domain.ItemPath(e.Kind, e.Subject, e.Post)
 	case e.Rule != "":

@@ -14,8 +14,14 @@ const (
 
 // counts maps each of those counters to its figure.
 func (f *Figures) counts() map[string]*float64 {
-	return map[string]*float64{metricAllocations: &f.Allocations, metricAllocatedBytes: &f.AllocatedBytes,
-		metricReads: &f.Reads, metricSeeks: &f.Seeks, metricSteps: &f.Steps, metricWrites: &f.Writes}
+	return map[string]*float64{
+		metricAllocations:    &f.Allocations,
+		metricAllocatedBytes: &f.AllocatedBytes,
+		metricReads:          &f.Reads,
+		metricSeeks:          &f.Seeks,
+		metricSteps:          &f.Steps,
+		metricWrites:         &f.Writes,
+	}
 }
 
 // addCounts adds the growth of one server's counters.

@@ -32,8 +32,11 @@ type crawlPage struct {
 func newCrawler(server string) *crawler {
 	jar, _ := cookiejar.New(nil) // never fails
 	noRedirect := func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
-	return &crawler{server: server, rec: newRecorder(),
-		client: &http.Client{Jar: jar, Transport: &http.Transport{}, CheckRedirect: noRedirect, Timeout: replyTimeout}}
+	return &crawler{
+		server: server,
+		rec:    newRecorder(),
+		client: &http.Client{Jar: jar, Transport: &http.Transport{}, CheckRedirect: noRedirect, Timeout: replyTimeout},
+	}
 }
 
 // read returns a page, and records its latency. It records a refusal with Retry-After as a failure, and tries again.

@@ -38,9 +38,17 @@ func (b *bencher) disk(ctx context.Context) ([]Phase, error) {
 		return nil, err
 	}
 	n := load.Figures.Accepted
-	return []Phase{b.logged(Phase{Name: "disk after compaction", Group: groupDisk, Errors: load.Errors,
-		Figures: Figures{Accepted: n, Held: load.Figures.Held, DiskBytes: ratio(after.permanent-before.permanent, n),
-			TemporaryBytes: ratio(after.temporary-before.temporary, n)}})}, nil
+	return []Phase{b.logged(Phase{
+		Name:   "disk after compaction",
+		Group:  groupDisk,
+		Errors: load.Errors,
+		Figures: Figures{
+			Accepted:       n,
+			Held:           load.Figures.Held,
+			DiskBytes:      ratio(after.permanent-before.permanent, n),
+			TemporaryBytes: ratio(after.temporary-before.temporary, n),
+		},
+	})}, nil
 }
 
 // footprint stops a standalone server, which flushes its state, measures its databases and starts it again.

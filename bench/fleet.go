@@ -34,8 +34,13 @@ func newFleet(o Options, dir, password string) (f *fleet, err error) {
 	if o.Model != "" {
 		o.ServerArgs = append([]string{"--models.local=" + o.Model}, o.ServerArgs...)
 	}
-	f = &fleet{binary: o.Binary, extra: o.ServerArgs, dir: dir,
-		env: append(os.Environ(), "TICKETING_OPERATOR_EMAIL="+operatorEmail, "TICKETING_OPERATOR_PASSWORD="+password)}
+	f = &fleet{
+		binary: o.Binary,
+		extra:  o.ServerArgs,
+		dir:    dir,
+		env: append(os.Environ(), "TICKETING_OPERATOR_EMAIL="+operatorEmail,
+			"TICKETING_OPERATOR_PASSWORD="+password),
+	}
 	if o.Nodes > 1 {
 		f.authority, err = clusterconfig.Found(clusterconfig.NewID(), time.Now())
 	}
@@ -59,8 +64,14 @@ func (f *fleet) add() (*process, error) {
 			return nil, err
 		}
 	}
-	p := &process{name: c.NodeID, binary: f.binary, env: f.env, url: "http://" + c.HTTP, adminURL: "http://" + c.Admin,
-		peer: c.ClusterListen}
+	p := &process{
+		name:     c.NodeID,
+		binary:   f.binary,
+		env:      f.env,
+		url:      "http://" + c.HTTP,
+		adminURL: "http://" + c.Admin,
+		peer:     c.ClusterListen,
+	}
 	p.args = append([]string{"serve", "--dev", "--data", c.Data, "--http", c.HTTP, "--admin", c.Admin, "--log", c.Log},
 		f.extra...)
 	if f.authority != nil {

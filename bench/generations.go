@@ -115,8 +115,12 @@ func withTerm(config json.RawMessage) (json.RawMessage, error) {
 			kept = append(kept, m)
 		}
 	}
-	kept = append(kept, map[string]any{"label": label, "action": "hold", "detail": "It contains a word that nobody uses.",
-		"words": []string{rand.Text()}})
+	kept = append(kept, map[string]any{
+		"label":  label,
+		"action": "hold",
+		"detail": "It contains a word that nobody uses.",
+		"words":  []string{rand.Text()},
+	})
 	b, err := json.Marshal(kept)
 	if err != nil {
 		return nil, err

@@ -46,7 +46,10 @@ func (b *bencher) join(ctx context.Context, rate float64) (j *Join, err error) {
 		return nil, err
 	}
 	finish := func() error { return nil }
-	j.During, err = b.comments(ctx, "a node joins", phaseOptions{rate: rate, duration: b.o.Duration, sampled: true,
+	j.During, err = b.comments(ctx, "a node joins", phaseOptions{
+		rate:     rate,
+		duration: b.o.Duration,
+		sampled:  true,
 		during: func(running context.Context) error {
 			// It gets replicas long before it listens.
 			joining, cancel := context.WithCancelCause(running)
@@ -65,7 +68,8 @@ func (b *bencher) join(ctx context.Context, rate float64) (j *Join, err error) {
 			for range started { // a server that is being started must not be left behind
 			}
 			return errors.Join(err, context.Cause(joining))
-		}})
+		},
+	})
 	j.CPUSeconds = beyond(j.Before.Figures, j.During.Figures)
 	return j, errors.Join(err, finish())
 }

@@ -68,8 +68,12 @@ func newIntegration(ctx context.Context, operator *client.Client, texts []string
 		}
 		fx.Space = space.Slug
 	}
-	key, err := operator.CreateKey(ctx, client.NewKey{Name: "Benchmark", Space: fx.Space,
-		Scopes: []string{"judge", "moderate"}, ExpiresAt: time.Now().Add(keyLife)})
+	key, err := operator.CreateKey(ctx, client.NewKey{
+		Name:      "Benchmark",
+		Space:     fx.Space,
+		Scopes:    []string{"judge", "moderate"},
+		ExpiresAt: time.Now().Add(keyLife),
+	})
 	if err != nil {
 		return nil, fmt.Errorf("creating an API key: %w", err)
 	}

@@ -126,8 +126,14 @@ func (b *bencher) comments(ctx context.Context, name string, o phaseOptions) (Ph
 		return Phase{}, err
 	}
 	m := b.begin()
-	l := &load{connections: b.o.Connections, rate: o.rate, until: m.start.Add(o.duration), enough: o.enough,
-		success: 201, seconds: &seconds{}}
+	l := &load{
+		connections: b.o.Connections,
+		rate:        o.rate,
+		until:       m.start.Add(o.duration),
+		enough:      o.enough,
+		success:     201,
+		seconds:     &seconds{},
+	}
 	ph := Phase{Name: name, Connections: b.o.Connections, Rate: o.rate}
 	f := &ph.Figures
 	visible := newRecorder()

@@ -46,8 +46,14 @@ func rulesAlone(ctx context.Context, texts []string, duration time.Duration) (Ph
 	start := time.Now()
 	for now := start; now.Sub(start) < duration && ctx.Err() == nil; n++ {
 		state.Reset()
-		judge.Judge(&domain.Item{Kind: domain.KindComment, Rev: 1, Text: texts[n%len(texts)], At: now,
-			ExternalAuthor: strconv.Itoa(n), AuthorAge: (365 * 24 * time.Hour).Milliseconds()}, state)
+		judge.Judge(&domain.Item{
+			Kind:           domain.KindComment,
+			Rev:            1,
+			Text:           texts[n%len(texts)],
+			At:             now,
+			ExternalAuthor: strconv.Itoa(n),
+			AuthorAge:      (365 * 24 * time.Hour).Milliseconds(),
+		}, state)
 		took := time.Since(now)
 		latencies.record(0, took)
 		now = now.Add(took)

@@ -52,9 +52,16 @@ func (w *world) sample(ctx context.Context, n int, until time.Time, rec *recorde
 	var wg sync.WaitGroup
 	for i := range n {
 		a := w.authors[i%len(w.authors)]
-		s := &sampler{w: w, c: newConn(w.host(i)),
-			auth: "\r\nHost: " + w.host(i) + "\r\nAuthorization: Bearer " + a.api.Token(), bodies: i * len(w.bodies) / n,
-			used: perThread, number: i, rec: rec, posted: posted}
+		s := &sampler{
+			w:      w,
+			c:      newConn(w.host(i)),
+			auth:   "\r\nHost: " + w.host(i) + "\r\nAuthorization: Bearer " + a.api.Token(),
+			bodies: i * len(w.bodies) / n,
+			used:   perThread,
+			number: i,
+			rec:    rec,
+			posted: posted,
+		}
 		wg.Go(func() {
 			defer s.c.close()
 			s.run(ctx, until)

@@ -17,8 +17,14 @@ type (
 // UploadImage stores a JPEG, PNG, GIF or WebP file in the client's space. The server deletes it unless it is attached to
 // a post or comment within a day.
 func (c *Client) UploadImage(ctx context.Context, file []byte) (image Attachment, err error) {
-	_, err = c.call(ctx, request{method: http.MethodPost, path: "/api/images", keyed: true, large: true,
-		media: "application/octet-stream", body: file}, &image)
+	_, err = c.call(ctx, request{
+		method: http.MethodPost,
+		path:   "/api/images",
+		keyed:  true,
+		large:  true,
+		media:  "application/octet-stream",
+		body:   file,
+	}, &image)
 	return image, err
 }
 

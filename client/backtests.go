@@ -42,19 +42,24 @@ func (c *Client) CancelBacktest(ctx context.Context, id domain.ID) (Backtest, er
 // error, which FollowBacktest then returns. It reconnects if the connection is lost.
 func (c *Client) FollowBacktest(ctx context.Context, id domain.ID, handle func(BacktestProgress) error) error {
 	over := false
-	s := &stream{client: c, path: backtestPath(id) + "/events", wait: initialBackoff, handle: func(data []byte) error {
-		p, err := decodeEvent[BacktestProgress](data)
-		if err != nil || p.State == "" { // an event without a state ends the stream, not the backtest
-			return err
-		}
-		if err := handle(p); err != nil {
-			return err
-		}
-		if over = p.State.Ended(); over {
-			return errEndOfStream
-		}
-		return nil
-	}}
+	s := &stream{
+		client: c,
+		path:   backtestPath(id) + "/events",
+		wait:   initialBackoff,
+		handle: func(data []byte) error {
+			p, err := decodeEvent[BacktestProgress](data)
+			if err != nil || p.State == "" { // an event without a state ends the stream, not the backtest
+				return err
+			}
+			if err := handle(p); err != nil {
+				return err
+			}
+			if over = p.State.Ended(); over {
+				return errEndOfStream
+			}
+			return nil
+		},
+	}
 	err := s.run(ctx)
 	if over {
 		return nil

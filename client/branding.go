@@ -35,8 +35,14 @@ func (c *Client) SetAccent(ctx context.Context, color string) (b Branding, err e
 
 // SetLogo uploads a PNG or JPEG image of at most 1 MB and 4 megapixels. It requires the operator role.
 func (c *Client) SetLogo(ctx context.Context, image []byte) (b Branding, err error) {
-	r := request{method: http.MethodPut, path: logoPath, keyed: true, large: true,
-		media: "application/octet-stream", body: image}
+	r := request{
+		method: http.MethodPut,
+		path:   logoPath,
+		keyed:  true,
+		large:  true,
+		media:  "application/octet-stream",
+		body:   image,
+	}
 	_, err = c.call(ctx, r, &b)
 	return b, err
 }

@@ -93,17 +93,25 @@ func New(base string, o Options) (*Client, error) {
 	}
 
 	transport := &http.Transport{
-		Proxy: http.ProxyFromEnvironment, MaxIdleConnsPerHost: 64, IdleConnTimeout: 30 * time.Second, TLSClientConfig: trust,
-		TLSHandshakeTimeout: 10 * time.Second, ExpectContinueTimeout: time.Second,
+		Proxy:                 http.ProxyFromEnvironment,
+		MaxIdleConnsPerHost:   64,
+		IdleConnTimeout:       30 * time.Second,
+		TLSClientConfig:       trust,
+		TLSHandshakeTimeout:   10 * time.Second,
+		ExpectContinueTimeout: time.Second,
 	}
 	// The API never redirects, and following a redirect could send the token to another server.
 	noRedirects := func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
 	return &Client{
-		base: u.Scheme + "://" + u.Host, renewed: o.Renewed, kept: o.Kept, format: o.Format, space: o.Space,
-		agent:  o.UserAgent,
-		tokens: Tokens{Access: o.Token, Refresh: o.Refresh},
-		http:   &http.Client{Timeout: callTimeout, CheckRedirect: noRedirects, Transport: transport},
-		stream: &http.Client{CheckRedirect: noRedirects, Transport: transport},
+		base:    u.Scheme + "://" + u.Host,
+		renewed: o.Renewed,
+		kept:    o.Kept,
+		format:  o.Format,
+		space:   o.Space,
+		agent:   o.UserAgent,
+		tokens:  Tokens{Access: o.Token, Refresh: o.Refresh},
+		http:    &http.Client{Timeout: callTimeout, CheckRedirect: noRedirects, Transport: transport},
+		stream:  &http.Client{CheckRedirect: noRedirects, Transport: transport},
 	}, nil
 }
 
@@ -334,8 +342,13 @@ func responseError(resp *http.Response, body []byte) error {
 		OAuthDetail string      `json:"error_description"`
 	}
 	_ = json.Unmarshal(body, &p)
-	e := &Error{Status: resp.StatusCode, Code: cmp.Or(p.Code, p.OAuthCode), Detail: cmp.Or(p.Detail, p.OAuthDetail),
-		Fields: p.Errors, RequestID: p.RequestID}
+	e := &Error{
+		Status:    resp.StatusCode,
+		Code:      cmp.Or(p.Code, p.OAuthCode),
+		Detail:    cmp.Or(p.Detail, p.OAuthDetail),
+		Fields:    p.Errors,
+		RequestID: p.RequestID,
+	}
 	if n, err := strconv.Atoi(resp.Header.Get("Retry-After")); err == nil && n >= 0 {
 		e.RetryAfter = time.Duration(min(n, 1<<20)) * time.Second
 	}

@@ -36,7 +36,11 @@ func (c *Client) RemoveNode(ctx context.Context, node string) error {
 
 // RemoveDeadNode removes a node that is permanently lost. The server rejects the request if the node is alive.
 func (c *Client) RemoveDeadNode(ctx context.Context, node string) error {
-	return c.setMember(ctx, request{method: http.MethodDelete, path: nodePath(node), query: url.Values{"dead": {"true"}}})
+	return c.setMember(ctx, request{
+		method: http.MethodDelete,
+		path:   nodePath(node),
+		query:  url.Values{"dead": {"true"}},
+	})
 }
 
 // RaiseFormat upgrades the cluster to the newest format that every node's binary supports, and returns that format.
@@ -65,14 +69,20 @@ func (c *Client) DeadLetters(ctx context.Context, limit int) ([]domain.DeadLette
 
 // Redeliver delivers a dead letter to its service again. It returns an error if the service still cannot process it.
 func (c *Client) Redeliver(ctx context.Context, id domain.LetterID) error {
-	_, err := c.call(ctx, request{method: http.MethodPost, path: lettersPath + "/" + url.PathEscape(id.String()) + "/redeliver", keyed: true}, nil)
+	_, err := c.call(ctx, request{
+		method: http.MethodPost,
+		path:   lettersPath + "/" + url.PathEscape(id.String()) + "/redeliver",
+		keyed:  true,
+	}, nil)
 	return err
 }
 
 // RetryJob continues one of [domain.ClusterStatus.StoppedJobs].
 func (c *Client) RetryJob(ctx context.Context, id string) error {
-	_, err := c.call(ctx, request{method: http.MethodPost,
-		path: "/api/cluster/jobs/" + url.PathEscape(id) + "/retry"}, nil)
+	_, err := c.call(ctx, request{
+		method: http.MethodPost,
+		path:   "/api/cluster/jobs/" + url.PathEscape(id) + "/retry",
+	}, nil)
 	return err
 }
 

@@ -52,8 +52,14 @@ func (c *Client) redeemDeviceCode(ctx context.Context, code string) error {
 		Refresh string `json:"refresh_token"`
 	}
 	form := url.Values{"grant_type": {api.DeviceCodeGrant}, "device_code": {code}}
-	_, err := c.call(ctx, request{method: http.MethodPost, path: "/api/token", repeatable: true, anonymous: true,
-		media: "application/x-www-form-urlencoded", body: []byte(form.Encode())}, &out)
+	_, err := c.call(ctx, request{
+		method:     http.MethodPost,
+		path:       "/api/token",
+		repeatable: true,
+		anonymous:  true,
+		media:      "application/x-www-form-urlencoded",
+		body:       []byte(form.Encode()),
+	}, &out)
 	if err == nil {
 		c.setTokens(Tokens(out))
 	}

@@ -30,13 +30,18 @@ const streamIdleTimeout = 45 * time.Second
 // resumes where it stopped: no event is missed, but an event may be delivered twice. If the client is not signed in,
 // Events returns the server's error.
 func (c *Client) Events(ctx context.Context, post domain.ID, handle func(Event) error) error {
-	s := &stream{client: c, path: "/api/events", wait: initialBackoff, handle: func(data []byte) error {
-		e, err := decodeEvent[Event](data)
-		if err != nil {
-			return err
-		}
-		return handle(e)
-	}}
+	s := &stream{
+		client: c,
+		path:   "/api/events",
+		wait:   initialBackoff,
+		handle: func(data []byte) error {
+			e, err := decodeEvent[Event](data)
+			if err != nil {
+				return err
+			}
+			return handle(e)
+		},
+	}
 	if !post.IsZero() {
 		s.query = url.Values{"post": {post.String()}}
 	}

@@ -76,15 +76,23 @@ func (c *Client) DecideExternal(ctx context.Context, space string, d ExternalDec
 
 // DeleteExternalItem erases the text of all revisions of an item. A long erasure finishes after the call returns.
 func (c *Client) DeleteExternalItem(ctx context.Context, space, author, id string) error {
-	_, err := c.call(ctx, request{method: http.MethodDelete, path: spacePath(space) + "/items", keyed: true,
-		query: url.Values{"author": {author}, "id": {id}}}, nil)
+	_, err := c.call(ctx, request{
+		method: http.MethodDelete,
+		path:   spacePath(space) + "/items",
+		keyed:  true,
+		query:  url.Values{"author": {author}, "id": {id}},
+	}, nil)
 	return err
 }
 
 // EraseExternalAuthor erases everything about an author, except for active sanctions. A long erasure finishes after the
 // call returns.
 func (c *Client) EraseExternalAuthor(ctx context.Context, space, id string) error {
-	_, err := c.call(ctx, request{method: http.MethodDelete, path: spacePath(space) + "/authors", keyed: true,
-		query: url.Values{"id": {id}}}, nil)
+	_, err := c.call(ctx, request{
+		method: http.MethodDelete,
+		path:   spacePath(space) + "/authors",
+		keyed:  true,
+		query:  url.Values{"id": {id}},
+	}, nil)
 	return err
 }

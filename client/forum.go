@@ -32,8 +32,12 @@ func (c *Client) CommentTree(ctx context.Context, post domain.ID, p Page) (Comme
 // CommentTreeAt returns the page of a thread, or of one of its branches, that shows a comment. If the user cannot see
 // the comment, it returns the first page.
 func (c *Client) CommentTreeAt(ctx context.Context, post, comment domain.ID, p Page) (CommentTree, error) {
-	r := request{method: http.MethodGet, path: "/api/feed/" + post.String() + "/tree", query: p.query(),
-		position: p.Position}
+	r := request{
+		method:   http.MethodGet,
+		path:     "/api/feed/" + post.String() + "/tree",
+		query:    p.query(),
+		position: p.Position,
+	}
 	if !comment.IsZero() {
 		r.query.Set("comment", comment.String())
 	}

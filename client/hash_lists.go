@@ -87,8 +87,16 @@ func (c *Client) ChangeHashes(ctx context.Context, name string, change HashChang
 	if change.Unconfirmed {
 		query.Set("unconfirmed", "true")
 	}
-	_, err = c.call(ctx, request{method: http.MethodPost, path: hashListPath(name) + "/hashes", query: query,
-		media: media, body: change.File, match: change.ETag, repeatable: true, large: true}, &out)
+	_, err = c.call(ctx, request{
+		method:     http.MethodPost,
+		path:       hashListPath(name) + "/hashes",
+		query:      query,
+		media:      media,
+		body:       change.File,
+		match:      change.ETag,
+		repeatable: true,
+		large:      true,
+	}, &out)
 	return out, err
 }
 

@@ -17,7 +17,11 @@ type (
 
 // PreviewImageBlock finds the stored copies of an image in [Options.Space].
 func (c *Client) PreviewImageBlock(ctx context.Context, image ImageToBlock) (p api.ImageBlockPreview, err error) {
-	_, err = c.send(ctx, request{method: http.MethodPost, path: "/api/image-blocks/preview", repeatable: true}, image, &p)
+	_, err = c.send(ctx, request{
+		method:     http.MethodPost,
+		path:       "/api/image-blocks/preview",
+		repeatable: true,
+	}, image, &p)
 	return p, err
 }
 

@@ -44,8 +44,14 @@ func (c *Client) sendRows(ctx context.Context, path string, query url.Values, ro
 	var out struct {
 		Items []RowResult `json:"items"`
 	}
-	r := request{method: http.MethodPost, path: path, query: query, media: "application/x-ndjson", body: body.Bytes(),
-		repeatable: true}
+	r := request{
+		method:     http.MethodPost,
+		path:       path,
+		query:      query,
+		media:      "application/x-ndjson",
+		body:       body.Bytes(),
+		repeatable: true,
+	}
 	if _, err := c.call(ctx, r, &out); err != nil {
 		return nil, err
 	}

@@ -40,18 +40,34 @@ func (c *Client) Post(ctx context.Context, id domain.ID) (Post, error) {
 // EditPost replaces a post's title and body if its ETag still matches etag. The ETag "*" matches any version.
 func (c *Client) EditPost(ctx context.Context, id domain.ID, etag, title, body string) (Post, error) {
 	in := map[string]string{"title": title, "body": body}
-	return c.post(ctx, request{method: http.MethodPatch, path: "/api/posts/" + id.String(), keyed: true, match: etag}, in)
+	return c.post(ctx, request{
+		method: http.MethodPatch,
+		path:   "/api/posts/" + id.String(),
+		keyed:  true,
+		match:  etag,
+	}, in)
 }
 
 // DeletePost deletes a post if its ETag still matches etag. The ETag "*" matches any version.
 func (c *Client) DeletePost(ctx context.Context, id domain.ID, etag string) (Meta, error) {
-	rep, err := c.call(ctx, request{method: http.MethodDelete, path: "/api/posts/" + id.String(), keyed: true, match: etag}, nil)
+	rep, err := c.call(ctx, request{
+		method: http.MethodDelete,
+		path:   "/api/posts/" + id.String(),
+		keyed:  true,
+		match:  etag,
+	}, nil)
 	return rep.meta(), err
 }
 
 // RemovePost removes another user's post as a moderator. The reason is shown to the author.
 func (c *Client) RemovePost(ctx context.Context, id domain.ID, etag, reason string) (Meta, error) {
-	r := request{method: http.MethodDelete, path: "/api/posts/" + id.String(), query: url.Values{"reason": {reason}}, keyed: true, match: etag}
+	r := request{
+		method: http.MethodDelete,
+		path:   "/api/posts/" + id.String(),
+		query:  url.Values{"reason": {reason}},
+		keyed:  true,
+		match:  etag,
+	}
 	rep, err := c.call(ctx, r, nil)
 	return rep.meta(), err
 }
@@ -139,7 +155,13 @@ func (c *Client) DeleteComment(ctx context.Context, post, id domain.ID, etag str
 
 // RemoveComment removes another user's comment as a moderator. The reason is shown to the author.
 func (c *Client) RemoveComment(ctx context.Context, post, id domain.ID, etag, reason string) (Meta, error) {
-	r := request{method: http.MethodDelete, path: comments(post) + "/" + id.String(), query: url.Values{"reason": {reason}}, keyed: true, match: etag}
+	r := request{
+		method: http.MethodDelete,
+		path:   comments(post) + "/" + id.String(),
+		query:  url.Values{"reason": {reason}},
+		keyed:  true,
+		match:  etag,
+	}
 	rep, err := c.call(ctx, r, nil)
 	return rep.meta(), err
 }

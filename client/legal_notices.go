@@ -26,8 +26,11 @@ func (c *Client) SendLegalNotice(ctx context.Context, in NewLegalNotice) (r Noti
 
 // EraseNoticeSender erases the contact details and the text of a notice.
 func (c *Client) EraseNoticeSender(ctx context.Context, reference domain.ID) error {
-	_, err := c.call(ctx, request{method: http.MethodDelete, path: "/api/legal-notices/" + reference.String() +
-		"/sender"}, nil)
+	_, err := c.call(ctx, request{
+		method: http.MethodDelete,
+		path: "/api/legal-notices/" + reference.String() +
+			"/sender",
+	}, nil)
 	return err
 }
 

@@ -90,7 +90,10 @@ func (c *Client) ReportUser(ctx context.Context, id domain.ID, text string) (dom
 	var out struct {
 		Ticket domain.ID `json:"ticket"`
 	}
-	_, err := c.send(ctx, request{method: http.MethodPost, path: "/api/users/" + id.String() + "/report",
-		keyed: true}, map[string]string{"text": text}, &out)
+	_, err := c.send(ctx, request{
+		method: http.MethodPost,
+		path:   "/api/users/" + id.String() + "/report",
+		keyed:  true,
+	}, map[string]string{"text": text}, &out)
 	return out.Ticket, err
 }

@@ -11,8 +11,13 @@ const ownPicturePath = "/api/users/me/picture"
 
 // SetPicture uploads the user's profile picture. If a moderator must approve it, it is the result's PendingPicture.
 func (c *Client) SetPicture(ctx context.Context, file []byte) (u User, err error) {
-	_, err = c.call(ctx, request{method: http.MethodPut, path: ownPicturePath, large: true,
-		media: "application/octet-stream", body: file}, &u)
+	_, err = c.call(ctx, request{
+		method: http.MethodPut,
+		path:   ownPicturePath,
+		large:  true,
+		media:  "application/octet-stream",
+		body:   file,
+	}, &u)
 	return u, err
 }
 

@@ -30,8 +30,14 @@ func (c *Client) Versions(ctx context.Context, name string) ([]domain.PluginVers
 // Upload uploads a WebAssembly module as a version of the named plugin. existed reports whether the server already had
 // the same module.
 func (c *Client) Upload(ctx context.Context, name string, module []byte) (v domain.PluginVersion, existed bool, err error) {
-	rep, err := c.call(ctx, request{method: http.MethodPost, path: "/api/plugins/" + url.PathEscape(name) + "/versions",
-		media: "application/wasm", body: module, repeatable: true, large: true}, &v)
+	rep, err := c.call(ctx, request{
+		method:     http.MethodPost,
+		path:       "/api/plugins/" + url.PathEscape(name) + "/versions",
+		media:      "application/wasm",
+		body:       module,
+		repeatable: true,
+		large:      true,
+	}, &v)
 	return v, rep.status == http.StatusOK, err
 }
 
@@ -91,7 +97,11 @@ func (c *Client) ChangeRuleList(ctx context.Context, rule string, change RuleLis
 // is not affected. why is an optional reason, which is recorded in the history.
 func (c *Client) Rollback(ctx context.Context, name, why string) (Rule, error) {
 	var r Rule
-	_, err := c.send(ctx, request{method: http.MethodPost, path: rulePath(name) + "/rollback", keyed: true}, reason{why}, &r)
+	_, err := c.send(ctx, request{
+		method: http.MethodPost,
+		path:   rulePath(name) + "/rollback",
+		keyed:  true,
+	}, reason{why}, &r)
 	return r, err
 }
 
@@ -99,14 +109,24 @@ func (c *Client) Rollback(ctx context.Context, name, why string) (Rule, error) {
 // optional reason, which is recorded in the history.
 func (c *Client) Retire(ctx context.Context, name, etag, why string) (Rule, error) {
 	var r Rule
-	_, err := c.send(ctx, request{method: http.MethodDelete, path: rulePath(name), keyed: true, match: etag}, reason{why}, &r)
+	_, err := c.send(ctx, request{
+		method: http.MethodDelete,
+		path:   rulePath(name),
+		keyed:  true,
+		match:  etag,
+	}, reason{why}, &r)
 	return r, err
 }
 
 // Promote makes a rule's shadow its canary, or makes its canary the active version.
 func (c *Client) Promote(ctx context.Context, name string, p Promotion) (Rule, error) {
 	var r Rule
-	_, err := c.send(ctx, request{method: http.MethodPost, path: rulePath(name) + "/promote", keyed: true, match: p.Match}, p, &r)
+	_, err := c.send(ctx, request{
+		method: http.MethodPost,
+		path:   rulePath(name) + "/promote",
+		keyed:  true,
+		match:  p.Match,
+	}, p, &r)
 	return r, err
 }
 
@@ -130,14 +150,22 @@ func (c *Client) Usage(ctx context.Context) ([]domain.RuleUsage, error) {
 
 // Sign attaches a signature to a version.
 func (c *Client) Sign(ctx context.Context, name string, d domain.Digest, key string, signature []byte) (v domain.PluginVersion, err error) {
-	_, err = c.send(ctx, request{method: http.MethodPost, path: "/api/plugins/" + url.PathEscape(name) + "/signatures", keyed: true},
+	_, err = c.send(ctx, request{
+		method: http.MethodPost,
+		path:   "/api/plugins/" + url.PathEscape(name) + "/signatures",
+		keyed:  true,
+	},
 		map[string]any{"digest": d, "key": key, "signature": signature}, &v)
 	return v, err
 }
 
 // Resume releases a plugin version from quarantine early. why is an optional reason, which is recorded in the history.
 func (c *Client) Resume(ctx context.Context, name string, d domain.Digest, why string) (v domain.PluginVersion, err error) {
-	_, err = c.send(ctx, request{method: http.MethodPost, path: "/api/plugins/" + url.PathEscape(name) + "/resume", keyed: true},
+	_, err = c.send(ctx, request{
+		method: http.MethodPost,
+		path:   "/api/plugins/" + url.PathEscape(name) + "/resume",
+		keyed:  true,
+	},
 		struct {
 			Digest domain.Digest `json:"digest"`
 			Why    string        `json:"why,omitempty"`
@@ -153,13 +181,21 @@ func (c *Client) Signers(ctx context.Context) ([]Signer, error) {
 
 // AddSigner adds a public key to the trusted plugin signers.
 func (c *Client) AddSigner(ctx context.Context, name string, public []byte) error {
-	_, err := c.send(ctx, request{method: http.MethodPost, path: "/api/signers", keyed: true}, map[string]any{"name": name, "publicKey": public}, nil)
+	_, err := c.send(ctx, request{
+		method: http.MethodPost,
+		path:   "/api/signers",
+		keyed:  true,
+	}, map[string]any{"name": name, "publicKey": public}, nil)
 	return err
 }
 
 // RemoveSigner removes a public key from the trusted plugin signers.
 func (c *Client) RemoveSigner(ctx context.Context, id string) error {
-	_, err := c.call(ctx, request{method: http.MethodDelete, path: "/api/signers/" + url.PathEscape(id), keyed: true}, nil)
+	_, err := c.call(ctx, request{
+		method: http.MethodDelete,
+		path:   "/api/signers/" + url.PathEscape(id),
+		keyed:  true,
+	}, nil)
 	return err
 }
 

@@ -84,8 +84,13 @@ func (c *Client) Statement(ctx context.Context, id domain.ID) (s Statement, err 
 // ReportViolation reports a post or comment as violating the policy with an ID. The text may be empty.
 func (c *Client) ReportViolation(ctx context.Context, kind domain.ItemKind, subject domain.ID,
 	policy, text string) (Ticket, error) {
-	return c.ticket(ctx, "/api/tickets", "", map[string]string{"kind": "report", "subjectKind": kind.String(),
-		"subject": subject.String(), "policy": policy, "text": text})
+	return c.ticket(ctx, "/api/tickets", "", map[string]string{
+		"kind":        "report",
+		"subjectKind": kind.String(),
+		"subject":     subject.String(),
+		"policy":      policy,
+		"text":        text,
+	})
 }
 
 // RejectViolation rejects a ticket's content as violating the policy with an ID. The note may be empty.

@@ -37,7 +37,11 @@ func (c *Client) SetBio(ctx context.Context, bio string) (User, error) {
 
 // RemoveBio removes another user's bio. The caller must moderate the whole server.
 func (c *Client) RemoveBio(ctx context.Context, user domain.ID) error {
-	_, err := c.call(ctx, request{method: http.MethodDelete, path: "/api/users/" + user.String() + "/bio", keyed: true}, nil)
+	_, err := c.call(ctx, request{
+		method: http.MethodDelete,
+		path:   "/api/users/" + user.String() + "/bio",
+		keyed:  true,
+	}, nil)
 	return err
 }
 
@@ -49,7 +53,11 @@ func (c *Client) Mutes(ctx context.Context) ([]domain.Author, error) {
 
 // Mute collapses an account's comments for the user, and stops the notifications that they cause.
 func (c *Client) Mute(ctx context.Context, user domain.ID) error {
-	_, err := c.call(ctx, request{method: http.MethodPut, path: "/api/users/me/mutes/" + user.String(), keyed: true}, nil)
+	_, err := c.call(ctx, request{
+		method: http.MethodPut,
+		path:   "/api/users/me/mutes/" + user.String(),
+		keyed:  true,
+	}, nil)
 	return err
 }
 

@@ -134,6 +134,11 @@ func (c *Client) EndAllSessions(ctx context.Context) error { return c.endSession
 
 func (c *Client) endSessions(ctx context.Context, others bool) error {
 	q := url.Values{"others": {strconv.FormatBool(others)}}
-	_, err := c.call(ctx, request{method: http.MethodDelete, path: "/api/users/me/sessions", query: q, repeatable: true}, nil)
+	_, err := c.call(ctx, request{
+		method:     http.MethodDelete,
+		path:       "/api/users/me/sessions",
+		query:      q,
+		repeatable: true,
+	}, nil)
 	return err
 }

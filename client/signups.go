@@ -45,6 +45,10 @@ func (c *Client) Invitations(ctx context.Context) ([]Invitation, error) {
 
 // RevokeInvitation ends an invitation.
 func (c *Client) RevokeInvitation(ctx context.Context, id domain.ID) error {
-	_, err := c.call(ctx, request{method: http.MethodDelete, path: invitationsPath + "/" + id.String(), keyed: true}, nil)
+	_, err := c.call(ctx, request{
+		method: http.MethodDelete,
+		path:   invitationsPath + "/" + id.String(),
+		keyed:  true,
+	}, nil)
 	return err
 }

@@ -57,7 +57,11 @@ func (c *Client) CSRFToken(ctx context.Context) (string, error) {
 
 // SetName changes the user's display name.
 func (c *Client) SetName(ctx context.Context, name string) (User, error) {
-	return c.user(ctx, request{method: http.MethodPatch, path: "/api/users/me", keyed: true}, map[string]string{"name": name})
+	return c.user(ctx, request{
+		method: http.MethodPatch,
+		path:   "/api/users/me",
+		keyed:  true,
+	}, map[string]string{"name": name})
 }
 
 // SetPassword changes the user's password and revokes all other sessions. The client switches to the new tokens.
@@ -169,12 +173,20 @@ func (c *Client) SetRoles(ctx context.Context, id domain.ID, roles ...string) (U
 
 // Disable prevents a user from signing in, and revokes their sessions. It requires the operator role.
 func (c *Client) Disable(ctx context.Context, id domain.ID) (User, error) {
-	return c.user(ctx, request{method: http.MethodPost, path: "/api/users/" + id.String() + "/disable", keyed: true}, nil)
+	return c.user(ctx, request{
+		method: http.MethodPost,
+		path:   "/api/users/" + id.String() + "/disable",
+		keyed:  true,
+	}, nil)
 }
 
 // Enable allows a disabled user to sign in again. It requires the operator role.
 func (c *Client) Enable(ctx context.Context, id domain.ID) (User, error) {
-	return c.user(ctx, request{method: http.MethodPost, path: "/api/users/" + id.String() + "/enable", keyed: true}, nil)
+	return c.user(ctx, request{
+		method: http.MethodPost,
+		path:   "/api/users/" + id.String() + "/enable",
+		keyed:  true,
+	}, nil)
 }
 
 // Keys returns the public keys that verify access tokens, as a JSON Web Key Set.

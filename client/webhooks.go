@@ -82,14 +82,19 @@ func (c *Client) NewestWebhookEvents(ctx context.Context, id domain.ID, p Page) 
 // if the connection is lost: no event is missed, but an event may be delivered twice.
 func (c *Client) FollowWebhook(ctx context.Context, id domain.ID, after uint64,
 	handle func(WebhookEntry) error) error {
-	s := &stream{client: c, path: webhookPath(id, "/stream"), wait: initialBackoff, last: strconv.FormatUint(after, 10),
+	s := &stream{
+		client: c,
+		path:   webhookPath(id, "/stream"),
+		wait:   initialBackoff,
+		last:   strconv.FormatUint(after, 10),
 		handle: func(data []byte) error {
 			e, err := decodeEvent[WebhookEntry](data)
 			if err != nil || e.Number == 0 { // a control message of the stream has no number
 				return err
 			}
 			return handle(e)
-		}}
+		},
+	}
 	return s.run(ctx)
 }
 

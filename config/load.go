@@ -68,12 +68,15 @@ func read(path string, environ []string, flags *pflag.FlagSet) (c Config, k *koa
 		named[envName(key)] = key
 	}
 
-	environment := env.Provider(".", env.Opt{Prefix: envPrefix, EnvironFunc: func() []string { return environ },
+	environment := env.Provider(".", env.Opt{
+		Prefix:      envPrefix,
+		EnvironFunc: func() []string { return environ },
 		TransformFunc: func(name, value string) (string, any) {
 			// An unknown variable gets an empty key and is ignored. The prefix has other uses, such as the CLI's URL
 			// and token.
 			return named[name], value
-		}})
+		},
+	})
 	if err := k.Load(environment, nil); err != nil {
 		return Config{}, nil, fmt.Errorf("config: environment: %w", err)
 	}
@@ -90,9 +93,17 @@ func read(path string, environ []string, flags *pflag.FlagSet) (c Config, k *koa
 	}
 
 	c = Default()
-	err = k.UnmarshalWithConf("", &c, koanf.UnmarshalConf{Tag: "koanf", FlatPaths: true, DecoderConfig: &mapstructure.DecoderConfig{
-		Result: &c, TagName: "koanf", ErrorUnused: true, WeaklyTypedInput: true, DecodeHook: valueOf,
-	}})
+	err = k.UnmarshalWithConf("", &c, koanf.UnmarshalConf{
+		Tag:       "koanf",
+		FlatPaths: true,
+		DecoderConfig: &mapstructure.DecoderConfig{
+			Result:           &c,
+			TagName:          "koanf",
+			ErrorUnused:      true,
+			WeaklyTypedInput: true,
+			DecodeHook:       valueOf,
+		},
+	})
 	if err != nil {
 		return Config{}, nil, fmt.Errorf("config: %w", faultsOf(err))
 	}

@@ -48,10 +48,22 @@ type OIDCRole struct {
 
 // Settings returns the provider's settings with their defaults.
 func (p OIDCProvider) Settings() domain.OIDCProvider {
-	s := domain.OIDCProvider{Name: p.Name, Type: p.Type, Label: p.Label, Issuer: p.Issuer, ClientID: p.ClientID,
-		Scopes: p.Scopes, GroupsClaim: p.GroupsClaim, EmailDomains: p.EmailDomains, TrustEmail: p.TrustEmail,
-		TrustedAMR: p.TrustedAMR, TrustedACR: p.TrustedACR, Tenants: p.Tenants, DisableSignUp: p.DisableSignUp,
-		Disabled: p.Disabled}
+	s := domain.OIDCProvider{
+		Name:          p.Name,
+		Type:          p.Type,
+		Label:         p.Label,
+		Issuer:        p.Issuer,
+		ClientID:      p.ClientID,
+		Scopes:        p.Scopes,
+		GroupsClaim:   p.GroupsClaim,
+		EmailDomains:  p.EmailDomains,
+		TrustEmail:    p.TrustEmail,
+		TrustedAMR:    p.TrustedAMR,
+		TrustedACR:    p.TrustedACR,
+		Tenants:       p.Tenants,
+		DisableSignUp: p.DisableSignUp,
+		Disabled:      p.Disabled,
+	}
 	for _, r := range p.Roles {
 		s.Roles = append(s.Roles, domain.OIDCRoleMapping(r))
 	}
@@ -73,8 +85,12 @@ func (c Config) AllOIDCProviders() []OIDCProvider {
 	if cmp.Or(c.OIDCIssuer, c.OIDCClientID, c.OIDCClientSecret, c.OIDCLabel) == "" {
 		return c.OIDCProviders
 	}
-	first := OIDCProvider{Issuer: c.OIDCIssuer, ClientID: c.OIDCClientID, ClientSecret: c.OIDCClientSecret,
-		Label: c.OIDCLabel}
+	first := OIDCProvider{
+		Issuer:       c.OIDCIssuer,
+		ClientID:     c.OIDCClientID,
+		ClientSecret: c.OIDCClientSecret,
+		Label:        c.OIDCLabel,
+	}
 	return append([]OIDCProvider{first}, c.OIDCProviders...)
 }
 

@@ -58,13 +58,21 @@ func (c *SetDisabled) auditFacts(ID) auditFacts {
 }
 
 func (c *Suspend) auditFacts(ID) auditFacts {
-	return auditFacts{noun: "user", verb: auditChoice(c.Until.IsZero(), "unsuspend", "suspend"),
-		details: []string{"until", auditTime(c.Until)}}
+	return auditFacts{
+		noun:    "user",
+		verb:    auditChoice(c.Until.IsZero(), "unsuspend", "suspend"),
+		details: []string{"until", auditTime(c.Until)},
+	}
 }
 
 func (c *SetMembership) auditFacts(ID) auditFacts {
-	return auditFacts{noun: "member", verb: auditChoice(c.Roles == 0, "remove", "set"), target: c.User.String(),
-		person: c.User, details: []string{"roles", strings.Join(c.Roles.Names(), ", ")}}
+	return auditFacts{
+		noun:    "member",
+		verb:    auditChoice(c.Roles == 0, "remove", "set"),
+		target:  c.User.String(),
+		person:  c.User,
+		details: []string{"roles", strings.Join(c.Roles.Names(), ", ")},
+	}
 }
 
 func (c *DecideTicket) auditFacts(ID) auditFacts {
@@ -72,8 +80,11 @@ func (c *DecideTicket) auditFacts(ID) auditFacts {
 }
 
 func (c *ApplySanction) auditFacts(ID) auditFacts {
-	return auditFacts{noun: "sanction", details: []string{"policy", c.Sanction.Policy.ID,
-		"ticket", auditValue(c.Sanction.Ticket), "serverWide", auditValue(c.Sanction.ServerWide)}}
+	return auditFacts{
+		noun: "sanction",
+		details: []string{"policy", c.Sanction.Policy.ID,
+			"ticket", auditValue(c.Sanction.Ticket), "serverWide", auditValue(c.Sanction.ServerWide)},
+	}
 }
 
 func (c *ChangePolicies) auditFacts(ID) auditFacts {
@@ -82,25 +93,38 @@ func (c *ChangePolicies) auditFacts(ID) auditFacts {
 		for _, t := range s.Thresholds {
 			thresholds = append(thresholds, fmt.Sprintf("%s at %d points", t.Kind, t.Points))
 		}
-		return auditFacts{noun: "strikes", details: []string{"days", strconv.Itoa(s.Days),
-			"countRules", strconv.FormatBool(s.CountRules), "thresholds", auditChange(&thresholds)}}
+		return auditFacts{
+			noun: "strikes",
+			details: []string{"days", strconv.Itoa(s.Days),
+				"countRules", strconv.FormatBool(s.CountRules), "thresholds", auditChange(&thresholds)},
+		}
 	}
 	if p := c.Put; p != nil {
-		return auditFacts{noun: "policy", target: p.ID,
-			details: []string{"name", p.Name, "weight", strconv.Itoa(p.Weight)}}
+		return auditFacts{
+			noun:    "policy",
+			target:  p.ID,
+			details: []string{"name", p.Name, "weight", strconv.Itoa(p.Weight)},
+		}
 	}
 	return auditFacts{}
 }
 
 func (c *NoteTicket) auditFacts(ID) auditFacts {
-	return auditFacts{noun: "ticket", own: !c.By.Roles.Moderates(),
-		details: []string{"visible", strconv.FormatBool(c.Visible)}}
+	return auditFacts{
+		noun:    "ticket",
+		own:     !c.By.Roles.Moderates(),
+		details: []string{"visible", strconv.FormatBool(c.Visible)},
+	}
 }
 
 func (r TicketChange) auditFacts(ID) auditFacts {
 	t := &r.Ticket
-	return auditFacts{noun: "ticket", space: t.Space, person: t.Author,
-		details: []string{"item", auditValue(t.Subject)}}
+	return auditFacts{
+		noun:    "ticket",
+		space:   t.Space,
+		person:  t.Author,
+		details: []string{"item", auditValue(t.Subject)},
+	}
 }
 
 func (r PostChange) auditFacts(actor ID) auditFacts {
@@ -108,8 +132,12 @@ func (r PostChange) auditFacts(actor ID) auditFacts {
 }
 
 func (r CommentChange) auditFacts(actor ID) auditFacts {
-	return auditFacts{noun: "comment", person: r.Comment.Author.ID, own: r.Comment.Author.ID == actor,
-		details: []string{"post", auditValue(r.Comment.Post)}}
+	return auditFacts{
+		noun:    "comment",
+		person:  r.Comment.Author.ID,
+		own:     r.Comment.Author.ID == actor,
+		details: []string{"post", auditValue(r.Comment.Post)},
+	}
 }
 
 func (c *ChangeThread) auditFacts(ID) auditFacts {
@@ -118,13 +146,20 @@ func (c *ChangeThread) auditFacts(ID) auditFacts {
 }
 
 func (c *LinkPage) auditFacts(ID) auditFacts {
-	return auditFacts{noun: "thread", verb: auditChoice(c.Link.Thread.IsZero(), "unlink", "link"),
-		details: []string{"page", c.Link.Name.ID().String(), "host", auditHost(c.Link.URL)}}
+	return auditFacts{
+		noun:    "thread",
+		verb:    auditChoice(c.Link.Thread.IsZero(), "unlink", "link"),
+		details: []string{"page", c.Link.Name.ID().String(), "host", auditHost(c.Link.URL)},
+	}
 }
 
 func (c *MergeThread) auditFacts(ID) auditFacts {
-	return auditFacts{noun: "thread", verb: auditChoice(c.Into.IsZero(), "unmerge", "merge"),
-		target: c.Thread.String(), details: []string{"into", auditValue(c.Into)}}
+	return auditFacts{
+		noun:    "thread",
+		verb:    auditChoice(c.Into.IsZero(), "unmerge", "merge"),
+		target:  c.Thread.String(),
+		details: []string{"into", auditValue(c.Into)},
+	}
 }
 
 func (c *SetRule) auditFacts(ID) auditFacts {
@@ -147,8 +182,11 @@ func (c *SetRule) auditFacts(ID) auditFacts {
 }
 
 func (c *SaveConditions) auditFacts(ID) auditFacts {
-	return auditFacts{noun: "rule", target: "conditions",
-		details: []string{"config", DigestOf(c.Config).String(), "shadow", auditValue(c.Shadow)}}
+	return auditFacts{
+		noun:    "rule",
+		target:  "conditions",
+		details: []string{"config", DigestOf(c.Config).String(), "shadow", auditValue(c.Shadow)},
+	}
 }
 
 func (r RuleSet) auditFacts(ID) auditFacts {
@@ -184,14 +222,21 @@ func (r Recall) auditFacts(ID) auditFacts {
 }
 
 func (r ModelEndpoint) auditFacts(ID) auditFacts {
-	return auditFacts{noun: "model", target: r.Name,
-		details: []string{"host", auditHost(r.URL), "enabled", strconv.FormatBool(r.Enabled)}}
+	return auditFacts{
+		noun:    "model",
+		target:  r.Name,
+		details: []string{"host", auditHost(r.URL), "enabled", strconv.FormatBool(r.Enabled)},
+	}
 }
 
 func (r APIKey) auditFacts(ID) auditFacts {
-	return auditFacts{noun: "key", target: r.ID.String(), space: r.Space,
+	return auditFacts{
+		noun:   "key",
+		target: r.ID.String(),
+		space:  r.Space,
 		details: []string{"name", r.Name, "scopes", strings.Join(r.Scopes.Names(), ", "),
-			"expires", auditTime(r.ExpiresAt)}}
+			"expires", auditTime(r.ExpiresAt)},
+	}
 }
 
 func (r App) auditFacts(ID) auditFacts {
@@ -199,55 +244,83 @@ func (r App) auditFacts(ID) auditFacts {
 }
 
 func (r Webhook) auditFacts(ID) auditFacts {
-	return auditFacts{noun: "webhook", target: r.ID.String(), space: r.Space, details: []string{
-		"host", auditHost(r.URL), "events", strings.Join(r.Events, ", "),
-		"enabled", strconv.FormatBool(r.OffSince.IsZero())}}
+	return auditFacts{
+		noun:   "webhook",
+		target: r.ID.String(),
+		space:  r.Space,
+		details: []string{
+			"host", auditHost(r.URL), "events", strings.Join(r.Events, ", "),
+			"enabled", strconv.FormatBool(r.OffSince.IsZero())},
+	}
 }
 
 func (c *CreateSpace) auditFacts(ID) auditFacts {
-	return auditFacts{noun: "space", verb: "create", target: c.Space.Slug, space: c.Space.Slug,
-		details: []string{"name", c.Space.Name, "public", strconv.FormatBool(c.Space.Public)}}
+	return auditFacts{
+		noun:    "space",
+		verb:    "create",
+		target:  c.Space.Slug,
+		space:   c.Space.Slug,
+		details: []string{"name", c.Space.Name, "public", strconv.FormatBool(c.Space.Public)},
+	}
 }
 
 func (c *ChangeSpace) auditFacts(ID) auditFacts {
-	return auditFacts{noun: "space", details: []string{"name", auditChange(c.To.Name), "link", auditChanged(c.To.Link),
-		"public", auditChange(c.To.Public), "retentionDays", auditChange(c.To.RetentionDays),
-		"autoLockDays", auditChange(c.To.AutoLockDays), "textsPerMinute", auditChange(c.To.TextsPerMinute),
-		"fuelPerSecond", auditChange(c.To.FuelPerSecond), "without", auditChange(c.To.Without),
-		"purpose", auditChange(c.To.Purpose), "staffThreads", auditChange(c.To.StaffThreads),
-		"imageUploads", auditChange(c.To.ImageUploads), "inheritImageUploads", auditChange(c.To.InheritImageUploads),
-		"description", auditChanged(c.To.Description), "order", auditChange(c.To.Order),
-		"trial", auditChange(c.To.Trial), "forbidKeyTrials", auditChange(c.To.ForbidKeyTrials)}}
+	return auditFacts{
+		noun: "space",
+		details: []string{"name", auditChange(c.To.Name), "link", auditChanged(c.To.Link),
+			"public", auditChange(c.To.Public), "retentionDays", auditChange(c.To.RetentionDays),
+			"autoLockDays", auditChange(c.To.AutoLockDays), "textsPerMinute", auditChange(c.To.TextsPerMinute),
+			"fuelPerSecond", auditChange(c.To.FuelPerSecond), "without", auditChange(c.To.Without),
+			"purpose", auditChange(c.To.Purpose), "staffThreads", auditChange(c.To.StaffThreads),
+			"imageUploads", auditChange(c.To.ImageUploads), "inheritImageUploads",
+			auditChange(c.To.InheritImageUploads),
+			"description", auditChanged(c.To.Description), "order", auditChange(c.To.Order),
+			"trial", auditChange(c.To.Trial), "forbidKeyTrials", auditChange(c.To.ForbidKeyTrials)},
+	}
 }
 
 func (c *ChangeSite) auditFacts(ID) auditFacts {
 	if l := c.Lockdown; l != nil {
-		return auditFacts{noun: "lockdown", verb: auditChoice(l.Until.IsZero(), "end", "start"),
-			details: []string{"until", auditTime(l.Until)}}
+		return auditFacts{
+			noun:    "lockdown",
+			verb:    auditChoice(l.Until.IsZero(), "end", "start"),
+			details: []string{"until", auditTime(l.Until)},
+		}
 	}
 	if a := c.AllowedText; a != nil {
-		return auditFacts{noun: "text", verb: auditChoice(a.Withdraw, "withdraw", "allow"), space: a.Entry.Space,
-			target: a.Entry.ID.String(), details: []string{"ticket", auditValue(a.Entry.Ticket)}}
+		return auditFacts{
+			noun:    "text",
+			verb:    auditChoice(a.Withdraw, "withdraw", "allow"),
+			space:   a.Entry.Space,
+			target:  a.Entry.ID.String(),
+			details: []string{"ticket", auditValue(a.Entry.Ticket)},
+		}
 	}
 	if c.Category != nil {
 		return c.Category.auditFacts()
 	}
 	if p := c.Publish; p != nil {
-		return auditFacts{noun: "transparency", verb: auditChoice(p.Withdraw, "withdraw", "publish"),
-			details: []string{"from", p.Report.From, "to", p.Report.To}}
+		return auditFacts{
+			noun:    "transparency",
+			verb:    auditChoice(p.Withdraw, "withdraw", "publish"),
+			details: []string{"from", p.Report.From, "to", p.Report.To},
+		}
 	}
-	return auditFacts{noun: "settings", details: []string{"name", auditChange(c.Name),
-		"description", auditChanged(c.Description), "announcement", auditChanged(c.Announcement),
-		"helpline", auditChanged(c.Helpline), "private", auditChange(c.Private),
-		"rules", auditChanged(c.Rules), "privacy", auditChanged(c.Privacy), "reasons", auditChanged(c.Reasons),
-		"refusedDomains", auditChanged(c.RefusedDomains), "trustedDomains", auditChange(c.TrustedDomains),
-		"autoLockDays", auditChange(c.AutoLockDays), "raidDetection", auditChange(c.RaidDetection),
-		"purpose", auditChange(c.Purpose), "staffThreads", auditChange(c.StaffThreads),
-		"imageUploads", auditChange(c.ImageUploads), "signups", auditChange(c.SignUps.Mode),
-		"mailboxLinks", auditChange(c.SignUps.MailboxLinks), "networkLinks", auditChange(c.SignUps.NetworkLinks),
-		"perspectiveDropIn", auditChange(c.Perspective.DropIn),
-		"spamRetentionDays", auditChange(c.SpamRetentionDays),
-		"holdLinked", auditChange(c.SignUps.HoldLinked)}}
+	return auditFacts{
+		noun: "settings",
+		details: []string{"name", auditChange(c.Name),
+			"description", auditChanged(c.Description), "announcement", auditChanged(c.Announcement),
+			"helpline", auditChanged(c.Helpline), "private", auditChange(c.Private),
+			"rules", auditChanged(c.Rules), "privacy", auditChanged(c.Privacy), "reasons", auditChanged(c.Reasons),
+			"refusedDomains", auditChanged(c.RefusedDomains), "trustedDomains", auditChange(c.TrustedDomains),
+			"autoLockDays", auditChange(c.AutoLockDays), "raidDetection", auditChange(c.RaidDetection),
+			"purpose", auditChange(c.Purpose), "staffThreads", auditChange(c.StaffThreads),
+			"imageUploads", auditChange(c.ImageUploads), "signups", auditChange(c.SignUps.Mode),
+			"mailboxLinks", auditChange(c.SignUps.MailboxLinks), "networkLinks", auditChange(c.SignUps.NetworkLinks),
+			"perspectiveDropIn", auditChange(c.Perspective.DropIn),
+			"spamRetentionDays", auditChange(c.SpamRetentionDays),
+			"holdLinked", auditChange(c.SignUps.HoldLinked)},
+	}
 }
 
 func (c *ChangeImport) auditFacts(ID) auditFacts {
@@ -270,25 +343,42 @@ func (v *Verdict) auditFacts(ID) auditFacts {
 
 func (c *ChangeInvitation) auditFacts(ID) auditFacts {
 	i := &c.Invitation
-	return auditFacts{noun: "invitation", verb: auditChoice(c.Revoke, "revoke", "create"), target: i.ID.String(),
-		details: []string{"maxUses", auditValue(i.MaxUses), "until", auditTime(i.ExpiresAt)}}
+	return auditFacts{
+		noun:    "invitation",
+		verb:    auditChoice(c.Revoke, "revoke", "create"),
+		target:  i.ID.String(),
+		details: []string{"maxUses", auditValue(i.MaxUses), "until", auditTime(i.ExpiresAt)},
+	}
 }
 
 func (c *ChangeAuthorNote) auditFacts(ID) auditFacts {
-	return auditFacts{noun: "author", verb: auditChoice(c.Delete, "delete_note", "note"),
-		target: c.Note.Author.String(), person: c.Note.Author}
+	return auditFacts{
+		noun:   "author",
+		verb:   auditChoice(c.Delete, "delete_note", "note"),
+		target: c.Note.Author.String(),
+		person: c.Note.Author,
+	}
 }
 
 func (c *ChangeAuthorLabel) auditFacts(ID) auditFacts {
 	l := &c.Label
 	until := auditChoice(l.Removed, "", auditTime(l.ExpiresAt))
-	return auditFacts{noun: "author", verb: auditChoice(l.Removed, "unlabel", "label"), target: l.Author.String(),
-		person: l.Author, details: []string{"label", l.Name, "until", until}}
+	return auditFacts{
+		noun:    "author",
+		verb:    auditChoice(l.Removed, "unlabel", "label"),
+		target:  l.Author.String(),
+		person:  l.Author,
+		details: []string{"label", l.Name, "until", until},
+	}
 }
 
 func (c *MarkDistinct) auditFacts(ID) auditFacts {
-	return auditFacts{noun: "author", verb: auditChoice(c.Undo, "relink", "unlink"), target: c.Author.String(),
-		person: c.Author}
+	return auditFacts{
+		noun:   "author",
+		verb:   auditChoice(c.Undo, "relink", "unlink"),
+		target: c.Author.String(),
+		person: c.Author,
+	}
 }
 
 func (c *ChangeNotice) auditFacts(ID) auditFacts {

@@ -172,8 +172,14 @@ func (c *Category) check(f *Fields) {
 
 func (c *CategoryChange) auditFacts() auditFacts {
 	verbs := map[CategoryAction]string{AddCategory: "create", EditCategory: "update", DeleteCategory: "delete"}
-	return auditFacts{noun: "category", verb: verbs[c.Action], target: c.Slug, details: []string{
-		"name", auditChange(c.Name), "description", auditChanged(c.Description), "position", auditChange(c.Position)}}
+	return auditFacts{
+		noun:   "category",
+		verb:   verbs[c.Action],
+		target: c.Slug,
+		details: []string{
+			"name", auditChange(c.Name), "description", auditChanged(c.Description), "position",
+			auditChange(c.Position)},
+	}
 }
 
 // CheckCategoryIn returns an error unless a post in a space can have a category in a cluster format. The caller checks

@@ -48,8 +48,16 @@ type PostRef struct {
 
 // Ref returns the post's state for the comments service.
 func (p Post) Ref() PostRef {
-	return PostRef{ID: p.ID, Author: p.Author.ID, Rev: p.Rev, Moved: p.Moved, Status: p.Status, Shown: p.ShownRev != 0,
-		Deleted: p.Deleted, Space: p.Space}
+	return PostRef{
+		ID:      p.ID,
+		Author:  p.Author.ID,
+		Rev:     p.Rev,
+		Moved:   p.Moved,
+		Status:  p.Status,
+		Shown:   p.ShownRev != 0,
+		Deleted: p.Deleted,
+		Space:   p.Space,
+	}
 }
 
 // Open reports whether the post accepts comments, which means that it is neither deleted nor rejected. A post with a

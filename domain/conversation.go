@@ -37,8 +37,14 @@ type ContextMessage struct {
 
 // ContextMessage returns the content as a message of a conversation.
 func (t *OutsideText) ContextMessage() ContextMessage {
-	return ContextMessage{Author: t.Author().ID, Item: t.ItemID(), Key: t.Key, Writer: t.Writer, Name: t.Name,
-		Text: t.Text}
+	return ContextMessage{
+		Author: t.Author().ID,
+		Item:   t.ItemID(),
+		Key:    t.Key,
+		Writer: t.Writer,
+		Name:   t.Name,
+		Text:   t.Text,
+	}
 }
 
 // NewConversation takes ownership of up to [MaxContextMessages] messages, and returns nil if there are none. It

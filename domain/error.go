@@ -85,7 +85,11 @@ func Errorf(kind Kind, format string, args ...any) error {
 
 // InvalidField returns an Invalid error for one field.
 func InvalidField(field, format string, args ...any) error {
-	return &Error{Kind: Invalid, Msg: "The request is not valid.", Fields: []FieldError{{Message: fmt.Sprintf(format, args...), Field: field}}}
+	return &Error{
+		Kind:   Invalid,
+		Msg:    "The request is not valid.",
+		Fields: []FieldError{{Message: fmt.Sprintf(format, args...), Field: field}},
+	}
 }
 
 // Wrap adds an operation name to err, and should be called once per layer. If err has no [*Error] in its chain, the

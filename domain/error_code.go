@@ -200,9 +200,22 @@ func (k Kind) Code() Code {
 	return CodeInternal
 }
 
-var kindCodes = [...]Code{Internal: CodeInternal, BadRequest: CodeBadRequest, Invalid: CodeInvalidRequest, NotFound: CodeNotFound,
-	Unauthorized: CodeUnauthorized, Forbidden: CodeForbidden, Conflict: CodeConflict, Precondition: CodeChanged, TooLarge: CodeTooLarge,
-	Unavailable: CodeUnavailable, Reused: CodeKeyReused, Limited: CodeLimited, Unsupported: CodeMedia, Required: CodeMatchNeeded}
+var kindCodes = [...]Code{
+	Internal:     CodeInternal,
+	BadRequest:   CodeBadRequest,
+	Invalid:      CodeInvalidRequest,
+	NotFound:     CodeNotFound,
+	Unauthorized: CodeUnauthorized,
+	Forbidden:    CodeForbidden,
+	Conflict:     CodeConflict,
+	Precondition: CodeChanged,
+	TooLarge:     CodeTooLarge,
+	Unavailable:  CodeUnavailable,
+	Reused:       CodeKeyReused,
+	Limited:      CodeLimited,
+	Unsupported:  CodeMedia,
+	Required:     CodeMatchNeeded,
+}
 
 // Errorf returns an error with this code, its kind and a user-facing message.
 func (c Code) Errorf(format string, args ...any) error {
@@ -211,5 +224,9 @@ func (c Code) Errorf(format string, args ...any) error {
 
 // Field returns an Invalid error for one field, which gets this code.
 func (c Code) Field(field, format string, args ...any) error {
-	return &Error{Kind: Invalid, Msg: "The request is not valid.", Fields: []FieldError{{fmt.Sprintf(format, args...), field, c}}}
+	return &Error{
+		Kind:   Invalid,
+		Msg:    "The request is not valid.",
+		Fields: []FieldError{{fmt.Sprintf(format, args...), field, c}},
+	}
 }

@@ -148,9 +148,22 @@ func (c *JudgeText) Item(at time.Time) *Item {
 	if !c.Since.IsZero() {
 		age = max(at.Sub(c.Since), 0)
 	}
-	it := &Item{Kind: KindComment, Rev: c.Rev, Title: t.Title, Text: t.ruleText(), Author: by,
-		AuthorAge: age.Milliseconds(), At: at, Locale: c.Locale, ID: externalItemID(t.Space, t.Key, by.ID),
-		Roles: c.Roles, Space: t.Space, ExternalAuthor: t.Writer, Type: t.Type, Event: t.Event}
+	it := &Item{
+		Kind:           KindComment,
+		Rev:            c.Rev,
+		Title:          t.Title,
+		Text:           t.ruleText(),
+		Author:         by,
+		AuthorAge:      age.Milliseconds(),
+		At:             at,
+		Locale:         c.Locale,
+		ID:             externalItemID(t.Space, t.Key, by.ID),
+		Roles:          c.Roles,
+		Space:          t.Space,
+		ExternalAuthor: t.Writer,
+		Type:           t.Type,
+		Event:          t.Event,
+	}
 	if c.Source == "" {
 		it.SetBody(t.Text, t.Text)
 	} else {

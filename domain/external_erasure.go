@@ -187,8 +187,14 @@ func ErasedReporter() ID { return ID{15: 1} }
 
 // Tombstone returns what remains of an erased ticket. It tells a read model to drop the ticket.
 func (t *Ticket) Tombstone() Ticket {
-	return Ticket{ID: t.ID, Kind: TicketSupport, State: TicketClosed, CreatedAt: t.CreatedAt, Moved: t.Moved,
-		Erased: true}
+	return Ticket{
+		ID:        t.ID,
+		Kind:      TicketSupport,
+		State:     TicketClosed,
+		CreatedAt: t.CreatedAt,
+		Moved:     t.Moved,
+		Erased:    true,
+	}
 }
 
 // Redact implements [Redactable].

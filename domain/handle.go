@@ -74,8 +74,14 @@ func IsReservedHandle(handle string) bool {
 
 // Author returns the account as it appears in a byline. Roles in spaces are not considered.
 func (u *User) Author() Author {
-	return Author{ID: u.ID, Name: u.Name, Handle: u.Handle, Moderator: u.Roles.Moderates(), Guest: u.Guest,
-		Picture: u.Picture}
+	return Author{
+		ID:        u.ID,
+		Name:      u.Name,
+		Handle:    u.Handle,
+		Moderator: u.Roles.Moderates(),
+		Guest:     u.Guest,
+		Picture:   u.Picture,
+	}
 }
 
 // SetHandle changes a user's handle.

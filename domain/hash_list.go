@@ -220,8 +220,12 @@ type HashListService interface {
 }
 
 func (c *SaveHashList) auditFacts(ID) auditFacts {
-	return auditFacts{noun: "hash_list", verb: "save", target: c.Name,
-		details: []string{"action", c.Action.String(), "restricted", auditValue(c.Restricted)}}
+	return auditFacts{
+		noun:    "hash_list",
+		verb:    "save",
+		target:  c.Name,
+		details: []string{"action", c.Action.String(), "restricted", auditValue(c.Restricted)},
+	}
 }
 
 func (c *DeleteHashList) auditFacts(ID) auditFacts {
@@ -229,6 +233,10 @@ func (c *DeleteHashList) auditFacts(ID) auditFacts {
 }
 
 func (l HashList) auditFacts(ID) auditFacts {
-	return auditFacts{noun: "hash_list", target: l.Name, details: []string{"version", strconv.FormatUint(l.Version, 10),
-		"added", auditValue(l.Added), "removed", auditValue(l.Removed)}}
+	return auditFacts{
+		noun:   "hash_list",
+		target: l.Name,
+		details: []string{"version", strconv.FormatUint(l.Version, 10),
+			"added", auditValue(l.Added), "removed", auditValue(l.Removed)},
+	}
 }

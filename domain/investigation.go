@@ -221,9 +221,13 @@ func (a *BulkAction) Authorize(p Principal) error {
 
 // The conditions are left out, because they may quote content.
 func (a BulkAction) auditFacts(ID) auditFacts {
-	return auditFacts{noun: "bulk", target: a.ID.String(), details: []string{"action", string(a.Action),
-		"policy", a.Policy.ID, "includeReviewed", auditValue(a.IncludeReviewed),
-		"allSpaces", auditValue(a.Search.AllSpaces), "banAuthors", auditValue(a.BanAuthors)}}
+	return auditFacts{
+		noun:   "bulk",
+		target: a.ID.String(),
+		details: []string{"action", string(a.Action),
+			"policy", a.Policy.ID, "includeReviewed", auditValue(a.IncludeReviewed),
+			"allSpaces", auditValue(a.Search.AllSpaces), "banAuthors", auditValue(a.BanAuthors)},
+	}
 }
 
 // StartBulkAction starts a bulk action. The caller sets the fields before State. The ID must be in slot 0.

@@ -14,8 +14,14 @@ const (
 // empty. The ground has no strike points, because members learn those from the site's policies. An unknown category or
 // a malformed law is Invalid.
 func LegalGround(category, law string) (PolicyRef, error) {
-	ref := PolicyRef{ID: legalGroundID, Version: 1, Name: "Illegal content", Severity: PolicyHigh, Category: category,
-		Law: law}
+	ref := PolicyRef{
+		ID:       legalGroundID,
+		Version:  1,
+		Name:     "Illegal content",
+		Severity: PolicyHigh,
+		Category: category,
+		Law:      law,
+	}
 	if category == PolicyCategoryOther {
 		return ref, InvalidField("policy", "Choose one of the listed categories.")
 	}

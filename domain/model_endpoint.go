@@ -129,10 +129,21 @@ func (b ScoreBand) Contains(score uint16) bool {
 
 // DefaultModelSettings returns the settings of a new endpoint. It is disabled, and still needs a URL.
 func DefaultModelSettings() ModelSettings {
-	return ModelSettings{Format: ModelFormatModerations, DefaultSpace: true,
-		ScoreBands: []ScoreBand{{Plugin: "toxicity", Min: 30, Max: 95}}, UnsupportedLanguage: true, MinReports: 1,
-		Hold: true, Release: true, OnFailure: ModelFailureKeep,
-		TimeoutSeconds: 10, MaxWaitSeconds: 30, Concurrency: 4, QueueLimit: 1_000, DailyBudget: 10_000}
+	return ModelSettings{
+		Format:              ModelFormatModerations,
+		DefaultSpace:        true,
+		ScoreBands:          []ScoreBand{{Plugin: "toxicity", Min: 30, Max: 95}},
+		UnsupportedLanguage: true,
+		MinReports:          1,
+		Hold:                true,
+		Release:             true,
+		OnFailure:           ModelFailureKeep,
+		TimeoutSeconds:      10,
+		MaxWaitSeconds:      30,
+		Concurrency:         4,
+		QueueLimit:          1_000,
+		DailyBudget:         10_000,
+	}
 }
 
 // Covers reports whether content of a space may be sent to the endpoint.

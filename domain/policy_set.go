@@ -139,8 +139,16 @@ func (s *PolicySet) WithReasons(reasons []string) *PolicySet {
 			continue
 		}
 		id := fmt.Sprintf("reason-%010x", Hash64([]byte(reason))>>24)
-		p := Policy{PolicyRef: PolicyRef{ID: id, Name: reason, Weight: 1, Severity: PolicyMedium,
-			Category: PolicyCategoryOther}, Reason: reason}
+		p := Policy{
+			PolicyRef: PolicyRef{
+				ID:       id,
+				Name:     reason,
+				Weight:   1,
+				Severity: PolicyMedium,
+				Category: PolicyCategoryOther,
+			},
+			Reason: reason,
+		}
 		if stock := defaultPolicies.first(has); stock != nil {
 			p = *stock
 		}

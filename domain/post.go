@@ -514,8 +514,12 @@ type Removal struct {
 // NewRemoval returns the removal that c causes for a revision of an author's item. at is the command's time.
 func NewRemoval(c *DeleteItem, author ID, rev uint32, at time.Time) *Removal {
 	ticket := NewID(author.Slot(), at, Hash64([]byte("removal"), c.ID[:], binary.BigEndian.AppendUint32(nil, rev)))
-	return &Removal{By: Author{ID: c.By.ID, Name: c.By.Name}, Reason: c.Reason, Ticket: ticket,
-		Policy: c.Policy}
+	return &Removal{
+		By:     Author{ID: c.By.ID, Name: c.By.Name},
+		Reason: c.Reason,
+		Ticket: ticket,
+		Policy: c.Policy,
+	}
 }
 
 // PostChange is the result of a change to a post, such as an edit or a deletion.

@@ -33,6 +33,15 @@ func (t Ticket) ProfileStatement() *Statement {
 		return nil
 	}
 
-	return &Statement{ID: t.ID, Restriction: RestrictionRemoved, Author: t.Author, ServerWide: true, At: t.CreatedAt,
-		Part: t.RemovedPart, Source: t.RemovalSource, Reason: t.Note, Policy: t.DecidedPolicy}
+	return &Statement{
+		ID:          t.ID,
+		Restriction: RestrictionRemoved,
+		Author:      t.Author,
+		ServerWide:  true,
+		At:          t.CreatedAt,
+		Part:        t.RemovedPart,
+		Source:      t.RemovalSource,
+		Reason:      t.Note,
+		Policy:      t.DecidedPolicy,
+	}
 }

@@ -40,8 +40,17 @@ type RuleImageMatch struct {
 func RuleImagesOf(images []Image) (all []RuleImage) {
 	for i := range images {
 		img := &images[i]
-		r := RuleImage{SHA256: RuleImageDigest(img.SHA256), PDQ: img.PDQ, Quality: img.Quality, Width: img.Width,
-			Height: img.Height, Bytes: img.Bytes, Format: img.Format, Animated: img.Animated, Matches: []RuleImageMatch{}}
+		r := RuleImage{
+			SHA256:   RuleImageDigest(img.SHA256),
+			PDQ:      img.PDQ,
+			Quality:  img.Quality,
+			Width:    img.Width,
+			Height:   img.Height,
+			Bytes:    img.Bytes,
+			Format:   img.Format,
+			Animated: img.Animated,
+			Matches:  []RuleImageMatch{},
+		}
 		for _, m := range img.Matches {
 			r.Matches = append(r.Matches, RuleImageMatch{m.List, m.Exact, m.Distance})
 		}
@@ -53,8 +62,16 @@ func RuleImagesOf(images []Image) (all []RuleImage) {
 // ImagesOf reverses [RuleImagesOf].
 func ImagesOf(images []RuleImage) (all []Image) {
 	for _, r := range images {
-		img := Image{SHA256: Digest(r.SHA256), PDQ: r.PDQ, Quality: r.Quality, Width: r.Width, Height: r.Height,
-			Bytes: r.Bytes, Format: r.Format, Animated: r.Animated}
+		img := Image{
+			SHA256:   Digest(r.SHA256),
+			PDQ:      r.PDQ,
+			Quality:  r.Quality,
+			Width:    r.Width,
+			Height:   r.Height,
+			Bytes:    r.Bytes,
+			Format:   r.Format,
+			Animated: r.Animated,
+		}
 		for _, m := range r.Matches {
 			img.Matches = append(img.Matches, ImageMatch{List: m.List, Exact: m.Exact, Distance: m.Distance})
 		}

@@ -85,11 +85,26 @@ func (d *Decision) Statement() *Statement {
 	}
 
 	automatic := d.Automated()
-	s := &Statement{ID: d.ID, Restriction: d.restriction(), Author: d.Author, Space: d.Space, Kind: d.Kind,
-		Subject: d.Subject, Post: d.Post, Rev: d.Rev, At: d.At, Source: d.Basis.Source, Reason: d.Reason,
-		Policy: d.Policy, Locale: d.Basis.Locale, AutomatedDecision: automatic, AppealDenied: d.AppealDenied(),
-		AutomatedDetection: d.Basis.Detected || (automatic && d.Reports == 0), External: d.Kind == KindText,
-		Bulk: d.Origin() == OriginBulk}
+	s := &Statement{
+		ID:                 d.ID,
+		Restriction:        d.restriction(),
+		Author:             d.Author,
+		Space:              d.Space,
+		Kind:               d.Kind,
+		Subject:            d.Subject,
+		Post:               d.Post,
+		Rev:                d.Rev,
+		At:                 d.At,
+		Source:             d.Basis.Source,
+		Reason:             d.Reason,
+		Policy:             d.Policy,
+		Locale:             d.Basis.Locale,
+		AutomatedDecision:  automatic,
+		AppealDenied:       d.AppealDenied(),
+		AutomatedDetection: d.Basis.Detected || (automatic && d.Reports == 0),
+		External:           d.Kind == KindText,
+		Bulk:               d.Origin() == OriginBulk,
+	}
 	switch {
 	case d.AboutAuthor():
 		s.Source = SourceSanction
@@ -126,8 +141,21 @@ func StatementPath(id ID) string { return "/statements/" + id.String() }
 
 // Statement returns the statement of reasons for a sanction.
 func (s *Sanction) Statement() *Statement {
-	return &Statement{ID: s.ID, Restriction: s.Kind.String(), Author: s.Author, External: s.External, Space: s.Space,
-		ServerWide: s.ServerWide, At: s.CreatedAt, Until: s.Until, Source: cmp.Or(s.Basis.Source, SourceOwnInitiative),
-		Reason: s.Reason, Policy: s.Policy, Locale: s.Basis.Locale, AutomatedDetection: s.Basis.Detected,
-		AutomatedDecision: s.Automatic, Reversed: !s.LiftedAt.IsZero()}
+	return &Statement{
+		ID:                 s.ID,
+		Restriction:        s.Kind.String(),
+		Author:             s.Author,
+		External:           s.External,
+		Space:              s.Space,
+		ServerWide:         s.ServerWide,
+		At:                 s.CreatedAt,
+		Until:              s.Until,
+		Source:             cmp.Or(s.Basis.Source, SourceOwnInitiative),
+		Reason:             s.Reason,
+		Policy:             s.Policy,
+		Locale:             s.Basis.Locale,
+		AutomatedDetection: s.Basis.Detected,
+		AutomatedDecision:  s.Automatic,
+		Reversed:           !s.LiftedAt.IsZero(),
+	}
 }

@@ -73,8 +73,11 @@ type StrikeSettings struct {
 
 // DefaultStrikeSettings only suggest sanctions.
 func DefaultStrikeSettings() StrikeSettings {
-	return StrikeSettings{Days: 90, Thresholds: []StrikeThreshold{{Points: 3, Kind: "mute", Hours: 24},
-		{Points: 6, Kind: "mute", Hours: 7 * 24}, {Points: 10, Kind: "ban", Hours: 30 * 24}}}
+	return StrikeSettings{
+		Days: 90,
+		Thresholds: []StrikeThreshold{{Points: 3, Kind: "mute", Hours: 24},
+			{Points: 6, Kind: "mute", Hours: 7 * 24}, {Points: 10, Kind: "ban", Hours: 30 * 24}},
+	}
 }
 
 // StrikeSanctionKinds returns the values of [StrikeThreshold.Kind], mildest first.

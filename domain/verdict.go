@@ -54,8 +54,14 @@ func (d *Decision) Verdict() Verdict {
 		return Verdict{Decision: d.ID, Action: d.Trial.Incumbent, Trial: true}
 	}
 
-	v := Verdict{Decision: d.ID, Action: d.action(), Reason: d.Reason, Labels: d.labels(), Human: !d.Automated(),
-		Sanction: d.Sanction}
+	v := Verdict{
+		Decision: d.ID,
+		Action:   d.action(),
+		Reason:   d.Reason,
+		Labels:   d.labels(),
+		Human:    !d.Automated(),
+		Sanction: d.Sanction,
+	}
 	for i := range d.Rules {
 		if o := &d.Rules[i]; !o.Exempt && o.Action >= ActionFlag {
 			objector := Objector{Rule: o.Rule, Config: o.Config}

@@ -106,7 +106,13 @@ func (n *Node) extendStandalone(ctx, running context.Context) error {
 	}
 	for i := range m.Placements { // in a cluster, the placement driver does this
 		if p := &m.Placements[i]; p.Founding() {
-			vote := domain.StageReplica{Service: p.Service, Shard: p.Shard, ID: p.Replicas[0].ID, From: domain.StageAdding, To: domain.StageVoter}
+			vote := domain.StageReplica{
+				Service: p.Service,
+				Shard:   p.Shard,
+				ID:      p.Replicas[0].ID,
+				From:    domain.StageAdding,
+				To:      domain.StageVoter,
+			}
 			if err := n.control.Stage(ctx, vote); err != nil {
 				return fmt.Errorf("placing new services: %w", err)
 			}

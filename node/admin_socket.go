@@ -50,8 +50,11 @@ func (n *Node) serveAdminSocket(running context.Context) {
 	routes.Handle("/", jsonHandler(n.ClusterStatus))
 	routes.Handle(healthPath, jsonHandler(n.checkHealth))
 	n.routeImageRecovery(routes)
-	s := &http.Server{ReadHeaderTimeout: adminSocketTimeout, Handler: routes,
-		BaseContext: func(net.Listener) context.Context { return running }}
+	s := &http.Server{
+		ReadHeaderTimeout: adminSocketTimeout,
+		Handler:           routes,
+		BaseContext:       func(net.Listener) context.Context { return running },
+	}
 	n.running.Go(func() { _ = s.Serve(ln) }) // returns when s is closed
 	context.AfterFunc(running, func() { _ = s.Close() })
 }

@@ -26,9 +26,19 @@ func (n *Node) startAnalysis() {
 	n.explanations = explanations.New(n.moderation, shared, &n.cancelable)
 	n.searches = n.newInvestigations(shared, n.searchIndex)
 	n.tuner = n.newTuner(workers.NewPool(clock, tuner.Limits()))
-	n.learner = learner.New(learner.Options{Control: n.control, Moderation: n.moderation, Spaces: n.spaces,
-		Rules: n.rules, Console: n.host, Site: n.site.Site, Format: n.members.Format, System: rollout.System,
-		Embedder: n.embedder, Training: workers.NewPool(clock, learner.Limits()), Interactive: shared})
+	n.learner = learner.New(learner.Options{
+		Control:     n.control,
+		Moderation:  n.moderation,
+		Spaces:      n.spaces,
+		Rules:       n.rules,
+		Console:     n.host,
+		Site:        n.site.Site,
+		Format:      n.members.Format,
+		System:      rollout.System,
+		Embedder:    n.embedder,
+		Training:    workers.NewPool(clock, learner.Limits()),
+		Interactive: shared,
+	})
 }
 
 func (n *Node) embedder(ctx context.Context, space string) func(*domain.Item) ([]byte, error) {
@@ -36,15 +46,34 @@ func (n *Node) embedder(ctx context.Context, space string) func(*domain.Item) ([
 }
 
 func (n *Node) newInvestigations(pool *workers.Pool, index *moderation.SearchIndex) *investigations.Service {
-	return investigations.New(investigations.Options{Moderation: n.moderation, Index: index, Comment: n.resolvedComment,
-		Drafts: rollout.NewEditor(n.spaces), Spaces: n.spaces, Console: n.host, HashLists: n.hashLists,
-		Accounts: n.readAccount, Users: n.users, Format: n.members.Format, Pool: pool, Requests: &n.cancelable,
-		BorrowedQuotes: n.borrowedQuotes})
+	return investigations.New(investigations.Options{
+		Moderation:     n.moderation,
+		Index:          index,
+		Comment:        n.resolvedComment,
+		Drafts:         rollout.NewEditor(n.spaces),
+		Spaces:         n.spaces,
+		Console:        n.host,
+		HashLists:      n.hashLists,
+		Accounts:       n.readAccount,
+		Users:          n.users,
+		Format:         n.members.Format,
+		Pool:           pool,
+		Requests:       &n.cancelable,
+		BorrowedQuotes: n.borrowedQuotes,
+	})
 }
 
 func (n *Node) newTuner(pool *workers.Pool) *tuner.Tuner {
-	return tuner.New(tuner.Options{Control: n.control, Moderation: n.moderation, Spaces: n.spaces, Console: n.host,
-		Accounts: n.readAccount, Format: n.members.Format, Pool: pool, Requests: &n.cancelable})
+	return tuner.New(tuner.Options{
+		Control:    n.control,
+		Moderation: n.moderation,
+		Spaces:     n.spaces,
+		Console:    n.host,
+		Accounts:   n.readAccount,
+		Format:     n.members.Format,
+		Pool:       pool,
+		Requests:   &n.cancelable,
+	})
 }
 
 // readAccount reads an account from the read model, which opens after the rules.

@@ -96,11 +96,16 @@ func (b *backups) begin(ctx context.Context, recipient string) (*runningBackup, 
 		b.leave()
 		return nil, domain.Wrap("node.BeginBackup", err)
 	}
-	r, err := backup.Begin(b.life, clusterSource{b, ctx}, backup.Options{Version: b.n.opts.Version,
-		Cluster: b.n.record.Cluster, Shards: b.n.cfg.Shards, Recipient: recipient, Now: b.n.opts.Now,
+	r, err := backup.Begin(b.life, clusterSource{b, ctx}, backup.Options{
+		Version:   b.n.opts.Version,
+		Cluster:   b.n.record.Cluster,
+		Shards:    b.n.cfg.Shards,
+		Recipient: recipient,
+		Now:       b.n.opts.Now,
 		ReadImage: func(f images.File, digest domain.Digest) ([]byte, error) {
 			return b.n.images.ReadForBackup(b.life, f, digest)
-		}})
+		},
+	})
 	if err != nil {
 		release()
 		b.leave()
@@ -186,7 +191,11 @@ func (e clusterSource) order(ctx context.Context, q freezeShard) error {
 	defer cancel()
 	for {
 		leader := n.sys.Shard(q.Service, q.Index).Leader()
-		err := error(&domain.Error{Kind: domain.Unavailable, Msg: "Shard " + system.Name(q.Service, q.Index) + " has no leader.", RetryAfter: time.Second})
+		err := error(&domain.Error{
+			Kind:       domain.Unavailable,
+			Msg:        "Shard " + system.Name(q.Service, q.Index) + " has no leader.",
+			RetryAfter: time.Second,
+		})
 		if leader == n.name || !n.cfg.Clustered() {
 			_, err = e.b.freeze(ctx, n.name, q)
 		} else if leader != "" {
@@ -291,7 +300,11 @@ func (b *backups) fetch(ctx context.Context, s backup.Shard, id string) (io.Read
 			errs = append(errs, err)
 			continue
 		}
-		conn, err := n.peers.Open(ctx, node, cutPurpose, wire.Marshal(freezeShard{Service: s.Service, Index: s.Index, ID: id}))
+		conn, err := n.peers.Open(ctx, node, cutPurpose, wire.Marshal(freezeShard{
+			Service: s.Service,
+			Index:   s.Index,
+			ID:      id,
+		}))
 		if err == nil {
 			if err = awaitSnapshot(conn); err == nil {
 				return &fetched{conn, context.AfterFunc(ctx, func() { conn.Close() })}, nil
@@ -300,8 +313,12 @@ func (b *backups) fetch(ctx context.Context, s backup.Shard, id string) (io.Read
 		}
 		errs = append(errs, err)
 	}
-	return nil, &domain.Error{Kind: domain.Unavailable, Msg: "No replica of " + system.Name(s.Service, s.Index) + " is currently available for a snapshot.",
-		RetryAfter: time.Second, Err: errors.Join(errs...)}
+	return nil, &domain.Error{
+		Kind:       domain.Unavailable,
+		Msg:        "No replica of " + system.Name(s.Service, s.Index) + " is currently available for a snapshot.",
+		RetryAfter: time.Second,
+		Err:        errors.Join(errs...),
+	}
 }
 
 // awaitSnapshot waits until the remote node has opened its snapshot.

@@ -124,8 +124,17 @@ func (n *Node) openPeers(cluster string) (err error) {
 	if err != nil {
 		return err
 	}
-	n.peers, err = peer.New(peer.Config{Cluster: cluster, Node: n.cfg.NodeID, CA: ca, Cert: cert, Key: key,
-		Resolve: n.members.Resolve, Admit: n.admit, Log: n.log, Now: n.opts.Now})
+	n.peers, err = peer.New(peer.Config{
+		Cluster: cluster,
+		Node:    n.cfg.NodeID,
+		CA:      ca,
+		Cert:    cert,
+		Key:     key,
+		Resolve: n.members.Resolve,
+		Admit:   n.admit,
+		Log:     n.log,
+		Now:     n.opts.Now,
+	})
 	if err != nil {
 		// Name the settings, because the files may be copies of inline values.
 		names := strings.NewReplacer(ca, "cluster.ca", cert, "cluster.cert", key, "cluster.key")
@@ -140,8 +149,13 @@ func (n *Node) connect() error {
 	n.answerFeeds()
 	n.answerBackups()
 	n.answerCluster()
-	return n.sys.Connect(system.Remote{Node: n.name, Listen: n.cfg.ClusterListen, Credentials: n.peers.Credentials(), Dial: n.peers.DialContext,
-		Holders: n.members.Holders})
+	return n.sys.Connect(system.Remote{
+		Node:        n.name,
+		Listen:      n.cfg.ClusterListen,
+		Credentials: n.peers.Credentials(),
+		Dial:        n.peers.DialContext,
+		Holders:     n.members.Holders,
+	})
 }
 
 // formats returns the cluster formats that this binary supports.

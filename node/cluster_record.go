@@ -123,7 +123,14 @@ func (r *clusterRecord) complete(cfg config.Config, cluster string) (changed boo
 
 // newCluster returns the record of a new cluster.
 func newCluster(cfg config.Config, cluster string) clusterRecord {
-	r := clusterRecord{Format: formatVersion, Shards: cfg.Shards, Created: time.Now().UTC(), Creating: true, Cluster: cluster, Node: cfg.NodeID}
+	r := clusterRecord{
+		Format:   formatVersion,
+		Shards:   cfg.Shards,
+		Created:  time.Now().UTC(),
+		Creating: true,
+		Cluster:  cluster,
+		Node:     cfg.NodeID,
+	}
 	if r.Shards == 0 {
 		r.Shards = defaultShards(cfg)
 	}

@@ -28,9 +28,13 @@ func (n *Node) awaitCurrent(ctx context.Context, wait func(context.Context, quer
 			err = wait(ctx, s, query.Cursor(b.Head))
 		}
 		if err != nil || b.Whole == wholeNo {
-			return &domain.Error{Kind: domain.Unavailable, Op: "node.awaitCurrent", Err: err,
+			return &domain.Error{
+				Kind:       domain.Unavailable,
+				Op:         "node.awaitCurrent",
+				Err:        err,
 				RetryAfter: 5 * time.Second,
-				Msg:        "This node cannot confirm that it has all content. Try again shortly."}
+				Msg:        "This node cannot confirm that it has all content. Try again shortly.",
+			}
 		}
 	}
 	return nil

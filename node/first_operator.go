@@ -75,8 +75,14 @@ func (n *Node) CreateUser(ctx context.Context, email, name, password string, rol
 		return domain.User{}, err
 	}
 	hash := account.HashPasswordWith(password, n.opts.PasswordMemory)
-	return n.users.SignUp(ctx, domain.SignUp{ID: id, Email: email, Name: name, PasswordHash: hash,
-		Roles: roles | domain.RoleUser, Verified: true})
+	return n.users.SignUp(ctx, domain.SignUp{
+		ID:           id,
+		Email:        email,
+		Name:         name,
+		PasswordHash: hash,
+		Roles:        roles | domain.RoleUser,
+		Verified:     true,
+	})
 }
 
 // OperatorExists records that the cluster has an operator, so that no setup link is printed again.

@@ -22,13 +22,29 @@ import (
 
 // gatewayConfig derives the gateway's configuration from the node's.
 func (n *Node) gatewayConfig() (gateway.Config, error) {
-	c := gateway.Config{Dev: n.cfg.Dev, HTTP: n.cfg.Address(), Hosts: n.cfg.Hosts, MaxConns: n.cfg.Connections, Now: n.opts.Now,
-		Access: n.cfg.Access, Limits: n.cfg.Limits, Tracer: n.opts.Trace.Tracer(),
-		ReplyEmailDelay: cmp.Or(n.opts.ReplyEmailDelay, 5*time.Second),
-		PasswordMemory:  n.opts.PasswordMemory, MemoryLimit: n.opts.Memory.Limit,
-		PublicURL: strings.TrimRight(n.cfg.PublicURL, "/"), PasswordMin: n.cfg.PasswordMin, SignUpStrict: n.cfg.SignUpStrict, ModuleSize: n.cfg.RulesModuleSize << 10,
-		AnalyzeKeep: n.cfg.AnalyzeKeep, Origins: n.cfg.CORSOrigins, ProgramIdle: n.cfg.ProgramsIdle,
-		Language: n.cfg.Language, StaffSecondFactor: n.cfg.StaffMFA, Clustered: n.cfg.Clustered()}
+	c := gateway.Config{
+		Dev:               n.cfg.Dev,
+		HTTP:              n.cfg.Address(),
+		Hosts:             n.cfg.Hosts,
+		MaxConns:          n.cfg.Connections,
+		Now:               n.opts.Now,
+		Access:            n.cfg.Access,
+		Limits:            n.cfg.Limits,
+		Tracer:            n.opts.Trace.Tracer(),
+		ReplyEmailDelay:   cmp.Or(n.opts.ReplyEmailDelay, 5*time.Second),
+		PasswordMemory:    n.opts.PasswordMemory,
+		MemoryLimit:       n.opts.Memory.Limit,
+		PublicURL:         strings.TrimRight(n.cfg.PublicURL, "/"),
+		PasswordMin:       n.cfg.PasswordMin,
+		SignUpStrict:      n.cfg.SignUpStrict,
+		ModuleSize:        n.cfg.RulesModuleSize << 10,
+		AnalyzeKeep:       n.cfg.AnalyzeKeep,
+		Origins:           n.cfg.CORSOrigins,
+		ProgramIdle:       n.cfg.ProgramsIdle,
+		Language:          n.cfg.Language,
+		StaffSecondFactor: n.cfg.StaffMFA,
+		Clustered:         n.cfg.Clustered(),
+	}
 	c.ToxicityModule = shipped(rollout.ScoringRule).Active
 	c.IdleTimeout = n.cfg.Idle
 	c.HSTSAge = n.cfg.HSTS
@@ -98,8 +114,12 @@ func (n *Node) openCertificate() (err error) {
 	case n.cfg.TLSCert != "":
 		n.certificate, err = certificate.Open(n.cfg.TLSCert, n.cfg.TLSKey, n.log, n.opts.Now)
 	case len(n.cfg.ACMEHosts) > 0:
-		o := certificate.Order{Hosts: n.cfg.ACMEHosts, Email: n.cfg.ACMEEmail, Directory: n.cfg.ACMEDirectory,
-			Dir: filepath.Join(n.cfg.Data, "acme")}
+		o := certificate.Order{
+			Hosts:     n.cfg.ACMEHosts,
+			Email:     n.cfg.ACMEEmail,
+			Directory: n.cfg.ACMEDirectory,
+			Dir:       filepath.Join(n.cfg.Data, "acme"),
+		}
 		if o.Account.ID, o.Account.Key, err = n.cfg.ACMEBinding(); err != nil {
 			return err
 		}

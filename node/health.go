@@ -25,22 +25,39 @@ func (n *Node) openHealth() (err error) {
 	record := health.NewRecord(n.control, n.Format, n.opts.Now, content, write)
 
 	webhooks := hooks.NewClient(n.sys)
-	options := health.Options{Record: record, Now: n.opts.Now, Log: n.log, Leads: n.leadsControl,
-		Status: n.statusForHealth, Clustered: n.cfg.Clustered(), StoppedJobs: n.jobs.StoppedJobs,
-		Webhooks: webhooks.Webhooks, Versions: n.control.Versions, Tickets: n.readModel.Tickets,
+	options := health.Options{
+		Record:       record,
+		Now:          n.opts.Now,
+		Log:          n.log,
+		Leads:        n.leadsControl,
+		Status:       n.statusForHealth,
+		Clustered:    n.cfg.Clustered(),
+		StoppedJobs:  n.jobs.StoppedJobs,
+		Webhooks:     webhooks.Webhooks,
+		Versions:     n.control.Versions,
+		Tickets:      n.readModel.Tickets,
 		Queue:        func() domain.QueueSettings { return n.site.Site().QueueSettings() },
 		BackupEvery:  n.cfg.BackupEvery,
 		TellChat:     webhooks.AnnounceProblem,
 		ChatDelivery: webhooks.ProblemDelivery,
 		TellByEmail: func(ctx context.Context, message domain.HealthMessage) error {
 			return n.gateway.SendHealthEmail(ctx, message)
-		}}
+		},
+	}
 
 	if n.cfg.BackupTo != "" {
-		n.schedule, err = backup.NewSchedule(backup.ScheduleOptions{Config: n.cfg, Cluster: n.record.Cluster,
-			Record: record, Leads: n.leadsControl, Write: n.writeScheduledBackup, Now: n.opts.Now, Log: n.log,
-			Format: n.Format, CatalogFile: catalogFile{n},
-			Finished: func() { n.health.Wake() }})
+		n.schedule, err = backup.NewSchedule(backup.ScheduleOptions{
+			Config:      n.cfg,
+			Cluster:     n.record.Cluster,
+			Record:      record,
+			Leads:       n.leadsControl,
+			Write:       n.writeScheduledBackup,
+			Now:         n.opts.Now,
+			Log:         n.log,
+			Format:      n.Format,
+			CatalogFile: catalogFile{n},
+			Finished:    func() { n.health.Wake() },
+		})
 		if err != nil {
 			return err
 		}
@@ -81,13 +98,23 @@ func (n *Node) checkHealth(ctx context.Context) (domain.HealthReport, error) {
 func (n *Node) statusForHealth(ctx context.Context) (domain.ClusterStatus, error) {
 	if !n.cfg.Clustered() {
 		free, total := diskSpace(n.cfg.Data)
-		self := domain.NodeStatus{Node: n.name, Alive: true, DiskFree: free, DiskTotal: total, DiskFull: n.store.Full(),
-			CertificateError: n.lateCertificates(), ProxyError: n.proxyError()}
+		self := domain.NodeStatus{
+			Node:             n.name,
+			Alive:            true,
+			DiskFree:         free,
+			DiskTotal:        total,
+			DiskFull:         n.store.Full(),
+			CertificateError: n.lateCertificates(),
+			ProxyError:       n.proxyError(),
+		}
 		self.DamagedFiles = n.damagedFiles()
 		self.PurgeError = n.purgeError()
 		self.ClockError = n.clockError()
-		return domain.ClusterStatus{Format: n.Format(), Common: n.formats().Newest,
-			Nodes: []domain.NodeStatus{self}}, nil
+		return domain.ClusterStatus{
+			Format: n.Format(),
+			Common: n.formats().Newest,
+			Nodes:  []domain.NodeStatus{self},
+		}, nil
 	}
 
 	s, err := n.nodesAndShards(ctx)

@@ -8,8 +8,15 @@ import (
 )
 
 func (n *Node) newImages() (*images.Service, error) {
-	return images.New(images.Options{Config: n.cfg, Cluster: n.record.Cluster, Directory: n.imageDirectory(),
-		Records: moderation.NewImages(n.sys), Format: n.Format, Now: n.opts.Now, Log: n.log})
+	return images.New(images.Options{
+		Config:    n.cfg,
+		Cluster:   n.record.Cluster,
+		Directory: n.imageDirectory(),
+		Records:   moderation.NewImages(n.sys),
+		Format:    n.Format,
+		Now:       n.opts.Now,
+		Log:       n.log,
+	})
 }
 
 func (n *Node) imageDirectory() images.Directory {
@@ -35,10 +42,14 @@ func imageMetric(name, help string, labels ...string) *prometheus.Desc {
 
 func (c collector) images(out chan<- prometheus.Metric) {
 	s := c.n.images
-	for desc, n := range map[*prometheus.Desc]uint64{imagesStored: s.Stats.Stored.Load(),
-		imageBytes: s.Stats.StoredBytes.Load(), imagesDeleted: s.Stats.Deleted.Load(),
-		imagesDamaged: s.Stats.Damaged.Load(), imagesRefused: s.Stats.DiskRefusals.Load(),
-		imageVersions: s.Stats.Retained.Load()} {
+	for desc, n := range map[*prometheus.Desc]uint64{
+		imagesStored:  s.Stats.Stored.Load(),
+		imageBytes:    s.Stats.StoredBytes.Load(),
+		imagesDeleted: s.Stats.Deleted.Load(),
+		imagesDamaged: s.Stats.Damaged.Load(),
+		imagesRefused: s.Stats.DiskRefusals.Load(),
+		imageVersions: s.Stats.Retained.Load(),
+	} {
 		out <- prometheus.MustNewConstMetric(desc, prometheus.CounterValue, float64(n))
 	}
 	for operation, n := range s.Failures() {

@@ -24,11 +24,28 @@ func (n *Node) newJobGuard() *jobs.Guard {
 
 // newJobRunner returns a runner without the read model and the gateway, which do not exist yet.
 func (n *Node) newJobRunner() *jobs.Runner {
-	return &jobs.Runner{Log: n.log, Now: n.opts.Now, Go: n.running.Go, Guard: n.jobs, DataDir: n.cfg.Data,
-		Shards: n.cfg.Shards, Format: n.Format, LeadsControl: n.leadsControl, AllUpgraded: n.allUpgraded,
-		CatchingUp: n.catchingUp, CaughtUp: n.caughtUp, AwaitCurrent: n.awaitCurrent, Patience: n.opts.patience,
-		System: n.sys, Control: n.control, Moderation: n.moderation, Users: n.users, Models: n.models.Service,
-		Images: n.images, Feeds: feeds{n}}
+	return &jobs.Runner{
+		Log:          n.log,
+		Now:          n.opts.Now,
+		Go:           n.running.Go,
+		Guard:        n.jobs,
+		DataDir:      n.cfg.Data,
+		Shards:       n.cfg.Shards,
+		Format:       n.Format,
+		LeadsControl: n.leadsControl,
+		AllUpgraded:  n.allUpgraded,
+		CatchingUp:   n.catchingUp,
+		CaughtUp:     n.caughtUp,
+		AwaitCurrent: n.awaitCurrent,
+		Patience:     n.opts.patience,
+		System:       n.sys,
+		Control:      n.control,
+		Moderation:   n.moderation,
+		Users:        n.users,
+		Models:       n.models.Service,
+		Images:       n.images,
+		Feeds:        feeds{n},
+	}
 }
 
 // Reevaluating reports whether pages must still leave out the text that an earlier release did not evaluate.

@@ -62,7 +62,13 @@ func (n *Node) peerFiles() (ca, cert, key string, err error) {
 
 // join tries the addresses in cluster.join in turn, until one admits this node, one refuses it, or ctx ends.
 func (n *Node) join(ctx context.Context) (domain.Joined, error) {
-	arg := wire.Marshal(joinRequest{Address: n.cfg.Advertised(), Version: n.opts.Version, Formats: n.formats(), Token: n.cfg.ClusterToken, Shards: n.cfg.Shards})
+	arg := wire.Marshal(joinRequest{
+		Address: n.cfg.Advertised(),
+		Version: n.opts.Version,
+		Formats: n.formats(),
+		Token:   n.cfg.ClusterToken,
+		Shards:  n.cfg.Shards,
+	})
 	var last error
 	for {
 		for _, address := range n.cfg.ClusterJoin {
@@ -157,8 +163,12 @@ func (o *onceAMinute) first(what string, now time.Time) bool {
 func (n *Node) forwardJoin(ctx context.Context, node string, arg []byte) (none domain.Joined, err error) {
 	var q joinRequest
 	if err := wire.Unmarshal(arg, &q); err != nil {
-		return none, &domain.Error{Kind: domain.BadRequest, Msg: "This node cannot parse the join request. The nodes " +
-			"may be running different versions.", Err: err}
+		return none, &domain.Error{
+			Kind: domain.BadRequest,
+			Msg: "This node cannot parse the join request. The nodes " +
+				"may be running different versions.",
+			Err: err,
+		}
 	}
 	cmd := domain.JoinCluster{Node: node, Address: q.Address, Version: q.Version, Formats: q.Formats, Shards: q.Shards}
 	if q.Token != "" {
@@ -167,7 +177,11 @@ func (n *Node) forwardJoin(ctx context.Context, node string, arg []byte) (none d
 			return none, err
 		}
 		if cmd.Token, err = peer.CheckToken(ca, q.Token, node, n.opts.Now()); err != nil {
-			return none, &domain.Error{Kind: domain.Forbidden, Msg: "The join token for " + node + " was rejected: " + err.Error() + ".", Err: err}
+			return none, &domain.Error{
+				Kind: domain.Forbidden,
+				Msg:  "The join token for " + node + " was rejected: " + err.Error() + ".",
+				Err:  err,
+			}
 		}
 	}
 	leader := n.sys.Shard(control.Name, 0).Leader()
@@ -210,7 +224,13 @@ const announceEvery = time.Second
 
 // announcement returns this node's address, version and supported formats, for the control service.
 func (n *Node) announcement() domain.AnnounceMember {
-	return domain.AnnounceMember{Node: n.name, Incarnation: n.record.Incarnation, Address: n.cfg.Advertised(), Version: n.opts.Version, Formats: n.formats()}
+	return domain.AnnounceMember{
+		Node:        n.name,
+		Incarnation: n.record.Incarnation,
+		Address:     n.cfg.Advertised(),
+		Version:     n.opts.Version,
+		Formats:     n.formats(),
+	}
 }
 
 // announce commits this node's announcement, with retries, and then waits for the local control replica to catch up.

@@ -140,7 +140,8 @@ func (s *school) after(clock *later, d time.Duration) (notices string) {
 	clock.by.Add(int64(d))
 	s.check(s.learner.Step(s.t.Context()))
 	waitIdle(s.t, s.Node)
-	open, err := s.readModel.Tickets(s.t.Context(), domain.TicketFilter{State: domain.TicketOpen, Kind: domain.TicketRule},
+	open, err := s.readModel.Tickets(s.t.Context(),
+		domain.TicketFilter{State: domain.TicketOpen, Kind: domain.TicketRule},
 		domain.Page{Limit: 20})
 	s.check(err)
 	for _, t := range open.Tickets {
@@ -246,7 +247,8 @@ func TestLearningLabels(t *testing.T) {
 	want("a reversal", 13, 1)
 	s.want(domain.ActionHold, "You are a stupid idiot.")
 	want("a hold", 13, 1)
-	open, err := n.readModel.Tickets(t.Context(), domain.TicketFilter{State: domain.TicketOpen, Kind: domain.TicketHeld},
+	open, err := n.readModel.Tickets(t.Context(),
+		domain.TicketFilter{State: domain.TicketOpen, Kind: domain.TicketHeld},
 		domain.Page{Limit: 1})
 	s.check(err)
 	s.check(second(n.Services().Tickets.DecideTicket(t.Context(), domain.DecideTicket{By: s.moderator,

@@ -48,7 +48,12 @@ func (c collector) Describe(chan<- *prometheus.Desc) {}
 func (c collector) Collect(out chan<- prometheus.Metric) {
 	m := c.n.store.Metrics()
 	out <- prometheus.MustNewConstMetric(fsyncs, prometheus.CounterValue, float64(m.Fsyncs))
-	for desc, bytes := range map[*prometheus.Desc]uint64{diskBytes: m.DiskBytes, memtables: m.MemtableBytes, cacheBytes: m.CacheBytes, debt: m.CompactionDebt} {
+	for desc, bytes := range map[*prometheus.Desc]uint64{
+		diskBytes:  m.DiskBytes,
+		memtables:  m.MemtableBytes,
+		cacheBytes: m.CacheBytes,
+		debt:       m.CompactionDebt,
+	} {
 		out <- prometheus.MustNewConstMetric(desc, prometheus.GaugeValue, float64(bytes))
 	}
 	out <- prometheus.MustNewConstMetric(copied, prometheus.CounterValue, float64(c.n.copied.Load()))

@@ -32,14 +32,24 @@ func (n *Node) newModelDispatcher() (*models.Dispatcher, error) {
 		client.Local = modelclient.NewLocalModel(n.opts.localModel)
 	}
 	return &models.Dispatcher{
-		Service: &models.Service{Moderation: n.moderation, Client: client, Images: n.images, ImageMatcher: n.hashLists,
-			ClusterSecret: func() []byte { return n.keys.Secret() }, Space: control.NewDirectory(n.control).Space,
-			HasQuoteSource: n.hasQuoteSource},
+		Service: &models.Service{
+			Moderation:     n.moderation,
+			Client:         client,
+			Images:         n.images,
+			ImageMatcher:   n.hashLists,
+			ClusterSecret:  func() []byte { return n.keys.Secret() },
+			Space:          control.NewDirectory(n.control).Space,
+			HasQuoteSource: n.hasQuoteSource,
+		},
 		Leads: func() bool {
 			a := n.sys.Shard(moderation.Name, 0).Local()
 			return a != nil && a.Leading() && n.Format() >= domain.Format6
 		},
-		Format: n.Format, Operator: jobs.Operator, Now: n.opts.Now, Log: n.log, Called: n.modelLatency.observe,
+		Format:   n.Format,
+		Operator: jobs.Operator,
+		Now:      n.opts.Now,
+		Log:      n.log,
+		Called:   n.modelLatency.observe,
 	}, nil
 }
 
@@ -74,8 +84,12 @@ func (h modelLatency) observe(endpoint string, took time.Duration) {
 func (c collector) models(out chan<- prometheus.Metric) {
 	c.n.modelLatency.Collect(out)
 	for _, e := range c.n.models.Endpoints() {
-		gauges := map[*prometheus.Desc]int{modelQueued: e.Status.Queued, modelCalls: e.Status.CallsToday,
-			modelBudget: e.DailyBudget, modelCircuit: 0}
+		gauges := map[*prometheus.Desc]int{
+			modelQueued:  e.Status.Queued,
+			modelCalls:   e.Status.CallsToday,
+			modelBudget:  e.DailyBudget,
+			modelCircuit: 0,
+		}
 		if e.Status.CircuitOpen {
 			gauges[modelCircuit] = 1
 		}

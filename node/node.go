@@ -256,9 +256,19 @@ func Open(ctx context.Context, cfg config.Config, opts Options) (n *Node, err er
 		opts.patience = catchUpTimeout
 	}
 	opts.Log = logredact.Logger(opts.Log)
-	n = &Node{cfg: cfg, opts: opts, log: opts.Log, started: opts.Now().UTC(), mapChanged: make(chan struct{}, 1),
-		reportDue: make(chan struct{}, 1), placementDue: make(chan struct{}, 1), caught: make(chan struct{}),
-		groups: map[shardKey]*group{}, gone: map[string][]float64{}, imageDecoder: opts.Memory.imageDecoder()}
+	n = &Node{
+		cfg:          cfg,
+		opts:         opts,
+		log:          opts.Log,
+		started:      opts.Now().UTC(),
+		mapChanged:   make(chan struct{}, 1),
+		reportDue:    make(chan struct{}, 1),
+		placementDue: make(chan struct{}, 1),
+		caught:       make(chan struct{}),
+		groups:       map[shardKey]*group{},
+		gone:         map[string][]float64{},
+		imageDecoder: opts.Memory.imageDecoder(),
+	}
 	n.reports = membership.NewReports(opts.Now, n.members.Names)
 	if cfg.ClusterMoveRate > 0 {
 		n.pace = replica.NewPace(int64(cfg.ClusterMoveRate) * 1e6)
@@ -379,8 +389,16 @@ func (n *Node) identify(ctx context.Context) error {
 		var j domain.Joined
 		if j, err = n.join(ctx); err == nil {
 			n.members.Set(j.Map)
-			r = clusterRecord{Format: formatVersion, Shards: j.Map.Shards, Created: n.started, Cluster: j.Map.Cluster, Node: n.cfg.NodeID,
-				Incarnation: j.Incarnation, Control: j.Control, Joining: true}
+			r = clusterRecord{
+				Format:      formatVersion,
+				Shards:      j.Map.Shards,
+				Created:     n.started,
+				Cluster:     j.Map.Cluster,
+				Node:        n.cfg.NodeID,
+				Incarnation: j.Incarnation,
+				Control:     j.Control,
+				Joining:     true,
+			}
 			changed = true
 		}
 	case autoBootstraps(n.cfg):
@@ -410,9 +428,18 @@ func (n *Node) storeOptions(cfg config.Config) store.Options {
 	for _, s := range n.services() {
 		names = append(names, s.name)
 	}
-	options := store.Options{FS: n.opts.FS, Dir: cfg.Data, Services: names, Cache: int64(cfg.Cache) << 20,
-		MemTable: uint64(cfg.MemTable) << 20, Patience: cfg.DiskTimeout, Logger: n.log,
-		RarelyWritten: []string{control.Name}, Ignore: localmodel.Installed, Rebuildable: isQueryFolder}
+	options := store.Options{
+		FS:            n.opts.FS,
+		Dir:           cfg.Data,
+		Services:      names,
+		Cache:         int64(cfg.Cache) << 20,
+		MemTable:      uint64(cfg.MemTable) << 20,
+		Patience:      cfg.DiskTimeout,
+		Logger:        n.log,
+		RarelyWritten: []string{control.Name},
+		Ignore:        localmodel.Installed,
+		Rebuildable:   isQueryFolder,
+	}
 	if n.opts.Fatal != nil {
 		options.Fatal = n.storageFailed
 	}
@@ -457,9 +484,17 @@ func (n *Node) Ready() (bool, any) {
 	ahead := time.Duration(n.clockOffset.Load())
 	complete := known && own == 0 && len(missing) == 0 && n.sys.Shard(control.Name, 0).Local() != nil
 	ok := complete && !n.catchingUp() && !n.draining() && !n.store.Hangs() && ahead.Abs() < placement.ClockLimit
-	return ok, map[string]any{"leaderless": leaderless, "missing": missing, "parkedEvents": parked,
-		"replicas": len(running), "catchingUp": n.catchingUp(), "draining": n.draining(),
-		"diskHangs": n.store.Hangs(), "diskFull": n.store.Full(), "clockAhead": ahead.Seconds()}
+	return ok, map[string]any{
+		"leaderless":   leaderless,
+		"missing":      missing,
+		"parkedEvents": parked,
+		"replicas":     len(running),
+		"catchingUp":   n.catchingUp(),
+		"draining":     n.draining(),
+		"diskHangs":    n.store.Hangs(),
+		"diskFull":     n.store.Full(),
+		"clockAhead":   ahead.Seconds(),
+	}
 }
 
 // hasLeader reports whether a shard has a known leader. This node counts only once its actor accepts requests.
@@ -493,39 +528,99 @@ func (n *Node) soleVoter(p *domain.Placement) bool {
 func (n *Node) Services() gateway.Services {
 	return gateway.Services{
 		Posts: backpressure.Posts{PostService: posts.NewClient(n.sys), Throttle: n.throttle},
-		Comments: backpressure.Comments{CommentService: comments.NewClient(n.sys), Throttle: n.throttle,
-			SpaceOf: n.readModel.SpaceOf},
-		Users: n.users, Moderation: n.moderation, Profiles: n.readModel, ProfileEdits: n.users, Bios: n.users,
-		Promotions: n.users, SignUps: n.users, Notices: tickets.NewClient(n.sys),
-		Totals:      totals.Source{System: n.sys, Services: []string{tickets.Name, moderation.Name}},
-		AuthorNotes: tickets.NewClient(n.sys), AuthorLinks: tickets.NewClient(n.sys), LinkLists: n.readModel,
-		NetworkKeys: &control.NetworkKeyCache{Control: n.control, Now: n.opts.Now},
-		Pictures:    n.users, AuthorLabels: n.moderation,
-		Audit: n.auditLog(), Images: n.images,
-		Forum: n.readModel, TopicCounts: n.readModel, ReadMarkers: n.users, Factors: n.users, DeviceGrants: n.users,
-		Pages: n.readModel, PageLinks: posts.NewClient(n.sys), Quotes: n.readModel, ExportQuotes: n.readModel,
-		Passkeys: n.users, Logos: n.spaces, Sitemap: n.readModel,
-		Identities: n.users, MembershipMapper: n.spaces,
-		Imports: n.control, ImportUndoer: n.background.ImportUndoer(), Jobs: n.jobs, Checks: n.health,
-		Exports: exportSource{n.readModel, n}, SpaceDeletion: n.spaces,
-		SignUpRestorer: tickets.NewClient(n.sys),
-		AccountDeleter: n.users, AccountRestorer: n.users, SanctionRestorer: moderation.NewSanctions(n.sys, n.users),
-		Sanctions: moderation.NewSanctions(n.sys, n.users), SanctionLists: n.readModel,
-		External: n.background.ExternalContent(),
-		Follows:  n.readModel, Notifications: n.users, NotificationQueue: n.users,
-		Tickets: tickets.Triage{TicketService: tickets.NewClient(n.sys), History: n.readModel}, Queue: n.readModel,
-		Plugins: n.rules, Query: n.readModel,
-		Mail: n.mail, Setup: n.setup, Cluster: n, Backups: n.backups, Backtests: n.backtests, Scorer: n.scorer,
-		Suggestions: n.control, Spaces: n.spaces, Programs: n.apiKeys, Apps: n.control,
-		Previews: n.previews, RuleTester: n.previews, Explanations: n.explanations, Locator: n.locator,
-		Deployments: n.deployments, RuleDebugger: rollout.NewDebugger(n.rules, n.host),
-		Site: n.site, Webhooks: hooks.NewClient(n.sys), RuleEditor: rollout.NewEditor(n.spaces),
-		HashLists: n.hashLists, ImageMatcher: n.hashLists,
-		Policies: n.site, Strikes: n.moderation, Quality: n.moderation,
-		CallerDecisions: n.moderation, Trials: n.moderation, Tuner: n.tuner, Investigations: n.searches,
-		Learning: n.learner,
-		Raids:    tickets.NewClient(n.sys), Models: n.models.Service, LocalModel: n.models.Service, Scripts: n.scripts,
-		SpamTrainer: n.spamTraining, ThreadState: comments.NewClient(n.sys), Likes: n.readModel,
-		ImageDecoder: n.imageDecoder, Positions: newPositionWaiter(n),
+		Comments: backpressure.Comments{
+			CommentService: comments.NewClient(n.sys),
+			Throttle:       n.throttle,
+			SpaceOf:        n.readModel.SpaceOf,
+		},
+		Users:             n.users,
+		Moderation:        n.moderation,
+		Profiles:          n.readModel,
+		ProfileEdits:      n.users,
+		Bios:              n.users,
+		Promotions:        n.users,
+		SignUps:           n.users,
+		Notices:           tickets.NewClient(n.sys),
+		Totals:            totals.Source{System: n.sys, Services: []string{tickets.Name, moderation.Name}},
+		AuthorNotes:       tickets.NewClient(n.sys),
+		AuthorLinks:       tickets.NewClient(n.sys),
+		LinkLists:         n.readModel,
+		NetworkKeys:       &control.NetworkKeyCache{Control: n.control, Now: n.opts.Now},
+		Pictures:          n.users,
+		AuthorLabels:      n.moderation,
+		Audit:             n.auditLog(),
+		Images:            n.images,
+		Forum:             n.readModel,
+		TopicCounts:       n.readModel,
+		ReadMarkers:       n.users,
+		Factors:           n.users,
+		DeviceGrants:      n.users,
+		Pages:             n.readModel,
+		PageLinks:         posts.NewClient(n.sys),
+		Quotes:            n.readModel,
+		ExportQuotes:      n.readModel,
+		Passkeys:          n.users,
+		Logos:             n.spaces,
+		Sitemap:           n.readModel,
+		Identities:        n.users,
+		MembershipMapper:  n.spaces,
+		Imports:           n.control,
+		ImportUndoer:      n.background.ImportUndoer(),
+		Jobs:              n.jobs,
+		Checks:            n.health,
+		Exports:           exportSource{n.readModel, n},
+		SpaceDeletion:     n.spaces,
+		SignUpRestorer:    tickets.NewClient(n.sys),
+		AccountDeleter:    n.users,
+		AccountRestorer:   n.users,
+		SanctionRestorer:  moderation.NewSanctions(n.sys, n.users),
+		Sanctions:         moderation.NewSanctions(n.sys, n.users),
+		SanctionLists:     n.readModel,
+		External:          n.background.ExternalContent(),
+		Follows:           n.readModel,
+		Notifications:     n.users,
+		NotificationQueue: n.users,
+		Tickets:           tickets.Triage{TicketService: tickets.NewClient(n.sys), History: n.readModel},
+		Queue:             n.readModel,
+		Plugins:           n.rules,
+		Query:             n.readModel,
+		Mail:              n.mail,
+		Setup:             n.setup,
+		Cluster:           n,
+		Backups:           n.backups,
+		Backtests:         n.backtests,
+		Scorer:            n.scorer,
+		Suggestions:       n.control,
+		Spaces:            n.spaces,
+		Programs:          n.apiKeys,
+		Apps:              n.control,
+		Previews:          n.previews,
+		RuleTester:        n.previews,
+		Explanations:      n.explanations,
+		Locator:           n.locator,
+		Deployments:       n.deployments,
+		RuleDebugger:      rollout.NewDebugger(n.rules, n.host),
+		Site:              n.site,
+		Webhooks:          hooks.NewClient(n.sys),
+		RuleEditor:        rollout.NewEditor(n.spaces),
+		HashLists:         n.hashLists,
+		ImageMatcher:      n.hashLists,
+		Policies:          n.site,
+		Strikes:           n.moderation,
+		Quality:           n.moderation,
+		CallerDecisions:   n.moderation,
+		Trials:            n.moderation,
+		Tuner:             n.tuner,
+		Investigations:    n.searches,
+		Learning:          n.learner,
+		Raids:             tickets.NewClient(n.sys),
+		Models:            n.models.Service,
+		LocalModel:        n.models.Service,
+		Scripts:           n.scripts,
+		SpamTrainer:       n.spamTraining,
+		ThreadState:       comments.NewClient(n.sys),
+		Likes:             n.readModel,
+		ImageDecoder:      n.imageDecoder,
+		Positions:         newPositionWaiter(n),
 	}
 }

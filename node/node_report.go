@@ -31,10 +31,21 @@ const (
 // report returns this node's heartbeat report.
 func (n *Node) report() domain.NodeReport {
 	ready, _ := n.Ready()
-	r := domain.NodeReport{Node: n.name, Incarnation: n.incarnation.Load(), Version: n.opts.Version,
-		Address: n.cfg.Advertised(), StartedAt: n.started, Clock: n.opts.Now().UTC(), Draining: n.draining(),
-		Ready: ready, DiskUsed: n.disk.by(func() uint64 { return diskUsed(n.cfg.Data) }), DiskError: n.store.Hanging(),
-		DiskFull: n.store.Full(), CertificateError: n.lateCertificates(), ProxyError: n.proxyError()}
+	r := domain.NodeReport{
+		Node:             n.name,
+		Incarnation:      n.incarnation.Load(),
+		Version:          n.opts.Version,
+		Address:          n.cfg.Advertised(),
+		StartedAt:        n.started,
+		Clock:            n.opts.Now().UTC(),
+		Draining:         n.draining(),
+		Ready:            ready,
+		DiskUsed:         n.disk.by(func() uint64 { return diskUsed(n.cfg.Data) }),
+		DiskError:        n.store.Hanging(),
+		DiskFull:         n.store.Full(),
+		CertificateError: n.lateCertificates(),
+		ProxyError:       n.proxyError(),
+	}
 	r.DamagedFiles = n.damagedFiles()
 	r.PurgeError = n.purgeError()
 	r.ClockError = n.clockError()
@@ -51,8 +62,21 @@ func (n *Node) report() domain.NodeReport {
 func (g *group) report() domain.GroupReport {
 	s := g.replica.Status()
 	lag := g.actor.Lag()
-	r := domain.GroupReport{Service: g.key.service, Shard: g.key.index, ID: g.id, State: s.State, Leader: s.Leader, Term: s.Term, Last: s.Last,
-		Commit: s.Commit, Applied: s.Handled, Serving: g.actor.Leading(), Size: g.size.by(g.replica.Size), Lag: lag.Age, Slowest: lag.Consumer}
+	r := domain.GroupReport{
+		Service: g.key.service,
+		Shard:   g.key.index,
+		ID:      g.id,
+		State:   s.State,
+		Leader:  s.Leader,
+		Term:    s.Term,
+		Last:    s.Last,
+		Commit:  s.Commit,
+		Applied: s.Handled,
+		Serving: g.actor.Leading(),
+		Size:    g.size.by(g.replica.Size),
+		Lag:     lag.Age,
+		Slowest: lag.Consumer,
+	}
 	for _, m := range s.Members {
 		r.Members = append(r.Members, domain.GroupMember{ID: m.ID, Node: m.Node, Voter: m.Voter})
 	}

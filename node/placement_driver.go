@@ -187,7 +187,13 @@ func (n *Node) act(ctx context.Context, a placement.Action) error {
 		_, err := n.control.Assign(ctx, domain.AssignReplica{Service: a.Service, Shard: a.Shard, Node: a.Node})
 		return err
 	case placement.SetStage:
-		return n.control.Stage(ctx, domain.StageReplica{Service: a.Service, Shard: a.Shard, ID: a.ID, From: a.From, To: a.To})
+		return n.control.Stage(ctx, domain.StageReplica{
+			Service: a.Service,
+			Shard:   a.Shard,
+			ID:      a.ID,
+			From:    a.From,
+			To:      a.To,
+		})
 	case placement.FinishRemoval:
 		return n.control.FinishMember(ctx, domain.FinishMember{Node: a.Node, Incarnation: a.Incarnation})
 	case placement.Drop:
@@ -254,7 +260,11 @@ func (n *Node) change(_ context.Context, _ string, c groupChange) (groupChanged,
 	case errors.Is(err, replica.ErrNotLeader):
 		err = domain.Errorf(domain.Unavailable, "This node is not the leader of %s.", g.name)
 	case err != nil:
-		err = &domain.Error{Kind: domain.Unavailable, Msg: "The membership change of " + g.name + " could not be confirmed.", Err: err}
+		err = &domain.Error{
+			Kind: domain.Unavailable,
+			Msg:  "The membership change of " + g.name + " could not be confirmed.",
+			Err:  err,
+		}
 	}
 	if err != nil {
 		return groupChanged{}, err

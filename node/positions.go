@@ -36,18 +36,21 @@ type positionWaiter struct {
 }
 
 func newPositionWaiter(n *Node) *positionWaiter {
-	return &positionWaiter{n: n, consumers: sync.OnceValue(func() map[string][]serviceSpec {
-		all := map[string][]serviceSpec{}
-		for _, s := range n.services() {
-			if s.name == audit.Name { // reads of the audit log have their own barrier
-				continue
+	return &positionWaiter{
+		n: n,
+		consumers: sync.OnceValue(func() map[string][]serviceSpec {
+			all := map[string][]serviceSpec{}
+			for _, s := range n.services() {
+				if s.name == audit.Name { // reads of the audit log have their own barrier
+					continue
+				}
+				for _, sub := range s.spec().Subscriptions {
+					all[sub.Producer] = append(all[sub.Producer], s)
+				}
 			}
-			for _, sub := range s.spec().Subscriptions {
-				all[sub.Producer] = append(all[sub.Producer], s)
-			}
-		}
-		return all
-	})}
+			return all
+		}),
+	}
 }
 
 // WaitForEffects implements edge.PositionWaiter.

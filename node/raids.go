@@ -28,8 +28,11 @@ func (n *Node) newRaidDetector() *raid.Detector {
 		own = append(own, n.certificate.Names()...)
 	}
 	spaces := control.NewDirectory(n.control)
-	return raid.NewDetector(raid.Config{Site: n.site.Site, Format: n.Format,
-		Addresses: func(space string) []string { return append(slices.Clip(own), spaces.Link(space)) }})
+	return raid.NewDetector(raid.Config{
+		Site:      n.site.Site,
+		Format:    n.Format,
+		Addresses: func(space string) []string { return append(slices.Clip(own), spaces.Link(space)) },
+	})
 }
 
 // raidSource returns a published post, or a published comment of that post, from this node's read model. It runs in a
@@ -44,8 +47,10 @@ func (n *Node) raidSource(post, id domain.ID) (raid.Source, bool) {
 
 	p, public := n.readModel.PublishedPost(post)
 	// The first commenter supplies the title of an embedded thread.
-	return raid.Source{Text: p.Title + "\n" + markdown.Plain(p.Format, p.Body),
-		Trusted: !p.Embedded && n.established(p.Author.ID, p.Roles)}, public
+	return raid.Source{
+		Text:    p.Title + "\n" + markdown.Plain(p.Format, p.Body),
+		Trusted: !p.Embedded && n.established(p.Author.ID, p.Roles),
+	}, public
 }
 
 func (n *Node) established(author domain.ID, roles domain.Roles) bool {

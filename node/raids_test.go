@@ -86,7 +86,8 @@ func (f *raidedForum) expect(want domain.Status, ids ...domain.ID) {
 
 func (f *raidedForum) openTickets() []domain.Ticket {
 	f.t.Helper()
-	page, err := f.readModel.Tickets(f.t.Context(), domain.TicketFilter{State: domain.TicketOpen}, domain.Page{Limit: 100})
+	page, err := f.readModel.Tickets(f.t.Context(), domain.TicketFilter{State: domain.TicketOpen},
+		domain.Page{Limit: 100})
 	f.check(err)
 	return page.Tickets
 }

@@ -204,7 +204,15 @@ func cmpOr(s, otherwise string) string {
 }
 
 func surveyed(node string, s *recoveredShard, seen replica.Inspection, id string) SurvivorShard {
-	one := SurvivorShard{Service: s.service.name, Shard: s.index, Here: s.found, Others: []string{}, Last: seen.End(), Term: seen.LastTerm, Applied: seen.Applied}
+	one := SurvivorShard{
+		Service: s.service.name,
+		Shard:   s.index,
+		Here:    s.found,
+		Others:  []string{},
+		Last:    seen.End(),
+		Term:    seen.LastTerm,
+		Applied: seen.Applied,
+	}
 	if s.found {
 		one.Replica = id
 	}
@@ -313,8 +321,18 @@ func (r *recoveryRun) apply(ctx context.Context, s *recoveredShard, id string) e
 	if err != nil {
 		return err
 	}
-	g, err := replica.Open(replica.Config{ID: id, Node: r.record.Node, Shard: s.id, Name: name, Store: r.n.store, Service: s.service.name, Machine: m,
-		Single: true, Fatal: r.n.opts.Fatal, Logger: r.n.log})
+	g, err := replica.Open(replica.Config{
+		ID:      id,
+		Node:    r.record.Node,
+		Shard:   s.id,
+		Name:    name,
+		Store:   r.n.store,
+		Service: s.service.name,
+		Machine: m,
+		Single:  true,
+		Fatal:   r.n.opts.Fatal,
+		Logger:  r.n.log,
+	})
 	if err != nil {
 		return err
 	}
@@ -397,7 +415,11 @@ func (r *recoveryRun) renew(one *recoveredShard, renewal *shard.Renewal, s *Surv
 
 // renewMap rewrites the cluster map with this node as the only member.
 func (r *recoveryRun) renewMap(id store.ShardID, s *Survivor, b *pebble.Batch) error {
-	changes, err := control.Survive(r.controlView(), control.Survivor{Node: s.Node, Number: s.Number, At: r.n.opts.Now().UTC()})
+	changes, err := control.Survive(r.controlView(), control.Survivor{
+		Node:   s.Node,
+		Number: s.Number,
+		At:     r.n.opts.Now().UTC(),
+	})
 	if err != nil {
 		return err
 	}

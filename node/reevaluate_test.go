@@ -108,7 +108,8 @@ func (f *forum) wantStatus(id domain.ID, want domain.Status) {
 func (f *forum) review(id domain.ID, outcome string, want domain.Status) {
 	f.t.Helper()
 	waitIdle(f.t, f.Node)
-	open, err := f.readModel.Tickets(f.t.Context(), domain.TicketFilter{State: domain.TicketOpen}, domain.Page{Limit: 20})
+	open, err := f.readModel.Tickets(f.t.Context(), domain.TicketFilter{State: domain.TicketOpen},
+		domain.Page{Limit: 20})
 	f.check(err)
 	i := slices.IndexFunc(open.Tickets, func(t domain.Ticket) bool { return t.Subject == id })
 	if i < 0 {

@@ -73,15 +73,33 @@ const commitDelay = 50 * time.Millisecond
 
 // open starts this node's replica of a shard.
 func (n *Node) open(running context.Context, s serviceSpec, index int, id string, begin startMode) (*group, error) {
-	g := &group{key: shardKey{s.name, index}, id: id, name: system.Name(s.name, index), shard: n.sys.Shard(s.name, index)}
+	g := &group{
+		key:   shardKey{s.name, index},
+		id:    id,
+		name:  system.Name(s.name, index),
+		shard: n.sys.Shard(s.name, index),
+	}
 	shardID := store.NewShardID(s.number, index)
 	machine, err := shard.NewMachine(shardID, n.store.State(s.name), n.opts.Fatal)
 	if err != nil {
 		return nil, err
 	}
-	c := replica.Config{ID: id, Node: n.name, Shard: shardID, Name: g.name, Store: n.store, Service: s.name, Machine: machine,
-		Single: true, Heartbeat: heartbeat, Fatal: n.opts.Fatal, Logger: n.log, Pace: n.pace,
-		Tables: func() bool { return n.members.Format() >= domain.TablesFormat }, Heir: func(node string) { n.prepareTransfer(node, g.key) }}
+	c := replica.Config{
+		ID:        id,
+		Node:      n.name,
+		Shard:     shardID,
+		Name:      g.name,
+		Store:     n.store,
+		Service:   s.name,
+		Machine:   machine,
+		Single:    true,
+		Heartbeat: heartbeat,
+		Fatal:     n.opts.Fatal,
+		Logger:    n.log,
+		Pace:      n.pace,
+		Tables:    func() bool { return n.members.Format() >= domain.TablesFormat },
+		Heir:      func(node string) { n.prepareTransfer(node, g.key) },
+	}
 	if n.network != nil {
 		c.Network = n.network
 	}
@@ -89,11 +107,28 @@ func (n *Node) open(running context.Context, s serviceSpec, index int, id string
 	if g.replica, err = replica.Open(c); err != nil {
 		return nil, err
 	}
-	g.actor = shard.NewActor(shard.Config{Shard: shardID, Index: index, Shards: s.shards, Log: g.replica, Machine: machine, Spec: s.spec,
-		Source: n.newSource(), Consumers: n.consumers(s.name), Absent: n.absent, Retention: n.cfg.Retention, MaxQueue: n.cfg.Queue, Now: n.opts.Now,
-		Fatal: n.opts.Fatal, Logger: n.log, Leader: func(node string) { g.shard.SetLeader(node); n.triggerReport() },
-		Proposing: n.opts.Trace.Commits(s.name), Format: n.members.Format, Full: n.fullFor(g.key),
-		CommitDelay: commitDelay, Counter: n.store.Counter(c.Service)})
+	g.actor = shard.NewActor(shard.Config{
+		Shard:       shardID,
+		Index:       index,
+		Shards:      s.shards,
+		Log:         g.replica,
+		Machine:     machine,
+		Spec:        s.spec,
+		Source:      n.newSource(),
+		Consumers:   n.consumers(s.name),
+		Absent:      n.absent,
+		Retention:   n.cfg.Retention,
+		MaxQueue:    n.cfg.Queue,
+		Now:         n.opts.Now,
+		Fatal:       n.opts.Fatal,
+		Logger:      n.log,
+		Leader:      func(node string) { g.shard.SetLeader(node); n.triggerReport() },
+		Proposing:   n.opts.Trace.Commits(s.name),
+		Format:      n.members.Format,
+		Full:        n.fullFor(g.key),
+		CommitDelay: commitDelay,
+		Counter:     n.store.Counter(c.Service),
+	})
 	ref, err := g.shard.Spawn(g.actor)
 	if err != nil {
 		return nil, errors.Join(err, g.replica.Close())

@@ -121,10 +121,15 @@ func (t *restore) read(ctx context.Context, path string) (err error) {
 		return err
 	}
 
-	t.out = Restored{Backup: t.backup.Manifest, From: t.backup.Location(), Shards: t.Shards,
-		Events: t.backup.Events(), Keys: t.secrets != nil,
+	t.out = Restored{
+		Backup: t.backup.Manifest,
+		From:   t.backup.Location(),
+		Shards: t.Shards,
+		Events: t.backup.Events(),
+		Keys:   t.secrets != nil,
 		// At least the Unix time, so that two restores of one backup get different epochs.
-		Epoch: max(t.backup.MaxEpoch()+1, uint64(max(t.n.opts.Now().Unix(), 0)))}
+		Epoch: max(t.backup.MaxEpoch()+1, uint64(max(t.n.opts.Now().Unix(), 0))),
+	}
 	if t.out.Epoch >= math.MaxUint64-1 {
 		return errors.New("the backup's event logs have reached the maximum epoch")
 	}
@@ -238,8 +243,15 @@ func (n *Node) removeOld() error {
 
 // place returns the destination of the restore in a store.
 func (t *restore) place(s *store.Node, epoch uint64) backup.Place {
-	p := backup.Place{Store: s, Numbers: map[string]int{}, Node: t.record.Node, Epoch: epoch, Secrets: t.secrets,
-		LostTOTP: &t.out.LostTOTP, PutImage: t.n.imageDirectory().Write}
+	p := backup.Place{
+		Store:    s,
+		Numbers:  map[string]int{},
+		Node:     t.record.Node,
+		Epoch:    epoch,
+		Secrets:  t.secrets,
+		LostTOTP: &t.out.LostTOTP,
+		PutImage: t.n.imageDirectory().Write,
+	}
 	for _, svc := range t.n.services() {
 		p.Numbers[svc.name] = svc.number
 		if svc.since > domain.FirstFormat {
@@ -315,7 +327,13 @@ func (t *restore) distribute(dir string) error {
 	}
 	var services []backup.Service
 	for _, s := range t.n.services() {
-		one := backup.Service{Name: s.name, Number: s.number, From: t.out.Backup.Shards, To: t.out.Shards, Spec: s.spec()}
+		one := backup.Service{
+			Name:   s.name,
+			Number: s.number,
+			From:   t.out.Backup.Shards,
+			To:     t.out.Shards,
+			Spec:   s.spec(),
+		}
 		switch s.name {
 		case control.Name, hooks.Name, domain.ServiceAudit:
 			one.From = s.shards

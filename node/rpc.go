@@ -47,8 +47,12 @@ func answer[Q, R any](n *Node, op byte, fn func(ctx context.Context, from string
 	n.sys.HandleCall(op, func(ctx context.Context, from string, request []byte) ([]byte, error) {
 		var q Q
 		if err := wire.Unmarshal(request, &q); err != nil {
-			return nil, &domain.Error{Kind: domain.Unavailable, Msg: "This node cannot parse the call. The nodes may be " +
-				"running different versions.", Err: err}
+			return nil, &domain.Error{
+				Kind: domain.Unavailable,
+				Msg: "This node cannot parse the call. The nodes may be " +
+					"running different versions.",
+				Err: err,
+			}
 		}
 		r, err := fn(ctx, from, q)
 		if err != nil {

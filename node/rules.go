@@ -20,9 +20,16 @@ func (n *Node) openRules() error {
 	if err != nil {
 		return err
 	}
-	n.host = host.New(moduleSource{n.control}, host.Options{Log: n.log, Node: n.name, Compiler: compiler,
-		Usual: n.opts.limits, CodeCache: n.opts.CodeCache, GoldenCache: n.opts.GoldenCache, Format: n.members.Format,
-		Tripped: func(trip domain.RuleTrip) { n.rules.Trip(trip) }})
+	n.host = host.New(moduleSource{n.control}, host.Options{
+		Log:         n.log,
+		Node:        n.name,
+		Compiler:    compiler,
+		Usual:       n.opts.limits,
+		CodeCache:   n.opts.CodeCache,
+		GoldenCache: n.opts.GoldenCache,
+		Format:      n.members.Format,
+		Tripped:     func(trip domain.RuleTrip) { n.rules.Trip(trip) },
+	})
 	n.moderation = moderation.NewClient(n.sys, n.host)
 	n.rules = rollout.New(n.rolloutOptions())
 	n.backtests = rollout.NewBacktests(n.rules, n.host, n.name, n.opts.rest)
@@ -50,10 +57,24 @@ func (s moduleSource) Module(ctx context.Context, d domain.Digest) ([]byte, erro
 func (n *Node) rulePolicy() control.Policy { return control.Policy{Signed: n.cfg.RulesSigned} }
 
 func (n *Node) rolloutOptions() rollout.Options {
-	return rollout.Options{Control: n.control, Moderation: n.moderation, Engine: n.host, Console: n.host,
-		Policy: n.rulePolicy(), ModuleSize: n.cfg.RulesModuleSize << 10, Shards: n.cfg.Shards,
-		Log: n.log, Now: n.opts.Now, Leads: n.leadsControl, Format: n.members.Format, Jobs: n.jobs,
-		PrepareOthers: n.prepareOthers, Usage: n.usageOfAll, Logs: n.logsOfAll, Accounts: n.readAccount}
+	return rollout.Options{
+		Control:       n.control,
+		Moderation:    n.moderation,
+		Engine:        n.host,
+		Console:       n.host,
+		Policy:        n.rulePolicy(),
+		ModuleSize:    n.cfg.RulesModuleSize << 10,
+		Shards:        n.cfg.Shards,
+		Log:           n.log,
+		Now:           n.opts.Now,
+		Leads:         n.leadsControl,
+		Format:        n.members.Format,
+		Jobs:          n.jobs,
+		PrepareOthers: n.prepareOthers,
+		Usage:         n.usageOfAll,
+		Logs:          n.logsOfAll,
+		Accounts:      n.readAccount,
+	}
 }
 
 const (

@@ -13,8 +13,13 @@ import (
 
 // newScorer returns the scorer for the Perspective API, which uses this node's copy of the rule set.
 func newScorer(n *Node) *scorer.Scorer {
-	return scorer.New(scorer.Source{Rule: n.scoring, Manifest: n.manifest, Consult: n.host.Consult, Log: n.log,
-		Now: n.opts.Now})
+	return scorer.New(scorer.Source{
+		Rule:     n.scoring,
+		Manifest: n.manifest,
+		Consult:  n.host.Consult,
+		Log:      n.log,
+		Now:      n.opts.Now,
+	})
 }
 
 // manifest returns the manifest of an uploaded version. It works without a quorum, because a manifest never changes.

@@ -92,8 +92,14 @@ func withSpamModel(config []byte) ([]byte, error) {
 }
 
 func trainingReport(r *spam.Result, unused int) api.Training {
-	report := api.Training{Spam: r.Spam, Legitimate: r.Legitimate, Unused: unused, Before: r.Before, After: r.After,
-		Better: r.Better()}
+	report := api.Training{
+		Spam:       r.Spam,
+		Legitimate: r.Legitimate,
+		Unused:     unused,
+		Before:     r.Before,
+		After:      r.After,
+		Better:     r.Better(),
+	}
 	report.Gains.Samples = []api.TrainingSample{}
 	report.Losses.Samples = []api.TrainingSample{}
 	for _, c := range r.Changes {
@@ -150,8 +156,15 @@ func (s *trainingSet) collectTrials(ctx context.Context) error {
 		if d.Status == domain.Rejected {
 			outcome = domain.OutcomeReject
 		}
-		err = s.add(ctx, &domain.Ticket{Subject: d.Subject, Rev: d.Rev, Author: d.Author, Outcome: outcome,
-			Note: d.Reason, DecidedBy: d.By, ClosedAt: d.At})
+		err = s.add(ctx, &domain.Ticket{
+			Subject:   d.Subject,
+			Rev:       d.Rev,
+			Author:    d.Author,
+			Outcome:   outcome,
+			Note:      d.Reason,
+			DecidedBy: d.By,
+			ClosedAt:  d.At,
+		})
 	}
 	return err
 }

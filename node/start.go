@@ -94,8 +94,16 @@ func (n *Node) bootstrap(ctx, running context.Context, ctl *group) error {
 	if err := n.lead(ctx, append(own, ctl)); err != nil {
 		return err
 	}
-	c := domain.FoundCluster{Cluster: n.record.Cluster, Node: n.name, Address: n.cfg.Advertised(), Version: n.opts.Version, Formats: n.formats(),
-		Format: n.formats().Newest, Replication: n.cfg.ClusterReplication, Shards: n.cfg.Shards}
+	c := domain.FoundCluster{
+		Cluster:     n.record.Cluster,
+		Node:        n.name,
+		Address:     n.cfg.Advertised(),
+		Version:     n.opts.Version,
+		Formats:     n.formats(),
+		Format:      n.formats().Newest,
+		Replication: n.cfg.ClusterReplication,
+		Shards:      n.cfg.Shards,
+	}
 	for _, s := range services {
 		c.Services = append(c.Services, domain.ServiceShards{Service: s.name, Shards: s.shards})
 	}

@@ -21,9 +21,11 @@ func newWebhooks(n *Node) (*webhook.Sender, error) {
 			a := n.sys.Shard(hooks.Name, 0).Local()
 			return a != nil && a.Leading()
 		},
-		Secret: func() []byte { return n.keys.Secret() },
-		Site:   func() string { return n.gateway.Home() },
-		Allow:  allow, Now: n.opts.Now, Log: n.log,
+		Secret:    func() []byte { return n.keys.Secret() },
+		Site:      func() string { return n.gateway.Home() },
+		Allow:     allow,
+		Now:       n.opts.Now,
+		Log:       n.log,
 		Statement: func(s *domain.Statement) *api.Statement { return n.gateway.Statement(s) },
 		Off:       func(ctx context.Context, w *domain.Webhook) { n.gateway.TellWebhookOff(ctx, w) },
 		SpaceName: func(ctx context.Context, slug string) string {

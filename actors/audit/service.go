@@ -51,21 +51,27 @@ type marker struct {
 // New returns the service's handlers and subscriptions. producers are the other services' numbers of shards.
 func New(producers []domain.ServiceShards) shard.Spec {
 	subscribe := func(producer string, shards int) shard.Subscription {
-		return shard.Subscription{Producer: producer, Shards: shards,
-			Route: func(*domain.Event) domain.Slot { return 0 },
+		return shard.Subscription{
+			Producer: producer,
+			Shards:   shards,
+			Route:    func(*domain.Event) domain.Slot { return 0 },
 			On: map[domain.EventType]shard.EventHandler{
 				domain.EvAuditRecorded: shard.On(recorded),
 				domain.EvAuditErasing:  shard.On(continueErasure),
 				domain.EvUserChanged:   shard.On(userChanged),
-			}}
+			},
+		}
 	}
-	spec := shard.Spec{Service: Name, Tidy: dropExpiredMarkers,
+	spec := shard.Spec{
+		Service:       Name,
+		Tidy:          dropExpiredMarkers,
 		Subscriptions: []shard.Subscription{subscribe(Name, Shards)},
 		Handlers: []shard.Handler{
 			shard.Essential(shard.Command(opAppend, appendDirectly)), // a full disk must not prevent a backup
 			shard.Query(opSearch, search),
 			shard.Query(opRead, read),
-		}}
+		},
+	}
 	for _, p := range producers {
 		spec.Subscriptions = append(spec.Subscriptions, subscribe(p.Service, p.Shards))
 	}

@@ -62,12 +62,32 @@ func (s *service) create(tx *shard.Tx, c *domain.CreateComment) (domain.Created,
 	if !c.Dated.IsZero() {
 		at = c.Dated
 	}
-	n := domain.Comment{ID: c.ID, Post: c.Post, Parent: c.Parent, Author: c.Author, Text: c.Text, Answers: answers,
-		Content: domain.Content{Rev: 1, Status: domain.Pending, CreatedAt: at, Moved: 1, Locale: c.Locale,
-			Roles: c.Roles, Format: c.Format, Space: post.Space, Images: domain.NewImages(c.Images.All())}}
+	n := domain.Comment{
+		ID:      c.ID,
+		Post:    c.Post,
+		Parent:  c.Parent,
+		Author:  c.Author,
+		Text:    c.Text,
+		Answers: answers,
+		Content: domain.Content{
+			Rev:       1,
+			Status:    domain.Pending,
+			CreatedAt: at,
+			Moved:     1,
+			Locale:    c.Locale,
+			Roles:     c.Roles,
+			Format:    c.Format,
+			Space:     post.Space,
+			Images:    domain.NewImages(c.Images.All()),
+		},
+	}
 	n.Mention(c.Mentions, at)
-	made := domain.CommentCreated{Email: c.Email, OnTopicLink: c.OnTopicLink, Quotes: c.Quotes,
-		Attributions: c.Attributions}
+	made := domain.CommentCreated{
+		Email:        c.Email,
+		OnTopicLink:  c.OnTopicLink,
+		Quotes:       c.Quotes,
+		Attributions: c.Attributions,
+	}
 	if s := c.Standing; s != nil {
 		if err := domain.NeedsFormat(tx.Format(), domain.StandingFormat); err != nil {
 			return domain.Created{}, err
@@ -194,8 +214,12 @@ func (s *service) edit(tx *shard.Tx, cmd *domain.EditComment) (domain.CommentCha
 	c.Roles = cmd.By.Roles
 	c.Mention(cmd.Mentions, tx.At())
 	tx.Put(key(c.ID), &c)
-	edited := &domain.CommentEdited{Comment: c, OnTopicLink: cmd.OnTopicLink, Quotes: cmd.Quotes,
-		Attributions: cmd.Attributions}
+	edited := &domain.CommentEdited{
+		Comment:      c,
+		OnTopicLink:  cmd.OnTopicLink,
+		Quotes:       cmd.Quotes,
+		Attributions: cmd.Attributions,
+	}
 	if c.Author.ID == cmd.By.ID {
 		edited.Email = cmd.Email
 	}
@@ -303,8 +327,17 @@ func (s *service) decided(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) er
 		return nil
 	}
 
-	tx.Emit(&domain.CommentModerated{ID: c.ID, Post: c.Post, Author: c.Author.ID, Rev: c.Rev, Moved: c.Moved,
-		Status: c.Status, Reason: c.Reason, StoredCode: c.StoredCode, ReviewedAt: c.ReviewedAt})
+	tx.Emit(&domain.CommentModerated{
+		ID:         c.ID,
+		Post:       c.Post,
+		Author:     c.Author.ID,
+		Rev:        c.Rev,
+		Moved:      c.Moved,
+		Status:     c.Status,
+		Reason:     c.Reason,
+		StoredCode: c.StoredCode,
+		ReviewedAt: c.ReviewedAt,
+	})
 	return nil
 }
 

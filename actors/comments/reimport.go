@@ -22,6 +22,12 @@ func reimport(tx *shard.Tx, have *domain.Comment, c *domain.CreateComment) domai
 		tx.Put(key(have.ID), have)
 		tx.Emit(&domain.CommentEdited{Comment: *have, By: s.By, Restored: s.Restored})
 	}
-	return domain.Created{ID: have.ID, CreatedAt: have.CreatedAt, Status: have.Status, Existed: true,
-		Changed: outcome == domain.RestoreUpdated, Kept: outcome == domain.RestoreKept}
+	return domain.Created{
+		ID:        have.ID,
+		CreatedAt: have.CreatedAt,
+		Status:    have.Status,
+		Existed:   true,
+		Changed:   outcome == domain.RestoreUpdated,
+		Kept:      outcome == domain.RestoreKept,
+	}
 }

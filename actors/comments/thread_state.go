@@ -38,8 +38,15 @@ func (s *service) changeThread(tx *shard.Tx, c *domain.ChangeThread) (struct{}, 
 	tx.Get(threadKey(post.ID), &before)
 	if state := before.Apply(c.Action, tx.At()); state != before {
 		tx.Put(threadKey(post.ID), &state)
-		tx.Emit(&domain.ThreadChanged{Post: post.ID, State: state, Action: c.Action, Author: post.Author,
-			Space: post.Space, Rev: post.Rev, Imported: c.Imported})
+		tx.Emit(&domain.ThreadChanged{
+			Post:     post.ID,
+			State:    state,
+			Action:   c.Action,
+			Author:   post.Author,
+			Space:    post.Space,
+			Rev:      post.Rev,
+			Imported: c.Imported,
+		})
 	}
 	return struct{}{}, nil
 }

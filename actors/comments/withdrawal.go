@@ -29,9 +29,12 @@ func withdrawComments(tx *shard.Tx, post domain.ID, after shard.Key) {
 		if c.Post != post || c.Deleted || bytes.Equal(k, after) {
 			return true
 		}
-		tx.Emit(&domain.CommentDeleted{Comment: domain.Comment{ID: c.ID, Post: c.Post,
+		tx.Emit(&domain.CommentDeleted{Comment: domain.Comment{
+			ID:      c.ID,
+			Post:    c.Post,
 			Author:  domain.Author{ID: c.Author.ID},
-			Content: domain.Content{CreatedAt: c.CreatedAt, Deleted: true, Space: c.Space}}})
+			Content: domain.Content{CreatedAt: c.CreatedAt, Deleted: true, Space: c.Space},
+		}})
 		left--
 		if left == 0 && tx.Format() >= domain.Format8 {
 			tx.Put(shard.KeyOf(tableBatchEnd, c.ID), post)

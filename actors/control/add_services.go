@@ -35,8 +35,11 @@ func (s *service) extend(tx *shard.Tx, c *domain.ExtendCluster) (struct{}, error
 			p := domain.Placement{Service: svc.Service, Shard: i}
 			for k := range min(h.Replication, len(nodes)) {
 				node := nodes[(i+k)%len(nodes)]
-				p.Replicas = append(p.Replicas, domain.ReplicaPlace{Node: node, ID: domain.ReplicaID(node, h.allocateNumber()),
-					Stage: domain.StageAdding})
+				p.Replicas = append(p.Replicas, domain.ReplicaPlace{
+					Node:  node,
+					ID:    domain.ReplicaID(node, h.allocateNumber()),
+					Stage: domain.StageAdding,
+				})
 			}
 			putPlacement(tx, &p)
 			placed = true

@@ -153,9 +153,22 @@ func (s *service) startBacktest(tx *shard.Tx, c *domain.StartBacktest) (domain.B
 	if !began.After(after) {
 		began = after.Add(time.Millisecond)
 	}
-	b := domain.Backtest{ID: domain.NewID(0, began, domain.Hash64(c.ID[:])), Rule: c.Rule, Digest: c.Digest,
-		Version: v.Version, Kinds: c.Kinds, From: c.From, To: c.To, CPU: c.CPU, State: domain.BacktestQueued, By: c.By.ID,
-		At: tx.At(), Labels: c.Labels.Len(), ConfigFrom: c.ConfigFrom, Space: c.Space}
+	b := domain.Backtest{
+		ID:         domain.NewID(0, began, domain.Hash64(c.ID[:])),
+		Rule:       c.Rule,
+		Digest:     c.Digest,
+		Version:    v.Version,
+		Kinds:      c.Kinds,
+		From:       c.From,
+		To:         c.To,
+		CPU:        c.CPU,
+		State:      domain.BacktestQueued,
+		By:         c.By.ID,
+		At:         tx.At(),
+		Labels:     c.Labels.Len(),
+		ConfigFrom: c.ConfigFrom,
+		Space:      c.Space,
+	}
 	if b.CPU == 0 {
 		b.CPU = defaultCPU
 	}

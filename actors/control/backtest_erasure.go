@@ -9,8 +9,12 @@ import (
 
 // backtestEraser removes erased external content from the samples of backtests.
 func backtestEraser() *shard.Eraser {
-	return &shard.Eraser{Tables: string([]byte{tableBacktest, tableProgress}), Match: concernsBacktest,
-		Erase: redactBacktest, Unfiltered: true} // a running backtest may still add the content
+	return &shard.Eraser{
+		Tables:     string([]byte{tableBacktest, tableProgress}),
+		Match:      concernsBacktest,
+		Erase:      redactBacktest,
+		Unfiltered: true,
+	} // a running backtest may still add the content
 }
 
 func concernsBacktest(es domain.Erasures, k shard.Key, decode func(any)) bool {

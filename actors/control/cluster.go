@@ -36,8 +36,15 @@ func ReadMap(v *shard.View) (m domain.ClusterMap, ok bool) {
 	if !v.Get(headKey(), &h) {
 		return m, false
 	}
-	m = domain.ClusterMap{Version: h.Version, Cluster: h.Cluster, Format: h.Format, Replication: h.Replication,
-		Shards: h.Shards, Next: h.Next, Recovery: h.Recovery}
+	m = domain.ClusterMap{
+		Version:     h.Version,
+		Cluster:     h.Cluster,
+		Format:      h.Format,
+		Replication: h.Replication,
+		Shards:      h.Shards,
+		Next:        h.Next,
+		Recovery:    h.Recovery,
+	}
 	m.Members = members(v)
 	m.Placements = placements(v)
 	return m, true
@@ -116,12 +123,23 @@ func (s *service) initCluster(tx *shard.Tx, c *domain.FoundCluster) (struct{}, e
 	}
 
 	h = clusterHead{Cluster: c.Cluster, Format: c.Format, Replication: c.Replication, Shards: c.Shards, Next: 1}
-	tx.Put(memberKey(c.Node), &domain.Member{Node: c.Node, Incarnation: h.allocateNumber(), Address: c.Address,
-		State: domain.MemberUp, Version: c.Version, Formats: c.Formats, JoinedAt: tx.At(), BeganAt: tx.At()})
+	tx.Put(memberKey(c.Node), &domain.Member{
+		Node:        c.Node,
+		Incarnation: h.allocateNumber(),
+		Address:     c.Address,
+		State:       domain.MemberUp,
+		Version:     c.Version,
+		Formats:     c.Formats,
+		JoinedAt:    tx.At(),
+		BeganAt:     tx.At(),
+	})
 	for _, svc := range c.Services {
 		for i := range svc.Shards {
-			putPlacement(tx, &domain.Placement{Service: svc.Service, Shard: i,
-				Replicas: []domain.ReplicaPlace{{Node: c.Node, ID: c.Node, Stage: domain.StageVoter}}})
+			putPlacement(tx, &domain.Placement{
+				Service:  svc.Service,
+				Shard:    i,
+				Replicas: []domain.ReplicaPlace{{Node: c.Node, ID: c.Node, Stage: domain.StageVoter}},
+			})
 		}
 	}
 

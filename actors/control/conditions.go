@@ -85,9 +85,22 @@ func ConditionsVersion(r *domain.Rule, versions []domain.PluginVersion) (newest 
 // change before the service commits it.
 func (c *SaveConditions) Change(set *domain.RuleSet, versions []domain.PluginVersion) (domain.SetRule, error) {
 	r := ConditionsOf(set)
-	next := domain.SetRule{Meta: c.Meta, By: c.By, Name: r.Name, Active: r.Active, Config: r.Config, Scope: r.Scope,
-		OnFailure: r.OnFailure, Shadow: r.Shadow, Limits: r.Limits, Signed: r.Signed, IfMatch: c.IfMatch, Why: c.Why,
-		Prepared: c.Prepared, Older: true}
+	next := domain.SetRule{
+		Meta:      c.Meta,
+		By:        c.By,
+		Name:      r.Name,
+		Active:    r.Active,
+		Config:    r.Config,
+		Scope:     r.Scope,
+		OnFailure: r.OnFailure,
+		Shadow:    r.Shadow,
+		Limits:    r.Limits,
+		Signed:    r.Signed,
+		IfMatch:   c.IfMatch,
+		Why:       c.Why,
+		Prepared:  c.Prepared,
+		Older:     true,
+	}
 	if !c.By.Moderates(c.Space) {
 		return next, domain.Errorf(domain.Forbidden, "Only a moderator can change these rules.")
 	}

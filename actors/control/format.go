@@ -42,8 +42,14 @@ func (s *service) raiseFormat(tx *shard.Tx, c *domain.RaiseFormat) (int, error) 
 // recordFirstUpgrade records the upgrade that introduces the audit log. The gateway cannot, because it attaches audit
 // records only once the cluster has the format.
 func recordFirstUpgrade(tx *shard.Tx, c *domain.RaiseFormat) {
-	tx.Emit(&domain.AuditRecorded{Record: domain.AuditRecord{ID: c.ID, At: tx.At(), Action: "cluster.upgrade",
-		Via: domain.AuditViaAPI, Actor: c.By.ID, ActorName: domain.AuditText(c.By.Name)}})
+	tx.Emit(&domain.AuditRecorded{Record: domain.AuditRecord{
+		ID:        c.ID,
+		At:        tx.At(),
+		Action:    "cluster.upgrade",
+		Via:       domain.AuditViaAPI,
+		Actor:     c.By.ID,
+		ActorName: domain.AuditText(c.By.Name),
+	}})
 }
 
 // requirePlatformFormat returns an error if the cluster format is older than [domain.PlatformFormat].

@@ -134,8 +134,14 @@ func commitHashes(tx *shard.Tx, c *commitHashesCommand) (domain.HashList, error)
 		return l, err
 	}
 
-	l.HashListVersion = domain.HashListVersion{Version: last.Version, Count: l.Count + c.Added - c.Removed,
-		Added: c.Added, Removed: c.Removed, By: c.By.ID, At: tx.At()}
+	l.HashListVersion = domain.HashListVersion{
+		Version: last.Version,
+		Count:   l.Count + c.Added - c.Removed,
+		Added:   c.Added,
+		Removed: c.Removed,
+		By:      c.By.ID,
+		At:      tx.At(),
+	}
 	putHashVersion(tx, &l, e)
 	return l, nil
 }
@@ -259,7 +265,11 @@ func (c Client) uploadHashes(ctx context.Context, commit *commitHashesCommand) (
 	commit.Bytes = commit.Data
 	commit.Data = nil
 	for ; len(commit.Bytes) > chunkSize; commit.Position.Number++ {
-		part := &putHashPartCommand{Position: commit.Position, Bytes: commit.Bytes[:chunkSize], Snapshot: commit.Snapshot}
+		part := &putHashPartCommand{
+			Position: commit.Position,
+			Bytes:    commit.Bytes[:chunkSize],
+			Snapshot: commit.Snapshot,
+		}
 		if l, _, err = system.Command[domain.HashList](ctx, c.sys, Name, 0, opPutHashPart, part); err != nil {
 			return l, err
 		}

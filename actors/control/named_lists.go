@@ -82,7 +82,13 @@ func (s *service) saveNamedList(tx *shard.Tx, c *saveNamedList) (out SavedList, 
 	}
 
 	l.Description = c.Description
-	l.ListVersion = domain.ListVersion{Version: l.Version + 1, Digest: c.Digest, Count: c.Count, By: c.By.ID, At: tx.At()}
+	l.ListVersion = domain.ListVersion{
+		Version: l.Version + 1,
+		Digest:  c.Digest,
+		Count:   c.Count,
+		By:      c.By.ID,
+		At:      tx.At(),
+	}
 	l.Versions = slices.Insert(l.Versions[:min(len(l.Versions), domain.MaxNamedListVersions-1)], 0, l.ListVersion)
 	tx.Put(scopedName{c.Space, c.Name}.key(tableNamedList), &l)
 	out.List = l
@@ -170,8 +176,13 @@ func (c Client) StageList(ctx context.Context, cmd *domain.SaveNamedList) (domai
 // SaveNamedList commits a staged list. It is Conflict if the server-wide rules use the list and are no longer of the
 // generation that the caller prepared them from.
 func (c Client) SaveNamedList(ctx context.Context, cmd domain.SaveNamedList, prepared uint64) (SavedList, error) {
-	save := saveNamedList{SaveNamedList: cmd, Digest: domain.DigestOf(cmd.Text), Size: len(cmd.Text),
-		Count: len(domain.ListEntries(cmd.Text)), Prepared: prepared}
+	save := saveNamedList{
+		SaveNamedList: cmd,
+		Digest:        domain.DigestOf(cmd.Text),
+		Size:          len(cmd.Text),
+		Count:         len(domain.ListEntries(cmd.Text)),
+		Prepared:      prepared,
+	}
 	save.Text = nil
 	saved, _, err := system.Command[SavedList](ctx, c.sys, Name, 0, opSaveNamedList, &save)
 	return saved, err

@@ -51,8 +51,11 @@ func Survive(v *shard.View, s Survivor) ([]Rewrite, error) {
 	}
 
 	for _, p := range placements(v) {
-		p.Replicas = []domain.ReplicaPlace{{Node: s.Node, ID: domain.ReplicaID(s.Node, s.Number),
-			Stage: domain.StageVoter}}
+		p.Replicas = []domain.ReplicaPlace{{
+			Node:  s.Node,
+			ID:    domain.ReplicaID(s.Node, s.Number),
+			Stage: domain.StageVoter,
+		}}
 		put(placeKey(p.Service, p.Shard), &p)
 	}
 

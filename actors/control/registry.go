@@ -100,8 +100,15 @@ func (s *service) register(tx *shard.Tx, c *register) (registered, error) {
 		return registered{}, domain.Errorf(domain.Conflict, "A plugin can have at most %d versions.", maxVersions)
 	}
 
-	v := domain.PluginVersion{Name: c.Name, Version: fmt.Sprintf("v%d", next), Digest: c.Digest, Size: c.Size,
-		Builtin: c.Builtin, UploadedBy: c.By.ID, UploadedAt: tx.At()}
+	v := domain.PluginVersion{
+		Name:       c.Name,
+		Version:    fmt.Sprintf("v%d", next),
+		Digest:     c.Digest,
+		Size:       c.Size,
+		Builtin:    c.Builtin,
+		UploadedBy: c.By.ID,
+		UploadedAt: tx.At(),
+	}
 	if err := transitionVersion(tx, &v, next, domain.VersionUploaded, changeCause{by: c.By.ID}); err != nil {
 		return registered{}, err
 	}

@@ -37,8 +37,16 @@ func (n scopedName) revisionKey(generation uint64) shard.Key {
 
 // revisionOf describes a rule as a set has it. The author and the time are known if the set's last change was to it.
 func revisionOf(set *domain.RuleSet, r *domain.Rule) domain.RuleRevision {
-	rev := domain.RuleRevision{Generation: r.Changed, Digest: r.Active, Version: r.Version, Config: r.Config,
-		OnFailure: r.OnFailure, Scope: r.Scope, Shadow: r.Shadow, Canary: r.Canary}
+	rev := domain.RuleRevision{
+		Generation: r.Changed,
+		Digest:     r.Active,
+		Version:    r.Version,
+		Config:     r.Config,
+		OnFailure:  r.OnFailure,
+		Scope:      r.Scope,
+		Shadow:     r.Shadow,
+		Canary:     r.Canary,
+	}
 	if r.Changed == set.Generation {
 		rev.At = set.At
 		rev.By = set.By

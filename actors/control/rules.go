@@ -170,9 +170,17 @@ func (p Policy) applyChange(set *domain.RuleSet, c *domain.SetRule, at time.Time
 		return old, domain.Errorf(domain.Precondition, "The rule has changed since you loaded it.")
 	}
 
-	next := domain.Rule{Name: c.Name, Active: c.Active, Config: c.Config, OnFailure: c.OnFailure, Scope: c.Scope,
-		Shadow: stampCandidate(c.Shadow, old.Shadow, c.By.ID, at), Canary: stampCandidate(c.Canary, old.Canary, c.By.ID, at),
-		Limits: c.Limits, Signed: c.Signed}
+	next := domain.Rule{
+		Name:      c.Name,
+		Active:    c.Active,
+		Config:    c.Config,
+		OnFailure: c.OnFailure,
+		Scope:     c.Scope,
+		Shadow:    stampCandidate(c.Shadow, old.Shadow, c.By.ID, at),
+		Canary:    stampCandidate(c.Canary, old.Canary, c.By.ID, at),
+		Limits:    c.Limits,
+		Signed:    c.Signed,
+	}
 	if r == nil && (c.Rollback || next.Idle()) {
 		return old, domain.Errorf(domain.NotFound, "Rule %q not found.", c.Name)
 	}

@@ -122,9 +122,15 @@ func (s *service) spacesSince(v *shard.View, q *sinceMark) (out []domain.SpaceRu
 		one := domain.SpaceRules{Space: all[0]}
 		size += overhead + len(one.Space.Link)
 		for _, r := range slices.DeleteFunc(set.Rules, domain.Rule.Idle) {
-			one.Rules = append(one.Rules, domain.Rule{Name: domain.SpaceRuleName(one.Space.Slug, r.Name),
-				Active: r.Active, Version: r.Version, Config: r.Config, OnFailure: r.OnFailure, Scope: r.Scope,
-				Shadow: r.Shadow})
+			one.Rules = append(one.Rules, domain.Rule{
+				Name:      domain.SpaceRuleName(one.Space.Slug, r.Name),
+				Active:    r.Active,
+				Version:   r.Version,
+				Config:    r.Config,
+				OnFailure: r.OnFailure,
+				Scope:     r.Scope,
+				Shadow:    r.Shadow,
+			})
 			size += overhead + totalSize(configsOf(r.Config, r.Shadow))
 		}
 		out = append(out, one)

@@ -98,8 +98,17 @@ func changeKey(name string, n uint64) shard.Key {
 // recordTransition sets a version's state, appends the change to the history and emits it. The caller must store the
 // version.
 func recordTransition(tx *shard.Tx, p *domain.PluginVersion, to domain.VersionState, s changeCause) {
-	c := domain.VersionChange{Name: p.Name, Version: p.Version, Digest: p.Digest, From: p.State, To: to,
-		By: s.by, Why: s.why, Generation: s.generation, At: tx.At()}
+	c := domain.VersionChange{
+		Name:       p.Name,
+		Version:    p.Version,
+		Digest:     p.Digest,
+		From:       p.State,
+		To:         to,
+		By:         s.by,
+		Why:        s.why,
+		Generation: s.generation,
+		At:         tx.At(),
+	}
 	if to == domain.VersionQuarantined {
 		c.Until = p.Until
 	}

@@ -10,14 +10,22 @@ import (
 const deliveryErased = "erased"
 
 func eraser() *shard.Eraser {
-	return &shard.Eraser{Tables: string([]byte{tableEvent}), Match: concernsEvent,
-		Erase: func(tx *shard.Tx, _ domain.Erasures, k shard.Key) { eraseEvent(tx, k) }}
+	return &shard.Eraser{
+		Tables: string([]byte{tableEvent}),
+		Match:  concernsEvent,
+		Erase:  func(tx *shard.Tx, _ domain.Erasures, k shard.Key) { eraseEvent(tx, k) },
+	}
 }
 
 // externalErased reports that an external item was deleted, or an external author erased.
 func (s *service) externalErased(tx *shard.Tx, ev *domain.Event, x *domain.ExternalErased) error {
-	e := domain.WebhookEvent{Type: domain.HookAuthorErased, At: ev.At, Author: x.Author, Outside: externalRef(&x.Text),
-		Space: x.Text.Space}
+	e := domain.WebhookEvent{
+		Type:    domain.HookAuthorErased,
+		At:      ev.At,
+		Author:  x.Author,
+		Outside: externalRef(&x.Text),
+		Space:   x.Text.Space,
+	}
 	if !x.Subject.IsZero() {
 		e.Type = domain.HookItemDeleted
 		e.Kind = domain.KindText
@@ -50,8 +58,15 @@ func eraseEvent(tx *shard.Tx, k shard.Key) {
 		return
 	}
 	if e.Type == domain.HookNoticeDecided { // the sender still needs the answer
-		tx.Put(k, &domain.WebhookEvent{ID: e.ID, Type: e.Type, At: e.At, Spooled: e.Spooled, Space: e.Space,
-			Notice: e.Notice, Undone: e.Undone})
+		tx.Put(k, &domain.WebhookEvent{
+			ID:      e.ID,
+			Type:    e.Type,
+			At:      e.At,
+			Spooled: e.Spooled,
+			Space:   e.Space,
+			Notice:  e.Notice,
+			Undone:  e.Undone,
+		})
 		return
 	}
 

@@ -22,8 +22,16 @@ func (s *service) moderated(tx *shard.Tx, ev *domain.Event, m *domain.Moderated)
 		return nil
 	}
 
-	e := domain.WebhookEvent{At: ev.At, Kind: d.Kind, Subject: d.Subject, Rev: d.Rev, Post: d.Post, Author: d.Author,
-		Outside: externalRef(m.Text), Space: d.Space}
+	e := domain.WebhookEvent{
+		At:      ev.At,
+		Kind:    d.Kind,
+		Subject: d.Subject,
+		Rev:     d.Rev,
+		Post:    d.Post,
+		Author:  d.Author,
+		Outside: externalRef(m.Text),
+		Space:   d.Space,
+	}
 	if d.Editor != nil && d.Ticket.IsZero() {
 		edited := e
 		edited.Type = domain.HookItemEdited
@@ -61,8 +69,17 @@ func externalRef(t *domain.OutsideText) *domain.OutsideText {
 }
 
 func (s *service) disputed(tx *shard.Tx, ev *domain.Event, d *domain.Disputed) error {
-	e := domain.WebhookEvent{Type: domain.HookItemReported, At: ev.At, Kind: d.Item, Subject: d.Subject, Rev: d.Rev,
-		Post: d.Post, Author: d.Author, Outside: externalRef(d.Text), Space: d.Space}
+	e := domain.WebhookEvent{
+		Type:    domain.HookItemReported,
+		At:      ev.At,
+		Kind:    d.Item,
+		Subject: d.Subject,
+		Rev:     d.Rev,
+		Post:    d.Post,
+		Author:  d.Author,
+		Outside: externalRef(d.Text),
+		Space:   d.Space,
+	}
 	if d.Kind == domain.TicketAppeal {
 		e.Type = domain.HookItemAppealed
 	}
@@ -73,10 +90,20 @@ func (s *service) disputed(tx *shard.Tx, ev *domain.Event, d *domain.Disputed) e
 
 func (s *service) noticeDecided(tx *shard.Tx, ev *domain.Event, n *domain.LegalNoticeDecided) error {
 	d := &n.About
-	s.publish(tx, &domain.WebhookEvent{ID: eventID(ev, domain.HookNoticeDecided), Type: domain.HookNoticeDecided,
-		At:   ev.At,
-		Kind: d.Item, Subject: d.Subject, Rev: d.Rev, Post: d.Post, Author: d.Author, Outside: d.Text, Space: d.Space,
-		Notice: n.Result, Undone: n.Result.Outcome == ""})
+	s.publish(tx, &domain.WebhookEvent{
+		ID:      eventID(ev, domain.HookNoticeDecided),
+		Type:    domain.HookNoticeDecided,
+		At:      ev.At,
+		Kind:    d.Item,
+		Subject: d.Subject,
+		Rev:     d.Rev,
+		Post:    d.Post,
+		Author:  d.Author,
+		Outside: d.Text,
+		Space:   d.Space,
+		Notice:  n.Result,
+		Undone:  n.Result.Outcome == "",
+	})
 	return nil
 }
 
@@ -87,8 +114,17 @@ func (s *service) withdrawn(tx *shard.Tx, ev *domain.Event, w *domain.Withdrawn)
 		eachEventAbout(tx, w.Subject, removeReason)
 	}
 	if w.Kind != domain.KindText && w.Rev > 0 && !w.ImportUndone && !w.Imported {
-		s.publish(tx, &domain.WebhookEvent{ID: eventID(ev, domain.HookItemDeleted), Type: domain.HookItemDeleted,
-			At: ev.At, Kind: w.Kind, Subject: w.Subject, Rev: w.Rev, Post: w.Post, Author: w.Author, Space: w.Space})
+		s.publish(tx, &domain.WebhookEvent{
+			ID:      eventID(ev, domain.HookItemDeleted),
+			Type:    domain.HookItemDeleted,
+			At:      ev.At,
+			Kind:    w.Kind,
+			Subject: w.Subject,
+			Rev:     w.Rev,
+			Post:    w.Post,
+			Author:  w.Author,
+			Space:   w.Space,
+		})
 	}
 	return nil
 }
@@ -131,8 +167,15 @@ func (s *service) userChanged(tx *shard.Tx, ev *domain.Event, c *domain.UserChan
 // quarantined.
 func (s *service) pluginChanged(tx *shard.Tx, ev *domain.Event, p *domain.PluginChanged) error {
 	c := &p.Change
-	e := domain.WebhookEvent{Type: domain.HookRuleChanged, At: ev.At, Rule: c.Name, Version: c.Version,
-		State: string(c.To), Reason: c.Why, Until: c.Until}
+	e := domain.WebhookEvent{
+		Type:    domain.HookRuleChanged,
+		At:      ev.At,
+		Rule:    c.Name,
+		Version: c.Version,
+		State:   string(c.To),
+		Reason:  c.Why,
+		Until:   c.Until,
+	}
 	switch {
 	case c.To == domain.VersionQuarantined || c.GivenUp != "":
 		e.Type = domain.HookRuleQuarantined

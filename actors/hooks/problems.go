@@ -53,7 +53,11 @@ func (c Client) ProblemDelivery(ctx context.Context, command domain.CommandID) (
 		if !w.IsChat() || !receivesProblems(w) {
 			continue
 		}
-		entries, err := c.SpooledEvents(ctx, domain.ListWebhookEvents{ID: w.ID, Newest: true, Limit: problemSearchDepth})
+		entries, err := c.SpooledEvents(ctx, domain.ListWebhookEvents{
+			ID:     w.ID,
+			Newest: true,
+			Limit:  problemSearchDepth,
+		})
 		if err != nil {
 			return "", err
 		}

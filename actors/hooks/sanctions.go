@@ -8,9 +8,17 @@ import (
 // sanctionChanged reports that a sanction was created or lifted, and follows its erasure.
 func (s *service) sanctionChanged(tx *shard.Tx, ev *domain.Event, c *domain.SanctionChanged) error {
 	sanction := &c.Sanction
-	e := domain.WebhookEvent{At: ev.At, Author: sanction.Author, Space: sanction.Space, Reason: sanction.Reason,
-		Until: sanction.Until, Human: !sanction.Automatic, Sanction: sanction.ID, SanctionKind: sanction.Kind,
-		ServerWide: sanction.ServerWide}
+	e := domain.WebhookEvent{
+		At:           ev.At,
+		Author:       sanction.Author,
+		Space:        sanction.Space,
+		Reason:       sanction.Reason,
+		Until:        sanction.Until,
+		Human:        !sanction.Automatic,
+		Sanction:     sanction.ID,
+		SanctionKind: sanction.Kind,
+		ServerWide:   sanction.ServerWide,
+	}
 	switch c.Change {
 	case domain.SanctionCreated:
 		e.Type = domain.HookSanctionCreated

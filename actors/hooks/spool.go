@@ -205,8 +205,11 @@ func (s *service) test(tx *shard.Tx, c *domain.WebhookCommand) (e domain.Webhook
 	}
 
 	s.saveEdited(tx, &w)
-	e.Event = domain.WebhookEvent{Type: domain.HookTest, At: tx.At(),
-		ID: domain.NewID(0, tx.At(), domain.Hash64([]byte(domain.HookTest), w.ID[:], c.Meta.ID[:]))}
+	e.Event = domain.WebhookEvent{
+		Type: domain.HookTest,
+		At:   tx.At(),
+		ID:   domain.NewID(0, tx.At(), domain.Hash64([]byte(domain.HookTest), w.ID[:], c.Meta.ID[:])),
+	}
 	e.Number = s.appendToSpool(tx, interestOf(&w), &e.Event)
 	e.Delivery.State = domain.DeliveryWaiting
 	if w.URL == "" {

@@ -9,8 +9,10 @@ import (
 
 // threadEvents are the webhook event types, by [domain.ThreadAction].
 var threadEvents = [...]string{
-	domain.LockThread: domain.HookThreadLocked, domain.UnlockThread: domain.HookThreadUnlocked,
-	domain.PinThread: domain.HookThreadPinned, domain.UnpinThread: domain.HookThreadUnpinned,
+	domain.LockThread:   domain.HookThreadLocked,
+	domain.UnlockThread: domain.HookThreadUnlocked,
+	domain.PinThread:    domain.HookThreadPinned,
+	domain.UnpinThread:  domain.HookThreadUnpinned,
 }
 
 // threadChanged reports that a moderator locked, unlocked, pinned or unpinned a thread.
@@ -19,8 +21,16 @@ func (s *service) threadChanged(tx *shard.Tx, ev *domain.Event, c *domain.Thread
 		return nil
 	}
 	event := threadEvents[c.Action]
-	s.publish(tx, &domain.WebhookEvent{ID: eventID(ev, event), Type: event, At: ev.At, Kind: domain.KindPost,
-		Subject: c.Post, Rev: c.Rev, Author: c.Author, Space: c.Space})
+	s.publish(tx, &domain.WebhookEvent{
+		ID:      eventID(ev, event),
+		Type:    event,
+		At:      ev.At,
+		Kind:    domain.KindPost,
+		Subject: c.Post,
+		Rev:     c.Rev,
+		Author:  c.Author,
+		Space:   c.Space,
+	})
 	return nil
 }
 
@@ -30,9 +40,17 @@ func (s *service) threadMoved(tx *shard.Tx, ev *domain.Event, m *domain.ThreadMo
 		return nil
 	}
 
-	e := domain.WebhookEvent{ID: eventID(ev, domain.HookThreadMoved), Type: domain.HookThreadMoved, At: ev.At,
-		Kind: domain.KindPost, Subject: m.Post, Rev: m.Rev, Author: m.Author, Space: m.To,
-		Move: domain.ThreadMove{From: cmp.Or(m.From, "-"), To: cmp.Or(m.To, "-")}}
+	e := domain.WebhookEvent{
+		ID:      eventID(ev, domain.HookThreadMoved),
+		Type:    domain.HookThreadMoved,
+		At:      ev.At,
+		Kind:    domain.KindPost,
+		Subject: m.Post,
+		Rev:     m.Rev,
+		Author:  m.Author,
+		Space:   m.To,
+		Move:    domain.ThreadMove{From: cmp.Or(m.From, "-"), To: cmp.Or(m.To, "-")},
+	}
 	s.enqueue(tx, "", &e)
 	for _, side := range []domain.ThreadMove{{From: m.From}, {To: m.To}} {
 		e.Space = cmp.Or(side.From, side.To)

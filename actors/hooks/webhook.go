@@ -169,8 +169,15 @@ func create(tx *shard.Tx, c *domain.SetWebhook) (w domain.Webhook, err error) {
 	}
 
 	startNumbering(tx, c.ID)
-	return domain.Webhook{ID: c.ID, Space: c.Space, CreatedAt: tx.At(), Key: 1, Format: c.Format,
-		Deletions: tx.Format() >= domain.Format6, WebhookSpool: domain.WebhookSpool{First: 1}}, nil
+	return domain.Webhook{
+		ID:           c.ID,
+		Space:        c.Space,
+		CreatedAt:    tx.At(),
+		Key:          1,
+		Format:       c.Format,
+		Deletions:    tx.Format() >= domain.Format6,
+		WebhookSpool: domain.WebhookSpool{First: 1},
+	}, nil
 }
 
 // setSubscription stores a webhook's subscription, or removes it if wants is nil.

@@ -123,8 +123,11 @@ func takeEmail(item *domain.Item) domain.AuthorEmail {
 		return domain.AuthorEmail{}
 	}
 	rest := *item.Signals
-	email := domain.AuthorEmail{Domain: rest.EmailDomain, Verified: rest.EmailVerified != nil && *rest.EmailVerified,
-		Handle: rest.Handle}
+	email := domain.AuthorEmail{
+		Domain:   rest.EmailDomain,
+		Verified: rest.EmailVerified != nil && *rest.EmailVerified,
+		Handle:   rest.Handle,
+	}
 	rest.EmailDomain = ""
 	rest.EmailVerified = nil
 	rest.Handle = ""

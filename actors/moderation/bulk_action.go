@@ -244,8 +244,13 @@ func (j *BulkJob) HeadsAt(c BulkCursor) ScanHeads {
 // AdvanceBulkAction moves the cursor of a job that was read before the step, and updates its counts and its
 // ListFailure.
 func (c Client) AdvanceBulkAction(ctx context.Context, j *BulkJob, to BulkCursor) error {
-	step := &bulkProgress{Action: j.Action.ID, State: j.Action.State, From: j.Cursor, To: to,
-		ListFailure: j.Action.ListFailure}
+	step := &bulkProgress{
+		Action:      j.Action.ID,
+		State:       j.Action.State,
+		From:        j.Cursor,
+		To:          to,
+		ListFailure: j.Action.ListFailure,
+	}
 	for i := range c.sys.Shards(Name) {
 		q := &bulkBuckets{Action: j.Action.ID, First: c.firstSlot(i)}
 		n, err := system.Query[domain.BulkCounts](ctx, c.sys, Name, q.First, opBulkCounts, q)

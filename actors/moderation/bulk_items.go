@@ -101,10 +101,17 @@ func applyBulk(tx *shard.Tx, c *bulkItems) (int, error) {
 // gets an undo row like a decision. Its ID is derived from the action, so a repeated step cannot renew a lifted ban.
 func banInBulk(tx *shard.Tx, a *domain.BulkAction, e *storedEvidence) bool {
 	author := e.Item.Author.ID
-	ban := domain.Sanction{ID: domain.NewID(author.Slot(), a.At, domain.Hash64(a.ID[:], author[:])),
-		Kind: domain.SanctionBan, Author: author, Space: a.Search.Space, ServerWide: a.Search.Space == domain.FirstSpace,
-		Reason: cmp.Or(a.Reason, bulkBanReason), Policy: a.Policy, By: a.By,
-		Basis: domain.DecisionBasis{Detected: true, Locale: e.Item.Locale}}
+	ban := domain.Sanction{
+		ID:         domain.NewID(author.Slot(), a.At, domain.Hash64(a.ID[:], author[:])),
+		Kind:       domain.SanctionBan,
+		Author:     author,
+		Space:      a.Search.Space,
+		ServerWide: a.Search.Space == domain.FirstSpace,
+		Reason:     cmp.Or(a.Reason, bulkBanReason),
+		Policy:     a.Policy,
+		By:         a.By,
+		Basis:      domain.DecisionBasis{Detected: true, Locale: e.Item.Locale},
+	}
 	if e.Outside != nil {
 		ban.External = true
 		ban.ExternalID = e.Outside.Writer
@@ -130,9 +137,25 @@ func banInBulk(tx *shard.Tx, a *domain.BulkAction, e *storedEvidence) bool {
 
 // bulkDecision returns the decision that follows last. It is never a strike, because nobody has read the content.
 func bulkDecision(tx *shard.Tx, a *domain.BulkAction, last *domain.Decision, item *domain.Item) domain.Decision {
-	d := domain.Decision{Kind: last.Kind, Subject: last.Subject, Rev: last.Rev, Author: last.Author, Space: item.Space,
-		Post: item.Post, Status: domain.Rejected, By: a.By, Ticket: a.ID, At: tx.Now(), Policy: a.Policy,
-		Basis: domain.DecisionBasis{Source: domain.SourceOwnInitiative, Detected: true, Bulk: true, Locale: item.Locale}}
+	d := domain.Decision{
+		Kind:    last.Kind,
+		Subject: last.Subject,
+		Rev:     last.Rev,
+		Author:  last.Author,
+		Space:   item.Space,
+		Post:    item.Post,
+		Status:  domain.Rejected,
+		By:      a.By,
+		Ticket:  a.ID,
+		At:      tx.Now(),
+		Policy:  a.Policy,
+		Basis: domain.DecisionBasis{
+			Source:   domain.SourceOwnInitiative,
+			Detected: true,
+			Bulk:     true,
+			Locale:   item.Locale,
+		},
+	}
 	switch {
 	case a.BlocksImage:
 		d.SetReason(tx.Format(), domain.ReasonOther, cmp.Or(a.Reason, bulkImageReason))
@@ -280,8 +303,12 @@ func (c Client) ApplyBulkAction(ctx context.Context, a domain.BulkAction, matche
 
 // RevertBulkAction undoes one batch of an action, from a bucket on.
 func (c Client) RevertBulkAction(ctx context.Context, j *BulkJob, bucket int) (BulkReverted, error) {
-	cmd := &bulkBuckets{Action: j.Action.ID, First: domain.Slot(bucket * jobSlots), Spaces: j.UndoSpaces,
-		Repeat: j.Cursor.Repeat}
+	cmd := &bulkBuckets{
+		Action: j.Action.ID,
+		First:  domain.Slot(bucket * jobSlots),
+		Spaces: j.UndoSpaces,
+		Repeat: j.Cursor.Repeat,
+	}
 	if j.Action.BanAuthors {
 		cmd.By = j.Action.UndoneBy
 	}

@@ -54,8 +54,17 @@ func (c *callerDecisionCommand) load(tx *shard.Tx) (it domain.ExternalItem, ok b
 
 func (s *service) overrule(tx *shard.Tx, c *callerDecisionCommand, it *domain.ExternalItem) *domain.Decision {
 	last := it.Current()
-	d := &domain.Decision{Kind: domain.KindText, Subject: last.Subject, Rev: last.Rev, Author: last.Author,
-		Space: last.Space, Status: c.Status, By: c.By.ID, At: tx.Now(), Caller: true}
+	d := &domain.Decision{
+		Kind:    domain.KindText,
+		Subject: last.Subject,
+		Rev:     last.Rev,
+		Author:  last.Author,
+		Space:   last.Space,
+		Status:  c.Status,
+		By:      c.By.ID,
+		At:      tx.Now(),
+		Caller:  true,
+	}
 	if last.At.After(d.At) { // another node's clock is ahead
 		d.At = last.At
 	}
@@ -74,9 +83,16 @@ func (s *service) overrule(tx *shard.Tx, c *callerDecisionCommand, it *domain.Ex
 	}
 	appendHumanDecision(tx, d)
 	leaveRaids(tx, []domain.Decision{*last}, d.Rev+1)
-	announce(tx, domain.Moderated{Decision: *d, Text: it.Text.Brief(),
-		Removal: &domain.Removal{By: domain.Author{ID: c.By.ID, Name: c.By.Name}, Ticket: d.Ticket, Reason: c.Reason,
-			Policy: c.Policy}})
+	announce(tx, domain.Moderated{
+		Decision: *d,
+		Text:     it.Text.Brief(),
+		Removal: &domain.Removal{
+			By:     domain.Author{ID: c.By.ID, Name: c.By.Name},
+			Ticket: d.Ticket,
+			Reason: c.Reason,
+			Policy: c.Policy,
+		},
+	})
 	liftUnfoundedSanctions(tx, d.Author, d.Space)
 	s.enforceStrikeThresholds(tx, d)
 	s.sampleHuman(tx, d)

@@ -106,8 +106,13 @@ func lastIDs(v *shard.View, q *logQuery, n int, tables ...byte) []domain.ID {
 func (c Client) DecisionLog(ctx context.Context, f domain.DecisionFilter,
 	p domain.Page) (out domain.DecisionPage, err error) {
 	const op = "moderation.DecisionLog"
-	q := logQuery{Before: domain.NewID(0, time.UnixMilli(1<<48-1), 1<<64-1), Limit: p.Limit, Status: f.Status,
-		Rule: f.Rule, Space: f.Space}
+	q := logQuery{
+		Before: domain.NewID(0, time.UnixMilli(1<<48-1), 1<<64-1),
+		Limit:  p.Limit,
+		Status: f.Status,
+		Rule:   f.Rule,
+		Space:  f.Space,
+	}
 	if p.After != "" {
 		if q.Before, err = domain.ParseID(p.After); err != nil {
 			return out, domain.Wrap(op, err)

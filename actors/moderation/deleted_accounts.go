@@ -68,8 +68,14 @@ func withdrawUnpublished(tx *shard.Tx, author, subject, decided domain.ID) {
 	}
 	last := all[len(all)-1:]
 	leaveRaids(tx, last, last[0].Rev+1)
-	tx.Emit(&domain.Withdrawn{Kind: last[0].Kind, Subject: subject, Author: author, AccountDeleted: true,
-		EarlierShown: anyShown(all), Decided: decided})
+	tx.Emit(&domain.Withdrawn{
+		Kind:           last[0].Kind,
+		Subject:        subject,
+		Author:         author,
+		AccountDeleted: true,
+		EarlierShown:   anyShown(all),
+		Decided:        decided,
+	})
 }
 
 // anyShown reports whether readers see a revision, given the last decision about each. Publishing a revision replaces

@@ -8,8 +8,12 @@ import (
 
 // SampleComment returns a Markdown comment as the rules would see it, by a member who has just signed up.
 func SampleComment(space, text string, at time.Time) *domain.Item {
-	c := &domain.Comment{ID: domain.NewID(0, at, 1), Post: domain.NewID(0, at, 2), Text: text,
-		Author: domain.Author{ID: domain.NewID(0, at, 3)}}
+	c := &domain.Comment{
+		ID:     domain.NewID(0, at, 1),
+		Post:   domain.NewID(0, at, 2),
+		Text:   text,
+		Author: domain.Author{ID: domain.NewID(0, at, 3)},
+	}
 	c.Rev = 1
 	c.Format = domain.Markdown
 	c.Roles = domain.RoleUser

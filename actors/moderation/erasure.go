@@ -51,8 +51,13 @@ func beingErased(v *shard.View, author, item domain.ID) bool {
 
 // eraser finds only quotes in the evidence, because an author's own evidence is found through the decisions.
 func eraser() *shard.Eraser {
-	return &shard.Eraser{Tables: string([]byte{tableEvidence, tableStats}), QuotesOnly: string([]byte{tableEvidence}),
-		Match: matchRow, Erase: eraseRow, Reply: redactVerdicts}
+	return &shard.Eraser{
+		Tables:     string([]byte{tableEvidence, tableStats}),
+		QuotesOnly: string([]byte{tableEvidence}),
+		Match:      matchRow,
+		Erase:      eraseRow,
+		Reply:      redactVerdicts,
+	}
 }
 
 func (s *service) erasureHandlers() []shard.Handler {

@@ -123,8 +123,14 @@ func eraseEvidence(tx *shard.Tx, decision domain.ID) *domain.Item {
 	it := &e.Item
 	deleteSample(tx, it.Space, sampleID(it.Author.ID, it.ID, it.Rev))
 	unindexItem(tx, &e)
-	left := domain.Item{Kind: it.Kind, ID: it.ID, Rev: it.Rev, Author: domain.Author{ID: it.Author.ID}, At: it.At,
-		Post: it.Post}
+	left := domain.Item{
+		Kind:   it.Kind,
+		ID:     it.ID,
+		Rev:    it.Rev,
+		Author: domain.Author{ID: it.Author.ID},
+		At:     it.At,
+		Post:   it.Post,
+	}
 	gone := storedEvidence{Item: left, Gone: true, Content: e.digest()}
 	if tx.Format() >= domain.Format7 {
 		gone.Unscoped = e.unscopedID()

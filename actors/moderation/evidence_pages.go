@@ -74,9 +74,14 @@ func (c *Case) size() int {
 
 // evidence returns one page of evidence.
 func (s *service) evidence(v *shard.View, q *Query) (Page, error) {
-	r := pageReader{Query: q, view: v, evidence: v.Scanner(shard.KeyAt(tableEvidence, q.Slot)),
-		decisions: v.Scanner(shard.KeyAt(tableDecision, q.Slot)), names: map[domain.ID]storedNames{},
-		rules: map[string]string{}}
+	r := pageReader{
+		Query:     q,
+		view:      v,
+		evidence:  v.Scanner(shard.KeyAt(tableEvidence, q.Slot)),
+		decisions: v.Scanner(shard.KeyAt(tableDecision, q.Slot)),
+		names:     map[domain.ID]storedNames{},
+		rules:     map[string]string{},
+	}
 	defer r.evidence.Close()
 	defer r.decisions.Close()
 	if q.After.IsZero() {

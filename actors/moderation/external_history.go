@@ -150,9 +150,17 @@ func storePublished(tx *shard.Tx, c *judgeTexts) (struct{}, error) {
 
 		item.FromZero = item.Rev == 0 || storedRevisions(tx, item).hasZero
 		loadAuthorCounts(tx, item)
-		d := &domain.Decision{ID: decisionID(item.Author.ID.Slot(), item.ID, item.Rev, 0, tx.At()),
-			Kind: domain.KindText, Subject: item.ID, Rev: item.Rev, Author: item.Author.ID, Status: domain.Approved,
-			At: tx.At(), Space: item.Space, Event: item.Event}
+		d := &domain.Decision{
+			ID:      decisionID(item.Author.ID.Slot(), item.ID, item.Rev, 0, tx.At()),
+			Kind:    domain.KindText,
+			Subject: item.ID,
+			Rev:     item.Rev,
+			Author:  item.Author.ID,
+			Status:  domain.Approved,
+			At:      tx.At(),
+			Space:   item.Space,
+			Event:   item.Event,
+		}
 		tx.Put(key, d)
 		storeExternalEvidence(tx, d, item, nil, &t.Text)
 	}

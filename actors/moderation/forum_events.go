@@ -32,8 +32,14 @@ func (s *service) postEdited(tx *shard.Tx, ev *domain.Event, e *domain.PostEdite
 		trackStaffTags(tx, e)
 		return nil
 	case e.Removal != nil:
-		return s.recordRemoval(tx, &domain.Decision{Kind: domain.KindPost, Subject: p.ID, Rev: p.Rev,
-			Author: p.Author.ID, At: p.ReviewedAt, Space: p.Space}, e.Removal)
+		return s.recordRemoval(tx, &domain.Decision{
+			Kind:    domain.KindPost,
+			Subject: p.ID,
+			Rev:     p.Rev,
+			Author:  p.Author.ID,
+			At:      p.ReviewedAt,
+			Space:   p.Space,
+		}, e.Removal)
 	}
 
 	usePostImages(tx, p)
@@ -81,8 +87,15 @@ func (s *service) commentCreated(tx *shard.Tx, _ *domain.Event, e *domain.Commen
 func (s *service) commentEdited(tx *shard.Tx, _ *domain.Event, e *domain.CommentEdited) error {
 	c := &e.Comment
 	if e.Removal != nil {
-		return s.recordRemoval(tx, &domain.Decision{Kind: domain.KindComment, Subject: c.ID, Rev: c.Rev,
-			Author: c.Author.ID, At: c.ReviewedAt, Post: c.Post, Space: c.Space}, e.Removal)
+		return s.recordRemoval(tx, &domain.Decision{
+			Kind:    domain.KindComment,
+			Subject: c.ID,
+			Rev:     c.Rev,
+			Author:  c.Author.ID,
+			At:      c.ReviewedAt,
+			Post:    c.Post,
+			Space:   c.Space,
+		}, e.Removal)
 	}
 
 	useCommentImages(tx, c)
@@ -104,14 +117,24 @@ func (s *service) commentEdited(tx *shard.Tx, _ *domain.Event, e *domain.Comment
 
 // postDeleted erases a deleted post's text from its decisions and their evidence.
 func (s *service) postDeleted(tx *shard.Tx, _ *domain.Event, e *domain.PostDeleted) error {
-	return s.withdraw(tx, &domain.Withdrawn{Kind: domain.KindPost, Subject: e.Post.ID, Author: e.Post.Author.ID,
-		ImportUndone: e.Post.ImportUndone, Imported: e.Post.LastChangedByImport()})
+	return s.withdraw(tx, &domain.Withdrawn{
+		Kind:         domain.KindPost,
+		Subject:      e.Post.ID,
+		Author:       e.Post.Author.ID,
+		ImportUndone: e.Post.ImportUndone,
+		Imported:     e.Post.LastChangedByImport(),
+	})
 }
 
 // commentDeleted erases a deleted comment's text from its decisions and their evidence.
 func (s *service) commentDeleted(tx *shard.Tx, _ *domain.Event, e *domain.CommentDeleted) error {
-	return s.withdraw(tx, &domain.Withdrawn{Kind: domain.KindComment, Subject: e.Comment.ID,
-		Author: e.Comment.Author.ID, ImportUndone: e.Comment.ImportUndone, Imported: e.Comment.LastChangedByImport()})
+	return s.withdraw(tx, &domain.Withdrawn{
+		Kind:         domain.KindComment,
+		Subject:      e.Comment.ID,
+		Author:       e.Comment.Author.ID,
+		ImportUndone: e.Comment.ImportUndone,
+		Imported:     e.Comment.LastChangedByImport(),
+	})
 }
 
 // moderateEdit moderates a new revision of a post or a comment. amendment is nil unless a moderator wrote it.

@@ -10,8 +10,17 @@ import (
 
 // decisionOf returns the decision that a ticket's outcome stands for, if there is one.
 func decisionOf(tx *shard.Tx, t *domain.Ticket) (d domain.Decision, ok bool) {
-	d = domain.Decision{Kind: t.Item, Subject: t.Subject, Rev: t.Rev, Author: t.Author, By: t.DecidedBy,
-		Ticket: t.ID, At: t.ClosedAt, Post: t.Post, Space: t.Space}
+	d = domain.Decision{
+		Kind:    t.Item,
+		Subject: t.Subject,
+		Rev:     t.Rev,
+		Author:  t.Author,
+		By:      t.DecidedBy,
+		Ticket:  t.ID,
+		At:      t.ClosedAt,
+		Post:    t.Post,
+		Space:   t.Space,
+	}
 	switch t.Outcome {
 	case domain.OutcomeApprove:
 		last := lastDecision(&tx.View, t.Author, t.Subject, t.Rev)
@@ -161,8 +170,15 @@ func undoTicketDecisions(tx *shard.Tx, t *domain.Ticket) {
 
 	left := standingDecisions(tx, t.Author, t.Subject)
 	for _, rev := range slices.Compact(taken) {
-		d := domain.Decision{Kind: t.Item, Subject: t.Subject, Rev: rev, Author: t.Author,
-			Status: domain.Pending, Post: t.Post, Space: t.Space} // in case the rules have not run yet
+		d := domain.Decision{
+			Kind:    t.Item,
+			Subject: t.Subject,
+			Rev:     rev,
+			Author:  t.Author,
+			Status:  domain.Pending,
+			Post:    t.Post,
+			Space:   t.Space,
+		} // in case the rules have not run yet
 		if i := slices.IndexFunc(left, func(one domain.Decision) bool { return one.Rev == rev }); i >= 0 {
 			d = left[i]
 		}

@@ -124,7 +124,12 @@ func (m Images) FinishDeletions(ctx context.Context, uploads []domain.ID) error 
 func (m Images) PauseDeletion(ctx context.Context, backup string, at time.Time, lease time.Duration) error {
 	at = at.UTC().Truncate(time.Millisecond)
 	for i := range m.c.Shards() {
-		c := &pauseImagesCommand{Meta: domain.Meta{At: at}, Slot: m.c.firstSlot(i), Backup: backup, Until: at.Add(lease)}
+		c := &pauseImagesCommand{
+			Meta:   domain.Meta{At: at},
+			Slot:   m.c.firstSlot(i),
+			Backup: backup,
+			Until:  at.Add(lease),
+		}
 		if err := m.send(ctx, c.Slot, opPauseImageDeletion, c); err != nil {
 			return err
 		}

@@ -17,5 +17,11 @@ func addImageOutcome(j *domain.Judgement, item *domain.Item) {
 // replayImageOutcome recomputes the outcome from the matches in the evidence. It needs neither the image nor the lists.
 func replayImageOutcome(item *domain.Item, stored domain.RuleOutcome) domain.RuleReplay {
 	now, _ := domain.ImageOutcome(item)
-	return domain.RuleReplay{Rule: stored.Rule, Same: now.Action == stored.Action, SameFuel: true, Stored: stored, Now: now}
+	return domain.RuleReplay{
+		Rule:     stored.Rule,
+		Same:     now.Action == stored.Action,
+		SameFuel: true,
+		Stored:   stored,
+		Now:      now,
+	}
 }

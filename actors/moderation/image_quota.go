@@ -31,15 +31,27 @@ func chargeQuota(tx *shard.Tx, c *domain.SaveImage) error {
 	}
 	switch {
 	case q.Count >= domain.DailyImageUploads:
-		return &domain.Error{Kind: domain.Limited, RetryAfter: left,
-			Msg: fmt.Sprintf("You can upload at most %d images a day. Try again later.", domain.DailyImageUploads)}
+		return &domain.Error{
+			Kind:       domain.Limited,
+			RetryAfter: left,
+			Msg: fmt.Sprintf("You can upload at most %d images a day. Try again later.",
+				domain.DailyImageUploads),
+		}
 	case q.Bytes+size > domain.DailyImageBytes:
-		return &domain.Error{Kind: domain.Limited, RetryAfter: left, Msg: fmt.Sprintf(
-			"You can upload at most %d MB of images a day. Try again later.", domain.DailyImageBytes>>20)}
+		return &domain.Error{
+			Kind:       domain.Limited,
+			RetryAfter: left,
+			Msg: fmt.Sprintf(
+				"You can upload at most %d MB of images a day. Try again later.", domain.DailyImageBytes>>20),
+		}
 	case exceedsUnpublished(tx, c.Owner, size, c.At):
-		return &domain.Error{Kind: domain.Limited, RetryAfter: time.Hour, Msg: fmt.Sprintf(
-			"You can have at most %d MB of unpublished images. Try again later, or delete held or rejected posts.",
-			domain.MaxUnpublishedImageBytes>>20)}
+		return &domain.Error{
+			Kind:       domain.Limited,
+			RetryAfter: time.Hour,
+			Msg: fmt.Sprintf(
+				"You can have at most %d MB of unpublished images. Try again later, or delete held or rejected posts.",
+				domain.MaxUnpublishedImageBytes>>20),
+		}
 	}
 
 	q.Count++

@@ -120,8 +120,15 @@ func discardImage(tx *shard.Tx, r *ImageRecord) {
 	if r.State == ImageWriting {
 		due = r.Due
 	}
-	putImage(tx, &ImageRecord{State: ImageDeleting, Due: due, Upload: domain.ImageUpload{Owner: r.Upload.Owner,
-		Image: domain.Image{Upload: r.ID()}, Use: domain.ImageUse{Subject: r.Upload.Use.Subject}}})
+	putImage(tx, &ImageRecord{
+		State: ImageDeleting,
+		Due:   due,
+		Upload: domain.ImageUpload{
+			Owner: r.Upload.Owner,
+			Image: domain.Image{Upload: r.ID()},
+			Use:   domain.ImageUse{Subject: r.Upload.Use.Subject},
+		},
+	})
 }
 
 func discardImages(tx *shard.Tx, prefix shard.Key) {

@@ -27,7 +27,14 @@ func imageHandlers() []shard.Handler {
 
 // NewUpload returns the upload that a command describes, without the data of its files.
 func NewUpload(c *domain.SaveImage) domain.ImageUpload {
-	upload := domain.ImageUpload{Image: c.Image, Owner: c.Owner, Space: c.Space, CreatedAt: c.At, Files: c.Files, Use: c.Use}
+	upload := domain.ImageUpload{
+		Image:     c.Image,
+		Owner:     c.Owner,
+		Space:     c.Space,
+		CreatedAt: c.At,
+		Files:     c.Files,
+		Use:       c.Use,
+	}
 	for i := range upload.Files {
 		upload.Files[i].Data = nil
 	}

@@ -14,8 +14,17 @@ func recordImportedDecision(tx *shard.Tx, item *domain.Item, was *domain.Content
 		return
 	}
 
-	d := &domain.Decision{Kind: item.Kind, Subject: item.ID, Rev: item.Rev, Author: item.Author.ID,
-		Status: was.Status, Reason: was.Reason, By: by, At: tx.At(), Space: item.Space}
+	d := &domain.Decision{
+		Kind:    item.Kind,
+		Subject: item.ID,
+		Rev:     item.Rev,
+		Author:  item.Author.ID,
+		Status:  was.Status,
+		Reason:  was.Reason,
+		By:      by,
+		At:      tx.At(),
+		Space:   item.Space,
+	}
 	if d.Status != domain.Approved {
 		d.Post = item.Post
 	}

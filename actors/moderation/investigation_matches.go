@@ -41,10 +41,24 @@ func matchOf(v *shard.View, id domain.ID, e *storedEvidence, h itemHistory) (m d
 	}
 
 	last := &own[len(own)-1]
-	m = domain.InvestigationMatch{Decision: id, Kind: last.Kind, ID: item.ID.String(), AuthorID: item.AuthorID(),
-		AuthorName: item.Author.Name, Subject: item.ID, Rev: item.Rev, Post: item.Post, Space: item.Space, At: item.At,
-		Text: item.Excerpt(matchTextBytes), Status: last.Status, Rules: objectingRules(own), Trial: own[0].InTrial(),
-		Sanctioned: last.AboutAuthor(), Images: item.Images()}
+	m = domain.InvestigationMatch{
+		Decision:   id,
+		Kind:       last.Kind,
+		ID:         item.ID.String(),
+		AuthorID:   item.AuthorID(),
+		AuthorName: item.Author.Name,
+		Subject:    item.ID,
+		Rev:        item.Rev,
+		Post:       item.Post,
+		Space:      item.Space,
+		At:         item.At,
+		Text:       item.Excerpt(matchTextBytes),
+		Status:     last.Status,
+		Rules:      objectingRules(own),
+		Trial:      own[0].InTrial(),
+		Sanctioned: last.AboutAuthor(),
+		Images:     item.Images(),
+	}
 	imported := len(own) == 1 && last.Status == domain.Approved // then By is the importer, who has not read it
 	m.Reviewed = (!last.Automated() && !imported) || last.Editor != nil
 	if e.Outside != nil {

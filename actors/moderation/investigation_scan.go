@@ -109,8 +109,16 @@ type candidateReader struct {
 }
 
 func (s *service) scanCandidatesOf(v *shard.View, q *scanQuery) (ScanPage, error) {
-	r := candidateReader{filter: &q.Filter, out: ScanPage{Heads: q.Heads}, pageReader: pageReader{view: v,
-		evidence: v.Scanner(nil), decisions: v.Scanner(nil), names: map[domain.ID]storedNames{}}}
+	r := candidateReader{
+		filter: &q.Filter,
+		out:    ScanPage{Heads: q.Heads},
+		pageReader: pageReader{
+			view:      v,
+			evidence:  v.Scanner(nil),
+			decisions: v.Scanner(nil),
+			names:     map[domain.ID]storedNames{},
+		},
+	}
 	r.words = words.NewWordQuery(q.Filter.Search.Words)
 	r.wordFilter = r.words.Prefilter()
 	r.index = q.index

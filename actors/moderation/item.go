@@ -10,7 +10,12 @@ import (
 
 // postItem returns a post's current revision as rules see it. at is when the revision was written.
 func postItem(p *domain.Post, at time.Time) *domain.Item {
-	return newItem(&domain.Item{Kind: domain.KindPost, ID: p.ID, Author: p.Author, At: at}, &p.Content, p.PublicFields())
+	return newItem(&domain.Item{
+		Kind:   domain.KindPost,
+		ID:     p.ID,
+		Author: p.Author,
+		At:     at,
+	}, &p.Content, p.PublicFields())
 }
 
 // commentItem returns a comment's current revision as rules see it. at is when the revision was written.

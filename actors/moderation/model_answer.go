@@ -306,8 +306,15 @@ func addRationale(v *shard.View, d *domain.Decision) {
 
 // replayedModelOutcome stands in for the replay of an answer's own outcome.
 func replayedModelOutcome(stored domain.RuleOutcome) domain.RuleReplay {
-	return domain.RuleReplay{Rule: stored.Rule, Same: true, SameFuel: true, Outside: true, Stored: stored, Now: stored,
-		Note: "The external model is not called again. The rules were replayed with its stored answer."}
+	return domain.RuleReplay{
+		Rule:     stored.Rule,
+		Same:     true,
+		SameFuel: true,
+		Outside:  true,
+		Stored:   stored,
+		Now:      stored,
+		Note:     "The external model is not called again. The rules were replayed with its stored answer.",
+	}
 }
 
 // FinishModelRequests applies one answer or failure to requests of one shard and one endpoint, named by their

@@ -225,9 +225,18 @@ func (r *modelRoute) heldByScore(d *domain.Decision) (rules []string) {
 // request builds the request for a decision, without queuing it. sender is the account whose share of the queue it
 // uses.
 func (r *modelRoute) request(tx *shard.Tx, d *domain.Decision, trigger string, sender domain.ID) *ModelRequest {
-	request := &ModelRequest{Decision: d.ID, Endpoint: r.Name, Space: d.Space, Trigger: trigger, At: tx.Now(),
-		Told: d.Told, Hold: r.Hold, Embed: wantsEmbedding(d), Crisis: tx.Format() >= domain.Format9 && d.Crisis(),
-		HoldOnFailure: r.OnFailure == domain.ModelFailureHold && trigger != domain.ModelTriggerReport}
+	request := &ModelRequest{
+		Decision:      d.ID,
+		Endpoint:      r.Name,
+		Space:         d.Space,
+		Trigger:       trigger,
+		At:            tx.Now(),
+		Told:          d.Told,
+		Hold:          r.Hold,
+		Embed:         wantsEmbedding(d),
+		Crisis:        tx.Format() >= domain.Format9 && d.Crisis(),
+		HoldOnFailure: r.OnFailure == domain.ModelFailureHold && trigger != domain.ModelTriggerReport,
+	}
 	request.AllowSwearing = tx.Format() >= domain.Format9 && slices.ContainsFunc(d.Rules, allowsSwearing)
 	if r.Release {
 		request.Release = r.heldByScore(d)

@@ -50,8 +50,10 @@ func reviewedDecisions(v *shard.View, q *reviewedQuery) (found []reviewedDecisio
 func (c Client) ReviewedSamples(ctx context.Context, s *domain.ModelSettings,
 	limit int) (samples []domain.ReviewedSample, err error) {
 	const op = "moderation.ReviewedSamples"
-	q := reviewedQuery{Limit: min(max(limit, 1), domain.MaxReviewedSamples),
-		Spaces: domain.ModelSettings{DefaultSpace: s.DefaultSpace, Spaces: s.Spaces, AllSpaces: s.AllSpaces}}
+	q := reviewedQuery{
+		Limit:  min(max(limit, 1), domain.MaxReviewedSamples),
+		Spaces: domain.ModelSettings{DefaultSpace: s.DefaultSpace, Spaces: s.Spaces, AllSpaces: s.AllSpaces},
+	}
 	var all []reviewedDecision
 	for i := range c.Shards() {
 		q.First = c.firstSlot(i)
@@ -72,8 +74,12 @@ func (c Client) ReviewedSamples(ctx context.Context, s *domain.ModelSettings,
 		if r.Evidence == nil { // deleted just now
 			continue
 		}
-		sample := domain.ReviewedSample{Decision: d.Automatic, Item: r.Evidence.Item, Rules: r.Decision.Status,
-			Human: d.Status}
+		sample := domain.ReviewedSample{
+			Decision: d.Automatic,
+			Item:     r.Evidence.Item,
+			Rules:    r.Decision.Status,
+			Human:    d.Status,
+		}
 		if r.Decision.ReasonCode() == domain.ReasonModelWait {
 			sample.Rules = domain.Approved
 		}

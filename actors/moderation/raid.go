@@ -133,8 +133,10 @@ func holdForRaid(tx *shard.Tx, d *domain.Decision, c *domain.RaidCopy) {
 func leaveRaids(tx *shard.Tx, decisions []domain.Decision, rev uint32) {
 	for i := range decisions {
 		if d := &decisions[i]; (d.Raid || d.Basis.RaidMatch != 0) && d.Rev < rev {
-			tx.Emit(&domain.RaidCopyLeft{Space: d.Space,
-				Copy: domain.RaidCopy{Kind: d.Kind, Subject: d.Subject, Rev: d.Rev, Author: d.Author}})
+			tx.Emit(&domain.RaidCopyLeft{
+				Space: d.Space,
+				Copy:  domain.RaidCopy{Kind: d.Kind, Subject: d.Subject, Rev: d.Rev, Author: d.Author},
+			})
 		}
 	}
 }

@@ -16,8 +16,10 @@ func (s *service) raidChanged(tx *shard.Tx, _ *domain.Event, e *domain.RaidChang
 			h.noteMatch(tx, e)
 			continue
 		}
-		version := domain.Ticket{Moved: e.Moved, // of the ticket, as this copy knows it
-			ID: domain.NewID(c.Author.Slot(), e.Ticket.Time(), domain.Hash64(e.Ticket[:], c.Decision[:]))}
+		version := domain.Ticket{
+			Moved: e.Moved, // of the ticket, as this copy knows it
+			ID:    domain.NewID(c.Author.Slot(), e.Ticket.Time(), domain.Hash64(e.Ticket[:], c.Decision[:])),
+		}
 		if advanceTicketVersion(tx, &version) && !applyRaid(tx, e, c) {
 			tx.Emit(&domain.RaidCopyLeft{Copy: *c, Space: e.Space})
 		}
@@ -62,9 +64,22 @@ func applyRaid(tx *shard.Tx, e *domain.RaidChanged, c *domain.RaidCopy) bool {
 // whether the copy stays in the raid.
 func (h *copyHistory) applyOutcome(tx *shard.Tx, e *domain.RaidChanged, c *domain.RaidCopy,
 	text *domain.OutsideText) bool {
-	t := domain.Ticket{ID: e.Ticket, Kind: domain.TicketHeld, Item: c.Kind, Subject: c.Subject, Rev: c.Rev,
-		Author: c.Author, Post: c.Post, Space: e.Space, Outside: text, Outcome: e.Outcome,
-		Note: cmp.Or(e.Note, raidRejectedReason), DecidedBy: e.By, ClosedAt: tx.At(), DecidedPolicy: e.Policy}
+	t := domain.Ticket{
+		ID:            e.Ticket,
+		Kind:          domain.TicketHeld,
+		Item:          c.Kind,
+		Subject:       c.Subject,
+		Rev:           c.Rev,
+		Author:        c.Author,
+		Post:          c.Post,
+		Space:         e.Space,
+		Outside:       text,
+		Outcome:       e.Outcome,
+		Note:          cmp.Or(e.Note, raidRejectedReason),
+		DecidedBy:     e.By,
+		ClosedAt:      tx.At(),
+		DecidedPolicy: e.Policy,
+	}
 	undoTicketDecisions(tx, &t)
 	// A shared domain must not hide a published copy, or one that only waits for a model or a quarantined rule.
 	pending := tx.Has(modelRequestKey(h.automatic.ID)) || blockingQuarantinedRules(&h.automatic) != nil

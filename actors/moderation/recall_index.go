@@ -77,8 +77,13 @@ type evidenceHeader struct {
 }
 
 func stoppedIndex() shard.Index {
-	return shard.Index{Table: tableStopped, Sources: string(tableDecision), Dependencies: string(tableEvidence),
-		Group: itemOfKey, Rows: stoppedRowsOfItem}
+	return shard.Index{
+		Table:        tableStopped,
+		Sources:      string(tableDecision),
+		Dependencies: string(tableEvidence),
+		Group:        itemOfKey,
+		Rows:         stoppedRowsOfItem,
+	}
 }
 
 // itemOfKey returns the prefix of the decisions about the item that a decision or evidence belongs to. New evidence

@@ -37,8 +37,14 @@ type stoppedEntry struct {
 
 // queryStoppedIndex returns a page of the slots before end, as far as their index is ready.
 func (s *service) queryStoppedIndex(v *shard.View, q *stoppedQuery, end domain.Slot) (p stoppedPage, err error) {
-	r := stoppedReader{service: s, view: v, filter: &q.Filter, rows: v.Scanner(nil),
-		rule: []byte(domain.SpaceRuleName(q.Filter.Space, q.Filter.Rule)), versions: map[string]*domain.RuleOutcome{}}
+	r := stoppedReader{
+		service:  s,
+		view:     v,
+		filter:   &q.Filter,
+		rows:     v.Scanner(nil),
+		rule:     []byte(domain.SpaceRuleName(q.Filter.Space, q.Filter.Rule)),
+		versions: map[string]*domain.RuleOutcome{},
+	}
 	defer r.rows.Close()
 	if q.Filter.Rule != "" {
 		r.rule = append(r.rule, 0)

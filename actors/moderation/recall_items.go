@@ -53,9 +53,18 @@ func (s *service) recallItems(tx *shard.Tx, c *recallItems) (out recalledItems, 
 		micros += ruleMicros(d)
 		size += len(e.Item.Text)
 		if c.Recall.IsZero() {
-			out.Samples = append(out.Samples, domain.RecallSample{Decision: id, Kind: old.Kind, Subject: old.Subject,
-				Post: e.Item.Post, Author: e.Item.Author, Text: e.Item.Excerpt(recallSampleBytes), At: old.At,
-				Was: old.Status, Now: d.Status, Reason: d.Reason})
+			out.Samples = append(out.Samples, domain.RecallSample{
+				Decision: id,
+				Kind:     old.Kind,
+				Subject:  old.Subject,
+				Post:     e.Item.Post,
+				Author:   e.Item.Author,
+				Text:     e.Item.Excerpt(recallSampleBytes),
+				At:       old.At,
+				Was:      old.Status,
+				Now:      d.Status,
+				Reason:   d.Reason,
+			})
 		} else if d.Status != old.Status {
 			d.Recall = c.Recall
 			s.recordReevaluation(tx, d, &e, reads)
@@ -154,9 +163,19 @@ func recordRecalled(tx *shard.Tx, d, old *domain.Decision, e *storedEvidence) {
 	recount(tx, d, old.Status)
 	tx.Emit(withMessages(tx, &domain.Moderated{Decision: *d, Text: e.externalSummary(), Recall: d.Recall}))
 	if d.Raid {
-		tx.Emit(&domain.RaidCandidate{Space: d.Space, Held: true, Recalled: old.Basis.RaidMatch,
-			Copy: domain.RaidCopy{Kind: d.Kind, Subject: d.Subject, Rev: d.Rev, Author: d.Author, Post: d.Post,
-				Decision: d.ID}})
+		tx.Emit(&domain.RaidCandidate{
+			Space:    d.Space,
+			Held:     true,
+			Recalled: old.Basis.RaidMatch,
+			Copy: domain.RaidCopy{
+				Kind:     d.Kind,
+				Subject:  d.Subject,
+				Rev:      d.Rev,
+				Author:   d.Author,
+				Post:     d.Post,
+				Decision: d.ID,
+			},
+		})
 	}
 }
 

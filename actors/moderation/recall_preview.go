@@ -138,7 +138,13 @@ func (c Client) estimate(ctx context.Context, f *domain.RecallFilter,
 	scale := func(n int) int {
 		return int(math.Round(float64(n) * float64(totals.Open) / float64(max(len(sample), 1))))
 	}
-	return &domain.RecallEstimate{Items: totals.Open, Sampled: len(sample), Publish: scale(sampled.Publish),
-		Queue: scale(sampled.Queue), Stopped: scale(sampled.Stopped), Reviewed: totals.Reviewed,
-		Edited: totals.Edited}, sampled.Samples, nil
+	return &domain.RecallEstimate{
+		Items:    totals.Open,
+		Sampled:  len(sample),
+		Publish:  scale(sampled.Publish),
+		Queue:    scale(sampled.Queue),
+		Stopped:  scale(sampled.Stopped),
+		Reviewed: totals.Reviewed,
+		Edited:   totals.Edited,
+	}, sampled.Samples, nil
 }

@@ -21,8 +21,11 @@ func (c Client) StepRecallsWith(ctx context.Context, run func(domain.Job, func()
 	active, err := queryConcurrently[[]storedRecall](ctx, c, 0, opActiveRecalls, &struct{}{})
 	for i := range active {
 		r := &active[i]
-		job := domain.Job{ID: "recall-" + r.Recall.ID.String(), Name: "Restore " + r.Recall.ID.String(),
-			Stage: fmt.Sprint(r.Recall.State, r.Cursor)}
+		job := domain.Job{
+			ID:    "recall-" + r.Recall.ID.String(),
+			Name:  "Restore " + r.Recall.ID.String(),
+			Stage: fmt.Sprint(r.Recall.State, r.Cursor),
+		}
 		if e := run(job, func() error { return c.stepRecall(ctx, r) }); !errors.Is(e, domain.ErrJobStopped) {
 			busy = true
 			err = errors.Join(err, e)
@@ -69,8 +72,11 @@ func (c Client) recallPage(ctx context.Context, r *domain.Recall, from scanCurso
 func (c Client) recallAll(ctx context.Context, recall domain.ID, f *domain.RecallFilter,
 	decisions []domain.ID) (samples []domain.RecallSample, err error) {
 	for len(decisions) > 0 {
-		cmd := &recallItems{Recall: recall, Rule: domain.SpaceRuleName(f.Space, f.Rule),
-			Decisions: decisions[:min(len(decisions), recallBatch)]}
+		cmd := &recallItems{
+			Recall:    recall,
+			Rule:      domain.SpaceRuleName(f.Space, f.Rule),
+			Decisions: decisions[:min(len(decisions), recallBatch)],
+		}
 		out, _, err := system.Command[recalledItems](ctx, c.sys, Name, decisions[0].Slot(), opRecallItems, cmd)
 		if err != nil {
 			return nil, err

@@ -41,8 +41,13 @@ func (s *stoppedSummary) candidate(o *domain.RuleOutcome) *domain.RecallCandidat
 		if s.byVersion == nil {
 			s.byVersion = map[configuredRule]*domain.RecallCandidate{}
 		}
-		c = &domain.RecallCandidate{Rule: o.Rule, Version: o.Version, Digest: o.Digest, Config: o.Config,
-			Names: map[string]int{}}
+		c = &domain.RecallCandidate{
+			Rule:    o.Rule,
+			Version: o.Version,
+			Digest:  o.Digest,
+			Config:  o.Config,
+			Names:   map[string]int{},
+		}
 		s.byVersion[configurationOf(o)] = c
 		s.Candidates = append(s.Candidates, c)
 	}
@@ -94,8 +99,12 @@ func (s *stoppedSummary) add(page *stoppedPage) {
 		s.Reviewed += more.Reviewed
 		s.Edited += more.Edited
 		for _, c := range more.Candidates {
-			addCandidate(s.candidate(&domain.RuleOutcome{Rule: c.Rule, Version: c.Version, Digest: c.Digest,
-				Config: c.Config}), c)
+			addCandidate(s.candidate(&domain.RuleOutcome{
+				Rule:    c.Rule,
+				Version: c.Version,
+				Digest:  c.Digest,
+				Config:  c.Config,
+			}), c)
 		}
 		for _, id := range more.Sample.Decisions {
 			s.Sample.offer(id)

@@ -98,9 +98,18 @@ type recentReader struct {
 // recentCases merges the slots' evidence by time, until the page is full.
 func (s *service) recentCases(v *shard.View, q *recentQuery) (Page, error) {
 	query := &Query{Outcomes: q.Filter.Outcomes, Repeats: !q.Only.IsZero() || q.Filter.Judgments}
-	r := recentReader{filter: q.Filter, factor: 1, pageReader: pageReader{Query: query, view: v,
-		evidence: v.Scanner(nil), decisions: v.Scanner(nil), names: map[domain.ID]storedNames{},
-		rules: map[string]string{}}}
+	r := recentReader{
+		filter: q.Filter,
+		factor: 1,
+		pageReader: pageReader{
+			Query:     query,
+			view:      v,
+			evidence:  v.Scanner(nil),
+			decisions: v.Scanner(nil),
+			names:     map[domain.ID]storedNames{},
+			rules:     map[string]string{},
+		},
+	}
 	defer r.evidence.Close()
 	defer r.decisions.Close()
 	if q.Filter.Space == domain.FirstSpace {
@@ -221,8 +230,12 @@ func (c Client) RecentCases(ctx context.Context, f RecentFilter) iter.Seq2[*Case
 		n := len(c.sys.Shards(Name))
 		cursors := make([]*recentCursor, n)
 		for i := range cursors {
-			cursors[i] = &recentCursor{query: recentQuery{Filter: f, First: slotOf(i, n), End: slotOf(i+1, n),
-				Before: idAfter(f.Until)}}
+			cursors[i] = &recentCursor{query: recentQuery{
+				Filter: f,
+				First:  slotOf(i, n),
+				End:    slotOf(i+1, n),
+				Before: idAfter(f.Until),
+			}}
 		}
 		for examined := uint64(0); ; {
 			next := slices.MinFunc(cursors, func(a, b *recentCursor) int { return newestFirst(a.position(), b.position()) })

@@ -94,8 +94,11 @@ func (l labeling) grants(now time.Time) (all []labelGrant) {
 				continue
 			}
 
-			g := labelGrant{AuthorLabel: domain.AuthorLabel{Name: r.Name, Rule: o.Rule, Match: r.Match},
-				Digest: o.Digest, Config: o.Config}
+			g := labelGrant{
+				AuthorLabel: domain.AuthorLabel{Name: r.Name, Rule: o.Rule, Match: r.Match},
+				Digest:      o.Digest,
+				Config:      o.Config,
+			}
 			g.SetTerm(now, min(max(r.Days, 1), domain.MaxRuleLabelDays))
 			if !l.stateless {
 				g.Decision = d.ID

@@ -210,9 +210,18 @@ func countShadow(s *domain.VersionStats, o *domain.ShadowOutcome, actual *domain
 	if o.Actual == would {
 		return
 	}
-	s.Samples = appendSamples(s.Samples, domain.StatsSample{Kind: item.Kind, Subject: item.ID, Post: item.Post,
-		Author: item.Author.ID, Actual: o.Actual, Shadow: would, Text: item.Excerpt(sampleBytes), At: item.At,
-		ActualWhy: sampleReason(actual), ShadowWhy: sampleReason(&o.RuleOutcome)})
+	s.Samples = appendSamples(s.Samples, domain.StatsSample{
+		Kind:      item.Kind,
+		Subject:   item.ID,
+		Post:      item.Post,
+		Author:    item.Author.ID,
+		Actual:    o.Actual,
+		Shadow:    would,
+		Text:      item.Excerpt(sampleBytes),
+		At:        item.At,
+		ActualWhy: sampleReason(actual),
+		ShadowWhy: sampleReason(&o.RuleOutcome),
+	})
 }
 
 // sampleReason returns a rule's failure, message or labels, truncated to sampleBytes.

@@ -141,10 +141,21 @@ func removeItem(tx *shard.Tx, s *domain.Sanction, item []domain.Decision) bool {
 	}
 
 	for _, rev := range revs {
-		d := domain.Decision{Kind: last.Kind, Subject: last.Subject, Rev: rev, Author: s.Author,
-			Status: domain.Rejected, Policy: s.Policy, By: s.By, Ticket: s.ID, Sanction: s.ID,
-			At: tx.Now(), Post: e.Item.Post, Space: last.Space,
-			Basis: domain.DecisionBasis{Locale: e.Item.Locale}}
+		d := domain.Decision{
+			Kind:     last.Kind,
+			Subject:  last.Subject,
+			Rev:      rev,
+			Author:   s.Author,
+			Status:   domain.Rejected,
+			Policy:   s.Policy,
+			By:       s.By,
+			Ticket:   s.ID,
+			Sanction: s.ID,
+			At:       tx.Now(),
+			Post:     e.Item.Post,
+			Space:    last.Space,
+			Basis:    domain.DecisionBasis{Locale: e.Item.Locale},
+		}
 		d.SetReason(tx.Format(), domain.ReasonBanRemoval, s.Reason)
 		recordHumanDecision(tx, d, e.externalSummary())
 	}
@@ -160,8 +171,15 @@ func restoreItem(tx *shard.Tx, s *domain.Sanction, item []domain.Decision) bool 
 	}
 	e, ok := inputOf(tx, item)
 	if ok {
-		undoTicketDecisions(tx, &domain.Ticket{ID: s.ID, Item: item[0].Kind, Subject: item[0].Subject, Author: s.Author,
-			Post: e.Item.Post, Space: item[0].Space, Outside: e.externalSummary()})
+		undoTicketDecisions(tx, &domain.Ticket{
+			ID:      s.ID,
+			Item:    item[0].Kind,
+			Subject: item[0].Subject,
+			Author:  s.Author,
+			Post:    e.Item.Post,
+			Space:   item[0].Space,
+			Outside: e.externalSummary(),
+		})
 	}
 	return ok
 }

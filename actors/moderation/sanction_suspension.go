@@ -51,9 +51,18 @@ func mirrorSuspension(tx *shard.Tx, user domain.ID, now domain.Suspension) {
 
 	if now.Active(tx.At()) {
 		id := domain.NewID(user.Slot(), tx.At(), domain.Hash64(user[:])+uint64(len(bans)))
-		createSanction(tx, &domain.Sanction{ID: id, Kind: domain.SanctionBan, Author: user, ServerWide: true,
-			Reason: now.Reason, Policy: now.Policy, CreatedAt: tx.At(), Until: now.Until, By: now.By.ID,
-			FromSuspension: true})
+		createSanction(tx, &domain.Sanction{
+			ID:             id,
+			Kind:           domain.SanctionBan,
+			Author:         user,
+			ServerWide:     true,
+			Reason:         now.Reason,
+			Policy:         now.Policy,
+			CreatedAt:      tx.At(),
+			Until:          now.Until,
+			By:             now.By.ID,
+			FromSuspension: true,
+		})
 	}
 }
 

@@ -149,9 +149,15 @@ func saveSanction(tx *shard.Tx, s *domain.Sanction, change domain.SanctionChange
 		return other.ID == s.ID || !other.Active(tx.At())
 	})
 	if s.Active(tx.At()) {
-		author.Active = append(author.Active, domain.Sanction{ID: s.ID, Kind: s.Kind, Space: s.Space,
-			ServerWide: s.ServerWide, CreatedAt: s.CreatedAt, Until: s.Until,
-			Removal: domain.ContentRemoval{State: s.Removal.State}})
+		author.Active = append(author.Active, domain.Sanction{
+			ID:         s.ID,
+			Kind:       s.Kind,
+			Space:      s.Space,
+			ServerWide: s.ServerWide,
+			CreatedAt:  s.CreatedAt,
+			Until:      s.Until,
+			Removal:    domain.ContentRemoval{State: s.Removal.State},
+		})
 	}
 	if len(author.Active) == 0 && author.Suspended.IsZero() {
 		tx.Delete(key)
@@ -275,8 +281,10 @@ func sanctionAppealed(tx *shard.Tx, t *domain.Ticket) {
 		s.LiftedBy = domain.ID{}
 		s.SuspensionStale = s.Suspends()
 		if s.Removal.State != 0 {
-			s.Removal = domain.ContentRemoval{State: domain.ContentRemoving,
-				Removed: s.Removal.Removed - min(s.Removal.Restored, s.Removal.Removed)}
+			s.Removal = domain.ContentRemoval{
+				State:   domain.ContentRemoving,
+				Removed: s.Removal.Removed - min(s.Removal.Restored, s.Removal.Removed),
+			}
 		}
 		saveSanction(tx, &s, domain.SanctionCreated)
 	case s.Appeal != t.ID:

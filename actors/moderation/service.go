@@ -61,8 +61,15 @@ type service struct {
 // New returns the handlers and subscriptions of one shard. engine loads the rules, and shards is the number of
 // moderation shards. If raids is nil, there is no raid detection and no lockdown.
 func New(engine domain.RuleEngine, raids *raid.Detector, shards int, log *slog.Logger, options ...Option) shard.Spec {
-	s := &service{engine: engine, raids: raids, shards: shards, log: log, judges: map[uint64]domain.Judge{},
-		stats: newRuleStats(shards), spaceRules: map[string]*spaceRuleSet{}}
+	s := &service{
+		engine:     engine,
+		raids:      raids,
+		shards:     shards,
+		log:        log,
+		judges:     map[uint64]domain.Judge{},
+		stats:      newRuleStats(shards),
+		spaceRules: map[string]*spaceRuleSet{},
+	}
 	for _, option := range options {
 		option(s)
 	}

@@ -121,8 +121,14 @@ func (p *spaceRuleSet) close() {
 func (p *spaceRuleSet) failAll(item *domain.Item, why string) (j domain.Judgement) {
 	for i := range p.rules {
 		if r := &p.rules[i]; r.Applies(item.Kind) {
-			j.Outcomes = append(j.Outcomes, domain.RuleOutcome{Rule: r.Name, Version: r.Version, Digest: r.Active,
-				Config: domain.DigestOf(r.Config), Failure: why, Action: r.OnFailure.Action()})
+			j.Outcomes = append(j.Outcomes, domain.RuleOutcome{
+				Rule:    r.Name,
+				Version: r.Version,
+				Digest:  r.Active,
+				Config:  domain.DigestOf(r.Config),
+				Failure: why,
+				Action:  r.OnFailure.Action(),
+			})
 		}
 	}
 	return j

@@ -53,7 +53,11 @@ func (s *service) takeSpaces(tx *shard.Tx, c *TakeSpaces) (m SpacesMark, err err
 		var before domain.RuleSet
 		tx.Get(spaceRulesKey(one.Space.Slug), &before.Rules)
 		s.stats.resetNewCandidates(tx, c.Shard, &before, &domain.RuleSet{Rules: one.Rules})
-		space := storedSpace{Changed: one.Space.Changed, Without: one.Space.Without, RetentionDays: one.Space.RetentionDays}
+		space := storedSpace{
+			Changed:       one.Space.Changed,
+			Without:       one.Space.Without,
+			RetentionDays: one.Space.RetentionDays,
+		}
 		if len(one.Rules) > 0 {
 			space.Fuel = cmp.Or(one.Space.FuelPerSecond, domain.UsualSpaceFuel)
 		}

@@ -22,8 +22,12 @@ func applyEffects(tx *shard.Tx, e *evaluation) {
 
 	stateless := e.source == statelessCheck
 	waitsOnlyForModel := d.ReasonCode() == domain.ReasonModelWait
-	labeling{decision: d, externalID: e.item.ExternalAuthor, stateless: stateless,
-		stopped: d.Status != domain.Approved && !waitsOnlyForModel}.apply(tx)
+	labeling{
+		decision:   d,
+		externalID: e.item.ExternalAuthor,
+		stateless:  stateless,
+		stopped:    d.Status != domain.Approved && !waitsOnlyForModel,
+	}.apply(tx)
 
 	if d.Status != domain.Approved || e.source == supersededExternal {
 		return

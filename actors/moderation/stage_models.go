@@ -103,8 +103,12 @@ func wantsEmbedding(d *domain.Decision) bool {
 // applyQueueFull adds a failed model outcome to a first decision whose request did not fit into the queue. That holds
 // the content if the endpoint is set to hold on failure.
 func applyQueueFull(tx *shard.Tx, d *domain.Decision, item *domain.Item, r *ModelRequest) {
-	d.Model = &domain.ModelAnswer{Endpoint: r.Endpoint, Trigger: r.Trigger, Verdict: domain.ModelUnknown,
-		Failure: domain.ModelFailedQueueFull}
+	d.Model = &domain.ModelAnswer{
+		Endpoint: r.Endpoint,
+		Trigger:  r.Trigger,
+		Verdict:  domain.ModelUnknown,
+		Failure:  domain.ModelFailedQueueFull,
+	}
 	c := conclude(tx.Format(), item, append(d.Rules, modelOutcome(r, d.Model)))
 	d.Rules = c.Rules
 	d.Status = c.Status

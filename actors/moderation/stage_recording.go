@@ -161,8 +161,13 @@ func needsOwnTicket(d *domain.Decision) bool {
 // so a plain approval carries just the item's IDs, type and link.
 func textForEvent(d *domain.Decision, text *domain.OutsideText) *domain.OutsideText {
 	if d.Status == domain.Approved && !d.Review {
-		return &domain.OutsideText{Space: text.Space, Key: text.Key, Writer: text.Writer, Link: text.Link,
-			Type: text.Type}
+		return &domain.OutsideText{
+			Space:  text.Space,
+			Key:    text.Key,
+			Writer: text.Writer,
+			Link:   text.Link,
+			Type:   text.Type,
+		}
 	}
 	return text.Brief()
 }

@@ -100,8 +100,15 @@ func (s *service) adjustOutcomes(tx *shard.Tx, item *domain.Item, j *domain.Judg
 // conclude combines the rules' outcomes into a decision, which has no ID or time yet. The strictest action counts, and
 // if every rule abstained, the item is held for review, unless it is an event. format is the cluster format.
 func conclude(format int, item *domain.Item, outcomes []domain.RuleOutcome) *domain.Decision {
-	d := &domain.Decision{Kind: item.Kind, Subject: item.ID, Rev: item.Rev, Author: item.Author.ID, Rules: outcomes,
-		Space: item.Space, Event: item.Event}
+	d := &domain.Decision{
+		Kind:    item.Kind,
+		Subject: item.ID,
+		Rev:     item.Rev,
+		Author:  item.Author.ID,
+		Rules:   outcomes,
+		Space:   item.Space,
+		Event:   item.Event,
+	}
 
 	switch strictest := d.Deciding(); {
 	case strictest == nil && item.Event:

@@ -46,10 +46,20 @@ func rejectBySanction(tx *shard.Tx, item *domain.Item, kind domain.ItemKind, act
 		return nil
 	}
 	s, _ := findSanction(&tx.View, active.ID)
-	d := &domain.Decision{ID: decisionID(item.Author.ID.Slot(), item.ID, item.Rev, 0, tx.At()), Kind: kind,
-		Subject: item.ID, Rev: item.Rev, Author: item.Author.ID, Status: domain.Rejected,
-		At: tx.At(), Post: item.Post, Space: item.Space, Sanction: s.ID, Event: item.Event,
-		Basis: domain.DecisionBasis{Locale: item.Locale}}
+	d := &domain.Decision{
+		ID:       decisionID(item.Author.ID.Slot(), item.ID, item.Rev, 0, tx.At()),
+		Kind:     kind,
+		Subject:  item.ID,
+		Rev:      item.Rev,
+		Author:   item.Author.ID,
+		Status:   domain.Rejected,
+		At:       tx.At(),
+		Post:     item.Post,
+		Space:    item.Space,
+		Sanction: s.ID,
+		Event:    item.Event,
+		Basis:    domain.DecisionBasis{Locale: item.Locale},
+	}
 	d.SetReason(tx.Format(), domain.ReasonOther, s.Explanation())
 	return d
 }

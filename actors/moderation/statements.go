@@ -99,8 +99,10 @@ func authorLocale(v *shard.View, author domain.ID) (locale string) {
 
 // basisAfter returns the facts that a moderator's rejection takes over from the decision before it.
 func basisAfter(last *domain.Decision) domain.DecisionBasis {
-	b := domain.DecisionBasis{Source: cmp.Or(last.Basis.Source, domain.SourceOwnInitiative),
-		Detected: last.Basis.Detected}
+	b := domain.DecisionBasis{
+		Source:   cmp.Or(last.Basis.Source, domain.SourceOwnInitiative),
+		Detected: last.Basis.Detected,
+	}
 	if last.Reports > 0 {
 		b.Source = domain.SourceReport
 	} else if o := last.Deciding(); last.Raid || last.Review || (o != nil && o.Catches() && o.Failure == "") {

@@ -46,11 +46,21 @@ func applyThreshold(tx *shard.Tx, d *domain.Decision, t *domain.StrikeThreshold,
 		return
 	}
 
-	sanction := domain.Sanction{ID: domain.NewID(d.Author.Slot(), tx.Now(), domain.Hash64([]byte("strikes"), d.ID[:])),
-		Author: d.Author, Space: d.Space, External: d.Kind == domain.KindText, Reason: domain.StrikeSanctionReason,
-		Policy: d.Policy, Until: tx.At().Add(time.Duration(t.Hours) * time.Hour), Automatic: true,
-		Basis: domain.DecisionBasis{Source: domain.SourceStrikes, Detected: d.Statement().AutomatedDetection,
-			Locale: d.Basis.Locale}}
+	sanction := domain.Sanction{
+		ID:        domain.NewID(d.Author.Slot(), tx.Now(), domain.Hash64([]byte("strikes"), d.ID[:])),
+		Author:    d.Author,
+		Space:     d.Space,
+		External:  d.Kind == domain.KindText,
+		Reason:    domain.StrikeSanctionReason,
+		Policy:    d.Policy,
+		Until:     tx.At().Add(time.Duration(t.Hours) * time.Hour),
+		Automatic: true,
+		Basis: domain.DecisionBasis{
+			Source:   domain.SourceStrikes,
+			Detected: d.Statement().AutomatedDetection,
+			Locale:   d.Basis.Locale,
+		},
+	}
 	if e.Outside != nil {
 		sanction.ExternalID = e.Outside.Writer
 	}

@@ -73,8 +73,17 @@ func (s *service) ticketDecided(tx *shard.Tx, _ *domain.Event, e *domain.TicketD
 func emitDisputed(tx *shard.Tx, t *domain.Ticket) {
 	dispute := t.Kind == domain.TicketReport || t.Kind == domain.TicketAppeal
 	if dispute && !t.Subject.IsZero() && tx.Format() >= domain.WebhookFormat {
-		tx.Emit(&domain.Disputed{Kind: t.Kind, Ticket: t.ID, Item: t.Item, Subject: t.Subject, Rev: t.Rev,
-			Author: t.Author, Post: t.Post, Space: t.Space, Text: t.Outside})
+		tx.Emit(&domain.Disputed{
+			Kind:    t.Kind,
+			Ticket:  t.ID,
+			Item:    t.Item,
+			Subject: t.Subject,
+			Rev:     t.Rev,
+			Author:  t.Author,
+			Post:    t.Post,
+			Space:   t.Space,
+			Text:    t.Outside,
+		})
 	}
 }
 

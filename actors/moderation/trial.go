@@ -195,8 +195,11 @@ func (s *service) trialResults(v *shard.View, q *trialQuery) (r domain.TrialResu
 			case x.open(q.At):
 				r.Open++
 			case !x.Reviewer.IsZero():
-				e := domain.TrialExample{Actions: x.Actions, Violation: x.Judgments.Review == domain.Rejected,
-					StoppedBy: x.Judgments.StoppedBy}
+				e := domain.TrialExample{
+					Actions:   x.Actions,
+					Violation: x.Judgments.Review == domain.Rejected,
+					StoppedBy: x.Judgments.StoppedBy,
+				}
 				if wantsExample(r.Examples, &e) {
 					evidence, _ := firstEvidence(v, &domain.Decision{Author: x.Author, Subject: x.Subject, Rev: x.Rev})
 					e.Excerpt = evidence.Item.Excerpt(trialExcerptBytes)

@@ -46,15 +46,19 @@ func readWrittenKey(k shard.Key) (r writtenRevision) {
 }
 
 func writtenIndex() shard.Index {
-	return shard.Index{Table: tableWritten, Format: domain.Format9, Sources: string(tableEvidence),
-		Group: func(_ *shard.View, k shard.Key) shard.Key { return k },
+	return shard.Index{
+		Table:   tableWritten,
+		Format:  domain.Format9,
+		Sources: string(tableEvidence),
+		Group:   func(_ *shard.View, k shard.Key) shard.Key { return k },
 		Rows: func(v *shard.View, k shard.Key) []shard.Row {
 			var e storedEvidence
 			if !v.Get(k, &e) || e.Gone {
 				return nil
 			}
 			return writtenRows(domain.ID(k[3:]), &e.Item)
-		}}
+		},
+	}
 }
 
 // writtenRows returns the row of a revision's first decision, and none for a later decision.

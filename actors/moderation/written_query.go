@@ -131,8 +131,12 @@ func (s *Scan) newestRevisions(ctx context.Context, before domain.ID, limit int)
 		before = end
 	}
 
-	list := newestList{newestQuery: newestQuery{Search: s.filter.Search, From: domain.NewID(0, search.From, 0),
-		Before: before, Limit: limit}}
+	list := newestList{newestQuery: newestQuery{
+		Search: s.filter.Search,
+		From:   domain.NewID(0, search.From, 0),
+		Before: before,
+		Limit:  limit,
+	}}
 	for ; list.Bucket < domain.Slots; list.Bucket += shard.BucketSlots {
 		found, err := s.queryNewest(ctx, list.newestQuery)
 		if err != nil {

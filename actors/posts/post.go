@@ -43,9 +43,22 @@ func (s *service) create(tx *shard.Tx, c *domain.CreatePost) (domain.Created, er
 	if !c.Dated.IsZero() {
 		at = c.Dated
 	}
-	p := domain.Post{ID: c.ID, Author: c.Author, Embedded: c.Embedded, Category: c.Category,
-		Content: domain.Content{Rev: 1, Status: domain.Pending, CreatedAt: at, Moved: 1, Locale: c.Locale,
-			Roles: c.Roles, Format: c.Format, Space: c.Space}}
+	p := domain.Post{
+		ID:       c.ID,
+		Author:   c.Author,
+		Embedded: c.Embedded,
+		Category: c.Category,
+		Content: domain.Content{
+			Rev:       1,
+			Status:    domain.Pending,
+			CreatedAt: at,
+			Moved:     1,
+			Locale:    c.Locale,
+			Roles:     c.Roles,
+			Format:    c.Format,
+			Space:     c.Space,
+		},
+	}
 	p.Mention(c.Mentions, at)
 	p.SetPublicFields(fieldsOf(c))
 	made := domain.PostCreated{Email: c.Email}
@@ -113,8 +126,12 @@ func (s *service) edit(tx *shard.Tx, c *domain.EditPost) (domain.PostChange, err
 	const op = "posts.edit"
 	p, err := load(tx, c.ID, c.By, c.IfMatch)
 	before := p.PublicFields()
-	f := domain.PublicFields{Title: c.Title, Text: c.Body, Tags: *cmp.Or(c.Tags, &p.Tags),
-		Images: p.EditedImages(c.Images)}
+	f := domain.PublicFields{
+		Title:  c.Title,
+		Text:   c.Body,
+		Tags:   *cmp.Or(c.Tags, &p.Tags),
+		Images: p.EditedImages(c.Images),
+	}
 	if err := cmp.Or(domain.CheckPostWithImages(f.Title, f.Text, f.Images), domain.CheckReason(c.Reason)); err != nil {
 		return domain.PostChange{}, domain.Wrap(op, err)
 	}
@@ -286,8 +303,13 @@ func (s *service) decided(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) er
 		return nil
 	}
 
-	tx.Emit(&domain.PostModerated{Ref: p.Ref(), Reason: p.Reason, StoredCode: p.StoredCode, ReviewedAt: p.ReviewedAt,
-		Tags: p.Tags})
+	tx.Emit(&domain.PostModerated{
+		Ref:        p.Ref(),
+		Reason:     p.Reason,
+		StoredCode: p.StoredCode,
+		ReviewedAt: p.ReviewedAt,
+		Tags:       p.Tags,
+	})
 	return nil
 }
 

@@ -27,8 +27,14 @@ func reimport(tx *shard.Tx, have *domain.Post, c *domain.CreatePost) domain.Crea
 		tx.Put(key(have.ID), have)
 		tx.Emit(&domain.PostEdited{Post: *have, By: s.By, Restored: s.Restored})
 	}
-	return domain.Created{ID: have.ID, CreatedAt: have.CreatedAt, Status: have.Status, Existed: true,
-		Changed: outcome == domain.RestoreUpdated, Kept: outcome == domain.RestoreKept}
+	return domain.Created{
+		ID:        have.ID,
+		CreatedAt: have.CreatedAt,
+		Status:    have.Status,
+		Existed:   true,
+		Changed:   outcome == domain.RestoreUpdated,
+		Kept:      outcome == domain.RestoreKept,
+	}
 }
 
 // refiledAtSource reports whether a later export has other tags or another category for the same revision, and nothing

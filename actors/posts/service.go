@@ -33,8 +33,9 @@ func New() shard.Spec {
 			shard.Listing(opListHiddenText, tablePost, mayHaveHiddenText),
 		},
 		Subscriptions: []shard.Subscription{{
-			Producer: "moderation", Route: shard.BySubject,
-			On: map[domain.EventType]shard.EventHandler{domain.EvPostDecided: shard.On(s.decided)},
+			Producer: "moderation",
+			Route:    shard.BySubject,
+			On:       map[domain.EventType]shard.EventHandler{domain.EvPostDecided: shard.On(s.decided)},
 		}},
 		Export:         export,
 		Tidy:           shard.RepairOnce(tablePost, eraseReason),

@@ -81,11 +81,19 @@ type countsState struct {
 }
 
 func newChange(p *Projection) *change {
-	return &change{p: p, comments: map[domain.ID]*commentState{}, posts: map[domain.ID]*postState{},
-		users: map[domain.ID]*userState{}, tickets: map[domain.ID]*ticketState{},
-		counts: map[domain.ID]*countsState{}, markers: map[domain.ID]map[domain.ID]*domain.ThreadRead{},
-		days:  map[ledgerDay]*domain.Figures{},
-		marks: map[domain.ID]int64{}, trimmed: map[domain.ID]bool{}, spaces: map[string]*totals{}}
+	return &change{
+		p:        p,
+		comments: map[domain.ID]*commentState{},
+		posts:    map[domain.ID]*postState{},
+		users:    map[domain.ID]*userState{},
+		tickets:  map[domain.ID]*ticketState{},
+		counts:   map[domain.ID]*countsState{},
+		markers:  map[domain.ID]map[domain.ID]*domain.ThreadRead{},
+		days:     map[ledgerDay]*domain.Figures{},
+		marks:    map[domain.ID]int64{},
+		trimmed:  map[domain.ID]bool{},
+		spaces:   map[string]*totals{},
+	}
 }
 
 func (c *change) reset() {

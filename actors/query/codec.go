@@ -295,8 +295,12 @@ func (r *reader) rare(c *domain.Comment) {
 	c.Removed = flags&rareRemoved != 0
 	c.ShownAmended = flags&rareShownAmended != 0
 	if flags&rareAmended != 0 {
-		c.Amendment = &domain.Amendment{By: domain.Author{ID: r.id(), Name: r.string()}, Reason: r.string(),
-			Title: r.string(), Text: r.string()}
+		c.Amendment = &domain.Amendment{
+			By:     domain.Author{ID: r.id(), Name: r.string()},
+			Reason: r.string(),
+			Title:  r.string(),
+			Text:   r.string(),
+		}
 	}
 	if flags&rarePublished != 0 {
 		c.PublishedAt = r.time()

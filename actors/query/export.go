@@ -16,8 +16,10 @@ const exportPage = 256
 
 // scanPage visits the next page of keys that have a prefix and sort after last.
 func (p *Projection) scanPage(prefix, last []byte, visit func(k, v []byte) error) error {
-	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: append(last[:len(last):len(last)], 0),
-		UpperBound: prefixEnd(prefix)})
+	it, err := p.db.NewIter(&pebble.IterOptions{
+		LowerBound: append(last[:len(last):len(last)], 0),
+		UpperBound: prefixEnd(prefix),
+	})
 	if err != nil {
 		return err
 	}

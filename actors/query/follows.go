@@ -113,14 +113,18 @@ func (p *Projection) Follows(_ context.Context, user domain.ID) ([]domain.Follow
 func (p *Projection) Followers(_ context.Context, post, from domain.ID, limit int) (list []domain.Follower, err error) {
 	const op = "query.Followers"
 	prefix := followersPrefix(post)
-	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: append(followerKey(post, from), 0),
-		UpperBound: prefixEnd(prefix)})
+	it, err := p.db.NewIter(&pebble.IterOptions{
+		LowerBound: append(followerKey(post, from), 0),
+		UpperBound: prefixEnd(prefix),
+	})
 	if err != nil {
 		return nil, domain.Wrap(op, err)
 	}
 	for ok := it.First(); ok && len(list) < limit; ok = it.Next() {
-		list = append(list, domain.Follower{User: domain.ID(it.Key()[len(prefix):]),
-			Since: time.UnixMilli(readMS(it.Value())).UTC()})
+		list = append(list, domain.Follower{
+			User:  domain.ID(it.Key()[len(prefix):]),
+			Since: time.UnixMilli(readMS(it.Value())).UTC(),
+		})
 	}
 	return list, domain.Wrap(op, it.Close())
 }

@@ -197,8 +197,16 @@ func (c *change) postHints(id domain.ID, s *postState, add func(hint)) {
 	if s.before.visible && s.before.leaves(now.space) {
 		add(hint{Hint: domain.Hint{Kind: domain.HintFeed, ID: id, Space: s.before.space}})
 	}
-	add(hint{Hint: domain.Hint{Kind: domain.HintItem, Item: domain.KindPost, ID: id, Status: now.status,
-		Space: s.now.Space}, user: author})
+	add(hint{
+		Hint: domain.Hint{
+			Kind:   domain.HintItem,
+			Item:   domain.KindPost,
+			ID:     id,
+			Status: now.status,
+			Space:  s.now.Space,
+		},
+		user: author,
+	})
 	if s.before.notifiesAuthor(now) || s.moveBefore != moveNotice(s.now) {
 		add(noticeHint(author))
 	}
@@ -211,8 +219,17 @@ func (c *change) commentHints(id domain.ID, s *commentState, add func(hint)) {
 	if now.visible || s.before.visible {
 		add(hint{Hint: domain.Hint{Kind: domain.HintComment, ID: id, Post: m.Post, Space: m.Space}})
 	}
-	add(hint{Hint: domain.Hint{Kind: domain.HintItem, Item: domain.KindComment, ID: id, Post: m.Post,
-		Status: now.status, Space: m.Space}, user: m.Author.ID})
+	add(hint{
+		Hint: domain.Hint{
+			Kind:   domain.HintItem,
+			Item:   domain.KindComment,
+			ID:     id,
+			Post:   m.Post,
+			Status: now.status,
+			Space:  m.Space,
+		},
+		user: m.Author.ID,
+	})
 	if s.before.notifiesAuthor(now) {
 		add(noticeHint(m.Author.ID))
 	}

@@ -24,8 +24,16 @@ type itemSummary struct {
 }
 
 func summarizeItem(c *domain.Content) itemSummary {
-	s := itemSummary{present: !c.Deleted, visible: c.Visible(), status: c.Status, rev: c.Rev, shown: c.ShownRev,
-		appeared: c.AppearedAt().UnixMilli(), mentions: c.Mentions, space: c.Space}
+	s := itemSummary{
+		present:  !c.Deleted,
+		visible:  c.Visible(),
+		status:   c.Status,
+		rev:      c.Rev,
+		shown:    c.ShownRev,
+		appeared: c.AppearedAt().UnixMilli(),
+		mentions: c.Mentions,
+		space:    c.Space,
+	}
 	if !c.ReviewedAt.IsZero() {
 		s.reviewed = c.ReviewedAt.UnixMilli()
 	}

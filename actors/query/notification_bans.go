@@ -30,8 +30,10 @@ func (in *inbox) loadBans(refs []noticeRef) error {
 }
 
 func (in *inbox) loadBansSince(ms int64) error {
-	it, err := in.p.db.NewIter(&pebble.IterOptions{LowerBound: appendNoticeKey(nil, in.user, place{ms: max(ms, 0)}),
-		UpperBound: prefixEnd(idKey(kindNotice, in.user))})
+	it, err := in.p.db.NewIter(&pebble.IterOptions{
+		LowerBound: appendNoticeKey(nil, in.user, place{ms: max(ms, 0)}),
+		UpperBound: prefixEnd(idKey(kindNotice, in.user)),
+	})
 	if err != nil {
 		return err
 	}

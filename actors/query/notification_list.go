@@ -148,8 +148,10 @@ func (in *inbox) refs(since int64) ([]noticeRef, error) {
 	}
 
 	prefix := idKey(kindNotice, in.user)
-	it, err := in.p.db.NewIter(&pebble.IterOptions{LowerBound: appendNoticeKey(nil, in.user, place{ms: since}),
-		UpperBound: prefixEnd(prefix)})
+	it, err := in.p.db.NewIter(&pebble.IterOptions{
+		LowerBound: appendNoticeKey(nil, in.user, place{ms: since}),
+		UpperBound: prefixEnd(prefix),
+	})
 	if err != nil {
 		return nil, err
 	}

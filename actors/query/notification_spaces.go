@@ -52,8 +52,10 @@ func (in *inbox) appendSpaceRefs(refs []noticeRef, follows []place, since int64)
 
 // appendSpace adds the news in the most recently active threads of a space, or of a [domain.CategoryKey].
 func (in *inbox) appendSpace(refs []noticeRef, slug string, since int64) ([]noticeRef, error) {
-	it, err := in.p.db.NewIter(&pebble.IterOptions{LowerBound: keyInSpace(slug, postsKey(kindActive, place{ms: since})),
-		UpperBound: prefixEnd(keyInSpace(slug, []byte{kindActive}))})
+	it, err := in.p.db.NewIter(&pebble.IterOptions{
+		LowerBound: keyInSpace(slug, postsKey(kindActive, place{ms: since})),
+		UpperBound: prefixEnd(keyInSpace(slug, []byte{kindActive})),
+	})
 	if err != nil {
 		return nil, err
 	}

@@ -19,8 +19,13 @@ type commentSummary struct {
 }
 
 func summarize(c *domain.Comment) commentSummary {
-	s := commentSummary{at: placeOf(c.CreatedAt, c.ID), author: c.Author.ID, parentID: c.Parent,
-		present: !c.Deleted, visible: c.Visible()}
+	s := commentSummary{
+		at:       placeOf(c.CreatedAt, c.ID),
+		author:   c.Author.ID,
+		parentID: c.Parent,
+		present:  !c.Deleted,
+		visible:  c.Visible(),
+	}
 	if s.visible {
 		s.likes = c.Likes
 	}
@@ -74,8 +79,12 @@ type outline struct {
 
 // newOutline builds an outline from comments that are sorted by time.
 func newOutline(comments []commentSummary, now int64) *outline {
-	o := &outline{nodes: make(map[domain.ID]*node, len(comments)), all: make([]*node, len(comments)),
-		unpublished: map[domain.ID][]*node{}, history: likeHistory{version: now}}
+	o := &outline{
+		nodes:       make(map[domain.ID]*node, len(comments)),
+		all:         make([]*node, len(comments)),
+		unpublished: map[domain.ID][]*node{},
+		history:     likeHistory{version: now},
+	}
 	nodes := make([]node, len(comments))
 	for i := range comments {
 		n := &nodes[i]

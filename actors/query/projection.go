@@ -161,11 +161,21 @@ func WithClock(now func() time.Time) Option { return func(l *limits) { l.now = n
 // projection.
 func Open(db *pebble.DB, options ...Option) (*Projection, error) {
 	p := &Projection{
-		limits: limits{window: windowPosts, segmentDocs: segmentDocs, segmentPostings: segmentPostings,
-			scan: 1000, words: words.V3, now: time.Now, cacheBytes: fullCacheBytes},
-		done: make(chan struct{}), flushDone: make(chan struct{}), sources: map[Source]*sourceState{},
-		tickets: map[domain.Slot]*frontier{}, threads: map[domain.ID]*frontier{},
-		days: map[ledgerDay][]uint64{},
+		limits: limits{
+			window:          windowPosts,
+			segmentDocs:     segmentDocs,
+			segmentPostings: segmentPostings,
+			scan:            1000,
+			words:           words.V3,
+			now:             time.Now,
+			cacheBytes:      fullCacheBytes,
+		},
+		done:      make(chan struct{}),
+		flushDone: make(chan struct{}),
+		sources:   map[Source]*sourceState{},
+		tickets:   map[domain.Slot]*frontier{},
+		threads:   map[domain.ID]*frontier{},
+		days:      map[ledgerDay][]uint64{},
 	}
 	for _, o := range options {
 		o(&p.limits)

@@ -28,10 +28,12 @@ type quoteCache struct {
 }
 
 func newQuoteCache(l *limits) *quoteCache {
-	return &quoteCache{seeds: [2]maphash.Seed{maphash.MakeSeed(), maphash.MakeSeed()},
+	return &quoteCache{
+		seeds:     [2]maphash.Seed{maphash.MakeSeed(), maphash.MakeSeed()},
 		outlines:  newCache[*markdown.Outline](l.cacheSize(quoteOutlineBytes)),
 		revisions: newCache[quotingRevision](l.cacheSize(quotingRevisionsKept)),
-		quoters:   newCache[[]quoter](l.cacheSize(quotersKept))}
+		quoters:   newCache[[]quoter](l.cacheSize(quotersKept)),
+	}
 }
 
 func (q *quoteCache) key(text string, variant uint64) (key domain.ID) {

@@ -43,7 +43,14 @@ func (p *Projection) presentComment(c *domain.Comment) error {
 
 // postAsComment lets the resolver handle both kinds of items as one type. The result's ID equals its Post.
 func postAsComment(p *domain.Post) domain.Comment {
-	return domain.Comment{ID: p.ID, Post: p.ID, Author: p.Author, Text: p.Body, ShownText: p.ShownBody, Content: p.Content}
+	return domain.Comment{
+		ID:        p.ID,
+		Post:      p.ID,
+		Author:    p.Author,
+		Text:      p.Body,
+		ShownText: p.ShownBody,
+		Content:   p.Content,
+	}
 }
 
 func setPostTexts(post *domain.Post, from *domain.Comment) {

@@ -43,8 +43,12 @@ func resolveThreads(posts map[domain.ID]*domain.Post, into func(domain.ID) domai
 			continue
 		}
 		if threads[root.ID] == nil {
-			threads[root.ID] = &domain.Thread{Root: root.ID, RootState: stateOf(root), OpenedAt: root.AppearedAt(),
-				Removed: !root.Visible()}
+			threads[root.ID] = &domain.Thread{
+				Root:      root.ID,
+				RootState: stateOf(root),
+				OpenedAt:  root.AppearedAt(),
+				Removed:   !root.Visible(),
+			}
 		}
 		t := threads[root.ID]
 		threads[id] = t

@@ -20,8 +20,16 @@ func (p *Projection) Topics(_ context.Context, s domain.Scope, pg domain.Page) (
 
 func (p *Projection) listTopics(s domain.Scope, pg domain.Page) (page domain.TopicPage, err error) {
 	limit := p.pager(pg).limit
-	m := topicMerge{p: p, scope: s, window: &p.window, found: newestPlaces{most: limit + 1}, horizon: place{ms: never},
-		viewers: map[domain.ID]domain.Viewer{}, pinned: map[domain.ID]bool{}, tag: pg.Tag}
+	m := topicMerge{
+		p:       p,
+		scope:   s,
+		window:  &p.window,
+		found:   newestPlaces{most: limit + 1},
+		horizon: place{ms: never},
+		viewers: map[domain.ID]domain.Viewer{},
+		pinned:  map[domain.ID]bool{},
+		tag:     pg.Tag,
+	}
 	if pg.Tag == "" {
 		m.category = pg.Category
 	}

@@ -137,8 +137,13 @@ func (t *treeLayout) replyShare(heads []*node) (share, rows int) {
 }
 
 func (t *treeLayout) addRow(n *node, depth int) {
-	t.rows = append(t.rows, layoutRow{at: n.at, parent: n.parent.at.id, depth: depth, replies: t.replies(n),
-		placeholder: !t.sees(n)})
+	t.rows = append(t.rows, layoutRow{
+		at:          n.at,
+		parent:      n.parent.at.id,
+		depth:       depth,
+		replies:     t.replies(n),
+		placeholder: !t.sees(n),
+	})
 }
 
 // addReplies adds the replies of a node depth first, and collapses those that exceed the budget or the maximum depth.
@@ -166,8 +171,12 @@ func (t *treeLayout) addReplies(parent *node, depth, budget int) int {
 	}
 
 	if remaining > 0 {
-		t.rows = append(t.rows, layoutRow{parent: parent.at.id, depth: depth, more: remaining,
-			cursor: rest.encode(listTree)})
+		t.rows = append(t.rows, layoutRow{
+			parent: parent.at.id,
+			depth:  depth,
+			more:   remaining,
+			cursor: rest.encode(listTree),
+		})
 	}
 	return budget
 }

@@ -73,8 +73,14 @@ func (p *Projection) Totals(ctx context.Context) (domain.Totals, error) {
 }
 
 func (n *totals) named() domain.Totals {
-	t := domain.Totals{Users: n.users, Posts: map[string]uint64{}, Comments: map[string]uint64{},
-		Tickets: map[string]uint64{}, Open: map[string]uint64{}, Escalated: n.escalated}
+	t := domain.Totals{
+		Users:     n.users,
+		Posts:     map[string]uint64{},
+		Comments:  map[string]uint64{},
+		Tickets:   map[string]uint64{},
+		Open:      map[string]uint64{},
+		Escalated: n.escalated,
+	}
 	for s := domain.Pending; s <= domain.Held; s++ {
 		t.Posts[s.String()] = n.posts[s]
 		t.Comments[s.String()] = n.comments[s]

@@ -70,8 +70,12 @@ func (p *Projection) WaitShown(ctx context.Context, at string) error {
 }
 
 func errNotShown(why error) error {
-	return &domain.Error{Kind: domain.Unavailable, Msg: "The latest changes are not visible on this server yet.",
-		Op: "query.Wait", Err: why}
+	return &domain.Error{
+		Kind: domain.Unavailable,
+		Msg:  "The latest changes are not visible on this server yet.",
+		Op:   "query.Wait",
+		Err:  why,
+	}
 }
 
 // WaitFor blocks until a source is bootstrapped and applied up to a cursor. It fails like Wait. The bootstrap matters

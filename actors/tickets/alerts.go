@@ -47,9 +47,17 @@ func alertOpened(tx *shard.Tx, t *domain.Ticket) {
 }
 
 func newAlert(t *domain.Ticket) *domain.TicketAlert {
-	return &domain.TicketAlert{Ticket: t.ID, Kind: t.Kind, Priority: t.Rank().Priority, Space: t.Space,
-		Reports: len(t.Reporters), Raid: t.Raid != nil, SignUp: t.Item == domain.KindSignUp,
-		LegalNotice: t.Notices > 0, Escalated: !t.EscalatedAt.IsZero()}
+	return &domain.TicketAlert{
+		Ticket:      t.ID,
+		Kind:        t.Kind,
+		Priority:    t.Rank().Priority,
+		Space:       t.Space,
+		Reports:     len(t.Reporters),
+		Raid:        t.Raid != nil,
+		SignUp:      t.Item == domain.KindSignUp,
+		LegalNotice: t.Notices > 0,
+		Escalated:   !t.EscalatedAt.IsZero(),
+	}
 }
 
 func isUrgent(t *domain.Ticket) bool { return t.Rank().Priority == domain.PriorityUrgent }

@@ -30,8 +30,16 @@ func syncBio(tx *shard.Tx, c *syncBioCommand) (t domain.Ticket, err error) {
 	case !current && t.State == domain.TicketOpen && !t.Crisis(): // in a crisis, the author still needs a moderator
 		closeObsolete(tx, &t, domain.OutcomeSuperseded, "A newer version took its place.")
 	case current && !exists && c.Review.Pending != "":
-		t = domain.Ticket{ID: c.Ticket, Kind: domain.TicketHeld, State: domain.TicketOpen, Item: domain.KindBio,
-			Author: c.Author.ID, Opener: c.Author.ID, Text: c.Review.Pending, CreatedAt: tx.At()}
+		t = domain.Ticket{
+			ID:        c.Ticket,
+			Kind:      domain.TicketHeld,
+			State:     domain.TicketOpen,
+			Item:      domain.KindBio,
+			Author:    c.Author.ID,
+			Opener:    c.Author.ID,
+			Text:      c.Review.Pending,
+			CreatedAt: tx.At(),
+		}
 		appendEntry(tx, &t, domain.TicketEntry{Kind: domain.EntryOpened, By: c.Author, Text: t.Text})
 		appendEntry(tx, &t, domain.TicketEntry{Kind: domain.EntryNote, Text: c.Review.Reason})
 		if c.Review.Crisis {

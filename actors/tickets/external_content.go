@@ -14,8 +14,12 @@ import (
 const maxExternalTickets = 20
 
 func eraser() *shard.Eraser {
-	return &shard.Eraser{Tables: string([]byte{tableContext, tableTicket}), Match: concernsRow, Erase: redactRow,
-		Reply: redactChange}
+	return &shard.Eraser{
+		Tables: string([]byte{tableContext, tableTicket}),
+		Match:  concernsRow,
+		Erase:  redactRow,
+		Reply:  redactChange,
+	}
 }
 
 type externalSubject struct {

@@ -112,7 +112,8 @@ type harness struct {
 
 func newHarness(t *testing.T) *harness {
 	t.Helper()
-	d := &harness{t: t, actors: map[string]*shard.Actor{}, boxes: map[string]*mailbox{}, at: time.UnixMilli(1_700_000_000_000).UTC()}
+	d := &harness{t: t, actors: map[string]*shard.Actor{}, boxes: map[string]*mailbox{},
+		at: time.UnixMilli(1_700_000_000_000).UTC()}
 	d.format.Store(int64(wire.Formats().Newest))
 	quiet := slog.New(slog.NewTextHandler(io.Discard, nil))
 	fatal := func(err error) { t.Error(err) }
@@ -163,7 +164,8 @@ func newHarness(t *testing.T) *harness {
 // Poll implements shard.Source.
 func (d *harness) Acked(string, int, shard.Consumer, uint64) {} // polls tell
 
-func (d *harness) Poll(ctx context.Context, name string, _ int, c shard.Consumer, after shard.Cursor, durable uint64, wait time.Duration) ([]domain.Event, shard.Cursor, error) {
+func (d *harness) Poll(ctx context.Context, name string, _ int, c shard.Consumer, after shard.Cursor, durable uint64,
+	wait time.Duration) ([]domain.Event, shard.Cursor, error) {
 	a := d.actors[name]
 	if a == nil {
 		return nil, after, errors.New("there is no such producer")

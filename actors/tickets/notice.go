@@ -113,9 +113,16 @@ func (s *service) queueNotice(tx *shard.Tx, n *domain.LegalNotice, to domain.Not
 
 func noticeTicket(tx *shard.Tx, n *domain.LegalNotice, to *domain.NoticeTarget, text string) domain.Ticket {
 	entropy := domain.Hash64([]byte("notice"), n.ID[:], binary.BigEndian.AppendUint32(nil, n.Version))
-	t := domain.Ticket{ID: domain.NewID(n.ID.Slot(), tx.At(), entropy), Kind: domain.TicketReport,
-		State: domain.TicketOpen, Text: text, CreatedAt: tx.At(), Author: to.Author, Space: to.Space,
-		Unattached: !to.Found}
+	t := domain.Ticket{
+		ID:         domain.NewID(n.ID.Slot(), tx.At(), entropy),
+		Kind:       domain.TicketReport,
+		State:      domain.TicketOpen,
+		Text:       text,
+		CreatedAt:  tx.At(),
+		Author:     to.Author,
+		Space:      to.Space,
+		Unattached: !to.Found,
+	}
 	if to.Found {
 		t.Item = to.Item
 		t.Subject = to.Subject
@@ -188,8 +195,11 @@ func (s *service) changeNotice(tx *shard.Tx, c *domain.ChangeNotice) (done struc
 		if n.Erased || n.External || len(n.Details.Replies) >= domain.MaxNoticeReplies {
 			return done, domain.Errorf(domain.Conflict, "This sender cannot get further replies.")
 		}
-		n.Details.Replies = append(n.Details.Replies, domain.LegalReply{At: tx.At(), Text: c.Text,
-			SenderHidden: c.SenderHidden && tx.Format() >= domain.Format9})
+		n.Details.Replies = append(n.Details.Replies, domain.LegalReply{
+			At:           tx.At(),
+			Text:         c.Text,
+			SenderHidden: c.SenderHidden && tx.Format() >= domain.Format9,
+		})
 		n.Version++
 		n.ChangedAt = tx.At()
 		defer saveAndEmit(tx, &t) // which starts the email

@@ -121,9 +121,16 @@ func announceNotice(tx *shard.Tx, n *domain.LegalNotice, about domain.Disputed) 
 	n.Version++
 	n.ChangedAt = tx.At()
 	putNotice(tx, n)
-	tx.Emit(&domain.LegalNoticeDecided{About: about,
-		Result: domain.NoticeResult{Reference: n.Reference, Category: n.Category, Outcome: n.Outcome, Detail: n.Detail,
-			Policy: n.Policy}})
+	tx.Emit(&domain.LegalNoticeDecided{
+		About: about,
+		Result: domain.NoticeResult{
+			Reference: n.Reference,
+			Category:  n.Category,
+			Outcome:   n.Outcome,
+			Detail:    n.Detail,
+			Policy:    n.Policy,
+		},
+	})
 }
 
 // correctFormat8Notices changes the answers about an item when a later decision contradicts them, in a cluster that

@@ -41,10 +41,24 @@ func recordProfileRemoval(tx *shard.Tx, c *profileRemovalCommand) (done struct{}
 	}
 
 	h := loadHistory(tx, c.User, domain.ID{})
-	t := domain.Ticket{ID: r.Ticket, Kind: domain.TicketReport, State: domain.TicketClosed,
-		Outcome: domain.OutcomeReject, Author: c.User, CreatedAt: r.At, ClosedAt: r.At, Note: r.Grounds.Reason,
-		DecidedPolicy: r.Grounds.Policy, RemovedPart: r.Part, RemovalSource: removalSource(tx, h, r)}
-	appendEntry(tx, &t, domain.TicketEntry{Kind: domain.EntryClosed, Text: "A moderator removed it.", Outcome: t.Outcome})
+	t := domain.Ticket{
+		ID:            r.Ticket,
+		Kind:          domain.TicketReport,
+		State:         domain.TicketClosed,
+		Outcome:       domain.OutcomeReject,
+		Author:        c.User,
+		CreatedAt:     r.At,
+		ClosedAt:      r.At,
+		Note:          r.Grounds.Reason,
+		DecidedPolicy: r.Grounds.Policy,
+		RemovedPart:   r.Part,
+		RemovalSource: removalSource(tx, h, r),
+	}
+	appendEntry(tx, &t, domain.TicketEntry{
+		Kind:    domain.EntryClosed,
+		Text:    "A moderator removed it.",
+		Outcome: t.Outcome,
+	})
 	saveAndEmit(tx, &t)
 
 	category := cmp.Or(t.DecidedPolicy.Category, domain.PolicyCategoryOther)

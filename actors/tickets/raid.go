@@ -160,8 +160,15 @@ func newRaid(tx *shard.Tx, space string, r domain.Raid, example *domain.RaidCopy
 		text = domainRaid
 	}
 	id := domain.NewID(domain.RaidSlot(space), tx.At(), domain.Hash64([]byte(text), example.Decision[:]))
-	t := domain.Ticket{ID: id, Kind: domain.TicketHeld, State: domain.TicketOpen, Text: text, CreatedAt: tx.At(),
-		Space: space, Raid: &r}
+	t := domain.Ticket{
+		ID:        id,
+		Kind:      domain.TicketHeld,
+		State:     domain.TicketOpen,
+		Text:      text,
+		CreatedAt: tx.At(),
+		Space:     space,
+		Raid:      &r,
+	}
 	// Unlike other held tickets, a raid either has taken published content down, or leaves suspect content up.
 	setRank(tx, &t, domain.TicketRank{Priority: domain.PriorityNormal})
 	appendEntry(tx, &t, domain.TicketEntry{Kind: domain.EntryOpened, Text: t.Text})
@@ -237,8 +244,16 @@ func (s *service) raidDecided(tx *shard.Tx, t *domain.Ticket) {
 
 // raidState returns the event that applies a raid ticket's state, without its copies.
 func raidState(tx *shard.Tx, t *domain.Ticket) domain.RaidChanged {
-	e := domain.RaidChanged{Ticket: t.ID, Moved: t.Moved, Space: t.Space, Outcome: t.Outcome, Note: t.Note,
-		By: t.DecidedBy, Policy: t.DecidedPolicy, DomainOnly: t.Raid.ByDomain() && tx.Format() >= domain.Format7}
+	e := domain.RaidChanged{
+		Ticket:     t.ID,
+		Moved:      t.Moved,
+		Space:      t.Space,
+		Outcome:    t.Outcome,
+		Note:       t.Note,
+		By:         t.DecidedBy,
+		Policy:     t.DecidedPolicy,
+		DomainOnly: t.Raid.ByDomain() && tx.Format() >= domain.Format7,
+	}
 	if t.Raid.ByDomain() {
 		e.Policy.Weight = 0 // no strike
 	}

@@ -42,7 +42,12 @@ func (s *service) separateCopy(tx *shard.Tx, c *separateCopy) (domain.TicketChan
 		removeCopy(tx, &t, &copies[i])
 	}
 
-	tx.Emit(&domain.RaidChanged{Ticket: t.ID, Moved: t.Moved, Space: t.Space, Copies: copies,
-		Outcome: domain.OutcomeSuperseded})
+	tx.Emit(&domain.RaidChanged{
+		Ticket:  t.ID,
+		Moved:   t.Moved,
+		Space:   t.Space,
+		Copies:  copies,
+		Outcome: domain.OutcomeSuperseded,
+	})
 	return domain.TicketChange{Ticket: t}, nil
 }

@@ -32,12 +32,32 @@ func removed(tx *shard.Tx, e *domain.Moderated) {
 		saveAndEmit(tx, &report)
 	}
 
-	t := domain.Ticket{ID: r.Ticket, Kind: domain.TicketReport, State: domain.TicketClosed, Outcome: outcome,
-		Item: d.Kind, Subject: d.Subject, Rev: d.Rev, Author: d.Author, Post: d.Post, Note: r.Reason,
-		DecidedBy: r.By.ID, CreatedAt: d.At, ClosedAt: d.At, Space: d.Space, DecidedPolicy: r.Policy,
-		Outside: e.Text, Caller: d.Caller}
-	appendEntry(tx, &t, domain.TicketEntry{Kind: domain.EntryDecided, By: r.By, Staff: true, Text: r.Reason,
-		Outcome: t.Outcome})
+	t := domain.Ticket{
+		ID:            r.Ticket,
+		Kind:          domain.TicketReport,
+		State:         domain.TicketClosed,
+		Outcome:       outcome,
+		Item:          d.Kind,
+		Subject:       d.Subject,
+		Rev:           d.Rev,
+		Author:        d.Author,
+		Post:          d.Post,
+		Note:          r.Reason,
+		DecidedBy:     r.By.ID,
+		CreatedAt:     d.At,
+		ClosedAt:      d.At,
+		Space:         d.Space,
+		DecidedPolicy: r.Policy,
+		Outside:       e.Text,
+		Caller:        d.Caller,
+	}
+	appendEntry(tx, &t, domain.TicketEntry{
+		Kind:    domain.EntryDecided,
+		By:      r.By,
+		Staff:   true,
+		Text:    r.Reason,
+		Outcome: t.Outcome,
+	})
 	put(tx, &t)
 	tx.Emit(&domain.TicketChanged{Ticket: t})
 }

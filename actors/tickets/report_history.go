@@ -191,8 +191,13 @@ func (h *reportHistory) stateSince(reported uint32) contentState {
 		if r.Rev == reported {
 			s.status = r.Status
 		} else if r.Rev > reported && r.supersedes() {
-			s = contentState{rev: r.Rev, status: r.Status, edited: s.edited || r.ByModerator,
-				removed: s.removed || s.status == domain.Rejected, intact: slices.Contains(r.Retains, reported)}
+			s = contentState{
+				rev:     r.Rev,
+				status:  r.Status,
+				edited:  s.edited || r.ByModerator,
+				removed: s.removed || s.status == domain.Rejected,
+				intact:  slices.Contains(r.Retains, reported),
+			}
 		}
 	}
 	return s

@@ -39,9 +39,19 @@ func queueForReview(tx *shard.Tx, e *domain.Moderated) {
 		return
 	}
 
-	t := domain.Ticket{ID: domain.NewID(d.Author.Slot(), tx.At(), domain.Hash64([]byte("review"), d.ID[:])),
-		Kind: domain.TicketReport, Automatic: true, Item: d.Kind, Subject: d.Subject, Rev: d.Rev, Author: d.Author,
-		Text: text, Post: d.Post, Outside: e.Text, Space: d.Space}
+	t := domain.Ticket{
+		ID:        domain.NewID(d.Author.Slot(), tx.At(), domain.Hash64([]byte("review"), d.ID[:])),
+		Kind:      domain.TicketReport,
+		Automatic: true,
+		Item:      d.Kind,
+		Subject:   d.Subject,
+		Rev:       d.Rev,
+		Author:    d.Author,
+		Text:      text,
+		Post:      d.Post,
+		Outside:   e.Text,
+		Space:     d.Space,
+	}
 	rankDecision(tx, &t, d)
 	if open { // a node of an earlier release shows only the ticket's own revision of external content
 		passNotices(tx, &older, &t)
@@ -58,9 +68,19 @@ func followUpCrisis(tx *shard.Tx, closed *domain.Ticket, rev uint32, text string
 	}
 	t, open := findOpenTicket(tx, closed.Author, domain.TicketReport, closed.Subject)
 	if !open {
-		t = domain.Ticket{ID: domain.NewID(closed.Author.Slot(), tx.At(), domain.Hash64([]byte("crisis"), closed.ID[:])),
-			Kind: domain.TicketReport, Automatic: true, Item: closed.Item, Subject: closed.Subject, Rev: rev,
-			Author: closed.Author, Text: text, Post: closed.Post, Space: closed.Space, Ranked: closed.Ranked}
+		t = domain.Ticket{
+			ID:        domain.NewID(closed.Author.Slot(), tx.At(), domain.Hash64([]byte("crisis"), closed.ID[:])),
+			Kind:      domain.TicketReport,
+			Automatic: true,
+			Item:      closed.Item,
+			Subject:   closed.Subject,
+			Rev:       rev,
+			Author:    closed.Author,
+			Text:      text,
+			Post:      closed.Post,
+			Space:     closed.Space,
+			Ranked:    closed.Ranked,
+		}
 		openAutomatically(tx, &t)
 	} else if !t.Crisis() {
 		t.Ranked = closed.Ranked

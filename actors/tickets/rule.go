@@ -48,8 +48,12 @@ func (s *service) ruleSurged(tx *shard.Tx, ev *domain.Event, e *domain.RuleSurge
 func trialStarted(tx *shard.Tx, ev *domain.Event, e *domain.TrialStarted) error {
 	const format = "The API key “%s” started a trial in the space %s. During a trial, the rules and sanctions are " +
 		"not enforced on external content."
-	reportRule(tx, ev, &domain.Ticket{Rule: domain.TrialTicketRule(e.Space), Text: fmt.Sprintf(format, e.Key, e.Space),
-		Space: e.Space, Automatic: true}, "trial")
+	reportRule(tx, ev, &domain.Ticket{
+		Rule:      domain.TrialTicketRule(e.Space),
+		Text:      fmt.Sprintf(format, e.Key, e.Space),
+		Space:     e.Space,
+		Automatic: true,
+	}, "trial")
 	return nil
 }
 

@@ -28,8 +28,15 @@ func (s *service) open(tx *shard.Tx, c *domain.OpenTicket) (domain.TicketChange,
 		return domain.TicketChange{}, domain.Wrap(op, err)
 	}
 
-	t := domain.Ticket{ID: c.ID, Kind: c.Kind, State: domain.TicketOpen, Opener: c.By.ID, Text: c.Text,
-		CreatedAt: tx.At(), Space: c.Space}
+	t := domain.Ticket{
+		ID:        c.ID,
+		Kind:      c.Kind,
+		State:     domain.TicketOpen,
+		Opener:    c.By.ID,
+		Text:      c.Text,
+		CreatedAt: tx.At(),
+		Space:     c.Space,
+	}
 	switch c.Kind {
 	case domain.TicketSupport:
 	case domain.TicketReport:
@@ -216,8 +223,13 @@ func (s *service) decide(tx *shard.Tx, c *domain.DecideTicket) (domain.TicketCha
 	if c.Outcome == domain.OutcomeReject {
 		t.DecidedPolicy = c.Policy
 	}
-	appendEntry(tx, &t, domain.TicketEntry{Kind: domain.EntryDecided, By: author(c.By), Staff: true, Text: c.Note,
-		Outcome: c.Outcome})
+	appendEntry(tx, &t, domain.TicketEntry{
+		Kind:    domain.EntryDecided,
+		By:      author(c.By),
+		Staff:   true,
+		Text:    c.Note,
+		Outcome: c.Outcome,
+	})
 	markClosed(tx, &t, c.Outcome)
 	tx.Emit(&domain.TicketDecided{Ticket: t})
 	s.raidDecided(tx, &t)
@@ -311,9 +323,20 @@ func (s *service) moderated(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) 
 	}
 
 	rev := binary.BigEndian.AppendUint32(nil, d.Rev)
-	t := domain.Ticket{ID: domain.NewID(d.Author.Slot(), tx.At(), domain.Hash64([]byte("held"), d.Subject[:], rev)),
-		Kind: domain.TicketHeld, State: domain.TicketOpen, Item: d.Kind, Subject: d.Subject, Rev: d.Rev, Author: d.Author,
-		Text: d.Reason, CreatedAt: tx.At(), Post: d.Post, Outside: e.Text, Space: d.Space}
+	t := domain.Ticket{
+		ID:        domain.NewID(d.Author.Slot(), tx.At(), domain.Hash64([]byte("held"), d.Subject[:], rev)),
+		Kind:      domain.TicketHeld,
+		State:     domain.TicketOpen,
+		Item:      d.Kind,
+		Subject:   d.Subject,
+		Rev:       d.Rev,
+		Author:    d.Author,
+		Text:      d.Reason,
+		CreatedAt: tx.At(),
+		Post:      d.Post,
+		Outside:   e.Text,
+		Space:     d.Space,
+	}
 	rankDecision(tx, &t, d)
 	tx.Put(openKey(d.Author, t.Kind, t.Subject), t.ID)
 	appendEntry(tx, &t, domain.TicketEntry{Kind: domain.EntryOpened, Text: d.Reason})

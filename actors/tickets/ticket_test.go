@@ -245,7 +245,8 @@ func TestOvertaken(t *testing.T) {
 			d.gone(domain.Withdrawn{Kind: domain.KindComment, Subject: text, Author: ada.ID})
 		}, "closed withdrawn It was deleted."},
 		{"judged anew", func(d *harness) { d.decided(newer) }, "closed superseded A newer version took its place."},
-		{"by another ticket", func(d *harness) { d.decided(person) }, "closed superseded This was settled in another ticket."},
+		{"by another ticket", func(d *harness) { d.decided(person) },
+			"closed superseded This was settled in another ticket."},
 		{"by its own ticket", func(d *harness) {
 			own := person
 			own.Ticket = d.heldTicket(&domain.Decision{Subject: text, Rev: 1, Author: ada.ID})

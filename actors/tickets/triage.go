@@ -36,8 +36,12 @@ func (t Triage) standing(ctx context.Context, c *domain.OpenTicket) (domain.Repo
 		return domain.ReporterTrusted, nil
 	}
 
-	filter := domain.TicketFilter{Kind: domain.TicketReport, State: domain.TicketClosed, Opener: c.By.ID,
-		Spaces: []string{c.Space}}
+	filter := domain.TicketFilter{
+		Kind:   domain.TicketReport,
+		State:  domain.TicketClosed,
+		Opener: c.By.ID,
+		Spaces: []string{c.Space},
+	}
 	recent, err := t.History.Tickets(ctx, filter, domain.Page{Limit: domain.ReporterHistory})
 	if err != nil {
 		return 0, err

@@ -69,8 +69,14 @@ func createAccount(tx *shard.Tx, c *signUpCommand) (domain.User, error) {
 		return domain.User{}, errTaken
 	}
 
-	u := domain.User{ID: c.ID, Email: c.Email, Name: c.Name, Roles: c.Roles | domain.RoleUser, CreatedAt: tx.At(),
-		Verified: c.Verified}
+	u := domain.User{
+		ID:        c.ID,
+		Email:     c.Email,
+		Name:      c.Name,
+		Roles:     c.Roles | domain.RoleUser,
+		CreatedAt: tx.At(),
+		Verified:  c.Verified,
+	}
 	u.Handle = c.Claimed
 	u.Guest = c.Guest
 	applyApplication(&u, c.Application)
@@ -139,8 +145,10 @@ func (s *service) setRoles(tx *shard.Tx, c *domain.SetRoles) (domain.User, error
 	a.User.Roles = c.Roles | domain.RoleUser
 	a.MappedRoles = 0 // all of them now count as granted by hand
 	save(tx, &a)
-	logAccountAction(tx, c.User, c.By, domain.AccountEntry{Act: domain.ActRoles,
-		Text: strings.Join(a.User.Roles.Names(), ", ")})
+	logAccountAction(tx, c.User, c.By, domain.AccountEntry{
+		Act:  domain.ActRoles,
+		Text: strings.Join(a.User.Roles.Names(), ", "),
+	})
 	return a.User, nil
 }
 
@@ -252,9 +260,17 @@ func (s *service) erase(tx *shard.Tx, a *account) {
 	eraseFollows(tx, id)
 	eraseBaselines(tx, id)
 	eraseSecondFactors(tx, a)
-	*a = account{User: domain.User{ID: id, Name: domain.RemovedName, Roles: domain.RoleUser,
-		CreatedAt: a.User.CreatedAt, Removed: true, Suspension: retainSuspension(tx, a)},
-		LateBanUntil: lateBanDeadline(tx)}
+	*a = account{
+		User: domain.User{
+			ID:         id,
+			Name:       domain.RemovedName,
+			Roles:      domain.RoleUser,
+			CreatedAt:  a.User.CreatedAt,
+			Removed:    true,
+			Suspension: retainSuspension(tx, a),
+		},
+		LateBanUntil: lateBanDeadline(tx),
+	}
 	tx.Put(accountKey(id), a)
 	tx.Emit(&domain.UserChanged{User: a.User})
 	s.endAll(tx, id, domain.ID{})

@@ -120,9 +120,17 @@ func (s *service) suspend(tx *shard.Tx, c *domain.Suspend) (domain.User, error) 
 		if err := domain.CheckSuspension(c.Until, tx.At(), c.Reason); err != nil {
 			return domain.User{}, err
 		}
-		a.User.Suspension = domain.Suspension{Until: c.Until, Policy: c.Policy, Reason: strings.TrimSpace(c.Reason),
-			By: domain.Author{ID: c.By.ID, Name: c.By.Name}}
-		logAccountAction(tx, c.User, c.By, domain.AccountEntry{Act: domain.ActSuspended, Text: c.Reason, Until: c.Until})
+		a.User.Suspension = domain.Suspension{
+			Until:  c.Until,
+			Policy: c.Policy,
+			Reason: strings.TrimSpace(c.Reason),
+			By:     domain.Author{ID: c.By.ID, Name: c.By.Name},
+		}
+		logAccountAction(tx, c.User, c.By, domain.AccountEntry{
+			Act:   domain.ActSuspended,
+			Text:  c.Reason,
+			Until: c.Until,
+		})
 	}
 
 	tx.Put(accountKey(c.User), &a)

@@ -104,8 +104,11 @@ func (s *service) startEmailChange(tx *shard.Tx, c *domain.MoveEmail) (domain.Us
 			"The email address has been changed too many times recently. Try again in a few days.")
 	}
 
-	tx.Put(proofKey(c.User, domain.ProveAddress), proof{Hash: c.Token,
-		Expires: tx.At().Add(domain.VerifyLife), Email: c.Email})
+	tx.Put(proofKey(c.User, domain.ProveAddress), proof{
+		Hash:    c.Token,
+		Expires: tx.At().Add(domain.VerifyLife),
+		Email:   c.Email,
+	})
 	return a.User, nil
 }
 

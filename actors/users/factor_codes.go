@@ -142,8 +142,12 @@ func (f *factors) checkTOTP(tx *shard.Tx, user domain.ID, code *domain.FactorCod
 	}
 	t.fail(tx.At())
 	tx.Put(factorsKey(user), f)
-	return refusal{&domain.Error{Kind: domain.Unauthorized, Code: domain.CodeSecondFactorInvalid,
-		Msg: "Incorrect code. Check that your device's clock is correct, and try again.", RetryAfter: t.wait(tx.At())}}
+	return refusal{&domain.Error{
+		Kind:       domain.Unauthorized,
+		Code:       domain.CodeSecondFactorInvalid,
+		Msg:        "Incorrect code. Check that your device's clock is correct, and try again.",
+		RetryAfter: t.wait(tx.At()),
+	}}
 }
 
 func throttled(wait time.Duration) error {

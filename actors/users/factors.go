@@ -35,8 +35,14 @@ var errNoFactors = domain.Errorf(domain.Conflict, "Two-factor authentication is 
 func describeFactors(v *shard.View, q *byID) (domain.Factors, error) {
 	a, err := find(v, q.ID)
 	f := factorsOf(v, q.ID)
-	return domain.Factors{User: a.User, HasPassword: a.Hash != "", TOTP: f.TOTP, PendingTOTP: f.Pending,
-		PendingUntil: f.PendingUntil, RecoveryCodes: len(f.Recovery)}, err
+	return domain.Factors{
+		User:          a.User,
+		HasPassword:   a.Hash != "",
+		TOTP:          f.TOTP,
+		PendingTOTP:   f.Pending,
+		PendingUntil:  f.PendingUntil,
+		RecoveryCodes: len(f.Recovery),
+	}, err
 }
 
 func beginTOTP(tx *shard.Tx, c *domain.ChangeFactors) (domain.UserSession, error) {

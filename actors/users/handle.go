@@ -37,8 +37,11 @@ func (s *handleState) holds(handle string, at time.Time) bool {
 
 func checkHandleChanges(former []formerHandle, at time.Time) error {
 	if i := len(former) - domain.MaxHandleChanges; i >= 0 && at.Before(former[i].Until) {
-		return &domain.Error{Kind: domain.Limited, RetryAfter: former[i].Until.Sub(at),
-			Msg: "You can change your handle three times in 30 days. Try again later."}
+		return &domain.Error{
+			Kind:       domain.Limited,
+			RetryAfter: former[i].Until.Sub(at),
+			Msg:        "You can change your handle three times in 30 days. Try again later.",
+		}
 	}
 	return nil
 }

@@ -89,8 +89,15 @@ func queueNotification(tx *shard.Tx, n *domain.AddressedNotification) bool {
 
 func newMail(tx *shard.Tx, kind string, n *domain.AddressedNotification, due time.Time) *domain.Mail {
 	id := domain.NewID(mailSlot, tx.At(), domain.Hash64(n.User[:], n.Subject[:], versionOf(n)))
-	return &domain.Mail{ID: id, Kind: kind, User: n.User, Next: due, Until: due.Add(domain.MailLife), Change: 1,
-		Notifications: []domain.EmailNotification{n.EmailNotification}}
+	return &domain.Mail{
+		ID:            id,
+		Kind:          kind,
+		User:          n.User,
+		Next:          due,
+		Until:         due.Add(domain.MailLife),
+		Change:        1,
+		Notifications: []domain.EmailNotification{n.EmailNotification},
+	}
 }
 
 func (s *service) notifiedUpTo(v *shard.View, log *domain.Position) (done domain.Position, err error) {

@@ -64,9 +64,14 @@ func (s *service) restoreAccount(tx *shard.Tx, c *domain.RestoreAccount) (r rest
 		return r, nil
 	}
 
-	file := accountBaseline{Source: base.Source, ExportedAt: c.Account.ExportedAt, Name: cmp.Or(c.Name, base.Name),
-		Email: cmp.Or(c.Email, base.Email), Restrictions: *cmp.Or(c.Restrictions, &base.Restrictions),
-		Bio: *cmp.Or(c.Bio, &base.Bio)}
+	file := accountBaseline{
+		Source:       base.Source,
+		ExportedAt:   c.Account.ExportedAt,
+		Name:         cmp.Or(c.Name, base.Name),
+		Email:        cmp.Or(c.Email, base.Email),
+		Restrictions: *cmp.Or(c.Restrictions, &base.Restrictions),
+		Bio:          *cmp.Or(c.Bio, &base.Bio),
+	}
 	r.Outcome = s.mergeAccount(tx, c.By, &a, &base, &file)
 	tx.Put(baselineKey(a.User.ID, rowAccount), &file)
 	if a.claimed() {

@@ -72,8 +72,17 @@ func (s *service) startSession(tx *shard.Tx, c *domain.StartSession) (domain.Use
 // createSession writes a new session.
 func (s *service) createSession(tx *shard.Tx, c *domain.StartSession, user domain.ID,
 	m domain.AuthMethods) domain.Session {
-	n := session{Session: domain.Session{ID: c.ID, User: user, StartedAt: tx.At(), SeenAt: tx.At(), ProvenAt: tx.At(),
-		Agent: c.Agent, Address: c.Address, App: c.App, Scope: c.Scope}}
+	n := session{Session: domain.Session{
+		ID:        c.ID,
+		User:      user,
+		StartedAt: tx.At(),
+		SeenAt:    tx.At(),
+		ProvenAt:  tx.At(),
+		Agent:     c.Agent,
+		Address:   c.Address,
+		App:       c.App,
+		Scope:     c.Scope,
+	}}
 	if tx.Format() >= domain.Format6 {
 		n.Methods = m
 		n.Reauthenticated = c.Reauthenticated

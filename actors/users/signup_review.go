@@ -12,8 +12,11 @@ import (
 func applyApplication(u *domain.User, a domain.Application) {
 	u.Challenge = a.Challenge
 	if a.NeedsApproval {
-		u.SignUpReview = domain.SignUpReview{State: domain.ApprovalPending, Message: a.Message,
-			Ticket: domain.NewID(u.ID.Slot(), u.CreatedAt, domain.Hash64([]byte("sign-up"), u.ID[:]))}
+		u.SignUpReview = domain.SignUpReview{
+			State:   domain.ApprovalPending,
+			Message: a.Message,
+			Ticket:  domain.NewID(u.ID.Slot(), u.CreatedAt, domain.Hash64([]byte("sign-up"), u.ID[:])),
+		}
 	}
 }
 

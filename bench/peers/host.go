@@ -30,8 +30,10 @@ func NewHosted(words []string) (Rule, error) {
 func newHosted(module []byte, words []string, config []byte) (Rule, error) {
 	limit := domain.RuleLimits{WallMicros: uint32(timeLimit / time.Microsecond)}
 	r := &hosted{words: words, host: host.New(source(module), host.Options{Usual: limit, Most: limit})}
-	rules := domain.RuleSet{Generation: 1,
-		Rules: []domain.Rule{{Name: "words", Active: domain.DigestOf(module), Config: config}}}
+	rules := domain.RuleSet{
+		Generation: 1,
+		Rules:      []domain.Rule{{Name: "words", Active: domain.DigestOf(module), Config: config}},
+	}
 	ctx := context.Background()
 	err := r.host.Prepare(ctx, rules)
 	if err == nil {
@@ -41,8 +43,13 @@ func newHosted(module []byte, words []string, config []byte) (Rule, error) {
 		r.host.Close()
 		return nil, err
 	}
-	r.item = domain.Item{Kind: domain.KindComment, ID: domain.ID{1}, Post: domain.ID{2}, Rev: 1,
-		At: time.Unix(1, 0)}
+	r.item = domain.Item{
+		Kind: domain.KindComment,
+		ID:   domain.ID{1},
+		Post: domain.ID{2},
+		Rev:  1,
+		At:   time.Unix(1, 0),
+	}
 	return r, nil
 }
 

@@ -59,7 +59,11 @@ type iterated struct {
 
 // NewNativeDFA returns the rule on the deterministic automaton of petar-dambovaliev/aho-corasick.
 func NewNativeDFA(words []string) Rule {
-	b := iter.NewAhoCorasickBuilder(iter.Opts{AsciiCaseInsensitive: true, MatchKind: iter.LeftMostLongestMatch, DFA: true})
+	b := iter.NewAhoCorasickBuilder(iter.Opts{
+		AsciiCaseInsensitive: true,
+		MatchKind:            iter.LeftMostLongestMatch,
+		DFA:                  true,
+	})
 	return &iterated{words, b.Build(words)}
 }
 

@@ -97,8 +97,12 @@ Keep both outside the server, and pass them to ticketing audit verify later.`
 }
 
 func (a *app) auditExport() *cobra.Command {
-	c := &cobra.Command{Use: "export", Short: "Write the whole audit log to standard output as JSON Lines",
-		Args: between(0, 0), Example: "  ticketing audit export > audit.jsonl"}
+	c := &cobra.Command{
+		Use:     "export",
+		Short:   "Write the whole audit log to standard output as JSON Lines",
+		Args:    between(0, 0),
+		Example: "  ticketing audit export > audit.jsonl",
+	}
 	return withServer(c, func(c *cobra.Command, server *client.Client, _ []string) error {
 		body, err := server.ExportAudit(c.Context())
 		if err != nil {
@@ -126,12 +130,16 @@ func auditEntries(n int64) string {
 
 func (a *app) auditVerify() *cobra.Command {
 	var key, checkpoint string
-	c := &cobra.Command{Use: "verify FILE", Short: "Check an export of the audit log offline", Args: between(1, 1),
+	c := &cobra.Command{
+		Use:   "verify FILE",
+		Short: "Check an export of the audit log offline",
+		Args:  between(1, 1),
 		Long: `Check that no entry in an export was changed, added or removed. FILE may be - for standard input.
 
 An export contains its own key, so use --key to prove which server signed it. Use --checkpoint to
 prove that the entries that existed at an earlier time are unchanged, even by the server's operators.`,
-		Example: "  ticketing audit verify audit.jsonl --key \"$(cat audit.key)\" --checkpoint january.checkpoint"}
+		Example: "  ticketing audit verify audit.jsonl --key \"$(cat audit.key)\" --checkpoint january.checkpoint",
+	}
 	c.Flags().StringVar(&key, "key", "", "the verifier key that must have signed the export")
 	c.Flags().StringVar(&checkpoint, "checkpoint", "", "file with an earlier checkpoint that the log must extend")
 	c.RunE = func(c *cobra.Command, args []string) error {

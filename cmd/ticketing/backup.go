@@ -18,8 +18,10 @@ import (
 func (a *app) backup() *cobra.Command {
 	var r remote
 	var keys, fromStdin, asJSON bool
-	c := &cobra.Command{Use: "backup OUT",
-		Short: "Back up a running cluster to a directory or a .tar.zst file", Args: between(1, 1),
+	c := &cobra.Command{
+		Use:   "backup OUT",
+		Short: "Back up a running cluster to a directory or a .tar.zst file",
+		Args:  between(1, 1),
 		Long: `Back up a running cluster to a directory or a .tar.zst file. The backup contains every write that
 was acknowledged before it started, and the cluster keeps serving requests while it runs.
 
@@ -27,7 +29,8 @@ The keys that sign sessions and appeal links are not included by default. With -
 included and encrypted with a passphrase, so that sessions and appeal links remain valid after a
 restore.
 
-To let the server make backups on a schedule, set backup.to in its configuration.`}
+To let the server make backups on a schedule, set backup.to in its configuration.`,
+	}
 	r.flags(c)
 	c.Flags().BoolVar(&keys, "keys", false, "include the cluster's signing keys, encrypted with a passphrase")
 	c.Flags().BoolVar(&fromStdin, "passphrase-stdin", false, "read the passphrase from standard input")
@@ -100,9 +103,12 @@ func (a *app) takeBackup(ctx context.Context, r *remote, path string, courier *b
 func (a *app) backupVerify() *cobra.Command {
 	var in backupInput
 	var asJSON bool
-	c := &cobra.Command{Use: "verify [IN]", Args: between(0, 1),
+	c := &cobra.Command{
+		Use:   "verify [IN]",
+		Args:  between(0, 1),
 		Short: "Verify that a backup is complete, undamaged and consistent",
-		Long:  "Verify that a backup is complete, undamaged and consistent.\n\n" + backupInputHelp}
+		Long:  "Verify that a backup is complete, undamaged and consistent.\n\n" + backupInputHelp,
+	}
 	in.flags(c.Flags(), "YAML file with the settings backup.to and s3")
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	c.RunE = func(c *cobra.Command, args []string) error {

@@ -15,13 +15,16 @@ import (
 
 func (a *app) backupRecoverImages() *cobra.Command {
 	var flags backupInput
-	c := &cobra.Command{Use: "recover-images [IN]", Args: between(0, 1),
+	c := &cobra.Command{
+		Use:   "recover-images [IN]",
+		Args:  between(0, 1),
 		Short: "Copy lost image files from a backup to the running server",
 		Long: `Copy lost image files from a backup to the running server. Only missing or corrupt files are
 written, and deleted images stay deleted. Run this on the server's machine, as root or as its user.
 
 IN is a backup's file, directory or s3:// URL. The default is the backup that the server has kept
-from before the loss, and then any backups in backup.to from before a restore.`}
+from before the loss, and then any backups in backup.to from before a restore.`,
+	}
 	flags.flags(c.Flags(), "YAML config file of a server on this machine")
 	c.Flags().String("data", "", "data directory of a server on this machine")
 	c.RunE = func(c *cobra.Command, args []string) error {
@@ -52,12 +55,15 @@ from before the loss, and then any backups in backup.to from before a restore.`}
 
 func (a *app) backupAcceptLoss() *cobra.Command {
 	var file string
-	c := &cobra.Command{Use: "accept-loss", Args: between(0, 0),
+	c := &cobra.Command{
+		Use:   "accept-loss",
+		Args:  between(0, 0),
 		Short: "Give up lost image files, and release the backup that has them",
 		Long: `Give up lost image files, and release the backup that has them. The server then deletes that
 backup like any other, so try ticketing backup recover-images first.
 
-Run this on the server's machine, as root or as its user.`}
+Run this on the server's machine, as root or as its user.`,
+	}
 	c.Flags().StringVar(&file, "config", "", "YAML config file of a server on this machine")
 	c.Flags().String("data", "", "data directory of a server on this machine")
 	c.RunE = func(c *cobra.Command, _ []string) error {

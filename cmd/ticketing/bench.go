@@ -30,7 +30,10 @@ type benchOptions struct {
 func (a *app) bench() *cobra.Command {
 	var b benchOptions
 	var o bench.Options
-	c := &cobra.Command{Use: "bench [-- SERVE FLAGS…]", Short: "Benchmark a server under load", Args: between(0, -1),
+	c := &cobra.Command{
+		Use:   "bench [-- SERVE FLAGS…]",
+		Short: "Benchmark a server under load",
+		Args:  between(0, -1),
 		Long: `Benchmark a server under load. Without --url, the command starts a server on a temporary data
 directory and stops it at the end. Arguments after -- are passed to that server. With --nodes, it
 starts a cluster and spreads the load over all nodes.
@@ -75,7 +78,8 @@ fresh servers and in alternating order. The table shows the median of the pairs'
   ticketing bench --texts ordinary --model ./model
   ticketing bench --data bench-data --prefill 1000000 --phases closed --duration 2m
   ticketing bench --baseline old/ticketing --runs 5 --phases closed,stateless,disk
-  ticketing bench --baseline old/ticketing --data bench-items --upgrade --items 500000 --phases recall,erasure`}
+  ticketing bench --baseline old/ticketing --data bench-items --upgrade --items 500000 --phases recall,erasure`,
+	}
 	f := c.Flags()
 	f.StringVar(&b.remote.url, "url", "", "URL of a running server to benchmark; requires an operator account")
 	f.StringVar(&b.remote.token, "token", "", "bearer token of an operator (env TICKETING_TOKEN)")

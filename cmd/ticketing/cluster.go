@@ -23,8 +23,12 @@ func (a *app) cluster() *cobra.Command {
 }
 
 // shortNames maps flag aliases to the frequently used cluster settings that they stand for.
-var shortNames = map[string]string{"node": "node.id", "listen": "cluster.listen", "advertise": "cluster.advertise",
-	"join": "cluster.join"}
+var shortNames = map[string]string{
+	"node":      "node.id",
+	"listen":    "cluster.listen",
+	"advertise": "cluster.advertise",
+	"join":      "cluster.join",
+}
 
 // memberFlags adds the settings' flags, and the aliases in shortNames.
 func memberFlags(c *cobra.Command) {
@@ -40,8 +44,10 @@ func memberFlags(c *cobra.Command) {
 func (a *app) clusterInit() *cobra.Command {
 	var file, dir string
 	var existing bool
-	c := &cobra.Command{Use: "init", Short: "Create a single-node cluster in an empty data directory",
-		Args: between(0, 0),
+	c := &cobra.Command{
+		Use:   "init",
+		Short: "Create a single-node cluster in an empty data directory",
+		Args:  between(0, 0),
 		Long: `Create a single-node cluster in an empty data directory. A node never creates a cluster on its own
 (except with serve --dev), so that a lost disk does not go unnoticed.
 
@@ -55,7 +61,8 @@ With --dir and --existing, the standalone node that is already in the data direc
 first node of the cluster. Its data is not modified.`,
 		Example: `  ticketing cluster init --data data
   ticketing cluster init --dir keys --node n1 --advertise 10.0.0.1:7000 --data /var/lib/ticketing
-  ticketing cluster init --dir keys --config n1-settings.yaml`}
+  ticketing cluster init --dir keys --config n1-settings.yaml`,
+	}
 	c.Flags().StringVar(&file, "config", "", "YAML config file; flags and environment variables override it")
 	c.Flags().StringVar(&dir, "dir", "",
 		"directory to write the cluster CA and the first node's config to; omit it for a standalone node")

@@ -14,8 +14,10 @@ import (
 func (a *app) clusterAdd() *cobra.Command {
 	var file, dir, out string
 	var life time.Duration
-	c := &cobra.Command{Use: "add NODE",
-		Short: "Generate the config, certificate and join token for a new node", Args: between(1, 1),
+	c := &cobra.Command{
+		Use:   "add NODE",
+		Short: "Generate the config, certificate and join token for a new node",
+		Args:  between(1, 1),
 		Long: `Generate a complete config file for a new node. The file contains the node's private key and a
 single-use join token, so keep it secret.
 
@@ -24,7 +26,8 @@ a node again after removing it, run the same command for a new config.
 
 You can pass any setting of serve, as a flag or with --config, to include it in the generated file.`,
 		Example: `  ticketing cluster add n2 --dir keys --advertise 10.0.0.2:7000 --data /var/lib/ticketing --out n2.yaml
-  ticketing cluster add n2 --dir keys --config n2-settings.yaml --out n2.yaml`}
+  ticketing cluster add n2 --dir keys --config n2-settings.yaml --out n2.yaml`,
+	}
 	c.Flags().StringVar(&file, "config", "", "YAML file with the node's settings; flags override it")
 	c.Flags().StringVar(&dir, "dir", "", "directory with the cluster CA, as created by cluster init")
 	c.Flags().StringVar(&out, "out", "", "output file, which must not exist yet (default: standard output)")
@@ -78,12 +81,16 @@ You can pass any setting of serve, as a flag or with --config, to include it in 
 func (a *app) clusterRenew() *cobra.Command {
 	var dir, out string
 	var asPEM bool
-	c := &cobra.Command{Use: "renew NODE", Short: "Issue a new certificate and key for a node", Args: between(1, 1),
+	c := &cobra.Command{
+		Use:   "renew NODE",
+		Short: "Issue a new certificate and key for a node",
+		Args:  between(1, 1),
 		Long: `Issue a new certificate and key for a node. By default they are printed as YAML, to replace the
 existing entries in the node's config file.
 
 With --pem, the output is a single PEM file that both cluster.cert and cluster.key can point to. A
-running node reloads that file when it changes.`}
+running node reloads that file when it changes.`,
+	}
 	c.Flags().StringVar(&dir, "dir", "", "directory with the cluster CA, as created by cluster init")
 	c.Flags().StringVar(&out, "out", "", "output file, which must not exist yet (default: standard output)")
 	c.Flags().BoolVar(&asPEM, "pem", false, "print PEM instead of YAML")

@@ -13,11 +13,14 @@ func (a *app) clusterLetters() *cobra.Command {
 	var r remote
 	var asJSON bool
 	var limit int
-	c := &cobra.Command{Use: "letters", Short: "List dead letters (events that a service failed to process)",
-		Args: between(0, 0),
+	c := &cobra.Command{
+		Use:   "letters",
+		Short: "List dead letters (events that a service failed to process)",
+		Args:  between(0, 0),
 		Long: `List dead letters. When a service fails to process an event three times, it stores the event as a
 dead letter and continues with the next one, so the event has not taken effect. After you fix the
-cause, retry it with "ticketing cluster redeliver".`}
+cause, retry it with "ticketing cluster redeliver".`,
+	}
 	r.flags(c)
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	c.Flags().IntVar(&limit, "limit", maxLines, "maximum number of dead letters to list, oldest first, up to 100")
@@ -47,10 +50,13 @@ cause, retry it with "ticketing cluster redeliver".`}
 
 func (a *app) clusterRedeliver() *cobra.Command {
 	var r remote
-	c := &cobra.Command{Use: "redeliver LETTER...", Short: "Retry dead letters after the cause is fixed",
-		Args: between(1, -1),
+	c := &cobra.Command{
+		Use:   "redeliver LETTER...",
+		Short: "Retry dead letters after the cause is fixed",
+		Args:  between(1, -1),
 		Long: `Retry dead letters after the cause is fixed. Redelivery is idempotent: an event takes effect only
-once, no matter how often it is delivered. An event that fails again remains a dead letter.`}
+once, no matter how often it is delivered. An event that fails again remains a dead letter.`,
+	}
 	r.flags(c)
 	c.RunE = func(c *cobra.Command, args []string) error {
 		ids := make([]domain.LetterID, len(args))

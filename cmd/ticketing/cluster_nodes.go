@@ -15,10 +15,13 @@ import (
 
 func (a *app) clusterDrain() *cobra.Command {
 	var w waitOptions
-	c := &cobra.Command{Use: "drain NODE", Short: "Move shard leadership off a node before maintenance",
-		Args: between(1, 1),
+	c := &cobra.Command{
+		Use:   "drain NODE",
+		Short: "Move shard leadership off a node before maintenance",
+		Args:  between(1, 1),
 		Long: `Move shard leadership off a node before maintenance. The node keeps its replicas. It stays drained
-until it restarts or you run "ticketing cluster undrain".`}
+until it restarts or you run "ticketing cluster undrain".`,
+	}
 	w.flags(c, "until the node leads no shards")
 	return withServer(c, func(c *cobra.Command, api *client.Client, args []string) error {
 		if err := api.Drain(c.Context(), args[0]); err != nil {
@@ -37,8 +40,11 @@ until it restarts or you run "ticketing cluster undrain".`}
 }
 
 func (a *app) clusterUndrain() *cobra.Command {
-	c := &cobra.Command{Use: "undrain NODE", Short: "Return a drained node to service, or cancel its removal",
-		Args: between(1, 1)}
+	c := &cobra.Command{
+		Use:   "undrain NODE",
+		Short: "Return a drained node to service, or cancel its removal",
+		Args:  between(1, 1),
+	}
 	return withServer(c, func(c *cobra.Command, api *client.Client, args []string) error {
 		if err := api.Undrain(c.Context(), args[0]); err != nil {
 			return err
@@ -49,13 +55,16 @@ func (a *app) clusterUndrain() *cobra.Command {
 }
 
 func (a *app) clusterUpgrade() *cobra.Command {
-	c := &cobra.Command{Use: "upgrade", Short: "Finalize an upgrade after all nodes run the new release",
-		Args: between(0, 0),
+	c := &cobra.Command{
+		Use:   "upgrade",
+		Short: "Finalize an upgrade after all nodes run the new release",
+		Args:  between(0, 0),
 		Long: `Finalize an upgrade by raising the cluster format to the newest one that all nodes support.
 
 Until you run this command, the cluster stores and sends only data that the previous release
 understands, so you can downgrade any node. Afterward, the cluster refuses nodes that run an older
-release. If no newer format is available, nothing changes.`}
+release. If no newer format is available, nothing changes.`,
+	}
 	return withServer(c, func(c *cobra.Command, api *client.Client, _ []string) error {
 		format, err := api.RaiseFormat(c.Context())
 		if err != nil {
@@ -69,12 +78,16 @@ release. If no newer format is available, nothing changes.`}
 func (a *app) clusterRemove() *cobra.Command {
 	var w waitOptions
 	var dead bool
-	c := &cobra.Command{Use: "remove NODE", Short: "Remove a node from the cluster", Args: between(1, 1),
+	c := &cobra.Command{
+		Use:   "remove NODE",
+		Short: "Remove a node from the cluster",
+		Args:  between(1, 1),
 		Long: `Remove a node from the cluster. Its replicas are first moved to other nodes, one at a time, and then
 you can stop it. Until the removal is complete, "ticketing cluster undrain" cancels it.
 
 Use --dead for a node that is permanently lost. Its replicas are abandoned instead of moved. The
-cluster refuses --dead while the node is alive.`}
+cluster refuses --dead while the node is alive.`,
+	}
 	w.flags(c, "until the node is removed from the cluster")
 	c.Flags().BoolVar(&dead, "dead", false, "the node is permanently lost; abandon its replicas")
 	return withServer(c, func(c *cobra.Command, api *client.Client, args []string) error {

@@ -38,9 +38,13 @@ func (a *app) clusterStatus() *cobra.Command {
 	var data string
 	var w waitOptions
 	var asJSON, watch, check bool
-	c := &cobra.Command{Use: "status", Short: "Show the status of nodes and shards", Args: between(0, 0),
+	c := &cobra.Command{
+		Use:   "status",
+		Short: "Show the status of nodes and shards",
+		Args:  between(0, 0),
 		Example: `  ticketing cluster status --email operator@example.org
-  runuser -u ticketing -- ticketing cluster status --data /var/lib/ticketing`}
+  runuser -u ticketing -- ticketing cluster status --data /var/lib/ticketing`,
+	}
 	r.flags(c)
 	c.Flags().StringVar(&data, "data", "", "data directory of a server on this machine to query without signing in")
 	w.flags(c, "until there are no problems and no replica moves, then print the status")

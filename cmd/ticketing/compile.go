@@ -14,8 +14,12 @@ import (
 
 // compile is the hidden command that a server runs to compile a module in a child process.
 func (a *app) compile() *cobra.Command {
-	c := &cobra.Command{Use: "compile DIRECTORY", Short: "Compile a module from standard input into a directory",
-		Hidden: true, Args: between(1, 1)}
+	c := &cobra.Command{
+		Use:    "compile DIRECTORY",
+		Short:  "Compile a module from standard input into a directory",
+		Hidden: true,
+		Args:   between(1, 1),
+	}
 	c.RunE = func(_ *cobra.Command, args []string) error {
 		// If memory runs out, the OOM killer should choose this process and not the server. This is best effort.
 		_ = os.WriteFile("/proc/self/oom_score_adj", []byte("800"), 0)

@@ -18,10 +18,13 @@ func (a *app) config() *cobra.Command {
 
 func (a *app) configCheck() *cobra.Command {
 	var file string
-	c := &cobra.Command{Use: "check", Short: "Check whether a node would start with this configuration",
-		Args: between(0, 0),
+	c := &cobra.Command{
+		Use:   "check",
+		Short: "Check whether a node would start with this configuration",
+		Args:  between(0, 0),
 		Long: `Check whether a node would start with this configuration. The command validates the settings, the
-certificates that they refer to and the data directory. It does not change anything.`}
+certificates that they refer to and the data directory. It does not change anything.`,
+	}
 	c.Flags().StringVar(&file, "config", "", "YAML config file")
 	c.RunE = func(*cobra.Command, []string) error {
 		cfg, err := config.Load(file, os.Environ(), nil)
@@ -46,8 +49,11 @@ certificates that they refer to and the data directory. It does not change anyth
 func (a *app) configPrint() *cobra.Command {
 	var file string
 	var asJSON bool
-	c := &cobra.Command{Use: "print", Short: "Print the effective configuration, with secrets hidden",
-		Args: between(0, 0)}
+	c := &cobra.Command{
+		Use:   "print",
+		Short: "Print the effective configuration, with secrets hidden",
+		Args:  between(0, 0),
+	}
 	c.Flags().StringVar(&file, "config", "", "YAML config file")
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	c.RunE = func(*cobra.Command, []string) error {

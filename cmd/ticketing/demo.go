@@ -26,15 +26,18 @@ on a real site. For error rates on unseen comments, see docs/reference/scorecard
 func (a *app) demo() *cobra.Command {
 	var dir string
 	var asJSON bool
-	c := &cobra.Command{Use: "demo [FILE…]", Short: "Moderate labeled YouTube comments and report precision and recall",
-		Args: between(0, -1),
+	c := &cobra.Command{
+		Use:   "demo [FILE…]",
+		Short: "Moderate labeled YouTube comments and report precision and recall",
+		Args:  between(0, -1),
 		Long: `Start a server in this process, import comment files from the YouTube Spam Collection, and wait
 until the rules have evaluated every comment. The command then compares the decisions with the
 labels in the CLASS column. A rejected or held comment counts as caught.
 
 Without arguments, the demo uses four files that are embedded in the binary.
 
-` + trainingNotice + "\n\n" + data.Credit}
+` + trainingNotice + "\n\n" + data.Credit,
+	}
 	c.Flags().StringVar(&dir, "data", "", "data directory to keep after the demo (default: a temporary directory)")
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	c.RunE = func(c *cobra.Command, files []string) (err error) {

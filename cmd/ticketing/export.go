@@ -20,8 +20,10 @@ earlier revisions, the audit log, API keys or webhooks. Only a backup keeps them
 
 func (a *app) export() *cobra.Command {
 	var o client.ExportOptions
-	c := &cobra.Command{Use: "export", Short: "Write a space or the whole server to standard output as JSON Lines",
-		Args: between(0, 0),
+	c := &cobra.Command{
+		Use:   "export",
+		Short: "Write a space or the whole server to standard output as JSON Lines",
+		Args:  between(0, 0),
 		Long: `Write users, threads, comments, likes, moderation decisions, sanctions and policies to standard
 output as JSON Lines. Read the file back with ticketing import jsonl, on this or another server.
 
@@ -29,7 +31,8 @@ The export contains unpublished content and, for server operators, email address
 contains passwords or other secrets. If the export is incomplete, the command fails.
 
 ` + exportOmissions,
-		Example: "  ticketing export --space blog > blog.jsonl"}
+		Example: "  ticketing export --space blog > blog.jsonl",
+	}
 	c.Flags().StringVar(&o.Space, "space", "", "slug of the space to export, or - for the default space (default: all)")
 	c.Flags().BoolVar(&o.OmitEmails, "no-emails", false,
 		"leave out email addresses, email settings, follows, mutes and bookmarks")

@@ -31,13 +31,18 @@ func (a *app) hashList() *cobra.Command {
 func hashListCommand(use, short string, args cobra.PositionalArgs,
 	run func(ctx context.Context, server *client.Client, args []string) error) *cobra.Command {
 	var r remote
-	c := &cobra.Command{Use: use, Short: short, Args: args, RunE: func(c *cobra.Command, args []string) error {
-		server, err := r.connect(c.Context())
-		if err != nil {
-			return err
-		}
-		return run(c.Context(), server, args)
-	}}
+	c := &cobra.Command{
+		Use:   use,
+		Short: short,
+		Args:  args,
+		RunE: func(c *cobra.Command, args []string) error {
+			server, err := r.connect(c.Context())
+			if err != nil {
+				return err
+			}
+			return run(c.Context(), server, args)
+		},
+	}
 	r.flags(c)
 	c.Flags().StringVar(&r.space, "space", "", "slug of a space; without it, lists are server-wide")
 	return c

@@ -45,8 +45,12 @@ func setHelp(root *cobra.Command) {
 		fmt.Fprintf(out, "\nManual: %s\n", manualLink())
 	})
 
-	root.SetHelpCommand(&cobra.Command{Use: "help [COMMAND]", Short: "Show the help of a command", RunE: runHelp,
-		ValidArgsFunction: completeCommand})
+	root.SetHelpCommand(&cobra.Command{
+		Use:               "help [COMMAND]",
+		Short:             "Show the help of a command",
+		RunE:              runHelp,
+		ValidArgsFunction: completeCommand,
+	})
 }
 
 // switchValues is what the flag library appends to every Boolean flag in the help. Hardly anybody needs that form.

@@ -108,9 +108,12 @@ func (a *app) sendFiles(c *cobra.Command, api *client.Client, files []string,
 	}
 	space, _ := c.Flags().GetString("space")
 	source, _ := c.Flags().GetString("source")
-	to := &recordedImport{api: api, required: space != "" && space != "-",
-		about: client.NewImport{Name: strings.Join(names, ", "), Format: c.Name(), Source: source},
-		warn:  func(err error) { fmt.Fprintln(a.err, "warning:", err) }}
+	to := &recordedImport{
+		api:      api,
+		required: space != "" && space != "-",
+		about:    client.NewImport{Name: strings.Join(names, ", "), Format: c.Name(), Source: source},
+		warn:     func(err error) { fmt.Fprintln(a.err, "warning:", err) },
+	}
 	s, err := send(to)
 	s.Import = to.id
 	if err == nil {

@@ -74,8 +74,12 @@ func (a *app) importOwnExport(ctx context.Context, c *cobra.Command, server *cli
 	if dryRun && earlier {
 		return a.describeExport(contents, asJSON)
 	}
-	job := exportImport{file: file, contents: contents, options: restore.Options{Space: target, AddOnly: earlier},
-		dryRun: dryRun}
+	job := exportImport{
+		file:     file,
+		contents: contents,
+		options:  restore.Options{Space: target, AddOnly: earlier},
+		dryRun:   dryRun,
+	}
 	report, err := a.sendExport(ctx, server, spool, &job)
 	if err != nil {
 		return err
@@ -93,8 +97,11 @@ type exportImport struct {
 
 func (a *app) sendExport(ctx context.Context, server *client.Client, records io.Reader,
 	job *exportImport) (*exportReport, error) {
-	to := &recordedImport{api: server, required: true,
-		about: client.NewImport{Name: filepath.Base(job.file), Format: "jsonl"}}
+	to := &recordedImport{
+		api:      server,
+		required: true,
+		about:    client.NewImport{Name: filepath.Base(job.file), Format: "jsonl"},
+	}
 	send := to.importRecords
 	if job.dryRun {
 		send = server.PreviewRecords

@@ -25,15 +25,30 @@ type exportReport struct {
 
 func newExportReport(file string, in *restore.Contents, r *restore.Result, took time.Duration) *exportReport {
 	counts := func(typ string) upload.Counts { return upload.Counts(r.ByType[typ]) }
-	s := upload.Summary{Files: 1, Users: counts(api.RecordUser), Posts: counts(api.RecordPost),
-		Comments: counts(api.RecordComment), Bad: r.Failed, Faults: []upload.Fault{}, Statuses: in.ByStatus,
-		Unlisted: r.Failed - len(r.Faults), Seconds: took.Seconds()}
+	s := upload.Summary{
+		Files:    1,
+		Users:    counts(api.RecordUser),
+		Posts:    counts(api.RecordPost),
+		Comments: counts(api.RecordComment),
+		Bad:      r.Failed,
+		Faults:   []upload.Fault{},
+		Statuses: in.ByStatus,
+		Unlisted: r.Failed - len(r.Faults),
+		Seconds:  took.Seconds(),
+	}
 	s.Posts.Changed += r.ByType[api.RecordDeletedPost].Changed
 	for _, f := range r.Faults {
 		s.Faults = append(s.Faults, upload.Fault{File: file, Line: f.Line, Error: f.Error})
 	}
-	return &exportReport{Summary: s, Records: in.ByType, Results: r.ByType, Warnings: r.Warnings, Handles: r.Handles,
-		file: file, warned: r.Warned}
+	return &exportReport{
+		Summary:  s,
+		Records:  in.ByType,
+		Results:  r.ByType,
+		Warnings: r.Warnings,
+		Handles:  r.Handles,
+		file:     file,
+		warned:   r.Warned,
+	}
 }
 
 func (a *app) reportExport(r *exportReport, asJSON bool) error {

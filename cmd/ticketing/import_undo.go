@@ -122,10 +122,14 @@ type undoCommand struct {
 func (a *app) importUndo() *cobra.Command {
 	var r remote
 	u := undoCommand{app: a}
-	c := &cobra.Command{Use: "undo ID", Short: "Delete everything that an import created", Args: between(1, 1),
+	c := &cobra.Command{
+		Use:   "undo ID",
+		Short: "Delete everything that an import created",
+		Args:  between(1, 1),
 		Long: `Delete the comments, posts and unclaimed accounts that an import created. Comments that were added
 since are kept, and so are the posts that they are on. Nobody is notified, and the same file can be
-imported again afterward. The undo runs on the server, and continues if you interrupt the command.`}
+imported again afterward. The undo runs on the server, and continues if you interrupt the command.`,
+	}
 	r.flags(c)
 	c.Flags().BoolVarP(&u.yes, "yes", "y", false, "do not ask for confirmation; required without a terminal")
 	c.Flags().BoolVar(&u.dryRun, "dry-run", false, "only print what would be deleted and kept")

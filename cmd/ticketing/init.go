@@ -37,8 +37,10 @@ type setup struct {
 
 func (a *app) initCommand() *cobra.Command {
 	var o initFlags
-	c := &cobra.Command{Use: "init", Short: "Set up a new server: its address, HTTPS, email and backups",
-		Args: between(0, 0),
+	c := &cobra.Command{
+		Use:   "init",
+		Short: "Set up a new server: its address, HTTPS, email and backups",
+		Args:  between(0, 0),
 		Long: `Set up a new server. The command asks for the public address, how HTTPS is provided, the mail
 server, and where to store backups. It then writes the configuration, creates the data directory,
 and prints what to run next. It never overwrites anything, and a failed run leaves nothing behind.
@@ -53,7 +55,8 @@ a bucket's keys from TICKETING_S3_ACCESS_KEY and TICKETING_S3_SECRET_KEY.`,
   sudo ticketing init --public.url forum.example.org --https acme --smtp.server none
   sudo ticketing init --public.url forum.example.org --https proxy --backup.recipient "$AGE_PUBLIC_KEY" \
       --smtp.server smtp.example.org:587 --smtp.user forum@example.org --password-stdin < password.txt
-  ticketing init --config node.yaml --data data`}
+  ticketing init --config node.yaml --data data`,
+	}
 
 	f := c.Flags()
 	f.SortFlags = false

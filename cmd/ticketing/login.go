@@ -21,7 +21,9 @@ func (a *app) login() *cobra.Command {
 	var r remote
 	var fromStdin, browser bool
 	var code string
-	c := &cobra.Command{Use: "login", Short: "Sign in to a server and save the session for later commands",
+	c := &cobra.Command{
+		Use:   "login",
+		Short: "Sign in to a server and save the session for later commands",
 		Long: `Sign in to a server and save the session for later commands.
 
 Without an email address, the command prints a link to approve in a browser, on any device and
@@ -42,7 +44,8 @@ the saved session only: a token or a password is never sent to a server that you
 				fmt.Fprintf(a.out, "signed in to %s as %s; session saved in %s\n", r.url, s.Email, s.file)
 			}
 			return err
-		}}
+		},
+	}
 	r.serverFlags(c)
 	r.urlFlag.Usage = "URL of the server (env TICKETING_URL)"
 	c.Flags().StringVar(&r.email, "email", "", "email address of the account (env TICKETING_EMAIL)")
@@ -136,7 +139,10 @@ func (r *remote) login(ctx context.Context, signIn signInFunc) (s *session, err 
 
 func (a *app) logout() *cobra.Command {
 	var r remote
-	c := &cobra.Command{Use: "logout", Short: "Sign out and delete the saved session", Args: between(0, 0),
+	c := &cobra.Command{
+		Use:   "logout",
+		Short: "Sign out and delete the saved session",
+		Args:  between(0, 0),
 		RunE: func(c *cobra.Command, _ []string) error {
 			if server := rememberedServer(); server != "" && !r.serverNamed() {
 				r.url = server
@@ -155,7 +161,8 @@ func (a *app) logout() *cobra.Command {
 			}
 			fmt.Fprintln(a.out, "signed out of", r.url)
 			return nil
-		}}
+		},
+	}
 	r.serverFlags(c)
 	return c
 }

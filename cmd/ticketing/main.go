@@ -106,13 +106,17 @@ func (a *app) root() *cobra.Command {
 
 // group returns a command that has only subcommands.
 func group(use, short string, commands ...*cobra.Command) *cobra.Command {
-	c := &cobra.Command{Use: use, Short: short, Args: cobra.ArbitraryArgs,
+	c := &cobra.Command{
+		Use:   use,
+		Short: short,
+		Args:  cobra.ArbitraryArgs,
 		RunE: func(c *cobra.Command, args []string) error {
 			if len(args) > 0 {
 				return unknownCommand(c, args[0])
 			}
 			return c.Help()
-		}}
+		},
+	}
 	c.AddCommand(commands...)
 	return c
 }

@@ -16,18 +16,25 @@ import (
 
 func (a *app) modelDownload() *cobra.Command {
 	var hub string
-	c := &cobra.Command{Use: "download DIR", Args: between(1, 1),
+	c := &cobra.Command{
+		Use:   "download DIR",
+		Args:  between(1, 1),
 		Short: "Download the multilingual model that runs inside the server (480 MB; 130 MB remain)",
 		RunE: func(c *cobra.Command, args []string) error {
 			dir := args[0]
-			from := localmodel.Download{Hub: cmp.Or(hub, os.Getenv("HF_ENDPOINT"), localmodel.DefaultHub),
-				Token: strings.TrimSpace(os.Getenv("HF_TOKEN")), Progress: a.downloadProgress, Waiting: a.downloadWaits}
+			from := localmodel.Download{
+				Hub:      cmp.Or(hub, os.Getenv("HF_ENDPOINT"), localmodel.DefaultHub),
+				Token:    strings.TrimSpace(os.Getenv("HF_TOKEN")),
+				Progress: a.downloadProgress,
+				Waiting:  a.downloadWaits,
+			}
 			if err := localmodel.Install(c.Context(), dir, from); err != nil {
 				return err
 			}
 			_, err := fmt.Fprintf(a.out, "the model is ready; to use it: ticketing serve --models.local %s\n", dir)
 			return err
-		}}
+		},
+	}
 	c.Flags().StringVar(&hub, "hub", "", "URL of a Hugging Face mirror; default: $HF_ENDPOINT, or "+localmodel.DefaultHub)
 	return c
 }

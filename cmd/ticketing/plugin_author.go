@@ -18,8 +18,11 @@ import (
 
 func (a *app) pluginNew() *cobra.Command {
 	var lang string
-	c := &cobra.Command{Use: "new NAME", Short: "Create a plugin project with a working example rule",
-		Args: between(1, 1)}
+	c := &cobra.Command{
+		Use:   "new NAME",
+		Short: "Create a plugin project with a working example rule",
+		Args:  between(1, 1),
+	}
 	c.Flags().StringVar(&lang, "lang", "go", "language: "+strings.Join(authoring.Languages(), ", "))
 	c.RunE = func(_ *cobra.Command, args []string) error {
 		files, err := authoring.New(args[0], lang)
@@ -57,8 +60,11 @@ func (a *app) pluginBuild() *cobra.Command {
 }
 
 func (a *app) pluginPack() *cobra.Command {
-	c := &cobra.Command{Use: "pack DIR BUILT [FILE]",
-		Short: "Embed a directory's manifest and golden tests in a module built with other tools", Args: between(2, 3)}
+	c := &cobra.Command{
+		Use:   "pack DIR BUILT [FILE]",
+		Short: "Embed a directory's manifest and golden tests in a module built with other tools",
+		Args:  between(2, 3),
+	}
 	c.RunE = func(_ *cobra.Command, args []string) error {
 		b, err := authoring.Pack(args[0], args[1], append(args, "")[2])
 		if err != nil {
@@ -91,8 +97,11 @@ func (a *app) pluginTest() *cobra.Command {
 	var asJSON, verbose bool
 	var mistakes string
 	var data authoring.Data
-	c := &cobra.Command{Use: "test [DIR|FILE]", Short: "Run a plugin's golden tests and evaluate it on labeled data",
-		Args: between(0, 1)}
+	c := &cobra.Command{
+		Use:   "test [DIR|FILE]",
+		Short: "Run a plugin's golden tests and evaluate it on labeled data",
+		Args:  between(0, 1),
+	}
 	f := c.Flags()
 	f.BoolVar(&asJSON, "json", false, "print JSON")
 	f.BoolVarP(&verbose, "verbose", "v", false,
@@ -308,9 +317,12 @@ func verdict(o *domain.RuleOutcome) string {
 
 func (a *app) pluginInspect() *cobra.Command {
 	var asJSON bool
-	c := &cobra.Command{Use: "inspect FILE", Short: "Show a module's details and check whether a server would " +
-		"accept it",
-		Args: between(1, 1)}
+	c := &cobra.Command{
+		Use: "inspect FILE",
+		Short: "Show a module's details and check whether a server would " +
+			"accept it",
+		Args: between(1, 1),
+	}
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	c.RunE = func(c *cobra.Command, args []string) error {
 		in, err := authoring.Inspect(c.Context(), args[0])

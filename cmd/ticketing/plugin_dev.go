@@ -36,8 +36,11 @@ type devCommand struct {
 
 func (a *app) pluginDev() *cobra.Command {
 	d := &devCommand{app: a}
-	c := &cobra.Command{Use: "dev [DIR]", Args: between(0, 1),
-		Short: "Rebuild and test a plugin on every save, and show which verdicts changed"}
+	c := &cobra.Command{
+		Use:   "dev [DIR]",
+		Args:  between(0, 1),
+		Short: "Rebuild and test a plugin on every save, and show which verdicts changed",
+	}
 	f := c.Flags()
 	f.StringVar(&d.sampleFile, "samples", "", "file with sample content: one text per line, CSV or JSON Lines "+
 		"(default: samples.txt, samples.csv or samples.jsonl in DIR, or else built-in comments)")

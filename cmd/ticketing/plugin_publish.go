@@ -24,14 +24,17 @@ type publishCommand struct {
 
 func (a *app) pluginPublish() *cobra.Command {
 	p := &publishCommand{app: a}
-	c := &cobra.Command{Use: "publish DIR|FILE oci://REGISTRY/REPOSITORY[:TAG]", Args: between(2, 2),
+	c := &cobra.Command{
+		Use:   "publish DIR|FILE oci://REGISTRY/REPOSITORY[:TAG]",
+		Args:  between(2, 2),
 		Short: "Publish a plugin to an OCI registry",
 		Long: `Publish a plugin to an OCI registry. A directory is built first, and the golden tests must pass.
 Without a tag, the artifact is tagged with the manifest's version and with latest.
 
 ` + registryHelp,
 		Example: "  ticketing plugin publish my-rule oci://ghcr.io/acme/my-rule --key release.pem",
-		RunE:    func(c *cobra.Command, args []string) error { return p.run(c.Context(), args[0], args[1]) }}
+		RunE:    func(c *cobra.Command, args []string) error { return p.run(c.Context(), args[0], args[1]) },
+	}
 	p.registry.add(c)
 	p.server.flags(c)
 	f := c.Flags()

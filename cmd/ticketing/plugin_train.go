@@ -192,8 +192,16 @@ func (a *app) offer(ctx context.Context, api *client.Client, t *toxicity.Taught,
 		}
 	}
 	if o.asJSON {
-		return a.json(map[string]any{"file": o.file, "decisions": o.decided, "suggestions": o.suggested, "learnt": t.Learnt,
-			"before": t.Before, "after": t.After, "helps": t.Helps(), "shadow": o.shadow && t.Helps()})
+		return a.json(map[string]any{
+			"file":        o.file,
+			"decisions":   o.decided,
+			"suggestions": o.suggested,
+			"learnt":      t.Learnt,
+			"before":      t.Before,
+			"after":       t.After,
+			"helps":       t.Helps(),
+			"shadow":      o.shadow && t.Helps(),
+		})
 	}
 	fmt.Fprintf(a.out, "%s and %s: trained on %s; results on %d held out:\n", plural(o.decided, "decision"),
 		plural(o.suggested, "suggestion"), plural(t.Learnt, "example"), t.After.Total())

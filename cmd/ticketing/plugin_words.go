@@ -101,8 +101,15 @@ func (e *listEdit) kind() string {
 
 // changes returns the requests to send to the server, in order.
 func (e *listEdit) changes(name string) (all []client.RuleListChange, err error) {
-	one := client.RuleListChange{List: name, Kind: e.kind(), Skip: e.skip, Why: e.why, New: e.begin, Action: e.action,
-		Disguised: e.disguised}
+	one := client.RuleListChange{
+		List:      name,
+		Kind:      e.kind(),
+		Skip:      e.skip,
+		Why:       e.why,
+		New:       e.begin,
+		Action:    e.action,
+		Disguised: e.disguised,
+	}
 	if e.replace && e.file == "" {
 		return nil, errors.New("--replace requires --file with the new entries of the list")
 	}

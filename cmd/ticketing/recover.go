@@ -21,8 +21,10 @@ type recovered struct {
 func (a *app) clusterRecover() *cobra.Command {
 	var file string
 	var unsafe, empty, asJSON bool
-	c := &cobra.Command{Use: "recover --data DIR",
-		Short: "Recover from permanent quorum loss by making a stopped node the only member", Args: between(0, 0),
+	c := &cobra.Command{
+		Use:   "recover --data DIR",
+		Short: "Recover from permanent quorum loss by making a stopped node the only member",
+		Args:  between(0, 0),
 		Long: `Recover from permanent quorum loss by making a stopped node the only member of its cluster.
 
 Without --unsafe, the command only reports the node's state for each shard and what would be lost.
@@ -30,7 +32,8 @@ With --unsafe, the node continues without the others, and any acknowledged write
 have is lost. Choose the node with the highest log indexes (the LAST column).
 
 Never start the other nodes again with their old data. Empty their data directories and add them
-back with new join tokens.`}
+back with new join tokens.`,
+	}
 	f := c.Flags()
 	f.String("data", config.Default().Data, "the node's data directory")
 	f.StringVar(&file, "config", "", "YAML file with the node's settings")

@@ -16,9 +16,14 @@ import (
 
 // serveRedirect serves the plain HTTP redirect listener until it closes.
 func serveRedirect(ln net.Listener, n *node.Node) error {
-	s := &http.Server{Handler: n.Redirect(), ReadTimeout: 5 * time.Second, WriteTimeout: 5 * time.Second,
+	s := &http.Server{
+		Handler:        n.Redirect(),
+		ReadTimeout:    5 * time.Second,
+		WriteTimeout:   5 * time.Second,
 		IdleTimeout:    10 * time.Second,
-		MaxHeaderBytes: 16 << 10, ErrorLog: log.New(io.Discard, "", 0)} // the server would log only client errors
+		MaxHeaderBytes: 16 << 10,
+		ErrorLog:       log.New(io.Discard, "", 0),
+	} // the server would log only client errors
 	err := s.Serve(ln)
 	if errors.Is(err, net.ErrClosed) {
 		return nil

@@ -24,15 +24,18 @@ type restoreOptions struct {
 
 func (a *app) restore() *cobra.Command {
 	var o restoreOptions
-	c := &cobra.Command{Use: "restore [IN] --data DIR", Short: "Restore a backup as the first node of a new cluster",
-		Args: between(0, 1),
+	c := &cobra.Command{
+		Use:   "restore [IN] --data DIR",
+		Short: "Restore a backup as the first node of a new cluster",
+		Args:  between(0, 1),
 		Long: `Restore a backup as the first node of a new cluster. The data directory must be empty or newly
 initialized. Add other nodes afterward, as for any new cluster.
 
 ` + backupInputHelp + `
 
 If --shards differs from the backup's shard count, the command first delivers all pending events on
-a temporary node that runs in this process and accepts no connections.`}
+a temporary node that runs in this process and accepts no connections.`,
+	}
 	f := c.Flags()
 	f.String("data", config.Default().Data, "data directory of the new node")
 	f.Int("shards", 0, "number of shards per service, a power of two; 0 keeps the backup's count")

@@ -143,8 +143,11 @@ func (a *app) printScores(s *scores, videos int) error {
 
 // ratios returns precision, recall and F1 for display.
 func ratios(truePositive, falsePositive, falseNegative int) domain.Ratios {
-	return domain.Confusion{TruePositive: uint64(truePositive), FalsePositive: uint64(falsePositive),
-		FalseNegative: uint64(falseNegative)}.Ratios()
+	return domain.Confusion{
+		TruePositive:  uint64(truePositive),
+		FalsePositive: uint64(falsePositive),
+		FalseNegative: uint64(falseNegative),
+	}.Ratios()
 }
 
 // undefined is printed for a ratio or an average of nothing.

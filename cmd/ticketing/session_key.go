@@ -14,9 +14,12 @@ func (a *app) sessionKey() *cobra.Command {
 
 func (a *app) sessionKeyRotate() *cobra.Command {
 	var asJSON bool
-	c := &cobra.Command{Use: "rotate", Short: "Rotate the session signing key; existing tokens remain valid until " +
-		"they expire",
-		Args: between(0, 0)}
+	c := &cobra.Command{
+		Use: "rotate",
+		Short: "Rotate the session signing key; existing tokens remain valid until " +
+			"they expire",
+		Args: between(0, 0),
+	}
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	return withServer(c, func(c *cobra.Command, api *client.Client, _ []string) error {
 		kid, err := api.RotateKeys(c.Context())

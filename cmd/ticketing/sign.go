@@ -60,8 +60,10 @@ func (a *app) pluginSign() *cobra.Command {
 
 // signVersion signs a module under a plugin name and the author's version string.
 func signVersion(key ed25519.PrivateKey, module domain.Digest, name, version string) domain.Signature {
-	return domain.Signature{Key: domain.KeyID(key.Public().(ed25519.PublicKey)),
-		Sig: ed25519.Sign(key, domain.SignedMessage(module, name, version))}
+	return domain.Signature{
+		Key: domain.KeyID(key.Public().(ed25519.PublicKey)),
+		Sig: ed25519.Sign(key, domain.SignedMessage(module, name, version)),
+	}
 }
 
 func (a *app) pluginKeys() *cobra.Command {
@@ -121,9 +123,12 @@ func (a *app) keysRemove() *cobra.Command {
 
 // keysNew returns the command that generates a key pair. It does not contact a server.
 func (a *app) keysNew() *cobra.Command {
-	c := &cobra.Command{Use: "new FILE", Short: "Generate a key pair: the private key in FILE and the public key " +
-		"in FILE.pub",
-		Args: between(1, 1)}
+	c := &cobra.Command{
+		Use: "new FILE",
+		Short: "Generate a key pair: the private key in FILE and the public key " +
+			"in FILE.pub",
+		Args: between(1, 1),
+	}
 	c.RunE = func(_ *cobra.Command, args []string) error {
 		public, private, err := ed25519.GenerateKey(rand.Reader)
 		if err != nil {

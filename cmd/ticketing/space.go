@@ -88,11 +88,16 @@ func (a *app) spaceSet() (c *cobra.Command) {
 	var s domain.Space
 	c = a.pluginCommand("set SLUG", "Change a space's settings", between(1, 1),
 		func(ctx context.Context, api *client.Client, args []string, asJSON bool) error {
-			to := domain.SpaceChange{Name: ifGiven(c, "name", &s.Name), Link: ifGiven(c, "link", &s.Link),
-				Public: ifGiven(c, "public", &s.Public), RetentionDays: ifGiven(c, "retention-days", &s.RetentionDays),
+			to := domain.SpaceChange{
+				Name:           ifGiven(c, "name", &s.Name),
+				Link:           ifGiven(c, "link", &s.Link),
+				Public:         ifGiven(c, "public", &s.Public),
+				RetentionDays:  ifGiven(c, "retention-days", &s.RetentionDays),
 				AutoLockDays:   ifGiven(c, "auto-lock-days", &s.AutoLockDays),
 				TextsPerMinute: ifGiven(c, "texts-per-minute", &s.TextsPerMinute),
-				FuelPerSecond:  ifGiven(c, "fuel-per-second", &s.FuelPerSecond), Without: ifGiven(c, "without", &s.Without)}
+				FuelPerSecond:  ifGiven(c, "fuel-per-second", &s.FuelPerSecond),
+				Without:        ifGiven(c, "without", &s.Without),
+			}
 			if to == (domain.SpaceChange{}) {
 				return errors.New("specify at least one setting to change, such as --public or --retention-days 30")
 			}

@@ -28,13 +28,16 @@ type statusOptions struct {
 
 func (a *app) status() *cobra.Command {
 	var o statusOptions
-	c := &cobra.Command{Use: "status", Short: "Check that email, backups and the rest of the server work",
-		Args: between(0, 0),
+	c := &cobra.Command{
+		Use:   "status",
+		Short: "Check that email, backups and the rest of the server work",
+		Args:  between(0, 0),
 		Long: `Check that email, backups and the rest of the server work. The exit code is 1 if a check fails,
 or if the server cannot be reached.
 
 On the server's own machine, root and the server's user need not sign in. Elsewhere, sign in as an
-operator with ticketing login. Without --url, a server on this machine takes precedence.`}
+operator with ticketing login. Without --url, a server on this machine takes precedence.`,
+	}
 	o.flags(c)
 	c.Flags().StringVar(&o.file, "config", "", "YAML config file of a server on this machine")
 	c.Flags().String("data", "", "data directory of a server on this machine")

@@ -28,8 +28,11 @@ type userOptions struct {
 
 func (a *app) userCreate() *cobra.Command {
 	var o userOptions
-	c := &cobra.Command{Use: "create --email E --name N", Short: "Create an account while the server is stopped",
-		Args: between(0, 0)}
+	c := &cobra.Command{
+		Use:   "create --email E --name N",
+		Short: "Create an account while the server is stopped",
+		Args:  between(0, 0),
+	}
 	f := c.Flags()
 	f.String("data", config.Default().Data, "the node's data directory")
 	f.StringVar(&o.file, "config", "", "YAML config file")
@@ -73,8 +76,13 @@ func (a *app) createUser(ctx context.Context, cfg config.Config, o userOptions) 
 		return err
 	}
 	if o.json {
-		return a.json(map[string]any{"id": u.ID, "email": u.Email, "name": u.Name, "roles": u.Roles.Names(),
-			"createdAt": u.CreatedAt})
+		return a.json(map[string]any{
+			"id":        u.ID,
+			"email":     u.Email,
+			"name":      u.Name,
+			"roles":     u.Roles.Names(),
+			"createdAt": u.CreatedAt,
+		})
 	}
 	_, err = fmt.Fprintf(a.out, "created %s (%s), %s\n", u.Email, strings.Join(u.Roles.Names(), ", "), u.ID)
 	return err

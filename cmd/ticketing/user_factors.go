@@ -15,8 +15,11 @@ import (
 )
 
 func (a *app) userResetFactors() *cobra.Command {
-	c := &cobra.Command{Use: "reset-factors EMAIL|ID", Args: between(1, 1),
-		Short: "Turn off another user's two-factor authentication and sign them out"}
+	c := &cobra.Command{
+		Use:   "reset-factors EMAIL|ID",
+		Args:  between(1, 1),
+		Short: "Turn off another user's two-factor authentication and sign them out",
+	}
 	return withServer(c, func(c *cobra.Command, server *client.Client, args []string) error {
 		id, err := findUser(c.Context(), server, args[0])
 		if err != nil {
@@ -63,8 +66,11 @@ type rescueOptions struct {
 
 func (a *app) userRescue() *cobra.Command {
 	var o rescueOptions
-	c := &cobra.Command{Use: "rescue --email E", Args: between(0, 0),
-		Short: "Remove an account's second factors, or set its password, while the server is stopped"}
+	c := &cobra.Command{
+		Use:   "rescue --email E",
+		Args:  between(0, 0),
+		Short: "Remove an account's second factors, or set its password, while the server is stopped",
+	}
 	f := c.Flags()
 	f.String("data", config.Default().Data, "the node's data directory")
 	f.StringVar(&o.file, "config", "", "YAML config file")

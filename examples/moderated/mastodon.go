@@ -34,8 +34,14 @@ type mastodon struct {
 }
 
 func newMastodon(api *client.Client, space string) *mastodon {
-	m := &mastodon{api: api, space: space, site: os.Getenv("MASTODON_URL"), token: os.Getenv("MASTODON_TOKEN"),
-		secret: os.Getenv("MASTODON_SECRET"), ours: os.Getenv("TICKETING_WEBHOOK_SECRET")}
+	m := &mastodon{
+		api:    api,
+		space:  space,
+		site:   os.Getenv("MASTODON_URL"),
+		token:  os.Getenv("MASTODON_TOKEN"),
+		secret: os.Getenv("MASTODON_SECRET"),
+		ours:   os.Getenv("TICKETING_WEBHOOK_SECRET"),
+	}
 	m.HandleFunc("POST /reports", m.reported)
 	m.HandleFunc("POST /decisions", m.decided)
 	return m
@@ -77,8 +83,13 @@ func (m *mastodon) reported(w http.ResponseWriter, r *http.Request) {
 	}
 	who := in.Object.TargetAccount
 	link := m.site + "/admin/reports/" + in.Object.ID
-	_, err = m.api.Judge(r.Context(), m.space, client.JudgedText{ID: in.Object.ID, Text: text,
-		Author: client.Writer{ID: who.ID, Name: who.Username}, Link: link, Keep: true})
+	_, err = m.api.Judge(r.Context(), m.space, client.JudgedText{
+		ID:     in.Object.ID,
+		Text:   text,
+		Author: client.Writer{ID: who.ID, Name: who.Username},
+		Link:   link,
+		Keep:   true,
+	})
 	if err != nil {
 		log.Printf("report %s is not judged: %v", in.Object.ID, err)
 		http.Error(w, "the report could not be judged", http.StatusBadGateway)

@@ -102,7 +102,11 @@ func (g *Handlers) changePassword(c *edge.Call, current, password string) (us do
 	}
 	start.Parent = c.Caller.Session
 	us, err = g.Services.Users.SetPassword(c.Context(), domain.SetPassword{
-		Meta: c.FreshMeta(), User: c.Caller.User, Old: known.PasswordHash, New: hash, Session: start,
+		Meta:    c.FreshMeta(),
+		User:    c.Caller.User,
+		Old:     known.PasswordHash,
+		New:     hash,
+		Session: start,
 	})
 	if err != nil {
 		return us, refresh, domain.Wrap(op, err)
@@ -209,8 +213,12 @@ func (g *Handlers) NewPasswordLink(c *edge.Call, user domain.ID) (api.PasswordLi
 		return api.PasswordLink{}, err
 	}
 	text, hash := newLinkToken(user)
-	_, err := g.Services.Users.StartHandover(c.Context(), domain.StartHandover{Meta: c.FreshMeta(),
-		By: c.Caller.Principal(), User: user, Token: hash})
+	_, err := g.Services.Users.StartHandover(c.Context(), domain.StartHandover{
+		Meta:  c.FreshMeta(),
+		By:    c.Caller.Principal(),
+		User:  user,
+		Token: hash,
+	})
 	if err != nil {
 		return api.PasswordLink{}, domain.Wrap("gateway.newPasswordLink", err)
 	}

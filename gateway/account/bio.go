@@ -105,9 +105,16 @@ func (g *Handlers) ShowEditProfile(c *edge.Call, status int, f *web.FormErrors) 
 	if err != nil && !sent { // what was typed must not be lost
 		return domain.Wrap("account.ShowEditProfile", err)
 	}
-	form := profileForm{Name: u.Name, Handle: c.Caller.Handle, Bio: latestBio(&u), Picture: u.Picture,
-		PendingPicture: u.PendingPicture.Upload, CanUpload: c.OffersImageUploads(nil),
-		HasBio: g.Services.Bios != nil && g.HasFormat(domain.Format7), BioHeld: u.BioReview.Pending != ""}
+	form := profileForm{
+		Name:           u.Name,
+		Handle:         c.Caller.Handle,
+		Bio:            latestBio(&u),
+		Picture:        u.Picture,
+		PendingPicture: u.PendingPicture.Upload,
+		CanUpload:      c.OffersImageUploads(nil),
+		HasBio:         g.Services.Bios != nil && g.HasFormat(domain.Format7),
+		BioHeld:        u.BioReview.Pending != "",
+	}
 	if u.BioReview.Crisis {
 		form.Helpline = g.Site().HelplineURL()
 	}
@@ -115,8 +122,13 @@ func (g *Handlers) ShowEditProfile(c *edge.Call, status int, f *web.FormErrors) 
 		form.Name, form.Bio = c.Sent.Get("name"), c.Sent.Get("bio")
 	}
 	return g.Render(c, status, "edit_profile.html",
-		web.View{Title: "Edit profile", Tab: "dashboard", Errors: f, Data: form,
-			Assets: []string{"profile.css", "picture_form.js"}})
+		web.View{
+			Title:  "Edit profile",
+			Tab:    "dashboard",
+			Errors: f,
+			Data:   form,
+			Assets: []string{"profile.css", "picture_form.js"},
+		})
 }
 
 // EditProfileForm saves the caller's display name and bio, and shows their profile.

@@ -68,15 +68,26 @@ func (g *Handlers) AuthorizeDevice(c *edge.Call) error {
 		return err
 	}
 	code := newUserCode()
-	out := api.DeviceAuthorization{DeviceCode: code + rand.Text(), UserCode: formatUserCode(code),
-		VerificationURI: g.Origin(c) + devicePath, ExpiresIn: int(domain.DeviceGrantLife / time.Second),
-		Interval: devicePollEvery}
+	out := api.DeviceAuthorization{
+		DeviceCode:      code + rand.Text(),
+		UserCode:        formatUserCode(code),
+		VerificationURI: g.Origin(c) + devicePath,
+		ExpiresIn:       int(domain.DeviceGrantLife / time.Second),
+		Interval:        devicePollEvery,
+	}
 	out.VerificationURIComplete = out.VerificationURI + "?code=" + out.UserCode
 	hash := sha256.Sum256([]byte(out.DeviceCode))
 	from := g.Starting(c, domain.Credentials{})
-	err := g.Services.DeviceGrants.StartDeviceGrant(c.Context(), domain.StartDeviceGrant{Meta: c.FreshMeta(),
-		Grant: domain.DeviceGrant{UserCode: code, Hash: hash[:], Expires: c.At.Add(domain.DeviceGrantLife),
-			Agent: from.Agent, Address: from.Address}})
+	err := g.Services.DeviceGrants.StartDeviceGrant(c.Context(), domain.StartDeviceGrant{
+		Meta: c.FreshMeta(),
+		Grant: domain.DeviceGrant{
+			UserCode: code,
+			Hash:     hash[:],
+			Expires:  c.At.Add(domain.DeviceGrantLife),
+			Agent:    from.Agent,
+			Address:  from.Address,
+		},
+	})
 	return c.Respond(&out, domain.Wrap("gateway.AuthorizeDevice", err))
 }
 
@@ -129,8 +140,11 @@ func (g *Handlers) redeemDeviceCode(c *edge.Call, text string) (api.Token, error
 	}
 	return g.startClientSession(c, domain.Credentials{User: domain.User{ID: grant.User}}, func(s *domain.StartSession) {
 		s.Parent = grant.Session
-		s.Code = &domain.SignInCode{Hash: hash[:16], Session: grant.Session,
-			Until: grant.Expires.Add(2 * domain.AssertionDrift)}
+		s.Code = &domain.SignInCode{
+			Hash:    hash[:16],
+			Session: grant.Session,
+			Until:   grant.Expires.Add(2 * domain.AssertionDrift),
+		}
 	})
 }
 
@@ -188,7 +202,11 @@ func (g *Handlers) DeviceForm(c *edge.Call, f *edge.Form) error {
 		return g.showMessage(c, "Sign-in denied", "The program has no access to your account.")
 	}
 	g.Audit(c, slog.LevelWarn, "device approved", c.Caller.User, slog.String("device_address", grant.Address))
-	g.sendSecurityEmail(c, domain.User{ID: c.Caller.User, Email: c.Caller.Email, Verified: c.Caller.Verified}, deviceMail,
+	g.sendSecurityEmail(c, domain.User{
+		ID:       c.Caller.User,
+		Email:    c.Caller.Email,
+		Verified: c.Caller.Verified,
+	}, deviceMail,
 		"ADDRESS", grant.Address)
 	return g.showMessage(c, "Sign-in approved", "You can close this page and return to your terminal.")
 }

@@ -73,8 +73,14 @@ func (g *Handlers) requestEmailChange(c *edge.Call, in credentials, field string
 // sendEmailChangeLink registers a token for a new address, and queues the email with its link. A retry keeps the token
 // of the email that is already queued.
 func (g *Handlers) sendEmailChangeLink(c *edge.Call, email, passwordHash string) error {
-	m := domain.Mail{ID: g.Outbox.newID(), Kind: moveMail, To: email, User: c.Caller.User,
-		Until: c.At.Add(domain.VerifyLife), Language: g.LanguageOf(c)}
+	m := domain.Mail{
+		ID:       g.Outbox.newID(),
+		Kind:     moveMail,
+		To:       email,
+		User:     c.Caller.User,
+		Until:    c.At.Add(domain.VerifyLife),
+		Language: g.LanguageOf(c),
+	}
 	_, hash := g.deriveLinkToken(m.User, m.ID)
 	cmd := domain.MoveEmail{Meta: c.FreshMeta(), User: m.User, PasswordHash: passwordHash, Email: email, Token: hash}
 	if id := c.RetryID(); !id.IsZero() {
@@ -110,8 +116,12 @@ func (g *Handlers) confirmEmailChange(c *edge.Call, token string) (domain.User, 
 	}
 	m := domain.Mail{ID: g.Outbox.newID(), Kind: movedMail, User: user, Until: c.At.Add(domain.UndoLife)}
 	_, hash := g.deriveLinkToken(m.User, m.ID)
-	r, err := g.Services.Users.ChangeEmail(c.Context(), domain.ChangeEmail{Meta: c.FreshMeta(), User: user,
-		Token: proof, Undo: hash})
+	r, err := g.Services.Users.ChangeEmail(c.Context(), domain.ChangeEmail{
+		Meta:  c.FreshMeta(),
+		User:  user,
+		Token: proof,
+		Undo:  hash,
+	})
 	if err != nil {
 		return r.User, domain.Wrap("gateway.confirmEmailChange", err)
 	}
@@ -140,8 +150,12 @@ func (g *Handlers) restoreEmail(c *edge.Call, token, password string) (domain.Us
 	if err != nil {
 		return domain.User{}, err
 	}
-	r, err := g.Services.Users.RestoreEmail(c.Context(), domain.RestoreEmail{Meta: c.FreshMeta(), User: user,
-		Token: proof, PasswordHash: hash})
+	r, err := g.Services.Users.RestoreEmail(c.Context(), domain.RestoreEmail{
+		Meta:         c.FreshMeta(),
+		User:         user,
+		Token:        proof,
+		PasswordHash: hash,
+	})
 	if err != nil {
 		return r.User, domain.Wrap("gateway.restoreEmail", err)
 	}

@@ -40,8 +40,15 @@ func (g *Handlers) admitGuest(c *edge.Call, scope domain.SessionScope, space *do
 	s := &edge.Spending{Call: c, Meta: c.FreshMeta()}
 	u, err := g.createAccount(s, applicant{Solution: in.Solution}, edge.ChallengeGuest,
 		func(a domain.Application) (domain.User, error) {
-			return g.Services.Users.SignUp(c.Context(), domain.SignUp{Meta: s.Meta, ID: id, Email: email, Name: name,
-				Roles: domain.RoleUser, Guest: true, Application: a})
+			return g.Services.Users.SignUp(c.Context(), domain.SignUp{
+				Meta:        s.Meta,
+				ID:          id,
+				Email:       email,
+				Name:        name,
+				Roles:       domain.RoleUser,
+				Guest:       true,
+				Application: a,
+			})
 		})
 	if err != nil {
 		return api.Token{}, domain.Wrap(op, err)

@@ -19,8 +19,13 @@ type Handlers struct {
 
 // New returns the handlers. They send no email until Start is called.
 func New(w *web.Web) *Handlers {
-	g := &Handlers{Web: w, Passwords: newPasswords(&w.Config,
-		siteWords(w.Config.Hosts)...), Outbox: newOutbox(w.Log, w.Now), refresh: newRefreshKey(w.Keys.Secret())}
+	g := &Handlers{
+		Web: w,
+		Passwords: newPasswords(&w.Config,
+			siteWords(w.Config.Hosts)...),
+		Outbox:  newOutbox(w.Log, w.Now),
+		refresh: newRefreshKey(w.Keys.Secret()),
+	}
 	registerEd25519()
 	w.SignInPage = g.showSignInWithForm
 	g.Outbox.send = g.send

@@ -52,7 +52,11 @@ func (g *Handlers) setHandle(c *edge.Call, handle string) (domain.User, error) {
 	if err := g.checkHandle(c, u, handle); err != nil {
 		return u, err
 	}
-	u, pos, err := g.Services.ProfileEdits.SetHandle(c.Context(), domain.SetHandle{Meta: meta, User: u.ID, Handle: handle})
+	u, pos, err := g.Services.ProfileEdits.SetHandle(c.Context(), domain.SetHandle{
+		Meta:   meta,
+		User:   u.ID,
+		Handle: handle,
+	})
 	if err != nil {
 		return u, domain.Wrap(op, err)
 	}

@@ -105,9 +105,16 @@ func (g *Handlers) IdentitiesOf(c *edge.Call, user domain.ID) ([]api.LinkedIdent
 	linked, err := g.Services.Identities.Identities(c.Context(), user)
 	var out []api.LinkedIdentity
 	for _, i := range linked.Identities {
-		view := api.LinkedIdentity{ID: i.ID(), Provider: i.Provider, Label: i.Provider, Issuer: i.Issuer,
-			Subject: i.Subject, Account: i.Account, Roles: (i.Roles &^ domain.RoleUser).Names(),
-			LinkedAt: i.LinkedAt.UTC()}
+		view := api.LinkedIdentity{
+			ID:       i.ID(),
+			Provider: i.Provider,
+			Label:    i.Provider,
+			Issuer:   i.Issuer,
+			Subject:  i.Subject,
+			Account:  i.Account,
+			Roles:    (i.Roles &^ domain.RoleUser).Names(),
+			LinkedAt: i.LinkedAt.UTC(),
+		}
 		if p := g.OIDCProvider(i.Provider); p != nil {
 			view.Label = p.Label
 		}
@@ -146,8 +153,13 @@ func (g *Handlers) unlink(c *edge.Call, id string) error {
 	if err := g.RequireRecentProof(c); err != nil {
 		return err
 	}
-	cmd := domain.UnlinkIdentity{Meta: c.FreshMeta(), User: c.Caller.User, Session: c.Caller.Session, Identity: id,
-		PasswordsOff: !g.PasswordSignIn()}
+	cmd := domain.UnlinkIdentity{
+		Meta:         c.FreshMeta(),
+		User:         c.Caller.User,
+		Session:      c.Caller.Session,
+		Identity:     id,
+		PasswordsOff: !g.PasswordSignIn(),
+	}
 	for _, p := range g.EnabledOIDCProviders() {
 		cmd.Providers = append(cmd.Providers, p.Name)
 	}

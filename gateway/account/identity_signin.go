@@ -23,8 +23,13 @@ func (g *Handlers) SignUpWithIdentity(c *edge.Call, identity domain.LinkedIdenti
 	const op = "gateway.SignUpWithIdentity"
 	email := profile.Email
 	name := profile.Name
-	cmd := domain.SignUp{Meta: c.FreshMeta(), Email: email, Verified: email != "" && profile.Verified,
-		Roles: domain.RoleUser, Language: g.LanguageOf(c)}
+	cmd := domain.SignUp{
+		Meta:     c.FreshMeta(),
+		Email:    email,
+		Verified: email != "" && profile.Verified,
+		Roles:    domain.RoleUser,
+		Language: g.LanguageOf(c),
+	}
 	var err error
 	if email == "" {
 		cmd.Email = strings.ToLower(rand.Text()) + "@app.invalid"
@@ -121,8 +126,10 @@ func (g *Handlers) AllowPasswordForLinking(c *edge.Call, email string) {
 // AskToSignInAndLink responds to a provider's user whose address belongs to an existing account.
 func (g *Handlers) AskToSignInAndLink(c *edge.Call, email, next string) error {
 	return g.showSignIn(c, http.StatusConflict, authView{Email: email, Next: g.SafeNext(next), Local: true},
-		&web.FormErrors{Calm: true,
-			General: "An account with your email address already exists. Sign in to it first, then link the two."})
+		&web.FormErrors{
+			Calm:    true,
+			General: "An account with your email address already exists. Sign in to it first, then link the two.",
+		})
 }
 
 // passwordWorks reports whether an account's password is a way to sign in.

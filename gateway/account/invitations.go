@@ -40,9 +40,17 @@ func (g *Handlers) findInvitation(c *edge.Call, token string) (domain.Invitation
 }
 
 func (g *Handlers) invitationOf(i *domain.Invitation, by inviter) api.Invitation {
-	return api.Invitation{ID: i.ID, URL: g.Home() + "/signup" + invitationQuery + g.invitationToken(i.ID),
-		Label: i.Label, Uses: i.Uses, MaxUses: i.MaxUses, ExpiresAt: i.ExpiresAt.UTC(), Suspended: g.isPaused(i, by),
-		CreatedBy: by.author, CreatorBarred: by.barred}
+	return api.Invitation{
+		ID:            i.ID,
+		URL:           g.Home() + "/signup" + invitationQuery + g.invitationToken(i.ID),
+		Label:         i.Label,
+		Uses:          i.Uses,
+		MaxUses:       i.MaxUses,
+		ExpiresAt:     i.ExpiresAt.UTC(),
+		Suspended:     g.isPaused(i, by),
+		CreatedBy:     by.author,
+		CreatorBarred: by.barred,
+	}
 }
 
 func (g *Handlers) needsInvitations(c *edge.Call) error {
@@ -86,10 +94,17 @@ func (g *Handlers) invite(c *edge.Call, in api.NewInvitation) (none api.Invitati
 	if days < 1 || days > domain.MaxInvitationDays {
 		return none, domain.InvalidField("days", "An invitation can last from 1 to %d days.", domain.MaxInvitationDays)
 	}
-	i, err := g.Services.SignUps.ChangeInvitation(c.Context(), domain.ChangeInvitation{Meta: meta,
-		Invitation: domain.Invitation{ID: c.NewID(0, meta), Label: strings.TrimSpace(in.Label),
-			MaxUses: *cmp.Or(in.MaxUses, new(1)), ExpiresAt: c.At.AddDate(0, 0, days),
-			CreatedBy: c.Caller.User, WhileClosed: g.SignUpSettings().Mode() == domain.SignUpsClosed}})
+	i, err := g.Services.SignUps.ChangeInvitation(c.Context(), domain.ChangeInvitation{
+		Meta: meta,
+		Invitation: domain.Invitation{
+			ID:          c.NewID(0, meta),
+			Label:       strings.TrimSpace(in.Label),
+			MaxUses:     *cmp.Or(in.MaxUses, new(1)),
+			ExpiresAt:   c.At.AddDate(0, 0, days),
+			CreatedBy:   c.Caller.User,
+			WhileClosed: g.SignUpSettings().Mode() == domain.SignUpsClosed,
+		},
+	})
 	if err != nil {
 		return none, domain.Wrap("gateway.invite", err)
 	}
@@ -152,7 +167,12 @@ func (g *Handlers) showInvitations(c *edge.Call, status int, v invitationsView, 
 		return err
 	}
 	v.Mode = g.SignUpSettings().Mode()
-	return g.Render(c, status, "invitations.html", web.View{Title: "Invitations", Tab: "invitations", Errors: f, Data: &v})
+	return g.Render(c, status, "invitations.html", web.View{
+		Title:  "Invitations",
+		Tab:    "invitations",
+		Errors: f,
+		Data:   &v,
+	})
 }
 
 // InvitationForm creates an invitation.
@@ -161,7 +181,10 @@ func (g *Handlers) InvitationForm(c *edge.Call, f *edge.Form) error {
 	uses, _ := strconv.Atoi(v.MaxUses) // 0 is refused too
 	days, _ := strconv.Atoi(v.Days)
 	if _, err := g.invite(c, api.NewInvitation{Label: v.Label, MaxUses: &uses, Days: &days}); err != nil {
-		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showInvitations(c, status, v, f) })
+		return g.RedisplayForm(c, err, func(status int,
+			f *web.FormErrors) error {
+			return g.showInvitations(c, status, v, f)
+		})
 	}
 	return web.RedirectWithFlash(c, invitationsPath, "invited")
 }

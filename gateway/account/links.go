@@ -70,8 +70,12 @@ func (g *Handlers) requestReset(c *edge.Call, address string) error {
 		})
 		return nil
 	}
-	return g.queueEmail(c, domain.Mail{Kind: resetMail, To: email, Until: c.At.Add(domain.ResetLife),
-		Language: g.LanguageOf(c)})
+	return g.queueEmail(c, domain.Mail{
+		Kind:     resetMail,
+		To:       email,
+		Until:    c.At.Add(domain.ResetLife),
+		Language: g.LanguageOf(c),
+	})
 }
 
 func (g *Handlers) ConfirmReset(c *edge.Call) error { return redeemPasswordToken(c, g.resetPassword) }
@@ -172,9 +176,14 @@ func (g *Handlers) sendVerification(c *edge.Call, user domain.ID, email string) 
 	if !g.HasFormat(domain.Format10) { // earlier releases take Until for the expiry of the link
 		life = domain.VerifyLife
 	}
-	return g.queueEmail(c, domain.Mail{Kind: verifyMail, To: email, User: user,
-		Until: g.Now().Add(life), Language: g.LanguageOf(c),
-		Words: []string{"SITE", cmp.Or(g.popUpSite(c, authorizePath), g.SenderName())}})
+	return g.queueEmail(c, domain.Mail{
+		Kind:     verifyMail,
+		To:       email,
+		User:     user,
+		Until:    g.Now().Add(life),
+		Language: g.LanguageOf(c),
+		Words:    []string{"SITE", cmp.Or(g.popUpSite(c, authorizePath), g.SenderName())},
+	})
 }
 
 func (g *Handlers) ConfirmVerify(c *edge.Call) error { return redeemToken(c, g.verifyEmail) }
@@ -200,7 +209,11 @@ func (g *Handlers) verifyEmail(c *edge.Call, token string) (domain.User, error) 
 	if err != nil {
 		return domain.User{}, err
 	}
-	u, err := g.Services.Users.VerifyEmail(c.Context(), domain.VerifyEmail{Meta: c.FreshMeta(), User: user, Token: proof})
+	u, err := g.Services.Users.VerifyEmail(c.Context(), domain.VerifyEmail{
+		Meta:  c.FreshMeta(),
+		User:  user,
+		Token: proof,
+	})
 	if err != nil {
 		return u, domain.Wrap("gateway.verifyEmail", err)
 	}

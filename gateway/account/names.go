@@ -227,8 +227,11 @@ func (g *Handlers) requestNameReview(c *edge.Call, u domain.User, name, why stri
 	if !open {
 		id = c.NewID(u.ID.Slot(), meta)
 	}
-	u, err := g.Services.Users.WishName(c.Context(), domain.WishName{Meta: c.FreshMeta(), User: u.ID,
-		Wish: domain.NameWish{Name: name, Ticket: id}})
+	u, err := g.Services.Users.WishName(c.Context(), domain.WishName{
+		Meta: c.FreshMeta(),
+		User: u.ID,
+		Wish: domain.NameWish{Name: name, Ticket: id},
+	})
 	switch domain.KindOf(err) {
 	case domain.OK:
 	case domain.Unavailable, domain.Conflict: // some nodes run an older release, or did until recently
@@ -238,11 +241,21 @@ func (g *Handlers) requestNameReview(c *edge.Call, u domain.User, name, why stri
 	}
 	var told domain.TicketChange
 	if open {
-		told, err = g.Services.Tickets.NoteTicket(c.Context(), domain.NoteTicket{Meta: meta, By: by, ID: id,
-			Text: text, Visible: true})
+		told, err = g.Services.Tickets.NoteTicket(c.Context(), domain.NoteTicket{
+			Meta:    meta,
+			By:      by,
+			ID:      id,
+			Text:    text,
+			Visible: true,
+		})
 	} else {
-		told, err = g.Services.Tickets.OpenTicket(c.Context(), domain.OpenTicket{Meta: meta, By: by, ID: id,
-			Kind: domain.TicketSupport, Text: text})
+		told, err = g.Services.Tickets.OpenTicket(c.Context(), domain.OpenTicket{
+			Meta: meta,
+			By:   by,
+			ID:   id,
+			Kind: domain.TicketSupport,
+			Text: text,
+		})
 	}
 	if err != nil {
 		return u, domain.Wrap(op, err)

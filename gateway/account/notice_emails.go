@@ -35,8 +35,12 @@ func (g *Handlers) SendReceipt(c *edge.Call, n *domain.LegalNotice, challenge do
 		return nil
 	}
 	// A retry of the request has the same reference, and so takes no second use.
-	spent, err := g.Services.SignUps.Spend(c.Context(), domain.Spend{Key: "receipt " + domain.Mailbox(n.Details.Email),
-		Limit: receiptsPerDay, Until: c.At.Add(24 * time.Hour), Holder: domain.Hash64(n.Reference[:])})
+	spent, err := g.Services.SignUps.Spend(c.Context(), domain.Spend{
+		Key:    "receipt " + domain.Mailbox(n.Details.Email),
+		Limit:  receiptsPerDay,
+		Until:  c.At.Add(24 * time.Hour),
+		Holder: domain.Hash64(n.Reference[:]),
+	})
 	if spent == domain.SpendRefused && err == nil {
 		return nil
 	}
@@ -48,9 +52,13 @@ func (g *Handlers) SendReceipt(c *edge.Call, n *domain.LegalNotice, challenge do
 
 func noticeMail(kind string, n *domain.LegalNotice, until time.Time) domain.Mail {
 	version := strconv.FormatUint(uint64(n.Version), 10)
-	return domain.Mail{ID: domain.NewID(0, n.CreatedAt, domain.Hash64(n.ID[:], []byte(kind+version))), Kind: kind,
-		Words: []string{"REFERENCE", n.Reference.String(), "NOTICE", n.ID.String(), "VERSION", version}, Until: until,
-		Language: n.Language}
+	return domain.Mail{
+		ID:       domain.NewID(0, n.CreatedAt, domain.Hash64(n.ID[:], []byte(kind+version))),
+		Kind:     kind,
+		Words:    []string{"REFERENCE", n.Reference.String(), "NOTICE", n.ID.String(), "VERSION", version},
+		Until:    until,
+		Language: n.Language,
+	}
 }
 
 // QueueNoticeEmails queues an email for each of a ticket's notices that has changed since its last one. Every node
@@ -94,8 +102,12 @@ func (g *Handlers) sendNoticeMail(ctx context.Context, m *domain.Mail, begin fun
 	begin = g.claimingAnswer(ctx, m, n, begin)
 	spent := domain.SpentNow
 	if !n.Confirmed {
-		spent, err = g.Services.SignUps.Spend(ctx, domain.Spend{Key: "answer " + domain.Mailbox(n.Details.Email),
-			Limit: answersPerDay, Until: g.Now().Add(24 * time.Hour), Holder: domain.Hash64(m.ID[:])})
+		spent, err = g.Services.SignUps.Spend(ctx, domain.Spend{
+			Key:    "answer " + domain.Mailbox(n.Details.Email),
+			Limit:  answersPerDay,
+			Until:  g.Now().Add(24 * time.Hour),
+			Holder: domain.Hash64(m.ID[:]),
+		})
 	}
 	if err == nil && spent != domain.SpendRefused {
 		subject, paragraphs := answerText(g.Language(n.Language), n, i+1, len(all))

@@ -62,8 +62,15 @@ type Outbox struct {
 }
 
 func newOutbox(log *slog.Logger, now func() time.Time) *Outbox {
-	return &Outbox{log: log, now: now, Delays: mailDelays, queue: make(chan *domain.Mail, maxMails),
-		wakeup: make(chan struct{}, 1), idle: make(chan struct{}), capacity: maxMails}
+	return &Outbox{
+		log:      log,
+		now:      now,
+		Delays:   mailDelays,
+		queue:    make(chan *domain.Mail, maxMails),
+		wakeup:   make(chan struct{}, 1),
+		idle:     make(chan struct{}),
+		capacity: maxMails,
+	}
 }
 
 // start launches the workers, which run until stop is called.

@@ -135,7 +135,10 @@ func (g *Handlers) SignUpForm(c *edge.Call, f *edge.Form) error {
 	account.applicant = applicant{Invitation: in.Invitation, Message: in.Message, Solution: f.Get("altcha")}
 	known, err := g.register(c, account)
 	if err != nil {
-		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showSignUp(c, status, in, f) })
+		return g.RedisplayForm(c, err, func(status int,
+			f *web.FormErrors) error {
+			return g.showSignUp(c, status, in, f)
+		})
 	}
 	if in.Invitation != "" {
 		g.SetCookie(c, invitationCookie, "", -1)
@@ -211,8 +214,13 @@ func (g *Handlers) showReset(c *edge.Call, status int, in authView, f *web.FormE
 	if in.Claim {
 		title = "Claim your account"
 	}
-	return g.Render(c, status, "reset.html", web.View{Title: title, Here: in.Next, Errors: f, Data: &in,
-		PopUp: g.popUpSite(c, in.Next)})
+	return g.Render(c, status, "reset.html", web.View{
+		Title:  title,
+		Here:   in.Next,
+		Errors: f,
+		Data:   &in,
+		PopUp:  g.popUpSite(c, in.Next),
+	})
 }
 
 func (g *Handlers) ResetForm(c *edge.Call, f *edge.Form) error {
@@ -220,13 +228,19 @@ func (g *Handlers) ResetForm(c *edge.Call, f *edge.Form) error {
 	in.Claim = f.Get("claim") != ""
 	if in.Token == "" {
 		if err := g.requestReset(c, in.Email); err != nil {
-			return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showReset(c, status, in, f) })
+			return g.RedisplayForm(c, err, func(status int,
+				f *web.FormErrors) error {
+				return g.showReset(c, status, in, f)
+			})
 		}
 		g.keepNext(c, in.Next)
 		return g.showMessage(c, "Check your email", g.resetText())
 	}
 	if _, err := g.resetPassword(c, in.Token, f.Get("password")); err != nil {
-		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showReset(c, status, in, f) })
+		return g.RedisplayForm(c, err, func(status int,
+			f *web.FormErrors) error {
+			return g.showReset(c, status, in, f)
+		})
 	}
 	if in.Claim {
 		return web.RedirectWithFlash(c, g.resumeAt(c, "/login"), "account-claimed")
@@ -251,7 +265,10 @@ func (g *Handlers) showVerify(c *edge.Call, status int, in authView, f *web.Form
 func (g *Handlers) VerifyForm(c *edge.Call, f *edge.Form) error {
 	in := authView{Token: f.Get("token")}
 	if _, err := g.verifyEmail(c, in.Token); err != nil {
-		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showVerify(c, status, in, f) })
+		return g.RedisplayForm(c, err, func(status int,
+			f *web.FormErrors) error {
+			return g.showVerify(c, status, in, f)
+		})
 	}
 	return web.RedirectWithFlash(c, g.resumeAt(c, edge.Home), "verified")
 }
@@ -275,7 +292,10 @@ func (g *Handlers) SetupForm(c *edge.Call, f *edge.Form) error {
 	in := authView{Email: f.Get("email"), Name: f.Get("name"), Token: f.Get("token")}
 	account := newAccount{credentials: credentials{Email: in.Email, Password: f.Get("password")}, Name: in.Name}
 	if _, err := g.claimSetup(c, in.Token, account); err != nil {
-		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showSetup(c, status, in, f) })
+		return g.RedisplayForm(c, err, func(status int,
+			f *web.FormErrors) error {
+			return g.showSetup(c, status, in, f)
+		})
 	}
 	g.WriteCookie(c, g.PreSessionCookieName(), "", -1)
 	return web.RedirectWithFlash(c, "/admin", "welcome")
@@ -348,15 +368,23 @@ func (g *Handlers) renderAccount(c *edge.Call, status int, out accountView, f *w
 	out.WantedName = u.Wish.Name
 	out.Renamed = u.Renamed
 	out.Suspension = SuspensionOf(&u, c.At)
-	return g.Render(c, status, "account.html", web.View{Title: "Your account", Tab: "dashboard", Errors: f, Data: &out,
-		Assets: []string{"account.css"}})
+	return g.Render(c, status, "account.html", web.View{
+		Title:  "Your account",
+		Tab:    "dashboard",
+		Errors: f,
+		Data:   &out,
+		Assets: []string{"account.css"},
+	})
 }
 
 // accountForm finishes a form of the account page. It shows the page again after an input error, and redirects with the
 // message done on success.
 func (g *Handlers) accountForm(c *edge.Call, name string, err error, done string) error {
 	if err != nil {
-		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showAccount(c, status, name, f) })
+		return g.RedisplayForm(c, err, func(status int,
+			f *web.FormErrors) error {
+			return g.showAccount(c, status, name, f)
+		})
 	}
 	return web.RedirectWithFlash(c, "/account", done)
 }

@@ -31,8 +31,13 @@ func (g *Handlers) hasPasskeys() bool { return g.Services.Passkeys != nil && g.H
 // ceremonyOf returns the ceremony of the form with the given CSRF token. The edge has checked the request's host.
 func (g *Handlers) ceremonyOf(c *edge.Call, token string) ceremony {
 	origin := g.Origin(c)
-	return ceremony{origin: origin, host: relyingPartyID(origin), token: token, now: c.At,
-		key: edge.Derive(g.Keys.Secret(), "ticketing passkey challenge 1")}
+	return ceremony{
+		origin: origin,
+		host:   relyingPartyID(origin),
+		token:  token,
+		now:    c.At,
+		key:    edge.Derive(g.Keys.Secret(), "ticketing passkey challenge 1"),
+	}
 }
 
 // newPasskeyForm prepares a page for a ceremony. It fixes the page's CSRF token, to which the challenge is bound.
@@ -136,10 +141,17 @@ func (g *Handlers) PasskeySignInForm(c *edge.Call, f *edge.Form) error {
 		err = domain.CodeAccountDisabled.Errorf("This account has been disabled. Contact the site operator.")
 	}
 	if err == nil {
-		err = g.CompleteSignIn(c, SignInAttempt{Known: domain.Credentials{User: u}, Methods: domain.AuthPasskey,
-			Next: page.Next, Form: f})
+		err = g.CompleteSignIn(c, SignInAttempt{
+			Known:   domain.Credentials{User: u},
+			Methods: domain.AuthPasskey,
+			Next:    page.Next,
+			Form:    f,
+		})
 	}
-	return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showSignIn(c, status, page, f) })
+	return g.RedisplayForm(c, err, func(status int,
+		f *web.FormErrors) error {
+		return g.showSignIn(c, status, page, f)
+	})
 }
 
 // PasskeySecondStepForm completes a sign-in with a passkey as its second factor.

@@ -28,8 +28,14 @@ func (g *Handlers) ownPasskeys(c *edge.Call) ([]domain.Passkey, error) {
 }
 
 func passkeyOf(p domain.Passkey) api.Passkey {
-	return api.Passkey{ID: p.ID, Name: p.Name, Host: p.Host, Synced: p.Synced(), CreatedAt: p.CreatedAt.UTC(),
-		UsedAt: p.UsedAt.UTC()}
+	return api.Passkey{
+		ID:        p.ID,
+		Name:      p.Name,
+		Host:      p.Host,
+		Synced:    p.Synced(),
+		CreatedAt: p.CreatedAt.UTC(),
+		UsedAt:    p.UsedAt.UTC(),
+	}
 }
 
 // PasskeysOf lists the caller's passkeys. It is empty while the cluster has none.

@@ -46,15 +46,25 @@ func newPasswords(c *edge.Config, site ...string) *Passwords {
 		n = max(1, min(n, int(c.MemoryLimit/8/(argonMemory<<10))))
 	}
 	p := &Passwords{slots: make(chan struct{}, n), queue: int32(32 * n), minLength: c.PasswordMin, site: site}
-	p.dummy = phc{memory: cmp.Or(c.PasswordMemory, argonMemory), time: argonTime, lanes: argonLanes,
-		salt: random(argonSalt), key: random(argonKey)}
+	p.dummy = phc{
+		memory: cmp.Or(c.PasswordMemory, argonMemory),
+		time:   argonTime,
+		lanes:  argonLanes,
+		salt:   random(argonSalt),
+		key:    random(argonKey),
+	}
 	return p
 }
 
 // acquire waits for a hashing slot. It returns Unavailable if the queue is full or ctx is done.
 func (p *Passwords) acquire(ctx context.Context) error {
-	busy := &domain.Error{Kind: domain.Unavailable, Code: domain.CodeBusy, Msg: "Too many sign-in requests right " +
-		"now. Try again.", RetryAfter: time.Second}
+	busy := &domain.Error{
+		Kind: domain.Unavailable,
+		Code: domain.CodeBusy,
+		Msg: "Too many sign-in requests right " +
+			"now. Try again.",
+		RetryAfter: time.Second,
+	}
 	if p.waiting.Add(1) > p.queue {
 		p.waiting.Add(-1)
 		return busy

@@ -208,8 +208,11 @@ func (g *Handlers) resume(c *edge.Call, us domain.UserSession, kept edge.Preserv
 	if err != nil || unconfirmed == "" {
 		return err
 	}
-	return g.Render(c, http.StatusOK, "reauthenticate.html", web.View{Title: "Submit your form", Here: next,
-		Data: &stepUpView{Next: next, Kept: unconfirmed, Proven: true}})
+	return g.Render(c, http.StatusOK, "reauthenticate.html", web.View{
+		Title: "Submit your form",
+		Here:  next,
+		Data:  &stepUpView{Next: next, Kept: unconfirmed, Proven: true},
+	})
 }
 
 // ReauthenticateForm serves all forms of the step-up page.
@@ -228,7 +231,10 @@ func (g *Handlers) ReauthenticateForm(c *edge.Call, f *edge.Form) (err error) {
 		us, _, err = g.stepUp(c, methods, ownerProof{Password: f.Get("password"), Code: f.Get("code")})
 	}
 	if err != nil {
-		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showStepUp(c, status, page, f) })
+		return g.RedisplayForm(c, err, func(status int,
+			f *web.FormErrors) error {
+			return g.showStepUp(c, status, page, f)
+		})
 	}
 	g.WriteCookie(c, g.PreSessionCookieName(), "", -1)
 	if page.Kept != "" {

@@ -157,7 +157,11 @@ func (g *Handlers) newClientSession(c *edge.Call, known domain.Credentials) (dom
 
 func (g *Handlers) tokenResponse(us domain.UserSession, t refreshToken) (api.Token, error) {
 	access, err := g.Tokens.Issue(edge.ForAPI, us)
-	return api.Token{AccessToken: access, RefreshToken: g.refresh.text(t), ExpiresIn: int(edge.TokenLife / time.Second)}, err
+	return api.Token{
+		AccessToken:  access,
+		RefreshToken: g.refresh.text(t),
+		ExpiresIn:    int(edge.TokenLife / time.Second),
+	}, err
 }
 
 // rotateRefreshToken exchanges a refresh token for the next one. An authentic but outdated token indicates that two
@@ -175,7 +179,12 @@ func (g *Handlers) rotateRefreshToken(c *edge.Call, text string) (api.Token, err
 		return api.Token{}, err
 	}
 	r, err := g.Services.Users.RefreshSession(c.Context(), domain.RefreshSession{
-		Meta: meta, User: t.user, Session: t.session, Old: g.refresh.hash(t), New: g.refresh.hash(t.next()), Idle: g.Config.ProgramIdle,
+		Meta:    meta,
+		User:    t.user,
+		Session: t.session,
+		Old:     g.refresh.hash(t),
+		New:     g.refresh.hash(t.next()),
+		Idle:    g.Config.ProgramIdle,
 	})
 	us := r.UserSession
 	if err == nil && !r.Reused && !meta.Fresh { // the reply may be a stored one, so read the current session

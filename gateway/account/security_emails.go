@@ -21,8 +21,14 @@ const (
 // address may be a stranger's, so it gets nothing. c is nil if no request has caused the email.
 func (g *Handlers) sendSecurityEmail(c *edge.Call, u domain.User, kind string, words ...string) {
 	if u.Verified && u.Email != "" && g.CanMail() {
-		_ = g.queueEmail(c, domain.Mail{Kind: kind, To: u.Email, User: u.ID, Words: words,
-			Until: g.Now().Add(domain.MailLife), Language: u.Emails.Language}, words...)
+		_ = g.queueEmail(c, domain.Mail{
+			Kind:     kind,
+			To:       u.Email,
+			User:     u.ID,
+			Words:    words,
+			Until:    g.Now().Add(domain.MailLife),
+			Language: u.Emails.Language,
+		}, words...)
 	}
 }
 

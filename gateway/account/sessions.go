@@ -18,7 +18,14 @@ func (g *Handlers) SessionsOf(c *edge.Call) ([]api.Session, error) {
 	}
 	views := make([]api.Session, len(all))
 	for i, s := range all {
-		views[i] = api.Session{ID: s.ID, StartedAt: s.StartedAt.UTC(), SeenAt: s.SeenAt.UTC(), Current: s.ID == c.Caller.Session, Agent: s.Agent, Address: s.Address}
+		views[i] = api.Session{
+			ID:        s.ID,
+			StartedAt: s.StartedAt.UTC(),
+			SeenAt:    s.SeenAt.UTC(),
+			Current:   s.ID == c.Caller.Session,
+			Agent:     s.Agent,
+			Address:   s.Address,
+		}
 		views[i].Origin = s.Scope.Origin
 		views[i].Space = s.Scope.Space
 		views[i].Methods = strings.Join(s.Methods.Names(), " ")
@@ -80,7 +87,11 @@ func (g *Handlers) EndSessions(c *edge.Call) error {
 func (g *Handlers) revokeOthers(c *edge.Call) error {
 	all, err := g.Services.Users.Sessions(c.Context(), c.Caller.User)
 	if err == nil {
-		err = g.Services.Users.EndSession(c.Context(), domain.EndSession{Meta: c.FreshMeta(), User: c.Caller.User, Except: c.Caller.Session})
+		err = g.Services.Users.EndSession(c.Context(), domain.EndSession{
+			Meta:   c.FreshMeta(),
+			User:   c.Caller.User,
+			Except: c.Caller.Session,
+		})
 	}
 	if err != nil {
 		return domain.Wrap("gateway.revokeOthers", err)
@@ -96,7 +107,8 @@ func (g *Handlers) revokeOthers(c *edge.Call) error {
 
 // revokeAll revokes all of the caller's sessions, including the current one.
 func (g *Handlers) revokeAll(c *edge.Call) error {
-	if err := g.Services.Users.EndSession(c.Context(), domain.EndSession{Meta: c.FreshMeta(), User: c.Caller.User}); err != nil {
+	if err := g.Services.Users.EndSession(c.Context(),
+		domain.EndSession{Meta: c.FreshMeta(), User: c.Caller.User}); err != nil {
 		return domain.Wrap("gateway.revokeAll", err)
 	}
 	g.Revoke(c.Caller.User, domain.ID{}, c.At)

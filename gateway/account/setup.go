@@ -52,8 +52,13 @@ func (g *Handlers) claimSetup(c *edge.Call, token string, in newAccount) (domain
 		return domain.User{}, err
 	}
 	u, err := g.Services.Setup.Claim(c.Context(), token, domain.SignUp{
-		Meta: c.FreshMeta(), ID: id, Email: email, Name: in.Name, PasswordHash: hash,
-		Roles: domain.RoleUser | domain.RoleOperator, Verified: true,
+		Meta:         c.FreshMeta(),
+		ID:           id,
+		Email:        email,
+		Name:         in.Name,
+		PasswordHash: hash,
+		Roles:        domain.RoleUser | domain.RoleOperator,
+		Verified:     true,
 	})
 	switch domain.KindOf(err) {
 	case domain.OK:

@@ -208,7 +208,8 @@ func (g *Handlers) finishSecondStep(c *edge.Call, prove func(*SignInAttempt) err
 	})
 }
 
-func (g *Handlers) showSecondStep(c *edge.Call, status int, user domain.ID, page secondStep, faults *web.FormErrors) error {
+func (g *Handlers) showSecondStep(c *edge.Call, status int, user domain.ID, page secondStep,
+	faults *web.FormErrors) error {
 	f, err := g.FactorsOf(c, user)
 	if err != nil {
 		return err

@@ -36,10 +36,16 @@ func (g *Handlers) signInMethods(c *edge.Call) (*methodsView, error) {
 		return nil, err
 	}
 	enrolled := f.User.Methods
-	v := &methodsView{Host: relyingPartyID(g.Origin(c)), TwoFactor: enrolled.MultiFactor(),
-		TOTP: enrolled.Has(domain.AuthTOTP), TOTPLost: f.TOTPLost(), RecoveryCodes: f.RecoveryCodes,
-		FewCodes: f.RecoveryCodes <= fewRecoveryCodes, Unconfirmed: lacksSecondFactor(c, &f.User),
-		HasOtherWay: enrolled.Has(domain.AuthPasskey | domain.AuthOIDC)}
+	v := &methodsView{
+		Host:          relyingPartyID(g.Origin(c)),
+		TwoFactor:     enrolled.MultiFactor(),
+		TOTP:          enrolled.Has(domain.AuthTOTP),
+		TOTPLost:      f.TOTPLost(),
+		RecoveryCodes: f.RecoveryCodes,
+		FewCodes:      f.RecoveryCodes <= fewRecoveryCodes,
+		Unconfirmed:   lacksSecondFactor(c, &f.User),
+		HasOtherWay:   enrolled.Has(domain.AuthPasskey | domain.AuthOIDC),
+	}
 	if v.Identities, err = g.IdentitiesOf(c, c.Caller.User); err != nil {
 		return nil, err
 	}

@@ -183,8 +183,13 @@ func (g *Handlers) signInByApp(c *edge.Call, text string) (api.Token, error) {
 // redemption returns the command that uses an assertion up. id is the user's, or that of a new account.
 func redemption(c *edge.Call, app domain.ID, said *assertionClaims, id domain.ID) domain.EnterByApp {
 	hash := sha256.Sum256([]byte(app.String() + said.ID))
-	return domain.EnterByApp{Meta: c.FreshMeta(), ID: id, Foreign: domain.ForeignUser(app, said.Subject),
-		Assertion: hash[:16], Until: said.ExpiresAt.Add(2 * domain.AssertionDrift)}
+	return domain.EnterByApp{
+		Meta:      c.FreshMeta(),
+		ID:        id,
+		Foreign:   domain.ForeignUser(app, said.Subject),
+		Assertion: hash[:16],
+		Until:     said.ExpiresAt.Add(2 * domain.AssertionDrift),
+	}
 }
 
 // assertedUser uses an assertion up and returns its user, without creating or changing an account. It returns NotFound

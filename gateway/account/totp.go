@@ -225,6 +225,14 @@ func (g *Handlers) ResetFactorsOf(c *edge.Call, user domain.ID) error {
 // RescueEmail returns the email that tells a user that the server's administrator has rescued their account. It is for
 // the users service's queue, because no gateway is serving at that time.
 func RescueEmail(u domain.User, now time.Time) domain.Mail {
-	return domain.Mail{ID: domain.NewID(0, now, edge.Entropy()), Kind: rescuedMail, To: u.Email, User: u.ID,
-		Language: u.Emails.Language, Next: now, Until: now.Add(domain.MailLife), Change: 1}
+	return domain.Mail{
+		ID:       domain.NewID(0, now, edge.Entropy()),
+		Kind:     rescuedMail,
+		To:       u.Email,
+		User:     u.ID,
+		Language: u.Emails.Language,
+		Next:     now,
+		Until:    now.Add(domain.MailLife),
+		Change:   1,
+	}
 }

@@ -65,8 +65,13 @@ func (g *Handlers) showTOTP(c *edge.Call, status int, faults *web.FormErrors) er
 	if page.QR, err = qrCode(key); err != nil {
 		return domain.Wrap("gateway.showTOTP", err)
 	}
-	return g.Render(c, status, "totp.html", web.View{Title: "Set up an authenticator app", Tab: "dashboard",
-		Assets: []string{"two_factor.css"}, Errors: faults, Data: &page})
+	return g.Render(c, status, "totp.html", web.View{
+		Title:  "Set up an authenticator app",
+		Tab:    "dashboard",
+		Assets: []string{"two_factor.css"},
+		Errors: faults,
+		Data:   &page,
+	})
 }
 
 func qrCode(key *otp.Key) (template.URL, error) {
@@ -141,9 +146,13 @@ func (g *Handlers) RecoveryCodesForm(c *edge.Call) error {
 
 // showRecoveryCodes responds with codes that have just been stored.
 func (g *Handlers) showRecoveryCodes(c *edge.Call, codes []string) error {
-	return g.Render(c, http.StatusOK, "recovery_codes.html", web.View{Title: "Save your recovery codes",
-		Tab: "dashboard", Assets: []string{"two_factor.css"}, Data: struct {
+	return g.Render(c, http.StatusOK, "recovery_codes.html", web.View{
+		Title:  "Save your recovery codes",
+		Tab:    "dashboard",
+		Assets: []string{"two_factor.css"},
+		Data: struct {
 			Codes []string
 			File  template.URL
-		}{codes, dataURL("text/plain", []byte(strings.Join(codes, "\n")+"\n"))}})
+		}{codes, dataURL("text/plain", []byte(strings.Join(codes, "\n")+"\n"))},
+	})
 }

@@ -16,10 +16,22 @@ import (
 
 // UserOf returns the API representation of an account for its owner and for operators.
 func UserOf(u domain.User, now time.Time) api.User {
-	return api.User{ID: u.ID, Email: u.Email, Name: u.Name, Roles: u.Roles.Names(), CreatedAt: u.CreatedAt.UTC(),
-		Verified: u.Verified, Suspension: SuspensionOf(&u, now), WantedName: u.Wish.Name, Handle: u.Handle, Bio: u.Bio,
-		Picture: u.Picture, PendingPicture: u.PendingPicture.Upload, PendingBio: u.BioReview.Pending,
-		Approval: u.SignUpReview.State}
+	return api.User{
+		ID:             u.ID,
+		Email:          u.Email,
+		Name:           u.Name,
+		Roles:          u.Roles.Names(),
+		CreatedAt:      u.CreatedAt.UTC(),
+		Verified:       u.Verified,
+		Suspension:     SuspensionOf(&u, now),
+		WantedName:     u.Wish.Name,
+		Handle:         u.Handle,
+		Bio:            u.Bio,
+		Picture:        u.Picture,
+		PendingPicture: u.PendingPicture.Upload,
+		PendingBio:     u.BioReview.Pending,
+		Approval:       u.SignUpReview.State,
+	}
 }
 
 // SuspensionOf returns a user's active suspension, or nil.
@@ -137,8 +149,17 @@ func (g *Handlers) register(c *edge.Call, in newAccount) (domain.Credentials, er
 	if err != nil {
 		return domain.Credentials{}, err
 	}
-	cmd := domain.SignUp{Meta: meta, ID: id, Email: email, Name: name, PasswordHash: hash, Roles: domain.RoleUser,
-		Discreet: g.Config.SignUpStrict, Handle: in.Handle, Language: g.LanguageOf(c)}
+	cmd := domain.SignUp{
+		Meta:         meta,
+		ID:           id,
+		Email:        email,
+		Name:         name,
+		PasswordHash: hash,
+		Roles:        domain.RoleUser,
+		Discreet:     g.Config.SignUpStrict,
+		Handle:       in.Handle,
+		Language:     g.LanguageOf(c),
+	}
 	u, err := g.createAccount(&edge.Spending{Call: c, Meta: meta}, in.applicant, edge.ChallengeSignUp,
 		func(a domain.Application) (domain.User, error) {
 			cmd.Application = a
@@ -205,8 +226,12 @@ func (g *Handlers) sendSignUpEmail(c *edge.Call, email string, u domain.User, ch
 	if u.ID.IsZero() {
 		g.Audit(c, slog.LevelInfo, "sign-up with a taken address", domain.ID{}, slog.String("account", g.Names.Of(email)))
 		if mails {
-			return g.queueEmail(c, domain.Mail{Kind: takenMail, To: email, Until: c.At.Add(domain.MailLife),
-				Language: g.LanguageOf(c)})
+			return g.queueEmail(c, domain.Mail{
+				Kind:     takenMail,
+				To:       email,
+				Until:    c.At.Add(domain.MailLife),
+				Language: g.LanguageOf(c),
+			})
 		}
 		return nil
 	}
@@ -259,7 +284,8 @@ func (g *Handlers) secretMeta(c *edge.Call, email string) (domain.Meta, error) {
 	mac.Write(c.IdempotentBody())
 	return domain.Meta{
 		ID:   domain.KeyCommandID(domain.ID{}, "POST "+c.Route.Pattern+"\x00"+email, key),
-		Body: binary.BigEndian.Uint64(mac.Sum(nil)), At: c.At,
+		Body: binary.BigEndian.Uint64(mac.Sum(nil)),
+		At:   c.At,
 	}, nil
 }
 
@@ -407,6 +433,7 @@ func (g *Handlers) GiveRoles(c *edge.Call, cmd domain.SetRoles) (domain.User, er
 	}
 	g.notifyRoleChange(c, u.ID, domain.FirstSpace, before.Roles, u.Roles)
 	g.RoleChanged(u.ID)
-	g.Audit(c, slog.LevelWarn, "roles changed", u.ID, slog.String("by", c.Caller.User.String()), slog.Any("roles", u.Roles.Names()))
+	g.Audit(c, slog.LevelWarn, "roles changed", u.ID, slog.String("by", c.Caller.User.String()),
+		slog.Any("roles", u.Roles.Names()))
 	return u, nil
 }

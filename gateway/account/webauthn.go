@@ -107,8 +107,11 @@ func (y ceremony) credentials(passkeys []domain.Passkey) (all webauthn.Credentia
 		if p.Host != y.host {
 			continue
 		}
-		c := webauthn.Credential{ID: p.CredentialID, PublicKey: p.PublicKey,
-			Flags: webauthn.NewCredentialFlags(protocol.AuthenticatorFlags(p.Flags))}
+		c := webauthn.Credential{
+			ID:        p.CredentialID,
+			PublicKey: p.PublicKey,
+			Flags:     webauthn.NewCredentialFlags(protocol.AuthenticatorFlags(p.Flags)),
+		}
 		for _, t := range p.Transports {
 			c.Transport = append(c.Transport, protocol.AuthenticatorTransport(t))
 		}
@@ -122,21 +125,29 @@ func (y ceremony) credentials(passkeys []domain.Passkey) (all webauthn.Credentia
 func (y ceremony) creationOptions(site string, u domain.User, existing []domain.Passkey) string {
 	return optionsJSON(protocol.PublicKeyCredentialCreationOptions{
 		RelyingParty: protocol.RelyingPartyEntity{ID: y.host, CredentialEntity: protocol.CredentialEntity{Name: site}},
-		User: protocol.UserEntity{ID: protocol.URLEncodedBase64(u.ID[:]), DisplayName: u.Name,
-			CredentialEntity: protocol.CredentialEntity{Name: accountLabel(u.Email, u.Name)}},
+		User: protocol.UserEntity{
+			ID:               protocol.URLEncodedBase64(u.ID[:]),
+			DisplayName:      u.Name,
+			CredentialEntity: protocol.CredentialEntity{Name: accountLabel(u.Email, u.Name)},
+		},
 		Challenge:             y.newChallenge(),
 		Parameters:            webauthn.CredentialParametersDefault(),
 		Timeout:               int(ceremonyTimeout.Milliseconds()),
 		CredentialExcludeList: y.credentials(existing).CredentialDescriptors(),
-		AuthenticatorSelection: protocol.AuthenticatorSelection{RequireResidentKey: new(true),
-			ResidentKey: protocol.ResidentKeyRequirementRequired, UserVerification: protocol.VerificationRequired},
+		AuthenticatorSelection: protocol.AuthenticatorSelection{
+			RequireResidentKey: new(true),
+			ResidentKey:        protocol.ResidentKeyRequirementRequired,
+			UserVerification:   protocol.VerificationRequired,
+		},
 	})
 }
 
 // requestOptions returns the JSON for navigator.credentials.get. Without allowed passkeys, the user can choose any.
 func (y ceremony) requestOptions(allowed []domain.Passkey) string {
 	return optionsJSON(protocol.PublicKeyCredentialRequestOptions{
-		Challenge: y.newChallenge(), RelyingPartyID: y.host, Timeout: int(ceremonyTimeout.Milliseconds()),
+		Challenge:          y.newChallenge(),
+		RelyingPartyID:     y.host,
+		Timeout:            int(ceremonyTimeout.Milliseconds()),
 		AllowedCredentials: y.credentials(allowed).CredentialDescriptors(),
 		UserVerification:   protocol.VerificationRequired,
 	})
@@ -166,8 +177,12 @@ func (y ceremony) verifyRegistration(user domain.ID, response string) (
 	if challenge, err = y.openChallenge(text); err != nil {
 		return p, challenge, err
 	}
-	session := webauthn.SessionData{Challenge: text, UserID: user[:], UserVerification: protocol.VerificationRequired,
-		CredParams: webauthn.CredentialParametersDefault()}
+	session := webauthn.SessionData{
+		Challenge:        text,
+		UserID:           user[:],
+		UserVerification: protocol.VerificationRequired,
+		CredParams:       webauthn.CredentialParametersDefault(),
+	}
 	c, err := y.library().CreateCredential(webauthnUser{id: user}, session, parsed)
 	if err == nil && len(c.PublicKey) > maxPublicKey {
 		err = errors.New("the public key is too large")
@@ -175,8 +190,13 @@ func (y ceremony) verifyRegistration(user domain.ID, response string) (
 	if err != nil {
 		return p, challenge, invalidPasskey(err)
 	}
-	p = domain.Passkey{Host: y.host, CredentialID: c.ID, PublicKey: c.PublicKey, Flags: byte(c.Flags.ProtocolValue()),
-		SignCount: c.Authenticator.SignCount}
+	p = domain.Passkey{
+		Host:         y.host,
+		CredentialID: c.ID,
+		PublicKey:    c.PublicKey,
+		Flags:        byte(c.Flags.ProtocolValue()),
+		SignCount:    c.Authenticator.SignCount,
+	}
 	for _, t := range knownTransports {
 		if slices.Contains(c.Transport, protocol.AuthenticatorTransport(t)) {
 			p.Transports = append(p.Transports, t)
@@ -212,8 +232,11 @@ func (y ceremony) verifyAssertion(a assertion, user domain.ID, passkeys []domain
 	if i < 0 {
 		return domain.Passkey{}, errPasskeyUnknown
 	}
-	session := webauthn.SessionData{Challenge: a.parsed.Response.CollectedClientData.Challenge, UserID: user[:],
-		UserVerification: protocol.VerificationRequired}
+	session := webauthn.SessionData{
+		Challenge:        a.parsed.Response.CollectedClientData.Challenge,
+		UserID:           user[:],
+		UserVerification: protocol.VerificationRequired,
+	}
 	// The library refuses a change of the backup eligibility, but password managers do change it. The flags are signed.
 	p := passkeys[i]
 	data := a.parsed.Response.AuthenticatorData

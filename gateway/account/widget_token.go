@@ -65,8 +65,11 @@ func (g *Handlers) redeemCode(c *edge.Call, scope domain.SessionScope, in *api.W
 	hash := sha256.Sum256([]byte(in.Code))
 	return g.startClientSession(c, domain.Credentials{User: domain.User{ID: code.user}}, func(s *domain.StartSession) {
 		s.Scope = scope
-		s.Code = &domain.SignInCode{Hash: hash[:16], Session: code.session,
-			Until: code.expires.Add(2 * domain.AssertionDrift)}
+		s.Code = &domain.SignInCode{
+			Hash:    hash[:16],
+			Session: code.session,
+			Until:   code.expires.Add(2 * domain.AssertionDrift),
+		}
 	})
 }
 

@@ -139,11 +139,18 @@ func (g *Handlers) verdictOn(c *edge.Call, e *matrixEvent, options matrixOptions
 }
 
 func (e *matrixEvent) item(c *edge.Call, r *reading, options matrixOptions) moderation.Item {
-	item := moderation.Item{Edit: e.isEdit(),
+	item := moderation.Item{
+		Edit: e.isEdit(),
 		Chat: &domain.ChatEvent{Names: r.names.lines(), Addresses: r.addresses.lines()},
 		// With its own time, the backlog that a homeserver sends after an outage does not count as a flood.
-		Judged: api.Judged{ID: shortID(e.ID), Text: r.text, Author: api.Writer{ID: shortID(e.Sender)},
-			Keep: options.keep, CreatedAt: e.createdAt(c.At)}}
+		Judged: api.Judged{
+			ID:        shortID(e.ID),
+			Text:      r.text,
+			Author:    api.Writer{ID: shortID(e.Sender)},
+			Keep:      options.keep,
+			CreatedAt: e.createdAt(c.At),
+		},
+	}
 	_, homeserver, _ := strings.Cut(e.Sender, ":")
 	item.Author.Established = slices.Contains(options.established, homeserver)
 	if len(r.users) > 0 {

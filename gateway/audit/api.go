@@ -124,9 +124,18 @@ func (g *Handlers) search(c *edge.Call, values url.Values) (r results, err error
 }
 
 func entryOf(e *domain.AuditEntry) api.AuditEntry {
-	out := api.AuditEntry{Index: e.Index, At: e.At, Action: e.Action, Via: e.Via, Space: e.Space,
-		Actor: api.AuditActor{ID: e.Actor, Name: e.ActorName}, Person: e.Person, Details: e.Details,
-		Target: api.AuditTarget{Type: e.TargetType, ID: e.Target}, Erased: e.SubjectSeal.Erased()}
+	out := api.AuditEntry{
+		Index:   e.Index,
+		At:      e.At,
+		Action:  e.Action,
+		Via:     e.Via,
+		Space:   e.Space,
+		Actor:   api.AuditActor{ID: e.Actor, Name: e.ActorName},
+		Person:  e.Person,
+		Details: e.Details,
+		Target:  api.AuditTarget{Type: e.TargetType, ID: e.Target},
+		Erased:  e.SubjectSeal.Erased(),
+	}
 	if erased := len(e.ErasedNames) + len(e.ErasedSubjects); erased > 0 {
 		out.Details = map[string]string{"entries": strconv.Itoa(erased)}
 	}
@@ -204,7 +213,10 @@ func (g *Handlers) Export(c *edge.Call) error {
 	c.SetBodyStreamWriter(func(w *bufio.Writer) {
 		defer done()
 		// RunConcurrently recovers from a panic. The client notices a failure by the missing checkpoint.
-		if err := g.RunConcurrently(1, func(int) error { return auditlog.Export(w, g.Keys.Secret(), read) })[0]; err != nil {
+		if err := g.RunConcurrently(1, func(int) error {
+			return auditlog.Export(w, g.Keys.Secret(),
+				read)
+		})[0]; err != nil {
 			g.Log.Warn("audit log export interrupted", "request", request, "error", err.Error())
 		}
 	})

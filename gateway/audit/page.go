@@ -130,7 +130,8 @@ func (e *entryView) repeatedBy(next *api.AuditEntry) bool {
 // ticketOf looks up a ticket and its content. The log stores neither, so deleted content also disappears from this page.
 func (g *Handlers) ticketOf(c *edge.Call, id domain.ID) (_ *domain.Ticket, excerpt string) {
 	t, err := g.Services.Tickets.Ticket(c.Context(), id)
-	if operated, _ := c.AccessibleSpaces(edge.Operator); err != nil || t.Erased || !operated.Has(t.Space) || t.Author == c.Caller.User {
+	if operated, _ := c.AccessibleSpaces(edge.Operator); err != nil || t.Erased || !operated.Has(t.Space) ||
+		t.Author == c.Caller.User {
 		return nil, "" // staff do not learn about reports against themselves
 	}
 	all, _ := g.Services.Moderation.Decisions(c.Context(), t.Author, t.Subject) // the row can do without the text

@@ -45,8 +45,12 @@ func (g *Handlers) mark(c *edge.Call, s subject, in api.SamePerson) error {
 		s.space = domain.FirstSpace
 	}
 	for _, pair := range [][2]domain.ID{{s.id, in.ID}, {in.ID, s.id}} {
-		err := g.Services.AuthorLinks.MarkDistinct(c.Context(), domain.MarkDistinct{Meta: c.FreshMeta(), Author: pair[0],
-			Other: domain.DistinctAuthor{Author: pair[1], Space: s.space}, Undo: in.SamePerson})
+		err := g.Services.AuthorLinks.MarkDistinct(c.Context(), domain.MarkDistinct{
+			Meta:   c.FreshMeta(),
+			Author: pair[0],
+			Other:  domain.DistinctAuthor{Author: pair[1], Space: s.space},
+			Undo:   in.SamePerson,
+		})
 		if err != nil {
 			return domain.Wrap("authors.mark", err)
 		}

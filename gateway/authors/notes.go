@@ -68,8 +68,15 @@ func (g *Handlers) addNote(c *edge.Call, s subject, text string) (n domain.Autho
 	if u.Removed { // nothing would erase the note
 		return n, domain.Errorf(domain.Conflict, "This account was deleted.")
 	}
-	n = domain.AuthorNote{ID: c.NewID(s.id.Slot(), meta), Author: s.id, ExternalID: s.externalID, Space: s.space,
-		Text: strings.TrimSpace(text), By: c.Caller.User, CreatedAt: c.At}
+	n = domain.AuthorNote{
+		ID:         c.NewID(s.id.Slot(), meta),
+		Author:     s.id,
+		ExternalID: s.externalID,
+		Space:      s.space,
+		Text:       strings.TrimSpace(text),
+		By:         c.Caller.User,
+		CreatedAt:  c.At,
+	}
 	id, err := g.Services.AuthorNotes.ChangeAuthorNote(c.Context(), domain.ChangeAuthorNote{Meta: meta, Note: n})
 	n.ID, n.CreatedAt = id, id.Time() // a retry gets the first attempt's
 	return n, domain.Wrap("authors.addNote", err)
@@ -93,8 +100,11 @@ func (g *Handlers) deleteNote(c *edge.Call, id domain.ID) error {
 		return domain.Errorf(domain.NotFound, "Note not found.")
 	}
 	c.AuditSpace(notes[i].Space)
-	_, err = g.Services.AuthorNotes.ChangeAuthorNote(c.Context(), domain.ChangeAuthorNote{Meta: c.FreshMeta(),
-		Note: domain.AuthorNote{ID: id, Author: notes[i].Author}, Delete: true})
+	_, err = g.Services.AuthorNotes.ChangeAuthorNote(c.Context(), domain.ChangeAuthorNote{
+		Meta:   c.FreshMeta(),
+		Note:   domain.AuthorNote{ID: id, Author: notes[i].Author},
+		Delete: true,
+	})
 	return domain.Wrap(op, err)
 }
 

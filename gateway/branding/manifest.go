@@ -28,8 +28,11 @@ const (
 func (g *Handlers) Manifest(c *edge.Call) error {
 	site := g.Site()
 	err := c.Reply(http.StatusOK, map[string]any{
-		"name": cmp.Or(site.Name, web.Product), "description": site.Description, "start_url": "/",
-		"display": "standalone", "theme_color": cmp.Or(site.Branding.Accent, defaultAccent),
+		"name":        cmp.Or(site.Name, web.Product),
+		"description": site.Description,
+		"start_url":   "/",
+		"display":     "standalone",
+		"theme_color": cmp.Or(site.Branding.Accent, defaultAccent),
 		"icons": []map[string]string{
 			{"src": "/app-icon.png", "sizes": "512x512", "type": "image/png", "purpose": "any maskable"}},
 	})

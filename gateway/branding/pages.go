@@ -25,8 +25,13 @@ type settingsView struct {
 func (g *Handlers) SettingsPage(c *edge.Call) error { return g.show(c, http.StatusOK, nil) }
 
 func (g *Handlers) show(c *edge.Call, status int, f *web.FormErrors) error {
-	v := settingsView{Available: g.HasFormat(domain.Format6), Here: settingsPath(c), Logo: g.LogoOf(c.Space),
-		Accent: cmp.Or(g.AccentOf(c.Space), defaultAccent), Custom: g.BrandingOf(c.Space).Accent != ""}
+	v := settingsView{
+		Available: g.HasFormat(domain.Format6),
+		Here:      settingsPath(c),
+		Logo:      g.LogoOf(c.Space),
+		Accent:    cmp.Or(g.AccentOf(c.Space), defaultAccent),
+		Custom:    g.BrandingOf(c.Space).Accent != "",
+	}
 	if c.Sent != nil && c.Sent.Get("accent") != "" {
 		v.Accent = c.Sent.Get("accent")
 	}
@@ -49,7 +54,10 @@ func (g *Handlers) SettingsForm(c *edge.Call, f *edge.Form) (err error) {
 		err = g.setLogo(c, f.File)
 	}
 	if err != nil {
-		return g.RedisplayForm(c, err, func(status int, faults *web.FormErrors) error { return g.show(c, status, faults) })
+		return g.RedisplayForm(c, err, func(status int,
+			faults *web.FormErrors) error {
+			return g.show(c, status, faults)
+		})
 	}
 	return web.RedirectWithFlash(c, settingsPath(c), "noted")
 }

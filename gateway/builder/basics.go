@@ -108,8 +108,13 @@ func (g *Handlers) Basics(c *edge.Call) (*Basics, error) {
 	if err != nil {
 		return nil, err
 	}
-	b := &Basics{Site: s.slug, Here: rulesURL(c), IsOperator: c.IsOperator(), Others: s.space == nil && g.AnySpace(),
-		Learns: g.Services.Learning != nil && g.HasFormat(domain.Format8)}
+	b := &Basics{
+		Site:       s.slug,
+		Here:       rulesURL(c),
+		IsOperator: c.IsOperator(),
+		Others:     s.space == nil && g.AnySpace(),
+		Learns:     g.Services.Learning != nil && g.HasFormat(domain.Format8),
+	}
 	b.OwnRules = s.slug != c.Slug() && slices.ContainsFunc(s.rules, func(r siteRule) bool {
 		return r.owner == s.slug && r.Name != domain.LearnedRule && !onlySetsHoldMode(c, r)
 	})

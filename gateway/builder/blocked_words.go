@@ -276,6 +276,10 @@ func (s *ruleSet) addBlockedWordsRule() {
 	for n := 2; s.find(name) != nil; n++ {
 		name = fmt.Sprint(blockedWordsRule, " ", n)
 	}
-	s.Rules = append(s.Rules, conditions.Rule{Name: name, Action: conditions.Reject,
-		Message: "It contains a blocked word.", When: leaf(conditions.FieldContent, conditions.OpContainsWord, nil)})
+	s.Rules = append(s.Rules, conditions.Rule{
+		Name:    name,
+		Action:  conditions.Reject,
+		Message: "It contains a blocked word.",
+		When:    leaf(conditions.FieldContent, conditions.OpContainsWord, nil),
+	})
 }

@@ -48,8 +48,17 @@ type draft struct {
 }
 
 func draftOf(r *conditions.Rule) *draft {
-	d := &draft{Name: r.Name, Label: r.Label, Note: r.Note, Message: r.Message, Action: cmp.Or(r.Action, conditions.Hold),
-		Priority: strconv.Itoa(r.Priority), Exempt: r.Exempt, When: conditionform.Of(&r.When), Marks: map[string]bool{}}
+	d := &draft{
+		Name:     r.Name,
+		Label:    r.Label,
+		Note:     r.Note,
+		Message:  r.Message,
+		Action:   cmp.Or(r.Action, conditions.Hold),
+		Priority: strconv.Itoa(r.Priority),
+		Exempt:   r.Exempt,
+		When:     conditionform.Of(&r.When),
+		Marks:    map[string]bool{},
+	}
 	d.QueuePriority = r.QueuePriority
 	d.LabelDays = defaultLabelDays
 	if r.LabelAuthor != nil {
@@ -64,11 +73,25 @@ func draftOf(r *conditions.Rule) *draft {
 
 func parseDraft(form url.Values) (*draft, error) {
 	get := func(name string) string { return strings.TrimSpace(form.Get(name)) }
-	d := &draft{Original: form.Get("original"), Base: get("base"), Name: get("name"), Label: get("label"),
-		Note: get("note"), Message: get("message"), Action: conditions.Action(get("then")), Priority: get("priority"),
-		Expires: get("expires"), Exempt: form["exempt"], Marks: map[string]bool{}, Removed: form["removed"],
-		Warned: get("warned") != "", QueuePriority: get("queuePriority"), AuthorLabel: get("authorLabel"),
-		LabelDays: cmp.Or(get("labelDays"), defaultLabelDays), CorrectsBody: get("body") != "" || get("do") == "body"}
+	d := &draft{
+		Original:      form.Get("original"),
+		Base:          get("base"),
+		Name:          get("name"),
+		Label:         get("label"),
+		Note:          get("note"),
+		Message:       get("message"),
+		Action:        conditions.Action(get("then")),
+		Priority:      get("priority"),
+		Expires:       get("expires"),
+		Exempt:        form["exempt"],
+		Marks:         map[string]bool{},
+		Removed:       form["removed"],
+		Warned:        get("warned") != "",
+		QueuePriority: get("queuePriority"),
+		AuthorLabel:   get("authorLabel"),
+		LabelDays:     cmp.Or(get("labelDays"), defaultLabelDays),
+		CorrectsBody:  get("body") != "" || get("do") == "body",
+	}
 	for name := range form {
 		if id, ok := strings.CutPrefix(name, markPrefix); ok {
 			if _, err := domain.ParseID(id); err != nil {
@@ -129,8 +152,16 @@ func withTest(all []conditions.Test, decision string, match bool) []conditions.T
 // rule converts the draft, and reports every field that is missing or malformed. stored may be nil.
 func (d *draft) rule(stored *conditions.Rule) (r conditions.Rule, err error) {
 	var faults domain.Fields
-	r = conditions.Rule{Name: d.Name, Action: d.Action, Label: d.Label, Note: d.Note, Message: d.Message,
-		When: d.When.Node(), Tests: d.tests(stored), BodyOnly: d.bodyOnly(stored)}
+	r = conditions.Rule{
+		Name:     d.Name,
+		Action:   d.Action,
+		Label:    d.Label,
+		Note:     d.Note,
+		Message:  d.Message,
+		When:     d.When.Node(),
+		Tests:    d.tests(stored),
+		BodyOnly: d.bodyOnly(stored),
+	}
 	if d.Action == conditions.Allow {
 		r.Exempt = d.Exempt
 		r.Message = ""

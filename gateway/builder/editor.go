@@ -63,8 +63,14 @@ func (g *Handlers) newEditor(c *edge.Call, d *draft, set *ruleSet) (*editorView,
 
 	d.format9 = g.HasFormat(domain.Format9)
 	stored := set.find(d.Original)
-	v := &editorView{draft: d, Form: form, set: set, Staff: set.JudgeStaff, Off: stored != nil && stored.Disabled,
-		Preview: newPreview(d, d.tests(stored))}
+	v := &editorView{
+		draft:   d,
+		Form:    form,
+		set:     set,
+		Staff:   set.JudgeStaff,
+		Off:     stored != nil && stored.Disabled,
+		Preview: newPreview(d, d.tests(stored)),
+	}
 	v.Preview.Loading = !d.When.Blank()
 	v.Session = strconv.FormatUint(edge.Entropy(), 36)
 	if c.Sent != nil {

@@ -56,8 +56,12 @@ func (g *Handlers) ExceptionPage(c *edge.Call) error {
 	var d *draft
 	if subject != "" {
 		name := []rune(strings.Replace(g.Language(g.LanguageOf(c)).Say("Exception: {1}"), "{1}", subject, 1))
-		d = draftOf(&conditions.Rule{Name: string(name[:min(len(name), conditions.MaxName)]), Action: conditions.Allow,
-			Exempt: []string{x.From}, When: when})
+		d = draftOf(&conditions.Rule{
+			Name:   string(name[:min(len(name), conditions.MaxName)]),
+			Action: conditions.Allow,
+			Exempt: []string{x.From},
+			When:   when,
+		})
 	} else if r := set.find(x.From); r != nil {
 		d = draftOf(r)
 		d.Original, d.Base = r.Name, fingerprint(*r)
@@ -79,8 +83,12 @@ func parseException(c *edge.Call) (*Exception, error) {
 	if err != nil || query.Get("from") == "" || len(query["decision"]) > conditions.MaxTests {
 		return nil, domain.Errorf(domain.Invalid, "This link to an exception is incomplete or damaged.")
 	}
-	x := &Exception{From: query.Get("from"), Words: query.Get("words"), Domain: query.Get("domain"),
-		Authors: slices.Compact(slices.Sorted(slices.Values(query["author"])))}
+	x := &Exception{
+		From:    query.Get("from"),
+		Words:   query.Get("words"),
+		Domain:  query.Get("domain"),
+		Authors: slices.Compact(slices.Sorted(slices.Values(query["author"]))),
+	}
 	for _, text := range query["decision"] {
 		id, err := domain.ParseID(text)
 		if err != nil {

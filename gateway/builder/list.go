@@ -31,9 +31,14 @@ type RuleView struct {
 
 func newRuleView(c *edge.Call, space string, r *conditions.Rule) *RuleView {
 	then := actions[max(0, slices.IndexFunc(actions, func(a action) bool { return a.Name == r.Action }))]
-	return &RuleView{Rule: r, Then: then, If: conditionform.Of(&r.When),
-		Expired: !r.Expires.IsZero() && !c.At.Before(r.Expires), Link: editorLink(space, "rule", r.Name),
-		Names: space == domain.FirstSpace && r.StopsNames()}
+	return &RuleView{
+		Rule:    r,
+		Then:    then,
+		If:      conditionform.Of(&r.When),
+		Expired: !r.Expires.IsZero() && !c.At.Before(r.Expires),
+		Link:    editorLink(space, "rule", r.Name),
+		Names:   space == domain.FirstSpace && r.StopsNames(),
+	}
 }
 
 // Views describes the rules in a space's config of the conditions plugin. It returns none if it cannot read the config.
@@ -80,9 +85,15 @@ func (g *Handlers) ShowList(c *edge.Call, status int, f *web.FormErrors) error {
 	if err != nil {
 		return err
 	}
-	v := &listView{Query: web.InSpace(c.Slug()), Staff: set.JudgeStaff, Templates: templateViews(c),
-		Paused: set.Paused(), Saved: set.Stored.Changed != 0,
-		Fold: set.FoldLetters, Legacy: len(set.Match)+len(set.Regex)+len(set.Any) > 0}
+	v := &listView{
+		Query:     web.InSpace(c.Slug()),
+		Staff:     set.JudgeStaff,
+		Templates: templateViews(c),
+		Paused:    set.Paused(),
+		Saved:     set.Stored.Changed != 0,
+		Fold:      set.FoldLetters,
+		Legacy:    len(set.Match)+len(set.Regex)+len(set.Any) > 0,
+	}
 	lists, err := g.Services.RuleEditor.NamedLists(c.Context(), c.Slug())
 	if err != nil {
 		return domain.Wrap("builder.ShowList", err)
@@ -110,7 +121,12 @@ func (g *Handlers) ShowList(c *edge.Call, status int, f *web.FormErrors) error {
 			return err
 		}
 	}
-	return g.render(c, status, "builder.html", web.View{Title: title, Assets: []string{"rules.css"}, Errors: f, Data: v})
+	return g.render(c, status, "builder.html", web.View{
+		Title:  title,
+		Assets: []string{"rules.css"},
+		Errors: f,
+		Data:   v,
+	})
 }
 
 // ListForm applies a change that needs no editor. The field do is one of:

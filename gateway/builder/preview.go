@@ -111,8 +111,11 @@ func (g *Handlers) evaluate(c *edge.Call, d *draft, set *ruleSet, r domain.Previ
 	if d.When.Blank() {
 		return v, nil
 	}
-	config := &conditions.Config{JudgeStaff: set.JudgeStaff, FoldLetters: set.FoldLetters,
-		Rules: []conditions.Rule{{Name: "draft", When: d.When.Node(), BodyOnly: d.bodyOnly(stored)}}}
+	config := &conditions.Config{
+		JudgeStaff:  set.JudgeStaff,
+		FoldLetters: set.FoldLetters,
+		Rules:       []conditions.Rule{{Name: "draft", When: d.When.Node(), BodyOnly: d.bodyOnly(stored)}},
+	}
 	if err := config.Validate(); err != nil {
 		return v, d.explain(err, 0)
 	}

@@ -74,9 +74,21 @@ func (g *Handlers) allowSwearing(c *edge.Call, s *site, allow bool) error {
 			return domain.Wrap(op, err)
 		}
 
-		_, err = g.rulesOf(r.owner).SetRule(c.Context(), domain.SetRule{Meta: c.FreshMeta(), By: c.Caller.Principal(),
-			Name: r.Name, Active: r.Active, Config: config, OnFailure: r.OnFailure, Scope: r.Scope, Shadow: r.Shadow,
-			Canary: r.Canary, Limits: r.Limits, Signed: r.Signed, IfMatch: r.Changed, Older: true})
+		_, err = g.rulesOf(r.owner).SetRule(c.Context(), domain.SetRule{
+			Meta:      c.FreshMeta(),
+			By:        c.Caller.Principal(),
+			Name:      r.Name,
+			Active:    r.Active,
+			Config:    config,
+			OnFailure: r.OnFailure,
+			Scope:     r.Scope,
+			Shadow:    r.Shadow,
+			Canary:    r.Canary,
+			Limits:    r.Limits,
+			Signed:    r.Signed,
+			IfMatch:   r.Changed,
+			Older:     true,
+		})
 		if err != nil {
 			return domain.Wrap(op, err)
 		}

@@ -75,8 +75,11 @@ func (v *tryView) addEffects(effects *domain.RuleEffects) {
 
 // findingOf names and links a rule as far as the viewer may open it.
 func findingOf(c *edge.Call, s *site, o *domain.RuleOutcome) tryFinding {
-	f := tryFinding{Rule: conditions.PluginOf(o), Detail: web.Cause{Text: o.Message()}.Finding(),
-		Failed: o.Failure != ""}
+	f := tryFinding{
+		Rule:   conditions.PluginOf(o),
+		Detail: web.Cause{Text: o.Message()}.Finding(),
+		Failed: o.Failure != "",
+	}
 	owner := domain.FirstSpace
 	if f.Rule != o.Rule {
 		owner = s.slug

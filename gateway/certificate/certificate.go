@@ -31,9 +31,11 @@ type Source interface {
 // Config returns a listener's TLS configuration: HTTP/1.1 only, with version as the minimum but at least TLS 1.2. It
 // uses Go's default cipher suites, which all have forward secrecy.
 func Config(s Source, version uint16) *tls.Config {
-	return &tls.Config{MinVersion: max(version, tls.VersionTLS12),
+	return &tls.Config{
+		MinVersion:     max(version, tls.VersionTLS12),
 		NextProtos:     []string{"http/1.1", acmez.ACMETLS1Protocol},
-		GetCertificate: s.Get}
+		GetCertificate: s.Get,
+	}
 }
 
 // Fingerprint is the SHA-256 of a certificate, as browsers show it.

@@ -40,11 +40,16 @@ type issuer struct {
 }
 
 func newIssuer(o Order) *issuer {
-	return &issuer{dir: o.Dir, email: o.Email, external: o.Account, client: &acme.Client{
-		Directory:  cmp.Or(o.Directory, letsEncrypt),
-		HTTPClient: cmp.Or(o.HTTP, &http.Client{Timeout: 30 * time.Second}),
-		UserAgent:  "ticketing",
-	}}
+	return &issuer{
+		dir:      o.Dir,
+		email:    o.Email,
+		external: o.Account,
+		client: &acme.Client{
+			Directory:  cmp.Or(o.Directory, letsEncrypt),
+			HTTPClient: cmp.Or(o.HTTP, &http.Client{Timeout: 30 * time.Second}),
+			UserAgent:  "ticketing",
+		},
+	}
 }
 
 // order gets a certificate for a new key; replaces may be nil.
@@ -64,8 +69,12 @@ func (i *issuer) order(ctx context.Context, s subject, replaces *x509.Certificat
 		return nil, err
 	}
 	client := acmez.Client{Client: i.client, ChallengeSolvers: i.challenges.solvers()}
-	chains, err := client.ObtainCertificate(ctx, acmez.OrderParameters{Account: account, Replaces: replaces,
-		Identifiers: []acme.Identifier{{Type: "dns", Value: s.host}}, CSR: acmez.StaticCSR(request)})
+	chains, err := client.ObtainCertificate(ctx, acmez.OrderParameters{
+		Account:     account,
+		Replaces:    replaces,
+		Identifiers: []acme.Identifier{{Type: "dns", Value: s.host}},
+		CSR:         acmez.StaticCSR(request),
+	})
 	if err != nil || len(chains) == 0 {
 		return nil, cmp.Or(err, errors.New("the ACME order completed without a certificate"))
 	}

@@ -165,7 +165,12 @@ func (a localCA) makeLeaf(ca *tls.Certificate) error {
 func (a localCA) template(name string, life time.Duration) *x509.Certificate {
 	serial, _ := rand.Int(rand.Reader, new(big.Int).Lsh(big.NewInt(1), 127)) // never fails
 	// Backdate by an hour to tolerate clock skew.
-	return &x509.Certificate{SerialNumber: serial, Subject: pkix.Name{CommonName: name}, NotBefore: a.now().Add(-time.Hour), NotAfter: a.now().Add(life)}
+	return &x509.Certificate{
+		SerialNumber: serial,
+		Subject:      pkix.Name{CommonName: name},
+		NotBefore:    a.now().Add(-time.Hour),
+		NotAfter:     a.now().Add(life),
+	}
 }
 
 // sign generates a key and its certificate, and stores both. If parent is nil, the certificate is self-signed.

@@ -114,7 +114,12 @@ func (g *Handlers) setMember(c *edge.Call, becomes domain.MemberState) (node str
 	if !meta.Fresh { // one path serves two states, so bind the idempotency key to the requested state
 		meta.Body = domain.Hash64(c.IdempotentBody(), []byte(becomes.String()))
 	}
-	err = g.Services.Cluster.SetMember(c.Context(), domain.SetMember{Meta: meta, By: c.Caller.Principal(), Node: node, State: becomes})
+	err = g.Services.Cluster.SetMember(c.Context(), domain.SetMember{
+		Meta:  meta,
+		By:    c.Caller.Principal(),
+		Node:  node,
+		State: becomes,
+	})
 	if err != nil {
 		return "", domain.Wrap("gateway.setMember", err)
 	}

@@ -35,7 +35,11 @@ func (g *Handlers) Redeliver(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	if err := g.Services.Cluster.Redeliver(c.Context(), domain.Redeliver{Meta: meta, By: c.Caller.Principal(), Letter: id}); err != nil {
+	if err := g.Services.Cluster.Redeliver(c.Context(), domain.Redeliver{
+		Meta:   meta,
+		By:     c.Caller.Principal(),
+		Letter: id,
+	}); err != nil {
 		return domain.Wrap("gateway.redeliver", err)
 	}
 	g.Audit(c, slog.LevelWarn, "event delivered again", c.Caller.User, slog.String("letter", id.String()))

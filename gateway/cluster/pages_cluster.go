@@ -221,7 +221,12 @@ func (g *Handlers) confirmMemberChange(c *edge.Call, status int, m memberChange,
 	}
 	node = strings.Clone(node)
 	out := memberChangeView{m, node}
-	return g.Render(c, status, "member.html", web.View{Title: m.Title + " " + node + "?", Tab: "cluster", Errors: f, Data: &out})
+	return g.Render(c, status, "member.html", web.View{
+		Title:  m.Title + " " + node + "?",
+		Tab:    "cluster",
+		Errors: f,
+		Data:   &out,
+	})
 }
 
 func (g *Handlers) MemberForm(c *edge.Call) error {
@@ -233,7 +238,10 @@ func (g *Handlers) MemberForm(c *edge.Call) error {
 		return err
 	}
 	if _, err := g.setMember(c, m.State); err != nil {
-		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.confirmMemberChange(c, status, m, f) })
+		return g.RedisplayForm(c, err, func(status int,
+			f *web.FormErrors) error {
+			return g.confirmMemberChange(c, status, m, f)
+		})
 	}
 	return web.RedirectWithFlash(c, "/cluster", m.notice)
 }

@@ -85,8 +85,13 @@ func (g *Handlers) ownUpload(c *edge.Call, id domain.ID) (domain.ImageUpload, er
 func (g *Handlers) attach(c *edge.Call, use domain.ImageUse, wanted *domain.Images,
 	known []domain.Image) (*domain.Images, error) {
 	const op = "gateway.attach"
-	cmd := domain.AttachImages{Meta: c.FreshMeta(), Owner: c.Caller.User, Space: c.Slug(), Use: use,
-		Uploads: uploadsBesides(wanted, known)}
+	cmd := domain.AttachImages{
+		Meta:    c.FreshMeta(),
+		Owner:   c.Caller.User,
+		Space:   c.Slug(),
+		Use:     use,
+		Uploads: uploadsBesides(wanted, known),
+	}
 	if len(cmd.Uploads) > 0 {
 		uploads, err := g.Services.Images.AttachImages(domain.WithoutAudit(c.Context()), cmd)
 		if err != nil {

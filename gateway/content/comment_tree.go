@@ -87,9 +87,17 @@ func (g *Handlers) GetTree(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	out := api.CommentTree{Post: edge.FeedPostOf(&t.Post), Rows: make([]api.TreeRow, len(t.Rows)), BranchID: t.Branch,
-		Previous: t.Previous, Next: t.Next, Unread: t.Unread, ReadUpTo: t.ReadUpTo, PageReadUpTo: t.PageReadUpTo,
-		MergedPosts: edge.PostsOf(t.MergedPosts)}
+	out := api.CommentTree{
+		Post:         edge.FeedPostOf(&t.Post),
+		Rows:         make([]api.TreeRow, len(t.Rows)),
+		BranchID:     t.Branch,
+		Previous:     t.Previous,
+		Next:         t.Next,
+		Unread:       t.Unread,
+		ReadUpTo:     t.ReadUpTo,
+		PageReadUpTo: t.PageReadUpTo,
+		MergedPosts:  edge.PostsOf(t.MergedPosts),
+	}
 	for i := range t.Rows {
 		out.Rows[i] = TreeRowOf(&t.Rows[i])
 	}

@@ -44,9 +44,21 @@ func (g *Handlers) createComment(c *edge.Call, post domain.ID, in *commentInput)
 	}
 	post = in.post
 	out := domain.Comment{
-		ID: made.ID, Post: post, Parent: in.Parent, Author: c.Byline(), Text: in.Text,
-		Content: domain.Content{Rev: 1, Moved: 1, Status: made.Status, CreatedAt: made.CreatedAt, Locale: in.Locale,
-			Format: in.Format, Space: c.Slug(), Images: in.attached},
+		ID:     made.ID,
+		Post:   post,
+		Parent: in.Parent,
+		Author: c.Byline(),
+		Text:   in.Text,
+		Content: domain.Content{
+			Rev:       1,
+			Moved:     1,
+			Status:    made.Status,
+			CreatedAt: made.CreatedAt,
+			Locale:    in.Locale,
+			Format:    in.Format,
+			Space:     c.Slug(),
+			Images:    in.attached,
+		},
 	}
 	c.SetPosition(made.Position)
 	c.SetLocation("/api/posts/"+post.String()+"/comments/", made.ID)
@@ -79,16 +91,32 @@ func (g *Handlers) reply(c *edge.Call, post domain.ID, in *commentInput) (domain
 	}
 	in.post = post
 	cmd := domain.CreateComment{
-		Meta: meta, ID: c.NewID(post.Slot(), meta), Post: post, Parent: in.Parent, Author: c.Author(), Text: in.Text,
-		Locale: in.Locale, Roles: c.Caller.Principal().Roles, Format: in.Format, Email: authorEmail(c),
+		Meta:        meta,
+		ID:          c.NewID(post.Slot(), meta),
+		Post:        post,
+		Parent:      in.Parent,
+		Author:      c.Author(),
+		Text:        in.Text,
+		Locale:      in.Locale,
+		Roles:       c.Caller.Principal().Roles,
+		Format:      in.Format,
+		Email:       authorEmail(c),
 		OnTopicLink: g.onTopicLink(c, post, in.Text),
 	}
-	cmd.Quotes, cmd.Attributions = g.verifyQuotes(c, &domain.Comment{Post: post, Parent: in.Parent, Author: cmd.Author,
-		Content: domain.Content{Format: in.Format}}, in.Text, earlierQuotes{})
+	cmd.Quotes, cmd.Attributions = g.verifyQuotes(c, &domain.Comment{
+		Post:    post,
+		Parent:  in.Parent,
+		Author:  cmd.Author,
+		Content: domain.Content{Format: in.Format},
+	}, in.Text, earlierQuotes{})
 	if cmd.AutoLockAt, cmd.Merged, err = g.admit(c, post); err != nil {
 		return domain.Created{}, err
 	}
-	item, err := g.attachNew(c, domain.ImageUse{Kind: domain.KindComment, Subject: cmd.ID, Post: post}, in.Images.Images())
+	item, err := g.attachNew(c, domain.ImageUse{
+		Kind:    domain.KindComment,
+		Subject: cmd.ID,
+		Post:    post,
+	}, in.Images.Images())
 	if err != nil {
 		return domain.Created{}, err
 	}
@@ -234,8 +262,12 @@ func (g *Handlers) EditComment(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	changed, err := g.reviseComment(c, &m, in.Images, domain.EditComment{Meta: meta, Text: *cmp.Or(in.Text, &m.Text),
-		IfMatch: match, Reason: in.Reason})
+	changed, err := g.reviseComment(c, &m, in.Images, domain.EditComment{
+		Meta:    meta,
+		Text:    *cmp.Or(in.Text, &m.Text),
+		IfMatch: match,
+		Reason:  in.Reason,
+	})
 	if err != nil {
 		return err
 	}
@@ -286,8 +318,13 @@ func (g *Handlers) DeleteComment(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	changed, err := g.deleteComment(c, domain.DeleteItem{Meta: meta, By: c.Caller.Principal(), ID: m.ID, IfMatch: match,
-		Reason: why})
+	changed, err := g.deleteComment(c, domain.DeleteItem{
+		Meta:    meta,
+		By:      c.Caller.Principal(),
+		ID:      m.ID,
+		IfMatch: match,
+		Reason:  why,
+	})
 	if err != nil {
 		return domain.Wrap("gateway.deleteComment", err)
 	}

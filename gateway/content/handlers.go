@@ -20,8 +20,13 @@ type Handlers struct {
 // New returns the handlers. It makes the shared posts and comments services resolve quotes.
 func New(w *web.Web) *Handlers {
 	memory := w.Config.MemoryLimit
-	g := &Handlers{Web: w, feed: newFeedCache(memory), viewersFeed: newFeedCache(memory), seed: maphash.MakeSeed(),
-		storedComments: w.Services.Comments}
+	g := &Handlers{
+		Web:            w,
+		feed:           newFeedCache(memory),
+		viewersFeed:    newFeedCache(memory),
+		seed:           maphash.MakeSeed(),
+		storedComments: w.Services.Comments,
+	}
 	if quotes := w.Services.Quotes; quotes != nil {
 		w.Services.Posts = resolvingPosts{w.Services.Posts, quotes}
 		w.Services.Comments = resolvingComments{w.Services.Comments, quotes}

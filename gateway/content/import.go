@@ -272,8 +272,15 @@ func (im *importer) comment(r *api.Row) (_ domain.ID, created bool, err error) {
 	if frozen, err := im.frozen(r, s); frozen || err != nil {
 		return s.id, false, err
 	}
-	cmd := domain.CreateComment{Meta: im.meta(), Text: r.Text, Import: true, Locale: r.Locale,
-		Standing: im.standing(r), Format: formatOf(r), ImportID: im.target.Import}
+	cmd := domain.CreateComment{
+		Meta:     im.meta(),
+		Text:     r.Text,
+		Import:   true,
+		Locale:   r.Locale,
+		Standing: im.standing(r),
+		Format:   formatOf(r),
+		ImportID: im.target.Import,
+	}
 	if cmd.Author, err = im.author(r); err != nil {
 		return domain.ID{}, false, err
 	}

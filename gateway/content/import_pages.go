@@ -31,8 +31,14 @@ func (im *importer) pageOf(link string) (page pageurl.Page, unshown string) {
 
 // attachment describes the page of a post's row. A post with a text of its own is a topic, and is never merged.
 func (im *importer) attachment(r *api.Row, post domain.ID) Attachment {
-	return Attachment{Space: im.target.slug(), Thread: post, URL: r.Link, Key: r.PageKey,
-		Separate: r.Separate || r.Body != r.Link, DryRun: im.target.DryRun}
+	return Attachment{
+		Space:    im.target.slug(),
+		Thread:   post,
+		URL:      r.Link,
+		Key:      r.PageKey,
+		Separate: r.Separate || r.Body != r.Link,
+		DryRun:   im.target.DryRun,
+	}
 }
 
 // emptyPageNeeded reports whether a page without comments needs a thread: the space must show the page, and no other
@@ -133,8 +139,12 @@ func (im *importer) lock(id domain.ID) (locked bool, err error) {
 	}
 	post, err := im.g.Services.Posts.Post(im.ctx, id)
 	if err == nil {
-		_, err = service.ChangeThread(im.ctx, domain.ChangeThread{Meta: im.meta(), Post: post.Ref(),
-			By: domain.Principal{ID: im.target.By, Roles: domain.RoleModerator}, Action: domain.LockThread})
+		_, err = service.ChangeThread(im.ctx, domain.ChangeThread{
+			Meta:   im.meta(),
+			Post:   post.Ref(),
+			By:     domain.Principal{ID: im.target.By, Roles: domain.RoleModerator},
+			Action: domain.LockThread,
+		})
 	}
 	return err == nil, domain.Wrap("content.lock", err)
 }

@@ -47,10 +47,19 @@ func (im *importer) storePost(r *api.Row, id domain.ID) (_ domain.ID, created bo
 		return id, isNew, nil
 	}
 	made, err := im.g.Services.Posts.CreatePost(im.ctx, domain.CreatePost{
-		Meta: im.meta(), ID: id, Author: author, Title: r.Title, Body: r.Body, Import: true,
-		Locale: r.Locale, Standing: im.standing(r), Format: formatOf(r), Space: im.target.slug(),
-		ImportID: im.target.Import, Embedded: r.Empty && im.g.HasFormat(domain.Format6),
-		Dated: cmp.Or(r.CreatedAt, im.at), // one time for all, so that merged posts keep their comments in order
+		Meta:     im.meta(),
+		ID:       id,
+		Author:   author,
+		Title:    r.Title,
+		Body:     r.Body,
+		Import:   true,
+		Locale:   r.Locale,
+		Standing: im.standing(r),
+		Format:   formatOf(r),
+		Space:    im.target.slug(),
+		ImportID: im.target.Import,
+		Embedded: r.Empty && im.g.HasFormat(domain.Format6),
+		Dated:    cmp.Or(r.CreatedAt, im.at), // one time for all, so that merged posts keep their comments in order
 	})
 	im.times.Store(made.ID, made.CreatedAt)
 	if made.Changed {

@@ -151,8 +151,11 @@ func (im *importer) run() error {
 	im.importRows("comment", im.comment)
 	err := im.count()
 	if im.busy {
-		return &domain.Error{Kind: domain.Unavailable, RetryAfter: 10 * time.Second,
-			Msg: "The server is too busy to import all rows. Send the same request again."}
+		return &domain.Error{
+			Kind:       domain.Unavailable,
+			RetryAfter: 10 * time.Second,
+			Msg:        "The server is too busy to import all rows. Send the same request again.",
+		}
 	}
 	return err
 }

@@ -142,7 +142,12 @@ func (im *importer) signUp(email, name string) (u domain.User, created bool, err
 		return found.User, false, err
 	}
 	u, err = im.g.Services.Users.SignUp(im.ctx, domain.SignUp{
-		Meta: im.meta(), ID: id, Email: email, Name: name, Roles: domain.RoleUser, Existing: true,
+		Meta:     im.meta(),
+		ID:       id,
+		Email:    email,
+		Name:     name,
+		Roles:    domain.RoleUser,
+		Existing: true,
 		ImportID: im.target.Import,
 	})
 	if created = u.ID == id && !u.Removed; created {

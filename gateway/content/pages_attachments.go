@@ -24,8 +24,11 @@ func (f imageFields) Shown() bool { return f.CanUpload || len(f.List) > 0 }
 func (f imageFields) Empty() imageFields { return imageFields{CanUpload: f.CanUpload, Space: f.Space} }
 
 func newImageFields(c *edge.Call, refs *api.AttachmentRefs) imageFields {
-	return imageFields{List: refs.All(), CanUpload: c.OffersImageUploads(c.Space),
-		Space: cmp.Or(c.Slug(), edge.FirstSpaceName)}
+	return imageFields{
+		List:      refs.All(),
+		CanUpload: c.OffersImageUploads(c.Space),
+		Space:     cmp.Or(c.Slug(), edge.FirstSpaceName),
+	}
 }
 
 // assets adds what the fields need to a page's assets.

@@ -81,8 +81,13 @@ func (g *Handlers) showRemoval(c *edge.Call, status int, r *removalView, f *web.
 		return err
 	}
 
-	return g.Render(c, status, "delete.html", web.View{Title: r.title(), Tab: "feed", Errors: f, Data: r,
-		Ground: web.GroundChoiceFor(c, noticed)})
+	return g.Render(c, status, "delete.html", web.View{
+		Title:  r.title(),
+		Tab:    "feed",
+		Errors: f,
+		Data:   r,
+		Ground: web.GroundChoiceFor(c, noticed),
+	})
 }
 
 // readRemovalForm parses the confirmation form. A moderator must give a reason, which the author sees.
@@ -127,7 +132,10 @@ func (g *Handlers) RemovePost(c *edge.Call) error {
 	}
 	if err != nil {
 		err = domain.Wrap("gateway.removePost", err)
-		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showRemoval(c, status, r, f) })
+		return g.RedisplayForm(c, err, func(status int,
+			f *web.FormErrors) error {
+			return g.showRemoval(c, status, r, f)
+		})
 	}
 	c.SetPosition(done.Position)
 	if c.Outsider {
@@ -151,7 +159,10 @@ func (g *Handlers) RemoveComment(c *edge.Call) error {
 	}
 	if err != nil {
 		err = domain.Wrap("gateway.removeComment", err)
-		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showRemoval(c, status, r, f) })
+		return g.RedisplayForm(c, err, func(status int,
+			f *web.FormErrors) error {
+			return g.showRemoval(c, status, r, f)
+		})
 	}
 	c.SetPosition(done.Position)
 	if c.Outsider {

@@ -43,8 +43,14 @@ func (g *Handlers) searchResults(c *edge.Call, hits []domain.SearchHit, spaces [
 		p := hit.Post
 		m := hit.Comment
 		if p != nil {
-			results[i] = searchResult{Content: &p.Content, Author: p.Author, URL: "/posts/" + p.ID.String(), Title: p.Title,
-				Text: p.Body, Tags: p.Tags}
+			results[i] = searchResult{
+				Content: &p.Content,
+				Author:  p.Author,
+				URL:     "/posts/" + p.ID.String(),
+				Title:   p.Title,
+				Text:    p.Body,
+				Tags:    p.Tags,
+			}
 		} else {
 			if roots[m.Post] == nil { // after an error, the result has no title
 				root := g.ThreadOf(m.Post).Root
@@ -52,8 +58,14 @@ func (g *Handlers) searchResults(c *edge.Call, hits []domain.SearchHit, spaces [
 				roots[m.Post] = &thread.Post.Post
 			}
 			p = roots[m.Post]
-			results[i] = searchResult{Content: &m.Content, Author: m.Author, URL: web.LinkToComment(m.Post, m.ID),
-				Title: p.Title, Text: m.Text, IsComment: true}
+			results[i] = searchResult{
+				Content:   &m.Content,
+				Author:    m.Author,
+				URL:       web.LinkToComment(m.Post, m.ID),
+				Title:     p.Title,
+				Text:      m.Text,
+				IsComment: true,
+			}
 		}
 		results[i].In = g.labelIn(spaces, hit.Space(), p.Category)
 	}
@@ -185,8 +197,12 @@ func (g *Handlers) SimilarTopics(c *edge.Call, f *edge.Form) error {
 		return err
 	}
 	title := f.Get("title")
-	filter := domain.SearchFilter{Text: strings.ToValidUTF8(title[:min(len(title), domain.MaxSearch)], ""),
-		Kind: domain.KindPost, Order: domain.SearchSimilar, Language: g.LanguageOf(c)}
+	filter := domain.SearchFilter{
+		Text:     strings.ToValidUTF8(title[:min(len(title), domain.MaxSearch)], ""),
+		Kind:     domain.KindPost,
+		Order:    domain.SearchSimilar,
+		Language: g.LanguageOf(c),
+	}
 	found, err := g.Services.Forum.FindAcross(c.Context(), scope, filter, domain.Page{Limit: maxSimilarTopics})
 	if err != nil {
 		return domain.Wrap("gateway.SimilarTopics", err)

@@ -65,8 +65,13 @@ func (g *Handlers) categoryRows(c *edge.Call) ([]categoryRow, error) {
 			categoryRow{spaceLabel: categoryLabel(category), Description: category.Description, Public: true})
 	}
 	for i, label := range spaceLabels(spaces) { // which sorts the spaces
-		rows = append(rows, categoryRow{spaceLabel: label, Description: spaces[i].Description, Public: spaces[i].Public,
-			Role: roles[label.Slug].SpaceRole(), Separate: true})
+		rows = append(rows, categoryRow{
+			spaceLabel:  label,
+			Description: spaces[i].Description,
+			Public:      spaces[i].Public,
+			Role:        roles[label.Slug].SpaceRole(),
+			Separate:    true,
+		})
 	}
 	return rows, nil
 }

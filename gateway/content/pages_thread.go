@@ -80,7 +80,11 @@ func (t *threadView) Heading() []web.Fragment {
 
 // Orders is for the template.
 func (t commentsHeading) Orders() (links []sortLink) {
-	for i, label := range [...]string{domain.OldestFirst: "Oldest", domain.NewestFirst: "Newest", domain.TopFirst: "Top"} {
+	for i, label := range [...]string{
+		domain.OldestFirst: "Oldest",
+		domain.NewestFirst: "Newest",
+		domain.TopFirst:    "Top",
+	} {
 		if order := domain.CommentOrder(i); order != domain.TopFirst || t.Interactive {
 			links = append(links,
 				sortLink{label, "/posts/" + t.Post.String() + "?sort=" + order.String() + "#comments", order == t.Order})
@@ -120,15 +124,24 @@ func (g *Handlers) showPost(c *edge.Call, status int, sent *commentInput, f *web
 		return err
 	}
 	out.setComposer(parent, sent)
-	if quoted, err := domain.ParseID(string(c.QueryArgs().Peek("quote"))); err == nil && sent == nil && c.Caller != nil {
+	if quoted, err := domain.ParseID(string(c.QueryArgs().Peek("quote"))); err == nil && sent == nil &&
+		c.Caller != nil {
 		out.Text, _ = g.quote(c, quoted, "") // the composer stays empty if the item is gone
 	}
 	out.setLinks(c, &page)
 	if !c.QueryArgs().Has("background") { // a live update in a hidden tab
 		g.MarkRead(c, &page)
 	}
-	v := web.View{Title: out.Post.Title, Quoted: true, Tab: "feed", Errors: f, Assets: out.assets(c),
-		Next: commentsURL(id, page.Next), Post: &page.Post, Data: out}
+	v := web.View{
+		Title:  out.Post.Title,
+		Quoted: true,
+		Tab:    "feed",
+		Errors: f,
+		Assets: out.assets(c),
+		Next:   commentsURL(id, page.Next),
+		Post:   &page.Post,
+		Data:   out,
+	}
 	return g.Render(c, status, "post.html", v)
 }
 
@@ -158,14 +171,25 @@ func replyTarget(c *edge.Call, sent *commentInput) (domain.ID, error) {
 func (g *Handlers) newThreadView(c *edge.Call, page *domain.TreePage, linked domain.ID) (*threadView, error) {
 	post := &page.Post.Post
 	viewer := c.Viewer()
-	shared := controls{SignedIn: c.Caller != nil, Suspended: c.Restricted(domain.SanctionBan),
-		Interactive: g.HasFormat(domain.Format6), Markdown: c.PageTextFormat() == domain.Markdown,
+	shared := controls{
+		SignedIn:    c.Caller != nil,
+		Suspended:   c.Restricted(domain.SanctionBan),
+		Interactive: g.HasFormat(domain.Format6),
+		Markdown:    c.PageTextFormat() == domain.Markdown,
 		CanBookmark: c.Caller != nil && g.HasFormat(domain.Format8),
 		CanReply: !c.Restricted(domain.SanctionMute) && (c.Caller == nil || c.Caller.Approval == "") &&
-			(viewer.Moderates || !post.Locked())}
-	t := &threadView{openingPost: g.newOpeningPost(c, post, shared),
-		Comments: page.Post.Comments, ActiveAt: page.Post.ActiveAt, Order: page.Order, Format: c.PageTextFormat(),
-		CanFollow: c.Caller != nil && g.CanFollow(), Mentions: g.mentionsURL(c), Images: newImageFields(c, nil)}
+			(viewer.Moderates || !post.Locked()),
+	}
+	t := &threadView{
+		openingPost: g.newOpeningPost(c, post, shared),
+		Comments:    page.Post.Comments,
+		ActiveAt:    page.Post.ActiveAt,
+		Order:       page.Order,
+		Format:      c.PageTextFormat(),
+		CanFollow:   c.Caller != nil && g.CanFollow(),
+		Mentions:    g.mentionsURL(c),
+		Images:      newImageFields(c, nil),
+	}
 	for i := range page.MergedPosts {
 		t.merged = append(t.merged, g.newOpeningPost(c, &page.MergedPosts[i], shared))
 		t.merged[i].Merged = true

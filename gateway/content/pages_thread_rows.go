@@ -84,8 +84,13 @@ func (g *Handlers) nameEditor(c *edge.Call, item *domain.Content) {
 
 func (g *Handlers) newOpeningPost(c *edge.Call, post *domain.Post, shared controls) openingPost {
 	g.nameEditor(c, &post.Content)
-	return openingPost{Post: *post, controls: shared.over(c.Viewer(), post.Author.ID), Moderates: c.Viewer().Moderates,
-		Renames: g.RenamesIn(c.Context(), &post.Content, post.Body), In: g.labelIn(nil, post.Space, post.Category)}
+	return openingPost{
+		Post:      *post,
+		controls:  shared.over(c.Viewer(), post.Author.ID),
+		Moderates: c.Viewer().Moderates,
+		Renames:   g.RenamesIn(c.Context(), &post.Content, post.Body),
+		In:        g.labelIn(nil, post.Space, post.Category),
+	}
 }
 
 // Amended describes a moderator's edit of the post, or returns nil if there is none to show.
@@ -94,8 +99,15 @@ func (p *openingPost) Amended() *amended { return amendedOf(&p.Post.Content, p.c
 // Actions is for the template.
 func (p *openingPost) Actions() *itemActions {
 	path := "/posts/" + p.Post.ID.String()
-	a := &itemActions{controls: p.controls, Content: &p.Post.Content, Path: path, Permalink: path, ReturnPath: path,
-		AuthorID: p.Post.Author.ID, PostID: p.Post.ID}
+	a := &itemActions{
+		controls:   p.controls,
+		Content:    &p.Post.Content,
+		Path:       path,
+		Permalink:  path,
+		ReturnPath: path,
+		AuthorID:   p.Post.Author.ID,
+		PostID:     p.Post.ID,
+	}
 	if p.Merged {
 		a.Permalink += "#p-" + p.Post.ID.String()
 	} else if p.Moderates && p.Interactive && p.Post.Visible() {
@@ -105,8 +117,12 @@ func (p *openingPost) Actions() *itemActions {
 }
 
 func (p *openingPost) fragment() web.Fragment {
-	f := web.Fragment{Template: "opening", Data: p, Time: p.Post.CreatedAt,
-		Bytes: len(p.Post.Body) + len(p.Post.ShownBody) + len(p.Post.Reason)}
+	f := web.Fragment{
+		Template: "opening",
+		Data:     p,
+		Time:     p.Post.CreatedAt,
+		Bytes:    len(p.Post.Body) + len(p.Post.ShownBody) + len(p.Post.Reason),
+	}
 	if p.Merged {
 		f.Template = "mergedpost"
 	}
@@ -167,8 +183,16 @@ func (t *threadComment) Actions() *itemActions {
 	returnPath, _, _ := strings.Cut(permalink, "#")
 	post, _, _ := strings.Cut(permalink, "?")
 
-	return &itemActions{controls: t.controls, Content: &t.Content, Path: post + "/comments/" + t.ID.String(),
-		Permalink: permalink, ReturnPath: returnPath, PostID: t.Post, CommentID: t.ID, AuthorID: t.Author.ID}
+	return &itemActions{
+		controls:   t.controls,
+		Content:    &t.Content,
+		Path:       post + "/comments/" + t.ID.String(),
+		Permalink:  permalink,
+		ReturnPath: returnPath,
+		PostID:     t.Post,
+		CommentID:  t.ID,
+		AuthorID:   t.Author.ID,
+	}
 }
 
 func hasImages(c *domain.Content) bool { return c.Images != nil || c.ShownImages != nil }
@@ -180,8 +204,11 @@ func cachedComment(r *web.Renderer, c *threadComment) templ.Component {
 	}
 
 	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
-		key := web.FragmentKey[threadComment]{Input: *c, Time: c.CreatedAt,
-			Bytes: len(c.Text) + len(c.ShownText) + len(c.Reason) + len(c.Topic)}
+		key := web.FragmentKey[threadComment]{
+			Input: *c,
+			Time:  c.CreatedAt,
+			Bytes: len(c.Text) + len(c.ShownText) + len(c.Reason) + len(c.Topic),
+		}
 		return web.WriteCached(ctx, w, r, key, commentArticle(r, c))
 	})
 }
@@ -193,8 +220,14 @@ func nest(rows []domain.TreeRow) []threadComment {
 
 	for i := range rows {
 		r := &rows[i]
-		out[i] = threadComment{Comment: r.Comment, Replies: r.Replies, More: r.More, Cursor: r.Cursor,
-			Placeholder: r.Placeholder, Unread: r.Unread}
+		out[i] = threadComment{
+			Comment:     r.Comment,
+			Replies:     r.Replies,
+			More:        r.More,
+			Cursor:      r.Cursor,
+			Placeholder: r.Placeholder,
+			Unread:      r.Unread,
+		}
 		out[i].Mentions = nil // the pointer differs in every request, so the cache key would never match
 
 		ancestors = ancestors[:min(r.Depth, len(ancestors))]

@@ -108,9 +108,16 @@ func (g *Handlers) FeedPage(c *edge.Call) error {
 	cursor, _ := c.Query("cursor")
 	category, _ := c.CategoryInQuery()
 	tag, _, _ := tagFilter(c) // topics has checked all three
-	out := topicsView{Topics: make([]topicRow, len(page.Topics)), Spaces: spaces, Active: active, Tag: tag,
-		Category: category, Place: placeKey(c.Slug(), category.Slug), NewURL: "/new" + web.InSpace(c.Slug()),
-		Sample: g.sampleOffer(c, len(page.Topics) == 0 && cursor == "" && tag == "" && category.Slug == "")}
+	out := topicsView{
+		Topics:   make([]topicRow, len(page.Topics)),
+		Spaces:   spaces,
+		Active:   active,
+		Tag:      tag,
+		Category: category,
+		Place:    placeKey(c.Slug(), category.Slug),
+		NewURL:   "/new" + web.InSpace(c.Slug()),
+		Sample:   g.sampleOffer(c, len(page.Topics) == 0 && cursor == "" && tag == "" && category.Slug == ""),
+	}
 	if c.Space == nil {
 		out.Categories = categoryLabels(g.Categories())
 	}

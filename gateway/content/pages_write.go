@@ -45,8 +45,13 @@ func (g *Handlers) showWriting(c *edge.Call, status int, title string, w *editor
 	w.HasTags = !w.Comment && g.HasFormat(domain.Format7)
 	w.CanRetag = w.HasTags && w.Author != "" && g.HasFormat(domain.Format8)
 	return g.Render(c, status, "write.html",
-		web.View{Title: title, Tab: "feed", Errors: f, Assets: w.Images.assets([]string{"forum.css", "composer.js"}),
-			Data: w})
+		web.View{
+			Title:  title,
+			Tab:    "feed",
+			Errors: f,
+			Assets: w.Images.assets([]string{"forum.css", "composer.js"}),
+			Data:   w,
+		})
 }
 
 // preview renders the text if the form requests a preview, and otherwise returns nil. After a preview, the browser
@@ -85,8 +90,17 @@ func (g *Handlers) NewPostPage(c *edge.Call) error {
 }
 
 func (g *Handlers) showNewPost(c *edge.Call, status int, in postInput, f *web.FormErrors, seen *web.Written) error {
-	w := editorView{Action: "/new" + web.InSpace(c.Slug()), Back: web.LinkToSpace(c.Slug()), New: true, Title: in.Title,
-		Text: in.Body, Tags: joinTags(in.Tags), Format: c.PageTextFormat(), Preview: seen, Images: newImageFields(c, in.Images)}
+	w := editorView{
+		Action:  "/new" + web.InSpace(c.Slug()),
+		Back:    web.LinkToSpace(c.Slug()),
+		New:     true,
+		Title:   in.Title,
+		Text:    in.Body,
+		Tags:    joinTags(in.Tags),
+		Format:  c.PageTextFormat(),
+		Preview: seen,
+		Images:  newImageFields(c, in.Images),
+	}
 	if len(c.QueryArgs().Peek("space")) == 0 {
 		picker, err := spacesForNewPost(c)
 		if err != nil {
@@ -111,7 +125,12 @@ func (g *Handlers) showNewPost(c *edge.Call, status int, in postInput, f *web.Fo
 }
 
 func (g *Handlers) NewPost(c *edge.Call, f *edge.Form) (err error) {
-	in := postInput{Title: f.Get("title"), Body: f.Get("body"), Format: c.PageTextFormat(), Tags: splitTags(f.Get("tags"))}
+	in := postInput{
+		Title:  f.Get("title"),
+		Body:   f.Get("body"),
+		Format: c.PageTextFormat(),
+		Tags:   splitTags(f.Get("tags")),
+	}
 	in.Space, in.Category = parsePlaceKey(f.Get("space"))
 	if len(f.Images) > 0 && c.SelectSpace(in.Space) != nil { // publish reports why
 		f.Images = nil
@@ -124,7 +143,10 @@ func (g *Handlers) NewPost(c *edge.Call, f *edge.Form) (err error) {
 		made, err = g.publish(c, &in)
 	}
 	if err != nil {
-		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showNewPost(c, status, in, f, nil) })
+		return g.RedisplayForm(c, err, func(status int,
+			f *web.FormErrors) error {
+			return g.showNewPost(c, status, in, f, nil)
+		})
 	}
 	c.SetPosition(made.Position)
 	return web.RedirectWithFlash(c, "/posts/"+made.ID.String(), "posted")
@@ -151,7 +173,10 @@ func (g *Handlers) NewComment(c *edge.Call) error {
 		made, err = g.reply(c, post, &in)
 	}
 	if err != nil {
-		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showPost(c, status, &in, f) })
+		return g.RedisplayForm(c, err, func(status int,
+			f *web.FormErrors) error {
+			return g.showPost(c, status, &in, f)
+		})
 	}
 	c.SetPosition(made.Position)
 	id := made.ID.String()
@@ -187,9 +212,16 @@ func (g *Handlers) EditPostPage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	return g.showEditPost(c, http.StatusOK, &editorView{Title: p.Title, Text: p.Body, Version: p.Moved,
-		Tags: joinTags(p.Tags.List()), Author: otherAuthor(c, p.Author), Format: p.Format,
-		Images: newImageFields(c, refsOf(p.Images)), Unpublished: p.Status != domain.Approved}, nil)
+	return g.showEditPost(c, http.StatusOK, &editorView{
+		Title:       p.Title,
+		Text:        p.Body,
+		Version:     p.Moved,
+		Tags:        joinTags(p.Tags.List()),
+		Author:      otherAuthor(c, p.Author),
+		Format:      p.Format,
+		Images:      newImageFields(c, refsOf(p.Images)),
+		Unpublished: p.Status != domain.Approved,
+	}, nil)
 }
 
 func (g *Handlers) showEditPost(c *edge.Call, status int, w *editorView, f *web.FormErrors) error {
@@ -219,8 +251,15 @@ func (g *Handlers) ChangePost(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	w := editorView{Title: f.Get("title"), Text: f.Get("body"), Author: otherAuthor(c, p.Author), Reason: f.Get("reason"),
-		Format: p.Format, Tags: f.Get("tags"), Unpublished: p.Status != domain.Approved}
+	w := editorView{
+		Title:       f.Get("title"),
+		Text:        f.Get("body"),
+		Author:      otherAuthor(c, p.Author),
+		Reason:      f.Get("reason"),
+		Format:      p.Format,
+		Tags:        f.Get("tags"),
+		Unpublished: p.Status != domain.Approved,
+	}
 	meta, images, err := w.readEdit(c, f, p.Images)
 	if err == nil && (w.Preview != nil || onlyUploads(c, f)) {
 		return g.showEditPost(c, http.StatusOK, &w, nil)
@@ -230,7 +269,10 @@ func (g *Handlers) ChangePost(c *edge.Call) error {
 		changed, err = g.revisePost(c, &p, &w, meta, images)
 	}
 	if err != nil {
-		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showEditPost(c, status, &w, f) })
+		return g.RedisplayForm(c, err, func(status int,
+			f *web.FormErrors) error {
+			return g.showEditPost(c, status, &w, f)
+		})
 	}
 	c.SetPosition(changed.Position)
 	return web.RedirectWithFlash(c, "/posts/"+p.ID.String(), "edited")
@@ -250,8 +292,17 @@ func (g *Handlers) revisePost(c *edge.Call, p *domain.Post, w *editorView, meta 
 	if err = cmp.Or(domain.CheckPostWithImages(edit.Title, edit.Text, edit.Images), err); err != nil {
 		return changed, err
 	}
-	cmd := domain.EditPost{Meta: meta, By: c.Caller.Principal(), ID: p.ID, Title: w.Title, Body: w.Text,
-		IfMatch: w.Version, Reason: w.Reason, Email: authorEmail(c), Tags: &tags}
+	cmd := domain.EditPost{
+		Meta:    meta,
+		By:      c.Caller.Principal(),
+		ID:      p.ID,
+		Title:   w.Title,
+		Body:    w.Text,
+		IfMatch: w.Version,
+		Reason:  w.Reason,
+		Email:   authorEmail(c),
+		Tags:    &tags,
+	}
 	if cmd.Images, err = g.attachEdited(c, editedPost(p), images); err == nil {
 		changed, err = g.editPost(c, cmd)
 	}
@@ -289,8 +340,14 @@ func (g *Handlers) EditCommentPage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	return g.showEditComment(c, http.StatusOK, &editorView{Text: m.Text, Version: m.Moved, Author: otherAuthor(c, m.Author),
-		Format: m.Format, Images: newImageFields(c, refsOf(m.Images)), Unpublished: m.Status != domain.Approved}, nil)
+	return g.showEditComment(c, http.StatusOK, &editorView{
+		Text:        m.Text,
+		Version:     m.Moved,
+		Author:      otherAuthor(c, m.Author),
+		Format:      m.Format,
+		Images:      newImageFields(c, refsOf(m.Images)),
+		Unpublished: m.Status != domain.Approved,
+	}, nil)
 }
 
 func (g *Handlers) showEditComment(c *edge.Call, status int, w *editorView, f *web.FormErrors) error {
@@ -317,8 +374,13 @@ func (g *Handlers) ChangeComment(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	w := editorView{Text: f.Get("text"), Author: otherAuthor(c, m.Author), Reason: f.Get("reason"),
-		Format: m.Format, Unpublished: m.Status != domain.Approved}
+	w := editorView{
+		Text:        f.Get("text"),
+		Author:      otherAuthor(c, m.Author),
+		Reason:      f.Get("reason"),
+		Format:      m.Format,
+		Unpublished: m.Status != domain.Approved,
+	}
 	meta, images, err := w.readEdit(c, f, m.Images)
 	if err == nil && (w.Preview != nil || onlyUploads(c, f)) {
 		return g.showEditComment(c, http.StatusOK, &w, nil)
@@ -332,7 +394,10 @@ func (g *Handlers) ChangeComment(c *edge.Call) error {
 			domain.EditComment{Meta: meta, Text: w.Text, IfMatch: w.Version, Reason: w.Reason})
 	}
 	if err != nil {
-		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showEditComment(c, status, &w, f) })
+		return g.RedisplayForm(c, err, func(status int,
+			f *web.FormErrors) error {
+			return g.showEditComment(c, status, &w, f)
+		})
 	}
 	c.SetPosition(changed.Position)
 	return web.RedirectWithFlash(c, web.LinkToComment(m.Post, m.ID), "edited")

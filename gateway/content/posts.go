@@ -35,10 +35,22 @@ func (g *Handlers) CreatePost(c *edge.Call) error {
 		return err
 	}
 	p := domain.Post{
-		ID: made.ID, Author: c.Byline(), Title: in.Title, Body: in.Body, Tags: domain.Tags(strings.Join(in.Tags, " ")),
+		ID:       made.ID,
+		Author:   c.Byline(),
+		Title:    in.Title,
+		Body:     in.Body,
+		Tags:     domain.Tags(strings.Join(in.Tags, " ")),
 		Category: in.Category,
-		Content: domain.Content{Rev: 1, Moved: 1, Status: made.Status, CreatedAt: made.CreatedAt, Locale: in.Locale,
-			Format: in.Format, Space: c.Slug(), Images: in.attached},
+		Content: domain.Content{
+			Rev:       1,
+			Moved:     1,
+			Status:    made.Status,
+			CreatedAt: made.CreatedAt,
+			Locale:    in.Locale,
+			Format:    in.Format,
+			Space:     c.Slug(),
+			Images:    in.attached,
+		},
 	}
 	c.SetPosition(made.Position)
 	c.SetLocation("/api/posts/", made.ID)
@@ -79,9 +91,19 @@ func (g *Handlers) publish(c *edge.Call, in *postInput) (domain.Created, error) 
 	if err := c.ChargeSpace(1); err != nil {
 		return domain.Created{}, err
 	}
-	return g.sendNewPost(c, in, domain.CreatePost{Meta: meta, Author: c.Author(), Title: in.Title, Body: in.Body,
-		Locale: in.Locale, Roles: c.Caller.Principal().Roles, Format: in.Format, Space: c.Slug(),
-		Email: authorEmail(c), Tags: tags, Category: in.Category})
+	return g.sendNewPost(c, in, domain.CreatePost{
+		Meta:     meta,
+		Author:   c.Author(),
+		Title:    in.Title,
+		Body:     in.Body,
+		Locale:   in.Locale,
+		Roles:    c.Caller.Principal().Roles,
+		Format:   in.Format,
+		Space:    c.Slug(),
+		Email:    authorEmail(c),
+		Tags:     tags,
+		Category: in.Category,
+	})
 }
 
 // sendNewPost gives a command its ID and the input's images, and sends it.
@@ -186,8 +208,14 @@ func (g *Handlers) EditPost(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	cmd := domain.EditPost{Meta: meta, By: c.Caller.Principal(), ID: id, IfMatch: match, Reason: in.Reason,
-		Email: authorEmail(c)}
+	cmd := domain.EditPost{
+		Meta:    meta,
+		By:      c.Caller.Principal(),
+		ID:      id,
+		IfMatch: match,
+		Reason:  in.Reason,
+		Email:   authorEmail(c),
+	}
 	if cmd.Tags, err = editedTags(in.Tags); err != nil {
 		return err
 	}
@@ -252,8 +280,13 @@ func (g *Handlers) DeletePost(c *edge.Call) error {
 			return cmp.Or(err, edge.NotFound())
 		}
 	}
-	changed, err := g.deletePost(c, domain.DeleteItem{Meta: meta, By: c.Caller.Principal(), ID: id, IfMatch: match,
-		Reason: why})
+	changed, err := g.deletePost(c, domain.DeleteItem{
+		Meta:    meta,
+		By:      c.Caller.Principal(),
+		ID:      id,
+		IfMatch: match,
+		Reason:  why,
+	})
 	if err != nil {
 		return domain.Wrap("gateway.deletePost", err)
 	}

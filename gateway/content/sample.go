@@ -83,9 +83,17 @@ func (g *Handlers) loadSample(c *edge.Call, s sampleSet) error {
 			return err
 		}
 		at = at.Add(sampleInterval)
-		made, err := g.Services.Posts.CreatePost(c.Context(), domain.CreatePost{Meta: freshMeta(c.At), ID: s.post(i),
-			Author: author, Title: t.title, Body: t.body, Format: c.PageTextFormat(), Dated: at, Import: true,
-			Standing: &domain.Standing{By: c.Caller.User, Status: domain.Approved}})
+		made, err := g.Services.Posts.CreatePost(c.Context(), domain.CreatePost{
+			Meta:     freshMeta(c.At),
+			ID:       s.post(i),
+			Author:   author,
+			Title:    t.title,
+			Body:     t.body,
+			Format:   c.PageTextFormat(),
+			Dated:    at,
+			Import:   true,
+			Standing: &domain.Standing{By: c.Caller.User, Status: domain.Approved},
+		})
 		for n := 0; n < len(t.comments) && err == nil; n++ {
 			at = at.Add(sampleInterval)
 			err = g.loadSampleComment(c, s, i, n, at)
@@ -103,8 +111,15 @@ func (g *Handlers) loadSample(c *edge.Call, s sampleSet) error {
 
 func (g *Handlers) loadSampleComment(c *edge.Call, s sampleSet, thread, n int, at time.Time) (err error) {
 	m := &sampleThreads[thread].comments[n]
-	cmd := domain.CreateComment{Meta: freshMeta(c.At), ID: s.comment(thread, n), Post: s.post(thread), Text: m.text,
-		Format: c.PageTextFormat(), Dated: at, Import: true}
+	cmd := domain.CreateComment{
+		Meta:   freshMeta(c.At),
+		ID:     s.comment(thread, n),
+		Post:   s.post(thread),
+		Text:   m.text,
+		Format: c.PageTextFormat(),
+		Dated:  at,
+		Import: true,
+	}
 	if m.parent > 0 {
 		cmd.Parent = s.comment(thread, m.parent-1)
 	}
@@ -132,7 +147,12 @@ func (g *Handlers) decorateSample(c *edge.Call, s sampleSet, thread int) error {
 	if err != nil {
 		return err
 	}
-	cmd := domain.ChangeThread{Meta: freshMeta(c.At), By: c.Caller.Principal(), Post: stored.Ref(), Action: domain.PinThread}
+	cmd := domain.ChangeThread{
+		Meta:   freshMeta(c.At),
+		By:     c.Caller.Principal(),
+		Post:   stored.Ref(),
+		Action: domain.PinThread,
+	}
 	if t.locked {
 		cmd.Action = domain.LockThread
 	}
@@ -148,7 +168,12 @@ func (g *Handlers) likeSample(c *edge.Call, like domain.Like, n int) error {
 			return err
 		}
 		like.User = member.ID
-		if _, err := g.sendLike(c, domain.SetLike{Meta: freshMeta(c.At), Like: like, Liked: true, Import: true}); err != nil {
+		if _, err := g.sendLike(c, domain.SetLike{
+			Meta:   freshMeta(c.At),
+			Like:   like,
+			Liked:  true,
+			Import: true,
+		}); err != nil {
 			return err
 		}
 	}
@@ -165,8 +190,15 @@ func (g *Handlers) sampleAuthor(c *edge.Call, name string) (domain.Author, error
 	if err != nil {
 		return domain.Author{}, err
 	}
-	u, err := g.Services.Users.SignUp(c.Context(), domain.SignUp{Meta: freshMeta(c.At), ID: id, Email: sampleEmail(name),
-		Name: name, PasswordHash: samplePasswordHash, Roles: domain.RoleUser, Existing: true})
+	u, err := g.Services.Users.SignUp(c.Context(), domain.SignUp{
+		Meta:         freshMeta(c.At),
+		ID:           id,
+		Email:        sampleEmail(name),
+		Name:         name,
+		PasswordHash: samplePasswordHash,
+		Roles:        domain.RoleUser,
+		Existing:     true,
+	})
 	return domain.Author{ID: u.ID, Name: u.Name}, err
 }
 
@@ -234,6 +266,10 @@ func (g *Handlers) removeSampleAuthor(c *edge.Call, id domain.ID) error {
 
 // deletionByAuthor deletes an item in its author's name. In the operator's name it would be rejected and stay stored.
 func deletionByAuthor(c *edge.Call, item, author domain.ID) domain.DeleteItem {
-	return domain.DeleteItem{Meta: freshMeta(c.At), ID: item, By: domain.Principal{ID: author, Roles: domain.RoleUser},
-		IfMatch: domain.AnyMatch}
+	return domain.DeleteItem{
+		Meta:    freshMeta(c.At),
+		ID:      item,
+		By:      domain.Principal{ID: author, Roles: domain.RoleUser},
+		IfMatch: domain.AnyMatch,
+	}
 }

@@ -15,8 +15,11 @@ type search struct {
 	url.Values // the URL's parameters, without pagination
 }
 
-var searchOrders = map[string]domain.SearchOrder{"newest": domain.SearchNewest, "relevance": domain.SearchRelevance,
-	"similar": domain.SearchSimilar}
+var searchOrders = map[string]domain.SearchOrder{
+	"newest":    domain.SearchNewest,
+	"relevance": domain.SearchRelevance,
+	"similar":   domain.SearchSimilar,
+}
 
 // searchOf reads ?q=, category=, author=, kind=, status= and sort=.
 func (g *Handlers) searchOf(c *edge.Call, defaultOrder domain.SearchOrder) (s search, err error) {

@@ -92,7 +92,13 @@ func (g *Handlers) reject(c *edge.Call, cmd *domain.DeleteItem, t domain.OpenTic
 	if err != nil {
 		return domain.Position{}, err
 	}
-	done, err := g.Services.Tickets.DecideTicket(c.Context(), domain.DecideTicket{Meta: step("take down"), By: cmd.By,
-		ID: opened.Ticket.ID, Outcome: domain.OutcomeReject, Note: cmd.Reason, IfMatch: domain.AnyMatch})
+	done, err := g.Services.Tickets.DecideTicket(c.Context(), domain.DecideTicket{
+		Meta:    step("take down"),
+		By:      cmd.By,
+		ID:      opened.Ticket.ID,
+		Outcome: domain.OutcomeReject,
+		Note:    cmd.Reason,
+		IfMatch: domain.AnyMatch,
+	})
 	return done.Position, err
 }

@@ -164,7 +164,11 @@ func (g *Handlers) ReadNotices(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	pos, err := g.Services.Users.ReadNotices(c.Context(), domain.ReadNotices{Meta: meta, User: c.Caller.User, UpTo: in.UpTo.UTC().Truncate(time.Millisecond)})
+	pos, err := g.Services.Users.ReadNotices(c.Context(), domain.ReadNotices{
+		Meta: meta,
+		User: c.Caller.User,
+		UpTo: in.UpTo.UTC().Truncate(time.Millisecond),
+	})
 	if err != nil {
 		return domain.Wrap("gateway.readNotices", err)
 	}

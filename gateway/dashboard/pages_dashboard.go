@@ -70,9 +70,15 @@ func (g *Handlers) DashboardPage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	out := dashboard{Posts: posts.Posts, Comments: comments, Tickets: web.OwnTickets(c, &tickets),
-		Notices: web.NoticeViews(c, notices.Notices), Unread: notices.Unread,
-		Verified: c.Caller.Verified, CanMail: g.account.CanMail() && account.HasMailbox(c.Caller.Email)}
+	out := dashboard{
+		Posts:    posts.Posts,
+		Comments: comments,
+		Tickets:  web.OwnTickets(c, &tickets),
+		Notices:  web.NoticeViews(c, notices.Notices),
+		Unread:   notices.Unread,
+		Verified: c.Caller.Verified,
+		CanMail:  g.account.CanMail() && account.HasMailbox(c.Caller.Email),
+	}
 	if out.Waits, err = g.queueCounts(c); err != nil {
 		return err
 	}
@@ -92,9 +98,16 @@ func (g *Handlers) NoticesPage(c *edge.Call) error {
 		g.markListRead(c, found.Notices[0].At) == nil {
 		found.Unread = 0 // the entries keep their "new" label on this page
 	}
-	v := web.View{Title: "Notifications", Tab: "dashboard",
-		Data: &dashboard{Notices: web.NoticeViews(c, found.Notices), Unread: found.Unread,
-			Verified: c.Caller.Verified, CanMail: g.account.CanMail() && account.HasMailbox(c.Caller.Email)}}
+	v := web.View{
+		Title: "Notifications",
+		Tab:   "dashboard",
+		Data: &dashboard{
+			Notices:  web.NoticeViews(c, found.Notices),
+			Unread:   found.Unread,
+			Verified: c.Caller.Verified,
+			CanMail:  g.account.CanMail() && account.HasMailbox(c.Caller.Email),
+		},
+	}
 	web.Links(c, &v, "/dashboard/notices", page, c.Next("my-notices", found.Next))
 	return g.Render(c, http.StatusOK, "notices.html", v)
 }
@@ -112,7 +125,11 @@ func (g *Handlers) ReadNoticesForm(c *edge.Call, f *edge.Form) error {
 	if err != nil {
 		return err
 	}
-	pos, err := g.Services.Users.ReadNotices(c.Context(), domain.ReadNotices{Meta: meta, User: c.Caller.User, UpTo: upTo.UTC()})
+	pos, err := g.Services.Users.ReadNotices(c.Context(), domain.ReadNotices{
+		Meta: meta,
+		User: c.Caller.User,
+		UpTo: upTo.UTC(),
+	})
 	if err != nil {
 		return domain.Wrap("gateway.readNoticesForm", err)
 	}

@@ -113,9 +113,18 @@ func (g *Edge) accountOf(c *Call, id domain.ID) (*Identity, error) {
 		return nil, domain.CodeAccountDisabled.Errorf("An operator has disabled the account for this API key.")
 	}
 
-	fresh := &Identity{User: id, Session: id, Email: u.Email, Name: u.Name, Suspended: u.Suspension.Until, known: asked,
-		Challenge: u.Challenge, Approval: u.SignUpReview.State,
-		Expires: asked.Add(TokenLife), Handle: u.Handle}
+	fresh := &Identity{
+		User:      id,
+		Session:   id,
+		Email:     u.Email,
+		Name:      u.Name,
+		Suspended: u.Suspension.Until,
+		known:     asked,
+		Challenge: u.Challenge,
+		Approval:  u.SignUpReview.State,
+		Expires:   asked.Add(TokenLife),
+		Handle:    u.Handle,
+	}
 	if !c.IsStale() {
 		g.Tokens.remember(sum, fresh)
 	}

@@ -60,8 +60,14 @@ func (c *Call) beginAudit() error {
 }
 
 // targetTypes are the path segments whose singular is not the type of what follows them.
-var targetTypes = map[string]string{"people": "user", "members": "user", "queue": "ticket", "cluster": "node",
-	"policies": "policy", "hash-lists": "hash_list"}
+var targetTypes = map[string]string{
+	"people":     "user",
+	"members":    "user",
+	"queue":      "ticket",
+	"cluster":    "node",
+	"policies":   "policy",
+	"hash-lists": "hash_list",
+}
 
 // pathTarget returns the last path parameter that identifies something, and its type.
 func (c *Call) pathTarget() (kind, id string) {

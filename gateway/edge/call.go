@@ -116,7 +116,8 @@ func (c *Call) Meta() (domain.Meta, error) {
 	c.audit.edit(func() { c.audit.body = sha256.Sum256(c.IdempotentBody()) })
 	return domain.Meta{
 		ID:   domain.KeyCommandID(user, c.Route.Method+" "+string(c.URI().PathOriginal()), key),
-		Body: domain.Hash64(c.IdempotentBody()), At: c.At,
+		Body: domain.Hash64(c.IdempotentBody()),
+		At:   c.At,
 	}, nil
 }
 
@@ -127,8 +128,10 @@ func (c *Call) RetryMeta() domain.Meta {
 	if len(key) == 0 {
 		return c.FreshMeta()
 	}
-	return domain.Meta{At: c.At,
-		ID: domain.DerivedCommandID("retry", c.Caller.User[:], c.Method(), c.RequestURI(), key, c.IdempotentBody())}
+	return domain.Meta{
+		At: c.At,
+		ID: domain.DerivedCommandID("retry", c.Caller.User[:], c.Method(), c.RequestURI(), key, c.IdempotentBody()),
+	}
 }
 
 // Locale returns the locale of new content: named if it is set, otherwise the preference in Accept-Language.

@@ -24,8 +24,10 @@ const (
 
 func (g *Edge) challengeSigner() altcha.Signer {
 	secret := g.Keys.Secret()
-	return altcha.Signer{Secret: Derive(secret, "ticketing challenge 1"),
-		KeySecret: Derive(secret, "ticketing challenge key 1")}
+	return altcha.Signer{
+		Secret:    Derive(secret, "ticketing challenge 1"),
+		KeySecret: Derive(secret, "ticketing challenge key 1"),
+	}
 }
 
 // SendChallenge responds with a new challenge.
@@ -87,8 +89,11 @@ func (s *Spending) Solve(purpose, solution string) (solved bool, err error) {
 		problem = "The challenge has expired. Solve a new one."
 	case err == nil:
 		problem = "This solution was already used. Solve a new challenge."
-		solved, err := s.Take(domain.Spend{Key: "challenge " + p.Nonce, Limit: 1,
-			Until: time.Unix(p.ExpiresAt, 0).Add(time.Minute).UTC()})
+		solved, err := s.Take(domain.Spend{
+			Key:   "challenge " + p.Nonce,
+			Limit: 1,
+			Until: time.Unix(p.ExpiresAt, 0).Add(time.Minute).UTC(),
+		})
 		if solved || err != nil {
 			return solved, err
 		}
@@ -126,7 +131,10 @@ func (c *Call) LimitMailbox(kind, address string, perDay int) bool {
 		s.Meta.ID = id
 	}
 
-	allowed, err := s.Take(domain.Spend{Key: kind + " " + domain.Mailbox(address), Limit: perDay,
-		Until: c.At.Add(24 * time.Hour)})
+	allowed, err := s.Take(domain.Spend{
+		Key:   kind + " " + domain.Mailbox(address),
+		Limit: perDay,
+		Until: c.At.Add(24 * time.Hour),
+	})
 	return allowed || err != nil // an outage must not cost a member their email
 }

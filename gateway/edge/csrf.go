@@ -87,7 +87,12 @@ func (g *Edge) sameOrigin(ctx *fasthttp.RequestCtx) bool {
 		return false
 	}
 
-	r := http.Request{Method: string(h.Method()), Host: string(h.Host()), Header: http.Header{}, URL: &url.URL{Path: string(ctx.Path())}}
+	r := http.Request{
+		Method: string(h.Method()),
+		Host:   string(h.Host()),
+		Header: http.Header{},
+		URL:    &url.URL{Path: string(ctx.Path())},
+	}
 	if len(site) > 0 {
 		r.Header["Sec-Fetch-Site"] = []string{string(site)}
 	}

@@ -79,11 +79,28 @@ type Edge struct {
 func New(c Config, s Services, k Keys, h Health, log *slog.Logger) *Edge {
 	secret := k.Secret()
 	e := &Edge{
-		Config: c, Services: s, Keys: k, Log: logredact.Logger(log), Now: c.Now, health: h,
-		Tokens: newTokens(k, c.Now), marks: newMarks(c.Now), CSRF: newCSRF(secret), Cursors: newCursors(secret), Names: newLogNames(secret),
-		limits: newLimits(c.Limits, secret, c.Now), Metrics: newMetrics(), streams: newStreams(max(1, c.MaxConns/2)),
-		linkMACs: newMACPool(DurableKey(k, domain.DurableLinkKey)), recorded: newRecordedLinks(),
-		Timing: Timing{Heartbeat: 15 * time.Second, Recheck: time.Minute, Pause: 100 * time.Millisecond, Write: 10 * time.Second},
+		Config:   c,
+		Services: s,
+		Keys:     k,
+		Log:      logredact.Logger(log),
+		Now:      c.Now,
+		health:   h,
+		Tokens:   newTokens(k, c.Now),
+		marks:    newMarks(c.Now),
+		CSRF:     newCSRF(secret),
+		Cursors:  newCursors(secret),
+		Names:    newLogNames(secret),
+		limits:   newLimits(c.Limits, secret, c.Now),
+		Metrics:  newMetrics(),
+		streams:  newStreams(max(1, c.MaxConns/2)),
+		linkMACs: newMACPool(DurableKey(k, domain.DurableLinkKey)),
+		recorded: newRecordedLinks(),
+		Timing: Timing{
+			Heartbeat: 15 * time.Second,
+			Recheck:   time.Minute,
+			Pause:     100 * time.Millisecond,
+			Write:     10 * time.Second,
+		},
 	}
 	e.bodies = newLargeBodies(e.Config.MemoryLimit)
 	e.reads = newReadGate(runtime.GOMAXPROCS(0))

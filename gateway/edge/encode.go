@@ -14,11 +14,28 @@ import (
 // PostOf converts a post and its comment count to the API type.
 func PostOf(p *domain.Post, comments uint32) api.Post {
 	return api.Post{
-		ID: p.ID, Author: p.Author, Title: p.Title, Body: p.Body, Status: p.Status, Reason: p.Reason, Locale: p.Locale,
-		CreatedAt: p.CreatedAt.UTC(), EditedAt: p.EditedAt.UTC(), Version: p.Moved, EditedByModerator: p.Amendment != nil, CommentCount: int(comments),
-		Tags: p.Tags, Images: AttachmentsOf(&p.Author, p.Images),
-		Format: p.Format, Space: p.Space, Likes: int(p.Likes), Liked: p.Liked, Pinned: p.Pinned(), Locked: p.Locked(),
-		Inaccessible: p.Inaccessible, Category: p.Category,
+		ID:                p.ID,
+		Author:            p.Author,
+		Title:             p.Title,
+		Body:              p.Body,
+		Status:            p.Status,
+		Reason:            p.Reason,
+		Locale:            p.Locale,
+		CreatedAt:         p.CreatedAt.UTC(),
+		EditedAt:          p.EditedAt.UTC(),
+		Version:           p.Moved,
+		EditedByModerator: p.Amendment != nil,
+		CommentCount:      int(comments),
+		Tags:              p.Tags,
+		Images:            AttachmentsOf(&p.Author, p.Images),
+		Format:            p.Format,
+		Space:             p.Space,
+		Likes:             int(p.Likes),
+		Liked:             p.Liked,
+		Pinned:            p.Pinned(),
+		Locked:            p.Locked(),
+		Inaccessible:      p.Inaccessible,
+		Category:          p.Category,
 	}
 }
 
@@ -41,10 +58,24 @@ func PostsOf(posts []domain.Post) (out []api.Post) {
 // CommentOf converts a comment to the API type.
 func CommentOf(c *domain.Comment) api.Comment {
 	return api.Comment{
-		ID: c.ID, PostID: c.Post, ParentID: c.Parent, Author: c.Author, Text: c.Text, Status: c.Status, Reason: c.Reason, Locale: c.Locale,
-		CreatedAt: c.CreatedAt.UTC(), EditedAt: c.EditedAt.UTC(), Version: c.Moved, EditedByModerator: c.Amendment != nil,
-		Format: c.Format, Space: c.Space, Likes: int(c.Likes), Liked: c.Liked, Images: AttachmentsOf(&c.Author, c.Images),
-		Inaccessible: c.Inaccessible,
+		ID:                c.ID,
+		PostID:            c.Post,
+		ParentID:          c.Parent,
+		Author:            c.Author,
+		Text:              c.Text,
+		Status:            c.Status,
+		Reason:            c.Reason,
+		Locale:            c.Locale,
+		CreatedAt:         c.CreatedAt.UTC(),
+		EditedAt:          c.EditedAt.UTC(),
+		Version:           c.Moved,
+		EditedByModerator: c.Amendment != nil,
+		Format:            c.Format,
+		Space:             c.Space,
+		Likes:             int(c.Likes),
+		Liked:             c.Liked,
+		Images:            AttachmentsOf(&c.Author, c.Images),
+		Inaccessible:      c.Inaccessible,
 	}
 }
 

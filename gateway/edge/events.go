@@ -329,8 +329,15 @@ func (s *Stream) Deadline(d time.Duration) error { return s.conn.SetWriteDeadlin
 
 // eventOf converts a hint to the API's event type.
 func eventOf(h *domain.Hint) api.Event {
-	return api.Event{Type: h.Kind.String(), ID: h.ID, Kind: h.Item.String(), PostID: h.Post, Status: h.Status.String(), State: h.State.String(),
-		Likes: int(h.Likes)}
+	return api.Event{
+		Type:   h.Kind.String(),
+		ID:     h.ID,
+		Kind:   h.Item.String(),
+		PostID: h.Post,
+		Status: h.Status.String(),
+		State:  h.State.String(),
+		Likes:  int(h.Likes),
+	}
 }
 
 // WriteEvent writes a server-sent event, omitting empty fields. Without a name it writes a comment, which only updates

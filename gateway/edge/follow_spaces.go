@@ -31,8 +31,11 @@ func (c *Call) FollowSpace(slug string) error {
 	if err := c.CheckFollowable(slug); err != nil {
 		return err
 	}
-	return c.changeFollows(domain.ChangeFollows{Follow: domain.SpaceFollowID(slug), Space: slug,
-		Unfollow: c.deletedFollows()})
+	return c.changeFollows(domain.ChangeFollows{
+		Follow:   domain.SpaceFollowID(slug),
+		Space:    slug,
+		Unfollow: c.deletedFollows(),
+	})
 }
 
 // CheckFollowable returns NotFound unless the caller can read a space or a category.
@@ -61,13 +64,20 @@ func (c *Call) FollowOwnSite(slug string) error {
 	// The request's idempotency key belongs to the command that added the site. Both of these are idempotent.
 	notifications := c.Edge.Services.Notifications
 	user := c.Caller.User
-	_, err := notifications.ChangeFollows(c.Context(), domain.ChangeFollows{Meta: c.FreshMeta(), User: user,
-		Follow: domain.SpaceFollowID(slug), Space: slug})
+	_, err := notifications.ChangeFollows(c.Context(), domain.ChangeFollows{
+		Meta:   c.FreshMeta(),
+		User:   user,
+		Follow: domain.SpaceFollowID(slug),
+		Space:  slug,
+	})
 	if err != nil {
 		return domain.Wrap(op, err)
 	}
 
-	_, err = notifications.ChangeEmailSettings(c.Context(), domain.ChangeEmailSettings{Meta: c.FreshMeta(), User: user,
-		To: domain.EmailSettings{Immediate: domain.EmailSpaces | domain.EmailHeld}})
+	_, err = notifications.ChangeEmailSettings(c.Context(), domain.ChangeEmailSettings{
+		Meta: c.FreshMeta(),
+		User: user,
+		To:   domain.EmailSettings{Immediate: domain.EmailSpaces | domain.EmailHeld},
+	})
 	return domain.Wrap(op, err)
 }

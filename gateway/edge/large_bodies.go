@@ -72,8 +72,13 @@ type bodyGrant struct {
 // newLargeBodies takes the process's memory limit in bytes, or 0.
 func newLargeBodies(memoryLimit int64) *largeBodies {
 	budget := min(max(cmp.Or(memoryLimit/8, bodyBudget), chunkedLimit), bodyBudget)
-	return &largeBodies{budget: int(budget), keys: semaphore.NewWeighted(budget), sessions: semaphore.NewWeighted(budget),
-		users: map[domain.ID]*userShare{}, requests: map[*fasthttp.RequestHeader]*bodyGrant{}}
+	return &largeBodies{
+		budget:   int(budget),
+		keys:     semaphore.NewWeighted(budget),
+		sessions: semaphore.NewWeighted(budget),
+		users:    map[domain.ID]*userShare{},
+		requests: map[*fasthttp.RequestHeader]*bodyGrant{},
+	}
 }
 
 func isChunked(h *fasthttp.RequestHeader) bool { return h.ContentLength() == -1 }

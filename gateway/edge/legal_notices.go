@@ -19,8 +19,14 @@ func (c *Call) RequireNotices() error {
 // NoticeOf validates a sender's input, and adds its faults to f. See [domain.CheckNotice] for the names of the fields.
 func NoticeOf(f *domain.Fields, from api.NoticeSender, explanation, prefix,
 	explanationField string) domain.LegalNotice {
-	n := domain.LegalNotice{Category: from.Category, Details: domain.NoticeDetails{Name: strings.TrimSpace(from.Name),
-		Email: strings.TrimSpace(from.Email), Explanation: strings.TrimSpace(explanation)}}
+	n := domain.LegalNotice{
+		Category: from.Category,
+		Details: domain.NoticeDetails{
+			Name:        strings.TrimSpace(from.Name),
+			Email:       strings.TrimSpace(from.Email),
+			Explanation: strings.TrimSpace(explanation),
+		},
+	}
 	domain.CheckNotice(f, &n, prefix, explanationField)
 	if !from.GoodFaith {
 		f.Say(domain.CodeRequired, prefix+"goodFaith", "Confirm that your notice is accurate and complete.")

@@ -25,21 +25,26 @@ func newMetrics() *Metrics {
 	m := &Metrics{
 		registry: prometheus.NewRegistry(),
 		requests: prometheus.NewCounterVec(prometheus.CounterOpts{
-			Name: "ticketing_http_requests_total", Help: "HTTP requests by route, method and status class.",
+			Name: "ticketing_http_requests_total",
+			Help: "HTTP requests by route, method and status class.",
 		}, []string{"route", "method", "class"}),
 		duration: prometheus.NewHistogramVec(prometheus.HistogramOpts{
-			Name: "ticketing_http_request_seconds", Help: "Request latency in seconds, from the last byte of the " +
+			Name: "ticketing_http_request_seconds",
+			Help: "Request latency in seconds, from the last byte of the " +
 				"request until the response is ready.",
 			Buckets: []float64{.0001, .0005, .001, .0025, .005, .01, .025, .05, .1, .25, .5, 1, 2.5, 5, 10},
 		}, []string{"route", "method"}),
 		refused: prometheus.NewCounter(prometheus.CounterOpts{
-			Name: "ticketing_http_refused_total", Help: "Requests rejected before routing.",
+			Name: "ticketing_http_refused_total",
+			Help: "Requests rejected before routing.",
 		}),
 		limited: prometheus.NewCounterVec(prometheus.CounterOpts{
-			Name: "ticketing_http_limited_total", Help: "Requests rejected by a rate limit, or because of overload.",
+			Name: "ticketing_http_limited_total",
+			Help: "Requests rejected by a rate limit, or because of overload.",
 		}, []string{"limit"}),
 		Panics: prometheus.NewCounter(prometheus.CounterOpts{
-			Name: "ticketing_http_panics_total", Help: "Panics in HTTP handlers.",
+			Name: "ticketing_http_panics_total",
+			Help: "Panics in HTTP handlers.",
 		}),
 	}
 	m.registry.MustRegister(m.requests, m.duration, m.refused, m.limited, m.Panics)
@@ -54,20 +59,23 @@ func newMetrics() *Metrics {
 // watch registers the gauge of open connections.
 func (m *Metrics) watch(s *fasthttp.Server) {
 	m.registry.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{
-		Name: "ticketing_http_connections", Help: "Open HTTP connections.",
+		Name: "ticketing_http_connections",
+		Help: "Open HTTP connections.",
 	}, func() float64 { return float64(s.GetOpenConnectionsCount()) }))
 }
 
 // watchStreams registers the gauge of open event streams.
 func (m *Metrics) watchStreams(s *streams) {
 	m.registry.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{
-		Name: "ticketing_http_streams", Help: "Open server-sent event streams.",
+		Name: "ticketing_http_streams",
+		Help: "Open server-sent event streams.",
 	}, func() float64 { return float64(s.number()) }))
 }
 
 func (m *Metrics) watchBodies(b *largeBodies) {
 	m.registry.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{
-		Name: "ticketing_http_large_body_bytes", Help: "Bytes reserved for the bodies of requests with images.",
+		Name: "ticketing_http_large_body_bytes",
+		Help: "Bytes reserved for the bodies of requests with images.",
 	}, func() float64 { return float64(b.reserved.Load()) }))
 }
 

@@ -35,7 +35,8 @@ func (c *Call) leftTokenSpace(id domain.ID) bool {
 	}
 	post, err := c.Edge.Services.Posts.Post(c.Context(), id)
 	// A guest has written in one space only, so the moves from before format 8 need no record.
-	return err == nil && post.Space != c.Caller.home && (post.Relocation.Left(c.Caller.home) || (post.Relocated && c.Caller.Guest))
+	return err == nil && post.Space != c.Caller.home &&
+		(post.Relocation.Left(c.Caller.home) || (post.Relocated && c.Caller.Guest))
 }
 
 // HideSpaces clears the slugs of the spaces that the caller cannot read.

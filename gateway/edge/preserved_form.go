@@ -100,8 +100,14 @@ func (g *Edge) preserveForm(c *Call) (PreservedForm, error) {
 		return "", nil
 	}
 
-	p := &preservedForm{URL: string(c.RequestURI()), Referer: string(h.Referer()), ContentType: string(h.ContentType()),
-		At: c.At, Draft: c.Resumed(), body: c.PostBody()}
+	p := &preservedForm{
+		URL:         string(c.RequestURI()),
+		Referer:     string(h.Referer()),
+		ContentType: string(h.ContentType()),
+		At:          c.At,
+		Draft:       c.Resumed(),
+		body:        c.PostBody(),
+	}
 	if c.Caller == nil {
 		return g.preserveAnonymousForm(c, p), nil
 	}

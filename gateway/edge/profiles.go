@@ -8,8 +8,13 @@ import (
 
 // Byline returns the caller as the author of new content, for the response. Commands take [Call.Author].
 func (c *Call) Byline() domain.Author {
-	return domain.Author{ID: c.Caller.User, Name: c.Caller.Name, Handle: c.Caller.Handle, Moderator: c.Caller.Roles.Moderates(),
-		Guest: c.Caller.Guest}
+	return domain.Author{
+		ID:        c.Caller.User,
+		Name:      c.Caller.Name,
+		Handle:    c.Caller.Handle,
+		Moderator: c.Caller.Roles.Moderates(),
+		Guest:     c.Caller.Guest,
+	}
 }
 
 // Byline sets the current name, handle and Moderator badge of the author of content in a space.

@@ -60,8 +60,13 @@ type reader struct {
 
 func newReadGate(slots int) *readGate {
 	start := time.Now()
-	return &readGate{slots: slots, round: 1, credit: minRoundCredit, yield: runtime.Gosched,
-		clock: func() time.Duration { return time.Since(start) }}
+	return &readGate{
+		slots:  slots,
+		round:  1,
+		credit: minRoundCredit,
+		yield:  runtime.Gosched,
+		clock:  func() time.Duration { return time.Since(start) },
+	}
 }
 
 // tryEnter admits a read if it need not wait.

@@ -9,8 +9,13 @@ import (
 // PrincipalIn returns a user's roles in a space, for work that is not part of that user's request. If the user cannot
 // read the space, or it does not exist, ok is false.
 func (g *Edge) PrincipalIn(ctx context.Context, u *domain.User, space string) (p domain.Principal, ok bool, err error) {
-	who := Identity{User: u.ID, Roles: u.Roles, Guest: u.Guest, Approval: u.SignUpReview.State,
-		Suspended: u.Suspension.Until}
+	who := Identity{
+		User:      u.ID,
+		Roles:     u.Roles,
+		Guest:     u.Guest,
+		Approval:  u.SignUpReview.State,
+		Suspended: u.Suspension.Until,
+	}
 	if g.excludes(&who) {
 		return p, false, nil
 	}

@@ -15,5 +15,6 @@ func (c *Call) RetryID() domain.CommandID {
 		user = c.Caller.User
 	}
 	secret := Derive(c.Edge.Keys.Secret(), "ticketing retries 1")
-	return domain.DerivedCommandID("request", secret, user[:], c.Method(), c.RequestURI(), []byte(key), c.IdempotentBody())
+	return domain.DerivedCommandID("request", secret, user[:], c.Method(), c.RequestURI(), []byte(key),
+		c.IdempotentBody())
 }

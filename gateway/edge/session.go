@@ -184,7 +184,11 @@ func (g *Edge) needsConfirmation(id *Identity) bool {
 
 // renew extends the session and issues a new cookie from its stored record.
 func (g *Edge) renew(c *Call, id *Identity) (*Identity, error) {
-	us, err := g.Services.Users.RenewSession(c.Context(), domain.RenewSession{Meta: c.FreshMeta(), User: id.User, Session: id.Session})
+	us, err := g.Services.Users.RenewSession(c.Context(), domain.RenewSession{
+		Meta:    c.FreshMeta(),
+		User:    id.User,
+		Session: id.Session,
+	})
 	if err != nil {
 		return nil, domain.Wrap("gateway.renew", err)
 	}
@@ -196,10 +200,21 @@ func (g *Edge) renew(c *Call, id *Identity) (*Identity, error) {
 
 func identityOf(us domain.UserSession, now time.Time) *Identity {
 	id := &Identity{
-		Handle: us.User.Handle, Challenge: us.User.Challenge, Approval: us.User.SignUpReview.State,
-		User: us.User.ID, Session: us.Session.ID, Email: us.User.Email, Name: us.User.Name, Roles: us.User.Roles,
-		Verified: us.User.Verified, Suspended: us.User.Suspension.Until, proven: us.Session.Proven(), known: now, Expires: now.Add(TokenLife),
-		byApp: !us.Session.App.IsZero(), Methods: us.Session.Methods,
+		Handle:    us.User.Handle,
+		Challenge: us.User.Challenge,
+		Approval:  us.User.SignUpReview.State,
+		User:      us.User.ID,
+		Session:   us.Session.ID,
+		Email:     us.User.Email,
+		Name:      us.User.Name,
+		Roles:     us.User.Roles,
+		Verified:  us.User.Verified,
+		Suspended: us.User.Suspension.Until,
+		proven:    us.Session.Proven(),
+		known:     now,
+		Expires:   now.Add(TokenLife),
+		byApp:     !us.Session.App.IsZero(),
+		Methods:   us.Session.Methods,
 	}
 	id.restrict(us.Session.Scope, us.User.Guest)
 	return id
@@ -228,9 +243,12 @@ func (g *Edge) Starting(c *Call, known domain.Credentials) domain.StartSession {
 	var secret [8]byte
 	rand.Read(secret[:]) // never fails
 	return domain.StartSession{
-		Meta: c.FreshMeta(), User: known.User.ID, PasswordHash: known.PasswordHash,
-		ID:    domain.NewID(known.User.ID.Slot(), c.At, binary.BigEndian.Uint64(secret[:])),
-		Agent: domain.CleanAgent(string(c.Request.Header.UserAgent())), Address: g.addressOf(c),
+		Meta:         c.FreshMeta(),
+		User:         known.User.ID,
+		PasswordHash: known.PasswordHash,
+		ID:           domain.NewID(known.User.ID.Slot(), c.At, binary.BigEndian.Uint64(secret[:])),
+		Agent:        domain.CleanAgent(string(c.Request.Header.UserAgent())),
+		Address:      g.addressOf(c),
 	}
 }
 
@@ -279,7 +297,11 @@ func (g *Edge) RotateSession(c *Call) {
 
 // TerminateSession revokes a session in the cluster. The revocation takes effect on this node immediately.
 func (g *Edge) TerminateSession(c *Call, id *Identity) error {
-	err := g.Services.Users.EndSession(c.Context(), domain.EndSession{Meta: c.FreshMeta(), User: id.User, Session: id.Session})
+	err := g.Services.Users.EndSession(c.Context(), domain.EndSession{
+		Meta:    c.FreshMeta(),
+		User:    id.User,
+		Session: id.Session,
+	})
 	if err != nil {
 		return domain.Wrap("gateway.end", err)
 	}

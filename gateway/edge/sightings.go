@@ -90,8 +90,13 @@ func (c *Call) linksOf(s *Sighting, space string) (links []domain.AuthorLink) {
 
 		mac.Reset()
 		mac.Write([]byte(string(kind) + "\x00" + scope + "\x00" + value))
-		links = append(links, domain.AuthorLink{Kind: kind, Hash: [16]byte(mac.Sum(nil)), Space: space, At: c.At,
-			Unlisted: unlisted})
+		links = append(links, domain.AuthorLink{
+			Kind:     kind,
+			Hash:     [16]byte(mac.Sum(nil)),
+			Space:    space,
+			At:       c.At,
+			Unlisted: unlisted,
+		})
 	}
 
 	personal := c.Edge.linkMACs.Get().(hash.Hash)
@@ -185,8 +190,12 @@ func (c *Call) RecordSightings(space string, all ...Sighting) (wait func()) {
 		key := maphash.Comparable(g.recorded.seed, facts) ^ maphash.String(g.recorded.seed, space)
 		if g.recorded.claim(key, c.At) {
 			claimed = append(claimed, key)
-			authors = append(authors, domain.AuthorLinks{Author: s.Author, ExternalID: s.ExternalID,
-				Since: s.since(c.At), Links: c.linksOf(&s, strings.Clone(space))})
+			authors = append(authors, domain.AuthorLinks{
+				Author:     s.Author,
+				ExternalID: s.ExternalID,
+				Since:      s.since(c.At),
+				Links:      c.linksOf(&s, strings.Clone(space)),
+			})
 		}
 	}
 

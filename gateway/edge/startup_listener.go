@@ -35,9 +35,14 @@ type StartupListener struct {
 // NewStartupListener serves ln until it is closed. secure must be the server's TLS configuration, or nil for plain
 // HTTP. patience is how long a request waits for the server.
 func NewStartupListener(ln net.Listener, secure *tls.Config, patience time.Duration) *StartupListener {
-	p := &StartupListener{Listener: &listener{Listener: ln, tls: secure}, patience: patience, inside: make(chan net.Conn),
-		seats: make(chan struct{}, min(startupConns, fileLimit())), open: make(chan struct{}),
-		closed: make(chan struct{})}
+	p := &StartupListener{
+		Listener: &listener{Listener: ln, tls: secure},
+		patience: patience,
+		inside:   make(chan net.Conn),
+		seats:    make(chan struct{}, min(startupConns, fileLimit())),
+		open:     make(chan struct{}),
+		closed:   make(chan struct{}),
+	}
 	go p.receive()
 	return p
 }

@@ -61,8 +61,12 @@ func (g *streams) open(who *Identity, u Use, conn net.Conn) (*Stream, error) {
 		return nil, domain.Errorf(domain.Unavailable, "This node is stopping.")
 	}
 	if g.count >= g.max {
-		return nil, &domain.Error{Kind: domain.Unavailable, Code: domain.CodeBusy,
-			Msg: "The server has too many open event streams right now.", RetryAfter: 10 * time.Second}
+		return nil, &domain.Error{
+			Kind:       domain.Unavailable,
+			Code:       domain.CodeBusy,
+			Msg:        "The server has too many open event streams right now.",
+			RetryAfter: 10 * time.Second,
+		}
 	}
 
 	most := maxStreams
@@ -82,7 +86,12 @@ func (g *streams) open(who *Identity, u Use, conn net.Conn) (*Stream, error) {
 			}
 		}
 		if living >= most {
-			return nil, &domain.Error{Kind: domain.Limited, Code: domain.CodeManyStreams, Msg: msg, RetryAfter: 15 * time.Second}
+			return nil, &domain.Error{
+				Kind:       domain.Limited,
+				Code:       domain.CodeManyStreams,
+				Msg:        msg,
+				RetryAfter: 15 * time.Second,
+			}
 		}
 	}
 

@@ -118,8 +118,12 @@ func (c *Call) TicketItem(t *domain.Ticket, item domain.SearchHit) domain.Search
 // ReportsAboutCaller returns the open reports that the caller cannot see because they are about them, in some spaces or
 // in all if spaces is nil. Counts must leave them out.
 func (c *Call) ReportsAboutCaller(spaces []string) (hidden []domain.Ticket, err error) {
-	found, err := c.Edge.Services.Query.Tickets(c.Context(), domain.TicketFilter{Author: c.Caller.User,
-		State: domain.TicketOpen, Kind: domain.TicketReport, Spaces: spaces}, domain.Page{Limit: domain.MaxLimit})
+	found, err := c.Edge.Services.Query.Tickets(c.Context(), domain.TicketFilter{
+		Author: c.Caller.User,
+		State:  domain.TicketOpen,
+		Kind:   domain.TicketReport,
+		Spaces: spaces,
+	}, domain.Page{Limit: domain.MaxLimit})
 	for _, t := range found.Tickets {
 		reader, err := c.principalIn(t.Space)
 		if err != nil {

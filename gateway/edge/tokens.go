@@ -153,14 +153,26 @@ func (t *Tokens) Issue(u Use, us domain.UserSession) (string, error) {
 	now := t.now()
 	said := claims{
 		RegisteredClaims: jwt.RegisteredClaims{
-			Issuer: issuer, Subject: us.User.ID.String(), Audience: jwt.ClaimStrings{string(u)},
-			IssuedAt: jwt.NewNumericDate(now), ExpiresAt: jwt.NewNumericDate(now.Add(TokenLife)),
-			ID: us.Session.ID.String() + "-" + strconv.FormatInt(now.UnixNano(), 36),
+			Issuer:    issuer,
+			Subject:   us.User.ID.String(),
+			Audience:  jwt.ClaimStrings{string(u)},
+			IssuedAt:  jwt.NewNumericDate(now),
+			ExpiresAt: jwt.NewNumericDate(now.Add(TokenLife)),
+			ID:        us.Session.ID.String() + "-" + strconv.FormatInt(now.UnixNano(), 36),
 		},
-		Handle: us.User.Handle, Challenge: us.User.Challenge,
-		Client: issuer, ID: us.User.ID.String(), Email: us.User.Email, Name: us.User.Name, Roles: us.User.Roles.Names(),
-		Session: us.Session.ID.String(), Verified: us.User.Verified, Proven: jwt.NewNumericDate(us.Session.Proven()),
-		ByApp: !us.Session.App.IsZero(), Methods: us.Session.Methods.Names(), Approval: us.User.SignUpReview.State,
+		Handle:    us.User.Handle,
+		Challenge: us.User.Challenge,
+		Client:    issuer,
+		ID:        us.User.ID.String(),
+		Email:     us.User.Email,
+		Name:      us.User.Name,
+		Roles:     us.User.Roles.Names(),
+		Session:   us.Session.ID.String(),
+		Verified:  us.User.Verified,
+		Proven:    jwt.NewNumericDate(us.Session.Proven()),
+		ByApp:     !us.Session.App.IsZero(),
+		Methods:   us.Session.Methods.Names(),
+		Approval:  us.User.SignUpReview.State,
 	}
 	if us.User.Suspension.Active(now) {
 		said.Silent = jwt.NewNumericDate(us.User.Suspension.Until)
@@ -259,9 +271,16 @@ func (c *claims) identity() (*Identity, error) {
 	}
 
 	id := &Identity{
-		User: user, Session: session, Email: c.Email, Name: c.Name, Roles: roles, Verified: c.Verified, byApp: c.ByApp,
-		known:   c.IssuedAt.Time.Add(-tokenLeeway), // the issuer's clock may be ahead
-		Expires: c.ExpiresAt.Time, Challenge: c.Challenge,
+		User:      user,
+		Session:   session,
+		Email:     c.Email,
+		Name:      c.Name,
+		Roles:     roles,
+		Verified:  c.Verified,
+		byApp:     c.ByApp,
+		known:     c.IssuedAt.Time.Add(-tokenLeeway), // the issuer's clock may be ahead
+		Expires:   c.ExpiresAt.Time,
+		Challenge: c.Challenge,
 	}
 	id.Handle = c.Handle
 	id.Methods = domain.ParseAuthMethods(c.Methods)

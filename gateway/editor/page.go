@@ -81,8 +81,12 @@ func (g *Handlers) readForm(c *edge.Call) (*page, *edge.Form, error) {
 	}
 	p.Name, p.Base, p.Sample = f.Get("name"), f.Get("base"), rules.SampleOf(f)
 	p.Description = strings.TrimSpace(f.Get("description"))
-	p.project = domain.ScriptProject{Script: f.Get("script"), Manifest: f.Get("manifest"), Tests: f.Get("tests"),
-		Config: f.Get("config")}
+	p.project = domain.ScriptProject{
+		Script:   f.Get("script"),
+		Manifest: f.Get("manifest"),
+		Tests:    f.Get("tests"),
+		Config:   f.Get("config"),
+	}
 	p.RuleVersion, err = edge.FormVersion(f)
 	return p, f, err
 }
@@ -139,8 +143,12 @@ func (g *Handlers) show(c *edge.Call, status int, p *page, f *web.FormErrors) er
 	if p.Base != "" {
 		title = "Edit " + p.Name
 	}
-	return g.Render(c, status, "script_editor.html", web.View{Title: title, Errors: f, Data: p,
-		Assets: []string{"script_editor.css", "codemirror.min.js", "script_completion.js", "script_editor.js"}})
+	return g.Render(c, status, "script_editor.html", web.View{
+		Title:  title,
+		Errors: f,
+		Data:   p,
+		Assets: []string{"script_editor.css", "codemirror.min.js", "script_completion.js", "script_editor.js"},
+	})
 }
 
 // showError shows the editor again with the reason for a refusal. Unlike other forms it does so for every error,

@@ -96,15 +96,23 @@ func (g *Handlers) startThread(c *edge.Call, p page, title string) (domain.ID, e
 	if err != nil {
 		return domain.ID{}, domain.Wrap("embed.startThread", err)
 	}
-	post := domain.CreatePost{ID: domain.NewID(p.name().ID().Slot(), c.At, edge.Entropy()), Author: author,
-		Title: cmp.Or(domain.ImportedTitle(title), titleFromURL(p.Page)), Body: p.URL(),
-		Standing: &domain.Standing{By: author.ID, Status: domain.Approved}, Space: p.space, Embedded: true}
+	post := domain.CreatePost{
+		ID:       domain.NewID(p.name().ID().Slot(), c.At, edge.Entropy()),
+		Author:   author,
+		Title:    cmp.Or(domain.ImportedTitle(title), titleFromURL(p.Page)),
+		Body:     p.URL(),
+		Standing: &domain.Standing{By: author.ID, Status: domain.Approved},
+		Space:    p.space,
+		Embedded: true,
+	}
 	if post.Check() != nil || !g.mayPublish(c, p, post.Title) {
 		post.Title = domain.ImportedTitle(p.Site)
 		post.Body = p.Origin
 	}
 	link, pos, err := g.content.LinkPage(c.Context(), domain.LinkPage{
-		Link: domain.PageLink{Name: p.name(), Thread: post.ID, URL: p.URL()}, Create: &post})
+		Link:   domain.PageLink{Name: p.name(), Thread: post.ID, URL: p.URL()},
+		Create: &post,
+	})
 	if err != nil {
 		return domain.ID{}, domain.Wrap("embed.startThread", err)
 	}
@@ -120,8 +128,10 @@ func (g *Handlers) mayPublish(c *edge.Call, p page, title string) bool {
 	}
 	id := p.name().ID().String()
 	verdicts, err := g.Services.Moderation.Judge(c.Context(), c.FreshMeta(), []domain.JudgeText{{
-		Text:  domain.OutsideText{Space: p.space, Key: id, Writer: id, Title: title, Text: readable(p.Target)},
-		Since: c.Caller.User.Time(), Rev: 1, Kind: domain.KindPost,
+		Text:      domain.OutsideText{Space: p.space, Key: id, Writer: id, Title: title, Text: readable(p.Target)},
+		Since:     c.Caller.User.Time(),
+		Rev:       1,
+		Kind:      domain.KindPost,
 		Anonymous: g.HasFormat(domain.Format9), // rules must not label a page as if it were an author
 	}})
 	return err == nil && verdicts[0].Action == domain.ActionAllow
@@ -140,7 +150,13 @@ func (g *Handlers) siteAccount(c *edge.Call, p page) (domain.Author, error) {
 	if err != nil {
 		return domain.Author{}, err
 	}
-	u, err := g.Services.Users.SignUp(c.Context(), domain.SignUp{Meta: c.FreshMeta(), ID: id, Email: email,
-		Name: domain.ImportedName(p.Site), Roles: domain.RoleUser, Existing: true})
+	u, err := g.Services.Users.SignUp(c.Context(), domain.SignUp{
+		Meta:     c.FreshMeta(),
+		ID:       id,
+		Email:    email,
+		Name:     domain.ImportedName(p.Site),
+		Roles:    domain.RoleUser,
+		Existing: true,
+	})
 	return domain.Author{ID: u.ID, Name: u.Name}, err
 }

@@ -87,8 +87,12 @@ func (g *Handlers) attach(c *edge.Call, space string, byAddress map[string][]imp
 				continue
 			}
 			repeatsTitle := n > 0 && t.title == threads[0].title
-			outcome, err := g.content.AttachPage(ctx, content.Attachment{Space: space, Thread: t.id, URL: t.url,
-				Separate: !repeatsTitle && (t.hasText || len(titles) > pageurl.MaxTitles)})
+			outcome, err := g.content.AttachPage(ctx, content.Attachment{
+				Space:    space,
+				Thread:   t.id,
+				URL:      t.url,
+				Separate: !repeatsTitle && (t.hasText || len(titles) > pageurl.MaxTitles),
+			})
 			changed[i] = changed[i] || outcome != content.PageTaken
 			if err != nil {
 				return err

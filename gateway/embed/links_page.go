@@ -56,7 +56,10 @@ func (g *Handlers) LinksForm(c *edge.Call, f *edge.Form) error {
 		return err
 	}
 	if err := g.applyLinksForm(c, &post, f); err != nil {
-		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showLinks(c, status, &post, f) })
+		return g.RedisplayForm(c, err, func(status int,
+			f *web.FormErrors) error {
+			return g.showLinks(c, status, &post, f)
+		})
 	}
 	return web.RedirectWithFlash(c, threadPath(g.Services.Pages.MergedInto(post.ID))+"/pages", "noted")
 }

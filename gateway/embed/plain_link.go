@@ -39,7 +39,12 @@ func (g *Handlers) ThreadPage(c *edge.Call) error {
 
 // showFirstComment shows the site's name, but not the page's path: anyone can make a link with any path.
 func (g *Handlers) showFirstComment(c *edge.Call, status int, p page, f *web.FormErrors) error {
-	v := firstCommentView{Site: p.Site, URL: p.URL(), Action: plainLinkPath + "?" + p.query(), Format: c.PageTextFormat()}
+	v := firstCommentView{
+		Site:   p.Site,
+		URL:    p.URL(),
+		Action: plainLinkPath + "?" + p.query(),
+		Format: c.PageTextFormat(),
+	}
 	if c.Sent != nil {
 		v.Text = c.Sent.Get("text")
 	}
@@ -52,15 +57,21 @@ func (g *Handlers) FirstCommentForm(c *edge.Call, f *edge.Form) error {
 	if err != nil {
 		return err
 	}
-	in := api.NewEmbedComment{EmbedPage: api.EmbedPage{URL: p.URL(), Key: p.key}, Text: f.Get("text"),
-		Format: c.PageTextFormat()}
+	in := api.NewEmbedComment{
+		EmbedPage: api.EmbedPage{URL: p.URL(), Key: p.key},
+		Text:      f.Get("text"),
+		Format:    c.PageTextFormat(),
+	}
 	var made domain.Created
 	thread, err := g.threadFor(c, &in)
 	if err == nil {
 		made, err = g.content.Reply(c, thread, &in)
 	}
 	if err != nil {
-		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showFirstComment(c, status, p, f) })
+		return g.RedisplayForm(c, err, func(status int,
+			f *web.FormErrors) error {
+			return g.showFirstComment(c, status, p, f)
+		})
 	}
 	c.SetPosition(made.Position)
 	return web.RedirectWithFlash(c, web.LinkToComment(thread, made.ID), "commented")

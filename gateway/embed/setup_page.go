@@ -73,8 +73,11 @@ func (g *Handlers) describeSpace(c *edge.Call, v *setupView) {
 	v.Hold, _ = g.HoldMode(c, c.Slug())
 	v.Snippet = g.snippet(c.Space)
 	for _, origin := range settings.Origins {
-		v.Sites = append(v.Sites, siteStatus{Origin: origin, SeenAt: g.visits.lastAccepted(c.Slug(), origin),
-			Insecure: strings.HasPrefix(origin, "https:") && strings.HasPrefix(g.Home(), "http:")})
+		v.Sites = append(v.Sites, siteStatus{
+			Origin:   origin,
+			SeenAt:   g.visits.lastAccepted(c.Slug(), origin),
+			Insecure: strings.HasPrefix(origin, "https:") && strings.HasPrefix(g.Home(), "http:"),
+		})
 	}
 }
 
@@ -128,8 +131,15 @@ func (g *Handlers) returnToImport(c *edge.Call, f *edge.Form, space string) erro
 	}
 	im, err := g.Services.Imports.Import(c.Context(), id)
 	if err == nil {
-		_, err = g.Services.Imports.ChangeImport(c.Context(), domain.ChangeImport{Meta: c.FreshMeta(), ID: id,
-			Action: domain.ImportConfigure, Format: im.Format, Space: space, Source: im.Source, Options: im.Options})
+		_, err = g.Services.Imports.ChangeImport(c.Context(), domain.ChangeImport{
+			Meta:    c.FreshMeta(),
+			ID:      id,
+			Action:  domain.ImportConfigure,
+			Format:  im.Format,
+			Space:   space,
+			Source:  im.Source,
+			Options: im.Options,
+		})
 	}
 	if err != nil {
 		return domain.Wrap("embed.returnToImport", err)

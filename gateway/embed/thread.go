@@ -28,15 +28,26 @@ func (g *Handlers) GetThread(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	out := api.EmbedThread{Sort: tree.Order.String(), BranchID: tree.Branch, Previous: tree.Previous, Next: tree.Next,
-		SiteName: cmp.Or(g.Site().Name, web.Product), Guests: g.GuestPolicy(c.Space),
-		Palette: g.PaletteOf(c.Space), Language: language.Code(), MergedPosts: g.mergedPosts(c, tree.MergedPosts)}
+	out := api.EmbedThread{
+		Sort:        tree.Order.String(),
+		BranchID:    tree.Branch,
+		Previous:    tree.Previous,
+		Next:        tree.Next,
+		SiteName:    cmp.Or(g.Site().Name, web.Product),
+		Guests:      g.GuestPolicy(c.Space),
+		Palette:     g.PaletteOf(c.Space),
+		Language:    language.Code(),
+		MergedPosts: g.mergedPosts(c, tree.MergedPosts),
+	}
 	if post != nil {
 		out.Thread, out.Closed = g.describe(post, language)
 	}
 	if c.Caller != nil {
-		out.Viewer = &api.EmbedViewer{Author: c.Byline(), Suspended: c.Suspended(),
-			CanUpload: c.OffersImageUploads(c.Space)}
+		out.Viewer = &api.EmbedViewer{
+			Author:    c.Byline(),
+			Suspended: c.Suspended(),
+			CanUpload: c.OffersImageUploads(c.Space),
+		}
 		g.Byline(c, &out.Viewer.Author, c.Slug()) // a widget's token does not carry the user's roles
 		out.Viewer.Avatar = g.avatar(c, out.Viewer.Author)
 		g.addWaiting(c, out.Viewer)
@@ -89,8 +100,12 @@ func (g *Handlers) describe(post *domain.FeedPost, language *translation.Languag
 	if !post.Post.Visible() {
 		return nil, language.Say(edge.Sentence(errClosed()))
 	}
-	info := &api.EmbedThreadInfo{ID: post.Post.ID, URL: g.Home() + threadPath(post.Post.ID),
-		CommentCount: int(post.Comments), Locked: post.Post.Locked()}
+	info := &api.EmbedThreadInfo{
+		ID:           post.Post.ID,
+		URL:          g.Home() + threadPath(post.Post.ID),
+		CommentCount: int(post.Comments),
+		Locked:       post.Post.Locked(),
+	}
 	if err := post.Post.Lock.Err(); err != nil {
 		return info, language.Say(edge.Sentence(err))
 	}

@@ -75,8 +75,11 @@ func (g *Handlers) explain(c *edge.Call) (domain.Explanation, error) {
 	if err != nil {
 		return domain.Explanation{}, err
 	}
-	e, err := g.Services.Explanations.Explain(c.Context(), domain.ExplainRequest{Decision: id, Spaces: moderated.Spaces,
-		Key: cancelKey(c, id)})
+	e, err := g.Services.Explanations.Explain(c.Context(), domain.ExplainRequest{
+		Decision: id,
+		Spaces:   moderated.Spaces,
+		Key:      cancelKey(c, id),
+	})
 	return e, domain.Wrap("explanations.explain", err)
 }
 

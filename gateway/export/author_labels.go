@@ -40,9 +40,18 @@ func (e *exporter) writeAuthorLabels() error {
 			return nil
 		}
 
-		r := &api.Record{Type: api.RecordAuthorLabel, Space: l.Space, ExternalID: l.ExternalID, Name: l.Name,
-			Author: l.By, Rule: l.Rule, Match: l.Match, Removed: l.Removed, CreatedAt: l.CreatedAt.UTC(),
-			ExpiresAt: l.ExpiresAt.UTC()}
+		r := &api.Record{
+			Type:       api.RecordAuthorLabel,
+			Space:      l.Space,
+			ExternalID: l.ExternalID,
+			Name:       l.Name,
+			Author:     l.By,
+			Rule:       l.Rule,
+			Match:      l.Match,
+			Removed:    l.Removed,
+			CreatedAt:  l.CreatedAt.UTC(),
+			ExpiresAt:  l.ExpiresAt.UTC(),
+		}
 		if l.ExternalID == "" {
 			r.User = l.Author
 		}
@@ -55,9 +64,18 @@ const maxRuleName = 800
 
 // parseAuthorLabel checks a record of a label. A rule's label keeps its end, but not the link to its decision.
 func parseAuthorLabel(rec *api.Record, now time.Time) (domain.AuthorLabel, error) {
-	l := domain.AuthorLabel{Author: rec.User, ExternalID: rec.ExternalID, Space: rec.Space, Name: rec.Name,
-		By: rec.Author, Rule: rec.Rule, Match: rec.Match, Removed: rec.Removed, CreatedAt: rec.CreatedAt,
-		ExpiresAt: rec.ExpiresAt.UTC().Truncate(time.Millisecond)}
+	l := domain.AuthorLabel{
+		Author:     rec.User,
+		ExternalID: rec.ExternalID,
+		Space:      rec.Space,
+		Name:       rec.Name,
+		By:         rec.Author,
+		Rule:       rec.Rule,
+		Match:      rec.Match,
+		Removed:    rec.Removed,
+		CreatedAt:  rec.CreatedAt,
+		ExpiresAt:  rec.ExpiresAt.UTC().Truncate(time.Millisecond),
+	}
 
 	var faults domain.Fields
 	domain.CheckAuthorLabel(&faults, l.Name)

@@ -32,8 +32,15 @@ func (e *exporter) writeAuthorNotes() error {
 		if err != nil || e.exported[n.Space] == nil || n.Author == e.caller {
 			continue
 		}
-		r := &api.Record{Type: api.RecordAuthorNote, ID: n.ID, Space: n.Space, ExternalID: n.ExternalID, Author: n.By,
-			Text: n.Text, CreatedAt: n.CreatedAt.UTC()}
+		r := &api.Record{
+			Type:       api.RecordAuthorNote,
+			ID:         n.ID,
+			Space:      n.Space,
+			ExternalID: n.ExternalID,
+			Author:     n.By,
+			Text:       n.Text,
+			CreatedAt:  n.CreatedAt.UTC(),
+		}
 		if n.ExternalID == "" {
 			r.User = n.Author
 		}
@@ -50,8 +57,14 @@ func (r *restorer) authorNote(rec *api.Record) (result api.RecordResult, err err
 	if rec.ID.IsZero() || rec.User.IsZero() == (rec.ExternalID == "") {
 		return result, domain.InvalidField("user", "A note needs an id, and either a user or an externalId.")
 	}
-	n := domain.AuthorNote{Author: rec.User, ExternalID: rec.ExternalID, Space: rec.Space, Text: rec.Text, By: rec.Author,
-		CreatedAt: rec.ID.Time()}
+	n := domain.AuthorNote{
+		Author:     rec.User,
+		ExternalID: rec.ExternalID,
+		Space:      rec.Space,
+		Text:       rec.Text,
+		By:         rec.Author,
+		CreatedAt:  rec.ID.Time(),
+	}
 	var u domain.User
 	if n.Author.IsZero() {
 		n.Author = (&domain.OutsideText{Space: n.Space, Writer: n.ExternalID}).Author().ID
@@ -125,8 +138,11 @@ func (r *restorer) deleteAbsentNotes(end *api.Record) (deleted bool, err error) 
 		s.here = notePresent
 		s.absent = true
 		outcomes[i], err = r.mergeSetting(end, s, func() error {
-			_, err := r.g.Services.AuthorNotes.ChangeAuthorNote(r.ctx, domain.ChangeAuthorNote{Meta: r.meta(r.at),
-				Note: domain.AuthorNote{ID: notes[i].ID, Author: notes[i].Author}, Delete: true})
+			_, err := r.g.Services.AuthorNotes.ChangeAuthorNote(r.ctx, domain.ChangeAuthorNote{
+				Meta:   r.meta(r.at),
+				Note:   domain.AuthorNote{ID: notes[i].ID, Author: notes[i].Author},
+				Delete: true,
+			})
 			return err
 		})
 		return err

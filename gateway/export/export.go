@@ -91,10 +91,19 @@ func (g *Handlers) newExporter(c *edge.Call) (*exporter, error) {
 	if emails != "" && emails != "true" && emails != "false" {
 		return nil, domain.InvalidField("emails", "The value must be true or false.")
 	}
-	e := &exporter{g: g, at: c.At, wholeServer: named == "" && c.Space == nil, spaces: []*domain.Space{c.Space},
-		version: version, serverOperator: c.Caller.Principal().Operates(domain.FirstSpace), users: map[domain.ID]bool{},
-		deleters: map[domain.ID]bool{}, strikesAt: map[domain.ID]time.Time{},
-		serverSanctions: map[domain.ID][]domain.Sanction{}, caller: c.Caller.User}
+	e := &exporter{
+		g:               g,
+		at:              c.At,
+		wholeServer:     named == "" && c.Space == nil,
+		spaces:          []*domain.Space{c.Space},
+		version:         version,
+		serverOperator:  c.Caller.Principal().Operates(domain.FirstSpace),
+		users:           map[domain.ID]bool{},
+		deleters:        map[domain.ID]bool{},
+		strikesAt:       map[domain.ID]time.Time{},
+		serverSanctions: map[domain.ID][]domain.Sanction{},
+		caller:          c.Caller.User,
+	}
 	// Accounts belong to the server, so the operators of a space do not get their addresses.
 	e.emails = emails != "false" && e.serverOperator
 	reach := edge.SpaceSet{All: e.wholeServer, Spaces: []string{c.Slug()}}
@@ -156,8 +165,14 @@ func step[T any](call func(context.Context) (T, error)) (T, error) {
 
 func (e *exporter) run() error {
 	e.encoder.SetEscapeHTML(false)
-	err := e.write(&api.Record{Type: api.RecordExport, Version: e.version, Items: e.items, AllSpaces: e.wholeServer,
-		CreatedAt: e.at, ExportedBy: e.caller})
+	err := e.write(&api.Record{
+		Type:       api.RecordExport,
+		Version:    e.version,
+		Items:      e.items,
+		AllSpaces:  e.wholeServer,
+		CreatedAt:  e.at,
+		ExportedBy: e.caller,
+	})
 	// Sanctions precede content, so that they apply before an import shows anything.
 	parts := []func() error{e.writeSpaces, e.writeSanctions, e.writeContent, e.writeDeletedPosts, e.writeStrikes,
 		e.writeAuthorNotes, e.writeAuthorLabels, e.writeOtherUsers, e.writePreferences, e.writeDeletedUsers,

@@ -59,9 +59,13 @@ func (r *restorer) hashList(rec *api.Record) (result api.RecordResult, err error
 	}
 	service := r.g.Services.HashLists
 	// Creating the list fails if it exists, which another record of the same request may just have caused.
-	_, notCreated := service.SaveHashList(r.ctx, domain.SaveHashList{Meta: r.meta(r.at), By: r.by, Space: rec.Space,
+	_, notCreated := service.SaveHashList(r.ctx, domain.SaveHashList{
+		Meta:             r.meta(r.at),
+		By:               r.by,
+		Space:            rec.Space,
 		Name:             rec.Name,
-		HashListSettings: domain.HashListSettings{Description: rec.HashList.Description, Action: rec.HashList.Action}})
+		HashListSettings: domain.HashListSettings{Description: rec.HashList.Description, Action: rec.HashList.Action},
+	})
 	switch l, err := service.HashList(r.ctx, rec.Space, rec.Name); {
 	case notCreated != nil && (err != nil || l.Space != rec.Space):
 		return result, notCreated
@@ -70,7 +74,14 @@ func (r *restorer) hashList(rec *api.Record) (result api.RecordResult, err error
 	case l.Restricted:
 		return result, domain.InvalidField("name", "The list %s is restricted on this server.", l.Name)
 	}
-	changed, err := service.ChangeHashes(r.ctx, domain.ChangeHashes{Meta: r.meta(r.at), By: r.by, Space: rec.Space,
-		Name: rec.Name, Mode: domain.AddHashes, Hashes: file.Hashes, IfMatch: domain.AnyMatch})
+	changed, err := service.ChangeHashes(r.ctx, domain.ChangeHashes{
+		Meta:    r.meta(r.at),
+		By:      r.by,
+		Space:   rec.Space,
+		Name:    rec.Name,
+		Mode:    domain.AddHashes,
+		Hashes:  file.Hashes,
+		IfMatch: domain.AnyMatch,
+	})
 	return api.RecordResult{Created: notCreated == nil || changed.Added > 0}, err
 }

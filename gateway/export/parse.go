@@ -79,8 +79,13 @@ func parseStanding(r *api.Record) (s *domain.Standing, format domain.TextFormat,
 }
 
 func parseHistory(r *api.Record, status domain.Status) (*domain.Restored, error) {
-	h := &domain.Restored{Rev: max(r.Revision, 1), Reason: r.Reason, EditedAt: r.EditedAt, PublishedAt: r.PublishedAt,
-		Removed: r.Removed}
+	h := &domain.Restored{
+		Rev:         max(r.Revision, 1),
+		Reason:      r.Reason,
+		EditedAt:    r.EditedAt,
+		PublishedAt: r.PublishedAt,
+		Removed:     r.Removed,
+	}
 	err := cmp.Or(domain.CheckReason(r.Reason), r.Tags.Check(domain.Format8), checkImages(r))
 	if p := r.Published; p != nil {
 		h.ShownRev = p.Revision
@@ -96,8 +101,13 @@ func parseHistory(r *api.Record, status domain.Status) (*domain.Restored, error)
 			p.Tags.Check(domain.Format8))
 	}
 	if e := r.ModeratorEdit; e != nil {
-		h.Amendment = &domain.Amendment{By: domain.Author{ID: e.By}, Reason: e.Reason, Title: e.Title, Text: e.Text,
-			Tags: e.Tags}
+		h.Amendment = &domain.Amendment{
+			By:     domain.Author{ID: e.By},
+			Reason: e.Reason,
+			Title:  e.Title,
+			Text:   e.Text,
+			Tags:   e.Tags,
+		}
 		err = cmp.Or(err, domain.CheckReason(e.Reason), e.Tags.Check(domain.Format8))
 		if e.Title+e.Text != "" {
 			err = cmp.Or(err, checkTexts(r.Type, e.Title, e.Text))
@@ -130,8 +140,12 @@ func parseDecision(d *api.RecordDecision) (one domain.Decision, err error) {
 		one.Editor = &domain.Author{ID: d.Editor}
 	}
 	for _, o := range d.Rules {
-		one.Rules = append(one.Rules, domain.RuleOutcome{Rule: o.Rule, Action: o.Action, Labels: o.Labels,
-			Score: min(o.Score, domain.FullScore)})
+		one.Rules = append(one.Rules, domain.RuleOutcome{
+			Rule:   o.Rule,
+			Action: o.Action,
+			Labels: o.Labels,
+			Score:  min(o.Score, domain.FullScore),
+		})
 	}
 	one.Policy, one.Basis, err = parseGrounds(&d.Grounds)
 	one.Basis.Strike = one.Basis.Strike && d.Status == domain.Rejected

@@ -50,8 +50,11 @@ func (e *exporter) writeUser(u *domain.User) error {
 	}
 
 	if e.serverOperator && !u.Removed {
-		r.Restrictions = &domain.AccountRestrictions{Disabled: u.Disabled, Renamed: u.Renamed,
-			Unapproved: u.SignUpReview.State != ""}
+		r.Restrictions = &domain.AccountRestrictions{
+			Disabled:   u.Disabled,
+			Renamed:    u.Renamed,
+			Unapproved: u.SignUpReview.State != "",
+		}
 		if err := e.addSignUpReview(r, u.SignUpReview); err != nil {
 			return err
 		}
@@ -64,9 +67,16 @@ func (e *exporter) writeUser(u *domain.User) error {
 	}
 	// A cluster in an earlier format has suspensions, but no bans that mirror them.
 	if err == nil && e.serverOperator && !e.g.HasFormat(domain.Format6) && u.Suspension.Active(e.at) {
-		err = e.write(sanctionRecord(&domain.Sanction{ID: domain.NewID(u.ID.Slot(), u.Suspension.Until, 0),
-			Kind: domain.SanctionBan, Author: u.ID, ServerWide: true, Reason: u.Suspension.Reason, CreatedAt: e.at,
-			Until: u.Suspension.Until, By: u.Suspension.By.ID}))
+		err = e.write(sanctionRecord(&domain.Sanction{
+			ID:         domain.NewID(u.ID.Slot(), u.Suspension.Until, 0),
+			Kind:       domain.SanctionBan,
+			Author:     u.ID,
+			ServerWide: true,
+			Reason:     u.Suspension.Reason,
+			CreatedAt:  e.at,
+			Until:      u.Suspension.Until,
+			By:         u.Suspension.By.ID,
+		}))
 	}
 	return err
 }
@@ -211,8 +221,13 @@ func (e *exporter) strikeRecord(ctx context.Context, author domain.ID, s *domain
 		return nil, err
 	}
 	d := &all[i] // its reason and its rules' findings may quote the deleted text
-	r.Space, r.Decisions = post.Space, []api.RecordDecision{{Revision: d.Rev, Status: d.Status, By: d.By, At: s.At,
-		Grounds: groundsOf(d.Policy, d.Basis)}}
+	r.Space, r.Decisions = post.Space, []api.RecordDecision{{
+		Revision: d.Rev,
+		Status:   d.Status,
+		By:       d.By,
+		At:       s.At,
+		Grounds:  groundsOf(d.Policy, d.Basis),
+	}}
 	return r, nil
 }
 

@@ -38,8 +38,15 @@ func spaceRecord(space *domain.Space, embed domain.EmbedSettings) *api.Record {
 func hasMailbox(email string) bool { return email != "" && account.HasMailbox(email) }
 
 func userRecord(u *domain.User, withEmail bool) *api.Record {
-	r := &api.Record{Type: api.RecordUser, ID: u.ID, Name: u.Name, Handle: u.Handle, Guest: u.Guest,
-		Deleted: u.Removed, CreatedAt: u.CreatedAt}
+	r := &api.Record{
+		Type:      api.RecordUser,
+		ID:        u.ID,
+		Name:      u.Name,
+		Handle:    u.Handle,
+		Guest:     u.Guest,
+		Deleted:   u.Removed,
+		CreatedAt: u.CreatedAt,
+	}
 	if !u.Picture.IsZero() {
 		r.Picture = &api.RecordImage{ID: u.Picture}
 	}
@@ -77,15 +84,28 @@ func setFields(r *api.Record, f domain.PublicFields) {
 }
 
 func contentRecord(c *domain.Content, newest, shown domain.PublicFields) *api.Record {
-	r := &api.Record{Status: c.Status.String(), Reason: c.Reason, Removed: c.Removed, Revision: c.Rev, Locale: c.Locale,
-		CreatedAt: c.CreatedAt, EditedAt: c.EditedAt, PublishedAt: c.PublishedAt}
+	r := &api.Record{
+		Status:      c.Status.String(),
+		Reason:      c.Reason,
+		Removed:     c.Removed,
+		Revision:    c.Rev,
+		Locale:      c.Locale,
+		CreatedAt:   c.CreatedAt,
+		EditedAt:    c.EditedAt,
+		PublishedAt: c.PublishedAt,
+	}
 	setFields(r, newest)
 	if c.Format == domain.Markdown {
 		r.Format = c.Format.String()
 	}
 	if c.ShownRev != 0 && c.ShownRev != c.Rev {
-		r.Published = &api.PublishedRevision{Revision: c.ShownRev, Title: shown.Title, Text: shown.Text,
-			Tags: shown.Tags, EditedByModerator: c.ShownAmended}
+		r.Published = &api.PublishedRevision{
+			Revision:          c.ShownRev,
+			Title:             shown.Title,
+			Text:              shown.Text,
+			Tags:              shown.Tags,
+			EditedByModerator: c.ShownAmended,
+		}
 		r.PublishedImages = api.RecordImagesOf(shown.Images)
 	}
 	if a := c.Amendment; a != nil {
@@ -95,8 +115,15 @@ func contentRecord(c *domain.Content, newest, shown domain.PublicFields) *api.Re
 }
 
 func decisionRecord(d *domain.Decision) api.RecordDecision {
-	r := api.RecordDecision{Revision: d.Rev, Status: d.Status, Reason: d.Reason, By: d.By, At: d.At,
-		Sanction: d.Sanction, Grounds: groundsOf(d.Policy, d.Basis)}
+	r := api.RecordDecision{
+		Revision: d.Rev,
+		Status:   d.Status,
+		Reason:   d.Reason,
+		By:       d.By,
+		At:       d.At,
+		Sanction: d.Sanction,
+		Grounds:  groundsOf(d.Policy, d.Basis),
+	}
 	if d.Editor != nil {
 		r.Editor = d.Editor.ID
 	}
@@ -116,16 +143,39 @@ func decisionRecord(d *domain.Decision) api.RecordDecision {
 }
 
 func groundsOf(policy domain.PolicyRef, b domain.DecisionBasis) api.RecordGrounds {
-	return api.RecordGrounds{Policy: policy, Source: b.Source, Detected: b.Detected, Published: b.Published,
-		Strike: b.Strike, Bulk: b.Bulk, Unseen: b.Unseen, Locale: b.Locale}
+	return api.RecordGrounds{
+		Policy:    policy,
+		Source:    b.Source,
+		Detected:  b.Detected,
+		Published: b.Published,
+		Strike:    b.Strike,
+		Bulk:      b.Bulk,
+		Unseen:    b.Unseen,
+		Locale:    b.Locale,
+	}
 }
 
 func sanctionRecord(s *domain.Sanction) *api.Record {
-	t := &api.SanctionTerms{Kind: s.Kind, ServerWide: s.ServerWide, ExternalID: s.ExternalID, Until: s.Until,
-		Automatic: s.Automatic, By: s.By, LiftedAt: s.LiftedAt, LiftedBy: s.LiftedBy,
-		Content: api.SanctionOf(s, s.CreatedAt).Content, Grounds: groundsOf(s.Policy, s.Basis)}
-	r := &api.Record{Type: api.RecordSanction, ID: s.ID, Space: s.Space, Reason: s.Reason, CreatedAt: s.CreatedAt,
-		Sanction: t}
+	t := &api.SanctionTerms{
+		Kind:       s.Kind,
+		ServerWide: s.ServerWide,
+		ExternalID: s.ExternalID,
+		Until:      s.Until,
+		Automatic:  s.Automatic,
+		By:         s.By,
+		LiftedAt:   s.LiftedAt,
+		LiftedBy:   s.LiftedBy,
+		Content:    api.SanctionOf(s, s.CreatedAt).Content,
+		Grounds:    groundsOf(s.Policy, s.Basis),
+	}
+	r := &api.Record{
+		Type:      api.RecordSanction,
+		ID:        s.ID,
+		Space:     s.Space,
+		Reason:    s.Reason,
+		CreatedAt: s.CreatedAt,
+		Sanction:  t,
+	}
 	if !s.External {
 		r.User = s.Author
 	} else if s.ExternalID == "" {

@@ -44,8 +44,15 @@ func (l *lookup[K, T]) get(ctx context.Context, key K) (T, error) {
 }
 
 func (g *Handlers) newRestorer(c *edge.Call, in *api.RecordBatch) *restorer {
-	r := &restorer{g: g, ctx: c.Context(), at: c.At, by: c.Caller.Principal(), importID: in.Import, dryRun: in.DryRun,
-		format7: g.HasFormat(domain.Format7) && g.Services.AccountRestorer != nil}
+	r := &restorer{
+		g:        g,
+		ctx:      c.Context(),
+		at:       c.At,
+		by:       c.Caller.Principal(),
+		importID: in.Import,
+		dryRun:   in.DryRun,
+		format7:  g.HasFormat(domain.Format7) && g.Services.AccountRestorer != nil,
+	}
 	r.users.read = g.Services.Users.User
 	r.posts.read = g.Services.Posts.Post
 	r.spaces.read = r.readSpace
@@ -115,9 +122,15 @@ func (r *restorer) count(created map[string]int) error {
 		return nil
 	}
 	_, err := step(func(ctx context.Context) (domain.Import, error) {
-		return r.g.Services.Imports.ChangeImport(ctx, domain.ChangeImport{ID: r.importID, Action: domain.ImportCount,
-			Counts: domain.ImportCounts{Users: created[api.RecordUser], Posts: created[api.RecordPost],
-				Comments: created[api.RecordComment]}})
+		return r.g.Services.Imports.ChangeImport(ctx, domain.ChangeImport{
+			ID:     r.importID,
+			Action: domain.ImportCount,
+			Counts: domain.ImportCounts{
+				Users:    created[api.RecordUser],
+				Posts:    created[api.RecordPost],
+				Comments: created[api.RecordComment],
+			},
+		})
 	})
 	return err
 }

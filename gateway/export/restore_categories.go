@@ -72,9 +72,17 @@ func (r *restorer) addCategory(file domain.Category) error {
 		return err
 	}
 	if slug == "" {
-		site, err := r.g.Services.Site.ChangeSite(r.ctx, domain.ChangeSite{Meta: r.meta(r.at), By: r.by,
-			IfMatch: domain.AnyMatch, Category: &domain.CategoryChange{Action: domain.AddCategory, Slug: file.Slug,
-				Name: &file.Name, Description: &file.Description}})
+		site, err := r.g.Services.Site.ChangeSite(r.ctx, domain.ChangeSite{
+			Meta:    r.meta(r.at),
+			By:      r.by,
+			IfMatch: domain.AnyMatch,
+			Category: &domain.CategoryChange{
+				Action:      domain.AddCategory,
+				Slug:        file.Slug,
+				Name:        &file.Name,
+				Description: &file.Description,
+			},
+		})
 		if err != nil {
 			return err
 		}

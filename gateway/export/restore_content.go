@@ -37,8 +37,14 @@ func (r *restorer) restoreHistory(rec *api.Record, h *domain.Restored, space str
 		h.ShownAmended = false
 		result.Warning = needsFormat7
 		for i, d := range h.Decisions {
-			h.Decisions[i] = domain.Decision{Rev: d.Rev, Status: d.Status, Reason: d.Reason, Rules: d.Rules, By: d.By,
-				At: d.At}
+			h.Decisions[i] = domain.Decision{
+				Rev:    d.Rev,
+				Status: d.Status,
+				Reason: d.Reason,
+				Rules:  d.Rules,
+				By:     d.By,
+				At:     d.At,
+			}
 		}
 	}
 	return domain.Author{ID: rec.Author, Name: u.Name}, err
@@ -76,9 +82,20 @@ func (r *restorer) post(rec *api.Record) (result api.RecordResult, err error) {
 	if rec.Lock != "" && lockActions[rec.Lock] == 0 {
 		return result, domain.InvalidField("lock", "The lock must be locked or unlocked, or be omitted.")
 	}
-	cmd := domain.CreatePost{Meta: r.meta(r.at), Title: rec.Title, Body: rec.Text, Dated: rec.CreatedAt, Import: true,
-		Locale: rec.Locale, Standing: standing, Format: format, Space: rec.Space, Embedded: rec.Embedded,
-		ImportID: r.importID, Tags: rec.Tags}
+	cmd := domain.CreatePost{
+		Meta:     r.meta(r.at),
+		Title:    rec.Title,
+		Body:     rec.Text,
+		Dated:    rec.CreatedAt,
+		Import:   true,
+		Locale:   rec.Locale,
+		Standing: standing,
+		Format:   format,
+		Space:    rec.Space,
+		Embedded: rec.Embedded,
+		ImportID: r.importID,
+		Tags:     rec.Tags,
+	}
 	if !r.format7 && cmd.Tags+standing.Restored.ShownTags != "" {
 		cmd.Tags = ""
 		standing.Restored.ShownTags = ""
@@ -136,9 +153,17 @@ func (r *restorer) placeholder(rec *api.Record) (result api.RecordResult, err er
 	if !r.format7 {
 		return result, domain.NeedsFormat(domain.Format6, domain.Format7)
 	}
-	_, err = r.g.Services.Posts.CreatePost(r.ctx, domain.CreatePost{Meta: r.meta(r.at), ID: result.ID,
-		Author: domain.Author{ID: r.by.ID}, Title: statusDeleted, Dated: rec.CreatedAt, Import: true, Space: rec.Space,
-		Standing: &domain.Standing{By: r.by.ID, Status: domain.Approved, Deleted: true}, ImportID: r.importID})
+	_, err = r.g.Services.Posts.CreatePost(r.ctx, domain.CreatePost{
+		Meta:     r.meta(r.at),
+		ID:       result.ID,
+		Author:   domain.Author{ID: r.by.ID},
+		Title:    statusDeleted,
+		Dated:    rec.CreatedAt,
+		Import:   true,
+		Space:    rec.Space,
+		Standing: &domain.Standing{By: r.by.ID, Status: domain.Approved, Deleted: true},
+		ImportID: r.importID,
+	})
 	result.Created = err == nil
 	return result, err
 }
@@ -222,10 +247,22 @@ func (r *restorer) comment(rec *api.Record) (result api.RecordResult, err error)
 	if rec.ID.Slot() != post.ID.Slot() {
 		return result, domain.InvalidField("id", "The ID does not belong to a comment on this post.")
 	}
-	cmd := domain.CreateComment{Meta: r.meta(r.at), ID: rec.ID, Post: post.ID, Parent: rec.Parent, Text: rec.Text,
-		Dated: rec.CreatedAt, Import: true, Known: new(post.Ref()), Locale: rec.Locale, Standing: standing,
-		Format: format, ImportID: r.importID, Merged: post.Deleted,
-		Author: domain.Author{ID: r.by.ID}} // a placeholder's is never shown
+	cmd := domain.CreateComment{
+		Meta:     r.meta(r.at),
+		ID:       rec.ID,
+		Post:     post.ID,
+		Parent:   rec.Parent,
+		Text:     rec.Text,
+		Dated:    rec.CreatedAt,
+		Import:   true,
+		Known:    new(post.Ref()),
+		Locale:   rec.Locale,
+		Standing: standing,
+		Format:   format,
+		ImportID: r.importID,
+		Merged:   post.Deleted,
+		Author:   domain.Author{ID: r.by.ID},
+	} // a placeholder's is never shown
 	if !standing.Deleted {
 		if cmd.Author, err = r.restoreHistory(rec, standing.Restored, post.Space, &result); err != nil {
 			return result, err

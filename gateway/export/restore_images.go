@@ -27,8 +27,15 @@ func (r *restorer) postImages(rec *api.Record, cmd *domain.CreatePost, result *a
 	if ignoreNotFound(err) != nil {
 		return err
 	}
-	in := &imageImport{restorer: r, result: result, save: domain.SaveImage{Space: cmd.Space,
-		Owner: cmp.Or(have.Author.ID, cmd.Author.ID), Use: domain.ImageUse{Kind: domain.KindPost, Subject: cmd.ID}}}
+	in := &imageImport{
+		restorer: r,
+		result:   result,
+		save: domain.SaveImage{
+			Space: cmd.Space,
+			Owner: cmp.Or(have.Author.ID, cmd.Author.ID),
+			Use:   domain.ImageUse{Kind: domain.KindPost, Subject: cmd.ID},
+		},
+	}
 	cmd.Images, cmd.Body, err = in.content(rec, &have.Content, cmd.Standing)
 	return err
 }
@@ -44,8 +51,11 @@ func (r *restorer) commentImages(rec *api.Record, cmd *domain.CreateComment, spa
 		return err
 	}
 	use := domain.ImageUse{Kind: domain.KindComment, Subject: cmd.ID, Post: cmd.Post}
-	in := &imageImport{restorer: r, result: result,
-		save: domain.SaveImage{Space: space, Owner: cmp.Or(have.Author.ID, cmd.Author.ID), Use: use}}
+	in := &imageImport{
+		restorer: r,
+		result:   result,
+		save:     domain.SaveImage{Space: space, Owner: cmp.Or(have.Author.ID, cmd.Author.ID), Use: use},
+	}
 	cmd.Images, cmd.Text, err = in.content(rec, &have.Content, cmd.Standing)
 	return err
 }
@@ -177,11 +187,18 @@ func (r *restorer) picture(rec *api.Record, have *domain.User, result *api.Recor
 }
 
 func (r *restorer) setPicture(e *api.RecordImage, user domain.ID, result *api.RecordResult) error {
-	cmd := domain.ChangePicture{Meta: r.meta(r.at), By: domain.Principal{ID: user}, User: user,
-		Action: domain.PictureRemove}
+	cmd := domain.ChangePicture{
+		Meta:   r.meta(r.at),
+		By:     domain.Principal{ID: user},
+		User:   user,
+		Action: domain.PictureRemove,
+	}
 	if e != nil {
-		in := &imageImport{restorer: r, result: result,
-			save: domain.SaveImage{Owner: user, Use: domain.ImageUse{Profile: true}}}
+		in := &imageImport{
+			restorer: r,
+			result:   result,
+			save:     domain.SaveImage{Owner: user, Use: domain.ImageUse{Profile: true}},
+		}
 		var img domain.Image
 		if err := in.store(e, &img); err != nil || img.Upload.IsZero() {
 			return err

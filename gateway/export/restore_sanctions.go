@@ -106,9 +106,19 @@ func parseSanction(rec *api.Record) (s domain.Sanction, err error) {
 	if t == nil || rec.ID.IsZero() || rec.CreatedAt.IsZero() {
 		return s, domain.InvalidField("sanction", "A sanction needs an id, a createdAt time and its terms.")
 	}
-	s = domain.Sanction{Kind: t.Kind, Author: rec.User, External: rec.User.IsZero(), ServerWide: t.ServerWide,
-		Reason: rec.Reason, CreatedAt: rec.CreatedAt, Until: t.Until.UTC().Truncate(time.Millisecond), By: t.By,
-		Automatic: t.Automatic, LiftedAt: t.LiftedAt, LiftedBy: t.LiftedBy}
+	s = domain.Sanction{
+		Kind:       t.Kind,
+		Author:     rec.User,
+		External:   rec.User.IsZero(),
+		ServerWide: t.ServerWide,
+		Reason:     rec.Reason,
+		CreatedAt:  rec.CreatedAt,
+		Until:      t.Until.UTC().Truncate(time.Millisecond),
+		By:         t.By,
+		Automatic:  t.Automatic,
+		LiftedAt:   t.LiftedAt,
+		LiftedBy:   t.LiftedBy,
+	}
 	if !s.ServerWide {
 		s.Space = rec.Space
 	}
@@ -190,8 +200,14 @@ func (r *restorer) linkDecisions(h *domain.Restored, author *domain.User, space 
 }
 
 func parseGrounds(g *api.RecordGrounds) (domain.PolicyRef, domain.DecisionBasis, error) {
-	basis := domain.DecisionBasis{Source: g.Source, Published: g.Published, Detected: g.Detected, Strike: g.Strike,
-		Bulk: g.Bulk, Unseen: g.Unseen}
+	basis := domain.DecisionBasis{
+		Source:    g.Source,
+		Published: g.Published,
+		Detected:  g.Detected,
+		Strike:    g.Strike,
+		Bulk:      g.Bulk,
+		Unseen:    g.Unseen,
+	}
 	sources := []string{"", domain.SourceReport, domain.SourceNotice, domain.SourceOwnInitiative, domain.SourceStrikes,
 		domain.SourceSanction}
 	if !slices.Contains(sources, g.Source) {

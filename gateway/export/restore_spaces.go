@@ -30,16 +30,28 @@ func (r *restorer) space(rec *api.Record) (created bool, err error) {
 		}
 		if site := r.g.Site(); err == nil && site.Purpose == "" && !site.StaffThreads &&
 			(rec.Purpose != "" || rec.StaffThreads) {
-			_, err = services.Site.ChangeSite(r.ctx, domain.ChangeSite{Meta: r.meta(r.at), By: r.by,
-				Purpose: &rec.Purpose, StaffThreads: &rec.StaffThreads, IfMatch: domain.AnyMatch})
+			_, err = services.Site.ChangeSite(r.ctx, domain.ChangeSite{
+				Meta:         r.meta(r.at),
+				By:           r.by,
+				Purpose:      &rec.Purpose,
+				StaffThreads: &rec.StaffThreads,
+				IfMatch:      domain.AnyMatch,
+			})
 		}
 		return false, err
 	}
 	space, err := services.Spaces.Space(r.ctx, rec.Space)
 	if created = domain.KindOf(err) == domain.NotFound; created {
-		space = domain.Space{Slug: rec.Space, Name: cmp.Or(rec.Name, rec.Space), Link: rec.URL, Public: rec.Public,
-			AutoLockDays: rec.AutoLockDays, Purpose: rec.Purpose, StaffThreads: rec.StaffThreads,
-			ImageUploads: rec.ImageUploads && r.format7}
+		space = domain.Space{
+			Slug:         rec.Space,
+			Name:         cmp.Or(rec.Name, rec.Space),
+			Link:         rec.URL,
+			Public:       rec.Public,
+			AutoLockDays: rec.AutoLockDays,
+			Purpose:      rec.Purpose,
+			StaffThreads: rec.StaffThreads,
+			ImageUploads: rec.ImageUploads && r.format7,
+		}
 		if r.g.HasFormat(domain.Format8) {
 			space.ForbidKeyTrials = rec.ForbidKeyTrials
 			space.Description = rec.Description
@@ -63,8 +75,12 @@ func sourceSpace(rec *api.Record) string {
 }
 
 func roleSetting(rec *api.Record, space *domain.Space, user domain.ID, here, file domain.Roles) *setting {
-	return &setting{owner: user, name: "role " + space.ID.String() + sourceSpace(rec), here: here.SpaceRole(),
-		file: file.SpaceRole()}
+	return &setting{
+		owner: user,
+		name:  "role " + space.ID.String() + sourceSpace(rec),
+		here:  here.SpaceRole(),
+		file:  file.SpaceRole(),
+	}
 }
 
 // member gives a user their role in a space. The default space has no members.

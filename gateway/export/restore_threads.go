@@ -76,8 +76,13 @@ func (r *restorer) page(rec *api.Record, post domain.PostRef) (created bool, err
 		return false, err
 	}
 	link, _, err := r.g.content.LinkPage(r.ctx, domain.LinkPage{
-		Link: domain.PageLink{Name: name, Thread: post.ID, URL: rec.URL, Trusted: rec.Trusted,
-			CreatedAt: rec.CreatedAt}})
+		Link: domain.PageLink{
+			Name:      name,
+			Thread:    post.ID,
+			URL:       rec.URL,
+			Trusted:   rec.Trusted,
+			CreatedAt: rec.CreatedAt,
+		}})
 	switch {
 	case err != nil || link.Thread == post.ID:
 		return err == nil, err

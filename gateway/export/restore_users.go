@@ -159,9 +159,17 @@ func sameOwner(rec *api.Record, have *domain.Credentials) bool {
 // signUp creates the account of an address, or returns the one that has or had it. If the handle is taken, the server
 // derives another. A deleted account begins as a guest's, which has no handle and no profile.
 func (r *restorer) signUp(rec *api.Record, email string) (u domain.User, created bool, err error) {
-	cmd := domain.SignUp{Meta: r.meta(rec.CreatedAt), Email: email, Name: rec.Name, Handle: rec.Handle,
-		Roles: domain.RoleUser, Existing: true, Verified: rec.Verified && email == rec.Email,
-		Guest: rec.Guest || rec.Deleted, ImportID: r.importID}
+	cmd := domain.SignUp{
+		Meta:     r.meta(rec.CreatedAt),
+		Email:    email,
+		Name:     rec.Name,
+		Handle:   rec.Handle,
+		Roles:    domain.RoleUser,
+		Existing: true,
+		Verified: rec.Verified && email == rec.Email,
+		Guest:    rec.Guest || rec.Deleted,
+		ImportID: r.importID,
+	}
 	if limits := rec.Restrictions; limits != nil && limits.Unapproved {
 		cmd.Application.NeedsApproval = r.g.HasFormat(domain.Format8)
 		cmd.Application.Message = rec.Text
@@ -182,8 +190,13 @@ func (r *restorer) signUp(rec *api.Record, email string) (u domain.User, created
 // mergeAccount applies what the export says about an account, and remembers the account for the next import.
 func (r *restorer) mergeAccount(rec *api.Record, m *match, result *api.RecordResult) error {
 	service := r.g.Services.AccountRestorer
-	cmd := domain.RestoreAccount{Meta: r.meta(r.at), By: r.by, CreatedAt: rec.CreatedAt, Restrictions: rec.Restrictions,
-		Account: domain.ExportedAccount{User: m.user.ID, Source: rec.ID, ExportedAt: r.exportedAt(rec)}}
+	cmd := domain.RestoreAccount{
+		Meta:         r.meta(r.at),
+		By:           r.by,
+		CreatedAt:    rec.CreatedAt,
+		Restrictions: rec.Restrictions,
+		Account:      domain.ExportedAccount{User: m.user.ID, Source: rec.ID, ExportedAt: r.exportedAt(rec)},
+	}
 	if result.Created {
 		cmd.CreatedAt = m.user.CreatedAt
 	}
@@ -263,8 +276,13 @@ func (r *restorer) preferences(rec *api.Record) (result api.RecordResult, err er
 			"%d mutes and %d bookmarks.", domain.MaxFollows, domain.MaxMutes, domain.MaxBookmarks)
 	}
 	origin := cmp.Or(rec.Origin, &api.RecordOrigin{})
-	cmd := domain.RestorePreferences{Meta: r.meta(r.at), By: r.by, Mutes: p.Mutes, Scope: rec.Space,
-		Account: domain.ExportedAccount{User: rec.User, Source: origin.User, ExportedAt: r.exportedAt(rec)}}
+	cmd := domain.RestorePreferences{
+		Meta:    r.meta(r.at),
+		By:      r.by,
+		Mutes:   p.Mutes,
+		Scope:   rec.Space,
+		Account: domain.ExportedAccount{User: rec.User, Source: origin.User, ExportedAt: r.exportedAt(rec)},
+	}
 	if origin.AllSpaces {
 		cmd.Scope = domain.AllSpaces
 	}

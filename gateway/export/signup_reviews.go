@@ -76,8 +76,13 @@ func (r *restorer) mergeSignUpReview(rec *api.Record, u *domain.User, result *ap
 		return err
 	}
 
-	cmd := domain.RestoreSignUp{Meta: r.meta(r.at), Ticket: review.Ticket, Applicant: u.Author(),
-		Message: review.Message, State: exportedApproval(rec)}
+	cmd := domain.RestoreSignUp{
+		Meta:      r.meta(r.at),
+		Ticket:    review.Ticket,
+		Applicant: u.Author(),
+		Message:   review.Message,
+		State:     exportedApproval(rec),
+	}
 	if cmd.State == domain.ApprovalRejected {
 		cmd.Reason = rec.Reason
 	}

@@ -107,8 +107,13 @@ func (e *exporter) writeIfMerged(p *domain.Post) error {
 	if root == p.ID {
 		return nil
 	}
-	err := e.writeThread(&api.Record{Type: api.RecordPost, ID: p.ID, Space: p.Space, Status: statusDeleted,
-		CreatedAt: p.CreatedAt})
+	err := e.writeThread(&api.Record{
+		Type:      api.RecordPost,
+		ID:        p.ID,
+		Space:     p.Space,
+		Status:    statusDeleted,
+		CreatedAt: p.CreatedAt,
+	})
 	if err != nil {
 		return err
 	}
@@ -123,8 +128,13 @@ func (e *exporter) writeMembers(slug string) error {
 		for _, m := range page {
 			after = m.User
 			if err == nil {
-				err = e.write(&api.Record{Type: api.RecordMember, Space: slug, User: m.User, Role: m.Roles.SpaceRole(),
-					CreatedAt: m.Since})
+				err = e.write(&api.Record{
+					Type:      api.RecordMember,
+					Space:     slug,
+					User:      m.User,
+					Role:      m.Roles.SpaceRole(),
+					CreatedAt: m.Since,
+				})
 			}
 		}
 		if err != nil || len(page) < domain.MaxLimit {
@@ -187,8 +197,15 @@ func (e *exporter) writeThread(post *api.Record) error {
 		return err
 	}
 	for _, link := range links {
-		err := e.write(&api.Record{Type: api.RecordPage, Post: post.ID, Key: link.Name.Key,
-			Address: link.Name.Address, URL: link.URL, Trusted: link.Trusted, CreatedAt: link.CreatedAt})
+		err := e.write(&api.Record{
+			Type:      api.RecordPage,
+			Post:      post.ID,
+			Key:       link.Name.Key,
+			Address:   link.Name.Address,
+			URL:       link.URL,
+			Trusted:   link.Trusted,
+			CreatedAt: link.CreatedAt,
+		})
 		if err != nil {
 			return err
 		}

@@ -128,9 +128,16 @@ func (g *Handlers) setPicture(c *edge.Call, file []byte) (domain.User, error) {
 // needsReview runs the server's rules and hash lists on a picture. It returns Forbidden if they reject it.
 func (g *Handlers) needsReview(c *edge.Call, u *domain.User, image domain.Image) (bool, error) {
 	verdicts, err := g.Services.Moderation.Judge(c.Context(), c.FreshMeta(), []domain.JudgeText{{
-		Text: domain.OutsideText{Key: image.Upload.String(), Writer: "profile-picture", Name: u.Name,
-			Images: domain.NewImages([]domain.Image{image})},
-		Since: u.CreatedAt, Rev: 1, Roles: c.Caller.Roles, Anonymous: true,
+		Text: domain.OutsideText{
+			Key:    image.Upload.String(),
+			Writer: "profile-picture",
+			Name:   u.Name,
+			Images: domain.NewImages([]domain.Image{image}),
+		},
+		Since:     u.CreatedAt,
+		Rev:       1,
+		Roles:     c.Caller.Roles,
+		Anonymous: true,
 	}})
 	switch {
 	case err != nil:
@@ -142,8 +149,11 @@ func (g *Handlers) needsReview(c *edge.Call, u *domain.User, image domain.Image)
 		return true, nil
 	}
 	activity, err := g.Services.Profiles.Activity(c.Context(), u.ID, func(string) bool { return true }, domain.MaxHistory)
-	author := domain.Item{AuthorAge: c.At.Sub(u.CreatedAt).Milliseconds(), Roles: c.Caller.Roles,
-		Counts: domain.Counts{Approved: uint32(activity.Posts + activity.Comments)}}
+	author := domain.Item{
+		AuthorAge: c.At.Sub(u.CreatedAt).Milliseconds(),
+		Roles:     c.Caller.Roles,
+		Counts:    domain.Counts{Approved: uint32(activity.Posts + activity.Comments)},
+	}
 	return author.ByNewcomer(), err
 }
 
@@ -155,9 +165,13 @@ func (g *Handlers) requestReview(c *edge.Call, u *domain.User) (domain.ID, error
 		}
 	}
 	meta := c.FreshMeta()
-	opened, err := g.Services.Tickets.OpenTicket(c.Context(), domain.OpenTicket{Meta: meta, By: c.Caller.Principal(),
-		ID: c.NewID(u.ID.Slot(), meta), Kind: domain.TicketSupport,
-		Text: g.Language(g.LanguageOf(c)).Say("I would like to use a new profile picture.")})
+	opened, err := g.Services.Tickets.OpenTicket(c.Context(), domain.OpenTicket{
+		Meta: meta,
+		By:   c.Caller.Principal(),
+		ID:   c.NewID(u.ID.Slot(), meta),
+		Kind: domain.TicketSupport,
+		Text: g.Language(g.LanguageOf(c)).Say("I would like to use a new profile picture."),
+	})
 	return opened.Ticket.ID, err
 }
 
@@ -185,16 +199,27 @@ func (g *Handlers) changePicture(c *edge.Call, cmd domain.ChangePicture) (domain
 // updateTicket tells the other side of a ticket what became of its picture. Only a moderator can close the ticket.
 func (g *Handlers) updateTicket(ctx context.Context, c *edge.Call, cmd *domain.ChangePicture, ticket domain.ID) error {
 	if cmd.By.ID == cmd.User {
-		_, err := g.Services.Tickets.NoteTicket(ctx, domain.NoteTicket{Meta: c.FreshMeta(), By: cmd.By, ID: ticket,
-			Text: g.Language(g.LanguageOf(c)).Say("This picture no longer needs a review."), Visible: true})
+		_, err := g.Services.Tickets.NoteTicket(ctx, domain.NoteTicket{
+			Meta:    c.FreshMeta(),
+			By:      cmd.By,
+			ID:      ticket,
+			Text:    g.Language(g.LanguageOf(c)).Say("This picture no longer needs a review."),
+			Visible: true,
+		})
 		return err
 	}
 	note := "Your profile picture was rejected. You can choose another one."
 	if cmd.Action == domain.PictureApprove {
 		note = "Your profile picture was approved."
 	}
-	closed, err := g.Services.Tickets.DecideTicket(ctx, domain.DecideTicket{Meta: c.FreshMeta(), By: cmd.By, ID: ticket,
-		Outcome: domain.OutcomeAnswered, Note: note, IfMatch: domain.AnyMatch})
+	closed, err := g.Services.Tickets.DecideTicket(ctx, domain.DecideTicket{
+		Meta:    c.FreshMeta(),
+		By:      cmd.By,
+		ID:      ticket,
+		Outcome: domain.OutcomeAnswered,
+		Note:    note,
+		IfMatch: domain.AnyMatch,
+	})
 	if c.Route.Page {
 		c.SetPosition(closed.Position)
 	}

@@ -47,8 +47,14 @@ func (g *Handlers) start(c *edge.Call, in api.NewImport, file []byte) (domain.Im
 		return domain.Import{}, err
 	}
 	meta := c.RetryMeta()
-	record := domain.Import{ID: c.NewID(0, meta), By: c.Caller.User, Space: c.Slug(), Name: domain.ImportedTitle(in.Name),
-		Format: domain.ImportedTitle(in.Format), Source: domain.ImportedTitle(in.Source)}
+	record := domain.Import{
+		ID:     c.NewID(0, meta),
+		By:     c.Caller.User,
+		Space:  c.Slug(),
+		Name:   domain.ImportedTitle(in.Name),
+		Format: domain.ImportedTitle(in.Format),
+		Source: domain.ImportedTitle(in.Source),
+	}
 	if record.Name == "" {
 		return record, domain.InvalidField("name", "Enter a name for the import, such as that of the file.")
 	}

@@ -17,9 +17,11 @@ func (g *Handlers) uncounted(ctx context.Context, id domain.ID) (d domain.Import
 		return d, err
 	}
 	im, err := g.Services.Imports.Import(ctx, id)
-	d = domain.ImportCounts{Users: logged.Users + im.Removed.Users - im.Created.Users,
+	d = domain.ImportCounts{
+		Users:    logged.Users + im.Removed.Users - im.Created.Users,
 		Posts:    logged.Posts + im.Removed.Posts - im.Created.Posts,
-		Comments: logged.Comments + im.Removed.Comments - im.Created.Comments}
+		Comments: logged.Comments + im.Removed.Comments - im.Created.Comments,
+	}
 	if !g.HasFormat(domain.Format7) { // claimed accounts are missing from logged
 		d.Users = max(d.Users, 0)
 	}
@@ -28,8 +30,11 @@ func (g *Handlers) uncounted(ctx context.Context, id domain.ID) (d domain.Import
 
 // surplus returns the positive counts after multiplying them by a sign.
 func surplus(c domain.ImportCounts, sign int) domain.ImportCounts {
-	return domain.ImportCounts{Users: max(sign*c.Users, 0), Posts: max(sign*c.Posts, 0),
-		Comments: max(sign*c.Comments, 0)}
+	return domain.ImportCounts{
+		Users:    max(sign*c.Users, 0),
+		Posts:    max(sign*c.Posts, 0),
+		Comments: max(sign*c.Comments, 0),
+	}
 }
 
 // recountCreated adds the rows that were created but not counted. If there are any, a running undo starts over.

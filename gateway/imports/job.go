@@ -97,8 +97,11 @@ func (j *job) advance(percent int, removed domain.ImportCounts) error {
 // guarded runs the job, or fails it if it was interrupted too often.
 func (j *job) guarded() error {
 	id := j.record.ID.String()
-	return j.Services.Jobs.RunJob(j.ctx, domain.Job{ID: "import-" + id, Name: "Import " + id,
-		Stage: string(j.record.State)}, j.run, j.fail)
+	return j.Services.Jobs.RunJob(j.ctx, domain.Job{
+		ID:    "import-" + id,
+		Name:  "Import " + id,
+		Stage: string(j.record.State),
+	}, j.run, j.fail)
 }
 
 // claim takes the job over from other nodes, unless it has been replaced by another job of the same import.
@@ -112,8 +115,11 @@ func (j *job) claim() error {
 }
 
 func (j *job) fail(cause string) error {
-	what := map[domain.ImportState]string{domain.ImportPreviewing: "The preview was stopped. ",
-		domain.ImportRunning: "The import was stopped. ", domain.ImportUndoing: "The undo was stopped. "}[j.record.State]
+	what := map[domain.ImportState]string{
+		domain.ImportPreviewing: "The preview was stopped. ",
+		domain.ImportRunning:    "The import was stopped. ",
+		domain.ImportUndoing:    "The undo was stopped. ",
+	}[j.record.State]
 	if err := j.claim(); err != nil {
 		return err
 	}
@@ -197,10 +203,20 @@ func (j *job) importFile() (upload.Summary, error) {
 	}
 	format, _ := importer.FormatNamed(j.record.Format)
 	return upload.Files(j.ctx, j, []string{j.record.Name}, &upload.Options{
-		Read: format.Read, Pages: format.Pages, Source: j.record.Source, Columns: chosen.Columns, Judge: chosen.Judge,
-		DateOrder: chosen.DateOrder, PostTypes: chosen.PostTypes, DryRun: j.target.DryRun, TempDir: j.tempDir,
-		MaxRows: maxRows, MaxFaults: maxFaults,
-		MapURL: mapping, IgnoreClosed: chosen.IgnoreClosed, MaxUnshown: maxUnshown,
+		Read:         format.Read,
+		Pages:        format.Pages,
+		Source:       j.record.Source,
+		Columns:      chosen.Columns,
+		Judge:        chosen.Judge,
+		DateOrder:    chosen.DateOrder,
+		PostTypes:    chosen.PostTypes,
+		DryRun:       j.target.DryRun,
+		TempDir:      j.tempDir,
+		MaxRows:      maxRows,
+		MaxFaults:    maxFaults,
+		MapURL:       mapping,
+		IgnoreClosed: chosen.IgnoreClosed,
+		MaxUnshown:   maxUnshown,
 		Open: func(_ string, read func(io.Reader) error) error {
 			text, err := textfile.Open(bytes.NewReader(file), chosen.Encoding)
 			if err != nil {

@@ -50,8 +50,14 @@ func formValues(im *domain.Import) (url.Values, error) {
 			return nil, err
 		}
 	}
-	v := url.Values{"format": {im.Format}, "space": {im.Space}, "source": {im.Source}, "encoding": {o.Encoding},
-		"dateOrder": {o.DateOrder}, "postTypes": {strings.Join(o.PostTypes, ", ")}}
+	v := url.Values{
+		"format":    {im.Format},
+		"space":     {im.Space},
+		"source":    {im.Source},
+		"encoding":  {o.Encoding},
+		"dateOrder": {o.DateOrder},
+		"postTypes": {strings.Join(o.PostTypes, ", ")},
+	}
 	if o.Judge {
 		v.Set("judge", "1")
 	}
@@ -69,8 +75,11 @@ func formValues(im *domain.Import) (url.Values, error) {
 }
 
 func readOptions(c *edge.Call, f *edge.Form) (cmd domain.ChangeImport, err error) {
-	cmd = domain.ChangeImport{Action: domain.ImportConfigure, Format: f.Get("format"),
-		Source: strings.TrimSpace(f.Get("source"))}
+	cmd = domain.ChangeImport{
+		Action: domain.ImportConfigure,
+		Format: f.Get("format"),
+		Source: strings.TrimSpace(f.Get("source")),
+	}
 	if _, ok := importer.FormatNamed(cmd.Format); !ok {
 		return cmd, domain.InvalidField("format", "Choose the format of the file.")
 	}
@@ -83,9 +92,14 @@ func readOptions(c *edge.Call, f *edge.Form) (cmd domain.ChangeImport, err error
 			return cmd, cmp.Or[error](err, domain.InvalidField("space", "Space not found."))
 		}
 	}
-	o := options{Columns: map[string]string{}, DateOrder: f.Get("dateOrder"), Judge: f.Get("judge") != "",
-		Encoding: strings.TrimSpace(f.Get("encoding")), PostTypes: strings.Fields(strings.ReplaceAll(
-			f.Get("postTypes"), ",", " "))}
+	o := options{
+		Columns:   map[string]string{},
+		DateOrder: f.Get("dateOrder"),
+		Judge:     f.Get("judge") != "",
+		Encoding:  strings.TrimSpace(f.Get("encoding")),
+		PostTypes: strings.Fields(strings.ReplaceAll(
+			f.Get("postTypes"), ",", " ")),
+	}
 	if err := o.readPages(f); err != nil {
 		return cmd, err
 	}
@@ -131,8 +145,12 @@ type listPage struct {
 func (g *Handlers) ListPage(c *edge.Call) error { return g.showList(c, http.StatusOK, nil) }
 
 func (g *Handlers) showList(c *edge.Call, status int, faults *web.FormErrors) (err error) {
-	page := listPage{Available: g.HasFormat(domain.Format6), MaxMiB: domain.MaxImportUpload >> 20,
-		UnpackedMiB: maxUnpacked >> 20, MaxRows: maxRows}
+	page := listPage{
+		Available:   g.HasFormat(domain.Format6),
+		MaxMiB:      domain.MaxImportUpload >> 20,
+		UnpackedMiB: maxUnpacked >> 20,
+		MaxRows:     maxRows,
+	}
 	preset := url.Values{"space": {string(c.QueryArgs().Peek("space"))}}
 	if page.optionsForm, err = newOptionsForm(c, preset); err != nil {
 		return err
@@ -150,7 +168,10 @@ func (g *Handlers) showList(c *edge.Call, status int, faults *web.FormErrors) (e
 func (g *Handlers) UploadForm(c *edge.Call, f *edge.Form) error {
 	im, err := g.upload(c, f)
 	if err != nil {
-		return g.RedisplayForm(c, err, func(status int, faults *web.FormErrors) error { return g.showList(c, status, faults) })
+		return g.RedisplayForm(c, err, func(status int,
+			faults *web.FormErrors) error {
+			return g.showList(c, status, faults)
+		})
 	}
 	return c.SeeOther(pagePath + "/" + im.ID.String())
 }
@@ -252,7 +273,10 @@ func (g *Handlers) DraftForm(c *edge.Call) error {
 		_, err = g.change(c, cmd)
 	}
 	if err != nil {
-		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showImport(c, status, fs) })
+		return g.RedisplayForm(c, err, func(status int,
+			fs *web.FormErrors) error {
+			return g.showImport(c, status, fs)
+		})
 	}
 	return c.SeeOther(next)
 }
@@ -277,7 +301,10 @@ func (g *Handlers) showUndo(c *edge.Call, status int, faults *web.FormErrors) er
 func (g *Handlers) UndoForm(c *edge.Call, _ *edge.Form) error {
 	im, err := g.change(c, domain.ChangeImport{Action: domain.ImportUndo})
 	if err != nil {
-		return g.RedisplayForm(c, err, func(status int, faults *web.FormErrors) error { return g.showUndo(c, status, faults) })
+		return g.RedisplayForm(c, err, func(status int,
+			faults *web.FormErrors) error {
+			return g.showUndo(c, status, faults)
+		})
 	}
 	return c.SeeOther(pagePath + "/" + im.ID.String())
 }

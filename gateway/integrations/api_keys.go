@@ -16,8 +16,18 @@ import (
 const defaultOverlap = 24 * time.Hour
 
 func keyOf(k *domain.APIKey, text string, now time.Time) *api.Key {
-	out := &api.Key{ID: k.ID, Name: k.Name, Scopes: k.Scopes.Names(), Space: k.Space, Start: k.Start, Key: text,
-		CreatedAt: k.CreatedAt.UTC(), CreatedBy: k.CreatedBy, ExpiresAt: k.ExpiresAt.UTC(), UsedAt: k.UsedAt.UTC()}
+	out := &api.Key{
+		ID:        k.ID,
+		Name:      k.Name,
+		Scopes:    k.Scopes.Names(),
+		Space:     k.Space,
+		Start:     k.Start,
+		Key:       text,
+		CreatedAt: k.CreatedAt.UTC(),
+		CreatedBy: k.CreatedBy,
+		ExpiresAt: k.ExpiresAt.UTC(),
+		UsedAt:    k.UsedAt.UTC(),
+	}
 	if now.Before(k.FormerEnd) {
 		out.FormerEndsAt = k.FormerEnd.UTC()
 	}
@@ -143,8 +153,14 @@ func (g *Handlers) rotateKey(c *edge.Call, meta domain.Meta, id domain.ID,
 	overlap time.Duration) (domain.APIKey, string, error) {
 	text := g.keyText(meta)
 	hash, _ := domain.HashKey(text)
-	k, err := g.Services.Programs.RotateKey(c.Context(), domain.RotateKey{Meta: meta, By: c.Caller.Principal(), ID: id,
-		Hash: hash, Start: domain.KeyStart(text), Overlap: overlap})
+	k, err := g.Services.Programs.RotateKey(c.Context(), domain.RotateKey{
+		Meta:    meta,
+		By:      c.Caller.Principal(),
+		ID:      id,
+		Hash:    hash,
+		Start:   domain.KeyStart(text),
+		Overlap: overlap,
+	})
 	if err != nil {
 		return k, "", domain.Wrap("gateway.rotateKey", err)
 	}

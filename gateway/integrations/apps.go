@@ -13,8 +13,14 @@ import (
 )
 
 func appOf(a *domain.App) *api.App {
-	out := &api.App{ID: a.ID, Name: a.Name, Claims: edge.OrEmpty(a.Claims), CreatedAt: a.CreatedAt.UTC(),
-		CreatedBy: a.CreatedBy, Space: a.Space}
+	out := &api.App{
+		ID:        a.ID,
+		Name:      a.Name,
+		Claims:    edge.OrEmpty(a.Claims),
+		CreatedAt: a.CreatedAt.UTC(),
+		CreatedBy: a.CreatedBy,
+		Space:     a.Space,
+	}
 	if len(a.PublicKey) > 0 {
 		out.PublicKey = string(pem.EncodeToMemory(&pem.Block{Type: "PUBLIC KEY", Bytes: a.PublicKey}))
 	}

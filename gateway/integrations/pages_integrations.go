@@ -110,7 +110,11 @@ func (g *Handlers) KeyForm(c *edge.Call) error {
 	k, text, err := g.createKey(c, meta, in)
 	if err != nil {
 		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error {
-			return g.showIntegrations(c, status, integrationsView{Name: in.Name, For: in.Space, Scopes: scopeBoxes(in.Scopes)}, fs)
+			return g.showIntegrations(c, status, integrationsView{
+				Name:   in.Name,
+				For:    in.Space,
+				Scopes: scopeBoxes(in.Scopes),
+			}, fs)
 		})
 	}
 	return g.showIntegrations(c, http.StatusOK, integrationsView{Made: &newSecret{"Copy the API key for " + k.Name + " now.", text}}, nil)

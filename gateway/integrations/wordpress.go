@@ -59,7 +59,10 @@ func (g *Handlers) WordPressForm(c *edge.Call) error {
 		_, v.Key, err = g.createKey(c, meta, api.NewKey{Name: v.Name, Scopes: wordPressScopes, Space: v.Space})
 	}
 	if err != nil {
-		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showWordPress(c, status, v, f) })
+		return g.RedisplayForm(c, err, func(status int,
+			f *web.FormErrors) error {
+			return g.showWordPress(c, status, v, f)
+		})
 	}
 	return g.showWordPress(c, http.StatusOK, v, nil)
 }

@@ -33,9 +33,16 @@ type address struct {
 // parseAddress reads a search from query parameters or form fields.
 func parseAddress(c *edge.Call, get func(name string) string) (address, error) {
 	var faults domain.Fields
-	a := address{space: c.Slug(), InvestigationFilter: api.InvestigationFilter{When: json.RawMessage(get("when")),
-		Words: strings.TrimSpace(get("words")), Rule: get("rule"), AllSpaces: get("all") != "" && get("all") != "0",
-		ExceptStaff: get("members") != ""}}
+	a := address{
+		space: c.Slug(),
+		InvestigationFilter: api.InvestigationFilter{
+			When:        json.RawMessage(get("when")),
+			Words:       strings.TrimSpace(get("words")),
+			Rule:        get("rule"),
+			AllSpaces:   get("all") != "" && get("all") != "0",
+			ExceptStaff: get("members") != "",
+		},
+	}
 	if status := get("status"); status != "" && a.Status.UnmarshalText([]byte(status)) != nil {
 		faults.Add("status", "Choose a status from the list.")
 	}
@@ -84,9 +91,21 @@ func queryAddress(c *edge.Call) (address, error) {
 
 // addressOf returns the search that a bulk action has acted on.
 func addressOf(q *domain.Investigation) address {
-	return address{space: q.Space, InvestigationFilter: api.InvestigationFilter{When: q.When, Words: q.Words,
-		Status: q.Status, Rule: q.Rule, From: q.From, To: q.To, AllSpaces: q.AllSpaces, ExceptStaff: q.ExceptStaff,
-		Only: q.Only, Except: q.Except}}
+	return address{
+		space: q.Space,
+		InvestigationFilter: api.InvestigationFilter{
+			When:        q.When,
+			Words:       q.Words,
+			Status:      q.Status,
+			Rule:        q.Rule,
+			From:        q.From,
+			To:          q.To,
+			AllSpaces:   q.AllSpaces,
+			ExceptStaff: q.ExceptStaff,
+			Only:        q.Only,
+			Except:      q.Except,
+		},
+	}
 }
 
 // Browses reports whether there are neither words nor conditions. A bulk action then needs a list of items.

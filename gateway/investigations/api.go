@@ -70,8 +70,16 @@ func narrowed(n conditions.Node, field, op, value string) conditions.Node {
 
 // investigationOf checks a filter, and resolves it in the request's space.
 func investigationOf(c *edge.Call, f *api.InvestigationFilter) (q domain.Investigation, err error) {
-	q = domain.Investigation{Space: c.Slug(), Status: f.Status, Rule: f.Rule, From: f.From, To: f.To,
-		ExceptStaff: f.ExceptStaff, Only: f.Only, Except: f.Except}
+	q = domain.Investigation{
+		Space:       c.Slug(),
+		Status:      f.Status,
+		Rule:        f.Rule,
+		From:        f.From,
+		To:          f.To,
+		ExceptStaff: f.ExceptStaff,
+		Only:        f.Only,
+		Except:      f.Except,
+	}
 	when, err := conditionsOf(f)
 	switch {
 	case err != nil:
@@ -118,8 +126,12 @@ func searchKey(c *edge.Call, key string) string {
 }
 
 func (g *Handlers) search(c *edge.Call, in *api.InvestigationSearch) (r domain.InvestigationResult, err error) {
-	s := domain.InvestigationSearch{Limit: cmp.Or(in.Limit, domain.DefaultInvestigationItems), Before: in.Before,
-		Quick: in.Quick, Key: searchKey(c, in.Key)}
+	s := domain.InvestigationSearch{
+		Limit:  cmp.Or(in.Limit, domain.DefaultInvestigationItems),
+		Before: in.Before,
+		Quick:  in.Quick,
+		Key:    searchKey(c, in.Key),
+	}
 	if s.Limit < 1 || s.Limit > domain.MaxInvestigationItems {
 		return r, domain.InvalidField("limit", "The limit must be from 1 to %d.", domain.MaxInvestigationItems)
 	} else if len(in.Key) > maxSearchName {
@@ -132,8 +144,12 @@ func (g *Handlers) search(c *edge.Call, in *api.InvestigationSearch) (r domain.I
 }
 
 func (g *Handlers) startBulk(c *edge.Call, in *api.NewBulkAction) (a domain.BulkAction, err error) {
-	a = domain.BulkAction{Action: in.Action, IncludeReviewed: in.IncludeReviewed, Reason: strings.TrimSpace(in.Reason),
-		BanAuthors: in.BanAuthors}
+	a = domain.BulkAction{
+		Action:          in.Action,
+		IncludeReviewed: in.IncludeReviewed,
+		Reason:          strings.TrimSpace(in.Reason),
+		BanAuthors:      in.BanAuthors,
+	}
 	switch {
 	case in.Action != domain.BulkReview && in.Action != domain.BulkRemove:
 		return a, domain.InvalidField("action", "The action must be review or remove.")

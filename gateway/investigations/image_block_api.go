@@ -23,8 +23,13 @@ func parseDigest(f *domain.Fields, field, digits string) (d domain.Digest) {
 
 func parseHashes(in *api.ImageHashes) (domain.ImageHashes, error) {
 	var f domain.Fields
-	h := domain.ImageHashes{SHA256: parseDigest(&f, "hashes.sha256", in.SHA256), PDQ: in.PDQ, Variants: in.Variants,
-		CopySHA256: parseDigest(&f, "hashes.copySha256", in.CopySHA256), Quality: uint8(in.Quality)}
+	h := domain.ImageHashes{
+		SHA256:     parseDigest(&f, "hashes.sha256", in.SHA256),
+		PDQ:        in.PDQ,
+		Variants:   in.Variants,
+		CopySHA256: parseDigest(&f, "hashes.copySha256", in.CopySHA256),
+		Quality:    uint8(in.Quality),
+	}
 	switch image := h.Image(); {
 	case in.Quality < 0 || in.Quality > 100:
 		f.Add("hashes.quality", "The quality must be from 0 to 100.")
@@ -106,8 +111,13 @@ func (g *Handlers) previewBlock(c *edge.Call, in *api.ImageToBlock, key string) 
 		domain.InvestigationSearch{Investigation: q, Limit: 1, Key: searchKey(c, key)})
 	p = api.ImageBlockPreview{Copies: []api.ImageCopies{}, More: r.MoreCopies, Coverage: r.Coverage}
 	for _, group := range r.Copies {
-		out := api.ImageCopies{Exact: group.Exact, Distance: group.Distance, Items: group.Items, Example: group.Example,
-			Image: api.ReviewImagesOf([]domain.Image{group.Image})[0]}
+		out := api.ImageCopies{
+			Exact:    group.Exact,
+			Distance: group.Distance,
+			Items:    group.Items,
+			Example:  group.Example,
+			Image:    api.ReviewImagesOf([]domain.Image{group.Image})[0],
+		}
 		fingerprint := group.Image.Fingerprint()
 		if !group.Exact {
 			out.Fingerprint = hex.EncodeToString(fingerprint[:])
@@ -119,8 +129,12 @@ func (g *Handlers) previewBlock(c *edge.Call, in *api.ImageToBlock, key string) 
 
 // startBlock also removes copies that a moderator has approved, because the block is the later decision.
 func (g *Handlers) startBlock(c *edge.Call, in *api.NewImageBlock) (a domain.BulkAction, err error) {
-	a = domain.BulkAction{Action: domain.BulkRemove, BlocksImage: true, IncludeReviewed: true,
-		Reason: strings.TrimSpace(in.Reason)}
+	a = domain.BulkAction{
+		Action:          domain.BulkRemove,
+		BlocksImage:     true,
+		IncludeReviewed: true,
+		Reason:          strings.TrimSpace(in.Reason),
+	}
 	if len(in.Near) > domain.MaxImageCopies {
 		return a, domain.InvalidField("near", "Confirm at most %d near matches.", domain.MaxImageCopies)
 	}

@@ -66,8 +66,14 @@ func (g *Handlers) showBlock(c *edge.Call, status int, sent *edge.Form, faults *
 	if *in.Everywhere { // the policies and the audit entry are the server's
 		space = domain.FirstSpace
 	}
-	v := &blockView{Action: blockURL(space, &in), Everywhere: *in.Everywhere, More: p.More,
-		Complete: p.Coverage.Complete, Policies: g.Policies(space).Policies, Form: sent}
+	v := &blockView{
+		Action:     blockURL(space, &in),
+		Everywhere: *in.Everywhere,
+		More:       p.More,
+		Complete:   p.Coverage.Complete,
+		Policies:   g.Policies(space).Policies,
+		Form:       sent,
+	}
 	if g.canBlockEverywhere(c) && g.AnySpace() {
 		v.EverywhereURL = blockURL(c.Slug(), &api.ImageToBlock{Hashes: in.Hashes, Everywhere: new(true)})
 		v.SpaceURL = blockURL(c.Slug(), &api.ImageToBlock{Hashes: in.Hashes, Everywhere: new(false)})
@@ -99,7 +105,10 @@ func (g *Handlers) BlockImageForm(c *edge.Call, form *edge.Form) (err error) {
 	}
 	started, err := g.startBlock(c, &in)
 	if err != nil {
-		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showBlock(c, status, form, f) })
+		return g.RedisplayForm(c, err, func(status int,
+			f *web.FormErrors) error {
+			return g.showBlock(c, status, form, f)
+		})
 	}
 	return seeBulk(c, &started)
 }

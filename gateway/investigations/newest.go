@@ -13,8 +13,11 @@ func (g *Handlers) newest(c *edge.Call, a address, before domain.ID) (r domain.I
 		return r, domain.InvalidField("to", emptyTimeRange)
 	}
 
-	s := domain.InvestigationSearch{Investigation: domain.Investigation{Space: a.space, From: a.From, To: a.To},
-		Limit: resultsPerPage, Before: before}
+	s := domain.InvestigationSearch{
+		Investigation: domain.Investigation{Space: a.space, From: a.From, To: a.To},
+		Limit:         resultsPerPage,
+		Before:        before,
+	}
 	if a.AllSpaces {
 		if err := widen(c, &s.Investigation); err != nil {
 			return r, err

@@ -220,9 +220,14 @@ func (g *Handlers) BulkForm(c *edge.Call, form *edge.Form) error {
 		a = a.searchable()
 	}
 
-	started, err := g.startBulk(c, &api.NewBulkAction{InvestigationFilter: a.InvestigationFilter,
-		Action: domain.BulkKind(form.Get("bulk")), IncludeReviewed: form.Get("reviewed") != "",
-		Policy: form.Get("policy"), Reason: form.Get("reason"), BanAuthors: form.Get("ban") != ""})
+	started, err := g.startBulk(c, &api.NewBulkAction{
+		InvestigationFilter: a.InvestigationFilter,
+		Action:              domain.BulkKind(form.Get("bulk")),
+		IncludeReviewed:     form.Get("reviewed") != "",
+		Policy:              form.Get("policy"),
+		Reason:              form.Get("reason"),
+		BanAuthors:          form.Get("ban") != "",
+	})
 	if err != nil {
 		return err
 	}
@@ -254,8 +259,10 @@ func (g *Handlers) BulkPage(c *edge.Call) error {
 	called := g.NameLookup(c)
 	v := &bulkView{BulkAction: a, Address: addressOf(&a.Search), ByName: called(a.By), UndoneByName: called(a.UndoneBy)}
 	if image := a.Search.Image; image != nil {
-		v.BlockURL = blockURL(a.Search.Space, &api.ImageToBlock{Hashes: new(api.ImageHashesOf(image.ImageHashes)),
-			Everywhere: &a.Search.AllSpaces})
+		v.BlockURL = blockURL(a.Search.Space, &api.ImageToBlock{
+			Hashes:     new(api.ImageHashesOf(image.ImageHashes)),
+			Everywhere: &a.Search.AllSpaces,
+		})
 	} else if n, err := conditionsOf(&v.Address.InvestigationFilter); err != nil {
 		return err
 	} else if len(a.Search.Only) == 0 || string(encodeWhen(n)) != web.AllContent { // a list of items has no search

@@ -81,8 +81,14 @@ func (g *Handlers) results(c *edge.Call, a address) (*resultsView, error) {
 	if err != nil {
 		return nil, err
 	}
-	v := &resultsView{InvestigationResult: r, Search: a, At: c.At, Older: before != "", Stopped: stop != "",
-		CanAct: !a.AllSpaces || a.space == domain.FirstSpace}
+	v := &resultsView{
+		InvestigationResult: r,
+		Search:              a,
+		At:                  c.At,
+		Older:               before != "",
+		Stopped:             stop != "",
+		CanAct:              !a.AllSpaces || a.space == domain.FirstSpace,
+	}
 	v.CanTeach = g.Services.Learning != nil && g.HasFormat(domain.Format8)
 	switch {
 	case full != "" || r.Coverage.Complete:

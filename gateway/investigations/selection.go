@@ -74,14 +74,20 @@ func (g *Handlers) confirmBulk(c *edge.Call, a address) error {
 		return g.showResults(c, a, errNothingSelected)
 	}
 
-	v := &confirmView{Search: a, Back: a.URL(), Policies: g.Policies(c.Slug()).Policies,
-		Removes: domain.BulkKind(c.QueryArgs().Peek("confirm")) == domain.BulkRemove}
+	v := &confirmView{
+		Search:   a,
+		Back:     a.URL(),
+		Policies: g.Policies(c.Slug()).Policies,
+		Removes:  domain.BulkKind(c.QueryArgs().Peek("confirm")) == domain.BulkRemove,
+	}
 	shownAt, _ := time.Parse(time.RFC3339, string(c.QueryArgs().Peek("at")))
 	if shownAt = cmp.Or(shownAt, c.At); a.To.IsZero() || a.To.After(shownAt) {
 		v.Search.To = shownAt
 	}
-	r, err := g.search(c, &api.InvestigationSearch{InvestigationFilter: v.Search.searchable().InvestigationFilter,
-		Key: pageSearchKey})
+	r, err := g.search(c, &api.InvestigationSearch{
+		InvestigationFilter: v.Search.searchable().InvestigationFilter,
+		Key:                 pageSearchKey,
+	})
 	if domain.KindOf(err) == domain.Invalid {
 		a.Except = nil // a spared result may have been erased, and would fail every later search
 	} else if err == nil && r.Matched == 0 && r.Coverage.Complete {

@@ -41,8 +41,12 @@ func (g *Handlers) confirmTeaching(c *edge.Call, r *domain.InvestigationResult, 
 		i := slices.IndexFunc(v.Groups, func(group exampleGroup) bool { return group.Space == m.Space })
 		if i < 0 {
 			i = len(v.Groups)
-			v.Groups = append(v.Groups, exampleGroup{Space: m.Space, SpaceName: g.SpaceName(c, m.Space),
-				IsOperator: operated.Has(m.Space), Policies: g.Policies(m.Space).Policies})
+			v.Groups = append(v.Groups, exampleGroup{
+				Space:      m.Space,
+				SpaceName:  g.SpaceName(c, m.Space),
+				IsOperator: operated.Has(m.Space),
+				Policies:   g.Policies(m.Space).Policies,
+			})
 		}
 		group := &v.Groups[i]
 		group.Texts, group.Examples = append(group.Texts, m.Text), group.Examples+" "+m.Decision.String()

@@ -99,8 +99,11 @@ func (g *Handlers) Configure(c *edge.Call) error {
 func (g *Handlers) configure(c *edge.Call, cmd domain.LearningCommand, in api.LearningSettingsChange) error {
 	state, err := g.Services.Learning.Learning(c.Context(), cmd.LearningKey)
 	old := &state.Settings
-	s := domain.LearningSettings{Share: *cmp.Or(in.Share, &old.Share), Ignore: *cmp.Or(in.Ignore, &old.Ignore),
-		AutoUpdate: *cmp.Or(in.AutoUpdate, &old.AutoUpdate)}
+	s := domain.LearningSettings{
+		Share:      *cmp.Or(in.Share, &old.Share),
+		Ignore:     *cmp.Or(in.Ignore, &old.Ignore),
+		AutoUpdate: *cmp.Or(in.AutoUpdate, &old.AutoUpdate),
+	}
 	if err = cmp.Or(err, s.Validate()); err == nil {
 		err = g.Services.Learning.ConfigureLearning(c.Context(), cmd, s)
 	}

@@ -104,7 +104,10 @@ func (g *Handlers) NewPolicyForm(c *edge.Call) error {
 	}
 	id, err := g.findOrCreatePolicy(c, strings.TrimSpace(form.Get("name")))
 	if err != nil {
-		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showList(c, status, form, f) })
+		return g.RedisplayForm(c, err, func(status int,
+			f *web.FormErrors) error {
+			return g.showList(c, status, form, f)
+		})
 	}
 	return g.startTeaching(c, id, form.Get("examples"))
 }

@@ -84,8 +84,13 @@ func (v *policyView) Needed() int {
 // BulkFields returns the form fields of the bulk action that sends the matches to review. A Yes overrides an earlier
 // approval, so it includes reviewed content.
 func (v *policyView) BulkFields() map[string]string {
-	return map[string]string{"bulk": string(domain.BulkReview), "when": web.AllContent, "only": joinIDs(v.Matches),
-		"reviewed": "1", "policy": v.Policy}
+	return map[string]string{
+		"bulk":     string(domain.BulkReview),
+		"when":     web.AllContent,
+		"only":     joinIDs(v.Matches),
+		"reviewed": "1",
+		"policy":   v.Policy,
+	}
 }
 
 // PolicyPage shows what a policy's model has learned, and how it performs. With ?matches, it also finds past matches.
@@ -108,9 +113,14 @@ func (g *Handlers) showPolicy(c *edge.Call, status int, faults *web.FormErrors) 
 	if err != nil {
 		return domain.Wrap("learning.showPolicy", err)
 	}
-	v := &policyView{stateView: stateView{state, p.Name}, IsOperator: c.IsOperator(),
-		HasBuiltin: g.Policies(c.Slug()).ScoringRule(p.ID) != "", Upgraded: c.RequireFormat(domain.Format9) == nil,
-		Moderators: moderatorsOf(&state, g.NameLookup(c)), Adjusted: c.QueryArgs().Has("adjusted")}
+	v := &policyView{
+		stateView:  stateView{state, p.Name},
+		IsOperator: c.IsOperator(),
+		HasBuiltin: g.Policies(c.Slug()).ScoringRule(p.ID) != "",
+		Upgraded:   c.RequireFormat(domain.Format9) == nil,
+		Moderators: moderatorsOf(&state, g.NameLookup(c)),
+		Adjusted:   c.QueryArgs().Has("adjusted"),
+	}
 	v.RecallURL = recallURL(c, v.stateView)
 	if c.QueryArgs().Has("matches") { // the search is slow; if it fails, the page offers it again
 		v.Matches, err = service.PastMatches(c.Context(), key)

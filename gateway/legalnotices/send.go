@@ -30,8 +30,12 @@ func (g *Handlers) send(c *edge.Call, in *api.NewLegalNotice) (reference domain.
 	var f domain.Fields
 	urls := distinctURLs(in.URLs)
 	domain.CheckNoticeURLs(&f, urls)
-	n := edge.NoticeOf(&f, api.NoticeSender{Category: in.Category, Name: in.Name, Email: in.Email,
-		GoodFaith: in.GoodFaith}, in.Explanation, "", "explanation")
+	n := edge.NoticeOf(&f, api.NoticeSender{
+		Category:  in.Category,
+		Name:      in.Name,
+		Email:     in.Email,
+		GoodFaith: in.GoodFaith,
+	}, in.Explanation, "", "explanation")
 	n.Language = g.LanguageOf(c)
 	if in.Language != "" {
 		base, _, _ := strings.Cut(strings.ToLower(in.Language), "-")
@@ -108,12 +112,24 @@ func (g *Handlers) showForm(c *edge.Call, status int, v *formView, f *web.FormEr
 
 // SendForm receives the form, and leads to the sender's page.
 func (g *Handlers) SendForm(c *edge.Call, f *edge.Form) error {
-	v := formView{Links: f.Get("urls"), NewLegalNotice: api.NewLegalNotice{URLs: strings.Split(f.Get("urls"), "\n"),
-		Explanation: f.Get("explanation"), Category: f.Get("category"), Name: f.Get("name"), Email: f.Get("email"),
-		GoodFaith: f.Get("goodFaith") != "", Solution: f.Get("altcha")}}
+	v := formView{
+		Links: f.Get("urls"),
+		NewLegalNotice: api.NewLegalNotice{
+			URLs:        strings.Split(f.Get("urls"), "\n"),
+			Explanation: f.Get("explanation"),
+			Category:    f.Get("category"),
+			Name:        f.Get("name"),
+			Email:       f.Get("email"),
+			GoodFaith:   f.Get("goodFaith") != "",
+			Solution:    f.Get("altcha"),
+		},
+	}
 	reference, err := g.send(c, &v.NewLegalNotice)
 	if err != nil {
-		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showForm(c, status, &v, fs) })
+		return g.RedisplayForm(c, err, func(status int,
+			fs *web.FormErrors) error {
+			return g.showForm(c, status, &v, fs)
+		})
 	}
 	return web.RedirectWithFlash(c, domain.NoticePath(g.Keys.Secret(), reference), "notice-sent")
 }

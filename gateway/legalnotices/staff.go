@@ -68,8 +68,13 @@ func (g *Handlers) write(c *edge.Call, n *domain.LegalNotice, action domain.Noti
 	if err := domain.CheckTicketText("text", text); err != nil {
 		return err
 	}
-	return g.change(c, domain.ChangeNotice{ID: n.ID, Reference: n.Reference, Action: action, Text: text,
-		SenderHidden: n.SenderHidden && g.HasFormat(domain.Format9)})
+	return g.change(c, domain.ChangeNotice{
+		ID:           n.ID,
+		Reference:    n.Reference,
+		Action:       action,
+		Text:         text,
+		SenderHidden: n.SenderHidden && g.HasFormat(domain.Format9),
+	})
 }
 
 func (g *Handlers) change(c *edge.Call, cmd domain.ChangeNotice) (err error) {

@@ -57,7 +57,11 @@ func (g *Handlers) StatusPage(c *edge.Call) error {
 
 func (g *Handlers) showStatus(c *edge.Call, status int, all []domain.LegalNotice, objection string,
 	f *web.FormErrors) error {
-	v := statusView{LegalNotice: all[0], Path: domain.NoticePath(g.Keys.Secret(), all[0].Reference), Objection: objection}
+	v := statusView{
+		LegalNotice: all[0],
+		Path:        domain.NoticePath(g.Keys.Secret(), all[0].Reference),
+		Objection:   objection,
+	}
 	for i := range all {
 		n := &all[i]
 		link := linkView{LegalNotice: *n, Status: web.ResultText(n.Result()), Thread: g.threadStatus(c, n)}
@@ -118,7 +122,10 @@ func (g *Handlers) StatusForm(c *edge.Call, f *edge.Form) error {
 		return edge.NotFound()
 	}
 	if err != nil {
-		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showStatus(c, status, all, text, fs) })
+		return g.RedisplayForm(c, err, func(status int,
+			fs *web.FormErrors) error {
+			return g.showStatus(c, status, all, text, fs)
+		})
 	}
 	return web.RedirectWithFlash(c, domain.NoticePath(g.Keys.Secret(), all[0].Reference), done)
 }

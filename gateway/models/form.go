@@ -20,28 +20,55 @@ func (f form) Lists(field, value string) bool { return slices.Contains(f.Values[
 func (f form) HadSecret() bool { return f.Get("secret") != "" }
 
 func textFields(s *domain.ModelSettings) map[string]*string {
-	return map[string]*string{"format": &s.Format, "url": &s.URL, "model": &s.Model, "policy": &s.Policy,
-		"onFailure": &s.OnFailure, "reasoningEffort": &s.ReasoningEffort}
+	return map[string]*string{
+		"format":          &s.Format,
+		"url":             &s.URL,
+		"model":           &s.Model,
+		"policy":          &s.Policy,
+		"onFailure":       &s.OnFailure,
+		"reasoningEffort": &s.ReasoningEffort,
+	}
 }
 
 func numberFields(s *domain.ModelSettings) map[string]*int {
-	return map[string]*int{"threshold": &s.Threshold, "minReports": &s.MinReports, "samplePercent": &s.SamplePercent,
-		"timeoutSeconds": &s.TimeoutSeconds, "maxWaitSeconds": &s.MaxWaitSeconds, "concurrency": &s.Concurrency,
-		"queueLimit": &s.QueueLimit, "dailyBudget": &s.DailyBudget, "maxTextBytes": &s.MaxTextBytes,
-		"maxTokens": &s.MaxTokens}
+	return map[string]*int{
+		"threshold":      &s.Threshold,
+		"minReports":     &s.MinReports,
+		"samplePercent":  &s.SamplePercent,
+		"timeoutSeconds": &s.TimeoutSeconds,
+		"maxWaitSeconds": &s.MaxWaitSeconds,
+		"concurrency":    &s.Concurrency,
+		"queueLimit":     &s.QueueLimit,
+		"dailyBudget":    &s.DailyBudget,
+		"maxTextBytes":   &s.MaxTextBytes,
+		"maxTokens":      &s.MaxTokens,
+	}
 }
 
 func checkboxes(s *domain.ModelSettings) map[string]*bool {
-	return map[string]*bool{"enabled": &s.Enabled, "defaultSpace": &s.DefaultSpace, "allSpaces": &s.AllSpaces,
-		"unsupportedLanguage": &s.UnsupportedLanguage, "hideWhileWaiting": &s.HideWhileWaiting, "hold": &s.Hold,
-		"release": &s.Release, "keepRefused": &s.KeepRefused, "newcomers": &s.Newcomers,
-		"sendImages": &s.SendImages, "withImages": &s.WithImages}
+	return map[string]*bool{
+		"enabled":             &s.Enabled,
+		"defaultSpace":        &s.DefaultSpace,
+		"allSpaces":           &s.AllSpaces,
+		"unsupportedLanguage": &s.UnsupportedLanguage,
+		"hideWhileWaiting":    &s.HideWhileWaiting,
+		"hold":                &s.Hold,
+		"release":             &s.Release,
+		"keepRefused":         &s.KeepRefused,
+		"newcomers":           &s.Newcomers,
+		"sendImages":          &s.SendImages,
+		"withImages":          &s.WithImages,
+	}
 }
 
 func formOf(e *domain.ModelEndpoint) form {
 	s := &e.ModelSettings
-	f := form{url.Values{"version": {strconv.FormatUint(e.Version, 10)}, "spaces": s.Spaces,
-		"categories": {strings.Join(s.Categories, ", ")}, "size": {strconv.Itoa(defaultTrialSize)}}}
+	f := form{url.Values{
+		"version":    {strconv.FormatUint(e.Version, 10)},
+		"spaces":     s.Spaces,
+		"categories": {strings.Join(s.Categories, ", ")},
+		"size":       {strconv.Itoa(defaultTrialSize)},
+	}}
 	for name, text := range textFields(s) {
 		f.Set(name, *text)
 	}

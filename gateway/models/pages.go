@@ -121,7 +121,10 @@ func (g *Handlers) SaveForm(c *edge.Call) error {
 			"This model was changed while you were editing it. Save again to overwrite that change.")
 	}
 	if err != nil {
-		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showEditor(c, status, e, f) })
+		return g.RedisplayForm(c, err, func(status int,
+			f *web.FormErrors) error {
+			return g.showEditor(c, status, e, f)
+		})
 	}
 	return web.RedirectWithFlash(c, listPath+"/edit?name="+saved.Name, "edited")
 }

@@ -83,9 +83,13 @@ func (t *trial) record(sample *domain.ReviewedSample, answer *domain.ModelAnswer
 	rejected := sample.Human == domain.Rejected
 	r.Confusion.Add(violation, rejected)
 	if violation != rejected && len(r.Disagreements) < maxDisagreements {
-		r.Disagreements = append(r.Disagreements, api.ModelDisagreement{Decision: sample.Decision, Human: sample.Human,
-			Excerpt: web.Excerpt(strings.TrimSpace(sample.Item.Title + "\n" + sample.Item.Text)),
-			Labels:  answer.Labels, Rationale: answer.Rationale})
+		r.Disagreements = append(r.Disagreements, api.ModelDisagreement{
+			Decision:  sample.Decision,
+			Human:     sample.Human,
+			Excerpt:   web.Excerpt(strings.TrimSpace(sample.Item.Title + "\n" + sample.Item.Text)),
+			Labels:    answer.Labels,
+			Rationale: answer.Rationale,
+		})
 	}
 }
 

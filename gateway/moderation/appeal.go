@@ -88,7 +88,10 @@ func (g *Handlers) AppealForm(c *edge.Call) error {
 	}
 	v.Words = f.Get("text")
 	if _, err := g.appeal(c, &v.KeptText, "text", v.Words); err != nil {
-		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showAppeal(c, status, &v, fs) })
+		return g.RedisplayForm(c, err, func(status int,
+			fs *web.FormErrors) error {
+			return g.showAppeal(c, status, &v, fs)
+		})
 	}
 	v.Sent = true
 	return g.showAppeal(c, http.StatusOK, &v, nil)
@@ -113,8 +116,19 @@ func (g *Handlers) appeal(c *edge.Call, k *domain.KeptText, field, words string)
 		return t, err
 	}
 	t, err = g.Services.Tickets.OpenTicket(c.Context(), domain.OpenTicket{
-		Meta: meta, ID: c.NewID(by.ID.Slot(), meta), By: domain.Principal{ID: by.ID, Name: by.Name},
-		Kind: domain.TicketAppeal, Item: domain.KindText, Subject: d.Subject, Rev: d.Rev, Author: d.Author,
-		Text: words, Origin: d.Ticket, OriginBy: d.By, Outside: k.Text.Brief(), Space: k.Text.Space})
+		Meta:     meta,
+		ID:       c.NewID(by.ID.Slot(), meta),
+		By:       domain.Principal{ID: by.ID, Name: by.Name},
+		Kind:     domain.TicketAppeal,
+		Item:     domain.KindText,
+		Subject:  d.Subject,
+		Rev:      d.Rev,
+		Author:   d.Author,
+		Text:     words,
+		Origin:   d.Ticket,
+		OriginBy: d.By,
+		Outside:  k.Text.Brief(),
+		Space:    k.Text.Space,
+	})
 	return t, domain.Wrap("moderation.appeal", err)
 }

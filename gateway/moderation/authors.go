@@ -33,8 +33,12 @@ func (g *Handlers) GetAuthor(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	out := api.ExternalAuthor{ID: ids.Writer, Sanctions: []api.Sanction{}, Items: []api.ExternalItem{},
-		Tickets: []api.ExternalTicket{}}
+	out := api.ExternalAuthor{
+		ID:        ids.Writer,
+		Sanctions: []api.Sanction{},
+		Items:     []api.ExternalItem{},
+		Tickets:   []api.ExternalTicket{},
+	}
 	items := page
 	tickets := page
 	items.After, tickets.After, _ = strings.Cut(page.After, "/")

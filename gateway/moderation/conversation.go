@@ -60,8 +60,13 @@ func (in *item) readContext(f *domain.Fields, space string) *domain.Conversation
 			continue
 		}
 
-		text := domain.OutsideText{Space: space, Key: m.ID, Writer: m.Author.ID, Text: contextText(in.Format, m.Text),
-			Name: withoutControls(firstChars(m.Author.Name, domain.MaxSpaceName))}
+		text := domain.OutsideText{
+			Space:  space,
+			Key:    m.ID,
+			Writer: m.Author.ID,
+			Text:   contextText(in.Format, m.Text),
+			Name:   withoutControls(firstChars(m.Author.Name, domain.MaxSpaceName)),
+		}
 		messages = append(messages, text.ContextMessage())
 	}
 	return domain.NewConversation(messages)

@@ -43,8 +43,11 @@ func (g *Handlers) DecideItem(c *edge.Call) error {
 
 // decisionOf validates a decision, and returns its command.
 func decisionOf(c *edge.Call, in *api.ExternalDecision) (cmd domain.RecordCallerDecision, err error) {
-	cmd = domain.RecordCallerDecision{By: c.Caller.Principal(), Rev: in.Revision,
-		IDs: domain.OutsideText{Space: c.Slug(), Key: in.ID, Writer: in.Author.ID}}
+	cmd = domain.RecordCallerDecision{
+		By:  c.Caller.Principal(),
+		Rev: in.Revision,
+		IDs: domain.OutsideText{Space: c.Slug(), Key: in.ID, Writer: in.Author.ID},
+	}
 	var f domain.Fields
 	domain.ValidateExternalID(&f, "id", in.ID)
 	if in.Author.ID != "" {

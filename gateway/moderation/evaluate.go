@@ -55,8 +55,11 @@ func (in *Item) parsed() item {
 		out.Revision = new(uint32(2))
 	}
 	if c := in.Chat; c != nil {
-		out.chat = &domain.ChatEvent{Names: withoutControls(c.Names), Addresses: withoutControls(c.Addresses),
-			Hold: c.Hold}
+		out.chat = &domain.ChatEvent{
+			Names:     withoutControls(c.Names),
+			Addresses: withoutControls(c.Addresses),
+			Hold:      c.Hold,
+		}
 	}
 	for _, image := range in.Images {
 		out.Images = append(out.Images, sentImage{image, EncodedFile{File: image.Data, Size: len(image.Data)}})

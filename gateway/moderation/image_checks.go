@@ -43,8 +43,14 @@ func (g *Handlers) imageChecks(c *edge.Call, r *request) (all []*imageCheck) {
 	for i, in := range r.valid {
 		if t := &r.texts[i]; t.Text.Images != nil {
 			hasFiles := slices.ContainsFunc(in.Images, func(s sentImage) bool { return s.Data.Size > 0 })
-			in.check = &imageCheck{index: i, text: t.Text, rev: t.Rev, sent: in.Images,
-				store: t.Keep && hasFiles && g.ImageUploads(c.Space), images: slices.Clone(t.Text.Images.List)}
+			in.check = &imageCheck{
+				index:  i,
+				text:   t.Text,
+				rev:    t.Rev,
+				sent:   in.Images,
+				store:  t.Keep && hasFiles && g.ImageUploads(c.Space),
+				images: slices.Clone(t.Text.Images.List),
+			}
 			all = append(all, in.check)
 		}
 	}
@@ -195,9 +201,14 @@ func (g *Handlers) decodeImage(ctx context.Context, check *imageCheck, i int, co
 func (g *Handlers) storeImage(ctx context.Context, check *imageCheck, i int, files domain.ImageFiles) error {
 	ctx, cancel := context.WithTimeout(ctx, storeTimeout)
 	defer cancel()
-	upload, err := g.Services.Images.SaveImage(ctx, domain.SaveImage{Meta: g.freshMeta(),
-		Owner: check.text.Author().ID, Space: check.text.Space, Image: check.images[i], Files: files,
-		Use: domain.ImageUse{Kind: domain.KindText, Subject: check.text.ItemID()}})
+	upload, err := g.Services.Images.SaveImage(ctx, domain.SaveImage{
+		Meta:  g.freshMeta(),
+		Owner: check.text.Author().ID,
+		Space: check.text.Space,
+		Image: check.images[i],
+		Files: files,
+		Use:   domain.ImageUse{Kind: domain.KindText, Subject: check.text.ItemID()},
+	})
 	if err == nil {
 		check.images[i].Upload = upload.Image.Upload
 	} else if ctx.Err() != nil {

@@ -66,11 +66,27 @@ func (g *Handlers) externalItem(it *domain.ExternalItem) api.ExternalItem {
 	decided.Superseded = it.Superseded
 	decided.AddMessages(it.Decisions)
 	v := g.verdict(&decided, &domain.JudgeText{Keep: true, Text: *t, Locale: it.Locale})
-	out := api.ExternalItem{ID: t.Key, Revision: d.Rev, Author: api.Writer{ID: t.Writer, Name: t.Name}, Title: t.Title,
-		Text: t.Text, Language: it.Locale, Link: t.Link, Parent: api.Answered{ID: t.ParentKey, Text: t.ParentText},
-		Action: v.Action, Labels: v.Labels, Reason: v.Reason, Decision: d.ID, By: v.By, Appeal: v.Appeal,
-		Statement: g.StatementJSON(d.Statement()), Images: api.ItemImagesOf(t.Images),
-		Superseded: it.Superseded, CreatedAt: it.CreatedAt().UTC(), DecidedAt: d.At.UTC()}
+	out := api.ExternalItem{
+		ID:         t.Key,
+		Revision:   d.Rev,
+		Author:     api.Writer{ID: t.Writer, Name: t.Name},
+		Title:      t.Title,
+		Text:       t.Text,
+		Language:   it.Locale,
+		Link:       t.Link,
+		Parent:     api.Answered{ID: t.ParentKey, Text: t.ParentText},
+		Action:     v.Action,
+		Labels:     v.Labels,
+		Reason:     v.Reason,
+		Decision:   d.ID,
+		By:         v.By,
+		Appeal:     v.Appeal,
+		Statement:  g.StatementJSON(d.Statement()),
+		Images:     api.ItemImagesOf(t.Images),
+		Superseded: it.Superseded,
+		CreatedAt:  it.CreatedAt().UTC(),
+		DecidedAt:  d.At.UTC(),
+	}
 	out.Author.Handle = it.Handle
 	out.Author.URL = t.WriterURL
 	out.Author.Established = it.Established
@@ -85,8 +101,16 @@ func (g *Handlers) externalItem(it *domain.ExternalItem) api.ExternalItem {
 // externalTicket describes a ticket. Of the reports' reasons, it includes only that of reporter.
 func externalTicket(c *domain.TicketCase, reporter domain.ID) api.ExternalTicket {
 	t := &c.Ticket
-	out := api.ExternalTicket{ID: t.ID, Kind: t.Kind, State: t.State, Outcome: t.Outcome, Sanction: t.Sanction,
-		Revision: t.Rev, Reports: len(t.Reporters), CreatedAt: t.CreatedAt.UTC()}
+	out := api.ExternalTicket{
+		ID:        t.ID,
+		Kind:      t.Kind,
+		State:     t.State,
+		Outcome:   t.Outcome,
+		Sanction:  t.Sanction,
+		Revision:  t.Rev,
+		Reports:   len(t.Reporters),
+		CreatedAt: t.CreatedAt.UTC(),
+	}
 	if t.Outside != nil {
 		out.Item = t.Outside.Key
 	}

@@ -101,8 +101,12 @@ func (g *Handlers) verdicts(c *edge.Call, meta domain.Meta, r *request) ([]api.V
 func (r *request) repeatIncumbents(decided []domain.Verdict) {
 	for i, v := range decided {
 		if r.texts[i].Trial.Trial != 0 && (v.Trial || v.Conflict) {
-			decided[i] = domain.Verdict{Decision: v.Decision, Action: r.texts[i].Trial.Action(), Trial: true,
-				Superseded: v.Superseded}
+			decided[i] = domain.Verdict{
+				Decision:   v.Decision,
+				Action:     r.texts[i].Trial.Action(),
+				Trial:      true,
+				Superseded: v.Superseded,
+			}
 		}
 	}
 }

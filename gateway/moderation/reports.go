@@ -104,9 +104,17 @@ func (g *Handlers) passNotice(c *edge.Call, in *report) error {
 		return domain.Wrap("moderation.passNotice", err)
 	}
 	d := item.Current()
-	filed, err := c.FileNotices(meta, notices, []domain.NoticeTarget{{Found: true, Item: domain.KindText,
-		Subject: d.Subject, Rev: d.Rev, Author: d.Author, Space: c.Slug(), Outside: item.Text.Brief(),
-		Reported: g.suppliedVersion(in, &item), Context: in.sent.Context}})
+	filed, err := c.FileNotices(meta, notices, []domain.NoticeTarget{{
+		Found:    true,
+		Item:     domain.KindText,
+		Subject:  d.Subject,
+		Rev:      d.Rev,
+		Author:   d.Author,
+		Space:    c.Slug(),
+		Outside:  item.Text.Brief(),
+		Reported: g.suppliedVersion(in, &item),
+		Context:  in.sent.Context,
+	}})
 	if err != nil {
 		return err
 	}
@@ -123,8 +131,16 @@ func reportOf(c *edge.Call, in *report) (cmd domain.OpenTicket, err error) {
 		f.Say(domain.CodeTooLong, "reporter.name", "The name must be at most %d characters.", domain.MaxSpaceName)
 	}
 	reporter := domain.OutsideText{Space: c.Slug(), Writer: in.Reporter.ID}
-	cmd = domain.OpenTicket{Kind: domain.TicketReport, Item: domain.KindText, Space: c.Slug(), Text: in.Reason,
-		By: domain.Principal{ID: reporter.Author().ID, Name: withoutControls(cmp.Or(in.Reporter.Name, in.Reporter.ID))}}
+	cmd = domain.OpenTicket{
+		Kind:  domain.TicketReport,
+		Item:  domain.KindText,
+		Space: c.Slug(),
+		Text:  in.Reason,
+		By: domain.Principal{
+			ID:   reporter.Author().ID,
+			Name: withoutControls(cmp.Or(in.Reporter.Name, in.Reporter.ID)),
+		},
+	}
 	cmd.Policy, err = c.Cite(cmd.Space, in.Policy, &cmd.Text)
 	if err = cmp.Or(f.Err(), err, domain.CheckTicketText("reason", cmd.Text)); err == nil {
 		cmd.Meta, err = c.Meta()

@@ -116,7 +116,9 @@ func (g *Handlers) suppliedVersion(in *report, stored *domain.ExternalItem) *dom
 		return nil
 	}
 
-	return &domain.ReportedVersion{Rev: stored.Current().Rev,
+	return &domain.ReportedVersion{
+		Rev:   stored.Current().Rev,
 		Title: firstChars(cmp.Or(in.sent.Text.Title, stored.Text.Title), domain.MaxTitle),
-		Text:  firstChars(cmp.Or(in.sent.Text.Text, stored.Text.Text), domain.MaxBody)}
+		Text:  firstChars(cmp.Or(in.sent.Text.Text, stored.Text.Text), domain.MaxBody),
+	}
 }

@@ -215,10 +215,25 @@ func withItemIndex(err error, i int) error {
 
 // textOf converts an item into the input of the moderation service. Validation errors are Invalid.
 func textOf(space string, in *item) (t domain.JudgeText, err error) {
-	t = domain.JudgeText{Rev: 1, Since: in.Author.CreatedAt, Keep: in.Keep, Kind: in.Kind, CreatedAt: in.CreatedAt,
-		Text: domain.OutsideText{Space: space, Key: in.ID, Link: in.Link, Writer: in.Author.ID, ParentKey: in.Parent.ID,
-			Title: withoutControls(in.Title), Text: withoutControls(in.Text), Name: withoutControls(in.Author.Name),
-			ParentText: withoutControls(in.Parent.Text), WriterURL: authorURL(in.Author.URL)}}
+	t = domain.JudgeText{
+		Rev:       1,
+		Since:     in.Author.CreatedAt,
+		Keep:      in.Keep,
+		Kind:      in.Kind,
+		CreatedAt: in.CreatedAt,
+		Text: domain.OutsideText{
+			Space:      space,
+			Key:        in.ID,
+			Link:       in.Link,
+			Writer:     in.Author.ID,
+			ParentKey:  in.Parent.ID,
+			Title:      withoutControls(in.Title),
+			Text:       withoutControls(in.Text),
+			Name:       withoutControls(in.Author.Name),
+			ParentText: withoutControls(in.Parent.Text),
+			WriterURL:  authorURL(in.Author.URL),
+		},
+	}
 	if in.Revision != nil {
 		t.Rev = *in.Revision
 	}

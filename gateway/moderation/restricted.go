@@ -24,8 +24,11 @@ func (r *request) leaveTrial() {
 func (r *request) rejectRestricted(decided []domain.Verdict) {
 	for i, v := range decided {
 		if (v.Action != domain.ActionReject || v.Trial) && domain.AnyRestricted(r.texts[i].Text.Images.All()) {
-			decided[i] = domain.Verdict{Action: domain.ActionReject, Reason: domain.ImageRejectedReason,
-				Superseded: v.Superseded}
+			decided[i] = domain.Verdict{
+				Action:     domain.ActionReject,
+				Reason:     domain.ImageRejectedReason,
+				Superseded: v.Superseded,
+			}
 		}
 	}
 }

@@ -17,9 +17,17 @@ func (g *Handlers) verdict(d *domain.Verdict, in *domain.JudgeText) api.Verdict 
 	if d.Conflict {
 		return failed(revisionReused(d))
 	}
-	v := api.Verdict{Action: d.Action.String(), Reason: g.translate(d.Reason, in.Locale), Decision: d.Decision,
-		Labels: make([]api.VerdictLabel, 0, len(d.Labels)), Superseded: d.Superseded, Sanction: d.Sanction,
-		ModelResult: d.ModelResult, Trial: d.Trial, Messages: d.Messages}
+	v := api.Verdict{
+		Action:      d.Action.String(),
+		Reason:      g.translate(d.Reason, in.Locale),
+		Decision:    d.Decision,
+		Labels:      make([]api.VerdictLabel, 0, len(d.Labels)),
+		Superseded:  d.Superseded,
+		Sanction:    d.Sanction,
+		ModelResult: d.ModelResult,
+		Trial:       d.Trial,
+		Messages:    d.Messages,
+	}
 	for _, l := range d.Labels {
 		v.Labels = append(v.Labels, api.VerdictLabel{Name: l.Name, Score: float64(l.Score) / domain.FullScore})
 	}
@@ -47,8 +55,10 @@ func failed(err error) api.Verdict {
 	if kind == domain.Reused {
 		code = domain.CodeRevisionReused
 	}
-	return api.Verdict{Action: domain.ActionHold.String(),
-		Error: &api.ItemError{Status: edge.StatusFor(kind), Code: code, Detail: edge.Sentence(err)}}
+	return api.Verdict{
+		Action: domain.ActionHold.String(),
+		Error:  &api.ItemError{Status: edge.StatusFor(kind), Code: code, Detail: edge.Sentence(err)},
+	}
 }
 
 // translate returns a reason in the language of a BCP 47 tag, or unchanged if there is no translation.

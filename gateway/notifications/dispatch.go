@@ -95,8 +95,10 @@ func (d *dispatcher) flush() error {
 	if len(d.batch) == 0 {
 		return nil
 	}
-	cmd := domain.QueueNotifications{Meta: domain.Meta{At: d.Now().UTC().Truncate(time.Millisecond)},
-		Notifications: d.batch}
+	cmd := domain.QueueNotifications{
+		Meta:          domain.Meta{At: d.Now().UTC().Truncate(time.Millisecond)},
+		Notifications: d.batch,
+	}
 	d.batch = nil
 	defer d.outbox.Wake()
 	defer time.AfterFunc(d.Config.ReplyEmailDelay, d.outbox.Wake)

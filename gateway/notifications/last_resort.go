@@ -65,8 +65,13 @@ func (d *dispatcher) lastResort(t *domain.Ticket) error {
 		return err
 	}
 
-	return d.notify(author.ID, domain.EmailNotification{Kind: domain.KindTicket, Subject: t.ID,
-		Categories: domain.EmailTickets, Version: urgentVersion(t), Author: t.Opener}, t.Space)
+	return d.notify(author.ID, domain.EmailNotification{
+		Kind:       domain.KindTicket,
+		Subject:    t.ID,
+		Categories: domain.EmailTickets,
+		Version:    urgentVersion(t),
+		Author:     t.Opener,
+	}, t.Space)
 }
 
 // emailedStaff returns the active staff of a space who get emails about urgent tickets.

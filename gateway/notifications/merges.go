@@ -16,8 +16,13 @@ func (d *dispatcher) merged(e *domain.ThreadMerged) error {
 	if err != nil {
 		return ignoreNotFound(err)
 	}
-	return d.notify(post.Author.ID, domain.EmailNotification{Categories: domain.EmailDecisions, Kind: domain.KindPost,
-		Subject: e.Thread, Post: e.Into, Version: e.NotifiedAt.UnixMilli()}, post.Space)
+	return d.notify(post.Author.ID, domain.EmailNotification{
+		Categories: domain.EmailDecisions,
+		Kind:       domain.KindPost,
+		Subject:    e.Thread,
+		Post:       e.Into,
+		Version:    e.NotifiedAt.UnixMilli(),
+	}, post.Space)
 }
 
 // mergeEntry returns nil if the merge was undone, or the user cannot read the thread.
@@ -30,6 +35,9 @@ func (g *Handlers) mergeEntry(ctx context.Context, u *domain.User, n *domain.Ema
 	if _, reads, err := g.PrincipalIn(ctx, u, root.Space); !reads {
 		return nil, err
 	}
-	return &entry{headline: web.NoticeText(domain.Notice{Kind: domain.NoticeMerged}), title: root.Title,
-		path: "/posts/" + root.ID.String() + "#p-" + n.Subject.String()}, nil
+	return &entry{
+		headline: web.NoticeText(domain.Notice{Kind: domain.NoticeMerged}),
+		title:    root.Title,
+		path:     "/posts/" + root.ID.String() + "#p-" + n.Subject.String(),
+	}, nil
 }

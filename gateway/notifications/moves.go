@@ -13,8 +13,14 @@ func (d *dispatcher) moved(e *domain.ThreadMoved) error {
 	if err != nil || !post.Relocation.Notify {
 		return ignoreNotFound(err)
 	}
-	return d.notify(e.Author, domain.EmailNotification{Categories: domain.EmailDecisions, Kind: domain.KindPost,
-		Subject: e.Post, Post: e.Post, Version: post.Relocation.At.UnixMilli(), Move: true}, post.Space)
+	return d.notify(e.Author, domain.EmailNotification{
+		Categories: domain.EmailDecisions,
+		Kind:       domain.KindPost,
+		Subject:    e.Post,
+		Post:       e.Post,
+		Version:    post.Relocation.At.UnixMilli(),
+		Move:       true,
+	}, post.Space)
 }
 
 // moveEntry returns nil if the topic was deleted or moved again.
@@ -35,7 +41,11 @@ func (g *Handlers) moveEntry(ctx context.Context, u *domain.User, n *domain.Emai
 	if post.Status == domain.Approved { // emails do not quote unpublished content
 		e.title = post.Title
 	}
-	e.headline = web.NoticeText(domain.Notice{Kind: domain.NoticeMoved, Post: &post,
-		SpaceName: g.NameOfSpace(ctx, post.Space), CategoryName: g.CategoryName(post.Category)})
+	e.headline = web.NoticeText(domain.Notice{
+		Kind:         domain.NoticeMoved,
+		Post:         &post,
+		SpaceName:    g.NameOfSpace(ctx, post.Space),
+		CategoryName: g.CategoryName(post.Category),
+	})
 	return e, nil
 }

@@ -20,8 +20,11 @@ func (d *dispatcher) sanction(e *domain.SanctionChanged) error {
 	if e.Change == 0 || s.External || (s.FromSuspension && s.LiftedAt.IsZero()) {
 		return nil
 	}
-	return d.notify(s.Author, domain.EmailNotification{Categories: domain.EmailDecisions, Subject: s.ID,
-		Version: sanctionVersion(s)}, s.Space)
+	return d.notify(s.Author, domain.EmailNotification{
+		Categories: domain.EmailDecisions,
+		Subject:    s.ID,
+		Version:    sanctionVersion(s),
+	}, s.Space)
 }
 
 // byBan reports whether a change of an item is part of a ban's removal of content or of its undo. The author gets one
@@ -41,8 +44,10 @@ func (g *Handlers) sanctionEntry(ctx context.Context, u *domain.User, n *domain.
 	if err != nil || sanctionVersion(&s) != n.Version {
 		return nil, err
 	}
-	e := &entry{headline: web.NoticeText(domain.Notice{Kind: domain.NoticeSanction, Sanction: &s}),
-		path: domain.SanctionPath(s.ID)}
+	e := &entry{
+		headline: web.NoticeText(domain.Notice{Kind: domain.NoticeSanction, Sanction: &s}),
+		path:     domain.SanctionPath(s.ID),
+	}
 	if s.LiftedAt.IsZero() {
 		e.reason, e.statement = s.Reason, g.StatementIn(s.Statement(), u.Emails.Language)
 	}

@@ -58,8 +58,13 @@ func (g *Handlers) send(ctx context.Context, m *domain.Mail, begin func() error)
 	if m.Kind == domain.DigestMail { // unsubscribing must also stop the next digest
 		categories |= u.Emails.Daily
 	}
-	c := composer{language: g.Language(u.Emails.Language), home: g.Home(), site: g.SenderName(), tag: g.Site().Name,
-		unsubscribe: g.Home() + g.unsubscribePath(subscription{u.ID, categories})}
+	c := composer{
+		language:    g.Language(u.Emails.Language),
+		home:        g.Home(),
+		site:        g.SenderName(),
+		tag:         g.Site().Name,
+		unsubscribe: g.Home() + g.unsubscribePath(subscription{u.ID, categories}),
+	}
 	if m.Kind != domain.DigestMail {
 		c.tag = cmp.Or(c.tag, entries[0].space)
 	}

@@ -41,8 +41,13 @@ func (g *Handlers) suggest(c *edge.Call, post domain.ID) error {
 	if err != nil {
 		return err
 	}
-	s := suggestions{g: g, c: c, prefix: strings.ToLower(strings.TrimPrefix(q, "@")),
-		seen: map[domain.ID]bool{c.Caller.User: true}, found: []domain.Author{}}
+	s := suggestions{
+		g:      g,
+		c:      c,
+		prefix: strings.ToLower(strings.TrimPrefix(q, "@")),
+		seen:   map[domain.ID]bool{c.Caller.User: true},
+		found:  []domain.Author{},
+	}
 	if !post.IsZero() {
 		err = s.addParticipants(post)
 	}

@@ -24,9 +24,19 @@ type Route struct {
 
 // standardErrors names the component of each error response that can be derived.
 var standardErrors = map[string]string{
-	"400": "BadRequest", "401": "Unauthorized", "403": "Forbidden", "404": "NotFound", "412": "PreconditionFailed",
-	"413": "TooLarge", "415": "UnsupportedMedia", "422": "KeyReused", "428": "PreconditionRequired",
-	"429": "RateLimited", "500": "InternalError", "503": "Unavailable", "default": "Protocol",
+	"400":     "BadRequest",
+	"401":     "Unauthorized",
+	"403":     "Forbidden",
+	"404":     "NotFound",
+	"412":     "PreconditionFailed",
+	"413":     "TooLarge",
+	"415":     "UnsupportedMedia",
+	"422":     "KeyReused",
+	"428":     "PreconditionRequired",
+	"429":     "RateLimited",
+	"500":     "InternalError",
+	"503":     "Unavailable",
+	"default": "Protocol",
 }
 
 // derive adds security, extensions and standard responses to the operations of the routes.

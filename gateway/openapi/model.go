@@ -195,8 +195,15 @@ func (d *Document) Model() (*Model, error) {
 	if err := d.root.Decode(&top); err != nil {
 		return nil, err
 	}
-	m := &Model{Title: top.Info.Title, Version: top.Info.Version, Summary: top.Info.Summary, Description: top.Info.Description,
-		Tags: top.Tags, Schemas: top.Components.Schemas, Schemes: top.Components.Schemes}
+	m := &Model{
+		Title:       top.Info.Title,
+		Version:     top.Info.Version,
+		Summary:     top.Info.Summary,
+		Description: top.Info.Description,
+		Tags:        top.Tags,
+		Schemas:     top.Components.Schemas,
+		Schemes:     top.Components.Schemes,
+	}
 	for _, p := range top.Paths {
 		if err := d.operations(m, p.Key, &p.Value); err != nil {
 			return nil, fmt.Errorf("%s: %w", p.Key, err)

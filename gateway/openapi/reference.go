@@ -117,15 +117,28 @@ func (m *Model) Reference() *Reference {
 	}
 	for _, e := range m.Schemas {
 		r.Schemas = append(r.Schemas, SchemaDoc{
-			Name: e.Key, Description: prose(e.Value.Description), Type: typeOf(e.Value), Rows: m.rows(e.Value),
+			Name:        e.Key,
+			Description: prose(e.Value.Description),
+			Type:        typeOf(e.Value),
+			Rows:        m.rows(e.Value),
 		})
 	}
 	return r
 }
 
 func (m *Model) operationDoc(op *Operation) OperationDoc {
-	d := OperationDoc{ID: op.ID, Method: op.Method, Path: op.Path, Summary: op.Summary, Description: prose(op.Description),
-		Access: accessWords(op), Curl: curl(op), Deprecated: op.Deprecated, Target: examplePath(op), Sendable: op.ID != "streamEvents" && op.ID != "makeBackup"}
+	d := OperationDoc{
+		ID:          op.ID,
+		Method:      op.Method,
+		Path:        op.Path,
+		Summary:     op.Summary,
+		Description: prose(op.Description),
+		Access:      accessWords(op),
+		Curl:        curl(op),
+		Deprecated:  op.Deprecated,
+		Target:      examplePath(op),
+		Sendable:    op.ID != "streamEvents" && op.ID != "makeBackup",
+	}
 	for _, p := range op.Parameters {
 		d.Matches = d.Matches || p.Name == "If-Match"
 	}
@@ -154,12 +167,21 @@ func (m *Model) operationDoc(op *Operation) OperationDoc {
 }
 
 func (m *Model) responseDoc(status string, r Response) ResponseDoc {
-	d := ResponseDoc{Status: status, Description: prose(r.Description), Bodies: m.bodies(r.Content, false), Good: status[0] == '2'}
+	d := ResponseDoc{
+		Status:      status,
+		Description: prose(r.Description),
+		Bodies:      m.bodies(r.Content, false),
+		Good:        status[0] == '2',
+	}
 	if n, err := strconv.Atoi(status); err == nil {
 		d.Meaning = http.StatusText(n)
 	}
 	for _, h := range r.Headers {
-		d.Headers = append(d.Headers, Row{Name: h.Key, Type: typeOf(h.Value.Schema), Description: prose(h.Value.Description)})
+		d.Headers = append(d.Headers, Row{
+			Name:        h.Key,
+			Type:        typeOf(h.Value.Schema),
+			Description: prose(h.Value.Description),
+		})
 	}
 	return d
 }
@@ -200,7 +222,12 @@ func (m *Model) rows(s *Schema) []Row {
 		for _, name := range s.Required {
 			required = required || name == p.Key
 		}
-		rows = append(rows, Row{Name: p.Key, Required: required, Type: typeOf(p.Value), Description: prose(p.Value.Description)})
+		rows = append(rows, Row{
+			Name:        p.Key,
+			Required:    required,
+			Type:        typeOf(p.Value),
+			Description: prose(p.Value.Description),
+		})
 	}
 	if len(rows) == 0 && s.Content != nil {
 		return m.rows(s.Content)

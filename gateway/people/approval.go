@@ -23,8 +23,13 @@ func (g *Handlers) approveSignUp(c *edge.Call, m domain.Meta, user domain.ID) er
 		return err
 	}
 
-	done, err := g.Services.Tickets.DecideTicket(c.Context(), domain.DecideTicket{Meta: m, By: c.Caller.Principal(),
-		ID: t.ID, Outcome: domain.OutcomeApprove, IfMatch: t.Moved})
+	done, err := g.Services.Tickets.DecideTicket(c.Context(), domain.DecideTicket{
+		Meta:    m,
+		By:      c.Caller.Principal(),
+		ID:      t.ID,
+		Outcome: domain.OutcomeApprove,
+		IfMatch: t.Moved,
+	})
 	if err != nil {
 		return err
 	}

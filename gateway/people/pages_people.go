@@ -156,8 +156,13 @@ func (g *Handlers) showPerson(c *edge.Call, status int, out personView, f *web.F
 	if err != nil {
 		return err
 	}
-	return g.Render(c, status, "person.html", web.View{Title: u.Name, Quoted: !u.Removed, Errors: f,
-		Data: &out, Ground: web.GroundChoiceFor(c, noticed)})
+	return g.Render(c, status, "person.html", web.View{
+		Title:  u.Name,
+		Quoted: !u.Removed,
+		Errors: f,
+		Data:   &out,
+		Ground: web.GroundChoiceFor(c, noticed),
+	})
 }
 
 // allowPartial marks the page as partial if err is not nil. It returns err unless that is Unavailable.

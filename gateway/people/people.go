@@ -13,9 +13,21 @@ import (
 
 // personOf returns an account as the caller may see it. Only operators see its email address and two-factor status.
 func personOf(c *edge.Call, u *domain.User) api.Person {
-	p := api.Person{ID: u.ID, Name: u.Name, Roles: u.Roles.Names(), CreatedAt: u.CreatedAt.UTC(), Verified: u.Verified,
-		Handle: u.Handle, Picture: u.Picture, PendingPicture: u.PendingPicture.Upload, Approval: u.SignUpReview.State,
-		Disabled: u.Disabled, Removed: u.Removed, WantedName: u.Wish.Name, Suspension: account.SuspensionOf(u, c.At)}
+	p := api.Person{
+		ID:             u.ID,
+		Name:           u.Name,
+		Roles:          u.Roles.Names(),
+		CreatedAt:      u.CreatedAt.UTC(),
+		Verified:       u.Verified,
+		Handle:         u.Handle,
+		Picture:        u.Picture,
+		PendingPicture: u.PendingPicture.Upload,
+		Approval:       u.SignUpReview.State,
+		Disabled:       u.Disabled,
+		Removed:        u.Removed,
+		WantedName:     u.Wish.Name,
+		Suspension:     account.SuspensionOf(u, c.At),
+	}
 	if c.IsOperator() {
 		p.Email = u.Email
 		p.TwoFactor = u.Methods.MultiFactor()
@@ -212,9 +224,14 @@ func (g *Handlers) closeNameTicket(c *edge.Call, wish domain.NameWish, name stri
 	if name != wish.Name {
 		note = "You cannot use the name “" + wish.Name + "” here. You can choose another one."
 	}
-	done, err := g.Services.Tickets.DecideTicket(c.Context(), domain.DecideTicket{Meta: c.FreshMeta(),
-		By: c.Caller.Principal(), ID: wish.Ticket,
-		Outcome: domain.OutcomeAnswered, Note: note, IfMatch: domain.AnyMatch})
+	done, err := g.Services.Tickets.DecideTicket(c.Context(), domain.DecideTicket{
+		Meta:    c.FreshMeta(),
+		By:      c.Caller.Principal(),
+		ID:      wish.Ticket,
+		Outcome: domain.OutcomeAnswered,
+		Note:    note,
+		IfMatch: domain.AnyMatch,
+	})
 	if err != nil {
 		g.Log.Info("failed to close the display name ticket", "ticket", wish.Ticket.String(), "error", err.Error())
 		return
@@ -251,8 +268,11 @@ func (g *Handlers) endSessions(c *edge.Call, id domain.ID) error {
 	if _, err := g.Services.Users.User(c.Context(), id); err != nil {
 		return domain.Wrap(op, err)
 	}
-	err := g.Services.Users.EndSession(c.Context(), domain.EndSession{Meta: c.RetryMeta(), User: id,
-		By: c.Caller.Principal()})
+	err := g.Services.Users.EndSession(c.Context(), domain.EndSession{
+		Meta: c.RetryMeta(),
+		User: id,
+		By:   c.Caller.Principal(),
+	})
 	if err != nil {
 		return domain.Wrap(op, err)
 	}

@@ -31,7 +31,11 @@ type heldItem struct {
 const heldOnProfile = 20
 
 func heldItems(c *edge.Call, author domain.ID) (all []heldItem, err error) {
-	found, err := c.HandledTickets(domain.TicketFilter{State: domain.TicketOpen, Kind: domain.TicketHeld, Author: author},
+	found, err := c.HandledTickets(domain.TicketFilter{
+		State:  domain.TicketOpen,
+		Kind:   domain.TicketHeld,
+		Author: author,
+	},
 		domain.Page{Limit: heldOnProfile})
 	for i, item := range found.Items {
 		t := &found.Tickets[i]
@@ -58,9 +62,18 @@ func (g *Handlers) readProfile(c *edge.Call) (p profile, err error) {
 		return p, err
 	}
 	p.Activity = activity.Recent
-	p.Profile = api.Profile{ID: u.ID, Name: u.Name, Handle: u.Handle, Avatar: web.AvatarURL(u.ID, u.Name),
-		CreatedAt: u.CreatedAt.UTC(), Moderator: u.Roles.Moderates(), Muted: muted.Has(u.ID),
-		PostCount: activity.Posts, CommentCount: activity.Comments, Truncated: activity.Truncated}
+	p.Profile = api.Profile{
+		ID:           u.ID,
+		Name:         u.Name,
+		Handle:       u.Handle,
+		Avatar:       web.AvatarURL(u.ID, u.Name),
+		CreatedAt:    u.CreatedAt.UTC(),
+		Moderator:    u.Roles.Moderates(),
+		Muted:        muted.Has(u.ID),
+		PostCount:    activity.Posts,
+		CommentCount: activity.Comments,
+		Truncated:    activity.Truncated,
+	}
 	if (!u.Disabled && !u.Suspension.Active(c.At)) || (c.Caller != nil && c.Self().Roles.Moderates()) {
 		p.Bio = u.Bio
 		p.Picture = u.Picture
@@ -121,6 +134,11 @@ func (g *Handlers) ProfilePage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	return g.Render(c, http.StatusOK, "profile.html", web.View{Title: p.Name, Quoted: true, Data: &p,
-		Assets: []string{"profile.css"}, Ground: web.GroundChoiceFor(c, noticed)})
+	return g.Render(c, http.StatusOK, "profile.html", web.View{
+		Title:  p.Name,
+		Quoted: true,
+		Data:   &p,
+		Assets: []string{"profile.css"},
+		Ground: web.GroundChoiceFor(c, noticed),
+	})
 }

@@ -32,9 +32,16 @@ func (g *Handlers) report(c *edge.Call, m domain.Meta, id domain.ID, text string
 	if err != nil {
 		return domain.TicketChange{}, domain.Wrap(op, err)
 	}
-	t, err := g.Services.Tickets.OpenTicket(c.Context(), domain.OpenTicket{Meta: m, By: c.Caller.Principal(),
-		ID: c.NewID(id.Slot(), m), Reported: u.PublicFields().AsReported(0),
-		Kind: domain.TicketReport, Author: id, Text: text, Policy: c.CitedBy(domain.FirstSpace, text)})
+	t, err := g.Services.Tickets.OpenTicket(c.Context(), domain.OpenTicket{
+		Meta:     m,
+		By:       c.Caller.Principal(),
+		ID:       c.NewID(id.Slot(), m),
+		Reported: u.PublicFields().AsReported(0),
+		Kind:     domain.TicketReport,
+		Author:   id,
+		Text:     text,
+		Policy:   c.CitedBy(domain.FirstSpace, text),
+	})
 	if err == nil {
 		c.SetPosition(t.Position)
 	}
@@ -76,8 +83,12 @@ func (g *Handlers) showReport(c *edge.Call, status int, text string, f *web.Form
 	if err != nil {
 		return domain.Wrap("gateway.showReport", err)
 	}
-	return g.Render(c, status, "person_report.html", web.View{Title: "Report to the moderators", Tab: "tickets",
-		Errors: f, Data: reportView{u.Name, text}})
+	return g.Render(c, status, "person_report.html", web.View{
+		Title:  "Report to the moderators",
+		Tab:    "tickets",
+		Errors: f,
+		Data:   reportView{u.Name, text},
+	})
 }
 
 func (g *Handlers) ReportForm(c *edge.Call) error {

@@ -46,16 +46,35 @@ func discoveryDocument(root string) object {
 	}
 	method := func(name, message string) object {
 		path := "v1alpha1/comments:" + name
-		return object{"id": "commentanalyzer.comments." + name, "httpMethod": "POST", "path": path, "flatPath": path, "parameters": object{}, "parameterOrder": []string{},
-			"request": ref(message + "Request"), "response": ref(message + "Response")}
+		return object{
+			"id":             "commentanalyzer.comments." + name,
+			"httpMethod":     "POST",
+			"path":           path,
+			"flatPath":       path,
+			"parameters":     object{},
+			"parameterOrder": []string{},
+			"request":        ref(message + "Request"),
+			"response":       ref(message + "Response"),
+		}
 	}
 	return object{
-		"kind": "discovery#restDescription", "discoveryVersion": "v1", "protocol": "rest", "id": "commentanalyzer:v1alpha1", "name": "commentanalyzer", "version": "v1alpha1",
-		"title": "Scores of comments, as Perspective gave them", "rootUrl": root, "baseUrl": root, "servicePath": "", "batchPath": "v1alpha1/batch",
-		"parameters": standardParameters(),
-		"schemas":    schemas,
-		"resources": object{"comments": object{"methods": object{"analyze": method("analyze", "AnalyzeComment"),
-			"suggestscore": method("suggestscore", "SuggestCommentScore")}}},
+		"kind":             "discovery#restDescription",
+		"discoveryVersion": "v1",
+		"protocol":         "rest",
+		"id":               "commentanalyzer:v1alpha1",
+		"name":             "commentanalyzer",
+		"version":          "v1alpha1",
+		"title":            "Scores of comments, as Perspective gave them",
+		"rootUrl":          root,
+		"baseUrl":          root,
+		"servicePath":      "",
+		"batchPath":        "v1alpha1/batch",
+		"parameters":       standardParameters(),
+		"schemas":          schemas,
+		"resources": object{"comments": object{"methods": object{
+			"analyze":      method("analyze", "AnalyzeComment"),
+			"suggestscore": method("suggestscore", "SuggestCommentScore"),
+		}}},
 	}
 }
 

@@ -82,8 +82,12 @@ func (g *Handlers) storeGaps(meta domain.Meta, gaps []domain.PerspectiveGap) {
 	ctx, cancel := context.WithTimeout(context.Background(), storeGapTimeout)
 	defer cancel()
 
-	cmd := domain.ChangeSite{Meta: meta, By: domain.Principal{Name: "system", Roles: domain.RoleOperator},
-		IfMatch: domain.AnyMatch, Perspective: domain.PerspectiveChange{Gaps: &gaps}}
+	cmd := domain.ChangeSite{
+		Meta:        meta,
+		By:          domain.Principal{Name: "system", Roles: domain.RoleOperator},
+		IfMatch:     domain.AnyMatch,
+		Perspective: domain.PerspectiveChange{Gaps: &gaps},
+	}
 	if _, err := g.Services.Site.ChangeSite(ctx, cmd); err != nil {
 		g.Log.Warn("failed to store what the Perspective API could not score", "error", err.Error())
 	}

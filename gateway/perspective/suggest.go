@@ -22,7 +22,11 @@ func (g *Handlers) suggest(c *edge.Call, r *request) (any, error) {
 	case n > maxSuggested:
 		return nil, refuse("INVALID_REQUEST", "Too many attribute scores.")
 	}
-	s := domain.Suggestion{Text: r.Comment.Text, Scores: make(map[string]float64, len(r.Suggested)), Community: truncate(r.Community)}
+	s := domain.Suggestion{
+		Text:      r.Comment.Text,
+		Scores:    make(map[string]float64, len(r.Suggested)),
+		Community: truncate(r.Community),
+	}
 	for name, score := range r.Suggested {
 		value, err := score.value()
 		if err != nil {

@@ -38,8 +38,11 @@ func visible(c *edge.Call, policies []domain.Policy) []domain.Policy {
 }
 
 func replySet(c *edge.Call, set *domain.PolicySet) error {
-	return c.Reply(http.StatusOK, api.PolicySet{Inherited: set.Space != c.Slug(), Policies: visible(c, set.Policies),
-		Strikes: set.Strikes})
+	return c.Reply(http.StatusOK, api.PolicySet{
+		Inherited: set.Space != c.Slug(),
+		Policies:  visible(c, set.Policies),
+		Strikes:   set.Strikes,
+	})
 }
 
 // List returns the policies that are in force in the request's space.

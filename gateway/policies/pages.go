@@ -104,8 +104,12 @@ func (g *Handlers) AdminForm(c *edge.Call, f *edge.Form) error {
 				hours = -1 // see number
 			}
 			page.Thresholds = append(page.Thresholds, row)
-			settings.Thresholds = append(settings.Thresholds, domain.StrikeThreshold{Points: number(row.Points),
-				Kind: row.Kind, Hours: hours, Automatic: row.Automatic})
+			settings.Thresholds = append(settings.Thresholds, domain.StrikeThreshold{
+				Points:    number(row.Points),
+				Kind:      row.Kind,
+				Hours:     hours,
+				Automatic: row.Automatic,
+			})
 		}
 	}
 	cmd := domain.ChangePolicies{Strikes: &settings}
@@ -114,7 +118,10 @@ func (g *Handlers) AdminForm(c *edge.Call, f *edge.Form) error {
 		cmd = domain.ChangePolicies{Inherit: true}
 	}
 	if _, err := g.change(c, cmd); err != nil {
-		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showAdmin(c, status, page, f) })
+		return g.RedisplayForm(c, err, func(status int,
+			f *web.FormErrors) error {
+			return g.showAdmin(c, status, page, f)
+		})
 	}
 	return web.RedirectWithFlash(c, adminPath+web.InSpace(c.Slug()), "noted")
 }
@@ -134,8 +141,11 @@ func (g *Handlers) EditPage(c *edge.Call) error {
 	}
 	p := g.Policies(c.Slug()).Find(id)
 	if id == "" {
-		p = &domain.Policy{PolicyRef: domain.PolicyRef{Weight: 1, Severity: domain.PolicyMedium,
-			Category: domain.PolicyCategoryOther}}
+		p = &domain.Policy{PolicyRef: domain.PolicyRef{
+			Weight:   1,
+			Severity: domain.PolicyMedium,
+			Category: domain.PolicyCategoryOther,
+		}}
 	}
 	if p == nil || !g.HasFormat(domain.Format6) {
 		return edge.NotFound()
@@ -156,10 +166,19 @@ func (g *Handlers) showEdit(c *edge.Call, status int, page editPage, f *web.Form
 // EditForm saves or retires a policy.
 func (g *Handlers) EditForm(c *edge.Call, f *edge.Form) (err error) {
 	page := editPage{Points: f.Get("weight"), RuleNames: f.Get("rules")}
-	page.Policy = domain.Policy{Reason: f.Get("reason"), Description: f.Get("description"),
-		Rules: strings.Fields(strings.ReplaceAll(page.RuleNames, ",", " ")),
-		PolicyRef: domain.PolicyRef{ID: strings.TrimSpace(f.Get("id")), Name: f.Get("name"), Law: f.Get("law"),
-			Version: uint32(max(number(f.Get("version")), 0)), Weight: number(page.Points), Category: f.Get("category")}}
+	page.Policy = domain.Policy{
+		Reason:      f.Get("reason"),
+		Description: f.Get("description"),
+		Rules:       strings.Fields(strings.ReplaceAll(page.RuleNames, ",", " ")),
+		PolicyRef: domain.PolicyRef{
+			ID:       strings.TrimSpace(f.Get("id")),
+			Name:     f.Get("name"),
+			Law:      f.Get("law"),
+			Version:  uint32(max(number(f.Get("version")), 0)),
+			Weight:   number(page.Points),
+			Category: f.Get("category"),
+		},
+	}
 	cmd := domain.ChangePolicies{Put: &page.Policy, Create: page.Version == 0}
 	if f.Get("retire") != "" {
 		c.AuditAction("policy.retire")
@@ -178,7 +197,10 @@ func (g *Handlers) EditForm(c *edge.Call, f *edge.Form) (err error) {
 		}
 	}
 	if err != nil {
-		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showEdit(c, status, page, f) })
+		return g.RedisplayForm(c, err, func(status int,
+			f *web.FormErrors) error {
+			return g.showEdit(c, status, page, f)
+		})
 	}
 	return web.RedirectWithFlash(c, adminPath+web.InSpace(c.Slug()), "noted")
 }

@@ -64,8 +64,13 @@ func (g *Handlers) show(c *edge.Call, status int, one *api.QualitySample, f *web
 		}
 	}
 	page.ThenPath = samplePath(c, page.Then)
-	return g.Render(c, status, "quality.html", web.View{Title: "Spot checks", Wide: true, Errors: f,
-		Assets: []string{"quality.css"}, Data: &page})
+	return g.Render(c, status, "quality.html", web.View{
+		Title:  "Spot checks",
+		Wide:   true,
+		Errors: f,
+		Assets: []string{"quality.css"},
+		Data:   &page,
+	})
 }
 
 // ReviewForm answers a sample. After a disagreement it shows the result, and otherwise the next sample.

@@ -42,9 +42,16 @@ func (g *Handlers) present(c *edge.Call, s *domain.QualitySample) (api.QualitySa
 	}
 	if r := s.Result; r != nil {
 		j := &r.Judgments
-		out.Result = &api.QualityResult{Review: j.Review, Agrees: j.Agrees(), Automatic: j.Automatic,
-			StoppedBy: j.StoppedBy, Moderator: j.Human, Current: r.Current, Correctable: r.Correctable(),
-			Trial: r.Trial != domain.TrialActions{}}
+		out.Result = &api.QualityResult{
+			Review:      j.Review,
+			Agrees:      j.Agrees(),
+			Automatic:   j.Automatic,
+			StoppedBy:   j.StoppedBy,
+			Moderator:   j.Human,
+			Current:     r.Current,
+			Correctable: r.Correctable(),
+			Trial:       r.Trial != domain.TrialActions{},
+		}
 	}
 	if s.Outside != nil {
 		out.ParentText = s.Outside.ParentText
@@ -145,9 +152,18 @@ func (g *Handlers) correct(c *edge.Call) (ticket domain.ID, err error) {
 	if !s.Result.Correctable() {
 		return ticket, domain.Errorf(domain.Conflict, "There is nothing to correct for this sample.")
 	}
-	cmd := domain.OpenTicket{By: c.Caller.Principal(), Kind: domain.TicketReport, Space: c.Slug(), Item: s.Kind,
-		Subject: s.Item.ID, Rev: s.Item.Rev, Author: s.Item.Author.ID, Post: s.Item.Post, Outside: s.Outside,
-		Text: "A spot check found that this content should be removed."}
+	cmd := domain.OpenTicket{
+		By:      c.Caller.Principal(),
+		Kind:    domain.TicketReport,
+		Space:   c.Slug(),
+		Item:    s.Kind,
+		Subject: s.Item.ID,
+		Rev:     s.Item.Rev,
+		Author:  s.Item.Author.ID,
+		Post:    s.Item.Post,
+		Outside: s.Outside,
+		Text:    "A spot check found that this content should be removed.",
+	}
 	if cmd.Report.Unpublished = s.Result.Current == domain.Rejected; cmd.Report.Unpublished {
 		cmd.Text = "A spot check found that this content should be published. Keeping it publishes it."
 	}

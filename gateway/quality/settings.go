@@ -18,9 +18,14 @@ const perPercent = domain.QualityFullRate / 100
 
 func settingsOf(site *domain.Site, space string) api.QualitySettings {
 	r, own := site.Quality.Rates(space)
-	return api.QualitySettings{Inherited: !own && space != domain.FirstSpace, QualityRates: api.QualityRates{
-		AllowedPercent: float64(r.Allowed) / perPercent, StoppedPercent: float64(r.Stopped) / perPercent,
-		ModeratorPercent: float64(r.Moderator) / perPercent}}
+	return api.QualitySettings{
+		Inherited: !own && space != domain.FirstSpace,
+		QualityRates: api.QualityRates{
+			AllowedPercent:   float64(r.Allowed) / perPercent,
+			StoppedPercent:   float64(r.Stopped) / perPercent,
+			ModeratorPercent: float64(r.Moderator) / perPercent,
+		},
+	}
 }
 
 func ratesOf(in api.QualityRates) (domain.QualityRates, error) {
@@ -32,8 +37,11 @@ func ratesOf(in api.QualityRates) (domain.QualityRates, error) {
 		f.Add(field, "Enter a percentage from 0.0001 to 100, or 0 to sample none.")
 		return 0
 	}
-	r := domain.QualityRates{Allowed: rate("allowedPercent", in.AllowedPercent),
-		Stopped: rate("stoppedPercent", in.StoppedPercent), Moderator: rate("moderatorPercent", in.ModeratorPercent)}
+	r := domain.QualityRates{
+		Allowed:   rate("allowedPercent", in.AllowedPercent),
+		Stopped:   rate("stoppedPercent", in.StoppedPercent),
+		Moderator: rate("moderatorPercent", in.ModeratorPercent),
+	}
 	if f.Err() == nil && (r.Allowed == 0) != (r.Stopped == 0) {
 		field := "allowedPercent"
 		if r.Stopped == 0 {
@@ -105,16 +113,25 @@ func parsePercent(text string) float64 {
 
 // SettingsForm saves the rates, or returns a space to the server's.
 func (g *Handlers) SettingsForm(c *edge.Call, f *edge.Form) error {
-	page := ratesForm{Allowed: f.Get("allowedPercent"), Stopped: f.Get("stoppedPercent"),
-		Moderator: f.Get("moderatorPercent")}
-	in := &api.QualityRates{AllowedPercent: parsePercent(page.Allowed), StoppedPercent: parsePercent(page.Stopped),
-		ModeratorPercent: parsePercent(page.Moderator)}
+	page := ratesForm{
+		Allowed:   f.Get("allowedPercent"),
+		Stopped:   f.Get("stoppedPercent"),
+		Moderator: f.Get("moderatorPercent"),
+	}
+	in := &api.QualityRates{
+		AllowedPercent:   parsePercent(page.Allowed),
+		StoppedPercent:   parsePercent(page.Stopped),
+		ModeratorPercent: parsePercent(page.Moderator),
+	}
 	if f.Get("inherit") != "" {
 		c.AuditAction("quality.inherit")
 		in = nil
 	}
 	if _, err := g.change(c, in); err != nil {
-		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showSummary(c, status, page, f) })
+		return g.RedisplayForm(c, err, func(status int,
+			f *web.FormErrors) error {
+			return g.showSummary(c, status, page, f)
+		})
 	}
 	return web.RedirectWithFlash(c, web.QualityPage+web.InSpace(c.Slug()), "noted")
 }

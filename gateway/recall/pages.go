@@ -88,8 +88,15 @@ func (p *previewPage) Estimated() *estimateView {
 		step *= 10
 	}
 	round := func(n int) uint64 { return uint64(min(max((n+step/2)/step, min(n, 1))*step, e.Items)) }
-	return &estimateView{Items: uint64(e.Items), Reviewed: uint64(e.Reviewed), Edited: uint64(e.Edited),
-		Sampled: uint64(e.Sampled), Publish: round(e.Publish), Queue: round(e.Queue), Stopped: round(e.Stopped)}
+	return &estimateView{
+		Items:    uint64(e.Items),
+		Reviewed: uint64(e.Reviewed),
+		Edited:   uint64(e.Edited),
+		Sampled:  uint64(e.Sampled),
+		Publish:  round(e.Publish),
+		Queue:    round(e.Queue),
+		Stopped:  round(e.Stopped),
+	}
 }
 
 // Going returns the samples that would get a status.
@@ -103,8 +110,12 @@ func (p *previewPage) Going(status string) []domain.RecallSample {
 }
 
 func (g *Handlers) render(c *edge.Call, status int, template string, faults *web.FormErrors, data any) error {
-	return g.Render(c, status, template, web.View{Title: "Restore what a rule stopped", Errors: faults, Data: data,
-		Assets: []string{"recall.css"}})
+	return g.Render(c, status, template, web.View{
+		Title:  "Restore what a rule stopped",
+		Errors: faults,
+		Data:   data,
+		Assets: []string{"recall.css"},
+	})
 }
 
 // Page lists what can be recalled or, with a rule in the query string, previews its recall.
@@ -205,7 +216,10 @@ func (g *Handlers) StartForm(c *edge.Call, form *edge.Form) error {
 	}
 	r, err := g.start(c, &f)
 	if err != nil {
-		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showPreview(c, status, &f, fs) })
+		return g.RedisplayForm(c, err, func(status int,
+			fs *web.FormErrors) error {
+			return g.showPreview(c, status, &f, fs)
+		})
 	}
 	return seeRecall(c, &r)
 }

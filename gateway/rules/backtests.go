@@ -18,9 +18,27 @@ import (
 
 // backtestOf returns the full API representation of a backtest. called resolves user IDs to names.
 func backtestOf(b *domain.Backtest, called func(domain.ID) string) api.Backtest {
-	v := api.Backtest{ID: b.ID, Rule: b.Rule, Version: b.Version, Digest: b.Digest.String(), State: b.State, Kinds: kindNames(b.Kinds), From: b.From, To: b.To,
-		CPU: b.CPU, Labels: b.Labels, Done: b.Done, Total: b.Total, Why: b.Why, By: b.By, ByName: called(b.By),
-		At: b.At, EndedAt: b.EndedAt, ConfigFrom: b.ConfigFrom, Space: b.Space}
+	v := api.Backtest{
+		ID:         b.ID,
+		Rule:       b.Rule,
+		Version:    b.Version,
+		Digest:     b.Digest.String(),
+		State:      b.State,
+		Kinds:      kindNames(b.Kinds),
+		From:       b.From,
+		To:         b.To,
+		CPU:        b.CPU,
+		Labels:     b.Labels,
+		Done:       b.Done,
+		Total:      b.Total,
+		Why:        b.Why,
+		By:         b.By,
+		ByName:     called(b.By),
+		At:         b.At,
+		EndedAt:    b.EndedAt,
+		ConfigFrom: b.ConfigFrom,
+		Space:      b.Space,
+	}
 	if len(b.Config) > 0 {
 		v.Config = b.Config
 	}
@@ -31,8 +49,21 @@ func backtestOf(b *domain.Backtest, called func(domain.ID) string) api.Backtest 
 }
 
 func reportOf(r *domain.BacktestReport) *api.BacktestReport {
-	v := &api.BacktestReport{Judged: r.Judged, Failed: r.Failed, Missing: r.Missing, Unseen: r.Unseen, Automatic: confusionOf(r.Automatic), Human: confusionOf(r.Human),
-		NewCaught: r.NewCaught, NewFree: r.NewFree, Caught: edge.OrEmpty(r.Caught), Released: edge.OrEmpty(r.Released), Fuel: r.Fuel, MaxFuel: r.MaxFuel, Micros: r.Micros}
+	v := &api.BacktestReport{
+		Judged:    r.Judged,
+		Failed:    r.Failed,
+		Missing:   r.Missing,
+		Unseen:    r.Unseen,
+		Automatic: confusionOf(r.Automatic),
+		Human:     confusionOf(r.Human),
+		NewCaught: r.NewCaught,
+		NewFree:   r.NewFree,
+		Caught:    edge.OrEmpty(r.Caught),
+		Released:  edge.OrEmpty(r.Released),
+		Fuel:      r.Fuel,
+		MaxFuel:   r.MaxFuel,
+		Micros:    r.Micros,
+	}
 	v.Unrecorded = r.Unrecorded
 	v.WouldLabel = r.WouldLabel
 	v.Failures = r.Failures
@@ -41,7 +72,13 @@ func reportOf(r *domain.BacktestReport) *api.BacktestReport {
 		v.Labels = &labels
 	}
 	for action, row := range r.Matrix {
-		v.Matrix = append(v.Matrix, api.BacktestRow{Action: domain.Action(action), Pending: row[0], Approved: row[1], Rejected: row[2], Held: row[3]})
+		v.Matrix = append(v.Matrix, api.BacktestRow{
+			Action:   domain.Action(action),
+			Pending:  row[0],
+			Approved: row[1],
+			Rejected: row[2],
+			Held:     row[3],
+		})
 	}
 	if r.Judged > 0 {
 		v.MeanFuel = r.Fuel / r.Judged
@@ -125,7 +162,16 @@ func (g *Handlers) queueBacktest(c *edge.Call, in *backtestInput) (b domain.Back
 	if err := in.check(); err != nil {
 		return b, err
 	}
-	cmd := domain.StartBacktest{By: c.Caller.Principal(), Rule: in.Rule, Digest: in.Digest, Config: bytes.Clone(in.Config), Kinds: in.Kinds, From: in.From, To: in.To, CPU: in.CPU}
+	cmd := domain.StartBacktest{
+		By:     c.Caller.Principal(),
+		Rule:   in.Rule,
+		Digest: in.Digest,
+		Config: bytes.Clone(in.Config),
+		Kinds:  in.Kinds,
+		From:   in.From,
+		To:     in.To,
+		CPU:    in.CPU,
+	}
 	cmd.Space = c.Slug()
 	if cmd.Labels, err = in.labels(); err != nil {
 		return b, err

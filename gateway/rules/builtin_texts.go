@@ -53,10 +53,18 @@ func (b builtinText) apply(path []string, f *schemaform.Field) {
 }
 
 var optionLabels = map[string]string{
-	"flag": "Publish with a label", "hold": "Hold for review", "reject": "Reject", "ignore": "Ignore",
-	"promotion": "Promotion", "contact": "Contact details", "money": "Money", "plea": "Begging",
-	"known-site": "Well-known site", "ordinary": "Harmless phrase",
-	"request": "Request that is harmless alone", "promoted": "Something to promote",
+	"flag":       "Publish with a label",
+	"hold":       "Hold for review",
+	"reject":     "Reject",
+	"ignore":     "Ignore",
+	"promotion":  "Promotion",
+	"contact":    "Contact details",
+	"money":      "Money",
+	"plea":       "Begging",
+	"known-site": "Well-known site",
+	"ordinary":   "Harmless phrase",
+	"request":    "Request that is harmless alone",
+	"promoted":   "Something to promote",
 }
 
 var commonFields = map[string]fieldText{

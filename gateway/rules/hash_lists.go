@@ -50,11 +50,19 @@ func (g *Handlers) hashListRoutes() []edge.Route {
 
 func hashListOf(l *domain.HashList, called func(domain.ID) string) api.HashList {
 	version := func(v domain.HashListVersion) api.HashListVersion {
-		return api.HashListVersion{Added: v.Added, Removed: v.Removed,
-			ListVersion: api.ListVersion{Version: v.Version, Count: v.Count, At: v.At, By: v.By, ByName: called(v.By)}}
+		return api.HashListVersion{
+			Added:       v.Added,
+			Removed:     v.Removed,
+			ListVersion: api.ListVersion{Version: v.Version, Count: v.Count, At: v.At, By: v.By, ByName: called(v.By)},
+		}
 	}
-	out := api.HashList{Name: l.Name, Space: l.Space, ETag: etagOf(l.Version),
-		HashListSettings: api.HashListSettings(l.HashListSettings), HashListVersion: version(l.HashListVersion)}
+	out := api.HashList{
+		Name:             l.Name,
+		Space:            l.Space,
+		ETag:             etagOf(l.Version),
+		HashListSettings: api.HashListSettings(l.HashListSettings),
+		HashListVersion:  version(l.HashListVersion),
+	}
 	for _, v := range l.Versions {
 		out.Versions = append(out.Versions, version(v))
 	}
@@ -128,7 +136,13 @@ func (g *Handlers) PutHashList(c *edge.Call) error {
 
 func (g *Handlers) saveHashList(c *edge.Call, name string, s domain.HashListSettings,
 	match uint64) (l domain.HashList, err error) {
-	cmd := domain.SaveHashList{By: c.Caller.Principal(), Space: c.Slug(), Name: name, HashListSettings: s, IfMatch: match}
+	cmd := domain.SaveHashList{
+		By:               c.Caller.Principal(),
+		Space:            c.Slug(),
+		Name:             name,
+		HashListSettings: s,
+		IfMatch:          match,
+	}
 	if cmd.Meta, err = c.Meta(); err == nil {
 		l, err = g.Services.HashLists.SaveHashList(c.Context(), cmd)
 	}
@@ -307,8 +321,11 @@ func (g *Handlers) applyHashes(c *edge.Call, cmd domain.ChangeHashes) (out api.C
 	cmd.Meta, cmd.By, cmd.Space = c.FreshMeta(), c.Caller.Principal(), c.Slug()
 	changed, err := g.Services.HashLists.ChangeHashes(c.Context(), cmd)
 	changed.List.Versions = nil
-	return api.ChangedHashes{List: hashListOf(&changed.List, g.NameLookup(c)), Added: changed.Added,
-		Removed: changed.Removed}, domain.Wrap("gateway.applyHashes", err)
+	return api.ChangedHashes{
+		List:    hashListOf(&changed.List, g.NameLookup(c)),
+		Added:   changed.Added,
+		Removed: changed.Removed,
+	}, domain.Wrap("gateway.applyHashes", err)
 }
 
 // RestoreHashList makes the hashes of an earlier version the next version.

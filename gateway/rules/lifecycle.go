@@ -55,8 +55,13 @@ func (g *Handlers) SignVersion(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	v, err := g.Services.Plugins.Sign(c.Context(), domain.SignVersion{Meta: meta, By: c.Caller.Principal(), Name: name, Digest: in.Digest,
-		Signature: domain.Signature{Key: in.Key, Sig: in.Signature}})
+	v, err := g.Services.Plugins.Sign(c.Context(), domain.SignVersion{
+		Meta:      meta,
+		By:        c.Caller.Principal(),
+		Name:      name,
+		Digest:    in.Digest,
+		Signature: domain.Signature{Key: in.Key, Sig: in.Signature},
+	})
 	return c.Respond(&v, domain.Wrap("gateway.signVersion", err))
 }
 
@@ -90,7 +95,13 @@ func (g *Handlers) resume(c *edge.Call, name string, d domain.Digest, why string
 	if err != nil {
 		return err
 	}
-	_, err = g.Services.Plugins.Resume(c.Context(), domain.ResumeVersion{Meta: meta, By: c.Caller.Principal(), Name: name, Digest: d, Why: why})
+	_, err = g.Services.Plugins.Resume(c.Context(), domain.ResumeVersion{
+		Meta:   meta,
+		By:     c.Caller.Principal(),
+		Name:   name,
+		Digest: d,
+		Why:    why,
+	})
 	return domain.Wrap("gateway.resume", err)
 }
 
@@ -193,8 +204,18 @@ func byAction(counts [5]uint64) map[string]uint64 {
 // there.
 func statsOf(s *domain.VersionStats, versions []domain.PluginVersion) api.RuleStats {
 	out := api.RuleStats{
-		Rule: s.Rule, Digest: s.Digest, Role: s.Role, Judged: s.Judged, Abstained: s.Abstain, Failed: s.Failed, Fuel: s.Fuel, Micros: s.Micros,
-		MaxFuel: s.MaxFuel, Samples: s.Samples, Since: s.Since, Actions: byAction(s.Actions),
+		Rule:      s.Rule,
+		Digest:    s.Digest,
+		Role:      s.Role,
+		Judged:    s.Judged,
+		Abstained: s.Abstain,
+		Failed:    s.Failed,
+		Fuel:      s.Fuel,
+		Micros:    s.Micros,
+		MaxFuel:   s.MaxFuel,
+		Samples:   s.Samples,
+		Since:     s.Since,
+		Actions:   byAction(s.Actions),
 	}
 	if v := findVersion(versions, s.Rule, s.Digest); v != nil {
 		out.Version = v.Version

@@ -58,7 +58,14 @@ func listInQuery(c *edge.Call) (name, kind string, err error) {
 }
 
 func listOf(l *ruleconfig.List, count int) api.RuleList {
-	return api.RuleList{List: l.Name, Title: l.Title, Kind: l.Kind, Action: l.Action, Disguised: l.Disguised, Count: count}
+	return api.RuleList{
+		List:      l.Name,
+		Title:     l.Title,
+		Kind:      l.Kind,
+		Action:    l.Action,
+		Disguised: l.Disguised,
+		Count:     count,
+	}
 }
 
 // listedRule returns the rule in the request's path, or a NotFound error that explains why there are no lists.
@@ -157,8 +164,13 @@ func (g *Handlers) changeList(c *edge.Call, in *api.RuleListChange, match uint64
 	if err != nil {
 		return nil, err
 	}
-	out := &api.RuleListChanged{RuleList: listOf(l, len(next)), Added: countMissing(next, before),
-		Removed: countMissing(before, next), Refused: notesOf(read.Refused), Warnings: notesOf(read.Warned)}
+	out := &api.RuleListChanged{
+		RuleList: listOf(l, len(next)),
+		Added:    countMissing(next, before),
+		Removed:  countMissing(before, next),
+		Refused:  notesOf(read.Refused),
+		Warnings: notesOf(read.Warned),
+	}
 	if r = web.FindRule(&set, r.Name); r != nil {
 		out.ETag = etagOf(r.Changed)
 	}
@@ -304,7 +316,11 @@ func (g *Handlers) withList(c *edge.Call, config []byte, l *ruleconfig.List, ent
 func listStore(c *edge.Call) ruleconfig.ListStore {
 	return func(text []byte) (domain.Digest, error) {
 		// Use a fresh command ID, because the request's own ID is needed for the rule change.
-		d, err := c.Rules().KeepList(c.Context(), domain.KeepList{Meta: c.FreshMeta(), By: c.Caller.Principal(), Text: text})
+		d, err := c.Rules().KeepList(c.Context(), domain.KeepList{
+			Meta: c.FreshMeta(),
+			By:   c.Caller.Principal(),
+			Text: text,
+		})
 		return d, domain.Wrap("gateway.listStore", err)
 	}
 }

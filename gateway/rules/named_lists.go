@@ -11,8 +11,15 @@ import (
 )
 
 func namedListOf(l *domain.NamedList, called func(domain.ID) string) api.NamedList {
-	out := api.NamedList{Name: l.Name, Space: l.Space, Kind: l.Kind, Description: l.Description,
-		ETag: etagOf(l.Version), ListVersion: listVersionOf(l.ListVersion, called), UsedBy: l.UsedBy}
+	out := api.NamedList{
+		Name:        l.Name,
+		Space:       l.Space,
+		Kind:        l.Kind,
+		Description: l.Description,
+		ETag:        etagOf(l.Version),
+		ListVersion: listVersionOf(l.ListVersion, called),
+		UsedBy:      l.UsedBy,
+	}
 	for _, v := range l.Versions {
 		out.Versions = append(out.Versions, listVersionOf(v, called))
 	}

@@ -67,7 +67,12 @@ func (g *Handlers) BacktestPage(c *edge.Call) error {
 			p.Lists = append(p.Lists, sampleList{"Failed", "", r.Failed, r.Failures})
 		}
 	}
-	return g.Render(c, http.StatusOK, "backtest.html", web.View{Title: "Backtest of " + b.Rule + " " + b.Version, Tab: "plugins", Wide: true, Data: &p})
+	return g.Render(c, http.StatusOK, "backtest.html", web.View{
+		Title: "Backtest of " + b.Rule + " " + b.Version,
+		Tab:   "plugins",
+		Wide:  true,
+		Data:  &p,
+	})
 }
 
 // BacktestForm starts a backtest with the form's version, config and labels. On failure, it shows the form again.
@@ -78,7 +83,10 @@ func (g *Handlers) BacktestForm(c *edge.Call) error {
 	}
 	b, err := g.backtestFrom(c, name, f)
 	if err != nil {
-		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showPlugin(c, status, f, fs) })
+		return g.RedisplayForm(c, err, func(status int,
+			fs *web.FormErrors) error {
+			return g.showPlugin(c, status, f, fs)
+		})
 	}
 	return c.SeeOther("/plugins/backtests/" + b.ID.String() + web.InSpace(b.Space))
 }
@@ -150,6 +158,10 @@ func (g *Handlers) ReplayPage(c *edge.Call) error {
 		return err
 	}
 	differs := slices.ContainsFunc(r.Rules, func(o domain.RuleReplay) bool { return !o.Same && !o.Outside })
-	return g.Render(c, http.StatusOK, "replay.html", web.View{Title: "Decision replay", Tab: "plugins", Wide: true,
-		Data: &replayView{r, differs, explanations.EnglishPanelOf(c, &r.Decision)}})
+	return g.Render(c, http.StatusOK, "replay.html", web.View{
+		Title: "Decision replay",
+		Tab:   "plugins",
+		Wide:  true,
+		Data:  &replayView{r, differs, explanations.EnglishPanelOf(c, &r.Decision)},
+	})
 }

@@ -10,7 +10,10 @@ import (
 // BasicsForm saves one of the everyday choices at the top of the Rules page.
 func (g *Handlers) BasicsForm(c *edge.Call, f *edge.Form) error {
 	if err := g.builder.SaveBasics(c, f); err != nil {
-		return g.RedisplayForm(c, err, func(status int, faults *web.FormErrors) error { return g.showRules(c, status, faults) })
+		return g.RedisplayForm(c, err, func(status int,
+			faults *web.FormErrors) error {
+			return g.showRules(c, status, faults)
+		})
 	}
 	return nil
 }

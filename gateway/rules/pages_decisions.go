@@ -30,8 +30,12 @@ func (g *Handlers) DecisionsPage(c *edge.Call) error {
 	if err != nil {
 		return domain.Wrap("gateway.decisionsPage", err)
 	}
-	v := web.View{Title: "Decisions", Wide: true, Data: &decisionsView{log.Filter,
-		[]domain.Status{domain.Approved, domain.Held, domain.Rejected}, g.DecisionRows(c, found.Decisions...)}}
+	v := web.View{
+		Title: "Decisions",
+		Wide:  true,
+		Data: &decisionsView{log.Filter,
+			[]domain.Status{domain.Approved, domain.Held, domain.Rejected}, g.DecisionRows(c, found.Decisions...)},
+	}
 	web.Links(c, &v, "/decisions"+log.query(), log.page, c.Next(log.scope, found.Next))
 	return g.Render(c, http.StatusOK, "decisions.html", v)
 }

@@ -32,10 +32,18 @@ type hashListForm struct {
 }
 
 func readHashListForm(f *edge.Form) hashListForm {
-	return hashListForm{Name: strings.TrimSpace(f.Get("name")), Description: strings.TrimSpace(f.Get("description")),
-		Action: f.Get("action"), Hashes: f.Get("hashes"), Mode: f.Get("mode"), Type: f.Get("type"),
-		Restricted: f.Get("restricted") != "", Skip: f.Get("skip") != "", Unconfirmed: f.Get("unconfirmed") != "",
-		HadFile: f.FileName != ""}
+	return hashListForm{
+		Name:        strings.TrimSpace(f.Get("name")),
+		Description: strings.TrimSpace(f.Get("description")),
+		Action:      f.Get("action"),
+		Hashes:      f.Get("hashes"),
+		Mode:        f.Get("mode"),
+		Type:        f.Get("type"),
+		Restricted:  f.Get("restricted") != "",
+		Skip:        f.Get("skip") != "",
+		Unconfirmed: f.Get("unconfirmed") != "",
+		HadFile:     f.FileName != "",
+	}
 }
 
 func (g *Handlers) saveHashListForm(c *edge.Call, in *hashListForm, match uint64) error {
@@ -55,7 +63,10 @@ func (g *Handlers) CreateHashListForm(c *edge.Call) error {
 	}
 	in := readHashListForm(f)
 	if err := g.saveHashListForm(c, &in, 0); err != nil {
-		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showAllLists(c, status, f, fs) })
+		return g.RedisplayForm(c, err, func(status int,
+			fs *web.FormErrors) error {
+			return g.showAllLists(c, status, f, fs)
+		})
 	}
 	return web.RedirectWithFlash(c, hashListsPath+"/"+in.Name+web.InSpace(c.Slug()), "list-saved")
 }
@@ -104,15 +115,25 @@ func (g *Handlers) HashListForm(c *edge.Call) error {
 		}
 	}
 	if err != nil {
-		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showHashList(c, status, p, fs) })
+		return g.RedisplayForm(c, err, func(status int,
+			fs *web.FormErrors) error {
+			return g.showHashList(c, status, p, fs)
+		})
 	}
 	return web.RedirectWithFlash(c, next+web.InSpace(c.Slug()), notice)
 }
 
 func (g *Handlers) changeHashesForm(c *edge.Call, f *edge.Form, in *hashListForm,
 	match uint64) (api.ChangedHashes, error) {
-	change := &hashChange{mode: in.Mode, bare: in.Type, skip: in.Skip, unconfirmed: in.Unconfirmed, field: "hashes",
-		file: []byte(in.Hashes), match: domain.AnyMatch}
+	change := &hashChange{
+		mode:        in.Mode,
+		bare:        in.Type,
+		skip:        in.Skip,
+		unconfirmed: in.Unconfirmed,
+		field:       "hashes",
+		file:        []byte(in.Hashes),
+		match:       domain.AnyMatch,
+	}
 	typed := strings.TrimSpace(in.Hashes) != ""
 	switch {
 	case typed == in.HadFile:

@@ -28,10 +28,17 @@ type namedListForm struct {
 }
 
 func readListForm(f *edge.Form, faults *web.FormErrors) namedListForm {
-	return namedListForm{Name: strings.TrimSpace(f.Get("name")), Kind: f.Get("kind"),
-		Description: strings.TrimSpace(f.Get("description")), Text: f.Get("entries"), Long: f.Get("long") != "",
-		Replace: f.Get("replace") != "", Skip: f.Get("skip") != "", HadFile: f.FileName != "",
-		CanSkip: f.Get("skip") != "" || faults.Of("entries") != "" || faults.Of("file") != ""}
+	return namedListForm{
+		Name:        strings.TrimSpace(f.Get("name")),
+		Kind:        f.Get("kind"),
+		Description: strings.TrimSpace(f.Get("description")),
+		Text:        f.Get("entries"),
+		Long:        f.Get("long") != "",
+		Replace:     f.Get("replace") != "",
+		Skip:        f.Get("skip") != "",
+		HadFile:     f.FileName != "",
+		CanSkip:     f.Get("skip") != "" || faults.Of("entries") != "" || faults.Of("file") != "",
+	}
 }
 
 // namedListsPage shows one list.
@@ -89,7 +96,10 @@ func (g *Handlers) CreateListForm(c *edge.Call, f *edge.Form) error {
 		_, err = g.saveNamedList(c, cmd, entries)
 	}
 	if err != nil {
-		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showAllLists(c, status, f, fs) })
+		return g.RedisplayForm(c, err, func(status int,
+			fs *web.FormErrors) error {
+			return g.showAllLists(c, status, f, fs)
+		})
 	}
 	return web.RedirectWithFlash(c, namedListsPath+"/"+in.Name+web.InSpace(c.Slug()), "list-created")
 }
@@ -138,8 +148,11 @@ func (g *Handlers) showNamedList(c *edge.Call, status int, sent *edge.Form, f *w
 	if err != nil {
 		return err
 	}
-	p := namedListsPage{List: namedListOf(&l, g.NameLookup(c)), ReadOnly: l.Space != c.Slug(),
-		Form: namedListForm{Description: l.Description, Text: lists.Text(entries)}}
+	p := namedListsPage{
+		List:     namedListOf(&l, g.NameLookup(c)),
+		ReadOnly: l.Space != c.Slug(),
+		Form:     namedListForm{Description: l.Description, Text: lists.Text(entries)},
+	}
 	if len(p.Form.Text) > maxEditableList {
 		p.Form.Text = ""
 		p.Form.Long = true
@@ -174,7 +187,10 @@ func (g *Handlers) NamedListForm(c *edge.Call) error {
 		err = domain.Errorf(domain.Precondition, staleList)
 	}
 	if err != nil {
-		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showNamedList(c, status, f, fs) })
+		return g.RedisplayForm(c, err, func(status int,
+			fs *web.FormErrors) error {
+			return g.showNamedList(c, status, f, fs)
+		})
 	}
 	return web.RedirectWithFlash(c, next+web.InSpace(c.Slug()), notice)
 }

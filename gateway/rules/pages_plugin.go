@@ -323,7 +323,8 @@ func (g *Handlers) ActivateForm(c *edge.Call) error {
 		return err
 	}
 	if err := g.activate(c, name, f); err != nil {
-		return g.RedisplayForm(c, inField("config", err), func(status int, fs *web.FormErrors) error { return g.showPlugin(c, status, f, fs) })
+		return g.RedisplayForm(c, inField("config", err),
+			func(status int, fs *web.FormErrors) error { return g.showPlugin(c, status, f, fs) })
 	}
 	return web.RedirectWithFlash(c, "/plugins/"+name+web.InSpace(c.Slug()), "activated")
 }

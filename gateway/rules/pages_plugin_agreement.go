@@ -86,7 +86,12 @@ func (g *Handlers) AgreementPage(c *edge.Call) error {
 	} else if all == "" && len(out.Samples) > shownSamples {
 		out.Samples, out.Hidden = out.Samples[:shownSamples], len(out.Samples)-shownSamples
 	}
-	return g.Render(c, http.StatusOK, "plugin_agreement.html", web.View{Title: "Agreement: " + top.Name, Tab: "plugins", Wide: true, Data: &out})
+	return g.Render(c, http.StatusOK, "plugin_agreement.html", web.View{
+		Title: "Agreement: " + top.Name,
+		Tab:   "plugins",
+		Wide:  true,
+		Data:  &out,
+	})
 }
 
 // shownSamples is the number of disagreements that the page shows initially.

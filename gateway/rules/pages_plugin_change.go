@@ -306,7 +306,8 @@ func (g *Handlers) ChangePage(c *edge.Call) error {
 }
 
 // showChangeConfirmation renders the confirmation page for a rule change. sent is a form that was refused, or nil.
-func (g *Handlers) showChangeConfirmation(c *edge.Call, status int, change ruleChange, sent *edge.Form, f *web.FormErrors) error {
+func (g *Handlers) showChangeConfirmation(c *edge.Call, status int, change ruleChange, sent *edge.Form,
+	f *web.FormErrors) error {
 	top, err := g.pluginTop(c, "change/"+change.Path)
 	if err != nil {
 		return err
@@ -315,8 +316,14 @@ func (g *Handlers) showChangeConfirmation(c *edge.Call, status int, change ruleC
 		change.Title = "Turn on the rule"
 		change.Button = "Turn on"
 	}
-	q := ruleChangeView{pluginTop: top, ruleChange: change, Refuse: change.refusal(top.Rule), Share: "10", Auto: true,
-		inSpace: c.Space != nil}
+	q := ruleChangeView{
+		pluginTop:  top,
+		ruleChange: change,
+		Refuse:     change.refusal(top.Rule),
+		Share:      "10",
+		Auto:       true,
+		inSpace:    c.Space != nil,
+	}
 	if q.Refuse == "" {
 		q.Says = change.effects(&q)
 		if err := q.prefill(g, c); err != nil {
@@ -335,7 +342,13 @@ func (g *Handlers) showChangeConfirmation(c *edge.Call, status int, change ruleC
 		q.Wait = sent.Get("minutes")
 		q.Auto = sent.Get("auto") != ""
 	}
-	return g.Render(c, status, "plugin_change.html", web.View{Title: change.Title + ": " + top.Title(), Tab: "plugins", Wide: true, Errors: f, Data: &q})
+	return g.Render(c, status, "plugin_change.html", web.View{
+		Title:  change.Title + ": " + top.Title(),
+		Tab:    "plugins",
+		Wide:   true,
+		Errors: f,
+		Data:   &q,
+	})
 }
 
 // prefill sets the form's defaults. The version is the one in the URL, or else the current candidate, or else the
@@ -394,7 +407,10 @@ func (g *Handlers) ChangeForm(c *edge.Call) error {
 	c.AuditDetail("change", step)
 	notice, err := g.makeChange(c, &change, name, f)
 	if err != nil {
-		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showChangeConfirmation(c, status, change, f, fs) })
+		return g.RedisplayForm(c, err, func(status int,
+			fs *web.FormErrors) error {
+			return g.showChangeConfirmation(c, status, change, f, fs)
+		})
 	}
 	return web.RedirectWithFlash(c, "/plugins/"+name+web.InSpace(c.Slug()), notice)
 }

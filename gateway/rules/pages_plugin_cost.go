@@ -59,7 +59,12 @@ func (g *Handlers) CostPage(c *edge.Call) error {
 		}
 	}
 	out.Of, out.Bounds = g.boundsOf(&top.pluginCard)
-	return g.Render(c, http.StatusOK, "plugin_cost.html", web.View{Title: "Cost: " + top.Name, Tab: "plugins", Wide: true, Data: &out})
+	return g.Render(c, http.StatusOK, "plugin_cost.html", web.View{
+		Title: "Cost: " + top.Name,
+		Tab:   "plugins",
+		Wide:  true,
+		Data:  &out,
+	})
 }
 
 // costSum is the usage of a version in one role, summed over all nodes.
@@ -104,21 +109,34 @@ func costCharts(all []domain.RuleUsage, name string) []costChart {
 		return nil
 	}
 	fuel := costChart{ID: "fuel", Title: "Work per item"}
-	micros := costChart{ID: "micros",
-		Title: "Microseconds per item"}
+	micros := costChart{
+		ID:    "micros",
+		Title: "Microseconds per item",
+	}
 	cores := costChart{ID: "cores", Title: "CPU usage by rule (share of one core)"}
 	for _, s := range own {
 		label := s.version + ", " + cmp.Or(roleLabels[s.role], s.role)
-		fuel.bar(costBar{Label: label, Mine: s.role == string(domain.VersionActive),
+		fuel.bar(costBar{
+			Label:  label,
+			Mine:   s.role == string(domain.VersionActive),
 			amount: web.PerCall(s.fuel, s.calls),
-			Value:  averageOf(s.calls, web.Number(web.Each(s.fuel, s.calls))+" units")})
-		micros.bar(costBar{Label: label, Mine: s.role == string(domain.VersionActive),
+			Value:  averageOf(s.calls, web.Number(web.Each(s.fuel, s.calls))+" units"),
+		})
+		micros.bar(costBar{
+			Label:  label,
+			Mine:   s.role == string(domain.VersionActive),
 			amount: web.PerCall(s.micros, s.calls),
-			Value:  averageOf(s.calls, web.Decimal(web.PerCall(s.micros, s.calls))+" µs")})
+			Value:  averageOf(s.calls, web.Decimal(web.PerCall(s.micros, s.calls))+" µs"),
+		})
 	}
 	slices.SortStableFunc(rules, func(a, b costSum) int { return cmp.Compare(b.share, a.share) })
 	for _, s := range rules {
-		cores.bar(costBar{Label: web.RuleTitle(s.rule), Mine: s.rule == name, amount: s.share, Value: web.PrecisePercent(s.share)})
+		cores.bar(costBar{
+			Label:  web.RuleTitle(s.rule),
+			Mine:   s.rule == name,
+			amount: s.share,
+			Value:  web.PrecisePercent(s.share),
+		})
 	}
 	charts := []costChart{fuel, micros, cores}
 	for i := range charts {

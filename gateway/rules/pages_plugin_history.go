@@ -138,7 +138,10 @@ func (g *Handlers) RestoreForm(c *edge.Call) error {
 		err = g.restore(c, api.RuleRestore{Generation: generation}, match)
 	}
 	if err != nil {
-		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showHistory(c, status, fs) })
+		return g.RedisplayForm(c, err, func(status int,
+			fs *web.FormErrors) error {
+			return g.showHistory(c, status, fs)
+		})
 	}
 	return web.RedirectWithFlash(c, "/plugins/"+name+"/history"+web.InSpace(c.Slug()), "rule-restored")
 }

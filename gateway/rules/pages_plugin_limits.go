@@ -68,8 +68,17 @@ func (g *Handlers) boundsOf(p *pluginCard) (version string, bounds []ruleBound) 
 			}
 			return "–"
 		}
-		b := ruleBound{Name: w.label, Server: say(usual), Manifest: say(v.Manifest.Limits), Rule: say(rule.Limits), Effective: say(holds),
-			Field: limitField + w.name, Unit: w.unit, Usual: usual.Get(w.name), Most: most.Get(w.name)}
+		b := ruleBound{
+			Name:      w.label,
+			Server:    say(usual),
+			Manifest:  say(v.Manifest.Limits),
+			Rule:      say(rule.Limits),
+			Effective: say(holds),
+			Field:     limitField + w.name,
+			Unit:      w.unit,
+			Usual:     usual.Get(w.name),
+			Most:      most.Get(w.name),
+		}
 		if n := rule.Limits.Get(w.name); n > 0 {
 			b.Value = strconv.FormatUint(n, 10)
 		}

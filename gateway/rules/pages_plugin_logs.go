@@ -56,5 +56,10 @@ func (g *Handlers) LogsPage(c *edge.Call) error {
 	} else if all == "" && len(out.Lines) > shownLines {
 		out.Lines, out.Hidden = out.Lines[:shownLines], len(out.Lines)-shownLines
 	}
-	return g.Render(c, http.StatusOK, "plugin_logs.html", web.View{Title: "Logs: " + top.Name, Tab: "plugins", Wide: true, Data: &out})
+	return g.Render(c, http.StatusOK, "plugin_logs.html", web.View{
+		Title: "Logs: " + top.Name,
+		Tab:   "plugins",
+		Wide:  true,
+		Data:  &out,
+	})
 }

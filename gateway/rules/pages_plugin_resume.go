@@ -36,7 +36,13 @@ func (g *Handlers) showResumeConfirmation(c *edge.Call, status int, f *web.FormE
 			break
 		}
 	}
-	return g.Render(c, status, "plugin_resume.html", web.View{Title: "End quarantine: " + top.Name, Tab: "plugins", Wide: true, Errors: f, Data: &out})
+	return g.Render(c, status, "plugin_resume.html", web.View{
+		Title:  "End quarantine: " + top.Name,
+		Tab:    "plugins",
+		Wide:   true,
+		Errors: f,
+		Data:   &out,
+	})
 }
 
 func (g *Handlers) resumeForm(c *edge.Call) error {
@@ -49,7 +55,10 @@ func (g *Handlers) resumeForm(c *edge.Call) error {
 		err = g.resume(c, name, d, f.Get("why"))
 	}
 	if err != nil {
-		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showResumeConfirmation(c, status, fs) })
+		return g.RedisplayForm(c, err, func(status int,
+			fs *web.FormErrors) error {
+			return g.showResumeConfirmation(c, status, fs)
+		})
 	}
 	return web.RedirectWithFlash(c, "/plugins/"+name, "resumed")
 }

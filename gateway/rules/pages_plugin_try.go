@@ -35,10 +35,21 @@ type Sample struct {
 
 // SampleOf returns the sample as it was typed.
 func SampleOf(f *edge.Form) Sample {
-	return Sample{Kind: f.Get("kind"), Headline: f.Get("title"), Text: f.Get("text"),
-		Format: f.Get("format"), Tags: f.Get("tags"), More: f.Get("item"),
-		Author: f.Get("author"), Days: f.Get("days"), Locale: f.Get("locale"),
-		Approved: f.Get("approved"), Rejected: f.Get("rejected"), Held: f.Get("held"), Reports: f.Get("reports")}
+	return Sample{
+		Kind:     f.Get("kind"),
+		Headline: f.Get("title"),
+		Text:     f.Get("text"),
+		Format:   f.Get("format"),
+		Tags:     f.Get("tags"),
+		More:     f.Get("item"),
+		Author:   f.Get("author"),
+		Days:     f.Get("days"),
+		Locale:   f.Get("locale"),
+		Approved: f.Get("approved"),
+		Rejected: f.Get("rejected"),
+		Held:     f.Get("held"),
+		Reports:  f.Get("reports"),
+	}
 }
 
 // Shown returns the versions that can be tested.
@@ -86,7 +97,13 @@ func (g *Handlers) newPlayground(c *edge.Call) (*playground, error) {
 }
 
 func (g *Handlers) showTry(c *edge.Call, status int, p *playground, f *web.FormErrors) error {
-	return g.Render(c, status, "plugin_try.html", web.View{Title: "Try " + p.Name, Tab: "plugins", Wide: true, Errors: f, Data: p})
+	return g.Render(c, status, "plugin_try.html", web.View{
+		Title:  "Try " + p.Name,
+		Tab:    "plugins",
+		Wide:   true,
+		Errors: f,
+		Data:   p,
+	})
 }
 
 // TryForm evaluates a text, and shows the result above the form.
@@ -103,7 +120,10 @@ func (g *Handlers) TryForm(c *edge.Call) error {
 	p.Config = f.Get("config")
 	p.Sample = SampleOf(f)
 	if err := p.evaluate(g, c, f); err != nil {
-		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showTry(c, status, p, fs) })
+		return g.RedisplayForm(c, err, func(status int,
+			fs *web.FormErrors) error {
+			return g.showTry(c, status, p, fs)
+		})
 	}
 	return g.showTry(c, http.StatusOK, p, nil)
 }
@@ -147,8 +167,13 @@ func (p *playground) evaluate(g *Handlers, c *edge.Call, f *edge.Form) error {
 // SampleItem parses the fields of a [Sample]. It uses the spellings that every release accepts in a golden test.
 func SampleItem(f *edge.Form) (domain.TestItem, error) {
 	s := SampleOf(f)
-	t := domain.TestItem{Title: s.Headline, Text: s.Text, Format: s.Format, Locale: s.Locale,
-		Author: domain.TestAuthor{Name: s.Author, AsString: s.Author != ""}}
+	t := domain.TestItem{
+		Title:  s.Headline,
+		Text:   s.Text,
+		Format: s.Format,
+		Locale: s.Locale,
+		Author: domain.TestAuthor{Name: s.Author, AsString: s.Author != ""},
+	}
 
 	var faults domain.Fields
 	if s.Kind == "post" {

@@ -50,7 +50,10 @@ func (g *Handlers) SpaceForm(c *edge.Call, f *edge.Form) error {
 		c.SetUserValue("name", f.Get("rule"))
 		f.Values["active"] = f.Values["digest"]
 		f.Values["scope"] = ruleKinds
-		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showPlugin(c, status, f, fs) })
+		return g.RedisplayForm(c, err, func(status int,
+			fs *web.FormErrors) error {
+			return g.showPlugin(c, status, f, fs)
+		})
 	}
 	return web.RedirectWithFlash(c, web.LinkToSpace(c.Slug())+"/rules", "noted")
 }

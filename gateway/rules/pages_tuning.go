@@ -55,11 +55,19 @@ func (g *Handlers) showTuning(c *edge.Call, status int, t *api.Tuning, f *web.Fo
 	budget, _ := c.Query("budget") // tune has reported any fault
 	days, _ := c.Query("days")
 	rates, _ := g.Site().Quality.Rates(c.Slug())
-	p := tuningPage{Budget: budget, Days: cmp.Or(days, strconv.Itoa(defaultTuningDays)), Tuning: t, space: c.Slug(),
-		Periods: []string{"7", "14", "28", "56", "84"}, Available: g.HasFormat(domain.Format7),
-		Sampling: api.QualityRates{AllowedPercent: float64(rates.Allowed) / perPercent,
+	p := tuningPage{
+		Budget:    budget,
+		Days:      cmp.Or(days, strconv.Itoa(defaultTuningDays)),
+		Tuning:    t,
+		space:     c.Slug(),
+		Periods:   []string{"7", "14", "28", "56", "84"},
+		Available: g.HasFormat(domain.Format7),
+		Sampling: api.QualityRates{
+			AllowedPercent:   float64(rates.Allowed) / perPercent,
 			StoppedPercent:   float64(rates.Stopped) / perPercent,
-			ModeratorPercent: float64(rates.Moderator) / perPercent}}
+			ModeratorPercent: float64(rates.Moderator) / perPercent,
+		},
+	}
 	set, err := c.Rules().RuleSet(c.Context())
 	if err != nil {
 		return domain.Wrap(op, err)
@@ -76,8 +84,12 @@ func (g *Handlers) showTuning(c *edge.Call, status int, t *api.Tuning, f *web.Fo
 		}
 		p.OpenSamples = counts.Open
 	}
-	return g.Render(c, status, "tuning.html", web.View{Title: "Review budget", Errors: f, Data: &p,
-		Assets: []string{"tuning.css"}})
+	return g.Render(c, status, "tuning.html", web.View{
+		Title:  "Review budget",
+		Errors: f,
+		Data:   &p,
+		Assets: []string{"tuning.css"},
+	})
 }
 
 // TuningForm starts the shadows of the proposal that the page showed.

@@ -126,10 +126,15 @@ func (g *Handlers) register(c *edge.Call, meta domain.Meta, name string, module 
 	domain.PluginVersion, bool, error) {
 	c.AuditTarget("plugin", name)
 	c.AuditDetail("digest", domain.DigestOf(module).String())
-	v, existed, err := g.Services.Plugins.Upload(c.Context(), domain.UploadPlugin{Meta: meta, By: c.Caller.Principal(),
-		Name: name, Module: module})
+	v, existed, err := g.Services.Plugins.Upload(c.Context(), domain.UploadPlugin{
+		Meta:   meta,
+		By:     c.Caller.Principal(),
+		Name:   name,
+		Module: module,
+	})
 	if kind := domain.KindOf(err); kind == domain.Invalid || kind == domain.TooLarge {
-		g.Audit(c, slog.LevelWarn, "module refused", c.Caller.User, slog.String("plugin", name), slog.String("digest", domain.DigestOf(module).String()),
+		g.Audit(c, slog.LevelWarn, "module refused", c.Caller.User, slog.String("plugin", name),
+			slog.String("digest", domain.DigestOf(module).String()),
 			slog.Int("bytes", len(module)), slog.String("reason", err.Error()))
 	}
 	return v, existed, domain.Wrap("gateway.upload", err)

@@ -94,10 +94,18 @@ func withCondition(config []byte, edit string, f *edge.Form) ([]byte, error) {
 // formCondition returns the form's condition, and the list that it belongs in. The plugin's schema checks the values.
 func formCondition(f *edge.Form, before map[string]any) (c map[string]any, list string, err error) {
 	var faults domain.Fields
-	c = map[string]any{"label": strings.TrimSpace(f.Get("label")), "detail": strings.TrimSpace(f.Get("detail")),
-		"kind": f.Get("kind"), "action": f.Get("onHit")}
+	c = map[string]any{
+		"label":  strings.TrimSpace(f.Get("label")),
+		"detail": strings.TrimSpace(f.Get("detail")),
+		"kind":   f.Get("kind"),
+		"action": f.Get("onHit"),
+	}
 	maps.DeleteFunc(c, func(_ string, value any) bool { return value == "" })
-	for field, key := range map[string]string{"hours": "younger_hours", "approved": "approved_below", "links": "links"} {
+	for field, key := range map[string]string{
+		"hours":    "younger_hours",
+		"approved": "approved_below",
+		"links":    "links",
+	} {
 		if text := strings.TrimSpace(f.Get(field)); text != "" {
 			if c[key], err = strconv.Atoi(text); err != nil {
 				faults.Add(field, "Enter a whole number, or leave the field empty.")

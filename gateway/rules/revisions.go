@@ -36,9 +36,20 @@ func (g *Handlers) ListRevisions(c *edge.Call) error {
 	out := make([]api.RuleRevision, len(all))
 	called := g.NameLookup(c)
 	for i, r := range all {
-		out[i] = api.RuleRevision{Generation: r.Generation, At: r.At, By: r.By, ByName: called(r.By), Why: r.Why,
-			Active: r.Digest, Version: r.Version, Config: configOf(r.Config), OnFailure: r.OnFailure.String(),
-			Scope: kindNames(r.Scope), Shadow: candidateOf(r.Shadow), Canary: candidateOf(r.Canary)}
+		out[i] = api.RuleRevision{
+			Generation: r.Generation,
+			At:         r.At,
+			By:         r.By,
+			ByName:     called(r.By),
+			Why:        r.Why,
+			Active:     r.Digest,
+			Version:    r.Version,
+			Config:     configOf(r.Config),
+			OnFailure:  r.OnFailure.String(),
+			Scope:      kindNames(r.Scope),
+			Shadow:     candidateOf(r.Shadow),
+			Canary:     candidateOf(r.Canary),
+		}
 	}
 	return c.Reply(http.StatusOK, api.List[api.RuleRevision]{Items: out})
 }
@@ -89,8 +100,16 @@ func (g *Handlers) restore(c *edge.Call, in api.RuleRestore, match uint64) error
 		return domain.Wrap("gateway.restore", err)
 	}
 	r := web.FindRule(&set, name) // a rule with a history is never removed from its set
-	cmd := domain.SetRule{Name: name, Active: rev.Digest, Config: rev.Config, OnFailure: rev.OnFailure,
-		Scope: rev.Scope, IfMatch: match, Why: why, Older: true}
+	cmd := domain.SetRule{
+		Name:      name,
+		Active:    rev.Digest,
+		Config:    rev.Config,
+		OnFailure: rev.OnFailure,
+		Scope:     rev.Scope,
+		IfMatch:   match,
+		Why:       why,
+		Older:     true,
+	}
 	preserveOtherSettings(r, &cmd)
 	cmd.Canary = nil // like a rollback, because it was compared with a configuration that is no longer active
 	_, err = g.change(c, cmd)

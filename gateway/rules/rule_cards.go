@@ -149,7 +149,10 @@ func (g *Handlers) SwitchForm(c *edge.Call) error {
 	}
 	notice, err := g.switchRule(c, &top, f)
 	if err != nil {
-		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showPlugin(c, status, nil, fs) })
+		return g.RedisplayForm(c, err, func(status int,
+			fs *web.FormErrors) error {
+			return g.showPlugin(c, status, nil, fs)
+		})
 	}
 	return web.RedirectWithFlash(c, top.ListURL(), notice)
 }

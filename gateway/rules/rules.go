@@ -18,8 +18,16 @@ func candidateOf(c *domain.Candidate) *api.Candidate {
 	if c == nil {
 		return nil
 	}
-	out := &api.Candidate{Digest: c.Digest.String(), Version: c.Version, Config: configOf(c.Config), Share: c.Share, Auto: c.Auto,
-		MinJudged: c.MinJudged, MinSeconds: c.MinSeconds, Since: c.Since.UTC()}
+	out := &api.Candidate{
+		Digest:     c.Digest.String(),
+		Version:    c.Version,
+		Config:     configOf(c.Config),
+		Share:      c.Share,
+		Auto:       c.Auto,
+		MinJudged:  c.MinJudged,
+		MinSeconds: c.MinSeconds,
+		Since:      c.Since.UTC(),
+	}
 	if !c.By.IsZero() {
 		out.By = c.By.String()
 	}
@@ -47,9 +55,18 @@ func kindNames(kinds []domain.ItemKind) []string {
 // the effective limits.
 func (g *Handlers) ruleOf(r *domain.Rule, versions []domain.PluginVersion) api.Rule {
 	v := api.Rule{
-		Name: r.Name, Version: r.Version, Trusted: r.Trusted, Config: configOf(r.Config), OnFailure: r.OnFailure.String(),
-		Scope: kindNames(r.Scope), ETag: etagOf(r.Changed), PreviousVersion: r.PrevVersion,
-		Shadow: candidateOf(r.Shadow), Canary: candidateOf(r.Canary), Limits: r.Limits, Signed: r.Signed,
+		Name:            r.Name,
+		Version:         r.Version,
+		Trusted:         r.Trusted,
+		Config:          configOf(r.Config),
+		OnFailure:       r.OnFailure.String(),
+		Scope:           kindNames(r.Scope),
+		ETag:            etagOf(r.Changed),
+		PreviousVersion: r.PrevVersion,
+		Shadow:          candidateOf(r.Shadow),
+		Canary:          candidateOf(r.Canary),
+		Limits:          r.Limits,
+		Signed:          r.Signed,
 	}
 	if !r.SuspendedUntil.IsZero() {
 		v.SuspendedUntil = r.SuspendedUntil.UTC()
@@ -153,7 +170,14 @@ func (in *candidateInput) candidate(config []byte) *domain.Candidate {
 	if in == nil {
 		return nil
 	}
-	c := &domain.Candidate{Digest: in.Digest, Config: bytes.Clone(in.Config), Share: in.Share, Auto: in.Auto, MinJudged: in.MinJudged, MinSeconds: in.MinSeconds}
+	c := &domain.Candidate{
+		Digest:     in.Digest,
+		Config:     bytes.Clone(in.Config),
+		Share:      in.Share,
+		Auto:       in.Auto,
+		MinJudged:  in.MinJudged,
+		MinSeconds: in.MinSeconds,
+	}
 	if len(c.Config) == 0 {
 		c.Config = bytes.Clone(config)
 	}
@@ -193,8 +217,18 @@ func (g *Handlers) PutRule(c *edge.Call) error {
 		match = r.Changed // do not overwrite a concurrent change that requires signatures
 	}
 	return g.setRule(c, status, domain.SetRule{
-		Name: name, Active: in.Active, Config: bytes.Clone(in.Config), OnFailure: in.OnFailure, Scope: in.Scope, IfMatch: match,
-		Shadow: in.Shadow.candidate(in.Config), Canary: in.Canary.candidate(in.Config), Limits: in.Limits, Signed: signed, Why: in.Why, Older: in.Older,
+		Name:      name,
+		Active:    in.Active,
+		Config:    bytes.Clone(in.Config),
+		OnFailure: in.OnFailure,
+		Scope:     in.Scope,
+		IfMatch:   match,
+		Shadow:    in.Shadow.candidate(in.Config),
+		Canary:    in.Canary.candidate(in.Config),
+		Limits:    in.Limits,
+		Signed:    signed,
+		Why:       in.Why,
+		Older:     in.Older,
 	})
 }
 
@@ -316,6 +350,17 @@ func (g *Handlers) RollbackRule(c *edge.Call) error {
 
 // baseCommand returns a command that sets a rule to its current state, as the basis for a partial change.
 func baseCommand(r *domain.Rule) domain.SetRule {
-	return domain.SetRule{Name: r.Name, Active: r.Active, Config: r.Config, OnFailure: r.OnFailure, Scope: r.Scope, IfMatch: r.Changed,
-		Shadow: r.Shadow, Canary: r.Canary, Limits: r.Limits, Signed: r.Signed, Older: true}
+	return domain.SetRule{
+		Name:      r.Name,
+		Active:    r.Active,
+		Config:    r.Config,
+		OnFailure: r.OnFailure,
+		Scope:     r.Scope,
+		IfMatch:   r.Changed,
+		Shadow:    r.Shadow,
+		Canary:    r.Canary,
+		Limits:    r.Limits,
+		Signed:    r.Signed,
+		Older:     true,
+	}
 }

@@ -36,8 +36,12 @@ func (g *Handlers) train(c *edge.Call, in api.NewTraining) (*api.Training, error
 		return &trained.Report, domain.Wrap(op, err)
 	}
 	c.AuditTarget("plugin", trainableRule)
-	v, _, err := g.Services.Plugins.Upload(c.Context(), domain.UploadPlugin{Meta: c.FreshMeta(), By: c.Caller.Principal(),
-		Name: trainableRule, Module: trained.Module})
+	v, _, err := g.Services.Plugins.Upload(c.Context(), domain.UploadPlugin{
+		Meta:   c.FreshMeta(),
+		By:     c.Caller.Principal(),
+		Name:   trainableRule,
+		Module: trained.Module,
+	})
 	if err != nil {
 		return nil, domain.Wrap(op, err)
 	}
@@ -88,7 +92,10 @@ func (g *Handlers) TrainingForm(c *edge.Call) error {
 	report, err := g.train(c, api.NewTraining{Shadow: f.Get("shadow") != ""})
 	switch {
 	case err != nil:
-		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showTraining(c, status, nil, fs) })
+		return g.RedisplayForm(c, err, func(status int,
+			fs *web.FormErrors) error {
+			return g.showTraining(c, status, nil, fs)
+		})
 	case report.Shadow != "":
 		return web.RedirectWithFlash(c, "/plugins/"+name, "shadowed")
 	}

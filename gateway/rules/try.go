@@ -57,9 +57,16 @@ func (in *tryInput) item(c *edge.Call) (*domain.Item, error) {
 
 func (in *shortItem) build(c *edge.Call) (*domain.Item, error) {
 	item, err := BuildItem(c, domain.TestItem{
-		Title: in.Title, Text: in.Text, AuthorAge: in.AuthorAge, Counts: in.Counts, Locale: in.Locale,
-		Author: domain.TestAuthor{Name: cmp.Or(in.Author, c.Caller.Name)},
-		IDs:    domain.TestIDs{Item: domain.NewID(c.Caller.User.Slot(), c.At, edge.Entropy()), Author: c.Caller.User},
+		Title:     in.Title,
+		Text:      in.Text,
+		AuthorAge: in.AuthorAge,
+		Counts:    in.Counts,
+		Locale:    in.Locale,
+		Author:    domain.TestAuthor{Name: cmp.Or(in.Author, c.Caller.Name)},
+		IDs: domain.TestIDs{
+			Item:   domain.NewID(c.Caller.User.Slot(), c.At, edge.Entropy()),
+			Author: c.Caller.User,
+		},
 	})
 	if err == nil && in.Kind != 0 && in.Kind != domain.KindComment {
 		item.Kind = in.Kind

@@ -29,8 +29,15 @@ func (g *Handlers) Create(c *edge.Call) error {
 }
 
 func newSanction(c *edge.Call, in *api.NewSanction) (s domain.Sanction, err error) {
-	s = domain.Sanction{Author: in.User, External: in.User.IsZero(), ExternalID: in.Author.ID, Space: c.Slug(),
-		ServerWide: c.Space == nil, Reason: in.Reason, Until: in.Until.UTC().Truncate(time.Millisecond)}
+	s = domain.Sanction{
+		Author:     in.User,
+		External:   in.User.IsZero(),
+		ExternalID: in.Author.ID,
+		Space:      c.Slug(),
+		ServerWide: c.Space == nil,
+		Reason:     in.Reason,
+		Until:      in.Until.UTC().Truncate(time.Millisecond),
+	}
 	if in.RemoveContent {
 		s.Removal.State = domain.ContentRemoving
 	}

@@ -195,9 +195,17 @@ func (g *Handlers) appeal(c *edge.Call, s *domain.Sanction, text string) (none d
 	if err != nil {
 		return none, err
 	}
-	made, err := g.Services.Tickets.OpenTicket(c.Context(), domain.OpenTicket{Meta: meta, By: by,
-		ID: c.NewID(s.Author.Slot(), meta), Kind: domain.TicketAppeal, Author: s.Author, Text: text, Space: space,
-		Sanction: s.ID, OriginBy: s.By})
+	made, err := g.Services.Tickets.OpenTicket(c.Context(), domain.OpenTicket{
+		Meta:     meta,
+		By:       by,
+		ID:       c.NewID(s.Author.Slot(), meta),
+		Kind:     domain.TicketAppeal,
+		Author:   s.Author,
+		Text:     text,
+		Space:    space,
+		Sanction: s.ID,
+		OriginBy: s.By,
+	})
 	if err == nil {
 		c.SetPosition(made.Position)
 	}

@@ -49,7 +49,10 @@ func (g *Handlers) AllowedTextForm(c *edge.Call, f *edge.Form) (err error) {
 	if err != nil {
 		v := g.lockdownView(c)
 		v.Text = f.Get("text")
-		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showLockdown(c, status, v, f) })
+		return g.RedisplayForm(c, err, func(status int,
+			f *web.FormErrors) error {
+			return g.showLockdown(c, status, v, f)
+		})
 	}
 	return web.RedirectWithFlash(c, lockdownPage+web.InSpace(c.Slug()), "noted")
 }

@@ -94,8 +94,12 @@ func (g *Handlers) changeCategory(c *edge.Call, action domain.CategoryAction,
 	}
 
 	slug, _ := c.UserValue("category").(string)
-	change := &domain.CategoryChange{Action: action, Slug: strings.ToValidUTF8(strings.Clone(slug), "?"),
-		Description: in.Description, Position: in.Position}
+	change := &domain.CategoryChange{
+		Action:      action,
+		Slug:        strings.ToValidUTF8(strings.Clone(slug), "?"),
+		Description: in.Description,
+		Position:    in.Position,
+	}
 	var name string
 	if in.Name != nil {
 		name = norm.NFC.String(*in.Name)

@@ -47,8 +47,10 @@ func (g *Handlers) showCategories(c *edge.Call, status int, v *categoriesView, f
 // CategoryForm adds a category, or edits or deletes the one in the path.
 func (g *Handlers) CategoryForm(c *edge.Call, f *edge.Form) error {
 	slug, _ := c.UserValue("category").(string)
-	v := &categoriesView{Form: domain.Category{Slug: slug, Name: f.Get("name"), Description: f.Get("description")},
-		Position: strings.TrimSpace(f.Get("position"))}
+	v := &categoriesView{
+		Form:     domain.Category{Slug: slug, Name: f.Get("name"), Description: f.Get("description")},
+		Position: strings.TrimSpace(f.Get("position")),
+	}
 	in := api.CategoryChange{Name: &v.Form.Name, Description: &v.Form.Description}
 	if v.Position != "" {
 		position, _ := strconv.Atoi(v.Position) // anything but a number becomes 0, which the change refuses

@@ -38,8 +38,12 @@ func (l *checklist) add(name string, done bool) {
 // ChecklistForm sets the server's purpose, or hides or shows the setup checklist in this browser.
 func (g *Handlers) ChecklistForm(c *edge.Call, f *edge.Form) error {
 	if purpose := domain.Purpose(f.Get("purpose")); purpose != "" {
-		if _, err := g.change(c, domain.ChangeSite{Meta: c.FreshMeta(), Purpose: &purpose,
-			StaffThreads: new(purpose.StaffThreads()), IfMatch: domain.AnyMatch}); err != nil {
+		if _, err := g.change(c, domain.ChangeSite{
+			Meta:         c.FreshMeta(),
+			Purpose:      &purpose,
+			StaffThreads: new(purpose.StaffThreads()),
+			IfMatch:      domain.AnyMatch,
+		}); err != nil {
 			return err
 		}
 	} else {
@@ -117,7 +121,8 @@ func (g *Handlers) addForumSteps(c *edge.Call, list *checklist, rules []domain.R
 func (g *Handlers) addReviewSteps(c *edge.Call, list *checklist, rules []domain.Rule) {
 	staff := domain.PeopleFilter{Role: domain.RoleModerator | domain.RoleOperator}
 	if found, err := g.Services.Query.People(c.Context(), staff, domain.Page{Limit: 2}); err == nil {
-		list.add("moderator", slices.ContainsFunc(found.People, func(u domain.User) bool { return u.ID != c.Caller.User }))
+		list.add("moderator", slices.ContainsFunc(found.People,
+			func(u domain.User) bool { return u.ID != c.Caller.User }))
 	}
 	if rules != nil {
 		list.add("rule", slices.ContainsFunc(rules, isCustomRule))

@@ -72,11 +72,16 @@ func (g *Handlers) overwrite(c *edge.Call, cmd domain.ChangeSite) (s domain.Site
 }
 
 func (g *Handlers) raidDetectionOf(s *domain.Site) api.RaidDetection {
-	return api.RaidDetection{Enabled: !s.RaidDetectionOff && g.HasFormat(domain.Format6),
-		TrustedDomains: edge.OrEmpty(s.TrustedDomains), TextAuthors: domain.RaidTextAuthors,
-		DomainAuthors: domain.RaidDomainAuthors, WindowMinutes: int(domain.RaidWindow / time.Minute),
-		MinLength: domain.RaidMinLength, NewcomerDays: int(domain.NewcomerAge.Hours() / 24),
-		EstablishedAfter: domain.EstablishedAfter}
+	return api.RaidDetection{
+		Enabled:          !s.RaidDetectionOff && g.HasFormat(domain.Format6),
+		TrustedDomains:   edge.OrEmpty(s.TrustedDomains),
+		TextAuthors:      domain.RaidTextAuthors,
+		DomainAuthors:    domain.RaidDomainAuthors,
+		WindowMinutes:    int(domain.RaidWindow / time.Minute),
+		MinLength:        domain.RaidMinLength,
+		NewcomerDays:     int(domain.NewcomerAge.Hours() / 24),
+		EstablishedAfter: domain.EstablishedAfter,
+	}
 }
 
 // GetRaidDetection returns the settings and thresholds of raid detection.
@@ -132,10 +137,16 @@ type lockdownView struct {
 
 func (g *Handlers) lockdownView(c *edge.Call) *lockdownView {
 	s := g.Site()
-	return &lockdownView{Lockdown: lockdownOf(c, s), Detection: g.raidDetectionOf(s), Space: c.Slug(),
-		Domains: strings.Join(s.TrustedDomains, "\n"), Available: g.HasFormat(domain.Format6),
-		CanAllow: g.HasFormat(domain.Format9), Allowed: s.AllowedTextsIn(c.Slug()),
-		Operator: c.Slug() == domain.FirstSpace && c.IsOperator()}
+	return &lockdownView{
+		Lockdown:  lockdownOf(c, s),
+		Detection: g.raidDetectionOf(s),
+		Space:     c.Slug(),
+		Domains:   strings.Join(s.TrustedDomains, "\n"),
+		Available: g.HasFormat(domain.Format6),
+		CanAllow:  g.HasFormat(domain.Format9),
+		Allowed:   s.AllowedTextsIn(c.Slug()),
+		Operator:  c.Slug() == domain.FirstSpace && c.IsOperator(),
+	}
 }
 
 func (g *Handlers) showLockdown(c *edge.Call, status int, v *lockdownView, f *web.FormErrors) error {
@@ -172,7 +183,10 @@ func (g *Handlers) RaidDetectionForm(c *edge.Call, f *edge.Form) error {
 	v.Domains = f.Get("trustedDomains")
 	to := api.RaidDetectionChange{Enabled: &v.Detection.Enabled, TrustedDomains: &[]string{v.Domains}}
 	if _, err := g.changeRaidDetection(c, to); err != nil {
-		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showLockdown(c, status, v, f) })
+		return g.RedisplayForm(c, err, func(status int,
+			f *web.FormErrors) error {
+			return g.showLockdown(c, status, v, f)
+		})
 	}
 	return web.RedirectWithFlash(c, lockdownPage, "noted")
 }

@@ -86,8 +86,11 @@ func (g *Handlers) showOverview(c *edge.Call, testEmailError string) (err error)
 		page.addChecks(g.Services.Checks.CheckHealth(c.Context()).Checks)
 	}
 	if page.Totals.Open[domain.TicketRule.String()] > 0 {
-		open, _ := c.HandledTickets(domain.TicketFilter{State: domain.TicketOpen, Kind: domain.TicketRule,
-			Spaces: reach.Spaces}, domain.Page{Limit: domain.MaxLimit})
+		open, _ := c.HandledTickets(domain.TicketFilter{
+			State:  domain.TicketOpen,
+			Kind:   domain.TicketRule,
+			Spaces: reach.Spaces,
+		}, domain.Page{Limit: domain.MaxLimit})
 		page.Learned = slices.DeleteFunc(open.Tickets, func(t domain.Ticket) bool { return t.LearnedPolicy() == "" })
 	}
 	if page.Totals.Open[domain.TicketReport.String()] > 0 {
@@ -106,8 +109,11 @@ func (g *Handlers) showOverview(c *edge.Call, testEmailError string) (err error)
 // openNotices returns a few tickets with legal notices from among the newest open reports, or none during an outage.
 func openNotices(c *edge.Call, reach edge.SpaceSet) []domain.Ticket {
 	const shown = 5
-	open, _ := c.HandledTickets(domain.TicketFilter{State: domain.TicketOpen, Kind: domain.TicketReport,
-		Spaces: reach.Spaces}, domain.Page{Limit: domain.MaxLimit})
+	open, _ := c.HandledTickets(domain.TicketFilter{
+		State:  domain.TicketOpen,
+		Kind:   domain.TicketReport,
+		Spaces: reach.Spaces,
+	}, domain.Page{Limit: domain.MaxLimit})
 
 	notices := slices.DeleteFunc(open.Tickets, func(t domain.Ticket) bool { return t.Notices == 0 })
 	return notices[:min(len(notices), shown)]
@@ -136,8 +142,10 @@ func (m latestItem) Path() string {
 // latestContent returns the content that was written last, each item once. It leaves out the items of a trial, so that
 // their reviews stay blind.
 func (g *Handlers) latestContent(c *edge.Call) (rows []latestItem, _ error) {
-	found, err := g.Services.Investigations.Investigate(c.Context(), domain.InvestigationSearch{Limit: latestScanned,
-		Investigation: domain.Investigation{Space: c.Slug(), AllSpaces: c.Space == nil}})
+	found, err := g.Services.Investigations.Investigate(c.Context(), domain.InvestigationSearch{
+		Limit:         latestScanned,
+		Investigation: domain.Investigation{Space: c.Slug(), AllSpaces: c.Space == nil},
+	})
 	for _, m := range found.Items {
 		listed := slices.ContainsFunc(rows, func(r latestItem) bool { return r.Subject == m.Subject })
 		if !listed && !m.Trial && len(rows) < latestShown {

@@ -92,12 +92,25 @@ func (g *Handlers) SettingsForm(c *edge.Call, f *edge.Form) error {
 	if err != nil {
 		return err
 	}
-	form := page{Reasons: f.Get("reasons"), Days: f.Get("days"), Site: domain.Site{Name: f.Get("name"),
-		Rules: f.Get("rules"), Privacy: f.Get("privacy"), Moved: version}}
+	form := page{
+		Reasons: f.Get("reasons"),
+		Days:    f.Get("days"),
+		Site: domain.Site{
+			Name:    f.Get("name"),
+			Rules:   f.Get("rules"),
+			Privacy: f.Get("privacy"),
+			Moved:   version,
+		},
+	}
 	form.Announcement.Text = f.Get("announcement")
 	form.Domains = f.Get("refusedDomains")
-	cmd := domain.ChangeSite{Name: &form.Name, Rules: &form.Rules, Privacy: &form.Privacy,
-		Announcement: &form.Announcement, IfMatch: version}
+	cmd := domain.ChangeSite{
+		Name:         &form.Name,
+		Rules:        &form.Rules,
+		Privacy:      &form.Privacy,
+		Announcement: &form.Announcement,
+		IfMatch:      version,
+	}
 	if f.Values.Has("description") {
 		form.Description, cmd.Description = f.Get("description"), &form.Description
 	}

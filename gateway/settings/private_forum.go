@@ -10,8 +10,17 @@ import (
 
 // siteForNonMembers returns only what the sign-in and sign-up pages of a private forum show or link to.
 func siteForNonMembers(s *domain.Site) api.Site {
-	return api.Site{Name: s.Name, Description: s.Description, Rules: s.Rules, Privacy: s.Privacy, Reasons: s.Choices(),
-		Helpline: s.HelplineURL(), SignUps: s.SignUps.Mode(), Private: s.Private, Version: s.Moved}
+	return api.Site{
+		Name:        s.Name,
+		Description: s.Description,
+		Rules:       s.Rules,
+		Privacy:     s.Privacy,
+		Reasons:     s.Choices(),
+		Helpline:    s.HelplineURL(),
+		SignUps:     s.SignUps.Mode(),
+		Private:     s.Private,
+		Version:     s.Moved,
+	}
 }
 
 // embedsPublicComments reports whether another website shows comments that a private forum hides from its visitors.

@@ -35,14 +35,17 @@ func (g *Handlers) queueFields(c *edge.Call) *queueFields {
 		}
 		return web.DurationOf(name, minutes, time.Minute)
 	}
-	fields := &queueFields{Hide: strconv.Itoa(s.HideAfterReports), Due: []dueField{
-		{due("queue.urgentMinutes", s.UrgentMinutes), "Urgent tickets are due after",
-			"Reports of severe harm in published content, and escalated tickets."},
-		{due("queue.normalMinutes", s.NormalMinutes), "Normal tickets are due after",
-			"Other reports, appeals and questions."},
-		{due("queue.lowMinutes", s.LowMinutes), "Low-priority tickets are due after",
-			"Held content, which the public cannot see."},
-	}}
+	fields := &queueFields{
+		Hide: strconv.Itoa(s.HideAfterReports),
+		Due: []dueField{
+			{due("queue.urgentMinutes", s.UrgentMinutes), "Urgent tickets are due after",
+				"Reports of severe harm in published content, and escalated tickets."},
+			{due("queue.normalMinutes", s.NormalMinutes), "Normal tickets are due after",
+				"Other reports, appeals and questions."},
+			{due("queue.lowMinutes", s.LowMinutes), "Low-priority tickets are due after",
+				"Held content, which the public cannot see."},
+		},
+	}
 	if c.Sent != nil && c.Sent.Values.Has(hideField) {
 		fields.Hide = c.Sent.Get(hideField)
 	}
@@ -66,9 +69,12 @@ func queueChange(f *edge.Form) (*domain.QueueSettingsChange, error) {
 		return read(name, n, valid)
 	}
 	hide, err := strconv.Atoi(strings.TrimSpace(f.Get(hideField)))
-	change := domain.QueueSettingsChange{UrgentMinutes: minutes("queue.urgentMinutes"),
-		NormalMinutes: minutes("queue.normalMinutes"), LowMinutes: minutes("queue.lowMinutes"),
-		HideAfterReports: read(hideField, hide, err == nil)}
+	change := domain.QueueSettingsChange{
+		UrgentMinutes:    minutes("queue.urgentMinutes"),
+		NormalMinutes:    minutes("queue.normalMinutes"),
+		LowMinutes:       minutes("queue.lowMinutes"),
+		HideAfterReports: read(hideField, hide, err == nil),
+	}
 	if change == (domain.QueueSettingsChange{}) {
 		return nil, nil
 	}
@@ -80,8 +86,12 @@ func auditQueueChange(c *edge.Call, q *domain.QueueSettingsChange) {
 	if q == nil {
 		return
 	}
-	for name, value := range map[string]*int{"urgentMinutes": q.UrgentMinutes, "normalMinutes": q.NormalMinutes,
-		"lowMinutes": q.LowMinutes, "hideAfterReports": q.HideAfterReports} {
+	for name, value := range map[string]*int{
+		"urgentMinutes":    q.UrgentMinutes,
+		"normalMinutes":    q.NormalMinutes,
+		"lowMinutes":       q.LowMinutes,
+		"hideAfterReports": q.HideAfterReports,
+	} {
 		if value != nil {
 			c.AuditDetail(name, strconv.Itoa(*value))
 		}

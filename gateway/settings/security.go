@@ -67,8 +67,11 @@ type securityView struct {
 func (g *Handlers) SecurityPage(c *edge.Call) error { return g.showSecurity(c, http.StatusOK, nil) }
 
 func (g *Handlers) showSecurity(c *edge.Call, status int, f *web.FormErrors) error {
-	v := securityView{SecurityPolicy: g.securityPolicy(), Available: g.HasFormat(domain.Format6),
-		MultiFactor: c.Caller.Methods.MultiFactor()}
+	v := securityView{
+		SecurityPolicy: g.securityPolicy(),
+		Available:      g.HasFormat(domain.Format6),
+		MultiFactor:    c.Caller.Methods.MultiFactor(),
+	}
 	filter := domain.PeopleFilter{Role: domain.RoleModerator | domain.RoleOperator}
 	staff, err := g.Services.Query.People(c.Context(), filter, domain.Page{Limit: domain.MaxLimit})
 	if err != nil {
@@ -81,7 +84,10 @@ func (g *Handlers) showSecurity(c *edge.Call, status int, f *web.FormErrors) err
 // SecurityForm turns the staff policy on or off.
 func (g *Handlers) SecurityForm(c *edge.Call, f *edge.Form) error {
 	if err := g.changeSecurity(c, domain.ChangeSite{StaffSecondFactor: new(f.Get("staffMfa") != "")}); err != nil {
-		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showSecurity(c, status, f) })
+		return g.RedisplayForm(c, err, func(status int,
+			f *web.FormErrors) error {
+			return g.showSecurity(c, status, f)
+		})
 	}
 	return web.RedirectWithFlash(c, "/admin/security", "noted")
 }

@@ -119,9 +119,22 @@ func (g *Handlers) Change(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	cmd := domain.ChangeSite{Meta: meta, Name: in.Name, Rules: in.Rules, Privacy: in.Privacy, Reasons: in.Reasons,
-		Description: in.Description, Helpline: in.Helpline, AutoLockDays: in.AutoLockDays, Queue: in.Queue, IfMatch: match,
-		Purpose: in.Purpose, StaffThreads: in.StaffThreads, ImageUploads: in.ImageUploads, SignUps: in.SignUpChange}
+	cmd := domain.ChangeSite{
+		Meta:         meta,
+		Name:         in.Name,
+		Rules:        in.Rules,
+		Privacy:      in.Privacy,
+		Reasons:      in.Reasons,
+		Description:  in.Description,
+		Helpline:     in.Helpline,
+		AutoLockDays: in.AutoLockDays,
+		Queue:        in.Queue,
+		IfMatch:      match,
+		Purpose:      in.Purpose,
+		StaffThreads: in.StaffThreads,
+		ImageUploads: in.ImageUploads,
+		SignUps:      in.SignUpChange,
+	}
 	cmd.Private = in.Private
 	cmd.SpamRetentionDays = in.SpamRetentionDays
 	cmd.Perspective.DropIn = in.PerspectiveDropIn

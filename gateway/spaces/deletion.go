@@ -53,9 +53,13 @@ type exportView struct {
 func (g *Handlers) ExportPage(c *edge.Call) error { return g.showExport(c, http.StatusOK, "", nil) }
 
 func (g *Handlers) showExport(c *edge.Call, status int, confirm string, f *web.FormErrors) error {
-	v := exportView{Space: c.Space, Confirm: confirm, Proven: c.HasRecentAuth(),
+	v := exportView{
+		Space:     c.Space,
+		Confirm:   confirm,
+		Proven:    c.HasRecentAuth(),
 		Here:      web.LinkToSpace(c.Slug()) + "/settings/export",
-		CanDelete: g.HasFormat(domain.Format6) && c.Caller.Principal().Operates(domain.FirstSpace)}
+		CanDelete: g.HasFormat(domain.Format6) && c.Caller.Principal().Operates(domain.FirstSpace),
+	}
 	return g.Render(c, status, "space_export.html",
 		web.View{Title: "Export or delete", Tab: "settings", Errors: f, Data: &v})
 }

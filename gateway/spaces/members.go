@@ -11,8 +11,13 @@ import (
 )
 
 func memberOf(m domain.Membership, name string) api.SpaceMember {
-	return api.SpaceMember{ID: m.User, Name: name, Role: m.Roles.SpaceRole(), Since: m.Since.UTC(),
-		Provider: m.Provider}
+	return api.SpaceMember{
+		ID:       m.User,
+		Name:     name,
+		Role:     m.Roles.SpaceRole(),
+		Since:    m.Since.UTC(),
+		Provider: m.Provider,
+	}
 }
 
 // members reads a page of the members of the request's space.

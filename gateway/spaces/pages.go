@@ -35,17 +35,28 @@ func (g *Handlers) showList(c *edge.Call, status int, in api.NewSpace, f *web.Fo
 		return err
 	}
 	all = slices.DeleteFunc(all, func(s api.Space) bool { return !moderated.Has(s.Slug) })
-	return g.Render(c, status, "admin_spaces.html", web.View{Title: "Sites", Errors: f,
-		Data: &listView{all, in, g.HasFormat(domain.Format7)}})
+	return g.Render(c, status, "admin_spaces.html", web.View{
+		Title:  "Sites",
+		Errors: f,
+		Data:   &listView{all, in, g.HasFormat(domain.Format7)},
+	})
 }
 
 // CreateForm creates a space.
 func (g *Handlers) CreateForm(c *edge.Call, f *edge.Form) error {
-	in := api.NewSpace{Slug: strings.ToLower(strings.TrimSpace(f.Get("slug"))), Name: f.Get("name"),
-		Public: f.Get("public") != "", Preset: f.Get("preset"), Purpose: domain.Purpose(f.Get("purpose"))}
+	in := api.NewSpace{
+		Slug:    strings.ToLower(strings.TrimSpace(f.Get("slug"))),
+		Name:    f.Get("name"),
+		Public:  f.Get("public") != "",
+		Preset:  f.Get("preset"),
+		Purpose: domain.Purpose(f.Get("purpose")),
+	}
 	space, err := g.create(c, &in)
 	if err != nil {
-		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showList(c, status, in, fs) })
+		return g.RedisplayForm(c, err, func(status int,
+			fs *web.FormErrors) error {
+			return g.showList(c, status, in, fs)
+		})
 	}
 
 	if g.skipsRule(c, &space, in.Preset) { // the presets page names the rule
@@ -109,7 +120,10 @@ func (g *Handlers) MemberForm(c *edge.Call, f *edge.Form) (err error) {
 		_, err = g.setMember(c, &in)
 	}
 	if err != nil {
-		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showMembers(c, status, in, fs) })
+		return g.RedisplayForm(c, err, func(status int,
+			fs *web.FormErrors) error {
+			return g.showMembers(c, status, in, fs)
+		})
 	}
 	if in.ID == c.Caller.User { // the caller may have lost access to the members page
 		return web.RedirectWithFlash(c, "/spaces", "noted")

@@ -51,8 +51,12 @@ func (g *Handlers) SettingsPage(c *edge.Call) error {
 	} else if s.AutoLockDays != 0 {
 		form.Set("autoLockDays", strconv.Itoa(s.AutoLockDays))
 	}
-	for name, n := range map[string]int64{"retentionDays": int64(s.RetentionDays), "order": int64(s.Order),
-		"textsPerMinute": int64(s.TextsPerMinute), "fuelPerSecond": s.FuelPerSecond} {
+	for name, n := range map[string]int64{
+		"retentionDays":  int64(s.RetentionDays),
+		"order":          int64(s.Order),
+		"textsPerMinute": int64(s.TextsPerMinute),
+		"fuelPerSecond":  s.FuelPerSecond,
+	} {
 		if n != 0 {
 			form.Set(name, strconv.FormatInt(n, 10))
 		}
@@ -88,8 +92,12 @@ func (g *Handlers) SettingsForm(c *edge.Call, f *edge.Form) (err error) {
 		}
 		return n
 	}
-	to := domain.SpaceChange{Name: new(f.Get("name")), Link: new(strings.TrimSpace(f.Get("link"))),
-		Public: new(f.Get("public") != ""), RetentionDays: new(number("retentionDays"))}
+	to := domain.SpaceChange{
+		Name:          new(f.Get("name")),
+		Link:          new(strings.TrimSpace(f.Get("link"))),
+		Public:        new(f.Get("public") != ""),
+		RetentionDays: new(number("retentionDays")),
+	}
 	if f.Values.Has("threads") {
 		to.StaffThreads = new(f.Get("threads") == "staff")
 	}
@@ -119,7 +127,10 @@ func (g *Handlers) SettingsForm(c *edge.Call, f *edge.Form) (err error) {
 		_, err = g.change(c, to)
 	}
 	if err != nil {
-		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showSettings(c, status, f.Values, fs) })
+		return g.RedisplayForm(c, err, func(status int,
+			fs *web.FormErrors) error {
+			return g.showSettings(c, status, f.Values, fs)
+		})
 	}
 	return web.RedirectWithFlash(c, web.LinkToSpace(c.Slug())+"/settings", "noted")
 }

@@ -28,13 +28,23 @@ func (g *Handlers) presetState(c *edge.Call, space *domain.Space) (*presets.Stat
 		return nil, domain.Wrap(op, err)
 	}
 
-	return &presets.State{Server: server, Space: own, Without: space.Without, Versions: versions,
-		Choose: g.Services.Plugins.Preset}, nil
+	return &presets.State{
+		Server:   server,
+		Space:    own,
+		Without:  space.Without,
+		Versions: versions,
+		Choose:   g.Services.Plugins.Preset,
+	}, nil
 }
 
 func presetOf(p presets.Preset, steps []presets.Step) api.RulePreset {
-	out := api.RulePreset{Name: p.Name, Title: p.Title, Description: p.Description, InEffect: len(steps) == 0,
-		Steps: make([]api.PresetStep, len(steps))}
+	out := api.RulePreset{
+		Name:        p.Name,
+		Title:       p.Title,
+		Description: p.Description,
+		InEffect:    len(steps) == 0,
+		Steps:       make([]api.PresetStep, len(steps)),
+	}
 	for i, step := range steps {
 		out.Steps[i] = api.PresetStep{Rule: step.Rule, Action: step.Action, Changes: []api.SettingChange{}}
 		for _, change := range step.Changes {
@@ -122,8 +132,11 @@ func (g *Handlers) applyPreset(c *edge.Call, space *domain.Space, name string, m
 		}
 	}
 	if err == nil && len(without) > len(space.Without) {
-		*space, err = g.commitChange(c, domain.ChangeSpace{Meta: c.FreshMeta(), Slug: space.Slug,
-			To: domain.SpaceChange{Without: &without}})
+		*space, err = g.commitChange(c, domain.ChangeSpace{
+			Meta: c.FreshMeta(),
+			Slug: space.Slug,
+			To:   domain.SpaceChange{Without: &without},
+		})
 	}
 	out := presetOf(p, steps)
 	out.InEffect = !hasAction(steps, presets.Skip)
@@ -184,7 +197,10 @@ func (g *Handlers) PresetForm(c *edge.Call, f *edge.Form) error {
 		_, err = g.applyPreset(c, &space, f.Get("preset"), match)
 	}
 	if err != nil {
-		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showPresets(c, status, fs) })
+		return g.RedisplayForm(c, err, func(status int,
+			fs *web.FormErrors) error {
+			return g.showPresets(c, status, fs)
+		})
 	}
 	return web.RedirectWithFlash(c, presetsURL(c), "noted")
 }

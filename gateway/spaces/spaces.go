@@ -69,8 +69,15 @@ func (g *Handlers) Create(c *edge.Call) error {
 }
 
 func (g *Handlers) create(c *edge.Call, in *api.NewSpace) (domain.Space, error) {
-	s := domain.Space{Slug: in.Slug, Name: in.Name, Link: in.Link, Public: in.Public, Purpose: in.Purpose,
-		StaffThreads: in.Purpose.StaffThreads(), Description: strings.TrimSpace(in.Description)}
+	s := domain.Space{
+		Slug:         in.Slug,
+		Name:         in.Name,
+		Link:         in.Link,
+		Public:       in.Public,
+		Purpose:      in.Purpose,
+		StaffThreads: in.Purpose.StaffThreads(),
+		Description:  strings.TrimSpace(in.Description),
+	}
 	// A tenant of the Moderation API does not start to store images because the forum does.
 	s.InheritImageUploads = in.Purpose != domain.PurposeModeration && g.HasFormat(domain.Format8)
 	meta, err := c.Meta()
@@ -92,14 +99,22 @@ func (g *Handlers) create(c *edge.Call, in *api.NewSpace) (domain.Space, error) 
 		}
 	}
 
-	s, err = g.Services.Spaces.CreateSpace(c.Context(), domain.CreateSpace{Meta: meta, By: c.Caller.Principal(), Space: s})
+	s, err = g.Services.Spaces.CreateSpace(c.Context(), domain.CreateSpace{
+		Meta:  meta,
+		By:    c.Caller.Principal(),
+		Space: s,
+	})
 	if err != nil || !hasPreset {
 		return s, domain.Wrap("spaces.create", err)
 	}
 	created := s
 	if _, err := g.applyPreset(c, &s, in.Preset, domain.AnyMatch); err != nil {
-		return created, &domain.Error{Kind: domain.Conflict, Op: "spaces.create", Err: err,
-			Msg: "The space was created, but the preset could not be applied. Apply it on the space's Presets page."}
+		return created, &domain.Error{
+			Kind: domain.Conflict,
+			Op:   "spaces.create",
+			Err:  err,
+			Msg:  "The space was created, but the preset could not be applied. Apply it on the space's Presets page.",
+		}
 	}
 	return s, nil
 }
@@ -153,7 +168,8 @@ func (g *Handlers) commitChange(c *edge.Call, cmd domain.ChangeSpace) (s domain.
 	if s, err = g.Services.Spaces.ChangeSpace(c.Context(), cmd); err != nil {
 		return s, domain.Wrap("spaces.change", err)
 	}
-	g.Audit(c, slog.LevelWarn, "space changed", c.Caller.User, slog.String("space", s.Slug), slog.Bool("public", s.Public),
+	g.Audit(c, slog.LevelWarn, "space changed", c.Caller.User, slog.String("space", s.Slug),
+		slog.Bool("public", s.Public),
 		slog.Int("retentionDays", s.RetentionDays), slog.Any("without", s.Without))
 	return s, nil
 }

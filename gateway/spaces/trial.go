@@ -124,10 +124,21 @@ func (g *Handlers) showTrial(c *edge.Call, status int, f *web.FormErrors) error 
 	if err != nil {
 		return err
 	}
-	v := trialView{TrialReport: r, Caught: differenceOf(&r, r.MoreViolationsCaught),
-		Stopped: differenceOf(&r, r.MoreGoodItemsStopped), Examples: exampleLists(r.Groups),
-		Available: g.HasFormat(domain.Format7), KeepsReports: g.HasFormat(domain.Format8), IsEarlier: r.ID != c.Space.TrialID()}
-	return g.Render(c, status, "trial.html", web.View{Title: "Trial", Errors: f, Assets: []string{"trial.css"}, Data: &v})
+	v := trialView{
+		TrialReport:  r,
+		Caught:       differenceOf(&r, r.MoreViolationsCaught),
+		Stopped:      differenceOf(&r, r.MoreGoodItemsStopped),
+		Examples:     exampleLists(r.Groups),
+		Available:    g.HasFormat(domain.Format7),
+		KeepsReports: g.HasFormat(domain.Format8),
+		IsEarlier:    r.ID != c.Space.TrialID(),
+	}
+	return g.Render(c, status, "trial.html", web.View{
+		Title:  "Trial",
+		Errors: f,
+		Assets: []string{"trial.css"},
+		Data:   &v,
+	})
 }
 
 // TrialForm starts or ends a trial.

@@ -38,14 +38,23 @@ func estimateGroup(t domain.TrialTally) (e groupEstimate) {
 // trialReport computes the part of a report that follows from the stored results.
 func trialReport(results *domain.TrialResults) api.TrialReport {
 	counts := &results.Counts
-	r := api.TrialReport{Open: results.Open, Uncompared: counts.Uncompared, Skipped: counts.Skipped,
-		Conclusion: api.TrialTooLittleData, Earlier: earlierTrials(results.Earlier)}
+	r := api.TrialReport{
+		Open:       results.Open,
+		Uncompared: counts.Uncompared,
+		Skipped:    counts.Skipped,
+		Conclusion: api.TrialTooLittleData,
+		Earlier:    earlierTrials(results.Earlier),
+	}
 	reviewed := 0 // disagreements
 	var estimates [len(counts.Groups)]groupEstimate
 	for _, g := range trialGroups {
 		t := counts.Groups[g.group]
-		out := api.TrialGroup{StoppedBy: g.name, Items: t.Items, Reviewed: t.Reviewed,
-			Examples: trialExamples(results.Examples, g.group)}
+		out := api.TrialGroup{
+			StoppedBy: g.name,
+			Items:     t.Items,
+			Reviewed:  t.Reviewed,
+			Examples:  trialExamples(results.Examples, g.group),
+		}
 		e := estimateGroup(t)
 		estimates[g.group] = e
 		if e.known {
@@ -121,8 +130,11 @@ func better(a, b groupEstimate) bool {
 // wholeItems rounds an estimate. The bounds are rounded outward, except for floating-point error.
 func wholeItems(in estimate.Interval) *api.TrialEstimate {
 	const noise = 1e-6
-	return &api.TrialEstimate{Value: int(math.Round(in.Value)), Low: int(math.Floor(in.Low + noise)),
-		High: int(math.Ceil(in.High - noise))}
+	return &api.TrialEstimate{
+		Value: int(math.Round(in.Value)),
+		Low:   int(math.Floor(in.Low + noise)),
+		High:  int(math.Ceil(in.High - noise)),
+	}
 }
 
 func trialExamples(all []domain.TrialExample, group domain.TrialGroup) (examples []api.TrialExample) {

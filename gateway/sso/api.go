@@ -16,8 +16,13 @@ var errFromConfig = domain.Errorf(domain.Conflict, "This provider is defined in 
 
 func (g *Handlers) describe(c *edge.Call, p *edge.OIDCProvider) api.OIDCProvider {
 	_, readable := g.openSecret(p)
-	return api.OIDCProvider{OIDCProvider: p.OIDCProvider, RedirectURI: g.redirectURI(c, p.Name), FromConfig: !p.Stored,
-		HasSecret: p.Secret != "" || (len(p.Sealed) > 0 && readable), NeedsSecret: !readable}
+	return api.OIDCProvider{
+		OIDCProvider: p.OIDCProvider,
+		RedirectURI:  g.redirectURI(c, p.Name),
+		FromConfig:   !p.Stored,
+		HasSecret:    p.Secret != "" || (len(p.Sealed) > 0 && readable),
+		NeedsSecret:  !readable,
+	}
 }
 
 func (g *Handlers) settings(c *edge.Call) api.OIDCSettings {

@@ -29,8 +29,12 @@ func (g *Handlers) showClaims(c *edge.Call, v verified) error {
 	if !c.IsOperator() {
 		return domain.Errorf(domain.Forbidden, "Only an operator can test a provider.")
 	}
-	result := testResult{Provider: v.provider, User: v.User, IDToken: indented(v.IDToken),
-		UserInfo: indented(v.UserInfo)}
+	result := testResult{
+		Provider: v.provider,
+		User:     v.User,
+		IDToken:  indented(v.IDToken),
+		UserInfo: indented(v.UserInfo),
+	}
 	granted := v.granted()
 	for _, space := range slices.Sorted(maps.Keys(granted)) {
 		where := " on the server"
@@ -51,8 +55,11 @@ func (g *Handlers) showClaims(c *edge.Call, v verified) error {
 }
 
 func (g *Handlers) showTest(c *edge.Call, status int, result testResult) error {
-	return g.Render(c, status, "sso_test.html", web.View{Title: "Test result", Assets: []string{"sso.css"},
-		Data: &result})
+	return g.Render(c, status, "sso_test.html", web.View{
+		Title:  "Test result",
+		Assets: []string{"sso.css"},
+		Data:   &result,
+	})
 }
 
 func indented(claims oidcclient.Claims) string {

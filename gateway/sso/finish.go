@@ -30,8 +30,12 @@ type verified struct {
 }
 
 func (v verified) identity() domain.LinkedIdentity {
-	return domain.LinkedIdentity{Issuer: v.Issuer, Subject: v.Subject, Provider: v.provider.Name,
-		Account: domain.ImportedTitle(cmp.Or(v.Email, v.Username, v.Name))}
+	return domain.LinkedIdentity{
+		Issuer:   v.Issuer,
+		Subject:  v.Subject,
+		Provider: v.provider.Name,
+		Account:  domain.ImportedTitle(cmp.Or(v.Email, v.Username, v.Name)),
+	}
 }
 
 // granted returns the roles by space, or nil if they are unknown. The wildcard group is limited to verified addresses
@@ -132,8 +136,12 @@ func (g *Handlers) signIn(c *edge.Call, v verified, next string) error {
 	if u, err = g.account.UpdateIdentity(c, u, v.identity(), v.granted()); err != nil {
 		return err
 	}
-	return g.account.CompleteSignIn(c, account.SignInAttempt{Known: domain.Credentials{User: u}, Methods: v.methods(),
-		AuthTime: v.AuthTime, Next: next})
+	return g.account.CompleteSignIn(c, account.SignInAttempt{
+		Known:    domain.Credentials{User: u},
+		Methods:  v.methods(),
+		AuthTime: v.AuthTime,
+		Next:     next,
+	})
 }
 
 func (g *Handlers) hasAccount(c *edge.Call, email string) (bool, error) {

@@ -82,8 +82,10 @@ func (g *Handlers) LinkPage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	return g.Render(c, http.StatusOK, "sso_link.html", web.View{Title: "Link an account",
-		Data: struct{ Label, Next string }{p.Label, g.SafeNext(next)}})
+	return g.Render(c, http.StatusOK, "sso_link.html", web.View{
+		Title: "Link an account",
+		Data:  struct{ Label, Next string }{p.Label, g.SafeNext(next)},
+	})
 }
 
 func (g *Handlers) start(c *edge.Call, why purpose) error {
@@ -98,8 +100,11 @@ func (g *Handlers) start(c *edge.Call, why purpose) error {
 	if err != nil {
 		return err
 	}
-	f := &flow{Attempt: oidcclient.NewAttempt(g.redirectURI(c, p.Name), c.At), Purpose: why,
-		Next: []byte(g.SafeNext(next))}
+	f := &flow{
+		Attempt: oidcclient.NewAttempt(g.redirectURI(c, p.Name), c.At),
+		Purpose: why,
+		Next:    []byte(g.SafeNext(next)),
+	}
 	f.Reauthenticate = why == toStepUp
 	if why != toSignIn {
 		f.Session = c.Caller.Session
@@ -155,8 +160,13 @@ func (g *Handlers) Callback(c *edge.Call) error {
 	}
 	var state string
 	var r oidcclient.Response
-	for name, value := range map[string]*string{"state": &state, "code": &r.Code, "iss": &r.Issuer, "error": &r.Error,
-		"error_description": &r.ErrorDescription} {
+	for name, value := range map[string]*string{
+		"state":             &state,
+		"code":              &r.Code,
+		"iss":               &r.Issuer,
+		"error":             &r.Error,
+		"error_description": &r.ErrorDescription,
+	} {
 		if *value, err = c.Query(name); err != nil {
 			return err
 		}

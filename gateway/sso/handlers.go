@@ -39,9 +39,12 @@ func New(w *web.Web, a *account.Handlers) *Handlers {
 		"100.64.0.0/10", "fc00::/7"} {
 		private = append(private, netip.MustParsePrefix(network))
 	}
-	return &Handlers{Web: w, account: a,
+	return &Handlers{
+		Web:        w,
+		account:    a,
 		configured: oidcclient.New(outbound.NewProxyAwareClient("oidc.allow", private), w.Now),
-		stored:     oidcclient.New(outbound.NewProxyAwareClient("oidc.allow", w.Config.OIDC.Allow), w.Now)}
+		stored:     oidcclient.New(outbound.NewProxyAwareClient("oidc.allow", w.Config.OIDC.Allow), w.Now),
+	}
 }
 
 // connect returns the client for a provider, and the provider with its secret.
@@ -51,8 +54,10 @@ func (g *Handlers) connect(p *edge.OIDCProvider) (*oidcclient.Client, oidcclient
 	}
 	secret, ok := g.openSecret(p)
 	if !ok {
-		return nil, oidcclient.Provider{}, &oidcclient.Error{Failure: oidcclient.Invalid,
-			Detail: "the client secret was lost when a backup was restored without its keys; enter it again"}
+		return nil, oidcclient.Provider{}, &oidcclient.Error{
+			Failure: oidcclient.Invalid,
+			Detail:  "the client secret was lost when a backup was restored without its keys; enter it again",
+		}
 	}
 	return g.stored, oidcclient.Provider{OIDCProvider: &p.OIDCProvider, Secret: secret}, nil
 }

@@ -43,11 +43,15 @@ func (g *Handlers) showList(c *edge.Call, status int, faults *web.FormErrors) er
 	if err := c.RequireFormat(domain.Format6); err != nil {
 		return err
 	}
-	return g.Render(c, status, "sso.html", web.View{Title: "Single sign-on", Errors: faults, Data: struct {
-		api.OIDCSettings
-		Presets              []preset
-		PasswordsOffByConfig bool
-	}{g.settings(c), presets, g.Config.OIDC.PasswordsOff}})
+	return g.Render(c, status, "sso.html", web.View{
+		Title:  "Single sign-on",
+		Errors: faults,
+		Data: struct {
+			api.OIDCSettings
+			Presets              []preset
+			PasswordsOffByConfig bool
+		}{g.settings(c), presets, g.Config.OIDC.PasswordsOff},
+	})
 }
 
 // PasswordsForm turns password sign-in on or off.
@@ -95,8 +99,12 @@ func (g *Handlers) openEditor(c *edge.Call) (*editor, error) {
 	if i < 0 {
 		return nil, edge.NotFound()
 	}
-	return &editor{OIDCProvider: g.describe(c, p), Preset: presets[i], Saved: name != "",
-		Here: string(c.RequestURI())}, nil
+	return &editor{
+		OIDCProvider: g.describe(c, p),
+		Preset:       presets[i],
+		Saved:        name != "",
+		Here:         string(c.RequestURI()),
+	}, nil
 }
 
 func (g *Handlers) showEditor(c *edge.Call, status int, e *editor, faults *web.FormErrors) error {
@@ -130,11 +138,22 @@ func (e *editor) read(f *edge.Form) api.NewOIDCProvider {
 	words := func(field string) []string {
 		return strings.FieldsFunc(f.Get(field), func(r rune) bool { return r == ',' || unicode.IsSpace(r) })
 	}
-	p := domain.OIDCProvider{Name: e.Name, Type: e.Type, Label: f.Get("label"), Issuer: f.Get("issuer"),
-		ClientID: f.Get("clientId"), Scopes: words("scopes"), GroupsClaim: f.Get("groupsClaim"),
-		EmailDomains: words("emailDomains"), TrustEmail: f.Get("trustEmail") != "", TrustedAMR: words("trustedAmr"),
-		TrustedACR: words("trustedAcr"), Tenants: words("tenants"), DisableSignUp: f.Get("signup") == "",
-		Disabled: f.Get("enabled") == ""}
+	p := domain.OIDCProvider{
+		Name:          e.Name,
+		Type:          e.Type,
+		Label:         f.Get("label"),
+		Issuer:        f.Get("issuer"),
+		ClientID:      f.Get("clientId"),
+		Scopes:        words("scopes"),
+		GroupsClaim:   f.Get("groupsClaim"),
+		EmailDomains:  words("emailDomains"),
+		TrustEmail:    f.Get("trustEmail") != "",
+		TrustedAMR:    words("trustedAmr"),
+		TrustedACR:    words("trustedAcr"),
+		Tenants:       words("tenants"),
+		DisableSignUp: f.Get("signup") == "",
+		Disabled:      f.Get("enabled") == "",
+	}
 	if !e.Saved {
 		p.Name = cmp.Or(strings.TrimSpace(f.Get("name")), e.Name)
 	}
@@ -173,7 +192,10 @@ func (g *Handlers) SaveForm(c *edge.Call) error {
 		_, err = g.save(c, in)
 	}
 	if err != nil {
-		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showEditor(c, status, e, f) })
+		return g.RedisplayForm(c, err, func(status int,
+			f *web.FormErrors) error {
+			return g.showEditor(c, status, e, f)
+		})
 	}
 	return web.RedirectWithFlash(c, listPath+"/edit?name="+e.Name, "edited")
 }

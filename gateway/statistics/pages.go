@@ -75,8 +75,13 @@ func (g *Handlers) Page(c *edge.Call) error {
 		v.Rows = append(v.Rows, row{p, durationText(p.HalfWithin)})
 		for _, m := range p.Moderators {
 			sum := sums[m.ID]
-			sums[m.ID] = api.Moderator{ID: m.ID, Name: m.Name, Approved: sum.Approved + m.Approved,
-				Rejected: sum.Rejected + m.Rejected, Answered: sum.Answered + m.Answered}
+			sums[m.ID] = api.Moderator{
+				ID:       m.ID,
+				Name:     m.Name,
+				Approved: sum.Approved + m.Approved,
+				Rejected: sum.Rejected + m.Rejected,
+				Answered: sum.Answered + m.Answered,
+			}
 		}
 	}
 	for _, m := range sums {

@@ -61,8 +61,11 @@ func (g *Handlers) QualitySection(c *edge.Call) (*QualityView, error) {
 	}
 	rates, _ := g.Site().Quality.Rates(c.Slug())
 	s, err := g.quality(c)
-	v := &QualityView{QualityStatistics: s, On: rates != domain.QualityRates{},
-		Periods: []int{7, defaultQualityDays, domain.QualityKeptDays}}
+	v := &QualityView{
+		QualityStatistics: s,
+		On:                rates != domain.QualityRates{},
+		Periods:           []int{7, defaultQualityDays, domain.QualityKeptDays},
+	}
 	if v.Unavailable = domain.KindOf(err) == domain.Unavailable; v.Unavailable {
 		err = nil
 	}

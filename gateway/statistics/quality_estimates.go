@@ -112,7 +112,11 @@ func accuracies(groups []domain.QualityGroup) (all []api.QualityAccuracy) {
 		return cmp.Or(cmp.Compare(a.rule, b.rule), cmp.Compare(a.name, b.name))
 	}) {
 		m := byRule[key]
-		a := api.QualityAccuracy{Rule: key.rule, Name: key.name, Precision: proportion(m.truePositives, m.falsePositives)}
+		a := api.QualityAccuracy{
+			Rule:      key.rule,
+			Name:      key.name,
+			Precision: proportion(m.truePositives, m.falsePositives),
+		}
 		if key.name == "" && heaviest > 0 { // without allowed content in the sample, misses are unknown
 			m.falseNegatives.Allow(heaviest)
 			a.Recall = proportion(m.truePositives, m.falseNegatives)
@@ -131,8 +135,13 @@ func proportion(hits, misses estimate.Events) *api.QualityEstimate {
 
 func estimateOf(in estimate.Interval, reviews int) *api.QualityEstimate {
 	round := func(f float64) float64 { return math.Round(f*10_000) / 10_000 }
-	return &api.QualityEstimate{Value: round(in.Value), Low: round(in.Low), High: round(in.High), Reviews: reviews,
-		Sufficient: reviews >= minReviews && in.High-in.Low <= maxWidth}
+	return &api.QualityEstimate{
+		Value:      round(in.Value),
+		Low:        round(in.Low),
+		High:       round(in.High),
+		Reviews:    reviews,
+		Sufficient: reviews >= minReviews && in.High-in.Low <= maxWidth,
+	}
 }
 
 // agreements returns the agreement of all moderators, followed by that of each one, without names.
@@ -170,8 +179,14 @@ func agreements(groups []domain.QualityGroup) (all []api.QualityAgreement) {
 func qualityOf(counts domain.QualityCounts) api.QualityStatistics {
 	rules := accuracies(counts.Groups)
 	moderators := agreements(counts.Groups)
-	s := api.QualityStatistics{Open: counts.Open, BacklogFull: counts.Full, Overall: rules[0], Rules: rules[1:],
-		Agreement: moderators[0], Moderators: moderators[1:]}
+	s := api.QualityStatistics{
+		Open:        counts.Open,
+		BacklogFull: counts.Full,
+		Overall:     rules[0],
+		Rules:       rules[1:],
+		Agreement:   moderators[0],
+		Moderators:  moderators[1:],
+	}
 	for _, g := range counts.Groups {
 		s.Sampled += g.Count
 		if g.Judgments.Review != 0 {

@@ -88,15 +88,30 @@ func (g *Handlers) read(c *edge.Call) (out api.Statistics, err error) {
 }
 
 func (g *Handlers) periodOf(c *edge.Call, f *domain.Figures) api.Period {
-	p := api.Period{From: f.From, Posts: f.Posts, Comments: f.Comments, Rejected: f.Rejected, Held: f.Held,
-		Reports: f.Reports, Appeals: f.Appeals, AppealsDecided: f.Reviewed, AppealsWon: f.Won, Moderators: []api.Moderator{}}
+	p := api.Period{
+		From:           f.From,
+		Posts:          f.Posts,
+		Comments:       f.Comments,
+		Rejected:       f.Rejected,
+		Held:           f.Held,
+		Reports:        f.Reports,
+		Appeals:        f.Appeals,
+		AppealsDecided: f.Reviewed,
+		AppealsWon:     f.Won,
+		Moderators:     []api.Moderator{},
+	}
 	if step, ok := f.Half(); ok {
 		p.HalfWithin = int(step / time.Second)
 	}
 	for id, d := range f.By {
 		p.Decided += d.All()
-		p.Moderators = append(p.Moderators, api.Moderator{ID: id, Name: g.nameOf(c, id), Approved: d.Approved,
-			Rejected: d.Rejected, Answered: d.Answered})
+		p.Moderators = append(p.Moderators, api.Moderator{
+			ID:       id,
+			Name:     g.nameOf(c, id),
+			Approved: d.Approved,
+			Rejected: d.Rejected,
+			Answered: d.Answered,
+		})
 	}
 	sortModerators(p.Moderators)
 	return p

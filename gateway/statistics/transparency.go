@@ -60,8 +60,13 @@ func (g *Handlers) transparency(c *edge.Call, from, to string) (r domain.Transpa
 
 // reportOf sums the counts of a period. It lists only the months from the start of counting to now.
 func reportOf(period []string, counts []domain.MonthlyCount, now time.Time) domain.TransparencyReport {
-	r := domain.TransparencyReport{From: period[0], To: period[len(period)-1], Totals: map[string]map[string]uint64{},
-		HandlingTimes: map[string]domain.MedianTime{}, Months: []domain.TransparencyMonth{}}
+	r := domain.TransparencyReport{
+		From:          period[0],
+		To:            period[len(period)-1],
+		Totals:        map[string]map[string]uint64{},
+		HandlingTimes: map[string]domain.MedianTime{},
+		Months:        []domain.TransparencyMonth{},
+	}
 	byMonth := map[string]map[string]int64{}
 	for _, n := range counts {
 		if byMonth[n.Month] == nil {
@@ -81,9 +86,13 @@ func reportOf(period []string, counts []domain.MonthlyCount, now time.Time) doma
 		for name := range byMonth[month] {
 			sums[name] += get(name)
 		}
-		r.Months = append(r.Months, domain.TransparencyMonth{Month: month, Notices: get("notices/received"),
-			Reports: get("reports/received"), Automated: get("automated/rejected") + get("human/bulk"),
-			Human: get("human/rejected") + get("human/removed")})
+		r.Months = append(r.Months, domain.TransparencyMonth{
+			Month:     month,
+			Notices:   get("notices/received"),
+			Reports:   get("reports/received"),
+			Automated: get("automated/rejected") + get("human/bulk"),
+			Human:     get("human/rejected") + get("human/removed"),
+		})
 	}
 
 	sums["automated/bulk"] = sums["human/bulk"] // nobody has reviewed these items individually
@@ -246,8 +255,10 @@ func (g *Handlers) withdraw(c *edge.Call, period string) error {
 	if err != nil || period == "" {
 		return edge.NotFound()
 	}
-	return g.changeReports(c, &domain.PublishReport{Report: domain.TransparencyReport{From: r.From, To: r.To},
-		Withdraw: true})
+	return g.changeReports(c, &domain.PublishReport{
+		Report:   domain.TransparencyReport{From: r.From, To: r.To},
+		Withdraw: true,
+	})
 }
 
 // published returns the report of a period, or the latest one.

@@ -203,8 +203,11 @@ func (g *Handlers) PublishedPage(c *edge.Call) error {
 	if string(c.QueryArgs().Peek("format")) == "csv" {
 		return sendCSV(c, "transparency-"+r.Period(), reportRows(r))
 	}
-	return g.Render(c, http.StatusOK, "transparency.html", web.View{Title: "Transparency report", Data: g.reportView(r),
-		Assets: []string{"moderation.css"}})
+	return g.Render(c, http.StatusOK, "transparency.html", web.View{
+		Title:  "Transparency report",
+		Data:   g.reportView(r),
+		Assets: []string{"moderation.css"},
+	})
 }
 
 // PreviewPage shows an operator a report as the public would see it.

@@ -150,9 +150,15 @@ func (g *Handlers) newestAcross(c *edge.Call, spaces []string, category string) 
 func postPath(id domain.ID) string { return "/posts/" + id.String() }
 
 func (g *Handlers) postEntry(p *domain.Post) entry {
-	return entry{ID: atomID(entryKind, p.ID), Title: p.Title, Author: p.Author.Name,
-		Published: p.AppearedAt().UTC(), Updated: p.ModifiedAt().UTC(), Link: pageLink(g.Home() + postPath(p.ID)),
-		Content: g.entryContent(p.Format, p.Body, web.Thumbnails(p.Author, p.Images))}
+	return entry{
+		ID:        atomID(entryKind, p.ID),
+		Title:     p.Title,
+		Author:    p.Author.Name,
+		Published: p.AppearedAt().UTC(),
+		Updated:   p.ModifiedAt().UTC(),
+		Link:      pageLink(g.Home() + postPath(p.ID)),
+		Content:   g.entryContent(p.Format, p.Body, web.Thumbnails(p.Author, p.Images)),
+	}
 }
 
 func (g *Handlers) commentEntry(t *domain.ThreadPage, m *domain.Comment) entry {
@@ -161,11 +167,16 @@ func (g *Handlers) commentEntry(t *domain.ThreadPage, m *domain.Comment) entry {
 	if slices.ContainsFunc(t.MergedPosts, func(merged domain.Post) bool { return merged.ID == m.Post }) {
 		answers = m.Post
 	}
-	return entry{ID: atomID(entryKind, m.ID), Title: "Re: " + p.Title, Author: m.Author.Name,
-		Published: m.AppearedAt().UTC(), Updated: m.ModifiedAt().UTC(),
+	return entry{
+		ID:        atomID(entryKind, m.ID),
+		Title:     "Re: " + p.Title,
+		Author:    m.Author.Name,
+		Published: m.AppearedAt().UTC(),
+		Updated:   m.ModifiedAt().UTC(),
 		Link:      pageLink(g.Home() + postPath(p.ID) + "?comment=" + m.ID.String() + "#c-" + m.ID.String()),
 		InReplyTo: &parent{atomID(entryKind, cmp.Or(m.Parent, answers))},
-		Content:   g.entryContent(m.Format, m.Text, web.Thumbnails(m.Author, m.Images))}
+		Content:   g.entryContent(m.Format, m.Text, web.Thumbnails(m.Author, m.Images)),
+	}
 }
 
 // entryContent returns a text followed by thumbnails that link to their images.

@@ -300,7 +300,10 @@ func (g *Handlers) BulkForm(c *edge.Call) error {
 	seen := func(id domain.ID) string { return f.Get("revision." + id.String()) }
 	errs, err := g.decideEach(c, seen, ids, bulkDecision{Outcome: out.Outcome, Note: out.Note})
 	if err != nil {
-		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showBulk(c, status, out, ids, fs) })
+		return g.RedisplayForm(c, err, func(status int,
+			fs *web.FormErrors) error {
+			return g.showBulk(c, status, out, ids, fs)
+		})
 	}
 	return g.showChanged(c, out, ids, errs)
 }

@@ -28,8 +28,11 @@ type earlierVersion struct {
 }
 
 func compare(now *subjectView, earlier domain.PublicFields) *earlierVersion {
-	return &earlierVersion{StaffFields: web.NewStaffFields(now.Content.Space, earlier), Changed: now.Changed(earlier),
-		fields: earlier}
+	return &earlierVersion{
+		StaffFields: web.NewStaffFields(now.Content.Space, earlier),
+		Changed:     now.Changed(earlier),
+		fields:      earlier,
+	}
 }
 
 // otherVersions returns the stored versions that a ticket shows beside its item: the reported ones that differ from it,
@@ -101,9 +104,14 @@ func (g *Handlers) addVersions(c *edge.Call, out *api.Case, found *domain.Ticket
 
 	out.CurrentRevision = &now.Content.Rev
 	for _, v := range others {
-		out.OtherVersions = append(out.OtherVersions, api.TicketVersion{Revision: v.Rev, Reported: v.reported,
-			Title: v.fields.Title, Text: v.fields.Text, Tags: v.fields.Tags,
-			Images: api.ReviewImagesOf(v.fields.Images.All())})
+		out.OtherVersions = append(out.OtherVersions, api.TicketVersion{
+			Revision: v.Rev,
+			Reported: v.reported,
+			Title:    v.fields.Title,
+			Text:     v.fields.Text,
+			Tags:     v.fields.Tags,
+			Images:   api.ReviewImagesOf(v.fields.Images.All()),
+		})
 	}
 	return nil
 }

@@ -11,9 +11,14 @@ import (
 func conversationOf(found *domain.TicketCase) (all []api.TicketMessage) {
 	t := &found.Ticket
 	for _, m := range found.Context {
-		all = append(all, api.TicketMessage{ID: m.Key, Author: api.ExternalPerson{ID: m.Writer, Name: m.Name},
-			Text: m.Text, Truncated: m.Truncated, ByAuthor: m.Author == t.Author,
-			ByReporter: slices.Contains(t.Reporters, m.Author)})
+		all = append(all, api.TicketMessage{
+			ID:         m.Key,
+			Author:     api.ExternalPerson{ID: m.Writer, Name: m.Name},
+			Text:       m.Text,
+			Truncated:  m.Truncated,
+			ByAuthor:   m.Author == t.Author,
+			ByReporter: slices.Contains(t.Reporters, m.Author),
+		})
 	}
 	return all
 }

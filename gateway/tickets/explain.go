@@ -60,8 +60,13 @@ type labelView struct {
 
 // labelNames are the display names of the toxicity rule's labels.
 var labelNames = map[string]string{
-	"toxicity": "Toxicity", "severe_toxicity": "Severe toxicity", "insult": "Insult", "profanity": "Profanity",
-	"threat": "Threat", "identity_attack": "Identity attack", conditions.PremoderationLabel: "Pre-moderation",
+	"toxicity":                    "Toxicity",
+	"severe_toxicity":             "Severe toxicity",
+	"insult":                      "Insult",
+	"profanity":                   "Profanity",
+	"threat":                      "Threat",
+	"identity_attack":             "Identity attack",
+	conditions.PremoderationLabel: "Pre-moderation",
 }
 
 // Labels returns the labels that a rule was sure of or acted on, the highest score first.

@@ -86,9 +86,15 @@ func (g *Handlers) externalSubject(c *edge.Call, t *domain.Ticket) (*subjectView
 		return nil, err
 	}
 
-	v := &subjectView{Link: s.text.Link, Author: s.comment.Author, Content: s.comment.Content, Outside: true,
-		ParentText: s.text.ParentText, Type: s.text.Type,
-		PublicFields: domain.PublicFields{Title: s.text.Title, Text: s.text.Text, Images: s.text.Images}}
+	v := &subjectView{
+		Link:         s.text.Link,
+		Author:       s.comment.Author,
+		Content:      s.comment.Content,
+		Outside:      true,
+		ParentText:   s.text.ParentText,
+		Type:         s.text.Type,
+		PublicFields: domain.PublicFields{Title: s.text.Title, Text: s.text.Text, Images: s.text.Images},
+	}
 	for _, d := range s.decisions {
 		if t.Kind == domain.TicketReport && d.Rev == v.Content.Rev { // the last decision stands
 			v.Content.Status = d.Status

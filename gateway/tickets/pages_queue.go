@@ -210,8 +210,13 @@ func (g *Handlers) nameOf(c *edge.Call, id domain.ID) string {
 
 func (g *Handlers) inQueue(c *edge.Call, t *domain.Ticket) queueTicket {
 	busy := t.Claimed(c.At)
-	return queueTicket{Ticket: *t, Title: web.TicketTitle(t), Busy: busy, Mine: busy && t.ClaimedBy.ID == c.Caller.User,
-		Due: g.dueViewOf(c, t)}
+	return queueTicket{
+		Ticket: *t,
+		Title:  web.TicketTitle(t),
+		Busy:   busy,
+		Mine:   busy && t.ClaimedBy.ID == c.Caller.User,
+		Due:    g.dueViewOf(c, t),
+	}
 }
 
 func (g *Handlers) QueuePage(c *edge.Call) error {
@@ -324,8 +329,14 @@ func (g *Handlers) review(c *edge.Call) (*reviewView, error) {
 	if t.MemberView {
 		return nil, edge.NotFound()
 	}
-	out := &reviewView{queueTicket: g.inQueue(c, t), Timeline: tc.Timeline, reported: tc.Reported,
-		LegalNotices: tc.Notices, LastResort: tc.LastResort, TextsTag: suppliedTextsTag(tc.Reported)}
+	out := &reviewView{
+		queueTicket:  g.inQueue(c, t),
+		Timeline:     tc.Timeline,
+		reported:     tc.Reported,
+		LegalNotices: tc.Notices,
+		LastResort:   tc.LastResort,
+		TextsTag:     suppliedTextsTag(tc.Reported),
+	}
 	out.Conversation = conversationOf(&tc)
 	out.Undo = t.Undoable(c.Caller.Principal(), c.At)
 	out.Talks = t.Kind == domain.TicketSupport || t.Kind == domain.TicketAppeal

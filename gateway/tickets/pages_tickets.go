@@ -97,7 +97,12 @@ func (g *Handlers) showTicket(c *edge.Call, status int, text string, f *web.Form
 			}
 		}
 	}
-	return g.Render(c, status, "ticket.html", web.View{Title: web.TicketTitle(&tc.Ticket), Tab: "tickets", Errors: f, Data: &out})
+	return g.Render(c, status, "ticket.html", web.View{
+		Title:  web.TicketTitle(&tc.Ticket),
+		Tab:    "tickets",
+		Errors: f,
+		Data:   &out,
+	})
 }
 
 // itemLink returns the path of a ticket's post or comment.
@@ -167,19 +172,31 @@ func (g *Handlers) loadSubject(c *edge.Call, kind domain.TicketKind, item domain
 			p = &shown
 		}
 		p.HideErased(p.Author)
-		return &subjectView{Link: "/posts/" + p.ID.String(), Author: p.Author, Content: p.Content, source: p.Body,
+		return &subjectView{
+			Link:         "/posts/" + p.ID.String(),
+			Author:       p.Author,
+			Content:      p.Content,
+			source:       p.Body,
 			PublicFields: markdown.ReadableFields(p.Format, p.PublicFields()),
-			shown:        markdown.ReadableFields(p.Format, p.ShownFields())}, nil
+			shown:        markdown.ReadableFields(p.Format, p.ShownFields()),
+		}, nil
 	}
 	m := hit.Comment
 	if shown, ok := m.Public(); ok && kind == domain.TicketReport {
 		m = &shown
 	}
 	m.HideErased(m.Author)
-	return &subjectView{Link: web.LinkToComment(m.Post, m.ID), Post: m.Post, Parent: m.Parent, Author: m.Author,
-		Content: m.Content, PublicFields: markdown.ReadableFields(m.Format, m.PublicFields()),
-		shown: markdown.ReadableFields(m.Format, m.ShownFields()), ThreadStatus: c.ThreadStatus(m.Post),
-		source: m.Text}, nil
+	return &subjectView{
+		Link:         web.LinkToComment(m.Post, m.ID),
+		Post:         m.Post,
+		Parent:       m.Parent,
+		Author:       m.Author,
+		Content:      m.Content,
+		PublicFields: markdown.ReadableFields(m.Format, m.PublicFields()),
+		shown:        markdown.ReadableFields(m.Format, m.ShownFields()),
+		ThreadStatus: c.ThreadStatus(m.Post),
+		source:       m.Text,
+	}, nil
 }
 
 // visibleItem reads a post or comment as the caller sees it in its thread.
@@ -198,7 +215,10 @@ func (g *Handlers) MessageForm(c *edge.Call) error {
 		return err
 	}
 	if err := g.note(c, id); err != nil {
-		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showTicket(c, status, c.Sent.Get("text"), f) })
+		return g.RedisplayForm(c, err, func(status int,
+			f *web.FormErrors) error {
+			return g.showTicket(c, status, c.Sent.Get("text"), f)
+		})
 	}
 	return web.RedirectWithFlash(c, "/tickets/"+id.String(), "noted")
 }
@@ -217,7 +237,11 @@ func (g *Handlers) note(c *edge.Call, id domain.ID) error {
 		return err
 	}
 	changed, err := g.Services.Tickets.NoteTicket(c.Context(), domain.NoteTicket{
-		Meta: meta, By: c.Caller.Principal(), ID: id, Text: f.Get("text"), Visible: f.Get("visible") != "",
+		Meta:    meta,
+		By:      c.Caller.Principal(),
+		ID:      id,
+		Text:    f.Get("text"),
+		Visible: f.Get("visible") != "",
 	})
 	if err != nil {
 		return domain.Wrap("gateway.note", err)
@@ -354,7 +378,10 @@ func (g *Handlers) raiseForm(c *edge.Call, kind domain.TicketKind, done string) 
 	r.Text = web.Reason(f, "text")
 	made, err := g.submitTicket(c, &r)
 	if err != nil {
-		return g.RedisplayForm(c, err, func(status int, f *web.FormErrors) error { return g.showRaise(c, status, &r, f) })
+		return g.RedisplayForm(c, err, func(status int,
+			f *web.FormErrors) error {
+			return g.showRaise(c, status, &r, f)
+		})
 	}
 	c.SetPosition(made.Position)
 	return web.RedirectWithFlash(c, "/tickets/"+url.PathEscape(made.Ticket.ID.String()), done)

@@ -15,8 +15,13 @@ func (g *Handlers) dueFor(c *edge.Call, t *domain.Ticket) api.TicketDue {
 	}
 	r := t.Rank()
 	due := g.Site().QueueSettings().Due(r)
-	return api.TicketDue{Priority: r.Priority, PriorityCause: r.Cause, Unverified: r.Unverified, DueAt: due.UTC(),
-		Overdue: due.Before(c.At)}
+	return api.TicketDue{
+		Priority:      r.Priority,
+		PriorityCause: r.Cause,
+		Unverified:    r.Unverified,
+		DueAt:         due.UTC(),
+		Overdue:       due.Before(c.At),
+	}
 }
 
 // A dueView is a ticket's priority and due time on a page.
@@ -64,8 +69,12 @@ func (g *Handlers) countUrgentAndOverdue(c *edge.Call, spaces []string) (urgent,
 	if g.Services.Queue == nil {
 		return 0, 0, nil
 	}
-	f := domain.TicketFilter{At: c.At, Due: g.Site().QueueSettings(), Spaces: spaces,
-		NoRules: !c.Self().Roles.Has(domain.RoleOperator)}
+	f := domain.TicketFilter{
+		At:      c.At,
+		Due:     g.Site().QueueSettings(),
+		Spaces:  spaces,
+		NoRules: !c.Self().Roles.Has(domain.RoleOperator),
+	}
 	n, err := g.Services.Queue.CountQueue(c.Context(), f, api.MaxQueueCount)
 	if err != nil {
 		return 0, 0, domain.Wrap("gateway.countUrgentAndOverdue", err)

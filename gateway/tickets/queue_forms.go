@@ -23,7 +23,10 @@ func (g *Handlers) handleTicketForm(c *edge.Call, do func(domain.Meta, *edge.For
 	}
 	if err != nil {
 		err = domain.Wrap("gateway.handleTicketForm", err)
-		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.showReview(c, status, f, fs) })
+		return g.RedisplayForm(c, err, func(status int,
+			fs *web.FormErrors) error {
+			return g.showReview(c, status, f, fs)
+		})
 	}
 	c.SetPosition(changed.Position)
 	filter, _, err := g.FilterOf(c)
@@ -58,13 +61,21 @@ func withAfter(path string, id domain.ID) string {
 
 func (g *Handlers) ClaimForm(c *edge.Call) error {
 	return g.handleTicketForm(c, func(m domain.Meta, _ *edge.Form, id domain.ID) (domain.TicketChange, error) {
-		return g.Services.Tickets.ClaimTicket(c.Context(), domain.ClaimTicket{Meta: m, By: c.Caller.Principal(), ID: id})
+		return g.Services.Tickets.ClaimTicket(c.Context(), domain.ClaimTicket{
+			Meta: m,
+			By:   c.Caller.Principal(),
+			ID:   id,
+		})
 	}, "claimed", false)
 }
 
 func (g *Handlers) ReleaseForm(c *edge.Call) error {
 	return g.handleTicketForm(c, func(m domain.Meta, _ *edge.Form, id domain.ID) (domain.TicketChange, error) {
-		return g.Services.Tickets.ReleaseTicket(c.Context(), domain.ReleaseTicket{Meta: m, By: c.Caller.Principal(), ID: id})
+		return g.Services.Tickets.ReleaseTicket(c.Context(), domain.ReleaseTicket{
+			Meta: m,
+			By:   c.Caller.Principal(),
+			ID:   id,
+		})
 	}, "released", true)
 }
 
@@ -82,8 +93,13 @@ func (g *Handlers) DecideForm(c *edge.Call) error {
 			return domain.TicketChange{}, err
 		}
 		return g.decide(c, domain.DecideTicket{
-			Meta: m, By: c.Caller.Principal(), ID: id, Outcome: f.Get("outcome"), Note: note, IfMatch: domain.AnyMatch,
-			Policy: c.CitedBy(c.Slug(), note),
+			Meta:    m,
+			By:      c.Caller.Principal(),
+			ID:      id,
+			Outcome: f.Get("outcome"),
+			Note:    note,
+			IfMatch: domain.AnyMatch,
+			Policy:  c.CitedBy(c.Slug(), note),
 		})
 	}, "decided", true)
 }
@@ -96,14 +112,23 @@ func (g *Handlers) UndoForm(c *edge.Call) error {
 
 func (g *Handlers) EscalateForm(c *edge.Call) error {
 	return g.handleTicketForm(c, func(m domain.Meta, f *edge.Form, id domain.ID) (domain.TicketChange, error) {
-		return g.Services.Tickets.EscalateTicket(c.Context(), domain.EscalateTicket{Meta: m, By: c.Caller.Principal(), ID: id, Text: f.Get("text")})
+		return g.Services.Tickets.EscalateTicket(c.Context(), domain.EscalateTicket{
+			Meta: m,
+			By:   c.Caller.Principal(),
+			ID:   id,
+			Text: f.Get("text"),
+		})
 	}, "escalated", true)
 }
 
 func (g *Handlers) NoteForm(c *edge.Call) error {
 	return g.handleTicketForm(c, func(m domain.Meta, f *edge.Form, id domain.ID) (domain.TicketChange, error) {
 		return g.Services.Tickets.NoteTicket(c.Context(), domain.NoteTicket{
-			Meta: m, By: c.Caller.Principal(), ID: id, Text: f.Get("text"), Visible: f.Get("visible") != "",
+			Meta:    m,
+			By:      c.Caller.Principal(),
+			ID:      id,
+			Text:    f.Get("text"),
+			Visible: f.Get("visible") != "",
 		})
 	}, "noted", false)
 }

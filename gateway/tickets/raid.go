@@ -77,8 +77,13 @@ func (g *Handlers) readCopy(c *edge.Call, one *domain.RaidCopy) (copyView, error
 	if domain.KindOf(err) == domain.NotFound {
 		return copyView{}, nil
 	}
-	v := copyView{Subject: one.Subject, Fields: item.PublicFields(), Author: item.Author, At: item.At,
-		Decision: one.Decision}
+	v := copyView{
+		Subject:  one.Subject,
+		Fields:   item.PublicFields(),
+		Author:   item.Author,
+		At:       item.At,
+		Decision: one.Decision,
+	}
 	if one.Kind != domain.KindText {
 		v.Author.Name = cmp.Or(g.nameOf(c, one.Author), v.Author.Name)
 		v.Link = domain.ItemPath(one.Kind, one.Subject, one.Post)
@@ -114,8 +119,15 @@ func (g *Handlers) raidExample(c *edge.Call, r *domain.Raid) (excerpt string, im
 func copiesOf(all []domain.RaidCopy, nameOf func(domain.ID) string) []api.RaidCopy {
 	out := make([]api.RaidCopy, len(all))
 	for i, c := range all {
-		out[i] = api.RaidCopy{Kind: c.Kind, ID: c.Subject, Revision: int(c.Rev), PostID: c.Post, Author: c.Author,
-			AuthorName: nameOf(c.Author), Decision: c.Decision}
+		out[i] = api.RaidCopy{
+			Kind:       c.Kind,
+			ID:         c.Subject,
+			Revision:   int(c.Rev),
+			PostID:     c.Post,
+			Author:     c.Author,
+			AuthorName: nameOf(c.Author),
+			Decision:   c.Decision,
+		}
 	}
 	return out
 }

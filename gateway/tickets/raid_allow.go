@@ -96,8 +96,12 @@ func (g *Handlers) raidText(c *edge.Call, ticket, decision domain.ID) (none doma
 // allowText stores an entry. It first approves the entry's ticket, if there is one, because another moderator may have
 // claimed that. Repeating the request completes an interrupted change.
 func (g *Handlers) allowText(c *edge.Call, m domain.Meta, entry domain.AllowedText) (t domain.TicketChange, err error) {
-	cmd := domain.ChangeSite{Meta: m, By: c.Caller.Principal(), IfMatch: domain.AnyMatch,
-		AllowedText: &domain.AllowedTextChange{Entry: entry}}
+	cmd := domain.ChangeSite{
+		Meta:        m,
+		By:          c.Caller.Principal(),
+		IfMatch:     domain.AnyMatch,
+		AllowedText: &domain.AllowedTextChange{Entry: entry},
+	}
 	if err := c.RequireFormat(cmd.Format()); err != nil {
 		return t, err
 	}
@@ -137,8 +141,12 @@ func (g *Handlers) withdrawRaidTexts(ctx context.Context, m domain.Meta, by doma
 		}
 
 		one := domain.Meta{ID: domain.DerivedCommandID("withdraw", m.ID[:], a.ID[:]), Body: m.Body, At: m.At}
-		_, err := g.Services.Site.ChangeSite(ctx, domain.ChangeSite{Meta: one, By: by, IfMatch: domain.AnyMatch,
-			AllowedText: &domain.AllowedTextChange{Entry: a, Withdraw: true}})
+		_, err := g.Services.Site.ChangeSite(ctx, domain.ChangeSite{
+			Meta:        one,
+			By:          by,
+			IfMatch:     domain.AnyMatch,
+			AllowedText: &domain.AllowedTextChange{Entry: a, Withdraw: true},
+		})
 		if err != nil {
 			return err
 		}

@@ -12,19 +12,44 @@ import (
 // TicketOf converts a ticket that was filtered for its reader (see [edge.Call.Tickets]) to JSON.
 func TicketOf(t *domain.Ticket, at time.Time) api.Ticket {
 	out := api.Ticket{
-		ID: t.ID, Kind: t.Kind, State: t.State, SubjectKind: t.Item.String(), Subject: t.Subject, Revision: int(t.Rev),
-		Author: t.Author, CreatedAt: t.CreatedAt.UTC(), Outcome: t.Outcome, Note: t.Note, PostID: t.Post,
-		Rule: t.Rule, Space: t.Space, Text: t.Text, Policy: t.Policy, DecidedPolicy: t.DecidedPolicy, Opener: t.Opener,
-		Reporters: t.Reporters, DecidedBy: t.DecidedBy, Origin: t.Origin, Notes: int(t.Notes), Result: t.Result,
+		ID:            t.ID,
+		Kind:          t.Kind,
+		State:         t.State,
+		SubjectKind:   t.Item.String(),
+		Subject:       t.Subject,
+		Revision:      int(t.Rev),
+		Author:        t.Author,
+		CreatedAt:     t.CreatedAt.UTC(),
+		Outcome:       t.Outcome,
+		Note:          t.Note,
+		PostID:        t.Post,
+		Rule:          t.Rule,
+		Space:         t.Space,
+		Text:          t.Text,
+		Policy:        t.Policy,
+		DecidedPolicy: t.DecidedPolicy,
+		Opener:        t.Opener,
+		Reporters:     t.Reporters,
+		DecidedBy:     t.DecidedBy,
+		Origin:        t.Origin,
+		Notes:         int(t.Notes),
+		Result:        t.Result,
 	}
 	if !t.ClosedAt.IsZero() {
 		out.ClosedAt = t.ClosedAt.UTC()
 	}
 	if o := t.Outside; o != nil {
-		out.Outside = &api.Outside{Space: o.Space, ID: o.Key, Title: o.Title, Text: o.Text, Link: o.Link,
+		out.Outside = &api.Outside{
+			Space:  o.Space,
+			ID:     o.Key,
+			Title:  o.Title,
+			Text:   o.Text,
+			Link:   o.Link,
 			Type:   o.Type,
 			Author: api.Writer{ID: o.Writer, Name: o.Name, URL: o.WriterURL},
-			Parent: api.Answered{ID: o.ParentKey, Text: o.ParentText}, Images: api.ItemImagesOf(o.Images)}
+			Parent: api.Answered{ID: o.ParentKey, Text: o.ParentText},
+			Images: api.ItemImagesOf(o.Images),
+		}
 	}
 	if r := t.Raid; r != nil {
 		out.Raid = &api.Raid{Copies: int(r.Copies), Domain: r.Domain}
@@ -247,8 +272,14 @@ func (g *Handlers) DecideTicket(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	cmd := domain.DecideTicket{Meta: meta, By: c.Caller.Principal(), ID: id, Outcome: in.Outcome, Note: in.Note,
-		IfMatch: match}
+	cmd := domain.DecideTicket{
+		Meta:    meta,
+		By:      c.Caller.Principal(),
+		ID:      id,
+		Outcome: in.Outcome,
+		Note:    in.Note,
+		IfMatch: match,
+	}
 	if err := citeDecision(c, c.Slug(), in.Policy, &cmd); err != nil {
 		return err
 	}

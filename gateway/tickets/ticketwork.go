@@ -21,7 +21,11 @@ func (g *Handlers) ClaimTicket(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	t, err := g.Services.Tickets.ClaimTicket(c.Context(), domain.ClaimTicket{Meta: meta, By: c.Caller.Principal(), ID: id})
+	t, err := g.Services.Tickets.ClaimTicket(c.Context(), domain.ClaimTicket{
+		Meta: meta,
+		By:   c.Caller.Principal(),
+		ID:   id,
+	})
 	return g.answerTicket(c, "gateway.claimTicket", t, err)
 }
 
@@ -30,7 +34,11 @@ func (g *Handlers) ReleaseTicket(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	t, err := g.Services.Tickets.ReleaseTicket(c.Context(), domain.ReleaseTicket{Meta: meta, By: c.Caller.Principal(), ID: id})
+	t, err := g.Services.Tickets.ReleaseTicket(c.Context(), domain.ReleaseTicket{
+		Meta: meta,
+		By:   c.Caller.Principal(),
+		ID:   id,
+	})
 	return g.answerTicket(c, "gateway.releaseTicket", t, err)
 }
 
@@ -101,7 +109,13 @@ func (g *Handlers) NoteTicket(c *edge.Call) error {
 	if err := domain.CheckTicketText("text", in.Text); err != nil {
 		return err
 	}
-	t, err := g.Services.Tickets.NoteTicket(c.Context(), domain.NoteTicket{Meta: meta, By: c.Caller.Principal(), ID: id, Text: in.Text, Visible: in.Visible})
+	t, err := g.Services.Tickets.NoteTicket(c.Context(), domain.NoteTicket{
+		Meta:    meta,
+		By:      c.Caller.Principal(),
+		ID:      id,
+		Text:    in.Text,
+		Visible: in.Visible,
+	})
 	return g.answerTicket(c, "gateway.noteTicket", t, err)
 }
 
@@ -121,7 +135,12 @@ func (g *Handlers) EscalateTicket(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	t, err := g.Services.Tickets.EscalateTicket(c.Context(), domain.EscalateTicket{Meta: meta, By: c.Caller.Principal(), ID: id, Text: text})
+	t, err := g.Services.Tickets.EscalateTicket(c.Context(), domain.EscalateTicket{
+		Meta: meta,
+		By:   c.Caller.Principal(),
+		ID:   id,
+		Text: text,
+	})
 	return g.answerTicket(c, "gateway.escalateTicket", t, err)
 }
 

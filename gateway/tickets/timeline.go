@@ -168,7 +168,14 @@ func (g *Handlers) history(c *edge.Call, space string, author domain.ID) (*api.H
 	if err != nil {
 		return nil, err
 	}
-	out := &api.History{Author: author, Rules: r.Counts, Posts: items.Posts, Comments: items.Comments, More: items.More, Recent: []api.Past{}}
+	out := &api.History{
+		Author:   author,
+		Rules:    r.Counts,
+		Posts:    items.Posts,
+		Comments: items.Comments,
+		More:     items.More,
+		Recent:   []api.Past{},
+	}
 	for _, h := range items.Recent {
 		p := api.Past{Item: edge.HitOf(h)}
 		for i := range r.Decisions {

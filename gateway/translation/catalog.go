@@ -116,8 +116,14 @@ func (l *Language) form(m compactMessage, n uint64) string {
 	}
 	if len(m.variants) > 1 {
 		const most = 10_000_000 // plural rules depend only on a number's last digits
-		name := [...]string{plural.Zero: "zero", plural.One: "one", plural.Two: "two", plural.Few: "few",
-			plural.Many: "many", plural.Other: defaultForm}[plural.Cardinal.MatchPlural(l.tag, int(n%most), 0, 0, 0, 0)]
+		name := [...]string{
+			plural.Zero:  "zero",
+			plural.One:   "one",
+			plural.Two:   "two",
+			plural.Few:   "few",
+			plural.Many:  "many",
+			plural.Other: defaultForm,
+		}[plural.Cardinal.MatchPlural(l.tag, int(n%most), 0, 0, 0, 0)]
 		if s, ok := m.variants[name]; ok {
 			return s
 		}

@@ -16,8 +16,21 @@ type piece struct {
 }
 
 // inline is the set of elements that can be part of a sentence.
-var inline = map[string]bool{"a": true, "abbr": true, "b": true, "bdi": true, "code": true, "em": true, "i": true,
-	"kbd": true, "q": true, "small": true, "span": true, "strong": true, "time": true}
+var inline = map[string]bool{
+	"a":      true,
+	"abbr":   true,
+	"b":      true,
+	"bdi":    true,
+	"code":   true,
+	"em":     true,
+	"i":      true,
+	"kbd":    true,
+	"q":      true,
+	"small":  true,
+	"span":   true,
+	"strong": true,
+	"time":   true,
+}
 
 var (
 	tags   = regexp.MustCompile(`</?([a-zA-Z][a-zA-Z0-9]*)(?:"[^"]*"|'[^']*'|[^>"'])*>|<!(?:"[^"]*"|[^>"])*>`)

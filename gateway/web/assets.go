@@ -53,7 +53,11 @@ type asset struct {
 	typ  string
 }
 
-var assetTypes = map[string]string{".css": "text/css; charset=utf-8", ".js": "text/javascript; charset=utf-8", ".svg": "image/svg+xml"}
+var assetTypes = map[string]string{
+	".css": "text/css; charset=utf-8",
+	".js":  "text/javascript; charset=utf-8",
+	".svg": "image/svg+xml",
+}
 
 // loadAssets builds the assets once, for all gateways in the process.
 var loadAssets = sync.OnceValues(func() (*assets, error) {
@@ -92,8 +96,10 @@ func translatedAssets(files []string, l *translation.Language) *assets {
 }
 
 // bundles lists the scripts that are served as one, because a response's headers are as large as a small script.
-var bundles = map[string][]string{"app.js": {"times.js", "app.js", "menu.js", "code.js"},
-	"drafts.js": {"drafts.js", "confirm.js"}}
+var bundles = map[string][]string{
+	"app.js":    {"times.js", "app.js", "menu.js", "code.js"},
+	"drafts.js": {"drafts.js", "confirm.js"},
+}
 
 // assetBody returns what is served for a file, in a language or in English if that is nil.
 func assetBody(name string, l *translation.Language) (body []byte, err error) {

@@ -27,8 +27,14 @@ func (g *Web) AuthorNotes(c *edge.Call, author domain.ID, spaces edge.SpaceSet) 
 
 // AuthorNoteOf adds the moderator's name to a note.
 func (g *Web) AuthorNoteOf(c *edge.Call, n *domain.AuthorNote) api.AuthorNote {
-	return api.AuthorNote{ID: n.ID, Space: n.Space, Text: n.Text, By: n.By, ByName: g.NameLookup(c)(n.By),
-		CreatedAt: n.CreatedAt.UTC()}
+	return api.AuthorNote{
+		ID:        n.ID,
+		Space:     n.Space,
+		Text:      n.Text,
+		By:        n.By,
+		ByName:    g.NameLookup(c)(n.By),
+		CreatedAt: n.CreatedAt.UTC(),
+	}
 }
 
 // HasAuthorLabels reports whether the cluster stores author labels.
@@ -54,8 +60,16 @@ func (g *Web) AuthorLabels(c *edge.Call, author domain.ID, spaces edge.SpaceSet)
 
 // AuthorLabelOf converts a label to the API type, and adds the moderator's name.
 func (g *Web) AuthorLabelOf(c *edge.Call, l *domain.AuthorLabel) api.AuthorLabel {
-	out := api.AuthorLabel{Space: l.Space, Name: l.Name, By: l.By, Rule: l.Rule, Match: l.Match, Decision: l.Decision,
-		CreatedAt: l.CreatedAt.UTC(), ExpiresAt: l.ExpiresAt.UTC()}
+	out := api.AuthorLabel{
+		Space:     l.Space,
+		Name:      l.Name,
+		By:        l.By,
+		Rule:      l.Rule,
+		Match:     l.Match,
+		Decision:  l.Decision,
+		CreatedAt: l.CreatedAt.UTC(),
+		ExpiresAt: l.ExpiresAt.UTC(),
+	}
 	out.Author.ID = l.ExternalID
 	if l.ExternalID == "" {
 		out.User = l.Author
@@ -148,6 +162,12 @@ func (g *Web) AuthorPanelOf(c *edge.Call, author domain.ID, space, action string
 	for banned < len(linked) && linked[banned].Sanction != "" {
 		banned++
 	}
-	return &AuthorPanel{Action: action, Notes: notes, Banned: linked[:banned], Others: linked[banned:], Labels: labels,
-		CanLabel: g.HasAuthorLabels()}
+	return &AuthorPanel{
+		Action:   action,
+		Notes:    notes,
+		Banned:   linked[:banned],
+		Others:   linked[banned:],
+		Labels:   labels,
+		CanLabel: g.HasAuthorLabels(),
+	}
 }

@@ -112,8 +112,12 @@ func (g *Web) QueueTotals(c *edge.Call, moderated edge.SpaceSet) (domain.Totals,
 		}
 	}
 	if rules := t.Open[domain.TicketRule.String()]; rules > 0 {
-		page, err := c.Tickets(domain.TicketFilter{State: domain.TicketOpen, Kind: domain.TicketRule, NoRules: true,
-			Spaces: moderated.Spaces}, domain.Page{Limit: maxRuleTickets})
+		page, err := c.Tickets(domain.TicketFilter{
+			State:   domain.TicketOpen,
+			Kind:    domain.TicketRule,
+			NoRules: true,
+			Spaces:  moderated.Spaces,
+		}, domain.Page{Limit: maxRuleTickets})
 		if err != nil {
 			return t, err
 		}

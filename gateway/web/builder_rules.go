@@ -69,8 +69,13 @@ func (g *Web) UpdateBuilderRules(c *edge.Call, space string, change func(*Builde
 
 		config, err := set.Marshal()
 		if err == nil {
-			_, err = g.Services.RuleEditor.SaveConditions(c.Context(), domain.SaveConditions{Meta: c.FreshMeta(),
-				By: by.Principal(), Space: space, Config: config, IfMatch: set.Stored.Changed})
+			_, err = g.Services.RuleEditor.SaveConditions(c.Context(), domain.SaveConditions{
+				Meta:    c.FreshMeta(),
+				By:      by.Principal(),
+				Space:   space,
+				Config:  config,
+				IfMatch: set.Stored.Changed,
+			})
 		}
 		if domain.KindOf(err) != domain.Precondition || attempt == saveAttempts {
 			return domain.Wrap("web.UpdateBuilderRules", err)

@@ -28,9 +28,17 @@ func (g *Web) Document() (*openapi.Document, error) {
 	var routes []openapi.Route
 	for _, r := range g.Mounted {
 		if !r.Page && !r.ExternalAPI {
-			routes = append(routes, openapi.Route{Method: r.Method, Path: r.Pattern, Open: r.Access == edge.Open,
-				Anonymous: r.Access == edge.Anyone, Role: roles[r.Access], KeyScope: strings.Join(r.Scope.Names(), ""),
-				BodyLimit: r.Limit, RecentAuth: r.RecentAuth, Reads: r.Reads()})
+			routes = append(routes, openapi.Route{
+				Method:     r.Method,
+				Path:       r.Pattern,
+				Open:       r.Access == edge.Open,
+				Anonymous:  r.Access == edge.Anyone,
+				Role:       roles[r.Access],
+				KeyScope:   strings.Join(r.Scope.Names(), ""),
+				BodyLimit:  r.Limit,
+				RecentAuth: r.RecentAuth,
+				Reads:      r.Reads(),
+			})
 		}
 	}
 	return openapi.Load(routes)

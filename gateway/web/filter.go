@@ -76,8 +76,14 @@ func (g *Web) FilterOf(c *edge.Call) (f QueueFilter, t domain.TicketFilter, err 
 	f.Mine = mine != ""
 	f.Escalated = escalated != ""
 	f.Urgent = urgent != ""
-	t = domain.TicketFilter{State: domain.TicketOpen, Escalated: f.Escalated, NoRules: !operator, Oldest: true,
-		Due: g.Site().QueueSettings(), Type: f.Type}
+	t = domain.TicketFilter{
+		State:     domain.TicketOpen,
+		Escalated: f.Escalated,
+		NoRules:   !operator,
+		Oldest:    true,
+		Due:       g.Site().QueueSettings(),
+		Type:      f.Type,
+	}
 	if f.Urgent {
 		t.Priority = domain.PriorityUrgent
 	}

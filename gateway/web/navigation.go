@@ -156,8 +156,13 @@ func (g *Web) adminNavOf(c *edge.Call, moderated edge.SpaceSet) *adminNav {
 	if onlySite != "" && (slices.Contains(everyday, current) || c.Route.Pattern == presetsPage) {
 		slug = ""
 	}
-	nav := &adminNav{Switch: len(spaces) > 1 || (moderated.All && slug != ""), Trials: trialsOn(current, slug, spaces),
-		call: c, spaces: spaces, onlySite: onlySite}
+	nav := &adminNav{
+		Switch:   len(spaces) > 1 || (moderated.All && slug != ""),
+		Trials:   trialsOn(current, slug, spaces),
+		call:     c,
+		spaces:   spaces,
+		onlySite: onlySite,
+	}
 	if i := slices.IndexFunc(spaces, func(s domain.Space) bool { return s.Slug == slug }); i >= 0 {
 		nav.Space = spaceView{Slug: slug, Name: spaces[i].Name, Public: spaces[i].Public}
 	}
@@ -223,8 +228,13 @@ func (n *adminNav) links(entries []navEntry, current string) (links []navLink) {
 // link resolves an entry. The URL is empty if the viewer may open none of its pages.
 func (n *adminNav) link(e *navEntry, current string) navLink {
 	pages := e.allPages()
-	link := navLink{Label: e.label, Icon: e.icon, Current: slices.Contains(pages, current),
-		Pinned: e.pinned, Queue: pages[0] == queuePage}
+	link := navLink{
+		Label:   e.label,
+		Icon:    e.icon,
+		Current: slices.Contains(pages, current),
+		Pinned:  e.pinned,
+		Queue:   pages[0] == queuePage,
+	}
 	slug := n.Space.Slug
 	if slug == "" && e.ofSite {
 		slug = n.onlySite

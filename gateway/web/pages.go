@@ -184,8 +184,15 @@ func nextKey(c *edge.Call, status int) string {
 func (g *Web) Render(c *edge.Call, status int, name string, v View) error {
 	if c.Caller != nil {
 		roles := c.Self().Roles
-		v.Visitor = &visitor{ID: c.Caller.User, Name: c.Caller.Name, Handle: c.Caller.Handle, IsModerator: roles.Moderates(),
-			IsOperator: roles.Has(domain.RoleOperator), RightsWithheld: c.StaffRightsWithheld(), Picture: g.ownPicture(c)}
+		v.Visitor = &visitor{
+			ID:             c.Caller.User,
+			Name:           c.Caller.Name,
+			Handle:         c.Caller.Handle,
+			IsModerator:    roles.Moderates(),
+			IsOperator:     roles.Has(domain.RoleOperator),
+			RightsWithheld: c.StaffRightsWithheld(),
+			Picture:        g.ownPicture(c),
+		}
 		if c.Suspended() {
 			v.Visitor.Suspended = c.Caller.Suspended
 		}
@@ -288,11 +295,14 @@ func (g *Web) failPage(c *edge.Call, status int, detail string) {
 		title = "This forum is private"
 	}
 
-	err := g.Render(c, status, "error.html", View{Title: title, Data: struct {
-		Status            int
-		Detail, RequestID string
-		Typed             []string // the text that the user entered in the failed form
-	}{status, detail, edge.RequestID(c.RequestCtx), typedIn(c)}})
+	err := g.Render(c, status, "error.html", View{
+		Title: title,
+		Data: struct {
+			Status            int
+			Detail, RequestID string
+			Typed             []string // the text that the user entered in the failed form
+		}{status, detail, edge.RequestID(c.RequestCtx), typedIn(c)},
+	})
 	if err != nil {
 		edge.Problem(c.RequestCtx, status, detail)
 	}

@@ -38,8 +38,13 @@ func (g *Web) SanctionViews(c *edge.Call, all ...domain.Sanction) (views []Sanct
 	called := g.NameLookup(c)
 	for i := range all {
 		s := &all[i]
-		v := SanctionView{Sanction: api.SanctionOf(s, c.At), Name: s.ExternalID, ByName: called(s.By),
-			LiftedByName: called(s.LiftedBy), SpaceName: g.SpaceName(c, s.Space)}
+		v := SanctionView{
+			Sanction:     api.SanctionOf(s, c.At),
+			Name:         s.ExternalID,
+			ByName:       called(s.By),
+			LiftedByName: called(s.LiftedBy),
+			SpaceName:    g.SpaceName(c, s.Space),
+		}
 		if !s.External {
 			v.Name = called(s.Author)
 		}
@@ -75,8 +80,11 @@ func (g *Web) SanctionPanelOf(c *edge.Call, author domain.ID, t *domain.Ticket) 
 		return nil
 	}
 	moderated, _ := c.AccessibleSpaces(edge.Moderator)
-	p := &SanctionPanel{CanApply: author != c.Caller.User, CanBan: true,
-		ServerWide: moderated.All && (t == nil || t.Outside == nil)}
+	p := &SanctionPanel{
+		CanApply:   author != c.Caller.User,
+		CanBan:     true,
+		ServerWide: moderated.All && (t == nil || t.Outside == nil),
+	}
 	space := domain.FirstSpace
 	if t != nil && !p.ServerWide {
 		space = t.Space

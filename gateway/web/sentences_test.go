@@ -188,7 +188,8 @@ func allSources(t *testing.T) string {
 		"plugins/rules/*/*.[ch]", "plugins/rules/*/config.json", "node/backpressure/*.go", "node/images/disk_space.go",
 		"node/health/*.go",
 		"test/compat/testdata/916abab/guests/spam.wasm", // a configured rule keeps its version and its messages
-		"internal/rules/conditions/catalog.go", "node/rollout/preview.go", "node/workers/pool.go", "node/explanations/*.go"} {
+		"internal/rules/conditions/catalog.go", "node/rollout/preview.go", "node/workers/pool.go",
+		"node/explanations/*.go"} {
 		for _, f := range sourceFiles(t, pattern) {
 			all.WriteString(source(t, f))
 		}

@@ -43,7 +43,8 @@ func (g *Web) SenderName() string {
 func (g *Web) siteOf(c *edge.Call) siteView {
 	v := siteView{Site: g.Site(), SendsEmail: g.Services.Mail != nil, Excluded: c.Excluded()}
 	if a := &v.Announcement; a.Shown(c.At) && !v.Excluded {
-		if away, _ := edge.OneCookie(&c.Request.Header, g.DismissalCookieName()); string(away) != announcementKey(a.Since) {
+		if away, _ := edge.OneCookie(&c.Request.Header,
+			g.DismissalCookieName()); string(away) != announcementKey(a.Since) {
 			v.News = a
 		}
 	}

@@ -51,8 +51,16 @@ func InSpace(slug string) string {
 // setSpace adds the request's space to a view. Ticket pages have none, because the queue spans spaces.
 func (g *Web) setSpace(c *edge.Call, v *View) {
 	if s := c.Space; s != nil && c.Route.Where != edge.OfTicket {
-		v.Space = spaceView{Slug: s.Slug, Name: s.Name, Link: s.Link, Public: s.Public, Description: s.Description,
-			IsModerator: c.Viewer().Moderates, IsOperator: c.IsOperator(), Tab: v.Tab}
+		v.Space = spaceView{
+			Slug:        s.Slug,
+			Name:        s.Name,
+			Link:        s.Link,
+			Public:      s.Public,
+			Description: s.Description,
+			IsModerator: c.Viewer().Moderates,
+			IsOperator:  c.IsOperator(),
+			Tab:         v.Tab,
+		}
 		v.Tab = "spaces"
 	}
 	v.Space.CanStartThread = c.MayStartThread(c.Space)

@@ -27,10 +27,25 @@ func (g *Web) StatementIn(s *domain.Statement, tag string) *api.Statement {
 		return nil
 	}
 	l := g.Language(tag)
-	out := &api.Statement{ID: s.ID, Restriction: s.Restriction, Space: s.Space, ServerWide: s.ServerWide, Kind: s.Kind,
-		Subject: s.Subject, Revision: s.Rev, At: s.At.UTC(), Until: s.Until.UTC(), Source: s.Source, Points: s.Points,
-		AutomatedDetection: s.AutomatedDetection, AutomatedDecision: s.AutomatedDecision, Reversed: s.Reversed,
-		Part: s.Part, Language: l.Code(), Text: statementText(l, s)}
+	out := &api.Statement{
+		ID:                 s.ID,
+		Restriction:        s.Restriction,
+		Space:              s.Space,
+		ServerWide:         s.ServerWide,
+		Kind:               s.Kind,
+		Subject:            s.Subject,
+		Revision:           s.Rev,
+		At:                 s.At.UTC(),
+		Until:              s.Until.UTC(),
+		Source:             s.Source,
+		Points:             s.Points,
+		AutomatedDetection: s.AutomatedDetection,
+		AutomatedDecision:  s.AutomatedDecision,
+		Reversed:           s.Reversed,
+		Part:               s.Part,
+		Language:           l.Code(),
+		Text:               statementText(l, s),
+	}
 	if !s.Policy.IsZero() {
 		out.Policy = &s.Policy
 	}

@@ -27,8 +27,13 @@ func brief(s string) string {
 	return s
 }
 
-var kindWords = map[string]string{"held": "Held", "report": "Reports", "support": "Support", "appeal": "Appeals",
-	"rule": "Rules"}
+var kindWords = map[string]string{
+	"held":    "Held",
+	"report":  "Reports",
+	"support": "Support",
+	"appeal":  "Appeals",
+	"rule":    "Rules",
+}
 
 func kindWord(kind string) string { return cmp.Or(kindWords[kind], kind) }
 
@@ -140,8 +145,11 @@ func actWord(e domain.AccountEntry) string {
 	return cmp.Or(actWords[e.Act], e.Act)
 }
 
-var profileNotices = map[string]string{"name": "A moderator changed your name", "bio": "A moderator removed your bio",
-	"picture": "A moderator removed your profile picture"}
+var profileNotices = map[string]string{
+	"name":    "A moderator changed your name",
+	"bio":     "A moderator removed your bio",
+	"picture": "A moderator removed your profile picture",
+}
 
 // NoticeText returns the headline of a notification, in English.
 func NoticeText(n domain.Notice) string {

@@ -49,8 +49,12 @@ func (f chatForm) events() *[]string {
 }
 
 func readChatForm(f *edge.Form) chatForm {
-	return chatForm{Submitted: true, Format: domain.ChatFormat(f.Get("format")), Space: f.Get("space"),
-		UrgentOnly: f.Get("tickets") == "urgent"}
+	return chatForm{
+		Submitted:  true,
+		Format:     domain.ChatFormat(f.Get("format")),
+		Space:      f.Get("space"),
+		UrgentOnly: f.Get("tickets") == "urgent",
+	}
 }
 
 // isChatForm tells the form of a chat webhook from that of an ordinary one, which is sent to the same path.

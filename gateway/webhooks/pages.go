@@ -220,7 +220,10 @@ func (g *Handlers) handleWebhookForm(
 		return err
 	}
 	if err := do(f, meta, id); err != nil {
-		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.show(c, status, "", nil, fs) })
+		return g.RedisplayForm(c, err, func(status int,
+			fs *web.FormErrors) error {
+			return g.show(c, status, "", nil, fs)
+		})
 	}
 	if done == "hook-deleted" {
 		return web.RedirectWithFlash(c, "/webhooks"+web.InSpace(c.Slug()), done)
@@ -270,7 +273,10 @@ func (g *Handlers) RotateForm(c *edge.Call) error {
 	}
 	w, err := g.rotate(c, id, meta)
 	if err != nil {
-		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.show(c, status, "", nil, fs) })
+		return g.RedisplayForm(c, err, func(status int,
+			fs *web.FormErrors) error {
+			return g.show(c, status, "", nil, fs)
+		})
 	}
 	return g.show(c, http.StatusOK, g.secret(&w), nil, nil)
 }
@@ -283,7 +289,10 @@ func (g *Handlers) TestForm(c *edge.Call) error {
 	}
 	sent, err := g.test(c, id, meta)
 	if err != nil {
-		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error { return g.show(c, status, "", nil, fs) })
+		return g.RedisplayForm(c, err, func(status int,
+			fs *web.FormErrors) error {
+			return g.show(c, status, "", nil, fs)
+		})
 	}
 
 	notice := "hook-tested"

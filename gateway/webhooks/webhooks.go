@@ -61,8 +61,16 @@ func (g *Handlers) create(c *edge.Call, in *api.NewWebhook, m domain.Meta) (doma
 		return domain.Webhook{}, err
 	}
 
-	cmd := domain.SetWebhook{Meta: m, By: c.Caller.Principal(), ID: c.NewID(0, m), New: true, URL: in.URL,
-		Events: in.Events, On: in.Enabled, Space: c.Slug()}
+	cmd := domain.SetWebhook{
+		Meta:   m,
+		By:     c.Caller.Principal(),
+		ID:     c.NewID(0, m),
+		New:    true,
+		URL:    in.URL,
+		Events: in.Events,
+		On:     in.Enabled,
+		Space:  c.Slug(),
+	}
 	if err := g.setNewFormat(c, &cmd, in.Format); err != nil {
 		return domain.Webhook{}, err
 	}
@@ -187,7 +195,11 @@ func (g *Handlers) Delete(c *edge.Call) error {
 }
 
 func (g *Handlers) delete(c *edge.Call, id domain.ID, m domain.Meta) error {
-	err := g.Services.Webhooks.DeleteWebhook(c.Context(), domain.WebhookCommand{Meta: m, By: c.Caller.Principal(), ID: id})
+	err := g.Services.Webhooks.DeleteWebhook(c.Context(), domain.WebhookCommand{
+		Meta: m,
+		By:   c.Caller.Principal(),
+		ID:   id,
+	})
 	if err == nil {
 		g.audit(c, "webhook deleted", &domain.Webhook{ID: id})
 	}
@@ -267,8 +279,11 @@ func (g *Handlers) replay(
 			"Specify where the replay starts: set since to a timestamp, or event to an event ID.",
 		)
 	}
-	w, err := g.Services.Webhooks.ReplayWebhook(c.Context(), domain.ReplayWebhook{Since: in.Since, Event: in.Event,
-		WebhookCommand: domain.WebhookCommand{Meta: m, By: c.Caller.Principal(), ID: id}})
+	w, err := g.Services.Webhooks.ReplayWebhook(c.Context(), domain.ReplayWebhook{
+		Since:          in.Since,
+		Event:          in.Event,
+		WebhookCommand: domain.WebhookCommand{Meta: m, By: c.Caller.Principal(), ID: id},
+	})
 	if err == nil {
 		g.audit(c, "webhook sends again", &w)
 	}

@@ -46,8 +46,11 @@ var loadScript = sync.OnceValues(func() (script, error) {
 	texts, err := json.Marshal(builtin)
 	body := fmt.Appendf(nil, "(BUILTIN_STRINGS=>{%s})(%s);\n", bundle, texts)
 	sum := sha256.Sum256(body)
-	return script{body: body, gzip: fasthttp.AppendGzipBytesLevel(nil, body, fasthttp.CompressBestCompression),
-		etag: fmt.Appendf(nil, `W/"%x"`, sum[:8])}, err
+	return script{
+		body: body,
+		gzip: fasthttp.AppendGzipBytesLevel(nil, body, fasthttp.CompressBestCompression),
+		etag: fmt.Appendf(nil, `W/"%x"`, sum[:8]),
+	}, err
 })
 
 // Script serves /embed.js to any origin. The URL has no version, so browsers revalidate it in the background.

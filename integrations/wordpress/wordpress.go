@@ -27,7 +27,11 @@ func WriteZip(w io.Writer) error {
 			return err
 		}
 		// Embedded files are read-only and have no date, which unzip would preserve.
-		header := &zip.FileHeader{Name: path, Method: zip.Deflate, Modified: time.Date(1980, 1, 1, 0, 0, 0, 0, time.UTC)}
+		header := &zip.FileHeader{
+			Name:     path,
+			Method:   zip.Deflate,
+			Modified: time.Date(1980, 1, 1, 0, 0, 0, 0, time.UTC),
+		}
 		header.SetMode(0o644)
 		file, err := archive.CreateHeader(header)
 		if err == nil {

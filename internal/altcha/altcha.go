@@ -75,9 +75,16 @@ func (s Signer) New(purpose string, counter uint32, expires time.Time) (Challeng
 	if err != nil {
 		return Challenge{}, err
 	}
-	p := Parameters{Algorithm: "PBKDF2/SHA-256", Cost: iterations, ExpiresAt: expires.Unix(), KeyLength: keyLength,
-		KeyPrefix: hex.EncodeToString(key[:keyLength/2]), KeySignature: sign(s.KeySecret, key),
-		Nonce: hex.EncodeToString(nonce), Salt: hex.EncodeToString(salt)}
+	p := Parameters{
+		Algorithm:    "PBKDF2/SHA-256",
+		Cost:         iterations,
+		ExpiresAt:    expires.Unix(),
+		KeyLength:    keyLength,
+		KeyPrefix:    hex.EncodeToString(key[:keyLength/2]),
+		KeySignature: sign(s.KeySecret, key),
+		Nonce:        hex.EncodeToString(nonce),
+		Salt:         hex.EncodeToString(salt),
+	}
 	p.Data.Purpose = purpose
 	return Challenge{p, s.signParameters(&p)}, nil
 }

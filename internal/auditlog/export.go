@@ -32,20 +32,48 @@ type line struct {
 }
 
 func lineOf(e *domain.AuditEntry) *line {
-	return &line{Index: e.Index, At: time.UnixMilli(e.At.UnixMilli()).UTC(), Action: e.Action, Via: e.Via,
-		Actor: e.Actor, ActorName: e.ActorName, Space: e.Space, TargetType: e.TargetType, Target: e.Target,
-		Person: e.Person, Details: e.Details, ErasedNames: e.ErasedNames, ErasedSubjects: e.ErasedSubjects,
-		NameSalt: e.NameSeal.Salt, NameHash: e.NameSeal.Hash,
-		SubjectSalt: e.SubjectSeal.Salt, SubjectHash: e.SubjectSeal.Hash}
+	return &line{
+		Index:          e.Index,
+		At:             time.UnixMilli(e.At.UnixMilli()).UTC(),
+		Action:         e.Action,
+		Via:            e.Via,
+		Actor:          e.Actor,
+		ActorName:      e.ActorName,
+		Space:          e.Space,
+		TargetType:     e.TargetType,
+		Target:         e.Target,
+		Person:         e.Person,
+		Details:        e.Details,
+		ErasedNames:    e.ErasedNames,
+		ErasedSubjects: e.ErasedSubjects,
+		NameSalt:       e.NameSeal.Salt,
+		NameHash:       e.NameSeal.Hash,
+		SubjectSalt:    e.SubjectSeal.Salt,
+		SubjectHash:    e.SubjectSeal.Hash,
+	}
 }
 
 // entry returns only what the leaf covers: values next to the hash of an erased group are dropped.
 func (l *line) entry() *domain.AuditEntry {
-	e := &domain.AuditEntry{Index: l.Index, ErasedNames: l.ErasedNames, ErasedSubjects: l.ErasedSubjects,
-		NameSeal:    domain.AuditSeal{Salt: l.NameSalt, Hash: l.NameHash},
-		SubjectSeal: domain.AuditSeal{Salt: l.SubjectSalt, Hash: l.SubjectHash},
-		AuditRecord: domain.AuditRecord{At: l.At, Action: l.Action, Via: l.Via, Actor: l.Actor, ActorName: l.ActorName,
-			Space: l.Space, TargetType: l.TargetType, Target: l.Target, Person: l.Person, Details: l.Details}}
+	e := &domain.AuditEntry{
+		Index:          l.Index,
+		ErasedNames:    l.ErasedNames,
+		ErasedSubjects: l.ErasedSubjects,
+		NameSeal:       domain.AuditSeal{Salt: l.NameSalt, Hash: l.NameHash},
+		SubjectSeal:    domain.AuditSeal{Salt: l.SubjectSalt, Hash: l.SubjectHash},
+		AuditRecord: domain.AuditRecord{
+			At:         l.At,
+			Action:     l.Action,
+			Via:        l.Via,
+			Actor:      l.Actor,
+			ActorName:  l.ActorName,
+			Space:      l.Space,
+			TargetType: l.TargetType,
+			Target:     l.Target,
+			Person:     l.Person,
+			Details:    l.Details,
+		},
+	}
 	if e.NameSeal.Erased() {
 		EraseName(e)
 	}

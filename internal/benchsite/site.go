@@ -51,17 +51,33 @@ func (s Site) Thread(number, comments int) []api.Row {
 	text := func() string { return s.Texts[random.IntN(len(s.Texts))] }
 	author := func(i int) domain.ID { return s.Authors[(number*comments+i)%len(s.Authors)] }
 
-	post := api.Row{Type: "post", Key: fmt.Sprint("thread-", number), AuthorID: author(0), Link: PageURL(number),
-		Title: fmt.Sprint("Article ", number), Body: text(), Format: "markdown", Status: "approved", Truncate: true,
-		CreatedAt: time.Date(2020, 1, 1, 0, number, 0, 0, time.UTC)}
+	post := api.Row{
+		Type:      "post",
+		Key:       fmt.Sprint("thread-", number),
+		AuthorID:  author(0),
+		Link:      PageURL(number),
+		Title:     fmt.Sprint("Article ", number),
+		Body:      text(),
+		Format:    "markdown",
+		Status:    "approved",
+		Truncate:  true,
+		CreatedAt: time.Date(2020, 1, 1, 0, number, 0, 0, time.UTC),
+	}
 	rows := []api.Row{post}
 
 	previous := ""
 	for i := range comments {
 		plain := text()
-		row := api.Row{Type: "comment", Key: fmt.Sprint(post.Key, "-", i), Post: post.Key, AuthorID: author(i),
-			Format: "markdown", Status: "approved", Truncate: true,
-			CreatedAt: post.CreatedAt.Add(time.Duration(i+1) * time.Second)}
+		row := api.Row{
+			Type:      "comment",
+			Key:       fmt.Sprint(post.Key, "-", i),
+			Post:      post.Key,
+			AuthorID:  author(i),
+			Format:    "markdown",
+			Status:    "approved",
+			Truncate:  true,
+			CreatedAt: post.CreatedAt.Add(time.Duration(i+1) * time.Second),
+		}
 		row.Text = fmt.Sprintf("%s%d) %s%s", Marker(number), i, plain, markup(number, i))
 		if i%5 >= 3 {
 			row.Parent = rows[i].Key

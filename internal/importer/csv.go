@@ -270,8 +270,15 @@ func (x *table) page(r textfile.Row, comment *api.Row) (err error) {
 	link := strings.TrimSpace(r.Value(x.link))
 	x.pages[comment.Post] = tablePage{r.Line(), strings.Clone(r.Value(x.title)), strings.Clone(canonicalPage(link)),
 		x.isClosed(r)}
-	post := api.Row{Type: "post", Key: comment.Post, FormerKey: comment.FormerPost, Link: link, Status: approved,
-		Title: cmp.Or(r.Value(x.title), r.Value(x.thread)), Locked: x.isClosed(r)}
+	post := api.Row{
+		Type:      "post",
+		Key:       comment.Post,
+		FormerKey: comment.FormerPost,
+		Link:      link,
+		Status:    approved,
+		Title:     cmp.Or(r.Value(x.title), r.Value(x.thread)),
+		Locked:    x.isClosed(r),
+	}
 	if post.Author, err = x.people.site(r.Line(), link); err != nil {
 		return err
 	}

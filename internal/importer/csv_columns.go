@@ -72,8 +72,13 @@ func CSVFields() (names []string) {
 
 // findColumns maps a header to fields. chosen overrides the guesses, and sample is the start of the file.
 func findColumns(h *textfile.Header, chosen map[string]string, sample []textfile.Row) (c columns, _ error) {
-	c = columns{commentType: h.Column("comment_type", "type"), postType: h.Column("post_type"), formerLink: -1,
-		postStatus: h.Column("post_status", "page_status", "thread_status"), keyTime: h.Column(keyTimeColumns...)}
+	c = columns{
+		commentType: h.Column("comment_type", "type"),
+		postType:    h.Column("post_type"),
+		formerLink:  -1,
+		postStatus:  h.Column("post_status", "page_status", "thread_status"),
+		keyTime:     h.Column(keyTimeColumns...),
+	}
 	for _, f := range c.fields() {
 		*f.column = h.Column(f.aliases...)
 	}

@@ -27,8 +27,14 @@ var disqusMention = regexp.MustCompile(`\B@([\w.-]+):disqus\b`)
 
 // Disqus reads a Disqus XML export.
 func Disqus(r io.Reader, to Target) error {
-	x := &disqus{to: to, people: newPeople(to, "disqus"), deleted: map[string]bool{}, pages: map[string]string{},
-		threads: map[string]string{}, closed: map[string]bool{}}
+	x := &disqus{
+		to:      to,
+		people:  newPeople(to, "disqus"),
+		deleted: map[string]bool{},
+		pages:   map[string]string{},
+		threads: map[string]string{},
+		closed:  map[string]bool{},
+	}
 	to.fixedMapping("text", "message", "link", "thread/link", "page key", "thread/id", "title", "thread/title",
 		"id", "dsq:id", "parent", "parent", "author", "author/name", "email", "author/email", "date", "createdAt",
 		"status", "isSpam, isDeleted, isApproved", "closed", "thread/isClosed")
@@ -40,8 +46,15 @@ func (x *disqus) thread(e *element) error {
 		x.deleted[e.id] = true
 		return nil
 	}
-	row := api.Row{Type: "post", Key: key("disqus", "thread", e.id), Title: x.to.pageTitle(e), Link: e.field("link"),
-		PageKey: e.field("id"), Format: "html", Status: approved}
+	row := api.Row{
+		Type:    "post",
+		Key:     key("disqus", "thread", e.id),
+		Title:   x.to.pageTitle(e),
+		Link:    e.field("link"),
+		PageKey: e.field("id"),
+		Format:  "html",
+		Status:  approved,
+	}
 	row.Locked, _ = strconv.ParseBool(e.field("isClosed")) // an unreadable value must not cost the thread's comments
 	if e.id == "" {
 		e.err = cmp.Or(e.err, errors.New("the thread has no dsq:id"))
@@ -61,8 +74,13 @@ func (x *disqus) comment(e *element) error {
 		x.to.Skip("comments on deleted pages")
 		return nil
 	}
-	row := api.Row{Type: "comment", Post: key("disqus", "thread", thread), Text: e.field("message"), Format: "html",
-		Status: disqusStatus(e)}
+	row := api.Row{
+		Type:   "comment",
+		Post:   key("disqus", "thread", thread),
+		Text:   e.field("message"),
+		Format: "html",
+		Status: disqusStatus(e),
+	}
 	row.Key = key("disqus", cmp.Or(e.id, contentID(e.field("author", "name"), thread, e.field("createdAt"), row.Text)))
 	row.Text = disqusMention.ReplaceAllString(row.Text, "$1") // after the key, which must stay the same
 	if page, ok := x.pages[thread]; ok {

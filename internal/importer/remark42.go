@@ -75,8 +75,14 @@ type remark42Page struct {
 // Remark42 reads a backup of remark42. It takes the rendered HTML of each comment, which is what readers saw: the
 // Markdown source is missing from comments that remark42 itself imported.
 func Remark42(r io.Reader, to Target) error {
-	x := &remark42{to: to, people: newPeople(to, "remark42"), emails: map[string]string{}, titled: map[string]bool{},
-		seen: map[string]bool{}, closed: map[string]bool{}}
+	x := &remark42{
+		to:     to,
+		people: newPeople(to, "remark42"),
+		emails: map[string]string{},
+		titled: map[string]bool{},
+		seen:   map[string]bool{},
+		closed: map[string]bool{},
+	}
 	to.fixedMapping("text", "text", "link", "locator.url", "title", "title", "id", "id", "parent", "pid",
 		"author", "user.name", "email", "users.details.email", "date", "time", "status", "delete",
 		"closed", "posts.read_only")
@@ -135,8 +141,14 @@ func (x *remark42) comment(line int, rec *remark42Record) (err error) {
 	// Keys keep the escapes, except those with a "#", which would end the URL and so give several pages one key.
 	escaped, link := strings.TrimSpace(rec.Locator.URL), remark42Link(rec.Locator.URL)
 	page := CanonicalLink(unescapeQuotes.Replace(escaped))
-	row := api.Row{Type: "comment", Key: key("remark42", page, rec.ID), Post: key("remark42", page), Text: rec.HTML,
-		Format: "html", Status: approved}
+	row := api.Row{
+		Type:   "comment",
+		Key:    key("remark42", page, rec.ID),
+		Post:   key("remark42", page),
+		Text:   rec.HTML,
+		Format: "html",
+		Status: approved,
+	}
 	row.CreatedAt, err = textfile.Time(rec.Time)
 	if rec.ID == "" || link == "" {
 		err = errors.New("the comment has no id or no locator.url")
@@ -155,14 +167,25 @@ func (x *remark42) comment(line int, rec *remark42Record) (err error) {
 	if former := CanonicalLink(escaped); former != page {
 		row.FormerKey, row.FormerPost = key("remark42", former, rec.ID), key("remark42", former)
 	}
-	post := api.Row{Type: "post", Key: row.Post, FormerKey: row.FormerPost, Link: link, Status: approved,
-		Title: html.UnescapeString(rec.Title), Locked: x.closed[CanonicalLink(link)]}
+	post := api.Row{
+		Type:      "post",
+		Key:       row.Post,
+		FormerKey: row.FormerPost,
+		Link:      link,
+		Status:    approved,
+		Title:     html.UnescapeString(rec.Title),
+		Locked:    x.closed[CanonicalLink(link)],
+	}
 	if err := x.notePage(line, post); err != nil {
 		return err
 	}
 	if id := rec.User.ID; id != "deleted" { // remark42 replaces the author of a hard-deleted comment
-		who := person{account: id, name: rec.User.Name, email: x.emails[id],
-			registered: id != "" && !strings.HasPrefix(id, "anonymous_")}
+		who := person{
+			account:    id,
+			name:       rec.User.Name,
+			email:      x.emails[id],
+			registered: id != "" && !strings.HasPrefix(id, "anonymous_"),
+		}
 		if row.Author, err = x.people.key(line, who); err != nil {
 			return err
 		}

@@ -14,9 +14,17 @@ import (
 
 // wpStatuses maps the values of comment_approved. Plugins use other values for comments that are not public.
 var wpStatuses = map[string]string{
-	"1": approved, "approve": approved, "approved": approved,
-	"0": held, "": held, "hold": held, "unapproved": held, "pending": held,
-	"spam": rejected, "trash": deleted, "post-trashed": deleted,
+	"1":            approved,
+	"approve":      approved,
+	"approved":     approved,
+	"0":            held,
+	"":             held,
+	"hold":         held,
+	"unapproved":   held,
+	"pending":      held,
+	"spam":         rejected,
+	"trash":        deleted,
+	"post-trashed": deleted,
 }
 
 type wordPress struct {
@@ -95,9 +103,16 @@ func (x *wordPress) page(e *element, public bool) error {
 	}
 	id := e.field("post_id")
 	creator := e.field("creator")
-	post := api.Row{Type: "post", Key: key("wordpress", x.site, "page", id), Title: x.to.pageTitle(e),
-		Link: e.field("link"), PageKey: e.field("thread_identifier"), Format: "html", Status: approved,
-		Locked: wpClosed(e)}
+	post := api.Row{
+		Type:    "post",
+		Key:     key("wordpress", x.site, "page", id),
+		Title:   x.to.pageTitle(e),
+		Link:    e.field("link"),
+		PageKey: e.field("thread_identifier"),
+		Format:  "html",
+		Status:  approved,
+		Locked:  wpClosed(e),
+	}
 	if id == "" {
 		id = cmp.Or(CanonicalLink(post.Link), e.field("thread_identifier"), post.Title)
 		post.FormerKey = post.Key
@@ -137,11 +152,19 @@ func (x *wordPress) comment(e *element, post *api.Row) (err error) {
 		x.to.Skip(excluded)
 		return nil
 	}
-	row := api.Row{Type: "comment", Post: post.Key, Text: e.field("comment_content"), Format: "html",
-		Status: wpStatuses[status]}
+	row := api.Row{
+		Type:   "comment",
+		Post:   post.Key,
+		Text:   e.field("comment_content"),
+		Format: "html",
+		Status: wpStatuses[status],
+	}
 	user := e.field("comment_user_id")
-	who := person{email: e.field("comment_author_email"), name: e.field("comment_author"),
-		registered: user != "" && user != "0"}
+	who := person{
+		email:      e.field("comment_author_email"),
+		name:       e.field("comment_author"),
+		registered: user != "" && user != "0",
+	}
 	row.CreatedAt, err = wpDate(e, "comment_date")
 	x.setKeys(&row, e, post)
 	if err = cmp.Or(e.err, err); err != nil {

@@ -42,8 +42,13 @@ type Attempt struct {
 
 // NewAttempt generates the secrets of a sign-in.
 func NewAttempt(redirectURI string, now time.Time) Attempt {
-	return Attempt{State: rand.Text(), Nonce: rand.Text(), Verifier: oauth2.GenerateVerifier(),
-		RedirectURI: redirectURI, Started: now}
+	return Attempt{
+		State:       rand.Text(),
+		Nonce:       rand.Text(),
+		Verifier:    oauth2.GenerateVerifier(),
+		RedirectURI: redirectURI,
+		Started:     now,
+	}
 }
 
 // Client talks to identity providers. It is safe for concurrent use. Its methods fail with [*Error].
@@ -118,8 +123,12 @@ func (c *Client) Finish(ctx context.Context, p Provider, a Attempt, r Response) 
 }
 
 func (s *server) config(p Provider, a Attempt) *oauth2.Config {
-	config := &oauth2.Config{ClientID: p.ClientID, ClientSecret: p.Secret, RedirectURL: a.RedirectURI,
-		Scopes: scopes(p)}
+	config := &oauth2.Config{
+		ClientID:     p.ClientID,
+		ClientSecret: p.Secret,
+		RedirectURL:  a.RedirectURI,
+		Scopes:       scopes(p),
+	}
 	config.Endpoint = oauth2.Endpoint{AuthURL: s.AuthURL, TokenURL: s.TokenURL, AuthStyle: oauth2.AuthStyleInHeader}
 	// The library would otherwise try both styles, and hide the first error behind that of a spent code.
 	if p.Secret == "" || (len(s.AuthMethods) > 0 && !slices.Contains(s.AuthMethods, "client_secret_basic")) {

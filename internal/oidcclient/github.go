@@ -13,8 +13,12 @@ const gitHubPageSize = 100
 
 func gitHubServer(p Provider) *server {
 	base := strings.TrimSuffix(p.Issuer, "/")
-	return &server{Issuer: base, AuthURL: base + "/login/oauth/authorize", TokenURL: base + "/login/oauth/access_token",
-		AuthMethods: []string{"client_secret_post"}}
+	return &server{
+		Issuer:      base,
+		AuthURL:     base + "/login/oauth/authorize",
+		TokenURL:    base + "/login/oauth/access_token",
+		AuthMethods: []string{"client_secret_post"},
+	}
 }
 
 // gitHubAPI returns the root of the REST API. GitHub's own hosts, which include those of Enterprise Cloud with data

@@ -50,8 +50,11 @@ func (c *Client) verifyIDToken(ctx context.Context, p Provider, s *server, a Att
 	if raw == "" {
 		return nil, failf(Invalid, "token request: the response has no ID token")
 	}
-	config := &oidc.Config{ClientID: p.ClientID, SkipIssuerCheck: true, // see issuerOf
-		Now: func() time.Time { return c.now().Add(-clockSkew) }}
+	config := &oidc.Config{
+		ClientID:        p.ClientID,
+		SkipIssuerCheck: true, // see issuerOf
+		Now:             func() time.Time { return c.now().Add(-clockSkew) },
+	}
 	id, err := s.oidc.VerifierContext(ctx, config).Verify(ctx, raw)
 	u := &User{}
 	if err == nil {

@@ -24,9 +24,14 @@ const (
 func NewClient(setting string, allow []netip.Prefix) *http.Client {
 	dialer := &net.Dialer{Timeout: connectTimeout, Control: guard{allow, setting}.control}
 	return &http.Client{
-		Transport: &http.Transport{DialContext: dialer.DialContext, TLSHandshakeTimeout: connectTimeout,
-			MaxResponseHeaderBytes: maxHeaderBytes, MaxIdleConnsPerHost: maxIdlePerHost,
-			IdleConnTimeout: 30 * time.Second, ForceAttemptHTTP2: true},
+		Transport: &http.Transport{
+			DialContext:            dialer.DialContext,
+			TLSHandshakeTimeout:    connectTimeout,
+			MaxResponseHeaderBytes: maxHeaderBytes,
+			MaxIdleConnsPerHost:    maxIdlePerHost,
+			IdleConnTimeout:        30 * time.Second,
+			ForceAttemptHTTP2:      true,
+		},
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}
 }

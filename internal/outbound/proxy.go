@@ -22,8 +22,11 @@ import (
 // host itself and asks the proxy for a tunnel to the address that the guard has checked. Only if allow has 0.0.0.0/0,
 // which leaves the filtering to the proxy, does the proxy get the host's name.
 func NewProxyAwareClient(setting string, allow []netip.Prefix) *http.Client {
-	return newProxyAwareClient(&tunnel{guard: guard{allow, setting}, proxyFor: httpproxy.FromEnvironment().ProxyFunc(),
-		lookup: net.DefaultResolver.LookupNetIP})
+	return newProxyAwareClient(&tunnel{
+		guard:    guard{allow, setting},
+		proxyFor: httpproxy.FromEnvironment().ProxyFunc(),
+		lookup:   net.DefaultResolver.LookupNetIP,
+	})
 }
 
 func newProxyAwareClient(t *tunnel) *http.Client {

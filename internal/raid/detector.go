@@ -46,8 +46,12 @@ type Detector struct {
 
 // NewDetector returns a detector that has seen nothing.
 func NewDetector(c Config) *Detector {
-	return &Detector{Config: c, sketchers: &sync.Pool{New: func() any { return new(sketcher) }},
-		index: index{known: map[revision]*entry{}}, sources: map[domain.ID]*source{}}
+	return &Detector{
+		Config:    c,
+		sketchers: &sync.Pool{New: func() any { return new(sketcher) }},
+		index:     index{known: map[revision]*entry{}},
+		sources:   map[domain.ID]*source{},
+	}
 }
 
 // A Match describes how a candidate relates to the content before it.

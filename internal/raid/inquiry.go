@@ -29,8 +29,13 @@ const (
 )
 
 var inquiryWords = sync.OnceValue(func() map[string]inquiryUsage {
-	sections := map[string]inquiryUsage{"[filler]": fillerWord, "[topic]": topicWord, "[determiner]": determinerWord,
-		"[interest]": interestWord | topicWord, "[contact]": contactWord}
+	sections := map[string]inquiryUsage{
+		"[filler]":     fillerWord,
+		"[topic]":      topicWord,
+		"[determiner]": determinerWord,
+		"[interest]":   interestWord | topicWord,
+		"[contact]":    contactWord,
+	}
 	entries := map[string]inquiryUsage{}
 	var section inquiryUsage
 	for line := range strings.Lines(inquiryText) {

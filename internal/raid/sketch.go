@@ -14,8 +14,14 @@ import (
 // format 7 there are no Roles, and every hash is a distinctive word of the author's.
 
 // maxHashes is how many hashes of each role a sketch keeps. They are the smallest, so that copies keep the same ones.
-var maxHashes = [roleIgnored]int{roleOwn: 48, roleCommon: 16, roleFrame: 24, roleQuoted: 24, roleAddress: 8,
-	rolePolite: 16}
+var maxHashes = [roleIgnored]int{
+	roleOwn:     48,
+	roleCommon:  16,
+	roleFrame:   24,
+	roleQuoted:  24,
+	roleAddress: 8,
+	rolePolite:  16,
+}
 
 const (
 	quoteSeed = 0x51 // so that a quote does not match the text that it quotes

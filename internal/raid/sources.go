@@ -40,8 +40,10 @@ func (p *parser) newSource(s Source) *source {
 	text := s.Text[:min(len(s.Text), maxSourceText)]
 	p.counted = func(link) bool { return true }
 	p.parse(text)
-	out := &source{trusted: s.Trusted,
-		question: slices.ContainsFunc(p.clauses, func(c clause) bool { return c.end == '?' })}
+	out := &source{
+		trusted:  s.Trusted,
+		question: slices.ContainsFunc(p.clauses, func(c clause) bool { return c.end == '?' }),
+	}
 	for i := 0; i+echoTerms <= len(p.terms); i++ {
 		out.shingles = append(out.shingles, shingle(p.terms[i:]))
 	}

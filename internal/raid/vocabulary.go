@@ -24,8 +24,12 @@ const (
 
 // vocabulary maps the hash of a word or phrase to its usage.
 var vocabulary = sync.OnceValue(func() map[uint64]usage {
-	sections := map[string]usage{"[common]": common, "[salutation]": common | salutation,
-		"[courtesy]": common | courtesy, "[personal]": common | personal}
+	sections := map[string]usage{
+		"[common]":     common,
+		"[salutation]": common | salutation,
+		"[courtesy]":   common | courtesy,
+		"[personal]":   common | personal,
+	}
 	entries := map[uint64]usage{}
 	section := common
 	var p parser

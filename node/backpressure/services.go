@@ -69,7 +69,9 @@ type Posts struct {
 func (p Posts) CreatePost(ctx context.Context, c domain.CreatePost) (domain.Created, error) {
 	send := func() (domain.Created, error) { return p.PostService.CreatePost(ctx, c) }
 	return command[domain.Created]{
-		id: c.Meta.ID, send: send, pending: created(c.ID),
+		id:      c.Meta.ID,
+		send:    send,
+		pending: created(c.ID),
 		sendBlank: func() (domain.Created, error) {
 			c.Title = ""
 			c.Body = ""
@@ -86,7 +88,8 @@ func (p Posts) EditPost(ctx context.Context, c domain.EditPost) (domain.PostChan
 		return send()
 	}
 	return command[domain.PostChange]{
-		id: c.Meta.ID, send: send,
+		id:      c.Meta.ID,
+		send:    send,
 		pending: func(r domain.PostChange) bool { return edited(&r.Post.Content, c.Meta) },
 		sendBlank: func() (domain.PostChange, error) {
 			c.Title = ""
@@ -112,7 +115,9 @@ func (s Comments) CreateComment(ctx context.Context, c domain.CreateComment) (do
 	}
 	send := func() (domain.Created, error) { return s.CommentService.CreateComment(ctx, c) }
 	return command[domain.Created]{
-		id: c.Meta.ID, send: send, pending: created(c.ID),
+		id:      c.Meta.ID,
+		send:    send,
+		pending: created(c.ID),
 		sendBlank: func() (domain.Created, error) {
 			c.Text = ""
 			return send()
@@ -128,7 +133,8 @@ func (s Comments) EditComment(ctx context.Context, c domain.EditComment) (domain
 		return send()
 	}
 	return command[domain.CommentChange]{
-		id: c.Meta.ID, send: send,
+		id:      c.Meta.ID,
+		send:    send,
 		pending: func(r domain.CommentChange) bool { return edited(&r.Comment.Content, c.Meta) },
 		sendBlank: func() (domain.CommentChange, error) {
 			c.Text = ""

@@ -60,8 +60,12 @@ const (
 	sweepEvery  = time.Second
 )
 
-var errBacklog error = &domain.Error{Kind: domain.Unavailable, Code: domain.CodeBusy, RetryAfter: 2 * time.Second,
-	Msg: "Too much new content is waiting to be checked. Try again in a moment."}
+var errBacklog error = &domain.Error{
+	Kind:       domain.Unavailable,
+	Code:       domain.CodeBusy,
+	RetryAfter: 2 * time.Second,
+	Msg:        "Too much new content is waiting to be checked. Try again in a moment.",
+}
 
 // A Throttle tracks one node's backlog and admits writes. It is safe for concurrent use. It reads the monotonic clock
 // and starts no goroutines.
@@ -112,8 +116,12 @@ type write struct {
 // New returns a Throttle for a cluster with the given number of moderation shards. While exempt returns true, writes
 // are neither delayed nor tracked.
 func New(shards int, exempt func() bool) *Throttle {
-	return &Throttle{exempt: exempt, shards: make([]shardState, shards), lanes: map[laneKey]*lane{},
-		writes: map[domain.ID][]*write{}}
+	return &Throttle{
+		exempt: exempt,
+		shards: make([]shardState, shards),
+		lanes:  map[laneKey]*lane{},
+		writes: map[domain.ID][]*write{},
+	}
 }
 
 // A request describes a write that asks for admission.

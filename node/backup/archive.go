@@ -34,8 +34,14 @@ type tarArchive struct{ w *tar.Writer }
 func NewTar(w io.Writer) Archive { return tarArchive{tar.NewWriter(w)} }
 
 func (t tarArchive) Put(name string, data []byte) error {
-	h := &tar.Header{Typeflag: tar.TypeReg, Name: name, Size: int64(len(data)), Mode: 0o600, ModTime: time.Unix(0, 0),
-		Format: tar.FormatUSTAR}
+	h := &tar.Header{
+		Typeflag: tar.TypeReg,
+		Name:     name,
+		Size:     int64(len(data)),
+		Mode:     0o600,
+		ModTime:  time.Unix(0, 0),
+		Format:   tar.FormatUSTAR,
+	}
 	if err := t.w.WriteHeader(h); err != nil {
 		return err
 	}

@@ -49,8 +49,12 @@ func (b *Backup) Load(ctx context.Context, p Place, progress func(Progress)) err
 		return fmt.Errorf("%s: %w", b.path, err)
 	}
 	again := &Backup{path: b.path, open: b.open, cuts: b.cuts}
-	w := &writer{place: p, at: time.Now().UTC().Truncate(time.Millisecond), services: map[store.ShardID]string{},
-		renewal: shard.Renewal{Epoch: p.Epoch, Logs: map[shard.Producer]shard.Meta{}}}
+	w := &writer{
+		place:    p,
+		at:       time.Now().UTC().Truncate(time.Millisecond),
+		services: map[store.ShardID]string{},
+		renewal:  shard.Renewal{Epoch: p.Epoch, Logs: map[shard.Producer]shard.Meta{}},
+	}
 	for i := range b.Manifest.Cuts {
 		c := &b.Manifest.Cuts[i]
 		w.services[c.shard().ID()] = c.Service
@@ -71,7 +75,13 @@ func (b *Backup) Load(ctx context.Context, p Place, progress func(Progress)) err
 		if err := putUint64(db, store.AppliedKey(id), c.Applied); err != nil {
 			return err
 		}
-		groups[c.Service] = append(groups[c.Service], replica.Sole{Shard: id, ID: p.Node, Node: p.Node, Index: max(c.Applied, 2), Term: 1})
+		groups[c.Service] = append(groups[c.Service], replica.Sole{
+			Shard: id,
+			ID:    p.Node,
+			Node:  p.Node,
+			Index: max(c.Applied, 2),
+			Term:  1,
+		})
 	}
 	return seed(p.Store, groups)
 }

@@ -51,7 +51,13 @@ func (s *Service) reshard(from *store.Node, to Place) error {
 		if err := putUint64(to.Store.State(s.Name), store.AppliedKey(n.id), n.applied); err != nil {
 			return err
 		}
-		groups = append(groups, replica.Sole{Shard: n.id, ID: to.Node, Node: to.Node, Index: max(n.applied, 2), Term: 1})
+		groups = append(groups, replica.Sole{
+			Shard: n.id,
+			ID:    to.Node,
+			Node:  to.Node,
+			Index: max(n.applied, 2),
+			Term:  1,
+		})
 	}
 	return replica.Seed(to.Store, s.Name, groups)
 }

@@ -90,8 +90,16 @@ func (b *Backup) scan(ctx context.Context, progress func(Progress), pair pairFun
 	if err != nil {
 		return err
 	}
-	s := &scanner{ctx: ctx, src: src, seen: newLedger(), pair: pair, progress: progress,
-		cuts: map[store.ShardID]shard.CutInfo{}, images: imageDigests{}, putImage: putImage}
+	s := &scanner{
+		ctx:      ctx,
+		src:      src,
+		seen:     newLedger(),
+		pair:     pair,
+		progress: progress,
+		cuts:     map[store.ShardID]shard.CutInfo{},
+		images:   imageDigests{},
+		putImage: putImage,
+	}
 	if b.cuts != nil {
 		s.done.Total = len(b.cuts)
 	}

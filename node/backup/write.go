@@ -73,8 +73,13 @@ func Begin(ctx context.Context, src Source, o Options) (r *Running, err error) {
 			_ = r.Close()
 		}
 	}()
-	r.manifest = Manifest{Format: Format, Version: o.Version, Cluster: o.Cluster,
-		Created: o.Now().UTC().Truncate(time.Millisecond), Shards: o.Shards}
+	r.manifest = Manifest{
+		Format:  Format,
+		Version: o.Version,
+		Cluster: o.Cluster,
+		Created: o.Now().UTC().Truncate(time.Millisecond),
+		Shards:  o.Shards,
+	}
 	if r.keys, err = sealedKeys(ctx, src, o.Recipient); err != nil {
 		return r, domain.Wrap(op, err)
 	}
@@ -151,8 +156,16 @@ func (r *Running) Write(to Archive, progress func(Progress)) (Manifest, error) {
 			return r.manifest, fmt.Errorf("%v: %w", s, err)
 		}
 		cuts[s.producer()] = info
-		r.manifest.Cuts = append(r.manifest.Cuts, Cut{Service: s.Service, Number: s.Number, Shard: s.Index,
-			Applied: info.Applied, Epoch: info.Epoch, First: info.First, Head: info.Head, Parts: p.files})
+		r.manifest.Cuts = append(r.manifest.Cuts, Cut{
+			Service: s.Service,
+			Number:  s.Number,
+			Shard:   s.Index,
+			Applied: info.Applied,
+			Epoch:   info.Epoch,
+			First:   info.First,
+			Head:    info.Head,
+			Parts:   p.files,
+		})
 		done.Shards++
 	}
 	if err := shard.CheckCuts(cuts); err != nil {

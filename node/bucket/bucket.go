@@ -51,9 +51,13 @@ func New(cfg config.Config, name, prefix string) (*Bucket, error) {
 	if err != nil {
 		return nil, err
 	}
-	client, err := minio.New(endpoint.Host, &minio.Options{Secure: secure, Region: cfg.S3Region,
-		MaxRetries: attempts, Transport: versionReader{transport},
-		Creds: credentials.NewStaticV4(cfg.S3AccessKey, cfg.S3SecretKey, "")})
+	client, err := minio.New(endpoint.Host, &minio.Options{
+		Secure:     secure,
+		Region:     cfg.S3Region,
+		MaxRetries: attempts,
+		Transport:  versionReader{transport},
+		Creds:      credentials.NewStaticV4(cfg.S3AccessKey, cfg.S3SecretKey, ""),
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -73,8 +77,12 @@ func (b *Bucket) Put(ctx context.Context, key string, data []byte) error {
 	defer cancel()
 	// Content-MD5 and a single request are what all compatible stores understand.
 	_, err := b.client.PutObject(ctx, b.name, path.Join(b.prefix, key), bytes.NewReader(data), int64(len(data)),
-		minio.PutObjectOptions{SendContentMd5: true, DisableMultipart: true, DisableContentSha256: true,
-			ContentType: http.DetectContentType(data)})
+		minio.PutObjectOptions{
+			SendContentMd5:       true,
+			DisableMultipart:     true,
+			DisableContentSha256: true,
+			ContentType:          http.DetectContentType(data),
+		})
 	return err
 }
 

@@ -13,8 +13,13 @@ import (
 )
 
 // secrets are the settings that may hold credentials of a machine or person. Render omits them.
-var secrets = map[string]bool{"operator.email": true, "operator.password": true, "smtp.url": true,
-	"oidc.client_secret": true, "oidc.providers": true}
+var secrets = map[string]bool{
+	"operator.email":     true,
+	"operator.password":  true,
+	"smtp.url":           true,
+	"oidc.client_secret": true,
+	"oidc.providers":     true,
+}
 
 // Render returns a config as YAML, headed by comment. It includes data and every non-default setting except secrets, in
 // the order of the struct.

@@ -47,8 +47,15 @@ var _ gateway.Programs = (*APIKeys)(nil)
 // NewAPIKeys returns an empty cache. format returns the cluster format, and revoked is called for each revoked key.
 func NewAPIKeys(c control.Client, format func() int, now func() time.Time, log *slog.Logger,
 	revoked func(key domain.ID)) *APIKeys {
-	p := &APIKeys{Client: c, now: now, log: log, format: format, ended: revoked, asking: make(chan struct{}, 1),
-		used: map[domain.ID]time.Time{}}
+	p := &APIKeys{
+		Client: c,
+		now:    now,
+		log:    log,
+		format: format,
+		ended:  revoked,
+		asking: make(chan struct{}, 1),
+		used:   map[domain.ID]time.Time{},
+	}
 	p.known.Store(&keyList{})
 	return p
 }
@@ -83,8 +90,11 @@ func (p *APIKeys) since(ctx context.Context, at time.Time) (*keyList, error) {
 	if !before.asked.Before(at) {
 		return before, nil
 	}
-	next := &keyList{asked: time.Now(), of: map[domain.Digest]*domain.APIKey{},
-		ids: map[domain.ID]*domain.APIKey{}}
+	next := &keyList{
+		asked: time.Now(),
+		of:    map[domain.Digest]*domain.APIKey{},
+		ids:   map[domain.ID]*domain.APIKey{},
+	}
 	if p.format() >= domain.ProgramsFormat { // older formats have no API keys
 		keys, err := p.Client.APIKeys(ctx)
 		if err != nil {

@@ -29,8 +29,11 @@ type Revocations struct {
 
 // NewRevocations returns the state for a users service with that many shards.
 func NewRevocations(shards int) *Revocations {
-	r := &Revocations{began: time.Now(), whole: make([]atomic.Int64, shards),
-		applied: make([]atomic.Pointer[shard.Cursor], shards)}
+	r := &Revocations{
+		began:   time.Now(),
+		whole:   make([]atomic.Int64, shards),
+		applied: make([]atomic.Pointer[shard.Cursor], shards),
+	}
 	r.pending.Store(int64(shards))
 	return r
 }

@@ -70,8 +70,13 @@ func (ks *SigningKeys) take(k control.Keys) error {
 			}
 			return nil
 		}
-		next := &keySet{kid: k.Kid, private: ed25519.NewKeyFromSeed(k.Seed), past: k.Past, mac: k.Mac,
-			restored: k.Restored}
+		next := &keySet{
+			kid:      k.Kid,
+			private:  ed25519.NewKeyFromSeed(k.Seed),
+			past:     k.Past,
+			mac:      k.Mac,
+			restored: k.Restored,
+		}
 		if old != nil {
 			if slices.ContainsFunc(old.past, func(p control.PastKey) bool { return p.Kid == k.Kid }) {
 				return nil // another goroutine has installed newer keys

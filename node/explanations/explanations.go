@@ -33,8 +33,12 @@ var _ domain.ExplanationService = (*Service)(nil)
 
 // New returns a node's explanation service. Reports on overturned decisions run in the given pool.
 func New(m moderation.Client, scans *workers.Pool, requests *workers.Requests) *Service {
-	return &Service{moderation: m, requests: requests, scans: scans,
-		single: workers.NewPool(scans.Clock, workers.Interactive())}
+	return &Service{
+		moderation: m,
+		requests:   requests,
+		scans:      scans,
+		single:     workers.NewPool(scans.Clock, workers.Interactive()),
+	}
 }
 
 // Explain implements domain.ExplanationService.
@@ -79,8 +83,11 @@ func explainWithin(ctx context.Context, r *moderation.Reconstruction,
 		}
 		t.Account() // opening may have compiled a plugin, which must not use up the search's time
 		deadline := t.Time().Add(explainTimeout)
-		e = explain.Explain(explain.Subject{Item: &r.Item, Evaluate: r.Evaluate,
-			Continue: func() bool { return t.Wait(ctx) == nil && t.Time().Before(deadline) }})
+		e = explain.Explain(explain.Subject{
+			Item:     &r.Item,
+			Evaluate: r.Evaluate,
+			Continue: func() bool { return t.Wait(ctx) == nil && t.Time().Before(deadline) },
+		})
 		e.NotReplayed, e.StoredModel = r.NotReplayed, r.Item.ModelAnswer() != nil
 	}
 	e.Decision = d.ID

@@ -124,8 +124,13 @@ func (s *Service) changeBlockList(ctx context.Context, c *domain.BlockImage,
 	if _, err := s.change(ctx, target, plan); domain.KindOf(err) != domain.NotFound {
 		return err
 	}
-	_, created := s.SaveHashList(ctx, domain.SaveHashList{Meta: domain.Meta{At: c.At}, By: c.By, Space: c.Space,
-		Name: name, HashListSettings: domain.HashListSettings{Description: description}})
+	_, created := s.SaveHashList(ctx, domain.SaveHashList{
+		Meta:             domain.Meta{At: c.At},
+		By:               c.By,
+		Space:            c.Space,
+		Name:             name,
+		HashListSettings: domain.HashListSettings{Description: description},
+	})
 	_, err := s.change(ctx, target, plan) // also if another request has just created the list
 	if domain.KindOf(err) == domain.NotFound {
 		return cmp.Or(created, err)

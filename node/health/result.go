@@ -28,8 +28,11 @@ func passed(name, summary string) result {
 }
 
 func unreadable(name string) result {
-	return result{HealthCheck: domain.HealthCheck{Name: name, State: domain.HealthUnknown,
-		Summary: "This cannot be checked at the moment."}}
+	return result{HealthCheck: domain.HealthCheck{
+		Name:    name,
+		State:   domain.HealthUnknown,
+		Summary: "This cannot be checked at the moment.",
+	}}
 }
 
 // fail marks the check as failing.

@@ -69,8 +69,13 @@ func (m *Monitor) checkNotices(ctx context.Context) result {
 	r := passed(domain.CheckNotices, "No legal notice is overdue.")
 	now := m.Now()
 	for _, priority := range []domain.TicketPriority{domain.PriorityUrgent, domain.PriorityNormal, domain.PriorityLow} {
-		filter := domain.TicketFilter{State: domain.TicketOpen, Kind: domain.TicketReport, Priority: priority,
-			Due: m.Queue(), Oldest: true}
+		filter := domain.TicketFilter{
+			State:    domain.TicketOpen,
+			Kind:     domain.TicketReport,
+			Priority: priority,
+			Due:      m.Queue(),
+			Oldest:   true,
+		}
 		page := domain.Page{Limit: 1} // usually not even the first report is overdue
 
 		for pages, more := 0, true; more; pages++ {

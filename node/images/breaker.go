@@ -130,6 +130,10 @@ func (b *breaker) fail(upload domain.ID, err error) {
 
 // storeError keeps the cause, which names hosts and paths, out of the message.
 func storeError(cause error) error {
-	return &domain.Error{Kind: domain.Unavailable, RetryAfter: 10 * time.Second, Err: cause,
-		Msg: "Image storage is unavailable right now. Try again later, or continue without the image."}
+	return &domain.Error{
+		Kind:       domain.Unavailable,
+		RetryAfter: 10 * time.Second,
+		Err:        cause,
+		Msg:        "Image storage is unavailable right now. Try again later, or continue without the image.",
+	}
 }

@@ -7,8 +7,12 @@ import (
 	"ticketing/runtime/store"
 )
 
-var errDiskLow = &domain.Error{Kind: domain.Unavailable, Code: domain.CodeFull, RetryAfter: 10 * time.Minute,
-	Msg: "The server has too little disk space for images. Try again later, or continue without the image."}
+var errDiskLow = &domain.Error{
+	Kind:       domain.Unavailable,
+	Code:       domain.CodeFull,
+	RetryAfter: 10 * time.Minute,
+	Msg:        "The server has too little disk space for images. Try again later, or continue without the image.",
+}
 
 // hasSpaceFor reports whether enough disk space is left after writing that many bytes. A file system that does not
 // report its size has enough.

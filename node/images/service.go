@@ -60,8 +60,13 @@ var _ domain.ImageService = (*Service)(nil)
 
 // New returns the service. It does not contact the bucket, so a node starts while the bucket is down.
 func New(o Options) (s *Service, err error) {
-	s = &Service{Images: o.Records, opts: o, reads: breaker{operation: "read", log: o.Log},
-		writes: breaker{operation: "write", log: o.Log}, deletes: breaker{operation: "delete", log: o.Log}}
+	s = &Service{
+		Images:  o.Records,
+		opts:    o,
+		reads:   breaker{operation: "read", log: o.Log},
+		writes:  breaker{operation: "write", log: o.Log},
+		deletes: breaker{operation: "delete", log: o.Log},
+	}
 	if o.Config.S3Bucket != "" {
 		if s.bucket, err = bucket.New(o.Config, o.Config.S3Bucket, o.Config.S3Prefix); err != nil {
 			return nil, fmt.Errorf("s3.endpoint: %w", err)

@@ -107,8 +107,11 @@ func (v *Service) step(ctx context.Context, id domain.ID,
 	if err != nil || !j.Action.State.Active() {
 		return j.Action, err
 	}
-	job := domain.Job{ID: "bulk-" + id.String(), Name: "Bulk action " + id.String(),
-		Stage: fmt.Sprint(j.Action.State, j.Cursor.Bucket, j.Cursor.Heads.Newest())}
+	job := domain.Job{
+		ID:    "bulk-" + id.String(),
+		Name:  "Bulk action " + id.String(),
+		Stage: fmt.Sprint(j.Action.State, j.Cursor.Bucket, j.Cursor.Heads.Newest()),
+	}
 	return j.Action, run(job, func() error {
 		phase := v.apply
 		done := j.Action.Counts.Changed

@@ -22,9 +22,14 @@ func (v *Service) changeBlockList(ctx context.Context, j *moderation.BulkJob) er
 		change = v.opts.HashLists.UnblockImage
 		by = a.UndoneBy
 	}
-	err := change(ctx, domain.BlockImage{Meta: domain.Meta{At: v.opts.Pool.Now()}, Space: a.Search.Space,
-		By:     domain.Principal{ID: by, Roles: domain.RoleUser | domain.RoleModerator, Space: a.Search.Space},
-		Action: a.ID, Image: a.Search.Image.Image(), Everywhere: a.Search.AllSpaces})
+	err := change(ctx, domain.BlockImage{
+		Meta:       domain.Meta{At: v.opts.Pool.Now()},
+		Space:      a.Search.Space,
+		By:         domain.Principal{ID: by, Roles: domain.RoleUser | domain.RoleModerator, Space: a.Search.Space},
+		Action:     a.ID,
+		Image:      a.Search.Image.Image(),
+		Everywhere: a.Search.AllSpaces,
+	})
 	switch domain.KindOf(err) {
 	case domain.Invalid, domain.TooLarge, domain.Forbidden, domain.NotFound, domain.Conflict:
 		refusal, _ := errors.AsType[*domain.Error](err)

@@ -49,8 +49,11 @@ func (v *Service) Investigate(ctx context.Context,
 	defer release()
 	leave, ok := v.opts.Pool.Admit()
 	if !ok {
-		return result, &domain.Error{Kind: domain.Limited, RetryAfter: time.Second,
-			Msg: "Too many searches are running. Try again in a moment."}
+		return result, &domain.Error{
+			Kind:       domain.Limited,
+			RetryAfter: time.Second,
+			Msg:        "Too many searches are running. Try again in a moment.",
+		}
 	}
 	defer leave()
 	result, err = v.search(ctx, &s)
@@ -167,9 +170,16 @@ type matcher struct {
 
 // newMatcher loads a draft. The caller closes the judge.
 func (v *Service) newMatcher(ctx context.Context, q *domain.Investigation, rule domain.Rule) (*matcher, error) {
-	m := &matcher{search: q, judge: matchAll{}, state: memstate.New(), fillHandle: func(*domain.Item) {},
-		spaces: v.opts.Spaces, deleted: map[string]bool{domain.FirstSpace: false}, comment: v.opts.Comment,
-		borrowed: v.opts.BorrowedQuotes}
+	m := &matcher{
+		search:     q,
+		judge:      matchAll{},
+		state:      memstate.New(),
+		fillHandle: func(*domain.Item) {},
+		spaces:     v.opts.Spaces,
+		deleted:    map[string]bool{domain.FirstSpace: false},
+		comment:    v.opts.Comment,
+		borrowed:   v.opts.BorrowedQuotes,
+	}
 	quotes := v.opts.Format() >= domain.Format9
 	if len(q.When) == 0 { // the scan itself compares words and images
 		m.scan = v.opts.Index.NewScan(moderation.ScanFilter{Search: *q, Quotes: quotes && q.Words != ""})
@@ -183,9 +193,14 @@ func (v *Service) newMatcher(ctx context.Context, q *domain.Investigation, rule 
 		return nil, err
 	}
 	model := []string{conditions.FieldModelVerdict, conditions.FieldModelScore, conditions.FieldModelLabelScore}
-	filter := moderation.ScanFilter{Search: *q, Text: config.Rules[0].When.Prefilter(),
+	filter := moderation.ScanFilter{
+		Search:   *q,
+		Text:     config.Rules[0].When.Prefilter(),
 		Outcomes: replay.ReadsOutcomes(rule.Config) || slices.ContainsFunc(model, config.Uses),
-		Reports:  config.Uses(conditions.FieldReports), Rules: scoredRules(config), Quotes: quotes}
+		Reports:  config.Uses(conditions.FieldReports),
+		Rules:    scoredRules(config),
+		Quotes:   quotes,
+	}
 	m.scan, m.fillHandle = v.opts.Index.NewScan(filter), v.opts.Accounts.HandleFiller(ctx, rule.Config)
 	return m, nil
 }

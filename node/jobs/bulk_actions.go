@@ -13,12 +13,16 @@ type BulkActions interface {
 
 // StartBulkActions starts the job that completes the bulk actions that their requests have not.
 func (r *Runner) StartBulkActions(ctx context.Context, actions BulkActions) {
-	r.startOnLeader(ctx, Job{Name: "bulk action", Every: recallPoll, Step: func(ctx context.Context) (bool, error) {
-		if r.Format() < domain.Format7 {
-			return false, nil
-		}
-		return actions.StepBulkActions(ctx, func(job domain.Job, step func() error) error {
-			return r.Guard.RunJob(ctx, job, func(func(uint64)) error { return step() }, nil)
-		})
-	}})
+	r.startOnLeader(ctx, Job{
+		Name:  "bulk action",
+		Every: recallPoll,
+		Step: func(ctx context.Context) (bool, error) {
+			if r.Format() < domain.Format7 {
+				return false, nil
+			}
+			return actions.StepBulkActions(ctx, func(job domain.Job, step func() error) error {
+				return r.Guard.RunJob(ctx, job, func(func(uint64)) error { return step() }, nil)
+			})
+		},
+	})
 }

@@ -65,8 +65,10 @@ func (r *Runner) eraseExternal(ctx context.Context) (more bool, err error) {
 
 // ErasureJob identifies an erasure to the [Guard].
 func ErasureJob(e domain.Erasure) domain.Job {
-	return domain.Job{ID: fmt.Sprintf("erasure-%016x", domain.Hash64(slices.Concat(e.Author[:], e.Item[:]))),
-		Name: "An erasure of external content in " + cmp.Or(e.Space, "the default space")}
+	return domain.Job{
+		ID:   fmt.Sprintf("erasure-%016x", domain.Hash64(slices.Concat(e.Author[:], e.Item[:]))),
+		Name: "An erasure of external content in " + cmp.Or(e.Space, "the default space"),
+	}
 }
 
 // eraseGuarded runs the erasures that are not stopped. A stopped one stays stored, so its content stays unreadable.

@@ -111,8 +111,11 @@ func (g *Guard) StoppedJobs() (stopped []domain.StoppedJob) {
 	table := g.store().Jobs()
 	for _, id := range slices.Sorted(maps.Keys(table)) {
 		if r := table[id]; r.Stopped {
-			stopped = append(stopped, domain.StoppedJob{Job: r.Job, Cause: cause(&r),
-				StoppedAt: r.UpdatedAt.UTC().Truncate(time.Millisecond)})
+			stopped = append(stopped, domain.StoppedJob{
+				Job:       r.Job,
+				Cause:     cause(&r),
+				StoppedAt: r.UpdatedAt.UTC().Truncate(time.Millisecond),
+			})
 		}
 	}
 	return stopped

@@ -19,11 +19,21 @@ const imageConcurrency = 8
 // startImageJobs starts the cleanup, and the job that moves files from the data directory into the bucket.
 func (r *Runner) startImageJobs(ctx context.Context) {
 	ready := func() bool { return r.Format() >= domain.Format7 }
-	r.start(ctx, Job{Name: "image cleanup", Every: deletionPoll, Wake: r.imagesErased, Retry: eraseRetry, Ready: ready,
-		Step: r.cleanUpImages})
-	r.start(ctx, Job{Name: "image transfer", Retry: eraseRetry, Step: func(ctx context.Context) (bool, error) {
-		return false, r.Images.MoveToBucket(ctx)
-	}})
+	r.start(ctx, Job{
+		Name:  "image cleanup",
+		Every: deletionPoll,
+		Wake:  r.imagesErased,
+		Retry: eraseRetry,
+		Ready: ready,
+		Step:  r.cleanUpImages,
+	})
+	r.start(ctx, Job{
+		Name:  "image transfer",
+		Retry: eraseRetry,
+		Step: func(ctx context.Context) (bool, error) {
+			return false, r.Images.MoveToBucket(ctx)
+		},
+	})
 }
 
 // cleanUpImages handles the due uploads of the moderation shards that this node leads. The queue is stored in those

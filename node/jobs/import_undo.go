@@ -22,9 +22,13 @@ const (
 
 // StartImports previews, runs and undoes imports while this node leads the control service.
 func (r *Runner) StartImports(ctx context.Context) {
-	r.startOnLeader(ctx, Job{Name: "imports", Every: importPoll, Step: func(ctx context.Context) (bool, error) {
-		return r.Gateway.RunImportJob(ctx, r.DataDir)
-	}})
+	r.startOnLeader(ctx, Job{
+		Name:  "imports",
+		Every: importPoll,
+		Step: func(ctx context.Context) (bool, error) {
+			return r.Gateway.RunImportJob(ctx, r.DataDir)
+		},
+	})
 }
 
 // ImportUndoer returns the service that undoes imports.
@@ -116,8 +120,11 @@ func (u importUndoer) planSlot(ctx context.Context, q importlog.Query) (plan dom
 		return plan, err
 	}
 	accounts, err := u.Users.Imported(ctx, q)
-	return domain.ImportUndoPlan{KeptPosts: c.keptPosts, KeptComments: c.keptComments,
-		Remove: domain.ImportCounts{Users: len(accounts), Posts: len(c.posts), Comments: len(c.comments)}}, err
+	return domain.ImportUndoPlan{
+		KeptPosts:    c.keptPosts,
+		KeptComments: c.keptComments,
+		Remove:       domain.ImportCounts{Users: len(accounts), Posts: len(c.posts), Comments: len(c.comments)},
+	}, err
 }
 
 // Remaining implements domain.ImportUndoer.

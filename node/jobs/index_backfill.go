@@ -33,7 +33,9 @@ func (r *Runner) StartIndexBackfill(ctx context.Context, services map[string]int
 	}
 
 	format := 0 // that pending is for
-	r.start(ctx, Job{Name: "index backfill", Every: backfillPoll,
+	r.start(ctx, Job{
+		Name:  "index backfill",
+		Every: backfillPoll,
 		Ready: func() bool {
 			return (len(pending) > 0 || r.Format() > format) && r.LeadsControl() && r.Format() >= domain.Format7
 		},
@@ -55,5 +57,6 @@ func (r *Runner) StartIndexBackfill(ctx context.Context, services map[string]int
 				pause(ctx, backfillRest*time.Since(start))
 			}
 			return len(pending) > 0, err
-		}})
+		},
+	})
 }

@@ -43,8 +43,13 @@ func (r *Runner) StartEmails(ctx context.Context) {
 	for _, service := range []string{posts.Name, comments.Name, tickets.Name} {
 		for i := range r.System.Shards(service) {
 			feed := &emailFeed{r: r, service: service, index: i, started: started}
-			r.start(ctx, Job{Name: "notification emails for " + system.Name(service, i), Every: emailRetry,
-				Retry: emailRetry, Ready: feed.leads, Step: feed.step})
+			r.start(ctx, Job{
+				Name:  "notification emails for " + system.Name(service, i),
+				Every: emailRetry,
+				Retry: emailRetry,
+				Ready: feed.leads,
+				Step:  feed.step,
+			})
 		}
 	}
 }

@@ -15,9 +15,13 @@ const (
 // StartRuleSafeguards starts the jobs that run recalls and detect surges of rejections.
 func (r *Runner) StartRuleSafeguards(ctx context.Context) {
 	r.startOnLeader(ctx, Job{Name: "recall", Every: recallPoll, Step: r.stepRecalls})
-	r.startOnLeader(ctx, Job{Name: "surge detection", Every: surgePoll, Step: func(ctx context.Context) (bool, error) {
-		return false, r.Moderation.CheckSurges(ctx)
-	}})
+	r.startOnLeader(ctx, Job{
+		Name:  "surge detection",
+		Every: surgePoll,
+		Step: func(ctx context.Context) (bool, error) {
+			return false, r.Moderation.CheckSurges(ctx)
+		},
+	})
 }
 
 func (r *Runner) stepRecalls(ctx context.Context) (more bool, err error) {

@@ -115,8 +115,11 @@ func (r *Runner) reevaluationStep(ctx context.Context, durable bool) (err error)
 	}
 	revisions, next, err := r.listHiddenText(ctx, scan.cursor)
 	if err == nil && len(revisions) > 0 {
-		job := domain.Job{ID: "reevaluation-markdown", Name: "The re-evaluation of stored Markdown",
-			Stage: fmt.Sprintf("%x", scan.cursor)}
+		job := domain.Job{
+			ID:    "reevaluation-markdown",
+			Name:  "The re-evaluation of stored Markdown",
+			Stage: fmt.Sprintf("%x", scan.cursor),
+		}
 		err = r.Guard.RunJob(ctx, job, func(func(uint64)) error { return r.reevaluateAll(ctx, revisions) }, nil)
 	}
 	if err == nil {

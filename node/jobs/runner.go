@@ -103,6 +103,11 @@ func (r *Runner) StartCleanup(ctx context.Context) {
 	r.start(ctx, Job{Name: "reason erasure", Retry: 30 * time.Second, Step: r.eraseOldReasons})
 	r.start(ctx, r.commentWithdrawal())
 	r.start(ctx, r.spaceErasure())
-	r.start(ctx, Job{Name: "external content erasure", Every: deletionPoll, Wake: r.erasureBegun, Retry: deletionPoll,
-		Step: r.eraseExternal})
+	r.start(ctx, Job{
+		Name:  "external content erasure",
+		Every: deletionPoll,
+		Wake:  r.erasureBegun,
+		Retry: deletionPoll,
+		Step:  r.eraseExternal,
+	})
 }

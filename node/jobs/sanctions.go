@@ -16,19 +16,23 @@ const suspensionPoll = time.Second
 func (r *Runner) suspensionSync() Job {
 	sanctions := moderation.NewSanctions(r.System, r.Users)
 	adopted := false
-	return Job{Name: "suspension sync", Every: suspensionPoll, Step: func(ctx context.Context) (bool, error) {
-		stale, err := r.ReadModel.StaleBans()
-		for i := range stale {
-			err = errors.Join(err, sanctions.SyncSuspension(ctx, stale[i].ID, r.Now()))
-		}
-		if adopted || err != nil || r.CatchingUp() {
+	return Job{
+		Name:  "suspension sync",
+		Every: suspensionPoll,
+		Step: func(ctx context.Context) (bool, error) {
+			stale, err := r.ReadModel.StaleBans()
+			for i := range stale {
+				err = errors.Join(err, sanctions.SyncSuspension(ctx, stale[i].ID, r.Now()))
+			}
+			if adopted || err != nil || r.CatchingUp() {
+				return false, err
+			}
+			suspended, err := r.ReadModel.SuspendedAccounts(r.Now())
+			for _, user := range suspended {
+				err = errors.Join(err, sanctions.AdoptSuspension(ctx, user, r.Now()))
+			}
+			adopted = err == nil
 			return false, err
-		}
-		suspended, err := r.ReadModel.SuspendedAccounts(r.Now())
-		for _, user := range suspended {
-			err = errors.Join(err, sanctions.AdoptSuspension(ctx, user, r.Now()))
-		}
-		adopted = err == nil
-		return false, err
-	}}
+		},
+	}
 }

@@ -16,7 +16,9 @@ const (
 
 // StartSearchIndex starts the job that keeps this node's index for investigations up to date.
 func (r *Runner) StartSearchIndex(ctx context.Context, step func(context.Context) (more bool, err error)) {
-	r.start(ctx, Job{Name: "search index", Every: searchIndexEvery,
+	r.start(ctx, Job{
+		Name:  "search index",
+		Every: searchIndexEvery,
 		Ready: func() bool { return r.Format() >= domain.Format7 },
 		Step: func(ctx context.Context) (more bool, err error) {
 			start := time.Now()
@@ -25,5 +27,6 @@ func (r *Runner) StartSearchIndex(ctx context.Context, step func(context.Context
 			}
 			pause(ctx, indexRest*time.Since(start))
 			return more, err
-		}})
+		},
+	})
 }

@@ -143,8 +143,11 @@ func (r *Runner) dropFromModels(ctx context.Context, slug string) (found int, er
 		e.Spaces = slices.Delete(slices.Clone(e.Spaces), i, i+1)
 		e.Enabled = e.Enabled && (e.AllSpaces || e.DefaultSpace || len(e.Spaces) > 0)
 		_, err = r.Models.SaveModelEndpoint(ctx,
-			domain.SaveModelEndpoint{By: Operator, IfMatch: e.Version,
-				ModelDraft: domain.ModelDraft{Name: e.Name, Settings: e.ModelSettings}})
+			domain.SaveModelEndpoint{
+				By:         Operator,
+				IfMatch:    e.Version,
+				ModelDraft: domain.ModelDraft{Name: e.Name, Settings: e.ModelSettings},
+			})
 		found++
 	}
 	return found, err

@@ -44,8 +44,15 @@ type history struct {
 
 func (l *Learner) newHistory(ctx context.Context, space string, t *workers.Throttle) *history {
 	upgraded := l.opts.Format() >= domain.Format9
-	return &history{ctx: ctx, moderation: l.opts.Moderation, space: space, revisions: map[domain.ID]*revision{},
-		folded: upgraded, calibrated: upgraded, pause: func() error { return t.Wait(ctx) }}
+	return &history{
+		ctx:        ctx,
+		moderation: l.opts.Moderation,
+		space:      space,
+		revisions:  map[domain.ID]*revision{},
+		folded:     upgraded,
+		calibrated: upgraded,
+		pause:      func() error { return t.Wait(ctx) },
+	}
 }
 
 // add reads cases. If window is not 0, it stops after that many, and marks them as recent.
@@ -77,8 +84,12 @@ func (h *history) addMissing(ids []domain.ID) error {
 }
 
 func (h *history) addReviewed(since time.Time) error {
-	reviews, err := h.moderation.Reviews(h.ctx, moderation.ReviewFilter{Space: &h.space, Since: since, Until: h.until,
-		Limit: domain.MaxLearningLabels}, h.pause)
+	reviews, err := h.moderation.Reviews(h.ctx, moderation.ReviewFilter{
+		Space: &h.space,
+		Since: since,
+		Until: h.until,
+		Limit: domain.MaxLearningLabels,
+	}, h.pause)
 	if err != nil {
 		return err
 	}

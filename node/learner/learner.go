@@ -96,8 +96,14 @@ func (s *subject) count(answer string) (n int) {
 }
 
 func (s *subject) state(active *learning.Model) domain.Learning {
-	out := domain.Learning{Policy: s.Policy, Settings: s.Settings, Latest: s.Latest, Stopped: s.Stopped,
-		Yes: s.count(domain.AnswerYes), No: s.count(domain.AnswerNo)}
+	out := domain.Learning{
+		Policy:   s.Policy,
+		Settings: s.Settings,
+		Latest:   s.Latest,
+		Stopped:  s.Stopped,
+		Yes:      s.count(domain.AnswerYes),
+		No:       s.count(domain.AnswerNo),
+	}
 	if active != nil {
 		out.Stopped = ""
 		out.Active = &domain.ActiveModel{Version: active.Version, TrainedAt: active.TrainedAt, Since: active.Since}

@@ -38,8 +38,11 @@ func (l *Learner) TrainModel(ctx context.Context, c domain.LearningCommand) (r d
 		return err
 	})
 	if domain.KindOf(err) == domain.Limited {
-		return r, &domain.Error{Kind: domain.Limited, RetryAfter: time.Minute,
-			Msg: "Too many training runs are waiting. Try again in a minute."}
+		return r, &domain.Error{
+			Kind:       domain.Limited,
+			RetryAfter: time.Minute,
+			Msg:        "Too many training runs are waiting. Try again in a minute.",
+		}
 	} else if err == nil {
 		err = l.addTexts(ctx, c.Space, exampleLists(&r)...)
 	}
@@ -95,8 +98,11 @@ func (l *Learner) train(h *history, s *subject) (m *learning.Model, r domain.Lea
 		err = l.addBuiltinOutcomes(h, s.builtinRule(), examples)
 	}
 	if err == nil {
-		m, r, err = learning.Train(examples, learning.Options{Share: s.Settings.Share, Pause: h.pause,
-			Embed: l.embeddings.around(l.opts.Embedder(h.ctx, s.Space), h.pause)})
+		m, r, err = learning.Train(examples, learning.Options{
+			Share: s.Settings.Share,
+			Pause: h.pause,
+			Embed: l.embeddings.around(l.opts.Embedder(h.ctx, s.Space), h.pause),
+		})
 	}
 	for id, n := range by {
 		r.Moderators = append(r.Moderators, domain.ModeratorLabels{ID: id, Labels: n})

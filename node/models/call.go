@@ -25,10 +25,19 @@ type call struct {
 }
 
 func clientEndpoint(e *domain.ModelEndpoint, secret string) modelclient.Endpoint {
-	return modelclient.Endpoint{Format: e.Format, URL: e.URL, Model: e.Model, Key: secret, Policy: e.Policy,
-		Categories: e.Categories, Threshold: float64(e.Threshold) / 100, MaxTokens: e.MaxTokens,
-		ReasoningEffort: e.ReasoningEffort, MaxTextBytes: e.MaxTextBytes,
-		Timeout: time.Duration(e.TimeoutSeconds) * time.Second}
+	return modelclient.Endpoint{
+		Format:          e.Format,
+		URL:             e.URL,
+		Model:           e.Model,
+		Key:             secret,
+		Policy:          e.Policy,
+		Categories:      e.Categories,
+		Threshold:       float64(e.Threshold) / 100,
+		MaxTokens:       e.MaxTokens,
+		ReasoningEffort: e.ReasoningEffort,
+		MaxTextBytes:    e.MaxTextBytes,
+		Timeout:         time.Duration(e.TimeoutSeconds) * time.Second,
+	}
 }
 
 // send asks about one item. Until [Service.probe] says otherwise, a failure is the endpoint's.
@@ -38,9 +47,18 @@ func (s *Service) send(ctx context.Context, e *domain.ModelEndpoint, secret stri
 	if err != nil {
 		return call{answer: failureOf(e.Name, err), billable: got.Billable, endpointErr: err}
 	}
-	a := domain.ModelAnswer{Endpoint: e.Name, Model: got.Model, Policy: e.PolicyDigest(), Verdict: domain.ModelUnknown,
-		Score: scaled(got.Score), Rationale: got.Rationale, Millis: uint32(time.Since(began).Milliseconds()),
-		Refused: got.Refused, CheckedImages: uint8(max(got.CheckedImages-in.animated, 0)), Embedding: got.Embedding}
+	a := domain.ModelAnswer{
+		Endpoint:      e.Name,
+		Model:         got.Model,
+		Policy:        e.PolicyDigest(),
+		Verdict:       domain.ModelUnknown,
+		Score:         scaled(got.Score),
+		Rationale:     got.Rationale,
+		Millis:        uint32(time.Since(began).Milliseconds()),
+		Refused:       got.Refused,
+		CheckedImages: uint8(max(got.CheckedImages-in.animated, 0)),
+		Embedding:     got.Embedding,
+	}
 	switch got.Outcome {
 	case modelclient.Violation:
 		a.Verdict = domain.ModelViolation
@@ -63,9 +81,14 @@ func (s *Service) probe(ctx context.Context, e *domain.ModelEndpoint, secret str
 	c.textErr = c.endpointErr
 	c.endpointErr = nil
 	if failed := details(c.textErr); failed.Rejected() {
-		c.answer = domain.ModelAnswer{Endpoint: e.Name, Model: e.Model, Policy: e.PolicyDigest(),
-			Verdict: domain.ModelUnknown, Refused: true,
-			Rationale: fmt.Sprintf("The provider refused this text with status %d, but accepts others.", failed.Status)}
+		c.answer = domain.ModelAnswer{
+			Endpoint:  e.Name,
+			Model:     e.Model,
+			Policy:    e.PolicyDigest(),
+			Verdict:   domain.ModelUnknown,
+			Refused:   true,
+			Rationale: fmt.Sprintf("The provider refused this text with status %d, but accepts others.", failed.Status),
+		}
 	}
 }
 

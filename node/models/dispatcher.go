@@ -78,8 +78,13 @@ type term struct {
 
 func (d *Dispatcher) lead(ctx context.Context) {
 	ctx, cancel := context.WithCancel(ctx)
-	t := &term{Dispatcher: d, ctx: ctx, shards: d.Service.Moderation, lanes: map[string]*lane{},
-		active: map[domain.ID]bool{}}
+	t := &term{
+		Dispatcher: d,
+		ctx:        ctx,
+		shards:     d.Service.Moderation,
+		lanes:      map[string]*lane{},
+		active:     map[domain.ID]bool{},
+	}
 	for ctx.Err() == nil && d.Leads() {
 		if t.round() {
 			pause(ctx, busyPoll)
@@ -118,8 +123,11 @@ func (t *term) round() (busy bool) {
 		}
 		for name, q := range poll.Queues {
 			sum := queues[name]
-			queues[name] = moderation.ModelQueue{Oldest: append(sum.Oldest, q.Oldest...),
-				Length: sum.Length + q.Length, Overflow: sum.Overflow + q.Overflow}
+			queues[name] = moderation.ModelQueue{
+				Oldest:   append(sum.Oldest, q.Oldest...),
+				Length:   sum.Length + q.Length,
+				Overflow: sum.Overflow + q.Overflow,
+			}
 		}
 	}
 	for name, usage := range t.schedule(&config, queues) {

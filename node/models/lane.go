@@ -172,8 +172,12 @@ func (t *term) ask(l *lane, e *moderation.StoredModelEndpoint, r *moderation.Mod
 	in.RuleScore = float64(r.LimitedScore) / domain.FullScore
 	secret, err := openSecret(t.Service.ClusterSecret(), e.Name, e.SealedSecret)
 	if err != nil {
-		return call{reserved: true, endpointErr: err, answer: failure(e.Name, domain.ModelFailedError,
-			"The stored API key cannot be decrypted. Enter the key again.")}
+		return call{
+			reserved:    true,
+			endpointErr: err,
+			answer: failure(e.Name, domain.ModelFailedError,
+				"The stored API key cannot be decrypted. Enter the key again."),
+		}
 	}
 	in.AllowSwearing = r.AllowSwearing
 	reported := item.Signals != nil && item.Signals.Reports > 0

@@ -29,8 +29,11 @@ func (t *term) registerLocal(ctx context.Context, config *moderation.ModelConfig
 	for n := 2; config.Endpoint(name) != nil; n++ {
 		name = localName + "-" + strconv.Itoa(n)
 	}
-	_, err := t.Service.SaveModelEndpoint(ctx, domain.SaveModelEndpoint{By: t.Operator, New: true,
-		ModelDraft: domain.ModelDraft{Name: name, Settings: domain.DefaultLocalModelSettings()}})
+	_, err := t.Service.SaveModelEndpoint(ctx, domain.SaveModelEndpoint{
+		By:         t.Operator,
+		New:        true,
+		ModelDraft: domain.ModelDraft{Name: name, Settings: domain.DefaultLocalModelSettings()},
+	})
 	t.warn("registering the local model", err)
 	if err == nil {
 		t.Log.Info("registered the local model", "endpoint", name)
@@ -165,8 +168,11 @@ func (s *Service) ScoreLocally(ctx context.Context, settings *domain.ModelSettin
 	ctx, cancel := withReserve(ctx, settings.TimeoutSeconds)
 	defer cancel()
 	for _, text := range texts {
-		r, err := s.Client.Local.Score(ctx, localmodel.Request{Text: text, Locale: language,
-			Exact: true}) // callers have their own thresholds
+		r, err := s.Client.Local.Score(ctx, localmodel.Request{
+			Text:   text,
+			Locale: language,
+			Exact:  true,
+		}) // callers have their own thresholds
 		if err != nil {
 			return nil, failureOf("", err).Failure
 		}

@@ -44,9 +44,20 @@ var _ domain.BacktestService = (*Backtests)(nil)
 
 // NewBacktests returns the backtest runner of a node. A run calls pause to stay within its share of the CPU.
 func NewBacktests(c *Controller, h *host.Host, node string, pause func(context.Context, time.Duration)) *Backtests {
-	return &Backtests{control: c.control, moderation: c.moderation, host: h, rules: c, policy: c.policy,
-		leads: c.leads, format: c.format, log: c.log, now: c.now, pause: pause, name: node + " " + rand.Text(),
-		asked: make(chan struct{}, 1)}
+	return &Backtests{
+		control:    c.control,
+		moderation: c.moderation,
+		host:       h,
+		rules:      c,
+		policy:     c.policy,
+		leads:      c.leads,
+		format:     c.format,
+		log:        c.log,
+		now:        c.now,
+		pause:      pause,
+		name:       node + " " + rand.Text(),
+		asked:      make(chan struct{}, 1),
+	}
 }
 
 // StartBacktest implements domain.BacktestService. The configuration defaults to the rule's current one, or else to
@@ -251,7 +262,14 @@ func message(err error) string {
 }
 
 func (b *Backtests) fail(ctx context.Context, t *domain.Backtest, why string) error {
-	_, err := b.control.SaveBacktest(ctx, control.BacktestSave{Backtest: t.ID, Runner: b.name, State: domain.BacktestFailed, Done: t.Done, Total: t.Total,
-		Report: t.Report, Why: why})
+	_, err := b.control.SaveBacktest(ctx, control.BacktestSave{
+		Backtest: t.ID,
+		Runner:   b.name,
+		State:    domain.BacktestFailed,
+		Done:     t.Done,
+		Total:    t.Total,
+		Report:   t.Report,
+		Why:      why,
+	})
 	return err
 }

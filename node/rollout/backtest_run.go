@@ -33,8 +33,15 @@ type backtestRun struct {
 // resume prepares a run that continues from the backtest's last checkpoint.
 func (b *Backtests) resume(ctx context.Context, t *domain.Backtest, judge domain.Judge) (*backtestRun, error) {
 	now := b.now()
-	r := &backtestRun{Backtests: b, t: t, pace: workers.Pace{Share: t.CPU}, since: now, saved: now, reported: now,
-		fillHandle: b.rules.accounts.HandleFiller(ctx, t.Config)}
+	r := &backtestRun{
+		Backtests:  b,
+		t:          t,
+		pace:       workers.Pace{Share: t.CPU},
+		since:      now,
+		saved:      now,
+		reported:   now,
+		fillHandle: b.rules.accounts.HandleFiller(ctx, t.Config),
+	}
 	var ok bool
 	if r.slot, t.Done, ok = parseProgress(t.Progress); !ok {
 		t.Report = nil // there is no checkpoint, or it has an unknown encoding
@@ -101,8 +108,14 @@ func (r *backtestRun) all(ctx context.Context) error {
 
 // oneSlot evaluates the current slot, page by page.
 func (r *backtestRun) oneSlot(ctx context.Context) error {
-	q := moderation.Query{Slot: r.slot, From: r.t.From, To: r.t.To, Kinds: r.t.Kinds,
-		Rule: domain.SpaceRuleName(r.t.Space, r.t.Rule), Outcomes: r.t.Rule == domain.ConditionsRule}
+	q := moderation.Query{
+		Slot:     r.slot,
+		From:     r.t.From,
+		To:       r.t.To,
+		Kinds:    r.t.Kinds,
+		Rule:     domain.SpaceRuleName(r.t.Space, r.t.Rule),
+		Outcomes: r.t.Rule == domain.ConditionsRule,
+	}
 	for {
 		page, err := r.moderation.Evidence(ctx, q)
 		if err != nil {
@@ -138,8 +151,14 @@ func inSpace(page moderation.Page, space string) moderation.Page {
 
 func (r *backtestRun) judge(c *moderation.Case) {
 	r.fillHandle(&c.Evidence.Item)
-	one := backtest.Case{Item: &c.Evidence.Item, Was: c.Was.Status, Rules: c.Was.Rules, Status: c.Status,
-		Human: c.Human, Label: r.truth.Of(c.Evidence.Item.ID)}
+	one := backtest.Case{
+		Item:   &c.Evidence.Item,
+		Was:    c.Was.Status,
+		Rules:  c.Was.Rules,
+		Status: c.Status,
+		Human:  c.Human,
+		Label:  r.truth.Of(c.Evidence.Item.ID),
+	}
 	if r.format() >= domain.Format6 {
 		one.Excerpt = moderation.ExcerptRef(c.Was.ID)
 	}

@@ -37,7 +37,17 @@ func (r *backtestRun) suggested(ctx context.Context) error {
 			if s.Bad() {
 				label = backtest.Bad
 			}
-			r.run.Judge(&backtest.Case{Item: &domain.Item{Kind: domain.KindComment, ID: s.ID, Rev: 1, Text: s.Text, Locale: s.Language, At: s.At}, Label: label})
+			r.run.Judge(&backtest.Case{
+				Item: &domain.Item{
+					Kind:   domain.KindComment,
+					ID:     s.ID,
+					Rev:    1,
+					Text:   s.Text,
+					Locale: s.Language,
+					At:     s.At,
+				},
+				Label: label,
+			})
 			r.t.Done++
 			if err := r.throttle(ctx); err != nil {
 				return err

@@ -109,8 +109,21 @@ func (m *Controller) uploadBuiltin(ctx context.Context, b rules.Rule,
 
 // renew switches a rule to a built-in version.
 func (m *Controller) renew(ctx context.Context, r *domain.Rule, b rules.Rule, v domain.PluginVersion) error {
-	c := domain.SetRule{By: System, Name: r.Name, Active: v.Digest, Config: r.Config, OnFailure: r.OnFailure, Scope: r.Scope, IfMatch: r.Changed,
-		Shadow: r.Shadow, Canary: r.Canary, Limits: r.Limits, Signed: r.Signed, Older: true, Why: "updated with the server's release"}
+	c := domain.SetRule{
+		By:        System,
+		Name:      r.Name,
+		Active:    v.Digest,
+		Config:    r.Config,
+		OnFailure: r.OnFailure,
+		Scope:     r.Scope,
+		IfMatch:   r.Changed,
+		Shadow:    r.Shadow,
+		Canary:    r.Canary,
+		Limits:    r.Limits,
+		Signed:    r.Signed,
+		Older:     true,
+		Why:       "updated with the server's release",
+	}
 	if b.CameWith(r.Config) {
 		c.Config = b.Config
 	} else if b.Calibrated && !bytes.Equal(r.Config, b.Config) {

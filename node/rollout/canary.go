@@ -184,12 +184,28 @@ func costRatio(canary, active *domain.VersionStats) float64 {
 // confirmation, so none is needed here.
 func (m *Controller) endCanary(ctx context.Context, r *domain.Rule, v canaryVerdict, why string) error {
 	if v == canaryGivenUp {
-		trip := domain.RuleTrip{Rule: r.Name, Digest: r.Canary.Digest, Role: string(domain.VersionCanary), Cause: why,
-			Config: domain.DigestOf(r.Canary.Config)}
+		trip := domain.RuleTrip{
+			Rule:   r.Name,
+			Digest: r.Canary.Digest,
+			Role:   string(domain.VersionCanary),
+			Cause:  why,
+			Config: domain.DigestOf(r.Canary.Config),
+		}
 		return m.Quarantine(ctx, control.Quarantine{Meta: domain.Meta{At: m.now().UTC().Truncate(time.Millisecond)}, Trip: trip})
 	}
-	c := domain.SetRule{By: System, Name: r.Name, Active: r.Active, Config: r.Config, OnFailure: r.OnFailure, Scope: r.Scope, IfMatch: r.Changed,
-		Shadow: r.Shadow, Limits: r.Limits, Signed: r.Signed, Why: "canary rolled back: " + why}
+	c := domain.SetRule{
+		By:        System,
+		Name:      r.Name,
+		Active:    r.Active,
+		Config:    r.Config,
+		OnFailure: r.OnFailure,
+		Scope:     r.Scope,
+		IfMatch:   r.Changed,
+		Shadow:    r.Shadow,
+		Limits:    r.Limits,
+		Signed:    r.Signed,
+		Why:       "canary rolled back: " + why,
+	}
 	if v == canaryPromoted {
 		c.Active = r.Canary.Digest
 		c.Config = r.Canary.Config

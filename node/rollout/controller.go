@@ -87,10 +87,25 @@ type Options struct {
 
 // New returns a controller. Its background work starts with [Controller.Run] and [Controller.RunQuarantine].
 func New(o Options) *Controller {
-	return &Controller{control: o.Control, moderation: o.Moderation, engine: o.Engine, console: o.Console,
-		policy: o.Policy, moduleSize: o.ModuleSize, shards: o.Shards, log: o.Log, now: o.Now, leads: o.Leads,
-		format: o.Format, others: o.PrepareOthers, usage: o.Usage, logs: o.Logs, accounts: o.Accounts, jobs: o.Jobs,
-		registry: o.Control}
+	return &Controller{
+		control:    o.Control,
+		moderation: o.Moderation,
+		engine:     o.Engine,
+		console:    o.Console,
+		policy:     o.Policy,
+		moduleSize: o.ModuleSize,
+		shards:     o.Shards,
+		log:        o.Log,
+		now:        o.Now,
+		leads:      o.Leads,
+		format:     o.Format,
+		others:     o.PrepareOthers,
+		usage:      o.Usage,
+		logs:       o.Logs,
+		accounts:   o.Accounts,
+		jobs:       o.Jobs,
+		registry:   o.Control,
+	}
 }
 
 // System is the principal of changes that the server makes on its own.

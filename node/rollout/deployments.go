@@ -64,8 +64,11 @@ func (s *Deployments) DryRun(ctx context.Context, by domain.Principal, space str
 		turn = &s.serverTurn
 	}
 	if !turn.TryLock() {
-		return result, &domain.Error{Kind: domain.Limited, RetryAfter: impactTimeout / 5,
-			Msg: "Another dry run is in progress. Try again in a moment."}
+		return result, &domain.Error{
+			Kind:       domain.Limited,
+			RetryAfter: impactTimeout / 5,
+			Msg:        "Another dry run is in progress. Try again in a moment.",
+		}
 	}
 	defer turn.Unlock()
 

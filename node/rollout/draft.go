@@ -30,10 +30,26 @@ func newDraft(s Spaces, h *host.Host, by domain.Principal, space string) *draft 
 	m := s.rules
 	registry := &draftRegistry{registry: m.registry, blobs: map[domain.Digest][]byte{}}
 	sandbox := h.SandboxFor(registry)
-	rules := &Controller{control: m.control, registry: registry, moderation: m.moderation, engine: sandbox,
-		console: sandbox, policy: m.policy, moduleSize: m.moduleSize, format: m.format, now: m.now, accounts: m.accounts}
-	return &draft{rules: rules, spaces: Spaces{s.Directory, rules}, sandbox: sandbox, registry: registry, by: by,
-		space: space}
+	rules := &Controller{
+		control:    m.control,
+		registry:   registry,
+		moderation: m.moderation,
+		engine:     sandbox,
+		console:    sandbox,
+		policy:     m.policy,
+		moduleSize: m.moduleSize,
+		format:     m.format,
+		now:        m.now,
+		accounts:   m.accounts,
+	}
+	return &draft{
+		rules:    rules,
+		spaces:   Spaces{s.Directory, rules},
+		sandbox:  sandbox,
+		registry: registry,
+		by:       by,
+		space:    space,
+	}
 }
 
 func (d *draft) ruleSet(ctx context.Context, space string) (domain.RuleSet, error) {
@@ -99,8 +115,14 @@ func (d *draft) changeList(ctx context.Context, l *domain.DraftList) error {
 		return domain.Errorf(domain.Invalid, "The kind of a list cannot be changed. Give the new list another name.")
 	}
 
-	c := domain.SaveNamedList{By: d.by, Space: d.space, Name: l.Name, Kind: l.Kind, Description: l.Description,
-		Text: []byte(l.Text)}
+	c := domain.SaveNamedList{
+		By:          d.by,
+		Space:       d.space,
+		Name:        l.Name,
+		Kind:        l.Kind,
+		Description: l.Description,
+		Text:        []byte(l.Text),
+	}
 	if err := c.Validate(); err != nil {
 		return err
 	}
@@ -137,8 +159,17 @@ func (d *draft) changeRule(ctx context.Context, r *domain.DraftRule) (err error)
 		}
 	}
 
-	c := domain.SetRule{By: d.by, Name: r.Name, Active: r.Active, OnFailure: r.OnFailure, Scope: r.Scope,
-		Limits: r.Limits, Signed: r.Signed, IfMatch: domain.AnyMatch, Older: true}
+	c := domain.SetRule{
+		By:        d.by,
+		Name:      r.Name,
+		Active:    r.Active,
+		OnFailure: r.OnFailure,
+		Scope:     r.Scope,
+		Limits:    r.Limits,
+		Signed:    r.Signed,
+		IfMatch:   domain.AnyMatch,
+		Older:     true,
+	}
 	if !r.Active.IsZero() {
 		c.Shadow = ruleOf(&d.after, r.Name).Shadow
 	}

@@ -67,8 +67,16 @@ func (e Editor) DraftConditions(ctx context.Context, space string, config []byte
 		return r, domain.Wrap(op, err)
 	}
 
-	draft := domain.Rule{Name: r.Name, Active: v.Digest, Version: v.Version, Trusted: v.Builtin, Scope: r.Scope,
-		OnFailure: r.OnFailure, Limits: cmp.Or(r.Limits, rules.LimitsOf(v.Digest)), Changed: r.Changed}
+	draft := domain.Rule{
+		Name:      r.Name,
+		Active:    v.Digest,
+		Version:   v.Version,
+		Trusted:   v.Builtin,
+		Scope:     r.Scope,
+		OnFailure: r.OnFailure,
+		Limits:    cmp.Or(r.Limits, rules.LimitsOf(v.Digest)),
+		Changed:   r.Changed,
+	}
 	if config, err = e.withBodyDefaults(ctx, space, &r, config); err != nil {
 		return r, domain.Wrap(op, err)
 	}

@@ -23,8 +23,12 @@ func (m *Controller) runInlineTests(ctx context.Context, before, next *domain.Ru
 			if slices.ContainsFunc(known, same) || !hasInlineTests(c.Config) {
 				continue
 			}
-			j, err := m.console.Consult(ctx, domain.Rule{Name: r.Name, Active: c.Digest, Config: c.Config,
-				Limits: r.Limits})
+			j, err := m.console.Consult(ctx, domain.Rule{
+				Name:   r.Name,
+				Active: c.Digest,
+				Config: c.Config,
+				Limits: r.Limits,
+			})
 			if err != nil {
 				return err
 			}

@@ -64,11 +64,19 @@ func (p *Previews) run(ctx context.Context, r *domain.PreviewRequest,
 		return none, err
 	}
 	defer judge.Close()
-	run := previewRun{Throttle: t, console: p.rules.console, preview: backtest.NewPreview(judge),
+	run := previewRun{
+		Throttle:   t,
+		console:    p.rules.console,
+		preview:    backtest.NewPreview(judge),
 		evidence:   p.rules.moderation,
-		fillHandle: p.rules.accounts.HandleFiller(ctx, r.Config), authors: recentNames{seen: map[string]bool{}},
-		filter: moderation.RecentFilter{Space: r.Space, Rule: conditions.Plugin,
-			Outcomes: replay.ReadsOutcomes(r.Config)}}
+		fillHandle: p.rules.accounts.HandleFiller(ctx, r.Config),
+		authors:    recentNames{seen: map[string]bool{}},
+		filter: moderation.RecentFilter{
+			Space:    r.Space,
+			Rule:     conditions.Plugin,
+			Outcomes: replay.ReadsOutcomes(r.Config),
+		},
+	}
 	run.preview.CountUnrecorded = decodeConditions(rule.Name, rule.Config).NeedsFormat9Evidence()
 	tests, err := run.tests(ctx, r.Tests)
 	if err == nil && !r.TestsOnly {

@@ -77,8 +77,14 @@ func (p *rulePair) add(ctx context.Context, d *draft, owner string, space *domai
 // does not seem to release all content. One that lacks a required signature does not run.
 func (p *rulePair) open(ctx context.Context, d *draft, owner string, r domain.Rule,
 	versions []domain.PluginVersion) (*pairedRule, error) {
-	alone := domain.Rule{Name: domain.SpaceRuleName(owner, r.Name), Active: r.Active, Config: r.Config,
-		OnFailure: r.OnFailure, Scope: r.Scope, Limits: r.Limits}
+	alone := domain.Rule{
+		Name:      domain.SpaceRuleName(owner, r.Name),
+		Active:    r.Active,
+		Config:    r.Config,
+		OnFailure: r.OnFailure,
+		Scope:     r.Scope,
+		Limits:    r.Limits,
+	}
 	trusted := slices.ContainsFunc(versions, func(v domain.PluginVersion) bool {
 		return v.Name == r.Name && v.Digest == r.Active && d.rules.policy.Trusts(&r, &v)
 	})

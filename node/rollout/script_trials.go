@@ -14,8 +14,11 @@ const (
 	trialQueue = 8 // trials that may run or wait
 )
 
-var errTooManyTrials = &domain.Error{Kind: domain.Limited, RetryAfter: time.Second,
-	Msg: "Too many unsaved scripts are running. Try again in a moment."}
+var errTooManyTrials = &domain.Error{
+	Kind:       domain.Limited,
+	RetryAfter: time.Second,
+	Msg:        "Too many unsaved scripts are running. Try again in a moment.",
+}
 
 // trialLimiter keeps unsaved scripts from taking the CPU that moderation needs.
 type trialLimiter struct {
@@ -91,7 +94,12 @@ func (s *Scripts) Test(ctx context.Context, module []byte) (results []domain.Scr
 	err := s.inSandbox(ctx, module, func(sandbox *host.Host) error {
 		trials, err := sandbox.Golden(ctx, domain.DigestOf(module))
 		for _, t := range trials {
-			results = append(results, domain.ScriptResult{Test: t.Case, Fault: t.Fault, Outcome: t.Outcome, Logs: t.Log})
+			results = append(results, domain.ScriptResult{
+				Test:    t.Case,
+				Fault:   t.Fault,
+				Outcome: t.Outcome,
+				Logs:    t.Log,
+			})
 		}
 		return err
 	})

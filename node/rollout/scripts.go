@@ -45,9 +45,12 @@ func (s *Scripts) Templates() ([]domain.ScriptTemplate, error) {
 	if err != nil {
 		return nil, domain.Wrap(op, err)
 	}
-	projects = slices.Insert(projects, 0, domain.ScriptProject{Script: string(files[javascript.ScriptFile]),
-		Manifest: string(files[abi.ManifestFile]), Tests: string(files[abi.GoldenFile]),
-		Config: string(files[abi.ConfigFile])})
+	projects = slices.Insert(projects, 0, domain.ScriptProject{
+		Script:   string(files[javascript.ScriptFile]),
+		Manifest: string(files[abi.ManifestFile]),
+		Tests:    string(files[abi.GoldenFile]),
+		Config:   string(files[abi.ConfigFile]),
+	})
 	templates := make([]domain.ScriptTemplate, len(projects))
 	for i, p := range projects {
 		var m domain.Manifest

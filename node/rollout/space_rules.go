@@ -94,8 +94,14 @@ func (s spaceRules) starts(ctx context.Context, before, set *domain.RuleSet, nam
 			shadows = append(shadows, domain.Rule{Config: r.Shadow.Config})
 		}
 		if r.Name == name {
-			trial.Rules = []domain.Rule{{Name: domain.SpaceRuleName(s.slug, name), Active: r.Active, Version: r.Version,
-				Config: r.Config, Shadow: r.Shadow, Limits: spaceLimits(&r)}}
+			trial.Rules = []domain.Rule{{
+				Name:    domain.SpaceRuleName(s.slug, name),
+				Active:  r.Active,
+				Version: r.Version,
+				Config:  r.Config,
+				Shadow:  r.Shadow,
+				Limits:  spaceLimits(&r),
+			}}
 		}
 	}
 
@@ -181,8 +187,16 @@ func (s spaceRules) Try(ctx context.Context, rule domain.Rule, item *domain.Item
 func (s spaceRules) History(ctx context.Context, name string, limit int) (all []domain.VersionChange, err error) {
 	revisions, err := NewEditor(s.spaces).Revisions(ctx, s.slug, name)
 	for i, r := range revisions {
-		c := domain.VersionChange{Name: name, Version: r.Version, Digest: r.Digest, To: domain.VersionActive, By: r.By,
-			Why: r.Why, Generation: r.Generation, At: r.At}
+		c := domain.VersionChange{
+			Name:       name,
+			Version:    r.Version,
+			Digest:     r.Digest,
+			To:         domain.VersionActive,
+			By:         r.By,
+			Why:        r.Why,
+			Generation: r.Generation,
+			At:         r.At,
+		}
 		var before domain.RuleRevision
 		if i+1 < len(revisions) {
 			before = revisions[i+1]

@@ -91,7 +91,9 @@ func (m *Controller) checkSize(module []byte) error {
 func (m *Controller) advance(ctx context.Context, v domain.PluginVersion) (domain.PluginVersion, error) {
 	for {
 		do := map[domain.VersionState]func(context.Context, *control.Step) error{
-			domain.VersionUploaded: m.admit, domain.VersionAdmitted: m.compile, domain.VersionCompiled: m.probe,
+			domain.VersionUploaded: m.admit,
+			domain.VersionAdmitted: m.compile,
+			domain.VersionCompiled: m.probe,
 		}[v.State]
 		if do == nil || m.waits(&v) {
 			return v, nil
@@ -174,8 +176,11 @@ func (m *Controller) ResumeUploads(ctx context.Context, all bool) error {
 }
 
 func uploadJob(v *domain.PluginVersion) domain.Job {
-	return domain.Job{ID: fmt.Sprintf("plugin-%s-%x", v.Name, v.Digest[:6]), Stage: fmt.Sprint(v.State),
-		Name: fmt.Sprintf("The upload of plugin %s (%x)", v.Name, v.Digest[:6])}
+	return domain.Job{
+		ID:    fmt.Sprintf("plugin-%s-%x", v.Name, v.Digest[:6]),
+		Stage: fmt.Sprint(v.State),
+		Name:  fmt.Sprintf("The upload of plugin %s (%x)", v.Name, v.Digest[:6]),
+	}
 }
 
 func (m *Controller) resumeUpload(ctx context.Context, v domain.PluginVersion) error {

@@ -88,8 +88,13 @@ func (r *currentRules) add(rule domain.Rule, owner string, versions []domain.Plu
 	if rule.Active.IsZero() || (owner != r.space && slices.Contains(r.without[r.space], rule.Name)) {
 		return
 	}
-	c := &currentRule{Rule: rule, id: domain.SpaceRuleName(owner, rule.Name), own: owner == r.space,
-		config: domain.DigestOf(rule.Config), named: map[string]*ruleEffect{}}
+	c := &currentRule{
+		Rule:   rule,
+		id:     domain.SpaceRuleName(owner, rule.Name),
+		own:    owner == r.space,
+		config: domain.DigestOf(rule.Config),
+		named:  map[string]*ruleEffect{},
+	}
 	for i := range versions {
 		if v := &versions[i]; v.Digest == rule.Active {
 			c.stateful = slices.Contains(v.Manifest.Capabilities, "counters") ||
@@ -318,8 +323,12 @@ func (r *currentRules) ineffective() (all []api.IneffectiveRule) {
 		}
 		for name, e := range effects {
 			if rule.own && e.evaluated >= minEvaluated && e.changed == 0 {
-				all = append(all, api.IneffectiveRule{Rule: rule.Name, Name: name, Evaluated: e.evaluated,
-					Matched: e.matched})
+				all = append(all, api.IneffectiveRule{
+					Rule:      rule.Name,
+					Name:      name,
+					Evaluated: e.evaluated,
+					Matched:   e.matched,
+				})
 			}
 		}
 	}

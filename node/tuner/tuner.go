@@ -79,8 +79,11 @@ func (t *Tuner) schedule(ctx context.Context, space string, q api.TuningQuery) (
 		return err
 	})
 	if domain.KindOf(err) == domain.Limited {
-		err = &domain.Error{Kind: domain.Limited, RetryAfter: tuningTimeout,
-			Msg: "Too many tuning runs are waiting. Try again in a minute."}
+		err = &domain.Error{
+			Kind:       domain.Limited,
+			RetryAfter: tuningTimeout,
+			Msg:        "Too many tuning runs are waiting. Try again in a minute.",
+		}
 	}
 	return result, err
 }

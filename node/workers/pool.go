@@ -51,8 +51,11 @@ func NewPool(clock Clock, l Limits) *Pool {
 func (p *Pool) Run(ctx context.Context, job func(*Throttle) error) error {
 	release, ok := p.Admit()
 	if !ok {
-		return &domain.Error{Kind: domain.Limited, RetryAfter: time.Second,
-			Msg: "Too many previews are running. Try again in a moment."}
+		return &domain.Error{
+			Kind:       domain.Limited,
+			RetryAfter: time.Second,
+			Msg:        "Too many previews are running. Try again in a moment.",
+		}
 	}
 	defer release()
 	return p.Borrow(ctx, job)

@@ -76,11 +76,24 @@ func (c Capabilities) Words() []string {
 
 // importNeeds maps the functions of [Module] to the capabilities that they require. Other functions require none.
 var importNeeds = map[string]Capabilities{
-	ImportMatch: CanMatch, ImportMatchAll: CanMatch, ImportRegex: CanRegex, ImportNorm: CanNorm, ImportHash: CanHash,
-	ImportListHas: CanList, ImportCounterAdd: CanCount, ImportKVGet: CanKeep, ImportKVPut: CanKeep,
-	ImportRandom: CanRandom, ImportNow: CanTellTime, ImportLog: CanLog,
-	ImportOutcome: CanReadOutcomes, ImportExplain: CanExplain, ImportReview: CanExplain, ImportExempt: CanExempt,
-	ImportCondition: CanUseConditions, ImportRuleText: CanUseConditions,
+	ImportMatch:      CanMatch,
+	ImportMatchAll:   CanMatch,
+	ImportRegex:      CanRegex,
+	ImportNorm:       CanNorm,
+	ImportHash:       CanHash,
+	ImportListHas:    CanList,
+	ImportCounterAdd: CanCount,
+	ImportKVGet:      CanKeep,
+	ImportKVPut:      CanKeep,
+	ImportRandom:     CanRandom,
+	ImportNow:        CanTellTime,
+	ImportLog:        CanLog,
+	ImportOutcome:    CanReadOutcomes,
+	ImportExplain:    CanExplain,
+	ImportReview:     CanExplain,
+	ImportExempt:     CanExempt,
+	ImportCondition:  CanUseConditions,
+	ImportRuleText:   CanUseConditions,
 }
 
 // Needs returns the capabilities that an import requires, or 0 if it requires none.

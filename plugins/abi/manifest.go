@@ -23,8 +23,17 @@ func ParseManifest(section []byte) (domain.Manifest, []domain.GoldenCase, error)
 	var cases []domain.GoldenCase
 	for i := range tests {
 		t := &tests[i].Item
-		item := domain.GoldenItem{Title: t.Title, Text: t.Text, Author: t.Author.Name, AuthorAge: t.AuthorAge,
-			Rev: t.Rev, Counts: t.Counts, Moderator: t.Moderator, Operator: t.Operator, Repeat: t.Repeat}
+		item := domain.GoldenItem{
+			Title:     t.Title,
+			Text:      t.Text,
+			Author:    t.Author.Name,
+			AuthorAge: t.AuthorAge,
+			Rev:       t.Rev,
+			Counts:    t.Counts,
+			Moderator: t.Moderator,
+			Operator:  t.Operator,
+			Repeat:    t.Repeat,
+		}
 		item.Locale, _ = locale.Parse(t.Locale)     // checkGolden has parsed it
 		_ = item.Kind.UnmarshalText([]byte(t.Kind)) // an empty kind stays zero
 		if t.Images != nil {

@@ -52,7 +52,13 @@ func (b *bench) judge(ctx context.Context, config []byte) (domain.Judge, error) 
 		name = "rule"
 	}
 	return b.host.Open(ctx, domain.RuleSet{Rules: []domain.Rule{
-		{Name: name, Version: b.manifest.Version, Active: b.digest, Config: config, Limits: host.TestLimits(b.manifest)},
+		{
+			Name:    name,
+			Version: b.manifest.Version,
+			Active:  b.digest,
+			Config:  config,
+			Limits:  host.TestLimits(b.manifest),
+		},
 	}})
 }
 
@@ -82,8 +88,16 @@ func (b *bench) run(ctx context.Context) ([]Case, error) {
 	cases := make([]Case, len(trials))
 	for i, t := range trials {
 		c := &cases[i]
-		*c = Case{Name: t.Case, Passed: t.Fault == nil, Outcome: t.Outcome, Used: t.Used, Took: t.Took, Log: t.Log,
-			Denied: t.Denied, Remembers: t.Remembers}
+		*c = Case{
+			Name:      t.Case,
+			Passed:    t.Fault == nil,
+			Outcome:   t.Outcome,
+			Used:      t.Used,
+			Took:      t.Took,
+			Log:       t.Log,
+			Denied:    t.Denied,
+			Remembers: t.Remembers,
+		}
 		if !c.Passed {
 			c.Want = t.Fault.Want
 			c.Got = t.Fault.Got

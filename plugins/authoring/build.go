@@ -120,8 +120,13 @@ func (d *description) pack(module []byte, out string) (Built, error) {
 	if err != nil {
 		return Built{}, err
 	}
-	built := Built{Path: out, Bytes: len(module), Digest: domain.DigestOf(module), Manifest: d.manifest,
-		Warnings: javascript.Warnings(module)}
+	built := Built{
+		Path:     out,
+		Bytes:    len(module),
+		Digest:   domain.DigestOf(module),
+		Manifest: d.manifest,
+		Warnings: javascript.Warnings(module),
+	}
 	return built, textfile.WriteAtomically(out, module)
 }
 

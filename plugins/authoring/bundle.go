@@ -22,11 +22,21 @@ type bundled struct {
 // bundle checks the syntax of a script, strips its types and inlines its imports. dir must be absolute.
 func bundle(dir, entry string) (bundled, error) {
 	result := esbuild.Build(esbuild.BuildOptions{
-		AbsWorkingDir: dir, EntryPoints: []string{entry}, Outfile: "bundle.js",
-		Bundle: true, External: []string{"ticketing"}, Format: esbuild.FormatESModule, Target: esbuild.ES2024,
-		Platform: esbuild.PlatformNeutral, MainFields: []string{"module", "main"}, Charset: esbuild.CharsetUTF8,
-		Sourcemap: esbuild.SourceMapExternal, SourcesContent: esbuild.SourcesContentExclude, Metafile: true,
-		LogLevel: esbuild.LogLevelSilent, Plugins: []esbuild.Plugin{{Name: "encodings", Setup: decodeSources}},
+		AbsWorkingDir:  dir,
+		EntryPoints:    []string{entry},
+		Outfile:        "bundle.js",
+		Bundle:         true,
+		External:       []string{"ticketing"},
+		Format:         esbuild.FormatESModule,
+		Target:         esbuild.ES2024,
+		Platform:       esbuild.PlatformNeutral,
+		MainFields:     []string{"module", "main"},
+		Charset:        esbuild.CharsetUTF8,
+		Sourcemap:      esbuild.SourceMapExternal,
+		SourcesContent: esbuild.SourcesContentExclude,
+		Metafile:       true,
+		LogLevel:       esbuild.LogLevelSilent,
+		Plugins:        []esbuild.Plugin{{Name: "encodings", Setup: decodeSources}},
 	})
 	if len(result.Errors) > 0 {
 		return bundled{}, bundleError(result.Errors)

@@ -46,8 +46,15 @@ func Inspect(ctx context.Context, path string) (Inspection, error) {
 	if err != nil {
 		return Inspection{}, err
 	}
-	in := Inspection{Path: path, Bytes: len(module), Digest: domain.DigestOf(module), Meter: meter.Version,
-		Imports: []Import{}, Exports: []string{}, Needs: []string{}}
+	in := Inspection{
+		Path:    path,
+		Bytes:   len(module),
+		Digest:  domain.DigestOf(module),
+		Meter:   meter.Version,
+		Imports: []Import{},
+		Exports: []string{},
+		Needs:   []string{},
+	}
 	if len(module) > domain.UsualModule {
 		in.Large = TooLarge(len(module))
 	}

@@ -36,8 +36,12 @@ func buildScript(p domain.ScriptProject, lines []string) ([]byte, error) {
 }
 
 func projectFiles(p *domain.ScriptProject) map[string]*string {
-	return map[string]*string{javascript.ScriptFile: &p.Script, abi.ManifestFile: &p.Manifest,
-		abi.GoldenFile: &p.Tests, abi.ConfigFile: &p.Config}
+	return map[string]*string{
+		javascript.ScriptFile: &p.Script,
+		abi.ManifestFile:      &p.Manifest,
+		abi.GoldenFile:        &p.Tests,
+		abi.ConfigFile:        &p.Config,
+	}
 }
 
 // scriptManifest does for a project what described does for a directory.

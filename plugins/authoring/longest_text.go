@@ -119,8 +119,16 @@ func (b *bench) longSamples() (samples []domain.TestItem) {
 func withoutContent(t *domain.TestItem) domain.TestItem {
 	author := t.Author
 	author.Name = cmp.Or(author.Name, "Ann")
-	return domain.TestItem{Type: t.Type, Origin: t.Origin, Locale: t.Locale, Attributes: t.Attributes, Tags: t.Tags,
-		IsEdit: t.IsEdit, Reports: t.Reports, Author: author}
+	return domain.TestItem{
+		Type:       t.Type,
+		Origin:     t.Origin,
+		Locale:     t.Locale,
+		Attributes: t.Attributes,
+		Tags:       t.Tags,
+		IsEdit:     t.IsEdit,
+		Reports:    t.Reports,
+		Author:     author,
+	}
 }
 
 // joinTexts joins the beginnings of the golden tests' texts.
@@ -142,8 +150,14 @@ type lengthTrial struct {
 
 func (t *lengthTrial) measure(ctx context.Context, kind domain.ItemKind, length int) LongText {
 	o, logged := t.worst(kind, length, t.most)
-	result := LongText{Kind: kind, Length: length, Fuel: o.Fuel, Took: time.Duration(o.Micros) * time.Microsecond,
-		Failure: o.Failure, Log: logged}
+	result := LongText{
+		Kind:    kind,
+		Length:  length,
+		Fuel:    o.Fuel,
+		Took:    time.Duration(o.Micros) * time.Microsecond,
+		Failure: o.Failure,
+		Log:     logged,
+	}
 	if o.Failure == "" && o.Fuel <= t.usual {
 		return result
 	}

@@ -134,9 +134,13 @@ func itemForRow(i int, r row) *domain.Item {
 	at := time.Date(2026, 1, 1, 12, 0, 0, 0, time.UTC).Add(time.Duration(i) * time.Minute)
 	author := domain.NewID(1, time.UnixMilli(0), domain.Hash64([]byte(r.author)))
 	return &domain.Item{
-		Kind: domain.KindComment, ID: domain.NewID(1, at, uint64(i)),
-		Post: domain.NewID(1, at, math.MaxUint64), Rev: 1, Text: r.text,
-		Author: domain.Author{ID: author, Name: r.author}, At: at,
+		Kind:   domain.KindComment,
+		ID:     domain.NewID(1, at, uint64(i)),
+		Post:   domain.NewID(1, at, math.MaxUint64),
+		Rev:    1,
+		Text:   r.text,
+		Author: domain.Author{ID: author, Name: r.author},
+		At:     at,
 	}
 }
 

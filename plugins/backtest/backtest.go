@@ -232,8 +232,16 @@ func sample(have []domain.Sample, c *Case, o *domain.RuleOutcome) []domain.Sampl
 		}
 		return bytes.Compare(a.Subject[:], b.Subject[:])
 	}
-	s := domain.Sample{Kind: c.Item.Kind, Subject: c.Item.ID, Author: c.Item.Author.ID, Was: c.Status, Now: o.Action,
-		Human: c.Human, Decision: c.Decision, Failure: o.Failure}
+	s := domain.Sample{
+		Kind:     c.Item.Kind,
+		Subject:  c.Item.ID,
+		Author:   c.Item.Author.ID,
+		Was:      c.Status,
+		Now:      o.Action,
+		Human:    c.Human,
+		Decision: c.Decision,
+		Failure:  o.Failure,
+	}
 	if len(have) == maxSamples && less(&s, &have[maxSamples-1]) >= 0 {
 		return have
 	}

@@ -81,9 +81,20 @@ func (p *Preview) count(s domain.PreviewSample) {
 
 func previewSample(decision *domain.Decision, c *Case, o *domain.RuleOutcome) domain.PreviewSample {
 	it := c.Item
-	s := domain.PreviewSample{Decision: decision.ID, Kind: decision.Kind, Subject: it.ID, Post: it.Post,
-		Space: it.Space, AuthorName: it.Author.Name, AuthorAge: it.AuthorAge, At: it.At, Text: it.Excerpt(SampleBytes),
-		Status: c.Status, Reviewed: c.Human, Rules: []string{}}
+	s := domain.PreviewSample{
+		Decision:   decision.ID,
+		Kind:       decision.Kind,
+		Subject:    it.ID,
+		Post:       it.Post,
+		Space:      it.Space,
+		AuthorName: it.Author.Name,
+		AuthorAge:  it.AuthorAge,
+		At:         it.At,
+		Text:       it.Excerpt(SampleBytes),
+		Status:     c.Status,
+		Reviewed:   c.Human,
+		Rules:      []string{},
+	}
 	if !matched(o) {
 		return s
 	}

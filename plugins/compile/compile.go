@@ -82,8 +82,15 @@ func New(dir string, command ...string) (*Compiler, error) {
 	if err != nil {
 		return nil, domain.Wrap(op, err)
 	}
-	c := &Compiler{root: root, dir: filepath.Join(root, engine), command: command, wallTimeout: Patience,
-		children: make(chan struct{}, maxChildren), compilations: map[string]*compilation{}, died: map[string]int{}}
+	c := &Compiler{
+		root:         root,
+		dir:          filepath.Join(root, engine),
+		command:      command,
+		wallTimeout:  Patience,
+		children:     make(chan struct{}, maxChildren),
+		compilations: map[string]*compilation{},
+		died:         map[string]int{},
+	}
 	c.life, c.stop = context.WithCancel(context.Background())
 	if err := os.MkdirAll(c.dir, 0o700); err != nil {
 		return nil, domain.Wrap(op, err)
@@ -183,8 +190,11 @@ func (c *Compiler) run(dir string, wasm []byte) error {
 		return errClosed
 	case bounded.Err() != nil:
 		c.doublings.Store(min(doublings+1, maxDoublings))
-		return &domain.Error{Kind: domain.Unavailable,
-			Msg: "The module could not be compiled in time; try again later.", Err: bounded.Err()}
+		return &domain.Error{
+			Kind: domain.Unavailable,
+			Msg:  "The module could not be compiled in time; try again later.",
+			Err:  bounded.Err(),
+		}
 	case !errors.As(err, &exit):
 		return err
 	case exit.ExitCode() == exitRefused:
@@ -198,11 +208,17 @@ func (c *Compiler) run(dir string, wasm []byte) error {
 		if exit.Sys().(syscall.WaitStatus).Signal() == syscall.SIGKILL {
 			err = errStopped
 		}
-		return &domain.Error{Kind: domain.Unavailable, Err: err,
-			Msg: "The compiler process was stopped; try again later."}
+		return &domain.Error{
+			Kind: domain.Unavailable,
+			Err:  err,
+			Msg:  "The compiler process was stopped; try again later.",
+		}
 	}
-	return &domain.Error{Kind: domain.Invalid, Msg: "Compiling the module exceeded the memory limit.",
-		Err: fmt.Errorf("%w: %s", err, stderr.line())}
+	return &domain.Error{
+		Kind: domain.Invalid,
+		Msg:  "Compiling the module exceeded the memory limit.",
+		Err:  fmt.Errorf("%w: %s", err, stderr.line()),
+	}
 }
 
 // A prefixBuffer keeps the start of a child's output, and drops the rest.

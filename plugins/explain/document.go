@@ -191,9 +191,12 @@ func (d *document) replace(item *domain.Item, covered []int, with string) {
 
 // relink returns the edit that makes a link lead to a neutral site.
 func (d *document) relink(link edit) edit {
-	return edit{Change: domain.Change{Kind: domain.ChangeDomain, Text: neutralDomain}, set: func(v *domain.Variant) {
-		d.replace(&v.Item, d.covered([]edit{link}), "https://"+neutralDomain)
-	}}
+	return edit{
+		Change: domain.Change{Kind: domain.ChangeDomain, Text: neutralDomain},
+		set: func(v *domain.Variant) {
+			d.replace(&v.Item, d.covered([]edit{link}), "https://"+neutralDomain)
+		},
+	}
 }
 
 // A neighbor is a term next to a phrase.
@@ -256,8 +259,12 @@ func (d *document) changes(edits []edit, rules [][]string) (all []domain.Change)
 		if !known {
 			n, rank[text] = len(all), slices.Min(covered[first:end])
 			index[strings.ToLower(text)] = n
-			all = append(all, domain.Change{Kind: d.kind(term), Text: text, Domain: d.terms[term].domain,
-				Contexts: d.contexts(first, end)})
+			all = append(all, domain.Change{
+				Kind:     d.kind(term),
+				Text:     text,
+				Domain:   d.terms[term].domain,
+				Contexts: d.contexts(first, end),
+			})
 		}
 		for _, by := range covered[first:end] {
 			for _, rule := range rules[by-1] {

@@ -58,8 +58,12 @@ func Explain(subject Subject) domain.Explanation {
 	for i := range d.Rules {
 		if o := &d.Rules[i]; s.stopsWith(o) {
 			s.original, s.stops[o.Rule] = append(s.original, o.Rule), 1
-			e.Rules = append(e.Rules, domain.StoppingRule{Rule: o.Rule, Action: o.Effect(), Matches: o.Matches,
-				Failure: o.Failure})
+			e.Rules = append(e.Rules, domain.StoppingRule{
+				Rule:    o.Rule,
+				Action:  o.Effect(),
+				Matches: o.Matches,
+				Failure: o.Failure,
+			})
 		}
 	}
 	if len(e.Rules) == 0 {

@@ -35,8 +35,12 @@ func factsOf(item *domain.Item) (all []edit) {
 		v.Signals.SimilarAuthors = 0
 		v.Signals.DomainAuthors = 0
 	})
-	unlinked := domain.LinkCounts{Counted: signals.Links.Counted, Household: signals.Links.Household,
-		NetworkKnown: signals.Links.NetworkKnown, NetworkEstablished: signals.Links.NetworkEstablished}
+	unlinked := domain.LinkCounts{
+		Counted:            signals.Links.Counted,
+		Household:          signals.Links.Household,
+		NetworkKnown:       signals.Links.NetworkKnown,
+		NetworkEstablished: signals.Links.NetworkEstablished,
+	}
 	add(signals.Links != unlinked, domain.ChangeLinked, func(v *domain.Variant) { v.Signals.Links = unlinked })
 	add(signals.Challenge == domain.No, domain.ChangeChallenge, func(v *domain.Variant) {
 		v.Signals.Challenge = domain.Yes
@@ -64,20 +68,25 @@ func factsOf(item *domain.Item) (all []edit) {
 	add(item.Author.Name+signals.Handle != "", domain.ChangeName, rename)
 	add(true, domain.ChangeAuthor, replaceAuthor)
 	for _, name := range slices.Sorted(maps.Keys(signals.Attributes)) {
-		all = append(all, edit{Change: domain.Change{Kind: domain.ChangeAttribute, Text: name},
+		all = append(all, edit{
+			Change: domain.Change{Kind: domain.ChangeAttribute, Text: name},
 			set: func(v *domain.Variant) {
 				v.Signals.Attributes = maps.Clone(v.Signals.Attributes)
 				delete(v.Signals.Attributes, name)
-			}})
+			},
+		})
 	}
 	return all
 }
 
 func withoutLabel(name string) edit {
-	return edit{Change: domain.Change{Kind: domain.ChangeLabel, Text: name}, set: func(v *domain.Variant) {
-		labels := slices.Clone(v.Signals.AuthorLabels)
-		v.Signals.AuthorLabels = slices.DeleteFunc(labels, func(other string) bool { return other == name })
-	}}
+	return edit{
+		Change: domain.Change{Kind: domain.ChangeLabel, Text: name},
+		set: func(v *domain.Variant) {
+			labels := slices.Clone(v.Signals.AuthorLabels)
+			v.Signals.AuthorLabels = slices.DeleteFunc(labels, func(other string) bool { return other == name })
+		},
+	}
 }
 
 func rename(v *domain.Variant) {
@@ -96,13 +105,17 @@ func replaceAuthor(v *domain.Variant) {
 }
 
 func olderThan(minutes int64) edit {
-	return edit{Change: domain.Change{Kind: domain.ChangeAge, Value: minutes},
-		set: func(v *domain.Variant) { v.AuthorAge = minutes*time.Minute.Milliseconds() + 1 }}
+	return edit{
+		Change: domain.Change{Kind: domain.ChangeAge, Value: minutes},
+		set:    func(v *domain.Variant) { v.AuthorAge = minutes*time.Minute.Milliseconds() + 1 },
+	}
 }
 
 func approved(n int64) edit {
-	return edit{Change: domain.Change{Kind: domain.ChangeApproved, Value: n},
-		set: func(v *domain.Variant) { v.Counts.Approved = uint32(n) }}
+	return edit{
+		Change: domain.Change{Kind: domain.ChangeApproved, Value: n},
+		set:    func(v *domain.Variant) { v.Counts.Approved = uint32(n) },
+	}
 }
 
 // least bisects for the lowest value of a numeric fact that passes together with the other edits. e must pass.

@@ -205,8 +205,13 @@ func (h *Host) newGoldenRunner(v *testedVersion, g *domain.GoldenTest) (*standal
 		v.compiled = compiled
 	}
 
-	rule := domain.Rule{Name: v.manifest.Name, Version: v.manifest.Version, Active: v.key.digest, Config: config,
-		Limits: TestLimits(v.manifest)}
+	rule := domain.Rule{
+		Name:    v.manifest.Name,
+		Version: v.manifest.Version,
+		Active:  v.key.digest,
+		Config:  config,
+		Limits:  TestLimits(v.manifest),
+	}
 	l := &loadedRule{key: ruleKey{v.key, domain.DigestOf(config), v.words}, version: v.version, config: v.compiled}
 	s := h.newStandaloneRunner(&rule, l)
 	if v.spare != nil {

@@ -150,9 +150,12 @@ func (c *call) logLine(level uint32, text []byte) {
 	}
 
 	l := domain.RuleLog{
-		At: c.host.opts.Now().UTC().Truncate(time.Millisecond), Node: c.host.opts.Node,
-		Rule: c.rule, Version: c.version, Level: levelNames[min(level, 3)],
-		Text: strings.ToValidUTF8(string(text[:min(len(text), maxLineBytes)]), "\uFFFD"),
+		At:      c.host.opts.Now().UTC().Truncate(time.Millisecond),
+		Node:    c.host.opts.Node,
+		Rule:    c.rule,
+		Version: c.version,
+		Level:   levelNames[min(level, 3)],
+		Text:    strings.ToValidUTF8(string(text[:min(len(text), maxLineBytes)]), "\uFFFD"),
 	}
 	if c.view != nil {
 		item := c.view.item

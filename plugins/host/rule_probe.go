@@ -67,8 +67,11 @@ type pastState struct {
 }
 
 func newPastState(reads []byte) pastState {
-	return pastState{recording: newReplayState(reads), known: map[stateKey]stateRead{},
-		current: map[stateKey]stateRead{}}
+	return pastState{
+		recording: newReplayState(reads),
+		known:     map[stateKey]stateRead{},
+		current:   map[stateKey]stateRead{},
+	}
 }
 
 // begin discards the previous run's changes.

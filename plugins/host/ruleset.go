@@ -132,8 +132,16 @@ func (s *compiledConfig) compileRules(module *admittedModule, v words.Version, c
 		return nil
 	}
 
-	c := &ruleCompiler{ruleSet: &ruleSet{}, module: module, version: v, fetch: fetch, list: words.NewList(v),
-		textOf: map[string]int{}, searchOf: map[string]int{}, wordSetOf: map[string]int{}}
+	c := &ruleCompiler{
+		ruleSet:   &ruleSet{},
+		module:    module,
+		version:   v,
+		fetch:     fetch,
+		list:      words.NewList(v),
+		textOf:    map[string]int{},
+		searchOf:  map[string]int{},
+		wordSetOf: map[string]int{},
+	}
 	if err := c.compile(config); err != nil {
 		return conditions.AsInvalid(err)
 	}

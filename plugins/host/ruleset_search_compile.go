@@ -149,8 +149,11 @@ func anchorOf(n *conditions.Node) (a anchor, domains bool) {
 	if domains && (isAllowlist(n) || n.Field == conditions.FieldEmailDomain) {
 		return atHostEnd, true
 	}
-	return map[string]anchor{conditions.OpStartsWith: atStart, conditions.OpEndsWith: atEnd,
-		conditions.OpEquals: atStart | atEnd}[n.Op], domains
+	return map[string]anchor{
+		conditions.OpStartsWith: atStart,
+		conditions.OpEndsWith:   atEnd,
+		conditions.OpEquals:     atStart | atEnd,
+	}[n.Op], domains
 }
 
 // wordSetKey is equal for leaves that can share a word set.

@@ -192,8 +192,13 @@ func (u *usageTracker) reportFailure(a *account, cause string, author domain.ID)
 	if trips {
 		u.host.opts.Log.Warn("a rule fails too often", "rule", a.key.rule, "digest", a.key.digest, "role", a.key.role,
 			"cause", cause)
-		u.host.opts.Tripped(domain.RuleTrip{Rule: a.key.rule, Digest: a.key.digest, Cause: cause, Role: a.key.role,
-			Config: a.key.config})
+		u.host.opts.Tripped(domain.RuleTrip{
+			Rule:   a.key.rule,
+			Digest: a.key.digest,
+			Cause:  cause,
+			Role:   a.key.role,
+			Config: a.key.config,
+		})
 	}
 }
 
@@ -224,9 +229,16 @@ func (h *Host) Usage() []domain.RuleUsage {
 	all := make([]domain.RuleUsage, 0, len(costs))
 	for key, c := range costs {
 		usage := domain.RuleUsage{
-			Node: h.opts.Node, Rule: key.rule, Version: c.version, Digest: key.digest, Role: key.role,
-			Calls: c.calls, Failed: c.failed, Fuel: c.fuel, Micros: c.nanos / 1_000,
-			Since: c.since.UTC().Truncate(time.Millisecond),
+			Node:    h.opts.Node,
+			Rule:    key.rule,
+			Version: c.version,
+			Digest:  key.digest,
+			Role:    key.role,
+			Calls:   c.calls,
+			Failed:  c.failed,
+			Fuel:    c.fuel,
+			Micros:  c.nanos / 1_000,
+			Since:   c.since.UTC().Truncate(time.Millisecond),
 		}
 		if age := now.Sub(c.since); age > 0 {
 			usage.Share = float64(c.nanos) / float64(age)

@@ -91,8 +91,12 @@ func Project(module []byte) (domain.ScriptProject, bool) {
 	if files == nil || len(parts) != 4 {
 		return domain.ScriptProject{}, false
 	}
-	return domain.ScriptProject{Script: string(parts[2]), Manifest: files.Manifest, Tests: files.Tests,
-		Config: files.Config}, true
+	return domain.ScriptProject{
+		Script:   string(parts[2]),
+		Manifest: files.Manifest,
+		Tests:    files.Tests,
+		Config:   files.Config,
+	}, true
 }
 
 func mustJSON(v any) []byte {

@@ -80,13 +80,24 @@ type permissions struct {
 func helpers() map[string]permissions {
 	const text, author = 1 << abi.FieldText, 1 << abi.FieldAuthor
 	return map[string]permissions{
-		"findWord": {text, abi.CanMatch}, "findWords": {text, abi.CanMatch}, "findPattern": {text, abi.CanRegex},
-		"inList": {text, abi.CanList}, "normalized": {text, abi.CanNorm},
-		"textHash": {text, abi.CanHash}, "simHash": {text, abi.CanHash},
-		"increment": {author, abi.CanCount}, "kv": {0, abi.CanKeep}, "randomBits": {0, abi.CanRandom},
-		"scoreOf": {0, abi.CanReadOutcomes}, "explain": {0, abi.CanExplain}, "requestReview": {0, abi.CanExplain},
-		"exempt": {0, abi.CanExempt}, "ruleCondition": {0, abi.CanUseConditions}, "ruleText": {0, abi.CanUseConditions},
-		"tellAuthor": {0, abi.CanAffectAuthors}, "labelAuthor": {0, abi.CanAffectAuthors},
+		"findWord":      {text, abi.CanMatch},
+		"findWords":     {text, abi.CanMatch},
+		"findPattern":   {text, abi.CanRegex},
+		"inList":        {text, abi.CanList},
+		"normalized":    {text, abi.CanNorm},
+		"textHash":      {text, abi.CanHash},
+		"simHash":       {text, abi.CanHash},
+		"increment":     {author, abi.CanCount},
+		"kv":            {0, abi.CanKeep},
+		"randomBits":    {0, abi.CanRandom},
+		"scoreOf":       {0, abi.CanReadOutcomes},
+		"explain":       {0, abi.CanExplain},
+		"requestReview": {0, abi.CanExplain},
+		"exempt":        {0, abi.CanExempt},
+		"ruleCondition": {0, abi.CanUseConditions},
+		"ruleText":      {0, abi.CanUseConditions},
+		"tellAuthor":    {0, abi.CanAffectAuthors},
+		"labelAuthor":   {0, abi.CanAffectAuthors},
 	}
 }
 
@@ -202,6 +213,9 @@ func (p permissions) metadata(lines []string) []byte {
 	for _, prop := range properties() {
 		fields = append(fields, []any{prop.name, prop.id.String(), prop.id, prop.typ, p.fields.Has(prop.id)})
 	}
-	return mustJSON(map[string]any{"fields": fields, "capabilities": p.capabilities.Words(),
-		"origins": packOrigins(lines)})
+	return mustJSON(map[string]any{
+		"fields":       fields,
+		"capabilities": p.capabilities.Words(),
+		"origins":      packOrigins(lines),
+	})
 }

@@ -68,8 +68,14 @@ func (w *walker) pushFrame(op byte, t FuncType) {
 		w.r.fail("nests more than %d blocks", limit)
 	}
 	w.opened++
-	w.frames = append(w.frames, frame{op: op, serial: w.opened, segment: w.current, dead: w.dead,
-		height: max(w.height-len(t.Params), 0), signature: t})
+	w.frames = append(w.frames, frame{
+		op:        op,
+		serial:    w.opened,
+		segment:   w.current,
+		dead:      w.dead,
+		height:    max(w.height-len(t.Params), 0),
+		signature: t,
+	})
 }
 
 // beginSegmentIfReachable calls beginSegment, except in dead code, which needs no charge.

@@ -82,8 +82,17 @@ type walker struct {
 
 // walk analyzes the body of a function of type t. Any error is left in w.r.
 func (w *walker) walk(body reader, t FuncType) {
-	*w = walker{p: w.p, r: body, frames: w.frames[:0], segments: w.segments[:0], edits: w.edits[:0],
-		dispatches: w.dispatches[:0], targets: w.targets[:0], params: len(t.Params), results: t.Results}
+	*w = walker{
+		p:          w.p,
+		r:          body,
+		frames:     w.frames[:0],
+		segments:   w.segments[:0],
+		edits:      w.edits[:0],
+		dispatches: w.dispatches[:0],
+		targets:    w.targets[:0],
+		params:     len(t.Params),
+		results:    t.Results,
+	}
 	w.readLocals()
 	w.codeAt = w.r.pos
 	w.pushFrame(opBlock, FuncType{Results: t.Results})

@@ -52,15 +52,21 @@ func (a *Artifact) encode() (manifest, config, layer blob, err error) {
 	}
 	config = newBlob(configType, fmt.Appendf(nil,
 		`{"created":"1970-01-01T00:00:00Z","architecture":"wasm","os":"wasip1","layerDigests":[%q]}`, layer.Digest))
-	annotations := map[string]string{ocispec.AnnotationTitle: a.Name, ocispec.AnnotationVersion: a.Version,
-		ocispec.AnnotationDescription: a.Description}
+	annotations := map[string]string{
+		ocispec.AnnotationTitle:       a.Name,
+		ocispec.AnnotationVersion:     a.Version,
+		ocispec.AnnotationDescription: a.Description,
+	}
 	if annotations[signaturesAnnotation], err = encodeSignatures(a.Signatures); err != nil {
 		return manifest, config, layer, err
 	}
 	maps.DeleteFunc(annotations, func(_, value string) bool { return value == "" })
 	text, err := json.Marshal(ocispec.Manifest{
-		Versioned: specs.Versioned{SchemaVersion: 2}, MediaType: ocispec.MediaTypeImageManifest,
-		Config: config.Descriptor, Layers: []ocispec.Descriptor{layer.Descriptor}, Annotations: annotations,
+		Versioned:   specs.Versioned{SchemaVersion: 2},
+		MediaType:   ocispec.MediaTypeImageManifest,
+		Config:      config.Descriptor,
+		Layers:      []ocispec.Descriptor{layer.Descriptor},
+		Annotations: annotations,
 	})
 	return newBlob(ocispec.MediaTypeImageManifest, text), config, layer, err
 }
@@ -99,8 +105,11 @@ func decodeManifest(text []byte) (a Artifact, layer ocispec.Descriptor, err erro
 	if layer, err = moduleLayer(&m.Manifest); err != nil {
 		return a, layer, err
 	}
-	a = Artifact{Name: m.Annotations[ocispec.AnnotationTitle], Version: m.Annotations[ocispec.AnnotationVersion],
-		Description: m.Annotations[ocispec.AnnotationDescription]}
+	a = Artifact{
+		Name:        m.Annotations[ocispec.AnnotationTitle],
+		Version:     m.Annotations[ocispec.AnnotationVersion],
+		Description: m.Annotations[ocispec.AnnotationDescription],
+	}
 	if text := m.Annotations[signaturesAnnotation]; text != "" {
 		if json.Unmarshal([]byte(text), &a.Signatures) != nil || len(a.Signatures) > maxSignatures {
 			return a, layer, fmt.Errorf("the annotation %s is not a list of at most %d signatures",

@@ -82,19 +82,26 @@ func (c *Client) with(ctx context.Context, ref Reference, do func(context.Contex
 }
 
 func (c *Client) repository(ref Reference) *remote.Repository {
-	policy := &retry.GenericPolicy{Retryable: retry.DefaultPredicate, Backoff: retry.DefaultBackoff,
-		MaxWait: 5 * time.Second, MaxRetry: maxRetries}
+	policy := &retry.GenericPolicy{
+		Retryable: retry.DefaultPredicate,
+		Backoff:   retry.DefaultBackoff,
+		MaxWait:   5 * time.Second,
+		MaxRetry:  maxRetries,
+	}
 	client := &auth.Client{
 		Client: &http.Client{Transport: &retry.Transport{
 			Base:   &transport{c.base, c.opts, isLoopback(ref.Registry)},
 			Policy: func() retry.Policy { return policy },
 		}},
-		Cache: auth.NewCache(), Credential: dockerCredential,
+		Cache:      auth.NewCache(),
+		Credential: dockerCredential,
 	}
 	client.SetUserAgent(c.opts.UserAgent)
 	return &remote.Repository{
-		Client: client, Reference: registry.Reference{Registry: ref.Registry, Repository: ref.Repository},
-		PlainHTTP: c.opts.PlainHTTP, MaxMetadataBytes: maxManifest,
+		Client:           client,
+		Reference:        registry.Reference{Registry: ref.Registry, Repository: ref.Repository},
+		PlainHTTP:        c.opts.PlainHTTP,
+		MaxMetadataBytes: maxManifest,
 	}
 }
 

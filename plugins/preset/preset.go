@@ -12,8 +12,10 @@ import (
 // Choose returns the first of the given configurations that is valid for a version. It falls back to the built-in
 // rule's default configuration, and then to the schema's defaults.
 func Choose(v *domain.PluginVersion, present ...domain.Preset) (domain.Preset, error) {
-	for _, c := range append(present, domain.Preset{Config: rules.ConfigOf(v.Digest),
-		From: "the default of the built-in rule"}) {
+	for _, c := range append(present, domain.Preset{
+		Config: rules.ConfigOf(v.Digest),
+		From:   "the default of the built-in rule",
+	}) {
 		if len(c.Config) > 0 && host.Fits(&v.Manifest, c.Config) == nil {
 			return c, nil
 		}

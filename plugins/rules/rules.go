@@ -130,8 +130,13 @@ var releasedModules = map[string]string{
 
 // builtin loads a rule. former has the digests of its default configurations in earlier releases.
 func builtin(name string, active bool, former ...string) Rule {
-	r := Rule{Name: name, Module: file(name + "/" + name + ".wasm"), Config: file(name + "/config.json"), Active: active,
-		Former: make([]domain.Digest, len(former))}
+	r := Rule{
+		Name:   name,
+		Module: file(name + "/" + name + ".wasm"),
+		Config: file(name + "/config.json"),
+		Active: active,
+		Former: make([]domain.Digest, len(former)),
+	}
 	r.Digest = domain.DigestOf(r.Module)
 	for i, hex := range former {
 		if err := r.Former[i].UnmarshalText([]byte("sha256:" + hex)); err != nil {

@@ -37,8 +37,14 @@ type directory struct {
 
 // readDirectory builds the plugins and reads all files. It reports the first error of every file.
 func readDirectory(ctx context.Context, o *Options, s *server) (*directory, error) {
-	d := &directory{path: o.Dir, server: s, notify: o.Notify, objects: objects{}, files: map[Key]file{},
-		plugins: map[string]*plugin{}}
+	d := &directory{
+		path:    o.Dir,
+		server:  s,
+		notify:  o.Notify,
+		objects: objects{},
+		files:   map[Key]file{},
+		plugins: map[string]*plugin{},
+	}
 
 	return d, errors.Join(d.readRules(ctx),
 		d.eachFile(conditionsDir, ".json", d.readCondition),

@@ -193,8 +193,13 @@ func (m *merge) compare(ctx context.Context) []comparison {
 
 	var all []comparison
 	for _, key := range slices.Compact(keys) {
-		c := comparison{Key: key, file: fingerprint(m.dir.objects[key]), server: fingerprint(m.server.objects[key]),
-			base: pulled.Objects[key.String()], recorded: wasPulled}
+		c := comparison{
+			Key:      key,
+			file:     fingerprint(m.dir.objects[key]),
+			server:   fingerprint(m.server.objects[key]),
+			base:     pulled.Objects[key.String()],
+			recorded: wasPulled,
+		}
 		switch a := applied[key.String()]; {
 		case a != nil && m.checkout.knows(ctx, a):
 			c.base = a.Fingerprint

@@ -132,8 +132,16 @@ func storedCondition(r conditions.Rule) conditions.Rule {
 }
 
 func policyValue(p *domain.Policy) client.NewPolicy {
-	return client.NewPolicy{Name: p.Name, Reason: p.Reason, Description: p.Description, Weight: new(p.Weight),
-		Severity: p.Severity, Category: p.Category, Law: p.Law, Rules: p.Rules}
+	return client.NewPolicy{
+		Name:        p.Name,
+		Reason:      p.Reason,
+		Description: p.Description,
+		Weight:      new(p.Weight),
+		Severity:    p.Severity,
+		Category:    p.Category,
+		Law:         p.Law,
+		Rules:       p.Rules,
+	}
 }
 
 func policyObjects(policies []domain.Policy, strikes domain.StrikeSettings) objects {

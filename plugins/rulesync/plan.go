@@ -195,9 +195,14 @@ func (p *Plan) record(ctx context.Context, values objects) error {
 
 	var applied []domain.AppliedObject
 	for key, value := range values {
-		applied = append(applied, domain.AppliedObject{Directory: p.lock.Directory, Object: key.String(),
-			Fingerprint: fingerprint(value), Checkout: p.checkout.id, CommitTime: p.checkout.headTime,
-			Commit: p.checkout.commitOf(ctx, p.dir.pathsOf(key)...)})
+		applied = append(applied, domain.AppliedObject{
+			Directory:   p.lock.Directory,
+			Object:      key.String(),
+			Fingerprint: fingerprint(value),
+			Checkout:    p.checkout.id,
+			CommitTime:  p.checkout.headTime,
+			Commit:      p.checkout.commitOf(ctx, p.dir.pathsOf(key)...),
+		})
 	}
 	return p.Client.RecordApplied(ctx, applied)
 }

@@ -111,8 +111,15 @@ func (p *Plan) planUpload(local *plugin) {
 
 // ruleChange returns the request for a draft. The current rule's shadow keeps running, unless it becomes active.
 func ruleChange(d *domain.DraftRule, current *client.Rule) client.RuleChange {
-	c := client.RuleChange{Active: d.Active.String(), Config: d.Config, OnFailure: d.OnFailure.String(),
-		Limits: &d.Limits, Signed: &d.Signed, Shadow: current.Change().Shadow, AllowOlder: true}
+	c := client.RuleChange{
+		Active:     d.Active.String(),
+		Config:     d.Config,
+		OnFailure:  d.OnFailure.String(),
+		Limits:     &d.Limits,
+		Signed:     &d.Signed,
+		Shadow:     current.Change().Shadow,
+		AllowOlder: true,
+	}
 	for _, kind := range d.Scope {
 		c.Scope = append(c.Scope, kind.String())
 	}

@@ -132,8 +132,11 @@ func (s *Scorer) Score(ctx context.Context, language string, texts []string) ([]
 	select {
 	case s.admitted <- struct{}{}:
 	default:
-		return nil, &domain.Error{Kind: domain.Limited, Msg: "Too many scoring requests. Try again in a second.",
-			RetryAfter: retryDelay}
+		return nil, &domain.Error{
+			Kind:       domain.Limited,
+			Msg:        "Too many scoring requests. Try again in a second.",
+			RetryAfter: retryDelay,
+		}
 	}
 	defer func() { <-s.admitted }()
 	var at *worker
@@ -186,8 +189,12 @@ func (s *Scorer) prepare(ctx context.Context, at *worker, rule *domain.Rule) err
 			rule.Version, "error", at.err)
 	}
 	if at.judge == nil {
-		return &domain.Error{Kind: domain.Unavailable, Msg: "The scoring rule failed to start.",
-			Err: at.err, RetryAfter: retryDelay}
+		return &domain.Error{
+			Kind:       domain.Unavailable,
+			Msg:        "The scoring rule failed to start.",
+			Err:        at.err,
+			RetryAfter: retryDelay,
+		}
 	}
 	return nil
 }

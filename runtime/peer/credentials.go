@@ -96,8 +96,10 @@ func (c grpcCredentials) serve(raw net.Conn) (*accepted, error) {
 }
 
 func info(conn *tls.Conn, node string) Info {
-	return Info{credentials.TLSInfo{State: conn.ConnectionState(),
-		CommonAuthInfo: credentials.CommonAuthInfo{SecurityLevel: credentials.PrivacyAndIntegrity}}, node}
+	return Info{credentials.TLSInfo{
+		State:          conn.ConnectionState(),
+		CommonAuthInfo: credentials.CommonAuthInfo{SecurityLevel: credentials.PrivacyAndIntegrity},
+	}, node}
 }
 
 // Info implements credentials.TransportCredentials.

@@ -81,9 +81,15 @@ func New(c Config) (*Peers, error) {
 	if c.Handshakes == 0 {
 		c.Handshakes = 256
 	}
-	p := &Peers{cfg: c, slots: make(chan struct{}, c.Handshakes), waiting: make(chan struct{}, 2*c.Handshakes),
-		handlers: map[string]handler{}, conns: map[*stream]struct{}{}, listeners: map[net.Listener]struct{}{},
-		closed: make(chan struct{})}
+	p := &Peers{
+		cfg:       c,
+		slots:     make(chan struct{}, c.Handshakes),
+		waiting:   make(chan struct{}, 2*c.Handshakes),
+		handlers:  map[string]handler{},
+		conns:     map[*stream]struct{}{},
+		listeners: map[net.Listener]struct{}{},
+		closed:    make(chan struct{}),
+	}
 	p.refusals = refusals{log: c.Log, now: c.Now, last: map[refusalKey]time.Time{}}
 	p.certs.p = p
 	stamps, err := p.certs.stamps()

@@ -182,7 +182,13 @@ func (p *Peers) open(ctx context.Context, raw net.Conn, node, purpose string, ar
 	stop := context.AfterFunc(ctx, func() { _ = raw.SetDeadline(time.Unix(1, 0)) })
 	m := p.certs.get()
 	below := &coalescer{Conn: raw}
-	s := &stream{Conn: tls.Client(below, p.client(m, node, protoStream)), below: below, p: p, node: node, purpose: purpose}
+	s := &stream{
+		Conn:    tls.Client(below, p.client(m, node, protoStream)),
+		below:   below,
+		p:       p,
+		node:    node,
+		purpose: purpose,
+	}
 	err = s.request(ctx, header)
 	if err == nil && !stop() {
 		err = ctx.Err()

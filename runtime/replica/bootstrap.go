@@ -55,15 +55,26 @@ func Seed(s *store.Node, service string, groups []Sole) error {
 // begin adds the writes that replace the group's log with an empty one, preceded by a snapshot of the state.
 func (g *Sole) begin(b *pebble.Batch, applied uint64) error {
 	lo, hi := store.ShardRange(g.Shard)
-	m := &meta{content: applied, SnapshotMeta: raft.SnapshotMeta{Version: raft.SnapshotVersionMax,
-		ID: fmt.Sprintf("%d-%d-0", g.Term, g.Index), Index: g.Index, Term: g.Term, ConfigurationIndex: g.Index,
-		Configuration: g.configuration()}}
+	m := &meta{
+		content: applied,
+		SnapshotMeta: raft.SnapshotMeta{
+			Version:            raft.SnapshotVersionMax,
+			ID:                 fmt.Sprintf("%d-%d-0", g.Term, g.Index),
+			Index:              g.Index,
+			Term:               g.Term,
+			ConfigurationIndex: g.Index,
+			Configuration:      g.configuration(),
+		},
+	}
 	return errors.Join(b.DeleteRange(lo, hi, nil), b.Set(store.SnapshotKey(g.Shard), encodeMeta(m), nil), g.own(b))
 }
 
 func (g *Sole) configuration() raft.Configuration {
-	return raft.Configuration{Servers: []raft.Server{{Suffrage: raft.Voter, ID: raft.ServerID(g.ID),
-		Address: raft.ServerAddress(g.Node)}}}
+	return raft.Configuration{Servers: []raft.Server{{
+		Suffrage: raft.Voter,
+		ID:       raft.ServerID(g.ID),
+		Address:  raft.ServerAddress(g.Node),
+	}}}
 }
 
 // own adds the writes that record the term and the ID of the owning replica.

@@ -128,8 +128,13 @@ func (t *commitNotifier) run() {
 			if commit := t.pendingCommit(f); commit > 0 {
 				f.busy = true
 				f.sentCommit = commit
-				go t.notify(id, f, f.target, &raft.AppendEntriesRequest{RPCHeader: f.header, Term: f.term,
-					PrevLogEntry: f.matchIndex, PrevLogTerm: f.matchTerm, LeaderCommitIndex: commit})
+				go t.notify(id, f, f.target, &raft.AppendEntriesRequest{
+					RPCHeader:         f.header,
+					Term:              f.term,
+					PrevLogEntry:      f.matchIndex,
+					PrevLogTerm:       f.matchTerm,
+					LeaderCommitIndex: commit,
+				})
 			}
 		}
 		t.mu.Unlock()

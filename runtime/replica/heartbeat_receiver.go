@@ -95,6 +95,10 @@ func (r *Replica) receiveHeartbeat(rpc raft.RPC) {
 	}
 
 	header := raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: []byte(r.cfg.ID), Addr: []byte(r.cfg.Node)}
-	rpc.Respond(&raft.AppendEntriesResponse{RPCHeader: header, Term: max(term, a.Term), LastLog: r.raft.LastIndex(),
-		Success: accepted}, nil)
+	rpc.Respond(&raft.AppendEntriesResponse{
+		RPCHeader: header,
+		Term:      max(term, a.Term),
+		LastLog:   r.raft.LastIndex(),
+		Success:   accepted,
+	}, nil)
 }

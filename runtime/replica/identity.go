@@ -154,9 +154,17 @@ type Status struct {
 // Status returns the replica's status. It is cheap, but does not read the fields atomically.
 func (r *Replica) Status() Status {
 	leader, _ := r.Leader()
-	return Status{ID: r.cfg.ID, State: strings.ToLower(r.raft.State().String()), Leader: leader,
-		Term: r.raft.CurrentTerm(), Last: r.raft.LastIndex(), Commit: r.raft.CommitIndex(), Applied: r.Applied(),
-		Handled: r.raft.AppliedIndex(), Members: r.Members()}
+	return Status{
+		ID:      r.cfg.ID,
+		State:   strings.ToLower(r.raft.State().String()),
+		Leader:  leader,
+		Term:    r.raft.CurrentTerm(),
+		Last:    r.raft.LastIndex(),
+		Commit:  r.raft.CommitIndex(),
+		Applied: r.Applied(),
+		Handled: r.raft.AppliedIndex(),
+		Members: r.Members(),
+	}
 }
 
 // Size estimates the state's size on this node's disk in bytes, excluding memtables.

@@ -49,8 +49,11 @@ func (r *Replica) Transfer(id string) error {
 	r.cfg.hooks.at("transfer asks")
 	asked := make(chan error, 1)
 	go func() { // may block until the transport times out; a late request is harmless
-		req := &raft.TimeoutNowRequest{RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax,
-			ID: []byte(r.cfg.ID), Addr: r.transport.EncodePeer(raft.ServerID(r.cfg.ID), r.transport.LocalAddr())}}
+		req := &raft.TimeoutNowRequest{RPCHeader: raft.RPCHeader{
+			ProtocolVersion: raft.ProtocolVersionMax,
+			ID:              []byte(r.cfg.ID),
+			Addr:            r.transport.EncodePeer(raft.ServerID(r.cfg.ID), r.transport.LocalAddr()),
+		}}
 		asked <- r.transport.TimeoutNow(next.ID, next.Address, req, &raft.TimeoutNowResponse{})
 	}()
 	var failed error

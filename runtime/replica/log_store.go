@@ -32,8 +32,15 @@ type logStore struct {
 }
 
 func openLogStore(db *pebble.DB, shard store.ShardID, fatal func(error), h *hooks) (*logStore, error) {
-	s := &logStore{db: db, shard: shard, fatal: fatal, sync: pebble.Sync, recent: &entryCache{},
-		placeholder: func() (uint64, uint64) { return 0, 0 }, grown: func(uint64, int) {}}
+	s := &logStore{
+		db:          db,
+		shard:       shard,
+		fatal:       fatal,
+		sync:        pebble.Sync,
+		recent:      &entryCache{},
+		placeholder: func() (uint64, uint64) { return 0, 0 },
+		grown:       func(uint64, int) {},
+	}
 	if h.noSync {
 		s.sync = pebble.NoSync
 	}

@@ -48,8 +48,15 @@ func NewModel(shard store.ShardID, db *pebble.DB, machine StateMachine) (*Model,
 	if err != nil {
 		return nil, err
 	}
-	return &Model{shard: shard, db: db, machine: machine, pulse: make(chan struct{}, 1), index: applied, applied: applied,
-		leading: true}, nil
+	return &Model{
+		shard:   shard,
+		db:      db,
+		machine: machine,
+		pulse:   make(chan struct{}, 1),
+		index:   applied,
+		applied: applied,
+		leading: true,
+	}, nil
 }
 
 // Inject queues one fault for each of the next proposals. Later proposals succeed.

@@ -55,12 +55,29 @@ func newNetTransport(c *Config) (*netTransport, error) {
 	if err != nil {
 		return nil, err
 	}
-	layer := &streamLayer{Listener: ln, network: c.Network, shard: c.Shard, node: c.Node, stall: stallTimeout,
-		links: map[*link]struct{}{}, done: make(chan struct{}), ended: make(chan struct{}, 1)}
-	conf := &raft.NetworkTransportConfig{Stream: layer, MaxPool: idleConns, MaxRPCsInFlight: inFlight, Timeout: rpcTimeout,
-		MsgpackUseNewTimeFormat: true, Logger: newLogger(c.Logger, c.Name, dropsConnection)}
-	return &netTransport{NetworkTransport: raft.NewNetworkTransportWithConfig(conf), layer: layer,
-		reached: map[raft.ServerAddress]chan struct{}{}}, nil
+	layer := &streamLayer{
+		Listener: ln,
+		network:  c.Network,
+		shard:    c.Shard,
+		node:     c.Node,
+		stall:    stallTimeout,
+		links:    map[*link]struct{}{},
+		done:     make(chan struct{}),
+		ended:    make(chan struct{}, 1),
+	}
+	conf := &raft.NetworkTransportConfig{
+		Stream:                  layer,
+		MaxPool:                 idleConns,
+		MaxRPCsInFlight:         inFlight,
+		Timeout:                 rpcTimeout,
+		MsgpackUseNewTimeFormat: true,
+		Logger:                  newLogger(c.Logger, c.Name, dropsConnection),
+	}
+	return &netTransport{
+		NetworkTransport: raft.NewNetworkTransportWithConfig(conf),
+		layer:            layer,
+		reached:          map[raft.ServerAddress]chan struct{}{},
+	}, nil
 }
 
 // sever closes all connections, because Raft waits for in-flight requests before it closes the transport.

@@ -22,6 +22,10 @@ func (t *transport) assume(id raft.ServerID, target raft.ServerAddress, a *raft.
 	case r := <-heard:
 		*resp = *r
 	case <-time.After(10 * time.Millisecond):
-		*resp = raft.AppendEntriesResponse{Term: a.Term, LastLog: a.PrevLogEntry + uint64(len(a.Entries)), Success: true}
+		*resp = raft.AppendEntriesResponse{
+			Term:    a.Term,
+			LastLog: a.PrevLogEntry + uint64(len(a.Entries)),
+			Success: true,
+		}
 	}
 }

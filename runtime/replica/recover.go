@@ -54,8 +54,12 @@ func Isolate(s *store.Node, service string, shard store.ShardID, id, node string
 
 	b := s.Log().NewBatch()
 	defer b.Close()
-	_, err = o.log.add(b, []*raft.Log{{Index: g.Index, Term: g.Term, Type: raft.LogConfiguration,
-		Data: raft.EncodeConfiguration(g.configuration())}})
+	_, err = o.log.add(b, []*raft.Log{{
+		Index: g.Index,
+		Term:  g.Term,
+		Type:  raft.LogConfiguration,
+		Data:  raft.EncodeConfiguration(g.configuration()),
+	}})
 	if err = errors.Join(err, g.own(b)); err != nil {
 		return err
 	}

@@ -86,8 +86,17 @@ func (s *snapStore) Create(v raft.SnapshotVersion, index, term uint64, c raft.Co
 	defer s.mu.Unlock()
 	s.seq++
 	id := fmt.Sprintf("%d-%d-%d", term, index, s.seq)
-	return &sink{s: s, meta: meta{SnapshotMeta: raft.SnapshotMeta{Version: v, ID: id, Index: index, Term: term,
-		Configuration: c.Clone(), ConfigurationIndex: confIndex}}}, nil
+	return &sink{
+		s: s,
+		meta: meta{SnapshotMeta: raft.SnapshotMeta{
+			Version:            v,
+			ID:                 id,
+			Index:              index,
+			Term:               term,
+			Configuration:      c.Clone(),
+			ConfigurationIndex: confIndex,
+		}},
+	}, nil
 }
 
 // List implements raft.SnapshotStore. It returns at most one snapshot.
@@ -239,9 +248,14 @@ func (s *snapStore) stream(m *raft.SnapshotMeta, view *pebble.Snapshot) (*raft.S
 
 	s.r.streams.Add(1)
 	stop := make(chan struct{})
-	return m, &outgoing{writerStream: writerStream{write: func(dst io.Writer) error {
-		return pace.Copy(dst, stop, 1, func(dst io.Writer) error { return write(dst, view) })
-	}}, stop: stop, view: view, over: s.r.streams.Done}, nil
+	return m, &outgoing{
+		writerStream: writerStream{write: func(dst io.Writer) error {
+			return pace.Copy(dst, stop, 1, func(dst io.Writer) error { return write(dst, view) })
+		}},
+		stop: stop,
+		view: view,
+		over: s.r.streams.Done,
+	}, nil
 }
 
 // outgoing is a snapshot that is being sent. It holds a database snapshot until Close.

@@ -55,13 +55,21 @@ var (
 )
 
 func newTransport(c *Config, compacted func() (index, term uint64)) (*transport, error) {
-	t := &transport{Transport: c.Transport, inbox: make(chan raft.RPC), compacted: compacted, quit: make(chan struct{}),
-		forwarded: make(chan struct{}), noClamp: c.hooks.noClamp,
-		pinLog:   func(_ raft.ServerID, _ uint64, send func() error) error { return send() },
-		hasEntry: func(uint64, uint64) bool { return false },
-		syncWAL:  func() error { return nil },
-		silenced: func() bool { return false },
-		answers:  map[raft.ServerID]answer{}, matches: map[raft.ServerID]match{}, answered: make(chan struct{})}
+	t := &transport{
+		Transport: c.Transport,
+		inbox:     make(chan raft.RPC),
+		compacted: compacted,
+		quit:      make(chan struct{}),
+		forwarded: make(chan struct{}),
+		noClamp:   c.hooks.noClamp,
+		pinLog:    func(_ raft.ServerID, _ uint64, send func() error) error { return send() },
+		hasEntry:  func(uint64, uint64) bool { return false },
+		syncWAL:   func() error { return nil },
+		silenced:  func() bool { return false },
+		answers:   map[raft.ServerID]answer{},
+		matches:   map[raft.ServerID]match{},
+		answered:  make(chan struct{}),
+	}
 	t.heartbeats.due = make(chan struct{}, 1)
 
 	switch {
@@ -213,18 +221,30 @@ func (t *transport) isRedundant(q *raft.InstallSnapshotRequest) bool {
 // decline acknowledges a snapshot without installing it, so that the leader continues with the entries after it.
 func decline(rpc raft.RPC, q *raft.InstallSnapshotRequest) {
 	_, err := io.Copy(io.Discard, rpc.Reader) // drain the stream, because the connection is reused
-	rpc.Respond(&raft.InstallSnapshotResponse{RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax}, Term: q.Term, Success: err == nil}, err)
+	rpc.Respond(&raft.InstallSnapshotResponse{
+		RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax},
+		Term:      q.Term,
+		Success:   err == nil,
+	}, err)
 }
 
 // elect starts an election immediately, by injecting the TimeoutNow request of a leadership transfer.
 func (t *transport) elect(self raft.ServerID) {
-	req := &raft.TimeoutNowRequest{RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: []byte(self), Addr: t.EncodePeer(self, t.LocalAddr())}}
+	req := &raft.TimeoutNowRequest{RPCHeader: raft.RPCHeader{
+		ProtocolVersion: raft.ProtocolVersionMax,
+		ID:              []byte(self),
+		Addr:            t.EncodePeer(self, t.LocalAddr()),
+	}}
 	t.inject(req)
 }
 
 // warmUp opens a connection to a peer, by sending a pre-vote request for term 0, which has no effect.
 func (t *transport) warmUp(self, id raft.ServerID, target raft.ServerAddress) {
-	req := &raft.RequestPreVoteRequest{RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: []byte(self), Addr: t.EncodePeer(self, t.LocalAddr())}}
+	req := &raft.RequestPreVoteRequest{RPCHeader: raft.RPCHeader{
+		ProtocolVersion: raft.ProtocolVersionMax,
+		ID:              []byte(self),
+		Addr:            t.EncodePeer(self, t.LocalAddr()),
+	}}
 	_ = t.preVote.RequestPreVote(id, target, req, &raft.RequestPreVoteResponse{})
 }
 
@@ -359,7 +379,14 @@ func (t *transport) AppendEntriesPipeline(id raft.ServerID, target raft.ServerAd
 	if err != nil {
 		return nil, err
 	}
-	p := &pipeline{AppendPipeline: inner, t: t, id: id, target: target, done: make(chan raft.AppendFuture), quit: make(chan struct{})}
+	p := &pipeline{
+		AppendPipeline: inner,
+		t:              t,
+		id:             id,
+		target:         target,
+		done:           make(chan raft.AppendFuture),
+		quit:           make(chan struct{}),
+	}
 	go p.collect()
 	return p, nil
 }

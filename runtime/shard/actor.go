@@ -244,18 +244,30 @@ func (a *Actor) enqueue(r *Request) {
 }
 
 // ErrBusy refuses a request because the shard's queue is full. It had no effect.
-var ErrBusy error = &domain.Error{Kind: domain.Unavailable, Code: domain.CodeBusy, Msg: "The service is busy. Try again in a moment.", RetryAfter: time.Second}
+var ErrBusy error = &domain.Error{
+	Kind:       domain.Unavailable,
+	Code:       domain.CodeBusy,
+	Msg:        "The service is busy. Try again in a moment.",
+	RetryAfter: time.Second,
+}
 
 // ErrUnknown means that a request may have taken effect, or still may. A full queue returns it to a retry instead of
 // [ErrBusy], because an earlier attempt may have succeeded.
-var ErrUnknown error = &domain.Error{Kind: domain.Unavailable, Code: domain.CodeOutcomeUnknown, RetryAfter: time.Second,
+var ErrUnknown error = &domain.Error{
+	Kind:       domain.Unavailable,
+	Code:       domain.CodeOutcomeUnknown,
+	RetryAfter: time.Second,
 	Msg: "The service did not respond in time, so the request may or may not have taken effect. It is safe to retry " +
-		"with the same Idempotency-Key."}
+		"with the same Idempotency-Key.",
+}
 
 // errFull refuses a command because the disk is full.
-var errFull error = &domain.Error{Kind: domain.Unavailable, Code: domain.CodeFull,
+var errFull error = &domain.Error{
+	Kind:       domain.Unavailable,
+	Code:       domain.CodeFull,
 	RetryAfter: 30 * time.Second,
-	Msg:        "The server's disk is full. The server is read-only until disk space is freed."}
+	Msg:        "The server's disk is full. The server is read-only until disk space is freed.",
+}
 
 func retry(msg string) Reply {
 	return Reply{Err: &domain.Error{Kind: domain.Unavailable, Msg: msg, RetryAfter: time.Second}, Retry: true}

@@ -48,8 +48,15 @@ type answer struct {
 func newBatch(base Meta, recent *readCache, now time.Time, room *arena) *batch {
 	recent.at(base.Base)
 	room.reset()
-	return &batch{arena: room, base: base, recent: recent, freeze: base.Freeze,
-		now: max(now.UnixMilli(), base.entryTime()), began: now, opened: now}
+	return &batch{
+		arena:  room,
+		base:   base,
+		recent: recent,
+		freeze: base.Freeze,
+		now:    max(now.UnixMilli(), base.entryTime()),
+		began:  now,
+		opened: now,
+	}
 }
 
 // head returns the sequence number of the last event, including the batch's own.
@@ -165,8 +172,15 @@ func (b *batch) join(tx *Tx) {
 		b.scratch = wire.AppendEvent(b.scratch[:0], tx.at.UnixMilli(), d)
 		b.body = wire.AppendSet(b.body, byte(store.KindEvent), binary.BigEndian.AppendUint64(key[:0], seq), b.scratch)
 		b.indexEvent(tx, key[:], b.scratch)
-		b.events = append(b.events, domain.Event{Seq: seq, Type: typ, At: tx.at, Subject: subject, Author: author,
-			Rev: rev, Data: d})
+		b.events = append(b.events, domain.Event{
+			Seq:     seq,
+			Type:    typ,
+			At:      tx.at,
+			Subject: subject,
+			Author:  author,
+			Rev:     rev,
+			Data:    d,
+		})
 	}
 }
 
@@ -174,8 +188,13 @@ func (b *batch) join(tx *Tx) {
 func (b *batch) entry() []byte {
 	b.appendState()
 	b.lastEvents = len(b.events)
-	b.scratch = wire.AppendEntryHeader(b.scratch[:0], wire.EntryHeader{Base: b.base.Base, Time: b.now,
-		Head: b.base.Head, Events: uint64(len(b.events)), Format: b.format})
+	b.scratch = wire.AppendEntryHeader(b.scratch[:0], wire.EntryHeader{
+		Base:   b.base.Base,
+		Time:   b.now,
+		Head:   b.base.Head,
+		Events: uint64(len(b.events)),
+		Format: b.format,
+	})
 	b.scratch = wire.AppendOps(b.scratch, b.format, b.body)
 	return bytes.Clone(b.scratch)
 }

@@ -95,9 +95,19 @@ func (a *Actor) listLetters(v *View, spec *Spec, q *Letters) (out []domain.DeadL
 		if err = wire.Unmarshal(val, &l); err != nil {
 			return false
 		}
-		out = append(out, domain.DeadLetter{ID: domain.LetterID{Service: spec.Service, Shard: a.cfg.Index,
-			Producer: l.Producer, From: l.Shard, Seq: l.Seq},
-			Event: l.Type.String(), Subject: l.Subject, ParkedAt: l.ParkedAt, Error: l.Error})
+		out = append(out, domain.DeadLetter{
+			ID: domain.LetterID{
+				Service:  spec.Service,
+				Shard:    a.cfg.Index,
+				Producer: l.Producer,
+				From:     l.Shard,
+				Seq:      l.Seq,
+			},
+			Event:    l.Type.String(),
+			Subject:  l.Subject,
+			ParkedAt: l.ParkedAt,
+			Error:    l.Error,
+		})
 		return true
 	})
 	return out, err
@@ -125,8 +135,11 @@ func redeliver(tx *Tx, spec *Spec, c *domain.Redeliver) error {
 		err = sub.reapply(tx, l.event())
 	}
 	if err != nil {
-		return &domain.Error{Kind: domain.Conflict,
-			Msg: fmt.Sprintf("The event still cannot be processed: %v.", err), Err: err}
+		return &domain.Error{
+			Kind: domain.Conflict,
+			Msg:  fmt.Sprintf("The event still cannot be processed: %v.", err),
+			Err:  err,
+		}
 	}
 
 	tx.set(store.KindDead, key, nil)

@@ -35,8 +35,11 @@ func (a *Actor) delivered(ctx context.Context, source Source,
 	v := View{shard: a.shard, db: a.log.DB(), fatal: a.fatal} // not counted, because callers poll
 	for i := range spec.Subscriptions {
 		sub := &spec.Subscriptions[i]
-		consumer := Consumer{Service: spec.Service, Shard: a.cfg.Index,
-			Want: func(ev *domain.Event) bool { return sub.wants(ev, a.cfg.Index, a.cfg.Shards) }}
+		consumer := Consumer{
+			Service: spec.Service,
+			Shard:   a.cfg.Index,
+			Want:    func(ev *domain.Event) bool { return sub.wants(ev, a.cfg.Index, a.cfg.Shards) },
+		}
 		for producer := range sub.producers(a.cfg.Shards) {
 			at := v.cursor(sub.Producer, producer)
 			evs, _, err := source.Poll(ctx, sub.Producer, producer, consumer, start(sub, producer, at), at.Seq, 0)

@@ -135,8 +135,10 @@ func (s *searchStep) lookUp(from Key) (next Key, err error) {
 // records returns an iterator over committed keys that begin with their kind, and the shard's prefix.
 func (v *View) records(from, to Key) (it store.Iterator, prefix []byte, err error) {
 	prefix, _ = store.ShardRange(v.shard)
-	it, err = v.counter.Track(v.db.NewIter(&pebble.IterOptions{LowerBound: slices.Concat(prefix, from),
-		UpperBound: slices.Concat(prefix, to)}))
+	it, err = v.counter.Track(v.db.NewIter(&pebble.IterOptions{
+		LowerBound: slices.Concat(prefix, from),
+		UpperBound: slices.Concat(prefix, to),
+	}))
 	return it, prefix, err
 }
 

@@ -175,8 +175,17 @@ func (a *Actor) evaluateRequest(b *batch, r *Request) (more bool) {
 	before := len(b.events)
 	value, err := a.command(b, h, r)
 	audited := len(b.events) > before && b.events[len(b.events)-1].Type == domain.EvAuditRecorded
-	a.respond(b, r, Reply{Value: value, Err: err, Audited: audited, Position: domain.Position{
-		Service: a.spec.Service, Shard: a.cfg.Index, Epoch: b.base.Epoch, Seq: b.head()}}, b.tx.replyMode)
+	a.respond(b, r, Reply{
+		Value:   value,
+		Err:     err,
+		Audited: audited,
+		Position: domain.Position{
+			Service: a.spec.Service,
+			Shard:   a.cfg.Index,
+			Epoch:   b.base.Epoch,
+			Seq:     b.head(),
+		},
+	}, b.tx.replyMode)
 	return false
 }
 
@@ -237,9 +246,22 @@ func (a *Actor) begin(b *batch) *Tx {
 	tx := &b.tx
 	clear(tx.own)
 	clear(tx.events)
-	*tx = Tx{View: View{shard: a.shard, db: a.log.DB(), batch: b, own: tx.own[:0], fatal: a.fatal, key: tx.key,
-		codec: a.spec.Codec, counter: a.cfg.Counter}, at: time.UnixMilli(b.now).UTC(), events: tx.events[:0],
-		indexes: a.spec.Indexes, eraser: a.spec.Eraser}
+	*tx = Tx{
+		View: View{
+			shard:   a.shard,
+			db:      a.log.DB(),
+			batch:   b,
+			own:     tx.own[:0],
+			fatal:   a.fatal,
+			key:     tx.key,
+			codec:   a.spec.Codec,
+			counter: a.cfg.Counter,
+		},
+		at:      time.UnixMilli(b.now).UTC(),
+		events:  tx.events[:0],
+		indexes: a.spec.Indexes,
+		eraser:  a.spec.Eraser,
+	}
 	return tx
 }
 

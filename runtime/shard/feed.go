@@ -99,7 +99,14 @@ type waiter struct {
 }
 
 func newFeed(shard store.ShardID, db *pebble.DB, meta Meta, fatal func(error)) *Feed {
-	return &Feed{shard: shard, db: db, fatal: fatal, meta: meta, waiting: map[*waiter]struct{}{}, acks: map[ack]uint64{}}
+	return &Feed{
+		shard:   shard,
+		db:      db,
+		fatal:   fatal,
+		meta:    meta,
+		waiting: map[*waiter]struct{}{},
+		acks:    map[ack]uint64{},
+	}
 }
 
 // publish makes new events visible, and wakes the waiters that want one of them.
@@ -311,8 +318,10 @@ func fromTail(c Consumer, after Cursor, tail []*tailEvent) (evs []domain.Event, 
 
 // fromStore reads at most a few thousand events from disk.
 func (f *Feed) fromStore(c Consumer, after Cursor, meta Meta) (evs []domain.Event, upto Cursor, err error) {
-	it, err := f.db.NewIter(&pebble.IterOptions{LowerBound: f.eventKey(after.Seq + 1),
-		UpperBound: f.eventKey(meta.Head + 1)})
+	it, err := f.db.NewIter(&pebble.IterOptions{
+		LowerBound: f.eventKey(after.Seq + 1),
+		UpperBound: f.eventKey(meta.Head + 1),
+	})
 	if err != nil {
 		f.fatal(fmt.Errorf("shard: reading events: %w", err))
 		return nil, after, err

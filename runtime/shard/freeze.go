@@ -90,8 +90,12 @@ func (a *Actor) sendInternal(ctx context.Context, cmd any) error {
 	case reply := <-r.Reply:
 		return reply.Err
 	case <-ctx.Done():
-		return &domain.Error{Kind: domain.Unavailable, Msg: "The shard did not respond in time.",
-			RetryAfter: time.Second, Err: ctx.Err()}
+		return &domain.Error{
+			Kind:       domain.Unavailable,
+			Msg:        "The shard did not respond in time.",
+			RetryAfter: time.Second,
+			Err:        ctx.Err(),
+		}
 	}
 }
 
@@ -107,8 +111,11 @@ func (a *Actor) freezeFeeds(b *batch, c *freezeFeeds) error {
 		return domain.Errorf(domain.BadRequest, "A freeze can last at most %v. Check that the nodes' clocks agree.",
 			MaxFreeze)
 	case b.freeze.holds(b.latest()) && b.freeze.ID != c.id:
-		return &domain.Error{Kind: domain.Unavailable, Msg: "Another backup is starting. Try again in a moment.",
-			RetryAfter: 5 * time.Second}
+		return &domain.Error{
+			Kind:       domain.Unavailable,
+			Msg:        "Another backup is starting. Try again in a moment.",
+			RetryAfter: 5 * time.Second,
+		}
 	}
 	b.freeze = Freeze{c.id, b.latest() + duration}
 	a.frozen = freezeTimer{}

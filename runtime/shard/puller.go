@@ -48,10 +48,16 @@ func (a *Actor) pull(ctx context.Context) {
 	for i := range a.spec.Subscriptions {
 		sub := &a.spec.Subscriptions[i]
 		for shard := range sub.producers(a.cfg.Shards) {
-			p := &puller{a: a, sub: sub, shard: shard, consumer: Consumer{
-				Service: a.spec.Service, Shard: a.cfg.Index,
-				Want: func(ev *domain.Event) bool { return sub.wants(ev, a.cfg.Index, a.cfg.Shards) },
-			}}
+			p := &puller{
+				a:     a,
+				sub:   sub,
+				shard: shard,
+				consumer: Consumer{
+					Service: a.spec.Service,
+					Shard:   a.cfg.Index,
+					Want:    func(ev *domain.Event) bool { return sub.wants(ev, a.cfg.Index, a.cfg.Shards) },
+				},
+			}
 			v := a.committedView()
 			p.durable = v.cursor(sub.Producer, shard)
 			p.seen = p.durable

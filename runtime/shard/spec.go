@@ -72,7 +72,8 @@ type commander[C any] interface {
 // the error. The reply is stored for deduplication under the command's ID, so it must not contain secrets.
 func Command[C, R any, P commander[C]](code uint16, fn func(tx *Tx, c P) (R, error)) Handler {
 	return Handler{
-		code: code, write: true,
+		code:        code,
+		write:       true,
 		eval:        func(tx *Tx, c any) (any, error) { return fn(tx, c.(P)) },
 		newCommand:  func() any { return P(new(C)) },
 		decodeReply: decodeAs[R],

@@ -62,7 +62,11 @@ func Uint64(db pebble.Reader, key []byte) (uint64, error) {
 
 // DurableUint64 is like [Uint64], but reads only the flushed data of a state database, which would survive a crash.
 func DurableUint64(db *pebble.DB, key []byte) (n uint64, err error) {
-	it, err := db.NewIter(&pebble.IterOptions{LowerBound: key, UpperBound: append(key[:len(key):len(key)], 0), OnlyReadGuaranteedDurable: true})
+	it, err := db.NewIter(&pebble.IterOptions{
+		LowerBound:                key,
+		UpperBound:                append(key[:len(key):len(key)], 0),
+		OnlyReadGuaranteedDurable: true,
+	})
 	if err != nil {
 		return 0, err
 	}

@@ -82,8 +82,13 @@ type state struct {
 func Open(o Options) (*Node, error) {
 	o.setDefaults()
 	o.fitMemory()
-	n := &Node{opts: o, fs: &countingFS{FS: o.FS}, states: map[string]*state{},
-		compactions: compactions{limit: compactionLimit()}, slow: slowOps{limit: o.Patience / stallDivisor}}
+	n := &Node{
+		opts:        o,
+		fs:          &countingFS{FS: o.FS},
+		states:      map[string]*state{},
+		compactions: compactions{limit: compactionLimit()},
+		slow:        slowOps{limit: o.Patience / stallDivisor},
+	}
 	if err := n.open(); err != nil {
 		_ = n.release()
 		if d, ok := errors.AsType[*Damage](err); ok {

@@ -46,8 +46,13 @@ type tableWriter struct {
 func (n *Node) newTableWriter(service string, lo, hi []byte, create func() (objstorage.Writable, error)) tableWriter {
 	o := n.dbOptions(service, nil)
 	o.EnsureDefaults()
-	return tableWriter{lo: lo, hi: hi, limit: tableBytes,
-		opts: o.MakeWriterOptions(bottomLevel, tableFormat), create: create}
+	return tableWriter{
+		lo:     lo,
+		hi:     hi,
+		limit:  tableBytes,
+		opts:   o.MakeWriterOptions(bottomLevel, tableFormat),
+		create: create,
+	}
 }
 
 // set adds a pair. Keys must be within the range, and strictly increasing.

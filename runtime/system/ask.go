@@ -210,8 +210,14 @@ func (s *System) attemptAt(ctx context.Context, sh *Shard, node string,
 
 // remoteReply converts a remote node's response to a reply, and updates the cached leader.
 func (s *System) remoteReply(sh *Shard, node string, q *pendingRequest, a answer) shard.Reply {
-	reply := shard.Reply{Err: a.err, Retry: a.retry, Leader: a.leader, Value: encoded(a.value), Audited: a.audited,
-		Position: domain.Position{Service: sh.Service, Shard: sh.Index, Epoch: a.epoch, Seq: a.seq}}
+	reply := shard.Reply{
+		Err:      a.err,
+		Retry:    a.retry,
+		Leader:   a.leader,
+		Value:    encoded(a.value),
+		Audited:  a.audited,
+		Position: domain.Position{Service: sh.Service, Shard: sh.Index, Epoch: a.epoch, Seq: a.seq},
+	}
 	if !a.retry {
 		sh.SetLeader(node)
 	}

@@ -53,8 +53,12 @@ func (s *System) Call(ctx context.Context, node string, op byte, request []byte)
 	case a := <-answers:
 		return a.value, a.err
 	case <-ctx.Done():
-		return nil, &domain.Error{Kind: domain.Unavailable, Msg: "Node " + node + " is not responding.",
-			Op: "system.Call", Err: ctx.Err()}
+		return nil, &domain.Error{
+			Kind: domain.Unavailable,
+			Msg:  "Node " + node + " is not responding.",
+			Op:   "system.Call",
+			Err:  ctx.Err(),
+		}
 	}
 }
 
@@ -168,9 +172,12 @@ func (s *System) failPending(node string) {
 	})
 }
 
-var errLost error = &domain.Error{Kind: domain.Unavailable, Code: domain.CodeOutcomeUnknown,
+var errLost error = &domain.Error{
+	Kind:       domain.Unavailable,
+	Code:       domain.CodeOutcomeUnknown,
 	RetryAfter: time.Second,
-	Msg:        "The connection to another node was lost. The request may or may not have taken effect."}
+	Msg:        "The connection to another node was lost. The request may or may not have taken effect.",
+}
 
 // handleResponse passes a response to its waiting caller. It drops the response if the caller has given up.
 func (s *System) handleResponse(msg []byte, from *actor.PID) {
@@ -240,8 +247,14 @@ func (s *System) undelivered(e *actor.DeadLetterEvent) {
 		return
 	}
 
-	r := shard.Reply{Retry: true, Err: &domain.Error{Kind: domain.Unavailable, RetryAfter: time.Second,
-		Msg: "This node has no replica of " + e.PID.Id + "."}}
+	r := shard.Reply{
+		Retry: true,
+		Err: &domain.Error{
+			Kind:       domain.Unavailable,
+			RetryAfter: time.Second,
+			Msg:        "This node has no replica of " + e.PID.Id + ".",
+		},
+	}
 	if sh := s.Shard(service, index); sh != nil {
 		r.Leader = sh.Leader()
 	}

@@ -65,8 +65,11 @@ func (s *System) SetMembers(members []Member) {
 	stay := map[string]bool{}
 	for _, m := range members {
 		stay[m.Node] = true
-		all = append(all, &cluster.Member{Id: m.Node + "." + strconv.FormatUint(m.Incarnation, 10), Host: m.Node,
-			Kinds: []string{}})
+		all = append(all, &cluster.Member{
+			Id:    m.Node + "." + strconv.FormatUint(m.Incarnation, 10),
+			Host:  m.Node,
+			Kinds: []string{},
+		})
 	}
 
 	p.cluster.MemberList.UpdateClusterTopology(all)

@@ -78,8 +78,10 @@ func (s *System) Connect(cfg Remote) (err error) {
 		host = "[" + host + "]"
 	}
 	r := &remoting{cfg: cfg, sys: s, provider: &provider{}, lookup: &lookup{sys: s}}
-	for name, receive := range map[string]func([]byte, *actor.PID){nodeActor: s.handleCall,
-		answersActor: s.handleResponse} {
+	for name, receive := range map[string]func([]byte, *actor.PID){
+		nodeActor:    s.handleCall,
+		answersActor: s.handleResponse,
+	} {
 		_, err := s.spawn(name, func(c actor.Context) {
 			if m, ok := c.Message().(*wrapperspb.BytesValue); ok {
 				s.guard(name, func() { receive(m.Value, c.Sender()) })
@@ -100,8 +102,11 @@ func (s *System) Connect(cfg Remote) (err error) {
 		remote.WithDialOptions(grpc.WithTransportCredentials(cfg.Credentials), grpc.WithContextDialer(cfg.Dial),
 			grpc.WithNoProxy(), grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(maxBatchSize),
 				grpc.MaxCallSendMsgSize(maxBatchSize)),
-			grpc.WithKeepaliveParams(keepalive.ClientParameters{Time: 10 * time.Second, // gRPC's minimum
-				Timeout: 3 * time.Second, PermitWithoutStream: true})))
+			grpc.WithKeepaliveParams(keepalive.ClientParameters{
+				Time:                10 * time.Second, // gRPC's minimum
+				Timeout:             3 * time.Second,
+				PermitWithoutStream: true,
+			})))
 	conf.MaxRetryCount = 1 // the next message dials an unreachable node again
 	c := cluster.New(s.actors, cluster.Configure("ticketing", r.provider, r.lookup, conf))
 	defer func() {

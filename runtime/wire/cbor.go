@@ -24,8 +24,11 @@ const maxElements = 1 << 20
 
 // Decoding ignores unknown fields from newer versions. That is safe, because fields are only ever added.
 var decMode = func() cbor.DecMode {
-	m, err := cbor.DecOptions{MaxNestedLevels: maxNested, MaxArrayElements: maxElements,
-		MaxMapPairs: maxElements}.DecMode()
+	m, err := cbor.DecOptions{
+		MaxNestedLevels:  maxNested,
+		MaxArrayElements: maxElements,
+		MaxMapPairs:      maxElements,
+	}.DecMode()
 	if err != nil {
 		panic(err)
 	}

@@ -152,8 +152,13 @@ func (c *Cluster) readNode(a *Audit, n *Node) {
 	}
 	slices.Sort(names)
 	fatal := func(err error) { a.fault("%s: %v", n.Name, err) }
-	st, err := store.Open(store.Options{FS: vfs.Default, Dir: n.Dir, Services: names,
-		Logger: slog.New(slog.NewTextHandler(io.Discard, nil)), Fatal: fatal})
+	st, err := store.Open(store.Options{
+		FS:       vfs.Default,
+		Dir:      n.Dir,
+		Services: names,
+		Logger:   slog.New(slog.NewTextHandler(io.Discard, nil)),
+		Fatal:    fatal,
+	})
 	if err != nil {
 		c.tb.Fatalf("%s: %v", n.Name, err)
 	}

@@ -67,8 +67,10 @@ func (r Reply) Str(key string) string { s, _ := r.Body[key].(string); return s }
 
 // newClient makes a client of nobody. timeout bounds a request.
 func newClient(timeout time.Duration) *Client {
-	return &Client{http: &http.Client{Timeout: timeout,
-		Transport: &http.Transport{DialContext: dial, MaxIdleConnsPerHost: 64}}}
+	return &Client{http: &http.Client{
+		Timeout:   timeout,
+		Transport: &http.Transport{DialContext: dial, MaxIdleConnsPerHost: 64},
+	}}
 }
 
 // patience is how long a client waits for an answer. The server's own limit is 10 s.
@@ -179,7 +181,11 @@ func (c *Cluster) SignUp(n *Node, name string) *Client {
 	c.tb.Helper()
 	email := name + "@example.org"
 	newClient(patience).must(c.tb, n, 201, "POST", "/api/users/signup",
-		map[string]string{"email": email, "name": name, "password": "a long passphrase"}, "Idempotency-Key", "sign-up-"+name)
+		map[string]string{
+			"email":    email,
+			"name":     name,
+			"password": "a long passphrase",
+		}, "Idempotency-Key", "sign-up-"+name)
 	return c.SignIn(n, email, "a long passphrase")
 }
 

@@ -70,8 +70,15 @@ func Start(tb testing.TB, o Options) *Cluster {
 	if err != nil {
 		tb.Fatal(err)
 	}
-	c := &Cluster{tb: tb, dir: tb.TempDir(), authority: authority, shards: o.Shards, disks: o.Disks,
-		further: o.Config, program: o.Program}
+	c := &Cluster{
+		tb:        tb,
+		dir:       tb.TempDir(),
+		authority: authority,
+		shards:    o.Shards,
+		disks:     o.Disks,
+		further:   o.Config,
+		program:   o.Program,
+	}
 	c.Net = newNetwork(tb, c.owner, func(node string) bool {
 		return slices.ContainsFunc(c.Nodes(), func(n *Node) bool { return n.Name == node && n.Running() })
 	})
@@ -166,8 +173,13 @@ func (c *Cluster) Add() *Node {
 	c.named++
 	name := fmt.Sprintf("n%d", c.named)
 	c.mu.Unlock()
-	n := &Node{Name: name, Dir: filepath.Join(c.dir, name), tb: c.tb, config: filepath.Join(c.dir, name+".yaml"),
-		Program: c.program}
+	n := &Node{
+		Name:    name,
+		Dir:     filepath.Join(c.dir, name),
+		tb:      c.tb,
+		config:  filepath.Join(c.dir, name+".yaml"),
+		Program: c.program,
+	}
 	http := freeAddress(c.tb)
 	if s := c.Net.spaces; s != nil {
 		var address string

@@ -70,8 +70,12 @@ func register(first map[string]string) porcupine.Model {
 			var parts [][]porcupine.Operation
 			for item, ops := range by {
 				// The first operation says how the item begins.
-				parts = append(parts, append([]porcupine.Operation{{Input: input{Item: item, Op: "begin", Text: first[item]},
-					Output: output{}, Call: -2, Return: -1}}, ops...))
+				parts = append(parts, append([]porcupine.Operation{{
+					Input:  input{Item: item, Op: "begin", Text: first[item]},
+					Output: output{},
+					Call:   -2,
+					Return: -1,
+				}}, ops...))
 			}
 			return parts
 		},

@@ -49,8 +49,15 @@ type ack struct {
 func (c *Cluster) NewLoad(name string) *Load {
 	c.tb.Helper()
 	via := c.Live()[0]
-	l := &Load{Retries: -1, Pause: unhurried(), c: c, user: c.SignUp(via, name), name: name,
-		acked: map[string]comment{}, open: map[string]string{}}
+	l := &Load{
+		Retries: -1,
+		Pause:   unhurried(),
+		c:       c,
+		user:    c.SignUp(via, name),
+		name:    name,
+		acked:   map[string]comment{},
+		open:    map[string]string{},
+	}
 	covered := map[int]bool{}
 	for i := 0; len(covered) < c.shards; i++ {
 		id := l.user.must(c.tb, via, 201, "POST", "/api/posts",

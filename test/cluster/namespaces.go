@@ -34,8 +34,14 @@ const nowhere = "02:00:00:00:00:fe"
 
 func newNamespaces(tb testing.TB) *namespaces {
 	tb.Helper()
-	s := &namespaces{tb: tb, prefix: fmt.Sprintf("tk%d", os.Getpid()%100_000), net: os.Getpid() % 250,
-		hosts: map[string]int{}, bad: map[link]struct{}{}, slow: map[string]struct{}{}}
+	s := &namespaces{
+		tb:     tb,
+		prefix: fmt.Sprintf("tk%d", os.Getpid()%100_000),
+		net:    os.Getpid() % 250,
+		hosts:  map[string]int{},
+		bad:    map[link]struct{}{},
+		slow:   map[string]struct{}{},
+	}
 	s.must("link", "add", s.prefix, "type", "bridge")
 	tb.Cleanup(s.remove)
 	s.must("link", "set", s.prefix, "up")

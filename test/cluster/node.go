@@ -228,8 +228,10 @@ func (n *Node) Erase() {
 }
 
 // probes asks with short deadlines: a node that does not answer at once is asked again.
-var probes = &http.Client{Timeout: 2 * time.Second,
-	Transport: &http.Transport{DialContext: dial, DisableKeepAlives: true}}
+var probes = &http.Client{
+	Timeout:   2 * time.Second,
+	Transport: &http.Transport{DialContext: dial, DisableKeepAlives: true},
+}
 
 // Ready reports whether the node says that it can serve.
 func (n *Node) Ready() bool {

@@ -22,8 +22,13 @@ func socketOf(from, to int) uint64 {
 	}
 	defer unix.Close(fd)
 	loopback := [16]byte{127, 0, 0, 1}
-	q := socketQuestion{Family: unix.AF_INET, Protocol: unix.IPPROTO_TCP, States: math.MaxUint32,
-		Hosts: [2][16]byte{loopback, loopback}, Cookie: math.MaxUint64}
+	q := socketQuestion{
+		Family:   unix.AF_INET,
+		Protocol: unix.IPPROTO_TCP,
+		States:   math.MaxUint32,
+		Hosts:    [2][16]byte{loopback, loopback},
+		Cookie:   math.MaxUint64,
+	}
 	q.Header = unix.NlMsghdr{Len: uint32(binary.Size(q)), Type: unix.SOCK_DIAG_BY_FAMILY, Flags: unix.NLM_F_REQUEST}
 	binary.BigEndian.PutUint16(q.Ports[0][:], uint16(from))
 	binary.BigEndian.PutUint16(q.Ports[1][:], uint16(to))

@@ -224,7 +224,11 @@ func (w *workload) contend(ctx context.Context) {
 			name := strings.ReplaceAll(key, "-", "")
 			called := w.seen.now()
 			r, _, _, ok := w.send(ctx, user, http.MethodPost, "/api/users/signup",
-				map[string]string{"email": email, "name": name[:min(len(name), 30)], "password": "a passphrase of " + key},
+				map[string]string{
+					"email":    email,
+					"name":     name[:min(len(name), 30)],
+					"password": "a passphrase of " + key,
+				},
 				"Idempotency-Key", key)
 			out := output{}
 			if ok {

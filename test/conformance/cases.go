@@ -17,16 +17,24 @@ const Config = `{"match": [["alpha", "beta*"]], "regex": [["x+y", "[0-9]{3}"]], 
 
 // Signals returns those of every item.
 func Signals() *domain.Signals {
-	return &domain.Signals{EmailVerified: new(true), EmailDomain: "example.com", Handle: "ann_b",
-		Attributes: map[string]string{"plan": "free"},
+	return &domain.Signals{
+		EmailVerified: new(true),
+		EmailDomain:   "example.com",
+		Handle:        "ann_b",
+		Attributes:    map[string]string{"plan": "free"},
 		Images: []domain.Image{{}, {SHA256: domain.Digest{0xab}, PDQ: domain.PDQ{0xcd}, Quality: 90, Width: 640, Height: 480,
-			Bytes: 1000, Format: "gif", Animated: true, Matches: []domain.ImageMatch{{List: "scams", Distance: 12}}}}}
+			Bytes: 1000, Format: "gif", Animated: true, Matches: []domain.ImageMatch{{List: "scams", Distance: 12}}}},
+	}
 }
 
 // Outcomes returns what other rules have said about every item.
 func Outcomes() []domain.RuleOutcome {
-	return []domain.RuleOutcome{{Rule: "toxicity", Score: 8000, Labels: []string{"insult"},
-		LabelScores: []uint16{7500}}}
+	return []domain.RuleOutcome{{
+		Rule:        "toxicity",
+		Score:       8000,
+		Labels:      []string{"insult"},
+		LabelScores: []uint16{7500},
+	}}
 }
 
 // None is the code that stands for a negative answer.

@@ -45,8 +45,15 @@ type shardState struct {
 }
 
 func newPlanner(m domain.ClusterMap, reports map[string]domain.NodeReport, limits Limits, underway []Action) *planner {
-	pl := &planner{m: m, limits: limits, alive: map[string]*domain.NodeReport{}, member: map[string]*domain.Member{},
-		receiving: map[string]bool{}, sending: map[string]int{}, toSend: map[string]int{}}
+	pl := &planner{
+		m:         m,
+		limits:    limits,
+		alive:     map[string]*domain.NodeReport{},
+		member:    map[string]*domain.Member{},
+		receiving: map[string]bool{},
+		sending:   map[string]int{},
+		toSend:    map[string]int{},
+	}
 	for i := range m.Members {
 		member := &m.Members[i]
 		pl.member[member.Node] = member

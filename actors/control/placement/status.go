@@ -29,9 +29,18 @@ func Alive(heard map[string]ReceivedReport) map[string]domain.NodeReport {
 // are kept. A consumer that lags by more than that is reported as a fault.
 func Status(m domain.ClusterMap, heard map[string]ReceivedReport, retention time.Duration) domain.ClusterStatus {
 	pl := newPlanner(m, Alive(heard), DefaultLimits(), nil)
-	st := domain.ClusterStatus{Cluster: m.Cluster, Version: m.Version, Replication: m.Replication, Shards: m.Shards,
-		Format: m.Format, Common: m.Common(),
-		Nodes: []domain.NodeStatus{}, Groups: []domain.ShardStatus{}, Moves: []domain.ReplicaStatus{}, Faults: []string{}}
+	st := domain.ClusterStatus{
+		Cluster:     m.Cluster,
+		Version:     m.Version,
+		Replication: m.Replication,
+		Shards:      m.Shards,
+		Format:      m.Format,
+		Common:      m.Common(),
+		Nodes:       []domain.NodeStatus{},
+		Groups:      []domain.ShardStatus{},
+		Moves:       []domain.ReplicaStatus{},
+		Faults:      []string{},
+	}
 	ahead := Clocks(heard)
 	for i := range m.Members {
 		n := pl.nodeStatus(&m.Members[i], heard)
@@ -67,8 +76,13 @@ func Status(m domain.ClusterMap, heard map[string]ReceivedReport, retention time
 }
 
 func (pl *planner) nodeStatus(m *domain.Member, heard map[string]ReceivedReport) domain.NodeStatus {
-	n := domain.NodeStatus{Node: m.Node, State: m.State, Address: m.Address, Version: m.Version,
-		Alive: pl.alive[m.Node] != nil}
+	n := domain.NodeStatus{
+		Node:    m.Node,
+		State:   m.State,
+		Address: m.Address,
+		Version: m.Version,
+		Alive:   pl.alive[m.Node] != nil,
+	}
 	if h, ok := heard[m.Node]; ok && h.Report.Incarnation == m.Incarnation {
 		r := h.Report
 		n.SeenAt = h.At

@@ -142,7 +142,11 @@ func (m *Mailer) SendMessage(ctx context.Context, email domain.EmailMessage, beg
 	if email.Test {
 		policy = ignorePause
 	}
-	fault := &domain.Error{Kind: domain.Unavailable, Op: op, Msg: "The email could not be delivered to the SMTP server."}
+	fault := &domain.Error{
+		Kind: domain.Unavailable,
+		Op:   op,
+		Msg:  "The email could not be delivered to the SMTP server.",
+	}
 	session, err := m.connect(ctx, client, policy)
 	if err != nil {
 		m.failed.Add(1)

@@ -46,8 +46,14 @@ func (e chatEvent) urgent() bool { return e.ticket != nil && e.ticket.Urgent() }
 
 // newChatWorker assumes that the last message was about urgent tickets, so that a failover sends no extra summary.
 func newChatWorker(s *Sender, h domain.Webhook) *chatWorker {
-	return &chatWorker{Sender: s, hook: h, read: h.Done, ticketsAt: h.ArrivedAt, urgentAt: h.ArrivedAt,
-		jitter: newJitter(&h)}
+	return &chatWorker{
+		Sender:    s,
+		hook:      h,
+		read:      h.Done,
+		ticketsAt: h.ArrivedAt,
+		urgentAt:  h.ArrivedAt,
+		jitter:    newJitter(&h),
+	}
 }
 
 func (w *chatWorker) run(ctx context.Context, news <-chan domain.Webhook) {

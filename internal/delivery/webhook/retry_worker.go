@@ -51,8 +51,13 @@ type attemptResult struct {
 }
 
 func newWorker(s *Sender, h domain.Webhook) *worker {
-	return &worker{Sender: s, hook: h, read: h.Done, finished: make(chan attemptResult, maxInFlight),
-		jitter: newJitter(&h)}
+	return &worker{
+		Sender:   s,
+		hook:     h,
+		read:     h.Done,
+		finished: make(chan attemptResult, maxInFlight),
+		jitter:   newJitter(&h),
+	}
 }
 
 func (w *worker) run(ctx context.Context, news <-chan domain.Webhook) {

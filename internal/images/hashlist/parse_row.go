@@ -253,8 +253,13 @@ func (h *header) entries(cells []string) (all []entry) {
 		return cells[i]
 	}
 	for _, column := range h.hashes {
-		e := entry{kind: cmp.Or(column.kind, cell(h.kind)), digits: cell(column.index), quality: cell(h.quality),
-			category: categoryOf(cell(h.category)), declared: h.declared}
+		e := entry{
+			kind:     cmp.Or(column.kind, cell(h.kind)),
+			digits:   cell(column.index),
+			quality:  cell(h.quality),
+			category: categoryOf(cell(h.category)),
+			declared: h.declared,
+		}
 		if h.category < 0 {
 			e.category = categoryOf(cells...)
 		}

@@ -143,8 +143,14 @@ func (s *source) process(ctx context.Context, files *domain.ImageFiles) (domain.
 	if err != nil {
 		return domain.Image{}, err
 	}
-	facts := domain.Image{SHA256: sha256.Sum256(s.file), Width: uint32(r.width), Height: uint32(r.height),
-		Bytes: uint32(len(s.file)), Format: s.format.name, Animated: s.meta.animated}
+	facts := domain.Image{
+		SHA256:   sha256.Sum256(s.file),
+		Width:    uint32(r.width),
+		Height:   uint32(r.height),
+		Bytes:    uint32(len(s.file)),
+		Format:   s.format.name,
+		Animated: s.meta.animated,
+	}
 	addHashes(&facts, r)
 	if s.meta.hiddenDefault {
 		hidden, err := s.raster(ctx, decodeDefaultPNG)

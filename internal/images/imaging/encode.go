@@ -147,6 +147,12 @@ func (e *encoder) insert(offset int, data []byte) error {
 }
 
 func (e *encoder) file(mediaType string, m *image.RGBA) domain.ImageFile {
-	return domain.ImageFile{MediaType: mediaType, Width: uint32(m.Rect.Dx()), Height: uint32(m.Rect.Dy()),
-		Bytes: uint32(len(e.out)), SHA256: sha256.Sum256(e.out), Data: bytes.Clone(e.out)}
+	return domain.ImageFile{
+		MediaType: mediaType,
+		Width:     uint32(m.Rect.Dx()),
+		Height:    uint32(m.Rect.Dy()),
+		Bytes:     uint32(len(e.out)),
+		SHA256:    sha256.Sum256(e.out),
+		Data:      bytes.Clone(e.out),
+	}
 }

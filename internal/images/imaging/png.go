@@ -125,8 +125,13 @@ func decodePNGData(ctx context.Context, header []byte, data *pngData) (image.Ima
 	if err != nil {
 		return nil, err
 	}
-	rows := &pngRows{data: data, inflated: z, left: pngRowBytes(pngChunk(header[len(pngSignature):]).body()),
-		sum: adler32.New(), block: make([]byte, 32<<10)}
+	rows := &pngRows{
+		data:     data,
+		inflated: z,
+		left:     pngRowBytes(pngChunk(header[len(pngSignature):]).body()),
+		sum:      adler32.New(),
+		block:    make([]byte, 32<<10),
+	}
 	return png.Decode(contextReader{ctx, io.MultiReader(bytes.NewReader(header), rows)})
 }
 

@@ -129,8 +129,12 @@ type columnFilter struct {
 }
 
 func newColumnFilter(columns, height int) *columnFilter {
-	f := &columnFilter{sums: make([]float32, columns), spare: make([]float32, columns), height: height,
-		width: window(height)}
+	f := &columnFilter{
+		sums:   make([]float32, columns),
+		spare:  make([]float32, columns),
+		height: height,
+		width:  window(height),
+	}
 	for range f.width + 1 {
 		f.rows = append(f.rows, make([]float32, columns))
 	}

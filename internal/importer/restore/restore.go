@@ -94,8 +94,15 @@ type sender struct {
 // Send imports an export. It stops at the end of a truncated file, so check the file first, with [Copy]. The result is
 // valid even if there is an error.
 func Send(ctx context.Context, to Server, r io.Reader, o Options) (Result, error) {
-	s := &sender{Options: o, server: to, result: Result{ByType: map[string]Counts{}}, spaces: map[string]domain.ID{},
-		handles: map[string]domain.ID{}, users: map[domain.ID]domain.ID{}, posts: map[domain.ID]domain.ID{}}
+	s := &sender{
+		Options: o,
+		server:  to,
+		result:  Result{ByType: map[string]Counts{}},
+		spaces:  map[string]domain.ID{},
+		handles: map[string]domain.ID{},
+		users:   map[domain.ID]domain.ID{},
+		posts:   map[domain.ID]domain.ID{},
+	}
 	err := Read(r, func(line *Line) error {
 		switch line.Type {
 		case api.RecordExport:

@@ -85,8 +85,11 @@ func (st *staging) readFile(ctx context.Context, name string) error {
 		Fault:     func(line int, err error) { st.usage.rows++; im.fault(name, line, explain(err)) },
 		Partial:   func(line int, err error) { im.partial(name, line, explain(err)) },
 		Skip:      func(what string) { st.usage.rows++; im.skip(what) },
-		PostTypes: o.PostTypes, Columns: o.Columns, DateOrder: o.DateOrder, MaxRows: o.MaxRows,
-		Mapped: func(m importer.Mapping) { im.summary.Mappings = append(im.summary.Mappings, FileMapping{name, m}) },
+		PostTypes: o.PostTypes,
+		Columns:   o.Columns,
+		DateOrder: o.DateOrder,
+		MaxRows:   o.MaxRows,
+		Mapped:    func(m importer.Mapping) { im.summary.Mappings = append(im.summary.Mappings, FileMapping{name, m}) },
 	}
 	err := o.Open(name, func(r io.Reader) error { return o.Read(&checkedReader{ctx, st, r}, to) })
 	im.summary.Files++

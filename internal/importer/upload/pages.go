@@ -90,8 +90,12 @@ func (im *Uploader) notePage(r sourced, res api.RowResult) {
 		}
 		im.previewed[page] = true
 	}
-	for counter, happened := range map[*int]bool{&s.Merged: res.Merged, &s.Locked: res.Locked,
-		&s.PageTaken: res.PageTaken, &s.Unshown: res.Unshown != "" && !r.Empty} {
+	for counter, happened := range map[*int]bool{
+		&s.Merged:    res.Merged,
+		&s.Locked:    res.Locked,
+		&s.PageTaken: res.PageTaken,
+		&s.Unshown:   res.Unshown != "" && !r.Empty,
+	} {
 		if happened {
 			*counter++
 		}
@@ -102,8 +106,13 @@ func (im *Uploader) notePage(r sourced, res api.RowResult) {
 	if res.Unshown == "" || r.Empty || len(s.UnshownThreads) >= im.maxUnshown {
 		return
 	}
-	thread := UnshownThread{File: r.file, Line: r.line, Title: excerpt(r.Title, r.Format), Reason: res.Unshown,
-		Link: excerpt(cmp.Or(res.Page, strings.TrimSpace(r.Link)), "")}
+	thread := UnshownThread{
+		File:   r.file,
+		Line:   r.line,
+		Title:  excerpt(r.Title, r.Format),
+		Reason: res.Unshown,
+		Link:   excerpt(cmp.Or(res.Page, strings.TrimSpace(r.Link)), ""),
+	}
 	if !s.DryRun || !res.Created {
 		thread.Post = res.ID
 	}

@@ -46,8 +46,14 @@ func (st *staging) describe(r sourced) {
 	}
 	author := st.row("user", r.Author)
 	post := st.row("post", r.Post)
-	sample := Sample{Line: r.line, Status: status, Date: r.CreatedAt, Reply: r.Parent != "" || !r.ParentID.IsZero(),
-		Author: excerpt(author.Name, author.Format), Thread: excerpt(cmp.Or(post.Title, post.Link), post.Format)}
+	sample := Sample{
+		Line:   r.line,
+		Status: status,
+		Date:   r.CreatedAt,
+		Reply:  r.Parent != "" || !r.ParentID.IsZero(),
+		Author: excerpt(author.Name, author.Format),
+		Thread: excerpt(cmp.Or(post.Title, post.Link), post.Format),
+	}
 	if status != "deleted" {
 		sample.Text = excerpt(r.Text, r.Format)
 	}

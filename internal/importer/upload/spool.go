@@ -58,9 +58,15 @@ func newSpool(dir string) (*spool, error) {
 	if err := os.Remove(f.Name()); err != nil {
 		return nil, errors.Join(err, f.Close())
 	}
-	return &spool{file: f, out: bufio.NewWriterSize(f, 256<<10), byType: map[string][]spooled{},
-		index: map[string]map[uint64]int32{}, posts: map[uint64]*thread{}, authors: map[uint64]bool{},
-		parents: map[uint64]bool{}}, nil
+	return &spool{
+		file:    f,
+		out:     bufio.NewWriterSize(f, 256<<10),
+		byType:  map[string][]spooled{},
+		index:   map[string]map[uint64]int32{},
+		posts:   map[uint64]*thread{},
+		authors: map[uint64]bool{},
+		parents: map[uint64]bool{},
+	}, nil
 }
 
 func (p *spool) close() { _ = p.file.Close() }
@@ -78,8 +84,15 @@ func (p *spool) add(r sourced) error {
 	if err != nil {
 		return err
 	}
-	one := spooled{at: p.size, size: int32(len(b)), line: int32(r.line), file: int32(p.fileIndex(r.file)),
-		key: hashOf(r.Key), parent: hashOf(r.Parent), post: hashOf(cmp.Or(r.Post, r.PostID.String()))}
+	one := spooled{
+		at:     p.size,
+		size:   int32(len(b)),
+		line:   int32(r.line),
+		file:   int32(p.fileIndex(r.file)),
+		key:    hashOf(r.Key),
+		parent: hashOf(r.Parent),
+		post:   hashOf(cmp.Or(r.Post, r.PostID.String())),
+	}
 	if !r.CreatedAt.IsZero() {
 		one.time = r.CreatedAt.UnixMilli()
 	}

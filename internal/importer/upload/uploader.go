@@ -130,9 +130,17 @@ type Uploader struct {
 }
 
 func newUploader(to Server) *Uploader {
-	return &Uploader{server: to, ids: map[string]domain.ID{}, bad: map[string]int{}, started: time.Now(),
-		attached: map[string]bool{}, unneeded: map[string]bool{}, summary: Summary{Faults: []Fault{}},
-		maxFaults: defaultMaxFaults, previewed: map[uint64]bool{}}
+	return &Uploader{
+		server:    to,
+		ids:       map[string]domain.ID{},
+		bad:       map[string]int{},
+		started:   time.Now(),
+		attached:  map[string]bool{},
+		unneeded:  map[string]bool{},
+		summary:   Summary{Faults: []Fault{}},
+		maxFaults: defaultMaxFaults,
+		previewed: map[uint64]bool{},
+	}
 }
 
 // add appends a row to the batch, and sends the batch when it is full. An error, such as a server or network failure,

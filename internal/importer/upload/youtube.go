@@ -101,11 +101,23 @@ func (im *Uploader) video(ctx context.Context, v Video) (comments []sourced, err
 	}
 	im.summary.Comments.Existing += v.repeated
 	rows := authors(v)
-	post := api.Row{Type: "post", Key: youtube.KeyPrefix + "video/" + v.title, Author: importerKey, Title: v.title,
-		Body: "Comments on the video " + v.title + " on YouTube.", CreatedAt: earliest(v.Rows)}
+	post := api.Row{
+		Type:      "post",
+		Key:       youtube.KeyPrefix + "video/" + v.title,
+		Author:    importerKey,
+		Title:     v.title,
+		Body:      "Comments on the video " + v.title + " on YouTube.",
+		CreatedAt: earliest(v.Rows),
+	}
 	for _, r := range v.Rows {
-		comments = append(comments, sourced{api.Row{Type: "comment", Key: commentKey(r), Post: post.Key,
-			Author: authorKey(r), Text: r.Text, CreatedAt: r.At}, v.file, r.Line})
+		comments = append(comments, sourced{api.Row{
+			Type:      "comment",
+			Key:       commentKey(r),
+			Post:      post.Key,
+			Author:    authorKey(r),
+			Text:      r.Text,
+			CreatedAt: r.At,
+		}, v.file, r.Line})
 	}
 	return comments, im.addAll(ctx, append(rows, sourced{post, v.file, 1}))
 }

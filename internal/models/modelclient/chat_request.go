@@ -124,8 +124,12 @@ func newChatRequest(e *Endpoint, text Text, d dialect) chatRequest {
 	if len(text.Images) > 0 {
 		system += aboutImage
 	}
-	req := chatRequest{Model: e.Model, MaxTokens: cmp.Or(e.MaxTokens, maxTokens), ReasoningEffort: e.ReasoningEffort,
-		Messages: []chatMessage{{"system", system}, {"user", input(quoteContent(text.Body), text.Images)}}}
+	req := chatRequest{
+		Model:           e.Model,
+		MaxTokens:       cmp.Or(e.MaxTokens, maxTokens),
+		ReasoningEffort: e.ReasoningEffort,
+		Messages:        []chatMessage{{"system", system}, {"user", input(quoteContent(text.Body), text.Images)}},
+	}
 	if llamaGuardName.MatchString(e.Model) { // its chat template has its own policy and answer format
 		req.Messages = req.Messages[1:]
 	} else if format := responseFormats[d.responseFormat]; format != "" {

@@ -11,10 +11,20 @@ var (
 	llamaGuardViolation = regexp.MustCompile(`^unsafe((?:[\s,]+[SO]\d{1,2})*)$`)
 	// llamaGuardCategories are those of Llama Guard 3 and 4.
 	llamaGuardCategories = map[string]string{
-		"S1": "violent_crimes", "S2": "non_violent_crimes", "S3": "sex_related_crimes",
-		"S4": "child_sexual_exploitation", "S5": "defamation", "S6": "specialized_advice", "S7": "privacy",
-		"S8": "intellectual_property", "S9": "indiscriminate_weapons", "S10": "hate", "S11": "self_harm",
-		"S12": "sexual_content", "S13": "elections", "S14": "code_interpreter_abuse",
+		"S1":  "violent_crimes",
+		"S2":  "non_violent_crimes",
+		"S3":  "sex_related_crimes",
+		"S4":  "child_sexual_exploitation",
+		"S5":  "defamation",
+		"S6":  "specialized_advice",
+		"S7":  "privacy",
+		"S8":  "intellectual_property",
+		"S9":  "indiscriminate_weapons",
+		"S10": "hate",
+		"S11": "self_harm",
+		"S12": "sexual_content",
+		"S13": "elections",
+		"S14": "code_interpreter_abuse",
 	}
 	llamaGuard2Name = regexp.MustCompile(`(?i)guard[-_ ]?2`) // uses the same codes for other categories
 )

@@ -28,7 +28,8 @@ func startLlama(t *testing.T) string {
 	}
 	host, port, _ := net.SplitHostPort(address)
 	var log bytes.Buffer
-	server := exec.CommandContext(t.Context(), "../../../.ci/llama/env/bin/llama-server", "--host", host, "--port", port,
+	server := exec.CommandContext(t.Context(), "../../../.ci/llama/env/bin/llama-server", "--host", host, "--port",
+		port,
 		"--model", "../../../.ci/llama/env/model.gguf", "--alias", "smollm2", "--api-key", llamaKey,
 		"--ctx-size", "512", "--parallel", "1", "--threads", "1", "--offline")
 	server.Stderr = &log

@@ -37,8 +37,12 @@ type location struct {
 }
 
 func (l location) child(element, name, title string) location {
-	return location{name: l.name + "." + name, title: title, path: append(slices.Clip(l.path), element),
-		ancestors: slices.Clip(l.ancestors)}
+	return location{
+		name:      l.name + "." + name,
+		title:     title,
+		path:      append(slices.Clip(l.path), element),
+		ancestors: slices.Clip(l.ancestors),
+	}
 }
 
 // build makes the field for a value, which is nil if the configuration lacks it.

@@ -21,19 +21,35 @@ type alphabet struct {
 func alphabetOf(field string) alphabet {
 	switch field {
 	case FieldLinkDomain:
-		return alphabet{allows: isHostChar, optional: true, singleLine: true,
-			hint: `a domain is in lowercase and has no scheme, port or path; to test a path, use the link's address`}
+		return alphabet{
+			allows:     isHostChar,
+			optional:   true,
+			singleLine: true,
+			hint:       `a domain is in lowercase and has no scheme, port or path; to test a path, use the link's address`,
+		}
 	case FieldEmailDomain:
-		return alphabet{allows: isHostChar, optional: true, singleLine: true,
-			hint: "the field has only the part after the @, in lowercase"}
+		return alphabet{
+			allows:     isHostChar,
+			optional:   true,
+			singleLine: true,
+			hint:       "the field has only the part after the @, in lowercase",
+		}
 	case FieldLinkURL:
-		return alphabet{allows: isAddressChar, optional: true, singleLine: true,
-			hint: `an address is in lowercase, has no scheme or port, and ends before a space or one of <>"()[]:`}
+		return alphabet{
+			allows:     isAddressChar,
+			optional:   true,
+			singleLine: true,
+			hint:       `an address is in lowercase, has no scheme or port, and ends before a space or one of <>"()[]:`,
+		}
 	case FieldAuthorID:
 		return alphabet{allows: func(rune) bool { return true }, singleLine: true}
 	case FieldTags:
-		return alphabet{allows: func(r rune) bool { return isTextChar(r) && !unicode.IsSpace(r) }, optional: true,
-			singleLine: true, hint: "a tag has hyphens instead of spaces"}
+		return alphabet{
+			allows:     func(r rune) bool { return isTextChar(r) && !unicode.IsSpace(r) },
+			optional:   true,
+			singleLine: true,
+			hint:       "a tag has hyphens instead of spaces",
+		}
 	case FieldHandle:
 		return alphabet{allows: isTextChar, optional: true, singleLine: true}
 	case FieldType:

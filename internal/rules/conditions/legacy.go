@@ -46,8 +46,13 @@ func (c *Config) convert(list json.RawMessage, searches bool) json.RawMessage {
 	for _, raw := range all {
 		var old legacyCondition
 		err := json.Unmarshal(raw, &old)
-		r := Rule{Name: c.freeName(old.Label), Action: cmp.Or(old.Action, Hold), Label: old.Label, Message: old.Detail,
-			When: old.node()}
+		r := Rule{
+			Name:    c.freeName(old.Label),
+			Action:  cmp.Or(old.Action, Hold),
+			Label:   old.Label,
+			Message: old.Detail,
+			When:    old.node(),
+		}
 		if err != nil || (searches && len(old.Words)+len(old.Domains)+len(old.Patterns) == 0) ||
 			strings.Contains(r.Message, "{{") || (&Config{Rules: []Rule{r}}).Validate() != nil {
 			remaining = append(remaining, raw)

@@ -52,10 +52,14 @@ func (c *Config) HoldMode(at time.Time) domain.HoldMode {
 // other spaces and on external content, so the rule names its origin.
 func (c *Config) SetHoldMode(space string, mode domain.HoldMode) {
 	c.Rules = slices.DeleteFunc(c.Rules, func(r Rule) bool { return r.SetsHoldMode() })
-	r := Rule{Name: holdAllRule, Action: Premoderate, When: Node{All: []Node{
-		{Field: FieldRole, Op: OpIs, Value: "member"},
-		{Field: FieldOrigin, Op: OpIs, Value: OriginOf(&domain.Item{Space: space})},
-	}}}
+	r := Rule{
+		Name:   holdAllRule,
+		Action: Premoderate,
+		When: Node{All: []Node{
+			{Field: FieldRole, Op: OpIs, Value: "member"},
+			{Field: FieldOrigin, Op: OpIs, Value: OriginOf(&domain.Item{Space: space})},
+		}},
+	}
 	if mode == domain.HoldFirst {
 		r.Name = holdFirstRule
 		r.When.All = slices.Insert(r.When.All, 0, Node{Field: FieldApproved, Op: OpEq, Value: 0})

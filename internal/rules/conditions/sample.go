@@ -20,13 +20,35 @@ func (t Test) NeedsFormat9() bool {
 	s := &t.Item
 	a := &s.Author
 	released := domain.TestItem{
-		Decision: s.Decision, Kind: s.Kind, Title: s.Title, Text: s.Text, Tags: s.Tags, IsEdit: s.IsEdit,
-		IsReply: s.IsReply, Images: s.Images, Scores: s.Scores, Labels: s.Labels, Reports: s.Reports,
-		SimilarAuthors: s.SimilarAuthors, DomainAuthors: s.DomainAuthors, Linked: s.Linked, Model: s.Model,
-		Author: domain.TestAuthor{Name: a.Name, Handle: a.Handle, ID: a.ID, AgeHours: a.AgeHours,
-			AgeUnknown: a.AgeUnknown, Approved: a.Approved, Rejected: a.Rejected, Role: a.Role,
-			EmailVerified: a.EmailVerified, EmailDomain: a.EmailDomain, Attributes: a.Attributes,
-			ChallengePassed: a.ChallengePassed},
+		Decision:       s.Decision,
+		Kind:           s.Kind,
+		Title:          s.Title,
+		Text:           s.Text,
+		Tags:           s.Tags,
+		IsEdit:         s.IsEdit,
+		IsReply:        s.IsReply,
+		Images:         s.Images,
+		Scores:         s.Scores,
+		Labels:         s.Labels,
+		Reports:        s.Reports,
+		SimilarAuthors: s.SimilarAuthors,
+		DomainAuthors:  s.DomainAuthors,
+		Linked:         s.Linked,
+		Model:          s.Model,
+		Author: domain.TestAuthor{
+			Name:            a.Name,
+			Handle:          a.Handle,
+			ID:              a.ID,
+			AgeHours:        a.AgeHours,
+			AgeUnknown:      a.AgeUnknown,
+			Approved:        a.Approved,
+			Rejected:        a.Rejected,
+			Role:            a.Role,
+			EmailVerified:   a.EmailVerified,
+			EmailDomain:     a.EmailDomain,
+			Attributes:      a.Attributes,
+			ChallengePassed: a.ChallengePassed,
+		},
 	}
 	hasHash := func(i domain.RuleImage) bool { return i.SHA256 != domain.RuleImageDigest{} || i.PDQ != domain.PDQ{} }
 	return !reflect.DeepEqual(s, &released) || slices.ContainsFunc(s.Images, hasHash) ||

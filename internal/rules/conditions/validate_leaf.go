@@ -18,9 +18,21 @@ const maxParam = 64
 
 // synonyms map names from other rule languages to ours, for suggestions.
 var synonyms = map[string]string{
-	"body": FieldText, "title+body": FieldContent, "account_age": FieldAge, "is": OpEquals,
-	"<": OpLess, "<=": OpAtMost, ">=": OpAtLeast, ">": OpMore, "==": OpEq, "lessThan": OpLess, "greaterThan": OpMore,
-	"regex": OpMatches, "prefix": OpStartsWith, "suffix": OpEndsWith, "includes-word": OpContainsWord,
+	"body":          FieldText,
+	"title+body":    FieldContent,
+	"account_age":   FieldAge,
+	"is":            OpEquals,
+	"<":             OpLess,
+	"<=":            OpAtMost,
+	">=":            OpAtLeast,
+	">":             OpMore,
+	"==":            OpEq,
+	"lessThan":      OpLess,
+	"greaterThan":   OpMore,
+	"regex":         OpMatches,
+	"prefix":        OpStartsWith,
+	"suffix":        OpEndsWith,
+	"includes-word": OpContainsWord,
 }
 
 func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }

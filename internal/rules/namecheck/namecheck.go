@@ -26,8 +26,17 @@ func Stops(o *domain.RuleOutcome) bool { return !o.Abstain && o.Action >= domain
 func Evaluate(try Try, u *domain.User, part, name string, at time.Time) (domain.RuleOutcome, error) {
 	id := domain.NewID(u.ID.Slot(), at, domain.Hash64([]byte(name)))
 	age := max(0, at.Sub(u.ID.Time()))
-	item := domain.Item{Kind: domain.KindComment, ID: id, Rev: 1, Text: name, At: at, Roles: u.Roles,
-		Author: domain.Author{ID: u.ID, Name: name}, AuthorAge: age.Milliseconds(), Type: part}
+	item := domain.Item{
+		Kind:      domain.KindComment,
+		ID:        id,
+		Rev:       1,
+		Text:      name,
+		At:        at,
+		Roles:     u.Roles,
+		Author:    domain.Author{ID: u.ID, Name: name},
+		AuthorAge: age.Milliseconds(),
+		Type:      part,
+	}
 	item.SetBody(name, name)
 	domain.AuthorEmail{Handle: u.Handle}.AddTo(&item)
 	asComment, err := aboutName(try, item)

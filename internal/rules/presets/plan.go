@@ -121,8 +121,11 @@ func (r *ruleState) configure(p *Preset, why string) Step {
 		return r.disable(why) // it would only repeat the server-wide rule
 	}
 
-	step := Step{Action: Enable, Changes: r.changesFrom(&r.server, config),
-		Commands: []domain.SetRule{r.command(digest, config, why)}}
+	step := Step{
+		Action:   Enable,
+		Changes:  r.changesFrom(&r.server, config),
+		Commands: []domain.SetRule{r.command(digest, config, why)},
+	}
 	if on(&r.own) {
 		step.Action = Configure
 		step.Changes = r.changesFrom(&r.own, config)
@@ -159,8 +162,17 @@ func (r *ruleState) command(active domain.Digest, config []byte, why string) dom
 	if base.Changed == 0 {
 		base = &r.server
 	}
-	return domain.SetRule{Name: r.name, Active: active, Config: config, OnFailure: base.OnFailure, Scope: base.Scope,
-		Shadow: r.own.Shadow, IfMatch: r.own.Changed, Older: true, Why: why}
+	return domain.SetRule{
+		Name:      r.name,
+		Active:    active,
+		Config:    config,
+		OnFailure: base.OnFailure,
+		Scope:     base.Scope,
+		Shadow:    r.own.Shadow,
+		IfMatch:   r.own.Changed,
+		Older:     true,
+		Why:       why,
+	}
 }
 
 // target returns the version and the configuration that the space's rule gets. A configuration of the space's own,

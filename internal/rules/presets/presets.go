@@ -50,11 +50,18 @@ const Default = "forum"
 // All returns the presets in the order in which pages show them.
 func All() []Preset { return []Preset{forum, chat, strict, prompts, classifieds} }
 
-var forum = Preset{Name: Default, Title: "Forum",
+var forum = Preset{
+	Name:  Default,
+	Title: "Forum",
 	Description: "For discussions and comment sections. Uses the server-wide settings, which by default hold insults, " +
-		"strong swearing, threats, hate, spam, and more than 20 messages a minute."}
+		"strong swearing, threats, hate, spam, and more than 20 messages a minute.",
+}
 
-var chat = Preset{Name: "chat", Title: "Chat", lenient: true, onlyIfOn: []string{"velocity", "repeat"},
+var chat = Preset{
+	Name:     "chat",
+	Title:    "Chat",
+	lenient:  true,
+	onlyIfOn: []string{"velocity", "repeat"},
 	Description: "For games, live chat and peer support. Publishes swearing with a label, and allows capitals, " +
 		"repeated short messages and 60 messages a minute. Holds insults, threats, hate and spam.",
 	settings: map[string]map[string]string{
@@ -63,9 +70,12 @@ var chat = Preset{Name: "chat", Title: "Chat", lenient: true, onlyIfOn: []string
 		"spam":     {"rate": `{"items":60,"seconds":60}`, "points.shouting": "0", "points.repetition": "0"},
 		"velocity": {"author": `[{"items":60,"seconds":60}]`, "text": `[{"items":20,"seconds":60}]`},
 		"repeat":   {"copies": "5", "seconds": "600"},
-	}}
+	},
+}
 
-var strict = Preset{Name: "strict", Title: "Strict",
+var strict = Preset{
+	Name:  "strict",
+	Title: "Strict",
 	Description: "For schools and help desks. Also holds milder rudeness and swearing, links from new authors, " +
 		"phone numbers, email addresses, card and account numbers, repeated messages, and more than 5 messages a " +
 		"minute. Expect a longer review queue.",
@@ -77,17 +87,23 @@ var strict = Preset{Name: "strict", Title: "Strict",
 			"text": `[{"items":2,"seconds":86400}]`},
 		"repeat":        {"copies": "1"},
 		"personal-info": {"phone": `"hold"`, "email": `"hold"`},
-	}}
+	},
+}
 
 // The rate is the default's average over a longer window, so that an upload fits. One text keeps the default's limit.
-var classifieds = Preset{Name: "classifieds", Title: "Classifieds", lenient: true, onlyIfOn: []string{"personal-info"},
+var classifieds = Preset{
+	Name:     "classifieds",
+	Title:    "Classifieds",
+	lenient:  true,
+	onlyIfOn: []string{"personal-info"},
 	Description: "For small ads and job offers. Publishes offers with prices, links and contact details, buyers’ " +
 		"standard questions, and uploads of 200 listings in 10 minutes. Holds likely scams, insults, threats and hate.",
 	settings: map[string]map[string]string{
 		"spam":          {"allow_ads": "true", "rate": `{"items":200,"seconds":600}`},
 		"velocity":      {"author": `[{"items":200,"seconds":600}]`, "text": `[{"items":20,"seconds":60}]`},
 		"personal-info": {"phone": `"ignore"`, "email": `"ignore"`},
-	}}
+	},
+}
 
 // Find returns the preset with a name. An unknown name is Invalid.
 func Find(name string) (Preset, error) {

@@ -5,10 +5,14 @@ import (
 	"slices"
 )
 
-var prompts = Preset{Name: "prompts", Title: "Prompts", lenient: true,
-	off: []string{"spam", "links", "velocity", "repeat"},
+var prompts = Preset{
+	Name:    "prompts",
+	Title:   "Prompts",
+	lenient: true,
+	off:     []string{"spam", "links", "velocity", "repeat"},
 	Description: "For the input and output of language models. Turns off the rules about links, spam and rates, and " +
-		"takes link shorteners off the blocklist. Holds insults, strong swearing, threats and hate."}
+		"takes link shorteners off the blocklist. Holds insults, strong swearing, threats and hate.",
+}
 
 // shortenerLabel marks the link shorteners among the blocklist's sets.
 const shortenerLabel = "link-shortener"

@@ -40,8 +40,11 @@ func (r *ruleState) changesFrom(rule *domain.Rule, config []byte) []ruleconfig.C
 		return changes
 	}
 
-	return slices.Insert(changes, 0, ruleconfig.Change{Path: []string{"Built-in version"},
-		Removed: []string{rule.Version}, Added: []string{r.updated(rule.Active).Version}})
+	return slices.Insert(changes, 0, ruleconfig.Change{
+		Path:    []string{"Built-in version"},
+		Removed: []string{rule.Version},
+		Added:   []string{r.updated(rule.Active).Version},
+	})
 }
 
 // hasUploads reports whether the plugin has a version that is not built in.

@@ -166,8 +166,13 @@ func eachOf(number int, set jsontext.Value, do func(l *List) error) (next jsonte
 	}
 	changed := false
 	for _, kind := range []string{Words, Domains} {
-		l := &List{Set: number, Kind: kind, Label: cmp.Or(of.Label, of.Signal), Action: of.Action,
-			Disguised: of.Disguised && kind == Words}
+		l := &List{
+			Set:       number,
+			Kind:      kind,
+			Label:     cmp.Or(of.Label, of.Signal),
+			Action:    of.Action,
+			Disguised: of.Disguised && kind == Words,
+		}
 		if name, ok := of.Name.(string); ok && of.Signal != "" {
 			l.given = strings.TrimSpace(name)
 		}

@@ -76,8 +76,15 @@ func appendRepeated(all []*domain.Item, t *domain.TestItem, at time.Time, n int)
 
 // buildOne returns an item without its ID and time.
 func buildOne(t *domain.TestItem) *domain.Item {
-	item := &domain.Item{Kind: domain.KindComment, Rev: max(t.Rev, 1), Type: t.Type, Post: t.IDs.Post,
-		Parent: t.IDs.Parent, Signals: signalsOf(t), Scenario: &domain.Scenario{Outcomes: outcomesOf(t)}}
+	item := &domain.Item{
+		Kind:     domain.KindComment,
+		Rev:      max(t.Rev, 1),
+		Type:     t.Type,
+		Post:     t.IDs.Post,
+		Parent:   t.IDs.Parent,
+		Signals:  signalsOf(t),
+		Scenario: &domain.Scenario{Outcomes: outcomesOf(t)},
+	}
 	item.Locale, _ = locale.Parse(t.Locale) // Check has parsed it
 	item.Event = t.Type != "" && t.Title == "" && t.Text == "" && len(t.Images) == 0
 	if t.IsEdit || t.PreviousSource != nil {
@@ -180,11 +187,20 @@ func addExternalText(item *domain.Item, t *domain.TestItem, images *domain.Image
 func signalsOf(t *domain.TestItem) *domain.Signals {
 	a := &t.Author
 	s := &domain.Signals{
-		EmailVerified: a.EmailVerified, EmailDomain: a.EmailDomain, Attributes: a.Attributes,
-		Handle: strings.TrimPrefix(a.Handle, "@"), AuthorLabels: slices.Sorted(slices.Values(a.Labels)),
-		Reports: t.Reports, SimilarAuthors: t.SimilarAuthors, DomainAuthors: t.DomainAuthors,
-		OnTopicLink: t.OnTopicLink, Links: linkCountsOf(t.Linked), Model: answerOf(t.Model),
-		Images: domain.ImagesOf(t.Images), PreviousSource: t.PreviousSource, ItemAttributes: t.Attributes,
+		EmailVerified:  a.EmailVerified,
+		EmailDomain:    a.EmailDomain,
+		Attributes:     a.Attributes,
+		Handle:         strings.TrimPrefix(a.Handle, "@"),
+		AuthorLabels:   slices.Sorted(slices.Values(a.Labels)),
+		Reports:        t.Reports,
+		SimilarAuthors: t.SimilarAuthors,
+		DomainAuthors:  t.DomainAuthors,
+		OnTopicLink:    t.OnTopicLink,
+		Links:          linkCountsOf(t.Linked),
+		Model:          answerOf(t.Model),
+		Images:         domain.ImagesOf(t.Images),
+		PreviousSource: t.PreviousSource,
+		ItemAttributes: t.Attributes,
 	}
 	for i := range min(len(t.AltTexts), len(s.Images)) {
 		s.Images[i].Alt = t.AltTexts[i]
@@ -205,7 +221,9 @@ func linkCountsOf(t *domain.TestLinks) domain.LinkCounts {
 
 	zero := new(uint8)
 	return domain.LinkCounts{
-		Counted: true, MailboxBanned: t.MailboxBanned, KeyBanned: t.KeyBanned,
+		Counted:            true,
+		MailboxBanned:      t.MailboxBanned,
+		KeyBanned:          t.KeyBanned,
 		Household:          t.NetworkBanned != nil,
 		NetworkKnown:       cmp.Or(t.NetworkBanned, t.NetworkNewcomers, t.NetworkEstablished) != nil,
 		NetworkBanned:      *cmp.Or(t.NetworkBanned, zero),

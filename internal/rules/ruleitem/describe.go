@@ -13,13 +13,24 @@ func Describe(item *domain.Item) domain.TestItem {
 	s := cmp.Or(item.Signals, &domain.Signals{})
 	tags := item.CurrentTags()
 	t := domain.TestItem{
-		Title: item.Title, Tags: tags.All, StaffTags: tags.ByStaff, PreviousSource: s.PreviousSource,
-		IsReply: !item.Parent.IsZero(), Locale: item.Locale, Type: item.Type, Attributes: s.ItemAttributes,
-		Images: domain.RuleImagesOf(s.Images), Author: describeAuthor(item, s),
-		Reports: s.Reports, SimilarAuthors: s.SimilarAuthors, DomainAuthors: s.DomainAuthors,
-		OnTopicLink: s.OnTopicLink, Linked: describeLinks(s.Links), Model: describeAnswer(s.Model),
-		At:  item.At.UTC(),
-		IDs: domain.TestIDs{Item: item.ID, Post: item.Post, Parent: item.Parent, Author: item.Author.ID},
+		Title:          item.Title,
+		Tags:           tags.All,
+		StaffTags:      tags.ByStaff,
+		PreviousSource: s.PreviousSource,
+		IsReply:        !item.Parent.IsZero(),
+		Locale:         item.Locale,
+		Type:           item.Type,
+		Attributes:     s.ItemAttributes,
+		Images:         domain.RuleImagesOf(s.Images),
+		Author:         describeAuthor(item, s),
+		Reports:        s.Reports,
+		SimilarAuthors: s.SimilarAuthors,
+		DomainAuthors:  s.DomainAuthors,
+		OnTopicLink:    s.OnTopicLink,
+		Linked:         describeLinks(s.Links),
+		Model:          describeAnswer(s.Model),
+		At:             item.At.UTC(),
+		IDs:            domain.TestIDs{Item: item.ID, Post: item.Post, Parent: item.Parent, Author: item.Author.ID},
 	}
 	t.Moderator = t.Author.Role == roleOperator && item.Roles.Has(domain.RoleModerator)
 
@@ -73,9 +84,18 @@ func withText(t domain.TestItem, item *domain.Item) domain.TestItem {
 func describeAuthor(item *domain.Item, s *domain.Signals) domain.TestAuthor {
 	counts := item.RuleCounts()
 	a := domain.TestAuthor{
-		Name: item.Author.Name, Handle: s.Handle, ID: item.ExternalAuthor, AgeUnknown: !item.AuthorAgeKnown(),
-		Approved: counts.Approved, Rejected: counts.Rejected, Held: counts.Held, Reports: counts.Reports,
-		EmailVerified: s.EmailVerified, EmailDomain: s.EmailDomain, Attributes: s.Attributes, Labels: s.AuthorLabels,
+		Name:          item.Author.Name,
+		Handle:        s.Handle,
+		ID:            item.ExternalAuthor,
+		AgeUnknown:    !item.AuthorAgeKnown(),
+		Approved:      counts.Approved,
+		Rejected:      counts.Rejected,
+		Held:          counts.Held,
+		Reports:       counts.Reports,
+		EmailVerified: s.EmailVerified,
+		EmailDomain:   s.EmailDomain,
+		Attributes:    s.Attributes,
+		Labels:        s.AuthorLabels,
 	}
 	if !a.AgeUnknown {
 		a.AgeHours = min(float64(max(item.AuthorAge, 0))/millisPerHour, maxAgeHours)

@@ -84,8 +84,11 @@ type period struct {
 }
 
 func newPeriod(items []Item, from, to time.Time, days float64, required int) *period {
-	p := &period{items: items, strata: weigh(items),
-		TuningPeriod: api.TuningPeriod{From: from, To: to, Days: days, Items: len(items), SamplesRequired: required}}
+	p := &period{
+		items:        items,
+		strata:       weigh(items),
+		TuningPeriod: api.TuningPeriod{From: from, To: to, Days: days, Items: len(items), SamplesRequired: required},
+	}
 	for i := range items {
 		if it := &items[i]; it.sampled() {
 			p.Samples++

@@ -40,8 +40,10 @@ func (p *period) withoutWave(s steps) *period {
 	if p.Days < 14 || days[wave] <= 2*slices.Max(slices.Concat(days[:wave], days[wave+1:])) {
 		return p
 	}
-	rest := &period{TuningPeriod: p.TuningPeriod,
-		items: slices.DeleteFunc(slices.Clone(p.items), func(it Item) bool { return p.dayOf(&it) == wave })}
+	rest := &period{
+		TuningPeriod: p.TuningPeriod,
+		items:        slices.DeleteFunc(slices.Clone(p.items), func(it Item) bool { return p.dayOf(&it) == wave }),
+	}
 	rest.Days--
 	return rest
 }

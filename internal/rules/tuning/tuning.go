@@ -25,17 +25,27 @@ const (
 func Tune(h *History, budget int) api.Tuning {
 	items, from, ok := h.usable()
 	if !ok {
-		return api.Tuning{Status: api.TuningTooLittleHistory, Budget: budget, Truncated: h.Truncated,
-			Earlier: newPeriod(nil, from, from, 0, minEarlierSamples).TuningPeriod,
-			Later:   newPeriod(items, from, h.To, round(h.To.Sub(from).Hours()/24), minLaterSamples).TuningPeriod}
+		return api.Tuning{
+			Status:    api.TuningTooLittleHistory,
+			Budget:    budget,
+			Truncated: h.Truncated,
+			Earlier:   newPeriod(nil, from, from, 0, minEarlierSamples).TuningPeriod,
+			Later:     newPeriod(items, from, h.To, round(h.To.Sub(from).Hours()/24), minLaterSamples).TuningPeriod,
+		}
 	}
 	earlier, later := h.split(items, from)
 	r := fitRisk(earlier)
 	report := newGrid(later, &r, h.Dials)
 	usual := earlier.withoutWave(report.current)
 	fit := newGrid(usual, &r, h.Dials)
-	t := api.Tuning{Budget: budget, Earlier: earlier.TuningPeriod, Later: later.TuningPeriod, Truncated: h.Truncated,
-		CurrentQueue: round(report.queue(report.current)), LowestQueue: round(report.queue(report.highest))}
+	t := api.Tuning{
+		Budget:       budget,
+		Earlier:      earlier.TuningPeriod,
+		Later:        later.TuningPeriod,
+		Truncated:    h.Truncated,
+		CurrentQueue: round(report.queue(report.current)),
+		LowestQueue:  round(report.queue(report.highest)),
+	}
 	t.Earlier.Days, t.Later.Days = round(earlier.Days), round(later.Days)
 	switch {
 	case len(h.Dials) == 0:
@@ -81,9 +91,12 @@ func curve(g *grid, budget float64, measure func(steps) api.TuningPoint) (points
 }
 
 func (p *period) measure(all []*Dial, s steps, queue float64) api.TuningPoint {
-	point := api.TuningPoint{Thresholds: map[string]api.Thresholds{}, Queue: round(queue),
+	point := api.TuningPoint{
+		Thresholds: map[string]api.Thresholds{},
+		Queue:      round(queue),
 		Missed:     p.perDay(func(it *Item) bool { return it.passes(s) }, true),
-		Legitimate: p.perDay(func(it *Item) bool { return it.held(s) }, false)}
+		Legitimate: p.perDay(func(it *Item) bool { return it.held(s) }, false),
+	}
 	for i, d := range all {
 		point.Thresholds[d.Rule] = d.Thresholds(s[i])
 	}
@@ -96,15 +109,21 @@ func (p *period) perDay(selected func(*Item) bool, violation bool) api.TuningEst
 	for i := range p.strata {
 		sum = sum.Plus(p.strata[i].total(selected, violation))
 	}
-	return api.TuningEstimate{Value: round(sum.Value / p.Days), Low: round(max(sum.Low, 0) / p.Days),
-		High: round(sum.High / p.Days)}
+	return api.TuningEstimate{
+		Value: round(sum.Value / p.Days),
+		Low:   round(max(sum.Low, 0) / p.Days),
+		High:  round(sum.High / p.Days),
+	}
 }
 
 func changes(all []*Dial, s steps) (changes []api.TuningChange) {
 	for i, d := range all {
 		if s[i] != d.current {
-			changes = append(changes, api.TuningChange{Rule: d.Rule, Generation: d.Generation,
-				Thresholds: d.Thresholds(s[i])})
+			changes = append(changes, api.TuningChange{
+				Rule:       d.Rule,
+				Generation: d.Generation,
+				Thresholds: d.Thresholds(s[i]),
+			})
 		}
 	}
 	return changes

@@ -41,9 +41,12 @@ func (u unit) isFunctionWord(language string) bool {
 // WithForms returns a query whose words also match their other [Forms], without function words unless it has nothing
 // else. Quoted phrases stay exact. The language is the reader's, such as "de".
 func (q *Query) WithForms(language string) *Query {
-	with := &Query{version: q.version, phrases: slices.DeleteFunc(slices.Clone(q.phrases), func(p phrase) bool {
-		return !p.quoted && len(p.units) == 1 && p.units[0].isFunctionWord(language)
-	})}
+	with := &Query{
+		version: q.version,
+		phrases: slices.DeleteFunc(slices.Clone(q.phrases), func(p phrase) bool {
+			return !p.quoted && len(p.units) == 1 && p.units[0].isFunctionWord(language)
+		}),
+	}
 	if with.Empty() {
 		with.phrases = slices.Clone(q.phrases)
 	}

@@ -56,8 +56,14 @@ func newExample(id domain.ID, item *domain.Item, title, text string) *Example {
 	title = readable(title)
 	text = readable(text)
 	features := spam.RawFeatures(title, text)
-	return &Example{ID: id, Item: item, features: features, question: questionShare(title, text),
-		hash: spam.HashFeatures(features), unread: unread}
+	return &Example{
+		ID:       id,
+		Item:     item,
+		features: features,
+		question: questionShare(title, text),
+		hash:     spam.HashFeatures(features),
+		unread:   unread,
+	}
 }
 
 // AddOutcome records an outcome of the built-in rule. A space can run both the server's copy and its own.
@@ -75,8 +81,12 @@ func (e *Example) stoppedWith(margin float64) bool {
 }
 
 func (e *Example) row() row {
-	return row{earlier: math.Sqrt(float64(e.Score) / domain.FullScore), question: e.question, features: e.features,
-		value: 1 / math.Sqrt(float64(len(e.features)+smoothing))}
+	return row{
+		earlier:  math.Sqrt(float64(e.Score) / domain.FullScore),
+		question: e.question,
+		features: e.features,
+		value:    1 / math.Sqrt(float64(len(e.features)+smoothing)),
+	}
 }
 
 // distinct keeps one example of each text, so that a flood counts once and no model is tested on a text that it has

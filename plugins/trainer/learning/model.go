@@ -92,8 +92,13 @@ func (l *linear) encode() Stage {
 		text = append(text, digits[gap], digits[q+zeroDigit])
 		gap = 0
 	}
-	return Stage{Bias: millionths(l.bias), Slope: millionths(l.slope), Question: millionths(l.question),
-		Unit: millionths(unit), Weights: string(text)}
+	return Stage{
+		Bias:     millionths(l.bias),
+		Slope:    millionths(l.slope),
+		Question: millionths(l.question),
+		Unit:     millionths(unit),
+		Weights:  string(text),
+	}
 }
 
 // decode reads the result of encode.

@@ -24,8 +24,12 @@ type tally struct{ sum, scale float32 }
 func newPropagation(examples []*Example, words *vocabulary, pause func() error) *propagation {
 	const priorVotes = 6
 
-	p := &propagation{examples: examples, votes: make([]float32, len(examples)),
-		tallies: make([]tally, spam.NumFeatures), pause: pause}
+	p := &propagation{
+		examples: examples,
+		votes:    make([]float32, len(examples)),
+		tallies:  make([]tally, spam.NumFeatures),
+		pause:    pause,
+	}
 	for f, n := range words.frequency {
 		if n > 1 {
 			p.tallies[f].scale = float32(1 / (n + priorVotes))

@@ -31,7 +31,12 @@ func Judge(ctx context.Context, module, config []byte, texts []string) ([]domain
 		if ctx.Err() != nil {
 			return nil, context.Cause(ctx)
 		}
-		all[i] = j.Judge(&domain.Item{Kind: domain.KindComment, Rev: 1, Text: text, At: time.UnixMilli(0)}, nil).Outcomes[0]
+		all[i] = j.Judge(&domain.Item{
+			Kind: domain.KindComment,
+			Rev:  1,
+			Text: text,
+			At:   time.UnixMilli(0),
+		}, nil).Outcomes[0]
 		if all[i].Failure != "" {
 			return nil, errors.New("the rule failed on an example: " + all[i].Failure)
 		}

@@ -62,8 +62,14 @@ func judge(item rule.Item) rule.Verdict {
 	case "abstain":
 		return rule.Abstain()
 	case "everything":
-		return rule.Verdict{Action: rule.ActionReject, Score: 1234, Severity: 56, Code: 78,
-			Labels: []string{"first", "second"}, Detail: "why"}
+		return rule.Verdict{
+			Action:   rule.ActionReject,
+			Score:    1234,
+			Severity: 56,
+			Code:     78,
+			Labels:   []string{"first", "second"},
+			Detail:   "why",
+		}
 	case "text":
 		return text(item.Text())
 	case "whole":

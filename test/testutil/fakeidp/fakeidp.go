@@ -116,8 +116,13 @@ func (s *Server) respond(r *http.Request) http.HandlerFunc {
 	case "/keys":
 		point, _ := s.key.PublicKey.Bytes() // 4, x, y
 		encode := base64.RawURLEncoding.EncodeToString
-		return JSON(http.StatusOK, Claims{"keys": []Claims{{"kty": "EC", "crv": "P-256", "kid": s.keyID,
-			"x": encode(point[1:33]), "y": encode(point[33:])}}})
+		return JSON(http.StatusOK, Claims{"keys": []Claims{{
+			"kty": "EC",
+			"crv": "P-256",
+			"kid": s.keyID,
+			"x":   encode(point[1:33]),
+			"y":   encode(point[33:]),
+		}}})
 	case "/userinfo", "/api/v3/user":
 		if r.Header.Get("Authorization") != "Bearer access-token" {
 			return JSON(http.StatusUnauthorized, nil)
@@ -131,9 +136,14 @@ func (s *Server) respond(r *http.Request) http.HandlerFunc {
 
 // Metadata returns the discovery document for an issuer.
 func (s *Server) Metadata(issuer string) Claims {
-	return Claims{"issuer": issuer, "authorization_endpoint": s.URL + "/authorize", "token_endpoint": s.URL + "/token",
-		"jwks_uri": s.URL + "/keys", "userinfo_endpoint": s.URL + "/userinfo",
-		"id_token_signing_alg_values_supported": []string{"ES256"}}
+	return Claims{
+		"issuer":                                issuer,
+		"authorization_endpoint":                s.URL + "/authorize",
+		"token_endpoint":                        s.URL + "/token",
+		"jwks_uri":                              s.URL + "/keys",
+		"userinfo_endpoint":                     s.URL + "/userinfo",
+		"id_token_signing_alg_values_supported": []string{"ES256"},
+	}
 }
 
 func (s *Server) token(r *http.Request) http.HandlerFunc {
@@ -154,8 +164,14 @@ func (s *Server) token(r *http.Request) http.HandlerFunc {
 	response := Claims{"access_token": "access-token", "token_type": "bearer"}
 	if r.URL.Path == "/token" {
 		now := time.Now().Unix()
-		claims := jwt.MapClaims{"iss": s.URL, "aud": ClientID, "iat": now, "exp": now + 86400, "auth_time": now,
-			"nonce": request.Get("nonce")}
+		claims := jwt.MapClaims{
+			"iss":       s.URL,
+			"aud":       ClientID,
+			"iat":       now,
+			"exp":       now + 86400,
+			"auth_time": now,
+			"nonce":     request.Get("nonce"),
+		}
 		maps.Copy(claims, s.user.IDToken)
 		maps.DeleteFunc(claims, func(_ string, value any) bool { return value == nil })
 		token := jwt.NewWithClaims(jwt.SigningMethodES256, claims)

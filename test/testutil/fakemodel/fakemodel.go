@@ -162,8 +162,11 @@ func readRequest(format string, r *http.Request) (Request, error) {
 		Content  string // of the JSON object in the user message
 	}
 	err = json.Unmarshal(body, &in)
-	req := Request{Format: format, Body: string(body),
-		Key: cmp.Or(r.Header.Get("X-Goog-Api-Key"), strings.TrimPrefix(r.Header.Get("Authorization"), "Bearer "))}
+	req := Request{
+		Format: format,
+		Body:   string(body),
+		Key:    cmp.Or(r.Header.Get("X-Goog-Api-Key"), strings.TrimPrefix(r.Header.Get("Authorization"), "Bearer ")),
+	}
 	if len(in.Messages) == 2 {
 		req.System = in.Messages[0].Content.text
 		req.Images = in.Messages[1].Content.images
@@ -236,8 +239,10 @@ func (r Reply) encode(format string) string {
 
 // ChatBody returns a chat completion whose message is content, for [Reply.Body].
 func ChatBody(content string) string {
-	return toJSON(object{"model": Name,
-		"choices": []object{{"finish_reason": "stop", "message": object{"role": "assistant", "content": content}}}})
+	return toJSON(object{
+		"model":   Name,
+		"choices": []object{{"finish_reason": "stop", "message": object{"role": "assistant", "content": content}}},
+	})
 }
 
 func toJSON(v any) string {

@@ -119,8 +119,12 @@ func (b *Browser) Evaluate(window, expression string) (string, error) {
 		Result           struct{ Value string }
 		ExceptionDetails *struct{ Text string }
 	}
-	err := b.call("script.evaluate", map[string]any{"expression": expression, "awaitPromise": true,
-		"userActivation": true, "target": map[string]string{"context": window}}, &out)
+	err := b.call("script.evaluate", map[string]any{
+		"expression":     expression,
+		"awaitPromise":   true,
+		"userActivation": true,
+		"target":         map[string]string{"context": window},
+	}, &out)
 	if err == nil && out.ExceptionDetails != nil {
 		err = errors.New(out.ExceptionDetails.Text)
 	}

@@ -75,8 +75,14 @@ func New(t testing.TB, mode Mode) *Server {
 		t.Fatal(err)
 	}
 	cert, pool := certificate(t)
-	s := &Server{t: t, Addr: ln.Addr().String(), TLS: &tls.Config{RootCAs: pool}, mails: make(chan Mail, 1024),
-		Mechanism: sasl.Plain, fail: map[string][]error{}}
+	s := &Server{
+		t:         t,
+		Addr:      ln.Addr().String(),
+		TLS:       &tls.Config{RootCAs: pool},
+		mails:     make(chan Mail, 1024),
+		Mechanism: sasl.Plain,
+		fail:      map[string][]error{},
+	}
 	s.CA = pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: cert.Certificate[0]})
 	s.smtp = smtp.NewServer(s)
 	s.smtp.Domain = "mail.test"
@@ -231,9 +237,16 @@ func certificate(t testing.TB) (tls.Certificate, *x509.CertPool) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	c := &x509.Certificate{SerialNumber: big.NewInt(1), NotBefore: time.Now().Add(-time.Hour), NotAfter: time.Now().Add(time.Hour),
-		IPAddresses: []net.IP{net.IPv4(127, 0, 0, 1)}, DNSNames: []string{"localhost"}, IsCA: true, BasicConstraintsValid: true,
-		KeyUsage: x509.KeyUsageDigitalSignature | x509.KeyUsageCertSign}
+	c := &x509.Certificate{
+		SerialNumber:          big.NewInt(1),
+		NotBefore:             time.Now().Add(-time.Hour),
+		NotAfter:              time.Now().Add(time.Hour),
+		IPAddresses:           []net.IP{net.IPv4(127, 0, 0, 1)},
+		DNSNames:              []string{"localhost"},
+		IsCA:                  true,
+		BasicConstraintsValid: true,
+		KeyUsage:              x509.KeyUsageDigitalSignature | x509.KeyUsageCertSign,
+	}
 	der, err := x509.CreateCertificate(rand.Reader, c, c, &key.PublicKey, key)
 	if err != nil {
 		t.Fatal(err)

@@ -71,8 +71,12 @@ func Users(n int) (ids []string) {
 
 // File is a message of a type such as m.image. Without a caption, its body is the file's name.
 func File(msgtype, body string) Event {
-	return Event{"m.room.message", Object{"msgtype": msgtype, "body": body, "url": "mxc://example.org/GCmhgzMPRjqgpOD",
-		"info": Object{"size": 31037}}}
+	return Event{"m.room.message", Object{
+		"msgtype": msgtype,
+		"body":    body,
+		"url":     "mxc://example.org/GCmhgzMPRjqgpOD",
+		"info":    Object{"size": 31037},
+	}}
 }
 
 // Sticker is a sticker with a description.
@@ -87,8 +91,11 @@ func Reaction(to, key string) Event {
 
 // Encrypted is any event in an encrypted room.
 func Encrypted() Event {
-	return Event{"m.room.encrypted", Object{"algorithm": "m.megolm.v1.aes-sha2", "ciphertext": "AwgAEnACgAkLmt6qF84IK",
-		"session_id": "X3lUlvLELLYxeTx4yOVu6UDpasGEVO0Jbu+QFnm0cKQ"}}
+	return Event{"m.room.encrypted", Object{
+		"algorithm":  "m.megolm.v1.aes-sha2",
+		"ciphertext": "AwgAEnACgAkLmt6qF84IK",
+		"session_id": "X3lUlvLELLYxeTx4yOVu6UDpasGEVO0Jbu+QFnm0cKQ",
+	}}
 }
 
 const (
@@ -102,15 +109,21 @@ func Poll(question string, answers ...string) Event {
 	for i, answer := range answers {
 		list = append(list, Object{"id": fmt.Sprint(i), plainText: answer})
 	}
-	return Event{pollStart, Object{pollStart: Object{"kind": "org.matrix.msc3381.poll.disclosed", "max_selections": 1,
-		"question": Object{plainText: question}, "answers": list}}}
+	return Event{pollStart, Object{pollStart: Object{
+		"kind":           "org.matrix.msc3381.poll.disclosed",
+		"max_selections": 1,
+		"question":       Object{plainText: question},
+		"answers":        list,
+	}}}
 }
 
 // Vote answers a poll.
 func Vote(poll string) Event {
 	const response = "org.matrix.msc3381.poll.response"
-	return Event{response, Object{response: Object{"answers": []string{"0"}},
-		"m.relates_to": Object{"rel_type": "m.reference", "event_id": poll}}}
+	return Event{response, Object{
+		response:       Object{"answers": []string{"0"}},
+		"m.relates_to": Object{"rel_type": "m.reference", "event_id": poll},
+	}}
 }
 
 // Replacing returns the outer event as an edit of another one.

@@ -59,14 +59,21 @@ func (a *Authenticator) Respond(origin, options string) string {
 	rp := sha256.Sum256([]byte(o.RPID))
 	clientHash := sha256.Sum256(client)
 	data := binary.BigEndian.AppendUint32(append(rp[:], a.Flags), a.Count)
-	response := object{"authenticatorData": encode(data), "userHandle": a.user,
-		"signature": encode(ed25519.Sign(a.key, slices.Concat(data, clientHash[:])))}
+	response := object{
+		"authenticatorData": encode(data),
+		"userHandle":        a.user,
+		"signature":         encode(ed25519.Sign(a.key, slices.Concat(data, clientHash[:]))),
+	}
 	if o.User.ID != "" {
 		response = object{"attestationObject": encode(a.attest(data)), "transports": []string{"internal"}}
 	}
 	response["clientDataJSON"] = encode(client)
-	return string(must(json.Marshal(object{"id": encode(a.id), "rawId": encode(a.id), "type": "public-key",
-		"response": response})))
+	return string(must(json.Marshal(object{
+		"id":       encode(a.id),
+		"rawId":    encode(a.id),
+		"type":     "public-key",
+		"response": response,
+	})))
 }
 
 func (a *Authenticator) attest(data []byte) []byte {

@@ -27,8 +27,13 @@ type Browser struct {
 
 // NewBrowser returns a browser for a server on 127.0.0.1, which it calls localhost.
 func NewBrowser(tb testing.TB, server string) *Browser {
-	return &Browser{Origin: strings.Replace(server, "127.0.0.1", "localhost", 1), Server: server,
-		Transport: http.DefaultTransport, Cookies: map[string]string{}, tb: tb}
+	return &Browser{
+		Origin:    strings.Replace(server, "127.0.0.1", "localhost", 1),
+		Server:    server,
+		Transport: http.DefaultTransport,
+		Cookies:   map[string]string{},
+		tb:        tb,
+	}
 }
 
 // Clone returns a browser with a copy of the cookies and of the current page.

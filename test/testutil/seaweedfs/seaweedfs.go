@@ -97,8 +97,11 @@ func (s *Server) arguments() []string {
 		args, s.Endpoint = append(args, fmt.Sprintf("-%s=%s", flag, port)), "http://127.0.0.1:"+port
 	}
 	var err error
-	s.client, err = minio.New(strings.TrimPrefix(s.Endpoint, "http://"), &minio.Options{MaxRetries: 1,
-		Region: "us-east-1", Creds: credentials.NewStaticV4(AccessKey, SecretKey, "")})
+	s.client, err = minio.New(strings.TrimPrefix(s.Endpoint, "http://"), &minio.Options{
+		MaxRetries: 1,
+		Region:     "us-east-1",
+		Creds:      credentials.NewStaticV4(AccessKey, SecretKey, ""),
+	})
 	s.must(err)
 	return args
 }

@@ -133,8 +133,12 @@ func defaultConfig(dir string) config.Config {
 var goldenCache host.GoldenCache
 
 func options(tb testing.TB, now func() time.Time) node.Options {
-	opts := node.Options{Log: slog.New(slog.DiscardHandler), Fatal: func(err error) { tb.Error(err) }, Now: now,
-		Examples: plugins.FS}
+	opts := node.Options{
+		Log:      slog.New(slog.DiscardHandler),
+		Fatal:    func(err error) { tb.Error(err) },
+		Now:      now,
+		Examples: plugins.FS,
+	}
 	Tune(&opts)
 	return opts
 }
@@ -154,8 +158,11 @@ func (s *Site) Program(tb testing.TB, space string) *client.Client {
 	if _, err := s.Operator.CreateSpace(tb.Context(), space, space); err != nil {
 		tb.Fatal(err)
 	}
-	k, err := s.Operator.CreateKey(tb.Context(), client.NewKey{Name: space, Space: space,
-		Scopes: []string{"judge", "events"}})
+	k, err := s.Operator.CreateKey(tb.Context(), client.NewKey{
+		Name:   space,
+		Space:  space,
+		Scopes: []string{"judge", "events"},
+	})
 	if err != nil {
 		tb.Fatal(err)
 	}

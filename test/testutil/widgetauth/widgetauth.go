@@ -66,12 +66,15 @@ type Browser struct {
 func New(tb testing.TB, server, origin, space string) *Browser {
 	jar, _ := cookiejar.New(nil) // never fails
 	b := &Browser{Server: server, Origin: origin, Space: space, tb: tb}
-	b.Client = &http.Client{Jar: jar, CheckRedirect: func(r *http.Request, _ []*http.Request) error {
-		if !strings.HasPrefix(r.Response.Header.Get("Location"), "/") {
-			return http.ErrUseLastResponse
-		}
-		return nil
-	}}
+	b.Client = &http.Client{
+		Jar: jar,
+		CheckRedirect: func(r *http.Request, _ []*http.Request) error {
+			if !strings.HasPrefix(r.Response.Header.Get("Location"), "/") {
+				return http.ErrUseLastResponse
+			}
+			return nil
+		},
+	}
 	tb.Cleanup(b.Client.CloseIdleConnections)
 	return b
 }

@@ -42,8 +42,12 @@ func New() *Encoder {
 	e := &Encoder{kernels: fastest()}
 	e.buffers.New = func() any { return new(buffers) }
 	for i := range e.Layers {
-		e.Layers[i] = Layer{QKV: newLinear(3*Width, Width), Merge: newLinear(Width, Width),
-			Expand: newLinear(Hidden, Width), Reduce: newLinear(Width, Hidden)}
+		e.Layers[i] = Layer{
+			QKV:    newLinear(3*Width, Width),
+			Merge:  newLinear(Width, Width),
+			Expand: newLinear(Hidden, Width),
+			Reduce: newLinear(Width, Hidden),
+		}
 	}
 	return e
 }
@@ -131,9 +135,15 @@ func (b *buffers) linear(y, x []float32, l *Linear) {
 	for o := 0; o < out; o += tileOutputs {
 		panel := l.weights[o*in:][:tileOutputs*in]
 		for t := 0; t < b.tokens; t += tileTokens {
-			b.tile = tile{y: y[t*out+o : (t+tileTokens)*out], stride: out, x: b.quantized[t*in:][:tileTokens*in],
-				tokenScales: (*[tileTokens]float32)(b.scales[t:]), panel: panel,
-				scales: (*[tileOutputs]float32)(l.scales[o:]), biases: (*[tileOutputs]float32)(l.biases[o:])}
+			b.tile = tile{
+				y:           y[t*out+o : (t+tileTokens)*out],
+				stride:      out,
+				x:           b.quantized[t*in:][:tileTokens*in],
+				tokenScales: (*[tileTokens]float32)(b.scales[t:]),
+				panel:       panel,
+				scales:      (*[tileOutputs]float32)(l.scales[o:]),
+				biases:      (*[tileOutputs]float32)(l.biases[o:]),
+			}
 			b.multiply(&b.tile)
 		}
 	}

@@ -66,7 +66,8 @@ func pin(base, dir string) error {
 	if err != nil {
 		return err
 	}
-	return os.WriteFile("internal/models/localmodel/weights.sha256", fmt.Appendf(nil, "%x\n", sha256.Sum256(weights)), 0o644)
+	return os.WriteFile("internal/models/localmodel/weights.sha256", fmt.Appendf(nil, "%x\n", sha256.Sum256(weights)),
+		0o644)
 }
 
 // A result is the model's output for a text.

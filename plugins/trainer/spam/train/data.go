@@ -106,8 +106,11 @@ func readVideos(dir string) (videos [][]comment, err error) {
 		for _, row := range rows {
 			text := html.UnescapeString(htmlTag.ReplaceAllString(strings.ReplaceAll(row[0], "<br />", "\n"), ""))
 			if text = strings.TrimSpace(strings.ReplaceAll(text, "\ufeff", "")); seen.add(text) {
-				video = append(video, comment{source: strings.TrimSuffix(filepath.Base(path), ".csv"), text: text,
-					spam: row[1] == "1"})
+				video = append(video, comment{
+					source: strings.TrimSuffix(filepath.Base(path), ".csv"),
+					text:   text,
+					spam:   row[1] == "1",
+				})
 			}
 		}
 		videos = append(videos, video)
