@@ -18,6 +18,7 @@ import (
 
 	"ticketing/api"
 	"ticketing/client"
+	"ticketing/cmd/ticketing/display"
 	"ticketing/domain"
 	"ticketing/internal/auditlog"
 	"ticketing/internal/textfile"
@@ -150,13 +151,13 @@ prove that the entries that existed at an earlier time are unchanged, even by th
 		if c.Flags().Changed("checkpoint") {
 			earlier, err := readCheckpoint(checkpoint)
 			if err != nil {
-				return fmt.Errorf("--checkpoint %s: %w", checkpoint, cause(err))
+				return fmt.Errorf("--checkpoint %s: %w", checkpoint, display.Cause(err))
 			}
 			trust.Earlier = &earlier
 		}
 		report, err := a.verifyAuditFile(args[0], trust)
 		if err != nil {
-			return fmt.Errorf("%s: verification failed: %w", args[0], cause(err))
+			return fmt.Errorf("%s: verification failed: %w", args[0], display.Cause(err))
 		}
 		return a.printAuditReport(&report, trust)
 	}

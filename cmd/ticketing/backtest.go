@@ -15,6 +15,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"ticketing/client"
+	"ticketing/cmd/ticketing/display"
 	"ticketing/domain"
 )
 
@@ -269,7 +270,7 @@ func (a *app) printBacktest(b client.Backtest, html string, asJSON bool) error {
 	fmt.Fprintf(a.out, "%s  %s %s is %s, %d of %d decisions\n", b.ID, b.Rule, b.Version, b.State, b.Done, b.Total)
 	if from := b.ConfigFrom.Words(); from != "" {
 		if len(b.Config) > 0 {
-			from += ": " + printable(excerpt(b.Config))
+			from += ": " + display.Printable(excerpt(b.Config))
 		}
 		fmt.Fprintln(a.out, "config: "+from)
 	}
@@ -334,7 +335,7 @@ func (a *app) printFailures(r *client.BacktestReport) {
 
 	fmt.Fprintf(a.out, "\n%d failed\n", r.Failed)
 	for _, s := range r.Failures[:min(len(r.Failures), fewSamples)] {
-		fmt.Fprintf(a.out, "  decision %s  %s\n", s.Decision, printable(s.Failure))
+		fmt.Fprintf(a.out, "  decision %s  %s\n", s.Decision, display.Printable(s.Failure))
 	}
 	fmt.Fprintln(a.out, testHint)
 }
@@ -349,7 +350,7 @@ func (a *app) printSamples(title string, n uint64, samples []domain.Sample) {
 		if len(text) > 100 {
 			text = append(text[:99], '…')
 		}
-		fmt.Fprintf(a.out, "  %s → %s  %s\n", s.Was, s.Now, printable(string(text)))
+		fmt.Fprintf(a.out, "  %s → %s  %s\n", s.Was, s.Now, display.Printable(string(text)))
 	}
 }
 
@@ -366,7 +367,7 @@ func writeBacktest(path string, b *client.Backtest) error {
 	}
 	f, err := os.Create(path)
 	if err != nil {
-		return fmt.Errorf("%s: %w", path, cause(err))
+		return fmt.Errorf("%s: %w", path, display.Cause(err))
 	}
 	if err := t.Execute(f, b); err != nil {
 		_ = f.Close()

@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"ticketing/cmd/ticketing/setup"
 	"ticketing/config"
 	"ticketing/node"
 	"ticketing/node/backup"
@@ -88,9 +89,9 @@ Run this on the server's machine, as root or as its user.`,
 
 // localServerConfig reads the settings of the server that the flags name, or else those of the system service.
 func localServerConfig(c *cobra.Command, file string) (config.Config, error) {
-	_, err := os.Stat(serviceConfig)
+	_, err := os.Stat(setup.ServiceConfig)
 	if file == "" && !c.Flags().Changed("data") && !errors.Is(err, fs.ErrNotExist) {
-		file = serviceConfig
+		file = setup.ServiceConfig
 	}
 	return config.Read(file, os.Environ(), c.Flags())
 }

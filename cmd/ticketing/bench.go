@@ -16,6 +16,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"ticketing/bench"
+	"ticketing/cmd/ticketing/display"
 	"ticketing/examples/data"
 )
 
@@ -180,7 +181,7 @@ func (b *benchOptions) checkPaths(o *bench.Options) error {
 	}
 	for flag, dir := range map[string]string{"--model": cmp.Or(o.Model, "."), "--json": filepath.Dir(b.json)} {
 		if _, err := os.Stat(dir); err != nil {
-			return fmt.Errorf("%s: %s: %w", flag, dir, cause(err))
+			return fmt.Errorf("%s: %s: %w", flag, dir, display.Cause(err))
 		}
 	}
 	return nil
@@ -216,7 +217,7 @@ func (a *app) reportBench(ctx context.Context, o bench.Options, b benchOptions) 
 func writeReport(path string, r benchReport) error {
 	f, err := os.Create(path)
 	if err != nil {
-		return fmt.Errorf("%s: %w", path, cause(err))
+		return fmt.Errorf("%s: %w", path, display.Cause(err))
 	}
 	return errors.Join(encode(f, r), f.Close())
 }

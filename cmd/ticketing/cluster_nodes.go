@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"ticketing/client"
+	"ticketing/cmd/ticketing/display"
 	"ticketing/domain"
 )
 
@@ -230,7 +231,7 @@ func (a *app) wait(ctx context.Context, api statusSource, w waitOptions, g goal)
 		case <-ctx.Done():
 			return fmt.Errorf("%s: timed out after %v (%s remaining: %d). %s",
 				g.what, w.limit, g.unit, left,
-				printable(strings.Join(wrong, " ")))
+				display.Printable(strings.Join(wrong, " ")))
 		case <-tick.C:
 		}
 	}

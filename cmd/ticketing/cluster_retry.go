@@ -6,6 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"ticketing/client"
+	"ticketing/cmd/ticketing/display"
 )
 
 func (a *app) clusterRetry() *cobra.Command {
@@ -20,7 +21,7 @@ nodes more memory.`,
 	return withServer(c, func(c *cobra.Command, api *client.Client, args []string) error {
 		err := api.RetryJob(c.Context(), args[0])
 		if err == nil {
-			_, err = fmt.Fprintf(a.out, "%s will continue\n", printable(args[0]))
+			_, err = fmt.Fprintf(a.out, "%s will continue\n", display.Printable(args[0]))
 		}
 		return err
 	})

@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"ticketing/client"
+	"ticketing/cmd/ticketing/display"
 	"ticketing/domain"
 	"ticketing/node"
 )
@@ -102,7 +103,7 @@ func (a *app) watchCluster(ctx context.Context, api statusSource) error {
 		text := new(strings.Builder)
 		page := &app{out: escapingWriter{text}, err: a.err}
 		if err != nil {
-			fmt.Fprintln(page.out, oneLine(err))
+			fmt.Fprintln(page.out, display.OneLine(err))
 		} else if err := page.printCluster(s, time.Now()); err != nil {
 			return err
 		}
@@ -121,10 +122,10 @@ func (a *app) watchCluster(ctx context.Context, api statusSource) error {
 
 // printCluster prints the status as tables, with the faults first.
 func (a *app) printCluster(s domain.ClusterStatus, now time.Time) error {
-	fmt.Fprintf(a.out, "cluster %s: %s, %s per service, up to %s per shard\n\n", printable(s.Cluster),
+	fmt.Fprintf(a.out, "cluster %s: %s, %s per service, up to %s per shard\n\n", display.Printable(s.Cluster),
 		plural(len(s.Nodes), "node"), plural(s.Shards, "shard"), plural(s.Replication, "voting replica"))
 	for _, f := range s.Faults {
-		fmt.Fprintf(a.out, "! %s\n", printable(f))
+		fmt.Fprintf(a.out, "! %s\n", display.Printable(f))
 	}
 	if len(s.Faults) > 0 {
 		fmt.Fprintln(a.out)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"ticketing/cmd/ticketing/setup"
 	"ticketing/config"
 	"ticketing/node"
 )
@@ -95,7 +96,8 @@ func settings(cfg config.Config) (keys []string, values map[string]any) {
 // warnOfUnreadConfig warns if the current directory has the file that init writes there. The server would start on the
 // data directory beside it, but without its email, backups and HTTPS settings.
 func (a *app) warnOfUnreadConfig() {
-	if _, err := os.Stat(localConfig); err == nil {
-		fmt.Fprintf(a.err, "warning: %s in this directory is not read; to use it, pass --config %[1]s\n", localConfig)
+	if _, err := os.Stat(setup.LocalConfig); err == nil {
+		fmt.Fprintf(a.err, "warning: %s in this directory is not read; to use it, pass --config %[1]s\n",
+			setup.LocalConfig)
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"ticketing/client"
+	"ticketing/cmd/ticketing/display"
 	"ticketing/domain"
 	"ticketing/examples/data"
 	"ticketing/internal/importer/upload"
@@ -92,7 +93,7 @@ func (a *app) importAndScore(ctx context.Context, api *client.Client, videos []u
 		return nil, err
 	}
 	for _, f := range sum.Faults {
-		fmt.Fprintf(a.err, "%s:%d: %s\n", f.File, f.Line, printable(f.Error))
+		fmt.Fprintf(a.err, "%s:%d: %s\n", f.File, f.Line, display.Printable(f.Error))
 	}
 	if err := a.waitForDecisions(ctx, api, uint64(im.Items())); err != nil {
 		return nil, err

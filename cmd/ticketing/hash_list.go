@@ -15,6 +15,7 @@ import (
 
 	"ticketing/api"
 	"ticketing/client"
+	"ticketing/cmd/ticketing/display"
 	"ticketing/domain"
 	"ticketing/internal/images/hashlist"
 	"ticketing/internal/textfile"
@@ -109,7 +110,7 @@ func (a *app) hashListChange(mode domain.HashMode, short string) *cobra.Command 
 			e.list = args[0]
 			for _, path := range args[1:] { // a bad file must change nothing
 				if err := e.read(path); err != nil {
-					return fmt.Errorf("%s: %s", path, oneLine(err))
+					return fmt.Errorf("%s: %s", path, display.OneLine(err))
 				}
 			}
 			err := e.send(ctx)

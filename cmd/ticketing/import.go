@@ -14,6 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"ticketing/client"
+	"ticketing/cmd/ticketing/display"
 	"ticketing/internal/importer"
 	"ticketing/internal/importer/upload"
 	"ticketing/internal/pages/pageurl"
@@ -232,7 +233,7 @@ func (a *app) importFiles(ctx context.Context, api upload.Server, files []string
 	o.Open = func(name string, read func(io.Reader) error) error {
 		return a.eachText(name, o.encoding, func(r io.Reader) error {
 			if err := read(r); err != nil {
-				return fmt.Errorf("%s: %w", name, flagHint(cause(err)))
+				return fmt.Errorf("%s: %w", name, flagHint(display.Cause(err)))
 			}
 			return nil
 		})
@@ -268,14 +269,14 @@ func (a *app) eachText(name, encoding string, do func(io.Reader) error) error {
 	if name != "-" {
 		f, err := os.Open(name)
 		if err != nil {
-			return fmt.Errorf("%s: %w", name, cause(err))
+			return fmt.Errorf("%s: %w", name, display.Cause(err))
 		}
 		defer f.Close()
 		in = f
 	}
 	text, err := textfile.Open(in, encoding)
 	if err != nil {
-		return fmt.Errorf("%s: %w", name, cause(err))
+		return fmt.Errorf("%s: %w", name, display.Cause(err))
 	}
 	return do(text)
 }

@@ -16,6 +16,7 @@ import (
 
 	"ticketing/api"
 	"ticketing/client"
+	"ticketing/cmd/ticketing/display"
 	"ticketing/domain"
 	"ticketing/internal/importer"
 	"ticketing/internal/importer/restore"
@@ -49,7 +50,7 @@ func (a *app) importOwnExport(ctx context.Context, c *cobra.Command, server *cli
 	}
 	spool, contents, err := a.spoolExport(file)
 	if err != nil {
-		return fmt.Errorf("%s: %w; nothing was imported", file, cause(err))
+		return fmt.Errorf("%s: %w; nothing was imported", file, display.Cause(err))
 	}
 	defer spool.Close()
 	target, err := targetSpace(ctx, c, server, contents)
@@ -150,7 +151,7 @@ func (r *recordedImport) importRecords(ctx context.Context, records []api.Record
 func (a *app) spoolExport(file string) (spool *os.File, contents *restore.Contents, err error) {
 	if spool, err = os.CreateTemp("", "ticketing-import"); err != nil {
 		return nil, nil, fmt.Errorf("cannot create a temporary file in %s (set TMPDIR to a writable directory): %w",
-			os.TempDir(), cause(err))
+			os.TempDir(), display.Cause(err))
 	}
 	if err = os.Remove(spool.Name()); err == nil {
 		err = a.eachFile(file, func(r io.Reader) (err error) {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"ticketing/api"
+	"ticketing/cmd/ticketing/display"
 	"ticketing/internal/importer/restore"
 	"ticketing/internal/importer/upload"
 )
@@ -60,9 +61,10 @@ func (a *app) reportExport(r *exportReport, asJSON bool) error {
 	}
 	for _, h := range r.Handles {
 		if h.To == "" {
-			fmt.Fprintf(a.err, "@%s is taken on this server, so that user will get another handle\n", printable(h.From))
+			fmt.Fprintf(a.err, "@%s is taken on this server, so that user will get another handle\n",
+				display.Printable(h.From))
 		} else {
-			fmt.Fprintf(a.err, "@%s is @%s on this server\n", printable(h.From), printable(h.To))
+			fmt.Fprintf(a.err, "@%s is @%s on this server\n", display.Printable(h.From), display.Printable(h.To))
 		}
 	}
 	unlisted := r.warned
@@ -72,7 +74,7 @@ func (a *app) reportExport(r *exportReport, asJSON bool) error {
 		if w.Count > 1 {
 			more = fmt.Sprintf(" (%s)", plural(w.Count, "record"))
 		}
-		fmt.Fprintf(a.err, "%s:%d: warning: %s%s\n", r.file, w.Line, printable(w.Text), more)
+		fmt.Fprintf(a.err, "%s:%d: warning: %s%s\n", r.file, w.Line, display.Printable(w.Text), more)
 	}
 	if unlisted > 0 {
 		fmt.Fprintf(a.err, "%s not listed\n", plural(unlisted, "further warning"))
@@ -94,7 +96,7 @@ func (a *app) describeExport(in *restore.Contents, asJSON bool) error {
 	fmt.Fprintln(a.out, "dry run: nothing was imported")
 	var rows [][]string
 	for _, status := range slices.Sorted(maps.Keys(in.ByStatus)) {
-		rows = append(rows, []string{printable(status), fmt.Sprint(in.ByStatus[status])})
+		rows = append(rows, []string{display.Printable(status), fmt.Sprint(in.ByStatus[status])})
 	}
 	return a.table([]string{"STATUS", "COMMENTS"}, rows)
 }

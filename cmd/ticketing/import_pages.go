@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"ticketing/api"
+	"ticketing/cmd/ticketing/display"
 	"ticketing/internal/importer/upload"
 )
 
@@ -32,7 +33,7 @@ func (a *app) printPages(s *upload.Summary) {
 	}
 	for _, group := range s.UnshownGroups() {
 		fmt.Fprintf(a.err, "warning: no page will show %s, because %s\n", plural(len(group.Threads), "thread"),
-			cmp.Or(unshownReasons[group.Reason], printable(group.Reason)))
+			cmp.Or(unshownReasons[group.Reason], display.Printable(group.Reason)))
 		for i, t := range group.Threads {
 			if group.Reason == api.UnshownNoSites && i == maxWithoutSites {
 				fmt.Fprintf(a.err, "  and %d more, which --json lists\n", len(group.Threads)-i)
@@ -57,5 +58,5 @@ func (a *app) printUnshown(t upload.UnshownThread) {
 	if !t.Post.IsZero() {
 		line += " (post " + t.Post.String() + ")"
 	}
-	fmt.Fprintln(a.err, printable(line))
+	fmt.Fprintln(a.err, display.Printable(line))
 }

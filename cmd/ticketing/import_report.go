@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"ticketing/cmd/ticketing/display"
 	"ticketing/internal/importer/upload"
 )
 
@@ -51,13 +52,13 @@ func (a *app) printImport(s *upload.Summary) {
 		if f.Lost > 0 {
 			more = fmt.Sprintf(" This also skips %s.", plural(f.Lost, "dependent row"))
 		}
-		fmt.Fprintf(a.err, "%s:%d: %s%s\n", f.File, f.Line, printable(f.Error), more)
+		fmt.Fprintf(a.err, "%s:%d: %s%s\n", f.File, f.Line, display.Printable(f.Error), more)
 	}
 	if s.Unlisted > 0 {
 		fmt.Fprintf(a.err, "%s not listed\n", plural(s.Unlisted, "further error"))
 	}
 	for _, what := range slices.Sorted(maps.Keys(s.Skipped)) {
-		fmt.Fprintf(a.err, "skipped: %s (%d)\n", printable(what), s.Skipped[what])
+		fmt.Fprintf(a.err, "skipped: %s (%d)\n", display.Printable(what), s.Skipped[what])
 	}
 	if s.Alone > 0 {
 		fmt.Fprintf(a.err, "%s attached directly to the post because the parent comment is missing\n",
@@ -86,12 +87,12 @@ func (a *app) printImport(s *upload.Summary) {
 }
 
 func printMapping(w io.Writer, m *upload.FileMapping) {
-	fmt.Fprintf(w, "Column mapping of %s:\n", printable(m.File))
+	fmt.Fprintf(w, "Column mapping of %s:\n", display.Printable(m.File))
 	for _, f := range m.Fields {
-		fmt.Fprintf(w, "  %-8s  %s\n", f.Field, printable(cmp.Or(f.Column, "(none)")))
+		fmt.Fprintf(w, "  %-8s  %s\n", f.Field, display.Printable(cmp.Or(f.Column, "(none)")))
 	}
 	if len(m.Ignored) > 0 {
-		fmt.Fprintf(w, "Ignored columns: %s\n", printable(strings.Join(m.Ignored, ", ")))
+		fmt.Fprintf(w, "Ignored columns: %s\n", display.Printable(strings.Join(m.Ignored, ", ")))
 	}
 	if m.TextFormat != "" {
 		fmt.Fprintf(w, "Text format: %s\n", m.TextFormat)
@@ -121,8 +122,8 @@ func (a *app) printDryRun(s *upload.Summary) {
 			place = "reply in"
 		}
 		fmt.Fprintf(a.out, "  line %d: %s, %s, %s, %s “%s”\n    %s\n", c.Line, c.Status, date,
-			printable(cmp.Or(c.Author, "no author")), place, printable(c.Thread),
-			printable(cmp.Or(c.Text, "(no text)")))
+			display.Printable(cmp.Or(c.Author, "no author")), place, display.Printable(c.Thread),
+			display.Printable(cmp.Or(c.Text, "(no text)")))
 	}
 	fmt.Fprintf(a.out, "\nDry run: nothing was changed. %d new: %s, %s, %s; %d already imported; %s\n", s.Fresh(),
 		plural(s.Users.New, "user"), plural(s.Posts.New, "post"), plural(s.Comments.New, "comment"),

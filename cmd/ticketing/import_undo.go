@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"ticketing/client"
+	"ticketing/cmd/ticketing/display"
 	"ticketing/domain"
 )
 
@@ -108,7 +109,7 @@ func (a *app) importList() *cobra.Command {
 		var rows [][]string
 		for _, im := range all {
 			rows = append(rows, []string{im.ID.String(), im.CreatedAt.UTC().Format("2006-01-02 15:04"),
-				string(im.State), cmp.Or(im.Space, "-"), printable(im.Name), importCounts(im.Created)})
+				string(im.State), cmp.Or(im.Space, "-"), display.Printable(im.Name), importCounts(im.Created)})
 		}
 		return a.table([]string{"ID", "STARTED (UTC)", "STATE", "SPACE", "NAME", "CREATED"}, rows)
 	})
@@ -177,7 +178,7 @@ func (u *undoCommand) run(ctx context.Context, api *client.Client, id domain.ID)
 		return err
 	}
 	if im.State == domain.ImportFailed {
-		return fmt.Errorf("%s Run this command again to continue", printable(im.Error))
+		return fmt.Errorf("%s Run this command again to continue", display.Printable(im.Error))
 	}
 	_, err = fmt.Fprintf(u.out, "Undone. Deleted %s.\n", importCounts(im.Removed))
 	return err
@@ -185,7 +186,7 @@ func (u *undoCommand) run(ctx context.Context, api *client.Client, id domain.ID)
 
 func (u *undoCommand) printPlan(im *domain.Import, plan *domain.ImportUndoPlan) {
 	fmt.Fprintf(u.out, "Undoing %s deletes %s, %s and up to %s, including later edits, likes and moderation.\n",
-		printable(im.Name), plural(plan.Remove.Comments, "comment"), plural(plan.Remove.Posts, "post"),
+		display.Printable(im.Name), plural(plan.Remove.Comments, "comment"), plural(plan.Remove.Posts, "post"),
 		plural(plan.Remove.Users, "unclaimed account"))
 	if plan.KeptComments > 0 {
 		fmt.Fprintf(u.out, "It keeps %s from members or other imports, and %s with such comments. "+

@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"ticketing/cmd/ticketing/display"
 	"ticketing/internal/importer/upload"
 )
 
@@ -33,7 +34,7 @@ func readVideos(files commentFiles) ([]upload.Video, error) {
 	for i, name := range files.names {
 		err := files.each(name, func(r io.Reader) (err error) {
 			if videos[i], err = upload.ReadVideo(name, r, seen); err != nil {
-				err = fmt.Errorf("%s: %w", name, cause(err))
+				err = fmt.Errorf("%s: %w", name, display.Cause(err))
 			}
 			return err
 		})

@@ -1,42 +1,13 @@
 package main
 
 import (
-	"context"
-	"net/url"
-
 	"github.com/spf13/cobra"
 
-	"ticketing/config"
+	"ticketing/cmd/ticketing/setup"
 )
 
-// initFlags are the answers that were given on the command line. An empty string means that there is none.
-type initFlags struct {
-	config, data                       string
-	publicURL, https, listen           string
-	tlsCert, tlsKey                    string
-	smtpServer, smtpUser, smtpFrom     string
-	smtpCA                             string
-	backupTo, backupRecipient          string
-	s3Endpoint, s3Region               string
-	passwordStdin, skipChecks, noInput bool
-}
-
-// setup collects the answers for a new single node, and then creates it.
-type setup struct {
-	app    *app
-	flags  initFlags
-	dialog dialog
-	target installation
-
-	cfg   config.Config // the answers so far; valid after each question
-	site  *url.URL      // the public address
-	https httpsMode
-
-	nginxCert, nginxKey string // empty for the files that certbot writes
-}
-
 func (a *app) initCommand() *cobra.Command {
-	var o initFlags
+	var o setup.Flags
 	c := &cobra.Command{
 		Use:   "init",
 		Short: "Set up a new server: its address, HTTPS, email and backups",
@@ -60,72 +31,49 @@ a bucket's keys from TICKETING_S3_ACCESS_KEY and TICKETING_S3_SECRET_KEY.`,
 
 	f := c.Flags()
 	f.SortFlags = false
-	f.StringVar(&o.publicURL, "public.url", "", "address that visitors use, such as forum.example.org")
-	f.StringVar(&o.https, "https", "", "how HTTPS is provided: "+httpsModeNames)
-	f.StringVar(&o.tlsCert, "tls.cert", "", "PEM file with the certificate chain, for --https files or for nginx")
-	f.StringVar(&o.tlsKey, "tls.key", "", "PEM file with the certificate's private key")
-	f.StringVar(&o.listen, "http", "", "listen address (default: the public port, or 127.0.0.1:8443 behind a proxy)")
-	f.StringVar(&o.smtpServer, "smtp.server", "", "mail server, such as smtp.example.org:587, or none")
-	f.StringVar(&o.smtpUser, "smtp.user", "", "user name at the mail server (default: do not authenticate)")
-	f.BoolVar(&o.passwordStdin, "password-stdin", false, "read the mail password from standard input")
-	f.StringVar(&o.smtpFrom, "smtp.from", "", "sender of emails (default: the user's address, or noreply@HOST)")
-	f.StringVar(&o.smtpCA, "smtp.ca", "", "PEM file with the CA certificates of a private mail server")
-	f.StringVar(&o.backupTo, "backup.to", "",
+	f.StringVar(&o.PublicURL, "public.url", "", "address that visitors use, such as forum.example.org")
+	f.StringVar(&o.HTTPS, "https", "", "how HTTPS is provided: "+setup.HTTPSModeNames)
+	f.StringVar(&o.TLSCert, "tls.cert", "", "PEM file with the certificate chain, for --https files or for nginx")
+	f.StringVar(&o.TLSKey, "tls.key", "", "PEM file with the certificate's private key")
+	f.StringVar(&o.Listen, "http", "", "listen address (default: the public port, or 127.0.0.1:8443 behind a proxy)")
+	f.StringVar(&o.SMTPServer, "smtp.server", "", "mail server, such as smtp.example.org:587, or none")
+	f.StringVar(&o.SMTPUser, "smtp.user", "", "user name at the mail server (default: do not authenticate)")
+	f.BoolVar(&o.PasswordStdin, "password-stdin", false, "read the mail password from standard input")
+	f.StringVar(&o.SMTPFrom, "smtp.from", "", "sender of emails (default: the user's address, or noreply@HOST)")
+	f.StringVar(&o.SMTPCA, "smtp.ca", "", "PEM file with the CA certificates of a private mail server")
+	f.StringVar(&o.BackupTo, "backup.to", "",
 		"directory, s3://BUCKET/PATH or none (default: /var/backups/ticketing, or beside the data directory)")
-	f.StringVar(&o.backupRecipient, "backup.recipient", "", "age public key (age1…) to encrypt backups to")
-	f.StringVar(&o.s3Endpoint, "s3.endpoint", "", "URL of the S3-compatible service, for backups in a bucket")
-	f.StringVar(&o.s3Region, "s3.region", "", "region of the bucket (default: ask s3.endpoint)")
-	f.StringVar(&o.config, "config", "", "config file to write (default: /etc/ticketing/node.yaml, or node.yaml)")
-	f.StringVar(&o.data, "data", "", "data directory to create (default: /var/lib/ticketing, or data)")
-	f.BoolVar(&o.skipChecks, "skip-checks", false, "do not connect to the mail server or the bucket")
-	f.BoolVar(&o.noInput, "no-input", false, "never ask, even on a terminal")
+	f.StringVar(&o.BackupRecipient, "backup.recipient", "", "age public key (age1…) to encrypt backups to")
+	f.StringVar(&o.S3Endpoint, "s3.endpoint", "", "URL of the S3-compatible service, for backups in a bucket")
+	f.StringVar(&o.S3Region, "s3.region", "", "region of the bucket (default: ask s3.endpoint)")
+	f.StringVar(&o.Config, "config", "", "config file to write (default: /etc/ticketing/node.yaml, or node.yaml)")
+	f.StringVar(&o.Data, "data", "", "data directory to create (default: /var/lib/ticketing, or data)")
+	f.BoolVar(&o.SkipChecks, "skip-checks", false, "do not connect to the mail server or the bucket")
+	f.BoolVar(&o.NoInput, "no-input", false, "never ask, even on a terminal")
 
 	c.RunE = func(c *cobra.Command, _ []string) error {
-		target, err := findInstallation(o.config, o.data)
+		target, err := setup.FindInstallation(o.Config, o.Data)
 		if err != nil {
 			return err
 		}
-		return a.runInit(c.Context(), target, o)
+		return setup.Run(c.Context(), a.setupConsole(), target, o)
 	}
 	return c
 }
 
-func (a *app) runInit(ctx context.Context, target installation, flags initFlags) error {
-	if _, err := target.checkUnused(); err != nil {
-		return err
+func (a *app) setupConsole() setup.Console {
+	fd, isTerminal := terminal(a.in)
+	return setup.Console{
+		In:         a.in,
+		Out:        a.out,
+		Err:        a.err,
+		IsTerminal: isTerminal,
+		Logger:     a.logger,
+		Fatal:      a.fatal,
+		ReadHidden: func(prompt string) (string, error) { return a.hidden(fd, prompt) },
+		ReadPassword: func(accept func(string) error) error {
+			_, err := a.readSecret(secret{name: "password", most: 4096, check: accept}, true)
+			return err
+		},
 	}
-
-	s := &setup{app: a, flags: flags, dialog: newDialog(a, flags), target: target, cfg: config.Default()}
-	s.cfg.Data = target.data
-	s.dialog.explain("This sets up a new server in " + target.data + ". Nothing is written before the last answer.\n" +
-		"Press Enter to accept a [default], or Ctrl-C to cancel.")
-
-	if err := s.askAddress(); err != nil {
-		return err
-	}
-	if err := s.askHTTPS(); err != nil {
-		return err
-	}
-	if err := s.askMail(ctx); err != nil {
-		return err
-	}
-	if err := s.askBackups(ctx); err != nil {
-		return err
-	}
-
-	if err := s.create(); err != nil {
-		return err
-	}
-	return s.printNextSteps()
-}
-
-// change applies an answer to the settings, unless the server would refuse the result.
-func (s *setup) change(apply func(*config.Config)) error {
-	changed := s.cfg
-	apply(&changed)
-	if err := changed.Validate(); err != nil {
-		return err
-	}
-	s.cfg = changed
-	return nil
 }

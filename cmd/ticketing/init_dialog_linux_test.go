@@ -13,6 +13,7 @@ import (
 	"filippo.io/age"
 	"golang.org/x/sys/unix"
 
+	"ticketing/cmd/ticketing/setup"
 	"ticketing/test/testutil/mailtest"
 	wait "ticketing/test/testutil/poll"
 )
@@ -152,7 +153,7 @@ func TestInitDialogAfterFailedMailCheck(t *testing.T) {
 		p.answer("Choice [1]: ", choice)
 		p.wantExit(0)
 
-		warned := strings.Contains(p.stdout.String(), withoutMail)
+		warned := strings.Contains(p.stdout.String(), setup.WithoutMail)
 		if cfg := initialized(t); cfg.SMTPURL != want || cfg.BackupTo != "" || warned != (want == "") {
 			t.Errorf("choice %s: %+v\n%s", choice, cfg, &p.stdout)
 		}

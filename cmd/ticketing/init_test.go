@@ -19,6 +19,7 @@ import (
 
 	"filippo.io/age"
 
+	"ticketing/cmd/ticketing/setup"
 	"ticketing/config"
 	"ticketing/internal/freeport"
 	"ticketing/node"
@@ -118,9 +119,9 @@ func TestInitCreatesAServerThatStarts(t *testing.T) {
 		t.Errorf("%+v", cfg)
 	}
 	wantMode(t, "node.yaml", 0o600)
-	wantMode(t, upstreamKeyFile, 0o600)
+	wantMode(t, "upstream.key", 0o600)
 	wantMode(t, cfg.BackupTo, 0o700)
-	wantAll(t, snapshot(t)[nginxFile], "server "+listen+";", "server_name forum.example.org;", cfg.TLSCert)
+	wantAll(t, snapshot(t)["nginx.conf"], "server "+listen+";", "server_name forum.example.org;", cfg.TLSCert)
 
 	out := &output{await: "no operator account exists yet; create one at ", found: make(chan string, 1)}
 	found := out.found
@@ -141,16 +142,16 @@ func TestInitCreatesAServerThatStarts(t *testing.T) {
 }
 
 func TestInitHTTPSModes(t *testing.T) {
-	cert, key, err := newUpstreamCertificate(time.Now())
+	cert, key, err := setup.NewUpstreamCertificate(time.Now())
 	if err != nil {
 		t.Fatal(err)
 	}
 	files := " --tls.cert " + write(t, "cert.pem", string(cert)) + " --tls.key " + write(t, "key.pem", string(key))
 	for _, tc := range []struct{ flags, http, redirect, acme, cert, nginx string }{
 		{"--https acme", ":443", ":80", "forum.example.org", ".", ""},
-		{"--https proxy", "127.0.0.1:8443", "", "", upstreamCertFile, "letsencrypt/live/forum.example.org/"},
-		{"--https proxy --public.url example.org:8443", "127.0.0.1:8444", "", "", upstreamCertFile, "$host:8443;"},
-		{"--https proxy --public.url localhost" + files, "127.0.0.1:8443", "", "", upstreamCertFile, `/cert.pem";`},
+		{"--https proxy", "127.0.0.1:8443", "", "", "upstream.pem", "letsencrypt/live/forum.example.org/"},
+		{"--https proxy --public.url example.org:8443", "127.0.0.1:8444", "", "", "upstream.pem", "$host:8443;"},
+		{"--https proxy --public.url localhost" + files, "127.0.0.1:8443", "", "", "upstream.pem", `/cert.pem";`},
 		{"--https files --public.url localhost" + files, ":443", ":80", "", "cert.pem", ""},
 		{"--https self-signed --public.url [::1]:9443", ":9443", "", "", ".", ""},
 	} {
@@ -160,13 +161,13 @@ func TestInitHTTPSModes(t *testing.T) {
 			filepath.Base(cfg.TLSCert) != tc.cert {
 			t.Errorf("%s: %+v", tc.flags, cfg)
 		}
-		wantAll(t, snapshot(t)[nginxFile], tc.nginx)
+		wantAll(t, snapshot(t)["nginx.conf"], tc.nginx)
 	}
 }
 
 func TestInitRefusesBadAnswers(t *testing.T) {
-	cert, _, _ := newUpstreamCertificate(time.Now())
-	expired, otherKey, _ := newUpstreamCertificate(time.Now().AddDate(-upstreamCertYears-1, 0, 0))
+	cert, _, _ := setup.NewUpstreamCertificate(time.Now())
+	expired, otherKey, _ := setup.NewUpstreamCertificate(time.Now().AddDate(-31, 0, 0))
 	files := "--https files --tls.key " + write(t, "key.pem", string(otherKey)) + " --tls.cert "
 	certFile := write(t, "cert.pem", string(cert))
 	smtp := "--smtp.server " + mailtest.New(t, mailtest.STARTTLS).Addr
@@ -220,7 +221,7 @@ func TestInitChecksTheMailPassword(t *testing.T) {
 }
 
 func TestInitNeverOverwrites(t *testing.T) {
-	for _, existing := range []string{"node.yaml", nginxFile, upstreamKeyFile, "data/cluster.json", "data/notes"} {
+	for _, existing := range []string{"node.yaml", "nginx.conf", "upstream.key", "data/cluster.json", "data/notes"} {
 		args := initArgs(t)
 		putFile(t, existing, "# mine")
 		wantAll(t, failUnchanged(t, args...), filepath.Base(existing))
@@ -249,15 +250,16 @@ func TestInitExtendsThePackagesFile(t *testing.T) {
 	}
 	initArgs(t)
 	dir, _ := os.Getwd()
-	target := installation{config: dir + "/node.yaml", data: dir + "/data", backups: dir + "/backups",
-		service: &serviceAccount{uid: os.Geteuid(), gid: os.Getegid()}}
-	stub := strings.Replace(string(packaged), "data: "+serviceData, "data: "+target.data, 1)
+	target := setup.Installation{Config: dir + "/node.yaml", Data: dir + "/data", Backups: dir + "/backups",
+		Service: &setup.ServiceAccount{UID: os.Geteuid(), GID: os.Getegid()}}
+	stub := strings.Replace(string(packaged), "data: "+setup.ServiceData, "data: "+target.Data, 1)
 	var out bytes.Buffer
 	a := &app{in: strings.NewReader(""), out: &out, err: &out}
-	flags := initFlags{publicURL: "forum.example.org", https: "proxy", smtpServer: none}
+	flags := setup.Flags{PublicURL: "forum.example.org", HTTPS: "proxy", SMTPServer: "none"}
 
 	putFile(t, "node.yaml", stub+"log: warn\n")
-	if err := a.runInit(t.Context(), target, flags); err == nil || !strings.Contains(err.Error(), "already exists") {
+	if err := setup.Run(t.Context(), a.setupConsole(), target, flags); err == nil ||
+		!strings.Contains(err.Error(), "already exists") {
 		t.Errorf("a file with the owner's settings: %v", err)
 	}
 
@@ -265,15 +267,15 @@ func TestInitExtendsThePackagesFile(t *testing.T) {
 	if err := os.Symlink("missing", "backups"); err != nil {
 		t.Fatal(err)
 	}
-	if err := a.runInit(t.Context(), target, flags); err == nil || snapshot(t)["node.yaml"] != stub {
+	if err := setup.Run(t.Context(), a.setupConsole(), target, flags); err == nil || snapshot(t)["node.yaml"] != stub {
 		t.Errorf("a failed run (%v) changed the file", err)
 	}
 
 	putFile(t, "missing/other", "")
-	if err := a.runInit(t.Context(), target, flags); err != nil {
+	if err := setup.Run(t.Context(), a.setupConsole(), target, flags); err != nil {
 		t.Fatal(err)
 	}
-	if cfg := initialized(t); cfg.BackupTo != target.backups || !strings.HasPrefix(snapshot(t)["node.yaml"], stub) {
+	if cfg := initialized(t); cfg.BackupTo != target.Backups || !strings.HasPrefix(snapshot(t)["node.yaml"], stub) {
 		t.Errorf("%+v", cfg)
 	}
 	wantMode(t, "node.yaml", 0o640)
@@ -301,52 +303,9 @@ func TestInitWritesTextAsText(t *testing.T) {
 	wantAll(t, failUnchanged(t, initArgs(t, "--backup.to", "a\ndev: true")...), "control character")
 }
 
-func TestAddressesAsPeopleTypeThem(t *testing.T) {
-	for typed, want := range map[string]string{
-		"example.org":             "https://example.org",
-		"https://Example.org/":    "https://example.org",
-		"HTTPS://example.org:443": "https://example.org",
-		"example.org.:8443":       "https://example.org:8443",
-		"bücher.example":          "https://xn--bcher-kva.example",
-		"[::1]":                   "https://[::1]",
-	} {
-		if got, err := parseSiteAddress(typed); err != nil || got.String() != want {
-			t.Errorf("%s: got %v, %v; want %s", typed, got, err, want)
-		}
-	}
-	for typed, want := range map[string]string{
-		"smtp.example.org:587":      "smtp://smtp.example.org:587",
-		"SMTP.example.org":          "smtp://smtp.example.org:587",
-		"smtp.example.org:465":      "smtps://smtp.example.org:465",
-		"smtps://smtp.example.org/": "smtps://smtp.example.org:465",
-		"localhost":                 "smtp://localhost:25",
-		"[::1]:2525":                "smtp://[::1]:2525",
-	} {
-		if got, err := parseMailServer(typed); err != nil || got.String() != want {
-			t.Errorf("%s: got %v, %v; want %s", typed, got, err, want)
-		}
-	}
-}
-
-// The generated nginx configuration has everything that the integration tests check in the example.
-func TestNginxTemplateFollowsTheExample(t *testing.T) {
-	example, err := os.ReadFile("../../deploy/proxy/nginx.conf")
-	if err != nil {
-		t.Fatal(err)
-	}
-	filledIn := []string{"server", "listen", "server_name", "ssl_certificate", "ssl_certificate_key",
-		"proxy_ssl_trusted_certificate"}
-	for line := range strings.Lines(string(example)) {
-		directive, _, found := strings.Cut(strings.TrimSpace(line), ";")
-		if name, _, _ := strings.Cut(directive, " "); found && name != "#" && !slices.Contains(filledIn, name) {
-			wantAll(t, nginxTemplate, directive)
-		}
-	}
-}
-
 func TestServeWarnsOfTheUnreadConfig(t *testing.T) {
 	initArgs(t)
-	putFile(t, localConfig, "")
+	putFile(t, setup.LocalConfig, "")
 	_, _, said := command(t, "", "serve", "--http", "127.0.0.1:0")
 	wantAll(t, said, "pass --config node.yaml")
 }

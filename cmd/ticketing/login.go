@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"ticketing/client"
+	"ticketing/cmd/ticketing/display"
 	"ticketing/domain"
 )
 
@@ -157,7 +158,7 @@ func (a *app) logout() *cobra.Command {
 			}
 			if revokeErr != nil {
 				return errPartly("the saved session was deleted, but signing out on the server failed; end the " +
-					"session on the /account page: " + oneLine(revokeErr))
+					"session on the /account page: " + display.OneLine(revokeErr))
 			}
 			fmt.Fprintln(a.out, "signed out of", r.url)
 			return nil

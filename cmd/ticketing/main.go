@@ -8,12 +8,11 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"strings"
 	"sync"
 
 	"github.com/spf13/cobra"
 
-	"ticketing/domain"
+	"ticketing/cmd/ticketing/display"
 	"ticketing/node"
 )
 
@@ -37,7 +36,7 @@ func (a *app) execute(args []string) int {
 		return 0
 	}
 	if !errors.Is(err, errReported) {
-		fmt.Fprintln(a.err, "ticketing: "+oneLine(err))
+		fmt.Fprintln(a.err, "ticketing: "+display.OneLine(err))
 	}
 	if errors.As(err, new(errInterrupted)) {
 		return exitInterrupted
@@ -139,21 +138,4 @@ func between(lo, hi int) cobra.PositionalArgs {
 		}
 		return nil
 	}
-}
-
-// oneLine formats an error as a single line for the user.
-func oneLine(err error) string {
-	text := err.Error()
-	var e *domain.Error
-	if errors.As(err, &e) && e.Msg != "" {
-		text = e.Msg
-		for _, f := range e.Fields {
-			text += " " + f.Message
-		}
-	}
-	lines := strings.FieldsFunc(text, func(r rune) bool { return r == '\n' || r == '\r' })
-	for i := range lines {
-		lines[i] = strings.TrimSpace(lines[i])
-	}
-	return strings.Join(lines, "; ")
 }

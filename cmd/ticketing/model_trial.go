@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"ticketing/client"
+	"ticketing/cmd/ticketing/display"
 	"ticketing/domain"
 )
 
@@ -116,8 +117,9 @@ func (a *app) printModelTrial(t *client.ModelTrial) error {
 		if d.Human == domain.Approved {
 			verdict = strings.TrimSpace(domain.ModelViolation + " " + labelNames(d.Labels))
 		}
-		fmt.Fprintf(a.out, "\n%s\n  moderator: %v (decision %v)\n  model:     %s. %s\n", printable(d.Excerpt), d.Human,
-			d.Decision, printable(verdict), printable(d.Rationale))
+		fmt.Fprintf(a.out, "\n%s\n  moderator: %v (decision %v)\n  model:     %s. %s\n", display.Printable(d.Excerpt),
+			d.Human,
+			d.Decision, display.Printable(verdict), display.Printable(d.Rationale))
 	}
 	return err
 }

@@ -8,9 +8,10 @@ import (
 	"strings"
 	"text/tabwriter"
 	"time"
-	"unicode"
 
 	"github.com/schollz/progressbar/v3"
+
+	"ticketing/cmd/ticketing/display"
 )
 
 // json prints a value as indented JSON.
@@ -33,7 +34,7 @@ func (a *app) table(head []string, rows [][]string) error {
 	for _, r := range rows {
 		cells := make([]string, len(r))
 		for i := range r {
-			cells[i] = printable(r[i])
+			cells[i] = display.Printable(r[i])
 		}
 		fmt.Fprintln(w, strings.TrimRight(strings.Join(cells, "\t"), "\t"))
 	}
@@ -46,15 +47,6 @@ func plural[N ~int | ~int64 | ~uint32 | ~uint64](n N, noun string) string {
 		noun += "s"
 	}
 	return fmt.Sprintf("%d %s", n, noun)
-}
-
-func printable(s string) string {
-	return strings.Map(func(r rune) rune {
-		if unicode.IsControl(r) || unicode.Is(unicode.Cf, r) {
-			return ' '
-		}
-		return r
-	}, s)
 }
 
 // progress is a progress bar on standard error, which is shown only on a terminal. A negative total means that the

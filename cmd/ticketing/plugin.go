@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"os"
 	"slices"
 	"strconv"
 	"strings"
@@ -49,15 +48,6 @@ func (a *app) pluginCommand(use, short string, args cobra.PositionalArgs,
 		return do(c.Context(), api, args, asJSON)
 	}
 	return c
-}
-
-// cause unwraps an os.PathError, for callers that print the path themselves.
-func cause(err error) error {
-	var p *os.PathError
-	if errors.As(err, &p) {
-		return p.Err
-	}
-	return err
 }
 
 func (a *app) pluginList() *cobra.Command {
@@ -238,7 +228,7 @@ func configFor(v *domain.PluginVersion, given string, present ...domain.Preset) 
 // checkRuleConfig validates a user's configuration against a version's schema. The server also does, but it receives
 // compact JSON and cannot report line numbers.
 func checkRuleConfig(v *domain.PluginVersion, given string, config json.RawMessage) error {
-	err := host.Fits(&v.Manifest, config)
+	err := host.ValidateConfig(&v.Manifest, config)
 	if strings.HasPrefix(given, "{") {
 		given = "--config"
 	}

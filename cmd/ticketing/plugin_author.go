@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"ticketing/cmd/ticketing/display"
 	"ticketing/domain"
 	"ticketing/plugins/authoring"
 )
@@ -197,12 +198,12 @@ func (a *app) printTest(r *authoring.Report, verbose bool) error {
 		texts []string
 	}{{"false positive", d.WrongSamples}, {"false negative", d.MissedSamples}} {
 		for _, t := range list.texts {
-			fmt.Fprintf(a.out, "%s: %s\n", list.name, printable(t))
+			fmt.Fprintf(a.out, "%s: %s\n", list.name, display.Printable(t))
 		}
 	}
 	if d.Failed > 0 {
 		_, err := fmt.Fprintf(a.out, "%s on %s, counted as caught (%s)\n", a.color(red, "the rule failed"),
-			plural(d.Failed, "example"), printable(strings.Join(d.Failures, "; ")))
+			plural(d.Failed, "example"), display.Printable(strings.Join(d.Failures, "; ")))
 		return err
 	}
 	return nil
@@ -266,19 +267,19 @@ func (a *app) printCase(c *authoring.Case, verbose bool) {
 	if c.Passed && (!verbose || len(c.Log) == 0) {
 		return
 	}
-	name := printable(c.Name)
+	name := display.Printable(c.Name)
 	if !c.Passed {
 		name = a.color(red, name)
 	}
 	fmt.Fprintln(unescaped(a.out), "\n"+name)
 	if !c.Passed {
-		fmt.Fprintf(a.out, "  want %s\n  got  %s\n", printable(c.Want), printable(c.Got))
+		fmt.Fprintf(a.out, "  want %s\n  got  %s\n", display.Printable(c.Want), display.Printable(c.Got))
 	}
 	if c.Place != "" {
-		fmt.Fprintf(a.out, "  in   %s\n", printable(c.Place))
+		fmt.Fprintf(a.out, "  in   %s\n", display.Printable(c.Place))
 	}
 	for _, l := range c.Log {
-		fmt.Fprintf(a.out, "  log  %s: %s\n", l.Level, printable(l.Text))
+		fmt.Fprintf(a.out, "  log  %s: %s\n", l.Level, display.Printable(l.Text))
 	}
 	if len(c.Log) == 0 && c.Outcome.Failure == "trap: unreachable" {
 		fmt.Fprintln(a.out,
@@ -345,11 +346,12 @@ func (a *app) pluginInspect() *cobra.Command {
 func (a *app) printInspection(in *authoring.Inspection) error {
 	state := a.color(green, "admitted")
 	if !in.Admitted {
-		state = a.color(red, "refused") + ": " + printable(in.Refusal)
+		state = a.color(red, "refused") + ": " + display.Printable(in.Refusal)
 	}
-	fmt.Fprintf(unescaped(a.out), "%s: %s\n\n", printable(in.Path), state)
+	fmt.Fprintf(unescaped(a.out), "%s: %s\n\n", display.Printable(in.Path), state)
 	if in.Large != "" {
-		fmt.Fprintf(unescaped(a.out), "%s: %s\n\n", a.color(red, "too large for most servers"), printable(in.Large))
+		fmt.Fprintf(unescaped(a.out), "%s: %s\n\n", a.color(red, "too large for most servers"),
+			display.Printable(in.Large))
 	}
 	rows := [][]string{{"digest", in.Digest.String()}, {"bytes", strconv.Itoa(in.Bytes)},
 		{"functions", strconv.Itoa(in.Functions)}, {"memory", fmt.Sprintf("%s of 64 KiB", plural(in.Memory, "page"))}}

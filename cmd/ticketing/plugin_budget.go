@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"ticketing/cmd/ticketing/display"
 	"ticketing/plugins/authoring"
 )
 
@@ -26,7 +27,7 @@ func (a *app) printBudget(b *authoring.Budget) error {
 	}
 
 	for _, warning := range b.Warnings {
-		fmt.Fprintln(a.err, "warning:", printable(warning))
+		fmt.Fprintln(a.err, "warning:", display.Printable(warning))
 	}
 	return nil
 }

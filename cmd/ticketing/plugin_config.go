@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"ticketing/client"
+	"ticketing/cmd/ticketing/display"
 	"ticketing/internal/rules/ruleconfig"
 	"ticketing/internal/text/lists"
 )
@@ -79,7 +80,7 @@ func (a *app) warnOfWords(now, next json.RawMessage) {
 		}
 		added := slices.DeleteFunc(l.Entries, func(word string) bool { return known[word] })
 		for _, n := range lists.Words(strings.Join(added, "\n")).Warned {
-			fmt.Fprintf(a.err, "%s, %s: %s\n", printable(l.Name), printable(n.Text), n.Why)
+			fmt.Fprintf(a.err, "%s, %s: %s\n", display.Printable(l.Name), display.Printable(n.Text), n.Why)
 		}
 	}
 }

@@ -14,6 +14,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"ticketing/cmd/ticketing/display"
 	"ticketing/examples/data"
 	"ticketing/plugins/abi"
 	"ticketing/plugins/authoring"
@@ -65,7 +66,7 @@ func (d *devCommand) run(ctx context.Context, ticks <-chan time.Time) error {
 	w := &watch.Watcher{Dir: d.dir}
 	if d.sampleFile != "" {
 		if _, err := os.Stat(d.sampleFile); err != nil {
-			return fmt.Errorf("%s: %w", d.sampleFile, cause(err))
+			return fmt.Errorf("%s: %w", d.sampleFile, display.Cause(err))
 		}
 		w.Extra = []string{d.sampleFile}
 	}
@@ -96,7 +97,7 @@ func (d *devCommand) rebuild(ctx context.Context, changed []string) {
 	} else if len(changed) == 1 {
 		reason = changed[0] + " changed"
 	}
-	fmt.Fprintf(d.out, "[%s] %s\n", time.Now().Format(time.TimeOnly), printable(reason))
+	fmt.Fprintf(d.out, "[%s] %s\n", time.Now().Format(time.TimeOnly), display.Printable(reason))
 	source, samples, sampleErr := d.readSamples()
 	preview, err := authoring.BuildPreview(ctx, d.dir, samples)
 	if ctx.Err() != nil {
@@ -109,7 +110,7 @@ func (d *devCommand) rebuild(ctx context.Context, changed []string) {
 		d.printGolden(&preview)
 	}
 	if sampleErr != nil {
-		fmt.Fprintf(d.out, "%s: %s\n", printable(source), oneLine(cause(sampleErr)))
+		fmt.Fprintf(d.out, "%s: %s\n", display.Printable(source), display.OneLine(display.Cause(sampleErr)))
 	} else if err == nil {
 		d.printVerdicts(source, samples, &preview)
 	}
@@ -117,7 +118,7 @@ func (d *devCommand) rebuild(ctx context.Context, changed []string) {
 }
 
 func (d *devCommand) printGolden(p *authoring.Preview) {
-	fmt.Fprintf(d.out, "built %s, %d bytes\n", printable(p.Path), p.Bytes)
+	fmt.Fprintf(d.out, "built %s, %d bytes\n", display.Printable(p.Path), p.Bytes)
 	needsAttention := func(c authoring.Case) bool { return !c.Passed || len(c.Denied) > 0 }
 	if d.verbose || len(p.Golden) == 0 || slices.ContainsFunc(p.Golden, needsAttention) {
 		_ = d.printCases(p.Golden, d.verbose) // there is nowhere to report a failed write

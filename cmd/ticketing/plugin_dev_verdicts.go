@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"ticketing/cmd/ticketing/display"
 	"ticketing/domain"
 	"ticketing/plugins/authoring"
 )
@@ -68,7 +69,8 @@ func (h verdictHistory) update(samples []authoring.Sample,
 }
 
 func (d *devCommand) printVerdicts(source string, samples []authoring.Sample, p *authoring.Preview) {
-	fmt.Fprintf(d.out, "%s: %s: %s\n", printable(source), plural(len(samples), "sample"), countActions(p.Outcomes))
+	fmt.Fprintf(d.out, "%s: %s: %s\n", display.Printable(source), plural(len(samples), "sample"),
+		countActions(p.Outcomes))
 	first := d.verdicts == nil
 	var changes []verdictChange
 	d.verdicts, changes = d.verdicts.update(samples, p.Outcomes)
@@ -77,9 +79,9 @@ func (d *devCommand) printVerdicts(source string, samples []authoring.Sample, p 
 	}
 	d.printChanges(changes)
 	if i := slices.IndexFunc(p.Outcomes, func(o domain.RuleOutcome) bool { return o.Failure != "" }); i >= 0 {
-		fmt.Fprintf(d.out, "first failure, on line %d: %s\n", samples[i].Line, printable(p.Outcomes[i].Failure))
+		fmt.Fprintf(d.out, "first failure, on line %d: %s\n", samples[i].Line, display.Printable(p.Outcomes[i].Failure))
 		for _, l := range p.FailureLog[:min(len(p.FailureLog), maxListedVerdicts)] {
-			fmt.Fprintf(d.out, "  log  %s: %s\n", l.Level, printable(l.Text))
+			fmt.Fprintf(d.out, "  log  %s: %s\n", l.Level, display.Printable(l.Text))
 		}
 	}
 	if skipped := len(samples) - len(p.Outcomes); skipped > 0 {

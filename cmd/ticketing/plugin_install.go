@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"ticketing/client"
+	"ticketing/cmd/ticketing/display"
 	"ticketing/domain"
 	"ticketing/plugins/authoring"
 	"ticketing/plugins/oci"
@@ -120,7 +121,7 @@ func (in *installCommand) apply(ctx context.Context, api *client.Client, plan *i
 	for _, s := range plan.trustedSignatures() {
 		if v.PluginVersion, err = api.Sign(ctx, plan.Name, plan.Digest, s.Key, s.Sig); err != nil {
 			return errPartly(fmt.Sprintf("%s was uploaded, but its signature was not attached (%s); "+
-				"run the command again", plan.Name, oneLine(err)))
+				"run the command again", plan.Name, display.OneLine(err)))
 		}
 	}
 	if in.asJSON {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"ticketing/client"
+	"ticketing/cmd/ticketing/display"
 	"ticketing/domain"
 	"ticketing/plugins/host"
 	"ticketing/plugins/oci"
@@ -39,7 +40,7 @@ func newInstallPlan(a *oci.Artifact, pinned oci.Reference, name string) (p *inst
 	validator := host.New(nil, host.Options{})
 	defer validator.Close()
 	if p.Manifest, err = validator.Check(a.Module); err != nil {
-		return nil, fmt.Errorf("%v is not a valid plugin: %s", pinned, oneLine(err))
+		return nil, fmt.Errorf("%v is not a valid plugin: %s", pinned, display.OneLine(err))
 	}
 	if p.publishedName, err = pluginName(pinned, a.Name, p.Manifest.Name); err != nil && name == "" {
 		return nil, err

@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"ticketing/cmd/ticketing/display"
 	"ticketing/domain"
 	"ticketing/plugins/authoring"
 	"ticketing/plugins/oci"
@@ -73,7 +74,7 @@ func (p *publishCommand) run(ctx context.Context, path, target string) error {
 	}
 	signed := "unsigned"
 	if len(published.Keys) > 0 {
-		signed = "signed with key " + printable(strings.Join(published.Keys, ", "))
+		signed = "signed with key " + display.Printable(strings.Join(published.Keys, ", "))
 	}
 	_, err = fmt.Fprintf(p.out, "published %s as %s, %d bytes, %s\n%v\n", artifact.Name,
 		strings.Join(published.Tags, " and "), len(artifact.Module), signed, published.Reference)

@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"ticketing/client"
+	"ticketing/cmd/ticketing/display"
 	"ticketing/domain"
 	"ticketing/plugins/authoring"
 )
@@ -68,7 +69,7 @@ func (a *app) printUpload(v *uploadResult) error {
 	}
 	if own := v.Manifest.Name; own != "" && own != v.Name {
 		fmt.Fprintf(a.out, "the manifest names the plugin %s, but it was uploaded as a version of %s\n",
-			printable(own), v.Name)
+			display.Printable(own), v.Name)
 	}
 	if err := a.printGaps(v.Gaps); err != nil {
 		return err

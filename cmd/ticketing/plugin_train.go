@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"ticketing/client"
+	"ticketing/cmd/ticketing/display"
 	"ticketing/domain"
 	"ticketing/plugins/rules"
 	"ticketing/plugins/trainer/toxicity"
@@ -50,7 +51,7 @@ func (a *app) pluginTrain() *cobra.Command {
 				return err
 			}
 			if err := os.WriteFile(out, taught.Module, 0o644); err != nil {
-				return fmt.Errorf("%s: %w", out, cause(err))
+				return fmt.Errorf("%s: %w", out, display.Cause(err))
 			}
 			return a.offer(ctx, api, taught, offer{out, len(decided), len(suggested), shadow, asJSON})
 		})

@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"ticketing/client"
+	"ticketing/cmd/ticketing/display"
 	"ticketing/internal/rules/ruleconfig"
 	"ticketing/internal/text/lists"
 	"ticketing/internal/textfile"
@@ -169,10 +170,10 @@ func (a *app) printListChange(done *client.RuleListChanged, asJSON bool) error {
 	fmt.Fprintf(a.out, "%s, %s: %d added, %d removed, %d in total\n", done.List, done.Kind, done.Added, done.Removed,
 		done.Count)
 	for _, n := range done.Warnings {
-		fmt.Fprintf(a.err, "line %d, %s: %s\n", n.Line, printable(n.Text), n.Why)
+		fmt.Fprintf(a.err, "line %d, %s: %s\n", n.Line, display.Printable(n.Text), n.Why)
 	}
 	for _, n := range done.Refused {
-		fmt.Fprintf(a.err, "skipped: line %d, %s: %s\n", n.Line, printable(n.Text), n.Why)
+		fmt.Fprintf(a.err, "skipped: line %d, %s: %s\n", n.Line, display.Printable(n.Text), n.Why)
 	}
 	return nil
 }
@@ -207,7 +208,7 @@ func (a *app) tryWords(ctx context.Context, api *client.Client, rule, text strin
 	}
 	for _, more := range []string{strings.Join(o.Labels, ", "), o.Detail} {
 		if more != "" {
-			said += "; " + printable(more)
+			said += "; " + display.Printable(more)
 		}
 	}
 	_, err = fmt.Fprintln(a.out, said)

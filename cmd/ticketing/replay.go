@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"ticketing/client"
+	"ticketing/cmd/ticketing/display"
 	"ticketing/domain"
 )
 
@@ -87,7 +88,7 @@ func (a *app) printReplay(r *domain.Replay, asJSON bool) error {
 	fmt.Fprintf(a.out, "%s  %s %s, revision %d, %s by rules revision %d\n", d.ID, d.Kind, d.Subject, d.Rev, d.Status,
 		d.Generation)
 	if r.Note != "" {
-		_, err := fmt.Fprintln(a.out, printable(r.Note))
+		_, err := fmt.Fprintln(a.out, display.Printable(r.Note))
 		return err
 	}
 	var rows [][]string
@@ -127,7 +128,7 @@ func (a *app) printReplayLogs(r *domain.Replay) error {
 	for i := range r.Rules {
 		o := &r.Rules[i]
 		if o.Stored.FellBack != "" {
-			fmt.Fprintln(a.out, printable(fmt.Sprintf("%s fell back to %s, because another version failed: %s",
+			fmt.Fprintln(a.out, display.Printable(fmt.Sprintf("%s fell back to %s, because another version failed: %s",
 				o.Rule, o.Stored.Version, o.Stored.FellBack)))
 		}
 		for _, l := range o.Logs {

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"ticketing/client"
+	"ticketing/cmd/ticketing/display"
 	"ticketing/domain"
 	"ticketing/internal/rules/goldenfile"
 	"ticketing/plugins/abi"
@@ -56,7 +57,7 @@ func (a *app) writeReplayTest(ctx context.Context, api *client.Client, r *domain
 func recordedTest(ctx context.Context, api *client.Client, r *domain.Replay,
 	o replayTestOptions) (t domain.DecisionTest, err error) {
 	if r.Note != "" {
-		return t, errors.New(printable(r.Note))
+		return t, errors.New(display.Printable(r.Note))
 	}
 	rule, err := o.chooseRule(&r.Decision)
 	if err != nil {
@@ -186,7 +187,7 @@ func (a *app) saveTest(test *domain.GoldenTest, dir string) error {
 }
 
 func (a *app) explainTest(t *domain.DecisionTest, o replayTestOptions) {
-	say := func(format string, args ...any) { fmt.Fprintln(a.err, printable(fmt.Sprintf(format, args...))) }
+	say := func(format string, args ...any) { fmt.Fprintln(a.err, display.Printable(fmt.Sprintf(format, args...))) }
 
 	recorded := "returned " + t.Outcome.Action.String()
 	if t.Outcome.Failure != "" {

@@ -5,6 +5,7 @@ import (
 	"os"
 	"syscall"
 
+	"ticketing/cmd/ticketing/display"
 	"ticketing/node"
 )
 
@@ -14,7 +15,7 @@ func (a *app) restartOrExit(cause error) {
 	self, err := os.Executable()
 	if err == nil && node.NeedsRestart(cause) {
 		a.ending.Lock()
-		fmt.Fprintln(a.err, "ticketing: "+oneLine(cause))
+		fmt.Fprintln(a.err, "ticketing: "+display.OneLine(cause))
 		cause = fmt.Errorf("failed to restart: %w", syscall.Exec(self, os.Args, os.Environ()))
 		a.ending.Unlock()
 	}

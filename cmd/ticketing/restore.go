@@ -5,11 +5,11 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"path/filepath"
 	"time"
 
 	"github.com/spf13/cobra"
 
+	"ticketing/cmd/ticketing/setup"
 	"ticketing/config"
 	"ticketing/node"
 	"ticketing/node/backup"
@@ -118,7 +118,7 @@ func (a *app) runRestore(ctx context.Context, in backup.Input, o restoreOptions)
 	if err != nil {
 		return withIdentityHint(err)
 	}
-	if err := giveToService(cfg.Data); err != nil {
+	if err := setup.GiveToService(cfg.Data); err != nil {
 		return err
 	}
 
@@ -153,14 +153,4 @@ func (a *app) runRestore(ctx context.Context, in backup.Input, o restoreOptions)
 			plural(out.LostTOTP, "account"))
 	}
 	return err
-}
-
-// giveToService lets the system service use its data directory after root has restored it.
-func giveToService(data string) error {
-	path, err := filepath.Abs(data)
-	service := findServiceAccount()
-	if err != nil || path != serviceData || service == nil || os.Geteuid() != 0 {
-		return err
-	}
-	return service.own(path + "/") // the slash follows a link to another disk
 }

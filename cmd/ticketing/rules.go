@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"ticketing/client"
+	"ticketing/cmd/ticketing/display"
 	"ticketing/domain"
 	"ticketing/plugins/rulesync"
 )
@@ -30,7 +31,7 @@ func (a *app) rulesCommand(use, short string, o *rulesync.Options,
 			o.Dir = args[0]
 			o.Client = api
 			o.AnySpace = c.Flags().Changed("space")
-			o.Notify = func(message string) { fmt.Fprintln(a.err, printable(message)) }
+			o.Notify = func(message string) { fmt.Fprintln(a.err, display.Printable(message)) }
 
 			report := &rulesReport{app: a, asJSON: asJSON, url: strings.TrimSuffix(c.Flag("url").Value.String(), "/")}
 			err := do(ctx, report)
@@ -164,7 +165,7 @@ func applyPlan(ctx context.Context, plan *rulesync.Plan, why string) error {
 	case ctx.Err() != nil:
 		return errInterrupted("interrupted; " + resume)
 	default:
-		return errPartly(oneLine(err) + "; " + resume)
+		return errPartly(display.OneLine(err) + "; " + resume)
 	}
 }
 

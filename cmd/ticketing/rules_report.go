@@ -8,6 +8,7 @@ import (
 	"golang.org/x/text/language"
 	"golang.org/x/text/message"
 
+	"ticketing/cmd/ticketing/display"
 	"ticketing/domain"
 	"ticketing/plugins/rulesync"
 )
@@ -25,7 +26,7 @@ type rulesReport struct {
 // line prints a line, with thousands separators in its numbers.
 func (r *rulesReport) line(format string, args ...any) {
 	if !r.asJSON {
-		fmt.Fprintln(r.app.out, printable(message.NewPrinter(language.English).Sprintf(format, args...)))
+		fmt.Fprintln(r.app.out, display.Printable(message.NewPrinter(language.English).Sprintf(format, args...)))
 	}
 }
 

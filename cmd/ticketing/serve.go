@@ -16,6 +16,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"ticketing/cmd/ticketing/display"
 	"ticketing/config"
 	"ticketing/internal/logredact"
 	"ticketing/node"
@@ -227,7 +228,7 @@ func (a *app) runServer(ctx context.Context, cfg config.Config) error {
 // first error is printed, since later errors are its consequences.
 func (a *app) fatal(err error) {
 	a.ending.Lock()
-	fmt.Fprintln(a.err, "ticketing: "+logredact.Text(oneLine(err)))
+	fmt.Fprintln(a.err, "ticketing: "+logredact.Text(display.OneLine(err)))
 	shutDownSockets()
 	os.Exit(exitCode(err))
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"ticketing/client"
+	"ticketing/cmd/ticketing/display"
 	"ticketing/domain"
 	"ticketing/internal/pemfile"
 )
@@ -160,7 +161,7 @@ func (a *app) keysNew() *cobra.Command {
 func writeNew(path, kind string, der []byte, mode os.FileMode) error {
 	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, mode)
 	if err != nil {
-		return fmt.Errorf("%s: %w", path, cause(err))
+		return fmt.Errorf("%s: %w", path, display.Cause(err))
 	}
 	err = pem.Encode(f, &pem.Block{Type: kind, Bytes: der})
 	return errors.Join(err, f.Close())

@@ -12,6 +12,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"ticketing/client"
+	"ticketing/cmd/ticketing/display"
+	"ticketing/cmd/ticketing/setup"
 	"ticketing/config"
 	"ticketing/domain"
 	"ticketing/node"
@@ -51,7 +53,7 @@ operator with ticketing login. Without --url, a server on this machine takes pre
 		if o.json {
 			err = a.json(report)
 		} else {
-			fmt.Fprintf(a.out, "Server: %s\n\n", printable(o.server))
+			fmt.Fprintf(a.out, "Server: %s\n\n", display.Printable(o.server))
 			a.printHealth(report.Checks, time.Now())
 		}
 		if err == nil && !report.Healthy {
@@ -71,9 +73,9 @@ func (o *statusOptions) fetch(ctx context.Context, c *cobra.Command) (domain.Hea
 		return o.fetchRemote(ctx)
 	}
 
-	_, packageErr := os.Stat(serviceConfig)
+	_, packageErr := os.Stat(setup.ServiceConfig)
 	if !namesLocal && packageErr == nil {
-		file = serviceConfig
+		file = setup.ServiceConfig
 	}
 	cfg, err := config.Read(file, os.Environ(), c.Flags())
 	if err == nil {
@@ -120,15 +122,15 @@ func (a *app) printHealth(checks domain.HealthChecks, now time.Time) {
 		if check.State == domain.HealthFailing {
 			state = "FAILING"
 		}
-		summary := printable(check.Summary)
+		summary := display.Printable(check.Summary)
 		if !check.At.IsZero() {
 			summary += " (" + ago(now.Sub(check.At)) + ")"
 		}
-		fmt.Fprintf(a.out, row, printable(state), printable(check.Name), summary)
+		fmt.Fprintf(a.out, row, display.Printable(state), display.Printable(check.Name), summary)
 
 		for _, line := range []string{check.Detail, check.Remedy} {
 			if line != "" {
-				fmt.Fprintf(a.out, row, "", "", printable(line))
+				fmt.Fprintf(a.out, row, "", "", display.Printable(line))
 			}
 		}
 	}

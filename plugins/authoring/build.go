@@ -94,11 +94,11 @@ func readDescription(dir string) (d description, err error) {
 	if err := CheckName(d.manifest.Name); err != nil {
 		return d, fmt.Errorf("%s: %w", filepath.Join(dir, abi.ManifestFile), err)
 	}
-	if err := host.Sound(&d.manifest); err != nil {
+	if err := host.ValidateSchema(&d.manifest); err != nil {
 		return d, fmt.Errorf("%s: %s", filepath.Join(dir, abi.ManifestFile), message(err))
 	}
 	if config != nil {
-		if err := host.Fits(&d.manifest, config); err != nil {
+		if err := host.ValidateConfig(&d.manifest, config); err != nil {
 			return d, fmt.Errorf("%s: %s", filepath.Join(dir, abi.ConfigFile), message(err))
 		}
 	}

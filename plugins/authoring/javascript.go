@@ -69,13 +69,13 @@ func scriptManifest(p domain.ScriptProject) ([]byte, error) {
 		err = CheckName(m.Name)
 	}
 	if err == nil {
-		err = host.Sound(&m)
+		err = host.ValidateSchema(&m)
 	}
 	if err != nil {
 		return nil, fileError(abi.ManifestFile, abi.ManifestFile+": "+message(err))
 	}
 	if config != nil {
-		if err := host.Fits(&m, config); err != nil {
+		if err := host.ValidateConfig(&m, config); err != nil {
 			return nil, fileError(abi.ConfigFile, abi.ConfigFile+": "+message(err))
 		}
 	}

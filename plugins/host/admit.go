@@ -6,6 +6,7 @@ import (
 	"ticketing/domain"
 	"ticketing/plugins/abi"
 	"ticketing/plugins/golden"
+	"ticketing/plugins/host/schema"
 	"ticketing/plugins/meter"
 )
 
@@ -18,8 +19,8 @@ type admittedModule struct {
 	fields   abi.Fields
 	declared abi.FieldSet // fields, and those of package rulefield
 	can      abi.Capabilities
-	matchIn  abi.Fields // if not empty, the rule runs only when its words match in one of these fields
-	schema   *schema    // the schema for configurations; nil accepts any
+	matchIn  abi.Fields     // if not empty, the rule runs only when its words match in one of these fields
+	schema   *schema.Schema // the schema for configurations; nil accepts any
 }
 
 func invalid(format string, args ...any) error {

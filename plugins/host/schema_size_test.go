@@ -27,7 +27,7 @@ func TestSchemaSize(t *testing.T) {
 		`{"x":{},"allOf":` + repeated(`{"$ref":"#/x"}`, 900) + `}`:             "",
 		`{"x":{},"allOf":` + repeated(`{"$ref":"#/x"}`, 4_000) + `}`:           "too many references",
 	} {
-		err := Sound(&domain.Manifest{Config: []byte(schema)})
+		err := ValidateSchema(&domain.Manifest{Config: []byte(schema)})
 		if (err == nil) != (want == "") || err != nil && !strings.Contains(err.Error(), want) {
 			t.Errorf("%.40s: got %v, want %q", schema, err, want)
 		}
@@ -42,7 +42,7 @@ func TestLargeValidationsCollectNoErrors(t *testing.T) {
 		`{"on":1,"list":` + repeated(`"a"`, 2_000) + `}`: "invalid at /on",
 		`{"list":` + repeated(`1`, 2_000) + `}`:          "too large to locate",
 	} {
-		err := Fits(m, []byte(config))
+		err := ValidateConfig(m, []byte(config))
 		if (err == nil) != (want == "") || err != nil && !strings.Contains(err.Error(), want) {
 			t.Errorf("%.40s: got %v, want %q", config, err, want)
 		}

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"ticketing/domain"
+	"ticketing/plugins/host/schema"
 )
 
 // doubling is a schema in which every level asks for the one below twice.
@@ -22,7 +23,7 @@ func doubling(levels int) string {
 
 // What a schema has a server do is known before anything is held against it.
 func TestSchemasThatTakeForEver(t *testing.T) {
-	words := `{"enum": [` + strings.Repeat(`"word",`, maxSchema) + `"last"]}`
+	words := `{"enum": [` + strings.Repeat(`"word",`, schema.MaxSteps) + `"last"]}`
 	for _, tc := range []struct{ name, schema, says string }{
 		{"doubling 40 times", doubling(40), "subschemas with references expanded"},
 		{"doubling 12 times", doubling(12), "subschemas with references expanded"},

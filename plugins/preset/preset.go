@@ -16,11 +16,11 @@ func Choose(v *domain.PluginVersion, present ...domain.Preset) (domain.Preset, e
 		Config: rules.ConfigOf(v.Digest),
 		From:   "the default of the built-in rule",
 	}) {
-		if len(c.Config) > 0 && host.Fits(&v.Manifest, c.Config) == nil {
+		if len(c.Config) > 0 && host.ValidateConfig(&v.Manifest, c.Config) == nil {
 			return c, nil
 		}
 	}
-	config, err := host.Defaults(&v.Manifest)
+	config, err := host.DefaultConfig(&v.Manifest)
 	if err == nil {
 		return domain.Preset{Config: config, From: "the schema defaults of " + v.Version}, nil
 	}

@@ -176,7 +176,7 @@ func (d *directory) checkConfig(v *domain.PluginVersion, f file, config []byte) 
 
 	// A longer configuration fits only after the server has moved its lists out.
 	if len(config) <= domain.MaxRuleConfig {
-		if err := host.Fits(&v.Manifest, config); err != nil {
+		if err := host.ValidateConfig(&v.Manifest, config); err != nil {
 			return nil, f.locate(err)
 		}
 	}

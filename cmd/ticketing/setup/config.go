@@ -1,4 +1,4 @@
-package main
+package setup
 
 import (
 	"fmt"
@@ -107,7 +107,7 @@ func (s *setup) writeBackupSection(t *configText) {
 	case s.cfg.BackupTo == "":
 		t.comment("Scheduled backups are off. To turn them on, uncomment these lines.")
 		t.line("#backup:")
-		t.set("#  to", s.target.backups)
+		t.set("#  to", s.target.Backups)
 		return
 	case s.cfg.BackupRecipient == "":
 		t.comment("Scheduled backups. To encrypt them and include the signing keys, add recipient: AGE_PUBLIC_KEY.")

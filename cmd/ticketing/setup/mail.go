@@ -1,4 +1,4 @@
-package main
+package setup
 
 import (
 	"cmp"
@@ -19,8 +19,8 @@ import (
 	"ticketing/internal/text/lists"
 )
 
-// withoutMail says what a server loses if it has no mail server.
-const withoutMail = "Without email, members cannot reset their passwords,\n" +
+// WithoutMail says what a server loses if it has no mail server.
+const WithoutMail = "Without email, members cannot reset their passwords,\n" +
 	"and you get no email about held comments or legal notices."
 
 // mailAnswers are the answers about the mail server. After a failed check, they are the defaults of the next try.
@@ -65,19 +65,19 @@ func (s *setup) askMail(ctx context.Context) error {
 			})
 		}
 
-		s.flags.smtpServer = ""
-		s.flags.smtpUser = ""
-		s.flags.smtpFrom = ""
+		s.flags.SMTPServer = ""
+		s.flags.SMTPUser = ""
+		s.flags.SMTPFrom = ""
 		givenPassword = ""
 	}
 }
 
 // readMailCA returns the TLS configuration that --smtp.ca stands for, or nil without that flag.
 func (s *setup) readMailCA() (*tls.Config, error) {
-	if s.flags.smtpCA == "" {
+	if s.flags.SMTPCA == "" {
 		return nil, nil
 	}
-	path, err := absolutePath(s.flags.smtpCA)
+	path, err := absolutePath(s.flags.SMTPCA)
 	if err != nil {
 		return nil, err
 	}
@@ -102,9 +102,9 @@ func (s *setup) askMailServer(m *mailAnswers) error {
 
 	return s.dialog.ask(question{
 		source: "--smtp.server",
-		given:  s.flags.smtpServer,
+		given:  s.flags.SMTPServer,
 		intro: "Which SMTP server sends the site's email? For example, smtp.example.org:587.\n" +
-			"Enter none to skip this.\n" + withoutMail,
+			"Enter none to skip this.\n" + WithoutMail,
 		prompt:   "Mail server",
 		fallback: fallback,
 		required: true,
@@ -159,7 +159,7 @@ func defaultMailPort(scheme, host string) string {
 func (s *setup) askMailAccount(m *mailAnswers, givenPassword string) error {
 	err := s.dialog.ask(question{
 		source:   "--smtp.user",
-		given:    s.flags.smtpUser,
+		given:    s.flags.SMTPUser,
 		prompt:   "User name",
 		fallback: cmp.Or(m.user, none),
 		accept:   store(&m.user),
@@ -180,7 +180,7 @@ func (s *setup) askMailAccount(m *mailAnswers, givenPassword string) error {
 	}
 	return s.dialog.ask(question{
 		source:   "--smtp.from",
-		given:    s.flags.smtpFrom,
+		given:    s.flags.SMTPFrom,
 		prompt:   "Sender address",
 		fallback: cmp.Or(m.from, sender),
 		accept: func(answer string) error {
@@ -194,7 +194,7 @@ func (s *setup) askMailAccount(m *mailAnswers, givenPassword string) error {
 }
 
 func (s *setup) askMailPassword(m *mailAnswers, given string) (err error) {
-	if m.user == "" && s.flags.passwordStdin {
+	if m.user == "" && s.flags.PasswordStdin {
 		return errors.New("--password-stdin requires --smtp.user")
 	}
 	if m.user == "" {
@@ -202,8 +202,8 @@ func (s *setup) askMailPassword(m *mailAnswers, given string) (err error) {
 	}
 
 	accept := storeNonEmpty(&m.password)
-	if s.flags.passwordStdin {
-		if _, err := s.app.readSecret(secret{name: "password", most: 4096, check: accept}, true); err != nil {
+	if s.flags.PasswordStdin {
+		if err := s.console.ReadPassword(accept); err != nil {
 			return fmt.Errorf("--password-stdin: %w", err)
 		}
 		return nil

@@ -1,4 +1,4 @@
-package host
+package schema
 
 import (
 	"encoding/json"
@@ -15,7 +15,7 @@ import (
 
 // Limits on the cost of schemas, which are untrusted and are evaluated on every node.
 const (
-	maxSchema         = 10_000    // steps per value, with all references expanded
+	MaxSteps          = 10_000    // steps per value, with all references expanded
 	maxSchemaPatterns = 2_000     // total instructions of the schema's regular expressions
 	maxSchemaWork     = 8_000_000 // steps per configuration, which take about a second
 	maxExponent       = 400       // the validator uses exact fractions, whose size grows with a number's exponent
@@ -60,9 +60,9 @@ func (w *schemaWalk) visit(s *jsonschema.Schema) error {
 	w.ancestors[s] = true
 	defer delete(w.ancestors, s)
 	w.addKeywords(s)
-	if w.cost.steps > maxSchema {
+	if w.cost.steps > MaxSteps {
 		return invalid("The manifest's config is too large: it has more than %d subschemas with references expanded.",
-			maxSchema)
+			MaxSteps)
 	}
 	if w.cost.patterns > maxSchemaPatterns {
 		return invalid("The regular expressions in the manifest's config are too large in total.")
@@ -205,7 +205,7 @@ func (m *jsonSize) add(v any) error {
 // countValues returns the number of values and property names in a decoded JSON value.
 func countValues(v any) int {
 	var m jsonSize
-	_ = m.add(v) // compileSchema or checkWork has already checked the numbers
+	_ = m.add(v) // Compile or checkWork has already checked the numbers
 	return m.values
 }
 
@@ -215,9 +215,12 @@ type schemaPattern struct {
 	size int
 }
 
+// A RegexCompiler compiles a regular expression, and returns its size in instructions.
+type RegexCompiler func(pattern string) (re *regexp.Regexp, size int, err error)
+
 // patternEngine returns a regular expression compiler for one schema. It refuses further patterns once their total size
 // exceeds maxSchemaPatterns.
-func patternEngine() jsonschema.RegexpEngine {
+func patternEngine(compileRegex RegexCompiler) jsonschema.RegexpEngine {
 	all := 0
 	return func(pattern string) (jsonschema.Regexp, error) {
 		if all > maxSchemaPatterns {

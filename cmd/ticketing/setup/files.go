@@ -1,4 +1,4 @@
-package main
+package setup
 
 import (
 	"errors"
@@ -10,7 +10,7 @@ import (
 
 // newFiles creates files and directories without replacing any, and can take all of its changes back.
 type newFiles struct {
-	service *serviceAccount // nil to leave everything to the current user
+	service *ServiceAccount // nil to leave everything to the current user
 	undos   []func() error
 }
 
@@ -80,7 +80,7 @@ func (n *newFiles) extend(path string, content []byte, mode fs.FileMode) error {
 // fill sets a file's group and mode before it writes the content, which may be secret.
 func (n *newFiles) fill(f *os.File, content []byte, mode fs.FileMode) error {
 	if n.service != nil {
-		if err := f.Chown(-1, n.service.gid); err != nil {
+		if err := f.Chown(-1, n.service.GID); err != nil {
 			return err
 		}
 	}

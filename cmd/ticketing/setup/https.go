@@ -1,4 +1,4 @@
-package main
+package setup
 
 import (
 	"cmp"
@@ -26,12 +26,13 @@ const (
 	httpsSelfSigned httpsMode = "self-signed"
 )
 
-const httpsModeNames = "acme, proxy, files or self-signed"
+// HTTPSModeNames lists the values of --https, for messages.
+const HTTPSModeNames = "acme, proxy, files or self-signed"
 
 func (s *setup) askHTTPS() error {
 	err := s.dialog.ask(question{
 		source: "--https",
-		given:  s.flags.https,
+		given:  s.flags.HTTPS,
 		intro: `How is HTTPS provided?
   1  acme         This server gets a certificate from Let's Encrypt, whose terms you accept.
                   It needs ports 80 and 443 for itself.
@@ -46,7 +47,7 @@ func (s *setup) askHTTPS() error {
 		return err
 	}
 
-	hasFiles := s.flags.tlsCert != "" || s.flags.tlsKey != ""
+	hasFiles := s.flags.TLSCert != "" || s.flags.TLSKey != ""
 	if hasFiles && (s.https == httpsACME || s.https == httpsSelfSigned) {
 		return errors.New("--tls.cert and --tls.key require --https files or --https proxy")
 	}
@@ -74,14 +75,14 @@ func (s *setup) setHTTPS(answer string) error {
 	case "4", "self-signed":
 		s.https = httpsSelfSigned
 	default:
-		return errors.New("expected " + httpsModeNames)
+		return errors.New("expected " + HTTPSModeNames)
 	}
 
 	if s.https == httpsProxy {
 		return s.useProxy()
 	}
 	return s.change(func(c *config.Config) {
-		c.HTTP = cmp.Or(s.flags.listen, ":"+s.publicPort())
+		c.HTTP = cmp.Or(s.flags.Listen, ":"+s.publicPort())
 		if s.https == httpsACME || c.HTTP == ":443" {
 			c.Redirect = ":80"
 		}
@@ -99,7 +100,7 @@ func (s *setup) askCertificate() error {
 	var chain []byte
 	err := s.dialog.ask(question{
 		source:   "--tls.cert",
-		given:    s.flags.tlsCert,
+		given:    s.flags.TLSCert,
 		prompt:   "Certificate file, with its chain (PEM)",
 		required: true,
 		accept: func(answer string) (err error) {
@@ -115,7 +116,7 @@ func (s *setup) askCertificate() error {
 
 	err = s.dialog.ask(question{
 		source:   "--tls.key",
-		given:    s.flags.tlsKey,
+		given:    s.flags.TLSKey,
 		prompt:   "Private key file (PEM)",
 		required: true,
 		accept: func(answer string) (err error) {

@@ -1,4 +1,4 @@
-package main
+package setup
 
 import (
 	"fmt"
@@ -15,15 +15,15 @@ import (
 // serviceUser is the user of the systemd unit.
 const serviceUser = "ticketing"
 
-// serviceAccount is the account that the system service runs as.
-type serviceAccount struct {
-	uid, gid int
+// ServiceAccount is the account that the system service runs as.
+type ServiceAccount struct {
+	UID, GID int
 	groups   []uint32
 }
 
 // findServiceAccount returns nil unless the system service is installed: its user and its config directory exist.
-func findServiceAccount() *serviceAccount {
-	if _, err := os.Stat(filepath.Dir(serviceConfig)); err != nil {
+func findServiceAccount() *ServiceAccount {
+	if _, err := os.Stat(filepath.Dir(ServiceConfig)); err != nil {
 		return nil
 	}
 	u, err := user.Lookup(serviceUser)
@@ -32,9 +32,9 @@ func findServiceAccount() *serviceAccount {
 	}
 
 	// On Unix, all IDs are decimal numbers.
-	account := &serviceAccount{}
-	account.uid, _ = strconv.Atoi(u.Uid)
-	account.gid, _ = strconv.Atoi(u.Gid)
+	account := &ServiceAccount{}
+	account.UID, _ = strconv.Atoi(u.Uid)
+	account.GID, _ = strconv.Atoi(u.Gid)
 	groups, _ := u.GroupIds() // without them, only the primary group counts
 	for _, group := range groups {
 		id, _ := strconv.ParseUint(group, 10, 32)
@@ -45,22 +45,22 @@ func findServiceAccount() *serviceAccount {
 
 // may runs test(1) on a path as the account, so that parent directories, links and ACLs all count. The operator is
 // -r, -w or -x.
-func (s *serviceAccount) may(operator, path string) bool {
+func (s *ServiceAccount) may(operator, path string) bool {
 	test := exec.Command("test", operator, path)
-	if s.uid != os.Geteuid() {
-		credential := &syscall.Credential{Uid: uint32(s.uid), Gid: uint32(s.gid), Groups: s.groups}
+	if s.UID != os.Geteuid() {
+		credential := &syscall.Credential{Uid: uint32(s.UID), Gid: uint32(s.GID), Groups: s.groups}
 		test.SysProcAttr = &syscall.SysProcAttr{Credential: credential}
 	}
 	return test.Run() == nil
 }
 
 // own gives a file, or a directory and its contents, to the account. It does not follow links.
-func (s *serviceAccount) own(root string) error {
+func (s *ServiceAccount) own(root string) error {
 	return filepath.WalkDir(root, func(path string, _ fs.DirEntry, err error) error {
 		if err != nil {
 			return err
 		}
-		return os.Lchown(path, s.uid, s.gid)
+		return os.Lchown(path, s.UID, s.GID)
 	})
 }
 
@@ -76,3 +76,13 @@ func checkVisibleToService(path string) error {
 
 // isBelow reports whether a clean path is dir or something in it.
 func isBelow(path, dir string) bool { return strings.HasPrefix(path+"/", dir+"/") }
+
+// GiveToService lets the system service use its data directory after root has restored it.
+func GiveToService(data string) error {
+	path, err := filepath.Abs(data)
+	service := findServiceAccount()
+	if err != nil || path != ServiceData || service == nil || os.Geteuid() != 0 {
+		return err
+	}
+	return service.own(path + "/") // the slash follows a link to another disk
+}

@@ -1,4 +1,4 @@
-package main
+package setup
 
 import (
 	"fmt"
@@ -14,7 +14,7 @@ type nextStep struct {
 
 func (s *setup) printNextSteps() error {
 	var out strings.Builder
-	fmt.Fprintf(&out, "\nThe server for %s is set up. Its settings are in %s.\n", s.cfg.PublicURL, s.target.config)
+	fmt.Fprintf(&out, "\nThe server for %s is set up. Its settings are in %s.\n", s.cfg.PublicURL, s.target.Config)
 	switch {
 	case s.cfg.BackupTo == "":
 		fmt.Fprintln(&out, "Scheduled backups are off.")
@@ -24,7 +24,7 @@ func (s *setup) printNextSteps() error {
 		fmt.Fprintf(&out, "Daily backups go to %s, encrypted.\n", s.cfg.BackupTo)
 	}
 	if s.cfg.SMTPURL == "" {
-		fmt.Fprintln(&out, withoutMail)
+		fmt.Fprintln(&out, WithoutMail)
 	}
 
 	fmt.Fprintln(&out, "\nNext steps:")
@@ -35,7 +35,7 @@ func (s *setup) printNextSteps() error {
 		}
 	}
 
-	_, err := fmt.Fprint(s.app.out, out.String())
+	_, err := fmt.Fprint(s.console.Out, out.String())
 	return err
 }
 
@@ -53,8 +53,8 @@ func (s *setup) nextSteps() []nextStep {
 		steps = append(steps, s.nginxSteps()...)
 	}
 
-	if s.target.service == nil {
-		file := shellQuote(s.target.config)
+	if s.target.Service == nil {
+		file := shellQuote(s.target.Config)
 		return append(steps,
 			nextStep{"Start the server. It prints a link at which you create your account:",
 				[]string{"ticketing serve --config " + file}},
@@ -62,7 +62,7 @@ func (s *setup) nextSteps() []nextStep {
 			nextStep{"Check that everything works:", []string{"ticketing status --config " + file}})
 	}
 
-	if dir := s.backupDirectory(); dir != "" && !isBelow(dir, s.target.backups) {
+	if dir := s.backupDirectory(); dir != "" && !isBelow(dir, s.target.Backups) {
 		steps = append(steps, nextStep{"Let the service write its backups. Run sudo systemctl edit ticketing, and add:",
 			[]string{"[Service]", fmt.Sprintf("ReadWritePaths=%q", dir)}})
 	}

@@ -1,4 +1,4 @@
-package main
+package setup
 
 import (
 	"cmp"
@@ -28,7 +28,7 @@ func (s *setup) askDestination(ctx context.Context) error {
 		if err := s.askLocation(&b.location); err != nil {
 			return err
 		}
-		if b.location == "" && (s.flags.s3Endpoint != "" || s.flags.s3Region != "") {
+		if b.location == "" && (s.flags.S3Endpoint != "" || s.flags.S3Region != "") {
 			return errors.New("--s3.endpoint and --s3.region require --backup.to s3://BUCKET/PATH")
 		}
 		if b.location == "" {
@@ -49,9 +49,9 @@ func (s *setup) askDestination(ctx context.Context) error {
 		if next == dropAnswers {
 			b.location = ""
 		}
-		s.flags.backupTo = ""
-		s.flags.s3Endpoint = ""
-		s.flags.s3Region = ""
+		s.flags.BackupTo = ""
+		s.flags.S3Endpoint = ""
+		s.flags.S3Region = ""
 		b.givenAccessKey = ""
 		b.givenSecretKey = ""
 	}
@@ -61,11 +61,11 @@ func (s *setup) askDestination(ctx context.Context) error {
 func (s *setup) askLocation(bucketURL *string) error {
 	return s.dialog.ask(question{
 		source: "--backup.to",
-		given:  s.flags.backupTo,
+		given:  s.flags.BackupTo,
 		intro: "Where should the daily backups go? Enter a directory, or s3://BUCKET/PATH.\n" +
 			"Only a bucket or a copy on another machine survives the loss of this one.",
 		prompt:   "Backups",
-		fallback: cmp.Or(*bucketURL, s.target.backups),
+		fallback: cmp.Or(*bucketURL, s.target.Backups),
 		accept: func(answer string) error {
 			if _, _, inBucket := config.SplitBucketURL(answer); inBucket {
 				*bucketURL = answer
@@ -106,7 +106,7 @@ func (s *setup) backupDirectory() string {
 func (s *setup) askEncryption() error {
 	q := question{
 		source: "--backup.recipient",
-		given:  s.flags.backupRecipient,
+		given:  s.flags.BackupRecipient,
 		intro: `Encrypted backups also contain the server's signing keys, so sessions and invitations survive
 a restore. Enter yes to create a key, or paste your own age public key (age1...).`,
 		prompt:   "Encrypt backups",

@@ -1,10 +1,12 @@
-package main
+package setup
 
 import (
 	"context"
 	"errors"
 	"fmt"
 	"time"
+
+	"ticketing/cmd/ticketing/display"
 )
 
 // checkTimeout limits one attempt to reach a mail server or a bucket.
@@ -23,7 +25,7 @@ const (
 // script gets an error. alternative describes what dropAnswers leads to.
 func (s *setup) checkConnection(ctx context.Context, server, alternative string,
 	connect func(context.Context) error) (checkOutcome, error) {
-	if s.flags.skipChecks {
+	if s.flags.SkipChecks {
 		return keepAnswers, nil
 	}
 
@@ -46,7 +48,7 @@ func (s *setup) checkConnection(ctx context.Context, server, alternative string,
 		intro: fmt.Sprintf(`The check failed: %s
   1  Enter the settings again
   2  Keep these settings anyway
-  3  %s`, oneLine(failure), alternative),
+  3  %s`, display.OneLine(failure), alternative),
 		prompt:   "Choice",
 		fallback: "1",
 		accept: func(answer string) error {

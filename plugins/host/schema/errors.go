@@ -1,4 +1,4 @@
-package host
+package schema
 
 import (
 	"bytes"
@@ -12,6 +12,7 @@ import (
 	"golang.org/x/text/language"
 	"golang.org/x/text/message"
 
+	"ticketing/domain"
 	"ticketing/internal/text/nearest"
 	"ticketing/internal/textfile"
 )
@@ -111,3 +112,8 @@ func propertiesAt(s *jsonschema.Schema, place []string) map[string]bool {
 	}
 	return names
 }
+
+func invalid(format string, args ...any) error { return domain.Errorf(domain.Invalid, format, args...) }
+
+// truncateName limits an untrusted name to 64 bytes, for error messages.
+func truncateName(s string) string { return s[:min(len(s), 64)] }

@@ -1,4 +1,4 @@
-package main
+package setup
 
 import (
 	"bufio"
@@ -8,6 +8,8 @@ import (
 	"io"
 	"strings"
 	"unicode/utf8"
+
+	"ticketing/cmd/ticketing/display"
 )
 
 // none is the answer that turns a feature off.
@@ -29,8 +31,7 @@ type question struct {
 
 // dialog asks questions on standard error, so that standard output has only the result.
 type dialog struct {
-	app      *app
-	fd       int
+	console  Console
 	lines    *bufio.Reader
 	terminal bool // required questions can be asked
 	guided   bool // optional questions are asked too
@@ -38,14 +39,14 @@ type dialog struct {
 
 // newDialog returns a dialog that is guided unless the flags answer the main questions. A script therefore behaves the
 // same with and without a terminal.
-func newDialog(a *app, flags initFlags) dialog {
-	d := dialog{app: a, lines: bufio.NewReader(a.in)}
-	if flags.noInput || flags.passwordStdin {
+func newDialog(console Console, flags Flags) dialog {
+	d := dialog{console: console, lines: bufio.NewReader(console.In)}
+	if flags.NoInput || flags.PasswordStdin {
 		return d
 	}
 
-	d.fd, d.terminal = terminal(a.in)
-	d.guided = d.terminal && (flags.publicURL == "" || flags.https == "" || flags.smtpServer == "")
+	d.terminal = console.IsTerminal
+	d.guided = d.terminal && (flags.PublicURL == "" || flags.HTTPS == "" || flags.SMTPServer == "")
 	return d
 }
 
@@ -60,14 +61,14 @@ func (d dialog) ask(q question) error {
 	}
 
 	if err := q.try(cmp.Or(q.given, q.fallback)); err != nil {
-		return fmt.Errorf("%s: %s", q.source, oneLine(err))
+		return fmt.Errorf("%s: %s", q.source, display.OneLine(err))
 	}
 	return nil
 }
 
 func (d dialog) askTerminal(q question) error {
 	if q.intro != "" {
-		fmt.Fprintf(d.app.err, "\n%s\n", q.intro)
+		fmt.Fprintf(d.console.Err, "\n%s\n", q.intro)
 	}
 	for {
 		answer, err := d.read(q)
@@ -82,23 +83,23 @@ func (d dialog) askTerminal(q question) error {
 		if err == nil {
 			return nil
 		}
-		fmt.Fprintf(d.app.err, "  error: %s\n", oneLine(err))
+		fmt.Fprintf(d.console.Err, "  error: %s\n", display.OneLine(err))
 	}
 }
 
 func (d dialog) read(q question) (string, error) {
 	if q.secret {
-		return d.app.hidden(d.fd, q.prompt+" (not shown): ")
+		return d.console.ReadHidden(q.prompt + " (not shown): ")
 	}
 
 	prompt := q.prompt
 	if q.fallback != "" {
 		prompt += " [" + q.fallback + "]"
 	}
-	fmt.Fprint(d.app.err, prompt+": ")
+	fmt.Fprint(d.console.Err, prompt+": ")
 	line, err := d.lines.ReadString('\n')
 	if err != nil {
-		fmt.Fprintln(d.app.err)
+		fmt.Fprintln(d.console.Err)
 	}
 	return strings.TrimSpace(line), err
 }
@@ -113,17 +114,17 @@ func (q question) try(answer string) error {
 	return q.accept(strings.TrimSpace(answer))
 }
 
-func isPlainText(s string) bool { return utf8.ValidString(s) && printable(s) == s }
+func isPlainText(s string) bool { return utf8.ValidString(s) && display.Printable(s) == s }
 
 // explain prints text that only a person in the guided dialog needs.
 func (d dialog) explain(text string) {
 	if d.guided {
-		fmt.Fprintln(d.app.err, text)
+		fmt.Fprintln(d.console.Err, text)
 	}
 }
 
 func (d dialog) warn(format string, args ...any) {
-	fmt.Fprintf(d.app.err, "warning: "+format+"\n", args...)
+	fmt.Fprintf(d.console.Err, "warning: "+format+"\n", args...)
 }
 
 // store returns an accept function that takes any answer.

@@ -1,4 +1,4 @@
-package main
+package setup
 
 import (
 	"errors"
@@ -14,7 +14,7 @@ import (
 func (s *setup) askAddress() error {
 	return s.dialog.ask(question{
 		source:   "--public.url",
-		given:    s.flags.publicURL,
+		given:    s.flags.PublicURL,
 		intro:    "Which address will visitors use? For example, forum.example.org.",
 		prompt:   "Public address",
 		required: true,

@@ -1,4 +1,4 @@
-package main
+package setup
 
 import (
 	"errors"
@@ -18,7 +18,7 @@ func (s *setup) create() error {
 	signal.Notify(ignored, os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
 	defer signal.Stop(ignored)
 
-	files := &newFiles{service: s.target.service}
+	files := &newFiles{service: s.target.Service}
 	if err := s.writeAll(files); err != nil {
 		return errors.Join(err, files.undo())
 	}
@@ -31,10 +31,10 @@ func (s *setup) writeAll(files *newFiles) error {
 		return err
 	}
 
-	if err := files.mkdirForServer(s.target.data); err != nil {
+	if err := files.mkdirForServer(s.target.Data); err != nil {
 		return err
 	}
-	if _, err := files.mkdir(filepath.Dir(s.target.config), 0o755); err != nil {
+	if _, err := files.mkdir(filepath.Dir(s.target.Config), 0o755); err != nil {
 		return err
 	}
 	if s.https == httpsProxy {
@@ -55,14 +55,14 @@ func (s *setup) writeAll(files *newFiles) error {
 
 func (s *setup) writeConfig(files *newFiles, hasStub bool) error {
 	if hasStub {
-		return files.extend(s.target.config, []byte(s.configSections()), s.target.secretMode())
+		return files.extend(s.target.Config, []byte(s.configSections()), s.target.secretMode())
 	}
-	return files.write(s.target.config, []byte(s.configHeader()+s.configSections()), s.target.secretMode())
+	return files.write(s.target.Config, []byte(s.configHeader()+s.configSections()), s.target.secretMode())
 }
 
 // createCluster checks the written configuration as the server will read it, and initializes the data directory.
 func (s *setup) createCluster(files *newFiles) error {
-	cfg, err := config.Load(s.target.config, nil, nil)
+	cfg, err := config.Load(s.target.Config, nil, nil)
 	if err != nil {
 		return err
 	}
@@ -71,9 +71,9 @@ func (s *setup) createCluster(files *newFiles) error {
 	}
 
 	cfg.Log = "error"
-	fatal := func(err error) { s.app.fatal(errors.Join(err, files.undo())) }
+	fatal := func(err error) { s.console.Fatal(errors.Join(err, files.undo())) }
 	return files.populate(cfg.Data, func() error {
-		_, err := node.InitCluster(cfg, "", s.app.logger(cfg), fatal)
+		_, err := node.InitCluster(cfg, "", s.console.Logger(cfg), fatal)
 		return err
 	})
 }

@@ -1,4 +1,4 @@
-package main
+package setup
 
 import (
 	"context"
@@ -60,7 +60,7 @@ func checkBucketURL(location string) error {
 func (s *setup) askBucket(b *bucketAnswers) error {
 	questions := []question{{
 		source:   "--s3.endpoint",
-		given:    s.flags.s3Endpoint,
+		given:    s.flags.S3Endpoint,
 		prompt:   "S3 endpoint, such as s3.eu-central-1.amazonaws.com",
 		fallback: b.endpoint,
 		required: true,
@@ -70,7 +70,7 @@ func (s *setup) askBucket(b *bucketAnswers) error {
 		},
 	}, {
 		source: "--s3.region",
-		given:  s.flags.s3Region,
+		given:  s.flags.S3Region,
 		prompt: "Region (leave empty to detect it)",
 		accept: store(&b.region),
 	}, {

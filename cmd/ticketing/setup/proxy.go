@@ -1,4 +1,4 @@
-package main
+package setup
 
 import (
 	"bytes"
@@ -28,7 +28,7 @@ const (
 // upstreamCertYears is long because nothing renews the certificate, and only the local proxy trusts it.
 const upstreamCertYears = 30
 
-//go:embed init_nginx.conf
+//go:embed nginx.conf
 var nginxTemplate string
 
 // useProxy binds the server to loopback, so that visitors cannot bypass the proxy.
@@ -44,7 +44,7 @@ func (s *setup) useProxy() error {
 		listen = "127.0.0.1:8444"
 	}
 	return s.change(func(c *config.Config) {
-		c.HTTP = cmp.Or(s.flags.listen, listen)
+		c.HTTP = cmp.Or(s.flags.Listen, listen)
 		proxy, _ := upstreamAddress(c.HTTP)
 		c.Proxies = []string{proxy}
 		c.TLSCert = s.target.besideConfig(upstreamCertFile)
@@ -65,7 +65,7 @@ func upstreamAddress(listen string) (ip, port string) {
 // server's own self-signed certificate would not do: it is replaced when the data directory is restored or the machine
 // is renamed, and the proxy would then refuse it.
 func (s *setup) writeProxyFiles(files *newFiles) error {
-	cert, key, err := newUpstreamCertificate(time.Now())
+	cert, key, err := NewUpstreamCertificate(time.Now())
 	if err != nil {
 		return err
 	}
@@ -83,8 +83,8 @@ func (s *setup) writeProxyFiles(files *newFiles) error {
 	return files.write(s.target.besideConfig(nginxFile), nginx, 0o644)
 }
 
-// newUpstreamCertificate returns a self-signed certificate for localhost and its key, in PEM format.
-func newUpstreamCertificate(now time.Time) (cert, key []byte, err error) {
+// NewUpstreamCertificate returns a self-signed certificate for localhost and its key, in PEM format.
+func NewUpstreamCertificate(now time.Time) (cert, key []byte, err error) {
 	private, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
 		return nil, nil, err

@@ -1,4 +1,4 @@
-package host
+package schema
 
 import (
 	"bytes"
@@ -7,8 +7,6 @@ import (
 
 	"github.com/go-json-experiment/json/jsontext"
 	"github.com/santhosh-tekuri/jsonschema/v6"
-
-	"ticketing/plugins/abi"
 )
 
 // Limits of a schema's text. The library cannot be interrupted, and its compiler takes cubic time in the depth and
@@ -21,8 +19,8 @@ const (
 	maxSchemaLookups = 1_000_000
 )
 
-// checkSchemaSize refuses a schema that is too expensive to compile. It leaves syntax errors to the compiler.
-func checkSchemaSize(text []byte) error {
+// CheckSize refuses a schema that is too expensive to compile. It leaves syntax errors to the compiler.
+func CheckSize(text []byte) error {
 	d := jsontext.NewDecoder(bytes.NewReader(text), jsontext.AllowDuplicateNames(true), jsontext.AllowInvalidUTF8(true))
 	var values, subschemas, pointers, references int
 	for {
@@ -48,8 +46,8 @@ func checkSchemaSize(text []byte) error {
 		switch {
 		case d.StackDepth() > maxSchemaDepth:
 			return invalid("The manifest's config is nested more than %d levels deep.", maxSchemaDepth)
-		case subschemas > maxSchema:
-			return invalid("The manifest's config is too large: it has more than %d subschemas.", maxSchema)
+		case subschemas > MaxSteps:
+			return invalid("The manifest's config is too large: it has more than %d subschemas.", MaxSteps)
 		case values > maxSchemaValues:
 			return invalid("The manifest's config is too large: it has more than %d values.", maxSchemaValues)
 		case references*subschemas > maxSchemaLookups:
@@ -58,14 +56,6 @@ func checkSchemaSize(text []byte) error {
 			return invalid("The manifest's config is too large: its property names are too long for its depth.")
 		}
 	}
-}
-
-// checkNewSchema applies checkSchemaSize to a module that is not stored yet. Stored modules are exempt, so that those
-// admitted by earlier releases keep running. It ignores a malformed manifest, which admit reports.
-func checkNewSchema(wasm []byte) error {
-	section, _ := abi.FindManifest(wasm)
-	manifest, _, _ := abi.ParseManifest(section)
-	return checkSchemaSize(manifest.Config)
 }
 
 // The library collects every error of a validation, about 200 bytes each, and a step can cause one.
@@ -79,15 +69,15 @@ var errNotLocated = invalid("its configuration does not match the module's schem
 
 // validate is Validate with bounded memory. Errors are a *jsonschema.ValidationError or errNotLocated. If a large doc
 // is invalid, validate shortens its lists of strings in place, and looks for the error in what remains.
-func (s *schema) validate(doc any) error {
+func (s *Schema) validate(doc any) error {
 	if s.cost.steps*countValues(doc) <= maxReportedWork {
-		return s.Validate(doc)
+		return s.compiled.Validate(doc)
 	}
-	if (&jsonschema.Schema{Not: s.Schema}).Validate(doc) != nil { // below "not", the library collects no errors
+	if (&jsonschema.Schema{Not: s.compiled}).Validate(doc) != nil { // below "not", the library collects no errors
 		return nil
 	}
 	if doc = sampled(doc); s.cost.steps*countValues(doc) <= maxReportedWork {
-		return cmp.Or(s.Validate(doc), errNotLocated)
+		return cmp.Or(s.compiled.Validate(doc), errNotLocated)
 	}
 	return errNotLocated
 }

@@ -1,4 +1,4 @@
-package main
+package setup
 
 import (
 	"cmp"
@@ -11,51 +11,52 @@ import (
 	"strings"
 	"syscall"
 
+	"ticketing/cmd/ticketing/display"
 	"ticketing/config"
 	"ticketing/node"
 )
 
 // The paths that the systemd unit and the Debian package use.
 const (
-	serviceConfig  = "/etc/ticketing/node.yaml"
-	serviceData    = "/var/lib/ticketing"
+	ServiceConfig  = "/etc/ticketing/node.yaml"
+	ServiceData    = "/var/lib/ticketing"
 	serviceBackups = "/var/backups/ticketing"
 )
 
-// localConfig is the config file that init writes into the current directory if there is no system service.
-const localConfig = "node.yaml"
+// LocalConfig is the config file that init writes into the current directory if there is no system service.
+const LocalConfig = "node.yaml"
 
-// installation says where init puts a new server. All paths are absolute.
-type installation struct {
-	config, data string
-	backups      string          // the default directory for backups
-	service      *serviceAccount // nil if the server runs as the user who runs init
+// Installation says where init puts a new server. All paths are absolute.
+type Installation struct {
+	Config, Data string
+	Backups      string          // the default directory for backups
+	Service      *ServiceAccount // nil if the server runs as the user who runs init
 }
 
-// findInstallation chooses the system service if it is installed, unless configFlag names another file.
-func findInstallation(configFlag, dataFlag string) (installation, error) {
-	file, err := absolutePath(cmp.Or(configFlag, localConfig))
+// FindInstallation chooses the system service if it is installed, unless configFlag names another file.
+func FindInstallation(configFlag, dataFlag string) (Installation, error) {
+	file, err := absolutePath(cmp.Or(configFlag, LocalConfig))
 	if err != nil {
-		return installation{}, fmt.Errorf("--config: %w", err)
+		return Installation{}, fmt.Errorf("--config: %w", err)
 	}
 	data, err := absolutePath(cmp.Or(dataFlag, config.Default().Data))
 	if err != nil {
-		return installation{}, fmt.Errorf("--data: %w", err)
+		return Installation{}, fmt.Errorf("--data: %w", err)
 	}
 
 	service := findServiceAccount()
-	if service == nil || (configFlag != "" && file != serviceConfig) {
-		return installation{config: file, data: data, backups: data + "-backups"}, nil
+	if service == nil || (configFlag != "" && file != ServiceConfig) {
+		return Installation{Config: file, Data: data, Backups: data + "-backups"}, nil
 	}
 	if os.Geteuid() != 0 {
-		return installation{}, errors.New("run sudo ticketing init to set up the system service, " +
+		return Installation{}, errors.New("run sudo ticketing init to set up the system service, " +
 			"or pass --config FILE to set up a server of your own")
 	}
-	if dataFlag != "" && data != serviceData {
-		return installation{}, fmt.Errorf("--data: the system service can write only to %s; mount your disk there, "+
-			"or pass --config FILE to set up a separate server", serviceData)
+	if dataFlag != "" && data != ServiceData {
+		return Installation{}, fmt.Errorf("--data: the system service can write only to %s; mount your disk there, "+
+			"or pass --config FILE to set up a separate server", ServiceData)
 	}
-	return installation{config: serviceConfig, data: serviceData, backups: serviceBackups, service: service}, nil
+	return Installation{Config: ServiceConfig, Data: ServiceData, Backups: serviceBackups, Service: service}, nil
 }
 
 // absolutePath resolves a path as a shell would, including a leading ~/.
@@ -78,13 +79,13 @@ func absolutePath(path string) (string, error) {
 	return path, err
 }
 
-func (i installation) besideConfig(name string) string {
-	return filepath.Join(filepath.Dir(i.config), name)
+func (i Installation) besideConfig(name string) string {
+	return filepath.Join(filepath.Dir(i.Config), name)
 }
 
 // secretMode is the mode of a file with a password or a key. The service reads such a file through its group.
-func (i installation) secretMode() fs.FileMode {
-	if i.service != nil {
+func (i Installation) secretMode() fs.FileMode {
+	if i.Service != nil {
 		return 0o640
 	}
 	return 0o600
@@ -92,27 +93,27 @@ func (i installation) secretMode() fs.FileMode {
 
 // checkUnused returns an error if init would overwrite something, or could not write. hasStub reports that the config
 // file is the one that the package installs, which init extends.
-func (i installation) checkUnused() (hasStub bool, err error) {
+func (i Installation) checkUnused() (hasStub bool, err error) {
 	cfg := config.Default()
-	cfg.Data = i.data
+	cfg.Data = i.Data
 	if node.Uninitialized(cfg) == nil {
 		return false, fmt.Errorf("%s already contains a site, and init never overwrites anything; "+
-			"to change settings, edit the config file and restart the server", i.data)
+			"to change settings, edit the config file and restart the server", i.Data)
 	}
 
-	hasStub = i.service != nil && setsOnlyData(i.config, i.data)
+	hasStub = i.Service != nil && setsOnlyData(i.Config, i.Data)
 	if !hasStub {
-		if err := checkAbsent(i.config); err != nil {
+		if err := checkAbsent(i.Config); err != nil {
 			return false, fmt.Errorf("%w, or keep it and create its data with ticketing restore or cluster init", err)
 		}
 	}
-	if err := checkDirectory(filepath.Dir(i.config), nil); err != nil {
+	if err := checkDirectory(filepath.Dir(i.Config), nil); err != nil {
 		return false, err
 	}
-	if err := checkDirectory(i.data, i.service); err != nil {
+	if err := checkDirectory(i.Data, i.Service); err != nil {
 		return false, err
 	}
-	return hasStub, checkNoData(i.data)
+	return hasStub, checkNoData(i.Data)
 }
 
 // setsOnlyData reports whether a config file has nothing but comments and the data directory.
@@ -139,7 +140,7 @@ func checkAbsent(path string) error {
 	case errors.Is(err, fs.ErrNotExist):
 		return nil
 	}
-	return fmt.Errorf("%s: %w", path, cause(err))
+	return fmt.Errorf("%s: %w", path, display.Cause(err))
 }
 
 // checkNoData returns an error unless dir is missing or empty. It may be a mount point, and may hold the local model.
@@ -157,33 +158,33 @@ func checkNoData(dir string) error {
 }
 
 // checkReadable returns an error if the server could not read an existing file.
-func (i installation) checkReadable(file string) error {
-	if i.service == nil {
+func (i Installation) checkReadable(file string) error {
+	if i.Service == nil {
 		return nil
 	}
 	if err := checkVisibleToService(file); err != nil {
 		return err
 	}
-	if !i.service.may("-r", file) {
+	if !i.Service.may("-r", file) {
 		return fmt.Errorf("the user %s cannot read %s; copy it with: sudo install -m 0640 -g %[1]s %[3]s %[4]s/",
-			serviceUser, file, shellQuote(file), filepath.Dir(i.config))
+			serviceUser, file, shellQuote(file), filepath.Dir(i.Config))
 	}
 	return nil
 }
 
 // checkWritable returns an error if the server could not write to dir, which init creates if it is missing.
-func (i installation) checkWritable(dir string) error {
-	if i.service != nil && dir != i.backups {
+func (i Installation) checkWritable(dir string) error {
+	if i.Service != nil && dir != i.Backups {
 		if err := checkVisibleToService(dir); err != nil {
 			return err
 		}
 	}
-	return checkDirectory(dir, i.service)
+	return checkDirectory(dir, i.Service)
 }
 
 // checkDirectory returns an error unless dir is a writable directory, or can be created. If service is not nil, that
 // account must be able to use it too.
-func checkDirectory(dir string, service *serviceAccount) error {
+func checkDirectory(dir string, service *ServiceAccount) error {
 	existing := dir
 	info, err := os.Stat(existing)
 	for errors.Is(err, fs.ErrNotExist) {
@@ -194,7 +195,7 @@ func checkDirectory(dir string, service *serviceAccount) error {
 	const writeAndSearch = 0o3
 	switch {
 	case err != nil:
-		return fmt.Errorf("%s: %w", dir, cause(err))
+		return fmt.Errorf("%s: %w", dir, display.Cause(err))
 	case !info.IsDir():
 		return fmt.Errorf("%s is not a directory", existing)
 	case syscall.Access(existing, writeAndSearch) != nil:
