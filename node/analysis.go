@@ -13,9 +13,9 @@ import (
 	"ticketing/node/workers"
 )
 
-// startAnalysis creates the services that evaluate stored content again. Previews, searches and reports on overturned
+// createAnalysis creates the services that evaluate stored content again. Previews, searches and reports on overturned
 // decisions share one pool of workers.
-func (n *Node) startAnalysis() {
+func (n *Node) createAnalysis() {
 	clock := workers.Clock{Now: n.opts.Now, Pause: n.opts.rest}
 	shared := workers.NewPool(clock, workers.Interactive())
 	n.cancelable.Broadcast = n.cancelOnAll

@@ -75,16 +75,6 @@ func (n *Node) openHealth() (err error) {
 	return nil
 }
 
-// startHealth starts the health monitor and the backup schedule, at the end of the node's startup.
-func (n *Node) startHealth(running context.Context) {
-	n.healthStarted.Store(true)
-	n.running.Go(func() { n.health.Run(running) })
-	n.running.Go(func() { n.watchProxyCertificate(running) })
-	if n.schedule != nil {
-		n.running.Go(func() { n.schedule.Run(n.backups.life) })
-	}
-}
-
 // checkHealth runs the health checks for the admin socket, which is also open during startup.
 func (n *Node) checkHealth(ctx context.Context) (domain.HealthReport, error) {
 	if !n.healthStarted.Load() {

@@ -24,7 +24,7 @@ func (n *Node) newJobGuard() *jobs.Guard {
 
 // newJobRunner returns a runner without the read model and the gateway, which do not exist yet.
 func (n *Node) newJobRunner() *jobs.Runner {
-	return &jobs.Runner{
+	return jobs.NewRunner(&jobs.Runner{
 		Log:          n.log,
 		Now:          n.opts.Now,
 		Go:           n.running.Go,
@@ -45,7 +45,7 @@ func (n *Node) newJobRunner() *jobs.Runner {
 		Models:       n.models.Service,
 		Images:       n.images,
 		Feeds:        feeds{n},
-	}
+	})
 }
 
 // Reevaluating reports whether pages must still leave out the text that an earlier release did not evaluate.

@@ -26,23 +26,15 @@ import (
 	"io/fs"
 	"log/slog"
 	"net"
-	"path/filepath"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing/actors/comments"
 	"ticketing/actors/control"
-	"ticketing/actors/control/placement"
-	"ticketing/actors/hooks"
 	"ticketing/actors/moderation"
-	"ticketing/actors/posts"
 	"ticketing/actors/query"
-	"ticketing/actors/tickets"
-	"ticketing/actors/totals"
 	"ticketing/actors/users"
 	"ticketing/config"
 	"ticketing/domain"
@@ -58,7 +50,6 @@ import (
 	"ticketing/internal/trace"
 	"ticketing/node/backpressure"
 	"ticketing/node/backup"
-	"ticketing/node/clusterconfig"
 	"ticketing/node/credentials"
 	"ticketing/node/expiry"
 	"ticketing/node/explanations"
@@ -239,24 +230,26 @@ type Node struct {
 	proxyCertificate atomic.Pointer[x509.Certificate] // nil while no reverse proxy is known to have one
 }
 
-// Open starts a node, after which Serve may be called. On a standalone node, every shard then has a leader, and the
-// read model and the session revocations have caught up. A clustered node may return with leaderless shards or a
-// lagging read model, and serves what it can.
-func Open(ctx context.Context, cfg config.Config, opts Options) (n *Node, err error) {
-	if opts.FS == nil {
-		opts.FS = vfs.Default
+func (o Options) withDefaults() Options {
+	if o.FS == nil {
+		o.FS = vfs.Default
 	}
-	if opts.Now == nil {
-		opts.Now = time.Now
+	if o.Now == nil {
+		o.Now = time.Now
 	}
-	if opts.rest == nil {
-		opts.rest = (*Node)(nil).pause
+	if o.rest == nil {
+		o.rest = (*Node)(nil).pause
 	}
-	if opts.patience == 0 {
-		opts.patience = catchUpTimeout
+	if o.patience == 0 {
+		o.patience = catchUpTimeout
 	}
-	opts.Log = logredact.Logger(opts.Log)
-	n = &Node{
+	o.Log = logredact.Logger(o.Log)
+	return o
+}
+
+// newNode returns a node that has opened nothing yet.
+func newNode(cfg config.Config, opts Options) *Node {
+	n := &Node{
 		cfg:          cfg,
 		opts:         opts,
 		log:          opts.Log,
@@ -269,6 +262,7 @@ func Open(ctx context.Context, cfg config.Config, opts Options) (n *Node, err er
 		gone:         map[string][]float64{},
 		imageDecoder: opts.Memory.imageDecoder(),
 	}
+
 	n.reports = membership.NewReports(opts.Now, n.members.Names)
 	if cfg.ClusterMoveRate > 0 {
 		n.pace = replica.NewPace(int64(cfg.ClusterMoveRate) * 1e6)
@@ -276,174 +270,7 @@ func Open(ctx context.Context, cfg config.Config, opts Options) (n *Node, err er
 	n.backups = newBackups(n)
 	n.life, n.stop = context.WithCancel(context.Background())
 	n.announcingDamage, n.damageAnnounced = context.WithCancel(n.life)
-	defer func() {
-		if err != nil {
-			_ = n.Close(context.Background())
-			err = n.withRemedy(err)
-		}
-	}()
-	if n.cfg.Data, err = filepath.Abs(cfg.Data); err != nil {
-		return n, err
-	}
-	// Lock the data directory first: no two processes may even read the same one.
-	if n.store, err = store.Open(n.storeOptions(n.cfg)); err != nil {
-		return n, err
-	}
-	n.logDamage()
-	n.loadPurgeFailures()
-	if err := n.sweepCopies(); err != nil { // early, because later steps may wait for a quorum
-		return n, err
-	}
-	if err := n.openCertificate(); err != nil {
-		return n, err
-	}
-	n.openStartupListener()
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	if err := n.identify(ctx); err != nil {
-		return n, err
-	}
-	n.sys = system.New(n.log)
-	if n.webhooks, err = newWebhooks(n); err != nil {
-		return n, err
-	}
-	for _, s := range n.services() {
-		n.sys.Define(s.name, s.shards)
-	}
-	n.throttle = backpressure.New(n.cfg.Shards, n.catchingUp)
-	n.revoked = credentials.NewRevocations(n.cfg.Shards)
-	if err := n.openTrace(ctx); err != nil {
-		return n, err
-	}
-	n.running.Go(func() { n.watchCertificates(n.life) })
-	n.running.Go(func() { n.watchDisk(n.life) })
-	n.control = control.NewClient(n.sys)
-	n.hashLists = hashlists.New(n.control, n.Format, n.opts.Memory.maxHashLists(), n.log)
-	if n.images, err = n.newImages(); err != nil {
-		return n, err
-	}
-	n.jobs = n.newJobGuard()
-	n.site = &site{control: n.control, isolated: n.isolated}
-	n.raids = n.newRaidDetector()
-	if err := n.openRules(); err != nil {
-		return n, err
-	}
-	n.startMemoryControl()
-	if n.models, err = n.newModelDispatcher(); err != nil {
-		return n, err
-	}
-	if n.cfg.Clustered() {
-		if err := n.connect(); err != nil { // before the replicas, which need the transport
-			return n, err
-		}
-		if err := n.probeRecovery(ctx); err != nil { // before any replica can vote
-			return n, err
-		}
-		n.running.Go(func() { n.watchRecovery(n.life) })
-		n.running.Go(func() { n.runReports(n.life) }) // before the replicas: an unreported node gets no data
-	}
-	n.serveAdminSocket(n.life) // early, so that operators can diagnose a slow start
-	err = n.awaitStep(ctx, "shards", func(ctx context.Context) error { return n.openReplicas(ctx, n.life) })
-	if err != nil {
-		return n, err
-	}
-	if err := n.startServices(ctx, n.life); err != nil || n.opts.deliverOnly {
-		return n, err
-	}
-	if err := n.awaitServing(ctx, n.life); err != nil {
-		return n, err
-	}
-	n.startHealth(n.life)
-	n.running.Go(func() { n.announceDamage(n.life) })
-	return n, nil
-}
-
-// identify determines this node's cluster and name from its data directory. With an empty directory, it joins or
-// creates a cluster.
-func (n *Node) identify(ctx context.Context) error {
-	cluster, err := clusterconfig.ClusterOf(n.cfg)
-	if err != nil {
-		return err
-	}
-	if n.cfg.Clustered() {
-		if err := n.openPeers(cluster); err != nil {
-			return err
-		}
-	}
-	r, source, err := loadCluster(n.opts.FS, n.cfg)
-	if err == nil && source == recordAbsent {
-		err = n.checkUnused()
-	}
-	if err != nil {
-		return err
-	}
-	changed := false
-	switch {
-	case source == recordRebuilt:
-		n.log.Warn("rebuilding a damaged or missing file", "file", n.opts.FS.PathJoin(n.cfg.Data, clusterFile))
-		_, err = r.complete(n.cfg, cluster)
-		changed = true
-	case source == recordStored:
-		changed, err = r.complete(n.cfg, cluster)
-	case len(n.cfg.ClusterJoin) > 0:
-		var j domain.Joined
-		if j, err = n.join(ctx); err == nil {
-			n.members.Set(j.Map)
-			r = clusterRecord{
-				Format:      formatVersion,
-				Shards:      j.Map.Shards,
-				Created:     n.started,
-				Cluster:     j.Map.Cluster,
-				Node:        n.cfg.NodeID,
-				Incarnation: j.Incarnation,
-				Control:     j.Control,
-				Joining:     true,
-			}
-			changed = true
-		}
-	case autoBootstraps(n.cfg):
-		r = newCluster(n.cfg, cluster)
-		changed = true
-	default:
-		err = noCluster(n.cfg.Data)
-	}
-	if err != nil {
-		return err
-	}
-	n.record = r
-	n.name = r.Node
-	n.cfg.Shards = r.Shards
-	n.incarnation.Store(r.Incarnation)
-	if err := n.loadMap(); err != nil {
-		return err
-	}
-	if changed {
-		return writeCluster(n.opts.FS, n.cfg.Data, r)
-	}
-	return nil
-}
-
-func (n *Node) storeOptions(cfg config.Config) store.Options {
-	names := []string{queryFolder()}
-	for _, s := range n.services() {
-		names = append(names, s.name)
-	}
-	options := store.Options{
-		FS:            n.opts.FS,
-		Dir:           cfg.Data,
-		Services:      names,
-		Cache:         int64(cfg.Cache) << 20,
-		MemTable:      uint64(cfg.MemTable) << 20,
-		Patience:      cfg.DiskTimeout,
-		Logger:        n.log,
-		RarelyWritten: []string{control.Name},
-		Ignore:        localmodel.Installed,
-		Rebuildable:   isQueryFolder,
-	}
-	if n.opts.Fatal != nil {
-		options.Fatal = n.storageFailed
-	}
-	return n.opts.Memory.fitStorage(options)
+	return n
 }
 
 // Serve serves HTTP on the listener until Close.
@@ -452,175 +279,4 @@ func (n *Node) Serve(ln net.Listener) error {
 		ln = n.startup
 	}
 	return n.gateway.Serve(ln)
-}
-
-// Ready implements gateway.Health. A node is ready if it has a map and a control replica, all its voting replicas are
-// running, it has caught up since its start, it is not draining, its disk is not stalled, and its clock is within the
-// limit. A leaderless shard counts against it only if it is the shard's only voter.
-func (n *Node) Ready() (bool, any) {
-	m, known := n.members.Current()
-	leaderless := []string{}
-	missing := []string{}
-	own := 0
-	for i := range m.Placements {
-		p := &m.Placements[i]
-		if n.lacks(p) {
-			missing = append(missing, system.Name(p.Service, p.Shard))
-		}
-		sh := n.sys.Shard(p.Service, p.Shard)
-		if sh == nil || p.Founding() || n.hasLeader(sh) {
-			continue
-		}
-		leaderless = append(leaderless, system.Name(p.Service, p.Shard))
-		if n.soleVoter(p) {
-			own++
-		}
-	}
-	parked := int64(0)
-	running := n.replicas()
-	for _, g := range running {
-		parked += g.actor.DeadLetterCount()
-	}
-	ahead := time.Duration(n.clockOffset.Load())
-	complete := known && own == 0 && len(missing) == 0 && n.sys.Shard(control.Name, 0).Local() != nil
-	ok := complete && !n.catchingUp() && !n.draining() && !n.store.Hangs() && ahead.Abs() < placement.ClockLimit
-	return ok, map[string]any{
-		"leaderless":   leaderless,
-		"missing":      missing,
-		"parkedEvents": parked,
-		"replicas":     len(running),
-		"catchingUp":   n.catchingUp(),
-		"draining":     n.draining(),
-		"diskHangs":    n.store.Hangs(),
-		"diskFull":     n.store.Full(),
-		"clockAhead":   ahead.Seconds(),
-	}
-}
-
-// hasLeader reports whether a shard has a known leader. This node counts only once its actor accepts requests.
-func (n *Node) hasLeader(sh *system.Shard) bool {
-	if leader := sh.Leader(); leader != n.name {
-		return leader != ""
-	}
-	local := sh.Local()
-	return local != nil && local.Leading()
-}
-
-// lacks reports whether the map assigns this node a voting replica that is not running. It returns false while the map
-// may be stale.
-func (n *Node) lacks(p *domain.Placement) bool {
-	return n.current.Load() && n.replicaOf(shardKey{p.Service, p.Shard}) == nil &&
-		slices.ContainsFunc(p.Replicas, func(r domain.ReplicaPlace) bool { return r.Node == n.name && r.Stage == domain.StageVoter })
-}
-
-// soleVoter reports whether no other node has a voting replica of a shard.
-func (n *Node) soleVoter(p *domain.Placement) bool {
-	for _, r := range p.Replicas {
-		if r.Stage == domain.StageVoter && r.Node != n.name {
-			return false
-		}
-	}
-	return true
-}
-
-// Services returns the clients of the node's services, for the gateway and for commands that work on a data directory
-// without HTTP.
-func (n *Node) Services() gateway.Services {
-	return gateway.Services{
-		Posts: backpressure.Posts{PostService: posts.NewClient(n.sys), Throttle: n.throttle},
-		Comments: backpressure.Comments{
-			CommentService: comments.NewClient(n.sys),
-			Throttle:       n.throttle,
-			SpaceOf:        n.readModel.SpaceOf,
-		},
-		Users:             n.users,
-		Moderation:        n.moderation,
-		Profiles:          n.readModel,
-		ProfileEdits:      n.users,
-		Bios:              n.users,
-		Promotions:        n.users,
-		SignUps:           n.users,
-		Notices:           tickets.NewClient(n.sys),
-		Totals:            totals.Source{System: n.sys, Services: []string{tickets.Name, moderation.Name}},
-		AuthorNotes:       tickets.NewClient(n.sys),
-		AuthorLinks:       tickets.NewClient(n.sys),
-		LinkLists:         n.readModel,
-		NetworkKeys:       &control.NetworkKeyCache{Control: n.control, Now: n.opts.Now},
-		Pictures:          n.users,
-		AuthorLabels:      n.moderation,
-		Audit:             n.auditLog(),
-		Images:            n.images,
-		Forum:             n.readModel,
-		TopicCounts:       n.readModel,
-		ReadMarkers:       n.users,
-		Factors:           n.users,
-		DeviceGrants:      n.users,
-		Pages:             n.readModel,
-		PageLinks:         posts.NewClient(n.sys),
-		Quotes:            n.readModel,
-		ExportQuotes:      n.readModel,
-		Passkeys:          n.users,
-		Logos:             n.spaces,
-		Sitemap:           n.readModel,
-		Identities:        n.users,
-		MembershipMapper:  n.spaces,
-		Imports:           n.control,
-		ImportUndoer:      n.background.ImportUndoer(),
-		Jobs:              n.jobs,
-		Checks:            n.health,
-		Exports:           exportSource{n.readModel, n},
-		SpaceDeletion:     n.spaces,
-		SignUpRestorer:    tickets.NewClient(n.sys),
-		AccountDeleter:    n.users,
-		AccountRestorer:   n.users,
-		SanctionRestorer:  moderation.NewSanctions(n.sys, n.users),
-		Sanctions:         moderation.NewSanctions(n.sys, n.users),
-		SanctionLists:     n.readModel,
-		External:          n.background.ExternalContent(),
-		Follows:           n.readModel,
-		Notifications:     n.users,
-		NotificationQueue: n.users,
-		Tickets:           tickets.Triage{TicketService: tickets.NewClient(n.sys), History: n.readModel},
-		Queue:             n.readModel,
-		Plugins:           n.rules,
-		Query:             n.readModel,
-		Mail:              n.mail,
-		Setup:             n.setup,
-		Cluster:           n,
-		Backups:           n.backups,
-		Backtests:         n.backtests,
-		Scorer:            n.scorer,
-		Suggestions:       n.control,
-		Spaces:            n.spaces,
-		Programs:          n.apiKeys,
-		Apps:              n.control,
-		Previews:          n.previews,
-		RuleTester:        n.previews,
-		Explanations:      n.explanations,
-		Locator:           n.locator,
-		Deployments:       n.deployments,
-		RuleDebugger:      rollout.NewDebugger(n.rules, n.host),
-		Site:              n.site,
-		Webhooks:          hooks.NewClient(n.sys),
-		RuleEditor:        rollout.NewEditor(n.spaces),
-		HashLists:         n.hashLists,
-		ImageMatcher:      n.hashLists,
-		Policies:          n.site,
-		Strikes:           n.moderation,
-		Quality:           n.moderation,
-		CallerDecisions:   n.moderation,
-		Trials:            n.moderation,
-		Tuner:             n.tuner,
-		Investigations:    n.searches,
-		Learning:          n.learner,
-		Raids:             tickets.NewClient(n.sys),
-		Models:            n.models.Service,
-		LocalModel:        n.models.Service,
-		Scripts:           n.scripts,
-		SpamTrainer:       n.spamTraining,
-		ThreadState:       comments.NewClient(n.sys),
-		Likes:             n.readModel,
-		ImageDecoder:      n.imageDecoder,
-		Positions:         newPositionWaiter(n),
-	}
 }

@@ -33,7 +33,7 @@ type readModel interface {
 	PublishedPost(id domain.ID) (domain.Post, bool)
 	domain.SanctionQuery
 	domain.AuthorLinkQuery
-	jobs.Lists
+	jobs.ReadModel
 	domain.LikeQuery
 }
 

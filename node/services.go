@@ -98,17 +98,18 @@ func (n *Node) indexedServices() map[string]int {
 // projected lists the services whose events the read model follows.
 var projected = []string{users.Name, posts.Name, comments.Name, tickets.Name}
 
-// follow starts the local event consumers, which are not replicated: the read model, the raid detector and the session
-// revocations. It also starts the cleanup jobs.
-func (n *Node) follow(running context.Context) {
+// followEvents feeds this node's read model from every event log.
+func (n *Node) followEvents(running context.Context) {
 	p := projection{n.query, n.opts.Trace, n.throttle, n.opts.beforeProject}
 	for _, service := range projected {
 		for i := range n.sys.Shards(service) {
 			n.running.Go(func() { shard.Follow(running, p, queryName, feeds{n}, service, i, n.log) })
 		}
 	}
-	n.followRaids(running)
-	n.background.StartCleanup(running)
+}
+
+// followRevocations tells this node's gateway of the sessions that end on any node.
+func (n *Node) followRevocations(running context.Context) {
 	feed := credentials.Feed{Logs: feeds{n}, Gateway: n.gateway, Now: n.opts.Now, Log: n.log}
 	for i := range n.sys.Shards(users.Name) {
 		n.running.Go(func() { n.revoked.Follow(running, feed, i) })

@@ -2,140 +2,188 @@ package node
 
 import (
 	"context"
-	"errors"
 	"fmt"
+	"path/filepath"
 	"time"
 
 	"ticketing/actors/control"
 	"ticketing/actors/users"
+	"ticketing/config"
 	"ticketing/domain"
 	"ticketing/gateway"
+	"ticketing/internal/models/localmodel"
+	"ticketing/node/backpressure"
 	"ticketing/node/credentials"
+	"ticketing/node/hashlists"
 	"ticketing/node/rollout"
+	"ticketing/runtime/store"
+	"ticketing/runtime/system"
 )
 
-// openReplicas starts the local replicas. The control replica is first, because its map lists the others.
-func (n *Node) openReplicas(ctx, running context.Context) error {
-	ctl, err := n.openControl(running)
+// Open starts a node, after which Serve may be called. On a standalone node, every shard then has a leader, and the
+// read model and the session revocations have caught up. A clustered node may return with leaderless shards or a
+// lagging read model, and serves what it can.
+func Open(ctx context.Context, cfg config.Config, opts Options) (*Node, error) {
+	n := newNode(cfg, opts.withDefaults())
+	if err := n.start(ctx); err != nil {
+		_ = n.Close(context.Background())
+		return n, n.withRemedy(err)
+	}
+	return n, nil
+}
+
+// start runs the steps of the startup. [Node.startJobs] lists what each leaves running.
+func (n *Node) start(ctx context.Context) error {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+
+	if err := n.openStorage(); err != nil {
+		return err
+	}
+	if err := n.openCertificate(); err != nil {
+		return err
+	}
+	n.openStartupListener()
+
+	if err := n.identify(ctx); err != nil {
+		return err
+	}
+	if err := n.createActorSystem(ctx); err != nil {
+		return err
+	}
+	if err := n.createModeration(); err != nil {
+		return err
+	}
+	if err := n.connectToCluster(ctx); err != nil {
+		return err
+	}
+	n.serveAdminSocket(n.life) // early, so that operators can diagnose a slow start
+
+	err := n.awaitStep(ctx, "shards", func(ctx context.Context) error { return n.openReplicas(ctx, n.life) })
 	if err != nil {
 		return err
 	}
-	switch {
-	case n.record.Creating:
-		err = n.bootstrap(ctx, running, ctl)
-	case n.record.Joining:
-		err = n.firstMap(ctx)
-	case !n.cfg.Clustered():
-		err = n.lead(ctx, []*group{ctl}) // a leader has replayed its log
-	}
-	if err != nil {
+	if err := n.loadCredentials(ctx); err != nil {
 		return err
 	}
-	n.readSite() // before the moderation shards start, which must know of a lockdown
-	n.running.Go(func() { n.followControl(running, domain.EvSiteChanged, n.readSite) })
-	n.readMap()
-	m, ok := n.members.Current()
-	if ok {
-		n.useMap(&m) // it may have come from mapFile
+	if err := n.installRules(ctx); err != nil {
+		return err
 	}
-	switch {
-	case !ok && n.record.Incarnation == 0: // the data predates cluster maps
-		if err := n.lead(ctx, []*group{ctl}); err != nil {
-			return err
-		}
-		if err := n.bootstrap(ctx, running, ctl); err != nil {
-			return err
-		}
-		n.readMap()
-		m, _ = n.members.Current()
-	case !ok:
-		return errors.New("this node has no cluster map and no peer to fetch it from")
+	if n.opts.deliverOnly {
+		return nil
 	}
-	if n.record.Incarnation == 0 {
-		if self := m.Member(n.name); self != nil {
-			n.record.Incarnation = self.Incarnation
-			n.incarnation.Store(self.Incarnation)
-			if err := writeCluster(n.opts.FS, n.cfg.Data, n.record); err != nil {
-				return err
-			}
-		}
+
+	if err := n.prepareRulesAndReadModel(ctx); err != nil {
+		return err
 	}
-	if !n.cfg.Clustered() {
-		return n.openStandalone(ctx, running, &m)
+	if err := n.createGateway(); err != nil {
+		return err
 	}
-	n.matchReplicas(running, &m)
-	n.running.Go(func() { n.followMap(running) })
-	n.running.Go(func() { n.announce(running) })
-	n.running.Go(func() { n.runReplicas(running) })
-	n.running.Go(func() { n.runPlacement(running) })
+	if err := n.awaitServing(ctx, n.life); err != nil {
+		return err
+	}
+
+	n.healthStarted.Store(true)
+	n.startJobs(readyToServe)
 	return nil
 }
 
-// openStandalone opens the replicas of a standalone node, and waits until they all lead.
-func (n *Node) openStandalone(ctx, running context.Context, m *domain.ClusterMap) error {
-	if len(m.Members) > 1 {
-		return fmt.Errorf("this node is one of %d members of cluster %s; set cluster.listen so that it can reach the others", len(m.Members), m.Cluster)
-	}
-	n.current.Store(true)
-	return n.extendStandalone(ctx, running)
-}
-
-// bootstrap starts a cluster on its first node: it creates the Raft groups that do not exist yet, and commits the first
-// map.
-func (n *Node) bootstrap(ctx, running context.Context, ctl *group) error {
-	services, err := n.initialServices()
-	if err != nil {
+// openStorage locks the data directory. That is the first step, because no two processes may even read the same one.
+func (n *Node) openStorage() (err error) {
+	if n.cfg.Data, err = filepath.Abs(n.cfg.Data); err != nil {
 		return err
 	}
-	own, err := n.openOwn(running, services)
-	if err != nil {
+	if n.store, err = store.Open(n.storeOptions(n.cfg)); err != nil {
 		return err
 	}
-	if err := n.lead(ctx, append(own, ctl)); err != nil {
+
+	n.logDamage()
+	n.loadPurgeFailures()
+	return n.sweepCopies() // early, because later steps may wait for a quorum
+}
+
+func (n *Node) storeOptions(cfg config.Config) store.Options {
+	names := []string{queryFolder()}
+	for _, s := range n.services() {
+		names = append(names, s.name)
+	}
+	options := store.Options{
+		FS:            n.opts.FS,
+		Dir:           cfg.Data,
+		Services:      names,
+		Cache:         int64(cfg.Cache) << 20,
+		MemTable:      uint64(cfg.MemTable) << 20,
+		Patience:      cfg.DiskTimeout,
+		Logger:        n.log,
+		RarelyWritten: []string{control.Name},
+		Ignore:        localmodel.Installed,
+		Rebuildable:   isQueryFolder,
+	}
+	if n.opts.Fatal != nil {
+		options.Fatal = n.storageFailed
+	}
+	return n.opts.Memory.fitStorage(options)
+}
+
+// createActorSystem defines the services, whose shards do not run yet.
+func (n *Node) createActorSystem(ctx context.Context) (err error) {
+	n.sys = system.New(n.log)
+	if n.webhooks, err = newWebhooks(n); err != nil {
 		return err
 	}
-	c := domain.FoundCluster{
-		Cluster:     n.record.Cluster,
-		Node:        n.name,
-		Address:     n.cfg.Advertised(),
-		Version:     n.opts.Version,
-		Formats:     n.formats(),
-		Format:      n.formats().Newest,
-		Replication: n.cfg.ClusterReplication,
-		Shards:      n.cfg.Shards,
+	for _, s := range n.services() {
+		n.sys.Define(s.name, s.shards)
 	}
-	for _, s := range services {
-		c.Services = append(c.Services, domain.ServiceShards{Service: s.name, Shards: s.shards})
+
+	n.throttle = backpressure.New(n.cfg.Shards, n.catchingUp)
+	n.revoked = credentials.NewRevocations(n.cfg.Shards)
+	if err := n.openTrace(ctx); err != nil {
+		return err
 	}
-	if err := n.control.Found(ctx, c); err != nil {
-		return fmt.Errorf("initial cluster map: %w", err)
-	}
-	n.record.Creating = false
-	n.founder = true
-	return writeCluster(n.opts.FS, n.cfg.Data, n.record)
+
+	n.startJobs(systemCreated)
+	n.control = control.NewClient(n.sys)
+	return nil
 }
 
-// firstMap waits until a joining node's control replica has received a map that includes the node.
-func (n *Node) firstMap(ctx context.Context) error {
-	for {
-		n.readMap()
-		local := n.sys.Shard(control.Name, 0).Local()
-		if m, ok := n.members.Current(); ok && local != nil && !local.Empty() {
-			if self := m.Member(n.name); self != nil && self.Incarnation == n.record.Incarnation {
-				n.record.Joining = false
-				return writeCluster(n.opts.FS, n.cfg.Data, n.record)
-			}
-		}
-		n.pause(ctx, 20*time.Millisecond)
-		if ctx.Err() != nil {
-			return errors.New("this node joined the cluster but is not receiving data; check that the other nodes can connect to " + n.cfg.Advertised())
-		}
+// createModeration creates what the moderation shards use as soon as they run.
+func (n *Node) createModeration() (err error) {
+	n.hashLists = hashlists.New(n.control, n.Format, n.opts.Memory.maxHashLists(), n.log)
+	if n.images, err = n.newImages(); err != nil {
+		return err
 	}
+
+	n.jobs = n.newJobGuard()
+	n.site = &site{control: n.control, isolated: n.isolated}
+	n.raids = n.newRaidDetector()
+	if err := n.openRules(); err != nil {
+		return err
+	}
+	n.startJobs(pluginHostOpen)
+
+	n.models, err = n.newModelDispatcher()
+	return err
 }
 
-// startServices starts everything that depends on the shards: credentials, rules, the read model, the gateway and
-// background jobs.
-func (n *Node) startServices(ctx, running context.Context) error {
+// connectToCluster must precede the replicas: they need the transport, must not vote if a recovery has left this node
+// out, and receive no data until the node has reported to the leader.
+func (n *Node) connectToCluster(ctx context.Context) error {
+	if !n.cfg.Clustered() {
+		return nil
+	}
+
+	if err := n.connect(); err != nil {
+		return err
+	}
+	if err := n.probeRecovery(ctx); err != nil {
+		return err
+	}
+	n.startJobs(clusterConnected)
+	return nil
+}
+
+// loadCredentials reads the cluster's keys, and creates what depends on them.
+func (n *Node) loadCredentials(ctx context.Context) error {
 	secrets, err := n.secrets(ctx)
 	if err != nil {
 		return fmt.Errorf("cluster keys: %w", err)
@@ -143,42 +191,48 @@ func (n *Node) startServices(ctx, running context.Context) error {
 	if n.keys, err = credentials.NewSigningKeys(n.control, secrets, n.opts.Now, n.log); err != nil {
 		return err
 	}
-	n.running.Go(func() { n.keys.Run(running) })
+	n.startJobs(keysLoaded)
+
 	n.apiKeys = credentials.NewAPIKeys(n.control, n.members.Format, n.opts.Now, n.log,
 		func(key domain.ID) { n.gateway.RoleChanged(key) })
-	n.spaces = rollout.NewSpaces(n.rules)
 	n.users = users.NewClient(n.sys, secrets.Slot, n.opts.Now, n.Format)
-	n.startAnalysis()
-	// Install the built-in rules before the first item can arrive, because an empty rule set holds everything for
-	// review. A cluster with other members already has them.
-	if err := n.runStartupStep(ctx, running, "built-in rules", n.rules.Establish); err != nil || n.opts.deliverOnly {
-		return err
-	}
+	return nil
+}
+
+// installRules stores the built-in rules before the first item can arrive, because an empty rule set holds everything
+// for review. A cluster with other members already has them.
+func (n *Node) installRules(ctx context.Context) error {
+	n.spaces = rollout.NewSpaces(n.rules)
+	n.createAnalysis()
+	return n.runStartupStep(ctx, n.life, "built-in rules", n.rules.Establish)
+}
+
+// prepareRulesAndReadModel compiles the rules while a node without a read model copies one.
+func (n *Node) prepareRulesAndReadModel(ctx context.Context) error {
 	copied := make(chan error, 1)
 	go func() { copied <- n.beginQuery(ctx) }()
+
 	prepared := n.logWhileSlow("compiling rules")
 	n.rules.PrepareKnown(ctx)
 	prepared()
-	n.running.Go(func() { n.rules.Run(running) })
-	n.running.Go(func() { n.rules.RunQuarantine(running) })
-	n.running.Go(func() { n.spaces.Run(running) })
-	n.running.Go(func() { n.backtests.Run(running) })
-	n.running.Go(func() { n.hashLists.Run(running) })
 	n.background = n.newJobRunner()
-	n.background.StartRuleSafeguards(running)
-	n.background.StartBulkActions(running, n.searches)
-	n.background.StartSearchIndex(running, n.searchIndex.Step)
-	n.background.StartIndexBackfill(running, n.indexedServices())
+	n.startJobs(rulesPrepared)
+
 	if err := <-copied; err != nil {
 		return err
 	}
-	if err := n.openQuery(running); err != nil {
+	if err := n.openQuery(n.life); err != nil {
 		return err
 	}
-	n.running.Go(func() { n.runPurge(running) })
+	n.startJobs(readModelOpen)
 	if n.peers != nil {
 		n.peers.Handle(copyPurpose, n.sendCopy)
 	}
+	return nil
+}
+
+// createGateway creates the last services and the gateway, which accepts no requests before [Node.Serve].
+func (n *Node) createGateway() (err error) {
 	if n.mail, err = newMailer(n.cfg); err != nil {
 		return err
 	}
@@ -187,31 +241,19 @@ func (n *Node) startServices(ctx, running context.Context) error {
 	}
 	n.readSite()
 	n.setup = &setup{control: n.control, users: n.users, known: make(chan struct{})}
-	front, err := n.gatewayConfig()
+
+	cfg, err := n.gatewayConfig()
 	if err != nil {
 		return err
 	}
-	if n.gateway, err = gateway.New(front, n.Services(), n.keys, n, n.log); err != nil {
+	if n.gateway, err = gateway.New(cfg, n.Services(), n.keys, n, n.log); err != nil {
 		return err
 	}
-	n.background.Query, n.background.ReadModel, n.background.Gateway = n.query, n.readModel, n.gateway
-	n.running.Go(func() { n.webhooks.Run(running) })
-	n.running.Go(func() { n.models.Run(running) })
-	n.follow(running)
-	if n.mail != nil {
-		n.background.StartEmails(running)
-	}
-	n.background.StartImports(running)
-	n.startSpamExpiry(running)
-	n.background.StartLearning(running, func(ctx context.Context) error {
-		n.readSite() // outdated policies would cost a new policy its model
-		return n.learner.Step(ctx)
-	})
-	n.running.Go(func() { n.apiKeys.Run(running) })
-	if n.cfg.Clustered() {
-		n.running.Go(func() { n.dismissListeners(running) })
-	}
-	n.running.Go(func() { n.awaitQuery(running) })
+
+	n.background.Query = n.query
+	n.background.ReadModel = n.readModel
+	n.background.Gateway = n.gateway
+	n.startJobs(gatewayCreated)
 	return nil
 }
 
@@ -232,14 +274,14 @@ func (n *Node) awaitServing(ctx, running context.Context) error {
 		return fmt.Errorf("the read model has not caught up: %w", ctx.Err())
 	}
 	n.awaitSite(ctx)
-	select {
-	case <-n.background.StartHandleSweep(running):
-	case <-time.After(migrationPatience):
+
+	for _, start := range n.migrations() {
+		select {
+		case <-start(running):
+		case <-time.After(migrationPatience):
+		}
 	}
-	select { // so that pages are complete from the first request if nothing is left to re-evaluate
-	case <-n.background.StartReevaluation(running):
-	case <-time.After(migrationPatience):
-	}
+
 	return n.runStartupStep(ctx, running, "first operator", func(ctx context.Context) error {
 		if err := n.firstOperator(ctx); err != nil {
 			return err

@@ -8,9 +8,9 @@ import (
 	"ticketing/domain"
 )
 
-// commentWithdrawal withdraws the comments of merged topics whose whole thread was deleted, which closes their tickets.
+// CommentWithdrawal withdraws the comments of merged topics whose whole thread was deleted, which closes their tickets.
 // It runs on every node, because repeating it has no effect.
-func (r *Runner) commentWithdrawal() Job {
+func (r *Runner) CommentWithdrawal() Job {
 	done := map[domain.ID]bool{}
 	pending := func() ([]domain.ID, error) {
 		posts, err := r.Query.AbandonedPosts()

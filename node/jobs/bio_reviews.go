@@ -8,6 +8,11 @@ import (
 	"ticketing/domain"
 )
 
+// BioReviews completes the reviews of bios and sign-ups. It is idempotent.
+func (r *Runner) BioReviews() Job {
+	return Job{Name: "bio reviews", Wake: r.Query.BioChanged(), Retry: eraseRetry, Step: r.syncBios}
+}
+
 // syncBios opens and closes the tickets of held bios and sign-ups, and applies their outcomes to the accounts. It
 // also records removals from profiles, and queues the emails to the senders of legal notices.
 func (r *Runner) syncBios(ctx context.Context) (more bool, err error) {

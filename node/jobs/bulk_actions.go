@@ -11,9 +11,9 @@ type BulkActions interface {
 	StepBulkActions(ctx context.Context, run func(domain.Job, func() error) error) (busy bool, err error)
 }
 
-// StartBulkActions starts the job that completes the bulk actions that their requests have not.
-func (r *Runner) StartBulkActions(ctx context.Context, actions BulkActions) {
-	r.startOnLeader(ctx, Job{
+// BulkActions completes the bulk actions that their requests have not.
+func (r *Runner) BulkActions(actions BulkActions) Job {
+	return Job{
 		Name:  "bulk action",
 		Every: recallPoll,
 		Step: func(ctx context.Context) (bool, error) {
@@ -24,5 +24,5 @@ func (r *Runner) StartBulkActions(ctx context.Context, actions BulkActions) {
 				return r.Guard.RunJob(ctx, job, func(func(uint64)) error { return step() }, nil)
 			})
 		},
-	})
+	}
 }

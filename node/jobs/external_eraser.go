@@ -52,6 +52,17 @@ func (x externalContent) EraseExternal(ctx context.Context, m domain.Meta, ids d
 	return false, nil
 }
 
+// ExternalErasure completes the deletions of external items and authors.
+func (r *Runner) ExternalErasure() Job {
+	return Job{
+		Name:  "external content erasure",
+		Every: deletionPoll,
+		Wake:  r.erasureBegun,
+		Retry: deletionPoll,
+		Step:  r.eraseExternal,
+	}
+}
+
 // eraseExternal runs the erasures of the moderation shards that this node leads. The erasures are stored in those
 // shards, so the next leader starts over after a crash or a failover.
 func (r *Runner) eraseExternal(ctx context.Context) (more bool, err error) {

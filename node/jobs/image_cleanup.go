@@ -16,24 +16,28 @@ import (
 // imageConcurrency is how many uploads the cleanup handles at once.
 const imageConcurrency = 8
 
-// startImageJobs starts the cleanup, and the job that moves files from the data directory into the bucket.
-func (r *Runner) startImageJobs(ctx context.Context) {
+// ImageCleanup deletes the images that nothing uses.
+func (r *Runner) ImageCleanup() Job {
 	ready := func() bool { return r.Format() >= domain.Format7 }
-	r.start(ctx, Job{
+	return Job{
 		Name:  "image cleanup",
 		Every: deletionPoll,
 		Wake:  r.imagesErased,
 		Retry: eraseRetry,
 		Ready: ready,
 		Step:  r.cleanUpImages,
-	})
-	r.start(ctx, Job{
+	}
+}
+
+// ImageTransfer moves image files from the data directory into the bucket.
+func (r *Runner) ImageTransfer() Job {
+	return Job{
 		Name:  "image transfer",
 		Retry: eraseRetry,
 		Step: func(ctx context.Context) (bool, error) {
 			return false, r.Images.MoveToBucket(ctx)
 		},
-	})
+	}
 }
 
 // cleanUpImages handles the due uploads of the moderation shards that this node leads. The queue is stored in those

@@ -20,15 +20,15 @@ const (
 	undoBatch  = 100 // records in one command
 )
 
-// StartImports previews, runs and undoes imports while this node leads the control service.
-func (r *Runner) StartImports(ctx context.Context) {
-	r.startOnLeader(ctx, Job{
+// Imports previews, runs and undoes imports while this node leads the control service.
+func (r *Runner) Imports() Job {
+	return Job{
 		Name:  "imports",
 		Every: importPoll,
 		Step: func(ctx context.Context) (bool, error) {
 			return r.Gateway.RunImportJob(ctx, r.DataDir)
 		},
-	})
+	}
 }
 
 // ImportUndoer returns the service that undoes imports.

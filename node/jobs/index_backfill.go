@@ -17,10 +17,10 @@ const (
 	backfillRest = 3
 )
 
-// StartIndexBackfill starts the job that builds the stored indexes of services for their existing data, given their
+// IndexBackfill builds the stored indexes of services for their existing data, given their
 // numbers of shards. The leader of the control service drives it, and the shards store the progress. A higher
 // cluster format can add indexes, so the job then visits all shards again.
-func (r *Runner) StartIndexBackfill(ctx context.Context, services map[string]int) {
+func (r *Runner) IndexBackfill(services map[string]int) Job {
 	type shardName struct {
 		service string
 		index   int
@@ -33,7 +33,7 @@ func (r *Runner) StartIndexBackfill(ctx context.Context, services map[string]int
 	}
 
 	format := 0 // that pending is for
-	r.start(ctx, Job{
+	return Job{
 		Name:  "index backfill",
 		Every: backfillPoll,
 		Ready: func() bool {
@@ -58,5 +58,5 @@ func (r *Runner) StartIndexBackfill(ctx context.Context, services map[string]int
 			}
 			return len(pending) > 0, err
 		},
-	})
+	}
 }

@@ -5,11 +5,11 @@ import (
 	"time"
 )
 
-// StartLearning runs the learner's background work on the leader of the control service.
-func (r *Runner) StartLearning(ctx context.Context, step func(context.Context) error) {
-	r.startOnLeader(ctx, Job{
+// Learning runs the learner's background work on the leader of the control service.
+func (r *Runner) Learning(step func(context.Context) error) Job {
+	return Job{
 		Name:  "learning",
 		Every: 10 * time.Second,
 		Step:  func(ctx context.Context) (bool, error) { return false, step(ctx) },
-	})
+	}
 }

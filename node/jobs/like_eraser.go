@@ -13,6 +13,11 @@ import (
 // eraseRetry is how long the eraser waits after an error, such as a shard without a leader.
 const eraseRetry = 2 * time.Second
 
+// LikeErasure erases the likes of deleted accounts and content. It is idempotent.
+func (r *Runner) LikeErasure() Job {
+	return Job{Name: "like erasure", Wake: r.Query.LikesOrphaned(), Retry: eraseRetry, Step: r.eraseLikes}
+}
+
 // eraseLikes removes the likes of deleted accounts, posts and comments in one pass over the read model's list. The
 // commands of one page run concurrently, so that they share Raft entries.
 func (r *Runner) eraseLikes(ctx context.Context) (more bool, err error) {

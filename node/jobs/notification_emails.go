@@ -35,15 +35,15 @@ func CausesEmail(ev *domain.Event) bool {
 	return false
 }
 
-// StartEmails turns events into notification emails while this node leads the shard that holds the email queue.
-func (r *Runner) StartEmails(ctx context.Context) {
-	r.startLastResortAlerts(ctx)
-
+// NotificationEmails returns a job for each event log. It turns events into emails while this node leads the shard that
+// holds the email queue.
+func (r *Runner) NotificationEmails() []Job {
+	var all []Job
 	started := r.Now()
 	for _, service := range []string{posts.Name, comments.Name, tickets.Name} {
 		for i := range r.System.Shards(service) {
 			feed := &emailFeed{r: r, service: service, index: i, started: started}
-			r.start(ctx, Job{
+			all = append(all, Job{
 				Name:  "notification emails for " + system.Name(service, i),
 				Every: emailRetry,
 				Retry: emailRetry,
@@ -52,6 +52,7 @@ func (r *Runner) StartEmails(ctx context.Context) {
 			})
 		}
 	}
+	return all
 }
 
 // emailFeed reads one event log. It is not a registered consumer, so it never keeps a log from being trimmed.

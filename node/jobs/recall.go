@@ -12,16 +12,18 @@ const (
 	surgePoll  = 2 * time.Second
 )
 
-// StartRuleSafeguards starts the jobs that run recalls and detect surges of rejections.
-func (r *Runner) StartRuleSafeguards(ctx context.Context) {
-	r.startOnLeader(ctx, Job{Name: "recall", Every: recallPoll, Step: r.stepRecalls})
-	r.startOnLeader(ctx, Job{
+// Recalls runs the recalls that staff have started.
+func (r *Runner) Recalls() Job { return Job{Name: "recall", Every: recallPoll, Step: r.stepRecalls} }
+
+// SurgeDetection looks for surges of rejections.
+func (r *Runner) SurgeDetection() Job {
+	return Job{
 		Name:  "surge detection",
 		Every: surgePoll,
 		Step: func(ctx context.Context) (bool, error) {
 			return false, r.Moderation.CheckSurges(ctx)
 		},
-	})
+	}
 }
 
 func (r *Runner) stepRecalls(ctx context.Context) (more bool, err error) {

@@ -45,7 +45,7 @@ type Runner struct {
 	Feeds      Feeds
 
 	Query     *query.Projection
-	ReadModel Lists // Query, or an older read model while Query is rebuilt
+	ReadModel ReadModel // Query, or an older read model while Query is rebuilt
 	Gateway   Gateway
 
 	erasureBegun chan struct{} // wakes the erasure job
@@ -53,8 +53,8 @@ type Runner struct {
 	reevaluation reevaluation
 }
 
-// Lists is the read model that serves requests.
-type Lists interface {
+// ReadModel is the read model that serves requests.
+type ReadModel interface {
 	domain.QueryService
 	domain.QueueQuery
 	domain.PageLinkQuery
@@ -78,36 +78,25 @@ type Gateway interface {
 	QueueNoticeEmails(ctx context.Context, ticket domain.ID) error
 }
 
-func (r *Runner) start(ctx context.Context, j Job) { r.Go(func() { Run(ctx, r.Log, j) }) }
+// NewRunner completes a runner whose exported fields are set.
+func NewRunner(r *Runner) *Runner {
+	r.erasureBegun = make(chan struct{}, 1)
+	r.imagesErased = make(chan struct{}, 1)
+	return r
+}
 
-// startOnLeader runs a job, after one interval, whenever this node leads the control service.
-func (r *Runner) startOnLeader(ctx context.Context, j Job) {
+// Start runs jobs until ctx ends.
+func (r *Runner) Start(ctx context.Context, jobs ...Job) {
+	for _, j := range jobs {
+		r.Go(func() { Run(ctx, r.Log, j) })
+	}
+}
+
+// StartOnLeader runs a job, after one interval, whenever this node leads the control service.
+func (r *Runner) StartOnLeader(ctx context.Context, j Job) {
 	j.Ready = func() bool { return r.LeadsControl() && r.Format() >= domain.Format6 }
 	r.Go(func() {
 		pause(ctx, j.Every)
 		Run(ctx, r.Log, j)
-	})
-}
-
-// StartCleanup starts the jobs that complete sanctions, deletions and reviews of bios.
-func (r *Runner) StartCleanup(ctx context.Context) {
-	r.erasureBegun = make(chan struct{}, 1)
-	r.imagesErased = make(chan struct{}, 1)
-	r.startImageJobs(ctx)
-	r.startOnLeader(ctx, r.suspensionSync())
-	r.startOnLeader(ctx, r.sampleErasure())
-	// The next four run on every node, because they are idempotent.
-	r.start(ctx, Job{Name: "bio reviews", Wake: r.Query.BioChanged(), Retry: eraseRetry, Step: r.syncBios})
-	r.start(ctx, Job{Name: "like erasure", Wake: r.Query.LikesOrphaned(), Retry: eraseRetry, Step: r.eraseLikes})
-	r.start(ctx, Job{Name: "ticket erasure", Wake: r.Query.AccountDeleted(), Retry: eraseRetry, Step: r.eraseTickets})
-	r.start(ctx, Job{Name: "reason erasure", Retry: 30 * time.Second, Step: r.eraseOldReasons})
-	r.start(ctx, r.commentWithdrawal())
-	r.start(ctx, r.spaceErasure())
-	r.start(ctx, Job{
-		Name:  "external content erasure",
-		Every: deletionPoll,
-		Wake:  r.erasureBegun,
-		Retry: deletionPoll,
-		Step:  r.eraseExternal,
 	})
 }

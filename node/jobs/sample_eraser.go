@@ -15,9 +15,9 @@ import (
 // sampleErasureEvery is short enough for the database logs to be purged within a day of the deletion.
 const sampleErasureEvery = time.Hour
 
-// sampleErasure drops the samples of deleted content from shadows and backtests. There are few samples, so it checks
+// SampleErasure drops the samples of deleted content from shadows and backtests. There are few samples, so it checks
 // them all. That costs a deletion nothing, and also covers what was deleted under an earlier release.
-func (r *Runner) sampleErasure() Job {
+func (r *Runner) SampleErasure() Job {
 	last := r.Now()
 	step := func(ctx context.Context) (more bool, err error) {
 		now := r.Now()

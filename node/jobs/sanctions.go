@@ -10,10 +10,10 @@ import (
 
 const suspensionPoll = time.Second
 
-// suspensionSync keeps server-wide bans and accounts' suspensions in step, while this node leads the control service.
+// SuspensionSync keeps server-wide bans and accounts' suspensions in step, while this node leads the control service.
 // It completes what a request could not, and covers the bans that thresholds and appeals apply or lift. Once per start
 // it also creates the bans for suspensions from before format 6.
-func (r *Runner) suspensionSync() Job {
+func (r *Runner) SuspensionSync() Job {
 	sanctions := moderation.NewSanctions(r.System, r.Users)
 	adopted := false
 	return Job{

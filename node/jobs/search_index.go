@@ -14,9 +14,9 @@ const (
 	indexRest  = 4
 )
 
-// StartSearchIndex starts the job that keeps this node's index for investigations up to date.
-func (r *Runner) StartSearchIndex(ctx context.Context, step func(context.Context) (more bool, err error)) {
-	r.start(ctx, Job{
+// SearchIndex keeps this node's index for investigations up to date.
+func (r *Runner) SearchIndex(step func(context.Context) (more bool, err error)) Job {
+	return Job{
 		Name:  "search index",
 		Every: searchIndexEvery,
 		Ready: func() bool { return r.Format() >= domain.Format7 },
@@ -28,5 +28,5 @@ func (r *Runner) StartSearchIndex(ctx context.Context, step func(context.Context
 			pause(ctx, indexRest*time.Since(start))
 			return more, err
 		},
-	})
+	}
 }

@@ -32,9 +32,9 @@ const (
 	eraseFollowers = 10_000
 )
 
-// spaceErasure erases deleted spaces while this node leads the control service. It stores no state: each pass erases
+// SpaceErasure erases deleted spaces while this node leads the control service. It stores no state: each pass erases
 // whatever is left, so the next leader continues after a crash or a failover.
-func (r *Runner) spaceErasure() Job {
+func (r *Runner) SpaceErasure() Job {
 	next := map[string]time.Time{} // by slug: no pass is needed before this time
 	step := func(ctx context.Context) (more bool, failures error) {
 		for _, d := range r.Control.PendingDeletions() {

@@ -8,6 +8,11 @@ import (
 	"ticketing/domain"
 )
 
+// TicketErasure erases deleted accounts from tickets. It is idempotent.
+func (r *Runner) TicketErasure() Job {
+	return Job{Name: "ticket erasure", Wake: r.Query.AccountDeleted(), Retry: eraseRetry, Step: r.eraseTickets}
+}
+
 // eraseTickets removes the text that deleted accounts wrote from their tickets.
 func (r *Runner) eraseTickets(ctx context.Context) (more bool, err error) {
 	accounts, err := r.Query.DeletedAccounts()
@@ -50,6 +55,11 @@ func (r *Runner) eraseListedTickets(ctx context.Context, account domain.ID, filt
 			return err
 		}
 	}
+}
+
+// ReasonErasure erases the reasons that earlier releases left behind, once per start. It is idempotent.
+func (r *Runner) ReasonErasure() Job {
+	return Job{Name: "reason erasure", Retry: 30 * time.Second, Step: r.eraseOldReasons}
 }
 
 // eraseOldReasons removes the reasons that releases up to 1b88f14d left in the tickets about deleted content. It runs
