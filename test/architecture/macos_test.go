@@ -11,8 +11,7 @@ import (
 	"ticketing/test/testutil/shortrun"
 )
 
-// TestCompilesForMacOS: the program is whole on macOS too. Types are checked, nothing is compiled, which would take
-// minutes.
+// TestCompilesForMacOS checks only the types, because compiling would take minutes.
 func TestCompilesForMacOS(t *testing.T) {
 	shortrun.Skip(t, "type-checks the server and its dependencies")
 	all, err := packages.Load(&packages.Config{

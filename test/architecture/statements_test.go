@@ -12,8 +12,19 @@ import (
 	"testing"
 )
 
-// TestConditionsAreReadable checks all Go files except tests for the two forms that unclearCondition reports.
 func TestConditionsAreReadable(t *testing.T) {
+	forEachSourceFile(t, func(files *token.FileSet, file *ast.File) {
+		for node := range ast.Preorder(file) {
+			if advice := unclearCondition(node); advice != "" {
+				t.Errorf("%s: %s", files.Position(node.Pos()), advice)
+			}
+		}
+	})
+}
+
+// forEachSourceFile parses all Go files except tests.
+func forEachSourceFile(t *testing.T, visit func(*token.FileSet, *ast.File)) {
+	t.Helper()
 	const root = "../.."
 	checked := 0
 	err := filepath.WalkDir(root, func(path string, entry fs.DirEntry, err error) error {
@@ -32,11 +43,7 @@ func TestConditionsAreReadable(t *testing.T) {
 		if err != nil {
 			return err
 		}
-		for node := range ast.Preorder(file) {
-			if advice := unclearCondition(node); advice != "" {
-				t.Errorf("%s: %s", files.Position(node.Pos()), advice)
-			}
-		}
+		visit(files, file)
 		checked++
 		return nil
 	})
