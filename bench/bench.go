@@ -15,7 +15,7 @@ import (
 	"ticketing/client"
 )
 
-// Report is the outcome.
+// Report holds the results of a benchmark.
 type Report struct {
 	Command  string    `json:"command"`
 	At       time.Time `json:"at"`
@@ -26,14 +26,14 @@ type Report struct {
 	Medians  []Phase   `json:"medians"`
 	Restarts *Restarts `json:"restarts,omitempty"`
 
-	// Of a cluster.
+	// The remaining fields are set only for a cluster.
 	Nodes       int          `json:"nodes,omitempty"`
 	Join        *Join        `json:"join,omitempty"`
 	Generations *Generations `json:"generations,omitempty"`
-	Alone       []Phase      `json:"alone,omitempty"` // the medians of one server, in the same run
+	Alone       []Phase      `json:"alone,omitempty"` // a standalone server's medians, for comparison
 }
 
-// Machine is where it was measured; generator and server share it unless a URL was given.
+// Machine describes the load generator's host. The servers run there too, unless [Options.URL] is set.
 type Machine struct {
 	Cores int    `json:"cores"`
 	CPU   string `json:"cpu,omitempty"`
@@ -41,7 +41,7 @@ type Machine struct {
 	Go    string `json:"go"`
 }
 
-// Restarts are how long the server took to listen again with all the comments stored, in milliseconds.
+// Restarts holds the time that a restarted server took to listen, with all comments stored, in milliseconds.
 type Restarts struct {
 	Comments    uint64  `json:"comments"`
 	AfterStopMs float64 `json:"afterStopMs"`
@@ -51,7 +51,7 @@ type Restarts struct {
 const note = "The spam rule's per-author rate limit is disabled, because a few authors send all comments. Every " +
 	"rule evaluates every comment."
 
-// Run measures. The command is only quoted in the report.
+// Run runs the benchmark. command is only recorded in the report.
 func Run(ctx context.Context, o Options, command string) (r *Report, err error) {
 	if err := o.Validate(); err != nil {
 		return nil, err
@@ -61,7 +61,7 @@ func Run(ctx context.Context, o Options, command string) (r *Report, err error) 
 			return nil, fmt.Errorf("creating the profile directory: %w", err)
 		}
 	}
-	defer debug.SetGCPercent(debug.SetGCPercent(400)) // the generator's own collections are no part of the server
+	defer debug.SetGCPercent(debug.SetGCPercent(400)) // keep the generator's GC from disturbing the measurement
 	r = &Report{Command: command, At: time.Now().UTC().Truncate(time.Second), Machine: machine(), Note: note}
 	if o.URL != "" {
 		return r, o.runAt(ctx, r)
@@ -83,7 +83,7 @@ func Run(ctx context.Context, o Options, command string) (r *Report, err error) 
 	return r, o.runFleet(ctx, r)
 }
 
-// runAt measures somebody else's server.
+// runAt measures the external server at o.URL.
 func (o Options) runAt(ctx context.Context, r *Report) (err error) {
 	restore, err := liftRate(ctx, o.Operator)
 	if err != nil {
@@ -185,7 +185,7 @@ func (o Options) configure(ctx context.Context, f *fleet, operator *client.Clien
 	return err
 }
 
-// measure fills the report in.
+// measure prefills and warms up the servers, runs the selected phases, and records the results in r.
 func (b *bencher) measure(ctx context.Context, r *Report) (err error) {
 	o := b.o
 	if err := b.prefill(ctx, o.Prefill, r); err != nil {
@@ -236,7 +236,7 @@ func (b *bencher) warmUp(ctx context.Context) (err error) {
 	return err
 }
 
-// clusterPhases measures what only a cluster does.
+// clusterPhases measures rule changes and adding a node, if the options request them.
 func (b *bencher) clusterPhases(ctx context.Context, r *Report) (err error) {
 	if b.o.Generations > 0 {
 		fmt.Fprintln(b.o.Log, "changing rules")

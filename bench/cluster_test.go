@@ -12,7 +12,7 @@ import (
 	"ticketing/plugins/rules"
 )
 
-// whole is a settled cluster of three nodes with one shard.
+// whole returns the status of a settled cluster with three nodes and one shard.
 func whole() domain.ClusterStatus {
 	s := domain.ClusterStatus{Replication: 3}
 	g := domain.ShardStatus{Service: "posts", Leader: "n1", Serving: true}
@@ -89,7 +89,7 @@ func TestJoinFigures(t *testing.T) {
 }
 
 func TestBeyond(t *testing.T) {
-	before := Figures{Accepted: 1000, Seconds: 10, ServerCores: 0.5} // 5 ms a request
+	before := Figures{Accepted: 1000, Seconds: 10, ServerCores: 0.5} // 5 ms per request
 	before.rates()
 	if got := beyond(before, Figures{Accepted: 3000, Seconds: 30, ServerCores: 0.8}); math.Abs(got-9) > 1e-9 {
 		t.Errorf("%v", got)

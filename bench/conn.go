@@ -14,8 +14,9 @@ import (
 // replyTimeout bounds one request.
 const replyTimeout = 30 * time.Second
 
-// conn is a connection that sends prepared requests and reads just enough of the replies. It is a fraction of a usual
-// client's cost, which counts when generator and server share a machine. Not for concurrent use.
+// conn is a minimal HTTP client that sends prebuilt requests and parses as little of each response as it can. It uses a
+// fraction of a full client's CPU time, which matters when the generator and the server share a machine. It is not safe
+// for concurrent use.
 type conn struct {
 	addr     string
 	c        net.Conn
@@ -27,8 +28,8 @@ type conn struct {
 
 func newConn(addr string) *conn { return &conn{addr: addr, buf: make([]byte, 16<<10)} }
 
-// do sends a request and returns the reply's status and body. The body is valid until the next call. After an error
-// the next call dials again.
+// do sends a request and returns the response's status and body. The body is valid until the next call. After an error,
+// the next call reconnects.
 func (c *conn) do(request []byte) (status int, body []byte, err error) {
 	c.retryAfter = 0
 	if c.c == nil {
@@ -37,7 +38,7 @@ func (c *conn) do(request []byte) (status int, body []byte, err error) {
 		}
 		c.deadline = time.Time{}
 	}
-	// Moving a deadline costs; it is exact enough to do it now and then.
+	// Setting a deadline for every request is expensive, so extend it only once per replyTimeout.
 	if now := time.Now(); c.deadline.Sub(now) < replyTimeout {
 		c.deadline = now.Add(2 * replyTimeout)
 		if err := c.c.SetDeadline(c.deadline); err != nil {

@@ -10,16 +10,16 @@ import (
 	"github.com/HdrHistogram/hdrhistogram-go"
 )
 
-// Figures are what one phase of a run measured. Times are milliseconds, memory is MiB, a figure that
-// could not be measured is 0.
+// Figures holds the measurements of one phase of a run. Unless noted otherwise, times are in milliseconds and memory is
+// in MiB. A figure that could not be measured is 0.
 type Figures struct {
-	Seconds   float64 `json:"seconds"`  // of load
-	Accepted  float64 `json:"accepted"` // requests answered with success
+	Seconds   float64 `json:"seconds"`  // duration of the load
+	Accepted  float64 `json:"accepted"` // successful requests
 	PerSecond float64 `json:"perSecond"`
-	// accepted comments by the time until the last one is decided
+	// VisiblePerSecond is the number of accepted comments divided by the time until the last decision.
 	VisiblePerSecond float64 `json:"visiblePerSecond,omitempty"`
-	DrainMs          float64 `json:"drainMs,omitempty"` // from the last reply until then
-	// accepted comments that the read model did not show as decided yet: the most, and at the end of the load
+	DrainMs          float64 `json:"drainMs,omitempty"` // from the last response to the last decision
+	// The number of accepted comments without a decision in the read model, at its peak and at the end of the load.
 	MaxBacklog       float64 `json:"maxBacklog,omitempty"`
 	FinalBacklog     float64 `json:"finalBacklog,omitempty"`
 	Approved         float64 `json:"approved,omitempty"`
@@ -29,15 +29,15 @@ type Figures struct {
 	P99              float64 `json:"p99"`
 	P999             float64 `json:"p999"`
 	Max              float64 `json:"max"`
-	VisibleP50       float64 `json:"visibleP50,omitempty"` // from the reply until the comment is decided in the feed
+	VisibleP50       float64 `json:"visibleP50,omitempty"` // from the response until the feed shows a decision
 	VisibleP99       float64 `json:"visibleP99,omitempty"`
 	VisibleP999      float64 `json:"visibleP999,omitempty"`
 	VisibleMax       float64 `json:"visibleMax,omitempty"`
 	VisibleSamples   float64 `json:"visibleSamples,omitempty"`
-	Failed           float64 `json:"failed"`      // requests that were refused or broke off
+	Failed           float64 `json:"failed"`      // error responses and connection errors
 	ServerCores      float64 `json:"serverCores"` // CPU time per second of load and drain
 	ClientCores      float64 `json:"clientCores"`
-	PerCPUSecond     float64 `json:"perCPUSecond,omitempty"` // accepted, by the CPU time of all servers
+	PerCPUSecond     float64 `json:"perCPUSecond,omitempty"` // accepted requests per CPU-second of all servers
 	ServerRSS        float64 `json:"serverRSS"`              // of all servers
 	ServerPeakRSS    float64 `json:"serverPeakRSS"`          // within the phase
 	Fsyncs           float64 `json:"fsyncs,omitempty"`
@@ -55,7 +55,7 @@ type Figures struct {
 	Writes          float64 `json:"writes,omitempty"`
 	CountingServers float64 `json:"countingServers,omitempty"`
 
-	// Of the Moderation API, where a request can have many items.
+	// These apply to the Moderation API, where a request can have many items.
 	Items          float64 `json:"items,omitempty"`
 	ItemsPerSecond float64 `json:"itemsPerSecond,omitempty"`
 	CPUPerItem     float64 `json:"cpuPerItem,omitempty"`  // of all servers, in microseconds
@@ -75,32 +75,32 @@ const (
 	groupDisk   = "disk"
 )
 
-// Phase is a kind of load, and what it gave.
+// Phase describes one workload and its results.
 type Phase struct {
 	Name        string         `json:"name"`
 	Group       string         `json:"group,omitempty"` // empty for the phases of the forum
 	Connections int            `json:"connections"`
-	Rate        float64        `json:"rate,omitempty"` // arrivals a second; 0: a closed loop
+	Rate        float64        `json:"rate,omitempty"` // requests per second; 0 for a closed loop
 	Figures     Figures        `json:"figures"`
-	Errors      map[string]int `json:"errors,omitempty"`  // by status, or the kind of failure
-	Nodes       []NodeFigures  `json:"nodes,omitempty"`   // of a cluster
-	Seconds     []Second       `json:"seconds,omitempty"` // of a load of comments
-	Load        float64        `json:"load"`              // the machine's load average of a minute, at the end
+	Errors      map[string]int `json:"errors,omitempty"`  // counts by HTTP status or kind of failure
+	Nodes       []NodeFigures  `json:"nodes,omitempty"`   // only for a cluster
+	Seconds     []Second       `json:"seconds,omitempty"` // only for phases that write comments
+	Load        float64        `json:"load"`              // one-minute load average at the end of the phase
 }
 
-// NodeFigures are what one node of a cluster used in a phase.
+// NodeFigures holds the resource usage of one cluster node during a phase.
 type NodeFigures struct {
 	Node    string  `json:"node"`
 	Cores   float64 `json:"cores"`
 	RSS     float64 `json:"rss"`     // MiB
 	PeakRSS float64 `json:"peakRSS"` // MiB
-	Entries float64 `json:"entries"` // that it proposed
+	Entries float64 `json:"entries"` // Raft entries that the node proposed
 }
 
-// median returns the phase whose every figure is the median of those of the given phases. Errors are summed up.
+// median combines several runs of a phase. It takes the median of each figure and sums the error counts.
 func median(runs []Phase) Phase {
 	m := runs[0]
-	m.Errors, m.Seconds = map[string]int{}, nil // seconds are a run's own
+	m.Errors, m.Seconds = map[string]int{}, nil // time series are reported only per run
 	v := reflect.ValueOf(&m.Figures).Elem()
 	for i := range v.NumField() {
 		var xs []float64
@@ -121,7 +121,7 @@ func median(runs []Phase) Phase {
 	return m
 }
 
-// medianNodes is median for the figures of every node.
+// medianNodes returns the median of each figure for each node.
 func medianNodes(runs []Phase) []NodeFigures {
 	out := slices.Clone(runs[0].Nodes)
 	for i := range out {
@@ -159,7 +159,7 @@ type recorder struct {
 	errors map[string]int
 }
 
-// longest is the longest latency that is told apart, in microseconds.
+// longest is the histograms' upper bound, in microseconds. Higher latencies are clamped to it.
 const longest = int64(2 * time.Minute / time.Microsecond)
 
 func newRecorder() *recorder {
@@ -170,7 +170,7 @@ func newRecorder() *recorder {
 	return r
 }
 
-// record notes a success; worker only spreads the locks.
+// record adds the latency of a successful request. worker selects a histogram, to reduce lock contention.
 func (r *recorder) record(worker int, took time.Duration) {
 	p := &r.parts[worker%len(r.parts)]
 	p.mu.Lock()
@@ -178,7 +178,7 @@ func (r *recorder) record(worker int, took time.Duration) {
 	p.mu.Unlock()
 }
 
-// fail notes a failure by the reply's status, or by the error if there was no reply.
+// fail counts a failed request under its HTTP status, or under "connection" if there was no response.
 func (r *recorder) fail(status int, err error) {
 	key := fmt.Sprint(status)
 	if err != nil {
@@ -189,7 +189,7 @@ func (r *recorder) fail(status int, err error) {
 	r.mu.Unlock()
 }
 
-// merged returns all latencies, when nobody records any more.
+// merged returns one histogram of all latencies. Call it only after recording has stopped.
 func (r *recorder) merged() *hdrhistogram.Histogram {
 	all := hdrhistogram.New(1, longest, 3)
 	for i := range r.parts {

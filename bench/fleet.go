@@ -15,14 +15,14 @@ import (
 	"ticketing/node/clusterconfig"
 )
 
-// fleet is the servers that the benchmark runs itself: one that is alone, or the nodes of a cluster on loopback, with
-// certificates of an authority of their own.
+// fleet is the set of servers that the benchmark starts: a standalone server, or a cluster on loopback with its own
+// certificate authority.
 type fleet struct {
 	binary    string
-	extra     []string // arguments
+	extra     []string // additional arguments for serve
 	env       []string
 	dir       string
-	authority *clusterconfig.Authority // nil: one server, alone
+	authority *clusterconfig.Authority // nil for a standalone server
 	nodes     []*process
 }
 
@@ -53,7 +53,7 @@ func newFleet(o Options, dir, password string) (f *fleet, err error) {
 // nodeName returns the name of a node and of its data directory. Numbers start at 1.
 func nodeName(number int) string { return fmt.Sprintf("n%d", number) }
 
-// add prepares one more node.
+// add configures another node without starting it.
 func (f *fleet) add() (*process, error) {
 	c := config.Default()
 	c.Dev, c.Log, c.NodeID = true, "warn", nodeName(len(f.nodes)+1)
@@ -85,11 +85,11 @@ func (f *fleet) add() (*process, error) {
 	return p, nil
 }
 
-// tokenLife is how long a node has to join.
+// tokenLife is how long a join token is valid.
 const tokenLife = time.Hour
 
-// writeConfig completes a node's config with what it needs to be one of the cluster's, and writes it. The first node,
-// for which cluster init makes the cluster, joins nobody.
+// writeConfig adds the certificates and join settings to a node's config, and writes it to a file. The first node has
+// no join settings, because "cluster init" bootstraps it.
 func (f *fleet) writeConfig(c config.Config) (path string, err error) {
 	id, err := f.authority.Certify(c.NodeID, time.Now())
 	if err != nil {
@@ -130,7 +130,6 @@ func (f *fleet) start(ctx context.Context) error {
 	return nil
 }
 
-// urls returns the servers' addresses.
 func (f *fleet) urls() (urls []string) {
 	for _, p := range f.nodes {
 		urls = append(urls, p.url)
@@ -138,7 +137,7 @@ func (f *fleet) urls() (urls []string) {
 	return urls
 }
 
-// usage returns what every server has used so far; nothing of servers that are somebody else's.
+// usage returns each server's resource usage so far. It returns nil for an external server, which has no fleet.
 func (f *fleet) usage() (all []usage) {
 	if f == nil {
 		return nil
@@ -158,7 +157,7 @@ func (f *fleet) resetPeak() {
 	}
 }
 
-// close ends the servers at once, so that none waits for another.
+// close stops the servers concurrently, so that none waits for another.
 func (f *fleet) close() error {
 	errs := make(chan error, len(f.nodes))
 	for _, p := range f.nodes {

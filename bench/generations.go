@@ -13,22 +13,23 @@ import (
 	"ticketing/plugins/rules"
 )
 
-// Generations is how long changes of the rules took, in milliseconds, medians, without other load.
+// Generations holds the median latencies of rule changes on an otherwise idle cluster, in milliseconds.
 type Generations struct {
 	Changes  int     `json:"changes"`
-	Compiled Live    `json:"compiled"` // of a module that every node has compiled before
-	Fresh    Live    `json:"fresh"`    // of a module that no node has seen before
-	UploadMs float64 `json:"uploadMs"` // of the fresh module, which is also checked
+	Compiled Live    `json:"compiled"` // with a module that every node has already compiled
+	Fresh    Live    `json:"fresh"`    // with a module that is new to every node
+	UploadMs float64 `json:"uploadMs"` // uploading and validating the new module
 }
 
-// Live is counted from the sending of the command that changes the rules.
+// Live holds the latencies of a rule change, measured from when its request is sent.
 type Live struct {
-	AnsweredMs float64 `json:"answeredMs"` // until the answer, which says that every shard has taken the generation
-	// until comments that were sent after the answer, through every node, were judged by it
+	AnsweredMs float64 `json:"answeredMs"` // until the response confirms that every shard has the generation
+	// JudgedMs ends when the new generation has evaluated comments that were sent through every node after the
+	// response.
 	JudgedMs float64 `json:"judgedMs"`
 }
 
-// generations changes the rules a number of times in each way.
+// generations times a config change and a module change, each the given number of times.
 func (b *bencher) generations(ctx context.Context, times int) (*Generations, error) {
 	if err := b.w.signIn(ctx); err != nil {
 		return nil, err
@@ -55,8 +56,7 @@ func (b *bencher) generations(ctx context.Context, times int) (*Generations, err
 	return g, nil
 }
 
-// unseen returns a module that does the same and has another digest: it has one more section, of a kind
-// that is there to be skipped.
+// unseen returns an equivalent module with a new digest, by appending a custom section with random content.
 func unseen(module []byte) []byte {
 	name := "bench"
 	content := rand.Text()
@@ -66,13 +66,13 @@ func unseen(module []byte) []byte {
 	return append(append(out, 0, byte(len(section))), section...)
 }
 
-// lives collects the changes of a kind.
+// lives collects the latencies of one kind of rule change, in milliseconds.
 type lives struct{ answered, judged []float64 }
 
 func (l *lives) medians() Live { return Live{middle(l.answered), middle(l.judged)} }
 
-// change makes a new generation, in which the first rule has another config, or another module if one is given, and
-// waits until all judge by it.
+// change creates a generation by changing the first built-in rule's config, and its module unless module is nil. It
+// waits until the generation is in effect, and adds the latencies to l.
 func (b *bencher) change(ctx context.Context, l *lives, module *domain.Digest) error {
 	op := b.w.operator
 	r, err := op.Rule(ctx, rules.Builtin()[0].Name)
@@ -99,7 +99,7 @@ func (b *bencher) change(ctx context.Context, l *lives, module *domain.Digest) e
 	return nil
 }
 
-// withTerm returns the config with a word that nothing was blocked for before.
+// withTerm adds a random word to a blocklist config, replacing the word from any earlier call.
 func withTerm(config json.RawMessage) (json.RawMessage, error) {
 	const label = "bench"
 	c := map[string]json.RawMessage{}
@@ -129,11 +129,11 @@ func withTerm(config json.RawMessage) (json.RawMessage, error) {
 	return json.Marshal(c)
 }
 
-// judges is how many authors write when a generation is looked for: enough to meet every node and most shards.
+// judges is the number of comments that check a new generation. It is enough to reach every node and most shards.
 const judges = 24
 
-// judgedBy writes comments through every node, and returns when all are judged. One that was judged by an
-// older generation is an error.
+// judgedBy posts comments through every node and waits for their decisions. It fails if an older generation evaluated
+// any of them.
 func (b *bencher) judgedBy(ctx context.Context, generation uint64) error {
 	errs := make(chan error, judges)
 	for i := range judges {

@@ -9,32 +9,33 @@ import (
 	"ticketing/domain"
 )
 
-// Join is what happened when one more node joined a cluster under load.
+// Join holds the measurements of adding a node to a cluster under load.
 type Join struct {
-	Replicas int `json:"replicas"` // that it has got, without control's
-	// from its first replica's placing until all vote and it has its copy of query
+	Replicas int `json:"replicas"` // on the new node, excluding the control group
+	// Seconds is the time from the first replica's placement until all are voters and the node has its read model.
 	Seconds float64 `json:"seconds"`
-	Serves  float64 `json:"serves"` // seconds from its first replica's placing until it answers people
-	// received meanwhile: snapshots, states for the copy of query, and entries, of which some are the load's
+	Serves  float64 `json:"serves"` // seconds from the first replica's placement until the node serves requests
+	// MB is the data that the node received: snapshots, state for its read model, and log entries, including those that
+	// the load produced.
 	MB              float64 `json:"mb"`
-	MBPerSecond     float64 `json:"mbPerSecond"`     //
-	Snapshots       float64 `json:"snapshots"`       // that it received
-	SnapshotMB      float64 `json:"snapshotMB"`      //
-	QueryMB         float64 `json:"queryMB"`         // of states for the copy of query
-	StreamPerSecond float64 `json:"streamPerSecond"` // MB/s of one snapshot stream, from its beginning to its check
-	RestorePerSec   float64 `json:"restorePerSec"`   // MB/s of putting a received snapshot in the state's place
-	Steps           Steps   `json:"steps"`           // how long the parts of a move took
-	Moves           []Move  `json:"moves"`           //
-	// of all servers, beyond what the load took before: the joined node's start and copy of query, too
+	MBPerSecond     float64 `json:"mbPerSecond"`
+	Snapshots       float64 `json:"snapshots"` // number of snapshots received
+	SnapshotMB      float64 `json:"snapshotMB"`
+	QueryMB         float64 `json:"queryMB"`         // state received for the read model
+	StreamPerSecond float64 `json:"streamPerSecond"` // MB/s of one snapshot transfer, up to its verification
+	RestorePerSec   float64 `json:"restorePerSec"`   // MB/s of restoring a received snapshot
+	Steps           Steps   `json:"steps"`
+	Moves           []Move  `json:"moves"`
+	// CPUSeconds is the CPU time of all servers beyond the cost of the load. It includes starting the new node and
+	// building its read model.
 	CPUSeconds float64 `json:"cpuSeconds"`
-	Leaders    int     `json:"leaders"` // how often a shard got another leader meanwhile
+	Leaders    int     `json:"leaders"` // leader changes during the join
 	Before     Phase   `json:"before"`  // the same load without a joining node
 	During     Phase   `json:"during"`
 }
 
-// join lets a further node join while comments are written, in an open loop at a rate or, if it is 0, in a closed one.
-// What people wait for meanwhile is compared with the same load just before: an earlier phase may still have had the
-// compactions of what was stored first beside it.
+// join adds a node while comments are written in an open loop, or in a closed loop if rate is 0. It runs the same load
+// just before as a baseline, because compactions of the prefilled data may have slowed the earlier phases.
 func (b *bencher) join(ctx context.Context, rate float64) (j *Join, err error) {
 	j = &Join{}
 	load := phaseOptions{rate: rate, duration: b.o.Duration, sampled: true}
@@ -51,7 +52,7 @@ func (b *bencher) join(ctx context.Context, rate float64) (j *Join, err error) {
 		duration: b.o.Duration,
 		sampled:  true,
 		during: func(running context.Context) error {
-			// It gets replicas long before it listens.
+			// The node receives replicas long before it listens, so start it in the background.
 			joining, cancel := context.WithCancelCause(running)
 			defer cancel(nil)
 			started := make(chan time.Time, 1)
@@ -63,9 +64,9 @@ func (b *bencher) join(ctx context.Context, rate float64) (j *Join, err error) {
 				}
 				started <- time.Now()
 			}()
-			finish = b.profile(ctx, "join-", b.o.Duration) // it may last longer than the join
+			finish = b.profile(ctx, "join-", b.o.Duration) // the profile may outlast the join
 			err := b.received(joining, p, j, started)
-			for range started { // a server that is being started must not be left behind
+			for range started { // wait for start to return, so that the process is not leaked
 			}
 			return errors.Join(err, context.Cause(joining))
 		},
@@ -74,8 +75,8 @@ func (b *bencher) join(ctx context.Context, rate float64) (j *Join, err error) {
 	return j, errors.Join(err, finish())
 }
 
-// received waits until a node has all its replicas and serves, and notes what that took. started says when it began to
-// serve: before, it may accept a connection and not answer.
+// received waits until a node has all its replicas and serves requests, and records the measurements in j. started
+// delivers the time at which the node began to serve. Before that, it may accept connections without responding.
 func (b *bencher) received(ctx context.Context, p *process, j *Join, started <-chan time.Time) error {
 	var first, last, serves, quiet time.Time
 	seen := newMoves(p.name, time.Now())
@@ -128,7 +129,7 @@ func (b *bencher) received(ctx context.Context, p *process, j *Join, started <-c
 	return nil
 }
 
-// replicasOf counts a node's replicas, without control's, and those of them that vote.
+// replicasOf counts a node's replicas and the voters among them, excluding the control group.
 func replicasOf(s domain.ClusterStatus, node string) (placed, voters int) {
 	for _, g := range s.Groups {
 		for _, r := range g.Replicas {
@@ -144,13 +145,13 @@ func replicasOf(s domain.ClusterStatus, node string) (placed, voters int) {
 	return placed, voters
 }
 
-// beyond returns the processor time that the servers used in a phase beyond what its requests would
-// have cost in an earlier one.
+// beyond returns the CPU-seconds that the servers used in a phase, minus what its requests would have cost in an
+// earlier phase.
 func beyond(before, during Figures) float64 {
 	return during.cpuSeconds() - ratio(during.Accepted, before.PerCPUSecond)
 }
 
-// fill computes the figures from the joined node's counters when it had its last replica.
+// fill computes the figures from the new node's counters, as read after it received its last replica.
 func (j *Join) fill(replicas int, took time.Duration, c map[string]float64) {
 	const mb = 1e6
 	j.Replicas, j.Seconds = replicas, took.Seconds()

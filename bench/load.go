@@ -9,14 +9,15 @@ import (
 	"time"
 )
 
-// load is a number of workers, each with a connection, that send until time is up or enough was accepted.
+// load is a pool of workers with one connection each. They send requests until the deadline, or until enough requests
+// have succeeded.
 type load struct {
 	connections int
-	rate        float64 // arrivals a second; 0: a closed loop
+	rate        float64 // requests per second; 0 for a closed loop
 	until       time.Time
-	enough      int64    // accepted requests; 0: only time counts
-	success     int      // the status
-	seconds     *seconds // nil: not told apart
+	enough      int64    // stop after this many accepted requests; 0 for no limit
+	success     int      // the expected HTTP status
+	seconds     *seconds // optional per-second latencies
 
 	start    time.Time
 	arrivals atomic.Int64
@@ -30,8 +31,7 @@ type requestFunc func(b []byte, worker, n int) []byte
 // busyPause is how long a worker of a closed loop waits after a refusal without Retry-After.
 const busyPause = 20 * time.Millisecond
 
-// run sends what the requests make, and returns when the last reply is there. The workers are spread over the
-// addresses.
+// run generates the load and returns after the last response. The workers are distributed evenly over addrs.
 func (l *load) run(ctx context.Context, addrs []string, request requestFunc) {
 	l.start = time.Now()
 	l.rec = newRecorder()
@@ -77,8 +77,8 @@ func pause(ctx context.Context, d time.Duration) {
 	}
 }
 
-// next waits for the next arrival and returns when it should have been sent; false when time is up. In
-// a closed loop that is now.
+// next waits until the next request is due and returns its scheduled send time, which is the current time in a closed
+// loop. It returns false when the load is over.
 func (l *load) next() (time.Time, bool) {
 	now := time.Now()
 	if l.rate == 0 {
@@ -94,8 +94,8 @@ func (l *load) next() (time.Time, bool) {
 	return at, true
 }
 
-// comments makes requests that write comments: a worker is always the same author, and goes through texts
-// and posts in its own order.
+// comments builds requests that post comments. Each worker uses one author, and cycles through the texts and posts from
+// its own offset.
 func (w *world) comments(offset int) requestFunc {
 	heads := make([][]byte, len(w.authors))
 	for i, a := range w.authors {

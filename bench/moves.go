@@ -10,37 +10,37 @@ import (
 	"ticketing/domain"
 )
 
-// Move is what became of one replica of a node that joined, in milliseconds from the join's beginning. It is seen by
-// looking at the cluster's status again and again, so it is exact to about a fifth of a second.
+// Move is the timeline of moving one replica to a new node, in milliseconds since the start of the join. The times come
+// from polling the cluster status, so their resolution is about 200 ms.
 type Move struct {
 	Shard   string  `json:"shard"`
-	Placed  float64 `json:"placed"`            // the map has it
-	Learner float64 `json:"learner,omitempty"` // its group has it, so that data are sent
-	Voter   float64 `json:"voter,omitempty"`   // it has everything, and a vote
-	Over    float64 `json:"over,omitempty"`    // the replica in whose place it came has left
+	Placed  float64 `json:"placed"`            // assigned to the node in the placement map
+	Learner float64 `json:"learner,omitempty"` // added to the Raft group, which starts the transfer
+	Voter   float64 `json:"voter,omitempty"`   // caught up and promoted to voter
+	Over    float64 `json:"over,omitempty"`    // the replaced replica was removed
 }
 
-// Steps are the medians of the time between the marks of moves, in milliseconds.
+// Steps holds the median duration of each stage of a replica move, in milliseconds.
 type Steps struct {
 	Placing  float64 `json:"placing"`  // placed to learner
 	Data     float64 `json:"data"`     // learner to voter
 	Removing float64 `json:"removing"` // voter to over
 }
 
-// moves watches how a node gets its replicas, and who leads what.
+// moves tracks the replica moves to one node, and the leader changes of all shards.
 type moves struct {
 	node    string
 	begun   time.Time
 	seen    map[string]*Move
-	led     map[string]string // by shard
-	changes int               // of leaders
+	led     map[string]string // leader by shard
+	changes int               // number of leader changes
 }
 
 func newMoves(node string, begun time.Time) *moves {
 	return &moves{node: node, begun: begun, seen: map[string]*Move{}, led: map[string]string{}}
 }
 
-// look notes what has changed.
+// look records the changes since the previous status.
 func (m *moves) look(s domain.ClusterStatus, now time.Time) {
 	at := milliseconds(now.Sub(m.begun))
 	for _, g := range s.Groups {
@@ -83,7 +83,7 @@ func (m *moves) all() []Move {
 	return out
 }
 
-// steps returns the medians of moves that came to their end.
+// steps returns the median stage durations of the completed moves.
 func steps(all []Move) (s Steps) {
 	var placing, data, removing []float64
 	for _, m := range all {
@@ -98,14 +98,14 @@ func steps(all []Move) (s Steps) {
 	return s
 }
 
-// Second is one second of a load.
+// Second holds the figures of the requests that were scheduled in one second of a load.
 type Second struct {
 	Accepted float64 `json:"accepted"`
-	P99      float64 `json:"p99"` // ms, by when the requests should have been sent
+	P99      float64 `json:"p99"` // milliseconds from the scheduled send time
 	Max      float64 `json:"max"`
 }
 
-// seconds collects latencies by the second in which requests should have been sent.
+// seconds groups latencies by the second of the scheduled send time.
 type seconds struct {
 	mu  sync.Mutex
 	all []*recorder
@@ -121,7 +121,7 @@ func (s *seconds) record(since, took time.Duration) {
 	r.record(0, took)
 }
 
-// figures returns them second by second, when nobody records any more.
+// figures returns the time series. Call it only after recording has stopped.
 func (s *seconds) figures() (out []Second) {
 	for _, r := range s.all {
 		h := r.merged()
@@ -130,5 +130,4 @@ func (s *seconds) figures() (out []Second) {
 	return out
 }
 
-// milliseconds is a time as figures have it.
 func milliseconds(d time.Duration) float64 { return float64(d.Microseconds()) / 1000 }

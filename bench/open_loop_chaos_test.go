@@ -9,12 +9,12 @@ import (
 	"time"
 )
 
-// A server that stalls once must show in the latency of every arrival that it kept waiting.
+// A single stall must raise the latency of every request that was scheduled during it.
 func TestOpenLoopLatencyChaos(t *testing.T) {
 	const stall = 200 * time.Millisecond
 	var once sync.Once
 	addr := address(t, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
-		once.Do(func() { time.Sleep(stall) }) // the load itself, not a wait of the test
+		once.Do(func() { time.Sleep(stall) }) // simulates the stall; it does not synchronize the test
 		w.Header().Set("Content-Length", "0")
 	}))
 	l := &load{connections: 1, rate: 100, until: time.Now().Add(400 * time.Millisecond), success: 200}
@@ -25,7 +25,7 @@ func TestOpenLoopLatencyChaos(t *testing.T) {
 	if n := h.TotalCount(); n < 35 || n > 41 {
 		t.Errorf("%d requests at 100/s in 0.4 s", n)
 	}
-	// Arrivals 0…19 waited for the stall; a generator that measures from the sending sees only one.
+	// The stall delays the first 20 requests. Measuring from the actual send time would show only one slow request.
 	if p := ms(h, 70); p < 50 {
 		t.Errorf("p70 is %.1f ms: the waiting arrivals are missing", p)
 	}

@@ -10,26 +10,26 @@ import (
 	"ticketing/client"
 )
 
-// Options say what to measure.
+// Options configures a benchmark.
 type Options struct {
-	URL         string         // a running server; empty: Binary is started
+	URL         string         // an external server; if empty, Binary is started
 	Operator    *client.Client // signed in; needed with URL
 	Binary      string
-	ServerArgs  []string // more arguments for Binary's serve
+	ServerArgs  []string // additional arguments for Binary's serve command
 	Connections int
-	Rate        float64 // comments a second in an open loop; 0: a closed loop, then an open one at half of its rate
+	Rate        float64 // open-loop comments per second; 0 uses half of the closed loop's throughput
 	Duration    time.Duration
 	Warmup      time.Duration
 	Users       int
 	Posts       int
 	Prefill     int // comments that are stored before anything is measured
-	Rules       int // rules of words that judge in the place of the built-in ones; 0: the built-in ones
+	Rules       int // number of word-list rules that replace the built-in rules; 0 keeps the built-in rules
 	Runs        int
-	Nodes       int  // of the cluster that is started; 1: a server that is alone
-	Compare     bool // with several nodes, do the same with a server that is alone, first
-	Join        bool // let one more node join under load
-	Generations int  // how often each way of changing the rules is timed; 0: not
-	// a directory for CPU profiles of the servers, one for each load of comments that is measured; empty: none
+	Nodes       int  // cluster size; 1 for a standalone server
+	Compare     bool // measure a standalone server before the cluster
+	Join        bool // add a node under load
+	Generations int  // how many times to measure each kind of rule change
+	// Profiles is a directory for CPU profiles, one per server and profiled load. Empty disables profiling.
 	Profiles string
 	// Data is a directory that keeps the prefilled data between runs. Each run measures a copy. Empty: none is kept.
 	Data string
@@ -44,10 +44,10 @@ type Options struct {
 	// Model is the folder of a local model, which the servers then use. It makes "model" the default phase.
 	Model string
 	Texts []string
-	Log   io.Writer // what is going on, a line each
+	Log   io.Writer // receives progress lines
 }
 
-// Validate reports what is wrong.
+// Validate returns an error for the first invalid option or combination of options.
 func (o Options) Validate() error {
 	switch {
 	case o.Connections < 1 || o.Connections > 20_000:

@@ -17,21 +17,22 @@ import (
 type bencher struct {
 	o      Options
 	w      *world
-	f      *fleet // nil: somebody else's server
-	offset int    // into the texts, so that phases begin with different ones
+	f      *fleet // nil for an external server
+	offset int    // index into the texts, so that each phase starts with different ones
 
 	fx      *fixture
 	api     *integration // nil if no phase needs it
-	deleted int64        // stored items so far
+	deleted int64        // number of stored items deleted so far
 }
 
-// phaseOptions are what differs between phases of comments.
+// phaseOptions configures a phase that writes comments.
 type phaseOptions struct {
 	rate     float64
 	duration time.Duration
 	enough   int64
 	sampled  bool
-	// during, if not nil, runs beside the load, which goes on until both it and the duration are over.
+	// during, if set, runs concurrently with the load. The load continues until during has returned and the duration
+	// has elapsed.
 	during func(context.Context) error
 }
 
@@ -45,8 +46,8 @@ const (
 	idleName   = "idle"
 )
 
-// lightRate is how many comments a second a large site has at its busiest. A comment costs more then than at full load,
-// as few share an entry of the log.
+// lightRate is a large site's peak traffic, in comments per second. Each comment costs more at this rate than at full
+// load, because fewer are batched into one log entry.
 const lightRate = 480
 
 // run runs the selected phases once.
@@ -116,7 +117,7 @@ func (b *bencher) forumPhase(ctx context.Context, name string, rate float64) (Ph
 	return b.idle(ctx)
 }
 
-// comments is a phase of writing. Its cost includes draining the backlog that the load leaves behind.
+// comments runs a phase that writes comments. Its cost includes draining the backlog after the load.
 func (b *bencher) comments(ctx context.Context, name string, o phaseOptions) (Phase, error) {
 	if err := b.w.signIn(ctx); err != nil {
 		return Phase{}, err
@@ -177,10 +178,11 @@ func (b *bencher) write(ctx context.Context, l *load, o phaseOptions, visible *r
 	return sampling.Wait, <-event
 }
 
-// longestEvent bounds what happens beside a load.
+// longestEvent is the timeout of phaseOptions.during.
 const longestEvent = 10 * time.Minute
 
-// beside runs what is to happen beside the load, and then ends the load, but not before the duration is over.
+// beside calls o.during, if set, waits for the rest of the duration, and calls end to stop the load. An error stops the
+// load immediately.
 func (o *phaseOptions) beside(ctx context.Context, end func()) error {
 	if o.during == nil {
 		return nil
@@ -219,7 +221,7 @@ func (f *Figures) countLatencies(r *recorder) {
 	f.P50, f.P99, f.P999, f.Max = ms(h, 50), ms(h, 99), ms(h, 99.9), ms(h, 100)
 }
 
-// rates fills in what follows from the number of requests that were accepted.
+// rates computes the accepted requests per second and per CPU-second.
 func (f *Figures) rates() {
 	f.PerSecond, f.PerCPUSecond = f.Accepted/f.Seconds, ratio(f.Accepted, f.cpuSeconds())
 }
@@ -230,7 +232,7 @@ func (f Figures) elapsed() float64 { return f.Seconds + f.DrainMs/1000 }
 // cpuSeconds is the CPU time of all servers during the load and the drain.
 func (f Figures) cpuSeconds() float64 { return f.ServerCores * f.elapsed() }
 
-// cost is the server's processor time for one request, in microseconds.
+// cost is the server CPU time per request, in microseconds.
 func (f Figures) cost() float64 {
 	if f.PerCPUSecond == 0 {
 		return 0
@@ -240,7 +242,7 @@ func (f Figures) cost() float64 {
 
 func (f Figures) logBytesPerRequest() float64 { return ratio(f.LogBytes, f.Accepted) }
 
-// meter measures the processes while there is load.
+// meter holds the resource usage of the generator and the servers at the start of a load.
 type meter struct {
 	start   time.Time
 	client  time.Duration
@@ -256,8 +258,8 @@ func (b *bencher) begin() meter {
 	return meter{client: ownCPU(), servers: servers, start: time.Now()}
 }
 
-// end fills in what the processes used, after the phase's durations are set. Of a node that was added meanwhile,
-// that is all that it ever used.
+// end records the resource usage since begin. The phase's durations must already be set. A node that was added during
+// the phase counts from its start.
 func (m meter) end(b *bencher, ph *Phase) {
 	f := &ph.Figures
 	f.ClientCores = (ownCPU() - m.client).Seconds() / f.elapsed()
@@ -279,7 +281,7 @@ func (m meter) end(b *bencher, ph *Phase) {
 		ph.Nodes = append(ph.Nodes, n)
 	}
 	if len(ph.Nodes) == 1 {
-		ph.Nodes = nil // it is what the figures say
+		ph.Nodes = nil // would duplicate the totals
 	}
 	if f.Entries > 0 {
 		f.CommandsPerEntry = commands / f.Entries
@@ -287,7 +289,7 @@ func (m meter) end(b *bencher, ph *Phase) {
 	ph.Load = loadAverage()
 }
 
-// ownCPU is the time that this process has used.
+// ownCPU returns the user and system CPU time of this process.
 func ownCPU() time.Duration {
 	var r syscall.Rusage
 	if err := syscall.Getrusage(syscall.RUSAGE_SELF, &r); err != nil {
@@ -296,8 +298,7 @@ func ownCPU() time.Duration {
 	return time.Duration(r.Utime.Nano() + r.Stime.Nano())
 }
 
-// loadAverage is how many processes wanted to run in the last minute, which says how quiet the machine
-// was; 0 where nobody tells.
+// loadAverage returns the one-minute load average, which shows how busy the machine was, or 0 if it is unavailable.
 func loadAverage() float64 {
 	b, err := os.ReadFile("/proc/loadavg")
 	if err != nil {

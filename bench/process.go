@@ -20,17 +20,17 @@ const startTimeout = 60 * time.Second
 
 // process is a server that the benchmark runs itself.
 type process struct {
-	name      string // of the node
+	name      string // node ID
 	binary    string
 	args      []string
 	env       []string
 	url       string
 	adminURL  string
-	peer      string // where other nodes reach it
+	peer      string // cluster listen address
 	cmd       *exec.Cmd
 	done      chan error
 	mu        sync.Mutex
-	lastLines []string // of its log
+	lastLines []string // the tail of the server's log
 }
 
 // start runs the server and returns how long it took to listen.
@@ -67,7 +67,7 @@ func (p *process) start(ctx context.Context) (time.Duration, error) {
 	}
 }
 
-// follow reads the server's log to its end.
+// follow reads the server's log until EOF and keeps its tail. It sends the startup time to listening.
 func (p *process) follow(log io.Reader, begin time.Time, listening chan<- time.Duration) {
 	sc := bufio.NewScanner(log)
 	for sc.Scan() {
@@ -87,12 +87,12 @@ func (p *process) log() string {
 	return strings.Join(p.lastLines, "; ")
 }
 
-// stop ends the server with a signal and waits for it.
+// stop signals the server and waits for it to exit. It kills the server after startTimeout.
 func (p *process) stop(sig os.Signal) error {
 	if p.cmd == nil {
 		return nil
 	}
-	// A terminal's interrupt reaches the server too; then it may be gone already.
+	// Ctrl-C in a terminal also reaches the server, so it may have exited already.
 	if err := p.cmd.Process.Signal(sig); err != nil && !errors.Is(err, os.ErrProcessDone) {
 		return err
 	}

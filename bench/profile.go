@@ -13,7 +13,7 @@ import (
 	"time"
 )
 
-// profiled is comments, with profiles if they are asked for, whose names begin with the prefix.
+// profiled is like comments, but also collects CPU profiles if they are enabled. Their file names start with prefix.
 func (b *bencher) profiled(ctx context.Context, name, prefix string, o phaseOptions) (Phase, error) {
 	finish := b.profile(ctx, prefix, o.duration)
 	ph, err := b.comments(ctx, name, o)
@@ -64,7 +64,7 @@ func (p *process) profile(ctx context.Context, seconds int, path string) error {
 	return os.WriteFile(path, content, 0o644)
 }
 
-// answered sends a request to a server that may only just start.
+// answered sends a request, and retries for up to startTimeout while a starting server refuses connections.
 func answered(ctx context.Context, req *http.Request) (resp *http.Response, err error) {
 	late := time.NewTimer(startTimeout)
 	defer late.Stop()

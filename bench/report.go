@@ -16,7 +16,7 @@ type row struct {
 	value  func(Figures) float64
 }
 
-// rows are the table's lines: a figure with its unit.
+// rows lists the figures of the forum table.
 var rows = slices.Concat([]row{
 	{"accepted/s", "%.0f", func(f Figures) float64 { return f.PerSecond }},
 	{"visible/s", "%.0f", func(f Figures) float64 { return f.VisiblePerSecond }},
@@ -170,7 +170,7 @@ func align(table [][]string) string {
 	return b.String()
 }
 
-// printRest writes what is not one phase.
+// printRest writes the errors, per-node usage and other results that follow the tables.
 func (r *Report) printRest(out io.Writer) error {
 	for _, p := range r.Medians {
 		printErrors(out, p)
@@ -204,7 +204,7 @@ func printErrors(out io.Writer, p Phase) {
 	}
 }
 
-// printCluster writes what only a cluster has.
+// printCluster writes the comparison with a standalone server, and the results of rule changes and of adding a node.
 func (r *Report) printCluster(out io.Writer) {
 	for i, one := range r.Alone {
 		if one.Name == rulesAloneName {

@@ -15,11 +15,11 @@ import (
 // wordsOfRule is how many words each rule of [Options.Rules] looks for.
 const wordsOfRule = 20
 
-// mostRules leaves room in the rule set for the built-in ones that judge until these take over.
+// mostRules leaves space in the rule set for the built-in rules, which stay active until their replacements are.
 const mostRules = domain.MaxRules - 5
 
-// wordRules lets n rules judge and no others: copies of the built-in blocklist, each with words of its own that nobody
-// writes. So runs with different numbers of rules decide alike, and differ only in what judging costs.
+// wordRules replaces the active rules with n copies of the built-in blocklist, each with its own words that never
+// match. Runs with different numbers of rules thus make the same decisions, and differ only in evaluation cost.
 func wordRules(ctx context.Context, operator *client.Client, n int) error {
 	present, err := operator.Rules(ctx)
 	if err != nil {
@@ -51,7 +51,7 @@ func wordRules(ctx context.Context, operator *client.Client, n int) error {
 	return nil
 }
 
-// unwritten is a configuration of words that are letters at random, the same for the same seed.
+// unwritten returns a blocklist config of random words. The seed determines the words.
 func unwritten(seed uint64) (json.RawMessage, error) {
 	r := rand.New(rand.NewPCG(seed, 0))
 	words := make([]string, wordsOfRule)

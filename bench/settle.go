@@ -13,13 +13,12 @@ import (
 
 const (
 	settleTimeout = 2 * time.Minute
-	settleEvery   = 200 * time.Millisecond // to gather the status takes a processor some milliseconds
-	// quietFor is how long nothing may have changed until a cluster counts as settled: leaders are
-	// balanced a few at a time.
+	settleEvery   = 200 * time.Millisecond // each status request costs a few milliseconds of CPU time
+	// quietFor is how long a cluster must stay unchanged to count as settled. Leaders are rebalanced a few at a time.
 	quietFor = 3 * time.Second
 )
 
-// settled waits until every shard has all its replicas and a leader, and nothing moves any more.
+// settled waits until every shard has all its replicas and a leader, and rebalancing has finished.
 func (f *fleet) settled(ctx context.Context, operator *client.Client) error {
 	ctx, cancel := context.WithTimeout(ctx, settleTimeout)
 	defer cancel()
@@ -41,7 +40,7 @@ func (f *fleet) settled(ctx context.Context, operator *client.Client) error {
 	})
 }
 
-// watch looks at the cluster's status until cond, which says what is missing, is content.
+// watch polls the cluster status until cond returns "". Any other result describes what cond is waiting for.
 func watch(ctx context.Context, operator *client.Client, cond func(domain.ClusterStatus) string) error {
 	t := time.NewTicker(settleEvery)
 	defer t.Stop()
@@ -60,7 +59,7 @@ func watch(ctx context.Context, operator *client.Client, cond func(domain.Cluste
 	}
 }
 
-// unsettled says what is left to do in a cluster of so many nodes.
+// unsettled returns the reason why a cluster of the given size has not settled, or "" if it has.
 func unsettled(s domain.ClusterStatus, nodes int) string {
 	if len(s.Faults) > 0 {
 		return strings.Join(s.Faults, " ")
@@ -90,7 +89,7 @@ func unsettled(s domain.ClusterStatus, nodes int) string {
 	return ""
 }
 
-// leaders is who leads what.
+// leaders lists each shard's leader in a string, so that two statuses can be compared.
 func leaders(s domain.ClusterStatus) string {
 	var b strings.Builder
 	for _, g := range s.Groups {

@@ -9,14 +9,14 @@ import (
 	"time"
 )
 
-// usage is what a process has used so far.
+// usage is the resource usage of a process so far.
 type usage struct {
 	cpu       time.Duration
 	rss, peak float64            // MiB
-	counters  map[string]float64 // the server's own, each summed over its labels
+	counters  map[string]float64 // the server's metrics, each summed over its labels
 }
 
-// usage reads /proc, and the server's own counters. What cannot be read stays 0: a server elsewhere has none of it.
+// usage reads the server's CPU time, memory use and metrics. Unavailable values are 0.
 func (p *process) usage() (u usage) {
 	if p == nil || p.cmd == nil {
 		return u
@@ -43,14 +43,14 @@ func (p *process) usage() (u usage) {
 	return u
 }
 
-// resetPeak makes the kernel forget the highest memory use so far.
+// resetPeak resets the kernel's high-water mark of the process's resident memory.
 func (p *process) resetPeak() {
 	if p != nil && p.cmd != nil {
 		_ = os.WriteFile("/proc/"+strconv.Itoa(p.cmd.Process.Pid)+"/clear_refs", []byte("5"), 0)
 	}
 }
 
-// The counters that the figures are made of.
+// The server metrics from which the figures are computed.
 const (
 	metricFsyncs   = "ticketing_store_fsyncs_total"
 	metricEntries  = "ticketing_shard_entries_total"
@@ -66,7 +66,7 @@ const (
 	metricCopiedAt        = "ticketing_query_copied_timestamp_seconds"
 )
 
-// read asks the admin listener for the server's counters.
+// read scrapes the metrics from the admin listener, and sums each over its labels.
 func (p *process) read() map[string]float64 {
 	sums := map[string]float64{}
 	c := &http.Client{Timeout: 5 * time.Second}

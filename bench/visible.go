@@ -18,19 +18,19 @@ const (
 	maxSamplers  = 8
 	samplePause  = 100 * time.Millisecond // between two samples of a sampler
 	pollEvery    = 2 * time.Millisecond
-	perThread    = 20 // comments of a sampler's thread: its page stays small
+	perThread    = 20 // comments per sampler thread, to keep its page small
 	sampleExpiry = 5 * time.Minute
 	// pollShare is the fraction of the time waited so far that a sampler waits between polls, as a divisor. Polling
 	// uses the server's CPU, and a slow server must not be charged for thousands of polls.
 	pollShare = 10
 )
 
-// sampler is an author who looks when comments become visible.
+// sampler posts comments and polls for them, to measure the time to visible.
 type sampler struct {
 	w      *world
 	c      *conn
 	auth   string
-	bodies int // the next text
+	bodies int // index of the next text
 	post   domain.ID
 	used   int
 	number int
@@ -38,8 +38,8 @@ type sampler struct {
 	posted *atomic.Int64
 }
 
-// samplers is how many there are beside a load of so many comments a second (0: as many as can be). They write one of a
-// hundred, so that their looks cost next to nothing; there is always one.
+// samplers returns the number of samplers for a load of rate comments per second, where 0 means a closed loop. Samplers
+// write about 1% of the comments, so their polling costs little. There is always at least one.
 func samplers(rate float64) int {
 	if rate == 0 {
 		return maxSamplers
@@ -85,7 +85,7 @@ func (s *sampler) run(ctx context.Context, until time.Time) {
 	}
 }
 
-// one writes a comment and waits until its thread shows it decided.
+// one posts a comment and records the time until its thread shows a decision.
 func (s *sampler) one() error {
 	if s.used == perThread {
 		if err := s.thread(); err != nil {
@@ -117,7 +117,7 @@ func (s *sampler) one() error {
 	return fmt.Errorf("a comment did not become visible within %v", sampleExpiry)
 }
 
-// thread writes a post of the sampler's own.
+// thread creates the post for the sampler's next comments.
 func (s *sampler) thread() (err error) {
 	body := []byte(`{"title":"A sampler's thread","body":"It measures how long comments take."}`)
 	if s.post, err = s.write("POST /api/posts HTTP/1.1", body); err == nil {
@@ -131,7 +131,7 @@ type refusal int
 
 func (r refusal) Error() string { return fmt.Sprintf("status %d", int(r)) }
 
-// write sends a post or a comment and returns its id.
+// write creates a post or a comment and returns its ID.
 func (s *sampler) write(line string, body []byte) (domain.ID, error) {
 	b := []byte(line + s.auth + "\r\nContent-Type: application/json\r\nContent-Length: " +
 		strconv.Itoa(len(body)) + "\r\n\r\n")
@@ -146,8 +146,8 @@ func (s *sampler) write(line string, body []byte) (domain.ID, error) {
 	return item.ID, json.Unmarshal(reply, &item)
 }
 
-// shows reports whether a thread's page holds the comment, and not as pending. Quotes within texts are escaped, so the
-// marks cannot be part of one.
+// shows reports whether a thread's page contains the comment with a status other than pending. JSON escapes the quotes
+// in strings, so the patterns cannot match inside a comment's text.
 func shows(page []byte, id domain.ID) bool {
 	_, rest, ok := bytes.Cut(page, []byte(`{"id":"`+id.String()+`"`))
 	if !ok {

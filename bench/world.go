@@ -17,18 +17,18 @@ import (
 	"ticketing/internal/importer/youtube"
 )
 
-// tokenAge is how old the authors' tokens may be when a phase begins; they live for 15 minutes.
+// tokenAge is the maximum age of the authors' tokens at the start of a phase. Tokens expire after 15 minutes.
 const tokenAge = 4 * time.Minute
 
-// author is a user of the benchmark.
+// author is an account that the benchmark posts from.
 type author struct {
 	email, password string
 	api             *client.Client
 }
 
-// world is what the load needs: authors, posts, and texts as JSON.
+// world holds the inputs of a load: the authors, the posts and the JSON request bodies.
 type world struct {
-	hosts    []string // of the servers: for the Host header, and to dial
+	hosts    []string // host:port of each server, for dialing and for the Host header
 	operator *client.Client
 	authors  []author
 	posts    []domain.ID
@@ -36,7 +36,7 @@ type world struct {
 	signedIn time.Time
 }
 
-// ReadTexts reads the comments of YouTube comment files, each of which each opens.
+// ReadTexts returns the comment texts in YouTube comment files. It calls each to open a file and pass it to do.
 func ReadTexts(files []string, each func(name string, do func(io.Reader) error) error) (texts []string, err error) {
 	for _, name := range files {
 		err := each(name, func(f io.Reader) error {
@@ -146,10 +146,10 @@ func (w *world) greet(ctx context.Context) error {
 	return err
 }
 
-// host returns the server that a worker speaks to.
+// host returns the address of a worker's server.
 func (w *world) host(worker int) string { return w.hosts[worker%len(w.hosts)] }
 
-// each runs a step for every author, some at a time: passwords cost the server memory and time.
+// each calls do for every author. It limits concurrency, because password hashing is expensive in memory and CPU time.
 func (w *world) each(do func(i int, a author) error) error {
 	errs := make([]error, len(w.authors))
 	slots := make(chan struct{}, 4)
@@ -170,7 +170,7 @@ func (w *world) each(do func(i int, a author) error) error {
 	return nil
 }
 
-// signIn gets tokens for all authors, unless those that they have are young.
+// signIn renews the authors' tokens if they are older than tokenAge.
 func (w *world) signIn(ctx context.Context) error {
 	if time.Since(w.signedIn) < tokenAge {
 		return nil
@@ -196,8 +196,8 @@ func (w *world) writePosts(ctx context.Context, name string, n int) error {
 	return nil
 }
 
-// decided waits until nothing is pending and at least n comments are decided, and returns the totals. It
-// gives up when nothing moves.
+// decided waits until nothing is pending and at least n comments are decided, and returns the totals. It fails after 30
+// seconds without progress.
 func (w *world) decided(ctx context.Context, n uint64) (domain.Totals, error) {
 	tick := time.NewTicker(10 * time.Millisecond)
 	defer tick.Stop()
@@ -249,8 +249,8 @@ func decidedOf(t domain.Totals) uint64 {
 	return t.Comments["approved"] + t.Comments["rejected"] + t.Comments["held"]
 }
 
-// liftRate switches the spam rule's limit on an author's rate off, and returns how to switch it on again: a few authors
-// send everything here, and all would be held for that alone. Every comment is still judged by every rule.
+// liftRate disables the spam rule's per-author rate limit, and returns a function that restores it. A few authors send
+// the whole load, so the limit would hold all of it. Every rule still evaluates every comment.
 func liftRate(ctx context.Context, operator *client.Client) (restore func() error, err error) {
 	none := func() error { return nil }
 	rules, err := operator.Rules(ctx)

@@ -6,7 +6,7 @@ import (
 	"ticketing/test/testutil/hosttest"
 )
 
-// BenchmarkRule is a whole call: a text goes in, a verdict comes out.
+// BenchmarkRule measures a complete evaluation, from text to verdict.
 func BenchmarkRule(b *testing.B) {
 	for _, text := range []struct{ name, text string }{{"clean", hosttest.Clean}, {"spam", hosttest.Spam}} {
 		for _, e := range engines() {
@@ -15,7 +15,7 @@ func BenchmarkRule(b *testing.B) {
 	}
 }
 
-// BenchmarkEmpty is a whole call of a rule with nothing to say.
+// BenchmarkEmpty measures call overhead with a rule that does nothing.
 func BenchmarkEmpty(b *testing.B) {
 	for _, e := range []engine{
 		{"ticketing", func([]string) (Rule, error) { return newHosted(hosttest.Empty, nil, nil) }},
@@ -32,7 +32,7 @@ func benchmark(b *testing.B, e engine, text string) {
 		b.Fatal(err)
 	}
 	defer r.Close()
-	want, err := r.Judge(text) // which also builds what is kept; the tests say that it is right
+	want, err := r.Judge(text) // also warms the caches; the tests verify the verdict
 	if err != nil {
 		b.Fatal(err)
 	}

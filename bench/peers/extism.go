@@ -14,19 +14,19 @@ import (
 type embedded struct {
 	words    []string
 	compiled *extism.CompiledPlugin
-	kept     *extism.Plugin // nil: every call has an instance of its own
+	kept     *extism.Plugin // nil if every call gets a new instance
 	function string
 }
 
-// How a rule runs in Extism.
+// Engine options.
 type (
-	// A Watch says whether Extism watches a call's time.
+	// A Watch selects whether the engine enforces a timeout.
 	Watch bool
-	// A Reuse says whether one instance serves all calls.
+	// A Reuse selects whether one Extism instance serves all calls.
 	Reuse bool
 )
 
-// The settings of Extism.
+// The values of Watch and Reuse.
 const (
 	Watched   Watch = true
 	Unwatched Watch = false
@@ -39,8 +39,8 @@ func NewExtism(words []string, w Watch, r Reuse) (Rule, error) {
 	return newExtism("words_extism", words, w, r, nil)
 }
 
-// NewExtismMatch returns the rule in Extism with a function of the host's for the words: a design that Extism
-// leaves to those who embed it.
+// NewExtismMatch returns the rule in Extism, with the word search in a host function. Extism leaves such functions to
+// the embedding application.
 func NewExtismMatch(words []string, w Watch) (Rule, error) {
 	native := newNative(words)
 	const number = extism.ValueTypeI64

@@ -10,7 +10,7 @@ import (
 	"ticketing/plugins/host"
 )
 
-// hosted is the rule in our rule host, uploaded and not trusted: its fuel is counted and its deadline watched.
+// hosted is the rule in our plugin host. It runs as an untrusted plugin, with fuel metering and a deadline.
 type hosted struct {
 	words []string
 	host  *host.Host
@@ -18,7 +18,7 @@ type hosted struct {
 	item  domain.Item
 }
 
-// NewHosted returns the rule in our rule host.
+// NewHosted returns the rule in our plugin host.
 func NewHosted(words []string) (Rule, error) {
 	config, err := json.Marshal(map[string]any{"match": [][]string{words}})
 	if err != nil {
@@ -53,8 +53,8 @@ func newHosted(module []byte, words []string, config []byte) (Rule, error) {
 	return r, nil
 }
 
-// Judge implements Rule. It is the whole judgement, as the server runs it: with the item's frame,
-// the outcome and the usage.
+// Judge implements Rule. It runs a complete evaluation as the server does, including encoding the item and recording
+// the outcome and resource usage.
 func (r *hosted) Judge(text string) (Verdict, error) {
 	r.item.Text = text
 	o := &r.judge.Judge(&r.item, nil).Outcomes[0]
@@ -73,7 +73,7 @@ func (r *hosted) Close() {
 	r.host.Close()
 }
 
-// source is a module source of one module.
+// source is a domain.ModuleSource with a single module.
 type source []byte
 
 // Module implements domain.ModuleSource.

@@ -5,15 +5,15 @@ import (
 	iter "github.com/petar-dambovaliev/aho-corasick"
 )
 
-// native is the rule in plain Go, on an Aho-Corasick automaton of a library, without an engine, a limit or a boundary.
+// native is the rule in plain Go, using an Aho-Corasick library. It has no sandbox and no resource limits.
 type native struct {
 	words []string
 	trie  *walk.Trie
 	lower []byte
 }
 
-// NewNative returns the rule on BobuSumisu/aho-corasick, the fastest library that was found: it calls back for every
-// hit and allocates nothing. It knows no case, so the text is copied in lower case first.
+// NewNative returns the rule on BobuSumisu/aho-corasick, the fastest of the libraries tried. The library reports
+// matches through a callback and does not allocate. It is case-sensitive, so the rule searches a lowercase copy.
 func NewNative(words []string) Rule { return newNative(words) }
 
 func newNative(words []string) *native {
@@ -28,7 +28,7 @@ func (n *native) Judge(text string) (Verdict, error) {
 	return Verdict{}, nil
 }
 
-// hit returns the number of the first word in a text.
+// hit returns the list index of the first listed word that occurs in text.
 func hit[T string | []byte](n *native, text T) (number uint64, ok bool) {
 	if len(text) > len(n.lower) {
 		n.lower = make([]byte, 2*len(text))
@@ -50,8 +50,8 @@ func hit[T string | []byte](n *native, text T) (number uint64, ok bool) {
 // Close implements Rule.
 func (n *native) Close() {}
 
-// iterated is the rule on petar-dambovaliev/aho-corasick, which the web application firewall Coraza
-// uses; it knows case itself.
+// iterated is the rule on petar-dambovaliev/aho-corasick, which the web application firewall Coraza uses. The library
+// supports case-insensitive matching.
 type iterated struct {
 	words []string
 	find  iter.AhoCorasick
@@ -81,7 +81,7 @@ func (n *iterated) Judge(text string) (Verdict, error) {
 // Close implements Rule.
 func (n *iterated) Close() {}
 
-// alone reports whether what lies from start to end in a text has no letter or digit beside it.
+// alone reports whether text[start:end] has no adjacent ASCII letter or digit.
 func alone[T string | []byte](text T, start, end int) bool {
 	return (start == 0 || !letter(text[start-1])) && (end == len(text) || !letter(text[end]))
 }

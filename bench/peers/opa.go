@@ -17,8 +17,8 @@ var policies embed.FS
 // A Policy is one way to write the rule in Rego.
 type Policy string
 
-// The policies; why each is as it is stands in its file. They are the fastest of a dozen that were tried: cutting the
-// text into words and looking those up took one and a half to three times as long, a glob more than ten times.
+// Each policy's file explains its design. These are the fastest of a dozen variants: splitting the text into words and
+// looking them up took 1.5 to 3 times as long, and a glob more than 10 times.
 const (
 	Contains Policy = "contains"
 	Regex    Policy = "regex"
@@ -32,8 +32,8 @@ type evaluated struct {
 	key   *ast.Term
 }
 
-// NewOPA returns the rule in OPA's Go evaluator: the query is prepared once, the words lie in the store in the form
-// that the evaluator reads without a conversion, and the input comes in that form too.
+// NewOPA returns the rule in OPA's Go evaluator. The query is prepared once. The stored words and the input are AST
+// values, so the evaluator does not convert them.
 func NewOPA(words []string, p Policy, w Watch) (Rule, error) {
 	text, err := policies.ReadFile("policy/" + string(p) + ".rego")
 	if err != nil {

@@ -11,26 +11,26 @@ import (
 	"time"
 )
 
-// A Verdict is what a rule says about a text. The word is empty for a text that is approved.
+// A Verdict is the result of evaluating a text. Word is empty if the text is approved.
 type Verdict struct {
 	Rejected bool
 	Word     string
 }
 
-// A Rule is the rule in one engine. It serves one goroutine.
+// A Rule is one engine's implementation of the rule. It is not safe for concurrent use.
 type Rule interface {
 	Judge(text string) (Verdict, error)
 	Close()
 }
 
-// timeLimit is how long a call may take, for engines that watch it. Being watched is what costs; it is long because
-// Extism closes an instance for good when a busy machine lets a call wait.
+// timeLimit is the call timeout for engines that enforce one. Its length does not affect the overhead. It is generous
+// because Extism closes an instance permanently after a timeout, which a busy machine could cause.
 const timeLimit = 5 * time.Second
 
 //go:embed guests/*.wasm
 var guests embed.FS
 
-// guest returns an embedded module; that it is there is checked when the package is built and tested.
+// guest returns an embedded module. It panics if the module is missing, which the tests would catch.
 func guest(name string) []byte {
 	b, err := guests.ReadFile("guests/" + name + ".wasm")
 	if err != nil {
@@ -39,7 +39,7 @@ func guest(name string) []byte {
 	return b
 }
 
-// rejected is the verdict for the word of a number.
+// rejected returns the verdict for a match of words[number].
 func rejected(words []string, number uint64) Verdict {
 	return Verdict{Rejected: true, Word: words[number]}
 }

@@ -18,7 +18,7 @@ type engine struct {
 	open func(words []string) (Rule, error)
 }
 
-// engines returns all of them, in the order of the table.
+// engines returns every engine, in the order of the results table.
 func engines() []engine {
 	return []engine{
 		{"native/walk", func(w []string) (Rule, error) { return NewNative(w), nil }},
@@ -49,7 +49,7 @@ func openAll(t *testing.T) map[string]Rule {
 	return rules
 }
 
-// expected is the rule once more, from its definition: it cuts a text into words and looks each up.
+// expected is the reference implementation of the rule. It splits the text into words and looks each one up.
 func expected(text string) Verdict {
 	for _, w := range strings.FieldsFunc(text, func(r rune) bool { return r >= 0x80 || !letter(byte(r)) }) {
 		for _, blocked := range hosttest.TwentyWords() {
@@ -72,7 +72,7 @@ func compare(t *testing.T, rules map[string]Rule, text string) Verdict {
 	return want
 }
 
-// TestEnginesAgreeOnRealComments: what the benchmarks time is the same rule, and it finds a lot.
+// All engines must implement the same rule, and it must match often enough for their agreement to be meaningful.
 func TestEnginesAgreeOnRealComments(t *testing.T) {
 	rules := openAll(t)
 	rejected, words := 0, map[string]int{}
@@ -84,7 +84,7 @@ func TestEnginesAgreeOnRealComments(t *testing.T) {
 		}
 	}
 	t.Logf("%d comments, %d of them rejected, for %v", len(comments), rejected, words)
-	if len(comments) != 1_586 || rejected < 500 || len(words) < 16 { // two comments are there twice
+	if len(comments) != 1_586 || rejected < 500 || len(words) < 16 { // two comments are duplicates
 		t.Error("too few")
 	}
 }
@@ -113,8 +113,8 @@ func comments(t *testing.T) (texts []string) {
 	return texts
 }
 
-// TestEnginesAgreeOnEdges: words at the ends of texts, beside what could be taken for a part of them, and texts of all
-// lengths around those in which a guest reads its input.
+// The cases cover words at the start and end of a text, ambiguous word boundaries, and lengths around the chunk sizes
+// in which a guest reads its input.
 func TestEnginesAgreeOnEdges(t *testing.T) {
 	rules := openAll(t)
 	texts := []string{
@@ -132,7 +132,7 @@ func TestEnginesAgreeOnEdges(t *testing.T) {
 	}
 }
 
-// TestEnginesAgreeOnNoise: random texts out of pieces of words and of what stands between words.
+// The texts are random sequences of words, word fragments and separators.
 func TestEnginesAgreeOnNoise(t *testing.T) {
 	rules := openAll(t)
 	seed := rand.Uint64()
@@ -158,16 +158,16 @@ func TestEnginesAgreeOnNoise(t *testing.T) {
 	}
 }
 
-// TestOursLooksCloser: outside of ASCII our host finds more, and is not spared the work in the benchmarks.
+// Unlike the other engines, our host matches with Unicode rules. The benchmarks include that extra work.
 func TestOursLooksCloser(t *testing.T) {
 	rules := openAll(t)
 	for _, tc := range []struct {
 		text         string
 		ours, others bool
 	}{
-		{"ｆｒｅｅ money0", true, false}, // wide letters are letters
-		{"fr\u200bee", true, false},  // an invisible space
-		{"éfree", false, true},       // the letter before makes it another word
+		{"ｆｒｅｅ money0", true, false}, // fullwidth letters
+		{"fr\u200bee", true, false},  // a zero-width space
+		{"éfree", false, true},       // a non-ASCII letter is not a word boundary
 	} {
 		for name, r := range rules {
 			want := tc.others
@@ -181,7 +181,7 @@ func TestOursLooksCloser(t *testing.T) {
 	}
 }
 
-// TestTimeLimitsAreOn: a call of Extism that never ends is ended, so what is timed is what protects.
+// Extism and our host must interrupt an infinite loop, which shows that the benchmarks run with the limits enabled.
 func TestTimeLimitsAreOn(t *testing.T) {
 	theirs, err := newExtismCall("forever")
 	if err != nil {
@@ -202,7 +202,7 @@ func TestTimeLimitsAreOn(t *testing.T) {
 	}
 }
 
-// newExtismCall returns a rule that is another function of the guest for Extism, with a time-out.
+// newExtismCall returns a rule that calls the named export of the Extism guest, with a timeout.
 func newExtismCall(function string) (*embedded, error) {
 	r, err := NewExtism(nil, Watched, OneForAll)
 	if err != nil {

@@ -15,17 +15,15 @@ import (
 	"strings"
 )
 
-// A row is one line of the table.
 type row struct{ benchmark, what string }
 
-// The rows that others are compared with, where they are there.
+// The labels of the baseline rows. Not every table has all of them.
 const (
 	native    = "native Go, BobuSumisu/aho-corasick"
 	judgement = "**a rule of ours, whole judgement**"
 	call      = "**a rule of ours, the call alone**"
 )
 
-// tables are what is printed, by heading.
 var tables = []struct {
 	heading string
 	rows    []row
@@ -62,7 +60,7 @@ func engines(text string) []row {
 	return rows
 }
 
-// results are the values of every unit of every benchmark, by round.
+// results maps a benchmark and a unit to one value per round.
 type results map[string]map[string][]float64
 
 var line = regexp.MustCompile(`^(Benchmark\S+?)(?:-\d+)?\s+\d+\s+(.*)$`)
@@ -99,7 +97,7 @@ func median(xs []float64) float64 {
 	return (xs[(len(xs)-1)/2] + xs[len(xs)/2]) / 2
 }
 
-// times returns processor times, or those on the clock where there are none.
+// times returns a benchmark's CPU times, or its wall times if it reports no CPU time.
 func (r results) times(benchmark string) []float64 {
 	if t := r[benchmark]["cpu-ns/op"]; len(t) > 0 {
 		return t
@@ -107,7 +105,7 @@ func (r results) times(benchmark string) []float64 {
 	return r[benchmark]["ns/op"]
 }
 
-// ratio is how many times as long as b a takes.
+// ratio formats the median, over all rounds, of a's time divided by b's.
 func (r results) ratio(a, b string) string {
 	x := r.times(a)
 	y := r.times(b)
@@ -121,7 +119,7 @@ func (r results) ratio(a, b string) string {
 	return short(median(ratios))
 }
 
-// short is a number in three digits, or as many as it has before the point.
+// short formats x with three digits, or more if its integer part needs them.
 func short(x float64) string {
 	digits := 2
 	for n := x; n >= 10 && digits > 0; n /= 10 {

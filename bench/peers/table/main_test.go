@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// TestRatiosAreOfOneRound: a round in which everything took ten times as long changes the medians, and no ratio.
+// A round in which everything is ten times slower changes the medians, but not the ratios.
 func TestRatiosAreOfOneRound(t *testing.T) {
 	r, err := read(strings.NewReader(`goos: linux
 BenchmarkRule/clean/native/walk-2   	 1000	 100 ns/op	 90 cpu-ns/op	 0 B/op	 0 allocs/op
