@@ -20,7 +20,7 @@ import (
 	"ticketing/test/testutil/cleanup"
 )
 
-// later is a clock that can be put forward.
+// later is a clock that tests can advance.
 type later struct{ by atomic.Int64 }
 
 func (l *later) now() time.Time { return time.Now().Add(time.Duration(l.by.Load())) }
@@ -43,7 +43,7 @@ func open(t *testing.T, fs vfs.FS, clock *later) *Node {
 	return n
 }
 
-// bench is the users service of a node, and what tests need of it.
+// bench wraps a node's user service with test helpers.
 type bench struct {
 	*testing.T
 	users domain.UserService
@@ -92,7 +92,7 @@ func (b *bench) kind(err error, want domain.Kind) {
 	}
 }
 
-// alive fails the test unless exactly these sessions of a user live.
+// alive fails the test unless the user has exactly these active sessions.
 func (b *bench) alive(u domain.User, want ...domain.Session) {
 	b.Helper()
 	got, err := b.users.Sessions(b.Context(), u.ID)
@@ -121,17 +121,17 @@ func TestSessions(t *testing.T) {
 		t.Helper()
 		b.must(n.users.EndSession(t.Context(), domain.EndSession{Meta: b.meta(), User: u.ID, Session: session, Except: except}))
 	}
-	end(bob, first.ID, domain.ID{}) // not his
+	end(bob, first.ID, domain.ID{}) // another user's session
 	b.alive(ann, first, second, third)
 	end(ann, second.ID, domain.ID{})
-	end(ann, second.ID, domain.ID{}) // no fault
+	end(ann, second.ID, domain.ID{}) // idempotent
 	b.alive(ann, first, third)
 	end(ann, domain.ID{}, third.ID)
 	b.alive(ann, third)
 	end(ann, domain.ID{}, domain.ID{})
 	b.alive(ann)
 	b.alive(bob, his)
-	// More sign-ins than a user may have end the session that was used least recently.
+	// Exceeding the session limit evicts the least recently used session.
 	oldest := b.session(ann)
 	b.at = b.at.Add(time.Second)
 	for range domain.MaxSessions {
@@ -144,7 +144,7 @@ func TestSessions(t *testing.T) {
 	}
 }
 
-// A job that signs in at each start ends its own sessions, and neither a browser's nor the phone's.
+// A job that signs in on every run evicts its own sessions, but not those of the browser or the phone.
 func TestSessionsEndByKind(t *testing.T) {
 	n := open(t, vfs.NewMem(), &later{})
 	b := &bench{T: t, users: n.users, at: time.Now().UTC().Truncate(time.Millisecond)}
@@ -198,12 +198,12 @@ func TestRefreshTokens(t *testing.T) {
 	b.kind(err, domain.Unauthorized)
 	b.alive(ann)
 
-	s = b.session(ann) // without
+	s = b.session(ann) // without a refresh token
 	_, err = refresh(b.meta(), "", "1")
 	b.kind(err, domain.Unauthorized)
 	b.alive(ann, s)
 
-	// Two at once with one token get the same answer. Who comes later ends the session.
+	// Two concurrent refreshes with one token get the same response. A later reuse revokes the session.
 	s, err = b.start(ann, "h", hashOf("1"))
 	b.must(err)
 	var wg sync.WaitGroup
@@ -242,7 +242,7 @@ func TestPasswords(t *testing.T) {
 	us, err := set("old", "new")
 	b.must(err)
 	b.alive(ann, us.Session)
-	_, err = b.start(ann, "old", nil) // proved before the change, arrives after it
+	_, err = b.start(ann, "old", nil) // verified before the password change, but arrives after it
 	b.kind(err, domain.Unauthorized)
 	_, err = b.start(ann, "new", nil)
 	b.must(err)
@@ -262,9 +262,9 @@ func TestPasswords(t *testing.T) {
 	b.kind(reset(""), domain.Invalid)
 	b.must(proof(domain.ProveReset, "a"))
 	b.must(proof(domain.ProveVerify, "v"))
-	b.kind(reset("v"), domain.Invalid) // a proof of another kind
+	b.kind(reset("v"), domain.Invalid) // a token for another purpose
 	b.at = b.at.Add(domain.ResetLife)
-	b.kind(reset("a"), domain.Invalid) // too old
+	b.kind(reset("a"), domain.Invalid) // expired
 	b.must(proof(domain.ProveReset, "b"))
 	b.must(proof(domain.ProveReset, "c"))
 	b.kind(reset("b"), domain.Invalid) // replaced
@@ -321,7 +321,7 @@ func TestRemovedAndDisabled(t *testing.T) {
 		t.Error("the new account is the old one")
 	}
 
-	// A discreet sign-up of a taken address changes nothing, and says nothing.
+	// A discreet sign-up with an address that is in use has no effect, and returns no error.
 	id, err := n.users.UserID(t.Context(), again.Email, b.at)
 	b.must(err)
 	u, err := n.users.SignUp(t.Context(), domain.SignUp{Meta: b.meta(), ID: id, Email: again.Email, Name: "Eve", PasswordHash: "h3", Discreet: true})
@@ -330,7 +330,7 @@ func TestRemovedAndDisabled(t *testing.T) {
 	}
 }
 
-// A key is known before it signs, and accepted as long as what it signed may come back.
+// A signing key is published before its first use, and accepted for as long as its tokens can be valid.
 func TestKeyRotation(t *testing.T) {
 	clock, fs := &later{}, vfs.NewMem()
 	n := open(t, fs, clock)
@@ -360,7 +360,7 @@ func TestKeyRotation(t *testing.T) {
 	}
 	signs(first)
 	verifies(second, true)
-	third, err := rotate(domain.RoleOperator) // while the second does not sign yet
+	third, err := rotate(domain.RoleOperator) // before the second key is in use
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -393,11 +393,11 @@ func TestKeyRotation(t *testing.T) {
 	}
 	var k control.Keys
 	if k, err = n.control.Keys(t.Context()); err != nil || len(k.Past) != 1 || k.Past[0].Kid != third {
-		t.Errorf("%v, %v", k.Past, err) // the first and second are forgotten
+		t.Errorf("%v, %v", k.Past, err) // the first two keys were deleted
 	}
 }
 
-// The link makes one operator in a cluster's life, however many follow it at once.
+// The setup link creates exactly one operator in a cluster's lifetime, even under concurrent use.
 func TestSetup(t *testing.T) {
 	fs := vfs.NewMem()
 	n := open(t, fs, &later{})
@@ -443,8 +443,8 @@ func TestSetup(t *testing.T) {
 	}
 }
 
-// The address that the config names for the first operator may have an account already. An operator's was made just before a crash; anybody else's
-// gets no role by it, and the link that makes an operator stays.
+// The first operator's configured address may already have an account. If that is an operator, it was created just
+// before a crash. Any other account gains no role, and the setup link remains valid.
 func TestOperatorsAddressIsTaken(t *testing.T) {
 	for roles, want := range map[domain.Roles]bool{domain.RoleUser: true, domain.RoleOperator: false} {
 		fs := vfs.NewMem()

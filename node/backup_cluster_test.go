@@ -1,7 +1,7 @@
 //go:build !race
 
-// Several nodes in one process: proto.actor sets gRPC's logger, which is the whole process's, whenever a node starts to listen, so the race
-// detector cannot watch. make test-full runs this file without it.
+// These tests run several nodes in one process. Each time a node starts to listen, proto.actor sets gRPC's global
+// logger, which the race detector would report. "make test-full" runs this file without the race detector.
 
 package node
 
@@ -21,7 +21,7 @@ import (
 	"ticketing/test/testutil/shortrun"
 )
 
-// member opens a node of a cluster on loopback, with files of its own.
+// member opens a cluster node on loopback, with its own data directory.
 func member(t *testing.T, ca *peer.Authority, name string, first *Node, log *slog.Logger) *Node {
 	t.Helper()
 	opts := quietOptions(t, nil)
@@ -92,7 +92,7 @@ func openThree(t *testing.T) []*Node {
 	return nodes
 }
 
-// TestBackupOfCluster: a backup by a node that leads only some of the shards, and has replicas of others, while people write on another one.
+// A node that leads only some of the shards, and follows others, takes a backup while another node accepts writes.
 func TestBackupOfCluster(t *testing.T) {
 	t.Parallel()
 	nodes := openThree(t)

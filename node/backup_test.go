@@ -50,7 +50,7 @@ func quietOptions(t *testing.T, fs vfs.FS) Options {
 		Log: slog.New(slog.DiscardHandler), Fatal: func(err error) { t.Error(err) }}
 }
 
-// backupFixture is a node that people write on.
+// backupFixture is a node with users, and a record of their acknowledged writes.
 type backupFixture struct {
 	*Node
 	t     *testing.T
@@ -59,10 +59,10 @@ type backupFixture struct {
 	mu    sync.Mutex
 	acked map[domain.ID]domain.ID // post or comment → author
 	posts []domain.ID
-	keyed []domain.CreatePost // under keys of clients
+	keyed []domain.CreatePost // commands sent with idempotency keys
 }
 
-// townHash is of everybody's password: each hash takes as long as a hundred comments.
+// townHash is the password hash that all users share, because one hash costs as much as a hundred comments.
 var townHash = sync.OnceValue(func() string {
 	return account.HashPasswordWith("correct horse battery", passwordMemory)
 })
@@ -93,7 +93,7 @@ func meta(r *rand.Rand) domain.Meta {
 	return domain.Meta{ID: domain.NewCommandID(at, r.Uint64()), At: at, Fresh: true}
 }
 
-// post writes a post under a client's key.
+// post creates a post with an idempotency key.
 func (w *backupFixture) post(r *rand.Rand) {
 	w.t.Helper()
 	u := w.users[r.IntN(len(w.users))]
@@ -111,7 +111,7 @@ func (w *backupFixture) post(r *rand.Rand) {
 	w.posts, w.keyed = append(w.posts, made.ID), append(w.keyed, c)
 }
 
-// comment writes a comment on some post; one that comments has not heard of yet is none.
+// comment comments on a random post. It does nothing if the comments service has not received that post yet.
 func (w *backupFixture) comment(r *rand.Rand) {
 	w.t.Helper()
 	w.mu.Lock()
@@ -133,7 +133,7 @@ func (w *backupFixture) comment(r *rand.Rand) {
 	w.acked[made.ID] = u.ID
 }
 
-// busy has several people write until stop is called.
+// busy runs concurrent writers until stop is called.
 func (w *backupFixture) busy(seed uint64) (stop func()) {
 	done := make(chan struct{})
 	var people sync.WaitGroup
@@ -169,7 +169,7 @@ func (w *backupFixture) written() (map[domain.ID]domain.ID, []domain.CreatePost)
 	return acked, append([]domain.CreatePost(nil), w.keyed...)
 }
 
-// backup makes a backup of a node, with its keys if there is a passphrase.
+// backup writes a backup to path. It includes the node's keys if passphrase is not empty.
 func (w *backupFixture) backup(path, passphrase string) {
 	w.t.Helper()
 	var courier *backup.Courier
@@ -179,7 +179,7 @@ func (w *backupFixture) backup(path, passphrase string) {
 		if courier, err = backup.NewCourier(passphrase); err != nil {
 			w.t.Fatal(err)
 		}
-		courier.Work = 10 // a thousandth of the time
+		courier.Work = 10 // makes key derivation about a thousand times faster
 		recipient = courier.Recipient()
 	}
 	b, err := w.backups.BeginBackup(w.t.Context(), recipient)
@@ -198,7 +198,8 @@ func (w *backupFixture) backup(path, passphrase string) {
 	}
 }
 
-// settled checks a restored node: what was acknowledged is there, everything is decided once, and repeated requests meet themselves.
+// settled checks a restored node: every acknowledged write exists and has exactly one decision, and retried requests
+// are deduplicated.
 func settled(t *testing.T, n *Node, people []domain.User, acked map[domain.ID]domain.ID, keyed []domain.CreatePost) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), 60*time.Second)
@@ -225,7 +226,7 @@ func settled(t *testing.T, n *Node, people []domain.User, acked map[domain.ID]do
 	}
 	for _, c := range keyed {
 		again := c
-		again.ID[15]++ // what another node would make of it
+		again.ID[15]++ // another node would generate a different ID
 		made, err := s.Posts.CreatePost(ctx, again)
 		if err != nil || made.ID != c.ID {
 			t.Errorf("a repeated request made %v, not %v (%v)", made.ID, c.ID, err)
@@ -236,7 +237,8 @@ func settled(t *testing.T, n *Node, people []domain.User, acked map[domain.ID]do
 	}
 }
 
-// decidedOnce checks that everything that somebody wrote has one automatic decision, which counts once, and returns how much there is.
+// decidedOnce checks that each of a user's posts and comments has one automatic decision, which is counted once. It
+// returns their number.
 func decidedOnce(t *testing.T, n *Node, u domain.User) (items int) {
 	t.Helper()
 	s := n.Services()
@@ -289,7 +291,7 @@ func decidedOnce(t *testing.T, n *Node, u domain.User) (items int) {
 	return len(subjects)
 }
 
-// TestBackup backs a busy cluster up and restores it into as many shards, more, and fewer.
+// A backup taken under load can be restored into the same, a larger or a smaller number of shards.
 func TestBackup(t *testing.T) {
 	for _, tc := range []struct {
 		name     string
@@ -358,7 +360,7 @@ func TestBackup(t *testing.T) {
 	}
 }
 
-// newVisitor writes on a node whose people are there already.
+// newVisitor returns a fixture for a node whose users already exist.
 func newVisitor(t *testing.T, n *Node, people []domain.User) *backupFixture {
 	return &backupFixture{Node: n, t: t, users: people, acked: map[domain.ID]domain.ID{}}
 }
@@ -372,12 +374,12 @@ func eventually(t *testing.T, what string, cond func() bool) {
 		if time.Now().After(end) {
 			t.Fatalf("never: %s", what)
 		}
-		pause = min(pause+time.Millisecond, 50*time.Millisecond) // looking takes the processor from what is waited for
+		pause = min(pause+time.Millisecond, 50*time.Millisecond) // back off, because polling competes for the CPU
 		tick.Reset(pause)
 	}
 }
 
-// TestRestoreRefuses: nothing is touched that is not empty, and a wrong passphrase or a damaged backup makes nothing.
+// Restore does not touch a non-empty directory, and creates nothing after a wrong passphrase or from a damaged backup.
 func TestRestoreRefuses(t *testing.T) {
 	w := newBackupFixture(t, openShards(t, vfs.NewMem(), 1))
 	path := filepath.Join(t.TempDir(), "b")
@@ -413,7 +415,7 @@ func TestRestoreRefuses(t *testing.T) {
 	}
 }
 
-// TestDeliverAll: events that are held back are waited for, and so is what comes of them.
+// deliverAll waits for events to frozen shards, and for the events that they cause.
 func TestDeliverAll(t *testing.T) {
 	w := newBackupFixture(t, openShards(t, vfs.NewMem(), 2))
 	b := clusterSource{w.backups, t.Context()}

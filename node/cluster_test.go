@@ -20,7 +20,7 @@ import (
 	"ticketing/test/testutil/cleanup"
 )
 
-// TestRecord: a data directory is one cluster's and one node's, and a config that says otherwise is refused with the reason.
+// A data directory belongs to one cluster and one node. A conflicting config is rejected with the reason.
 func TestRecord(t *testing.T) {
 	is := clusterRecord{Format: formatVersion, Shards: 4, Cluster: "abc", Node: "n2", Incarnation: 7}
 	for _, tc := range []struct {
@@ -40,7 +40,7 @@ func TestRecord(t *testing.T) {
 			t.Errorf("%s: %v, %v", tc.name, changed, err)
 		}
 	}
-	old := clusterRecord{Format: formatVersion, Shards: 4} // from before there were clusters
+	old := clusterRecord{Format: formatVersion, Shards: 4} // written by a release without clustering
 	if changed, err := old.complete(config.Config{}, ""); !changed || err != nil || old.Node != soleNode || old.Cluster == "" || old.control() != soleNode {
 		t.Errorf("%+v, %v, %v", old, changed, err)
 	}
@@ -68,7 +68,7 @@ func someMap() domain.ClusterMap {
 		{Node: "n4", ID: "n4.9", Stage: domain.StageLearner}, {Node: "n1", ID: "n1", Stage: domain.StageVoter}}}}}
 }
 
-// TestMembers: who is reached, who may connect, and who is asked for a shard's log follows from the map.
+// The cluster map determines the peers' addresses, which peers may connect, and which are polled for a shard's log.
 func TestMembers(t *testing.T) {
 	var n Node
 	m := &n.members
@@ -92,7 +92,7 @@ func TestMembers(t *testing.T) {
 	}
 }
 
-// TestBelongs: a node ends when the map has another one under its name, or none, unless the map is older than the node.
+// A node exits if the map shows that it was replaced or removed, unless the map predates the node's incarnation.
 func TestBelongs(t *testing.T) {
 	m := someMap()
 	for _, tc := range []struct {
@@ -105,11 +105,11 @@ func TestBelongs(t *testing.T) {
 		{"n2", 7, false, ""},
 		{"n2", 6, false, "has rejoined"},
 		{"n2", 8, false, ""},             // the map is older
-		{"n3", 9, false, "was removed"},  // still on its way out
-		{"n4", 12, false, "was removed"}, // forgotten
+		{"n3", 9, false, "was removed"},  // removal in progress
+		{"n4", 12, false, "was removed"}, // no longer in the map
 		{"n4", 20, false, ""},            // the map is older
 		{"n4", 12, true, ""},
-		{"n1", 0, false, ""}, // not told yet
+		{"n1", 0, false, ""}, // no incarnation assigned yet
 	} {
 		n := &Node{name: tc.node, record: clusterRecord{Incarnation: tc.incarnation, Joining: tc.joining}}
 		err := n.checkMembership(&m)
@@ -122,7 +122,7 @@ func TestBelongs(t *testing.T) {
 	}
 }
 
-// TestMapFile: the copy of the map is found again, and a damaged one stops the start.
+// The saved cluster map is loaded at startup, and a corrupt file prevents the start.
 func TestMapFile(t *testing.T) {
 	fs := vfs.NewMem()
 	n := &Node{opts: Options{FS: fs}, log: slog.New(slog.DiscardHandler)}
@@ -152,7 +152,7 @@ func TestMapFile(t *testing.T) {
 	}
 }
 
-// TestNextReport: a node reports often while others wait for its news, and again at once if control's leader has not heard it.
+// A node reports more often during replica moves, and retries promptly if its report did not reach the control leader.
 func TestNextReport(t *testing.T) {
 	place := func(service string, stages ...domain.ReplicaStage) domain.ClusterMap {
 		p := domain.Placement{Service: service}
@@ -181,8 +181,8 @@ func TestNextReport(t *testing.T) {
 	}
 }
 
-// TestNoSecondCluster: a node that knows others does not begin a cluster of its own when its disk is empty, not even with Dev: the others would
-// take it for the one that they know.
+// A cluster node with an empty disk must not bootstrap a new cluster, even in development mode. Its peers would mistake
+// it for the existing member.
 func TestNoSecondCluster(t *testing.T) {
 	cfg := smallConfig(1)
 	ca, err := peer.NewAuthority("abc", time.Now())
@@ -202,10 +202,10 @@ func TestNoSecondCluster(t *testing.T) {
 	}
 }
 
-// TestMapIsTakenOverAtOnce: several parts of a node read the map when they need it. None may find another one half way.
+// Several goroutines of a node refresh the cluster map. None may observe another's partial update.
 func TestMapIsTakenOverAtOnce(t *testing.T) {
 	cfg := smallConfig(1)
-	cfg.Data = filepath.Join(t.TempDir(), "n1") // a real disk, where writing takes its time
+	cfg.Data = filepath.Join(t.TempDir(), "n1") // slower writes on a real disk widen the race
 	n, err := Open(t.Context(), cfg, quietOptions(t, nil))
 	if err != nil {
 		t.Fatal(err)
@@ -239,7 +239,7 @@ func TestMapIsTakenOverAtOnce(t *testing.T) {
 	}
 }
 
-// The first node of a cluster reports of itself while it completes its record.
+// The first node of a cluster reports its status while it completes its cluster record.
 func TestFirstNodeOfCluster(t *testing.T) {
 	n := firstNode(t)
 	if r := n.report(); r.Incarnation == 0 || !r.Ready {
@@ -247,7 +247,8 @@ func TestFirstNodeOfCluster(t *testing.T) {
 	}
 }
 
-// Whoever has changed a member sees that in the status at once: who waits for what follows would take the state before for somebody else's change.
+// The status reflects a membership change as soon as the call returns. Otherwise, a caller that polls the status would
+// mistake the old state for a concurrent change.
 func TestStatusHasTheChange(t *testing.T) {
 	n := firstNode(t)
 	for round := range 40 {
@@ -261,7 +262,7 @@ func TestStatusHasTheChange(t *testing.T) {
 	}
 }
 
-// A leader of control that has not heard of anybody yet drains a node at once; asked to give one up as dead, it listens first.
+// A new control leader can drain a node immediately, but waits for status reports before it removes a node as dead.
 func TestNewLeaderSetsMembers(t *testing.T) {
 	n := firstNode(t)
 	anew := func() {
@@ -281,7 +282,7 @@ func TestNewLeaderSetsMembers(t *testing.T) {
 	}
 }
 
-// firstNode opens the first node of a cluster, which is closed at the test's end.
+// firstNode opens the first node of a cluster, and closes it when the test ends.
 func firstNode(t *testing.T) *Node {
 	t.Helper()
 	ca, err := peer.NewAuthority("testcluster", time.Now())

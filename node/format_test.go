@@ -10,7 +10,7 @@ import (
 	"ticketing/node/rollout"
 )
 
-// program is one that a test lets a node run: the newest format that it knows, and what services it has besides today's.
+// program simulates a release, by its newest cluster format and any additional services.
 type program struct {
 	newest  int
 	further furtherServices
@@ -23,7 +23,7 @@ func (p program) options(t *testing.T, fs vfs.FS) Options {
 	return opts
 }
 
-// open starts a node without others.
+// open starts a standalone node.
 func (p program) open(t *testing.T, fs vfs.FS) *Node {
 	t.Helper()
 	n, err := Open(t.Context(), smallConfig(2), p.options(t, fs))
@@ -34,7 +34,7 @@ func (p program) open(t *testing.T, fs vfs.FS) *Node {
 	return n
 }
 
-// raised raises the format of a node without others, and checks what people and services see of it.
+// raised raises a standalone node's format, and checks that the status and the services report the new format.
 func raised(t *testing.T, n *Node, want int) {
 	t.Helper()
 	format, err := n.RaiseFormat(t.Context(), domain.RaiseFormat{By: rollout.System})
@@ -44,8 +44,8 @@ func raised(t *testing.T, n *Node, want int) {
 	}
 }
 
-// Data that an older program made on a node without others stay of its format, and it may come back to them, until an operator raises the format:
-// at once, without another start.
+// A standalone node keeps the format of an older release, and can be rolled back, until an operator raises the format.
+// The new format takes effect without a restart.
 func TestLoneNodeReachesTheNewestFormat(t *testing.T) {
 	old, now := program{newest: domain.TablesFormat}, program{newest: domain.UndoFormat}
 	fs := vfs.NewMem()
@@ -58,7 +58,7 @@ func TestLoneNodeReachesTheNewestFormat(t *testing.T) {
 	closeNode(t, n)
 
 	n = old.open(t, fs)
-	raised(t, n, old.newest) // not to one that only the program before has known
+	raised(t, n, old.newest) // not to the format of the newer release that ran before
 	closeNode(t, n)
 
 	n = now.open(t, fs)

@@ -9,7 +9,7 @@ import (
 	"ticketing/plugins/host"
 )
 
-// compiled is the directory in which the nodes of all tests share what was compiled: a test that opens a hundred nodes compiles each rule once.
+// compiled is the compilation cache directory. The nodes of all tests share it, so each rule is compiled only once.
 var compiled string
 
 // goldenCache is shared by the nodes of all tests.
@@ -18,7 +18,7 @@ var goldenCache host.GoldenCache
 // passwordMemory, in KiB, makes password hashes cheap.
 const passwordMemory = 2048
 
-// TestMain lets the test binary compile modules as the program does.
+// TestMain lets the test binary act as the compiler process, as the ticketing binary does.
 func TestMain(m *testing.M) {
 	if len(os.Args) == 3 && os.Args[1] == "compile" {
 		os.Exit(compile.Child(os.Args[2:], os.Stdin, os.Stdout, os.Stderr))
@@ -42,7 +42,7 @@ func test(m *testing.M) int {
 	return code
 }
 
-// compiler returns a compiler over the shared directory.
+// compiler returns a compiler that uses the shared cache directory.
 func compiler() *compile.Compiler {
 	self, err := os.Executable()
 	if err != nil {

@@ -10,7 +10,7 @@ import (
 	"ticketing/domain"
 )
 
-// What moderators do to accounts: whom they may, what is written down, and that it ends by itself.
+// Moderator actions on accounts are authorized by role and logged, and suspensions expire.
 func TestPeopleService(t *testing.T) {
 	n := open(t, vfs.NewMem(), &later{})
 	b := &bench{T: t, users: n.users, at: time.Now().UTC().Truncate(time.Millisecond)}
@@ -52,7 +52,7 @@ func TestPeopleService(t *testing.T) {
 	if b.must(err); u.Name != "Queen" || u.Wish.Name != "" {
 		t.Errorf("%+v", u)
 	}
-	// A link that an operator hands over sets a password, and says nothing about the address.
+	// A reset link from an operator sets the password, but does not verify the email address.
 	_, err = n.users.StartHandover(t.Context(), domain.StartHandover{Meta: b.meta(), By: by(op), User: ann.ID,
 		Token: hashOf("t")})
 	b.must(err)
@@ -74,7 +74,7 @@ func TestPeopleService(t *testing.T) {
 	}
 }
 
-// An account knows that a moderator has taken its name away, until one allows another.
+// An account stays marked as renamed from when a moderator resets its name until a moderator approves another.
 func TestNameThatWasTakenAway(t *testing.T) {
 	n := open(t, vfs.NewMem(), &later{})
 	b := &bench{T: t, users: n.users, at: time.Now().UTC().Truncate(time.Millisecond)}
@@ -98,7 +98,7 @@ func TestNameThatWasTakenAway(t *testing.T) {
 
 func second[T any](_ T, err error) error { return err }
 
-// An address moves between slots, and the one before is kept for its owner while that can be undone.
+// An email address can change across slots. The old address stays reserved while the change can be undone.
 func TestAddressMoves(t *testing.T) {
 	n := open(t, vfs.NewMem(), &later{})
 	b := &bench{T: t, users: n.users, at: time.Now().UTC().Truncate(time.Millisecond)}
@@ -132,7 +132,7 @@ func TestAddressMoves(t *testing.T) {
 	lives("ann@example.net", ann.ID)
 	lives("ann@example.org", domain.ID{})
 	_, err = move(bob, "ann@example.org", "3")
-	b.kind(err, domain.Conflict) // she can still take it back
+	b.kind(err, domain.Conflict) // Ann can still undo her change
 	signUp := func(email string) error {
 		id, err := n.users.UserID(t.Context(), email, b.at)
 		b.must(err)
@@ -161,7 +161,7 @@ func TestAddressMoves(t *testing.T) {
 	b.must(signUp("bob@example.org"))
 }
 
-// What has ended goes by itself: the address before a change, links that nobody opened, sessions that ran out.
+// Cleanup deletes expired data: previous email addresses, unused links and sessions.
 func TestOldAddressesAreForgotten(t *testing.T) {
 	const mark = "sesame"
 	clock := &later{}
@@ -179,7 +179,7 @@ func TestOldAddressesAreForgotten(t *testing.T) {
 	ann, bob := b.signUp(mark+"@example.org", "h", domain.RoleUser), b.signUp("bob."+mark+"@example.org", "h",
 		domain.RoleUser)
 	change(ann, "ann@example.org")
-	move(ann, "ann."+mark+"@example.org") // and nobody opens the link
+	move(ann, "ann."+mark+"@example.org") // the link is never opened
 	b.must(second(n.users.StartSession(t.Context(), domain.StartSession{Meta: b.meta(), User: ann.ID,
 		ID: domain.NewID(ann.ID.Slot(), b.at, 1), Agent: mark})))
 	left := func() int {
@@ -191,7 +191,7 @@ func TestOldAddressesAreForgotten(t *testing.T) {
 	change(bob, "bob@example.org")
 	b.must(second(n.users.RemoveUser(t.Context(), domain.RemoveUser{Meta: b.meta(), User: bob.ID,
 		PasswordHash: "h"})))
-	again := b.signUp("bob."+mark+"@example.org", "h", domain.RoleUser) // it is free at once
+	again := b.signUp("bob."+mark+"@example.org", "h", domain.RoleUser) // released immediately
 	b.must(second(n.users.RemoveUser(t.Context(), domain.RemoveUser{Meta: b.meta(), User: again.ID,
 		PasswordHash: "h"})))
 	clock.by.Add(int64(domain.UndoLife - time.Hour))

@@ -92,7 +92,7 @@ func (f *raidedForum) openTickets() []domain.Ticket {
 	return page.Tickets
 }
 
-// onlyRaid returns the only open ticket, which must be a raid of so many copies.
+// onlyRaid returns the only open ticket, which must be a raid with the given number of copies.
 func (f *raidedForum) onlyRaid(copies int) domain.Ticket {
 	f.t.Helper()
 	open := f.openTickets()

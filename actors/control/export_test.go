@@ -11,7 +11,7 @@ import (
 	"ticketing/runtime/system"
 )
 
-// Bounds of what is not registered.
+// Limits on uploads that have not been registered as a version.
 const (
 	KeepUpload = keepUpload
 	MaxUploads = maxUploads
@@ -34,7 +34,8 @@ type forget struct {
 	Digest      domain.Digest `cbor:"2,keyasint"`
 }
 
-// Older is the service with an operation that leaves parts behind as an older program did: without a record.
+// Older returns the service with additional operations that simulate the data of older releases, such as module chunks
+// without an upload record.
 func Older() shard.Spec {
 	spec := New(Policy{})
 	spec.Handlers = append(spec.Handlers, shard.Command(opLegacy, writeLegacy), shard.Query(opTables, tables),
@@ -48,13 +49,13 @@ func Older() shard.Spec {
 // System returns the system that the client sends to.
 func (c Client) System() *system.System { return c.sys }
 
-// Forget takes the record of parts away.
+// Forget deletes a module's upload record, but not its chunks.
 func (c Client) Forget(ctx context.Context, d domain.Digest) error {
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, 0, opForget, &forget{Digest: d})
 	return err
 }
 
-// PutPart sends one part of a module.
+// PutPart uploads one chunk of a module.
 func (c Client) PutPart(ctx context.Context, at time.Time, by domain.ID, d domain.Digest, n uint32,
 	part []byte) error {
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, 0, opPutChunk,
@@ -62,13 +63,13 @@ func (c Client) PutPart(ctx context.Context, at time.Time, by domain.ID, d domai
 	return err
 }
 
-// Part reads one part of a module.
+// Part reads one chunk of a module.
 func (c Client) Part(ctx context.Context, d domain.Digest, n uint32) ([]byte, error) {
 	return system.Query[[]byte](ctx, c.sys, Name, 0, opChunk, &whichChunk{d, n})
 }
 
-// writeLegacy writes versions as a program of the first format did, and a rule in which the last one judges
-// and the one before it did.
+// writeLegacy writes plugin versions in the first format, and a rule whose active and previous versions are the last
+// two.
 func writeLegacy(tx *shard.Tx, c *legacy) (struct{}, error) {
 	for i, d := range c.Modules {
 		n := uint32(i + 1)
@@ -88,7 +89,7 @@ func writeLegacy(tx *shard.Tx, c *legacy) (struct{}, error) {
 	return struct{}{}, nil
 }
 
-// tables tells of which tables there is anything.
+// tables returns the prefixes of the non-empty tables.
 func tables(v *shard.View, _ *nothing) (found string, err error) {
 	v.Scan(shard.Key{0, 0}, func(k shard.Key, _ func(any)) bool {
 		if table := string(k[2]); !strings.Contains(found, table) {
@@ -99,13 +100,13 @@ func tables(v *shard.View, _ *nothing) (found string, err error) {
 	return found, nil
 }
 
-// Legacy writes versions as a program of the first format did.
+// Legacy writes plugin versions in the first format.
 func (c Client) Legacy(ctx context.Context, name string, modules ...domain.Digest) error {
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, 0, opLegacy, &legacy{Name: name, Modules: modules})
 	return err
 }
 
-// Tables tells of which tables there is anything.
+// Tables returns the prefixes of the non-empty tables.
 func (c Client) Tables(ctx context.Context) (string, error) {
 	return system.Query[string](ctx, c.sys, Name, 0, opTables, &nothing{})
 }

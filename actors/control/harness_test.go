@@ -22,7 +22,7 @@ var began = time.UnixMilli(1_700_000_000_000).UTC()
 
 var operator = domain.Principal{Name: "op", Roles: domain.RoleUser | domain.RoleOperator}
 
-// open runs the service on a replica of its own.
+// open runs the service on a single in-memory replica.
 func open(t testing.TB) (control.Client, *shard.Actor) {
 	t.Helper()
 	return openSpec(t, newControl, func() int { return wire.Formats().Newest })
@@ -30,7 +30,7 @@ func open(t testing.TB) (control.Client, *shard.Actor) {
 
 func newControl() shard.Spec { return control.New(control.Policy{}) }
 
-// openSpec runs a service like control in a cluster of a format.
+// openSpec is like open, with a custom service spec and cluster format.
 func openSpec(t testing.TB, spec func() shard.Spec, format func() int) (control.Client, *shard.Actor) {
 	t.Helper()
 	quiet := slog.New(slog.NewTextHandler(io.Discard, nil))
@@ -76,7 +76,7 @@ func openSpec(t testing.TB, spec func() shard.Spec, format func() int) (control.
 	return control.NewClient(sys), a
 }
 
-// founded is a cluster of the node n1 and of the services given.
+// founded bootstraps a cluster with the node n1 and the given services.
 func founded(t testing.TB, replication int, services ...domain.ServiceShards) (control.Client, *shard.Actor) {
 	t.Helper()
 	c, a := open(t)

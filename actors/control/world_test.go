@@ -16,14 +16,14 @@ import (
 // copyOf is a replica's data on a node.
 type copyOf struct {
 	id      string
-	match   uint64 // index of its last entry that is the leader's, too
+	match   uint64 // index of the last entry that matches the leader's log
 	applied uint64
 }
 
-// machine is a node of the model: what it has on its disk, and whether it runs.
+// machine models a node: its stored replicas, and whether it is running.
 type machine struct {
 	name        string
-	runs, dead  bool // dead: it will not run again until it has lost its disk
+	runs, dead  bool // a dead node can return only with an empty disk
 	incarnation uint64
 	generation  uint64
 	ruleError   string
@@ -37,18 +37,18 @@ type shardName struct {
 
 type config map[string]domain.GroupMember // by ID
 
-// group is a Raft group of the model.
+// group models a Raft group.
 type group struct {
 	name      shardName
-	conf      config // as the leader has it
-	old       config // not nil: conf is not committed yet
+	conf      config // the leader's configuration
+	old       config // the previous configuration, until conf is committed
 	leader    string // ID
 	term      uint64
 	last      uint64
 	committed uint64
 }
 
-// world is a cluster of the model, with the real service as its map.
+// world models a cluster whose map is managed by the real control service.
 type world struct {
 	t        testing.TB
 	rnd      *rand.Rand
@@ -57,10 +57,10 @@ type world struct {
 	machines map[string]*machine
 	groups   map[shardName]*group
 	order    []shardName
-	reported map[string]domain.NodeReport // the reports of the round before
-	ids      map[string]bool              // every replica ID and incarnation that was ever given
+	reported map[string]domain.NodeReport // from the previous round
+	ids      map[string]bool              // every replica ID and incarnation assigned so far
 	limits   placement.Limits
-	calm     bool // nothing goes wrong any more
+	calm     bool // disables fault injection
 	step     int
 	tokens   int
 	actions  map[placement.Step]int
@@ -91,7 +91,7 @@ func (w *world) chance(percent int) bool { return !w.calm && w.rnd.IntN(100) < p
 
 func (w *world) names() []string { return slices.Sorted(maps.Keys(w.machines)) }
 
-// at finds the copy of a group's member, nil if its node does not run or has no such copy.
+// at returns a member's replica, or nil if its node is down or does not have it.
 func (w *world) at(g *group, m domain.GroupMember) *copyOf {
 	n := w.machines[m.Node]
 	if n == nil || !n.runs {
@@ -107,7 +107,7 @@ func (w *world) onDisk(g *group, m domain.GroupMember) *copyOf {
 	return nil
 }
 
-// majority reports whether most voters of a configuration have what is asked.
+// majority reports whether has is true for a majority of the voters.
 func majority(c config, has func(domain.GroupMember) bool) bool {
 	voters, n := 0, 0
 	for _, m := range c {
@@ -125,7 +125,7 @@ func (w *world) quorum(g *group) bool {
 	return majority(g.conf, func(m domain.GroupMember) bool { return w.at(g, m) != nil })
 }
 
-// raft lets a group work for a moment: elect, append, replicate, commit.
+// raft simulates one round of election, appending, replication and commit.
 func (w *world) raft(g *group) {
 	if l, ok := g.conf[g.leader]; !ok || !l.Voter || w.at(g, l) == nil || !w.quorum(g) {
 		g.leader = ""
@@ -162,7 +162,7 @@ func (w *world) raft(g *group) {
 	}
 }
 
-// elect gives a group a leader if a majority can agree on one. It must have everything that was committed.
+// elect chooses a leader if a majority can vote for one, and checks that it has every committed entry.
 func (w *world) elect(g *group) {
 	if g.old != nil && w.chance(50) {
 		g.conf, g.old = g.old, nil // the new leader has never seen the change
@@ -195,7 +195,7 @@ func (w *world) elect(g *group) {
 	c.match = g.last
 }
 
-// reports are what the nodes that run say; some of it is a round old.
+// reports returns the status reports of the running nodes. Some are one round old.
 func (w *world) reports() map[string]domain.NodeReport {
 	now := map[string]domain.NodeReport{}
 	for _, n := range w.machines {
@@ -233,7 +233,7 @@ func (w *world) reports() map[string]domain.NodeReport {
 	return said
 }
 
-// obey lets the nodes follow the map: open what is placed on them, delete what no longer is.
+// obey reconciles the nodes with the map: they open their assigned replicas, and delete the others.
 func (w *world) obey() {
 	for _, name := range w.names() {
 		n := w.machines[name]
@@ -261,7 +261,7 @@ func (w *world) obey() {
 	}
 }
 
-// given notes an ID or incarnation; it must be new.
+// given records an assigned ID or incarnation, and fails the test if it was used before.
 func (w *world) given(id string) {
 	if w.ids[id] {
 		w.t.Fatalf("step %d: %s was given twice", w.step, id)
@@ -269,7 +269,7 @@ func (w *world) given(id string) {
 	w.ids[id] = true
 }
 
-// join brings a node in, or back.
+// join adds a new node, or rejoins a member with an empty disk.
 func (w *world) join(name string) {
 	cmd := joining(name, "")
 	if w.m.Member(name) == nil {
@@ -291,7 +291,7 @@ func (w *world) join(name string) {
 	}
 }
 
-// change is a change of a group's members, by its leader. One is in flight at a time.
+// change applies a membership change on the group's leader. Only one can be in flight at a time.
 func (w *world) change(g *group, fn func(config) bool) bool {
 	if g.leader == "" || g.old != nil || !w.quorum(g) {
 		return false
@@ -325,8 +325,8 @@ func diff(a, b config) (n int) {
 	return n
 }
 
-// carryOutLate does what a node planned that was held up for a while, and may lead control no longer. What changes
-// votes is not among it: whether the group can bear that is known only when it is planned.
+// carryOutLate simulates a stalled planner, which may no longer be the control leader. It delays some actions to later
+// rounds, and returns the rest. It never delays voter changes, which are known to be safe only at planning time.
 func (w *world) carryOutLate(plan []placement.Action) (now []placement.Action) {
 	var waiting []placement.Action
 	for _, a := range w.late {
@@ -347,7 +347,7 @@ func (w *world) carryOutLate(plan []placement.Action) (now []placement.Action) {
 	return now
 }
 
-// carryOut does what an action says. Sometimes it is lost, or only half of it happens.
+// carryOut executes an action. At random, the action is lost or only partly executed.
 func (w *world) carryOut(a placement.Action) {
 	w.actions[a.Step]++
 	if w.chance(15) {
@@ -356,7 +356,7 @@ func (w *world) carryOut(a placement.Action) {
 	ctx, g := w.t.Context(), w.groups[shardName{a.Service, a.Shard}]
 	member := domain.GroupMember{ID: a.ID, Node: a.Node}
 	if a.Leader != "" && (g.leader == "" || g.conf[g.leader].Node != a.Leader) {
-		return // it has changed meanwhile
+		return // the leader has changed since planning
 	}
 	remove := func(c config) bool { delete(c, a.ID); return a.ID != g.leader }
 	switch a.Step {
@@ -370,7 +370,7 @@ func (w *world) carryOut(a placement.Action) {
 		w.change(g, func(c config) bool {
 			for _, m := range c {
 				if m.Node == a.Node {
-					return false // as the engine refuses it
+					return false // the real engine also rejects a second replica on a node
 				}
 			}
 			c[a.ID] = member
@@ -398,7 +398,7 @@ func (w *world) carryOut(a placement.Action) {
 	}
 }
 
-// dispensable reports whether every group keeps a majority with its data when a node's is gone.
+// dispensable reports whether every group would keep its data on a majority of voters without the named node.
 func (w *world) dispensable(name string) bool {
 	for _, g := range w.groups {
 		for _, conf := range []config{g.conf, g.old} {
@@ -415,7 +415,7 @@ func (w *world) dispensable(name string) bool {
 	return true
 }
 
-// picture draws the map and the groups, for failures.
+// picture formats the map and the groups for a failure message.
 func (w *world) picture() string {
 	var b strings.Builder
 	for _, m := range w.m.Members {

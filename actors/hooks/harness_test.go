@@ -55,7 +55,7 @@ func (m *mailbox) run(ctx context.Context, a *shard.Actor) {
 	}
 }
 
-// harness is the service on a file system in memory, with nobody whom it could follow. Commands carry its time.
+// harness runs the service on an in-memory file system, without event producers. Commands use the harness's clock.
 type harness struct {
 	t   *testing.T
 	box *mailbox
@@ -70,7 +70,7 @@ func (d *harness) now() time.Time {
 	return d.at
 }
 
-// pass lets time pass.
+// pass advances the clock.
 func (d *harness) pass(by time.Duration) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -93,7 +93,7 @@ func (d *harness) Poll(
 
 func (d *harness) Acked(string, int, shard.Consumer, uint64) {}
 
-// opHear hands an event to the service as if it had followed a log.
+// opHear injects an event as if it came from a subscription.
 const opHear = 99
 
 type hear struct {
@@ -154,7 +154,7 @@ func newHarness(t *testing.T) *harness {
 	return d
 }
 
-// spec is the service's, with a door for events and one for tidying up.
+// spec returns the service's spec with opHear added, which injects an event or, without one, runs the cleanup.
 func (d *harness) spec() shard.Spec {
 	spec := New(1, func() {})
 	tidy := spec.Tidy
@@ -188,7 +188,7 @@ func (d *harness) meta() domain.Meta {
 	return domain.Meta{ID: domain.NewCommandID(d.at, d.n), At: d.at}
 }
 
-// ask sends a command or a query and fails unless it ends with the kind.
+// ask sends a command or a query, and fails the test unless the result has the wanted error kind.
 func ask[R any](d *harness, want domain.Kind, code uint16, cmd any) (out R) {
 	d.t.Helper()
 	r := &shard.Request{Code: code, Cmd: cmd, Reply: make(chan shard.Reply, 1)}
@@ -205,7 +205,7 @@ func ask[R any](d *harness, want domain.Kind, code uint16, cmd any) (out R) {
 	return out
 }
 
-// hear lets the service take an event, so many times.
+// hear delivers an event to the service the given number of times.
 func (d *harness) hear(e domain.EventData, times int) {
 	d.t.Helper()
 	ask[bool](d, domain.OK, opHear, &hear{Meta: d.meta(), Times: times, event: e})

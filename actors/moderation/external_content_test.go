@@ -7,13 +7,13 @@ import (
 	"ticketing/test/testutil/hosttest"
 )
 
-// outsideText is one that HoldAll holds.
+// outsideText returns a Moderation API request: a stored item if keep is true, and otherwise a stateless check.
 func outsideText(key string, keep bool) domain.JudgeText {
 	return domain.JudgeText{Text: domain.OutsideText{Space: "game", Key: key, Text: "Hello.", Writer: "kim"}, Rev: 1,
 		Keep: keep}
 }
 
-// judgeOne returns the decision that is stored about a text, and else what its verdict says of that.
+// judgeOne evaluates a text and returns its stored decision. For a stateless check, it derives one from the verdict.
 func (w *world) judgeOne(text domain.JudgeText) (domain.Decision, error) {
 	all, err := w.Client.Judge(w.t.Context(), domain.Meta{At: w.at}, []domain.JudgeText{text})
 	if err != nil {
@@ -31,8 +31,8 @@ func (w *world) judgeOne(text domain.JudgeText) (domain.Decision, error) {
 	return d, nil
 }
 
-// A kept text is judged once, whoever asks again; its decision can be made again. Of another only its author's counts
-// stay.
+// A stored item is evaluated only once, and its decision can be replayed. A stateless check stores only the author's
+// counts.
 func TestJudgeText(t *testing.T) {
 	w := newWorld(t, hosttest.HoldAll)
 	w.rules(rule("hold", hosttest.HoldAll, ""))

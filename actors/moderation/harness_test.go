@@ -25,10 +25,10 @@ import (
 	"ticketing/test/testutil/poll"
 )
 
-// tell makes a producer tell of something, in another service's name.
+// tell is the command that makes a stub producer emit events.
 type tell struct {
 	domain.Meta `cbor:"1,keyasint"`
-	data        []domain.EventData // stays in this process
+	data        []domain.EventData // not serialized
 }
 
 const opTell = 1
@@ -49,8 +49,8 @@ const worldShards = 2
 
 var noon = time.UnixMilli(1_700_000_000_000).UTC()
 
-// world is the service on two shards, on a file system in memory, with what it listens to beside it.
-// Everything happens at its time.
+// world runs the service on two shards and an in-memory file system, with stubs for its event producers and a fake
+// clock.
 type world struct {
 	Client
 	t      testing.TB
@@ -59,14 +59,14 @@ type world struct {
 	db     *pebble.DB // the service's state
 	sys    *system.System
 	at     time.Time
-	now    atomic.Int64 // of the entries, ms
+	now    atomic.Int64 // timestamp for log entries, in Unix milliseconds
 	n      uint64
 	gen    uint64
-	format atomic.Int64 // of the cluster
-	lost   atomic.Int32 // how many of the service's next entries are to be lost
+	format atomic.Int64 // cluster format
+	lost   atomic.Int32 // number of upcoming proposals to drop
 }
 
-// lossy is a log that loses entries, as when a leader is replaced while it proposes.
+// lossy drops proposals, as a leader change would.
 type lossy struct {
 	shard.Engine
 	lost *atomic.Int32
@@ -160,8 +160,8 @@ func newWorldWith(t testing.TB, extra shard.Handler, modules ...[]byte) *world {
 	return w
 }
 
-// Acked implements shard.Source.
-func (w *world) Acked(string, int, shard.Consumer, uint64) {} // polls tell
+// Acked implements shard.Source. It does nothing, because each poll already reports the consumer's durable position.
+func (w *world) Acked(string, int, shard.Consumer, uint64) {}
 
 // Poll implements shard.Source.
 func (w *world) Poll(ctx context.Context, name string, index int, c shard.Consumer, after shard.Cursor, durable uint64,
@@ -173,7 +173,7 @@ func (w *world) Poll(ctx context.Context, name string, index int, c shard.Consum
 	return a.Feed().Poll(ctx, c, after, durable, wait)
 }
 
-// rules makes every shard judge by rules.
+// rules installs a new generation of rules on every shard.
 func (w *world) rules(rules ...domain.Rule) {
 	w.t.Helper()
 	w.gen++
@@ -188,13 +188,13 @@ func rule(name string, module []byte, config string) domain.Rule {
 	return domain.Rule{Name: name, Version: "v1", Active: domain.DigestOf(module), Config: []byte(config)}
 }
 
-// author makes an author whose items are judged in a shard.
+// author returns a new author who belongs to the given shard.
 func (w *world) author(index int) domain.Author {
 	w.n++
 	return domain.Author{ID: domain.NewID(slotOf(index, worldShards)+5, noon.Add(-time.Hour), w.n), Name: "ann"}
 }
 
-// emit tells of events in a service's name.
+// emit emits events from the stub of a service.
 func (w *world) emit(service string, data ...domain.EventData) {
 	w.t.Helper()
 	c := &tell{data: data}
@@ -204,7 +204,7 @@ func (w *world) emit(service string, data ...domain.EventData) {
 	}
 }
 
-// comment makes an author say something, and returns the decision about it.
+// comment creates a comment and returns its decision.
 func (w *world) comment(by domain.Author, text string) domain.Decision {
 	w.t.Helper()
 	w.n++
@@ -214,7 +214,7 @@ func (w *world) comment(by domain.Author, text string) domain.Decision {
 	return w.last(by.ID, c.ID, 1)
 }
 
-// post makes an author write a post, and returns the decision about it.
+// post creates a post and returns its decision.
 func (w *world) post(by domain.Author, title, body string) domain.Decision {
 	w.t.Helper()
 	w.n++
@@ -224,7 +224,7 @@ func (w *world) post(by domain.Author, title, body string) domain.Decision {
 	return w.last(by.ID, p.ID, 1)
 }
 
-// last waits until there are so many decisions about an item, and returns the last.
+// last waits until an item has n decisions, and returns the last.
 func (w *world) last(author, subject domain.ID, n int) (d domain.Decision) {
 	w.t.Helper()
 	eventually(w.t, "the item is decided", func() bool {
@@ -240,7 +240,7 @@ func (w *world) last(author, subject domain.ID, n int) (d domain.Decision) {
 	return d
 }
 
-// later lets time pass, for items and entries.
+// later advances the clock for both content and log entries.
 func (w *world) later(d time.Duration) {
 	w.at = w.at.Add(d)
 	w.now.Add(d.Milliseconds())
@@ -255,7 +255,6 @@ func (w *world) replay(id domain.ID) domain.Replay {
 	return r
 }
 
-// eventually waits for a condition that other goroutines bring about.
 var eventually = poll.Until
 
 // stores reports whether a text is anywhere in the service's state.

@@ -14,7 +14,7 @@ import (
 	"ticketing/internal/text/words"
 )
 
-// answers is everything that can be asked, in a form that can be compared.
+// answers holds query results by name, for comparing the projection with the model.
 type answers map[string]any
 
 func viewers(w *world) map[string]domain.Viewer {
@@ -25,7 +25,7 @@ func viewers(w *world) map[string]domain.Viewer {
 var searches = []string{"tea", "TEA coffee", "été", "東京 milk", "sugar cake never", "absent", "x1", "! ?",
 	"mil", "\"tea coffee\"", "京", "ete"}
 
-// answersOf asks the projection, page by page.
+// answersOf runs every query against the projection, and reads all pages.
 func answersOf(t *testing.T, w *world, p *Projection, limit int) answers {
 	t.Helper()
 	a := answers{}
@@ -88,13 +88,13 @@ func answersOf(t *testing.T, w *world, p *Projection, limit int) answers {
 	return a
 }
 
-// listed is a ticket with what it is about.
+// listed is a ticket with its subject.
 type listed struct {
 	Ticket domain.Ticket
 	Item   domain.SearchHit
 }
 
-// about finds what a ticket is about.
+// about returns a ticket's subject.
 func (w *world) about(t *domain.Ticket) domain.SearchHit {
 	for _, p := range w.posts {
 		if p.ID != t.Subject {
@@ -151,7 +151,7 @@ func pages[T any](t *testing.T, limit int, ask func(domain.Page) ([]T, string, e
 	}
 }
 
-// expected answers the same from what the world knows, in the simplest way.
+// expected computes the results of answersOf naively from the model.
 func (w *world) expected() answers {
 	a := answers{}
 	for name, v := range viewers(w) {
@@ -246,7 +246,7 @@ func (w *world) thread(v domain.Viewer, p *domain.Post) []domain.Comment {
 	return list
 }
 
-// finds are searches of many kinds.
+// finds returns a variety of search filters.
 func finds(w *world) (all []domain.SearchFilter) {
 	for _, text := range searches {
 		all = append(all, domain.SearchFilter{Text: text})
@@ -260,7 +260,7 @@ func finds(w *world) (all []domain.SearchFilter) {
 		domain.SearchFilter{Text: "mil", Status: domain.Rejected})
 }
 
-// find looks at everything.
+// find searches the model with a full scan.
 func (w *world) find(f domain.SearchFilter) []domain.SearchHit {
 	q := words.NewQuery(words.Newest, f.Text)
 	matches := func(c *domain.Content, kind domain.ItemKind, author *domain.Author, texts ...string) bool {
@@ -327,7 +327,7 @@ func (w *world) filtered(f domain.TicketFilter) []domain.Ticket {
 	return list
 }
 
-// fromPlace reports whether a ticket is not before the place where a list begins.
+// fromPlace reports whether a ticket sorts at or after the filter's starting position.
 func fromPlace(f *domain.TicketFilter, t *domain.Ticket) bool {
 	if f.From.ID.IsZero() {
 		return true
@@ -365,7 +365,7 @@ func (w *world) totals() domain.Totals {
 	return n
 }
 
-// compare fails with the first answer that differs.
+// compare fails the test at the first result that differs.
 func compare(t *testing.T, what string, got, want answers) {
 	t.Helper()
 	if len(got) != len(want) {

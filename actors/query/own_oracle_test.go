@@ -11,7 +11,7 @@ import (
 	"ticketing/domain"
 )
 
-// told is a notice in a form that can be compared.
+// told is a notification in comparable form.
 type told struct {
 	Kind    string
 	At      time.Time
@@ -34,7 +34,7 @@ func tell(n *domain.Notice) told {
 
 var statuses = []domain.Status{0, domain.Pending, domain.Approved, domain.Rejected, domain.Held}
 
-// ownAnswers asks for what belongs to each user.
+// ownAnswers adds the results of the per-user queries to a.
 func ownAnswers(t *testing.T, w *world, p *Projection, limit int, a answers) {
 	t.Helper()
 	ctx := context.Background()
@@ -73,7 +73,7 @@ func ownAnswers(t *testing.T, w *world, p *Projection, limit int, a answers) {
 	}
 }
 
-// ownExpected answers the same in the simplest way.
+// ownExpected computes the results of ownAnswers naively from the model.
 func (w *world) ownExpected(a answers) {
 	for _, u := range w.users {
 		for _, s := range statuses {

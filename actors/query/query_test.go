@@ -26,7 +26,7 @@ var (
 	fromTickets  = Source{"tickets", 0}
 )
 
-// push applies events behind the source's cursor.
+// push applies events that follow the source's cursor.
 func push(t testing.TB, p *Projection, s Source, data ...domain.EventData) {
 	t.Helper()
 	if err := tryPush(p, s, data...); err != nil {
@@ -282,7 +282,7 @@ func TestWait(t *testing.T) {
 	}
 }
 
-// TestHiddenThread: a page passes over a bounded number of comments that nobody sees, and says where to go on.
+// Each page skips a bounded number of hidden comments, and returns a cursor to continue from.
 func TestHiddenThread(t *testing.T) {
 	p := withPost(t)
 	p.limits.scan = 10
@@ -311,7 +311,7 @@ func TestHiddenThread(t *testing.T) {
 	}
 }
 
-// TestPagesAreStable: what is added or removed while somebody reads moves nothing else.
+// Insertions and deletions during pagination do not skip or repeat other posts.
 func TestPagesAreStable(t *testing.T) {
 	p := openEmpty(t, WithWindow(4))
 	add := func(i int) {
@@ -336,9 +336,9 @@ func TestPagesAreStable(t *testing.T) {
 		if after = page.Next; after == "" {
 			break
 		}
-		add(i) // newer than all that is being read
+		add(i) // newer than every post being paged through
 		last := page.Posts[len(page.Posts)-1].Post
-		last.Deleted, last.Moved = true, 2 // the page's end goes away
+		last.Deleted, last.Moved = true, 2 // delete the post that the cursor points to
 		push(t, p, fromPosts, &domain.PostDeleted{Post: last})
 	}
 	if got, want := fmt.Sprint(titles), "[19 18 17 16 15 14 13 12 11 10 9 8 7 6 5 4 3 2 1 0]"; got != want {

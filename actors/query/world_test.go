@@ -19,7 +19,7 @@ var began = time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC)
 
 var vocabulary = strings.Fields("tea Coffee milk SUGAR été über 東京 x1 never always maybe perhaps ünï cake")
 
-// world plays the producers: it makes random histories, and knows what everybody should see.
+// world simulates the event producers. It generates random histories, and is the reference model for queries.
 type world struct {
 	rng      *rand.Rand
 	now      time.Time
@@ -28,7 +28,7 @@ type world struct {
 	posts    []*domain.Post
 	comments []*domain.Comment
 	tickets  []*domain.Ticket
-	read     map[domain.ID]time.Time // notices
+	read     map[domain.ID]time.Time // how far each user has read their notifications
 	logs     map[Source][]domain.Event
 	sources  []Source
 }
@@ -97,7 +97,7 @@ func (w *world) rename() {
 	w.emit("users", &domain.UserChanged{User: *u})
 }
 
-// dated is when something was made, and the time in its ID, which differ for some imports.
+// dated returns a creation time and the timestamp for the ID. They differ for some imports.
 func (w *world) dated() (created, inID time.Time) {
 	switch w.rng.IntN(8) {
 	case 0:
@@ -136,7 +136,7 @@ func (w *world) createComment() {
 	if c.Answers == c.Author.ID {
 		c.Answers = domain.ID{}
 	}
-	if len(c.Text)%2 == 0 { // not drawn: worlds of before stay what they were
+	if len(c.Text)%2 == 0 { // does not use rng, so that existing seeds keep their histories
 		c.Locale = "pt-BR"
 	}
 	w.comments = append(w.comments, c)
@@ -152,7 +152,7 @@ func (w *world) status() (domain.Status, string) {
 	return s, "because " + w.text()
 }
 
-// decide does what posts and comments do with a decision.
+// decide applies a random decision, as the posts and comments services would.
 func (w *world) decide(c *domain.Content) (approved bool) {
 	c.Status, c.Reason = w.status()
 	c.ReviewedAt = c.Reviewed(c.Status, w.now)
@@ -274,7 +274,7 @@ func (w *world) readNotices() {
 }
 
 func (w *world) step() {
-	w.now = w.now.Add(time.Duration(w.rng.IntN(3)) * time.Millisecond) // sometimes none: ties
+	w.now = w.now.Add(time.Duration(w.rng.IntN(3)) * time.Millisecond) // sometimes zero, to produce equal timestamps
 	switch n := w.rng.IntN(100); {
 	case n < 2:
 		w.signUp()
@@ -342,7 +342,7 @@ func (w *world) load(t testing.TB, p *Projection) {
 	}
 }
 
-// catchUp applies what the projection lacks, in random batches of random sources, at most n of them.
+// catchUp applies up to n batches of pending events, with random sizes and from random sources.
 func (w *world) catchUp(t testing.TB, p *Projection, n int) {
 	t.Helper()
 	for range n {

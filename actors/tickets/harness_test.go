@@ -21,7 +21,7 @@ import (
 	"ticketing/test/testutil/poll"
 )
 
-// emit makes the test's producer tell of something, in moderation's name.
+// emit is the command that makes a stub producer emit an event.
 type emit struct {
 	domain.Meta `cbor:"1,keyasint"`
 	Decision    *domain.Decision      `cbor:"2,keyasint,omitempty"`
@@ -43,7 +43,7 @@ func producer() shard.Spec {
 	})}}
 }
 
-// registry makes the test's producer tell of something, in control's name.
+// registry is a stub of the control service that emits plugin events.
 func registry() shard.Spec {
 	return shard.Spec{Service: domain.ServiceControl, Handlers: []shard.Handler{shard.Command(opEmit, func(tx *shard.Tx, c *emit) (int, error) {
 		tx.Emit(c.Plugin)
@@ -99,15 +99,15 @@ func (m *mailbox) run(ctx context.Context, a *shard.Actor) {
 	}
 }
 
-// harness is the service on one shard, on a file system in memory, with a producer beside it. Commands carry its
-// time.
+// harness runs the service on one shard and an in-memory file system, with stubs for its event producers. Commands use
+// the harness's clock.
 type harness struct {
 	t      *testing.T
 	actors map[string]*shard.Actor
 	boxes  map[string]*mailbox
 	at     time.Time
 	n      uint64
-	format atomic.Int64 // of the cluster
+	format atomic.Int64 // cluster format
 }
 
 func newHarness(t *testing.T) *harness {
@@ -161,8 +161,8 @@ func newHarness(t *testing.T) *harness {
 	return d
 }
 
-// Poll implements shard.Source.
-func (d *harness) Acked(string, int, shard.Consumer, uint64) {} // polls tell
+// Acked implements shard.Source. It does nothing, because each poll already reports the consumer's durable position.
+func (d *harness) Acked(string, int, shard.Consumer, uint64) {}
 
 func (d *harness) Poll(ctx context.Context, name string, _ int, c shard.Consumer, after shard.Cursor, durable uint64,
 	wait time.Duration) ([]domain.Event, shard.Cursor, error) {
@@ -191,7 +191,7 @@ func (d *harness) meta() domain.Meta {
 	return domain.Meta{ID: domain.NewCommandID(d.at, d.n), At: d.at}
 }
 
-// do sends a command and fails unless it ends with the kind.
+// do sends a command, and fails the test unless the result has the wanted error kind.
 func (d *harness) do(want domain.Kind, code uint16, cmd any) domain.Ticket {
 	d.t.Helper()
 	v, err := d.ask(Name, code, cmd)
@@ -204,12 +204,13 @@ func (d *harness) do(want domain.Kind, code uint16, cmd any) domain.Ticket {
 	return v.(domain.TicketChange).Ticket
 }
 
-// decided tells of a decision, and gone of a deletion, and both wait until the service has heard.
+// decided emits a decision, and gone a deletion. Both wait until the service has applied the event.
 func (d *harness) decided(dec domain.Decision) { d.tell(&emit{Meta: d.meta(), Decision: &dec}) }
 
 func (d *harness) gone(e domain.Withdrawn) { d.tell(&emit{Meta: d.meta(), Gone: &e}) }
 
-// tell emits an event and another one behind it, whose ticket tells that the first has been applied.
+// tell emits an event followed by a sentinel. It waits for the sentinel's ticket, which proves that the event was
+// applied.
 func (d *harness) tell(e *emit) {
 	d.t.Helper()
 	last := domain.Decision{Kind: domain.KindPost, Subject: domain.NewID(0, d.at, d.n), Rev: 1, Author: domain.NewID(0, d.at, 7), Status: domain.Held}
@@ -224,12 +225,12 @@ func (d *harness) tell(e *emit) {
 	})
 }
 
-// heldTicket is the id of the ticket that a decision opens.
+// heldTicket returns the ID of the ticket that a decision opens.
 func (d *harness) heldTicket(dec *domain.Decision) domain.ID {
 	return domain.NewID(dec.Author.Slot(), d.at, domain.Hash64([]byte("held"), dec.Subject[:], binary.BigEndian.AppendUint32(nil, dec.Rev)))
 }
 
-// read returns a ticket with its timeline, in short.
+// read returns a ticket and a one-line summary of each timeline entry.
 func (d *harness) read(id domain.ID) (domain.Ticket, []string) {
 	d.t.Helper()
 	v, err := d.ask(Name, opCase, &byID{id})
@@ -253,5 +254,4 @@ func (d *harness) read(id domain.ID) (domain.Ticket, []string) {
 	return c.Ticket, lines
 }
 
-// eventually waits for a condition that other goroutines bring about.
 var eventually = poll.Until

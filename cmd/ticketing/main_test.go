@@ -17,16 +17,16 @@ import (
 	"ticketing/test/testutil/testserver"
 )
 
-// TestMain lets the test binary stand in for the program, for commands that start themselves.
+// TestMain lets the test binary act as the ticketing binary, for commands that execute it again.
 func TestMain(m *testing.M) {
-	compiles := len(os.Args) == 3 && os.Args[1] == "compile" // a child of a server in a test, which has no environment
+	compiles := len(os.Args) == 3 && os.Args[1] == "compile" // a server's compiler process inherits no environment
 	if compiles || os.Getenv("TICKETING_TEST_AS_PROGRAM") != "" {
 		main()
 	}
 	os.Exit(m.Run())
 }
 
-// command runs a command line as the shell would.
+// command runs a command line in this process.
 func command(t *testing.T, stdin string, args ...string) (code int, stdout, stderr string) {
 	t.Helper()
 	var out, errs bytes.Buffer
@@ -35,7 +35,7 @@ func command(t *testing.T, stdin string, args ...string) (code int, stdout, stde
 	return code, out.String(), errs.String()
 }
 
-// succeed runs a command line that must end well, and returns what it printed.
+// succeed runs a command line that must exit with code 0, and returns its standard output.
 func succeed(t *testing.T, stdin string, args ...string) string {
 	t.Helper()
 	code, out, errs := command(t, stdin, args...)
@@ -45,7 +45,7 @@ func succeed(t *testing.T, stdin string, args ...string) string {
 	return out
 }
 
-// fail runs a command line that must end with one line on stderr, and returns it.
+// fail runs a command line that must exit with code 1 and a one-line error, and returns that line.
 func fail(t *testing.T, stdin string, args ...string) string {
 	t.Helper()
 	code, _, errs := command(t, stdin, args...)
@@ -74,7 +74,7 @@ func TestErrorsWithoutServer(t *testing.T) {
 	several := write(t, "several.yaml", "shards: 3\nlog: loud\n")
 	for _, tc := range []struct {
 		args []string
-		want string // part of the line
+		want string // substring of the error
 	}{
 		{[]string{"frobnicate"}, `unknown command "frobnicate"; see ticketing --help`},
 		{[]string{"plugin", "frobnicate"}, `unknown command "frobnicate"; see ticketing plugin --help`},
@@ -155,7 +155,7 @@ func TestPortInUse(t *testing.T) {
 	}
 }
 
-// A server that was killed holds its port for a moment after nobody sees the process any more.
+// A killed server's port can stay bound briefly after its process has disappeared.
 func TestPortFreeInAMoment(t *testing.T) {
 	held, err := freeport.Listen()
 	if err != nil {
@@ -176,7 +176,7 @@ func TestPortFreeInAMoment(t *testing.T) {
 	ln.Close()
 }
 
-// output collects what a server prints, and tells when a line of some beginning is there.
+// output collects a server's output. It sends the rest of the first line that starts with await to found.
 type output struct {
 	mu    sync.Mutex
 	text  bytes.Buffer
@@ -217,12 +217,12 @@ func TestServeStopsCleanly(t *testing.T) {
 		t.Fatal("the server does not listen")
 	}
 
-	// Whoever may look into the directory can ask how it is, and needs no account.
+	// Access to the data directory is enough to read the status, without an account.
 	if text := succeed(t, "", "cluster", "status", "--check", "--data", cfg.Data); !strings.Contains(text, "1 node,") {
 		t.Errorf("%q", text)
 	}
 
-	// Meanwhile the directory is nobody else's.
+	// The running server locks the directory.
 	if line := fail(t, "", "serve", "--dev", "--data", cfg.Data, "--http", "127.0.0.1:0"); !strings.Contains(line, "in use by another process") {
 		t.Errorf("%q", line)
 	}
@@ -235,7 +235,7 @@ func TestServeStopsCleanly(t *testing.T) {
 		t.Errorf("stopping: %v", err)
 	}
 
-	// And afterwards it is free again.
+	// Stopping the server releases the lock.
 	if line := fail(t, "", "cluster", "status", "--data", cfg.Data); !strings.Contains(line, "no server is running with") {
 		t.Errorf("%q", line)
 	}

@@ -113,7 +113,7 @@ func TestImportJSONL(t *testing.T) {
 	}
 }
 
-// An export comes in whole, whatever its order, and once: what was decided there is kept, and no rule is asked.
+// An export is imported completely and only once, in any order. Its decisions are preserved, and no rules run.
 func TestImportDisqus(t *testing.T) {
 	l := server(t)
 	path := filepath.Join("..", "..", "internal", "importer", "testdata", "disqus.xml")
@@ -127,7 +127,7 @@ func TestImportDisqus(t *testing.T) {
 	if again.Fresh() != 0 || again.Done() != 9 {
 		t.Errorf("again: %+v", again)
 	}
-	// A later export has what was corrected and deleted there since.
+	// A later export carries the edits and deletions made since the first.
 	text, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatal(err)
@@ -205,7 +205,7 @@ func TestPlugins(t *testing.T) {
 		t.Fatal(err)
 	}
 	succeed(t, "", "plugin", "push", "counts", velocity)
-	var comes bytes.Buffer // with it
+	var comes bytes.Buffer // the module's default config
 	if err := json.Compact(&comes, rules.ConfigOf(domain.DigestOf(counts))); err != nil {
 		t.Fatal(err)
 	}
@@ -250,8 +250,7 @@ func TestPlugins(t *testing.T) {
 	}
 }
 
-// Limits are named as the API names them, what is not named stays, and what the server does not allow
-// is refused with its bounds.
+// Limits use the API's names, and omitted limits keep their values. An out-of-range value is rejected with its bounds.
 func TestLimitsOfARule(t *testing.T) {
 	server(t)
 	module := filepath.Join("..", "..", "plugins", "rules", "velocity", "velocity.wasm")

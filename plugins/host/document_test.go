@@ -16,7 +16,7 @@ func hostileTable(name string, head ...string) *doctable.Table {
 	return &doctable.Table{Path: "../../docs/internals/plugin-sandbox.md", Name: name, Head: head, Wide: true}
 }
 
-// hold compares a table with the document, or writes it there.
+// hold checks that the document contains the table. With -update, it writes the table first.
 func hold(t *testing.T, b *doctable.Table) {
 	t.Helper()
 	if *update {
@@ -25,7 +25,7 @@ func hold(t *testing.T, b *doctable.Table) {
 	b.Check(t)
 }
 
-// told is what an operator reads of an error.
+// told returns the error message that an operator sees.
 func told(err error) string {
 	e := new(domain.Error)
 	if !errors.As(err, &e) || e.Msg == "" {

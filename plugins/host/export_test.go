@@ -30,8 +30,8 @@ func newTestItem(text string) *domain.Item {
 	return &domain.Item{Kind: domain.KindPost, ID: domain.ID{1}, Rev: 1, Text: text, At: time.Unix(1, 0)}
 }
 
-// Place makes code stand for a module: whatever rule uses the module, runs it, until it is freed. The code has the
-// module's imports and exports, and what the meter exports.
+// Place substitutes code for the module wasm in every rule, until free is called. code must have the module's imports
+// and exports, and the exports that the meter adds.
 func (h *Host) Place(ctx context.Context, wasm, code []byte) (free func(), err error) {
 	m, err := meter.Inspect(wasm, admissionLimits())
 	if err != nil {
@@ -59,7 +59,7 @@ func (h *Host) Place(ctx context.Context, wasm, code []byte) (free func(), err e
 	}, nil
 }
 
-// Metered returns a module as the host runs it.
+// Metered returns a module with the host's fuel instrumentation.
 func Metered(wasm []byte) ([]byte, *meter.Module, error) {
 	return meter.Rewrite(wasm, admissionLimits())
 }

@@ -26,7 +26,8 @@ func ruleSet(generation uint64, rules ...domain.Rule) domain.RuleSet {
 	return domain.RuleSet{Generation: generation, Rules: rules}
 }
 
-// newHost returns a host whose rules have plenty of time: the machine may be busy, and most tests are not about time.
+// newHost returns a host with generous time limits, because the machine may be busy and most tests do not test
+// deadlines.
 func newHost(t testing.TB, modules ...[]byte) *host.Host {
 	return hostWith(t, host.Options{}, modules...)
 }
@@ -34,7 +35,7 @@ func newHost(t testing.TB, modules ...[]byte) *host.Host {
 // hostWith returns a host with no deadlines except those in opts. Only tests of deadlines should set any.
 func hostWith(t testing.TB, opts host.Options, modules ...[]byte) *host.Host {
 	t.Helper()
-	if _, ok := t.(*testing.T); ok { // a benchmark pays for what it compiles
+	if _, ok := t.(*testing.T); ok { // benchmarks must include compilation
 		opts.CodeCache = sharedCode
 	}
 	h := host.NewUntimed(hosttest.NewSource(modules...), opts)
@@ -42,12 +43,12 @@ func hostWith(t testing.TB, opts host.Options, modules ...[]byte) *host.Host {
 	return h
 }
 
-// limitsOf bounds the time of a call and of a start. Zero leaves a limit unset.
+// limitsOf returns time limits for a call and for initialization. Zero leaves a limit unset.
 func limitsOf(eval, start time.Duration) domain.RuleLimits {
 	return domain.RuleLimits{WallMicros: uint32(eval.Microseconds()), InitMicros: uint32(start.Microseconds())}
 }
 
-// open returns a judge over rules with the given modules.
+// open loads the rules and modules into a new host, and returns its Judge.
 func open(t testing.TB, rules []domain.Rule, modules ...[]byte) domain.Judge {
 	t.Helper()
 	return openIn(t, newHost(t, modules...), ruleSet(1, rules...))
@@ -73,21 +74,21 @@ func comment(text string) *domain.Item {
 	}
 }
 
-// by is a comment of an author, of whom there are as many as numbers.
+// by returns a comment by the author with the given number.
 func by(author int, text string) *domain.Item {
 	item := comment(text)
 	item.Author.ID = domain.NewID(1, noon, uint64(author))
 	return item
 }
 
-// titled is a comment with a title, for the guests that take orders from there.
+// titled returns a comment with a title, from which some test plugins read their instructions.
 func titled(title, text string) *domain.Item {
 	item := comment(text)
 	item.Title = title
 	return item
 }
 
-// one judges an item by the only rule there is.
+// one evaluates an item and returns the outcome of the only rule.
 func one(t testing.TB, j domain.Judge, item *domain.Item, state domain.RuleState) domain.RuleOutcome {
 	t.Helper()
 	o := j.Judge(item, state).Outcomes

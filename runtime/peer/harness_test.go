@@ -22,7 +22,7 @@ const cluster = "c-7Yx"
 
 var epoch = time.Date(2030, 5, 1, 12, 0, 0, 0, time.UTC)
 
-// log is what a node reports.
+// log collects a node's log output.
 type log struct {
 	mu sync.Mutex
 	b  bytes.Buffer
@@ -40,7 +40,7 @@ func (l *log) lines() []string {
 	return strings.Split(strings.TrimSpace(l.b.String()), "\n")
 }
 
-// having returns the lines that contain a text.
+// having counts the lines that contain text.
 func (l *log) having(text string) (n int) {
 	for _, line := range l.lines() {
 		if strings.Contains(line, text) {
@@ -50,7 +50,7 @@ func (l *log) having(text string) (n int) {
 	return n
 }
 
-// world is a cluster's authority and its nodes on loopback.
+// world is a certificate authority and its cluster's nodes on loopback.
 type world struct {
 	t     *testing.T
 	ca    *Authority
@@ -96,14 +96,14 @@ func (w *world) mayOpen(node, purpose string) error {
 	return w.admit(node, purpose)
 }
 
-// admits changes who may open what.
+// admits sets the function that authorizes streams by node and purpose.
 func (w *world) admits(fn func(node, purpose string) error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.admit = fn
 }
 
-// node is a node that accepts streams.
+// node is a peer with its listener, log and certificate directory.
 type node struct {
 	*Peers
 	ln  net.Listener
@@ -111,7 +111,7 @@ type node struct {
 	dir string
 }
 
-// files writes a node's certificate, made by an authority.
+// files issues a node's certificate into a new directory, and returns the directory.
 func (w *world) files(ca *Authority, name string, life time.Duration) string {
 	w.t.Helper()
 	dir := w.t.TempDir()
@@ -139,7 +139,7 @@ func (w *world) config(name, dir string, l *log) Config {
 		Log: slog.New(slog.NewTextHandler(l, nil)), Now: w.time}
 }
 
-// quietNode makes a node that accepts nothing.
+// quietNode creates a node without a listener.
 func (w *world) quietNode(name string, change func(*Config)) *node {
 	w.t.Helper()
 	n := &node{log: &log{}, dir: w.files(w.ca, name, 0)}
@@ -171,7 +171,7 @@ func (w *world) listen(name string) net.Listener {
 	return ln
 }
 
-// node makes a node that echoes what comes on streams of the purpose "echo", behind the peer's name and the argument.
+// node creates a listening node. On "echo" streams, it writes "peer:argument:" and then echoes the input.
 func (w *world) node(name string, change func(*Config)) *node {
 	w.t.Helper()
 	n := w.quietNode(name, change)
@@ -192,7 +192,7 @@ func echo(conn net.Conn, node string, arg []byte) {
 	}
 }
 
-// check opens a stream and sees it work.
+// check opens an echo stream and verifies a round trip.
 func check(t *testing.T, from *Peers, to string) {
 	t.Helper()
 	if err := try(t.Context(), from, to); err != nil {
@@ -248,5 +248,4 @@ func (w *world) pair(dir string) *tls.Config {
 	return &tls.Config{Certificates: []tls.Certificate{cert}, NextProtos: []string{protoStream}}
 }
 
-// eventually waits for a condition that other goroutines bring about.
 var eventually = poll.Until

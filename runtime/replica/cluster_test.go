@@ -32,19 +32,19 @@ type node struct {
 func (n *node) name() string                { return fmt.Sprintf("n%d", n.id) }
 func (n *node) address() raft.ServerAddress { return raft.ServerAddress(n.name()) }
 
-// cluster is three nodes with some groups.
+// cluster is three in-memory nodes that host a number of Raft groups.
 type cluster struct {
 	t       *testing.T
 	groups  int
 	mem     uint64
-	disk    time.Duration // how long a disk may take to answer; 0: as usual
+	disk    time.Duration // disk stall timeout; 0 for the default
 	oracle  *oracle
 	config  func(*Config)
 	hook    func(n *node, point string)
 	change  func(*hooks)
 	mu      sync.Mutex
-	nodes   [3]*node           // nil: down
-	disks   [3]*storetest.Disk // what a node starts from
+	nodes   [3]*node           // nil while the node is down
+	disks   [3]*storetest.Disk // each node's disk for its next start
 	clones  int
 	unsync  func() int // percentage of unsynced data that a crash keeps
 	fatal   error
@@ -59,7 +59,8 @@ func newCluster(t *testing.T, groups int) *cluster {
 	return c
 }
 
-// steady is for tests in which the first node leads at once, and goes on to lead when the machine stands still for a moment.
+// steady makes the first node the leader immediately, with a heartbeat timeout that tolerates brief stalls of the
+// machine.
 func steady(conf *Config) { conf.Heartbeat, conf.Single = 5*time.Second, conf.Node == "n0" }
 
 // start creates the groups on node 0 and lets the other nodes join.
@@ -74,7 +75,7 @@ func (c *cluster) start() error {
 		for i := 1; i < 3; i++ {
 			name := fmt.Sprintf("n%d", i)
 			ok := waitFor(20*time.Second, func() bool {
-				leader := c.leader(g) // the first node may have stood still for so long that the second one leads
+				leader := c.leader(g) // leadership may have moved if the first node stalled
 				return leader != nil && leader.groups[g].AddLearner(name, name) == nil && leader.groups[g].Promote(name, name) == nil
 			})
 			if !ok {
@@ -172,7 +173,7 @@ func (c *cluster) crash(nodes ...*node) {
 	}
 }
 
-// down crashes a node, unless it has already, and clears away what still runs.
+// down crashes a node if it is still running, and shuts down its goroutines.
 func (c *cluster) down(id int) {
 	c.mu.Lock()
 	n := c.nodes[id]
@@ -194,13 +195,13 @@ func (c *cluster) down(id int) {
 	}
 }
 
-// stacks is what all goroutines do, for a failure that is about time.
+// stacks returns the stack traces of all goroutines, for diagnosing timeouts.
 func stacks() []byte {
 	b := make([]byte, 4<<20)
 	return b[:runtime.Stack(b, true)]
 }
 
-// halt ends what runs of a dead node.
+// halt stops a crashed node's replicas and closes its store.
 func (c *cluster) halt(n *node) error {
 	n.dead.Store(true)
 	close(n.gone)
@@ -229,7 +230,6 @@ func (c *cluster) failed() error {
 	return errors.Join(c.fatal, c.oracle.err())
 }
 
-// running returns the nodes that run.
 func (c *cluster) running() []*node {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -252,8 +252,8 @@ func (c *cluster) leader(g int) *node {
 	return nil
 }
 
-// propose commits a command on whoever leads; the error is that of a cluster that makes no progress. Every try is another command: the
-// ones before may have been committed.
+// propose commits a command on the current leader, and fails only if the group makes no progress. Each retry uses a new
+// command ID, because earlier attempts may have been committed.
 func (c *cluster) propose(g int, id uint64) (*node, error) {
 	var n *node
 	ok := waitFor(20*time.Second, func() bool {
@@ -270,7 +270,7 @@ func (c *cluster) propose(g int, id uint64) (*node, error) {
 	return n, nil
 }
 
-// mustPropose commits the commands from … to, and returns the leader.
+// mustPropose commits the commands with IDs in [from, to], and returns the leader.
 func (c *cluster) mustPropose(g int, from, to uint64) (n *node) {
 	c.t.Helper()
 	for id := from; id <= to; id++ {
@@ -295,7 +295,7 @@ func (c *cluster) lead(g, id int) {
 	})
 }
 
-// converge waits until all nodes have applied the same, and compares them.
+// converge commits a command, waits until all running nodes have applied it, and compares their states.
 func (c *cluster) converge(g int, id uint64) error {
 	n, err := c.propose(g, id)
 	if err != nil {
@@ -333,7 +333,7 @@ func (c *cluster) converge(g int, id uint64) error {
 	return c.failed()
 }
 
-// rng is a source that several goroutines may use.
+// rng is a random number generator that is safe for concurrent use.
 type rng struct {
 	mu sync.Mutex
 	r  *rand.Rand

@@ -10,15 +10,15 @@ import (
 	"ticketing/test/testutil/storetest"
 )
 
-// crashClone is what a power loss leaves, with a part of what was not synced.
+// crashClone returns the disk as a power loss would leave it, with the given percentage of unsynced data.
 func crashClone(fs *storetest.Disk, seed uint64, unsynced int) *storetest.Disk {
 	return fs.CrashClone(vfs.CrashCloneCfg{UnsyncedDataPercent: unsynced, RNG: rand.New(rand.NewPCG(seed, 1))})
 }
 
-// watchFS calls a function before every change; fail makes changes fail.
+// watchFS calls a hook before every write operation. Setting fail makes those operations return an error.
 type watchFS struct {
 	vfs.FS
-	mu      sync.Mutex // one at a time
+	mu      sync.Mutex // serializes calls of the hook
 	before  func(op string)
 	stopped atomic.Bool
 	fail    atomic.Pointer[error]

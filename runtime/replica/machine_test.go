@@ -20,12 +20,12 @@ import (
 
 const service = "notes"
 
-// command is a command of 100 bytes with a number of its own.
+// command returns a 100-byte command with the given ID.
 func command(id uint64) []byte { return binary.BigEndian.AppendUint64(make([]byte, 0, 100), id)[:100] }
 
 func u64(v uint64) []byte { return binary.BigEndian.AppendUint64(nil, v) }
 
-// oracle knows which command every index of every shard has: applying another one anywhere is divergence.
+// oracle records the command at each index of each shard, to detect diverging replicas.
 type oracle struct {
 	mu   sync.Mutex
 	ids  map[[2]uint64]uint64
@@ -50,8 +50,8 @@ func (o *oracle) err() error {
 	return errors.Join(o.errs...)
 }
 
-// counting is a state machine that counts how often it applied every command, and hashes their
-// order. It returns the count.
+// counting is a state machine that counts how often each command was applied, and hashes their order. Apply returns the
+// command's count.
 type counting struct {
 	shard    store.ShardID
 	db       *pebble.DB
@@ -122,7 +122,7 @@ func (c *counting) total() uint64 { return c.get(stateKey(c.shard, "total")) }
 
 func quiet() *slog.Logger { return slog.New(slog.NewTextHandler(io.Discard, nil)) }
 
-// eventually waits for a condition that other goroutines bring about.
+// eventually polls cond, and fails the test if it does not become true.
 func eventually(t testing.TB, what string, cond func() bool) {
 	t.Helper()
 	if !waitFor(20*time.Second, cond) {
@@ -130,7 +130,8 @@ func eventually(t testing.TB, what string, cond func() bool) {
 	}
 }
 
-// waitFor counts ticks and does not look at the clock: a machine that stands still for a while is not a failure.
+// waitFor polls cond for about d. It counts ticks instead of reading the clock, so that a stalled machine does not
+// cause a timeout.
 func waitFor(d time.Duration, cond func() bool) bool {
 	tick := time.NewTicker(time.Millisecond)
 	defer tick.Stop()
@@ -142,7 +143,7 @@ func waitFor(d time.Duration, cond func() bool) bool {
 	return true
 }
 
-// openStore opens a node's databases on a file system in memory.
+// openStore opens a node's databases on fs. If fatal is nil, fatal errors fail the test.
 func openStore(t testing.TB, fs vfs.FS, fatal func(error)) *store.Node {
 	t.Helper()
 	if fatal == nil {
@@ -207,7 +208,7 @@ func (s *single) close() {
 	}
 }
 
-// crash leaves what a power loss at this moment would, and stops what runs.
+// crash stops the node, and returns its disk as a power loss would leave it.
 func (s *single) crash() *storetest.Disk {
 	s.t.Helper()
 	left := s.fs.CrashClone(vfs.CrashCloneCfg{})
@@ -217,7 +218,7 @@ func (s *single) crash() *storetest.Disk {
 	return left
 }
 
-// propose commits the commands from … to.
+// propose commits the commands with IDs in [from, to].
 func (s *single) propose(from, to uint64) {
 	s.t.Helper()
 	for id := from; id <= to; id++ {
@@ -233,7 +234,7 @@ func (s *single) expect(n uint64) {
 	if got := s.machine.total(); got != n {
 		s.t.Errorf("%d commands are applied, want %d", got, n)
 	}
-	it, err := s.machine.db.NewIter(nil) // one for all: under the race detector Pebble keeps a stack for each
+	it, err := s.machine.db.NewIter(nil) // share one iterator: in race builds, Pebble records a stack for each
 	if err != nil {
 		s.t.Fatal(err)
 	}

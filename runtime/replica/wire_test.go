@@ -11,8 +11,8 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// gateFS stops all changes while a node's disk is copied: what is acknowledged after the copy must not count
-// as acknowledged before it.
+// gateFS blocks writes while a node's disk is cloned, so that a write missing from the clone cannot count as
+// acknowledged before the crash.
 type gateFS struct {
 	vfs.FS
 	mu sync.RWMutex
@@ -80,12 +80,12 @@ func (s *gateFS) Remove(n string) error {
 	return s.FS.Remove(n)
 }
 
-// wire is a node's connection of one group in memory. A dead node's is silent in both directions.
+// wire is a node's in-memory transport for one group. After a crash, it drops traffic in both directions.
 type wire struct {
 	*raft.InmemTransport
 	n     *node
 	inbox chan raft.RPC
-	// asks, if set, is called before this node asks another one for its vote, and with the answer.
+	// asks, if set, is called before each outgoing vote request with a nil response, and again with the response.
 	asks atomic.Pointer[func(of string, q *raft.RequestVoteRequest, r *raft.RequestVoteResponse)]
 }
 
@@ -111,7 +111,7 @@ func (w *wire) receive() {
 	}
 }
 
-// hand passes a request on, and its answer back unless the node has died in between.
+// hand forwards a request to Raft, and relays the response unless the node has crashed in the meantime.
 func (w *wire) hand(rpc raft.RPC) {
 	in, out := make(chan raft.RPCResponse, 1), rpc.RespChan
 	rpc.RespChan = in
@@ -133,7 +133,7 @@ func (w *wire) hand(rpc raft.RPC) {
 
 func (w *wire) Consumer() <-chan raft.RPC { return w.inbox }
 
-// sent is a request's outcome, unless the node has died: a dead node neither sends nor hears what came of it.
+// sent calls send, but returns errDead if the node crashed before or during the call.
 func (w *wire) sent(send func() error) error {
 	if w.n.dead.Load() {
 		return errDead
@@ -149,7 +149,7 @@ func (w *wire) sent(send func() error) error {
 
 func (w *wire) AppendEntries(id raft.ServerID, a raft.ServerAddress, q *raft.AppendEntriesRequest,
 	r *raft.AppendEntriesResponse) error {
-	c := *q // raft uses its request again, also when the receiver has not answered in time and still reads it
+	c := *q // Raft reuses the request after a timeout, while the receiver may still be reading it
 	return w.sent(func() error { return w.InmemTransport.AppendEntries(id, a, &c, r) })
 }
 

@@ -19,7 +19,7 @@ import (
 	"ticketing/test/testutil/poll"
 )
 
-// The test services: notes keeps numbered texts and tells of them, tally counts what it hears.
+// There are two test services: notes stores numbered texts and emits events, and tally counts those events.
 type (
 	setNote struct {
 		domain.Meta `cbor:"1,keyasint"`
@@ -49,7 +49,7 @@ func notes() Spec {
 				tx.Emit(&domain.CommentCreated{Comment: domain.Comment{ID: c.ID, Text: c.Text,
 					Author: domain.Author{ID: c.ID}}})
 				switch c.Text {
-				case "fail": // after it has written
+				case "fail": // fails after its writes
 					return 0, domain.Errorf(domain.Conflict, "no")
 				case "panic":
 					panic("boom")
@@ -89,7 +89,7 @@ func notes() Spec {
 	}
 }
 
-// tally counts every event once; refuse makes it fail on a text.
+// tally returns a service that counts the events of notes. It fails on events with the text stored in refuse.
 func tally(refuse *atomic.Value) func() Spec {
 	return func() Spec {
 		return Spec{
@@ -151,10 +151,10 @@ func (m *mailbox) run(ctx context.Context, a *Actor) {
 	}
 }
 
-// commitDelay is so long that only a test ends it.
+// commitDelay is long enough that it never expires during a test.
 const commitDelay = time.Hour
 
-// world is a node with one shard of each test service, on a file system in memory.
+// world is a node with one shard of each test service, usually on an in-memory file system.
 type world struct {
 	t      testing.TB
 	fs     vfs.FS
@@ -165,14 +165,14 @@ type world struct {
 	groups []*replica.Replica
 	fatals atomic.Value
 	log    lines
-	silent atomic.Bool  // no log can be read
-	now    atomic.Int64 // ms
-	format atomic.Int64 // of the cluster
+	silent atomic.Bool  // makes every poll fail with ErrNoLog
+	now    atomic.Int64 // Unix milliseconds
+	format atomic.Int64 // cluster format
 	cancel context.CancelFunc
 	done   sync.WaitGroup
 }
 
-// start opens the world on fs; wrap may put something between an actor and its replica.
+// start opens a world on fs. wrap, if not nil, intercepts the calls from each actor to its replica.
 func start(t testing.TB, fs vfs.FS, wrap func(name string, l replica.Log) replica.Log, specs ...func() Spec) *world {
 	t.Helper()
 	w := &world{t: t, fs: fs, actors: map[string]*Actor{}, boxes: map[string]*mailbox{}, logs: map[string]replica.Log{}}
@@ -242,8 +242,8 @@ func (w *world) consumers(name string) map[string]int {
 	return nil
 }
 
-// Poll implements Source.
-func (w *world) Acked(string, int, Consumer, uint64) {} // polls tell
+// Acked implements Source. It does nothing, because each poll already reports the consumer's durable position.
+func (w *world) Acked(string, int, Consumer, uint64) {}
 
 func (w *world) Export(_ context.Context, producer string, _ int, take func([]domain.Event) error) (Cursor, error) {
 	return w.actors[producer].Export(take)
@@ -270,7 +270,7 @@ func (l *lines) Write(b []byte) (int, error) {
 	return l.text.Write(b)
 }
 
-// count returns how many lines hold a text.
+// count returns how often text occurs in the log.
 func (l *lines) count(text string) int {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -309,7 +309,7 @@ func (w *world) ask(service string, code uint16, cmd any) Reply {
 
 var entropy atomic.Uint64
 
-// set makes a command; the same id is asked for by passing the same command again.
+// set returns a command with a new command ID. To simulate a retry, send the same value again.
 func (w *world) set(id byte, text string) *setNote {
 	at := time.UnixMilli(w.now.Load()).UTC()
 	return &setNote{Meta: domain.Meta{ID: domain.NewCommandID(at, entropy.Add(1)), At: at},
@@ -325,8 +325,7 @@ func (w *world) count(service string, id byte) int {
 	return reply.Value.(int)
 }
 
-// eventually waits for a condition that other goroutines bring about.
 var eventually = poll.Until
 
-// numbers are the services' numbers in the store, whatever the order in which they start.
+// numbers fixes each service's number in the store, regardless of the startup order.
 var numbers = map[string]int{"notes": 0, "tally": 1}

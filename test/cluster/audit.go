@@ -17,15 +17,15 @@ import (
 	"ticketing/runtime/store"
 )
 
-// numbers are the services', as node lays them out.
+// numbers maps each service to its number in shard IDs. It must match package node.
 var numbers = map[string]int{"control": 0, "users": 1, "posts": 2, "comments": 3, "moderation": 4, "tickets": 5}
 
-// Audit is what the data of stopped nodes say.
+// Audit is the result of inspecting the data directories of stopped nodes.
 type Audit struct {
-	Replicas int                  // that were compared
-	Created  map[domain.ID]int    // comments → CommentCreated events
-	texts    map[string]domain.ID // of those
-	uneven   []string             // replicas that have not applied what others have
+	Replicas int                  // number of replica comparisons
+	Created  map[domain.ID]int    // number of CommentCreated events by comment, over all replicas
+	texts    map[string]domain.ID // comment IDs by text
+	uneven   []string             // replicas whose applied indexes differ
 	problems []string
 	replicas map[string][]replicaData // by shard
 }
@@ -36,12 +36,14 @@ type replicaData struct {
 	hash    [32]byte
 }
 
-// calmFor is for how long shards have kept their leaders when no more of them are about to be handed over.
+// calmFor is how long all leaders must stay the same before rebalancing counts as finished.
 const calmFor = 2 * time.Second
 
-// Audit stops the nodes and reads their data. It fails the test on replicas that are not the same bytes, on a gap in an
-// event log, and on a comment that was made twice. The last entries before a stop may not have reached everybody, which
-// is likely while leaders change: then the nodes start once more to get them, and stop when no leader changes.
+// Audit stops the nodes and inspects their data. It fails the test if replicas differ, an event log has a gap, or a
+// comment was created twice.
+//
+// The last entries before a shutdown may not reach every replica, especially during leader changes. In that case, Audit
+// restarts the nodes, waits for stable leaders and tries again.
 func (c *Cluster) Audit() *Audit {
 	c.tb.Helper()
 	var a *Audit
@@ -92,7 +94,7 @@ func (c *Cluster) waitCalm() {
 	})
 }
 
-// StopAll stops all nodes at once, as an operator does.
+// StopAll shuts down all nodes gracefully and concurrently.
 func (c *Cluster) StopAll() {
 	c.tb.Helper()
 	for _, n := range c.Nodes() {
@@ -129,7 +131,7 @@ func (a *Audit) fault(format string, args ...any) {
 	a.problems = append(a.problems, fmt.Sprintf(format, args...))
 }
 
-// compare compares the replicas of a shard.
+// compare checks that a shard's replicas have the same applied index and state hash.
 func (a *Audit) compare(name string, replicas []replicaData) {
 	for _, r := range replicas[1:] {
 		a.Replicas++
@@ -143,7 +145,7 @@ func (a *Audit) compare(name string, replicas []replicaData) {
 	}
 }
 
-// read reads one node's replicas.
+// readNode adds one node's replicas to the audit.
 func (c *Cluster) readNode(a *Audit, n *Node) {
 	c.tb.Helper()
 	names := []string{}
@@ -188,7 +190,7 @@ func (c *Cluster) readNode(a *Audit, n *Node) {
 	}
 }
 
-// events reads a replica's event log.
+// events checks a replica's event log for gaps, and records the comments created in it.
 func (c *Cluster) events(a *Audit, n *Node, name string, index int, m *shard.Machine) {
 	c.tb.Helper()
 	at := shard.Cursor{Epoch: m.Meta().Epoch, Seq: m.Meta().First - 1}
@@ -218,7 +220,7 @@ func (a *Audit) created(id domain.ID, made *domain.CommentCreated) {
 	a.texts[made.Comment.Text] = id
 }
 
-// Has fails the test unless everything that a load was told is in the event logs.
+// Has fails the test unless every acknowledged comment of the load is in the event logs.
 func (a *Audit) Has(l *Load) {
 	l.c.tb.Helper()
 	l.mu.Lock()
@@ -237,7 +239,7 @@ func (a *Audit) Has(l *Load) {
 	}
 }
 
-// record is what a data directory says of itself.
+// record is the identity stored in a data directory's cluster.json.
 type record struct {
 	Cluster     string `json:"cluster"`
 	Node        string `json:"node"`
@@ -245,7 +247,7 @@ type record struct {
 	Control     string `json:"control"`
 }
 
-// Record reads which node of which cluster a data directory is.
+// Record reads the cluster and node identity from the node's data directory.
 func (n *Node) Record() (r record) {
 	n.tb.Helper()
 	b, err := os.ReadFile(filepath.Join(n.Dir, "cluster.json"))

@@ -38,7 +38,7 @@ var built = sync.OnceValues(func() (string, error) {
 	return path, nil
 })
 
-// Binary returns the path of the program, which is built once. Run removes it.
+// Binary returns the path of the binary under test, which is built on first use. Run removes it.
 func Binary(tb testing.TB) string {
 	tb.Helper()
 	path, err := built()
@@ -48,22 +48,21 @@ func Binary(tb testing.TB) string {
 	return path
 }
 
-// Next builds the program that comes after the one under test: it is of the same code, and
-// knows one more cluster format.
+// Next simulates the next release by building the same code with one more cluster format.
 func Next(tb testing.TB) string {
 	tb.Helper()
 	return OfFormat(tb, wire.Formats().Newest+1)
 }
 
-// OfFormat builds the program under test with another newest cluster format. The tag shows in its version.
+// OfFormat builds the binary with a different newest cluster format. The build tag appears in its version string.
 func OfFormat(tb testing.TB, newest int) string {
 	tb.Helper()
 	return build(tb, fmt.Sprintf("-tags=format%d", newest),
 		fmt.Sprintf("-ldflags=-w -X ticketing/runtime/wire.linkedFormat=%d", newest))
 }
 
-// Altered builds a program of another version: the one under test, with one more file in package main, so that nothing
-// else is compiled again. No file is changed; the go command compiles an overlay.
+// Altered builds a variant of the binary with source as an additional file in package main, so that no other package is
+// recompiled. It uses an overlay and does not modify the checkout.
 func Altered(tb testing.TB, source string, flags ...string) string {
 	tb.Helper()
 	path, err := filepath.Abs(filepath.Join("..", "..", "cmd", "ticketing", "altered.go"))
@@ -105,7 +104,7 @@ func inheritedOverlay(tb testing.TB) map[string]string {
 	return overlay.Replace
 }
 
-// build builds another program from the code of the one under test. It is removed with the test.
+// build builds the binary with the given flags, in the test's temporary directory.
 func build(tb testing.TB, flags ...string) string {
 	tb.Helper()
 	path := filepath.Join(tb.TempDir(), "ticketing")
@@ -116,7 +115,7 @@ func build(tb testing.TB, flags ...string) string {
 	return path
 }
 
-// Run is the body of a TestMain.
+// Run implements TestMain. It runs the tests, or acts as a namespace relay if detourEnv is set.
 func Run(m *testing.M) int {
 	if spec := os.Getenv(detourEnv); spec != "" {
 		if err := handOn(spec); err != nil {
@@ -132,7 +131,7 @@ func Run(m *testing.M) int {
 	return code
 }
 
-// listen opens a listener on a port of its own, which a node that starts again finds free.
+// listen opens a listener on a dedicated port, which is still free when a node restarts.
 func listen(tb testing.TB) net.Listener {
 	tb.Helper()
 	ln, err := freeport.Listen()
@@ -142,7 +141,7 @@ func listen(tb testing.TB) net.Listener {
 	return ln
 }
 
-// freeAddress returns an address that nobody listens on.
+// freeAddress returns an unused loopback address.
 func freeAddress(tb testing.TB) string {
 	tb.Helper()
 	ln := listen(tb)
@@ -150,7 +149,7 @@ func freeAddress(tb testing.TB) string {
 	return ln.Addr().String()
 }
 
-// indent makes a file's text a value in YAML.
+// indent formats text as a YAML block scalar.
 func indent(text string) string {
 	return "|\n    " + strings.ReplaceAll(strings.TrimSpace(text), "\n", "\n    ") + "\n"
 }

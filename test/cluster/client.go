@@ -15,14 +15,14 @@ import (
 	"time"
 )
 
-// Client speaks to the nodes as one user. It is safe for use by several goroutines.
+// Client sends API requests to the nodes as one user. It is safe for concurrent use.
 type Client struct {
-	user *account // nil: nobody
-	home int      // the number of the node that it mostly goes to
+	user *account // nil for an anonymous client
+	home int      // index of the preferred node
 	http *http.Client
 }
 
-// account is somebody who signs in again whenever the token has ended.
+// account holds a user's credentials, so that clients can sign in again when the token expires.
 type account struct {
 	email, password string
 
@@ -36,12 +36,12 @@ func (a *account) present() string {
 	return a.token
 }
 
-// renew gets a token in the place of one that was refused.
+// renew replaces a token that the server rejected.
 func (a *account) renew(ctx context.Context, n *Node, refused string) error {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if a.token != refused {
-		return nil // somebody else was faster
+		return nil // another goroutine has already renewed it
 	}
 	r, err := newClient(patience).Do(ctx, n, http.MethodPost, "/api/token",
 		map[string]string{"email": a.email, "password": a.password})
@@ -54,7 +54,7 @@ func (a *account) renew(ctx context.Context, n *Node, refused string) error {
 	return err
 }
 
-// Reply is an answer's status, header and JSON body.
+// Reply is an HTTP response with its decoded JSON body.
 type Reply struct {
 	Status int
 	Header http.Header
@@ -62,10 +62,10 @@ type Reply struct {
 	Raw    string
 }
 
-// Str returns a text of the body.
+// Str returns a string field of the body, or "" if there is none.
 func (r Reply) Str(key string) string { s, _ := r.Body[key].(string); return s }
 
-// newClient makes a client of nobody. timeout bounds a request.
+// newClient returns an anonymous client with the given request timeout.
 func newClient(timeout time.Duration) *Client {
 	return &Client{http: &http.Client{
 		Timeout:   timeout,
@@ -73,10 +73,10 @@ func newClient(timeout time.Duration) *Client {
 	}}
 }
 
-// patience is how long a client waits for an answer. The server's own limit is 10 s.
+// patience is the default request timeout. It exceeds the server's own limit of 10 s.
 const patience = 12 * time.Second
 
-// with makes a client of the same user with another patience and connections of its own.
+// with returns a client for the same user, with a different timeout and its own connections.
 func (c *Client) with(timeout time.Duration) *Client {
 	o := newClient(timeout)
 	o.user = c.user
@@ -86,7 +86,7 @@ func (c *Client) with(timeout time.Duration) *Client {
 // Token returns the user's current access token.
 func (c *Client) Token() string { return c.user.present() }
 
-// expire makes the next request meet the end of the user's token.
+// expire invalidates the token, so that the next request has to renew it.
 func (c *Client) expire() {
 	c.user.mu.Lock()
 	defer c.user.mu.Unlock()
@@ -123,7 +123,7 @@ func (c *Client) send(ctx context.Context, n *Node, token, method, path string, 
 	if err != nil {
 		return Reply{}, err
 	}
-	req.GetBody = nil // what a closed connection did with a request is for the caller to find out
+	req.GetBody = nil // disable automatic retries, so that the caller sees a closed connection
 	if body != nil {
 		req.Header.Set("Content-Type", "application/json")
 	}
@@ -147,8 +147,8 @@ func (c *Client) send(ctx context.Context, n *Node, token, method, path string, 
 	return r, nil
 }
 
-// must sends a request that has to get a status, within a minute: until then, 503 and no answer are tried
-// again under the same key.
+// must sends a request and fails the test unless the response has the wanted status. It retries 503 responses and
+// connection errors for up to two minutes, with the same headers and thus the same idempotency key.
 func (c *Client) must(tb testing.TB, n *Node, want int, method, path string, body any, header ...string) Reply {
 	tb.Helper()
 	for end := time.Now().Add(2 * time.Minute); ; pause() {
@@ -162,7 +162,7 @@ func (c *Client) must(tb testing.TB, n *Node, want int, method, path string, bod
 	}
 }
 
-// mustEither reads what is there or was deleted.
+// mustEither is like must for a GET request, but accepts both 200 and 404.
 func (c *Client) mustEither(tb testing.TB, n *Node, path string) Reply {
 	tb.Helper()
 	for end := time.Now().Add(2 * time.Minute); ; pause() {
@@ -176,7 +176,7 @@ func (c *Client) mustEither(tb testing.TB, n *Node, path string) Reply {
 	}
 }
 
-// SignUp makes an account by a node, and gets a token for it.
+// SignUp creates an account through a node, and returns a signed-in client.
 func (c *Cluster) SignUp(n *Node, name string) *Client {
 	c.tb.Helper()
 	email := name + "@example.org"
@@ -189,7 +189,7 @@ func (c *Cluster) SignUp(n *Node, name string) *Client {
 	return c.SignIn(n, email, "a long passphrase")
 }
 
-// SignIn gets a token for an account.
+// SignIn returns a client for an existing account.
 func (c *Cluster) SignIn(n *Node, email, password string) *Client {
 	c.tb.Helper()
 	cl := newClient(patience)
@@ -202,7 +202,7 @@ func (c *Cluster) SignIn(n *Node, email, password string) *Client {
 // Operator returns the operator's client.
 func (c *Cluster) Operator() *Client {
 	c.tb.Helper()
-	c.opMu.Lock() // not mu: the proxies need that one, and signing in needs the proxies
+	c.opMu.Lock() // not mu: signing in depends on the proxies, which lock mu
 	defer c.opMu.Unlock()
 	if c.op == nil {
 		for _, n := range c.Live() {
@@ -218,7 +218,7 @@ func (c *Cluster) Operator() *Client {
 	return c.op
 }
 
-// command runs the program as an operator does who asks a node, and returns what it prints.
+// command runs a CLI command against a node as the operator, and returns its combined output.
 func (c *Cluster) command(n *Node, args ...string) (string, error) {
 	c.tb.Helper()
 	cmd := exec.Command(Binary(c.tb), append(args, "--url", n.URL, "--email", operatorEmail)...)

@@ -23,7 +23,7 @@ const (
 	operatorPassword = "correct-horse-battery"
 )
 
-// Cluster is a cluster of processes.
+// Cluster is a cluster whose nodes are child processes.
 type Cluster struct {
 	Net *Network
 
@@ -31,32 +31,31 @@ type Cluster struct {
 	dir       string
 	authority *peer.Authority
 	shards    int
-	disks     bool   // every node has its own
-	further   string // lines of every config
-	program   string // that the nodes begin with; empty: the one under test
+	disks     bool   // see Options.Disks
+	further   string // see Options.Config
+	program   string // see Options.Program
 
 	mu    sync.Mutex
 	nodes []*Node // held: mu
-	named int     // held: mu; how many names were given
+	named int     // held: mu; number of node names assigned so far
 
 	opMu sync.Mutex
 	op   *Client // held: opMu; the operator, signed in when first needed
 }
 
-// Options say how a cluster begins. The zero value is three nodes with two shards per service.
+// Options configures a new cluster. The zero value gives three nodes with two shards per service.
 type Options struct {
 	Nodes  int
 	Shards int
-	Disks  bool   // every node has a file system of its own, which can become full
-	Spaces bool   // every node is in a network namespace, and there are no proxies
-	Backup string // the first node is restored from it, into the number of shards
-	Config string // further lines of every node's config
+	Disks  bool   // give each node its own file system, which a test can fill
+	Spaces bool   // use network namespaces instead of proxies
+	Backup string // a backup to restore on the first node, resharded to Shards
+	Config string // additional lines for every node's config
 
-	Program string // that the nodes begin with; empty: the one under test
+	Program string // the nodes' initial binary; empty for the binary under test
 }
 
-// Start makes a cluster of nodes n1, n2, …, and returns when every shard has its replicas on all of them, or on as many as the replication
-// asks for.
+// Start creates a cluster with the nodes n1, n2, …, and waits until every shard is fully replicated.
 func Start(tb testing.TB, o Options) *Cluster {
 	tb.Helper()
 	if o.Nodes == 0 {
@@ -96,7 +95,7 @@ func Start(tb testing.TB, o Options) *Cluster {
 		n.WaitReady()
 	}
 	if o.Nodes > 1 {
-		c.JoinBy(c.nodes[0], "") // with an empty disk it would make another cluster
+		c.JoinBy(c.nodes[0], "") // so that it rejoins this cluster if it loses its disk
 	}
 	c.WaitSettled()
 	tb.Logf("a cluster of %d nodes after %v", o.Nodes, time.Since(began).Round(10*time.Millisecond))
@@ -112,7 +111,7 @@ func (n *Node) restore(path string, shards int) {
 	}
 }
 
-// owner finds the node whose process has connected one port to another.
+// owner returns the name of the node that owns the connection between two ports, or "" if none does.
 func (c *Cluster) owner(from, to int) string {
 	socket := socketOf(from, to)
 	if socket == 0 {
@@ -135,7 +134,7 @@ func (c *Cluster) Nodes() []*Node {
 	return slices.Clone(c.nodes)
 }
 
-// Node finds a node by its name.
+// Node returns the named node, and fails the test if there is none.
 func (c *Cluster) Node(name string) *Node {
 	for _, n := range c.Nodes() {
 		if n.Name == name {
@@ -146,7 +145,7 @@ func (c *Cluster) Node(name string) *Node {
 	return nil
 }
 
-// Names returns the names of all nodes but some.
+// Names returns all node names except the given ones.
 func (c *Cluster) Names(but ...string) (names []string) {
 	for _, n := range c.Nodes() {
 		if !slices.Contains(but, n.Name) {
@@ -156,7 +155,7 @@ func (c *Cluster) Names(but ...string) (names []string) {
 	return names
 }
 
-// Live returns the nodes whose processes run and do not stand still.
+// Live returns the nodes that are running and not suspended.
 func (c *Cluster) Live() (live []*Node) {
 	for _, n := range c.Nodes() {
 		if n.Running() && !n.Suspended() {
@@ -166,7 +165,7 @@ func (c *Cluster) Live() (live []*Node) {
 	return live
 }
 
-// Add makes a directory, a certificate, a join token and a config for one more node, which is not started.
+// Add creates the directory, certificate, join token and config of a new node. It does not start the node.
 func (c *Cluster) Add() *Node {
 	c.tb.Helper()
 	c.mu.Lock()
@@ -205,7 +204,7 @@ func (c *Cluster) Add() *Node {
 	return n
 }
 
-// identity is what a node shows to others.
+// identity holds the credentials that a node presents to its peers.
 type identity struct{ cert, key, token string }
 
 func (c *Cluster) identity(name string, life time.Duration, now time.Time) identity {
@@ -221,14 +220,14 @@ func (c *Cluster) identity(name string, life time.Duration, now time.Time) ident
 	return identity{string(cert), string(key), token}
 }
 
-// forget leaves a node out that is no member any more.
+// forget drops a removed member from the list of nodes.
 func (c *Cluster) forget(n *Node) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.nodes = slices.DeleteFunc(c.nodes, func(other *Node) bool { return other == n })
 }
 
-// writeConfig writes a node's config. The first node has nobody to join: its cluster is made here.
+// writeConfig writes a node's config. For the first node, it also initializes the cluster.
 func (c *Cluster) writeConfig(n *Node, http string, own identity) {
 	c.tb.Helper()
 	ca, _ := c.authority.PEM()
@@ -258,7 +257,8 @@ func (c *Cluster) writeConfig(n *Node, http string, own identity) {
 	}
 }
 
-// JoinBy makes a node ask others to take it in: the first node needs that when it comes back with an empty disk.
+// JoinBy rewrites a node's config to join through the other nodes. The first node needs this to rejoin with an empty
+// disk.
 func (c *Cluster) JoinBy(n *Node, token string) {
 	c.tb.Helper()
 	text, err := os.ReadFile(n.config)
@@ -283,7 +283,7 @@ func (c *Cluster) JoinBy(n *Node, token string) {
 	}
 }
 
-// Token makes a join token.
+// Token returns a join token that is valid for an hour.
 func (c *Cluster) Token(name string) string {
 	c.tb.Helper()
 	token, err := c.authority.Token(name, time.Hour, time.Now())
@@ -293,7 +293,7 @@ func (c *Cluster) Token(name string) string {
 	return token
 }
 
-// end kills what runs, and keeps the logs of a test that failed, with what every node's goroutines were doing.
+// end kills all nodes. If the test failed, it saves their logs, including goroutine dumps.
 func (c *Cluster) end() {
 	for _, n := range c.Nodes() {
 		if c.tb.Failed() && n.Running() && !n.Suspended() {
@@ -309,7 +309,7 @@ func (c *Cluster) end() {
 	if !c.tb.Failed() {
 		return
 	}
-	dir := filepath.Join(c.failedDir(), filepath.Base(c.dir)) // a test may have had another cluster
+	dir := filepath.Join(c.failedDir(), filepath.Base(c.dir)) // a test may start several clusters
 	_ = os.MkdirAll(dir, 0o700)
 	for _, n := range c.Nodes() {
 		_ = os.WriteFile(filepath.Join(dir, n.Name+".log"), []byte(strings.Join(n.history, "\n--- restart\n")+"\n--- restart\n"+n.Log()), 0o600)
@@ -317,7 +317,7 @@ func (c *Cluster) end() {
 	c.tb.Logf("the nodes' logs are in %s", dir)
 }
 
-// failedDir is where what a failed test leaves is kept: below CHAOS_DIR, or the directory for temporary files.
+// failedDir returns the directory for a failed test's artifacts, under CHAOS_DIR or the temporary directory.
 func (c *Cluster) failedDir() string {
 	dir := os.Getenv("CHAOS_DIR")
 	if dir == "" {
@@ -343,7 +343,7 @@ func (c *Cluster) ledBy(n *Node, service string) (shards []int) {
 	return shards
 }
 
-// anyBut returns one of the nodes that run, but not a certain one; nil if there is none.
+// anyBut returns a random live node other than the given one, or nil if there is none.
 func (c *Cluster) anyBut(not *Node) *Node {
 	live := slices.DeleteFunc(c.Live(), func(n *Node) bool { return n == not })
 	if len(live) == 0 {
@@ -352,7 +352,7 @@ func (c *Cluster) anyBut(not *Node) *Node {
 	return live[rand.IntN(len(live))]
 }
 
-// until waits for a condition that other processes bring about.
+// until polls cond until it is true, and fails the test after five minutes.
 func (c *Cluster) until(what string, cond func() bool) {
 	c.tb.Helper()
 	for end := time.Now().Add(5 * time.Minute); !cond(); pause() {
@@ -362,10 +362,10 @@ func (c *Cluster) until(what string, cond func() bool) {
 	}
 }
 
-// chaotic reports whether this is make chaos, where limits of time count.
+// chaotic reports whether the tests run under "make chaos", which enforces timing limits.
 func chaotic() bool { return os.Getenv("CHAOS_ROUNDS") != "" }
 
-// rounds is how often a test does harm: as CHAOS_ROUNDS says in make chaos.
+// rounds returns the number of fault injection rounds: CHAOS_ROUNDS if set, or the given default.
 func rounds(otherwise int) int {
 	if n, err := strconv.Atoi(os.Getenv("CHAOS_ROUNDS")); err == nil {
 		return n

@@ -15,7 +15,7 @@ import (
 	"ticketing/domain"
 )
 
-// mount puts a file system on a directory that can become full.
+// mount mounts a 1 GiB tmpfs on dir. If that fails, it skips the test, or fails it in CI.
 func mount(tb testing.TB, dir string) {
 	tb.Helper()
 	if err := syscall.Mount("tmpfs", dir, "tmpfs", 0, "size=1g"); err != nil {
@@ -27,12 +27,12 @@ func mount(tb testing.TB, dir string) {
 	tb.Cleanup(func() { _ = syscall.Unmount(dir, syscall.MNT_DETACH) })
 }
 
-// ballast is a file that takes the room of others. A smaller file system would do the same, but what a node sets aside
-// is a part of the whole.
+// ballast returns the path of the file that fills a disk. Shrinking the file system is no alternative, because a node's
+// disk reserve is a fraction of the total size.
 func ballast(dir string) string { return filepath.Join(dir, "ballast") }
 
-// takeRoom makes the file system on a directory full, but for some bytes. Like a program that writes a file, it takes
-// one piece after the other, and gives none back.
+// takeRoom fills dir's file system until at most spare bytes are free. Like a process that writes a large file, it
+// allocates in chunks and never frees any.
 func takeRoom(tb testing.TB, dir string, spare int64) {
 	tb.Helper()
 	f, err := os.OpenFile(ballast(dir), os.O_CREATE|os.O_WRONLY, 0o600)
@@ -51,7 +51,7 @@ func takeRoom(tb testing.TB, dir string, spare int64) {
 			return
 		}
 		switch err := syscall.Fallocate(int(f.Fd()), 0, file.Size, min(more, piece)); {
-		case errors.Is(err, syscall.ENOSPC): // more was written meanwhile
+		case errors.Is(err, syscall.ENOSPC): // the node used some of the space in the meantime
 			piece /= 2
 		case err != nil:
 			tb.Fatal(err)
@@ -59,7 +59,7 @@ func takeRoom(tb testing.TB, dir string, spare int64) {
 	}
 }
 
-// giveRoom ends takeRoom.
+// giveRoom frees the space that takeRoom allocated.
 func giveRoom(tb testing.TB, dir string) {
 	tb.Helper()
 	if err := os.Remove(ballast(dir)); err != nil {
@@ -67,8 +67,8 @@ func giveRoom(tb testing.TB, dir string) {
 	}
 }
 
-// FillDisk lets a node run out of room, and waits until the others know, and lead what it led. It goes on, and starts
-// again after a kill, with what it had set aside.
+// FillDisk fills a node's disk, and waits until the cluster reports the fault and other nodes lead its shards. It then
+// kills and restarts the node, which must be able to run on its disk reserve.
 func (c *Cluster) FillDisk(n *Node, spare int64) {
 	c.tb.Helper()
 	takeRoom(c.tb, n.Dir, spare)
@@ -79,8 +79,8 @@ func (c *Cluster) FillDisk(n *Node, spare int64) {
 	c.leadsNothing(n, "The disk of node "+n.Name+" is full")
 }
 
-// useUp takes a node's room, and what it had set aside, until it has ended. It fails the test unless the node says
-// once that there is no room.
+// useUp keeps filling a node's disk, including the released reserve, until the node exits. It fails the test unless the
+// node exits with code 1 and logs the disk error exactly once.
 func (c *Cluster) useUp(n *Node) {
 	c.tb.Helper()
 	c.until(n.Name+" ends without room", func() bool {
@@ -93,7 +93,7 @@ func (c *Cluster) useUp(n *Node) {
 	}
 }
 
-// leadsNothing waits until the status names a fault of a node, and the node leads nothing.
+// leadsNothing waits until the cluster status reports the fault, and the node leads no shard.
 func (c *Cluster) leadsNothing(n *Node, fault string) {
 	c.tb.Helper()
 	c.WaitStatus(5*time.Minute, func(s domain.ClusterStatus) string {
@@ -109,7 +109,7 @@ func (c *Cluster) leadsNothing(n *Node, fault string) {
 	})
 }
 
-// straceWorks says why processes cannot be traced here.
+// straceWorks returns an error if strace is missing or cannot trace processes.
 func straceWorks() error {
 	out, err := exec.Command("strace", "-qq", "-o", "/dev/null", "-e", "trace=fsync", "true").CombinedOutput()
 	if err != nil {
@@ -118,7 +118,7 @@ func straceWorks() error {
 	return nil
 }
 
-// fatalLines are the lines in which a process says why it ends.
+// fatalLines returns the log lines that report a fatal disk error.
 func fatalLines(n *Node) (lines []string) {
 	for _, line := range strings.Split(n.Log(), "\n") {
 		if strings.Contains(line, "input/output error") || strings.Contains(line, "no space left") ||

@@ -18,13 +18,14 @@ import (
 	"ticketing/domain"
 )
 
-// A fault is something bad that happens and ends. It returns when it has ended; the cluster may still need time.
+// A fault is a temporary failure to inject. When do returns, the fault is over, but the cluster may still be
+// recovering.
 type fault struct {
 	name string
-	do   func(f *faults) string // says what it did to whom
+	do   func(f *faults) string // returns a description for the log
 }
 
-// faults does harm, one fault after another, as a seed says.
+// faults injects faults one at a time, using a seeded random source.
 type faults struct {
 	c   *Cluster
 	rng *rand.Rand
@@ -32,7 +33,7 @@ type faults struct {
 	did map[string]int
 }
 
-// all are the faults of every run; those of a long one are further below.
+// all lists the faults that every run uses.
 var all = []fault{
 	{"kill the leader", func(f *faults) string { return f.kill(f.leader()) }},
 	{"kill a node", func(f *faults) string { return f.kill(f.any()) }},
@@ -45,7 +46,7 @@ var all = []fault{
 	{"drain the leader", (*faults).drain},
 }
 
-// long are faults that take longer.
+// long lists the slower faults, which only long runs use.
 var long = []fault{
 	{"kill a majority", (*faults).majority},
 	{"lose a disk", (*faults).loseDisk},
@@ -55,7 +56,7 @@ var long = []fault{
 	{"full disk", (*faults).fullDisk},
 }
 
-// pick chooses a fault, those that were not there yet first.
+// pick chooses randomly among the faults that have been injected least often.
 func (f *faults) pick(from []fault) fault {
 	least := slices.MinFunc(from, func(a, b fault) int { return f.did[a.name] - f.did[b.name] })
 	var fresh []fault
@@ -67,7 +68,7 @@ func (f *faults) pick(from []fault) fault {
 	return fresh[f.rng.IntN(len(fresh))]
 }
 
-// hold lets a fault last.
+// hold sleeps for a random duration in the given range, and returns that duration.
 func (f *faults) hold(least, most time.Duration) time.Duration {
 	d := least + time.Duration(f.rng.Int64N(int64(most-least)+1))
 	sleepUntil(f.ctx, time.Now().Add(d))
@@ -79,7 +80,7 @@ func (f *faults) any() *Node {
 	return live[f.rng.IntN(len(live))]
 }
 
-// leader returns the node that leads a shard of comments, or any if that is not known.
+// leader returns the leader of a random comments shard, or any live node if the leader is unknown.
 func (f *faults) leader() *Node {
 	if s, err := f.c.Status(); err == nil {
 		if g := Group(s, "comments", f.rng.IntN(f.c.shards)); g.Leader != "" {
@@ -111,7 +112,7 @@ func (f *faults) isolate(n *Node, mode Mode) string {
 	return fmt.Sprintf("%s for %v", n.Name, d)
 }
 
-// oneWay holds what a node sends, or what is sent to it.
+// oneWay stalls a node's outgoing traffic if sends is true, and its incoming traffic otherwise.
 func (f *faults) oneWay(n *Node, sends bool) string {
 	for _, other := range f.c.Names(n.Name) {
 		if sends {
@@ -137,7 +138,7 @@ func (f *faults) slow() string {
 	return fmt.Sprintf("%s by %v for %v", n.Name, by, d)
 }
 
-// drain moves all leaderships off a node, and takes it back.
+// drain drains a leader's node, and undrains it after a while.
 func (f *faults) drain() string {
 	n := f.leader()
 	drained := f.c.Member(http.MethodPost, n.Name, "/drain")
@@ -146,7 +147,8 @@ func (f *faults) drain() string {
 	return fmt.Sprintf("%s for %v (%v, %v)", n.Name, d, drained, undrained)
 }
 
-// Member changes what is intended with a node, through any node that answers. A cluster that is between two leaders is asked again.
+// Member sends a membership request, such as a drain or a removal, through any live node. It retries while the cluster
+// is unavailable, as it is during an election.
 func (c *Cluster) Member(method, node, what string) error {
 	op := c.Operator().with(patience)
 	err := errNobody
@@ -186,7 +188,7 @@ func (f *faults) majority() string {
 	return fmt.Sprintf("%sfor %v", names, d)
 }
 
-// loseDisk erases a node's data. The others must be well: what they have is all there is.
+// loseDisk erases a node's data. The cluster must settle first, because the other nodes then have the only copies.
 func (f *faults) loseDisk() string {
 	f.c.WaitSettled()
 	n := f.any()
@@ -199,7 +201,7 @@ func (f *faults) loseDisk() string {
 	return fmt.Sprintf("%s, incarnation %d and then %d", n.Name, before.Incarnation, n.Record().Incarnation)
 }
 
-// addAndRemove lets a new node get replicas, and leave again.
+// addAndRemove adds a node, waits until it has its replicas, and removes it.
 func (f *faults) addAndRemove() string {
 	n := f.c.Add()
 	n.Start()
@@ -209,7 +211,7 @@ func (f *faults) addAndRemove() string {
 	return n.Name
 }
 
-// Leave removes a node that is alive: it hands its replicas over, and is forgotten.
+// Leave removes a live node from the cluster, and kills it once its replicas have moved.
 func (c *Cluster) Leave(n *Node) {
 	c.tb.Helper()
 	if err := c.Member(http.MethodDelete, n.Name, ""); err != nil {
@@ -228,8 +230,8 @@ func (c *Cluster) Leave(n *Node) {
 	c.WaitSettled()
 }
 
-// trouble makes system calls of a node fail or late, by tracing it. It returns a function that ends that; the end of
-// the test does, too, as a process that is traced cannot be ended.
+// trouble uses strace to inject errors or delays into a node's sync calls, until stop is called. The test's cleanup
+// also calls stop, because tracing can keep the process from exiting.
 func (n *Node) trouble(inject ...string) (stop func()) {
 	n.tb.Helper()
 	args := []string{"-f", "-qq", "-o", "/dev/null", "-p", strconv.Itoa(n.Pid()), "-e", "trace=fsync,fdatasync,sync_file_range"}
@@ -243,7 +245,7 @@ func (n *Node) trouble(inject ...string) (stop func()) {
 	started := make(chan error, 1)
 	ended := make(chan struct{})
 	go func() {
-		runtime.LockOSThread() // the process dies with the thread that started it
+		runtime.LockOSThread() // Pdeathsig fires when the parent thread exits
 		started <- cmd.Start()
 		_ = cmd.Wait()
 		close(ended)
@@ -255,7 +257,7 @@ func (n *Node) trouble(inject ...string) (stop func()) {
 		_ = cmd.Process.Signal(os.Interrupt)
 		select {
 		case <-ended:
-		case <-time.After(5 * time.Second): // it waits for the end of a delay; without it the calls go on at once
+		case <-time.After(5 * time.Second): // strace is waiting out a delay; killing it resumes the calls
 			_ = cmd.Process.Kill()
 			<-ended
 		}
@@ -275,7 +277,7 @@ func (f *faults) slowSync() string {
 	return fmt.Sprintf("%s for %v", n.Name, d)
 }
 
-// failSync makes a node's fsync fail: it must end, and say so.
+// failSync crashes a random node with an fsync error, and restarts it.
 func (f *faults) failSync() string {
 	n := f.any()
 	f.c.FailSync(n)
@@ -283,7 +285,7 @@ func (f *faults) failSync() string {
 	return n.Name
 }
 
-// FailSync makes a node's fsync fail, and waits until it has ended because of that.
+// FailSync makes a node's fsync fail, and checks that the node logs the error and exits with code 1.
 func (c *Cluster) FailSync(n *Node) {
 	c.tb.Helper()
 	stop := n.trouble("fsync,fdatasync:error=EIO")
@@ -295,7 +297,7 @@ func (c *Cluster) FailSync(n *Node) {
 	}
 }
 
-// fullDisk lets a node run out of room, at once or a little later. It stays without for a while.
+// fullDisk fills a leader's disk, leaving less than 2 MiB, and frees the space after a while.
 func (f *faults) fullDisk() string {
 	n := f.leader()
 	spare := f.rng.Int64N(2 << 20)
@@ -305,7 +307,8 @@ func (f *faults) fullDisk() string {
 	return fmt.Sprintf("%s with %d KiB to spare, and without for %v", n.Name, spare>>10, d)
 }
 
-// recover gives the cluster some time after a fault, on most occasions: some faults hit a cluster that is not well yet.
+// recover waits up to 20 seconds for the cluster to settle. One time in four it pauses only briefly, so that some
+// faults hit a cluster that is still recovering.
 func (f *faults) recover() {
 	if f.rng.IntN(4) == 0 {
 		f.hold(0, time.Second)

@@ -2,7 +2,7 @@
 
 package cluster
 
-// Sizes in make faults and make chaos; small_test.go says what they mean.
+// Sizes for "make faults" and "make chaos". They are documented in small_test.go.
 const (
 	shards    = 2
 	failovers = 2

@@ -14,7 +14,7 @@ import (
 	"github.com/anishathalye/porcupine"
 )
 
-// What clients do with an item.
+// The operations in a history.
 const (
 	opGet    = "get"
 	opEdit   = "edit"
@@ -22,21 +22,22 @@ const (
 	opSignUp = "sign up"
 )
 
-// input is what a client asked of an item.
+// input is the request of an operation.
 type input struct {
-	Item   string // a comment's ID, or an e-mail address
+	Item   string // a comment ID or an email address
 	Op     string
 	Expect string // edit and delete: the text of the version in If-Match
-	Text   string // edit: the new text; sign up: whose attempt it is
+	Text   string // edit: the new text; sign up: identifies the attempt
 }
 
-// output is the answer. Status 0 means that there never was one: the operation took effect at any time, or never.
+// output is the response to an operation. Status 0 means that none arrived, so the operation may take effect at any
+// later time, or never.
 type output struct {
 	Status int
-	Text   string // get
+	Text   string // only for get
 }
 
-// history is what clients saw.
+// history records the clients' operations for the linearizability check.
 type history struct {
 	began time.Time
 
@@ -46,7 +47,7 @@ type history struct {
 
 func (h *history) now() int64 { return time.Since(h.began).Nanoseconds() }
 
-// add notes an operation that was called at a moment and has returned now, or that never will.
+// add records an operation that started at called and returned now. An operation without a response never returns.
 func (h *history) add(client int, called int64, in input, out output) {
 	returned := h.now()
 	if out.Status == 0 {
@@ -57,8 +58,8 @@ func (h *history) add(client int, called int64, in input, out output) {
 	h.ops = append(h.ops, porcupine.Operation{ClientId: client, Input: in, Call: called, Output: out, Return: returned})
 }
 
-// register is what an item promises, one item at a time: a comment that begins with its first text, which is the state,
-// is edited by compare-and-set, and deleted for ever; an e-mail address that one sign-up gets.
+// register returns the sequential model, partitioned by item. A comment is a compare-and-set register that starts with
+// its text in first, and whose deletion is permanent. An email address can be claimed by only one sign-up.
 func register(first map[string]string) porcupine.Model {
 	return porcupine.Model{
 		Partition: func(all []porcupine.Operation) [][]porcupine.Operation {
@@ -69,7 +70,7 @@ func register(first map[string]string) porcupine.Model {
 			}
 			var parts [][]porcupine.Operation
 			for item, ops := range by {
-				// The first operation says how the item begins.
+				// A synthetic first operation sets the initial state.
 				parts = append(parts, append([]porcupine.Operation{{
 					Input:  input{Item: item, Op: "begin", Text: first[item]},
 					Output: output{},
@@ -89,7 +90,7 @@ func register(first map[string]string) porcupine.Model {
 // gone is the state of a deleted comment.
 const gone = "(deleted)"
 
-// step says whether an answer fits a state, and what the state is then.
+// step reports whether a response is valid in the given state, and returns the next state.
 func step(state string, in input, out output) (bool, string) {
 	switch in.Op {
 	case "begin":
@@ -109,8 +110,8 @@ func step(state string, in input, out output) (bool, string) {
 	return false, state
 }
 
-// change is an edit or a deletion. A decision about the comment moves its version, too, so a refusal by If-Match is
-// possible at any time; the text of the version is then still what it was.
+// change models an edit or a deletion. Moderation decisions also change a comment's version without changing its text,
+// so a 412 response is valid at any time before the deletion.
 func change(state string, in input, out output, next string) (bool, string) {
 	matches := state == in.Expect && state != gone
 	switch out.Status {
@@ -151,7 +152,8 @@ func describeOperation(in, out any) string {
 	return fmt.Sprintf("%s %q→%q: %d %q", i.Op, i.Expect, i.Text, o.Status, o.Text)
 }
 
-// check fails the test if the history is not linearizable, and writes what cannot be explained to files.
+// check fails the test unless the history is linearizable. On failure, it saves a visualization and the operations on
+// the offending items.
 func (c *Cluster) check(h *history, first map[string]string) {
 	c.tb.Helper()
 	h.mu.Lock()

@@ -13,15 +13,15 @@ import (
 	"ticketing/domain"
 )
 
-// Load is clients that write comments, and remember what was acknowledged.
+// Load posts comments from concurrent clients, and records which were acknowledged.
 type Load struct {
-	// Retries is how often a request whose connection failed is sent again under its key; below zero: until it is
-	// answered, 503 is no answer.
+	// Retries is how often a request is retried, with the same idempotency key, after a connection error. If it is
+	// negative, both connection errors and 503 responses are retried without limit.
 	Retries int
-	// Rate bounds the requests per second of all clients together; 0: none.
+	// Rate limits the total requests per second. Zero means no limit.
 	Rate float64
-	// Pause is what a client waits after each request if there is no rate. Clusters that are written to as fast as they
-	// can take every processor from the tests beside them.
+	// Pause is each client's delay between requests if Rate is zero. An unthrottled load would starve parallel tests of
+	// CPU time.
 	Pause time.Duration
 
 	c     *Cluster
@@ -31,8 +31,8 @@ type Load struct {
 
 	mu     sync.Mutex
 	next   int
-	acked  map[string]comment // by key
-	open   map[string]string  // keys without an answer, and their posts
+	acked  map[string]comment // by idempotency key
+	open   map[string]string  // the post of each unacknowledged write, by idempotency key
 	failed []string
 	acks   []ack
 }
@@ -45,7 +45,7 @@ type ack struct {
 	shard   int
 }
 
-// NewLoad makes an author and posts of which every shard of comments gets at least one. name is part of all keys.
+// NewLoad creates an author, and at least one post for each comments shard. name prefixes all idempotency keys.
 func (c *Cluster) NewLoad(name string) *Load {
 	c.tb.Helper()
 	via := c.Live()[0]
@@ -104,7 +104,7 @@ func (l *Load) Run(ctx context.Context, clients int, pick func() *Node) {
 	wg.Wait()
 }
 
-// unhurried is the pause of loads in make test; there is none in make chaos.
+// unhurried returns the default for Load.Pause, which is zero under "make chaos".
 func unhurried() time.Duration {
 	if chaotic() {
 		return 0
@@ -112,7 +112,7 @@ func unhurried() time.Duration {
 	return 30 * time.Millisecond
 }
 
-// sleepUntil is the pace of a load. It reports false if ctx ends first.
+// sleepUntil sleeps until the given time. It returns false if ctx ends first.
 func sleepUntil(ctx context.Context, at time.Time) bool {
 	t := time.NewTimer(time.Until(at))
 	defer t.Stop()
@@ -124,7 +124,7 @@ func sleepUntil(ctx context.Context, at time.Time) bool {
 	}
 }
 
-// begin takes the next key, and the post that a client's comments go to.
+// begin registers a new write, and returns its idempotency key and the client's post.
 func (l *Load) begin(client int) (key, post string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -135,11 +135,11 @@ func (l *Load) begin(client int) (key, post string) {
 	return key, post
 }
 
-// write sends one comment until it is answered, as often as Retries says.
+// write posts one comment, and retries as l.Retries allows.
 func (l *Load) write(ctx context.Context, user *Client, key, post string, pick func() *Node) {
 	at := time.Now()
 	last := ""
-	var not *Node // a request is sent again through another node
+	var not *Node // retries go to a different node
 	for try := 0; l.Retries < 0 || try <= l.Retries; try++ {
 		if try > 0 && l.Retries < 0 {
 			pause()
@@ -160,7 +160,7 @@ func (l *Load) write(ctx context.Context, user *Client, key, post string, pick f
 		case r.Status == http.StatusServiceUnavailable:
 			last = fmt.Sprintf("%s: 503 %s", n.Name, r.Str("detail"))
 			if l.Retries >= 0 {
-				try = l.Retries // only a connection that was closed is a reason to try again
+				try = l.Retries // only connection errors are retried
 			}
 		default:
 			l.answered(key, post, at, r)
@@ -175,7 +175,7 @@ func (l *Load) write(ctx context.Context, user *Client, key, post string, pick f
 	l.failed = append(l.failed, fmt.Sprintf("%s after %v: %s", key, time.Since(at).Round(time.Millisecond), last))
 }
 
-// another picks a node that is not a certain one, if there is any other.
+// another calls pick up to ten times to find a node other than the given one.
 func another(pick func() *Node, not *Node) (n *Node) {
 	for range 10 {
 		if n = pick(); n != not {
@@ -201,14 +201,14 @@ func (l *Load) answered(key, post string, at time.Time, r Reply) {
 	l.acks = append(l.acks, ack{at, time.Now(), l.c.shardOf(post)})
 }
 
-// fault notes something that must not happen.
+// fault records a failure for Finish to report.
 func (l *Load) fault(format string, args ...any) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.failed = append(l.failed, fmt.Sprintf(format, args...))
 }
 
-// Finish repeats what has no answer, and fails the test if anything went wrong.
+// Finish retries the unacknowledged writes, and reports the recorded failures to the test.
 func (l *Load) Finish(tb testing.TB) {
 	tb.Helper()
 	l.mu.Lock()
@@ -245,7 +245,7 @@ func (l *Load) Acked() int {
 	return len(l.acked)
 }
 
-// Verify reads everything that was acknowledged by some nodes in turn.
+// Verify checks that every acknowledged comment can be read, using the given nodes in turn.
 func (l *Load) Verify(tb testing.TB, via ...*Node) {
 	tb.Helper()
 	l.mu.Lock()
@@ -269,13 +269,13 @@ func (l *Load) Verify(tb testing.TB, via ...*Node) {
 	wg.Wait()
 }
 
-// there reports whether a node shows a comment.
+// there reports whether a comment can be read through a node.
 func (l *Load) there(n *Node, m comment) bool {
 	there, _ := l.find(n, m)
 	return there
 }
 
-// find reads a comment until there is an answer, and returns what the last one was.
+// find reads a comment, retrying for up to two minutes while the node is unavailable. what describes the last response.
 func (l *Load) find(n *Node, m comment) (there bool, what string) {
 	for end := time.Now().Add(2 * time.Minute); time.Now().Before(end); pause() {
 		r, err := l.user.Do(context.Background(), n, http.MethodGet, "/api/posts/"+m.post+"/comments/"+m.id, nil)
@@ -288,8 +288,7 @@ func (l *Load) find(n *Node, m comment) (there bool, what string) {
 	return false, what
 }
 
-// outage returns how long nothing of a shard was acknowledged around a moment: the longest pause between two
-// acknowledgements of which the later one came after it.
+// outage returns the longest wait for an acknowledgment from a shard after the given time.
 func (l *Load) outage(shard int, since time.Time) (longest time.Duration) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -312,7 +311,7 @@ func (l *Load) outage(shard int, since time.Time) (longest time.Duration) {
 	return longest
 }
 
-// quantile returns how long a part of the acknowledged writes since a moment took at most.
+// quantile returns the q-quantile of the latencies of the acknowledged writes that started after since.
 func (l *Load) quantile(q float64, since time.Time) time.Duration {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -329,7 +328,7 @@ func (l *Load) quantile(q float64, since time.Time) time.Duration {
 	return took[min(len(took)-1, int(q*float64(len(took))))]
 }
 
-// since counts the writes that were acknowledged after a moment.
+// since counts the writes that were acknowledged after the given time.
 func (l *Load) since(at time.Time) (count int) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -341,7 +340,7 @@ func (l *Load) since(at time.Time) (count int) {
 	return count
 }
 
-// anyLive returns one of the nodes that run; nil if none does.
+// anyLive returns a random live node, or nil if there is none.
 func (c *Cluster) anyLive() *Node {
 	live := c.Live()
 	if len(live) == 0 {
@@ -350,7 +349,7 @@ func (c *Cluster) anyLive() *Node {
 	return live[rand.IntN(len(live))]
 }
 
-// everyShard reports whether every shard has acknowledged a write that began after a moment.
+// everyShard reports whether every shard has acknowledged a write that started after the given time.
 func (l *Load) everyShard(after time.Time) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -363,7 +362,7 @@ func (l *Load) everyShard(after time.Time) bool {
 	return len(seen) == l.c.shards
 }
 
-// shardSince reports whether a shard has acknowledged a write that began after a moment.
+// shardSince reports whether a shard has acknowledged a write that started after the given time.
 func (l *Load) shardSince(shard int, at time.Time) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -7,8 +7,8 @@ import (
 
 func TestMain(m *testing.M) { os.Exit(Run(m)) }
 
-// parallel lets a test run beside others: clusters mostly wait. In make chaos, where limits of time count, each has the
-// machine for itself.
+// parallel marks a test as parallel, because clusters are mostly idle. Under "make chaos", which enforces timing
+// limits, tests run one at a time.
 func parallel(t *testing.T) {
 	t.Helper()
 	if !chaotic() {

@@ -15,21 +15,21 @@ import (
 	"time"
 )
 
-// namespaces gives every node a network namespace, as if it were a machine: an address of its own on a common bridge.
-// A link is cut by a wrong hardware address, so packets leave and never arrive, and nobody is told. It needs root,
-// and leaves nothing behind.
+// namespaces simulates separate machines: each node gets a network namespace with its own address on a shared bridge.
+// To cut a link, it installs a wrong MAC address, so that packets are dropped silently. It requires root, and removes
+// its devices when the test ends.
 type namespaces struct {
 	tb     testing.TB
-	prefix string // of the names of all devices
+	prefix string // prefix of all device and namespace names
 	net    int    // 10.77.net.0/24
 
 	mu    sync.Mutex
 	hosts map[string]int      // held: mu; node → the last byte of its address
-	bad   map[link]struct{}   // held: mu; links that lose everything
-	slow  map[string]struct{} // held: mu; nodes whose packets are late
+	bad   map[link]struct{}   // held: mu; links that drop all packets
+	slow  map[string]struct{} // held: mu; nodes whose packets are delayed
 }
 
-// nowhere is a hardware address that nobody has.
+// nowhere is an unassigned MAC address.
 const nowhere = "02:00:00:00:00:fe"
 
 func newNamespaces(tb testing.TB) *namespaces {
@@ -63,7 +63,7 @@ func (s *namespaces) must(args ...string) {
 	}
 }
 
-// add makes a node's namespace, and returns its name and the node's address in it.
+// add creates a node's namespace, and returns its name and the node's IP address.
 func (s *namespaces) add(node string) (space, address string) {
 	s.tb.Helper()
 	s.mu.Lock()
@@ -87,7 +87,7 @@ func (s *namespaces) address(node string) string {
 	return fmt.Sprintf("10.77.%d.%d", s.net, s.hosts[node])
 }
 
-// set says what becomes of packets from one node to another.
+// set configures packet loss and delay from one node to another.
 func (s *namespaces) set(from, to string, w way) {
 	l := link{from, to}
 	s.mu.Lock()
@@ -109,13 +109,13 @@ func (s *namespaces) set(from, to string, w way) {
 	case was:
 		s.must("-n", s.prefix+from, "neighbour", "del", s.address(to), "dev", "eth0")
 	}
-	if w.delay > 0 && !slow { // of all packets of the node; where the kernel cannot, there is no delay
+	if w.delay > 0 && !slow { // delays all of the node's packets; has no effect if the kernel lacks netem
 		_ = exec.Command("tc", "-n", s.prefix+from, "qdisc", "add", "dev", "eth0", "root", "netem", "delay",
 			w.delay.String()).Run()
 	}
 }
 
-// heal lets all packets pass.
+// heal removes all packet loss and delay.
 func (s *namespaces) heal() {
 	s.mu.Lock()
 	var links []link
@@ -139,13 +139,13 @@ func (s *namespaces) remove() {
 	_ = ip("link", "del", s.prefix)
 }
 
-// Clients are in no namespace. What they send to a node goes through a socket in the file system to a process in the
-// node's namespace, which hands it on.
+// Clients run outside the namespaces. They reach a node through a Unix socket, which a relay process in the node's
+// namespace forwards to the HTTP port.
 
-// detours are the addresses that are reached through such sockets: host:port → path.
+// detours maps a node's host:port to the path of its relay's socket.
 var detours sync.Map
 
-// dial connects with an address, by its detour if it has one.
+// dial connects to an address, through its relay if it has one.
 func dial(ctx context.Context, network, address string) (net.Conn, error) {
 	var d net.Dialer
 	if path, ok := detours.Load(address); ok {
@@ -154,11 +154,10 @@ func dial(ctx context.Context, network, address string) (net.Conn, error) {
 	return d.DialContext(ctx, network, address)
 }
 
-// detourEnv tells a process of the test's own program that it is to hand connections on: socket and
-// target, with a comma between.
+// detourEnv is the environment variable that makes the test binary run as a relay. Its value is "socket,target".
 const detourEnv = "CLUSTERTEST_DETOUR"
 
-// detour starts the process that hands on what arrives for a node.
+// detour starts the relay process for a node.
 func (s *namespaces) detour(space, address string) {
 	s.tb.Helper()
 	path := filepath.Join(s.tb.TempDir(), "http")
@@ -168,7 +167,7 @@ func (s *namespaces) detour(space, address string) {
 	}
 	cmd := exec.Command("ip", "netns", "exec", space, self)
 	cmd.Env = append(os.Environ(), detourEnv+"="+path+","+address)
-	quit, err := cmd.StdinPipe() // its end is the process's
+	quit, err := cmd.StdinPipe() // the relay exits when this pipe is closed
 	if err != nil {
 		s.tb.Fatal(err)
 	}
@@ -186,7 +185,7 @@ func (s *namespaces) detour(space, address string) {
 	detours.Store(address, path)
 }
 
-// handOn is the body of the process that detour starts. It returns when its standard input ends.
+// handOn runs the relay until its standard input is closed.
 func handOn(spec string) error {
 	path, target, _ := strings.Cut(spec, ",")
 	ln, err := net.Listen("unix", path)

@@ -9,12 +9,12 @@ import (
 	"time"
 )
 
-// A Mode is what becomes of the bytes that one node sends to another.
+// A Mode determines how the network treats traffic from one node to another.
 type Mode int
 
 const (
-	Pass Mode = iota // they arrive
-	Hold             // they wait until the link passes again, as packets do that are sent again and again
+	Pass Mode = iota // data is delivered
+	Hold             // data is stalled until the link heals, as with TCP retransmission
 	Cut              // connections are reset, and new ones refused
 )
 
@@ -24,15 +24,15 @@ type link struct{ from, to string }
 // way is the state of a link.
 type way struct {
 	mode  Mode
-	delay time.Duration // of every piece that is forwarded
+	delay time.Duration // added to each forwarded chunk
 }
 
-// Network is what lies between the nodes: a proxy before every node.
+// Network injects faults between the nodes, using a proxy in front of each node.
 type Network struct {
 	tb     testing.TB
-	owner  func(from, to int) string // the node that has connected two ports; empty: nobody
+	owner  func(from, to int) string // finds the node that owns a connection; "" if none does
 	runs   func(node string) bool
-	spaces *namespaces // in place of proxies; nil: there are none
+	spaces *namespaces // if not nil, replaces the proxies
 
 	mu      sync.Mutex
 	changed *sync.Cond
@@ -51,7 +51,7 @@ type proxied struct {
 
 func (p *proxied) close() { _ = errors.Join(reset(p.in), reset(p.out)) }
 
-// reset closes a connection without a farewell.
+// reset aborts a connection with a TCP RST.
 func reset(c net.Conn) error {
 	if tcp, ok := c.(*net.TCPConn); ok {
 		_ = tcp.SetLinger(0)
@@ -65,7 +65,7 @@ func newNetwork(tb testing.TB, owner func(from, to int) string, runs func(node s
 	return n
 }
 
-// front starts the proxy before a node, and returns its address.
+// front starts a node's proxy, and returns the proxy's address.
 func (n *Network) front(node, target string) string {
 	n.tb.Helper()
 	ln := listen(n.tb)
@@ -84,9 +84,9 @@ func (n *Network) front(node, target string) string {
 	return ln.Addr().String()
 }
 
-// connect serves a connection to a node until it ends.
+// connect proxies one connection to a node until it is closed.
 func (n *Network) connect(in net.Conn, node, target string) {
-	if !n.runs(node) { // others try again and again, and to find out who they are costs much
+	if !n.runs(node) { // check first: peers keep redialing, and identifying them is expensive
 		_ = reset(in)
 		return
 	}
@@ -119,14 +119,14 @@ func (n *Network) connect(in net.Conn, node, target string) {
 	p.close()
 }
 
-// cut reports whether connections from one node to another are refused, in either direction.
+// cut reports whether the link between two nodes is cut in either direction.
 func (n *Network) cut(from, to string) bool {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	return n.ways[link{from, to}].mode == Cut || n.ways[link{to, from}].mode == Cut
 }
 
-// copy forwards one direction of a connection. A held piece is forwarded when the link passes again.
+// copy forwards one direction of a connection. Held data is forwarded when the link heals.
 func (n *Network) copy(p *proxied, l link, dst, src net.Conn) {
 	buf := make([]byte, 64<<10)
 	for {
@@ -152,7 +152,7 @@ func (n *Network) copy(p *proxied, l link, dst, src net.Conn) {
 	p.close()
 }
 
-// pass waits until a piece may go on; it reports false when the connection is over.
+// pass blocks while the link is held, and then applies its delay. It returns false if the connection must be closed.
 func (n *Network) pass(p *proxied, l link) bool {
 	n.mu.Lock()
 	for n.ways[l].mode == Hold && !n.closed {
@@ -165,15 +165,15 @@ func (n *Network) pass(p *proxied, l link) bool {
 	closed := n.closed
 	n.mu.Unlock()
 	if w.delay > 0 {
-		time.Sleep(w.delay) // the fault itself; nothing is waited for
+		time.Sleep(w.delay) // injected latency, not synchronization
 	}
 	return !closed && w.mode != Cut
 }
 
-// Set says what becomes of what one node sends to another.
+// Set sets the mode of the link from one node to another. The reverse link keeps its mode.
 func (n *Network) Set(from, to string, mode Mode) { n.set(from, to, way{mode: mode}) }
 
-// Delay makes every piece from one node to another late.
+// Delay adds latency to the traffic from one node to another.
 func (n *Network) Delay(from, to string, by time.Duration) { n.set(from, to, way{delay: by}) }
 
 func (n *Network) set(from, to string, w way) {
@@ -198,7 +198,7 @@ func (n *Network) set(from, to string, w way) {
 	}
 }
 
-// Split separates two sets of nodes.
+// Split partitions two sets of nodes from each other, in both directions.
 func (n *Network) Split(mode Mode, some, others []string) {
 	for _, a := range some {
 		for _, b := range others {
@@ -210,14 +210,14 @@ func (n *Network) Split(mode Mode, some, others []string) {
 	}
 }
 
-// Drop ends all connections of a node, as the death of its machine does to those that waited in held links.
+// Drop resets all of a node's connections and discards their held data, as a crash of its machine would.
 func (n *Network) Drop(node string) {
 	n.mu.Lock()
 	var ends []*proxied
 	for p := range n.conns {
 		if p.from == node || p.to == node {
 			ends = append(ends, p)
-			delete(n.conns, p) // whoever holds a piece of it lets go
+			delete(n.conns, p) // unblocks pass
 		}
 	}
 	n.changed.Broadcast()
@@ -227,7 +227,7 @@ func (n *Network) Drop(node string) {
 	}
 }
 
-// Heal lets everything pass.
+// Heal removes all network faults.
 func (n *Network) Heal() {
 	if n.spaces != nil {
 		n.spaces.heal()

@@ -24,30 +24,30 @@ type Node struct {
 	Name string
 	Dir  string // its data directory
 	URL  string // of its HTTP API
-	Peer string // where other nodes reach it: the proxy before it
-	// Program is what it runs from its next start on; empty: the program under test.
+	Peer string // the address that peers dial, normally that of the node's proxy
+	// Program is the binary for the node's next start. Empty means the binary under test.
 	Program string
 
 	tb     testing.TB
-	direct string // where it listens for other nodes
-	config string // its file
-	space  string // its network namespace; empty: it is in none
+	direct string // cluster listen address, behind the proxy
+	config string // path of the config file
+	space  string // network namespace, if any
 
 	mu      sync.Mutex
-	process *process // held: mu; the one that runs, or ran last
-	stopped bool     // held: mu; by SIGSTOP
-	history []string // held: mu; what earlier processes printed
+	process *process // held: mu; the current or most recent process
+	stopped bool     // held: mu; suspended with SIGSTOP
+	history []string // held: mu; logs of earlier processes
 }
 
 // process is one run of a node.
 type process struct {
 	cmd  *exec.Cmd
 	log  *lines
-	done chan struct{} // closed when it has ended
-	err  error         // what it ended with; read after done
+	done chan struct{} // closed when the process has exited
+	err  error         // result of Wait; valid once done is closed
 }
 
-// lines collects what a process prints.
+// lines is a log buffer that is safe for concurrent use.
 type lines struct {
 	mu   sync.Mutex
 	text bytes.Buffer
@@ -56,14 +56,14 @@ type lines struct {
 func (l *lines) add(s string)   { l.mu.Lock(); l.text.WriteString(s + "\n"); l.mu.Unlock() }
 func (l *lines) String() string { l.mu.Lock(); defer l.mu.Unlock(); return l.text.String() }
 
-// current returns the process that runs or ran last, nil if there was none.
+// current returns the current or most recent process, or nil if the node was never started.
 func (n *Node) current() *process {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	return n.process
 }
 
-// Pid returns the ID of the running process, 0 if none runs.
+// Pid returns the process ID, or 0 if the node is not running.
 func (n *Node) Pid() int {
 	if p := n.current(); p != nil && !p.ended() {
 		return p.cmd.Process.Pid
@@ -80,10 +80,10 @@ func (p *process) ended() bool {
 	}
 }
 
-// Running reports whether the node's process has not ended. A stopped one runs, too.
+// Running reports whether the node has a process, even a suspended one.
 func (n *Node) Running() bool { return n.Pid() != 0 }
 
-// Log returns what the process that runs, or ran last, has printed.
+// Log returns the standard error output of the current or most recent process.
 func (n *Node) Log() string {
 	if p := n.current(); p != nil {
 		return p.log.String()
@@ -91,7 +91,7 @@ func (n *Node) Log() string {
 	return ""
 }
 
-// Start starts the node's process. It does not wait until it serves.
+// Start starts the node's process without waiting for it to become ready.
 func (n *Node) Start() {
 	n.tb.Helper()
 	if n.Running() {
@@ -100,7 +100,7 @@ func (n *Node) Start() {
 	p := &process{log: &lines{}, done: make(chan struct{})}
 	args := []string{cmp.Or(n.Program, Binary(n.tb)), "serve", "--config", n.config}
 	if n.space != "" {
-		args = append([]string{"ip", "netns", "exec", n.space}, args...) // which becomes the program
+		args = append([]string{"ip", "netns", "exec", n.space}, args...) // ip execs the binary, so the PID is the same
 	}
 	p.cmd = exec.Command(args[0], args[1:]...)
 	p.cmd.Env = append(os.Environ(), "TICKETING_OPERATOR_EMAIL="+operatorEmail,
@@ -124,9 +124,9 @@ func (n *Node) Start() {
 	n.mu.Unlock()
 }
 
-// run starts the process and collects what it prints until it ends.
+// run starts the process and collects its log until it exits.
 func (p *process) run(stderr io.Reader, started chan<- error) {
-	runtime.LockOSThread() // the process dies with the thread that started it
+	runtime.LockOSThread() // Pdeathsig fires when the parent thread exits
 	if err := p.cmd.Start(); err != nil {
 		started <- err
 		close(p.done)
@@ -158,7 +158,7 @@ func (n *Node) signal(s syscall.Signal) {
 	}
 }
 
-// Kill ends the process without a warning, and returns when it is gone.
+// Kill sends SIGKILL and waits for the process to exit.
 func (n *Node) Kill() {
 	n.signal(syscall.SIGKILL)
 	if p := n.current(); p != nil {
@@ -166,27 +166,27 @@ func (n *Node) Kill() {
 	}
 }
 
-// Suspend stops the process where it is; Resume lets it go on as if no time had passed.
+// Suspend freezes the process until Resume is called.
 func (n *Node) Suspend() { n.signal(syscall.SIGSTOP) }
 
-// Resume is Suspend's end.
+// Resume continues a suspended process.
 func (n *Node) Resume() { n.signal(syscall.SIGCONT) }
 
-// Suspended reports whether the process stands still.
+// Suspended reports whether Suspend has frozen the process.
 func (n *Node) Suspended() bool {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	return n.stopped
 }
 
-// Stop ends the process as an operator does, and fails the test if it does not end well.
+// Stop shuts the node down gracefully, and fails the test unless it exits cleanly.
 func (n *Node) Stop() {
 	n.tb.Helper()
 	n.Interrupt()
 	n.Stopped()
 }
 
-// Stopped waits until the process has ended after Interrupt, and fails the test if it did not end well.
+// Stopped waits for the process to exit after Interrupt, and fails the test unless it exits cleanly.
 func (n *Node) Stopped() {
 	n.tb.Helper()
 	n.Ended(40 * time.Second)
@@ -195,10 +195,10 @@ func (n *Node) Stopped() {
 	}
 }
 
-// Interrupt asks the process to end, and does not wait.
+// Interrupt starts a graceful shutdown without waiting for it.
 func (n *Node) Interrupt() { n.signal(syscall.SIGINT) }
 
-// Ended waits until the process has ended, and returns its exit code.
+// Ended waits for the process to exit, and returns its exit code.
 func (n *Node) Ended(within time.Duration) int {
 	n.tb.Helper()
 	p := n.current()
@@ -210,7 +210,7 @@ func (n *Node) Ended(within time.Duration) int {
 	return p.cmd.ProcessState.ExitCode()
 }
 
-// Erase deletes the node's data, as a lost disk does. The node must not run.
+// Erase deletes the node's data to simulate a lost disk. The node must be stopped.
 func (n *Node) Erase() {
 	n.tb.Helper()
 	if n.Running() {
@@ -227,13 +227,13 @@ func (n *Node) Erase() {
 	}
 }
 
-// probes asks with short deadlines: a node that does not answer at once is asked again.
+// probes is the client for readiness checks. Its timeout is short, because callers poll.
 var probes = &http.Client{
 	Timeout:   2 * time.Second,
 	Transport: &http.Transport{DialContext: dial, DisableKeepAlives: true},
 }
 
-// Ready reports whether the node says that it can serve.
+// Ready reports whether the node's readiness check succeeds.
 func (n *Node) Ready() bool {
 	req, err := http.NewRequestWithContext(context.Background(), http.MethodGet, n.URL+"/readyz", nil)
 	if err != nil {
@@ -247,7 +247,7 @@ func (n *Node) Ready() bool {
 	return resp.StatusCode == http.StatusOK
 }
 
-// readyWithin is how soon a node that was started is ready, on a slow machine.
+// readyWithin is the startup timeout. It allows for a slow machine.
 const readyWithin = 2 * time.Minute
 
 // WaitReady waits until the node can serve.
@@ -260,14 +260,14 @@ func (n *Node) WaitReady() {
 		}
 		if time.Now().After(end) {
 			before := p.log.String()
-			n.signal(syscall.SIGQUIT) // its goroutines go to the log
+			n.signal(syscall.SIGQUIT) // dumps the goroutines to the log
 			<-p.done
 			n.tb.Fatalf("%s is never ready\n%s", n.Name, tail(before, 60))
 		}
 	}
 }
 
-// pause is the time between two looks at something that another process brings about.
+// pause sleeps for one polling interval.
 func pause() { time.Sleep(20 * time.Millisecond) }
 
 // tail returns the last lines of a text.

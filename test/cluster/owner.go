@@ -10,11 +10,10 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// socketOf finds the inode of the TCP socket on loopback that is connected from one port to another; 0:
-// there is none any more. The first port alone would not do: the system gives it to several connections, if
-// they lead to different ports.
+// socketOf returns the inode of the loopback TCP socket that connects two ports, or 0 if it no longer exists. Both
+// ports are needed, because the kernel reuses a source port for different destinations.
 //
-// It asks for this one socket, as sock_diag(7) says: to list all of them takes milliseconds for each connection.
+// It queries the single socket with sock_diag(7). Listing all sockets would take milliseconds per connection.
 func socketOf(from, to int) uint64 {
 	fd, err := unix.Socket(unix.AF_NETLINK, unix.SOCK_DGRAM|unix.SOCK_CLOEXEC, unix.NETLINK_SOCK_DIAG)
 	if err != nil {
@@ -32,7 +31,7 @@ func socketOf(from, to int) uint64 {
 	q.Header = unix.NlMsghdr{Len: uint32(binary.Size(q)), Type: unix.SOCK_DIAG_BY_FAMILY, Flags: unix.NLM_F_REQUEST}
 	binary.BigEndian.PutUint16(q.Ports[0][:], uint16(from))
 	binary.BigEndian.PutUint16(q.Ports[1][:], uint16(to))
-	b, _ := binary.Append(nil, binary.NativeEndian, q) // its size is fixed
+	b, _ := binary.Append(nil, binary.NativeEndian, q) // cannot fail for a fixed-size value
 	if _, err := unix.Write(fd, b); err != nil {
 		return 0
 	}
@@ -47,7 +46,7 @@ func socketOf(from, to int) uint64 {
 	return uint64(a.Inode)
 }
 
-// socketQuestion is Linux's inet_diag_req_v2, as a message.
+// socketQuestion is a netlink message with Linux's inet_diag_req_v2.
 type socketQuestion struct {
 	Header           unix.NlMsghdr
 	Family, Protocol uint8
@@ -59,14 +58,15 @@ type socketQuestion struct {
 	Cookie           uint64
 }
 
-// socketAnswer is its inet_diag_msg.
+// socketAnswer is a netlink message with Linux's inet_diag_msg.
 type socketAnswer struct {
 	Header unix.NlMsghdr
 	_      [68]byte
 	Inode  uint32
 }
 
-// holds reports whether a process has a socket open. It looks at the highest numbers first: most new sockets have them.
+// holds reports whether a process has a socket open. It checks the highest descriptors first, because new sockets
+// usually have them.
 func holds(pid int, socket uint64) bool {
 	d, err := os.Open(fmt.Sprintf("/proc/%d/fd", pid))
 	if err != nil {

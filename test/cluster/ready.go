@@ -4,7 +4,7 @@ import (
 	"sync"
 )
 
-// readyNodes are the nodes that say that they are ready.
+// readyNodes tracks the nodes that pass their readiness check.
 type readyNodes struct {
 	c *Cluster
 
@@ -13,7 +13,7 @@ type readyNodes struct {
 	next  int
 }
 
-// look asks all nodes.
+// look refreshes the list by probing every live node.
 func (r *readyNodes) look() {
 	var ready []*Node
 	for _, n := range r.c.Live() {
@@ -26,7 +26,7 @@ func (r *readyNodes) look() {
 	r.nodes = ready
 }
 
-// pick returns one of them in turn; nil if there is none.
+// pick returns the next ready node in round-robin order, or nil if there is none.
 func (r *readyNodes) pick() *Node {
 	r.mu.Lock()
 	defer r.mu.Unlock()

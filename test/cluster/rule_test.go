@@ -12,10 +12,9 @@ import (
 	"ticketing/test/testutil/hosttest"
 )
 
-// While people write, a fresh rule begins to judge; a canary judges some of them on whichever node leads, and the
-// server promotes it; a version that traps is given up on all nodes, and the last good one judges again. No request
-// fails, and everything is decided. A backtest of what was written then goes on when the node that runs it is killed,
-// and looks at everything once.
+// ruleLife tests a rule's lifecycle under load. The rule is activated, a canary survives a leader change and is
+// promoted, and a version that traps is rolled back on all nodes. No request may fail, and every comment must get a
+// decision. Finally, a backtest must resume after its node is killed, and evaluate each comment exactly once.
 func ruleLife(t *testing.T, c *Cluster, _ *Load) {
 	r := &liveRule{t: t, c: c, name: "life", began: time.Now().UTC().Truncate(time.Millisecond)}
 	r.authors()
@@ -31,7 +30,7 @@ func ruleLife(t *testing.T, c *Cluster, _ *Load) {
 		l.Finish(t)
 		l.allDecided(t)
 	}
-	for _, cpu := range []float64{0.2, 0.05, 0.01} { // slow enough to be met, and no slower
+	for _, cpu := range []float64{0.2, 0.05, 0.01} { // throttle just enough to kill the backtest while it runs
 		if r.backtest(domain.DigestOf(hosttest.Empty), cpu) {
 			return
 		}
@@ -39,22 +38,23 @@ func ruleLife(t *testing.T, c *Cluster, _ *Load) {
 	t.Error("every backtest was over before its node could be killed")
 }
 
-// liveRule is a rule of an operator, and two authors in different shards of moderation, of whom a
-// canary with a share judges one.
+// liveRule is the rule under test and its authors. The authors one and other are in different moderation shards, and
+// the canary's share selects exactly one of them.
 type liveRule struct {
 	t          *testing.T
 	c          *Cluster
 	name       string
 	began      time.Time
 	loads      []*Load
-	one, other *Load   // of loads
-	neighbours []*Load // as many in one shard as a version has to fail for until it is given up
-	chosen     *Load   // one or other
+	one, other *Load   // both are in loads
+	neighbours []*Load // authors in one shard, enough for their failures to trigger a rollback
+	chosen     *Load   // one or other, whichever the canary selects
 	share      uint32
-	shard      int // that decides about what the chosen author writes
+	shard      int // the chosen author's moderation shard
 }
 
-// authors signs people up until two are in different shards, and five in one.
+// authors signs up users until two are in different shards and five share a shard. It then finds a canary share that
+// selects only one of the two.
 func (r *liveRule) authors() {
 	ids := map[*Load]domain.ID{}
 	shard := func(l *Load) int { return ids[l].Slot().Shard(r.c.shards) }
@@ -92,20 +92,20 @@ func (r *liveRule) push(module []byte) (digest string) {
 	return r.c.push(r.t, r.c.anyLive(), r.name, module)
 }
 
-// set changes the rule through any node. Calls have the time that a busy machine needs.
+// set updates the rule through any node, with a time limit that allows for a busy machine.
 func (r *liveRule) set(status int, active string, canary map[string]any) {
 	r.t.Helper()
 	body := map[string]any{"active": active, "canary": canary, "limits": map[string]any{"wallMicroseconds": 500_000}}
 	r.c.Operator().must(r.t, r.c.anyLive(), status, http.MethodPut, "/api/rules/"+r.name, body, "If-Match", "*")
 }
 
-// now returns the rule as a node tells it.
+// now reads the rule through a node.
 func (r *liveRule) now(n *Node) Reply {
 	r.t.Helper()
 	return r.c.Operator().must(r.t, n, http.StatusOK, http.MethodGet, "/api/rules/"+r.name, nil)
 }
 
-// decision lets an author write a comment through a node, and returns what was decided about it.
+// decision posts a comment through a node as the load's author, and returns its decision.
 func (r *liveRule) decision(l *Load, n *Node) domain.Decision {
 	r.t.Helper()
 	id := l.decided(r.t, n, 0).Str("id")
@@ -117,8 +117,8 @@ func (r *liveRule) decision(l *Load, n *Node) domain.Decision {
 	return found.Items[0]
 }
 
-// judged fails unless both authors' next comments, written through every node, are judged by certain
-// versions of the present rules.
+// judged posts as both authors through every node, and checks which version of the rule evaluates each author's
+// comments in the current generation.
 func (r *liveRule) judged(chosen, other string) {
 	r.t.Helper()
 	g := r.c.ruleSet(r.t, r.c.anyLive()).Generation
@@ -141,8 +141,8 @@ func (r *liveRule) judged(chosen, other string) {
 	}
 }
 
-// canary gives the rule a canary, sees it judge its author's items before and after the leader of his shard is drained,
-// and waits until the server has promoted it.
+// canary adds a canary, and checks that it evaluates the chosen author's comments before and after the shard's leader
+// is drained. It then waits for the automatic promotion.
 func (r *liveRule) canary(active, digest string) {
 	r.t.Helper()
 	r.set(http.StatusOK, active, map[string]any{"digest": digest, "share": r.share})
@@ -164,13 +164,13 @@ func (r *liveRule) canary(active, digest string) {
 	r.set(http.StatusOK, active, map[string]any{"digest": digest, "share": r.share, "auto": true, "minJudged": 12,
 		"minSeconds": 1})
 	r.c.until("the canary is promoted", func() bool {
-		r.other.decided(r.t, r.c.anyLive(), 0) // the load is only of the first
+		r.other.decided(r.t, r.c.anyLive(), 0) // the background load posts only as r.one
 		return r.now(r.c.anyLive()).Str("active") == digest
 	})
 }
 
-// givenUp activates a version that fails on everything: all nodes take it back, the one before judges,
-// and operators find a ticket.
+// givenUp activates a version that always fails. It checks that every node rolls back to the previous version, and that
+// a ticket is opened for the operators.
 func (r *liveRule) givenUp(bad, good string) {
 	r.t.Helper()
 	r.set(http.StatusOK, bad, nil)
@@ -193,8 +193,8 @@ func (r *liveRule) givenUp(bad, good string) {
 	})
 }
 
-// backtest runs a backtest over all that was written, with a share of a core, kills the node that leads control, and
-// with it the run, and sees another one bring it to its end. It reports false if the run was over too soon for that.
+// backtest starts a backtest of all comments, limited to a fraction of a core. It kills the control leader, which runs
+// the backtest, and checks that another node completes it. It returns false if the backtest finished before the kill.
 func (r *liveRule) backtest(d domain.Digest, cpu float64) (killed bool) {
 	r.t.Helper()
 	c, op := r.c, r.c.Operator()
@@ -218,7 +218,7 @@ func (r *liveRule) backtest(d domain.Digest, cpu float64) (killed bool) {
 		return false
 	}
 	runner.Kill()
-	killed = read(c.anyLive()) == domain.BacktestRunning // who was killed has not ended it
+	killed = read(c.anyLive()) == domain.BacktestRunning // the killed node had not finished it
 	at := b.Done
 	c.until("the backtest is done", func() bool { return read(c.anyLive()).Ended() })
 	written := 0

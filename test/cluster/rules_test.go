@@ -14,7 +14,7 @@ import (
 	"ticketing/domain"
 )
 
-// ruleSet is the part of GET /api/rules that is looked at.
+// ruleSet holds the fields of GET /api/rules that the tests use.
 type ruleSet struct {
 	Generation uint64 `json:"generation"`
 	Items      []struct {
@@ -34,7 +34,7 @@ func (c *Cluster) ruleSet(t *testing.T, n *Node) (s ruleSet) {
 	return s
 }
 
-// haveRules says which nodes do not have a generation of the rules.
+// haveRules returns a WaitStatus condition that every node has loaded generation g or a later one.
 func haveRules(g uint64) func(domain.ClusterStatus) string {
 	return func(s domain.ClusterStatus) string {
 		for _, n := range s.Nodes {
@@ -59,7 +59,7 @@ func (c *Cluster) push(t *testing.T, n *Node, name string, module []byte) string
 	return domain.DigestOf(module).String()
 }
 
-// decided writes a comment in a thread, through a node, and returns it when it is decided.
+// decided posts a comment through a node, and returns the comment once it has a decision.
 func (l *Load) decided(t *testing.T, n *Node, thread int) (comment Reply) {
 	t.Helper()
 	key, post := l.begin(thread)
@@ -74,7 +74,7 @@ func (l *Load) decided(t *testing.T, n *Node, thread int) (comment Reply) {
 	return comment
 }
 
-// allDecided waits until there is a decision about everything that was acknowledged.
+// allDecided waits until every acknowledged comment has a decision.
 func (l *Load) allDecided(t *testing.T) {
 	t.Helper()
 	l.mu.Lock()

@@ -2,9 +2,9 @@
 
 package cluster
 
-// Sizes in make test, where many clusters share the processors.
+// Sizes for "make test", where many clusters share the CPUs.
 const (
-	shards    = 1  // of tests that are not about several: each has its heartbeats
-	failovers = 1  // unless CHAOS_ROUNDS says otherwise
-	fixedRate = 40 // writes a second in place of half of what the cluster takes
+	shards    = 1  // for tests that do not need several; each shard adds heartbeats
+	failovers = 1  // overridden by CHAOS_ROUNDS
+	fixedRate = 40 // writes per second; 0 means half of the cluster's maximum throughput
 )

@@ -12,7 +12,7 @@ import (
 	"ticketing/domain"
 )
 
-// Status asks the nodes how the cluster is, until one answers. A node that only knows itself does not count.
+// Status returns the cluster status from the first live node that can reach the control leader.
 func (c *Cluster) Status() (s domain.ClusterStatus, err error) {
 	op := c.Operator().with(3 * time.Second)
 	err = errNobody
@@ -34,7 +34,7 @@ func (c *Cluster) Status() (s domain.ClusterStatus, err error) {
 	return s, err
 }
 
-// alone reports whether a status is what one node knows without control's leader.
+// alone reports whether a status is the local view of a node that cannot reach the control leader.
 func alone(s domain.ClusterStatus) bool {
 	return slices.ContainsFunc(s.Faults, func(f string) bool {
 		// Upgrade tests also run earlier releases, which use the second wording.
@@ -43,7 +43,8 @@ func alone(s domain.ClusterStatus) bool {
 	})
 }
 
-// WaitStatus waits until the cluster is as cond wants it, which says what is missing.
+// WaitStatus polls the cluster status until cond returns "". Any other result describes what cond is waiting for, and
+// is reported on timeout.
 func (c *Cluster) WaitStatus(within time.Duration, cond func(domain.ClusterStatus) string) domain.ClusterStatus {
 	c.tb.Helper()
 	missing := ""
@@ -62,14 +63,13 @@ func (c *Cluster) WaitStatus(within time.Duration, cond func(domain.ClusterStatu
 	}
 }
 
-// WaitSettled waits until nothing is left to do: every shard has a leader that serves, all its voters are
-// alive, and nothing moves.
+// WaitSettled waits until every shard has a serving leader and live voters, and no replica is being moved.
 func (c *Cluster) WaitSettled() domain.ClusterStatus {
 	c.tb.Helper()
 	return c.WaitStatus(3*time.Minute, settled)
 }
 
-// settled says what is left to do.
+// settled returns the reason why the cluster has not settled, or "" if it has.
 func settled(s domain.ClusterStatus) string {
 	if len(s.Faults) > 0 {
 		return strings.Join(s.Faults, " ")
@@ -93,7 +93,7 @@ func settled(s domain.ClusterStatus) string {
 	return ""
 }
 
-// reportAge is more than the time between two reports of a node.
+// reportAge exceeds the interval between a node's status reports.
 const reportAge = 1500 * time.Millisecond
 
 // WaitLevel waits until the cluster is settled and a node has applied everything that was acknowledged before the call.
@@ -101,7 +101,7 @@ func (c *Cluster) WaitLevel(node *Node) {
 	c.tb.Helper()
 	began := time.Now()
 	c.WaitStatus(2*time.Minute, func(s domain.ClusterStatus) string {
-		// what was committed is known from every leader's report, what was applied from the node's
+		// Every report must be fresh: lag compares the leaders' commit indexes with the node's applied indexes.
 		for _, n := range s.Nodes {
 			if n.SeenAt.Before(began.Add(reportAge)) {
 				return n.Node + " has not reported since"
@@ -127,7 +127,7 @@ func voters(g domain.ShardStatus) (count int) {
 	return count
 }
 
-// describe is a status for people.
+// describe formats a status for a failure message.
 func describe(s domain.ClusterStatus) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "map %d\n", s.Version)

@@ -16,23 +16,23 @@ type item struct{ post, id string }
 
 func (i item) path() string { return "/api/posts/" + i.post + "/comments/" + i.id }
 
-// workload is clients who work with the same comments through random nodes, and note what they see.
+// workload runs clients that read and modify shared comments through random nodes, and records their history.
 type workload struct {
 	c    *Cluster
-	load *Load // its author, its posts, and what it was acknowledged
+	load *Load // provides the author and posts, and tracks acknowledged comments
 	seen *history
 
 	mu    sync.Mutex
 	items []item // held: mu
-	// held: mu; items → the text that they were created with; e-mail addresses begin without an owner
+	// held: mu; the initial text of each comment. Email addresses start unclaimed and have no entry.
 	first map[string]string
 
 	next    atomic.Int64
-	unknown atomic.Int64 // attempts without an answer
-	count   atomic.Int64 // operations that were answered
+	unknown atomic.Int64 // attempts with an unknown outcome
+	count   atomic.Int64 // completed operations
 }
 
-// pool is how many comments are worked with at a time.
+// pool is the number of comments in use at a time.
 const pool = 8
 
 func (c *Cluster) newWorkload(name string) *workload {
@@ -44,7 +44,7 @@ func (c *Cluster) newWorkload(name string) *workload {
 	return w
 }
 
-// run works with a number of clients until ctx ends. What was begun is finished within grace.
+// run runs the clients until ctx ends. Operations in flight then have the grace period to finish.
 func (w *workload) run(ctx context.Context, clients int, seed uint64, grace time.Duration) {
 	var wg sync.WaitGroup
 	last, stop := context.WithCancel(context.Background())
@@ -64,7 +64,7 @@ func (w *workload) run(ctx context.Context, clients int, seed uint64, grace time
 	wg.Wait()
 }
 
-// favourite chooses a node for a client: mostly its own, so that not everybody waits for the same one.
+// favourite usually returns the client's preferred node, so that one stalled node does not block every client.
 func (c *Cluster) favourite(user *Client) *Node {
 	nodes := c.Nodes()
 	if n := nodes[user.home%len(nodes)]; rand.IntN(4) > 0 && n.Running() {
@@ -73,7 +73,7 @@ func (c *Cluster) favourite(user *Client) *Node {
 	return c.anyLive()
 }
 
-// act does one thing.
+// act performs one random operation.
 func (w *workload) act(ctx context.Context, user *Client, client int, rng *rand.Rand) {
 	w.mu.Lock()
 	at := rng.IntN(len(w.items))
@@ -93,8 +93,8 @@ func (w *workload) act(ctx context.Context, user *Client, client int, rng *rand.
 	}
 }
 
-// send sends a request through random nodes until it is answered. tries is 1 if the first attempt was; ok is
-// false if ctx ended before.
+// send retries a request through random nodes until it gets a response other than 503. tries counts the attempts, and
+// lastCall is the start time of the last. ok is false if ctx ended first.
 func (w *workload) send(ctx context.Context, user *Client, method, path string, body any, header ...string) (r Reply,
 	tries int, lastCall int64, ok bool) {
 	for ctx.Err() == nil {
@@ -120,7 +120,7 @@ func (w *workload) key(what string) string {
 	return fmt.Sprintf("%s-%s-%06d", w.load.name, what, w.next.Add(1))
 }
 
-// create makes a comment and puts it in a place of the pool.
+// create posts a comment, and stores it at the given index of the pool.
 func (w *workload) create(ctx context.Context, user *Client, at int) {
 	key, post := w.load.begin(at)
 	text := remark(key)
@@ -143,8 +143,7 @@ func (w *workload) create(ctx context.Context, user *Client, at int) {
 	}
 }
 
-// get reads a comment, and returns its text and version. An attempt without an answer is no
-// operation: it had no effect.
+// get reads a comment, and returns its text and ETag. Failed reads have no effect, so the history omits them.
 func (w *workload) get(ctx context.Context, user *Client, client int, it item) (text, etag string) {
 	for ctx.Err() == nil {
 		n := w.c.favourite(user)
@@ -170,7 +169,7 @@ func (w *workload) get(ctx context.Context, user *Client, client int, it item) (
 	return "", ""
 }
 
-// edit changes a comment that the client has just read.
+// edit reads a comment and edits it with If-Match.
 func (w *workload) edit(ctx context.Context, user *Client, client int, it item) {
 	before, etag := w.get(ctx, user, client, it)
 	if etag == "" {
@@ -180,7 +179,7 @@ func (w *workload) edit(ctx context.Context, user *Client, client int, it item) 
 	w.change(ctx, user, client, it, in, etag)
 }
 
-// remove deletes a comment that the client has just read.
+// remove reads a comment and deletes it with If-Match.
 func (w *workload) remove(ctx context.Context, user *Client, client int, it item) {
 	before, etag := w.get(ctx, user, client, it)
 	if etag == "" {
@@ -203,7 +202,7 @@ func (w *workload) change(ctx context.Context, user *Client, client int, it item
 	case !ok:
 		w.seen.add(client, called, in, output{})
 	case r.Status == http.StatusNotFound && tries > 1:
-		// Whether an earlier attempt changed it before somebody deleted it is not known; that it is deleted now is.
+		// The comment is now deleted, but an earlier attempt may have taken effect first.
 		w.seen.add(client, called, in, output{})
 		w.seen.add(client, lastCall, input{Item: it.id, Op: opGet}, output{Status: r.Status})
 	case r.Status == 200 || r.Status == 204 || r.Status == 404 || r.Status == 412:
@@ -213,7 +212,7 @@ func (w *workload) change(ctx context.Context, user *Client, client int, it item
 	}
 }
 
-// contend lets three clients sign up with the same address: one gets it.
+// contend races three sign-ups for the same email address. Only one may succeed.
 func (w *workload) contend(ctx context.Context) {
 	email := w.key("mail") + "@example.org"
 	var wg sync.WaitGroup
@@ -243,7 +242,7 @@ func (w *workload) contend(ctx context.Context) {
 	wg.Wait()
 }
 
-// final reads every comment that ever was, through a node, into the history.
+// final reads every acknowledged comment through a node, and adds the reads to the history.
 func (w *workload) final(n *Node) {
 	user := w.load.user.with(patience)
 	w.load.mu.Lock()

@@ -15,16 +15,16 @@ import (
 	"ticketing/runtime/store"
 )
 
-// The services' numbers and what their logs hold, as node lays them out.
+// serviceNumbers maps each service to its number in shard IDs. It must match package node.
 var serviceNumbers = map[string]int{"users": 1, "posts": 2, "comments": 3, "moderation": 4, "tickets": 5}
 
-// audit is what a stopped node's event logs say.
+// audit summarizes the event logs of a stopped node.
 type audit struct {
 	events    map[string]int
-	created   map[domain.ID]int    // comments: CommentCreated events
+	created   map[domain.ID]int    // number of CommentCreated events by comment
 	automatic map[string]int       // "subject/rev" → automatic decisions
-	statuses  map[domain.ID]string // the last status that comments announced
-	// generation → rule → digests that judged under it
+	statuses  map[domain.ID]string // the last status that the comments service emitted
+	// generation → rule → digests of the versions that ran
 	generations map[uint64]map[string]map[domain.Digest]bool
 }
 
@@ -125,7 +125,7 @@ func (a *audit) note(name string, ev *domain.Event) {
 	}
 }
 
-// check fails the test unless every comment was created once, and every revision judged once.
+// check fails the test unless every comment was created once, and every revision was evaluated once.
 func (a *audit) check(t *testing.T) {
 	t.Helper()
 	for id, n := range a.created {
@@ -160,7 +160,7 @@ func (a *audit) judged(d *domain.Decision) {
 	}
 }
 
-// oneVersion fails the test if two versions of a rule judged under one generation.
+// oneVersion fails the test if two versions of a rule ran in the same generation.
 func (a *audit) oneVersion(t *testing.T) {
 	t.Helper()
 	for g, rules := range a.generations {

@@ -24,25 +24,25 @@ import (
 	"ticketing/test/testutil/chromium"
 )
 
-// images is where the tour of all pages leaves its pictures; without it, it leaves none.
+// images is the directory for screenshots. If it is empty, none are saved.
 var images = flag.String("images", "", "folder for pictures of every page")
 
-// axe finds faults of accessibility. It is a test's tool and not part of the program.
+// axe is the axe-core accessibility checker. It is used only by tests, and is not part of the binary.
 //
 //go:embed testdata/axe.min.js
 var axe string
 
-// patience is how long a step in the browser may take.
+// patience is the timeout for one browser step.
 const patience = 3 * time.Minute
 
-// tab is a browser with a profile of its own: nobody is signed in.
+// tab is a browser tab. Each browser starts with an empty profile, so no user is signed in.
 type tab struct {
 	t      *testing.T
 	ctx    context.Context
 	url    string
 	mu     sync.Mutex
 	close  func()
-	faults []string // what the console and the content policy complained about
+	faults []string // script errors, Content Security Policy violations and dialogs
 }
 
 // open starts a browser.
@@ -68,7 +68,7 @@ func (b *tab) another() *tab {
 	return o
 }
 
-// hear notes complaints: scripts that failed, and what the content policy refused.
+// hear records uncaught exceptions, Content Security Policy violations and JavaScript dialogs.
 func (b *tab) hear(ev any) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -92,7 +92,7 @@ func (b *tab) hear(ev any) {
 	}
 }
 
-// calm fails the test if the browser complained.
+// calm reports the recorded browser errors as test failures, and clears them.
 func (b *tab) calm() {
 	b.t.Helper()
 	b.mu.Lock()
@@ -103,7 +103,7 @@ func (b *tab) calm() {
 	b.faults = nil
 }
 
-// run does things in the tab.
+// run performs actions in the tab, and fails the test on an error or a timeout.
 func (b *tab) run(actions ...chromedp.Action[chromedp.Void]) {
 	b.t.Helper()
 	ctx, cancel := context.WithTimeout(b.ctx, patience)
@@ -113,7 +113,7 @@ func (b *tab) run(actions ...chromedp.Action[chromedp.Void]) {
 	}
 }
 
-// fatal ends the test with what the tab shows.
+// fatal fails the test with the error and the page's URL and text.
 func (b *tab) fatal(err error) {
 	b.t.Helper()
 	at, _ := chromedp.Run(b.ctx, chromedp.Location())
@@ -133,7 +133,7 @@ func ask[T any](b *tab, script string) T {
 	return v
 }
 
-// command runs a command of the protocol that returns nothing.
+// command returns an action for a DevTools protocol command that has no result.
 func command[P any](cmd cdp.Command[P, cdp.Empty], params P) chromedp.Action[chromedp.Void] {
 	return chromedp.Func(func(ctx context.Context, t *chromedp.Target) error {
 		_, err := cdp.Call(ctx, t, cmd, params)
@@ -141,7 +141,7 @@ func command[P any](cmd cdp.Command[P, cdp.Empty], params P) chromedp.Action[chr
 	})
 }
 
-// visit opens a page, and returns where that led and with which status.
+// visit opens a page, and returns the path and status after any redirects.
 func (b *tab) visit(path string) (at string, status int64) {
 	b.t.Helper()
 	ctx, cancel := context.WithTimeout(b.ctx, patience)
@@ -166,15 +166,15 @@ func (b *tab) at() string {
 	return strings.TrimPrefix(at, b.url)
 }
 
-// goes clicks on something and waits until another page is there.
+// goes clicks an element and waits for the navigation to the given path.
 func (b *tab) goes(selector, to string) {
 	b.t.Helper()
-	ask[string](b, `document.left = location.href`) // which may be a page of the same path
+	ask[string](b, `document.left = location.href`) // marks the old document, because the new one may have the same URL
 	b.run(chromedp.Click(chromedp.CSS(selector), chromedp.NodeVisible))
 	b.arrives(to)
 }
 
-// arrives waits until the tab shows a page of a path, which may end with a star.
+// arrives waits until the tab has loaded the given path. A trailing "*" matches any suffix.
 func (b *tab) arrives(to string) {
 	b.t.Helper()
 	wait(b.t, "the browser arrives at "+to, func() bool {
@@ -192,7 +192,7 @@ func (b *tab) arrives(to string) {
 	})
 }
 
-// fill puts a text into a field, in place of what is there.
+// fill replaces the value of a form field.
 func (b *tab) fill(name, value string) {
 	b.t.Helper()
 	sel := fmt.Sprintf(`main [name=%q]`, name)
@@ -203,7 +203,7 @@ func (b *tab) fill(name, value string) {
 	}
 }
 
-// shows waits until the page has an element, and for a text in it.
+// shows waits until an element that matches selector contains text.
 func (b *tab) shows(selector, text string) {
 	b.t.Helper()
 	script := fmt.Sprintf(`[...document.querySelectorAll(%s)].some(e => e.textContent.includes(%s))`, quoted(selector),
@@ -211,7 +211,7 @@ func (b *tab) shows(selector, text string) {
 	wait(b.t, fmt.Sprintf("%s says %q", selector, text), func() bool { return b.is(script) })
 }
 
-// is evaluates a condition in the page; one that goes away meanwhile is none.
+// is evaluates a condition in the page. Errors count as false, because the page may be navigating.
 func (b *tab) is(script string) bool {
 	ctx, cancel := context.WithTimeout(b.ctx, 10*time.Second)
 	defer cancel()
@@ -222,7 +222,7 @@ func (b *tab) is(script string) bool {
 func quoted(s string) string {
 	j, err := json.Marshal(s)
 	if err != nil {
-		panic(err) // a string
+		panic(err) // marshaling a string cannot fail
 	}
 	return string(j)
 }
@@ -236,12 +236,12 @@ func (b *tab) signIn(email, password string) {
 	b.goes("main form button", "/dashboard")
 }
 
-// without turns scripts off.
+// without disables JavaScript.
 func (b *tab) without() {
 	b.run(command(emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{Value: true}))
 }
 
-// dress sets the size of the window and the colours.
+// dress sets the viewport width and the color scheme, and requests reduced motion.
 func (b *tab) dress(width int64, theme string) {
 	b.t.Helper()
 	b.run(command(emulation.SetDeviceMetricsOverride,
@@ -250,7 +250,7 @@ func (b *tab) dress(width int64, theme string) {
 			{Name: "prefers-color-scheme", Value: theme}, {Name: "prefers-reduced-motion", Value: "reduce"}}}))
 }
 
-// inspect lets axe look at the page, by the rules of WCAG 2.2 AA.
+// inspect checks the page against WCAG 2.2 AA with axe, and for horizontal overflow.
 func (b *tab) inspect(what string) {
 	b.t.Helper()
 	type violation struct {
@@ -267,7 +267,7 @@ func (b *tab) inspect(what string) {
 	}
 	found := ask[[]violation](b,
 		`axe.run(document, {runOnly: ["wcag2a","wcag2aa","wcag21a","wcag21aa","wcag22aa"],
-			resultTypes: ["violations"]}).then(r => r.violations)`) // what passes is not described
+			resultTypes: ["violations"]}).then(r => r.violations)`) // omits the details of passing checks
 	for _, v := range found {
 		for _, n := range v.Nodes {
 			b.t.Errorf("%s: %s (%s): %v %s\n%s", what, v.Help, v.ID, n.Target, n.HTML, n.FailureSummary)
@@ -297,7 +297,7 @@ const overflow = `(() => {
 	return found.join("; ");
 })()`
 
-// picture keeps what the page looks like, if pictures are wanted.
+// picture saves a full-page screenshot if -images is set.
 func (b *tab) picture(name string) {
 	b.t.Helper()
 	if *images == "" {

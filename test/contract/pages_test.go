@@ -17,8 +17,8 @@ import (
 
 const password = "a long passphrase"
 
-// The seed's last diagram, arrow by arrow, in a browser: a page with a token, signing in, the dashboard, the tickets, a
-// session that ends meanwhile, the way to signing in and back.
+// A user signs in through the form with its CSRF token, and opens the dashboard and the tickets. After the session is
+// revoked, the tickets page redirects to the sign-in form, which then leads back to it.
 func TestSignInStoryInBrowser(t *testing.T) {
 	t.Parallel()
 	s := serve(t, t.TempDir())
@@ -97,7 +97,8 @@ func (b *tab) cookie(name string) (found *network.Cookie) {
 	return found
 }
 
-// The seed's diagram of signing up: faults beside their fields, a taken address, an account.
+// The sign-up form shows validation errors next to their fields, rejects an email address that is in use, and creates
+// an account from valid input.
 func TestSignUpInBrowser(t *testing.T) {
 	t.Parallel()
 	s := serve(t, t.TempDir())

@@ -13,7 +13,7 @@ import (
 	"ticketing/test/testutil/hosttest"
 )
 
-// push uploads a module and makes it a rule.
+// push uploads a module, activates it as a rule, and returns its digest.
 func push(t *testing.T, op *client, name string, module []byte, settings map[string]any) string {
 	t.Helper()
 	r, err := op.do(t.Context(), "POST", "/api/plugins/"+name+"/versions", module)
@@ -31,7 +31,7 @@ func push(t *testing.T, op *client, name string, module []byte, settings map[str
 	return r.str("digest")
 }
 
-// retireBuiltins leaves only what a test uploads.
+// retireBuiltins retires all current rules, so that only the test's later uploads run.
 func retireBuiltins(t *testing.T, op *client) {
 	t.Helper()
 	rules, _ := op.must(t, 200, "GET", "/api/rules", nil).body["items"].([]any)
@@ -44,7 +44,7 @@ func retireBuiltins(t *testing.T, op *client) {
 	}
 }
 
-// decided posts a comment, and returns it with its decisions once it is decided.
+// decided posts a comment, waits for its decision, and returns both.
 func decided(t *testing.T, user *client, post, text string) (comment reply, decision map[string]any) {
 	t.Helper()
 	c := user.must(t, 201, "POST", "/api/posts/"+post+"/comments", map[string]string{"text": text})
@@ -65,7 +65,7 @@ func decided(t *testing.T, user *client, post, text string) (comment reply, deci
 	return comment, decision
 }
 
-// thread makes a user and an approved post.
+// thread creates a user and a post, and waits for the post's decision.
 func thread(t *testing.T, s *server, name string) (*client, string) {
 	t.Helper()
 	user := s.signUp(name)
@@ -77,13 +77,13 @@ func thread(t *testing.T, s *server, name string) (*client, string) {
 	return user, post
 }
 
-// authors are several users who write by turns.
+// authors is a round-robin pool of users.
 type authors struct {
 	clients []*client
 	turn    int
 }
 
-// fiveAuthors are as many as a version has to fail for until it is given up.
+// fiveAuthors returns enough authors that a version is rolled back if it fails for each of them.
 func fiveAuthors(s *server, first *client) *authors {
 	a := &authors{clients: []*client{first}}
 	for _, name := range []string{"ben", "cleo", "dan", "eve"} {
@@ -97,8 +97,9 @@ func (a *authors) next() *client {
 	return a.clients[a.turn]
 }
 
-// Rules are really WebAssembly: with the built-ins retired an uploaded module alone decides, its digest is in the
-// decision; a module that traps, or never ends, holds the item and slows nobody; with no rule at all a human decides.
+// With the built-in rules retired, an uploaded WebAssembly module makes the decision, which records its digest. A
+// module that traps or loops holds the comment without slowing other requests. Without any rule, comments go to human
+// review.
 func TestUploadedModuleDecides(t *testing.T) {
 	s := serve(t, t.TempDir())
 	user, post := thread(t, s, "ada")
@@ -136,7 +137,7 @@ func TestUploadedModuleDecides(t *testing.T) {
 	}
 }
 
-// Uploads that are no rules are refused with a reason, and nothing of them is kept.
+// Invalid modules are rejected with a reason, and are not stored.
 func TestBadUploads(t *testing.T) {
 	t.Parallel()
 	s := serve(t, t.TempDir())
@@ -167,7 +168,7 @@ func TestBadUploads(t *testing.T) {
 	}
 }
 
-// Two operators who activate at once upon the same reading: one wins, the other gets 412.
+// Of two concurrent activations with the same ETag, one succeeds and the other gets 412.
 func TestTwoOperatorsAtOnce(t *testing.T) {
 	t.Parallel()
 	s := serve(t, t.TempDir())
@@ -196,7 +197,7 @@ func TestTwoOperatorsAtOnce(t *testing.T) {
 	}
 }
 
-// Throwing query's folder away gives the same feed.
+// After its directory is deleted, the read model is rebuilt with the same feed.
 func TestQueryIsRebuilt(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()

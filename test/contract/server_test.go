@@ -57,14 +57,14 @@ type server struct {
 	url  string
 	cmd  *exec.Cmd
 	log  *lines
-	done chan error // gets what the process ended with
-	// checker finds out whether it is ready.
+	done chan error // receives the result of Wait
+	// checker is the client for readiness checks.
 	checker *http.Client
-	// ended says that done was read: the process is gone.
+	// ended is true once the process has exited and done has been read.
 	ended bool
 }
 
-// lines collects what a process prints.
+// lines is a log buffer that is safe for concurrent use.
 type lines struct {
 	mu   sync.Mutex
 	text bytes.Buffer
@@ -73,19 +73,18 @@ type lines struct {
 func (l *lines) add(s string)   { l.mu.Lock(); l.text.WriteString(s + "\n"); l.mu.Unlock() }
 func (l *lines) String() string { l.mu.Lock(); defer l.mu.Unlock(); return l.text.String() }
 
-// serve starts the binary, and returns when it listens and is ready. wrap may put another program
-// before it, such as strace.
+// serve starts the binary and waits until it is ready. wrap is an optional command prefix, such as strace.
 func serve(t *testing.T, dir string, wrap ...string) *server {
 	t.Helper()
 	return serveWith(t, dir, operatorEnv(), wrap...)
 }
 
-// operatorEnv names the first operator.
+// operatorEnv returns the environment variables that create the first operator.
 func operatorEnv() []string {
 	return []string{"TICKETING_OPERATOR_EMAIL=" + operatorEmail, "TICKETING_OPERATOR_PASSWORD=" + operatorPassword}
 }
 
-// serveWith starts the binary with more in its environment.
+// serveWith is like serve, but adds env to the environment instead of operatorEnv.
 func serveWith(t *testing.T, dir string, env []string, wrap ...string) *server {
 	t.Helper()
 	path, err := binary()
@@ -96,13 +95,13 @@ func serveWith(t *testing.T, dir string, env []string, wrap ...string) *server {
 		append(wrap, path, "serve", "--dev", "--data", dir, "--http", "127.0.0.1:"+freePort(t))...)
 }
 
-// start runs a command line that ends in the binary's serve, with more in its environment, and returns when
-// the client finds it ready.
+// start runs a serve command line with additional environment variables, and uses client to wait until the server is
+// ready.
 func start(t *testing.T, dir string, client *http.Client, env []string, args ...string) *server {
 	t.Helper()
 	s := &server{t: t, dir: dir, log: &lines{}, done: make(chan error, 1), checker: client}
 	s.cmd = exec.Command(args[0], args[1:]...)
-	s.cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} // a kill must reach what a wrapper started, too
+	s.cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} // so that kill also reaches a wrapper's children
 	s.cmd.Env = append(os.Environ(), env...)
 	stderr, err := s.cmd.StderrPipe()
 	if err != nil {
@@ -155,7 +154,7 @@ func freePort(t *testing.T) string {
 	return port
 }
 
-// kill ends the process without a warning.
+// kill sends SIGKILL to the process group, and waits for the server to exit.
 func (s *server) kill() {
 	if !s.ended {
 		_ = syscall.Kill(-s.cmd.Process.Pid, syscall.SIGKILL)
@@ -164,7 +163,7 @@ func (s *server) kill() {
 	}
 }
 
-// stop ends the process as an operator would.
+// stop shuts the server down gracefully, and fails the test unless it exits cleanly.
 func (s *server) stop() {
 	s.t.Helper()
 	if err := s.cmd.Process.Signal(os.Interrupt); err != nil {
@@ -183,7 +182,7 @@ func (s *server) stop() {
 	s.ended = true
 }
 
-// wait waits for a condition that another process brings about.
+// wait polls cond until it is true, and fails the test after three minutes.
 func wait(t *testing.T, what string, cond func() bool) {
 	t.Helper()
 	tick := time.NewTicker(10 * time.Millisecond)
@@ -195,7 +194,7 @@ func wait(t *testing.T, what string, cond func() bool) {
 	}
 }
 
-// client speaks to a server as one user.
+// client sends API requests to a server as one user.
 type client struct {
 	url   string
 	token string
@@ -207,7 +206,7 @@ func (s *server) client() *client {
 		Transport: &http.Transport{MaxIdleConnsPerHost: 64}}}
 }
 
-// reply is an answer's status, header and JSON body.
+// reply is an HTTP response with its decoded JSON body.
 type reply struct {
 	status int
 	header http.Header
@@ -261,7 +260,7 @@ func (c *client) do(ctx context.Context, method, path string, body any, header .
 	return r, nil
 }
 
-// must sends a request that has to succeed with a status.
+// must sends a request, and fails the test unless the response has the wanted status.
 func (c *client) must(t *testing.T, want int, method, path string, body any, header ...string) reply {
 	t.Helper()
 	r, err := c.do(t.Context(), method, path, body, header...)
@@ -274,7 +273,7 @@ func (c *client) must(t *testing.T, want int, method, path string, body any, hea
 	return r
 }
 
-// signIn gets a token for an account.
+// signIn returns a client for an existing account.
 func (s *server) signIn(email, password string) *client {
 	s.t.Helper()
 	c := s.client()
@@ -283,7 +282,7 @@ func (s *server) signIn(email, password string) *client {
 	return c
 }
 
-// signUp makes an account and gets a token for it.
+// signUp creates an account, and returns a signed-in client.
 func (s *server) signUp(name string) *client {
 	s.t.Helper()
 	email := name + "@example.org"

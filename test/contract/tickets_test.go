@@ -18,7 +18,7 @@ func (r reply) items() (items []map[string]any) {
 	return items
 }
 
-// until reads a path until its status is as wanted.
+// until polls a path until the response's "status" field has the wanted value.
 func until(t *testing.T, c *client, path, want string) reply {
 	t.Helper()
 	var r reply
@@ -52,8 +52,8 @@ func openTicket(t *testing.T, c *client, subject string) (ticket map[string]any)
 	return ticket
 }
 
-// What no rule decides becomes a ticket; a moderator's word travels through moderation back to the item; edits and
-// deletions close tickets that have nothing left to decide.
+// Held content gets a ticket, and a moderator's decision propagates back to the content. Edits and deletions close the
+// tickets that they make obsolete.
 func TestHumanDecides(t *testing.T) {
 	t.Parallel()
 	s := serve(t, t.TempDir())
@@ -66,7 +66,7 @@ func TestHumanDecides(t *testing.T) {
 	held := ada.must(t, 201, "POST", path[:len(path)-1], map[string]string{"text": "Please look at this."}).str("id")
 	until(t, ada, path+held, "held")
 	ticket := fmt.Sprint(openTicket(t, op, held)["id"])
-	bob.must(t, 404, "GET", path+held, nil) // nobody else sees it, or its ticket
+	bob.must(t, 404, "GET", path+held, nil) // other users can see neither the comment nor its ticket
 	bob.must(t, 404, "GET", "/api/tickets/"+ticket, nil)
 	bob.must(t, 403, "POST", "/api/tickets/"+ticket+"/decide", map[string]string{"outcome": "approve"})
 	op.must(t, 200, "POST", "/api/tickets/"+ticket+"/decide", map[string]string{"outcome": "approve", "note": "Fine."})
@@ -77,7 +77,7 @@ func TestHumanDecides(t *testing.T) {
 		t.Errorf("decisions: %v", ds)
 	}
 
-	// A report by somebody else, and the same again: one ticket; rejecting it takes the comment back.
+	// A repeated report reuses its ticket. The outcome "reject" removes the comment.
 	body := map[string]string{"kind": "report", "subjectKind": "comment", "subject": held, "postId": post,
 		"text": "This is rude."}
 	first := bob.must(t, 201, "POST", "/api/tickets", body).str("id")
@@ -91,7 +91,7 @@ func TestHumanDecides(t *testing.T) {
 	}
 	bob.must(t, 404, "GET", path+held, nil)
 
-	// An edit is a new revision with a decision and a ticket of its own; its stale version is refused.
+	// An edit creates a revision with its own decision and ticket. A stale ETag is rejected.
 	etag := ada.must(t, 200, "GET", path+held, nil).header.Get("ETag")
 	ada.must(t, 428, "PATCH", path+held, map[string]string{"text": "Kinder."})
 	ada.must(t, 200, "PATCH", path+held, map[string]string{"text": "Kinder."}, "If-Match", etag)
@@ -114,7 +114,7 @@ func TestHumanDecides(t *testing.T) {
 	})
 }
 
-// A comment on a post that its shard has not heard of yet is accepted; on a rejected or deleted one it is not.
+// A comment is accepted even if its shard has not received the post yet, but not on a rejected or deleted post.
 func TestCommentsOnPosts(t *testing.T) {
 	t.Parallel()
 	s := serve(t, t.TempDir())
@@ -139,7 +139,8 @@ func TestCommentsOnPosts(t *testing.T) {
 	}
 }
 
-// A retried creation meets itself, also when both tries run at once; another body under the same key is refused.
+// Retries with the same idempotency key are deduplicated, even if concurrent. Reusing the key with a different body is
+// rejected.
 func TestIdempotencyKey(t *testing.T) {
 	t.Parallel()
 	s := serve(t, t.TempDir())
@@ -171,7 +172,7 @@ func TestIdempotencyKey(t *testing.T) {
 	}
 }
 
-// Parallel sign-ups with one e-mail make one account.
+// Concurrent sign-ups with the same email address create one account.
 func TestOneEmailOneAccount(t *testing.T) {
 	t.Parallel()
 	s := serve(t, t.TempDir())

@@ -10,7 +10,7 @@ import (
 	"ticketing/domain"
 )
 
-// ruleRecord is a rule as operators read it.
+// ruleRecord is a rule as the API returns it.
 type ruleRecord struct {
 	Name, Active, Previous string
 	Shadow, Canary         *struct{ Digest string }
@@ -30,7 +30,7 @@ func rulesOf(t *testing.T, op *client) map[string]ruleRecord {
 	return rules
 }
 
-// roles returns what a rule uses its versions for.
+// roles returns the state that the rule implies for each of its versions, by digest.
 func (r *ruleRecord) roles() map[string]domain.VersionState {
 	m := map[string]domain.VersionState{}
 	if r.Shadow != nil {
@@ -48,14 +48,14 @@ func (r *ruleRecord) roles() map[string]domain.VersionState {
 	return m
 }
 
-// lives is what operators can read of all versions: what they are, how they became it, and what the rules use them for.
+// lives is a snapshot of all plugin versions, their histories and the rules that use them.
 type lives struct {
 	versions []domain.PluginVersion
 	steps    map[string][]domain.VersionChange // by plugin, oldest first
 	rules    map[string]ruleRecord
 }
 
-// livesOf reads everything at a moment at which nothing changed.
+// livesOf reads a consistent snapshot, retrying until no version changes during the read.
 func livesOf(t *testing.T, op *client) (l lives) {
 	t.Helper()
 	wait(t, "nothing changes while it is read", func() bool {
@@ -76,8 +76,8 @@ func livesOf(t *testing.T, op *client) (l lives) {
 	return l
 }
 
-// legal fails the test unless every version's history is a way that there is and ends in its state, and the states are
-// what the rules use the versions for.
+// legal checks that every version's history has only valid transitions and ends in its current state, and that the
+// states match the versions' roles in the rules.
 func legal(t *testing.T, op *client) lives {
 	t.Helper()
 	l := livesOf(t, op)

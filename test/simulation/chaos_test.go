@@ -49,9 +49,9 @@ func firstSeed() int {
 	return *firstFlag
 }
 
-// chaosShards: clusters of three to five nodes, whose shards feed each other, live through crashes, partitions,
-// lost disks and changes of members. What was acknowledged is there, once; feeds take effect once; replicas are the
-// same. A bad seed is printed.
+// chaosShards subjects clusters of three to five nodes to crashes, partitions, lost disks and membership changes.
+// Acknowledged commands and the events between shards must take effect exactly once, and replicas must be identical. It
+// reports each failing seed.
 func chaosShards(t *testing.T, seeds int) {
 	sum := &tally{n: map[string]int{}}
 	began := time.Now()
@@ -71,22 +71,22 @@ func chaosShards(t *testing.T, seeds int) {
 	t.Logf("%d seeds in %v: %v", n, time.Since(began).Round(time.Second), sum.n)
 }
 
-// chaos runs one seed in a bubble.
+// chaos runs one seed in a synctest bubble.
 func chaos(t *testing.T, seed uint64, sum *tally) (err error) {
 	defer func() {
 		if p := recover(); p != nil {
 			err = errors.Join(err, leaked(p, sum))
 		}
 	}()
-	// Pebble keeps channels in pools, and one of an earlier bubble ends the process. Two collections empty every pool.
+	// Pebble pools channels, and using a channel from an earlier bubble is fatal. Two GC cycles empty every sync.Pool.
 	runtime.GC()
 	runtime.GC()
 	synctest.Test(t, func(*testing.T) { err = life(seed, sum) })
 	return err
 }
 
-// leaked looks at what is still there at the end of a bubble. Some of raft's goroutines stay behind when it is shut
-// down in the middle of a change; anything else is an error.
+// leaked converts a bubble's panic to an error. It tolerates only the goroutines that hashicorp/raft leaks when it is
+// shut down during a change.
 func leaked(p any, sum *tally) error {
 	if !strings.Contains(fmt.Sprint(p), "blocked goroutines remain") {
 		return fmt.Errorf("%v\n%s", p, stacks())
@@ -103,13 +103,13 @@ func leaked(p any, sum *tally) error {
 	return nil
 }
 
-// stacks is what all goroutines do.
+// stacks returns the stack traces of all goroutines.
 func stacks() string {
 	b := make([]byte, 4<<20)
 	return string(b[:runtime.Stack(b, true)])
 }
 
-// trace keeps what the nodes log, and writes it to a file if the run fails.
+// trace buffers the nodes' logs. done writes them to a file if the run failed.
 func (w *world) trace(seed uint64, err *error) (done func()) {
 	var lines bytes.Buffer
 	w.log = slog.New(slog.NewTextHandler(&lines, &slog.HandlerOptions{Level: slog.LevelDebug}))
@@ -121,7 +121,7 @@ func (w *world) trace(seed uint64, err *error) (done func()) {
 	}
 }
 
-// life is one run.
+// life runs one simulation: it forms a cluster, injects faults under load, heals them and checks the invariants.
 func life(seed uint64, sum *tally) (err error) {
 	w := newWorld(seed, sum)
 	if *traceFlag != "" {

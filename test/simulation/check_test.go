@@ -16,13 +16,13 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// Bounds of the end of a run, in virtual time.
+// Timeouts for the end of a run, in virtual time.
 const (
-	healTimeout   = 4 * time.Minute // until all nodes, leaders and members are as they should be
-	settleTimeout = 4 * time.Minute // until all events have arrived, and all replicas are the same
+	healTimeout   = 4 * time.Minute // for a pending membership change to finish
+	settleTimeout = 4 * time.Minute // for all events to be delivered and all replicas to converge
 )
 
-// heal ends all faults, and waits for the changes of members that are under way.
+// heal removes all faults, and waits for any pending membership change.
 func (w *world) heal() error {
 	w.net.heal()
 	w.net.turn(weather{delay: time.Millisecond})
@@ -52,7 +52,7 @@ func (w *world) heal() error {
 	return nil
 }
 
-// verify checks what must hold once everything has healed and nobody asks any more.
+// verify checks the final invariants, after the faults are healed and the clients have stopped.
 func (w *world) verify() error {
 	var err error
 	same := 0
@@ -90,7 +90,7 @@ func (w *world) all(fn func(id store.ShardID, g *group) error) (err error) {
 	return err
 }
 
-// settled says what is still under way: replicas that lag behind, and events that have not arrived.
+// settled returns an error while a replica lags or an event is undelivered.
 func (w *world) settled() error {
 	err := w.all(func(id store.ShardID, g *group) error {
 		for _, s := range w.seatsOf(id) {
@@ -130,8 +130,8 @@ func value(g *group, k shard.Key) (n uint64, err error) {
 	return n, wire.Unmarshal(v, &n)
 }
 
-// feeds checks that every event had exactly one effect in its consumer, or was parked there; missing events are only
-// tolerated as the reason to wait for them.
+// feeds checks that every event took effect exactly once in its consumer, or became a dead letter. If waiting is true,
+// an undelivered event returns an error without failing the run.
 func (w *world) feeds(waiting bool) error {
 	return w.all(func(id store.ShardID, _ *group) error {
 		for i, raw := range w.oracle.log(id) {
@@ -230,7 +230,8 @@ func (w *world) identical() error {
 	})
 }
 
-// effects checks that every acknowledged addition was done once, every other one at most once, and a refused one never.
+// effects checks that additions were applied exactly once if acknowledged, never if rejected, and otherwise at most
+// once.
 func (w *world) effects() error {
 	h := w.history
 	h.mu.Lock()
@@ -287,7 +288,7 @@ func (w *world) effects() error {
 	return errors.Join(errs...)
 }
 
-// logs checks that a shard keeps its events without a gap up to the head, and as they were.
+// logs checks that each shard's retained events are unmodified and contiguous up to the head.
 func (w *world) logs() error {
 	return w.all(func(id store.ShardID, g *group) error {
 		meta, log := g.machine.Meta(), w.oracle.log(id)
@@ -316,7 +317,7 @@ func (w *world) logs() error {
 	})
 }
 
-// cursors checks that nobody has read further than a log goes.
+// cursors checks that no consumer's cursor is past the head of its producer's log.
 func (w *world) cursors() error {
 	return w.all(func(id store.ShardID, g *group) error {
 		for i := range shards {

@@ -9,13 +9,13 @@ import (
 	"ticketing/runtime/store"
 )
 
-// How clients behave.
+// Client timeouts.
 const (
-	tryTimeout    = time.Second      // of one try
-	clientTimeout = 15 * time.Second // until they give up, and do not know the outcome
+	tryTimeout    = time.Second      // for one attempt
+	clientTimeout = 15 * time.Second // for all attempts; the outcome is then unknown
 )
 
-// history is what the clients know: what was asked, and what was answered.
+// history records the clients' requests and the replies to them.
 type history struct {
 	oracle *oracle
 	mu     sync.Mutex
@@ -30,7 +30,7 @@ func newHistory(o *oracle) *history {
 	return &history{oracle: o, asked: map[uint64]*add{}, counts: map[uint64]uint64{}, floor: map[domain.ID]uint64{}}
 }
 
-// begin notes that an addition is asked for.
+// begin records a requested addition, and returns the highest count observed for its item so far.
 func (h *history) begin(c *add) (floor uint64) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -44,7 +44,7 @@ func (h *history) low(item domain.ID) uint64 {
 	return h.floor[item]
 }
 
-// acknowledged notes a reply; floor is what was known before the addition was first asked for.
+// acknowledged checks and records a reply. floor is the highest count observed before the first attempt.
 func (h *history) acknowledged(c *add, r added, floor uint64) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -65,7 +65,7 @@ func (h *history) acknowledged(c *add, r added, floor uint64) {
 	h.floor[c.Item] = max(h.floor[c.Item], r.Count)
 }
 
-// read notes what a query answered.
+// read records a query's result, and fails the run if it is stale.
 func (h *history) read(item domain.ID, n, floor uint64) {
 	if n < floor {
 		h.oracle.fail("item %v: count %d was read, but %d was known before", item, n, floor)
@@ -75,7 +75,7 @@ func (h *history) read(item domain.ID, n, floor uint64) {
 	h.floor[item] = max(h.floor[item], n)
 }
 
-// old returns an addition that was acknowledged, nil if none was.
+// old returns a random acknowledged addition, or nil if there is none.
 func (h *history) old(r *rng) *add {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -85,10 +85,10 @@ func (h *history) old(r *rng) *add {
 	return h.asked[h.order[r.IntN(len(h.order))]]
 }
 
-// client asks the cluster, one request after another.
+// client sends one request at a time to the cluster.
 type client struct {
 	w    *world
-	hint map[store.ShardID]string // who led last
+	hint map[store.ShardID]string // last known leader
 }
 
 func (c *client) run() {
@@ -109,7 +109,7 @@ func (c *client) run() {
 	}
 }
 
-// add asks for an addition until its outcome is known or time is up.
+// add retries an addition until its outcome is known or the client times out.
 func (c *client) add(cmd *add) {
 	floor := c.w.history.begin(cmd)
 	reply, ok := c.ask(cmd.Item, opAdd, cmd)
@@ -140,7 +140,7 @@ func (c *client) again() {
 	}
 }
 
-// twice asks for one addition through two nodes at once.
+// twice sends the same addition from two clients concurrently.
 func (c *client) twice() {
 	cmd := c.w.newAdd()
 	cmd.Fresh = false
@@ -164,7 +164,7 @@ func (c *client) count() {
 	}
 }
 
-// ask sends a request to one node after another until one answers; ok is false if the outcome is unknown.
+// ask retries a request across nodes until it gets a definite reply. ok is false if the outcome is unknown.
 func (c *client) ask(item domain.ID, code uint16, cmd any) (reply shard.Reply, ok bool) {
 	id := shardOf(item)
 	gateway := ""
@@ -192,7 +192,7 @@ func (c *client) ask(item domain.ID, code uint16, cmd any) (reply shard.Reply, o
 	return shard.Reply{}, false
 }
 
-// try sends a request from one node to another. answered is false if nothing came back in time.
+// try sends a request from one node to another. answered is false after a timeout or a crash of the sender.
 func (c *client) try(from *node, to string, id store.ShardID, code uint16, cmd any, again bool) (reply shard.Reply,
 	hint string, answered bool) {
 	type answer struct {
@@ -222,14 +222,14 @@ func (c *client) try(from *node, to string, id store.ShardID, code uint16, cmd a
 		c.w.net.carry(to, from.name, func() {
 			select {
 			case answers <- a:
-			default: // the second of two
+			default: // drop a duplicate
 			}
 		}, false)
 	}, true)
 	patience := tryTimeout
 	if local {
-		// A node hears what becomes of what it asks itself, and has to wait for that: a fresh command that still lies in its
-		// mailbox must not meet its own repetition.
+		// A local reply cannot be lost, and the node must wait for it: a command marked Fresh must not be retried while
+		// it is still in the mailbox.
 		patience = clientTimeout
 	}
 	t := time.NewTimer(patience)
@@ -245,7 +245,7 @@ func (c *client) try(from *node, to string, id store.ShardID, code uint16, cmd a
 	return shard.Reply{}, "", false
 }
 
-// sent is a command as the receiver gets it: that it is fresh is only known within a node.
+// sent returns a command as its receiver sees it. The Fresh flag does not cross the network.
 func sent(cmd any, local bool) any {
 	if c, ok := cmd.(*add); ok && !local {
 		return c.repeated()
@@ -253,7 +253,7 @@ func sent(cmd any, local bool) any {
 	return cmd
 }
 
-// repeated is the command without the promise that nobody has seen it.
+// repeated returns a copy without the Fresh flag, which guarantees that a command is not a retry.
 func (c *add) repeated() *add {
 	r := *c
 	r.Fresh = false

@@ -12,13 +12,13 @@ import (
 	"ticketing/test/testutil/storetest"
 )
 
-// disk is a node's file system. All changes stop while it is copied for a crash: what is acknowledged after the copy
-// must not count as acknowledged before it. It can be armed to crash the node in front of a change.
+// disk is a node's file system. Writes block while it is cloned for a crash, so that a write missing from the clone
+// cannot count as acknowledged before the crash. It can be armed to crash the node just before a write operation.
 type disk struct {
 	vfs.FS
 	mem   *storetest.Disk
 	mu    sync.RWMutex
-	fuse  atomic.Int64 // changes until the crash; 0: not armed
+	fuse  atomic.Int64 // write operations until the crash; 0 if not armed
 	crash func()
 }
 
@@ -27,7 +27,7 @@ type file struct {
 	d *disk
 }
 
-// change begins a change; the caller calls what it returns when it is done.
+// change begins a write operation. The caller must call done afterward.
 func (d *disk) change() (done func()) {
 	if d.fuse.Load() > 0 && d.fuse.Add(-1) == 0 {
 		d.crash()
@@ -36,7 +36,7 @@ func (d *disk) change() (done func()) {
 	return d.mu.RUnlock
 }
 
-// left is what a power loss at this moment leaves, with a part of what was not synced. held: mu
+// left returns the disk as a power loss would leave it, with the given percentage of unsynced data. held: mu
 func (d *disk) left(seed uint64, unsynced int) *storetest.Disk {
 	return d.mem.CrashClone(vfs.CrashCloneCfg{UnsyncedDataPercent: unsynced, RNG: rand.New(rand.NewPCG(seed, 1))})
 }
@@ -63,9 +63,9 @@ func (d *disk) wrap(f vfs.File, err error) (vfs.File, error) {
 	return file{f, d}, nil
 }
 
-// Create implements vfs.FS. Pebble makes a manifest and then a marker that names it, and syncs their directory only
-// once: it counts on file systems to keep the order of new names if the first file was synced in between, which those
-// that we know do. The one in memory does not.
+// Create implements vfs.FS. Pebble creates a manifest and then a marker that names it, but syncs their directory only
+// once. It relies on directory entries becoming durable in order if the first file was synced in between. Common file
+// systems behave that way, but the in-memory one does not, so Create syncs the directory before each marker.
 func (d *disk) Create(n string, c vfs.DiskWriteCategory) (vfs.File, error) {
 	if strings.HasPrefix(d.PathBase(n), "marker.") {
 		if err := store.SyncDir(d, d.PathDir(n)); err != nil {

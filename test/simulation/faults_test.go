@@ -8,8 +8,8 @@ import (
 	"ticketing/runtime/store"
 )
 
-// faults are what may happen to a cluster. Each ends with a cluster that is whole again, except for changes of members,
-// which go on beside what comes next.
+// faults lists the faults to inject. Each is healed before its function returns, except for membership changes, which
+// continue concurrently with later faults.
 var faults = []struct {
 	name   string
 	weight int
@@ -31,7 +31,7 @@ var faults = []struct {
 	{"disk lost", 2, (*world).loseDisk},
 }
 
-// rounds lets some faults happen.
+// rounds injects n faults, chosen randomly by weight.
 func (w *world) rounds(n int) error {
 	total := 0
 	faults := slices.Clone(faults)
@@ -63,7 +63,7 @@ func (w *world) rounds(n int) error {
 	return nil
 }
 
-// progress waits until some more additions were acknowledged, but not for long: there may be no quorum.
+// progress waits for n more acknowledged additions. It gives up after limit, because there may be no quorum.
 func (w *world) progress(n int, limit time.Duration) {
 	h := w.history
 	size := func() int {
@@ -75,14 +75,14 @@ func (w *world) progress(n int, limit time.Duration) {
 	w.until(limit, func() bool { return size() >= goal })
 }
 
-// outage is how long something is away.
+// outage returns a random duration for a fault.
 func (w *world) outage() time.Duration {
 	return pick(w.plan, 20*time.Millisecond, heartbeat, 2*heartbeat, 5*time.Second) + w.plan.upTo(heartbeat)
 }
 
 func (w *world) victim() string { return pick(w.plan, w.names...) }
 
-// some returns a random part of the nodes, of the given size, and the rest.
+// some splits the nodes into a random subset of size n and the rest.
 func (w *world) some(n int) (part, rest []string) {
 	names := append([]string(nil), w.names...)
 	for i := range n {
@@ -92,7 +92,7 @@ func (w *world) some(n int) (part, rest []string) {
 	return names[:n], names[n:]
 }
 
-// restart starts nodes; one may crash again while it starts.
+// restart starts the named nodes. Some are armed to crash again during startup.
 func (w *world) restart(names ...string) error {
 	for _, name := range names {
 		fuse := 0
@@ -102,7 +102,7 @@ func (w *world) restart(names ...string) error {
 		if err := w.start(name, fuse); err != nil {
 			return err
 		}
-		if w.named(name) == nil { // it did
+		if w.named(name) == nil { // it crashed during startup
 			if err := w.start(name, 0); err != nil {
 				return err
 			}
@@ -186,7 +186,7 @@ func (w *world) isolateLeader() error {
 	return nil
 }
 
-// transfer moves leaderships some times in a row.
+// transfer requests up to six leadership transfers of random shards.
 func (w *world) transfer() error {
 	for range 1 + w.plan.IntN(6) {
 		id := w.anyShard()
@@ -200,8 +200,8 @@ func (w *world) transfer() error {
 	return nil
 }
 
-// thereAndBack lets a shard's leader lose its leadership and get it back while its goroutines stand still now and then:
-// what they hold is of a time before somebody else led.
+// thereAndBack transfers a shard's leadership away and back while the original leader's goroutines stall at random.
+// They then resume with state from an earlier term.
 func (w *world) thereAndBack() error {
 	id := w.anyShard()
 	g := w.leader(id)
@@ -234,7 +234,7 @@ func (w *world) storm() error {
 	return nil
 }
 
-// slowNode lets a node's goroutines stand still now and then, while leaderships move.
+// slowNode stalls a node's goroutines at random during leadership transfers.
 func (w *world) slowNode() error {
 	n := w.named(w.victim())
 	if n == nil {
@@ -245,7 +245,7 @@ func (w *world) slowNode() error {
 	return w.transfer()
 }
 
-// lag cuts a node off until the others have compacted their logs, and crashes it while it gets a snapshot.
+// lag isolates or stops a node until the others have compacted their logs, and crashes it while it installs a snapshot.
 func (w *world) lag() error {
 	name := w.victim()
 	isolate := w.plan.IntN(2) == 0
@@ -277,7 +277,7 @@ func (w *world) lag() error {
 	return w.restart(name)
 }
 
-// arrives is told that a snapshot is sent to a node.
+// arrives is called when a snapshot is sent to a node. It arms the crash that lag scheduled.
 func (w *world) arrives(name string) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -287,7 +287,7 @@ func (w *world) arrives(name string) {
 	}
 }
 
-// moveReplica begins to move a replica, or to lend one.
+// moveReplica starts to move a replica, or to add a temporary learner.
 func (w *world) moveReplica() error {
 	id := w.anyShard()
 	seats, to := w.seatsOf(id), w.free(id)

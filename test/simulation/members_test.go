@@ -11,12 +11,12 @@ import (
 	"ticketing/test/testutil/storetest"
 )
 
-// changeTimeout bounds one change of a group's members, in which any fault may fall.
+// changeTimeout bounds one membership change, which may overlap with any fault.
 const changeTimeout = 3 * time.Minute
 
 var errChange = errors.New("the change of members does not end")
 
-// change asks whoever leads for a change until it is committed. Changes may be asked for again.
+// change retries a membership change on the current leader until it is committed. The change must be idempotent.
 func (w *world) change(id store.ShardID, ask func(*replica.Replica) error) error {
 	done := w.until(changeTimeout, func() bool {
 		g := w.leader(id)
@@ -32,7 +32,7 @@ func (w *world) change(id store.ShardID, ask func(*replica.Replica) error) error
 	return nil
 }
 
-// admit makes a replica that runs, or will, a learner of its group, and a voter once it has caught up.
+// admit adds a replica to its group as a learner, and promotes it once it has caught up. It need not be running yet.
 func (w *world) admit(s seat) error {
 	if err := w.change(s.shard, func(r *replica.Replica) error { return r.AddLearner(s.id, s.node) }); err != nil {
 		return err
@@ -44,8 +44,8 @@ func (w *world) admit(s seat) error {
 	return w.change(s.shard, func(r *replica.Replica) error { return r.Promote(s.id, s.node) })
 }
 
-// agree waits until all replicas of a shard, apart from one that is about to leave, know the same members. A voter that
-// does not know of another one does not vote for it; if then the one dies that both know, nobody can ever lead.
+// agree waits until all replicas of a shard, except the leaving one, have the same membership. A voter does not vote
+// for a server that it does not know, so losing the only member that both know would block elections forever.
 func (w *world) agree(id store.ShardID, leaving string) error {
 	known := w.until(changeTimeout, func() bool {
 		g := w.leader(id)
@@ -67,7 +67,7 @@ func (w *world) agree(id store.ShardID, leaving string) error {
 	return nil
 }
 
-// dismiss takes a replica out of its group.
+// dismiss removes a replica from its Raft group.
 func (w *world) dismiss(id store.ShardID, server string) error {
 	if err := w.agree(id, server); err != nil {
 		return err
@@ -75,7 +75,7 @@ func (w *world) dismiss(id store.ShardID, server string) error {
 	return w.change(id, func(r *replica.Replica) error { return r.Remove(server) })
 }
 
-// named returns a node that runs, nil if it does not.
+// named returns the named node, or nil if it is down.
 func (w *world) named(name string) *node {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -103,8 +103,8 @@ func (w *world) place(name string, id store.ShardID) seat {
 	return s
 }
 
-// vacate takes a seat away: the replica is not opened again. It returns the node on which it may run, nil if that is
-// down. A node that is about to open it is waited for: it would run there without a seat, beside the next one.
+// vacate removes a seat, so that its replica is not reopened, and returns its node, or nil if the node is down. It
+// first waits for a starting node, which could otherwise run the removed replica alongside its replacement.
 func (w *world) vacate(s seat) *node {
 	w.opening <- struct{}{}
 	defer func() { <-w.opening }()
@@ -114,8 +114,7 @@ func (w *world) vacate(s seat) *node {
 	return w.named(s.node)
 }
 
-// move gives a shard a replica on a node that has none, and takes another one away. It is run with
-// the right to change members.
+// move adds a replica on a node that has none of the shard, and then removes the old replica. held: admin
 func (w *world) move(id store.ShardID, from seat, to string) error {
 	w.sum.add("replicas moved", 1)
 	if err := w.admit(w.place(to, id)); err != nil {
@@ -129,7 +128,7 @@ func (w *world) evict(s seat) error {
 	if err := w.dismiss(s.shard, s.id); err != nil {
 		return err
 	}
-	time.Sleep(w.chance.upTo(heartbeat * 3)) // it goes on for a while
+	time.Sleep(w.chance.upTo(heartbeat * 3)) // the removed replica keeps running for a while
 	if n := w.vacate(s); n != nil {
 		if err := n.leave(s.shard); err != nil && !n.dead.Load() {
 			return err
@@ -138,7 +137,7 @@ func (w *world) evict(s seat) error {
 	return nil
 }
 
-// visit gives a shard a learner for some time.
+// visit adds a learner to a shard, and removes it after a random delay.
 func (w *world) visit(id store.ShardID, name string) error {
 	w.sum.add("learners that came and went", 1)
 	s := w.place(name, id)
@@ -149,7 +148,7 @@ func (w *world) visit(id store.ShardID, name string) error {
 	return w.evict(s)
 }
 
-// lose crashes a node, throws its disk away, and replaces its replicas by new ones under new IDs on the empty disk.
+// lose crashes a node, gives it an empty disk, and replaces its replicas with new ones that have new IDs.
 func (w *world) lose(name string) error {
 	for _, s := range w.seatsOn(name) {
 		if err := w.agree(s.shard, s.id); err != nil {
@@ -157,7 +156,7 @@ func (w *world) lose(name string) error {
 		}
 	}
 	w.sum.add("disks lost", 1)
-	w.opening <- struct{}{} // nobody starts the node with what it had
+	w.opening <- struct{}{} // prevents a restart from the old disk
 	w.down(name)
 	w.mu.Lock()
 	w.disks[name] = storetest.NewDisk()
@@ -184,7 +183,7 @@ func (w *world) lose(name string) error {
 	return nil
 }
 
-// rearrange does one change of members in the background, unless one is under way.
+// rearrange runs a membership change in the background. It returns false if another is in progress.
 func (w *world) rearrange(change func() error) bool {
 	select {
 	case w.admin <- struct{}{}:
@@ -200,7 +199,8 @@ func (w *world) rearrange(change func() error) bool {
 	return true
 }
 
-// free returns a node without a replica of a shard, "" if there is none. It may have data of one that was removed.
+// free returns a node without a replica of the shard, or "" if there is none. The node may still have the data of a
+// removed replica.
 func (w *world) free(id store.ShardID) string {
 	seats := w.seatsOf(id)
 	for _, name := range w.names {

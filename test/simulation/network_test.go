@@ -11,7 +11,7 @@ import (
 	"ticketing/runtime/store"
 )
 
-// rng is a source of chance that several goroutines may use.
+// rng is a random number generator that is safe for concurrent use.
 type rng struct {
 	mu sync.Mutex
 	r  *rand.Rand
@@ -25,25 +25,24 @@ func (r *rng) IntN(n int) int {
 	return r.r.IntN(n)
 }
 
-// permille reports true n times of a thousand.
+// permille returns true with probability n/1000.
 func (r *rng) permille(n int) bool { return n > 0 && r.IntN(1000) < n }
 
-// upTo returns a time in [0, d].
+// upTo returns a random duration in [0, d].
 func (r *rng) upTo(d time.Duration) time.Duration { return time.Duration(r.IntN(int(d) + 1)) }
 
-// between returns a time in [lo, hi].
+// between returns a random duration in [lo, hi].
 func (r *rng) between(lo, hi time.Duration) time.Duration { return lo + r.upTo(hi-lo) }
 
-// pick returns one of some values.
 func pick[T any](r *rng, of ...T) T { return of[r.IntN(len(of))] }
 
-// weather is how the network treats messages on the whole, in thousandths and virtual time.
+// weather describes the network conditions. Probabilities are in thousandths, and the delay is in virtual time.
 type weather struct {
 	drop, double, late int
-	delay              time.Duration // at most; a late message takes up to twenty times as long
+	delay              time.Duration // maximum latency; a late message takes up to 20 times as long
 }
 
-// network connects the nodes. Between two nodes it can be cut in either direction.
+// network connects the nodes. Each direction of a link can be cut separately.
 type network struct {
 	rng *rng
 	sum *tally
@@ -54,7 +53,7 @@ type network struct {
 	ports map[place]*port
 }
 
-// place names a replica's node and shard: only one replica of a shard can be on a node.
+// place identifies a replica by node and shard. A node has at most one replica of each shard.
 type place struct {
 	node  string
 	shard store.ShardID
@@ -69,14 +68,14 @@ func newNetwork(r *rng, sky weather, sum *tally) *network {
 	return &network{rng: r, sky: sky, sum: sum, cut: map[[2]string]bool{}, ports: map[place]*port{}}
 }
 
-// passes reports whether the way from one node to another is open.
+// passes reports whether the link from one node to another is up.
 func (n *network) passes(from, to string) bool {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	return !n.cut[[2]string{from, to}]
 }
 
-// sever cuts the ways from some nodes to others, not those back.
+// sever cuts the links from one set of nodes to another, in that direction only.
 func (n *network) sever(from, to []string) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -89,14 +88,14 @@ func (n *network) sever(from, to []string) {
 	}
 }
 
-// heal opens all ways.
+// heal restores all links.
 func (n *network) heal() {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	clear(n.cut)
 }
 
-// turn changes the weather and returns what it was.
+// turn sets the network conditions and returns the previous ones.
 func (n *network) turn(sky weather) (was weather) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -110,7 +109,7 @@ func (n *network) weather() weather {
 	return n.sky
 }
 
-// delay is how long a message takes.
+// delay returns a random latency for one message.
 func (n *network) delay() time.Duration {
 	sky := n.weather()
 	if n.rng.permille(sky.late) {
@@ -119,8 +118,8 @@ func (n *network) delay() time.Duration {
 	return n.rng.upTo(sky.delay)
 }
 
-// carry takes a message from one node to another: arrive is called when it is there, in a goroutine of its own, never,
-// or twice if the message may be doubled. What a node sends to itself arrives always.
+// carry delivers a message by calling arrive in a new goroutine. The message may be dropped, or duplicated if mayDouble
+// is true. A node's messages to itself always arrive.
 func (n *network) carry(from, to string, arrive func(), mayDouble bool) {
 	copies := 1
 	if from != to {
@@ -150,19 +149,19 @@ func (n *network) carry(from, to string, arrive func(), mayDouble bool) {
 	}
 }
 
-// nodeOf returns the node of a Raft server: IDs are the node's name, or that and a number that is used once.
+// nodeOf returns the node name in a Raft server ID. An ID is the name, optionally followed by a dot and a unique
+// number.
 func nodeOf(id string) string {
 	node, _, _ := strings.Cut(id, ".")
 	return node
 }
 
-// torn is a snapshot's stream on its way. It takes time, and ends early when a node dies, when the
-// way is cut, or by chance.
+// torn is a snapshot stream with latency. It breaks when either node crashes, when the link is cut, or at random.
 type torn struct {
 	io.Reader
 	net      *network
 	from, to *port
-	left     int // bytes until it is torn; negative: it is not
+	left     int // bytes until the stream breaks; negative for no limit
 }
 
 var errTorn = errors.New("the connection broke")

@@ -17,27 +17,27 @@ import (
 	"ticketing/test/testutil/storetest"
 )
 
-// node is one run of a node, from its start to a crash. What still runs of a dead node is a ghost: it hears and says
-// nothing, and works on a disk that nobody will read.
+// node is one run of a node, from startup to crash. After the crash, its remaining goroutines are cut off from the
+// network, and write to a disk that is never read again.
 type node struct {
 	w      *world
 	name   string
 	disk   *disk
 	store  *store.Node
-	skew   time.Duration // of its clock
+	skew   time.Duration // clock offset
 	dead   atomic.Bool
-	gone   chan struct{} // closed after it died
+	gone   chan struct{} // closed when the crashed node is halted
 	ctx    context.Context
 	cancel context.CancelFunc
 	work   sync.WaitGroup
-	slow   atomic.Bool // its goroutines now and then stand still, as on a machine without processor time
+	slow   atomic.Bool // stalls goroutines at random, to simulate CPU starvation
 
 	mu     sync.Mutex
 	ending bool
 	groups map[store.ShardID]*group
 }
 
-// serve begins work for another node; false if the node ends. The caller calls work.Done.
+// serve registers work for another node. It returns false during shutdown; otherwise, the caller must call work.Done.
 func (n *node) serve() bool {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -49,7 +49,7 @@ func (n *node) serve() bool {
 
 // group is a node's replica of a shard with its actor.
 type group struct {
-	id      string // in Raft
+	id      string // Raft server ID
 	shard   store.ShardID
 	rep     *replica.Replica
 	machine *watched
@@ -58,10 +58,10 @@ type group struct {
 	box     *mailbox
 	stop    context.CancelFunc
 	ended   <-chan struct{} // closed when the actor takes no more requests
-	idle    chan struct{}   // closed when its mailbox delivers nothing more
+	idle    chan struct{}   // closed when the mailbox goroutine has exited
 }
 
-// ask hands a request to the actor and waits for the reply; ok is false if the actor ends before that.
+// ask sends a request to the actor and waits for the reply. ok is false if the actor stops first.
 func (g *group) ask(r *shard.Request) (reply shard.Reply, ok bool) {
 	r.Reply = make(chan shard.Reply, 1)
 	g.box.Send(r)
@@ -75,8 +75,8 @@ func (g *group) ask(r *shard.Request) (reply shard.Reply, ok bool) {
 
 var quiet = slog.New(slog.NewTextHandler(io.Discard, nil))
 
-// openNode starts a node on what a disk holds, with the given replicas. It crashes at the fuse's change of the disk, if
-// that is not 0. The node must be halted also if there is an error.
+// openNode starts a node from a disk, with the given replicas. Unless fuse is 0, the node crashes at that write
+// operation. The caller must halt the node even after an error.
 func (w *world) openNode(name string, mem *storetest.Disk, skew time.Duration, seats []seat, fuse int) (*node, error) {
 	n := &node{w: w, name: name, skew: skew, gone: make(chan struct{}), groups: map[store.ShardID]*group{}}
 	n.disk = &disk{FS: mem, mem: mem}
@@ -111,7 +111,7 @@ func (n *node) join(s seat) error {
 	service := services[s.shard.Service()]
 	if id, found, err := replica.StoredID(n.store, s.shard); err != nil {
 		return err
-	} else if found && id != s.id { // of a replica that was removed
+	} else if found && id != s.id { // left over from a removed replica
 		n.w.sum.add("replicas destroyed", 1)
 		if err := replica.Destroy(n.store, service, s.shard); err != nil {
 			return err
@@ -167,13 +167,13 @@ func (n *node) leave(id store.ShardID) error {
 	}
 	g.stop()
 	<-g.idle
-	close(g.port.quit) // raft waits for its requests
+	close(g.port.quit) // fail the pending RPCs, because Raft's shutdown waits for them
 	err := g.rep.Close()
 	g.actor.Stop()
 	return err
 }
 
-// halt ends what runs of a dead node.
+// halt stops a crashed node's goroutines and closes its store.
 func (n *node) halt() error {
 	n.mu.Lock()
 	n.ending = true
@@ -235,14 +235,14 @@ func (m *mailbox) run(ctx context.Context, n *node, a *shard.Actor) {
 	}
 }
 
-// falter stands still for a while, now and then, on a node that is slow.
+// falter occasionally stalls the caller if the node is marked slow.
 func (n *node) falter() {
 	if n.slow.Load() && n.w.chance.permille(150) {
 		time.Sleep(n.w.chance.upTo(2 * heartbeat))
 	}
 }
 
-// faltering is a replica whose proposers stand still before they propose, and before they hear what became of it.
+// faltering wraps a replica so that callers may stall before a proposal, and before they see its result.
 type faltering struct {
 	*replica.Replica
 	n *node
@@ -255,10 +255,10 @@ func (f *faltering) Propose(data []byte) (any, uint64, error) {
 	return f.Replica.Propose(data)
 }
 
-// feeds implements shard.Source for a node: a replica of its own or one of another node.
+// feeds implements shard.Source by polling a local or remote replica.
 type feeds struct{ n *node }
 
-// batch is a poll's answer.
+// batch is the result of a poll.
 type batch struct {
 	events []domain.Event
 	upto   shard.Cursor
@@ -267,10 +267,10 @@ type batch struct {
 
 var errNoFeed = errors.New("no replica answers")
 
-// Acked implements shard.Source: polls tell whoever is polled, and nothing is dropped here.
+// Acked implements shard.Source. It does nothing, because each poll already reports the consumer's durable position.
 func (f *feeds) Acked(string, int, shard.Consumer, uint64) {}
 
-// Poll implements shard.Source. Its answer may come late, also when nobody waits for it any more.
+// Poll implements shard.Source. A remote response may arrive after the caller has timed out.
 func (f *feeds) Poll(ctx context.Context, producer string, index int, c shard.Consumer, after shard.Cursor,
 	durable uint64, wait time.Duration) ([]domain.Event, shard.Cursor, error) {
 	id := store.NewShardID(serviceNumber(producer), index)
@@ -297,7 +297,7 @@ func (f *feeds) Poll(ctx context.Context, producer string, index int, c shard.Co
 		f.n.w.net.carry(from.name, f.n.name, func() {
 			select {
 			case answer <- batch{evs, upto, err}:
-			default: // the second of two
+			default: // drop a duplicate
 			}
 		}, false)
 	}, true)
@@ -314,6 +314,5 @@ func (f *feeds) Poll(ctx context.Context, producer string, index int, c shard.Co
 	}
 }
 
-// pollWait is how long a poll that finds nothing waits: less than in production, so that another
-// replica is asked before long.
+// pollWait is the long-poll timeout. It is shorter than in production, so that consumers soon try another replica.
 const pollWait = time.Second

@@ -16,7 +16,7 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// tally counts what the runs did.
+// tally collects statistics across runs.
 type tally struct {
 	mu sync.Mutex
 	n  map[string]int
@@ -28,11 +28,11 @@ func (s *tally) add(what string, n int) {
 	s.n[what] += n
 }
 
-// oracle compares what all replicas apply while a run goes on, and collects what must not be.
+// oracle compares the entries that replicas apply during a run, and collects invariant violations.
 type oracle struct {
 	mu      sync.Mutex
 	entries map[store.ShardID]map[uint64]uint64 // index → hash of the entry
-	events  map[store.ShardID][][]byte          // by sequence number, from 1 on
+	events  map[store.ShardID][][]byte          // in sequence order, starting at 1
 	errs    []error
 }
 
@@ -40,7 +40,7 @@ func newOracle() *oracle {
 	return &oracle{entries: map[store.ShardID]map[uint64]uint64{}, events: map[store.ShardID][][]byte{}}
 }
 
-// maxFaults bounds what is reported of one run: the first faults say it all.
+// maxFaults limits the violations reported per run, because later ones add little.
 const maxFaults = 5
 
 func (o *oracle) fail(format string, args ...any) {
@@ -61,7 +61,7 @@ func (o *oracle) err() error {
 	return errors.Join(o.errs...)
 }
 
-// entry is told of every command that a replica applies.
+// entry records an applied log entry, and checks that all replicas apply the same data at its index.
 func (o *oracle) entry(id store.ShardID, node string, index uint64, data []byte) {
 	h := fnv.New64a()
 	h.Write(data)
@@ -76,7 +76,8 @@ func (o *oracle) entry(id store.ShardID, node string, index uint64, data []byte)
 	o.entries[id][index] = h.Sum64()
 }
 
-// executed is told of every entry that had effects.
+// executed records the events of an entry that took effect, and checks that they are contiguous and equal on all
+// replicas.
 func (o *oracle) executed(id store.ShardID, node string, data []byte) {
 	r, err := wire.ReadEntry(data)
 	if err != nil {
@@ -105,14 +106,14 @@ func (o *oracle) executed(id store.ShardID, node string, data []byte) {
 	}
 }
 
-// log returns all events that a shard ever had.
+// log returns every event that a shard has emitted, including those that it no longer retains.
 func (o *oracle) log(id store.ShardID) [][]byte {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	return o.events[id]
 }
 
-// watched is a shard's machine under the oracle's eyes.
+// watched wraps a shard's state machine and reports to the oracle.
 type watched struct {
 	*shard.Machine
 	id   store.ShardID

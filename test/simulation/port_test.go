@@ -11,15 +11,14 @@ import (
 	"ticketing/runtime/store"
 )
 
-// How long Raft's messages wait for an answer.
+// Timeouts of Raft RPCs.
 const (
 	callTimeout   = 500 * time.Millisecond
 	streamTimeout = 10 * time.Second
 )
 
-// port is a replica's connection to the other replicas of its group: a raft.Transport over the network. A message
-// names the server that it is for, and is not answered by another one: a replica that took a lost one's place on the
-// node must not speak for it.
+// port is a replica's raft.Transport on the simulated network. Messages are addressed by server ID, so that a
+// replacement replica on the same node cannot respond for its predecessor.
 type port struct {
 	net   *network
 	node  *node
@@ -41,7 +40,7 @@ func (n *network) open(owner *node, shard store.ShardID, id string) *port {
 	return p
 }
 
-// silent reports whether nothing comes from here any more.
+// silent reports whether the port is closed or its node has crashed.
 func (p *port) silent() bool {
 	select {
 	case <-p.quit:
@@ -53,7 +52,7 @@ func (p *port) silent() bool {
 	}
 }
 
-// find returns the port of a server, nil if it does not run.
+// find returns a server's port, or nil if the server is not running.
 func (n *network) find(id raft.ServerID, shard store.ShardID) *port {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -64,7 +63,7 @@ func (n *network) find(id raft.ServerID, shard store.ShardID) *port {
 	return p
 }
 
-// call sends a request and waits for its answer.
+// call sends an RPC and waits for its response.
 func (p *port) call(id raft.ServerID, command any, data io.Reader, timeout time.Duration) (any, error) {
 	answer := make(chan raft.RPCResponse, 2)
 	p.send(id, command, data, answer)
@@ -89,7 +88,7 @@ func (p *port) send(id raft.ServerID, command any, data io.Reader, answer chan r
 			p.net.carry(to, p.node.name, func() {
 				select {
 				case answer <- r:
-				default: // the second of two
+				default: // drop a duplicate
 				}
 			}, false)
 		}
@@ -114,12 +113,12 @@ func (p *port) wait(answer chan raft.RPCResponse, timeout time.Duration) (any, e
 	}
 }
 
-// handle hands a request to this port's Raft; ok is false if the node dies before it has answered.
+// handle passes an RPC to this port's Raft instance. ok is false if the replica stops before it responds.
 func (p *port) handle(command any, data io.Reader) (r raft.RPCResponse, ok bool) {
 	out := make(chan raft.RPCResponse, 1)
 	rpc := raft.RPC{Command: command, Reader: data, RespChan: out}
 	if handler := p.heartbeatHandler(); handler != nil && isHeartbeat(command) {
-		handler(rpc) // beside the main loop, as connections do it
+		handler(rpc) // heartbeats bypass the main loop, as in the real transport
 	} else {
 		select {
 		case p.inbox <- rpc:
@@ -151,7 +150,7 @@ func (p *port) heartbeatHandler() func(raft.RPC) {
 	return p.heartbeat
 }
 
-// copied is a request as it comes out of a connection: Raft uses the sender's again.
+// copied deep-copies an AppendEntries request, as serialization would, because Raft reuses the sender's value.
 func copied(command any) any {
 	a, ok := command.(*raft.AppendEntriesRequest)
 	if !ok {
@@ -167,7 +166,7 @@ func copied(command any) any {
 	return &c
 }
 
-// tear lets a stream be interrupted.
+// tear wraps a snapshot stream so that it can break.
 func (n *network) tear(data io.Reader, from, to *port) io.Reader {
 	n.sum.add("snapshot streams", 1)
 	s := &torn{Reader: data, net: n, from: from, to: to, left: -1}
@@ -227,7 +226,7 @@ func (p *port) TimeoutNow(id raft.ServerID, _ raft.ServerAddress, q *raft.Timeou
 	return reply(r)(p.call(id, q, nil, callTimeout))
 }
 
-// reply returns a function that copies an answer to where Raft wants it.
+// reply returns a function that copies a successful response into *to.
 func reply[R any](to *R) func(any, error) error {
 	return func(got any, err error) error {
 		if err == nil {
@@ -248,7 +247,7 @@ func (p *port) AppendEntriesPipeline(id raft.ServerID, _ raft.ServerAddress) (ra
 	return pl, nil
 }
 
-// pipeline sends requests without waiting for the answers, and collects those in order.
+// pipeline sends requests without waiting, and collects the responses in order.
 type pipeline struct {
 	port    *port
 	to      raft.ServerID
@@ -258,7 +257,7 @@ type pipeline struct {
 	once    sync.Once
 }
 
-// flight is a request of a pipeline; it implements raft.AppendFuture.
+// flight is a pipelined request. It implements raft.AppendFuture.
 type flight struct {
 	start  time.Time
 	q      *raft.AppendEntriesRequest

@@ -11,25 +11,25 @@ import (
 	"ticketing/runtime/store"
 )
 
-// The test services are two of one kind, "a" and "b", which listen to each other: an addition to an item of one is
-// heard by the other, under the item that the addition names as its peer, and echoed; the first one counts the echo. So
-// feeds form a cycle, between all shards of both services.
+// The test services "a" and "b" are identical and subscribe to each other. An addition in one emits an event, which the
+// other records under the addition's Peer and echoes back. The first service then counts the echo. The event feeds thus
+// form cycles between all shards of both services.
 type (
-	// add counts an item up by one.
+	// add increments an item's count.
 	add struct {
 		domain.Meta `cbor:"1,keyasint"`
 		Item        domain.ID `cbor:"2,keyasint"`
 		Peer        domain.ID `cbor:"3,keyasint"` // an item of the other service
-		Num         uint64    `cbor:"4,keyasint"` // of the command, unique in a run
-		Loud        bool      `cbor:"5,keyasint"` // tell the other service
-		Fail        bool      `cbor:"6,keyasint"` // refuse, after everything was written
+		Num         uint64    `cbor:"4,keyasint"` // identifies the command within a run
+		Loud        bool      `cbor:"5,keyasint"` // emit an event for the other service
+		Fail        bool      `cbor:"6,keyasint"` // return an error after all writes
 	}
-	// added is the reply: the count with this addition.
+	// added is the reply to add, with the new count.
 	added struct {
 		Num   uint64 `cbor:"1,keyasint"`
 		Count uint64 `cbor:"2,keyasint"`
 	}
-	// count asks for an item's count.
+	// count queries an item's count.
 	count struct {
 		Item domain.ID `cbor:"1,keyasint"`
 	}
@@ -42,7 +42,7 @@ const (
 	opPeeked
 )
 
-// services are the services' names by number; each has some shards.
+// services lists the service names by service number.
 var services = [...]string{"a", "b"}
 
 const shards = 2
@@ -56,7 +56,6 @@ func newItem(service int, slot domain.Slot, n byte) domain.ID {
 	return id
 }
 
-// shardOf returns the shard of an item.
 func shardOf(item domain.ID) store.ShardID {
 	return store.NewShardID(int(item[15]), item.Slot().Shard(shards))
 }
@@ -64,23 +63,23 @@ func shardOf(item domain.ID) store.ShardID {
 // Tables of the state.
 const (
 	tabCount = 'n' // item → count
-	tabDone  = 'd' // item, number → how often the addition was done
-	tabHeard = 'h' // peer, number → how often it was heard
-	tabEcho  = 'e' // item, number → how often its echo was heard
+	tabDone  = 'd' // item, number → times the addition was applied
+	tabHeard = 'h' // peer, number → times its event was consumed
+	tabEcho  = 'e' // item, number → times its echo was consumed
 
-	tabPeeked = 'p' // item, number → how often the peek was done
+	tabPeeked = 'p' // item, number → times the peek was applied
 )
 
 var errPoison = errors.New("poison")
 
-// poisonous reports whether the other service cannot take an addition's event: it is parked there.
+// poisonous reports whether the consumer fails on an addition's event, which then becomes a dead letter.
 func poisonous(num uint64) bool { return num%53 == 0 }
 
 func key(table byte, item domain.ID, num uint64) shard.Key {
 	return shard.KeyOf(table, item, binary.BigEndian.AppendUint64(nil, num))
 }
 
-// more counts a value up and returns it.
+// more increments a counter and returns its new value.
 func more(tx *shard.Tx, k shard.Key) (n uint64) {
 	tx.Get(k, &n)
 	tx.Put(k, n+1)

@@ -14,21 +14,21 @@ import (
 	"ticketing/test/testutil/storetest"
 )
 
-// heartbeat is the silence after which followers elect, in virtual time.
+// heartbeat is the Raft heartbeat timeout, after which followers start an election, in virtual time.
 const heartbeat = 300 * time.Millisecond
 
-// seat is a replica that is to run on a node.
+// seat is the assignment of a replica to a node.
 type seat struct {
 	node    string
 	shard   store.ShardID
-	id      string // in Raft; never used again
-	creates bool   // creates the group
+	id      string // Raft server ID; never reused
+	creates bool   // bootstraps the group
 }
 
-// world is one run: a cluster, its clients, and what happens to them.
+// world is the state of one run: the cluster, its clients and the faults.
 type world struct {
-	plan      *rng // of what happens: drawn from by one goroutine, so that it is the seed's
-	chance    *rng // of everything else
+	plan      *rng // for the setup and the fault schedule; only one goroutine uses it, so the seed determines them
+	chance    *rng // for all other randomness
 	sum       *tally
 	log       *slog.Logger
 	oracle    *oracle
@@ -40,26 +40,26 @@ type world struct {
 	threshold uint64
 	trailing  uint64
 	pipelines bool
-	think     time.Duration // of clients between requests, at most
+	think     time.Duration // maximum client think time between requests
 	items     [len(services)][]domain.ID
 	injected  []string // names of the faults so far
 
 	nums     atomic.Uint64
 	stopping atomic.Bool
 	clients  sync.WaitGroup
-	ghosts   sync.WaitGroup // what ends of dead nodes
-	admin    chan struct{}  // has room for the one change of members at a time
-	opening  chan struct{}  // and for one who opens replicas: a seat must not be missed, nor taken twice
+	ghosts   sync.WaitGroup // shutdowns of crashed nodes
+	admin    chan struct{}  // semaphore: one membership change at a time
+	opening  chan struct{}  // semaphore for opening replicas, so that none is missed or opened twice
 
 	crashMu sync.Mutex
 	mu      sync.Mutex
 	nodes   map[string]*node
-	disks   map[string]*storetest.Disk // what a node starts from
+	disks   map[string]*storetest.Disk // each node's disk for its next start
 	seats   []seat
-	numbers int // used for IDs
+	numbers int // counter for server IDs
 	clones  uint64
 	unsync  func() int     // percentage of unsynced data that a crash keeps
-	hit     map[string]int // node → changes of its disk from the arrival of a snapshot until it crashes
+	hit     map[string]int // node → write operations between a snapshot's arrival and a crash
 }
 
 func newWorld(seed uint64, sum *tally) *world {
@@ -100,25 +100,25 @@ func newWorld(seed uint64, sum *tally) *world {
 	return w
 }
 
-// aborted reports whether something was found: nothing that comes later matters.
+// aborted reports whether the oracle has found a violation, which ends the run.
 func (w *world) aborted() bool { return w.oracle.err() != nil }
 
 func (w *world) anyItem(service int) domain.ID { return pick(w.chance, w.items[service]...) }
 
-// newAdd makes an addition.
+// newAdd returns a random addition with a unique number.
 func (w *world) newAdd() *add {
 	service := w.chance.IntN(len(services))
 	c := &add{Item: w.anyItem(service), Peer: w.anyItem(1 - service), Num: w.nums.Add(1), Loud: w.chance.permille(600),
 		Fail: w.chance.permille(30)}
 	at := time.Now().UTC().Truncate(time.Millisecond)
 	c.Meta = domain.Meta{ID: domain.NewCommandID(at, c.Num), At: at, Fresh: true}
-	if w.chance.permille(300) { // of a client's key
+	if w.chance.permille(300) { // as if the client had sent an idempotency key
 		c.Meta = domain.Meta{ID: domain.KeyCommandID(c.Item, "add", fmt.Sprint(c.Num)), At: at}
 	}
 	return c
 }
 
-// up returns a node that runs, by name or, without one or if that is down, any; nil if all are down.
+// up returns the named node if it is running, and otherwise a random running node. It returns nil if all are down.
 func (w *world) up(name string) *node {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -132,7 +132,7 @@ func (w *world) up(name string) *node {
 	return pick(w.chance, running...)
 }
 
-// running returns the nodes that run, in the order of their names. held: mu
+// running returns the running nodes, ordered by name. held: mu
 func (w *world) running() (ns []*node) {
 	for _, name := range w.names {
 		if n := w.nodes[name]; n != nil && !n.dead.Load() {
@@ -148,21 +148,19 @@ func (w *world) allRunning() []*node {
 	return w.running()
 }
 
-// seatsOf returns the seats of a shard.
 func (w *world) seatsOf(id store.ShardID) []seat {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return slices.DeleteFunc(slices.Clone(w.seats), func(s seat) bool { return s.shard != id })
 }
 
-// seatsOn returns the seats of a node.
 func (w *world) seatsOn(name string) []seat {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return slices.DeleteFunc(slices.Clone(w.seats), func(s seat) bool { return s.node != name })
 }
 
-// anyNode returns the name of a node, mostly one that has a replica of the shard.
+// anyNode returns the name of a random node, usually one with a replica of the shard.
 func (w *world) anyNode(id store.ShardID) string {
 	if seats := w.seatsOf(id); len(seats) > 0 && !w.chance.permille(100) {
 		return pick(w.chance, seats...).node
@@ -170,7 +168,8 @@ func (w *world) anyNode(id store.ShardID) string {
 	return pick(w.chance, w.names...)
 }
 
-// feedNode returns the node that a consumer's node polls: mostly itself, if it has a replica.
+// feedNode chooses the node that n polls for events, preferring n if it has a replica. It returns nil if the chosen
+// node is down.
 func (w *world) feedNode(n *node, id store.ShardID) *node {
 	if n.group(id) != nil && w.chance.permille(500) {
 		return n
@@ -184,7 +183,7 @@ func (w *world) feedNode(n *node, id store.ShardID) *node {
 	return nil
 }
 
-// leader returns who leads a shard as far as it knows itself, nil if nobody does.
+// leader returns a replica that considers itself the shard's leader, or nil if there is none.
 func (w *world) leader(id store.ShardID) *group {
 	for _, n := range w.allRunning() {
 		if g := n.group(id); g != nil && g.actor.Leading() {
@@ -194,7 +193,7 @@ func (w *world) leader(id store.ShardID) *group {
 	return nil
 }
 
-// until waits in virtual time.
+// until polls cond in virtual time. It returns false on timeout or if the run is aborted.
 func (w *world) until(limit time.Duration, cond func() bool) bool {
 	for end := time.Now().Add(limit); !cond(); time.Sleep(10 * time.Millisecond) {
 		if time.Now().After(end) || w.aborted() {
@@ -228,7 +227,7 @@ func (w *world) crash(nodes ...*node) {
 	}
 }
 
-// down crashes a node, unless it has already, and lets its ghost end.
+// down crashes a node if it is still running, and shuts down its goroutines.
 func (w *world) down(name string) {
 	w.mu.Lock()
 	n := w.nodes[name]
@@ -241,10 +240,10 @@ func (w *world) down(name string) {
 	w.bury(n)
 }
 
-// bury lets what is left of a dead node end.
+// bury halts a crashed node in the background.
 func (w *world) bury(n *node) {
 	w.ghosts.Go(func() {
-		w.opening <- struct{}{} // a replica that is being opened there would be missed
+		w.opening <- struct{}{} // wait for any replica that is being opened, or halt would miss it
 		<-w.opening
 		if err := n.halt(); err != nil {
 			w.oracle.fail("ending %s: %w\n%s", n.name, err, stacks())
@@ -264,7 +263,7 @@ func (w *world) start(name string, fuse int) error {
 	}
 	w.mu.Unlock()
 	n, err := w.openNode(name, mem, w.skews[name], w.seatsOn(name), fuse)
-	if n.dead.Load() { // whatever came of it
+	if n.dead.Load() { // errors after the crash do not matter
 		w.sum.add("crashes at the start", 1)
 		w.bury(n)
 		return nil
@@ -315,7 +314,7 @@ func (w *world) form() error {
 	return nil
 }
 
-// stop ends everything.
+// stop shuts down the clients and the nodes, and returns the oracle's violations.
 func (w *world) stop() error {
 	w.stopping.Store(true)
 	w.clients.Wait()
@@ -331,6 +330,6 @@ func (w *world) stop() error {
 		}
 	}
 	w.ghosts.Wait()
-	time.Sleep(2 * streamTimeout) // timers that nobody waits for
+	time.Sleep(2 * streamTimeout) // let abandoned timers expire
 	return errors.Join(w.oracle.err())
 }

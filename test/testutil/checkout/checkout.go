@@ -7,11 +7,11 @@ import (
 	"path/filepath"
 )
 
-// start is where the test began, whichever directory it has changed to since.
+// start is the initial working directory. Tests may change directories later.
 var start, _ = os.Getwd()
 
-// Path returns the absolute path of a file that is named from the repository's top, with slashes. It panics if the
-// process was started outside of a checkout.
+// Path converts a slash-separated path from the repository root to an absolute path. It panics if the process was
+// started outside a checkout.
 func Path(name string) string {
 	for dir := start; dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
 		if _, err := os.Stat(filepath.Join(dir, "test", "testutil", "checkout")); err == nil {

@@ -12,8 +12,8 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
-// Start starts a browser with a profile of its own, in which nobody is signed in, and returns its first tab. Its flags
-// keep it from the network and from the machine's own profile. It ends with the test, or by stop.
+// Start starts a browser with a fresh profile, and returns its first tab. Its flags isolate it from the network and
+// from the user's own profile. It runs until the test ends or stop is called.
 func Start(tb testing.TB) (tab context.Context, stop func()) {
 	tb.Helper()
 	alloc, end := chromedp.NewExecAllocator(context.Background(),
@@ -25,7 +25,7 @@ func Start(tb testing.TB) (tab context.Context, stop func()) {
 		chromedp.Flag("disable-renderer-backgrounding", true),
 		chromedp.Flag("disable-backgrounding-occluded-windows", true), chromedp.Flag("disable-dev-shm-usage", true),
 		chromedp.Flag("hide-scrollbars", true), chromedp.Flag("lang", "en-GB"),
-		// Parts of the browser's own window are pages, too, each with a process. Nobody sees them here.
+		// Parts of the browser's UI are web pages with their own processes. Tests do not need them.
 		chromedp.Flag("disable-features",
 			"WebUIOmniboxPopup,WebUIOmniboxAimPopup,InitialWebUI,PreloadTopChromeWebUI,SpareRendererForSitePerProcess"),
 		chromedp.WindowSize(1280, 900), chromedp.WSURLReadTimeout(time.Minute))
@@ -51,7 +51,7 @@ func newProfile(tb testing.TB) string {
 	return dir
 }
 
-// path finds a browser. The one that .ci/deps installs comes first: it has no window of its own to draw.
+// path locates a browser. It prefers the headless shell that .ci/deps installs, which has no UI to render.
 func path(tb testing.TB) string {
 	tb.Helper()
 	for _, name := range []string{"chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"} {

@@ -12,7 +12,7 @@ import (
 	"unicode/utf8"
 )
 
-// A Table is one that a test has made.
+// A Table is a documentation table that a test generates.
 type Table struct {
 	Path string // of the document
 	Name string
@@ -24,7 +24,8 @@ type Table struct {
 // Add appends a row.
 func (b *Table) Add(cells ...string) { b.Rows = append(b.Rows, cells) }
 
-// Check fails the test if the document has another table, unless only some subtests run: they see a part.
+// Check fails the test if the document's table differs. It does nothing if -run selects subtests, because the table is
+// then incomplete.
 func (b *Table) Check(t *testing.T) {
 	t.Helper()
 	if partial() {
@@ -37,7 +38,7 @@ func (b *Table) Check(t *testing.T) {
 	}
 }
 
-// Write puts the table into the document.
+// Write replaces the table in the document.
 func (b *Table) Write(t *testing.T) {
 	t.Helper()
 	if partial() {
@@ -49,13 +50,13 @@ func (b *Table) Write(t *testing.T) {
 	}
 }
 
-// partial reports whether subtests are chosen.
+// partial reports whether -run selects subtests.
 func partial() bool {
 	f := flag.Lookup("test.run")
 	return f != nil && strings.Contains(f.Value.String(), "/")
 }
 
-// split reads the document: what is before the table, the table, and what is behind it.
+// split reads the document and splits it at the table's markers.
 func (b *Table) split(t *testing.T) (before, table, after []byte) {
 	t.Helper()
 	text, err := os.ReadFile(b.Path)
@@ -71,11 +72,11 @@ func (b *Table) split(t *testing.T) (before, table, after []byte) {
 	return text[:begin], text[begin:end], text[end:]
 }
 
-// width is how long a line of the documentation may be, in characters.
+// width is the documentation's maximum line length, in characters.
 const width = 120
 
-// markdown is the table with nothing in it that would be taken for markup. Where a row is too long for a line, each
-// becomes an item of a list.
+// markdown renders the table with its cells escaped. If a row exceeds the line length and Wide is not set, it renders a
+// list instead.
 func (b *Table) markdown() []byte {
 	lines := []string{row(b.Head), strings.Repeat("|---", len(b.Head)) + "|"}
 	for _, r := range b.Rows {
@@ -96,7 +97,7 @@ func row(cells []string) string {
 	return line.String() + "|"
 }
 
-// list begins with a line that says what the parts of an item are.
+// list renders one list item per row, after a line that names the columns.
 func (b *Table) list() []byte {
 	var out bytes.Buffer
 	fmt.Fprintf(&out, "*%s*\n\n", strings.Join(b.Head, " · "))

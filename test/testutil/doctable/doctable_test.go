@@ -8,7 +8,7 @@ import (
 	"unicode/utf8"
 )
 
-// A table goes to its place, whatever was there, and nothing else of the document changes.
+// Write replaces the marked table, and leaves the rest of the document unchanged.
 func TestWrite(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "doc.md")
 	const before, after = "# Title\n\n<!-- begin b: made so -->\n",
@@ -28,7 +28,7 @@ func TestWrite(t *testing.T) {
 	}
 }
 
-// A table whose rows would be longer than a line is a list, with the same cells in the same order.
+// A table with overlong rows is rendered as a list, with the same cells in the same order.
 func TestLongRowsAreAList(t *testing.T) {
 	table := Table{Head: []string{"what", "how", "why"}}
 	table.Add("a short row", "is", "one")
@@ -46,7 +46,7 @@ func TestLongRowsAreAList(t *testing.T) {
 	}
 }
 
-// What differs is shown by its first line, also where one table is longer.
+// The first differing line is reported, even if the tables have different lengths.
 func TestFirstDifference(t *testing.T) {
 	for _, tc := range [][3]string{
 		{"a\nb", "a\nb", ""},

@@ -12,7 +12,7 @@ import (
 	"ticketing/domain"
 )
 
-// Filled returns a value in which nothing is zero, and no two fields are alike as far as their types allow it.
+// Filled returns a value whose fields are all nonzero, and distinct where their types allow it.
 func Filled[T any]() T {
 	var v T
 	n := 0
@@ -80,7 +80,7 @@ func fillPlain(v reflect.Value, n int) {
 	}
 }
 
-// Members returns the names that a struct's fields have in JSON, in their order; those of embedded structs are its own.
+// Members returns the JSON names of a struct's fields in order, including those of embedded structs.
 func Members(t reflect.Type) []string {
 	var names []string
 	for i := range t.NumField() {
@@ -103,7 +103,7 @@ func Members(t reflect.Type) []string {
 	return names
 }
 
-// member finds a field that is the struct's own by its name in JSON.
+// member finds a direct field of a struct by its JSON name.
 func member(t reflect.Type, name string) (reflect.StructField, bool) {
 	for i := range t.NumField() {
 		f := t.Field(i)

@@ -5,8 +5,8 @@ import (
 	"time"
 )
 
-// ReportCPU reports what processor time an operation of a benchmark took since CPU said since. Unlike the time on the
-// clock it does not grow while other processes have the processor, so it compares on a busy machine.
+// ReportCPU reports a benchmark's CPU time per operation. since is the value of [CPU] at the start. Unlike wall time,
+// CPU time excludes other processes, so results are comparable on a busy machine.
 func ReportCPU(b *testing.B, since time.Duration) {
 	if now := CPU(); now > 0 {
 		b.ReportMetric(float64(now-since)/float64(b.N), "cpu-ns/op")

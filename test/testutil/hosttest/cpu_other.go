@@ -4,7 +4,7 @@ package hosttest
 
 import "time"
 
-// CPU returns 0: the processor time of a process cannot be told here.
+// CPU returns 0, because CPU time is not measured on this platform.
 func CPU() time.Duration { return 0 }
 
 // ChildCPU returns 0, as CPU does.

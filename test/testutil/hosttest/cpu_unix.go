@@ -7,11 +7,10 @@ import (
 	"time"
 )
 
-// CPU returns the processor time that this process has taken, on all processors; 0 if that cannot be told.
+// CPU returns this process's CPU time on all cores, or 0 if it is unavailable.
 func CPU() time.Duration { return used(syscall.RUSAGE_SELF) }
 
-// ChildCPU returns the processor time that the children of this process have taken that have ended;
-// 0 if that cannot be told.
+// ChildCPU returns the CPU time of the child processes that have exited, or 0 if it is unavailable.
 func ChildCPU() time.Duration { return used(syscall.RUSAGE_CHILDREN) }
 
 func used(by int) time.Duration {

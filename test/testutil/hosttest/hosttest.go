@@ -15,7 +15,7 @@ import (
 	"ticketing/domain"
 )
 
-// The modules. Nobody may change their bytes.
+// The test modules. Callers must not modify the slices.
 var (
 	//go:embed testdata/approve_all.wasm
 	ApproveAll []byte // allows everything
@@ -24,37 +24,37 @@ var (
 	//go:embed testdata/hold_all.wasm
 	HoldAll []byte // holds everything: code 8
 	//go:embed testdata/empty.wasm
-	Empty []byte // has nothing to say
+	Empty []byte // returns no action
 	//go:embed testdata/trap.wasm
-	Trap []byte // fails on everything
+	Trap []byte // always traps
 	//go:embed testdata/boom.wasm
 	Boom []byte // fails on texts that contain "boom"; its code counts the items that the instance has seen
 	//go:embed testdata/loop.wasm
-	Loop []byte // never comes back
+	Loop []byte // loops forever
 	//go:embed testdata/bomb.wasm
-	Bomb []byte // calls without loops, for a while
+	Bomb []byte // runs long through function calls, without loops
 	//go:embed testdata/recurse.wasm
-	Recurse []byte // recurses until the stack is full
+	Recurse []byte // recurses until the stack overflows
 	//go:embed testdata/grow.wasm
-	Grow []byte // takes 4 MiB more with every item
+	Grow []byte // grows its memory by 4 MiB per item
 	//go:embed testdata/bad_verdict.wasm
-	BadVerdict []byte // returns the number that the text spells in hexadecimal
+	BadVerdict []byte // parses the text as hexadecimal and returns it as the verdict
 	//go:embed testdata/picky.wasm
-	Picky []byte // starts only with {"accept": 1}
+	Picky []byte // initializes only with the config {"accept": 1}
 	//go:embed testdata/probe.wasm
-	Probe []byte // does what the title says
+	Probe []byte // executes the instruction in the item's title
 	//go:embed testdata/ask.wasm
-	Ask []byte // does what the title says, with the newer imports
+	Ask []byte // like Probe, for the newer host functions
 	//go:embed testdata/words.wasm
-	Words []byte // holds what has a word of its first set
+	Words []byte // holds texts that contain a word from its first set
 	//go:embed testdata/scores.wasm
-	Scores []byte // labels every text with scores, by a few words: those of toxicity and "spoiler"
+	Scores []byte // scores every text by keywords, for the toxicity labels and "spoiler"
 	//go:embed testdata/hog.wasm
-	Hog []byte // takes all the memory there is, and falls over
+	Hog []byte // allocates all available memory, and then traps
 )
 
-// TwentyWords is what benchmarks of rules with words look for, in plugins/host and in bench/peers. Most are in the
-// comments of examples/data, and some begin with others.
+// TwentyWords returns the word list for the benchmarks in plugins/host and bench/peers. Most of the words occur in
+// examples/data, and some are prefixes of others.
 func TwentyWords() []string {
 	return []string{
 		"cash", "channel", "check", "click", "earn", "facebook", "follow", "free", "gift", "giveaway",
@@ -62,8 +62,8 @@ func TwentyWords() []string {
 	}
 }
 
-// What they look at, 200 bytes each: Clean has none of the words, and no built-in rule finds anything in it;
-// Spam has a word near its end.
+// Benchmark texts of 200 bytes each. Clean contains none of [TwentyWords] and triggers no built-in rule. Spam has one
+// of the words near its end.
 const (
 	Clean = "The weather was fine and we walked along the river for hours. The weather was fine and we walked along " +
 		"the river for hours. " +

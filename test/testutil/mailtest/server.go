@@ -24,22 +24,22 @@ import (
 	"github.com/emersion/go-smtp"
 )
 
-// Account is what the server accepts when somebody authenticates.
+// The credentials that the server accepts.
 const (
 	User     = "mailer"
 	Password = "mail secret"
 )
 
-// Mail is a mail as it arrived.
+// Mail is a received email.
 type Mail struct {
 	From, To string // of the envelope
 	Header   mail.Header
 	Text     string // decoded
-	TLS      bool   // it came over TLS
-	User     string // who authenticated
+	TLS      bool   // whether it arrived over TLS
+	User     string // the authenticated user
 }
 
-// Server is a running SMTP server. Its fields may be set before the first mail.
+// Server is a running SMTP server. Its fields may be set before the first email is sent.
 type Server struct {
 	Addr string      // host:port
 	TLS  *tls.Config // for clients: trusts the server
@@ -58,13 +58,13 @@ type Server struct {
 	failedLogins atomic.Int32
 }
 
-// Mode is how a server encrypts.
+// Mode selects the server's transport encryption.
 type Mode int
 
 const (
 	STARTTLS Mode = iota
-	TLS           // from the first byte
-	Plain         // not at all
+	TLS           // implicit TLS
+	Plain         // no encryption
 )
 
 // New starts a server, which stops with the test.
@@ -122,7 +122,7 @@ func (s *Server) RefuseLogins(refuse bool) { s.revoked.Store(refuse) }
 // FailedLogins returns the number of logins that the server has refused.
 func (s *Server) FailedLogins() int { return int(s.failedLogins.Load()) }
 
-// Next waits for the next mail.
+// Next waits for the next email.
 func (s *Server) Next() Mail {
 	s.t.Helper()
 	select {
@@ -134,7 +134,7 @@ func (s *Server) Next() Mail {
 	}
 }
 
-// Waiting returns how many mails have arrived that nobody has taken.
+// Waiting returns the number of received emails that Next has not returned yet.
 func (s *Server) Waiting() int { return len(s.mails) }
 
 // NewSession implements smtp.Backend.
@@ -230,7 +230,7 @@ type discard struct{}
 func (discard) Printf(string, ...any) {}
 func (discard) Println(...any)        {}
 
-// certificate makes one for 127.0.0.1 and localhost, and a pool that trusts it.
+// certificate returns a self-signed certificate for 127.0.0.1 and localhost, and a pool that trusts it.
 func certificate(t testing.TB) (tls.Certificate, *x509.CertPool) {
 	t.Helper()
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)

@@ -8,12 +8,13 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
 
-// Disk is Pebble's crashable file system in memory, of which copies may be taken while it is written. Pebble's own locks up when a copy
-// begins in the middle of a Link, a ReuseForWrite or a Lock, each of which takes the same read lock twice: tables that are ingested are
-// linked, logs are reused, and a store that opens is locked. Here a copy waits for them.
+// Disk wraps Pebble's crashable in-memory file system so that it can be cloned during writes.
+//
+// MemFS deadlocks if a clone starts during Link, ReuseForWrite or Lock, because each takes the same read lock twice.
+// Pebble calls them to ingest tables, to recycle logs and to open a store. Disk makes the clone wait for those calls.
 type Disk struct {
 	*vfs.MemFS
-	nested sync.RWMutex // read-held by what takes MemFS's lock twice
+	nested sync.RWMutex // read-locked by the operations that lock MemFS twice
 }
 
 // NewDisk returns an empty disk.
@@ -40,7 +41,7 @@ func (d *Disk) Lock(name string) (io.Closer, error) {
 	return d.MemFS.Lock(name)
 }
 
-// CrashClone returns what a power loss at this moment leaves.
+// CrashClone returns a copy of the disk as a power loss would leave it.
 func (d *Disk) CrashClone(c vfs.CrashCloneCfg) *Disk {
 	d.nested.Lock()
 	defer d.nested.Unlock()

@@ -8,7 +8,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
 
-// Copies are taken while files are linked, reused and locked; with Pebble's file system alone, the two wait for each other for ever.
+// Cloning must be safe during Link, ReuseForWrite and Lock. Pebble's own MemFS deadlocks in these cases.
 func TestCopies(t *testing.T) {
 	for name, step := range map[string]func(d *Disk, file string) error{
 		"link": func(d *Disk, file string) error { return d.Link("table", file) },
