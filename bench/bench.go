@@ -85,7 +85,7 @@ func Run(ctx context.Context, o Options, command string) (r *Report, err error) 
 
 // runAt measures the external server at o.URL.
 func (o Options) runAt(ctx context.Context, r *Report) (err error) {
-	restore, err := liftRate(ctx, o.Operator)
+	restore, err := disableRateLimit(ctx, o.Operator)
 	if err != nil {
 		return err
 	}
@@ -136,7 +136,7 @@ func (o Options) runFleet(ctx context.Context, r *Report) (err error) {
 	}
 	if o.Rules > 0 {
 		r.Note = fmt.Sprintf("The built-in rules are replaced by %s of %d words that never match. Every rule "+
-			"evaluates every comment.", plural(o.Rules, "rule"), wordsOfRule)
+			"evaluates every comment.", plural(o.Rules, "rule"), wordsPerRule)
 	}
 	return o.withFleet(ctx, dir, fx, func(b *bencher) error { return b.measure(ctx, r) })
 }
@@ -168,7 +168,7 @@ func (o Options) withFleet(ctx context.Context, dir string, fx *fixture, do func
 func (o Options) configure(ctx context.Context, f *fleet, operator *client.Client) error {
 	if o.Nodes > 1 {
 		fmt.Fprintf(o.Log, "benchmarking a cluster of %d nodes\n", o.Nodes)
-		if err := f.settled(ctx, operator); err != nil {
+		if err := f.awaitSettled(ctx, operator); err != nil {
 			return err
 		}
 	}
@@ -181,7 +181,7 @@ func (o Options) configure(ctx context.Context, f *fleet, operator *client.Clien
 		fmt.Fprintf(o.Log, "installing %s\n", plural(o.Rules, "rule"))
 		return wordRules(ctx, operator, o.Rules)
 	}
-	_, err := liftRate(ctx, operator)
+	_, err := disableRateLimit(ctx, operator)
 	return err
 }
 

@@ -90,7 +90,7 @@ func TestClosedLoopCountsFailures(t *testing.T) {
 		}
 		w.Header().Set("Content-Length", "0")
 	}))
-	l := &load{connections: 1, until: time.Now().Add(time.Minute), enough: 3, success: 200}
+	l := &load{connections: 1, until: time.Now().Add(time.Minute), maxAccepted: 3, success: 200}
 	l.run(t.Context(), []string{addr}, func(b []byte, _, _ int) []byte {
 		return append(b, "GET / HTTP/1.1\r\nHost: x\r\n\r\n"...)
 	})
@@ -107,11 +107,11 @@ func TestShows(t *testing.T) {
 			id, status, other)
 	}
 	for status, want := range map[string]bool{"pending": false, "approved": true, "held": true, "rejected": true} {
-		if got := shows(page(status), id); got != want {
+		if got := showsDecision(page(status), id); got != want {
 			t.Errorf("%s: %v", status, got)
 		}
 	}
-	if shows(page("approved"), domain.NewID(1, time.Unix(1, 0), 3)) {
+	if showsDecision(page("approved"), domain.NewID(1, time.Unix(1, 0), 3)) {
 		t.Error("an absent comment is shown")
 	}
 }
@@ -125,7 +125,7 @@ func TestMedian(t *testing.T) {
 	if m.Figures.P50 != 2 || m.Figures.Failed != 0 || m.Rate != 2 || m.Errors["503"] != 3 {
 		t.Errorf("%+v", m)
 	}
-	if got := middle([]float64{4, 1}); got != 2.5 {
+	if got := medianOf([]float64{4, 1}); got != 2.5 {
 		t.Errorf("of two: %v", got)
 	}
 }
@@ -195,11 +195,11 @@ func TestServerThatDoesNotStart(t *testing.T) {
 }
 
 func TestUnwritten(t *testing.T) {
-	a, err := unwritten(1)
-	b, _ := unwritten(2)
-	again, _ := unwritten(1)
+	a, err := randomWordsConfig(1)
+	b, _ := randomWordsConfig(2)
+	again, _ := randomWordsConfig(1)
 	if err != nil || string(a) == string(b) || string(a) != string(again) ||
-		strings.Count(string(a), ",") != wordsOfRule-1 {
+		strings.Count(string(a), ",") != wordsPerRule-1 {
 		t.Errorf("%s, %s, %v", a, b, err)
 	}
 }

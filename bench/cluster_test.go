@@ -12,8 +12,8 @@ import (
 	"ticketing/plugins/rules"
 )
 
-// whole returns the status of a settled cluster with three nodes and one shard.
-func whole() domain.ClusterStatus {
+// settledStatus returns the status of a settled cluster with three nodes and one shard.
+func settledStatus() domain.ClusterStatus {
 	s := domain.ClusterStatus{Replication: 3}
 	g := domain.ShardStatus{Service: "posts", Leader: "n1", Serving: true}
 	for _, node := range []string{"n1", "n2", "n3"} {
@@ -40,7 +40,7 @@ func TestUnsettled(t *testing.T) {
 		{"no leader", "posts/0", func(s *domain.ClusterStatus) { s.Groups[0].Serving = false }},
 		{"no map", "0 replica moves in progress", func(s *domain.ClusterStatus) { s.Groups = nil }},
 	} {
-		s := whole()
+		s := settledStatus()
 		tc.change(&s)
 		if got := unsettled(s, 3); got != tc.want && (tc.want == "" || !strings.Contains(got, tc.want)) {
 			t.Errorf("%s: %q, want %q", tc.name, got, tc.want)
@@ -50,7 +50,7 @@ func TestUnsettled(t *testing.T) {
 
 func TestUnseenModule(t *testing.T) {
 	module := rules.Builtin()[0].Module
-	a, b := unseen(module), unseen(module)
+	a, b := withNewDigest(module), withNewDigest(module)
 	if bytes.Equal(a, b) || !bytes.HasPrefix(a, module) || len(a) == len(module) {
 		t.Error("the modules are not new ones that do the same")
 	}
@@ -91,7 +91,7 @@ func TestJoinFigures(t *testing.T) {
 func TestBeyond(t *testing.T) {
 	before := Figures{Accepted: 1000, Seconds: 10, ServerCores: 0.5} // 5 ms per request
 	before.rates()
-	if got := beyond(before, Figures{Accepted: 3000, Seconds: 30, ServerCores: 0.8}); math.Abs(got-9) > 1e-9 {
+	if got := extraCPUSeconds(before, Figures{Accepted: 3000, Seconds: 30, ServerCores: 0.8}); math.Abs(got-9) > 1e-9 {
 		t.Errorf("%v", got)
 	}
 }

@@ -147,7 +147,7 @@ func (c *Comparison) summarize() {
 			r.Baseline, r.NoBaseline = knownMedian(before)
 			r.Candidate, r.NoCandidate = knownMedian(after)
 			if len(ratios) > 0 {
-				r.Median, r.Min, r.Max = middle(ratios), slices.Min(ratios), slices.Max(ratios)
+				r.Median, r.Min, r.Max = medianOf(ratios), slices.Min(ratios), slices.Max(ratios)
 			}
 			c.Ratios = append(c.Ratios, r)
 		}
@@ -160,7 +160,7 @@ func knownMedian(values []float64) (median float64, missing bool) {
 	if len(values) == 0 {
 		return 0, true
 	}
-	return middle(values), false
+	return medianOf(values), false
 }
 
 func (r Ratio) cell(value float64, missing bool) string {

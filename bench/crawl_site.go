@@ -69,7 +69,7 @@ func (b *bencher) importSite(ctx context.Context) error {
 	}
 
 	b.fx.Threads = threads
-	_, err = b.w.decided(ctx, uint64(size*benchsite.PageComments))
+	_, err = b.w.awaitDecided(ctx, uint64(size*benchsite.PageComments))
 	return err
 }
 

@@ -107,7 +107,7 @@ func median(runs []Phase) Phase {
 		for _, r := range runs {
 			xs = append(xs, reflect.ValueOf(r.Figures).Field(i).Float())
 		}
-		v.Field(i).SetFloat(middle(xs))
+		v.Field(i).SetFloat(medianOf(xs))
 	}
 	m.Nodes = medianNodes(runs)
 	var rates, loads []float64
@@ -117,7 +117,7 @@ func median(runs []Phase) Phase {
 			m.Errors[k] += n
 		}
 	}
-	m.Rate, m.Load = middle(rates), middle(loads)
+	m.Rate, m.Load = medianOf(rates), medianOf(loads)
 	return m
 }
 
@@ -137,13 +137,13 @@ func medianNodes(runs []Phase) []NodeFigures {
 					xs = append(xs, *field(&r.Nodes[i]))
 				}
 			}
-			*field(&out[i]) = middle(xs)
+			*field(&out[i]) = medianOf(xs)
 		}
 	}
 	return out
 }
 
-func middle(xs []float64) float64 {
+func medianOf(xs []float64) float64 {
 	slices.Sort(xs)
 	n := len(xs)
 	return (xs[(n-1)/2] + xs[n/2]) / 2
@@ -159,13 +159,13 @@ type recorder struct {
 	errors map[string]int
 }
 
-// longest is the histograms' upper bound, in microseconds. Higher latencies are clamped to it.
-const longest = int64(2 * time.Minute / time.Microsecond)
+// maxLatencyMicros is the histograms' upper bound, in microseconds. Higher latencies are clamped to it.
+const maxLatencyMicros = int64(2 * time.Minute / time.Microsecond)
 
 func newRecorder() *recorder {
 	r := &recorder{errors: map[string]int{}}
 	for i := range r.parts {
-		r.parts[i].hist = hdrhistogram.New(1, longest, 3)
+		r.parts[i].hist = hdrhistogram.New(1, maxLatencyMicros, 3)
 	}
 	return r
 }
@@ -174,7 +174,7 @@ func newRecorder() *recorder {
 func (r *recorder) record(worker int, took time.Duration) {
 	p := &r.parts[worker%len(r.parts)]
 	p.mu.Lock()
-	_ = p.hist.RecordValue(min(max(took.Microseconds(), 1), longest))
+	_ = p.hist.RecordValue(min(max(took.Microseconds(), 1), maxLatencyMicros))
 	p.mu.Unlock()
 }
 
@@ -191,7 +191,7 @@ func (r *recorder) fail(status int, err error) {
 
 // merged returns one histogram of all latencies. Call it only after recording has stopped.
 func (r *recorder) merged() *hdrhistogram.Histogram {
-	all := hdrhistogram.New(1, longest, 3)
+	all := hdrhistogram.New(1, maxLatencyMicros, 3)
 	for i := range r.parts {
 		all.Merge(r.parts[i].hist)
 	}

@@ -35,13 +35,13 @@ func (b *bencher) generations(ctx context.Context, times int) (*Generations, err
 		return nil, err
 	}
 	g := &Generations{Changes: times}
-	var compiled, fresh lives
+	var compiled, fresh changeLatencies
 	var uploads []float64
 	for range times {
 		if err := b.change(ctx, &compiled, nil); err != nil {
 			return nil, err
 		}
-		module := unseen(rules.Builtin()[0].Module)
+		module := withNewDigest(rules.Builtin()[0].Module)
 		begin := time.Now()
 		v, _, err := b.w.operator.Upload(ctx, rules.Builtin()[0].Name, module)
 		if err != nil {
@@ -52,12 +52,12 @@ func (b *bencher) generations(ctx context.Context, times int) (*Generations, err
 			return nil, err
 		}
 	}
-	g.Compiled, g.Fresh, g.UploadMs = compiled.medians(), fresh.medians(), middle(uploads)
+	g.Compiled, g.Fresh, g.UploadMs = compiled.medians(), fresh.medians(), medianOf(uploads)
 	return g, nil
 }
 
-// unseen returns an equivalent module with a new digest, by appending a custom section with random content.
-func unseen(module []byte) []byte {
+// withNewDigest returns an equivalent module with a new digest, by appending a custom section with random content.
+func withNewDigest(module []byte) []byte {
 	name := "bench"
 	content := rand.Text()
 	section := append([]byte{byte(len(name))}, name...)
@@ -66,14 +66,14 @@ func unseen(module []byte) []byte {
 	return append(append(out, 0, byte(len(section))), section...)
 }
 
-// lives collects the latencies of one kind of rule change, in milliseconds.
-type lives struct{ answered, judged []float64 }
+// changeLatencies collects the latencies of one kind of rule change, in milliseconds.
+type changeLatencies struct{ answered, judged []float64 }
 
-func (l *lives) medians() Live { return Live{middle(l.answered), middle(l.judged)} }
+func (l *changeLatencies) medians() Live { return Live{medianOf(l.answered), medianOf(l.judged)} }
 
 // change creates a generation by changing the first built-in rule's config, and its module unless module is nil. It
 // waits until the generation is in effect, and adds the latencies to l.
-func (b *bencher) change(ctx context.Context, l *lives, module *domain.Digest) error {
+func (b *bencher) change(ctx context.Context, l *changeLatencies, module *domain.Digest) error {
 	op := b.w.operator
 	r, err := op.Rule(ctx, rules.Builtin()[0].Name)
 	if err != nil {
@@ -92,7 +92,7 @@ func (b *bencher) change(ctx context.Context, l *lives, module *domain.Digest) e
 		return fmt.Errorf("rule %s: %w", r.Name, err)
 	}
 	answered := time.Since(begin)
-	if err := b.judgedBy(ctx, now.Generation); err != nil {
+	if err := b.verifyGeneration(ctx, now.Generation); err != nil {
 		return err
 	}
 	l.answered, l.judged = append(l.answered, millis(answered)), append(l.judged, millis(time.Since(begin)))
@@ -129,24 +129,25 @@ func withTerm(config json.RawMessage) (json.RawMessage, error) {
 	return json.Marshal(c)
 }
 
-// judges is the number of comments that check a new generation. It is enough to reach every node and most shards.
-const judges = 24
+// probeComments is the number of comments that check a new generation. It is enough to reach every node and most
+// shards.
+const probeComments = 24
 
-// judgedBy posts comments through every node and waits for their decisions. It fails if an older generation evaluated
-// any of them.
-func (b *bencher) judgedBy(ctx context.Context, generation uint64) error {
-	errs := make(chan error, judges)
-	for i := range judges {
-		go func() { errs <- b.judged(ctx, i, generation) }()
+// verifyGeneration posts comments through every node and waits for their decisions. It fails if an older generation
+// evaluated any of them.
+func (b *bencher) verifyGeneration(ctx context.Context, generation uint64) error {
+	errs := make(chan error, probeComments)
+	for i := range probeComments {
+		go func() { errs <- b.probeGeneration(ctx, i, generation) }()
 	}
 	var err error
-	for range judges {
+	for range probeComments {
 		err = errors.Join(err, <-errs)
 	}
 	return err
 }
 
-func (b *bencher) judged(ctx context.Context, i int, generation uint64) error {
+func (b *bencher) probeGeneration(ctx context.Context, i int, generation uint64) error {
 	a := b.w.authors[i%len(b.w.authors)]
 	c, err := a.api.CreateComment(ctx, "", b.w.posts[i%len(b.w.posts)], domain.ID{}, "Is this judged by the new rules?")
 	if err != nil {

@@ -65,19 +65,19 @@ func (b *bencher) join(ctx context.Context, rate float64) (j *Join, err error) {
 				started <- time.Now()
 			}()
 			finish = b.profile(ctx, "join-", b.o.Duration) // the profile may outlast the join
-			err := b.received(joining, p, j, started)
+			err := b.awaitJoin(joining, p, j, started)
 			for range started { // wait for start to return, so that the process is not leaked
 			}
 			return errors.Join(err, context.Cause(joining))
 		},
 	})
-	j.CPUSeconds = beyond(j.Before.Figures, j.During.Figures)
+	j.CPUSeconds = extraCPUSeconds(j.Before.Figures, j.During.Figures)
 	return j, errors.Join(err, finish())
 }
 
-// received waits until a node has all its replicas and serves requests, and records the measurements in j. started
+// awaitJoin waits until a node has all its replicas and serves requests, and records the measurements in j. started
 // delivers the time at which the node began to serve. Before that, it may accept connections without responding.
-func (b *bencher) received(ctx context.Context, p *process, j *Join, started <-chan time.Time) error {
+func (b *bencher) awaitJoin(ctx context.Context, p *process, j *Join, started <-chan time.Time) error {
 	var first, last, serves, quiet time.Time
 	seen := newMoves(p.name, time.Now())
 	voters := 0
@@ -85,7 +85,7 @@ func (b *bencher) received(ctx context.Context, p *process, j *Join, started <-c
 	counters := map[string]float64{}
 	err := watch(ctx, b.w.operator, func(s domain.ClusterStatus) string {
 		now := time.Now()
-		seen.look(s, now)
+		seen.observe(s, now)
 		placed, have := replicasOf(s, p.name)
 		if placed > 0 && first.IsZero() {
 			first = now
@@ -101,7 +101,7 @@ func (b *bencher) received(ctx context.Context, p *process, j *Join, started <-c
 			}
 		}
 		if !serves.IsZero() && read != voters {
-			read, counters = voters, p.read()
+			read, counters = voters, p.scrapeMetrics()
 		}
 		if left := unsettled(s, len(b.f.nodes)); left != "" || have == 0 || have != placed || serves.IsZero() {
 			quiet = time.Time{}
@@ -145,9 +145,9 @@ func replicasOf(s domain.ClusterStatus, node string) (placed, voters int) {
 	return placed, voters
 }
 
-// beyond returns the CPU-seconds that the servers used in a phase, minus what its requests would have cost in an
-// earlier phase.
-func beyond(before, during Figures) float64 {
+// extraCPUSeconds returns the CPU-seconds that the servers used in a phase, minus what its requests would have cost in
+// an earlier phase.
+func extraCPUSeconds(before, during Figures) float64 {
 	return during.cpuSeconds() - ratio(during.Accepted, before.PerCPUSecond)
 }
 

@@ -15,7 +15,7 @@ type load struct {
 	connections int
 	rate        float64 // requests per second; 0 for a closed loop
 	until       time.Time
-	enough      int64    // stop after this many accepted requests; 0 for no limit
+	maxAccepted int64    // stop after this many accepted requests; 0 for no limit
 	success     int      // the expected HTTP status
 	seconds     *seconds // optional per-second latencies
 
@@ -46,7 +46,7 @@ func (l *load) worker(ctx context.Context, addr string, i int, request requestFu
 	c := newConn(addr)
 	defer c.close()
 	var b []byte
-	for n := 0; ctx.Err() == nil && (l.enough == 0 || l.accepted.Load() < l.enough); n++ {
+	for n := 0; ctx.Err() == nil && (l.maxAccepted == 0 || l.accepted.Load() < l.maxAccepted); n++ {
 		begin, ok := l.next()
 		if !ok {
 			return

@@ -9,8 +9,8 @@ import (
 	"ticketing/client"
 )
 
-// modelPatience bounds the wait for the local model, and the phase on a CPU that is too slow for all texts.
-const modelPatience = 5 * time.Minute
+// modelTimeout bounds the wait for the local model, and the phase on a CPU that is too slow for all texts.
+const modelTimeout = 5 * time.Minute
 
 // modelProgress is the interval between progress lines.
 const modelProgress = 5 * time.Second
@@ -21,12 +21,12 @@ func (b *bencher) model(ctx context.Context) ([]Phase, error) {
 		return nil, err
 	}
 	check := apiLoad{name: "local model"}
-	l := &load{connections: 1, enough: int64(len(b.o.Texts)), until: time.Now().Add(modelPatience)}
+	l := &load{connections: 1, maxAccepted: int64(len(b.o.Texts)), until: time.Now().Add(modelTimeout)}
 	request := b.judgeRequests(check)
 	logged := time.Now()
 	ph, err := b.callAPI(ctx, check, l, func(to []byte, worker, n int) []byte {
 		if time.Since(logged) >= modelProgress {
-			fmt.Fprintf(b.o.Log, "  %d of %d comments\n", l.accepted.Load(), l.enough)
+			fmt.Fprintf(b.o.Log, "  %d of %d comments\n", l.accepted.Load(), l.maxAccepted)
 			logged = time.Now()
 		}
 		return request(to, worker, n)
@@ -38,7 +38,7 @@ func (b *bencher) model(ctx context.Context) ([]Phase, error) {
 }
 
 func (b *bencher) awaitModel(ctx context.Context) error {
-	for end := time.Now().Add(modelPatience); time.Now().Before(end); pause(ctx, 100*time.Millisecond) {
+	for end := time.Now().Add(modelTimeout); time.Now().Before(end); pause(ctx, 100*time.Millisecond) {
 		v, err := b.w.operator.Judge(ctx, b.api.space,
 			client.JudgedText{ID: "probe", Text: greetings[0], Author: client.Writer{ID: randomName()}})
 		if err != nil || v.ModelResult != "" {

@@ -191,7 +191,7 @@ func (b *bencher) callAPI(ctx context.Context, a apiLoad, l *load, request reque
 	l.run(ctx, b.w.hosts, request)
 	f.Seconds = time.Since(m.start).Seconds()
 	if a.keep {
-		_, at, err := b.w.drained(ctx, 0)
+		_, at, err := b.w.awaitDrained(ctx, 0)
 		if err != nil {
 			return ph, err
 		}

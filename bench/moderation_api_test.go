@@ -28,7 +28,7 @@ func TestBatchesAreValidAndNeverRepeatAnItem(t *testing.T) {
 	}))
 	b := &bencher{w: &world{hosts: []string{addr}},
 		api: &integration{space: "s", texts: [][]byte{[]byte(`"a \"text\""`)}}}
-	l := &load{connections: 1, until: time.Now().Add(time.Minute), enough: 3}
+	l := &load{connections: 1, until: time.Now().Add(time.Minute), maxAccepted: 3}
 	ph, err := b.callAPI(t.Context(), apiLoads[phaseBatch], l, b.judgeRequests(apiLoads[phaseStoredBatch]))
 	if f := ph.Figures; err != nil || f.Accepted != 3 || f.Items != 3*batchSize || len(seen) != 2*3*batchSize {
 		t.Errorf("%d IDs, %+v, %v", len(seen), f, err)

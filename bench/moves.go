@@ -32,24 +32,24 @@ type moves struct {
 	node    string
 	begun   time.Time
 	seen    map[string]*Move
-	led     map[string]string // leader by shard
+	leaders map[string]string // leader by shard
 	changes int               // number of leader changes
 }
 
 func newMoves(node string, begun time.Time) *moves {
-	return &moves{node: node, begun: begun, seen: map[string]*Move{}, led: map[string]string{}}
+	return &moves{node: node, begun: begun, seen: map[string]*Move{}, leaders: map[string]string{}}
 }
 
-// look records the changes since the previous status.
-func (m *moves) look(s domain.ClusterStatus, now time.Time) {
+// observe records the changes since the previous status.
+func (m *moves) observe(s domain.ClusterStatus, now time.Time) {
 	at := milliseconds(now.Sub(m.begun))
 	for _, g := range s.Groups {
 		name := fmt.Sprintf("%s/%02d", g.Service, g.Shard)
-		if g.Leader != "" && m.led[name] != g.Leader {
-			if m.led[name] != "" {
+		if g.Leader != "" && m.leaders[name] != g.Leader {
+			if m.leaders[name] != "" {
 				m.changes++
 			}
-			m.led[name] = g.Leader
+			m.leaders[name] = g.Leader
 		}
 		i := slices.IndexFunc(g.Replicas, func(r domain.ReplicaStatus) bool { return r.Node == m.node })
 		if i < 0 || g.Service == domain.ServiceControl {
@@ -93,7 +93,7 @@ func steps(all []Move) (s Steps) {
 		}
 	}
 	if len(placing) > 0 {
-		s = Steps{middle(placing), middle(data), middle(removing)}
+		s = Steps{medianOf(placing), medianOf(data), medianOf(removing)}
 	}
 	return s
 }

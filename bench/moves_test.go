@@ -10,8 +10,8 @@ import (
 func TestMoves(t *testing.T) {
 	begun := time.Unix(1, 0)
 	m := newMoves("n4", begun)
-	s := whole()
-	at := func(ms int) { m.look(s, begun.Add(time.Duration(ms)*time.Millisecond)) }
+	s := settledStatus()
+	at := func(ms int) { m.observe(s, begun.Add(time.Duration(ms)*time.Millisecond)) }
 	at(0)
 	g := &s.Groups[0]
 	g.Replicas = append(g.Replicas, domain.ReplicaStatus{Node: "n4", Stage: domain.StageAdding})

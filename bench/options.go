@@ -62,8 +62,8 @@ func (o Options) Validate() error {
 		return errors.New("--prefill must not be negative, and --runs must be at least 1")
 	case o.Items < 0:
 		return errors.New("--items must not be negative")
-	case o.Rules < 0 || o.Rules > mostRules:
-		return fmt.Errorf("--rules must be between 0 and %d", mostRules)
+	case o.Rules < 0 || o.Rules > maxRules:
+		return fmt.Errorf("--rules must be between 0 and %d", maxRules)
 	case o.Rules > 0 && (o.URL != "" || o.Generations > 0):
 		return errors.New("--rules cannot be used with --url, or with --generations, which changes the built-in rules")
 	case o.Nodes < 1 || o.Nodes > 9:

@@ -27,10 +27,10 @@ type bencher struct {
 
 // phaseOptions configures a phase that writes comments.
 type phaseOptions struct {
-	rate     float64
-	duration time.Duration
-	enough   int64
-	sampled  bool
+	rate        float64
+	duration    time.Duration
+	maxAccepted int64
+	sampled     bool
 	// during, if set, runs concurrently with the load. The load continues until during has returned and the duration
 	// has elapsed.
 	during func(context.Context) error
@@ -122,7 +122,7 @@ func (b *bencher) comments(ctx context.Context, name string, o phaseOptions) (Ph
 	if err := b.w.signIn(ctx); err != nil {
 		return Phase{}, err
 	}
-	base, err := b.w.decided(ctx, 0)
+	base, err := b.w.awaitDecided(ctx, 0)
 	if err != nil {
 		return Phase{}, err
 	}
@@ -131,7 +131,7 @@ func (b *bencher) comments(ctx context.Context, name string, o phaseOptions) (Ph
 		connections: b.o.Connections,
 		rate:        o.rate,
 		until:       m.start.Add(o.duration),
-		enough:      o.enough,
+		maxAccepted: o.maxAccepted,
 		success:     201,
 		seconds:     &seconds{},
 	}
@@ -146,7 +146,7 @@ func (b *bencher) comments(ctx context.Context, name string, o phaseOptions) (Ph
 	if err != nil {
 		return ph, fmt.Errorf("%s: %w", name, err)
 	}
-	after, drainedAt, err := b.w.drained(ctx, decidedOf(base)+uint64(l.accepted.Load()))
+	after, drainedAt, err := b.w.awaitDrained(ctx, decidedOf(base)+uint64(l.accepted.Load()))
 	if err != nil {
 		return ph, fmt.Errorf("%s: %w", name, err)
 	}
@@ -164,7 +164,7 @@ func (b *bencher) comments(ctx context.Context, name string, o phaseOptions) (Ph
 func (b *bencher) write(ctx context.Context, l *load, o phaseOptions, visible *recorder) (sampled func(), err error) {
 	b.offset += 37
 	if o.during != nil {
-		l.until = l.until.Add(longestEvent)
+		l.until = l.until.Add(duringLoadTimeout)
 	}
 	loading, stop := context.WithCancel(ctx)
 	defer stop()
@@ -173,24 +173,24 @@ func (b *bencher) write(ctx context.Context, l *load, o phaseOptions, visible *r
 		sampling.Go(func() { b.w.sample(loading, samplers(o.rate), l.until, visible, &l.accepted) })
 	}
 	event := make(chan error, 1)
-	go func() { event <- o.beside(ctx, stop) }()
+	go func() { event <- o.runDuringLoad(ctx, stop) }()
 	l.run(loading, b.w.hosts, b.w.comments(b.offset))
 	return sampling.Wait, <-event
 }
 
-// longestEvent is the timeout of phaseOptions.during.
-const longestEvent = 10 * time.Minute
+// duringLoadTimeout is the timeout of phaseOptions.during.
+const duringLoadTimeout = 10 * time.Minute
 
-// beside calls o.during, if set, waits for the rest of the duration, and calls end to stop the load. An error stops the
-// load immediately.
-func (o *phaseOptions) beside(ctx context.Context, end func()) error {
+// runDuringLoad calls o.during, if set, waits for the rest of the duration, and calls end to stop the load. An error
+// stops the load immediately.
+func (o *phaseOptions) runDuringLoad(ctx context.Context, end func()) error {
 	if o.during == nil {
 		return nil
 	}
 	defer end()
 	least := time.NewTimer(o.duration)
 	defer least.Stop()
-	ctx, cancel := context.WithTimeout(ctx, longestEvent)
+	ctx, cancel := context.WithTimeout(ctx, duringLoadTimeout)
 	defer cancel()
 	if err := o.during(ctx); err != nil {
 		return err

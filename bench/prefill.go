@@ -90,7 +90,7 @@ func (o Options) topUp(ctx context.Context, r *Report) (*fixture, error) {
 		if err := fx.save(o.Data); err != nil {
 			return err
 		}
-		stored, err := b.w.decided(ctx, 0)
+		stored, err := b.w.awaitDecided(ctx, 0)
 		if err != nil {
 			return err
 		}
@@ -103,7 +103,7 @@ func (o Options) topUp(ctx context.Context, r *Report) (*fixture, error) {
 		if err := b.importSite(ctx); err != nil {
 			return err
 		}
-		stored, err = b.w.decided(ctx, 0)
+		stored, err = b.w.awaitDecided(ctx, 0)
 		fx.Comments = int(decidedOf(stored))
 		return err
 	})
@@ -119,7 +119,7 @@ func (b *bencher) prefill(ctx context.Context, n int, r *Report) error {
 	for stored := 0; stored < n; {
 		fmt.Fprintf(b.o.Log, "storing %s, %d done\n", plural(n, "comment"), stored)
 		chunk, err := b.comments(ctx, "prefill",
-			phaseOptions{enough: int64(min(n-stored, prefillChunk)), duration: 5 * time.Minute})
+			phaseOptions{maxAccepted: int64(min(n-stored, prefillChunk)), duration: 5 * time.Minute})
 		if err != nil {
 			return err
 		}

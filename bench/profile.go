@@ -49,7 +49,7 @@ func (p *process) profile(ctx context.Context, seconds int, path string) error {
 	if err != nil {
 		return err
 	}
-	resp, err := answered(ctx, req)
+	resp, err := sendWhenListening(ctx, req)
 	if err != nil {
 		return err
 	}
@@ -64,8 +64,8 @@ func (p *process) profile(ctx context.Context, seconds int, path string) error {
 	return os.WriteFile(path, content, 0o644)
 }
 
-// answered sends a request, and retries for up to startTimeout while a starting server refuses connections.
-func answered(ctx context.Context, req *http.Request) (resp *http.Response, err error) {
+// sendWhenListening sends a request, and retries for up to startTimeout while a starting server refuses connections.
+func sendWhenListening(ctx context.Context, req *http.Request) (resp *http.Response, err error) {
 	late := time.NewTimer(startTimeout)
 	defer late.Stop()
 	again := time.NewTicker(settleEvery)

@@ -49,7 +49,7 @@ func (b *bencher) writeThread(ctx context.Context) (domain.ID, error) {
 	if err != nil {
 		return domain.ID{}, err
 	}
-	base, err := w.decided(ctx, 0)
+	base, err := w.awaitDecided(ctx, 0)
 	for sent, approved := 0, 0; err == nil && approved < threadComments; {
 		if sent > 20*threadComments {
 			return post.ID, errors.New("the rules approve too few of the texts to fill a page")
@@ -63,7 +63,7 @@ func (b *bencher) writeThread(ctx context.Context) (domain.ID, error) {
 			sent++
 		}
 		var now domain.Totals
-		now, err = w.decided(ctx, decidedOf(base)+uint64(sent))
+		now, err = w.awaitDecided(ctx, decidedOf(base)+uint64(sent))
 		approved = int(now.Comments["approved"] - base.Comments["approved"])
 	}
 	return post.ID, err

@@ -12,11 +12,11 @@ import (
 	"ticketing/plugins/rules"
 )
 
-// wordsOfRule is how many words each rule of [Options.Rules] looks for.
-const wordsOfRule = 20
+// wordsPerRule is how many words each rule of [Options.Rules] looks for.
+const wordsPerRule = 20
 
-// mostRules leaves space in the rule set for the built-in rules, which stay active until their replacements are.
-const mostRules = domain.MaxRules - 5
+// maxRules leaves space in the rule set for the built-in rules, which stay active until their replacements are.
+const maxRules = domain.MaxRules - 5
 
 // wordRules replaces the active rules with n copies of the built-in blocklist, each with its own words that never
 // match. Runs with different numbers of rules thus make the same decisions, and differ only in evaluation cost.
@@ -31,7 +31,7 @@ func wordRules(ctx context.Context, operator *client.Client, n int) error {
 		if err != nil {
 			return fmt.Errorf("uploading rule %s: %w", name, err)
 		}
-		config, err := unwritten(uint64(i))
+		config, err := randomWordsConfig(uint64(i))
 		if err != nil {
 			return err
 		}
@@ -51,10 +51,10 @@ func wordRules(ctx context.Context, operator *client.Client, n int) error {
 	return nil
 }
 
-// unwritten returns a blocklist config of random words. The seed determines the words.
-func unwritten(seed uint64) (json.RawMessage, error) {
+// randomWordsConfig returns a blocklist config of random words. The seed determines the words.
+func randomWordsConfig(seed uint64) (json.RawMessage, error) {
 	r := rand.New(rand.NewPCG(seed, 0))
-	words := make([]string, wordsOfRule)
+	words := make([]string, wordsPerRule)
 	for i := range words {
 		w := make([]byte, 8+r.IntN(5))
 		for k := range w {

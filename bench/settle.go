@@ -18,8 +18,8 @@ const (
 	quietFor = 3 * time.Second
 )
 
-// settled waits until every shard has all its replicas and a leader, and rebalancing has finished.
-func (f *fleet) settled(ctx context.Context, operator *client.Client) error {
+// awaitSettled waits until every shard has all its replicas and a leader, and rebalancing has finished.
+func (f *fleet) awaitSettled(ctx context.Context, operator *client.Client) error {
 	ctx, cancel := context.WithTimeout(ctx, settleTimeout)
 	defer cancel()
 	last := ""

@@ -43,7 +43,7 @@ func (b *bencher) storeItems(ctx context.Context) error {
 		}
 		fx.Items = end
 	}
-	_, _, err := b.w.drained(ctx, 0)
+	_, _, err := b.w.awaitDrained(ctx, 0)
 	return err
 }
 

@@ -39,7 +39,7 @@ func (p *process) usage() (u usage) {
 			}
 		}
 	}
-	u.counters = p.read()
+	u.counters = p.scrapeMetrics()
 	return u
 }
 
@@ -66,8 +66,8 @@ const (
 	metricCopiedAt        = "ticketing_query_copied_timestamp_seconds"
 )
 
-// read scrapes the metrics from the admin listener, and sums each over its labels.
-func (p *process) read() map[string]float64 {
+// scrapeMetrics scrapes the metrics from the admin listener, and sums each over its labels.
+func (p *process) scrapeMetrics() map[string]float64 {
 	sums := map[string]float64{}
 	c := &http.Client{Timeout: 5 * time.Second}
 	resp, err := c.Get(p.adminURL + "/metrics")

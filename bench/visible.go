@@ -75,7 +75,7 @@ func (s *sampler) run(ctx context.Context, until time.Time) {
 	defer tick.Stop()
 	for time.Now().Before(until) && ctx.Err() == nil {
 		var status refusal
-		if err := s.one(); errors.As(err, &status) {
+		if err := s.measureComment(); errors.As(err, &status) {
 			s.rec.fail(int(status), nil)
 			pause(ctx, min(s.c.retryAfter, time.Until(until)))
 		} else if err != nil {
@@ -85,8 +85,8 @@ func (s *sampler) run(ctx context.Context, until time.Time) {
 	}
 }
 
-// one posts a comment and records the time until its thread shows a decision.
-func (s *sampler) one() error {
+// measureComment posts a comment and records the time until its thread shows a decision.
+func (s *sampler) measureComment() error {
 	if s.used == perThread {
 		if err := s.thread(); err != nil {
 			return err
@@ -108,7 +108,7 @@ func (s *sampler) one() error {
 		if err != nil {
 			return err
 		}
-		if status == 200 && shows(body, id) {
+		if status == 200 && showsDecision(body, id) {
 			s.rec.record(s.number, time.Since(begin))
 			return nil
 		}
@@ -146,9 +146,9 @@ func (s *sampler) write(line string, body []byte) (domain.ID, error) {
 	return item.ID, json.Unmarshal(reply, &item)
 }
 
-// shows reports whether a thread's page contains the comment with a status other than pending. JSON escapes the quotes
-// in strings, so the patterns cannot match inside a comment's text.
-func shows(page []byte, id domain.ID) bool {
+// showsDecision reports whether a thread's page contains the comment with a status other than pending. JSON escapes the
+// quotes in strings, so the patterns cannot match inside a comment's text.
+func showsDecision(page []byte, id domain.ID) bool {
 	_, rest, ok := bytes.Cut(page, []byte(`{"id":"`+id.String()+`"`))
 	if !ok {
 		return false

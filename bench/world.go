@@ -128,7 +128,7 @@ func (w *world) greet(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	before, err := w.decided(ctx, 0)
+	before, err := w.awaitDecided(ctx, 0)
 	if err != nil {
 		return err
 	}
@@ -141,7 +141,7 @@ func (w *world) greet(ctx context.Context) error {
 		return nil
 	})
 	if err == nil {
-		_, err = w.decided(ctx, decidedOf(before)+uint64(len(w.authors)*len(greetings)))
+		_, err = w.awaitDecided(ctx, decidedOf(before)+uint64(len(w.authors)*len(greetings)))
 	}
 	return err
 }
@@ -196,9 +196,9 @@ func (w *world) writePosts(ctx context.Context, name string, n int) error {
 	return nil
 }
 
-// decided waits until nothing is pending and at least n comments are decided, and returns the totals. It fails after 30
-// seconds without progress.
-func (w *world) decided(ctx context.Context, n uint64) (domain.Totals, error) {
+// awaitDecided waits until nothing is pending and at least n comments are decided, and returns the totals. It fails
+// after 30 seconds without progress.
+func (w *world) awaitDecided(ctx context.Context, n uint64) (domain.Totals, error) {
 	tick := time.NewTicker(10 * time.Millisecond)
 	defer tick.Stop()
 	last := uint64(0)
@@ -231,10 +231,10 @@ func (w *world) decided(ctx context.Context, n uint64) (domain.Totals, error) {
 // ticketsQuiet is how long the number of tickets must stay the same before they count as drained.
 const ticketsQuiet = 100 * time.Millisecond
 
-// drained is like decided, but also waits for the tickets of held comments, which follow the decisions. It returns the
-// time of the last change that it saw.
-func (w *world) drained(ctx context.Context, n uint64) (t domain.Totals, at time.Time, err error) {
-	t, err = w.decided(ctx, n)
+// awaitDrained is like awaitDecided, but also waits for the tickets of held comments, which follow the decisions. It
+// returns the time of the last change that it saw.
+func (w *world) awaitDrained(ctx context.Context, n uint64) (t domain.Totals, at time.Time, err error) {
+	t, err = w.awaitDecided(ctx, n)
 	for at = time.Now(); err == nil; at = time.Now() {
 		before := t.Tickets
 		pause(ctx, ticketsQuiet)
@@ -249,9 +249,9 @@ func decidedOf(t domain.Totals) uint64 {
 	return t.Comments["approved"] + t.Comments["rejected"] + t.Comments["held"]
 }
 
-// liftRate disables the spam rule's per-author rate limit, and returns a function that restores it. A few authors send
-// the whole load, so the limit would hold all of it. Every rule still evaluates every comment.
-func liftRate(ctx context.Context, operator *client.Client) (restore func() error, err error) {
+// disableRateLimit disables the spam rule's per-author rate limit, and returns a function that restores it. A few
+// authors send the whole load, so the limit would hold all of it. Every rule still evaluates every comment.
+func disableRateLimit(ctx context.Context, operator *client.Client) (restore func() error, err error) {
 	none := func() error { return nil }
 	rules, err := operator.Rules(ctx)
 	if err != nil {

@@ -10,11 +10,11 @@ import (
 	extism "github.com/extism/go-sdk"
 )
 
-// embedded is the rule in Extism's Go SDK.
-type embedded struct {
+// extismRule is the rule in Extism's Go SDK.
+type extismRule struct {
 	words    []string
 	compiled *extism.CompiledPlugin
-	kept     *extism.Plugin // nil if every call gets a new instance
+	instance *extism.Plugin // nil if every call gets a new instance
 	function string
 }
 
@@ -49,7 +49,7 @@ func NewExtismMatch(words []string, w Watch) (Rule, error) {
 		size := uint32(stack[1])
 		stack[0] = ^uint64(0)
 		if text, ok := p.Memory().Read(at, size); ok {
-			if word, ok := hit(native, text); ok {
+			if word, ok := firstMatch(native, text); ok {
 				stack[0] = word
 			}
 		}
@@ -70,9 +70,9 @@ func newExtism(module string, words []string, w Watch, r Reuse, functions []exti
 	if err != nil {
 		return nil, err
 	}
-	e := &embedded{words: words, compiled: compiled, function: "judge"}
+	e := &extismRule{words: words, compiled: compiled, function: "judge"}
 	if r == OneForAll {
-		if e.kept, err = compiled.Instance(ctx, extism.PluginInstanceConfig{}); err != nil {
+		if e.instance, err = compiled.Instance(ctx, extism.PluginInstanceConfig{}); err != nil {
 			e.Close()
 			return nil, err
 		}
@@ -81,7 +81,7 @@ func newExtism(module string, words []string, w Watch, r Reuse, functions []exti
 }
 
 // Judge implements Rule.
-func (e *embedded) Judge(text string) (Verdict, error) {
+func (e *extismRule) Judge(text string) (Verdict, error) {
 	output, err := e.call(text)
 	switch {
 	case err != nil:
@@ -94,8 +94,8 @@ func (e *embedded) Judge(text string) (Verdict, error) {
 	return rejected(e.words, binary.LittleEndian.Uint64(output)), nil
 }
 
-func (e *embedded) call(text string) ([]byte, error) {
-	p := e.kept
+func (e *extismRule) call(text string) ([]byte, error) {
+	p := e.instance
 	if p == nil {
 		ctx := context.Background()
 		var err error
@@ -112,4 +112,4 @@ func (e *embedded) call(text string) ([]byte, error) {
 }
 
 // Close implements Rule.
-func (e *embedded) Close() { e.compiled.Close(context.Background()) }
+func (e *extismRule) Close() { e.compiled.Close(context.Background()) }

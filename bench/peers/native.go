@@ -22,14 +22,14 @@ func newNative(words []string) *native {
 
 // Judge implements Rule.
 func (n *native) Judge(text string) (Verdict, error) {
-	if number, ok := hit(n, text); ok {
+	if number, ok := firstMatch(n, text); ok {
 		return rejected(n.words, number), nil
 	}
 	return Verdict{}, nil
 }
 
-// hit returns the list index of the first listed word that occurs in text.
-func hit[T string | []byte](n *native, text T) (number uint64, ok bool) {
+// firstMatch returns the list index of the first listed word that occurs in text.
+func firstMatch[T string | []byte](n *native, text T) (number uint64, ok bool) {
 	if len(text) > len(n.lower) {
 		n.lower = make([]byte, 2*len(text))
 	}
@@ -38,7 +38,7 @@ func hit[T string | []byte](n *native, text T) (number uint64, ok bool) {
 		lower[i] = lowered(text[i])
 	}
 	n.trie.Walk(lower, func(last, size, pattern int64) bool {
-		if alone(lower, int(last+1-size), int(last+1)) {
+		if isWholeWord(lower, int(last+1-size), int(last+1)) {
 			number = uint64(pattern)
 			ok = true
 		}
@@ -50,9 +50,9 @@ func hit[T string | []byte](n *native, text T) (number uint64, ok bool) {
 // Close implements Rule.
 func (n *native) Close() {}
 
-// iterated is the rule on petar-dambovaliev/aho-corasick, which the web application firewall Coraza uses. The library
+// dfaRule is the rule on petar-dambovaliev/aho-corasick, which the web application firewall Coraza uses. The library
 // supports case-insensitive matching.
-type iterated struct {
+type dfaRule struct {
 	words []string
 	find  iter.AhoCorasick
 }
@@ -64,14 +64,14 @@ func NewNativeDFA(words []string) Rule {
 		MatchKind:            iter.LeftMostLongestMatch,
 		DFA:                  true,
 	})
-	return &iterated{words, b.Build(words)}
+	return &dfaRule{words, b.Build(words)}
 }
 
 // Judge implements Rule.
-func (n *iterated) Judge(text string) (Verdict, error) {
+func (n *dfaRule) Judge(text string) (Verdict, error) {
 	hits := n.find.Iter(text)
 	for m := hits.Next(); m != nil; m = hits.Next() {
-		if alone(text, m.Start(), m.End()) {
+		if isWholeWord(text, m.Start(), m.End()) {
 			return rejected(n.words, uint64(m.Pattern())), nil
 		}
 	}
@@ -79,10 +79,10 @@ func (n *iterated) Judge(text string) (Verdict, error) {
 }
 
 // Close implements Rule.
-func (n *iterated) Close() {}
+func (n *dfaRule) Close() {}
 
-// alone reports whether text[start:end] has no adjacent ASCII letter or digit.
-func alone[T string | []byte](text T, start, end int) bool {
+// isWholeWord reports whether text[start:end] has no adjacent ASCII letter or digit.
+func isWholeWord[T string | []byte](text T, start, end int) bool {
 	return (start == 0 || !letter(text[start-1])) && (end == len(text) || !letter(text[end]))
 }
 

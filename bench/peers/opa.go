@@ -25,8 +25,8 @@ const (
 	nothing  Policy = "empty"
 )
 
-// evaluated is the rule in OPA's Go evaluator.
-type evaluated struct {
+// opaRule is the rule in OPA's Go evaluator.
+type opaRule struct {
 	query rego.PreparedEvalQuery
 	watch Watch
 	key   *ast.Term
@@ -57,11 +57,11 @@ func NewOPA(words []string, p Policy, w Watch) (Rule, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &evaluated{query, w, ast.StringTerm("text")}, nil
+	return &opaRule{query, w, ast.StringTerm("text")}, nil
 }
 
 // Judge implements Rule.
-func (e *evaluated) Judge(text string) (Verdict, error) {
+func (e *opaRule) Judge(text string) (Verdict, error) {
 	ctx := context.Background()
 	if e.watch == Watched {
 		var cancel context.CancelFunc
@@ -91,4 +91,4 @@ func (e *evaluated) Judge(text string) (Verdict, error) {
 }
 
 // Close implements Rule.
-func (e *evaluated) Close() {}
+func (e *opaRule) Close() {}

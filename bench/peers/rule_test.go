@@ -188,7 +188,7 @@ func TestTimeLimitsAreOn(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer theirs.Close()
-	theirs.kept.Timeout = 50 * time.Millisecond
+	theirs.instance.Timeout = 50 * time.Millisecond
 	if v, err := theirs.Judge(""); err == nil {
 		t.Errorf("a loop without an end has ended by itself: %+v", v)
 	}
@@ -203,12 +203,12 @@ func TestTimeLimitsAreOn(t *testing.T) {
 }
 
 // newExtismCall returns a rule that calls the named export of the Extism guest, with a timeout.
-func newExtismCall(function string) (*embedded, error) {
+func newExtismCall(function string) (*extismRule, error) {
 	r, err := NewExtism(nil, Watched, OneForAll)
 	if err != nil {
 		return nil, err
 	}
-	e := r.(*embedded)
+	e := r.(*extismRule)
 	e.function = function
 	return e, nil
 }
