@@ -71,7 +71,7 @@ package:
 # The linters also check files behind these build tags.
 TAGS := integration,chaos,netns,released,mutants,peers
 
-## check: run gofmt, go vet, staticcheck, ShellCheck, ESLint, the TypeScript checker, rustfmt, Clippy and asc
+## check: run the linters and type checkers of all languages, and fail if a generated file is out of date
 check: deps
 	@test -z "$$(gofmt -l $$(git ls-files '*.go'))" || { gofmt -l $$(git ls-files '*.go'); echo "run gofmt"; exit 1; }
 	$(GO) vet -tags $(TAGS) ./... $(GOFUN)
@@ -109,6 +109,18 @@ check-python: deps
 	.ci/python/env/bin/ruff check --no-cache --config .ci/python/pyproject.toml $(PYTHON_SOURCES)
 	.ci/python/env/bin/ruff format --no-cache --check --config .ci/python/pyproject.toml $(PYTHON_SOURCES)
 	.ci/python/env/bin/mypy --config-file .ci/python/pyproject.toml $(PYTHON_SOURCES)
+
+## check-c: fail on compiler warnings and clang-tidy findings outside .ci/c/exempt.txt, as make check does
+.PHONY: check-c
+check: check-c
+check-c: deps
+	.ci/c/lint
+
+## check-css: run Stylelint on the style sheets outside .ci/css/exempt.txt, as make check does
+.PHONY: check-css
+check: check-css
+check-css: deps
+	.ci/css/lint
 
 ## clients: regenerate the types of the Python and TypeScript clients from the OpenAPI description
 GENERATE_CLIENTS := set -o pipefail; $(GO) run ./cmd/ticketing openapi | node client/generate.mjs

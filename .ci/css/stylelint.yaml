@@ -1,0 +1,2 @@
+extends: stylelint-config-standard
+reportNeedlessDisables: true
