@@ -139,17 +139,14 @@ check-clients: deps
 	.ci/python/env/bin/mypy --config-file .ci/python/pyproject.toml client/python/ticketing_client
 
 ## wordpress: build the WordPress plugin, dist/ticketing-moderation.zip
-.PHONY: wordpress check-php check-php-types
+.PHONY: wordpress check-php
 wordpress:
 	mkdir -p dist && $(GO) run ./integrations/wordpress/buildzip > dist/ticketing-moderation.zip
 
-## check-php: run PHP_CodeSniffer, as make check does
+## check-php: run PHP_CodeSniffer and Mago's type check, as make check does; the first run compiles Mago
 check: check-php
 check-php: deps
 	.ci/php/lint
-
-## check-php-types: type-check the WordPress plugin with Mago; the first run compiles it (7 min) and needs Rust 1.95
-check-php-types:
 	.ci/php/check-types
 
 ## lint-api: lint the OpenAPI description with Redocly; needs Node.js
