@@ -177,19 +177,25 @@ TOOLED    := ticketing/deploy/packaging ticketing/plugins/buildwasm
 TAGGED     = $$(git grep -l '^//go:build.*integration' -- '*_test.go')
 # The slowest packages start first, so that none of them runs alone at the end.
 SLOW      := ticketing/node ticketing/cmd/ticketing ticketing/gateway ticketing/plugins/meter ticketing/runtime/replica \
-             ticketing/test/server/spaces ticketing/test/server/accounts ticketing/test/server/moderation \
-             ticketing/test/server/content ticketing/test/model ticketing/plugins/host ticketing/test/soak
+             $(addprefix ticketing/test/server/,accounts forum rules review integrations) \
+             ticketing/test/model ticketing/plugins/host ticketing/test/soak
 # ./... leaves out this package, which is in a module of its own.
 GOFUN     := github.com/asynkron/gofun/set
 UNIT       = $(SLOW) $(GOFUN) $$($(GO) list ./... | grep -vFx $(PROCESSES:%=-e %) $(TOOLED:%=-e %))
 # The race detector makes a test three to ten times slower. CI uses it for the packages whose goroutines share state
-# (except their BULK tests), and for the BUSY tests of whole gateways and nodes. make race uses it for all packages.
-SHARING := ./runtime/... ./actors/... ./plugins/host ./gateway/edge ./client
-BULK    := PowerLoss Crash TestRebuild$$ PlacementChaos JoinMovesFew SendTables BadPieces TestSplit$$ EndedRowsGo \
-           SentState LogStoreModel CompactInTurn Suggestions Bounded$$ StatsAreExact WhatIsRare EncodersWrite \
-           PurgeOfLargeDatabase
-WHOLE   := ./node ./node/rollout ./gateway
-BUSY    := Stream TestEvent StalledReader WebhooksArrive CanaryIsGivenUp BacktestCancelled StopFlushes TripRestores
+# (RACE_PACKAGES), except their exhaustive tests (RACE_SKIP). Of the packages that start whole gateways and nodes
+# (RACE_SERVERS), it runs the most concurrent tests (RACE_SERVER_TESTS). make race uses it for all packages.
+RACE_PACKAGES      = ./runtime/... ./actors/... ./plugins/host ./gateway/edge ./gateway/account ./client \
+                     ./internal/delivery/mail ./internal/delivery/webhook ./internal/models/modelclient \
+                     ./internal/raid $(filter-out $(RACE_SERVERS),$(RACE_BELOW_NODE))
+RACE_BELOW_NODE   := $(patsubst %/,./%,$(sort $(dir $(wildcard node/*/*_test.go))))
+RACE_SKIP         := PowerLoss Crash$$ TestRebuild$$ PlacementChaos JoinMovesFew SendTables BadPieces TestSplit$$ \
+                     EndedRowsGo SentState LogStoreModel CompactInTurn Suggestions StatsAreExact WhatIsRare \
+                     EncodersWrite PurgeOfLargeDatabase TestErrorRates TestSampleComments \
+                     (Backtests|Stats|Notices|Limits)AreBounded (History|Spool|Queue|Cache|Timeline|Memory)IsBounded
+RACE_SERVERS      := ./node ./node/rollout ./gateway
+RACE_SERVER_TESTS := Stream TestEvent StalledReader WebhooksArrive CanaryIsGivenUp BacktestCancelled StopFlushes \
+                     TripRestores
 any      = "$$(echo '$(1)' | tr ' ' '|')"
 # wazero's compiler shares no state with our code, so it is not instrumented.
 WAZEVO  := github.com/tetratelabs/wazero/internal/engine/wazevo
@@ -242,7 +248,7 @@ test-processes:
 # The process tests mostly wait, which leaves CPU time to compile for the race detector.
 .PHONY: race-build
 race-build:
-	CGO_ENABLED=1 nice -n 19 $(GO) list $(RACE) -export -test $(SHARING) $(WHOLE) >/dev/null
+	CGO_ENABLED=1 nice -n 19 $(GO) list $(RACE) -export -test $(RACE_PACKAGES) $(RACE_SERVERS) >/dev/null
 
 ## test-arm64: test the local model's arm64 kernels under emulation, with and without the dot product extension
 .PHONY: test-arm64 test-arm64-package
@@ -264,8 +270,8 @@ test-tools: test-arm64
 		$$(dirname $(TAGGED) | sort -u | sed 's|^|./|')
 
 test-race:
-	CGO_ENABLED=1 $(TEST) $(RACE) -p 1 -short -skip $(call any,$(BULK)) $(SHARING)
-	CGO_ENABLED=1 $(TEST) $(RACE) -p 1 -run $(call any,$(BUSY)) $(WHOLE)
+	CGO_ENABLED=1 $(TEST) $(RACE) -p 1 -short -skip $(call any,$(RACE_SKIP)) $(RACE_PACKAGES)
+	CGO_ENABLED=1 $(TEST) $(RACE) -p 1 -run $(call any,$(RACE_SERVER_TESTS)) $(RACE_SERVERS)
 
 ## test-peers: install WordPress, Synapse and OpenAI's libraries, and test the adapters and clients against them
 test-peers: deps

@@ -23,7 +23,7 @@ func TestNamedTestsAreThere(t *testing.T) {
 		patterns = append(patterns, "^"+name+"$")
 	}
 	makefile := strings.NewReplacer("\\\n", "", "$$", "$").Replace(read(t, filepath.Join(root, "Makefile")))
-	lists := regexp.MustCompile(`(?m)^(?:BULK|BUSY) +:= (.*)`).FindAllStringSubmatch(makefile, -1)
+	lists := regexp.MustCompile(`(?m)^RACE_(?:SKIP|SERVER_TESTS) +:= (.*)`).FindAllStringSubmatch(makefile, -1)
 	if len(lists) != 2 {
 		t.Fatalf("the Makefile has %d lists of tests", len(lists))
 	}
