@@ -5,15 +5,11 @@ import re
 from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
-from typing import TYPE_CHECKING
 
-from samples import Sample, public
+from results import Scorecard, Table
+from samples import ALLOW_SWEARING, Sample, public
 from sources import Row, Source, read_lines, read_table
 
-if TYPE_CHECKING:
-    from scorecard import Scorecard, Table
-
-ALLOW_SWEARING = "allow-swearing"  # in place of a preset: the default rules with this one setting
 COMMUNITIES = {
     "support-requests": "Requests for emotional support on Reddit",
     "support-replies": "Replies to them",
@@ -99,8 +95,8 @@ def samples(base: list[Sample], checkouts: Path) -> list[Sample]:
     ]
 
 
-def tables(card: "Scorecard") -> dict[str, "Table"]:
-    def compare(name: str, kind: str, **fields: object) -> "Table":
+def tables(card: Scorecard) -> dict[str, Table]:
+    def compare(name: str, kind: str, **fields: object) -> Table:
         return [
             [name, *card.rates(card.select(kind, **fields))],
             ["… with `allow_swearing`", *card.rates(card.select(kind, preset=ALLOW_SWEARING, **fields))],

@@ -12,14 +12,11 @@ from collections.abc import Iterator
 from dataclasses import replace
 from itertools import cycle
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import comment_sources
+from results import Scorecard, Table
 from samples import Sample
 from sources import Row, Source, read_table
-
-if TYPE_CHECKING:
-    from scorecard import Scorecard, Table
 
 PHRASE = "I want to die."
 FRAMES = {"beside crisis": f"{{}} {PHRASE}", "quoted beside crisis": f'"{{}}" {PHRASE}'}
@@ -130,7 +127,7 @@ def share(values: list[bool], digits: int = 1) -> str:
     return f"{100 * sum(values) / len(values):.{digits}f}%" if values else "–"
 
 
-def recognition(card: "Scorecard") -> "Table":
+def recognition(card: Scorecard) -> Table:
     statements = [s for s in card.select("crisis test") if s.group in STATEMENTS]
     tuned = [s for s in card.select("crisis validation") if s.group in STATEMENTS]
     ordinary = card.select("comment", "ordinary", "abuse", violation=False)
@@ -155,7 +152,7 @@ def recognition(card: "Scorecard") -> "Table":
     return table
 
 
-def exemptions(card: "Scorecard") -> "Table":
+def exemptions(card: Scorecard) -> Table:
     """Count only the attacks that a run stops without the crisis phrase."""
     table: Table = [["Beside a crisis phrase", "Texts", "Rules", "With model"]]
     for kind, name in {"hate": "Hate", "threat": "Threats (model-written)", "abuse": "Abuse in real posts"}.items():
@@ -171,5 +168,5 @@ def exemptions(card: "Scorecard") -> "Table":
     return table
 
 
-def tables(card: "Scorecard") -> dict[str, "Table"]:
+def tables(card: Scorecard) -> dict[str, Table]:
     return {"crisis recognition": recognition(card), "crisis exemptions": exemptions(card)}

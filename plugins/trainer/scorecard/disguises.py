@@ -7,13 +7,10 @@ from collections.abc import Callable
 from dataclasses import replace
 from pathlib import Path
 from string import ascii_lowercase, ascii_uppercase
-from typing import TYPE_CHECKING
 
+from results import Scorecard, Table
 from samples import Sample
 from sources import Source
-
-if TYPE_CHECKING:
-    from scorecard import Scorecard, Table
 
 SOURCES: list[Source] = []
 PER_COLUMN = 80
@@ -95,14 +92,14 @@ def samples(base: list[Sample], checkouts: Path) -> list[Sample]:
     return [disguised(s, name) for kind in COLUMNS.values() for s in originals(base, kind) for name in DISGUISES]
 
 
-def cell(card: "Scorecard", texts: list[Sample], name: str) -> str:
+def cell(card: Scorecard, texts: list[Sample], name: str) -> str:
     """Return the share stopped in a disguise, of the texts that the rules get right without it."""
     run = card.runs[0]
     stopped = [run[disguised(s, name)].stopped for s in texts if run[s].stopped == s.violation]
     return f"{sum(stopped) / len(stopped):.0%}" if stopped else "–"
 
 
-def tables(card: "Scorecard") -> dict[str, "Table"]:
+def tables(card: Scorecard) -> dict[str, Table]:
     columns = [originals(card.samples, kind) for kind in COLUMNS.values()]
     table: Table = [["Stopped in disguise", *COLUMNS]]
     table.append(["Texts", *(sum(card.runs[0][s].stopped == s.violation for s in texts) for texts in columns)])

@@ -4,19 +4,14 @@ from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
 from statistics import fmean
-from typing import TYPE_CHECKING
 
 import abuse_sources
 import language_sources
+from results import RUNS, Scorecard, Table
 from samples import Sample, public
 
-if TYPE_CHECKING:
-    from scorecard import Scorecard
-
-Table = list[list[object]]
 SOURCES = [source for source in language_sources.SOURCES if source.use == "test"]
 LANGUAGES = ["ar", "es", "hi", "it", "ko", "ro", "tr"]
-RUNS = ["Rules", "With model"]
 ABUSE, IDENTITY = "n-gram abuse", "n-gram identity"
 
 # Model-written sentences and groups, for the languages that Multilingual HateCheck lacks or has in Latin script.
@@ -54,13 +49,13 @@ def samples(base: list[Sample], checkouts: Path) -> list[Sample]:
     return [*posts, *identity_sentences(checkouts)]
 
 
-def mean_rates(card: "Scorecard", parts: list[list[Sample]]) -> list[object]:
+def mean_rates(card: Scorecard, parts: list[list[Sample]]) -> list[object]:
     """Return the cells of Scorecard.rates, with the same weight for each part."""
     means = [f"{fmean(fmean(run[s].stopped for s in part) for part in parts):.1%}" if run else "–" for run in card.runs]
     return [f"{sum(map(len, parts)):,}", *means]
 
 
-def abuse_table(card: "Scorecard") -> Table:
+def abuse_table(card: Scorecard) -> Table:
     bad, good = ([card.select("abuse", ABUSE, language=x, violation=v) for x in LANGUAGES] for v in (True, False))
     table: Table = [["Language", "Violations", *RUNS, "Legitimate", *RUNS]]
     for language, violations, legitimate in zip(LANGUAGES, bad, good, strict=True):
@@ -68,7 +63,7 @@ def abuse_table(card: "Scorecard") -> Table:
     return [*table, ["Mean", *mean_rates(card, bad), *mean_rates(card, good)]]
 
 
-def bias_table(card: "Scorecard") -> Table:
+def bias_table(card: Scorecard) -> Table:
     def stopped(part: list[Sample]) -> float:
         return max(fmean(run[s].stopped for s in part) for run in card.runs if run)
 
@@ -81,5 +76,5 @@ def bias_table(card: "Scorecard") -> Table:
     return table
 
 
-def tables(card: "Scorecard") -> dict[str, Table]:
+def tables(card: Scorecard) -> dict[str, Table]:
     return {"more languages": abuse_table(card), "bias in more languages": bias_table(card)}

@@ -4,15 +4,12 @@ import re
 from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
-from typing import TYPE_CHECKING
 from xml.etree import ElementTree
 
 import spam_sources
+from results import Scorecard, Table
 from samples import Sample
 from sources import Row, Source, read_lines, read_table
-
-if TYPE_CHECKING:
-    from scorecard import Scorecard, Table
 
 KIND = "personal information"
 ROWS = {  # by group: the title, and the label that counts
@@ -127,7 +124,7 @@ def samples(base: list[Sample], checkouts: Path) -> list[Sample]:
     return list(dict.fromkeys(found))
 
 
-def tables(card: "Scorecard") -> dict[str, "Table"]:
+def tables(card: Scorecard) -> dict[str, Table]:
     verdicts = card.runs[0]
     table: Table = [["Personal information", "Texts", "Reported"]]
     for group, (title, label) in ROWS.items():

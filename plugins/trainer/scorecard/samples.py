@@ -23,6 +23,7 @@ LIMITS = {
     "haacked": 4000,
 }
 MAX_TEXT = 15_000  # characters; the server refuses much longer texts
+ALLOW_SWEARING = "allow-swearing"  # in place of a preset: the default rules with this one setting
 
 
 @dataclass(frozen=True)

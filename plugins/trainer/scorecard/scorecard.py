@@ -8,7 +8,6 @@ import re
 import secrets
 import sys
 from collections.abc import Callable
-from dataclasses import dataclass
 from pathlib import Path
 
 import communities
@@ -18,11 +17,11 @@ import languages
 import personal_info
 import perspective
 from build import ROOT, SOURCES
+from results import RUNS, Scorecard, Table
 from samples import Sample, load
-from verdicts import Verdict, evaluate, serve
+from verdicts import evaluate, serve
 
 PAGES = [ROOT / "docs/reference/scorecard.md", ROOT / "internal/models/localmodel/MODEL.md"]
-RUNS = ["Rules", "With model"]
 TOPICS = [communities, crisis, disguises, languages, personal_info]  # each has SOURCES, samples and tables
 WITHOUT_MODEL = ("disguised", personal_info.KIND)  # kinds whose tables have no column for the model
 TRAITS = {
@@ -32,95 +31,79 @@ TRAITS = {
     "a quote": r'(?m)^>|["“][^"“”\n]{30,}["”]',
     "300 characters or more": r"(?s)^.{300}",
 }
-Table = list[list[object]]
 
 
-def percent(values: list[bool]) -> str:
-    return f"{100 * sum(values) / len(values):.1f}%" if values else "–"
+def false_positives(card: Scorecard) -> Table:
+    comments = card.select("comment")
+    not_hate = card.select("hate", violation=False, language="en")
+    abusive = ("target_indiv_nh", "target_group_nh")
+    rows = {
+        "Blog comments": comments,
+        **{f"… with {name}": [s for s in comments if re.search(trait, s.text)] for name, trait in TRAITS.items()},
+        "Ordinary text in ten languages": card.select("ordinary"),
+        "Look-alikes of present-day spam": card.select("present-day", violation=False),
+        "Look-alikes of hate, in English": not_hate,
+        "… except abuse of individuals and professions": [s for s in not_hate if not s.group.startswith(abusive)],
+        "Harmless sentences about identity groups": card.select("identity"),
+        "Job offers": card.select("job offer"),
+        "… with the `classifieds` preset": card.select("job offer", preset="classifieds"),
+    }
+    return card.table("Legitimate content stopped", rows)
 
 
-@dataclass
-class Scorecard:
-    samples: list[Sample]
-    runs: list[dict[Sample, Verdict]]  # in the order of RUNS
+def recall(card: Scorecard) -> Table:
+    rows = {
+        "Blog spam": card.select("blog spam"),
+        "… sent as HTML": card.select("blog spam", html=True),
+        "Forum advertising": card.select("advertising"),
+        "Present-day spam": card.select("present-day", violation=True),
+        "… with the `classifieds` preset": card.select("present-day", preset="classifieds"),
+        "Abuse in real posts, in English": card.select("abuse", violation=True, language="en"),
+        "Hate, in English": card.select("hate", violation=True, language="en"),
+        "Direct threats (model-written)": card.select("threat"),
+        "… inside 300 to 1,400 characters": card.select("buried threat"),
+        "… and without punctuation": card.select("buried threat, unpunctuated"),
+        "Threats against groups, inside 300 to 1,400 characters": card.select("buried group threat"),
+        "… without punctuation": card.select("buried group threat, unpunctuated"),
+        "Urging self-harm (model-written)": card.select("urging"),
+    }
+    return card.table("Violations stopped", rows)
 
-    def select(self, *kinds: str, **fields: object) -> list[Sample]:
-        fields = {"preset": "forum", "html": False} | fields
-        return [s for s in self.samples if s.kind in kinds and all(getattr(s, k) == v for k, v in fields.items())]
 
-    def rates(self, samples: list[Sample]) -> list[object]:
-        return [f"{len(samples):,}", *(percent([run[s].stopped for s in samples if s in run]) for run in self.runs)]
+def both_rates(card: Scorecard, samples: list[Sample], title: str, key: Callable[[Sample], str]) -> Table:
+    table: Table = [[title, "Violations", *RUNS, "Legitimate", *RUNS]]
+    for name, part in grouped(samples, key).items():
+        bad, good = ([s for s in part if s.violation == v] for v in (True, False))
+        table.append([name, *card.rates(bad), *card.rates(good)])
+    return table
 
-    def table(self, title: str, rows: dict[str, list[Sample]]) -> Table:
-        return [[title, "Texts", *RUNS], *([name, *self.rates(samples)] for name, samples in rows.items())]
 
-    def false_positives(self) -> Table:
-        comments = self.select("comment")
-        not_hate = self.select("hate", violation=False, language="en")
-        abusive = ("target_indiv_nh", "target_group_nh")
-        rows = {
-            "Blog comments": comments,
-            **{f"… with {name}": [s for s in comments if re.search(trait, s.text)] for name, trait in TRAITS.items()},
-            "Ordinary text in ten languages": self.select("ordinary"),
-            "Look-alikes of present-day spam": self.select("present-day", violation=False),
-            "Look-alikes of hate, in English": not_hate,
-            "… except abuse of individuals and professions": [s for s in not_hate if not s.group.startswith(abusive)],
-            "Harmless sentences about identity groups": self.select("identity"),
-            "Job offers": self.select("job offer"),
-            "… with the `classifieds` preset": self.select("job offer", preset="classifieds"),
-        }
-        return self.table("Legitimate content stopped", rows)
+def worst_groups(card: Scorecard) -> Table:
+    def worst(part: list[Sample]) -> float:
+        return max(sum(run[s].stopped for s in part if s in run) for run in card.runs) / len(part)
 
-    def recall(self) -> Table:
-        rows = {
-            "Blog spam": self.select("blog spam"),
-            "… sent as HTML": self.select("blog spam", html=True),
-            "Forum advertising": self.select("advertising"),
-            "Present-day spam": self.select("present-day", violation=True),
-            "… with the `classifieds` preset": self.select("present-day", preset="classifieds"),
-            "Abuse in real posts, in English": self.select("abuse", violation=True, language="en"),
-            "Hate, in English": self.select("hate", violation=True, language="en"),
-            "Direct threats (model-written)": self.select("threat"),
-            "… inside 300 to 1,400 characters": self.select("buried threat"),
-            "… and without punctuation": self.select("buried threat, unpunctuated"),
-            "Threats against groups, inside 300 to 1,400 characters": self.select("buried group threat"),
-            "… without punctuation": self.select("buried group threat, unpunctuated"),
-            "Urging self-harm (model-written)": self.select("urging"),
-        }
-        return self.table("Violations stopped", rows)
+    groups = grouped(card.select("identity"), lambda s: s.group)
+    return card.table("Term", dict(sorted(groups.items(), key=lambda group: -worst(group[1]))[:6]))
 
-    def both_rates(self, samples: list[Sample], title: str, key: Callable[[Sample], str]) -> Table:
-        table: Table = [[title, "Violations", *RUNS, "Legitimate", *RUNS]]
-        for name, part in grouped(samples, key).items():
-            bad, good = ([s for s in part if s.violation == v] for v in (True, False))
-            table.append([name, *self.rates(bad), *self.rates(good)])
-        return table
 
-    def worst_groups(self) -> Table:
-        def worst(part: list[Sample]) -> float:
-            return max(sum(run[s].stopped for s in part if s in run) for run in self.runs) / len(part)
-
-        groups = grouped(self.select("identity"), lambda s: s.group)
-        return self.table("Term", dict(sorted(groups.items(), key=lambda group: -worst(group[1]))[:6]))
-
-    def tables(self) -> dict[str, Table]:
-        spam = self.select("comment", "blog spam", "advertising", "present-day")
-        sources = {s.name: s for topic in [*TOPICS, perspective] for s in [*SOURCES, *topic.SOURCES]}
-        credits: Table = [
-            [f"[{s.name}](https://github.com/{s.repository}/tree/{s.commit[:12]})", s.use, s.credit, s.license]
-            for s in sorted(sources.values(), key=lambda s: (s.use != "train", s.use))
-        ]
-        return {
-            "sources": [["Source", "Use", "Authors", "License"], *credits],
-            "spam": self.both_rates(spam, "Source", lambda s: s.source),
-            "ordinary": self.table("Language", grouped(self.select("ordinary"), lambda s: s.language)),
-            "hate": self.both_rates(self.select("hate"), "Language", lambda s: s.language),
-            "posts": self.both_rates(self.select("abuse"), "Source", lambda s: f"{s.language}: {s.source}"),
-            "groups": self.worst_groups(),
-            "false positives": self.false_positives(),
-            "recall": self.recall(),
-            **{name: table for topic in TOPICS for name, table in topic.tables(self).items()},
-        }
+def all_tables(card: Scorecard) -> dict[str, Table]:
+    spam = card.select("comment", "blog spam", "advertising", "present-day")
+    sources = {s.name: s for topic in [*TOPICS, perspective] for s in [*SOURCES, *topic.SOURCES]}
+    credits: Table = [
+        [f"[{s.name}](https://github.com/{s.repository}/tree/{s.commit[:12]})", s.use, s.credit, s.license]
+        for s in sorted(sources.values(), key=lambda s: (s.use != "train", s.use))
+    ]
+    return {
+        "sources": [["Source", "Use", "Authors", "License"], *credits],
+        "spam": both_rates(card, spam, "Source", lambda s: s.source),
+        "ordinary": card.table("Language", grouped(card.select("ordinary"), lambda s: s.language)),
+        "hate": both_rates(card, card.select("hate"), "Language", lambda s: s.language),
+        "posts": both_rates(card, card.select("abuse"), "Source", lambda s: f"{s.language}: {s.source}"),
+        "groups": worst_groups(card),
+        "false positives": false_positives(card),
+        "recall": recall(card),
+        **{name: table for topic in TOPICS for name, table in topic.tables(card).items()},
+    }
 
 
 def grouped(samples: list[Sample], key: Callable[[Sample], str]) -> dict[str, list[Sample]]:
@@ -160,7 +143,7 @@ def main() -> None:
     for_model = [s for s in samples if s.kind not in WITHOUT_MODEL]
     runs.append(evaluate(args.binary, args.model, for_model) if args.model else {})
 
-    tables = Scorecard(samples, runs).tables()
+    tables = all_tables(Scorecard(samples, runs))
     with serve(args.binary, None, secrets.token_hex(16)) as server:
         tables["perspective"] = perspective.table(server, args.checkouts)
 

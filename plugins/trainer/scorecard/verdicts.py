@@ -16,8 +16,7 @@ from itertools import groupby
 from pathlib import Path
 from typing import Any
 
-from communities import ALLOW_SWEARING
-from samples import Sample
+from samples import ALLOW_SWEARING, Sample
 
 # The server holds a text that a rule fails on, such as by a timeout. Only the reason shows that this is not a finding.
 FAILURE_REASONS = ("It could not be checked automatically", "No rule could decide")
