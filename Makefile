@@ -320,10 +320,12 @@ soak:
 test-lag: deps seaweedfs
 	GOFLAGS='$(GOFLAGS) -tags=chaos_lag' $(TEST) -count=1 -p 1 -parallel 4 ./node/... ./cmd/ticketing $(PROCESSES)
 
-## mutants: run the mutation tests: each breaks an invariant, and a test must fail
+## mutants: run the mutation tests: each breaks an invariant, and a test must fail; MUTANTS=… selects some
 mutants:
-	$(GO) run ./test/mutation
+	$(GO) run ./test/mutation $(MUTANTS)
+ifndef MUTANTS
 	$(TEST) -tags mutants -run TestCheckersTurnRed ./test/simulation
+endif
 
 ## fuzz: run every fuzz target for 30 s
 fuzz:
