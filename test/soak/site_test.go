@@ -126,6 +126,7 @@ func (s *site) command(args ...string) *exec.Cmd {
 	cmd.Env = []string{
 		"HOME=" + s.dir,
 		"GOMAXPROCS=2",
+		"ACTIVE_MUTANT=" + os.Getenv("ACTIVE_MUTANT"), // see test/mutation
 		clock.Env + "=" + filepath.Join(s.dir, "clock"),
 		"TICKETING_OPERATOR_EMAIL=" + operatorEmail,
 		"TICKETING_OPERATOR_PASSWORD=" + password,
