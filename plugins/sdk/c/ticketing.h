@@ -15,7 +15,7 @@
 #define TK_IMPORT(name) __attribute__((import_module("ticketing"), import_name(name)))
 #define TK_EXPORT(name) __attribute__((export_name(name), used))
 
-/* Fields of an item. TK_LOCALE is reserved: no item has it. */
+/* Fields of an item. TK_LOCALE is the author's locale, a BCP 47 tag such as pt-BR. It is absent if unknown. */
 enum {
 	TK_KIND = 1, TK_ID, TK_POST, TK_PARENT, TK_TITLE, TK_TEXT, TK_AUTHOR, TK_AUTHOR_AGE, TK_APPROVED, TK_REJECTED, TK_HELD,
 	TK_REPORTS, TK_LOCALE, TK_REVISION, TK_AUTHOR_NAME,
