@@ -51,9 +51,7 @@ func (a *app) pluginBuild() *cobra.Command {
 		if asJSON {
 			return a.json(b)
 		}
-		for _, warning := range b.Warnings {
-			fmt.Fprintln(a.err, "warning:", warning)
-		}
+		a.printBuildWarnings(b.Warnings)
 		_, err = fmt.Fprintf(a.out, "%s: %d bytes\n%s\n", b.Path, b.Bytes, b.Digest)
 		return err
 	}
@@ -82,6 +80,13 @@ func dirOf(args []string) string {
 		return "."
 	}
 	return args[0]
+}
+
+// printBuildWarnings keeps the line breaks of a compiler's output.
+func (a *app) printBuildWarnings(warnings []string) {
+	for _, warning := range warnings {
+		fmt.Fprintln(a.err, "warning:", warning)
+	}
 }
 
 // toolError prints a compiler's output verbatim, with its line breaks. It returns other errors unchanged.
@@ -138,6 +143,9 @@ func (a *app) pluginTest() *cobra.Command {
 			return errors.New("--mistakes requires --data")
 		}
 		r, err := authoring.Test(c.Context(), dirOf(args), labelled)
+		if !asJSON || err != nil {
+			a.printBuildWarnings(r.Warnings)
+		}
 		if err != nil {
 			return a.toolError(withMeaning(err))
 		}

@@ -103,6 +103,7 @@ func (d *devCommand) rebuild(ctx context.Context, changed []string) {
 	if ctx.Err() != nil {
 		return
 	}
+	d.printBuildWarnings(preview.Warnings)
 	if err != nil {
 		fmt.Fprint(unescaped(d.out), d.color(red, "build failed")+": ")
 		fmt.Fprintln(d.out, err)

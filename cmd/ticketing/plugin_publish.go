@@ -87,6 +87,7 @@ func (p *publishCommand) testedArtifact(ctx context.Context, path string, ref oc
 		return oci.Artifact{}, err
 	}
 	r, err := authoring.Test(ctx, path, nil)
+	p.printBuildWarnings(r.Warnings)
 	if err != nil {
 		return oci.Artifact{}, p.toolError(err)
 	}

@@ -20,7 +20,7 @@ func (a *app) pluginPush() *cobra.Command {
 			if err := authoring.CheckName(args[0]); err != nil {
 				return err
 			}
-			module, err := loadModule(ctx, args[1])
+			module, err := a.loadModule(ctx, args[1])
 			if err != nil {
 				return a.toolError(err)
 			}
@@ -36,12 +36,13 @@ func (a *app) pluginPush() *cobra.Command {
 }
 
 // loadModule reads a module file, or builds a plugin's directory.
-func loadModule(ctx context.Context, path string) ([]byte, error) {
+func (a *app) loadModule(ctx context.Context, path string) ([]byte, error) {
 	if info, err := os.Stat(path); err == nil && info.IsDir() {
 		built, err := authoring.Build(ctx, path)
 		if err != nil {
 			return nil, err
 		}
+		a.printBuildWarnings(built.Warnings)
 		path = built.Path
 	}
 	return authoring.ReadModule(path)

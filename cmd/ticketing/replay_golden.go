@@ -88,7 +88,13 @@ func (a *app) localTest(ctx context.Context, api *client.Client, r *domain.Repla
 		input = &recorded.Test
 	}
 
-	local, err := authoring.Reproduce(ctx, o.dir, item.Test, input, o.keepIdentifiers)
+	built, err := authoring.Build(ctx, o.dir)
+	if err != nil {
+		return t, err
+	}
+	a.printBuildWarnings(built.Warnings)
+
+	local, err := authoring.Reproduce(ctx, built, item.Test, input, o.keepIdentifiers)
 	local.Outcome.Rule = "in " + o.dir
 	if err != nil || local.Outcome.Failure != "" {
 		return local, err

@@ -20,7 +20,7 @@ func compileAssemblyScript(ctx context.Context, j job) ([]byte, error) {
 	out := filepath.Join(j.tmp, "rule.wasm")
 	c := exec.CommandContext(ctx, asc, "--outFile", out, "--noColors")
 	c.Dir = j.dir
-	if err := runTool(c); err != nil {
+	if err := runTool(c, j.warn); err != nil {
 		return nil, err
 	}
 	return ReadModule(out)

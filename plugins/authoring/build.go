@@ -25,7 +25,7 @@ type Built struct {
 	Bytes    int             `json:"bytes"`
 	Digest   domain.Digest   `json:"digest"`
 	Manifest domain.Manifest `json:"manifest"`
-	Warnings []string        `json:"warnings,omitempty"`
+	Warnings []string        `json:"warnings,omitempty"` // each may have several lines
 }
 
 // Build compiles the rule in a directory with its language's toolchain, appends the manifest, and writes NAME.wasm next
@@ -44,14 +44,24 @@ func Build(ctx context.Context, dir string) (Built, error) {
 		return Built{}, err
 	}
 	defer os.RemoveAll(tmp)
-	module, err := lang.compile(ctx, job{dir: dir, tmp: tmp, manifest: m.raw})
+
+	var warnings []string
+	module, err := lang.compile(ctx, job{
+		dir:      dir,
+		tmp:      tmp,
+		manifest: m.raw,
+		warn:     func(warning string) { warnings = append(warnings, warning) },
+	})
 	if err != nil {
 		return Built{}, err
 	}
 	if err := m.adopt(module); err != nil {
 		return Built{}, err
 	}
-	return m.pack(module, filepath.Join(dir, m.manifest.Name+".wasm"))
+
+	built, err := m.pack(module, filepath.Join(dir, m.manifest.Name+".wasm"))
+	built.Warnings = append(warnings, built.Warnings...)
+	return built, err
 }
 
 // Pack appends the manifest in dir to a module that other tools have built, and writes the result to out. If out is
@@ -168,7 +178,8 @@ func compileGo(ctx context.Context, j job) ([]byte, error) {
 		"-o", out, ".")
 	c.Dir = j.dir
 	c.Env = append(os.Environ(), "GOOS=wasip1", "GOARCH=wasm", "CGO_ENABLED=0", "GOWORK=off")
-	if err := runTool(c); err != nil {
+	// Go has no warnings. A successful build prints only which modules it downloads.
+	if err := runTool(c, func(string) {}); err != nil {
 		return nil, err
 	}
 	return os.ReadFile(out)
@@ -189,19 +200,29 @@ func compileC(ctx context.Context, j job) ([]byte, error) {
 		sources = append(sources, filepath.Join(j.dir, name))
 	}
 	out := filepath.Join(j.tmp, "rule.wasm")
-	if err := CompileC(ctx, out, []string{j.dir, j.tmp}, sources); err != nil {
+	if err := CompileC(ctx, out, []string{j.dir, j.tmp}, sources, j.warn); err != nil {
 		return nil, err
 	}
 	return os.ReadFile(out)
 }
 
-// runTool runs a compiler. If it fails, the error contains its output.
-func runTool(c *exec.Cmd) error {
-	said, err := c.CombinedOutput()
+// runTool runs a compiler. If it fails, the error contains its output. Otherwise, any output is passed to warn.
+func runTool(c *exec.Cmd, warn func(string)) error {
+	tool := filepath.Base(c.Path)
+	output, err := c.CombinedOutput()
 	if err != nil {
-		return &ToolError{Tool: filepath.Base(c.Path), Said: strings.TrimSpace(string(said)), Err: err}
+		return &ToolError{Tool: tool, Said: strings.TrimSpace(string(output)), Err: err}
 	}
+
+	warnOfOutput(tool, string(output), warn)
 	return nil
+}
+
+// warnOfOutput turns the output of a successful compiler, if there is any, into one warning.
+func warnOfOutput(tool, output string, warn func(string)) {
+	if text := strings.TrimSpace(output); text != "" {
+		warn(tool + " reported:\n" + text)
+	}
 }
 
 // A ToolError reports a failed compiler run, with the compiler's output in Said.

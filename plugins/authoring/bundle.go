@@ -20,7 +20,7 @@ type bundled struct {
 }
 
 // bundle checks the syntax of a script, strips its types and inlines its imports. dir must be absolute.
-func bundle(dir, entry string) (bundled, error) {
+func bundle(dir, entry string, warn func(string)) (bundled, error) {
 	result := esbuild.Build(esbuild.BuildOptions{
 		AbsWorkingDir:  dir,
 		EntryPoints:    []string{entry},
@@ -41,6 +41,10 @@ func bundle(dir, entry string) (bundled, error) {
 	if len(result.Errors) > 0 {
 		return bundled{}, bundleError(result.Errors)
 	}
+	for _, m := range result.Warnings {
+		warn(formatDiagnostic(m))
+	}
+
 	var b bundled
 	var meta struct{ Inputs map[string]struct{} }
 	err := json.Unmarshal([]byte(result.Metafile), &meta)
@@ -77,13 +81,16 @@ func decodeSources(build esbuild.PluginBuild) {
 func bundleError(messages []esbuild.Message) error {
 	var errs []error
 	for _, m := range messages[:min(len(messages), 10)] {
-		place := ""
-		if at := m.Location; at != nil {
-			place = fmt.Sprintf("%s:%d:%d: ", at.File, at.Line, at.Column+1)
-		}
-		errs = append(errs, errors.New(place+m.Text))
+		errs = append(errs, errors.New(formatDiagnostic(m)))
 	}
 	return errors.Join(errs...)
+}
+
+func formatDiagnostic(m esbuild.Message) string {
+	if at := m.Location; at != nil {
+		return fmt.Sprintf("%s:%d:%d: %s", at.File, at.Line, at.Column+1, m.Text)
+	}
+	return m.Text
 }
 
 // lineOrigins decodes the mappings of a source map (ECMA-426). For each generated line, it returns the file and line

@@ -12,8 +12,8 @@ import (
 
 // CompileC compiles C sources into a module. include lists the directories with headers and data. The compiler and the
 // linker run separately, because a combined clang command would rewrite the module with Binaryen's wasm-opt if that is
-// installed.
-func CompileC(ctx context.Context, out string, include, sources []string) error {
+// installed. warn receives their warnings.
+func CompileC(ctx context.Context, out string, include, sources []string, warn func(string)) error {
 	clang, linker, err := Clang(ctx)
 	if err != nil {
 		return err
@@ -31,12 +31,13 @@ func CompileC(ctx context.Context, out string, include, sources []string) error 
 		for _, dir := range include {
 			args = append(args, "-I"+dir)
 		}
-		if err := runTool(exec.CommandContext(ctx, clang, append(args, "-o", object, source)...)); err != nil {
+		args = append(args, "-o", object, source)
+		if err := runTool(exec.CommandContext(ctx, clang, args...), warn); err != nil {
 			return err
 		}
 		link = append(link, object)
 	}
-	return runTool(exec.CommandContext(ctx, linker, link...))
+	return runTool(exec.CommandContext(ctx, linker, link...), warn)
 }
 
 // Clang returns the compiler and the WebAssembly linker that CompileC uses. It prefers the compiler's own linker to the

@@ -131,7 +131,7 @@ func compileScript(entry string) func(context.Context, job) ([]byte, error) {
 		if err != nil {
 			return nil, err
 		}
-		b, err := bundle(dir, entry)
+		b, err := bundle(dir, entry, j.warn)
 		if err != nil {
 			return nil, err
 		}

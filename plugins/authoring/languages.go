@@ -25,6 +25,8 @@ type job struct {
 	dir      string // the plugin's directory
 	tmp      string // an empty directory that is deleted after the build
 	manifest []byte // with the golden tests and the default configuration; Build appends it to the module
+
+	warn func(string) // receives the compiler's warnings
 }
 
 // vendored is where templates with a package manager expect the SDK.

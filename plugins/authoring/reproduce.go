@@ -3,19 +3,17 @@ package authoring
 import (
 	"context"
 	"fmt"
+	"path/filepath"
 
 	"ticketing/domain"
 )
 
-// Reproduce builds the plugin in a directory, and returns a test with its result for the item of a decision. recorded
-// has the state and settings of the version that ran in the decision, and is nil if none did. Both tests must have the
-// real identifiers. If the plugin fails, the result has no more of recorded than the failure needs.
-func Reproduce(ctx context.Context, dir string, item domain.GoldenTest, recorded *domain.GoldenTest,
+// Reproduce runs a plugin that Build has built, and returns a test with its result for the item of a decision.
+// recorded has the state and settings of the version that ran in the decision, and is nil if none did. Both tests must
+// have the real identifiers. If the plugin fails, the result has no more of recorded than the failure needs.
+func Reproduce(ctx context.Context, built Built, item domain.GoldenTest, recorded *domain.GoldenTest,
 	keepIdentifiers bool) (t domain.DecisionTest, err error) {
-	built, err := Build(ctx, dir)
-	if err != nil {
-		return t, err
-	}
+	dir := filepath.Dir(built.Path)
 	module, err := ReadModule(built.Path)
 	if err != nil {
 		return t, err

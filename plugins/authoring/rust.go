@@ -28,6 +28,8 @@ func compileRust(ctx context.Context, j job) ([]byte, error) {
 	if err != nil {
 		return nil, cargoError(diagnostics.String(), err)
 	}
+	warnOfOutput("cargo", diagnostics.String(), j.warn)
+
 	path := wasmArtifact(messages)
 	if path == "" {
 		return nil, fmt.Errorf(`cargo built no WebAssembly module; add crate-type = ["cdylib"] under [lib] in %s`,

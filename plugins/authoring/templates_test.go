@@ -1,6 +1,6 @@
 //go:build integration
 
-// These tests compile plugins with cargo and asc.
+// These tests compile plugins with clang, cargo and asc.
 
 package authoring_test
 
@@ -42,6 +42,46 @@ func TestTemplatesBuildOutsideTheRepository(t *testing.T) {
 			}
 			if module, err := os.ReadFile(report.Path); err != nil || domain.DigestOf(module) != report.Digest {
 				t.Errorf("the failed build changed the module: %v", err)
+			}
+		})
+	}
+}
+
+// A new plugin builds without warnings. Doubtful code builds too, and its warning names the file on every build.
+func TestBuildReturnsCompilerWarnings(t *testing.T) {
+	toolchain.Use(t)
+	for _, tc := range []struct{ lang, source, code, want string }{
+		{"c", "my-rule.c", "static int forgotten;", "unused variable 'forgotten'"},
+		{"rust", "src/lib.rs", "fn forgotten() {}", "never used"},
+		{"assemblyscript", "assembly/index.ts", "export class Forgotten {}", "WARNING AS235"},
+		{"javascript", "rule.js", "const twice = { a: 1, a: 2 }", `Duplicate key "a"`},
+		{"typescript", "rule.ts", "const twice = { a: 1, a: 2 }", `Duplicate key "a"`},
+	} {
+		t.Run(tc.lang, func(t *testing.T) {
+			dir := filepath.Join(t.TempDir(), "my-rule")
+			if _, err := authoring.New(dir, tc.lang); err != nil {
+				t.Fatal(err)
+			}
+
+			if built, err := authoring.Build(t.Context(), dir); err != nil || len(built.Warnings) > 0 {
+				t.Fatalf("building the template: warnings %q, error %v", built.Warnings, err)
+			}
+
+			path := filepath.Join(dir, tc.source)
+			source, err := os.ReadFile(path)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if err := os.WriteFile(path, append(source, tc.code...), 0o644); err != nil {
+				t.Fatal(err)
+			}
+
+			for range 2 { // cargo caches the first build
+				built, err := authoring.Build(t.Context(), dir)
+				got := strings.Join(built.Warnings, "\n")
+				if err != nil || !strings.Contains(got, tc.want) || !strings.Contains(got, tc.source) {
+					t.Errorf("got warnings %q, error %v; want %q in %s", got, err, tc.want, tc.source)
+				}
 			}
 		})
 	}

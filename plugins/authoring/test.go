@@ -24,6 +24,7 @@ type Report struct {
 	Failed   int             `json:"failed"` // golden tests that did not pass
 	Budget   *Budget         `json:"budget"`
 	Data     *Score          `json:"data,omitzero"`
+	Warnings []string        `json:"warnings,omitempty"` // of the build; set even if a later step returns an error
 }
 
 // Data describes the labeled examples on which a rule is tested.
@@ -41,25 +42,30 @@ type Data struct {
 // Test runs a rule's golden tests, tries the longest texts, and scores the rule on data unless data is nil. path is a
 // module, or a source directory, which is built first.
 func Test(ctx context.Context, path string, data *Data) (Report, error) {
+	var r Report
 	dir := filepath.Dir(path)
 	if info, err := os.Stat(path); err == nil && info.IsDir() {
 		dir = path
 		built, err := Build(ctx, path)
 		if err != nil {
-			return Report{}, err
+			return r, err
 		}
 		path = built.Path
+		r.Warnings = built.Warnings
 	}
 	module, err := ReadModule(path)
 	if err != nil {
-		return Report{}, err
+		return r, err
 	}
 	b, err := open(module)
 	if err != nil {
-		return Report{}, fmt.Errorf("%s: %s", path, message(err))
+		return r, fmt.Errorf("%s: %s", path, message(err))
 	}
 	defer b.close()
-	r := Report{Path: path, Digest: b.digest, Manifest: b.manifest}
+
+	r.Path = path
+	r.Digest = b.digest
+	r.Manifest = b.manifest
 	r.Budget = b.measureBudget(ctx, dir, data)
 	if r.Golden, err = b.run(ctx); err != nil {
 		if r.Budget.Grant.InitFuel > 0 {

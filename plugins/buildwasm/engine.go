@@ -161,8 +161,9 @@ func fetchQuickJS(ctx context.Context, dir string) (string, error) {
 func runIn(ctx context.Context, dir, tool string, args ...string) error {
 	c := exec.CommandContext(ctx, tool, args...)
 	c.Dir = dir
-	if out, err := c.CombinedOutput(); err != nil {
-		return fmt.Errorf("%s: %w\n%s", filepath.Base(tool), err, out)
+	c.Stderr = os.Stderr // for warnings as well as errors
+	if err := c.Run(); err != nil {
+		return fmt.Errorf("%s: %w", filepath.Base(tool), err)
 	}
 	return nil
 }

@@ -46,7 +46,7 @@ func run(ctx context.Context) error {
 		return err
 	}
 	for _, source := range sources {
-		module, err := build(ctx, ".", source)
+		module, err := build(ctx, ".", source, func(warning string) { fmt.Fprintln(os.Stderr, warning) })
 		if err != nil {
 			return err
 		}
@@ -97,7 +97,7 @@ func sources(root string) (found []string, err error) {
 func committed(source string) string { return strings.TrimSuffix(source, ".c") + ".wasm" }
 
 // build compiles a source file, and appends the manifest from its directory if there is one.
-func build(ctx context.Context, root, source string) ([]byte, error) {
+func build(ctx context.Context, root, source string, warn func(string)) ([]byte, error) {
 	dir, err := os.MkdirTemp("", "guests-")
 	if err != nil {
 		return nil, err
@@ -105,7 +105,7 @@ func build(ctx context.Context, root, source string) ([]byte, error) {
 	defer os.RemoveAll(dir)
 	out := filepath.Join(dir, "guest.wasm")
 	include := []string{filepath.Dir(source), filepath.Join(root, "plugins/sdk/c"), filepath.Join(root, "plugins/rules")}
-	if err := authoring.CompileC(ctx, out, include, []string{source}); err != nil {
+	if err := authoring.CompileC(ctx, out, include, []string{source}, warn); err != nil {
 		return nil, fmt.Errorf("%s: %w", source, err)
 	}
 	module, err := os.ReadFile(out)

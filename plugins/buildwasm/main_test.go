@@ -35,7 +35,11 @@ func TestModulesMatchTheirSources(t *testing.T) {
 	for _, source := range all {
 		name, _ := filepath.Rel(root, source)
 		t.Run(filepath.ToSlash(name), func(t *testing.T) {
-			built, err := build(t.Context(), root, source)
+			built, err := build(t.Context(), root, source, func(warning string) {
+				if same { // other versions of clang have other warnings
+					t.Error(warning)
+				}
+			})
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -66,6 +66,11 @@ func (d *directory) readPlugin(ctx context.Context, path string) error {
 		if err != nil {
 			return fmt.Errorf("%s: %s", path, strings.TrimPrefix(message(err), path+": "))
 		}
+		for _, warning := range built.Warnings {
+			for line := range strings.SplitSeq("warning: "+warning, "\n") {
+				d.notify(line)
+			}
+		}
 		path = built.Path
 	}
 	if config := filepath.Join(p.path, abi.ConfigFile); exists(config) {
