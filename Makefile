@@ -16,7 +16,7 @@ export GOFLAGS := $(shell $(GO) env GOFLAGS 2>/dev/null) -trimpath -gcflags=all=
 export CGO_ENABLED = 0
 
 .PHONY: run cluster demo check lint-api vulncheck bench bench-peers
-.PHONY: help rules build install deps fuzz same screenshots package
+.PHONY: help rules build install deps fuzz compare-release screenshots package
 
 ### Building and running
 
@@ -297,9 +297,9 @@ bench-peers: deps
 	cd bench/peers && $$($(GO) -C ../.. tool -n staticcheck) ./...
 	./bench/peers/bench.sh
 
-## same: send the same requests to this build and to RELEASED=path/to/ticketing, and print the differences
-same:
-	$(GO) test -count=1 -tags released -timeout 30m -run TestSameAnswers -v ./test/contract -args -released "$(abspath $(RELEASED))"
+## compare-release: send the same requests to this build and to RELEASED=path/to/ticketing, and print the differences
+compare-release:
+	$(TEST) -count=1 -tags released -run TestSameAnswers -v ./test/contract -args -released "$(abspath $(RELEASED))"
 
 ## chaos: run make faults, then randomized kills, power losses and placement plans with SEEDS seeds
 chaos: deps build faults

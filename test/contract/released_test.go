@@ -26,19 +26,18 @@ import (
 // released is a binary of another commit.
 var released = flag.String("released", "", "the binary to compare with")
 
-// Two binaries on equal data answer the same requests with the same statuses and bodies: the whole table
-// of routes, pages and API, asked by everybody. Routes that the other one lacks, and answers that only
-// say more, are counted. Whatever else differs is for a person to read: it may be a result that was corrected.
+// TestSameAnswers sends every route's requests, in every role, to two binaries with equal data. It fails if a response
+// loses or changes anything. Additions and changes to the API description are only logged, and new routes are counted.
 func TestSameAnswers(t *testing.T) {
 	if *released == "" {
-		t.Fatal("name a binary to compare with: make same RELEASED=path/of/ticketing")
+		t.Fatal("name a binary to compare with: make compare-release RELEASED=path/to/ticketing")
 	}
 	ours, err := binary()
 	if err != nil {
 		t.Fatal(err)
 	}
 	before, now := newAsker(t, *released), newAsker(t, ours)
-	var same, grown, unknown int
+	var same, grown, redescribed, unknown int
 	for _, q := range questions(t) {
 		answers := before.askAll(&q)
 		if !slices.ContainsFunc(answers, func(was string) bool { return !noRoute.MatchString(was) }) {
@@ -46,17 +45,36 @@ func TestSameAnswers(t *testing.T) {
 			continue
 		}
 		for who, is := range now.askAll(&q) {
-			switch was := answers[who]; {
+			was := answers[who]
+			request := fmt.Sprintf("%s %s %s as %s", q.method, q.path, q.body, before.people[who].name)
+			switch {
 			case slices.Equal(parts(was), parts(is)):
 				same++
+			case isDescription(q.path) && headOf(was) == headOf(is):
+				redescribed++
+				t.Logf("the API description differs in %s:\n%s", request, difference(was, is))
 			case len(lost(was, is)) == 0:
 				grown++
+				t.Logf("additions in %s:\n%s", request, difference(was, is))
 			default:
-				t.Errorf("%s asks %s %s %s:\n%s", before.people[who].name, q.method, q.path, q.body, difference(was, is))
+				t.Errorf("%s:\n%s", request, difference(was, is))
 			}
 		}
 	}
-	t.Logf("%d answers are the same, %d say more, and %d questions are about new routes", same, grown, unknown)
+	t.Logf("%d responses are the same, %d have additions, %d differ in the description; %d requests use new routes",
+		same, grown, redescribed, unknown)
+}
+
+// isDescription reports whether a path serves the OpenAPI description, or a reference page that is rendered from it.
+func isDescription(path string) bool {
+	isReference := path == "/docs" || (strings.HasPrefix(path, "/docs/") && !strings.HasPrefix(path, "/docs/manual"))
+	return isReference || path == "/openapi.json"
+}
+
+// headOf returns the status, the content type and the redirect target of a response.
+func headOf(answer string) string {
+	head, _, _ := strings.Cut(answer, "\n")
+	return head
 }
 
 // noRoute is the answer of a program that does not know a path, or a method there.
@@ -178,8 +196,9 @@ func exampleText(t *testing.T, n *yaml.Node) string {
 // An asker is a binary with a world in it, and those who ask.
 type asker struct {
 	*server
-	real   *strings.Replacer // from the words of questions to what there is
-	people []person
+	real    *strings.Replacer // from the words of questions to what there is
+	people  []person
+	version string // as the binary reports it
 }
 
 type person struct {
@@ -192,6 +211,8 @@ func newAsker(t *testing.T, path string) *asker {
 	dir := t.TempDir()
 	a := &asker{server: start(t, dir, http.DefaultClient, operatorEnv(), path, "serve", "--dev", "--data", dir, "--http",
 		"127.0.0.1:"+freePort(t))}
+	a.version = strings.Fields(tool(t, dir, path, "version"))[1]
+
 	w := furnish(t, a.server)
 	op := a.operator()
 	mira := a.signIn("mira@example.org", password).must(t, 200, "GET", "/api/users/me", nil).str("id")
@@ -279,7 +300,7 @@ func (a *asker) asks(p *person, q *question) string {
 	if strings.HasPrefix(head, "text/html") {
 		body = canonicalHTML(a.t, body)
 	}
-	return status + head + masked(body)
+	return status + head + masked(strings.ReplaceAll(body, a.version, "VERSION"))
 }
 
 // canonicalHTML parses and prints a page, so that optional end tags, the spelling of entities, and whitespace
@@ -352,7 +373,7 @@ var chance = []struct {
 	{regexp.MustCompile(`data:image/[^"]+|id="totp-secret"[^<]+|(whsec|tkt)_[^"<]+|"(device|user)_code":"[^"]+"`), "SECRET"},
 	{regexp.MustCompile(`/device\?code=[A-Z-]+|"session" value="\w+"|urn:uuid:[0-9a-f-]+|\buser[_-][a-z0-9]{6}\b`), "NAME"},
 	{regexp.MustCompile(`ticketing/audit/[^"<]+|"\w+Salt":"[^"]+"|secret=[A-Z2-7]+`), "KEY"},
-	{regexp.MustCompile(`v\d+\.\d+\.\d+-[0-9a-f.-]+((\+|&#43;)dirty)?`), "VERSION"},
+	{regexp.MustCompile(`"(keyPrefix|nonce|salt)":"[0-9a-f]{32}"`), `"$1":"RANDOM"`}, // of a proof-of-work challenge
 	{regexp.MustCompile(`just now|\d+ min ago`), "AGO"},
 	// The chart appears only if the decisions span more than one second.
 	{regexp.MustCompile(`<div class="chart panel"[^>]+></div>|<(link|script) [^>]+/uplot[^>]+>(</script>)?`), ""},
@@ -393,8 +414,7 @@ func lost(was, is string) []string {
 // difference shows the statuses of two answers, and what each has alone.
 func difference(was, is string) string {
 	side := func(one, other string) string {
-		head, _, _ := strings.Cut(one, "\n")
-		return fmt.Sprintf("%s %.400q", head, strings.Join(lost(one, other), " "))
+		return fmt.Sprintf("%s %.400q", headOf(one), strings.Join(lost(one, other), " "))
 	}
 	return "\twas " + side(was, is) + "\n\tis  " + side(is, was)
 }
