@@ -115,8 +115,19 @@ func questions(t *testing.T) []question {
 		}
 	}
 	all = append(all, described(t)...)
-	slices.SortStableFunc(all, func(a, b question) int { return changes(a.method) - changes(b.method) })
+	slices.SortStableFunc(all, func(a, b question) int { return a.phase() - b.phase() })
 	return all
+}
+
+// exampleUser is the ID in the description's examples that stands for the ordinary user.
+const exampleUser = "0d8g38g88vz00mpm4aw6ne0za4"
+
+// phase orders the requests: reads, then writes, and last the deletion of the user, who cannot sign in afterward.
+func (q question) phase() int {
+	if q.method == http.MethodDelete && q.path == "/api/users/"+exampleUser {
+		return 2
+	}
+	return changes(q.method)
 }
 
 func changes(method string) int {
@@ -219,7 +230,7 @@ func newAsker(t *testing.T, path string) *asker {
 	jonas := a.signIn("jonas@example.org", password).must(t, 200, "GET", "/api/users/me", nil).str("id")
 	op.must(t, 200, "POST", "/api/users/"+jonas+"/roles", map[string]any{"roles": []string{"user", "moderator"}})
 	a.real = strings.NewReplacer("$post", w.post, "$comment", w.comment, "$own", w.own, "$spam", w.spam, "$held", w.held,
-		"$help", w.help, "$backtest", w.backtest, "$decision", w.decision, "$person", w.person, "0d8g38g88vz00mpm4aw6ne0za4",
+		"$help", w.help, "$backtest", w.backtest, "$decision", w.decision, "$person", w.person, exampleUser,
 		mira, "0dgg38g8939c1s1xcqn6f6bfc4", w.post, "03a038g896yj1jkb91b97w84tg", w.own,
 		"01pg38g89akr0bxrqy8xe8qwdm", w.comment,
 		"026g38g89e8y0wf10f22s1pghm", w.held, "0ccg38g8939c1s1xcqn6f6bfc4", w.spam, "000g38g89hy40b75xy2asam56g", w.backtest,
