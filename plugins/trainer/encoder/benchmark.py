@@ -59,7 +59,8 @@ def main() -> None:
     options.intra_op_num_threads = 1
     with tempfile.TemporaryDirectory() as folder:
         session = onnxruntime.InferenceSession(export(base, Path(folder)), options)
-    command = f"go test -tags integration -run - -bench Score -cpu 1 -benchtime {len(texts)}x ./internal/models/localmodel"
+    package = "./internal/models/localmodel"
+    command = f"go test -tags integration -run - -bench Score -cpu 1 -benchtime {len(texts)}x {package}"
     theirs, ours = [], []
     for _ in range(ROUNDS):
         began = time.process_time()

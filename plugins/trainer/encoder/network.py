@@ -1,4 +1,4 @@
-"""A frozen BERT encoder with low-rank adapters (LoRA) and a linear head. internal/models/localmodel computes the same."""
+"""A frozen BERT encoder with low-rank adapters (LoRA) and a linear head, as in internal/models/localmodel."""
 
 import torch
 from torch import Tensor, nn
