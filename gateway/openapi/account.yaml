@@ -283,6 +283,10 @@ components:
               postId: {$ref: '#/components/schemas/Id'}
               commentId: {$ref: '#/components/schemas/Id'}
               createdAt: {$ref: '#/components/schemas/Time'}
+        identities:
+          type: array
+          description: Your linked accounts at OpenID Connect providers.
+          items: {$ref: '#/components/schemas/LinkedIdentity'}
         passkeys:
           type: array
           items: {$ref: '#/components/schemas/Passkey'}

@@ -86,6 +86,7 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/AuthorNoteList'}
               example: {items: [*note]}
+        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
   /api/author-notes/{id}:
     delete:

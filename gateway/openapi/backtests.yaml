@@ -22,7 +22,7 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/NewBacktest'}
-            example: {rule: links, digest: 'sha256:e9526e247f3d9cc11ea0e04661c75d50c7f35e2a36e45a057c56d75befe2a77a', config: {max: 2}, cpu: 0.25, labels: [{key: 'youtube:z12', label: bad}]}
+            example: {rule: links, digest: 'sha256:e9526e247f3d9cc11ea0e04661c75d50c7f35e2a36e45a057c56d75befe2a77a', config: {max_links: 2}, cpu: 0.25, labels: [{key: 'youtube:z12', label: bad}]}
       responses:
         '201':
           description: The queued backtest.
@@ -217,7 +217,7 @@ components:
         byName: {type: string, description: The current name of `by`.}
         at: {$ref: '#/components/schemas/Time'}
         endedAt: {$ref: '#/components/schemas/Time'}
-        config: {type: object, description: 'The configuration passed to the plugin at initialization. Omitted if there is none, and in list responses.'}
+        config: {type: object, description: 'The configuration passed to the plugin at initialization. Omitted if there is none, in lists, and in the response that starts the backtest.'}
         configFrom: {type: string, enum: [given, rule, builtin, none], description: 'The source of the configuration: the request (`given`), the rule''s current configuration (`rule`), the default of a built-in rule (`builtin`), or `none`. Omitted for backtests created before the server recorded the source.'}
         report: {$ref: '#/components/schemas/BacktestReport'}
     BacktestReport:

@@ -54,9 +54,11 @@ paths:
       requestBody:
         required: true
         content:
-          application/octet-stream:
+          application/octet-stream: &file
             schema: {type: string, contentMediaType: application/octet-stream}
             example: (the bytes of the image)
+          image/jpeg: *file
+          image/png: *file
       responses:
         '200':
           description: The updated branding.

@@ -237,8 +237,8 @@ components:
         conditions: {type: array, items: {type: string}, description: 'The conditions that were true, each as a sentence.'}
     OutcomeName:
       type: string
-      description: The name of a plugin, or `external-model` for the outcome of an external model.
-      pattern: '^[a-z][a-z0-9-]{0,39}$'
+      description: The name of a plugin, or `external-model` for the outcome of an external model. A space's own rule has the space's slug as a prefix, as in `chess/conditions`. It is empty only in a decision's test that names no rule.
+      pattern: '^(([a-z0-9-]{1,63}/)?[a-z][a-z0-9-]{0,39})?$'
     RuleOutcome:
       type: object
       description: The result of one rule, or its failure.

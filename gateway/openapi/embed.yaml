@@ -120,6 +120,7 @@ paths:
         - name: key
           in: query
           description: The key of a page. With `url`, give one for each URL. It may be empty.
+          allowEmptyValue: true
           schema: {type: array, maxItems: 100, items: {type: string}}
         - {$ref: '#/components/parameters/IfNoneMatch'}
         - {$ref: '#/components/parameters/AllowStale'}

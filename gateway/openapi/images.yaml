@@ -17,9 +17,13 @@ paths:
       requestBody:
         required: true
         content:
-          application/octet-stream:
+          application/octet-stream: &file
             schema: {type: string, contentMediaType: application/octet-stream}
             example: (the bytes of the image)
+          image/jpeg: *file
+          image/png: *file
+          image/gif: *file
+          image/webp: *file
       responses:
         '201':
           description: The stored image.
@@ -94,7 +98,23 @@ paths:
               schema: {$ref: '#/components/schemas/ImageFile'}
               example: (the bytes of the image)
         '304': {$ref: '#/components/responses/NotModified'}
-        '404': {$ref: '#/components/responses/NotFound'}
+        '404':
+          description: The image does not exist, or the caller cannot view it. For a profile picture, the body can be a generated avatar, which browsers show instead.
+          content:
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example:
+                type: about:blank
+                title: Not Found
+                status: 404
+                code: not_found
+                detail: The requested page or resource was not found.
+                instance: /images/nothing/full
+                requestId: 0000000000s8c7v3fm2x4k9t1w
+                errors: [{message: The requested page or resource was not found., code: not_found}]
+            image/svg+xml:
+              schema: {$ref: '#/components/schemas/ImageFile'}
+              example: (the markup of the avatar)
   /api/users/me/picture:
     put:
       operationId: setPicture
@@ -107,9 +127,13 @@ paths:
       requestBody:
         required: true
         content:
-          application/octet-stream:
+          application/octet-stream: &pictureFile
             schema: {type: string, contentMediaType: application/octet-stream}
             example: (the bytes of the image)
+          image/jpeg: *pictureFile
+          image/png: *pictureFile
+          image/gif: *pictureFile
+          image/webp: *pictureFile
       responses:
         '200':
           description: The updated account.

@@ -57,6 +57,8 @@ paths:
       responses:
         '200':
           description: The report.
+          headers:
+            Content-Disposition: {$ref: '#/components/headers/ContentDisposition'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/TransparencyReport'}
@@ -198,10 +200,9 @@ components:
     Month: {type: string, pattern: '^\d{4}-\d{2}$', description: A month in UTC.}
     PublishReport:
       type: object
-      required: [from, to]
       properties:
-        from: {$ref: '#/components/schemas/Month'}
-        to: {$ref: '#/components/schemas/Month'}
+        from: {$ref: '#/components/schemas/Month', description: Defaults to 11 months before `to`.}
+        to: {$ref: '#/components/schemas/Month', description: Defaults to the current month.}
         note: {type: string, maxLength: 5000, description: Your introduction.}
       additionalProperties: false
     TransparencyReport:

@@ -185,14 +185,14 @@ components:
         label: {type: string, description: The text on the sign-in button.}
         issuer: {type: string, description: The issuer URL. Google and GitHub have a default.}
         clientId: {type: string}
-        scopes: {type: array, items: {type: string}, description: Scopes to request in addition to those of the preset.}
+        scopes: {type: [array, 'null'], items: {type: string}, description: Scopes to request in addition to those of the preset.}
         groupsClaim: {type: string, description: The name or dotted path of the claim that lists the user's groups. Defaults to `groups`.}
-        roles: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/OIDCRoleMapping'}}
-        emailDomains: {type: array, items: {type: string}, description: Limits sign-up to verified addresses in these domains.}
+        roles: {type: [array, 'null'], maxItems: 100, items: {$ref: '#/components/schemas/OIDCRoleMapping'}}
+        emailDomains: {type: [array, 'null'], items: {type: string}, description: Limits sign-up to verified addresses in these domains.}
         trustEmail: {type: boolean, description: 'Treats an address as verified if the provider does not say whether it is. With the type `oidc`, also accepts an unverified address at sign-up, as unconfirmed.'}
-        trustedAmr: {type: array, items: {type: string}, description: Values of the `amr` claim that count as a second factor.}
-        trustedAcr: {type: array, items: {type: string}, description: Values of the `acr` claim that count as a second factor.}
-        tenants: {type: array, items: {type: string}, description: 'The Microsoft Entra tenants that may sign in through a multi-tenant issuer, or `*` for all.'}
+        trustedAmr: {type: [array, 'null'], items: {type: string}, description: Values of the `amr` claim that count as a second factor.}
+        trustedAcr: {type: [array, 'null'], items: {type: string}, description: Values of the `acr` claim that count as a second factor.}
+        tenants: {type: [array, 'null'], items: {type: string}, description: 'The Microsoft Entra tenants that may sign in through a multi-tenant issuer, or `*` for all.'}
         disableSignup: {type: boolean, description: Admits only identities that are already linked to an account.}
         disabled: {type: boolean, description: Hides the provider from users. Operators can still test it.}
         clientSecret: {type: string, description: 'Omit it to keep the stored secret, which requires the same issuer. Empty for a public client.'}

@@ -16,7 +16,7 @@ paths:
                 posts: {approved: 310, rejected: 12}
                 comments: {approved: 4100, held: 3, rejected: 260}
                 tickets: {closed: 40, open: 3}
-                openTickets: {held: 2, report: 1, support: 0, appeal: 0}
+                openTickets: {held: 2, report: 1, support: 0, appeal: 0, rule: 0}
                 escalatedTickets: 0
         '304': {$ref: '#/components/responses/NotModified'}
         '404': {$ref: '#/components/responses/NotFound'}
@@ -213,6 +213,7 @@ components:
             report: {type: integer, minimum: 0}
             support: {type: integer, minimum: 0}
             appeal: {type: integer, minimum: 0}
+            rule: {type: integer, minimum: 0}
         escalatedTickets: {type: integer, minimum: 0, description: The number of open tickets that are escalated.}
     ImportRows:
       type: string

@@ -425,7 +425,7 @@ components:
       required: [rule, version, digest, role, calls, failed, fuel, micros, share, since]
       properties:
         node: {type: string}
-        rule: {$ref: '#/components/schemas/PluginName'}
+        rule: {$ref: '#/components/schemas/OutcomeName'}
         version: {type: string}
         digest: {$ref: '#/components/schemas/Digest'}
         role: {type: string, enum: [active, canary, shadow]}

@@ -216,9 +216,8 @@ components:
     BioChange:
       type: object
       additionalProperties: false
-      required: [bio]
       properties:
-        bio: {type: string, maxLength: 300, description: Plain text.}
+        bio: {type: string, maxLength: 300, description: Plain text. An empty or missing value removes the bio.}
     Bookmark:
       type: object
       description: A saved post or comment. It has neither `post` nor `comment` if you can no longer see the item.

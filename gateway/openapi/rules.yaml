@@ -19,7 +19,7 @@ paths:
                   - name: links
                     active: sha256:e9526e247f3d9cc11ea0e04661c75d50c7f35e2a36e45a057c56d75befe2a77a
                     version: v1
-                    config: {max: 3}
+                    config: {max_links: 3}
                     onFailure: hold
                     scope: [comment]
                     etag: '"7"'
@@ -54,7 +54,7 @@ paths:
             schema: {$ref: '#/components/schemas/NewRule'}
             example:
               active: sha256:e9526e247f3d9cc11ea0e04661c75d50c7f35e2a36e45a057c56d75befe2a77a
-              config: {max: 3}
+              config: {max_links: 3}
               onFailure: hold
               scope: [comment]
       responses:
@@ -202,7 +202,7 @@ components:
             name: links
             active: sha256:e9526e247f3d9cc11ea0e04661c75d50c7f35e2a36e45a057c56d75befe2a77a
             version: v1
-            config: {max: 3}
+            config: {max_links: 3}
             onFailure: hold
             scope: [comment]
             previous: sha256:f67f8d0057e387fb3203ffcc436ce764c80a4f72315466be7bb16f58bc83cfd4
@@ -288,7 +288,7 @@ components:
       type: object
       required: [rule, digest, role, judged, abstained, actions, failed, fuel, micros, maxFuel, since]
       properties:
-        rule: {$ref: '#/components/schemas/PluginName'}
+        rule: {$ref: '#/components/schemas/OutcomeName'}
         version: {type: string}
         digest: {$ref: '#/components/schemas/Digest'}
         role: {type: string, enum: [active, canary, shadow]}
@@ -347,7 +347,7 @@ components:
       properties:
         at: {$ref: '#/components/schemas/Time'}
         node: {type: string}
-        rule: {$ref: '#/components/schemas/PluginName'}
+        rule: {$ref: '#/components/schemas/OutcomeName'}
         version: {type: string}
         level: {type: string, enum: [debug, info, warn, error]}
         text: {type: string}

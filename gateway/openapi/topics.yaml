@@ -169,7 +169,7 @@ components:
       required: [upTo]
       properties:
         upTo: {$ref: '#/components/schemas/Time'}
-        commentIds: {type: array, maxItems: 500, items: {$ref: '#/components/schemas/Id'}}
+        commentIds: {type: [array, 'null'], maxItems: 500, items: {$ref: '#/components/schemas/Id'}}
     SeenComment:
       type: object
       required: [id, publishedAt]

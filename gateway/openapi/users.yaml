@@ -218,6 +218,7 @@ paths:
                 roles: [user, moderator]
                 createdAt: '2026-11-23T12:00:00Z'
                 verified: true
+        '409': {$ref: '#/components/responses/Conflict'}
   /api/users/{id}/disable:
     parameters: [{$ref: '#/components/parameters/UserId'}]
     post:
@@ -271,6 +272,26 @@ paths:
         OAuth 2.0 libraries can send a form-encoded body instead, with `grant_type` set to
         `urn:ietf:params:oauth:grant-type:jwt-bearer` (RFC 7523), `urn:ietf:params:oauth:grant-type:device_code`
         (RFC 8628) or `refresh_token`. Tokens and errors are then returned in the format of RFC 6749, section 5.
+        The extension `x-form-encoded` describes this variant, with `OAuthTokenRequest`, `OAuthToken` and `OAuthError`.
+      # OpenAPI cannot tie a response to the request's media type. A union of both variants would change the types of
+      # generated clients, which only send JSON.
+      x-form-encoded:
+        requestBody:
+          required: true
+          content:
+            application/x-www-form-urlencoded:
+              schema: {$ref: '#/components/schemas/OAuthTokenRequest'}
+        responses:
+          '200':
+            content:
+              application/json:
+                schema: {$ref: '#/components/schemas/OAuthToken'}
+          '400':
+            content:
+              application/json:
+                schema: {$ref: '#/components/schemas/OAuthError'}
+              application/problem+json:
+                schema: {$ref: '#/components/schemas/Problem'}
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -442,6 +463,33 @@ components:
       required: [csrfToken]
       properties:
         csrfToken: {type: string, description: The value to send in the `X-CSRF-Token` header.}
+    OAuthTokenRequest:
+      type: object
+      description: A token request of RFC 6749. Other parameters, such as `client_id` and `scope`, are ignored.
+      required: [grant_type]
+      properties:
+        grant_type:
+          type: string
+          enum: ['urn:ietf:params:oauth:grant-type:jwt-bearer', 'urn:ietf:params:oauth:grant-type:device_code', refresh_token]
+        assertion: {type: string, description: The JWT of a `jwt-bearer` grant.}
+        device_code: {type: string, description: The code of a `device_code` grant.}
+        refresh_token: {type: string, description: The token of a `refresh_token` grant.}
+    OAuthToken:
+      type: object
+      description: The response to a form-encoded token request.
+      required: [access_token, token_type, expires_in, refresh_token]
+      properties:
+        access_token: {type: string}
+        token_type: {type: string, enum: [Bearer]}
+        expires_in: {type: integer, minimum: 1, description: 'The lifetime of the access token, in seconds.'}
+        refresh_token: {type: string}
+    OAuthError:
+      type: object
+      description: The refusal of a form-encoded token request.
+      required: [error, error_description]
+      properties:
+        error: {type: string, description: 'A code of RFC 6749 or RFC 8628, such as `invalid_grant` or `authorization_pending`.'}
+        error_description: {type: string}
     TokenRequest:
       type: object
       description: 'Provide exactly one type of credential: `email` and `password`, `refreshToken`, or `assertion`.'

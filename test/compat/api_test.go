@@ -50,6 +50,10 @@ var looser = regexp.MustCompile("^(PUT /api/rules/{name}|POST /api/token): remov
 // callers that send 0 get it back.
 var revisionZero = regexp.MustCompile("/revision` response property's min was decreased from `1.00` to `0.00`")
 
+// ruleNames is a corrected description: releases already sent the names of spaces' rules, such as chess/conditions.
+var ruleNames = regexp.MustCompile(regexp.QuoteMeta("/rule` response's property pattern was changed from " +
+	"`^[a-z][a-z0-9-]{0,39}$` to `^(([a-z0-9-]{1,63}/)?[a-z][a-z0-9-]{0,39})?$`"))
+
 // breaks returns what programs that were written for one description miss in another.
 func breaks(t *testing.T, promised, offered []byte) (all []string) {
 	t.Helper()
@@ -62,7 +66,7 @@ func breaks(t *testing.T, promised, offered []byte) (all []string) {
 		sources, checker.INFO) {
 		if id := c.GetId(); c.GetLevel() >= checker.WARN && !grows.MatchString(id) || takes.MatchString(id) {
 			text := c.GetOperation() + " " + c.GetPath() + ": " + c.GetUncolorizedText(say)
-			if !looser.MatchString(text) && !revisionZero.MatchString(text) {
+			if !looser.MatchString(text) && !revisionZero.MatchString(text) && !ruleNames.MatchString(text) {
 				all = append(all, text)
 			}
 		}
