@@ -152,30 +152,6 @@ func TestDisable(t *testing.T) {
 	op.do("POST", "/api/users/"+domain.NewID(1, s.clock.now(), 1).String()+"/disable", "").want(404)
 }
 
-func TestExport(t *testing.T) {
-	t.Parallel()
-	s := newSite(t)
-	c := s.anonymous()
-	c.do("POST", "/api/users/signup", signUpAnn, "User-Agent", "curl/8").want(201)
-	c.post("Mine")
-	other := s.signedIn("bob", 0).post("Not mine")
-	c.comment(other, "My remark")
-	a := c.do("GET", "/api/users/me/export", "").want(200)
-	for field, want := range map[string]string{"posts": `"title":"Mine"`, "comments": `"text":"My remark"`} {
-		if list := a.json()[field].([]any); len(list) != 1 || !strings.Contains(string(a.Body), want) {
-			t.Errorf("%s: %v", field, list)
-		}
-	}
-	account, sessions := a.json()["account"].(map[string]any), a.json()["sessions"].([]any)
-	if account["email"] != "ann@example.org" || len(sessions) != 1 || sessions[0].(map[string]any)["agent"] != "curl/8" || a.Header.Get("Content-Disposition") == "" {
-		t.Errorf("%s %v", a.Body, a.Header)
-	}
-	if strings.Contains(string(a.Body), "argon2") {
-		t.Error("the hash is in the export")
-	}
-	s.anonymous().do("GET", "/api/users/me/export", "").want(401)
-}
-
 // A browser that comes with a cookie of somebody's making leaves with another one, and the planted one stays worthless.
 func TestSessionFixation(t *testing.T) {
 	t.Parallel()
@@ -203,4 +179,15 @@ func TestPasswordMinimum(t *testing.T) {
 	s := newSite(t, func(c *edge.Config) { c.PasswordMin = 15 })
 	s.anonymous().do("POST", "/api/users/signup", `{"email":"a@example.org","password":"fourteen chars"}`).want(400)
 	s.anonymous().do("POST", "/api/users/signup", `{"email":"a@example.org","password":"fifteen charact"}`).want(201)
+}
+
+// Without a sanction to link to, the account page itself gives the reason for a suspension.
+func TestAccountPageExplainsSuspension(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	mod, eve := s.signedIn("mod", domain.RoleModerator), s.signedIn("eve", 0)
+
+	const suspension = `{"until":"2026-12-01T00:00:00Z","reason":"Insults."}`
+	mod.do("POST", "/api/users/"+eve.user.String()+"/suspend", suspension).want(200)
+	eve.do("GET", "/account", "").want(200).contains("Insults.")
 }

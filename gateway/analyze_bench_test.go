@@ -33,8 +33,9 @@ var analyzed = fmt.Sprintf(`{"comment":{"text":%q},"languages":["en"],"requested
 // BenchmarkAnalyze is one request without the network; cpu-ns/op is what it takes of a processor.
 func BenchmarkAnalyze(b *testing.B) {
 	m := newMemory()
-	m.scorer = shippedScorer(b)
-	g, err := New(edge.Config{Dev: true, Hosts: []string{"127.0.0.1"}}, m.services(), newKeyring(), nil, slog.New(slog.DiscardHandler))
+	m.Scorer = shippedScorer(b)
+	g, err := New(edge.Config{Dev: true, Hosts: []string{"127.0.0.1"}}, m.Services, newKeyring(), nil,
+		slog.New(slog.DiscardHandler))
 	if err != nil {
 		b.Fatal(err)
 	}

@@ -48,7 +48,7 @@ func TestAnalyzeAcceptsLenientJSON(t *testing.T) {
 func TestAnalyzeAcceptsGzip(t *testing.T) {
 	site, _ := scoringSite(t, "")
 	c := site.anonymous()
-	post := func(body, encoding string) answer {
+	post := func(body, encoding string) response {
 		return c.do("POST", analyzePath, body, "Content-Encoding", encoding)
 	}
 	body := gzipped(asked("You idiot."))
@@ -122,7 +122,7 @@ func TestAnalyzeDropsUnsupportedAttributes(t *testing.T) {
 
 func TestSuggestScoreFromSpans(t *testing.T) {
 	site, _ := scoringSite(t, "", func(c *edge.Config) { c.AnalyzeKeep = true })
-	suggest := func(scores string) answer {
+	suggest := func(scores string) response {
 		return site.anonymous().do("POST", "/v1alpha1/comments:suggestscore",
 			`{"comment":{"text":"Hi. Go away."},"attributeScores":{"TOXICITY":`+scores+`}}`)
 	}
@@ -131,7 +131,7 @@ func TestSuggestScoreFromSpans(t *testing.T) {
 		`{` + spans + `}`: 1, `{"summaryScore":{"value":0.25},` + spans + `}`: 0.25, `{"summaryScore":{}}`: 0,
 	} {
 		suggest(scores).want(200)
-		if got := site.m.suggested[len(site.m.suggested)-1].Scores["TOXICITY"]; got != want {
+		if got := site.m.suggestions.all[len(site.m.suggestions.all)-1].Scores["TOXICITY"]; got != want {
 			t.Errorf("%s is stored as %v", scores, got)
 		}
 	}

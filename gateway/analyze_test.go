@@ -33,7 +33,8 @@ func scoringSite(t testing.TB, config string, change ...func(*edge.Config)) (*si
 	s := scorer.New(scorer.Source{Rule: func() (domain.Rule, error) { return rule, nil }, Consult: h.Consult, Log: slog.New(slog.DiscardHandler), Now: time.Now})
 	t.Cleanup(func() { s.Close(); h.Close() })
 	m := newMemory()
-	m.scorer = s
+	m.Scorer = s
+	m.Suggestions = &m.suggestions
 	return newSiteOf(t, m, change...), h
 }
 
@@ -59,7 +60,7 @@ type scored struct {
 	Token     *string  `json:"clientToken"`
 }
 
-func scoredIn(t testing.TB, a answer) (s scored) {
+func scoredIn(t testing.TB, a response) (s scored) {
 	t.Helper()
 	if err := json.Unmarshal(a.want(200).Body, &s); err != nil {
 		t.Fatalf("%v: %s", err, a.Body)
@@ -176,7 +177,7 @@ func TestAnalyzeRefuses(t *testing.T) {
 	}
 }
 
-func wantGoogleError(t *testing.T, name string, a answer, status int, detail, message string) {
+func wantGoogleError(t *testing.T, name string, a response, status int, detail, message string) {
 	t.Helper()
 	var e googleError
 	if err := json.Unmarshal(a.Body, &e); err != nil || a.Status != status || e.Error.Code != status || !strings.Contains(e.Error.Message, message) || e.Error.Status == "" ||
@@ -254,7 +255,8 @@ func TestAnalyzeForgets(t *testing.T) {
 	c.do("POST", analyzePath, asked("a secret idiot")).want(200)
 	wantGoogleError(t, "a failure", c.do("POST", analyzePath, asked("a secret boom")), 500, "INTERNAL", "our side")
 	c.do("POST", "/v1alpha1/comments:suggestscore", `{"comment":{"text":"a secret"},"attributeScores":{"TOXICITY":{"summaryScore":{"value":1}}}}`).want(200)
-	if strings.Contains(site.logs.String(), "secret") || len(site.m.suggested) != 0 || len(h.Logs("toxicity", 10)) != 0 || len(h.Usage()) != 0 {
+	if strings.Contains(site.logs.String(), "secret") || len(site.m.suggestions.all) != 0 ||
+		len(h.Logs("toxicity", 10)) != 0 || len(h.Usage()) != 0 {
 		t.Errorf("%s\n%v %v", site.logs, h.Logs("toxicity", 10), h.Usage())
 	}
 }
@@ -292,29 +294,35 @@ func TestAnalyzeBatch(t *testing.T) {
 	}
 }
 
-// kept are suggestions as a cluster would keep them.
-type kept []domain.Suggestion
+// suggestionStore stores suggested scores.
+type suggestionStore struct {
+	embeddedSuggestions
+	all []domain.Suggestion
+}
 
-func (k *kept) Suggest(_ context.Context, c domain.Suggest) error {
-	c.Suggestion.ID, c.Suggestion.At = domain.NewID(0, c.At, uint64(len(*k))), c.At
-	*k = append(*k, c.Suggestion)
+// embeddedSuggestions renames the interface, because one of its methods has the same name.
+type embeddedSuggestions = edge.Suggestions
+
+func (k *suggestionStore) Suggest(_ context.Context, c domain.Suggest) error {
+	c.Suggestion.ID, c.Suggestion.At = domain.NewID(0, c.At, uint64(len(k.all))), c.At
+	k.all = append(k.all, c.Suggestion)
 	return nil
 }
 
-func (k *kept) Suggestions(_ context.Context, after domain.ID, limit int) ([]domain.Suggestion, error) {
-	from := 1 + slices.IndexFunc(*k, func(s domain.Suggestion) bool { return s.ID == after })
-	return (*k)[from:min(from+limit, len(*k))], nil
+func (k *suggestionStore) Suggestions(_ context.Context, after domain.ID, limit int) ([]domain.Suggestion, error) {
+	from := 1 + slices.IndexFunc(k.all, func(s domain.Suggestion) bool { return s.ID == after })
+	return k.all[from:min(from+limit, len(k.all))], nil
 }
 
-func (k *kept) ForgetSuggestions(context.Context, domain.ForgetSuggestions) error {
-	*k = nil
+func (k *suggestionStore) ForgetSuggestions(context.Context, domain.ForgetSuggestions) error {
+	k.all = nil
 	return nil
 }
 
 // What moderators say of a text is answered as the original did, and handed on as it was said.
 func TestSuggestScore(t *testing.T) {
 	site, _ := scoringSite(t, "", func(c *edge.Config) { c.AnalyzeKeep = true })
-	k := &site.m.suggested
+	k := &site.m.suggestions.all
 	c := site.anonymous()
 	const path = "/v1alpha1/comments:suggestscore"
 	a := c.do("POST", path, `{"comment":{"text":"Go away."},"attribute_scores":{"TOXICITY":{"summaryScore":{"value":1}},"THREAT":{"summaryScore":{"value":0}}},

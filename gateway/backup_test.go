@@ -16,8 +16,10 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// memoryBackups makes backups of nothing, and says how often they were closed.
+// memoryBackups writes dummy backups, and reports when one is closed.
 type memoryBackups struct {
+	edge.Backups
+	edge.Backup
 	begin, write error
 	recipient    string
 	closed       chan struct{}

@@ -15,12 +15,14 @@ func seedThread(m *memory) (post domain.ID) {
 	author := domain.Author{ID: domain.NewID(1, time.Now(), 1), Name: "Author"}
 	for i := range 50 {
 		post = domain.NewID(1, time.Now(), uint64(i))
-		m.CreatePost(context.Background(), domain.CreatePost{Meta: testMeta(time.Now()), ID: post, Author: author, Title: fmt.Sprint("Post ", i), Body: strings.Repeat("Some text. ", 30)})
+		m.Posts.CreatePost(context.Background(), domain.CreatePost{Meta: testMeta(time.Now()), ID: post, Author: author,
+			Title: fmt.Sprint("Post ", i), Body: strings.Repeat("Some text. ", 30)})
 		m.judge(post, domain.Approved, "")
 	}
 	for i := range 50 {
 		id := domain.NewID(1, time.Now(), uint64(1000+i))
-		m.CreateComment(context.Background(), domain.CreateComment{Meta: testMeta(time.Now()), ID: id, Post: post, Author: author, Text: strings.Repeat("Some words of a comment. ", 8)})
+		m.Comments.CreateComment(context.Background(), domain.CreateComment{Meta: testMeta(time.Now()), ID: id,
+			Post: post, Author: author, Text: strings.Repeat("Some words of a comment. ", 8)})
 		m.judge(id, domain.Approved, "")
 	}
 	return post
@@ -55,9 +57,10 @@ func BenchmarkHighlighting(b *testing.B) {
 		post, author := seedThread(m), domain.Author{ID: domain.NewID(1, time.Now(), 1), Name: "Author"}
 		for i := range 10 {
 			id := domain.NewID(1, time.Now().Add(-time.Minute), uint64(2000+i))
-			m.CreateComment(b.Context(), domain.CreateComment{Meta: testMeta(time.Now().Add(-time.Minute)), ID: id,
-				Post: post, Author: author, Format: domain.Markdown,
-				Text: "Try this:\n```" + language + "\n" + fmt.Sprintf(code+code, i, i+10) + "```"})
+			m.Comments.CreateComment(b.Context(),
+				domain.CreateComment{Meta: testMeta(time.Now().Add(-time.Minute)), ID: id,
+					Post: post, Author: author, Format: domain.Markdown,
+					Text: "Try this:\n```" + language + "\n" + fmt.Sprintf(code+code, i, i+10) + "```"})
 			m.judge(id, domain.Approved, "")
 		}
 		m.forum.freeze(b)

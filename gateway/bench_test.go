@@ -20,7 +20,8 @@ import (
 func benchGateway(b testing.TB) (*Gateway, *memory) {
 	b.Helper()
 	m := newMemory()
-	g, err := New(edge.Config{Dev: true, Hosts: []string{"bench"}}, m.services(), newKeyring(), nil, slog.New(slog.DiscardHandler))
+	g, err := New(edge.Config{Dev: true, Hosts: []string{"bench"}}, m.Services, newKeyring(), nil,
+		slog.New(slog.DiscardHandler))
 	if err != nil {
 		b.Fatal(err)
 	}
@@ -75,7 +76,8 @@ func BenchmarkFeedPage(b *testing.B) {
 	author := domain.Author{ID: domain.NewID(1, time.Now(), 1), Name: "Author"}
 	for i := range 50 {
 		id := domain.NewID(1, time.Now(), uint64(i))
-		m.CreatePost(context.Background(), domain.CreatePost{Meta: testMeta(time.Now()), ID: id, Author: author, Title: fmt.Sprint("Post ", i), Body: strings.Repeat("Some text. ", 30)})
+		m.Posts.CreatePost(context.Background(), domain.CreatePost{Meta: testMeta(time.Now()), ID: id, Author: author,
+			Title: fmt.Sprint("Post ", i), Body: strings.Repeat("Some text. ", 30)})
 		m.judge(id, domain.Approved, "")
 	}
 	ctx := request(b, "GET /api/feed?limit=20 HTTP/1.1\r\nHost: bench\r\n\r\n")

@@ -95,7 +95,7 @@ func TestLetters(t *testing.T) {
 	if a := op.do("GET", "/api/cluster/letters", "").want(200); strings.TrimSpace(string(a.Body)) != `{"items":[]}` {
 		t.Errorf("%s", a.Body)
 	}
-	s.m.seedLetters(s.clock.now())
+	s.m.seedDeadLetters(s.clock.now())
 	items := op.do("GET", "/api/cluster/letters", "").want(200).json()["items"].([]any)
 	if l := items[0].(map[string]any); len(items) != 2 || l["id"] != "comments.3.moderation.1.512" || l["event"] != "Moderated" || l["error"] != "no room" || l["parkedAt"] != "2026-11-23T12:00:00Z" {
 		t.Errorf("%v", items)

@@ -154,7 +154,7 @@ func TestIdempotencyKey(t *testing.T) {
 	c := s.signedIn("ann", 0)
 	post := c.post("One")
 	path := "/api/posts/" + post.String() + "/comments"
-	send := func(path, key, body string) answer { return c.do("POST", path, body, "Idempotency-Key", key) }
+	send := func(path, key, body string) response { return c.do("POST", path, body, "Idempotency-Key", key) }
 	a := send(path, "a-key-01", `{"text":"x"}`).want(201)
 	s.clock.advance(time.Second)
 	for _, key := range []string{"a-key-01", `"a-key-01"`} {
@@ -308,52 +308,6 @@ func TestCursorsAndLimits(t *testing.T) {
 	if items := a.items(); len(items) != 1 || items[0].(map[string]any)["text"] != "b" || a.str("next") != "" {
 		t.Errorf("%s", a.Body)
 	}
-}
-
-func TestSearch(t *testing.T) {
-	t.Parallel()
-	s := newSite(t)
-	ann := s.signedIn("ann", 0)
-	post := ann.post("Needle")
-	ann.comment(post, "another Needle")
-	a := s.anonymous().do("GET", "/api/search?q=Needle", "").want(200)
-	if items := a.items(); len(items) != 2 || items[0].(map[string]any)["post"] == nil || items[1].(map[string]any)["comment"] == nil {
-		t.Errorf("%s", a.Body)
-	}
-}
-
-func TestSearchFilters(t *testing.T) {
-	t.Parallel()
-	s := newSite(t)
-	ann, bob, mod := s.signedIn("ann", 0), s.signedIn("bob", 0), s.signedIn("mod", domain.RoleModerator)
-	post := ann.post("Needle")
-	bob.comment(post, "another Needle")
-	found := func(who *client, query string) int {
-		t.Helper()
-		return len(who.do("GET", "/api/search?"+query, "").want(200).items())
-	}
-	for query, want := range map[string]int{
-		"q=Needle&kind=comment": 1, "q=Needle&kind=post": 1, "q=Needle&author=" + ann.user.String(): 1,
-		"q=Needle&status=approved": 2,
-	} {
-		if n := found(bob, query); n != want {
-			t.Errorf("%s: %d found, want %d", query, n, want)
-		}
-	}
-	if n := found(mod, "q=Needle&status=held"); n != 0 {
-		t.Errorf("%d are held", n)
-	}
-	bob.do("GET", "/api/search?q=Needle&status=held", "").want(403)
-	bob.do("GET", "/api/search?q=Needle&status=held&author="+bob.user.String(), "").want(200)
-	bob.do("GET", "/api/search?author="+bob.user.String(), "").want(400)
-	bob.do("GET", "/search?author="+bob.user.String(), "").want(200)
-	for _, bad := range []string{"kind=x", "status=pending", "status=x", "author=x", "since=x", "until=12"} {
-		bob.do("GET", "/api/search?q=Needle&"+bad, "").want(400)
-	}
-	for _, day := range []string{"since=2026-01-02", "until=2026-01-02T03:04:05Z"} {
-		bob.do("GET", "/api/search?q=Needle&"+day, "").want(200)
-	}
-	mod.do("GET", "/search?q=Needle&status=rejected&within=week&kind=post", "").want(200)
 }
 
 func TestPositionHeader(t *testing.T) {

@@ -19,7 +19,7 @@ func fromApp(headers ...string) []string {
 // A page whose origin the settings name can do all that a program can, and nothing that a cookie would allow.
 func TestOtherOrigins(t *testing.T) {
 	t.Parallel()
-	s := newSite(t, func(c *edge.Config) { c.Origins = []string{appOrigin} })
+	s, _ := scoringSite(t, "", func(c *edge.Config) { c.Origins = []string{appOrigin} })
 	ann := s.signedIn("ann", 0)
 	post := ann.post("One")
 	preflight := s.anonymous().do("OPTIONS", "/api/posts", "", fromApp("Access-Control-Request-Method", "POST", "Access-Control-Request-Headers", "authorization")...).want(204)
@@ -94,7 +94,7 @@ func TestPublicEvents(t *testing.T) {
 	l := s.anonymous().listen("")
 	l.want("ready")
 	s.m.mu.Lock()
-	s.m.changed(domain.Hint{Kind: domain.HintFeed})
+	s.m.publish(domain.Hint{Kind: domain.HintFeed})
 	s.m.mu.Unlock()
 	l.want("feed")
 	gone := s.signedIn("bob", 0)

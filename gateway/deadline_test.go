@@ -4,6 +4,7 @@ import (
 	"context"
 	"strings"
 	"testing"
+	"time"
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
@@ -56,8 +57,8 @@ func TestTimeoutCoversAuthentication(t *testing.T) {
 	s.anonymous().do("POST", judge, kept).want(401)
 
 	close(keys.quorum)
-	s.eventually("the stored item is evaluated", func() bool { return m.spaces.judged.Load() > 0 })
-	if n := m.spaces.judged.Load(); n != 1 {
+	s.eventually("the stored item is evaluated", func() bool { return m.judged.Load() > 0 })
+	if n := m.judged.Load(); n != 1 {
 		t.Errorf("%d items were evaluated, want the one that is kept and authorized", n)
 	}
 }
@@ -90,4 +91,27 @@ func TestFallbackAppliesOnAFullDisk(t *testing.T) {
 	if a := op.do("POST", judge, item+`,"timeoutMs":5000,"incumbent":{"action":"hold"}}`); a.str("action") != "hold" {
 		t.Errorf("in a trial: %s", a.Body)
 	}
+}
+
+// While the rules are stalled, callers get their fallback action, and stored items are evaluated later. The backlog is
+// bounded.
+func TestJudgedLater(t *testing.T) {
+	m := newMemory()
+	m.stalled = make(chan struct{})
+	s := newSiteOf(t, m, func(c *edge.Config) { c.RequestTimeout = 100 * time.Millisecond })
+	op := s.signedIn("op", domain.RoleOperator)
+	op.do("POST", "/api/spaces", `{"slug":"my-game","name":"My game"}`).want(201)
+	const judge, text = "/api/spaces/my-game/judge", `{"id":"7","text":"Hello.","author":{"id":"p4"},"keep":true,`
+	if a := op.do("POST", judge, text+`"onTimeout":"hold"}`).want(200); a.str("action") != "hold" {
+		t.Errorf("without timeoutMs: %s", a.Body)
+	}
+	promised, one := int64(1), text+`"onTimeout":"allow","timeoutMs":1}`
+	batch := `{"items":[` + strings.Repeat(one+",", 999) + one + `]}`
+	for op.do("POST", judge+"/batch", batch).Status != 503 {
+		if promised += 1_000; promised > 20_000 {
+			t.Fatal("there is no end to what waits")
+		}
+	}
+	close(m.stalled)
+	s.eventually("all is judged that was promised", func() bool { return m.judged.Load() >= promised })
 }

@@ -129,10 +129,10 @@ func (s *site) streams() int {
 func (s *site) hint(h domain.Hint) {
 	s.m.mu.Lock()
 	defer s.m.mu.Unlock()
-	s.m.changed(h)
+	s.m.publish(h)
 }
 
-// eventually waits for what another goroutine brings about.
+// eventually waits for another goroutine to make a condition true.
 var eventually = poll.Until
 
 // free waits until no stream and no watch is left.
@@ -265,7 +265,7 @@ func TestStreamAsksAgain(t *testing.T) {
 		change       func(s *site, c *client)
 	}{
 		{"the record is gone", "session", func(s *site, c *client) {
-			if err := s.m.EndSession(context.Background(), domain.EndSession{User: c.user}); err != nil {
+			if err := s.m.Users.EndSession(context.Background(), domain.EndSession{User: c.user}); err != nil {
 				t.Error(err)
 			}
 		}},
@@ -315,7 +315,7 @@ func TestStalledReader(t *testing.T) {
 		for i := range 2000 {
 			s.m.hints = append(s.m.hints, domain.Hint{Kind: domain.HintFeed, ID: domain.NewID(1, time.UnixMilli(1), uint64(i))})
 		}
-		s.m.changed(domain.Hint{Kind: domain.HintFeed})
+		s.m.publish(domain.Hint{Kind: domain.HintFeed})
 		s.m.mu.Unlock()
 		return s.streams() == 0
 	})
@@ -348,7 +348,7 @@ func TestStreamPanic(t *testing.T) {
 func TestBearerStreamEndsWithItsToken(t *testing.T) {
 	s := newSite(t).quickly(func(k *edge.Timing) { k.Heartbeat = 5 * time.Millisecond })
 	ann := s.signedIn("ann", 0)
-	us, err := s.m.Session(context.Background(), ann.user, sessionOf(ann.cookie))
+	us, err := s.m.Users.Session(context.Background(), ann.user, sessionOf(ann.cookie))
 	if err != nil {
 		t.Fatal(err)
 	}

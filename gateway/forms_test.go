@@ -13,7 +13,7 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// browser keeps cookies, sends forms, and follows no redirect by itself.
+// A browser keeps cookies and submits forms. It does not follow redirects.
 type browser struct {
 	*site
 	cookies map[string]string
@@ -21,7 +21,7 @@ type browser struct {
 
 func (s *site) browser() *browser { return &browser{s, map[string]string{}} }
 
-func (b *browser) send(method, path, body string, headers ...string) answer {
+func (b *browser) send(method, path, body string, headers ...string) response {
 	b.t.Helper()
 	var pairs []string
 	for k, v := range b.cookies {
@@ -44,7 +44,7 @@ func (b *browser) send(method, path, body string, headers ...string) answer {
 	if err != nil {
 		b.t.Fatal(err)
 	}
-	a := answer{b.t, resp.StatusCode, resp.Header, all}
+	a := response{b.t, resp.StatusCode, resp.Header, all}
 	for _, k := range resp.Cookies() {
 		if b.cookies[k.Name] = k.Value; k.MaxAge < 0 || k.Value == "" {
 			delete(b.cookies, k.Name)
@@ -133,16 +133,16 @@ func TestFormsCountOnceAfterAnUnknownOutcome(t *testing.T) {
 	t.Parallel()
 	b := newSite(t).browser()
 	hidden := regexp.MustCompile(`name="(csrf_token|idempotency_key)" value="([^"]+)"`)
-	send := func(path string, page answer, entered ...string) answer {
+	send := func(path string, page response, entered ...string) response {
 		for _, f := range hidden.FindAllStringSubmatch(string(page.Body), -1) {
 			entered = append(entered, f[1], f[2]) // the page's own form is behind the one that signs out
 		}
 		return b.send("POST", path, encoded(entered...))
 	}
-	unheard := func(path string, entered ...string) answer {
+	unheard := func(path string, entered ...string) response {
 		page := b.send("GET", path, "").want(200)
-		b.m.silent = true
-		defer func() { b.m.silent = false }()
+		b.m.dropReplies = true
+		defer func() { b.m.dropReplies = false }()
 		return send(path, page, entered...).want(503)
 	}
 	account := []string{"email", "ann@example.org", "name", "Ann", "password", "correct horse battery"}
@@ -176,7 +176,7 @@ func TestWayToSignIn(t *testing.T) {
 	// A password that was given too long ago is asked for again.
 	op := s.signedIn("op", domain.RoleOperator)
 	b.cookies["session"] = op.cookie
-	token := b.token("/plugins")
+	token := b.token("/new")
 	s.clock.advance(provenLife + time.Second)
 	b.send("POST", "/plugins/x/change/retire", encoded(csrfField, token)).want(401)
 	if a := b.send("GET", "/login?next=%2Fplugins&again=1", "").want(200); !strings.Contains(string(a.Body), "enter your password again") {

@@ -36,7 +36,7 @@ func FuzzRequest(f *testing.F) {
 		case status >= 500 || status < 200:
 			t.Errorf("%d for %q: %s", status, b, ctx.Response.Body())
 		}
-		for _, name := range protection {
+		for _, name := range securityHeaders {
 			if len(ctx.Response.Header.Peek(name)) == 0 {
 				t.Errorf("no %s for %q", name, b)
 			}

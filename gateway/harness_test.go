@@ -17,11 +17,19 @@ import (
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
+	"ticketing/test/testutil/assert"
 	"ticketing/test/testutil/cleanup"
 	"ticketing/test/testutil/poll"
 )
 
-// clock is a clock that stands still until it is moved.
+// Valid IDs that name nothing.
+const (
+	exampleUser    = "0d8g38g88vz00mpm4aw6ne0za4"
+	examplePost    = "0dgg38g8939c1s1xcqn6f6bfc4"
+	exampleComment = "03a038g896yj1jkb91b97w84tg"
+)
+
+// A clock moves only when a test advances it.
 type clock struct {
 	mu sync.Mutex
 	t  time.Time
@@ -39,9 +47,9 @@ func (c *clock) advance(d time.Duration) {
 	c.t = c.t.Add(d)
 }
 
-// site is a running gateway over a memory.
+// A site is a running gateway with fake services.
 type site struct {
-	http  *http.Client // of this site alone, because closing idle connections would disturb parallel tests
+	http  *http.Client // not shared, because closing idle connections would disturb parallel tests
 	t     testing.TB
 	g     *Gateway
 	m     *memory
@@ -51,20 +59,25 @@ type site struct {
 	state nodeState
 }
 
-// nodeState is the health of the node that a site is on.
-type nodeState struct{ behind, deaf, old atomic.Bool } // old: programs are being exchanged
+// nodeState is the health that the node reports to the gateway.
+type nodeState struct {
+	edge.Health
+	behind            atomic.Bool
+	missesRevocations atomic.Bool
+	oldFormat         atomic.Bool // as during a rolling upgrade
+}
 
 func (*nodeState) Ready() (bool, any) { return true, nil }
 func (n *nodeState) Behind() bool     { return n.behind.Load() }
 
 func (n *nodeState) Format() int {
-	if n.old.Load() {
+	if n.oldFormat.Load() {
 		return domain.UndoFormat
 	}
 	return domain.Format10
 }
 
-func (n *nodeState) HearsOf(domain.ID) bool { return !n.deaf.Load() }
+func (n *nodeState) HearsOf(domain.ID) bool { return !n.missesRevocations.Load() }
 
 type logBuffer struct {
 	mu sync.Mutex
@@ -88,7 +101,7 @@ func newSite(t testing.TB, change ...func(*edge.Config)) *site {
 	return newSiteOf(t, newMemory(), change...)
 }
 
-// newSiteOf runs a gateway over a memory that was prepared.
+// newSiteOf starts a gateway with fakes that the test has prepared.
 func newSiteOf(t testing.TB, m *memory, change ...func(*edge.Config)) *site {
 	t.Helper()
 	s := &site{t: t, m: m, clock: &clock{t: time.Date(2026, 11, 23, 12, 0, 0, 0, time.UTC)}, logs: &logBuffer{}}
@@ -97,14 +110,14 @@ func newSiteOf(t testing.TB, m *memory, change ...func(*edge.Config)) *site {
 		c.PasswordMemory = 64
 	}
 	s.http = &http.Client{Transport: &http.Transport{ExpectContinueTimeout: time.Minute}}
-	m.programs.now = s.clock.now
+	m.now = s.clock.now
 	m.seedCluster(s.clock.now())
 	for _, f := range change {
 		f(&c)
 	}
 	log := slog.New(slog.NewJSONHandler(s.logs, &slog.HandlerOptions{Level: slog.LevelDebug}))
 	var err error
-	if s.g, err = New(c, s.m.services(), newKeyring(), &s.state, log); err != nil {
+	if s.g, err = New(c, s.m.Services, newKeyring(), &s.state, log); err != nil {
 		t.Fatal(err)
 	}
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
@@ -125,12 +138,23 @@ func newSiteOf(t testing.TB, m *memory, change ...func(*edge.Config)) *site {
 		if err := <-done; err != nil {
 			t.Error(err)
 		}
+		s.reportMissingFakes()
 	})
 	return s
 }
 
-// awaitStart returns when the server serves: stopping one that has not begun would wait for ever. Nothing logs or counts
-// what it asks.
+// reportMissingFakes fails the test if a handler has called a service or a method that [memory] lacks. The gateway
+// turns that panic into a 500, which a test could overlook.
+func (s *site) reportMissingFakes() {
+	for line := range strings.Lines(s.logs.String()) {
+		if strings.Contains(line, "nil pointer dereference") {
+			s.t.Errorf("a handler panicked, probably in a method that has no fake: %s", line)
+		}
+	}
+}
+
+// awaitStart waits until the server accepts requests, because an earlier shutdown would block forever. Its request is
+// neither logged nor counted.
 func (s *site) awaitStart() {
 	s.t.Helper()
 	req, err := http.NewRequest(http.MethodOptions, "http://"+s.addr+"/", http.NoBody)
@@ -144,15 +168,15 @@ func (s *site) awaitStart() {
 	resp.Body.Close()
 }
 
-// client is somebody with a cookie or a bearer token, or without.
+// A client sends requests with a session cookie, a bearer token or neither.
 type client struct {
 	*site
 	cookie, bearer string
 	user           domain.ID
 }
 
-// answer is a reply, read whole.
-type answer struct {
+// A response has been read completely.
+type response struct {
 	t      testing.TB
 	Status int
 	Header http.Header
@@ -161,7 +185,7 @@ type answer struct {
 
 func (s *site) anonymous() *client { return &client{site: s} }
 
-// request makes a request of the client's; headers are pairs.
+// request builds a request with the client's credentials. The headers are pairs of names and values.
 func (c *client) request(method, path, body string, headers ...string) *http.Request {
 	c.t.Helper()
 	req, err := http.NewRequest(method, "http://"+c.addr+path, strings.NewReader(body))
@@ -173,7 +197,7 @@ func (c *client) request(method, path, body string, headers ...string) *http.Req
 	}
 	if c.cookie != "" {
 		req.Header.Set("Cookie", "session="+c.cookie)
-		if id := sessionOf(c.cookie); !id.IsZero() && changes(method) {
+		if id := sessionOf(c.cookie); !id.IsZero() && isUnsafe(method) {
 			req.Header.Set(csrfHeader, c.g.edge.CSRF.Token(edge.SessionBinding(&edge.Identity{Session: id})))
 		}
 	}
@@ -181,15 +205,16 @@ func (c *client) request(method, path, body string, headers ...string) *http.Req
 		req.Header.Set("Authorization", "Bearer "+c.bearer)
 	}
 	for i := 0; i+1 < len(headers); i += 2 {
-		if req.Header.Set(headers[i], headers[i+1]); headers[i] == "Host" {
+		req.Header.Set(headers[i], headers[i+1])
+		if headers[i] == "Host" {
 			req.Host = headers[i+1]
 		}
 	}
 	return req
 }
 
-// do sends a request; headers are pairs.
-func (c *client) do(method, path, body string, headers ...string) answer {
+// do sends a [client.request], and validates the exchange against the OpenAPI description.
+func (c *client) do(method, path, body string, headers ...string) response {
 	c.t.Helper()
 	req := c.request(method, path, body, headers...)
 	resp, err := c.http.Do(req)
@@ -201,17 +226,17 @@ func (c *client) do(method, path, body string, headers ...string) answer {
 	if err != nil {
 		c.t.Fatal(err)
 	}
-	keepContract(c.t, req, body, resp, b)
+	checkExchange(c.t, req, body, resp, b)
 	for _, k := range resp.Cookies() {
 		if k.Name == "session" {
 			c.cookie = k.Value
 		}
 	}
-	return answer{c.t, resp.StatusCode, resp.Header, b}
+	return response{c.t, resp.StatusCode, resp.Header, b}
 }
 
-// want fails the test unless the status is the one expected.
-func (a answer) want(status int) answer {
+// want ends the test unless the response has the status.
+func (a response) want(status int) response {
 	a.t.Helper()
 	if a.Status != status {
 		a.t.Fatalf("status %d, want %d: %s", a.Status, status, a.Body)
@@ -219,8 +244,15 @@ func (a answer) want(status int) answer {
 	return a
 }
 
+// contains checks that the body has the parts, and returns it.
+func (a response) contains(parts ...string) string {
+	a.t.Helper()
+	assert.Contains(a.t, "the response", string(a.Body), parts...)
+	return string(a.Body)
+}
+
 // json decodes the body.
-func (a answer) json() map[string]any {
+func (a response) json() map[string]any {
 	a.t.Helper()
 	var v map[string]any
 	if err := json.Unmarshal(a.Body, &v); err != nil {
@@ -229,13 +261,13 @@ func (a answer) json() map[string]any {
 	return v
 }
 
-func (a answer) str(field string) string {
+func (a response) str(field string) string {
 	a.t.Helper()
 	s, _ := a.json()[field].(string)
 	return s
 }
 
-func (a answer) id(field string) domain.ID {
+func (a response) id(field string) domain.ID {
 	a.t.Helper()
 	id, err := domain.ParseID(a.str(field))
 	if err != nil {
@@ -244,7 +276,7 @@ func (a answer) id(field string) domain.ID {
 	return id
 }
 
-func (a answer) items() []any {
+func (a response) items() []any {
 	a.t.Helper()
 	items, ok := a.json()["items"].([]any)
 	if !ok {
@@ -253,18 +285,28 @@ func (a answer) items() []any {
 	return items
 }
 
-// signedIn makes an account with roles, without the cost of a password, and signs it in by cookie.
+// signedIn creates an account and a cookie session, without hashing a password.
 func (s *site) signedIn(name string, roles domain.Roles) *client {
 	s.t.Helper()
 	ctx := context.Background()
 	email := name + "@example.org"
 	at := s.clock.now()
-	id, _ := s.m.UserID(ctx, email, at)
-	u, err := s.m.SignUp(ctx, domain.SignUp{Meta: testMeta(at), ID: id, Email: email, Name: name, Roles: roles | domain.RoleUser})
+	id, _ := s.m.Users.UserID(ctx, email, at)
+	u, err := s.m.Users.SignUp(ctx, domain.SignUp{
+		Meta:  testMeta(at),
+		ID:    id,
+		Email: email,
+		Name:  name,
+		Roles: roles | domain.RoleUser,
+	})
 	if err != nil {
 		s.t.Fatal(err)
 	}
-	us, err := s.m.StartSession(ctx, domain.StartSession{Meta: testMeta(at), User: u.ID, ID: domain.NewID(u.ID.Slot(), at, edge.Entropy())})
+	us, err := s.m.Users.StartSession(ctx, domain.StartSession{
+		Meta: testMeta(at),
+		User: u.ID,
+		ID:   domain.NewID(u.ID.Slot(), at, edge.Entropy()),
+	})
 	if err != nil {
 		s.t.Fatal(err)
 	}
@@ -279,7 +321,7 @@ func testMeta(at time.Time) domain.Meta {
 	return domain.Meta{ID: domain.NewCommandID(at, edge.Entropy()), At: at}
 }
 
-// post writes a post and has it approved.
+// post creates an approved post.
 func (c *client) post(title string) domain.ID {
 	c.t.Helper()
 	id := c.do("POST", "/api/posts", `{"title":`+quote(title)+`,"body":"A body."}`).want(201).id("id")
@@ -297,15 +339,15 @@ func (c *client) comment(post domain.ID, text string) domain.ID {
 func quote(s string) string {
 	b, err := json.Marshal(s)
 	if err != nil {
-		panic(err) // no string has one
+		panic(err) // encoding a string cannot fail
 	}
 	return string(b)
 }
 
-// changes reports whether a request with the method may change something.
-func changes(method string) bool { return method != http.MethodGet && method != http.MethodHead }
+// isUnsafe reports whether a method may change state.
+func isUnsafe(method string) bool { return method != http.MethodGet && method != http.MethodHead }
 
-// sessionOf reads which session a cookie names, whether it is good or not; zero if it names none.
+// sessionOf returns the session ID in a cookie without verifying it, or zero.
 func sessionOf(cookie string) domain.ID {
 	parts := strings.Split(cookie, ".")
 	if len(parts) != 3 {
@@ -320,7 +362,7 @@ func sessionOf(cookie string) domain.ID {
 	return claims.Session
 }
 
-// eventually waits for what another goroutine brings about.
+// eventually waits for another goroutine to make a condition true.
 func (s *site) eventually(what string, cond func() bool) {
 	s.t.Helper()
 	poll.Until(s.t, what, cond)

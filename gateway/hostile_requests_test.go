@@ -19,7 +19,8 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// hostileRows is the catalogue of hostile inputs: what each is, and the tests that prove the answer. A row without a test says why.
+// hostileRows lists hostile inputs, and the tests of the server's response to each. A row without a test gives the
+// reason.
 var hostileRows = []struct {
 	row   int
 	input string
@@ -87,7 +88,7 @@ var hostileRows = []struct {
 	{60, "forged tokens", "gateway.TestForgedTokens gateway/edge.FuzzToken"},
 	{61, "a refresh token twice", "gateway.TestRefreshReplay"},
 	{62, "TOTP twice", "none: there is no TOTP"},
-	{63, "somebody else's ticket", "gateway.TestTickets gateway.TestForeignItems63"},
+	{63, "somebody else's ticket", "test/server/review.TestTickets gateway.TestForeignItems63"},
 	{64, "members that nobody may set", "gateway.TestPostsLifecycle gateway.TestHostileSignUp51"},
 	{65, "cursors of others", "gateway.TestCursorsAndLimits gateway/edge.FuzzCursor"},
 	{66, "odd limits", "gateway.TestCursorsAndLimits gateway/edge.FuzzLimit"},
@@ -215,7 +216,7 @@ func TestManyAccounts45(t *testing.T) {
 			tried++
 		}
 	}
-	if int64(tried) != proofsAMinute {
+	if int64(tried) != proofsPerMinute {
 		t.Errorf("%d passwords were tried", tried)
 	}
 }
@@ -385,7 +386,7 @@ func TestServiceDown78(t *testing.T) {
 			return &domain.Error{Kind: domain.Unavailable, RetryAfter: 2 * time.Second, Err: ctx.Err()}
 		}, 503, "2"},
 	} {
-		s.g.edge.Services.Comments = brokenComments{s.m, tc.fail}
+		s.g.edge.Services.Comments = brokenComments{s.m.Comments, tc.fail}
 		a := c.do("POST", path, `{"text":"x"}`).want(tc.want)
 		if a.Header.Get("Retry-After") != tc.retry || strings.Contains(string(a.Body), "secret") || strings.Contains(string(a.Body), "deadline") {
 			t.Errorf("%s: %v %s", name, a.Header, a.Body)

@@ -47,7 +47,7 @@ func TestLanguageOfPages(t *testing.T) {
 	s = newSite(t, func(c *edge.Config) { c.Language = "de" })
 	speaks(s.browser(), german, "Accept-Language", "it")
 	speaks(s.browser(), english, "Accept-Language", "it, en;q=0.5")
-	_, err := New(Config{Dev: true, Language: "xx"}, s.m.services(), newKeyring(), &s.state, slog.Default())
+	_, err := New(Config{Dev: true, Language: "xx"}, s.m.Services, newKeyring(), &s.state, slog.Default())
 	if err == nil || !strings.Contains(err.Error(), "en, de") {
 		t.Errorf("an unknown language: %v", err)
 	}

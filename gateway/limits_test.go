@@ -31,7 +31,7 @@ func TestWrongPasswords45(t *testing.T) {
 			device = "device=" + k.Value
 		}
 	}
-	sign := func(email, password string, headers ...string) answer {
+	sign := func(email, password string, headers ...string) response {
 		return s.anonymous().do("POST", "/api/users/signin", `{"email":"`+email+`","password":"`+password+`"}`, headers...)
 	}
 	tried, refused := 0, 0
@@ -114,7 +114,7 @@ func TestSignUpsByAddress46(t *testing.T) {
 func TestReadsAndWritesAreLimited(t *testing.T) {
 	s := limited(t)
 	c := s.signedIn("ann", 0)
-	for i := range writesAMinute {
+	for i := range writesPerMinute {
 		if a := c.do("POST", "/api/posts", `{"title":"t","body":"b"}`); a.Status != 201 {
 			t.Fatalf("write %d: %d", i, a.Status)
 		}
@@ -127,7 +127,7 @@ func TestReadsAndWritesAreLimited(t *testing.T) {
 	s.signedIn("bob", 0).do("POST", "/api/posts", `{"title":"t","body":"b"}`).want(201)
 	// A program that cannot say who it is is counted by its address, and /healthz never.
 	bad := &client{site: s, bearer: "x.y.z"}
-	for range readsAMinute {
+	for range readsPerMinute {
 		bad.do("GET", "/api/users/me", "").want(401)
 	}
 	bad.do("GET", "/api/users/me", "").want(429)
@@ -141,7 +141,7 @@ func TestSessionsShareAllowances(t *testing.T) {
 	first, second := s.anonymous(), s.anonymous()
 	first.do("POST", "/api/users/signup", signUpAnn).want(201)
 	second.do("POST", "/api/users/signin", `{"email":"ann@example.org","password":"correct horse battery"}`).want(200)
-	for range writesAMinute {
+	for range writesPerMinute {
 		first.do("POST", "/api/posts", `{"title":"t","body":"b"}`).want(201)
 	}
 	second.do("POST", "/api/posts", `{"title":"t","body":"b"}`).want(429)
@@ -151,8 +151,9 @@ func TestSessionsShareAllowances(t *testing.T) {
 func TestPipelinedRequestsAreCounted38(t *testing.T) {
 	s := limited(t)
 	const one = "GET /api/feed HTTP/1.1\r\nHost: HOST\r\n\r\n"
-	got := s.raw(t, strings.Repeat(one, readsAMinute)+strings.Replace(one, "\r\n\r\n", "\r\nConnection: close\r\n\r\n", 1))
-	if len(got) != readsAMinute+1 || slices.Index(got, 429) != readsAMinute {
+	got := s.raw(t, strings.Repeat(one, readsPerMinute)+strings.Replace(one, "\r\n\r\n",
+		"\r\nConnection: close\r\n\r\n", 1))
+	if len(got) != readsPerMinute+1 || slices.Index(got, 429) != readsPerMinute {
 		t.Errorf("%d answers, the first refusal is number %d", len(got), slices.Index(got, 429))
 	}
 }

@@ -20,7 +20,7 @@ func newMailSite(t *testing.T, change ...func(*edge.Config)) (*site, *mailtest.S
 		t.Fatal(err)
 	}
 	m := newMemory()
-	m.mailer = mailer
+	m.Mail = mailer
 	change = append(change, func(c *edge.Config) { c.PublicURL = "https://tickets.example.org" })
 	s := newSiteOf(t, m, change...)
 	return s, server
@@ -50,7 +50,7 @@ func TestVerifyEmail(t *testing.T) {
 	}
 	c.do("POST", "/api/users/verify", "").want(202)
 	token := mailedToken(t, mails.Next(), "/verify")
-	confirm := func(token string) answer {
+	confirm := func(token string) response {
 		return s.anonymous().do("POST", "/api/users/verify/confirm", `{"token":`+quote(token)+`}`)
 	}
 	confirm(mailedToken(t, first, "/verify")).want(400) // the second one took its place
@@ -80,7 +80,7 @@ func TestResetPassword(t *testing.T) {
 		t.Errorf("%s\n%s", known.Body, unknown.Body)
 	}
 	token := mailedToken(t, mails.Next(), "/reset")
-	confirm := func(token, password string) answer {
+	confirm := func(token, password string) response {
 		return s.anonymous().do("POST", "/api/users/reset/confirm", `{"token":`+quote(token)+`,"password":`+quote(password)+`}`)
 	}
 	confirm(token, "short").want(400)
@@ -140,7 +140,7 @@ func TestResetWithoutMail(t *testing.T) {
 func TestStrictSignUp(t *testing.T) {
 	t.Parallel()
 	s, mails := newMailSite(t, func(c *edge.Config) { c.SignUpStrict = true })
-	ask := func() answer {
+	ask := func() response {
 		return s.anonymous().do("POST", "/api/users/signup", signUpAnn, "X-Request-Id", "12345678").want(202)
 	}
 	first := ask()
@@ -171,8 +171,8 @@ func TestMailIsTriedAgain(t *testing.T) {
 	mails.Fail("ann@example.org", 450, 451)
 	s.anonymous().do("POST", "/api/users/signup", signUpAnn).want(201)
 	token := mailedToken(t, mails.Next(), "/verify")
-	if s.m.proved != 1 { // every try carries the same token: a mail that was taken for lost is good, too
-		t.Errorf("%d tokens were made", s.m.proved)
+	if s.m.proofsStarted != 1 { // every try carries the same token: a mail that was taken for lost is good, too
+		t.Errorf("%d tokens were made", s.m.proofsStarted)
 	}
 	s.anonymous().do("POST", "/api/users/verify/confirm", `{"token":`+quote(token)+`}`).want(200)
 	mails.Fail("ann@example.org", 550)
@@ -181,7 +181,7 @@ func TestMailIsTriedAgain(t *testing.T) {
 	mails.Fail("ann@example.org", 450, 450, 450, 450)
 	s.anonymous().do("POST", "/api/users/reset", `{"email":"ann@example.org"}`).want(202)
 	s.eventually("so is the second", func() bool { return strings.Count(s.logs.String(), "email dropped") == 2 })
-	s.eventually("nothing is kept of what is sent or lost", func() bool { return s.m.waitingMails() == 0 })
+	s.eventually("nothing is kept of what is sent or lost", func() bool { return s.m.queuedEmails() == 0 })
 	if mails.Waiting() != 0 {
 		t.Error("a mail arrived")
 	}

@@ -33,7 +33,7 @@ func BenchmarkListener(b *testing.B) {
 		}
 		b.Run(name, func(b *testing.B) {
 			m := newMemory()
-			g, err := New(c, m.services(), newKeyring(), nil, slog.New(slog.DiscardHandler))
+			g, err := New(c, m.Services, newKeyring(), nil, slog.New(slog.DiscardHandler))
 			if err != nil {
 				b.Fatal(err)
 			}
@@ -65,7 +65,8 @@ func fill(m *memory) {
 	author := domain.Author{ID: domain.NewID(1, time.Now(), 1), Name: "Author"}
 	for i := range 50 {
 		id := domain.NewID(1, time.Now(), uint64(i))
-		m.CreatePost(context.Background(), domain.CreatePost{Meta: testMeta(time.Now()), ID: id, Author: author, Title: fmt.Sprint("Post ", i), Body: strings.Repeat("Some text. ", 10)})
+		m.Posts.CreatePost(context.Background(), domain.CreatePost{Meta: testMeta(time.Now()), ID: id, Author: author,
+			Title: fmt.Sprint("Post ", i), Body: strings.Repeat("Some text. ", 10)})
 		m.judge(id, domain.Approved, "")
 	}
 }

@@ -1,15 +1,25 @@
 package gateway
 
 import (
+	"context"
 	"strings"
 	"testing"
 
 	"ticketing/domain"
 )
 
+// anyWebhook accepts a webhook without storing or calling it.
+type anyWebhook struct{ domain.WebhookService }
+
+func (anyWebhook) SetWebhook(_ context.Context, c domain.SetWebhook) (domain.Webhook, error) {
+	return domain.Webhook{ID: c.ID, URL: *c.URL}, nil
+}
+
 func TestSecretsInURLsReachNoLog(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	m := newMemory()
+	m.Webhooks = anyWebhook{}
+	s := newSiteOf(t, m)
 	op := s.signedIn("op", domain.RoleOperator)
 
 	op.do("POST", "/api/webhooks", `{"url":"https://hooks.example.org/services/SECRET?key=SECRET"}`).want(201)

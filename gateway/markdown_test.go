@@ -59,7 +59,7 @@ func TestNoMarkdownForOldPrograms(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	ann := s.signedIn("ann", 0)
-	s.state.old.Store(true)
+	s.state.oldFormat.Store(true)
 	ann.do("POST", "/api/posts", `{"title":"a","body":"b","format":"markdown"}`).want(409)
 	b := s.browser()
 	b.cookies["session"] = ann.cookie
@@ -68,25 +68,5 @@ func TestNoMarkdownForOldPrograms(t *testing.T) {
 		if p.Format != domain.PlainText {
 			t.Errorf("the post is %v", p.Format)
 		}
-	}
-}
-
-// Lists, notices, tickets and what people take along have the words, and where links lead, but no marks.
-func TestExcerptsHaveNoMarks(t *testing.T) {
-	t.Parallel()
-	s := newSite(t)
-	ann, mod := s.signedIn("ann", 0), s.signedIn("mod", domain.RoleModerator)
-	said := `{"title":"one","body":` + quote(marked) + `,"format":"markdown"}`
-	id := ann.do("POST", "/api/posts", said).want(201).id("id")
-	s.m.judge(id, domain.Approved, "")
-	post := id.String()
-	for _, path := range []string{"/search?q=bold", "/dashboard/posts", "/api/users/me/export"} {
-		page := strings.Replace(string(ann.do("GET", path, "").want(200).Body), "<mark>bold</mark>", "bold", 1)
-		if strings.Contains(page, "**") || !strings.Contains(page, "A bold word") || !strings.Contains(page, "https://bad.example") {
-			t.Errorf("%s: %s", path, page)
-		}
-	}
-	if page := string(mod.do("GET", "/report?post="+post, "").want(200).Body); !strings.Contains(page, "A bold word") {
-		t.Errorf("a report is about %s", page)
 	}
 }

@@ -15,9 +15,9 @@ import (
 // memoryForum answers forum queries from a real read model. It builds one for every query, because tests change the
 // posts and comments in memory directly.
 type memoryForum struct {
-	m       *memory
-	markers []domain.ThreadRead // held: m.mu
-	frozen  *query.Projection
+	domain.ForumQuery
+	m      *memory
+	frozen *query.Projection
 }
 
 // freeze builds the read model once, for benchmarks. Later writes are not reflected.
@@ -35,8 +35,11 @@ type silentLogger struct{ pebble.Logger }
 func (silentLogger) Infof(string, ...any) {}
 
 func (f *memoryForum) build() (p *query.Projection, closeAll func(), err error) {
-	db, err := pebble.Open("", &pebble.Options{FS: vfs.NewMem(), DisableWAL: true,
-		Logger: silentLogger{pebble.DefaultLogger}})
+	db, err := pebble.Open("", &pebble.Options{
+		FS:         vfs.NewMem(),
+		DisableWAL: true,
+		Logger:     silentLogger{pebble.DefaultLogger},
+	})
 	if err != nil {
 		return nil, nil, err
 	}
@@ -53,7 +56,7 @@ func (f *memoryForum) state() (events []domain.Event) {
 	f.m.mu.Lock()
 	defer f.m.mu.Unlock()
 	for id, post := range f.m.posts {
-		if old, ok := f.m.shown[id]; ok {
+		if old, ok := f.m.stalePosts[id]; ok {
 			post = &old
 		}
 		if !f.m.unknown[id] {
@@ -63,60 +66,26 @@ func (f *memoryForum) state() (events []domain.Event) {
 	for _, c := range f.m.comments {
 		events = append(events, domain.Event{Data: &domain.CommentCreated{Comment: *c}})
 	}
-	for _, marker := range f.markers {
-		events = append(events, domain.Event{Data: &marker})
-	}
 	return events
 }
 
-func askForum[T any](f *memoryForum, ask func(*query.Projection) (T, error)) (result T, err error) {
+func queryForum[T any](f *memoryForum, run func(*query.Projection) (T, error)) (result T, err error) {
 	if f.frozen != nil {
-		return ask(f.frozen)
+		return run(f.frozen)
 	}
 	p, closeAll, err := f.build()
 	if err != nil {
 		return result, err
 	}
 	defer closeAll()
-	return ask(p)
+	return run(p)
 }
 
 func (f *memoryForum) Tree(ctx context.Context, v domain.Viewer, post domain.ID,
 	r domain.TreeRequest) (domain.TreePage, error) {
-	return askForum(f, func(p *query.Projection) (domain.TreePage, error) { return p.Tree(ctx, v, post, r) })
+	return queryForum(f, func(p *query.Projection) (domain.TreePage, error) { return p.Tree(ctx, v, post, r) })
 }
 
 func (f *memoryForum) Topics(ctx context.Context, s domain.Scope, page domain.Page) (domain.TopicPage, error) {
-	return askForum(f, func(p *query.Projection) (domain.TopicPage, error) { return p.Topics(ctx, s, page) })
-}
-
-func (f *memoryForum) FindAcross(ctx context.Context, s domain.Scope, filter domain.SearchFilter,
-	page domain.Page) (domain.SearchPage, error) {
-	return askForum(f, func(p *query.Projection) (domain.SearchPage, error) {
-		return p.FindAcross(ctx, s, filter, page)
-	})
-}
-
-func (f *memoryForum) HasTopics(space string) bool {
-	has, _ := askForum(f, func(p *query.Projection) (bool, error) { return p.HasTopics(space), nil })
-	return has
-}
-
-func (f *memoryForum) CountTopics(space string) (topics, comments uint64) {
-	_, _ = askForum(f, func(p *query.Projection) (any, error) {
-		topics, comments = p.CountTopics(space)
-		return nil, nil
-	})
-	return topics, comments
-}
-
-func (f *memoryForum) ReadMarkers(ctx context.Context, user domain.ID) ([]domain.ThreadRead, error) {
-	return askForum(f, func(p *query.Projection) ([]domain.ThreadRead, error) { return p.ReadMarkers(ctx, user) })
-}
-
-func (f *memoryForum) MarkRead(_ context.Context, c domain.MarkRead) (domain.Position, error) {
-	f.m.mu.Lock()
-	defer f.m.mu.Unlock()
-	f.markers = append(f.markers, domain.ThreadRead{User: c.User, Post: c.Post, UpTo: c.UpTo})
-	return f.m.position(), nil
+	return queryForum(f, func(p *query.Projection) (domain.TopicPage, error) { return p.Topics(ctx, s, page) })
 }

@@ -7,53 +7,6 @@ import (
 	"ticketing/domain"
 )
 
-// A name that the rules hold waits for a moderator, and the old one stays until then.
-func TestNamesAreModerated(t *testing.T) {
-	t.Parallel()
-	s := newSite(t)
-	s.m.set.Rules = []domain.Rule{{Name: "spam", Active: domain.Digest{1}}}
-	mod, ann := s.signedIn("mia", domain.RoleModerator), s.signedIn("ann", 0)
-	if a := ann.do("PATCH", "/api/users/me", `{"name":"Please hold"}`).want(200); a.str("name") != "ann" ||
-		a.str("wantedName") != "Please hold" {
-		t.Errorf("%s", a.Body)
-	}
-	if page := string(mod.do("GET", "/queue", "").want(200).Body); !strings.Contains(page, "Please hold") {
-		t.Error("the queue does not tell of it")
-	}
-	person := "/people/" + ann.user.String()
-	ticket := "/queue/" + s.m.tickets[0].ID.String()
-	if page := string(mod.do("GET", ticket, "").want(200).Body); !strings.Contains(page, person+"/name") {
-		t.Error("the ticket has no buttons for it")
-	}
-	mod.fill(ticket, person+"/name", "name", "Please hold").want(303)
-	if u := s.m.users[ann.user]; u.Name != "Please hold" || u.Wish.Name != "" {
-		t.Errorf("%+v", u)
-	}
-	if n := len(s.m.tickets); n != 1 || s.m.tickets[0].State != domain.TicketClosed {
-		t.Errorf("%d tickets, %+v", n, s.m.tickets)
-	}
-	mod.fill(person, person+"/name").want(303) // taken away
-	if name := s.m.users[ann.user].Name; !strings.HasPrefix(name, "user-") {
-		t.Error(name)
-	}
-	if page := string(ann.do("GET", "/account", "").want(200).Body); !strings.Contains(page, "removed your display name") {
-		t.Error("she is not told")
-	}
-	if a := ann.do("PATCH", "/api/users/me", `{"name":"ann"}`).want(200); a.str("wantedName") != "ann" {
-		t.Errorf("she takes a name back that no rule has anything against: %s", a.Body)
-	}
-	mod.do("POST", "/api/tickets/"+s.m.tickets[1].ID.String()+"/decide", `{"outcome":"answered"}`).want(200)
-	if ann.do("PATCH", "/api/users/me", `{"name":"ann"}`).want(200); len(s.m.tickets) != 3 {
-		t.Error("her ticket was closed without a word on the name, and she cannot ask again")
-	}
-	fresh := s.anonymous()
-	fresh.do("POST", "/api/users/signup",
-		`{"email":"bob@example.org","password":"correct horse battery","name":"hold me"}`).want(201)
-	if me := fresh.do("GET", "/api/users/me", "").want(200); !strings.HasPrefix(me.str("name"), "user-") {
-		t.Errorf("%s", me.Body)
-	}
-}
-
 // Nobody is called like the site, its staff, or nothing that can be seen.
 func TestReservedNames(t *testing.T) {
 	t.Parallel()

@@ -75,3 +75,11 @@ func TestClusterForms(t *testing.T) {
 	s.clock.advance(provenLife + time.Second)
 	b.send("POST", "/cluster/n1/drain", encoded(csrfField, token)).want(401) // the password prompt
 }
+
+func TestEveryClusterPage(t *testing.T) {
+	t.Parallel()
+	op := newSite(t).signedIn("op", domain.RoleOperator)
+	for _, path := range []string{"", "/n1/drain", "/n1/undrain", "/n1/remove", "/n3/give-up"} {
+		op.do("GET", "/cluster"+path, "").want(200).contains("</html>")
+	}
+}

@@ -1,7 +1,6 @@
 package gateway
 
 import (
-	"fmt"
 	"regexp"
 	"strings"
 	"testing"
@@ -78,65 +77,56 @@ func TestErrorPages(t *testing.T) {
 	}
 }
 
-// Every page can be shown, empty and not.
-func TestEveryPage(t *testing.T) {
+// The navigation counts unread notifications and open tickets.
+func TestNavigationCounts(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
-	ann, op := s.signedIn("ann", 0), s.signedIn("op", domain.RoleOperator)
-	all := func(c *client, paths ...string) {
+	ann, mia := s.signedIn("ann", 0), s.signedIn("mia", domain.RoleModerator)
+	count := func(c *client, path, id string) string {
 		t.Helper()
-		for _, p := range paths {
-			if a := c.do("GET", p, ""); a.Status != 200 || !strings.Contains(string(a.Body), "</html>") {
-				t.Errorf("%s: %d %s\n%s", p, a.Status, a.Body, s.logs)
-			}
+		m := regexp.MustCompile(`id="` + id + `"[^>]*>(\d*)`).FindSubmatch(c.do("GET", path, "").want(200).Body)
+		if m == nil {
+			return "none"
+		}
+		return string(m[1])
+	}
+	post := ann.post("A post")
+	s.m.judge(ann.comment(post, "One."), domain.Rejected, "Because.")
+	ann.do("POST", "/api/tickets", `{"kind":"support","text":"Help!"}`).want(201)
+	for _, path := range []string{"/", "/tally", "/posts/" + post.String()} {
+		if a, m := count(ann, path, "n-unread"), count(mia, path, "n-waiting"); a != "1" || m != "1" {
+			t.Errorf("%s: %s unread, %s waiting", path, a, m)
 		}
 	}
-	lists := []string{"/", "/search", "/new", "/dashboard", "/dashboard/posts", "/dashboard/posts?status=held", "/dashboard/comments", "/dashboard/notices", "/account", "/tickets", "/tickets?state=open", "/ask"}
-	all(ann, lists...)
-	all(op, "/queue", "/queue?kind=report", "/queue?mine=1", "/queue?escalated=1", "/plugins")
-	all(s.anonymous(), "/", "/login", "/signup", "/reset", "/reset?token=x", "/verify?token=x", "/search?q=a")
-	post := ann.post("A post")
-	comment := ann.comment(post, "A comment")
-	s.m.judge(comment, domain.Rejected, "Because.")
-	path := "/posts/" + post.String()
-	ticket := ann.do("POST", "/api/tickets", `{"kind":"support","text":"Help!"}`).want(201).str("id")
-	report := op.do("POST", "/api/tickets", `{"kind":"report","subjectKind":"post","subject":"`+post.String()+`","text":"Look!"}`).want(201).str("id")
-	all(ann, lists...)
-	all(ann, path, path+"?reply="+comment.String(), path+"?comment="+comment.String(), path+"/edit", path+"/delete", path+"/comments/"+comment.String()+"/edit",
-		path+"/comments/"+comment.String()+"/delete", "/report?post="+post.String(), "/appeal?post="+post.String()+"&comment="+comment.String(), "/tickets/"+ticket)
-	op.do("POST", "/api/plugins/links/versions", "\x00asm\x01\x00\x00\x00", "Content-Type", "application/wasm").want(201)
-	all(op, "/queue", "/queue/"+report, "/queue/"+ticket+"?kind=support", "/plugins", "/plugins/links", "/decisions", "/decisions?status=rejected&rule=links&before=2026-01-31T12:00")
-	all(op, "/cluster", "/cluster/n1/drain", "/cluster/n1/undrain", "/cluster/n1/remove", "/cluster/n3/give-up")
-	ann.do("GET", "/queue", "").want(403)
-	ann.do("GET", "/plugins", "").want(403)
-	ann.do("GET", "/cluster", "").want(403)
-	ann.do("GET", "/tickets/"+report, "").want(404)
+	if n := count(mia, "/", "n-unread"); n != "" {
+		t.Errorf("mia has %s unread notices", n)
+	}
 }
 
-// The page of decisions leads to older ones of the same filter, and back.
-func TestDecisionsPage(t *testing.T) {
+// Only the author sees which rule held an item, and why.
+func TestWhyItWasHeld(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
-	ann, op := s.signedIn("ann", 0), s.signedIn("op", domain.RoleOperator)
-	post := ann.post("A post")
-	for i := range 51 {
-		s.m.judge(post, domain.Rejected, fmt.Sprintf("Reason %d.", i))
+	author, op := s.signedIn("author", 0), s.signedIn("op", domain.RoleOperator)
+	post := author.post("A thread")
+	path := "/posts/" + post.String()
+	id := author.comment(post, "Look here.")
+	read := func(c *client) string { return string(c.do("GET", path, "").want(200).Body) }
+	s.m.judge(id, domain.Held, "It has a link.")
+	last := &s.m.decisions[len(s.m.decisions)-1]
+	last.Rules = []domain.RuleOutcome{{Rule: "spam", Version: "v9", Abstain: true}, {Rule: "links", Version: "v2",
+		Action: domain.ActionHold}, {Rule: "other", Version: "v3", Action: domain.ActionHold}}
+	for _, part := range []string{"Held for review. Others will see this once a moderator approves it. " +
+		"Reason: <bdi>It has a link.</bdi>", "by the rule <strong>Suspicious links</strong>."} {
+		if page := read(author); !strings.Contains(page, part) {
+			t.Errorf("no %q in %s", part, page)
+		}
 	}
-	first := string(op.do("GET", "/decisions?status=rejected", "").want(200).Body)
-	_, next, _ := strings.Cut(first, `<a href="/decisions?status=rejected&amp;cursor=`)
-	next, _, _ = strings.Cut(next, `"`)
-	if next == "" || strings.Contains(first, "Reason 0.") {
-		t.Fatalf("%s", first)
+	if strings.Contains(read(op), "by the rule") || strings.Contains(read(s.anonymous()), "links") {
+		t.Error("others read it, too")
 	}
-	last := string(op.do("GET", "/decisions?status=rejected&cursor="+next, "").want(200).Body)
-	if !strings.Contains(last, "Reason 0.") || strings.Contains(last, "Reason 1.") || !strings.Contains(last, `<a href="/decisions?status=rejected" rel="first"`) {
-		t.Errorf("%s", last)
-	}
-	ann.do("GET", "/decisions", "").want(403)
-
-	s.m.decisions[len(s.m.decisions)-1].By = s.signedIn("mia", domain.RoleModerator).user
-	log := string(op.do("GET", "/decisions", "").want(200).Body)
-	if !strings.Contains(log, ` dir="auto">mia</a>`) || !strings.Contains(log, "<bdi>ann</bdi>") {
-		t.Errorf("who decided about whose text? %s", log)
+	last.Rules[1].Failure = "trap" // the reason says so, and the rule did not decide anything
+	if page := read(author); strings.Contains(page, "by the rule") || strings.Contains(page, " v2") {
+		t.Errorf("%s", page)
 	}
 }

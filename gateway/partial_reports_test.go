@@ -8,6 +8,7 @@ import (
 
 	"ticketing/api"
 	"ticketing/domain"
+	"ticketing/gateway/edge"
 	"ticketing/internal/rules/tuning"
 )
 
@@ -18,7 +19,7 @@ func (timedOutReports) Overturned(context.Context, string) (domain.OverturnedRep
 	return domain.OverturnedReport{Examined: 2, Truncated: true}, nil
 }
 
-type timedOutTuner struct{ memoryTuner }
+type timedOutTuner struct{ edge.Tuner }
 
 func (timedOutTuner) Tune(_ context.Context, _ domain.ID, _ string, q api.TuningQuery) (api.Tuning, error) {
 	return tuning.Tune(&tuning.History{Items: make([]tuning.Item, 3), To: time.UnixMilli(120_000), Truncated: true},
@@ -27,19 +28,19 @@ func (timedOutTuner) Tune(_ context.Context, _ domain.ID, _ string, q api.Tuning
 
 func TestPartialReportsRuleNothingOut(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	services := &w.op.site.g.edge.Services
-	services.Explanations, services.Tuner = timedOutReports{services.Explanations}, timedOutTuner{}
-	b := w.op.do("POST", "/api/backtests", `{"rule":"links","digest":"`+w.m.plugins[0].Digest.String()+`"}`).want(201)
-	w.m.backtests.goOn(b.id("id"), func(t *domain.Backtest) {
-		t.State, t.Done, t.Total, t.Report = domain.BacktestCancelled, 2, 7, &domain.BacktestReport{Judged: 2}
-	})
+	c := newPluginPages(t)
+	c.g.edge.Services.Explanations = timedOutReports{}
+	c.g.edge.Services.Tuner = timedOutTuner{}
+	b := c.backtest
+	b.State, b.Done, b.Total = domain.BacktestCancelled, 2, 7
+	b.Report = &domain.BacktestReport{Judged: 2}
+
 	for _, tc := range []struct{ path, want, wrong string }{
 		{"/admin/tuning?budget=20", "before it had read a whole day", "per day, now"},
 		{"/moderation/quality", "The report is incomplete", "No overturned decisions"},
-		{"/plugins/backtests/" + b.str("id"), "cover only part of the decisions", "This version would not"},
+		{"/plugins/backtests/" + b.ID.String(), "cover only part of the decisions", "This version would not"},
 	} {
-		page := string(w.op.do("GET", tc.path, "").want(200).Body)
+		page := string(c.op.do("GET", tc.path, "").want(200).Body)
 		if !strings.Contains(page, tc.want) || strings.Contains(page, tc.wrong) {
 			t.Errorf("%s does not say %q, or says %q", tc.path, tc.want, tc.wrong)
 		}

@@ -1,15 +1,25 @@
 package gateway
 
 import (
+	"context"
 	"strings"
 	"testing"
 
 	"ticketing/domain"
 )
 
+// noThreads links no page to a thread.
+type noThreads struct{ domain.PageLinkQuery }
+
+func (noThreads) PageLink(context.Context, domain.PageName) (domain.PageLink, error) {
+	return domain.PageLink{}, nil
+}
+
 func TestLateResponseIsNotCached(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	m := newMemory()
+	m.Pages = noThreads{}
+	s := newSiteOf(t, m)
 	op := s.signedIn("op", domain.RoleOperator)
 	op.do("PUT", "/api/embed/settings", `{"origins":["https://blog.example"]}`).want(200)
 	const path, laterEvent = "/api/embed/counts?url=https://blog.example/hello", "1000"

@@ -9,7 +9,7 @@ import (
 )
 
 // texts are those of a list's items.
-func (a answer) texts() string {
+func (a response) texts() string {
 	a.t.Helper()
 	var all []string
 	for _, item := range a.want(200).items() {

@@ -19,7 +19,7 @@ func program(s *site) (c *client, refresh string) {
 	return &client{site: s, bearer: a.str("accessToken")}, a.str("refreshToken")
 }
 
-func (s *site) trade(refresh string, headers ...string) answer {
+func (s *site) trade(refresh string, headers ...string) response {
 	s.t.Helper()
 	return s.anonymous().do("POST", "/api/token", `{"refreshToken":`+quote(refresh)+`}`, headers...)
 }
@@ -60,7 +60,7 @@ func TestRefreshSentTwice(t *testing.T) {
 	if next := a.want(200).str("refreshToken"); b.want(200).str("refreshToken") != next || c.str("refreshToken") != next {
 		t.Fatalf("%s\n%s\n%s", a.Body, b.Body, c.Body)
 	}
-	for _, got := range []answer{a, b, c} {
+	for _, got := range []response{a, b, c} {
 		(&client{site: s, bearer: got.str("accessToken")}).do("GET", "/api/users/me", "").want(200)
 	}
 	s.trade(c.str("refreshToken")).want(200)
@@ -125,8 +125,8 @@ func TestRefreshAgainWithKey(t *testing.T) {
 		t.Fatalf("%s\n%s", a.Body, b.Body)
 	}
 	(&client{site: s, bearer: b.str("accessToken")}).do("GET", "/api/users/me", "").want(200)
-	for _, r := range s.m.done {
-		if v, ok := r.v.(domain.Refreshed); ok && v.Session.Refreshes != 2 {
+	for _, r := range s.m.results {
+		if v, ok := r.value.(domain.Refreshed); ok && v.Session.Refreshes != 2 {
 			t.Errorf("%+v", v)
 		}
 	}

@@ -1,6 +1,7 @@
 package gateway
 
 import (
+	"flag"
 	"fmt"
 	"os"
 	"path"
@@ -18,6 +19,19 @@ import (
 
 // routesFile records every field of every route. The model-based test in test/model crawls the routes that it lists.
 const routesFile = "testdata/routes.txt"
+
+var update = flag.Bool("update", false, "rewrite the golden file of the routes")
+
+var (
+	accessNames = [...]string{edge.Open: "open", edge.Anyone: "anyone", edge.User: "user", edge.Moderator: "moderator",
+		edge.Operator: "operator"}
+	whereNames = [...]string{edge.OnServer: "server", edge.InPath: "path", edge.InQuery: "query", edge.OfPost: "post",
+		edge.OfTicket: "ticket", edge.OfKey: "key", edge.OfWebhook: "webhook", edge.OfBulkAction: "action",
+		edge.Anywhere: "any"}
+	classNames = [...]string{edge.Reads: "reads", edge.Writes: "writes", edge.Auth: "auth",
+		edge.SignUps: "sign-ups", edge.Resets: "resets", edge.Uploads: "uploads", edge.Unlimited: "unlimited",
+		edge.ImageReads: "images"}
+)
 
 func offline(t testing.TB) *Gateway {
 	t.Helper()

@@ -57,7 +57,7 @@ func TestSessionThatCannotBeChecked(t *testing.T) {
 	c := s.signedIn("ann", 0)
 	post := c.post("One")
 	s.clock.advance(edge.TokenLife + time.Second)
-	s.lose(true)
+	s.setLeaderless(true)
 	before := c.cookie
 	c.do("GET", "/api/users/currentuser", "").want(503)
 	c.do("POST", "/api/users/signout", "").want(503)
@@ -65,7 +65,7 @@ func TestSessionThatCannotBeChecked(t *testing.T) {
 	if c.cookie != before {
 		t.Error("the browser has lost a session that lives")
 	}
-	s.lose(false)
+	s.setLeaderless(false)
 	c.do("POST", "/api/users/signout", "").want(200)
 	c.cookie = before
 	c.do("GET", "/api/users/me", "").want(401)
@@ -80,7 +80,7 @@ func TestSignInStoryOfAProgram(t *testing.T) {
 	c.do("GET", "/api/tickets", "").want(200)
 	gone := *c
 	c.do("POST", "/api/users/signout", "").want(200)
-	generic := func(a answer) string {
+	generic := func(a response) string {
 		body := a.want(401).json()
 		for _, other := range []string{"requestId", "code", "errors"} { // people are told the same, programs why
 			delete(body, other)
@@ -92,7 +92,7 @@ func TestSignInStoryOfAProgram(t *testing.T) {
 		return string(b)
 	}
 	nobody := generic(s.anonymous().do("GET", "/api/tickets", ""))
-	for name, a := range map[string]answer{
+	for name, a := range map[string]response{
 		"an ended session": gone.do("GET", "/api/tickets", ""),
 		"nonsense":         s.anonymous().do("GET", "/api/tickets", "", "Authorization", "Bearer x"),
 	} {
@@ -234,9 +234,9 @@ func TestRolesChange(t *testing.T) {
 	op.do("POST", "/api/users/"+c.user.String()+"/roles", `{"roles":["moderator"]}`).want(200)
 	s.clock.advance(time.Millisecond)
 	c.do("GET", "/api/stats", "").want(200)
-	asked := s.m.asked
+	asked := s.m.sessionLookups
 	c.do("GET", "/api/stats", "").want(200)
-	if s.m.asked != asked {
+	if s.m.sessionLookups != asked {
 		t.Error("users was asked again")
 	}
 	s.clock.advance(time.Second)

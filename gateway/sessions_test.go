@@ -69,7 +69,7 @@ func TestSensitiveRoutesNeedALatePassword(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
-	us, err := s.m.Session(t.Context(), op.user, s.m.sessionOf(op.user))
+	us, err := s.m.Users.Session(t.Context(), op.user, s.m.sessionOf(op.user))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,7 +9,7 @@ import (
 
 	"ticketing/client"
 	"ticketing/domain"
-	"ticketing/test/testutil/widgetauth"
+	"ticketing/test/testutil/browser"
 )
 
 func TestRuleBuilderDuringAnUpgrade(t *testing.T) {
@@ -36,9 +36,9 @@ func TestRuleBuilderDuringAnUpgrade(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	send := func(method, path, body string) widgetauth.Response {
+	send := func(method, path, body string) browser.Response {
 		t.Helper()
-		r := widgetauth.Send(t, http.DefaultClient, method, server+path, body, "Authorization", "Bearer "+c.Token(),
+		r := browser.Send(t, http.DefaultClient, method, server+path, body, "Authorization", "Bearer "+c.Token(),
 			"Content-Type", "application/x-www-form-urlencoded")
 		if r.Status != http.StatusOK {
 			t.Fatalf("%s has the status %d:\n%s", path, r.Status, r.Body)

@@ -19,7 +19,9 @@ import (
 // comments, in alternating rounds. It reports the medians of the write latency and of the time to visible. Comments go
 // through HTTP. Likes enter at the service, because each comes from a different user.
 func BenchmarkPostingDuringLikes(b *testing.B) {
-	s := testserver.Start(b, func(c *config.Config) { c.Shards, c.Cache, c.MemTable = 4, 32, 8 })
+	s := testserver.Start(b, testserver.WithConfig(func(c *config.Config) {
+		c.Shards, c.Cache, c.MemTable = 4, 32, 8
+	}))
 	post, err := s.Operator.CreatePost(b.Context(), "", "Gardens", "What grows in the shade?")
 	if err != nil {
 		b.Fatal(err)

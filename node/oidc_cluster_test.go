@@ -18,8 +18,8 @@ import (
 	"ticketing/client"
 	"ticketing/domain"
 	"ticketing/gateway"
+	"ticketing/test/testutil/browser"
 	"ticketing/test/testutil/fakeidp"
-	"ticketing/test/testutil/widgetauth"
 )
 
 // serveForOIDC serves a node until it closes, and returns its URL.
@@ -63,7 +63,7 @@ func TestOIDCAcrossNodesAndRestore(t *testing.T) {
 
 	idp.SetUser(fakeidp.User{IDToken: fakeidp.Claims{"sub": "7", "name": "Ada"}})
 	signIn := func(from, to string) string {
-		b := widgetauth.New(t, from, "", "")
+		b := browser.New(t, from, "", "")
 		b.Client.Transport = &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}} // self-signed
 		callback := idp.Authorize(t, b.Do("GET", "/oidc/acme/login", "").Header)
 		b.Server = to
@@ -82,7 +82,7 @@ func TestOIDCAcrossNodesAndRestore(t *testing.T) {
 	if s, err := operator.OIDCSettings(ctx); err != nil || !s.Providers[0].NeedsSecret {
 		t.Errorf("the secret survives a backup without keys: %+v, %v", s, err)
 	}
-	if r := widgetauth.New(t, restored, "", "").Do("GET", "/oidc/acme/login", ""); r.Status != 424 ||
+	if r := browser.New(t, restored, "", "").Do("GET", "/oidc/acme/login", ""); r.Status != 424 ||
 		!strings.Contains(r.Body, "contact the site operator") {
 		t.Errorf("sign-in without the secret: %d %s", r.Status, r.Body)
 	}

@@ -16,7 +16,7 @@ import (
 	"ticketing/client"
 	"ticketing/domain"
 	"ticketing/runtime/peer"
-	"ticketing/test/testutil/widgetauth"
+	"ticketing/test/testutil/browser"
 )
 
 func TestReadYourWritesOnThreeNodes(t *testing.T) {
@@ -37,12 +37,12 @@ func TestReadYourWritesOnThreeNodes(t *testing.T) {
 	// A write waits too, and a position covers API keys, which nodes otherwise cache for seconds.
 	key := orPanic(s.operator.CreateKey(t.Context(), client.NewKey{Name: "Bot", Scopes: []string{"write"}}))
 	direct := &http.Client{Transport: insecureTransport()}
-	write := func(server, position string) widgetauth.Response {
-		return widgetauth.Send(t, direct, "POST", server+"/api/posts", `{}`, "Content-Type", "application/json",
+	write := func(server, position string) browser.Response {
+		return browser.Send(t, direct, "POST", server+"/api/posts", `{}`, "Content-Type", "application/json",
 			"Authorization", "Bearer "+key.Key, "Position", position)
 	}
 	write(servers[2], "malformed").Want(400, "Enter a title.")
-	revoked := widgetauth.Send(t, direct, "DELETE", servers[0]+"/api/keys/"+key.ID.String(), "",
+	revoked := browser.Send(t, direct, "DELETE", servers[0]+"/api/keys/"+key.ID.String(), "",
 		"Authorization", "Bearer "+s.operator.Token()).Want(204)
 	write(servers[2], revoked.Header.Get("Position")).Want(401)
 

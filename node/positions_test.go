@@ -22,8 +22,8 @@ import (
 	"ticketing/config"
 	"ticketing/domain"
 	"ticketing/runtime/shard"
+	"ticketing/test/testutil/browser"
 	"ticketing/test/testutil/cleanup"
-	"ticketing/test/testutil/widgetauth"
 )
 
 const positionEmail, positionPassword = "operator@example.org", "correct-horse-battery"
@@ -225,7 +225,7 @@ func TestPageAfterFormShowsTheDecision(t *testing.T) {
 	server := laggingNode(t, slowDisk)
 	s := newPositionStory(t, server)
 	report := orPanic(s.operator.Report(t.Context(), domain.KindPost, s.publish("Roses"), "Off topic."))
-	b := widgetauth.New(t, server, "", "")
+	b := browser.New(t, server, "", "")
 	b.Client.Transport = &freshTransport{}
 	b.Submit(b.Do("GET", "/login", ""), "/login", url.Values{"email": {positionEmail}, "password": {positionPassword}})
 	review := "/queue/" + report.ID.String()
@@ -242,8 +242,8 @@ func TestReadThatCannotWaitIsStale(t *testing.T) {
 	s := newPositionStory(t, server)
 	post := s.publish("Roses")
 	report := orPanic(s.operator.Report(t.Context(), domain.KindPost, post, "Off topic."))
-	read := func(path, position string) widgetauth.Response {
-		return widgetauth.Send(t, http.DefaultClient, "GET", server+path, "", "Position", position)
+	read := func(path, position string) browser.Response {
+		return browser.Send(t, http.DefaultClient, "GET", server+path, "", "Position", position)
 	}
 
 	gate.Lock()
@@ -283,8 +283,8 @@ func TestPositionOfACommentIncludesItsPost(t *testing.T) {
 	defer unblock()
 	post := orPanic(s.author.CreatePost(t.Context(), "", "Roses", "Some thoughts.")).ID
 	position := orPanic(s.author.CreateComment(t.Context(), "", post, domain.ID{}, "And one more.")).Position
-	read := func(c *http.Client) widgetauth.Response {
-		return widgetauth.Send(t, c, "GET", server+"/api/posts/"+post.String()+"/comments", "",
+	read := func(c *http.Client) browser.Response {
+		return browser.Send(t, c, "GET", server+"/api/posts/"+post.String()+"/comments", "",
 			"Position", position, "Authorization", "Bearer "+s.author.Token())
 	}
 	if r := read(http.DefaultClient); r.Header.Get("Stale") != "1" {

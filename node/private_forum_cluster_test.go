@@ -9,8 +9,8 @@ import (
 
 	"ticketing/actors/posts"
 	"ticketing/domain"
+	"ticketing/test/testutil/browser"
 	"ticketing/test/testutil/cleanup"
-	"ticketing/test/testutil/widgetauth"
 )
 
 // A node that was down when the forum became private must not serve newer content under its outdated settings.
@@ -36,8 +36,8 @@ func TestPrivateForumOnANodeThatMissedTheChange(t *testing.T) {
 
 	outdated := reopen(nodes[0])
 	server := serveForPositions(t, outdated)
-	get := func(path string) widgetauth.Response {
-		return widgetauth.Send(t, http.DefaultClient, "GET", server+path, "")
+	get := func(path string) browser.Response {
+		return browser.Send(t, http.DefaultClient, "GET", server+path, "")
 	}
 	get("/api/feed").Want(http.StatusOK) // by itself, the node has only what was public
 

@@ -26,7 +26,9 @@ func BenchmarkRaidDetection(b *testing.B) {
 	words := legitimateWords(b)
 	for name, age := range map[string]time.Duration{"newcomers": time.Hour, "established": 2 * domain.NewcomerAge} {
 		b.Run(name, func(b *testing.B) {
-			s := testserver.Start(b, func(c *config.Config) { c.Shards, c.Cache, c.MemTable = 4, 32, 8 })
+			s := testserver.Start(b, testserver.WithConfig(func(c *config.Config) {
+				c.Shards, c.Cache, c.MemTable = 4, 32, 8
+			}))
 			r, cpu, rounds := rand.New(rand.NewPCG(1, 2)), map[bool][]time.Duration{}, 0
 			for b.Loop() {
 				first := r.IntN(2) == 0

@@ -21,7 +21,7 @@ import (
 
 	"ticketing/client"
 	"ticketing/domain"
-	"ticketing/test/testutil/widgetauth"
+	"ticketing/test/testutil/browser"
 )
 
 // totpAccount is an operator's account with an authenticator app.
@@ -47,8 +47,8 @@ func listenOn(t *testing.T, n *Node) string {
 }
 
 // browserFor accepts the self-signed certificates of the nodes that have joined a cluster.
-func browserFor(t *testing.T, server string) *widgetauth.Browser {
-	b := widgetauth.New(t, server, "", "")
+func browserFor(t *testing.T, server string) *browser.Browser {
+	b := browser.New(t, server, "", "")
 	b.Client.Transport = &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}
 	return b
 }
@@ -80,7 +80,7 @@ func (a *totpAccount) code(at time.Time) string {
 func (a *totpAccount) nextCode() string { return a.code(time.Now().Add(30 * time.Second)) }
 
 // token requests a token, and repeats the request while a shard changes its leader.
-func (a *totpAccount) token(server, code string) (r widgetauth.Response) {
+func (a *totpAccount) token(server, code string) (r browser.Response) {
 	body := fmt.Sprintf(`{"email":%q,"password":%q,"code":%q}`, totpEmail, totpPassword, code)
 	eventually(a.t, "the users service responds", func() bool {
 		r = browserFor(a.t, server).Do("POST", "/api/token", body, "Content-Type", "application/json")

@@ -14,7 +14,7 @@ import (
 	"ticketing/client"
 	"ticketing/domain"
 	"ticketing/node/rollout"
-	"ticketing/test/testutil/widgetauth"
+	"ticketing/test/testutil/browser"
 )
 
 func TestWidgetSignInAcrossNodes(t *testing.T) {
@@ -48,7 +48,7 @@ func TestWidgetSignInAcrossNodes(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	b := widgetauth.New(t, servers[0], origin, "")
+	b := browser.New(t, servers[0], origin, "")
 	// The nodes that joined have self-signed certificates.
 	b.Client.Transport = &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}
 	code := b.Authorize(email, password)

@@ -20,13 +20,13 @@ func TestLostImagesAreRecoveredOrGivenUp(t *testing.T) {
 	key, _ := age.GenerateX25519Identity()
 	backups := t.TempDir()
 	var data string
-	s := testserver.Start(t, func(cfg *config.Config) {
+	s := testserver.Start(t, testserver.WithConfig(func(cfg *config.Config) {
 		data = cfg.Data
 		cfg.BackupTo = backups
 		cfg.BackupEvery = time.Second
 		cfg.BackupKeep = 1
 		cfg.BackupRecipient = key.Recipient().String()
-	})
+	}))
 	await := func(want string, args ...string) {
 		t.Helper()
 		poll(t, func() (string, error) {

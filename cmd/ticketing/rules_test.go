@@ -11,7 +11,6 @@ import (
 	"testing"
 
 	"ticketing/client"
-	"ticketing/config"
 	"ticketing/domain"
 	"ticketing/plugins/rules"
 	wait "ticketing/test/testutil/poll"
@@ -21,7 +20,7 @@ import (
 // Every deployment comes from a new clone, as in CI.
 func TestRulesDeployAndRevertFromGit(t *testing.T) {
 	r := newRulesRepo(t)
-	ann := r.Member(t, "Ann", "")
+	ann := r.Member("Ann")
 	r.readOnly(0, "apply", "No changes.")
 	r.script("garden", `if (item.text.includes("tulips")) return { action: "hold" }`)
 	r.commit()
@@ -93,7 +92,7 @@ func TestRulesAfterAFallback(t *testing.T) {
 		r.ok("apply")
 	}
 	for _, name := range []string{"Ann", "Ben", "Cem", "Dora", "Eli"} {
-		r.posts(r.Member(t, name, ""), "Hello from "+name, domain.Approved)
+		r.posts(r.Member(name), "Hello from "+name, domain.Approved)
 	}
 	wait.Until(t, "the fallback", func() bool {
 		return testserver.Must(r.Operator.Rule(t.Context(), "garden")).Version == "v1"
@@ -146,7 +145,7 @@ func TestRulesAreCheckedBeforeTheFirstWrite(t *testing.T) {
 
 func TestRulesDryRun(t *testing.T) {
 	r := newRulesRepo(t)
-	ann := r.Member(t, "Ann", "")
+	ann := r.Member("Ann")
 	for _, plant := range []string{"tulips", "roses", "nettles", "beans", "pears"} {
 		r.posts(ann, "The "+plant+" grow well this year.", domain.Approved)
 	}
@@ -189,7 +188,7 @@ func TestRulesApplyResumes(t *testing.T) {
 	}
 	front := httptest.NewServer(proxy)
 	defer front.Close()
-	unreliable := &rulesRepo{&testserver.Site{URL: front.URL}, t, r.dir, r.token}
+	unreliable := &rulesRepo{&testserver.Site{T: t, URL: front.URL}, t, r.dir, r.token}
 
 	const writes = 8
 	for n := range writes + 1 {
@@ -244,7 +243,7 @@ func TestRulesRoundTrip(t *testing.T) {
 		t.Errorf("the pulled script is %q", got)
 	}
 
-	second := pulled.on(testserver.Start(t, func(c *config.Config) { c.Data = t.TempDir() }))
+	second := pulled.on(testserver.Start(t, testserver.WithData(t.TempDir())))
 	second.saveInBuilder("Short", "nettles")
 	second.readOnly(1, "apply --prune", "1 conflict")
 	second.ok("apply --prune --force", "Applied 9 changes.")
@@ -254,7 +253,7 @@ func TestRulesRoundTrip(t *testing.T) {
 func TestRulesOfASpace(t *testing.T) {
 	r := newRulesRepo(t)
 	testserver.Must(r.Operator.CreateSpace(t.Context(), "shop", "Shop"))
-	r.posts(r.Member(t, "Ann", ""), "The roses are out.", domain.Approved)
+	r.posts(r.Member("Ann"), "The roses are out.", domain.Approved)
 	text := decode[client.JudgedText](t, `{"id": "1", "text": "I like roses.", "author": {"id": "kim"}, "keep": true}`)
 	testserver.Must(r.Operator.Judge(t.Context(), "shop", text))
 	r.write("lists/plants.words.txt", "roses")
@@ -282,7 +281,7 @@ func TestRulesOfASpace(t *testing.T) {
 
 func TestUnchangedPushesAreNotUploads(t *testing.T) {
 	t.Parallel()
-	s := testserver.Start(t, func(c *config.Config) { c.Limits = 1 })
+	s := testserver.Start(t, testserver.WithRateLimits())
 	module := rules.Named("links").Module
 	for range 12 {
 		if _, existed, err := s.Operator.Upload(t.Context(), "links", module); err != nil || !existed {

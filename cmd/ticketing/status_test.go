@@ -17,11 +17,11 @@ func TestStatusAndRestoreOfAScheduledBackup(t *testing.T) {
 	key, _ := age.GenerateX25519Identity()
 	backups := t.TempDir()
 	var data string
-	s := testserver.Start(t, func(cfg *config.Config) {
+	s := testserver.Start(t, testserver.WithConfig(func(cfg *config.Config) {
 		data = cfg.Data
 		cfg.BackupTo = backups
 		cfg.BackupRecipient = key.Recipient().String()
-	})
+	}))
 
 	poll(t, func() (string, error) { return succeed(t, "", "status", "--data", data), nil },
 		func(out string) bool { return strings.Contains(out, "The last backup was verified. (") })
@@ -30,7 +30,7 @@ func TestStatusAndRestoreOfAScheduledBackup(t *testing.T) {
 		t.Errorf("%+v", report)
 	}
 
-	s.Do(t, "", "GET", "/", "", "X-Forwarded-For", "203.0.113.7")
+	s.Do("", "GET", "/", "", "X-Forwarded-For", "203.0.113.7")
 	var stdout, stderr strings.Builder
 	code := run([]string{"status", "--config", write(t, "node.yaml", "data: "+data)}, nil, &stdout, &stderr)
 	if code != 1 || !strings.Contains(stdout.String(), "FAILING  proxy") || !strings.Contains(stdout.String(), data) ||

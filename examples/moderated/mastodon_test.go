@@ -47,7 +47,7 @@ func tryMastodon(t *testing.T, s *testserver.Site) {
 	admin := &adminAPI{resolved: map[string]bool{}}
 	server := httptest.NewServer(admin)
 	defer server.Close()
-	program := s.Program(t, "fediverse")
+	program := newProgram(s, "fediverse")
 	t.Setenv("MASTODON_URL", server.URL)
 	t.Setenv("MASTODON_TOKEN", "token")
 	t.Setenv("MASTODON_SECRET", "key")

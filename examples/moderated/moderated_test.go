@@ -22,7 +22,7 @@ const advertising = "Subscribe to http://spam.example now!"
 
 func TestExamples(t *testing.T) {
 	s := testserver.Start(t)
-	first := s.Program(t, "first")
+	first := newProgram(s, "first")
 	wait(t, "the built-in rules judge", func() bool {
 		v, err := first.Judge(t.Context(), "first",
 			client.JudgedText{ID: "1", Text: advertising, Author: client.Writer{ID: "1"}})
@@ -76,7 +76,7 @@ const coralAsks = `{"action":%q,"comment":{"body":%q,"parentID":null},"author":{
 "tenantDomain":"localhost"}`
 
 func tryCoral(t *testing.T, s *testserver.Site) {
-	phase := &coral{s.Program(t, "coral"), "coral", "key"}
+	phase := &coral{newProgram(s, "coral"), "coral", "key"}
 	addRule(t, s, "coral", "blocklist", `{"match":[{"action":"reject","words":["patzer"],"detail":"Be kind."}]}`)
 	addRule(t, s, "coral", "repeat", `{"copies":2}`)
 	for text, want := range map[string]string{
@@ -118,4 +118,10 @@ func addRule(t *testing.T, s *testserver.Site, space, name, config string) {
 	if _, err := there.SetRule(t.Context(), name, "", change); err != nil {
 		t.Fatal(err)
 	}
+}
+
+// newProgram creates a space, and returns a client whose API key has the scopes judge and events there.
+func newProgram(s *testserver.Site, space string) *client.Client {
+	s.CreateSpace(space)
+	return s.Client(s.Key(space, "judge", "events").Key, "")
 }

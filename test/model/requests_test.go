@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"ticketing/test/testutil/widgetauth"
+	"ticketing/test/testutil/browser"
 )
 
 // A failure ends a sequence.
@@ -44,7 +44,7 @@ func (w *world) eventually(check string, f func() error) {
 }
 
 type (
-	response = widgetauth.Response
+	response = browser.Response
 	object   = map[string]any
 )
 
@@ -63,7 +63,7 @@ func (w *world) do(p *person, method, path, body string, headers ...string) (r r
 		headers = append(headers, "Origin", blogOrigin)
 	}
 	w.eventually("availability", func() error {
-		if r = widgetauth.Send(w.t, noRedirects, method, w.url+path, body, headers...); r.Status == 503 && w.cluster {
+		if r = browser.Send(w.t, noRedirects, method, w.url+path, body, headers...); r.Status == 503 && w.cluster {
 			return fmt.Errorf("%s %s: %s", method, path, r.Body)
 		}
 		return nil

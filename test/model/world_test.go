@@ -14,9 +14,9 @@ import (
 	"time"
 
 	"ticketing/config"
+	"ticketing/test/testutil/browser"
 	"ticketing/test/testutil/mailtest"
 	"ticketing/test/testutil/testserver"
-	"ticketing/test/testutil/widgetauth"
 )
 
 const blogOrigin = "https://blog.example"
@@ -63,7 +63,7 @@ func newWorld(t *testing.T, patience time.Duration) *world {
 // start runs a server in this process, and directs requests to it.
 func (w *world) start(change func(*config.Config)) {
 	now := func() time.Time { return time.Now().Add(time.Duration(w.ahead.Load())) }
-	w.url = testserver.StartWithClock(w.t, now, change).URL
+	w.url = testserver.Start(w.t, testserver.WithClock(now), testserver.WithConfig(change)).URL
 }
 
 func (w *world) withEmail(c *config.Config) {
@@ -214,7 +214,7 @@ func (w *world) populate() {
 		w.allowImages()
 	}
 
-	popup := widgetauth.New(w.t, w.url, blogOrigin, blog)
+	popup := browser.New(w.t, w.url, blogOrigin, blog)
 	dee.token, _ = popup.Tokens("code", popup.Authorize(dee.email, testserver.Password))
 	dee.kind = widgetUser
 	guest := w.addPerson("a guest", widgetUser)

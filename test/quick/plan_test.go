@@ -18,18 +18,18 @@ func TestPlanAddsChangedPackages(t *testing.T) {
 		"ticketing/runtime/shard":       true,
 		"ticketing/test/cluster":        true,
 		"ticketing/test/contract":       true,
-		"ticketing/test/server/content": true,
+		"ticketing/test/server/forum": true,
 		"ticketing/test/server/smoke":   true,
-		"ticketing/test/server/spaces":  true,
+		"ticketing/test/server/rules":  true,
 	}
 	files := []string{"README.md", "deleted/package.go", "gateway/tags/tags.go", "node/testdata/a/b.json",
-		"runtime/shard/tx.go", "test/cluster/load.go", "test/server/smoke/doc.go", "test/server/spaces/bio_test.go"}
+		"runtime/shard/tx.go", "test/cluster/load.go", "test/server/smoke/doc.go", "test/server/rules/trial_test.go"}
 
 	got := newPlan(hasTests, files, []string{"ticketing/test/cluster", "ticketing/test/contract"})
 	want := plan{
 		core:               []string{"ticketing/runtime/shard"},
-		changed:            []string{"ticketing/gateway/tags", "ticketing/node", "ticketing/test/server/spaces"},
-		stories:            []string{"ticketing/test/server/content", "ticketing/test/server/smoke"},
+		changed:            []string{"ticketing/gateway/tags", "ticketing/node", "ticketing/test/server/rules"},
+		stories:            []string{"ticketing/test/server/forum", "ticketing/test/server/smoke"},
 		omitted:            []string{"ticketing/gateway"},
 		changedIntegration: []string{"ticketing/test/cluster"},
 	}

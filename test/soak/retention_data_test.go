@@ -11,10 +11,10 @@ import (
 
 	"ticketing/domain"
 	"ticketing/runtime/wire"
+	"ticketing/test/testutil/browser"
 	"ticketing/test/testutil/fakeidp"
 	"ticketing/test/testutil/fakemodel"
 	"ticketing/test/testutil/testimage"
-	"ticketing/test/testutil/widgetauth"
 )
 
 // The periods are spelled out here, so that a change of the server's constants fails the test.
@@ -209,13 +209,13 @@ func (r *retention) storeLinkedIdentity() {
 		"clientSecret": fakeidp.ClientSecret,
 	})
 
-	browser := widgetauth.New(r.t, r.nodes[0].url, "", "")
+	b := browser.New(r.t, r.nodes[0].url, "", "")
 	signIn := func() {
-		browser.Do("GET", provider.Authorize(r.t, browser.Do("GET", "/oidc/acme/login", "").Header), "")
+		b.Do("GET", provider.Authorize(r.t, b.Do("GET", "/oidc/acme/login", "").Header), "")
 	}
 	r.expect(row, month, keysOf(r.added(signIn, "users/O"))...)
 
-	me := response{body: []byte(browser.Do("GET", "/api/users/me", "").Body)}
+	me := response{body: []byte(b.Do("GET", "/api/users/me", "").Body)}
 	r.thenDelete(r.operator, "DELETE /api/users/"+me.field("id"), nil)
 }
 

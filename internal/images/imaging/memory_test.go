@@ -70,7 +70,7 @@ func TestMemoryEstimate(t *testing.T) {
 }
 
 // Only the pool frees memory here. Each file allocates 100 MB, and then turns out to be incomplete, which takes no CPU
-// time. BenchmarkImageMemory in test/server/spaces measures complete files.
+// time. BenchmarkImageMemory in test/server/forum measures complete files.
 func TestFiftyLargestImagesStayWithinTheBound(t *testing.T) {
 	defer debug.SetGCPercent(debug.SetGCPercent(-1))
 	runtime.GC()

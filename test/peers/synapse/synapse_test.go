@@ -50,7 +50,7 @@ const (
 func must[T any](v T, err error) T { return testserver.Must(v, err) }
 
 type homeserver struct {
-	*testserver.Site // only its URL is set, for requests
+	*testserver.Site // only T and URL are set, for requests
 	t                *testing.T
 	token, room      string
 	sent             int
@@ -86,7 +86,7 @@ func start(t *testing.T, baseURL, key string) *homeserver {
 			t.Log(logged()[max(0, len(logged())-4000):])
 		}
 	})
-	h := &homeserver{Site: &testserver.Site{URL: "http://" + ln.Addr().String() + "/_matrix/client"}, t: t}
+	h := &homeserver{Site: &testserver.Site{T: t, URL: "http://" + ln.Addr().String() + "/_matrix/client"}, t: t}
 	poll.Until(t, "Synapse has pinged us, and listens", func() bool {
 		r, err := http.Get(h.URL + "/versions")
 		return err == nil && r.Body.Close() == nil && strings.Contains(logged(), "Successfully pinged antispam server")
@@ -98,7 +98,7 @@ func start(t *testing.T, baseURL, key string) *homeserver {
 
 // call returns the string members of a response of the client API.
 func (h *homeserver) call(method, path, body string) (members map[string]string) {
-	r := h.Do(h.t, h.token, method, "/v3"+path, body, "Content-Type", "application/json")
+	r := h.Do(h.token, method, "/v3"+path, body, "Content-Type", "application/json")
 	if r.Status != http.StatusOK && !strings.Contains(path, "/send/") {
 		h.t.Fatal(path, r.Status, r.Body)
 	}
@@ -151,7 +151,7 @@ func TestMessages(t *testing.T) {
 	h.expect(insult, delivered)
 	must(s.Operator.ChangeSpace(t.Context(), "chat", domain.SpaceChange{TextsPerMinute: new(0)}))
 	h.expect(insult, refused)
-	if r := s.Do(t, s.Operator.Token(), "DELETE", "/api/keys/"+key.ID.String(), ""); r.Status != http.StatusNoContent {
+	if r := s.Do(s.Operator.Token(), "DELETE", "/api/keys/"+key.ID.String(), ""); r.Status != http.StatusNoContent {
 		t.Fatal(r.Status, r.Body)
 	}
 	h.expect(insult, delivered)
@@ -181,7 +181,7 @@ func TestClientEvents(t *testing.T) {
 				delete(e.Content, "m.mentions")
 			}
 			// An erasure resets the sender's counters, so that each event is a newcomer's first.
-			r := s.Do(t, s.Operator.Token(), "DELETE", "/api/spaces/chat/authors?id=@ada:example.org", "")
+			r := s.Do(s.Operator.Token(), "DELETE", "/api/spaces/chat/authors?id=@ada:example.org", "")
 			if r.Status != http.StatusNoContent {
 				t.Fatal(r.Status, r.Body)
 			}
@@ -197,7 +197,7 @@ func TestSanctions(t *testing.T) {
 	s, key := newServer(t)
 	h := start(t, s.URL+"/api/spaces/chat/matrix", key.Key)
 	first := h.expect(`{"msgtype":"m.text","body":"Good morning!"}`, delivered)
-	if r := s.Do(t, s.Operator.Token(), "POST", "/api/spaces/chat/sanctions",
+	if r := s.Do(s.Operator.Token(), "POST", "/api/spaces/chat/sanctions",
 		`{"author":{"id":"@ada:example.org"},"kind":"mute","reason":"Take a break."}`); r.Status != http.StatusCreated {
 		t.Fatal(r.Status, r.Body)
 	}

@@ -115,7 +115,7 @@ func installed(t *testing.T) *setup {
 	s := &setup{server: testserver.Start(t), site: startSite(t, others.URL)}
 	s.op, s.proxy = s.server.Client(s.server.Operator.Token(), space), startProxy(t, s.server.URL)
 
-	b := s.server.Browser(t, testserver.OperatorEmail, testserver.OperatorPassword)
+	b := s.server.SignedInBrowser(testserver.OperatorEmail, testserver.OperatorPassword)
 	page := b.Do("GET", "/admin/wordpress", "")
 	s.install(b.Do("GET", s.find(page, `href="([^"]+\.zip)"`), "").Want(200).Body)
 	s.key = s.find(b.Submit(page, "/admin/wordpress", url.Values{"name": {"Garden"}}), `value="(tkt_\w+)"`)
@@ -127,7 +127,7 @@ func connected(t *testing.T) *setup {
 	s := installed(t)
 	s.settings("connect", s.proxy.url+"/", s.key).Want(200, "Connected.", "WordPress also holds comments")
 	s.php(`update_option('comment_previously_approved', '');`)
-	s.server.Do(t, s.op.Token(), "PUT", "/api/rules/blocklist?space="+space, fmt.Sprintf(
+	s.server.Do(s.op.Token(), "PUT", "/api/rules/blocklist?space="+space, fmt.Sprintf(
 		`{"active":%q,"config":{"match":[{"action":"reject","words":["patzer"]}]}}`,
 		must(s.server.Operator.Rule(t.Context(), "blocklist")).Active)).Want(201)
 	return s

@@ -21,10 +21,10 @@ import (
 	"strings"
 	"testing"
 
+	"ticketing/test/testutil/browser"
 	"ticketing/test/testutil/checkout"
 	"ticketing/test/testutil/poll"
 	"ticketing/test/testutil/testserver"
-	"ticketing/test/testutil/widgetauth"
 )
 
 const (
@@ -164,18 +164,18 @@ func (s *site) php(format string, args ...any) string {
 // sync runs the plugin's cron job without waiting for its next minute.
 func (s *site) sync() { s.php(`do_action('ticketing_sync');`) }
 
-func (s *site) get(c *http.Client, path string) widgetauth.Response {
+func (s *site) get(c *http.Client, path string) browser.Response {
 	s.t.Helper()
-	return widgetauth.Send(s.t, c, "GET", s.url+path, "")
+	return browser.Send(s.t, c, "GET", s.url+path, "")
 }
 
-func (s *site) post(c *http.Client, path string, form url.Values) widgetauth.Response {
+func (s *site) post(c *http.Client, path string, form url.Values) browser.Response {
 	s.t.Helper()
-	return widgetauth.Send(s.t, c, "POST", s.url+path, form.Encode(), "Content-Type", formType)
+	return browser.Send(s.t, c, "POST", s.url+path, form.Encode(), "Content-Type", formType)
 }
 
 // find returns the first group of a pattern in a page.
-func (s *site) find(page widgetauth.Response, pattern string) string {
+func (s *site) find(page browser.Response, pattern string) string {
 	s.t.Helper()
 	m := regexp.MustCompile(pattern).FindStringSubmatch(page.Body)
 	if m == nil {
@@ -193,14 +193,14 @@ func (s *site) install(archive string) {
 	must(0, form.WriteField("_wpnonce", s.find(s.get(s.admin, "/wp-admin/plugin-install.php?tab=upload"), nonceField)))
 	must(io.WriteString(must(form.CreateFormFile("pluginzip", "ticketing-moderation.zip")), archive))
 	must(0, form.Close())
-	page := widgetauth.Send(s.t, s.admin, "POST", s.url+"/wp-admin/update.php?action=upload-plugin", body.String(),
+	page := browser.Send(s.t, s.admin, "POST", s.url+"/wp-admin/update.php?action=upload-plugin", body.String(),
 		"Content-Type", form.FormDataContentType())
 	s.get(s.admin, "/wp-admin/"+s.find(page, `href="(plugins\.php\?action=activate[^"]+)"`)).
 		Want(200, "Plugin activated", "not connected to a server")
 }
 
 // settings presses a button on the plugin's page.
-func (s *site) settings(button, server, key string) widgetauth.Response {
+func (s *site) settings(button, server, key string) browser.Response {
 	s.t.Helper()
 	return s.post(s.admin, settingsPage, url.Values{"_wpnonce": {s.find(s.get(s.admin, settingsPage), nonceField)},
 		"ticketing_action": {button}, "ticketing_url": {server}, "ticketing_key": {key}})

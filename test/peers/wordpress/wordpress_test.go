@@ -12,8 +12,8 @@ import (
 
 	"ticketing/client"
 	"ticketing/domain"
+	"ticketing/test/testutil/browser"
 	"ticketing/test/testutil/poll"
-	"ticketing/test/testutil/widgetauth"
 )
 
 func TestDecisionsReachTheOtherSide(t *testing.T) {
@@ -146,7 +146,7 @@ func TestEveryKindOfComment(t *testing.T) {
 	s.wantStatus("a REST comment with a shortened link", s.restComment("Bo", shortened), pending)
 	s.wantStatus("a shortened link as the website", s.comment("Cy", "Nice roses.", "url", "https://bit.ly/abc"), pending)
 
-	widgetauth.Send(t, s.visitors, "POST", s.url+"/xmlrpc.php", fmt.Sprintf(`<methodCall><methodName>pingback.ping</methodName>
+	browser.Send(t, s.visitors, "POST", s.url+"/xmlrpc.php", fmt.Sprintf(`<methodCall><methodName>pingback.ping</methodName>
 		<params><param><value><string>%s/links-to/%s</string></value></param>
 		<param><value><string>%s/?p=1</string></value></param></params></methodCall>`,
 		s.mockURL, strings.TrimPrefix(s.url, "http://"), s.url),
@@ -338,7 +338,7 @@ func TestTrialBesideAkismet(t *testing.T) {
 	s.php(`require_once ABSPATH . 'wp-admin/includes/plugin.php'; activate_plugin('akismet/akismet.php');
 		update_option('wordpress_api_key', 'placeholder1'); update_option('moderation_keys', 'compost');`)
 	setTrial := func(on bool) {
-		s.server.Do(t, s.op.Token(), "PATCH", "/api/spaces/"+space, fmt.Sprintf(`{"trial":%t}`, on)).Want(200)
+		s.server.Do(s.op.Token(), "PATCH", "/api/spaces/"+space, fmt.Sprintf(`{"trial":%t}`, on)).Want(200)
 	}
 	setTrial(true)
 	s.settings("sync", "", "").Want(200, "trial mode")
@@ -358,7 +358,7 @@ func TestTrialBesideAkismet(t *testing.T) {
 		[]int{s.proxy.count(`"incumbent":{"action":"reject"}`), s.proxy.count(`"incumbent":{"action":"hold"}`)}, "[2 1]")
 	var report struct{ Items, Disagreements int }
 	poll.Until(t, "the report counts every comment", func() bool {
-		body := s.server.Do(t, s.key, "GET", "/api/spaces/"+space+"/trial", "").Want(200).Body
+		body := s.server.Do(s.key, "GET", "/api/spaces/"+space+"/trial", "").Want(200).Body
 		return json.Unmarshal([]byte(body), &report) == nil && report.Items >= 7
 	})
 	s.equal("the report", report, "{7 4}")

@@ -1,3 +1,3 @@
-// Package accounts tests accounts, sessions, second factors, single sign-on and notifications against an in-process
-// server.
+// Package accounts tests sign-up, sign-in, sessions, access by role, profiles, notifications and the erasure of
+// accounts against an in-process server.
 package accounts

@@ -5,24 +5,28 @@ import (
 	"time"
 
 	"ticketing/client"
+	"ticketing/test/testutil/testserver"
 )
 
 func TestFollowCategory(t *testing.T) {
 	t.Parallel()
-	f := newForum(t)
-	f.skipped.Add(int64(time.Second))
-	must(f.Operator.CreateCategory(f.ctx, client.CategoryChange{Name: new("Help")}))
-	must(f.bob.FollowCategory(f.ctx, "help"))
-	f.set(f.bob, client.EmailSettings{Spaces: "immediate"})
-	post := must(f.ann.CreatePostInCategory(f.ctx, "", "help", "Tents", "Which one is light?")).ID
-	f.comment(f.ann, post, top, "It has to fit in a pannier.")
-	f.publishPost(f.ann, "Stoves", "This topic has no category.")
-	f.notices(f.bob, "space", "space")
-	f.expect("bob: Ann started a topic · Tents", "bob: Ann wrote a new comment · Tents")
+	s := testserver.Start(t, testserver.WithEmail())
+	f := newNotificationFixture(s)
 
-	f.followSpace(f.bob, "-")
-	f.comment(f.ann, post, top, "One notification for two follows.")
-	f.notices(f.bob, "space", "space", "space")
-	must(f.bob.UnfollowCategory(f.ctx, "help"))
-	f.notices(f.bob, "space")
+	s.Advance(time.Second)
+	must(s.Operator.CreateCategory(s.Ctx, client.CategoryChange{Name: new("Help")}))
+	must(f.bob.FollowCategory(s.Ctx, "help"))
+	setEmailSettings(s, f.bob, client.EmailSettings{Spaces: "immediate"})
+	post := must(f.ann.CreatePostInCategory(s.Ctx, "", "help", "Tents", "Which one is light?")).ID
+	wantApproved(t, s.Comment(f.ann, post, "It has to fit in a pannier."))
+	wantApproved(t, s.PostWithTitle(f.ann, "", "Stoves", "This topic has no category."))
+	wantNotifications(s, f.bob, "space", "space")
+	f.wantEmails("bob: Ann started a topic · Tents", "bob: Ann wrote a new comment · Tents")
+
+	followSpace(s, f.bob, "-")
+	wantApproved(t, s.Comment(f.ann, post, "One notification for two follows."))
+	wantNotifications(s, f.bob, "space", "space", "space")
+
+	must(f.bob.UnfollowCategory(s.Ctx, "help"))
+	wantNotifications(s, f.bob, "space")
 }

@@ -1,40 +1,21 @@
 package accounts_test
 
 import (
-	"encoding/json"
 	"fmt"
-	"strings"
 	"testing"
 	"time"
 
 	"ticketing/client"
 	"ticketing/domain"
-	"ticketing/test/testutil/poll"
+	"ticketing/test/testutil/assert"
+	"ticketing/test/testutil/testserver"
 )
 
-// get follows redirects, and returns the body.
-func (f *forum) get(by member, path string) string {
-	token := ""
-	if by.Client != nil {
-		token = by.Token()
-	}
-	return f.Follow(f.t, token, "GET", path, "").Body
-}
-
-func (f *forum) equal(what string, got, want any) {
-	f.t.Helper()
-	if fmt.Sprint(got) != fmt.Sprint(want) {
-		f.t.Errorf("%s: %v, want %v", what, got, want)
-	}
-}
-
-func errorOf(_ any, err error) int { return statusCode(err) }
-
-// mergedPosts returns the titles of the merged topics that a member gets from both APIs for threads.
-func (f *forum) mergedPosts(by member, root domain.ID) (titles []string) {
+// mergedPosts returns the titles of the merged topics that a reader gets from both APIs for threads.
+func mergedPosts(s *testserver.Site, token string, root domain.ID) (titles []string) {
 	for _, path := range []string{"", "/tree"} {
 		var page struct{ MergedPosts []struct{ Title string } }
-		must(0, json.Unmarshal([]byte(f.get(by, "/api/feed/"+root.String()+path)), &page))
+		s.Get(token, "/api/feed/"+root.String()+path).Want(200).Decode(&page)
 		for _, p := range page.MergedPosts {
 			titles = append(titles, p.Title)
 		}
@@ -44,110 +25,133 @@ func (f *forum) mergedPosts(by member, root domain.ID) (titles []string) {
 
 func TestFollowsCoverMergedThreads(t *testing.T) {
 	t.Parallel()
-	f := newForum(t)
-	cy, dee := f.member("Cy"), f.member("Dee")
-	for _, m := range []member{f.bob, cy, dee} {
-		f.set(m, client.EmailSettings{Threads: "immediate"})
-	}
-	tires := f.publishPost(f.bob, "Tires", "How wide should they be?").ID
-	old := f.comment(f.bob, tires, top, "I ride on gravel.")
-	f.skipped.Add(int64(time.Second))
-	f.follow(cy, tires)
-	f.follow(dee, f.post)
-	f.follow(dee, tires)
-	must(f.Operator.MergeThread(f.ctx, tires, f.post))
-	f.expect("bob: A moderator merged your topic into another · Bicycles")
-	f.equal("the title in the notification", f.notices(f.bob, "merged")[0].Title, "Bicycles")
+	s := testserver.Start(t, testserver.WithEmail())
+	f := newNotificationFixture(s)
+	cy := s.Verify(s.Member("Cy"))
+	dee := s.Verify(s.Member("Dee"))
 
-	f.comment(f.ann, f.post, top, "Steel frames last.")
+	for _, m := range []testserver.Member{f.bob, cy, dee} {
+		setEmailSettings(s, m, client.EmailSettings{Threads: "immediate"})
+	}
+
+	tires := wantApproved(t, s.PostWithTitle(f.bob, "", "Tires", "How wide should they be?")).ID
+	old := wantApproved(t, s.Comment(f.bob, tires, "I ride on gravel.")).ID
+	s.Advance(time.Second)
+	followTopic(s, cy, tires)
+	followTopic(s, dee, f.post)
+	followTopic(s, dee, tires)
+	must(s.Operator.MergeThread(s.Ctx, tires, f.post))
+	f.wantEmails("bob: A moderator merged your topic into another · Bicycles")
+	assert.Equal(t, "the title in the notification", wantNotifications(s, f.bob, "merged")[0].Title, "Bicycles")
+
+	wantApproved(t, s.Comment(f.ann, f.post, "Steel frames last."))
 	const news = ": Ann commented in a topic you follow · Bicycles"
-	f.expect("bob"+news, "cy"+news, "dee"+news)
-	f.notices(cy, "thread")
-	for _, m := range []member{cy, dee} {
-		list := must(m.Follows(f.ctx, ""))
-		f.equal("the followed threads", []any{len(list), list[0].PostID, list[0].Title}, []any{1, f.post, "Bicycles"})
+	f.wantEmails("bob"+news, "cy"+news, "dee"+news)
+	wantNotifications(s, cy, "thread")
+	for _, m := range []testserver.Member{cy, dee} {
+		list := must(m.Follows(s.Ctx, ""))
+		assert.Equal(t, "the followed threads", len(list), 1)
+		assert.Equal(t, "the followed thread", list[0].PostID, f.post)
+		assert.Equal(t, "its title", list[0].Title, "Bicycles")
 	}
 
-	must(dee.Follows(f.ctx, must(dee.Unfollow(f.ctx, f.post)).Position))
-	must(cy.Follows(f.ctx, must(cy.Unfollow(f.ctx, f.post)).Position))
-	f.follow(cy, f.post)
-	f.wantStatus(tires, must(f.ann.CreateComment(f.ctx, "", f.post, old, "Take 45 mm.")).ID, domain.Approved)
-	mails := f.expect("bob: Ann replied to you · Bicycles", "cy"+news)
-	f.contains(mails[1].Text, "/posts/"+f.post.String()+"?comment=")
-	f.equal("the title in the notification", f.notices(cy, "thread")[0].Title, "Bicycles")
+	must(dee.Follows(s.Ctx, must(dee.Unfollow(s.Ctx, f.post)).Position))
+	must(cy.Follows(s.Ctx, must(cy.Unfollow(s.Ctx, f.post)).Position))
+	followTopic(s, cy, f.post)
+	s.WantListedStatus(tires, must(f.ann.CreateComment(s.Ctx, "", f.post, old, "Take 45 mm.")).ID, domain.Approved)
+	mails := f.wantEmails("bob: Ann replied to you · Bicycles", "cy"+news)
+	assert.Contains(t, "the email", mails[1].Text, "/posts/"+f.post.String()+"?comment=")
+	assert.Equal(t, "the title in the notification", wantNotifications(s, cy, "thread")[0].Title, "Bicycles")
 
-	must(f.Operator.UnmergeThread(f.ctx, tires))
-	f.notices(f.bob, "reply")
+	must(s.Operator.UnmergeThread(s.Ctx, tires))
+	wantNotifications(s, f.bob, "reply")
 }
 
 func TestMergedTopicIsPartOfItsThread(t *testing.T) {
 	t.Parallel()
-	f := newForum(t)
-	cy, visitor, root := f.member("Cy"), member{}, "/posts/"+f.post.String()
-	tires := f.publishPost(f.bob, "Tires", "How wide should they be?").ID
-	answer := f.comment(cy, tires, top, "Forty millimeters.")
-	waiting := f.comment(cy, tires, top, "See the chart."+held)
-	must(f.ann.LikeComment(f.ctx, tires, answer))
-	must(f.Operator.LockPost(f.ctx, tires))
-	must(f.Operator.PinPost(f.ctx, tires))
-	must(f.Operator.MergeThread(f.ctx, tires, f.post))
-	topic := func() client.Topic { return must(f.ann.Topics(f.ctx, client.Page{})).Items[0] }
+	s := testserver.Start(t, testserver.WithEmail())
+	f := newNotificationFixture(s)
+	cy := s.Verify(s.Member("Cy"))
+	root := "/posts/" + f.post.String()
+	tires := wantApproved(t, s.PostWithTitle(f.bob, "", "Tires", "How wide should they be?")).ID
+	answer := wantApproved(t, s.Comment(cy, tires, "Forty millimeters.")).ID
+	waiting := wantHeld(t, s.Comment(cy, tires, "See the chart."+heldSuffix)).ID
 
-	f.equal("merged posts", f.mergedPosts(visitor, f.post), "[Tires Tires]")
-	f.contains(f.get(visitor, root), "How wide should they be?", `href="#p-`+tires.String())
+	must(f.ann.LikeComment(s.Ctx, tires, answer))
+	must(s.Operator.LockPost(s.Ctx, tires))
+	must(s.Operator.PinPost(s.Ctx, tires))
+	must(s.Operator.MergeThread(s.Ctx, tires, f.post))
+	topic := func() client.Topic { return must(f.ann.Topics(s.Ctx, client.Page{})).Items[0] }
+
+	assert.Equal(t, "merged posts", mergedPosts(s, "", f.post), []string{"Tires", "Tires"})
+	s.Get("", root).Want(200, "How wide should they be?", `href="#p-`+tires.String())
 	for _, post := range []domain.ID{f.post, tires} {
-		f.contains(f.get(visitor, "/posts/"+post.String()+"/feed.atom"), "How wide", "Forty", "Which one")
+		s.Follow("", "GET", "/posts/"+post.String()+"/feed.atom", "").Want(200, "How wide", "Forty", "Which one")
 	}
-	f.contains(f.get(visitor, "/api"+root+"/comments"), "Forty")
-	f.contains(f.get(visitor, "/api"+root+"/comments/"+answer.String()), "Forty")
+
+	s.Get("", "/api"+root+"/comments").Want(200, "Forty")
+	s.Get("", "/api"+root+"/comments/"+answer.String()).Want(200, "Forty")
+
 	first := topic()
-	f.equal("the topic", []any{first.Post.ID, first.Post.Pinned, first.Post.Locked, first.Unread.Comments,
-		len(first.Participants)}, []any{f.post, true, false, 1, 2})
-	f.get(f.ann, root)
-	poll.Until(t, "the thread is read", func() bool { return topic().Unread.Comments == 0 })
-	f.equal("unpinning", must(f.Operator.UnpinPost(f.ctx, f.post)).Pinned, false)
+	assert.Equal(t, "the first topic", first.Post.ID, f.post)
+	assert.Equal(t, "pinned", first.Post.Pinned, true)
+	assert.Equal(t, "locked", first.Post.Locked, false)
+	assert.Equal(t, "unread comments", first.Unread.Comments, 1)
+	assert.Equal(t, "participants", len(first.Participants), 2)
 
-	f.equal("a reply in an open thread", errorOf(f.ann.CreateComment(f.ctx, "", f.post, answer, "Thanks.")), 0)
-	must(f.Operator.LockPost(f.ctx, f.post))
-	f.equal("an edit past the lock", errorOf(cy.EditComment(f.ctx, tires, answer, "*", "Fifty.")), 403)
-	f.equal("the merged post's lock", must(f.bob.Post(f.ctx, tires)).Locked, true)
-	f.equal("editing it", errorOf(f.bob.EditPost(f.ctx, tires, "*", "Tires", "Other words")), 403)
-	must(f.Operator.UnlockPost(f.ctx, tires))
+	s.Get(f.ann.Token(), root).Want(200)
+	s.Until("the thread is read", func() bool { return topic().Unread.Comments == 0 })
+	assert.Equal(t, "unpinning", must(s.Operator.UnpinPost(s.Ctx, f.post)).Pinned, false)
 
-	must(f.Operator.RemovePost(f.ctx, tires, "*", "Off topic."))
-	f.wantStatus(tires, tires, domain.Rejected)
-	f.equal("a removed post", [][]string{f.mergedPosts(cy, f.post), f.mergedPosts(f.bob, f.post)}, "[[] [Tires Tires]]")
-	f.equal("on the page", strings.Contains(f.get(cy, root)+f.get(visitor, root+"/feed.atom"), "Tires"), false)
-	f.contains(f.get(visitor, root), "Forty")
+	assert.Equal(t, "a reply in an open thread",
+		testserver.StatusOf(f.ann.CreateComment(s.Ctx, "", f.post, answer, "Thanks.")), 200)
+	must(s.Operator.LockPost(s.Ctx, f.post))
+	assert.Equal(t, "an edit past the lock",
+		testserver.StatusOf(cy.EditComment(s.Ctx, tires, answer, "*", "Fifty.")), 403)
+	assert.Equal(t, "the merged post's lock", must(f.bob.Post(s.Ctx, tires)).Locked, true)
+	assert.Equal(t, "editing it", testserver.StatusOf(f.bob.EditPost(s.Ctx, tires, "*", "Tires", "Other words")), 403)
+	must(s.Operator.UnlockPost(s.Ctx, tires))
 
-	must(f.bob.Topics(f.ctx, client.Page{Position: must(f.bob.DeletePost(f.ctx, tires, "*")).Position}))
-	f.equal("a deleted post", f.mergedPosts(f.bob, f.post), "[]")
-	f.decide(waiting, domain.OutcomeApprove, "")
-	f.wantStatus(f.post, waiting, domain.Approved)
-	f.contains(f.get(visitor, "/posts/"+tires.String()), "Forty", "Thanks.", "See the chart.")
-	f.contains(f.get(visitor, "/api/search?q=forty"), "Forty")
-	f.contains(f.get(visitor, "/u/cy"), "Forty", "Bicycles")
-	f.equal("likes", must(f.bob.LikeComment(f.ctx, f.post, answer)).Likes, 2)
-	f.equal("a reply", errorOf(f.bob.CreateComment(f.ctx, "", f.post, answer, "I agree.")), 0)
-	f.equal("an edit", errorOf(cy.EditComment(f.ctx, tires, answer, "*", "Forty or more.")), 0)
+	must(s.Operator.RemovePost(s.Ctx, tires, "*", "Off topic."))
+	s.WantListedStatus(tires, tires, domain.Rejected)
+	assert.Equal(t, "a removed post for a reader", mergedPosts(s, cy.Token(), f.post), nil)
+	assert.Equal(t, "for its author", mergedPosts(s, f.bob.Token(), f.post), []string{"Tires", "Tires"})
+	s.Get(cy.Token(), root).Want(200).Lacks("Tires")
+	s.Get("", root+"/feed.atom").Want(200).Lacks("Tires")
+	s.Get("", root).Want(200, "Forty")
+
+	must(f.bob.Topics(s.Ctx, client.Page{Position: must(f.bob.DeletePost(s.Ctx, tires, "*")).Position}))
+	assert.Equal(t, "a deleted post", mergedPosts(s, f.bob.Token(), f.post), nil)
+	s.Decide(waiting, domain.OutcomeApprove, "")
+	s.WantListedStatus(f.post, waiting, domain.Approved)
+	s.Follow("", "GET", "/posts/"+tires.String(), "").Want(200, "Forty", "Thanks.", "See the chart.")
+	s.Get("", "/api/search?q=forty").Want(200, "Forty")
+	s.Get("", "/u/cy").Want(200, "Forty", "Bicycles")
+	assert.Equal(t, "likes", must(f.bob.LikeComment(s.Ctx, f.post, answer)).Likes, 2)
+	assert.Equal(t, "a reply", testserver.StatusOf(f.bob.CreateComment(s.Ctx, "", f.post, answer, "I agree.")), 200)
+	assert.Equal(t, "an edit", testserver.StatusOf(cy.EditComment(s.Ctx, tires, answer, "*", "Forty or more.")), 200)
 }
 
 func TestOnlyShownCommentsAreRead(t *testing.T) {
 	t.Parallel()
-	f := newForum(t)
+	s := testserver.Start(t, testserver.WithEmail())
+	f := newNotificationFixture(s)
+
 	for i := range 7 {
-		f.comment(member{Client: f.Operator}, f.post, top, fmt.Sprint("Note ", i))
+		wantApproved(t, s.Comment(s.Operator, f.post, fmt.Sprint("Note ", i)))
 	}
+
 	for i, step := range []struct {
 		query string
 		left  int
 	}{{"?limit=2", 5}, {"?limit=3&sort=newest", 2}, {"?limit=3", 1}, {"", 0}} {
-		f.get(f.bob, "/posts/"+f.post.String()+step.query)
-		poll.Until(t, fmt.Sprintf("step %d leaves %d unread", i, step.left), func() bool {
-			return must(f.bob.CommentTree(f.ctx, f.post, client.Page{})).Unread.Comments == step.left
+		s.Get(f.bob.Token(), "/posts/"+f.post.String()+step.query).Want(200)
+		s.Until(fmt.Sprintf("step %d leaves %d unread", i, step.left), func() bool {
+			return must(f.bob.CommentTree(s.Ctx, f.post, client.Page{})).Unread.Comments == step.left
 		})
 	}
-	page := must(f.ann.CommentTree(f.ctx, f.post, client.Page{Limit: 3, Newest: true}))
-	after := client.Page{Position: must(f.ann.MarkTreeRead(f.ctx, &page)).Position}
-	f.equal("unread in the API", must(f.ann.CommentTree(f.ctx, f.post, after)).Unread.Comments, 4)
+
+	page := must(f.ann.CommentTree(s.Ctx, f.post, client.Page{Limit: 3, Newest: true}))
+	after := client.Page{Position: must(f.ann.MarkTreeRead(s.Ctx, &page)).Position}
+	assert.Equal(t, "unread in the API", must(f.ann.CommentTree(s.Ctx, f.post, after)).Unread.Comments, 4)
 }

@@ -4,26 +4,28 @@ import (
 	"testing"
 
 	"ticketing/client"
+	"ticketing/test/testutil/assert"
+	"ticketing/test/testutil/testserver"
 )
 
 func TestRuleMessagesAreEmailed(t *testing.T) {
 	t.Parallel()
-	f := newForum(t)
+	s := testserver.Start(t, testserver.WithEmail())
+	f := newNotificationFixture(s)
 	const advice = "Please say which model you have."
-	must(f.Operator.SaveConditions(f.ctx, "*", client.ConditionsChange{Config: []byte(`{"rules":[{"name":"Models",
-		"action":"notify","message":"` + advice + `",
-		"when":{"field":"text","op":"containsWord","value":["broken"]}}]}`)}))
 
-	comment := f.comment(f.ann, f.post, top, "My chain is broken.")
-	mail := f.expect("ann: An automatic message about your comment · Bicycles")[0]
-	f.contains(mail.Text, "> "+advice)
-	f.notices(f.ann, "message")
+	s.SetRules("", testserver.WordRule("broken", "notify", `"message":"`+advice+`",`))
 
-	must(f.ann.EditComment(f.ctx, f.post, comment, "*", "My chain is still broken."))
-	f.expect()
+	comment := wantApproved(t, s.Comment(f.ann, f.post, "My chain is broken.")).ID
+	mail := f.wantEmails("ann: An automatic message about your comment · Bicycles")[0]
+	assert.Contains(t, "the email", mail.Text, "> "+advice)
+	wantNotifications(s, f.ann, "message")
 
-	f.set(f.ann, client.EmailSettings{Decisions: "off"})
-	f.comment(f.ann, f.post, top, "Now a spoke is broken too.")
-	f.expect()
-	f.notices(f.ann, "message", "message")
+	must(f.ann.EditComment(s.Ctx, f.post, comment, "*", "My chain is still broken."))
+	f.wantEmails()
+
+	setEmailSettings(s, f.ann, client.EmailSettings{Decisions: "off"})
+	wantApproved(t, s.Comment(f.ann, f.post, "Now a spoke is broken too."))
+	f.wantEmails()
+	wantNotifications(s, f.ann, "message", "message")
 }

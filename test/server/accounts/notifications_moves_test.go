@@ -7,82 +7,75 @@ import (
 
 	"ticketing/client"
 	"ticketing/domain"
+	"ticketing/test/testutil/assert"
+	"ticketing/test/testutil/testserver"
 )
 
 func TestMoveNotifiesTheAuthor(t *testing.T) {
 	t.Parallel()
-	f := newForum(t)
+	s := testserver.Start(t, testserver.WithEmail())
+	f := newNotificationFixture(s)
+
 	for _, slug := range []string{"open", "vault"} {
-		must(f.Operator.CreateSpace(f.ctx, slug, "The "+slug))
+		must(s.Operator.CreateSpace(s.Ctx, slug, "The "+slug))
 	}
-	must(f.Operator.ChangeSpace(f.ctx, "open", domain.SpaceChange{Public: new(true)}))
-	f.set(f.bob, client.EmailSettings{Spaces: "immediate"})
-	f.followSpace(f.bob, "open")
-	f.skipped.Add(int64(time.Second))
-	post := f.publishPost(f.ann, "Tents", "Which one is light?").ID
-	comment, link := f.comment(f.ann, post, top, "For two people."), "/posts/"+post.String()
 
-	must(f.Operator.MovePost(f.ctx, post, "open"))
-	must(f.ann.EditPost(f.ctx, post, "*", "Tents", "Which one is the lightest?"))
-	f.contains(f.expect("ann: A moderator moved your topic to the site The open · Tents")[0].Text, link)
-	f.notices(f.ann, "moved")
-	f.contains(f.get(f.ann, "/api/users/me/notices"), `"space":"open"`)
-	f.notices(f.bob)
+	s.MakePublic("open")
+	setEmailSettings(s, f.bob, client.EmailSettings{Spaces: "immediate"})
+	followSpace(s, f.bob, "open")
+	s.Advance(time.Second)
+	post := wantApproved(t, s.PostWithTitle(f.ann, "", "Tents", "Which one is light?")).ID
+	comment := wantApproved(t, s.Comment(f.ann, post, "For two people.")).ID
+	link := "/posts/" + post.String()
 
-	must(f.Operator.MovePost(f.ctx, post, "vault"))
-	mails := f.expect("ann: A moderator moved your topic to a private site · Tents")
-	must(f.Operator.EditPost(f.ctx, post, "*", "Secret title", "Secret text"))
-	mails = append(mails, f.expect("ann: A moderator edited your post")...)
-	must(f.Operator.EditComment(f.ctx, post, comment, "*", "Secret comment"))
-	mails = append(mails, f.expect("ann: A moderator edited your comment")...)
-	f.notices(f.ann, "edited", "edited", "moved")
+	must(s.Operator.MovePost(s.Ctx, post, "open"))
+	must(f.ann.EditPost(s.Ctx, post, "*", "Tents", "Which one is the lightest?"))
+	mail := f.wantEmails("ann: A moderator moved your topic to the site The open · Tents")[0]
+	assert.Contains(t, "the email", mail.Text, link)
+	wantNotifications(s, f.ann, "moved")
+	s.Get(f.ann.Token(), "/api/users/me/notices").Want(200, `"space":"open"`)
+	wantNotifications(s, f.bob)
+
+	must(s.Operator.MovePost(s.Ctx, post, "vault"))
+	mails := f.wantEmails("ann: A moderator moved your topic to a private site · Tents")
+	must(s.Operator.EditPost(s.Ctx, post, "*", "Secret title", "Secret text"))
+	mails = append(mails, f.wantEmails("ann: A moderator edited your post")...)
+	must(s.Operator.EditComment(s.Ctx, post, comment, "*", "Secret comment"))
+	mails = append(mails, f.wantEmails("ann: A moderator edited your comment")...)
+	wantNotifications(s, f.ann, "edited", "edited", "moved")
+
 	seen := map[string]string{"emails": mails[0].Text + mails[1].Text + mails[2].Text}
 	for _, path := range []string{"/dashboard", "/dashboard/notices", "/dashboard/posts", "/dashboard/comments",
 		"/api/users/me/notices", "/api/users/me/posts", "/api/users/me/comments", "/api/users/me/export",
 		link + "/delete", link + "/comments/" + comment.String() + "/delete"} {
-		seen[path] = f.get(f.ann, path)
+		seen[path] = s.Get(f.ann.Token(), path).Body
 		if !strings.Contains(seen[path], "Tents") && !strings.Contains(seen[path], "For two people.") {
 			t.Errorf("%s lacks the author's own words", path)
 		}
 	}
-	for where, text := range seen {
-		for _, hidden := range []string{"Secret", "vault", link + `"`, link + "?", link + "\n"} {
-			if strings.Contains(text, hidden) {
-				t.Errorf("%s has %q", where, hidden)
-			}
-		}
-	}
-	f.contains(seen["/dashboard"], "In a private area that you cannot read")
-	f.contains(seen["/api/users/me/posts"], `"inaccessible":true`)
 
-	must(f.Operator.MovePost(f.ctx, post, "-"))
-	f.expect("ann: A moderator moved your topic to the main forum · Secret title")
-	must(f.ann.DeletePost(f.ctx, post, "*"))
-	f.notices(f.ann, "edited")
+	for where, text := range seen {
+		assert.Lacks(t, where, text, "Secret", "vault", link+`"`, link+"?", link+"\n")
+	}
+
+	assert.Contains(t, "the dashboard", seen["/dashboard"], "In a private area that you cannot read")
+	assert.Contains(t, "the list of posts", seen["/api/users/me/posts"], `"inaccessible":true`)
+
+	must(s.Operator.MovePost(s.Ctx, post, "-"))
+	f.wantEmails("ann: A moderator moved your topic to the main forum · Secret title")
+	must(f.ann.DeletePost(s.Ctx, post, "*"))
+	wantNotifications(s, f.ann, "edited")
 }
 
 func TestApprovalEmailNamesARemovedThread(t *testing.T) {
 	t.Parallel()
-	f := newForum(t)
-	must(f.bob.CreateComment(f.ctx, "", f.post, top, "There is more about it at bit.ly/abc"))
-	held := must(f.Operator.Tickets(f.ctx, client.TicketFilter{State: domain.TicketOpen}, client.Page{})).Items[0]
-	must(f.Operator.RemovePost(f.ctx, f.post, "*", "Off topic"))
-	f.expect("ann: Your post was removed")
-	must(f.Operator.Decide(f.ctx, held.ID, "*", "approve", ""))
-	f.contains(f.expect("bob: Your comment was approved, but its topic was removed")[0].Text, "/dashboard/notices")
-}
-
-func TestTextForPeopleKeepsItsMeaning(t *testing.T) {
-	t.Parallel()
-	f := newForum(t)
-	const text = `It is ~~not~~ canceled.\n\n| Ann | Bob |\n|-|-|\n| | yes |`
-	f.Do(t, f.bob.Token(), "POST", "/api/posts/"+f.post.String()+"/comments", `{"format":"markdown","text":"`+text+`"}`)
-	f.contains(f.expect("ann: Bob replied to you · Bicycles")[0].Text, "~~not~~", "> | | yes |")
-	f.contains(f.notices(f.ann, "reply")[0].Excerpt, "~~not~~", "| | yes |")
-	for _, path := range []string{"/dashboard/notices", "/u/bob", "/search?q=yes"} {
-		f.contains(f.get(f.ann, path), "~~not~~")
-	}
-	made := f.Do(t, f.bob.Token(), "POST", "/api/posts", `{"format":"markdown","title":"A day","body":"`+text+`"}`)
-	f.contains(f.get(member{}, strings.TrimPrefix(made.Header.Get("Location"), "/api")),
-		`content="It is ~~not~~ canceled. | Ann | Bob | | | yes |"`)
+	s := testserver.Start(t, testserver.WithEmail())
+	f := newNotificationFixture(s)
+	must(f.bob.CreateComment(s.Ctx, "", f.post, domain.ID{}, testserver.HeldText))
+	ticket := s.OpenTickets()[0]
+	must(s.Operator.RemovePost(s.Ctx, f.post, "*", "Off topic"))
+	f.wantEmails("ann: Your post was removed")
+	must(s.Operator.Decide(s.Ctx, ticket.ID, "*", "approve", ""))
+	mail := f.wantEmails("bob: Your comment was approved, but its topic was removed")[0]
+	assert.Contains(t, "the email", mail.Text, "/dashboard/notices")
 }

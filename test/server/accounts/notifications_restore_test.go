@@ -8,28 +8,39 @@ import (
 	"ticketing/config"
 	"ticketing/node"
 	"ticketing/node/backup"
+	"ticketing/test/testutil/testserver"
 )
 
 // A restore with more shards keeps follows, mentions and settings. The new read model has the same notifications, and
 // neither it nor the old event logs cause an email.
 func TestStoryRestoreKeepsFollowsAndSendsNothingAgain(t *testing.T) {
 	t.Parallel()
-	f := newForum(t)
-	cy, dee := f.member("Cy"), f.member("Dee")
-	f.follow(dee, f.post)
-	f.comment(f.bob, f.post, top, "Before the backup, @cy.")
-	f.expect("ann: Bob replied to you · Bicycles", "cy: Bob mentioned you · Bicycles")
+	s := testserver.Start(t, testserver.WithEmail())
+	f := newNotificationFixture(s)
+	cy := s.Verify(s.Member("Cy"))
+	dee := s.Verify(s.Member("Dee"))
 
-	path, cfg := filepath.Join(t.TempDir(), "backup"), config.Default()
-	tar, out := must(f.Operator.Backup(f.ctx, "")), must(backup.Create(path))
+	followTopic(s, dee, f.post)
+	wantApproved(t, s.Comment(f.bob, f.post, "Before the backup, @cy."))
+	f.wantEmails("ann: Bob replied to you · Bicycles", "cy: Bob mentioned you · Bicycles")
+
+	path := filepath.Join(t.TempDir(), "backup")
+	tar := must(s.Operator.Backup(s.Ctx, ""))
 	defer tar.Close()
-	must(backup.Receive(tar, out, nil, nil))
-	cfg.Dev, cfg.Data, cfg.Cache, cfg.MemTable = true, t.TempDir(), 4, 1
-	must(node.Restore(f.ctx, cfg, path, node.Restoration{Shards: 2}, node.Options{Log: slog.New(slog.DiscardHandler)}))
-	f.start(func(c *config.Config) { c.Data, c.Shards = cfg.Data, 2 })
+	must(backup.Receive(tar, must(backup.Create(path)), nil, nil))
 
-	f.notices(f.in("", cy), "mention")
-	f.notices(f.in("", dee), "thread")
-	f.comment(f.in("", f.bob), f.post, top, "After the restore.")
-	f.expect("ann: Bob replied to you · Bicycles")
+	cfg := config.Default()
+	cfg.Dev = true
+	cfg.Data = t.TempDir()
+	cfg.Cache = 4
+	cfg.MemTable = 1
+	must(node.Restore(s.Ctx, cfg, path, node.Restoration{Shards: 2}, node.Options{Log: slog.New(slog.DiscardHandler)}))
+	s = testserver.Start(t, testserver.WithData(cfg.Data), testserver.WithShards(2), testserver.WithSMTP(s.SMTP))
+	f.site = s
+
+	wantNotifications(s, s.SignIn(credentials(cy.Email, testserver.Password)), "mention")
+	wantNotifications(s, s.SignIn(credentials(dee.Email, testserver.Password)), "thread")
+	bob := s.SignIn(credentials(f.bob.Email, testserver.Password))
+	wantApproved(t, s.Comment(bob, f.post, "After the restore."))
+	f.wantEmails("ann: Bob replied to you · Bicycles")
 }

@@ -5,45 +5,60 @@ import (
 
 	"ticketing/client"
 	"ticketing/domain"
-	"ticketing/test/testutil/poll"
+	"ticketing/test/testutil/assert"
+	"ticketing/test/testutil/testserver"
 )
 
 func TestABanSendsOneEmail(t *testing.T) {
 	t.Parallel()
-	f := newForum(t)
-	first, second := f.publishPost(f.bob, "Tires", "Wide ones."), f.publishPost(f.bob, "Saddles", "Soft ones.")
+	s := testserver.Start(t, testserver.WithEmail())
+	f := newNotificationFixture(s)
+	first := wantApproved(t, s.PostWithTitle(f.bob, "", "Tires", "Wide ones."))
+	second := wantApproved(t, s.PostWithTitle(f.bob, "", "Saddles", "Soft ones."))
 	await := func(want domain.Status) {
-		poll.Until(t, "both posts are "+want.String(), func() bool {
-			return f.status(first.ID, first.ID) == want && f.status(second.ID, second.ID) == want
-		})
+		for _, post := range []domain.ID{first.ID, second.ID} {
+			s.Until("the post is "+want.String(), func() bool {
+				return must(s.Operator.Post(s.Ctx, post)).Status == want
+			})
+			s.WantListedStatus(post, post, want)
+		}
 	}
-	ban := must(f.Operator.CreateSanction(f.ctx, "", client.NewSanction{User: f.bob.id, Kind: "ban",
-		Reason: "Too many offers.", RemoveContent: true}))
+
+	ban := must(s.Operator.CreateSanction(s.Ctx, "", client.NewSanction{
+		User:          f.bob.ID,
+		Kind:          "ban",
+		Reason:        "Too many offers.",
+		RemoveContent: true,
+	}))
 	await(domain.Rejected)
-	f.contains(f.expect("bob: You were banned")[0].Text, "> Too many offers.", f.URL+domain.SanctionPath(ban.ID),
-		"The restriction has no end date.", f.URL+domain.StatementPath(ban.ID))
-	must(f.Operator.UndoSanction(f.ctx, ban.ID))
+	mail := f.wantEmails("bob: You were banned")[0]
+	assert.Contains(t, "the email", mail.Text, "> Too many offers.", s.URL+domain.SanctionPath(ban.ID),
+		"The restriction has no end date.", s.URL+domain.StatementPath(ban.ID))
+
+	must(s.Operator.UndoSanction(s.Ctx, ban.ID))
 	await(domain.Approved)
-	f.expect("bob: Your sanction was lifted")
+	f.wantEmails("bob: Your sanction was lifted")
 }
 
 func TestNoConversationEmailsDuringABan(t *testing.T) {
 	t.Parallel()
-	f := newForum(t)
-	must(f.Operator.CreateSpace(f.ctx, "club", "Club"))
-	must(f.Operator.ChangeSpace(f.ctx, "club", domain.SpaceChange{Public: new(true)}))
-	club := f.publishPost(f.in("club", f.bob), "Rides", "Who joins on Sunday?").ID
-	own := f.comment(f.bob, f.post, top, "Any steel frame.")
-	f.expect("ann: Bob replied to you · Bicycles")
+	s := testserver.Start(t, testserver.WithEmail())
+	f := newNotificationFixture(s)
+	must(s.Operator.CreateSpace(s.Ctx, "club", "Club"))
+	s.MakePublic("club")
 
-	must(f.Operator.CreateSanction(f.ctx, "club", client.NewSanction{User: f.bob.id, Kind: "ban", Reason: "Rude."}))
-	f.expect("bob: You were banned")
-	f.comment(f.ann, club, top, "I do, @bob.")
-	f.comment(f.ann, f.post, own, "Thank you.")
-	f.expect("bob: Ann replied to you · Bicycles")
+	club := wantApproved(t, s.PostWithTitle(f.bob, "club", "Rides", "Who joins on Sunday?")).ID
+	own := wantApproved(t, s.Comment(f.bob, f.post, "Any steel frame.")).ID
+	f.wantEmails("ann: Bob replied to you · Bicycles")
 
-	must(f.Operator.CreateSanction(f.ctx, "", client.NewSanction{User: f.bob.id, Kind: "ban", Reason: "Spam."}))
-	f.expect("bob: You were banned")
-	f.comment(f.ann, f.post, own, "Are you still there?")
-	f.expect()
+	must(s.Operator.CreateSanction(s.Ctx, "club", client.NewSanction{User: f.bob.ID, Kind: "ban", Reason: "Rude."}))
+	f.wantEmails("bob: You were banned")
+	wantApproved(t, s.Comment(f.ann, club, "I do, @bob."))
+	wantApproved(t, s.Reply(f.ann, f.post, own, "Thank you."))
+	f.wantEmails("bob: Ann replied to you · Bicycles")
+
+	must(s.Operator.CreateSanction(s.Ctx, "", client.NewSanction{User: f.bob.ID, Kind: "ban", Reason: "Spam."}))
+	f.wantEmails("bob: You were banned")
+	wantApproved(t, s.Reply(f.ann, f.post, own, "Are you still there?"))
+	f.wantEmails()
 }

@@ -1,7 +1,6 @@
 package accounts_test
 
 import (
-	"crypto/sha256"
 	"net/url"
 	"testing"
 	"time"
@@ -9,69 +8,55 @@ import (
 	"github.com/pquerna/otp/totp"
 
 	"ticketing/domain"
+	"ticketing/test/testutil/testserver"
 )
 
 func TestProviderIsNotBypassed(t *testing.T) {
-	w := newWorld(t)
-	w.run("wildcard group", domain.OIDCProvider{EmailDomains: []string{"example.org"},
-		Roles: []domain.OIDCRoleMapping{{Group: "*", Role: "moderator"}, {Group: "admins", Role: "operator"}}},
-		limitsWildcardToDomains)
-	w.run("reset by email", domain.OIDCProvider{Roles: []domain.OIDCRoleMapping{{Group: "mods", Role: "moderator"}}},
-		refusesFirstPasswordForStaff)
-	w.run("pending sign-in", domain.OIDCProvider{}, endsPendingSignInWithIdentity)
+	t.Parallel()
+	s := testserver.Start(t, testserver.WithIdentityProvider())
+	runWithProvider(t, s, "wildcard group", domain.OIDCProvider{
+		EmailDomains: []string{"example.org"},
+		Roles:        []domain.OIDCRoleMapping{{Group: "*", Role: "moderator"}, {Group: "admins", Role: "operator"}},
+	}, limitsWildcardToDomains)
+	runWithProvider(t, s, "reset by email", domain.OIDCProvider{
+		Roles: []domain.OIDCRoleMapping{{Group: "mods", Role: "moderator"}},
+	}, refusesFirstPasswordForStaff)
+	runWithProvider(t, s, "pending sign-in", domain.OIDCProvider{}, endsPendingSignInWithIdentity)
 }
 
 // Anyone can sign up with a password and link an identity, which skips the check of email domains at sign-up.
-func limitsWildcardToDomains(w *world) {
-	w.wantRoles(w.signedIn(person("ann")).me().ID, "user moderator/")
-	outsider := w.member("out")
-	w.want(outsider.link(person("out", "email", "out@example.com")), 200, "linked")
-	w.wantRoles(outsider.me().ID, "user/")
-	w.signedIn(person("out", "email", "out@example.com", "groups", []string{"admins"}))
-	w.wantRoles(outsider.me().ID, "user operator/")
+func limitsWildcardToDomains(s *testserver.Site) {
+	wantRoles(s, currentUser(providerSession(s, claimsOf("ann"))).ID, "user moderator/")
+	outsider := signUpInBrowser(s, "out")
+	linkIdentity(s, outsider, claimsOf("out", "email", "out@example.com")).Want(200, "linked")
+	wantRoles(s, currentUser(outsider).ID, "user/")
+	providerSession(s, claimsOf("out", "email", "out@example.com", "groups", []string{"admins"}))
+	wantRoles(s, currentUser(outsider).ID, "user operator/")
 }
 
-func (w *world) resetByEmail(user domain.ID) error {
-	token, users := sha256.Sum256([]byte("mailed token")), w.Node.Services().Users
-	_, err := users.StartProof(w.t.Context(), domain.StartProof{User: user, Kind: domain.ProveReset, Token: token[:]})
-	w.ok(err)
-	_, err = users.ResetPassword(w.t.Context(), domain.ResetPassword{User: user, Token: token[:], PasswordHash: "new"})
-	return err
-}
-
-func refusesFirstPasswordForStaff(w *world) {
-	w.ok(w.resetByEmail(w.signedIn(person("bo")).me().ID))
-	mod := w.signedIn(person("mod", "groups", []string{"mods"})).me()
-	if err := w.resetByEmail(mod.ID); domain.KindOf(err) != domain.Conflict {
-		w.t.Errorf("a moderator's mailbox replaced the provider: %v", err)
+func refusesFirstPasswordForStaff(s *testserver.Site) {
+	must(0, resetByEmail(s, currentUser(providerSession(s, claimsOf("bo"))).ID))
+	mod := currentUser(providerSession(s, claimsOf("mod", "groups", []string{"mods"})))
+	if err := resetByEmail(s, mod.ID); domain.KindOf(err) != domain.Conflict {
+		s.T.Errorf("a moderator's mailbox replaced the provider: %v", err)
 	}
-	_, err := w.Node.Rescue(w.t.Context(), mod.Email, password) // uses an operator's link
-	w.ok(err)
+	must(s.Node.Rescue(s.Ctx, mod.Email, testserver.Password)) // uses an operator's link
 }
 
 // An intruder passes the first step with a linked identity, and waits while the owner recovers the account.
-func endsPendingSignInWithIdentity(w *world) {
-	b := w.member("cy")
-	id := b.me().ID
-	w.want(b.link(person("intruder")), 200, "linked")
-	post := func(path, body string) string {
-		r := b.Do("POST", path, body, "Content-Type", "application/json", "X-CSRF-Token",
-			b.get("/api/csrf").Field("csrfToken"))
-		w.want(r, 200, "")
-		return r.Field("secret")
-	}
-	secret := post("/api/users/me/totp", `{"password":"`+password+`"}`)
+func endsPendingSignInWithIdentity(s *testserver.Site) {
+	b := signUpInBrowser(s, "cy")
+	id := currentUser(b).ID
+	linkIdentity(s, b, claimsOf("intruder")).Want(200, "linked")
+	secret := postWithCookies(b, "/api/users/me/totp", passwordProof).Want(200).Field("secret")
 	code := func(ahead time.Duration) string {
-		text, err := totp.GenerateCode(secret, time.Now().Add(ahead))
-		w.ok(err)
-		return text
+		return must(totp.GenerateCode(secret, s.Now().Add(ahead)))
 	}
-	post("/api/users/me/totp/confirm", `{"code":"`+code(0)+`"}`)
+	postWithCookies(b, "/api/users/me/totp/confirm", map[string]any{"code": code(0)}).Want(200)
 
-	b = w.browser()
-	page := b.signIn(person("intruder"))
-	w.want(page, 200, "Two-factor authentication")
-	w.ok(w.resetByEmail(id))
+	b = s.Browser()
+	page := signInWithProvider(s, b, claimsOf("intruder")).Want(200, "Two-factor authentication")
+	must(0, resetByEmail(s, id))
 	b.Submit(page, "/login/verify", url.Values{"code": {code(30 * time.Second)}})
-	b.wantSignedOut()
+	wantSignedOut(s, b)
 }

@@ -1,7 +1,6 @@
 package accounts_test
 
 import (
-	"crypto/sha256"
 	"fmt"
 	"net/http"
 	"net/url"
@@ -12,312 +11,330 @@ import (
 	"github.com/pquerna/otp/totp"
 
 	"ticketing/api"
-	"ticketing/client"
 	"ticketing/domain"
+	"ticketing/test/testutil/assert"
+	"ticketing/test/testutil/browser"
 	"ticketing/test/testutil/fakeidp"
+	"ticketing/test/testutil/testserver"
 )
 
 func TestStorySignIn(t *testing.T) {
-	w := newWorld(t)
+	t.Parallel()
+	s := testserver.Start(t, testserver.WithIdentityProvider())
 	none := domain.OIDCProvider{}
-	w.run("identity is issuer plus subject", none, identifiesBySubject)
-	w.run("unverified address", none, ignoresUnverifiedAddress)
-	w.run("existing address", none, neverLinksByAddress)
-	w.run("link and unlink", none, linksAndUnlinks)
-	w.run("password reset", none, resetDropsSquattersIdentity)
-	w.run("callback", none, bindsCallbackToBrowser)
-	w.run("failures", none, explainsFailures)
-	w.run("email domains", domain.OIDCProvider{EmailDomains: []string{"example.org"}}, limitsSignUp)
-	w.run("step-up", none, stepsUpAtProvider)
-	w.run("second factor", domain.OIDCProvider{TrustedAMR: []string{"hwk"}}, asksForSecondFactor)
-	w.run("deletion and suspension", none, erasesIdentity)
-	w.run("roles", domain.OIDCProvider{Roles: []domain.OIDCRoleMapping{{Group: "mods", Role: "moderator"},
-		{Group: "admins", Role: "operator"}, {Group: "mods", Space: "game", Role: "moderator"},
-		{Group: "*", Space: "missing", Role: "member"}}}, mapsGroups)
+
+	runWithProvider(t, s, "identity is issuer plus subject", none, identifiesBySubject)
+	runWithProvider(t, s, "unverified address", none, ignoresUnverifiedAddress)
+	runWithProvider(t, s, "existing address", none, neverLinksByAddress)
+	runWithProvider(t, s, "link and unlink", none, linksAndUnlinks)
+	runWithProvider(t, s, "password reset", none, resetDropsSquattersIdentity)
+	runWithProvider(t, s, "callback", none, bindsCallbackToBrowser)
+	runWithProvider(t, s, "failures", none, explainsFailures)
+	runWithProvider(t, s, "email domains", domain.OIDCProvider{EmailDomains: []string{"example.org"}}, limitsSignUp)
+	runWithProvider(t, s, "step-up", none, stepsUpAtProvider)
+	runWithProvider(t, s, "second factor", domain.OIDCProvider{TrustedAMR: []string{"hwk"}}, asksForSecondFactor)
+	runWithProvider(t, s, "deletion and suspension", none, erasesIdentity)
+	runWithProvider(t, s, "roles", domain.OIDCProvider{
+		Roles: []domain.OIDCRoleMapping{
+			{Group: "mods", Role: "moderator"},
+			{Group: "admins", Role: "operator"},
+			{Group: "mods", Space: "game", Role: "moderator"},
+			{Group: "*", Space: "missing", Role: "member"},
+		},
+	}, mapsGroups)
+
 	everyone := []domain.OIDCRoleMapping{{Group: "*", Role: "moderator"}}
-	w.run("trusted address", domain.OIDCProvider{TrustEmail: true, EmailDomains: []string{"example.org"},
-		Roles: everyone}, usesTrustedAddressUnconfirmed)
-	w.run("userinfo outage", domain.OIDCProvider{EmailDomains: []string{"example.org"}, Roles: everyone},
-		signsInWithoutUserInfo)
-	w.run("passwords off", domain.OIDCProvider{TrustEmail: true}, turnsPasswordsOff)
+	runWithProvider(t, s, "trusted address", domain.OIDCProvider{
+		TrustEmail:   true,
+		EmailDomains: []string{"example.org"},
+		Roles:        everyone,
+	}, usesTrustedAddressUnconfirmed)
+	runWithProvider(t, s, "userinfo outage", domain.OIDCProvider{
+		EmailDomains: []string{"example.org"},
+		Roles:        everyone,
+	}, signsInWithoutUserInfo)
+	runWithProvider(t, s, "passwords off", domain.OIDCProvider{TrustEmail: true}, turnsPasswordsOff)
 }
 
-func identifiesBySubject(w *world) {
-	w.want(w.browser().get("/login"), 200, `href="/oidc/acme/login?next=`)
-	ada := w.signedIn(person("ada")).me()
+func identifiesBySubject(s *testserver.Site) {
+	s.Browser().Get("/login").Want(200, `href="/oidc/acme/login?next=`)
+	ada := currentUser(providerSession(s, claimsOf("ada")))
 	if ada.Email != "ada@example.org" || !ada.Verified || ada.Name != "Ada" || ada.Handle == "" {
-		w.t.Fatalf("%+v", ada)
+		s.T.Fatalf("%+v", ada)
 	}
-	w.idp.RotateKey()
-	if again := w.signedIn(person("ada", "email", "new@example.org")).me(); again.ID != ada.ID {
-		w.t.Errorf("another address gives another account: %+v", again)
+
+	s.IdP.RotateKey()
+	if again := currentUser(providerSession(s, claimsOf("ada", "email", "new@example.org"))); again.ID != ada.ID {
+		s.T.Errorf("another address gives another account: %+v", again)
 	}
-	other := &world{w.Site, w.t, fakeidp.Start(w.t)}
-	other.configure(domain.OIDCProvider{})
-	if u := other.signedIn(person("ada", "email", "elsewhere@example.org")).me(); u.ID == ada.ID {
-		w.t.Error("the same subject of another issuer gives the same account")
+
+	other := s.For(s.T)
+	other.IdP = fakeidp.Start(s.T)
+	configureProvider(other, domain.OIDCProvider{})
+	if u := currentUser(providerSession(other, claimsOf("ada", "email", "elsewhere@example.org"))); u.ID == ada.ID {
+		s.T.Error("the same subject of another issuer gives the same account")
 	}
 }
 
-func ignoresUnverifiedAddress(w *world) {
-	u := w.signedIn(person("eve", "email", operatorEmail, "email_verified", false, "name", "Administrator")).me()
+func ignoresUnverifiedAddress(s *testserver.Site) {
+	u := currentUser(providerSession(s,
+		claimsOf("eve", "email", testserver.OperatorEmail, "email_verified", false, "name", "Administrator")))
 	if u.Verified || !strings.HasSuffix(u.Email, ".invalid") || len(u.Roles) != 1 || u.Name != domain.PlainName(u.ID) {
-		w.t.Errorf("%+v", u)
+		s.T.Errorf("%+v", u)
 	}
 }
 
-func usesTrustedAddressUnconfirmed(w *world) {
-	u := w.signedIn(person("tess", "email_verified", false)).me()
+func usesTrustedAddressUnconfirmed(s *testserver.Site) {
+	u := currentUser(providerSession(s, claimsOf("tess", "email_verified", false)))
 	if u.Email != "tess@example.org" || u.Verified {
-		w.t.Errorf("%+v", u)
+		s.T.Errorf("%+v", u)
 	}
-	w.wantRoles(u.ID, "user/")
-	b := w.browser()
-	w.want(b.signIn(person("mallory", "email", operatorEmail, "email_verified", false)), 409, "Sign in to it first")
-	b.wantSignedOut()
+	wantRoles(s, u.ID, "user/")
+	b := s.Browser()
+	signInWithProvider(s, b, claimsOf("mallory", "email", testserver.OperatorEmail, "email_verified", false)).
+		Want(409, "Sign in to it first")
+	wantSignedOut(s, b)
 }
 
-func signsInWithoutUserInfo(w *world) {
-	uma := w.signedIn(person("uma")).me()
-	w.idp.Handle("/userinfo", fakeidp.JSON(503, nil))
-	defer w.idp.Handle("/userinfo", nil)
-	if again := w.signedIn(claims{"sub": "id-uma", "groups": []string{"any"}}).me(); again.ID != uma.ID {
-		w.t.Errorf("signed in as %+v", again)
-	}
-	w.wantRoles(uma.ID, "user moderator/")
-	w.want(w.browser().signIn(claims{"sub": "id-new"}), 424, "Acme is not responding")
+func signsInWithoutUserInfo(s *testserver.Site) {
+	uma := currentUser(providerSession(s, claimsOf("uma")))
+	s.IdP.Handle("/userinfo", fakeidp.JSON(503, nil))
+	defer s.IdP.Handle("/userinfo", nil)
+
+	again := currentUser(providerSession(s, fakeidp.Claims{"sub": "id-uma", "groups": []string{"any"}}))
+	assert.Equal(s.T, "the account", again.ID, uma.ID)
+	wantRoles(s, uma.ID, "user moderator/")
+	signInWithProvider(s, s.Browser(), fakeidp.Claims{"sub": "id-new"}).Want(424, "Acme is not responding")
 }
 
-func neverLinksByAddress(w *world) {
-	bob := w.member("bob").me()
-	b := w.browser()
-	page := b.signIn(person("bob"))
-	w.want(page, 409, "Sign in to it first")
-	b.wantSignedOut()
-	page = b.enterPassword(page, bob.Email, password)
-	w.want(page, 200, "Link an account")
-	page = b.visitProvider(b.Submit(page, "/oidc/acme/link?next=%2Faccount", url.Values{}), person("bob"))
-	w.want(page, 200, "The account was linked.")
-	if u := w.signedIn(person("bob")).me(); u.ID != bob.ID {
-		w.t.Errorf("signed in as %+v", u)
+func neverLinksByAddress(s *testserver.Site) {
+	bob := currentUser(signUpInBrowser(s, "bob"))
+	b := s.Browser()
+	page := signInWithProvider(s, b, claimsOf("bob")).Want(409, "Sign in to it first")
+	wantSignedOut(s, b)
+
+	page = enterPassword(b, page, bob.Email, testserver.Password).Want(200, "Link an account")
+	page = visitProvider(s, b, b.Submit(page, "/oidc/acme/link?next=%2Faccount", url.Values{}), claimsOf("bob"))
+	page.Want(200, "The account was linked.")
+	if u := currentUser(providerSession(s, claimsOf("bob"))); u.ID != bob.ID {
+		s.T.Errorf("signed in as %+v", u)
 	}
 }
 
-func linksAndUnlinks(w *world) {
-	cy, di := w.member("cy"), w.member("di")
-	work := person("work")
-	w.want(cy.link(work), 200, "work@example.org")
-	w.want(cy.get("/api/users/me/export"), 200, `"subject":"id-work"`)
-	w.want(di.link(work), 409, "already linked to another user")
-	w.want(cy.unlink(), 200, "The account was unlinked.")
-	w.want(di.link(work), 200, "The account was linked.")
-	if u := w.signedIn(work).me(); u.ID != di.me().ID {
-		w.t.Errorf("signed in as %+v", u)
+func linksAndUnlinks(s *testserver.Site) {
+	cy := signUpInBrowser(s, "cy")
+	di := signUpInBrowser(s, "di")
+	work := claimsOf("work")
+	linkIdentity(s, cy, work).Want(200, "work@example.org")
+	cy.Get("/api/users/me/export").Want(200, `"subject":"id-work"`)
+	linkIdentity(s, di, work).Want(409, "already linked to another user")
+	unlinkIdentity(cy).Want(200, "The account was unlinked.")
+	linkIdentity(s, di, work).Want(200, "The account was linked.")
+	if u := currentUser(providerSession(s, work)); u.ID != currentUser(di).ID {
+		s.T.Errorf("signed in as %+v", u)
 	}
-	w.configure(domain.OIDCProvider{Disabled: true})
-	w.want(di.Submit(di.get("/account"), "/account/password/remove", url.Values{}), 409, "your only way to sign in")
-	w.configure(domain.OIDCProvider{})
-	w.want(w.signedIn(person("only")).unlink(), 409, "your only way to sign in")
+
+	configureProvider(s, domain.OIDCProvider{Disabled: true})
+	di.Submit(di.Get("/account"), "/account/password/remove", url.Values{}).Want(409, "your only way to sign in")
+	configureProvider(s, domain.OIDCProvider{})
+	unlinkIdentity(providerSession(s, claimsOf("only"))).Want(409, "your only way to sign in")
 
 	// A link that one user has started must not end in the session of the next.
 	const page = "/oidc/acme/link?next=/account"
-	started := cy.Submit(cy.get(page), page, url.Values{})
-	cy.Submit(cy.get("/account"), "/logout", url.Values{})
-	cy.enterPassword(cy.get("/login"), "di@example.org", password)
-	w.want(cy.visitProvider(started, person("late")), 400, "has expired")
+	started := cy.Submit(cy.Get(page), page, url.Values{})
+	cy.Submit(cy.Get("/account"), "/logout", url.Values{})
+	enterPassword(cy, cy.Get("/login"), "di@example.org", testserver.Password)
+	visitProvider(s, cy, started, claimsOf("late")).Want(400, "has expired")
 }
 
-func resetDropsSquattersIdentity(w *world) {
-	squatter := w.member("victim")
-	id, users := squatter.me().ID, w.Node.Services().Users
-	w.want(squatter.link(person("squatter")), 200, "linked")
-	token := sha256.Sum256([]byte("mailed token"))
-	_, err := users.StartProof(w.t.Context(), domain.StartProof{User: id, Kind: domain.ProveReset, Token: token[:]})
-	w.ok(err)
-	_, err = users.ResetPassword(w.t.Context(), domain.ResetPassword{User: id, Token: token[:], PasswordHash: "new"})
-	w.ok(err)
-	b := w.browser()
-	if b.signIn(person("squatter")); b.me().ID == id {
-		w.t.Error("the identity outlives the reset of an unverified account")
+func resetDropsSquattersIdentity(s *testserver.Site) {
+	squatter := signUpInBrowser(s, "victim")
+	id := currentUser(squatter).ID
+	linkIdentity(s, squatter, claimsOf("squatter")).Want(200, "linked")
+	must(0, resetByEmail(s, id))
+
+	b := s.Browser()
+	signInWithProvider(s, b, claimsOf("squatter"))
+	if currentUser(b).ID == id {
+		s.T.Error("the identity outlives the reset of an unverified account")
 	}
 }
 
-func bindsCallbackToBrowser(w *world) {
-	b, other := w.browser(), w.browser()
-	w.idp.SetUser(fakeidp.User{IDToken: person("flo")})
-	callback := w.idp.Authorize(w.t, b.get("/oidc/acme/login?next=https://elsewhere.example/").Header)
-	w.want(other.get(callback), 400, "started in another browser")
-	other.get("/oidc/acme/login")
-	w.want(other.get(callback), 400, "started in another browser")
-	other.wantSignedOut()
-	w.want(b.get(strings.Replace(callback, "state=", "state=x", 1)), 400, "has expired")
-	w.want(b.get(callback), 200, "Flo") // at the dashboard, not elsewhere
-	w.want(b.get(callback), 400, "has expired")
-	w.want(b.get("/oidc/nobody/login"), 404, "does not exist")
+func bindsCallbackToBrowser(s *testserver.Site) {
+	b := s.Browser()
+	other := s.Browser()
+	s.IdP.SetUser(fakeidp.User{IDToken: claimsOf("flo")})
+	callback := s.IdP.Authorize(s.T, b.Get("/oidc/acme/login?next=https://elsewhere.example/").Header)
+	other.Get(callback).Want(400, "started in another browser")
+	other.Get("/oidc/acme/login")
+	other.Get(callback).Want(400, "started in another browser")
+	wantSignedOut(s, other)
+
+	b.Get(strings.Replace(callback, "state=", "state=x", 1)).Want(400, "has expired")
+	b.Get(callback).Want(200, "Flo") // at the dashboard, not elsewhere
+	b.Get(callback).Want(400, "has expired")
+	b.Get("/oidc/nobody/login").Want(404, "does not exist")
 }
 
-func explainsFailures(w *world) {
-	b := w.browser()
-	callback := w.idp.Authorize(w.t, b.get("/oidc/acme/login").Header)
-	w.want(b.get(callback+"&error=access_denied&error_description=Call+this+number"), 403, "with Acme was canceled")
-	w.want(b.signIn(person("gus", "nonce", "another")), 424, "The response from Acme could not be verified")
-	w.idp.Handle("/token", fakeidp.JSON(401, claims{"error": "invalid_client"}))
-	w.want(b.signIn(person("gus")), 424, "Acme returned an error")
-	w.idp.Handle("/token", nil)
-	b.wantSignedOut()
+func explainsFailures(s *testserver.Site) {
+	b := s.Browser()
+	callback := s.IdP.Authorize(s.T, b.Get("/oidc/acme/login").Header)
+	b.Get(callback+"&error=access_denied&error_description=Call+this+number").Want(403, "with Acme was canceled")
+	signInWithProvider(s, b, claimsOf("gus", "nonce", "another")).
+		Want(424, "The response from Acme could not be verified")
+	s.IdP.Handle("/token", fakeidp.JSON(401, fakeidp.Claims{"error": "invalid_client"}))
+	signInWithProvider(s, b, claimsOf("gus")).Want(424, "Acme returned an error")
+	s.IdP.Handle("/token", nil)
+	wantSignedOut(s, b)
 
-	w.idp.Handle("/.well-known/openid-configuration", func(http.ResponseWriter, *http.Request) {
+	s.IdP.Handle("/.well-known/openid-configuration", func(http.ResponseWriter, *http.Request) {
 		panic(http.ErrAbortHandler)
 	})
-	defer w.idp.Handle("/.well-known/openid-configuration", nil)
-	page := b.get("/oidc/acme/login?next=/account")
-	w.want(page, 424, "Acme is not responding")
-	w.want(b.enterPassword(page, operatorEmail, operatorPassword), 200, "Your account")
+	defer s.IdP.Handle("/.well-known/openid-configuration", nil)
+	page := b.Get("/oidc/acme/login?next=/account").Want(424, "Acme is not responding")
+	enterPassword(b, page, testserver.OperatorEmail, testserver.OperatorPassword).Want(200, "Your account")
 }
 
-func limitsSignUp(w *world) {
+func limitsSignUp(s *testserver.Site) {
 	const refusal = "you need a verified email address at example.org"
-	w.want(w.browser().signIn(person("hal", "email", "hal@example.com")), 403, refusal)
-	w.want(w.browser().signIn(person("hal", "email_verified", false)), 403, refusal)
-	hal := w.signedIn(person("hal")).me()
-	w.configure(domain.OIDCProvider{DisableSignUp: true})
-	w.want(w.browser().signIn(person("ivy")), 403, "No account on this site is linked")
-	w.signedIn(person("hal"))
+	signInWithProvider(s, s.Browser(), claimsOf("hal", "email", "hal@example.com")).Want(403, refusal)
+	signInWithProvider(s, s.Browser(), claimsOf("hal", "email_verified", false)).Want(403, refusal)
+	hal := currentUser(providerSession(s, claimsOf("hal")))
+	configureProvider(s, domain.OIDCProvider{DisableSignUp: true})
+	signInWithProvider(s, s.Browser(), claimsOf("ivy")).Want(403, "No account on this site is linked")
+	providerSession(s, claimsOf("hal"))
 
-	_, err := w.Node.Services().Users.SetDisabled(w.t.Context(),
-		domain.SetDisabled{By: domain.Principal{Roles: domain.RoleOperator}, User: hal.ID, Disabled: true})
-	w.ok(err)
-	w.want(w.browser().signIn(person("hal")), 403, "has been disabled")
+	must(s.Node.Services().Users.SetDisabled(s.Ctx,
+		domain.SetDisabled{By: domain.Principal{Roles: domain.RoleOperator}, User: hal.ID, Disabled: true}))
+	signInWithProvider(s, s.Browser(), claimsOf("hal")).Want(403, "has been disabled")
 }
 
-func stepsUpAtProvider(w *world) {
+func stepsUpAtProvider(s *testserver.Site) {
 	const sensitive, again = "/oidc/acme/link", "/oidc/acme/reauthenticate?next=/oidc/acme/link"
-	earlier := person("jo", "auth_time", time.Now().Add(-time.Hour).Unix())
-	b := w.signedIn(earlier)
-	w.want(b.get(sensitive), 200, `href="/oidc/acme/reauthenticate?next=`)
-	kept := b.unlink()
+	earlier := claimsOf("jo", "auth_time", s.Now().Add(-time.Hour).Unix())
+	b := providerSession(s, earlier)
+	b.Get(sensitive).Want(200, `href="/oidc/acme/reauthenticate?next=`)
+
+	kept := unlinkIdentity(b).Want(401, `name="kept"`)
 	input := url.Values{}
-	w.want(kept, 401, `name="kept"`)
-	w.want(b.Submit(kept, "/login/resume", input), 200, "Confirm your identity")
-	w.want(b.visitProvider(b.get(again), earlier), 403, "did not confirm that you signed in again")
-	w.want(b.visitProvider(b.get(again), person("ada")), 403, "is not linked to your account")
-	w.want(b.get(sensitive), 200, "Confirm your identity")
-	w.want(b.visitProvider(b.get(again), person("jo")), 200, "Link an account")
-	w.want(b.Submit(kept, "/login/resume", input), 409, "your only way to sign in") // the form has reached its route
+	b.Submit(kept, "/login/resume", input).Want(200, "Confirm your identity")
+	visitProvider(s, b, b.Get(again), earlier).Want(403, "did not confirm that you signed in again")
+	visitProvider(s, b, b.Get(again), claimsOf("ada")).Want(403, "is not linked to your account")
+	b.Get(sensitive).Want(200, "Confirm your identity")
+
+	visitProvider(s, b, b.Get(again), claimsOf("jo")).Want(200, "Link an account")
+	b.Submit(kept, "/login/resume", input).Want(409, "your only way to sign in") // the form has reached its route
 }
 
-func asksForSecondFactor(w *world) {
-	b := w.signedIn(person("kim"))
-	post := func(path, body string) string {
-		r := b.Do("POST", path, body, "Content-Type", "application/json", "X-CSRF-Token",
-			b.get("/api/csrf").Field("csrfToken"))
-		w.want(r, 200, "")
-		return r.Field("secret")
-	}
-	code, err := totp.GenerateCode(post("/api/users/me/totp", "{}"), time.Now())
-	w.ok(err)
-	post("/api/users/me/totp/confirm", `{"code":"`+code+`"}`)
+func asksForSecondFactor(s *testserver.Site) {
+	b := providerSession(s, claimsOf("kim"))
+	secret := postWithCookies(b, "/api/users/me/totp", map[string]any{}).Want(200).Field("secret")
+	code := must(totp.GenerateCode(secret, s.Now()))
+	postWithCookies(b, "/api/users/me/totp/confirm", map[string]any{"code": code}).Want(200)
 
-	b = w.browser()
-	w.want(b.signIn(person("kim", "amr", []string{"pwd", "otp"})), 200, "Two-factor authentication")
-	b.wantSignedOut()
-	b = w.signedIn(person("kim", "amr", []string{"hwk"}))
+	b = s.Browser()
+	signInWithProvider(s, b, claimsOf("kim", "amr", []string{"pwd", "otp"})).Want(200, "Two-factor authentication")
+	wantSignedOut(s, b)
+	b = providerSession(s, claimsOf("kim", "amr", []string{"hwk"}))
 
-	w.configure(domain.OIDCProvider{Type: "google"})
-	w.want(b.visitProvider(b.get("/oidc/acme/reauthenticate"), person("kim")), 403, "Use your second factor")
+	configureProvider(s, domain.OIDCProvider{Type: "google"})
+	visitProvider(s, b, b.Get("/oidc/acme/reauthenticate"), claimsOf("kim")).Want(403, "Use your second factor")
 }
 
-func erasesIdentity(w *world) {
-	services := w.Node.Services()
-	remove := func(b browser) {
-		w.want(b.Submit(b.get("/account"), "/account/remove", url.Values{}), 200, "was deleted")
+func erasesIdentity(s *testserver.Site) {
+	services := s.Node.Services()
+	remove := func(b *browser.Browser) {
+		b.Submit(b.Get("/account"), "/account/remove", url.Values{}).Want(200, "was deleted")
 	}
-	b := w.signedIn(person("lee"))
-	first := b.me()
+
+	b := providerSession(s, claimsOf("lee"))
+	first := currentUser(b)
 	remove(b)
-	if left, err := services.Identities.Identities(w.t.Context(), first.ID); err != nil || len(left.Identities) > 0 {
-		w.t.Errorf("after the deletion: %+v, %v", left, err)
+	if left, err := services.Identities.Identities(s.Ctx, first.ID); err != nil || len(left.Identities) > 0 {
+		s.T.Errorf("after the deletion: %+v, %v", left, err)
 	}
-	b = w.signedIn(person("lee"))
-	second := b.me()
+
+	b = providerSession(s, claimsOf("lee"))
+	second := currentUser(b)
 	if second.ID == first.ID {
-		w.t.Fatal("the deleted account is back")
+		s.T.Fatal("the deleted account is back")
 	}
-	_, err := services.Users.Suspend(w.t.Context(), domain.Suspend{By: domain.Principal{Roles: domain.RoleOperator},
-		User: second.ID, Until: time.Now().Add(time.Hour), Reason: "Spam."})
-	w.ok(err)
+
+	must(services.Users.Suspend(s.Ctx, domain.Suspend{
+		By:     domain.Principal{Roles: domain.RoleOperator},
+		User:   second.ID,
+		Until:  s.Now().Add(time.Hour),
+		Reason: "Spam.",
+	}))
 	remove(b)
-	w.want(w.browser().signIn(person("lee", "email", "fresh@example.org")), 200, "You are banned")
+	signInWithProvider(s, s.Browser(), claimsOf("lee", "email", "fresh@example.org")).Want(200, "You are banned")
 }
 
-func mapsGroups(w *world) {
-	ctx, services, operator := w.t.Context(), w.Node.Services(), domain.Principal{Roles: domain.RoleOperator}
-	_, err := w.Operator.CreateSpace(ctx, "game", "Game")
-	w.ok(err)
-	in := func(groups ...string) claims { return person("max", "groups", groups) }
-	b := w.signedIn(in("mods", "admins"))
-	id := b.me().ID
-	w.wantRoles(id, "user moderator operator/moderator")
-	w.want(b.get("/people/"+id.String()), 200, "Acme")
-	w.want(b.get("/spaces/game/members"), 200, "through acme")
+func mapsGroups(s *testserver.Site) {
+	services := s.Node.Services()
+	operator := domain.Principal{Roles: domain.RoleOperator}
+	s.CreateSpace("game")
+	in := func(groups ...string) fakeidp.Claims { return claimsOf("max", "groups", groups) }
+	b := providerSession(s, in("mods", "admins"))
+	id := currentUser(b).ID
+	wantRoles(s, id, "user moderator operator/moderator")
 
-	w.idp.Handle("/userinfo", fakeidp.JSON(500, nil))
-	w.signedIn(person("max"))
-	w.idp.Handle("/userinfo", nil)
-	w.wantRoles(id, "user moderator operator/moderator") // the groups are unknown
-	w.signedIn(person("max"))
-	w.wantRoles(id, "user/")
-	w.want(b.get("/people"), 403, "")
+	b.Get("/people/"+id.String()).Want(200, "Acme")
+	b.Get("/spaces/game/members").Want(200, "through acme")
 
-	_, err = services.Users.SetRoles(ctx, domain.SetRoles{By: operator, User: id, Roles: domain.RoleModerator})
-	w.ok(err)
-	_, err = services.Spaces.SetMembership(ctx,
-		domain.SetMembership{By: operator, Space: "game", User: id, Roles: domain.RoleUser})
-	w.ok(err)
-	w.signedIn(in("mods", "admins"))
-	w.wantRoles(id, "user moderator operator/moderator")
-	w.signedIn(person("max"))
-	w.wantRoles(id, "user moderator/member") // as granted by hand
+	s.IdP.Handle("/userinfo", fakeidp.JSON(500, nil))
+	providerSession(s, claimsOf("max"))
+	s.IdP.Handle("/userinfo", nil)
+	wantRoles(s, id, "user moderator operator/moderator") // the groups are unknown
 
-	ned := w.member("ned")
-	ned.link(person("ned", "groups", []string{"mods"}))
-	w.wantRoles(ned.me().ID, "user moderator/moderator")
-	ned.unlink()
-	w.wantRoles(ned.me().ID, "user/")
+	providerSession(s, claimsOf("max"))
+	wantRoles(s, id, "user/")
+	b.Get("/people").Want(403)
+
+	must(services.Users.SetRoles(s.Ctx, domain.SetRoles{By: operator, User: id, Roles: domain.RoleModerator}))
+	must(services.Spaces.SetMembership(s.Ctx,
+		domain.SetMembership{By: operator, Space: "game", User: id, Roles: domain.RoleUser}))
+	providerSession(s, in("mods", "admins"))
+	wantRoles(s, id, "user moderator operator/moderator")
+
+	providerSession(s, claimsOf("max"))
+	wantRoles(s, id, "user moderator/member") // as granted by hand
+
+	ned := signUpInBrowser(s, "ned")
+	linkIdentity(s, ned, claimsOf("ned", "groups", []string{"mods"}))
+	wantRoles(s, currentUser(ned).ID, "user moderator/moderator")
+
+	unlinkIdentity(ned)
+	wantRoles(s, currentUser(ned).ID, "user/")
 }
 
-func turnsPasswordsOff(w *world) {
-	ctx := w.t.Context()
-	w.member("old")
-	w.member("pat")
-	_, err := w.Operator.ChangeOIDCSettings(ctx, api.OIDCSettingsChange{PasswordSignIn: new(false)})
-	w.ok(err)
-	b := w.browser()
+func turnsPasswordsOff(s *testserver.Site) {
+	signUpInBrowser(s, "old")
+	signUpInBrowser(s, "pat")
+	must(s.Operator.ChangeOIDCSettings(s.Ctx, api.OIDCSettingsChange{PasswordSignIn: new(false)}))
+	b := s.Browser()
 	for _, path := range []string{"/login", "/signup"} {
-		if page := b.get(path).Body; strings.Contains(page, `type="password"`) || !strings.Contains(page, "Acme") {
-			w.t.Errorf("%s: %s", path, page)
-		}
+		b.Get(path).Want(200, "Acme").Lacks(`type="password"`)
 	}
-	c, err := client.New(w.URL, client.Options{})
-	w.ok(err)
-	if _, err := c.SignUp(ctx, "new2@example.org", password, "New"); !strings.Contains(fmt.Sprint(err), "(403)") {
-		w.t.Errorf("sign-up: %v", err)
-	}
-	if err := c.SignIn(ctx, "old@example.org", password); !strings.Contains(fmt.Sprint(err), "Only operators") {
-		w.t.Errorf("token endpoint: %v", err)
-	}
-	w.want(b.enterPassword(b.get("/login?local=1"), "old@example.org", password), 401, "Only operators")
-	w.want(b.enterPassword(b.get("/login?local=1"), operatorEmail, operatorPassword), 200, "")
 
-	b = w.browser()
-	unverified := b.signIn(person("old", "email_verified", false))
-	w.want(b.enterPassword(unverified, "old@example.org", password), 401, "Only operators")
+	c := s.Client("", "")
+	assert.Equal(s.T, "signing up",
+		testserver.StatusOf(c.SignUp(s.Ctx, "new2@example.org", testserver.Password, "New")), 403)
+	err := c.SignIn(s.Ctx, "old@example.org", testserver.Password)
+	assert.Contains(s.T, "the error of the token endpoint", fmt.Sprint(err), "Only operators")
 
-	// The provider's word lets the owner of an older account use its password once more, to link it.
-	b = w.browser()
-	page := b.signIn(person("old"))
-	w.want(b.enterPassword(page, "pat@example.org", password), 401, "Only operators")
-	w.want(b.enterPassword(page, "old@example.org", password), 200, "Link an account")
-	b.link(person("old"))
-	w.want(b.unlink(), 409, "your only way to sign in")
+	enterPassword(b, b.Get("/login?local=1"), "old@example.org", testserver.Password).Want(401, "Only operators")
+	enterPassword(b, b.Get("/login?local=1"), testserver.OperatorEmail, testserver.OperatorPassword).Want(200)
+
+	b = s.Browser()
+	unverified := signInWithProvider(s, b, claimsOf("old", "email_verified", false))
+	enterPassword(b, unverified, "old@example.org", testserver.Password).Want(401, "Only operators")
+
+	// A verified address lets the owner of an older account use its password once more, to link it.
+	b = s.Browser()
+	page := signInWithProvider(s, b, claimsOf("old"))
+	enterPassword(b, page, "pat@example.org", testserver.Password).Want(401, "Only operators")
+	enterPassword(b, page, "old@example.org", testserver.Password).Want(200, "Link an account")
+	linkIdentity(s, b, claimsOf("old"))
+	unlinkIdentity(b).Want(409, "your only way to sign in")
 }

@@ -15,6 +15,7 @@ import (
 
 	"ticketing/test/testutil/chromium"
 	"ticketing/test/testutil/poll"
+	"ticketing/test/testutil/testserver"
 )
 
 // passkeyTab is a Chromium tab with a virtual authenticator.
@@ -59,10 +60,10 @@ func (b *passkeyTab) click(selector string) {
 	b.do(chromedp.Click(chromedp.CSS(selector), chromedp.NodeVisible))
 }
 
-func (b *passkeyTab) enterPassword(u user) {
+func (b *passkeyTab) enterPassword(u testserver.Member) {
 	b.t.Helper()
-	b.until(fmt.Sprintf(`document.getElementById("f-email").value = %q`, u.email))
-	b.until(fmt.Sprintf(`document.getElementById("f-password").value = %q`, password))
+	b.until(fmt.Sprintf(`document.getElementById("f-email").value = %q`, u.Email))
+	b.until(fmt.Sprintf(`document.getElementById("f-password").value = %q`, testserver.Password))
 	b.click(`form[action="/login"] button`)
 }
 
@@ -80,8 +81,9 @@ func (b *passkeyTab) setPresence(present bool) {
 }
 
 func TestPasskeysInBrowser(t *testing.T) {
-	s := newServer(t)
-	ann := s.signUp("ann@example.org")
+	t.Parallel()
+	s := testserver.Start(t, testserver.WithShards(2), testserver.WithEmail())
+	ann := s.Member("Ann")
 	site := strings.Replace(s.URL, "127.0.0.1", "localhost", 1)
 	tab, _ := chromium.Start(t)
 	ctx, cancel := context.WithTimeout(tab, 3*time.Minute)
@@ -102,8 +104,15 @@ func TestPasskeysInBrowser(t *testing.T) {
 	b.see("Sign-in methods")
 	callChromium(b, webauthn.Enable, webauthn.EnableParams{})
 	b.authenticator = callChromium(b, webauthn.AddVirtualAuthenticator, webauthn.AddVirtualAuthenticatorParams{
-		Options: &webauthn.VirtualAuthenticatorOptions{Protocol: "ctap2", Transport: "internal", HasResidentKey: true,
-			HasUserVerification: true, IsUserVerified: true, AutomaticPresenceSimulation: true}}).AuthenticatorID
+		Options: &webauthn.VirtualAuthenticatorOptions{
+			Protocol:                    "ctap2",
+			Transport:                   "internal",
+			HasResidentKey:              true,
+			HasUserVerification:         true,
+			IsUserVerified:              true,
+			AutomaticPresenceSimulation: true,
+		},
+	}).AuthenticatorID
 	b.click(`a[href="/account/passkeys/add"]`)
 	b.see("Create passkey")
 	b.click(button)

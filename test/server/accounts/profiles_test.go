@@ -1,88 +1,104 @@
 package accounts_test
 
 import (
-	"encoding/json"
 	"strings"
 	"testing"
 
 	"ticketing/api"
-	"ticketing/client"
 	"ticketing/domain"
+	"ticketing/test/testutil/assert"
+	"ticketing/test/testutil/browser"
+	"ticketing/test/testutil/testserver"
 )
 
-func (r response) has(texts ...string) response {
-	r.t.Helper()
-	for _, text := range texts {
-		if absent, ok := strings.CutPrefix(text, "!"); strings.Contains(r.Body, absent) == ok {
-			r.t.Errorf("want %q in: %.2000s", text, r.Body)
-		}
-	}
-	return r
+// wantOwnHandle checks that a new member has got their name as their handle, and has a profile there.
+func wantOwnHandle(s *testserver.Site, m testserver.Member) testserver.Member {
+	s.T.Helper()
+	me := must(m.Me(s.Ctx))
+	assert.Equal(s.T, "the handle", me.Handle, me.Name)
+	s.Get(m.Token(), "/api/profiles/"+me.Name).Want(200)
+	return m
 }
 
-// named signs up a user whose name and handle are the given word.
-func (s *server) named(name string) user {
-	s.t.Helper()
-	email := name + "@example.org"
-	s.do("", "POST", "/api/users/signup", object{"email": email, "password": password, "name": name,
-		"tokens": true}).want(201).has(`"handle":"` + name + `"`)
-	u := s.signIn(object{"email": email, "password": password})
-	s.do(u.token, "GET", "/api/profiles/"+name, nil).want(200)
-	return u
+func setHandle(s *testserver.Site, u testserver.Member, handle string) browser.Response {
+	return s.DoJSON(u.Token(), "PUT", "/api/users/me/handle", map[string]any{"handle": handle})
 }
 
-func (s *server) setHandle(u user, handle string) response {
-	return s.do(u.token, "PUT", "/api/users/me/handle", object{"handle": handle})
-}
-
-func (s *server) profile(reader user, handle string) (p api.Profile) {
-	s.t.Helper()
-	must(0, json.Unmarshal([]byte(s.do(reader.token, "GET", "/api/profiles/"+handle, nil).want(200).Body), &p))
+func readProfile(s *testserver.Site, reader testserver.Member, handle string) (p api.Profile) {
+	s.T.Helper()
+	s.Get(reader.Token(), "/api/profiles/"+handle).Want(200).Decode(&p)
 	return p
 }
 
 func TestChoosingAHandle(t *testing.T) {
-	s := newServer(t)
-	tom, bob := s.named("tom"), s.named("bob")
-	for handle, code := range map[string]string{"T0rn": "taken", "t_om": "taken", "tоm": "invalid", "Adm1n": "reserved",
-		"Betreiber": "reserved", "kys": "invalid"} {
-		s.setHandle(bob, handle).want(400).has(`"field":"handle"`, `"code":"`+code+`"`)
-		s.do("", "POST", "/api/users/signup", object{"email": "cy@example.org", "password": password,
-			"handle": handle, "tokens": true}).want(400).has(`"field":"handle"`, `"code":"`+code+`"`)
-	}
-	s.do("", "POST", "/api/users/signup", object{"email": "secret@example.org", "password": password,
-		"tokens": true}).want(201).has(`"handle":"user_`)
-	s.do(bob.token, "POST", "/account/handle", "handle=%40T0M").want(400).has(`value="@T0M"`, "already taken")
+	t.Parallel()
+	s := testserver.Start(t, testserver.WithShards(2), testserver.WithEmail())
+	signUp := map[string]any{"email": "tom@example.org", "password": testserver.Password, "name": "tom", "tokens": true}
 
-	post := s.publish(tom, "Gardens")
-	s.do("", "GET", "/api/feed", nil).has(`"handle":"tom"`)
-	s.setHandle(tom, "Thomas").want(200)
-	for _, path := range []string{"/api/feed", "/api/feed/" + post, "/api/posts/" + post, "/api/search?q=gardens",
-		"/api/users/me", "/api/users/names?ids=" + tom.id, "/api/profiles/thomas"} {
-		s.do(tom.token, "GET", path, nil).want(200).has(`"handle":"Thomas"`)
+	s.DoJSON("", "POST", "/api/users/signup", signUp).Want(201, `"handle":"tom"`)
+	tom := wantOwnHandle(s, s.SignIn(credentials("tom@example.org", testserver.Password)))
+	bob := wantOwnHandle(s, s.Member("bob"))
+
+	for handle, code := range map[string]string{
+		"T0rn":      "taken",
+		"t_om":      "taken",
+		"tоm":       "invalid",
+		"Adm1n":     "reserved",
+		"Betreiber": "reserved",
+		"kys":       "invalid",
+	} {
+		setHandle(s, bob, handle).Want(400, `"field":"handle"`, `"code":"`+code+`"`)
+		s.DoJSON("", "POST", "/api/users/signup", map[string]any{
+			"email":    "cy@example.org",
+			"password": testserver.Password,
+			"handle":   handle,
+			"tokens":   true,
+		}).Want(400, `"field":"handle"`, `"code":"`+code+`"`)
 	}
-	s.do(tom.token, "POST", "/api/posts/"+post+"/comments", object{"text": "Hello"}).want(201).has(`"handle":"Thomas"`)
-	s.do("", "GET", "/u/tom", nil).want(404)
-	s.setHandle(bob, "tom").want(400).has("taken")
-	s.setHandle(tom, "tom").want(200)
-	s.do(tom.token, "POST", "/account/handle", "handle=%40tommy").want(303)
-	s.setHandle(tom, "tomas").want(429)
-	s.setHandle(bob, "tomas").want(200)
+
+	s.DoJSON("", "POST", "/api/users/signup", map[string]any{
+		"email":    "secret@example.org",
+		"password": testserver.Password,
+		"tokens":   true,
+	}).Want(201, `"handle":"user_`)
+	s.Do(bob.Token(), "POST", "/account/handle", "handle=%40T0M").Want(400, `value="@T0M"`, "already taken")
+
+	post := wantPublic(s, s.Post(tom, "", "Gardens"))
+	s.Get("", "/api/feed").Want(200, `"handle":"tom"`)
+	setHandle(s, tom, "Thomas").Want(200)
+	for _, path := range []string{"/api/feed", "/api/feed/" + post, "/api/posts/" + post, "/api/search?q=gardens",
+		"/api/users/me", "/api/users/names?ids=" + tom.ID.String(), "/api/profiles/thomas"} {
+		s.Get(tom.Token(), path).Want(200, `"handle":"Thomas"`)
+	}
+
+	s.DoJSON(tom.Token(), "POST", "/api/posts/"+post+"/comments", map[string]any{"text": "Hello"}).
+		Want(201, `"handle":"Thomas"`)
+	s.Get("", "/u/tom").Want(404)
+	setHandle(s, bob, "tom").Want(400, "taken")
+	setHandle(s, tom, "tom").Want(200)
+	s.Do(tom.Token(), "POST", "/account/handle", "handle=%40tommy").WantRedirect()
+	setHandle(s, tom, "tomas").Want(429)
+	setHandle(s, bob, "tomas").Want(200)
 }
 
 func TestModeratorResetsHandleWithName(t *testing.T) {
-	s := newServer(t)
-	u := s.named("rude")
-	s.do(s.Operator.Token(), "POST", "/api/users/"+u.id+"/name", object{}).want(200).has(`"handle":"user_`)
-	s.setHandle(u, "rude").want(400).has("after a moderator has approved")
+	t.Parallel()
+	s := testserver.Start(t, testserver.WithShards(2), testserver.WithEmail())
+	u := wantOwnHandle(s, s.Member("rude"))
+	s.DoJSON(s.Operator.Token(), "POST", "/api/users/"+u.ID.String()+"/name", map[string]any{}).
+		Want(200, `"handle":"user_`)
+	setHandle(s, u, "rude").Want(400, "after a moderator has approved")
 }
 
 func TestSSOAccountGetsAHandle(t *testing.T) {
-	s := newServer(t)
+	t.Parallel()
+	s := testserver.Start(t, testserver.WithShards(2), testserver.WithEmail())
+	app := s.App("Garden Club")
 	handles := map[string]bool{}
+
 	for _, subject := range []string{"1", "2", "1"} {
-		u := s.signIn(s.assertion(subject, object{"name": "Иван"}))
-		handles[s.do(u.token, "GET", "/api/users/me", nil).has(`"handle":"ivan`).Field("handle")] = true
+		u := s.SignIn(s.Assertion(app, subject, map[string]any{"name": "Иван"}))
+		handles[s.Get(u.Token(), "/api/users/me").Want(200, `"handle":"ivan`).Field("handle")] = true
 	}
 	if len(handles) != 2 {
 		t.Errorf("two accounts have the handles %v", handles)
@@ -90,102 +106,122 @@ func TestSSOAccountGetsAHandle(t *testing.T) {
 }
 
 func TestProfileShowsOnlyReadableContent(t *testing.T) {
-	s := newServer(t)
-	ann, spy, lurker, outsider := s.named("ann"), s.named("spy"), s.named("lurker"), s.named("outsider")
-	s.join("chess", ann, spy, lurker)
-	must(s.Operator.SetSpaceMember(t.Context(), "chess", client.NewSpaceMember{Email: ann.email, Role: "moderator"}))
-	public := s.publish(ann, "Gardens")
-	s.do(ann.token, "POST", "/api/posts/"+public+"/comments", object{"text": "See bit.ly/x"}).want(201)
-	s.do(ann.token, "POST", "/api/posts/"+public+"/comments", object{"text": "Roses"}).want(201)
-	for _, u := range []user{ann, spy} {
-		s.do(u.token, "POST", "/api/posts", object{"title": "Zugzwang", "body": u.email, "space": "chess"}).want(201)
-	}
-	s.equal("ann's posts", s.profile(lurker, "ann").PostCount, 2)
-	s.equal("ann's comments", s.profile(lurker, "ann").CommentCount, 1)
-	s.equal("the spy's posts", s.profile(lurker, "spy").PostCount, 1)
-	s.do(ann.token, "GET", "/api/users/me/comments", nil).has(`"held"`)
-	s.do(lurker.token, "GET", "/u/ann", nil).want(200).has("Zugzwang", "Moderator of", "!bit.ly")
-	s.do(spy.token, "POST", "/api/spaces/chess/leave", nil)
+	t.Parallel()
+	s := testserver.Start(t, testserver.WithShards(2), testserver.WithEmail())
+	ann := wantOwnHandle(s, s.Member("ann"))
+	spy := wantOwnHandle(s, s.Member("spy"))
+	lurker := wantOwnHandle(s, s.Member("lurker"))
+	outsider := wantOwnHandle(s, s.Member("outsider"))
+	s.CreateSpace("chess")
+	s.Join(s.Verify(ann), "moderator", "chess")
+	s.Join(s.Verify(spy), "member", "chess")
+	s.Join(s.Verify(lurker), "member", "chess")
 
-	for _, reader := range []user{{}, outsider} {
-		s.do(reader.token, "GET", "/u/ANN", nil).want(200).has("Gardens", "Roses", "!Zugzwang", "!chess", "!bit.ly")
-		s.do(reader.token, "GET", "/api/profiles/ann", nil).has(`"postCount":1,"commentCount":1`, "!chess", "!moderat",
-			"!example.org")
-		unknown := s.do(reader.token, "GET", "/api/profiles/nobody", nil).want(404).Field("detail")
+	public := wantPublic(s, s.Post(ann, "", "Gardens"))
+	s.DoJSON(ann.Token(), "POST", "/api/posts/"+public+"/comments", map[string]any{"text": "See bit.ly/x"}).Want(201)
+	s.DoJSON(ann.Token(), "POST", "/api/posts/"+public+"/comments", map[string]any{"text": "Roses"}).Want(201)
+	for _, u := range []testserver.Member{ann, spy} {
+		s.PostWithTitle(u, "chess", "Zugzwang", u.Email)
+	}
+
+	assert.Equal(t, "ann's posts", readProfile(s, lurker, "ann").PostCount, 2)
+	assert.Equal(t, "ann's comments", readProfile(s, lurker, "ann").CommentCount, 1)
+	assert.Equal(t, "the spy's posts", readProfile(s, lurker, "spy").PostCount, 1)
+	s.Get(ann.Token(), "/api/users/me/comments").Want(200, `"held"`)
+	s.Get(lurker.Token(), "/u/ann").Want(200, "Zugzwang", "Moderator of").Lacks("bit.ly")
+	s.Do(spy.Token(), "POST", "/api/spaces/chess/leave", "")
+
+	for _, reader := range []testserver.Caller{s.Client("", ""), outsider} {
+		s.Get(reader.Token(), "/u/ANN").Want(200, "Gardens", "Roses").Lacks("Zugzwang", "chess", "bit.ly")
+		s.Get(reader.Token(), "/api/profiles/ann").Want(200, `"postCount":1,"commentCount":1`).
+			Lacks("chess", "moderat", "example.org")
+		unknown := s.Get(reader.Token(), "/api/profiles/nobody").Want(404).Field("detail")
 		for _, hidden := range []string{"spy", "lurker"} {
-			s.do(reader.token, "GET", "/api/profiles/"+hidden, nil).want(404).has(unknown)
-			s.do(reader.token, "GET", "/u/"+hidden, nil).want(404)
+			s.Get(reader.Token(), "/api/profiles/"+hidden).Want(404, unknown)
+			s.Get(reader.Token(), "/u/"+hidden).Want(404)
 		}
 	}
-	s.do(outsider.token, "PUT", "/api/users/me/mutes/"+lurker.id, nil).want(404)
-	s.profile(ann, "lurker")
 
-	s.do(ann.token, "DELETE", "/api/posts/"+public, nil, "If-Match", "*")
-	s.equal("comments after the post's deletion", s.profile(ann, "ann").CommentCount, 0)
+	s.Do(outsider.Token(), "PUT", "/api/users/me/mutes/"+lurker.ID.String(), "").Want(404)
+	readProfile(s, ann, "lurker")
+
+	s.Do(ann.Token(), "DELETE", "/api/posts/"+public, "", "If-Match", "*")
+	assert.Equal(t, "comments after the post's deletion", readProfile(s, ann, "ann").CommentCount, 0)
 }
 
 func TestModeratorBadgeIsCurrent(t *testing.T) {
-	s := newServer(t)
-	ann := s.named("ann")
-	s.join("chess", ann)
-	s.publish(ann, "Gardens")
-	s.do(ann.token, "POST", "/api/posts", object{"title": "Zugzwang", "body": "?", "space": "chess"}).want(201)
-	expect := func(inDefault, inChess bool) {
+	t.Parallel()
+	s := testserver.Start(t, testserver.WithShards(2), testserver.WithEmail())
+	ann := wantOwnHandle(s, s.Member("ann"))
+	s.CreateSpace("chess")
+	s.Join(s.Verify(ann), "member", "chess")
+
+	wantPublic(s, s.Post(ann, "", "Gardens"))
+	s.PostWithTitle(ann, "chess", "Zugzwang", "?")
+	wantBadges := func(inDefault, inChess bool) {
 		t.Helper()
 		for path, badge := range map[string]bool{"/api/feed": inDefault, "/api/feed?space=chess": inChess} {
-			feed := s.do(ann.token, "GET", path, nil)
-			feed.has(`"approved"`)
-			s.equal("the badge in "+path, strings.Contains(feed.Body, `"moderator":true`), badge)
+			feed := s.Get(ann.Token(), path).Want(200, `"approved"`)
+			assert.Equal(t, "the badge in "+path, strings.Contains(feed.Body, `"moderator":true`), badge)
 		}
 	}
-	expect(false, false)
+
+	wantBadges(false, false)
 	for _, role := range []string{"moderator", "member"} {
-		must(s.Operator.SetSpaceMember(t.Context(), "chess", client.NewSpaceMember{Email: ann.email, Role: role}))
-		expect(false, role == "moderator")
+		s.Join(ann, role, "chess")
+		wantBadges(false, role == "moderator")
 	}
-	s.do(s.Operator.Token(), "POST", "/api/users/"+ann.id+"/roles", object{"roles": []string{"moderator"}}).want(200)
-	expect(true, true)
+
+	s.DoJSON(s.Operator.Token(), "POST", "/api/users/"+ann.ID.String()+"/roles",
+		map[string]any{"roles": []string{"moderator"}}).Want(200)
+	wantBadges(true, true)
 }
 
 func TestMutes(t *testing.T) {
-	s := newServer(t)
-	ann, bob := s.named("ann"), s.named("bob")
+	t.Parallel()
+	s := testserver.Start(t, testserver.WithShards(2), testserver.WithEmail())
+	ann := wantOwnHandle(s, s.Member("ann"))
+	bob := wantOwnHandle(s, s.Member("bob"))
 	mutes := func() int {
 		s.WaitIdle()
-		return len(must(s.Node.Services().Profiles.Mutes(t.Context(), must(domain.ParseID(ann.id)))))
+		return len(must(s.Node.Services().Profiles.Mutes(s.Ctx, ann.ID)))
 	}
-	s.do(ann.token, "PUT", "/api/users/me/mutes/"+ann.id, nil).want(409)
-	s.do(ann.token, "PUT", "/api/users/me/mutes/"+bob.id, nil).want(204)
-	s.do(ann.token, "POST", "/account/mutes", "muted=1&next=/u/bob&user="+bob.id).want(303)
-	s.equal("mutes after muting twice", mutes(), 1)
+
+	s.Do(ann.Token(), "PUT", "/api/users/me/mutes/"+ann.ID.String(), "").Want(409)
+	s.Do(ann.Token(), "PUT", "/api/users/me/mutes/"+bob.ID.String(), "").Want(204)
+	s.Do(ann.Token(), "POST", "/account/mutes", "muted=1&next=/u/bob&user="+bob.ID.String()).WantRedirect()
+	assert.Equal(t, "mutes after muting twice", mutes(), 1)
 	for _, path := range []string{"/api/users/me/mutes", "/api/users/me/export", "/account"} {
-		s.do(ann.token, "GET", path, nil).want(200).has(bob.id)
-		s.do(bob.token, "GET", path, nil).want(200).has("!" + ann.id)
+		s.Get(ann.Token(), path).Want(200, bob.ID.String())
+		s.Get(bob.Token(), path).Want(200).Lacks(ann.ID.String())
 	}
-	s.do(ann.token, "GET", "/u/bob", nil).has("Stop ignoring")
-	if !s.profile(ann, "bob").Muted || s.profile(bob, "bob").Muted {
+
+	s.Get(ann.Token(), "/u/bob").Want(200, "Stop ignoring")
+	if !readProfile(s, ann, "bob").Muted || readProfile(s, bob, "bob").Muted {
 		t.Error("the profile does not show the mute to ann alone")
 	}
-	s.do(ann.token, "DELETE", "/api/users/me/mutes/"+bob.id, nil).want(204)
-	s.equal("mutes after unmuting", mutes(), 0)
-	s.do(ann.token, "PUT", "/api/users/me/mutes/"+bob.id, nil).want(204)
-	s.equal("mutes after muting again", mutes(), 1)
 
-	post := s.publish(ann, "Gardens")
-	s.remove(ann)
-	s.equal("mutes of a deleted account", mutes(), 0)
-	s.do("", "GET", "/api/feed/"+post, nil).want(200).has("!handle")
-	s.do("", "GET", "/u/ann", nil).want(404)
-	s.setHandle(bob, "ann").want(400).has("taken")
+	s.Do(ann.Token(), "DELETE", "/api/users/me/mutes/"+bob.ID.String(), "").Want(204)
+	assert.Equal(t, "mutes after unmuting", mutes(), 0)
+	s.Do(ann.Token(), "PUT", "/api/users/me/mutes/"+bob.ID.String(), "").Want(204)
+	assert.Equal(t, "mutes after muting again", mutes(), 1)
+
+	post := wantPublic(s, s.Post(ann, "", "Gardens"))
+	s.DoJSON(ann.Token(), "DELETE", "/api/users/me", passwordProof).Want(200)
+	assert.Equal(t, "mutes of a deleted account", mutes(), 0)
+	s.Get("", "/api/feed/"+post).Want(200).Lacks("handle")
+	s.Get("", "/u/ann").Want(404)
+	setHandle(s, bob, "ann").Want(400, "taken")
 }
 
 func TestAvatarImage(t *testing.T) {
-	s := newServer(t)
+	t.Parallel()
+	s := testserver.Start(t, testserver.WithShards(2), testserver.WithEmail())
 	path := "/avatars/" + domain.ID{0, 1}.String() + ".svg?name="
-	r := s.do("", "GET", path+"%3C%C3%A9", nil).want(200).has(">É</text>")
-	if r.Header.Get("Content-Type") != "image/svg+xml" || !strings.Contains(r.Header.Get("Cache-Control"), "immutable") ||
-		r.Header.Get("Cross-Origin-Resource-Policy") != "cross-origin" {
-		t.Errorf("the headers are %v", r.Header)
-	}
-	s.do("", "GET", "/avatars/ann.svg", nil).want(404)
+	r := s.Get("", path+"%3C%C3%A9").Want(200, ">É</text>")
+	assert.Equal(t, "the type", r.Header.Get("Content-Type"), "image/svg+xml")
+	assert.Contains(t, "Cache-Control", r.Header.Get("Cache-Control"), "immutable")
+	assert.Equal(t, "the resource policy", r.Header.Get("Cross-Origin-Resource-Policy"), "cross-origin")
+
+	s.Get("", "/avatars/ann.svg").Want(404)
 }

@@ -14,24 +14,27 @@ import (
 )
 
 func TestScriptedFormsResumeInBrowser(t *testing.T) {
-	s := newTOTPServer(t)
+	t.Parallel()
+	s := testserver.Start(t, testserver.WithEmail())
 	ctx, stop := chromium.Start(t)
 	defer stop()
 	b := &passkeyTab{t: t, ctx: ctx}
 	fill := func(name, value string) {
 		b.until(fmt.Sprintf(`document.querySelector("main [name=%s]").value = %q`, name, value))
 	}
+
 	enterPassword := func() {
 		fill("password", testserver.OperatorPassword)
 		b.click("form:has([name=password]) button")
 	}
+
 	b.do(chromedp.Navigate(s.URL + "/login?next=/moderation/models/edit"))
 	fill("email", testserver.OperatorEmail)
 	enterPassword()
 
 	// htmx sends this form.
 	fill("url", "not-an-address")
-	s.advance(16 * time.Minute)
+	s.Advance(16 * time.Minute)
 	b.click("#test")
 	b.see("Your form will be submitted afterward")
 	enterPassword()
@@ -39,7 +42,7 @@ func TestScriptedFormsResumeInBrowser(t *testing.T) {
 
 	// app.js sends this form. The file is too large to be in each form of the prompt.
 	b.do(chromedp.Navigate(s.URL + "/plugins"))
-	s.advance(16 * time.Minute)
+	s.Advance(16 * time.Minute)
 	b.until(`(() => {
 		const form = document.querySelector("#upload"), chosen = new DataTransfer();
 		chosen.items.add(new File([new Uint8Array(900000)], "zeros.wasm"));

@@ -11,20 +11,13 @@ import (
 	"testing"
 	"time"
 
+	"ticketing/test/testutil/assert"
 	"ticketing/test/testutil/passkeytest"
 	"ticketing/test/testutil/shortrun"
 	"ticketing/test/testutil/testserver"
 )
 
 const passwordPrompt = "<h1>Confirm your identity</h1>"
-
-func (s *server) operatorBrowser() *passkeytest.Browser {
-	return s.loginPage().Submit("/login", "email", testserver.OperatorEmail, "password", testserver.OperatorPassword)
-}
-
-func csrfTokenIn(page string) string {
-	return regexp.MustCompile(`name="csrf_token" value="([^"]+)"`).FindStringSubmatch(page)[1]
-}
 
 // sensitiveForms returns a path for each form in the route table that needs a recent proof of identity.
 func sensitiveForms(space string) (paths []string) {
@@ -39,16 +32,17 @@ func sensitiveForms(space string) (paths []string) {
 }
 
 func TestEveryFormResumesAfterThePrompt(t *testing.T) {
-	s := newTOTPServer(t)
-	must(s.Operator.CreateSpace(t.Context(), "garden", "Garden"))
-	b := s.operatorBrowser()
+	t.Parallel()
+	s := testserver.Start(t, testserver.WithEmail())
+	s.CreateSpace("garden")
+	b := operatorBrowser(s)
 	form := url.Values{"csrf_token": {csrfTokenIn(b.Body)}}
 	paths := sensitiveForms("garden")
 	if len(paths) < 60 {
 		t.Fatalf("the route table has only %d sensitive forms", len(paths))
 	}
 
-	s.advance(16 * time.Minute)
+	s.Advance(16 * time.Minute)
 	var prompts []*passkeytest.Browser
 	for _, path := range paths {
 		prompts = append(prompts, b.Post(path, form).Want(401, passwordPrompt).Clone())
@@ -63,64 +57,71 @@ func TestEveryFormResumesAfterThePrompt(t *testing.T) {
 
 		prompt.Cookies["session"] = b.Cookies["session"]
 		b = prompt.Submit("/login/confirm", "password", testserver.OperatorPassword)
-		resumed := fmt.Sprint(b.Status/100, title.FindString(b.Body))
+		statusClass := b.Status / 100
+		resumedTitle := title.FindString(b.Body)
 
 		b.Post(paths[i], url.Values{"csrf_token": {csrfTokenIn(b.Body)}})
-		s.equal(paths[i], resumed, fmt.Sprint(b.Status/100, title.FindString(b.Body)))
+		assert.Equal(t, "the status class of "+paths[i], statusClass, b.Status/100)
+		assert.Equal(t, "the title of "+paths[i], resumedTitle, title.FindString(b.Body))
 	}
 }
 
 func TestLargeUploadResumesAfterThePrompt(t *testing.T) {
 	shortrun.Skip(t, "it sends and compiles a large list")
-	s := newTOTPServer(t)
-	b := s.Browser(t, testserver.OperatorEmail, testserver.OperatorPassword)
+	t.Parallel()
+	s := testserver.Start(t, testserver.WithEmail())
+	b := s.SignedInBrowser(testserver.OperatorEmail, testserver.OperatorPassword)
+
 	var list []byte
 	for i := range 24_000 {
 		list = fmt.Appendf(list, "%.20x.example\n", sha256.Sum256(fmt.Append(nil, i)))
 	}
-	body, contentType := testserver.Multipart("sites.txt", list, "name", "sites", "kind", "domains",
-		"csrf_token", csrfTokenIn(b.Do("GET", "/account", "").Body))
 
-	s.advance(16 * time.Minute)
-	page := b.Do("POST", "/moderation/lists", body, "Content-Type", contentType)
-	page.Want(401)
-	page = b.Submit(page, "/login/confirm", url.Values{"password": {"a wrong password"}})
-	page.Want(400)
+	body, contentType := testserver.Multipart("sites.txt", list, "name", "sites", "kind", "domains",
+		"csrf_token", csrfTokenIn(b.Get("/account").Body))
+
+	s.Advance(16 * time.Minute)
+	page := b.Do("POST", "/moderation/lists", body, "Content-Type", contentType).Want(401)
+	page = b.Submit(page, "/login/confirm", url.Values{"password": {"a wrong password"}}).Want(400)
 	b.Submit(page, "/login/confirm", url.Values{"password": {testserver.OperatorPassword}})
 
-	if lists := b.Do("GET", "/moderation/lists", "").Body; !regexp.MustCompile(`24,?000`).MatchString(lists) {
+	if lists := b.Get("/moderation/lists").Body; !regexp.MustCompile(`24,?000`).MatchString(lists) {
 		t.Errorf("the list was not saved: %s", lists)
 	}
 }
 
 func TestPreservedFormBelongsToItsSender(t *testing.T) {
-	s := newTOTPServer(t)
-	ann := s.signUp("ann@example.org")
-	bob := s.signUp("bob@example.org")
-	b := s.withPassword(ann)
+	t.Parallel()
+	s := testserver.Start(t, testserver.WithEmail())
+	ann := s.Member("Ann")
+	bob := s.Member("Bob")
+	b := passwordSignIn(s, ann)
+
 	b.Post("/account/password", url.Values{"csrf_token": {csrfTokenIn(b.Body)}, "new": {newPassword}})
 	if strings.Contains(b.Want(401, passwordPrompt).Body, newPassword) {
 		t.Error("the prompt reveals the new password")
 	}
 
 	other := b.Clone()
-	other.Cookies["session"] = s.withPassword(bob).Cookies["session"]
-	other.Submit("/login/confirm", "password", password).Want(409, "was not submitted")
-	s.signIn(object{"email": bob.email, "password": password})
+	other.Cookies["session"] = passwordSignIn(s, bob).Cookies["session"]
+	other.Submit("/login/confirm", "password", testserver.Password).Want(409, "was not submitted")
+	s.SignIn(credentials(bob.Email, testserver.Password))
 
 	altered := b.Clone()
-	altered.Cookies["session"] = s.withPassword(ann).Cookies["session"]
-	altered.Submit("/login/confirm", "password", password, "kept", "/account/password").Want(409, "was not submitted")
+	altered.Cookies["session"] = passwordSignIn(s, ann).Cookies["session"]
+	altered.Submit("/login/confirm", "password", testserver.Password, "kept", "/account/password").
+		Want(409, "was not submitted")
 
-	b.Clone().Submit("/login/confirm", "password", password, "csrf_token", "forged").Want(403, "")
-	b.Submit("/login/confirm", "password", password).Want(200, "")
-	s.signIn(object{"email": ann.email, "password": newPassword})
+	b.Clone().Submit("/login/confirm", "password", testserver.Password, "csrf_token", "forged").Want(403, "")
+	b.Submit("/login/confirm", "password", testserver.Password).Want(200, "")
+	s.SignIn(credentials(ann.Email, newPassword))
 }
 
 func TestFormOfAnEndedSessionNeedsConfirmation(t *testing.T) {
-	s := newTOTPServer(t)
+	t.Parallel()
+	s := testserver.Start(t, testserver.WithEmail())
 	const target = "not-a-valid-address"
-	b := s.operatorBrowser().Open("/webhooks")
+	b := operatorBrowser(s).Open("/webhooks")
 	delete(b.Cookies, "session")
 
 	b.Submit("/webhooks", "url", target).Want(401, "You have been signed out")

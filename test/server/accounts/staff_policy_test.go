@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"ticketing/client"
 	"ticketing/config"
+	"ticketing/test/testutil/assert"
 	"ticketing/test/testutil/passkeytest"
 	"ticketing/test/testutil/testserver"
 )
@@ -18,118 +18,130 @@ const (
 	withheldBanner = "You cannot use your staff rights"
 )
 
-func (s *server) operatorsToken() string {
-	return s.signIn(object{"email": "operator@example.org", "password": "correct-horse-battery"}).token
-}
-
-func (s *server) operatorsBrowser() *passkeytest.Browser {
-	return s.loginPage().Submit("/login", "email", "operator@example.org", "password", "correct-horse-battery")
-}
-
 // requireStaffMFA enrolls the operator, turns the policy on, and returns the operator's browser.
-func (s *server) requireStaffMFA() *passkeytest.Browser {
-	b := s.operatorsBrowser()
+func requireStaffMFA(s *testserver.Site) *passkeytest.Browser {
+	b := operatorBrowser(s)
 	enrollPasskey(b)
 	return b.Open("/admin/security").Submit("/admin/security", "staffMfa", "1").Want(200, ">required<")
 }
 
-func (s *server) moderator(email string) user {
-	u := s.signUp(email)
-	s.do(s.operatorsToken(), "POST", "/api/users/"+u.id+"/roles", object{"roles": []string{"moderator"}}).want(200)
-	return u
-}
-
 func TestStaffPolicy(t *testing.T) {
-	s := newServer(t)
-	mod, host, ann := s.moderator("mod@example.org"), s.signUp("host@example.org"), s.signUp("ann@example.org")
-	s.join("club", host)
-	must(s.Operator.SetSpaceMember(t.Context(), "club", client.NewSpaceMember{Email: host.email, Role: "operator"}))
-	key := must(s.Operator.CreateKey(t.Context(), client.NewKey{Name: "Bot", Scopes: []string{"moderate"}})).Key
-	spaceKey := must(s.Operator.CreateKey(t.Context(),
-		client.NewKey{Name: "Club bot", Space: "club", Scopes: []string{"moderate"}})).Key
-	op := s.operatorsToken()
-	s.do(op, "PATCH", "/api/security", object{"staffMfa": true}).want(409) // no lockout
-	operator := s.requireStaffMFA()
+	t.Parallel()
+	s := testserver.Start(t, testserver.WithShards(2), testserver.WithEmail())
+	mod := s.Member("Mia")
+	must(s.Operator.SetRoles(s.Ctx, mod.ID, "moderator"))
+	host := s.Member("Hal")
+	ann := s.Member("Ann")
+	s.CreateSpace("club")
+	s.Join(s.Verify(host), "operator", "club")
+	key := s.Key("", "moderate").Key
+	spaceKey := s.Key("club", "moderate").Key
+	op := s.Operator.Token()
 
-	s.do(op, "GET", "/api/security", nil).wantCode(403, withheld)
-	s.do(mod.token, "GET", "/api/users", nil).wantCode(403, withheld)
-	s.do(host.token, "GET", "/api/spaces/club/members", nil).wantCode(403, withheld)
-	s.do(host.token, "GET", "/api/tickets/counts", nil).wantCode(403, withheld)
-	s.do(ann.token, "GET", "/api/users", nil).wantCode(403, "forbidden")
-	s.do(mod.token, "GET", "/api/spaces/club", nil).want(404)
-	s.do(host.token, "GET", "/api/spaces/club", nil).want(200)
-	s.do(key, "GET", "/api/users", nil).want(200)
-	s.do(spaceKey, "GET", "/api/spaces/club/members", nil).want(200)
-	if me := s.do(mod.token, "GET", "/api/users/me", nil).Body; !strings.Contains(me, `"roles":["user"]`) ||
-		!strings.Contains(me, `"staffRightsWithheld":true`) {
-		t.Errorf("a moderator without a second factor is %s", me)
-	}
-	post := s.publish(ann, "Gardens")
-	s.publish(mod, "Trains")
-	s.do(mod.token, "DELETE", "/api/posts/"+post, nil, "If-Match", "*").want(403)
-	s.withPassword(host).Want(200, withheldBanner)
-	if strings.Contains(s.withPassword(ann).Body, withheldBanner) {
+	s.DoJSON(op, "PATCH", "/api/security", map[string]any{"staffMfa": true}).Want(409) // no lockout
+	operator := requireStaffMFA(s)
+
+	wantCode(t, s.Get(op, "/api/security").Want(403), withheld)
+	wantCode(t, s.Get(mod.Token(), "/api/users").Want(403), withheld)
+	wantCode(t, s.Get(host.Token(), "/api/spaces/club/members").Want(403), withheld)
+	wantCode(t, s.Get(host.Token(), "/api/tickets/counts").Want(403), withheld)
+	wantCode(t, s.Get(ann.Token(), "/api/users").Want(403), "forbidden")
+	s.Get(mod.Token(), "/api/spaces/club").Want(404)
+	s.Get(host.Token(), "/api/spaces/club").Want(200)
+	s.Get(key, "/api/users").Want(200)
+	s.Get(spaceKey, "/api/spaces/club/members").Want(200)
+	s.Get(mod.Token(), "/api/users/me").Want(200, `"roles":["user"]`, `"staffRightsWithheld":true`)
+
+	post := wantPublic(s, s.Post(ann, "", "Gardens"))
+	wantPublic(s, s.Post(mod, "", "Trains"))
+	s.Do(mod.Token(), "DELETE", "/api/posts/"+post, "", "If-Match", "*").Want(403)
+	passwordSignIn(s, host).Want(200, withheldBanner)
+	if strings.Contains(passwordSignIn(s, ann).Body, withheldBanner) {
 		t.Error("a member sees the banner for staff")
 	}
 
 	// Only the browser that enrolls gets the rights: no other session, and no copy of its cookie.
-	b, other := s.withPassword(mod), s.withPassword(mod)
+	b := passwordSignIn(s, mod)
+	other := passwordSignIn(s, mod)
 	copied := b.Open("/queue").Want(403, withheldBanner).Clone()
 	passkey, _ := enrollPasskey(b)
 	b.Open("/queue").Want(200, "")
 	copied.Open("/api/users").Want(401, "")
-	s.do(mod.token, "GET", "/api/users", nil).wantCode(403, withheld)
+	wantCode(t, s.Get(mod.Token(), "/api/users").Want(403), withheld)
 	other.Open("/queue").Want(403, withheldBanner).Open("/login?again=1&next=/queue").
 		Present(passkey).Want(200, "Queue")
 
 	b.Open("/account").Submit("/passkeys/"+passkeysIn(b)[0].ID.String()+"/remove").Want(200, withheldBanner)
 	other.Open("/queue").Want(403, withheldBanner)
 	operator.Submit("/admin/security").Want(200, ">optional<")
-	s.do(mod.token, "GET", "/api/users", nil).want(200)
+	s.Get(mod.Token(), "/api/users").Want(200)
 }
 
 func TestStaffPolicyWithAuthenticatorApp(t *testing.T) {
-	s := newTOTPServer(t)
-	mod := s.moderator("mod@example.org")
-	other := s.signIn(object{"email": mod.email, "password": password})
-	s.requireStaffMFA()
-	e := s.enroll(mod)
-	s.do(mod.token, "GET", "/api/users", nil).want(200)
-	s.do(other.token, "GET", "/api/users", nil).wantCode(403, withheld)
-	confirmed := s.do(other.token, "POST", reauthenticate, object{"code": s.nextCode(e)}).want(200)
-	refreshed := s.do("", "POST", "/api/token", object{"refreshToken": confirmed.Field("refreshToken")}).want(200)
-	s.do(refreshed.Field("accessToken"), "GET", "/api/users", nil).want(200)
+	t.Parallel()
+	s := testserver.Start(t, testserver.WithEmail())
+	mod := s.Member("Mia")
+	must(s.Operator.SetRoles(s.Ctx, mod.ID, "moderator"))
+	other := s.SignIn(credentials(mod.Email, testserver.Password))
+
+	requireStaffMFA(s)
+	e := enrollTOTP(s, mod)
+	s.Get(mod.Token(), "/api/users").Want(200)
+	wantCode(t, s.Get(other.Token(), "/api/users").Want(403), withheld)
+	confirmed := s.DoJSON(other.Token(), "POST", reauthenticate, map[string]any{"code": nextCode(s, e)}).Want(200)
+	refreshed := s.DoJSON("", "POST", "/api/token", map[string]any{"refreshToken": confirmed.Field("refreshToken")}).
+		Want(200)
+	s.Get(refreshed.Field("accessToken"), "/api/users").Want(200)
 
 	// A password is a fresh proof in a session that has passed the second factor, and keeps its rights.
-	b := s.withPassword(mod).Submit("/login/verify", "code", s.nextCode(e))
-	s.advance(16 * time.Minute)
-	b.Open("/account/totp").Want(200, "Confirm your identity").Submit("/login/confirm", "password", password).
+	b := passwordSignIn(s, mod).Submit("/login/verify", "code", nextCode(s, e))
+	s.Advance(16 * time.Minute)
+	b.Open("/account/totp").Want(200, "Confirm your identity").
+		Submit("/login/confirm", "password", testserver.Password).
 		Want(200, "QR code").Open("/queue").Want(200, "")
 }
 
 func TestStaffPolicyEndsEventStreams(t *testing.T) {
-	s := newServer(t)
-	mod, ann := s.moderator("mod@example.org"), s.signUp("ann@example.org")
-	req := must(http.NewRequestWithContext(t.Context(), "GET", s.URL+"/api/events", nil))
-	req.Header.Set("Authorization", "Bearer "+mod.token)
+	t.Parallel()
+	s := testserver.Start(t, testserver.WithShards(2), testserver.WithEmail())
+	mod := s.Member("Mia")
+	must(s.Operator.SetRoles(s.Ctx, mod.ID, "moderator"))
+	ann := s.Member("Ann")
+
+	req := must(http.NewRequestWithContext(s.Ctx, "GET", s.URL+"/api/events", nil))
+	req.Header.Set("Authorization", "Bearer "+mod.Token())
 	stream := must(http.DefaultClient.Do(req))
 	t.Cleanup(func() { stream.Body.Close() })
-	s.equal("the stream's status", stream.StatusCode, 200)
-	s.requireStaffMFA()
-	s.do(ann.token, "POST", "/api/tickets", object{"kind": "support", "text": "Please help."}).want(201)
-	if heard := string(must(io.ReadAll(stream.Body))); !strings.Contains(heard, `"reason":"roles"`) ||
-		strings.Contains(heard, "ticket") {
-		t.Errorf("the stream said %s", heard)
-	}
+	assert.Equal(t, "the stream's status", stream.StatusCode, 200)
+
+	requireStaffMFA(s)
+	s.DoJSON(ann.Token(), "POST", "/api/tickets", map[string]any{"kind": "support", "text": "Please help."}).Want(201)
+
+	events := string(must(io.ReadAll(stream.Body)))
+	assert.Contains(t, "the stream", events, `"reason":"roles"`)
+	assert.Lacks(t, "the stream", events, "ticket")
 }
 
 func TestStaffPolicyFromConfiguration(t *testing.T) {
 	t.Parallel()
-	s := &server{t: t, Site: testserver.Start(t, func(c *config.Config) { c.StaffMFA = true })}
-	op := s.operatorsToken()
-	b := s.operatorsBrowser().Open("/admin").Want(403, withheldBanner)
+	s := testserver.Start(t, testserver.WithConfig(func(c *config.Config) { c.StaffMFA = true }))
+	op := s.Operator.Token()
+	b := operatorBrowser(s).Open("/admin").Want(403, withheldBanner)
 	_, codes := enrollPasskey(b)
 	b.Open("/admin/security").Want(200, "staff.mfa")
-	token := s.do(op, "POST", reauthenticate, object{"code": codes[0]}).Field("accessToken")
-	s.do(token, "PATCH", "/api/security", object{"staffMfa": false}).want(409)
+	token := s.DoJSON(op, "POST", reauthenticate, map[string]any{"code": codes[0]}).Field("accessToken")
+	s.DoJSON(token, "PATCH", "/api/security", map[string]any{"staffMfa": false}).Want(409)
+}
+
+// The policy withholds roles from sessions. It must not make their owners look like members to others.
+func TestStaffPolicyKeepsTheRankOfSpaceStaff(t *testing.T) {
+	t.Parallel()
+	s := testserver.Start(t, testserver.WithShards(2), testserver.WithEmail())
+	host := s.Member("Hal")
+	s.CreateSpace("club")
+	s.Join(s.Verify(host), "operator", "club")
+	key := s.Key("club", "moderate").Key
+	requireStaffMFA(s)
+	s.DoJSON(key, "POST", "/api/spaces/club/sanctions",
+		map[string]any{"user": host.ID.String(), "kind": "ban", "reason": "No."}).Want(403)
 }

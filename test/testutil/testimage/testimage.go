@@ -175,3 +175,6 @@ func chunk(kind string, body []byte) []byte {
 	out := slices.Concat(binary.BigEndian.AppendUint32(nil, uint32(len(body))), []byte(kind), body)
 	return binary.BigEndian.AppendUint32(out, crc32.ChecksumIEEE(out[4:]))
 }
+
+// PhotoFile returns a [Photo] of 640 by 480 pixels as a JPEG file.
+func PhotoFile(seed uint64) []byte { return JPEG(Photo(seed, 640, 480)) }

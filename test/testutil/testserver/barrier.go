@@ -3,7 +3,6 @@ package testserver
 import (
 	"context"
 	"errors"
-	"net"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -45,38 +44,4 @@ func (b *barrier) wait() {
 		b.disabled.Store(true)
 		b.tb.Errorf("the server did not become idle (if that is intended, call DisableBarrier): %v", err)
 	}
-}
-
-type barrierListener struct {
-	net.Listener
-	barrier *barrier
-}
-
-func (l barrierListener) Accept() (net.Conn, error) {
-	c, err := l.Listener.Accept()
-	if tcp, ok := c.(*net.TCPConn); ok {
-		return &barrierConn{TCPConn: tcp, barrier: l.barrier}, nil
-	}
-	return c, err
-}
-
-// barrierConn waits at the first bytes of each request, which are the first since the previous response. It embeds the
-// concrete type, because the gateway uses its CloseWrite and SyscallConn.
-type barrierConn struct {
-	*net.TCPConn
-	barrier   *barrier
-	inRequest atomic.Bool
-}
-
-func (c *barrierConn) Read(p []byte) (int, error) {
-	n, err := c.TCPConn.Read(p)
-	if n > 0 && !c.inRequest.Swap(true) && !c.barrier.disabled.Load() {
-		c.barrier.wait()
-	}
-	return n, err
-}
-
-func (c *barrierConn) Write(p []byte) (int, error) {
-	c.inRequest.Store(false)
-	return c.TCPConn.Write(p)
 }

@@ -38,7 +38,7 @@ func template(tb testing.TB, shards int) fs.FS {
 		cfg := defaultConfig(ramdir.New(tb))
 		cfg.Shards = shards
 		past := func() time.Time { return time.Now().Add(-templateAge) }
-		n := Must(node.Open(tb.Context(), cfg, options(tb, past)))
+		n := Must(node.Open(tb.Context(), cfg, nodeOptions(tb, past)))
 		Must(0, n.Close(context.Background()))
 		templates.byShards[shards] = Must(load(os.DirFS(cfg.Data)))
 	}

@@ -1,4 +1,9 @@
-// Package testserver runs an in-process server for tests, and sends requests to it.
+// Package testserver runs a real server inside a test, and has the steps that the tests of all features share.
+//
+// A [Site] fails its test if its API traffic differs from the OpenAPI description. Before each request, it waits until
+// earlier writes have had their effects, so a test can write, read and assert without polling.
+//
+// A step that only one feature needs is a function beside that feature's tests.
 package testserver
 
 import (
@@ -14,8 +19,12 @@ import (
 	"ticketing/examples/plugins"
 	"ticketing/node"
 	"ticketing/plugins/host"
+	"ticketing/test/testutil/apicheck"
 	"ticketing/test/testutil/cleanup"
+	"ticketing/test/testutil/fakeidp"
 	"ticketing/test/testutil/hosttest"
+	"ticketing/test/testutil/mailtest"
+	"ticketing/test/testutil/poll"
 	"ticketing/test/testutil/ramdir"
 )
 
@@ -29,91 +38,111 @@ const (
 // the sessions that begin in the same millisecond.
 const passwordMemory = 2048
 
-// Site is a server in this process, with the built-in rules.
+// Site is a server in this process, with the built-in rules. Its methods end the test if a step fails.
 type Site struct {
+	T        testing.TB
+	Ctx      context.Context // ends with T
 	URL      string
 	Operator *client.Client
 	Node     *node.Node
+	SMTP     *mailtest.Server // nil without [WithEmail] or [WithSMTP]
+	IdP      *fakeidp.Server  // nil without [WithIdentityProvider]
 
+	clock   *clock
 	barrier *barrier
+	inbox   *inbox
+	traffic *apicheck.Traffic // nil in benchmarks, and with [WithoutAPICheck]
 }
 
 // Start starts a server that ends with the test. Its data directory is a copy of a template, so servers share their
-// cluster ID, signing keys and operator. A test that needs a first start sets Data to a directory of its own.
-func Start(tb testing.TB, changes ...func(*config.Config)) *Site {
+// cluster ID, signing keys and operator. A test that needs a first start uses [WithData].
+func Start(tb testing.TB, options ...Option) *Site {
 	tb.Helper()
-	return StartWithClock(tb, time.Now, changes...)
-}
-
-// StartWithClock is [Start] for a server that reads the time from now.
-func StartWithClock(tb testing.TB, now func() time.Time, changes ...func(*config.Config)) *Site {
-	tb.Helper()
-	ln, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		tb.Fatal(err)
+	s := &Site{
+		T:       tb,
+		Ctx:     tb.Context(),
+		clock:   &clock{base: time.Now},
+		barrier: &barrier{tb: tb},
+		inbox:   &inbox{},
 	}
-	return StartOn(tb, ln, now, changes...)
-}
 
-// StartOn is [StartWithClock] for a server that accepts connections from ln.
-func StartOn(tb testing.TB, ln net.Listener, now func() time.Time, changes ...func(*config.Config)) *Site {
-	tb.Helper()
-	return start(tb, ln, options(tb, now), changes)
-}
-
-// StartWithOptions is [Start] for a server whose options adjust has changed.
-func StartWithOptions(tb testing.TB, adjust func(*node.Options), changes ...func(*config.Config)) *Site {
-	tb.Helper()
-	opts := options(tb, time.Now)
-	adjust(&opts)
-	return start(tb, Must(net.Listen("tcp", "127.0.0.1:0")), opts, changes)
-}
-
-func start(tb testing.TB, ln net.Listener, opts node.Options, changes []func(*config.Config)) *Site {
-	tb.Helper()
-	n, err := node.Open(tb.Context(), configure(tb, opts.Now(), changes), opts)
-	if err != nil {
-		tb.Fatal(err)
+	dir := dataDir(tb)
+	p := &plan{site: s, config: defaultConfig(dir), node: nodeOptions(tb, s.clock.now), checker: Checker}
+	for _, apply := range options {
+		apply(p)
 	}
-	b := &barrier{tb: tb}
-	b.node.Store(n)
-	if _, isTest := tb.(*testing.T); isTest { // benchmarks measure the real latency
-		ln = barrierListener{ln, b}
+	if !isBenchmark(tb) && p.config.Data == dir && fitsTemplate(p.config, p.node.Now()) {
+		Must(0, os.CopyFS(dir, template(tb, p.config.Shards)))
 	}
-	done := make(chan error, 1)
-	go func() { done <- n.Serve(ln) }()
-	cleanup.Add(tb, func() {
-		if err := n.Close(context.Background()); err != nil {
-			tb.Error(err)
-		}
-		if err := <-done; err != nil {
-			tb.Error(err)
-		}
-		b.node.Store(nil)
-	})
-	s := &Site{URL: "http://" + ln.Addr().String(), Node: n, barrier: b}
+
+	s.serve(p)
 	s.Operator = s.Client("", "")
-	if err := s.Operator.SignIn(tb.Context(), OperatorEmail, OperatorPassword); err != nil {
+	if err := s.Operator.SignIn(s.Ctx, OperatorEmail, OperatorPassword); err != nil {
 		tb.Fatal(err)
+	}
+	for _, slug := range p.spaces {
+		s.CreateSpace(slug)
 	}
 	return s
 }
 
-// configure returns a server's configuration, and fills its data directory from a template where that is possible.
-func configure(tb testing.TB, now time.Time, changes []func(*config.Config)) config.Config {
-	_, isTest := tb.(*testing.T)
-	dir := tb.TempDir() // benchmarks measure a real disk
-	if isTest {
-		dir = ramdir.New(tb)
+// serve opens the node, and serves HTTP until the test ends.
+func (s *Site) serve(p *plan) {
+	s.T.Helper()
+	n, err := node.Open(s.Ctx, p.config, p.node)
+	if err != nil {
+		s.T.Fatal(err)
 	}
-	cfg := defaultConfig(dir)
-	for _, change := range changes {
-		change(&cfg)
+	s.Node = n
+	s.barrier.node.Store(n)
+
+	ln := p.listener
+	if ln == nil {
+		ln = Must(net.Listen("tcp", "127.0.0.1:0"))
 	}
-	if isTest && cfg.Data == dir && fitsTemplate(cfg, now) {
-		Must(0, os.CopyFS(dir, template(tb, cfg.Shards)))
+	s.URL = "http://" + ln.Addr().String()
+	if !isBenchmark(s.T) { // benchmarks measure the real latency
+		s.validateTraffic(p)
+		ln = listener{ln, s.barrier, s.traffic}
 	}
-	return cfg
+
+	done := make(chan error, 1)
+	go func() { done <- n.Serve(ln) }()
+	cleanup.Add(s.T, func() {
+		if err := n.Close(context.Background()); err != nil {
+			s.T.Error(err)
+		}
+		if err := <-done; err != nil {
+			s.T.Error(err)
+		}
+		s.barrier.node.Store(nil)
+	})
+}
+
+// For returns the same server for a subtest, to which its methods then report failures.
+func (s *Site) For(tb testing.TB) *Site {
+	sub := *s
+	sub.T = tb
+	sub.Ctx = tb.Context()
+	return &sub
+}
+
+// Until waits for an effect that [Site.WaitIdle] does not cover, such as that of a background job.
+func (s *Site) Until(what string, holds func() bool) {
+	s.T.Helper()
+	poll.Until(s.T, what, holds)
+}
+
+func isBenchmark(tb testing.TB) bool {
+	_, is := tb.(*testing.B)
+	return is
+}
+
+func dataDir(tb testing.TB) string {
+	if isBenchmark(tb) {
+		return tb.TempDir() // benchmarks measure a real disk
+	}
+	return ramdir.New(tb)
 }
 
 func defaultConfig(dir string) config.Config {
@@ -132,7 +161,7 @@ func defaultConfig(dir string) config.Config {
 // goldenCache is shared by all servers of the process.
 var goldenCache host.GoldenCache
 
-func options(tb testing.TB, now func() time.Time) node.Options {
+func nodeOptions(tb testing.TB, now func() time.Time) node.Options {
 	opts := node.Options{
 		Log:      slog.New(slog.DiscardHandler),
 		Fatal:    func(err error) { tb.Error(err) },
@@ -150,21 +179,4 @@ func Tune(opts *node.Options) {
 	opts.GoldenCache = &goldenCache
 	opts.PasswordMemory = passwordMemory
 	opts.ReplyEmailDelay = time.Nanosecond
-}
-
-// Program creates a space, and returns a client whose API key has the scopes judge and events there.
-func (s *Site) Program(tb testing.TB, space string) *client.Client {
-	tb.Helper()
-	if _, err := s.Operator.CreateSpace(tb.Context(), space, space); err != nil {
-		tb.Fatal(err)
-	}
-	k, err := s.Operator.CreateKey(tb.Context(), client.NewKey{
-		Name:   space,
-		Space:  space,
-		Scopes: []string{"judge", "events"},
-	})
-	if err != nil {
-		tb.Fatal(err)
-	}
-	return s.Client(k.Key, "")
 }

@@ -1,0 +1,37 @@
+package integrations_test
+
+import (
+	"testing"
+
+	"ticketing/client"
+	"ticketing/test/testutil/assert"
+	"ticketing/test/testutil/testserver"
+)
+
+func TestExportKeepsCategories(t *testing.T) {
+	t.Parallel()
+	from := testserver.Start(t)
+	to := testserver.Start(t)
+	must(from.Operator.CreateCategory(from.Ctx, client.CategoryChange{Name: new("C++"), Description: new("Native")}))
+	must(from.Operator.CreateCategory(from.Ctx, client.CategoryChange{Name: new("News")}))
+	must(to.Operator.CreateCategory(to.Ctx, client.CategoryChange{Name: new("C#")}))
+	id := must(from.Member("Ann").CreatePostInCategory(from.Ctx, "", "c", "Templates", "How do they work?")).ID
+	must(from.Member("Bob").FollowCategory(from.Ctx, "news"))
+
+	importExport(to, exportOf(from, ""))
+	assert.Equal(t, "the categories", must(to.Operator.Categories(to.Ctx)), []client.Category{
+		{Slug: "c", Name: "C#"},
+		{Slug: "c-2", Name: "C++", Description: "Native", Topics: 1},
+		{Slug: "news", Name: "News"},
+	})
+	assert.Contains(t, "the export", exportOf(to, ""), `Z","category":"News"}]`)
+
+	must(to.Operator.ChangeCategory(to.Ctx, "news", client.CategoryChange{Name: new("Updates")}))
+	must(0, to.Operator.DeleteCategory(to.Ctx, "c-2"))
+	must(from.Operator.MovePostToCategory(from.Ctx, id, "news"))
+	importExport(to, exportOf(from, ""))
+	assert.Equal(t, "after a second import", must(to.Operator.Categories(to.Ctx)), []client.Category{
+		{Slug: "c", Name: "C#"},
+		{Slug: "news", Name: "Updates", Topics: 1},
+	})
+}

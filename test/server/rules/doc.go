@@ -1,0 +1,3 @@
+// Package rules tests the built-in rules, the rule builder, scripts, models, learning, trials and tuning against an
+// in-process server.
+package rules
