@@ -205,8 +205,10 @@ RACE    += -toolexec '"$(CURDIR)/.ci/race-toolexec"' '-gcflags=github.com/cockro
 # .ci/run replaces go test with a wrapper that records durations.
 GOTEST  ?= $(GO) test
 # Compiling is half of a short run. The compiler collects garbage as rarely as in make build, and does not optimize the
-# packages that contain only server tests.
-COMPILE := -toolexec 'env GOGC=400' $(foreach p,server/... model,'-gcflags=ticketing/test/$(p)=-dwarf=false -N -l -c=1')
+# server tests, or the libraries that only tests use.
+UNOPTIMIZED := $(addprefix ticketing/test/,server/... model testutil/testserver) \
+               $(addprefix github.com/,getkin/... google/go-cmp/...) go.yaml.in/yaml/v4/...
+COMPILE := -toolexec 'env GOGC=400' $(foreach p,$(UNOPTIMIZED),'-gcflags=$(p)=-dwarf=false -N -l -c=1')
 # CI does not use cached test results.
 TEST     = $(GOTEST) -vet=off -timeout 30m $(COMPILE) $(if $(CI),-count=1)
 # Some packages mostly wait for timers, so one more runs than there are cores.
