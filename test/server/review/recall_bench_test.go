@@ -98,6 +98,7 @@ func BenchmarkRecall(b *testing.B) {
 	b.Logf("waited %v for the index", time.Since(start).Round(time.Second))
 	s.RenewSessions() // the setup can outlast a token
 	page := func(b *testing.B, query url.Values) {
+		s := s.For(b)
 		query.Set("from", "") // kept data may be older than the default range
 		medianMillis(b, func() {
 			s.Get(s.Operator.Token(), "/moderation/recall?"+query.Encode()).Want(200)

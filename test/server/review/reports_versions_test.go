@@ -14,7 +14,7 @@ const reportedVersion = "show the reported version"
 
 func TestTicketShowsTheReportedBio(t *testing.T) {
 	t.Parallel()
-	s := testserver.Start(t)
+	s := testserver.Start(t, testserver.WithSpaces("chess")) // without a space, reports skip the visibility check
 	ann := s.Member("ann")
 	bob := s.Member("bob")
 	cid := s.Member("cid")

@@ -15,7 +15,9 @@ func TestUndoingTheApprovalOfAnEditShowsTheEarlierRevision(t *testing.T) {
 	s := testserver.Start(t)
 	ann := s.Member("ann")
 	post := s.Post(ann, "", "The first version")
-	comment := s.WantCommentStatus(ann, s.Comment(ann, post.ID, "The first version"), domain.Approved)
+	comment := s.Comment(ann, post.ID, "The first version")
+	assert.Equal(t, "the listed comment's status", comment.Status, domain.Approved)
+
 	thread := "/api/feed/" + post.ID.String()
 	for _, item := range []struct {
 		id          domain.ID
@@ -49,7 +51,10 @@ func TestUndoingTheApprovalAndTheRemovalOfAnEditShowsTheEarlierRevision(t *testi
 		field := `"body":"`
 		if kind == domain.KindComment {
 			first = fmt.Sprint("A comment with the number ", i)
-			id = s.WantCommentStatus(ann, s.Comment(ann, id, first), domain.Approved).ID
+			comment := s.Comment(ann, id, first)
+			assert.Equal(t, "the listed comment's status", comment.Status, domain.Approved)
+
+			id = comment.ID
 			path = path + "/comments/" + id.String()
 			field = `"text":"`
 		}
