@@ -19,6 +19,12 @@ import (
 	"ticketing/test/testutil/testserver"
 )
 
+// smtpLogin makes the server authenticate to its mail server. It must follow [testserver.WithEmail].
+var smtpLogin = testserver.WithConfig(func(cfg *config.Config) {
+	login := url.UserPassword(mailtest.User, mailtest.Password)
+	cfg.SMTPURL = strings.Replace(cfg.SMTPURL, "//", "//"+login.String()+"@", 1)
+})
+
 func healthCheck(s *testserver.Site, name string) domain.HealthCheck {
 	checks := must(s.Operator.Status(s.Ctx)).Checks
 	return checks[slices.IndexFunc(checks, func(c domain.HealthCheck) bool { return c.Name == name })]
@@ -34,7 +40,7 @@ func wantHealth(s *testserver.Site, name string, state domain.HealthState, detai
 func TestStoryOwnerHearsInTheChatThatEmailIsDown(t *testing.T) {
 	t.Parallel()
 	backups := t.TempDir()
-	s := testserver.Start(t, testserver.WithEmail(),
+	s := testserver.Start(t, testserver.WithEmail(), smtpLogin,
 		testserver.WithConfig(func(cfg *config.Config) { cfg.BackupTo = backups }))
 	chat := newChatService(t)
 	must(s.Operator.CreateWebhook(s.Ctx, client.NewWebhook{Format: "ntfy", URL: new(chat.url + "/forum")}))
@@ -84,7 +90,7 @@ func TestOwnerHearsOfFailingBackupsDespiteADeadChat(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	s := testserver.Start(t, testserver.WithEmail(),
+	s := testserver.Start(t, testserver.WithEmail(), smtpLogin,
 		testserver.WithConfig(func(cfg *config.Config) { cfg.BackupTo = notADirectory }))
 	chat := newChatService(t)
 	chat.status.Store(404)
@@ -111,10 +117,7 @@ func TestOwnerHearsOfFailingBackupsDespiteADeadChat(t *testing.T) {
 
 func TestEmailsOutlastARefusedLogin(t *testing.T) {
 	t.Parallel()
-	s := testserver.Start(t, testserver.WithEmail(), testserver.WithConfig(func(cfg *config.Config) {
-		login := url.UserPassword(mailtest.User, mailtest.Password)
-		cfg.SMTPURL = strings.Replace(cfg.SMTPURL, "//", "//"+login.String()+"@", 1)
-	}))
+	s := testserver.Start(t, testserver.WithEmail(), smtpLogin)
 	s.SMTP.RefuseLogins(true)
 	names := []string{"Ada", "Bob", "Cleo"}
 
@@ -146,7 +149,7 @@ func TestEmailsOutlastARefusedLogin(t *testing.T) {
 
 func TestUnknownRecipientIsNoEmailFailure(t *testing.T) {
 	t.Parallel()
-	s := testserver.Start(t, testserver.WithEmail())
+	s := testserver.Start(t, testserver.WithEmail(), smtpLogin)
 	must(s.Operator.SendTestEmail(s.Ctx))
 
 	s.SMTP.Fail(testserver.OperatorEmail, 550)
@@ -158,13 +161,13 @@ func TestUnknownRecipientIsNoEmailFailure(t *testing.T) {
 
 func TestMisconfiguredProxyFailsItsCheck(t *testing.T) {
 	t.Parallel()
-	unlisted := testserver.Start(t, testserver.WithEmail())
+	unlisted := testserver.Start(t, testserver.WithEmail(), smtpLogin)
 	wantHealth(unlisted, "proxy", domain.HealthOK, "")
 
 	unlisted.Get("", "/", "X-Forwarded-For", "203.0.113.7")
 	wantHealth(unlisted, "proxy", domain.HealthFailing, "127.0.0.1 forwards requests")
 
-	listed := testserver.Start(t, testserver.WithEmail(),
+	listed := testserver.Start(t, testserver.WithEmail(), smtpLogin,
 		testserver.WithConfig(func(cfg *config.Config) { cfg.Proxies = []string{"127.0.0.1"} }))
 	wantHealth(listed, "proxy", domain.HealthOK, "")
 
@@ -177,7 +180,7 @@ func TestMisconfiguredProxyFailsItsCheck(t *testing.T) {
 
 func TestOverdueNoticeFailsItsCheck(t *testing.T) {
 	t.Parallel()
-	s := testserver.Start(t, testserver.WithEmail())
+	s := testserver.Start(t, testserver.WithEmail(), smtpLogin)
 	ada := s.Member("Ada")
 	bob := s.Member("Bob")
 

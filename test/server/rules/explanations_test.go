@@ -49,11 +49,12 @@ func TestStoryExplainsBuiltInAndBuilderRules(t *testing.T) {
 	t.Parallel()
 	s := testserver.Start(t, testserver.WithSpaces("chess"), largeCache)
 	store := itemStorer(s)
-	s.SetRules("chess", newLinks+`,
+	mia := s.In("chess", s.MemberOf("mia", "moderator", "chess"))
+	must(0, saveConditions(s, mia, `{"rules":[`+newLinks+`,
 		{"name":"Casinos","action":"reject","when":{"field":"text","op":"contains","value":"赌场"}},
 		{"name":"Openings","action":"review","when":{"field":"text","op":"containsWord","value":"gambit"}},
 		{"name":"Rude","action":"reject","when":{"all":[{"field":"score.toxicity","op":"gte","value":30},
-			{"field":"text","op":"containsWord","value":"referee"}]}}`)
+			{"field":"text","op":"containsWord","value":"referee"}]}}]}`))
 
 	link := store("a", "I wrote up my analysis of the endgame at https://sho.example/a1, and the rook is lost.")
 	const because = "Held only because of the link “https://sho.example/a1”. A link to example.com would have passed " +
@@ -70,7 +71,8 @@ func TestStoryExplainsBuiltInAndBuilderRules(t *testing.T) {
 			"With these removed, it would have passed the rules.")
 	wantExplanation(s, store("f", "A fine game."), "No rule stopped this content.")
 
-	s.SetRules("chess", `{"name":"Other","when":{"field":"text","op":"containsWord","value":"rook"}}`)
+	must(0, saveConditions(s, mia,
+		`{"rules":[{"name":"Other","when":{"field":"text","op":"containsWord","value":"rook"}}]}`))
 	wantExplanation(s, link, because) // by the rules of that time
 }
 
@@ -219,8 +221,9 @@ func TestOverturnedDecisionsLeadToAnException(t *testing.T) {
 	store := itemStorer(s)
 	mia := s.In("chess", s.MemberOf("mia", "moderator", "chess"))
 	gil := s.In("golf", s.MemberOf("gil", "moderator", "golf"))
-	s.SetRules("chess", `{"name":"Gambling","when":{"all":[{"field":"author.ageHours","op":"lt","value":24},
-		{"field":"text","op":"containsWord","value":["casino","poker"]}]}}`)
+	must(0, saveConditions(s, mia, `{"rules":[{"name":"Gambling","when":{"all":[
+		{"field":"author.ageHours","op":"lt","value":24},
+		{"field":"text","op":"containsWord","value":["casino","poker"]}]}}]}`))
 
 	for author, text := range map[string]string{
 		"a": "I watched Casino Royale",

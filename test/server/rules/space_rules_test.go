@@ -27,7 +27,7 @@ func TestStoryRulesOfASpace(t *testing.T) {
 	change.Limits = &domain.RuleLimits{Fuel: 200_000_000}
 	assert.Equal(t, "more fuel", testserver.StatusOf(ola.SetRule(s.Ctx, "blocklist", "", change)), 400)
 	change.Limits = nil
-	must(ola.SetRule(s.Ctx, "blocklist", "", change))
+	s.DoJSON(ola.Token(), "PUT", "/api/rules/blocklist?space=chess", change).Want(201)
 
 	action := actionChecker(s)
 	v := must(ola.Judge(s.Ctx, "chess", testserver.Item("a", "Él is a Patzer, 😀 patzer")))
