@@ -69,7 +69,8 @@ func TestUnreadCountMatchesList(t *testing.T) {
 	s.CreateSpace("chess")
 	s.Join(s.Verify(ann), "member", "chess")
 	s.Join(s.Verify(bob), "member", "chess")
-	post := s.PostWithTitle(ann, "chess", "Openings", "Which?").ID.String()
+	private := map[string]any{"title": "Openings", "body": "Which?", "space": "chess"}
+	post := s.DoJSON(ann.Token(), "POST", "/api/posts", private).Want(201).Field("id")
 
 	s.Get(bob.Token(), "/api/feed/"+post).Want(200)
 	for i, post := range []string{wantPublic(s, s.Post(ann, "", "Gardens")), post} {

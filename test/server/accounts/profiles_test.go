@@ -121,7 +121,8 @@ func TestProfileShowsOnlyReadableContent(t *testing.T) {
 	s.DoJSON(ann.Token(), "POST", "/api/posts/"+public+"/comments", map[string]any{"text": "See bit.ly/x"}).Want(201)
 	s.DoJSON(ann.Token(), "POST", "/api/posts/"+public+"/comments", map[string]any{"text": "Roses"}).Want(201)
 	for _, u := range []testserver.Member{ann, spy} {
-		s.PostWithTitle(u, "chess", "Zugzwang", u.Email)
+		private := map[string]any{"title": "Zugzwang", "body": u.Email, "space": "chess"}
+		s.DoJSON(u.Token(), "POST", "/api/posts", private).Want(201)
 	}
 
 	assert.Equal(t, "ann's posts", readProfile(s, lurker, "ann").PostCount, 2)
@@ -157,7 +158,7 @@ func TestModeratorBadgeIsCurrent(t *testing.T) {
 	s.Join(s.Verify(ann), "member", "chess")
 
 	wantPublic(s, s.Post(ann, "", "Gardens"))
-	s.PostWithTitle(ann, "chess", "Zugzwang", "?")
+	s.Do(ann.Token(), "POST", "/api/posts", `{"title":"Zugzwang","body":"?","space":"chess"}`).Want(201)
 	wantBadges := func(inDefault, inChess bool) {
 		t.Helper()
 		for path, badge := range map[string]bool{"/api/feed": inDefault, "/api/feed?space=chess": inChess} {

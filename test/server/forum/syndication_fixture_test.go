@@ -41,28 +41,35 @@ func atomFeed(s *testserver.Site, path string) *gofeed.Feed {
 	return f
 }
 
+// wantInCommentList checks that a comment is in the reader's unfiltered list of its thread, with the given status.
+func wantInCommentList(s *testserver.Site, reader testserver.Member, c client.Comment, want domain.Status) {
+	s.T.Helper()
+	listed := map[domain.ID]domain.Status{}
+	for _, item := range must(reader.Comments(s.Ctx, c.PostID, client.Page{})).Items {
+		listed[item.ID] = item.Status
+	}
+	assert.Equal(s.T, "the comment's status in the list", listed[c.ID], want)
+}
+
 // hideContent writes the secret word in every way that anonymous readers must not see. It returns a post that has a
 // published revision, and the posts that have none or are private.
 func hideContent(s *testserver.Site, ada testserver.Member) (public domain.ID, hidden []domain.ID) {
 	s.T.Helper()
 	postStatus := func(id domain.ID) domain.Status { return must(ada.Thread(s.Ctx, id, client.Page{})).Post.Status }
-	commentStatus := func(c client.Comment) domain.Status {
-		return must(ada.Comments(s.Ctx, c.PostID, client.Page{IDs: []domain.ID{c.ID}})).Items[0].Status
-	}
 
 	public = s.Post(ada, "golf", "Putting in the rain").ID
 	held := s.Comment(ada, public, secret+" "+testserver.HeldText)
-	assert.Equal(s.T, "the new comment", held.Status, domain.Held)
+	wantInCommentList(s, ada, held, domain.Held)
 
 	removed := s.Comment(ada, public, "A remark on "+secret)
-	assert.Equal(s.T, "the new comment", removed.Status, domain.Approved)
+	wantInCommentList(s, ada, removed, domain.Approved)
 	must(s.Operator.RemoveComment(s.Ctx, public, removed.ID, "*", "No."))
-	assert.Equal(s.T, "the removed comment", commentStatus(removed), domain.Rejected)
+	wantInCommentList(s, ada, removed, domain.Rejected)
 
 	edited := s.Comment(ada, public, "Bring an umbrella")
-	assert.Equal(s.T, "the new comment", edited.Status, domain.Approved)
+	wantInCommentList(s, ada, edited, domain.Approved)
 	must(ada.EditComment(s.Ctx, public, edited.ID, "*", testserver.HeldText+" "+secret))
-	assert.Equal(s.T, "the edited comment", commentStatus(edited), domain.Held)
+	wantInCommentList(s, ada, edited, domain.Held)
 
 	must(ada.EditPost(s.Ctx, public, "*", secret, "Edited: "+secret+" "+testserver.HeldText))
 	assert.Equal(s.T, "the edited post", postStatus(public), domain.Held)

@@ -33,7 +33,7 @@ func TestStoryFeeds(t *testing.T) {
 	s.Until("the clock has advanced", func() bool { return time.Since(first.CreatedAt) > 2*time.Millisecond })
 	s.Post(ada, "golf", "Putting in the rain")
 	comment := s.Comment(ada, first.ID, "Scones \uffff please\nand jam")
-	assert.Equal(t, "the new comment", comment.Status, domain.Approved)
+	wantInCommentList(s, ada, comment, domain.Approved)
 	thread := "/posts/" + first.ID.String()
 
 	site := atomFeed(s, "/feed.atom")
@@ -160,7 +160,7 @@ func TestFeedsShowPublishedImages(t *testing.T) {
 		client.NewComment{Post: post.ID, Images: []client.AttachmentRef{second}}))
 	ada := s.Member("ada")
 	held := s.Comment(ada, post.ID, "Mine are taller.")
-	assert.Equal(t, "the new comment", held.Status, domain.Approved)
+	wantInCommentList(s, ada, held, domain.Approved)
 	must(ada.SetCommentImages(s.Ctx, post.ID, held.ID, "*", upload(ada.Client, 3)))
 
 	entries := atomFeed(s, "/posts/"+post.ID.String()+"/feed.atom").Items

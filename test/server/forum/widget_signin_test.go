@@ -142,16 +142,12 @@ func TestWidgetTokenIsRestricted(t *testing.T) {
 		access := b.Do("POST", "/api/token", `{"refreshToken":"`+refresh+`"}`, "Content-Type", "application/json").
 			Field("accessToken")
 
-		var claims struct {
-			jwt.RegisteredClaims
-			Roles []string
-			Email string
-		}
+		var claims jwt.MapClaims
 		_, _, err := jwt.NewParser().ParseUnverified(access, &claims)
 		must(0, err)
-		assert.Equal(t, "the audience", claims.Audience, jwt.ClaimStrings{"ticketing/space"})
-		assert.Equal(t, "the roles", claims.Roles, []string{"user"})
-		assert.Equal(t, "the email claim", claims.Email, "@example.org")
+		assert.Equal(t, "the audience", testserver.JSON(claims["aud"]), `["ticketing/space"]`)
+		assert.Equal(t, "the roles", testserver.JSON(claims["roles"]), `["user"]`)
+		assert.Equal(t, "the email claim", testserver.JSON(claims["email"]), `"@example.org"`)
 
 		wantOnlyWidgetRoutes(s, access)
 		assert.Equal(t, "as a cookie", s.Browser().Get("/api/users/me", "Cookie", "session="+access).Status, 401)
