@@ -230,6 +230,7 @@ func TestServerStaffBlockAnImageEverywhere(t *testing.T) {
 	wantBlock("the API in the default space", "", none)
 
 	id := s.Do(staff, "POST", "/api/image-blocks?space=chess", image+`,"everywhere":true}`).Want(201).Field("id")
+	s.AwaitBulkAction(s.Operator, domain.BulkAction{ID: must(domain.ParseID(id))})
 	s.WantPostStatus(f.ada, post, domain.Rejected)
 	s.Get(staff, "/api/investigations/actions/"+id+"?space=chess").Want(200)
 	s.Do(f.moe.Token(), "POST", "/api/investigations/actions/"+id+"/undo?space=chess", "").Want(404)
