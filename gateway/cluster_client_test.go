@@ -66,6 +66,26 @@ func TestClusterExamples(t *testing.T) {
 	}
 }
 
+// goClient returns a Go client with an access token for the same session.
+func (c *client) goClient() *goclient.Client {
+	c.t.Helper()
+	session, err := c.m.Users.Session(c.t.Context(), c.user, c.m.sessionOf(c.user))
+	if err != nil {
+		c.t.Fatal(err)
+	}
+
+	token, err := c.g.edge.Tokens.Issue(edge.ForAPI, session)
+	if err != nil {
+		c.t.Fatal(err)
+	}
+
+	signedIn, err := goclient.New("http://"+c.addr, goclient.Options{Token: token})
+	if err != nil {
+		c.t.Fatal(err)
+	}
+	return signedIn
+}
+
 func TestGoClientOnCluster(t *testing.T) {
 	t.Parallel()
 	ctx := t.Context()
@@ -77,12 +97,7 @@ func TestGoClientOnCluster(t *testing.T) {
 	}
 
 	s, operator := newFaultyCluster(t)
-	session, err := s.m.Users.Session(ctx, operator.user, s.m.sessionOf(operator.user))
-	check(err)
-	token, err := s.g.edge.Tokens.Issue(edge.ForAPI, session)
-	check(err)
-	c, err := goclient.New("http://"+s.addr, goclient.Options{Token: token})
-	check(err)
+	c := operator.goClient()
 
 	status, err := c.Cluster(ctx)
 	check(err)

@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"github.com/valyala/fasthttp"
+
+	"ticketing/test/testutil/routetable"
 )
 
 // Whatever bytes come as a request, the answer is one of ours: no panic, no fault of the server's, and every header that protects.
@@ -20,6 +22,17 @@ func FuzzRequest(f *testing.F) {
 	f.Add([]byte("GET /api/feed?limit=1&cursor=x HTTP/1.1\r\nHost: bench\r\nCookie: session=a.b.c; session=d\r\nIf-None-Match: \"1\"\r\nLast-Event-ID: 1\r\n\r\n"))
 	f.Add([]byte("POST /api/posts HTTP/1.1\r\nHost: bench\r\nOrigin: null\r\nContent-Type: multipart/form-data; boundary=x\r\nContent-Length: 5\r\n\r\n--x--"))
 	g, _ := benchGateway(f)
+	g.edge.Services.RuleEditor = noRevisions{}
+	g.edge.Services.TopicCounts = noTopics{}
+
+	// These seeds fail if a public route needs a service that has no fake. A stream needs a real connection.
+	for _, r := range routetable.Load() {
+		if r.Access <= routetable.Anyone && r.Pattern != "/api/events" {
+			const rest = " HTTP/1.1\r\nHost: bench\r\nContent-Length: 0\r\n\r\n"
+			f.Add([]byte(r.Method + " " + r.Path("blog", examplePost) + rest))
+		}
+	}
+
 	f.Fuzz(func(t *testing.T, b []byte) {
 		var ctx fasthttp.RequestCtx
 		var req fasthttp.Request
@@ -43,3 +56,7 @@ func FuzzRequest(f *testing.F) {
 		}
 	})
 }
+
+type noTopics struct{}
+
+func (noTopics) CountTopics(string) (topics, comments uint64) { return 0, 0 }

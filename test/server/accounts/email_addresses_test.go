@@ -1,6 +1,8 @@
 package accounts_test
 
 import (
+	"net/http"
+	"net/url"
 	"regexp"
 	"testing"
 
@@ -22,8 +24,11 @@ func TestRefusedDomains(t *testing.T) {
 	for _, bad := range []string{"al@trash.example", "trash", "trash.example/al"} {
 		s.Do(op, "PATCH", "/api/site", `{"refusedDomains":["`+bad+`"]}`).Want(400)
 	}
-	s.OpenForm(s.Operator, "/site", "/site").
-		Submit("/site", "refusedDomains", "@Trash.example\r\n\r\nmüll.example\r\n.xyz").Want(200)
+
+	b := s.SignedInBrowser(testserver.OperatorEmail, testserver.OperatorPassword)
+	b.Client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+	form := url.Values{"refusedDomains": {"@Trash.example\r\n\r\nmüll.example\r\n.xyz"}}
+	b.Submit(b.Get("/site"), "/site", form).WantRedirect()
 	for email, status := range map[string]int{
 		"al@TRASH.example":          400,
 		"al@in.trash.example":       400,
@@ -58,7 +63,9 @@ func TestChangeAddress(t *testing.T) {
 	s.Do(ann.Token(), "POST", change, credentials("ann@example.net", "wrong")).Want(400)
 	s.Do(ann.Token(), "POST", change, credentials("al@example.org", testserver.Password)).Want(400)
 	s.Do(ann.Token(), "POST", change, credentials("Ann@example.net", testserver.Password)).Want(202)
-	token := s.EmailedToken("ann@example.net", "/address")
+	confirmation := s.SMTP.Next() // the refused changes have sent nothing
+	assert.Equal(t, "the recipient", confirmation.To, "ann@example.net")
+	token := regexp.MustCompile(`/address\?token=(\S+)`).FindStringSubmatch(confirmation.Text)[1]
 	s.Do("", "POST", "/api/token", credentials("ann@example.net", testserver.Password)).Want(401)
 
 	s.Do("", "POST", "/api/users/email/confirm", `{"token":"`+token+`"}`).Want(200, `"email":"ann@example.net"`)

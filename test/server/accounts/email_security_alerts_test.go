@@ -1,6 +1,7 @@
 package accounts_test
 
 import (
+	"net/http"
 	"net/url"
 	"testing"
 	"time"
@@ -22,15 +23,17 @@ func TestSecurityMails(t *testing.T) {
 		assert.Equal(t, "the next email", []string{email.To, email.Header.Get("Subject")}, []string{ann.Email, subject})
 	}
 
-	s.SignedInBrowser(ann.Email, testserver.Password) // no email so soon after the sign-up
+	// A sign-in so soon after the sign-up causes no email.
+	s.SignedInBrowser(ann.Email, testserver.Password).Get("/api/users/me").Want(200)
 	s.Advance(time.Hour)
 	s.RenewSessions()
 	b := s.SignedInBrowser(ann.Email, testserver.Password)
 	wantEmail("New sign-in to your account")
 
 	// A known browser causes no email.
-	b.Submit(b.Get("/account"), "/logout", url.Values{}).Want(200)
-	b.Submit(b.Get("/login"), "/login", url.Values{"email": {ann.Email}, "password": {testserver.Password}}).Want(200)
+	b.Client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+	b.Submit(b.Get("/account"), "/logout", url.Values{}).Want(303)
+	b.Submit(b.Get("/login"), "/login", url.Values{"email": {ann.Email}, "password": {testserver.Password}}).Want(303)
 
 	must(s.Operator.SetRoles(s.Ctx, ann.ID, "moderator"))
 	wantEmail("You are now a moderator")
@@ -40,6 +43,6 @@ func TestSecurityMails(t *testing.T) {
 	wantEmail("You were banned")
 
 	passwords := url.Values{"current": {testserver.Password}, "new": {"staple horse correct"}}
-	b.Submit(b.Get("/account"), "/account/password", passwords).Want(200)
+	b.Submit(b.Get("/account"), "/account/password", passwords).Want(303)
 	wantEmail("Your password was changed")
 }

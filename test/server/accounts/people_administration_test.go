@@ -1,6 +1,7 @@
 package accounts_test
 
 import (
+	"net/http"
 	"net/url"
 	"regexp"
 	"testing"
@@ -94,14 +95,15 @@ func TestNamesAreModerated(t *testing.T) {
 	s.Get(mia.Token(), "/queue").Want(200, "Please hold")
 	ticket := s.WantOpenTickets(mia.Client, 1)[0]
 	action := "/people/" + ann.ID.String() + "/name"
-	s.Get(mia.Token(), "/queue/"+ticket.ID.String()).Want(200, action)
-	s.Do(mia.Token(), "POST", action, "name=Please+hold").Want(303)
+	b := s.SignedInBrowser(mia.Email, testserver.Password)
+	b.Client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+	b.Submit(b.Get("/queue/"+ticket.ID.String()).Want(200), action, url.Values{}).WantRedirect() // approves the name
 	s.Get(ann.Token(), "/api/users/me").Want(200, `"name":"Please hold"`).Lacks("wantedName")
 	s.WantTicketState(domain.TicketClosed, ticket)
 	s.WantOpenTickets(mia.Client, 0)
 
 	// After a moderator has removed a name, even a harmless one needs a review.
-	s.Do(mia.Token(), "POST", action, "name=").Want(303)
+	b.Submit(b.Get("/people/"+ann.ID.String()).Want(200), action, url.Values{}).WantRedirect()
 	s.Get(ann.Token(), "/api/users/me").Want(200, `"name":"user-`)
 	s.Get(ann.Token(), "/account").Want(200, "removed your display name")
 	rename("ann").Want(200, `"wantedName":"ann"`)

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"ticketing/domain"
+	"ticketing/test/testutil/browser"
 	"ticketing/test/testutil/testserver"
 )
 
@@ -11,21 +12,22 @@ import (
 func TestEveryPage(t *testing.T) {
 	t.Parallel()
 	s := testserver.Start(t)
-	op := s.Operator.Token()
 	ann := s.Member("ann")
-	renders := func(token string, paths ...string) {
+	member := s.SignedInBrowser(ann.Email, testserver.Password)
+	op := s.SignedInBrowser(testserver.OperatorEmail, testserver.OperatorPassword)
+	renders := func(b *browser.Browser, paths ...string) {
 		t.Helper()
 		for _, path := range paths {
-			s.Follow(token, "GET", path, "").Want(200, "</html>")
+			b.Get(path).Want(200, "</html>")
 		}
 	}
 	lists := []string{
 		"/", "/search", "/new", "/dashboard", "/dashboard/posts", "/dashboard/posts?status=held", "/dashboard/comments",
 		"/dashboard/notices", "/account", "/tickets", "/tickets?state=open", "/ask",
 	}
-	renders(ann.Token(), lists...)
+	renders(member, lists...)
 	renders(op, "/queue", "/queue?kind=report", "/queue?mine=1", "/queue?escalated=1", "/plugins")
-	renders("", "/", "/login", "/signup", "/reset", "/reset?token=x", "/verify?token=x", "/search?q=a")
+	renders(s.Browser(), "/", "/login", "/signup", "/reset", "/reset?token=x", "/verify?token=x", "/search?q=a")
 
 	s.SetRules("", testserver.WordRule("tires", "reject"))
 	post := s.Post(ann, "", "A post").ID
@@ -33,17 +35,17 @@ func TestEveryPage(t *testing.T) {
 	ticket := must(ann.Ask(s.Ctx, "Help!")).ID.String()
 	report := must(s.Operator.Report(s.Ctx, domain.KindPost, post, "Look!")).ID.String()
 	path := "/posts/" + post.String()
-	renders(ann.Token(), lists...)
-	renders(ann.Token(), path, path+"?reply="+comment, path+"?comment="+comment, path+"/edit", path+"/delete",
+	renders(member, lists...)
+	renders(member, path, path+"?reply="+comment, path+"?comment="+comment, path+"/edit", path+"/delete",
 		path+"/comments/"+comment+"/edit", path+"/comments/"+comment+"/delete", "/report?post="+post.String(),
 		"/appeal?post="+post.String()+"&comment="+comment, "/tickets/"+ticket)
 	renders(op, "/queue", "/queue/"+report, "/queue/"+ticket+"?kind=support", "/plugins", "/plugins/links", "/cluster",
 		"/decisions", "/decisions?status=rejected&rule=links&before=2026-01-31T12:00")
 
 	for _, path := range []string{"/queue", "/plugins", "/cluster"} {
-		s.Get(ann.Token(), path).Want(403)
+		member.Get(path).Want(403)
 	}
-	s.Get(ann.Token(), "/tickets/"+report).Want(404)
+	member.Get("/tickets/" + report).Want(404)
 }
 
 // Excerpts have a text's words and link targets, but no Markdown syntax.

@@ -1,6 +1,7 @@
 package forum_test
 
 import (
+	"context"
 	"net/http"
 	"net/url"
 	"strings"
@@ -8,31 +9,56 @@ import (
 	"time"
 
 	"ticketing/domain"
+	"ticketing/runtime/wire"
 	"ticketing/test/testutil/assert"
+	"ticketing/test/testutil/browser"
 	"ticketing/test/testutil/testserver"
 )
+
+// remoteSettings encodes each change as for a leader on another node. A cleared setting must not arrive as omitted.
+type remoteSettings struct{ domain.SiteService }
+
+func (r remoteSettings) ChangeSite(ctx context.Context, sent domain.ChangeSite) (domain.Site, error) {
+	var received domain.ChangeSite
+	if err := wire.Unmarshal(wire.Marshal(&sent), &received); err != nil {
+		return domain.Site{}, err
+	}
+	return r.SiteService.ChangeSite(ctx, received)
+}
+
+// startWithRemoteSettings also returns the operator's browser, which follows no redirect.
+func startWithRemoteSettings(t *testing.T) (*testserver.Site, *browser.Browser) {
+	s := testserver.Start(t)
+	services := s.Node.Services()
+	services.Site = remoteSettings{services.Site}
+	s = s.OtherGateway(services, s.Node)
+
+	b := s.SignedInBrowser(testserver.OperatorEmail, testserver.OperatorPassword)
+	b.Client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+	return s, b
+}
 
 // Visitors see the site's name, announcement and texts only while they are set.
 func TestSiteStory(t *testing.T) {
 	t.Parallel()
-	s := testserver.Start(t)
+	s, b := startWithRemoteSettings(t)
 	s.Get("", "/").Want(200, "· ticketing</title>").Lacks("/privacy", "/announcement")
 	s.Get("", "/rules").Want(404)
 
 	form := url.Values{
-		"version":      {"0"},
 		"name":         {"Elbe <Cyclists>"},
 		"announcement": {"Closed on Sunday, see https://example.org/why."},
 		"days":         {"3"},
 		"rules":        {"Be kind.\n\nReally."},
 		"reasons":      {"Too fast.\n\n Too slow. \n"},
 	}
-	s.Do(s.Operator.Token(), "POST", "/site", form.Encode()).Want(303)
+	staleTab := b.Get("/site")
+	b.Submit(b.Get("/site"), "/site", form).WantRedirect()
 	s.Get("", "/signup").Lacks("/privacy").
 		Want(200, "· Elbe &lt;Cyclists&gt;</title>", `<a href="https://example.org/why" `, `href="/rules"`)
 	s.Get("", "/rules").Want(200, "Be kind.\n\nReally.")
 	s.Get("", "/api/site").Want(200, `"reasons":["Too fast.","Too slow."]`)
-	s.Do(s.Operator.Token(), "POST", "/site", "version=0&name=Another").Want(412, `value="Another"`)
+	b.Submit(staleTab, "/site", url.Values{"name": {"Another"}}).Want(412, `value="Another"`)
 
 	s.Advance(3*24*time.Hour + time.Second)
 	s.RenewSessions()
@@ -43,12 +69,16 @@ func TestSiteStory(t *testing.T) {
 
 func TestUsualReasonsComeBack(t *testing.T) {
 	t.Parallel()
-	s := testserver.Start(t)
-	op := s.Operator.Token()
+	s, b := startWithRemoteSettings(t)
 
-	s.Do(op, "POST", "/site", "version=0&reasons=Too+fast.").Want(303)
-	s.Do(op, "POST", "/site", "version=1&reasons=").Want(303)
-	s.Get(op, "/api/site").Want(200, "This is advertising.")
+	b.Submit(b.Get("/site"), "/site", url.Values{"reasons": {"Too fast."}}).WantRedirect()
+	b.Submit(b.Get("/site"), "/site", url.Values{"reasons": {""}}).WantRedirect()
+	b.Get("/api/site").Want(200, "This is advertising.")
+
+	// The API clears a list too.
+	op := s.Operator.Token()
+	s.Do(op, "PATCH", "/api/site", `{"refusedDomains":["trash.example"]}`).Want(200, "trash.example")
+	s.Do(op, "PATCH", "/api/site", `{"refusedDomains":[]}`).Want(200).Lacks("trash.example")
 }
 
 // A visitor dismisses an announcement without an account or JavaScript, and still sees the next one.

@@ -115,10 +115,11 @@ func callBacktests(t *testing.T, s *testserver.Site) {
 	assert.Equal(t, "true positives", done.Report.Labels.TruePositive, 1)
 	assert.Equal(t, "the recall", done.Report.Labels.Recall, 0.5)
 
-	plan.CPU = 0.01 // so that it is still running
+	// This backtest may finish before it is canceled. TestGoClientFollowsBacktest in package gateway has no such race.
+	plan.Labels[1].Label = "good"
 	other := must(s.Operator.StartBacktest(s.Ctx, plan)).ID
 	canceled := must(s.Operator.CancelBacktest(s.Ctx, other))
-	assert.Equal(t, "the canceled backtest", canceled.State, domain.BacktestCancelled)
+	assert.Equal(t, "the canceled backtest has ended", canceled.State.Ended(), true)
 	all := must(s.Operator.Backtests(s.Ctx, 10))
 	assert.Equal(t, "backtests", len(all), 2)
 	assert.Equal(t, "the newest backtest", all[0].ID, other)

@@ -99,12 +99,12 @@ func (f *exampleFixture) send(op openapi.Operation, body exampleBody) {
 	}
 
 	if strings.HasPrefix(op.ID, "stream") {
-		f.checkFirstEvent(target)
+		f.checkFirstEvent(op.ID, target)
 	}
 }
 
 // checkFirstEvent validates the start of a stream, because the test server validates only complete bodies.
-func (f *exampleFixture) checkFirstEvent(target string) {
+func (f *exampleFixture) checkFirstEvent(operation, target string) {
 	s := f.site
 	request := must(http.NewRequestWithContext(s.Ctx, http.MethodGet, s.URL+target, http.NoBody))
 	request.Header.Set("Authorization", "Bearer "+s.Operator.Token())
@@ -112,7 +112,7 @@ func (f *exampleFixture) checkFirstEvent(target string) {
 	defer response.Body.Close()
 
 	first := must(bufio.NewReader(response.Body).ReadBytes('}'))
-	ended := bytes.HasPrefix(first, []byte("event: end\n"))
+	ended := operation == "streamBacktest" && bytes.HasPrefix(first, []byte("event: end\n"))
 	if !ended && !bytes.HasPrefix(first, []byte("retry: ")) {
 		s.T.Fatalf("the stream begins with %q, want a retry interval", first)
 	}

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"ticketing/test/testutil/assert"
+	"ticketing/test/testutil/browser"
 	"ticketing/test/testutil/testserver"
 )
 
@@ -13,14 +14,20 @@ func TestDeletingASpaceNeedsConfirmation(t *testing.T) {
 	s := testserver.Start(t, testserver.WithSpaces("blog"))
 	op := s.Operator.Token()
 	const page = "/spaces/blog/settings/export"
-	warnings := strings.Count(s.Get(op, page).Want(200).Body, "does not contain Moderation API items")
+	b := s.SignedInBrowser(testserver.OperatorEmail, testserver.OperatorPassword)
+	submit := func(form string) browser.Response {
+		form += "&csrf_token=" + b.Get("/api/csrf").Want(200).Field("csrfToken")
+		return b.Do("POST", page, form, "Content-Type", "application/x-www-form-urlencoded")
+	}
+
+	warnings := strings.Count(b.Get(page).Want(200).Body, "does not contain Moderation API items")
 	assert.Equal(t, "warnings, at the export and at the confirmation", warnings, 2)
 
 	s.Do(op, "DELETE", "/api/spaces/blog?confirm=other", "").Want(400)
-	s.Do(op, "POST", page, "confirm=blgo").Want(400, `value="blgo"`)
+	submit("confirm=blgo").Want(400, `value="blgo"`)
 	s.Get(op, "/api/spaces/blog").Want(200)
 
 	s.Get(op, "/api/export?space=blog").Want(200) // a space must be exported first
-	s.Follow(op, "POST", page, "confirm=The+blog+club").Want(200)
+	submit("confirm=The+blog+club").Want(200)
 	s.Until("the space is deleted", func() bool { return s.Get(op, "/api/spaces/blog").Status == 404 })
 }

@@ -1,6 +1,7 @@
 package integrations_test
 
 import (
+	"net/http"
 	"net/url"
 	"regexp"
 	"strings"
@@ -10,6 +11,7 @@ import (
 	"ticketing/domain"
 	"ticketing/plugins/authoring"
 	"ticketing/test/testutil/assert"
+	"ticketing/test/testutil/browser"
 	"ticketing/test/testutil/testserver"
 )
 
@@ -60,8 +62,10 @@ func TestJudgeOutsideTexts(t *testing.T) {
 	var batch client.List[verdict]
 	s.Do(mia, "POST", judge+"/batch", `{"items":[`+fine+`,`+loud+`]}`).Want(200).Decode(&batch)
 	assert.Equal(t, "the verdicts", batch.Items, []verdict{{"7", "allow"}, {"8", "hold"}})
-	long := `{"id":"7","text":"` + strings.Repeat("a", domain.MaxBody) + `","author":{"id":"p4"}}`
-	s.Do(op, "POST", judge+"/batch", `{"items":[`+strings.Repeat(long+",", 80)+fine+`]}`).Want(200) // 1.6 MB
+
+	// A body of 1.6 MB is accepted. With onTimeout, that does not depend on the speed of the rules.
+	long := `{"id":"7","text":"` + strings.Repeat("a", domain.MaxBody) + `","author":{"id":"p4"},"onTimeout":"hold"}`
+	s.Do(op, "POST", judge+"/batch", `{"items":[`+strings.Repeat(long+",", 80)+long+`]}`).Want(200)
 	s.Do(mia, "POST", judge+"/batch", `{"items":[`+fine+`,{"id":"9","text":"","author":{"id":"p4"}}]}`).
 		Want(400, `"items.1.text"`)
 }
@@ -70,14 +74,19 @@ func TestJudgeOutsideTexts(t *testing.T) {
 func TestSpacesInTheBrowser(t *testing.T) {
 	t.Parallel()
 	s := testserver.Start(t, testserver.WithSpaces("other"))
-	op := s.Operator.Token()
-	s.Get(op, "/spaces").Want(200)
-	s.Do(op, "POST", "/spaces", "slug=My+Game&name=My+game").Want(400, "hyphens")
-	s.Do(op, "POST", "/spaces", "slug=my-game&name=").Want(400)
-	s.Do(op, "POST", "/spaces", "slug=my-game&name=My+game").Want(303)
+	b := s.SignedInBrowser(testserver.OperatorEmail, testserver.OperatorPassword)
+	b.Client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+	create := func(slug, name string) browser.Response {
+		return b.Submit(b.Get("/admin/spaces"), "/spaces", url.Values{"slug": {slug}, "name": {name}})
+	}
 
-	s.Get(op, "/programs").Want(200)
-	page := s.Do(op, "POST", "/programs/keys", "name=Chat&scope=judge&space=my-game").Want(200)
+	b.Get("/spaces").Want(200)
+	create("My Game", "My game").Want(400, "hyphens")
+	create("my-game", "").Want(400)
+	create("my-game", "My game").WantRedirect()
+
+	form := url.Values{"name": {"Chat"}, "scope": {"judge"}, "space": {"my-game"}}
+	page := b.Submit(b.Get("/programs"), "/programs/keys", form).Want(200)
 	key := regexp.MustCompile(`id="f-secret" readonly value="([^"]+)"`).FindStringSubmatch(page.Body)[1]
 	item := testserver.Item("7", "Hello.")
 	s.DoJSON(key, "POST", "/api/spaces/my-game/judge", item).Want(200)

@@ -1,7 +1,8 @@
 package review_test
 
 import (
-	"regexp"
+	"net/http"
+	"net/url"
 	"testing"
 
 	"ticketing/client"
@@ -22,16 +23,16 @@ func TestReportOfChangedText(t *testing.T) {
 	path := "/queue/" + must(bob.Report(s.Ctx, domain.KindPost, post.ID, "Rude.")).ID.String()
 	edit := func(title string) { must(ann.EditPost(s.Ctx, post.ID, "*", title, title)) }
 	title := func(text string) string { return `<p class="itemtitle" dir="auto">` + text + `</p>` }
+	b := s.SignedInBrowser(mia.Email, testserver.Password)
+	b.Client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
 	reject := func(page browser.Response) browser.Response {
-		revision := regexp.MustCompile(`name="revision" value="(\d+)"`).FindStringSubmatch(page.Body)[1]
-		form := "outcome=reject&note=My+note.&revision=" + revision + "&idempotency_key=key-of-" + revision
-		return s.Do(mia.Token(), "POST", path+"/decide", form)
+		return b.Submit(page, path+"/decide", url.Values{"outcome": {"reject"}, "note": {"My note."}})
 	}
 
 	const edited = "Edited since the report"
-	first := s.Get(mia.Token(), path).Want(200, title("A rumor")).Lacks(edited)
+	first := b.Get(path).Want(200, title("A rumor")).Lacks(edited)
 	edit("Cheap tires") // held, so readers still see the first text
-	s.Get(mia.Token(), path).Want(200, title("A rumor")).Lacks(edited)
+	b.Get(path).Want(200, title("A rumor")).Lacks(edited)
 
 	held := s.Ticket(func(t client.Ticket) bool { return t.Kind == domain.TicketHeld })
 	must(s.Operator.Decide(s.Ctx, held.ID, "*", "approve", ""))
@@ -40,6 +41,7 @@ func TestReportOfChangedText(t *testing.T) {
 	reject(second).Want(303)
 
 	edit("Peace")
+	s.Decide(post.ID, "approve", "")
 	reject(second).Want(303) // a retry after a lost response
 }
 
@@ -62,10 +64,14 @@ func TestReportOfWhatEverybodySees(t *testing.T) {
 	must(mia.Report(s.Ctx, domain.KindPost, post, "Rude."))
 	must(mia.Report(s.Ctx, domain.KindComment, comment, "Rude."))
 
+	b := s.SignedInBrowser(mia.Email, testserver.Password)
+	b.Client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
 	post, comment = rejectedEdits()
 	for _, query := range []string{"post=" + post.String(), "post=" + post.String() + "&comment=" + comment.String()} {
-		s.Get(mia.Token(), "/report?"+query).Want(200, "Hello").Lacks("Cheap tires")
-		s.Do(mia.Token(), "POST", "/report", query+"&text=Rude.").Want(303)
+		page := b.Get("/report?"+query).Want(200, "Hello").Lacks("Cheap tires")
+		_, form := page.Form(page.Link("/report?"))
+		b.Do("POST", "/report", query+"&text=Rude.&csrf_token="+form.Get("csrf_token"),
+			"Content-Type", "application/x-www-form-urlencoded").WantRedirect()
 	}
 
 	for _, ticket := range s.WantOpenTickets(s.Operator, 4) {

@@ -23,16 +23,18 @@ func TestQueueKeepsThePlace(t *testing.T) {
 		paths = append(paths, "/queue/"+ticket.ID.String())
 	}
 
+	b := s.SignedInBrowser(mia.Email, testserver.Password)
 	decide := func(path string) (next string) {
-		return s.Follow(mia.Token(), "POST", path+"/decide", "outcome=answered&note=Done.").Want(200).Path
+		form := "outcome=answered&note=Done.&csrf_token=" + b.Get("/api/csrf").Want(200).Field("csrfToken")
+		return b.Do("POST", path+"/decide", form, "Content-Type", "application/x-www-form-urlencoded").Want(200).Path
 	}
 	assert.Equal(t, "after the ninth ticket", decide(paths[8]), paths[9])
 	assert.Equal(t, "after the last ticket", decide(paths[11]), paths[0])
-	assert.Equal(t, "the first ticket", s.Follow(mia.Token(), "GET", "/queue/next", "").Path, paths[0])
+	assert.Equal(t, "the first ticket", b.Get("/queue/next").Path, paths[0])
 
 	rowPattern := regexp.MustCompile(`<li id="row-\d+"( class="here")?><input`)
 	for path, want := range map[string]int{paths[9]: 4, paths[1]: 1, paths[6]: 6} {
-		page := s.Get(mia.Token(), path).Want(200).Body
+		page := b.Get(path).Want(200).Body
 		rows := rowPattern.FindAllStringSubmatch(page, -1)
 		assert.Equal(t, "the marked row", slices.IndexFunc(rows, func(m []string) bool { return m[1] != "" }), want)
 		assert.Equal(t, "a link to the first page", strings.Contains(page, "First page"), want == 4)

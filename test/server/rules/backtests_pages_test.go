@@ -60,12 +60,13 @@ func TestBacktestLabelsAreChecked(t *testing.T) {
 // backtest submits all fields of the rule's form with a labels file, as the button that starts a backtest does.
 func (f *pluginFixture) backtest(filename, file string, fields ...string) browser.Response {
 	f.site.T.Helper()
-	fields = append(fields, "csrf_token", "unused", "idempotency_key", rand.Text(), "version", f.version(),
+	fields = append(fields, "csrf_token", f.csrfToken(), "idempotency_key", rand.Text(), "version", f.version(),
 		"active", f.second, "config", `{"max": 7}`, "onFailure", "allow", "scope", "post", "older", "1")
 	for _, name := range domain.LimitNames() {
 		fields = append(fields, "limits."+name, "")
 	}
-	return f.site.Upload(f.site.Operator.Token(), "/plugins/house/backtest", filename, []byte(file), fields...)
+	body, contentType := testserver.Multipart(filename, []byte(file), fields...)
+	return f.browser.Do("POST", "/plugins/house/backtest", body, "Content-Type", contentType)
 }
 
 // backtestSpy records the latest command, because the API does not return a backtest's labels.

@@ -2,6 +2,7 @@ package rules_test
 
 import (
 	"fmt"
+	"net/http"
 	"net/url"
 	"slices"
 	"strings"
@@ -16,14 +17,19 @@ import (
 // pluginFixture is the plugin "house" with two versions, of which the first is active.
 type pluginFixture struct {
 	site          *testserver.Site
-	first, second string // digests
+	browser       *browser.Browser // the operator's; it follows no redirect
+	first, second string           // digests
 }
 
 func newPluginFixture(s *testserver.Site) *pluginFixture {
+	b := s.SignedInBrowser(testserver.OperatorEmail, testserver.OperatorPassword)
+	b.Client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+
 	f := &pluginFixture{
-		site:   s,
-		first:  uploadModule(s, "house", emptyPlugin("house", "1.0.0")),
-		second: uploadModule(s, "house", emptyPlugin("house", "2.0.0")),
+		site:    s,
+		browser: b,
+		first:   uploadModule(s, "house", emptyPlugin("house", "1.0.0")),
+		second:  uploadModule(s, "house", emptyPlugin("house", "2.0.0")),
 	}
 	must(s.Operator.SetRule(s.Ctx, "house", "", client.RuleChange{Active: f.first}))
 	return f
@@ -45,21 +51,26 @@ func (f *pluginFixture) rule() client.Rule { return must(f.site.Operator.Rule(f.
 // version returns the rule's ETag as its forms carry it.
 func (f *pluginFixture) version() string { return strings.Trim(f.rule().ETag, `"`) }
 
+func (f *pluginFixture) csrfToken() string {
+	return f.browser.Get("/api/csrf").Want(200).Field("csrfToken")
+}
+
 // wantPage checks a page below /plugins/house.
 func (f *pluginFixture) wantPage(path string, texts ...string) {
 	f.site.T.Helper()
-	f.site.Get(f.site.Operator.Token(), "/plugins/house"+path).Want(200, texts...)
+	f.browser.Get("/plugins/house"+path).Want(200, texts...)
 }
 
 // submit posts a form below /plugins/house for the rule's current version. The fields are pairs of names and values,
 // and a later pair replaces an earlier one.
 func (f *pluginFixture) submit(path string, fields ...string) browser.Response {
 	f.site.T.Helper()
-	form := url.Values{"version": {f.version()}}
+	form := url.Values{"version": {f.version()}, "csrf_token": {f.csrfToken()}}
 	for pair := range slices.Chunk(fields, 2) {
 		form.Set(pair[0], pair[1])
 	}
-	return f.site.Do(f.site.Operator.Token(), "POST", "/plugins/house"+path, form.Encode())
+	return f.browser.Do("POST", "/plugins/house"+path, form.Encode(),
+		"Content-Type", "application/x-www-form-urlencoded")
 }
 
 // save submits the rule's form.
@@ -72,17 +83,12 @@ func (f *pluginFixture) save(config string, fields ...string) browser.Response {
 // wantFlash checks that a form has succeeded, and that the plugin's page then has the texts.
 func (f *pluginFixture) wantFlash(submitted browser.Response, texts ...string) {
 	f.site.T.Helper()
-	var cookies []string
-	for _, line := range submitted.Want(303).Header.Values("Set-Cookie") {
-		cookie, _, _ := strings.Cut(line, ";")
-		cookies = append(cookies, cookie)
-	}
-	f.site.Get(f.site.Operator.Token(), "/plugins/house", "Cookie", strings.Join(cookies, "; ")).Want(200, texts...)
+	submitted.WantRedirect()
+	f.wantPage("", texts...)
 }
 
 // wantCSRFCheck checks that a form below /plugins/house is refused if a browser sends it without its token.
 func (f *pluginFixture) wantCSRFCheck(path, body, contentType string) {
 	f.site.T.Helper()
-	b := f.site.SignedInBrowser(testserver.OperatorEmail, testserver.OperatorPassword)
-	b.Do("POST", "/plugins/house"+path, body, "Content-Type", contentType).Want(403)
+	f.browser.Do("POST", "/plugins/house"+path, body, "Content-Type", contentType).Want(403)
 }

@@ -24,6 +24,7 @@ func TestListsOnThePage(t *testing.T) {
 	}
 	f.save(threeLists).Want(303)
 	f.wantPage("", `href="/plugins/house/lists?list=rude&amp;kind=words"`)
+	f.wantPage("/lists", `name="csrf_token"`)
 	f.wantPage("/lists?list=rude&kind=words",
 		`href="/plugins/house/lists?list=ads&amp;kind=words"`, "rude: 1 entry", ">\nb\n</textarea>")
 

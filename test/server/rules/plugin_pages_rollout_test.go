@@ -2,6 +2,7 @@ package rules_test
 
 import (
 	"context"
+	"net/http"
 	"net/url"
 	"testing"
 	"time"
@@ -49,6 +50,7 @@ func TestRuleChangePages(t *testing.T) {
 	assert.Equal(t, "the shadow", f.rule().Shadow, nil)
 	f.wantPage("", "12.5%", "0 of 50 items", "0 seconds of 2 minutes")
 	f.wantPage("/agreement", "different authors")
+	f.wantPage("/change/stop-canary", `name="csrf_token"`)
 	f.submit("/change/stop-canary").Want(303)
 
 	canary("percent", "100", "items", "50").Want(303)
@@ -118,8 +120,10 @@ func TestNewRuleBeginsAsShadow(t *testing.T) {
 	const path = "/plugins/fresh/change/shadow"
 	s.Get(s.Operator.Token(), "/plugins/fresh").Want(200, "This rule is off", `href="`+path+`"`)
 
-	s.OpenForm(s.Operator, path, path).Submit(path, "digest", digest, "config", `{"max":1}`).
-		Want(200, "A shadow is a test that only records")
+	b := s.SignedInBrowser(testserver.OperatorEmail, testserver.OperatorPassword)
+	b.Client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+	b.Submit(b.Get(path), path, url.Values{"digest": {digest}, "config": {`{"max":1}`}}).WantRedirect()
+	b.Get("/plugins/fresh").Want(200, "A shadow is a test that only records")
 	r := must(s.Operator.Rule(s.Ctx, "fresh"))
 	assert.Equal(t, "the shadow", r.Shadow.Digest, digest)
 	assert.Equal(t, "the active version", r.Active, "")
