@@ -71,7 +71,7 @@ func TestSessionThatCannotBeChecked(t *testing.T) {
 	c.do("GET", "/api/users/me", "").want(401)
 }
 
-// The seed's last diagram, as a program walks it: refused with a generic error, whatever is wrong; signed in; tried again.
+// An API client gets the same error for any invalid token, signs in, and repeats its request.
 func TestSignInStoryOfAProgram(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)

@@ -1,7 +1,6 @@
 package accounts_test
 
 import (
-	"net/http"
 	"net/url"
 	"regexp"
 	"testing"
@@ -26,7 +25,7 @@ func TestRefusedDomains(t *testing.T) {
 	}
 
 	b := s.SignedInBrowser(testserver.OperatorEmail, testserver.OperatorPassword)
-	b.Client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+	b.DisableRedirects()
 	form := url.Values{"refusedDomains": {"@Trash.example\r\n\r\nmüll.example\r\n.xyz"}}
 	b.Submit(b.Get("/site"), "/site", form).WantRedirect()
 	for email, status := range map[string]int{

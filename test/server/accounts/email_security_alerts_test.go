@@ -1,7 +1,6 @@
 package accounts_test
 
 import (
-	"net/http"
 	"net/url"
 	"testing"
 	"time"
@@ -31,7 +30,7 @@ func TestSecurityMails(t *testing.T) {
 	wantEmail("New sign-in to your account")
 
 	// A known browser causes no email.
-	b.Client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+	b.DisableRedirects()
 	b.Submit(b.Get("/account"), "/logout", url.Values{}).Want(303)
 	b.Submit(b.Get("/login"), "/login", url.Values{"email": {ann.Email}, "password": {testserver.Password}}).Want(303)
 

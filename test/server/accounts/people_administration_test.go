@@ -1,7 +1,6 @@
 package accounts_test
 
 import (
-	"net/http"
 	"net/url"
 	"regexp"
 	"testing"
@@ -96,7 +95,7 @@ func TestNamesAreModerated(t *testing.T) {
 	ticket := s.WantOpenTickets(mia.Client, 1)[0]
 	action := "/people/" + ann.ID.String() + "/name"
 	b := s.SignedInBrowser(mia.Email, testserver.Password)
-	b.Client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+	b.DisableRedirects()
 	b.Submit(b.Get("/queue/"+ticket.ID.String()).Want(200), action, url.Values{}).WantRedirect() // approves the name
 	s.Get(ann.Token(), "/api/users/me").Want(200, `"name":"Please hold"`).Lacks("wantedName")
 	s.WantTicketState(domain.TicketClosed, ticket)

@@ -1,7 +1,6 @@
 package accounts_test
 
 import (
-	"net/http"
 	"net/url"
 	"regexp"
 	"strings"
@@ -40,7 +39,7 @@ func enterPassword(b *browser.Browser, page browser.Response, email, password st
 
 func browserWithoutRedirects(s *testserver.Site) *browser.Browser {
 	b := s.Browser()
-	b.Client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+	b.DisableRedirects()
 	return b
 }
 

@@ -2,7 +2,6 @@ package forum_test
 
 import (
 	"context"
-	"net/http"
 	"net/url"
 	"strings"
 	"testing"
@@ -34,7 +33,7 @@ func startWithRemoteSettings(t *testing.T) (*testserver.Site, *browser.Browser) 
 	s = s.OtherGateway(services, s.Node)
 
 	b := s.SignedInBrowser(testserver.OperatorEmail, testserver.OperatorPassword)
-	b.Client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+	b.DisableRedirects()
 	return s, b
 }
 
@@ -90,7 +89,7 @@ func TestAnnouncementIsPutAway(t *testing.T) {
 		s.Do(s.Operator.Token(), "PATCH", "/api/site", `{"announcement":{"text":"`+text+`"}}`).Want(200)
 	}
 	b := s.Browser()
-	b.Client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+	b.DisableRedirects()
 
 	announce("One.")
 	dismissed := b.Submit(b.Get("/search?q=x").Want(200, "One."), "/announcement", url.Values{})

@@ -56,7 +56,7 @@ func startProbedSite(t *testing.T) *testserver.Site {
 
 func visitorProbe(s *testserver.Site) *routeProbe {
 	b := s.Browser()
-	b.Client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+	b.DisableRedirects()
 	return &routeProbe{site: s, browser: b}
 }
 

@@ -1,7 +1,6 @@
 package integrations_test
 
 import (
-	"net/http"
 	"net/url"
 	"regexp"
 	"strings"
@@ -75,7 +74,7 @@ func TestSpacesInTheBrowser(t *testing.T) {
 	t.Parallel()
 	s := testserver.Start(t, testserver.WithSpaces("other"))
 	b := s.SignedInBrowser(testserver.OperatorEmail, testserver.OperatorPassword)
-	b.Client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+	b.DisableRedirects()
 	create := func(slug, name string) browser.Response {
 		return b.Submit(b.Get("/admin/spaces"), "/spaces", url.Values{"slug": {slug}, "name": {name}})
 	}

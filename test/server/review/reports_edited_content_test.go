@@ -1,7 +1,6 @@
 package review_test
 
 import (
-	"net/http"
 	"net/url"
 	"testing"
 
@@ -24,7 +23,7 @@ func TestReportOfChangedText(t *testing.T) {
 	edit := func(title string) { must(ann.EditPost(s.Ctx, post.ID, "*", title, title)) }
 	title := func(text string) string { return `<p class="itemtitle" dir="auto">` + text + `</p>` }
 	b := s.SignedInBrowser(mia.Email, testserver.Password)
-	b.Client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+	b.DisableRedirects()
 	reject := func(page browser.Response) browser.Response {
 		return b.Submit(page, path+"/decide", url.Values{"outcome": {"reject"}, "note": {"My note."}})
 	}
@@ -65,7 +64,7 @@ func TestReportOfWhatEverybodySees(t *testing.T) {
 	must(mia.Report(s.Ctx, domain.KindComment, comment, "Rude."))
 
 	b := s.SignedInBrowser(mia.Email, testserver.Password)
-	b.Client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+	b.DisableRedirects()
 	post, comment = rejectedEdits()
 	for _, query := range []string{"post=" + post.String(), "post=" + post.String() + "&comment=" + comment.String()} {
 		page := b.Get("/report?"+query).Want(200, "Hello").Lacks("Cheap tires")

@@ -68,15 +68,8 @@ func testUnchangedText(s *testserver.Site, ada testserver.Member, thread client.
 	assert.Equal(s.T, "someone else", testserver.StatusOf(other.EditComment(s.Ctx, p.ID, m.ID, m.ETag, m.Text)), 403)
 }
 
-// removeWithETag removes a comment on the condition that the ETag which its author read still matches.
-func removeWithETag(s *testserver.Site, m client.Comment, reason string) {
-	s.T.Helper()
-	must(s.Operator.RemoveComment(s.Ctx, m.PostID, m.ID, m.ETag, reason))
-	assert.Equal(s.T, "decisions after the removal", len(must(s.Operator.Decisions(s.Ctx, m.ID))), 2)
-}
-
 func testDeniedAppeal(s *testserver.Site, ada testserver.Member, m client.Comment) {
-	removeWithETag(s, m, "This is advertising.")
+	s.RemoveComment(m, "This is advertising.")
 	const appeal = `{"kind":"appeal","subjectKind":"comment","subject":"%s","postId":"%s","text":"Why?"}`
 	s.Do(ada.Token(), "POST", "/api/tickets", fmt.Sprintf(appeal, m.ID, m.ID)).Want(404) // another post
 	s.Do(ada.Token(), "POST", "/api/tickets", fmt.Sprintf(appeal, m.ID, m.PostID)).Want(201)
@@ -121,7 +114,7 @@ func testDeniedExternalAppeal(s *testserver.Site) {
 }
 
 func testRemovedCopy(s *testserver.Site, ada testserver.Member, m client.Comment) {
-	removeWithETag(s, m, "Private.")
+	s.RemoveComment(m, "Private.")
 	again := s.Post(ada, "", "she lives in BERN")
 	if again.Status != domain.Held {
 		s.T.Fatalf("the copy is %v", again.Status)

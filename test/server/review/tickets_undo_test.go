@@ -1,7 +1,6 @@
 package review_test
 
 import (
-	"net/http"
 	"net/url"
 	"testing"
 
@@ -62,7 +61,7 @@ func TestUndoOnPages(t *testing.T) {
 	b.Get("/queue").Want(200).Lacks("/undo")
 	b.Get(path).Want(200, `action="`+path+"/undo")
 
-	b.Client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+	b.DisableRedirects()
 	undone := b.Submit(decided, path+"/undo?kind=held", url.Values{})
 	assert.Equal(t, "the next page", undone.Want(303).Location(), path+"?kind=held")
 	b.Get(path).Want(200, "Your decision was undone").Lacks("/undo")

@@ -2,7 +2,6 @@ package rules_test
 
 import (
 	"fmt"
-	"net/http"
 	"net/url"
 	"slices"
 	"strings"
@@ -23,7 +22,7 @@ type pluginFixture struct {
 
 func newPluginFixture(s *testserver.Site) *pluginFixture {
 	b := s.SignedInBrowser(testserver.OperatorEmail, testserver.OperatorPassword)
-	b.Client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+	b.DisableRedirects()
 
 	f := &pluginFixture{
 		site:    s,

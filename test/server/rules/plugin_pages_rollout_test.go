@@ -2,7 +2,6 @@ package rules_test
 
 import (
 	"context"
-	"net/http"
 	"net/url"
 	"testing"
 	"time"
@@ -121,7 +120,7 @@ func TestNewRuleBeginsAsShadow(t *testing.T) {
 	s.Get(s.Operator.Token(), "/plugins/fresh").Want(200, "This rule is off", `href="`+path+`"`)
 
 	b := s.SignedInBrowser(testserver.OperatorEmail, testserver.OperatorPassword)
-	b.Client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+	b.DisableRedirects()
 	b.Submit(b.Get(path), path, url.Values{"digest": {digest}, "config": {`{"max":1}`}}).WantRedirect()
 	b.Get("/plugins/fresh").Want(200, "A shadow is a test that only records")
 	r := must(s.Operator.Rule(s.Ctx, "fresh"))

@@ -41,6 +41,11 @@ func New(tb testing.TB, server, origin, space string) *Browser {
 	return b
 }
 
+// DisableRedirects makes the browser return each redirect instead of following it.
+func (b *Browser) DisableRedirects() {
+	b.Client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+}
+
 // Do sends a request with the browser's cookies. See [Send].
 func (b *Browser) Do(method, path, body string, headers ...string) Response {
 	b.tb.Helper()

@@ -3,6 +3,8 @@ package testserver
 import (
 	"fmt"
 
+	"cmp"
+
 	"ticketing/client"
 	"ticketing/domain"
 	"ticketing/test/testutil/assert"
@@ -61,10 +63,11 @@ func (s *Site) EditComment(by Caller, c client.Comment, text string) client.Comm
 	return Must(s.Operator.Comment(s.Ctx, c.PostID, c.ID))
 }
 
-// RemoveComment has the operator remove a comment that only the rules have decided so far.
+// RemoveComment has the operator remove a comment that only the rules have decided so far. A comment from a list has no
+// ETag, and is removed in any version.
 func (s *Site) RemoveComment(c client.Comment, reason string) {
 	s.T.Helper()
-	Must(s.Operator.RemoveComment(s.Ctx, c.PostID, c.ID, "*", reason))
+	Must(s.Operator.RemoveComment(s.Ctx, c.PostID, c.ID, cmp.Or(c.ETag, "*"), reason))
 	assert.Equal(s.T, "decisions after the removal", len(Must(s.Operator.Decisions(s.Ctx, c.ID))), 2)
 }
 
