@@ -39,7 +39,7 @@ func TestDescriptionMatchesRoutes(t *testing.T) {
 		op := described[name]
 		delete(described, name)
 		if op == nil {
-			t.Errorf("%s is not described", name)
+			t.Errorf("%s is not described: add an operation to a file in gateway/openapi", name)
 			continue
 		}
 		matchRoute(t, name, &r, op)
@@ -54,9 +54,15 @@ func matchRoute(t *testing.T, name string, r *edge.Route, op *openapi.Operation)
 	if op.Deprecated == r.DeprecatedSince.IsZero() {
 		t.Errorf("%s: deprecated is %v", name, op.Deprecated)
 	}
-	if stale := describesStale(op); stale != (r.Method == "GET" && r.Access != edge.Open && !r.RecentAuth) {
-		t.Errorf("%s: that answers may be old is described: %v", name, stale)
+
+	allowsStale := r.Method == "GET" && r.Access != edge.Open && !r.RecentAuth
+	if allowsStale && !describesStale(op) {
+		t.Errorf("%s: add {$ref: '#/components/parameters/AllowStale'} to the parameters of %s", name, op.ID)
 	}
+	if !allowsStale && describesStale(op) {
+		t.Errorf("%s allows no stale reads: remove AllowStale from the parameters of %s", name, op.ID)
+	}
+
 	for part := range strings.SplitSeq(r.Pattern, "/") {
 		if !strings.HasPrefix(part, "{") {
 			continue

@@ -286,7 +286,8 @@ func TestTypesAreDescribed(t *testing.T) {
 		ast.Inspect(f, func(node ast.Node) bool {
 			if s, ok := node.(*ast.TypeSpec); ok && !s.Assign.IsValid() {
 				if n++; undescribed[s.Name.Name] == "" {
-					t.Errorf("no schema is held to api.%s", s.Name.Name)
+					t.Errorf("add api.%s to describedTypes, or give the reason why it has no schema in undescribed",
+						s.Name.Name)
 				}
 			}
 			return true

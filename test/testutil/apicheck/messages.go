@@ -33,7 +33,7 @@ func rootCauses(err error) []string {
 
 	field := "/" + strings.Join(violation.JSONPointer(), "/")
 	if isUndescribed(violation) {
-		return []string{"the field " + field + " is not described"}
+		return []string{"the field " + field + " is not described: add it to the schema, or do not send it"}
 	}
 	all, ok := errors.AsType[openapi3.MultiError](violation.Origin)
 	if !ok && violation.Unwrap() != nil {
