@@ -243,7 +243,7 @@ components:
       properties:
         at: {$ref: '#/components/schemas/Time'}
         by: {$ref: '#/components/schemas/Author'}
-        act: {type: string, enum: [suspended, restored, disabled, enabled, roles, named, password-link, factors-reset, signed-out]}
+        act: {type: string, enum: [suspended, restored, disabled, enabled, roles, named, picture-removed, bio-removed, password-link, factors-reset, signed-out]}
         text: {type: string, description: 'The suspension reason, the roles or the previous name, depending on `act`.'}
         until: {$ref: '#/components/schemas/Time'}
     PersonReport:
