@@ -206,8 +206,9 @@ RACE    += -toolexec '"$(CURDIR)/.ci/race-toolexec"' '-gcflags=github.com/cockro
 GOTEST  ?= $(GO) test
 # Compiling is half of a short run. The compiler collects garbage as rarely as in make build, and does not optimize the
 # server tests, or the libraries that only tests use.
-UNOPTIMIZED := $(addprefix ticketing/test/,server/... model testutil/testserver) \
-               $(addprefix github.com/,getkin/... google/go-cmp/...) go.yaml.in/yaml/v4/...
+UNOPTIMIZED := $(addprefix ticketing/test/,server/... model architecture testutil/testserver) \
+               $(addprefix github.com/,getkin/... google/go-cmp/... mmcdole/... a-h/parse a-h/templ/parser/...) \
+               go.yaml.in/yaml/v4/... pgregory.net/rapid
 COMPILE := -toolexec 'env GOGC=400' $(foreach p,$(UNOPTIMIZED),'-gcflags=$(p)=-dwarf=false -N -l -c=1')
 # CI does not use cached test results.
 TEST     = $(GOTEST) -vet=off -timeout 30m $(COMPILE) $(if $(CI),-count=1)

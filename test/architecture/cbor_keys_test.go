@@ -4,7 +4,6 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
-	"go/types"
 	"io/fs"
 	"path/filepath"
 	"reflect"
@@ -70,7 +69,7 @@ func (s structTypes) eachKey(name string, visit func(key, field string)) {
 	}
 
 	for _, field := range s[name].Fields.List {
-		typeName := strings.TrimPrefix(types.ExprString(field.Type), "*")
+		typeName := strings.TrimPrefix(sourceOf(field.Type), "*")
 		if !strings.Contains(typeName, ".") {
 			pkg, _, _ := strings.Cut(name, ".")
 			typeName = pkg + "." + typeName

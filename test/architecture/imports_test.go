@@ -1,4 +1,4 @@
-// Package architecture enforces the import rules, and checks that the binary also compiles for macOS.
+// Package architecture enforces the import rules and the conventions of the source code.
 package architecture
 
 import (

@@ -4,7 +4,6 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
-	"go/types"
 	"io/fs"
 	"path/filepath"
 	"regexp"
@@ -43,7 +42,7 @@ func TestReasonTextsAreNotCompared(t *testing.T) {
 			}
 			for n := range ast.Preorder(file) {
 				if operands := compared(n); anyMatches(operands, reasonText.MatchString) {
-					t.Errorf("%s compares %s: use Decision.ReasonCode", name, types.ExprString(operands[0]))
+					t.Errorf("%s compares %s: use Decision.ReasonCode", name, sourceOf(operands[0]))
 				}
 			}
 			return nil
@@ -71,7 +70,7 @@ func compared(n ast.Node) []ast.Expr {
 	case *ast.IndexExpr:
 		return []ast.Expr{n.Index}
 	case *ast.CallExpr:
-		if textSearch.MatchString(types.ExprString(n.Fun)) {
+		if textSearch.MatchString(sourceOf(n.Fun)) {
 			return n.Args
 		}
 	}
@@ -79,5 +78,5 @@ func compared(n ast.Node) []ast.Expr {
 }
 
 func anyMatches(all []ast.Expr, match func(string) bool) bool {
-	return slices.ContainsFunc(all, func(e ast.Expr) bool { return match(types.ExprString(e)) })
+	return slices.ContainsFunc(all, func(e ast.Expr) bool { return match(sourceOf(e)) })
 }

@@ -3,8 +3,8 @@ package architecture
 import (
 	"go/ast"
 	"go/parser"
+	"go/printer"
 	"go/token"
-	"go/types"
 	"io/fs"
 	"path/filepath"
 	"slices"
@@ -107,9 +107,27 @@ func testsResult(condition ast.Expr, statement ast.Stmt) bool {
 	}
 	for node := range ast.Preorder(condition) {
 		expr, ok := node.(ast.Expr)
-		if ok && anyMatches(assignment.Lhs, func(target string) bool { return target == types.ExprString(expr) }) {
+		if ok && anyMatches(assignment.Lhs, func(target string) bool { return target == sourceOf(expr) }) {
 			return true
 		}
 	}
 	return false
+}
+
+// sourceOf prints an expression. It avoids go/types, which would take longer to compile than these tests take to run.
+func sourceOf(expr ast.Expr) string {
+	switch expr := expr.(type) {
+	case nil:
+		return ""
+	case *ast.Ident:
+		return expr.Name
+	case *ast.SelectorExpr:
+		return sourceOf(expr.X) + "." + expr.Sel.Name
+	case *ast.FuncLit:
+		return "func"
+	}
+
+	var text strings.Builder
+	_ = printer.Fprint(&text, token.NewFileSet(), expr) // a Builder does not fail
+	return text.String()
 }

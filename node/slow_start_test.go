@@ -1,4 +1,4 @@
-package smoke
+package node_test
 
 import (
 	"bytes"

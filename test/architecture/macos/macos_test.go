@@ -1,6 +1,6 @@
 //go:build !race
 
-package architecture
+package macos
 
 import (
 	"os"
@@ -15,9 +15,10 @@ import (
 func TestCompilesForMacOS(t *testing.T) {
 	shortrun.Skip(t, "type-checks the server and its dependencies")
 	all, err := packages.Load(&packages.Config{
-		Mode: packages.NeedName | packages.NeedCompiledGoFiles | packages.NeedImports | packages.NeedDeps | packages.NeedTypes | packages.NeedTypesSizes | packages.NeedSyntax,
-		Env:  append(os.Environ(), "GOOS=darwin", "CGO_ENABLED=0"),
-	}, module+"/cmd/ticketing")
+		Mode: packages.NeedName | packages.NeedCompiledGoFiles | packages.NeedImports | packages.NeedDeps |
+			packages.NeedTypes | packages.NeedTypesSizes | packages.NeedSyntax,
+		Env: append(os.Environ(), "GOOS=darwin", "CGO_ENABLED=0"),
+	}, "ticketing/cmd/ticketing")
 	if err != nil {
 		t.Fatal(err)
 	}
