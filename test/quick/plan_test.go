@@ -10,17 +10,17 @@ import (
 
 func TestPlanAddsChangedPackages(t *testing.T) {
 	hasTests := map[string]bool{
-		"ticketing":                     false,
-		"ticketing/api":                 false,
-		"ticketing/gateway":             true,
-		"ticketing/gateway/tags":        false,
-		"ticketing/node":                true,
-		"ticketing/runtime/shard":       true,
-		"ticketing/test/cluster":        true,
-		"ticketing/test/contract":       true,
+		"ticketing":                   false,
+		"ticketing/api":               false,
+		"ticketing/gateway":           true,
+		"ticketing/gateway/tags":      false,
+		"ticketing/node":              true,
+		"ticketing/runtime/shard":     true,
+		"ticketing/test/cluster":      true,
+		"ticketing/test/contract":     true,
 		"ticketing/test/server/forum": true,
-		"ticketing/test/server/smoke":   true,
-		"ticketing/test/server/rules":  true,
+		"ticketing/test/server/smoke": true,
+		"ticketing/test/server/rules": true,
 	}
 	files := []string{"README.md", "deleted/package.go", "gateway/tags/tags.go", "node/testdata/a/b.json",
 		"runtime/shard/tx.go", "test/cluster/load.go", "test/server/smoke/doc.go", "test/server/rules/trial_test.go"}

@@ -64,14 +64,6 @@ func (r Response) WantRedirect() Response {
 	return r
 }
 
-// WantSignIn ends the test unless the response redirects to the sign-in page.
-func (r Response) WantSignIn() {
-	r.tb.Helper()
-	if !strings.HasPrefix(r.Location(), "/login") {
-		r.tb.Fatalf("%s: got status %d and location %q, want the sign-in page", r.Path, r.Status, r.Location())
-	}
-}
-
 // Lacks fails the test if the body contains any of the texts.
 func (r Response) Lacks(texts ...string) Response {
 	r.tb.Helper()
