@@ -296,12 +296,8 @@ func TestAnalyzeBatch(t *testing.T) {
 
 // suggestionStore stores suggested scores.
 type suggestionStore struct {
-	embeddedSuggestions
 	all []domain.Suggestion
 }
-
-// embeddedSuggestions renames the interface, because one of its methods has the same name.
-type embeddedSuggestions = edge.Suggestions
 
 func (k *suggestionStore) Suggest(_ context.Context, c domain.Suggest) error {
 	c.Suggestion.ID, c.Suggestion.At = domain.NewID(0, c.At, uint64(len(k.all))), c.At
