@@ -54,7 +54,8 @@ func (c *Client) FollowBacktest(ctx context.Context, id domain.ID, handle func(B
 			if err := handle(p); err != nil {
 				return err
 			}
-			if over = p.State.Ended(); over {
+			over = p.State.Ended()
+			if over {
 				return errEndOfStream
 			}
 			return nil

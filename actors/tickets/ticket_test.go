@@ -232,7 +232,7 @@ func TestJoinedReports(t *testing.T) {
 	wantLines(t, lines, "opened Bob Please.", "joined Maxi Please.")
 }
 
-// TestOvertaken: tickets whose item was deleted, judged anew, or decided by another ticket close and say why.
+// TestOvertaken: tickets whose item was deleted, re-evaluated, or decided by another ticket close and say why.
 func TestOvertaken(t *testing.T) {
 	person := domain.Decision{Kind: domain.KindComment, Subject: text, Rev: 1, Author: ada.ID, Status: domain.Approved, By: mia.ID, Ticket: domain.NewID(0, born, 9)}
 	newer := domain.Decision{Kind: domain.KindComment, Subject: text, Rev: 2, Author: ada.ID, Status: domain.Rejected}
@@ -244,7 +244,7 @@ func TestOvertaken(t *testing.T) {
 		{"deleted", func(d *harness) {
 			d.gone(domain.Withdrawn{Kind: domain.KindComment, Subject: text, Author: ada.ID})
 		}, "closed withdrawn It was deleted."},
-		{"judged anew", func(d *harness) { d.decided(newer) }, "closed superseded A newer version took its place."},
+		{"re-evaluated", func(d *harness) { d.decided(newer) }, "closed superseded A newer version took its place."},
 		{"by another ticket", func(d *harness) { d.decided(person) },
 			"closed superseded This was settled in another ticket."},
 		{"by its own ticket", func(d *harness) {

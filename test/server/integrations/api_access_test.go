@@ -16,7 +16,7 @@ import (
 	"ticketing/test/testutil/testserver"
 )
 
-// An admission is what becomes of a caller who tries a route.
+// An admission is the result of a route's access check for one caller.
 type admission string
 
 const (
