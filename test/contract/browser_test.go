@@ -265,9 +265,16 @@ func (b *tab) inspect(what string) {
 	if !ask[bool](b, `"axe" in window`) {
 		ask[bool](b, axe+";true")
 	}
+
+	// A sticky bar lies over whatever has scrolled beneath it, which depends on details such as the width of a date. axe
+	// would report a link that happens to be next to one of its buttons, so the bar stays in the flow for the check.
+	const positionBars = `document.querySelectorAll(".buttons.pinned").forEach(bar => bar.style.position = %q), true`
+	ask[bool](b, fmt.Sprintf(positionBars, "static"))
 	found := ask[[]violation](b,
 		`axe.run(document, {runOnly: ["wcag2a","wcag2aa","wcag21a","wcag21aa","wcag22aa"],
 			resultTypes: ["violations"]}).then(r => r.violations)`) // omits the details of passing checks
+	ask[bool](b, fmt.Sprintf(positionBars, ""))
+
 	for _, v := range found {
 		for _, n := range v.Nodes {
 			b.t.Errorf("%s: %s (%s): %v %s\n%s", what, v.Help, v.ID, n.Target, n.HTML, n.FailureSummary)

@@ -111,8 +111,6 @@ func TestQueueTogether(t *testing.T) {
 		for _, theme := range []string{"light", "dark"} {
 			for _, width := range []int64{360, 1280} {
 				b.dress(width, theme)
-				// Further up, the sticky buttons can cover half of a checkbox, which axe reports as too small.
-				ask[bool](b, `document.querySelector("#waiting li:last-child")?.scrollIntoView({block: "center"}), true`)
 				b.inspect(fmt.Sprintf("%s (%s, %d px)", name, theme, width))
 				b.picture(fmt.Sprintf("%s-%s-%d", name, theme, width))
 			}
