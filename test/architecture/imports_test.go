@@ -76,7 +76,7 @@ var libraryOwners = map[string][]string{
 	"golang.org/x/mod":                    {"internal/auditlog"},
 	"github.com/minio/minio-go":           {"node/bucket", "test/testutil/seaweedfs"},
 	"filippo.io/age":                      {"node/backup", "cmd/ticketing"},
-	"github.com/klauspost/compress":       {"node/backup", "test/compat/fixtures"},
+	"github.com/klauspost/compress":       {"node/backup", "plugins/host", "test/compat/fixtures"},
 	"github.com/golang/snappy":            {"runtime/wire"},
 	"go.opentelemetry.io/otel":            {"gateway", "internal/trace"},
 	"github.com/prometheus/client_golang": {"gateway", "cmd/ticketing", "node"},
