@@ -58,6 +58,20 @@ func Spellings(entry string) []string {
 	return all
 }
 
+// MeasureSpellings returns the number of an entry's [Spellings], and their total size in bytes.
+func MeasureSpellings(entry string) (n, size int) {
+	if dots := strings.Count(entry, "."); dots <= maxMixedDots && isPlainName(entry) {
+		n = 1 << dots
+		return n, n*len(entry) + n/2*dots*(len("。")-len("."))
+	}
+
+	for _, spelled := range Spellings(entry) {
+		n++
+		size += len(spelled)
+	}
+	return n, size
+}
+
 // maxMixedDots is the highest number of dots for which every combination is generated. In longer names, all dots are of
 // one kind.
 const maxMixedDots = 4
@@ -92,7 +106,41 @@ var (
 // dots replaces the full stops that browsers treat as dots.
 var dots = strings.NewReplacer("。", ".", "｡", ".", "．", ".")
 
-func parse(text string) (a address, err error) {
+// isPlainName reports whether a text is a valid domain that needs no normalization, like almost every entry of a
+// blocklist. It is a shortcut, so it may report false for such a text.
+func isPlainName(text string) bool {
+	if len(text) > 253 || !strings.Contains(text, ".") || strings.Contains(text, "--") {
+		return false
+	}
+
+	hasLetter := false
+	for label := range strings.SplitSeq(text, ".") {
+		if label == "" || len(label) > 63 || label[0] == '-' || label[len(label)-1] == '-' {
+			return false
+		}
+
+		hasLetter = false
+		for _, c := range []byte(label) {
+			switch {
+			case 'a' <= c && c <= 'z':
+				hasLetter = true
+			case c != '-' && (c < '0' || c > '9'):
+				return false
+			}
+		}
+	}
+	return hasLetter // in the last label
+}
+
+func parse(text string) (address, error) {
+	if isPlainName(text) {
+		return address{host: text}, nil
+	}
+	return normalize(text)
+}
+
+// normalize parses an entry in any of the forms that [Domain] accepts.
+func normalize(text string) (a address, err error) {
 	s := strings.TrimSpace(text)
 	if plain := norm.NFKC.String(s); scheme.MatchString(plain) {
 		s = scheme.ReplaceAllString(plain, "//")

@@ -10,6 +10,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 )
 
 // A Note explains why a line was rejected, or how it was interpreted.
@@ -122,13 +123,17 @@ func (limit Limit) Words(text string) *List {
 			l.refuse(line, s, "the entry has no text to match")
 			return
 		}
-		if why := cmp.Or(patternWarning(word), pasteWarning(s)); why != "" {
-			l.warn(line, s, why)
+		if strings.ContainsFunc(s, isNoLetter) { // most entries can skip the regular expressions
+			if why := cmp.Or(patternWarning(word), pasteWarning(s)); why != "" {
+				l.warn(line, s, why)
+			}
 		}
 		l.add(word)
 	})
 	return l
 }
+
+func isNoLetter(r rune) bool { return !unicode.IsLetter(r) }
 
 // pattern matches entries that look like regular expressions.
 var pattern = regexp.MustCompile(`^/.+/[a-z]*$|\\[bdsw]|\.[*+?]|\[[^\]]+\]|\(\?|^\^|\$$`)
@@ -203,6 +208,9 @@ var (
 
 // namesIn returns the domains on a line, without normalizing them. It returns nil for a comment.
 func namesIn(s string) []string {
+	if isPlainName(s) {
+		return []string{s}
+	}
 	if s = strings.TrimSpace(comment.ReplaceAllString(s, "")); s == "" {
 		return nil
 	}
