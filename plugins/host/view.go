@@ -265,14 +265,8 @@ func (v *itemView) foldedText(f *abi.Field) []byte {
 }
 
 // scan stores the first hit of every word set in hits, and returns how many sets matched. Offsets refer to the folded
-// text. A new text is first searched as ASCII, which also detects whether it needs folding.
+// text.
 func (v *itemView) scan(w *words.Finder, f *abi.Field, hits []words.Hit) (sets int) {
-	if fold := &v.folded[f.ID]; fold.state == foldUnknown {
-		if sets, plain := words.FirstPlain(w, f.Text, hits, &v.trail); plain {
-			fold.state = foldASCII
-			return sets
-		}
-	}
 	if fold := v.fold(f); fold.state == foldDone {
 		return fold.text.First(w, hits, &v.trail)
 	}

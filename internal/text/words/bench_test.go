@@ -58,7 +58,7 @@ func BenchmarkBuild(b *testing.B) {
 		if err != nil {
 			b.Fatal(err)
 		}
-		b.ReportMetric(float64(4*len(f.next)+24*len(f.thin))/(1<<20), "MiB")
+		b.ReportMetric(float64(IndexSize(f.Len(), len(f.parts[0].text)))/(1<<20), "MiB")
 	}
 }
 

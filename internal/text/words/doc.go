@@ -10,6 +10,8 @@
 // still make different words (Turkish sık and sik). Search ignores that. For lists, [Folded] records such traits, and a
 // match must agree in them.
 //
+// A [Finder] searches a short list with an automaton, and a long one with a sorted [Index], which finders can share.
+//
 // Past decisions must remain replayable, so each revision of the folding and matching algorithm is identified by a
 // [Version] and never changes.
 package words

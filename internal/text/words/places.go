@@ -44,7 +44,7 @@ func NewMarker(list []Entry) *Marker {
 		}
 	}
 	for l, to := range map[*List]**Finder{plain: &m.plain, hidden: &m.hidden} {
-		if len(l.words) > 0 {
+		if len(l.own.words) > 0 {
 			*to, _ = l.Build(1, len(list))
 		}
 	}

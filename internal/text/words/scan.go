@@ -19,76 +19,17 @@ func first[T string | []byte](f *Finder, text T, hits []Hit, t *Trail) (sets int
 	for i := range hits {
 		hits[i] = NoHit
 	}
-	state := uint32(0)
-	open := len(hits)
-	next := f.next
-	for i := range len(text) {
-		c := f.class[text[i]]
-		if state < thinState {
-			state = next[state+uint32(c)]
-		} else {
-			state = f.step(state, c)
-		}
-		if state < found {
-			continue
-		}
-		state &^= found
-		open -= collect(f, text, i+1, state, hits, t)
-		if open == 0 {
-			break
-		}
-	}
-	return len(hits) - open
-}
 
-// FirstPlain is like First for a text that may not be ASCII. If it is not, plain is false and the hits are not valid.
-// The ASCII check costs nothing, because it overlaps with loading the next state.
-func FirstPlain(f *Finder, text string, hits []Hit, t *Trail) (sets int, plain bool) {
-	t.reset(nil)
-	for i := range hits {
-		hits[i] = NoHit
-	}
-	state := uint32(0)
-	open := len(hits)
-	next := f.next
-	for i := range len(text) {
-		c := text[i]
-		if c >= utf8.RuneSelf {
-			return 0, false
+	eachCandidate(f, text, t, func(c candidate, end int) bool {
+		if hits[c.set()] != NoHit {
+			return true
 		}
-		if state < thinState {
-			state = next[state+uint32(f.class[c])]
-		} else {
-			state = f.step(state, f.class[c])
+		if start, ok := hitsAt(f, c, text, end, t); ok {
+			hits[c.set()] = Hit(c.number())<<32 | Hit(start)
+			sets++
 		}
-		if state < found {
-			continue
-		}
-		state &^= found
-		open -= collect(f, text, i+1, state, hits, t)
-		if open == 0 {
-			return len(hits), IsASCII(text[i:])
-		}
-	}
-	return len(hits) - open, true
-}
-
-// collect records the words that end at offset end, longest first, and returns how many sets got their first hit.
-func collect[T string | []byte](f *Finder, text T, end int, state uint32, hits []Hit, t *Trail) (sets int) {
-	for state != 0 {
-		e := f.endOf(state)
-		for n := e.word; n >= 0; n = f.words[n].same {
-			w := &f.words[n]
-			if hits[w.set] != NoHit {
-				continue
-			}
-			if start, ok := hitsAt(f, w, text, end, t); ok {
-				hits[w.set] = Hit(w.number)<<32 | Hit(start)
-				sets++
-			}
-		}
-		state = e.shorter
-	}
+		return sets < len(hits)
+	})
 	return sets
 }
 
@@ -103,49 +44,38 @@ func All(f *Finder, text string, set int32, t *Trail, each EachHit) {
 }
 
 func all[T string | []byte](f *Finder, text T, set int32, t *Trail, each EachHit) {
-	state := uint32(0)
-	for i := range len(text) {
-		if state = f.step(state&^found, f.class[text[i]]); state < found {
-			continue
+	eachCandidate(f, text, t, func(c candidate, end int) bool {
+		if c.set() != set {
+			return true
 		}
-		for at := state &^ found; at != 0; {
-			e := f.endOf(at)
-			for n := e.word; n >= 0; n = f.words[n].same {
-				w := &f.words[n]
-				if w.set != set {
-					continue
-				}
-				if start, ok := hitsAt(f, w, text, i+1, t); ok && !each(w.number, int32(start), int32(i+1)) {
-					return
-				}
-			}
-			at = e.shorter
-		}
-	}
+		start, ok := hitsAt(f, c, text, end, t)
+		return !ok || each(c.number(), int32(start), int32(end))
+	})
 }
 
 // hitsAt checks the boundaries and traits of a candidate match that ends at offset end, and returns its start.
-func hitsAt[T string | []byte](f *Finder, w *word, text T, end int, t *Trail) (start int, ok bool) {
+func hitsAt[T string | []byte](f *Finder, c candidate, text T, end int, t *Trail) (start int, ok bool) {
+	w := c.word
 	if !tailFits(f, w, text, end) && !t.traits.styleChanges(end) {
 		return 0, false
 	}
 	start = end - int(w.size)
-	if w.spaced {
+	if w.has(hasSpace) {
 		follow(t, text, end)
 		start = t.begin(int(w.size))
 	}
 	return start, (headFits(f, w, text, start) || t.traits.styleChanges(start)) &&
-		(f.version.before(V3) || agrees(w.traits, text, t.traits, start, end))
+		(f.version.before(V3) || agrees(c.part.traits[w.traits], text, t.traits, start, end))
 }
 
 // tailFits reports whether offset end is a valid end boundary for a word.
 func tailFits[T string | []byte](f *Finder, w *word, text T, end int) bool {
-	if !w.domain && !w.tail {
+	if !w.has(isDomain | boundedEnd) {
 		return true
 	}
 	last := lastRune(text, end)
 	behind := firstRune(text, end)
-	if w.domain {
+	if w.has(isDomain) {
 		return !f.continuesWord(last, behind, behind) && behind != '-' &&
 			(behind != '.' || !f.continuesWord(last, firstRune(text, end+1), firstRune(text, end+1)))
 	}
@@ -155,11 +85,11 @@ func tailFits[T string | []byte](f *Finder, w *word, text T, end int) bool {
 
 // headFits reports whether offset start is a valid start boundary for a word.
 func headFits[T string | []byte](f *Finder, w *word, text T, start int) bool {
-	if !w.domain && !w.head {
+	if !w.has(isDomain | boundedStart) {
 		return true
 	}
 	before := lastRune(text, start)
-	return !f.continuesWord(before, firstRune(text, start), before) && (!w.domain || before != '-')
+	return !f.continuesWord(before, firstRune(text, start), before) && (!w.has(isDomain) || before != '-')
 }
 
 // continuesWord reports whether the adjacent characters a and b belong to one word. other is the one of them that lies

@@ -7,6 +7,10 @@ type Trail struct {
 	dropped int // bytes of repeated white space among them
 	runs    []run
 	traits  traits // of the text
+
+	// Scratch memory for searching indexes.
+	reversed   []byte
+	candidates []candidate
 }
 
 // A run is a sequence of two or more white space bytes.

@@ -21,12 +21,14 @@ func slowly(l *List, sets int, x *Folded) []Hit {
 			continue
 		}
 		best := make([]int, sets)
-		for n, w := range l.words {
-			start, ok := endsHere(text[:end], l.text[n])
+		for _, w := range l.own.words {
+			spelled := slices.Clone(l.own.reversed(&w))
+			slices.Reverse(spelled)
+			start, ok := endsHere(text[:end], string(spelled))
 			if !ok || hits[w.set] != NoHit && best[w.set] == 0 || int(w.size) <= best[w.set] ||
 				!tailFits(f, &w, text, end) && !x.traits.styleChanges(end) ||
 				!headFits(f, &w, text, start) && !x.traits.styleChanges(start) ||
-				l.version >= V3 && !agrees(w.traits, text, x.traits, start, end) {
+				l.version >= V3 && !agrees(l.own.traits[w.traits], text, x.traits, start, end) {
 				continue
 			}
 			best[w.set] = int(w.size)
@@ -67,18 +69,18 @@ func FuzzWords(f *testing.F) {
 			return
 		}
 		for _, v := range []Version{Oldest, V2, V3} {
-			for _, slim := range []bool{false, true} {
-				compare(t, v, slim, list, text)
+			for _, compact := range []bool{false, true} {
+				compare(t, v, compact, list, text)
 			}
 		}
 	})
 }
 
-// compare holds a finder to what looking everywhere finds. slim has no rows where large lists have none.
-func compare(t *testing.T, v Version, slim bool, list, text string) {
+// compare holds a finder to what looking everywhere finds. compact searches without an automaton.
+func compare(t *testing.T, v Version, compact bool, list, text string) {
 	t.Helper()
 	l := NewList(v)
-	l.slim = slim
+	l.compact = compact
 	sets := strings.Split(list, "|")
 	for i, set := range sets {
 		seen := map[string]bool{}
@@ -89,25 +91,22 @@ func compare(t *testing.T, v Version, slim bool, list, text string) {
 			}
 		}
 	}
-	w, err := l.Build(len(sets), MaxEnding)
-	if err != nil {
-		return
-	}
 	folded := new(Folded)
 	l.folder.Fold(folded, text)
 	var t0 Trail
 	got, want := make([]Hit, len(sets)), slowly(l, len(sets), folded)
+	w, err := l.Build(len(sets), MaxEnding)
+	if err != nil {
+		return
+	}
 	folded.First(w, got, &t0)
 	for i := range got {
 		if got[i] != want[i] {
 			t.Errorf("set %d of %q in %q: %x, want %x", i, list, folded.Text, int64(got[i]), int64(want[i]))
 		}
 	}
-	count, plain := FirstPlain(w, text, got, &t0)
-	if plain != IsASCII(text) {
-		t.Errorf("%q is found to be ASCII: %v", text, plain)
-	}
-	if plain {
+	if IsASCII(text) {
+		count := First(w, text, got, &t0)
 		if n := len(slices.DeleteFunc(slices.Clone(got), func(h Hit) bool { return h == NoHit })); n != count {
 			t.Errorf("%d sets have hits, not %d", n, count)
 		}
@@ -138,24 +137,5 @@ func TestBeginningsAreFoundInOneWalk(t *testing.T) {
 	}
 	if got, want := once.begin(3), len(text)-4; got != want {
 		t.Errorf("the end begins at %d, want %d", got, want)
-	}
-}
-
-// large is a list of n words with so many ways on from each that few states do without a row.
-func large(t testing.TB, n int) *List {
-	t.Helper()
-	l := NewList(Newest)
-	for i := range n {
-		word := string([]rune{rune(0x4e00 + i/2%299), rune(0x4e00 + i/2/299), rune('a' + i%2)})
-		if err := l.Add(0, i, word, false); err != nil {
-			t.Fatal(err)
-		}
-	}
-	return l
-}
-
-func TestTooManyWords(t *testing.T) {
-	if _, err := large(t, 300_000).Build(1, MaxEnding); err == nil || !strings.Contains(err.Error(), "too many") {
-		t.Errorf("300,000 words: %v", err)
 	}
 }
