@@ -23,12 +23,8 @@ const (
 	licensesSection = "licenses"
 )
 
-var (
-	//go:embed runtime.js
-	runtime string
-	//go:embed engine/LICENSE
-	licenses []byte
-)
+//go:embed engine/LICENSE
+var licenses []byte
 
 // A Source is the input of [Build].
 type Source struct {
@@ -64,7 +60,8 @@ func Build(s Source) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	payload := slices.Concat(declared.metadata(s.Lines), []byte("\x00"+runtime+globalsFor(script)+"\x00"+script+"\x00"))
+	code := runtimeFor(script) + globalsFor(script) + "\x00" + script
+	payload := slices.Concat(declared.metadata(s.Lines), []byte("\x00"+code+"\x00"))
 	if len(payload) > maxPayload {
 		return nil, domain.InvalidField("script", "The script has too many lines.")
 	}

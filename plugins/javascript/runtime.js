@@ -1,6 +1,9 @@
 // @ts-check
 // The module "ticketing", which ticketing.d.ts documents. The heap is restored before each item, so the variables of
 // this module never need to be reset.
+//
+// A build leaves out each paragraph that declares a single name which no later paragraph and no script uses. So declare
+// a name before its first use.
 const host = import.meta.host
 const view = new DataView(host.buffer)
 
