@@ -12,7 +12,7 @@ type Memory struct {
 	// without the databases' buffers and the rules' memory. 0 leaves GOGC alone.
 	GCPercent int
 	// Limit is a soft limit on the Go heap, in bytes; 0 is none. The databases, caches, indexes, images, hash lists,
-	// uploads and password hashes each get a share of it.
+	// word lists, rule instances, uploads and password hashes each get a share of it.
 	Limit int64
 	// IncludesStorage makes the databases count toward Limit even if they allocate outside the Go heap.
 	IncludesStorage bool
@@ -48,6 +48,13 @@ func (m Memory) fitStorage(o store.Options) store.Options {
 // maxHashLists is what the image hash lists may take, in bytes; 0 is no limit. A change briefly needs as much again.
 func (m Memory) maxHashLists() int64 { return m.shared() / 4 }
 
+// maxRuleInstances is what the idle instances of scripts and of spaces' rules may take, in bytes; 0 is no limit.
+func (m Memory) maxRuleInstances() int64 { return m.shared() / 3 }
+
+// maxWordLists is what the stored lists of running rules may take, in bytes; 0 is no limit. The version of a list that
+// was replaced last stays in memory too.
+func (m Memory) maxWordLists() int64 { return m.shared() / 4 }
+
 // maxReadCaches is what the read model's caches may take, in bytes; 0 is no limit.
 func (m Memory) maxReadCaches() int64 { return m.shared() / 8 }
 
@@ -61,7 +68,7 @@ func (m Memory) maxSearchIndex() int {
 }
 
 // storageBeside returns what the databases may take if the rest of the live heap has that many bytes. This accounts
-// for the consumers without a share, such as rule instances, word lists and running jobs. A third of the limit stays
+// for the other shares, and for the consumers without one, such as running jobs. A third of the limit stays
 // free for garbage and the Go runtime.
 func (m Memory) storageBeside(rest int64) int64 { return m.Limit/3*2 - rest }
 

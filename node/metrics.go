@@ -31,7 +31,9 @@ var (
 	queue     = prometheus.NewDesc("ticketing_shard_queue", "Number of requests waiting for evaluation.", []string{"service"}, nil)
 	versions  = prometheus.NewDesc("ticketing_rules_versions", "Number of loaded plugin versions.", nil, nil)
 	instances = prometheus.NewDesc("ticketing_rules_instances", "Number of plugin instances, each with its own memory.", nil, nil)
-	copied    = prometheus.NewDesc("ticketing_query_copied_bytes_total", "Bytes of state transferred from other nodes "+
+	evictions = prometheus.NewDesc("ticketing_rules_evictions_total", "Number of plugin instances and snapshots that were "+
+		"dropped to stay within the memory limit.", nil, nil)
+	copied = prometheus.NewDesc("ticketing_query_copied_bytes_total", "Bytes of state transferred from other nodes "+
 		"to initialize the read model.", nil, nil)
 	copiedAt = prometheus.NewDesc("ticketing_query_copied_timestamp_seconds", "Time at which the read model was "+
 		"transferred from another node, as a Unix timestamp; 0 if never.", nil, nil)
@@ -61,6 +63,7 @@ func (c collector) Collect(out chan<- prometheus.Metric) {
 	loaded, running := c.n.host.Holds()
 	out <- prometheus.MustNewConstMetric(versions, prometheus.GaugeValue, float64(loaded))
 	out <- prometheus.MustNewConstMetric(instances, prometheus.GaugeValue, float64(running))
+	out <- prometheus.MustNewConstMetric(evictions, prometheus.CounterValue, float64(c.n.host.Evictions()))
 	if c.n.peers != nil {
 		out <- prometheus.MustNewConstMetric(expires, prometheus.GaugeValue, float64(c.n.peers.Expires().Unix()))
 	}

@@ -28,6 +28,7 @@ func (n *Node) openRules() error {
 		CodeCache:   n.opts.CodeCache,
 		GoldenCache: n.opts.GoldenCache,
 		Format:      n.members.Format,
+		PoolMemory:  n.opts.Memory.maxRuleInstances(),
 		Tripped:     func(trip domain.RuleTrip) { n.rules.Trip(trip) },
 	})
 	n.moderation = moderation.NewClient(n.sys, n.host)
@@ -64,6 +65,7 @@ func (n *Node) rolloutOptions() rollout.Options {
 		Console:       n.host,
 		Policy:        n.rulePolicy(),
 		ModuleSize:    n.cfg.RulesModuleSize << 10,
+		ListMemory:    n.opts.Memory.maxWordLists(),
 		Shards:        n.cfg.Shards,
 		Log:           n.log,
 		Now:           n.opts.Now,

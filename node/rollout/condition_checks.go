@@ -66,6 +66,9 @@ func (m *Controller) checkConditions(ctx context.Context, space string, rule *do
 	if config.NeedsFormat9() && m.format() < domain.Format9 {
 		return domain.NeedsFormat(m.format(), domain.Format9)
 	}
+	if m.format() < domain.Format10 && config.NeedsFormat10() {
+		return m.tooLargeForFormat("The rule set is")
+	}
 	env, err := m.environment(ctx, space, versions)
 	if err != nil || config.NewFlaw(env, decodeAll(rule.Name, earlier)...) == nil {
 		return err
@@ -125,21 +128,18 @@ func (m *Controller) environment(ctx context.Context, space string,
 	return env, err
 }
 
-// checkListEntries refuses a word that can never match, unless the list has it already.
+// checkListEntries refuses a list that does not fit in memory. It also refuses a word that can never match, unless the
+// list has it already.
 func (m *Controller) checkListEntries(ctx context.Context, c *domain.SaveNamedList) error {
-	if c.Kind != domain.ListWords {
-		return nil
+	if err := m.checkListFits(ctx, c); err != nil || c.Kind != domain.ListWords {
+		return err
 	}
 	flawed := slices.DeleteFunc(domain.ListEntries(c.Text), func(e string) bool { return conditions.WordFlaw(e) == "" })
 	if len(flawed) == 0 {
 		return nil
 	}
-	var text []byte
-	list, err := m.control.NamedList(ctx, c.Space, c.Name)
-	if err == nil && list.Count > 0 {
-		text, err = m.List(ctx, list.Digest)
-	}
-	if err != nil && domain.KindOf(err) != domain.NotFound {
+	text, err := m.storedText(ctx, c)
+	if err != nil {
 		return err
 	}
 	stored := slices.Sorted(slices.Values(domain.ListEntries(text)))
@@ -149,4 +149,16 @@ func (m *Controller) checkListEntries(ctx context.Context, c *domain.SaveNamedLi
 		}
 	}
 	return nil
+}
+
+// storedText returns the current text of the list that a command replaces, or nil if the list is new.
+func (m *Controller) storedText(ctx context.Context, c *domain.SaveNamedList) (text []byte, err error) {
+	list, err := m.control.NamedList(ctx, c.Space, c.Name)
+	if err == nil && list.Count > 0 {
+		text, err = m.List(ctx, list.Digest)
+	}
+	if domain.KindOf(err) == domain.NotFound {
+		return nil, nil
+	}
+	return text, err
 }

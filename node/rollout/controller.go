@@ -34,14 +34,15 @@ type Controller struct {
 	moderation moderation.Client
 	engine     domain.RuleEngine
 	policy     control.Policy
-	moduleSize int // maximum size of an uploaded module, in bytes
+	moduleSize int   // maximum size of an uploaded module, in bytes
+	listMemory int64 // see Options.ListMemory
 	shards     int
 	log        *slog.Logger
 	others     func(ctx context.Context, set domain.RuleSet) // see Options.PrepareOthers
 	leads      func() bool                                   // whether this node leads control
 	format     func() int                                    // see Options.Format
 	now        func() time.Time
-	console    domain.RuleConsole // this node's rule console
+	console    console // this node's rule console
 	usage      func(ctx context.Context) []domain.RuleUsage
 	logs       func(ctx context.Context, rule string, limit int) []domain.RuleLog
 	accounts   replay.Accounts
@@ -67,11 +68,12 @@ type Options struct {
 	Control    control.Client
 	Moderation moderation.Client
 	Engine     domain.RuleEngine
-	Console    domain.RuleConsole
+	Console    console
 	Jobs       domain.JobGuard
 	Accounts   replay.Accounts
 	Policy     control.Policy
-	ModuleSize int // limit for an uploaded module, in bytes
+	ModuleSize int   // limit for an uploaded module, in bytes
+	ListMemory int64 // limit for the stored lists of running rules, in bytes of memory; 0 is none
 	Shards     int
 	Log        *slog.Logger
 	Now        func() time.Time
@@ -94,6 +96,7 @@ func New(o Options) *Controller {
 		console:    o.Console,
 		policy:     o.Policy,
 		moduleSize: o.ModuleSize,
+		listMemory: o.ListMemory,
 		shards:     o.Shards,
 		log:        o.Log,
 		now:        o.Now,
@@ -168,6 +171,9 @@ func (m *Controller) prepareChanged(ctx context.Context, set, next domain.RuleSe
 		return nil
 	}
 	if err := m.checkChange(ctx, domain.FirstSpace, &set, &next); err != nil {
+		return err
+	}
+	if err := m.checkLists(ctx, set.Rules, next.Rules); err != nil {
 		return err
 	}
 	if err := m.runInlineTests(ctx, &set, &next); err != nil {

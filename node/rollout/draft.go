@@ -38,6 +38,7 @@ func newDraft(s Spaces, h *host.Host, by domain.Principal, space string) *draft 
 		console:    sandbox,
 		policy:     m.policy,
 		moduleSize: m.moduleSize,
+		listMemory: m.listMemory,
 		format:     m.format,
 		now:        m.now,
 		accounts:   m.accounts,
@@ -73,6 +74,11 @@ func (d *draft) check(ctx context.Context, r *domain.DryRun) (err error) {
 			return err
 		}
 	}
+	if len(d.problems) == 0 && d.space == domain.FirstSpace { // load checks the lists of a space
+		if err := d.checkLists(ctx); err != nil {
+			return err
+		}
+	}
 	if len(d.problems) > 0 {
 		return nil
 	}
@@ -80,6 +86,19 @@ func (d *draft) check(ctx context.Context, r *domain.DryRun) (err error) {
 	for _, rule := range d.after.Rules {
 		if err := d.report(domain.DraftProblem{Rule: rule.Name}, d.load(ctx, rule)); err != nil {
 			return err
+		}
+	}
+	return nil
+}
+
+// checkLists reports a problem with the first changed rule whose lists do not fit beside those before it.
+func (d *draft) checkLists(ctx context.Context) error {
+	unchanged := func(r domain.Rule) bool { return r.Changed <= d.before.Generation }
+	fitting := slices.DeleteFunc(slices.Clone(d.after.Rules), func(r domain.Rule) bool { return !unchanged(r) })
+	for _, r := range slices.DeleteFunc(slices.Clone(d.after.Rules), unchanged) {
+		fitting = append(fitting, r)
+		if err := d.rules.checkLists(ctx, d.before.Rules, fitting); err != nil {
+			return d.report(domain.DraftProblem{Rule: r.Name}, err)
 		}
 	}
 	return nil
@@ -136,6 +155,9 @@ func (d *draft) changeList(ctx context.Context, l *domain.DraftList) error {
 	d.after = control.WithListVersion(d.after, l.Name, version.Digest, d.rules.now())
 	if d.space != domain.FirstSpace {
 		return nil
+	}
+	if err := d.rules.checkLists(ctx, d.before.Rules, d.after.Rules); err != nil {
+		return err
 	}
 	return NewEditor(d.spaces).trySpaces(ctx, &c, version.Digest)
 }

@@ -87,6 +87,9 @@ func (e Editor) DraftConditions(ctx context.Context, space string, config []byte
 	if err == nil && space != domain.FirstSpace {
 		err = spaceRules{m, e.spaces, space}.affords(ctx, draft)
 	}
+	if err == nil {
+		err = m.checkListMemory(ctx, []domain.Rule{r}, []domain.Rule{draft})
+	}
 	return draft, domain.Wrap(op, err)
 }
 

@@ -114,6 +114,9 @@ func (s spaceRules) starts(ctx context.Context, before, set *domain.RuleSet, nam
 	if err := s.affords(ctx, shadows...); err != nil {
 		return err
 	}
+	if err := s.checkListsBesideServer(ctx, before, set); err != nil {
+		return err
+	}
 	if err := s.engine.Prove(ctx, trial); err != nil {
 		return err
 	}
@@ -128,6 +131,16 @@ func (s spaceRules) starts(ctx context.Context, before, set *domain.RuleSet, nam
 		err = s.runInlineTests(ctx, before, &domain.RuleSet{Rules: []domain.Rule{r}})
 	}
 	return err
+}
+
+// checkListsBesideServer applies checkLists to the rules of the space together with the server-wide ones.
+// Other spaces do not count, because their rules are loaded only while they have traffic.
+func (s spaceRules) checkListsBesideServer(ctx context.Context, before, next *domain.RuleSet) error {
+	server, err := s.Controller.RuleSet(ctx)
+	if err != nil {
+		return err
+	}
+	return s.checkLists(ctx, slices.Concat(server.Rules, before.Rules), slices.Concat(server.Rules, next.Rules))
 }
 
 // spaceLimits returns the limits of a space's rule. A space sets none, but built-in versions come with theirs.

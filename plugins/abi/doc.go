@@ -17,7 +17,7 @@
 //
 // The host never calls an instance concurrently. An instance keeps its linear memory between items, so a plugin can
 // cache data, but it must not rely on the cache. The host replaces the instance after any failure, and when its memory
-// grows beyond three quarters of the limit.
+// grows beyond three quarters of the limit. It also closes idle instances of spaces' rules when memory is short.
 //
 // A verdict must depend only on the configuration, the item, and the results of the counter and key-value functions,
 // because decisions are replayed on fresh instances. Golden tests detect plugins that break this requirement.
@@ -374,6 +374,10 @@
 // ages are in milliseconds. A leaf about strings, links, attributes or other rules becomes a search, which is an
 // argument for condition; several means that it has more than one entry. For the operator is, value has one bit for each
 // choice, in the order of conditions.md, or bit 0 for false and bit 1 for true.
+//
+// A rule set is large if it has more than 100 rules, 400 leaves, 400 groups, 200 tests or 128 regular expressions, or if
+// the size of those exceeds 6,000. Its configuration may use all of an input buffer that is larger than a frame, and it
+// gets 3,000 host calls and 300 matches per item.
 //
 // The host applies the actions premoderate and notify, which the guest receives as allow, and labelAuthor.
 //

@@ -146,6 +146,13 @@ func (a *admittedModule) testsNeedFormat9() bool {
 		slices.ContainsFunc(a.golden, func(g domain.GoldenTest) bool { return len(a.listRefs(g.Config)) > 0 })
 }
 
+// forgetBinary lets the garbage collector free the uploaded module, which a loaded version does not need. Each script
+// contains the whole engine. Afterward, format must not be called.
+func (a *admittedModule) forgetBinary() {
+	a.wasm = nil
+	a.module = a.module.Detached()
+}
+
 // checkGoldenKinds rejects golden tests for kinds of items that rules never evaluate. It is not part of admit, so that
 // stored modules with such tests still load for Open and Replay. Prove and Prepare reject them.
 func (a *admittedModule) checkGoldenKinds() error {

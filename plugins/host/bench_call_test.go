@@ -20,7 +20,7 @@ func BenchmarkCall(b *testing.B) {
 	h := New(hosttest.NewSource(hosttest.Empty), Options{})
 	defer h.Close()
 	j, err := h.open(b.Context(), domain.RuleSet{Generation: 1,
-		Rules: []domain.Rule{{Name: "empty", Active: domain.DigestOf(hosttest.Empty)}}}, words.Newest, nil)
+		Rules: []domain.Rule{{Name: "empty", Active: domain.DigestOf(hosttest.Empty)}}}, judgeOptions{words: words.Newest})
 	if err != nil {
 		b.Fatal(err)
 	}
@@ -44,7 +44,7 @@ func BenchmarkJudgeInto(b *testing.B) {
 	h := New(hosttest.NewSource(hosttest.Empty), Options{})
 	defer h.Close()
 	j, err := h.open(b.Context(), domain.RuleSet{Generation: 1,
-		Rules: []domain.Rule{{Name: "empty", Active: domain.DigestOf(hosttest.Empty)}}}, words.Newest, nil)
+		Rules: []domain.Rule{{Name: "empty", Active: domain.DigestOf(hosttest.Empty)}}}, judgeOptions{words: words.Newest})
 	if err != nil {
 		b.Fatal(err)
 	}
@@ -85,7 +85,8 @@ func BenchmarkWordsCall(b *testing.B) {
 	h := New(hosttest.NewSource(hosttest.Words), Options{})
 	defer h.Close()
 	rule := domain.Rule{Name: "words", Active: domain.DigestOf(hosttest.Words), Config: twenty(b)}
-	j, err := h.open(b.Context(), domain.RuleSet{Generation: 1, Rules: []domain.Rule{rule}}, words.Newest, nil)
+	j, err := h.open(b.Context(), domain.RuleSet{Generation: 1, Rules: []domain.Rule{rule}},
+		judgeOptions{words: words.Newest})
 	if err != nil {
 		b.Fatal(err)
 	}
@@ -124,7 +125,7 @@ func BenchmarkCollector(b *testing.B) {
 	var running sync.WaitGroup
 	for _, m := range [][]byte{hosttest.Loop, hosttest.Bomb} {
 		j, err := h.open(b.Context(), domain.RuleSet{Rules: []domain.Rule{{Name: "r", Active: domain.DigestOf(m)}}},
-			words.Newest, nil)
+			judgeOptions{words: words.Newest})
 		if err != nil {
 			b.Fatal(err)
 		}

@@ -1,6 +1,7 @@
 package host
 
 import (
+	"context"
 	"errors"
 	"strings"
 
@@ -33,9 +34,10 @@ const deadlineCheckInterval = 64
 var errAborted = errors.New("stopped")
 
 // A call holds the state that host functions work on: the current item, the budget, and the guest's output so far. A
-// runner reuses one call for all items. Host functions find it through the instance's callContext.
+// runner reuses one call for all items. Host functions find it through its callContext.
 type call struct {
 	budget
+	ctx     context.Context // passed to every guest function; holds this call
 	host    *Host
 	rule    string
 	version string
@@ -91,6 +93,7 @@ type call struct {
 
 func newCall(h *Host, rule, version string, l *loadedRule, limits domain.RuleLimits) *call {
 	c := &call{host: h, rule: rule, version: version, loaded: l, limits: limits, log: h.logs.add}
+	c.ctx = &callContext{context.Background(), c}
 	c.clock = h.clock
 	return c
 }

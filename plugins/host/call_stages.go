@@ -16,14 +16,15 @@ import (
 // These are the stages of a call, each with the reason for its position:
 //
 //  1. prefilter skips the guest if it cannot match. It comes first, so that a skipped item needs no instance.
-//  2. ensureInstance starts an instance if there is none. It precedes beginCall, so that a start uses none of the
-//     call's fuel or time, and a replay on a fresh instance reports the same fuel.
+//  2. ensureInstance borrows, restores or starts an instance if there is none. It precedes beginCall, so that this uses
+//     none of the call's fuel or time, and a replay on a fresh instance reports the same fuel.
 //  3. beginCall clears the previous output, and marks the rule state before the guest can write to it.
 //  4. invokeGuest calls tk_eval under the fuel limit and the deadline, and validates the verdict.
 //  5. endCall rolls back the writes of a failed call, before a fallback can read them.
 //  6. recordOutcome copies out the verdict or failure, while the instance still holds the fuel balance.
 //  7. retireIfUnusable closes an instance that failed or is leaking memory, so that it cannot affect the next item.
-//  8. recordUsage updates the statistics and the circuit breaker. It comes last, so that the time covers all stages.
+//  8. returnInstance puts a borrowed instance back into the pool, now that it is known to be usable.
+//  9. recordUsage updates the statistics and the circuit breaker. It comes last, so that the time covers all stages.
 func (r *versionRunner) run(ev *evaluation, state domain.RuleState, o *domain.RuleOutcome) (reads []byte) {
 	mayMatch, searchFuel := r.prefilter(&ev.view)
 	if !mayMatch {
@@ -35,6 +36,7 @@ func (r *versionRunner) run(ev *evaluation, state domain.RuleState, o *domain.Ru
 	verdict, failure := r.attempt(ev, state, searchFuel)
 	reads = r.recordOutcome(ev, verdict, failure, o)
 	r.retireIfUnusable(ev, failure)
+	r.returnInstance()
 	r.recordUsage(ev, began, o)
 	return reads
 }
@@ -79,20 +81,42 @@ func (r *versionRunner) timeLimits() (timeout, extension time.Duration) {
 	return timeout, longest
 }
 
-// ensureInstance starts an instance if the runner has none, and charges for the start even if it fails.
+// ensureInstance gives the runner an instance if it has none. It charges for a new one, even if its start fails, unless
+// the pool lacks an instance through no fault of the rule. Other spaces could otherwise use up the quota of its space.
 func (r *versionRunner) ensureInstance(ev *evaluation) error {
 	if r.instance != nil {
 		return nil
 	}
 
-	err := r.startInstance(&ev.view)
-	fuel := r.call.fuelUsed()
+	var offered loan
+	if r.pooled != nil {
+		offered = r.host.pool.borrow(r.pooled)
+	}
+	if offered.instance != nil {
+		r.setInstance(&ev.view, offered.instance)
+		return nil
+	}
+
+	fuel, err := r.replaceInstance(&ev.view, offered.snapshot)
+	if err != nil || !offered.free {
+		r.chargeRestart(ev, fuel)
+	}
+	ev.readClock() // the call's timeout starts now
+	return err
+}
+
+// replaceInstance restores an instance from s, or starts one if s is nil. It returns the fuel for that.
+func (r *versionRunner) replaceInstance(view *itemView, s *snapshot) (fuel uint64, err error) {
+	if s != nil {
+		return s.fuel(), r.restoreInstance(view, s)
+	}
+
+	err = r.startInstance(view)
+	fuel = r.call.fuelUsed()
 	if err != nil {
 		fuel -= min(fuel, r.call.limits.Fuel) // the failed outcome reports this part
 	}
-	r.chargeRestart(ev, fuel)
-	ev.readClock() // the call's timeout starts now
-	return err
+	return fuel, err
 }
 
 // chargeRestart counts the fuel for replacing an instance toward the version's usage and the item's RestartFuel.
@@ -128,7 +152,7 @@ func (r *versionRunner) invokeGuest(ev *evaluation, searchFuel int,
 	r.call.extension = extension
 	in.stack[0] = uint64(in.buffer)
 	in.stack[1] = uint64(len(frame))
-	if err := in.eval.CallWithStack(in.ctx, in.stack[:]); err != nil {
+	if err := in.eval.CallWithStack(r.call.ctx, in.stack[:]); err != nil {
 		return abi.Verdict{}, r.call.classifyFailure(err, in.memoryNearlyFull(r.loaded))
 	}
 
@@ -203,16 +227,16 @@ func (r *versionRunner) retireIfUnusable(ev *evaluation, failure string) {
 	}
 
 	in := r.instance
-	in.served++
+	r.served++
 	leaking := in.memoryNearlyFull(r.loaded) && in.memory.Size() > in.initialMemory
 	if !leaking {
 		return
 	}
 
-	r.retireInstance(ev, "")
-	if in.served < minCallsPerInstance {
+	if r.served < minCallsPerInstance {
 		r.usage.recordMemoryLeak(ev.view.item.Author.ID)
 	}
+	r.retireInstance(ev, "")
 }
 
 // retireInstance closes the runner's instance, if it has one, and logs where a failure stopped a script. A script gets
@@ -222,13 +246,15 @@ func (r *versionRunner) retireInstance(ev *evaluation, failure string) {
 		return
 	}
 
-	// logScriptStop runs the engine on an inconsistent heap, which could damage the snapshot, so the copy comes first.
-	restored := r.instance.restoreScript(r.call, failure)
+	s := r.instance.snapshot
 	r.instance.logScriptStop(r.call, failure)
 	r.closeInstance()
-	if restored != nil {
-		r.adoptInstance(&ev.view, restored)
-		r.chargeRestart(ev, uint64(restored.initialMemory/restoreBytesPerFuel))
+	r.served = 0
+
+	if s != nil && r.restoreInstance(&ev.view, s) == nil {
+		r.chargeRestart(ev, s.fuel())
+	} else if r.pooled != nil {
+		r.host.pool.noteRetired(r.pooled)
 	}
 }
 
@@ -244,7 +270,7 @@ func (r *versionRunner) recordUsage(ev *evaluation, began int64, o *domain.RuleO
 	r.usage.recordCall(o, elapsed, ev.view.item.Author.ID)
 }
 
-// recordSkipped replaces stages 2 to 8 when the prefilter skips the guest. It overwrites *o with an outcome that has no
+// recordSkipped replaces stages 2 to 9 when the prefilter skips the guest. It overwrites *o with an outcome that has no
 // action and costs searchFuel. To save a clock reading, the time is 0 if the search results were already cached.
 func (r *versionRunner) recordSkipped(ev *evaluation, searchFuel int, o *domain.RuleOutcome) {
 	*o = r.baseOutcome

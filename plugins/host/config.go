@@ -27,11 +27,13 @@ type compiledConfig struct {
 	words *words.Finder // nil if there are none
 	// disguised finds the words that must also match when they are obfuscated. It is nil if there are none.
 	disguised *words.Finder
-	regexSets []regexSet
-	lists     []words.Set
-	guest     []byte   // the JSON passed to tk_init
-	rules     *ruleSet // nil without the capability conditions
-	idle      bool     // the rule evaluates conditions, but has none that could match
+	// sharedLists keeps the long lists of all finders in memory; see listCache.
+	sharedLists []*sharedList
+	regexSets   []regexSet
+	lists       []words.Set
+	guest       []byte   // the JSON passed to tk_init
+	rules       *ruleSet // nil without the capability conditions
+	idle        bool     // the rule evaluates conditions, but has none that could match
 
 	foldLetters bool // see foldsLetters
 }
@@ -151,22 +153,19 @@ func (s *compiledConfig) parseMatch(v words.Version, maxEnding int, members map[
 		return err
 	}
 
-	l := words.NewList(v)
+	b := newFinderBuilder(v)
 	for i, set := range found {
 		list := set.lists["words"]
-		for n, w := range list {
-			if err := l.Add(i, n, w, false); err != nil {
-				return fmt.Errorf("match[%d].words[%d]: %w", i, n, err)
-			}
+		if _, skipped := b.add(i, 0, wordList{entries: list}); skipped != nil {
+			return fmt.Errorf("match[%d].words[%d]: %w", i, skipped.index, skipped.err)
 		}
-		for n, d := range set.lists["domains"] {
-			if err := addDomain(l, v, i, len(list)+n, d); err != nil {
-				return fmt.Errorf("match[%d].domains[%d]: %w", i, n, err)
-			}
+		if _, skipped := b.add(i, len(list), wordList{entries: set.lists["domains"], domains: true}); skipped != nil {
+			return fmt.Errorf("match[%d].domains[%d]: %w", i, skipped.index, skipped.err)
 		}
 	}
 
-	if s.words, err = l.Build(len(found), maxEnding); err != nil {
+	s.sharedLists = b.shared
+	if s.words, err = b.Build(len(found), maxEnding); err != nil {
 		return err
 	}
 	return s.parseDisguised(v, maxEnding, found)

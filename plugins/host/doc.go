@@ -9,9 +9,12 @@
 // the guest. Both are shared and reference counted. References are held by every open judge and by the two most
 // recently prepared rule sets (the current one, and a standby for rollback).
 //
-// A judge evaluates one rule set. It owns its instances and is used by one goroutine, so calls take no locks. When the
-// rule set changes, the new judge takes over the unchanged instances, and gets the others from the spares that were
-// started when the set was prepared (instance_pool.go).
+// A judge evaluates one rule set, on one goroutine. For scripts and for the rules of spaces, it borrows an instance for
+// each call from a pool with a memory limit (instance_pool.go). It owns the instances of all other rules, whose calls
+// take no locks. When the rule set changes, the new judge takes over those that are unchanged, and gets the others from
+// the spares that were started when the set was prepared (spares.go).
+//
+// A long list is compiled once, and shared by all configurations that have its entries (word_lists.go).
 //
 // # The life of a call
 //

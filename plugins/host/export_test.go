@@ -63,3 +63,15 @@ func (h *Host) Place(ctx context.Context, wasm, code []byte) (free func(), err e
 func Metered(wasm []byte) ([]byte, *meter.Module, error) {
 	return meter.Rewrite(wasm, admissionLimits())
 }
+
+// SharedLists returns how many long lists are in memory.
+func SharedLists() (n int) {
+	sharedLists.mu.Lock()
+	defer sharedLists.mu.Unlock()
+	for _, p := range sharedLists.byContent {
+		if p.Value() != nil {
+			n++
+		}
+	}
+	return n
+}

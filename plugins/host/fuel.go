@@ -32,25 +32,39 @@ const instructionsPerUnit = 2
 // at a time. The guest can only be interrupted between slices, so their size bounds how late a deadline is noticed and
 // how long the garbage collector waits.
 type budget struct {
-	clock    func() int64      // the host's monotonic clock, in ns
-	fuel     api.MutableGlobal // the guest's balance, which the metered code decrements
-	depth    api.MutableGlobal // the guest's call depth counter
-	granted  uint64            // units granted so far
-	reserve  uint64            // units not yet granted
-	deadline int64             // a reading of clock
+	meterGlobals
+	clock    func() int64 // the host's monotonic clock, in ns
+	granted  uint64       // units granted so far
+	reserve  uint64       // units not yet granted
+	deadline int64        // a reading of clock
 
 	extension time.Duration // granted once, from the moment when a missed deadline is noticed
+}
+
+// meterGlobals are the globals that the meter has added to a module.
+type meterGlobals struct {
+	fuel  api.MutableGlobal // the guest's balance, which the metered code decrements
+	depth api.MutableGlobal // the guest's call depth counter
+}
+
+func meterGlobalsOf(m api.Module) meterGlobals {
+	return meterGlobals{
+		fuel:  m.ExportedGlobal(meter.FuelExport).(api.MutableGlobal),
+		depth: m.ExportedGlobal(meter.DepthExport).(api.MutableGlobal),
+	}
 }
 
 // attach connects the budget to an instance's metering globals, and limits its nested calls to depth.
 //
 // All modules are instrumented to trap above maxCallDepth, so a lower limit is set by starting the counter above zero.
 // Setting it once is enough: a call that returns restores the counter, and any other call loses its instance.
-func (b *budget) attach(m api.Module, depth uint32) {
-	b.fuel = m.ExportedGlobal(meter.FuelExport).(api.MutableGlobal)
-	b.depth = m.ExportedGlobal(meter.DepthExport).(api.MutableGlobal)
+func (b *budget) attach(globals meterGlobals, depth uint32) {
+	b.meterGlobals = globals
 	b.depth.Set(uint64(maxCallDepth - depth))
 }
+
+// detach disconnects the budget from its instance, whose memory the globals would keep alive.
+func (b *budget) detach() { b.meterGlobals = meterGlobals{} }
 
 // reset starts a call with a fuel limit and a timeout, and grants the first slice. spent is the fuel that the call owes
 // already. If that exceeds the limit, the call fails at its first refill, or when it returns.
@@ -65,7 +79,7 @@ func (b *budget) reset(limit uint64, spent int, now int64, timeout time.Duration
 // balance returns the fuel left in the current slice. It is negative if the guest has overdrawn the slice.
 func (b *budget) balance() int64 { return int64(b.fuel.Get()) }
 
-// fuelUsed returns the fuel used since the last reset, which can exceed the limit. It is 0 before attach.
+// fuelUsed returns the fuel used since the last reset, which can exceed the limit. It is 0 without an instance.
 func (b *budget) fuelUsed() uint64 {
 	if b.fuel == nil {
 		return 0

@@ -215,7 +215,7 @@ func (h *Host) newGoldenRunner(v *testedVersion, g *domain.GoldenTest) (*standal
 	l := &loadedRule{key: ruleKey{v.key, domain.DigestOf(config), v.words}, version: v.version, config: v.compiled}
 	s := h.newStandaloneRunner(&rule, l)
 	if v.spare != nil {
-		s.runner.adoptInstance(&s.view, v.spare)
+		s.runner.setInstance(&s.view, v.spare)
 		v.spare = nil
 	}
 	return s, nil

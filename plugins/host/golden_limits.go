@@ -28,8 +28,7 @@ func TestLimits(m domain.Manifest) domain.RuleLimits {
 // restores its heap for each item, so that instance is as good as a fresh one, and a start can cost more than all tests.
 func (v *testedVersion) closeRunner(s *standaloneRunner) {
 	if javascript.IsScript(v.manifest) && HasLargeLimits(v.manifest) {
-		v.spare = s.runner.instance
-		s.runner.instance = nil
+		v.spare = s.runner.giveUpInstance()
 	}
 	s.close()
 }

@@ -3,12 +3,12 @@ package host
 import (
 	"context"
 	"log/slog"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
 
 	"ticketing/domain"
-	"ticketing/internal/text/words"
 	"ticketing/plugins/compile"
 )
 
@@ -34,6 +34,8 @@ type Options struct {
 	Tripped func(domain.RuleTrip)
 	// Format returns the cluster format, which selects the version of text matching. If nil, the newest is used.
 	Format func() int
+	// PoolMemory limits the idle instances of scripts and of spaces' rules, in bytes. 0 is no limit.
+	PoolMemory int64
 }
 
 func (o Options) withDefaults() Options {
@@ -62,17 +64,20 @@ type Host struct {
 	liveInstances atomic.Int64 // started and not yet closed
 	instanceBytes atomic.Int64 // their memory after initialization
 	loading       sync.Mutex   // held while a rule loads, so that a module is not compiled twice concurrently
+	matching      sync.Mutex   // held while a sharedMatcher is looked up or built
 	goldenResults goldenResults
+	pool          instancePool
 
 	mu            sync.Mutex
 	closed        bool                        // held: mu
 	versions      map[versionKey]*version     // held: mu
 	rules         map[ruleKey]*loadedRule     // held: mu
 	prepared      [2]map[*loadedRule]struct{} // held: mu; the rules of the latest prepared set and of the standby
-	matchers      [2]*sharedMatcher           // held: mu; the matchers of those two sets
+	matcher       *sharedMatcher              // held: mu; keeps that of prepared[0] in memory
+	pooled        []*poolEntry                // held: mu; keeps the pooled instances of prepared[0]
 	latest        uint64                      // held: mu; the generation of prepared[0]
 	currentJudges map[*judge]struct{}         // held: mu; the newest judge of each shard
-	spares        instancePool                // held: mu; idle instances for prepared[0]
+	spares        spareInstances              // held: mu; idle instances for prepared[0]
 }
 
 var (
@@ -92,6 +97,9 @@ func New(source domain.ModuleSource, opts Options) *Host {
 		currentJudges: map[*judge]struct{}{},
 		goldenResults: goldenResults{done: map[domain.Digest]goldenResult{}},
 	}
+	h.pool.limit = opts.PoolMemory
+	h.pool.entries = map[instanceKey]*poolEntry{}
+	h.pool.spaceBytes = map[string]*int64{}
 	h.logs = newRuleLogs(h.opts.Log)
 	h.usage = &usageTracker{host: h, accounts: map[accountKey]*account{}}
 	return h
@@ -105,7 +113,7 @@ func (h *Host) clock() int64 { return int64(time.Since(h.began)) }
 // are freed once no judge uses them. After an error, the prepared sets are unchanged.
 func (h *Host) Prepare(ctx context.Context, set domain.RuleSet) error {
 	const op = "host.Prepare"
-	if len(set.Rules) > domain.MaxRules {
+	if running := slices.DeleteFunc(slices.Clone(set.Rules), isIdle); len(running) > domain.MaxRules {
 		return domain.Wrap(op, invalid("A rule set can have at most %d rules.", domain.MaxRules))
 	}
 	if err := h.Prove(ctx, set); err != nil {
@@ -120,17 +128,20 @@ func (h *Host) Prepare(ctx context.Context, set domain.RuleSet) error {
 
 	trial := set
 	trial.Generation = 0
-	j, err := newJudge(h, trial, versions, v, nil) // checks that every guest accepts its configuration
+	j, err := newJudge(h, trial, versions, judgeOptions{words: v}) // checks that every guest accepts its configuration
 	if err != nil {
 		h.release(versions)
 		return domain.Wrap(op, err)
 	}
 
 	spares := h.startSpares(ctx, j)
+	pooled := j.retainPooled()
 	j.closeRunners()
-	h.installPrepared(set.Generation, versions, j, spares)
+	h.installPrepared(set.Generation, versions, j, spares, pooled)
 	return nil
 }
+
+func isIdle(r domain.Rule) bool { return r.Idle() }
 
 // ruleError turns err into an Invalid error that names the rule. Domain errors other than Invalid and NotFound are not
 // the rule's fault, and are returned unchanged.
@@ -148,28 +159,27 @@ func ruleError(rule *domain.Rule, err error) error {
 // Open implements domain.RuleEngine. It loads the set if it was not prepared, but runs no golden tests. Generation 0
 // marks a trial, whose calls are not counted in the usage and cannot trip a circuit breaker.
 func (h *Host) Open(ctx context.Context, set domain.RuleSet) (domain.Judge, error) {
-	j, err := h.open(ctx, set, h.wordsVersion(), nil)
+	j, err := h.open(ctx, set, judgeOptions{words: h.wordsVersion()})
 	if err != nil {
 		return nil, domain.Wrap("host.Open", err)
 	}
 	return withUpgrades(j, set), nil
 }
 
-// open loads a rule set and returns a judge for it. predecessor is the judge that it replaces, or nil. Unless the
-// generation is 0, the new judge takes the predecessor's place in currentJudges, and its matching instances. The
-// predecessor stays open and usable, but may lose instances even if open fails.
-func (h *Host) open(ctx context.Context, set domain.RuleSet, v words.Version, predecessor *judge) (*judge, error) {
-	versions, err := h.acquire(ctx, set, v)
+// open loads a rule set and returns a judge for it. Unless the generation is 0, the new judge takes its predecessor's
+// place in currentJudges. The predecessor stays open and usable, but may lose instances even if open fails.
+func (h *Host) open(ctx context.Context, set domain.RuleSet, opts judgeOptions) (*judge, error) {
+	versions, err := h.acquire(ctx, set, opts.words)
 	if err != nil {
 		return nil, err
 	}
-	j, err := newJudge(h, set, versions, v, predecessor)
+	j, err := newJudge(h, set, versions, opts)
 	if err != nil {
 		h.release(versions)
 		return nil, err
 	}
 	if set.Generation != 0 {
-		h.replaceCurrentJudge(predecessor, j)
+		h.replaceCurrentJudge(opts.predecessor, j)
 	}
 	return j, nil
 }
@@ -193,10 +203,13 @@ func (h *Host) Close() {
 	for i := range h.prepared {
 		unused = append(unused, h.unrefAll(h.prepared[i])...)
 		h.prepared[i] = nil
-		h.matchers[i] = nil
 	}
+	h.matcher = nil
+	pooled := h.pooled
+	h.pooled = nil
 	surplus := h.restockSpares(nil, nil)
 	h.mu.Unlock()
+	h.pool.release(pooled...)
 	closeInstances(surplus)
 	closeVersions(unused)
 }

@@ -46,7 +46,7 @@ func importFuncs() map[string]importFunc {
 // callKey is the context key for an instance's call.
 type callKey struct{}
 
-// A callContext carries a call to host functions. It is allocated when an instance is bound, not for each item.
+// A callContext carries a call to host functions.
 type callContext struct {
 	context.Context
 	call *call

@@ -27,16 +27,16 @@ func importExplain(c *call, memory api.Memory, stack []uint64) {
 	}
 	text := c.guestBytes(memory, stack[1], stack[2])
 	c.charge(len(text))
-	stack[0] = errorResult(c.explain(uint32(stack[0]), text))
+	stack[0] = errorResult(c.explain(uint32(stack[0]), text, c.loaded.config.maxMatches()))
 }
 
 // explain starts a new match named text, or adds text to the latest match as its note or as a condition. After a match
 // is refused with Limit, all further notes and conditions of the call are refused too.
-func (e *explanation) explain(part uint32, text []byte) abi.ErrorCode {
+func (e *explanation) explain(part uint32, text []byte, maxMatches int) abi.ErrorCode {
 	switch {
 	case part < abi.ExplainMatch || part > abi.ExplainCondition || len(text) == 0 || !utf8.Valid(text):
 		return abi.BadArgument
-	case part == abi.ExplainMatch && (len(e.matches) == abi.MaxMatches || len(text) > abi.MaxMatchName):
+	case part == abi.ExplainMatch && (len(e.matches) == maxMatches || len(text) > abi.MaxMatchName):
 		e.explained = abi.MaxExplanation // its note and conditions must not end up in the previous match
 		return abi.Limit
 	case part == abi.ExplainMatch:

@@ -1,11 +1,14 @@
 package host
 
 import (
+	"bytes"
+	"cmp"
 	"context"
 	"strconv"
 
 	"github.com/tetratelabs/wazero"
 	"github.com/tetratelabs/wazero/api"
+	"github.com/tetratelabs/wazero/experimental"
 
 	"ticketing/domain"
 	"ticketing/plugins/abi"
@@ -17,14 +20,15 @@ import (
 type instance struct {
 	module        api.Module
 	memory        api.Memory
+	backing       *linearMemory // of memory
 	eval          api.Function
-	ctx           context.Context // passed to every guest function; holds the call of the owning runner
-	buffer        uint32          // address of the guest's input buffer
-	bufferSize    int             // in bytes
-	initialMemory uint32          // memory size after initialization, in bytes
-	served        int             // number of successful calls
-	stack         [2]uint64       // arguments and result of tk_eval, reused to avoid allocations
-	host          *Host           // counts the instance; nil until it has started
+	meter         meterGlobals
+	snapshot      *snapshot // nil unless it runs a script on the shared engine
+	buffer        uint32    // address of the guest's input buffer
+	bufferSize    int       // in bytes; a frame uses at most abi.MaxFrame of them
+	initialMemory uint32    // memory size after initialization, in bytes
+	stack         [2]uint64 // arguments and result of tk_eval, reused to avoid allocations
+	host          *Host     // counts the instance; nil until it has started
 }
 
 // markStarted records the size of the memory, and counts the instance as live until it is closed.
@@ -34,6 +38,9 @@ func (in *instance) markStarted(h *Host) {
 	h.liveInstances.Add(1)
 	h.instanceBytes.Add(int64(in.initialMemory))
 }
+
+// memoryBytes returns the capacity of the guest's memory.
+func (in *instance) memoryBytes() int64 { return int64(cap(in.backing.b)) }
 
 func (in *instance) close() {
 	in.module.Close(context.Background())
@@ -48,7 +55,7 @@ func (in *instance) close() {
 // problem with the module or its configuration.
 func (l *loadedRule) newInstance(c *call) (*instance, error) {
 	c.begin(nil, nil)
-	in := &instance{ctx: &callContext{context.Background(), c}}
+	in := &instance{}
 	err := in.init(c)
 	c.flushLine()
 	if err == nil {
@@ -83,19 +90,34 @@ type setupError struct {
 
 func (e *setupError) Error() string { return e.text }
 
-// init runs everything that precedes the first item. All guest code in it shares the startup limits on fuel and time.
+// init creates the module and starts it. A script also gets its payload, and afterward a snapshot.
 func (in *instance) init(c *call) error {
-	if err := in.instantiate(c.loaded.version); err != nil {
+	v := c.loaded.version
+	if err := in.instantiate(v, v.module.Memory.Min*pageSize); err != nil {
 		return err
+	}
+	if v.payload == nil {
+		return in.start(c)
 	}
 
-	c.budget.attach(in.module, c.limits.CallDepth)
-	c.budget.reset(c.limits.InitFuel, 0, c.clock(), initTimeout(&c.limits))
-	c.extension = initTimeout(&c.host.opts.Most) // for a busy machine, as in timeLimits
-	if err := in.runInitializers(); err != nil {
+	original := bytes.Clone(in.engineData())
+	in.memory.Write(javascript.PayloadAddress, v.payload) // Payload has checked that it fits
+	if err := in.start(c); err != nil {
 		return err
 	}
-	if err := in.locateBuffer(); err != nil {
+	in.snapshot = in.takeSnapshot(original)
+	return nil
+}
+
+// start runs the guest's code that precedes the first item, all within the startup limits on fuel and time.
+func (in *instance) start(c *call) error {
+	c.budget.attach(in.meter, c.limits.CallDepth)
+	c.budget.reset(c.limits.InitFuel, 0, c.clock(), initTimeout(&c.limits))
+	c.extension = initTimeout(&c.host.opts.Most) // for a busy machine, as in timeLimits
+	if err := in.runInitializers(c.ctx); err != nil {
+		return err
+	}
+	if err := in.locateBuffer(c.ctx); err != nil {
 		return err
 	}
 	if err := in.configure(c); err != nil {
@@ -109,39 +131,38 @@ func (in *instance) init(c *call) error {
 	return nil
 }
 
-// instantiate creates the module and its memory, and copies in a script's payload. It runs no guest code.
-func (in *instance) instantiate(v *version) error {
-	ctx := in.ctx
-	huge := v.usesHugePage()
-	if huge {
-		ctx = withAlignedMemory(ctx)
+// instantiate creates the module, with a memory of the given size in bytes. It runs no guest code.
+func (in *instance) instantiate(v *version, memorySize uint32) error {
+	in.backing = &linearMemory{
+		recycled: &cmp.Or(v.engine, v).recycled,
+		capacity: uint64(memorySize),
+		aligned:  v.usesHugePage(),
 	}
-
+	ctx := experimental.WithMemoryAllocator(context.Background(), in.backing)
 	config := wazero.NewModuleConfig().WithName("").WithStartFunctions()
 	module, err := v.runtime.InstantiateModule(ctx, v.code, config)
 	if err != nil {
 		return err
 	}
+
 	in.module = module
 	in.memory = module.Memory()
 	in.eval = module.ExportedFunction(abi.ExportEval)
+	in.meter = meterGlobalsOf(module)
 
-	if huge {
+	if in.backing.aligned {
 		first, _ := in.memory.Read(0, hugePage) // nil if the data is in passive segments, and the memory is smaller
 		collapse(first)
 	}
-	if v.payload != nil {
-		in.memory.Grow(v.module.Memory.Min - in.memory.Size()/pageSize) // memoryLimit has checked that it may
-		in.memory.Write(javascript.PayloadAddress, v.payload)           // Payload has checked that it fits
-	}
+	in.memory.Grow((memorySize - in.memory.Size()) / pageSize) // only a script starts larger, and within its limit
 	return nil
 }
 
 // runInitializers calls the module's start function and then WASI's _initialize. Both are optional.
-func (in *instance) runInitializers() error {
+func (in *instance) runInitializers(ctx context.Context) error {
 	for _, name := range []string{meter.StartExport, abi.ExportInitialize} {
 		if f := in.module.ExportedFunction(name); f != nil {
-			if _, err := f.Call(in.ctx); err != nil {
+			if _, err := f.Call(ctx); err != nil {
 				return err
 			}
 		}
@@ -150,8 +171,8 @@ func (in *instance) runInitializers() error {
 }
 
 // locateBuffer gets the address and size of the input buffer from the guest, and validates them.
-func (in *instance) locateBuffer() error {
-	result, err := in.module.ExportedFunction(abi.ExportBuffer).Call(in.ctx)
+func (in *instance) locateBuffer(ctx context.Context) error {
+	result, err := in.module.ExportedFunction(abi.ExportBuffer).Call(ctx)
 	if err != nil {
 		return err
 	}
@@ -163,7 +184,7 @@ func (in *instance) locateBuffer() error {
 	}
 
 	in.buffer = address
-	in.bufferSize = min(size, abi.MaxFrame)
+	in.bufferSize = size
 	return nil
 }
 
@@ -175,12 +196,12 @@ func (in *instance) configure(c *call) error {
 	if f == nil {
 		return nil
 	}
-	if len(config) > in.bufferSize || !in.memory.Write(in.buffer, config) {
-		return &setupError{text: "its configuration is larger than the module's input buffer", badConfig: true}
+	if len(config) > c.loaded.config.maxGuestConfig(in.bufferSize) || !in.memory.Write(in.buffer, config) {
+		return c.loaded.config.refused("its configuration is larger than the module's input buffer")
 	}
 
 	c.lastStartupLog = ""
-	result, err := f.Call(in.ctx, uint64(in.buffer), uint64(len(config)))
+	result, err := f.Call(c.ctx, uint64(in.buffer), uint64(len(config)))
 	if err != nil {
 		return err
 	}
@@ -189,7 +210,15 @@ func (in *instance) configure(c *call) error {
 		if c.lastStartupLog != "" {
 			why += ": " + c.lastStartupLog
 		}
-		return &setupError{text: why, badConfig: true}
+		return c.loaded.config.refused(why)
 	}
 	return nil
+}
+
+// refused returns the error for a configuration that a module cannot take.
+func (s *compiledConfig) refused(why string) error {
+	if s.isLarge() {
+		why += "; a rule set of this size needs the plugin's newest version"
+	}
+	return &setupError{text: why, badConfig: true}
 }

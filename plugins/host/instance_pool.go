@@ -1,159 +1,240 @@
 package host
 
 import (
-	"context"
 	"slices"
-
-	"ticketing/domain"
+	"strings"
+	"sync"
 )
 
-// An instanceKey identifies instances that are interchangeable between items. Golden tests check that earlier items do
-// not affect an instance's verdicts.
-type instanceKey struct {
-	loaded *loadedRule
-	rule   string            // the name seeds the random numbers during startup
-	limits domain.RuleLimits // the limits that the instance started with
+// An instancePool lends instances to runners for one call at a time, and keeps the idle ones within a memory limit. The
+// number of a rule's instances therefore follows its concurrent calls, and not the number of shards.
+//
+// Instances are exchanged only between runners with the same instanceKey, which includes the rule's name and so its
+// space. When the pool is full, it closes the least recently used instance. It keeps a script's snapshot, which is much
+// smaller and quick to restore, until snapshots fill half of the pool. A space that holds more than a quarter of a full
+// pool gives up its own instances first, so that it cannot push out those of the others.
+type instancePool struct {
+	limit int64 // in bytes; 0 is none
+
+	// All other members, and those of the entries, are guarded by mu.
+	mu            sync.Mutex
+	entries       map[instanceKey]*poolEntry
+	spaceBytes    map[string]*int64 // held by each space that has an entry
+	bytes         int64             // of idle instances and snapshots
+	snapshotBytes int64
+	clock         uint64 // counts the returned instances
+	evictions     uint64
 }
 
-// instanceKey returns the key of the instances that the runner can use.
-func (r *versionRunner) instanceKey() instanceKey {
-	return instanceKey{r.loaded, r.call.rule, r.call.limits}
+// A poolEntry holds the idle instances and the snapshot for one key.
+type poolEntry struct {
+	key        instanceKey
+	space      string // empty for a server-wide rule
+	spaceBytes *int64
+	refs       int // from runners, and from the latest prepared rule set
+
+	idle     []idleInstance // the most recently used is last
+	snapshot *snapshot      // nil unless the rule is a script
+	usedAt   uint64         // by the pool's clock
+	started  bool           // an instance has started, so the module accepts its configuration
+	// owed is how many instances the rule has lost by its own fault, and has not yet paid to replace. They failed, or
+	// were evicted because of the size of their own space.
+	owed int
 }
 
-// instancePool holds started instances, so that a judge does not have to start one between two items. It never holds
-// more for a key than there are current judges that lack one.
-type instancePool map[instanceKey][]*instance
+type idleInstance struct {
+	*instance
+	bytes  int64
+	usedAt uint64
+}
 
-// reuseInstance takes over a matching instance from the judge that is being replaced, or else a spare. It does nothing
-// if there is neither. predecessor may be nil. Spares are reserved for rule sets that have a generation.
-func (r *versionRunner) reuseInstance(v *itemView, predecessor *judge, generation uint64) {
-	k := r.instanceKey()
-	in := predecessor.takeInstance(k)
-	if in == nil && generation != 0 {
-		in = r.host.takeSpare(k)
+// instanceOverhead is the approximate memory of an instance besides the guest's own: its stack, tables and globals.
+const instanceOverhead = 64 << 10
+
+// isPooled reports whether the judges of rule sets borrow a rule's instances. A script begins each call from its
+// snapshot, so any instance serves as well as any other. The rules of spaces are pooled too, because their number has
+// no bound. Other server-wide rules keep an instance on each shard, with whatever the guest has cached in it.
+func isPooled(rule string, l *loadedRule) bool {
+	return l.version.payload != nil || spaceOf(rule) != ""
+}
+
+// spaceOf returns the space of a name that domain.SpaceRuleName has returned, or "" for a server-wide rule.
+func spaceOf(rule string) string {
+	if space, _, ok := strings.Cut(rule, "/"); ok {
+		return space
 	}
-	if in != nil {
-		r.adoptInstance(v, in)
-	}
+	return ""
 }
 
-// adoptInstance makes the runner own an instance that it has not started itself.
-func (r *versionRunner) adoptInstance(v *itemView, in *instance) {
-	in.ctx = &callContext{context.Background(), r.call}
-	r.call.budget.attach(in.module, r.call.limits.CallDepth)
-	r.setInstance(v, in)
+// retain returns a new reference to the entry for a key. The caller must keep the key's rule loaded until it calls
+// release.
+func (p *instancePool) retain(key instanceKey) *poolEntry {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	e := p.entries[key]
+	if e == nil {
+		e = &poolEntry{key: key, space: spaceOf(key.rule)}
+		if p.spaceBytes[e.space] == nil {
+			p.spaceBytes[e.space] = new(int64)
+		}
+		e.spaceBytes = p.spaceBytes[e.space]
+		p.entries[key] = e
+	}
+
+	e.refs++
+	return e
 }
 
-// takeInstance removes an instance with the key from the judge and returns it, or nil if there is none or j is nil. The
-// judge stays usable: it starts another instance when it needs one.
-func (j *judge) takeInstance(k instanceKey) *instance {
-	if j == nil {
-		return nil
-	}
-	for r := range j.runners() {
-		if in := r.instance; in != nil && r.instanceKey() == k {
-			r.instance = nil
-			return in
+// release drops references, and closes the instances of each entry that loses its last one.
+func (p *instancePool) release(entries ...*poolEntry) {
+	var unused []*instance
+	p.mu.Lock()
+	for _, e := range entries {
+		e.refs--
+		if e.refs == 0 {
+			unused = append(unused, p.remove(e)...)
 		}
 	}
-	return nil
+	p.mu.Unlock()
+	closeInstances(unused)
 }
 
-// takeSpare removes a spare instance with the key from the pool and returns it, or nil if there is none.
-func (h *Host) takeSpare(k instanceKey) *instance {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	list := h.spares[k]
-	if len(list) == 0 {
-		return nil
+// remove deletes an entry, and returns its instances. held: mu
+func (p *instancePool) remove(e *poolEntry) (unused []*instance) {
+	for len(e.idle) > 0 {
+		unused = append(unused, p.takeIdle(e, 0))
 	}
-	last := len(list) - 1
-	h.spares[k] = list[:last]
-	return list[last]
+	p.setSnapshot(e, nil)
+	delete(p.entries, e.key)
+
+	for _, other := range p.entries {
+		if other.spaceBytes == e.spaceBytes {
+			return unused
+		}
+	}
+	delete(p.spaceBytes, e.space)
+	return unused
 }
 
-// startSpares returns the instances that the current judges will need to switch to the rule set of trial. It takes
-// trial's own instances first. Errors are ignored, because a judge starts any instance that is still missing.
-func (h *Host) startSpares(ctx context.Context, trial *judge) instancePool {
-	started := instancePool{}
-	for r := range trial.runners() {
-		if r.instance == nil { // a fallback starts on first use
+// hasStarted reports whether an instance of the entry has ever been returned.
+func (p *instancePool) hasStarted(e *poolEntry) bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return e.started
+}
+
+// A loan is what the pool has for a call.
+type loan struct {
+	instance *instance // nil if none is idle
+	snapshot *snapshot // nil if there is none either
+	// free means that the rule need not pay for a new instance, because it has not caused the lack of one.
+	free bool
+}
+
+// borrow takes the most recently used instance of an entry, whose memory is the most likely to be in the CPU's cache.
+func (p *instancePool) borrow(e *poolEntry) loan {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if len(e.idle) == 0 {
+		free := e.owed == 0
+		e.owed = max(e.owed-1, 0)
+		return loan{snapshot: e.snapshot, free: free}
+	}
+	return loan{instance: p.takeIdle(e, len(e.idle)-1)}
+}
+
+// noteRetired records that a borrowed instance has become unusable, and will not be returned.
+func (p *instancePool) noteRetired(e *poolEntry) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	e.owed++
+}
+
+// put adds an instance that is between two calls, and closes what no longer fits, which may be that instance.
+func (p *instancePool) put(e *poolEntry, in *instance) {
+	p.mu.Lock()
+	p.clock++
+	idle := idleInstance{in, in.memoryBytes() + instanceOverhead, p.clock}
+	e.idle = append(e.idle, idle)
+	e.usedAt = p.clock
+	e.started = true
+	p.count(e, idle.bytes)
+	if e.snapshot == nil {
+		p.setSnapshot(e, in.snapshot)
+	}
+
+	evicted := p.evict(e)
+	p.mu.Unlock()
+	for _, in := range evicted {
+		in.close()
+		in.backing.recycle()
+	}
+}
+
+// evict makes the pool fit its limit after latest has grown, and returns the instances to close. held: mu
+func (p *instancePool) evict(latest *poolEntry) (evicted []*instance) {
+	for p.limit > 0 && p.bytes > p.limit {
+		overShare := latest.space != "" && *latest.spaceBytes > p.limit/4
+		withInstance, withSnapshot := p.leastRecentlyUsed(func(e *poolEntry) bool {
+			return !overShare || e.space == latest.space
+		})
+
+		p.evictions++
+		if withInstance == nil || (withSnapshot != nil && p.snapshotBytes > p.limit/2) {
+			p.setSnapshot(withSnapshot, nil)
 			continue
 		}
-		k := r.instanceKey()
-		for range h.sparesNeeded(k) - len(started[k]) {
-			if ctx.Err() != nil || r.startInstance(&trial.view) != nil {
-				break
-			}
-			started[k] = append(started[k], r.instance)
-			r.instance = nil
+
+		evicted = append(evicted, p.takeIdle(withInstance, 0))
+		if overShare {
+			withInstance.owed++
 		}
 	}
-	return started
+	return evicted
 }
 
-// sparesNeeded returns how many more spares with the key are needed for every current judge to have an instance.
-func (h *Host) sparesNeeded(k instanceKey) int {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	return h.judgesLacking(k) - len(h.spares[k])
-}
-
-// judgesLacking counts the current judges that were opened without an instance with the key. held: mu
-func (h *Host) judgesLacking(k instanceKey) (n int) {
-	for j := range h.currentJudges {
-		if !slices.Contains(j.instanceKeys, k) {
-			n++
+// leastRecentlyUsed returns the selected entries with the oldest idle instance and with the oldest snapshot. Either is
+// nil if there is none. The search is linear, but costs far less than replacing an instance. held: mu
+func (p *instancePool) leastRecentlyUsed(selected func(*poolEntry) bool) (withInstance, withSnapshot *poolEntry) {
+	for _, e := range p.entries {
+		if !selected(e) {
+			continue
+		}
+		if len(e.idle) > 0 && (withInstance == nil || e.idle[0].usedAt < withInstance.idle[0].usedAt) {
+			withInstance = e
+		}
+		if e.snapshot != nil && (withSnapshot == nil || e.usedAt < withSnapshot.usedAt) {
+			withSnapshot = e
 		}
 	}
-	return n
+	return withInstance, withSnapshot
 }
 
-// replaceCurrentJudge registers next as a current judge in place of predecessor, and closes the spares that are no
-// longer needed. Either judge may be nil.
-func (h *Host) replaceCurrentJudge(predecessor, next *judge) {
-	h.mu.Lock()
-	delete(h.currentJudges, predecessor)
-	if next != nil {
-		h.currentJudges[next] = struct{}{}
-	}
-	surplus := h.trimSpares()
-	h.mu.Unlock()
-	closeInstances(surplus)
+// takeIdle removes and returns an entry's i-th idle instance. held: mu
+func (p *instancePool) takeIdle(e *poolEntry, i int) *instance {
+	idle := e.idle[i]
+	e.idle = slices.Delete(e.idle, i, i+1)
+	p.count(e, -idle.bytes)
+	return idle.instance
 }
 
-// restockSpares adds started to the pool, and then keeps only the instances whose key is in keys and that a current
-// judge needs. If keys is nil, it keeps none. It returns the others, which the caller closes after unlocking. held: mu
-func (h *Host) restockSpares(keys []instanceKey, started instancePool) (surplus []*instance) {
-	old := h.spares
-	h.spares = instancePool{}
-	for _, from := range [...]instancePool{old, started} {
-		for k, list := range from {
-			if slices.Contains(keys, k) {
-				h.spares[k] = append(h.spares[k], list...)
-			} else {
-				surplus = append(surplus, list...)
-			}
-		}
-	}
-	return append(surplus, h.trimSpares()...)
+// setSnapshot replaces an entry's snapshot. Either may be nil. held: mu
+func (p *instancePool) setSnapshot(e *poolEntry, s *snapshot) {
+	growth := s.bytes() - e.snapshot.bytes()
+	e.snapshot = s
+	p.snapshotBytes += growth
+	p.count(e, growth)
 }
 
-// trimSpares removes the spares that no current judge needs, and returns them for the caller to close. held: mu
-func (h *Host) trimSpares() (surplus []*instance) {
-	for k, list := range h.spares {
-		n := min(len(list), h.judgesLacking(k))
-		surplus = append(surplus, list[n:]...)
-		h.spares[k] = list[:n]
-		if n == 0 {
-			delete(h.spares, k)
-		}
-	}
-	return surplus
+// count records that an entry has grown or shrunk. held: mu
+func (p *instancePool) count(e *poolEntry, bytes int64) {
+	p.bytes += bytes
+	*e.spaceBytes += bytes
 }
 
-func closeInstances(list []*instance) {
-	for _, in := range list {
-		in.close()
-	}
+// Evictions returns how many instances and snapshots the host has dropped to stay within [Options.PoolMemory].
+func (h *Host) Evictions() uint64 {
+	h.pool.mu.Lock()
+	defer h.pool.mu.Unlock()
+	return h.pool.evictions
 }

@@ -13,9 +13,9 @@ type judge struct {
 	rules        []judgeRule
 	reordered    bool           // rules is not in the order of the rule set; see runReadersLast
 	versions     []ruleVersions // the references to release on Close
-	instanceKeys []instanceKey  // the instances that the judge was opened with
+	instanceKeys []instanceKey  // the instances that the judge was opened with, and owns
 	usage        usagePublisher
-	single       bool // from openSingle, whose caller gets failures with the outcome and not in the log
+	single       bool // see judgeOptions
 }
 
 // A judgeRule is a rule with a runner for each of its versions. Unused roles are nil.

@@ -9,19 +9,27 @@ import (
 	"ticketing/internal/text/words"
 )
 
-// newJudge returns a judge whose instances are ready to run. predecessor is the judge that it replaces, or nil. On
-// success, the judge owns the references in versions.
-func newJudge(h *Host, set domain.RuleSet, versions []ruleVersions, v words.Version,
-	predecessor *judge) (*judge, error) {
-	j := &judge{evaluation: evaluation{host: h}, versions: versions}
-	j.view.setVersion(v)
+// judgeOptions says how a judge is opened.
+type judgeOptions struct {
+	words       words.Version
+	predecessor *judge // the judge that it replaces, and whose matching instances it takes over; may be nil
+	// single is for replays and the console. The judge starts fresh instances and never uses the pool, and its caller
+	// gets failures with the outcome and not in the log.
+	single bool
+}
+
+// newJudge returns a judge whose rules have accepted their configurations. On success, the judge owns the references in
+// versions.
+func newJudge(h *Host, set domain.RuleSet, versions []ruleVersions, opts judgeOptions) (*judge, error) {
+	j := &judge{evaluation: evaluation{host: h}, versions: versions, single: opts.single}
+	j.view.setVersion(opts.words)
 	j.view.matcher = h.matcherFor(versions)
 
 	for i := range set.Rules {
 		if set.Rules[i].Idle() || canOmit(versions, i) {
 			continue
 		}
-		if err := j.addRule(&set, i, predecessor); err != nil {
+		if err := j.addRule(&set, i, opts.predecessor); err != nil {
 			j.closeRunners()
 			return nil, ruleError(&set.Rules[i], err)
 		}
@@ -58,17 +66,40 @@ func (j *judge) addRule(set *domain.RuleSet, i int, predecessor *judge) error {
 		usage := j.host.usage.openCounter(&r.rule, slot.versionRole, set.Generation, &j.usage)
 		runner := j.host.newRunner(&j.view, &r.rule, slot.versionRole, usage)
 		*slot.runner = runner
+		if !j.single && isPooled(r.rule.Name, slot.loaded) {
+			runner.pooled = j.host.pool.retain(runner.instanceKey())
+		}
 		if runner == r.fallback {
 			continue // rarely needed, so it starts on first use
 		}
-
-		j.instanceKeys = append(j.instanceKeys, runner.instanceKey())
-		runner.reuseInstance(&j.view, predecessor, set.Generation)
-		if err := runner.startInstance(&j.view); err != nil {
+		if err := j.startRunner(runner, predecessor, set.Generation); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// startRunner gives a runner an instance of its own, or checks that its pooled instances can start.
+func (j *judge) startRunner(r *versionRunner, predecessor *judge, generation uint64) error {
+	if r.pooled == nil {
+		j.instanceKeys = append(j.instanceKeys, r.instanceKey())
+		r.reuseInstance(&j.view, predecessor, generation)
+	} else if j.host.pool.hasStarted(r.pooled) {
+		return nil
+	}
+
+	defer r.returnInstance()
+	return r.startInstance(&j.view)
+}
+
+// retainPooled returns new references to the judge's entries in the pool.
+func (j *judge) retainPooled() (entries []*poolEntry) {
+	for r := range j.runners() {
+		if r.pooled != nil {
+			entries = append(entries, j.host.pool.retain(r.pooled.key))
+		}
+	}
+	return entries
 }
 
 // canOmit reports whether the i-th rule needs no outcome: its active version has no conditions that could match, it has
@@ -94,7 +125,7 @@ func candidateVersion(c *domain.Candidate) string {
 
 // Next implements domain.Judge. The new judge takes over j's instances of unchanged rules. The caller still closes j.
 func (j *judge) Next(ctx context.Context, set domain.RuleSet) (domain.Judge, error) {
-	next, err := j.host.open(ctx, set, j.host.wordsVersion(), j)
+	next, err := j.host.open(ctx, set, judgeOptions{words: j.host.wordsVersion(), predecessor: j})
 	if err != nil {
 		return nil, domain.Wrap("host.Next", err)
 	}
@@ -110,10 +141,15 @@ func (j *judge) Close() {
 	j.rules = nil
 }
 
-// closeRunners closes every runner's instance and usage counter. It does not release the loaded versions.
+// closeRunners closes every runner's instance and usage counter, and releases its entry in the pool. It does not
+// release the loaded versions.
 func (j *judge) closeRunners() {
 	for r := range j.runners() {
 		r.closeInstance()
+		if r.pooled != nil {
+			j.host.pool.release(r.pooled)
+			r.pooled = nil
+		}
 		j.host.usage.closeCounter(r.usage)
 	}
 }

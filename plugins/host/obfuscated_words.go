@@ -11,7 +11,7 @@ import (
 
 // parseDisguised builds the finder for obfuscated words, from the sets that have "disguised": true.
 func (s *compiledConfig) parseDisguised(v words.Version, maxEnding int, found []patternSet) error {
-	l := words.NewList(v)
+	b := newFinderBuilder(v)
 	f := words.NewFolder(v)
 	d := words.Disguise{Version: v}
 	some := false
@@ -20,14 +20,17 @@ func (s *compiledConfig) parseDisguised(v words.Version, maxEnding int, found []
 		if m, ok := set.rest["disguised"]; ok && json.Unmarshal(m, &wanted) != nil {
 			return fmt.Errorf("match[%d].disguised must be true or false", i)
 		}
+		if !wanted {
+			continue
+		}
+
+		revealed := make([]string, len(set.lists["words"]))
 		for n, w := range set.lists["words"] {
-			if !wanted {
-				break
-			}
 			some = true
-			if err := l.Add(i, n, d.Word(&f, w), false); err != nil {
-				return fmt.Errorf("match[%d].words[%d]: %w", i, n, err)
-			}
+			revealed[n] = d.Word(&f, w)
+		}
+		if _, skipped := b.add(i, 0, wordList{entries: revealed}); skipped != nil {
+			return fmt.Errorf("match[%d].words[%d]: %w", i, skipped.index, skipped.err)
 		}
 	}
 
@@ -36,7 +39,8 @@ func (s *compiledConfig) parseDisguised(v words.Version, maxEnding int, found []
 	}
 
 	var err error
-	s.disguised, err = l.Build(len(found), maxEnding)
+	s.sharedLists = append(s.sharedLists, b.shared...)
+	s.disguised, err = b.Build(len(found), maxEnding)
 	return err
 }
 

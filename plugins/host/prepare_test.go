@@ -1,6 +1,7 @@
 package host_test
 
 import (
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -62,7 +63,9 @@ func TestPrepareRefuses(t *testing.T) {
 	if err := h.Prepare(t.Context(), ruleSet(1, uploaded("picky", hosttest.Picky, `{"accept": 1}`))); err != nil {
 		t.Error(err)
 	}
-	refused(t, h.Prepare(t.Context(), ruleSet(1, make([]domain.Rule, domain.MaxRules+1)...)), "at most 32 rules")
+	tooMany := slices.Repeat([]domain.Rule{uploaded("r", hosttest.Empty, "")}, domain.MaxRules+1)
+	refused(t, h.Prepare(t.Context(), ruleSet(1, tooMany...)), "at most 32 rules")
+	prepare(t, h, ruleSet(1, append(tooMany[1:], domain.Rule{Name: "retired"})...))
 }
 
 func TestGenerationsSideBySide(t *testing.T) {

@@ -2,6 +2,7 @@ package host
 
 import (
 	"context"
+	"weak"
 
 	"ticketing/domain"
 	"ticketing/internal/text/words"
@@ -24,12 +25,14 @@ func newLoadRequest(rule *domain.Rule, d domain.Digest, config []byte, v words.V
 	return loadRequest{ruleKey{versionKey{d, rule.Limits.MemoryPages}, domain.DigestOf(config), v}, config}
 }
 
-// A loadedRule is a version with one compiled configuration. It is immutable, except for refs.
+// A loadedRule is a version with one compiled configuration. It is immutable, except for refs and matcher.
 type loadedRule struct {
 	key     ruleKey
 	version *version
 	config  *compiledConfig
 	refs    int // references from prepared sets and judges; held: Host.mu
+
+	matcher weak.Pointer[sharedMatcher] // the latest one that has this rule first; held: Host.matching
 }
 
 // ruleVersions holds the loaded versions of one rule, by role. Unused roles are nil.
@@ -215,6 +218,7 @@ func (h *Host) acquireVersion(ctx context.Context, key versionKey) (*version, er
 		return nil, err
 	}
 
+	v.forgetBinary()
 	v.refs = 1
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -268,9 +272,10 @@ func (h *Host) unrefAll(rules map[*loadedRule]struct{}) (unused []*version) {
 }
 
 // installPrepared makes the rule set of the judge trial the latest prepared one, and takes ownership of spares and of
-// the references in versions. The previous set replaces the standby, unless it has the same generation: then it was
-// never committed, and is dropped. If the host was closed meanwhile, the new set is released at once.
-func (h *Host) installPrepared(generation uint64, versions []ruleVersions, trial *judge, spares instancePool) {
+// the references in versions and pooled. The previous set replaces the standby, unless it has the same generation: then
+// it was never committed, and is dropped. If the host was closed meanwhile, the new set is released at once.
+func (h *Host) installPrepared(generation uint64, versions []ruleVersions, trial *judge, spares spareInstances,
+	pooled []*poolEntry) {
 	h.mu.Lock()
 	held := map[*loadedRule]struct{}{}
 	var unused []*version
@@ -290,10 +295,9 @@ func (h *Host) installPrepared(generation uint64, versions []ruleVersions, trial
 	if generation != h.latest {
 		old = h.prepared[1]
 		h.prepared[1] = h.prepared[0]
-		h.matchers[1] = h.matchers[0]
 	}
 	h.prepared[0] = held
-	h.matchers[0] = trial.view.matcher
+	h.matcher = trial.view.matcher
 	h.latest = generation
 	unused = append(unused, h.unrefAll(old)...)
 
@@ -301,11 +305,14 @@ func (h *Host) installPrepared(generation uint64, versions []ruleVersions, trial
 	if h.closed {
 		unused = append(unused, h.unrefAll(held)...)
 		h.prepared[0] = nil
-		h.matchers[0] = nil
+		h.matcher = nil
 		keys = nil
+	} else {
+		h.pooled, pooled = pooled, h.pooled
 	}
 	surplus := h.restockSpares(keys, spares)
 	h.mu.Unlock()
+	h.pool.release(pooled...)
 	closeInstances(surplus)
 	closeVersions(unused)
 }

@@ -14,10 +14,6 @@ import (
 	"ticketing/plugins/abi"
 )
 
-// ruleSetFuel is the default fuel limit of a plugin with the capability conditions. It covers the most expensive valid
-// rule set on the longest text.
-const ruleSetFuel = 200_000_000
-
 // A ruleSet is the compiled property "rules" of a configuration. The host runs its searches. The guest evaluates the
 // trees, compares numbers and chooses the verdict. It is immutable.
 type ruleSet struct {
@@ -29,7 +25,10 @@ type ruleSet struct {
 	searches      []search
 	subjects      []subject
 	wordSets      []wordSet
-	words         *words.Finder // of all wordSets; nil if there are none
+	words         *words.Finder     // of all wordSets; nil if there are none
+	literals      *words.Substrings // that the regular expressions require; nil if there are none
+	patternRate   int               // the sum of the rates of all pattern groups
+	large         bool              // see largeRuleSetHostCalls
 	readsOutcomes bool
 	testsType     bool // an enabled rule tests the item's type, so the set runs on events
 	hasEffects    bool // see addRuleSetEffects
@@ -74,7 +73,8 @@ type ruleCompiler struct {
 	config  *conditions.Config
 	fetch   listSource
 
-	list      *words.List
+	finder    *finderBuilder
+	groups    []*patternGroup
 	listBytes int
 	readsBody bool // of the rule that is being compiled
 	// The numbers of what has been compiled already.
@@ -137,7 +137,7 @@ func (s *compiledConfig) compileRules(module *admittedModule, v words.Version, c
 		module:    module,
 		version:   v,
 		fetch:     fetch,
-		list:      words.NewList(v),
+		finder:    newFinderBuilder(v),
 		textOf:    map[string]int{},
 		searchOf:  map[string]int{},
 		wordSetOf: map[string]int{},
@@ -153,6 +153,7 @@ func (s *compiledConfig) compileRules(module *admittedModule, v words.Version, c
 	delete(c.members, "namedLists")
 	enabled := slices.DeleteFunc(slices.Clone(c.guest), func(r guestRule) bool { return c.source[r.Number-1].Disabled })
 	s.rules = c.ruleSet
+	s.sharedLists = append(s.sharedLists, c.finder.shared...)
 	s.idle = len(enabled) == 0
 	for name, value := range c.members {
 		s.idle = s.idle && (name == "judge_staff" || (s.foldLetters && name == "fold_letters") ||
@@ -186,7 +187,7 @@ func (c *ruleCompiler) compile(config []byte) (err error) {
 	if c.config, err = DecodeRules(config); err != nil {
 		return err
 	}
-	if err := c.config.ValidateStored(); err != nil {
+	if c.large, err = c.config.ValidateStored(); err != nil {
 		return err
 	}
 	if err := c.config.CheckLists(); err != nil {
@@ -203,10 +204,11 @@ func (c *ruleCompiler) compile(config []byte) (err error) {
 		c.guest = append(c.guest, r)
 	}
 
+	c.compileLiterals()
 	if len(c.wordSets) == 0 {
 		return nil
 	}
-	if c.words, err = c.list.Build(len(c.wordSets), conditions.MaxSameEnding); err != nil {
+	if c.words, err = c.finder.Build(len(c.wordSets), conditions.MaxSameEnding); err != nil {
 		return conditionError("rules", "%v; combine conditions that list the same words, or shorten the lists", err)
 	}
 	return nil

@@ -23,12 +23,26 @@ type bitNFA struct {
 	accepts []uint64
 	linear  []uint64 // instructions that consume a character and continue with the next instruction
 	silent  []uint64 // instructions that consume nothing
+
+	// A match can begin at every position. What the start leads to depends only on the assertions that hold there.
+	assertions syntax.EmptyOp       // those that the program tests
+	beginnings [contexts]*beginning // by the subset of assertions that holds
+	canBegin   []bool               // by range: a match can begin before one of its characters
+}
+
+// contexts is the number of combinations of assertions.
+const contexts = syntax.EmptyNoWordBoundary << 1
+
+// A beginning is the instructions that the start of a program reaches without consuming a character.
+type beginning struct {
+	live    []uint64
+	matches bool
 }
 
 // consumes reports whether an instruction consumes a character.
 func consumes(inst *syntax.Inst) bool { return len(inst.Rune) > 0 }
 
-// newBitNFA precomputes the character ranges and bit sets of a program.
+// newBitNFA precomputes the character ranges and bit sets of a program, which it takes over.
 func newBitNFA(prog *syntax.Prog) *bitNFA {
 	width := (len(prog.Inst) + 63) / 64
 	m := &bitNFA{prog: prog, starts: rangeStarts(prog), linear: make([]uint64, width), silent: make([]uint64, width)}
@@ -49,12 +63,41 @@ func newBitNFA(prog *syntax.Prog) *bitNFA {
 				m.accepts[i*width+word] |= bit
 			}
 		}
+		inst.Rune = nil // accepts replaces it, and a Unicode class has several kilobytes
 	}
 
 	for r := range m.ascii {
 		m.ascii[r] = uint8(m.rangeOf(rune(r)))
 	}
+	m.findBeginnings()
 	return m
+}
+
+// findBeginnings sets the members assertions, beginnings and canBegin.
+func (m *bitNFA) findBeginnings() {
+	for _, inst := range m.prog.Inst {
+		if inst.Op == syntax.InstEmptyWidth {
+			m.assertions |= syntax.EmptyOp(inst.Arg)
+		}
+	}
+
+	width := len(m.linear)
+	for context := range contexts {
+		if context&^m.assertions == 0 {
+			b := &beginning{live: make([]uint64, width)}
+			b.matches = m.follow(b.live, uint32(m.prog.Start), context)
+			m.beginnings[context] = b
+		}
+	}
+
+	widest := m.beginnings[m.assertions] // more assertions only open more paths
+	m.canBegin = make([]bool, len(m.starts))
+	for class := range m.canBegin {
+		m.canBegin[class] = widest.matches
+		for i, accepted := range m.accepts[class*width:][:width] {
+			m.canBegin[class] = m.canBegin[class] || accepted&widest.live[i] != 0
+		}
+	}
 }
 
 // rangeStarts returns the sorted characters at which the result of some instruction can change.
@@ -118,26 +161,44 @@ func appendPositions(all []position, text string, limit int) []position {
 }
 
 // matches reports whether the program matches anywhere in one of the texts that appendPositions has added. A match
-// never spans two texts. The program must have at most maxGroupProgram instructions.
-func (m *bitNFA) matches(positions []position) bool {
-	var a, b [maxGroupProgram/64 + 1]uint64
+// never spans two texts. scratch grows as needed. It calls between at regular intervals, so that the caller can
+// abort at a deadline.
+func (m *bitNFA) matches(positions []position, scratch *[]uint64, between func()) bool {
+	const checkInterval = 256 // positions
 	width := len(m.linear)
-	live := a[:width]
-	next := b[:width]
-	for _, p := range positions {
-		live[m.prog.Start/64] |= 1 << (m.prog.Start % 64)
-		if m.epsilonClosure(live, next, p.context) {
+	*scratch = append((*scratch)[:0], make([]uint64, 2*width)...)
+	live := (*scratch)[:width]
+	next := (*scratch)[width:]
+	running := false // some instruction is live
+	for i, p := range positions {
+		if i%checkInterval == checkInterval-1 {
+			between()
+		}
+
+		class := 0
+		if p.r >= utf8.RuneSelf {
+			class = m.rangeOf(p.r)
+		} else if p.r >= 0 {
+			class = int(m.ascii[p.r])
+		}
+		if !running && p.r >= 0 && !m.canBegin[class] {
+			continue
+		}
+
+		begun := m.beginnings[p.context&m.assertions]
+		if begun.matches || (running && m.epsilonClosure(live, next, p.context)) {
 			return true
 		}
 		if p.r < 0 {
 			clear(live)
+			running = false
 			continue
 		}
-		class := int(m.ascii[p.r%utf8.RuneSelf])
-		if p.r >= utf8.RuneSelf {
-			class = m.rangeOf(p.r)
+
+		for n, word := range begun.live {
+			live[n] |= word
 		}
-		m.step(live, next, m.accepts[class*width:][:width])
+		running = m.step(live, next, m.accepts[class*width:][:width])
 		live, next = next, live
 	}
 	return false
@@ -184,18 +245,26 @@ func (m *bitNFA) follow(live []uint64, pc uint32, context syntax.EmptyOp) bool {
 	return false
 }
 
-// step overwrites next with the successors of the live instructions that accept a character.
-func (m *bitNFA) step(live, next, accepts []uint64) {
+// step overwrites next with the successors of the live instructions that accept a character, and reports whether there
+// are any.
+func (m *bitNFA) step(live, next, accepts []uint64) bool {
 	carry := uint64(0)
+	accepted := uint64(0)
 	for i := range live {
+		accepted |= live[i] & accepts[i]
 		moved := live[i] & accepts[i] & m.linear[i]
 		next[i] = moved<<1 | carry
 		carry = moved >> 63
 	}
+	if accepted == 0 {
+		return false
+	}
+
 	for i := range live {
 		for word := live[i] & accepts[i] &^ m.linear[i]; word != 0; word &= word - 1 {
 			out := m.prog.Inst[i*64+bits.TrailingZeros64(word)].Out
 			next[out/64] |= 1 << (out % 64)
 		}
 	}
+	return true
 }

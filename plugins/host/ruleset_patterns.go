@@ -1,12 +1,8 @@
 package host
 
 import (
-	"bytes"
-	"errors"
 	"regexp/syntax"
 	"slices"
-	"unicode"
-	"unicode/utf8"
 
 	"ticketing/domain"
 	"ticketing/internal/rules/conditions"
@@ -16,13 +12,14 @@ import (
 // A patternGroup is the regular expressions of one leaf.
 type patternGroup struct {
 	nfa *bitNFA
-	// required lists strings of which every match contains one, in caseless form; nil if there is no such list. Most
-	// texts contain none, and searching for them is much faster than running the expressions.
-	required [][]byte
+	// required lists strings of which every match contains one; nil if there is no such list. Most texts contain none,
+	// and one search for the strings of all groups is much faster than running the expressions.
+	required []string
+	numbers  []int32 // of required, in the rule set's literals
 }
 
-// maxGroupProgram is enough instructions for the largest valid leaf.
-const maxGroupProgram = conditions.MaxPatternSize
+// rate returns the fuel per character that the group costs by itself.
+func (g *patternGroup) rate() int { return costRegex + len(g.nfa.prog.Inst)/instructionsPerUnit }
 
 // patternSearch compiles a leaf with regular expressions. From words.V4 on they run on the result of
 // [conditions.NormalizeSpace], unless they test an identifier or look only for what normalization removes. If a leaf
@@ -55,6 +52,8 @@ func (c *ruleCompiler) patternSearch(n *conditions.Node, of subject) (s search, 
 		if next.patterns, err = compilePatterns(patterns); err != nil {
 			return s, err
 		}
+		c.groups = append(c.groups, next.patterns)
+		c.patternRate += next.patterns.rate()
 		s = next
 	}
 	return s, nil
@@ -75,95 +74,42 @@ func compilePatterns(patterns []string) (*patternGroup, error) {
 	if err != nil {
 		return nil, err
 	}
-	if len(prog.Inst) > maxGroupProgram {
-		return nil, errors.New("the regular expressions are too large")
-	}
-	return &patternGroup{newBitNFA(prog), requiredStrings(all)}, nil
+	return &patternGroup{nfa: newBitNFA(prog), required: requiredLiterals(all)}, nil
 }
 
-// maxRequired bounds the strings that are searched for before a leaf's expressions run.
-const maxRequired = 32
+// compileLiterals builds one search for the required strings of all groups.
+func (c *ruleCompiler) compileLiterals() {
+	var all []string
+	for _, g := range c.groups {
+		all = append(all, g.required...)
+	}
+	if len(all) == 0 {
+		return
+	}
 
-// requiredStrings returns at most maxRequired strings, in the form of appendCaseless, of which every match of re
-// contains one. It returns nil if it finds no such list.
-func requiredStrings(re *syntax.Regexp) (best [][]byte) {
-	switch re.Op {
-	case syntax.OpLiteral:
-		return [][]byte{appendCaseless(nil, string(re.Rune))}
-	case syntax.OpCharClass:
-		for i := 0; i < len(re.Rune); i += 2 {
-			for r := re.Rune[i]; r <= re.Rune[i+1]; r++ {
-				// Letters are too common to filter by.
-				if len(best) == maxRequired || unicode.IsLetter(r) {
-					return nil
-				}
-				best = append(best, appendCaseless(nil, string(r)))
-			}
-		}
-	case syntax.OpCapture, syntax.OpPlus, syntax.OpRepeat:
-		if re.Op != syntax.OpRepeat || re.Min > 0 {
-			return requiredStrings(re.Sub[0])
-		}
-	case syntax.OpConcat:
-		for _, sub := range re.Sub {
-			if some := requiredStrings(sub); selectivity(some) > selectivity(best) {
-				best = some
-			}
-		}
-	case syntax.OpAlternate:
-		for _, sub := range re.Sub {
-			some := requiredStrings(sub)
-			if best = append(best, some...); some == nil || len(best) > maxRequired {
-				return nil
-			}
-		}
+	var numbers []int32
+	c.literals, numbers = words.NewSubstrings(all)
+	for _, g := range c.groups {
+		g.numbers = numbers[:len(g.required)]
+		numbers = numbers[len(g.required):]
 	}
-	return best
-}
-
-// selectivity is higher for required strings that fewer texts are likely to contain.
-func selectivity(required [][]byte) int {
-	if required == nil {
-		return 0
-	}
-	shortest := slices.MinFunc(required, func(a, b []byte) int { return len(a) - len(b) })
-	if r, n := utf8.DecodeRune(shortest); n == len(shortest) && (unicode.IsLetter(r) || unicode.IsSpace(r)) {
-		return 1
-	}
-	return 1 + len(shortest)
-}
-
-// appendCaseless appends s with each character replaced by the lowest one that (?i) treats as equal.
-func appendCaseless(b []byte, s string) []byte {
-	for _, r := range s {
-		if r < utf8.RuneSelf {
-			if 'a' <= r && r <= 'z' {
-				r -= 'a' - 'A'
-			}
-			b = append(b, byte(r))
-			continue
-		}
-		lowest := r
-		for other := unicode.SimpleFold(r); other != r; other = unicode.SimpleFold(other) {
-			lowest = min(lowest, other)
-		}
-		b = utf8.AppendRune(b, lowest)
-	}
-	return b
 }
 
 // mayMatch reports whether a subject contains one of g.required, or g requires nothing. If not, the expressions cannot
-// match. It fills state.caseless on first use.
-func (g *patternGroup) mayMatch(state *subjectState) bool {
+// match. The first call for a subject searches it for the literals of the whole rule set.
+func (g *patternGroup) mayMatch(literals *words.Substrings, state *subjectState, trail *words.Trail) bool {
 	if g.required == nil {
 		return true
 	}
-	if len(state.caseless) == 0 {
+
+	if len(state.literals) == 0 {
+		state.literals = append(state.literals, make([]bool, literals.Len())...)
 		for _, s := range state.strings {
-			state.caseless = appendCaseless(state.caseless, s)
+			state.caseless = appendCaseless(state.caseless[:0], s)
+			literals.Find(state.caseless, state.literals, trail)
 		}
 	}
-	return slices.ContainsFunc(g.required, func(s []byte) bool { return bytes.Contains(state.caseless, s) })
+	return slices.ContainsFunc(g.numbers, func(n int32) bool { return state.literals[n] })
 }
 
 // matchPatterns reports whether an expression matches a string of a subject. It reads at most domain.MaxBody characters
@@ -176,8 +122,9 @@ func (c *call) matchPatterns(g *patternGroup, state *subjectState) bool {
 		}
 	}
 
-	c.charge(min(state.chars, domain.MaxBody+1) * (costRegex + len(g.nfa.prog.Inst)/instructionsPerUnit))
-	if !g.mayMatch(state) {
+	rules := c.loaded.config.rules
+	c.charge(rules.patternFuel(g, min(state.chars, domain.MaxBody+1)))
+	if !g.mayMatch(rules.literals, state, &c.view.trail) {
 		return false
 	}
 	if len(state.positions) == 0 {
@@ -187,5 +134,5 @@ func (c *call) matchPatterns(g *patternGroup, state *subjectState) bool {
 			}
 		}
 	}
-	return g.nfa.matches(state.positions)
+	return g.nfa.matches(state.positions, &c.searcher.threads, c.checkDeadline)
 }

@@ -31,6 +31,7 @@ type searcher struct {
 	pending []pendingMatch // by word set
 	touched []int32        // the sets whose pending match is not zero
 	budget  int            // candidates left
+	threads []uint64       // for bitNFA.matches
 }
 
 type searchResult struct {
@@ -48,7 +49,8 @@ type subjectState struct {
 
 	// The strings in the forms that regular expressions need; zero until they do.
 	chars     int
-	caseless  []byte
+	caseless  []byte // scratch
+	literals  []bool // which of the rule set's literals occur
 	positions []position
 }
 
@@ -258,7 +260,7 @@ func (c *call) subject(n int) *subjectState {
 	if !s.loaded {
 		s.scanned = false
 		s.chars = 0
-		s.caseless = s.caseless[:0]
+		s.literals = s.literals[:0]
 		s.positions = s.positions[:0]
 		s.strings, s.known = c.stringsOf(all[n], s.strings[:0])
 		for i := 0; all[n].normalized && i < len(s.strings); i++ {

@@ -293,24 +293,22 @@ func (c *ruleCompiler) wordSet(path string, n *conditions.Node) (int, error) {
 	set := len(c.wordSets)
 	a, domains := anchorOf(n)
 	c.wordSetOf[key] = set
-	c.wordSets = append(c.wordSets, wordSet{a, entries, -1})
+
 	// Validation has rejected inline entries without anything to match. Those in a stored list are skipped.
-	for i, entry := range entries {
-		switch {
-		case domains:
-			_ = addDomain(c.list, c.version, set, i, entry)
-		case n.Op == conditions.OpContainsWord || usesLists(n):
-			_ = c.list.Add(set, i, entry, false)
-		default:
-			_ = c.list.Add(set, i, "*"+strings.Trim(entry, "*")+"*", false)
+	if domains || n.Op == conditions.OpContainsWord || usesLists(n) {
+		entries, _ = c.finder.add(set, 0, wordList{entries, domains})
+	} else {
+		anywhere := make([]string, len(entries))
+		for i, entry := range entries {
+			anywhere[i] = "*" + strings.Trim(entry, "*") + "*"
 		}
+		c.finder.add(set, 0, wordList{entries: anywhere})
 	}
+	c.wordSets = append(c.wordSets, wordSet{a, entries, -1})
 
 	if len(n.Except) > 0 {
 		c.wordSets = append(c.wordSets, wordSet{excepts: int32(set)})
-		for i, entry := range n.Except {
-			_ = c.list.Add(set+1, i, entry, false)
-		}
+		c.finder.add(set+1, 0, wordList{entries: n.Except})
 	}
 	return set, nil
 }

@@ -37,9 +37,12 @@ func TestPatternGroupsAgreeWithRegexImport(t *testing.T) {
 		if err != nil {
 			t.Fatalf("%q: %v", patterns, err)
 		}
+		c := ruleCompiler{ruleSet: &ruleSet{}, groups: []*patternGroup{g}}
+		c.compileLiterals()
 		for range 20 {
 			text := random(pieces, 6)
-			got := g.mayMatch(&subjectState{strings: []string{text}}) && g.nfa.matches(appendPositions(nil, text, len(text)))
+			got := g.mayMatch(c.literals, &subjectState{strings: []string{text}}, &words.Trail{}) &&
+				g.nfa.matches(appendPositions(nil, text, len(text)), new([]uint64), func() {})
 			if matched[got]++; got != (want.regexSets[0].find(text, func() {}) != words.NoHit) {
 				t.Fatalf("%q on %q: got %v", patterns, text, got)
 			}
@@ -47,6 +50,67 @@ func TestPatternGroupsAgreeWithRegexImport(t *testing.T) {
 	}
 	if min(matched[true], matched[false]) < 2000 {
 		t.Errorf("the results are too one-sided: %v", matched)
+	}
+}
+
+// The filter may pass a text that does not match, but must never rule out one that does.
+func TestRequiredLiteralsOccurInEveryMatch(t *testing.T) {
+	parts := strings.Fields(`ab abc Ka ſ é 12 [ab] [1-3] [^a] (ab|ac|é1) (a|) (b|c)+ (ab)? (1|a.){2} \b . \s`)
+	parts = append(parts, "(?i)", "|", "+", "?", "*", "{2}", " ", "a  b")
+	pieces := append(strings.Fields("ab ac abc AB ka Ka s é É 1 12 a b c"), " ", "  ", "\n")
+	r := rand.New(rand.NewPCG(3, 4))
+	random := func(from []string, most int) (s string) {
+		for range 1 + r.IntN(most) {
+			s += from[r.IntN(len(from))]
+		}
+		return s
+	}
+
+	passed := map[bool]int{}
+	for range 2_000 {
+		pattern := random(parts, 5)
+		if _, err := regexp.Compile(pattern); err != nil {
+			continue
+		}
+		g, err := compilePatterns([]string{pattern})
+		if err != nil {
+			t.Fatalf("%q: %v", pattern, err)
+		}
+		c := ruleCompiler{ruleSet: &ruleSet{}, groups: []*patternGroup{g}}
+		c.compileLiterals()
+
+		for range 40 {
+			text := random(pieces, 10)
+			matches := g.nfa.matches(appendPositions(nil, text, len(text)), new([]uint64), func() {})
+			mayMatch := g.mayMatch(c.literals, &subjectState{strings: []string{text}}, &words.Trail{})
+			if matches && !mayMatch {
+				t.Fatalf("%q matches %q, which lacks %q", pattern, text, g.required)
+			}
+			if g.required != nil && matches == mayMatch {
+				passed[mayMatch]++
+			}
+		}
+	}
+	if min(passed[true], passed[false]) < 2_000 {
+		t.Errorf("the results are too one-sided: %v", passed)
+	}
+}
+
+func TestRequiredLiteralsOfTypicalExpressions(t *testing.T) {
+	for pattern, want := range map[string]string{
+		`(?i)\b(casino|cash)s?\b`:           "CASH CASHS CASINO CASINOS",
+		`(?i)\b(buy|get)\b.{0,20}followers`: "FOLLOWERS",
+		`(?i)fr[e3]+\s*money`:               "MONEY",
+		`v[i1]+agra+`:                       "1AGRA IAGRA",
+		`\w+`:                               "",
+	} {
+		g, err := compilePatterns([]string{pattern})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := strings.Join(slices.Sorted(slices.Values(g.required)), " "); got != want {
+			t.Errorf("%s: got %q, want %q", pattern, got, want)
+		}
 	}
 }
 

@@ -6,7 +6,7 @@ import (
 	"ticketing/plugins/meter"
 )
 
-// A versionRunner runs one version of a rule with one configuration, on one goroutine. It owns at most one instance,
+// A versionRunner runs one version of a rule with one configuration, on one goroutine. It has at most one instance,
 // and outlives it. Its method run, in call_stages.go, evaluates an item.
 type versionRunner struct {
 	host        *Host
@@ -16,9 +16,11 @@ type versionRunner struct {
 	usage       *usageCounter
 
 	call        *call
-	instance    *instance // nil until it is started, and after it is retired or handed over
-	frameIndex  int       // the frame of the itemView that the instance receives
-	lastWasSlow bool      // the last call took longer than the rule's timeout
+	instance    *instance  // nil until it is started, and after it is retired or handed over
+	pooled      *poolEntry // if set, the runner has an instance only during a call
+	served      int        // successful calls since an instance was last retired
+	frameIndex  int        // the frame of the itemView that the instance receives
+	lastWasSlow bool       // the last call took longer than the rule's timeout
 }
 
 // A versionRole is a loaded version together with its role in a rule.
@@ -63,7 +65,7 @@ func (ev *evaluation) readClock() { ev.now = ev.host.clock() }
 // newRunner returns a runner without an instance, and registers the fields and word lists that it needs with the view.
 // The caller must call closeInstance when it is done with the runner.
 func (h *Host) newRunner(view *itemView, rule *domain.Rule, v versionRole, usage *usageCounter) *versionRunner {
-	limits := h.Effective(*rule, v.loaded.version.manifest)
+	limits := h.limitsOf(rule, v.loaded)
 	r := &versionRunner{
 		host:      h,
 		loaded:    v.loaded,
@@ -103,20 +105,44 @@ func (r *versionRunner) startInstance(view *itemView) error {
 	return nil
 }
 
-// setInstance makes the runner own an instance, and selects the frame that suits its manifest and its input buffer.
+// setInstance gives the runner an instance, and selects the frame that suits its manifest and its input buffer.
 func (r *versionRunner) setInstance(view *itemView, in *instance) {
 	r.instance = in
+	r.call.attach(in.meter, r.call.limits.CallDepth)
 	r.frameIndex = view.registerShape(frameShape{
 		fields:     r.loaded.version.fields,
 		time:       r.loaded.version.can.Has(abi.CanTellTime),
-		bufferSize: in.bufferSize,
+		bufferSize: min(in.bufferSize, abi.MaxFrame),
 	})
 }
 
 // closeInstance closes the runner's instance, if it has one. The runner stays usable.
 func (r *versionRunner) closeInstance() {
 	if r.instance != nil {
-		r.instance.close()
-		r.instance = nil
+		r.giveUpInstance().close()
+	}
+}
+
+// giveUpInstance returns the runner's instance or nil, and leaves the runner without one.
+func (r *versionRunner) giveUpInstance() *instance {
+	in := r.instance
+	r.instance = nil
+	r.call.detach()
+	return in
+}
+
+// restoreInstance gives the runner a new instance from a snapshot.
+func (r *versionRunner) restoreInstance(view *itemView, s *snapshot) error {
+	in, err := s.restore(r.host, r.loaded.version)
+	if err == nil {
+		r.setInstance(view, in)
+	}
+	return err
+}
+
+// returnInstance puts the instance of a pooled runner back into the pool.
+func (r *versionRunner) returnInstance() {
+	if r.pooled != nil && r.instance != nil {
+		r.host.pool.put(r.pooled, r.giveUpInstance())
 	}
 }

@@ -1,6 +1,7 @@
 package host
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 	"strings"
@@ -47,7 +48,7 @@ func (c *engineCache) acquire(ctx context.Context, h *Host, pages uint32) (*vers
 	if err != nil {
 		return nil, err
 	}
-	engine := &version{admittedModule: &admittedModule{module: m}, pages: pages}
+	engine := &version{admittedModule: &admittedModule{module: m.Detached()}, pages: pages}
 	if err := h.compile(ctx, engine, metered); err != nil {
 		return nil, err
 	}
@@ -111,7 +112,7 @@ func (h *Host) buildScript(ctx context.Context, key versionKey, wasm []byte) (*v
 		return nil, nil
 	}
 
-	v := &version{admittedModule: a, key: key, payload: payload}
+	v := &version{admittedModule: a, key: key, payload: bytes.Clone(payload)}
 	if v.pages, err = h.memoryLimit(a, key.pages); err != nil {
 		return nil, err
 	}
@@ -152,9 +153,9 @@ func (in *instance) logScriptStop(c *call, failure string) bool {
 
 	// A script can replace functions that the engine calls. With zero limits, they cannot use any import.
 	probe := newCall(c.host, c.rule, c.version, c.loaded, domain.RuleLimits{})
-	probe.budget.attach(in.module, defaultLimits().CallDepth)
+	probe.budget.attach(in.meter, defaultLimits().CallDepth)
 	probe.budget.reset(locateFuel, 0, probe.clock(), callTimeout(&c.host.opts.Most))
-	result, err := in.module.ExportedFunction(javascript.ExportLocate).Call(&callContext{context.Background(), probe})
+	result, err := in.module.ExportedFunction(javascript.ExportLocate).Call(probe.ctx)
 	if err != nil {
 		return false
 	}

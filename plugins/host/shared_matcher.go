@@ -2,6 +2,7 @@ package host
 
 import (
 	"slices"
+	"weak"
 
 	"ticketing/internal/rules/rulefield"
 	"ticketing/internal/text/words"
@@ -48,19 +49,22 @@ func newSharedMatcher(rules []*loadedRule) *sharedMatcher {
 	return m
 }
 
-// matcherFor returns the matcher of a prepared set whose rules with words are the same and in the same order. Otherwise
-// it builds one, which it does not cache.
+// matcherFor returns the matcher for a rule set. It builds one unless the latest matcher with the same first rule has
+// the same rules, and is still in use.
 func (h *Host) matcherFor(versions []ruleVersions) *sharedMatcher {
 	rules := rulesWithWords(versions)
-	h.mu.Lock()
-	for _, m := range h.matchers {
-		if m != nil && slices.Equal(m.rules, rules) {
-			h.mu.Unlock()
-			return m
-		}
+	if len(rules) < 2 {
+		return newSharedMatcher(rules) // which costs nothing
 	}
-	h.mu.Unlock()
-	return newSharedMatcher(rules)
+
+	h.matching.Lock()
+	defer h.matching.Unlock()
+	m := rules[0].matcher.Value()
+	if m == nil || !slices.Equal(m.rules, rules) {
+		m = newSharedMatcher(rules)
+		rules[0].matcher = weak.Make(m)
+	}
+	return m
 }
 
 // A scanner caches the results of one finder for the current item. Its arrays are indexed like wordFields.

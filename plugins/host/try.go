@@ -92,10 +92,5 @@ func (h *Host) openSingle(ctx context.Context, rule domain.Rule, v words.Version
 	rule.Previous = domain.Digest{}
 	rule.SuspendedUntil = time.Time{}
 
-	j, err := h.open(ctx, domain.RuleSet{Rules: []domain.Rule{rule}}, v, nil)
-	if err != nil {
-		return nil, err
-	}
-	j.single = true
-	return j, nil
+	return h.open(ctx, domain.RuleSet{Rules: []domain.Rule{rule}}, judgeOptions{words: v, single: true})
 }

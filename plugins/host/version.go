@@ -3,6 +3,7 @@ package host
 import (
 	"context"
 	"errors"
+	"sync"
 
 	"github.com/tetratelabs/wazero"
 
@@ -27,6 +28,8 @@ type version struct {
 	code    wazero.CompiledModule
 	cache   wazero.CompilationCache // nil if no cache directory is used
 	refs    int                     // number of loaded rules that use it; held: Host.mu
+
+	recycled sync.Pool // see linearMemory; scripts use that of their engine
 
 	engine  *version // for a script, the shared owner of runtime and code
 	payload []byte   // for a script, the data copied into each instance of the engine

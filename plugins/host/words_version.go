@@ -60,7 +60,7 @@ func (u *upgradingJudge) Close() { u.judge.Close() }
 func (u *upgradingJudge) reload(v words.Version) {
 	ctx, cancel := context.WithTimeout(context.Background(), reloadTimeout)
 	defer cancel()
-	next, err := u.host.open(ctx, u.set, v, u.judge)
+	next, err := u.host.open(ctx, u.set, judgeOptions{words: v, predecessor: u.judge})
 	if err != nil {
 		u.retryAt = u.host.opts.Now().Add(reloadRetry)
 		u.host.opts.Log.Warn("failed to reload the rules after the cluster upgrade; they still use the old word matching",

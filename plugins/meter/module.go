@@ -1,6 +1,9 @@
 package meter
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // A ValueType is a WebAssembly value type in its binary encoding.
 type ValueType = byte
@@ -76,6 +79,30 @@ type Module struct {
 type custom struct {
 	name string
 	data []byte
+}
+
+// Detached returns a copy without the custom sections, which keeps neither the binary nor the parser in memory.
+func (m *Module) Detached() *Module {
+	detached := *m
+	detached.customs = nil
+	detached.Imports = slices.Clone(m.Imports)
+	detached.Exports = slices.Clone(m.Exports)
+	if m.Memory != nil {
+		detached.Memory = new(*m.Memory)
+	}
+
+	for i := range detached.Imports {
+		detached.Imports[i].Type.detach()
+	}
+	for i := range detached.Exports {
+		detached.Exports[i].Type.detach()
+	}
+	return &detached
+}
+
+func (t *FuncType) detach() {
+	t.Params = slices.Clone(t.Params)
+	t.Results = slices.Clone(t.Results)
 }
 
 // Custom returns the contents of the custom sections with the given name, in order.

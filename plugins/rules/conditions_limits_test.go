@@ -4,14 +4,18 @@ package rules_test
 
 import (
 	"fmt"
+	"os"
 	"strings"
 	"testing"
+	"time"
 
 	"ticketing/domain"
 	"ticketing/internal/rules/conditions"
 	"ticketing/plugins/host"
 	"ticketing/plugins/rules"
+	"ticketing/test/testutil/assert"
 	"ticketing/test/testutil/hosttest"
+	"ticketing/test/testutil/rulesets"
 	"ticketing/test/testutil/shortrun"
 )
 
@@ -20,7 +24,7 @@ import (
 func largestConfig(t testing.TB, part string, patterns int) string {
 	var leaves []conditions.Node
 	for i := range patterns {
-		pattern := fmt.Sprintf(`(?:%s){%d}\b[\x{e000}-\x{e1%02x}]`, part, (conditions.MaxPatternSize/patterns-17)/9, i)
+		pattern := fmt.Sprintf(`(?:%s){%d}\b[\x{e000}-\x{%x}]`, part, (conditions.MaxPatternSize/patterns-17)/9, 0xe100+i)
 		leaves = append(leaves, conditions.Node{Field: "content", Op: "matches", Value: pattern})
 	}
 	for i := range conditions.MaxSameEnding {
@@ -38,9 +42,13 @@ func largestConfig(t testing.TB, part string, patterns int) string {
 		// The last leaf makes the rule match, after the searches before it have run.
 		always := conditions.Node{Field: "author.name", Op: "equals", Value: "Ann"}
 		some := []conditions.Node{leaves[i], leaves[i+conditions.MaxRules], leaves[i+2*conditions.MaxRules], always}
-		r := conditions.Rule{Name: fmt.Sprint(i, strings.Repeat("😀", conditions.MaxName-2)), Label: fmt.Sprint("l", i),
-			Note: strings.Repeat("語", conditions.MaxNote), Message: strings.Repeat("{{rule}}", 20),
+		r := conditions.Rule{Name: fmt.Sprint(i, strings.Repeat("😀", 10)), Label: fmt.Sprint("l", i),
 			When: conditions.Node{All: []conditions.Node{{Not: &conditions.Node{Not: &conditions.Node{Any: some}}}}}}
+		if i < 30 { // 256 KiB do not hold the longest texts for all rules, and only the first ten are explained
+			r.Name = fmt.Sprint(i, strings.Repeat("😀", conditions.MaxName-2))
+			r.Note = strings.Repeat("語", conditions.MaxNote)
+			r.Message = strings.Repeat("{{rule}}", 20)
+		}
 		if i >= conditions.MaxRules/2 {
 			r.Action, r.Exempt, r.Note = conditions.Allow, []string{fmt.Sprint("plugin", i%domain.MaxRules)}, ""
 		}
@@ -53,15 +61,18 @@ func largestConfig(t testing.TB, part string, patterns int) string {
 	return string(text)
 }
 
+// fewestPatterns can reach the size limit, since a repetition counts to 1,000 at most.
+const fewestPatterns = 4
+
 var worstCases = []struct {
 	name, part, piece string
 	patterns          int
 }{
-	{"ascii", `\w?`, "a", 1},
-	{"unicode", `\pL+`, "𝐚", 1},
+	{"ascii", `\w?`, "a", fewestPatterns},
+	{"unicode", `\pL+`, "𝐚", fewestPatterns},
 	{"many patterns", `\pL?`, "𝐚", conditions.MaxPatterns},
 	{"literals", `aaaaaaaa.`, "a", conditions.MaxPatterns},
-	{"expanding", `.?`, "ﷺ", 1},
+	{"expanding", `.?`, "ﷺ", fewestPatterns},
 	{"links", `.?`, "a.co/" + strings.Repeat("㌀", 28) + " ", conditions.MaxPatterns},
 }
 
@@ -93,7 +104,63 @@ func TestConditionsWorstCase(t *testing.T) {
 	}
 }
 
-// BenchmarkConditionsWorstCase shows how much of the 500 ms deadline the largest configurations use.
+// Release 1b88f14d accepted 128 expressions with a total size of 6,000, and decisions have recorded their fuel.
+func TestOnlyLargeRuleSetsPayLessForExpressions(t *testing.T) {
+	fuelPerChar := func(patterns int) uint64 {
+		var config conditions.Config
+		for i := range patterns / 2 {
+			leaf := func(field string) conditions.Node {
+				return conditions.Node{Field: field, Op: "matches", Value: fmt.Sprintf("%c{38}", 'Ա'+i)}
+			}
+			config.Rules = append(config.Rules, conditions.Rule{Name: fmt.Sprint(i),
+				When: conditions.Node{Any: []conditions.Node{leaf("text"), leaf("content")}}})
+		}
+
+		j := patientHost(t).open(t, builtinRule("conditions", string(rulesets.JSON(config))))
+		fuel := func(chars int) uint64 { return j.Judge(newItem(strings.Repeat("x", chars)), nil).Outcomes[0].Fuel }
+		return (fuel(11_000) - fuel(1_000) + 5_000) / 10_000
+	}
+
+	const instructions = 40
+	assert.Equal(t, "the fuel per character of 128 expressions", fuelPerChar(128), 128*(16+instructions/2))
+	assert.Equal(t, "that of 130", fuelPerChar(130), 2_500)
+}
+
+// Comparisons take the most space in the guest's configuration, and disabled rules use up numbers.
+func TestConditionsWithTheLargestGuestConfiguration(t *testing.T) {
+	var config conditions.Config
+	for i := range conditions.MaxRules {
+		r := conditions.Rule{Name: fmt.Sprint(i), Label: "l", Note: "n", Message: "m", QueuePriority: "low",
+			Priority: -conditions.MaxPriority, Expires: time.Date(2100, 1, 1, 0, 0, 0, 0, time.UTC)}
+		for n := range 4 {
+			r.When.Any = append(r.When.Any, conditions.Node{Field: "author.ageHours", Op: "lte", Value: 90_000 + 4*i + n})
+		}
+		for range 3 {
+			r.When = conditions.Node{All: []conditions.Node{r.When}}
+		}
+
+		disabled := conditions.Rule{Name: fmt.Sprint("off ", i), Disabled: true, When: conditions.CatchAll()}
+		config.Rules = append(config.Rules, disabled, r)
+	}
+
+	text := string(rulesets.JSON(config))
+	o := patientHost(t).try(t, text, newItem("Hello"))
+	if o.Action != domain.ActionHold || len(o.Matches) != conditions.MaxRules {
+		t.Errorf("the action is %v, with %d matches", o.Action, len(o.Matches))
+	}
+
+	released, err := os.ReadFile("../../test/compat/testdata/1b88f14d/guests/conditions.wasm")
+	if err != nil {
+		t.Fatal(err)
+	}
+	rule := domain.Rule{Name: "conditions", Active: domain.DigestOf(released), Config: []byte(text)}
+	if _, _, err := newRuleHost(t, released).Try(t.Context(), rule, newItem("Hello")); err == nil ||
+		!strings.Contains(err.Error(), "needs the plugin's newest version") {
+		t.Errorf("with the released module: %v", err)
+	}
+}
+
+// BenchmarkConditionsWorstCase shows how long the largest configurations would take without the 500 ms deadline.
 func BenchmarkConditionsWorstCase(b *testing.B) {
 	h := patientHost(b)
 	for _, tc := range worstCases {

@@ -17,25 +17,26 @@ import (
 // Plugin is the name of the built-in plugin whose configuration is a [Config].
 const Plugin = "conditions"
 
-// Limits of one configuration. Lengths are in characters, unless noted.
+// Limits of one configuration. Lengths are in characters, unless noted. The totals count the enabled rules. The
+// disabled rules have the same totals to themselves.
 const (
-	MaxRules       = 100
-	MaxDepth       = 8   // levels of a rule's tree; a single leaf has one
-	MaxLeaves      = 400 // in all rules
-	MaxGroups      = 400 // all, any and not, in all rules
+	MaxRules       = 300
+	MaxDepth       = 8     // levels of a rule's tree; a single leaf has one
+	MaxLeaves      = 1_200 // in all rules
+	MaxGroups      = 1_200 // all, any and not, in all rules
 	MaxEntries     = 1_000
 	MaxSameEnding  = 32 // entries of all rules that are equal, or endings of each other
 	MaxEntry       = 200
-	MaxPatterns    = 128   // regular expressions in all rules
-	MaxPattern     = 4_096 // bytes
-	MaxPatternSize = 6_000 // of all regular expressions together; see [PatternSize]
+	MaxPatterns    = 640    // regular expressions in all rules
+	MaxPattern     = 4_096  // bytes
+	MaxPatternSize = 30_000 // of all regular expressions together; see [PatternSize]
 	MaxName        = 80
 	MaxNote        = 500
 	MaxMessage     = 1_024 // bytes
 	MaxLabel       = 48    // bytes
 	MaxExempt      = 16    // names in one rule
 	MaxPriority    = 1_000
-	MaxTests       = 200 // in all rules
+	MaxTests       = 600 // in all rules
 )
 
 // The limits of regular expressions before cluster format 7.
@@ -44,6 +45,11 @@ const (
 	format6Pattern     = 1_024
 	format6PatternSize = 2_000
 )
+
+// format9Totals returns the limits before cluster format 10, which counted disabled rules too.
+func format9Totals() totals {
+	return totals{rules: 100, leaves: 400, groups: 400, patterns: 128, patternSize: 6_000, tests: 200}
+}
 
 // format8Message is MaxMessage before cluster format 9.
 const format8Message = 500

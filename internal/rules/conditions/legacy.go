@@ -31,7 +31,7 @@ func (c *Config) Upgrade() {
 	next.Match = next.convert(c.Match, true)
 	next.Regex = next.convert(c.Regex, true)
 	next.Any = next.convert(c.Any, false)
-	if next.Validate() == nil && next.NeedsFormat7() == c.NeedsFormat7() {
+	if next.Validate() == nil && next.NeedsFormat7() == c.NeedsFormat7() && next.NeedsFormat10() == c.NeedsFormat10() {
 		*c = next
 	}
 }

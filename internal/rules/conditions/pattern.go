@@ -4,6 +4,7 @@ import (
 	"errors"
 	"regexp"
 	"regexp/syntax"
+	"unicode/utf8"
 )
 
 // branchSize is the size of an instruction that consumes no character. The host advances runs of characters in bulk,
@@ -16,15 +17,26 @@ var lookaround = regexp.MustCompile(`^\(\?<?[=!]`)
 func ParsePattern(pattern string) (*syntax.Regexp, error) {
 	parsed, err := syntax.Parse(withoutComments(pattern), syntax.Perl)
 	if e := new(syntax.Error); errors.As(err, &e) {
-		hint := ""
-		if lookaround.MatchString(e.Expr) {
-			hint = `; lookahead and lookbehind are not supported, so use "except" or "not"`
-		}
-		return nil, errorAt("", "invalid regular expression: %s: %.64q%s", e.Code, e.Expr, hint)
+		return nil, errorAt("", "invalid regular expression: %s: %.64q%s", e.Code, e.Expr, syntaxHint(e))
 	} else if err != nil {
 		return nil, err
 	}
 	return withoutCaptures(parsed), nil
+}
+
+// syntaxHint returns advice for the syntax of other engines that caused an error, or "".
+func syntaxHint(e *syntax.Error) string {
+	switch {
+	case lookaround.MatchString(e.Expr):
+		return `; lookahead and lookbehind are not supported, so use "except" or "not"`
+	case e.Code != syntax.ErrInvalidEscape:
+		return ""
+	case e.Expr == `\u` || e.Expr == `\U`:
+		return `; write a code point as \x{00e9}`
+	case len(e.Expr) > 2 && e.Expr[1] >= utf8.RuneSelf:
+		return "; write this character without a backslash"
+	}
+	return ""
 }
 
 // ParseUnicodePattern is [ParsePattern] for a valid pattern, as the host runs it: see [WithUnicodeClasses].

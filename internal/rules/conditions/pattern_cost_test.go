@@ -22,7 +22,7 @@ func TestWideCaseInsensitiveRangesAreRefused(t *testing.T) {
 		if err := config.Validate(); tc.refused != (err != nil) || tc.refused && !strings.Contains(err.Error(), "narrower") {
 			t.Errorf("%s%s: got %v", tc.flags, tc.part, err)
 		}
-		if err := config.ValidateStored(); err != nil {
+		if _, err := config.ValidateStored(); err != nil {
 			t.Errorf("%s%s does not load: %v", tc.flags, tc.part, err)
 		}
 	}

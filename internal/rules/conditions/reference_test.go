@@ -44,7 +44,7 @@ func TestReferenceTables(t *testing.T) {
 func limits() doctable.Table {
 	table := doctable.Table{Name: "limits", Head: []string{"Limit", "Value"}}
 	add := func(what string, n int) { table.Add(what, fmt.Sprint(n)) }
-	add("Rules", conditions.MaxRules)
+	add("Enabled rules", conditions.MaxRules)
 	add("Levels of nesting, counting the leaf", conditions.MaxDepth)
 	add("Leaves in all rules", conditions.MaxLeaves)
 	add("`all`, `any` and `not` in all rules", conditions.MaxGroups)

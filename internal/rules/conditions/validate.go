@@ -11,13 +11,43 @@ import (
 	"ticketing/domain"
 )
 
-// A validator holds the totals that limits apply to.
+// totals are the amounts that limits apply to.
+type totals struct{ rules, leaves, groups, patterns, patternSize, tests int }
+
+// A validator holds what it has counted so far.
 type validator struct {
-	exempted                                     []string // plugins
-	names                                        []string // of all rules
-	leaves, groups, patterns, patternSize, tests int
-	format7                                      bool // something needs cluster format 7
-	format8                                      bool
+	*totals           // those of the current rule
+	enabled, disabled totals
+
+	exempted []string // plugins
+	names    []string // of all rules
+	format7  bool     // something needs cluster format 7
+	format8  bool
+}
+
+// exceeds reports whether the enabled and the disabled rules together exceed a limit.
+func (v *validator) exceeds(limit totals) bool {
+	a := v.enabled
+	b := v.disabled
+	return a.rules+b.rules > limit.rules || a.leaves+b.leaves > limit.leaves || a.groups+b.groups > limit.groups ||
+		a.patterns+b.patterns > limit.patterns || a.patternSize+b.patternSize > limit.patternSize ||
+		a.tests+b.tests > limit.tests
+}
+
+// totalsOf returns the totals toward which a rule counts.
+func (v *validator) totalsOf(r *Rule) *totals {
+	if r.Disabled {
+		return &v.disabled
+	}
+	return &v.enabled
+}
+
+// counted names the rules that the current totals are about.
+func (v *validator) counted() string {
+	if v.totals == &v.disabled {
+		return "disabled rules"
+	}
+	return "rules"
 }
 
 // Validate returns the first problem of a configuration, as an [*Error]. It does not require that NamedLists is
@@ -26,16 +56,25 @@ func (c *Config) Validate() error {
 	if err := c.CheckPatternCost(); err != nil {
 		return err
 	}
-	return c.ValidateStored()
+	_, err := c.ValidateStored()
+	return err
 }
 
-// ValidateStored is Validate without [Config.CheckPatternCost], which a stored configuration need not pass.
-func (c *Config) ValidateStored() error { return new(validator).config(c) }
+// ValidateStored is Validate without [Config.CheckPatternCost], which a stored configuration need not pass. It also
+// returns the result of [Config.NeedsFormat10], which saves parsing the expressions again.
+func (c *Config) ValidateStored() (needsFormat10 bool, _ error) {
+	var v validator
+	err := v.config(c)
+	return err == nil && v.exceeds(format9Totals()), err
+}
 
 // NeedsFormat7 reports whether a valid configuration has something that releases before cluster format 7 refuse.
 func (c *Config) NeedsFormat7() bool {
 	var v validator
-	return v.config(c) == nil && (v.format7 || v.patterns > format6Patterns || v.patternSize > format6PatternSize)
+	before := format9Totals()
+	before.patterns = format6Patterns
+	before.patternSize = format6PatternSize
+	return v.config(c) == nil && (v.format7 || v.exceeds(before))
 }
 
 // NeedsFormat8 is [Config.NeedsFormat7] for cluster format 8.
@@ -49,17 +88,30 @@ func (c *Config) NeedsFormat9() bool {
 	return slices.ContainsFunc(c.Rules, func(r Rule) bool { return r.needsFormat9() })
 }
 
+// NeedsFormat10 reports whether a valid configuration is too large for releases before cluster format 10.
+func (c *Config) NeedsFormat10() bool {
+	needed, _ := c.ValidateStored()
+	return needed
+}
+
 func (v *validator) config(c *Config) error {
-	if len(c.Rules) > MaxRules {
-		return errorAt("rules", "there are %d rules; the limit is %d", len(c.Rules), MaxRules)
-	}
 	for i := range c.Rules {
+		v.totalsOf(&c.Rules[i]).rules++
 		v.names = append(v.names, c.Rules[i].Name)
 	}
-	if c.Uses(FieldType) { // the host adds a group and a leaf that keep events from each of the other rules
-		v.groups += len(c.Rules)
-		v.leaves += len(c.Rules)
+
+	testsType := c.Uses(FieldType)
+	for _, v.totals = range []*totals{&v.disabled, &v.enabled} {
+		if v.rules > MaxRules {
+			return errorAt("rules", "there are %d %s; the limit is %d", v.rules, v.counted(), MaxRules)
+		}
+		if testsType { // the host adds a group and a leaf that keep events from each of the other rules
+			v.groups += v.rules
+			v.leaves += v.rules
+		}
 	}
+
+	v.totals = &v.enabled
 	if len(c.Rules) > 0 { // without rules, version 1 keeps its own limits
 		for path, pattern := range legacyPatterns(c.Regex) {
 			if err := v.pattern(path, pattern); err != nil {
@@ -72,6 +124,7 @@ func (v *validator) config(c *Config) error {
 		if first := slices.Index(v.names, v.names[i]); first < i {
 			return errorAt(path+".name", "rules[%d] already has the name %q", first, v.names[i])
 		}
+		v.totals = v.totalsOf(&c.Rules[i])
 		if err := v.rule(path, &c.Rules[i]); err != nil {
 			return err
 		}
@@ -134,7 +187,7 @@ func (v *validator) rule(path string, r *Rule) error {
 		at := index(path+".tests", i)
 		v.tests++
 		if v.tests > MaxTests {
-			return errorAt(at, "the rules have more than %d tests in total", MaxTests)
+			return errorAt(at, "the %s have more than %d tests in total", v.counted(), MaxTests)
 		}
 		v.format7 = v.format7 || r.Tests[i].Item.Author.Handle+r.Tests[i].Item.Author.ID != ""
 		if err := validateItem(at+".item", r.Tests[i].Item); err != nil {
@@ -238,7 +291,7 @@ func (v *validator) node(path string, n *Node, depth int) error {
 	}
 	v.groups++
 	if v.groups > MaxGroups {
-		return errorAt(path, "the rules have more than %d groups in total", MaxGroups)
+		return errorAt(path, "the %s have more than %d groups in total", v.counted(), MaxGroups)
 	}
 	for at, child := range n.children(path) {
 		if err := v.node(at, child, depth+1); err != nil {

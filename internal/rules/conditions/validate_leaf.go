@@ -40,7 +40,7 @@ func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys
 func (v *validator) leaf(path string, n *Node) error {
 	v.leaves++
 	if v.leaves > MaxLeaves {
-		return errorAt(path, "the rules have more than %d conditions in total", MaxLeaves)
+		return errorAt(path, "the %s have more than %d conditions in total", v.counted(), MaxLeaves)
 	}
 	f, err := checkField(path+".field", n.Field)
 	if err != nil {
@@ -175,11 +175,11 @@ func (v *validator) pattern(path, pattern string) error {
 	v.format7 = v.format7 || len(pattern) > format6Pattern || withoutComments(pattern) != pattern
 	v.patterns++
 	if v.patterns > MaxPatterns {
-		return errorAt(path, "the rules have more than %d regular expressions in total", MaxPatterns)
+		return errorAt(path, "the %s have more than %d regular expressions in total", v.counted(), MaxPatterns)
 	}
 	v.patternSize += size
 	if v.patternSize > MaxPatternSize {
-		return errorAt(path, "the regular expressions have a total size of %d, and the limit is %d; "+
+		return errorAt(path, "the regular expressions have a total size of %d up to this one, and the limit is %d; "+
 			"use fewer alternatives and repetitions, or word operators", v.patternSize, MaxPatternSize)
 	}
 	return nil

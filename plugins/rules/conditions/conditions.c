@@ -1,11 +1,14 @@
 /* conditions: evaluates the rules that moderators write. docs/reference/conditions.md describes them, and "Rule sets" in
  * docs/reference/plugin-abi.md describes the form in which the host passes them on.
  */
+#define TK_INPUT_SIZE (192 << 10) /* for the largest rule set */
+
 #include "../staff.h"
 #include "explain.h"
 #include "legacy.h"
 
-enum { MAX_RULES = 100, MAX_EXEMPT = 16, MAX_EXPLAINED = 10, MAX_SENT = 32, FIRST_CODE = 1000 };
+enum { MAX_RULES = 300, MAX_NUMBER = 2 * MAX_RULES }; /* disabled rules have numbers too */
+enum { MAX_EXEMPT = 16, MAX_EXPLAINED = 10, MAX_SENT = 32, FIRST_CODE = 1000 };
 
 /* Actions, mildest first. */
 enum { ALLOW, FLAG, REVIEW, HOLD, REJECT, ACTIONS };
@@ -51,7 +54,7 @@ static int read_rule(tk_bytes json, rule *r) {
 		else if (tk_is(key, "exemptPlugins")) read_list(value, &r->exempt_plugins);
 		else if (tk_is(key, "when") && !read_node(value)) return 0;
 	}
-	return r->action < ACTIONS && r->number >= 1 && r->number <= MAX_RULES;
+	return r->action < ACTIONS && r->number >= 1 && r->number <= MAX_NUMBER;
 }
 
 /* rank orders rules: those that block before those that publish before allow, then by priority, then by strictness. */
@@ -80,7 +83,7 @@ typedef struct {
 	const rule *matched[MAX_RULES]; /* in the order of precedence */
 	uint32_t count;
 	int64_t exempt_up_to;           /* rules are exempt up to this priority */
-	uint8_t exempt[MAX_RULES + 1];  /* by number */
+	uint8_t exempt[MAX_NUMBER + 1]; /* by number */
 } result;
 
 static int matches(const rule *r, item *it) {

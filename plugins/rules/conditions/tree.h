@@ -4,7 +4,7 @@
 
 #include "ticketing.h"
 
-enum { MAX_NODES = 800, NO_TEXT = -1 };
+enum { MAX_NODES = 2400, NO_TEXT = -1 };
 
 /* Truth values, ordered so that all is the minimum and any is the maximum. */
 enum { UNEVALUATED, NO, UNKNOWN, YES };

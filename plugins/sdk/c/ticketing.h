@@ -108,7 +108,12 @@ static uint64_t tk_eval_rule(tk_bytes frame);
 
 /* ---- the input buffer and the exports ---- */
 
-static _Alignas(8) uint8_t tk_input[65536];
+/* A frame never has more than the default size. Only the configuration of a large rule set can need more. */
+#ifndef TK_INPUT_SIZE
+#define TK_INPUT_SIZE 65536
+#endif
+
+static _Alignas(8) uint8_t tk_input[TK_INPUT_SIZE];
 
 TK_EXPORT("tk_buf") uint64_t tk_buf(void) { return (uint64_t)(uintptr_t)tk_input << 32 | sizeof tk_input; }
 TK_EXPORT("tk_init") int32_t tk_init(const uint8_t *p, uint32_t n) { return tk_init_rule((tk_bytes){p, n}); }

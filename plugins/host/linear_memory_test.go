@@ -5,10 +5,12 @@ import (
 	"math"
 	"runtime/debug"
 	"slices"
+	"sync"
 	"testing"
 	"unsafe"
 
 	"github.com/tetratelabs/wazero"
+	"github.com/tetratelabs/wazero/experimental"
 
 	"ticketing/plugins/meter"
 	"ticketing/plugins/rules"
@@ -18,7 +20,8 @@ func TestAlignedMemoryKeepsItsContentWhenItGrows(t *testing.T) {
 	runtime := wazero.NewRuntime(t.Context())
 	defer runtime.Close(t.Context())
 	const wasm = "\x00asm\x01\x00\x00\x00\x05\x03\x01\x00\x21" // only a memory of 33 pages
-	module, err := runtime.Instantiate(withAlignedMemory(t.Context()), []byte(wasm))
+	aligned := experimental.WithMemoryAllocator(t.Context(), &linearMemory{aligned: true})
+	module, err := runtime.Instantiate(aligned, []byte(wasm))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -36,6 +39,17 @@ func TestAlignedMemoryKeepsItsContentWhenItGrows(t *testing.T) {
 		if got, _ := memory.Read(0, memory.Size()); !bytes.Equal(got, want) {
 			t.Fatalf("after growing by %d pages, the memory has %d bytes or other content", pages, len(got))
 		}
+	}
+}
+
+func TestRecycledMemoryIsCleared(t *testing.T) {
+	used := bytes.Repeat([]byte("secret"), pageSize)
+	recycled := &sync.Pool{New: func() any { return new(used[:pageSize]) }}
+	memory := (&linearMemory{recycled: recycled, capacity: 5 * pageSize}).Allocate(pageSize, 0)
+
+	grown := memory.Reallocate(6 * pageSize)
+	if &grown[0] != &used[0] || bytes.Contains(grown, []byte("secret")) {
+		t.Error("the memory is not the recycled one, or has its data")
 	}
 }
 
