@@ -1,6 +1,7 @@
 package node
 
 import (
+	"fmt"
 	"os"
 	"strings"
 	"testing"
@@ -9,8 +10,12 @@ import (
 
 	"ticketing/actors/control"
 	"ticketing/domain"
+	"ticketing/internal/rules/conditions"
 	"ticketing/node/rollout"
+	"ticketing/test/testutil/assert"
+	"ticketing/test/testutil/hosttest"
 	"ticketing/test/testutil/poll"
+	"ticketing/test/testutil/rulesets"
 )
 
 // Release bfddd1e7 stored conditions with flaws, and cannot load those that need format 7.
@@ -70,4 +75,64 @@ func TestConditionsAcrossTheUpgradeToFormat7(t *testing.T) {
 	save(domain.OK, handle)
 	save(domain.OK, flawed) // from the history
 	save(domain.Invalid, strings.Replace(flawed, "casino", "poker", 1))
+}
+
+// Release 1b88f14d cannot load more than 100 conditions, some long lists, or a rule set with more than 32 entries.
+func TestLargeRuleSetsNeedFormat10(t *testing.T) {
+	t.Parallel()
+	fs, ctx := vfs.NewMem(), t.Context()
+	closeNode(t, program{newest: domain.Format9}.open(t, fs))
+	n := program{newest: domain.Format10}.open(t, fs)
+	defer closeNode(t, n)
+
+	saveConditions := func(rules int) error {
+		_, err := n.Services().RuleEditor.SaveConditions(ctx, domain.SaveConditions{
+			By:      rollout.System,
+			IfMatch: domain.AnyMatch,
+			Config:  rulesets.JSON(rulesets.Conditions(0, rules)),
+		})
+		return err
+	}
+	useList := func(domains int) error {
+		_, err := n.Services().RuleEditor.SaveNamedList(ctx, domain.SaveNamedList{By: rollout.System, Name: "blocked",
+			Kind: domain.ListDomains, Text: domain.ListText(rulesets.Domains(domains)), IfMatch: domain.AnyMatch})
+		if err == nil {
+			_, err = n.Services().RuleEditor.SaveConditions(ctx, domain.SaveConditions{By: rollout.System,
+				IfMatch: domain.AnyMatch,
+				Config:  rulesets.JSON(conditions.Config{Rules: []conditions.Rule{rulesets.LinksIn("blocked")}})})
+		}
+		return err
+	}
+	tryPlugin := func(name string) error {
+		v, _, err := n.rules.Upload(ctx, domain.UploadPlugin{By: rollout.System, Name: name, Module: hosttest.Empty})
+		for _, active := range []domain.Digest{v.Digest, {}} {
+			if err == nil {
+				_, err = n.rules.SetRule(ctx, domain.SetRule{By: rollout.System, Name: name, Active: active,
+					IfMatch: domain.AnyMatch})
+			}
+		}
+		return err
+	}
+
+	assert.Equal(t, "saving 40 conditions", saveConditions(40), nil)
+	assert.Equal(t, "saving larger expressions", domain.KindOf(saveConditions(100)), domain.Conflict)
+	const builtin = 4 // the default rules and conditions
+	for i := range domain.MaxRules - builtin {
+		assert.Equal(t, "trying a plugin", tryPlugin(fmt.Sprint("trial-", i)), nil)
+	}
+	assert.Equal(t, "trying one more", domain.KindOf(tryPlugin("last")), domain.Conflict)
+
+	assert.Equal(t, "using a short list", useList(5_000), nil)
+	assert.Equal(t, "using a long list in many alphabets", domain.KindOf(useList(100_000)), domain.Conflict)
+
+	raised(t, n, domain.Format10)
+	assert.Equal(t, "using the long list after the upgrade", useList(100_000), nil)
+	assert.Equal(t, "trying one more after the upgrade", tryPlugin("last"), nil)
+	assert.Equal(t, "saving 300 conditions", saveConditions(conditions.MaxRules), nil)
+
+	f := newForum(t, n)
+	held := f.decisions(f.say(0, rulesets.ConditionText(0, conditions.MaxRules-1), domain.Held))[0]
+	if r, err := n.Services().Moderation.Replay(ctx, held.ID); err != nil || !r.SameFuel {
+		t.Errorf("replay: %+v, %v", r, err)
+	}
 }

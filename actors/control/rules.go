@@ -2,6 +2,7 @@ package control
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/binary"
 	"slices"
 	"time"
@@ -56,6 +57,9 @@ func (s *service) changeRule(tx *shard.Tx, c *domain.SetRule) (domain.RuleSet, e
 		return v, ok
 	})
 	if err != nil {
+		return domain.RuleSet{}, err
+	}
+	if err := checkRoomForRule(tx.Format(), &set, c.Name); err != nil {
 		return domain.RuleSet{}, err
 	}
 	if c.Prepared != set.Generation {
@@ -122,9 +126,42 @@ func withRule(set domain.RuleSet, rule domain.Rule, at time.Time) domain.RuleSet
 	if r := findRule(&set, rule.Name); r != nil {
 		*r = rule
 	} else {
-		set.Rules = append(set.Rules, rule)
+		set.Rules = append(withRoomForRule(set.Rules), rule)
 	}
 	return set
+}
+
+// maxStoredRules limits the rules of a set, including the retired ones, which keep their settings for a rollback.
+const maxStoredRules = 2 * domain.MaxRules
+
+// withRoomForRule removes the rule that was retired first if there are maxStoredRules. Its revisions remain.
+func withRoomForRule(rules []domain.Rule) []domain.Rule {
+	if len(rules) < maxStoredRules {
+		return rules
+	}
+
+	retired := slices.DeleteFunc(slices.Clone(rules), func(r domain.Rule) bool { return !r.Idle() })
+	oldest := slices.MinFunc(retired, func(a, b domain.Rule) int { return cmp.Compare(a.Changed, b.Changed) })
+	return slices.DeleteFunc(rules, func(r domain.Rule) bool { return r.Name == oldest.Name })
+}
+
+// countRunning returns how many rules of a set are active or have a shadow.
+func countRunning(set *domain.RuleSet) (n int) {
+	for i := range set.Rules {
+		if !set.Rules[i].Idle() {
+			n++
+		}
+	}
+	return n
+}
+
+// checkRoomForRule returns an error if a new rule would make a set too long for a cluster format. Earlier releases count
+// retired rules toward [domain.MaxRules], and refuse to load a longer set.
+func checkRoomForRule(format int, set *domain.RuleSet, name string) error {
+	if len(set.Rules) < domain.MaxRules || findRule(set, name) != nil {
+		return nil
+	}
+	return domain.NeedsFormat(format, domain.Format10)
 }
 
 // Lookup finds an uploaded version.
@@ -184,8 +221,9 @@ func (p Policy) applyChange(set *domain.RuleSet, c *domain.SetRule, at time.Time
 	if r == nil && (c.Rollback || next.Idle()) {
 		return old, domain.Errorf(domain.NotFound, "Rule %q not found.", c.Name)
 	}
-	if r == nil && len(set.Rules) >= domain.MaxRules {
-		return old, domain.Errorf(domain.Conflict, "A rule set can have at most %d rules.", domain.MaxRules)
+	if old.Idle() && (c.Rollback || !next.Idle()) && countRunning(set) >= domain.MaxRules {
+		return old, domain.Errorf(domain.Conflict, "A rule set can have at most %d rules that are active or in shadow. "+
+			"Retire one first.", domain.MaxRules)
 	}
 	if c.Rollback {
 		next = rolledBack(old)

@@ -242,6 +242,8 @@ var mutants = []mutant{
 		"*latest.spaceBytes > p.limit/4", "false", "./plugins/host", "TestLargeSiteEvictsOnlyItsOwnInstances"},
 	{"18", "A space pays for instances that others have evicted", "plugins/host/instance_pool.go", "free := e.owed == 0",
 		"free := false", "./plugins/host", "TestPoolClosesTheLeastRecentlyUsedForFree"},
+	{"12", "More than 100 conditions are saved before the upgrade", "node/rollout/condition_checks.go",
+		"&& config.NeedsFormat10()", "&& false", "./node", "TestLargeRuleSetsNeedFormat10"},
 	{"18", "Rules share their state", "plugins/host/imports_state.go",
 		"c.state.Value(c.rule, key,¦c.state.SetValue(c.rule, key,",
 		"c.state.Value(\"\", key,¦c.state.SetValue(\"\", key,", "./plugins/host", "TestRulesDoNotShareTheirState"},
