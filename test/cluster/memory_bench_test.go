@@ -13,7 +13,7 @@ import (
 )
 
 var (
-	baselineBinary = flag.String("baseline", "", "a binary with which BenchmarkFootprint compares this build")
+	baselineBinary = flag.String("baseline", "", "a binary with which the benchmarks compare this build")
 	siteComments   = flag.Int("comments", 0, "overrides how many comments the memory benchmarks import")
 	idleSeconds    = flag.Int("idle-seconds", 150, "how long BenchmarkFootprint watches an idle server")
 )

@@ -99,8 +99,8 @@ func (s *blog) step(b *testing.B, name string, do func(context.Context) error) (
 	return cpu
 }
 
-// newStandalone prepares a development server with the default settings.
-func newStandalone(tb testing.TB, program string) *Node {
+// newStandalone prepares a development server. Each of more is a line of its configuration file.
+func newStandalone(tb testing.TB, program string, more ...string) *Node {
 	address, err := freeport.Address()
 	if err != nil {
 		tb.Fatal(err)
@@ -108,7 +108,7 @@ func newStandalone(tb testing.TB, program string) *Node {
 	dir := tb.TempDir()
 	n := &Node{Name: "blog", Dir: filepath.Join(dir, "data"), URL: "http://" + address, Program: program, tb: tb,
 		config: filepath.Join(dir, "config.yaml")}
-	settings := fmt.Appendf(nil, "dev: true\ndata: %q\nhttp: %q\n", n.Dir, address)
+	settings := fmt.Appendf(nil, "dev: true\ndata: %q\nhttp: %q\n%s\n", n.Dir, address, strings.Join(more, "\n"))
 	if err := os.WriteFile(n.config, settings, 0o600); err != nil {
 		tb.Fatal(err)
 	}
