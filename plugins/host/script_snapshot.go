@@ -40,9 +40,9 @@ func (in *instance) takeSnapshot(original []byte) *snapshot {
 	const blockSize = 4 << 10
 	s := &snapshot{memorySize: in.memory.Size(), buffer: in.buffer, bufferSize: in.bufferSize}
 	memory, _ := in.memory.Read(0, s.memorySize)
-	add := func(from, to int) {
-		compressed := s2.Encode(nil, memory[from:to])
-		s.segments = append(s.segments, segment{from, bytes.Clone(compressed)}) // without the spare capacity
+	add := func(from, to int) { // copies the result, which has spare capacity
+		compressed := s2.Encode(nil, memory[from:to]) //lint:ignore SA1019 its successor would be another dependency
+		s.segments = append(s.segments, segment{from, bytes.Clone(compressed)})
 	}
 
 	for from := 0; from < len(original); from += blockSize {
