@@ -266,15 +266,7 @@ func (b *tab) inspect(what string) {
 		ask[bool](b, axe+";true")
 	}
 
-	// A sticky bar lies over whatever has scrolled beneath it, which depends on details such as the width of a date. axe
-	// would report a link that happens to be next to one of its buttons, so the bar stays in the flow for the check.
-	const positionBars = `document.querySelectorAll(".buttons.pinned").forEach(bar => bar.style.position = %q), true`
-	ask[bool](b, fmt.Sprintf(positionBars, "static"))
-	found := ask[[]violation](b,
-		`axe.run(document, {runOnly: ["wcag2a","wcag2aa","wcag21a","wcag21aa","wcag22aa"],
-			resultTypes: ["violations"]}).then(r => r.violations)`) // omits the details of passing checks
-	ask[bool](b, fmt.Sprintf(positionBars, ""))
-
+	found := ask[[]violation](b, runAxe)
 	for _, v := range found {
 		for _, n := range v.Nodes {
 			b.t.Errorf("%s: %s (%s): %v %s\n%s", what, v.Help, v.ID, n.Target, n.HTML, n.FailureSummary)
@@ -284,6 +276,22 @@ func (b *tab) inspect(what string) {
 		b.t.Errorf("%s %s", what, over)
 	}
 }
+
+// runAxe is a script that returns the page's violations.
+//
+// A sticky element lies over whatever has scrolled beneath it, which depends on details such as the width of a date.
+// axe would report a control that happens to be partly covered, so sticky elements stay in the flow for the check.
+const runAxe = `(async () => {
+	const within = root => [...root.querySelectorAll("*")].flatMap(e => e.shadowRoot ? [e, ...within(e.shadowRoot)] : e);
+	const sticky = within(document).filter(e => getComputedStyle(e).position === "sticky");
+	for (const e of sticky) Object.assign(e.style, {position: "relative", inset: "auto"});
+
+	const result = await axe.run(document, {runOnly: ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"],
+		resultTypes: ["violations"]}); // omits the details of passing checks
+
+	for (const e of sticky) Object.assign(e.style, {position: "", inset: ""});
+	return result.violations;
+})()`
 
 // overflow is a script that says by how much the page is wider than the window, and which elements stick out. It tries
 // the page's own font, and then fonts that are wider than any that a system uses for its interface.
