@@ -3,6 +3,7 @@ package domain
 import (
 	"context"
 	"encoding/json"
+	"time"
 )
 
 // Limits of deployments.
@@ -121,10 +122,24 @@ type Impact struct {
 	// Failed is the items on which a changed rule fails. FailedBefore counts those on which its current version does.
 	Failed       ImpactGroup `json:"failed"`
 	FailedBefore int         `json:"failedBefore"`
+	// Queued is the items that stay published, and that only the proposed rules queue for review.
+	Queued ImpactGroup `json:"queued"`
+	// Messaged and Labeled are the items whose author gets a message or a label only from the proposed rules. They can
+	// be in another group too.
+	Messaged ImpactGroup `json:"messaged"`
+	Labeled  ImpactGroup `json:"labeled"`
+	// Published counts the evaluated items that are published now. Stopped counts those of them on which the proposed
+	// rules are stricter than the current ones.
+	Published int `json:"published"`
+	Stopped   int `json:"stopped"`
+	// Unrecorded counts the evaluated items that were stored without a field that a changed rule tests.
+	Unrecorded int `json:"unrecorded"`
 }
 
-// Changed returns the number of items whose decision changes.
-func (i *Impact) Changed() int { return i.Held.Count + i.Rejected.Count + i.Released.Count }
+// Changed returns the number of items whose decision changes, including those that are newly queued.
+func (i *Impact) Changed() int {
+	return i.Held.Count + i.Rejected.Count + i.Released.Count + i.Queued.Count
+}
 
 // An ImpactGroup counts items, and has up to [PreviewSamples] of the newest ones.
 type ImpactGroup struct {
@@ -141,6 +156,13 @@ type ImpactSample struct {
 	Rule     string `json:"rule,omitzero"` // the rule that stops the item, no longer stops it, or fails
 	Failure  string `json:"failure,omitzero"`
 	Text     string `json:"text,omitzero"` // only with [DryRun.Excerpts]
+
+	// The remaining fields are for the server's pages, and are also set only with [DryRun.Excerpts].
+
+	Detail   string    `json:"-"` // the rule's reason
+	Written  time.Time `json:"-"`
+	Status   Status    `json:"-"` // the item's current status
+	Reviewed bool      `json:"-"` // a moderator decided Status
 }
 
 // DeploymentService supports clients that deploy rules from files. It requires [Format9].

@@ -22,7 +22,7 @@ func (n *Node) createAnalysis() {
 	n.searchIndex = n.moderation.NewSearchIndex(n.opts.Memory.maxSearchIndex())
 	n.searchIndex.IncludeQuotes(n.storedComment)
 	n.previews = rollout.NewPreviews(n.rules, shared, &n.cancelable)
-	n.deployments = rollout.NewDeployments(n.spaces, n.host, shared)
+	n.deployments = rollout.NewDeployments(n.spaces, n.host, shared, &n.cancelable)
 	n.explanations = explanations.New(n.moderation, shared, &n.cancelable)
 	n.searches = n.newInvestigations(shared, n.searchIndex)
 	n.tuner = n.newTuner(workers.NewPool(clock, tuner.Limits()))

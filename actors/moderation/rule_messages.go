@@ -76,15 +76,22 @@ func reserveMessages(tx *shard.Tx, d *domain.Decision, n int) int {
 	var count messageCount
 	key := shard.KeyOf(tableMessageCounts, d.Author, []byte(d.Space))
 	tx.Get(key, &count)
-	if count.expired(tx.Now()) {
-		count = messageCount{Until: tx.Now().Add(messagePeriod)}
-	}
 
-	n = min(n, max(domain.MaxDailyMessages-count.Sent, 0))
+	n = count.reserve(n, tx.Now())
 	if n > 0 {
-		count.Sent += n
 		tx.Put(key, &count)
 	}
+	return n
+}
+
+// reserve counts up to n messages, and returns how many fit.
+func (c *messageCount) reserve(n int, now time.Time) int {
+	if c.expired(now) {
+		*c = messageCount{Until: now.Add(messagePeriod)}
+	}
+
+	n = min(n, max(domain.MaxDailyMessages-c.Sent, 0))
+	c.Sent += n
 	return n
 }
 

@@ -99,21 +99,17 @@ func (r *rulesReport) printImpact() {
 
 	r.line("")
 	defer r.line("")
-	covered := "the last "
-	switch {
-	case i.Truncated:
-		covered = ""
+	if i.Truncated {
 		r.line("The backtest reached its limit of time or memory, so it covers only some of the recent items.")
-	case i.Evaluated == 0:
-		r.line("There is no stored content to backtest the changes on.")
+	}
+	if i.Evaluated == 0 {
+		if !i.Truncated {
+			r.line("There is no stored content yet, so the effect is unknown.")
+		}
 		return
 	}
-	noun := "items"
-	if i.Evaluated == 1 {
-		noun = "item"
-	}
-	r.line("Would newly hold %d, reject %d and release %d of %s%d %s.",
-		i.Held.Count, i.Rejected.Count, i.Released.Count, covered, i.Evaluated, noun)
+
+	r.printEffect()
 	if i.Failed.Count+i.FailedBefore > 0 {
 		r.line("The changed rules would fail on %d of them; today they fail on %d.", i.Failed.Count, i.FailedBefore)
 	}
@@ -121,9 +117,45 @@ func (r *rulesReport) printImpact() {
 	r.printGroup("Newly held", "approved", &i.Held)
 	r.printGroup("Newly rejected", "approved", &i.Rejected)
 	r.printGroup("Released", "rejected", &i.Released)
+	r.printGroup("Newly queued for review", "", &i.Queued)
+	r.printGroup("The author gets a message", "", &i.Messaged)
+	r.printGroup("The author gets a label", "", &i.Labeled)
 	r.printGroup("Failed", "", &i.Failed)
 	if i.Failed.Count > 0 {
 		r.line("%s", testHint)
+	}
+}
+
+// printEffect prints the sentences that the pages show too.
+func (r *rulesReport) printEffect() {
+	i := r.Impact
+	subject := message.NewPrinter(language.English).Sprintf("the last %d items", i.Evaluated)
+	switch {
+	case i.Evaluated == 1:
+		subject = "the only item"
+	case i.Truncated:
+		subject = message.NewPrinter(language.English).Sprintf("%d recent items", i.Evaluated)
+	}
+
+	if i.Rejected.Count > 0 {
+		r.line("Of %s, this would newly hold %d, reject %d and release %d.", subject, i.Held.Count, i.Rejected.Count,
+			i.Released.Count)
+	} else {
+		r.line("Of %s, this would newly hold %d and release %d.", subject, i.Held.Count, i.Released.Count)
+	}
+
+	for _, more := range []struct {
+		count  int
+		format string
+	}{
+		{i.Queued.Count, "It would queue %d more for review."},
+		{i.Messaged.Count, "It would send a message about %d more."},
+		{i.Labeled.Count, "It would label the authors of %d more."},
+		{i.Unrecorded, "A field that a rule tests was not recorded for %d, so it may match more in the future."},
+	} {
+		if more.count > 0 {
+			r.line(more.format, more.count)
+		}
 	}
 }
 

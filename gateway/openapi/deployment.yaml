@@ -49,7 +49,7 @@ paths:
         Nothing is stored.
 
         With `items`, the server also runs the current and the proposed rules on recent content, and compares their
-        decisions. The backtest stops after 50 seconds.
+        decisions. It simulates the author labels that each side would set. The backtest stops after 50 seconds.
 
         While another dry run is in progress, the response can be 429.
       parameters: [{$ref: '#/components/parameters/InSpace'}]
@@ -75,6 +75,12 @@ paths:
                   released: {count: 0, contradicted: 0, samples: []}
                   failed: {count: 0, contradicted: 0, samples: []}
                   failedBefore: 0
+                  queued: {count: 0, contradicted: 0, samples: []}
+                  messaged: {count: 0, contradicted: 0, samples: []}
+                  labeled: {count: 0, contradicted: 0, samples: []}
+                  published: 9650
+                  stopped: 1
+                  unrecorded: 0
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
 components:
@@ -154,7 +160,7 @@ components:
         message: {type: string}
     Impact:
       type: object
-      required: [evaluated, truncated, held, rejected, released, failed, failedBefore]
+      required: [evaluated, truncated, held, rejected, released, failed, failedBefore, queued, messaged, labeled, published, stopped, unrecorded]
       properties:
         evaluated: {type: integer, minimum: 0}
         truncated: {type: boolean, description: Whether the backtest reached its limit of time or memory.}
@@ -163,6 +169,12 @@ components:
         released: {$ref: '#/components/schemas/ImpactGroup', description: The items that only the proposed rules approve.}
         failed: {$ref: '#/components/schemas/ImpactGroup', description: The items on which a changed rule fails.}
         failedBefore: {type: integer, minimum: 0, description: The number of items on which a changed rule fails today.}
+        queued: {$ref: '#/components/schemas/ImpactGroup', description: The published items that only the proposed rules queue for review.}
+        messaged: {$ref: '#/components/schemas/ImpactGroup', description: The items about which only the proposed rules send a message.}
+        labeled: {$ref: '#/components/schemas/ImpactGroup', description: The items for which only the proposed rules label the author.}
+        published: {type: integer, minimum: 0, description: The number of evaluated items that are published now.}
+        stopped: {type: integer, minimum: 0, description: The number of published items on which the proposed rules are stricter.}
+        unrecorded: {type: integer, minimum: 0, description: The number of items that were stored without a field that a changed rule tests.}
     ImpactGroup:
       type: object
       required: [count, contradicted, samples]

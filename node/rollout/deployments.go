@@ -2,7 +2,9 @@ package rollout
 
 import (
 	"context"
+	"slices"
 	"sync"
+	"time"
 
 	"ticketing/domain"
 	"ticketing/node/workers"
@@ -11,20 +13,30 @@ import (
 
 // Deployments implements [domain.DeploymentService]. Dry runs use the node that received the request.
 type Deployments struct {
-	spaces Spaces
-	host   *host.Host
-	pool   *workers.Pool
+	spaces   Spaces
+	host     *host.Host
+	pool     *workers.Pool
+	requests *workers.Requests
 
 	// A dry run holds one of these, because it keeps modules and content in memory. There are two, so that the
 	// operators of a space cannot block those of the server.
 	serverTurn, spaceTurn sync.Mutex
+	// Pages have their own turns, for which they wait, so that a moderator who types cannot fail a deployment.
+	serverPages, spacePages chan struct{}
 }
 
 var _ domain.DeploymentService = (*Deployments)(nil)
 
 // NewDeployments returns a node's deployment service. Proposed rules run in sandboxes of the given host.
-func NewDeployments(s Spaces, h *host.Host, pool *workers.Pool) *Deployments {
-	return &Deployments{spaces: s, host: h, pool: pool}
+func NewDeployments(s Spaces, h *host.Host, pool *workers.Pool, requests *workers.Requests) *Deployments {
+	return &Deployments{
+		spaces:      s,
+		host:        h,
+		pool:        pool,
+		requests:    requests,
+		serverPages: make(chan struct{}, 1),
+		spacePages:  make(chan struct{}, 1),
+	}
 }
 
 func (s *Deployments) needsFormat9() error {
@@ -51,7 +63,6 @@ func (s *Deployments) RecordApplied(ctx context.Context, c domain.RecordApplied)
 // DryRun implements domain.DeploymentService.
 func (s *Deployments) DryRun(ctx context.Context, by domain.Principal, space string,
 	r *domain.DryRun) (result domain.DryRunResult, _ error) {
-	const op = "rollout.DryRun"
 	if !by.Operates(space) {
 		return result, domain.Errorf(domain.Forbidden, "Only an operator can deploy rules.")
 	}
@@ -72,7 +83,59 @@ func (s *Deployments) DryRun(ctx context.Context, by domain.Principal, space str
 	}
 	defer turn.Unlock()
 
-	deadline := s.pool.Now().Add(impactTimeout)
+	result, err := s.run(ctx, by, space, r, s.pool.Now().Add(impactTimeout))
+	return result, domain.Wrap("rollout.DryRun", err)
+}
+
+// Backtest is DryRun for a page that shows the result. A moderator may use it for conditions and lists. The user's next
+// backtest cancels it with Conflict.
+func (s *Deployments) Backtest(ctx context.Context, by domain.Principal, space string,
+	r *domain.DryRun) (domain.DryRunResult, error) {
+	ctx, release := s.requests.Supersede(ctx, backtestKey(by))
+	defer release()
+	return s.forPage(ctx, by, space, r, pageTimeout)
+}
+
+// BacktestBeforeSaving is like Backtest, but has less time, and no other backtest cancels it.
+func (s *Deployments) BacktestBeforeSaving(ctx context.Context, by domain.Principal, space string,
+	r *domain.DryRun) (domain.DryRunResult, error) {
+	s.requests.CancelLocal(backtestKey(by))
+	return s.forPage(ctx, by, space, r, savingTimeout)
+}
+
+func backtestKey(by domain.Principal) string { return workers.Key("backtest", by.ID.String()) }
+
+// forPage returns a truncated result after limit. It fails after twice that time, which includes waiting for its turn.
+func (s *Deployments) forPage(ctx context.Context, by domain.Principal, space string, r *domain.DryRun,
+	limit time.Duration) (result domain.DryRunResult, err error) {
+	forOperators := func(r domain.DraftRule) bool { return r.Name != domain.ConditionsRule || r.Module != nil }
+	if !by.Moderates(space) || (!by.Operates(space) && slices.ContainsFunc(r.Rules, forOperators)) {
+		return result, domain.Errorf(domain.Forbidden, "")
+	}
+	if err := s.needsFormat9(); err != nil {
+		return result, err
+	}
+
+	ctx, cancel := context.WithTimeout(ctx, 2*limit)
+	defer cancel()
+
+	turn := s.spacePages
+	if by.Moderates(domain.FirstSpace) {
+		turn = s.serverPages
+	}
+	select {
+	case turn <- struct{}{}:
+		defer func() { <-turn }()
+		result, err = s.run(ctx, by, space, r, s.pool.Now().Add(limit))
+	case <-ctx.Done():
+		err = ctx.Err()
+	}
+	return result, domain.Wrap("rollout.Backtest", workers.Interrupted(ctx, "backtest", err))
+}
+
+// run validates changes, and backtests them until a deadline.
+func (s *Deployments) run(ctx context.Context, by domain.Principal, space string, r *domain.DryRun,
+	deadline time.Time) (result domain.DryRunResult, _ error) {
 	d := newDraft(s.spaces, s.host, by, space)
 	defer d.sandbox.Close()
 	err := s.pool.Run(ctx, func(t *workers.Throttle) error {
@@ -83,11 +146,11 @@ func (s *Deployments) DryRun(ctx context.Context, by domain.Principal, space str
 	})
 	result.Problems = d.problems
 	if err != nil || len(d.problems) > 0 || r.Items == 0 {
-		return result, domain.Wrap(op, err)
+		return result, err
 	}
 
 	run := impactRun{draft: d, pool: s.pool, deadline: deadline}
 	run.Excerpts = r.Excerpts
 	result.Impact = &run.Impact
-	return result, domain.Wrap(op, run.all(ctx, r.Items))
+	return result, run.all(ctx, r.Items)
 }

@@ -15,6 +15,8 @@ import (
 
 const (
 	impactTimeout = 50 * time.Second // reverse proxies commonly give up after a minute
+	pageTimeout   = 25 * time.Second // of a backtest that a page shows
+	savingTimeout = 8 * time.Second  // of one that delays a save
 	impactBytes   = 32 << 20         // of the texts in memory
 	impactBatch   = 100              // items after which previews get a turn
 )
@@ -28,9 +30,18 @@ type impactRun struct {
 	deadline time.Time
 }
 
+// A recordedCase is a case with what its stored decision did to the author.
+type recordedCase struct {
+	backtest.Case
+	labeled   []domain.AddedLabel
+	staffEdit bool // a moderator wrote the revision, so it has no effects
+}
+
+func (c *recordedCase) slot() domain.Slot { return c.Item.Author.ID.Slot() }
+
 // all evaluates up to limit recent items.
 func (r *impactRun) all(ctx context.Context, limit int) error {
-	var bySpace map[string][]backtest.Case
+	var bySpace map[string][]recordedCase
 	err := r.pool.Borrow(ctx, func(t *workers.Throttle) (err error) {
 		bySpace, err = r.read(ctx, t, limit)
 		return err
@@ -58,10 +69,10 @@ func (r *impactRun) expired() bool {
 }
 
 // read returns the most recent cases by space, newest first.
-func (r *impactRun) read(ctx context.Context, t *workers.Throttle, limit int) (map[string][]backtest.Case, error) {
-	bySpace := map[string][]backtest.Case{}
+func (r *impactRun) read(ctx context.Context, t *workers.Throttle, limit int) (map[string][]recordedCase, error) {
+	bySpace := map[string][]recordedCase{}
 	size := 0
-	filter := moderation.RecentFilter{Space: r.draft.space, Expected: limit}
+	filter := moderation.RecentFilter{Space: r.draft.space, Expected: limit, Outcomes: true}
 	for c, err := range r.draft.rules.moderation.RecentCases(ctx, filter) {
 		if err != nil {
 			return nil, err
@@ -78,8 +89,11 @@ func (r *impactRun) read(ctx context.Context, t *workers.Throttle, limit int) (m
 		}
 
 		item := c.Evidence.Item // a copy, so that the page can be freed
-		bySpace[item.Space] = append(bySpace[item.Space],
-			backtest.Case{Item: &item, Decision: c.Was.ID, Status: c.Status, Human: c.Human})
+		bySpace[item.Space] = append(bySpace[item.Space], recordedCase{
+			Case:      backtest.Case{Item: &item, Decision: c.Was.ID, Status: c.Status, Human: c.Human},
+			labeled:   c.Was.AddedLabels(),
+			staffEdit: c.Was.Editor != nil,
+		})
 		size += len(item.Text)
 		limit--
 		if limit == 0 {
@@ -90,7 +104,7 @@ func (r *impactRun) read(ctx context.Context, t *workers.Throttle, limit int) (m
 }
 
 // oneSpace evaluates the cases of a space. As in other backtests, rule state starts empty in each slot.
-func (r *impactRun) oneSpace(ctx context.Context, slug string, cases []backtest.Case) (err error) {
+func (r *impactRun) oneSpace(ctx context.Context, slug string, cases []recordedCase) (err error) {
 	var space domain.Space
 	if slug != domain.FirstSpace {
 		space, err = r.draft.spaces.Space(ctx, slug)
@@ -109,27 +123,77 @@ func (r *impactRun) oneSpace(ctx context.Context, slug string, cases []backtest.
 	defer pair.close()
 
 	slices.Reverse(cases)
-	slices.SortStableFunc(cases, func(a, b backtest.Case) int {
-		return cmp.Or(cmp.Compare(a.Item.Author.ID.Slot(), b.Item.Author.ID.Slot()), a.Item.At.Compare(b.Item.At))
+	slices.SortStableFunc(cases, func(a, b recordedCase) int {
+		return cmp.Or(cmp.Compare(a.slot(), b.slot()), a.Item.At.Compare(b.Item.At))
 	})
-	for batch := range slices.Chunk(cases, impactBatch) {
-		err := r.pool.Borrow(ctx, func(t *workers.Throttle) error { return r.evaluate(ctx, t, pair, batch) })
-		if err != nil {
+	for len(cases) > 0 && !r.expired() {
+		n := 1
+		for n < len(cases) && cases[n].slot() == cases[0].slot() {
+			n++
+		}
+		if err := r.oneSlot(ctx, pair, cases[:n]); err != nil {
 			return err
 		}
+		cases = cases[n:]
 	}
 	return nil
 }
 
-func (r *impactRun) evaluate(ctx context.Context, t *workers.Throttle, pair *rulePair, cases []backtest.Case) error {
-	format := r.draft.rules.format()
-	for i := 0; i < len(cases) && !r.expired(); i++ {
-		c := &cases[i]
-		before, after := pair.evaluate(c.Item)
-		r.Add(c, moderation.DryRun(format, c.Item, before), moderation.DryRun(format, c.Item, after), pair.changes)
-		if err := t.Wait(ctx); err != nil {
-			return err
+// oneSlot evaluates the cases of a slot. Neither rule state nor labels reach other slots, so if the changed rules give
+// the same outcomes as before throughout a slot, no decision changes, and the other rules need not run.
+func (r *impactRun) oneSlot(ctx context.Context, pair *rulePair, cases []recordedCase) error {
+	pair.reset()
+	same, err := r.while(ctx, cases, pair.agrees)
+	if err != nil {
+		return err
+	}
+	if same == len(cases) || r.expired() {
+		for i := range same {
+			r.AddUnchanged(&cases[i].Case)
+			r.countUnrecorded(pair, &cases[i])
+		}
+		return nil
+	}
+
+	pair.reset()
+	authors := map[domain.ID]*simulatedAuthor{}
+	_, err = r.while(ctx, cases, func(c *recordedCase) bool {
+		author := authors[c.Item.Author.ID]
+		if author == nil {
+			author = &simulatedAuthor{}
+			authors[c.Item.Author.ID] = author
+		}
+
+		before, after := author.decide(r.draft.rules.format(), pair, c)
+		r.Add(&c.Case, before, after, pair.changes)
+		r.countUnrecorded(pair, c)
+		return true
+	})
+	return err
+}
+
+func (r *impactRun) countUnrecorded(pair *rulePair, c *recordedCase) {
+	if pair.lacksField(c.Item) {
+		r.Unrecorded++
+	}
+}
+
+// while calls step for each case, until it returns false or the time is up. It returns how often step returned true.
+func (r *impactRun) while(ctx context.Context, cases []recordedCase, step func(*recordedCase) bool) (int, error) {
+	done := 0
+	for batch := range slices.Chunk(cases, impactBatch) {
+		end := done + len(batch)
+		err := r.pool.Borrow(ctx, func(t *workers.Throttle) error {
+			for ; done < end && !r.expired() && step(&cases[done]); done++ {
+				if err := t.Wait(ctx); err != nil {
+					return err
+				}
+			}
+			return nil
+		})
+		if err != nil || done < end {
+			return done, err
 		}
 	}
-	return nil
+	return done, nil
 }

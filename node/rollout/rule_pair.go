@@ -2,26 +2,34 @@ package rollout
 
 import (
 	"context"
+	"reflect"
 	"slices"
 
 	"ticketing/domain"
+	"ticketing/internal/rules/conditions"
 	"ticketing/plugins/memstate"
 )
 
-// A rulePair runs the current and the proposed rules of one space. A rule that is in both, and reads no other rule's
-// outcome, runs only once for each item.
+// A rulePair runs the current and the proposed rules of one space. A rule that is in both, and reads neither labels nor
+// other rules' outcomes, runs only once for each item.
 type rulePair struct {
 	before, after []*pairedRule // in the order of evaluation
 	opened        []*pairedRule
 	changed       []string // the names that the changed rules have in outcomes
+
+	// entangled says that the outcomes of the changed rules alone do not tell whether a decision changes.
+	entangled bool
+	witness   *pairedRule          // an unchanged rule, or nil; see agrees
+	tested    []*conditions.Config // the conditions of the changed rules
 }
 
-// A pairedRule is an instance of a rule, with its state in the slot of the last item.
+// A pairedRule is an instance of a rule, with its state in the current slot.
 type pairedRule struct {
+	name       string // as in outcomes
 	judge      domain.Judge
 	fillHandle func(*domain.Item)
 	state      *memstate.State
-	last       *domain.Item
+	last       *recordedCase
 	outcomes   []domain.RuleOutcome // for last; empty if the rule does not apply
 }
 
@@ -50,6 +58,7 @@ func (p *rulePair) add(ctx context.Context, d *draft, owner string, space *domai
 	for _, r := range after.Rules {
 		if r.Changed > before.Generation {
 			p.changed = append(p.changed, domain.SpaceRuleName(owner, r.Name))
+			p.tested = append(p.tested, decodeConditions(r.Name, r.Config))
 		}
 	}
 
@@ -59,18 +68,35 @@ func (p *rulePair) add(ctx context.Context, d *draft, owner string, space *domai
 			return err
 		}
 		p.before = append(p.before, current[r.Name])
+		p.entangled = p.entangled || (p.changes(current[r.Name].name) && readsOtherRules(&r, versions))
 	}
 
 	for _, r := range rulesInOrder(&after, owner, space, versions) {
 		proposed := current[r.Name]
-		if r.Changed > before.Generation || r.Name == domain.LearnedRule || readsOutcomes(&r, versions) {
+		changed := r.Changed > before.Generation
+		dependent := readsOtherRules(&r, versions)
+		if changed || dependent {
 			if proposed, err = p.open(ctx, d, owner, r, versions); err != nil {
 				return err
 			}
+		} else if p.witness == nil {
+			p.witness = proposed
 		}
+
 		p.after = append(p.after, proposed)
+		p.entangled = p.entangled || (changed && dependent) || readsOutcomes(&r, versions)
 	}
 	return nil
+}
+
+// readsOtherRules reports whether a rule can see what other rules did: their outcomes, or the labels that they set.
+func readsOtherRules(r *domain.Rule, versions []domain.PluginVersion) bool {
+	if readsOutcomes(r, versions) || decodeConditions(r.Name, r.Config).Uses(conditions.FieldAuthorLabels) {
+		return true
+	}
+	return slices.ContainsFunc(versions, func(v domain.PluginVersion) bool {
+		return v.Digest == r.Active && slices.Contains(v.Manifest.Fields, "author_labels")
+	})
 }
 
 // open starts a rule's active version alone. A version that is quarantined for its failures runs too, so that its fix
@@ -96,7 +122,7 @@ func (p *rulePair) open(ctx context.Context, d *draft, owner string, r domain.Ru
 	if err != nil {
 		return nil, err
 	}
-	opened := &pairedRule{judge: judge, fillHandle: d.rules.accounts.HandleFiller(ctx, r.Config)}
+	opened := &pairedRule{name: alone.Name, judge: judge, fillHandle: d.rules.accounts.HandleFiller(ctx, r.Config)}
 	p.opened = append(p.opened, opened)
 	return opened, nil
 }
@@ -109,27 +135,81 @@ func (p *rulePair) close() {
 
 func (p *rulePair) changes(rule string) bool { return slices.Contains(p.changed, rule) }
 
-// evaluate returns the outcomes of both rule sets. Items must be grouped by slot, and ordered by time within a slot.
-func (p *rulePair) evaluate(item *domain.Item) (before, after []domain.RuleOutcome) {
-	for _, r := range p.before {
-		before = append(before, r.evaluate(item, before)...)
-	}
-	for _, r := range p.after {
-		after = append(after, r.evaluate(item, after)...)
-	}
-	return before, after
+// lacksField reports whether an item was stored without a field that a changed rule tests.
+func (p *rulePair) lacksField(item *domain.Item) bool {
+	return !item.BodyRecorded() && slices.ContainsFunc(p.tested, (*conditions.Config).NeedsFormat9Evidence)
 }
 
-func (r *pairedRule) evaluate(item *domain.Item, earlier []domain.RuleOutcome) []domain.RuleOutcome {
-	if r.last == item {
-		return r.outcomes
-	}
-	if r.last == nil || r.last.Author.ID.Slot() != item.Author.ID.Slot() {
+// reset empties the rules' state. The following items must be from one slot, in the order of their times.
+func (p *rulePair) reset() {
+	for _, r := range p.opened {
 		r.state = memstate.New()
+		r.last = nil
+	}
+}
+
+// agrees reports whether the changed rules certainly leave the decision about an item as it is, if they did so for the
+// slot's earlier items. It runs only those rules and the witness. An item is held if every rule abstains, so abstaining
+// is the same as not objecting only if the witness gives a verdict.
+func (p *rulePair) agrees(c *recordedCase) bool {
+	if p.entangled || p.witness == nil {
+		return false
+	}
+	witnessed := p.witness.evaluate(c, c.Item, nil)
+	if len(witnessed) == 0 || witnessed[0].Abstain {
+		return false
+	}
+
+	before := p.findings(p.before, c)
+	after := p.findings(p.after, c)
+	failed := slices.ContainsFunc(after, func(o domain.RuleOutcome) bool { return o.Failure != "" })
+	return !failed && reflect.DeepEqual(before, after)
+}
+
+// findings runs the changed rules among rules. It returns the parts of their outcomes that a decision depends on, and
+// leaves out the outcomes that have none.
+func (p *rulePair) findings(rules []*pairedRule, c *recordedCase) (found []domain.RuleOutcome) {
+	for _, r := range rules {
+		if !p.changes(r.name) {
+			continue
+		}
+
+		for _, o := range r.evaluate(c, c.Item, nil) {
+			finding := domain.RuleOutcome{
+				Action:      o.Action,
+				Labels:      o.Labels,
+				LabelScores: o.LabelScores,
+				Failure:     o.Failure,
+				Review:      o.Review,
+				Matches:     o.Matches,
+				Exempts:     o.Exempts,
+				Effects:     o.Effects,
+			}
+			if !reflect.DeepEqual(finding, domain.RuleOutcome{}) {
+				finding.Rule = o.Rule
+				finding.Abstain = o.Abstain
+				found = append(found, finding)
+			}
+		}
+	}
+	return found
+}
+
+// evaluateAll returns the outcomes of one side of a pair. item is the case's item, with that side's labels.
+func evaluateAll(rules []*pairedRule, c *recordedCase, item *domain.Item) (outcomes []domain.RuleOutcome) {
+	for _, r := range rules {
+		outcomes = append(outcomes, r.evaluate(c, item, outcomes)...)
+	}
+	return outcomes
+}
+
+func (r *pairedRule) evaluate(c *recordedCase, item *domain.Item, earlier []domain.RuleOutcome) []domain.RuleOutcome {
+	if r.last == c {
+		return r.outcomes
 	}
 
 	r.fillHandle(item)
-	r.last = item
+	r.last = c
 	r.outcomes = r.judge.Judge(item, &domain.StateWithOutcomes{RuleState: r.state, Outcomes: earlier}).Outcomes
 	r.state.Settle()
 	return r.outcomes

@@ -12,25 +12,45 @@ type Comparison struct {
 	Excerpts bool // samples include the start of their text
 }
 
+// AddUnchanged counts a case that both rule sets treat alike.
+func (p *Comparison) AddUnchanged(c *Case) {
+	p.Evaluated++
+	if c.Status == domain.Approved {
+		p.Published++
+	}
+}
+
 // Add counts a case that the current rules decide as before, and the proposed rules as after. Only the failures of the
 // rules for which changed returns true are counted.
 func (p *Comparison) Add(c *Case, before, after *domain.Decision, changed func(rule string) bool) {
-	p.Evaluated++
+	p.AddUnchanged(c)
+	p.compareFailures(c, before, after, changed)
+	p.compareStatus(c, before, after)
+	p.compareEffects(c, before, after)
+}
 
+func (p *Comparison) compareFailures(c *Case, before, after *domain.Decision, changed func(rule string) bool) {
 	failed := func(o domain.RuleOutcome) bool { return o.Failure != "" && changed(o.Rule) }
 	if slices.ContainsFunc(before.Rules, failed) {
 		p.FailedBefore++
 	}
-	if i := slices.IndexFunc(after.Rules, failed); i >= 0 {
-		p.count(&p.Failed, c, &after.Rules[i])
+	if o := findOutcome(after, failed); o != nil {
+		p.count(&p.Failed, c, o)
+	}
+}
+
+func (p *Comparison) compareStatus(c *Case, before, after *domain.Decision) {
+	if after.Status == before.Status {
+		if after.Status == domain.Approved && after.Review && !before.Review {
+			p.count(&p.Queued, c, findOutcome(after, func(o domain.RuleOutcome) bool { return o.Review && !o.Exempt }))
+		}
+		return
 	}
 
 	group := &p.Held
 	cause := after.Deciding()
 	opposite := domain.Approved
 	switch after.Status {
-	case before.Status:
-		return
 	case domain.Rejected:
 		group = &p.Rejected
 	case domain.Approved:
@@ -43,18 +63,55 @@ func (p *Comparison) Add(c *Case, before, after *domain.Decision, changed func(r
 	if c.Human && c.Status == opposite {
 		group.Contradicted++
 	}
+
+	stricter := before.Status == domain.Approved || after.Status == domain.Rejected
+	if stricter && c.Status == domain.Approved {
+		p.Stopped++
+	}
 }
 
-// count adds a case to a group. cause is nil if every rule abstained. A sample never has the rule's own words, which
-// could quote any part of the content.
-func (p *Comparison) count(g *domain.ImpactGroup, c *Case, cause *domain.RuleOutcome) {
-	s := domain.ImpactSample{Decision: c.Decision, Space: c.Item.Space}
-	if cause != nil {
-		s.Rule = cause.Rule
-		s.Failure = cause.Failure
+func (p *Comparison) compareEffects(c *Case, before, after *domain.Decision) {
+	outcomeOf := func(rule string) *domain.RuleOutcome {
+		return findOutcome(after, func(o domain.RuleOutcome) bool { return o.Rule == rule })
 	}
+
+	for _, m := range after.SentMessages() {
+		sameRule := func(old domain.SentMessage) bool { return old.Rule == m.Rule && old.Match == m.Match }
+		if !slices.ContainsFunc(before.SentMessages(), sameRule) {
+			p.count(&p.Messaged, c, outcomeOf(m.Rule))
+			break
+		}
+	}
+
+	for _, l := range after.AddedLabels() {
+		if !slices.ContainsFunc(before.AddedLabels(), func(old domain.AddedLabel) bool { return old.Name == l.Name }) {
+			p.count(&p.Labeled, c, outcomeOf(l.Rule))
+			break
+		}
+	}
+}
+
+// findOutcome returns the first outcome of a decision that matches, or nil.
+func findOutcome(d *domain.Decision, match func(domain.RuleOutcome) bool) *domain.RuleOutcome {
+	if i := slices.IndexFunc(d.Rules, match); i >= 0 {
+		return &d.Rules[i]
+	}
+	return nil
+}
+
+// count adds a case to a group. cause is nil if every rule abstained. Without Excerpts, a sample does not have the rule's
+// own words, which could quote any part of the content.
+func (p *Comparison) count(g *domain.ImpactGroup, c *Case, cause *domain.RuleOutcome) {
+	if cause == nil {
+		cause = &domain.RuleOutcome{}
+	}
+	s := domain.ImpactSample{Decision: c.Decision, Space: c.Item.Space, Rule: cause.Rule, Failure: cause.Failure}
 	if p.Excerpts {
 		s.Text = c.Item.Excerpt(SampleBytes)
+		s.Detail = cause.Detail
+		s.Written = c.Item.At
+		s.Status = c.Status
+		s.Reviewed = c.Human
 	}
 
 	i, _ := slices.BinarySearchFunc(g.Samples, s, func(a, b domain.ImpactSample) int {
