@@ -71,6 +71,7 @@ func (n *Node) Services() gateway.Services {
 		Plugins:      n.rules,
 		RuleEditor:   rollout.NewEditor(n.spaces),
 		RuleTester:   n.previews,
+		Backtester:   n.deployments,
 		RuleDebugger: rollout.NewDebugger(n.rules, n.host),
 		Scripts:      n.scripts,
 		Deployments:  n.deployments,

@@ -30,7 +30,8 @@ type backtestFlags struct {
 
 func (a *app) pluginBacktest() *cobra.Command {
 	var f backtestFlags
-	c := a.pluginCommand("backtest NAME DIGEST|VERSION", "Run a plugin version against past decisions",
+	var c *cobra.Command
+	c = a.pluginCommand("backtest NAME DIGEST|VERSION", "Show what a plugin version would do to past content",
 		between(2, 2), func(ctx context.Context, api *client.Client, args []string, asJSON bool) error {
 			n, err := f.request(ctx, a, api, args[0], args[1])
 			if err != nil {
@@ -53,6 +54,9 @@ func (a *app) pluginBacktest() *cobra.Command {
 			if b, err = api.Backtest(ctx, b.ID); err != nil {
 				return err
 			}
+			if b.State == domain.BacktestDone && !asJSON && f.coversAll() {
+				a.printActivation(ctx, api, &b, serverURL(c))
+			}
 			if err := a.printBacktest(b, f.html, asJSON); err != nil {
 				return err
 			}
@@ -66,10 +70,11 @@ func (a *app) pluginBacktest() *cobra.Command {
 			}
 			return fmt.Errorf("the backtest is %s: %s", b.State, b.Why)
 		})
-	c.Long = `Run a plugin version against past decisions and compare its results with what rules and moderators
-decided. A backtest does not change any content or decision.
+	c.Long = `Show what activating a plugin version would change among the last 10,000 items. Then compare its
+results on all stored content, or on the content that --from, --to and --kinds select, with the past
+decisions. A backtest does not change any content or decision.
 
-With --labels, the results are also compared with your own labels. A label file is a CSV file with a
+With --labels, the report has precision and recall against your labels. A label file is a CSV file with a
 header row. Identify each item by its ID (column id, item or subject) or by its import key (column
 key; COMMENT_ID in the files for import youtube). Put the label in a column named label, class or
 spam: 1, true, yes, spam or bad for content that should be caught, and 0, false, no, ham or good for
@@ -98,6 +103,9 @@ running. Use "ticketing plugin backtest-reports" to view or cancel it.`
 	c.Flags().BoolVar(&f.detach, "detach", false, "start the backtest and return without waiting for it")
 	return c
 }
+
+// coversAll reports whether the flags select all content.
+func (f *backtestFlags) coversAll() bool { return f.from == "" && f.to == "" && len(f.kinds) == 0 }
 
 // request builds the backtest request from the flags.
 func (f *backtestFlags) request(ctx context.Context, a *app, api *client.Client, name,
@@ -291,9 +299,9 @@ func (a *app) printBacktest(b client.Backtest, html string, asJSON bool) error {
 			r.Unrecorded)
 	}
 	if r.WouldLabel > 0 {
-		fmt.Fprintf(a.out, "\n%d would have labeled their author; a backtest does not simulate these labels", r.WouldLabel)
+		fmt.Fprintf(a.out, "\n%d would have labeled their author; the comparison below does not simulate these labels", r.WouldLabel)
 	}
-	fmt.Fprint(a.out, "\n\n")
+	fmt.Fprint(a.out, "\n\nCompared with the past decisions of earlier rules, moderators and imports:\n")
 	var rows [][]string
 	for _, m := range r.Matrix {
 		rows = append(rows, []string{m.Action.String(), number(m.Approved), number(m.Held), number(m.Rejected)})
@@ -301,23 +309,16 @@ func (a *app) printBacktest(b client.Backtest, html string, asJSON bool) error {
 	if err := a.table([]string{"RESULT", "APPROVED NOW", "HELD NOW", "REJECTED NOW"}, rows); err != nil {
 		return err
 	}
-	fmt.Fprintln(a.out)
-	rows = nil
-	add := func(title string, c client.Confusion) {
-		if c.Total() > 0 {
-			r := c.Ratios()
-			rows = append(rows, []string{title, percent(r.Precision), percent(r.Recall), percent(r.F1), number(c.Total())})
-		}
-	}
-	add("rules", r.Automatic)
-	add("moderators", r.Human)
-	add("labels", r.Labelled())
-	if err := a.table([]string{"AGAINST", "PRECISION", "RECALL", "F1", "ITEMS"}, rows); err != nil {
-		return err
-	}
 	if b.Labels > 0 {
 		fmt.Fprintf(a.out, "\n%s provided, matching %d of the evaluated items\n",
 			plural(b.Labels, "label"), r.Labelled().Total())
+	}
+	if labeled := r.Labelled(); labeled.Total() > 0 {
+		ratios := labeled.Ratios()
+		row := []string{"labels", percent(ratios.Precision), percent(ratios.Recall), percent(ratios.F1), number(labeled.Total())}
+		if err := a.table([]string{"AGAINST", "PRECISION", "RECALL", "F1", "ITEMS"}, [][]string{row}); err != nil {
+			return err
+		}
 	}
 	a.printSamples("newly caught", r.NewCaught, r.Caught)
 	a.printSamples("newly released", r.NewFree, r.Released)

@@ -146,16 +146,18 @@ func (g *Handlers) saveBlockedWords(c *edge.Call, s *site, before, after string)
 	if err != nil || len(added)+len(removed) == 0 {
 		return err
 	}
+	return g.updateIn(c, s.wordsOwner(), func(rules *ruleSet) error { return rules.applyWords(added, removed) })
+}
 
-	return g.UpdateBuilderRules(c, s.wordsOwner(), func(rules *web.BuilderRules) error {
-		if err := (&ruleSet{rules}).changeBlockedWords(added, removed); err != nil {
-			return err
-		}
-		if problem := new(conditions.Error); errors.As(rules.Validate(), &problem) {
-			return domain.InvalidField("words", "Nothing was saved: %s.", problem.Problem)
-		}
-		return rules.CheckResume(func(r *conditions.Rule) bool { return blockedWordsOf(r) != nil })
-	})
+// applyWords changes the blocked words, and checks that the rules can be saved.
+func (s *ruleSet) applyWords(added []string, removed map[string]bool) error {
+	if err := s.changeBlockedWords(added, removed); err != nil {
+		return err
+	}
+	if problem := new(conditions.Error); errors.As(s.Validate(), &problem) {
+		return domain.InvalidField("words", "Nothing was saved: %s.", problem.Problem)
+	}
+	return s.CheckResume(func(r *conditions.Rule) bool { return blockedWordsOf(r) != nil })
 }
 
 // wordChanges compares two texts of the box. Commas separate the entries of a new line, but not of a stored one.

@@ -1,6 +1,7 @@
 package builder
 
 import (
+	"cmp"
 	"errors"
 	"net/http"
 	"strconv"
@@ -16,11 +17,12 @@ import (
 type editorView struct {
 	*draft
 	*conditionform.Form
-	Session string // identifies this editor, so that its newer previews cancel its older ones
-	Preview *previewView
-	Theirs  *RuleView // the version that another moderator saved in the meantime
-	Off     bool      // the stored rule is turned off
-	Staff   bool      // the rules also run on content by staff
+	Session  string // identifies this editor, so that its newer previews cancel its older ones
+	Preview  *previewView
+	Backtest *web.Backtest // of saving the rule and turning it on; nil until it has run
+	Theirs   *RuleView     // the version that another moderator saved in the meantime
+	Off      bool          // the stored rule is turned off
+	Staff    bool          // the rules also run on content by staff
 
 	set        *ruleSet
 	actions    []action
@@ -187,6 +189,11 @@ func (g *Handlers) DraftForm(c *edge.Call) error {
 	if part == "conditions" {
 		return g.render(c, http.StatusOK, "builder conditions", web.View{Data: v})
 	}
+	if part == "effect" {
+		v.Backtest = g.backtestDraft(c, v)
+		return g.render(c, http.StatusOK, "builder effect part", web.View{Data: v})
+	}
+
 	v.Preview, err = g.evaluate(c, v.draft, v.set, domain.PreviewRequest{Key: c.Caller.User.String() + v.Session})
 	if problem, ok := problemOf(err); ok {
 		v.Preview.Problem = problem
@@ -199,7 +206,33 @@ func (g *Handlers) DraftForm(c *edge.Call) error {
 	if part == "preview" {
 		return g.render(c, http.StatusOK, "builder preview", web.View{Data: v})
 	}
+
+	if v.Preview.Result != nil {
+		v.Backtest = g.backtestDraft(c, v)
+	}
 	return g.showEditor(c, http.StatusOK, v)
+}
+
+// backtestDraft returns the effect of saving the editor's rule and turning it on. The rule needs neither a name nor
+// passing tests yet.
+func (g *Handlers) backtestDraft(c *edge.Call, v *editorView) *web.Backtest {
+	set, err := g.load(c) // the editor's own set must stay as it is stored
+	if err != nil {
+		return web.FailedBacktest(err)
+	}
+
+	d := *v.draft
+	d.Name = cmp.Or(d.Name, d.Original, "(draft)")
+	if err := d.apply(set, new(true)); err != nil {
+		return web.FailedBacktest(d.explain(err, set.index(d.Name)))
+	}
+	set.find(d.Name).Tests = nil
+
+	change, err := g.BuilderDraft(c, c.Slug(), set.BuilderRules)
+	if err != nil {
+		return web.FailedBacktest(err)
+	}
+	return g.Backtest(c, c.Slug(), change)
 }
 
 // SaveForm saves the draft. A refused draft is shown again with everything that was typed.

@@ -9,6 +9,7 @@ package builder
 import (
 	"slices"
 
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 	"ticketing/internal/rules/conditions"
@@ -44,9 +45,19 @@ func (s *ruleSet) find(name string) *conditions.Rule {
 	return nil
 }
 
-// update is [web.Web.UpdateBuilderRules] in the request's space.
+// update is updateIn in the request's space.
 func (g *Handlers) update(c *edge.Call, change func(*ruleSet) error) error {
-	return g.UpdateBuilderRules(c, c.Slug(), func(set *web.BuilderRules) error { return change(&ruleSet{set}) })
+	return g.updateIn(c, c.Slug(), change)
+}
+
+// updateIn is [web.Web.UpdateBuilderRules] with a backtest of the change, if the form asks for one.
+func (g *Handlers) updateIn(c *edge.Call, space string, change func(*ruleSet) error) error {
+	return g.UpdateBuilderRules(c, space, func(set *web.BuilderRules) error {
+		if err := change(&ruleSet{set}); err != nil {
+			return err
+		}
+		return g.BacktestBeforeSaving(c, space, func() (domain.DryRun, error) { return g.BuilderDraft(c, space, set) })
+	})
 }
 
 func (g *Handlers) render(c *edge.Call, status int, name string, v web.View) error {

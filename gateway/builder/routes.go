@@ -22,7 +22,11 @@ func (g *Handlers) Routes() []edge.Route {
 		{Method: "POST", Pattern: "/moderation/rules/edit", Handler: g.SaveForm, Page: true, Access: edge.Moderator,
 			Where: edge.InQuery, RecentAuth: true, Audit: "rule.change", Limit: edge.RuleLimit,
 			Timeout: edge.ImportExpiry},
+		// The form that this route replays is audited, and needs a recent sign-in, on its own route.
+		{Method: "POST", Pattern: "/moderation/rules/answer", Form: g.AnswerForm, Page: true, Access: edge.Moderator,
+			Where: edge.InQuery, Audit: edge.NotAudited, Limit: edge.PromptLimit, Prompt: true},
 		{Method: "POST", Pattern: "/moderation/rules/draft", Handler: g.DraftForm, Page: true, Access: edge.Moderator,
-			Where: edge.InQuery, Audit: edge.NotAudited, Class: edge.Reads, Limit: edge.RuleLimit},
+			Where: edge.InQuery, Audit: edge.NotAudited, Class: edge.Reads, Limit: edge.RuleLimit,
+			Timeout: edge.ImportExpiry},
 	}
 }

@@ -10,6 +10,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
 	"ticketing/internal/rules/ruleconfig"
 )
 
@@ -74,7 +75,7 @@ func (g *Handlers) allowSwearing(c *edge.Call, s *site, allow bool) error {
 			return domain.Wrap(op, err)
 		}
 
-		_, err = g.rulesOf(r.owner).SetRule(c.Context(), domain.SetRule{
+		cmd := domain.SetRule{
 			Meta:      c.FreshMeta(),
 			By:        c.Caller.Principal(),
 			Name:      r.Name,
@@ -88,8 +89,12 @@ func (g *Handlers) allowSwearing(c *edge.Call, s *site, allow bool) error {
 			Signed:    r.Signed,
 			IfMatch:   r.Changed,
 			Older:     true,
-		})
+		}
+		err = g.BacktestBeforeSaving(c, r.owner, func() (domain.DryRun, error) { return web.DraftOf(&r.Rule, &cmd), nil })
 		if err != nil {
+			return err
+		}
+		if _, err := g.rulesOf(r.owner).SetRule(c.Context(), cmd); err != nil {
 			return domain.Wrap(op, err)
 		}
 	}

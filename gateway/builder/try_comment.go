@@ -1,6 +1,7 @@
 package builder
 
 import (
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -15,6 +16,7 @@ type tryView struct {
 	Text         string
 	Problem      string
 	Decision     *domain.Decision
+	Unsaved      bool // the result includes choices that are not saved
 	Premoderated bool // no rule objects, but the comment would wait
 	Findings     []tryFinding
 	Effects      domain.RuleEffects // what the author would get
@@ -37,6 +39,9 @@ func (g *Handlers) tryComment(c *edge.Call, s *site) (*tryView, error) {
 	}
 	v := &tryView{Text: text}
 	if err != nil || strings.TrimSpace(text) == "" {
+		if c.Route.Pattern == Path+"/try" { // the field cannot be required, because it shares a form with Save
+			v.Problem = "Enter a comment to try."
+		}
 		return v, err
 	}
 
@@ -44,7 +49,14 @@ func (g *Handlers) tryComment(c *edge.Call, s *site) (*tryView, error) {
 		v.Problem = "This text is too long for a comment."
 		return v, nil
 	}
-	v.Decision, err = g.Services.RuleTester.TryComment(c.Context(), s.space, text, c.At)
+	unsaved, err := g.unsavedChoices(c, s)
+	if err == nil {
+		v.Unsaved = len(unsaved) > 0
+		v.Decision, err = g.Services.RuleTester.TryDraft(c.Context(), s.space, unsaved, text, c.At)
+	}
+	if domain.KindOf(err) == domain.Conflict { // saving is refused too, and the page must still show the form
+		err = domain.Errorf(domain.Invalid, "%s", edge.Sentence(err))
+	}
 	if problem, ok := problemOf(err); ok {
 		v.Problem = problem
 		return v, nil
@@ -63,6 +75,48 @@ func (g *Handlers) tryComment(c *edge.Call, s *site) (*tryView, error) {
 		}
 	}
 	return v, nil
+}
+
+// unsavedChoices returns the configurations that saving the form's blocked words and hold choice would store, by the
+// space that owns them.
+func (g *Handlers) unsavedChoices(c *edge.Call, s *site) (map[string][]byte, error) {
+	f := c.Sent
+	if f == nil {
+		return nil, nil
+	}
+	added, removed, err := wordChanges(f.Get("before"), f.Get("words"))
+	if err != nil {
+		return nil, err
+	}
+
+	configs := map[string][]byte{}
+	for _, owner := range slices.Compact([]string{s.wordsOwner(), s.slug}) {
+		mode := domain.HoldMode(f.Get("hold"))
+		wordsChanged := owner == s.wordsOwner() && len(added)+len(removed) > 0
+		holdChanged := owner == s.slug && mode != "" && string(mode) != f.Get("holdBefore")
+		if !wordsChanged && !holdChanged {
+			continue
+		}
+		if !c.MayOpen(Path, owner) {
+			return nil, domain.Errorf(domain.Forbidden, "")
+		}
+
+		set, err := g.BuilderRules(c.Context(), owner)
+		if err == nil && wordsChanged {
+			err = (&ruleSet{set}).applyWords(added, removed)
+		}
+		if err == nil && holdChanged {
+			err = web.CheckHoldMode(c, mode)
+			set.SetHoldMode(owner, mode)
+		}
+		if err == nil {
+			configs[owner], err = set.Marshal()
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	return configs, nil
 }
 
 // addEffects adds a rule's author labels, and its messages unless the comment would be rejected.

@@ -101,7 +101,7 @@ func Entropy() uint64 { return rand.Uint64() }
 // and bound to a hash of the body. The ID also covers the path, so one key used on two items yields two commands.
 func (c *Call) Meta() (domain.Meta, error) {
 	if c.Resumed() {
-		return domain.Meta{}, errResumed()
+		return domain.Meta{}, errResumed(c)
 	}
 
 	key, err := c.IdempotencyKey()

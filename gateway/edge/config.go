@@ -71,6 +71,7 @@ type Services struct {
 	Backtests    domain.BacktestService
 	Previews     domain.RulePreviewService
 	RuleTester   RuleTester   // nil: comments cannot be tried
+	Backtester   Backtester   // nil: pages save changes without a backtest
 	RuleDebugger RuleDebugger // nil: decisions cannot become tests
 	Scripts      domain.ScriptService
 	Logos        domain.LogoSource

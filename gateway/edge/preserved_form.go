@@ -154,7 +154,7 @@ func (g *Edge) Resume(c *Call, us domain.UserSession, kept PreservedForm) (uncon
 
 	p, ok := g.openForm(kept)
 	if !ok || (!p.Sender.IsZero() && p.Sender != us.User.ID) {
-		g.fail(c, domain.Errorf(domain.Conflict, "Your form was not submitted. Open its page and send it again."))
+		g.fail(c, errFormLost())
 		return "", nil
 	}
 	if !p.Draft && (p.Sender.IsZero() || c.At.Sub(p.At).Abs() > keptLife) {
@@ -168,16 +168,21 @@ func (g *Edge) Resume(c *Call, us domain.UserSession, kept PreservedForm) (uncon
 		return "", err
 	}
 
+	c.Request.Header.SetCookie(g.cookieName(), token)
+	g.replay(c, &p)
+	return "", nil
+}
+
+// replay turns the request into a preserved form, and serves that in the caller's session.
+func (g *Edge) replay(c *Call, p *preservedForm) {
 	h := &c.Request.Header
 	h.SetContentType(p.ContentType)
 	h.SetReferer(p.Referer)
-	h.SetCookie(g.cookieName(), token)
 	h.Set(csrfHeader, g.CSRF.Token(SessionBinding(c.Caller)))
 	c.Request.SetRequestURI(p.URL)
 	c.Request.SetBody(p.body)
 	c.SetUserValue(replayedDraft, p.Draft)
 	g.router(c.RequestCtx)
-	return "", nil
 }
 
 // Resumed reports whether the request replays a form that must be shown again but not executed.
@@ -186,8 +191,15 @@ func (c *Call) Resumed() bool {
 	return draft
 }
 
+func errFormLost() error {
+	return domain.Errorf(domain.Conflict, "Your form was not submitted. Open its page and send it again.")
+}
+
 // errResumed is the error that keeps a display-only form from being executed.
-func errResumed() error {
+func errResumed(c *Call) error {
+	if c.Answer() == Declined {
+		return domain.Errorf(domain.Conflict, "Your changes are not saved yet.")
+	}
 	return domain.Errorf(domain.Conflict,
 		"You are signed in. Your draft has been restored but has not been submitted yet.")
 }

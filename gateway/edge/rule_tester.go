@@ -12,6 +12,19 @@ type RuleTester interface {
 	// TryComment returns the decision about a new member's comment. space is nil for the main forum. It returns Limited
 	// if too many previews are waiting.
 	TryComment(ctx context.Context, space *domain.Space, text string, at time.Time) (*domain.Decision, error)
+	// TryDraft is TryComment with unsaved configurations of the conditions rule, by the space that owns them.
+	TryDraft(ctx context.Context, space *domain.Space, conditions map[string][]byte, text string,
+		at time.Time) (*domain.Decision, error)
+}
+
+// A Backtester tells the pages what a change would do to recent content.
+type Backtester interface {
+	// Backtest is a dry run that a moderator may use for conditions and lists. If it is slow, its result is truncated,
+	// or it fails with Unavailable. The same user's next backtest cancels it with Conflict.
+	Backtest(ctx context.Context, by domain.Principal, space string, d *domain.DryRun) (domain.DryRunResult, error)
+	// BacktestBeforeSaving is like Backtest, but has less time, and no other backtest cancels it.
+	BacktestBeforeSaving(ctx context.Context, by domain.Principal, space string,
+		d *domain.DryRun) (domain.DryRunResult, error)
 }
 
 // RuleDebugger reproduces a rule's part in a past decision. Its results can quote the content, so the caller checks

@@ -62,6 +62,8 @@ func (g *Handlers) DraftForm(c *edge.Call) error {
 		err = g.acceptResult(c, p, strings.TrimPrefix(do, acceptPrefix))
 	case do == "test":
 		err = g.test(c, p)
+	case do == "backtest":
+		err = g.backtest(c, p, f)
 	default:
 		err = g.try(c, p, f)
 	}
@@ -114,6 +116,25 @@ func (g *Handlers) test(c *edge.Call, p *page) error {
 		return err
 	}
 	return g.runTests(c, p, module)
+}
+
+// backtest compares the script with the rules that run now, on recent content.
+func (g *Handlers) backtest(c *edge.Call, p *page, f *edge.Form) error {
+	module, err := g.Services.Scripts.Build(p.project)
+	if err != nil {
+		return err
+	}
+	config, err := rules.FormConfig(f)
+	if err != nil {
+		return err
+	}
+	stored, err := readPlugin(c, cmp.Or(p.Name, "script"))
+	if err != nil {
+		return err
+	}
+
+	p.Backtest = g.rules.BacktestScript(c, &stored.rule, module, config)
+	return nil
 }
 
 func (g *Handlers) runTests(c *edge.Call, p *page, module []byte) (err error) {

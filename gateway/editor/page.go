@@ -25,6 +25,7 @@ type page struct {
 
 	Problem  *problem
 	Tried    *tried
+	Backtest *web.Backtest
 	Tested   bool
 	Results  []domain.ScriptResult // of the tests
 	NewTests string                // the tests file, if the request changed it

@@ -43,17 +43,17 @@ func (g *Handlers) save(c *edge.Call, p *page, f *edge.Form) error {
 	case err != nil:
 		return err
 	case do == "save" && v.State == domain.VersionAdmitted, do == "save" && v.State.Runnable() && !existed:
-		return web.RedirectWithFlash(c, "/plugins/"+p.Name, "uploaded")
+		return rules.RedirectToVersion(c, &v, false)
 	case !v.State.Runnable():
 		return domain.Errorf(domain.Conflict, "The script was saved as %s, but cannot run. %s", v.Version, v.Reason)
-	case do == "backtest":
+	case do == "backtest": // from the editor of an earlier release
 		c.AuditAction("backtest.start")
-		return g.rules.Backtest(c, &v, config)
+		return g.rules.QueueBacktest(c, &v, config)
 	case do == "shadow":
 		c.AuditAction("rule.change")
 		return g.startShadow(c, p, stored, &domain.Candidate{Digest: v.Digest, Config: config})
 	}
-	return web.RedirectWithFlash(c, "/plugins/"+p.Name, "uploaded-as")
+	return rules.RedirectToVersion(c, &v, true)
 }
 
 // store uploads a module, unless it is a usable version already. So a backtest and then a shadow of the same script

@@ -144,6 +144,13 @@ func (g *Handlers) saveNamedList(c *edge.Call, cmd domain.SaveNamedList, entries
 		return l, err
 	}
 	cmd.By, cmd.Space, cmd.Text = c.Caller.Principal(), c.Slug(), domain.ListText(entries)
+	err = g.BacktestBeforeSaving(c, cmd.Space, func() (domain.DryRun, error) {
+		draft := domain.DraftList{Name: cmd.Name, Kind: cmd.Kind, Description: cmd.Description, Text: string(cmd.Text)}
+		return domain.DryRun{Lists: []domain.DraftList{draft}}, nil
+	})
+	if err != nil {
+		return l, err
+	}
 	l, err = g.Services.RuleEditor.SaveNamedList(c.Context(), cmd)
 	return l, domain.Wrap("gateway.saveNamedList", err)
 }

@@ -16,16 +16,10 @@ import (
 // backtestPage is the data of a backtest's page.
 type backtestPage struct {
 	domain.Backtest
-	View   api.Backtest
-	Config string
-	Sides  []comparison
-	Lists  []sampleList
-}
-
-// comparison is a confusion matrix with its title.
-type comparison struct {
-	Title, Truth string
-	api.Confusion
+	View    api.Backtest
+	Config  string
+	Labeled *api.Confusion // nil without labels, because other decisions are no ground truth for this rule
+	Lists   []sampleList
 }
 
 // sampleList is a titled list of sample items.
@@ -55,9 +49,8 @@ func (g *Handlers) BacktestPage(c *edge.Call) error {
 		p.Config = indentConfig(b.Config)
 	}
 	if r := p.View.Report; r != nil {
-		p.Sides = []comparison{{"Compared with rule decisions", "held or rejected", r.Automatic}, {"Compared with human review", "rejected", r.Human}}
 		if b.Labels > 0 {
-			p.Sides = append(p.Sides, comparison{"Compared with your labels", "labeled bad", confusionOf(b.Report.Labels)})
+			p.Labeled = new(confusionOf(b.Report.Labels))
 		}
 		p.Lists = []sampleList{
 			{"Newly caught", "This version would not catch any additional content.", r.NewCaught, r.Caught},
@@ -83,6 +76,9 @@ func (g *Handlers) BacktestForm(c *edge.Call) error {
 	}
 	b, err := g.backtestFrom(c, name, f)
 	if err != nil {
+		if !f.Values.Has("onFailure") { // only earlier releases send the whole JSON form
+			f = nil
+		}
 		return g.RedisplayForm(c, err, func(status int,
 			fs *web.FormErrors) error {
 			return g.showPlugin(c, status, f, fs)

@@ -128,6 +128,7 @@ func (p *pluginTop) SetNumber() uint64 { return p.set.Generation }
 // pluginView is the data of a plugin's main page.
 type pluginView struct {
 	pluginTop
+	Rollout   *rollout      // nil unless the URL names a version
 	Settings  *settingsForm // nil if the plugin has no schema to generate a form from
 	Advanced  bool          // the JSON form is expanded
 	Resent    bool          // the JSON form was refused, and the page's errors are about it
@@ -141,7 +142,6 @@ type pluginView struct {
 	Kinds     []string
 	Limits    []ruleBound
 	Older     bool   // allow activating an older version
-	Unkept    bool   // the form had a file, which the user must select again
 	Drops     string // names the lists that the config removes, until the user confirms
 	Seats     []versionRole
 	Nodes     []nodeRules
@@ -207,12 +207,13 @@ func (g *Handlers) pluginView(c *edge.Call) (*pluginView, error) {
 	if err := loadVersionRoles(c, out); err != nil {
 		return nil, err
 	}
-	v, err := out.requestedVersion(c)
-	if err != nil {
+	if out.Rollout, err = g.rolloutOf(c, &out.pluginCard); err != nil {
 		return nil, err
 	}
+
+	v := out.First()
 	out.Settings = g.settingsOf(c, &out.pluginCard)
-	out.Advanced = out.Settings == nil || c.QueryArgs().Has("version")
+	out.Advanced = out.Settings == nil && out.Rollout == nil
 	out.Config, out.From = g.preset(&out.pluginCard, v)
 	if v != nil {
 		out.Chosen = v.Digest.String()
@@ -248,7 +249,6 @@ func (g *Handlers) showPlugin(c *edge.Call, status int, sent *edge.Form, f *web.
 		out.Scope = sent.Values["scope"]
 		out.From = ""
 		out.Older = sent.Get("older") != ""
-		out.Unkept = sent.FileName != ""
 		if out.Drops = f.Of("drop"); out.Drops != "" {
 			out.Present = top.Config
 		}

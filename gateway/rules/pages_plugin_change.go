@@ -17,7 +17,8 @@ import (
 type ruleChange struct {
 	Path, Title, Button string
 	Danger              bool
-	Chooses             bool // the form selects a version and a config
+	Chooses             bool // the form has a version and a config
+	Deploys             bool // a version starts to make decisions, so the change is backtested
 	Shares              bool // the form sets a canary's share of authors
 	notice              string
 	effects             func(q *ruleChangeView) []string // describes what will happen
@@ -28,21 +29,23 @@ type ruleChange struct {
 // ruleChanges are the changes with a confirmation page. Ending a quarantine changes a version rather than its rule; see
 // showResumeConfirmation.
 var ruleChanges = []ruleChange{
-	{Path: "shadow", Title: "Start a shadow", Button: "Start shadow", Chooses: true, notice: "shadowed", effects: shadowEffects, refusal: alwaysAllowed, fill: fillShadow},
+	{Path: "shadow", Title: "Start a shadow", Button: "Start a shadow", Chooses: true, notice: "shadowed", effects: shadowEffects, refusal: alwaysAllowed, fill: fillShadow},
 	{Path: "stop-shadow", Title: "Stop the shadow", Button: "Stop shadow", notice: "unshadowed", refusal: noShadow,
 		effects: func(q *ruleChangeView) []string {
 			return []string{q.Rule.Shadow.Version + " will stop. Its results so far remain available.",
 				"Users are not affected."}
 		},
 		fill: func(_ *edge.Form, _ *domain.Rule, cmd *domain.SetRule) error { cmd.Shadow = nil; return nil }},
-	{Path: "canary", Title: "Start a canary", Button: "Start canary", Chooses: true, Shares: true, notice: "canaried", effects: canaryEffects, refusal: noActiveVersion, fill: fillCanary},
+	{Path: "canary", Title: "Start a canary", Button: "Start a canary", Chooses: true, Deploys: true, Shares: true, notice: "canaried", effects: canaryEffects, refusal: noActiveVersion, fill: fillCanary},
 	{Path: "stop-canary", Title: "Stop the canary", Button: "Stop canary", notice: "uncanaried", refusal: noCanary,
 		effects: func(q *ruleChangeView) []string {
 			return []string{q.Rule.Version + " will evaluate content from all authors again, starting with the next item.",
 				"Decisions made by " + q.Rule.Canary.Version + " remain in effect."}
 		},
 		fill: func(_ *edge.Form, _ *domain.Rule, cmd *domain.SetRule) error { cmd.Canary = nil; return nil }},
-	{Path: "promote", Title: "Make the tested version active", Button: "Make active", notice: "promoted", refusal: noCandidate,
+	{Path: "activate", Title: "Activate", Button: "Activate for all authors", Chooses: true, Deploys: true,
+		notice: "activated", refusal: alwaysAllowed, effects: activationEffects, fill: fillActivation},
+	{Path: "promote", Title: "Activate the tested version", Button: "Activate for all authors", Deploys: true, notice: "promoted", refusal: noCandidate,
 		effects: promoteEffects, fill: fillPromotion},
 	{Path: "rollback", Title: "Roll back", Button: "Roll back", notice: "rolled-back", refusal: noPrevious, effects: rollbackEffects,
 		fill: func(_ *edge.Form, _ *domain.Rule, cmd *domain.SetRule) error { cmd.Rollback = true; return nil }},
@@ -120,10 +123,20 @@ func canaryEffects(q *ruleChangeView) []string {
 
 // Promises describes when the server automatically promotes or stops a canary.
 func (q *ruleChangeView) Promises() string {
-	return fmt.Sprintf("The canary is promoted once it reaches both minimums below and is healthy. It is stopped as "+
+	return fmt.Sprintf("The canary is activated once it reaches both minimums below and is healthy. It is stopped as "+
 		"soon as it fails on more than %g%% of its items (and at least %d), costs more than %g times as much as the "+
 		"active version, or its catch rate differs by more than %g percentage points.",
 		100*domain.CanaryMaxFailures, domain.CanaryMinFailures, domain.CanaryMaxCost, 100*domain.CanaryMaxShift)
+}
+
+func activationEffects(q *ruleChangeView) []string {
+	if !q.Judges() {
+		return []string{"The rule will check all new content, and its decisions take effect. You can turn it off at any time."}
+	}
+	return []string{
+		"This version replaces " + q.Rule.Version + " for all new content, and its decisions take effect.",
+		q.Rule.Version + " stays loaded on every node, so you can roll back at any time.",
+	}
 }
 
 func promoteEffects(q *ruleChangeView) []string {
@@ -246,6 +259,19 @@ func formNumber(faults *domain.Fields, f *edge.Form, name string, most uint64) u
 	return uint32(n)
 }
 
+func fillActivation(f *edge.Form, r *domain.Rule, cmd *domain.SetRule) error {
+	c, err := formCandidate(f, r)
+	if err != nil {
+		return err
+	}
+
+	cmd.Active = c.Digest
+	cmd.Config = c.Config
+	cmd.Older = f.Get("older") != ""
+	preserveOtherSettings(r, cmd)
+	return confirmRemovedLists(r, cmd, f)
+}
+
 func fillPromotion(_ *edge.Form, r *domain.Rule, cmd *domain.SetRule) error {
 	next, err := promotionCommand(r, &api.Promotion{To: string(domain.VersionActive)})
 	if err == nil {
@@ -274,14 +300,15 @@ type ruleChangeView struct {
 	inSpace bool
 }
 
-// Shown returns the runnable versions, which the form offers.
-func (q *ruleChangeView) Shown() (all []domain.PluginVersion) {
-	for _, v := range q.Versions {
-		if v.State.Runnable() {
-			all = append(all, v)
-		}
+// Chosen returns the version that the change is about, or nil.
+func (q *ruleChangeView) Chosen() *domain.PluginVersion { return q.Named(q.Digest) }
+
+// ChoosesOlder reports whether the chosen version was uploaded before the active one.
+func (q *ruleChangeView) ChoosesOlder() bool {
+	position := func(digest string) int {
+		return slices.IndexFunc(q.Versions, func(v domain.PluginVersion) bool { return v.Digest.String() == digest })
 	}
-	return all
+	return q.Judges() && position(q.Digest) > position(q.Rule.Active.String())
 }
 
 // ruleChangeOf finds the change that the path names.
@@ -311,10 +338,6 @@ func (g *Handlers) showChangeConfirmation(c *edge.Call, status int, change ruleC
 	top, err := g.pluginTop(c, "change/"+change.Path)
 	if err != nil {
 		return err
-	}
-	if change.Path == "promote" && !top.Judges() { // there is no active version to replace
-		change.Title = "Turn on the rule"
-		change.Button = "Turn on"
 	}
 	q := ruleChangeView{
 		pluginTop:  top,
@@ -352,17 +375,20 @@ func (g *Handlers) showChangeConfirmation(c *edge.Call, status int, change ruleC
 }
 
 // prefill sets the form's defaults. The version is the one in the URL, or else the current candidate, or else the
-// newest inactive one. The config is that version's candidate config, or else its preset.
+// newest inactive one, or else the active one. The config is that version's candidate config, or else its preset.
 func (q *ruleChangeView) prefill(g *Handlers, c *edge.Call) error {
 	asked, err := c.Query("version")
 	if err != nil {
 		return err
 	}
 	q.Digest = asked
-	for _, v := range q.Shown() {
-		if q.Digest == "" && !q.Active(v.Digest) {
+	for _, v := range q.Versions {
+		if q.Digest == "" && v.State.Runnable() && !q.Active(v.Digest) {
 			q.Digest = v.Digest.String()
 		}
+	}
+	if q.Digest == "" && q.Judges() {
+		q.Digest = q.Rule.Active.String()
 	}
 	var old *domain.Candidate
 	if q.Rule != nil {

@@ -21,21 +21,18 @@ const maxEditableList = 200 << 10
 // listsPage is the data of the page on which a rule's lists are viewed, edited and tested.
 type listsPage struct {
 	pluginTop
-	All        []ruleconfig.List
-	List       *ruleconfig.List // nil: the rule has none
-	Count      int
-	Text       string // the whole list, as stored or as submitted
-	Long       bool   // too long to be shown
-	More       string // entries to add
-	Whole      bool   // the uploaded file replaces the list
-	Skip       bool
-	Warnings   []lists.Note
-	Takes      ruleconfig.Taken // which additional lists the rule supports
-	New        api.RuleListChange
-	First      string // the entries of the new list
-	Trial      string
-	TrialMarks []web.Piece
-	Result     *api.Tried
+	All      []ruleconfig.List
+	List     *ruleconfig.List // nil: the rule has none
+	Count    int
+	Text     string // the whole list, as stored or as submitted
+	Long     bool   // too long to be shown
+	More     string // entries to add
+	Whole    bool   // the uploaded file replaces the list
+	Skip     bool
+	Warnings []lists.Note
+	Takes    ruleconfig.Taken // which additional lists the rule supports
+	New      api.RuleListChange
+	First    string // the entries of the new list
 }
 
 // HasLists reports whether the rule has word or domain lists of its own, or can be given some.
@@ -54,9 +51,6 @@ func (p *pluginCard) supportedLists() ruleconfig.Taken {
 	return ruleconfig.Taken{}
 }
 
-// Verdict describes the rule's verdict on the test text.
-func (p *listsPage) Verdict() string { return (&playground{Result: p.Result}).Verdict() }
-
 // Actions returns the actions that a match in a new list can trigger.
 func (p *listsPage) Actions() []string { return ruleconfig.Actions }
 
@@ -68,21 +62,18 @@ func (p *listsPage) Hint() string {
 	return "Words and phrases. A trailing * matches any ending."
 }
 
-// ListsPage shows a rule's lists. With the parameter "text", it also shows the rule's verdict on that text.
+// ListsPage shows a rule's lists. The parameter "text" of earlier releases leads to the page that tries a comment.
 func (g *Handlers) ListsPage(c *edge.Call) error {
 	p, err := g.listsPage(c, nil)
 	if err != nil {
 		return err
 	}
-	if p.Trial, err = c.Query("text"); err != nil {
+	text, err := c.Query("text")
+	if err != nil {
 		return err
 	}
-	if p.Trial != "" && p.Judges() {
-		in := &tryInput{shortItem: shortItem{Text: p.Trial}}
-		if p.Result, err = g.try(c, p.Name, in); err != nil {
-			return err
-		}
-		p.TrialMarks = web.Marked(p.Trial, g.Marks.Named(c.Context(), p.Rule.Config))
+	if text != "" && p.Judges() {
+		return c.SeeOther(p.URL("/try", "text", text))
 	}
 	return g.showLists(c, http.StatusOK, p, nil)
 }

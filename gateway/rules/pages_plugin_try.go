@@ -3,6 +3,7 @@ package rules
 import (
 	"cmp"
 	"net/http"
+	"net/url"
 	"strings"
 	"time"
 
@@ -74,6 +75,7 @@ func (p *playground) Verdict() string {
 	}
 }
 
+// TryPage shows the form for trying a comment. With the parameter "text", it also shows the verdict on that text.
 func (g *Handlers) TryPage(c *edge.Call) error {
 	p, err := g.newPlayground(c)
 	if err != nil {
@@ -88,6 +90,16 @@ func (g *Handlers) TryPage(c *edge.Call) error {
 		p.Digest = v.Digest.String()
 	}
 	p.Config, p.From = g.preset(&p.pluginCard, v)
+	if p.Text, err = c.Query("text"); err != nil {
+		return err
+	}
+
+	if p.Text != "" {
+		values := url.Values{"digest": {p.Digest}, "config": {p.Config}, "kind": {p.Kind}, "text": {p.Text}}
+		if err := p.evaluate(g, c, &edge.Form{Values: values}); err != nil {
+			return err
+		}
+	}
 	return g.showTry(c, http.StatusOK, p, nil)
 }
 

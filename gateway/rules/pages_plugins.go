@@ -131,16 +131,22 @@ func indentConfig(conf []byte) string {
 
 func (g *Handlers) UploadForm(c *edge.Call, f *edge.Form) error {
 	name := f.Get("name")
-	existed, err := g.uploadFormModule(c, name, f.File)
+	v, existed, err := g.uploadFormModule(c, name, f.File)
 	if err != nil {
 		return g.RedisplayForm(c, inField("file", err), func(status int, fs *web.FormErrors) error {
 			return g.showPlugins(c, status, &rulesPage{Name: name, Refused: true}, fs)
 		})
 	}
+	return RedirectToVersion(c, &v, existed)
+}
+
+// RedirectToVersion continues with the rollout of a version after its upload.
+func RedirectToVersion(c *edge.Call, v *domain.PluginVersion, existed bool) error {
+	page := (&pluginCard{Name: v.Name}).RolloutURL(v.Digest)
 	if existed {
-		return web.RedirectWithFlash(c, "/plugins/"+name, "uploaded-as")
+		return web.RedirectWithFlash(c, page, "uploaded-as")
 	}
-	return web.RedirectWithFlash(c, "/plugins/"+name, "uploaded")
+	return web.RedirectWithFlash(c, page, "uploaded")
 }
 
 // inField attributes an Invalid or TooLarge error to the named field, unless it already has one.
@@ -154,13 +160,13 @@ func inField(name string, err error) error {
 }
 
 // uploadFormModule validates and registers a module from the upload form.
-func (g *Handlers) uploadFormModule(c *edge.Call, name string, module []byte) (existed bool, err error) {
+func (g *Handlers) uploadFormModule(c *edge.Call, name string,
+	module []byte) (v domain.PluginVersion, existed bool, _ error) {
 	if err := domain.CheckPluginName(name); err != nil {
-		return false, err
+		return v, false, err
 	}
 	if len(module) == 0 {
-		return false, domain.InvalidField("file", "Choose a Wasm module.")
+		return v, false, domain.InvalidField("file", "Choose a Wasm module.")
 	}
-	_, existed, err = g.upload(c, name, module)
-	return existed, err
+	return g.upload(c, name, module)
 }

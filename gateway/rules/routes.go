@@ -133,7 +133,7 @@ func (g *Handlers) pageRoutes() []edge.Route {
 			Limit: g.Config.ModuleSize + edge.ModuleExcess + edge.FormOverhead, TooLarge: g.moduleTooLarge(),
 			Timeout: edge.ImportExpiry},
 		{Method: "GET", Pattern: "/plugins/{name}", Handler: g.PluginPage, Page: true, Access: edge.Operator,
-			Where: edge.InQuery},
+			Where: edge.InQuery, Timeout: edge.ImportExpiry},
 		{Method: "POST", Pattern: "/plugins/{name}/switch", Handler: g.SwitchForm, Page: true, Access: edge.Operator,
 			Where: edge.InQuery, RecentAuth: true, Audit: "rule.change", Timeout: edge.ImportExpiry},
 		{Method: "POST", Pattern: "/plugins/{name}/settings", Handler: g.SettingsForm, Page: true,

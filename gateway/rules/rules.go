@@ -293,7 +293,12 @@ func (g *Handlers) change(c *edge.Call, cmd domain.SetRule) (set domain.RuleSet,
 	if set, err = c.Rules().RuleSet(c.Context()); err != nil {
 		return set, domain.Wrap(op, err)
 	}
-	if err := normalizeDomains(&cmd, web.FindRule(&set, cmd.Name)); err != nil {
+	current := web.FindRule(&set, cmd.Name)
+	if err := normalizeDomains(&cmd, current); err != nil {
+		return set, err
+	}
+	err = g.BacktestBeforeSaving(c, c.Slug(), func() (domain.DryRun, error) { return web.DraftOf(current, &cmd), nil })
+	if err != nil {
 		return set, err
 	}
 	if err := g.storeLongLists(c, &cmd); err != nil {

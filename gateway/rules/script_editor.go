@@ -19,8 +19,20 @@ func (g *Handlers) Upload(c *edge.Call, name string, module []byte) (v domain.Pl
 	return g.register(c, c.FreshMeta(), name, module)
 }
 
-// Backtest starts a backtest of a version, and redirects to its page.
-func (g *Handlers) Backtest(c *edge.Call, v *domain.PluginVersion, config []byte) error {
+// BacktestScript returns the effect of activating a module that may not be uploaded yet. For a new rule, only the name
+// is set.
+func (g *Handlers) BacktestScript(c *edge.Call, r *domain.Rule, module, config []byte) *web.Backtest {
+	cmd := baseCommand(r)
+	cmd.Active = domain.DigestOf(module)
+	cmd.Config = config
+
+	change := web.DraftOf(r, &cmd)
+	change.Rules[0].Module = module
+	return g.Backtest(c, c.Slug(), change)
+}
+
+// QueueBacktest starts a backtest of a version on all stored content, and redirects to its page.
+func (g *Handlers) QueueBacktest(c *edge.Call, v *domain.PluginVersion, config []byte) error {
 	b, err := g.queueBacktest(c, &backtestInput{Rule: v.Name, Digest: v.Digest, Config: config})
 	if err != nil {
 		return err

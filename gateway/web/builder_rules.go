@@ -7,6 +7,7 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/internal/rules/conditions"
+	"ticketing/internal/rules/ruleconfig"
 )
 
 // saveAttempts bounds how often a change is applied again because another moderator saved first.
@@ -47,15 +48,39 @@ func (g *Web) BuilderRules(ctx context.Context, space string) (*BuilderRules, er
 	return &BuilderRules{config, stored}, nil
 }
 
+// BuilderDraft returns the change that saving a space's rules would make.
+func (g *Web) BuilderDraft(c *edge.Call, space string, set *BuilderRules) (domain.DryRun, error) {
+	const op = "web.BuilderDraft"
+	config, err := set.Marshal()
+	if err != nil {
+		return domain.DryRun{}, domain.Wrap(op, err)
+	}
+	r, err := g.Services.RuleEditor.DraftConditions(c.Context(), space, config)
+	if err != nil {
+		return domain.DryRun{}, domain.Wrap(op, err)
+	}
+
+	draft := domain.DraftRule{
+		Name:      r.Name,
+		Config:    r.Config,
+		OnFailure: r.OnFailure,
+		Scope:     r.Scope,
+		Signed:    set.Stored.Signed,
+	}
+	if space == domain.FirstSpace { // a space cannot set limits
+		draft.Limits = r.Limits
+	}
+	if !ruleconfig.NoConditions(config) {
+		draft.Active = r.Active
+	}
+	return domain.DryRun{Rules: []domain.DraftRule{draft}}, nil
+}
+
 // UpdateBuilderRules applies a change to a space's rules and saves them. If another moderator saves in between, it
 // applies the change to their version, so that edits of different rules never conflict. change must be idempotent.
 func (g *Web) UpdateBuilderRules(c *edge.Call, space string, change func(*BuilderRules) error) error {
 	if _, err := c.Meta(); err != nil { // refuses a form that was only restored after signing in
 		return err
-	}
-	by := c.Caller
-	if space != c.Slug() {
-		by = c.Self()
 	}
 
 	for attempt := 1; ; attempt++ {
@@ -71,7 +96,7 @@ func (g *Web) UpdateBuilderRules(c *edge.Call, space string, change func(*Builde
 		if err == nil {
 			_, err = g.Services.RuleEditor.SaveConditions(c.Context(), domain.SaveConditions{
 				Meta:    c.FreshMeta(),
-				By:      by.Principal(),
+				By:      principalIn(c, space),
 				Space:   space,
 				Config:  config,
 				IfMatch: set.Stored.Changed,

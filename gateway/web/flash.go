@@ -157,7 +157,7 @@ const noticeAge = 30 // seconds
 
 // RedirectWithFlash redirects to a local page, which then shows the named flash message.
 func RedirectWithFlash(c *edge.Call, local, notice string) error {
-	c.Edge.WriteCookie(c, c.Edge.FlashCookieName(), notice, noticeAge)
+	c.Edge.WriteCookie(c, c.Edge.FlashCookieName(), notice+backtestFlash(c), noticeAge)
 	return c.SeeOther(local)
 }
 
@@ -178,6 +178,7 @@ func (g *Web) takeNotice(c *edge.Call, v *View) {
 	g.WriteCookie(c, g.FlashCookieName(), "", -1)
 	parts := strings.Split(string(name), ".")
 	v.Notice = notices[parts[0]]
+	v.Backtest = parseBacktestFlash(parts[len(parts)-1])
 	for _, text := range parts[1:] {
 		if id, err := domain.ParseID(text); err == nil {
 			v.Undone = append(v.Undone, id)

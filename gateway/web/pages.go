@@ -105,7 +105,8 @@ type View struct {
 	staff   bool      // the viewer moderates some space
 	countIn string    // the space whose open tickets Tally counts; empty for all that the viewer moderates
 
-	AboutPrevious bool // Notice is about the ticket before the one on this page
+	AboutPrevious bool      // Notice is about the ticket before the one on this page
+	Backtest      *Backtest // of the change that Notice is about
 }
 
 // CanPost is false for a muted or banned visitor, who gets no controls for writing. Anonymous visitors get them,
@@ -379,8 +380,11 @@ func ItemCommandForm(c *edge.Call) (id domain.ID, f *edge.Form, meta domain.Meta
 }
 
 // RedisplayForm calls show to render a form again if the user can correct or retry the error. It returns any other
-// error unchanged.
+// error unchanged, except the question from [Web.BacktestBeforeSaving], which it asks.
 func (g *Web) RedisplayForm(c *edge.Call, err error, show func(status int, f *FormErrors) error) error {
+	if asked, err := g.askAboutBacktest(c, err); asked {
+		return err
+	}
 	if status, f, ok := g.formErrors(c, err); ok {
 		return show(status, f)
 	}

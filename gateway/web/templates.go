@@ -69,6 +69,7 @@ func localizedFuncs(l *translation.Language) template.FuncMap {
 		"when":     func(t time.Time) string { return l.Time(t, translation.InFull) },
 		"ago":      func(t time.Time) string { return agoText(l, t, time.Now()) },
 		"count":    func(n any, one, many string) string { return countText(l, n, one, many) },
+		"integer":  func(n int) string { return figureText(l, false, uint64(max(n, 0))) },
 		"markhelp": func(f domain.TextFormat) string { return l.Say(formattingHelp(f)) },
 		"title":    func(t domain.Ticket) string { return l.Say(TicketTitle(&t)) },
 		"button":   func(t domain.Ticket, outcome string) string { return l.Say(buttonWord(t, outcome)) },

@@ -45,7 +45,7 @@ func (p *Previews) PreviewRules(ctx context.Context, r domain.PreviewRequest) (d
 	case workers.Canceled(ctx):
 		err = domain.Errorf(domain.Conflict, "A newer preview replaced this one.")
 	case ctx.Err() != nil:
-		err = domain.Errorf(domain.Unavailable, "The preview timed out. Try again.")
+		err = domain.Errorf(domain.Unavailable, "The backtest timed out. Try again.")
 	}
 	return result, domain.Wrap("rollout.PreviewRules", err)
 }

@@ -1,12 +1,14 @@
 package rollout
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
 
 	"ticketing/actors/moderation"
 	"ticketing/domain"
+	"ticketing/internal/rules/ruleconfig"
 	"ticketing/node/replay"
 	"ticketing/node/workers"
 	"ticketing/plugins/memstate"
@@ -15,6 +17,12 @@ import (
 // TryComment returns what the rules of a space would decide about a new member's comment. space is nil for the main
 // forum. It stores, counts and logs nothing.
 func (p *Previews) TryComment(ctx context.Context, space *domain.Space, text string,
+	at time.Time) (*domain.Decision, error) {
+	return p.TryDraft(ctx, space, nil, text, at)
+}
+
+// TryDraft is TryComment with unsaved configurations of the conditions rule, by the space that owns them.
+func (p *Previews) TryDraft(ctx context.Context, space *domain.Space, conditions map[string][]byte, text string,
 	at time.Time) (d *domain.Decision, _ error) {
 	if space == nil {
 		space = &domain.Space{Slug: domain.FirstSpace}
@@ -24,7 +32,7 @@ func (p *Previews) TryComment(ctx context.Context, space *domain.Space, text str
 	err := p.pool.Run(ctx, func(*workers.Throttle) error {
 		var outcomes []domain.RuleOutcome
 		for _, owner := range slices.Compact([]string{domain.FirstSpace, space.Slug}) {
-			rules, err := p.commentRules(ctx, owner, space)
+			rules, err := p.commentRules(ctx, owner, space, conditions[owner])
 			if err != nil {
 				return err
 			}
@@ -43,8 +51,10 @@ func (p *Previews) TryComment(ctx context.Context, space *domain.Space, text str
 	return d, domain.Wrap("rollout.TryComment", err)
 }
 
-// commentRules returns those of owner's rules that check a comment in a space, in the order of evaluation.
-func (p *Previews) commentRules(ctx context.Context, owner string, space *domain.Space) ([]domain.Rule, error) {
+// commentRules returns those of owner's rules that check a comment in a space, in the order of evaluation. Unless
+// it is nil, conditions replaces the configuration of the conditions rule.
+func (p *Previews) commentRules(ctx context.Context, owner string, space *domain.Space,
+	conditions []byte) ([]domain.Rule, error) {
 	set, err := NewEditor(NewSpaces(p.rules)).scope(owner).RuleSet(ctx)
 	if err != nil {
 		return nil, err
@@ -52,6 +62,18 @@ func (p *Previews) commentRules(ctx context.Context, owner string, space *domain
 	versions, err := p.rules.control.Versions(ctx)
 	if err != nil {
 		return nil, err
+	}
+
+	if conditions != nil {
+		draft, err := p.editor.DraftConditions(ctx, owner, conditions)
+		if err != nil {
+			return nil, err
+		}
+		set.Rules = slices.DeleteFunc(slices.Clone(set.Rules), func(r domain.Rule) bool { return r.Name == draft.Name })
+		if !ruleconfig.NoConditions(conditions) {
+			set.Rules = append(set.Rules, draft)
+			slices.SortFunc(set.Rules, func(a, b domain.Rule) int { return cmp.Compare(a.Name, b.Name) })
+		}
 	}
 
 	rules := rulesInOrder(&set, owner, space, versions)

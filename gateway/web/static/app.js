@@ -150,6 +150,13 @@
     xhr.send(new FormData(upload));
   });
 
+  // A form that backtests its change takes a few seconds.
+  document.addEventListener("submit", (e) => {
+    if (e.defaultPrevented || !e.target.elements.backtest || !e.submitter || e.submitter.formTarget) return;
+    e.submitter.setAttribute("aria-busy", "true");
+    addEventListener("pageshow", () => e.submitter.removeAttribute("aria-busy"), {once: true});
+  });
+
   // With Shift, all tickets from the last one that was clicked are chosen, or none of them.
   let clicked;
   document.addEventListener("click", (e) => {

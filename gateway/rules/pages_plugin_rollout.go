@@ -1,0 +1,42 @@
+package rules
+
+import (
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+)
+
+// A rollout is the part of a plugin's page about one version: how it differs from the rules that run now, and the
+// steps that deploy it.
+type rollout struct {
+	*domain.PluginVersion
+	Config         string        // with which it would run
+	From           string        // describes the source of Config
+	Shadow, Canary bool          // its current roles
+	Backtest       *web.Backtest // nil unless the URL asks for it, because it takes seconds
+}
+
+// rolloutOf returns the rollout of the version in the parameter "version", or nil if that names no runnable version.
+func (g *Handlers) rolloutOf(c *edge.Call, p *pluginCard) (*rollout, error) {
+	digest, err := c.Query("version")
+	v := p.Named(digest)
+	if err != nil || v == nil || !v.State.Runnable() {
+		return nil, err
+	}
+
+	r := &rollout{PluginVersion: v}
+	r.Config, r.From = g.preset(p, v)
+	if p.Rule != nil {
+		r.Shadow = p.Rule.Shadow != nil && p.Rule.Shadow.Digest == v.Digest
+		r.Canary = p.Rule.Canary != nil && p.Rule.Canary.Digest == v.Digest
+	}
+
+	if c.QueryArgs().Has("backtest") && !p.Active(v.Digest) {
+		cmd := p.activation(v, []byte(r.Config), p.ETag())
+		r.Backtest = g.Backtest(c, c.Slug(), web.DraftOf(p.Rule, &cmd))
+	}
+	return r, nil
+}
+
+// RolloutURL links to the rollout of a version.
+func (p *pluginCard) RolloutURL(d domain.Digest) string { return p.URL("", "version", d.String()) }

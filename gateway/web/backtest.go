@@ -1,0 +1,199 @@
+package web
+
+import (
+	"bytes"
+	"errors"
+	"net/http"
+	"slices"
+
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+)
+
+// Every form that changes a rule or a list has the field "backtest", from the templates in impact.html. Its handler
+// calls [Web.BacktestBeforeSaving], and passes the error to [Web.RedisplayForm]. A form without the field is saved at
+// once: that is a rollback, or a form of an earlier release.
+
+const (
+	backtestField = "backtest"
+	backtestOnly  = "only" // the value of the button that saves nothing
+)
+
+// askAbovePercent is the share of the published items that a change may newly stop without a question.
+const askAbovePercent = 2
+
+// A Backtest is what a change would do to recent content, for the template "impact".
+type Backtest struct {
+	*domain.Impact        // nil if there is a problem
+	Problem        string // why there is no result
+}
+
+// Harmful reports whether the change newly stops so much published content that a page asks before saving it.
+func (b *Backtest) Harmful() bool {
+	return b.Impact != nil && 100*b.Stopped > askAbovePercent*b.Published
+}
+
+// StoppedShare returns the share of the published items that the change newly stops.
+func (b *Backtest) StoppedShare() string { return Share(float64(b.Stopped) / float64(b.Published)) }
+
+// An ImpactList is one group of a backtest's items.
+type ImpactList struct {
+	Kind string // selects the heading
+	*domain.ImpactGroup
+}
+
+// More returns the number of items without a sample.
+func (l ImpactList) More() int { return l.Count - len(l.Samples) }
+
+// Lists returns the groups that have items, the most serious first.
+func (b *Backtest) Lists() []ImpactList {
+	all := []ImpactList{
+		{"rejected", &b.Rejected},
+		{"held", &b.Held},
+		{"released", &b.Released},
+		{"queued", &b.Queued},
+		{"messaged", &b.Messaged},
+		{"labeled", &b.Labeled},
+		{"failed", &b.Failed},
+	}
+	return slices.DeleteFunc(all, func(l ImpactList) bool { return l.Count == 0 })
+}
+
+// Backtest runs a change in a space on recent content. A failure becomes the result's problem.
+func (g *Web) Backtest(c *edge.Call, space string, change domain.DryRun) *Backtest {
+	if g.Services.Backtester == nil {
+		return &Backtest{Problem: "This server cannot run backtests."}
+	}
+	return backtestOf(g.Services.Backtester.Backtest(c.Context(), principalIn(c, space), space, withItems(change)))
+}
+
+// withItems makes a dry run cover as many items as it can, and quote them.
+func withItems(change domain.DryRun) *domain.DryRun {
+	change.Items = domain.PreviewDecisions
+	change.Excerpts = true
+	return &change
+}
+
+// principalIn returns the caller with their roles in the request's space, or with their own roles for another one.
+func principalIn(c *edge.Call, space string) domain.Principal {
+	if space != c.Slug() {
+		return c.Self().Principal()
+	}
+	return c.Caller.Principal()
+}
+
+func backtestOf(result domain.DryRunResult, err error) *Backtest {
+	if err != nil {
+		return FailedBacktest(err)
+	}
+	if len(result.Problems) > 0 {
+		return &Backtest{Problem: result.Problems[0].Message}
+	}
+	return &Backtest{Impact: result.Impact}
+}
+
+// FailedBacktest returns the result of a backtest that an error has prevented.
+func FailedBacktest(err error) *Backtest {
+	e, ok := AsError(err)
+	switch {
+	case !ok || e.Kind == domain.Internal:
+	case len(e.Fields) > 0:
+		return &Backtest{Problem: e.Fields[0].Message}
+	case e.Msg != "":
+		return &Backtest{Problem: e.Msg}
+	}
+	return &Backtest{Problem: "The backtest failed."}
+}
+
+// OnlyBacktests reports whether the request's form was sent with its Backtest button, and must not be saved.
+func OnlyBacktests(c *edge.Call) bool {
+	return c.Sent != nil && c.Answer() != edge.Confirmed && slices.Contains(c.Sent.Values[backtestField], backtestOnly)
+}
+
+// DraftOf returns the change that gives a rule the state in a command. current is nil for a new rule. A new canary counts
+// as the active version, because that is its effect on its authors, and what it becomes unless it is stopped.
+func DraftOf(current *domain.Rule, cmd *domain.SetRule) domain.DryRun {
+	d := domain.DraftRule{
+		Name:      cmd.Name,
+		Active:    cmd.Active,
+		Config:    cmd.Config,
+		OnFailure: cmd.OnFailure,
+		Scope:     cmd.Scope,
+		Limits:    cmd.Limits,
+		Signed:    cmd.Signed,
+	}
+	if next := cmd.Canary; next != nil && (current == nil || !sameCandidate(current.Canary, next)) {
+		d.Active = next.Digest
+		d.Config = next.Config
+	}
+	return domain.DryRun{Rules: []domain.DraftRule{d}}
+}
+
+func sameCandidate(old, next *domain.Candidate) bool {
+	return old != nil && old.Digest == next.Digest && bytes.Equal(old.Config, next.Config)
+}
+
+// BacktestBeforeSaving backtests the change that the request's form makes in a space, once per request. It returns an
+// error that shows the result if the form asks for that, or if the change is harmful. Otherwise the caller saves the
+// change, and the next flash message has the result. A backtest that fails never prevents saving.
+func (g *Web) BacktestBeforeSaving(c *edge.Call, space string, draft func() (domain.DryRun, error)) error {
+	wanted := c.Sent != nil && c.Sent.Values.Has(backtestField)
+	if !wanted || c.Answer() == edge.Confirmed || c.UserValue(backtestField) != nil {
+		return nil
+	}
+	if !OnlyBacktests(c) && (g.Services.Backtester == nil || !g.HasFormat(domain.Format9)) {
+		return nil
+	}
+
+	var b *Backtest
+	switch change, err := draft(); {
+	case OnlyBacktests(c) && err != nil:
+		return err
+	case OnlyBacktests(c):
+		return &backtestQuestion{Backtest: g.Backtest(c, space, change), Requested: true}
+	case err != nil: // if the change is at fault, saving it fails too
+		b = FailedBacktest(err)
+	default:
+		b = backtestOf(g.Services.Backtester.BacktestBeforeSaving(c.Context(), principalIn(c, space), space, withItems(change)))
+	}
+
+	if b.Harmful() {
+		return &backtestQuestion{Backtest: b}
+	}
+	c.SetUserValue(backtestField, b)
+	return nil
+}
+
+// A backtestQuestion interrupts the saving of a form. It is also the data of the page that asks whether to go on.
+type backtestQuestion struct {
+	*Backtest
+	Requested bool // the user chose Backtest, and not the button that saves
+	Kept      edge.PreservedForm
+}
+
+func (*backtestQuestion) Error() string { return "the change awaits confirmation" }
+
+// askAboutBacktest renders the question in an error, and reports whether there is one.
+func (g *Web) askAboutBacktest(c *edge.Call, cause error) (asked bool, _ error) {
+	q, ok := errors.AsType[*backtestQuestion](cause)
+	if !ok {
+		return false, nil
+	}
+
+	q.Kept = g.PreserveForQuestion(c)
+	status := http.StatusConflict
+	title := "Apply this change?"
+	if q.Requested {
+		status = http.StatusOK
+		title = "Backtest"
+	}
+	return true, g.Render(c, status, "impact_question.html", View{Title: title, Tab: "plugins", Data: q})
+}
+
+// AnswerForm continues with the form about which a backtest's page has asked.
+func (g *Web) AnswerForm(c *edge.Call, f *edge.Form) error {
+	if f.Get("do") == "apply" {
+		return g.ReplayAnswered(c, f.Preserved(), edge.Confirmed)
+	}
+	return g.ReplayAnswered(c, f.Preserved(), edge.Declined)
+}

@@ -1,0 +1,234 @@
+package rules_test
+
+import (
+	"context"
+	"fmt"
+	"net/url"
+	"strings"
+	"testing"
+
+	"ticketing/client"
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/test/testutil/assert"
+	"ticketing/test/testutil/browser"
+	"ticketing/test/testutil/hosttest"
+	"ticketing/test/testutil/testserver"
+)
+
+const (
+	basicsPath = "/moderation/rules/basics"
+	answerPath = "/moderation/rules/answer"
+)
+
+// startWithContent starts a server with 50 published items in the space "app". One mentions a radish, and ten a turnip.
+func startWithContent(t *testing.T) *testserver.Site {
+	s := testserver.Start(t, testserver.WithSpaces("app", "other"))
+	texts := []string{"A <b>radish</b> for lunch."}
+	for i := range 49 {
+		vegetable := "leek"
+		if i < 10 {
+			vegetable = "turnip"
+		}
+		texts = append(texts, fmt.Sprintf("Row %d: %s.", i, vegetable))
+	}
+
+	for _, v := range s.StoreTexts("app", texts...) {
+		assert.Equal(t, "the stored item", v.Action, "allow")
+	}
+	return s
+}
+
+// answerQuestion presses a button on the page that asks about a change.
+func answerQuestion(s *testserver.Site, user testserver.Caller, page *testserver.FormPage,
+	do string) *testserver.FormPage {
+	s.T.Helper()
+	_, fields := page.Form(answerPath)
+	fields.Set("do", do)
+	return s.OpenForm(user, "/dashboard", "choices").Load("POST", answerPath, fields)
+}
+
+// saveWithFlash submits a page's form, and returns the page that it leads to, with its flash message.
+func saveWithFlash(s *testserver.Site, page *testserver.FormPage, path string, changes ...string) browser.Response {
+	s.T.Helper()
+	saved := s.Do(s.Operator.Token(), "POST", path, page.Set(changes...).Fields.Encode()).Want(303)
+
+	var cookies []string
+	for _, header := range saved.Header.Values("Set-Cookie") {
+		pair, _, _ := strings.Cut(header, ";")
+		cookies = append(cookies, pair)
+	}
+	return s.Get(s.Operator.Token(), saved.Location(), "Cookie", strings.Join(cookies, "; "))
+}
+
+func TestStoryBlockingAWordShowsItsEffect(t *testing.T) {
+	t.Parallel()
+	s := startWithContent(t)
+	action := actionChecker(s)
+	rules := func() *testserver.FormPage { return s.OpenForm(s.Operator, "/plugins", "choices") }
+
+	shown := rules().Submit(basicsPath, "words", "radish", "backtest", "only")
+	shown.WantText(200, "Of the last 50 items, this would newly hold 0, reject 1 and release 0.",
+		"A <b>radish</b> for lunch.")
+	assert.Equal(t, "after a backtest", action("app", "A radish"), "allow")
+
+	saveWithFlash(s, rules(), basicsPath, "words", "radish").WantText(200, "Saved. Of the last 50 items", "reject 1 and")
+	assert.Equal(t, "at exactly 2%", action("app", "A radish"), "reject")
+
+	asked := rules().Submit(basicsPath, "words", "radish\nturnip")
+	asked.WantText(409, "reject 10 and release 0", "It would stop 20.0% of the content", "Row 9: turnip.")
+	asked.LacksText("radish")
+
+	edited := answerQuestion(s, s.Operator, asked, "edit").WantText(409, "Your changes are not saved yet.")
+	assert.Equal(t, "the words", edited.Fields.Get("words"), "radish\nturnip\n")
+	assert.Equal(t, "before the confirmation", action("app", "A turnip"), "allow")
+
+	answerQuestion(s, s.Moderator("mia"), asked, "apply").WantText(409, "Your form was not submitted.")
+	answerQuestion(s, s.Operator, asked, "apply").WantText(200)
+	assert.Equal(t, "after the confirmation", action("app", "A turnip"), "reject")
+}
+
+func TestTryingACommentUsesAndKeepsUnsavedChoices(t *testing.T) {
+	t.Parallel()
+	s := testserver.Start(t)
+	const try = "/moderation/rules/try"
+
+	page := s.OpenForm(s.Operator, "/plugins", "choices").Submit(try, "words", "turnip", "text", "A turnip")
+	page.WantText(200, "It would be rejected.", "which are not saved yet")
+	assert.Equal(t, "the words", page.Fields.Get("words"), "turnip\n")
+
+	page = page.Submit(try, "hold", "all", "holdBefore", "suspicious", "text", "A leek")
+	page.WantText(200, "only because of your choice")
+	page.Want(200, `value="all" checked`)
+
+	page.Submit(try, "words", "*", "text", "A leek").WantText(200, "Nothing was saved")
+	page.Submit(try, "text", " ").WantText(200, "Enter a comment to try.")
+	assert.Equal(t, "a real comment", s.Post(s.Member("ann"), "", "A turnip").Status, domain.Approved)
+}
+
+func TestBuilderShowsTheEffectOfLabels(t *testing.T) {
+	t.Parallel()
+	s := testserver.Start(t, testserver.WithSpaces("app", "other"))
+	s.StoreTexts("other", "Thanks from another site.")
+	var items []client.JudgedText
+	for i, text := range []string{"Thanks a lot.", "It rained.", "It snowed."} {
+		items = append(items, client.JudgedText{
+			ID:        fmt.Sprint(i),
+			Text:      text,
+			Keep:      true,
+			CreatedAt: s.Now().AddDate(0, 0, i-3),
+			Author:    client.Writer{ID: "ann"},
+		})
+	}
+	s.JudgeInBatches(s.Operator, "app", items)
+	s.SetRules("app", testserver.WordRule("thanks", "flag"),
+		`{"name":"Watched","action":"reject","when":{"field":"author.labels","op":"includes","value":["watch"]}}`)
+
+	mia := s.MemberOf("mia", "moderator", "app")
+	editor := s.OpenForm(mia, "/moderation/rules/edit?space=app&rule=thanks", "rule-form")
+	editor = editor.Set("authorLabel", "watch", "labelDays", "7")
+
+	const effect = "Of the last 3 items, this would newly hold 0, reject 2 and release 0. It would label the authors of 1 more."
+	editor.Submit("/moderation/rules/draft?space=app").WantText(200, effect, "It snowed.").LacksText("another site")
+	editor.Submit("/moderation/rules/edit?space=app").WantText(409, effect).LacksText("another site")
+
+	// The label has expired before the last item.
+	editor.Submit("/moderation/rules/draft?space=app", "labelDays", "2").WantText(200, "reject 1 and")
+}
+
+func TestListPageAsksBeforeAHarmfulFile(t *testing.T) {
+	t.Parallel()
+	s := startWithContent(t)
+	op := s.Operator.Token()
+	s.Do(op, "PUT", "/api/lists/vegetables", `{"kind":"words","entries":["kale"]}`).Want(201)
+	s.SetRules("", `{"name":"Listed","when":{"field":"text","op":"inList","value":"vegetables"}}`)
+
+	asked := s.Upload(op, "/moderation/lists/vegetables", "more.txt", []byte("turnip\r\n"),
+		"version", "1", "entries", "kale", "backtest", "first")
+	asked.WantText(409, "Of the last 50 items, this would newly hold 10 and release 0.")
+	answerQuestion(s, s.Operator, &testserver.FormPage{Response: asked}, "apply").WantText(200)
+	s.Get(op, "/api/lists/vegetables").Want(200, `"entries":["kale","turnip"]`)
+}
+
+func TestPluginPageBacktestsTheUploadedVersion(t *testing.T) {
+	t.Parallel()
+	s := startWithContent(t)
+	f := newPluginFixture(s)
+	op := s.Operator.Token()
+
+	uploaded := s.Upload(op, "/plugins", "house.wasm", hosttest.HoldAll, "name", "house").Want(303).Location()
+	third := domain.DigestOf(hosttest.HoldAll).String()
+	assert.Equal(t, "the page after the upload", uploaded, "/plugins/house?version="+url.QueryEscape(third))
+	s.Get(op, uploaded+"&backtest=1").WantText(200, "Backtest of v3 against v1, the active version",
+		"Of the last 50 items, this would newly hold 50 and release 0.", "Start a canary", "Activate v3")
+
+	// Saving the config on that page does not deploy the version.
+	form := s.OpenForm(s.Operator, uploaded, "/plugins/house/rule")
+	saveWithFlash(s, form, "/plugins/house/rule", "config", `{"a":1}`).WantText(200, "newly hold 0 and release 0")
+	assert.Equal(t, "the active version", f.rule().Active, f.first)
+
+	for _, step := range []string{"canary", "activate"} {
+		path := "/plugins/house/change/" + step + "?version=" + url.QueryEscape(third)
+		asked := s.OpenForm(s.Operator, path, path).Submit(path).WantText(409, "newly hold 50 and")
+		assert.Equal(t, "the version before confirming to "+step, f.rule().Active, f.first)
+		answerQuestion(s, s.Operator, asked, "apply").WantText(200)
+	}
+	assert.Equal(t, "the activated version", f.rule().Active, third)
+
+	// A rollback never asks, even if it returns to the harmful version.
+	const rollback = "/plugins/house/change/rollback"
+	for _, want := range []string{f.first, third} {
+		s.OpenForm(s.Operator, rollback, rollback).Submit(rollback).WantText(200)
+		assert.Equal(t, "the version after a rollback", f.rule().Active, want)
+	}
+}
+
+// unreliableBacktester changes the result of each backtest before a save.
+type unreliableBacktester struct {
+	edge.Backtester
+	change func(*domain.Impact) error
+}
+
+func (b unreliableBacktester) BacktestBeforeSaving(ctx context.Context, by domain.Principal, space string,
+	d *domain.DryRun) (domain.DryRunResult, error) {
+	result := must(b.Backtester.BacktestBeforeSaving(ctx, by, space, d))
+	return result, b.change(result.Impact)
+}
+
+func TestSlowOrFailedBacktestSaysSoAndSaves(t *testing.T) {
+	t.Parallel()
+	s := startWithContent(t)
+
+	for _, tc := range []struct {
+		word, want string
+		change     func(*domain.Impact) error
+	}{
+		{"turnip", "Saved. The backtest did not finish, so the effect on recent content is unknown.",
+			func(*domain.Impact) error { return domain.Errorf(domain.Unavailable, "The backtest timed out.") }},
+		{"radish", "The backtest reached its limit before it had checked the other items.",
+			func(i *domain.Impact) error {
+				i.Truncated = true
+				return nil
+			}},
+	} {
+		services := s.Node.Services()
+		services.Backtester = unreliableBacktester{services.Backtester, tc.change}
+		other := s.OtherGateway(services, s.Node)
+
+		rules := other.OpenForm(other.Operator, "/plugins", "choices")
+		saveWithFlash(other, rules, basicsPath, "words", tc.word).WantText(200, tc.want)
+		assert.Equal(t, "the saved word", actionChecker(s)("app", "A "+tc.word), "reject")
+	}
+}
+
+func TestOnlyOperatorsBacktestPlugins(t *testing.T) {
+	t.Parallel()
+	s := testserver.Start(t, testserver.WithSpaces("app"))
+	moderator := domain.Principal{Roles: domain.RoleUser | domain.RoleModerator, Space: "app"}
+
+	for _, tc := range []struct{ space, rule string }{{"app", "spam"}, {domain.FirstSpace, domain.ConditionsRule}} {
+		change := &domain.DryRun{Rules: []domain.DraftRule{{Name: tc.rule}}, Items: 1}
+		_, err := s.Node.Services().Backtester.Backtest(s.Ctx, moderator, tc.space, change)
+		assert.Equal(t, "a backtest of "+tc.rule, domain.KindOf(err), domain.Forbidden)
+	}
+}
