@@ -2,6 +2,7 @@ package moderation
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"time"
 
@@ -32,9 +33,9 @@ type labelGrant struct {
 	// Subject and Rev are the revision that Decision is about.
 	Subject domain.ID `cbor:"4,keyasint,omitzero"`
 	Rev     uint32    `cbor:"5,keyasint,omitempty"`
-	// Stopped says that Decision is stored, and held or rejected the revision. Only such a decision can be overturned.
+	// Stopped says that Decision is stored, and held or rejected the revision.
 	Stopped bool `cbor:"6,keyasint,omitempty"`
-	// Recalls have withdrawn a grant that is not Stopped. See recall_labels.go.
+	// Recalls have withdrawn the grant. See recall_labels.go.
 	Recalls []domain.ID `cbor:"7,keyasint,omitempty"`
 }
 
@@ -96,30 +97,64 @@ func sortLabels(labels []domain.AuthorLabel) {
 
 // stands reports whether an unexpired grant gives the author its label.
 func (g *labelGrant) stands(v *shard.View, author domain.ID) bool {
-	return !g.Removed && len(g.Recalls) == 0 && !(g.Stopped && g.overturned(v, author))
+	return !g.Removed && len(g.Recalls) == 0 && !g.overturned(v, author)
 }
 
-// overturned reports whether a moderator has approved the revision that the grant's decision had stopped, or whether a
-// recall or a model's answer has replaced that decision by one that does not ask for the label.
-func (g *labelGrant) overturned(v *shard.View, author domain.ID) (overturned bool) {
-	stopped := false // by the latest automatic decision, from the grant's on
-	v.Scan(revisionPrefix(author, g.Subject, g.Rev), func(_ shard.Key, decode func(any)) bool {
-		var d domain.Decision
-		decode(&d)
+// overturned reports whether later decisions about the grant's item have ended it.
+func (g *labelGrant) overturned(v *shard.View, author domain.ID) bool {
+	if g.Subject.IsZero() {
+		return false
+	}
 
-		switch origin := d.Origin(); {
-		case d.ID == g.Decision: // the end of a quarantine or of a raid can have published it in place
-			stopped = d.Status != domain.Approved
-		case !stopped:
-		case d.HumanLabel():
-			overturned = d.Status == domain.Approved
-		case origin == domain.OriginRecall || origin == domain.OriginModel:
-			overturned = !requestsLabel(d.Rules, g.Name)
-			stopped = d.Status != domain.Approved && !overturned
+	h := historyOfSubject(v, author, g.Subject)
+	own := slices.IndexFunc(h, func(d domain.Decision) bool { return d.ID == g.Decision })
+	if own < 0 {
+		return false
+	}
+	return g.approvedSince(h, own) || (g.Stopped && g.replaced(h[own:]))
+}
+
+// approvedSince reports whether a moderator has approved the item since the grant's decision, h[own]. Dismissing a
+// report about content that was never stopped or queued does not count, because it overturns nothing.
+func (g *labelGrant) approvedSince(h itemHistory, own int) bool {
+	approved := map[uint32]bool{} // by revision, according to its last human decision
+	contested := false
+	for _, d := range h[own:] {
+		contested = contested || stopsContent(&d) || d.Review
+		if d.HumanLabel() {
+			approved[d.Rev] = contested && d.Status == domain.Approved
 		}
-		return true
-	})
-	return overturned
+	}
+
+	// A queued edit joins the item's open ticket, whose outcome is recorded for the ticket's own revision.
+	for _, d := range h[:own] {
+		if h[own].Review && d.HumanLabel() && d.Rev < g.Rev && !d.At.Before(h[own].At) {
+			approved[d.Rev] = d.Status == domain.Approved
+		}
+	}
+	return slices.Contains(slices.Collect(maps.Values(approved)), true)
+}
+
+// replaced reports whether a recall or a model's answer has replaced the grant's hold or rejection by a decision that
+// does not ask for the label. h starts with the grant's decision.
+func (g *labelGrant) replaced(h itemHistory) bool {
+	stopped := h[0].Status != domain.Approved // the end of a quarantine or of a raid can have published it in place
+	for _, d := range h[1:] {
+		origin := d.Origin()
+		if !stopped || d.Rev != g.Rev || (origin != domain.OriginRecall && origin != domain.OriginModel) {
+			continue
+		}
+		if !requestsLabel(d.Rules, g.Name) {
+			return true
+		}
+		stopped = d.Status != domain.Approved
+	}
+	return false
+}
+
+// stopsContent reports whether a decision holds or rejects its revision, other than to wait for a model.
+func stopsContent(d *domain.Decision) bool {
+	return d.Status != domain.Approved && d.ReasonCode() != domain.ReasonModelWait
 }
 
 // addAuthorLabels puts the names of the labels that are in force into the item's signals, in place of any that it has.

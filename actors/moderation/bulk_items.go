@@ -48,9 +48,8 @@ func undoRows(slot domain.Slot, job domain.ID, repeat uint32) shard.Key {
 	return recallKey(slot, rowSkipped, job[:], binary.BigEndian.AppendUint32(nil, repeat))
 }
 
-func historyOfItem(tx *shard.Tx, item *domain.Item) (h itemHistory) {
-	scanDecisions(tx, item.Author.ID, item.ID, func(_ shard.Key, d *domain.Decision) { h = append(h, *d) })
-	return h
+func historyOfItem(tx *shard.Tx, item *domain.Item) itemHistory {
+	return historyOfSubject(&tx.View, item.Author.ID, item.ID)
 }
 
 // applyBulk checks each revision again, because it may have changed since the scan. It returns the number of changes.

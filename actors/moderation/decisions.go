@@ -89,6 +89,17 @@ func scanDecisions(tx *shard.Tx, author, subject domain.ID, fn func(k shard.Key,
 	})
 }
 
+// historyOfSubject returns an item's decisions, ordered by revision and then by number.
+func historyOfSubject(v *shard.View, author, subject domain.ID) (h itemHistory) {
+	v.Scan(shard.KeyOf(tableDecision, author, subject[:]), func(_ shard.Key, decode func(any)) bool {
+		var d domain.Decision
+		decode(&d)
+		h = append(h, d)
+		return true
+	})
+	return h
+}
+
 // hasLaterDecision reports whether an item has a decision that sorts after key: a later one about the same revision, or
 // any about a newer revision.
 func hasLaterDecision(v *shard.View, author, subject domain.ID, key shard.Key) (found bool) {

@@ -139,11 +139,12 @@ func (row *storedLabels) support(current *domain.AuthorLabel, g labelGrant) bool
 	for i := range row.Grants {
 		other := &row.Grants[i]
 		switch {
-		case other.Name != g.Name:
-		case other.Stopped && g.Stopped && other.Subject == g.Subject:
-			return other.followEdit(&g)
-		case !other.Stopped && len(other.Recalls) == 0 && other.sameRule(&g):
+		case other.Name != g.Name, len(other.Recalls) > 0:
+		case other.Subject.IsZero() && other.sameRule(&g): // no approval can end it
 			return false
+		case other.Subject.IsZero(), other.Subject != g.Subject, other.Stopped != g.Stopped:
+		case other.Stopped, other.sameRule(&g):
+			return other.followEdit(&g)
 		}
 	}
 	if row.count(g.Name) >= maxGrantsPerLabel {
@@ -157,8 +158,8 @@ func (row *storedLabels) support(current *domain.AuthorLabel, g labelGrant) bool
 	return true
 }
 
-// followEdit ties a grant to the decision of newer, if that is about a later revision of its item. Moderators review
-// only an item's newest revision, so the grant could otherwise never be overturned.
+// followEdit ties a grant to the decision of newer, if that is about a later revision of its item. An item's edits
+// then do not use up the label's grants, and an approval of an earlier revision does not end this one.
 func (g *labelGrant) followEdit(newer *labelGrant) bool {
 	if newer.Rev <= g.Rev {
 		return false

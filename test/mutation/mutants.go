@@ -442,7 +442,7 @@ var mutants = []mutant{
 		"!c.loaded.version.can.Has(abi.CanAffectAuthors) || ", "", "./plugins/javascript",
 		"TestEffectsNeedTheCapability"},
 	{"32", "A label outlasts the decision that set it", "actors/moderation/author_labels.go",
-		"!(g.Stopped && g.overturned(v, author))", "!(false && g.overturned(v, author))", "./test/server/rules",
+		"!g.overturned(v, author)", "!(false && g.overturned(v, author))", "./test/server/rules",
 		"TestRuleLabelsFollowTheirDecisions"},
 	{"32", "The evaluation after a report keeps its writes", "actors/moderation/reevaluate.go",
 		"\tdefer tx.Rewind(tx.Mark())\n", "", "./test/server/rules", "TestRulesReadTheirStateAfterAReport"},
