@@ -20,6 +20,10 @@ type recallItems struct {
 	Recall      domain.ID   `cbor:"2,keyasint,omitzero"` // zero for a preview, which changes nothing
 	Rule        string      `cbor:"3,keyasint"`          // that is recalled, as decisions name it
 	Decisions   []domain.ID `cbor:"4,keyasint"`
+
+	Filter *domain.RecallFilter `cbor:"810,keyasint,omitempty"`
+	// Dependents says that the filter does not select the decisions. They change only if ignoring a label changes them.
+	Dependents bool `cbor:"811,keyasint,omitempty"`
 }
 
 type recalledItems struct {
@@ -38,19 +42,31 @@ func (s *service) recallItems(tx *shard.Tx, c *recallItems) (out recalledItems, 
 		return out, err
 	}
 
-	var micros, size int
-	for ; out.Done < len(c.Decisions) && micros < maxCommandMicros && size < maxCommandBytes; out.Done++ {
+	review := s.newLabelReview(tx, c.Filter)
+	size := 0
+	for ; out.Done < len(c.Decisions) && review.micros < maxCommandMicros && size < maxCommandBytes; out.Done++ {
 		id := c.Decisions[out.Done]
-		old, e, ok := s.standingInput(&tx.View, id)
+		old, recorded, ok := s.standingInput(&tx.View, id)
 		if !ok || tx.Has(recallKey(s.firstSlot(id.Slot()), rowFence, c.Recall[:])) {
 			continue
 		}
-		d, reads, err := s.reconsider(tx, &old, &e, c.Rule)
+
+		e, relabeled := review.withoutIgnored(&old, &recorded)
+		affected := !c.Dependents ||
+			(relabeled && review.reconsider(&old, e).Status != review.reconsider(&old, &recorded).Status)
+		if review.err != nil {
+			return out, domain.Wrap("moderation.recallItems", review.err)
+		}
+		if !affected {
+			continue
+		}
+
+		d, reads, err := s.reconsider(tx, &old, e, c.Rule)
 		if err != nil {
 			return out, domain.Wrap("moderation.recallItems", err)
 		}
 
-		micros += ruleMicros(d)
+		review.micros += ruleMicros(d)
 		size += len(e.Item.Text)
 		if c.Recall.IsZero() {
 			out.Samples = append(out.Samples, domain.RecallSample{
@@ -67,8 +83,8 @@ func (s *service) recallItems(tx *shard.Tx, c *recallItems) (out recalledItems, 
 			})
 		} else if d.Status != old.Status {
 			d.Recall = c.Recall
-			s.recordReevaluation(tx, d, &e, reads)
-			recordRecalled(tx, d, &old, &e)
+			s.recordReevaluation(tx, d, e, reads)
+			recordRecalled(tx, d, &old, e)
 			liftUnfoundedSanctions(tx, d.Author, d.Space)
 		}
 	}

@@ -9,8 +9,8 @@ import (
 	"ticketing/runtime/system"
 )
 
-// A recall evaluates stopped content again, and the labels of that content follow the new decisions. Stateless checks
-// and published content get no new decision, so the recall withdraws their grants directly, and its undo restores them.
+// A recall withdraws the grants that its rule should not have made, and its undo restores them. recall_label_review.go
+// decides which those are, and recall_dependents.go finds the content that they have stopped.
 
 type recallLabelsCommand struct {
 	domain.Meta `cbor:"1,keyasint"`
@@ -30,40 +30,51 @@ func (s *service) recallLabels(tx *shard.Tx, c *recallLabelsCommand) (next shard
 		return nil, nil
 	}
 
+	review := s.newLabelReview(tx, &c.Filter)
 	keys, next := keysFrom(&tx.View, c.From, c.End)
 	for _, k := range keys {
-		_, space := authorAndSpace(k)
-		row := loadLabels(&tx.View, k, tx.Now())
+		if review.micros >= maxCommandMicros {
+			return k, nil
+		}
+
+		labels := review.author(authorAndSpace(k))
 		changed := false
-		for i := range row.Grants {
-			changed = c.apply(&row.Grants[i], space) || changed
+		for i := range labels.row.Grants {
+			changed = c.apply(labels, &labels.row.Grants[i]) || changed
+		}
+		if review.err != nil {
+			return nil, domain.Wrap("moderation.recallLabels", review.err)
 		}
 		if changed {
-			saveLabels(tx, k, &row)
+			saveLabels(tx, k, &labels.row)
 		}
 	}
 	return next, nil
 }
 
-// apply reports whether it has changed a grant, which is in a space.
-func (c *recallLabelsCommand) apply(g *labelGrant, space string) bool {
+// apply reports whether it has changed one of an author's grants.
+func (c *recallLabelsCommand) apply(labels *authorReview, g *labelGrant) bool {
 	i := slices.Index(g.Recalls, c.Recall)
 	switch {
-	case c.Undo == nil && i < 0 && g.recalledBy(&c.Filter):
+	case c.Undo == nil && i < 0 && labels.row.hasGrantFrom(&c.Filter) && labels.withdraws(g):
 		g.Recalls = append(g.Recalls, c.Recall)
 		return true
-	case c.Undo != nil && i >= 0 && (len(c.Undo.Spaces) == 0 || slices.Contains(c.Undo.Spaces, space)):
+	case c.Undo != nil && i >= 0 && (len(c.Undo.Spaces) == 0 || slices.Contains(c.Undo.Spaces, labels.space)):
 		g.Recalls = slices.Delete(g.Recalls, i, i+1)
 		return true
 	}
 	return false
 }
 
-// recalledBy reports whether a filter selects a grant whose decision a recall cannot replace.
-func (g *labelGrant) recalledBy(f *domain.RecallFilter) bool {
-	inRange := !g.CreatedAt.Before(f.From) && g.CreatedAt.Before(f.To)
-	return !g.Stopped && inRange && g.Rule == domain.SpaceRuleName(f.Space, f.Rule) && anyOr(f.Digest, g.Digest) &&
+// selectedBy reports whether a grant is from the rule and the time range of a filter.
+func (g *labelGrant) selectedBy(f *domain.RecallFilter) bool {
+	inRange := !g.CreatedAt.Before(f.From) && (f.To.IsZero() || g.CreatedAt.Before(f.To))
+	return inRange && g.Rule == domain.SpaceRuleName(f.Space, f.Rule) && anyOr(f.Digest, g.Digest) &&
 		anyOr(f.Config, g.Config) && anyOr(f.Name, g.Match)
+}
+
+func (row *storedLabels) hasGrantFrom(f *domain.RecallFilter) bool {
+	return slices.ContainsFunc(row.Grants, func(g labelGrant) bool { return g.selectedBy(f) })
 }
 
 // recallLabelsIn handles the labels in the slots that a step of a recall has finished, which are in one shard.

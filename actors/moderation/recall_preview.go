@@ -24,16 +24,19 @@ const (
 func (c Client) eachStoppedPage(ctx context.Context, q stoppedQuery, limit time.Duration,
 	use func(*stoppedPage) error) (coverage int, err error) {
 	seen := map[domain.ID]bool{}
+	repeats := func(decision domain.ID) bool {
+		repeat := seen[decision]
+		seen[decision] = true
+		return repeat
+	}
+
 	for end := time.Now().Add(limit); q.From.Slot < domain.Slots && time.Now().Before(end); {
 		page, err := c.stoppedPage(ctx, q)
 		if err != nil {
 			return 0, err
 		}
-		page.Items = slices.DeleteFunc(page.Items, func(it stoppedItem) (repeat bool) {
-			repeat = seen[it.Decision]
-			seen[it.Decision] = true
-			return repeat
-		})
+		page.Items = slices.DeleteFunc(page.Items, func(it stoppedItem) bool { return repeats(it.Decision) })
+		page.Dependents = slices.DeleteFunc(page.Dependents, repeats)
 		if err := use(&page); err != nil {
 			return 0, err
 		}
@@ -91,6 +94,12 @@ func (c Client) previewAuthors(ctx context.Context, f *domain.RecallFilter,
 		for _, it := range page.Items {
 			counts.countRevision(it.Reviewed, it.Edited)
 		}
+		dependents, err := c.recallDependents(ctx, domain.ID{}, f, page.Dependents)
+		if err != nil {
+			return err
+		}
+
+		addToPreview(&p, dependents)
 		return c.previewDecisions(ctx, f, page.recallable(), &p)
 	})
 	p.Reviewed = counts.Reviewed
@@ -103,6 +112,11 @@ func (c Client) previewAuthors(ctx context.Context, f *domain.RecallFilter,
 func (c Client) previewDecisions(ctx context.Context, f *domain.RecallFilter, decisions []domain.ID,
 	p *domain.RecallPreview) error {
 	samples, err := c.recallAll(ctx, domain.ID{}, f, decisions)
+	addToPreview(p, samples)
+	return err
+}
+
+func addToPreview(p *domain.RecallPreview, samples []domain.RecallSample) {
 	for _, s := range samples {
 		count := &p.Queue
 		if s.Now == s.Was {
@@ -115,7 +129,6 @@ func (c Client) previewDecisions(ctx context.Context, f *domain.RecallFilter, de
 			p.Samples = append(p.Samples, s)
 		}
 	}
-	return err
 }
 
 // estimate evaluates the random sample of a summary, and scales the results up to all revisions.

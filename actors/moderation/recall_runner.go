@@ -62,6 +62,9 @@ func (c Client) restOfShard(recall domain.ID, first domain.Slot) *recallRange {
 
 func (c Client) recallPage(ctx context.Context, r *domain.Recall, from scanCursor) (next scanCursor, err error) {
 	page, err := c.stoppedPage(ctx, stoppedQuery{Filter: r.Filter, From: from})
+	if err == nil { // first, because a repeated step would not find them through items that it has already published
+		_, err = c.recallDependents(ctx, r.ID, &r.Filter, page.Dependents)
+	}
 	if err == nil {
 		_, err = c.recallAll(ctx, r.ID, &r.Filter, page.recallable())
 	}
@@ -70,14 +73,23 @@ func (c Client) recallPage(ctx context.Context, r *domain.Recall, from scanCurso
 
 // recallAll sends decisions of one shard in batches. With a zero recall it returns samples and changes nothing.
 func (c Client) recallAll(ctx context.Context, recall domain.ID, f *domain.RecallFilter,
+	decisions []domain.ID) ([]domain.RecallSample, error) {
+	return c.recallInBatches(ctx, recallItems{Recall: recall, Filter: f}, decisions)
+}
+
+// recallDependents is [Client.recallAll] for the dependents of a page.
+func (c Client) recallDependents(ctx context.Context, recall domain.ID, f *domain.RecallFilter,
+	decisions []domain.ID) ([]domain.RecallSample, error) {
+	return c.recallInBatches(ctx, recallItems{Recall: recall, Filter: f, Dependents: true}, decisions)
+}
+
+func (c Client) recallInBatches(ctx context.Context, template recallItems,
 	decisions []domain.ID) (samples []domain.RecallSample, err error) {
 	for len(decisions) > 0 {
-		cmd := &recallItems{
-			Recall:    recall,
-			Rule:      domain.SpaceRuleName(f.Space, f.Rule),
-			Decisions: decisions[:min(len(decisions), recallBatch)],
-		}
-		out, _, err := system.Command[recalledItems](ctx, c.sys, Name, decisions[0].Slot(), opRecallItems, cmd)
+		cmd := template
+		cmd.Rule = domain.SpaceRuleName(cmd.Filter.Space, cmd.Filter.Rule)
+		cmd.Decisions = decisions[:min(len(decisions), recallBatch)]
+		out, _, err := system.Command[recalledItems](ctx, c.sys, Name, decisions[0].Slot(), opRecallItems, &cmd)
 		if err != nil {
 			return nil, err
 		}

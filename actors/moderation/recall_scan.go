@@ -33,6 +33,8 @@ type stoppedPage struct {
 	Next  scanCursor    `cbor:"2,keyasint"`
 
 	Summary *stoppedSummary `cbor:"290,keyasint,omitempty"`
+	// Dependents are decisions that may rest on a label from the filter's rule. See recall_dependents.go.
+	Dependents []domain.ID `cbor:"810,keyasint,omitempty"`
 }
 
 // A stoppedItem is a revision whose last automatic decision held or rejected it. The index leaves out Status and
@@ -58,6 +60,14 @@ func (p *stoppedPage) recallable() (ids []domain.ID) {
 // scanStopped returns a page of the revisions that match a filter, within one shard. A revision with several automatic
 // decisions can appear more than once.
 func (s *service) scanStopped(v *shard.View, q *stoppedQuery) (stoppedPage, error) {
+	p, err := s.matchingPage(v, q)
+	if err == nil && !q.Summarize && q.Filter.Rule != "" {
+		s.addDependents(v, q, &p)
+	}
+	return p, err
+}
+
+func (s *service) matchingPage(v *shard.View, q *stoppedQuery) (stoppedPage, error) {
 	end := slotOf(q.From.Slot.Shard(s.shards)+1, s.shards)
 	switch {
 	case !v.IndexReady(tableStopped, q.From.Slot):
