@@ -101,6 +101,7 @@ var events = [...]eventInfo{
 	EvRaidCandidate:      event[RaidCandidate]("RaidCandidate"),
 	EvRaidChanged:        event[RaidChanged]("RaidChanged"),
 	EvRaidCopyLeft:       event[RaidCopyLeft]("RaidCopyLeft"),
+	EvReportPrioritized:  event[ReportPrioritized]("ReportPrioritized"),
 	EvRuleSetChanged:     event[RuleSetChanged]("RuleSetChanged"),
 	EvRuleSurge:          event[RuleSurge]("RuleSurge"),
 	EvSanctionChanged:    event[SanctionChanged]("SanctionChanged"),

@@ -120,3 +120,18 @@ func (t Ticket) Rank() TicketRank {
 	}
 	return r
 }
+
+// EvReportPrioritized is the type of [ReportPrioritized].
+const EvReportPrioritized EventType = 64
+
+// ReportPrioritized says that a rule asks for a priority because of the reports in a ticket. It needs [Format10].
+type ReportPrioritized struct {
+	Ticket   ID             `cbor:"1,keyasint"`
+	Priority TicketPriority `cbor:"2,keyasint"`
+	Rule     string         `cbor:"3,keyasint"` // the name of the builder rule, or else of the plugin
+}
+
+// Header routes the event to the ticket's slot.
+func (e ReportPrioritized) Header() (EventType, ID, ID, uint32) {
+	return EvReportPrioritized, e.Ticket, e.Ticket, 0
+}

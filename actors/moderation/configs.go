@@ -2,6 +2,7 @@ package moderation
 
 import (
 	"ticketing/domain"
+	"ticketing/internal/rules/conditions"
 	"ticketing/runtime/shard"
 )
 
@@ -66,4 +67,24 @@ func (s *service) config(v *shard.View, q *whichConfig) (config []byte, err erro
 		return nil, domain.Errorf(domain.NotFound, "The rule configuration used for this decision is no longer stored.")
 	}
 	return config, nil
+}
+
+// builderRules returns the rules behind an outcome of the conditions plugin by name, and otherwise nil. It decodes the
+// whole configuration, which is too slow to do for every item.
+func builderRules(v *shard.View, o *domain.RuleOutcome) map[string]*conditions.Rule {
+	var stored []byte
+	if conditions.PluginOf(o) != conditions.Plugin || !v.Get(configKey(o.Config), &stored) {
+		return nil
+	}
+
+	config, err := conditions.Decode(stored)
+	if err != nil {
+		return nil
+	}
+
+	rules := map[string]*conditions.Rule{}
+	for i := range config.Rules {
+		rules[config.Rules[i].Name] = &config.Rules[i]
+	}
+	return rules
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"ticketing/domain"
+	"ticketing/internal/rules/conditions"
 	"ticketing/runtime/shard"
 )
 
@@ -22,7 +23,8 @@ func reportsKey(author, subject domain.ID) shard.Key {
 // handleReport handles one more report in a ticket. Reports count against the author once per ticket. They act on the
 // item's newest revision, whichever one was reported, and only if it is published and no moderator has reviewed or
 // written it. It is hidden if enough trusted members have reported the item. Otherwise it may go to a model, and the
-// rules run again with the report count. Reports do not act on content in a trial, or before format 6.
+// rules run again with the report count. A rule can also raise the ticket's priority, even if a moderator has approved
+// the revision. Reports do not act on content in a trial, or before format 6.
 func (s *service) handleReport(tx *shard.Tx, t *domain.Ticket) error {
 	if len(t.Reporters) <= 1 {
 		var c domain.Counts
@@ -50,14 +52,22 @@ func (s *service) handleReport(tx *shard.Tx, t *domain.Ticket) error {
 		hideReported(tx, t, last, &e)
 		return nil
 	}
-	if !ok || !unreviewed {
+	if !unreviewed {
+		return domain.Wrap("moderation.reported", s.prioritizeReviewed(tx, t, last))
+	}
+	if !ok {
 		return nil
 	}
 
 	s.routeReport(tx, last, &e.Item, t.Reporters) // a hold because of the reports cancels it again
-	addCurrentTags(tx, &e.Item, last.Rules)
-	addAuthorLabels(tx, &e.Item)
-	return domain.Wrap("moderation.reported", s.evaluateReports(tx, &e, last.Kind, uint32(len(t.Reporters))))
+	run, err := s.runOnReport(tx, t, last, &e.Item)
+	if err != nil {
+		return domain.Wrap("moderation.reported", err)
+	}
+
+	run.prioritize(tx, t)
+	s.evaluateReports(tx, &e, last.Kind, &run)
+	return nil
 }
 
 // hideReported holds a published revision that enough trusted members have reported. It overwrites the automatic
@@ -113,63 +123,106 @@ func (n *storedNames) addReports(v *shard.View, item *domain.Item) {
 	}
 }
 
-// evaluateReports holds or rejects a published revision if a rule does so because of the reports. The rules run with
-// and without the count, so that a single report cannot expose old content to rules that were added after it. Both runs
-// are charged to the space's fuel quota. A rule that fails in either run is ignored, so a used-up quota takes nothing
-// down.
-func (s *service) evaluateReports(tx *shard.Tx, e *storedEvidence, kind domain.ItemKind, reports uint32) error {
-	signals := e.Item.EnsureSignals()
+// A reportRun is the result of the rules with and without an item's report count. Only their difference takes effect,
+// so that a single report cannot expose old content to rules that were added after it. A rule that fails in either run
+// is ignored, so a used-up quota takes nothing down.
+type reportRun struct {
+	with, without domain.Judgement
+	reports       uint32
+	generation    uint64
+}
+
+// runOnReport runs the rules on the input of the automatic decision d, with the current tags and labels. It leaves the
+// report count in the item. Both runs are charged to the space's fuel quota.
+func (s *service) runOnReport(tx *shard.Tx, t *domain.Ticket, d *domain.Decision,
+	item *domain.Item) (run reportRun, err error) {
+	addCurrentTags(tx, item, d.Rules)
+	addAuthorLabels(tx, item)
+
+	signals := item.EnsureSignals()
 	signals.Reports = 0
-	without, _, err := s.rerunRulesOnReport(tx, &e.Item)
-	if err != nil {
-		return err
+	if run.without, _, err = s.rerunRulesOnReport(tx, item); err != nil {
+		return run, err
 	}
 
-	signals.Reports = reports
-	with, generation, err := s.rerunRulesOnReport(tx, &e.Item)
-	if err != nil {
-		return err
-	}
+	run.reports = uint32(len(t.Reporters))
+	signals.Reports = run.reports
+	run.with, run.generation, err = s.rerunRulesOnReport(tx, item)
+	return run, err
+}
 
-	caused, stricter := causedByReports(&with, &without)
-	if len(caused.Outcomes) == 0 {
+// baseOf returns the outcome of o's rule without the report count, or nil if the rule failed in either run.
+func (run *reportRun) baseOf(o *domain.RuleOutcome) *domain.RuleOutcome {
+	k := slices.IndexFunc(run.without.Outcomes, func(base domain.RuleOutcome) bool { return base.Rule == o.Rule })
+	if o.Failure != "" || k < 0 || run.without.Outcomes[k].Failure != "" {
 		return nil
+	}
+	return &run.without.Outcomes[k]
+}
+
+// addedMatches returns the builder rules that match in o but not in base.
+func addedMatches(v *shard.View, o, base *domain.RuleOutcome) (added []*conditions.Rule) {
+	matches := slices.DeleteFunc(slices.Clone(o.Matches), func(m domain.RuleMatch) bool {
+		return slices.ContainsFunc(base.Matches, func(other domain.RuleMatch) bool { return other.Name == m.Name })
+	})
+	if len(matches) == 0 {
+		return nil
+	}
+
+	rules := builderRules(v, o)
+	for _, m := range matches {
+		if r := rules[m.Name]; r != nil {
+			added = append(added, r)
+		}
+	}
+	return added
+}
+
+// evaluateReports holds or rejects a published revision if a rule does so because of the reports.
+func (s *service) evaluateReports(tx *shard.Tx, e *storedEvidence, kind domain.ItemKind, run *reportRun) {
+	caused, stricter := run.causedByReports(&tx.View)
+	if len(caused.Outcomes) == 0 {
+		return
 	}
 
 	s.applyFallbacks(tx, &e.Item, caused.Outcomes)
 	d := conclude(tx.Format(), &e.Item, caused.Outcomes)
 	d.Kind = kind
-	d.Generation = generation
-	d.Reports = reports
+	d.Generation = run.generation
+	d.Reports = run.reports
 	if !stricter {
 		hold(tx.Format(), d, domain.ReasonReported, d.Post) // the rule's own message is about something else
 	}
 
 	s.recordReevaluation(tx, d, e, caused.Reads)
-	labelAfterReevaluation(tx, d, &e.Item, without.Outcomes)
+	labelAfterReevaluation(tx, d, &e.Item, run.without.Outcomes)
 	recount(tx, d, domain.Approved)
 	tx.Emit(&domain.Moderated{Decision: *d, Text: e.externalSummary()})
-	return nil
 }
 
 // causedByReports returns the outcomes that hold or reject because of the report count. stricter is false if those
 // plugins would stop the item anyway, and the count only made another of their named rules match.
-func causedByReports(with, without *domain.Judgement) (caused domain.Judgement, stricter bool) {
-	for i, o := range with.Outcomes {
-		k := slices.IndexFunc(without.Outcomes, func(base domain.RuleOutcome) bool { return base.Rule == o.Rule })
-		if !o.Catches() || o.Failure != "" || k < 0 || without.Outcomes[k].Failure != "" {
+func (run *reportRun) causedByReports(v *shard.View) (caused domain.Judgement, stricter bool) {
+	for i, o := range run.with.Outcomes {
+		base := run.baseOf(&o)
+		if !o.Catches() || base == nil {
 			continue
 		}
-		base := &without.Outcomes[k]
 		if o.Effect() > base.Effect() {
 			stricter = true
-		} else if len(o.Matches) <= len(base.Matches) {
+		} else if len(o.Matches) <= len(base.Matches) || allPublish(addedMatches(v, &o, base)) {
 			continue
 		}
 		caused.Outcomes = append(caused.Outcomes, o)
-		caused.Reads = append(caused.Reads, readsOf(with.Reads, i))
+		caused.Reads = append(caused.Reads, readsOf(run.with.Reads, i))
 	}
 	return caused, stricter
+}
+
+// allPublish reports whether there are rules, and all of them only label or queue content.
+func allPublish(rules []*conditions.Rule) bool {
+	stops := func(r *conditions.Rule) bool { return r.Action != conditions.Flag && r.Action != conditions.Review }
+	return len(rules) > 0 && !slices.ContainsFunc(rules, stops)
 }
 
 // requeueUndecided announces a hold again, so that it gets a ticket of its own, if t is a report ticket that was closed

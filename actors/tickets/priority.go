@@ -1,6 +1,8 @@
 package tickets
 
 import (
+	"fmt"
+
 	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
@@ -137,4 +139,21 @@ func (s *service) rankByRules(tx *shard.Tx, d *domain.Decision) {
 			saveAndEmit(tx, &t)
 		}
 	}
+}
+
+// reportPrioritized raises an open report to the band that a rule asks for, and notes which rule that is.
+func (s *service) reportPrioritized(tx *shard.Tx, _ *domain.Event, e *domain.ReportPrioritized) error {
+	var t domain.Ticket
+	if !tx.Get(key(e.Ticket), &t) || t.State != domain.TicketOpen {
+		return nil
+	}
+	if !s.raise(tx, &t, domain.TicketRank{Priority: e.Priority, Cause: domain.CauseRule}) {
+		return nil
+	}
+
+	if t.Notes >= domain.MaxTicketNotes { // addNote would not save the ticket
+		saveAndEmit(tx, &t)
+	}
+	addNote(tx, &t, fmt.Sprintf("The rule “%s” raised the priority because of the reports.", e.Rule))
+	return nil
 }

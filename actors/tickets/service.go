@@ -59,7 +59,8 @@ func New(raids *raid.Detector) shard.Spec {
 				domain.EvRuleSurge:   shard.On(s.ruleSurged),
 				domain.EvWithdrawn:   shard.On(s.contentWithdrawn),
 
-				domain.EvSanctionChanged: shard.On(s.sanctionChanged),
+				domain.EvSanctionChanged:   shard.On(s.sanctionChanged),
+				domain.EvReportPrioritized: shard.On(s.reportPrioritized),
 
 				domain.EvRaidCandidate: shard.On(s.raidCandidate),
 				domain.EvRaidCopyLeft:  shard.On(s.raidCopyLeft),

@@ -284,3 +284,44 @@ func TestUrgentTicketsPrecedeOverdueOnes(t *testing.T) {
 		t.Errorf("reviewing starts at %s", path)
 	}
 }
+
+func TestRuleRaisesAReportsPriority(t *testing.T) {
+	t.Parallel()
+	s := testserver.Start(t)
+	ada := s.Member("ada")
+	bob := s.Member("bob")
+	cyd := s.Member("cyd")
+	dee := s.Member("dee")
+	const onReports = `{"name":"Two <reports>","action":"review","queuePriority":"urgent",
+		"when":{"field":"reports","op":"gte","value":2}}`
+	const note = "The rule “Two <reports>” raised the priority because of the reports."
+	s.SetRules("", onReports, testserver.WordRule("casino", "hold"))
+	published := s.Post(ada, "", "We paddled our kayaks up the river")
+	approved := s.Post(ada, "", "A night at the casino")
+	s.Decide(approved.ID, "approve", "")
+
+	// Rules that do not depend on the reports neither hide the older content nor make it urgent.
+	s.SetRules("", testserver.WordRule("kayaks", "hold"),
+		testserver.WordRule("river", "review", `"queuePriority":"urgent",`), onReports)
+	for _, p := range []client.Post{published, approved} {
+		decision := s.LastDecision(p.ID).ID
+		id := must(bob.Report(s.Ctx, domain.KindPost, p.ID, "Off topic.")).ID
+		wantPriority(t, s.TicketAbout(p.ID), domain.PriorityNormal, "")
+
+		must(cyd.Report(s.Ctx, domain.KindPost, p.ID, "Not for this forum."))
+		wantPriority(t, s.TicketAbout(p.ID), domain.PriorityUrgent, domain.CauseRule)
+		s.WantPostStatus(bob, p, domain.Approved)
+		assert.Equal(t, "the decision", s.LastDecision(p.ID).ID, decision)
+		s.Get(s.Operator.Token(), "/queue/"+id.String()).Want(200, "The rule “Two &lt;reports&gt;” raised the priority")
+		s.Get(bob.Token(), "/tickets/"+id.String()).Want(200).Lacks("The rule")
+
+		must(dee.Report(s.Ctx, domain.KindPost, p.ID, "Agreed."))
+		var notes []string
+		for _, e := range must(s.Operator.Ticket(s.Ctx, id)).Timeline {
+			if e.Kind == "note" {
+				notes = append(notes, e.Text)
+			}
+		}
+		assert.Equal(t, "the notes", notes, []string{note})
+	}
+}
