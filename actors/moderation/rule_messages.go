@@ -42,9 +42,13 @@ func messagesOf(outcomes []domain.RuleOutcome) (all []domain.SentMessage) {
 }
 
 // sendMessages lists the messages of d's rules as sent, and returns them. It leaves out those that exceed the author's
-// limit, and those of a rule that has sent one in the item's stored decisions. The caller stores d.
-func sendMessages(tx *shard.Tx, d *domain.Decision, stored []domain.Decision) []domain.SentMessage {
-	messages := slices.DeleteFunc(messagesOf(d.Rules), func(m domain.SentMessage) bool { return alreadySent(stored, m) })
+// limit, those of a rule that has sent one in the item's stored decisions, and repeated greetings. counts are the
+// author's counts as the rules saw them. The caller stores d.
+func sendMessages(tx *shard.Tx, d *domain.Decision, counts domain.Counts,
+	stored []domain.Decision) []domain.SentMessage {
+	messages := slices.DeleteFunc(messagesOf(d.Rules), func(m domain.SentMessage) bool {
+		return alreadySent(stored, m) || (counts.Approved == 0 && repeatsGreeting(tx, d, m))
+	})
 	if len(messages) == 0 {
 		return nil
 	}
@@ -106,7 +110,7 @@ func withMessages(tx *shard.Tx, event *domain.Moderated) *domain.Moderated {
 		return event
 	}
 
-	stored := allDecisions(tx, d.Author, d.Subject)
+	stored := historyOfSubject(&tx.View, d.Author, d.Subject)
 	source := lastAutomatic(stored, d.Rev)
 	if source == nil || !hasEffects(source.Rules) || !mayAffectAuthor(tx, source) {
 		return event
@@ -115,7 +119,8 @@ func withMessages(tx *shard.Tx, event *domain.Moderated) *domain.Moderated {
 		return event
 	}
 
-	if sent := sendMessages(tx, source, stored); len(sent) > 0 {
+	input, _ := storedInput(&tx.View, source.ID)
+	if sent := sendMessages(tx, source, input.Item.Counts, stored); len(sent) > 0 {
 		tx.Put(keyOf(source), source)
 		event.Messages = domain.MessageTexts(sent)
 	}
@@ -134,12 +139,6 @@ func lastAutomatic(stored []domain.Decision, rev uint32) *domain.Decision {
 		}
 	}
 	return nil
-}
-
-// allDecisions returns an item's decisions, ordered by revision and then by number.
-func allDecisions(tx *shard.Tx, author, subject domain.ID) (all []domain.Decision) {
-	scanDecisions(tx, author, subject, func(_ shard.Key, d *domain.Decision) { all = append(all, *d) })
-	return all
 }
 
 // revisionDecisions returns the decisions about one revision, oldest first.

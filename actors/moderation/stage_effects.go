@@ -21,12 +21,11 @@ func applyEffects(tx *shard.Tx, e *evaluation) {
 	}
 
 	stateless := e.source == statelessCheck
-	waitsOnlyForModel := d.ReasonCode() == domain.ReasonModelWait
 	labeling{
 		decision:   d,
 		externalID: e.item.ExternalAuthor,
 		stateless:  stateless,
-		stopped:    d.Status != domain.Approved && !waitsOnlyForModel,
+		stopped:    stopsContent(d),
 	}.apply(tx)
 
 	if d.Status != domain.Approved || e.source == supersededExternal {
@@ -34,9 +33,9 @@ func applyEffects(tx *shard.Tx, e *evaluation) {
 	}
 	var earlier []domain.Decision
 	if !stateless && !e.newItem {
-		earlier = allDecisions(tx, d.Author, d.Subject)
+		earlier = historyOfSubject(&tx.View, d.Author, d.Subject)
 	}
-	sendMessages(tx, d, earlier)
+	sendMessages(tx, d, e.item.Counts, earlier)
 }
 
 // anonymous reports whether the revision's author is a placeholder that unrelated texts share.

@@ -156,3 +156,37 @@ func TestGuestsReadMessagesInTheWidget(t *testing.T) {
 	assert.Equal(t, "another guest sees it", told(other), false)
 	assert.Equal(t, "a visitor sees it", told(""), false)
 }
+
+func TestWelcomeMessageIsSentOnce(t *testing.T) {
+	t.Parallel()
+	s := testserver.Start(t)
+	const welcome = "Welcome!"
+	const advice = "Name your version."
+	s.SetRules("", testserver.WordRule("casino", "hold"), notifyRule("crash", advice),
+		`{"name":"welcome","action":"notify","message":"`+welcome+`",
+			"when":{"all":[{"field":"author.approved","op":"lt","value":1}]}}`)
+
+	ada := s.Member("ada")
+	first := s.Post(ada, "", "A crash in the casino")
+	second := s.Post(ada, "", "The casino level ends with a crash")
+	s.Decide(first.ID, "approve", "")
+	s.Decide(second.ID, "approve", "")
+	s.Post(ada, "", "Thanks for the quick fix")
+	s.Get(ada.Token(), "/posts/"+first.ID.String()).Want(200, welcome, advice)
+	s.Get(ada.Token(), "/posts/"+second.ID.String()).Want(200, advice).Lacks(welcome)
+	notices := s.Get(ada.Token(), "/api/users/me/notices").Want(200).Body
+	assert.Equal(t, "the greetings", strings.Count(notices, welcome), 1)
+
+	bob := s.Member("bob")
+	held := s.Post(bob, "", "Where is the casino?")
+	s.Post(bob, "", "Hello from Lisbon")
+	s.Decide(held.ID, "approve", "")
+	wantMessages(s, bob, welcome)
+
+	cyd := s.Member("cyd")
+	undone := s.TicketAbout(s.Post(cyd, "", "My casino review").ID)
+	must(s.Operator.Decide(s.Ctx, undone.ID, "*", "approve", ""))
+	must(s.Operator.Undo(s.Ctx, undone.ID))
+	s.Post(cyd, "", "Greetings from Oslo")
+	wantMessages(s, cyd, welcome)
+}
