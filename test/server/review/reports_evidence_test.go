@@ -254,3 +254,44 @@ func TestParentInTheContextIsErasedWithItsAuthor(t *testing.T) {
 		s.Get(s.Operator.Token(), path).Want(200).Lacks("llamas")
 	}
 }
+
+func TestErasedMessagesStayOutOfTheContext(t *testing.T) {
+	t.Parallel()
+	s := testserver.Start(t, testserver.WithSpaces("chess"))
+	app := s.Integration("chess")
+	context := []client.ContextMessage{message("m1", "other", "Why alpacas?"), message("m4", "seller", stop)}
+	ticket := reportInContext(s, app, "ada", context...)
+	app.Erase("authors?id=seller")
+	app.Erase("items?author=other&id=m1")
+
+	context = append(context, message("m0", "seller", "Hello, llamas."), message("m6", "other", "Goodbye."))
+	reportInContext(s, app, "bob", context...)
+	assert.Equal(t, "after another report", contextTexts(s, app, ticket), []string{"Goodbye."})
+
+	must(s.Operator.Decide(s.Ctx, ticket, "*", "answered", ""))
+	next := reportInContext(s, app, "cyd", context...)
+	assert.Equal(t, "a new ticket", next != ticket, true)
+	assert.Equal(t, "its context", contextTexts(s, app, next), []string{"Goodbye."})
+	s.WantNotInBackup(stop, "alpacas", "llamas")
+}
+
+func TestAppealShowsTheContextOfTheDecision(t *testing.T) {
+	t.Parallel()
+	s := testserver.Start(t, testserver.WithSpaces("chess"))
+	app := s.Integration("chess")
+	report := reportInContext(s, app, "ada", message("m2", "buyer", school), message("m3", "other", "Why alpacas?"))
+	s.Get(s.Operator.Token(), "/tickets/"+report.String()).Want(200, atThree).Lacks("View in topic", `href=""`)
+	link := app.Decide(report, "buyer", "m5", "reject", "reject").Appeal
+
+	s.Do(s.Operator.Token(), "POST", "/api/spaces/chess/appeals",
+		`{"id":"m5","author":{"id":"buyer"},"reason":"We had agreed to meet."}`).Want(201)
+	appeal := s.TicketAboutExternal(domain.TicketAppeal, "m5").ID
+	assert.Equal(t, "the context", contextTexts(s, app, appeal), []string{school, "Why alpacas?"})
+	s.Get(s.Operator.Token(), "/queue/"+appeal.String()).Want(200, school)
+	for _, path := range []string{link[strings.Index(link, "/appeals/"):], "/api/spaces/chess/authors?id=buyer"} {
+		s.Get(s.Operator.Token(), path).Want(200).Lacks("alpacas")
+	}
+
+	app.Erase("authors?id=other")
+	assert.Equal(t, "after an erasure", contextTexts(s, app, appeal), []string{school})
+}
