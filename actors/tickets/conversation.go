@@ -71,8 +71,8 @@ func addContext(tx *shard.Tx, t *domain.Ticket, rev uint32, messages []domain.Co
 	row.save(tx, contextKey(t))
 }
 
-// contextOf returns a ticket's conversation. An appeal has none of its own, and shows those of the item's other tickets,
-// starting with that of the appealed decision.
+// contextOf returns a ticket's conversation. An appeal has none of its own, and shows those of the item's other
+// tickets, starting with that of the appealed decision.
 func contextOf(v *shard.View, t *domain.Ticket) []domain.ContextMessage {
 	if t.Outside == nil {
 		return nil

@@ -312,7 +312,8 @@ func TestRuleRaisesAReportsPriority(t *testing.T) {
 		wantPriority(t, s.TicketAbout(p.ID), domain.PriorityUrgent, domain.CauseRule)
 		s.WantPostStatus(bob, p, domain.Approved)
 		assert.Equal(t, "the decision", s.LastDecision(p.ID).ID, decision)
-		s.Get(s.Operator.Token(), "/queue/"+id.String()).Want(200, "The rule “Two &lt;reports&gt;” raised the priority")
+		s.Get(s.Operator.Token(), "/queue/"+id.String()).
+			Want(200, "The rule “Two &lt;reports&gt;” raised the priority")
 		s.Get(bob.Token(), "/tickets/"+id.String()).Want(200).Lacks("The rule")
 
 		must(dee.Report(s.Ctx, domain.KindPost, p.ID, "Agreed."))
