@@ -55,6 +55,28 @@ func TestWordsVersionFollowsClusterFormat(t *testing.T) {
 	}
 }
 
+func TestPunctuationIsWidenedOnlyInOldDecisions(t *testing.T) {
+	format := domain.Format9
+	h := hostAt(t, &format, hosttest.Probe)
+	rule := uploaded("probe", hosttest.Probe, `{"match": [{"words": ["！"], "disguised": true}]}`)
+	j := openIn(t, h, ruleSet(7, rule))
+	plain := titled("match 0", "Great to see you!")
+	old := j.Judge(plain, nil).Outcomes[0]
+
+	format = domain.Format10
+	now := j.Judge(plain, nil).Outcomes[0]
+	typed := j.Judge(titled("match 0", "すごい！"), nil).Outcomes[0]
+	if int32(old.Code) == -1 || int32(now.Code) != -1 || int32(typed.Code) == -1 {
+		t.Errorf("before the upgrade: %+v\nafter it: %+v\nas typed: %+v", old, now, typed)
+	}
+
+	for _, o := range []domain.RuleOutcome{old, now} {
+		if r, err := h.Replay(t.Context(), plain, o, rule.Config, nil); err != nil || !r.Same || !r.SameFuel {
+			t.Errorf("the replay of version %d: %+v, %v", o.Words, r, err)
+		}
+	}
+}
+
 // Rules store hashes and folded texts, so an upgrade must not change them.
 func TestHashesSurviveTheUpgrade(t *testing.T) {
 	format := 5

@@ -8,7 +8,7 @@
 //
 // Folding also merges letters that differ between keyboards, such as Arabic and Persian yeh. Some merged letters can
 // still make different words (Turkish sık and sik). Search ignores that. For lists, [Folded] records such traits, and a
-// match must agree in them.
+// match must agree in them. An entry that has only punctuation keeps its form in the same way: ！ does not match "!".
 //
 // A [Finder] searches a short list with an automaton, and a long one with a sorted [Index], which finders can share.
 //

@@ -25,8 +25,10 @@ const (
 	V4 Version = 4
 	// V5 is V3 in this package. With it, rules can ask for the folding of package letters.
 	V5 Version = 5
+	// V6 folds to the same text as V3, but does not widen an entry that has only punctuation. See punctuation.go.
+	V6 Version = 6
 	// Newest is the default: the zero Version, and the zero value of every type here, behave like it.
-	Newest = V5
+	Newest = V6
 )
 
 func (v Version) before(other Version) bool { return v != 0 && v < other }

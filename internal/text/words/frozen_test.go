@@ -32,6 +32,7 @@ func TestVersionsNeverChange(t *testing.T) {
 		Oldest: "7c0db60b9ec34a28a5e9c334",
 		V2:     "cef482d28ce8d1bd199b84f1",
 		V3:     "09e15fcb8f83139f2732e474",
+		V6:     "3a636a2f23f35df466dd6fdb",
 	} {
 		t.Run(fmt.Sprint(v), func(t *testing.T) {
 			t.Parallel()

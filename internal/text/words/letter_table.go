@@ -22,13 +22,17 @@ type letter struct {
 var (
 	lettersV2 = sync.OnceValue(func() *letterTable { return newLetterTable(V2) })
 	lettersV3 = sync.OnceValue(func() *letterTable { return newLetterTable(V3) })
+	lettersV6 = sync.OnceValue(func() *letterTable { return newLetterTable(V6) })
 )
 
 func lettersOf(v Version) *letterTable {
-	if v == V2 {
+	switch {
+	case v == V2:
 		return lettersV2()
+	case v.before(V6):
+		return lettersV3()
 	}
-	return lettersV3()
+	return lettersV6()
 }
 
 func newLetterTable(v Version) *letterTable {

@@ -54,6 +54,17 @@ var listCases = map[string][2][]string{
 	"idiot": {{"ℹ️diot"}, nil},
 	"co2":   {{"CO₂"}, nil},
 
+	// An entry of only punctuation keeps its form, but plain punctuation and phrases match every variant.
+	"！":     {{"すごい！", "a! b！"}, {"Great to see you!", "Très bien!", "wow‼️"}},
+	"*！*":   {{"a！b"}, {"a!b"}},
+	"…":     {{"well…"}, {"well...", "é..."}},
+	"!?’":   {{"‘what!?’", "！？’"}, {"'what!?'"}},
+	"№":     {{"№5"}, {"no", "No, é"}},
+	"ℹ️":    {{"ℹ️ note"}, {"I think", "é i"}},
+	"$$$":   {{"$$$", "＄＄＄"}, nil},
+	"don’t": {{"don't", "don’t"}, nil},
+	"ＷＩＮ！":  {{"win!", "ＷＩＮ！"}, nil},
+
 	"🇦🇺":    {{"🇦🇺", "🇨🇦🇦🇺🇺🇸", "🇨 🇦🇺", "🇨\u200b🇦🇺", "x🇦🇺y"}, {"🇨🇦🇺🇸", "🇺🇸🇨🇦🇺🇸"}},
 	england: {{"go " + england + "!"}, {scotland, "🏴"}},
 	"🏴":     {{"🏴", "🏴\U000e0067"}, {england}},
@@ -85,6 +96,7 @@ func TestDisguisedLetterVariants(t *testing.T) {
 		"asshole": {{"aßhole", "assh٥le"}, nil},
 		"کثیف":    {{"ك ث ي ف"}, nil},
 		"козел":   {{"к0зёл"}, nil},
+		"！":       {{"すごい！"}, {"Great!", "Très bien!"}},
 		"🇦🇺":      {nil, {"🇨🇦🇺🇸"}},
 	} {
 		marker := NewMarker([]Entry{{Spelled: word, Disguised: true}})
@@ -101,6 +113,7 @@ func TestDisguisedLetterVariants(t *testing.T) {
 func TestDomainsWithLetterVariants(t *testing.T) {
 	for domain, texts := range map[string][2][]string{
 		"dıscord.example": {{"dıscord.example"}, {"discord.example"}},
+		"bad.example":     {{"bad．example"}, {"bad.example．org", "not–bad.example"}},
 		"strasse.example": {{"straße.example"}, nil},
 		"casino2.example": {{"casino².example", "casino2.example™", "ℹ️casino2.example"}, {"casino2.example.org"}},
 	} {

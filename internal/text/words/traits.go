@@ -28,6 +28,10 @@ const (
 	styleNumber                           // ², ①, ½, Ⅳ
 	styleSymbol                           // ™, ℹ, №, keycaps
 
+	// Since V6, punctuation that folds into other punctuation has a style too. These styles end no word.
+	styleWidth       // ！ and ｡
+	styleTypographic // ’, –, … and ‼
+
 	styles trait = 7 << 5
 )
 
@@ -49,8 +53,16 @@ func (t *traits) set(from, to int, value trait) {
 	}
 }
 
-// styleChanges reports whether the characters before and after an offset have different styles.
-func (t traits) styleChanges(at int) bool { return (t.at(at-1)^t.at(at))&styles != 0 }
+// styleChanges reports whether the characters before and after an offset have different styles, apart from those of
+// punctuation.
+func (t traits) styleChanges(at int) bool { return t.letterStyle(at-1) != t.letterStyle(at) }
+
+func (t traits) letterStyle(i int) trait {
+	if style := t.at(i) & styles; style < styleWidth {
+		return style
+	}
+	return 0
+}
 
 func styleOf(r rune) trait {
 	switch {
@@ -100,8 +112,14 @@ func isAccentAbove(r rune) bool { return r >= grave && r <= 0x314 }
 const maxCompared = 64
 
 // entryTraits returns the traits that a text is compared with: one for each byte of the folded entry, without white
-// space. Here, marked means that the text may have the mark. If anyMark is set, it may have every mark.
-func entryTraits(entry *Folded, anyMark bool) (out traits) {
+// space. Here, marked means that the text may have the mark. If anyMark is set, it may have every mark. A
+// style means that the text must have that style.
+func entryTraits(v Version, entry *Folded, anyMark bool) (out traits) {
+	compared := dotless | capitalI | marked
+	if keepsForm(v, entry) {
+		compared |= styles
+	}
+
 	accented := false // an entry without accents, such as one in capitals, matches words with any accents
 	for i, r := range string(entry.Text) {
 		accented = accented || (r != 's' && entry.traits.at(i)&marked != 0)
@@ -111,7 +129,7 @@ func entryTraits(entry *Folded, anyMark bool) (out traits) {
 		if unicode.IsSpace(r) || n >= maxCompared {
 			continue
 		}
-		t := entry.traits.at(i) & (dotless | capitalI | marked)
+		t := entry.traits.at(i) & compared
 		if (r == 's' && (anyMark || followsDiphthong(entry.Text, i))) ||
 			((anyMark || !accented) && unicode.Is(unicode.Greek, r)) {
 			t |= marked
@@ -152,6 +170,9 @@ func agrees[T string | []byte](entry traits, text T, of traits, start, end int) 
 		want := entry.at(n)
 		got := of.at(i)
 		if got&^want&marked != 0 || ((want^got)&dotless != 0 && (want|got)&capitalI == 0 && text[i] != 'I') {
+			return false
+		}
+		if want&styles != 0 && want&styles != got&styles {
 			return false
 		}
 		n++

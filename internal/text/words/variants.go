@@ -116,5 +116,10 @@ func foldClusterBy(v Version, s string) foldedCluster {
 	if strings.ContainsRune(s, keycap) { // V2 ends a cluster before it
 		return foldedCluster{string(folded), styleSymbol, true}
 	}
-	return foldedCluster{string(folded), styleOf(firstRune(s, 0)) | distinctionsOf(plain), !bytes.Equal(folded, old)}
+
+	style := styleOf(firstRune(s, 0))
+	if style == 0 && !v.before(V6) {
+		style = punctuationStyle(firstRune(s, 0), firstRune(folded, 0))
+	}
+	return foldedCluster{string(folded), style | distinctionsOf(plain), !bytes.Equal(folded, old)}
 }
