@@ -7,7 +7,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"unicode"
 	"unicode/utf8"
 
 	"ticketing/domain"
@@ -15,6 +14,7 @@ import (
 	"ticketing/gateway/web"
 	"ticketing/internal/rules/conditions"
 	"ticketing/internal/rules/ruleconfig"
+	"ticketing/internal/text/lists"
 )
 
 // The names of the rule behind the box of blocked words. Earlier releases named it in the moderator's language.
@@ -84,7 +84,7 @@ func (g *Handlers) blockedWords(c *edge.Call, s *site) (*wordsView, error) {
 		return nil, err
 	}
 
-	text := strings.Join((&ruleSet{set}).blockedWords(), "\n")
+	text := boxText((&ruleSet{set}).blockedWords())
 	v := &wordsView{Text: text, Before: text, Paused: set.Paused(), Staff: set.JudgeStaff, owner: s.wordsOwner()}
 	if c.Sent != nil && c.Sent.Get("do") == "words" {
 		v.Text = c.Sent.Get("words")
@@ -160,22 +160,41 @@ func (s *ruleSet) applyWords(added []string, removed map[string]bool) error {
 	return s.CheckResume(func(r *conditions.Rule) bool { return blockedWordsOf(r) != nil })
 }
 
-// wordChanges compares two texts of the box. Commas separate the entries of a new line, but not of a stored one.
+// boxText shows entries one per line, in quotes if editing or copying the line would otherwise split it.
+func boxText(entries []string) string {
+	lines := make([]string, len(entries))
+	for i, entry := range entries {
+		lines[i] = singleSpaced(entry)
+	}
+	return lists.Pasted.Join(lines)
+}
+
+// singleSpaced returns an entry as the box shows it. Matching treats all white space alike.
+func singleSpaced(entry string) string { return strings.Join(strings.Fields(entry), " ") }
+
+// wordChanges compares two texts of the box. A line of the first text is one stored entry, and stays as it is.
 func wordChanges(before, after string) (added []string, removed map[string]bool, _ error) {
+	stored := map[string]string{} // by line
 	known := map[string]bool{"": true}
 	removed = map[string]bool{}
 	for line := range strings.Lines(before) {
-		known[strings.TrimSpace(line)] = true
-		removed[strings.TrimSpace(line)] = true
+		entry := singleSpaced(line)
+		if entries := lists.Pasted.Split(line); len(entries) == 1 && boxText(entries) == entry {
+			entry = singleSpaced(entries[0])
+		}
+		stored[singleSpaced(line)] = entry
+		known[entry] = true
+		removed[entry] = true
 	}
 
 	for line := range strings.Lines(after) {
-		entries := []string{line}
-		if !known[strings.TrimSpace(line)] {
-			entries = splitPastedLine(line)
+		if entry, ok := stored[singleSpaced(line)]; ok {
+			delete(removed, entry)
+			continue
 		}
-		for _, entry := range entries {
-			entry = strings.TrimSpace(entry)
+
+		for _, entry := range lists.Pasted.Split(line) {
+			entry = bareAddress(singleSpaced(entry))
 			delete(removed, entry)
 			if known[entry] {
 				continue
@@ -190,34 +209,8 @@ func wordChanges(before, after string) (added []string, removed map[string]bool,
 	return added, removed, nil
 }
 
-// splitPastedLine splits a new line of the box into entries. It removes what lists in documents and spreadsheets add: a
-// byte order mark, a bullet, and quotation marks around an entry.
-func splitPastedLine(line string) []string {
-	line = strings.TrimLeft(line, "\ufeff \t")
-	for _, bullet := range [...]string{"- ", "* ", "•"} {
-		line = strings.TrimPrefix(line, bullet)
-	}
-
-	if address := strings.TrimSpace(line); addressWithPath.MatchString(address) && strings.Count(address, "://") <= 1 {
-		return []string{bareAddress(address)} // its commas separate nothing
-	}
-
-	entries := strings.FieldsFunc(line, func(r rune) bool { return strings.ContainsRune(",;，；、\t", r) })
-	for i, entry := range entries {
-		entries[i] = bareAddress(strings.TrimFunc(entry, func(r rune) bool {
-			return unicode.In(r, unicode.Quotation_Mark, unicode.White_Space)
-		}))
-	}
-	return entries
-}
-
 // pastedAddress matches a web address as a browser shows it. Its group is the part that every link to it contains.
 var pastedAddress = regexp.MustCompile(`^(?i:https?://(?:www\.)?|www\.)([^\s/]+\.[^\s/]+(?:/\S*?)?)/*$`)
-
-// addressWithPath matches a line that is one web address with a path or a query. Without a scheme or "www.", it needs a
-// query, because "a.example/x,spam" is more likely a list.
-var addressWithPath = regexp.MustCompile(
-	`^(?i:(?:https?://|www\.)[^\s/?,;]+[/?]|[^\s/?,;]+\.[^\s?,;]+\?)[^\s,;]\S*[^\s,;]$`)
 
 // bareAddress removes the scheme, the "www." and the final slash from a web address, so that the entry blocks every
 // spelling of it. It returns any other entry unchanged.
@@ -252,7 +245,7 @@ func (s *ruleSet) changeBlockedWords(added []string, removed map[string]bool) er
 		if n == nil {
 			continue
 		}
-		words := slices.DeleteFunc(n.Strings(), func(word string) bool { return removed[strings.TrimSpace(word)] })
+		words := slices.DeleteFunc(n.Strings(), func(word string) bool { return removed[singleSpaced(word)] })
 		words = append(words, added...)
 		added = nil
 		if len(words) > conditions.MaxEntries {

@@ -24,7 +24,7 @@ func FuzzBlockedWords(f *testing.F) {
 			t.Fatalf("saved %q, got %q", added, set.blockedWords())
 		}
 
-		shown := strings.Join(added, "\r\n")
+		shown := strings.ReplaceAll(boxText(added), "\n", "\r\n")
 		if more, fewer, err := wordChanges(shown, shown); err != nil || len(more)+len(fewer) > 0 {
 			t.Errorf("saving again adds %q and removes %v: %v", more, fewer, err)
 		}

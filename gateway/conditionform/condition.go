@@ -109,7 +109,7 @@ func (c *Condition) entries() []string {
 	case c.Op.Value == conditions.Patterns:
 		return splitLines(c.Text)
 	}
-	return splitEntries(c.Text)
+	return c.syntax().Split(c.Text)
 }
 
 // Blank reports whether a condition has no value yet.
@@ -172,8 +172,9 @@ func groupOf(mode string, nodes []conditions.Node) *Condition {
 }
 
 func leafOf(n *conditions.Node, op string) (c *Condition, ok bool) {
-	c = &Condition{Except: joinEntries(n.Except), Unit: "days"}
+	c = &Condition{Unit: "days"}
 	ok = c.choose(n.Field, op)
+	c.Except = c.syntax().Join(n.Except)
 	number, isNumber := n.Number()
 	yes, isBool := n.Bool()
 	switch {
@@ -189,7 +190,7 @@ func leafOf(n *conditions.Node, op string) (c *Condition, ok bool) {
 	case c.Op.Value == conditions.Patterns:
 		c.Text = joinLines(n.Strings())
 	default:
-		c.Text = joinEntries(n.Strings())
+		c.Text = c.syntax().Join(n.Strings())
 	}
 	return c, ok
 }
@@ -260,7 +261,7 @@ func (c *Condition) leaf() conditions.Node {
 		n.Value = c.entries()
 	}
 	if c.Op.Except {
-		n.Except = splitEntries(c.Except)
+		n.Except = c.syntax().Split(c.Except)
 	}
 	if inverted {
 		return not(n)

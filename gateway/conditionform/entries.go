@@ -1,58 +1,18 @@
 package conditionform
 
-import "strings"
+import (
+	"strings"
 
-// splitEntries parses a list of words or domains as typed into one field. Commas and line breaks separate entries.
-// Double quotes protect commas and surrounding spaces, and a doubled quote inside them stands for one quote.
-func splitEntries(text string) (entries []string) {
-	for text != "" {
-		text = strings.TrimSpace(text)
-		entry, rest, ok := cutQuoted(text)
-		if !ok {
-			entry = text
-			rest = ""
-			if i := strings.IndexAny(text, ",\n"); i >= 0 {
-				entry = text[:i]
-				rest = text[i+1:]
-			}
-			entry = strings.TrimSpace(entry)
-		}
-		text = rest
-		if entry != "" {
-			entries = append(entries, entry)
-		}
-	}
-	return entries
-}
+	"ticketing/internal/rules/conditions"
+	"ticketing/internal/text/lists"
+)
 
-// cutQuoted reads a quoted entry at the start of text. It fails unless a separator or the end follows the entry.
-func cutQuoted(text string) (entry, rest string, ok bool) {
-	if !strings.HasPrefix(text, `"`) {
-		return "", "", false
+// syntax returns how the condition's field separates entries.
+func (c *Condition) syntax() lists.Syntax {
+	if c.Op.Value == conditions.Words {
+		return lists.Phrases
 	}
-	for i := 1; i < len(text); i++ {
-		switch {
-		case text[i] != '"':
-		case strings.HasPrefix(text[i:], `""`):
-			i++
-		default:
-			rest = strings.TrimLeft(text[i+1:], " \t")
-			return strings.ReplaceAll(text[1:i], `""`, `"`), rest, rest == "" || rest[0] == ',' || rest[0] == '\n'
-		}
-	}
-	return "", "", false
-}
-
-// joinEntries is the inverse of splitEntries.
-func joinEntries(entries []string) string {
-	quoted := make([]string, len(entries))
-	for i, e := range entries {
-		quoted[i] = e
-		if strings.ContainsAny(e, ",\n\"") || strings.TrimSpace(e) != e {
-			quoted[i] = `"` + strings.ReplaceAll(e, `"`, `""`) + `"`
-		}
-	}
-	return strings.Join(quoted, ", ")
+	return lists.Names
 }
 
 // splitLines parses a field with one regular expression per line.

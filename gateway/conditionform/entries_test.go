@@ -3,32 +3,24 @@ package conditionform
 import (
 	"slices"
 	"testing"
+
+	"ticketing/internal/rules/conditions"
 )
 
-func TestSplitEntries(t *testing.T) {
-	for text, want := range map[string][]string{
-		"":                                   nil,
-		" ,\n, ":                             nil,
-		"casino, free spins\npoker":          {"casino", "free spins", "poker"},
-		`"hello, friend", " a ", "6"" nail"`: {"hello, friend", " a ", `6" nail`},
-		`"free" money, "unclosed`:            {`"free" money`, `"unclosed`},
+func TestCommaInNumberSeparatesOnlyNames(t *testing.T) {
+	for _, tc := range []struct {
+		field, op string
+		want      []string
+	}{
+		{conditions.FieldContent, conditions.OpContainsWord, []string{"1,000", "a, b"}},
+		{conditions.FieldAuthorLabels, conditions.OpIncludes, []string{"1", "000", "a, b"}},
 	} {
-		if got := splitEntries(text); !slices.Equal(got, want) {
-			t.Errorf("splitEntries(%q) = %q, want %q", text, got, want)
+		c := &Condition{Text: `1,000, "a, b"`}
+		if !c.choose(tc.field, tc.op) {
+			t.Fatalf("%s has no operator %s", tc.field, tc.op)
+		}
+		if got := c.entries(); !slices.Equal(got, tc.want) {
+			t.Errorf("%s: got %q, want %q", tc.field, got, tc.want)
 		}
 	}
-}
-
-// Opening a rule in the editor and saving it must not change its lists.
-func FuzzEntriesRoundTrip(f *testing.F) {
-	f.Add("a, b", `"c"`)
-	f.Add(" padded\u00a0", "two\nlines")
-	f.Fuzz(func(t *testing.T, a, b string) {
-		for _, want := range [][]string{slices.DeleteFunc([]string{a, b}, func(s string) bool { return s == "" }),
-			splitEntries(a)} {
-			if got := splitEntries(joinEntries(want)); !slices.Equal(got, want) {
-				t.Errorf("%q came back as %q", want, got)
-			}
-		}
-	})
 }

@@ -41,7 +41,7 @@ func (c *Condition) Sentence() sentence {
 		all := c.entries()
 		s.Entries = all[:min(len(all), shownEntries)]
 		s.More = max(len(all)-shownEntries, 0)
-		s.Except = splitEntries(c.Except)
+		s.Except = c.syntax().Split(c.Except)
 	}
 	return s
 }

@@ -1,5 +1,6 @@
 // Package lists parses lists of words, domains and hosts with one entry per line. It accepts text pasted from a
-// browser, hosts files and ad blocker lists. Invalid entries are reported with their line number and the reason.
+// browser, hosts files and ad blocker lists. Invalid entries are reported with their line number and the reason. A
+// [Syntax] splits a form field that has several entries per line.
 package lists
 
 import (
@@ -101,20 +102,22 @@ func (l *List) each(text string, do func(line int, s string)) {
 		if l.TooLong {
 			return
 		}
-		if s = strings.TrimSpace(s); s != "" && s != "#" && !strings.HasPrefix(s, "# ") {
+		if s = strings.TrimSpace(s); s != "" && !isComment(s) {
 			do(n, s)
 		}
 	}
 }
 
 // Words parses a list of words and phrases. A line that starts with # and a space is a comment. Use \# for an entry
-// that starts with #.
+// that starts with #. After an entry, a comment needs a tab or two spaces before its #.
 func (limit Limit) Words(text string) *List {
 	l := limit.start(text)
+	var widened []Note // these block legitimate content, so other warnings must not crowd them out
 	l.each(text, func(line int, s string) {
 		if !l.fits(line, s) {
 			return
 		}
+		s = withoutComment(s)
 		word := strings.Join(strings.Fields(s), " ")
 		if strings.HasPrefix(word, `\#`) {
 			word = word[1:]
@@ -123,13 +126,17 @@ func (limit Limit) Words(text string) *List {
 			l.refuse(line, s, "the entry has no text to match")
 			return
 		}
-		if strings.ContainsFunc(s, isNoLetter) { // most entries can skip the regular expressions
+		if why := wideningWarning(word); why != "" && len(widened) < MaxNotes {
+			widened = append(widened, newNote(line, s, why))
+		} else if strings.ContainsFunc(s, isNoLetter) { // most entries can skip the regular expressions
 			if why := cmp.Or(patternWarning(word), pasteWarning(s)); why != "" {
 				l.warn(line, s, why)
 			}
 		}
 		l.add(word)
 	})
+
+	l.Warned = append(widened, l.Warned[:min(len(l.Warned), MaxNotes-len(widened))]...)
 	return l
 }
 
@@ -161,6 +168,8 @@ var (
 // otherwise "".
 func pasteWarning(line string) string {
 	switch {
+	case strings.Contains(line, " # "):
+		return "the # and the text after it are part of the entry; to start a comment, put two spaces before the #"
 	case several.MatchString(line):
 		return "this entry is matched as one phrase; to match separate words, enter one per line"
 	case marked.MatchString(line):

@@ -99,6 +99,28 @@ func TestWordsOfOtherLists(t *testing.T) {
 	}
 }
 
+func TestCommentsAfterWords(t *testing.T) {
+	l := Words("jackpot  # seen in May, June\ncasino\t#\nwe are # 1  # a slogan\nbuy  #crypto\n\\# one  # two\n#\tthree")
+	want := []string{"jackpot", "casino", "we are # 1", "buy #crypto", "# one"}
+	if !slices.Equal(l.Entries, want) {
+		t.Errorf("got %q, want %q", l.Entries, want)
+	}
+	if len(l.Warned) != 1 || l.Warned[0].Line != 3 || !strings.Contains(l.Warned[0].Why, "two spaces") {
+		t.Errorf("the warnings are %v", l.Warned)
+	}
+	if again := Words(Text(l.Entries)); !slices.Equal(again.Entries, want) {
+		t.Errorf("the entries came back as %q", again.Entries)
+	}
+}
+
+func TestWideningWarningsComeFirst(t *testing.T) {
+	l := Words(strings.Repeat("a, b\n", MaxNotes) + "bｅ\n*@\nｓｐａｍ\n*.example\n🍆*")
+	if len(l.Warned) != MaxNotes || !strings.HasSuffix(l.Warned[0].Why, `also matches "be"`) ||
+		!strings.HasSuffix(l.Warned[1].Why, `every "@"`) || l.Warned[2].Line != 1 {
+		t.Errorf("%d warnings, starting with %v", len(l.Warned), l.Warned[:3])
+	}
+}
+
 func TestHost(t *testing.T) {
 	for text, want := range map[string]string{
 		" Board.example.org ": "board.example.org", "board:8080": "board:8080", "10.0.0.1": "10.0.0.1", "::1": "::1",

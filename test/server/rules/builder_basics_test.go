@@ -1,6 +1,7 @@
 package rules_test
 
 import (
+	"net/url"
 	"testing"
 
 	"ticketing/domain"
@@ -51,11 +52,11 @@ func TestBlockedWordsKeepEarlierRules(t *testing.T) {
 		`{"name":"Blocked words","action":"reject",
 		  "when":{"all":[{"field":"content","op":"containsWord","value":["patzer","well, well"]}]}}`)
 	mia := newTab(s, s.MemberOf("mia", "moderator", "chess"))
-	mia.open("/moderation/rules/edit?template=words&space=chess", "patzer\nwell, well", "Only an operator can")
+	mia.open("/moderation/rules/edit?template=words&space=chess", "patzer\n&#34;well, well&#34;", "Only an operator can")
 	assert.Contains(t, "other words", mia.find(`(?s)Words in other rules(.*?)</details>`), "No golf", "bunker")
 
 	s.Do(s.Operator.Token(), "POST", save, "do=words&words=fish").WantRedirect()
-	mia.submit("unblock", "words=well,+well%0D%0Awoodpusher", "\nwell, well\nfish\nwoodpusher\n</textarea>")
+	mia.submit("unblock", "words=%22well,+well%22%0D%0Awoodpusher", "\n&#34;well, well&#34;\nfish\nwoodpusher\n</textarea>")
 	action := actionChecker(s)
 	assert.Equal(t, "unblocked", action("chess", "A patzer"), "allow")
 	assert.Equal(t, "blocked", action("chess", "A woodpusher"), "reject")
@@ -65,6 +66,26 @@ func TestBlockedWordsKeepEarlierRules(t *testing.T) {
 	s.Do(mia.token, "POST", save, "do=swearing&state=on").Want(403)
 	mia.submit("Try it", "text=roulette", "would be held")
 	mia.page.Lacks("Secret") // the name of the server's rule
+}
+
+func TestBlockedWordsRejectNoMoreThanWasTyped(t *testing.T) {
+	t.Parallel()
+	s := testserver.Start(t, testserver.WithSpaces("chess"))
+	form := url.Values{"do": {"words"}, "words": {"1,000 dollars\r\n\"hello, dear\", ！\r\njackpot  # seen in May, June"}}
+	s.Do(s.Operator.Token(), "POST", "/moderation/rules/basics?space=chess", form.Encode()).WantRedirect()
+
+	action := actionChecker(s)
+	for text, want := range map[string]string{
+		"See chapter 1 of the book.": "allow",
+		"Hello from the allotment.":  "allow",
+		"Great to see you in June!":  "allow",
+		"It costs 1,000 dollars.":    "reject",
+		"Hello, dear reader":         "reject",
+		"Great to see you！":          "reject",
+		"What a jackpot":             "reject",
+	} {
+		assert.Equal(t, text, action("chess", text), want)
+	}
 }
 
 func TestABlogKeepsTheHoldChoiceFromBeforeItsSite(t *testing.T) {
