@@ -160,7 +160,8 @@
 //	match_all(set i32, field i32, ptr i32, cap i32) -> i32                                        [match]
 //	    Returns the number of matches of a word set in a field, including overlapping ones, up to 1,000. Writes as
 //	    many as fit in cap bytes to ptr, each as pattern u32, offset u32, ordered by end position and then longest
-//	    first.
+//	    first. To find disguised spellings as match does, add 1<<30 to set. A host that does not support this flag
+//	    returns -4.
 //
 //	regex(set i32, field i32) -> i64                                                              [regex]
 //	    Like match, for a set of regular expressions.
@@ -426,6 +427,9 @@
 // capital I matches both. In a text, ss matches a listed ß, and a Greek vowel without an accent matches a listed one
 // with it. Symbols such as ™ and ² do not extend a word, and a flag matches only as a whole. The results of hash, and
 // of norm with form 2, do not include these steps, so values that a rule has stored stay valid.
+//
+// An entry that has only punctuation and symbols does not match their plain forms: ！ does not match "!",
+// and № does not match "no". A listed "!" matches both.
 //
 // # Regular expressions
 //

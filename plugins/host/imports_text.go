@@ -1,7 +1,6 @@
 package host
 
 import (
-	"encoding/binary"
 	"slices"
 	"strings"
 
@@ -67,42 +66,6 @@ func (c *call) chargeScan(f *abi.Field) {
 		c.charge(c.loaded.config.scanCost(len(f.Text)))
 		c.scanPaid[i] = true
 	}
-}
-
-// importMatchAll implements match_all(set, field, ptr, limit). It returns the number of hits, up to abi.MaxHits, and
-// writes as many pairs of word index and offset as fit in the buffer. Unlike match, it does not find disguised words,
-// and charges for the search every time.
-func importMatchAll(c *call, memory api.Memory, stack []uint64) {
-	set := int32(stack[0])
-	ptr := stack[2]
-	limit := int32(stack[3])
-	f, e := c.searchArgs(stack, c.wordSetCount())
-	if e == 0 && limit < 0 {
-		e = abi.BadArgument
-	}
-	if e != 0 {
-		stack[0] = errorResult(e)
-		return
-	}
-
-	c.charge(c.loaded.config.scanCost(len(f.Text)))
-	room := c.guestBytes(memory, ptr, uint64(limit))
-	if c.view.rulesOut(c.scanner, c.firstSet+set, f) {
-		stack[0] = 0
-		return
-	}
-
-	hits := 0
-	c.view.scanAll(c.loaded.config.words, f, set, func(number, start, _ int32) bool {
-		if len(room) >= 8 {
-			binary.LittleEndian.PutUint32(room, uint32(number))
-			binary.LittleEndian.PutUint32(room[4:], uint32(c.view.originalOffset(f, start)))
-			room = room[8:]
-		}
-		hits++
-		return hits < abi.MaxHits
-	})
-	stack[0] = api.EncodeI32(int32(hits))
 }
 
 // importRegex implements regex(set, field). It returns the first matching expression and the offset of its match.

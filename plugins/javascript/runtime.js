@@ -181,7 +181,9 @@ export const findWord = (set, field = "text") =>
 
 /** @type {API["findWords"]} */
 export const findWords = (set, field = "text") => {
-	const count = host.matchAll(setIndex("match", set), fieldID(field, "text")), matches = []
+	const index = setIndex("match", set), id = fieldID(field, "text"), matches = []
+	let count = host.matchAll(index | 1 << 30, id) // with disguised words, unless the host is too old for that flag
+	if (count < 0) count = host.matchAll(index, id)
 	for (let i = 0; i < count; i++) {
 		matches.push(new Match(view.getUint32(8 * i, true), field, view.getUint32(8 * i + 4, true)))
 	}

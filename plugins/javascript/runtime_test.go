@@ -135,6 +135,31 @@ func TestItemAndHelpers(t *testing.T) {
 	}
 }
 
+func TestFindWordsFindsWhatFindWordFinds(t *testing.T) {
+	const script = `import { findWord, findWords } from "ticketing"
+		const show = m => m.entry + "@" + m.index
+		export default () => ({ detail: show(findWord(0)) + ": " + findWords(0).map(show).join(" ") })`
+	for _, tc := range []struct {
+		name    string
+		project domain.ScriptProject
+		text    string
+		want    string
+	}{
+		{"disguised set", domain.ScriptProject{Config: `{"match": [{"words": ["casino", "poker"], "disguised": true}]}`},
+			"é c4sino, poker, c a s i n o", "1@10: 0@2 1@10 0@17"},
+		{"plain set", domain.ScriptProject{Config: `{"match": [["casino", "poker"]]}`}, "c4sino poker", "1@7: 1@7"},
+		{"listed disguise", domain.ScriptProject{
+			Config:   `{"match": [["c a s i n o", "poker"]]}`,
+			Manifest: `{"name": "test", "abi": "ticketing/1", "config": {"type": "object", "x-fold-letters": true}}`,
+		}, "try c a s i n o today, poker", "1@18: 0@4 1@18"},
+	} {
+		tc.project.Script = script
+		if o := start(t, tc.project).run(tc.text); o.Detail != tc.want {
+			t.Errorf("%s: got %q (%s), want %q", tc.name, o.Detail, o.Failure, tc.want)
+		}
+	}
+}
+
 func TestLongTextsAreTruncatedAtACharacter(t *testing.T) {
 	r := start(t, domain.ScriptProject{Script: `export default item => ({ labels: [item.text] })`})
 	for _, filler := range []string{"a", "é", "世", "😀"} {

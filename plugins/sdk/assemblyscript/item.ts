@@ -171,8 +171,10 @@ export class Item {
   /** Returns the matches of a word set, up to 1,000. Capability: match. */
   findAll(set: i32, field: Field): Match[] {
     let count: i32;
-    do count = abi.host_match_all(set, field, output(), capacity());
-    while (grow(count * 8));
+    do {
+      count = abi.host_match_all(set | (1 << 30), field, output(), capacity()); // with disguised words
+      if (count < 0) count = abi.host_match_all(set, field, output(), capacity()); // older hosts refuse that flag
+    } while (grow(count * 8));
     const matches: Match[] = [];
     for (let i = 0; i < count; i++) {
       matches.push(new Match(load<i32>(output() + i * 8), load<i32>(output() + i * 8, 4)));

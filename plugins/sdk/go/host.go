@@ -25,10 +25,16 @@ type Hit struct {
 	Offset  int // the byte offset of the match in the field
 }
 
+// matchDisguised makes match_all find disguised words, as match does.
+const matchDisguised = 1 << 30
+
 // MatchAll appends up to 1,000 matches of a word set in a text field to hits. It requires the capability "match".
 func MatchAll(hits []Hit, set int, f Field) []Hit {
 	raw := grow(func(buf []byte) int32 {
-		n := hostMatchAll(int32(set), f, buf)
+		n := hostMatchAll(int32(set)|matchDisguised, f, buf)
+		if n < 0 { // the host may be too old for the flag
+			n = hostMatchAll(int32(set), f, buf)
+		}
 		return max(n, 0) * 8
 	})
 	for ; len(raw) >= 8; raw = raw[8:] {

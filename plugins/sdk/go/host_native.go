@@ -166,7 +166,7 @@ func hostMatchAll(set int32, f Field, buf []byte) int32 {
 	if Host.MatchAll == nil {
 		return unavailable
 	}
-	hits := Host.MatchAll(int(set), f)
+	hits := Host.MatchAll(int(set&^matchDisguised), f)
 	for i, h := range hits {
 		if at := 8 * i; at+8 <= len(buf) {
 			binary.LittleEndian.PutUint32(buf[at:], uint32(h.Pattern))

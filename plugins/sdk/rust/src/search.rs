@@ -21,6 +21,9 @@ fn hash(kind: usize, field: Field) -> Option<u64> {
     (!(ErrorCode::Unavailable as i64..0).contains(&hash)).then_some(hash as u64)
 }
 
+/// Makes `match_all` find disguised words, as `match` does. Older hosts refuse this flag.
+const MATCH_DISGUISED: u32 = 1 << 30;
+
 /// Searches run in the host. `set` and `list` are indexes into the configuration's `match`, `regex` and `lists`.
 impl Item<'_> {
     /// Returns the first match of a word set. Capability: `match`.
@@ -31,7 +34,8 @@ impl Item<'_> {
     /// Writes as many matches of a word set as fit, and returns how many there are, up to 1,000. Capability: `match`.
     pub fn find_all_into(&self, set: u32, field: Field, matches: &mut [Match]) -> usize {
         let (cap, ptr) = (core::mem::size_of_val(matches) as i32, matches.as_mut_ptr() as i32);
-        ffi::check(unsafe { abi::host_match_all(set as i32, field as i32, ptr, cap) }).unwrap_or(0) as usize
+        let search = |set: u32| ffi::check(unsafe { abi::host_match_all(set as i32, field as i32, ptr, cap) });
+        search(set | MATCH_DISGUISED).or_else(|_| search(set)).unwrap_or(0) as usize
     }
 
     /// Returns the matches of a word set, up to 1,000. Capability: `match`.
