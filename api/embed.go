@@ -82,6 +82,10 @@ type EmbedRow struct {
 	Helpline string `json:"helpline,omitempty"`
 	// Message is what rules have told the viewer about this comment of theirs, with a blank line between messages.
 	Message string `json:"message,omitempty"`
+	// MessageHTML and ReasonHTML are set if Message or the reason of the viewer's own comment has markup from the rule
+	// builder. They are sanitized, with absolute links and without block elements.
+	MessageHTML string `json:"messageHtml,omitempty"`
+	ReasonHTML  string `json:"reasonHtml,omitempty"`
 	// ReadUpTo is set if the viewer may not have read the comment. A [ThreadReadMarker] with this time marks only the
 	// comments that it lists.
 	ReadUpTo time.Time `json:"readUpTo,omitzero"`

@@ -58,15 +58,20 @@ func deciderOf(d *domain.Decision) *decider {
 	return &decider{Rule: worst.Rule, Version: worst.Version, Failed: worst.Failure != ""}
 }
 
-// explainOwnItems adds the decider to the viewer's own held and rejected items in a thread.
+// explainOwnItems adds the decider to the viewer's own held and rejected items in a thread, and finds the builder
+// messages about their items.
 func (g *Handlers) explainOwnItems(c *edge.Call, t *threadView) (err error) {
 	if t.Mine {
+		t.Builder = web.FindBuilderMessages(c.Context(), c.Edge, t.Post.Author.ID, t.Post.ID, &t.Post.Content)
 		if t.Why, err = g.findDecider(c, t.Post.Author.ID, t.Post.ID, &t.Post.Content); err != nil {
 			return err
 		}
 	}
 	left := maxExplanations
 	explain := func(m *threadComment) error {
+		if m.Mine {
+			m.Builder = web.FindBuilderMessages(c.Context(), c.Edge, m.Author.ID, m.ID, &m.Content)
+		}
 		if !m.Mine || left == 0 || (m.Status != domain.Held && m.Status != domain.Rejected) {
 			return nil
 		}

@@ -34,6 +34,8 @@ type controls struct {
 	CanBan                  bool      // the viewer can ban the author
 	Markdown                bool      // the cluster stores Markdown, which quotes need
 	CanBookmark, Bookmarked bool
+
+	Builder *web.BuilderMessages // only for the author
 }
 
 // over returns the viewer's controls for an author's item.
@@ -127,7 +129,7 @@ func (p *openingPost) fragment() web.Fragment {
 		f.Template = "mergedpost"
 	}
 	// The cache tracks one relative time, and the pointers differ in every request.
-	if p.Why == nil && p.Post.EditedAt.IsZero() && p.Post.Messages == nil && !hasImages(&p.Post.Content) {
+	if p.Why == nil && p.Builder == nil && p.Post.EditedAt.IsZero() && p.Post.Messages == nil && !hasImages(&p.Post.Content) {
 		f.Key = *p
 	}
 	return f
@@ -199,7 +201,7 @@ func hasImages(c *domain.Content) bool { return c.Images != nil || c.ShownImages
 
 func cachedComment(r *web.Renderer, c *threadComment) templ.Component {
 	// These pointers differ in every request, so the key would never match.
-	if c.Why != nil || c.Amendment != nil || c.Messages != nil || hasImages(&c.Content) {
+	if c.Why != nil || c.Builder != nil || c.Amendment != nil || c.Messages != nil || hasImages(&c.Content) {
 		return commentArticle(r, c)
 	}
 

@@ -49,6 +49,7 @@ type topicRow struct {
 	In           spaceLabel
 	Participants [domain.MaxParticipants]domain.Author // unused entries are zero
 	Unread       domain.UnreadState
+	Builder      *web.BuilderMessages // only for the author
 }
 
 // URL leads to the first unread comment, or else to the post.
@@ -71,7 +72,7 @@ func newTopicRow(t *domain.Topic, in spaceLabel) topicRow {
 }
 
 func cachedTopic(r *web.Renderer, t *topicRow) templ.Component {
-	if t.Post.Amendment != nil || t.Post.Messages != nil { // the pointers differ in every request
+	if t.Builder != nil || t.Post.Amendment != nil || t.Post.Messages != nil { // the pointers differ in every request
 		return topicItem(r, t)
 	}
 
@@ -127,6 +128,9 @@ func (g *Handlers) FeedPage(c *edge.Call) error {
 	for i := range page.Topics {
 		t := &page.Topics[i]
 		out.Topics[i] = newTopicRow(t, g.labelIn(spaces, t.Post.Space, t.Post.Category))
+		if p := &t.Post; p.Reason != "" && isMine(c.Viewer(), p.Author.ID) {
+			out.Topics[i].Builder = web.FindBuilderMessages(c.Context(), c.Edge, p.Author.ID, p.ID, &p.Content)
+		}
 		out.Unread = out.Unread || (c.Space == nil && t.Unread != domain.UnreadState{})
 	}
 	follows, err := c.Follows()

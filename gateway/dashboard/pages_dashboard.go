@@ -74,7 +74,7 @@ func (g *Handlers) DashboardPage(c *edge.Call) error {
 		Posts:    posts.Posts,
 		Comments: comments,
 		Tickets:  web.OwnTickets(c, &tickets),
-		Notices:  web.NoticeViews(c, notices.Notices),
+		Notices:  web.NoticesForPage(c, notices.Notices),
 		Unread:   notices.Unread,
 		Verified: c.Caller.Verified,
 		CanMail:  g.account.CanMail() && account.HasMailbox(c.Caller.Email),
@@ -102,7 +102,7 @@ func (g *Handlers) NoticesPage(c *edge.Call) error {
 		Title: "Notifications",
 		Tab:   "dashboard",
 		Data: &dashboard{
-			Notices:  web.NoticeViews(c, found.Notices),
+			Notices:  web.NoticesForPage(c, found.Notices),
 			Unread:   found.Unread,
 			Verified: c.Caller.Verified,
 			CanMail:  g.account.CanMail() && account.HasMailbox(c.Caller.Email),
@@ -147,6 +147,23 @@ type ownList struct {
 	Statuses []string
 	Posts    []domain.FeedPost
 	Comments []ownComment
+	Builder  map[domain.ID]*web.BuilderMessages // by item
+}
+
+func (l *ownList) findBuilderMessages(c *edge.Call) {
+	l.Builder = map[domain.ID]*web.BuilderMessages{}
+	find := func(id domain.ID, content *domain.Content) {
+		if content.Reason != "" { // the list shows no messages
+			l.Builder[id] = web.FindBuilderMessages(c.Context(), c.Edge, c.Caller.User, id, content)
+		}
+	}
+
+	for i := range l.Posts {
+		find(l.Posts[i].Post.ID, &l.Posts[i].Post.Content)
+	}
+	for i := range l.Comments {
+		find(l.Comments[i].ID, &l.Comments[i].Content)
+	}
 }
 
 var ownStatuses = []string{"pending", "approved", "held", "rejected"}
@@ -181,6 +198,7 @@ func (g *Handlers) ownPage(c *edge.Call, path, title string,
 	if err != nil {
 		return domain.Wrap("gateway.ownPage", err)
 	}
+	out.findBuilderMessages(c)
 	v := web.View{Title: title, Tab: "dashboard", Data: &out}
 	if text != "" {
 		path += "?status=" + text

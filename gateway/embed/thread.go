@@ -152,8 +152,8 @@ func (g *Handlers) rows(c *edge.Call, rows []domain.TreeRow, language *translati
 			g.linkImages(c, shown.Images, &m.Content)
 			shown.Reason = language.Reason(shown.Reason)
 			helpline.Add(c, m.ID, m.Author.ID, &m.Content, &out[i].Helpline)
-			if m.Messages != nil && m.Author.ID == c.Viewer().ID {
-				out[i].Message = strings.Join(m.CurrentMessages(), "\n\n")
+			if viewer := c.Viewer().ID; !viewer.IsZero() && m.Author.ID == viewer {
+				g.addRuleMessages(c, &out[i], m, language)
 			}
 			if m.Author.Name == domain.RemovedName {
 				shown.Author.Name = language.Say(m.Author.Name)

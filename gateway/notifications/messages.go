@@ -34,6 +34,10 @@ func (g *Handlers) messageEntry(ctx context.Context, u *domain.User, n *domain.E
 		s.entry = entry{path: noticesPath}
 	}
 	s.headline = web.NoticeText(domain.Notice{Kind: domain.NoticeMessage, Post: s.Post, Comment: s.Comment})
+	builder := web.FindBuilderMessages(ctx, g.Edge, s.by.ID, n.Subject, s.content)
+	for i, text := range texts {
+		texts[i] = builder.ForEmail(text, g.Home())
+	}
 	s.text = strings.Join(texts, "\n\n")
 	return &s.entry, err
 }

@@ -159,7 +159,7 @@ func (g *Handlers) decisionEntry(ctx context.Context, u *domain.User, n *domain.
 		s.entry = entry{path: noticesPath}
 	}
 	s.headline = s.Headline()
-	s.reason = c.Reason
+	s.reason = web.FindBuilderMessages(ctx, g.Edge, s.by.ID, n.Subject, c).ForEmail(c.Reason, g.Home())
 	if s.Kind == domain.NoticeEdited {
 		s.reason = c.Amendment.Reason
 	} else if s.Kind != domain.NoticeApproved {

@@ -454,6 +454,8 @@ components:
             its ID to `POST /api/feed/{post}/read`.
         appeal: {type: string, enum: [available, open, closed], description: Set on your own rejected comments.}
         message: {type: string, description: 'What rules have told you about the current revision of your own comment. A blank line separates messages.'}
+        messageHtml: {type: string, description: '`message` as sanitized inline HTML. Set if a message from the rule builder has links, emphasis or line breaks.'}
+        reasonHtml: {type: string, description: 'The `reason` of your own comment as sanitized inline HTML. Set if it is such a message.'}
         helpline: {type: string, description: 'A URL, set on a recent comment of your own that states an intent to self-harm.'}
     EmbedPreview:
       type: object

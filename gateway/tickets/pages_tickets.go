@@ -1,6 +1,7 @@
 package tickets
 
 import (
+	"cmp"
 	"net/http"
 	"net/url"
 
@@ -258,6 +259,7 @@ type newTicketView struct {
 	Comment domain.ID
 	Text    string
 	Back    string
+	Builder *web.BuilderMessages // for an appeal
 }
 
 // AuthorIsThere reports whether the item's author still has an account, and can thus be reported. It relies on
@@ -362,6 +364,10 @@ func (g *Handlers) showRaise(c *edge.Call, status int, r *newTicketView, f *web.
 	v := web.View{Title: raiseTitles[r.Kind], Tab: "tickets", Errors: f, Data: r}
 	if r.Item != nil {
 		v.Policies = g.Policies(r.Item.Content.Space)
+	}
+	if r.Kind == domain.TicketAppeal {
+		subject := cmp.Or(r.Comment, r.Post)
+		r.Builder = web.FindBuilderMessages(c.Context(), c.Edge, c.Caller.User, subject, &r.Item.Content)
 	}
 	return g.Render(c, status, "raise.html", v)
 }

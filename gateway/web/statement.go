@@ -80,6 +80,7 @@ type StatementView struct {
 	Text api.StatementText
 	// Description is that of the cited version of the policy.
 	Description string
+	Builder     *BuilderMessages
 }
 
 // StatementView prepares a statement for a page. It returns nil for nil.
@@ -88,6 +89,9 @@ func (g *Web) StatementView(c *edge.Call, s *domain.Statement) (*StatementView, 
 		return nil, nil
 	}
 	v := &StatementView{Statement: *s, Text: statementText(g.editionOf(c).Language, s)}
+	if s.Kind != 0 {
+		v.Builder = FindBuilderMessages(c.Context(), c.Edge, s.Author, s.Subject, &domain.Content{Reason: s.Reason})
+	}
 	if s.Policy.IsZero() || g.Services.Policies == nil {
 		return v, nil
 	}

@@ -22,6 +22,8 @@ func templateFuncs(a *assets, l *translation.Language) template.FuncMap {
 		"lang":        l.Code,
 		"say":         l.Say,
 		"reason":      l.Reason,
+		"reasonhtml":  func(m *BuilderMessages, text string) template.HTML { return m.ReasonHTML(l, text) },
+		"messagehtml": (*BuilderMessages).MessageHTML,
 		"rfc3339":     func(t time.Time) string { return t.UTC().Format(time.RFC3339) },
 		"formtime":    func(t time.Time) string { return t.UTC().Format(FormTime) },
 		"exact":       func(t time.Time) string { return t.UTC().Format(time.RFC3339Nano) },

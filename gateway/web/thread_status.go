@@ -23,7 +23,8 @@ func threadStatusText(s api.ThreadStatus) string {
 type NoticeView struct {
 	domain.Notice
 	ThreadStatus api.ThreadStatus
-	Held         TicketSummary // for [domain.NoticeReview]
+	Held         TicketSummary    // for [domain.NoticeReview]
+	Builder      *BuilderMessages // set by [NoticesForPage]
 }
 
 // NoticeViews adds the status of their threads to notifications. A reply in a deleted thread loses its text and images.
@@ -42,6 +43,21 @@ func NoticeViews(c *edge.Call, notices []domain.Notice) []NoticeView {
 		if v.ThreadStatus = c.ThreadStatus(n.Comment.Post); v.ThreadStatus == api.ThreadDeleted && n.Kind.FromOthers() {
 			v.Comment = new(*n.Comment)
 			v.Comment.SetPublicFields(domain.PublicFields{})
+		}
+	}
+	return views
+}
+
+// NoticesForPage is [NoticeViews] with the builder messages about the caller's own items.
+func NoticesForPage(c *edge.Call, notices []domain.Notice) []NoticeView {
+	views := NoticeViews(c, notices)
+	for i := range views {
+		switch v := &views[i]; {
+		case v.Kind.FromOthers() || v.Likes > 0:
+		case v.Comment != nil:
+			v.Builder = FindBuilderMessages(c.Context(), c.Edge, c.Caller.User, v.Comment.ID, &v.Comment.Content)
+		case v.Post != nil:
+			v.Builder = FindBuilderMessages(c.Context(), c.Edge, c.Caller.User, v.Post.ID, &v.Post.Content)
 		}
 	}
 	return views

@@ -61,7 +61,8 @@ export class CommentView {
         muted ? button("link", () => this.#unmute(), text.get("muted")) : text.get("unavailableComment")]);
     render(this.#body, [row.html, muted, comment?.images?.map(({id, alt}) => [id, alt])], () =>
       shown ? [parseMarkup(row.html ?? "", text), gallery(this.thread, shown.images)] : []);
-    render(this.#status, [shown?.status, shown?.reason, row.appeal, row.helpline, row.message],
+    render(this.#status,
+      [shown?.status, shown?.reason, row.reasonHtml, row.appeal, row.helpline, row.message, row.messageHtml],
       () => shown ? [...this.#helpline(), ...this.#ruleMessage(), ...this.#statusOf(shown)] : []);
     render(this.#actions, [shown?.status, canWrite, data?.viewer], () => shown ? this.#actionsOf(shown) : []);
     if (row.readUpTo) this.thread.unread.observe(this.article);
@@ -141,9 +142,18 @@ export class CommentView {
   /** Returns what rules have told the author about this comment. */
   #ruleMessage() {
     const {text} = this.thread;
-    const {message} = this.row;
+    const {message, messageHtml} = this.row;
     if (!message) return [];
-    return [h("p", {class: "told"}, h("span", {dir: "auto"}, message), h("small", {}, text.get("ruleMessage")))];
+    const content = messageHtml ? parseMarkup(messageHtml, text) : message;
+    return [h("p", {class: "told"}, h("span", {dir: "auto"}, content), h("small", {}, text.get("ruleMessage")))];
+  }
+
+  /** @param {string} reason */
+  #reason(reason) {
+    const {text} = this.thread;
+    const {reasonHtml} = this.row;
+    const [before, after] = text.get("reason", "{1}").split("{1}");
+    return [" ", before, reasonHtml ? parseMarkup(reasonHtml, text) : reason, after];
   }
 
   /** @param {CommentData} comment */
@@ -151,7 +161,7 @@ export class CommentView {
     if (status === "approved") return [];
     const {text} = this.thread, {appeal} = this.row;
     const sentence = {pending: text.get("pending"), held: text.get("held"), rejected: text.get("rejected")}[status];
-    return [h("p", {class: status}, sentence, reason && ` ${text.get("reason", reason)}`,
+    return [h("p", {class: status}, sentence, ...(reason ? this.#reason(reason) : []),
       appeal === "open" && ` ${text.get("appealed")}`, " ",
       appeal === "available" && button("link", () => this.#open(appealForm), text.get("appeal")))];
   }

@@ -56,6 +56,8 @@ interface Row {
   appeal?: "available" | "open" | "closed";
   helpline?: string;
   message?: string;
+  messageHtml?: string;
+  reasonHtml?: string;
 }
 
 type CommentRow = Row & {comment: CommentData};

@@ -29,3 +29,18 @@ func TestRuleMessagesAreEmailed(t *testing.T) {
 	f.wantEmails()
 	wantNotifications(s, f.ann, "message", "message")
 }
+
+func TestEmailsSpellOutTheLinksOfBuilderMessages(t *testing.T) {
+	t.Parallel()
+	s := testserver.Start(t, testserver.WithEmail())
+	f := newNotificationFixture(s)
+	const message = `"message":"Read **[the FAQ](/faq)**.\nThanks.",`
+	s.SetRules("", testserver.WordRule("broken", "notify", message), testserver.WordRule("stolen", "reject", message))
+	want := "> Read the FAQ.\n> Thanks.\n> " + s.URL + "/faq"
+
+	s.Comment(f.ann, f.post, "My chain is broken.")
+	assert.Contains(t, "the message", f.wantEmails("ann: An automatic message about your comment · Bicycles")[0].Text, want)
+
+	s.Comment(f.ann, f.post, "My chain is stolen.")
+	assert.Contains(t, "the rejection", f.wantEmails("ann: Your comment was rejected · Bicycles")[0].Text, want)
+}

@@ -190,3 +190,61 @@ func TestWelcomeMessageIsSentOnce(t *testing.T) {
 	s.Post(cyd, "", "Greetings from Oslo")
 	wantMessages(s, cyd, welcome)
 }
+
+const (
+	linkedMessage = `Read [the FAQ](/faq).\nOr <b>see</b> https://example.org/wiki`
+	linkedHTML    = `/faq" rel="nofollow ugc noopener">the FAQ</a>.<br>Or &lt;b&gt;see&lt;/b&gt; <a href="https://example.org/wiki"`
+)
+
+func TestLinksInBuilderMessagesCanBeOpened(t *testing.T) {
+	t.Parallel()
+	s := testserver.Start(t)
+	ada := s.Member("ada")
+	message := `"message":"` + linkedMessage + `",`
+	s.SetRules("", notifyRule("crash", linkedMessage), testserver.WordRule("pear", "reject", message),
+		testserver.WordRule("plum", "hold", message))
+
+	told := s.Post(ada, "", "A crash at startup")
+	s.Get(ada.Token(), "/posts/"+told.ID.String()).Want(200, linkedHTML)
+	s.Get(ada.Token(), "/dashboard/notices").Want(200, linkedHTML)
+	s.Get("", "/posts/"+told.ID.String()).Want(200).Lacks("the FAQ")
+
+	rejected := s.Post(ada, "", "A pear for sale")
+	other := s.Post(ada, "", "Fruit in general")
+	s.Comment(ada, other.ID, "I like a pear.")
+	for _, page := range []string{"/posts/" + rejected.ID.String(), "/posts/" + other.ID.String(), "/dashboard/posts",
+		"/dashboard/comments", "/appeal?post=" + rejected.ID.String(),
+		"/statements/" + s.LastDecision(rejected.ID).ID.String()} {
+		s.Get(ada.Token(), page).Want(200, linkedHTML)
+	}
+	s.Get(ada.Token(), "/dashboard/notices").Want(200).Lacks("[the FAQ]")
+
+	s.Post(ada, "", "A plum for sale")
+	s.Get(ada.Token(), "/").Want(200, linkedHTML)
+
+	must(ada.Appeal(s.Ctx, domain.KindPost, rejected.ID, "It is a quince."))
+	s.Decide(rejected.ID, "reject", "It is [a pear](/pear).")
+	s.Get(ada.Token(), "/posts/"+rejected.ID.String()).Want(200, linkedHTML, "It is [a pear](/pear).")
+}
+
+func TestWidgetRendersOnlyBuilderMessages(t *testing.T) {
+	t.Parallel()
+	s := testserver.Start(t)
+	message := `"message":"` + linkedMessage + `",`
+	s.SetRules("", notifyRule("crash", linkedMessage), testserver.WordRule("pear", "reject", message))
+	activateScript(s, "echo", `export default ({text}) => text.includes("quince") ? {action: "reject", detail: text} : {}`, "{}")
+	b := s.Embed("", domain.GuestsHeld)
+	ada := s.Member("ada")
+	token := s.WidgetToken(ada, "")
+	const page = "https://default.example/article"
+	for _, text := range []string{"I had a crash.", "I like a pear.", "A [quince](/quince) it is."} {
+		b.Fetch(token, "POST", "/api/embed/comments", `{"url":"`+page+`","text":"`+text+`"}`).Want(201)
+	}
+
+	thread := b.Fetch(token, "GET", "/api/embed/thread?url="+page, "").Want(200, `"reason":"A [quince](/quince) it is."`)
+	assert.Equal(t, "rendered messages", strings.Count(thread.Body, `"messageHtml"`), 1)
+	assert.Equal(t, "rendered reasons", strings.Count(thread.Body, `"reasonHtml"`), 1)
+	assert.Equal(t, "absolute links", strings.Count(thread.Body, s.URL+"/faq"), 2)
+	b.Fetch("", "GET", "/api/embed/thread?url="+page, "").Want(200).Lacks("the FAQ")
+	s.Get(ada.Token(), "/dashboard/comments").Want(200, "<bdi>A [quince](/quince) it is.</bdi>")
+}
