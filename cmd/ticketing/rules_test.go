@@ -127,6 +127,7 @@ func TestRulesAreCheckedBeforeTheFirstWrite(t *testing.T) {
 		{"conditions/x.json", `{"name": "X", ` + when + ",\n" + `"tests": [{"item": {"text": "y"}, "match": true}]}`,
 			"line 2"},
 		{"conditions/x.json", "{\"name\": \"X\",\n\"acton\": 1}", "line 2, column 1: unknown property"},
+		{"conditions/x.json", "{\"name\": \"X\",\n\"order\": \"10\"}", "line 2, column 1: the order must be a whole number"},
 		{"lists/x.domains.txt", "example.org\nnot a domain\n", "line 2"},
 		{"lists/x.words.txt", "a\n<<<<<<< HEAD\n", "line 2, column 1: resolve this merge conflict"},
 		{"policies/x.json", "{\"name\": \"X\",\n\"weight\": 900}", "line 2, column 1: The weight"},

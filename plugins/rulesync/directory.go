@@ -33,6 +33,7 @@ type directory struct {
 	objects objects
 	files   map[Key]file // also those of rules that are turned off, which have no object
 	plugins map[string]*plugin
+	order   map[string]int // the numbers of the conditions whose files have one
 }
 
 // readDirectory builds the plugins and reads all files. It reports the first error of every file.
@@ -44,6 +45,7 @@ func readDirectory(ctx context.Context, o *Options, s *server) (*directory, erro
 		objects: objects{},
 		files:   map[Key]file{},
 		plugins: map[string]*plugin{},
+		order:   map[string]int{},
 	}
 
 	return d, errors.Join(d.readRules(ctx),
@@ -98,15 +100,19 @@ func (d *directory) add(key Key, f file, value any) error {
 }
 
 func (d *directory) readCondition(_ string, f file) error {
-	if err := f.decode(new(map[string]any)); err != nil {
+	text, number, err := cutOrder(f)
+	if err != nil {
 		return err
 	}
-	c, err := conditions.Decode(fmt.Appendf(nil, `{"rules":[%s]}`, f.text))
+	c, err := conditions.Decode(fmt.Appendf(nil, `{"rules":[%s]}`, text))
 	if err != nil {
 		return locateCondition(err.Error(), []file{f}, f)
 	}
 
 	r := c.Rules[0]
+	if number != nil {
+		d.order[r.Name] = *number
+	}
 	return d.add(Key{Condition, r.Name}, f, normalizedCondition(r, r.BodyOnly == nil || *r.BodyOnly))
 }
 
@@ -190,6 +196,8 @@ func (d *directory) pathsOf(key Key) []string {
 		return []string{filepath.Join(policiesDir, key.Name+".json")}
 	case Condition:
 		return []string{filepath.Join(conditionsDir, filepath.Base(d.files[key].path))}
+	case Order:
+		return []string{conditionsDir}
 	}
 	return []string{strikesFile}
 }

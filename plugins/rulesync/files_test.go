@@ -16,13 +16,13 @@ func FuzzFiles(f *testing.F) {
 	f.Add(`null`)
 	f.Fuzz(func(t *testing.T, text string) {
 		for _, read := range []func(*directory, string, file) error{(*directory).readCondition, (*directory).readPolicy} {
-			d := &directory{objects: objects{}, files: map[Key]file{}}
+			d := &directory{objects: objects{}, files: map[Key]file{}, order: map[string]int{}}
 			if err := read(d, "x", file{"x.json", []byte(text)}); err != nil && !strings.HasPrefix(err.Error(), "x.json: ") {
 				t.Fatal(err)
 			}
 
 			for key, value := range d.objects {
-				again := &directory{objects: objects{}, files: map[Key]file{}}
+				again := &directory{objects: objects{}, files: map[Key]file{}, order: map[string]int{}}
 				err := read(again, "x", file{"x.json", indented(value)})
 				if err != nil || fingerprint(again.objects[key]) != fingerprint(value) {
 					t.Fatalf("%s became %s, %v", encode(value), encode(again.objects[key]), err)

@@ -75,6 +75,9 @@ func (c *Change) Diff() []ruleconfig.Change {
 	if c.to == nil {
 		return nil
 	}
+	if c.Kind == Order {
+		return diffSequences(c.from.(sequence), c.to.(sequence))
+	}
 	return ruleconfig.Diff(encode(c.from), encode(c.to), func(s string) string { return s })
 }
 
@@ -94,6 +97,21 @@ func (cs Changes) Count(actions ...Action) (n int) {
 // writes returns the changes of one kind that are carried out.
 func (cs Changes) writes(kind Kind) Changes {
 	return slices.DeleteFunc(slices.Clone(cs), func(c *Change) bool { return c.Kind != kind || !c.Writes() })
+}
+
+// names returns the names of the objects that have an action.
+func (cs Changes) names(action Action) (names []string) {
+	for _, c := range cs {
+		if c.Action == action {
+			names = append(names, c.Name)
+		}
+	}
+	return names
+}
+
+func (cs *Changes) insert(c *Change) {
+	at, _ := slices.BinarySearchFunc(*cs, c, func(a, b *Change) int { return a.compare(b.Key) })
+	*cs = slices.Insert(*cs, at, c)
 }
 
 const lockFile = "rules.lock"
@@ -174,20 +192,29 @@ type comparison struct {
 	unseen *domain.AppliedObject
 }
 
-// compare returns a comparison for every object that one of the three sides has.
-func (m *merge) compare(ctx context.Context) []comparison {
-	pulled, wasPulled := m.lock.Servers[m.server.id()]
+// applied returns what the directory has applied since its last pull, by object.
+func (m *merge) applied() map[string]*domain.AppliedObject {
+	pulled := m.lock.Servers[m.server.id()]
 	applied := map[string]*domain.AppliedObject{}
 	for _, a := range m.server.Applied {
 		if a.Directory == m.lock.Directory && a.Serial > pulled.Serial {
 			applied[a.Object] = &a
 		}
 	}
+	return applied
+}
+
+// compare returns a comparison for every object that one of the three sides has, except for the order.
+func (m *merge) compare(ctx context.Context) []comparison {
+	pulled, wasPulled := m.lock.Servers[m.server.id()]
+	applied := m.applied()
 
 	keys := slices.AppendSeq(slices.Collect(maps.Keys(m.dir.objects)), maps.Keys(m.server.objects))
 	for _, object := range slices.AppendSeq(slices.Collect(maps.Keys(applied)), maps.Keys(pulled.Objects)) {
 		kind, name, _ := strings.Cut(object, " ")
-		keys = append(keys, Key{Kind(kind), name})
+		if Kind(kind) != Order {
+			keys = append(keys, Key{Kind(kind), name})
+		}
 	}
 	slices.SortFunc(keys, Key.compare)
 

@@ -25,6 +25,7 @@ const (
 	List      Kind = "list"      // namedList
 	Policy    Kind = "policy"    // client.NewPolicy
 	Strikes   Kind = "strikes"   // domain.StrikeSettings
+	Order     Kind = "order"     // sequence; the order of the conditions
 )
 
 // A Key identifies an object.
@@ -50,6 +51,9 @@ type objects map[Key]any
 func fingerprint(value any) string {
 	if value == nil {
 		return ""
+	}
+	if record, ok := value.(orderRecord); ok {
+		return string(record)
 	}
 
 	var sorted any

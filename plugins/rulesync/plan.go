@@ -19,6 +19,7 @@ type Plan struct {
 
 	*merge
 	agreed         objects // equal on both sides, but not recorded as such
+	order          *ordering
 	steps          []step
 	dryRun         domain.DryRun
 	conditionFiles []file // one for each condition of dryRun
@@ -69,11 +70,14 @@ func NewPlan(ctx context.Context, o *Options) (*Plan, error) {
 	}
 
 	p := &Plan{merge: m, Changes: Changes{}, agreed: objects{}}
-	for _, c := range m.compare(ctx) {
+	all := m.compare(ctx)
+	for _, c := range all {
 		if err := p.classify(ctx, &c); err != nil {
 			return nil, err
 		}
 	}
+	p.order = m.compareOrder(ctx, all)
+	p.planOrder()
 	if p.Changes.Count(Conflict) > 0 {
 		return p, nil
 	}
@@ -113,14 +117,22 @@ func (p *Plan) classify(ctx context.Context, c *comparison) error {
 		change.skip(Keep, c.serverChange())
 	case removed && !p.Prune:
 		change.skip(Keep, "its file is gone; pass --prune to remove it from the server")
+	default:
+		p.resolve(change, c, untouched)
+	}
+	p.Changes = append(p.Changes, change)
+	return nil
+}
+
+// resolve skips a change that would overwrite one on the server.
+func (p *Plan) resolve(change *Change, c *comparison, untouched bool) {
+	switch {
 	case untouched || p.Force:
 	case c.file == c.base:
 		change.skip(Keep, c.serverChange())
 	default:
 		change.skip(Conflict, c.serverChange())
 	}
-	p.Changes = append(p.Changes, change)
-	return nil
 }
 
 // Backtest selects the content on which [Plan.Check] tries the changes. The zero value selects none.

@@ -1,9 +1,9 @@
 package rulesync
 
 import (
-	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"regexp"
 	"slices"
 	"strconv"
@@ -18,7 +18,9 @@ import (
 func (p *Plan) planConditions() (err error) {
 	key := conditionsKey()
 	changed := p.Changes.writes(Condition)
-	rules := p.mergeConditions(changed)
+	reordered := len(p.Changes.writes(Order)) > 0
+	names, orderRecords := p.orderAfterApply()
+	rules := p.mergeConditions(names, changed)
 	for _, r := range rules {
 		p.conditionFiles = append(p.conditionFiles, p.dir.source(Key{Condition, r.Name}))
 	}
@@ -37,13 +39,15 @@ func (p *Plan) planConditions() (err error) {
 			write.sets[key] = s
 		}
 	}
-	if len(write.sets) == 0 {
+	if len(write.sets) == 0 && !reordered {
+		maps.Copy(p.agreed, orderRecords)
 		return nil
 	}
+	maps.Copy(write.sets, orderRecords)
 
 	current.Enabled = s.Enabled
 	switch {
-	case s.off() && (len(changed) > 0 || fingerprint(s) != fingerprint(current)):
+	case s.off() && (len(changed) > 0 || reordered || fingerprint(s) != fingerprint(current)):
 		return p.dir.source(key).errorAt([]string{"enabled"}, "conditions cannot be changed while this rule is turned off")
 	case s.off():
 		write.phase = retirePhase
@@ -59,20 +63,20 @@ func (p *Plan) planConditions() (err error) {
 	return p.planOutdatedTests(changed)
 }
 
-// mergeConditions returns the server's conditions with the changes. New ones come last, in the order of their files.
-func (p *Plan) mergeConditions(changed Changes) []conditions.Rule {
-	rules := slices.Clone(p.server.conditions)
-	slices.SortFunc(changed, func(a, b *Change) int { return cmp.Compare(p.dir.files[a.Key].path, p.dir.files[b.Key].path) })
+// mergeConditions returns the named conditions: the changed ones from their files, and the others from the server.
+func (p *Plan) mergeConditions(names sequence, changed Changes) (rules []conditions.Rule) {
+	byName := map[string]conditions.Rule{}
+	for _, r := range p.server.conditions {
+		byName[r.Name] = r
+	}
 	for _, c := range changed {
-		i := slices.IndexFunc(rules, func(r conditions.Rule) bool { return r.Name == c.Name })
-		switch c.Action {
-		case Create:
-			rules = append(rules, storedCondition(c.to.(conditions.Rule)))
-		case Update:
-			rules[i] = storedCondition(c.to.(conditions.Rule))
-		case Delete:
-			rules = slices.Delete(rules, i, i+1)
+		if c.Action != Delete {
+			byName[c.Name] = storedCondition(c.to.(conditions.Rule))
 		}
+	}
+
+	for _, name := range names {
+		rules = append(rules, byName[name])
 	}
 	return rules
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -28,37 +29,51 @@ func Pull(ctx context.Context, o *Options) (Changes, error) {
 	}
 
 	changes := Changes{}
-	for _, c := range m.compare(ctx) {
+	all := m.compare(ctx)
+	for _, c := range all {
 		if c.file == c.server {
 			continue
 		}
 		change := newChange(c.Key, m.dir.objects[c.Key], m.server.objects[c.Key])
-		switch {
-		case c.permanent() && c.file == "":
-		case c.server == c.base:
-			change.skip(Keep, "changed in the directory, and not applied yet")
-		case c.file != c.base && !o.Force:
-			change.skip(Conflict, c.serverChange())
-		}
+		m.resolvePull(change, &c)
 		changes = append(changes, change)
 	}
+	order := m.compareOrder(ctx, all)
+	renumbered := m.pullOrder(order, &changes)
 	if changes.Count(Conflict) > 0 {
 		return changes, nil
 	}
 
+	for _, name := range renumbered {
+		f := m.dir.files[Key{Condition, name}]
+		if err := writeFile(f.path, withOrder(f.text, m.dir.order[name])); err != nil {
+			return nil, err
+		}
+	}
 	for _, c := range changes {
-		if !c.Writes() {
+		if !c.Writes() || c.Kind == Order {
 			continue
 		}
 		if err := m.dir.write(ctx, c.Key, c.to); err != nil {
 			return nil, err
 		}
 	}
-	return changes, m.writeLock()
+	return changes, m.writeLock(order.onServer)
+}
+
+// resolvePull skips a change that would overwrite one in the directory.
+func (m *merge) resolvePull(change *Change, c *comparison) {
+	switch {
+	case c.permanent() && c.file == "":
+	case c.server == c.base:
+		change.skip(Keep, "changed in the directory, and not applied yet")
+	case c.file != c.base && !m.Force:
+		change.skip(Conflict, c.serverChange())
+	}
 }
 
 // writeLock comes last, so that an interrupted pull can be repeated.
-func (m *merge) writeLock() error {
+func (m *merge) writeLock(order sequence) error {
 	if path := filepath.Join(m.Dir, pluginsDir, ".gitignore"); !exists(path) {
 		if err := writeFile(path, []byte(gitignore)); err != nil {
 			return err
@@ -71,7 +86,11 @@ func (m *merge) writeLock() error {
 	}
 
 	record := pullRecord{Objects: map[string]string{}}
-	for key, value := range m.server.objects {
+	base := maps.Clone(m.server.objects)
+	if len(m.dir.order) > 0 && len(order) > 0 {
+		maps.Copy(base, order.records())
+	}
+	for key, value := range base {
 		record.Objects[key.String()] = fingerprint(value)
 	}
 	for _, a := range m.server.Applied {
@@ -107,10 +126,15 @@ func (d *directory) write(ctx context.Context, key Key, value any) (err error) {
 		}
 		return writeFile(path, []byte(l.textKeepingComments(string(old.text))))
 	}
-	if hasFile {
-		return writeFile(old.path, indented(value))
+
+	text := indented(value)
+	if number, ok := d.order[key.Name]; ok && key.Kind == Condition {
+		text = withOrder(text, number)
 	}
-	return writeFile(d.newPath(key), indented(value))
+	if hasFile {
+		return writeFile(old.path, text)
+	}
+	return writeFile(d.newPath(key), text)
 }
 
 // newPath returns the path for an object's new JSON file.
@@ -119,18 +143,23 @@ func (d *directory) newPath(key Key) string {
 		return filepath.Join(d.path, d.pathsOf(key)[0])
 	}
 
-	words := strings.FieldsFunc(strings.ToLower(key.Name), func(r rune) bool {
-		return !unicode.In(r, unicode.Letter, unicode.Mark, unicode.Digit)
-	})
-	if len(words) == 0 {
-		words = []string{"rule"}
-	}
-	base := filepath.Join(d.path, conditionsDir, fmt.Sprintf("%.50s", strings.Join(words, "-")))
+	base := filepath.Join(d.path, conditionsDir, fileNameOf(key.Name))
 	path := base + ".json"
 	for n := 2; exists(path); n++ {
 		path = fmt.Sprintf("%s-%d.json", base, n)
 	}
 	return path
+}
+
+// fileNameOf returns the usual name of a condition's file, without the extension.
+func fileNameOf(name string) string {
+	words := strings.FieldsFunc(strings.ToLower(name), func(r rune) bool {
+		return !unicode.In(r, unicode.Letter, unicode.Mark, unicode.Digit)
+	})
+	if len(words) == 0 {
+		return "rule"
+	}
+	return fmt.Sprintf("%.50s", strings.Join(words, "-"))
 }
 
 // settingsFile returns the content of a rule's settings file, without what follows from its plugin. It downloads the
