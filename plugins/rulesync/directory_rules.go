@@ -55,6 +55,10 @@ func (d *directory) readPlugin(ctx context.Context, path string) error {
 	if err != nil || (!isModule && !info.IsDir()) { // such as a package.json that the projects share
 		return err
 	}
+	if info.IsDir() && authoring.HasOnlyLeftovers(path) {
+		d.notify(path + " has only build output or dependencies, so it counts as removed; you can delete it")
+		return nil
+	}
 	if other := d.plugins[name]; other != nil {
 		return fmt.Errorf("%s: %s is the same plugin; keep one of them", path, other.path)
 	}
@@ -161,7 +165,7 @@ func (d *directory) selectVersion(name string, s *settings) (*domain.PluginVersi
 	v := d.server.version(name, s.Version)
 	switch project := filepath.Join(d.path, pluginsDir, name); {
 	case v == nil && s.Version == builtIn:
-		return nil, fmt.Errorf("%s is not a built-in rule, and %s does not exist", name, project)
+		return nil, fmt.Errorf("%s is not a built-in rule, and there is no plugin in %s", name, project)
 	case v == nil:
 		return nil, fmt.Errorf("the server does not have this version; put its source into %s", project)
 	case v.Builtin && s.Version != builtIn:

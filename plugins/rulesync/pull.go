@@ -18,7 +18,7 @@ import (
 )
 
 // gitignore leaves out what builds produce. A module directly in plugins has no source, and is committed.
-const gitignore = "node_modules/\n/*/*.wasm\n"
+const gitignore = "node_modules/\n/*/target/\n/*/*.wasm\n"
 
 // Pull writes the server's changes into the directory, and keeps the changes that were made only there. If any change
 // is a Conflict, it writes nothing.
@@ -239,5 +239,18 @@ func unpack(ctx context.Context, path string, module []byte) bool {
 		}
 	}
 	built, err := authoring.Build(ctx, staging)
-	return err == nil && built.Digest == domain.DigestOf(module) && os.Rename(staging, path) == nil
+	if err != nil || built.Digest != domain.DigestOf(module) {
+		return false
+	}
+	if !exists(path) {
+		return os.Rename(staging, path) == nil
+	}
+
+	// The leftovers of a deleted project stay, because they may include an editor's backups.
+	for name, content := range files {
+		if writeFile(filepath.Join(path, name), content) != nil {
+			return false
+		}
+	}
+	return true
 }
