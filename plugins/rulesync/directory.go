@@ -13,6 +13,7 @@ import (
 	"ticketing/client"
 	"ticketing/domain"
 	"ticketing/internal/rules/conditions"
+	"ticketing/plugins/authoring"
 )
 
 // The entries of a rules directory.
@@ -48,6 +49,7 @@ func readDirectory(ctx context.Context, o *Options, s *server) (*directory, erro
 		order:   map[string]int{},
 	}
 
+	d.warnOfMisplacedFiles()
 	return d, errors.Join(d.readRules(ctx),
 		d.eachFile(conditionsDir, ".json", d.readCondition),
 		d.eachFile(listsDir, ".txt", d.readList),
@@ -63,9 +65,7 @@ func (d *directory) entries(sub string) ([]fs.DirEntry, error) {
 	}
 	return slices.DeleteFunc(all, func(e fs.DirEntry) bool {
 		name := strings.ToLower(e.Name())
-		return strings.ContainsAny(name[:1], ".#") || strings.HasSuffix(name, "~") ||
-			slices.Contains([]string{".md", ".bak", ".orig"}, filepath.Ext(name)) ||
-			slices.Contains([]string{"thumbs.db", "desktop.ini", "node_modules"}, name)
+		return authoring.IsClutter(name) || filepath.Ext(name) == ".md" || name == "node_modules"
 	}), err
 }
 
