@@ -46,7 +46,7 @@ var quotas = [classes]quota{
 	SignUps:  {"sign-ups", 5, time.Hour},
 	Resets:   {"resets", 10, time.Hour},
 	resetsOf: {"resets", 3, time.Hour},
-	Uploads:  {"uploads", 10, time.Hour},
+	Uploads:  {"uploads", 2 * domain.MaxRules, time.Hour}, // a deployment of a whole rule set, and its correction
 
 	ImageReads: {"images", 3000, time.Minute},
 }
@@ -172,21 +172,38 @@ func (l *limits) take(k limitKey, q quota) time.Duration {
 	}
 
 	now := l.now().UnixNano()
-	step := max(1, int64(float64(q.period)/q.burst))
 	s := l.shard(k)
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	at := max(now, s.entries[k].at)
-	if clockWentBack(at, now, q.period+time.Duration(step)) {
-		at = now
+	at, wait := q.after(s.entries[k].at, now, 1)
+	if wait == 0 {
+		s.put(k, limitEntry{at: at, until: at}, now)
 	}
-	at += step
-	if wait := at - now - int64(q.period); wait > 0 {
-		return time.Duration(wait)
+	return wait
+}
+
+// waitFor returns the time until n requests would be allowed at once. It charges nothing.
+func (l *limits) waitFor(k limitKey, q quota, n int) time.Duration {
+	if q.burst <= 0 {
+		return 0
 	}
 
-	s.put(k, limitEntry{at: at, until: at}, now)
-	return 0
+	now := l.now().UnixNano()
+	s := l.shard(k)
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	_, wait := q.after(s.entries[k].at, now, n)
+	return wait
+}
+
+// after returns a bucket's theoretical arrival time after n more requests, and the time until they are allowed.
+func (q quota) after(at, now int64, n int) (next int64, wait time.Duration) {
+	step := max(1, int64(float64(q.period)/q.burst))
+	if at < now || clockWentBack(at, now, q.period+time.Duration(step)) {
+		at = now
+	}
+	next = at + int64(n)*step
+	return next, max(0, time.Duration(next-now)-q.period)
 }
 
 // clockWentBack reports whether at is further in the future than the current clock could have set it, which means that
@@ -255,6 +272,13 @@ func (g *Edge) charge(c *Call) error {
 func (g *Edge) ChargeUpload(c *Call) error {
 	q := g.limits.of(Uploads)
 	return c.limited(q, g.limits.take(limitKey{class: Uploads, kind: 'u', who: c.Caller.User}, q))
+}
+
+// UploadWait returns the time until the caller can upload n modules at once, and how many the limit allows in an hour.
+// No wait is long enough for more than that. It charges nothing.
+func (g *Edge) UploadWait(c *Call, n int) (wait time.Duration, perHour int) {
+	q := g.limits.of(Uploads)
+	return g.limits.waitFor(limitKey{class: Uploads, kind: 'u', who: c.Caller.User}, q, n), int(q.burst)
 }
 
 // ChargeKey charges a request to a key that allows rate requests per second, averaged over ten seconds.

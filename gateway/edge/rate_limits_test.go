@@ -49,6 +49,26 @@ func TestGCRA(t *testing.T) {
 }
 
 // However many keys somebody makes up, the table stays bounded, and the debts of others stay in it.
+func TestWaitForSeveralRequests(t *testing.T) {
+	now := time.Unix(1_700_000_000, 0)
+	l := newLimits(1, nil, func() time.Time { return now })
+	q := quota{"uploads", 10, time.Hour}
+	var k limitKey
+	for range 8 {
+		l.take(k, q)
+	}
+	if two, five := l.waitFor(k, q, 2), l.waitFor(k, q, 5); two != 0 || five != 18*time.Minute {
+		t.Fatalf("two requests wait %v, and five %v", two, five)
+	}
+
+	now = now.Add(18 * time.Minute)
+	for i := range 6 {
+		if wait := l.take(k, q); (wait == 0) != (i < 5) {
+			t.Errorf("request %d waits %v", i+1, wait)
+		}
+	}
+}
+
 func TestLimitsAreBounded(t *testing.T) {
 	c := &clock{t: time.Unix(1_000_000, 0)}
 	l := newLimits(1, make([]byte, 32), c.now)

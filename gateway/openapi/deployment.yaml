@@ -46,7 +46,8 @@ paths:
       summary: Check and backtest changes to rules and lists
       description: |
         Validates changes to several rules and named lists together, including modules that are not uploaded yet.
-        Nothing is stored.
+        Nothing is stored. If the new modules would exceed the caller's rate limit for uploads, that is the only problem
+        in the response.
 
         With `items`, the server also runs the current and the proposed rules on recent content, and compares their
         decisions. It simulates the author labels that each side would set. The backtest stops after 50 seconds.

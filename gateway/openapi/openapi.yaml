@@ -81,7 +81,7 @@ info:
     ## Rate limits
     Responses with status 429 or 503 include a `Retry-After` header with the number of seconds to wait. The operator can change these
     default limits:
-    * Per account, or per IP address for unauthenticated requests: 600 reads per minute, 120 writes per minute and 10 uploads per hour.
+    * Per account, or per IP address for unauthenticated requests: 600 reads per minute, 120 writes per minute and 64 uploads per hour.
       Images have their own limits of 3,000 downloads and 30 uploads per minute.
     * Per IP address: 30 authentication attempts per minute, 5 sign-ups per hour and 10 password resets per hour.
 

@@ -1,7 +1,9 @@
 package rules
 
 import (
+	"fmt"
 	"net/http"
+	"time"
 
 	"github.com/go-json-experiment/json/jsontext"
 
@@ -64,8 +66,36 @@ func (g *Handlers) DryRun(c *edge.Call) error {
 		l.Text = string(domain.ListText(read.Entries))
 	}
 
+	if problems := g.uploadProblems(c, in.Rules); len(problems) > 0 {
+		return c.Respond(&domain.DryRunResult{Problems: problems}, nil)
+	}
+
 	result, err := g.Services.Deployments.DryRun(c.Context(), c.Caller.Principal(), c.Slug(), &in)
 	return c.Respond(&result, err)
+}
+
+// uploadProblems reports a deployment that the rate limit for uploads would stop partway, at its last new module.
+func (g *Handlers) uploadProblems(c *edge.Call, rules []domain.DraftRule) []domain.DraftProblem {
+	problem := domain.DraftProblem{Field: "module"}
+	uploads := 0
+	for _, r := range rules {
+		if len(r.Module) > 0 {
+			problem.Rule = r.Name
+			uploads++
+		}
+	}
+
+	switch wait, perHour := g.UploadWait(c, uploads); {
+	case uploads == 0 || wait == 0:
+		return nil
+	case uploads > perHour:
+		problem.Message = fmt.Sprintf("The changes need more uploads (%d) than the limit of %d per hour allows. "+
+			"Deploy fewer plugins at once, or raise the setting limits.", uploads, perHour)
+	default:
+		problem.Message = fmt.Sprintf("The changes need more uploads (%d) than are left of the limit of %d per hour. "+
+			"Try again in %v.", uploads, perHour, (wait + time.Second).Truncate(time.Second))
+	}
+	return []domain.DraftProblem{problem}
 }
 
 // normalizeDraftRules checks and normalizes rules as PutRule does.

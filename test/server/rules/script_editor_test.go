@@ -173,7 +173,7 @@ func TestEditorFollowsUploadPolicy(t *testing.T) {
 	p = p.press("shadow").want(http.StatusConflict, "saved as v1, but cannot run", "waits for the signature")
 	assert.Equal(t, "the version's state", wantVersions(s, "unsigned", 1)[0].State, domain.VersionAdmitted)
 
-	for i := range 9 { // refused uploads count as well
+	for i := range 63 { // refused uploads count as well
 		if _, _, err := s.Operator.Upload(s.Ctx, "other", fmt.Append(nil, i)); err == nil {
 			t.Fatal("a digit was accepted as a module")
 		}
