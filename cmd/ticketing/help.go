@@ -27,6 +27,15 @@ var helpSections = []helpSection{
 	{"Server administration", []string{"config", "cluster", "session-key"}},
 }
 
+// addSection adds subcommands that the parent's help lists under a heading.
+func addSection(parent *cobra.Command, title string, commands ...*cobra.Command) {
+	parent.AddGroup(&cobra.Group{ID: title, Title: title + ":"})
+	for _, c := range commands {
+		c.GroupID = title
+	}
+	parent.AddCommand(commands...)
+}
+
 // setHelp gives the root its grouped help, and ends the help of every command with a link to the manual.
 func setHelp(root *cobra.Command) {
 	standard := root.HelpFunc()

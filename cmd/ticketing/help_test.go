@@ -36,6 +36,14 @@ func TestHelpBeginsWithEverydayCommands(t *testing.T) {
 	wantAll(t, succeed(t, "", cobra.ShellCompRequestCmd, "help", "space", "li"), "list\n")
 }
 
+func TestPluginHelpHasSections(t *testing.T) {
+	help := succeed(t, "", "plugin", "--help")
+	wantAll(t, help, "Write a plugin:\n  build ", "Roll out a version:\n  activate ", "Observe rules:", "Share plugins:")
+	if strings.Contains(help, "Additional Commands") {
+		t.Errorf("a command is in no section:\n%s", help)
+	}
+}
+
 func TestVersionFlag(t *testing.T) {
 	if got, want := succeed(t, "", "--version"), succeed(t, "", "version"); got != want {
 		t.Errorf("got %q, want %q", got, want)

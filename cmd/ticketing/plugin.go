@@ -21,14 +21,16 @@ import (
 )
 
 func (a *app) plugin() *cobra.Command {
-	return group("plugin", "Develop, deploy and monitor moderation plugins",
-		a.pluginNew(), a.pluginBuild(), a.pluginPack(), a.pluginTest(), a.pluginInspect(),
-		a.pluginDev(), a.pluginPublish(), a.pluginInstall(),
-		a.pluginPush(), inSpace(a.pluginList()), inSpace(a.pluginActivate()), inSpace(a.pluginShadow()),
-		a.pluginCanary(), inSpace(a.pluginPromote()), inSpace(a.pluginRollback()), inSpace(a.pluginRetire()), a.pluginResume(),
-		inSpace(a.pluginWords()), inSpace(a.pluginHistory()), inSpace(a.pluginLogs()),
-		a.pluginUsage(), a.pluginSign(), a.pluginKeys(), inSpace(a.pluginDecisions()),
-		inSpace(a.pluginBacktest()), formerly("backtests", inSpace(a.pluginBacktests())), a.pluginTrain())
+	c := group("plugin", "Develop, deploy and monitor moderation plugins")
+	addSection(c, "Write a plugin", a.pluginNew(), a.pluginBuild(), a.pluginPack(), a.pluginTest(), a.pluginInspect(),
+		a.pluginDev(), a.pluginTrain())
+	addSection(c, "Roll out a version", a.pluginPush(), inSpace(a.pluginBacktest()), inSpace(a.pluginShadow()),
+		a.pluginCanary(), inSpace(a.pluginPromote()), inSpace(a.pluginActivate()), inSpace(a.pluginWords()),
+		inSpace(a.pluginRollback()), inSpace(a.pluginRetire()), a.pluginResume())
+	addSection(c, "Observe rules", inSpace(a.pluginList()), inSpace(a.pluginHistory()), inSpace(a.pluginLogs()),
+		a.pluginUsage(), inSpace(a.pluginDecisions()), formerly("backtests", inSpace(a.pluginBacktests())))
+	addSection(c, "Share plugins", a.pluginPublish(), a.pluginInstall(), a.pluginSign(), a.pluginKeys())
+	return c
 }
 
 // pluginCommand returns a command that connects to a server and has a --json flag.
