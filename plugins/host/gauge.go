@@ -31,7 +31,7 @@ func (h *Host) OpenGauge(ctx context.Context, wasm, config []byte) (*Gauge, erro
 	}
 	if err != nil {
 		v.close()
-		return nil, invalid("%s", userMessage(err))
+		return nil, &domain.Error{Kind: domain.Invalid, Msg: userMessage(err), Err: err}
 	}
 	return &Gauge{StartFuel: s.runner.call.fuelUsed(), version: v, runner: s}, nil
 }

@@ -4,7 +4,10 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"errors"
+	"fmt"
 	"strconv"
+	"strings"
 
 	"github.com/tetratelabs/wazero"
 	"github.com/tetratelabs/wazero/api"
@@ -71,10 +74,30 @@ func (l *loadedRule) newInstance(c *call) (*instance, error) {
 	}
 
 	failure := c.classifyFailure(err, in.memoryNearlyFull(l))
-	if err := in.scriptError(c, failure); err != nil {
-		return nil, err
+	if err = in.scriptError(c, failure); err == nil {
+		err = invalid("its module failed to start (%s).%s", failure, l.version.reactorHint())
 	}
-	return nil, invalid("its module failed to start (%s).%s", failure, l.version.reactorHint())
+	if failure == failedFuel {
+		return nil, startupFuelError(err, c.limits.InitFuel, c.host.opts.Most.InitFuel)
+	}
+	return nil, err
+}
+
+// ErrStartupFuel is wrapped by the error of a start that has run out of fuel.
+var ErrStartupFuel = errors.New("out of startup fuel")
+
+// startupFuelError adds the limit and the next step to the error of a start that has run out of fuel.
+func startupFuelError(err error, limit, most uint64) error {
+	next := "Run ticketing plugin test to see how much it needs."
+	if limit >= most {
+		next = "An operator cannot grant more. Do less at startup, or use a library with less data."
+	}
+	return &domain.Error{
+		Kind: domain.Invalid,
+		Msg: fmt.Sprintf("%s. It used all %d units of its startup fuel (initFuel). %s",
+			strings.TrimSuffix(userMessage(err), "."), limit, next),
+		Err: ErrStartupFuel,
+	}
 }
 
 // memoryNearlyFull reports whether the instance uses more than three quarters of its memory limit.

@@ -6,8 +6,9 @@ import (
 	"ticketing/domain"
 )
 
-// inliningHint is the remedy for a function that exceeds a limit, which is usually the work of an optimizer.
-const inliningHint = "; split it, or inline less: in Cargo.toml, remove lto and codegen-units"
+// inliningHint is the remedy for a function that exceeds a limit, which is usually the work of an optimizer or of a code
+// generator.
+const inliningHint = "; split it, turn off link-time optimization if it is on, or replace the library that has it"
 
 // A Fault describes why a module was rejected, and where the problem is.
 type Fault struct {
