@@ -18,7 +18,7 @@ func (a *app) printBudget(b *authoring.Budget) error {
 			if t.Failure != "" {
 				cost = "failed: " + t.Failure
 			}
-			rows = append(rows, []string{fmt.Sprintf("%v of %d characters", t.Kind, t.Length), cost,
+			rows = append(rows, []string{fmt.Sprintf("%s of %d characters", t.Subject(), t.Length), cost,
 				number(b.Limits.Fuel), t.Took.Round(time.Microsecond).String()})
 		}
 		if err := a.table([]string{"BUDGET", "COST", "LIMIT", "TIME"}, rows); err != nil {

@@ -6,6 +6,8 @@ import (
 	"net/http/httptest"
 	"net/http/httputil"
 	"net/url"
+	"regexp"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -51,6 +53,75 @@ func TestRulesDeployAndRevertFromGit(t *testing.T) {
 	why := testserver.Must(r.Operator.RuleRevisions(t.Context(), "garden"))[0].Why
 	if !strings.HasPrefix(why, "applied from commit ") {
 		t.Errorf("the history says %q", why)
+	}
+}
+
+func TestRulesRevertRemovesANewPlugin(t *testing.T) {
+	r := newRulesRepo(t)
+	r.commit()
+	r.script("garden", `return { action: "hold" }`)
+	r.commit()
+	r.ok("apply")
+	r.git("revert", "--no-edit", "HEAD")
+	r.readOnly(0, "apply", "counts as removed", "pass --prune")
+	r.ok("apply --prune", "turn off rule garden")
+	r.posts(r.Member("Ann"), "The roses are out.", domain.Approved)
+
+	// If an operator turns it on again, a pull restores the project beside the leftovers.
+	version := testserver.Must(r.Operator.Plugins(t.Context()))
+	i := slices.IndexFunc(version, func(v domain.PluginVersion) bool { return v.Name == "garden" })
+	succeed(t, "", "plugin", "activate", "garden", version[i].Version, "--url", r.URL, "--token", r.token)
+	r.token = r.Operator.Token()
+	r.ok("pull", "create   rule garden")
+	wantAll(t, r.read("plugins/garden/rule.js"), `"hold"`)
+
+	r.remove("plugins/garden/plugin.json")
+	r.readOnly(1, "apply --prune", "plugin.json")
+}
+
+func TestRulesApplyWarns(t *testing.T) {
+	r := newRulesRepo(t)
+	r.write("condition/weeds.json", wordCondition("Weeds", "thistles"))
+	r.readOnly(0, "apply --dry-run", "condition/weeds.json looks like a condition, but is ignored", "No changes.")
+	r.remove("condition")
+
+	r.script("garden", `if (item.text.length > 6000) for (let i = 0; i < 50000; i++);`)
+	r.write("settings/garden.json", `{"scope": ["comment"], "limits": {"fuel": 15000000}}`)
+	const warning = "plugins/garden: the rule runs out of fuel on a comment of about 6000 characters"
+	r.readOnly(0, "apply --dry-run", warning)
+	out := r.ok("apply", warning)
+	advice := regexp.MustCompile(`("limits": \S+) in \S+settings/garden.json\n`).FindStringSubmatch(out)
+	if advice == nil || strings.Contains(out, "on a post") {
+		t.Fatalf("the warnings do not follow the settings:\n%s", out)
+	}
+
+	r.write("settings/garden.json", "{"+advice[1]+"}")
+	if out := r.ok("apply", "Applied 1 change."); strings.Contains(out, "runs out of fuel") {
+		t.Errorf("with the suggested fuel:\n%s", out)
+	}
+}
+
+// The limit for uploads fits a first deployment, and stops a later one before its first write.
+func TestRulesApplyAndTheUploadLimit(t *testing.T) {
+	t.Parallel()
+	r := (&rulesRepo{t: t, dir: t.TempDir()}).on(testserver.Start(t, testserver.WithRateLimits()))
+	r.ok("pull")
+	addPlugins := func(prefix string, n int) {
+		for i := range n {
+			r.write(fmt.Sprintf("plugins/%s-%d.wasm", prefix, i), string(rules.Named("repeat").Module))
+		}
+	}
+	addPlugins("first", 12)
+	r.ok("apply", "Applied 12 changes.")
+
+	for range 50 {
+		if _, _, err := r.Client(r.token, "").Upload(t.Context(), "other", []byte("not a module")); err == nil {
+			t.Fatal("a text was accepted as a module")
+		}
+	}
+	addPlugins("second", 9)
+	for _, line := range []string{"apply --dry-run", "apply"} {
+		r.readOnly(1, line, "more uploads (9) than are left of the limit of 64 per hour. Try again in")
 	}
 }
 
@@ -284,17 +355,17 @@ func TestUnchangedPushesAreNotUploads(t *testing.T) {
 	t.Parallel()
 	s := testserver.Start(t, testserver.WithRateLimits())
 	module := rules.Named("links").Module
-	for range 12 {
+	for range 66 {
 		if _, existed, err := s.Operator.Upload(t.Context(), "links", module); err != nil || !existed {
 			t.Fatal(existed, err)
 		}
 	}
 
 	var err error
-	for range 11 {
+	for range 65 {
 		_, _, err = s.Operator.Upload(t.Context(), "links", []byte("not a module"))
 	}
 	if err == nil || !strings.Contains(err.Error(), "429") {
-		t.Errorf("the eleventh new module: %v", err)
+		t.Errorf("the 65th new module: %v", err)
 	}
 }

@@ -31,10 +31,15 @@ func (s source) Module(_ context.Context, d domain.Digest) ([]byte, error) {
 }
 
 // open validates a module and creates a host for it. It returns an Invalid error if the host rejects the module.
-func open(module []byte) (*bench, error) {
+func open(module []byte) (*bench, error) { return openWithLimits(module, domain.RuleLimits{}) }
+
+// openWithLimits is like open, with the limits that an operator has granted, apart from those on time.
+func openWithLimits(module []byte, granted domain.RuleLimits) (*bench, error) {
 	b := &bench{module: module, digest: domain.DigestOf(module)}
 	slow := domain.RuleLimits{WallMicros: testWallMicros, InitMicros: testWallMicros}
-	b.host = host.New(source(module), host.Options{Usual: slow, Most: slow})
+	granted.WallMicros = slow.WallMicros
+	granted.InitMicros = slow.InitMicros
+	b.host = host.New(source(module), host.Options{Usual: granted, Most: slow})
 	var err error
 	if b.manifest, err = b.host.Check(module); err != nil {
 		b.host.Close()

@@ -25,19 +25,23 @@ func (b *Budget) advise(m domain.Manifest, most domain.RuleLimits) {
 	setupDominates := false
 	timeLimit := time.Duration(most.WallMicros) * time.Microsecond
 	for _, t := range b.Texts {
+		text := fmt.Sprintf("a %s of about %d characters", t.Subject(), t.FailsAt)
+		if t.Edit {
+			text = fmt.Sprintf("an %s of about %d characters", t.Subject(), t.FailsAt)
+		}
+
 		switch {
 		case t.Failure == "fuel":
-			b.warnf("the rule runs out of fuel on a %v of about %d characters; the longest needs more than an "+
-				"operator can grant", t.Kind, t.FailsAt)
+			b.warnf("the rule runs out of fuel on %s; the longest needs more than an operator can grant", text)
 		case t.Failure != "":
-			b.warnf("the rule fails on a %v of about %d characters: %s", t.Kind, t.FailsAt, cmp.Or(t.Log, t.Failure))
+			b.warnf("the rule fails on %s: %s", text, cmp.Or(t.Log, t.Failure))
 		case t.FailsAt > 0:
-			b.warnf("the rule runs out of fuel on a %v of about %d characters", t.Kind, t.FailsAt)
+			b.warnf("the rule runs out of fuel on %s", text)
 			b.Grant.Fuel = max(b.Grant.Fuel, min(withMargin(t.Fuel), most.Fuel))
 			setupDominates = setupDominates || t.FailsAt <= shortText
 		}
 		if t.Failure == "" && t.Took > timeLimit/2 {
-			b.warnf("the longest %v took %v here, and a server stops a call after %v whatever its fuel", t.Kind,
+			b.warnf("the longest %v took %v here, and a server stops a call after %v whatever its fuel", t.Subject(),
 				t.Took.Round(time.Millisecond), timeLimit)
 		}
 	}
@@ -46,19 +50,40 @@ func (b *Budget) advise(m domain.Manifest, most domain.RuleLimits) {
 		b.warnf("a library that prepares itself on first use does so again for every item; call it once at the top " +
 			"level of the script, with a text that has everything it looks for")
 	}
-	if b.Grant != (domain.RuleLimits{}) {
-		b.warnf("%s", grantAdvice(m, b.Grant))
+}
+
+// grantAdvice says how a rule in a rules directory gets the limits that it needs.
+func (d *Deployment) grantAdvice(m domain.Manifest, needed domain.RuleLimits) string {
+	switch {
+	case largeLimitsSuffice(m, needed) && d.Limits == (domain.RuleLimits{}):
+		return largeLimitsAdvice
+	case d.SettingsFile == "":
+		return "a space's rules cannot get more fuel, so let the rule read only the start of a long text"
 	}
+
+	limits, _ := json.Marshal(needed) // it has only numbers
+	advice := fmt.Sprintf(`grant more fuel with "limits": %s in %s`, limits, d.SettingsFile)
+	if len(needed.Beyond(needed.Least(m.Limits))) > 0 {
+		advice += ", and in plugin.json, whose limits are lower"
+	}
+	return advice
+}
+
+const largeLimitsAdvice = `to get the fuel for libraries, add "x-limits": "large" to "config" in plugin.json`
+
+// largeLimitsSuffice reports whether a rule only has to ask for the large limits.
+func largeLimitsSuffice(m domain.Manifest, needed domain.RuleLimits) bool {
+	fitsLarge := needed.Least(host.LargeLimits())
+	return !host.HasLargeLimits(m) && host.TestLimits(m) == (domain.RuleLimits{}) && len(needed.Beyond(fitsLarge)) == 0
 }
 
 // grantAdvice says how a rule gets the limits that it needs.
 func grantAdvice(m domain.Manifest, needed domain.RuleLimits) string {
-	requested := host.TestLimits(m)
-	fitsLarge := needed.Least(host.LargeLimits())
-	if !host.HasLargeLimits(m) && requested == (domain.RuleLimits{}) && len(needed.Beyond(fitsLarge)) == 0 {
-		return `to get the fuel for libraries, add "x-limits": "large" to "config" in plugin.json`
+	if largeLimitsSuffice(m, needed) {
+		return largeLimitsAdvice
 	}
 
+	requested := host.TestLimits(m)
 	var flags strings.Builder
 	for _, name := range domain.LimitNames() {
 		if n := needed.Get(name); n > 0 {

@@ -22,71 +22,135 @@ const prose = "I tried this on my own server last week, and it worked well. The 
 	"documentation could explain backups better, but I found everything quickly.\n\nThe notes are at " +
 	"https://www.example.org/notes?page=2 if you want them. Thanks again for the help, and have a good weekend! 🙂 "
 
+// earlierProse is the text that an edit replaces. It has few words in common with prose, which makes comparing them
+// expensive.
+const earlierProse = "Our tomatoes ripened late because June stayed cold, so we moved six pots into an old greenhouse " +
+	"behind his shed. Slugs ate most seedlings before anyone noticed; next spring we’ll sow beans, kale or radishes " +
+	"instead.\n\nPictures from both years: https://garden.example/albums/7 (sorry, some look blurry). "
+
 const (
 	lengthStep   = 100   // characters; the precision of LongText.FailsAt
 	maxTestTexts = 1_000 // characters of the golden tests that a long text includes
 	maxVariants  = 8     // combinations of fields with which a long text is tried
 )
 
-// A Budget compares what a rule needs with what a server gives it by default.
+// A Budget compares what a rule needs with what a server gives it.
 type Budget struct {
-	Limits    domain.RuleLimits `json:"limits"` // without an operator's grant
+	Limits    domain.RuleLimits `json:"limits"` // without an operator's grant, unless a [Deployment] has one
 	StartFuel uint64            `json:"startFuel,omitzero"`
 	Texts     []LongText        `json:"texts,omitzero"`
 	Grant     domain.RuleLimits `json:"grant,omitzero"` // the fuel that would suffice, where Limits does not
 	Warnings  []string          `json:"warnings,omitzero"`
+
+	startErr error // why the rule does not start, even with the most fuel
 }
 
 // A LongText is the result for a post or comment of the maximum length.
 type LongText struct {
 	Kind   domain.ItemKind `json:"kind"`
-	Length int             `json:"length"` // in characters
+	Length int             `json:"length"`        // in characters
+	Edit   bool            `json:"edit,omitzero"` // the text replaces another one of the same length
 	// Fuel, Took, Failure and Log come from a run with the most fuel that an operator can grant.
 	Fuel    uint64        `json:"fuel"`
 	Took    time.Duration `json:"nanoseconds"`
 	Failure string        `json:"failure,omitzero"`
 	Log     string        `json:"log,omitzero"` // the last error that the rule logged
-	// FailsAt is about the length from which the rule fails under the default limits, or 0 if it does not.
+	// FailsAt is about the length from which the rule fails under the budget's limits, or 0 if it does not.
 	FailsAt int `json:"failsAt,omitzero"`
 }
 
-// measureBudget runs the rule on the longest comment and post. A rule that cannot be measured gets a warning.
-func (b *bench) measureBudget(ctx context.Context, dir string, data *Data) *Budget {
+// Subject returns what was tried, such as "comment" or "edited post".
+func (t *LongText) Subject() string {
+	if t.Edit {
+		return "edited " + t.Kind.String()
+	}
+	return t.Kind.String()
+}
+
+// A Deployment has the settings with which a rules directory runs a module.
+type Deployment struct {
+	Config []byte // named lists count as empty
+	Limits domain.RuleLimits
+	Scope  []domain.ItemKind // empty means posts and comments
+	// SettingsFile is where Limits can be raised. It is empty in a space, whose rules always have the default limits.
+	SettingsFile string
+}
+
+// BudgetWarnings returns the warnings of [Test] about long content, for a module with the given settings.
+func BudgetWarnings(ctx context.Context, module []byte, d Deployment) []string {
+	b, err := openWithLimits(module, d.Limits)
+	if err != nil {
+		return []string{"the longest text was not tried: " + message(err)}
+	}
+	defer b.close()
+
+	budget := b.measureBudget(ctx, &d)
+	if budget.Grant != (domain.RuleLimits{}) {
+		budget.warnf("%s", d.grantAdvice(b.manifest, budget.Grant))
+	}
+	return budget.Warnings
+}
+
+// testBudget measures the rule with the configuration that was chosen for data, the module's default, or dir's.
+func (b *bench) testBudget(ctx context.Context, dir string, data *Data) *Budget {
+	data = cmp.Or(data, &Data{})
+	var schema struct{ Default json.RawMessage }
+	_ = json.Unmarshal(b.manifest.Config, &schema) // a schema that is no object has no default
+	config := []byte(schema.Default)
+	if data.Config != "" || config == nil {
+		var err error
+		if config, err = data.config(dir); err != nil {
+			budget, _ := b.newBudget(domain.RuleLimits{})
+			return budget.notStarted(err)
+		}
+	}
+
+	budget := b.measureBudget(ctx, &Deployment{Config: config})
+	if budget.Grant != (domain.RuleLimits{}) {
+		budget.warnf("%s", grantAdvice(b.manifest, budget.Grant))
+	}
+	return budget
+}
+
+// newBudget returns a budget without measurements, and the highest limits that an operator can set.
+func (b *bench) newBudget(granted domain.RuleLimits) (_ *Budget, most domain.RuleLimits) {
 	server := host.New(source(b.module), host.Options{})
 	defer server.Close()
-	_, most := server.Limits()
-	budget := &Budget{Limits: server.Effective(domain.Rule{}, b.manifest)}
+	_, most = server.Limits()
+	return &Budget{Limits: server.Effective(domain.Rule{Limits: granted}, b.manifest)}, most
+}
 
-	gauge, err := b.openGauge(ctx, dir, data)
+func (b *Budget) notStarted(err error) *Budget {
+	b.startErr = err
+	b.warnf("the longest text was not tried, because the rule does not start: %s", message(err))
+	return b
+}
+
+// measureBudget runs the rule on the longest comment and post, and on edits of them if it can read what an edit has
+// changed. A rule that cannot be measured gets a warning.
+func (b *bench) measureBudget(ctx context.Context, d *Deployment) *Budget {
+	budget, most := b.newBudget(d.Limits)
+	gauge, err := b.host.OpenGauge(ctx, b.module, d.Config)
 	if err != nil {
-		budget.warnf("the longest text was not tried, because the rule does not start: %s", message(err))
-		return budget
+		return budget.notStarted(err)
 	}
 	defer gauge.Close()
 
 	budget.StartFuel = gauge.StartFuel
 	trial := lengthTrial{gauge: gauge, samples: b.longSamples(), usual: budget.Limits.Fuel, most: most.Fuel}
-	budget.Texts = []LongText{
-		trial.measure(ctx, domain.KindComment, domain.MaxComment),
-		trial.measure(ctx, domain.KindPost, domain.MaxBody),
+	readsEdits := slices.Contains(b.manifest.Fields, "previous_source")
+	for _, t := range []LongText{
+		{Kind: domain.KindComment, Length: domain.MaxComment},
+		{Kind: domain.KindPost, Length: domain.MaxBody},
+		{Kind: domain.KindComment, Length: domain.MaxComment, Edit: true},
+		{Kind: domain.KindPost, Length: domain.MaxBody, Edit: true},
+	} {
+		if (len(d.Scope) == 0 || slices.Contains(d.Scope, t.Kind)) && (readsEdits || !t.Edit) {
+			budget.Texts = append(budget.Texts, trial.measure(ctx, t))
+		}
 	}
 	budget.advise(b.manifest, most)
 	return budget
-}
-
-// openGauge starts the rule with the configuration that was chosen for data, the module's default, or dir's.
-func (b *bench) openGauge(ctx context.Context, dir string, data *Data) (*host.Gauge, error) {
-	data = cmp.Or(data, &Data{})
-	var schema struct{ Default json.RawMessage }
-	if data.Config == "" && json.Unmarshal(b.manifest.Config, &schema) == nil && schema.Default != nil {
-		return b.host.OpenGauge(ctx, b.module, schema.Default)
-	}
-
-	config, err := data.config(dir)
-	if err != nil {
-		return nil, err
-	}
-	return b.host.OpenGauge(ctx, b.module, config)
 }
 
 // longSamples returns the items to lengthen. The golden tests have the words and the fields that make the rule do its
@@ -125,7 +189,7 @@ func withoutContent(t *domain.TestItem) domain.TestItem {
 		Locale:     t.Locale,
 		Attributes: t.Attributes,
 		Tags:       t.Tags,
-		IsEdit:     t.IsEdit,
+		IsEdit:     t.IsEdit || t.PreviousSource != nil,
 		Reports:    t.Reports,
 		Author:     author,
 	}
@@ -148,24 +212,21 @@ type lengthTrial struct {
 	usual, most uint64            // fuel limits
 }
 
-func (t *lengthTrial) measure(ctx context.Context, kind domain.ItemKind, length int) LongText {
-	o, logged := t.worst(kind, length, t.most)
-	result := LongText{
-		Kind:    kind,
-		Length:  length,
-		Fuel:    o.Fuel,
-		Took:    time.Duration(o.Micros) * time.Microsecond,
-		Failure: o.Failure,
-		Log:     logged,
-	}
+// measure fills in the results for a text of the given kind and length.
+func (t *lengthTrial) measure(ctx context.Context, result LongText) LongText {
+	o, logged := t.worst(&result, result.Length, t.most)
+	result.Fuel = o.Fuel
+	result.Took = time.Duration(o.Micros) * time.Microsecond
+	result.Failure = o.Failure
+	result.Log = logged
 	if o.Failure == "" && o.Fuel <= t.usual {
 		return result
 	}
 
-	result.FailsAt = length
+	result.FailsAt = result.Length
 	for passes := 0; result.FailsAt-passes > lengthStep && ctx.Err() == nil; {
 		middle := (passes + result.FailsAt) / 2 / lengthStep * lengthStep
-		if o, _ := t.worst(kind, middle, t.usual); o.Failure == "" {
+		if o, _ := t.worst(&result, middle, t.usual); o.Failure == "" {
 			passes = middle
 		} else {
 			result.FailsAt = middle
@@ -175,12 +236,15 @@ func (t *lengthTrial) measure(ctx context.Context, kind domain.ItemKind, length 
 }
 
 // worst returns the first failure among the texts of a length with its log, or else the most expensive outcome.
-func (t *lengthTrial) worst(kind domain.ItemKind, length int, fuel uint64) (worst domain.RuleOutcome, logged string) {
+func (t *lengthTrial) worst(like *LongText, length int, fuel uint64) (worst domain.RuleOutcome, logged string) {
 	for _, sample := range t.samples {
-		sample.Kind = kind.String()
-		sample.Text = proseEndingWith(sample.Text, length)
-		if kind == domain.KindPost {
+		sample.Kind = like.Kind.String()
+		sample.Text = fill(prose, sample.Text, length)
+		if like.Kind == domain.KindPost {
 			sample.Title = "Notes from my first week"
+		}
+		if like.Edit {
+			sample.PreviousSource = new(fill(earlierProse, "", length))
 		}
 
 		o, logged := t.gauge.Run(ruleitem.Build(&sample), fuel)
@@ -194,9 +258,9 @@ func (t *lengthTrial) worst(kind domain.ItemKind, length int, fuel uint64) (wors
 	return worst, ""
 }
 
-// proseEndingWith returns a text of exactly length characters.
-func proseEndingWith(ending string, length int) string {
-	text := []rune(strings.Repeat(prose, length/len([]rune(prose))+1) + ending)
+// fill repeats a paragraph before an ending, and returns exactly length characters.
+func fill(paragraph, ending string, length int) string {
+	text := []rune(strings.Repeat(paragraph, length/len([]rune(paragraph))+1) + ending)
 	return string(text[len(text)-length:])
 }
 

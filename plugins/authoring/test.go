@@ -13,6 +13,7 @@ import (
 	"ticketing/internal/rules/ruleconfig"
 	"ticketing/internal/textfile"
 	"ticketing/plugins/abi"
+	"ticketing/plugins/host"
 )
 
 // Report is the result of testing a rule.
@@ -66,10 +67,15 @@ func Test(ctx context.Context, path string, data *Data) (Report, error) {
 	r.Path = path
 	r.Digest = b.digest
 	r.Manifest = b.manifest
-	r.Budget = b.measureBudget(ctx, dir, data)
+	r.Budget = b.testBudget(ctx, dir, data)
 	if r.Golden, err = b.run(ctx); err != nil {
-		if r.Budget.Grant.InitFuel > 0 {
-			return r, fmt.Errorf("%s: %s; %s", path, message(err), grantAdvice(b.manifest, r.Budget.Grant))
+		limits := b.host.Effective(domain.Rule{Limits: host.TestLimits(b.manifest)}, b.manifest)
+		if r.Budget.StartFuel > limits.InitFuel {
+			return r, fmt.Errorf("%s: the rule needs %d fuel to start, and gets %d; %s", path, r.Budget.StartFuel,
+				limits.InitFuel, grantAdvice(b.manifest, r.Budget.Grant))
+		}
+		if errors.Is(r.Budget.startErr, host.ErrStartupFuel) { // it also says that no grant would help
+			err = r.Budget.startErr
 		}
 		return r, fmt.Errorf("%s: %s", path, message(err))
 	}

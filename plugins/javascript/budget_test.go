@@ -2,6 +2,7 @@ package javascript_test
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"strings"
 	"testing"
@@ -52,9 +53,35 @@ func TestLongestTextIncludesTheWordsOfTheTests(t *testing.T) {
 	}
 }
 
+func TestLongestTextIncludesEdits(t *testing.T) {
+	report, err := testScript(t, `export default ({ text, previousSource }) => {
+		if (previousSource?.length > 15000 && previousSource !== text) throw new Error("too long")
+	}`, "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	const want = "the rule fails on an edited post of about 15"
+	if warnings := report.Budget.Warnings; len(warnings) != 1 || !strings.HasPrefix(warnings[0], want) {
+		t.Errorf("got %q", warnings)
+	}
+}
+
 func TestMissingStartupFuelIsNamed(t *testing.T) {
 	_, err := testScript(t, `export default () => {}`, `"initFuel": 1000000`)
 	if err == nil || !strings.Contains(err.Error(), "--limit initFuel=") {
+		t.Errorf("got %v", err)
+	}
+}
+
+func TestStartupBeyondAnyGrantIsNamed(t *testing.T) {
+	module := build(t, domain.ScriptProject{Script: "\nwhile (Date.now() === 0);\nexport default () => {}"})
+	h := host.New(nil, host.Options{Most: domain.RuleLimits{InitFuel: 50_000_000}})
+	defer h.Close()
+
+	_, err := h.OpenGauge(t.Context(), module, []byte("{}"))
+	const want = "rule.js:2: the script ran out of fuel near this line. It used all 50000000 units of its startup fuel " +
+		"(initFuel). An operator cannot grant more."
+	if !errors.Is(err, host.ErrStartupFuel) || !strings.Contains(err.Error(), want) {
 		t.Errorf("got %v", err)
 	}
 }

@@ -141,8 +141,8 @@ type Backtest struct {
 	Excerpts bool
 }
 
-// Check has the server validate all changes together, without storing anything. The impact is nil if no backtest was
-// requested, or if the changes cannot affect a decision.
+// Check has the server validate all changes together, without storing anything, and warns of rules that fail on long
+// content. The impact is nil if no backtest was requested, or if the changes cannot affect a decision.
 func (p *Plan) Check(ctx context.Context, b Backtest) (*domain.Impact, error) {
 	if len(p.dryRun.Rules)+len(p.dryRun.Lists) == 0 {
 		return nil, nil
@@ -171,6 +171,9 @@ func (p *Plan) Check(ctx context.Context, b Backtest) (*domain.Impact, error) {
 		default:
 			err = errors.Join(err, p.locateRule(problem))
 		}
+	}
+	if err == nil {
+		p.warnOfLongContent(ctx)
 	}
 	return result.Impact, err
 }
