@@ -47,7 +47,8 @@ func (r *rulesRepo) wantOrder(want ...string) {
 
 // writeOrdered writes the file of a condition that looks for its own name.
 func (r *rulesRepo) writeOrdered(name string, order int) {
-	r.write("conditions/"+strings.ToLower(name)+".json", fmt.Sprintf(`{"order": %d, %s`, order, wordCondition(name, name)[1:]))
+	text := fmt.Sprintf(`{"order": %d, %s`, order, wordCondition(name, name)[1:])
+	r.write("conditions/"+strings.ToLower(name)+".json", text)
 }
 
 func (r *rulesRepo) replace(name, old, replacement string) {

@@ -45,7 +45,8 @@ func TestMisplacedFilesAreNamed(t *testing.T) {
 
 		d.warnOfMisplacedFiles()
 		path := filepath.Join(d.path, strings.TrimSuffix(tc.name, "/plugin.json"))
-		named := len(warnings) == 1 && strings.Contains(warnings[0], path+" looks") && strings.HasSuffix(warnings[0], tc.want)
+		named := len(warnings) == 1 && strings.Contains(warnings[0], path+" looks") &&
+			strings.HasSuffix(warnings[0], tc.want)
 		if (tc.want == "" && len(warnings) > 0) || (tc.want != "" && !named) {
 			t.Errorf("%s: got %q, want %q", tc.name, warnings, tc.want)
 		}
