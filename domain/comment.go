@@ -106,6 +106,8 @@ type CreateComment struct {
 	Merged bool `cbor:"70,keyasint,omitempty"`
 	// Images must be attached to ID; see [AttachImages].
 	Images *Images `cbor:"220,keyasint,omitempty"`
+	// Topic is for the comment's [Signals]. It needs Format10.
+	Topic *TopicFacts `cbor:"810,keyasint,omitempty"`
 }
 
 // Check returns an Invalid error if the comment's text is not valid. A comment that is imported as deleted needs no
@@ -146,6 +148,8 @@ type EditComment struct {
 	Merged bool `cbor:"70,keyasint,omitempty"`
 	// Images replace the item's images, unless they are nil. An empty list removes them.
 	Images *Images `cbor:"220,keyasint,omitempty"`
+	// Topic is as in [CreateComment].
+	Topic *TopicFacts `cbor:"810,keyasint,omitempty"`
 }
 
 // CommentChange is the result of editing or deleting a comment.

@@ -75,6 +75,8 @@ type (
 		CategoryChanged bool `cbor:"231,keyasint,omitempty"`
 		// AddedTags are the tags that a moderator has added with this change, from Format9 on.
 		AddedTags Tags `cbor:"700,keyasint,omitempty"`
+		// Topic is as in [EditPost].
+		Topic *TopicFacts `cbor:"810,keyasint,omitempty"`
 	}
 	// PostDeleted records the deletion of a post.
 	PostDeleted struct {
@@ -103,6 +105,8 @@ type (
 		Quotes      QuoteSet `cbor:"490,keyasint,omitempty"`
 		// Attributions is as in [CreateComment].
 		Attributions QuoteSet `cbor:"491,keyasint,omitempty"`
+		// Topic is as in [CreateComment].
+		Topic *TopicFacts `cbor:"810,keyasint,omitempty"`
 		// Epoch is the epoch of the event log when the comment was created. It is zero before Format6.
 		Epoch uint64 `cbor:"3,keyasint,omitempty"`
 		// Restored is the history of content from an export.
@@ -120,6 +124,8 @@ type (
 		Quotes      QuoteSet `cbor:"490,keyasint,omitempty"`
 		// Attributions is as in [CreateComment].
 		Attributions QuoteSet `cbor:"491,keyasint,omitempty"`
+		// Topic is as in [CreateComment].
+		Topic *TopicFacts `cbor:"810,keyasint,omitempty"`
 		// Restored is the history from a later export of the item, from Format7 on.
 		Restored *Restored `cbor:"43,keyasint,omitempty"`
 	}

@@ -432,6 +432,8 @@ type EditPost struct {
 	Tags *Tags `cbor:"200,keyasint,omitempty"`
 	// Images replace the item's images, unless they are nil. An empty list removes them.
 	Images *Images `cbor:"220,keyasint,omitempty"`
+	// Topic is for the revision's [Signals], if the post was merged or its category was deleted. It needs Format10.
+	Topic *TopicFacts `cbor:"810,keyasint,omitempty"`
 }
 
 // DeleteItem deletes the caller's own post or comment. If a moderator applies it to another user's item, the item is

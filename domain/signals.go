@@ -48,6 +48,9 @@ type Signals struct {
 	ItemAttributes map[string]string `cbor:"702,keyasint,omitempty"`
 	// AuthorLabels are the sorted names of the author's labels in the item's space.
 	AuthorLabels []string `cbor:"703,keyasint,omitempty"`
+
+	// Topic is set for posts and comments from [Format10] on. Read it with [Item.Topic].
+	Topic *TopicFacts `cbor:"810,keyasint,omitempty"`
 }
 
 // MaxExternalHandle is the most characters that the handle of a Moderation API author can have.

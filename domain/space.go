@@ -112,9 +112,15 @@ func (s *Space) Validate() error {
 	return f.Err()
 }
 
+// ValidSlug reports whether a space or a category can have a slug.
+func ValidSlug(slug string) bool {
+	n := len(slug)
+	return n > 0 && n <= 63 && strings.Trim(slug, "abcdefghijklmnopqrstuvwxyz0123456789-") == "" &&
+		slug[0] != '-' && slug[n-1] != '-'
+}
+
 func checkSlug(f *Fields, slug string) {
-	if n := len(slug); n == 0 || n > 63 || strings.Trim(slug, "abcdefghijklmnopqrstuvwxyz0123456789-") != "" ||
-		slug[0] == '-' || slug[n-1] == '-' {
+	if !ValidSlug(slug) {
 		f.Add("slug", "A slug must be up to 63 lowercase letters, digits and hyphens, such as my-game.")
 	}
 }

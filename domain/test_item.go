@@ -31,6 +31,10 @@ type TestItem struct {
 	AltTexts   []string          `json:"altTexts,omitempty"` // in the order of Images
 	Author     TestAuthor        `json:"author,omitzero"`
 
+	// Category and Topic need [Format10].
+	Category string    `json:"category,omitzero"` // a slug
+	Topic    TestTopic `json:"topic,omitzero"`
+
 	Reports        uint32     `json:"reports,omitzero"`
 	SimilarAuthors uint32     `json:"similarAuthors,omitzero"`
 	DomainAuthors  uint32     `json:"domainAuthors,omitzero"`
@@ -109,6 +113,16 @@ func (a *TestAuthor) UnmarshalJSON(data []byte) error {
 	d := json.NewDecoder(bytes.NewReader(data))
 	d.DisallowUnknownFields()
 	return d.Decode((*testAuthorObject)(a))
+}
+
+// A TestTopic describes the topic of a [TestItem]; see [TopicFacts]. By default, a post is its own topic, and a comment
+// is in somebody else's.
+type TestTopic struct {
+	ID       ID    `json:"id,omitzero"`
+	ByAuthor *bool `json:"byAuthor,omitzero"`
+	Tags     Tags  `json:"tags,omitzero"`
+	// Unknown says that neither the topic nor the category was recorded, as for old evidence.
+	Unknown bool `json:"unknown,omitzero"`
 }
 
 // TestIDs replace the made-up IDs of a [TestItem]. Item also seeds a rule's random numbers.

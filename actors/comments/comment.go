@@ -87,6 +87,7 @@ func (s *service) create(tx *shard.Tx, c *domain.CreateComment) (domain.Created,
 		OnTopicLink:  c.OnTopicLink,
 		Quotes:       c.Quotes,
 		Attributions: c.Attributions,
+		Topic:        c.Topic,
 	}
 	if s := c.Standing; s != nil {
 		if err := domain.NeedsFormat(tx.Format(), domain.StandingFormat); err != nil {
@@ -130,7 +131,7 @@ func importExisting(tx *shard.Tx, m *domain.Comment, c *domain.CreateComment) do
 		if m.Deleted {
 			tx.Emit(&domain.CommentDeleted{Comment: *m})
 		} else {
-			tx.Emit(&domain.CommentEdited{Comment: *m, By: by})
+			tx.Emit(&domain.CommentEdited{Comment: *m, By: by, Topic: c.Topic})
 		}
 	}
 	return domain.Created{ID: m.ID, CreatedAt: m.CreatedAt, Status: m.Status, Existed: true, Changed: changed}
@@ -219,6 +220,7 @@ func (s *service) edit(tx *shard.Tx, cmd *domain.EditComment) (domain.CommentCha
 		OnTopicLink:  cmd.OnTopicLink,
 		Quotes:       cmd.Quotes,
 		Attributions: cmd.Attributions,
+		Topic:        cmd.Topic,
 	}
 	if c.Author.ID == cmd.By.ID {
 		edited.Email = cmd.Email

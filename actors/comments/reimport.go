@@ -20,7 +20,7 @@ func reimport(tx *shard.Tx, have *domain.Comment, c *domain.CreateComment) domai
 		have.ShownText = s.Restored.ShownText
 		have.Images = c.Images
 		tx.Put(key(have.ID), have)
-		tx.Emit(&domain.CommentEdited{Comment: *have, By: s.By, Restored: s.Restored})
+		tx.Emit(&domain.CommentEdited{Comment: *have, By: s.By, Restored: s.Restored, Topic: c.Topic})
 	}
 	return domain.Created{
 		ID:        have.ID,

@@ -132,7 +132,7 @@ func takeEmail(item *domain.Item) domain.AuthorEmail {
 	rest.EmailVerified = nil
 	rest.Handle = ""
 	item.Signals = nil
-	if rest.Links.Counted || !reflect.ValueOf(&rest).Elem().IsZero() { // the first test spares newcomers the slow one
+	if rest.Topic != nil || rest.Links.Counted || !reflect.ValueOf(&rest).Elem().IsZero() { // the last test is slow
 		*item.EnsureSignals() = rest
 	}
 	return email

@@ -159,11 +159,32 @@ func readSignals(w *wire.Reader) *domain.Signals {
 			w.Decode(&s.ItemAttributes)
 		case 703:
 			w.Decode(&s.AuthorLabels)
+		case 810:
+			s.Topic = readTopic(w)
 		default:
 			w.Skip()
 		}
 	}
 	return s
+}
+
+func readTopic(w *wire.Reader) *domain.TopicFacts {
+	t := new(domain.TopicFacts)
+	for n := w.Map(); n > 0; n-- {
+		switch w.Uint() {
+		case 1:
+			w.Fill(t.ID[:])
+		case 2:
+			t.Category = string(w.Text())
+		case 3:
+			t.ByAuthor = w.Bool()
+		case 4:
+			t.Tags = domain.Tags(w.Text())
+		default:
+			w.Skip()
+		}
+	}
+	return t
 }
 
 // readExternalAuthor reads only the author's ID from a [domain.OutsideText].

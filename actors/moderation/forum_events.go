@@ -9,7 +9,7 @@ import (
 // it instead.
 func (s *service) postCreated(tx *shard.Tx, _ *domain.Event, e *domain.PostCreated) error {
 	usePostImages(tx, &e.Post)
-	item := postItem(&e.Post, e.Post.CreatedAt)
+	item := postItem(tx.Format(), &e.Post, e.Post.CreatedAt, nil)
 	if imported := !e.By.IsZero(); imported {
 		restoreDecisions(tx, item, &e.Post.Content, e.By, e.Restored)
 		return nil
@@ -44,15 +44,15 @@ func (s *service) postEdited(tx *shard.Tx, ev *domain.Event, e *domain.PostEdite
 
 	usePostImages(tx, p)
 	if e.Restored != nil {
-		replaceDecisions(tx, postItem(p, p.CreatedAt), &p.Content, e.By, e.Restored)
+		replaceDecisions(tx, postItem(tx.Format(), p, p.CreatedAt, e.Topic), &p.Content, e.By, e.Restored)
 		return nil
 	}
 	if imported := !e.By.IsZero(); imported {
-		recordImportedDecision(tx, postItem(p, p.CreatedAt), &p.Content, e.By)
+		recordImportedDecision(tx, postItem(tx.Format(), p, p.CreatedAt, e.Topic), &p.Content, e.By)
 		return nil
 	}
 
-	item := postItem(p, writtenAt(&p.Content))
+	item := postItem(tx.Format(), p, writtenAt(&p.Content), e.Topic)
 	e.Email.AddTo(item)
 	trackStaffTags(tx, e)
 	addCurrentTags(tx, item, nil)
@@ -64,7 +64,7 @@ func (s *service) postEdited(tx *shard.Tx, ev *domain.Event, e *domain.PostEdite
 func (s *service) commentCreated(tx *shard.Tx, _ *domain.Event, e *domain.CommentCreated) error {
 	c := &e.Comment
 	useCommentImages(tx, c)
-	item := commentItem(c, c.CreatedAt)
+	item := withTopic(commentItem(c, c.CreatedAt), e.Topic)
 	if imported := !e.By.IsZero(); imported {
 		restoreDecisions(tx, item, &c.Content, e.By, e.Restored)
 		return nil
@@ -100,15 +100,15 @@ func (s *service) commentEdited(tx *shard.Tx, _ *domain.Event, e *domain.Comment
 
 	useCommentImages(tx, c)
 	if e.Restored != nil {
-		replaceDecisions(tx, commentItem(c, c.CreatedAt), &c.Content, e.By, e.Restored)
+		replaceDecisions(tx, withTopic(commentItem(c, c.CreatedAt), e.Topic), &c.Content, e.By, e.Restored)
 		return nil
 	}
 	if imported := !e.By.IsZero(); imported {
-		recordImportedDecision(tx, commentItem(c, c.CreatedAt), &c.Content, e.By)
+		recordImportedDecision(tx, withTopic(commentItem(c, c.CreatedAt), e.Topic), &c.Content, e.By)
 		return nil
 	}
 
-	item := commentItem(c, writtenAt(&c.Content))
+	item := withTopic(commentItem(c, writtenAt(&c.Content)), e.Topic)
 	markOnTopic(item, e.OnTopicLink)
 	omitQuotes(item, c, e.Quotes, e.Attributions)
 	e.Email.AddTo(item)

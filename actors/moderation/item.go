@@ -8,20 +8,34 @@ import (
 	"ticketing/internal/text/markdown"
 )
 
-// postItem returns a post's current revision as rules see it. at is when the revision was written.
-func postItem(p *domain.Post, at time.Time) *domain.Item {
-	return newItem(&domain.Item{
+// postItem returns a post's current revision as rules see it. at is when the revision was written. If topic is nil,
+// the post is its own topic.
+func postItem(format int, p *domain.Post, at time.Time, topic *domain.TopicFacts) *domain.Item {
+	if topic == nil && format >= domain.Format10 {
+		topic = &domain.TopicFacts{Category: p.Category}
+	}
+
+	item := newItem(&domain.Item{
 		Kind:   domain.KindPost,
 		ID:     p.ID,
 		Author: p.Author,
 		At:     at,
 	}, &p.Content, p.PublicFields())
+	return withTopic(item, topic)
 }
 
 // commentItem returns a comment's current revision as rules see it. at is when the revision was written.
 func commentItem(c *domain.Comment, at time.Time) *domain.Item {
 	item := &domain.Item{Kind: domain.KindComment, ID: c.ID, Post: c.Post, Parent: c.Parent, Author: c.Author, At: at}
 	return newItem(item, &c.Content, c.PublicFields())
+}
+
+// withTopic adds the facts about an item's topic, unless they are nil, and returns the item.
+func withTopic(item *domain.Item, topic *domain.TopicFacts) *domain.Item {
+	if topic != nil {
+		item.EnsureSignals().Topic = topic
+	}
+	return item
 }
 
 // newItem fills in the fields that posts and comments share, and returns item.

@@ -151,7 +151,7 @@ func (s *service) edit(tx *shard.Tx, c *domain.EditPost) (domain.PostChange, err
 	p.Roles = c.By.Roles
 	p.Mention(c.Mentions, tx.At())
 	tx.Put(key(p.ID), p)
-	edited := &domain.PostEdited{Post: p}
+	edited := &domain.PostEdited{Post: p, Topic: c.Topic}
 	if p.Author.ID == c.By.ID {
 		edited.Email = c.Email
 	} else {

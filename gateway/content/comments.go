@@ -128,9 +128,14 @@ func (g *Handlers) reply(c *edge.Call, post domain.ID, in *commentInput) (domain
 	return made, domain.Wrap("gateway.reply", item.explain(err))
 }
 
-// sendComment creates a comment. The shard returns NotFound if its copy of the post is missing or does not show that
-// the post is open. The copy may be stale, so the command is then retried with the post's current state.
-func (g *Handlers) sendComment(ctx context.Context, cmd domain.CreateComment) (domain.Created, error) {
+// sendComment adds the facts about a comment's topic, and creates the comment. The shard returns NotFound if its copy
+// of the post is missing or does not show that the post is open. The copy may be stale, so the command is then retried
+// with the post's current state.
+func (g *Handlers) sendComment(ctx context.Context, cmd domain.CreateComment) (_ domain.Created, err error) {
+	if cmd.Topic, err = g.topicFacts(ctx, cmd.Post, cmd.Author.ID); err != nil {
+		return domain.Created{}, err
+	}
+
 	made, err := g.Services.Comments.CreateComment(ctx, cmd)
 	if domain.KindOf(err) != domain.NotFound {
 		return made, err
@@ -291,6 +296,9 @@ func (g *Handlers) reviseComment(c *edge.Call, m *domain.Comment, images *api.At
 	cmd.ID = m.ID
 	cmd.Email = authorEmail(c)
 	cmd.OnTopicLink = g.onTopicLink(c, m.Post, cmd.Text)
+	if cmd.Topic, err = g.topicFacts(c.Context(), m.Post, m.Author.ID); err != nil {
+		return changed, domain.Wrap("gateway.editComment", err)
+	}
 	if err := g.verifyEditedQuotes(c, m, &cmd); err != nil {
 		return changed, domain.Wrap("gateway.editComment", err)
 	}

@@ -138,12 +138,16 @@ func (g *Handlers) editComment(c *edge.Call, post domain.ID, cmd domain.EditComm
 }
 
 // editPost edits a post, unless a member does so in a locked thread.
-func (g *Handlers) editPost(c *edge.Call, cmd domain.EditPost) (domain.PostChange, error) {
+func (g *Handlers) editPost(c *edge.Call, cmd domain.EditPost) (_ domain.PostChange, err error) {
 	if !cmd.By.Moderates(c.Slug()) {
 		if err := g.checkLock(c, g.ThreadOf(cmd.ID)); err != nil {
 			_, hidden := g.Post(c, cmd.ID) // a hidden post must not reveal its lock
 			return domain.PostChange{}, cmp.Or(hidden, err)
 		}
+	}
+
+	if cmd.Topic, err = g.editedPostTopic(c.Context(), cmd.ID); err != nil {
+		return domain.PostChange{}, err
 	}
 	return g.Services.Posts.EditPost(c.Context(), cmd)
 }

@@ -10,6 +10,14 @@ func (g *Edge) Categories() domain.Categories {
 	return g.Services.Site.Site().Categories
 }
 
+// DeletedCategories lists the deleted categories that topics may still name. The caller must not modify the list.
+func (g *Edge) DeletedCategories() domain.Categories {
+	if g.Services.Site == nil {
+		return nil
+	}
+	return g.Services.Site.Site().DeletedCategories
+}
+
 // Category returns the category with a slug. It is NotFound if the caller cannot read the main forum.
 func (c *Call) Category(slug string) (domain.Category, error) {
 	if _, err := c.In(domain.FirstSpace); err != nil {

@@ -270,6 +270,9 @@ func (r *restorer) comment(rec *api.Record) (result api.RecordResult, err error)
 		if err := r.commentImages(rec, &cmd, post.Space, &result); err != nil {
 			return result, err
 		}
+		if r.g.HasFormat(domain.Format10) {
+			cmd.Topic = post.FactsFor(post.ID, cmd.Author.ID, r.g.DeletedCategories())
+		}
 	}
 	made, err := r.g.Services.Comments.CreateComment(r.ctx, cmd)
 	reportContent(&result, rec, outcomeOf(&made), made.Status)

@@ -20,6 +20,9 @@ func (s *step) write(it *item, verdict string) (r *revision, title, text string)
 		if what == "text" || it.post == nil {
 			m := s.marker("the "+what+" of some content", func(p *person) bool { return it.maySee(p, r) })
 			m.erased = func() bool { return it.deleted }
+			if what == "tag" {
+				allowAfterMerge(m, it)
+			}
 			r.markers, title = append(r.markers, m), "About "+m.word
 		}
 	}

@@ -108,6 +108,7 @@ type item struct {
 	likes     map[*person]bool
 	locked    bool
 	into      *item // the post that this one was merged into
+	everRoot  bool  // another post has been merged into this one
 
 	shownSoFar []*revision // oldest first
 }

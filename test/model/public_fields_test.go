@@ -71,10 +71,18 @@ func (s *step) retag() {
 	m := s.marker("a moderator's tag", func(p *person) bool {
 		return it.maySee(p, current) || shown != nil && it.maySee(p, shown)
 	})
-	m.erased = func() bool { return it.deleted }
+	allowAfterMerge(m, it)
 	s.say(p, "changes the tag of %v to %s", it, m.word)
 	s.call(p, "PATCH", "/api"+it.path(), object{"tags": []string{m.word}})
 	current.markers[1] = m
+}
+
+// allowAfterMerge sets when a post's tag is erased. Rules saw the tag with the comments of the thread. After a merge,
+// those can outlive the post, so backups and the records of their moderation may have the marker.
+func allowAfterMerge(tag *marker, post *item) {
+	elsewhere := tag.may
+	tag.may = func(p *person) bool { return elsewhere(p) || (post.everRoot && p.moderates(post.space)) }
+	tag.erased = func() bool { return post.deleted && !post.everRoot }
 }
 
 func TestReviewSequence(t *testing.T) {

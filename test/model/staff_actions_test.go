@@ -42,6 +42,7 @@ func (s *step) merge() {
 	s.say(p, "merges %v into %v", it, target)
 	s.call(p, "PUT", "/api"+it.path()+"/merge", object{"into": target.id})
 	it.into = target
+	target.everRoot = true
 }
 
 func (s *step) unmerge() {

@@ -1,0 +1,51 @@
+package domain
+
+// TopicFacts tell rules where a post or a comment was written. The topic is the post that opens the thread, so after a
+// merge it is the one that the others were merged into. They exist from [Format10] on, and are immutable.
+//
+// They are stored with other authors' evidence, so they have neither the topic's text nor its author.
+type TopicFacts struct {
+	// ID is zero if the topic is the item itself or the comment's own post.
+	ID ID `cbor:"1,keyasint,omitzero"`
+	// Category is a slug. It is empty for a topic without a category, and for one whose category has been deleted.
+	Category string `cbor:"2,keyasint,omitempty"`
+	// ByAuthor says that the item's author started the topic.
+	ByAuthor bool `cbor:"3,keyasint,omitempty"`
+	// Tags are those of the published revision.
+	Tags Tags `cbor:"4,keyasint,omitempty"`
+}
+
+// FactsFor describes the post as the topic of an author's item. post is the item itself, or the comment's own post.
+func (p *Post) FactsFor(post, author ID, deleted Categories) *TopicFacts {
+	facts := &TopicFacts{ByAuthor: p.Author.ID == author}
+	if p.ID != post {
+		facts.ID = p.ID
+	}
+	if _, gone := deleted.Find(p.Category); !gone {
+		facts.Category = p.Category
+	}
+	if shown, published := p.Public(); published {
+		facts.Tags = shown.Tags
+	}
+	return facts
+}
+
+// Topic returns the facts about the item's topic, always with an ID. A post that is its own topic has the tags with
+// which it would be published. known is false for external content, and for evidence from before [Format10].
+func (it *Item) Topic() (facts TopicFacts, known bool) {
+	if it.Signals == nil || it.Signals.Topic == nil {
+		return facts, false
+	}
+
+	facts = *it.Signals.Topic
+	switch {
+	case !facts.ID.IsZero():
+	case it.Kind == KindPost:
+		facts.ID = it.ID
+		facts.ByAuthor = true
+		facts.Tags = it.CurrentTags().All
+	default:
+		facts.ID = it.Post
+	}
+	return facts, true
+}
