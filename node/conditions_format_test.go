@@ -136,3 +136,35 @@ func TestLargeRuleSetsNeedFormat10(t *testing.T) {
 		t.Errorf("replay: %+v, %v", r, err)
 	}
 }
+
+// Release 1b88f14d knows neither the fields about the topic nor their test properties, and records no values for them.
+func TestConditionsAboutTheTopicNeedFormat10(t *testing.T) {
+	t.Parallel()
+	fs, ctx := vfs.NewMem(), t.Context()
+	closeNode(t, program{newest: domain.Format9}.open(t, fs))
+	n := program{newest: domain.Format10}.open(t, fs)
+	defer closeNode(t, n)
+
+	const (
+		field = `{"rules": [{"name": "r", "when": {"not": {"field": "topic.tags", "op": "includes", "value": "open"}}}]}`
+		test  = `{"rules": [{"name": "r", "when": {"field": "isEdit", "op": "is", "value": true},
+			"tests": [{"match": false, "item": {"category": "help"}}]}]}`
+	)
+	save := func(config string) domain.Kind {
+		_, err := n.Services().RuleEditor.SaveConditions(ctx,
+			domain.SaveConditions{By: rollout.System, IfMatch: domain.AnyMatch, Config: []byte(config)})
+		return domain.KindOf(err)
+	}
+	assert.Equal(t, "saving the field", save(field), domain.Conflict)
+	assert.Equal(t, "saving the test", save(test), domain.Conflict)
+	f := newForum(t, n)
+	f.say(0, "Good morning", domain.Approved)
+
+	raised(t, n, domain.Format10)
+	p, err := n.Services().Previews.PreviewRules(ctx, domain.PreviewRequest{Config: []byte(field)})
+	if err != nil || p.Evaluated == 0 || p.Matched != 0 {
+		t.Errorf("a preview of older content: %+v, %v", p, err)
+	}
+	assert.Equal(t, "saving the test after the upgrade", save(test), domain.OK)
+	assert.Equal(t, "saving the field after the upgrade", save(field), domain.OK)
+}

@@ -70,6 +70,7 @@ const (
 	opRolesOf       = 127
 
 	opChangeSite = 130
+	opCategories = 1110
 
 	opSetSpaceRule = 140
 	opSpaceRules   = 141

@@ -65,6 +65,7 @@ func New(p Policy) shard.Spec {
 			shard.Query(opDeployment, deployment),
 			shard.Command(opRecordApplied, s.recordApplied),
 			shard.Command(opChangeSite, s.changeSite),
+			shard.Query(opCategories, categories),
 			shard.Query(opExpirySchedule, expirySchedule),
 			shard.Command(opChangeExpiry, changeExpiry),
 		}...),

@@ -55,3 +55,12 @@ func (c Client) ChangeSite(ctx context.Context, cmd domain.ChangeSite) (domain.S
 	site, _, err := system.Command[domain.Site](ctx, c.sys, Name, 0, opChangeSite, &cmd)
 	return site, domain.Wrap("control.ChangeSite", err)
 }
+
+func categories(v *shard.View, _ *struct{}) (domain.Categories, error) {
+	return ReadSite(v).Categories, nil
+}
+
+// Categories reads the categories of the main forum from the leader. It needs [domain.Format10].
+func (c Client) Categories(ctx context.Context) (domain.Categories, error) {
+	return system.Query[domain.Categories](ctx, c.sys, Name, 0, opCategories, &struct{}{})
+}

@@ -66,10 +66,16 @@ func (m *Controller) checkConditions(ctx context.Context, space string, rule *do
 	if config.NeedsFormat9() && m.format() < domain.Format9 {
 		return domain.NeedsFormat(m.format(), domain.Format9)
 	}
+	if m.format() < domain.Format10 && config.UsesTopic() {
+		return domain.NeedsFormat(m.format(), domain.Format10)
+	}
 	if m.format() < domain.Format10 && config.NeedsFormat10() {
 		return m.tooLargeForFormat("The rule set is")
 	}
 	env, err := m.environment(ctx, space, versions)
+	if err == nil && config.UsesTopic() {
+		env.Categories, err = m.categories(ctx, space)
+	}
 	if err != nil || config.NewFlaw(env, decodeAll(rule.Name, earlier)...) == nil {
 		return err
 	}
@@ -83,6 +89,15 @@ func (m *Controller) checkConditions(ctx context.Context, space string, rule *do
 		}
 	}
 	return conditions.AsInvalid(config.NewFlaw(env, decodeAll(rule.Name, earlier)...))
+}
+
+// categories returns the categories that a space's rules can meet. Only the main forum has any.
+func (m *Controller) categories(ctx context.Context, space string) (*domain.Categories, error) {
+	if space != domain.FirstSpace {
+		return &domain.Categories{}, nil
+	}
+	all, err := m.control.Categories(ctx)
+	return &all, err
 }
 
 func hasRuleSets(versions []domain.PluginVersion, d domain.Digest) bool {

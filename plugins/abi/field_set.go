@@ -7,8 +7,8 @@ import (
 	"ticketing/internal/rules/rulefield"
 )
 
-// A FieldSet is like [Fields], but also holds the fields from [FieldSlots] on. Those require cluster format 9, and a
-// manifest that declares them.
+// A FieldSet is like [Fields], but also holds the fields from [FieldSlots] on. Those require cluster format 9 or 10,
+// and a manifest that declares them.
 type FieldSet uint64
 
 // fieldSetSlots is the number of bits in a FieldSet.
@@ -56,6 +56,9 @@ func (s FieldSet) Has(id FieldID) bool { return s>>id&1 != 0 }
 
 // NeedsFormat9 reports whether the set has a field from [FieldSlots] on.
 func (s FieldSet) NeedsFormat9() bool { return s>>FieldSlots != 0 }
+
+// NeedsFormat10 reports whether the set has a field that releases before cluster format 10 lack.
+func (s FieldSet) NeedsFormat10() bool { return s>>rulefield.Category != 0 }
 
 // Words returns the manifest names of the fields in the set, ordered by ID.
 func (s FieldSet) Words() []string {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"ticketing/domain"
+	"ticketing/internal/rules/ruleitem"
 	"ticketing/plugins/abi"
 	"ticketing/plugins/golden"
 	"ticketing/plugins/host/schema"
@@ -45,7 +46,10 @@ func (h *Host) Check(wasm []byte) (domain.Manifest, error) {
 
 // format returns the cluster format from which every node can read the manifest and provide what it declares, or 0.
 func (a *admittedModule) format() int {
+	testsTopic := func(g domain.GoldenTest) bool { return ruleitem.NeedsFormat10(g.Item) }
 	switch {
+	case a.declared.NeedsFormat10(), slices.ContainsFunc(a.golden, testsTopic):
+		return domain.Format10
 	case a.declared.NeedsFormat9(), a.can.Has(abi.CanAffectAuthors), a.testsNeedFormat9():
 		return domain.Format9
 	case isLargeScript(a.wasm):

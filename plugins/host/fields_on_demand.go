@@ -15,8 +15,8 @@ const lastTextField = abi.FieldID(rulefield.Type)
 // maxPluginLinks is the number of links that the field links lists.
 const maxPluginLinks = 200
 
-// onDemandField is [call.field] for the fields of package rulefield. For a module that declares none of them, their
-// numbers are as invalid as in earlier releases, so that its decisions replay.
+// onDemandField is [call.field] for the fields of package rulefield. For a module that declares no field of a cluster
+// format, the numbers of that format are as invalid as in earlier releases, so that its decisions replay.
 func (c *call) onDemandField(id uint32) (*abi.Field, abi.ErrorCode) {
 	declared := c.loaded.version.declared
 	if id > 0xffff {
@@ -29,7 +29,7 @@ func (c *call) onDemandField(id uint32) (*abi.Field, abi.ErrorCode) {
 	}
 	if !declared.Has(abi.FieldID(id)) {
 		c.denied |= 1 << id
-		if !declared.NeedsFormat9() {
+		if !declared.NeedsFormat9() || (spec.NeedsFormat10() && !declared.NeedsFormat10()) {
 			return nil, abi.BadArgument
 		}
 		return nil, abi.Denied
@@ -56,6 +56,8 @@ func (c *call) valueOf(spec *rulefield.Field) (value any, known bool) {
 		return spec.Text(item)
 	case spec.Text != nil:
 		return spec.Text(item)
+	case spec.Bool != nil:
+		return spec.Bool(item)
 	case spec.List != nil:
 		list, known := spec.List(item)
 		return append([]string{}, list...), known

@@ -3,6 +3,7 @@ package host
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"ticketing/domain"
@@ -236,12 +237,15 @@ func (c *ruleCompiler) newSearch(path string, n *conditions.Node, of subject) (s
 	}
 
 	s.subjects = c.subjectsOf(n, of)
-	switch {
+	switch yes, isBool := n.Bool(); {
 	case isNumber:
 		s.kind = searchNumber
 		s.op = n.Op
 		s.number = number
-	case n.Op == conditions.OpIncludes:
+	case isBool:
+		s.kind = searchIncludes
+		s.entries = []string{strconv.FormatBool(yes)}
+	case n.Op == conditions.OpIncludes, of.field == conditions.FieldCategory, of.field == conditions.FieldTopicID:
 		s.kind = searchIncludes
 		s.entries = n.Strings()
 	case conditions.IsIdentifier(n.Field):

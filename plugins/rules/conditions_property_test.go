@@ -29,6 +29,8 @@ func (g generator) some(from ...string) []string {
 var (
 	vocabulary = []string{"a", "ab", "b", "ba", "a b", "b a b", "1", "2"}
 	hosts      = []string{"a.com", "b.a.com", "ba.com", "ab.org"}
+	categories = []string{"a", "a-b", "b"}
+	topicIDs   = []string{"04t038g89hy40b75xy2asam56g", "04t038g89hy40b75xy2asam570"}
 )
 
 func (g generator) phrase() string {
@@ -49,7 +51,8 @@ func (g generator) leaf() conditions.Node {
 		conditions.Words: g.some(vocabulary...), conditions.Domains: g.some(hosts...), conditions.Labels: g.some("x", "y"),
 		conditions.Patterns: g.some(`^a`, `(?i)b\s+a`, `\d$`, `\bab?\b`), conditions.Boolean: g.IntN(2) == 0,
 		conditions.Number: float64(g.IntN(3)), conditions.Identifiers: g.some("a", "ab", "1"),
-		conditions.HashLists: g.some("x", "y"),
+		conditions.HashLists: g.some("x", "y"), conditions.Categories: g.some(categories...),
+		conditions.TopicIDs: g.some(topicIDs...),
 	}[op.Value]}
 	if op.Value == conditions.Choice {
 		n.Value = g.some(f.Choices...)
@@ -115,7 +118,26 @@ func (g generator) sample() *domain.TestItem {
 	if s.Kind == "post" {
 		s.StaffTags = pick[domain.Tags](g, "", "x", "z")
 	}
+	if small() == 0 {
+		g.moveToForum(s)
+	}
 	return s
+}
+
+// moveToForum turns external content into a post or a comment.
+func (g generator) moveToForum(s *domain.TestItem) {
+	s.Author.ID = ""
+	if g.IntN(4) == 0 {
+		s.Topic.Unknown = true
+		return
+	}
+
+	s.Category = pick(g, "", pick(g, categories...))
+	s.Topic.ID, _ = domain.ParseID(pick(g, topicIDs...))
+	if s.Kind == "comment" {
+		s.Topic.ByAuthor = new(g.IntN(2) == 0)
+		s.Topic.Tags = pick[domain.Tags](g, "", "x", "y z")
+	}
 }
 
 // The reference evaluator follows docs/reference/conditions.md, and is as simple as possible.
@@ -200,8 +222,18 @@ func valuesOf(field string, s *domain.TestItem) (values []string, known bool) {
 	add("author.emailVerified", a.EmailVerified != nil, a.EmailVerified != nil && *a.EmailVerified)
 	add("author.emailDomain", a.EmailDomain != "", a.EmailDomain)
 	add("author.handle", a.Handle != "", a.Handle)
-	add("author.id", true, a.ID)
-	add("origin", true, "api") // the author has an external ID
+	if field == "author.id" {
+		all[field] = ruleitem.Build(s).AuthorID() // made up, unless the author is external
+	}
+	add("origin", a.ID != "", "api")
+	add("origin", a.ID == "", "forum")
+	if a.ID == "" && !s.Topic.Unknown {
+		all["category"] = s.Category
+		all["topic.id"] = s.Topic.ID.String()
+		all["topic.byAuthor"] = post || *s.Topic.ByAuthor
+		all["topic.tags"] = s.Topic.Tags.List()
+		add("topic.tags", post, all["tags"])
+	}
 	add("author.name", a.Name != "", a.Name)
 	for _, key := range []string{"x", "y"} {
 		attribute, ok := a.Attributes[key]

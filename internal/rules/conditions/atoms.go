@@ -38,7 +38,7 @@ func atomsOf(n *Node) (all []atom) {
 		switch op.Value {
 		case Choice:
 			a = atom{field: n.Field, op: OpEq, numeric: true, number: float64(slices.Index(f.Choices, entry))}
-		case Languages:
+		case Languages, Categories:
 			a.op = OpEquals
 		case Identifiers:
 			a.entry, a.folded = IdentifierOf(f.Name, entry), IdentifierOf(f.Name, entry)
@@ -80,7 +80,8 @@ func (l literal) conflicts(o literal) bool {
 	switch {
 	case l.holds && o.holds:
 		hasSeveral := l.field == FieldLinkDomain || l.field == FieldLinkURL || l.field == FieldLabels ||
-			l.field == FieldTags || l.field == FieldStaffTags || l.field == FieldAuthorLabels || isAboutImages(l.field)
+			l.field == FieldTags || l.field == FieldStaffTags || l.field == FieldTopicTags ||
+			l.field == FieldAuthorLabels || isAboutImages(l.field)
 		return !hasSeveral && (l.excludes(o.atom) || o.excludes(l.atom))
 	case l.holds:
 		return l.implies(o.atom)

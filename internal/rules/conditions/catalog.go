@@ -87,8 +87,10 @@ const (
 	DomainList  ValueType = "domainList" // likewise
 	Languages   ValueType = "languages"  // ISO 639 codes
 	Labels      ValueType = "labels"
-	HashLists   ValueType = "hashLists" // names of image hash lists
-	Choice      ValueType = "choice"    // from the field's Choices
+	HashLists   ValueType = "hashLists"  // names of image hash lists
+	Categories  ValueType = "categories" // slugs
+	TopicIDs    ValueType = "topicIDs"
+	Choice      ValueType = "choice" // from the field's Choices
 	Number      ValueType = "number"
 	Boolean     ValueType = "boolean"
 )
@@ -196,6 +198,12 @@ var catalog = slices.Concat(
 		Field{Name: FieldOrigin, Label: "Origin", Operators: is(Choice), Choices: origins},
 		declared(rulefield.Type),
 		declared(rulefield.ItemAttributes),
+	),
+	group("Topic",
+		declared(rulefield.Category),
+		declared(rulefield.TopicByAuthor),
+		declared(rulefield.TopicTags),
+		declared(rulefield.TopicID),
 	),
 	group("Links",
 		Field{Name: FieldLinkDomain, Label: "A link's domain", Operators: domainOps},

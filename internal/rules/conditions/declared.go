@@ -24,6 +24,14 @@ func declared(id rulefield.ID) Field {
 	switch {
 	case id == rulefield.Type:
 		f.Operators = []Operator{{OpEquals, "is exactly", Words, false}, {OpStartsWith, "starts with", Words, false}}
+	case id == rulefield.Category:
+		f.Operators = is(Categories)
+	case id == rulefield.TopicID:
+		f.Operators = []Operator{{OpEquals, "is exactly", TopicIDs, false}}
+	case id == rulefield.TopicByAuthor:
+		f.Operators = is(Boolean)
+		f.Yes = "The author started the topic"
+		f.No = "Someone else started the topic"
 	case spec.Shape == rulefield.List:
 		f.Operators = includes(Labels)
 	case spec.Shape == rulefield.Map:
@@ -40,6 +48,11 @@ func (r *Rule) usesDeclared(is func(*rulefield.Field) bool) bool {
 	return slices.ContainsFunc(rulefield.All(), func(f rulefield.Field) bool {
 		return f.Condition != "" && is(&f) && r.Uses(f.Condition)
 	})
+}
+
+// DeclaredFields returns the fields of package rulefield that the enabled rules read.
+func (c *Config) DeclaredFields() rulefield.Set {
+	return rulefield.Select(func(f *rulefield.Field) bool { return f.Condition != "" && c.Uses(f.Condition) })
 }
 
 // NeedsFormat9Evidence reports whether an enabled rule reads a field that is unknown for content from before cluster

@@ -16,11 +16,13 @@ import (
 type Environment struct {
 	Plugins    []string // nil: unknown
 	EmptyLists []string // named lists without entries
+	// Categories are those of the site whose rules are checked. They are unknown if this is nil.
+	Categories *domain.Categories
 	// Advisory also reports a condition that waits for an empty list to be filled, which saving allows.
 	Advisory bool
 }
 
-// EnvironmentOf returns an environment with a space's named lists and unknown plugins.
+// EnvironmentOf returns an environment with a space's named lists and unknown plugins and categories.
 func EnvironmentOf(lists []domain.NamedList) (env Environment) {
 	for i := range lists {
 		if lists[i].Count == 0 {

@@ -28,6 +28,8 @@ func (env Environment) leafFlaw(path string, n *Node) error {
 		f.Name == FieldType && n.Op == OpEquals && slices.Equal(entries, []string{"comment"}) && env.Advisory:
 		return errorAt(path+".field", `posts and comments have a type only if the Moderation API gives them one; `+
 			`did you mean %q?`, FieldKind)
+	case f.Name == FieldCategory:
+		return env.categoryFlaw(path+".value", entries)
 	case f.Name == FieldScore && param == Plugin:
 		return errorAt(path+".field", "a rule cannot read the score of its own plugin; name another plugin")
 	case f.Name == FieldScore && env.Plugins != nil && param != domain.ModelRule &&

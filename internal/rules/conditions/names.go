@@ -9,7 +9,8 @@ func (r *Rule) AppliesToNames() bool {
 	readsName := slices.ContainsFunc([]string{FieldContent, FieldText, FieldLength, FieldLanguage, FieldLinkDomain,
 		FieldLinkURL, FieldLinkCount, FieldName, FieldSource}, r.Uses)
 	return (readsName || r.Action == Allow) && !slices.ContainsFunc([]string{FieldKind, FieldIsReply, FieldIsEdit,
-		FieldTags, FieldOrigin, FieldStaffTags, FieldPreviousSource, FieldAddedLines}, r.Uses)
+		FieldTags, FieldOrigin, FieldStaffTags, FieldPreviousSource, FieldAddedLines, FieldCategory, FieldTopicByAuthor,
+		FieldTopicTags, FieldTopicID}, r.Uses)
 }
 
 // StopsNames reports whether a rule can hold or reject a display name.

@@ -28,7 +28,8 @@ func ParsePattern(pattern string) (*syntax.Regexp, error) {
 func syntaxHint(e *syntax.Error) string {
 	switch {
 	case lookaround.MatchString(e.Expr):
-		return `; lookahead and lookbehind are not supported, so use "except" or "not"`
+		return `; lookahead and lookbehind are not supported, so use "except" or "not", the built-in rule ` +
+			"personal-info for phone numbers, email addresses and card numbers, or a script"
 	case e.Code != syntax.ErrInvalidEscape:
 		return ""
 	case e.Expr == `\u` || e.Expr == `\U`:

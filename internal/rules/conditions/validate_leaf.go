@@ -22,6 +22,7 @@ var synonyms = map[string]string{
 	"title+body":    FieldContent,
 	"account_age":   FieldAge,
 	"is":            OpEquals,
+	"equals":        OpIs,
 	"<":             OpLess,
 	"<=":            OpAtMost,
 	">=":            OpAtLeast,
@@ -137,6 +138,7 @@ func (v *validator) entries(path string, entries []string, f Field, t ValueType)
 var languageCode = regexp.MustCompile(`^[a-z]{2,3}$`)
 
 func (v *validator) entry(path, entry string, f Field, t ValueType) error {
+	isTag := f.Name == FieldStaffTags || f.Name == FieldTopicTags
 	switch {
 	case t == Patterns:
 		return v.pattern(path, entry)
@@ -150,10 +152,13 @@ func (v *validator) entry(path, entry string, f Field, t ValueType) error {
 		return errorAt(path, `%q is not a language code such as "en" or "de"`, entry)
 	case f.Name == FieldAuthorLabels && !domain.ValidAuthorLabel(entry):
 		return errorAt(path, "%s", authorLabelProblem(entry))
-	case f.Name == FieldStaffTags && domain.Tags(entry).Check(domain.Format8) != nil,
-		f.Name == FieldStaffTags && strings.Contains(entry, " "):
+	case t == Categories && !domain.ValidSlug(entry):
+		return errorAt(path, `%q is not the slug in a category's address, such as "marketplace"`, entry)
+	case t == TopicIDs && !isID(entry):
+		return errorAt(path, "%s", topicIDProblem(entry))
+	case isTag && (domain.Tags(entry).Check(domain.Format8) != nil || strings.Contains(entry, " ")):
 		return errorAt(path, `%q is not a tag as a post has it, such as "bug-report"`, entry)
-	case t == Labels && f.Name != FieldStaffTags && len(entry) > maxParam:
+	case t == Labels && !isTag && len(entry) > maxParam:
 		return errorAt(path, "a label has at most %d bytes", maxParam)
 	case t == HashLists && !domain.ValidPluginName(entry):
 		return errorAt(path, "%q is not the name of an image list", entry)

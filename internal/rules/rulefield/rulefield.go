@@ -1,12 +1,13 @@
 // Package rulefield declares the fields of an item that rules read on demand. Each declaration yields the field's
 // number in the plugin ABI, its entry in the rule builder, its name in every SDK and its line in the reference.
 //
-// These fields need cluster format 9, and are never in a frame, so they change nothing for a plugin that does not
+// These fields need cluster format 9 or 10, and are never in a frame, so they change nothing for a plugin that does not
 // declare them. Package plugins/abi defines the fields with lower numbers.
 package rulefield
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"ticketing/domain"
@@ -30,6 +31,10 @@ const (
 	Origin          ID = 42
 	LinkedAuthors   ID = 43
 	ChallengePassed ID = 44
+	Category        ID = 45
+	TopicByAuthor   ID = 46
+	TopicTags       ID = 47
+	TopicID         ID = 48
 )
 
 // A Shape is the form of a field's value.
@@ -61,6 +66,7 @@ type Field struct {
 	Condition, Label string
 
 	Text func(*domain.Item) (string, bool)
+	Bool func(*domain.Item) (value, known bool)
 	List func(*domain.Item) ([]string, bool)
 	Map  func(*domain.Item) (map[string]string, bool)
 }
@@ -137,6 +143,39 @@ var fields = []Field{
 		ID: ChallengePassed, Name: "challenge_passed", Shape: Boolean, Optional: true,
 		Doc: "Whether a newcomer solved the sign-up challenge. Absent for other authors.",
 	},
+	{
+		ID: Category, Name: "category", Shape: Word, Optional: true, Condition: "category", Label: "Category",
+		Doc: "The slug of the topic's category, or empty if it has none. Absent for external content.",
+		Text: func(it *domain.Item) (string, bool) {
+			topic, known := it.Topic()
+			return topic.Category, known
+		},
+	},
+	{
+		ID: TopicByAuthor, Name: "topic_by_author", Shape: Boolean, Optional: true,
+		Condition: "topic.byAuthor", Label: "Author started the topic",
+		Doc: "Whether the item's author started the topic. Absent for external content.",
+		Bool: func(it *domain.Item) (bool, bool) {
+			topic, known := it.Topic()
+			return topic.ByAuthor, known
+		},
+	},
+	{
+		ID: TopicTags, Name: "topic_tags", Shape: List, Optional: true, Condition: "topic.tags", Label: "Topic's tags",
+		Doc: "The published tags of the topic. For the opening post, its own tags. Absent for external content.",
+		List: func(it *domain.Item) ([]string, bool) {
+			topic, known := it.Topic()
+			return topic.Tags.List(), known
+		},
+	},
+	{
+		ID: TopicID, Name: "topic_id", Shape: Word, Optional: true, Condition: "topic.id", Label: "Topic's ID",
+		Doc: "The ID of the post that opens the thread, as in its address. Absent for external content.",
+		Text: func(it *domain.Item) (string, bool) {
+			topic, known := it.Topic()
+			return topic.ID.String(), known
+		},
+	},
 }
 
 // All returns the fields in the order of their numbers. Callers must not modify them.
@@ -161,25 +200,52 @@ func ByCondition(name string) *Field {
 
 // Property returns the field's name in camel case, as scripts spell it.
 func (f *Field) Property() string {
-	first, second, found := strings.Cut(f.Name, "_")
-	if !found {
-		return first
+	words := strings.Split(f.Name, "_")
+	for i := 1; i < len(words); i++ {
+		words[i] = strings.ToUpper(words[i][:1]) + words[i][1:]
 	}
-	return first + strings.ToUpper(second[:1]) + second[1:]
+	return strings.Join(words, "")
 }
+
+// NeedsFormat10 reports whether releases before cluster format 10 lack the field.
+func (f *Field) NeedsFormat10() bool { return f.ID >= Category }
 
 // NeedsFormat9Evidence reports whether the field is unknown for content that was stored before cluster format 9.
 func (f *Field) NeedsFormat9Evidence() bool {
 	return slices.Contains([]ID{Source, PreviousSource, AddedLines, StaffTags, AuthorLabels}, f.ID)
 }
 
+// A Set is the fields that a rule reads.
+type Set []*Field
+
+// Select returns the fields for which reads returns true.
+func Select(reads func(*Field) bool) (set Set) {
+	for i := range fields {
+		if reads(&fields[i]) {
+			set = append(set, &fields[i])
+		}
+	}
+	return set
+}
+
+// Unrecorded reports whether an item lacks one of the fields only because it was stored before they were recorded.
+func (s Set) Unrecorded(it *domain.Item) bool {
+	lacksTopic := signalsOf(it).Topic == nil && it.ExternalAuthor == ""
+	return slices.ContainsFunc(s, func(f *Field) bool {
+		return (f.NeedsFormat9Evidence() && !it.BodyRecorded()) || (f.NeedsFormat10() && lacksTopic)
+	})
+}
+
 // Strings appends the strings of a field that has a function, and reports whether the item has it. For a Map, it
-// appends the value of key.
+// appends the value of key, and for a Boolean "true" or "false".
 func (f *Field) Strings(to []string, it *domain.Item, key string) (_ []string, known bool) {
 	switch {
 	case f.Text != nil:
 		text, known := f.Text(it)
 		return append(to, text), known
+	case f.Bool != nil:
+		value, known := f.Bool(it)
+		return append(to, strconv.FormatBool(value)), known
 	case f.List != nil:
 		list, known := f.List(it)
 		return append(to, list...), known

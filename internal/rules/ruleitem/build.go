@@ -17,6 +17,9 @@ const millisPerHour = 3_600_000
 // start is the default time of a test item. Released golden tests depend on it, and on the IDs that follow from it.
 var start = time.Date(2026, 1, 1, 12, 0, 0, 0, time.UTC)
 
+// defaultPost is the post of a test comment that names none.
+var defaultPost = domain.NewID(1, start, 0)
+
 // Build returns a test item as rules see it, with its [domain.Scenario]. The test item must have passed [Check].
 func Build(t *domain.TestItem) *domain.Item { return BuildNth(t, 0) }
 
@@ -68,13 +71,13 @@ func appendRepeated(all []*domain.Item, t *domain.TestItem, at time.Time, n int)
 	for i := range times(t) {
 		item := *first
 		item.At = at.Add(time.Duration(i) * time.Second)
-		item.ID = cmp.Or(t.IDs.Item, domain.NewID(1, item.At, uint64(2+n+len(all))))
+		item.ID = cmp.Or(t.IDs.Item, item.ID, domain.NewID(1, item.At, uint64(2+n+len(all))))
 		all = append(all, &item)
 	}
 	return all
 }
 
-// buildOne returns an item without its ID and time.
+// buildOne returns an item without its time. It has an ID only if it is a topic whose ID the test names.
 func buildOne(t *domain.TestItem) *domain.Item {
 	item := &domain.Item{
 		Kind:     domain.KindComment,
@@ -103,11 +106,12 @@ func buildOne(t *domain.TestItem) *domain.Item {
 	if t.Kind == domain.KindPost.String() {
 		item.Kind = domain.KindPost
 	} else if item.ExternalAuthor == "" {
-		item.Post = cmp.Or(item.Post, domain.NewID(1, start, 0))
+		item.Post = cmp.Or(item.Post, t.Topic.ID, defaultPost)
 	}
 	if t.IsReply {
 		item.Parent = cmp.Or(item.Parent, domain.NewID(1, start, math.MaxUint32))
 	}
+	addTopic(item, t)
 	return item
 }
 

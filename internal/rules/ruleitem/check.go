@@ -109,6 +109,7 @@ func checkOne(t *domain.TestItem) *Problem {
 		checkChoice("author.role", t.Author.Role, "member", roleModerator, roleOperator),
 		checkTags("tags", t.Tags),
 		checkTags("staffTags", t.StaffTags),
+		checkTopic(t),
 		checkText(t),
 		checkScores(t),
 	)

@@ -43,6 +43,7 @@ func Describe(item *domain.Item) domain.TestItem {
 	if origin := OriginOf(item); origin != OriginForum {
 		t.Origin = origin
 	}
+	describeTopic(&t, item)
 	return withText(t, item)
 }
 

@@ -38,6 +38,7 @@ func Identifiers() []Identifier {
 		{"ids.item", func(t *domain.TestItem) { t.IDs.Item = domain.ID{} }},
 		{"ids.post", func(t *domain.TestItem) { t.IDs.Post = domain.ID{} }},
 		{"ids.parent", func(t *domain.TestItem) { t.IDs.Parent = domain.ID{} }},
+		{"topic.id", func(t *domain.TestItem) { t.Topic.ID = domain.ID{} }},
 		{"at", func(t *domain.TestItem) { t.At = time.Time{} }},
 		{"exact account age", func(t *domain.TestItem) { t.Author.AgeHours = math.Floor(t.Author.AgeHours*10) / 10 }},
 		{"image hashes", removeImageHashes},
@@ -128,8 +129,9 @@ func identifiersOf(item *domain.Item) []string {
 		s = *item.Signals
 	}
 
+	topic, _ := item.Topic()
 	all := []string{item.Text}
-	for _, id := range []domain.ID{item.ID, item.Post, item.Parent, item.Author.ID} {
+	for _, id := range []domain.ID{item.ID, item.Post, item.Parent, item.Author.ID, topic.ID} {
 		if id.IsZero() {
 			all = append(all, "", "", "")
 		} else {

@@ -78,6 +78,11 @@ func TestCheckNamesTheProperty(t *testing.T) {
 	for text, want := range map[string]string{
 		`{"format": "md"}`:                                    "format",
 		`{"tags": ["Bug"]}`:                                   "tags",
+		`{"category": "Flea market"}`:                         "category",
+		`{"category": "help", "origin": "site"}`:              "category",
+		`{"topic": {"byAuthor": true}, "origin": "api"}`:      "topic",
+		`{"topic": {"unknown": true}, "category": "help"}`:    "topic.unknown",
+		`{"topic": {"tags": ["Bug"]}}`:                        "topic.tags",
 		`{"body": "Hello"}`:                                   "body",
 		`{"altTexts": ["a"]}`:                                 "altTexts",
 		`{"decision": "x"}`:                                   "decision",
@@ -117,6 +122,11 @@ func TestIdentifiersAreReplacedInACopy(t *testing.T) {
 func FuzzDescribe(f *testing.F) {
 	for _, seed := range []string{everyField, `{}`, `{"text": "a b", "body": "a", "source": "> q\n\na"}`,
 		`{"text": "<a href=//a.example>x</a>", "format": "html", "author": {"url": "b.example", "ageUnknown": true}}`,
+		`{"category": "help", "topic": {"id": "04t038g89hy40b75xy2asam56g", "byAuthor": true, "tags": ["a"]}}`,
+		`{"topic": {"id": "04t038g89hy40b75xy2asam56g"}, "ids": {"post": "04t038g89hy40b75xy2asam570"}}`,
+		`{"kind": "post", "tags": ["a"], "topic": {"id": "04t038g89hy40b75xy2asam56g"}}`,
+		`{"kind": "post", "tags": ["a"], "topic": {"byAuthor": false}}`,
+		`{"topic": {"unknown": true}}`,
 		`{"type": "follow", "author": {"id": "7"}, "moderator": true, "operator": true, "earlier": [{}]}`} {
 		f.Add(seed)
 	}

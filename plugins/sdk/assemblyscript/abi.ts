@@ -43,6 +43,10 @@ export enum Field {
   Origin = 42,
   LinkedAuthors = 43,
   ChallengePassed = 44,
+  Category = 45,
+  TopicByAuthor = 46,
+  TopicTags = 47,
+  TopicId = 48,
 }
 
 /** The type of an item. */

@@ -29,7 +29,8 @@ enum {
 	TK_EMBEDDING /* never in the frame */
 };
 
-/* From cluster format 9 on. These are never in the frame: read them with tk_field. Lists and objects are JSON. */
+/* These require cluster format 9, or 10 from TK_CATEGORY on. They are never in the frame: read them with tk_field.
+ * Lists and objects are JSON. */
 enum {
 	// Begin of the fields that `go test ./plugins/sdk -update` generates.
 
@@ -61,6 +62,14 @@ enum {
 	TK_LINKED_AUTHORS = 43,
 	// Whether a newcomer solved the sign-up challenge. Absent for other authors.
 	TK_CHALLENGE_PASSED = 44,
+	// The slug of the topic's category, or empty if it has none. Absent for external content.
+	TK_CATEGORY = 45,
+	// Whether the item's author started the topic. Absent for external content.
+	TK_TOPIC_BY_AUTHOR = 46,
+	// The published tags of the topic. For the opening post, its own tags. Absent for external content.
+	TK_TOPIC_TAGS = 47,
+	// The ID of the post that opens the thread, as in its address. Absent for external content.
+	TK_TOPIC_ID = 48,
 	// End of the generated fields.
 };
 

@@ -2,8 +2,8 @@
 
 package rule
 
-// These fields require cluster format 9, and are never in the frame. Read them with ReadText, ReadBool or
-// ReadJSON.
+// These fields require cluster format 9, or 10 from Category on, and are never in the frame. Read them
+// with ReadText, ReadBool or ReadJSON.
 const (
 	// The body as it was typed, with its Markdown or HTML and its quotes.
 	Source Field = 32
@@ -33,4 +33,12 @@ const (
 	LinkedAuthors Field = 43
 	// Whether a newcomer solved the sign-up challenge. Absent for other authors.
 	ChallengePassed Field = 44
+	// The slug of the topic's category, or empty if it has none. Absent for external content.
+	Category Field = 45
+	// Whether the item's author started the topic. Absent for external content.
+	TopicByAuthor Field = 46
+	// The published tags of the topic. For the opening post, its own tags. Absent for external content.
+	TopicTags Field = 47
+	// The ID of the post that opens the thread, as in its address. Absent for external content.
+	TopicID Field = 48
 )

@@ -75,7 +75,8 @@ declare module "ticketing" {
 		/** The item's images, of which there are up to 4. */
 		readonly images: readonly Image[]
 
-		// The following fields require cluster format 9. One that the item does not have is undefined.
+		// The following fields require cluster format 9, or 10 from category on. One that the item does not have is
+		// undefined.
 		// Begin of the fields that `go test ./plugins/sdk -update` generates.
 
 		/**
@@ -132,6 +133,22 @@ declare module "ticketing" {
 		 * Whether a newcomer solved the sign-up challenge. Absent for other authors.
 		 */
 		readonly challengePassed: boolean | undefined
+		/**
+		 * The slug of the topic's category, or empty if it has none. Absent for external content.
+		 */
+		readonly category: string | undefined
+		/**
+		 * Whether the item's author started the topic. Absent for external content.
+		 */
+		readonly topicByAuthor: boolean | undefined
+		/**
+		 * The published tags of the topic. For the opening post, its own tags. Absent for external content.
+		 */
+		readonly topicTags: readonly string[] | undefined
+		/**
+		 * The ID of the post that opens the thread, as in its address. Absent for external content.
+		 */
+		readonly topicId: string | undefined
 		// End of the generated fields.
 	}
 

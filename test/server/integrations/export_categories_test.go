@@ -35,3 +35,18 @@ func TestExportKeepsCategories(t *testing.T) {
 		{Slug: "news", Name: "Updates", Topics: 1},
 	})
 }
+
+func TestImportedContentKnowsItsCategory(t *testing.T) {
+	t.Parallel()
+	from := testserver.Start(t)
+	to := testserver.Start(t)
+	must(from.Operator.CreateCategory(from.Ctx, client.CategoryChange{Name: new("News")}))
+	ann := from.Member("Ann")
+	from.Comment(ann, must(ann.CreatePostInCategory(from.Ctx, "", "news", "Release", "It is out.")).ID, "Enjoy it.")
+	from.Comment(ann, from.Post(ann, "", "Something else").ID, "Anyone?")
+
+	importExport(to, exportOf(from, ""))
+	preview := must(to.Operator.PreviewConditions(to.Ctx,
+		[]byte(`{"rules": [{"name": "r", "when": {"field": "category", "op": "is", "value": "news"}}]}`)))
+	assert.Equal(t, "the evaluated and the matched items", []uint64{preview.Evaluated, preview.Matched}, []uint64{4, 2})
+}
