@@ -34,7 +34,7 @@ func newRuleView(c *edge.Call, space string, r *conditions.Rule) *RuleView {
 	return &RuleView{
 		Rule:    r,
 		Then:    then,
-		If:      conditionform.Of(&r.When),
+		If:      conditionform.Of(&r.When).WithCategories(conditionform.CategoriesIn(c, space)),
 		Expired: !r.Expires.IsZero() && !c.At.Before(r.Expires),
 		Link:    editorLink(space, "rule", r.Name),
 		Names:   space == domain.FirstSpace && r.StopsNames(),
@@ -101,6 +101,7 @@ func (g *Handlers) ShowList(c *edge.Call, status int, f *web.FormErrors) error {
 	env := conditions.EnvironmentOf(lists)
 	valid := set.Validate() == nil
 	env.Advisory = true
+	env.Categories = new(conditionform.CategoriesIn(c, c.Slug()))
 	for i := range set.Rules {
 		r := newRuleView(c, c.Slug(), &set.Rules[i])
 		if flaw := new(conditions.Error); valid && errors.As(set.Flaw(env, i), &flaw) {

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"ticketing/domain"
 	"ticketing/internal/rules/conditions"
 )
 
@@ -53,6 +54,8 @@ type Condition struct {
 	Unit   string // of the account's age
 	No     bool   // the value of a Boolean field is false
 	Except string
+
+	categories domain.Categories // see [Condition.WithCategories]
 }
 
 // Operators returns the operators that the editor offers for the leaf's field, each followed by its negation.
@@ -92,7 +95,7 @@ func (c *Condition) Input() string {
 	switch c.Op.Value {
 	case conditions.Number, conditions.Boolean:
 		return string(c.Op.Value)
-	case conditions.Choice, conditions.WordList, conditions.DomainList:
+	case conditions.Choice, conditions.WordList, conditions.DomainList, conditions.Categories:
 		return "pick"
 	}
 	return "text"
@@ -109,7 +112,14 @@ func (c *Condition) entries() []string {
 	case c.Op.Value == conditions.Patterns:
 		return splitLines(c.Text)
 	}
-	return c.syntax().Split(c.Text)
+
+	entries := c.syntax().Split(c.Text)
+	if c.Op.Value == conditions.TopicIDs {
+		for i, entry := range entries {
+			entries[i] = conditions.TopicIDOf(entry)
+		}
+	}
+	return entries
 }
 
 // Blank reports whether a condition has no value yet.

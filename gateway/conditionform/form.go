@@ -23,14 +23,32 @@ type Form struct {
 	Errors    *web.FormErrors
 
 	lists       []domain.NamedList
+	categories  domain.Categories
 	suggestions suggestions // nil until a leaf needs them
 	call        *edge.Call
 }
 
-// New returns a form that offers the named lists of the request's space.
+// New returns a form that offers the named lists and the categories of the request's space.
 func New(c *edge.Call, editor domain.RuleEditor, draftPath string) (*Form, error) {
 	lists, err := editor.NamedLists(c.Context(), c.Slug())
-	return &Form{Query: web.InSpace(c.Slug()), DraftPath: draftPath, lists: lists, call: c}, err
+	return &Form{
+		Query:      web.InSpace(c.Slug()),
+		DraftPath:  draftPath,
+		lists:      lists,
+		categories: CategoriesIn(c, c.Slug()),
+		call:       c,
+	}, err
+}
+
+// CategoriesIn returns the categories of a space. Only the main forum has any, and its categories may be private.
+func CategoriesIn(c *edge.Call, space string) domain.Categories {
+	if space != domain.FirstSpace {
+		return nil
+	}
+	if _, err := c.ViewerIn(space); err != nil {
+		return nil
+	}
+	return c.Edge.Categories()
 }
 
 // A conditionView gives the template of one condition access to the form.
@@ -56,7 +74,7 @@ func (v conditionView) Hint() string {
 	switch v.Field.Name {
 	case conditions.FieldType:
 		return "Types, such as listing, profile"
-	case conditions.FieldStaffTags:
+	case conditions.FieldStaffTags, conditions.FieldTopicTags:
 		return "Tags, separated by commas"
 	case conditions.FieldAuthorLabels:
 		return "Labels, separated by commas"
@@ -67,6 +85,8 @@ func (v conditionView) Hint() string {
 		return "Domains, separated by commas"
 	case conditions.Identifiers:
 		return "Handles or IDs, separated by commas"
+	case conditions.TopicIDs:
+		return "Links to topics or their IDs, separated by commas"
 	case conditions.HashLists:
 		return "Names of image lists, separated by commas"
 	case conditions.Patterns:
@@ -88,6 +108,8 @@ var fieldHelp = map[string]string{
 	conditions.FieldItemAttribute: "Your app sends attributes through the Moderation API. " +
 		"An item without this one does not match.",
 	conditions.FieldAuthorLabels: "Moderators and rules give authors these labels.",
+	conditions.FieldCategory:     "A comment has the category of its topic.",
+	conditions.FieldTopicTags:    "For a comment, only the published tags of its topic count.",
 }
 
 // Help returns a sentence or two about the leaf's field, or "".
@@ -96,6 +118,7 @@ func (v conditionView) Help() string { return fieldHelp[v.Field.Name] }
 // An Option is a checkbox.
 type Option struct {
 	Value   string
+	Label   string
 	Checked bool
 }
 
@@ -104,15 +127,19 @@ func Options(offered, checked []string) (all []Option) {
 	index := map[string]int{}
 	for i, value := range slices.Concat(offered, checked) {
 		if _, seen := index[value]; !seen {
-			index[value], all = len(all), append(all, Option{Value: value})
+			index[value], all = len(all), append(all, Option{Value: value, Label: value})
 		}
 		all[index[value]].Checked = i >= len(offered)
 	}
 	return all
 }
 
-// Options returns the choices or the named lists that the leaf can pick from.
+// Options returns the choices, the categories or the named lists that the leaf can pick from.
 func (v conditionView) Options() []Option {
+	if v.Op.Value == conditions.Categories {
+		return v.categoryOptions()
+	}
+
 	names := slices.Clone(v.Field.Choices)
 	for _, l := range v.Editor.lists {
 		if (v.Op.Value == conditions.WordList && l.Kind == domain.ListWords) ||
@@ -123,11 +150,23 @@ func (v conditionView) Options() []Option {
 	return Options(names, v.Picked)
 }
 
+func (v conditionView) categoryOptions() []Option {
+	var slugs []string
+	for _, category := range v.Editor.categories {
+		slugs = append(slugs, category.Slug)
+	}
+
+	options := Options(slugs, v.Picked)
+	for i := range options {
+		options[i].Label = categoryName(v.Editor.categories, options[i].Value)
+	}
+	return options
+}
+
 // FieldGroups returns the fields that the leaf can choose from, by heading.
 func (v conditionView) FieldGroups() (groups [][]conditions.Field) {
-	format9 := v.Editor.call.Edge.HasFormat(domain.Format9)
 	for _, f := range conditions.Fields() {
-		if !format9 && f.Name != v.Field.Name && needsFormat9(f.Name) {
+		if f.Name != v.Field.Name && !v.Editor.offers(f.Name) {
 			continue
 		}
 		if len(groups) == 0 || groups[len(groups)-1][0].Group != f.Group {
@@ -138,7 +177,15 @@ func (v conditionView) FieldGroups() (groups [][]conditions.Field) {
 	return groups
 }
 
-func needsFormat9(field string) bool {
+// offers reports whether the cluster format has a field, and whether it can match in the form's space.
+func (f *Form) offers(field string) bool {
+	if field == conditions.FieldCategory && len(f.categories) == 0 {
+		return false
+	}
+	if f.call.Edge.HasFormat(domain.Format10) {
+		return true
+	}
+
 	config := conditions.Config{Rules: []conditions.Rule{{When: conditions.Node{Field: field}}}}
-	return config.NeedsFormat9()
+	return !config.UsesTopic() && (f.call.Edge.HasFormat(domain.Format9) || !config.NeedsFormat9())
 }

@@ -1,8 +1,10 @@
 package conditionform
 
 import (
+	"cmp"
 	"strings"
 
+	"ticketing/domain"
 	"ticketing/internal/rules/conditions"
 )
 
@@ -38,10 +40,35 @@ func (c *Condition) Sentence() sentence {
 	case conditions.Choice:
 		s.Terms = c.Picked
 	default:
-		all := c.entries()
+		all := c.shownValues()
 		s.Entries = all[:min(len(all), shownEntries)]
 		s.More = max(len(all)-shownEntries, 0)
 		s.Except = c.syntax().Split(c.Except)
 	}
 	return s
+}
+
+// WithCategories makes the sentences of the condition and its parts show the names of categories, and returns it.
+func (c *Condition) WithCategories(all domain.Categories) *Condition {
+	c.Walk(func(part *Condition) { part.categories = all })
+	return c
+}
+
+// shownValues returns a leaf's entries, with the name of each known category in place of its slug.
+func (c *Condition) shownValues() []string {
+	if c.Op.Value != conditions.Categories {
+		return c.entries()
+	}
+
+	var names []string
+	for _, slug := range c.Picked {
+		names = append(names, categoryName(c.categories, slug))
+	}
+	return names
+}
+
+// categoryName returns the slug itself for a category that is not listed.
+func categoryName(all domain.Categories, slug string) string {
+	category, _ := all.Find(slug)
+	return cmp.Or(category.Name, slug)
 }
