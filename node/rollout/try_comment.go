@@ -28,6 +28,7 @@ func (p *Previews) TryDraft(ctx context.Context, space *domain.Space, conditions
 		space = &domain.Space{Slug: domain.FirstSpace}
 	}
 	item := moderation.SampleComment(space.Slug, text, at)
+	item.EnsureSignals().Topic = &domain.TopicFacts{} // somebody else's, without a category or tags
 
 	err := p.pool.Run(ctx, func(*workers.Throttle) error {
 		var outcomes []domain.RuleOutcome

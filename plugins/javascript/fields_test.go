@@ -122,12 +122,13 @@ func TestCounterPerTopicGetsAWarning(t *testing.T) {
 
 func TestTheTopicNeedsFormat10(t *testing.T) {
 	const source = `export default item => ({ detail: item.source })`
+	const topic = `export default item => ({ detail: item.topicId })`
 	for name, c := range map[string]struct {
 		project domain.ScriptProject
 		want    domain.Kind
 	}{
 		"an older field": {domain.ScriptProject{Script: source}, domain.OK},
-		"a new field":    {domain.ScriptProject{Script: `export default item => ({ detail: item.topicId })`}, domain.Conflict},
+		"a new field":    {domain.ScriptProject{Script: topic}, domain.Conflict},
 		"a golden test": {domain.ScriptProject{
 			Script: source,
 			Tests:  `[{"name": "a", "item": {"earlier": [{"category": "help"}]}, "want": {"action": "allow"}}]`,

@@ -150,6 +150,9 @@ func TestANegatedTopicConditionSparesExternalContent(t *testing.T) {
 	assert.Equal(t, "a topic without a category", s.Post(ann, "", "Good evening").Status, domain.Held)
 	assert.Equal(t, "the starter's comment", s.Comment(ann, topic, "Anyone?").Status, domain.Approved)
 	assert.Equal(t, "another comment", s.Comment(s.Member("Bob"), topic, "Right here.").Status, domain.Rejected)
+
+	tried := must(s.Node.Services().RuleTester.TryComment(s.Ctx, nil, "Right here.", s.Now()))
+	assert.Equal(t, "trying that comment", tried.Status, domain.Rejected)
 }
 
 func TestTheBuilderOffersTheCategories(t *testing.T) {
