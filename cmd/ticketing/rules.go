@@ -33,7 +33,7 @@ func (a *app) rulesCommand(use, short string, o *rulesync.Options,
 			o.AnySpace = c.Flags().Changed("space")
 			o.Notify = func(message string) { fmt.Fprintln(a.err, display.Printable(message)) }
 
-			report := &rulesReport{app: a, asJSON: asJSON, url: strings.TrimSuffix(c.Flag("url").Value.String(), "/")}
+			report := &rulesReport{app: a, asJSON: asJSON, url: serverURL(c)}
 			err := do(ctx, report)
 			if asJSON && report.Changes != nil {
 				if err := a.json(report); err != nil {
@@ -83,12 +83,13 @@ type applyFlags struct {
 	backtest   rulesync.Backtest
 	dryRun     bool
 	maxChanged percentFlag
+	unmeasured bool
 	why        string
 }
 
 func (a *app) rulesApply() *cobra.Command {
 	var f applyFlags
-	c := a.rulesCommand("apply DIR", "Deploy the changes in a rules directory, or preview their effect", &f.Options,
+	c := a.rulesCommand("apply DIR", "Deploy the changes in a rules directory, or backtest them", &f.Options,
 		f.apply)
 	c.Long = `Build the plugins in DIR, and deploy everything that you have changed there. Create DIR with
 "ticketing rules pull".
@@ -101,7 +102,9 @@ nothing. After an interruption, run it again.
 	flags := c.Flags()
 	flags.BoolVar(&f.dryRun, "dry-run", false, "check and backtest the changes, without applying them")
 	flags.Var(&f.maxChanged, "max-changed",
-		"fail if the decision would change for more than this share of recent items, such as 2%")
+		"fail if more than this share of recent items would be newly held, rejected, released or queued, such as 2%")
+	flags.BoolVar(&f.unmeasured, "allow-unmeasured", false,
+		"let --max-changed pass if there is no content to measure on, as in a first deployment")
 	flags.IntVar(&f.backtest.Items, "items", domain.PreviewDecisions, "number of recent items to backtest")
 	flags.BoolVar(&f.backtest.Excerpts, "show-text", false, "print the start of each listed item's text")
 	flags.BoolVar(&f.Prune, "prune", false, "remove the rules, lists and policies whose files you have deleted")
@@ -169,7 +172,7 @@ func applyPlan(ctx context.Context, plan *rulesync.Plan, why string) error {
 	}
 }
 
-// checkImpact enforces --max-changed. An incomplete backtest fails, because the rest could exceed the limit.
+// checkImpact enforces --max-changed. An incomplete or empty backtest fails, because the rest could exceed the limit.
 func (f *applyFlags) checkImpact(i *domain.Impact) error {
 	switch {
 	case i == nil || f.maxChanged.text == "":
@@ -180,6 +183,9 @@ func (f *applyFlags) checkImpact(i *domain.Impact) error {
 			100*float64(i.Changed())/float64(i.Evaluated), f.maxChanged.text)
 	case i.Truncated:
 		return fmt.Errorf("--max-changed needs a complete backtest; try --items %d", max(i.Evaluated/2, 1))
+	case i.Evaluated == i.Unrecorded && !f.unmeasured:
+		return errors.New("--max-changed has no stored content to measure the changes on, so nothing was applied; " +
+			"for a first deployment, or a site that stores nothing, add --allow-unmeasured")
 	}
 	return nil
 }

@@ -227,7 +227,7 @@ func TestRulesDryRun(t *testing.T) {
 	r.write("conditions/plants.json", `{"name": "Plants", "when": {"field": "text", "op": "inList", "value": "plants"}}`)
 	r.script("garden", `if (item.text.includes("roses")) throw new Error(item.text)`)
 	out := r.readOnly(0, "apply --dry-run --max-changed 40%", "+ entries: tulips", r.URL+"/decisions/",
-		"Would newly hold 2, reject 0 and release 0 of the last 5 items.", "would fail on 1 of them; today they fail on 0")
+		"Of the last 5 items, this would newly hold 2 and release 0.", "would fail on 1 of them; today they fail on 0")
 	out += r.readOnly(1, "apply --max-changed 39% --json", "2 of 5 items (40%)", `"evaluated": 5`)
 	if strings.Contains(out, "grow well") {
 		t.Errorf("a member's text was printed:\n%s", out)
