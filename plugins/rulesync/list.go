@@ -1,6 +1,7 @@
 package rulesync
 
 import (
+	"cmp"
 	"strings"
 
 	"ticketing/domain"
@@ -40,7 +41,7 @@ func parseList(kind, text string) (namedList, *lists.List) {
 }
 
 // textKeepingComments is like text, but keeps the comments and blank lines of the old file, which the server does not
-// store. Each stays above the next entry that the list still has.
+// store. A line of them stays above the next entry that the list still has, and one after an entry stays with it.
 func (l namedList) textKeepingComments(old string) string {
 	above := make(map[string]string, len(l.Entries))
 	for _, entry := range l.Entries {
@@ -48,11 +49,15 @@ func (l namedList) textKeepingComments(old string) string {
 	}
 
 	var pending strings.Builder
+	commented := map[string]string{} // lines, by their entry
 	for line := range strings.Lines(old) {
 		line = strings.TrimSpace(line)
 		parsed, _ := parseList(l.Kind, line)
 		if len(parsed.Entries) == 0 && !strings.HasPrefix(line, descriptionPrefix) {
 			pending.WriteString(line + "\n")
+		}
+		if len(parsed.Entries) == 1 && strings.Contains(line, "#") {
+			commented[parsed.Entries[0]] = line + "\n"
 		}
 		for _, entry := range parsed.Entries {
 			if comments, stays := above[entry]; stays && comments == "" {
@@ -65,7 +70,7 @@ func (l namedList) textKeepingComments(old string) string {
 	var b strings.Builder
 	b.WriteString(namedList{Description: l.Description}.text())
 	for _, entry := range l.Entries {
-		b.WriteString(above[entry] + lists.Text([]string{entry}))
+		b.WriteString(above[entry] + cmp.Or(commented[entry], lists.Text([]string{entry})))
 	}
 	return b.String() + pending.String()
 }
