@@ -162,7 +162,7 @@ func TestConditionsAboutTheTopicNeedFormat10(t *testing.T) {
 
 	raised(t, n, domain.Format10)
 	p, err := n.Services().Previews.PreviewRules(ctx, domain.PreviewRequest{Config: []byte(field)})
-	if err != nil || p.Evaluated == 0 || p.Matched != 0 {
+	if err != nil || p.Evaluated == 0 || p.Matched != 0 || p.Unrecorded != p.Evaluated {
 		t.Errorf("a preview of older content: %+v, %v", p, err)
 	}
 	assert.Equal(t, "saving the test after the upgrade", save(test), domain.OK)

@@ -48,11 +48,11 @@ func (b *Backtests) resume(ctx context.Context, t *domain.Backtest, judge domain
 	}
 	r.run = backtest.New(judge, domain.SpaceRuleName(t.Space, t.Rule), t.Report)
 
-	unrecorded, err := b.rules.needsFormat9Evidence(ctx, t.Rule, domain.Candidate{Digest: t.Digest, Config: t.Config})
+	fields, err := b.rules.fieldsReadBy(ctx, t.Rule, domain.Candidate{Digest: t.Digest, Config: t.Config})
 	if err != nil {
 		return nil, err
 	}
-	r.run.CountUnrecorded = unrecorded
+	r.run.Fields = fields
 
 	if t.Labels > 0 {
 		labels, err := b.control.Labels(ctx, t.ID)

@@ -173,7 +173,7 @@ func (r *impactRun) oneSlot(ctx context.Context, pair *rulePair, cases []recorde
 }
 
 func (r *impactRun) countUnrecorded(pair *rulePair, c *recordedCase) {
-	if pair.lacksField(c.Item) {
+	if pair.tested.Unrecorded(c.Item) {
 		r.Unrecorded++
 	}
 }

@@ -77,7 +77,7 @@ func (p *Previews) run(ctx context.Context, r *domain.PreviewRequest,
 			Outcomes: replay.ReadsOutcomes(r.Config),
 		},
 	}
-	run.preview.CountUnrecorded = decodeConditions(rule.Name, rule.Config).NeedsFormat9Evidence()
+	run.preview.Fields = decodeConditions(rule.Name, rule.Config).DeclaredFields()
 	tests, err := run.tests(ctx, r.Tests)
 	if err == nil && !r.TestsOnly {
 		err = run.scan(ctx)

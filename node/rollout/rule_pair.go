@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"ticketing/domain"
-	"ticketing/internal/rules/conditions"
+	"ticketing/internal/rules/rulefield"
 	"ticketing/plugins/memstate"
 )
 
@@ -19,8 +19,8 @@ type rulePair struct {
 
 	// entangled says that the outcomes of the changed rules alone do not tell whether a decision changes.
 	entangled bool
-	witness   *pairedRule          // an unchanged rule, or nil; see agrees
-	tested    []*conditions.Config // the conditions of the changed rules
+	witness   *pairedRule   // an unchanged rule, or nil; see agrees
+	tested    rulefield.Set // the fields that the changed rules read
 }
 
 // A pairedRule is an instance of a rule, with its state in the current slot.
@@ -58,7 +58,7 @@ func (p *rulePair) add(ctx context.Context, d *draft, owner string, space *domai
 	for _, r := range after.Rules {
 		if r.Changed > before.Generation {
 			p.changed = append(p.changed, domain.SpaceRuleName(owner, r.Name))
-			p.tested = append(p.tested, decodeConditions(r.Name, r.Config))
+			p.tested = append(p.tested, fieldsRead(r.Name, domain.Candidate{Digest: r.Active, Config: r.Config}, versions)...)
 		}
 	}
 
@@ -91,12 +91,9 @@ func (p *rulePair) add(ctx context.Context, d *draft, owner string, space *domai
 
 // readsOtherRules reports whether a rule can see what other rules did: their outcomes, or the labels that they set.
 func readsOtherRules(r *domain.Rule, versions []domain.PluginVersion) bool {
-	if readsOutcomes(r, versions) || decodeConditions(r.Name, r.Config).Uses(conditions.FieldAuthorLabels) {
-		return true
-	}
-	return slices.ContainsFunc(versions, func(v domain.PluginVersion) bool {
-		return v.Digest == r.Active && slices.Contains(v.Manifest.Fields, "author_labels")
-	})
+	fields := fieldsRead(r.Name, domain.Candidate{Digest: r.Active, Config: r.Config}, versions)
+	return readsOutcomes(r, versions) ||
+		slices.ContainsFunc(fields, func(f *rulefield.Field) bool { return f.ID == rulefield.AuthorLabels })
 }
 
 // open starts a rule's active version alone. A version that is quarantined for its failures runs too, so that its fix
@@ -134,11 +131,6 @@ func (p *rulePair) close() {
 }
 
 func (p *rulePair) changes(rule string) bool { return slices.Contains(p.changed, rule) }
-
-// lacksField reports whether an item was stored without a field that a changed rule tests.
-func (p *rulePair) lacksField(item *domain.Item) bool {
-	return !item.BodyRecorded() && slices.ContainsFunc(p.tested, (*conditions.Config).NeedsFormat9Evidence)
-}
 
 // reset empties the rules' state. The following items must be from one slot, in the order of their times.
 func (p *rulePair) reset() {

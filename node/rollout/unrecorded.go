@@ -8,19 +8,22 @@ import (
 	"ticketing/internal/rules/rulefield"
 )
 
-// needsFormat9Evidence reports whether a candidate reads a field that is unknown for content from before
-// [domain.Format9].
-func (m *Controller) needsFormat9Evidence(ctx context.Context, rule string, c domain.Candidate) (bool, error) {
-	if decodeConditions(rule, c.Config).NeedsFormat9Evidence() {
-		return true, nil
-	}
-
+// fieldsReadBy is fieldsRead for a stored version.
+func (m *Controller) fieldsReadBy(ctx context.Context, rule string, c domain.Candidate) (rulefield.Set, error) {
 	versions, err := m.control.Versions(ctx)
+	return fieldsRead(rule, c, versions), err
+}
+
+// fieldsRead returns the on-demand fields that a candidate's conditions test or its manifest declares.
+func fieldsRead(rule string, c domain.Candidate, versions []domain.PluginVersion) rulefield.Set {
+	tested := decodeConditions(rule, c.Config).DeclaredFields()
 	i := slices.IndexFunc(versions, func(v domain.PluginVersion) bool { return v.Digest == c.Digest })
 	if i < 0 {
-		return false, err
+		return tested
 	}
-	return slices.ContainsFunc(rulefield.All(), func(f rulefield.Field) bool {
-		return f.NeedsFormat9Evidence() && slices.Contains(versions[i].Manifest.Fields, f.Name)
-	}), nil
+
+	declared := versions[i].Manifest.Fields
+	return rulefield.Select(func(f *rulefield.Field) bool {
+		return slices.Contains(tested, f) || slices.Contains(declared, f.Name)
+	})
 }

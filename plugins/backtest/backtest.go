@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"ticketing/domain"
+	"ticketing/internal/rules/rulefield"
 	"ticketing/plugins/memstate"
 )
 
@@ -78,8 +79,8 @@ type Run struct {
 	slot   domain.Slot
 	report domain.BacktestReport
 
-	// CountUnrecorded says that the candidate reads a field that evidence from before [domain.Format9] lacks.
-	CountUnrecorded bool
+	// Fields are those that the candidate reads. Items that are older than one of them count as unrecorded.
+	Fields rulefield.Set
 }
 
 // New starts a run with a judge that has one rule. To resume a run, pass its report so far. The next case must then
@@ -130,7 +131,7 @@ func (r *Run) Judge(c *Case) {
 	o.Rule = r.rule
 	p := &r.report
 	p.Judged++
-	if r.CountUnrecorded && !c.Item.BodyRecorded() {
+	if r.Fields.Unrecorded(c.Item) {
 		p.Unrecorded++
 	}
 	if o.Effects != nil && len(o.Effects.Labels) > 0 {

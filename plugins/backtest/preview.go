@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"ticketing/domain"
+	"ticketing/internal/rules/rulefield"
 	"ticketing/plugins/memstate"
 )
 
@@ -17,8 +18,8 @@ type Preview struct {
 	approved []domain.PreviewSample // matches that moderators approved: the likely false positives
 	others   []domain.PreviewSample
 
-	// CountUnrecorded says that a rule reads a field that evidence from before [domain.Format9] lacks.
-	CountUnrecorded bool
+	// Fields are those that a rule reads. Items that are older than one of them count as unrecorded.
+	Fields rulefield.Set
 }
 
 // NewPreview returns an empty preview for a judge that has one rule.
@@ -30,7 +31,7 @@ func NewPreview(judge domain.Judge) *Preview {
 // the outcomes that the rule may read in Rules.
 func (p *Preview) Add(decision *domain.Decision, c *Case) uint64 {
 	p.result.Evaluated++
-	if p.CountUnrecorded && !c.Item.BodyRecorded() {
+	if p.Fields.Unrecorded(c.Item) {
 		p.result.Unrecorded++
 	}
 	p.result.Since = decision.ID.Time()

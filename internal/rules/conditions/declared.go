@@ -55,14 +55,6 @@ func (c *Config) DeclaredFields() rulefield.Set {
 	return rulefield.Select(func(f *rulefield.Field) bool { return f.Condition != "" && c.Uses(f.Condition) })
 }
 
-// NeedsFormat9Evidence reports whether an enabled rule reads a field that is unknown for content from before cluster
-// format 9.
-func (c *Config) NeedsFormat9Evidence() bool {
-	return slices.ContainsFunc(c.Rules, func(r Rule) bool {
-		return !r.Disabled && r.usesDeclared((*rulefield.Field).NeedsFormat9Evidence)
-	})
-}
-
 // needsFormat9 reports whether a rule has something that releases before cluster format 9 refuse.
 func (r *Rule) needsFormat9() bool {
 	switch {
