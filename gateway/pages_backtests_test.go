@@ -27,14 +27,14 @@ func TestBacktestPageShowsEachState(t *testing.T) {
 			{Kind: domain.KindComment, Text: "<b>bold</b>", Was: domain.Approved, Now: domain.ActionHold, Human: true},
 		},
 	}
-	page := c.page(path, "7 of 7", "75.0%", "Newly caught: 60", "&lt;b&gt;bold", "by a moderator",
-		"Showing a random sample of 1", "No data to compare with.",
+	page := c.page(path, "7 of 7", "Newly caught: 60", "&lt;b&gt;bold", "by a moderator",
+		"Showing a random sample of 1",
 		"3 decisions made before the server recorded rule inputs")
-	assert.Lacks(t, "the page of a finished backtest", page, "data-backtest", "Cancel")
+	assert.Lacks(t, "the page of a finished backtest", page, "data-backtest", "Cancel", "precision")
 
 	b.Labels = 5
 	b.Report.Labels = domain.Confusion{TruePositive: 1}
-	c.page(path, "Compared with your labels", "5 labels")
+	c.page(path, "Compared with your labels", "5 labels", "precision", "100.0%")
 }
 
 type fixedReplay struct {

@@ -43,7 +43,7 @@ func TestOutdatedBuiltinRuleOffersUpdate(t *testing.T) {
 			}
 			if outdated {
 				hash := strings.TrimPrefix(newer.Digest.String(), "sha256:")
-				c.page(path, active.Manifest.Description, hash+`#p-rule">Review and activate v2`)
+				c.page(path, active.Manifest.Description, hash+`">Backtest and activate v2`)
 			}
 		}
 	}
@@ -67,15 +67,13 @@ func TestFormsBeginWithAConfig(t *testing.T) {
 	second.Builtin = true
 	rules := c.plugins.set.Rules
 	c.plugins.set.Rules = nil
-	for _, path := range []string{
-		"/plugins/links", "/plugins/links?version=" + second.Digest.String(), "/plugins/links/try",
-	} {
+	for _, path := range []string{"/plugins/links", "/plugins/links/change/activate", "/plugins/links/try"} {
 		holds(path, own)
 		holds(path, "For v2: the built-in one.")
-		holds(path, `value="`+second.Digest.String()+`" selected`)
+		holds(path, `value="`+second.Digest.String()+`"`)
 	}
-	holds("/plugins/links?version="+first.Digest.String(), "v1 has no default config", own)
-	holds("/plugins/links", `#p-rule">Turn on<span class="sr"> v2`)
+	holds("/plugins/links/change/activate?version="+first.Digest.String(), "v1 has no default config", own)
+	holds("/plugins/links", `">Backtest and activate<span class="sr"> v2`)
 	token := c.token("/plugins/links")
 	c.send("POST", "/plugins/links/rule", encoded(csrfField, token, "version", "0", "active", second.Digest.String(),
 		"config", "{mine")).want(400).contains("{mine</textarea>")

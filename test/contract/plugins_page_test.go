@@ -67,8 +67,14 @@ func TestPluginsInBrowser(t *testing.T) {
 			b.shows("#e-file", "odule")
 		}
 		upload(good)
-		b.arrives("/plugins/" + name)
+		b.arrives("/plugins/" + name + "?version=*")
 		b.shows("#notice", "It has no effect until you activate it.")
+		if !scripts {
+			b.goes("#rollout-effect a", "/plugins/"+name+"?version=*")
+		}
+		b.shows("#rollout-effect", "There is no stored content yet")
+		look("rollout")
+		b.click(".advanced > summary")
 		b.fill("config", "{nonsense")
 		b.goes("form[action$='/rule'] button", "/plugins/"+name+"/rule")
 		b.shows("#e-config", "This is not valid JSON")
@@ -81,12 +87,14 @@ func TestPluginsInBrowser(t *testing.T) {
 		b.shows("h1", "active: v1")
 		b.shows("[id='h-limits.fuel']", "Effective: 20,000,000. Maximum: 5,000,000,000")
 		look("limits")
+		b.goes(".actions a[href*='?version=']", "/plugins/"+name+"?version=*")
+		b.click("#rollout > details > summary")
 		b.choose("#f-labels", noLabels)
-		b.goes("form button[formaction$='/backtest']", "/plugins/"+name+"/backtest")
+		b.goes("#labels button", "/plugins/"+name+"/backtest?version=*")
 		b.shows("#e-labels", "missing column label")
 		look("wrong labels")
 		b.choose("#f-labels", labels)
-		b.goes("form button[formaction$='/backtest']", "/plugins/backtests/*")
+		b.goes("#labels button", "/plugins/backtests/*")
 		b.shows("main", "1 label provided.")
 		if scripts {
 			b.shows(".badge", "done") // the page loads itself again then, which would come between it and the next one
@@ -101,10 +109,11 @@ func TestPluginsInBrowser(t *testing.T) {
 		b.shows("h1", "active: v1")
 		b.visit("/plugins/links") // a built-in rule of which nothing has judged yet
 		b.click(".advanced > summary")
-		b.goes("a[href$='#p-rule']", "/plugins/links?*")
-		b.shows("#h-config", "the default of the built-in rule")
+		b.goes(".actions a[href*='?version=']", "/plugins/links?*")
+		b.shows("#rollout", "the default of the built-in rule")
 		if !scripts { // it is of use as it comes
-			b.goes("form[action$='/rule'] button", "/plugins/links")
+			b.goes("#rollout a[href*='/change/activate']", "/plugins/links/change/activate?*")
+			b.goes("main form button", "/plugins/links")
 			b.shows("h1", "active: v1")
 			r := s.operator().must(t, 200, "GET", "/api/rules/links", nil)
 			var active domain.Digest

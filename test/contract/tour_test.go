@@ -72,7 +72,7 @@ func tour(w *world) []visitor {
 			{"cost", "/plugins/spam/cost"}, {"history", "/plugins/spam/history"}, {"log", "/plugins/spam/logs"},
 			{"training", "/plugins/spam/train"}, {"presets", "/spaces/my-game/rules/presets"},
 			{"plain-rule", "/plugins/toxicity"}, {"review-budget", "/admin/tuning?budget=20"},
-			{"playground", "/plugins/spam/try"}, {"lists", "/plugins/blocklist/lists?text=see+bit.ly%2Fx"},
+			{"playground", "/plugins/blocklist/try?text=see+bit.ly%2Fx"}, {"lists", "/plugins/blocklist/lists"},
 			{"conditions", "/plugins/conditions/conditions"}, {"rule-builder", "/moderation/rules?space=my-game"},
 			{"rule-from-ticket", "/moderation/rules/edit?ticket=" + w.held},
 			{"script-new", "/plugins/scripts/new"}, {"script-editor", "/plugins/scripts/edit"},

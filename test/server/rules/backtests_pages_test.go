@@ -57,7 +57,7 @@ func TestBacktestLabelsAreChecked(t *testing.T) {
 	assert.Equal(t, "the backtests", must(s.Operator.Backtests(s.Ctx, 10)), nil)
 }
 
-// backtest submits all fields of the rule's form with a labels file, as the button that starts a backtest does.
+// backtest submits all fields of the rule's form with a labels file, as the page of release 1b88f14d did.
 func (f *pluginFixture) backtest(filename, file string, fields ...string) browser.Response {
 	f.site.T.Helper()
 	fields = append(fields, "csrf_token", f.csrfToken(), "idempotency_key", rand.Text(), "version", f.version(),
@@ -66,7 +66,7 @@ func (f *pluginFixture) backtest(filename, file string, fields ...string) browse
 		fields = append(fields, "limits."+name, "")
 	}
 	body, contentType := testserver.Multipart(filename, []byte(file), fields...)
-	return f.browser.Do("POST", "/plugins/house/backtest", body, "Content-Type", contentType)
+	return f.browser.Do("POST", "/plugins/house/backtest?version="+f.second, body, "Content-Type", contentType)
 }
 
 // backtestSpy records the latest command, because the API does not return a backtest's labels.
@@ -87,7 +87,7 @@ func TestBacktestFormTakesLabels(t *testing.T) {
 	spy := &backtestSpy{BacktestService: services.Backtests}
 	services.Backtests = spy
 	f := newPluginFixture(s.OtherGateway(services, s.Node))
-	f.wantPage("", `formaction="/plugins/house/backtest" formenctype="multipart/form-data"`,
+	f.wantPage("?version="+f.second, `name="active" value="`+f.second+`"`,
 		`name="file" type="file" accept=".csv,text/csv"`)
 
 	id := domain.ID{0, 7}
@@ -133,15 +133,15 @@ func TestBacktestFormSaysWhatIsWrong(t *testing.T) {
 		{"key,label\n" + many.String(), "there are more than 50000 labels"},
 		{strings.Repeat("x", 4<<20+1), "The labels file must be at most 4 MiB."},
 	} {
-		page := f.backtest("l.csv", tc.file).Lacks("Choose the file again")
+		page := f.backtest("l.csv", tc.file)
 		page.Want(400, tc.want, `id="e-labels"`, `aria-describedby="e-labels h-labels" aria-invalid="true"`)
-		page.Want(400, `value="`+f.second+`" selected`, `value="allow" selected`, `value="post" checked`,
+		page.Want(400, `name="active" value="`+f.second+`"`, `value="allow" selected`, `value="post" checked`,
 			`value="comment"> comments`, `name="older" value="1" checked`, "{&#34;max&#34;: 7}")
 	}
 
 	valid := []byte("key,label\nk,1\n")
 	s.Upload(s.Operator.Token(), "/plugins/house/backtest", "l.csv", valid, "active", f.second, "config", "{nonsense").
-		Want(400, `id="e-config"`, "Choose the file again")
+		Want(400, "This is not valid JSON")
 	body, contentType := testserver.Multipart("l.csv", valid, "active", f.second, "config", "{}")
 	f.wantCSRFCheck("/backtest", body, contentType)
 	assert.Equal(t, "the backtests", must(s.Operator.Backtests(s.Ctx, 10)), nil)

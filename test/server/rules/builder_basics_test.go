@@ -19,19 +19,19 @@ func TestStoryEverydayRulesOfABlog(t *testing.T) {
 	post := s.Post(s.Owner(), "blog", "Spring sowing").ID
 
 	tab.open("/plugins", "/spaces/blog/rules/presets")
-	tab.submit("Try it", "text=I+feel+like+shit+today.", "would be held", "It contains swearing")
+	tab.try("text=I+feel+like+shit+today.", "would be held", "It contains swearing")
 	tab.submit("Allow swearing", "state=on", `aria-checked="true"`)
-	tab.submit("Try it", "text=I+feel+like+shit+today.", "would be published")
+	tab.try("text=I+feel+like+shit+today.", "would be published")
 
 	tab.submit("unblock", "words=turnip,+seeds.example", "turnip\nseeds.example")
-	tab.submit("Try it", "text=A+tur**nip**", "would be rejected", `href="#words"`)
-	tab.submit("Try it", "text=[Look](https://www.seeds.example/a)", "would be rejected")
+	tab.try("text=A+tur**nip**", "would be rejected", `href="#words"`)
+	tab.try("text=[Look](https://www.seeds.example/a)", "would be rejected")
 	assert.Equal(t, "a blocked word", s.Comment(ada, post, "I grew a Turnip").Status, domain.Rejected)
 	tab.submit("unblock", "words=")
 
 	tab.submit("unblock", "hold=first&words=https://www.weeds.example/", `value="first" checked`, "\nweeds.example\n")
-	tab.submit("Try it", "text=weeds.example", "would be rejected")
-	tab.submit("Try it", "text=A+turnip", "only because of your choice under")
+	tab.try("text=weeds.example", "would be rejected")
+	tab.try("text=A+turnip", "only because of your choice under")
 	assert.Equal(t, "tickets from trying", len(s.OpenTickets()), 0)
 	assert.Equal(t, "the API's mode", must(s.Operator.Site(s.Ctx)).Hold, domain.HoldFirst)
 	assert.Equal(t, "an unblocked word", s.Comment(ada, post, "Another turnip").Reason, neutralReason)
@@ -64,7 +64,7 @@ func TestBlockedWordsKeepEarlierRules(t *testing.T) {
 
 	s.Do(mia.token, "POST", save, "do=words&words=kibitzer%0A*").Want(400, "Nothing was saved", "kibitzer\n*")
 	s.Do(mia.token, "POST", save, "do=swearing&state=on").Want(403)
-	mia.submit("Try it", "text=roulette", "would be held")
+	mia.try("text=roulette", "would be held")
 	mia.page.Lacks("Secret") // the name of the server's rule
 }
 

@@ -265,7 +265,7 @@ func TestOverturnedDecisionsLeadToAnException(t *testing.T) {
 	}
 	_, form := s.Get(mia.Token(), follow("Edit the rule")).Form(ruleForm)
 	s.Do(mia.Token(), http.MethodPost, chessDraft, form.Encode()).Want(200, "2 failing")
-	_, form = s.Get(mia.Token(), follow("Preview an exception")).Form(ruleForm)
+	_, form = s.Get(mia.Token(), follow("Backtest an exception")).Form(ruleForm)
 	s.Do(mia.Token(), http.MethodPost, chessDraft, form.Encode()).
 		Want(http.StatusOK, "<strong>2</strong> of the last 5", "Moderators approved 2 of those.")
 	s.Do(mia.Token(), http.MethodPost, chessEdit, form.Encode()).WantRedirect()

@@ -119,13 +119,13 @@ func checkPagesOfALearnedHold(s *testserver.Site, tab *browserTab) {
 	const skipped = "This learned policy is off, so it was not checked:"
 	owner := newTab(s, s.Operator)
 	owner.open("/plugins")
-	owner.submit("Try it", jobPost, "It would be published.", "This result is for the main forum.")
+	owner.try(jobPost, "It would be published.", "This result is for the main forum.")
 
 	tab.open("/spaces/chess/rules", "Learned policies")
 	tab.submit(`role="switch" aria-checked="true"`, "", "No job posts", "Ready to turn on.")
-	tab.submit("Try it", jobPost, "It would be published.", skipped)
+	tab.try(jobPost, "It would be published.", skipped)
 	tab.submit("no-job-posts/activate", "", "Holds similar comments")
-	tab.submit("Try it", jobPost, "It would be held")
+	tab.try(jobPost, "It would be held")
 	assert.Equal(s.T, "the cause", tab.find(`(?s)id="tried".*?<li><a[^>]*>([^<]*)`), "No job posts")
 	tab.page.Lacks(skipped)
 	assert.Equal(s.T, "still kept up to date",

@@ -46,7 +46,7 @@ func TestTrainSpam(t *testing.T) {
 	assert.Equal(t, "the report: gains", r.Gains.Count, 12)
 	assert.Equal(t, "the report: losses", r.Losses.Count, 0)
 	s.Do(token, "POST", "/plugins/spam/train", "").
-		Want(200, "The new filter is better", "Gains: 12", "&lt;gambit&gt;", "Test without effect")
+		Want(200, "The new filter is better", "Gains: 12", "&lt;gambit&gt;", "Start a shadow")
 	assert.Equal(t, "the rule after a report", serverRule(s, "spam").ETag, before.ETag)
 
 	s.Do(token, "POST", "/plugins/spam/train", "shadow=1").WantRedirect()

@@ -19,7 +19,8 @@ func TestRuleChangePages(t *testing.T) {
 	f := newPluginFixture(s)
 
 	f.wantPage("/change/promote", "no canary or shadow")
-	f.wantPage("/change/shadow?version="+f.second, "have no effect", `value="`+f.second+`" selected`)
+	f.wantPage("/change/shadow?version="+f.second, "have no effect", "Start a shadow with v2",
+		`name="digest" value="`+f.second+`"`)
 	started := f.submit("/change/shadow", "digest", f.second, "config", `{"max": 7}`, "why", "It looks better.")
 	f.wantFlash(started, "The shadow is running alongside the active version", "change/stop-shadow")
 	r := f.rule()
@@ -117,7 +118,7 @@ func TestNewRuleBeginsAsShadow(t *testing.T) {
 	s := testserver.Start(t)
 	digest := uploadModule(s, "fresh", emptyPlugin("fresh", "1.0.0"))
 	const path = "/plugins/fresh/change/shadow"
-	s.Get(s.Operator.Token(), "/plugins/fresh").Want(200, "This rule is off", `href="`+path+`"`)
+	s.Get(s.Operator.Token(), "/plugins/fresh?version="+digest).Want(200, "This rule is off", `href="`+path+`?version=`)
 
 	b := s.SignedInBrowser(testserver.OperatorEmail, testserver.OperatorPassword)
 	b.DisableRedirects()

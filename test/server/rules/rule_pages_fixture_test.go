@@ -53,3 +53,10 @@ func (tab *browserTab) submit(containing, fields string, texts ...string) {
 	}
 	tab.site.T.Fatalf("no form contains %q: %s", containing, tab.page.Body)
 }
+
+// try presses the button of "Try a comment" with the given fields, without changing the page's other choices.
+func (tab *browserTab) try(fields string, texts ...string) {
+	tab.site.T.Helper()
+	path := tab.find(`id="try" form="choices" formaction="([^"#]*)`)
+	tab.page = tab.site.Follow(tab.token, "POST", path, fields).Want(200, texts...)
+}

@@ -67,7 +67,7 @@ func (p scriptPage) project() domain.ScriptProject {
 func (p scriptPage) press(button string) scriptPage {
 	p.site.T.Helper()
 	path := draftPath
-	if button == "save" || button == "backtest" || button == "shadow" {
+	if button == "save" || button == "shadow" {
 		path = savePath
 	}
 

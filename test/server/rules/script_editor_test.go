@@ -47,9 +47,12 @@ func TestStoryScriptFromSampleToShadow(t *testing.T) {
 
 	p = p.set("tests", strings.Replace(p.form.Fields.Get("tests"), "reject", "none", 1)).press("test").
 		want(200, "2 passed")
-	p.press("backtest").want(200, "Backtest of scripts v1", `"least": 5`)
+	s.Post(s.Member("bea"), "", "STOP SHOUTING AT ME")
+	p.press("backtest").want(200, "this would newly hold")
+	s.Get(s.Operator.Token(), "/plugins/scripts").Want(404)
+	p.press("save").want(200, "Backtest of v1")
 	openScriptPage(s, "/plugins/scripts").want(200, "Edit script")
-	openScriptPage(s, "/plugins/scripts/try").want(200, "Test content")
+	openScriptPage(s, "/plugins/scripts/try").want(200, "Nothing is posted")
 
 	again := openScriptPage(s, draftPath+"?plugin=scripts").want(200, "Based on v1.")
 	assert.Equal(t, "the stored version", again.project(), p.project())
