@@ -44,6 +44,7 @@ func (r *retention) storeData() {
 	r.topic = r.operator.create("/api/posts", object{"title": "Tomatoes", "body": "Which kinds do you grow?"})
 
 	r.storeDeletedComment()
+	r.storeTaggedTopic()
 	r.storeErasedMember()
 	r.storeAccountData()
 	r.storeEmails()
@@ -151,6 +152,17 @@ func (r *retention) storeDeletedComment() {
 		}
 	}
 	r.deletions = append(r.deletions, func() { p.change("DELETE", comment, nil) })
+}
+
+// storeTaggedTopic has a member comment on a tagged topic, whose deletion must reach the comment's evidence.
+func (r *retention) storeTaggedTopic() {
+	tag := r.marker("The category and the published tags", untilDeleted)
+	topic := r.operator.create("/api/posts", object{"title": "Peas", "body": "When do you sow?", "tags": []string{tag}})
+	r.operator.awaitDecision(topic)
+
+	p := r.member(r.identity())
+	p.awaitDecision(p.create(topic+"/comments", object{"text": "In early spring."}))
+	r.deletions = append(r.deletions, func() { r.operator.change("DELETE", topic, nil) })
 }
 
 // storeAccountData stores what expires while the account stays.
