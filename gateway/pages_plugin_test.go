@@ -81,14 +81,14 @@ func TestFormsBeginWithAConfig(t *testing.T) {
 	c.rule().Config = []byte(`{"max":3}`)
 	holds("/plugins/links", present, "For v1:", own)
 	for _, path := range []string{
-		"/plugins/links?version=", "/plugins/links/change/shadow?version=",
+		"/plugins/links/change/activate?version=", "/plugins/links/change/shadow?version=",
 		"/plugins/links/change/canary?version=", "/plugins/links/try?version=",
 	} {
 		holds(path+second.Digest.String(), present, own)
 		holds(path+second.Digest.String(), "For v2: the rule&#39;s current config.")
 	}
 	c.rule().Shadow = &domain.Candidate{Digest: second.Digest, Version: "v2", Config: []byte(`{"max":9}`)}
-	for _, path := range []string{"/plugins/links?version=" + second.Digest.String(), "/plugins/links/change/canary"} {
+	for _, path := range []string{"/plugins/links/change/activate", "/plugins/links/change/canary"} {
 		holds(path, "&#34;max&#34;: 9", present)
 	}
 }

@@ -1,7 +1,6 @@
 package rollout
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -70,10 +69,15 @@ func (p *Previews) commentRules(ctx context.Context, owner string, space *domain
 		if err != nil {
 			return nil, err
 		}
-		set.Rules = slices.DeleteFunc(slices.Clone(set.Rules), func(r domain.Rule) bool { return r.Name == draft.Name })
-		if !ruleconfig.NoConditions(conditions) {
+		if ruleconfig.NoConditions(conditions) {
+			draft.Active = domain.Digest{}
+		}
+
+		set.Rules = slices.Clone(set.Rules)
+		if i := slices.IndexFunc(set.Rules, func(r domain.Rule) bool { return r.Name == draft.Name }); i >= 0 {
+			set.Rules[i] = draft
+		} else {
 			set.Rules = append(set.Rules, draft)
-			slices.SortFunc(set.Rules, func(a, b domain.Rule) int { return cmp.Compare(a.Name, b.Name) })
 		}
 	}
 

@@ -149,6 +149,6 @@ func (b *tab) savesWithoutJavaScript() {
 	b.goes("#try", "/plugins/scripts/edit*")
 	b.shows("#output", "money-back")
 	b.picture("script-plain")
-	b.goes("#save", "/plugins/refunds")
+	b.goes("#save", "/plugins/refunds?version=*")
 	b.shows("#p-versions + ol", "v2")
 }

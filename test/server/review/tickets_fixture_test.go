@@ -69,7 +69,7 @@ func addWordRule(s *testserver.Site, word, action, priority string) {
 	const editor = "/moderation/rules/edit"
 	s.OpenForm(s.Operator, editor, "rule-form").
 		Set("name", word, "c1-text", word, "then", action, "state", "on").
-		Submit(editor, "queuePriority", priority, "message", "It looks like "+word+".").
+		Save(editor, "queuePriority", priority, "message", "It looks like "+word+".").
 		Want(200)
 }
 

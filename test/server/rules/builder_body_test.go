@@ -88,7 +88,7 @@ func TestNewRulesReadTheBody(t *testing.T) {
 
 		s.SetRules("")
 		s.OpenForm(s.Operator, forumEdit, ruleForm).
-			Submit(forumEdit, append(c.form, "name", "Rule", "then", "reject")...).
+			Save(forumEdit, append(c.form, "name", "Rule", "then", "reject")...).
 			WantText(http.StatusOK)
 		_, status = c.submit(s, ann, fmt.Sprint("form-", i))
 		assert.Equal(t, c.name+", through the form", status, c.want)
@@ -135,10 +135,10 @@ func TestSavedRulesKeepTheirMeaningUntilCorrected(t *testing.T) {
 		check("after an edit", false)
 
 		if i%2 == 0 {
-			p.Submit(forumList, "do", "body", "name", "Renamed").WantText(http.StatusOK)
+			p.Save(forumList, "do", "body", "name", "Renamed").WantText(http.StatusOK)
 		} else {
 			s.OpenForm(s.Operator, forumEdit+"?rule=Renamed", ruleForm).Submit(forumDraft, "do", "body").
-				WantText(http.StatusOK, "After you save").Submit(forumEdit).WantText(http.StatusOK)
+				WantText(http.StatusOK, "After you save").Save(forumEdit).WantText(http.StatusOK)
 		}
 		s.OpenForm(s.Operator, forumList, ruleForm).LacksText(offer)
 		check("after the correction", true)

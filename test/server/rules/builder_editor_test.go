@@ -29,7 +29,8 @@ func TestStoryBuildRuleWithoutJavaScript(t *testing.T) {
 	p.WantText(http.StatusOK, "1 failing", "Should not match")
 	p = p.Submit(chessEdit, "state", "on").WantText(http.StatusConflict, "fails some of its tests")
 	p = p.Submit(chessDraft, "c1-except", "casino-museum").WantText(http.StatusOK, "matched 1 of", "passes")
-	p.Submit(chessEdit, "state", "on").
+	p = p.Submit(chessEdit, "state", "on").WantText(http.StatusConflict, "this would newly hold 1 and release 0")
+	p.Answer("apply").
 		WantText(http.StatusOK, "If A link's domain contains casino except in casino-museum",
 			"and Account age is less than 2 days", "1 test")
 
@@ -176,5 +177,5 @@ func TestNamedListInEditor(t *testing.T) {
 	p := s.OpenForm(s.Operator, chessEdit, ruleForm).Submit(chessDraft, "name", "Animals", "c1-op", "inList").
 		WantText(http.StatusOK, "animals")
 	p = p.Submit(chessDraft, "c1-wordList", "animals").WantText(http.StatusOK, "matched 1 of the last 2")
-	p.Submit(chessEdit).WantText(http.StatusOK, "contains a word from the list animals")
+	p.Save(chessEdit).WantText(http.StatusOK, "contains a word from the list animals")
 }

@@ -119,9 +119,9 @@ func TestEditorSearchAndTuningKnowTheNewFields(t *testing.T) {
 	p = p.Submit(chessDraft, "c2-field", "attributes.", "c2-param", "price", "c2-op", "lt", "c2-number", "50",
 		"do", "add:0")
 	p = p.Submit(chessDraft, "c3-field", "author.labels", "c3-text", "chargeback")
-	p.WantText(http.StatusOK, "In use: chargeback", "matched 2 of the last 3", "does not simulate labels").
+	p.WantText(http.StatusOK, "In use: chargeback", "matched 2 of the last 3", "labels that they had at the time").
 		LacksText("caddie")
-	p.Submit(chessEdit, "name", "Cheap", "then", "notify", "message", "Check the price.").WantText(http.StatusOK)
+	p.Save(chessEdit, "name", "Cheap", "then", "notify", "message", "Check the price.").WantText(http.StatusOK)
 
 	when := must(json.Marshal(storedRules(s, "chess")[0].When))
 	found := must(mona.Investigate(s.Ctx, client.InvestigationSearch{

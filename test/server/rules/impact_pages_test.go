@@ -39,15 +39,6 @@ func startWithContent(t *testing.T) *testserver.Site {
 	return s
 }
 
-// answerQuestion presses a button on the page that asks about a change.
-func answerQuestion(s *testserver.Site, user testserver.Caller, page *testserver.FormPage,
-	do string) *testserver.FormPage {
-	s.T.Helper()
-	_, fields := page.Form(answerPath)
-	fields.Set("do", do)
-	return s.OpenForm(user, "/dashboard", "choices").Load("POST", answerPath, fields)
-}
-
 // saveWithFlash submits a page's form, and returns the page that it leads to, with its flash message.
 func saveWithFlash(s *testserver.Site, page *testserver.FormPage, path string, changes ...string) browser.Response {
 	s.T.Helper()
@@ -79,12 +70,14 @@ func TestStoryBlockingAWordShowsItsEffect(t *testing.T) {
 	asked.WantText(409, "reject 10 and release 0", "It would stop 20.0% of the content", "Row 9: turnip.")
 	asked.LacksText("radish")
 
-	edited := answerQuestion(s, s.Operator, asked, "edit").WantText(409, "Your changes are not saved yet.")
+	edited := asked.Answer("edit").WantText(409, "Your changes are not saved yet.")
 	assert.Equal(t, "the words", edited.Fields.Get("words"), "radish\nturnip\n")
 	assert.Equal(t, "before the confirmation", action("app", "A turnip"), "allow")
 
-	answerQuestion(s, s.Moderator("mia"), asked, "apply").WantText(409, "Your form was not submitted.")
-	answerQuestion(s, s.Operator, asked, "apply").WantText(200)
+	_, fields := asked.Form(answerPath)
+	s.Do(s.Moderator("mia").Token(), "POST", answerPath, fields.Encode()+"&do=apply").
+		WantText(409, "Your form was not submitted.")
+	asked.Answer("apply").WantText(200)
 	assert.Equal(t, "after the confirmation", action("app", "A turnip"), "reject")
 }
 
@@ -146,7 +139,8 @@ func TestListPageAsksBeforeAHarmfulFile(t *testing.T) {
 	asked := s.Upload(op, "/moderation/lists/vegetables", "more.txt", []byte("turnip\r\n"),
 		"version", "1", "entries", "kale", "backtest", "first")
 	asked.WantText(409, "Of the last 50 items, this would newly hold 10 and release 0.")
-	answerQuestion(s, s.Operator, &testserver.FormPage{Response: asked}, "apply").WantText(200)
+	_, fields := asked.Form(answerPath)
+	s.Do(op, "POST", answerPath, fields.Encode()+"&do=apply").WantRedirect()
 	s.Get(op, "/api/lists/vegetables").Want(200, `"entries":["kale","turnip"]`)
 }
 
@@ -171,7 +165,7 @@ func TestPluginPageBacktestsTheUploadedVersion(t *testing.T) {
 		path := "/plugins/house/change/" + step + "?version=" + url.QueryEscape(third)
 		asked := s.OpenForm(s.Operator, path, path).Submit(path).WantText(409, "newly hold 50 and")
 		assert.Equal(t, "the version before confirming to "+step, f.rule().Active, f.first)
-		answerQuestion(s, s.Operator, asked, "apply").WantText(200)
+		asked.Answer("apply").WantText(200)
 	}
 	assert.Equal(t, "the activated version", f.rule().Active, third)
 

@@ -45,6 +45,33 @@ func (p *FormPage) Submit(path string, changes ...string) *FormPage {
 	return p.Load(http.MethodPost, path, p.Set(changes...).Fields)
 }
 
+// answerAction finds the form of the page that asks about a change of the rules.
+var answerAction = regexp.MustCompile(`action="(/moderation/rules/answer[^"]*)"`)
+
+// Answer presses a button, "apply" or "edit", on the page that shows the backtest of a change, and returns the next page.
+func (p *FormPage) Answer(button string) *FormPage {
+	p.site.T.Helper()
+	action := answerAction.FindStringSubmatch(p.Body)
+	if action == nil {
+		p.site.T.Fatalf("%s asks about no change: %s", p.Path, p.Text())
+	}
+
+	_, fields := p.Form(action[1])
+	fields.Set("do", button)
+	return p.Load(http.MethodPost, action[1], fields)
+}
+
+// Save is [FormPage.Submit] for a change of the rules. It applies the change even if the page asks first, as it does
+// when a test has few items.
+func (p *FormPage) Save(path string, changes ...string) *FormPage {
+	p.site.T.Helper()
+	next := p.Submit(path, changes...)
+	if answerAction.MatchString(next.Body) {
+		return next.Answer("apply")
+	}
+	return next
+}
+
 // searchTheRest finds the link on a page whose search has run out of time, as it may on a busy machine.
 var searchTheRest = regexp.MustCompile(`href="([^"]+)">Search the rest<`)
 
