@@ -35,13 +35,20 @@ func (s *slowComments) Comment(context.Context, domain.ID) (domain.Comment, erro
 	return domain.Comment{}, edge.NotFound()
 }
 
+// anyPost has an empty post for every ID.
+type anyPost struct{ domain.PostService }
+
+func (anyPost) Post(_ context.Context, id domain.ID) (domain.Post, error) {
+	return domain.Post{ID: id}, nil
+}
+
 // Rules count an author's comments as they come, so each is made when the one before is there, also if that has to wait for what it answers. Those of
 // others are made beside it.
 func TestImportKeepsAuthorsInOrder(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const authors, each, sideBySide = 100, 3, 64
 		s := &slowComments{made: map[domain.ID][]string{}}
-		im := &importer{g: &Handlers{Web: &web.Web{Edge: &edge.Edge{Services: edge.Services{Comments: s}}}}, ctx: t.Context(), at: time.Now(), results: make([]api.RowResult, authors*each)}
+		im := &importer{g: &Handlers{Web: &web.Web{Edge: &edge.Edge{Services: edge.Services{Comments: s, Posts: anyPost{}}}}}, ctx: t.Context(), at: time.Now(), results: make([]api.RowResult, authors*each)}
 		for n := range authors * each {
 			author := domain.NewID(0, im.at, uint64(n%authors))
 			im.remember(domain.User{ID: author, Name: "Ann"})

@@ -74,7 +74,7 @@ func TestPluginsInBrowser(t *testing.T) {
 		}
 		b.shows("#rollout-effect", "There is no stored content yet")
 		look("rollout")
-		b.click(".advanced > summary")
+		b.visit("/plugins/" + name)
 		b.fill("config", "{nonsense")
 		b.goes("form[action$='/rule'] button", "/plugins/"+name+"/rule")
 		b.shows("#e-config", "This is not valid JSON")
