@@ -1,6 +1,8 @@
 package rules
 
 import (
+	"strings"
+
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
@@ -26,6 +28,7 @@ func (g *Handlers) rolloutOf(c *edge.Call, p *pluginCard) (*rollout, error) {
 
 	r := &rollout{PluginVersion: v}
 	r.Config, r.From = g.preset(p, v)
+	r.From = strings.TrimPrefix(r.From, "For "+v.Version+": ")
 	if p.Rule != nil {
 		r.Shadow = p.Rule.Shadow != nil && p.Rule.Shadow.Digest == v.Digest
 		r.Canary = p.Rule.Canary != nil && p.Rule.Canary.Digest == v.Digest
