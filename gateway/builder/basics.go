@@ -222,10 +222,10 @@ func (g *Handlers) saveHoldAndWords(c *edge.Call, s *site, f *edge.Form) error {
 		c.AuditDetail("hold", mode)
 	}
 
-	err := g.saveBlockedWords(c, s, f.Get("before"), f.Get("words"))
-	if err == nil && web.OnlyBacktests(c) {
-		return domain.InvalidField("words", "Add or remove a word first. The backtest then shows what that would change.")
+	if err := g.backtestChoices(c, s); err != nil {
+		return err
 	}
+	err := g.saveBlockedWords(c, s, f.Get("before"), f.Get("words"))
 	if err != nil || !holdChanged {
 		return err
 	}

@@ -146,7 +146,9 @@ func (g *Handlers) saveBlockedWords(c *edge.Call, s *site, before, after string)
 	if err != nil || len(added)+len(removed) == 0 {
 		return err
 	}
-	return g.updateIn(c, s.wordsOwner(), func(rules *ruleSet) error { return rules.applyWords(added, removed) })
+	return g.UpdateBuilderRules(c, s.wordsOwner(), func(rules *web.BuilderRules) error {
+		return (&ruleSet{rules}).applyWords(added, removed)
+	})
 }
 
 // applyWords changes the blocked words, and checks that the rules can be saved.

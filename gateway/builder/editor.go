@@ -228,7 +228,7 @@ func (g *Handlers) backtestDraft(c *edge.Call, v *editorView) *web.Backtest {
 	}
 	set.find(d.Name).Tests = nil
 
-	change, err := g.BuilderDraft(c, c.Slug(), set.BuilderRules)
+	change, err := g.BuilderChange(c, c.Slug(), d.Name, set.BuilderRules).Draft()
 	if err != nil {
 		return web.FailedBacktest(err)
 	}
@@ -245,6 +245,9 @@ func (g *Handlers) SaveForm(c *edge.Call) error {
 	if state := c.Sent.Get("state"); state != "" {
 		on := state == "on"
 		enabled = &on
+	}
+	if enabled != nil && !*enabled {
+		web.SkipBacktest(c) // a rule that stays off changes nothing
 	}
 	if v.Original == "" {
 		auditRule(c, "create", v.Name)

@@ -7,9 +7,9 @@
 package builder
 
 import (
+	"cmp"
 	"slices"
 
-	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 	"ticketing/internal/rules/conditions"
@@ -45,18 +45,18 @@ func (s *ruleSet) find(name string) *conditions.Rule {
 	return nil
 }
 
-// update is updateIn in the request's space.
+// update is [web.Web.UpdateBuilderRules] in the request's space, with a backtest if the form asks for one.
 func (g *Handlers) update(c *edge.Call, change func(*ruleSet) error) error {
-	return g.updateIn(c, c.Slug(), change)
-}
+	name := web.RuleTitle(conditions.Plugin)
+	if c.Sent != nil {
+		name = cmp.Or(c.Sent.Get("name"), name)
+	}
 
-// updateIn is [web.Web.UpdateBuilderRules] with a backtest of the change, if the form asks for one.
-func (g *Handlers) updateIn(c *edge.Call, space string, change func(*ruleSet) error) error {
-	return g.UpdateBuilderRules(c, space, func(set *web.BuilderRules) error {
+	return g.UpdateBuilderRules(c, c.Slug(), func(set *web.BuilderRules) error {
 		if err := change(&ruleSet{set}); err != nil {
 			return err
 		}
-		return g.BacktestBeforeSaving(c, space, func() (domain.DryRun, error) { return g.BuilderDraft(c, space, set) })
+		return g.BacktestBeforeSaving(c, g.BuilderChange(c, c.Slug(), name, set))
 	})
 }
 

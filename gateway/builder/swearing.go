@@ -90,7 +90,13 @@ func (g *Handlers) allowSwearing(c *edge.Call, s *site, allow bool) error {
 			IfMatch:   r.Changed,
 			Older:     true,
 		}
-		err = g.BacktestBeforeSaving(c, r.owner, func() (domain.DryRun, error) { return web.DraftOf(&r.Rule, &cmd), nil })
+		if !allow || len(s.toxicityRules()) == 1 { // allowing it in one of two rules releases nothing
+			err = g.BacktestBeforeSaving(c, web.RuleChange{
+				Space: r.owner,
+				Name:  "Allow swearing",
+				Draft: func() (domain.DryRun, error) { return web.DraftOf(&r.Rule, &cmd), nil },
+			})
+		}
 		if err != nil {
 			return err
 		}

@@ -1,7 +1,6 @@
 package builder
 
 import (
-	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -49,7 +48,7 @@ func (g *Handlers) tryComment(c *edge.Call, s *site) (*tryView, error) {
 		v.Problem = "This text is too long for a comment."
 		return v, nil
 	}
-	unsaved, err := g.unsavedChoices(c, s)
+	unsaved, err := g.unsavedConfigs(c, s)
 	if err == nil {
 		v.Unsaved = len(unsaved) > 0
 		v.Decision, err = g.Services.RuleTester.TryDraft(c.Context(), s.space, unsaved, text, c.At)
@@ -75,48 +74,6 @@ func (g *Handlers) tryComment(c *edge.Call, s *site) (*tryView, error) {
 		}
 	}
 	return v, nil
-}
-
-// unsavedChoices returns the configurations that saving the form's blocked words and hold choice would store, by the
-// space that owns them.
-func (g *Handlers) unsavedChoices(c *edge.Call, s *site) (map[string][]byte, error) {
-	f := c.Sent
-	if f == nil {
-		return nil, nil
-	}
-	added, removed, err := wordChanges(f.Get("before"), f.Get("words"))
-	if err != nil {
-		return nil, err
-	}
-
-	configs := map[string][]byte{}
-	for _, owner := range slices.Compact([]string{s.wordsOwner(), s.slug}) {
-		mode := domain.HoldMode(f.Get("hold"))
-		wordsChanged := owner == s.wordsOwner() && len(added)+len(removed) > 0
-		holdChanged := owner == s.slug && mode != "" && string(mode) != f.Get("holdBefore")
-		if !wordsChanged && !holdChanged {
-			continue
-		}
-		if !c.MayOpen(Path, owner) {
-			return nil, domain.Errorf(domain.Forbidden, "")
-		}
-
-		set, err := g.BuilderRules(c.Context(), owner)
-		if err == nil && wordsChanged {
-			err = (&ruleSet{set}).applyWords(added, removed)
-		}
-		if err == nil && holdChanged {
-			err = web.CheckHoldMode(c, mode)
-			set.SetHoldMode(owner, mode)
-		}
-		if err == nil {
-			configs[owner], err = set.Marshal()
-		}
-		if err != nil {
-			return nil, err
-		}
-	}
-	return configs, nil
 }
 
 // addEffects adds a rule's author labels, and its messages unless the comment would be rejected.

@@ -8,6 +8,7 @@ import (
 	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
 )
 
 func namedListOf(l *domain.NamedList, called func(domain.ID) string) api.NamedList {
@@ -144,9 +145,13 @@ func (g *Handlers) saveNamedList(c *edge.Call, cmd domain.SaveNamedList, entries
 		return l, err
 	}
 	cmd.By, cmd.Space, cmd.Text = c.Caller.Principal(), c.Slug(), domain.ListText(entries)
-	err = g.BacktestBeforeSaving(c, cmd.Space, func() (domain.DryRun, error) {
-		draft := domain.DraftList{Name: cmd.Name, Kind: cmd.Kind, Description: cmd.Description, Text: string(cmd.Text)}
-		return domain.DryRun{Lists: []domain.DraftList{draft}}, nil
+	err = g.BacktestBeforeSaving(c, web.RuleChange{
+		Space: cmd.Space,
+		Name:  cmd.Name,
+		Draft: func() (domain.DryRun, error) {
+			draft := domain.DraftList{Name: cmd.Name, Kind: cmd.Kind, Description: cmd.Description, Text: string(cmd.Text)}
+			return domain.DryRun{Lists: []domain.DraftList{draft}}, nil
+		},
 	})
 	if err != nil {
 		return l, err

@@ -128,6 +128,7 @@ func (p *pluginTop) SetNumber() uint64 { return p.set.Generation }
 // pluginView is the data of a plugin's main page.
 type pluginView struct {
 	pluginTop
+	Tried     *playground   // a comment that was tried with the settings in the form
 	Rollout   *rollout      // nil unless the URL names a version
 	Settings  *settingsForm // nil if the plugin has no schema to generate a form from
 	Advanced  bool          // the JSON form is expanded

@@ -41,5 +41,28 @@ func (g *Handlers) rolloutOf(c *edge.Call, p *pluginCard) (*rollout, error) {
 	return r, nil
 }
 
+// RollsOut reports whether the page shows the rollout of a version.
+func (p *pluginView) RollsOut(d domain.Digest) bool { return p.Rollout != nil && p.Rollout.Digest == d }
+
 // RolloutURL links to the rollout of a version.
 func (p *pluginCard) RolloutURL(d domain.Digest) string { return p.URL("", "version", d.String()) }
+
+// backtestChange is [web.Web.BacktestBeforeSaving] for a change of a rule. current is nil for a new rule.
+func (g *Handlers) backtestChange(c *edge.Call, current *domain.Rule, cmd *domain.SetRule) error {
+	if c.Sent == nil {
+		return nil
+	}
+	versions, _ := c.Rules().Plugins(c.Context()) // only for the name, whose lack must not prevent a rollback
+
+	draft := web.DraftOf(current, cmd)
+	change := web.RuleChange{
+		Space:  c.Slug(),
+		Name:   web.RuleTitle(cmd.Name),
+		Canary: web.StartsCanary(current, cmd),
+		Draft:  func() (domain.DryRun, error) { return draft, nil },
+	}
+	if v := findVersion(versions, cmd.Name, draft.Rules[0].Active); v != nil {
+		change.Name += " " + v.Version
+	}
+	return g.BacktestBeforeSaving(c, change)
+}

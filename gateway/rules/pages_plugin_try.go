@@ -128,6 +128,10 @@ func (g *Handlers) TryForm(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
+	if f.Values.Has("settings") {
+		return g.trySettings(c, p, f)
+	}
+
 	p.Digest = f.Get("digest")
 	p.Config = f.Get("config")
 	p.Sample = SampleOf(f)

@@ -297,8 +297,7 @@ func (g *Handlers) change(c *edge.Call, cmd domain.SetRule) (set domain.RuleSet,
 	if err := normalizeDomains(&cmd, current); err != nil {
 		return set, err
 	}
-	err = g.BacktestBeforeSaving(c, c.Slug(), func() (domain.DryRun, error) { return web.DraftOf(current, &cmd), nil })
-	if err != nil {
+	if err := g.backtestChange(c, current, &cmd); err != nil {
 		return set, err
 	}
 	if err := g.storeLongLists(c, &cmd); err != nil {

@@ -74,6 +74,8 @@ func (p *pluginCard) linkList(lists []ruleconfig.List, path []string, f *schemaf
 	}
 }
 
+var errNoSettingsForm = domain.Errorf(domain.Conflict, "This plugin has no settings form. Edit its config as JSON instead.")
+
 // SettingsForm saves the generated settings form, and turns the rule on if it is off.
 func (g *Handlers) SettingsForm(c *edge.Call) error {
 	top, err := g.pluginTop(c, "")
@@ -86,7 +88,7 @@ func (g *Handlers) SettingsForm(c *edge.Call) error {
 	}
 	settings := g.settingsOf(c, &top.pluginCard)
 	if settings == nil {
-		return domain.Errorf(domain.Conflict, "This plugin has no settings form. Edit its config as JSON instead.")
+		return errNoSettingsForm
 	}
 	settings.Unmatched = settings.Fill(f.Values)
 	notice, err := g.saveSettings(c, &top, settings, f)

@@ -122,51 +122,79 @@ func DraftOf(current *domain.Rule, cmd *domain.SetRule) domain.DryRun {
 		Limits:    cmd.Limits,
 		Signed:    cmd.Signed,
 	}
-	if next := cmd.Canary; next != nil && (current == nil || !sameCandidate(current.Canary, next)) {
-		d.Active = next.Digest
-		d.Config = next.Config
+	if StartsCanary(current, cmd) {
+		d.Active = cmd.Canary.Digest
+		d.Config = cmd.Canary.Config
 	}
 	return domain.DryRun{Rules: []domain.DraftRule{d}}
 }
 
-func sameCandidate(old, next *domain.Candidate) bool {
-	return old != nil && old.Digest == next.Digest && bytes.Equal(old.Config, next.Config)
+// StartsCanary reports whether a command has a canary that the rule, which may be nil, does not have yet.
+func StartsCanary(current *domain.Rule, cmd *domain.SetRule) bool {
+	if cmd.Canary == nil || current == nil || current.Canary == nil {
+		return cmd.Canary != nil
+	}
+	return current.Canary.Digest != cmd.Canary.Digest || !bytes.Equal(current.Canary.Config, cmd.Canary.Config)
 }
 
-// BacktestBeforeSaving backtests the change that the request's form makes in a space, once per request. It returns an
-// error that shows the result if the form asks for that, or if the change is harmful. Otherwise the caller saves the
-// change, and the next flash message has the result. A backtest that fails never prevents saving.
-func (g *Web) BacktestBeforeSaving(c *edge.Call, space string, draft func() (domain.DryRun, error)) error {
+// SkipBacktest makes [Web.BacktestBeforeSaving] do nothing in this request.
+func SkipBacktest(c *edge.Call) { c.SetUserValue(backtestField, (*Backtest)(nil)) }
+
+// A RuleChange is what a form changes in the rules or lists of one space.
+type RuleChange struct {
+	Space  string
+	Name   string // of what changes, for the page that asks about it
+	Canary bool   // only some authors get the change at first
+	Draft  func() (domain.DryRun, error)
+}
+
+// BacktestBeforeSaving backtests the changes that the request's form makes, once per request. It returns an error that
+// shows a result if the form asks for that, or if a change is harmful. Otherwise the caller saves the changes, and the
+// next flash message has the result. A backtest that fails never prevents saving.
+func (g *Web) BacktestBeforeSaving(c *edge.Call, changes ...RuleChange) error {
 	wanted := c.Sent != nil && c.Sent.Values.Has(backtestField)
-	if !wanted || c.Answer() == edge.Confirmed || c.UserValue(backtestField) != nil {
-		return nil
-	}
-	if !OnlyBacktests(c) && (g.Services.Backtester == nil || !g.HasFormat(domain.Format9)) {
+	if !wanted || len(changes) == 0 || c.Resumed() || c.Answer() == edge.Confirmed || c.UserValue(backtestField) != nil {
 		return nil
 	}
 
-	var b *Backtest
-	switch change, err := draft(); {
-	case OnlyBacktests(c) && err != nil:
-		return err
-	case OnlyBacktests(c):
-		return &backtestQuestion{Backtest: g.Backtest(c, space, change), Requested: true}
-	case err != nil: // if the change is at fault, saving it fails too
-		b = FailedBacktest(err)
-	default:
-		b = backtestOf(g.Services.Backtester.BacktestBeforeSaving(c.Context(), principalIn(c, space), space, withItems(change)))
+	if OnlyBacktests(c) {
+		draft, err := changes[0].Draft()
+		if err != nil {
+			return err
+		}
+		return &backtestQuestion{Backtest: g.Backtest(c, changes[0].Space, draft), Change: changes[0], Requested: true}
+	}
+	if g.Services.Backtester == nil || !g.HasFormat(domain.Format9) {
+		return nil
 	}
 
-	if b.Harmful() {
-		return &backtestQuestion{Backtest: b}
+	var result *Backtest
+	for _, change := range changes {
+		if result = g.quickBacktest(c, change); result.Harmful() {
+			return &backtestQuestion{Backtest: result, Change: change}
+		}
 	}
-	c.SetUserValue(backtestField, b)
+	c.SetUserValue(backtestField, result)
+	if len(changes) > 1 {
+		SkipBacktest(c) // no single result describes the changes together
+	}
 	return nil
+}
+
+func (g *Web) quickBacktest(c *edge.Call, change RuleChange) *Backtest {
+	draft, err := change.Draft()
+	if err != nil { // if the change is at fault, saving it fails too
+		return FailedBacktest(err)
+	}
+
+	by := principalIn(c, change.Space)
+	return backtestOf(g.Services.Backtester.BacktestBeforeSaving(c.Context(), by, change.Space, withItems(draft)))
 }
 
 // A backtestQuestion interrupts the saving of a form. It is also the data of the page that asks whether to go on.
 type backtestQuestion struct {
 	*Backtest
+	Change    RuleChange
 	Requested bool // the user chose Backtest, and not the button that saves
 	Kept      edge.PreservedForm
 }

@@ -22,7 +22,7 @@ func flashCounts(i *domain.Impact) []*int {
 func backtestFlash(c *edge.Call) string {
 	b, ok := c.UserValue(backtestField).(*Backtest)
 	switch {
-	case !ok:
+	case !ok || b == nil:
 		return ""
 	case b.Impact == nil:
 		return "." + backtestFlashPrefix

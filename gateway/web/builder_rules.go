@@ -48,9 +48,14 @@ func (g *Web) BuilderRules(ctx context.Context, space string) (*BuilderRules, er
 	return &BuilderRules{config, stored}, nil
 }
 
-// BuilderDraft returns the change that saving a space's rules would make.
-func (g *Web) BuilderDraft(c *edge.Call, space string, set *BuilderRules) (domain.DryRun, error) {
-	const op = "web.BuilderDraft"
+// BuilderChange describes saving a space's rules, under a name.
+func (g *Web) BuilderChange(c *edge.Call, space, name string, set *BuilderRules) RuleChange {
+	return RuleChange{Space: space, Name: name, Draft: func() (domain.DryRun, error) { return g.builderDraft(c, space, set) }}
+}
+
+// builderDraft returns the change that saving a space's rules would make.
+func (g *Web) builderDraft(c *edge.Call, space string, set *BuilderRules) (domain.DryRun, error) {
+	const op = "web.builderDraft"
 	config, err := set.Marshal()
 	if err != nil {
 		return domain.DryRun{}, domain.Wrap(op, err)

@@ -23,6 +23,7 @@ type Deployments struct {
 	serverTurn, spaceTurn sync.Mutex
 	// Pages have their own turns, for which they wait, so that a moderator who types cannot fail a deployment.
 	serverPages, spacePages chan struct{}
+	shown                   impactCache
 }
 
 var _ domain.DeploymentService = (*Deployments)(nil)
@@ -83,7 +84,7 @@ func (s *Deployments) DryRun(ctx context.Context, by domain.Principal, space str
 	}
 	defer turn.Unlock()
 
-	result, err := s.run(ctx, by, space, r, s.pool.Now().Add(impactTimeout))
+	result, err := s.run(ctx, by, space, r, impactTimeout, nil)
 	return result, domain.Wrap("rollout.DryRun", err)
 }
 
@@ -126,16 +127,20 @@ func (s *Deployments) forPage(ctx context.Context, by domain.Principal, space st
 	select {
 	case turn <- struct{}{}:
 		defer func() { <-turn }()
-		result, err = s.run(ctx, by, space, r, s.pool.Now().Add(limit))
+		result, err = s.run(ctx, by, space, r, limit, &s.shown)
 	case <-ctx.Done():
 		err = ctx.Err()
+	}
+	if err != nil && workers.Canceled(ctx) {
+		err = domain.Errorf(domain.Conflict, "You started another backtest, which replaced this one.")
 	}
 	return result, domain.Wrap("rollout.Backtest", workers.Interrupted(ctx, "backtest", err))
 }
 
-// run validates changes, and backtests them until a deadline.
+// run validates changes, and backtests them for a limited time. It takes the result from a cache, unless that is nil.
 func (s *Deployments) run(ctx context.Context, by domain.Principal, space string, r *domain.DryRun,
-	deadline time.Time) (result domain.DryRunResult, _ error) {
+	limit time.Duration, cache *impactCache) (result domain.DryRunResult, _ error) {
+	deadline := s.pool.Now().Add(limit)
 	d := newDraft(s.spaces, s.host, by, space)
 	defer d.sandbox.Close()
 	err := s.pool.Run(ctx, func(t *workers.Throttle) error {
@@ -152,5 +157,18 @@ func (s *Deployments) run(ctx context.Context, by domain.Principal, space string
 	run := impactRun{draft: d, pool: s.pool, deadline: deadline}
 	run.Excerpts = r.Excerpts
 	result.Impact = &run.Impact
-	return result, run.all(ctx, r.Items)
+	if cache == nil {
+		return result, run.all(ctx, r.Items)
+	}
+
+	key := impactKey(d, r)
+	if cached := cache.get(key, s.pool.Now()); cached != nil {
+		result.Impact = cached
+		return result, dropDeletedSamples(ctx, d.rules.moderation, cached)
+	}
+	if err := run.all(ctx, r.Items); err != nil {
+		return result, err
+	}
+	cache.put(key, result.Impact, s.pool.Now())
+	return result, nil
 }

@@ -91,7 +91,8 @@ func TestOwnerOnAPhone(t *testing.T) {
 		}
 	}
 	b.click(`#hold [value="first"]`)
-	b.goes("#hold button", "/plugins")
+	b.goes("#hold button", "/moderation/rules/basics")
+	b.goes("button[value=apply]", "/plugins")
 	b.fill("text", "Hello, everyone.")
 	b.click("#test button")
 	b.shows("#tried", "Hold for approval")

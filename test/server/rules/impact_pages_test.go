@@ -99,6 +99,72 @@ func TestTryingACommentUsesAndKeepsUnsavedChoices(t *testing.T) {
 	assert.Equal(t, "a real comment", s.Post(s.Member("ann"), "", "A turnip").Status, domain.Approved)
 }
 
+func TestHoldChoiceIsBacktestedWithTheWords(t *testing.T) {
+	t.Parallel()
+	s := testserver.Start(t)
+	ann := s.Member("ann")
+	s.Post(ann, "", "A radish")
+	s.Post(ann, "", "A leek")
+	rules := func() *testserver.FormPage { return s.OpenForm(s.Operator, "/plugins", "choices") }
+
+	rules().Submit(basicsPath, "backtest", "only").WantText(400, "Change either the words")
+	asked := rules().Submit(basicsPath, "hold", "all", "holdBefore", "suspicious")
+	asked.WantText(409, "Hold for approval Of the last 2 items, this would newly hold 2 and release 0.")
+	asked.Answer("edit").Want(409, `value="all" checked`)
+	assert.Equal(t, "the choice before the answer", must(s.Operator.Site(s.Ctx)).Hold, domain.HoldSuspicious)
+	asked.Answer("apply").WantText(200)
+
+	rules().Submit(basicsPath, "hold", "suspicious", "holdBefore", "all", "words", "radish", "backtest", "only").
+		WantText(200, "Blocked words and Hold for approval", "newly hold 0, reject 1 and release 1.")
+	assert.Equal(t, "the choice after a backtest", must(s.Operator.Site(s.Ctx)).Hold, domain.HoldAll)
+}
+
+func TestTryingACommentUsesAndKeepsUnsavedSettings(t *testing.T) {
+	t.Parallel()
+	s := testserver.Start(t)
+	const try = "/plugins/spam/try"
+	stored := must(s.Operator.Rule(s.Ctx, "spam"))
+
+	form := s.OpenForm(s.Operator, "/plugins/spam", "/plugins/spam/settings").Set("settings", "1")
+	form.Submit(try, "text", "See https://seeds.example").WantText(200, "no objection")
+	tried := form.Submit(try, "text", "See https://seeds.example", "config.hold", "1").LacksText("no objection")
+	tried.WantText(200, "Nothing is saved yet.")
+	assert.Equal(t, "the setting", tried.Fields.Get("config.hold"), "1")
+	form.Submit(try, "text", "Hello", "config.hold", "many").Want(400, `value="many"`)
+	assert.Equal(t, "the stored rule", must(s.Operator.Rule(s.Ctx, "spam")), stored)
+}
+
+func TestTurningARuleOffCanBeBacktested(t *testing.T) {
+	t.Parallel()
+	s := testserver.Start(t)
+	s.Post(s.Member("ann"), "", testserver.HeldText)
+
+	const path = "/plugins/blocklist/switch"
+	shown := s.OpenForm(s.Operator, "/plugins", path).Submit(path, "backtest", "only")
+	shown.WantText(200, "Of the only item, this would newly hold 0, reject 0 and release 1.")
+	shown.Answer("apply").WantText(200)
+	assert.Equal(t, "the active version", must(s.Operator.Rule(s.Ctx, "blocklist")).Active, "")
+}
+
+func TestSavingReusesTheBacktestThatWasShown(t *testing.T) {
+	t.Parallel()
+	s := testserver.Start(t, testserver.WithSpaces("app"), largeCache)
+	var texts []string
+	for i := range 1000 {
+		texts = append(texts, fmt.Sprintf("Row %d has plant%d.", i, i%40))
+	}
+	s.StoreTexts("app", texts...)
+	s.Judge("app", testserver.StoredJSON("gone", `"text":"My private plant7"`))
+
+	const effect = "Of the last 1,001 items, this would newly hold 0, reject 26 and release 0."
+	form := s.OpenForm(s.Operator, "/plugins", "choices").Set("words", "plant7")
+	form.Submit(basicsPath, "backtest", "only").WantText(200, effect, "My private")
+
+	s.Integration("app").Erase("authors?id=by-gone")
+	form.Submit(basicsPath).WantText(409, effect, "has plant7").LacksText("My private")
+	form.Submit(basicsPath, "words", "plant8").WantText(409, "Of the last 1,000 items")
+}
+
 func TestBuilderShowsTheEffectOfLabels(t *testing.T) {
 	t.Parallel()
 	s := testserver.Start(t, testserver.WithSpaces("app", "other"))
