@@ -7,7 +7,6 @@ import (
 )
 
 func TestMaxChangedCountsQueuedItemsAndNeedsContent(t *testing.T) {
-	t.Parallel()
 	r := newRulesRepo(t)
 	const beans = `"when": {"field": "text", "op": "containsWord", "value": ["beans"]}`
 	r.write("conditions/beans.json", `{"name": "Beans", "action": "review", `+beans+`}`)

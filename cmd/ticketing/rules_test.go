@@ -241,10 +241,10 @@ func TestRulesDryRun(t *testing.T) {
 	r.remove("lists/plants.words.txt")
 	r.readOnly(1, "apply --prune", "conditions/plants.json: line 1")
 	r.write("lists/plants.words.txt", "nettles\n")
-	r.readOnly(0, "apply --dry-run --show-text", "hold 1, reject 0 and release 1 of", "The nettles grow well")
+	r.readOnly(0, "apply --dry-run --show-text", "hold 1 and release 1.", "The nettles grow well")
 	r.script("garden", `if (increment("posts", 3600) > 4) return { action: "reject" }`)
-	r.readOnly(0, "apply --dry-run --show-text", "hold 1, reject 1 and release 2 of", "today they fail on 1", "pears")
-	r.readOnly(0, "apply --dry-run --items 2", "hold 0, reject 0 and release 0 of the last 2 items")
+	r.readOnly(0, "apply --dry-run --show-text", "hold 1, reject 1 and release 2.", "today they fail on 1", "pears")
+	r.readOnly(0, "apply --dry-run --items 2", "Of the last 2 items, this would newly hold 0 and release 0")
 }
 
 // The response to each write in turn is lost. The list and the test that depends on it change together.
@@ -335,7 +335,7 @@ func TestRulesOfASpace(t *testing.T) {
 	shop := r.elsewhere().on(r.Site, "--space", "shop")
 	shop.ok("pull")
 	shop.write("conditions/plants.json", `{"name": "Plants", "when": {"field": "text", "op": "inList", "value": "plants"}}`)
-	shop.readOnly(0, "apply --dry-run", "hold 1, reject 0 and release 0 of the last 1 item", "?space=shop")
+	shop.readOnly(0, "apply --dry-run", "Of the only item, this would newly hold 1 and release 0", "?space=shop")
 	shop.ok("apply")
 	shop.script("garden", "return")
 	shop.readOnly(1, "apply --dry-run", "only an operator of the server")
@@ -343,7 +343,7 @@ func TestRulesOfASpace(t *testing.T) {
 	shop.remove("plugins/garden")
 
 	r.write("lists/plants.words.txt", "tulips")
-	r.readOnly(0, "apply --dry-run", "release 1 of the last 2 items", "shop/conditions")
+	r.readOnly(0, "apply --dry-run", "Of the last 2 items, this would newly hold 0 and release 1", "shop/conditions")
 	r.remove("lists/plants.words.txt")
 	r.readOnly(1, "apply --prune", "shop/Plants")
 	shop.remove("conditions/plants.json")

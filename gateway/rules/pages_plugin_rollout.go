@@ -55,14 +55,27 @@ func (g *Handlers) backtestChange(c *edge.Call, current *domain.Rule, cmd *domai
 	versions, _ := c.Rules().Plugins(c.Context()) // only for the name, whose lack must not prevent a rollback
 
 	draft := web.DraftOf(current, cmd)
-	change := web.RuleChange{
-		Space:  c.Slug(),
-		Name:   web.RuleTitle(cmd.Name),
-		Canary: web.StartsCanary(current, cmd),
-		Draft:  func() (domain.DryRun, error) { return draft, nil },
-	}
+	name := web.RuleTitle(cmd.Name)
 	if v := findVersion(versions, cmd.Name, draft.Rules[0].Active); v != nil {
-		change.Name += " " + v.Version
+		name += " " + v.Version
 	}
-	return g.BacktestBeforeSaving(c, change)
+
+	return g.BacktestBeforeSaving(c, web.RuleChange{
+		Space:  c.Slug(),
+		Name:   name,
+		Action: actionOf(current, cmd),
+		Draft:  func() (domain.DryRun, error) { return draft, nil },
+	})
+}
+
+func actionOf(current *domain.Rule, cmd *domain.SetRule) web.RuleAction {
+	switch {
+	case web.StartsCanary(current, cmd):
+		return web.StartCanary
+	case cmd.Active.IsZero():
+		return web.TurnOff
+	case current == nil || current.Active != cmd.Active:
+		return web.Activate
+	}
+	return ""
 }

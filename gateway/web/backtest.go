@@ -5,6 +5,7 @@ import (
 	"errors"
 	"net/http"
 	"slices"
+	"unicode/utf8"
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
@@ -44,6 +45,15 @@ type ImpactList struct {
 
 // More returns the number of items without a sample.
 func (l ImpactList) More() int { return l.Count - len(l.Samples) }
+
+// Excerpt marks a sample's text with an ellipsis if it is as long as a sample can be.
+func (ImpactList) Excerpt(text string) string {
+	const sampleBytes = 300
+	if len(text) > sampleBytes-utf8.UTFMax {
+		return text + "…"
+	}
+	return text
+}
 
 // Lists returns the groups that have items, the most serious first.
 func (b *Backtest) Lists() []ImpactList {
@@ -140,11 +150,21 @@ func StartsCanary(current *domain.Rule, cmd *domain.SetRule) bool {
 // SkipBacktest makes [Web.BacktestBeforeSaving] do nothing in this request.
 func SkipBacktest(c *edge.Call) { c.SetUserValue(backtestField, (*Backtest)(nil)) }
 
+// A RuleAction is a step in the life of a rule.
+type RuleAction string
+
+// The actions, as the template impact_question.html knows them.
+const (
+	Activate    RuleAction = "activate"
+	StartCanary RuleAction = "canary"
+	TurnOff     RuleAction = "off"
+)
+
 // A RuleChange is what a form changes in the rules or lists of one space.
 type RuleChange struct {
 	Space  string
-	Name   string // of what changes, for the page that asks about it
-	Canary bool   // only some authors get the change at first
+	Name   string     // of what changes, for the page that asks about it
+	Action RuleAction // empty for a change of settings or entries
 	Draft  func() (domain.DryRun, error)
 }
 
