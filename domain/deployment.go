@@ -73,6 +73,8 @@ type DryRun struct {
 	// Items is how many recent items to backtest, up to [PreviewDecisions]. With 0, the changes are only validated.
 	Items    int  `json:"items,omitzero"`
 	Excerpts bool `json:"excerpts,omitzero"` // include the start of each sample's text
+	// Without, unless it is nil, is the proposed [Space.Without] of the dry run's space. Only the server's pages set it.
+	Without []string `json:"-"`
 }
 
 // A DraftRule is the proposed state of a rule.

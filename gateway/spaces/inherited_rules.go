@@ -22,6 +22,19 @@ func (g *Handlers) InheritedRuleForm(c *edge.Call, f *edge.Form) error {
 	if state == "off" {
 		without = append(without, name)
 	}
+	if c.Answer() == edge.Declined {
+		return c.SeeOther(web.LinkToSpace(c.Slug()) + "/rules")
+	}
+
+	err := g.BacktestBeforeSaving(c, web.RuleChange{
+		Space:  c.Slug(),
+		Name:   web.RuleTitle(name),
+		Action: web.Activate,
+		Draft:  func() (domain.DryRun, error) { return domain.DryRun{Without: edge.OrEmpty(without)}, nil },
+	})
+	if err != nil {
+		return g.RedisplayForm(c, err, func(int, *web.FormErrors) error { return err })
+	}
 	if _, err := g.change(c, domain.SpaceChange{Without: new(edge.OrEmpty(without))}); err != nil {
 		return err
 	}

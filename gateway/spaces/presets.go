@@ -125,11 +125,19 @@ func (g *Handlers) applyPreset(c *edge.Call, space *domain.Space, name string, m
 			"Only a server operator can apply this preset, because it replaces server-wide rules.")
 	}
 	c.AuditDetail("preset", p.Name)
+	for _, step := range steps {
+		if step.StopsServerRule() {
+			without = append(without, step.Rule)
+		}
+	}
+	if err == nil {
+		err = g.BacktestBeforeSaving(c, presetChange(space.Slug, p.Title, steps, without))
+	}
+	if err == nil && c.Resumed() {
+		_, err = c.Meta() // shows the form again
+	}
 	for i := 0; err == nil && i < len(steps); i++ {
 		err = g.takeStep(c, space.Slug, &steps[i])
-		if steps[i].StopsServerRule() {
-			without = append(without, steps[i].Rule)
-		}
 	}
 	if err == nil && len(without) > len(space.Without) {
 		*space, err = g.commitChange(c, domain.ChangeSpace{
@@ -141,6 +149,17 @@ func (g *Handlers) applyPreset(c *edge.Call, space *domain.Space, name string, m
 	out := presetOf(p, steps)
 	out.InEffect = !hasAction(steps, presets.Skip)
 	return out, err
+}
+
+// presetChange describes the state in which a preset's steps leave a space.
+func presetChange(slug, title string, steps []presets.Step, without []string) web.RuleChange {
+	draft := domain.DryRun{Without: edge.OrEmpty(without)}
+	for _, step := range steps {
+		if n := len(step.Commands); n > 0 {
+			draft.Rules = append(draft.Rules, web.DraftOf(nil, &step.Commands[n-1]).Rules...)
+		}
+	}
+	return web.RuleChange{Space: slug, Name: title, Draft: func() (domain.DryRun, error) { return draft, nil }}
 }
 
 func (g *Handlers) takeStep(c *edge.Call, slug string, step *presets.Step) error {

@@ -56,7 +56,7 @@ func (g *Handlers) pageRoutes() []edge.Route {
 		{Method: "POST", Pattern: "/spaces/{space}/settings/export", Form: g.DeleteForm, Page: true,
 			Access: edge.Operator, RecentAuth: true, Audit: domain.AuditDeleteSpace},
 		{Method: "POST", Pattern: "/spaces/{space}/rules/inherited", Form: g.InheritedRuleForm, Page: true,
-			Access: edge.Operator, RecentAuth: true, Audit: "space.change"},
+			Access: edge.Operator, RecentAuth: true, Audit: "space.change", Timeout: edge.ImportExpiry},
 		{Method: "GET", Pattern: "/spaces/{space}/rules/presets", Handler: g.PresetsPage, Page: true,
 			Access: edge.Operator},
 		{Method: "POST", Pattern: "/spaces/{space}/rules/presets", Form: g.PresetForm, Page: true,

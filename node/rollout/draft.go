@@ -23,6 +23,7 @@ type draft struct {
 	space    string
 
 	before, after domain.RuleSet // of the space
+	without       []string       // see [domain.DryRun.Without]
 	problems      []domain.DraftProblem
 }
 
@@ -63,6 +64,7 @@ func (d *draft) check(ctx context.Context, r *domain.DryRun) (err error) {
 		return err
 	}
 	d.after = d.before
+	d.without = r.Without
 
 	for _, l := range r.Lists {
 		if err := d.report(domain.DraftProblem{List: l.Name}, d.changeList(ctx, &l)); err != nil {

@@ -56,7 +56,7 @@ func impactKey(d *draft, r *domain.DryRun) domain.Digest {
 	for _, l := range d.registry.lists {
 		lists = append(lists, domain.DigestOf([]byte(l.Name)), l.Digest)
 	}
-	text, _ := json.Marshal([]any{d.space, d.before.Generation, rules, lists}) // the draft has been validated
+	text, _ := json.Marshal([]any{d.space, d.before.Generation, d.without, rules, lists}) // the draft has been validated
 	return domain.DigestOf(text)
 }
 

@@ -55,8 +55,13 @@ func (p *rulePair) add(ctx context.Context, d *draft, owner string, space *domai
 	if err != nil {
 		return err
 	}
+	proposedSpace := *space
+	if d.without != nil && owner == domain.FirstSpace {
+		proposedSpace.Without = d.without
+	}
 	for _, r := range after.Rules {
-		if r.Changed > before.Generation {
+		switched := slices.Contains(space.Without, r.Name) != slices.Contains(proposedSpace.Without, r.Name)
+		if r.Changed > before.Generation || switched {
 			p.changed = append(p.changed, domain.SpaceRuleName(owner, r.Name))
 			p.tested = append(p.tested, fieldsRead(r.Name, domain.Candidate{Digest: r.Active, Config: r.Config}, versions)...)
 		}
@@ -71,9 +76,9 @@ func (p *rulePair) add(ctx context.Context, d *draft, owner string, space *domai
 		p.entangled = p.entangled || (p.changes(current[r.Name].name) && readsOtherRules(&r, versions))
 	}
 
-	for _, r := range rulesInOrder(&after, owner, space, versions) {
+	for _, r := range rulesInOrder(&after, owner, &proposedSpace, versions) {
 		proposed := current[r.Name]
-		changed := r.Changed > before.Generation
+		changed := p.changes(domain.SpaceRuleName(owner, r.Name))
 		dependent := readsOtherRules(&r, versions)
 		if changed || dependent {
 			if proposed, err = p.open(ctx, d, owner, r, versions); err != nil {

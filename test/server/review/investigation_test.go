@@ -187,7 +187,7 @@ func TestInvestigateWithoutScripts(t *testing.T) {
 	editor := s.OpenForm(bulk.moe, "/moderation/rules/edit?space=chess"+link, "rule-form").
 		WantText(200, "Apply to past content")
 	editor.Submit(path, "past", "members").WantText(200, "2 matches")
-	editor.Submit("/moderation/rules/edit?space=chess", "name", "Prizes").WantText(200, "prizes.example")
+	editor.Save("/moderation/rules/edit?space=chess", "name", "Prizes").WantText(200, "prizes.example")
 
 	form := url.Values{"when": {casinoLinks}, "bulk": {"remove"}, "policy": {"spam"}, "to": {"2020-01-01T00:00:00Z"}}
 	p.Load(http.MethodPost, "/moderation/investigate/actions?space=chess", form).WantText(200, "Bulk removal")

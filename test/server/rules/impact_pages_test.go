@@ -146,6 +146,33 @@ func TestTurningARuleOffCanBeBacktested(t *testing.T) {
 	assert.Equal(t, "the active version", must(s.Operator.Rule(s.Ctx, "blocklist")).Active, "")
 }
 
+func TestPresetsAndInheritedRulesAreBacktested(t *testing.T) {
+	t.Parallel()
+	s := testserver.Start(t, testserver.WithSpaces("app"))
+	const swearing = "I feel like shit today."
+	s.StoreTexts("app", swearing)
+	op := s.Operator.Token()
+	action := actionChecker(s)
+
+	const presets = "/spaces/app/rules/presets"
+	shown := s.OpenForm(s.Operator, presets, presets).Submit(presets, "preset", "chat", "backtest", "only")
+	shown.WantText(200, "newly hold 0, reject 0 and release 1.")
+	shown.Answer("edit").WantText(409, "Your changes are not saved yet.")
+	assert.Equal(t, "before the preset", action("app", swearing), "hold")
+	shown.Answer("apply").WantText(200)
+	assert.Equal(t, "with the preset", action("app", swearing), "allow")
+
+	s.StoreTexts("app", "This is shit weather.")
+	const inherited = "/spaces/app/rules/inherited"
+	asked := s.OpenForm(s.Operator, "/dashboard", "").
+		Submit(inherited, "inherited", "toxicity", "state", "on", "backtest", "first")
+	asked.WantText(409, "Of the last 2 items, this would newly hold 2 and release 0.")
+	asked.Answer("edit").WantText(200)
+	s.Get(op, "/spaces/app/rules").Want(200, "Inherit again")
+	asked.Answer("apply").WantText(200)
+	assert.Equal(t, "with the server's rule", action("app", swearing), "hold")
+}
+
 func TestSavingReusesTheBacktestThatWasShown(t *testing.T) {
 	t.Parallel()
 	s := testserver.Start(t, testserver.WithSpaces("app"), largeCache)
