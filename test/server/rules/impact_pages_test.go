@@ -160,7 +160,7 @@ func TestPresetsAndInheritedRulesAreBacktested(t *testing.T) {
 	shown.Answer("edit").WantText(409, "Your changes are not saved yet.")
 	assert.Equal(t, "before the preset", action("app", swearing), "hold")
 	shown.Answer("apply").WantText(200)
-	assert.Equal(t, "with the preset", action("app", swearing), "allow")
+	assert.Equal(t, "with the preset", action("app", swearing), "flag")
 
 	s.StoreTexts("app", "This is shit weather.")
 	const inherited = "/spaces/app/rules/inherited"
