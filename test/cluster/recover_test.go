@@ -148,8 +148,8 @@ func (l *Load) left(t *testing.T, n *Node) (count int) {
 
 // recoverPart loses every node of a stopped cluster but one, which has a replica of only some shards. It goes on alone only if it is told that what it
 // lacks begins empty, and says what that costs. What it has is there, what it had not is gone, and every shard takes writes.
-func recoverPart(t *testing.T, c *Cluster, l *Load) {
-	survivor, has := c.leastOf(t, "comments")
+func recoverPart(t *testing.T, c *Cluster, l *Load, operator string) {
+	survivor, has := c.leastOf(t, "comments", operator)
 	for _, n := range c.Nodes() {
 		if n != survivor {
 			c.forget(n)
@@ -187,17 +187,22 @@ func recoverPart(t *testing.T, c *Cluster, l *Load) {
 	t.Logf("%s lacked %d of %d shards, and went on with %d of %d acknowledged writes", survivor.Name, missing, len(done.Shards), want, l.Acked())
 }
 
-// leastOf returns the stopped node that has the fewest shards of a service, but any, and which.
-func (c *Cluster) leastOf(t *testing.T, service string) (least *Node, shards map[int]bool) {
+// leastOf returns the stopped node that has the fewest shards of a service, but any, and which. It considers only nodes
+// that store the account with the given ID, so that the test can still sign in.
+func (c *Cluster) leastOf(t *testing.T, service, account string) (least *Node, shards map[int]bool) {
 	t.Helper()
 	for _, n := range c.Nodes() {
 		has := map[int]bool{}
+		hasAccount := false
 		for _, s := range n.survey(t).Shards {
 			if s.Service == service && s.Here {
 				has[s.Shard] = true
 			}
+			if s.Service == "users" && s.Shard == c.shardOf(account) {
+				hasAccount = s.Here
+			}
 		}
-		if len(has) > 0 && (least == nil || len(has) < len(shards)) {
+		if hasAccount && len(has) > 0 && (least == nil || len(has) < len(shards)) {
 			least, shards = n, has
 		}
 	}

@@ -19,12 +19,13 @@ func TestSixNodes(t *testing.T) {
 	parallel(t)
 	c := Start(t, Options{Nodes: 6})
 	l := c.NewLoad("six")
+	operator := c.Operator().must(t, c.Nodes()[0], http.StatusOK, http.MethodGet, "/api/users/me", nil).Str("id")
 	c.through(t, l, []episode{
 		{"every node serves", everyNodeServes},
 		{"one is dead", deadNode},
 		{"two of five stop", twoOfFive},
 	})
-	t.Run("one with a part goes on", func(t *testing.T) { recoverPart(t, c, l) })
+	t.Run("one with a part goes on", func(t *testing.T) { recoverPart(t, c, l, operator) })
 }
 
 // Five of the six vote in control. Each takes writes for every shard, and reads what another one wrote.
