@@ -72,6 +72,7 @@ func TestCandidatesInBrowser(t *testing.T) {
 	b.signIn(operatorEmail, operatorPassword)
 	const here, change = "/plugins/spam", "/plugins/spam/change/"
 	b.visit(here)
+	b.goes(`.actions a[href*="?version="]`, here+"?version=*")
 	b.goes(`a[href^="`+change+`shadow?version="]`, change+"shadow?version=*")
 	b.shows("main", "have no effect")
 	b.fill("config", string(config))
@@ -92,7 +93,9 @@ func TestCandidatesInBrowser(t *testing.T) {
 	b.goes(`a[href^="`+change+`canary"][role]`, change+"canary?version=*")
 	b.fill("percent", "100")
 	b.fill("items", "400")
-	b.goes("main form button", here)
+	b.goes("main form button", change+"canary?version=*")
+	b.shows("main", "Start a canary: Spam filter v2")
+	b.goes("button[value=apply]", here)
 	b.shows("#s-canary", "v2")
 	b.shows(".seat.canary", "of 400 items")
 	if c, d := decided(t, user, post, "HELLO EVERYBODY OUT THERE TODAY"); c.str("status") != "held" ||
@@ -111,7 +114,9 @@ func TestCandidatesInBrowser(t *testing.T) {
 	}
 	b.goes("main form button", change+"promote")
 	b.shows("#faults", "Someone else changed this rule after you opened the page")
-	b.goes("main form button", here)
+	b.goes("main form button", change+"promote")
+	b.shows("main", "Activate: Spam filter v2")
+	b.goes("button[value=apply]", here)
 	b.shows("h1", "active: v2")
 	b.goes(`a[href$="change/rollback"]`, change+"rollback")
 	b.goes("main form button", here)
@@ -163,7 +168,7 @@ func TestBacktestProgressInBrowser(t *testing.T) {
 	wait(t, "the page has loaded itself again, with the report", func() bool {
 		return b.is(`performance.getEntriesByType("navigation")[0].type === "reload" && document.querySelector(".badge.approved") !== null`)
 	})
-	b.shows("main", "precision")
+	b.shows("main", "See what v2 would change")
 	b.shows("main", fmt.Sprint(items+1, " of ", items+1))
 	b.shows("main", "Newly caught")
 
