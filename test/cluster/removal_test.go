@@ -107,11 +107,27 @@ func deadNode(t *testing.T, c *Cluster, l *Load) {
 	t.Logf("%s was replaced %v after it was killed", victim.Name, took.Round(10*time.Millisecond))
 }
 
+// secondVictim prefers a node that can die together with first, and leave every shard of users its majority. Without
+// that, the accounts in such a shard cannot authenticate, and the test cannot even read the cluster's status.
+func secondVictim(c *Cluster, s domain.ClusterStatus, first *Node) *Node {
+	for _, n := range c.Nodes() {
+		keepsUsers := n != first
+		for shard := range c.shards {
+			g := Group(s, "users", shard)
+			keepsUsers = keepsUsers && runningVoters(g, []*Node{first, n}) > voters(g)/2
+		}
+		if keepsUsers {
+			return n
+		}
+	}
+	return c.anyBut(first)
+}
+
 // Two of five nodes are killed, control's leader among them. Control and every shard that has a majority left go on.
 func twoOfFive(t *testing.T, c *Cluster, l *Load) {
 	s := c.WaitSettled()
 	leader := c.Node(Group(s, "control", 0).Leader)
-	victims := []*Node{leader, c.anyBut(leader)}
+	victims := []*Node{leader, secondVictim(c, s, leader)}
 	l.during(t, 4, c.anyLive, func() {
 		for _, n := range victims {
 			n.Kill()
