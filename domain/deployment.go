@@ -161,10 +161,9 @@ type ImpactSample struct {
 
 	// The remaining fields are for the server's pages, and are also set only with [DryRun.Excerpts].
 
-	Detail   string    `json:"-"` // the rule's reason
-	Written  time.Time `json:"-"`
-	Status   Status    `json:"-"` // the item's current status
-	Reviewed bool      `json:"-"` // a moderator decided Status
+	Detail  string    `json:"-"` // the rule's reason
+	Written time.Time `json:"-"`
+	Status  Status    `json:"-"` // the item's current status
 }
 
 // DeploymentService supports clients that deploy rules from files. It requires [Format9].

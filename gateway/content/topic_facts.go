@@ -37,7 +37,7 @@ func (g *Handlers) editedPostTopic(ctx context.Context, id domain.ID) (*domain.T
 	return post.FactsFor(id, post.Author.ID, g.DeletedCategories()), nil
 }
 
-// postForRules reads a post whoever the caller is. This node's read model has nearly every published post, so only
+// postForRules reads a post without an access check. This node's read model has nearly every published post, so only
 // comments on a very new or an unpublished topic cost a request to the posts service.
 func (g *Handlers) postForRules(ctx context.Context, id domain.ID) (_ domain.Post, found bool, _ error) {
 	if posts, ok := g.Services.Query.(publishedPosts); ok {

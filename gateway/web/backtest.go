@@ -190,7 +190,8 @@ func (g *Web) BacktestBeforeSaving(c *edge.Call, changes ...RuleChange) error {
 
 	var result *Backtest
 	for _, change := range changes {
-		if result = g.quickBacktest(c, change); result.Harmful() {
+		result = g.quickBacktest(c, change)
+		if result.Harmful() {
 			return &backtestQuestion{Backtest: result, Change: change}
 		}
 	}

@@ -47,7 +47,8 @@ func builderMessagesOf(decisions []domain.Decision) *BuilderMessages {
 		}
 	}
 
-	if texts = slices.DeleteFunc(texts, func(text string) bool { return !mayHaveMarkup(text) }); len(texts) == 0 {
+	texts = slices.DeleteFunc(texts, func(text string) bool { return !mayHaveMarkup(text) })
+	if len(texts) == 0 {
 		return nil
 	}
 	return &BuilderMessages{texts}

@@ -111,7 +111,6 @@ func (p *Comparison) count(g *domain.ImpactGroup, c *Case, cause *domain.RuleOut
 		s.Detail = cause.Detail
 		s.Written = c.Item.At
 		s.Status = c.Status
-		s.Reviewed = c.Human
 	}
 
 	i, _ := slices.BinarySearchFunc(g.Samples, s, func(a, b domain.ImpactSample) int {

@@ -102,7 +102,8 @@ func (l *List) each(text string, do func(line int, s string)) {
 		if l.TooLong {
 			return
 		}
-		if s = strings.TrimSpace(s); s != "" && !isComment(s) {
+		s = strings.TrimSpace(s)
+		if s != "" && !isComment(s) {
 			do(n, s)
 		}
 	}

@@ -85,7 +85,8 @@ func (s Syntax) needsQuotes(entry string) bool {
 
 func (s Syntax) appendEntries(entries []string, text string) []string {
 	for startsLine := true; ; {
-		if text = strings.TrimSpace(text); text == "" {
+		text = strings.TrimSpace(text)
+		if text == "" {
 			return entries
 		}
 
