@@ -23,7 +23,7 @@ var usesClusterSecret = []string{
 	"gateway/legalnotices/status.go", "gateway/moderation/appeal.go", "gateway/moderation/verdict.go",
 	"gateway/notifications/unsubscribe.go", "gateway/sso/flow.go", "gateway/sso/handlers.go",
 	"gateway/web/statement.go", "gateway/webhooks/chat.go", "gateway/webhooks/webhooks.go", "node/models.go",
-	"node/webhooks.go",
+	"node/webhooks.go", "gateway/account/guest_email.go", "gateway/notifications/guests.go",
 }
 
 func TestUsesOfTheClusterSecretAreCheckedAgainstRestores(t *testing.T) {
