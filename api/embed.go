@@ -34,6 +34,8 @@ type EmbedThread struct {
 	Guests   domain.GuestPolicy `json:"guests,omitempty"`
 	Palette  *Palette           `json:"palette,omitzero"` // nil: the default colors
 	Language string             `json:"language"`
+	// AskEmail says that the form should offer [NewEmbedComment].Email.
+	AskEmail bool `json:"askEmail,omitzero"`
 	// Strings are the widget's texts by name, and ReportReasons the site's suggestions for a report.
 	Strings       map[string]string `json:"strings,omitempty"`
 	ReportReasons []string          `json:"reportReasons,omitempty"`
@@ -100,6 +102,19 @@ type NewEmbedComment struct {
 	Locale   string            `json:"locale,omitempty"`
 	Format   domain.TextFormat `json:"format,omitzero"`
 	Images   *AttachmentRefs   `json:"images,omitzero"`
+	// Email is where a guest wants to hear of replies.
+	Email string `json:"email,omitempty"`
+}
+
+// HostPage is the page of another site on which a comment was written, as staff see it.
+type HostPage struct {
+	Title string `json:"title,omitempty"` // empty if it is unknown
+	Path  string `json:"path"`            // without percent-encoding
+	URL   string `json:"url"`             // leads to the comment
+	// Unapproved says that only staff may see the path.
+	Unapproved bool `json:"unapproved,omitzero"`
+	// Proposed says that the commenter has supplied the title and the path, and that an approval publishes them.
+	Proposed bool `json:"proposed,omitzero"`
 }
 
 // EmbedCounts has the number of published comments for each requested page, in the order of the request.

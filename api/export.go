@@ -79,6 +79,8 @@ type Record struct {
 	Guest    bool   `json:"guest,omitzero"`
 	Role     string `json:"role,omitempty"`
 	Deleted  bool   `json:"deleted,omitzero"`
+	// ReplyEmail is a guest's confirmed address for replies. Locale is the language of those emails.
+	ReplyEmail string `json:"replyEmail,omitempty"`
 	// Restrictions is nil if the exporter could not see them.
 	Restrictions *domain.AccountRestrictions `json:"restrictions,omitempty"`
 

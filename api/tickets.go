@@ -77,6 +77,8 @@ type Case struct {
 	OtherVersions []TicketVersion `json:"otherVersions,omitempty"`
 	// Context is the conversation around external content, oldest first. Only moderators get it.
 	Context []TicketMessage `json:"context,omitempty"`
+	// Page is set for a comment on another site. Only moderators get it.
+	Page *HostPage `json:"page,omitzero"`
 }
 
 // TicketMessage is a message of the conversation that came with external content or with its reports.

@@ -16,6 +16,8 @@ type Comment struct {
 	ShownText string `cbor:"7,keyasint,omitempty"` // the approved text shown while Rev is not approved
 	// Answers is the author of the parent comment, or of the post. It is zero if authors reply to themselves.
 	Answers ID `cbor:"8,keyasint,omitzero"`
+	// Page is set if the comment was written on a page whose thread had no title yet. Public views have none.
+	Page *ReportedPage `cbor:"860,keyasint,omitempty"`
 }
 
 // Public returns the public view of the comment. It returns false if no revision is published.
@@ -28,6 +30,7 @@ func (c Comment) Public() (Comment, bool) {
 	}
 	c.redactForPublic()
 	c.ClearShown()
+	c.Page = nil
 	return c, true
 }
 
@@ -108,6 +111,8 @@ type CreateComment struct {
 	Images *Images `cbor:"220,keyasint,omitempty"`
 	// Topic is for the comment's [Signals]. It needs Format10.
 	Topic *TopicFacts `cbor:"810,keyasint,omitempty"`
+	// Page is ignored before Format10.
+	Page *ReportedPage `cbor:"860,keyasint,omitempty"`
 }
 
 // Check returns an Invalid error if the comment's text is not valid. A comment that is imported as deleted needs no

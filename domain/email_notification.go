@@ -31,6 +31,8 @@ type EmailNotification struct {
 	// SpamExpiry says that it warns of the deletion of unreviewed spam in Space. Both need [Format10].
 	SpamExpiry bool   `cbor:"800,keyasint,omitempty"`
 	Space      string `cbor:"801,keyasint,omitempty"`
+	// Confirmation asks the guest who wrote Subject to confirm their [GuestEmail]. It has no categories.
+	Confirmation bool `cbor:"860,keyasint,omitempty"`
 }
 
 // AddressedNotification is a notification with its recipient.

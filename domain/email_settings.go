@@ -46,10 +46,13 @@ type ChangeEmailSettings struct {
 	Off  EmailCategories `cbor:"4,keyasint,omitempty"`
 }
 
-// NotificationService stores what users want to be notified of. Both commands are Conflict before Format6.
+// NotificationService stores what users want to be notified of. Its commands are Conflict before Format6.
 type NotificationService interface {
+	GuestEmailService
+
 	// ChangeFollows is Conflict if the user would follow more than [MaxFollows] threads.
 	ChangeFollows(ctx context.Context, c ChangeFollows) (Position, error)
 	// ChangeEmailSettings returns the new settings. A deleted account is NotFound.
+	// Turning off a guest's replies deletes their [GuestEmail].
 	ChangeEmailSettings(ctx context.Context, c ChangeEmailSettings) (EmailSettings, error)
 }

@@ -65,6 +65,13 @@ type MergeThread struct {
 	Notify bool `cbor:"4,keyasint,omitempty"`
 }
 
+// A ReportedPage is a page's title and URL as a commenter's browser has sent them. The commenter can choose both, so
+// they are shown only to staff until a moderator approves the comment.
+type ReportedPage struct {
+	Title string `cbor:"1,keyasint"`
+	URL   string `cbor:"2,keyasint"`
+}
+
 // TitleThread replaces the provisional title and body of a thread that a first comment has created. It does nothing if
 // the thread was edited, titled or removed since. It needs [Format7]. The caller moderates the title.
 type TitleThread struct {
@@ -72,6 +79,9 @@ type TitleThread struct {
 	Thread ID     `cbor:"2,keyasint"`
 	Title  string `cbor:"3,keyasint"`
 	Body   string `cbor:"4,keyasint"`
+	// Rev is the revision to replace, if that is not the first. TitledBy is as in [Post]. Both need [Format10].
+	Rev      uint32 `cbor:"5,keyasint,omitempty"`
+	TitledBy ID     `cbor:"6,keyasint,omitzero"`
 }
 
 // The events of embedded threads, which the posts service emits from Format6 on.

@@ -32,6 +32,7 @@ var describedTypes = map[string]any{
 	"WidgetGrant": api.WidgetGrant{}, "WidgetSignOut": api.WidgetSignOut{},
 
 	"EmbedSettings": domain.EmbedSettings{}, "EmbedPage": api.EmbedPage{}, "NewEmbedComment": api.NewEmbedComment{},
+	"HostPage":    api.HostPage{},
 	"EmbedThread": api.EmbedThread{}, "EmbedThreadInfo": api.EmbedThreadInfo{}, "EmbedViewer": api.EmbedViewer{},
 	"EmbedRow": api.EmbedRow{}, "EmbedCounts": api.EmbedCounts{}, "PageLink": api.PageLink{},
 	"ThreadPages": api.ThreadPages{}, "ThreadMerge": api.ThreadMerge{}, "AttachedThreads": api.AttachedThreads{},

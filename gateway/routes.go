@@ -52,7 +52,7 @@ func (g *Gateway) newHandlers() []edge.Route {
 	nodes := cluster.New(w)
 	plugins := rules.New(w, nodes)
 	g.notify, g.imports = notifications.New(w), imports.New(w, posts)
-	embedded := embed.New(w, posts)
+	embedded := embed.New(w, posts, g.account)
 	moderationAPI := moderation.New(w)
 	ruleBuilder := builder.New(w)
 	return slices.Concat(

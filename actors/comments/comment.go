@@ -81,6 +81,9 @@ func (s *service) create(tx *shard.Tx, c *domain.CreateComment) (domain.Created,
 			Images:    domain.NewImages(c.Images.All()),
 		},
 	}
+	if tx.Format() >= domain.Format10 {
+		n.Page = c.Page
+	}
 	n.Mention(c.Mentions, at)
 	made := domain.CommentCreated{
 		Email:        c.Email,
@@ -264,6 +267,7 @@ func erase(tx *shard.Tx, c *domain.Comment) {
 	c.Messages = nil
 	c.Author.Name = ""
 	c.Mentions = nil
+	c.Page = nil
 	c.SetPublicFields(domain.PublicFields{})
 	c.ClearShown()
 	c.Moved++

@@ -17,8 +17,14 @@ func titleThread(tx *shard.Tx, c *domain.TitleThread) (struct{}, error) {
 		return struct{}{}, domain.Wrap("posts.titleThread", err)
 	}
 
+	rev, titledBy := max(c.Rev, 1), c.TitledBy
+	if tx.Format() < domain.Format10 {
+		rev, titledBy = 1, domain.ID{}
+	}
+
 	var p domain.Post
-	if tx.Get(key(c.Thread), &p) && p.Embedded && p.Rev == 1 && p.Visible() {
+	if tx.Get(key(c.Thread), &p) && p.Embedded && p.Rev == rev && p.Visible() {
+		p.TitledBy = titledBy
 		p.Title = c.Title
 		p.Body = c.Body
 		by := p.Correct(&domain.Standing{By: p.Author.ID, Status: domain.Approved})

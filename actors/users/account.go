@@ -260,6 +260,7 @@ func (s *service) erase(tx *shard.Tx, a *account) {
 	eraseFollows(tx, id)
 	eraseBaselines(tx, id)
 	eraseSecondFactors(tx, a)
+	deleteGuestEmail(tx, &a.User)
 	*a = account{
 		User: domain.User{
 			ID:         id,

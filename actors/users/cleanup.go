@@ -92,6 +92,10 @@ func cleanupRow(tx *shard.Tx, k shard.Key, decode func(any)) {
 		decode(&g)
 		over = tx.At().Sub(g.Expires) > time.Minute // long enough for the program to learn that its code has expired
 		over = over || domain.FutureDated(g.Expires.Add(-domain.DeviceGrantLife), tx.At())
+	case tableGuestEmail:
+		var e domain.GuestEmail
+		decode(&e)
+		over = e.Expired(tx.At()) || domain.FutureDated(e.Expires.Add(-domain.GuestEmailLife), tx.At())
 	case tableEmailHistory:
 		over = emailHistoryExpired(tx, k)
 	case tableSpent:

@@ -38,6 +38,10 @@ func keepExpired(tx *shard.Tx, passed func(time.Time) bool) {
 			var g domain.DeviceGrant
 			decode(&g)
 			expired = passed(g.Expires)
+		case tableGuestEmail:
+			var e domain.GuestEmail
+			decode(&e)
+			expired = !e.Confirmed && passed(e.Expires)
 		case tableInvitation:
 			var q quota
 			decode(&q)

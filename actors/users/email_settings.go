@@ -43,6 +43,10 @@ func (s *service) changeEmailSettings(tx *shard.Tx, c *domain.ChangeEmailSetting
 		return domain.EmailSettings{}, domain.Errorf(domain.NotFound, "User not found.")
 	}
 
+	if c.Off&domain.EmailReplies != 0 {
+		deleteGuestEmail(tx, &a.User)
+	}
+
 	before := a.User.Emails
 	moved := c.To.Enabled() | c.Off
 	a.User.Emails = domain.EmailSettings{

@@ -110,6 +110,11 @@ const (
 
 	opSetBookmark = 790
 
+	opGuestEmail             = 860
+	opSetGuestEmail          = 861
+	opClaimGuestConfirmation = 862
+	opConfirmGuestEmail      = 863
+
 	opApplySignUpTicket = 1000
 	opSpend             = 1001
 	opChangeInvitation  = 1002

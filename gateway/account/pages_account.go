@@ -20,6 +20,7 @@ type authView struct {
 	Next        string             // the return URL
 	Token       string             // from an emailed link
 	Claim       bool               // the password reset page is about an imported account
+	Guest       bool               // the link confirms a guest's address for replies
 	Again       bool               // a signed-in user is reauthenticating
 	Kept        edge.PreservedForm // the form that was submitted before sign-in
 	PasskeyForm *passkeyForm
@@ -255,6 +256,9 @@ func (g *Handlers) VerifyPage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
+	if isGuestToken(in.Token) {
+		return g.showGuestConfirmation(c, in)
+	}
 	return g.showVerify(c, http.StatusOK, in, nil)
 }
 
@@ -264,6 +268,9 @@ func (g *Handlers) showVerify(c *edge.Call, status int, in authView, f *web.Form
 
 func (g *Handlers) VerifyForm(c *edge.Call, f *edge.Form) error {
 	in := authView{Token: f.Get("token")}
+	if isGuestToken(in.Token) {
+		return g.confirmGuestEmail(c, in.Token)
+	}
 	if _, err := g.verifyEmail(c, in.Token); err != nil {
 		return g.RedisplayForm(c, err, func(status int,
 			f *web.FormErrors) error {

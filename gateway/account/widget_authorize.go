@@ -144,16 +144,20 @@ func (g *Handlers) AuthorizePage(c *edge.Call) error {
 	if err := g.Render(c, http.StatusOK, "authorize.html", v); err != nil {
 		return err
 	}
-	// Browsers apply form-action to the redirect that follows the form.
 	target := a.scope.Origin
-	h := &c.Response.Header
 	if strings.ContainsAny(target, "[_") { // a policy cannot name such a host
 		target = strings.TrimSuffix(target, "//"+a.Host)
 	}
+	allowFormRedirect(c, target)
+	return nil
+}
+
+// allowFormRedirect extends a rendered page's policy, because browsers apply form-action to the redirects after a form.
+func allowFormRedirect(c *edge.Call, target string) {
+	h := &c.Response.Header
 	const directive = "form-action 'self'"
 	policy := strings.Replace(string(h.PeekBytes(edge.HdrCSP)), directive, directive+" "+target, 1)
 	h.SetCanonical(edge.HdrCSP, []byte(policy))
-	return nil
 }
 
 // AuthorizeForm returns to the embedding page, with a code if the user has confirmed. The code is in the fragment,

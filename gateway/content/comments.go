@@ -21,6 +21,7 @@ type commentInput struct {
 	// Preview is the rendered text, or nil if no preview was requested.
 	Preview *web.Written `json:"-"`
 
+	page     *domain.ReportedPage
 	post     domain.ID      // that stores the comment; set by reply
 	attached *domain.Images // set by reply
 }
@@ -102,6 +103,7 @@ func (g *Handlers) reply(c *edge.Call, post domain.ID, in *commentInput) (domain
 		Format:      in.Format,
 		Email:       authorEmail(c),
 		OnTopicLink: g.onTopicLink(c, post, in.Text),
+		Page:        in.page,
 	}
 	cmd.Quotes, cmd.Attributions = g.verifyQuotes(c, &domain.Comment{
 		Post:    post,

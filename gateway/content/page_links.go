@@ -37,8 +37,11 @@ func (g *Handlers) Reply(c *edge.Call, thread domain.ID, in *api.NewEmbedComment
 }
 
 // CreateCommentIn creates a comment in a page's thread, and responds like [Handlers.CreateComment].
-func (g *Handlers) CreateCommentIn(c *edge.Call, thread domain.ID, in *api.NewEmbedComment) error {
-	return g.createComment(c, thread, commentInputOf(in))
+func (g *Handlers) CreateCommentIn(c *edge.Call, thread domain.ID, in *api.NewEmbedComment,
+	page *domain.ReportedPage) error {
+	comment := commentInputOf(in)
+	comment.page = page
+	return g.createComment(c, thread, comment)
 }
 
 // TreeRequest reads the query parameters that select a page of a comment tree.

@@ -32,6 +32,9 @@ func (g *Handlers) addModeration(c *edge.Call, t *threadView) (err error) {
 		}
 	}
 	add(&t.controls, t.Post.ID, t.Post.Author, &t.Post.Content)
+	if edge.IsPathWithheld(&t.Post) {
+		t.HostPage = g.HostPageForStaff(c.Context(), t.Post.ID, domain.ID{})
+	}
 	for i := range t.merged {
 		p := &t.merged[i]
 		add(&p.controls, p.Post.ID, p.Post.Author, &p.Post.Content)
@@ -39,6 +42,9 @@ func (g *Handlers) addModeration(c *edge.Call, t *threadView) (err error) {
 	for i := range t.Thread {
 		row := &t.Thread[i]
 		add(&row.controls, row.ID, row.Author, &row.Content)
+		if !row.Ticket.IsZero() && t.Post.Embedded {
+			row.HostPage = g.HostPageForStaff(c.Context(), row.Post, row.ID)
+		}
 	}
 	return err
 }

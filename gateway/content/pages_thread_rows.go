@@ -9,6 +9,7 @@ import (
 
 	"github.com/a-h/templ"
 
+	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
@@ -35,7 +36,8 @@ type controls struct {
 	Markdown                bool      // the cluster stores Markdown, which quotes need
 	CanBookmark, Bookmarked bool
 
-	Builder *web.BuilderMessages // only for the author
+	Builder  *web.BuilderMessages // only for the author
+	HostPage *api.HostPage        // of a topic without a title, or of its held comment; only for moderators
 }
 
 // over returns the viewer's controls for an author's item.

@@ -127,6 +127,7 @@ func (g *Handlers) FeedPage(c *edge.Call) error {
 	}
 	for i := range page.Topics {
 		t := &page.Topics[i]
+		g.addPathForStaff(c, &t.Post)
 		out.Topics[i] = newTopicRow(t, g.labelIn(spaces, t.Post.Space, t.Post.Category))
 		if p := &t.Post; p.Reason != "" && isMine(c.Viewer(), p.Author.ID) {
 			out.Topics[i].Builder = web.FindBuilderMessages(c.Context(), c.Edge, p.Author.ID, p.ID, &p.Content)
@@ -165,6 +166,19 @@ func (g *Handlers) FeedPage(c *edge.Call) error {
 	}
 	web.Links(c, &v, path, domain.Page{After: cursor}, page.Next)
 	return g.Render(c, http.StatusOK, "feed.html", v)
+}
+
+// addPathForStaff appends the page's path to the title of a topic that is named only after its site.
+func (g *Handlers) addPathForStaff(c *edge.Call, post *domain.Post) {
+	if c.Caller == nil || !edge.IsPathWithheld(post) || !edge.IsUntitled(post) {
+		return
+	}
+	if viewer, err := c.ViewerIn(post.Space); err != nil || !viewer.Moderates {
+		return
+	}
+	if page := g.HostPageForStaff(c.Context(), post.ID, domain.ID{}); page != nil {
+		post.Title = domain.ImportedTitle(post.Title + page.Path)
+	}
 }
 
 // forumAssets lists the files of the forum's pages. Visitors get no live updates and cannot like, so they need no script.

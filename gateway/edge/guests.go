@@ -1,6 +1,7 @@
 package edge
 
 import (
+	"context"
 	"time"
 
 	"ticketing/domain"
@@ -57,4 +58,12 @@ func (g *Edge) chargeGuest(c *Call, q quota, space string) error {
 	return c.chargeNetwork(q, func(network [16]byte) limitKey {
 		return g.limits.accountKey(keyed, q.name+"\x00"+space+"\x00"+string(network[:]))
 	})
+}
+
+// GuestEmail returns a guest's address for replies, or the zero value.
+func (g *Edge) GuestEmail(ctx context.Context, guest domain.ID) (domain.GuestEmail, error) {
+	if g.Services.Notifications == nil || !g.HasFormat(domain.Format10) {
+		return domain.GuestEmail{}, nil
+	}
+	return g.Services.Notifications.GuestEmail(ctx, guest)
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"ticketing/domain"
+	"ticketing/gateway/account"
 	"ticketing/gateway/content"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
@@ -15,11 +16,14 @@ import (
 type Handlers struct {
 	*web.Web
 	content *content.Handlers
+	account *account.Handlers
 	visits  visitLog
 }
 
 // New returns the handlers.
-func New(w *web.Web, c *content.Handlers) *Handlers { return &Handlers{Web: w, content: c} }
+func New(w *web.Web, c *content.Handlers, a *account.Handlers) *Handlers {
+	return &Handlers{Web: w, content: c, account: a}
+}
 
 // available returns an error unless the cluster can store embed settings and page links.
 func (g *Handlers) available(c *edge.Call) error {

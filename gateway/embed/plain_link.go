@@ -63,9 +63,9 @@ func (g *Handlers) FirstCommentForm(c *edge.Call, f *edge.Form) error {
 		Format:    c.PageTextFormat(),
 	}
 	var made domain.Created
-	thread, err := g.threadFor(c, &in)
+	thread, err := g.threadFor(c, p, &in)
 	if err == nil {
-		made, err = g.content.Reply(c, thread, &in)
+		made, err = g.content.Reply(c, thread.ID, &in)
 	}
 	if err != nil {
 		return g.RedisplayForm(c, err, func(status int,
@@ -74,5 +74,5 @@ func (g *Handlers) FirstCommentForm(c *edge.Call, f *edge.Form) error {
 		})
 	}
 	c.SetPosition(made.Position)
-	return web.RedirectWithFlash(c, web.LinkToComment(thread, made.ID), "commented")
+	return web.RedirectWithFlash(c, web.LinkToComment(thread.ID, made.ID), "commented")
 }

@@ -37,6 +37,7 @@ func (g *Handlers) GetThread(c *edge.Call) error {
 		Guests:      g.GuestPolicy(c.Space),
 		Palette:     g.PaletteOf(c.Space),
 		Language:    language.Code(),
+		AskEmail:    g.account.AsksGuestForEmail(c),
 		MergedPosts: g.mergedPosts(c, tree.MergedPosts),
 	}
 	if post != nil {

@@ -45,6 +45,9 @@ func (e *exporter) user(id domain.ID) (domain.User, error) {
 func (e *exporter) writeUser(u *domain.User) error {
 	r := userRecord(u, e.emails)
 	setFields(r, u.PublicFields())
+	if err := e.addGuestEmail(r); err != nil {
+		return err
+	}
 	if err := e.omitHiddenProfile(r, u); err != nil {
 		return err
 	}

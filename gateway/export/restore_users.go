@@ -55,6 +55,9 @@ func (r *restorer) user(rec *api.Record) (result api.RecordResult, err error) {
 		return result, nil
 	}
 
+	if err := r.guestEmail(rec, &result); err != nil {
+		return result, err
+	}
 	if err := r.mergeAccount(rec, &m, &result); err != nil {
 		return result, err
 	}
@@ -89,6 +92,9 @@ func checkUser(rec *api.Record) (err error) {
 		rec.Email = ""
 	} else {
 		rec.Email, err = domain.NormalizeEmail(rec.Email)
+	}
+	if err == nil && rec.ReplyEmail != "" {
+		rec.ReplyEmail, err = domain.NormalizeEmail(rec.ReplyEmail)
 	}
 	return cmp.Or(err, domain.CheckName(rec.Name), checkSignUpReview(rec))
 }

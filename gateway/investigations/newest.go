@@ -29,7 +29,8 @@ func (g *Handlers) newest(c *edge.Call, a address, before domain.ID) (r domain.I
 	return r, domain.Wrap("investigations.newest", err)
 }
 
-// addTopics sets the published titles of the comments' topics. The list does without them during an outage.
+// addTopics sets the published titles of the comments' topics, and their pages on other sites. The list does without
+// them during an outage.
 func (g *Handlers) addTopics(c *edge.Call, matches []matchView) {
 	posts := map[domain.ID]domain.Post{}
 	for i, m := range matches {
@@ -49,6 +50,10 @@ func (g *Handlers) addTopics(c *edge.Call, matches []matchView) {
 		post := posts[root]
 		if public, ok := post.Public(); ok && post.Space == m.Space {
 			matches[i].Topic = public.Title
+			matches[i].Page = g.HostPageForStaff(c.Context(), m.Post, m.Subject)
+		}
+		if page := matches[i].Page; page != nil {
+			matches[i].Topic = page.Title
 		}
 	}
 }

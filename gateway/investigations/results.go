@@ -34,7 +34,8 @@ type resultsView struct {
 type matchView struct {
 	*domain.InvestigationMatch
 	Pieces []web.Piece
-	Topic  string // the title of a comment's topic, while there are no words or conditions
+	Topic  string        // the title of a comment's topic
+	Page   *api.HostPage // of a comment on another site
 }
 
 // URL returns the content's page. For external content, that is the page of its decision.
@@ -102,9 +103,7 @@ func (g *Handlers) results(c *edge.Call, a address) (*resultsView, error) {
 	for i := range r.Items {
 		v.Matches = append(v.Matches, matchView{InvestigationMatch: &r.Items[i], Pieces: h.Pieces(r.Items[i].Text)})
 	}
-	if a.Browses() {
-		g.addTopics(c, v.Matches)
-	}
+	g.addTopics(c, v.Matches)
 	v.drawChart()
 	v.listFacets()
 	return v, nil

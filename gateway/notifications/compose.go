@@ -20,11 +20,12 @@ type composer struct {
 	language                *translation.Language
 	home, site, unsubscribe string
 	tag                     string // before the subject; may be empty
+	guest                   bool   // the recipient cannot sign in to this server's pages
 	body                    strings.Builder
 }
 
 func (c *composer) compose(m *domain.Mail, entries []*entry) domain.EmailMessage {
-	out := domain.EmailMessage{Unsubscribe: c.unsubscribe}
+	var out domain.EmailMessage
 	switch first := entries[0]; {
 	case m.Kind == domain.DigestMail:
 		out.Subject = c.language.Say("Your daily digest")
@@ -37,12 +38,20 @@ func (c *composer) compose(m *domain.Mail, entries []*entry) domain.EmailMessage
 		out.Thread = first.thread
 		c.entry(first, maxQuote)
 	}
+	return c.finish(out)
+}
+
+// finish adds the subject's tag, and the body with its footer.
+func (c *composer) finish(out domain.EmailMessage) domain.EmailMessage {
+	out.Unsubscribe = c.unsubscribe
 	if c.tag != "" {
 		out.Subject = "[" + plain(c.tag) + "] " + out.Subject
 	}
 	c.body.WriteString("-- \n" + c.site + "\n")
 	c.body.WriteString(c.language.Say("Unsubscribe") + ": " + c.unsubscribe + "\n")
-	c.body.WriteString(c.language.Say("Notification settings") + ": " + c.home + settingsPath + "\n")
+	if !c.guest {
+		c.body.WriteString(c.language.Say("Notification settings") + ": " + c.home + settingsPath + "\n")
+	}
 	out.Text = c.body.String()
 	return out
 }
@@ -52,7 +61,7 @@ func (c *composer) digest(entries []*entry, truncated bool) {
 		c.entry(e, maxDigestQuote)
 		c.body.WriteString("\n")
 	}
-	if truncated {
+	if truncated && !c.guest {
 		c.paragraph(c.language.Say("There is more than fits in this email:") + " " + c.home + noticesPath)
 	}
 }
@@ -72,6 +81,9 @@ func (c *composer) entry(e *entry, limit int) {
 		c.paragraph(c.home + e.path)
 	} else {
 		c.paragraph(e.path)
+	}
+	if e.page != "" {
+		c.paragraph(c.language.Say("Page") + ": " + plain(e.page))
 	}
 	if e.statement == nil {
 		return

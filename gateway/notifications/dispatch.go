@@ -74,6 +74,9 @@ func (d *dispatcher) event(ev *domain.Event) error {
 // notify adds a notification, if the user wants it by email and may read the space.
 func (d *dispatcher) notify(user domain.ID, n domain.EmailNotification, space string) error {
 	u, err := d.Services.Query.User(d.ctx, user)
+	if err == nil && n.Categories&domain.EmailReplies != 0 {
+		err = d.addGuestEmail(d.ctx, &u)
+	}
 	n.Categories &= wanted(&u, &n)
 	if err != nil || n.Categories == 0 || user == n.Author {
 		return ignoreNotFound(err)
@@ -85,6 +88,10 @@ func (d *dispatcher) notify(user domain.ID, n domain.EmailNotification, space st
 	if n.Categories&(domain.EmailDecisions|staffCategories) == 0 {
 		to.Delay = d.Config.ReplyEmailDelay
 	}
+	return d.queue(to)
+}
+
+func (d *dispatcher) queue(to domain.AddressedNotification) error {
 	if d.batch = append(d.batch, to); len(d.batch) < batchSize {
 		return nil
 	}

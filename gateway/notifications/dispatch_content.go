@@ -44,6 +44,11 @@ func (d *dispatcher) item(ev *domain.Event, post domain.ID) error {
 	if !content.Visible() || (n.Kind == domain.KindPost && thread.Post.Post.Embedded) {
 		return nil
 	}
+	if n.Kind == domain.KindComment && content.Status == domain.Approved {
+		if err := d.requestConfirmation(ev); err != nil {
+			return err
+		}
+	}
 	return d.published(ev, n, content, repliesTo, &thread.Post.Post)
 }
 

@@ -1,9 +1,13 @@
 package notifications
 
 import (
+	"cmp"
 	"regexp"
 	"strings"
 	"unicode"
+
+	"ticketing/api"
+	"ticketing/domain"
 )
 
 // linkPattern matches what a mail filter may look up, up to the next space: a URL, a domain name, the same with the
@@ -28,4 +32,25 @@ func withoutLinks(text string) string {
 		return text // emoji and some scripts need their joiners
 	}
 	return linkPattern.ReplaceAllString(visible, "[…]")
+}
+
+// pageExtension matches the ending of a page's file name, with which the name would look like a domain.
+var pageExtension = regexp.MustCompile(`(?i)\.(s?html?|php|aspx?|jsp)($|[/?#])`)
+
+// setPage names the page of a comment for staff. Its URL is on the owner's site, and so is a safe link unless a
+// commenter has put another link into the path.
+func (e *entry) setPage(p *api.HostPage) {
+	e.page = p.URL
+	e.title = p.Title
+	if p.Title != "" && !p.Unapproved {
+		return
+	}
+
+	path := p.Path
+	bare := pageExtension.ReplaceAllString(path, "$2")
+	if withoutLinks(bare) != bare {
+		path = withoutLinks(path)
+		e.page = path
+	}
+	e.title = cmp.Or(withoutLinks(p.Title), domain.ImportedTitle(path))
 }

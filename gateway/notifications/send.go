@@ -23,6 +23,7 @@ type entry struct {
 	author   string    // unless the headline has the name
 	text     string    // of the post or comment
 	reason   string    // of a moderation decision
+	page     string    // for staff: the URL or the path of a comment's page on another site
 	path     string    // or the absolute URL of a comment on the page that embeds it
 	thread   domain.ID // zero unless the entry is part of a conversation
 
@@ -36,6 +37,13 @@ func (g *Handlers) send(ctx context.Context, m *domain.Mail, begin func() error)
 	if err != nil {
 		return ignoreNotFound(err)
 	}
+	if err := g.addGuestEmail(ctx, &u); err != nil {
+		return err
+	}
+	if !u.Verified && len(m.Notifications) > 0 && m.Notifications[0].Confirmation {
+		return ignoreNotFound(g.sendConfirmation(ctx, &u, m, begin))
+	}
+
 	var entries []*entry
 	var categories domain.EmailCategories
 	for _, n := range m.Notifications {
@@ -55,22 +63,27 @@ func (g *Handlers) send(ctx context.Context, m *domain.Mail, begin func() error)
 	if len(entries) == 0 {
 		return nil
 	}
-	if m.Kind == domain.DigestMail { // unsubscribing must also stop the next digest
-		categories |= u.Emails.Daily
+
+	space := entries[0].space
+	if m.Kind == domain.DigestMail {
+		categories |= u.Emails.Daily // unsubscribing must also stop the next digest
+		space = ""
 	}
-	c := composer{
+	message := g.composerFor(&u, categories, space).compose(m, entries)
+	message.To = u.Email
+	return g.mailer.SendMessage(ctx, message, begin)
+}
+
+// composerFor begins an email whose unsubscribe link turns some categories off. space is a name, and may be empty.
+func (g *Handlers) composerFor(u *domain.User, categories domain.EmailCategories, space string) *composer {
+	return &composer{
 		language:    g.Language(u.Emails.Language),
 		home:        g.Home(),
 		site:        g.SenderName(),
-		tag:         g.Site().Name,
+		tag:         cmp.Or(g.Site().Name, space),
 		unsubscribe: g.Home() + g.unsubscribePath(subscription{u.ID, categories}),
+		guest:       u.Guest,
 	}
-	if m.Kind != domain.DigestMail {
-		c.tag = cmp.Or(c.tag, entries[0].space)
-	}
-	message := c.compose(m, entries)
-	message.To = u.Email
-	return g.mailer.SendMessage(ctx, message, begin)
 }
 
 // entry returns nil if the notification no longer applies, or the user may no longer see its subject.
@@ -87,7 +100,7 @@ func (g *Handlers) entry(ctx context.Context, u *domain.User, n *domain.EmailNot
 	case n.Kind == domain.KindPost && n.Post != n.Subject:
 		return g.mergeEntry(ctx, u, n)
 	}
-	s, err := g.subjectOf(ctx, n)
+	s, err := g.subjectOf(ctx, u, n)
 	switch {
 	case err == nil && n.Message:
 		return g.messageEntry(ctx, u, n, s)
@@ -109,7 +122,7 @@ type subject struct {
 	decision domain.Decision // the latest; zero if the content was published at once
 }
 
-func (g *Handlers) subjectOf(ctx context.Context, n *domain.EmailNotification) (s *subject, err error) {
+func (g *Handlers) subjectOf(ctx context.Context, u *domain.User, n *domain.EmailNotification) (s *subject, err error) {
 	s = &subject{entry: entry{path: "/posts/" + n.Post.String()}}
 	s.Post, s.content, s.by = &s.root, &s.root.Content, &s.root.Author
 	if n.Kind == domain.KindComment {
@@ -122,7 +135,7 @@ func (g *Handlers) subjectOf(ctx context.Context, n *domain.EmailNotification) (
 		s.Comment = &m
 		s.content = &m.Content
 		s.by = &m.Author
-		s.path = cmp.Or(g.HostPageURL(ctx, &m), web.LinkToComment(n.Post, n.Subject))
+		s.path = cmp.Or(g.HostPageURL(ctx, &m, u.ID), web.LinkToComment(n.Post, n.Subject))
 	}
 	if s.root, err = g.Services.Posts.Post(ctx, n.Post); err != nil {
 		return nil, err
@@ -135,6 +148,7 @@ func (g *Handlers) subjectOf(ctx context.Context, n *domain.EmailNotification) (
 		m, _ := s.Comment.Public()
 		s.text, s.ThreadStatus = markdown.ForEmail(m.Format, m.Text, g.Home()), edge.ThreadStatusOf(&s.root)
 	}
+	g.addUnapprovedPage(ctx, u, s)
 	if s.content.ReviewedAt.IsZero() {
 		return s, nil
 	}
@@ -143,6 +157,19 @@ func (g *Handlers) subjectOf(ctx context.Context, n *domain.EmailNotification) (
 		s.decision = all[len(all)-1]
 	}
 	return s, err
+}
+
+// addUnapprovedPage tells staff where a comment was written, if its topic does not say so.
+func (g *Handlers) addUnapprovedPage(ctx context.Context, u *domain.User, s *subject) {
+	if s.Comment == nil || !edge.IsPathWithheld(&s.root) {
+		return
+	}
+	if who, reads, _ := g.PrincipalIn(ctx, u, s.root.Space); !reads || !who.Moderates(s.root.Space) {
+		return
+	}
+	if page := g.HostPageForStaff(ctx, s.Comment.Post, s.Comment.ID); page != nil {
+		s.setPage(page)
+	}
 }
 
 // decisionEntry tells an author the outcome. It never quotes rejected content, which may be abusive.
@@ -258,6 +285,9 @@ func (g *Handlers) ticketEntry(ctx context.Context, u *domain.User, n *domain.Em
 		text:   withoutLinks(about.Excerpt),
 		reason: withoutLinks(about.Reason),
 		path:   "/queue/" + t.ID.String(),
+	}
+	if about.Page != nil {
+		e.setPage(about.Page)
 	}
 	switch {
 	case n.Categories&domain.EmailTickets != 0 && urgency(t) != "" && urgentVersion(t) == n.Version:

@@ -56,6 +56,7 @@ type unsubscribeView struct {
 	Action    string
 	AllAction string // turns every category off; empty if Action does
 	Done      bool
+	Guest     bool // has no other emails and no settings
 }
 
 func (g *Handlers) showUnsubscribe(c *edge.Call, s subscription, v unsubscribeView) error {
@@ -65,7 +66,9 @@ func (g *Handlers) showUnsubscribe(c *edge.Call, s subscription, v unsubscribeVi
 		}
 	}
 	v.Action = g.unsubscribePath(s)
-	if s.categories != domain.EmailEvery {
+	u, _ := g.Services.Query.User(c.Context(), s.user) // the members' page works for everyone
+	v.Guest = u.Guest
+	if s.categories != domain.EmailEvery && !v.Guest {
 		v.AllAction = g.unsubscribePath(subscription{s.user, domain.EmailEvery})
 	}
 	return g.Render(c, http.StatusOK, "unsubscribe.html", web.View{Title: "Unsubscribe", Data: &v})

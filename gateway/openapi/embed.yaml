@@ -379,11 +379,28 @@ components:
         canonical: {type: string, description: 'The page''s canonical URL.'}
         key: {type: string, description: 'The site''s own identifier for the page.'}
         title: {type: string, description: 'The title of the page, for a new thread.'}
+        email:
+          type: string
+          description: >-
+            For guests only: an address for emails about replies. It gets a request for confirmation once a comment of
+            the guest is published. A server that sends no email ignores it.
         text: {type: string, description: 'The comment. Required unless it has images.'}
         images: {$ref: '#/components/schemas/AttachmentRefs'}
         parentId: {$ref: '#/components/schemas/OptionalId'}
         locale: {type: string, description: 'The author''s language tag.'}
         format: {$ref: '#/components/schemas/TextFormat'}
+    HostPage:
+      type: object
+      description: The page of another site on which a comment was written. Only moderators get it.
+      required: [path, url]
+      properties:
+        title: {type: string, description: 'The title of the page, if it is known.'}
+        path: {type: string, description: 'The path and the query, without percent-encoding.'}
+        url: {type: string, description: 'The link to the comment on the page.'}
+        unapproved: {type: boolean, description: 'Only staff may see the path.'}
+        proposed:
+          type: boolean
+          description: The commenter has supplied the title and the path. Approving the comment publishes them.
     EmbedThread:
       type: object
       required: [rows, sort, siteName, language]
@@ -409,6 +426,7 @@ components:
         guests: {$ref: '#/components/schemas/GuestPolicy'}
         palette: {$ref: '#/components/schemas/Palette'}
         language: {type: string, description: 'The language of the texts.'}
+        askEmail: {type: boolean, description: 'Whether the form should offer a guest the field `email`.'}
         strings: {type: object, additionalProperties: {type: string}, description: The widget's texts by name.}
         reportReasons: {type: array, items: {type: string}, description: Suggested reasons for a report.}
     EmbedThreadInfo:

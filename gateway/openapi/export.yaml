@@ -128,6 +128,7 @@ components:
         verified: {type: boolean, description: Whether the email address is verified.}
         bio: {type: string, description: The text on the user's profile.}
         guest: {type: boolean, description: Whether the user is a guest.}
+        replyEmail: {type: string, description: 'A guest''s confirmed address for replies, if addresses are exported.'}
         deleted: {type: boolean, description: Whether the user has deleted the account.}
         restrictions:
           type: object

@@ -568,6 +568,7 @@ components:
               type: array
               items: {$ref: '#/components/schemas/Decision'}
             authorHistory: {$ref: '#/components/schemas/History'}
+            page: {$ref: '#/components/schemas/HostPage'}
             noticeTickets:
               type: array
               description: The tickets with legal notices that relate to an appeal or a held edit. Visible only to moderators.

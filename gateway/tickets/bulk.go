@@ -86,7 +86,7 @@ func (g *Handlers) decideEach(c *edge.Call, seen func(domain.ID) string, ids []d
 		if err := citeNoticeGround(c, &t, &cmd); err != nil {
 			return domain.TicketChange{}, err
 		}
-		return g.Services.Tickets.DecideTicket(c.AuditItem("ticket", id.String()), cmd)
+		return g.storeDecision(c.AuditItem("ticket", id.String()), c, cmd)
 	})
 }
 
@@ -168,6 +168,7 @@ func (g *Handlers) loadSelected(c *edge.Call, id domain.ID) selectedTicket {
 		out.Item, err = g.subject(c, &t)
 	}
 	if out.Item != nil {
+		out.Page = g.hostPage(c, &t)
 		err = g.addSelectedVersions(c, &out)
 	}
 	switch {

@@ -34,6 +34,7 @@ type queueTicket struct {
 
 	ImageCount   int
 	ThreadStatus api.ThreadStatus // of a comment, in the list
+	Page         *api.HostPage    // of a comment on another site
 }
 
 // queueView is the data of the queue page: the list, and the selected ticket beside it.
@@ -83,6 +84,7 @@ type reviewView struct {
 	Next      string // the URL to continue to after a decision
 	Note      string // the decision form's current text
 	Said      string // the current text of the note or reply form
+	Reply     string // the current text of the public reply to the item
 	HasNotes  bool   // the timeline has notes or messages, so it starts expanded
 	Talks     bool   // the opener can receive messages
 	Undo      bool   // the viewer made the decision, and may undo it
@@ -133,6 +135,7 @@ func (g *Handlers) queue(c *edge.Call, open *reviewView) (out queueView, err err
 			t.ImageCount = len(web.TicketImages(&t.Ticket, found.Items[i]))
 			if m := found.Items[i].Comment; m != nil && t.Outside == nil {
 				t.ThreadStatus = c.ThreadStatus(m.Post)
+				t.Page = g.hostPage(c, &t.Ticket)
 			}
 			if open == nil && !g.hasUnlistedEvidence(c, &t.Ticket) {
 				t.setDecidable(found.Items[i])
@@ -254,6 +257,7 @@ func (g *Handlers) showReview(c *edge.Call, status int, sent *edge.Form, f *web.
 	one.Applicant = g.applicant(c, &one.Ticket)
 	one.Note = web.Reason(sent, "note")
 	one.Said = sent.Get("text")
+	one.Reply = sent.Get("reply")
 	one.Next = withAfter("/queue/next"+q.Filter.Query(), one.ID)
 	v := web.View{Title: one.Title, Tab: "queue", Wide: true, Errors: f, Data: &q}
 	if (one.Kind == domain.TicketReport || one.Cause.Learned) && f == nil {
@@ -436,6 +440,7 @@ func (g *Handlers) addThreadContext(c *edge.Call, t *domain.Ticket, out *reviewV
 	if t.Item != domain.KindComment {
 		return nil
 	}
+	out.Page = g.hostPage(c, t)
 	post, err := g.content.Post(c, g.ThreadOf(out.Item.Post).Root)
 	if err == nil {
 		out.Thread = &post

@@ -33,8 +33,12 @@ func (g *Handlers) handleTicketForm(c *edge.Call, do func(domain.Meta, *edge.For
 	if err != nil {
 		return err
 	}
+	verdict := web.Verdict(&changed.Ticket)
+	if wantsReply(f) {
+		done, verdict = "commented", "approved-replied"
+	}
 	if changed.Ticket.Undoable(c.Caller.Principal(), c.At) {
-		done = web.Decided(web.Verdict(&changed.Ticket), []domain.ID{id}) // the flash message offers an undo
+		done = web.Decided(verdict, []domain.ID{id}) // the flash message offers an undo
 	}
 	if changed.Ticket.Removal() { // return to the thread, where the removal was made
 		return web.RedirectWithFlash(c, itemLink(&changed.Ticket), "restored")
@@ -81,27 +85,35 @@ func (g *Handlers) ReleaseForm(c *edge.Call) error {
 
 func (g *Handlers) DecideForm(c *edge.Call) error {
 	return g.handleTicketForm(c, func(m domain.Meta, f *edge.Form, id domain.ID) (domain.TicketChange, error) {
-		note := cmp.Or(web.Reason(f, "note"), f.Get("text")) // a reply can serve as the closing note
-		if f.Get("outcome") == domain.OutcomeApprove {       // the reported policy is preselected
-			note = cmp.Or(strings.TrimSpace(f.Get("note")), f.Get("text"))
+		if wantsReply(f) {
+			return g.approveAndReply(c, m, f, id)
 		}
-		if err := checkDecision(f.Get("outcome"), note); err != nil {
-			return domain.TicketChange{}, err
-		}
-		revision := cmp.Or(f.Get("revision"), string(c.QueryArgs().Peek("revision"))) // buttons that share a form
-		if err := g.checkRevisionSeen(c, revision, id); err != nil {
-			return domain.TicketChange{}, err
-		}
-		return g.decide(c, domain.DecideTicket{
-			Meta:    m,
-			By:      c.Caller.Principal(),
-			ID:      id,
-			Outcome: f.Get("outcome"),
-			Note:    note,
-			IfMatch: domain.AnyMatch,
-			Policy:  c.CitedBy(c.Slug(), note),
-		})
+		return g.decideByForm(c, m, f, id, f.Get("outcome"))
 	}, "decided", true)
+}
+
+func (g *Handlers) decideByForm(c *edge.Call, m domain.Meta, f *edge.Form, id domain.ID,
+	outcome string) (domain.TicketChange, error) {
+	note := cmp.Or(web.Reason(f, "note"), f.Get("text")) // a reply can serve as the closing note
+	if outcome == domain.OutcomeApprove {                // the reported policy is preselected
+		note = cmp.Or(strings.TrimSpace(f.Get("note")), f.Get("text"))
+	}
+	if err := checkDecision(outcome, note); err != nil {
+		return domain.TicketChange{}, err
+	}
+	revision := cmp.Or(f.Get("revision"), string(c.QueryArgs().Peek("revision"))) // buttons that share a form
+	if err := g.checkRevisionSeen(c, revision, id); err != nil {
+		return domain.TicketChange{}, err
+	}
+	return g.decide(c, domain.DecideTicket{
+		Meta:    m,
+		By:      c.Caller.Principal(),
+		ID:      id,
+		Outcome: outcome,
+		Note:    note,
+		IfMatch: domain.AnyMatch,
+		Policy:  c.CitedBy(c.Slug(), note),
+	})
 }
 
 func (g *Handlers) UndoForm(c *edge.Call) error {

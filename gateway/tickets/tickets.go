@@ -2,6 +2,7 @@ package tickets
 
 import (
 	"cmp"
+	"context"
 	"time"
 
 	"ticketing/api"
@@ -219,7 +220,17 @@ func (g *Handlers) decide(c *edge.Call, cmd domain.DecideTicket) (domain.TicketC
 	if err != nil {
 		return domain.TicketChange{}, err
 	}
-	return g.Services.Tickets.DecideTicket(c.Context(), cmd)
+	return g.storeDecision(c.Context(), c, cmd)
+}
+
+// storeDecision sends a decision that has passed all checks. ctx selects its entry in the audit log.
+func (g *Handlers) storeDecision(ctx context.Context, c *edge.Call,
+	cmd domain.DecideTicket) (domain.TicketChange, error) {
+	decided, err := g.Services.Tickets.DecideTicket(ctx, cmd)
+	if err == nil {
+		g.syncPageTitle(c, &decided.Ticket)
+	}
+	return decided, err
 }
 
 // checkOutcome makes the checks of a decision for which the tickets service lacks the data.

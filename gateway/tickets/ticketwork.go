@@ -77,6 +77,8 @@ func (g *Handlers) undo(c *edge.Call, meta domain.Meta, id domain.ID) (none doma
 	if err != nil {
 		return none, err
 	}
+
+	g.syncPageTitle(c, &undone.Ticket)
 	return undone, g.withdrawRaidTexts(domain.WithoutAudit(ctx), meta, who.Principal(), &t)
 }
 

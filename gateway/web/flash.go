@@ -12,6 +12,7 @@ import (
 var notices = map[string]string{
 	"posted":           "Your post was saved.",
 	"commented":        "Your comment was saved.",
+	"approved-replied": "Approved, and your reply was sent.",
 	"edited":           "Your changes were saved.",
 	"deleted":          "Deleted.",
 	"reported":         "Thank you. A moderator will review your report.",

@@ -142,6 +142,9 @@ func restrictionSentence(s *domain.Statement) string {
 	case domain.DetailPicture:
 		return "Your picture was removed from your profile."
 	}
+	if s.Restriction == domain.RestrictionRejected && s.Rev > 1 && !s.External {
+		return "Your edit was rejected, and was not published."
+	}
 	return restrictionSentences[s.Restriction]
 }
 

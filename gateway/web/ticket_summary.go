@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"slices"
 
+	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/internal/text/markdown"
@@ -16,6 +17,7 @@ import (
 type TicketSummary struct {
 	Author                 domain.Author
 	Title, Excerpt, Reason string
+	Page                   *api.HostPage // of a comment on another site
 }
 
 // Summarize describes a ticket to someone who handles it. It quotes only held text that no rule suspects of abuse or of
@@ -34,6 +36,7 @@ func Summarize(ctx context.Context, g *edge.Edge, t *domain.Ticket) (s TicketSum
 	post, _ := g.Services.Posts.Post(ctx, g.ThreadOf(cmp.Or(t.Post, t.Subject)).Root)
 	if public, ok := post.Public(); ok && t.Item == domain.KindComment {
 		s.Title = public.Title
+		s.Page = g.HostPageForStaff(ctx, t.Post, t.Subject)
 	}
 	if t.Kind != domain.TicketHeld {
 		return s

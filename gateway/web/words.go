@@ -174,6 +174,9 @@ func NoticeText(n domain.Notice) string {
 		if c.Removed {
 			return "Your " + what + " was removed"
 		}
+		if c.Visible() {
+			return "Your edit was rejected"
+		}
 		return "Your " + what + " was rejected"
 	case domain.NoticeApproved:
 		return "Your " + what + " was published"

@@ -66,6 +66,7 @@ var english = map[string]string{
 	"reason":             "Reason: {1}",
 
 	"like":           "Like",
+	"guestLike":      "Sign in to like comments.",
 	"reply":          "Reply",
 	"moreActions":    "More actions",
 	"copyLink":       "Copy link",
@@ -104,6 +105,8 @@ var english = map[string]string{
 	"comment":         "Comment",
 	"sent":            "Your comment was sent.",
 	"guestName":       "Your name",
+	"guestEmail":      "Email for replies (optional)",
+	"guestEmailHint":  "Your address is never shown. You confirm it once your comment is published.",
 	"commentAsGuest":  "Comment as guest",
 	"signIn":          "Sign in",
 	"signInToComment": "Sign in to comment",

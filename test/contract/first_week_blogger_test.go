@@ -89,6 +89,7 @@ func TestBloggersFirstWeek(t *testing.T) {
 	guest.until(`!!document.querySelector("ticketing-comments").shadowRoot?.querySelector("article")`)
 	guest.write("Write a comment", held)
 	guest.write("Your name", "Robin")
+	guest.write("Email for replies (optional)", "robin@example.org")
 	guest.click("", "Comment as guest")
 	guest.sees("Held for review.")
 
@@ -118,6 +119,16 @@ func TestBloggersFirstWeek(t *testing.T) {
 	b.visit(link[1]) // opening the link decides nothing
 	b.shows("main", held)
 	b.look("held-comment")
-	b.goes(`button[data-key="a"]`, "/queue*")
+	const answer = "They do, for six hours a day."
+	b.fill("reply", answer)
+	b.goes(`button[value="reply"]`, "/queue*")
 	guest.seesPublished(held)
+
+	for mail.To != "robin@example.org" {
+		mail = mails.Next()
+	}
+	guestTab.visit(regexp.MustCompile(`/verify\?token=\S+`).FindString(mail.Text))
+	guestTab.look("guest-confirmation")
+	guestTab.goes("main button", guest.blog.origin+"/tomatoes/")
+	guest.seesPublished(answer)
 }

@@ -48,6 +48,7 @@ func (r *retention) storeData() {
 	r.storeErasedMember()
 	r.storeAccountData()
 	r.storeEmails()
+	r.storeGuestEmail()
 	r.storeLinkedIdentity()
 	r.storeSingleSignOnUser()
 	r.storeLegalNotice()
@@ -202,6 +203,16 @@ func (r *retention) storeEmails() {
 	name, email := r.identity()
 	r.mail.Fail(email, 450, 450, 450)
 	r.expect("Queued email", untilDeleted, keysOf(r.added(func() { r.signUp(name, email) }, "users/m"))...)
+}
+
+// storeGuestEmail leaves an address that is never confirmed.
+func (r *retention) storeGuestEmail() {
+	name, _ := r.identity()
+	r.guest(name).do("POST /api/embed/comments", object{
+		"url":   blog + "/articles/0",
+		"text":  "When do you harvest them?",
+		"email": r.marker("A guest's address", week) + "@example.org",
+	})
 }
 
 func (r *retention) storeLinkedIdentity() {

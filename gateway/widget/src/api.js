@@ -53,7 +53,7 @@ export class API {
   }
 
   /**
-   * @param {{text: string, parentId?: string, title: string, images?: AttachmentRef[]}} comment
+   * @param {{text: string, parentId?: string, title: string, email?: string, images?: AttachmentRef[]}} comment
    * @param {string} key makes a retry safe
    * @returns {Promise<CommentData>}
    */

@@ -208,6 +208,7 @@ export class CommentView {
   #toggleLike() {
     const {thread, comment} = this;
     if (!comment) return;
+    if (thread.data?.viewer?.author.guest) return this.say(thread.text.get("guestLike"));
     if (!thread.isMember) return thread.signIn();
     const before = {likes: comment.likes, liked: !!comment.liked}, liked = !before.liked;
     this.say("");

@@ -8,6 +8,7 @@ import {ImagePicker} from "./images.js";
 /** The form for a new comment or a reply. Visitors can write first and sign in afterward. */
 export class Composer extends Form {
   #guestName;
+  #guestEmail;
   /** @type {ReturnType<typeof startChallenge> | undefined} */
   #solution;
 
@@ -28,6 +29,8 @@ export class Composer extends Form {
     this.parent = parent;
     const name = text.get("guestName");
     this.#guestName = h("input", {"aria-label": name, placeholder: name, autocomplete: "nickname", required: true});
+    const email = text.get("guestEmail");
+    this.#guestEmail = h("input", {"aria-label": email, placeholder: email, type: "email", autocomplete: "email"});
     for (const field of [this.#guestName, draft.field]) field.addEventListener("input", () => this.#startChallenge());
     this.update();
   }
@@ -39,9 +42,12 @@ export class Composer extends Form {
   update() {
     const {text, access} = this.thread;
     const submit = text.get(this.parent ? "reply" : "comment");
-    render(this.buttons, [access, this.picker.allowed], () => [
+    const askEmail = this.thread.data?.askEmail;
+    render(this.buttons, [access, askEmail, this.picker.allowed], () => [
       this.picker.allowed && this.picker.button,
-      access === "open" ? this.#guestName : h("small", {}, text.get("markdown")),
+      access === "open" ? this.#guestName : !askEmail && h("small", {}, text.get("markdown")),
+      askEmail && this.#guestEmail,
+      askEmail && h("p", {class: "privacy"}, text.get("guestEmailHint")),
       this.parent && button("ghost", () => this.#close(), text.get("cancel")),
       access === "open" && button("ghost", () => this.thread.signIn(), text.get("signIn")),
       access === "open" && h("button", {class: "primary"}, text.get("commentAsGuest")),
@@ -62,7 +68,8 @@ export class Composer extends Form {
     const images = await this.picker.references();
     if (!images) return;
     const comment = {text: draft.field.value, parentId: this.parent?.comment.id, title, ...images.length && {images}};
-    const {id} = await thread.api.create(comment, draft.key);
+    const email = (thread.data?.askEmail && this.#guestEmail.value) || undefined;
+    const {id} = await thread.api.create({...comment, email}, draft.key);
     this.#close();
     await thread.showOwn(id);
   }
@@ -70,6 +77,7 @@ export class Composer extends Form {
   /** Removes everything that the reader has entered. */
   clear() {
     this.#guestName.value = "";
+    this.#guestEmail.value = "";
     this.#close();
   }
 

@@ -75,6 +75,7 @@ interface ThreadData {
     confirmUrl?: string; waiting?: number; queueUrl?: string};
   siteName: string;
   guests?: string;
+  askEmail?: boolean;
   palette?: {fill: string; lightText: string; darkText: string};
   language: string;
   strings?: Record<string, string>;

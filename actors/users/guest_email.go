@@ -1,0 +1,118 @@
+package users
+
+import (
+	"context"
+	"time"
+
+	"ticketing/domain"
+	"ticketing/runtime/shard"
+	"ticketing/runtime/system"
+)
+
+// tableGuestEmail maps user ID → GuestEmail, from Format10 on. No command returns an address, so stored replies have
+// none to erase.
+const tableGuestEmail = 'g'
+
+var errNoGuestEmail = &domain.Error{Kind: domain.NotFound, Op: "users.guestEmail"}
+
+func guestEmailKey(user domain.ID) shard.Key { return shard.KeyOf(tableGuestEmail, user) }
+
+func guestEmail(v *shard.View, q *byID) (e domain.GuestEmail, err error) {
+	v.Get(guestEmailKey(q.ID), &e)
+	return e, nil
+}
+
+// currentGuestEmail returns the zero value if a guest has no address, or it has expired.
+func currentGuestEmail(tx *shard.Tx, user domain.ID) domain.GuestEmail {
+	var e domain.GuestEmail
+	if !tx.Get(guestEmailKey(user), &e) || e.Expired(tx.At()) {
+		return domain.GuestEmail{}
+	}
+	return e
+}
+
+func setGuestEmail(tx *shard.Tx, c *domain.SetGuestEmail) (done struct{}, _ error) {
+	if err := domain.NeedsFormat(tx.Format(), domain.Format10); err != nil {
+		return done, err
+	}
+	a, err := find(&tx.View, c.User)
+	if err != nil {
+		return done, err
+	}
+	if !a.User.Guest { // neither is a deleted account
+		return done, domain.InvalidField("email", "Only guests can leave an email address with a comment.")
+	}
+	if currentGuestEmail(tx, c.User).Address == c.Address {
+		return done, nil
+	}
+
+	e := domain.GuestEmail{ID: c.ID, Address: c.Address, Language: c.Language, Confirmed: c.Confirmed}
+	if !e.Confirmed {
+		e.Expires = tx.At().Add(domain.GuestEmailLife)
+	}
+	tx.Put(guestEmailKey(c.User), &e)
+	return done, nil
+}
+
+// claimGuestConfirmation restarts the address's week, because the comment may have waited for most of the first.
+func claimGuestConfirmation(tx *shard.Tx, c *domain.ClaimGuestConfirmation) (done struct{}, _ error) {
+	e := currentGuestEmail(tx, c.User)
+	claimedByOther := !e.Mail.IsZero() && e.Mail != c.Mail
+	if e.Address == "" || e.ID != c.ID || e.Confirmed || claimedByOther {
+		return done, errNoGuestEmail
+	}
+	if e.Mail == c.Mail { // a retry
+		return done, nil
+	}
+
+	e.Mail = c.Mail
+	e.Comment = c.Comment
+	e.Expires = tx.At().Add(domain.GuestEmailLife)
+	tx.Put(guestEmailKey(c.User), &e)
+	return done, nil
+}
+
+func confirmGuestEmail(tx *shard.Tx, c *domain.ConfirmGuestEmail) (done struct{}, _ error) {
+	e := currentGuestEmail(tx, c.User)
+	if e.Address == "" || e.ID != c.ID {
+		return done, errNoGuestEmail
+	}
+
+	e.Confirmed = true
+	e.Expires = time.Time{}
+	tx.Put(guestEmailKey(c.User), &e)
+	return done, nil
+}
+
+func deleteGuestEmail(tx *shard.Tx, u *domain.User) {
+	if u.Guest && tx.Has(guestEmailKey(u.ID)) {
+		tx.Delete(guestEmailKey(u.ID))
+	}
+}
+
+// GuestEmail implements domain.GuestEmailService.
+func (c Client) GuestEmail(ctx context.Context, user domain.ID) (domain.GuestEmail, error) {
+	e, err := system.Query[domain.GuestEmail](ctx, c.sys, Name, user.Slot(), opGuestEmail, &byID{user})
+	if err != nil || e.Expired(c.now()) {
+		return domain.GuestEmail{}, err
+	}
+	return e, nil
+}
+
+// SetGuestEmail implements domain.GuestEmailService.
+func (c Client) SetGuestEmail(ctx context.Context, cmd domain.SetGuestEmail) error {
+	_, _, err := system.Command[struct{}](ctx, c.sys, Name, cmd.User.Slot(), opSetGuestEmail, &cmd)
+	return err
+}
+
+// ClaimGuestConfirmation implements domain.GuestEmailService.
+func (c Client) ClaimGuestConfirmation(ctx context.Context, cmd domain.ClaimGuestConfirmation) error {
+	_, _, err := system.Command[struct{}](ctx, c.sys, Name, cmd.User.Slot(), opClaimGuestConfirmation, &cmd)
+	return err
+}
+
+// ConfirmGuestEmail implements domain.GuestEmailService.
+func (c Client) ConfirmGuestEmail(ctx context.Context, cmd domain.ConfirmGuestEmail) error {
+	_, _, err := system.Command[struct{}](ctx, c.sys, Name, cmd.User.Slot(), opConfirmGuestEmail, &cmd)
+	return err
+}
