@@ -34,6 +34,8 @@ type Post struct {
 	Liked bool `json:"liked,omitzero"`
 	// Inaccessible marks the caller's own post in a space that they cannot read. Space is then empty.
 	Inaccessible bool `json:"inaccessible,omitzero"`
+	// Premoderated reports that the post is held only until it is approved. Reason then names no objection.
+	Premoderated bool `json:"premoderated,omitzero"`
 	Pinned       bool `json:"pinned,omitzero"`
 	Locked       bool `json:"locked,omitzero"` // by a moderator or by age
 	CommentCount int  `json:"commentCount"`
@@ -72,6 +74,7 @@ type Comment struct {
 	Likes             int  `json:"likes"`
 	Liked             bool `json:"liked,omitzero"`        // as in [Post]
 	Inaccessible      bool `json:"inaccessible,omitzero"` // as in [Post]
+	Premoderated      bool `json:"premoderated,omitzero"` // as in [Post]
 	// ThreadStatus is set in the caller's own comments and in tickets.
 	ThreadStatus ThreadStatus `json:"threadStatus,omitempty"`
 }

@@ -149,6 +149,8 @@ type TicketFilter struct {
 	Priority TicketPriority
 	// Type selects the tickets about external content with this [Item.Type].
 	Type string
+	// Cause selects the held tickets with this cause.
+	Cause HoldCause
 	// Due, unless it is zero, selects the open tickets in queue order under these settings: urgent tickets first, and
 	// then by due time. Oldest then means from the top, and From comes from [TicketFilter.PlaceOf].
 	Due QueueSettings

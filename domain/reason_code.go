@@ -188,6 +188,10 @@ func (o *RuleOutcome) DetailCode() ReasonCode {
 	return ReasonFinding
 }
 
+// reportsSwearing recognizes the toxicity rule's message about a text that swears but attacks nobody. The rule's own
+// code cannot tell, because profane attacks have the same one.
+func reportsSwearing(message string) bool { return strings.HasPrefix(message, "It contains swearing") }
+
 // AppealDenied reports whether the decision upholds a rejection after an appeal.
 func (d *Decision) AppealDenied() bool {
 	return d.Status == Rejected && d.ReasonCode() == ReasonAppealDenied

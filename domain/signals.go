@@ -51,6 +51,9 @@ type Signals struct {
 
 	// Topic is set for posts and comments from [Format10] on. Read it with [Item.Topic].
 	Topic *TopicFacts `cbor:"810,keyasint,omitempty"`
+	// StaffInWidget says that a moderator of the space wrote the revision in the widget, where rules see them as a
+	// member. It only exempts from the [HoldMode]. It exists from [Format10] on.
+	StaffInWidget bool `cbor:"860,keyasint,omitempty"`
 }
 
 // MaxExternalHandle is the most characters that the handle of a Moderation API author can have.
@@ -89,6 +92,8 @@ type AuthorEmail struct {
 
 	Links     LinkCounts `cbor:"500,keyasint,omitzero"`
 	Challenge Answer     `cbor:"501,keyasint,omitempty"`
+
+	StaffInWidget bool `cbor:"860,keyasint,omitempty"` // see [Signals.StaffInWidget]
 }
 
 // AuthorEmailOf describes a normalized address. Placeholder addresses under .invalid count as unknown.
@@ -112,6 +117,9 @@ func (e AuthorEmail) AddTo(it *Item) {
 	}
 	if e.HoldGuest {
 		it.EnsureSignals().HoldGuest = true
+	}
+	if e.StaffInWidget {
+		it.EnsureSignals().StaffInWidget = true
 	}
 	if e.Domain != "" {
 		s := it.EnsureSignals()

@@ -115,7 +115,7 @@ func (d *Decision) Statement() *Statement {
 		s.Source = SourceOwnInitiative
 	}
 
-	if d.Status == Held && d.ReasonCode() == ReasonPremoderation && !d.Raid { // nothing was found in the content
+	if d.Status == Held && d.ReasonCode().premoderates() && !d.Raid { // nothing was found in the content
 		s.AutomatedDetection = false
 	}
 	if d.Basis.Strike {

@@ -135,6 +135,8 @@ type Ticket struct {
 	RemovalSource string        `cbor:"543,keyasint,omitempty"`
 	// Ranked is the stored rank, from [Format6] on. Read it with [Ticket.Rank].
 	Ranked TicketRank `cbor:"140,keyasint,omitzero"`
+	// StoredCause is set for held content from [Format10] on. Read it with [Ticket.HoldCause].
+	StoredCause HoldCause `cbor:"860,keyasint,omitempty"`
 	// Tally counts the credible ones among Reporters.
 	Tally ReportTally `cbor:"141,keyasint,omitzero"`
 	// Automatic marks a report or rule ticket that moderation opened: for content that a rule published and queued for

@@ -87,6 +87,7 @@ func (t *Ticket) removeStaffFields(member ID) {
 		t.Notices > 0) { // any reporter may have cited it
 		t.Policy = PolicyRef{}
 	}
+	t.StoredCause = ""
 	t.DecidedBy = ID{}
 	t.Origin = ID{}
 	t.OriginBy = ID{}

@@ -161,6 +161,8 @@ func readSignals(w *wire.Reader) *domain.Signals {
 			w.Decode(&s.AuthorLabels)
 		case 810:
 			s.Topic = readTopic(w)
+		case 860:
+			s.StaffInWidget = w.Bool()
 		default:
 			w.Skip()
 		}

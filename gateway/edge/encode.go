@@ -35,6 +35,7 @@ func PostOf(p *domain.Post, comments uint32) api.Post {
 		Pinned:            p.Pinned(),
 		Locked:            p.Locked(),
 		Inaccessible:      p.Inaccessible,
+		Premoderated:      p.Premoderated(),
 		Category:          p.Category,
 	}
 }
@@ -76,6 +77,7 @@ func CommentOf(c *domain.Comment) api.Comment {
 		Liked:             c.Liked,
 		Images:            AttachmentsOf(&c.Author, c.Images),
 		Inaccessible:      c.Inaccessible,
+		Premoderated:      c.Premoderated(),
 	}
 }
 
@@ -226,6 +228,9 @@ func appendPostFields(b []byte, p *api.Post) []byte {
 	b = appendState(b, p.Status, p.Reason, p.Locale)
 	b = appendAmended(appendVersion(appendTimes(b, p.CreatedAt, p.EditedAt), p.Version), p.EditedByModerator)
 	b = appendInaccessible(appendLikes(b, p.Likes, p.Liked), p.Inaccessible)
+	if p.Premoderated {
+		b = append(b, `,"premoderated":true`...)
+	}
 	if p.Pinned {
 		b = append(b, `,"pinned":true`...)
 	}
@@ -274,6 +279,9 @@ func appendComment(b []byte, c *api.Comment) []byte {
 	b = appendState(b, c.Status, c.Reason, c.Locale)
 	b = appendAmended(appendVersion(appendTimes(b, c.CreatedAt, c.EditedAt), c.Version), c.EditedByModerator)
 	b = appendInaccessible(appendLikes(b, c.Likes, c.Liked), c.Inaccessible)
+	if c.Premoderated {
+		b = append(b, `,"premoderated":true`...)
+	}
 	if c.ThreadStatus != "" {
 		b = appendString(append(b, `,"threadStatus":`...), string(c.ThreadStatus))
 	}

@@ -58,6 +58,9 @@ func TestReplyWritesHits(t *testing.T) {
 // Pages are what the API's types say, and every field in them comes from the domain.
 func TestEncodersWritePages(t *testing.T) {
 	post, comment := fields.Filled[domain.Post](), fields.Filled[domain.Comment]()
+	post.Status = domain.Held
+	post.StoredCode = domain.ReasonPremoderation
+	comment.Content = post.Content
 	thread := domain.ThreadPage{Post: domain.FeedPost{Post: post, Comments: 7, ActiveAt: post.CreatedAt,
 		MergedInto: comment.ID},
 		Comments: []domain.Comment{comment, comment}}

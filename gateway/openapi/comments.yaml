@@ -170,6 +170,7 @@ components:
         editedByModerator: {type: boolean, description: Whether the current text was edited by a moderator rather than the author.}
         likes: {type: integer, minimum: 0, description: The number of likes. It is not part of the comment's version.}
         liked: {type: boolean, description: 'Whether you like the comment. Included, if true, in threads and for a single comment.'}
+        premoderated: {type: boolean, description: 'Whether the comment is held only because it needs approval. `reason` then names no objection. Omitted if false.'}
         inaccessible: {type: boolean, description: 'In lists of your own content, whether you cannot read its space. The comment then has your own words, and no `space`.'}
         threadStatus: {$ref: '#/components/schemas/ThreadStatus'}
         space: {type: string, description: The slug of the comment's space. Omitted for the default space.}

@@ -236,6 +236,7 @@ components:
         editedByModerator: {type: boolean, description: Whether the current text was edited by a moderator rather than the author.}
         likes: {type: integer, minimum: 0, description: The number of likes. It is not part of the post's version.}
         liked: {type: boolean, description: 'Whether you like the post. Included, if true, in threads and for a single post.'}
+        premoderated: {type: boolean, description: 'Whether the post is held only because it needs approval. `reason` then names no objection. Omitted if false.'}
         inaccessible: {type: boolean, description: 'In lists of your own content, whether you cannot read its space. The post then has your own words, and no `space`.'}
         tags: {$ref: '#/components/schemas/Tags'}
         category: {type: string, description: 'The slug of the category. If that category has been deleted, treat the topic as having none.'}

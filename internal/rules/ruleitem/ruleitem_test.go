@@ -34,8 +34,8 @@ func parse(t *testing.T, text string) *domain.TestItem {
 func TestItemsCanSetEverySignal(t *testing.T) {
 	signals := reflect.ValueOf(*Build(parse(t, everyField)).Signals)
 	for field, value := range signals.Fields() {
-		// Rules cannot read HoldGuest, and see Established only through the author's age and counts.
-		if value.IsZero() && field.Name != "HoldGuest" && field.Name != "Established" {
+		// Rules cannot read HoldGuest and StaffInWidget, and see Established only through the author's age and counts.
+		if value.IsZero() && field.Name != "HoldGuest" && field.Name != "StaffInWidget" && field.Name != "Established" {
 			t.Errorf("Signals.%s is not set", field.Name)
 		}
 	}
