@@ -37,12 +37,15 @@ func recount(tx *shard.Tx, d *domain.Decision, from domain.Status) {
 // moveCount moves one revision in its author's counts from the status from to the status of d. Unlike [recount], it
 // does not skip a moderator's edit.
 func moveCount(tx *shard.Tx, d *domain.Decision, from domain.Status) {
-	var counts domain.Counts
+	var row storedCounts
 	key := countsKey(d.Space, d.Author)
-	tx.Get(key, &counts)
+	tx.Get(key, &row)
+
+	counts := row.counts()
 	decrementCount(&counts, from)
 	incrementCount(&counts, d.Status)
-	tx.Put(key, &counts)
+	row.set(counts)
+	tx.Put(key, &row)
 }
 
 // incrementCount adds one to the count of a status. Pending content is not counted.

@@ -24,5 +24,22 @@ func TestModeratorsEditIsNotCountedAfterARemoval(t *testing.T) {
 
 	h.remove(h.first, "No.")
 	h.decisionsAre(&h.first, []string{"1 approved", "1 rejected", "2 held"})
-	h.countsAre(h.ann.ID, domain.Counts{Approved: 1})
+	h.countsAre(h.ann.ID, domain.Counts{Rejected: 1})
+}
+
+func TestCountsOfAnEarlierReleaseAreRebuilt(t *testing.T) {
+	w := newWorld(t, hosttest.ApproveAll)
+	w.format.Store(domain.Format9)
+	w.rules(rule("approve", hosttest.ApproveAll, ""))
+	ann := w.author(0)
+	h := &history{world: w, t: t, ann: ann, first: w.comment(ann, "Buy my book.")}
+	h.say(domain.TicketReport, 1, domain.OutcomeReject, 1, "1 approved", "1 rejected")
+	h.countsAre(ann.ID, domain.Counts{Approved: 1})
+
+	w.format.Store(domain.Format10)
+	seen, err := w.Seen(t.Context(), w.comment(ann, "Hello again.").ID)
+	if err != nil || seen.Counts != (domain.Counts{Rejected: 1}) {
+		t.Errorf("the rules saw %+v: %v", seen.Counts, err)
+	}
+	h.countsAre(ann.ID, domain.Counts{Approved: 1, Rejected: 1})
 }

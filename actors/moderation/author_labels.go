@@ -115,12 +115,14 @@ func (g *labelGrant) overturned(v *shard.View, author domain.ID) bool {
 }
 
 // approvedSince reports whether a moderator has approved the item since the grant's decision, h[own]. Dismissing a
-// report about content that was never stopped or queued does not count, because it overturns nothing.
+// report about content that was never stopped or queued does not count, because it overturns nothing. Neither does
+// approving content that was only pre-moderated.
 func (g *labelGrant) approvedSince(h itemHistory, own int) bool {
 	approved := map[uint32]bool{} // by revision, according to its last human decision
 	contested := false
 	for _, d := range h[own:] {
-		contested = contested || stopsContent(&d) || d.Review
+		onlyWaits := !g.Stopped && d.OnlyWaits()
+		contested = contested || (stopsContent(&d) && !onlyWaits) || d.Review
 		if d.HumanLabel() {
 			approved[d.Rev] = contested && d.Status == domain.Approved
 		}

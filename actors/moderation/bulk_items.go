@@ -268,7 +268,7 @@ func revertBulkItem(tx *shard.Tx, action, first domain.ID, e *storedEvidence) bo
 		return false
 	}
 
-	defer trackApprovals(tx, e.Item.Author.ID, e.Item.ID)()
+	defer trackCounts(tx, e.Item.Author.ID, e.Item.ID)()
 	tx.Delete(keyOf(&own[i]))
 	tx.Delete(humanDecisionKey(own[i].ID))
 	if i == len(own)-1 {

@@ -135,7 +135,7 @@ func appendHumanDecision(tx *shard.Tx, d *domain.Decision) bool {
 		return false
 	}
 
-	defer trackApprovals(tx, d.Author, d.Subject)()
+	defer trackCounts(tx, d.Author, d.Subject)()
 	d.ID = decisionID(d.Author.Slot(), d.Subject, d.Rev, number, d.At)
 	key := decisionKey(d.Author, d.Subject, d.Rev, number)
 	tx.Put(key, d)
@@ -153,7 +153,7 @@ func appendHumanDecision(tx *shard.Tx, d *domain.Decision) bool {
 // undoTicketDecisions deletes the decisions that a ticket has made, and announces the earlier decisions that now stand
 // again.
 func undoTicketDecisions(tx *shard.Tx, t *domain.Ticket) {
-	defer trackApprovals(tx, t.Author, t.Subject)()
+	defer trackCounts(tx, t.Author, t.Subject)()
 
 	var taken []uint32
 	scanDecisions(tx, t.Author, t.Subject, func(k shard.Key, one *domain.Decision) {

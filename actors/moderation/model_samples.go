@@ -77,7 +77,7 @@ func (c Client) ReviewedSamples(ctx context.Context, s *domain.ModelSettings,
 		sample := domain.ReviewedSample{
 			Decision: d.Automatic,
 			Item:     r.Evidence.Item,
-			Rules:    r.Decision.Status,
+			Rules:    r.Decision.StatusByRules(),
 			Human:    d.Status,
 		}
 		if r.Decision.ReasonCode() == domain.ReasonModelWait {

@@ -8,9 +8,8 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// trackApprovals returns a function that updates an author's counts after the human decisions about an item have
-// changed. The counts otherwise follow only automatic decisions, which never approve pre-moderated content, so its
-// author would stay a newcomer forever.
+// trackApprovals is [trackCounts] for external content, and before Format10. These counts otherwise follow only
+// automatic decisions, which never approve pre-moderated content, so its author would stay a newcomer forever.
 func trackApprovals(tx *shard.Tx, author, subject domain.ID) (update func()) {
 	before := premoderatedRevisions(tx, author, subject)
 	return func() {

@@ -9,7 +9,6 @@ import (
 
 	"ticketing/actors/totals"
 	"ticketing/domain"
-	"ticketing/internal/rules/conditions"
 	"ticketing/runtime/shard"
 )
 
@@ -82,7 +81,7 @@ func (s *service) sampleAutomatic(tx *shard.Tx, d *domain.Decision) {
 	q := s.sampling()
 	rates, _ := q.Rates(d.Space)
 	rate := rates.Stopped
-	if statusByRules(d) == domain.Approved {
+	if d.StatusByRules() == domain.Approved {
 		rate = rates.Allowed
 	}
 	if d.Editor != nil || !q.Selects(d.ID, rate) {
@@ -93,18 +92,9 @@ func (s *service) sampleAutomatic(tx *shard.Tx, d *domain.Decision) {
 	s.addSample(tx, d, &storedSample{Judgments: j})
 }
 
-// statusByRules returns the status by which the rules' accuracy is measured. Content that waits only because a rule
-// pre-moderates it has passed them.
-func statusByRules(d *domain.Decision) domain.Status {
-	if d.ReasonCode() == domain.ReasonPremoderation && !d.Raid && slices.ContainsFunc(d.Rules, conditions.Premoderates) {
-		return domain.Approved
-	}
-	return d.Status
-}
-
 // automaticJudgments returns what the rules said in a decision.
 func automaticJudgments(d *domain.Decision) domain.QualityJudgments {
-	j := domain.QualityJudgments{Automatic: statusByRules(d), Named: map[string]string{}}
+	j := domain.QualityJudgments{Automatic: d.StatusByRules(), Named: map[string]string{}}
 	for i := range d.Rules {
 		switch o := &d.Rules[i]; {
 		case o.Failure != "":

@@ -122,7 +122,7 @@ func (s *service) evaluateInFull(tx *shard.Tx, item *domain.Item, approval *doma
 	}
 
 	s.recordReevaluation(tx, d, &storedEvidence{Item: *item}, judged.Reads)
-	if !approval.ByPerson() && approval.Editor == nil {
+	if (!approval.ByPerson() || tx.Format() >= domain.Format10) && approval.Editor == nil {
 		recount(tx, d, domain.Approved)
 	}
 	tx.Emit(&domain.Moderated{Decision: *d})

@@ -55,7 +55,8 @@ func TestWhatAQuarantineHeldIsJudged(t *testing.T) {
 	if d := w.last(ann.ID, decided.Subject, 2); d.Status != domain.Rejected || d.By.IsZero() {
 		t.Errorf("%+v", d)
 	}
-	if r, err := w.Record(t.Context(), ann.ID, nil); err != nil || r.Counts.Held != 2 || r.Counts.Approved != 1 {
+	want := domain.Counts{Approved: 1, Rejected: 1, Held: 1}
+	if r, err := w.Record(t.Context(), ann.ID, nil); err != nil || r.Counts != want {
 		t.Errorf("%+v %v", r.Counts, err)
 	}
 }

@@ -176,7 +176,7 @@ func PerShard(k shard.Key) bool {
 // Tables of the state.
 const (
 	tableDecision   = 'd' // author id, subject id, revision(4), number(2) → Decision; number 0 is the automatic one
-	tableCounts     = 'a' // author id, slug of the space → Counts
+	tableCounts     = 'a' // author id, slug of the space → storedCounts
 	tableCounter    = 'c' // slot, rule, 0, namespace(4), key → WindowCounter
 	tableValue      = 'v' // slot, rule, 0, key → storedValue
 	tableUsed       = 'u' // slot, rule → used

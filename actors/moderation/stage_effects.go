@@ -21,11 +21,12 @@ func applyEffects(tx *shard.Tx, e *evaluation) {
 	}
 
 	stateless := e.source == statelessCheck
+	onlyWaits := tx.Format() >= domain.Format10 && d.OnlyWaits()
 	labeling{
 		decision:   d,
 		externalID: e.item.ExternalAuthor,
 		stateless:  stateless,
-		stopped:    stopsContent(d),
+		stopped:    stopsContent(d) && !onlyWaits,
 	}.apply(tx)
 
 	if d.Status != domain.Approved || e.source == supersededExternal {

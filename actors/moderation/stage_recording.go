@@ -26,7 +26,7 @@ func (s *service) recordForumContent(tx *shard.Tx, e *evaluation) {
 
 	s.citePolicyAndStrike(tx, d, e.item)
 	if e.amendment == nil {
-		countItem(tx, e.item, d.Status)
+		countForumItem(tx, e)
 	}
 
 	// Announcing a hold opens a ticket, which nobody needs if a later decision exists.

@@ -19,6 +19,7 @@ func (s *service) gatherSignals(tx *shard.Tx, e *evaluation) {
 
 	switch e.source {
 	case forumContent:
+		rebuildCounts(tx, e.item.Space, e.item.Author.ID)
 		e.raid = s.checkRaid(tx, e.item, e.item.Kind)
 	case storedExternal:
 		e.raid = s.checkRaid(tx, e.item, domain.KindText, e.request.Text.ParentText)

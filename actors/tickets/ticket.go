@@ -337,6 +337,9 @@ func (s *service) moderated(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) 
 		Outside:   e.Text,
 		Space:     d.Space,
 	}
+	if tx.Format() >= domain.Format10 {
+		t.StoredCause = d.HoldCause()
+	}
 	rankDecision(tx, &t, d)
 	tx.Put(openKey(d.Author, t.Kind, t.Subject), t.ID)
 	appendEntry(tx, &t, domain.TicketEntry{Kind: domain.EntryOpened, Text: d.Reason})

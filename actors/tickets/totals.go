@@ -129,7 +129,8 @@ func countDecision(tx *shard.Tx, e *domain.Moderated) {
 		count("reversals/recalled")
 	case d.Status == domain.Approved || d.Status == domain.Pending || e.Imported || d.InTrial() || d.AppealDenied():
 	case d.Status == domain.Held:
-		if !d.ByPerson() {
+		premoderated := tx.Format() >= domain.Format10 && d.Premoderated()
+		if !d.ByPerson() && !premoderated {
 			count("automated/held")
 		}
 	default:

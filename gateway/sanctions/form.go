@@ -98,7 +98,7 @@ func (g *Handlers) authorOfTicket(c *edge.Call, text string, s *domain.Sanction)
 		s.External = true
 		s.ExternalID = t.Outside.Writer
 	}
-	s.Basis.Detected = t.Kind == domain.TicketHeld || t.Automatic
+	s.Basis.Detected = (t.Kind == domain.TicketHeld && t.HoldCause() != domain.HeldForApproval) || t.Automatic
 	if t.Notices > 0 {
 		s.Basis.Source = domain.SourceNotice
 	} else if len(t.Reporters) > 0 {

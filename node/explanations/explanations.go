@@ -146,7 +146,7 @@ func (x *Service) findOverturned(ctx context.Context, space string, report *doma
 		if c == nil {
 			continue
 		}
-		if c.Human && c.Status == domain.Approved && c.Was.Status != domain.Approved {
+		if c.Human && c.Status == domain.Approved && c.Was.Status != domain.Approved && !c.Was.OnlyWaits() {
 			revision := domain.Decision{Author: c.Was.Author, Subject: c.Was.Subject, Rev: c.Was.Rev}
 			found = append(found, overturnedRevision{revision, report.Examined, report.Since})
 		}

@@ -97,7 +97,8 @@ func (h *history) examples(s *subject) (all []*learning.Example, by map[domain.I
 		e.Answered = h.calibrated && chosen.Label != learning.Unreviewed && h.answered(s, answers[r.id()])
 		e.Recent = r.recent
 		e.Published = r.decisions[0].Status == domain.Approved
-		e.Waiting = r.last().Status == domain.Held
+		e.Premoderated = r.decisions[0].OnlyWaits()
+		e.Waiting = r.last().Status == domain.Held && !r.last().OnlyWaits()
 		all = append(all, e)
 		if err := h.pause(); err != nil {
 			return nil, nil, err

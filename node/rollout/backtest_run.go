@@ -153,7 +153,7 @@ func (r *backtestRun) judge(c *moderation.Case) {
 	r.fillHandle(&c.Evidence.Item)
 	one := backtest.Case{
 		Item:   &c.Evidence.Item,
-		Was:    c.Was.Status,
+		Was:    c.Was.StatusByRules(),
 		Rules:  c.Was.Rules,
 		Status: c.Status,
 		Human:  c.Human,

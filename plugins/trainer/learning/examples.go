@@ -28,7 +28,10 @@ type Example struct {
 	Answered  bool // the label is an answer from teaching, and not a decision
 	Recent    bool // it is among the space's latest content, on which the threshold is set
 	Published bool // the rules published it
-	Waiting   bool // it is held, and no moderator has decided yet
+	Waiting   bool // it is held as suspicious, and no moderator has decided yet
+
+	// Premoderated content has passed the rules. Unlike published content, all of it is reviewed.
+	Premoderated bool
 
 	// What the policy's built-in rule makes of it today.
 	Score      uint16

@@ -28,7 +28,7 @@ func trafficOf(examples []*Example, scores []float64) []float64 {
 	waits := func(e *Example) bool { return e.Waiting && e.Label == Unreviewed }
 	var decided [Violation + 1]int
 	for _, e := range examples {
-		if !e.Published {
+		if !e.Published && !e.Premoderated {
 			decided[e.Label]++
 		}
 	}
