@@ -93,6 +93,7 @@ func (n *Node) Services() gateway.Services {
 		CallerDecisions: n.moderation,
 		Tickets:         tickets.Triage{TicketService: tickets.NewClient(n.sys), History: n.readModel},
 		Queue:           n.readModel,
+		HoldCauses:      n.readModel,
 		Totals:          totals.Source{System: n.sys, Services: []string{tickets.Name, moderation.Name}},
 		Notices:         tickets.NewClient(n.sys),
 		Raids:           tickets.NewClient(n.sys),

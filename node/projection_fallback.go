@@ -19,6 +19,7 @@ type readModel interface {
 	domain.QueryService
 	domain.SitemapQuery
 	domain.QueueQuery
+	domain.HoldCauseQuery
 	domain.FollowQuery
 	domain.PageLinkQuery
 	domain.ProfileQuery
@@ -59,7 +60,8 @@ func (s *fallbackProjection) Loaded(producer string, index int, _ shard.Cursor) 
 // queryOptions returns the options of the read model, and of the old one that serves during a rebuild.
 func (n *Node) queryOptions() []query.Option {
 	return []query.Option{query.WithSpaceRoles(n.spaces), query.WithClock(n.opts.Now),
-		query.WithEvidence(n.evaluatedText), query.WithPublicSpaces(n.spaces.IsPublic),
+		query.WithEvidence(n.evaluatedText), query.WithDecisions(n.decisionsAbout),
+		query.WithPublicSpaces(n.spaces.IsPublic),
 		query.WithCacheMemory(n.opts.Memory.maxReadCaches()), query.WithCounter(n.store.Counter(queryFolder()))}
 }
 

@@ -17,6 +17,13 @@ func (n *Node) evaluatedText(author, comment domain.ID, rev uint32) (string, tim
 	return n.moderation.EvaluatedText(ctx, author, comment, rev)
 }
 
+// decisionsAbout is the read model's query.Decisions.
+func (n *Node) decisionsAbout(author, item domain.ID) ([]domain.Decision, error) {
+	ctx, cancel := context.WithTimeout(n.life, evidenceTimeout)
+	defer cancel()
+	return n.moderation.Decisions(ctx, author, item)
+}
+
 // storedComment is a moderation.CommentLookup. Shards start before the read model, and find no comments until then.
 func (n *Node) storedComment(post, id domain.ID) domain.Comment {
 	if !n.readModelOpen.Load() {

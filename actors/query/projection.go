@@ -134,6 +134,7 @@ type limits struct {
 	roles SpaceRoles    // may be nil
 	now   func() time.Time
 
+	decisions   Decisions              // may be nil
 	evidence    Evidence               // may be nil
 	publicSpace func(slug string) bool // may be nil
 	counter     *store.Counter         // may be nil

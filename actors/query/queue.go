@@ -81,7 +81,7 @@ func queueLists(f *domain.TicketFilter) (lists []queueList) {
 			for _, scope := range scopes {
 				lists = append(lists, queueList{queuePrefix(scope, lane, kind), lane.Priority,
 					(f.Due.Allowed(lane) - lane.Priority.Lead()).Milliseconds(),
-					f.NoRules && kind == domain.TicketRule})
+					f.Cause != "" || (f.NoRules && kind == domain.TicketRule)})
 			}
 		}
 	}

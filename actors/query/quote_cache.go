@@ -20,6 +20,7 @@ type quoteCache struct {
 	seeds       [2]maphash.Seed
 	outlines    *cache[*markdown.Outline] // by a hash of the text
 	revisions   *cache[quotingRevision]   // by a hash of the comment's ID, the text and the revision
+	objections  *cache[bool]              // by a hash of the source's ID and its latest decision
 	pausedUntil atomic.Int64              // in Unix milliseconds; see evidencePause
 
 	inPosts  atomic.Bool      // a post that links to a source has been read
@@ -29,10 +30,11 @@ type quoteCache struct {
 
 func newQuoteCache(l *limits) *quoteCache {
 	return &quoteCache{
-		seeds:     [2]maphash.Seed{maphash.MakeSeed(), maphash.MakeSeed()},
-		outlines:  newCache[*markdown.Outline](l.cacheSize(quoteOutlineBytes)),
-		revisions: newCache[quotingRevision](l.cacheSize(quotingRevisionsKept)),
-		quoters:   newCache[[]quoter](l.cacheSize(quotersKept)),
+		seeds:      [2]maphash.Seed{maphash.MakeSeed(), maphash.MakeSeed()},
+		outlines:   newCache[*markdown.Outline](l.cacheSize(quoteOutlineBytes)),
+		revisions:  newCache[quotingRevision](l.cacheSize(quotingRevisionsKept)),
+		objections: newCache[bool](l.cacheSize(quotingRevisionsKept)),
+		quoters:    newCache[[]quoter](l.cacheSize(quotersKept)),
 	}
 }
 

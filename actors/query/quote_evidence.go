@@ -39,8 +39,7 @@ func (r *quoteResolver) revision(t quotingText) (found quotingRevision, known bo
 		return found, true
 	}
 
-	paused := !r.exact && r.p.limits.now().UnixMilli() < q.pausedUntil.Load()
-	if paused || r.err != nil {
+	if r.moderationPaused() {
 		return found, false
 	}
 
@@ -51,7 +50,7 @@ func (r *quoteResolver) revision(t quotingText) (found quotingRevision, known bo
 		q.revisions.put(key, found, 1)
 		return found, true
 	case domain.KindOf(err) != domain.NotFound:
-		q.pausedUntil.Store(r.p.limits.now().Add(evidencePause).UnixMilli())
+		r.pauseModeration()
 	case t.rev != t.item.Rev || t.item.Status != domain.Pending: // an import can leave a revision without a decision
 		return found, true
 	}
@@ -60,6 +59,15 @@ func (r *quoteResolver) revision(t quotingText) (found quotingRevision, known bo
 		r.err = quotesUnavailable(err)
 	}
 	return found, false
+}
+
+// moderationPaused reports whether the resolver must do without the moderation service after a failure.
+func (r *quoteResolver) moderationPaused() bool {
+	return r.err != nil || (!r.exact && r.p.limits.now().UnixMilli() < r.p.quotes.pausedUntil.Load())
+}
+
+func (r *quoteResolver) pauseModeration() {
+	r.p.quotes.pausedUntil.Store(r.p.limits.now().Add(evidencePause).UnixMilli())
 }
 
 func quotesUnavailable(cause error) error {

@@ -247,10 +247,10 @@ func (r *quoteResolver) readableFrom(c *domain.Comment, s *quoteSource) bool {
 	return space == s.Space || (r.p.limits.publicSpace != nil && r.p.limits.publicSpace(s.Space))
 }
 
-// redacted reports whether a review, a report or a legal notice may have caused an edit of the source. After any other
-// edit, quotes keep the earlier words.
+// redacted reports whether an objection, a report or a legal notice may have caused an edit of the source. After any
+// other edit, quotes keep the earlier words.
 func (r *quoteResolver) redacted(s *quoteSource) bool {
-	return s.Rev > 1 && (!s.ReviewedAt.IsZero() || r.reports(s).beforeEdit)
+	return s.Rev > 1 && (r.reports(s).beforeEdit || r.objectedTo(s))
 }
 
 // A formerText is a withdrawn text of a source that is still stored.

@@ -74,6 +74,7 @@ func matchesTicketFilter(f *domain.TicketFilter, t *domain.Ticket) bool {
 		!f.Claimant.IsZero() && (t.ClaimedBy.ID != f.Claimant || !t.Claimed(f.At)),
 		f.Priority != 0 && t.Rank().Priority != f.Priority,
 		f.Type != "" && (t.Outside == nil || t.Outside.Type != f.Type),
+		f.Cause != "" && t.HoldCause() != f.Cause,
 		f.Escalated && t.EscalatedAt.IsZero(),
 		f.NoRules && t.Kind == domain.TicketRule && !t.Automatic:
 		return false

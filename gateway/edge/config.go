@@ -61,7 +61,8 @@ type Services struct {
 	Comments     domain.CommentService
 	Moderation   domain.ModerationService
 	Tickets      domain.TicketService
-	Queue        domain.QueueQuery // nil: urgent and overdue tickets are not counted
+	Queue        domain.QueueQuery     // nil: urgent and overdue tickets are not counted
+	HoldCauses   domain.HoldCauseQuery // nil: the queue offers no filter by cause
 	Plugins      domain.PluginService
 	Query        domain.QueryService
 	Mail         Mailer  // nil: email is not configured
