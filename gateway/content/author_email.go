@@ -8,7 +8,7 @@ import (
 )
 
 // authorEmail returns what rules may know about the caller's account, and records the caller's network. For an
-// established author, it reads only the token.
+// established author outside the widget, it reads only the token.
 func authorEmail(c *edge.Call) (account domain.AuthorEmail) {
 	g := c.Edge
 	if !g.HasFormat(domain.Format6) {
@@ -22,6 +22,7 @@ func authorEmail(c *edge.Call) (account domain.AuthorEmail) {
 			account.Handle = c.Caller.Handle
 		}
 	}
+	account.StaffInWidget = g.HasFormat(domain.Format10) && c.StaffInWidget()
 	if !g.HasAuthorLinks() {
 		return account
 	}

@@ -26,9 +26,8 @@ func TestStoryFirstCommentOnANewBlog(t *testing.T) {
 	f.write(robin, "They need a lot of water, too.")
 	assert.Equal(t, "the reason for holding the second comment", f.read(robin).Rows[1].Comment.Reason, "")
 
-	own := f.write(widgetTokenOf(f.owner), "Thank you for the advice.") // with a member's rights
-	s.Decide(idOf(own), "approve", "")
-	assert.Equal(t, "comments after the approval", len(f.read("").Rows), 3)
+	f.write(widgetTokenOf(f.owner), "Thank you for the advice.")
+	assert.Equal(t, "comments after the owner's reply", len(f.read("").Rows), 3)
 
 	f.write(f.guest("Robin"), "Another guest can choose the same name.")
 	assert.Equal(t, "comments after a namesake's first", len(f.read("").Rows), 3)
