@@ -2,6 +2,7 @@ package builder
 
 import (
 	"slices"
+	"strconv"
 
 	"ticketing/domain"
 	"ticketing/gateway/conditionform"
@@ -187,26 +188,30 @@ func (g *Handlers) taughtPolicies(c *edge.Call, space string) (taught []taughtPo
 	return taught, domain.Wrap("builder.taughtPolicies", err)
 }
 
-// SaveBasics saves the choices that the field "do" names, and returns to the Rules page.
+// SaveBasics saves the choices, and returns to the Rules page or to the ticket that offered one. The swearing switch
+// sends the field "state", together with the other choices unless "do" is "swearing".
 func (g *Handlers) SaveBasics(c *edge.Call, f *edge.Form) error {
 	s, err := g.siteOf(c)
 	if err != nil {
 		return err
 	}
 
-	switch f.Get("do") {
-	case "hold", "words":
-		err = g.saveHoldAndWords(c, s, f)
-	case "swearing":
+	if !slices.Contains([]string{"hold", "words", "swearing"}, f.Get("do")) {
+		return conditionform.ErrBadForm
+	}
+
+	if f.Get("do") != "swearing" {
+		if err := g.saveHoldAndWords(c, s, f); err != nil {
+			return err
+		}
+	}
+	if state := f.Get("state"); state != "" {
 		c.AuditDetail("change", "swearing")
-		err = g.allowSwearing(c, s, f.Get("state") == "on")
-	default:
-		err = conditionform.ErrBadForm
+		if err := g.allowSwearing(c, s, state == "on"); err != nil {
+			return err
+		}
 	}
-	if err != nil {
-		return err
-	}
-	return web.RedirectWithFlash(c, rulesURL(c), "noted")
+	return web.RedirectWithFlash(c, g.Back(c, rulesURL(c)), "noted")
 }
 
 // saveHoldAndWords saves the two choices that share a form. Each is saved only if the viewer has changed it, so that it
@@ -220,6 +225,9 @@ func (g *Handlers) saveHoldAndWords(c *edge.Call, s *site, f *edge.Form) error {
 	if holdChanged {
 		c.AuditDetail("change", "hold")
 		c.AuditDetail("hold", mode)
+	}
+	if state := f.Get("state"); state != "" {
+		c.AuditDetail(swearingSetting, strconv.FormatBool(state == "on"))
 	}
 
 	if err := g.backtestChoices(c, s); err != nil {

@@ -7,6 +7,7 @@ import (
 
 	"ticketing/api"
 	"ticketing/domain"
+	"ticketing/gateway/builder"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/explanations"
 	"ticketing/gateway/web"
@@ -44,6 +45,8 @@ type queueView struct {
 
 	Filter         web.QueueFilter
 	Tickets        []queueTicket
+	Causes         []causeLink
+	Swearing       *builder.SwearingOffer // for the open ticket
 	Totals         domain.Totals
 	Urgent         int
 	Overdue        int
@@ -162,6 +165,9 @@ func (g *Handlers) queue(c *edge.Call, open *reviewView) (out queueView, err err
 	if out.Spaces, err = g.queueSpaces(c, out.Filter.Space); err != nil {
 		return out, err
 	}
+	if out.Causes, err = g.causeLinks(c, &out, filter.Spaces); err != nil {
+		return out, err
+	}
 	if out.Urgent, out.Overdue, err = g.countUrgentAndOverdue(c, filter.Spaces); err != nil {
 		return out, err
 	}
@@ -249,6 +255,7 @@ func (g *Handlers) showReview(c *edge.Call, status int, sent *edge.Form, f *web.
 	}
 	one.Explanation = g.explanation(c, one)
 	one.sayOnce()
+	q.Swearing = builder.New(g.Web).OfferSwearing(c, &one.Ticket, "/queue/"+one.ID.String()+q.Filter.Query())
 	q.Wisher = g.nameRequester(c, &one.Ticket)
 	q.PendingPicture = g.pendingPicture(c, &one.Ticket)
 	g.addReportedProfile(c, &q)

@@ -12,6 +12,7 @@ type QueueFilter struct {
 	Kind      string // "" for all
 	Space     string // the parameter "space"; "" for all spaces that the viewer moderates
 	Type      string // of external content; "" for all
+	Cause     string // a domain.HoldCause; "" for all
 	Mine      bool   // claimed by the viewer
 	Escalated bool
 	Urgent    bool
@@ -29,6 +30,9 @@ func (f QueueFilter) Query() string {
 	}
 	if f.Type != "" {
 		q.Set("type", f.Type)
+	}
+	if f.Cause != "" {
+		q.Set("cause", f.Cause)
 	}
 	if f.Mine {
 		q.Set("mine", "1")
@@ -64,6 +68,9 @@ func (g *Web) FilterOf(c *edge.Call) (f QueueFilter, t domain.TicketFilter, err 
 	if f.Type, err = c.Query("type"); err != nil {
 		return f, t, err
 	}
+	if f.Cause, err = c.Query("cause"); err != nil {
+		return f, t, err
+	}
 	if mine, err = c.Query("mine"); err != nil {
 		return f, t, err
 	}
@@ -83,6 +90,10 @@ func (g *Web) FilterOf(c *edge.Call) (f QueueFilter, t domain.TicketFilter, err 
 		Oldest:    true,
 		Due:       g.Site().QueueSettings(),
 		Type:      f.Type,
+		Cause:     domain.HoldCause(f.Cause),
+	}
+	if f.Cause != "" {
+		t.Kind = domain.TicketHeld
 	}
 	if f.Urgent {
 		t.Priority = domain.PriorityUrgent

@@ -107,8 +107,29 @@ func (g *Web) setHoldModeOf(c *edge.Call, space string, mode domain.HoldMode) er
 	}
 
 	c.AuditDetail("hold", string(mode))
-	return g.UpdateBuilderRules(c, space, func(set *BuilderRules) error {
+	err = g.UpdateBuilderRules(c, space, func(set *BuilderRules) error {
 		set.SetHoldMode(space, mode)
 		return set.CheckResume((*conditions.Rule).SetsHoldMode)
 	})
+	if err != nil || current != domain.HoldSuspicious {
+		return err
+	}
+	return g.emailHoldsAtOnce(c)
+}
+
+// emailHoldsAtOnce moves the caller's emails about held content out of the daily digest, because legitimate authors
+// now wait for them. Emails that are turned off stay off.
+func (g *Web) emailHoldsAtOnce(c *edge.Call) error {
+	const op = "web.emailHoldsAtOnce"
+	u, err := g.Services.Users.User(c.Context(), c.Caller.User)
+	if err != nil || u.Emails.Daily&domain.EmailHeld == 0 {
+		return domain.Wrap(op, err)
+	}
+
+	_, err = g.Services.Notifications.ChangeEmailSettings(c.Context(), domain.ChangeEmailSettings{
+		Meta: c.FreshMeta(),
+		User: u.ID,
+		To:   domain.EmailSettings{Immediate: domain.EmailHeld},
+	})
+	return domain.Wrap(op, err)
 }

@@ -8,7 +8,7 @@ import (
 )
 
 var ruleTitles = map[string]string{
-	"blocklist":           "Blocked words and domains",
+	"blocklist":           "Built-in blocklist",
 	domain.ConditionsRule: "Rule builder",
 	domain.ImageRule:      "Blocked images",
 	domain.LearnedRule:    "Learned policies",

@@ -83,10 +83,15 @@ func Verdict(t *domain.Ticket) string {
 	return t.Kind.String() + "-" + t.Item.String() + "-" + t.Outcome
 }
 
+// RejectedEdit replaces the result of [Verdict] if an earlier revision stays published.
+const RejectedEdit = "held-edit-reject"
+
 // decidedNotice returns the flash message for a decision. name is a result of [Verdict], or the outcome of a bulk
 // decision on n tickets.
 func decidedNotice(name string, n int) string {
 	switch name {
+	case RejectedEdit:
+		return "The edit was rejected. The previous version stays published."
 	case domain.OutcomeApprove:
 		return Count(n, "item was", "items were") + " approved."
 	case domain.OutcomeReject:

@@ -42,6 +42,9 @@ func itemWord(kind domain.ItemKind) string {
 	if kind == domain.KindText || kind == 0 { // a raid may have several kinds
 		return "content"
 	}
+	if kind == domain.KindPost {
+		return "topic"
+	}
 	if kind == domain.KindSignUp {
 		return "sign-up"
 	}
@@ -166,6 +169,9 @@ func NoticeText(n domain.Notice) string {
 	}
 	switch n.Kind {
 	case domain.NoticeHeld:
+		if c.Premoderated() {
+			return "Your " + what + " is waiting for approval"
+		}
 		return "Your " + what + " is held for review"
 	case domain.NoticeRejected:
 		if c.AppealDenied() {

@@ -84,6 +84,7 @@ func wordsOfTickets() (all []string) {
 			all = append(all, TicketTitle(&held), v.button, v.notice, "{1} "+v.done)
 		}
 	}
+	all = append(all, decidedNotice(RejectedEdit, 1))
 	all = append(all, TicketTitle(&domain.Ticket{Kind: domain.TicketReport, Notices: 1}))
 	all = append(all, TicketTitle(&domain.Ticket{Kind: domain.TicketHeld, Raid: &domain.Raid{}}))
 	all = append(all, TicketTitle(&domain.Ticket{Ranked: domain.TicketRank{Cause: domain.CauseCrisis}}))
@@ -122,6 +123,9 @@ func wordsOfNotices() (all []string) {
 	}
 	all = append(all, NoticeText(domain.Notice{Kind: domain.NoticeMessage}),
 		NoticeText(domain.Notice{Kind: domain.NoticeMessage, Comment: &domain.Comment{}}))
+	waiting := domain.Content{Status: domain.Held, Reason: "Wait.", StoredCode: domain.ReasonPremoderation}
+	all = append(all, NoticeText(domain.Notice{Kind: domain.NoticeHeld, Post: &domain.Post{Content: waiting}}),
+		NoticeText(domain.Notice{Kind: domain.NoticeHeld, Comment: &domain.Comment{Content: waiting}}))
 	for kind := domain.NoticeHeld; kind <= domain.NoticeEdited; kind++ {
 		for _, removed := range []bool{false, true} {
 			c, by := domain.Content{Removed: removed}, domain.Author{Name: "{1}"}

@@ -91,7 +91,7 @@ func TestBloggersFirstWeek(t *testing.T) {
 	guest.write("Your name", "Robin")
 	guest.write("Email for replies (optional)", "robin@example.org")
 	guest.click("", "Comment as guest")
-	guest.sees("Held for review.")
+	guest.sees("Thanks! Others will see this")
 
 	mail := mails.Next()
 	link := regexp.MustCompile(regexp.QuoteMeta(site.url) + `(/queue/\S+)`).FindStringSubmatch(mail.Text)

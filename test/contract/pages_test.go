@@ -233,7 +233,7 @@ func TestPagesWithoutScripts(t *testing.T) {
 	op.shows(".timeline", "Looks fine to me.")
 	op.fill("note", "It is fine.")
 	op.goes(`.decide button[value=approve]`, "/queue?kind=appeal")
-	op.shows("#notice", "The post was approved.")
+	op.shows("#notice", "The topic was approved.")
 	wait(t, "the post is published", func() bool {
 		b.visit("/dashboard")
 		return b.is(`document.body.textContent.includes("Your post was published")`)

@@ -64,7 +64,7 @@ func deletesDraftsOnSignOut(r *reader) {
 	r.write("Write a comment", "Just passing by.")
 	r.write("Your name", "Robin")
 	r.click("", "Comment as guest")
-	r.sees("Held for review.")
+	r.sees("Thanks! Others will see this")
 	r.write("Write a comment", "A private thought")
 	r.visit("/more-drafts/")
 	r.write("Write a comment", "Another private thought")

@@ -413,7 +413,7 @@ func commentsAsGuest(r *reader, page *tab) {
 	page.picture("widget-guest-light-390")
 	page.inspect("the widget for guests")
 	r.click("", "Comment as guest")
-	r.sees("Held for review.")
+	r.sees("Thanks! Others will see this")
 	r.reload()
 	r.until(`article("Just passing").querySelector(".badge").textContent === "Guest"`)
 	r.blog.decide("held", r.eval(`article("Just passing").parentNode.dataset.id`), "approve")

@@ -157,9 +157,10 @@ export class CommentView {
   }
 
   /** @param {CommentData} comment */
-  #statusOf({status, reason}) {
+  #statusOf({status, reason, premoderated}) {
     if (status === "approved") return [];
     const {text} = this.thread, {appeal} = this.row;
+    if (premoderated) return [h("p", {class: status}, text.get("premoderated"))];
     const sentence = {pending: text.get("pending"), held: text.get("held"), rejected: text.get("rejected")}[status];
     return [h("p", {class: status}, sentence, ...(reason ? this.#reason(reason) : []),
       appeal === "open" && ` ${text.get("appealed")}`, " ",

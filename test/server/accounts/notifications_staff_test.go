@@ -56,7 +56,7 @@ func TestUrgentTicketsReachTheirStaff(t *testing.T) {
 	f.wantEmails("operator: "+escalated, "otto: "+escalated)
 
 	s.Decide(f.post, "approve", "")
-	f.wantEmails("bob: A moderator reviewed the post and decided to keep it. Thank you for your report.")
+	f.wantEmails("bob: A moderator reviewed the topic and decided to keep it. Thank you for your report.")
 }
 
 func TestOperatorsLearnThatAKeyStartedATrial(t *testing.T) {

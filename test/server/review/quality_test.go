@@ -151,7 +151,7 @@ func TestStorySecondReviewIsBlind(t *testing.T) {
 	assert.Equal(t, "the agreement", stats.Agreement.Share.Value, 1)
 
 	s.Get(moe.Token(), "/moderation/quality?space=chess").
-		Want(200, "Samples reviewed: 3 of 4", "Blocked words and domains (The chess club)", "Too few to tell")
+		Want(200, "Samples reviewed: 3 of 4", "Built-in blocklist (The chess club)", "Too few to tell")
 	s.Get(s.Operator.Token(), "/admin/audit").Want(200, "reviewed 3 samples")
 
 	must(moe.Undo(s.Ctx, ticket.ID))

@@ -97,7 +97,7 @@ func TestOutsiderSeesOnlyTheirOwnWords(t *testing.T) {
 	s.Get(bob.Token(), "/sanctions/"+mute.ID.String()).Want(200, "A private site")
 	s.Get(bob.Token(), "/tickets/"+report.ID.String()).Want(200, "The post is not available to you.")
 	must(ada.DeletePost(s.Ctx, post.ID, "*"))
-	s.Get(bob.Token(), "/tickets/"+report.ID.String()).Want(200, "The post no longer exists.")
+	s.Get(bob.Token(), "/tickets/"+report.ID.String()).Want(200, "The topic no longer exists.")
 }
 
 func TestCommentsOfADeletedThread(t *testing.T) {

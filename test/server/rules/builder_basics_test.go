@@ -20,7 +20,8 @@ func TestStoryEverydayRulesOfABlog(t *testing.T) {
 
 	tab.open("/plugins", "/spaces/blog/rules/presets")
 	tab.try("text=I+feel+like+shit+today.", "would be held", "It contains swearing")
-	tab.submit("Allow swearing", "state=on", `aria-checked="true"`)
+	tab.submit("unblock", "state=on&words=parsnip", `aria-checked="true"`, "\nparsnip\n",
+		`<button form="choices" class="switch on"`)
 	tab.try("text=I+feel+like+shit+today.", "would be published")
 
 	tab.submit("unblock", "words=turnip,+seeds.example", "turnip\nseeds.example")

@@ -67,7 +67,7 @@ func TestStoryExplainsBuiltInAndBuilderRules(t *testing.T) {
 	wantExplanation(s, store("d", "The referee is an idiot."),
 		"Caught by Toxicity, Rude. It would have passed without the word “idiot”.")
 	wantExplanation(s, store("e", "今天的赌场 is where I saw a gambit, and a kys sign"),
-		"Rejected because of the word “赌场” (Casinos) and the word “kys” (Blocked words and domains, Toxicity). "+
+		"Rejected because of the word “赌场” (Casinos) and the word “kys” (Built-in blocklist, Toxicity). "+
 			"With these removed, it would have passed the rules.")
 	wantExplanation(s, store("f", "A fine game."), "No rule stopped this content.")
 
@@ -104,14 +104,14 @@ func TestExplainsAnyPlugin(t *testing.T) {
 	store("b", text)
 	wantExplanation(s, store("b", text), "Held only because of earlier activity, such as repeated or rapid posting.")
 	wantExplanation(s, store("c", "Oh well, kys then"),
-		"Caught by Blocked words and domains. It would have passed without the word “kys”.")
+		"Caught by Built-in blocklist. It would have passed without the word “kys”.")
 
 	activatePlugin(s, "fragile", hosttest.Boom)
 	wantExplanation(s, store("d", "boom goes the bishop"), "The rule “Fragile” failed (trap: unreachable), "+
 		"so its failure policy applied. Caught by Fragile. It would have passed without the word “boom”.")
 	activatePlugin(s, "holder", hosttest.HoldAll)
 	wantExplanation(s, store("e", "just kys"), "The rule “Holder” stopped every variant that was tried. "+
-		"The other rules stopped it because of the word “kys” (Blocked words and domains, Toxicity).")
+		"The other rules stopped it because of the word “kys” (Built-in blocklist, Toxicity).")
 }
 
 func TestExplainsWithTheStoredModelAnswer(t *testing.T) {

@@ -141,7 +141,8 @@ func TestTurningARuleOffCanBeBacktested(t *testing.T) {
 
 	const path = "/plugins/blocklist/switch"
 	shown := s.OpenForm(s.Operator, "/plugins", path).Submit(path, "backtest", "only")
-	shown.WantText(200, "Turn off: Blocked words and domains", "Of the only item, this would newly hold 0, reject 0 and release 1.")
+	shown.WantText(200, "Turn off: Built-in blocklist",
+		"Of the only item, this would newly hold 0, reject 0 and release 1.")
 	shown.Answer("apply").WantText(200)
 	assert.Equal(t, "the active version", must(s.Operator.Rule(s.Ctx, "blocklist")).Active, "")
 }

@@ -32,7 +32,7 @@ func TestOneListOfRules(t *testing.T) {
 	assert.Equal(t, "audit entries", len(s.AuditEntries(s.Operator, client.AuditFilter{Action: "rule.change"})), 3)
 	s.Get(op, "/admin/audit").Want(200, "turned off the rule", "<bdi>Casino links</bdi>")
 
-	s.Get(op, "/moderation/lists").Want(200, "Blocked words and domains", "/plugins/blocklist/lists?list=")
+	s.Get(op, "/moderation/lists").Want(200, "Built-in blocklist", "/plugins/blocklist/lists?list=")
 	s.Get(s.Moderator("sid").Token(), "/moderation/lists").Want(200).Lacks("/plugins/blocklist")
 }
 

@@ -121,7 +121,7 @@ func switchKeepsSettings(s *testserver.Site, op settingsEditor) {
 	op.turn("spam", "off", "1", 412)
 	op.turn("spam", "off", before.ETag, 303)
 	assert.Equal(s.T, "off", serverRule(s, "spam").Active, "")
-	s.Get(op.token, "/plugins").Want(200, "Turn on Spam filter", "Turn off Blocked words and domains?")
+	s.Get(op.token, "/plugins").Want(200, "Turn on Spam filter", "Turn off Built-in blocklist?")
 
 	op.turn("spam", "on", serverRule(s, "spam").ETag, 303)
 	after := serverRule(s, "spam")
