@@ -33,7 +33,7 @@ func (g *Handlers) handleTicketForm(c *edge.Call, do func(domain.Meta, *edge.For
 	if err != nil {
 		return err
 	}
-	verdict := web.Verdict(&changed.Ticket)
+	verdict := g.verdictName(c, &changed.Ticket)
 	if wantsReply(f) {
 		done, verdict = "commented", "approved-replied"
 	}

@@ -57,6 +57,7 @@ var english = map[string]string{
 	"muted":              "Comment by a member you ignore. Show it",
 	"unavailableComment": "This comment is not available.",
 	"pending":            "This is being checked. Others cannot see it yet.",
+	"premoderated":       "Thanks! Others will see this once a moderator approves it.",
 	"held":               "Held for review. Others will see this once a moderator approves it.",
 	"helplineNote":       "It sounds like you are going through a very hard time. You do not have to face it alone.",
 	"helplineLink":       "Talk to someone now",

@@ -71,7 +71,8 @@ func (c *call) addRuleSetEffects(o *domain.RuleOutcome, effects *domain.RuleEffe
 	for _, i := range matched {
 		r := &set.source[i]
 		guestExempts := r.Action != conditions.Notify && r.Action != conditions.Premoderate
-		if !guestExempts && slices.ContainsFunc(matched, func(k int) bool { return set.source[k].Exempts(r) }) {
+		exempt := !guestExempts && slices.ContainsFunc(matched, func(k int) bool { return set.source[k].Exempts(r) })
+		if exempt || (r.SetsHoldMode() && c.view.item.ByStaffInWidget()) {
 			o.Matches = slices.DeleteFunc(o.Matches, func(m domain.RuleMatch) bool { return m.Name == r.Name })
 			continue
 		}

@@ -30,6 +30,7 @@ interface CommentData {
   format?: string;
   images?: Attachment[];
   status: "pending" | "approved" | "held" | "rejected";
+  premoderated?: boolean;
   reason?: string;
   createdAt: string;
   editedAt?: string;
