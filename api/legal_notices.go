@@ -16,6 +16,8 @@ type NewLegalNotice struct {
 	GoodFaith   bool     `json:"goodFaith"`
 	Language    string   `json:"language,omitempty"` // of the emails
 	Solution    string   `json:"altcha,omitempty"`   // of a challenge
+	// ShareSender shows Name and Email to all staff who read the notice, even if it may be about them.
+	ShareSender bool `json:"shareSender,omitzero"`
 }
 
 // NoticeSender turns an [ExternalReport] into a legal notice.

@@ -50,6 +50,8 @@ type NoticeDetails struct {
 	Email       string       `cbor:"4,keyasint,omitempty"`
 	Objection   string       `cbor:"5,keyasint,omitempty"` // the reason for a second review
 	Replies     []LegalReply `cbor:"6,keyasint,omitempty"`
+	// Shared says that the sender shows Name and Email to all staff who read the notice. It needs [Format10].
+	Shared bool `cbor:"7,keyasint,omitempty"`
 }
 
 // A LegalReply is a moderator's message to a sender, or the sender's answer to one.
@@ -126,6 +128,11 @@ func (n *LegalNotice) CanObject() bool {
 func (n *LegalNotice) CanAnswer() bool {
 	replies := n.Details.Replies
 	return n.Outcome == "" && len(replies) > 0 && !replies[len(replies)-1].FromSender
+}
+
+// CanShareSender reports whether the notice has a name or an address that its sender has not shared.
+func (n *LegalNotice) CanShareSender() bool {
+	return !n.Details.Shared && (n.Details.Name != "" || n.Details.Email != "")
 }
 
 // NeedsEmail reports whether the sender has yet to be told of the latest change.
@@ -240,6 +247,7 @@ const (
 	ReplyNotice   NoticeAction = "reply"  // sends Text to the sender
 	AnswerNotice  NoticeAction = "answer" // sends Text to the moderators
 	AttachNotice  NoticeAction = "attach" // replaces the notice with MovedTo, which must be filed already
+	ShareSender   NoticeAction = "share"  // sets [NoticeDetails.Shared]
 	EraseNotice   NoticeAction = "erase"
 	NoticeEmailed NoticeAction = "emailed" // records that Version needs no further email
 )

@@ -43,7 +43,10 @@ func (c TicketCase) ForLastResort(p Principal, staff []Principal) TicketCase {
 			seen.Notices = append(seen.Notices, n)
 		case !slices.ContainsFunc(others, reads):
 			seen.LastResort = true
-			seen.Notices = append(seen.Notices, n.withoutSender())
+			if !n.Details.Shared {
+				n = n.withoutSender()
+			}
+			seen.Notices = append(seen.Notices, n)
 		}
 	}
 

@@ -185,6 +185,14 @@ func (s *service) changeNotice(tx *shard.Tx, c *domain.ChangeNotice) (done struc
 	switch c.Action {
 	case domain.ConfirmNotice:
 		n.Confirmed = true
+	case domain.ShareSender:
+		if !n.CanShareSender() {
+			return done, nil
+		}
+		n.Details.Shared = true
+		if t.State == domain.TicketOpen {
+			defer saveAndEmit(tx, &t)
+		}
 	case domain.NoticeEmailed:
 		n.Emailed = max(n.Emailed, c.Version)
 	case domain.EraseNotice:

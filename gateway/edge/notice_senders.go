@@ -16,11 +16,11 @@ func ConcernsUnknownAuthor(n *domain.LegalNotice) bool {
 	return !n.External && !n.Erased && (len(n.Concerns) == 0 || slices.Contains(n.Concerns, UnknownAuthor()))
 }
 
-// hideSenders removes the name and the address from the notices that concern an unknown author. Attaching a notice does
-// not reveal them, because its reader can attach it to anything.
+// hideSenders removes the name and the address from the notices that concern an unknown author. Only the sender can
+// reveal them. Attaching a notice does not, because its reader can attach it to anything.
 func hideSenders(notices []domain.LegalNotice) {
 	for i := range notices {
-		if n := &notices[i]; ConcernsUnknownAuthor(n) {
+		if n := &notices[i]; ConcernsUnknownAuthor(n) && !n.Details.Shared {
 			n.SenderHidden = true
 			n.Details.Name = ""
 			n.Details.Email = ""

@@ -45,6 +45,13 @@ func (g *Handlers) send(c *edge.Call, in *api.NewLegalNotice) (reference domain.
 	if err = cmp.Or(c.RequireNotices(), f.Err(), err); err != nil {
 		return reference, err
 	}
+	if in.ShareSender && n.CanShareSender() {
+		if err := c.RequireFormat(domain.Format10); err != nil {
+			return reference, err
+		}
+		n.Details.Shared = true
+	}
+
 	spending := edge.Spending{Call: c, Meta: meta}
 	defer func() { spending.RefundAfter(err) }()
 	solved, err := spending.Solve(edge.ChallengeNotice, in.Solution)
@@ -84,6 +91,7 @@ type formView struct {
 	api.NewLegalNotice
 	Links      string
 	Categories []web.Category
+	CanShare   bool
 	Report     string // the form for a breach of the rules, if the link names a post or comment
 }
 
@@ -106,6 +114,7 @@ func (g *Handlers) FormPage(c *edge.Call) error {
 
 func (g *Handlers) showForm(c *edge.Call, status int, v *formView, f *web.FormErrors) error {
 	v.Categories = web.NoticeCategories()
+	v.CanShare = g.HasFormat(domain.Format10)
 	return g.Render(c, status, "legal_notice.html",
 		web.View{Title: "Report illegal content", Errors: f, Data: v, Assets: []string{"challenge.js"}})
 }
@@ -121,6 +130,7 @@ func (g *Handlers) SendForm(c *edge.Call, f *edge.Form) error {
 			Name:        f.Get("name"),
 			Email:       f.Get("email"),
 			GoodFaith:   f.Get("goodFaith") != "",
+			ShareSender: f.Get("shareSender") != "",
 			Solution:    f.Get("altcha"),
 		},
 	}

@@ -23,6 +23,8 @@ type statusView struct {
 	Emails             bool   // the sender will be emailed
 	Confirmation       string // the token from an email, while the address is unconfirmed
 	Objection          string // the form's current value
+	// CanShare does not depend on whether the staff see the sender already, which would reveal what a link leads to.
+	CanShare bool
 }
 
 type linkView struct {
@@ -73,6 +75,7 @@ func (g *Handlers) showStatus(c *edge.Call, status int, all []domain.LegalNotice
 			v.Redress = web.OtherRedress
 		}
 		v.Links = append(v.Links, link)
+		v.CanShare = v.CanShare || (n.CanShareSender() && g.HasFormat(domain.Format10))
 		if v.Erased && !n.Erased { // links expire separately
 			v.LegalNotice = *n
 		}
@@ -100,7 +103,7 @@ func (g *Handlers) threadStatus(c *edge.Call, n *domain.LegalNotice) api.ThreadS
 	return c.ThreadStatus(t.Post)
 }
 
-// StatusForm confirms the sender's address, answers a moderator, or asks for a second review.
+// StatusForm confirms the sender's address, shares it with the staff, answers a moderator, or asks for a second review.
 func (g *Handlers) StatusForm(c *edge.Call, f *edge.Form) error {
 	all, err := g.submission(c)
 	if err != nil {
@@ -116,6 +119,9 @@ func (g *Handlers) StatusForm(c *edge.Call, f *edge.Form) error {
 			done = "notice-objected"
 			err = g.object(c, &all[i], text)
 		}
+	} else if f.Get("do") == "share" && g.HasFormat(domain.Format10) {
+		done = "edited"
+		err = g.changeAll(c, all, domain.ShareSender)
 	} else if g.confirms(all[0].Reference, f.Get("confirm")) {
 		err = g.changeAll(c, all, domain.ConfirmNotice)
 	} else {

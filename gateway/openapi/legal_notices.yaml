@@ -124,6 +124,7 @@ components:
         name: &name {type: string, maxLength: 200, description: The sender's name. A notice may be anonymous.}
         email: &email {type: string, maxLength: 254, description: Where the sender gets the receipt and the answer. It is optional.}
         goodFaith: &goodFaith {type: boolean, description: Must be `true`. The sender believes that the notice is accurate and complete.}
+        shareSender: {type: boolean, description: 'Shows `name` and `email` to all staff who read the notice, even if one of them wrote the content.'}
         language: {type: string, description: 'The language of the emails, such as `de`. Defaults to that of the request.'}
         altcha: {type: string, description: The solution of a challenge with the purpose `notice`.}
       additionalProperties: false

@@ -166,11 +166,12 @@ func TestNoticeRevealsNothing(t *testing.T) {
 	moe := s.MemberOf("moe", "moderator", "chess")
 	private := s.Post(moe, "chess", "A secret.")
 	pages := map[string]bool{}
+	hiddenFields := regexp.MustCompile(`<input type="hidden"[^>]*>`)
 	for _, link := range []string{postURL(s, private), postURL(s, client.Post{ID: domain.NewID(1, time.Now(), 1)})} {
 		n := sendNotice(s, "Kim", link)
 		_, page, _ := strings.Cut(s.Get("", n.path()).Want(200).Body, "</code>")
 		page, _, _ = strings.Cut(page, "</main>")
-		pages[strings.ReplaceAll(page, link, "")] = true
+		pages[strings.NewReplacer(link, "", n.path(), "").Replace(hiddenFields.ReplaceAllString(page, ""))] = true
 	}
 
 	assert.Equal(t, "different pages for a private and a missing post", len(pages), 1)
