@@ -220,8 +220,12 @@ func (c *columns) idOf(r textfile.Row) (string, error) {
 func (c *columns) textOf(r textfile.Row) (text, format string) {
 	text = r.Value(c.text)
 	format = strings.ToLower(strings.TrimSpace(r.Value(c.format)))
-	if format == "" && c.system == walineTable && !c.formatChosen {
+	switch {
+	case format != "" || c.formatChosen:
+	case c.system == walineTable:
 		return walineText(text)
+	case c.system == issoTable:
+		return issoText(text)
 	}
 	return text, cmp.Or(format, c.textFormat)
 }

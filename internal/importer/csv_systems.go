@@ -1,10 +1,13 @@
 package importer
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"strings"
 
+	"ticketing/internal/text/hypertext"
+	"ticketing/internal/text/markdown"
 	"ticketing/internal/textfile"
 )
 
@@ -74,7 +77,25 @@ func walineText(stored string) (text, format string) {
 
 	text = walineReplyPrefix.ReplaceAllString(stored, "")
 	text = walineEmoji.ReplaceAllString(text, ":${1}:")
-	return embeddedImage.ReplaceAllString(text, "${1}"), "markdown"
+	return convertMarkdown(embeddedImage.ReplaceAllString(text, "${1}")), "markdown"
+}
+
+// issoText is walineText for Isso, whose importers store the HTML of Disqus and WordPress.
+func issoText(stored string) (text, format string) {
+	if htmlBlocks.MatchString(stored) {
+		return stored, "html"
+	}
+	return convertMarkdown(stored), "markdown"
+}
+
+// convertMarkdown rewrites Markdown that can contain HTML in our dialect. A text that needs no change stays as typed,
+// and so does one that would become empty, because an empty comment could not be imported.
+func convertMarkdown(source string) string {
+	rendered, ok := markdown.RenderForeign(source)
+	if !ok {
+		return source
+	}
+	return cmp.Or(hypertext.ConvertRendered(rendered), source)
 }
 
 // issoModes maps the values of Isso's mode column (isso/db/comments.py).

@@ -23,6 +23,12 @@ func Convert(source string) (text string, isMarkdown bool) {
 	return (&converter{markdown: true}).blocks(root), true
 }
 
+// ConvertRendered is [Convert] for the output of a Markdown renderer. It always returns Markdown, and also keeps
+// thematic breaks and the languages of code blocks.
+func ConvertRendered(source string) string {
+	return (&converter{markdown: true, rendered: true}).blocks(parse(source))
+}
+
 // Text returns plain text, for names and titles.
 func Text(source string) string {
 	if !strings.ContainsAny(source, "<&") {
@@ -36,6 +42,7 @@ const maxNesting = 6
 
 type converter struct {
 	markdown   bool // write Markdown rather than plain text
+	rendered   bool // see [ConvertRendered]
 	sawMarkup  bool // something would be lost in plain text
 	depth      int
 	inLine     bool // inside a heading, cell or span, which cannot contain blocks
@@ -118,7 +125,12 @@ func (c *converter) structure(f *flow, n *html.Node) bool {
 	case atom.Li: // outside a list
 		f.add(prefixLines(c.blocks(n), "- ", "  "))
 	case atom.Pre:
-		f.add(c.codeBlock(rawText(n)))
+		f.add(c.codeBlock(rawText(n), c.codeLanguage(n)))
+	case atom.Hr:
+		if !c.rendered {
+			return false
+		}
+		f.add("***")
 	case atom.H1, atom.H2, atom.H3, atom.H4, atom.H5, atom.H6:
 		f.add(c.heading(n))
 	case atom.Table:
@@ -157,12 +169,22 @@ func (c *converter) heading(n *html.Node) string {
 	return strings.Repeat("#", int(n.Data[1]-'0')) + " " + text
 }
 
-func (c *converter) codeBlock(code string) string {
+var languageClass = regexp.MustCompile(`^language-[\w+#.-]+$`)
+
+// codeLanguage returns the language that a renderer has recorded for a <pre> element, or "".
+func (c *converter) codeLanguage(pre *html.Node) string {
+	if !c.rendered || pre.FirstChild == nil {
+		return ""
+	}
+	return strings.TrimPrefix(languageClass.FindString(attribute(pre.FirstChild, "class")), "language-")
+}
+
+func (c *converter) codeBlock(code, language string) string {
 	if code = strings.Trim(code, "\n"); !c.markdown || strings.TrimSpace(code) == "" {
 		return strings.TrimSpace(code)
 	}
 	fence := strings.Repeat("`", max(3, longestBackticks(code)+1))
-	return fence + "\n" + code + "\n" + fence
+	return fence + language + "\n" + code + "\n" + fence
 }
 
 // table writes each row as a line, with bars between the cells.

@@ -71,7 +71,7 @@ var renderedTag = regexp.MustCompile(`<[^>]*>`)
 func TestConvertKeepsVisibleText(t *testing.T) {
 	texts := []string{"word", " ", " ", "\n", "\n\n", "    ", "*", "**", "_", "a_b", "`", "```", "[", "]", "(x)",
 		"!", "#", "# ", "> ", "- ", "+ ", "1. ", "7) ", "~~~", `\`, "&", "&amp;", "<", "<b>", "注意：", ".",
-		"https://a.example/_x_ "}
+		"https://a.example/_x_ ", "正文", "(", `"`}
 	elements := []string{"b", "em", "code", "pre", "p", "blockquote", "h1", "span",
 		`a href="https://a.example/(y"`, "ul"}
 	random := rand.New(rand.NewPCG(1, 2))

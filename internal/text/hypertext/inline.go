@@ -69,7 +69,8 @@ func (c *converter) emphasis(f *flow, n *html.Node, mark string) {
 	before := f.inline.String()
 	afterSpace := (before == "" && isBlock(n.Parent)) ||
 		strings.HasSuffix(before, " ") || strings.HasSuffix(before, "\n")
-	if c.inEmphasis || !afterSpace || !beforeBreak(n) || !oneLine(n) || strings.Contains(rawText(n), "://") {
+	delimited := (afterSpace || opensWithoutSpace(before, n)) && (beforeBreak(n) || closesWithoutSpace(n))
+	if c.inEmphasis || !delimited || !oneLine(n) || strings.Contains(rawText(n), "://") {
 		c.children(f, n)
 		return
 	}
@@ -117,7 +118,7 @@ func (c *converter) code(f *flow, n *html.Node) {
 		c.children(f, n)
 	case strings.Contains(trimmed, "\n") && !c.inLine:
 		c.endParagraph(f)
-		f.add(c.codeBlock(code))
+		f.add(c.codeBlock(code, ""))
 		c.sawMarkup = true
 	default:
 		code = strings.Join(strings.Fields(code), " ")
