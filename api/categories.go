@@ -14,4 +14,6 @@ type CategoryChange struct {
 	Name        *string `json:"name,omitzero"`
 	Description *string `json:"description,omitzero"`
 	Position    *int    `json:"position,omitzero"` // in the list of categories, from 1
+	// Slug replaces Name as the text from which a new category's slug is derived.
+	Slug string `json:"slug,omitempty"`
 }

@@ -127,3 +127,4 @@ components:
         name: {type: string, minLength: 1, maxLength: 50, description: 'Required for a new category. No two categories have the same name, ignoring case.'}
         description: {type: string, maxLength: 200}
         position: {type: integer, minimum: 1, description: The position in the list. A new category is last by default.}
+        slug: {type: string, description: 'The slug that you propose for a new category, instead of one from its name. The server makes it valid and unique. It cannot be changed.'}

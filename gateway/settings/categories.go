@@ -4,31 +4,21 @@ import (
 	"cmp"
 	"net/http"
 	"strings"
-	"unicode"
 
 	"golang.org/x/text/unicode/norm"
 
 	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
+	"ticketing/internal/text/romanize"
 )
 
 // maxProposedSlug leaves room for the number that makes a slug unique.
 const maxProposedSlug = 50
 
-// proposeSlug derives a slug from the Latin letters and the digits of a category's name.
+// proposeSlug derives a slug from a category's name.
 func proposeSlug(name string) string {
-	folded := strings.Map(func(r rune) rune {
-		switch {
-		case (r >= 'a' && r <= 'z') || (r >= '0' && r <= '9'):
-			return r
-		case unicode.IsMark(r) || r == '\'' || r == '’':
-			return -1
-		}
-		return ' '
-	}, strings.ReplaceAll(strings.ToLower(norm.NFKD.String(name)), "ß", "ss"))
-
-	slug := strings.Join(strings.Fields(folded), "-")
+	slug := strings.Join(romanize.Words(name), "-")
 	return cmp.Or(strings.TrimRight(slug[:min(len(slug), maxProposedSlug)], "-"), "category")
 }
 
@@ -106,7 +96,9 @@ func (g *Handlers) changeCategory(c *edge.Call, action domain.CategoryAction,
 		change.Name = &name
 	}
 	if action == domain.AddCategory {
-		change.Slug = proposeSlug(name)
+		change.Slug = proposeSlug(cmp.Or(strings.TrimSpace(in.Slug), name))
+	} else if in.Slug != "" && in.Slug != slug {
+		return domain.Category{}, domain.InvalidField("slug", "The link of a category cannot be changed.")
 	}
 	site, err := g.change(c, domain.ChangeSite{Meta: meta, Category: change, IfMatch: domain.AnyMatch})
 	if err != nil {

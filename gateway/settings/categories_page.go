@@ -13,9 +13,10 @@ import (
 
 // categoriesView is the data of the page that lists the categories, with a form to add one or to edit one.
 type categoriesView struct {
-	Categories []api.Category
-	Form       domain.Category // its slug is empty for a new category
-	Position   string          // as typed
+	Categories   []api.Category
+	Form         domain.Category // its slug is empty for a new category
+	ProposedSlug string
+	Position     string // as typed
 }
 
 // CategoriesPage shows the categories, and the form for a new one.
@@ -48,10 +49,11 @@ func (g *Handlers) showCategories(c *edge.Call, status int, v *categoriesView, f
 func (g *Handlers) CategoryForm(c *edge.Call, f *edge.Form) error {
 	slug, _ := c.UserValue("category").(string)
 	v := &categoriesView{
-		Form:     domain.Category{Slug: slug, Name: f.Get("name"), Description: f.Get("description")},
-		Position: strings.TrimSpace(f.Get("position")),
+		Form:         domain.Category{Slug: slug, Name: f.Get("name"), Description: f.Get("description")},
+		Position:     strings.TrimSpace(f.Get("position")),
+		ProposedSlug: f.Get("slug"),
 	}
-	in := api.CategoryChange{Name: &v.Form.Name, Description: &v.Form.Description}
+	in := api.CategoryChange{Name: &v.Form.Name, Description: &v.Form.Description, Slug: v.ProposedSlug}
 	if v.Position != "" {
 		position, _ := strconv.Atoi(v.Position) // anything but a number becomes 0, which the change refuses
 		in.Position = &position

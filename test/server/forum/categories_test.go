@@ -139,7 +139,7 @@ func TestDeletingACategoryKeepsItsTopics(t *testing.T) {
 	owner := s.Operator.Token()
 
 	assert.Equal(t, "slugs", []string{addCategory(s, "C++"), addCategory(s, "Über & Größe"), addCategory(s, "Помощь")},
-		[]string{"c", "uber-grosse", "category"})
+		[]string{"c", "uber-grosse", "pomoshch"})
 	postInCategory(s, ada, "c", "Templates")
 
 	s.Do(owner, "POST", "/admin/categories/c", "delete=1").WantRedirect()
@@ -151,7 +151,7 @@ func TestDeletingACategoryKeepsItsTopics(t *testing.T) {
 	s.Do(owner, "POST", "/admin/categories/c", "name=Native&position=x").Want(400, "position must be", "Native")
 	s.Do(owner, "POST", "/admin/categories/c", "name=Native&position=1").WantRedirect()
 	assert.Equal(t, "after the undo", categoryCounts(s),
-		[]string{"c:1/0", "uber-grosse:0/0", "category:0/0", "c-2:0/0"})
+		[]string{"c:1/0", "uber-grosse:0/0", "pomoshch:0/0", "c-2:0/0"})
 	s.Get("", "/?category=c").Want(200, "Native", "Templates")
 }
 
