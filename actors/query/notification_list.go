@@ -9,6 +9,7 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 
 	"ticketing/domain"
+	"ticketing/internal/outsider"
 )
 
 // A followed thread has one notification, about its newest comment that is news to the user. These are computed when
@@ -331,9 +332,9 @@ func (in *inbox) resolve(ref noticeRef) (n domain.Notice, ok bool, err error) {
 func (in *inbox) restrict(n *domain.Notice) {
 	switch {
 	case n.Post != nil && !in.canRead(n.Post.Space):
-		*n.Post = n.Post.ForOutsider()
+		*n.Post = outsider.Post(*n.Post)
 	case n.Comment != nil && !in.canRead(n.Comment.Space):
-		*n.Comment = n.Comment.ForOutsider()
+		*n.Comment = outsider.Comment(*n.Comment)
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
+	"ticketing/internal/outsider"
 	"ticketing/internal/text/markdown"
 )
 
@@ -27,7 +28,7 @@ func (g *Handlers) postRemoval(c *edge.Call) (domain.Post, *removalView, error) 
 	p, err := g.editablePost(c)
 	back := "/posts/" + p.ID.String()
 	if c.Outsider && isMine(c.Viewer(), p.Author.ID) && !p.Deleted {
-		p = p.ForOutsider()
+		p = outsider.Post(p)
 		back = "/dashboard/posts"
 		err = nil
 	}
@@ -39,7 +40,7 @@ func (g *Handlers) commentRemoval(c *edge.Call) (domain.Comment, *removalView, e
 	m, err := g.editableComment(c)
 	back := web.LinkToComment(m.Post, m.ID)
 	if c.Outsider && isMine(c.Viewer(), m.Author.ID) && !m.Deleted {
-		m = m.ForOutsider()
+		m = outsider.Comment(m)
 		back = "/dashboard/comments"
 		err = nil
 	}

@@ -4,6 +4,7 @@ import (
 	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
+	"ticketing/internal/outsider"
 )
 
 // ownPosts lists the caller's posts. Those in spaces that the caller cannot read have only the caller's own words.
@@ -14,7 +15,7 @@ func (g *Handlers) ownPosts(c *edge.Call, only domain.Status, p domain.Page) (do
 		if post := &found.Posts[i].Post; canRead(post.Space) {
 			c.ApplyAutoLock(post)
 		} else {
-			found.Posts[i] = domain.FeedPost{Post: post.ForOutsider(), ActiveAt: post.CreatedAt}
+			found.Posts[i] = domain.FeedPost{Post: outsider.Post(*post), ActiveAt: post.CreatedAt}
 		}
 	}
 	return found, err
@@ -43,7 +44,7 @@ func (g *Handlers) ownComments(c *edge.Call, only domain.Status, p domain.Page) 
 	canRead := c.SpaceReader()
 	for _, comment := range found.Comments {
 		if !canRead(comment.Space) {
-			comment = comment.ForOutsider()
+			comment = outsider.Comment(comment)
 		}
 		if thread := c.ThreadStatus(comment.Post); only == 0 || thread != api.ThreadDeleted {
 			own = append(own, ownComment{comment, thread})

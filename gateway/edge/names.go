@@ -17,19 +17,23 @@ func (g *Edge) NewestName(c *Call, a *domain.Author) {
 }
 
 // NameLookup returns a memoizing function that looks up a user's current name in the read model. An unknown user's name
-// is "".
+// is "". So are the names of other existing accounts, if a private forum excludes the caller.
 func (g *Edge) NameLookup(c *Call) func(domain.ID) string {
 	known := map[domain.ID]string{{}: ""}
 	return func(id domain.ID) string {
 		name, asked := known[id]
 		if !asked {
-			if u, err := g.Services.Query.User(c.Context(), id); err == nil {
+			if u, err := g.Services.Query.User(c.Context(), id); err == nil && c.maySeeName(&u) {
 				name = u.Name
 			}
 			known[id] = name
 		}
 		return name
 	}
+}
+
+func (c *Call) maySeeName(u *domain.User) bool {
+	return u.Removed || !c.Excluded() || (c.Caller != nil && c.Caller.User == u.ID)
 }
 
 // NameDecision fills in the names of the users that a decision refers to.

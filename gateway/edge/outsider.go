@@ -3,6 +3,7 @@ package edge
 import (
 	"ticketing/api"
 	"ticketing/domain"
+	"ticketing/internal/outsider"
 )
 
 // An outsider has content, tickets or sanctions in a space that they cannot read, because a thread was moved or they
@@ -53,9 +54,9 @@ func (c *Call) OwnItem(item domain.SearchHit) domain.SearchHit {
 	switch {
 	case c.CanRead(item.Space()):
 	case item.Post != nil:
-		item.Post = new(item.Post.ForOutsider())
+		item.Post = new(outsider.Post(*item.Post))
 	case item.Comment != nil:
-		item.Comment = new(item.Comment.ForOutsider())
+		item.Comment = new(outsider.Comment(*item.Comment))
 	}
 	return item
 }

@@ -216,8 +216,11 @@ func NoticeText(n domain.Notice) string {
 	case domain.NoticeMerged:
 		return "A moderator merged your topic into another"
 	case domain.NoticeMoved:
-		if c.Inaccessible {
+		if c.Inaccessible && n.Post != nil && n.Post.Relocated {
 			return "A moderator moved your topic to a private site"
+		}
+		if c.Inaccessible {
+			return "A moderator moved your topic"
 		}
 		if n.CategoryName != "" {
 			return "A moderator moved your topic to the category " + domain.Isolated(n.CategoryName)
