@@ -436,6 +436,8 @@ type EditPost struct {
 	Images *Images `cbor:"220,keyasint,omitempty"`
 	// Topic is for the revision's [Signals], if the post was merged or its category was deleted. It needs Format10.
 	Topic *TopicFacts `cbor:"810,keyasint,omitempty"`
+	// Category makes a [CategoryRequest], unless it is nil. The caller checks Format10, and that the category exists.
+	Category *string `cbor:"840,keyasint,omitempty"`
 }
 
 // DeleteItem deletes the caller's own post or comment. If a moderator applies it to another user's item, the item is

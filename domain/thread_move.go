@@ -26,6 +26,8 @@ type Relocation struct {
 	At     time.Time `cbor:"1,keyasint"`           // of the last move
 	Notify bool      `cbor:"2,keyasint,omitempty"` // the author is notified of the last move
 	Former string    `cbor:"3,keyasint,omitempty"` // the slugs of all earlier spaces, each followed by a comma
+	// Request is the author's last change of the category, from [Format10] on. A moderator's move clears it.
+	Request CategoryRequest `cbor:"4,keyasint,omitzero"`
 }
 
 // Left reports whether the post has ever been moved out of a space.

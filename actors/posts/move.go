@@ -35,6 +35,7 @@ func move(tx *shard.Tx, c *domain.MovePost) (domain.PostChange, error) {
 			"This topic is merged with another one. Undo the merge before you move it.")
 	}
 
+	p.Relocation.Request = domain.CategoryRequest{}
 	p.Space = c.To
 	p.Category = c.Category
 	p.Relocated = true
@@ -55,13 +56,18 @@ func move(tx *shard.Tx, c *domain.MovePost) (domain.PostChange, error) {
 // changeCategory moves a post within the default space. The author is not notified of a post's first category, because
 // an owner who adds categories sorts many old topics into them.
 func changeCategory(tx *shard.Tx, p *domain.Post, c *domain.MovePost) {
-	p.Relocation.At = tx.At()
+	p.Relocation.Request = domain.CategoryRequest{}
 	p.Relocation.Notify = p.Author.ID != c.By.ID && !p.Embedded && p.Category != ""
-	p.Category = c.Category
+	setCategory(tx, p, c.Category)
+	tx.Emit(&domain.ThreadMoved{Post: p.ID, Author: p.Author.ID, Rev: p.Rev})
+}
+
+func setCategory(tx *shard.Tx, p *domain.Post, category string) {
+	p.Relocation.At = tx.At()
+	p.Category = category
 	p.Moved++
 	tx.Put(key(p.ID), p)
 	tx.Emit(&domain.PostEdited{Post: *p, CategoryChanged: true})
-	tx.Emit(&domain.ThreadMoved{Post: p.ID, Author: p.Author.ID, Rev: p.Rev})
 }
 
 // MovePost implements domain.PostService.

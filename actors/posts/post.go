@@ -135,10 +135,14 @@ func (s *service) edit(tx *shard.Tx, c *domain.EditPost) (domain.PostChange, err
 	if err := cmp.Or(domain.CheckPostWithImages(f.Title, f.Text, f.Images), domain.CheckReason(c.Reason)); err != nil {
 		return domain.PostChange{}, domain.Wrap(op, err)
 	}
-	if (err == nil || domain.KindOf(err) == domain.Precondition) && len(f.Changed(before)) == 0 {
+	unchanged := len(f.Changed(before)) == 0 && !changesCategory(&p, c)
+	if (err == nil || domain.KindOf(err) == domain.Precondition) && unchanged {
 		return domain.PostChange{Post: p}, nil // saved unchanged, or sent twice
 	}
 	if err = cmp.Or(err, f.Tags.Check(tx.Format()), f.Images.CheckFormat(tx.Format())); err != nil {
+		return domain.PostChange{}, err
+	}
+	if err := requestCategory(&p, c); err != nil {
 		return domain.PostChange{}, err
 	}
 	if p.Author.ID != c.By.ID && tx.Format() >= domain.Format8 && f.OnlyTagsChanged(before) {
@@ -151,7 +155,7 @@ func (s *service) edit(tx *shard.Tx, c *domain.EditPost) (domain.PostChange, err
 	p.Roles = c.By.Roles
 	p.Mention(c.Mentions, tx.At())
 	tx.Put(key(p.ID), p)
-	edited := &domain.PostEdited{Post: p, Topic: c.Topic}
+	edited := &domain.PostEdited{Post: p, Topic: editedTopic(&p, c)}
 	if p.Author.ID == c.By.ID {
 		edited.Email = c.Email
 	} else {
@@ -283,6 +287,7 @@ func (s *service) decided(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) er
 		return nil
 	}
 	defer addMessages(tx, &p, e.Messages)
+	defer applyCategoryRequest(tx, &p)
 
 	if p.TakesBack(d) {
 		saveTakedown(tx, &p, d.Ticket)

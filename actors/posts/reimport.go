@@ -23,6 +23,7 @@ func reimport(tx *shard.Tx, have *domain.Post, c *domain.CreatePost) domain.Crea
 		restoreShown(have, s.Restored)
 		if have.Space == c.Space {
 			have.Category = c.Category
+			have.Relocation.Request = domain.CategoryRequest{}
 		}
 		tx.Put(key(have.ID), have)
 		tx.Emit(&domain.PostEdited{Post: *have, By: s.By, Restored: s.Restored})

@@ -217,6 +217,7 @@ func (g *Handlers) EditPostPage(c *edge.Call) error {
 		Text:        p.Body,
 		Version:     p.Moved,
 		Tags:        joinTags(p.Tags.List()),
+		Spaces:      g.categoryPicker(c, &p),
 		Author:      otherAuthor(c, p.Author),
 		Format:      p.Format,
 		Images:      newImageFields(c, refsOf(p.Images)),
@@ -258,6 +259,7 @@ func (g *Handlers) ChangePost(c *edge.Call) error {
 		Reason:      f.Get("reason"),
 		Format:      p.Format,
 		Tags:        f.Get("tags"),
+		Spaces:      g.submittedCategoryPicker(c, &p, f),
 		Unpublished: p.Status != domain.Approved,
 	}
 	meta, images, err := w.readEdit(c, f, p.Images)
@@ -293,15 +295,16 @@ func (g *Handlers) revisePost(c *edge.Call, p *domain.Post, w *editorView, meta 
 		return changed, err
 	}
 	cmd := domain.EditPost{
-		Meta:    meta,
-		By:      c.Caller.Principal(),
-		ID:      p.ID,
-		Title:   w.Title,
-		Body:    w.Text,
-		IfMatch: w.Version,
-		Reason:  w.Reason,
-		Email:   authorEmail(c),
-		Tags:    &tags,
+		Meta:     meta,
+		By:       c.Caller.Principal(),
+		ID:       p.ID,
+		Title:    w.Title,
+		Body:     w.Text,
+		IfMatch:  w.Version,
+		Reason:   w.Reason,
+		Email:    authorEmail(c),
+		Tags:     &tags,
+		Category: g.changedCategory(p, w.Spaces),
 	}
 	if cmd.Images, err = g.attachEdited(c, editedPost(p), images); err == nil {
 		changed, err = g.editPost(c, cmd)

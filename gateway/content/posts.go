@@ -197,7 +197,7 @@ func (g *Handlers) EditPost(c *edge.Call) error {
 	if err := c.JSON(&in); err != nil {
 		return err
 	}
-	if in.Title == nil && in.Body == nil && in.Tags == nil && in.Images == nil {
+	if in.Title == nil && in.Body == nil && in.Tags == nil && in.Images == nil && in.Category == nil {
 		return domain.Errorf(domain.BadRequest, "Provide a title, a body or tags.")
 	}
 	match, err := c.IfMatch()
@@ -216,6 +216,9 @@ func (g *Handlers) EditPost(c *edge.Call) error {
 		Reason:  in.Reason,
 		Email:   authorEmail(c),
 	}
+	if in.Category != nil {
+		cmd.Category = new(edge.SlugOf(*in.Category))
+	}
 	if cmd.Tags, err = editedTags(in.Tags); err != nil {
 		return err
 	}
@@ -233,11 +236,12 @@ func (g *Handlers) EditPost(c *edge.Call) error {
 
 // postEdit is the body of a request to edit a post. Omitted fields keep their values.
 type postEdit struct {
-	Title  *string             `json:"title"`
-	Body   *string             `json:"body"`
-	Tags   *[]string           `json:"tags"`
-	Images *api.AttachmentRefs `json:"images"`
-	Reason string              `json:"reason"`
+	Title    *string             `json:"title"`
+	Body     *string             `json:"body"`
+	Tags     *[]string           `json:"tags"`
+	Images   *api.AttachmentRefs `json:"images"`
+	Category *string             `json:"category"`
+	Reason   string              `json:"reason"`
 }
 
 // merge completes a command with the texts and images that the post has after an edit, and checks them.

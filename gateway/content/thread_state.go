@@ -146,7 +146,14 @@ func (g *Handlers) editPost(c *edge.Call, cmd domain.EditPost) (_ domain.PostCha
 		}
 	}
 
-	if cmd.Topic, err = g.editedPostTopic(c.Context(), cmd.ID); err != nil {
+	if cmd.Category != nil {
+		if err := g.checkCategoryEdit(c, cmd.ID, *cmd.Category); err != nil {
+			_, hidden := g.Post(c, cmd.ID)
+			return domain.PostChange{}, cmp.Or(hidden, err)
+		}
+	}
+
+	if cmd.Topic, err = g.editedPostTopic(c.Context(), cmd.ID, cmd.Category); err != nil {
 		return domain.PostChange{}, err
 	}
 	return g.Services.Posts.EditPost(c.Context(), cmd)

@@ -1,6 +1,7 @@
 package content
 
 import (
+	"cmp"
 	"context"
 
 	"ticketing/domain"
@@ -21,7 +22,7 @@ func (g *Handlers) topicFacts(ctx context.Context, post, author domain.ID) (*dom
 }
 
 // editedPostTopic returns the value of [domain.EditPost.Topic]. It is nil if the post surely has all the facts.
-func (g *Handlers) editedPostTopic(ctx context.Context, id domain.ID) (*domain.TopicFacts, error) {
+func (g *Handlers) editedPostTopic(ctx context.Context, id domain.ID, category *string) (*domain.TopicFacts, error) {
 	merged := g.ThreadOf(id).Root != id
 	if !g.HasFormat(domain.Format10) || (!merged && len(g.DeletedCategories()) == 0) {
 		return nil, nil
@@ -34,6 +35,8 @@ func (g *Handlers) editedPostTopic(ctx context.Context, id domain.ID) (*domain.T
 	if merged {
 		return g.topicFacts(ctx, id, post.Author.ID)
 	}
+
+	post.Category = *cmp.Or(category, new(post.CategoryAt(post.Rev)))
 	return post.FactsFor(id, post.Author.ID, g.DeletedCategories()), nil
 }
 

@@ -178,6 +178,11 @@ components:
         body: {type: [string, 'null'], maxLength: 20000}
         images: {$ref: '#/components/schemas/AttachmentRefs'}
         tags: {$ref: '#/components/schemas/NewTags'}
+        category:
+          type: [string, 'null']
+          description: |
+            The slug of another category for your own topic, or `-` for none. The topic moves once the edit is
+            published. After a moderator has moved or merged a topic, its author cannot change the category.
         reason: {$ref: '#/components/schemas/EditReason'}
     NewTags:
       type: [array, 'null']
