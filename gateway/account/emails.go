@@ -11,6 +11,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
 	"ticketing/internal/logredact"
 )
 
@@ -132,6 +133,9 @@ func (g *Handlers) send(ctx context.Context, m *domain.Mail, begin func() error)
 
 	if method == claimByEmail {
 		text = mailTexts[claimMail]
+	}
+	if m.Kind == suspendedMail && g.Private() {
+		text.before = strings.Replace(text.before, "\n\n", "\n\n"+web.ReadingBan+"\n\n", 1)
 	}
 	renewal, left := linkLife(m, text.proof, g.Now())
 	if text.secret && left < minLinkLife {

@@ -44,7 +44,7 @@ func (g *Web) StatementIn(s *domain.Statement, tag string) *api.Statement {
 		Reversed:           s.Reversed,
 		Part:               s.Part,
 		Language:           l.Code(),
-		Text:               statementText(l, s),
+		Text:               g.statementText(l, s),
 	}
 	if !s.Policy.IsZero() {
 		out.Policy = &s.Policy
@@ -88,7 +88,7 @@ func (g *Web) StatementView(c *edge.Call, s *domain.Statement) (*StatementView, 
 	if s == nil {
 		return nil, nil
 	}
-	v := &StatementView{Statement: *s, Text: statementText(g.editionOf(c).Language, s)}
+	v := &StatementView{Statement: *s, Text: g.statementText(g.editionOf(c).Language, s)}
 	if s.Kind != 0 {
 		v.Builder = FindBuilderMessages(c.Context(), c.Edge, s.Author, s.Subject, &domain.Content{Reason: s.Reason})
 	}
@@ -105,7 +105,7 @@ func (g *Web) StatementView(c *edge.Call, s *domain.Statement) (*StatementView, 
 	return v, domain.Wrap("web.StatementView", err)
 }
 
-func statementText(l *translation.Language, s *domain.Statement) api.StatementText {
+func (g *Web) statementText(l *translation.Language, s *domain.Statement) api.StatementText {
 	say := func(sentences ...string) string {
 		for i := range sentences {
 			sentences[i] = l.Say(sentences[i])
@@ -113,7 +113,7 @@ func statementText(l *translation.Language, s *domain.Statement) api.StatementTe
 		return strings.Join(slices.DeleteFunc(sentences, func(s string) bool { return s == "" }), " ")
 	}
 	return api.StatementText{
-		Restriction: say(restrictionSentence(s), scopeSentence(s), durationSentence(s)),
+		Restriction: say(restrictionSentence(s), g.readingSentence(s), scopeSentence(s), durationSentence(s)),
 		Facts:       say(sourceSentences[s.Source], strikeSentence(s)),
 		Reason:      l.Reason(s.Reason),
 		Ground:      groundText(l, s),
@@ -146,6 +146,16 @@ func restrictionSentence(s *domain.Statement) string {
 		return "Your edit was rejected, and was not published."
 	}
 	return restrictionSentences[s.Restriction]
+}
+
+// ReadingBan is what a server-wide ban also means in a private forum.
+const ReadingBan = "This forum is private, so you cannot read it during the ban."
+
+func (g *Web) readingSentence(s *domain.Statement) string {
+	if s.Restriction == domain.SanctionBan.String() && s.ServerWide && !s.Reversed && g.Private() {
+		return ReadingBan
+	}
+	return ""
 }
 
 func scopeSentence(s *domain.Statement) string {
