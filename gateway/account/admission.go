@@ -21,6 +21,8 @@ type applicant struct {
 	Invitation string `json:"invitation"` // the link, or its token
 	Message    string `json:"message"`    // for the moderators who approve sign-ups
 	Solution   string `json:"altcha"`
+
+	address string // the normalized email address, if there is one
 }
 
 // checkMode refuses a sign-up that the site's mode does not permit. It returns the invitation that the sign-up must
@@ -54,6 +56,10 @@ func (g *Handlers) admit(s *edge.Spending, in applicant, purpose string) (a doma
 	if err != nil {
 		return a, err
 	}
+	evadesBan, err := s.Call.EvadesReadingBan(in.address)
+	if err != nil {
+		return a, err
+	}
 	if purpose != "" {
 		solved, err := s.Solve(purpose, in.Solution)
 		if err != nil {
@@ -75,6 +81,10 @@ func (g *Handlers) admit(s *edge.Spending, in applicant, purpose string) (a doma
 		return a, errBadInvitation
 	case mode == domain.SignUpsApproval && purpose != edge.ChallengeGuest: // a guest's comments are held instead
 		a.NeedsApproval = true
+	}
+
+	a.NeedsApproval = a.NeedsApproval || evadesBan
+	if a.NeedsApproval {
 		a.Message = strings.TrimSpace(in.Message)
 	}
 	return a, nil

@@ -2,6 +2,7 @@ package account
 
 import (
 	"context"
+	"slices"
 	"strings"
 
 	"ticketing/domain"
@@ -27,7 +28,8 @@ type claimMethod int
 const (
 	nothingToClaim claimMethod = iota
 	claimByEmail
-	claimByOperator // with a link that an operator creates
+	claimByInvitation // by email with an invitation, and otherwise like claimByOperator
+	claimByOperator   // with a link that an operator creates
 )
 
 // isUnclaimed reports whether an account has no way to sign in. Its address does not tell: an import keeps real
@@ -68,8 +70,11 @@ func (g *Handlers) claimMethodOf(ctx context.Context, email string) (claimMethod
 	}
 
 	admitted, err := g.isAdmitted(ctx, &known.User)
-	if err != nil || !admitted || !g.CanMail() {
+	if err != nil || !g.CanMail() {
 		return claimByOperator, domain.Wrap(op, err)
+	}
+	if !admitted {
+		return claimByInvitation, nil
 	}
 	return claimByEmail, nil
 }
@@ -114,7 +119,7 @@ func (g *Handlers) addressTaken(ctx context.Context, email string) error {
 		return err
 	case method == claimByEmail:
 		return errAddressUnclaimed
-	case method == claimByOperator:
+	case method != nothingToClaim:
 		return errClaimNeedsOperator
 	}
 	return domain.CodeTaken.Field("email", "This email address is already in use.")
@@ -123,7 +128,8 @@ func (g *Handlers) addressTaken(ctx context.Context, email string) error {
 // startClaim emails the link to an unclaimed account, if the address of a sign-up has one. It does nothing in strict
 // mode, where the email about a taken address has the link. If the sign-up is refused, every address is charged for a
 // link, so that the rate limit does not reveal which ones have an account.
-func (g *Handlers) startClaim(c *edge.Call, address string, refused bool) (started bool, err error) {
+func (g *Handlers) startClaim(c *edge.Call, address string, invitation domain.ID,
+	refused bool) (started bool, err error) {
 	email, invalid := NormalizeEmail(address)
 	if invalid != nil || g.Config.SignUpStrict {
 		return false, nil
@@ -137,12 +143,35 @@ func (g *Handlers) startClaim(c *edge.Call, address string, refused bool) (start
 		return false, g.LimitReset(c, email)
 	case method == nothingToClaim:
 		return false, nil
-	case method == claimByOperator:
+	case method == claimByInvitation && !invitation.IsZero():
+		err = g.claimWithInvitation(c, email, invitation)
+		return err == nil, err
+	case method != claimByEmail:
 		return false, errClaimNeedsOperator
 	}
 
 	err = g.requestReset(c, email)
 	return err == nil, err
+}
+
+// invitedWord, in the words of a queued email, means that its request has used an invitation.
+const invitedWord = "INVITED"
+
+// claimWithInvitation takes one use of an invitation for an address, and emails the link to its unclaimed account.
+func (g *Handlers) claimWithInvitation(c *edge.Call, email string, invitation domain.ID) error {
+	holder := domain.DerivedCommandID("claim", invitation[:], []byte(g.Names.Of(email))) // asking again takes no use
+	spending := edge.Spending{Call: c, Meta: domain.Meta{ID: holder}}
+	invited, err := spending.Take(domain.Spend{Invitation: invitation})
+	if err != nil {
+		return err
+	}
+	if !invited {
+		return errBadInvitation
+	}
+
+	err = g.requestReset(c, email, invitedWord, "")
+	spending.RefundAfter(err)
+	return err
 }
 
 // claimMethodFor returns claimByEmail if a queued email is sent with the text of claimMail, and claimByOperator if it
@@ -151,7 +180,15 @@ func (g *Handlers) claimMethodFor(ctx context.Context, m *domain.Mail) (claimMet
 	if m.Kind != resetMail && m.Kind != takenMail {
 		return nothingToClaim, nil
 	}
-	return g.claimMethodOf(ctx, m.To)
+
+	method, err := g.claimMethodOf(ctx, m.To)
+	switch {
+	case method != claimByInvitation:
+		return method, err
+	case slices.Contains(m.Words, invitedWord):
+		return claimByEmail, nil
+	}
+	return claimByOperator, nil
 }
 
 // isClaimLink reports whether a password reset token belongs to an unclaimed account. It only selects the wording, so

@@ -65,7 +65,7 @@ func (g *Handlers) requestEmailChange(c *edge.Call, in credentials, field string
 	case !g.Config.SignUpStrict:
 		return g.addressTaken(c.Context(), email)
 	default: // only the account's owner learns that the address is taken
-		return g.sendSignUpEmail(c, other.User.Email, domain.User{}, 0)
+		return g.sendSignUpEmail(c, other.User.Email, domain.User{}, 0, domain.Invitation{})
 	}
 	return domain.Wrap(op, g.sendEmailChangeLink(c, email, known.PasswordHash))
 }

@@ -43,7 +43,7 @@ func (g *Handlers) SignUpWithIdentity(c *edge.Call, identity domain.LinkedIdenti
 	if cmd.Name, held, err = g.nameByApp(c, domain.User{ID: cmd.ID, Roles: cmd.Roles}, name); err != nil {
 		return domain.User{}, err
 	}
-	in := applicant{Invitation: g.Cookie(c, invitationCookie)}
+	in := applicant{Invitation: g.Cookie(c, invitationCookie), address: email}
 	u, err := g.createAccount(&edge.Spending{Call: c, Meta: cmd.Meta}, in, "",
 		func(a domain.Application) (domain.User, error) {
 			cmd.Application = a

@@ -55,7 +55,7 @@ const noMailText = "This site cannot send email. Ask the site operator for a pas
 
 // requestReset queues a password reset email. The account is only looked up when the email is sent, so neither the
 // response nor its timing reveals whether the account exists.
-func (g *Handlers) requestReset(c *edge.Call, address string) error {
+func (g *Handlers) requestReset(c *edge.Call, address string, words ...string) error {
 	email, err := NormalizeEmail(address)
 	if err != nil {
 		return err
@@ -73,6 +73,7 @@ func (g *Handlers) requestReset(c *edge.Call, address string) error {
 	return g.queueEmail(c, domain.Mail{
 		Kind:     resetMail,
 		To:       email,
+		Words:    words,
 		Until:    c.At.Add(domain.ResetLife),
 		Language: g.LanguageOf(c),
 	})

@@ -114,7 +114,7 @@ func (g *Handlers) register(c *edge.Call, in newAccount) (domain.Credentials, er
 
 	// An imported author gets their link in every mode, but a refusal says nothing about the address or the name.
 	invitation, refusal := g.checkMode(c, in.Invitation)
-	claiming, err := g.startClaim(c, in.Email, refusal != nil)
+	claiming, err := g.startClaim(c, in.Email, invitation.ID, refusal != nil)
 	if refusal != nil {
 		return domain.Credentials{}, refusal
 	}
@@ -160,6 +160,7 @@ func (g *Handlers) register(c *edge.Call, in newAccount) (domain.Credentials, er
 		Handle:       in.Handle,
 		Language:     g.LanguageOf(c),
 	}
+	in.address = email
 	u, err := g.createAccount(&edge.Spending{Call: c, Meta: meta}, in.applicant, edge.ChallengeSignUp,
 		func(a domain.Application) (domain.User, error) {
 			cmd.Application = a
@@ -172,11 +173,7 @@ func (g *Handlers) register(c *edge.Call, in newAccount) (domain.Credentials, er
 	}
 	recordSignUp(c, &u)
 
-	challenge := cmd.Application.Challenge
-	if invitation.Uses < invitation.MaxUses { // its uses limit the emails
-		challenge = domain.Yes
-	}
-	if err := g.sendSignUpEmail(c, email, u, challenge); err != nil {
+	if err := g.sendSignUpEmail(c, email, u, cmd.Application.Challenge, invitation); err != nil {
 		return domain.Credentials{}, err
 	}
 
@@ -221,7 +218,14 @@ func (g *Handlers) repeatedSignUpHash(c *edge.Call, sent domain.Credentials, pas
 
 // sendSignUpEmail emails a new user the confirmation link. If u is zero, it tells the owner of a taken address about
 // the attempt.
-func (g *Handlers) sendSignUpEmail(c *edge.Call, email string, u domain.User, challenge domain.Answer) error {
+func (g *Handlers) sendSignUpEmail(c *edge.Call, email string, u domain.User, challenge domain.Answer,
+	invitation domain.Invitation) error {
+	var words []string
+	if invitation.Uses < invitation.MaxUses {
+		challenge = domain.Yes // its uses limit the emails
+		words = []string{invitedWord, ""}
+	}
+
 	mails := g.CanMail() && mayGreet(c, email, challenge)
 	if u.ID.IsZero() {
 		g.Audit(c, slog.LevelInfo, "sign-up with a taken address", domain.ID{}, slog.String("account", g.Names.Of(email)))
@@ -229,6 +233,7 @@ func (g *Handlers) sendSignUpEmail(c *edge.Call, email string, u domain.User, ch
 			return g.queueEmail(c, domain.Mail{
 				Kind:     takenMail,
 				To:       email,
+				Words:    words,
 				Until:    c.At.Add(domain.MailLife),
 				Language: g.LanguageOf(c),
 			})

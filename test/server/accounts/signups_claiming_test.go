@@ -191,3 +191,23 @@ func TestChangingToAnImportedAddressExplainsTheClaim(t *testing.T) {
 	robin := s.MemberWithEmail("", "robin@example.net")
 	s.DoJSON(robin.Token(), "POST", "/api/users/me/email", change).Want(400, "To claim it, sign out")
 }
+
+func invitedSignUp(email, invitation string) map[string]any {
+	return map[string]any{"email": email, "password": testserver.Password, "invitation": invitation}
+}
+
+func TestInvitationLeadsToTheClaimEmail(t *testing.T) {
+	t.Parallel()
+	for _, strict := range []bool{false, true} {
+		s := testserver.Start(t, testserver.WithEmail(),
+			testserver.WithConfig(func(cfg *config.Config) { cfg.SignUpStrict = strict }))
+		kim := importCommenter(s, "kim", "held")
+		sam := importCommenter(s, "sam", "rejected")
+		setSignUpMode(s, domain.SignUpsInvitation)
+		link := must(s.Operator.CreateInvitation(s.Ctx, client.NewInvitation{MaxUses: new(1)})).URL
+
+		s.DoJSON("", "POST", "/api/users/signup", invitedSignUp(kim, link)).Want(202)
+		confirmReset(s, s.EmailedToken(kim, "/reset"), testserver.Password).Want(200)
+		s.DoJSON("", "POST", "/api/users/signup", invitedSignUp(sam, link)).Want(403, "no longer valid")
+	}
+}
