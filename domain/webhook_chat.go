@@ -62,6 +62,8 @@ type AnnounceProblem struct {
 	Solved bool `cbor:"4,keyasint,omitempty"`
 	// Retry means that an earlier command had the same message, so only chats get it again.
 	Retry bool `cbor:"5,keyasint,omitempty"`
+	// ChatMessage is the translation of Message that chats get, from [Format10] on. It is optional.
+	ChatMessage string `cbor:"6,keyasint,omitempty"`
 }
 
 // A ServerProblem is the data of a [HookServerProblem] event.

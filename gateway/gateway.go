@@ -23,6 +23,7 @@ import (
 	"ticketing/gateway/edge"
 	"ticketing/gateway/imports"
 	"ticketing/gateway/notifications"
+	"ticketing/gateway/translation"
 	"ticketing/gateway/web"
 )
 
@@ -174,6 +175,14 @@ func (g *Gateway) ProxyError() string { return g.edge.ProxyError() }
 
 // Statement returns a statement of reasons in its author's language, as webhook events carry it. It returns nil for nil.
 func (g *Gateway) Statement(s *domain.Statement) *api.Statement { return g.web.StatementJSON(s) }
+
+// StaffLanguage returns the site's language if it has the texts for staff, and otherwise nil, which is English.
+func (g *Gateway) StaffLanguage() *translation.Language {
+	if l := g.web.Language(""); l.CoversStaffPages() {
+		return l
+	}
+	return nil
+}
 
 // QueueEmails queues the notification emails for events of the posts, comments or tickets service, which the read model
 // must already include. Repeating events has no effect.

@@ -40,6 +40,9 @@ func (n *Node) openHealth() (err error) {
 		BackupEvery:  n.cfg.BackupEvery,
 		TellChat:     webhooks.AnnounceProblem,
 		ChatDelivery: webhooks.ProblemDelivery,
+		TranslateChat: func(sentence string) string {
+			return n.gateway.StaffLanguage().Say(sentence)
+		},
 		TellByEmail: func(ctx context.Context, message domain.HealthMessage) error {
 			return n.gateway.SendHealthEmail(ctx, message)
 		},

@@ -28,6 +28,9 @@ func newWebhooks(n *Node) (*webhook.Sender, error) {
 		Log:       n.log,
 		Statement: func(s *domain.Statement) *api.Statement { return n.gateway.Statement(s) },
 		Off:       func(ctx context.Context, w *domain.Webhook) { n.gateway.TellWebhookOff(ctx, w) },
+		Translate: func(format string, values ...any) string {
+			return n.gateway.StaffLanguage().Sayf(format, values...)
+		},
 		SpaceName: func(ctx context.Context, slug string) string {
 			space, _ := n.spaces.Space(ctx, slug) // a message without the name is better than none
 			return space.Name

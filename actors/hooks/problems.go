@@ -117,8 +117,17 @@ func (s *service) announceProblem(tx *shard.Tx, c *domain.AnnounceProblem) (reac
 		At:      tx.At(),
 		Problem: &problem,
 	}
+	forChats := e
+	if c.ChatMessage != "" && tx.Format() >= domain.Format10 {
+		forChats.Problem = new(problem)
+		forChats.Problem.Message = c.ChatMessage
+	}
+
 	for _, i := range subscribers {
-		if (i.Chat && toChats) || (!i.Chat && toSubscribers && i.in(e.Type)) {
+		switch {
+		case i.Chat && toChats:
+			s.appendToSpool(tx, &i, &forChats)
+		case !i.Chat && toSubscribers && i.in(e.Type):
 			s.appendToSpool(tx, &i, &e)
 		}
 	}

@@ -186,7 +186,7 @@ func allSources(t *testing.T) string {
 	var all strings.Builder
 	for _, pattern := range []string{"domain/*.go", "actors/*/*.go", "gateway/*/*.go", "gateway/web/static/*.js",
 		"plugins/rules/*/*.[ch]", "plugins/rules/*/config.json", "node/backpressure/*.go", "node/images/disk_space.go",
-		"node/health/*.go",
+		"node/health/*.go", "internal/delivery/chat/message.go",
 		"test/compat/testdata/916abab/guests/spam.wasm", // a configured rule keeps its version and its messages
 		"internal/rules/conditions/catalog.go", "node/rollout/preview.go", "node/workers/pool.go",
 		"node/explanations/*.go"} {

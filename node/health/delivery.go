@@ -84,11 +84,12 @@ func (m *Monitor) deliverToChats(ctx context.Context, d *delivery, message domai
 	}
 
 	reached, err := m.TellChat(ctx, domain.AnnounceProblem{
-		Meta:    domain.Meta{ID: d.command},
-		Check:   d.check,
-		Message: fmt.Sprintf("%.*s", domain.MaxProblemMessage, strings.Join(message.Sentences, " ")),
-		Solved:  message.Solved,
-		Retry:   d.retry,
+		Meta:        domain.Meta{ID: d.command},
+		Check:       d.check,
+		Message:     joinSentences(message.Sentences),
+		ChatMessage: m.chatMessage(message.Sentences),
+		Solved:      message.Solved,
+		Retry:       d.retry,
 	})
 	if err != nil { // the same command ID finds out whether the message was queued
 		return false
@@ -100,6 +101,22 @@ func (m *Monitor) deliverToChats(ctx context.Context, d *delivery, message domai
 	d.retry = true
 	d.command = domain.DerivedCommandID("problem in chat", d.command[:], fmt.Append(nil, m.Now().UnixNano()))
 	return false
+}
+
+func (m *Monitor) chatMessage(sentences []string) string {
+	if m.TranslateChat == nil {
+		return ""
+	}
+
+	translated := make([]string, len(sentences))
+	for i, sentence := range sentences {
+		translated[i] = m.TranslateChat(sentence)
+	}
+	return joinSentences(translated)
+}
+
+func joinSentences(sentences []string) string {
+	return fmt.Sprintf("%.*s", domain.MaxProblemMessage, strings.Join(sentences, " "))
 }
 
 // deliverByEmail tries email even while its check fails, because that may concern only an earlier message. The

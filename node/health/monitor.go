@@ -51,6 +51,8 @@ type Options struct {
 	// TellChat queues a message, and returns the number of working chats that have it. Repeating a command ID queues
 	// nothing more.
 	TellChat func(context.Context, domain.AnnounceProblem) (reached int, err error)
+	// TranslateChat translates a sentence for the chats. If it is nil, they get English.
+	TranslateChat func(sentence string) string
 	// ChatDelivery returns the state of that command's message: [domain.DeliveryDelivered] if any chat has accepted it,
 	// [domain.DeliveryWaiting] if a working chat has it queued, and otherwise "".
 	ChatDelivery func(context.Context, domain.CommandID) (state string, err error)

@@ -78,7 +78,7 @@ func TestTicketMessages(t *testing.T) {
 		{[]domain.TicketAlert{report, raid, urgent}, "2 new tickets in Shop, 1 urgent.", "/queue?space=shop"},
 		{[]domain.TicketAlert{report, held, raid}, "3 new tickets.", "/queue"},
 	} {
-		got := TicketMessage(site, tc.alerts, func(string) string { return "Shop" })
+		got := TicketMessage(nil, site, tc.alerts, func(string) string { return "Shop" })
 		if want := (Message{tc.text, site + tc.path}); got != want {
 			t.Errorf("got %+v, want %+v", got, want)
 		}
@@ -92,7 +92,7 @@ func TestRequestsEscapeTheNameOfASpace(t *testing.T) {
 		plain   = "New ticket in <!here> @\u200ball [a]\u200b(http:\u200b//b) *c*: appeal. LINK"
 	)
 	alert := domain.TicketAlert{Kind: domain.TicketAppeal, Space: "shop"}
-	message := TicketMessage(site, []domain.TicketAlert{alert}, func(string) string { return name })
+	message := TicketMessage(nil, site, []domain.TicketAlert{alert}, func(string) string { return name })
 	message.Link = "LINK"
 
 	for _, tc := range []struct {

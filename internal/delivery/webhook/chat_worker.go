@@ -203,9 +203,9 @@ func (w *chatWorker) deliver(ctx context.Context, events []chatEvent) {
 func (w *chatWorker) message(ctx context.Context, events []chatEvent) chat.Message {
 	switch first := events[0]; {
 	case first.problem != nil:
-		return chat.ProblemMessage(w.Site(), first.problem)
+		return chat.ProblemMessage(w.Translate, w.Site(), first.problem)
 	case first.ticket == nil:
-		return chat.TestMessage(w.Site())
+		return chat.TestMessage(w.Translate, w.Site())
 	}
 
 	alerts := make([]domain.TicketAlert, len(events))
@@ -215,7 +215,8 @@ func (w *chatWorker) message(ctx context.Context, events []chatEvent) chat.Messa
 
 	ctx, cancel := context.WithTimeout(ctx, spoolTimeout)
 	defer cancel()
-	return chat.TicketMessage(w.Site(), alerts, func(slug string) string { return w.SpaceName(ctx, slug) })
+	spaceName := func(slug string) string { return w.SpaceName(ctx, slug) }
+	return chat.TicketMessage(w.Translate, w.Site(), alerts, spaceName)
 }
 
 func (w *chatWorker) post(ctx context.Context, m chat.Message) (status int, retryAfter time.Duration, err error) {

@@ -14,6 +14,7 @@ import (
 
 	"ticketing/api"
 	"ticketing/domain"
+	"ticketing/internal/delivery/chat"
 )
 
 const (
@@ -44,6 +45,8 @@ type Options struct {
 	Statement func(*domain.Statement) *api.Statement
 	// SpaceName returns a space's name for a chat message, or "" if it cannot be found.
 	SpaceName func(ctx context.Context, slug string) string
+	// Translate puts chat messages into the language of the staff.
+	Translate chat.Translator
 	// Off notifies operators that a webhook was disabled because its deliveries failed for too long.
 	Off func(ctx context.Context, w *domain.Webhook)
 }
