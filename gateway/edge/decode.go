@@ -3,8 +3,10 @@ package edge
 import (
 	"bytes"
 	"errors"
+	"reflect"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/go-json-experiment/json"
 	"github.com/go-json-experiment/json/jsontext"
@@ -100,6 +102,8 @@ func jsonFault(err error) error {
 		return domain.InvalidField(field, "%s", known.Msg)
 	case errors.Is(err, json.ErrUnknownName):
 		return domain.CodeUnknown.Field(field, "Unknown field.")
+	case semantic.GoType == reflect.TypeFor[time.Time]():
+		return domain.CodeWrongType.Field(field, "Use a time with a time zone, such as 2026-01-31T12:00:00Z.")
 	}
 	return domain.CodeWrongType.Field(field, "This value has the wrong type.")
 }

@@ -60,6 +60,8 @@ func (g *Edge) refuseOversizeForm(c *Call, limit int) error {
 	case limit == noSpace:
 		return domain.Errorf(domain.Unavailable, bodiesBusy)
 	case message != "":
+	case limit == ImageUploadLimit && !c.Route.Page:
+		message = fmt.Sprintf("An image can be at most %d MB.", domain.MaxImageBytes>>20)
 	case !c.Route.Page:
 		message = fmt.Sprintf("The request body must be at most %d bytes.", limit)
 	case limit >= 1<<20:

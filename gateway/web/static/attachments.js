@@ -149,7 +149,8 @@
       const space = place?.startsWith("/") ? "-" : place; // a category is part of the default space
       const headers = {"Content-Type": "application/octet-stream", "X-CSRF-Token": this.value("csrf_token")};
       const send = async (/** @type {Blob} */ body) => {
-        const response = await fetch("/api/images?space=" + space, {method: "POST", headers, body});
+        const url = "/api/images?space=" + space + "&lang=" + document.documentElement.lang;
+        const response = await fetch(url, {method: "POST", headers, body});
         const json = await response.json().catch(() => ({}));
         return response.ok ? json : Promise.reject({status: response.status, detail: json.detail});
       };
