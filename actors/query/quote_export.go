@@ -2,6 +2,7 @@ package query
 
 import (
 	"ticketing/domain"
+	"ticketing/internal/outsider"
 	"ticketing/internal/text/markdown"
 )
 
@@ -27,7 +28,7 @@ func (p *Projection) ConfirmCommentQuotes(c *domain.Comment) error {
 		return err
 	}
 	if c.Inaccessible {
-		exact = exact.ForOutsider()
+		exact = outsider.Comment(exact)
 	}
 
 	c.Text = exact.Text

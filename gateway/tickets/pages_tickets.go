@@ -132,6 +132,8 @@ type subjectView struct {
 
 	domain.PublicFields                     // without Markdown
 	shown               domain.PublicFields // of the published revision, while a newer one is not approved
+
+	NewCategory *domain.Category // see requestedCategory
 }
 
 // TextFor returns the text for a member's view of a ticket. A report is about another author, so it covers spoilers.
@@ -180,6 +182,7 @@ func (g *Handlers) loadSubject(c *edge.Call, kind domain.TicketKind, item domain
 			source:       p.Body,
 			PublicFields: markdown.ReadableFields(p.Format, p.PublicFields()),
 			shown:        markdown.ReadableFields(p.Format, p.ShownFields()),
+			NewCategory:  g.requestedCategory(p),
 		}, nil
 	}
 	m := hit.Comment
