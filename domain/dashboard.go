@@ -24,7 +24,7 @@ type AuthorItems struct {
 
 // AuthorRecord is an author's moderation history.
 type AuthorRecord struct {
-	// Counts covers all automatic decisions and all reports.
+	// Counts are those that rules read.
 	Counts Counts `cbor:"1,keyasint"`
 	// Decisions has the latest decision about each requested item that has one, in request order.
 	Decisions []Decision `cbor:"2,keyasint"`

@@ -24,7 +24,7 @@ func TestModeratorsEditIsNotCountedAfterARemoval(t *testing.T) {
 
 	h.remove(h.first, "No.")
 	h.decisionsAre(&h.first, []string{"1 approved", "1 rejected", "2 held"})
-	h.countsAre(h.ann.ID, domain.Counts{Rejected: 1})
+	h.countsAre(h.ann.ID, domain.Counts{})
 }
 
 func TestCountsOfAnEarlierReleaseAreRebuilt(t *testing.T) {
@@ -38,8 +38,8 @@ func TestCountsOfAnEarlierReleaseAreRebuilt(t *testing.T) {
 
 	w.format.Store(domain.Format10)
 	seen, err := w.Seen(t.Context(), w.comment(ann, "Hello again.").ID)
-	if err != nil || seen.Counts != (domain.Counts{Rejected: 1}) {
+	if err != nil || seen.Counts != (domain.Counts{}) {
 		t.Errorf("the rules saw %+v: %v", seen.Counts, err)
 	}
-	h.countsAre(ann.ID, domain.Counts{Approved: 1, Rejected: 1})
+	h.countsAre(ann.ID, domain.Counts{Approved: 1})
 }

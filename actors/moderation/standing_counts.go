@@ -7,8 +7,9 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// From Format10 on, an account's counts follow the standing decisions about its posts and comments, whoever made them.
-// Earlier releases counted the rules' decisions, so the counts are rebuilt before the rules next read them.
+// From Format10 on, an account's approved count follows the standing decisions about its posts and comments, whoever
+// made them. Earlier releases counted the rules' approvals, so the counts are rebuilt before the rules next read them.
+// Only the rules add to the held and rejected counts, because operators' rules have thresholds that assume so.
 
 // maxRebuiltDecisions bounds a rebuild. An author with a longer history keeps the running counts.
 const maxRebuiltDecisions = 500
@@ -79,7 +80,7 @@ func rebuildCounts(tx *shard.Tx, space string, author domain.ID) {
 	tx.Put(key, &row)
 }
 
-// standingRevisions returns the standing decision about each revision of an item that counts for its author. An
+// standingRevisions returns a decision for each revision of an item, with the status under which it counts. An
 // approval does not count once a person has rejected a later revision, or editing spam would keep its author trusted.
 func standingRevisions(h itemHistory) (counted []domain.Decision) {
 	for len(h) > 0 {
@@ -91,11 +92,30 @@ func standingRevisions(h itemHistory) (counted []domain.Decision) {
 		if last.Status == domain.Rejected && last.ByPerson() {
 			counted = slices.DeleteFunc(counted, func(d domain.Decision) bool { return d.Status == domain.Approved })
 		}
-		if first.Editor == nil && !first.Event && last.Origin() != domain.OriginSanction {
-			counted = append(counted, *last)
+		if first.Editor != nil || first.Event || last.Origin() == domain.OriginSanction {
+			continue
+		}
+		if d := countedDecision(own); d != nil {
+			counted = append(counted, *d)
 		}
 	}
 	return counted
+}
+
+// countedDecision returns a revision's standing approval, or else the rules' objection, or nil if it has neither.
+func countedDecision(own itemHistory) *domain.Decision {
+	i := len(own) - 1
+	if own[i].Status == domain.Approved {
+		return &own[i]
+	}
+
+	for i > 0 && (own[i].ByPerson() || own[i].Reports > 0) {
+		i--
+	}
+	if own[i].Status == domain.Approved {
+		return nil
+	}
+	return &own[i]
 }
 
 // trackCounts returns a function that updates an author's counts after an item has moved, or the human decisions about

@@ -628,7 +628,9 @@ components:
         authorName: {type: string, description: The current name of `author`.}
         rules:
           type: object
-          description: All-time counts of rule decisions on the author's content, and of reports about it.
+          description: >-
+            All-time counts of rule decisions on the author's content, and of reports about it. Content that a moderator
+            approves counts as approved, and content that a moderator removes no longer does.
           required: [approved, rejected, held, reports]
           properties:
             approved: {type: integer, minimum: 0}
