@@ -11,7 +11,8 @@ import (
 
 // A patternGroup is the regular expressions of one leaf.
 type patternGroup struct {
-	nfa *bitNFA
+	nfa          *bitNFA
+	instructions int // of its program, including unreachable ones
 	// required lists strings of which every match contains one; nil if there is no such list. Most texts contain none,
 	// and one search for the strings of all groups is much faster than running the expressions.
 	required []string
@@ -19,7 +20,7 @@ type patternGroup struct {
 }
 
 // rate returns the fuel per character that the group costs by itself.
-func (g *patternGroup) rate() int { return costRegex + len(g.nfa.prog.Inst)/instructionsPerUnit }
+func (g *patternGroup) rate() int { return costRegex + g.instructions/instructionsPerUnit }
 
 // patternSearch compiles a leaf with regular expressions. From words.V4 on they run on the result of
 // [conditions.NormalizeSpace], unless they test an identifier or look only for what normalization removes. If a leaf
@@ -74,7 +75,7 @@ func compilePatterns(patterns []string) (*patternGroup, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &patternGroup{nfa: newBitNFA(prog), required: requiredLiterals(all)}, nil
+	return &patternGroup{nfa: newBitNFA(prog), instructions: len(prog.Inst), required: requiredLiterals(all)}, nil
 }
 
 // compileLiterals builds one search for the required strings of all groups.
@@ -127,12 +128,8 @@ func (c *call) matchPatterns(g *patternGroup, state *subjectState) bool {
 	if !g.mayMatch(rules.literals, state, &c.view.trail) {
 		return false
 	}
-	if len(state.positions) == 0 {
-		for _, s := range state.strings {
-			if room := domain.MaxBody - len(state.positions); room > 0 {
-				state.positions = appendPositions(state.positions, s, room)
-			}
-		}
+	if len(state.text.positions) == 0 {
+		state.text.set(state.strings, domain.MaxBody)
 	}
-	return g.nfa.matches(state.positions, &c.searcher.threads, c.checkDeadline)
+	return g.nfa.matches(&state.text, &c.searcher.nfa, c.checkDeadline)
 }

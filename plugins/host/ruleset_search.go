@@ -31,7 +31,7 @@ type searcher struct {
 	pending []pendingMatch // by word set
 	touched []int32        // the sets whose pending match is not zero
 	budget  int            // candidates left
-	threads []uint64       // for bitNFA.matches
+	nfa     nfaScratch
 }
 
 type searchResult struct {
@@ -48,10 +48,10 @@ type subjectState struct {
 	found                  []setResult // by word set
 
 	// The strings in the forms that regular expressions need; zero until they do.
-	chars     int
-	caseless  []byte // scratch
-	literals  []bool // which of the rule set's literals occur
-	positions []position
+	chars    int
+	caseless []byte // scratch
+	literals []bool // which of the rule set's literals occur
+	text     nfaText
 }
 
 type setResult struct {
@@ -261,7 +261,7 @@ func (c *call) subject(n int) *subjectState {
 		s.scanned = false
 		s.chars = 0
 		s.literals = s.literals[:0]
-		s.positions = s.positions[:0]
+		s.text.positions = s.text.positions[:0]
 		s.strings, s.known = c.stringsOf(all[n], s.strings[:0])
 		for i := 0; all[n].normalized && i < len(s.strings); i++ {
 			s.strings[i] = conditions.NormalizeSpace(s.strings[i])

@@ -42,7 +42,7 @@ func TestPatternGroupsAgreeWithRegexImport(t *testing.T) {
 		for range 20 {
 			text := random(pieces, 6)
 			got := g.mayMatch(c.literals, &subjectState{strings: []string{text}}, &words.Trail{}) &&
-				g.nfa.matches(appendPositions(nil, text, len(text)), new([]uint64), func() {})
+				nfaMatches(g, text)
 			if matched[got]++; got != (want.regexSets[0].find(text, func() {}) != words.NoHit) {
 				t.Fatalf("%q on %q: got %v", patterns, text, got)
 			}
@@ -81,7 +81,7 @@ func TestRequiredLiteralsOccurInEveryMatch(t *testing.T) {
 
 		for range 40 {
 			text := random(pieces, 10)
-			matches := g.nfa.matches(appendPositions(nil, text, len(text)), new([]uint64), func() {})
+			matches := nfaMatches(g, text)
 			mayMatch := g.mayMatch(c.literals, &subjectState{strings: []string{text}}, &words.Trail{})
 			if matches && !mayMatch {
 				t.Fatalf("%q matches %q, which lacks %q", pattern, text, g.required)

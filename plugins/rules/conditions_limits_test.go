@@ -4,6 +4,7 @@ package rules_test
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"os"
 	"strings"
 	"testing"
@@ -20,11 +21,18 @@ import (
 )
 
 // largestConfig returns a configuration at all limits in which every leaf is evaluated and every rule matches. Its
-// expressions repeat a part of size 9 that matches the text; the word sets share their entries.
+// expressions repeat a part that matches the text; the word sets share their entries.
 func largestConfig(t testing.TB, part string, patterns int) string {
+	const emptySize, endSize = 8, 9
+	size, err := conditions.PatternSize(part)
+	if err != nil {
+		t.Fatal(err)
+	}
+	repeats := (conditions.MaxPatternSize/patterns - emptySize - endSize) / (size - emptySize)
+
 	var leaves []conditions.Node
 	for i := range patterns {
-		pattern := fmt.Sprintf(`(?:%s){%d}\b[\x{e000}-\x{%x}]`, part, (conditions.MaxPatternSize/patterns-17)/9, 0xe100+i)
+		pattern := fmt.Sprintf(`(?:%s){%d}\b[\x{e000}-\x{%x}]`, part, repeats, 0xe100+i)
 		leaves = append(leaves, conditions.Node{Field: "content", Op: "matches", Value: pattern})
 	}
 	for i := range conditions.MaxSameEnding {
@@ -74,6 +82,25 @@ var worstCases = []struct {
 	{"literals", `aaaaaaaa.`, "a", conditions.MaxPatterns},
 	{"expanding", `.?`, "ﷺ", fewestPatterns},
 	{"links", `.?`, "a.co/" + strings.Repeat("㌀", 28) + " ", conditions.MaxPatterns},
+	{"assertions", `.\B`, "a", fewestPatterns},
+	{"lazy loops", `..*?`, "a", fewestPatterns},
+	{"alternatives", `\w.|.\w`, "a", fewestPatterns},
+	{"nested options", strings.Repeat("(.", 200) + strings.Repeat(".)?", 200), "a", 14},
+	{"nested loops", strings.Repeat("(.", 200) + strings.Repeat(".)*", 200), "a", 14},
+	{"varied letters", `\pL+`, randomText('a', 0xd000), conditions.MaxPatterns},
+	{"unpredictable, short", `[a-m]+`, randomText('a', 'z'), conditions.MaxPatterns},
+	{"unpredictable, medium", `[a-y]{16}[a-m]?`, randomText('a', 'z'), 256},
+	{"unpredictable, nested", strings.Repeat("([a-y]", 200) + strings.Repeat("[a-y])*", 200), randomText('a', 'z'), 14},
+}
+
+// randomText returns the longest text, with characters from first to last.
+func randomText(first, last rune) string {
+	r := rand.New(rand.NewPCG(1, 2))
+	text := make([]rune, domain.MaxBody)
+	for i := range text {
+		text[i] = first + r.Int32N(last-first+1)
+	}
+	return string(text)
 }
 
 func longestItem(piece string) *domain.Item {
@@ -160,17 +187,20 @@ func TestConditionsWithTheLargestGuestConfiguration(t *testing.T) {
 	}
 }
 
-// BenchmarkConditionsWorstCase shows how long the largest configurations would take without the 500 ms deadline.
+// BenchmarkConditionsWorstCase shows how long the largest configurations take. The deadline is 500 ms.
 func BenchmarkConditionsWorstCase(b *testing.B) {
 	h := patientHost(b)
 	for _, tc := range worstCases {
-		j, item := h.open(b, builtinRule("conditions", largestConfig(b, tc.part, tc.patterns))), longestItem(tc.piece)
 		b.Run(tc.name, func(b *testing.B) {
+			j := h.open(b, builtinRule("conditions", largestConfig(b, tc.part, tc.patterns)))
+			item := longestItem(tc.piece)
+			began := hosttest.CPU()
 			for b.Loop() {
 				if o := j.Judge(item, nil).Outcomes[0]; o.Failure != "" {
 					b.Fatal(o.Failure)
 				}
 			}
+			hosttest.ReportCPU(b, began)
 		})
 	}
 }
