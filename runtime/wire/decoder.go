@@ -129,6 +129,8 @@ func newDecoder(t reflect.Type) decoder {
 		return scalarDecoders[reflect.Int64]
 	case kind == reflect.Array && t.Elem().Kind() == reflect.Uint8:
 		return newByteArrayDecoder(t.Len())
+	case kind == reflect.Array:
+		return newArrayDecoder(t)
 	case kind == reflect.Slice:
 		return newSliceDecoder(t)
 	case kind == reflect.Pointer && t.Elem().Kind() != reflect.Pointer:
@@ -248,6 +250,21 @@ func newStructDecoder(t reflect.Type) decoder {
 				rest[0].decode(r, unsafe.Add(p, rest[0].offset))
 			}
 			next = key + 1
+		}
+	}
+}
+
+// newArrayDecoder fails on an array of another length, which the library then pads or truncates.
+func newArrayDecoder(t reflect.Type) decoder {
+	n := t.Len()
+	size := t.Elem().Size()
+	d := lazyDecoder(t.Elem())
+	return func(r *Reader, p unsafe.Pointer) {
+		if r.Array() != n {
+			r.fail("unexpected length")
+		}
+		for i := 0; i < n && r.err == nil; i++ {
+			d(r, unsafe.Add(p, uintptr(i)*size))
 		}
 	}
 }

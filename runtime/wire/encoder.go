@@ -131,18 +131,31 @@ func newEncoder(t reflect.Type) encoder {
 			return e()(b, p)
 		}
 	case reflect.Array:
-		n := t.Len()
-		if t.Elem().Kind() == reflect.Uint8 {
-			return func(b []byte, p unsafe.Pointer) []byte {
-				return append(appendHead(b, majorBytes, uint64(n)), unsafe.Slice((*byte)(p), n)...)
-			}
-		}
+		return newArrayEncoder(t.Elem(), t.Len())
 	case reflect.Slice:
 		return newSliceEncoder(t.Elem())
 	case reflect.Struct:
 		return newStructEncoder(t)
 	}
 	return libraryEncoder(t)
+}
+
+func newArrayEncoder(elem reflect.Type, n int) encoder {
+	if elem.Kind() == reflect.Uint8 {
+		return func(b []byte, p unsafe.Pointer) []byte {
+			return append(appendHead(b, majorBytes, uint64(n)), unsafe.Slice((*byte)(p), n)...)
+		}
+	}
+
+	size := elem.Size()
+	e := lazyEncoder(elem)
+	return func(b []byte, p unsafe.Pointer) []byte {
+		b = appendHead(b, majorArray, uint64(n))
+		for i := range n {
+			b = e()(b, unsafe.Add(p, uintptr(i)*size))
+		}
+		return b
+	}
 }
 
 func newSliceEncoder(elem reflect.Type) encoder {

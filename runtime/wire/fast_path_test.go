@@ -10,7 +10,8 @@ import (
 // One unsupported field sends its whole struct to the library, which is several times slower.
 func TestFrequentTypesAvoidTheLibrary(t *testing.T) {
 	for _, v := range []any{new(domain.Post), new(domain.Comment), new(domain.CommentCreated), new(domain.Decision),
-		new(domain.RuleOutcome), new(domain.Item), new(domain.Signals), new(domain.AuthorEmail), new(domain.Ticket)} {
+		new(domain.RuleOutcome), new(domain.Item), new(domain.Signals), new(domain.AuthorEmail), new(domain.Ticket),
+		new(domain.WindowCounter)} {
 		if allocs := testing.AllocsPerRun(100, func() { buffer = Append(buffer[:0], v) }); allocs > 0 {
 			t.Errorf("encoding %T takes %v allocations", v, allocs)
 		}
@@ -18,6 +19,19 @@ func TestFrequentTypesAvoidTheLibrary(t *testing.T) {
 		unsorted := []byte{0xa2, 0x18, 127, cborNull, 0x18, 126, cborNull} // only the library accepts these keys
 		if decode(unsorted, v) {
 			t.Errorf("the library decodes %T", v)
+		}
+	}
+}
+
+func TestArraysOfAnyLengthDecodeAsInTheLibrary(t *testing.T) {
+	for _, stored := range [][]int64{nil, {}, {1}, {1, -300}, {1, 2, 3}} {
+		got := [2]int64{7, 8}
+		want := got
+		if err := decMode.Unmarshal(Marshal(stored), &want); err != nil {
+			t.Fatal(err)
+		}
+		if err := Unmarshal(Marshal(stored), &got); err != nil || got != want {
+			t.Errorf("%v: got %v and the error %v, want %v", stored, got, err, want)
 		}
 	}
 }
