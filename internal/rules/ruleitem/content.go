@@ -37,10 +37,23 @@ func FromHTML(source string) (text, body string, err error) {
 // WithoutControls replaces each control character other than white space by a zero-width space. Readers see neither,
 // but rules skip only the latter, so a control character cannot split a listed word. Code point offsets do not change.
 func WithoutControls(s string) string {
+	if isPlainASCII(s) {
+		return s
+	}
 	return strings.Map(func(r rune) rune {
 		if unicode.IsControl(r) && !unicode.IsSpace(r) {
 			return '\u200b'
 		}
 		return r
 	}, s)
+}
+
+// isPlainASCII reports whether s has only printable ASCII characters and newlines.
+func isPlainASCII(s string) bool {
+	for _, c := range []byte(s) {
+		if (c < ' ' || c > '~') && c != '\n' {
+			return false
+		}
+	}
+	return true
 }
