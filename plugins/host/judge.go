@@ -193,6 +193,9 @@ func appendShadow(out *domain.Judgement) *domain.ShadowOutcome {
 // padReads extends out.Reads to n entries with nils. Reads is parallel to Outcomes, but is only allocated once a rule
 // has read something.
 func padReads(out *domain.Judgement, n int) {
+	if out.Reads == nil {
+		out.Reads = make([][]byte, 0, cap(out.Outcomes))
+	}
 	for len(out.Reads) < n {
 		out.Reads = append(out.Reads, nil)
 	}
