@@ -159,7 +159,7 @@ func (in *instance) instantiate(v *version, memorySize uint32) error {
 	in.backing = &linearMemory{
 		recycled: &cmp.Or(v.engine, v).recycled,
 		capacity: uint64(memorySize),
-		aligned:  v.usesHugePage(),
+		aligned:  v.alignsMemory(),
 	}
 	ctx := experimental.WithMemoryAllocator(context.Background(), in.backing)
 	config := wazero.NewModuleConfig().WithName("").WithStartFunctions()
@@ -173,9 +173,8 @@ func (in *instance) instantiate(v *version, memorySize uint32) error {
 	in.eval = module.ExportedFunction(abi.ExportEval)
 	in.meter = meterGlobalsOf(module)
 
-	if in.backing.aligned {
-		first, _ := in.memory.Read(0, hugePage) // nil if the data is in passive segments, and the memory is smaller
-		collapse(first)
+	if v.embedsModel() {
+		collapseFirstPage(in.backing.b)
 	}
 	in.memory.Grow((memorySize - in.memory.Size()) / pageSize) // only a script starts larger, and within its limit
 	return nil

@@ -2,7 +2,6 @@ package host
 
 import (
 	"sync"
-	"unsafe"
 
 	"github.com/tetratelabs/wazero/experimental"
 )
@@ -30,7 +29,7 @@ func (m *linearMemory) Allocate(size, _ uint64) experimental.LinearMemory {
 	}
 
 	b := make([]byte, size+hugePage)
-	skip := -uintptr(unsafe.Pointer(&b[0])) % hugePage
+	skip := paddingOf(b)
 	discardZeroPages(b) // the runtime may have touched the padding in order to clear it
 	m.b = b[skip:skip]
 	return m

@@ -53,25 +53,25 @@ func TestRecycledMemoryIsCleared(t *testing.T) {
 	}
 }
 
-func TestOnlyModulesWithLargeDataUseHugePages(t *testing.T) {
+func TestOnlyModulesWithLargeDataAreAligned(t *testing.T) {
 	defer debug.SetMemoryLimit(debug.SetMemoryLimit(math.MaxInt64))
-	if names := withHugePages(t); !slices.Equal(names, []string{"toxicity"}) {
+	if names := alignedRules(t); !slices.Equal(names, []string{"toxicity"}) {
 		t.Errorf("got %v", names)
 	}
 	debug.SetMemoryLimit(minMemoryLimit - 1)
-	if names := withHugePages(t); names != nil {
+	if names := alignedRules(t); names != nil {
 		t.Errorf("with little memory, got %v", names)
 	}
 }
 
-// withHugePages returns the built-in rules that use a huge page.
-func withHugePages(t *testing.T) (names []string) {
+// alignedRules returns the built-in rules whose memory starts on a huge page.
+func alignedRules(t *testing.T) (names []string) {
 	for _, r := range rules.Builtin() {
 		module, err := meter.Inspect(r.Module, meter.Limits{})
 		if err != nil {
 			t.Fatal(err)
 		}
-		if (&version{admittedModule: &admittedModule{module: module}}).usesHugePage() {
+		if (&version{admittedModule: &admittedModule{module: module}}).alignsMemory() {
 			names = append(names, r.Name)
 		}
 	}
