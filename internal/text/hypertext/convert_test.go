@@ -47,6 +47,7 @@ func TestConvertToMarkdown(t *testing.T) {
 		"<i>so</i> 2*3 my_name\n3. May\n# 1":                      "*so* 2\\*3 my_name\n3\\. May\n\\# 1",
 		`I use <a href="https://mulch.example/shop">Mulch</a>`:    "I use [Mulch](https://mulch.example/shop)",
 		`<a href="https://a.example/x">a.example</a>`:             "[a.example](https://a.example/x)",
+		`Run <a href="http://test.py">test.py</a>`:                "Run [test.py](http://test.py)",
 		`<a href="http://disq.us/p/1abc">here</a>`:                "[here](http://disq.us/p/1abc)",
 		"<b>see</b> https://a.example/_x?a&b.":                    "**see** <https://a.example/_x?a&b>.",
 		"<blockquote><p>so</p><p>they say</blockquote><p>Yes.":    "> so\n>\n> they say\n\nYes.",

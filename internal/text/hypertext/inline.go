@@ -157,7 +157,7 @@ func (c *converter) link(f *flow, n *html.Node) {
 	c.inLink = true
 	label := c.line(n)
 	c.inLink = false
-	if abbreviates(strings.TrimSpace(rawText(n)), href) {
+	if text := strings.TrimSpace(rawText(n)); abbreviates(text, href) && !isBareName(text) {
 		label = ""
 	}
 	c.sawMarkup = c.sawMarkup || !beforeBreak(n) // in plain text, the URL would run into what follows
@@ -214,6 +214,12 @@ func (c *converter) media(f *flow, n *html.Node) {
 	if n.DataAtom != atom.Iframe {
 		c.children(f, n)
 	}
+}
+
+// isBareName reports whether a link's text is like "test.py". Platforms link such names of files and methods by
+// mistake, so a scheme would change what the author wrote.
+func isBareName(text string) bool {
+	return !strings.Contains(text, "/") && !strings.HasPrefix(text, "www.") && text == strings.TrimRight(text, ".…")
 }
 
 // abbreviates reports whether a link's text is its URL. Platforms shorten long URLs, and leave "http://" out.
