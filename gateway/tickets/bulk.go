@@ -255,9 +255,7 @@ func (g *Handlers) showBulk(c *edge.Call, status int, out *bulkView, ids []domai
 	}
 
 	selected := g.loadSelection(c, ids)
-	if out.Outcome == domain.OutcomeReject {
-		leaveOutMixedNotices(selected)
-	}
+	leaveOutMixedNotices(selected, out.Outcome)
 	for _, t := range selected {
 		if t.Why == "" {
 			out.Tickets = append(out.Tickets, t)

@@ -37,9 +37,14 @@ func citeNoticeGround(c *edge.Call, t *domain.Ticket, cmd *domain.DecideTicket) 
 	return err
 }
 
-// leaveOutMixedNotices excludes the tickets with legal notices from a bulk rejection, unless one ground fits the whole
-// selection.
-func leaveOutMixedNotices(selected []selectedTicket) {
+// leaveOutMixedNotices excludes the tickets with legal notices from a bulk decision, unless one ground fits the whole
+// selection. Clearing the queue must not answer a notice that nobody has read.
+func leaveOutMixedNotices(selected []selectedTicket, outcome string) {
+	why := "This ticket has a legal notice. Open it to name the ground of the removal."
+	if outcome == domain.OutcomeApprove {
+		why = "This ticket has a legal notice. Open it to read the notice."
+	}
+
 	included := slices.DeleteFunc(slices.Clone(selected), func(t selectedTicket) bool { return t.Why != "" })
 	mixed := slices.ContainsFunc(included, func(t selectedTicket) bool {
 		return t.NoticeCategory != included[0].NoticeCategory || t.Space != included[0].Space
@@ -47,7 +52,7 @@ func leaveOutMixedNotices(selected []selectedTicket) {
 
 	for i := range selected {
 		if t := &selected[i]; mixed && t.Why == "" && t.Notices > 0 {
-			t.Why = "This ticket has a legal notice. Open it to name the ground of the removal."
+			t.Why = why
 		}
 	}
 }

@@ -275,6 +275,8 @@ func TestResultsOfIndirectRemovals(t *testing.T) {
 	other := s.Post(d.reporter, "", "Another thread.")
 	report := must(d.author.Report(s.Ctx, domain.KindPost, other.ID, "Off topic."))
 	s.Get(staff, bulk+"&id="+report.ID.String()).Want(200, "Open it to name the ground")
+	s.Get(staff, "/queue/bulk?outcome=approve&id="+s.TicketAbout(d.ID).ID.String()+"&id="+report.ID.String()).
+		Want(200, "Open it to read the notice")
 	sendNotice(s, "Max", postURL(s, other)+").")
 	wantInTicket(s, s.Owner(), report, "says Max")
 
