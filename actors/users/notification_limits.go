@@ -12,6 +12,7 @@ import (
 const (
 	floodWindow     = time.Hour
 	maxPerRecipient = 20
+	urgentReserve   = 10 // further emails to one recipient, which only urgent tickets can use
 	maxPerPair      = 5  // from one author to one recipient
 	maxPerAuthor    = 50 // to all recipients; emails that followers asked for do not count
 )
@@ -60,7 +61,11 @@ func emailHistoryExpired(tx *shard.Tx, k shard.Key) bool {
 func chargeFloodLimits(tx *shard.Tx, n *domain.AddressedNotification) bool {
 	recipient := emailHistoryOf(tx, n.User)
 	fromAuthor := count(recipient.Received, func(e recentEmail) bool { return e.Author == n.Author })
-	if len(recipient.Received) >= maxPerRecipient || (!n.Author.IsZero() && fromAuthor >= maxPerPair) {
+	limit := maxPerRecipient
+	if n.Categories&domain.EmailTickets != 0 {
+		limit += urgentReserve
+	}
+	if len(recipient.Received) >= limit || (!n.Author.IsZero() && fromAuthor >= maxPerPair) {
 		return false
 	}
 	if !n.Author.IsZero() && n.Categories&^(domain.EmailThreads|domain.EmailSpaces) != 0 {
