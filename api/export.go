@@ -81,6 +81,8 @@ type Record struct {
 	Deleted  bool   `json:"deleted,omitzero"`
 	// ReplyEmail is a guest's confirmed address for replies. Locale is the language of those emails.
 	ReplyEmail string `json:"replyEmail,omitempty"`
+	// ReportedPage is set for a held comment that was written before its topic had a title.
+	ReportedPage *domain.ReportedPage `json:"reportedPage,omitzero"`
 	// Restrictions is nil if the exporter could not see them.
 	Restrictions *domain.AccountRestrictions `json:"restrictions,omitempty"`
 

@@ -16,7 +16,8 @@ type Comment struct {
 	ShownText string `cbor:"7,keyasint,omitempty"` // the approved text shown while Rev is not approved
 	// Answers is the author of the parent comment, or of the post. It is zero if authors reply to themselves.
 	Answers ID `cbor:"8,keyasint,omitzero"`
-	// Page is set if the comment was written on a page whose thread had no title yet. Public views have none.
+	// Page is set if the comment was written on a page whose thread had no title yet. Public views and the read
+	// model have none.
 	Page *ReportedPage `cbor:"860,keyasint,omitempty"`
 }
 

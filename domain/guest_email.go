@@ -56,6 +56,8 @@ type ConfirmGuestEmail struct {
 type GuestEmailService interface {
 	// GuestEmail returns the zero value if the user has no address, or it has expired.
 	GuestEmail(ctx context.Context, user ID) (GuestEmail, error)
+	// GuestsWithEmail returns the guests who have confirmed an address. It reads all guests' addresses.
+	GuestsWithEmail(ctx context.Context, address string) ([]ID, error)
 	// SetGuestEmail is Invalid unless the user is a guest.
 	SetGuestEmail(ctx context.Context, c SetGuestEmail) error
 	// ClaimGuestConfirmation is NotFound if the address has expired or was replaced, or another email has the claim.

@@ -68,8 +68,8 @@ type MergeThread struct {
 // A ReportedPage is a page's title and URL as a commenter's browser has sent them. The commenter can choose both, so
 // they are shown only to staff until a moderator approves the comment.
 type ReportedPage struct {
-	Title string `cbor:"1,keyasint"`
-	URL   string `cbor:"2,keyasint"`
+	Title string `cbor:"1,keyasint" json:"title"`
+	URL   string `cbor:"2,keyasint" json:"url"`
 }
 
 // TitleThread replaces the provisional title and body of a thread that a first comment has created. It does nothing if

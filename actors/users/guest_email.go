@@ -22,6 +22,27 @@ func guestEmail(v *shard.View, q *byID) (e domain.GuestEmail, err error) {
 	return e, nil
 }
 
+// guestSearch selects an address in the slots from From up to, but not including, To.
+type guestSearch struct {
+	Address string      `cbor:"1,keyasint"`
+	From    domain.Slot `cbor:"2,keyasint"`
+	To      domain.Slot `cbor:"3,keyasint"`
+}
+
+func guestsWithEmail(v *shard.View, q *guestSearch) (guests []domain.ID, err error) {
+	for slot := q.From; slot < q.To; slot++ {
+		v.Scan(shard.KeyAt(tableGuestEmail, slot), func(k shard.Key, decode func(any)) bool {
+			var e domain.GuestEmail
+			decode(&e)
+			if e.Confirmed && e.Address == q.Address {
+				guests = append(guests, domain.ID(k[3:]))
+			}
+			return true
+		})
+	}
+	return guests, nil
+}
+
 // currentGuestEmail returns the zero value if a guest has no address, or it has expired.
 func currentGuestEmail(tx *shard.Tx, user domain.ID) domain.GuestEmail {
 	var e domain.GuestEmail
@@ -97,6 +118,20 @@ func (c Client) GuestEmail(ctx context.Context, user domain.ID) (domain.GuestEma
 		return domain.GuestEmail{}, err
 	}
 	return e, nil
+}
+
+// GuestsWithEmail implements domain.GuestEmailService.
+func (c Client) GuestsWithEmail(ctx context.Context, address string) (all []domain.ID, _ error) {
+	slots := domain.Slot(domain.Slots / len(c.sys.Shards(Name)))
+	for from := domain.Slot(0); from < domain.Slots; from += slots {
+		q := &guestSearch{Address: address, From: from, To: from + slots}
+		guests, err := system.Query[[]domain.ID](ctx, c.sys, Name, from, opGuestsWithEmail, q)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, guests...)
+	}
+	return all, nil
 }
 
 // SetGuestEmail implements domain.GuestEmailService.

@@ -114,6 +114,7 @@ const (
 	opSetGuestEmail          = 861
 	opClaimGuestConfirmation = 862
 	opConfirmGuestEmail      = 863
+	opGuestsWithEmail        = 864
 
 	opApplySignUpTicket = 1000
 	opSpend             = 1001

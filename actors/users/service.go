@@ -93,6 +93,7 @@ func New() shard.Spec {
 			shard.Command(opChangeFollows, s.changeFollows),
 			shard.Command(opChangeEmailSettings, s.changeEmailSettings),
 			shard.Query(opGuestEmail, guestEmail),
+			shard.Query(opGuestsWithEmail, guestsWithEmail),
 			shard.Command(opSetGuestEmail, setGuestEmail),
 			shard.Command(opClaimGuestConfirmation, claimGuestConfirmation),
 			shard.Command(opConfirmGuestEmail, confirmGuestEmail),

@@ -71,8 +71,8 @@ func matches(pattern, path string) bool {
 	return true
 }
 
-// SeeOther sends a 303 redirect to a local path. fasthttp's own redirect would build the URL from the untrusted Host
-// header.
+// SeeOther sends a 303 redirect to a local path, or to a URL that the caller has checked. fasthttp's own redirect would
+// build the URL from the untrusted Host header.
 func (c *Call) SeeOther(local string) error {
 	c.Response.Header.Set("Location", local)
 	c.SetStatusCode(fasthttp.StatusSeeOther)

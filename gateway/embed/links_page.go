@@ -21,11 +21,17 @@ type linksView struct {
 	Form       url.Values
 }
 
-// LinksPage shows the pages and the merges of a thread.
+// LinksPage shows the pages and the merges of a thread. With ?comment=, it redirects to that comment on its page, for
+// emails that must not contain the page's path.
 func (g *Handlers) LinksPage(c *edge.Call) error {
 	post, err := g.moderatedThread(c)
 	if err != nil {
 		return err
+	}
+	if comment, err := domain.ParseID(string(c.QueryArgs().Peek("comment"))); err == nil {
+		if page := g.HostPageForStaff(c.Context(), post.ID, comment); page != nil {
+			return c.SeeOther(page.URL)
+		}
 	}
 	return g.showLinks(c, http.StatusOK, &post, nil)
 }

@@ -267,6 +267,12 @@ func (r *restorer) comment(rec *api.Record) (result api.RecordResult, err error)
 		if cmd.Author, err = r.restoreHistory(rec, standing.Restored, post.Space, &result); err != nil {
 			return result, err
 		}
+		if page := rec.ReportedPage; page != nil {
+			if err := domain.CheckPost(page.Title, page.URL); err != nil {
+				return result, err
+			}
+			cmd.Page = page
+		}
 		if err := r.commentImages(rec, &cmd, post.Space, &result); err != nil {
 			return result, err
 		}

@@ -300,6 +300,9 @@ func (e *exporter) parentsFirst(page []domain.Comment, early map[domain.ID]bool)
 			}
 
 			r := commentRecord(c)
+			if err := e.addReportedPage(r, c); err != nil {
+				return nil, err
+			}
 			if err := e.addMentions(r, &c.Content); err != nil {
 				return nil, err
 			}
@@ -307,6 +310,19 @@ func (e *exporter) parentsFirst(page []domain.Comment, early map[domain.ID]bool)
 		}
 	}
 	return records, nil
+}
+
+// addReportedPage adds the title that approving a held comment would publish. The read model does not have it.
+func (e *exporter) addReportedPage(r *api.Record, c *domain.Comment) error {
+	if c.Deleted || c.Status != domain.Held {
+		return nil
+	}
+
+	stored, err := step(func(ctx context.Context) (domain.Comment, error) {
+		return e.g.Services.Comments.Comment(ctx, c.ID)
+	})
+	r.ReportedPage = stored.Page
+	return ignoreNotFound(err)
 }
 
 // sortsBefore compares comments in the order of [domain.ExportQuery.AllComments].

@@ -34,6 +34,11 @@ func (g *Handlers) newest(c *edge.Call, a address, before domain.ID) (r domain.I
 func (g *Handlers) addTopics(c *edge.Call, matches []matchView) {
 	posts := map[domain.ID]domain.Post{}
 	for i, m := range matches {
+		if m.Kind == domain.KindPost {
+			if page := g.HostPageForStaff(c.Context(), m.Subject, domain.ID{}); page != nil && page.Unapproved {
+				matches[i].Page = page
+			}
+		}
 		if m.Kind != domain.KindComment {
 			continue
 		}

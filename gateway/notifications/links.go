@@ -38,8 +38,8 @@ func withoutLinks(text string) string {
 var pageExtension = regexp.MustCompile(`(?i)\.(s?html?|php|aspx?|jsp)($|[/?#])`)
 
 // setPage names the page of a comment for staff. Its URL is on the owner's site, and so is a safe link unless a
-// commenter has put another link into the path.
-func (e *entry) setPage(p *api.HostPage) {
+// commenter has put another link into the path. A redirect then takes its place.
+func (g *Handlers) setPage(e *entry, p *api.HostPage, post, comment domain.ID) {
 	e.page = p.URL
 	e.title = p.Title
 	if p.Title != "" && !p.Unapproved {
@@ -50,7 +50,7 @@ func (e *entry) setPage(p *api.HostPage) {
 	bare := pageExtension.ReplaceAllString(path, "$2")
 	if withoutLinks(bare) != bare {
 		path = withoutLinks(path)
-		e.page = path
+		e.page = path + " " + g.Home() + "/posts/" + post.String() + "/pages?comment=" + comment.String()
 	}
 	e.title = cmp.Or(withoutLinks(p.Title), domain.ImportedTitle(path))
 }

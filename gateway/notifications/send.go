@@ -159,16 +159,22 @@ func (g *Handlers) subjectOf(ctx context.Context, u *domain.User, n *domain.Emai
 	return s, err
 }
 
-// addUnapprovedPage tells staff where a comment was written, if its topic does not say so.
+// addUnapprovedPage tells staff where a comment was written, if its topic does not say so. The recipient of a reply gets
+// the title that their own browser has reported.
 func (g *Handlers) addUnapprovedPage(ctx context.Context, u *domain.User, s *subject) {
 	if s.Comment == nil || !edge.IsPathWithheld(&s.root) {
 		return
+	}
+	if s.Comment.Answers == u.ID && !s.Comment.Parent.IsZero() && edge.IsUntitled(&s.root) {
+		if own, err := g.Services.Comments.Comment(ctx, s.Comment.Parent); err == nil && own.Page != nil {
+			s.title = withoutLinks(own.Page.Title)
+		}
 	}
 	if who, reads, _ := g.PrincipalIn(ctx, u, s.root.Space); !reads || !who.Moderates(s.root.Space) {
 		return
 	}
 	if page := g.HostPageForStaff(ctx, s.Comment.Post, s.Comment.ID); page != nil {
-		s.setPage(page)
+		g.setPage(&s.entry, page, s.Comment.Post, s.Comment.ID)
 	}
 }
 
@@ -287,7 +293,7 @@ func (g *Handlers) ticketEntry(ctx context.Context, u *domain.User, n *domain.Em
 		path:   "/queue/" + t.ID.String(),
 	}
 	if about.Page != nil {
-		e.setPage(about.Page)
+		g.setPage(e, about.Page, t.Post, t.Subject)
 	}
 	switch {
 	case n.Categories&domain.EmailTickets != 0 && urgency(t) != "" && urgentVersion(t) == n.Version:

@@ -128,6 +128,13 @@ components:
         verified: {type: boolean, description: Whether the email address is verified.}
         bio: {type: string, description: The text on the user's profile.}
         guest: {type: boolean, description: Whether the user is a guest.}
+        reportedPage:
+          type: object
+          description: What a commenter's browser reported about a page whose topic had no title yet.
+          required: [title, url]
+          properties:
+            title: {type: string, description: The title of the page.}
+            url: {type: string, description: The URL of the page.}
         replyEmail: {type: string, description: 'A guest''s confirmed address for replies, if addresses are exported.'}
         deleted: {type: boolean, description: Whether the user has deleted the account.}
         restrictions:

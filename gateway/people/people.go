@@ -73,6 +73,9 @@ func (g *Handlers) find(c *edge.Call) (found domain.PeoplePage, p domain.Page, w
 		return found, p, who, err
 	}
 	found, err = g.Services.Query.People(c.Context(), f, p)
+	if err == nil && f.Emails && who == "" && found.Next == "" {
+		g.addGuestsWithEmail(c, &found, f.Text)
+	}
 	found.Next = c.Next(scope, found.Next)
 	return found, p, who, domain.Wrap("gateway.people", err)
 }

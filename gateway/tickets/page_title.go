@@ -19,9 +19,13 @@ func (g *Handlers) hostPage(c *edge.Call, t *domain.Ticket) *api.HostPage {
 // the moderator saw, and its undo withdraws them. A failure is only logged, because the decision itself is stored.
 func (g *Handlers) syncPageTitle(c *edge.Call, t *domain.Ticket) {
 	approved := t.State == domain.TicketClosed && t.Outcome == domain.OutcomeApprove
-	if (!approved && t.State != domain.TicketOpen) || g.hostPage(c, t) == nil {
+	if !approved && t.State != domain.TicketOpen {
 		return
 	}
+	if page := g.hostPage(c, t); page == nil || (approved && !page.Proposed) {
+		return
+	}
+
 	if err := g.changePageTitle(c, t); err != nil {
 		g.Log.Warn("setting the title of a page's thread failed", "post", t.Post, "error", err)
 	}
@@ -44,7 +48,7 @@ func (g *Handlers) changePageTitle(c *edge.Call, t *domain.Ticket) error {
 
 	cmd := domain.TitleThread{Meta: c.FreshMeta(), Thread: post.ID, Rev: post.Rev}
 	switch {
-	case t.State == domain.TicketClosed && edge.IsUntitled(&post) && g.ThreadOf(post.ID).Root == post.ID:
+	case t.State == domain.TicketClosed && edge.IsUntitled(&post):
 		cmd.Title = m.Page.Title
 		cmd.Body = m.Page.URL
 		cmd.TitledBy = m.ID

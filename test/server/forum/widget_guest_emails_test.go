@@ -146,6 +146,8 @@ func TestGuestEmailIsExportedAndErased(t *testing.T) {
 	}
 	other.Get(other.Operator.Token(), "/api/export?emails=true").Want(200, `"replyEmail":"`+gilsEmail)
 
+	s.Get(s.Moderator("Mo").Token(), "/api/users?q="+gilsEmail).Want(200).Lacks(question.Author.ID.String())
+	s.Get(s.Operator.Token(), "/api/users?q="+gilsEmail).Want(200, question.Author.ID.String())
 	s.Do(s.Operator.Token(), "DELETE", "/api/users/"+question.Author.ID.String(), "").WantSuccess()
 	s.WantNotInBackup(gilsEmail)
 }
@@ -156,4 +158,23 @@ func TestNoGuestEmailWithoutMailServer(t *testing.T) {
 	assert.Equal(t, "the form asks for an address", f.read("").AskEmail, false)
 	f.send(f.guest("Gil"), onLisbon("How much was it?", gilsEmail))
 	f.site.WantNotInBackup(gilsEmail)
+}
+
+func TestHeldCommentsDoNotDelayAnUrgentEmail(t *testing.T) {
+	t.Parallel()
+	f := newBlogWithEmail(t)
+	for i := range 20 {
+		f.write(f.guest("Gil"), fmt.Sprintf("Day %d?", i))
+		f.site.SMTP.Next()
+	}
+
+	last := f.send(f.guest("Lea"), onLisbon("Where did you stay?", ""))
+	escalate := "/api/tickets/" + f.site.TicketAbout(last.ID).ID.String() + "/escalate"
+	f.site.Do(f.site.Moderator("Mo").Token(), "POST", escalate, `{"text":"Please look at this."}`).Want(200)
+
+	email := f.site.SMTP.Next()
+	for email.To != testserver.OperatorEmail {
+		email = f.site.SMTP.Next()
+	}
+	assert.Contains(t, "the owner's next email", email.Text, "A moderator escalated a ticket")
 }

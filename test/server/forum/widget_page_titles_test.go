@@ -1,6 +1,7 @@
 package forum_test
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
@@ -42,6 +43,10 @@ func TestSpammersFirstCommentDoesNotNameThePage(t *testing.T) {
 	spam := f.send(sam, forged)
 	alert := f.site.SMTP.Next()
 	assert.Contains(t, "the owner's email", alert.Text, "Cheap pills at […]", "Page: /visit/[…]")
+	redirect := "/posts/" + spam.PostID.String() + "/pages?comment=" + spam.ID.String()
+	assert.Contains(t, "the owner's email", alert.Text, redirect)
+	assert.Contains(t, "the owner's link", f.site.Get(f.site.Operator.Token(), redirect).Location(), forged.URL)
+	assert.Lacks(t, "a visitor's link", f.site.Get("", redirect).Location(), "pills")
 
 	honest := onLisbon("How much was it?", gilsEmail)
 	honest.Key = forged.Key
@@ -79,7 +84,7 @@ func TestApprovalByRulesPublishesNoPage(t *testing.T) {
 	own := f.send(f.guest("Lea"), onLisbon("Where did you stay?", "lea@mail.example"))
 	assert.Contains(t, "the guest's link", f.confirm(f.guestMail("lea@mail.example")), lisbonPath)
 	s.Reply(s.Owner(), own.PostID, own.ID, "In Alfama.")
-	assert.Contains(t, "the email about a reply", f.guestMail("lea@mail.example").Text, gardenOrigin+lisbonPath)
+	assert.Contains(t, "the reply's email", f.guestMail("lea@mail.example").Text, lisbonTitle, gardenOrigin+lisbonPath)
 }
 
 func TestApproveAndReplyLosesNoText(t *testing.T) {
@@ -109,4 +114,27 @@ func TestApproveAndReplyLosesNoText(t *testing.T) {
 		assert.Equal(t, "the form has the text", strings.Contains(page.Body, "Yes, to"), outcome == "reject")
 	}
 	f.publicTopic(question).Want(200, "Yes, to approve").Lacks("Yes, to reject")
+}
+
+func TestReportedPageSurvivesAnExport(t *testing.T) {
+	t.Parallel()
+	f := newOnlySiteFixture(testserver.Start(t))
+	question := f.send(f.guest("Gil"), onLisbon("How much was it?", ""))
+
+	other := testserver.Start(t)
+	lines := strings.Split(strings.TrimSpace(f.site.Get(f.site.Operator.Token(), "/api/export").Body), "\n")
+	accounts := map[string]string{} // an importing client replaces exported IDs with those of the new server
+	for _, line := range lines[1 : len(lines)-1] {
+		for exported, created := range accounts {
+			line = strings.ReplaceAll(line, exported, created)
+		}
+		result := other.Do(other.Operator.Token(), "POST", "/api/import/records", `{"records":[`+line+`]}`).Want(200)
+		if strings.HasPrefix(line, `{"type":"user"`) {
+			id := regexp.MustCompile(`"id":"(\w+)"`)
+			accounts[id.FindStringSubmatch(line)[1]] = id.FindStringSubmatch(result.Body)[1]
+		}
+	}
+
+	other.Decide(question.ID, "approve", "")
+	other.Get("", "/api/feed/"+question.PostID.String()).Want(200, lisbonTitle)
 }
