@@ -58,6 +58,7 @@ func TestEveryFieldIsKept(t *testing.T) {
 	comment.Inaccessible = false // likewise
 	comment.ImportUndone = false // only imports need it, and they ask the comments service
 	comment.Baseline = nil       // likewise
+	comment.Page = nil           // staff pages and exports ask the comments service
 	comment.Amendment.Tags = ""  // comments have none
 	keepStored(&comment.Author, &comment.Amendment.By)
 	got, err := decodeComment(comment.Post, comment.ID, appendComment(nil, &comment))

@@ -116,6 +116,8 @@ var notPublicFields = []string{
 	"Email", "Emails", "SignUpReview", "Removals",
 	// Names have their own checks and their own review.
 	"Author", "Name", "Handle", "Wish",
+	// Only staff read a reported page. An approval makes it the title and the text of a post.
+	"Page",
 	// A held bio becomes Bio when it is approved.
 	"BioReview",
 }

@@ -44,8 +44,9 @@ func (s *story) moderate(t *testing.T) {
 	s.post = post.ID
 
 	s.comment(t, "I prune mine in March.", domain.Approved)
-	s.approve(t, s.comment(t, "There is more about it at bit.ly/abc", domain.Held))
+	held := s.comment(t, "There is more about it at bit.ly/abc", domain.Held)
 	s.comment(t, "Check out my channel http://spam.example and SUBSCRIBE!!!", domain.Rejected)
+	s.approve(t, held) // last, because a third approval makes the author known to the spam rule
 }
 
 func (s *story) swapPlugin(t *testing.T) {
