@@ -8,7 +8,7 @@ import (
 
 	"ticketing/actors/moderation"
 	"ticketing/domain"
-	"ticketing/plugins/host"
+	"ticketing/internal/text/links"
 )
 
 const (
@@ -46,7 +46,8 @@ func (s *summary) add(p *matchPage) {
 		if before := s.search.Before; !before.IsZero() && moderation.NewestFirst(before, position(m)) >= 0 {
 			continue
 		}
-		for _, name := range host.LinkDomains(&candidates[0].Item, domainsPerItem) {
+		item := &candidates[0].Item
+		for _, name := range links.Domains(item.Title+"\n"+item.Text, domainsPerItem) {
 			s.domains.add(name, "")
 		}
 		s.count(m)

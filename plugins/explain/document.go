@@ -8,7 +8,7 @@ import (
 	"unicode/utf8"
 
 	"ticketing/domain"
-	"ticketing/plugins/host"
+	"ticketing/internal/text/links"
 )
 
 // A token is a link, a word, a run of punctuation or symbols, or one character of a script without spaces.
@@ -36,7 +36,7 @@ type document struct {
 func newDocument(item *domain.Item) *document {
 	d := &document{source: item.Title + "\n" + item.Text, titleEnd: len(item.Title), index: map[string]int{}}
 	at := 0
-	for _, l := range host.FindLinks(d.source) {
+	for _, l := range links.Spans(d.source) {
 		l = trimLink(d.source, l)
 		d.addWords(at, l.Start)
 		d.add(l.Start, l.End, strings.TrimPrefix(strings.ToLower(d.source[l.Host:l.HostEnd]), "www."))
@@ -47,7 +47,7 @@ func newDocument(item *domain.Item) *document {
 }
 
 // trimLink leaves out the punctuation after a link, and text without spaces that touches it.
-func trimLink(source string, l host.LinkSpan) host.LinkSpan {
+func trimLink(source string, l links.Span) links.Span {
 	name := strings.TrimLeftFunc(source[l.Host:l.HostEnd], unspaced)
 	if l.Start == l.Host && strings.IndexByte(name, '.') > 0 {
 		l.Host = l.HostEnd - len(name)

@@ -123,7 +123,7 @@ func (c *call) linksForPlugin() []pluginLink {
 	links := make([]pluginLink, min(len(found), maxPluginLinks))
 	for i := range links {
 		l := &found[i]
-		links[i] = pluginLink{Host: l.address[:l.hostLen], Path: l.address[l.hostLen:]}
+		links[i] = pluginLink{Host: l.Host(), Path: l.Path()}
 	}
 	return links
 }

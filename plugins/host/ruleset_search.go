@@ -13,6 +13,7 @@ import (
 	"ticketing/internal/rules/conditions"
 	"ticketing/internal/rules/rulefield"
 	"ticketing/internal/text/letters"
+	"ticketing/internal/text/links"
 	"ticketing/internal/text/words"
 	"ticketing/plugins/abi"
 )
@@ -21,7 +22,7 @@ import (
 type searcher struct {
 	results     []searchResult // by search
 	subjects    []subjectState
-	links       []link
+	links       []links.Link
 	hasLinks    bool
 	language    string
 	hasLanguage bool
@@ -310,16 +311,16 @@ func (c *call) stringsOf(s subject, to []string) (_ []string, known bool) {
 
 	for _, l := range c.links() {
 		if s.field == conditions.FieldLinkDomain {
-			to = append(to, l.address[:l.hostLen])
+			to = append(to, l.Host())
 		} else {
-			to = append(to, l.address)
+			to = append(to, l.Address)
 		}
 	}
 	return to, true
 }
 
 // links returns the links in the item's title and text. It finds them, and charges for that, once per call.
-func (c *call) links() []link {
+func (c *call) links() []links.Link {
 	s := &c.searcher
 	if s.hasLinks {
 		return s.links
@@ -331,9 +332,9 @@ func (c *call) links() []link {
 			c.charge(costNorm * len(f.Text))
 			n := len(s.links)
 			text := c.view.matchText(f).Text
-			s.links = appendLinks(s.links, text)
+			s.links = links.Append(s.links, text)
 			if c.view.version >= words.V4 {
-				s.links = s.links[:n+len(refineLinks(s.links[n:], text))]
+				s.links = s.links[:n+len(links.Refine(s.links[n:], text))]
 			}
 		}
 	}
@@ -404,7 +405,7 @@ func (s *searcher) scan(rules *ruleSet, text *words.Folded, trail *words.Trail, 
 	start := int32(len(text.Text) - len(bytes.TrimLeft(text.Text, spaces)))
 	end := int32(len(bytes.TrimRight(text.Text, spaces)))
 	hostEnd := end
-	if i := bytes.IndexAny(text.Text[:min(len(text.Text), maxHost)], "/?#"); i >= 0 {
+	if i := bytes.IndexAny(text.Text[:min(len(text.Text), links.MaxHost)], "/?#"); i >= 0 {
 		hostEnd = int32(i)
 	}
 	s.budget = text.Every(rules.words, trail, s.budget, func(m words.Match) {

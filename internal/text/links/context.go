@@ -1,4 +1,4 @@
-package host
+package links
 
 import (
 	"bytes"
@@ -34,9 +34,9 @@ var (
 	htmlGap     = regexp.MustCompile(`^"[^<>]*>[^<]*$`)
 )
 
-// refineLinks filters the links of one text in place. It removes identifiers in source code, and the visible text of a
+// Refine filters the links of one text in place. It removes identifiers in source code, and the visible text of a
 // Markdown or HTML link if that repeats the target. The links must be in the order of the text.
-func refineLinks(links []link, text []byte) []link {
+func Refine(links []Link, text []byte) []Link {
 	kept := links[:0]
 	spans := codeSpans{text: text}
 	for _, l := range links {
@@ -54,30 +54,30 @@ func refineLinks(links []link, text []byte) []link {
 
 // isCode reports whether l looks like an identifier in source code, such as logger.info. A link with a scheme, a path,
 // a leading "www." or one of siteEndings never does. Calls that share spans must follow the order of the text.
-func isCode(l link, text []byte, spans *codeSpans) bool {
-	root, _, _ := strings.Cut(l.address, ".")
-	ending := l.address[strings.LastIndexByte(l.address, '.')+1:]
-	if l.hasScheme || l.hostLen < len(l.address) || root == "www" || siteEndings[ending] {
+func isCode(l Link, text []byte, spans *codeSpans) bool {
+	root, _, _ := strings.Cut(l.Address, ".")
+	ending := l.Address[strings.LastIndexByte(l.Address, '.')+1:]
+	if l.hasScheme || l.hostLen < len(l.Address) || root == "www" || siteEndings[ending] {
 		return false
 	}
 	end := min(l.start+l.hostLen, len(text))
 	before := text[max(l.start-codeContext, 0):l.start]
 	after := text[end:min(end+codeContext, len(text))]
-	return spans.contains(l.start) || strings.Contains(strings.TrimLeft(l.address, "_"), "_") ||
+	return spans.contains(l.start) || strings.Contains(strings.TrimLeft(l.Address, "_"), "_") ||
 		(memberEndings[ending] && (codeRoots[root] || statementEnding.Match(after))) ||
 		codeBefore.Match(before) || codeAfter.Match(after) || (importAfter.Match(after) && importBefore.Match(before))
 }
 
 // isLabel reports whether label has the host of target and a prefix of its path. It ignores "www.", Markdown emphasis,
 // and the label's trailing dots and slashes.
-func isLabel(label, target link) bool {
-	host := func(l link) string { return strings.TrimPrefix(strings.TrimLeft(l.address[:l.hostLen], "_"), "www.") }
-	path := strings.TrimRight(label.address[label.hostLen:], "/*_~`.")
-	return host(label) == host(target) && strings.HasPrefix(target.address[target.hostLen:], path)
+func isLabel(label, target Link) bool {
+	host := func(l Link) string { return strings.TrimPrefix(strings.TrimLeft(l.Host(), "_"), "www.") }
+	path := strings.TrimRight(label.Path(), "/*_~`.")
+	return host(label) == host(target) && strings.HasPrefix(target.Path(), path)
 }
 
 // separatedBy reports whether second follows first closely, and the text between them matches markup.
-func separatedBy(first, second link, text []byte, markup *regexp.Regexp) bool {
+func separatedBy(first, second Link, text []byte, markup *regexp.Regexp) bool {
 	return first.end <= second.start && second.start-first.end <= markupContext &&
 		markup.Match(text[first.end:second.start])
 }

@@ -1,4 +1,8 @@
-package host
+// Package links defines what moderation counts as a link: a URL with a scheme, a name that starts with "www.", or a
+// name with a common ending. Recorded decisions replay through [Append] and [Refine], so their results must not change.
+//
+// Rules in C and raid detection have their own scanners. The table in test/testutil/linktest lists how they differ.
+package links
 
 import (
 	"bytes"
@@ -7,19 +11,25 @@ import (
 	"unicode/utf8"
 )
 
-// A link is a web address in a text, in folded form.
-type link struct {
-	address string // the host and the path, without scheme, user and port
+// A Link is a web address in a text, in folded form.
+type Link struct {
+	Address string // the host and the path, without scheme, user and port
 	hostLen int
 	// The offsets of the host's start and of the path's end in the text.
 	start, end int
 	hasScheme  bool
 }
 
-// Searches see this many bytes from the start of a link's path, and fewer than maxHost from the end of its host.
+// Host returns the link's host name or IP address.
+func (l Link) Host() string { return l.Address[:l.hostLen] }
+
+// Path returns what follows the host and the port, including the query and the fragment.
+func (l Link) Path() string { return l.Address[l.hostLen:] }
+
+// Searches see this many bytes from the start of a link's path, and fewer than MaxHost from the end of its host.
 const (
-	maxLinkPath = 512
-	maxHost     = 1024
+	maxPath = 512
+	MaxHost = 1024
 )
 
 // The top-level domains that make a link of a bare name such as example.com. Ambiguous ones are also words or file
@@ -41,9 +51,9 @@ func setOf(list string) map[string]bool {
 	return set
 }
 
-// appendLinks appends the links in a folded text: URLs, names that start with www, and names with a common ending. It
+// Append appends the links in a folded text: URLs, names that start with www, and names with a common ending. It
 // takes time linear in the text.
-func appendLinks(links []link, text []byte) []link {
+func Append(links []Link, text []byte) []Link {
 	for at := 0; ; {
 		dot := bytes.IndexAny(text[at:], ".:")
 		if dot < 0 {
@@ -77,15 +87,15 @@ func appendLinks(links []link, text []byte) []link {
 
 // userLen returns the length of the "user@" that an authority starts with.
 func userLen(authority []byte) int {
-	if end := bytes.IndexAny(authority, `/?#\<>"`+spaces); end >= 0 {
+	if end := bytes.IndexAny(authority, `/?#\<>"`+" \t\n\v\f\r"); end >= 0 {
 		authority = authority[:end]
 	}
 	return bytes.LastIndexByte(authority, '@') + 1
 }
 
 // appendLink appends the link whose host begins at start, and returns the offset at which to continue the search.
-// Without a scheme, it appends nothing for a part of an email address, or for a name that isBareLink rejects.
-func appendLink(links []link, text []byte, start int, hasScheme bool) (_ []link, next int) {
+// Without a scheme, it appends nothing for a part of an email address, or for a name that IsBare rejects.
+func appendLink(links []Link, text []byte, start int, hasScheme bool) (_ []Link, next int) {
 	end := start + prefixLen(text[start:], func(r rune) bool {
 		return isHostRune(r) || r == '.' || (hasScheme && (r == '。' || r == '%'))
 	})
@@ -96,7 +106,7 @@ func appendLink(links []link, text []byte, start int, hasScheme bool) (_ []link,
 	}
 	hasPath := len(rest) > 0 && strings.ContainsRune("/?#", rune(rest[0]))
 	isEmail := (start > 0 && text[start-1] == '@') || bytes.HasPrefix(text[end:], []byte("@"))
-	if len(host) == 0 || (!hasScheme && (isEmail || !isBareLink(host, hasPath && rest[0] == '/'))) {
+	if len(host) == 0 || (!hasScheme && (isEmail || !IsBare(host, hasPath && rest[0] == '/'))) {
 		return links, end
 	}
 
@@ -104,13 +114,13 @@ func appendLink(links []link, text []byte, start int, hasScheme bool) (_ []link,
 	if hasPath {
 		// A URL inside the path, as in [a.com/x](https://b.com) or a redirect, is a link of its own.
 		n := prefixLen(rest, func(r rune) bool { return r > ' ' && !strings.ContainsRune(`<>"()[]:`, r) })
-		path = bytes.TrimRight(rest[:min(n, maxLinkPath)], ".,;!?")
+		path = bytes.TrimRight(rest[:min(n, maxPath)], ".,;!?")
 		end = len(text) - len(rest) + n
 	}
 
-	name := strings.ToValidUTF8(string(host[max(len(host)-maxHost+1, 0):]), "")
+	name := strings.ToValidUTF8(string(host[max(len(host)-MaxHost+1, 0):]), "")
 	name = strings.ReplaceAll(name, "。", ".")
-	return append(links, link{name + strings.ToValidUTF8(string(path), ""), len(name), start, end, hasScheme}), end
+	return append(links, Link{name + strings.ToValidUTF8(string(path), ""), len(name), start, end, hasScheme}), end
 }
 
 // trimHost removes the punctuation that follows a host. It also cuts the host where an ASCII top-level domain runs into
@@ -126,9 +136,9 @@ func trimHost(host []byte) []byte {
 	return host
 }
 
-// isBareLink reports whether a host name without a scheme counts as a link. It needs a well-known top-level domain or a
+// IsBare reports whether a lowercase name without a scheme is a link. It needs a well-known top-level domain or a
 // leading "www.". An ambiguous top-level domain is enough if a slash follows, or the name has a hyphen.
-func isBareLink(host []byte, beforeSlash bool) bool {
+func IsBare(host []byte, beforeSlash bool) bool {
 	dot := bytes.LastIndexByte(host, '.')
 	ending := host[dot+1:]
 	likely := beforeSlash || bytes.IndexByte(host, '-') > 0
