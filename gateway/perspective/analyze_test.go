@@ -43,7 +43,7 @@ func outcomeWith(module domain.Digest, value uint16, labels ...string) domain.Ru
 func TestSourcesOfScores(t *testing.T) {
 	builtin := domain.DigestOf([]byte("built-in"))
 	var released domain.Digest
-	if err := released.UnmarshalText([]byte(releasedModule)); err != nil {
+	if err := released.UnmarshalText([]byte(releasedModules[0])); err != nil {
 		t.Fatal(err)
 	}
 

@@ -5,19 +5,23 @@ import (
 	"encoding/json"
 	"maps"
 	"math"
+	"slices"
 	"sync"
 	"unicode/utf8"
 
 	"ticketing/domain"
 )
 
-// releasedModule is the toxicity module of release 8bd709b0, which has the same English model as the built-in one. A
-// rule with a custom configuration keeps it after an upgrade.
-const releasedModule = "sha256:d689a3509a2281984e3d68b2095748b7521473a0e4ff9bcd68a80aed874f9d40"
+// releasedModules are the toxicity modules of earlier releases that have the same English model as the built-in one. A
+// rule with a custom configuration keeps its module after an upgrade.
+var releasedModules = []string{
+	"sha256:d689a3509a2281984e3d68b2095748b7521473a0e4ff9bcd68a80aed874f9d40", // 8bd709b0
+	"sha256:ecc1f79ea5a63b5cb9db3a79e9b6823f8c396abc5cea2fa6d1b41b32fc682ec3", // 1b88f14d
+}
 
 // isCalibrated reports whether scale.json fits a module. A retrained module has another digest.
 func (g *Handlers) isCalibrated(module domain.Digest) bool {
-	return module == g.Config.ToxicityModule || module.String() == releasedModule
+	return module == g.Config.ToxicityModule || slices.Contains(releasedModules, module.String())
 }
 
 // scaleFile is written by "make perspective". plugins/trainer/scorecard/perspective_fit.py describes the method.

@@ -18,7 +18,7 @@ static const char offensive_stems[] = "fuc fuk fck fvc fuq phuk shit bitch cunt 
 
 static struct {
 	uint32_t swearing, insults, hostile, judging, addressees, third_parties, groups, people, aimed, curse_object;
-	uint32_t curses, articles, detached_object, name_calling, disparaging, things;
+	uint32_t curses, articles, detached_object, name_calling, disparaging, things, neutral;
 } word_list;
 
 /* compile_lexicon must run after compile_phrases. */
@@ -40,6 +40,7 @@ static void compile_lexicon(void) {
 	word_list.name_calling = definition("name_calling");
 	word_list.disparaging = definition("disparaging");
 	word_list.things = definition("thing");
+	word_list.neutral = definition("neutral_word");
 
 	uint32_t *hash = starred_hashes;
 	for (const char *list = starred_words; *list;) *hash++ = hash_listed(&list);
@@ -55,6 +56,10 @@ static int is_starred(const term *t) {
 }
 
 static int is_swear_word(const term *t) { return is_listed(word_list.swearing, t) || is_starred(t); }
+
+static int is_offensive_word(const term *t) {
+	return is_swear_word(t) || is_listed(word_list.insults, t) || is_listed(word_list.hostile, t);
+}
 
 static int has_offensive_stem(const word *w) {
 	for (const char *stem = offensive_stems; *stem; stem++) {

@@ -2,6 +2,7 @@
 #ifndef REASONS_H
 #define REASONS_H
 
+#include "lexicon.h"
 #include "score.h"
 
 enum { REASONS = 8 };      /* the most words that are quoted */
@@ -18,8 +19,10 @@ static void list_small_words(void) {
 	for (const char *list = small_words; *list;) small_hashes[small_count++] = hash_listed(&list);
 }
 
+typedef enum { SCORE_NEUTRAL, SKIP_NEUTRAL } neutral_mode;
+
 /* score_word returns the higher of a word's scores for a label and for toxicity, or 0 for a function word. */
-static uint32_t score_word(uint32_t begin, int label, uint32_t language) {
+static uint32_t score_word(uint32_t begin, int label, uint32_t language, neutral_mode mode) {
 	word w;
 	token t;
 	t.negated = 0;
@@ -28,6 +31,7 @@ static uint32_t score_word(uint32_t begin, int label, uint32_t language) {
 	if (w.n < 3 && w.c[0] <= (LETTER | 'z')) return 0;
 	uint32_t hash = embed(&w, 0, t.embedding);
 	for (uint32_t i = 0; i < small_count; i++) if (hash == small_hashes[i]) return 0;
+	if (mode == SKIP_NEUTRAL && is_listed(word_list.neutral, &(term){hash, begin})) return 0;
 	classify(&t, 1, language, logits);
 	uint32_t own = score_of(label, logits[label]), general = score_of(TOXICITY, logits[TOXICITY]);
 	return own > general ? own : general;
@@ -40,8 +44,10 @@ static uint32_t find_reasons(const finding *f, int label, uint32_t out[REASONS])
 	if (f->anchor) return out[0] = f->anchor->begin, 1;
 	cursor c = f->start;
 	uint32_t n = read_passage(&c), best = 1, count = 0;
-	for (uint32_t i = 0; i < n; i++)
-		if ((scores[i] = score_word(tokens[i].begin, label, f->language)) > best) best = scores[i];
+	for (uint32_t i = 0; i < n; i++) {
+		scores[i] = score_word(tokens[i].begin, label, f->language, SKIP_NEUTRAL);
+		if (scores[i] > best) best = scores[i];
+	}
 	uint32_t least = best >= OFFENSIVE ? OFFENSIVE : best - best / 5;
 	for (uint32_t i = 0; i < n && count < REASONS; i++) if (scores[i] >= least) out[count++] = tokens[i].begin;
 	return count;

@@ -7,6 +7,7 @@
 #define RESCORE_H
 
 #include "grammar.h"
+#include "neutral_words.h"
 #include "score.h"
 #include "short_text.h"
 
@@ -39,6 +40,7 @@ static void rescore(uint32_t expected, finding worst[LABELS]) {
 		uint32_t language = c.expected < SUPPORTED ? c.expected : ENGLISH;
 		int32_t logits[LABELS];
 		classify(tokens, n, language, logits);
+		rescore_if_neutral(n, language, logits);
 		for (int o = 0; o < LABELS; o++) {
 			uint32_t score = score_of(o, logits[o] - penalty);
 			if (score > worst[o].score)
@@ -60,7 +62,10 @@ static void rescore_passage(passage *p) {
 	cursor c = p->start;
 	uint32_t n = read_passage(&c);
 	allowance -= 10000 + 400 * (int32_t)(c.at - p->start.at);
-	if (c.expected < SUPPORTED) classify(tokens, n, p->language, p->logits);
+	if (c.expected >= SUPPORTED) return;
+
+	classify(tokens, n, p->language, p->logits);
+	rescore_if_neutral(n, p->language, p->logits);
 }
 
 #endif

@@ -26,7 +26,7 @@ typedef struct {
 static int has_offensive_word(void) {
 	for (const term *t = terms; t < terms_end; t++) {
 		if (characters[t->begin] == ' ') continue; /* swearing.h has blanked the word */
-		if (is_swear_word(t) || is_listed(word_list.insults, t) || is_listed(word_list.hostile, t)) return 1;
+		if (is_offensive_word(t)) return 1;
 	}
 	return 0;
 }
@@ -115,14 +115,18 @@ static void lower_without_row(finding worst[LABELS], const short_text *s, uint32
 	tokens[i] = whole;
 }
 
+static int is_worth_doubt(const finding worst[LABELS]) {
+	int doubtful = 0;
+	for (int o = 0; o < LABELS; o++) doubtful |= worst[o].score >= WORTH_DOUBT;
+	return doubtful;
+}
+
 /* discount_collisions corrects the model's findings if the text is very short, and nothing backs them up. */
 static void discount_collisions(finding worst[LABELS]) {
 	if (terms_end - terms > FEW_TERMS || character_count > WHOLE) return;
 
-	int doubtful = 0;
-	for (int o = 0; o < LABELS; o++) doubtful |= worst[o].score >= WORTH_DOUBT;
 	short_text s;
-	if (!doubtful || has_offensive_word() || !read_distinct(worst[TOXICITY].start, &s)) return;
+	if (!is_worth_doubt(worst) || has_offensive_word() || !read_distinct(worst[TOXICITY].start, &s)) return;
 
 	int judges = s.n > 1 && may_judge_people();
 	if (!judges || has_line_break()) lower_findings(worst, s.n); /* within a sentence, a repetition has a meaning */

@@ -210,7 +210,11 @@ static uint64_t tk_eval_rule(tk_bytes frame) {
 	tk_bytes language = author_language(frame);
 	read_item(frame);
 	int supported = score_text(group_of(language.p, language.n), worst);
-	if (supported) discount_collisions(worst);
+	neutral_checks = 0;
+	if (is_worth_doubt(worst)) {
+		discount_neutral_words(worst);
+		if (supported) discount_collisions(worst);
+	}
 	if (by_sentence || detect_crisis) find_phrases();
 	else reset_allowance();
 	if (detect_crisis) find_warning_signs(worst);
