@@ -39,6 +39,7 @@ func (n *Node) newModelDispatcher() (*models.Dispatcher, error) {
 			ImageMatcher:   n.hashLists,
 			ClusterSecret:  func() []byte { return n.keys.Secret() },
 			Space:          control.NewDirectory(n.control).Space,
+			SpaceRules:     n.control.SpaceRules,
 			HasQuoteSource: n.hasQuoteSource,
 		},
 		Leads: func() bool {

@@ -20,8 +20,8 @@ func (s *service) isMarketplace(tx *shard.Tx, slug string) bool {
 	return space.Fuel > 0 && s.spaceRuleSetOf(&tx.View, slug, space.Changed).allowsAds
 }
 
-// allowsAds reports whether a rule is an active spam rule with the setting allow_ads.
-func allowsAds(r domain.Rule) bool {
+// AllowsAds reports whether a rule is an active spam rule with the setting allow_ads.
+func AllowsAds(r domain.Rule) bool {
 	if path.Base(r.Name) != "spam" || r.Active.IsZero() {
 		return false
 	}

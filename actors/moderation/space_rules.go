@@ -154,7 +154,7 @@ func (s *service) spaceRuleSetOf(v *shard.View, slug string, changed uint64) *sp
 		p.changed = changed
 		p.opened = v.Now()
 		p.rules = rulesOf(v, slug)
-		p.allowsAds = slices.ContainsFunc(p.rules, allowsAds)
+		p.allowsAds = slices.ContainsFunc(p.rules, AllowsAds)
 		p.shadowed = nil
 		if slices.ContainsFunc(p.rules, func(r domain.Rule) bool { return r.Shadow != nil }) {
 			p.shadowed = s.openSpaceRules(slug, domain.RuleSet{Rules: slices.Clone(p.rules)}, old.shadowed)

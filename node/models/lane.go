@@ -180,6 +180,7 @@ func (t *term) ask(l *lane, e *moderation.StoredModelEndpoint, r *moderation.Mod
 		}
 	}
 	in.AllowSwearing = r.AllowSwearing
+	in.AllowsAds = func() bool { return t.Service.allowsAds(t.ctx, r.Space) }
 	reported := item.Signals != nil && item.Signals.Reports > 0
 	in.Embed, in.Estimate = r.Embed, moderation.AllowsEstimate(r.Trigger) && !reported
 	in.Crisis = r.Crisis

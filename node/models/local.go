@@ -123,6 +123,7 @@ func (s *Service) CompleteChecks(ctx context.Context, texts []domain.JudgeText, 
 		if e := s.localEndpoint(limited, v.ModelCheck.Endpoint); e != nil {
 			in := textInput(texts[i].Item(time.Time{}))
 			in.AllowSwearing = moderation.AllowsSwearing(&v)
+			in.AllowsAds = func() bool { return s.allowsAds(limited, texts[i].Text.Space) }
 			in.Estimate = moderation.AllowsEstimate(v.ModelCheck.Trigger)
 			in.Crisis = v.Crisis()
 			in.RuleScore = float64(moderation.LimitedScore(&v)) / domain.FullScore

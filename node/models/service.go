@@ -26,6 +26,8 @@ type Service struct {
 	ClusterSecret func() []byte
 	// Space returns a NotFound error for a space that does not exist.
 	Space func(ctx context.Context, slug string) (domain.Space, error)
+	// SpaceRules returns a space's own rules.
+	SpaceRules func(ctx context.Context, slug string) (domain.RuleSet, error)
 	// HasQuoteSource reports whether a post or comment exists, or has been deleted.
 	HasQuoteSource func(post, id domain.ID) (bool, error)
 

@@ -60,6 +60,10 @@ type Text struct {
 	AllowSwearing bool // the local model does not count the toxicity of a text that swears
 	Crisis        bool // the author is in crisis, so the local model looks only for spam and for attacks on others
 
+	// AllowsAds reports whether the local model's spam score is no violation, because the model cannot tell an ad from
+	// a scam. It is called only if that score would be one, and may be nil.
+	AllowsAds func() bool
+
 	// RuleScore is the toxicity rule's n-gram score, up to 1, or 0 if there is none. Only Local uses it.
 	RuleScore float64
 }

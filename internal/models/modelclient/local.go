@@ -118,7 +118,10 @@ func (c *Client) classifyLocally(ctx context.Context, e *Endpoint, text Text) (A
 		counts := (len(e.Categories) == 0 && l.Name != "profanity" && l.Name != "severe_toxicity") ||
 			slices.ContainsFunc(e.Categories, func(name string) bool { return labelName(name) == l.Name })
 		excused := text.Crisis && excusedInCrisis(l.Name)
-		return counts && !excused && l.Score >= cmp.Or(e.Threshold, localmodel.Threshold)
+		if !counts || excused || l.Score < cmp.Or(e.Threshold, localmodel.Threshold) {
+			return false
+		}
+		return l.Name != "spam" || text.AllowsAds == nil || !text.AllowsAds()
 	})
 	if r.Partial && answer.Outcome == Clean {
 		answer = unknown("The text is too long to read in full. The parts that were read have no violation.")
