@@ -9,6 +9,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/internal/text/hypertext"
+	"ticketing/internal/text/links"
 )
 
 // A reading collects what the rules get of an event. [domain.ChatEvent] explains names and addresses.
@@ -80,13 +81,13 @@ func appendRendering(text, rendering string) string {
 	trim := func(link string) string {
 		return strings.TrimFunc(link, func(c rune) bool { return !unicode.IsLetter(c) && !unicode.IsDigit(c) })
 	}
-	var links set
+	var seen set
 	known := linkPattern.ReplaceAllStringFunc(text, func(link string) string {
-		links.add(trim(link))
+		seen.add(trim(link))
 		return ""
 	})
 	rendering = linkPattern.ReplaceAllStringFunc(rendering, func(link string) string {
-		if _, repeated := links[trim(link)]; repeated {
+		if _, repeated := seen[trim(link)]; repeated {
 			return ""
 		}
 		return link
@@ -104,16 +105,19 @@ const (
 	maxNameWords = 5 // of a file name without an extension
 )
 
-var (
-	extension = regexp.MustCompile(`\.[A-Za-z0-9]{1,8}$`)
-	// endsWithSite matches a sentence whose last word would otherwise pass for a name with an extension.
-	endsWithSite = regexp.MustCompile(`(?i)\s\S+\.(com|net|org|info|biz|io|co|xyz|ru)$`)
-)
+var extension = regexp.MustCompile(`\.[A-Za-z0-9]{1,8}$`)
+
+// endsWithSite reports whether the last of several words is a link, which would otherwise pass for a file name. Perl
+// scripts have the ending of Polish sites, and count as files.
+func endsWithSite(s string) bool {
+	space := strings.LastIndexFunc(s, unicode.IsSpace)
+	return space >= 0 && !strings.HasSuffix(s, ".pl") && len(links.Find(s[space:])) > 0
+}
 
 // isName reports whether a string can be the name or the description of an attachment. Any other is read as prose.
 func isName(s, kind string) bool {
 	switch {
-	case len(s) > maxNameBytes || strings.ContainsAny(s, "/\n") || endsWithSite.MatchString(s):
+	case len(s) > maxNameBytes || strings.ContainsAny(s, "/\n") || endsWithSite(s):
 		return false
 	case isFile("m." + kind):
 		return extension.MatchString(s) || len(strings.Fields(s)) <= maxNameWords

@@ -1,7 +1,6 @@
 package builder
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -9,6 +8,7 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/internal/rules/conditions"
+	"ticketing/internal/text/links"
 	"ticketing/internal/text/lists"
 	"ticketing/internal/text/words"
 )
@@ -19,10 +19,6 @@ const (
 	// longestWord is the length in characters above which a run of letters is taken for text without spaces.
 	longestWord = 20
 )
-
-// link finds the hosts of links with a scheme, with "www.", with a path, or with a common ending.
-var link = regexp.MustCompile(`(?i)(?:https?://(?:[^\s/@]*@)?|\bwww\.)([\pL\pN.-]+)|([\pL\pN.-]+\.\pL{2,})/|` +
-	`(@?[\pL\pN.-]+\.(?:com|net|org|info|biz|io|ru|xyz|example))\b`)
 
 // draftFromTicket suggests a rule that matches the ticket's content, which becomes the rule's first test.
 func (g *Handlers) draftFromTicket(c *edge.Call, ticket string) (*draft, error) {
@@ -84,10 +80,9 @@ func suggest(item *domain.Item) conditions.Node {
 }
 
 func domainsOf(text string) (all []string) {
-	for _, m := range link.FindAllStringSubmatch(text, -1) {
-		name, err := lists.Domain(strings.TrimRight(m[1]+m[2]+m[3], "."))
-		if err == nil && !strings.HasPrefix(m[3], "@") && !slices.Contains(all, name) &&
-			len(all) < suggestedDomains {
+	for _, l := range links.Find(text) {
+		name, err := lists.Domain(l.Host())
+		if err == nil && !slices.Contains(all, name) && len(all) < suggestedDomains {
 			all = append(all, name)
 		}
 	}

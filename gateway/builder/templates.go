@@ -6,6 +6,7 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/internal/rules/conditions"
+	"ticketing/internal/text/links"
 )
 
 // A template is a starting point for a rule. The templates are also the source of the cookbook in the manual.
@@ -62,8 +63,9 @@ var spamTemplates = []template{
 	}},
 	{"edited-links", "Hold an edit that adds the first link to a newcomer's content.", conditions.Rule{
 		Name: "Links added later", Action: conditions.Hold,
-		When: allOf(leaf(conditions.FieldAddedLines, conditions.OpMatches, []string{linkPattern}),
-			not(leaf(conditions.FieldPreviousSource, conditions.OpMatches, []string{linkPattern})),
+		When: allOf(leaf(conditions.FieldLinkCount, conditions.OpAtLeast, 1),
+			leaf(conditions.FieldAddedLines, conditions.OpMatches, links.Patterns()),
+			not(leaf(conditions.FieldPreviousSource, conditions.OpMatches, links.Patterns())),
 			leaf(conditions.FieldApproved, conditions.OpLess, 10)),
 	}},
 	{"scam-phrases", "Hold typical scam offers, and label their author for a week.", conditions.Rule{
@@ -194,6 +196,3 @@ func (g *Handlers) draftFromTemplate(c *edge.Call, id string) (*draft, error) {
 	}
 	return nil, edge.NotFound()
 }
-
-// linkPattern finds a link in a text as it was typed: with a scheme, with "www.", or with a common ending.
-const linkPattern = `(?i)https?://|www\.|\w\.(com|net|org|info|biz|io|ru|xyz)\b`

@@ -8,17 +8,20 @@ import (
 
 	"golang.org/x/net/idna"
 	"golang.org/x/net/publicsuffix"
+
+	"ticketing/internal/text/links"
 )
 
 const (
 	maxLinks   = 64 // examined in a text
 	maxDomains = 8  // counted for a text
 	maxHost    = 253
+	maxUser    = 1024 // bytes before the @ in a URL
 )
 
-// bareEndings are the top-level domains that make a name a link without a scheme, "www." or a path. Other endings are
-// too often file names, such as setup.py.
-var bareEndings = strings.Fields("com net org info biz io co me gg ly tv cc ru cn xyz top site online shop club vip")
+// spamEndings make a name a link even where [links.IsBare] needs a path or a hyphen. A mistake costs little here,
+// because a domain counts only if several new authors name it.
+var spamEndings = strings.Fields("me gg ly cc top site online shop club")
 
 // commonDomains are linked by many unrelated people. Link shorteners and chat invitations are left out on purpose.
 var commonDomains = strings.Fields(`amazon.com apple.com archive.org arxiv.org bbc.co.uk bbc.com bsky.app
@@ -28,7 +31,7 @@ var commonDomains = strings.Fields(`amazon.com apple.com archive.org arxiv.org b
 	twitter.com vimeo.com wikimedia.org wikipedia.org wiktionary.org x.com yahoo.com youtu.be youtube.com`)
 
 // productNames look like domains.
-var productNames = strings.Fields("ado.net asp.net socket.io vb.net")
+var productNames = strings.Fields("ado.net asp.net makefile.pl socket.io vb.net")
 
 // trackingParameters are the beginnings of query parameters that do not select a page.
 var trackingParameters = strings.Fields("utm_ si= t= ref= feature= fbclid= gclid= igsh=")
@@ -62,7 +65,7 @@ func (l link) address() (address string, isPage bool) {
 
 // cutLink splits a text around its first link or email address. Without a link, before is the whole text.
 func cutLink(text string) (before string, l link, after string) {
-	for from, userEnd, scheme := 0, 0, false; ; {
+	for from := 0; ; {
 		dot := strings.IndexByte(text[from:], '.')
 		if dot < 0 {
 			return text, link{}, ""
@@ -71,11 +74,10 @@ func cutLink(text string) (before string, l link, after string) {
 		from = len(text) - len(strings.TrimLeftFunc(text[from+dot:], inHost))
 		host := strings.Trim(text[start:from], ".-")
 		// In https://youtube.com@spam.example, the first name is only a user name.
-		scheme = strings.HasSuffix(text[:start], "//") || (scheme && start > 0 && start == userEnd)
 		if strings.HasPrefix(text[from:], "@") {
-			userEnd = from + 1
 			continue
 		}
+		scheme := endsWithScheme(text[max(start-maxUser, 0):start])
 		if !scheme && start > 0 && text[start-1] == '@' && strings.Contains(host, ".") {
 			user := strings.TrimRightFunc(text[:start-1], inHost)
 			address := strings.TrimRight(text[len(user):from], ".-")
@@ -91,6 +93,14 @@ func cutLink(text string) (before string, l link, after string) {
 		before = strings.TrimSuffix(strings.TrimSuffix(text[:start], "https://"), "http://")
 		return before, link{text: text[start : len(text)-len(after)], host: strings.ToLower(host)}, after
 	}
+}
+
+// endsWithScheme reports whether a text ends with the "//" of a URL, or with the "user@" that follows it.
+func endsWithScheme(text string) bool {
+	if strings.HasSuffix(text, "@") {
+		text = text[:strings.LastIndexAny(text, "/?#<>\" \t\r\n")+1]
+	}
+	return strings.HasSuffix(text, "//")
 }
 
 // inHost reports whether a character can be part of a host name. Scripts without spaces are left out, because there
@@ -112,7 +122,7 @@ func isLink(name string, scheme bool, after string) bool {
 		return true
 	case slices.Contains(productNames, name), strings.HasPrefix(after, "("): // such as logger.info("x")
 		return false
-	case slices.Contains(bareEndings, ending):
+	case links.IsBare([]byte(name), strings.HasPrefix(after, "/")), slices.Contains(spamEndings, ending):
 		return true
 	case !strings.HasPrefix(after, "/"):
 		return false

@@ -25,7 +25,7 @@ type Rule struct {
 	Former []domain.Digest   // digests of the default configurations of earlier releases
 	Limits domain.RuleLimits // initial limits, as if an operator had set them; zero means the defaults
 	Format int               // the cluster format from which on every node can run the module; zero: any
-	// Calibrated means that settings suit only the version they were chosen for, because each version has another model.
+	// Calibrated means that settings suit only the version they were chosen for: versions score or count differently.
 	// An upgrade therefore leaves a rule with a custom configuration on its version.
 	Calibrated bool
 }
@@ -69,6 +69,8 @@ var builtins = sync.OnceValue(func() []Rule {
 	personal := builtin(PersonalInfo, false)
 	personal.Limits.Fuel = 80_000_000 // about ten times the worst case
 	personal.Format = domain.Format9
+	links := builtin("links", false, "ffad5b3adbd2e57391acfeeabbd73f0cf46ef6d21c250382deb14f01c304e468")
+	links.Calibrated = true
 	return []Rule{
 		builtin("blocklist", true, "9f422e8b5df4150331d8d7660cff2e859b23ec96aa31f566121619df6c774c28",
 			"4f1f9503ec772c7ceed96a43b8fde2f7deb9d990a7eb323bcf39f41cd91534b3",
@@ -77,7 +79,7 @@ var builtins = sync.OnceValue(func() []Rule {
 			"788162e699096f01a7814308ad528ffb83b65e3e0298f9dfcb0d4fa16b094678"),
 		spam,
 		toxicity,
-		builtin("links", false, "ffad5b3adbd2e57391acfeeabbd73f0cf46ef6d21c250382deb14f01c304e468"),
+		links,
 		builtin("repeat", false, "13185d523577589cb44cc60618f23338b09484c2fb479ad5b83cd46d09b0a622"),
 		builtin("velocity", false, "2f1f10bc60351ff328dea5162128b96e900a8280d1af022b0f0c6df2137fdc92"),
 		conditions, learned, personal,

@@ -17,7 +17,8 @@ enum { ADDRESSES = 64, ADDRESS = 64 };
 enum {
 	NAME = 256,        /* bytes; no domain has more */
 	LABEL = 65,        /* of its last part, with the dot before it */
-	NAMES = 200,       /* dots without a space beside them, that are looked at in a text */
+	USER = 128,        /* bytes of a URL's user name and password that are skipped */
+	NAMES = 200,       /* URLs and names with a dot that are examined in a text */
 	LINKS = 24,        /* of which it is noticed whom they imitate */
 	DISGUISED = 20000, /* bytes of a text in which disguises are looked for */
 };
@@ -77,6 +78,8 @@ enum { BLOCK = 16 };
 
 static inline v128_t among(v128_t v, char from, char n) { return wasm_u8x16_lt(wasm_i8x16_sub(v, wasm_i8x16_splat(from)), wasm_i8x16_splat(n)); }
 
+static inline v128_t equals(const uint8_t *p, char c) { return wasm_i8x16_eq(wasm_v128_load(p), wasm_i8x16_splat(c)); }
+
 /* others tells which bytes of a block no domain has: it is made of letters, digits, dashes, dots, and of other scripts. */
 static inline uint32_t others(const uint8_t *p) {
 	v128_t v = wasm_v128_load(p), own = wasm_v128_or(among(v, '-', 2), among(v, '0', 10));
@@ -84,14 +87,16 @@ static inline uint32_t others(const uint8_t *p) {
 	return ~wasm_i8x16_bitmask(wasm_v128_or(own, v)) & 0xffff;
 }
 
-/* next_dot returns where the next dot is that has no space beside it, or the end. */
-static uint32_t next_dot(tk_bytes t, uint32_t at) {
+/* next_mark returns the position of the next dot or "://" that has no space beside it, or the end. */
+static uint32_t next_mark(tk_bytes t, uint32_t at) {
 	const v128_t space = wasm_i8x16_const_splat(' ');
 	for (; at < t.n; at += BLOCK) {
-		v128_t dots = wasm_i8x16_eq(wasm_v128_load(t.p + at), wasm_i8x16_const_splat('.'));
-		if (!wasm_v128_any_true(dots)) continue;
+		v128_t dots = equals(t.p + at, '.');
+		v128_t colons = equals(t.p + at, ':');
+		if (!wasm_v128_any_true(wasm_v128_or(dots, colons))) continue;
+		v128_t schemes = wasm_v128_and(colons, wasm_v128_and(equals(t.p + at + 1, '/'), equals(t.p + at + 2, '/')));
 		v128_t beside = wasm_v128_and(wasm_u8x16_gt(wasm_v128_load(t.p + at - 1), space), wasm_u8x16_gt(wasm_v128_load(t.p + at + 1), space));
-		uint32_t found = wasm_i8x16_bitmask(wasm_v128_and(beside, dots));
+		uint32_t found = wasm_i8x16_bitmask(wasm_v128_and(beside, wasm_v128_or(dots, schemes)));
 		if (found) return at + (uint32_t)__builtin_ctz(found);
 	}
 	return t.n;
@@ -124,12 +129,27 @@ static uint32_t end(tk_bytes t, uint32_t at) {
 	return at < most ? at : most;
 }
 
-/* next_name returns the bytes around the next dot that a domain can be made of, without dots around them; they may be none. At the end of the text
- * it returns 0. Of very long names the parts are names. */
-static tk_bytes next_name(tk_bytes t, uint32_t *at) {
-	uint32_t floor = *at, dot = next_dot(t, floor);
-	if (dot == t.n) return (tk_bytes){0, 0};
-	uint32_t from = begin(t, floor, dot), to = end(t, dot);
+/* skip_user returns where the host begins in a URL's authority, which may start with "user:password@". */
+static uint32_t skip_user(tk_bytes t, uint32_t authority) {
+	uint32_t host = authority;
+	for (uint32_t at = end(t, authority); at < t.n && at - authority < USER; at++) {
+		uint8_t c = t.p[at];
+		if (c <= '#' || c == '/' || c == '?' || c == '<' || c == '>' || c == '\\') break;
+		if (c == '@') host = at + 1;
+	}
+	return host;
+}
+
+/* next_name returns the host of the next URL, or the name around the next dot, without outer dots. The name may be
+ * empty, and its pointer is null at the end of the text. A very long name is returned in parts. */
+static tk_bytes next_name(tk_bytes t, uint32_t *at, int *is_url) {
+	uint32_t mark = next_mark(t, *at);
+	if (mark >= t.n) return (tk_bytes){0, 0};
+
+	int has_scheme = t.p[mark] == ':' && mark + 3 <= t.n;
+	uint32_t from = has_scheme ? skip_user(t, mark + 3) : begin(t, *at, mark);
+	uint32_t to = end(t, has_scheme ? from : mark);
+	*is_url = has_scheme && (from < to || t.p[from] == '['); /* a bracket opens an IPv6 address */
 	*at = to;
 	while (from < to && t.p[from] == '.') from++;
 	while (from < to && t.p[to - 1] == '.') to--;
@@ -144,38 +164,97 @@ static int ascii(tk_bytes b) {
 	return 1;
 }
 
-/* The last parts of names that people write without http://, as they look. */
-static const char *const endings[] = {
-	"corn", "net", "org", "info", "biz", "co", "io", "tv", "ru", "uk", "de", "fr", "es", "nl", "eu", "ca", "au", "br", "pl", "xyz",
-	"app", "dev", "shop", "site", "online", "top", "club", 0,
-};
+/* The endings that make a link of a name without a scheme, as in internal/text/links. Ambiguous ones need a slash after
+ * them or a hyphen in the name. Those from "app" to "club" are ambiguous there, but common in imitations. */
+static const char common_endings[] = "com net org info biz co io tv tk ru uk de fr es nl eu ca au br pl xyz cn jp ch "
+	"cz ua рф bet casino vip app dev shop site online top club ";
+static const char ambiguous_endings[] = "me be us it in ly to gl at cc gg se no link live win store pro example ";
 
-/* The endings by their letters: where the search for one begins follows from them, and it ends at an empty place. */
-enum { PLACES = 64 };
-static uint64_t places[PLACES];
+/* The skeletons of Cyrillic endings that look like ASCII: рус, орг, срб and бг. */
+static const char cyrillic_endings[] = "pyc opr cp6 6r ";
+
+typedef enum { UNLISTED, COMMON, AMBIGUOUS, CYRILLIC } ending_kind;
+
+/* A hash table of the endings as they look, with linear probing. */
+enum { PLACES = 128 };
+static struct { uint64_t letters; ending_kind kind; } places[PLACES];
 
 static uint32_t place_of(uint64_t letters) {
-	uint32_t k = (uint32_t)(letters * 0x9e3779b97f4a7c15 >> 58);
-	while (places[k] && places[k] != letters) k = (k + 1) % PLACES;
+	uint32_t k = (uint32_t)(letters * 0x9e3779b97f4a7c15 >> 57);
+	while (places[k].letters && places[k].letters != letters) k = (k + 1) % PLACES;
 	return k;
 }
 
-static void learn_endings(void) {
-	for (uint32_t i = 0; endings[i]; i++) {
-		uint64_t letters = 0;
-		__builtin_memcpy(&letters, endings[i], tk_strlen(endings[i]));
-		places[place_of(letters)] = letters;
+/* letters_of packs an ending as it looks into a number, which is 0 if the ending is too long. */
+static uint64_t letters_of(tk_bytes ending) {
+	uint64_t letters[2] = {0, 0};
+	return ending.n <= 8 && alike((char *)letters, sizeof letters, ending) && !letters[1] ? letters[0] : 0;
+}
+
+static void add_endings(const char *list, ending_kind kind) {
+	while (*list) {
+		uint32_t n = 0;
+		while (list[n] != ' ') n++;
+		uint64_t letters = letters_of((tk_bytes){(const uint8_t *)list, n});
+		uint32_t k = place_of(letters);
+		places[k].letters = letters;
+		places[k].kind = kind;
+		list += n + 1;
 	}
 }
 
-/* is_domain reports whether a name is a domain: as it looks it ends with one of endings, or it begins with www. */
-static int is_domain(tk_bytes name) {
-	uint64_t last[2] = {0, 0};
-	uint32_t dot = name.n, least = name.n > LABEL ? name.n - LABEL : 0;
+static void learn_endings(void) {
+	add_endings(common_endings, COMMON);
+	add_endings(ambiguous_endings, AMBIGUOUS);
+	add_endings(cyrillic_endings, CYRILLIC);
+}
+
+/* ending_of returns what follows a name's last dot. It is empty if there is no such label. */
+static tk_bytes ending_of(tk_bytes name) {
+	uint32_t dot = name.n;
+	uint32_t least = name.n > LABEL ? name.n - LABEL : 0;
 	while (dot > least && name.p[dot - 1] != '.') dot--;
-	if (dot < 2 || dot == least) return 0;
-	if (name.n - dot <= 8 && alike((char *)last, sizeof last, (tk_bytes){name.p + dot, name.n - dot}) && !last[1] && places[place_of(last[0])]) return 1;
-	return dot > 4 && (name.p[0] | 32) == 'w' && (name.p[1] | 32) == 'w' && (name.p[2] | 32) == 'w' && name.p[3] == '.';
+	return (tk_bytes){name.p + dot, dot < 2 || dot == least ? 0 : name.n - dot};
+}
+
+static ending_kind kind_of(tk_bytes ending) { return places[place_of(letters_of(ending))].kind; }
+
+static int has_latin_ending(tk_bytes name) {
+	tk_bytes ending = ending_of(name);
+	return ending.n && kind_of(ending) != CYRILLIC;
+}
+
+static int has_hyphen(tk_bytes name) {
+	for (uint32_t i = 1; i < name.n; i += BLOCK) {
+		uint32_t found = wasm_i8x16_bitmask(equals(name.p + i, '-'));
+		if (found) return i + (uint32_t)__builtin_ctz(found) < name.n;
+	}
+	return 0;
+}
+
+/* trim_name removes a leading quotation mark or dash, and cuts a name where an ASCII ending runs into punctuation or a
+ * script without spaces. Such marks have ASCII skeletons, and would otherwise count as homoglyphs. */
+static tk_bytes trim_name(tk_bytes name) {
+	if (ascii(name)) return name;
+	if (name.n > 3 && name.p[0] == 0xe2 && name.p[1] == 0x80) name = (tk_bytes){name.p + 3, name.n - 3};
+
+	tk_bytes ending = ending_of(name);
+	uint32_t n = 0;
+	while (n < ending.n && ending.p[n] < 0x80) n++;
+	if (n >= 2 && n < ending.n && ending.p[n] >= 0xe2) name.n -= ending.n - n; /* from U+2000 on */
+	return name;
+}
+
+/* is_domain reports whether a name without a scheme is a link: by the look of its ending, or by a leading "www.". */
+static int is_domain(tk_bytes name) {
+	tk_bytes ending = ending_of(name);
+	if (!ending.n) return 0;
+
+	ending_kind kind = kind_of(ending);
+	if (kind == COMMON || (kind == AMBIGUOUS && (name.p[name.n] == '/' || has_hyphen(name)))) return 1;
+
+	const uint8_t *p = name.p;
+	return ending.p > p + 4 && (p[0] | 32) == 'w' && (p[1] | 32) == 'w' && (p[2] | 32) == 'w' && p[3] == '.';
 }
 
 /* below reports whether a name is a domain or lies below it. */
@@ -192,11 +271,13 @@ typedef struct { int32_t links, plain; int32_t imitated[ADDRESSES]; } survey;
 static void count(tk_bytes text, int looks, survey *s) {
 	char tail[4 * ADDRESS + 2];
 	tk_bytes found;
+	int is_url = 0;
 	int32_t names = 0, most = max_links < NAMES ? NAMES : max_links + 1;
-	for (uint32_t at = 0; names < most && (found = next_name(text, &at)).p; names++) {
-		if (!is_domain(found)) continue;
+	for (uint32_t at = 0; names < most && (found = next_name(text, &at, &is_url)).p; names++) {
+		found = trim_name(found);
+		if (!is_url && !is_domain(found)) continue;
 		s->links++;
-		s->plain += ascii(found);
+		s->plain += ascii(found) && (!is_url || has_latin_ending(found));
 		if (s->links > LINKS) continue;
 		if (found.n > 2 * ADDRESS) found = (tk_bytes){found.p + found.n - 2 * ADDRESS, 2 * ADDRESS}; /* no imitated address is longer */
 		if (looks) found = (tk_bytes){(const uint8_t *)tail, alike(tail, sizeof tail, found)};
