@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"testing"
 	"time"
 
@@ -50,6 +51,7 @@ func TestLocalModelFollowsAllowAds(t *testing.T) {
 func verdictAfterModel(t *testing.T, n *Node, text domain.JudgeText) (v domain.Verdict) {
 	t.Helper()
 	texts := []domain.JudgeText{text}
+	var first domain.ID // stored content gets a second decision
 	eventually(t, "the model has answered", func() bool {
 		verdicts, err := n.moderation.Judge(t.Context(), domain.Meta{At: time.Now()}, texts)
 		if err != nil {
@@ -58,7 +60,8 @@ func verdictAfterModel(t *testing.T, n *Node, text domain.JudgeText) (v domain.V
 
 		n.Services().LocalModel.CompleteChecks(t.Context(), texts, verdicts)
 		v = verdicts[0]
-		return v.ModelResult != ""
+		first = cmp.Or(first, v.Decision)
+		return v.ModelResult != "" || (text.Keep && v.Decision != first)
 	})
 	return v
 }

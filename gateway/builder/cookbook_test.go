@@ -2,10 +2,12 @@ package builder
 
 import (
 	"flag"
+	"slices"
 	"strings"
 	"testing"
 
 	"ticketing/gateway/conditionform"
+	"ticketing/internal/text/links"
 	"ticketing/test/testutil/doctable"
 )
 
@@ -33,6 +35,10 @@ func TestCookbookListsTheTemplates(t *testing.T) {
 // describe returns a leaf as the builder's list shows it, in Markdown.
 func describe(c *conditionform.Condition) string {
 	s := c.Sentence()
+	if slices.Equal(s.Entries, links.Patterns()) { // too long for a table
+		return s.Subject + " " + s.Verb + " for links."
+	}
+
 	values := s.Terms
 	for _, entry := range s.Entries {
 		if strings.Contains(entry, "`") {
