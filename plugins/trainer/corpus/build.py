@@ -69,7 +69,7 @@ def main() -> None:
         rows.extend(public(source, args.checkouts))
     seen: set[str] = set()
     with gzip.open(args.output, "wt", compresslevel=1, encoding="utf-8", newline="") as file:
-        writer = csv.DictWriter(file, COLUMNS)
+        writer = csv.DictWriter(file, COLUMNS, extrasaction="ignore")
         writer.writeheader()
         # A text that occurs twice keeps its first use, so that no training text is tested.
         for row in sorted(rows, key=lambda row: ["train", "validation", "test"].index(str(row["use"]))):

@@ -7,23 +7,10 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 from xml.etree import ElementTree
 
-import yaml
+from blog_forms import HOST, distinct_unpublished, read_submissions
+from sources import Row, Source, Use, read_table
 
-from sources import Row, Source, Use, git, read_table
-
-HOST = re.compile(r"(?:https?://|www\.)(?:www\.)?([\w.-]+)", re.IGNORECASE)
-COMMENT_FILE = re.compile(r"([0-9a-f]{40})(?: A)?\t.*comments/.*?([^/\n]+\.yml)$", re.MULTILINE)
-LAST_PULL_REQUEST = "2026-05-01T00:00Z"  # pull requests are not pinned by a commit
 Reader = Callable[[Path], Iterator[Row]]
-
-
-def read_messages(root: Path, blobs: list[str]) -> Iterator[str]:
-    """Yield the text of each Staticman comment file. A few spam files are not valid YAML."""
-    for file in git(root, "cat-file", "--batch=\x01", stdin="\n".join(blobs)).split("\x01\n")[1:]:
-        try:
-            yield yaml.load(file, yaml.CBaseLoader)["message"].replace("\r\n", "\n").strip()
-        except (yaml.YAMLError, KeyError):
-            continue
 
 
 def as_typed(source: str) -> str:
@@ -37,22 +24,18 @@ def as_typed(source: str) -> str:
 def read_blog(root: Path) -> Iterator[Row]:
     """Read a blog whose comments arrive as pull requests. Those that its owner merged are ordinary.
 
-    An unmerged comment is spam if it links to a host that no merged comment links to. Each host counts once.
+    An unmerged comment is spam if it has a link or a website. Without either, it may also have been overlooked.
     """
-    merged = COMMENT_FILE.findall(git(root, "ls-tree", "-r", "HEAD"))
-    hosts: set[str] = set()
-    for text in read_messages(root, [blob for blob, _ in merged]):
-        hosts.update(HOST.findall(text.lower()))
-        generated = re.search(r'<p>|<br ?/?>|rel="nofollow', text)
-        yield Row(as_typed(text) if generated else text, "en", spam=0, group="comment")
-    options = f"--no-walk --glob=refs/pull/*/head --until={LAST_PULL_REQUEST} --raw --no-abbrev --no-renames --format="
-    names = {name for _, name in merged}
-    unmerged = {blob for blob, name in COMMENT_FILE.findall(git(root, "log", *options.split())) if name not in names}
-    for text in read_messages(root, sorted(unmerged)):
-        link = HOST.search(text.lower())
-        if link and link[1] not in hosts:
-            hosts.add(link[1])
-            yield Row(text, "en", spam=1, group="blog spam")
+    merged, unmerged = read_submissions(root)
+    for s in merged:
+        generated = re.search(r'<p>|<br ?/?>|rel="nofollow', s.text)
+        text = as_typed(s.text) if generated else s.text
+        yield Row(text, "en", spam=0, group="comment", name=s.name, website=s.website)
+    for s in distinct_unpublished(merged, unmerged):
+        if s.website or HOST.search(s.text):
+            yield Row(s.text, "en", spam=1, group="blog spam", name=s.name, website=s.website)
+        else:
+            yield Row(s.text, "en", group="unpublished", name=s.name)
 
 
 def stack_exchange(*files: str) -> Reader:

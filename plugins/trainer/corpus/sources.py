@@ -21,6 +21,8 @@ class Row:
     identity_attack: float | None = None
     spam: float | None = None
     group: str = ""  # the identity group or the kind of test case, where the source has one
+    name: str = ""  # as the author entered it in a comment form
+    website: str = ""
 
 
 @dataclass(frozen=True)

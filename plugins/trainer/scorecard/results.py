@@ -19,7 +19,7 @@ class Scorecard:
     runs: list[dict[Sample, Verdict]]  # in the order of RUNS
 
     def select(self, *kinds: str, **fields: object) -> list[Sample]:
-        fields = {"preset": "forum", "html": False} | fields
+        fields = {"preset": "forum", "path": "typed"} | fields
         return [s for s in self.samples if s.kind in kinds and all(getattr(s, k) == v for k, v in fields.items())]
 
     def rates(self, samples: list[Sample]) -> list[object]:

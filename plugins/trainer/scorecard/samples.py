@@ -35,11 +35,13 @@ class Sample:
     language: str = "en"
     group: str = ""
     preset: str = "forum"
-    html: bool = False
+    path: str = "typed"  # or "html", "wordpress", "widget", or "fourth" for a comment after three empty remarks
+    name: str = ""
+    website: str = ""
 
 
 def kind_of(source: Source, row: Row) -> str:
-    if row.group in ("comment", "blog spam", "advertising", "job offer", "crisis"):
+    if row.group in ("comment", "blog spam", "unpublished", "advertising", "job offer", "crisis"):
         return row.group
     if source in spam_sources.SOURCES:
         return "present-day"
@@ -58,6 +60,7 @@ def public(source: Source, checkouts: Path) -> Iterator[Sample]:
         if re.search(r"\w", text) and len(text) <= MAX_TEXT:
             violation = max(row.toxicity or 0, row.identity_attack or 0, row.spam or 0) >= 0.5
             sample = Sample(source.name, kind_of(source, row), text, violation, row.language, row.group)
+            sample = replace(sample, name=row.name[:100], website=row.website[:500])
             parts[sample.kind, sample.language][hashlib.sha256(text.lower().encode()).digest()] = sample
     for part in parts.values():
         chosen = (part[key] for key in sorted(part)[: LIMITS.get(source.name, LIMIT)])
@@ -84,7 +87,6 @@ def load(checkouts: Path) -> list[Sample]:
         *(Sample("written", k, text, k in ("threat", "urging")) for k in written for text in written[k]),
         *buried(written["threat"] * 3, "buried threat", long, rng),
         *buried(against_groups, "buried group threat", long, rng),
-        *(replace(s, html=True) for s in samples if s.kind == "blog spam"),
         *(replace(s, preset="classifieds") for s in samples if s.kind == "job offer"),
         *(replace(s, preset="classifieds") for s in samples if s.kind == "present-day" and s.violation),
     ]

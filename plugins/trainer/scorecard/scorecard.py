@@ -10,6 +10,7 @@ import sys
 from collections.abc import Callable
 from pathlib import Path
 
+import comment_forms
 import communities
 import crisis
 import disguises
@@ -22,7 +23,7 @@ from samples import Sample, load
 from verdicts import evaluate, serve
 
 PAGES = [ROOT / "docs/reference/scorecard.md", ROOT / "internal/models/localmodel/MODEL.md"]
-TOPICS = [communities, crisis, disguises, languages, personal_info]  # each has SOURCES, samples and tables
+TOPICS = [comment_forms, communities, crisis, disguises, languages, personal_info]  # with SOURCES, samples, tables
 WITHOUT_MODEL = ("disguised", personal_info.KIND)  # kinds whose tables have no column for the model
 TRAITS = {
     "a link": r"https?://|www\.",
@@ -54,7 +55,6 @@ def false_positives(card: Scorecard) -> Table:
 def recall(card: Scorecard) -> Table:
     rows = {
         "Blog spam": card.select("blog spam"),
-        "… sent as HTML": card.select("blog spam", html=True),
         "Forum advertising": card.select("advertising"),
         "Present-day spam": card.select("present-day", violation=True),
         "… with the `classifieds` preset": card.select("present-day", preset="classifieds"),
@@ -140,7 +140,7 @@ def main() -> None:
     samples = base + [s for topic in TOPICS for s in topic.samples(base, args.checkouts)]
 
     runs = [evaluate(args.binary, None, samples)]
-    for_model = [s for s in samples if s.kind not in WITHOUT_MODEL]
+    for_model = [s for s in samples if s.kind not in WITHOUT_MODEL and s.path == "typed"]
     runs.append(evaluate(args.binary, args.model, for_model) if args.model else {})
 
     tables = all_tables(Scorecard(samples, runs))

@@ -16,6 +16,7 @@ from itertools import groupby
 from pathlib import Path
 from typing import Any
 
+from form_requests import REMARKS, item_of
 from samples import ALLOW_SWEARING, Sample
 
 # The server holds a text that a rule fails on, such as by a timeout. Only the reason shows that this is not a finding.
@@ -72,11 +73,11 @@ class Server:
     def judge(self, slug: str, samples: list[Sample]) -> list[Verdict]:
         """Repeat a batch that a rule or the model failed on, so that a busy machine does not change the rates."""
         for _ in range(5):
-            items = [
-                {"id": str(i), "text": s.text, "author": {"id": secrets.token_hex(8)}}
-                | ({"format": "html"} if s.html else {})
-                for i, s in enumerate(samples)
-            ]
+            items = [item_of(s) for s in samples]
+            authors = [item["author"] for item, s in zip(items, samples, strict=True) if s.path == "fourth"]
+            for remark in REMARKS if authors else ():
+                earlier = [{"id": secrets.token_hex(8), "text": remark, "author": {"id": a["id"]}} for a in authors]
+                self.call("POST", f"/spaces/{slug}/judge/batch", {"items": earlier})
             results = self.call("POST", f"/spaces/{slug}/judge/batch", {"items": items})["items"]
             failures = [r for r in results if failed(r)]
             if not failures:
@@ -126,14 +127,20 @@ def ready(server: Server, password: str, model: Path | None) -> bool:
         return False
 
 
+def site_of(sample: Sample) -> tuple[str, str]:
+    """Return the preset, and the blog or the language. Each has its own space, because a space learns its scripts."""
+    return sample.preset, sample.source if sample.kind in ("comment", "blog spam", "unpublished") else sample.language
+
+
 def evaluate(binary: Path, model: Path | None, samples: list[Sample]) -> dict[Sample, Verdict]:
     """Return the verdict on each sample."""
     verdicts: dict[Sample, Verdict] = {}
     password, reported = secrets.token_hex(16), 0.0
     size = 1 if model else 100  # several long texts would exceed the request timeout
     with serve(binary, model, password) as server:
-        for preset, group in groupby(sorted(samples, key=lambda s: s.preset), lambda s: s.preset):
-            slug, part = f"scorecard-{preset}", list(group)
+        ordered = sorted(samples, key=lambda s: (site_of(s), s.kind != "comment"))  # published comments come first
+        for (preset, site), group in groupby(ordered, site_of):
+            slug, part = f"{preset}-{site}", list(group)
             server.create_space(slug, preset)
             for batch in (part[i : i + size] for i in range(0, len(part), size)):
                 if time.monotonic() > reported + 20:
