@@ -9,7 +9,7 @@ from samples import Sample
 
 REMARKS = ("Good point.", "I agree with that.", "Same here.")
 LINK_TAG = re.compile(r"""<a\s[^<>]*?href=["']?(https?://[^\s"'<>]+)[^<>]*>""", re.IGNORECASE)
-STRAY_SPACE = re.compile(r" (?=\n \n)|(?<= \n) (?=\n)|(?<=[a-zI]) (?=\n[a-z])")
+STRAY_SPACE = re.compile(r" (?=\n \n)|(?<= \n) (?=\n)|(?<=[a-zI\x80-\uffff]) (?=\n[a-z\x80-\uffff])")
 
 
 def through_wordpress(text: str) -> str:

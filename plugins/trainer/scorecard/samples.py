@@ -21,6 +21,9 @@ LIMITS = {
     "surge": 1000,
     "janitr": 3000,
     "haacked": 4000,
+    "archive-fever": 800,
+    "made-mistakes": 800,
+    "risner": 800,
 }
 MAX_TEXT = 15_000  # characters; the server refuses much longer texts
 ALLOW_SWEARING = "allow-swearing"  # in place of a preset: the default rules with this one setting

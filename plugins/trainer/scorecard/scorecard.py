@@ -24,7 +24,8 @@ from verdicts import evaluate, serve
 
 PAGES = [ROOT / "docs/reference/scorecard.md", ROOT / "internal/models/localmodel/MODEL.md"]
 TOPICS = [comment_forms, communities, crisis, disguises, languages, personal_info]  # with SOURCES, samples, tables
-WITHOUT_MODEL = ("disguised", personal_info.KIND)  # kinds whose tables have no column for the model
+# The tables of these kinds have no column for the model.
+WITHOUT_MODEL = ("disguised", "unpublished", "probe", comment_forms.KIND, personal_info.KIND)
 TRAITS = {
     "a link": r"https?://|www\.",
     "code": r"`|[{};]\s*\n",

@@ -129,7 +129,7 @@ def ready(server: Server, password: str, model: Path | None) -> bool:
 
 def site_of(sample: Sample) -> tuple[str, str]:
     """Return the preset, and the blog or the language. Each has its own space, because a space learns its scripts."""
-    return sample.preset, sample.source if sample.kind in ("comment", "blog spam", "unpublished") else sample.language
+    return sample.preset, sample.source if sample.group in ("comment", "blog spam", "unpublished") else sample.language
 
 
 def evaluate(binary: Path, model: Path | None, samples: list[Sample]) -> dict[Sample, Verdict]:
@@ -138,7 +138,7 @@ def evaluate(binary: Path, model: Path | None, samples: list[Sample]) -> dict[Sa
     password, reported = secrets.token_hex(16), 0.0
     size = 1 if model else 100  # several long texts would exceed the request timeout
     with serve(binary, model, password) as server:
-        ordered = sorted(samples, key=lambda s: (site_of(s), s.kind != "comment"))  # published comments come first
+        ordered = sorted(samples, key=lambda s: (site_of(s), s.group != "comment"))  # published comments come first
         for (preset, site), group in groupby(ordered, site_of):
             slug, part = f"{preset}-{site}", list(group)
             server.create_space(slug, preset)
