@@ -3,6 +3,7 @@ package domain
 import (
 	"slices"
 	"strings"
+	"time"
 )
 
 // Signals are facts that the server gathers about an item before the rules run. They are stored with the evidence, so
@@ -54,7 +55,21 @@ type Signals struct {
 	// StaffInWidget says that a moderator of the space wrote the revision in the widget, where rules see them as a
 	// member. It only exempts from the [HoldMode]. It exists from [Format10] on.
 	StaffInWidget bool `cbor:"860,keyasint,omitempty"`
+
+	// The remaining fields exist from [Format10] on.
+
+	// HasWebsite says that the last line of the item's text is the author's website.
+	HasWebsite bool `cbor:"880,keyasint,omitempty"`
+	// UnfamiliarScript says that the item is written in a script, such as Cyrillic, that its space hardly publishes.
+	UnfamiliarScript bool `cbor:"881,keyasint,omitempty"`
+	// OnProbation says that only rules have approved the author's content, and first did so within [ProbationPeriod].
+	OnProbation bool `cbor:"882,keyasint,omitempty"`
+	// Vouched says that a moderator's approval of one of the author's items stands.
+	Vouched bool `cbor:"883,keyasint,omitempty"`
 }
+
+// ProbationPeriod is how long an author stays on probation. See [Signals.OnProbation].
+const ProbationPeriod = 24 * time.Hour
 
 // MaxExternalHandle is the most characters that the handle of a Moderation API author can have.
 const MaxExternalHandle = 100

@@ -31,9 +31,10 @@ type TestItem struct {
 	AltTexts   []string          `json:"altTexts,omitempty"` // in the order of Images
 	Author     TestAuthor        `json:"author,omitzero"`
 
-	// Category and Topic need [Format10].
-	Category string    `json:"category,omitzero"` // a slug
-	Topic    TestTopic `json:"topic,omitzero"`
+	// Category, Topic and UnfamiliarScript need [Format10].
+	Category         string    `json:"category,omitzero"` // a slug
+	Topic            TestTopic `json:"topic,omitzero"`
+	UnfamiliarScript bool      `json:"unfamiliarScript,omitzero"`
 
 	Reports        uint32     `json:"reports,omitzero"`
 	SimilarAuthors uint32     `json:"similarAuthors,omitzero"`
@@ -87,6 +88,10 @@ type TestAuthor struct {
 	Attributes      map[string]string `json:"attributes,omitempty"`
 	ChallengePassed *bool             `json:"challengePassed,omitzero"`
 	Labels          []string          `json:"labels,omitempty"`
+
+	// OnProbation and Vouched are as in [Signals], and need [Format10].
+	OnProbation bool `json:"onProbation,omitzero"`
+	Vouched     bool `json:"vouched,omitzero"`
 
 	// AsString selects the string form. Before [Format9], golden tests have only that, and builder rules only the
 	// object.

@@ -37,7 +37,8 @@ type serviceSpec struct {
 func (n *Node) services() []serviceSpec {
 	moderationSpec := func() shard.Spec {
 		spec := moderation.New(n.opts.Trace.Engine(n.host), n.raids, n.cfg.Shards, n.log,
-			moderation.WithComments(n.storedComment))
+			moderation.WithComments(n.storedComment),
+			moderation.WithReplicas(func() []*system.Shard { return n.sys.Shards(moderation.Name) }))
 		return wrapSpec(spec, n.opts.wrapModeration)
 	}
 	commentsSpec := func() shard.Spec { return wrapSpec(comments.New(), n.opts.wrapComments) }

@@ -15,15 +15,43 @@ func loadAuthorCounts(tx *shard.Tx, item *domain.Item) {
 	tx.Get(countsKey(item.Space, item.Author.ID), &item.Counts)
 }
 
-// countItem adds a revision with the status s to its author's stored counts. item.Counts must be loaded. It stays
-// unchanged, because the evidence must have the counts that the rules saw. An event is not counted, or a few sign-ins
-// would establish a spammer. It still writes the row, by which the rule statistics learn that the batch committed.
-func countItem(tx *shard.Tx, item *domain.Item, s domain.Status) {
-	counts := item.Counts
-	if !item.Event {
-		incrementCount(&counts, s)
+// countExternalItem adds an evaluated revision to its author's stored counts. The item's counts stay unchanged, because
+// the evidence must have the counts that the rules saw. An event is not counted, or a few sign-ins would establish a
+// spammer. It still writes the row, by which the rule statistics learn that the batch committed.
+func countExternalItem(tx *shard.Tx, e *evaluation) {
+	row := e.counts
+	if !e.item.Event {
+		counts := row.counts()
+		incrementCount(&counts, e.decision.Status)
+		row.startProbation(tx, e.item)
+		row.set(counts)
 	}
-	tx.Put(countsKey(item.Space, item.Author.ID), &counts)
+	tx.Put(countsKey(e.item.Space, e.item.Author.ID), &row)
+}
+
+// countImportedItem counts a revision that got the status s elsewhere.
+func countImportedItem(tx *shard.Tx, item *domain.Item, s domain.Status) {
+	changeCounts(tx, item.Space, item.Author.ID, func(c *domain.Counts) {
+		if !item.Event {
+			incrementCount(c, s)
+		}
+	})
+	if s == domain.Approved {
+		countScript(tx, item, 1)
+	}
+}
+
+// changeCounts changes an author's counts in a space, and requests a rebuild.
+func changeCounts(tx *shard.Tx, space string, author domain.ID, change func(*domain.Counts)) {
+	var row storedCounts
+	key := countsKey(space, author)
+	tx.Get(key, &row)
+
+	counts := row.counts()
+	change(&counts)
+	row.set(counts)
+	row.Current = false
+	tx.Put(key, &row)
 }
 
 // recount moves one revision in its author's counts from the status from to the status of d. It skips a moderator's

@@ -20,6 +20,7 @@ func (s *service) withObjectionableNames(tx *shard.Tx, judge domain.Judge, c *do
 		item := itemForRules(tx, c)
 		item.Text = text
 		item.SetBody(text, text)
+		loadAuthorCounts(tx, item)
 		judged, _ := s.decideByRules(tx, judge, item)
 		return slices.ContainsFunc(judged.Outcomes, func(o domain.RuleOutcome) bool {
 			rule, _ := nameIn(item.Space, &o)

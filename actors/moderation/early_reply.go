@@ -19,7 +19,7 @@ func (s *service) allowEarlyReply(tx *shard.Tx, texts []domain.JudgeText) {
 // rule's value, an author label or the counts of a trial, waits for its commit.
 func isCounter(k shard.Key) bool {
 	switch k.Table() {
-	case tableCounts, tableCounter, tableMessageCounts:
+	case tableCounts, tableCounter, tableMessageCounts, tableScripts:
 		return true
 	case tableUsed: // accounts for the counters in the same entry
 		return true

@@ -163,6 +163,14 @@ func readSignals(w *wire.Reader) *domain.Signals {
 			s.Topic = readTopic(w)
 		case 860:
 			s.StaffInWidget = w.Bool()
+		case 880:
+			s.HasWebsite = w.Bool()
+		case 881:
+			s.UnfamiliarScript = w.Bool()
+		case 882:
+			s.OnProbation = w.Bool()
+		case 883:
+			s.Vouched = w.Bool()
 		default:
 			w.Skip()
 		}

@@ -33,11 +33,7 @@ func recordImportedDecision(tx *shard.Tx, item *domain.Item, was *domain.Content
 	}
 	d.ID = decisionID(item.Author.ID.Slot(), item.ID, item.Rev, 0, d.At)
 
-	var counts domain.Counts
-	counted := countsKey(item.Space, item.Author.ID)
-	tx.Get(counted, &counts)
-	incrementCount(&counts, d.Status)
-	tx.Put(counted, &counts)
+	countImportedItem(tx, item, d.Status)
 
 	write := func() {
 		tx.Put(key, d)

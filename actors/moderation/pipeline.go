@@ -60,6 +60,7 @@ type evaluation struct {
 
 	// The stages set these fields.
 	sanction    *domain.Sanction // the author's strictest active sanction, or nil
+	counts      storedCounts     // the author's, before this revision
 	raid        raidCheck
 	beforeRules int // a savepoint from before the rules wrote their state
 	judgement   domain.Judgement

@@ -27,11 +27,7 @@ func reportsKey(author, subject domain.ID) shard.Key {
 // the revision. Reports do not act on content in a trial, or before format 6.
 func (s *service) handleReport(tx *shard.Tx, t *domain.Ticket) error {
 	if len(t.Reporters) <= 1 {
-		var c domain.Counts
-		key := countsKey(t.Space, t.Author)
-		tx.Get(key, &c)
-		c.Reports++
-		tx.Put(key, &c)
+		changeCounts(tx, t.Space, t.Author, func(c *domain.Counts) { c.Reports++ })
 	}
 	if t.Subject.IsZero() || tx.Format() < domain.Format6 {
 		return nil

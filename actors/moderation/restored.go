@@ -17,7 +17,7 @@ func restoreDecisions(tx *shard.Tx, item *domain.Item, content *domain.Content, 
 	history := completeHistory(tx, content, by, r)
 	loadAuthorCounts(tx, item)
 	putHistory(tx, item, history)
-	countItem(tx, item, content.Status)
+	countImportedItem(tx, item, content.Status)
 	if content.Status == domain.Held {
 		announceRestored(tx, item, history[len(history)-1], domain.Held)
 	}

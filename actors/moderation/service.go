@@ -25,6 +25,7 @@ import (
 	"ticketing/domain"
 	"ticketing/internal/raid"
 	"ticketing/runtime/shard"
+	"ticketing/runtime/system"
 )
 
 // Name is the service's name.
@@ -48,7 +49,8 @@ type service struct {
 	traffic traffic         // since the last check for surges
 	window  []trafficMinute // the whole cluster's recent traffic; only on shard 0
 
-	comments CommentLookup // only for investigations; may be nil
+	comments CommentLookup          // only for investigations; may be nil
+	replicas func() []*system.Shard // see WithReplicas; may be nil
 
 	routes     cachedRoutes
 	modelIndex modelIndex
@@ -192,6 +194,7 @@ const (
 	tableStaffTags  = 'j' // author id, post id → storedTags
 	tableRecall     = 'E' // see recall.go and bulk_action.go
 	tableSurge      = 'F' // see surge.go
+	tableScripts    = 'w' // bucket, slug → scriptCounts
 	tableRemoved    = 'x' // author id → []fingerprint, the oldest first
 	tableSpacesMark = 'M' // slot 0 → SpacesMark
 	tableSpace      = 'P' // slot 0, slug → storedSpace

@@ -33,7 +33,7 @@ func inSpace(slug string, k shard.Key, decode func(any)) bool {
 		return bytes.HasPrefix(rest, []byte(slug+"\x00"))
 	case tableQuality:
 		return rest[0] == rowTrial && bytes.HasPrefix(rest[1:], []byte(slug+"\x00"))
-	case tableSpace, tableSpaceRules:
+	case tableSpace, tableSpaceRules, tableScripts:
 		return string(rest) == slug
 	case tableSanction:
 		return sanctionInSpace(slug, k, decode)

@@ -8,6 +8,10 @@ import (
 // record is the recording stage. It stores and announces the final decision, as far as the source calls for that, and
 // updates the author's counts and the rule statistics.
 func (s *service) record(tx *shard.Tx, e *evaluation) {
+	if e.decision.Status == domain.Approved && !e.anonymous() {
+		countScript(tx, e.item, 1)
+	}
+
 	switch e.source {
 	case forumContent:
 		s.recordForumContent(tx, e)
@@ -62,7 +66,7 @@ func (s *service) recordExternalItem(tx *shard.Tx, e *evaluation) {
 	}
 
 	s.enforceStrikeThresholds(tx, d)
-	countItem(tx, e.item, d.Status)
+	countExternalItem(tx, e)
 	s.stats.countExternal(tx, key, e)
 }
 
@@ -75,7 +79,7 @@ func (s *service) recordStatelessCheck(tx *shard.Tx, e *evaluation) {
 		tx.Rewind(e.beforeRules)
 		tx.Put(key, &domain.Counts{}) // the rule statistics look for this row to learn that the batch committed
 	} else {
-		countItem(tx, e.item, e.decision.Status)
+		countExternalItem(tx, e)
 	}
 	s.stats.countExternal(tx, key, e)
 }

@@ -23,11 +23,10 @@ func (s *service) applyRules(tx *shard.Tx, e *evaluation, judge domain.Judge, ge
 }
 
 // decideByRules runs the rules on a revision that they have not seen, and returns their outcomes and the decision that
-// follows. It loads item.Counts, writes the rules' state and charges the space's fuel quota, but does not store the
-// decision.
+// follows. item.Counts must be loaded. It writes the rules' state and charges the space's fuel quota, but does not
+// store the decision.
 func (s *service) decideByRules(tx *shard.Tx, judge domain.Judge,
 	item *domain.Item) (domain.Judgement, *domain.Decision) {
-	loadAuthorCounts(tx, item)
 	state := ruleState{tx: tx, slot: item.Author.ID.Slot(), space: item.Space}
 	judgement := s.runRules(&tx.View, judge, item, &state)
 	state.sweep(item.At)

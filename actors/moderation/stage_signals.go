@@ -26,6 +26,26 @@ func (s *service) gatherSignals(tx *shard.Tx, e *evaluation) {
 	case supersededExternal, statelessCheck:
 		// A raid's ticket could not act on this content, so raid detection does not count it.
 	}
+	s.addAuthorAndSite(tx, e)
+}
+
+// addAuthorAndSite loads the author's counts. It adds the signals about the author's probation and website, and about
+// the scripts of the space.
+func (s *service) addAuthorAndSite(tx *shard.Tx, e *evaluation) {
+	item := e.item
+	tx.Get(countsKey(item.Space, item.Author.ID), &e.counts)
+	item.Counts = e.counts.counts()
+	if tx.Format() < domain.Format10 {
+		return
+	}
+
+	e.counts.addTrust(item)
+	if e.request != nil && e.request.Text.WriterURL != "" {
+		item.EnsureSignals().HasWebsite = true
+	}
+	if !e.anonymous() && mayLink(item) && s.hasUnfamiliarScript(&tx.View, item) {
+		item.EnsureSignals().UnfamiliarScript = true
+	}
 }
 
 // addOpenReports gives an edit the number of reports that still await a moderator, so that an author cannot escape them

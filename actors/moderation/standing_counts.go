@@ -14,14 +14,18 @@ import (
 // maxRebuiltDecisions bounds a rebuild. An author with a longer history keeps the running counts.
 const maxRebuiltDecisions = 500
 
-// storedCounts is an author's row of counts. It extends the encoding of [domain.Counts], so writing that type to the
-// row requests a rebuild.
+// storedCounts is an author's row of counts. It extends the encoding of [domain.Counts].
 type storedCounts struct {
 	Approved uint32 `cbor:"1,keyasint,omitempty"`
 	Rejected uint32 `cbor:"2,keyasint,omitempty"`
 	Held     uint32 `cbor:"3,keyasint,omitempty"`
 	Reports  uint32 `cbor:"4,keyasint,omitempty"`
 	Current  bool   `cbor:"860,keyasint,omitempty"` // no rebuild is due
+
+	// FirstApproval is the start of the author's probation in Unix seconds, or 0 if they have had none. Vouched is the
+	// number of their items with a moderator's standing approval.
+	FirstApproval int64 `cbor:"880,keyasint,omitempty"`
+	Vouched       int   `cbor:"881,keyasint,omitempty"`
 }
 
 func (c *storedCounts) counts() domain.Counts {
@@ -35,13 +39,15 @@ func (c *storedCounts) set(to domain.Counts) {
 	c.Reports = to.Reports
 }
 
-// countForumItem is [countItem] for a post or a comment, after [rebuildCounts].
+// countForumItem is [countExternalItem] for a post or a comment, after [rebuildCounts].
 func countForumItem(tx *shard.Tx, e *evaluation) {
 	counts := e.item.Counts
 	incrementCount(&counts, e.decision.Status)
 
 	overtaken := !e.newItem && hasLaterDecision(&tx.View, e.item.Author.ID, e.item.ID, firstDecisionKey(e.item))
-	row := storedCounts{Current: tx.Format() >= domain.Format10 && !overtaken}
+	row := e.counts
+	row.Current = tx.Format() >= domain.Format10 && !overtaken
+	row.startProbation(tx, e.item)
 	row.set(counts)
 	tx.Put(countsKey(e.item.Space, e.item.Author.ID), &row)
 }
@@ -122,8 +128,15 @@ func countedDecision(own itemHistory) *domain.Decision {
 // it have changed.
 func trackCounts(tx *shard.Tx, author, subject domain.ID) (update func()) {
 	h := historyOfSubject(&tx.View, author, subject)
-	if tx.Format() < domain.Format10 || len(h) == 0 || h[0].Kind == domain.KindText {
+	if tx.Format() < domain.Format10 {
 		return trackApprovals(tx, author, subject)
+	}
+	if len(h) == 0 || h[0].Kind == domain.KindText {
+		updateApprovals := trackApprovals(tx, author, subject)
+		return func() {
+			updateApprovals()
+			recountStanding(tx, h, historyOfSubject(&tx.View, author, subject))
+		}
 	}
 
 	apply := func(h itemHistory, change func(*domain.Counts, domain.Status)) {
@@ -132,16 +145,16 @@ func trackCounts(tx *shard.Tx, author, subject domain.ID) (update func()) {
 			return
 		}
 
-		var counts domain.Counts
-		key := countsKey(h[0].Space, author)
-		tx.Get(key, &counts)
-		for i := range revisions {
-			change(&counts, revisions[i].Status)
-		}
-		tx.Put(key, &counts)
+		changeCounts(tx, h[0].Space, author, func(counts *domain.Counts) {
+			for i := range revisions {
+				change(counts, revisions[i].Status)
+			}
+		})
 	}
 	return func() {
+		after := historyOfSubject(&tx.View, author, subject)
 		apply(h, decrementCount)
-		apply(historyOfSubject(&tx.View, author, subject), incrementCount)
+		apply(after, incrementCount)
+		recountStanding(tx, h, after)
 	}
 }

@@ -73,6 +73,8 @@ func (s *service) evaluateInTrial(tx *shard.Tx, e *evaluation, judge domain.Judg
 		addAuthorLabels(tx, item)
 	}
 
+	s.addAuthorAndSite(tx, e)
+
 	beforeRules := tx.Mark()
 	e.judgement, e.decision = s.decideByRules(tx, judge, item)
 	d := e.decision
@@ -81,7 +83,8 @@ func (s *service) evaluateInTrial(tx *shard.Tx, e *evaluation, judge domain.Judg
 	if c.Anonymous && !stored {
 		tx.Rewind(beforeRules)
 	} else if d.Status == domain.Approved { // a hold or a rejection must not count against the author
-		countItem(tx, item, d.Status)
+		countExternalItem(tx, e)
+		countScript(tx, item, 1)
 	}
 
 	rules := automaticJudgments(d)

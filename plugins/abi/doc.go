@@ -54,7 +54,9 @@
 //	 0  u16  magic      "TK"
 //	 2  u16  version    1
 //	 4  u32  flags      bit 0: the item is an edit; bit 1: the author is a moderator; bit 2: the author is an operator;
-//	                    bit 3: the item has an on-topic link; bit 4: it mixed alphabets before letter folding
+//	                    bit 3: the item has an on-topic link; bit 4: it mixed alphabets before letter folding;
+//	                    bit 5: the text's last line is the author's website; bit 6: the script is unfamiliar;
+//	                    bit 7: the author is on probation; bit 8: a moderator has approved an item of the author
 //	 8  i64  time       event time in Unix milliseconds, the plugin's only clock; 0 without the capability time
 //	16  u64  seed       the same for every evaluation of this revision
 //	24  u32  fields     number of entries
@@ -65,6 +67,10 @@
 // A comment has an on-topic link if it contains "://" or "www.", and shares two words of at least five letters with
 // the post that started its thread, or with parent.text in the Moderation API. Words are compared by their first six
 // letters, outside links, in the first 2 KiB of each text. An author can copy words, so treat the flag as a hint.
+//
+// Bits 5 to 8 are set from cluster format 10 on. Bit 6 is set if the item seems to have a link, and the site hardly
+// publishes its script, such as Cyrillic. An author is on probation for a day after the rules first approved their
+// content, unless bit 8 is set or the Moderation API calls them established.
 //
 // The low byte of an entry's type is 1 (number: 8 bytes, unsigned), 2 (text: UTF-8, not null-terminated) or 3 (bytes).
 // Bit 15 is set if the host truncated the value, at a character boundary, to fit the frame into the buffer. In that

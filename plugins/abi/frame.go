@@ -21,6 +21,12 @@ const (
 	FlagOnTopicLink = 1 << 3
 	// FlagMixedAlphabets tells a rule with letter folding that many words mixed Latin and Cyrillic letters before.
 	FlagMixedAlphabets = 1 << 4
+
+	// These flags are set from cluster format 10 on. The package comment defines them.
+	FlagWebsite          = 1 << 5
+	FlagUnfamiliarScript = 1 << 6
+	FlagOnProbation      = 1 << 7
+	FlagVouched          = 1 << 8
 )
 
 // A FieldID identifies a field of an item. The package comment lists the fields.

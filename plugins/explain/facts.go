@@ -107,7 +107,13 @@ func replaceAuthor(v *domain.Variant) {
 func olderThan(minutes int64) edit {
 	return edit{
 		Change: domain.Change{Kind: domain.ChangeAge, Value: minutes},
-		set:    func(v *domain.Variant) { v.AuthorAge = minutes*time.Minute.Milliseconds() + 1 },
+		set: func(v *domain.Variant) {
+			age := minutes*time.Minute.Milliseconds() + 1
+			if v.Signals != nil && age-v.AuthorAge >= domain.ProbationPeriod.Milliseconds() {
+				v.Signals.OnProbation = false
+			}
+			v.AuthorAge = age
+		},
 	}
 }
 

@@ -218,14 +218,34 @@ func (v *itemView) encodeFrame(i int) []byte {
 	if v.item.Roles.Has(domain.RoleOperator) {
 		h.Flags |= abi.FlagOperator
 	}
-	if s := v.item.Signals; s != nil && s.OnTopicLink {
-		h.Flags |= abi.FlagOnTopicLink
+	if s := v.item.Signals; s != nil {
+		h.Flags |= signalFlags(s)
 	}
 	if v.mixedAlphabets {
 		h.Flags |= abi.FlagMixedAlphabets
 	}
 	f.bytes = abi.AppendFrame(f.bytes[:0], h, fields, f.bufferSize)
 	return f.bytes
+}
+
+// signalFlags returns the frame's flags that come from an item's signals.
+func signalFlags(s *domain.Signals) (flags uint32) {
+	if s.OnTopicLink {
+		flags |= abi.FlagOnTopicLink
+	}
+	if s.HasWebsite {
+		flags |= abi.FlagWebsite
+	}
+	if s.UnfamiliarScript {
+		flags |= abi.FlagUnfamiliarScript
+	}
+	if s.OnProbation {
+		flags |= abi.FlagOnProbation
+	}
+	if s.Vouched {
+		flags |= abi.FlagVouched
+	}
+	return flags
 }
 
 // fold returns the cache entry of a text field. On first use it folds the text, unless it is ASCII.

@@ -58,7 +58,8 @@ var builtins = sync.OnceValue(func() []Rule {
 		"a05e86192f2fc86c16d90f60082beb4f4ec81c4862917e5ce3e977052f231ae4",
 		"db17020a7845280582e09e4c412efa0af85db9461aadda784ed4b96052fa16db",
 		"13c0ee1bdb7f7585921b9829ca50f460eede101f0ecb89dcbbd2c917e6963f52",
-		"7bb47a4a843fa258a8bc093b5e698bf92b0fded792053b1f01db25db2ed5ce11")
+		"7bb47a4a843fa258a8bc093b5e698bf92b0fded792053b1f01db25db2ed5ce11",
+		"13de369df204539265d9fefb067dcd19f31977a7f77e84f61716d069abb05760")
 	spam.Calibrated = true
 	conditions := builtin("conditions", false)
 	conditions.Limits.Fuel = 200_000_000 // a pattern costs its size times the text's length

@@ -205,6 +205,11 @@ func signalsOf(t *domain.TestItem) *domain.Signals {
 		Images:         domain.ImagesOf(t.Images),
 		PreviousSource: t.PreviousSource,
 		ItemAttributes: t.Attributes,
+
+		HasWebsite:       a.URL != "" && t.Body == nil,
+		UnfamiliarScript: t.UnfamiliarScript,
+		OnProbation:      a.OnProbation,
+		Vouched:          a.Vouched,
 	}
 	for i := range min(len(t.AltTexts), len(s.Images)) {
 		s.Images[i].Alt = t.AltTexts[i]

@@ -32,6 +32,7 @@ func Describe(item *domain.Item) domain.TestItem {
 		At:             item.At.UTC(),
 		IDs:            domain.TestIDs{Item: item.ID, Post: item.Post, Parent: item.Parent, Author: item.Author.ID},
 	}
+	t.UnfamiliarScript = s.UnfamiliarScript
 	t.Moderator = t.Author.Role == roleOperator && item.Roles.Has(domain.RoleModerator)
 
 	if item.Kind == domain.KindPost {
@@ -97,6 +98,8 @@ func describeAuthor(item *domain.Item, s *domain.Signals) domain.TestAuthor {
 		EmailDomain:   s.EmailDomain,
 		Attributes:    s.Attributes,
 		Labels:        s.AuthorLabels,
+		OnProbation:   s.OnProbation,
+		Vouched:       s.Vouched,
 	}
 	if !a.AgeUnknown {
 		a.AgeHours = min(float64(max(item.AuthorAge, 0))/millisPerHour, maxAgeHours)

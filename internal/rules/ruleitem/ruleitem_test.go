@@ -17,7 +17,8 @@ const everyField = `{"kind": "post", "title": "For @bob", "text": "**Hi** [there
 	"author": {"name": "Ann", "handle": "ann", "ageHours": 1.2345, "approved": 1, "rejected": 2, "held": 3,
 		"reports": 4, "role": "moderator",
 		"emailVerified": true, "emailDomain": "b.example", "attributes": {"plan": "free"},
-		"challengePassed": false, "labels": ["watch"]},
+		"challengePassed": false, "labels": ["watch"], "onProbation": true, "vouched": true},
+	"unfamiliarScript": true,
 	"reports": 5, "similarAuthors": 6, "domainAuthors": 7, "onTopicLink": true, "linked": {"networkBanned": 1},
 	"model": {"verdict": "clean", "score": 1.5, "labels": {"spam": 2}, "embedding": [-1, 2]}}`
 
@@ -32,7 +33,9 @@ func parse(t *testing.T, text string) *domain.TestItem {
 
 // A signal that is added for rules needs a property in test items.
 func TestItemsCanSetEverySignal(t *testing.T) {
-	signals := reflect.ValueOf(*Build(parse(t, everyField)).Signals)
+	item := parse(t, everyField)
+	item.Author.URL = "https://ann.example/"
+	signals := reflect.ValueOf(*Build(item).Signals)
 	for field, value := range signals.Fields() {
 		// Rules cannot read HoldGuest and StaffInWidget, and see Established only through the author's age and counts.
 		if value.IsZero() && field.Name != "HoldGuest" && field.Name != "StaffInWidget" && field.Name != "Established" {

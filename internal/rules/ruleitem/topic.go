@@ -9,7 +9,8 @@ import (
 
 // NeedsFormat10 reports whether a test item has a property that releases before cluster format 10 refuse.
 func NeedsFormat10(t domain.TestItem) bool {
-	return describesTopic(&t) || slices.ContainsFunc(t.Earlier, NeedsFormat10)
+	hasNewSignal := t.UnfamiliarScript || t.Author.OnProbation || t.Author.Vouched
+	return hasNewSignal || describesTopic(&t) || slices.ContainsFunc(t.Earlier, NeedsFormat10)
 }
 
 func describesTopic(t *domain.TestItem) bool {

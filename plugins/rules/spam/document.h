@@ -117,14 +117,16 @@ static void parse(document *d, tk_bytes text, uint8_t *buffer, uint32_t limit) {
 	d->prose = d->found.count || d->code_count ? copy_prose(d, buffer + PADDED(limit) + BLOCK) : d->text;
 }
 
-/* mark_known marks the links whose host is in a set of domains. A match elsewhere, such as in a path, marks nothing. */
-static void mark_known(document *d, int32_t set, int32_t field) {
+/* mark_known marks the links whose host is in a set of domains. A match elsewhere, such as in a path, marks nothing.
+ * The document begins at the offset start of the field. */
+static void mark_known(document *d, int32_t set, int32_t field, uint32_t start) {
 	struct { uint32_t pattern, offset; } hits[MAX_LINKS];
 	link_span *link = d->found.links, *end = link + d->found.count;
 	if (link == end || tk_match(set, field) < 0) return; /* tk_match shares one scan with the phrases */
 	int32_t n = tk_match_all(set, field, hits, sizeof hits);
 	for (int32_t i = 0; i < n && i < MAX_LINKS; i++) {
-		const uint8_t *p = position(d, hits[i].offset);
+		if (hits[i].offset < start) continue;
+		const uint8_t *p = position(d, hits[i].offset - start);
 		while (link < end && link->host_end <= p) link++;
 		if (link < end && link->host <= p) link->known = 1;
 	}

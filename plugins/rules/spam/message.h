@@ -6,7 +6,7 @@
 
 /* Signals. The reason code is the lowest one that was found, counted from 1. */
 enum { PROMOTION, LINK, LINKS_ONLY, CONTACT, MONEY, PLEA, SHOUTING, REPETITION, RATE, MODEL, MARKUP, DISGUISE,
-	SIGNALS };
+	WEBSITE, SCRIPT, BREAKS, PROBE, SIGNALS };
 
 static const struct { const char *label, *clause; } signal_texts[SIGNALS] = {
 	[PROMOTION] = {"promotion", "asks people to visit, watch or follow something"},
@@ -21,6 +21,10 @@ static const struct { const char *label, *clause; } signal_texts[SIGNALS] = {
 	[MODEL] = {"spam-like", "resembles known spam"},
 	[MARKUP] = {"link-markup", "formats a link as spam often does"},
 	[DISGUISE] = {"mixed-alphabets", "mixes alphabets within words"},
+	[WEBSITE] = {"website", "has a link in the website field that may be advertising"},
+	[SCRIPT] = {"unfamiliar-script", "combines a link with a writing system that is rare here"},
+	[BREAKS] = {"stray-breaks", "breaks lines as spam programs do"},
+	[PROBE] = {"form-test", "resembles an automated test of the form"},
 };
 
 /* Sets of signals, with one bit for each. */

@@ -4,6 +4,7 @@
  * (model.h) adds points that count toward a hold, but not toward a rejection. See README.md.
  */
 #include "evidence.h"
+#include "form.h"
 #include "message.h"
 #include "model.h"
 #include "requests.h"
@@ -35,6 +36,9 @@ static int32_t contact = 50, shout = 10, repeat = 10;
 static int32_t first_link, handle; /* added to model_points: for a link of an author without approved items; an @name */
 static int32_t model_points; /* at a probability of 1; 0 turns the model off */
 static int32_t known_after = 3, known_percent = 60; /* approved items that make an author known; what points count then */
+static int probation; /* approved items do not count while their author is on probation */
+static int32_t deep_website; /* 0: the website is a part of the text */
+static int32_t script, stray_breaks, form_test;
 static int32_t rate_items = 20, rate_seconds = 60; /* 0 items: no limit */
 
 static struct { uint8_t signal; int32_t points, if_short; int everyday; } sets[SETS];
@@ -69,6 +73,10 @@ static int32_t tk_init_rule(tk_bytes config) {
 	    !tk_json_bool(config, "allow_sources", &allow_sources) || !tk_json_bool(config, "allow_ads", &allow_ads) ||
 	    !tk_json_int(points, "first_link", 0, 100, &first_link) || !tk_json_int(points, "handle", 0, 100, &handle) ||
 	    !tk_json_int(points, "model", 0, 100, &model_points) || !tk_json_int(points, "markup", 0, 100, &markup) ||
+	    !tk_json_bool(config, "probation", &probation) || !tk_json_int(points, "website", 0, 100, &deep_website) ||
+	    !tk_json_int(points, "unfamiliar_script", 0, 100, &script) ||
+	    !tk_json_int(points, "stray_breaks", 0, 100, &stray_breaks) ||
+	    !tk_json_int(points, "form_test", 0, 100, &form_test) ||
 	    !tk_json_int(points, "mixed_alphabets", 0, 100, &disguise))
 		return REFUSED_NUMBER;
 	if (hold > reject) {
@@ -94,6 +102,7 @@ typedef struct { int32_t points; findings found; } tally;
 typedef struct {
 	tally firm;
 	tally weak;       /* counts only as far as the model agrees */
+	tally form;       /* counts toward a hold, but not toward a rejection */
 	int corroborated; /* by independent phrases */
 } result;
 
@@ -118,7 +127,7 @@ typedef struct {
 } link_summary;
 
 static void count_links(link_summary *s, document *d, int32_t field) {
-	for (uint32_t i = 0; i < set_count; i++) if (sets[i].signal == KNOWN_SITE) mark_known(d, (int32_t)i, field);
+	for (uint32_t i = 0; i < set_count; i++) if (sets[i].signal == KNOWN_SITE) mark_known(d, (int32_t)i, field, 0);
 	for (const link_span *l = d->found.links; l < d->found.links + d->found.count; l++) {
 		if (l->known || is_private(l)) continue;
 		if (in_code(d, l->start)) {
@@ -133,7 +142,12 @@ static void count_links(link_summary *s, document *d, int32_t field) {
 }
 
 /* A field is the title or the text. */
-typedef struct { int32_t id; tk_bytes original; document *parsed; request_list ignored; } field;
+typedef struct { int32_t id; tk_bytes original; document *parsed; request_list ignored; int before_website; } field;
+
+/* within reports whether a match is in a field. The host also searches the website, which follows the text. */
+static int within(const field *f, int64_t hit) {
+	return hit >= 0 && (!f->before_website || (uint32_t)hit < f->original.n);
+}
 
 /* promotes reports whether a field has contact details, names something to promote, or has a strong phrase beside its
  * requests. */
@@ -141,10 +155,10 @@ static int promotes(const field *f) {
 	if (f->parsed->found.addresses || points_to_handle(&f->ignored, f->original)) return 1;
 
 	for (uint32_t i = 0; i < set_count; i++) {
-		if (sets[i].signal == PROMOTED && tk_match((int32_t)i, f->id) >= 0) return 1;
+		if (sets[i].signal == PROMOTED && within(f, tk_match((int32_t)i, f->id))) return 1;
 
 		int strong = sets[i].signal < SIGNALS && sets[i].points >= STRONG;
-		if (strong && match_beside(&f->ignored, (int32_t)i, f->id) >= 0) return 1;
+		if (strong && within(f, match_beside(&f->ignored, (int32_t)i, f->id))) return 1;
 	}
 	return 0;
 }
@@ -179,7 +193,7 @@ static void score_phrases(result *r, field f, const style *s, uint32_t links) {
 		int32_t points = sets[i].points + (s->solid <= SHORT ? sets[i].if_short : 0);
 		if (!points || (signal >= SIGNALS && signal != ORDINARY)) continue;
 		int64_t hit = match_beside(&f.ignored, (int32_t)i, f.id);
-		if (hit < 0) continue;
+		if (!within(&f, hit)) continue;
 		if (signal == ORDINARY) {
 			if (!in_code(f.parsed, position(f.parsed, (uint32_t)hit))) discount += points;
 			continue;
@@ -206,6 +220,37 @@ static void score_links(result *r, const link_summary *s, const style *prose, in
 	if (s->markup || s->markup_in_code) add(s->markup ? &r->firm : &r->weak, MARKUP, markup);
 }
 
+/* take_website removes the author's website from the text. It returns the link, unless that is to a private address or a
+ * well-known site. If one link is enough for a hold, the operator wants to see every link, so the website stays. */
+static const link_span *take_website(tk_bytes frame, field *text) {
+	static document website;
+	static uint8_t buffer[2 * PADDED(MAX_WEBSITE)];
+	if (!deep_website || link >= hold || !tk_has_website(frame) || text->original.n > MAX_TEXT) return 0;
+
+	tk_bytes body = text->original;
+	parse(&website, split_website(&body), buffer, MAX_WEBSITE);
+	if (!website.found.count) return 0;
+
+	text->original = body;
+	text->before_website = 1;
+	for (uint32_t i = 0; i < set_count; i++) {
+		if (sets[i].signal == KNOWN_SITE) mark_known(&website, (int32_t)i, TK_TEXT, body.n + 1);
+	}
+	const link_span *l = website.found.links;
+	return l->known || is_private(l) ? 0 : l;
+}
+
+/* score_form adds the signals that apply only to authors whom neither time nor a moderator has made known. */
+static void score_form(tally *t, tk_bytes frame, const field *text, const link_span *website, uint32_t links) {
+	int advertises = website && (is_deep(website) || is_url(tk_value(frame, TK_AUTHOR_NAME)));
+	if (advertises && !allow_ads) add(t, WEBSITE, deep_website);
+	if (is_probe(frame, text->original)) add(t, PROBE, form_test);
+	if (!website && !links) return;
+
+	if (tk_unfamiliar_script(frame)) add(t, SCRIPT, script);
+	if (has_stray_breaks(text->parsed, website != 0)) add(t, BREAKS, stray_breaks);
+}
+
 static void score_style(tally *t, const style *s) {
 	if (s->letters >= 20 && s->upper * 10 > s->letters * 7) add(t, SHOUTING, shout);
 	if (s->repeats) add(t, REPETITION, repeat);
@@ -224,9 +269,13 @@ static int too_fast(void) {
 /* verdict decides on the firm points and the model's, of which a percentage counts. */
 static uint64_t verdict(const result *r, int32_t from_model, int32_t percent, uint32_t links) {
 	int32_t without_model = r->firm.points * percent / 100, points = (r->firm.points + from_model) * percent / 100;
-	findings found = points < hold ? (findings){0} : r->firm.found;
+	int by_model = without_model + r->form.points < hold;
+	points += r->form.points;
+	findings found = r->firm.found;
+	found.certain |= r->form.found.certain;
+	if (points < hold) found = (findings){0};
 	if (!links && r->firm.points < BLATANT) found = in_doubt(found); /* "check out my app" */
-	if (without_model < hold && points >= hold) found.certain |= 1u << MODEL;
+	if (by_model && points >= hold) found.certain |= 1u << MODEL;
 	if (too_fast()) found.certain |= 1u << RATE, points = higher(points, hold); /* no score band may release a flood */
 	uint32_t score = (uint32_t)(points > 100 ? 100 : points) * 100;
 	if (points < hold) return tk_verdict(TK_NONE, score, 0, 0);
@@ -242,6 +291,7 @@ static uint64_t tk_eval_rule(tk_bytes frame) {
 		{.id = TK_TEXT, .original = tk_value(frame, TK_TEXT), .parsed = &text},
 		{.id = TK_TITLE, .original = tk_value(frame, TK_TITLE), .parsed = &title},
 	};
+	const link_span *website = take_website(frame, &fields[0]);
 	parse(&text, fields[0].original, text_buffer, MAX_TEXT);
 	parse(&title, fields[1].original, title_buffer, MAX_TITLE);
 	const field *end = fields + (title.text.n ? 2 : 1);
@@ -262,14 +312,21 @@ static uint64_t tk_eval_rule(tk_bytes frame) {
 	int besides_link = links.count && link >= contact; /* a second way to reach someone is little more evidence */
 	if (text.found.addresses || title.found.addresses) add(besides_link ? &r.weak : &r.firm, CONTACT, contact);
 
+	uint64_t approved = probation && tk_on_probation(frame) ? 0 : tk_number(frame, TK_APPROVED);
+	int known = approved >= (uint64_t)known_after;
+	if (!known && !tk_vouched(frame)) score_form(&r.form, frame, &fields[0], website, links.count);
+	if (website && !links.count && is_link_label(tk_value(frame, TK_AUTHOR_NAME))) { /* together they are a link */
+		links.hosts[links.count++] = (tk_bytes){website->host, (uint32_t)(website->host_end - website->host)};
+		add(&r.firm, WEBSITE, link);
+	}
+
 	int use_model = model_points && fields[0].original.n <= MAX_TEXT; /* longer texts need the fuel for phrases */
 	int32_t probability = use_model ? highest_probability(SPAM_MODEL, &title, &text, links.hosts, links.count) : 0;
 	if (allow_ads && probability && highest_probability(SCAM_MODEL, &title, &text, links.hosts, links.count) < SCAM)
 		probability = 0;
 	merge(&r.firm, &r.weak, use_model ? r.weak.points * agreement(probability) / 10000 : r.weak.points);
-	uint64_t approved = tk_number(frame, TK_APPROVED);
 	int32_t weight = model_points + (links.count && !approved && !sources ? first_link : 0) + (prose.handles ? handle : 0);
 	if (prose.solid < SENTENCE && !r.firm.points && !text.code_count) weight = weight * (int32_t)prose.solid / SENTENCE;
-	int32_t percent = approved >= (uint64_t)known_after ? known_percent : 100;
+	int32_t percent = known ? known_percent : 100;
 	return verdict(&r, (weight * probability + 5000) / 10000, percent, links.truncated ? MAX_LINKS : links.count);
 }

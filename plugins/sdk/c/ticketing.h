@@ -164,6 +164,18 @@ static inline int tk_on_topic_link(tk_bytes frame) { return (frame.p[4] & 8) != 
 /* tk_mixed_alphabets reports whether many words mixed Latin and Cyrillic letters before the host folded them. */
 static inline int tk_mixed_alphabets(tk_bytes frame) { return (frame.p[4] & 16) != 0; }
 
+/* tk_has_website reports whether the last line of the text is the author's website. */
+static inline int tk_has_website(tk_bytes frame) { return (frame.p[4] & 32) != 0; }
+
+/* tk_unfamiliar_script reports whether the item may have a link, and is in a script that the site hardly publishes. */
+static inline int tk_unfamiliar_script(tk_bytes frame) { return (frame.p[4] & 64) != 0; }
+
+/* tk_on_probation reports whether only rules have approved the author's content, and first did so within a day. */
+static inline int tk_on_probation(tk_bytes frame) { return (frame.p[4] & 128) != 0; }
+
+/* tk_vouched reports whether a moderator's approval of one of the author's items stands. */
+static inline int tk_vouched(tk_bytes frame) { return (frame.p[5] & 1) != 0; }
+
 static inline uint64_t tk_number(tk_bytes frame, uint32_t field) {
 	tk_bytes v = tk_value(frame, field);
 	return v.n == 8 ? tk_u64(v.p) : 0;

@@ -19,10 +19,10 @@ import (
 func TestDecisionsReachTheOtherSide(t *testing.T) {
 	s := connected(t)
 	const text = `It's "fine" & costs 5 € in C:\beds`
-	allowed := s.comment("Ada", text, "url", "https://ada.example/?a=1&b=2")
+	allowed := s.comment("Ada", text, "url", "https://ada.example/?a&b=2")
 	s.wantStatus("a legitimate comment", allowed, published)
 	item := s.stored(allowed)
-	s.equal("the stored item", []string{item.Text, item.Author.Name, item.Author.URL}, []string{text, "Ada", "https://ada.example/?a=1&b=2"})
+	s.equal("the stored item", []string{item.Text, item.Author.Name, item.Author.URL}, []string{text, "Ada", "https://ada.example/?a&b=2"})
 	s.equal("checks of one comment", s.proxy.count("/judge"), 1)
 	s.wantStatus("a banned word split by markup", s.comment("Bo", banned), spam)
 

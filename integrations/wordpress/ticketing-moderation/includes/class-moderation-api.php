@@ -228,7 +228,7 @@ final class Moderation_Api {
 				array(
 					'id'          => $item->author,
 					'name'        => self::plain_text( $comment->comment_author, self::MAX_NAME ),
-					'url'         => wp_specialchars_decode( $comment->comment_author_url, ENT_QUOTES ),
+					'url'         => self::is_typed( $comment ) ? wp_specialchars_decode( $comment->comment_author_url, ENT_QUOTES ) : '',
 					'createdAt'   => self::timestamp( Authors::first_seen( $comment ) ),
 					'established' => Authors::is_established( $comment ),
 				) + Authors::addresses( $comment )
@@ -261,19 +261,44 @@ final class Moderation_Api {
 		if ( 1 === preg_match( '/^[\s\p{Z}\p{C}]*$/u', self::plain_text( $html, strlen( $html ) ) ) ) {
 			$html .= "\n\n" . esc_html( '' === trim( $comment->comment_author ) ? $comment->comment_author_url : $comment->comment_author );
 		}
-		return wpautop( self::reveal_link_markup( $html ) );
+		if ( self::is_typed( $comment ) ) {
+			return wpautop( self::reveal_link_markup( self::reveal_stray_spaces( $html ) ) );
+		}
+
+		// The address of a pingback is the page that sent it. As a website, it would always count as a deep link.
+		return wpautop( $html . "\n\n" . esc_html( $comment->comment_author_url ) );
 	}
 
 	/**
-	 * Moves the targets of labeled links to the end, as visible tags. WordPress's comment form is plain text, so a
+	 * Reports whether a comment comes from a form, as opposed to another site, which generates its HTML.
+	 *
+	 * @param WP_Comment $comment The comment.
+	 */
+	private static function is_typed( WP_Comment $comment ): bool {
+		return in_array( $comment->comment_type, array( '', 'comment', 'review' ), true );
+	}
+
+	/**
+	 * Replaces the spaces that spam programs leave before line breaks with en spaces, which HTML preserves.
+	 *
+	 * @param string $html The comment's content.
+	 */
+	private static function reveal_stray_spaces( string $html ): string {
+		$html  = str_replace( "\r\n", "\n", $html );
+		$space = '~<[^<>]*>(*SKIP)(*FAIL)| (?=\n \n)|(?<= \n) (?=\n)|(?<=[a-zI\x80-\xff]) (?=\n[a-z\x80-\xff])~';
+		return preg_replace( $space, '&ensp;', $html ) ?? $html;
+	}
+
+	/**
+	 * Moves the targets of links to the end, as visible tags. WordPress's comment form is plain text, so a
 	 * typed tag is a sign of spam, which the rules cannot see in rendered HTML.
 	 *
 	 * @param string $html The comment's content.
 	 */
 	private static function reveal_link_markup( string $html ): string {
-		$link = '~<a href=(["\'])(https?://[\w.-]+(?:[/?#][^\s"\'<>]*)?)\1(?![^<>]*>https?:)~i';
+		$link = '~<a (?:title="[^"<>]*" )?\Khref=(["\'])(https?://[\w.-]+(?:[/?#][^\s"\'<>]*)?)\1~i';
 		preg_match_all( $link, $html, $found );
-		$html = preg_replace( $link, '<a', $html ) ?? $html;
+		$html = preg_replace( $link, '', $html ) ?? $html;
 		foreach ( $found[2] as $target ) {
 			$html .= "\n\n" . esc_html( '<a href="' . $target . '">' );
 		}
