@@ -51,6 +51,7 @@ type service struct {
 
 	comments CommentLookup          // only for investigations; may be nil
 	replicas func() []*system.Shard // see WithReplicas; may be nil
+	scripts  scriptCache
 
 	routes     cachedRoutes
 	modelIndex modelIndex

@@ -16,7 +16,7 @@ const (
 	minSiteTexts    = 50 // until a space has published this many, every script is familiar
 	familiarPercent = 2  // the share of a space's texts that makes a script familiar
 
-	commonInBucket = 16  // texts from which a script is familiar whatever the other buckets have, and is only sampled
+	commonInBucket = 16  // texts from which a bucket only samples a script
 	sampleWeight   = 16  // one in this many of its texts is then counted, which saves most writes
 	maxBucketTexts = 256 // above this count, all counts of a bucket are halved, so that recent texts matter most
 )
@@ -42,17 +42,8 @@ func WithReplicas(shards func() []*system.Shard) Option {
 	return func(s *service) { s.replicas = shards }
 }
 
-// hasUnfamiliarScript reports whether an item's space hardly publishes its script. Latin is familiar everywhere, and so
-// is every script while this node lacks a replica.
-func (s *service) hasUnfamiliarScript(v *shard.View, item *domain.Item) bool {
-	used := script.Of(item.Body())
-	if used == script.Latin || s.replicas == nil {
-		return false
-	}
-	if loadScripts(v, scriptsKey(bucketOf(item.Author.ID), item.Space)).Published[used] >= commonInBucket {
-		return false
-	}
-
+// isUnfamiliar sums a space's counts. Every script is familiar while this node lacks a replica.
+func (s *service) isUnfamiliar(space string, used script.Script) bool {
 	var all, same, accepted int
 	for i, sh := range s.replicas() {
 		replica := sh.Local()
@@ -63,7 +54,7 @@ func (s *service) hasUnfamiliarScript(v *shard.View, item *domain.Item) bool {
 		err := replica.Read(func(v *shard.View) error {
 			for bucket := slotOf(i, s.shards); bucket < slotOf(i+1, s.shards); bucket += jobSlots {
 				var c scriptCounts
-				v.Get(scriptsKey(bucket, item.Space), &c)
+				v.Get(scriptsKey(bucket, space), &c)
 				for _, n := range c.Published {
 					all += n
 				}
@@ -97,18 +88,20 @@ func mayLink(item *domain.Item) bool {
 }
 
 // countScript adds a published text to its space's counts, or takes it back if change is -1. Texts with a link are left
-// out, or the spam that a new site receives would make its script familiar.
-func countScript(tx *shard.Tx, item *domain.Item, change int) {
+// out, or the spam that a new site receives would make its script familiar. It reports whether it found that the
+// script is only sampled.
+func countScript(tx *shard.Tx, item *domain.Item, change int) (common bool) {
 	if tx.Format() < domain.Format10 || item.Text == "" || item.RuleRevision() > 1 || mayLink(item) {
-		return
+		return false
 	}
 
 	key := scriptsKey(bucketOf(item.Author.ID), item.Space)
 	c := loadScripts(&tx.View, key)
 	used := script.Of(item.Body())
-	if c.Published[used] >= commonInBucket {
-		if (domain.Hash64(item.ID[:])+uint64(len(item.Text)))%sampleWeight != 0 {
-			return
+	common = c.Published[used] >= commonInBucket
+	if common {
+		if !inScriptSample(item) {
+			return true
 		}
 		change *= sampleWeight
 	}
@@ -120,6 +113,12 @@ func countScript(tx *shard.Tx, item *domain.Item, change int) {
 		}
 	}
 	tx.Put(key, c)
+	return common
+}
+
+// inScriptSample also depends on the text, because stateless checks can all have the same ID.
+func inScriptSample(item *domain.Item) bool {
+	return (domain.Hash64(item.ID[:])+uint64(len(item.Text)))%sampleWeight == 0
 }
 
 // recountScript updates the counts after a moderator has changed the standing of an item. h is its history.

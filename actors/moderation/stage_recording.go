@@ -9,7 +9,7 @@ import (
 // updates the author's counts and the rule statistics.
 func (s *service) record(tx *shard.Tx, e *evaluation) {
 	if e.decision.Status == domain.Approved && !e.anonymous() {
-		countScript(tx, e.item, 1)
+		s.countPublished(tx, e.item)
 	}
 
 	switch e.source {

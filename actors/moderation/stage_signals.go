@@ -43,7 +43,7 @@ func (s *service) addAuthorAndSite(tx *shard.Tx, e *evaluation) {
 	if e.request != nil && e.request.Text.WriterURL != "" {
 		item.EnsureSignals().HasWebsite = true
 	}
-	if !e.anonymous() && mayLink(item) && s.hasUnfamiliarScript(&tx.View, item) {
+	if !e.anonymous() && mayLink(item) && s.hasUnfamiliarScript(tx, item) {
 		item.EnsureSignals().UnfamiliarScript = true
 	}
 }

@@ -84,7 +84,7 @@ func (s *service) evaluateInTrial(tx *shard.Tx, e *evaluation, judge domain.Judg
 		tx.Rewind(beforeRules)
 	} else if d.Status == domain.Approved { // a hold or a rejection must not count against the author
 		countExternalItem(tx, e)
-		countScript(tx, item, 1)
+		s.countPublished(tx, item)
 	}
 
 	rules := automaticJudgments(d)
