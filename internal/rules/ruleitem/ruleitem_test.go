@@ -33,9 +33,11 @@ func parse(t *testing.T, text string) *domain.TestItem {
 
 // A signal that is added for rules needs a property in test items.
 func TestItemsCanSetEverySignal(t *testing.T) {
-	item := parse(t, everyField)
-	item.Author.URL = "https://ann.example/"
-	signals := reflect.ValueOf(*Build(item).Signals)
+	built := Build(parse(t, everyField)).Signals
+	external := Build(parse(t, `{"author": {"url": "https://ann.example/"}}`)).Signals // has no topic
+	built.HasWebsite = external.HasWebsite
+
+	signals := reflect.ValueOf(*built)
 	for field, value := range signals.Fields() {
 		// Rules cannot read HoldGuest and StaffInWidget, and see Established only through the author's age and counts.
 		if value.IsZero() && field.Name != "HoldGuest" && field.Name != "StaffInWidget" && field.Name != "Established" {
