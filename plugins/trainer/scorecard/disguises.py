@@ -82,8 +82,8 @@ def disguised(sample: Sample, name: str) -> Sample:
 
 def originals(base: list[Sample], kind: str) -> list[Sample]:
     """Return the short English texts of a kind that have the lowest hashes."""
-    wanted = (kind, kind != "comment", "en", "forum", False)
-    found = [s for s in base if (s.kind, s.violation, s.language, s.preset, s.html) == wanted]
+    wanted = (kind, kind != "comment", "en", "forum", "typed")
+    found = [s for s in base if (s.kind, s.violation, s.language, s.preset, s.path) == wanted]
     short = [s for s in found if len(s.text) <= MAX_LENGTH]
     return sorted(short, key=lambda s: hashlib.sha256(s.text.encode()).digest())[:PER_COLUMN]
 
