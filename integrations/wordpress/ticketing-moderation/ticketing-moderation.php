@@ -2,7 +2,7 @@
 /**
  * Plugin Name:       Ticketing Moderation
  * Description:       Checks comments with your own ticketing server, and keeps its review queue in sync with WordPress.
- * Version:           1.1.0
+ * Version:           1.2.0
  * Requires at least: 6.1
  * Requires PHP:      7.4
  * License:           Apache-2.0

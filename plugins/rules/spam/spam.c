@@ -220,7 +220,7 @@ static void score_links(result *r, const link_summary *s, const style *prose, in
 	if (s->markup || s->markup_in_code) add(s->markup ? &r->firm : &r->weak, MARKUP, markup);
 }
 
-/* take_website removes the author's website from the text. It returns the link, unless that is to a private address or a
+/* take_website removes the author's website from the text. It returns the link, unless it is to a private address or a
  * well-known site. If one link is enough for a hold, the operator wants to see every link, so the website stays. */
 static const link_span *take_website(tk_bytes frame, field *text) {
 	static document website;
