@@ -15,6 +15,7 @@ import (
 const (
 	minSiteTexts    = 50 // until a space has published this many, every script is familiar
 	familiarPercent = 2  // the share of a space's texts that makes a script familiar
+	mainPercent     = 90 // unless one script has this share, the space is multilingual, and every script is familiar
 
 	commonInBucket = 16  // texts from which a bucket only samples a script
 	sampleWeight   = 16  // one in this many of its texts is then counted, which saves most writes
@@ -44,7 +45,8 @@ func WithReplicas(shards func() []*system.Shard) Option {
 
 // isUnfamiliar sums a space's counts. Every script is familiar while this node lacks a replica.
 func (s *service) isUnfamiliar(space string, used script.Script) bool {
-	var all, same, accepted int
+	var all, most, accepted int
+	published := map[script.Script]int{}
 	for i, sh := range s.replicas() {
 		replica := sh.Local()
 		if replica == nil {
@@ -55,10 +57,11 @@ func (s *service) isUnfamiliar(space string, used script.Script) bool {
 			for bucket := slotOf(i, s.shards); bucket < slotOf(i+1, s.shards); bucket += jobSlots {
 				var c scriptCounts
 				v.Get(scriptsKey(bucket, space), &c)
-				for _, n := range c.Published {
+				for counted, n := range c.Published {
 					all += n
+					published[counted] += n
+					most = max(most, published[counted])
 				}
-				same += c.Published[used]
 				accepted += c.Accepted[used]
 			}
 			return nil
@@ -67,7 +70,7 @@ func (s *service) isUnfamiliar(space string, used script.Script) bool {
 			return false
 		}
 	}
-	return all >= minSiteTexts && same*100 < all*familiarPercent
+	return all >= minSiteTexts && most*100 >= all*mainPercent && published[used]*100 < all*familiarPercent
 }
 
 // mayLink reports whether an item may have a link: it has a scheme, or a dot before two ASCII letters.

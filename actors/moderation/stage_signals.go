@@ -2,6 +2,7 @@ package moderation
 
 import (
 	"ticketing/domain"
+	"ticketing/internal/rules/ruleitem"
 	"ticketing/runtime/shard"
 )
 
@@ -40,7 +41,7 @@ func (s *service) addAuthorAndSite(tx *shard.Tx, e *evaluation) {
 	}
 
 	e.counts.addTrust(item)
-	if e.request != nil && e.request.Text.WriterURL != "" {
+	if e.request != nil && e.request.Text.WriterURL != "" && !ruleitem.IsLinkback(e.request.Text.Type) {
 		item.EnsureSignals().HasWebsite = true
 	}
 	if !e.anonymous() && mayLink(item) && s.hasUnfamiliarScript(tx, item) {

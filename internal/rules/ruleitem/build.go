@@ -188,6 +188,12 @@ func addExternalText(item *domain.Item, t *domain.TestItem, images *domain.Image
 	item.SetBody(external.Body(), source)
 }
 
+// IsLinkback reports whether items of a type announce a link from another site. Their author's URL is the linking page,
+// so it counts as an ordinary link.
+func IsLinkback(itemType string) bool {
+	return itemType == "pingback" || itemType == "trackback" || itemType == "webmention"
+}
+
 func signalsOf(t *domain.TestItem) *domain.Signals {
 	a := &t.Author
 	s := &domain.Signals{
@@ -206,7 +212,7 @@ func signalsOf(t *domain.TestItem) *domain.Signals {
 		PreviousSource: t.PreviousSource,
 		ItemAttributes: t.Attributes,
 
-		HasWebsite:       a.URL != "" && t.Body == nil,
+		HasWebsite:       a.URL != "" && t.Body == nil && !IsLinkback(t.Type),
 		UnfamiliarScript: t.UnfamiliarScript,
 		OnProbation:      a.OnProbation,
 		Vouched:          a.Vouched,

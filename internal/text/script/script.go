@@ -2,6 +2,7 @@
 package script
 
 import (
+	"regexp"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -23,17 +24,47 @@ var others = [...][]*unicode.RangeTable{
 const (
 	maxBytes   = 1024 // that are read of a text
 	minLetters = 5
+	minWords   = 3     // Latin words that can introduce a quotation
+	proseWords = 6     // Latin words from which they are no longer taken for borrowed
 	firstOther = 0x370 // no letter of the other scripts precedes this code point
 )
 
-// Of returns the script of a text's start, without its URLs. Every language borrows Latin words, so another script
-// needs only a third of the letters. Its letters count only after one another, unlike those of formulas and emoticons.
+// quotation matches quoted text, code, and the lines of a block quote.
+var quotation = regexp.MustCompile("(?m)`+[^`]+`+" + `|"[^"]*"|[“„][^“”]*[“”]|«[^»]*»|「[^」]*」|^>.*`)
+
+// Of returns the script of a text's start, without its URLs. A Latin sentence stays Latin whatever it quotes.
 func Of(text string) Script {
 	text = text[:min(len(text), maxBytes)]
 	if utf8.RuneCountInString(text) == len(text) {
 		return Latin
 	}
 
+	used := dominant(text)
+	if used == Latin || latinWords(text) < minWords {
+		return used
+	}
+	if own := quotation.ReplaceAllString(text, " "); latinWords(own) >= minWords {
+		return dominant(own)
+	}
+	return used
+}
+
+// latinWords counts the words that have only Latin letters, unlike URLs and markup.
+func latinWords(text string) int {
+	isOther := func(r rune) bool { return !unicode.Is(unicode.Latin, r) }
+	n := 0
+	for word := range strings.FieldsSeq(text) {
+		word = strings.TrimRight(word, ".,:;!?")
+		if word != "" && !strings.ContainsFunc(word, isOther) {
+			n++
+		}
+	}
+	return n
+}
+
+// dominant returns a text's main script. Every language borrows Latin words, so beside a few of them, another script
+// needs only a third of the letters. Its letters count only after one another, unlike those of formulas and emoticons.
+func dominant(text string) Script {
 	var letters [1 + len(others)]int
 	for word := range strings.FieldsSeq(text) {
 		word, _, _ = strings.Cut(word, "http")
@@ -54,6 +85,9 @@ func Of(text string) Script {
 			best = Script(i + 1)
 			most = n
 		}
+	}
+	if best != Latin && most <= letters[Latin] && latinWords(text) >= proseWords {
+		return Latin
 	}
 	return best
 }

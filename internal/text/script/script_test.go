@@ -12,6 +12,12 @@ func TestOf(t *testing.T) {
 		"Ремонт крыш https://example.org/a/long/path/in/latin/letters": 1,
 		"屋根の修理はこちらhttps://example.org":                                 2,
 		"지붕 수리 전문 업체입니다":                                               4,
+
+		`I get the error "Не удается найти указанный файл" from https://example.org/a`:       Latin,
+		"I get the error Не удается найти указанный файл when I run the script on my laptop": Latin,
+		"> Не удается найти указанный файл\nWhat is that?":                                   Latin,
+		"«Ремонт крыш и фасадов» https://example.org/a":                                      1,
+		`Ошибка "the file was not found here" при запуске скрипта`:                           1,
 	} {
 		if got := Of(text); got != want {
 			t.Errorf("%q has script %d, want %d", text, got, want)

@@ -22,7 +22,7 @@ static const struct { const char *label, *clause; } signal_texts[SIGNALS] = {
 	[MARKUP] = {"link-markup", "formats a link as spam often does"},
 	[DISGUISE] = {"mixed-alphabets", "mixes alphabets within words"},
 	[WEBSITE] = {"website", "has a link in the website field that may be advertising"},
-	[SCRIPT] = {"unfamiliar-script", "combines a link with a writing system that is rare here"},
+	[SCRIPT] = {"unfamiliar-script", "uses a writing system that is rare here"},
 	[BREAKS] = {"stray-breaks", "breaks lines as spam programs do"},
 	[PROBE] = {"form-test", "resembles an automated test of the form"},
 };

@@ -103,6 +103,7 @@ typedef struct {
 	tally firm;
 	tally weak;       /* counts only as far as the model agrees */
 	tally form;       /* counts toward a hold, but not toward a rejection */
+	tally weak_form;  /* likewise, and only as far as the model agrees */
 	int corroborated; /* by independent phrases */
 } result;
 
@@ -228,27 +229,58 @@ static const link_span *take_website(tk_bytes frame, field *text) {
 	if (!deep_website || link >= hold || !tk_has_website(frame) || text->original.n > MAX_TEXT) return 0;
 
 	tk_bytes body = text->original;
-	parse(&website, split_website(&body), buffer, MAX_WEBSITE);
+	tk_bytes address = last_scheme(split_website(&body));
+	uint32_t offset = (uint32_t)(address.p - body.p);
+	parse(&website, address, buffer, MAX_WEBSITE);
 	if (!website.found.count) return 0;
 
 	text->original = body;
 	text->before_website = 1;
 	for (uint32_t i = 0; i < set_count; i++) {
-		if (sets[i].signal == KNOWN_SITE) mark_known(&website, (int32_t)i, TK_TEXT, body.n + 1);
+		if (sets[i].signal == KNOWN_SITE) mark_known(&website, (int32_t)i, TK_TEXT, offset);
 	}
 	const link_span *l = website.found.links;
 	return l->known || is_private(l) ? 0 : l;
 }
 
+/* names_product reports whether the author's name or website has an explicit phrase about money. */
+static int names_product(const field *text) {
+	for (uint32_t i = 0; i < set_count; i++) {
+		if (sets[i].signal != MONEY || sets[i].points < EXPLICIT) continue;
+		int64_t hit = tk_match((int32_t)i, text->id);
+		if ((hit >= 0 && !within(text, hit)) || tk_match((int32_t)i, TK_AUTHOR_NAME) >= 0) return 1;
+	}
+	return 0;
+}
+
+/* score_website scores a website, and the stray breaks beside it. People also have short links, stray breaks and
+ * unusual names, so each of these needs a second sign, or the model's agreement. */
+static void score_website(result *r, const field *text, const link_span *website, tk_bytes name, stray_summary s) {
+	website_kind kind = classify_website(website, name);
+	int advertises = kind == DEEP_LINK || (kind == SHORT_LINK && is_link_label(name)) ||
+	                 (is_url(name) && !is_profile(website)) || names_product(text);
+	if (!allow_ads && (advertises || kind == SHORT_LINK))
+		add(advertises ? &r->form : &r->weak_form, WEBSITE, deep_website);
+	if (!s.doubled && !s.in_sentence) return;
+
+	int repeated = s.in_sentence && s.count > 1 && s.has_long_line;
+	int confirmed = repeated || kind != PERSONAL_PAGE || (s.in_sentence && !is_plain_name(name));
+	add(confirmed ? &r->form : &r->weak_form, BREAKS, stray_breaks);
+}
+
 /* score_form adds the signals that apply only to authors whom neither time nor a moderator has made known. */
-static void score_form(tally *t, tk_bytes frame, const field *text, const link_span *website, uint32_t links) {
-	int advertises = website && (is_deep(website) || is_url(tk_value(frame, TK_AUTHOR_NAME)));
-	if (advertises && !allow_ads) add(t, WEBSITE, deep_website);
-	if (is_probe(frame, text->original)) add(t, PROBE, form_test);
+static void score_form(result *r, tk_bytes frame, const field *text, const link_span *website, uint32_t links) {
+	if (is_probe(frame, text->original)) add(&r->form, PROBE, form_test);
 	if (!website && !links) return;
 
-	if (tk_unfamiliar_script(frame)) add(t, SCRIPT, script);
-	if (has_stray_breaks(text->parsed, website != 0)) add(t, BREAKS, stray_breaks);
+	if (tk_unfamiliar_script(frame)) add(&r->form, SCRIPT, script);
+
+	stray_summary s = find_stray_breaks(text->parsed);
+	if (links && s.doubled) {
+		add(s.count > 2 ? &r->form : &r->weak_form, BREAKS, stray_breaks);
+		s = (stray_summary){0}; /* they count once */
+	}
+	if (website) score_website(r, text, website, tk_value(frame, TK_AUTHOR_NAME), s);
 }
 
 static void score_style(tally *t, const style *s) {
@@ -309,22 +341,27 @@ static uint64_t tk_eval_rule(tk_bytes frame) {
 	score_links(&r, &links, &prose, sources);
 	score_style(allow_ads ? &r.weak : &r.firm, &prose);
 	if (is_disguised(&prose) || tk_mixed_alphabets(frame)) add(&r.firm, DISGUISE, disguise);
-	int besides_link = links.count && link >= contact; /* a second way to reach someone is little more evidence */
-	if (text.found.addresses || title.found.addresses) add(besides_link ? &r.weak : &r.firm, CONTACT, contact);
 
 	uint64_t approved = probation && tk_on_probation(frame) ? 0 : tk_number(frame, TK_APPROVED);
 	int known = approved >= (uint64_t)known_after;
-	if (!known && !tk_vouched(frame)) score_form(&r.form, frame, &fields[0], website, links.count);
-	if (website && !links.count && is_link_label(tk_value(frame, TK_AUTHOR_NAME))) { /* together they are a link */
+	int newcomer = !known && !tk_vouched(frame);
+	if (newcomer) score_form(&r, frame, &fields[0], website, links.count);
+
+	/* Beside a phrase such as flattery, or keywords as the name, even a home page counts as a link. */
+	int has_phrase = r.weak.points > 0 || r.firm.found.suggested;
+	if (website && !links.count && ((newcomer && has_phrase) || is_link_label(tk_value(frame, TK_AUTHOR_NAME)))) {
 		links.hosts[links.count++] = (tk_bytes){website->host, (uint32_t)(website->host_end - website->host)};
 		add(&r.firm, WEBSITE, link);
 	}
+	int besides_link = links.count && link >= contact; /* a second way to reach someone is little more evidence */
+	if (text.found.addresses || title.found.addresses) add(besides_link ? &r.weak : &r.firm, CONTACT, contact);
 
 	int use_model = model_points && fields[0].original.n <= MAX_TEXT; /* longer texts need the fuel for phrases */
 	int32_t probability = use_model ? highest_probability(SPAM_MODEL, &title, &text, links.hosts, links.count) : 0;
 	if (allow_ads && probability && highest_probability(SCAM_MODEL, &title, &text, links.hosts, links.count) < SCAM)
 		probability = 0;
 	merge(&r.firm, &r.weak, use_model ? r.weak.points * agreement(probability) / 10000 : r.weak.points);
+	merge(&r.form, &r.weak_form, r.weak_form.points * agreement(probability) / 10000);
 	int32_t weight = model_points + (links.count && !approved && !sources ? first_link : 0) + (prose.handles ? handle : 0);
 	if (prose.solid < SENTENCE && !r.firm.points && !text.code_count) weight = weight * (int32_t)prose.solid / SENTENCE;
 	int32_t percent = known ? known_percent : 100;

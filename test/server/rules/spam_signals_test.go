@@ -49,6 +49,32 @@ func TestDeepWebsiteIsHeldUntilAModeratorApproves(t *testing.T) {
 	assert.Equal(t, "after its undo", submitForm(s, "blog", "3", kim, text, 0).Action, "hold")
 }
 
+func TestAddressOfALinkbackIsNoWebsite(t *testing.T) {
+	t.Parallel()
+	s := testserver.Start(t, testserver.WithSpaces("blog"))
+	for _, itemType := range []string{"pingback", "trackback", "webmention", "review"} {
+		v := must(s.Operator.Judge(s.Ctx, "blog", client.JudgedText{
+			ID:     itemType,
+			Type:   itemType,
+			Text:   "The second example fails for me on Debian 12.",
+			Author: client.Writer{ID: itemType, URL: "https://kim.example/2026/05/garden-notes/"},
+		}))
+		assert.Equal(t, itemType+" is held", v.Action == "hold", itemType == "review")
+	}
+}
+
+func TestMultilingualSiteHasNoUnfamiliarScript(t *testing.T) {
+	t.Parallel()
+	s := testserver.Start(t, testserver.WithSpaces("blog"))
+	texts := []string{"这个方法很有用", "Αυτό είναι καλό παράδειγμα", "That works well"}
+	for i := range 60 {
+		submitForm(s, "blog", fmt.Sprint(i), client.Writer{ID: fmt.Sprint(i)}, texts[i%len(texts)], 0)
+	}
+
+	v := submitForm(s, "blog", "link", client.Writer{ID: "ivan"}, russianLink, 0)
+	assert.Equal(t, "a link in a fourth script", v.Action, "allow")
+}
+
 func TestApprovalsByRulesCountAfterADay(t *testing.T) {
 	t.Parallel()
 	s := testserver.Start(t, testserver.WithSpaces("blog"))
