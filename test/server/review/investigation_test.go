@@ -170,7 +170,7 @@ func TestInvestigateWithoutScripts(t *testing.T) {
 	bulk := newBulkFixture(s)
 
 	const path = "/moderation/investigate?space=chess"
-	storeChatLine(s, "chess", "kim", "1", "A rook <b>at</b> prizes.example, or ask kim@mail.example")
+	storeChatLine(s, "chess", "kim", "1", "A rook <b>at</b> www.prizes.example, or ask kim@mail.example")
 	storeChatLine(s, "chess", "lee", "2", "Lessons at https://prizes.example/x")
 	ticket := s.WantOpenTickets(bulk.moe, 1)[0].ID.String()
 
@@ -181,7 +181,7 @@ func TestInvestigateWithoutScripts(t *testing.T) {
 	p = p.Submit(path, "do", "add:0").Submit(path, "c1-text", "rook").WantText(200, "1 match", "<b>at</b>")
 	p.Submit(path, "c1-op", "matches", "c1-text", "(").WantText(400, "This value cannot be used")
 	s.OpenForm(bulk.moe, path+"&when=nonsense", "rule-form").WantText(400, "valid JSON")
-	s.OpenForm(bulk.moe, path+"&ticket="+ticket, "rule-form").WantText(200, "2 matches", "KIM", "prizes.example 1")
+	s.OpenForm(bulk.moe, path+"&ticket="+ticket, "rule-form").WantText(200, "2 matches", "KIM", "prizes.example 2")
 
 	link := "&when=" + url.QueryEscape(casinoLinks)
 	editor := s.OpenForm(bulk.moe, "/moderation/rules/edit?space=chess"+link, "rule-form").
