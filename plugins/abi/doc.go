@@ -68,7 +68,7 @@
 // the post that started its thread, or with parent.text in the Moderation API. Words are compared by their first six
 // letters, outside links, in the first 2 KiB of each text. An author can copy words, so treat the flag as a hint.
 //
-// Bits 5 to 8 are set from cluster format 10 on. Bit 6 is set if the item seems to have a link, and the site hardly
+// Bits 5 to 8 are not set by earlier servers. Bit 6 is set if the item seems to have a link, and the site hardly
 // publishes its script, such as Cyrillic. An author is on probation for a day after the rules first approved their
 // content, unless bit 8 is set or the Moderation API calls them established.
 //
