@@ -7,8 +7,8 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// From Format10 on, an account's approved count follows the standing decisions about its posts and comments, whoever
-// made them. Earlier releases counted the rules' approvals, so the counts are rebuilt before the rules next read them.
+// From Format10 on, an account's approved count follows the latest decisions about its posts and comments, by rules and
+// by moderators. A row from an earlier format is rebuilt before the rules next read it.
 // Only the rules add to the held and rejected counts, because operators' rules have thresholds that assume so.
 
 // maxRebuiltDecisions bounds a rebuild. An author with a longer history keeps the running counts.

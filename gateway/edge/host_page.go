@@ -71,7 +71,8 @@ func (g *Edge) hostPageOf(ctx context.Context, post domain.ID) (p hostPage, foun
 	published, hasURL := g.pageOnSite(ctx, p.post.Space, p.post.Body)
 	pathWithheld := IsPathWithheld(&p.post)
 	for _, link := range slices.Backward(links) {
-		if p.Page, found = g.pageOnSite(ctx, p.post.Space, link.URL); !found {
+		p.Page, found = g.pageOnSite(ctx, p.post.Space, link.URL)
+		if !found {
 			continue
 		}
 

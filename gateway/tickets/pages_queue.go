@@ -138,6 +138,8 @@ func (g *Handlers) queue(c *edge.Call, open *reviewView) (out queueView, err err
 			t.ImageCount = len(web.TicketImages(&t.Ticket, found.Items[i]))
 			if m := found.Items[i].Comment; m != nil && t.Outside == nil {
 				t.ThreadStatus = c.ThreadStatus(m.Post)
+			}
+			if open == nil { // the narrow list beside a ticket shows no pages
 				t.Page = g.hostPage(c, &t.Ticket)
 			}
 			if open == nil && !g.hasUnlistedEvidence(c, &t.Ticket) {
