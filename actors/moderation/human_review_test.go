@@ -169,12 +169,23 @@ func TestLateVerdict(t *testing.T) {
 // decisionsAre compares all decisions about an item's revisions, such as "1 approved", in their order.
 func (w *world) decisionsAre(about *domain.Decision, want []string) {
 	w.t.Helper()
-	ds, err := w.Decisions(w.t.Context(), about.Author, about.Subject)
-	var got []string
-	for _, d := range ds {
-		got = append(got, fmt.Sprint(d.Rev, " ", d.Status))
+	if got := w.decisionList(about); !slices.Equal(got, want) {
+		w.t.Errorf("%v, want %v", got, want)
 	}
-	if err != nil || !slices.Equal(got, want) {
-		w.t.Errorf("%v, want %v (%v)", got, want, err)
+}
+
+// awaitDecisions waits for exactly these decisions. Waiting for their number is not enough, because an undo lowers it.
+func (w *world) awaitDecisions(about *domain.Decision, want []string) {
+	w.t.Helper()
+	eventually(w.t, fmt.Sprint("the decisions are ", want), func() bool {
+		return slices.Equal(w.decisionList(about), want)
+	})
+}
+
+func (w *world) decisionList(about *domain.Decision) []string {
+	var list []string
+	for _, d := range ok(w.Decisions(w.t.Context(), about.Author, about.Subject)) {
+		list = append(list, fmt.Sprint(d.Rev, " ", d.Status))
 	}
+	return list
 }

@@ -51,8 +51,7 @@ func (h *history) say(kind domain.TicketKind, rev uint32, outcome string, moved 
 		ID: domain.NewID(h.ann.ID.Slot(), noon, h.ticket), Kind: kind, State: domain.TicketClosed, Moved: moved,
 		ClosedAt: h.at, Item: h.first.Kind, Subject: h.first.Subject, Rev: rev, Author: h.ann.ID, Outcome: outcome,
 		DecidedBy: domain.NewID(3, noon, 3)}})
-	h.last(h.ann.ID, h.first.Subject, len(want))
-	h.decisionsAre(&h.first, want)
+	h.awaitDecisions(&h.first, want)
 }
 
 var byMia = &domain.Amendment{By: domain.Author{ID: domain.NewID(3, noon, 3), Name: "Mia"}}
