@@ -52,6 +52,8 @@ type TreeRequest struct {
 	// Focus selects the page that shows this comment: a page of the thread if possible, and otherwise a page of the
 	// branch of its parent. It overrides Branch, and is ignored if the viewer cannot see the comment.
 	Focus ID
+	// View is set for the forum's own pages.
+	View *TreeView
 }
 
 // TreeRow is one row of a comment tree: a comment, a placeholder, or a link to collapsed replies.
@@ -66,6 +68,14 @@ type TreeRow struct {
 	// and Parent. Cursor selects the branch page that continues with these replies.
 	More   int
 	Cursor string
+	Gap    TreeGap // of a row with More
+
+	// Unseen is set in a view. It is like Unread, but is also set where a highlight would not help, as on a first visit.
+	Unseen bool
+	// Kept stands for one of [TreeView.Kept]. Comment has only ID, Post and Parent.
+	Kept bool
+	// ParentAuthor is set from NamedParentDepth on, if the viewer can see the parent.
+	ParentAuthor Author
 }
 
 // TreePage is a post with a page of its comment tree.
@@ -92,6 +102,11 @@ type TreePage struct {
 	Seen []SeenComment
 	// UnreadPosts lists the posts of the thread that have unread comments. Each has a read marker of its own.
 	UnreadPosts []ID
+
+	// The remaining fields are for a request with a view.
+	Rest         TreeGap  // the comments from Next on
+	NextUnread   ID       // the first unread comment that is not on the page
+	Participants []Author // as in [Topic]
 }
 
 // SpaceAccess names a space that a viewer can read.
@@ -125,8 +140,8 @@ type TopicPage struct {
 type ForumQuery interface {
 	// Tree returns a page of a thread, paged by top-level comment. An unknown or invisible Branch is NotFound.
 	Tree(ctx context.Context, v Viewer, post ID, r TreeRequest) (TreePage, error)
-	// Topics lists the posts of several spaces, pinned posts first. It uses the page's Limit, After, Active, Tag and
-	// Category.
+	// Topics lists the posts of several spaces, pinned posts first. It uses the page's Limit, After, Active, Tag,
+	// Category and Unread.
 	Topics(ctx context.Context, s Scope, p Page) (TopicPage, error)
 	// FindAcross is [QueryService.Find] for several spaces. It ignores the filter's Space.
 	FindAcross(ctx context.Context, s Scope, f SearchFilter, p Page) (SearchPage, error)

@@ -37,6 +37,7 @@ type Page struct {
 	IDs    []ID   // only these items, if visible, in this order and on one page regardless of Limit
 
 	Category string // only for topic lists: the posts of the default space in this category. Tag overrides it
+	Unread   bool   // only for topic lists with Active: the topics that are new or have unread comments
 }
 
 // FeedPost is a post with additional data from the read model.

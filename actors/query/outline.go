@@ -16,6 +16,9 @@ type commentSummary struct {
 	present  bool   // not deleted
 	visible  bool
 	pending  bool // waiting for its first publication by the rules
+
+	post      domain.ID // whose read marker applies
+	published int64     // in ms
 }
 
 func summarize(c *domain.Comment) commentSummary {
@@ -28,6 +31,8 @@ func summarize(c *domain.Comment) commentSummary {
 	}
 	if s.visible {
 		s.likes = c.Likes
+		s.post = c.Post
+		s.published = c.AppearedAt().UnixMilli()
 	}
 	s.pending = s.unpublished() && c.Status == domain.Pending
 	return s

@@ -9,7 +9,7 @@ import (
 )
 
 const (
-	// outlineNodes bounds the cached outlines, at about 200 bytes per node. One thread is charged at most a quarter of
+	// outlineNodes bounds the cached outlines, at about 220 bytes per node. One thread is charged at most a quarter of
 	// it, so that a very large thread is not evicted whenever another thread is opened.
 	outlineNodes = 60_000
 	// minUnreadUpdates is how many updates an outline receives at least before it is dropped for lack of readers.

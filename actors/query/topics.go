@@ -14,11 +14,31 @@ const participantScan = 32
 
 // Topics implements domain.ForumQuery.
 func (p *Projection) Topics(_ context.Context, s domain.Scope, pg domain.Page) (domain.TopicPage, error) {
-	page, err := p.listTopics(s, pg)
+	list := p.listTopics
+	if pg.Unread && pg.Active && pg.Tag == "" {
+		list = p.listUnreadTopics
+	}
+	page, err := list(s, pg)
 	return page, domain.Wrap("query.Topics", err)
 }
 
-func (p *Projection) listTopics(s domain.Scope, pg domain.Page) (page domain.TopicPage, err error) {
+func (p *Projection) listTopics(s domain.Scope, pg domain.Page) (domain.TopicPage, error) {
+	found, err := p.findTopics(s, pg)
+	if err != nil {
+		return domain.TopicPage{}, err
+	}
+	topics, err := p.readTopics(s.Viewer, found.places, found.viewers)
+	return domain.TopicPage{Topics: topics, Next: found.next}, err
+}
+
+// foundTopics is a page of a topic list before its posts are read.
+type foundTopics struct {
+	places  []place
+	viewers map[domain.ID]domain.Viewer // see topicMerge
+	next    string
+}
+
+func (p *Projection) findTopics(s domain.Scope, pg domain.Page) (page foundTopics, err error) {
 	limit := p.pager(pg).limit
 	m := topicMerge{
 		p:       p,
@@ -50,13 +70,14 @@ func (p *Projection) listTopics(s domain.Scope, pg domain.Page) (page domain.Top
 	places := slices.DeleteFunc(m.found.places, m.horizon.newer)
 	if len(places) > limit {
 		places = places[:limit]
-		page.Next = formatAfter(list, places[limit-1])
+		page.next = formatAfter(list, places[limit-1])
 	} else if m.horizon.ms != never {
-		page.Next = formatAfter(list, m.horizon)
+		page.next = formatAfter(list, m.horizon)
 	}
 
-	page.Topics, err = p.readTopics(s.Viewer, places, m.viewers)
-	return page, err
+	page.places = places
+	page.viewers = m.viewers
+	return page, nil
 }
 
 // A topicMerge finds the newest posts of many spaces. It visits the spaces in the order of their latest post or

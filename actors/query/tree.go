@@ -40,8 +40,7 @@ func (p *Projection) tree(v domain.Viewer, post domain.ID, r domain.TreeRequest)
 	var markerLimit int64
 	err = p.readOutline(post, func(o *outline) {
 		t.outlineView = o.viewAs(v)
-		page.Focused = r.After == "" && t.focus(r.Focus)
-		found = page.Focused || t.page()
+		found = t.choose(r, &read, &page)
 		markerLimit = read.markerLimit(&page.Post, o, p.limits.now())
 	})
 	if err != nil || !found {
@@ -53,8 +52,26 @@ func (p *Projection) tree(v domain.Viewer, post domain.ID, r domain.TreeRequest)
 	page.Previous = t.previous
 	page.Next = t.next
 	page.Rows, err = p.readRows(v, post, t.rows)
+	if r.View != nil && err == nil {
+		page.Participants, err = p.participantsOf(&page.Post)
+	}
 	unread.markPage(&page, read, t.cursor.readUpTo, markerLimit)
 	return page, err
+}
+
+// choose lays out the rows for a request. It returns false if the viewer cannot see the requested branch.
+func (t *treeLayout) choose(r domain.TreeRequest, read *readState, page *domain.TreePage) bool {
+	if r.View == nil {
+		page.Focused = r.After == "" && t.focus(r.Focus)
+		return page.Focused || t.page()
+	}
+
+	view := viewLayout{treeLayout: t, read: read}
+	found := view.layOutView(r)
+	page.Focused = t.hasRow(r.Focus)
+	page.Rest = t.rest
+	page.NextUnread = view.nextUnread
+	return found
 }
 
 func orNotFound(err error, message string) error {
@@ -71,6 +88,12 @@ func treeCursor(r domain.TreeRequest, read readState) (commentCursor, error) {
 	c := commentCursor{order: r.Order, branch: r.Branch, readUpTo: read.upTo}
 	if read.New { // highlighting every comment would not help
 		c.readUpTo = math.MaxInt64
+	}
+	if r.View != nil && !r.View.OpenedAt.IsZero() {
+		c.version = r.View.OpenedAt.UnixNano()
+		if r.View.FirstVisit {
+			c.readUpTo = r.View.OpenedAt.UnixMilli()
+		}
 	}
 	return c, nil
 }
@@ -90,8 +113,11 @@ func (p *Projection) readRows(v domain.Viewer, post domain.ID, layout []layoutRo
 		row.Replies = l.replies
 		row.More = l.more
 		row.Cursor = l.cursor
-		row.Placeholder = l.more == 0 // until its comment is read
-		if !l.placeholder && l.more == 0 {
+		row.Gap = l.gap
+		row.Kept = l.kept
+		row.Unseen = l.unseen
+		row.Placeholder = l.more == 0 && !l.kept // until its comment is read
+		if row.Placeholder && !l.placeholder {
 			wanted = append(wanted, i)
 		}
 	}
@@ -105,6 +131,7 @@ func (p *Projection) readRows(v domain.Viewer, post domain.ID, layout []layoutRo
 	for _, i := range wanted {
 		rows[i].Placeholder = !comments.read(layout[i].at, &rows[i].Comment)
 	}
+	nameParents(rows, layout, comments)
 	return rows, comments.close()
 }
 

@@ -15,6 +15,7 @@ type treeLayout struct {
 
 	rows           []layoutRow
 	previous, next string
+	rest           domain.TreeGap
 }
 
 // A layoutRow is a domain.TreeRow before its comment is read.
@@ -24,6 +25,9 @@ type layoutRow struct {
 	depth, replies, more int
 	placeholder          bool
 	cursor               string
+	gap                  domain.TreeGap
+	kept, unseen         bool
+	parentAt             place
 }
 
 // page lays out the page that the cursor selects. It returns false if the viewer cannot see the cursor's branch.
@@ -50,10 +54,14 @@ func (t *treeLayout) focus(id domain.ID) bool {
 		topLevel = topLevel.parent
 	}
 	t.pageOf(topLevel)
-	if !slices.ContainsFunc(t.rows, func(r layoutRow) bool { return r.at.id == id }) {
+	if !t.hasRow(id) {
 		t.pageOf(n)
 	}
 	return true
+}
+
+func (t *treeLayout) hasRow(id domain.ID) bool {
+	return slices.ContainsFunc(t.rows, func(r layoutRow) bool { return r.more == 0 && r.at.id == id })
 }
 
 // pageOf lays out the page of a node's siblings that a reader would reach by paging from the start.
@@ -76,12 +84,14 @@ func (t *treeLayout) pageOf(n *node) {
 func (t *treeLayout) layOut(parent *node, list *listing, start int) {
 	t.previous = t.previousCursor(list, start)
 	t.next = ""
+	t.rest = domain.TreeGap{}
 	heads := make([]*node, 0, min(t.limit, len(list.nodes)))
 	for i := start; i < len(list.nodes) && t.next == ""; i++ {
 		switch n := list.at(i); {
 		case !t.shows(n):
 		case len(heads) == t.limit:
 			t.next = t.cursorAfter(list.key(heads[len(heads)-1]))
+			t.rest.First = n.at.id
 		default:
 			heads = append(heads, n)
 		}
@@ -140,6 +150,7 @@ func (t *treeLayout) addRow(n *node, depth int) {
 	t.rows = append(t.rows, layoutRow{
 		at:          n.at,
 		parent:      n.parent.at.id,
+		parentAt:    n.parent.at,
 		depth:       depth,
 		replies:     t.replies(n),
 		placeholder: !t.sees(n),
@@ -151,12 +162,17 @@ func (t *treeLayout) addRow(n *node, depth int) {
 func (t *treeLayout) addReplies(parent *node, depth, budget int) int {
 	remaining := t.replies(parent)
 	rest := commentCursor{order: t.cursor.order, branch: parent.at.id, readUpTo: t.cursor.readUpTo}
+	var gap domain.TreeGap
 	for _, n := range parent.replies {
-		if remaining == 0 || budget == 0 || depth > domain.MaxTreeDepth {
+		if remaining == 0 {
 			break
 		}
 		if !t.shows(n) {
 			continue
+		}
+		if budget == 0 || depth > domain.MaxTreeDepth {
+			gap.First = n.at.id
+			break
 		}
 		t.addRow(n, depth)
 		if t.sees(n) {
@@ -176,6 +192,7 @@ func (t *treeLayout) addReplies(parent *node, depth, budget int) int {
 			depth:  depth,
 			more:   remaining,
 			cursor: rest.encode(listTree),
+			gap:    gap,
 		})
 	}
 	return budget

@@ -32,6 +32,15 @@ type readState struct {
 	unread map[domain.ID]marker // the posts that have unread comments
 }
 
+// isUnread reports whether the user has yet to read another author's published comment on a post.
+func (r *readState) isUnread(post domain.ID, published place) bool {
+	if published.ms <= r.upTo {
+		return false
+	}
+	m, hasUnread := r.unread[post]
+	return hasUnread && !m.covers(published)
+}
+
 // An unreadCounter computes one user's read state for any number of threads.
 type unreadCounter struct {
 	p         *Projection
@@ -172,11 +181,9 @@ func (u *unreadCounter) markPage(page *domain.TreePage, r readState, highlightAf
 	for i := range page.Rows {
 		row := &page.Rows[i]
 		c := &row.Comment
-		if m, unread := r.unread[c.Post]; unread && c.Visible() && c.Author.ID != u.user {
-			if at := placeOf(c.AppearedAt(), c.ID); !m.covers(at) {
-				row.Unread = at.ms > highlightAfter
-				shown[at] = true
-			}
+		if at := placeOf(c.AppearedAt(), c.ID); c.Visible() && c.Author.ID != u.user && r.isUnread(c.Post, at) {
+			row.Unread = at.ms > highlightAfter
+			shown[at] = true
 		}
 	}
 
