@@ -14,6 +14,9 @@ export default [
 		files: ["gateway/widget/src/*.js"],
 		languageOptions: { sourceType: "module", globals: { STYLES: "readonly", BUILTIN_STRINGS: "readonly" } },
 	},
-	{ files: ["gateway/web/static/{altcha,image_upload}.js"], languageOptions: { sourceType: "module" } },
+	{
+		files: ["gateway/web/static/{altcha,forum,image_upload,messages,patch,topic_*}.js"],
+		languageOptions: { sourceType: "module" },
+	},
 	{ files: ["**/*.mjs"], languageOptions: { globals: globals.node } },
 ]

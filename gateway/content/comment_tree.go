@@ -62,13 +62,19 @@ func (g *Handlers) Tree(c *edge.Call, post domain.ID, r domain.TreeRequest) (dom
 		t.Unread = domain.UnreadState{}
 		t.ReadUpTo = time.Time{}
 		t.PageReadUpTo = time.Time{}
+		t.NextUnread = domain.ID{}
+		t.Rest.Unread = 0
 	}
 	likes := g.completePosts(c, &t.Post.Post, t.MergedPosts)
 	for i := range t.Rows {
 		row := &t.Rows[i]
 		likes.mark(&row.Comment)
 		row.Cursor = c.Next(scope, row.Cursor)
-		row.Unread = row.Unread && hasMarkers
+		if !hasMarkers {
+			row.Unread = false
+			row.Unseen = false
+			row.Gap.Unread = 0
+		}
 	}
 	return t, likes.err
 }

@@ -29,7 +29,10 @@ func viewsWith(text string) map[string]any {
 		Cause: web.Cause{Text: text, Rule: text, Name: text}}
 
 	thread := &threadView{openingPost: openingPost{Post: post, controls: member},
-		Thread: []threadComment{{More: 1, Cursor: text}, {Comment: domain.Comment{Author: domain.Author{Name: text}}}}}
+		Thread: []threadComment{
+			{More: 1, Gap: &domain.TreeGap{}, GapURL: commentsURL(post.ID, text)},
+			{Comment: domain.Comment{Author: domain.Author{Name: text}}, NamesParent: true, ParentName: text},
+		}}
 	for _, viewer := range []controls{{Interactive: true}, member, moderator} {
 		for _, status := range []domain.Status{domain.Approved, domain.Held, domain.Rejected} {
 			comment := domain.Comment{Author: author, Text: text, Content: post.Content}

@@ -25,9 +25,16 @@ type threadView struct {
 	ActiveAt time.Time
 	Thread   []threadComment
 	Order    domain.CommentOrder
-	Branch   string // on the page of one branch, the link to its context
-	Previous string // the link to the previous page
-	LiveURL  string // reloads the same comments
+	Branch   string         // on the page of one branch, the link to its context
+	Previous string         // the link to the previous page
+	Rest     domain.TreeGap // the comments of the following pages
+	ViewURL  string         // see viewURL
+
+	NextUnread string // the link to an unread comment that is not on the page
+	MarkURL    string // marks the page as read, for a browser without scripts
+	Unopened   bool   // the viewer has no read marker for the topic yet
+
+	participants [domain.MaxParticipants]domain.Author // unused entries are zero
 
 	CanFollow, Following bool
 
@@ -56,6 +63,16 @@ func (t *threadView) InPlace() bool { return t.Parent != nil }
 // Rows shows the comments, with the page's composer if it is in place.
 func (t *threadView) Rows(page *web.View) web.Component {
 	return func(r *web.Renderer) templ.Component { return commentList(r, page, t.Thread) }
+}
+
+// Bar shows the title, the position and the link to the next unread comment.
+func (t *threadView) Bar() web.Component {
+	return func(r *web.Renderer) templ.Component { return topicBar(r, t) }
+}
+
+// NextLink shows the link to the next page.
+func (t *threadView) NextLink(url string) web.Component {
+	return func(r *web.Renderer) templ.Component { return nextPageLink(r, url, t.Rest) }
 }
 
 // sortLink is a link to a thread in one of its orders.
@@ -109,16 +126,32 @@ func (g *Handlers) showPost(c *edge.Call, status int, sent *commentInput, f *web
 	if err != nil {
 		return err
 	}
+	request.View, err = treeView(c)
+	if err != nil {
+		return err
+	}
 	parent, err := replyTarget(c, sent)
 	if err != nil {
 		return err
 	}
+	if request.View.Mode != domain.ViewPage {
+		return g.showFragment(c, id, request, parent)
+	}
+
 	linked := request.Focus
 	request.Focus = cmp.Or(parent, linked)
 	page, err := g.Tree(c, id, request)
 	if err != nil {
 		return err
 	}
+	if marksPage(c) {
+		g.MarkRead(c, &page)
+	}
+	if c.QueryArgs().Has(markParameter) {
+		c.SetStatusCode(http.StatusNoContent)
+		return nil
+	}
+
 	out, err := g.newThreadView(c, &page, linked)
 	if err != nil {
 		return err
@@ -129,9 +162,6 @@ func (g *Handlers) showPost(c *edge.Call, status int, sent *commentInput, f *web
 		out.Text, _ = g.quote(c, quoted, "") // the composer stays empty if the item is gone
 	}
 	out.setLinks(c, &page)
-	if !c.QueryArgs().Has("background") { // a live update in a hidden tab
-		g.MarkRead(c, &page)
-	}
 	v := web.View{
 		Title:  out.Post.Title,
 		Quoted: true,
@@ -145,9 +175,34 @@ func (g *Handlers) showPost(c *edge.Call, status int, sent *commentInput, f *web
 	return g.Render(c, status, "post.html", v)
 }
 
+// showFragment responds with the part of the page that the topic's script updates in place.
+func (g *Handlers) showFragment(c *edge.Call, post domain.ID, request domain.TreeRequest, parent domain.ID) error {
+	page, err := g.Tree(c, post, request)
+	if err != nil {
+		return err
+	}
+	out, err := g.newThreadView(c, &page, domain.ID{})
+	if err != nil {
+		return err
+	}
+
+	out.setComposer(parent, nil)
+	out.ViewURL = viewURL(&page, c.At)
+	c.Response.Header.Set("X-Robots-Tag", "noindex")
+	return g.Render(c, http.StatusOK, "thread", web.View{
+		Here: "/posts/" + post.String(),
+		Post: &page.Post,
+		Data: out,
+	})
+}
+
 // assets lists the page's style sheets and scripts. With uploads turned on, a live update can bring the first image.
 func (t *threadView) assets(c *edge.Call) []string {
-	assets := t.Images.assets(forumAssets(c, "composer.js"))
+	assets := []string{"forum.css", "forum.js"}
+	if c.Caller != nil {
+		assets = append(assets, "composer.js")
+	}
+	assets = t.Images.assets(assets)
 	if !t.Images.Shown() && (c.Edge.ImageUploads(c.Space) || hasImages(&t.Post.Content) ||
 		slices.ContainsFunc(t.merged, func(p openingPost) bool { return hasImages(&p.Post.Content) }) ||
 		slices.ContainsFunc(t.Thread, func(row threadComment) bool { return hasImages(&row.Content) })) {
@@ -185,6 +240,8 @@ func (g *Handlers) newThreadView(c *edge.Call, page *domain.TreePage, linked dom
 		Comments:    page.Post.Comments,
 		ActiveAt:    page.Post.ActiveAt,
 		Order:       page.Order,
+		Rest:        page.Rest,
+		Unopened:    page.Unread.New,
 		Format:      c.PageTextFormat(),
 		CanFollow:   c.Caller != nil && g.CanFollow(),
 		Mentions:    g.mentionsURL(c),
@@ -194,11 +251,15 @@ func (g *Handlers) newThreadView(c *edge.Call, page *domain.TreePage, linked dom
 		t.merged = append(t.merged, g.newOpeningPost(c, &page.MergedPosts[i], shared))
 		t.merged[i].Merged = true
 	}
+	copy(t.participants[:], page.Participants)
 	t.Thread = nest(page.Rows)
 	for i := range page.Rows {
 		m := &page.Rows[i].Comment
 		g.nameEditor(c, &t.Thread[i].Content)
 		t.Thread[i].Renames = g.RenamesIn(c.Context(), &m.Content, m.Text)
+		if page.Rows[i].More > 0 {
+			t.Thread[i].GapURL = gapURL(&page.Rows[i], page.Order)
+		}
 	}
 	t.Following, _ = c.Following(post.ID) // the thread is readable without it, and following twice does no harm
 	if err := t.personalize(c, shared, linked); err != nil {
@@ -235,7 +296,15 @@ func (t *threadView) setLinks(c *edge.Call, page *domain.TreePage) {
 		root := &page.Rows[0].Comment
 		t.Branch = web.LinkToComment(t.Post.ID, cmp.Or(root.Parent, root.ID))
 	}
-	query := url.Values{}
+	t.ViewURL = viewURL(page, c.At)
+	if !page.NextUnread.IsZero() {
+		t.NextUnread = linkInOrder(t.Post.ID, page.NextUnread, page.Order)
+	}
+	if page.PageReadUpTo.IsZero() {
+		return
+	}
+
+	query := url.Values{markParameter: {"1"}}
 	for _, name := range []string{"sort", "limit", "cursor", "branch", "comment"} {
 		if value := c.QueryArgs().Peek(name); len(value) > 0 {
 			query.Set(name, string(value))
@@ -244,7 +313,7 @@ func (t *threadView) setLinks(c *edge.Call, page *domain.TreePage) {
 	if t.Parent != nil {
 		query.Set("reply", t.Parent.ID.String())
 	}
-	t.LiveURL = (&url.URL{Path: "/posts/" + t.Post.ID.String(), RawQuery: query.Encode()}).String()
+	t.MarkURL = (&url.URL{Path: "/posts/" + t.Post.ID.String(), RawQuery: query.Encode()}).String()
 }
 
 // commentsURL returns the link to a page of comments, or "" without a cursor.

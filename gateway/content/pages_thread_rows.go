@@ -141,10 +141,16 @@ func (p *openingPost) fragment() web.Fragment {
 type threadComment struct {
 	domain.Comment
 	controls
-	Descendants  int // the number of following rows that are nested in this one
-	Replies      int // see domain.TreeRow
-	More         int // see domain.TreeRow
-	Cursor       string
+	Descendants  int             // the number of following rows that are nested in this one
+	Replies      int             // see domain.TreeRow
+	More         int             // see domain.TreeRow
+	Gap          *domain.TreeGap // of a row with More
+	GapURL       string
+	ParentName   string // empty if the viewer cannot see the parent, or ignores its author
+	parentAuthor domain.ID
+	NamesParent  bool
+	Kept         bool // see domain.TreeRow
+	Unseen       bool // see domain.TreeRow
 	Renames      web.Renames
 	Topic        string // the title of the merged topic that a top-level comment answers
 	Placeholder  bool
@@ -175,10 +181,6 @@ func (t *threadComment) hasNotes() bool {
 
 func (t *threadComment) replyURL() string {
 	return "/posts/" + t.Post.String() + "?reply=" + t.ID.String() + "#reply"
-}
-
-func (t *threadComment) moreURL() string {
-	return "/posts/" + t.Post.String() + "?cursor=" + web.URLValue(t.Cursor) + "#comments"
 }
 
 // Actions is for the template.
@@ -213,6 +215,9 @@ func cachedComment(r *web.Renderer, c *threadComment) templ.Component {
 			Time:  c.CreatedAt,
 			Bytes: len(c.Text) + len(c.ShownText) + len(c.Reason) + len(c.Topic),
 		}
+		// These differ between readers, and only the surrounding list item uses them.
+		key.Input.Descendants = 0
+		key.Input.Unseen = false
 		return web.WriteCached(ctx, w, r, key, commentArticle(r, c))
 	})
 }
@@ -225,12 +230,19 @@ func nest(rows []domain.TreeRow) []threadComment {
 	for i := range rows {
 		r := &rows[i]
 		out[i] = threadComment{
-			Comment:     r.Comment,
-			Replies:     r.Replies,
-			More:        r.More,
-			Cursor:      r.Cursor,
-			Placeholder: r.Placeholder,
-			Unread:      r.Unread,
+			Comment:      r.Comment,
+			Replies:      r.Replies,
+			More:         r.More,
+			ParentName:   r.ParentAuthor.Name,
+			parentAuthor: r.ParentAuthor.ID,
+			NamesParent:  r.Depth >= domain.NamedParentDepth,
+			Kept:         r.Kept,
+			Unseen:       r.Unseen,
+			Placeholder:  r.Placeholder,
+			Unread:       r.Unread,
+		}
+		if r.More > 0 {
+			out[i].Gap = &r.Gap
 		}
 		out[i].Mentions = nil // the pointer differs in every request, so the cache key would never match
 
@@ -254,6 +266,7 @@ func (t *threadView) personalize(c *edge.Call, shared controls, focus domain.ID)
 		return err
 	}
 
+	_ = slices.DeleteFunc(t.participants[1:], func(a domain.Author) bool { return mutes.Has(a.ID) }) // zeroes the rest
 	t.Bookmarked = saved.Has(t.Post.ID)
 	for i := range t.merged {
 		t.merged[i].Bookmarked = saved.Has(t.merged[i].Post.ID)
@@ -266,6 +279,9 @@ func (t *threadView) personalize(c *edge.Call, shared controls, focus domain.ID)
 		row.Focused = row.ID == focus && !focus.IsZero()
 		row.Muted = mutes.Has(row.Author.ID)
 		row.Bookmarked = saved.Has(row.ID)
+		if mutes.Has(row.parentAuthor) {
+			row.ParentName = ""
+		}
 		if row.Parent.IsZero() {
 			row.Topic = t.mergedTitle(row.Post)
 		}
@@ -291,17 +307,11 @@ func (t *threadView) mergedTitle(post domain.ID) string {
 type threadSummary struct {
 	Comments     uint32
 	ActiveAt     time.Time
-	Participants [domain.MaxParticipants]domain.Author // the first ones on the page; unused entries are zero
+	Participants [domain.MaxParticipants]domain.Author // unused entries are zero
 }
 
 // Summary is for the template.
 func (t *threadView) Summary() []web.Fragment {
-	s := threadSummary{Comments: t.Comments, ActiveAt: t.ActiveAt}
-	seen := append(s.Participants[:0], t.Post.Author)
-	for i := 0; i < len(t.Thread) && len(seen) < len(s.Participants); i++ {
-		if row := &t.Thread[i]; row.Visible() && !row.Muted && !slices.Contains(seen, row.Author) {
-			seen = append(seen, row.Author)
-		}
-	}
+	s := threadSummary{Comments: t.Comments, ActiveAt: t.ActiveAt, Participants: t.participants}
 	return []web.Fragment{{Template: "threadsummary", Data: s, Key: s, Time: s.ActiveAt}}
 }

@@ -22,8 +22,8 @@ type topicsView struct {
 	Category   domain.Category // that all topics are in; zero for the whole list
 	Place      string          // the placeKey of the list
 	NewURL     string          // of the form for a new topic
-	Active     bool            // sorted by latest activity; otherwise newest first
 	Unread     bool            // the home page has an unread topic
+	Sort       string          // the value of the parameter sort
 	Sample     string          // see sampleOffer
 	Tag        string          // that all topics have; empty for the whole list
 	SortURL    string          // the list's URL, without the value of its last parameter, sort
@@ -109,15 +109,16 @@ func (g *Handlers) FeedPage(c *edge.Call) error {
 	cursor, _ := c.Query("cursor")
 	category, _ := c.CategoryInQuery()
 	tag, _, _ := tagFilter(c) // topics has checked all three
+	wholeList := cursor == "" && tag == "" && category.Slug == "" && !onlyUnread(c)
 	out := topicsView{
 		Topics:   make([]topicRow, len(page.Topics)),
 		Spaces:   spaces,
-		Active:   active,
+		Sort:     sortName(c, active),
 		Tag:      tag,
 		Category: category,
 		Place:    placeKey(c.Slug(), category.Slug),
 		NewURL:   "/new" + web.InSpace(c.Slug()),
-		Sample:   g.sampleOffer(c, len(page.Topics) == 0 && cursor == "" && tag == "" && category.Slug == ""),
+		Sample:   g.sampleOffer(c, len(page.Topics) == 0 && wholeList),
 	}
 	if c.Space == nil {
 		out.Categories = categoryLabels(g.Categories())
@@ -161,8 +162,8 @@ func (g *Handlers) FeedPage(c *edge.Call) error {
 	out.SortURL = path + join + "sort="
 	if tag != "" {
 		path += join + "tag=" + url.QueryEscape(tag)
-	} else if !active {
-		path = out.SortURL + "newest"
+	} else if out.Sort != "active" {
+		path = out.SortURL + out.Sort
 	}
 	web.Links(c, &v, path, domain.Page{After: cursor}, page.Next)
 	return g.Render(c, http.StatusOK, "feed.html", v)
@@ -181,12 +182,12 @@ func (g *Handlers) addPathForStaff(c *edge.Call, post *domain.Post) {
 	}
 }
 
-// forumAssets lists the files of the forum's pages. Visitors get no live updates and cannot like, so they need no script.
-func forumAssets(c *edge.Call, more ...string) []string {
+// forumAssets lists the files of the forum's lists. Visitors get no live updates, so they need no script.
+func forumAssets(c *edge.Call) []string {
 	if c.Caller == nil {
 		return []string{"forum.css"}
 	}
-	return append([]string{"forum.css", "forum.js"}, more...)
+	return []string{"forum.css", "forum.js"}
 }
 
 // orderCookie remembers that a reader prefers the newest topics first.
@@ -200,6 +201,9 @@ const (
 func (g *Handlers) orderOf(c *edge.Call) (active bool, err error) {
 	kept := g.Cookie(c, orderCookie) != "newest"
 	args := c.QueryArgs()
+	if string(args.Peek("sort")) == "unread" { // not remembered, because the home page would often be empty
+		return true, nil
+	}
 	if !args.Has("sort") {
 		return kept || args.Has("cursor"), nil
 	}
@@ -213,6 +217,21 @@ func (g *Handlers) orderOf(c *edge.Call) (active bool, err error) {
 		g.SetCookie(c, orderCookie, "newest", orderAge)
 	}
 	return active, nil
+}
+
+// onlyUnread reports whether a member asks for the topics that are new or have unread comments.
+func onlyUnread(c *edge.Call) bool {
+	return c.Caller != nil && string(c.QueryArgs().Peek("sort")) == "unread"
+}
+
+func sortName(c *edge.Call, active bool) string {
+	switch {
+	case onlyUnread(c):
+		return "unread"
+	case active:
+		return "active"
+	}
+	return "newest"
 }
 
 // fromScript reports whether a page's script sent the request, as opposed to a link or a form.

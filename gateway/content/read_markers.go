@@ -1,9 +1,12 @@
 package content
 
 import (
+	"bytes"
 	"cmp"
 	"context"
+	"net/http"
 	"slices"
+	"strings"
 	"time"
 
 	"ticketing/api"
@@ -13,6 +16,52 @@ import (
 
 // markReadTimeout limits how long a page waits for its read marker, so that it still loads without a quorum.
 const markReadTimeout = 250 * time.Millisecond
+
+// markParameter makes a request for a page only mark its comments as read.
+const markParameter = "read"
+
+// marksPage reports whether a request for a page marks all of its comments as read. A graphical browser reports what was
+// on screen instead, or, without scripts, loads an image with markParameter. Every such browser calls itself Mozilla.
+func marksPage(c *edge.Call) bool {
+	args := c.QueryArgs()
+	if args.Has("background") { // an earlier release's live update in a hidden tab
+		return false
+	}
+	return args.Has(markParameter) || !bytes.HasPrefix(c.UserAgent(), []byte("Mozilla/"))
+}
+
+// MarkSeenForm marks a topic as opened, and the comments that were on screen as read.
+func (g *Handlers) MarkSeenForm(c *edge.Call, f *edge.Form) error {
+	post, err := c.ID("post")
+	if err != nil {
+		return err
+	}
+	view := domain.TreeView{Mode: domain.ViewList}
+	for text := range strings.FieldsSeq(f.Get("comments")) {
+		if len(view.Listed) == domain.MaxSeenComments {
+			return domain.InvalidField("comments", "Specify at most %d comments.", domain.MaxSeenComments)
+		}
+		id, err := domain.ParseID(text)
+		if err != nil {
+			return err
+		}
+		view.Listed = append(view.Listed, id)
+	}
+
+	page, err := g.Tree(c, g.ThreadOf(post).Root, domain.TreeRequest{View: &view})
+	if err != nil {
+		return err
+	}
+	if !page.PageReadUpTo.IsZero() {
+		position, err := g.moveMarkers(c.Context(), c, &page, c.FreshMeta())
+		if err != nil {
+			return domain.Wrap("gateway.markSeen", err)
+		}
+		c.SetPosition(position)
+	}
+	c.SetStatusCode(http.StatusNoContent)
+	return nil
+}
 
 // MarkRead marks the comments that a page has shown as read, if any of them was new.
 func (g *Handlers) MarkRead(c *edge.Call, t *domain.TreePage) {

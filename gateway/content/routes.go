@@ -101,6 +101,7 @@ func (g *Handlers) pageRoutes() []edge.Route {
 		{Method: "GET", Pattern: "/bookmarks", Handler: g.BookmarksPage, Page: true, Access: edge.User},
 		{Method: "POST", Pattern: "/bookmarks/{id}", Form: g.BookmarkForm, Page: true, Access: edge.User},
 		{Method: "POST", Pattern: "/read", Handler: g.MarkAllReadForm, Page: true, Access: edge.User},
+		{Method: "POST", Pattern: "/posts/{post}/read", Form: g.MarkSeenForm, Page: true, Access: edge.User},
 		{Method: "POST", Pattern: "/posts/{post}/like", Handler: g.LikePostForm, Page: true, Access: edge.User,
 			Publishes: true, AllowMuted: true},
 		{Method: "POST", Pattern: "/posts/{post}/comments/{comment}/like", Handler: g.LikeCommentForm, Page: true,

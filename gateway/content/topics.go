@@ -63,6 +63,7 @@ func (g *Handlers) topics(c *edge.Call, scope domain.Scope, active bool) (domain
 		return domain.TopicPage{}, err
 	}
 	page.Active = active
+	page.Unread = onlyUnread(c)
 	page.Tag = tag
 	page.Category = category.Slug
 	found, err := g.Services.Forum.Topics(c.Context(), scope, page)

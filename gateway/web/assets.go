@@ -99,6 +99,7 @@ func translatedAssets(files []string, l *translation.Language) *assets {
 var bundles = map[string][]string{
 	"app.js":    {"times.js", "app.js", "menu.js", "code.js"},
 	"drafts.js": {"drafts.js", "confirm.js"},
+	"forum.js":  forumModules,
 }
 
 // assetBody returns what is served for a file, in a language or in English if that is nil.
@@ -117,6 +118,9 @@ func assetBody(name string, l *translation.Language) (body []byte, err error) {
 			part = []byte(translation.Script(string(part), l.Sayer(f)))
 		}
 		body = append(body, part...)
+	}
+	if name == "forum.js" {
+		body = linkModules(body)
 	}
 	if name == "components.css" {
 		body = appendAvatarStyles(appendIconStyles(body))
@@ -180,6 +184,7 @@ func withoutHash(served string) string {
 // pageAssets selects the style sheets and scripts of a page. It is a cache key.
 type pageAssets struct {
 	Admin, SignedIn, Staff bool
+	Topic                  bool   // a topic's page has a loader of its own, and needs no htmx
 	extra                  string // View.Assets, separated by spaces
 }
 
@@ -189,7 +194,13 @@ func (p pageAssets) Extra() []string { return strings.Fields(p.extra) }
 // AssetTags returns the tags that load a page's style sheets and scripts.
 func (v *View) AssetTags() []Fragment {
 	withoutImages := v.Tab == "feed" && !slices.Contains(v.Assets, "attachments.css")
-	p := pageAssets{v.Admin != nil, v.Visitor != nil, v.staff && !withoutImages, strings.Join(v.Assets, " ")}
+	p := pageAssets{
+		Admin:    v.Admin != nil,
+		SignedIn: v.Visitor != nil,
+		Staff:    v.staff && !withoutImages,
+		Topic:    v.Post != nil,
+		extra:    strings.Join(v.Assets, " "),
+	}
 	return []Fragment{{Template: "assets", Data: p, Key: p}}
 }
 

@@ -6,8 +6,8 @@ import (
 )
 
 // minified lists the files of a first page load. They have no string that spans lines, which minify would change.
-var minified = []string{"app.css", "components.css", "forum.css", "app.js", "code.js", "composer.js", "confirm.js",
-	"drafts.js", "forum.js", "menu.js", "times.js"}
+var minified = append([]string{"app.css", "components.css", "forum.css", "app.js", "code.js", "composer.js", "confirm.js",
+	"drafts.js", "menu.js", "times.js"}, forumModules...)
 
 // commentLines matches indentation, and comments that have their lines to themselves.
 var commentLines = regexp.MustCompile(`(?m)^ *(?://.*\n|/\*(?:[^*]|\*+[^*/])*\*+/\n)?`)

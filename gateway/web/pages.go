@@ -204,7 +204,7 @@ func (g *Web) Render(c *edge.Call, status int, name string, v View) error {
 			v.Visitor.Unapproved = edge.Sentence(err)
 		}
 		v.Visitor.muted = c.Restricted(domain.SanctionMute) || c.Caller.Approval != ""
-	} else if edge.IsTarget(c.Route) {
+	} else if v.Here == "" && edge.IsTarget(c.Route) {
 		v.Here = string(c.RequestURI())
 	}
 	if v.Token == "" {

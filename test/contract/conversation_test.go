@@ -21,9 +21,9 @@ func TestQuoteAndCodeInBrowser(t *testing.T) {
 	b.waitFor("the quote is in the composer", `document.querySelector(".thread textarea")?.value.includes("[Bob]")`)
 	b.run(chromedp.KeyEvent("Like this:\r```go\rreturn 1\r```"))
 	b.goes(comment+" .buttons button", "/posts/"+post+"?comment=*")
-	b.shows("li:target blockquote", "First of all, check the valve.")
-	b.shows("li:target pre .k", "return")
-	b.shows("li:target pre button", "Copy")
+	b.shows("li[autofocus] blockquote", "First of all, check the valve.")
+	b.shows("li[autofocus] pre .k", "return")
+	b.shows("li[autofocus] pre button", "Copy")
 	b.inspect("the quote and the code")
 
 	b.click(".opening .menu summary")

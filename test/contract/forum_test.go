@@ -82,7 +82,7 @@ func TestComposerInBrowser(t *testing.T) {
 	b.click(comment + " .toolbar [aria-pressed]")
 	b.shows(comment+" .preview strong", "good")
 	b.goes(comment+" .buttons button", "/posts/"+post+"?comment=*")
-	b.shows(comment+` .branch li:target a.mention[href="/u/bob"]`, "@bob")
+	b.shows(comment+` .branch li[autofocus] a.mention[href="/u/bob"]`, "@bob")
 	b.calm()
 }
 

@@ -218,7 +218,8 @@
       clearTimeout(before?.timer);
       waiting.set(name, {due, timer: setTimeout(() => {
         waiting.delete(name);
-        body.dispatchEvent(new CustomEvent("live:" + name));
+        const detail = {headers: liveHeaders(name), finish: (status) => finish(name, status)};
+        body.dispatchEvent(new CustomEvent("live:" + name, {detail}));
       }, pause)});
     }
   }
@@ -228,12 +229,10 @@
   let latest = ""; // id of an event
   const failing = new Map(); // the last pause by name
   const liveName = (e) => (e.detail.requestConfig || e.detail).triggeringEvent?.type.match(/^live:(.*)/)?.[1];
-  body.addEventListener("htmx:configRequest", (e) => {
-    const name = liveName(e);
-    if (name && latest && !(failing.get(name) > 8000)) e.detail.headers["Last-Event-ID"] = latest;
-  });
-  body.addEventListener("htmx:afterRequest", (e) => {
-    const name = liveName(e), status = e.detail.xhr.status;
+  const liveHeaders = (name) => name && latest && !(failing.get(name) > 8000) ? {"Last-Event-ID": latest} : {};
+  body.addEventListener("htmx:configRequest", (e) => Object.assign(e.detail.headers, liveHeaders(liveName(e))));
+  body.addEventListener("htmx:afterRequest", (e) => finish(liveName(e), e.detail.xhr.status));
+  function finish(name, status) {
     if (!name) return;
     const bad = !status || status === 204 || status === 429 || status >= 500;
     connected(!bad, name);
@@ -241,9 +240,22 @@
     const pause = Math.min(2 * (failing.get(name) || 125), 30000);
     failing.set(name, pause);
     tell([name], pause * (0.5 + Math.random()));
+  }
+  // Updates the counts of notifications and waiting tickets.
+  body.addEventListener("live:tally", async () => {
+    const url = $("[data-tally]")?.dataset.tally;
+    if (!url) return;
+    try {
+      const response = await fetch(url, {headers: {...liveHeaders("tally"), "HX-Request": "true"}});
+      const counts = new DOMParser().parseFromString(response.ok ? await response.text() : "", "text/html");
+      for (const count of counts.querySelectorAll(".n")) document.getElementById(count.id)?.replaceWith(count);
+      finish("tally", response.status);
+    } catch {
+      finish("tally", 0);
+    }
   });
   function namesOf(kind, data) {
-    if (kind === "reset") return kinds.concat([...document.querySelectorAll("[hx-trigger*='live:']")].map((e) => e.getAttribute("hx-trigger").match(/live:(\S+)/)[1]));
+    if (kind === "reset") return kinds.concat($("#thread")?.dataset.topic ?? [], [...document.querySelectorAll("[hx-trigger*='live:']")].map((e) => e.getAttribute("hx-trigger").match(/live:(\S+)/)[1]));
     const names = [kind];
     for (const key of ["id", "postId", "post"]) if (typeof data[key] === "string" && data[key]) names.push(data[key]);
     return names;

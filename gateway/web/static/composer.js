@@ -232,8 +232,9 @@
     const composer = holder.children[0];
     composer.querySelector("bdi")?.append(comment.querySelector(".name")?.textContent ?? "");
     comment.querySelector("article")?.after(composer);
-    enhance(composer);
-    composer.querySelector("form")?.dispatchEvent(new Event("form:added", {bubbles: true})); // restores its draft
+    const form = /** @type {HTMLFormElement} */ (composer.querySelector("form"));
+    form.idempotency_key.value += "-" + Date.now(); // a second reply to the same comment is not a retry
+    form.dispatchEvent(new Event("form:added", {bubbles: true})); // adds its toolbar, and restores its draft
     return composer;
   }
 
@@ -244,7 +245,7 @@
    */
   async function quote(link, text) {
     const comment = link.closest("li[id^=c-]"), template = document.querySelector("template");
-    const own = comment?.querySelector(":scope > .composer");
+    const own = comment?.querySelector(":scope > .composer:not([data-change])");
     const writing = [...document.querySelectorAll(".composer")].find((open) => open.querySelector("textarea")?.value);
     const composer = writing ?? own ?? (comment && template ? newComposer(template, comment) : null);
     const field = (composer ?? document.getElementById("reply"))?.querySelector("textarea");
@@ -308,7 +309,7 @@
       link.closest(".composer")?.remove();
       /** @type {HTMLElement | null} */ (comment.querySelector("[data-icon=reply]"))?.focus();
     } else if (comment && template && link.matches("[data-icon=reply]")) {
-      const composer = comment.querySelector(":scope > .composer") ?? newComposer(template, comment);
+      const composer = comment.querySelector(":scope > .composer:not([data-change])") ?? newComposer(template, comment);
       composer.querySelector("textarea")?.focus({preventScroll: true});
       composer.scrollIntoView({block: "nearest"});
     } else if (link.matches("article [data-icon=quote]")) {
@@ -320,6 +321,7 @@
   });
 
   enhance(document);
+  document.addEventListener("form:added", (e) => enhance(/** @type {Element} */ (e.target)));
   const similar = document.getElementById("similar");
   if (similar) offerSimilarTopics(similar);
   if (document.getElementById("thread")) offerQuotes();

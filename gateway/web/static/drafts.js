@@ -95,11 +95,15 @@
     });
   }
 
-  const sent = document.body.dataset.sent;
-  for (const name of names()) {
-    const draft = read(name);
-    if (!draft || draft.at < oldest || sent && draft.sent === sent) store.removeItem(name);
+  // Deletes old drafts, and those that were sent with an idempotency key.
+  function purge(sent) {
+    for (const name of names()) {
+      const draft = read(name);
+      if (!draft || draft.at < oldest || sent && draft.sent === sent) store.removeItem(name);
+    }
   }
+  purge(document.body.dataset.sent);
+  document.addEventListener("form:sent", (e) => purge(e.target.idempotency_key.value));
   for (const form of document.forms) restore(form);
   document.addEventListener("form:added", (e) => {
     flush();
