@@ -3,6 +3,7 @@ package gateway
 import (
 	"cmp"
 	"io/fs"
+	"os"
 	"regexp"
 	"strings"
 	"testing"
@@ -50,20 +51,17 @@ func TestManual(t *testing.T) {
 	}
 }
 
-// releasedGuides are the guides that a release has served, and that other sites may therefore link to.
-const releasedGuides = `
-	admin-area api-keys audit-log backtests building-rules clients embed explanations exporting external-models
-	forum getting-started image-hash-lists images importing investigating local-model managing-rules matrix
-	moderating moderation-api notifications openai-moderation openid-connect passkeys perspective-api policies
-	quality-sampling queue-priorities raids recall review-budget sanctions script-editor sharing-plugins
-	signing-plugins single-sign-on spaces training-the-spam-filter trial two-factor-authentication users webhooks
-	word-lists wordpress writing-plugins`
-
+// TestManualKeepsReleasedURLs opens every page that a release has served, because other sites may link to it.
 func TestManualKeepsReleasedURLs(t *testing.T) {
 	t.Parallel()
 	c := newSite(t).anonymous()
-	for name := range strings.FieldsSeq(releasedGuides) {
-		url := "/docs/manual/guides/" + name
+	released, err := os.ReadFile("testdata/released_manual_pages.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	for name := range strings.FieldsSeq(string(released)) {
+		url := "/docs/manual/" + name
 		url = cmp.Or(c.do("GET", url, "").Header.Get("Location"), url)
 		path, anchor, _ := strings.Cut(url, "#")
 		page := string(c.do("GET", path, "").want(200).Body)

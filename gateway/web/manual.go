@@ -21,18 +21,23 @@ var loadManual = sync.OnceValues(func() (*manual.Manual, error) {
 // valOneDay is the Cache-Control value of the manual's images, which keep their names across releases.
 var valOneDay = []byte("public, max-age=86400")
 
-// movedGuides maps the names of guides that were merged into other pages to their new locations.
-var movedGuides = map[string]string{
-	"backtests":        "guides/managing-rules#backtests",
-	"explanations":     "guides/moderating#find-out-why-a-comment-was-held",
-	"notifications":    "reference/notifications",
-	"passkeys":         "guides/two-factor-authentication",
-	"quality-sampling": "guides/quality#review-random-samples",
-	"queue-priorities": "reference/moderation#queue-priorities",
-	"review-budget":    "guides/quality#tune-to-a-review-budget",
-	"sanctions":        "guides/users#warn-mute-or-ban-someone",
-	"script-editor":    "guides/writing-plugins#write-a-script-in-the-browser",
-	"signing-plugins":  "guides/sharing-plugins#sign-a-plugin",
+// movedPages maps the pages that were merged into others to their new locations. If a location has no fragment,
+// browsers keep that of the old link.
+var movedPages = map[string]string{
+	"guides/backtests":           "guides/managing-rules#backtests",
+	"guides/explanations":        "guides/moderating#find-out-why-a-comment-was-held",
+	"guides/notifications":       "reference/notifications",
+	"guides/passkeys":            "guides/two-factor-authentication",
+	"guides/quality-sampling":    "guides/quality#review-random-samples",
+	"guides/queue-priorities":    "reference/moderation#queue-priorities",
+	"guides/recall":              "guides/investigating#restore-what-a-bad-rule-stopped",
+	"guides/review-budget":       "guides/quality#tune-to-a-review-budget",
+	"guides/sanctions":           "guides/users#warn-mute-or-ban-someone",
+	"guides/script-editor":       "guides/writing-plugins#write-a-script-in-the-browser",
+	"guides/sign-ups":            "guides/private-forum",
+	"guides/signing-plugins":     "guides/sharing-plugins#sign-a-plugin",
+	"operations/external-models": "guides/external-models",
+	"operations/site-settings":   "guides/admin-area",
 }
 
 // movedImages maps the images of earlier releases to the current image or page about the same subject.
@@ -78,7 +83,7 @@ func (g *Web) ManualIndex(c *edge.Call) error {
 func (g *Web) ManualPage(c *edge.Call) error {
 	section, _ := c.UserValue("section").(string)
 	page, _ := c.UserValue("page").(string)
-	if target, moved := movedGuides[page]; moved && section == "guides" {
+	if target, moved := movedPages[section+"/"+page]; moved {
 		return c.SeeOther(manual.Root + "/" + target)
 	}
 	return g.showManualPage(c, manual.Root+"/"+section+"/"+page)
