@@ -11,7 +11,7 @@ import "embed"
 //go:embed images/add-category.png images/apply-sanction.png images/comments-checklist.png
 //go:embed images/decide-notice.png images/imported-comments.png images/investigate.png
 //go:embed images/linked-to-ban.png images/moderate-in-thread.png images/notifications.png
-//go:embed images/policy-list.png images/reply.png images/rule-builder.png
+//go:embed images/policy-list.png images/reply.png images/rule-builder.png images/rule-change.png
 //go:embed images/spam-wave.png images/spot-check.png images/teach-policy.png
 //go:embed images/ticket.png images/topics.png images/who-can-join.png
 var Files embed.FS

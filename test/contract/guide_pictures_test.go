@@ -49,7 +49,7 @@ func (b *tab) openQueued(text string) {
 }
 
 // TestManualPicturesOfGuides follows the steps of the owners' guides by their labels, with model-written content.
-// It also takes the README's picture.
+// It also takes the README's picture of the features.
 func TestManualPicturesOfGuides(t *testing.T) {
 	t.Parallel()
 	s := serve(t, t.TempDir())
@@ -77,7 +77,7 @@ func TestManualPicturesOfGuides(t *testing.T) {
 	b.calm()
 
 	readme.addBlog(s)
-	readme.save()
+	readme.save("overview")
 }
 
 func illustrateSettings(b *tab) {
@@ -166,16 +166,7 @@ func illustrateSpamWave(s *server, b *tab, post string) {
 
 func illustrateLearning(s *server, b *tab) {
 	const example = "We are hiring a senior backend developer. The position is remote, and the team is small."
-	texts := append(topics.Chess.Texts(1, 40), example)
-	var items []map[string]any
-	for i, text := range texts {
-		id := fmt.Sprint(i)
-		items = append(items, map[string]any{"id": id, "author": map[string]string{"id": id},
-			"text": text, "keep": true})
-	}
-	op := s.operator()
-	op.must(b.t, 201, "POST", "/api/spaces", map[string]string{"slug": "chess", "name": "Chess club"})
-	op.must(b.t, 200, "POST", "/api/spaces/chess/judge/batch", map[string]any{"items": items})
+	storeChessClubComments(s, append(topics.Chess.Texts(1, 40), example))
 
 	b.follow("Rules", "Teach a policy", "Chess club")
 	b.fill("name", "No job posts")

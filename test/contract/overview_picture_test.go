@@ -14,7 +14,7 @@ import (
 // text.
 const windowWidth, windowHeight = 590, 572
 
-// An overview collects captioned screenshots for the README's picture. Its content is model-written.
+// An overview collects captioned screenshots for a picture in the README. Its content is model-written.
 type overview struct {
 	*tab
 	figures string // HTML
@@ -73,8 +73,8 @@ func (o *overview) addBlog(s *server) {
 	o.add("blog", "header a", "Comments on your blog", "Embedded with two lines of HTML")
 }
 
-// save arranges the screenshots on a blank page, and saves it as one picture.
-func (o *overview) save() {
+// save arranges the screenshots on a blank page, and saves it as one picture. name also selects the layout.
+func (o *overview) save(name string) {
 	if *images == "" {
 		return
 	}
@@ -85,8 +85,8 @@ func (o *overview) save() {
 
 	sheet := o.another()
 	sheet.run(chromedp.EmulateViewport(1400, 1600))
-	markup := fmt.Sprintf("<style>%s</style><main>%s</main>", styles, o.figures)
+	markup := fmt.Sprintf("<style>%s</style><main class=%q>%s</main>", styles, name, o.figures)
 	ask[bool](sheet, fmt.Sprintf(`document.body.innerHTML = %s,
 		Promise.all([...document.images].map(image => image.decode())).then(() => true)`, quoted(markup)))
-	sheet.illustrate("overview", "main")
+	sheet.illustrate(name, "main")
 }
