@@ -166,7 +166,7 @@ func TestDirectoryThatTakesNoFiles(t *testing.T) {
 // A child that takes more time or memory than it may, or is killed, ends alone, and leaves nothing. Only what it took
 // itself is the module's fault.
 func TestChildrenThatDie(t *testing.T) {
-	table := doctable.Table{Path: "../../docs/internals/plugin-sandbox.md", Name: "compile",
+	table := doctable.Table{Path: "../HOSTILE_MODULES.md", Name: "compile",
 		Head: []string{"Compiler process", "Stopped by", "Module is", "Error message"}, Wide: true}
 	for _, tc := range []struct {
 		word, does, end string

@@ -11,9 +11,9 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the tables of the documentation")
 
-// hostileTable is a table of docs/internals/plugin-sandbox.md.
+// hostileTable is a table of plugins/HOSTILE_MODULES.md.
 func hostileTable(name string, head ...string) *doctable.Table {
-	return &doctable.Table{Path: "../../docs/internals/plugin-sandbox.md", Name: name, Head: head, Wide: true}
+	return &doctable.Table{Path: "../HOSTILE_MODULES.md", Name: name, Head: head, Wide: true}
 }
 
 // hold checks that the document contains the table. With -update, it writes the table first.

@@ -208,7 +208,7 @@ func TestRefused(t *testing.T) {
 		return module(run, section(2, vec(slices.Concat(sized([]byte("m")), sized([]byte("n")), rest))))
 	}
 	many := func(n int, thing []byte) []byte { return append(u32(n), bytes.Repeat(thing, n)...) }
-	table := doctable.Table{Path: "../../docs/internals/plugin-sandbox.md", Name: "admission",
+	table := doctable.Table{Path: "../HOSTILE_MODULES.md", Name: "admission",
 		Head: []string{"Module", "Stopped by", "Error message"}, Wide: true}
 	for _, tc := range []struct {
 		name string

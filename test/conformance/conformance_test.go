@@ -98,7 +98,7 @@ const (
 )
 
 // TestGuests: every language's guest answers every case as the table says, and takes the same fuel on every fresh
-// instance. What was seen is the table in docs/reference/plugin-sdks.md.
+// instance. What was seen is the table in README.md.
 func TestGuests(t *testing.T) { testGuests(t, append(conformance.Guests(), "javascript"), nil) }
 
 // testGuests runs the suite for each language, and then more, if it is not nil.
@@ -162,7 +162,7 @@ func hold(t *testing.T, langs []string, all []guest) {
 			checked = append(checked, c.Shows)
 		}
 	}
-	table := doctable.Table{Path: "../../docs/reference/plugin-sdks.md", Name: "conformance", Wide: true,
+	table := doctable.Table{Path: "README.md", Name: "conformance", Wide: true,
 		Head: []string{"Check", "JavaScript", "Rust", "AssemblyScript", "C", "Go"}}
 	documented := table.Read(t) // for the languages that another test runs
 	for _, shows := range append(checked, showsLong, showsConfig, showsHashes, showsFuel) {
