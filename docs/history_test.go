@@ -16,13 +16,15 @@ var (
 // formats and earlier releases matter only to someone who upgrades.
 func TestOnlyUpgradesNamesVersions(t *testing.T) {
 	docs := filepath.Join(root, "docs")
+	upgrades := filepath.Join(docs, "operations", "upgrades.md")
+	formats := filepath.Join(docs, "reference", "cluster-formats.md")
 	for _, path := range files(t, ".md") {
-		if !strings.HasPrefix(path, docs) || path == filepath.Join(docs, "operations", "upgrades.md") {
+		if !strings.HasPrefix(path, docs) || path == upgrades || path == formats {
 			continue
 		}
 		text := read(t, path)
 		for _, found := range append(formatNumber.FindAllString(text, -1), releaseHash.FindAllString(text, -1)...) {
-			t.Errorf("%s mentions %q, which belongs in docs/operations/upgrades.md", path, found)
+			t.Errorf("%s mentions %q, which belongs in docs/reference/cluster-formats.md", path, found)
 		}
 	}
 }
