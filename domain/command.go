@@ -73,6 +73,15 @@ type Meta struct {
 	Fresh bool `cbor:"-"`
 	// Audit, if set, is committed as an [AuditRecorded] event together with the command's effects. It needs Format6.
 	Audit *AuditRecord `cbor:"180,keyasint,omitempty"`
+	// RetryNote, if set, is stored with the reply. It holds the parts of a request's response that do not follow from the
+	// reply, and must contain neither secrets nor users' content. It needs Format10.
+	RetryNote string `cbor:"920,keyasint,omitempty"`
+}
+
+// A StoredReply is what a shard remembers about a committed command.
+type StoredReply struct {
+	Note   string                // the command's [Meta.RetryNote]
+	Decode func(reply any) error // reply points to a value of the command's reply type
 }
 
 // A Principal is the authenticated user who makes a request, with their roles.

@@ -86,6 +86,9 @@ type SaveImage struct {
 	Use   ImageUse   `cbor:"6,keyasint,omitzero"` // attaches it at once
 	// Import exempts the upload from the owner's limits.
 	Import bool `cbor:"7,keyasint,omitempty"`
+	// Deduplicate commits only the first upload with the command's ID, whose [StoredReply] has the upload's ID as its
+	// note. Otherwise the command's ID is ignored. It needs Format10.
+	Deduplicate bool `cbor:"-"`
 }
 
 // AttachImages assigns uploads to an item or a profile. The caller then stores the item with the references.

@@ -47,7 +47,7 @@ func newFaultyCluster(t *testing.T) (s *site, operator *client) {
 func TestClusterExamples(t *testing.T) {
 	t.Parallel()
 	for _, op := range loadModel(t).Operations {
-		if !strings.HasPrefix(op.Path, "/api/cluster") {
+		if !strings.HasPrefix(op.Path, "/api/cluster") || op.ID == "verifyShard" { // a standalone server accepts that
 			continue
 		}
 

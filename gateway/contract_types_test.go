@@ -132,6 +132,10 @@ var describedTypes = map[string]any{
 	"Cluster": domain.ClusterStatus{}, "ClusterNode": domain.NodeStatus{}, "ShardGroup": domain.ShardStatus{}, "Replica": domain.ReplicaStatus{},
 	"Letter": domain.DeadLetter{},
 
+	"VerifyShard":       domain.VerifyShard{},
+	"ShardVerification": domain.ShardVerification{},
+	"ReplicaHash":       domain.ReplicaHash{},
+
 	"PolicyRef": domain.PolicyRef{}, "Policy": domain.Policy{}, "NewPolicy": api.NewPolicy{}, "PolicySet": api.PolicySet{},
 	"StrikeSettings": domain.StrikeSettings{}, "StrikeSettingsChange": api.StrikeSettingsChange{},
 	"StrikeThreshold": domain.StrikeThreshold{}, "Strike": domain.Strike{}, "StrikeRecord": domain.StrikeRecord{},

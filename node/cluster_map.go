@@ -148,6 +148,7 @@ func (n *Node) openPeers(cluster string) (err error) {
 func (n *Node) connect() error {
 	n.answerFeeds()
 	n.answerBackups()
+	n.answerHashes()
 	n.answerCluster()
 	return n.sys.Connect(system.Remote{
 		Node:        n.name,

@@ -127,6 +127,8 @@ func (n *Node) Services() gateway.Services {
 		Logos:         n.spaces,
 		Cluster:       n,
 		Backups:       n.backups,
+		Verifier:      n,
+		Replies:       storedReplies{n.sys},
 		Jobs:          n.jobs,
 		Checks:        n.health,
 	}

@@ -29,6 +29,8 @@ const (
 	callAwaitAudit = 17
 	callCancel     = 18
 	callEffects    = 19
+	callBeginHash  = 92
+	callAwaitHash  = 93
 )
 
 type nothing struct{}

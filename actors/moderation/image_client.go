@@ -11,7 +11,7 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// Images is the client for the records of uploads. Its commands are idempotent by themselves, so they ignore the
+// Images is the client for the records of uploads. Its commands are idempotent by themselves, so most ignore the
 // caller's command ID, which one request may use for several of them.
 type Images struct{ c Client }
 
@@ -35,6 +35,12 @@ func (m Images) Reserve(ctx context.Context, c domain.SaveImage) error {
 // Commit makes an upload available after its files were written durably.
 func (m Images) Commit(ctx context.Context, id domain.ID, at time.Time) error {
 	return m.send(ctx, id.Slot(), opCommitImage, &uploadCommand{domain.Meta{At: at}, id})
+}
+
+// CommitOnce is like Commit, but leaves the upload to expire if another one was committed with the same command ID.
+func (m Images) CommitOnce(ctx context.Context, id domain.ID, meta domain.Meta) error {
+	meta.RetryNote = id.String()
+	return m.send(ctx, id.Slot(), opCommitImage, &uploadCommand{meta, id})
 }
 
 // Abort discards an upload whose files could not be written.

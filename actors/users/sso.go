@@ -154,7 +154,9 @@ func (c Client) EnterByApp(ctx context.Context, cmd domain.EnterByApp) (domain.U
 		return r.User, err
 	}
 	second := enterCommand{EnterByApp: cmd}
-	second.Meta = nextStep(first.Meta, "sign-up")
+	if !first.Meta.ID.Derived() { // a retry looks for the reply under its own ID, and the first step has stored none
+		second.Meta = nextStep(first.Meta, "sign-up")
+	}
 	second.ID = r.NeedsHandle
 	if second.Claimed, err = c.claimDerived(ctx, c.claimant(second.ID), cmd.Name, domain.RoleUser); err != nil {
 		return domain.User{}, err

@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"encoding/base64"
 	"encoding/binary"
+	"errors"
 	"log/slog"
 	"time"
 
@@ -113,7 +114,13 @@ func (g *Handlers) signInClient(c *edge.Call, in signInRequest) (api.Token, erro
 	if err != nil {
 		return api.Token{}, err
 	}
-	t, err := g.startClientSession(c, known, func(s *domain.StartSession) { s.SecondFactor = code })
+	t, err := g.startClientSession(c, known, func(s *domain.StartSession) {
+		s.Meta = signInMeta(c, "session")
+		s.SecondFactor = code
+	})
+	if errors.Is(err, errRetryTooLate) { // a password is still valid for a new session
+		t, err = g.startClientSession(c, known, func(s *domain.StartSession) { s.SecondFactor = code })
+	}
 	g.reportCode(c, known.User, code, err)
 	return t, err
 }
@@ -141,6 +148,9 @@ func (g *Handlers) startClientSession(c *edge.Call, known domain.Credentials,
 	us, err := g.Services.Users.StartSession(c.Context(), start)
 	if err != nil {
 		return api.Token{}, domain.Wrap("gateway.startClientSession", err)
+	}
+	if start.Meta.ID.Derived() && us.Session.ID != start.ID {
+		return g.repeatTokens(c, us.Session)
 	}
 	g.Audit(c, slog.LevelInfo, "signed in", us.User.ID, edge.SessionAttr(us.Session.ID))
 	return g.tokenResponse(us, first)

@@ -170,14 +170,19 @@ func (g *Handlers) signInByApp(c *edge.Call, text string) (api.Token, error) {
 	if err != nil {
 		return api.Token{}, err
 	}
-	u, err := g.userOfApp(c, &app, &said)
+	u, err := g.userOfApp(c, signInMeta(c, "assertion"), &app, &said)
 	if err != nil {
 		return api.Token{}, err
 	}
-	return g.startClientSession(c, domain.Credentials{User: u}, func(s *domain.StartSession) {
+	t, err := g.startClientSession(c, domain.Credentials{User: u}, func(s *domain.StartSession) {
+		s.Meta = signInMeta(c, "session")
 		s.App = app.ID
 		s.Scope.Space = app.Space
 	})
+	if errors.Is(err, errRetryTooLate) {
+		err = domain.CodeAssertionUsed.Errorf("This JWT has already been used. Create a new one with a different jti.")
+	}
+	return t, err
 }
 
 // redemption returns the command that uses an assertion up. id is the user's, or that of a new account.
@@ -211,7 +216,8 @@ func (g *Handlers) assertedUser(c *edge.Call, text string) (domain.User, error) 
 }
 
 // userOfApp finds or creates the account of an app's user, and updates it from the claims.
-func (g *Handlers) userOfApp(c *edge.Call, app *domain.App, said *assertionClaims) (domain.User, error) {
+func (g *Handlers) userOfApp(c *edge.Call, meta domain.Meta, app *domain.App,
+	said *assertionClaims) (domain.User, error) {
 	const op = "gateway.userOfApp"
 	foreign := domain.ForeignUser(app.ID, said.Subject)
 	known, err := g.Services.Users.AppUser(c.Context(), foreign)
@@ -227,6 +233,7 @@ func (g *Handlers) userOfApp(c *edge.Call, app *domain.App, said *assertionClaim
 		known.User = domain.User{ID: id, Roles: domain.RoleUser}
 	}
 	cmd := redemption(c, app.ID, said, id)
+	cmd.Meta = meta
 	why := ""
 	if slices.Contains(app.Claims, domain.ClaimName) && domain.Shows(said.Name) {
 		cmd.Said = domain.ImportedName(said.Name)

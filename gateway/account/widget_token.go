@@ -83,7 +83,7 @@ func (g *Handlers) admitWidgetByApp(c *edge.Call, scope domain.SessionScope, tex
 		return api.Token{}, domain.CodeOtherSpace.Errorf("This app belongs to a different space.")
 	}
 	said.ID = rand.Text()
-	u, err := g.userOfApp(c, &app, &said)
+	u, err := g.userOfApp(c, c.FreshMeta(), &app, &said)
 	if err != nil {
 		return api.Token{}, err
 	}

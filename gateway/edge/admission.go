@@ -33,7 +33,7 @@ func (g *Edge) admit(c *Call) error {
 		return err
 	case a > User && !a.grants(c.Caller.Roles):
 		return domain.Errorf(domain.Forbidden, "")
-	case closed && c.Route.Where == OfTicket, closed && c.deletesInThread():
+	case closed && c.Route.Where == OfTicket, closed && c.deletesInThread(), closed && c.mayReplayOutside():
 		c.Outsider = true
 		return nil
 	case closed && c.Route.Where == OfPost:

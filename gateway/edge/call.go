@@ -52,6 +52,8 @@ type Call struct {
 
 	audit *auditDraft // nil: the request is not recorded in the audit log
 
+	retryNote any // see [Call.SetRetryNote]
+
 	written  domain.Positions  // of all commands that the request has sent
 	position domain.Position   // see [Call.SetPosition]
 	received []domain.Position // the positions that the request waited for
@@ -114,11 +116,13 @@ func (c *Call) Meta() (domain.Meta, error) {
 		user = c.Caller.User
 	}
 	c.audit.edit(func() { c.audit.body = sha256.Sum256(c.IdempotentBody()) })
+	note, err := c.encodeRetryNote()
 	return domain.Meta{
-		ID:   domain.KeyCommandID(user, c.Route.Method+" "+string(c.URI().PathOriginal()), key),
-		Body: domain.Hash64(c.IdempotentBody()),
-		At:   c.At,
-	}, nil
+		ID:        domain.KeyCommandID(user, c.Route.Method+" "+string(c.URI().PathOriginal()), key),
+		Body:      domain.Hash64(c.IdempotentBody()),
+		At:        c.At,
+		RetryNote: note,
+	}, err
 }
 
 // RetryMeta is [Call.Meta] for routes that were released without idempotency keys, and so must not refuse one. It

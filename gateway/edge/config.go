@@ -94,6 +94,8 @@ type Services struct {
 	Images       domain.ImageService
 
 	ImportUndoer domain.ImportUndoer
+	Verifier     domain.ReplicaVerifier
+	Replies      StoredReplies
 	Jobs         domain.JobGuard
 	Checks       domain.HealthService // nil: there are no health checks
 	DeviceGrants domain.DeviceGrantService

@@ -70,7 +70,13 @@ func (c *Call) StoreImage(meta domain.Meta, file []byte, use domain.ImageUse) (d
 	values := context.WithoutCancel(c.Context())
 	ctx, cancel := context.WithTimeout(domain.WithoutAudit(values), ImportExpiry)
 	defer cancel()
-	image, err := c.storeImage(ctx, file, domain.SaveImage{Meta: meta, Owner: c.Caller.User, Space: c.Slug(), Use: use})
+	image, err := c.storeImage(ctx, file, domain.SaveImage{
+		Meta:        meta,
+		Owner:       c.Caller.User,
+		Space:       c.Slug(),
+		Use:         use,
+		Deduplicate: !meta.Fresh && c.Edge.CanReplay(),
+	})
 	c.cancel()
 	c.ctx, c.cancel = context.WithTimeout(values, c.Route.Timeout)
 	return image, domain.Wrap("gateway.StoreImage", err)

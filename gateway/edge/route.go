@@ -87,6 +87,11 @@ type Route struct {
 	// Around, if set, gets the request before authentication. It calls serve, which authenticates and runs Handler.
 	Around func(c *Call, serve func(*Call) error) error
 
+	// Replay, if set, responds to the retry of a request whose command the control service has committed. It runs after
+	// authorization and instead of the handler, so it must repeat the handler's own access checks. A route needs it if
+	// the handler reads state that its command changes, because it would refuse the retry before a shard recognizes it.
+	Replay func(c *Call, first *domain.StoredReply) error
+
 	series *series // metrics
 }
 
@@ -245,7 +250,7 @@ func (g *Edge) dispatch(c *Call) error {
 	if err := c.beginAudit(); err != nil {
 		return err
 	}
-	if err := c.Route.handle(c); err != nil {
+	if err := c.handleOrReplay(); err != nil {
 		return err
 	}
 

@@ -19,7 +19,7 @@ func (g *Handlers) Upload(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	image, err := c.StoreImage(meta, file, domain.ImageUse{})
+	image, err := g.storeOnce(c, meta, file)
 	if err != nil {
 		return g.translate(c, err)
 	}
@@ -27,6 +27,46 @@ func (g *Handlers) Upload(c *edge.Call) error {
 	c.SignImage(&out, c.Slug(), edge.ImageAuthors)
 	c.SetLocation("/api/images/", out.ID)
 	return c.Reply(http.StatusCreated, out)
+}
+
+// storeOnce stores an image, unless an earlier attempt of the request has stored it.
+func (g *Handlers) storeOnce(c *edge.Call, meta domain.Meta, file []byte) (domain.Image, error) {
+	if meta.Fresh || !g.CanReplay() {
+		return c.StoreImage(meta, file, domain.ImageUse{})
+	}
+
+	if image, err := g.firstUpload(c, meta); domain.KindOf(err) != domain.NotFound {
+		return image, err
+	}
+	if _, err := c.StoreImage(meta, file, domain.ImageUse{}); err != nil {
+		return domain.Image{}, err
+	}
+	return g.firstUpload(c, meta) // a concurrent attempt may have committed first
+}
+
+// firstUpload returns the image that was committed with a command ID, or NotFound.
+func (g *Handlers) firstUpload(c *edge.Call, meta domain.Meta) (domain.Image, error) {
+	const op = "images.firstUpload"
+	first, err := g.Services.Replies.UploadReply(c.Context(), c.Caller.User, meta)
+	if err != nil {
+		return domain.Image{}, domain.Wrap(op, err)
+	}
+	if first == nil {
+		return domain.Image{}, edge.NotFound()
+	}
+
+	id, err := domain.ParseID(first.Note)
+	if err != nil {
+		return domain.Image{}, domain.Wrap(op, err)
+	}
+
+	upload, err := g.Services.Images.ImageUpload(c.Context(), id)
+	if domain.KindOf(err) == domain.NotFound {
+		err = domain.Errorf(domain.Reused, "This idempotency key was already used, for data that has since been deleted.")
+	} else if err == nil && upload.Space != c.Slug() {
+		err = domain.Errorf(domain.Reused, "This idempotency key was already used for a different request.")
+	}
+	return upload.Image, domain.Wrap(op, err)
 }
 
 // readFile returns a request's body. The decoder detects the format, whatever the media type says.

@@ -120,6 +120,23 @@ func (g *Handlers) Train(c *edge.Call) error {
 	return respond(c, &result, err)
 }
 
+// replayTraining returns the latest result instead of training again. A retry note must not quote content.
+func (g *Handlers) replayTraining(c *edge.Call, _ *domain.StoredReply) error {
+	p, err := g.policy(c)
+	if err != nil {
+		return err
+	}
+
+	state, err := g.Services.Learning.Learning(c.Context(), keyOf(c, p))
+	if err == nil && state.Latest == nil {
+		err = domain.Errorf(domain.Reused, "This idempotency key was already used, for data that has since been deleted.")
+	}
+	return respond(c, state.Latest, err)
+}
+
+// replaySwitch keeps a late retry from turning a model on or off again.
+func (g *Handlers) replaySwitch(c *edge.Call, _ *domain.StoredReply) error { return g.Get(c) }
+
 // Activate turns on the latest candidate.
 func (g *Handlers) Activate(c *edge.Call) error {
 	var in api.LearningActivation

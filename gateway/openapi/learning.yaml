@@ -31,6 +31,7 @@ paths:
         '409': {$ref: '#/components/responses/Conflict'}
     patch:
       operationId: configureLearning
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       tags: [Policies]
       summary: Change the settings of a learned model
       description: Changes only the fields that you send. `share` and `ignore` apply from the next training on.
@@ -47,6 +48,7 @@ paths:
     parameters: [{$ref: '#/components/parameters/PolicyId'}, {$ref: '#/components/parameters/InSpace'}]
     post:
       operationId: trainPolicy
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       tags: [Policies]
       summary: Train a candidate model
       description: Trains on moderators' decisions and answers, and waits for the result. Too little data is not an error.
@@ -71,6 +73,7 @@ paths:
     parameters: [{$ref: '#/components/parameters/PolicyId'}, {$ref: '#/components/parameters/InSpace'}]
     post:
       operationId: activateLearning
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       tags: [Policies]
       summary: Turn on the latest candidate
       description: |
@@ -89,6 +92,7 @@ paths:
     parameters: [{$ref: '#/components/parameters/PolicyId'}, {$ref: '#/components/parameters/InSpace'}]
     post:
       operationId: deactivateLearning
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       tags: [Policies]
       summary: Turn off a learned model
       description: Content that the model held stays in the queue. To restore it, recall the rule `learned-policies`.
@@ -123,6 +127,7 @@ paths:
     parameters: [{$ref: '#/components/parameters/PolicyId'}, {$ref: '#/components/parameters/InSpace'}]
     post:
       operationId: teachPolicy
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       tags: [Policies]
       summary: Say whether past items violate a policy
       description: |

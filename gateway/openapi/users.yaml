@@ -269,6 +269,9 @@ paths:
         a retry returns the same response until the new tokens have been used. Any later reuse is treated as token theft and
         revokes the session.
 
+        A sign-in with a password or a JWT that is retried with the same `Idempotency-Key` gets tokens for the same session, for
+        five minutes or until the first refresh. After that, it counts as a new sign-in, so a used code or JWT is refused.
+
         OAuth 2.0 libraries can send a form-encoded body instead, with `grant_type` set to
         `urn:ietf:params:oauth:grant-type:jwt-bearer` (RFC 7523), `urn:ietf:params:oauth:grant-type:device_code`
         (RFC 8628) or `refresh_token`. Tokens and errors are then returned in the format of RFC 6749, section 5.

@@ -23,7 +23,7 @@ func (g *Handlers) hashListRoutes() []edge.Route {
 	routes := []edge.Route{
 		{Method: "GET", Pattern: "/api/hash-lists", Handler: g.ListHashLists},
 		{Method: "GET", Pattern: list, Handler: g.GetHashList},
-		{Method: "PUT", Pattern: list, Handler: g.PutHashList, Audit: "hash_list.save"},
+		{Method: "PUT", Pattern: list, Handler: g.PutHashList, Audit: "hash_list.save", Replay: g.replayHashList},
 		{Method: "DELETE", Pattern: list, Handler: g.DeleteHashList, Audit: "hash_list.delete"},
 		{Method: "GET", Pattern: list + "/hashes", Handler: g.ExportHashes, Timeout: slow},
 		{Method: "POST", Pattern: list + "/hashes", Handler: g.ChangeHashes, Audit: "hash_list.change",
@@ -122,16 +122,23 @@ func (g *Handlers) PutHashList(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
+
+	status := http.StatusOK
+	if old.Version == 0 {
+		status = http.StatusCreated
+		c.SetRetryNote(status)
+	}
+
 	l, err := g.saveHashList(c, name, domain.HashListSettings(in), match)
 	if err != nil {
 		return err
 	}
-	status := http.StatusOK
+	return g.sendSavedHashList(c, status, &l)
+}
+
+func (g *Handlers) sendSavedHashList(c *edge.Call, status int, l *domain.HashList) error {
 	c.SetETag(l.Version)
-	if old.Version == 0 {
-		status = http.StatusCreated
-	}
-	return c.Reply(status, new(hashListOf(&l, g.NameLookup(c))))
+	return c.Reply(status, new(hashListOf(l, g.NameLookup(c))))
 }
 
 func (g *Handlers) saveHashList(c *edge.Call, name string, s domain.HashListSettings,

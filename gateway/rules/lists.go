@@ -160,16 +160,17 @@ func (g *Handlers) changeList(c *edge.Call, in *api.RuleListChange, match uint64
 	if cmd.Config, err = g.withList(c, config, l, next); err != nil {
 		return nil, err
 	}
-	set, err := g.change(c, cmd)
-	if err != nil {
-		return nil, err
-	}
 	out := &api.RuleListChanged{
 		RuleList: listOf(l, len(next)),
 		Added:    countMissing(next, before),
 		Removed:  countMissing(before, next),
 		Refused:  notesOf(read.Refused),
 		Warnings: notesOf(read.Warned),
+	}
+	c.SetRetryNote(out)
+	set, err := g.change(c, cmd)
+	if err != nil {
+		return nil, err
 	}
 	if r = web.FindRule(&set, r.Name); r != nil {
 		out.ETag = etagOf(r.Changed)

@@ -125,18 +125,34 @@ func (g *Handlers) PutNamedList(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
+
+	outcome := listOutcome{Status: http.StatusOK, Refused: notesOf(read.Refused), Warnings: notesOf(read.Warned)}
+	if old.Version == 0 {
+		outcome.Status = http.StatusCreated
+	}
+	c.SetRetryNote(outcome)
+
 	l, err := g.saveNamedList(c, cmd, entries)
 	if err != nil {
 		return err
 	}
-	out := namedListOf(&l, g.NameLookup(c))
-	status := http.StatusOK
-	out.Versions, out.Refused, out.Warnings = nil, notesOf(read.Refused), notesOf(read.Warned)
-	if old.Version == 0 {
-		status = http.StatusCreated
-	}
+	return g.sendSavedList(c, &l, outcome)
+}
+
+// listOutcome is the part of the response of PutNamedList that does not follow from the saved list.
+type listOutcome struct {
+	Status   int            `json:"status"`
+	Refused  []api.ListNote `json:"refused"`
+	Warnings []api.ListNote `json:"warnings"`
+}
+
+func (g *Handlers) sendSavedList(c *edge.Call, l *domain.NamedList, outcome listOutcome) error {
+	out := namedListOf(l, g.NameLookup(c))
+	out.Versions = nil
+	out.Refused = outcome.Refused
+	out.Warnings = outcome.Warnings
 	c.SetETag(l.Version)
-	return c.Reply(status, &out)
+	return c.Reply(outcome.Status, &out)
 }
 
 func (g *Handlers) saveNamedList(c *edge.Call, cmd domain.SaveNamedList, entries []string) (l domain.NamedList,

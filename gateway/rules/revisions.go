@@ -12,13 +12,19 @@ import (
 	"ticketing/gateway/web"
 )
 
-// revisions returns the history of the rule in the path. For a moderator, only the conditions rule exists.
-func (g *Handlers) revisions(c *edge.Call) (name string, all []domain.RuleRevision, err error) {
-	if name, err = c.PathName(); err != nil {
-		return "", nil, err
+// visibleRuleName returns the name of the rule in the path. For a moderator, only the conditions rule exists.
+func visibleRuleName(c *edge.Call) (string, error) {
+	name, err := c.PathName()
+	if err == nil && !c.IsOperator() && name != domain.ConditionsRule {
+		return "", edge.NotFound()
 	}
-	if !c.IsOperator() && name != domain.ConditionsRule {
-		return "", nil, edge.NotFound()
+	return name, err
+}
+
+// revisions returns the history of the rule in the path.
+func (g *Handlers) revisions(c *edge.Call) (name string, all []domain.RuleRevision, err error) {
+	if name, err = visibleRuleName(c); err != nil {
+		return "", nil, err
 	}
 	all, err = g.Services.RuleEditor.Revisions(c.Context(), c.Slug(), name)
 	return name, all, domain.Wrap("gateway.revisions", err)

@@ -206,6 +206,7 @@ func (g *Handlers) PutRule(c *edge.Call) error {
 	r := web.FindRule(&set, name)
 	if r == nil {
 		status = 201
+		c.SetRetryNote(status)
 		r = &domain.Rule{}
 	} else if !given {
 		return domain.Errorf(domain.Required, "The rule already exists. Send its ETag in the If-Match header to update it.")

@@ -136,19 +136,25 @@ func (g *Handlers) applyPreset(c *edge.Call, space *domain.Space, name string, m
 	if err == nil && c.Resumed() {
 		_, err = c.Meta() // shows the form again
 	}
-	for i := 0; err == nil && i < len(steps); i++ {
-		err = g.takeStep(c, space.Slug, &steps[i])
+	if err != nil {
+		return api.RulePreset{}, err
 	}
-	if err == nil && len(without) > len(space.Without) {
-		*space, err = g.commitChange(c, domain.ChangeSpace{
-			Meta: c.FreshMeta(),
-			Slug: space.Slug,
-			To:   domain.SpaceChange{Without: &without},
-		})
-	}
+
 	out := presetOf(p, steps)
 	out.InEffect = !hasAction(steps, presets.Skip)
-	return out, err
+	last := c.FreshMeta()
+	if c.Route.Replay != nil && g.CanReplay() { // on other routes, the key may belong to another command
+		c.SetRetryNote(out)
+		if last, err = c.Meta(); err != nil {
+			return out, err
+		}
+	}
+	return out, g.takeSteps(c, space, steps, without, last)
+}
+
+func replayPreset(c *edge.Call, first *domain.StoredReply) error {
+	var out api.RulePreset
+	return c.Respond(&out, edge.DecodeReply(first, nil, &out))
 }
 
 // presetChange describes the state in which a preset's steps leave a space.
@@ -162,19 +168,40 @@ func presetChange(slug, title string, steps []presets.Step, without []string) we
 	return web.RuleChange{Space: slug, Name: title, Draft: func() (domain.DryRun, error) { return draft, nil }}
 }
 
-func (g *Handlers) takeStep(c *edge.Call, slug string, step *presets.Step) error {
-	var generation uint64
-	for _, cmd := range step.Commands {
-		cmd.Meta = c.FreshMeta()
-		cmd.By = c.Caller.Principal()
-		cmd.IfMatch = cmp.Or(generation, cmd.IfMatch)
-		set, err := g.Services.Spaces.Rules(slug).SetRule(c.Context(), cmd)
-		if err != nil {
-			return domain.Wrap("spaces.takeStep", err)
-		}
-		generation = set.Generation
+// takeSteps commits a preset's changes. Only the last command gets the given metadata, so that the retry of an
+// interrupted request completes the preset.
+func (g *Handlers) takeSteps(c *edge.Call, space *domain.Space, steps []presets.Step, without []string,
+	last domain.Meta) (err error) {
+	changesSpace := len(without) > len(space.Without)
+	remaining := 0
+	for _, step := range steps {
+		remaining += len(step.Commands)
 	}
-	return nil
+
+	for _, step := range steps {
+		var generation uint64
+		for _, cmd := range step.Commands {
+			remaining--
+			cmd.Meta = c.FreshMeta()
+			if remaining == 0 && !changesSpace {
+				cmd.Meta = last
+			}
+			cmd.By = c.Caller.Principal()
+			cmd.IfMatch = cmp.Or(generation, cmd.IfMatch)
+
+			set, err := g.Services.Spaces.Rules(space.Slug).SetRule(c.Context(), cmd)
+			if err != nil {
+				return domain.Wrap("spaces.takeSteps", err)
+			}
+			generation = set.Generation
+		}
+	}
+
+	if changesSpace {
+		change := domain.ChangeSpace{Meta: last, Slug: space.Slug, To: domain.SpaceChange{Without: &without}}
+		*space, err = g.commitChange(c, change)
+	}
+	return err
 }
 
 // presetsView is the page of a space's presets.

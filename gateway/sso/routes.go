@@ -11,7 +11,7 @@ func (g *Handlers) Routes() []edge.Route {
 		{Method: "PUT", Pattern: "/api/oidc/providers/{provider}", Handler: g.PutProvider, Access: edge.Operator,
 			RecentAuth: true, Audit: "sso_provider.save"},
 		{Method: "DELETE", Pattern: "/api/oidc/providers/{provider}", Handler: g.DeleteProvider, Access: edge.Operator,
-			RecentAuth: true, Audit: "sso_provider.delete"},
+			RecentAuth: true, Audit: "sso_provider.delete", Replay: edge.ReplayNoContent},
 
 		{Method: "GET", Pattern: "/oidc/{provider}/login", Handler: g.SignIn, Page: true, Access: edge.Anyone,
 			PreSession: true, Timeout: RequestTimeout, NonMembers: true},

@@ -15,9 +15,9 @@ func (g *Handlers) Routes() []edge.Route {
 		{Method: "GET", Pattern: "/api/transparency", Handler: g.Transparency, Access: edge.Operator,
 			Scope: domain.ScopeModerate},
 		{Method: "POST", Pattern: "/api/transparency/published", Handler: g.Publish, Access: edge.Operator,
-			Audit: "transparency.publish"},
+			Audit: "transparency.publish", Replay: g.replayPublish},
 		{Method: "DELETE", Pattern: "/api/transparency/published/{period}", Handler: g.Withdraw, Access: edge.Operator,
-			Audit: "transparency.withdraw"},
+			Audit: "transparency.withdraw", Replay: edge.ReplayNoContent},
 
 		{Method: "GET", Pattern: "/transparency", Handler: g.PublishedPage, Page: true, Access: edge.Anyone,
 			NonMembers: true},

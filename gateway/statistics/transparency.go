@@ -227,8 +227,24 @@ func (g *Handlers) Publish(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	c.Response.Header.Set(fasthttp.HeaderLocation, publishedPath(&r))
-	return c.Reply(http.StatusCreated, &r)
+	return sendPublished(c, &r)
+}
+
+func (g *Handlers) replayPublish(c *edge.Call, first *domain.StoredReply) error {
+	if first.Note == "" { // committed before the cluster's upgrade
+		return g.Publish(c)
+	}
+
+	var r domain.TransparencyReport
+	if err := edge.DecodeReply(first, nil, &r); err != nil {
+		return err
+	}
+	return sendPublished(c, &r)
+}
+
+func sendPublished(c *edge.Call, r *domain.TransparencyReport) error {
+	c.Response.Header.Set(fasthttp.HeaderLocation, publishedPath(r))
+	return c.Reply(http.StatusCreated, r)
 }
 
 func publishedPath(r *domain.TransparencyReport) string { return "/transparency?period=" + r.Period() }
@@ -241,6 +257,7 @@ func (g *Handlers) publish(c *edge.Call, in *api.PublishReport) (domain.Transpar
 	round(&r)
 	r.Note = strings.TrimSpace(in.Note)
 	r.PublishedAt = c.At
+	c.SetRetryNote(r)
 	return r, g.changeReports(c, &domain.PublishReport{Report: r})
 }
 

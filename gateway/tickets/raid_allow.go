@@ -18,12 +18,8 @@ func (g *Handlers) AllowText(c *edge.Call) error {
 		return err
 	}
 
-	meta, err := c.Meta()
-	if err != nil {
-		return err
-	}
-
 	var entry domain.AllowedText
+	var err error
 	switch {
 	case in.Ticket.IsZero() && in.Decision.IsZero():
 		entry, err = domain.NewAllowedText(c.Slug(), "", in.Text, c.At)
@@ -39,10 +35,35 @@ func (g *Handlers) AllowText(c *edge.Call) error {
 		return edge.NotFound()
 	}
 
+	c.SetRetryNote(entry.ID)
+	meta, err := c.Meta()
+	if err != nil {
+		return err
+	}
+
 	if _, err := g.allowText(c, meta, entry); err != nil {
 		return domain.Wrap("gateway.AllowText", err)
 	}
 	return c.Reply(http.StatusOK, api.AllowedTextOf(&entry))
+}
+
+func (g *Handlers) replayAllowText(c *edge.Call, first *domain.StoredReply) error {
+	if first.Note == "" { // committed before the cluster's upgrade
+		return g.AllowText(c)
+	}
+
+	var site domain.Site
+	var id domain.ID
+	if err := edge.DecodeReply(first, &site, &id); err != nil {
+		return err
+	}
+
+	for _, entry := range site.AllowedTexts {
+		if entry.ID == id && entry.Space == c.Slug() {
+			return c.Reply(http.StatusOK, api.AllowedTextOf(&entry))
+		}
+	}
+	return edge.NotFound()
 }
 
 // AllowTextForm approves a raid, and allows the text of the copy that its page showed.

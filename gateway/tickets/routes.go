@@ -26,7 +26,7 @@ func (g *Handlers) apiRoutes() []edge.Route {
 		{Method: "POST", Pattern: "/api/tickets/{id}/undo", Handler: g.UndoTicket, Access: edge.Moderator,
 			Where: edge.OfTicket, Scope: domain.ScopeModerate, Audit: "ticket.undo"},
 		{Method: "POST", Pattern: "/api/allowed-texts", Handler: g.AllowText, Access: edge.Moderator,
-			Where: edge.InQuery, Scope: domain.ScopeModerate, Audit: "text.allow"},
+			Where: edge.InQuery, Scope: domain.ScopeModerate, Audit: "text.allow", Replay: g.replayAllowText},
 		{Method: "POST", Pattern: "/api/tickets/{id}/claim", Handler: g.ClaimTicket, Access: edge.Moderator,
 			Where: edge.OfTicket, Scope: domain.ScopeModerate, Audit: "ticket.claim"},
 		{Method: "POST", Pattern: "/api/tickets/{id}/release", Handler: g.ReleaseTicket, Access: edge.Moderator,

@@ -124,7 +124,9 @@ func (s *Service) SaveImage(ctx context.Context, c domain.SaveImage) (domain.Ima
 	if err == nil {
 		err = s.writes.do(ctx, id, func() error { return s.write(ctx, &c) })
 	}
-	if err == nil {
+	if err == nil && c.Deduplicate {
+		err = s.CommitOnce(ctx, id, c.Meta)
+	} else if err == nil {
 		err = s.Commit(ctx, id, c.At)
 	}
 	if err != nil {

@@ -56,7 +56,16 @@ func (a *Actor) storedReply(tx *Tx, h *Handler, m *domain.Meta, cmd any) (reply 
 		return reply, found, nil
 	}
 
-	found = tx.read(store.KindDedupe, dedupeKey(m.ID), func(v []byte) {
+	found, err = readReply(&tx.View, m, func(encoded []byte) (err error) {
+		reply, err = h.decodeReply(encoded)
+		return err
+	})
+	return reply, found, err
+}
+
+// readReply passes a command's stored reply to use, if there is one. The bytes are valid only during the call.
+func readReply(view *View, m *domain.Meta, use func(encoded []byte) error) (found bool, err error) {
+	found = view.read(store.KindDedupe, dedupeKey(m.ID), func(v []byte) {
 		if len(v) == bodyHashLen { // see withoutReply
 			err = domain.Errorf(domain.Reused, "This idempotency key was already used, for data that has since been deleted.")
 			return
@@ -65,9 +74,9 @@ func (a *Actor) storedReply(tx *Tx, h *Handler, m *domain.Meta, cmd any) (reply 
 			err = domain.Errorf(domain.Reused, "This idempotency key was already used for a different request.")
 			return
 		}
-		reply, err = h.decodeReply(v[8:])
+		err = use(v[bodyHashLen:])
 	})
-	return reply, found, err
+	return found, err
 }
 
 // evidentFormat is the first cluster format in which every member can deduplicate a [Creation] by finding its item.
@@ -88,6 +97,9 @@ func storeReply(tx *Tx, m *domain.Meta, reply any) {
 	if m.ID.Derived() {
 		expires := keyExpiry(tx.Now())
 		tx.set(store.KindDedupe, expiryKey(expires, m.ID[:]), []byte{})
+	}
+	if m.RetryNote != "" {
+		storeReply(tx, noteMeta(m), m.RetryNote)
 	}
 }
 

@@ -27,6 +27,7 @@ func (a *Actor) Start(ctx context.Context, self Sender) {
 // Stop releases the actor's resources and waits for its goroutines. The context passed to Start must be done, and the
 // mailbox must deliver no more messages.
 func (a *Actor) Stop() {
+	a.Hasher().close()
 	a.Feed().end()
 	a.stepDown()
 	a.pullers.Wait()
@@ -140,7 +141,7 @@ func (a *Actor) GainError() error {
 
 // handlerTable returns the shard's operations by code. It panics on a duplicate code, which is a bug in the service.
 func (a *Actor) handlerTable(spec Spec) map[uint16]*Handler {
-	all := slices.Concat(a.letterHandlers(&spec), spec.Eraser.handlers(), spec.Handlers)
+	all := slices.Concat(a.letterHandlers(&spec), replyHandlers(), spec.Eraser.handlers(), spec.Handlers)
 	m := make(map[uint16]*Handler, len(all))
 	for i := range all {
 		if m[all[i].code] != nil {

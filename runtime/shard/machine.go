@@ -42,6 +42,7 @@ type Machine struct {
 	db     *pebble.DB
 	fatal  func(error)
 	feed   *Feed
+	hasher Hasher
 	meta   Meta // as of the last applied entry; accessed only while applying
 	public atomic.Pointer[Meta]
 	fresh  []*tailEvent
@@ -61,7 +62,7 @@ type typedEvents struct {
 // NewMachine loads a shard's metadata and returns its state machine. fatal is called on storage errors and invariant
 // violations, and does not return in production.
 func NewMachine(shard store.ShardID, db *pebble.DB, fatal func(error)) (*Machine, error) {
-	m := &Machine{shard: shard, db: db, fatal: fatal}
+	m := &Machine{shard: shard, db: db, fatal: fatal, hasher: Hasher{shard: shard, db: db}}
 	if err := m.load(); err != nil {
 		return nil, err
 	}
@@ -249,7 +250,8 @@ func (m *Machine) note(ev *domain.Event, size int) {
 }
 
 // Applied implements [replica.StateMachine]. It publishes the metadata and events that Apply has staged.
-func (m *Machine) Applied(uint64) {
+func (m *Machine) Applied(index uint64) {
+	m.hasher.applied(index)
 	meta := m.meta
 	m.public.Store(&meta)
 	m.feed.publish(m.fresh, meta)

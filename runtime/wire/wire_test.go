@@ -55,6 +55,7 @@ func golden() map[string]any {
 		fill(reflect.ValueOf(c).Elem(), id)
 		values[strings.ToLower(reflect.TypeOf(c).Elem().Name())] = c
 	}
+	values["meta-retrynote"] = &domain.Meta{RetryNote: "201"}
 	values["meta-audit"] = &domain.Meta{Audit: &domain.AuditRecord{Details: map[string]string{"name": "value"}}}
 	return values
 }
@@ -73,8 +74,9 @@ func fill(v reflect.Value, id func(byte) domain.ID) {
 	case reflect.Struct:
 		for i := range v.NumField() {
 			f := v.Type().Field(i)
-			// Meta.Audit has a golden file of its own, instead of being part of every command's.
-			if f.IsExported() && f.Tag.Get("cbor") != "-" && f.Type != reflect.TypeFor[*domain.AuditRecord]() {
+			// These fields of Meta have golden files of their own, instead of being part of every command's.
+			separate := f.Type == reflect.TypeFor[*domain.AuditRecord]() || f.Name == "RetryNote"
+			if f.IsExported() && f.Tag.Get("cbor") != "-" && !separate {
 				fill(v.Field(i), id)
 			}
 		}

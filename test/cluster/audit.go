@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -18,7 +19,16 @@ import (
 )
 
 // numbers maps each service to its number in shard IDs. It must match package node.
-var numbers = map[string]int{"control": 0, "users": 1, "posts": 2, "comments": 3, "moderation": 4, "tickets": 5}
+var numbers = map[string]int{
+	"control":    0,
+	"users":      1,
+	"posts":      2,
+	"comments":   3,
+	"moderation": 4,
+	"tickets":    5,
+	"hooks":      6,
+	"audit":      7,
+}
 
 // Audit is the result of inspecting the data directories of stopped nodes.
 type Audit struct {
@@ -145,39 +155,37 @@ func (a *Audit) compare(name string, replicas []replicaData) {
 	}
 }
 
-// readNode adds one node's replicas to the audit.
-func (c *Cluster) readNode(a *Audit, n *Node) {
+// openStore opens the databases of a stopped node.
+func (c *Cluster) openStore(n *Node, fatal func(error)) *store.Node {
 	c.tb.Helper()
-	names := []string{}
-	for name := range numbers {
-		names = append(names, name)
-	}
-	slices.Sort(names)
-	fatal := func(err error) { a.fault("%s: %v", n.Name, err) }
 	st, err := store.Open(store.Options{
 		FS:       vfs.Default,
 		Dir:      n.Dir,
-		Services: names,
+		Services: slices.Sorted(maps.Keys(numbers)),
 		Logger:   slog.New(slog.NewTextHandler(io.Discard, nil)),
 		Fatal:    fatal,
 	})
 	if err != nil {
 		c.tb.Fatalf("%s: %v", n.Name, err)
 	}
+	return st
+}
+
+// readNode adds one node's replicas to the audit.
+func (c *Cluster) readNode(a *Audit, n *Node) {
+	c.tb.Helper()
+	fatal := func(err error) { a.fault("%s: %v", n.Name, err) }
+	st := c.openStore(n, fatal)
 	defer st.Close()
 	for name, number := range numbers {
-		count := c.shards
-		if name == "control" {
-			count = 1
-		}
-		for i := range count {
+		for i := range c.shards {
 			id := store.NewShardID(number, i)
 			m, err := shard.NewMachine(id, st.State(name), fatal)
 			if err != nil {
 				c.tb.Fatalf("%s: %s/%d: %v", n.Name, name, i, err)
 			}
 			if m.Meta().Base == 0 {
-				continue // no replica here
+				continue // no replica here, or the service has fewer shards
 			}
 			hash, err := store.Hash(st.State(name), id)
 			if err != nil {

@@ -71,6 +71,9 @@ func callCluster(t *testing.T, s *testserver.Site) {
 	assert.Equal(t, "dead letters", len(must(s.Operator.DeadLetters(s.Ctx, 5))), 0)
 	assert.Equal(t, "the format", must(s.Operator.RaiseFormat(s.Ctx)), s.Node.Format())
 
+	verification := must(s.Operator.VerifyShard(s.Ctx, domain.VerifyShard{Service: "comments"}))
+	assert.Equal(t, "the comparison of one replica", verification.State, domain.VerificationSkipped)
+
 	letter := domain.LetterID{Service: "comments", Shard: 3, Producer: "moderation", Seq: 512}
 	results := map[string]error{
 		"drainNode":   s.Operator.Drain(s.Ctx, "n2"),

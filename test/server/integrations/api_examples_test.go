@@ -43,16 +43,21 @@ var apiDescription = sync.OnceValue(func() *openapi.Model {
 	return must(must(openapi.Load(routes)).Model())
 })
 
-// Every operation accepts its examples. They share a server, but each gets its own accounts and content.
+// Every operation accepts its examples.
 func TestExamples(t *testing.T) {
 	t.Parallel()
+	forEachExample(t, apiDescription().Operations, (*exampleFixture).send)
+}
+
+// forEachExample runs a subtest for each example. They share a server, but each gets its own accounts and content.
+func forEachExample(t *testing.T, ops []openapi.Operation, run func(*exampleFixture, openapi.Operation, exampleBody)) {
 	shared := startAPISite(t)
 	moderator := shared.Moderator("Moe")
 	sink := startRequestSink(t)
 	routes := routetable.Load()
 
 	serial := 0
-	for _, op := range apiDescription().Operations {
+	for _, op := range ops {
 		i := slices.IndexFunc(routes, func(r routetable.Route) bool { return r.String() == op.Method+" "+op.Path })
 		if i < 0 {
 			t.Errorf("%s has no route. Add a row to its package's routes.go, and run: %s",
@@ -72,7 +77,7 @@ func TestExamples(t *testing.T) {
 
 				f.role = routes[i].Access
 				f.prepare(op.ID)
-				f.send(op, body)
+				run(f, op, body)
 			})
 		}
 	}
