@@ -57,17 +57,13 @@ func TestVerifyFindsAlteredReplicas(t *testing.T) {
 
 // No stage of a rolling upgrade raises an alarm. TICKETING_OLD_BINARY names the release to begin with.
 func TestVerifyDuringUpgrade(t *testing.T) {
-	old := os.Getenv("TICKETING_OLD_BINARY")
-	if old == "" {
-		t.Skip("TICKETING_OLD_BINARY is not set")
-	}
-
 	parallel(t)
-	c := Start(t, Options{Shards: shards, Program: old})
+	next := Next(t)
+	c := Start(t, Options{Shards: shards, Program: os.Getenv("TICKETING_OLD_BINARY")})
 	l := c.NewLoad("mixed")
 	l.during(t, 4, c.watchReady(t), func() {
 		for _, n := range c.Nodes() {
-			c.exchange(t, n, Binary(t))
+			c.exchange(t, n, next)
 			out, err := c.command(n, "cluster", "verify")
 			t.Log(out)
 			if err != nil {
