@@ -31,9 +31,7 @@ func TestMemberReadsReplyAndBellClears(t *testing.T) {
 	}
 	bellIsClear := func() {
 		t.Helper()
-		if !ann.is(`!/\d/.test(document.querySelector('` + bell + `').textContent)`) {
-			t.Errorf("the bell still has a count on %s", ann.at())
-		}
+		ann.waitFor("the bell has no count", `!/\d/.test(document.querySelector('`+bell+`').textContent)`)
 	}
 	post := func(by *tab, title, body string) string {
 		by.visit("/new")
@@ -60,7 +58,9 @@ func TestMemberReadsReplyAndBellClears(t *testing.T) {
 	other.visit(thread)
 	other.fill("text", "How much luggage?")
 	other.run(chromedp.Click(chromedp.CSS("#reply .buttons button"), chromedp.NodeVisible))
-	ann.shows("#thread", "How much luggage?") // so she gets no email about it
+	ann.shows("#thread", "How much luggage?")
+	ann.waitFor("she has read it, and so gets no email",
+		`document.querySelector(".thread").scrollIntoView(), !document.querySelector("[data-unseen]")`)
 	ann.visit("/account")
 	other.visit(thread)
 	other.fill("text", "One with wide tires.")

@@ -157,10 +157,10 @@ func TestLongTopicKeepsThePlace(t *testing.T) {
 
 	l.press(own + " [data-icon=edit]")
 	l.waitFor("the editor has the focus", `document.activeElement.value === "A draft"`)
-	l.run(chromedp.KeyEvent("Not "))
+	l.run(chromedp.KeyEvent(", revised"))
 	l.inspect("editing in place")
 	l.submit("editing", comment)
-	l.shows(own+" > article", "Not")
+	l.shows(own+" > article", "A draft, revised")
 	l.waitFor("the edit is published", `!document.querySelector(".badge.pending")`)
 
 	l.press(own + " [data-icon=trash]")

@@ -31,6 +31,7 @@ export async function openForm(id, icon) {
 
   /** @type {HTMLElement | null} */
   const first = section.querySelector("select, textarea, .buttons a");
+  if (first instanceof HTMLTextAreaElement) first.selectionStart = first.value.length;
   first?.focus({preventScroll: true});
   section.scrollIntoView({block: "nearest"});
 }

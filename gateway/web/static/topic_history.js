@@ -2,7 +2,7 @@
 // Brings the reader back to the same place after a reload, Back or Forward.
 import {openForm} from "./topic_forms.js";
 import {describeRows, topic, update} from "./topic_loader.js";
-import {all, byDistance, commentByID, focusComment, idOf, topOf} from "./topic_viewport.js";
+import {all, byDistance, commentByID, commentOf, distance, focusComment, idOf, topOf} from "./topic_viewport.js";
 
 /**
  * @typedef {object} Place
@@ -32,11 +32,13 @@ function storedPlaces() {
 
 function savePlace() {
   if (restoring) return;
+  const focused = commentOf(document.activeElement)?.firstElementChild;
+  const landmarks = [focused && !distance(focused) ? focused : [], byDistance(".thread article")].flat();
   /** @type {Place} */
   const place = {
     entry,
     rows: describeRows(maxRestored, () => true),
-    tops: byDistance(".thread article").slice(0, 30).map((article) => [idOf(article), topOf(article)]),
+    tops: landmarks.slice(0, 30).map((article) => [idOf(article), topOf(article)]),
     y: scrollY,
     collapsed: all(".branch:not([open])").map(idOf),
     forms: all(".thread .composer").map((form) => [idOf(form), form.dataset.change ?? "reply"]),

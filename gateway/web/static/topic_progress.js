@@ -21,7 +21,7 @@ const seen = new Set();
 const unreported = new Set();
 /** @type {Element[]} */
 let lastLook = [];
-let reporting = false;
+let nextReport = 0;
 
 /**
  * Reports whether most of a comment is on screen, or the comment fills half of the window.
@@ -45,6 +45,13 @@ function look() {
   readable.filter((article) => lastLook.includes(article)).forEach(markSeen);
   if (lastLook.length) showProgress();
   lastLook = readable;
+  if (Date.now() >= nextReport) report();
+}
+
+/** Counts the comments on screen without a second look, because the reader is leaving or acting on them. */
+function reportNow() {
+  lastLook.forEach(markSeen);
+  report();
 }
 
 /** Sends the comments that were seen. After a failure, the next report includes them again. */
@@ -55,9 +62,9 @@ async function report() {
   const ids = [...unreported].slice(0, maxReported);
   const body = new URLSearchParams({csrf_token: form.csrf_token.value, comments: ids.join(" ")});
   const options = {method: "POST", body, keepalive: true, headers: {"HX-Request": "true"}};
-  reporting = true;
+  nextReport = Date.now() + 10 * reportInterval; // in case the request stalls
   const response = await fetch("/posts/" + topic.dataset.topic + "/read", options).catch(() => null);
-  reporting = false;
+  nextReport = Date.now() + (ids.length || !response?.ok ? reportInterval : 0);
   if (!response || response.status === 429 || response.status >= 500) return;
 
   for (const id of ids) unreported.delete(id);
@@ -114,11 +121,9 @@ export function startProgress() {
   if (!nextLink) return;
 
   setInterval(look, lookInterval);
-  setInterval(() => reporting || report(), reportInterval);
   document.addEventListener("visibilitychange", report);
-  addEventListener("pagehide", report);
+  addEventListener("pagehide", reportNow);
   look();
-  report();
 
   nextLink.ariaKeyShortcuts = "n";
   nextLink.querySelector("kbd")?.append("n");
@@ -127,7 +132,7 @@ export function startProgress() {
     if (link === nextLink) {
       e.preventDefault();
       nextUnread();
-    } else if (link) report(); // before the next page counts the unread comments
+    } else if (link) reportNow(); // before the next page counts the unread comments
   });
   document.addEventListener("keydown", (e) => {
     const typing = /** @type {Element} */ (e.target).closest("input, textarea, select, dialog");
