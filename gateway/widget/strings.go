@@ -48,6 +48,9 @@ var english = map[string]string{
 	"showReplies":     "Show replies",
 	"hideReplies":     "Hide replies",
 
+	"inReplyTo":       "In reply to {1}",
+	"inReplyToHidden": "In reply to a hidden comment",
+
 	"justNow":            "just now",
 	"edited":             "edited",
 	"editedByModerator":  "edited by a moderator",

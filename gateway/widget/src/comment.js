@@ -13,6 +13,7 @@ export class CommentView {
   /** @type {import("./form.js").Form | undefined} */
   form;
   #byline = h("p", {class: "byline"});
+  #parentLink = h("p", {class: "parent"});
   #body = h("div", {class: "text", dir: "auto"});
   #status = h("div", {class: "status"});
   #actions = h("div", {class: "actions"});
@@ -27,12 +28,14 @@ export class CommentView {
    * @param {import("./thread.js").Thread} thread
    * @param {string} id
    * @param {Row} row
+   * @param {CommentView} [parent]
    */
-  constructor(thread, id, row) {
+  constructor(thread, id, row, parent) {
+    this.parent = parent;
     this.thread = thread;
     this.id = id;
     this.row = row;
-    this.article = h("article", {tabindex: -1}, this.#byline, this.#body, this.#status,
+    this.article = h("article", {tabindex: -1}, this.#byline, this.#parentLink, this.#body, this.#status,
       h("div", {class: "bar"}, this.#actions, this.#fold), this.#message);
     this.element = h("li", {"data-id": id}, this.article, this.replies);
     this.setFolded(false);
@@ -46,6 +49,11 @@ export class CommentView {
     return this.row.comment;
   }
 
+  /** The comment, or undefined if it is a placeholder or muted. */
+  get #shown() {
+    return this.row.muted && !this.#unmuted ? undefined : this.comment;
+  }
+
   get isOwn() {
     return !!this.comment && this.comment.author.id === this.thread.data?.viewer?.author.id;
   }
@@ -54,7 +62,7 @@ export class CommentView {
   update(row) {
     this.row = row;
     const {comment} = row, {text, canWrite, data} = this.thread;
-    const muted = row.muted && !this.#unmuted, shown = muted ? undefined : comment;
+    const muted = row.muted && !this.#unmuted, shown = this.#shown;
     this.article.classList.toggle("quiet", !shown);
     render(this.#byline, [comment?.author, comment?.editedAt, comment?.editedByModerator, muted], () =>
       shown ? this.#bylineOf(shown) : [avatar(undefined),
@@ -65,6 +73,11 @@ export class CommentView {
       [shown?.status, shown?.reason, row.reasonHtml, row.appeal, row.helpline, row.message, row.messageHtml],
       () => shown ? [...this.#helpline(), ...this.#ruleMessage(), ...this.#statusOf(shown)] : []);
     render(this.#actions, [shown?.status, canWrite, data?.viewer], () => shown ? this.#actionsOf(shown) : []);
+    this.#updateParentLink();
+    for (const item of this.replies.children) {
+      const reply = this.thread.tree.views.get(item.getAttribute("data-id") ?? "");
+      if (reply) reply.#updateParentLink();
+    }
     if (row.readUpTo) this.thread.unread.observe(this.article);
     this.setLikes({});
     this.form?.update();
@@ -128,6 +141,25 @@ export class CommentView {
       h("a", {href: permalink(this.thread.api.page, this.id)}, h("time", {datetime: createdAt, title}, text.ago(time))),
       editedAt && h("span", {}, text.get(editedByModerator ? "editedByModerator" : "edited")),
     ];
+  }
+
+  /** Names the parent's author as the parent itself does. The styles show the link only where indentation has ended. */
+  #updateParentLink() {
+    const {parent, thread} = this;
+    if (!parent) return;
+    const name = parent.#shown?.author.name;
+    render(this.#parentLink, [name], () => {
+      const {text} = thread;
+      const [before, after] = text.get("inReplyTo", "{1}").split("{1}");
+      const label = name ? [before, h("bdi", {}, name), after] : [text.get("inReplyToHidden")];
+      /** @param {MouseEvent} event */
+      const click = (event) => {
+        if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+        event.preventDefault();
+        thread.tree.reveal(parent);
+      };
+      return [h("a", {href: permalink(thread.api.page, parent.id), click}, icon("reply"), h("span", {}, ...label))];
+    });
   }
 
   /** Returns the private note for an author in crisis. */

@@ -42,7 +42,7 @@ export class Tree {
         if (row.more && !list.querySelector(":scope > .more")) place(this.#moreItem(row.more));
         continue;
       }
-      const known = this.views.get(id), view = known ?? this.#create(id, row);
+      const known = this.views.get(id), view = known ?? this.#create(id, row, list);
       known?.update(row);
       first ??= known ? undefined : view;
       if (!known || (id !== branchId && side === "next" && this.#early.delete(view.element))) {
@@ -80,7 +80,7 @@ export class Tree {
   insert(row) {
     const list = this.listFor(row.comment);
     if (!list || this.views.has(row.comment.id)) return undefined;
-    const view = this.#create(row.comment.id, row);
+    const view = this.#create(row.comment.id, row, list);
     this.#early.add(view.element);
     if (list === this.list && this.thread.sort !== "oldest") list.prepend(view.element);
     else list.append(view.element);
@@ -93,15 +93,10 @@ export class Tree {
    */
   remove(view) {
     if (view.replies.firstChild || view.form) return view.update({depth: 0});
-    const parent = this.parentOf(view);
+    const {parent} = view;
     view.element.remove();
     this.views.delete(view.id);
     if (parent && !parent.comment) this.remove(parent);
-  }
-
-  /** @param {CommentView} view */
-  parentOf(view) {
-    return this.views.get(view.element.parentElement?.closest("li")?.dataset.id ?? "");
   }
 
   /**
@@ -110,7 +105,7 @@ export class Tree {
    * @param {ScrollLogicalPosition} block
    */
   reveal(view, block = "nearest") {
-    for (let parent = this.parentOf(view); parent; parent = this.parentOf(parent)) parent.setFolded(false);
+    for (let parent = view.parent; parent; parent = parent.parent) parent.setFolded(false);
     this.list.querySelector(".target")?.classList.remove("target");
     view.article.classList.add("target");
     view.article.focus({preventScroll: true});
@@ -120,9 +115,11 @@ export class Tree {
   /**
    * @param {string} id
    * @param {Row} row
+   * @param {Element} list the list that will contain the comment
    */
-  #create(id, row) {
-    const view = new CommentView(this.thread, id, row);
+  #create(id, row, list) {
+    const parent = this.views.get(list.parentElement?.dataset.id ?? "");
+    const view = new CommentView(this.thread, id, row, parent);
     this.views.set(id, view);
     return view;
   }
