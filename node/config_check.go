@@ -42,7 +42,7 @@ func Check(cfg config.Config) error {
 	if _, err := oidcConfig(cfg); err != nil {
 		return err
 	}
-	if _, err := newMailer(cfg); err != nil {
+	if _, err := newMailer(cfg, nil); err != nil {
 		return err
 	}
 	if cfg.BackupTo != "" {

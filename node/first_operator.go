@@ -181,12 +181,12 @@ func (s *setup) Claim(ctx context.Context, token string, c domain.SignUp) (u dom
 	return u, err
 }
 
-// newMailer returns nil if the config names no mail server.
-func newMailer(c config.Config) (gateway.Mailer, error) {
+// newMailer returns nil if the config names no mail server. siteName may be nil.
+func newMailer(c config.Config, siteName func() string) (gateway.Mailer, error) {
 	if c.SMTPURL == "" {
 		return nil, nil
 	}
-	cfg := mail.Config{URL: c.SMTPURL, From: c.SMTPFrom}
+	cfg := mail.Config{URL: c.SMTPURL, From: c.SMTPFrom, SiteName: siteName}
 	if c.SMTPCA != "" {
 		text, err := pemfile.Read(c.SMTPCA)
 		if err != nil {

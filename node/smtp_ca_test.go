@@ -19,7 +19,7 @@ func TestSMTPCA(t *testing.T) {
 		if err := os.WriteFile(cfg.SMTPCA, []byte(content), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		m, err := newMailer(cfg)
+		m, err := newMailer(cfg, nil)
 		if err == nil {
 			err = m.SendOnce(t.Context(), "ann@example.org", "s", "t", func() error { return nil })
 		}

@@ -233,7 +233,8 @@ func (n *Node) prepareRulesAndReadModel(ctx context.Context) error {
 
 // createGateway creates the last services and the gateway, which accepts no requests before [Node.Serve].
 func (n *Node) createGateway() (err error) {
-	if n.mail, err = newMailer(n.cfg); err != nil {
+	siteName := func() string { return n.site.Site().Name }
+	if n.mail, err = newMailer(n.cfg, siteName); err != nil {
 		return err
 	}
 	if err := n.openHealth(); err != nil {

@@ -3,6 +3,7 @@
 package mail
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"crypto/tls"
@@ -33,6 +34,8 @@ type Config struct {
 	URL string
 	// From is the sender, such as "Ticketing <noreply@example.org>".
 	From string
+	// SiteName, if set, returns the sender's name for a From without one. The last resort is the domain of From.
+	SiteName func() string
 	// TLS, if set, replaces the system's certificates. Without it, the certificate of a server on loopback is not
 	// verified: stock local servers have a self-signed one, and the connection never leaves the machine.
 	TLS *tls.Config
@@ -42,7 +45,8 @@ type Config struct {
 type Mailer struct {
 	host     string
 	from     *mail.Address
-	domain   string // of from
+	domain   string        // of from
+	siteName func() string // may be nil
 	implicit bool
 	options  []smtp.Option
 	// loginSlot is held during a login. It is nil without credentials.
@@ -61,7 +65,7 @@ func New(c Config) (*Mailer, error) {
 		return nil, errors.New("mail: expected a URL such as smtp://user:password@host:587 or " +
 			"smtps://user:password@host:465") // never quote the URL, which may contain a password
 	}
-	m := &Mailer{host: u.Hostname(), implicit: u.Scheme == "smtps"}
+	m := &Mailer{host: u.Hostname(), implicit: u.Scheme == "smtps", siteName: c.SiteName}
 	if m.from, err = mail.ParseAddress(c.From); err != nil {
 		return nil, fmt.Errorf("mail: %q is not a valid sender, such as \"Ticketing <noreply@example.org>\"", c.From)
 	}
@@ -190,11 +194,18 @@ func (m *Mailer) newClient() (*smtp.Client, error) {
 	return smtp.NewClient(host, m.options...)
 }
 
+// sender returns the From address, which always has a name.
+func (m *Mailer) sender() *mail.Address {
+	name := m.from.Name
+	if name == "" && m.siteName != nil {
+		name = m.siteName()
+	}
+	return &mail.Address{Name: cmp.Or(name, m.domain), Address: m.from.Address}
+}
+
 func (m *Mailer) message(email domain.EmailMessage) (*smtp.Msg, error) {
 	msg := smtp.NewMsg(smtp.WithNoDefaultUserAgent())
-	if err := msg.FromFormat(m.from.Name, m.from.Address); err != nil {
-		return nil, err
-	}
+	msg.FromMailAddress(m.sender())
 	if err := msg.To(email.To); err != nil {
 		return nil, err
 	}

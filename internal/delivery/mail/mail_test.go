@@ -130,8 +130,13 @@ func TestServerByIPv6(t *testing.T) {
 
 func TestBadConfig(t *testing.T) {
 	for _, c := range []Config{
-		{"http://x", "a@example.org", nil}, {"smtp://", "a@example.org", nil}, {"smtp://h:0", "a@example.org", nil},
-		{"smtp://h:99999", "a@example.org", nil}, {"smtp://h/x", "a@example.org", nil}, {"smtp://user:secret@h?x=%zz y", "nobody", nil}, {"smtp://h", "", nil},
+		{URL: "http://x", From: "a@example.org"},
+		{URL: "smtp://", From: "a@example.org"},
+		{URL: "smtp://h:0", From: "a@example.org"},
+		{URL: "smtp://h:99999", From: "a@example.org"},
+		{URL: "smtp://h/x", From: "a@example.org"},
+		{URL: "smtp://user:secret@h?x=%zz y", From: "nobody"},
+		{URL: "smtp://h", From: ""},
 	} {
 		if _, err := New(c); err == nil || strings.Contains(err.Error(), "secret") {
 			t.Errorf("%+v: %v", c, err)
@@ -194,4 +199,33 @@ func hangsUp(t *testing.T, ln net.Listener, reply string) string {
 		}
 	}()
 	return ln.Addr().String()
+}
+
+func TestSenderName(t *testing.T) {
+	s := mailtest.New(t, mailtest.STARTTLS)
+	for _, tc := range []struct{ from, site, want string }{
+		{"Desk <a@example.org>", "Garden", "Desk"},
+		{"a@example.org", "Garden", "Garden"},
+		{"a@example.org", `The "Shed", <and> \ more`, `The "Shed", <and> \ more`},
+		{"a@example.org", `Zoë's "Café"`, `Zoë's "Café"`},
+		{"a@example.org", "", "example.org"},
+	} {
+		m, err := New(Config{
+			URL:      address("smtp", mailtest.User, mailtest.Password, s.Addr),
+			From:     tc.from,
+			SiteName: func() string { return tc.site },
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := m.Send(t.Context(), "ann@example.org", "A subject", "A text"); err != nil {
+			t.Fatal(err)
+		}
+
+		got := s.Next()
+		from, err := got.Header.AddressList("From")
+		if err != nil || len(from) != 1 || from[0].Name != tc.want || got.From != "a@example.org" {
+			t.Errorf("%+v: sent from %v (%s): %v", tc, from, got.From, err)
+		}
+	}
 }
