@@ -105,12 +105,34 @@ type PeopleFilter struct {
 	Emails    bool      // whether Text also matches email addresses
 	Role      Roles     // accounts with any of these roles
 	Suspended time.Time // accounts that are suspended at this time
+
+	Order        PeopleOrder
+	WithActivity bool // whether to fill in [PeoplePage.Activity]
 }
 
-// PeoplePage is a page of accounts, newest first.
+// PeopleOrder is the order of a list of accounts.
+type PeopleOrder uint8
+
+// The orders of accounts. In the last two, an account that writes between two requests can move to an earlier page.
+const (
+	PeopleNewest         PeopleOrder = iota
+	PeopleMostActive                 // by the number of posts and comments
+	PeopleRecentlyActive             // by the time of the latest post or comment
+)
+
+// PersonActivity counts an account's posts and comments that are not deleted. It covers every space and every status,
+// so only the server's staff may see it.
+type PersonActivity struct {
+	Posts    int
+	Comments int
+	Latest   time.Time // zero if there are none
+}
+
+// PeoplePage is a page of accounts.
 type PeoplePage struct {
-	People []User
-	Next   string
+	People   []User
+	Next     string
+	Activity map[ID]PersonActivity
 }
 
 // CheckSuspension returns an Invalid error unless until is after at by at most [MaxSuspension], and the reason has 1 to

@@ -241,6 +241,7 @@ func (c *change) publish(published func()) {
 		p.forgetHandle(s.before)
 		p.forgetHandle(s.now)
 	}
+	p.people.invalidateActivity(c)
 
 	for _, hash := range c.changedLinks {
 		p.linkUses.put(hash, nil, 1)

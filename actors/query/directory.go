@@ -19,13 +19,21 @@ type directoryEntry struct {
 	roles       domain.Roles
 	suspended   time.Time // end of the suspension
 	removed     bool
+	activity    cachedActivity
 }
 
 func directoryEntryOf(u *domain.User) directoryEntry {
-	return directoryEntry{placeOf(u.CreatedAt, u.ID), foldName(u.Name), u.Email, u.Roles, u.Suspension.Until, u.Removed}
+	return directoryEntry{
+		at:        placeOf(u.CreatedAt, u.ID),
+		name:      foldName(u.Name),
+		email:     u.Email,
+		roles:     u.Roles,
+		suspended: u.Suspension.Until,
+		removed:   u.Removed,
+	}
 }
 
-// directory is an in-memory index of all accounts, with about 200 bytes for each. The first search loads it. Scanning
+// directory is an in-memory index of all accounts, with about 230 bytes for each. The first search loads it. Scanning
 // the stored accounts instead takes about 100 times as long.
 type directory struct {
 	loading   sync.Mutex // acquired before mu
@@ -60,6 +68,7 @@ func (d *directory) upsert(c directoryEntry) {
 		d.entries = append(d.entries, directoryEntry{})
 		d.indexByID[c.at.id] = i
 	}
+	c.activity = d.entries[i].activity
 	d.entries[i] = c
 	switch at, was := slices.BinarySearch(d.staff, i); {
 	case c.roles.Moderates() && !was:
@@ -117,15 +126,16 @@ func readDirectoryEntries(ctx context.Context, db database) (cards []directoryEn
 	return cards, it.Error()
 }
 
-// find returns the places of the newest accounts that match the filter. If before is not nil, only older accounts
-// match.
+// find returns the places of the first accounts that match the filter, in its order. If before is not nil, the list
+// continues after that place.
 func (d *directory) find(f *domain.PeopleFilter, before *place, most int) []place {
 	d.mu.RLock()
 	defer d.mu.RUnlock()
 	l := newestPlaces{most: most}
 	look := func(c *directoryEntry) {
-		if (before == nil || before.newer(c.at)) && l.takes(c.at) && matchesPeopleFilter(f, c) {
-			l.add(c.at)
+		at := c.placeIn(f.Order)
+		if (before == nil || before.newer(at)) && l.takes(at) && matchesPeopleFilter(f, c) {
+			l.add(at)
 		}
 	}
 	if f.Role != 0 && f.Role&^(domain.RoleModerator|domain.RoleOperator) == 0 {

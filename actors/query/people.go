@@ -9,7 +9,7 @@ import (
 	"ticketing/internal/text/words"
 )
 
-// People lists accounts, newest first. Deleted accounts are omitted, except when the filter selects suspended users.
+// People lists accounts. Deleted accounts are omitted, except when the filter selects suspended users.
 func (p *Projection) People(ctx context.Context, f domain.PeopleFilter,
 	pg domain.Page) (domain.PeoplePage, error) {
 	const op = "query.People"
@@ -27,6 +27,12 @@ func (p *Projection) People(ctx context.Context, f domain.PeopleFilter,
 		before = nil
 	}
 	f.Text = foldName(f.Text)
+	if f.Order != domain.PeopleNewest {
+		if err := p.people.recount(ctx, p.db, p.people.uncounted(&f)); err != nil {
+			return page, domain.Wrap(op, err)
+		}
+	}
+
 	limit := p.pager(pg).limit
 	found := p.people.find(&f, before, limit+1)
 	if len(found) > limit {
@@ -40,7 +46,10 @@ func (p *Projection) People(ctx context.Context, f domain.PeopleFilter,
 		}
 		page.People = append(page.People, u)
 	}
-	return page, nil
+	if f.WithActivity {
+		page.Activity, err = p.people.activityOf(ctx, p.db, found)
+	}
+	return page, domain.Wrap(op, err)
 }
 
 // foldName normalizes a name, so that a search ignores differences such as case.

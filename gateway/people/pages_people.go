@@ -2,7 +2,6 @@ package people
 
 import (
 	"net/http"
-	"net/url"
 	"slices"
 	"strconv"
 	"time"
@@ -12,46 +11,6 @@ import (
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
-
-// listView is the data of the user search page.
-type listView struct {
-	Text, Who string
-	Emails    bool // the search includes email addresses
-	People    []api.Person
-}
-
-// Query returns the page's query string with a different "who" filter.
-func (l listView) Query(who string) string {
-	q := url.Values{}
-	if l.Text != "" {
-		q.Set("q", l.Text)
-	}
-	if who != "" {
-		q.Set("who", who)
-	}
-	if len(q) == 0 {
-		return ""
-	}
-	return "?" + q.Encode()
-}
-
-func (g *Handlers) ListPage(c *edge.Call) error {
-	found, page, who, err := g.find(c)
-	if err != nil {
-		return err
-	}
-	text, err := c.Query("q")
-	if err != nil {
-		return err
-	}
-	out := listView{Text: text, Who: who, Emails: c.IsOperator()}
-	for i := range found.People {
-		out.People = append(out.People, personOf(c, &found.People[i]))
-	}
-	v := web.View{Title: "People", Tab: who, Data: &out}
-	web.Links(c, &v, "/people"+out.Query(who), page, found.Next)
-	return g.Render(c, http.StatusOK, "people.html", v)
-}
 
 // maxTicketsShown is the number of tickets about a user that their page lists.
 const maxTicketsShown = 10

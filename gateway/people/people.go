@@ -62,27 +62,31 @@ func parseFilter(c *edge.Call) (f domain.PeopleFilter, who string, err error) {
 	return f, who, nil
 }
 
-// find returns the page of users that the request's query selects.
-func (g *Handlers) find(c *edge.Call) (found domain.PeoplePage, p domain.Page, who string, err error) {
-	f, who, err := parseFilter(c)
-	if err != nil {
-		return found, p, who, err
-	}
+// find returns the page of users that a filter and the request's cursor select.
+func (g *Handlers) find(c *edge.Call, f domain.PeopleFilter,
+	who string) (found domain.PeoplePage, p domain.Page, err error) {
 	scope := "people/" + who + "/" + f.Text
+	if f.Order != domain.PeopleNewest {
+		scope = sortNames[f.Order] + "/" + scope
+	}
 	if p, err = c.Page(scope); err != nil {
-		return found, p, who, err
+		return found, p, err
 	}
 	found, err = g.Services.Query.People(c.Context(), f, p)
 	if err == nil && f.Emails && who == "" && found.Next == "" {
 		g.addGuestsWithEmail(c, &found, f.Text)
 	}
 	found.Next = c.Next(scope, found.Next)
-	return found, p, who, domain.Wrap("gateway.people", err)
+	return found, p, domain.Wrap("gateway.people", err)
 }
 
 // List searches users by part of their name or, for operators, of their email address.
 func (g *Handlers) List(c *edge.Call) error {
-	found, _, _, err := g.find(c)
+	f, who, err := parseFilter(c)
+	if err != nil {
+		return err
+	}
+	found, _, err := g.find(c, f, who)
 	if err != nil {
 		return err
 	}
