@@ -136,7 +136,7 @@ func (g *Handlers) markedFields(c *edge.Call, item *domain.Item, decision domain
 	all, _ := g.Services.Moderation.Decisions(c.Context(), item.Author.ID, item.ID)
 	all = slices.DeleteFunc(all, func(d domain.Decision) bool { return d.ID != decision })
 	markers, _ := g.MarkersOf(c.Context(), all...)
-	return web.NewStaffFields(item.Space, item.PublicFields(), markers...)
+	return web.StaffFieldsWithWebsite(item.Space, item.PublicFields(), web.AuthorWebsite(item), markers...)
 }
 
 // ExplanationPage shows a decision's content with its explanation.
@@ -152,7 +152,8 @@ func (g *Handlers) ExplanationPage(c *edge.Call) error {
 	case err == nil && e.Note == "":
 		v.Item, v.Fields = &item, g.markedFields(c, &item, e.Decision)
 	case err == nil: // without marks, which would reveal the rules' verdict in a trial
-		v.Item, v.Fields = &item, web.NewStaffFields(item.Space, item.PublicFields())
+		v.Item = &item
+		v.Fields = web.StaffFieldsWithWebsite(item.Space, item.PublicFields(), web.AuthorWebsite(&item))
 	case domain.KindOf(err) != domain.NotFound:
 		return domain.Wrap("explanations.ExplanationPage", err)
 	case e.Note == "": // deleted in the meantime, so the sentences must not quote it

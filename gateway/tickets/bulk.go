@@ -196,7 +196,7 @@ func (g *Handlers) addSelectedVersions(c *edge.Call, t *selectedTicket) error {
 	}
 
 	markers, _ := g.MarkersOf(c.Context(), decisions...) // the page can do without the marks
-	t.Fields = web.NewStaffFields(t.Space, t.Item.PublicFields, markers...)
+	t.Fields = t.Item.staffFields(t.Space, markers...)
 
 	var found domain.TicketCase
 	if (t.Kind == domain.TicketReport || t.Outside != nil) && !t.Withheld {

@@ -29,7 +29,7 @@ type earlierVersion struct {
 
 func compare(now *subjectView, earlier domain.PublicFields) *earlierVersion {
 	return &earlierVersion{
-		StaffFields: web.NewStaffFields(now.Content.Space, earlier),
+		StaffFields: web.StaffFieldsWithWebsite(now.Content.Space, earlier, now.website),
 		Changed:     now.Changed(earlier),
 		fields:      earlier,
 	}

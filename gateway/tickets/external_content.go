@@ -108,6 +108,7 @@ func (g *Handlers) externalSubject(c *edge.Call, t *domain.Ticket) (*subjectView
 	}
 	if seen != nil {
 		v.Text = seen.PublicFields().Text
+		v.website = s.text.WriterURL
 	}
 	if seen != nil && seen.Signals != nil {
 		v.Attributes = seen.Signals.ItemAttributes

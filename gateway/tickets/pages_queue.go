@@ -396,7 +396,7 @@ func (g *Handlers) review(c *edge.Call) (*reviewView, error) {
 		return nil, err
 	}
 	markers, err := g.MarkersOf(c.Context(), out.Decisions...)
-	out.Fields = web.NewStaffFields(t.Space, out.Item.PublicFields, markers...)
+	out.Fields = out.Item.staffFields(t.Space, markers...)
 	return out, domain.Wrap(op, err)
 }
 

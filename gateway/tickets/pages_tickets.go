@@ -10,6 +10,7 @@ import (
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 	"ticketing/internal/text/markdown"
+	"ticketing/internal/text/words"
 )
 
 // ticketList is the data of the page that lists the caller's tickets.
@@ -126,6 +127,7 @@ type subjectView struct {
 	ThreadStatus api.ThreadStatus // of a comment
 	source       string           // the text as it was typed; empty for external content
 	ParentText   string           // that external content replies to
+	website      string           // of an external author
 
 	Type                         string // of external content, like the attributes
 	Attributes, AuthorAttributes map[string]string
@@ -142,6 +144,11 @@ func (v *subjectView) TextFor(kind domain.TicketKind) string {
 		return v.Text
 	}
 	return markdown.Covered(v.Content.Format, v.source)
+}
+
+// staffFields prepares the item for a staff page.
+func (v *subjectView) staffFields(space string, by ...*words.Marker) web.StaffFields {
+	return web.StaffFieldsWithWebsite(space, v.PublicFields, v.website, by...)
 }
 
 // subject returns a ticket's item, or nil if it was deleted or the viewer may not see it.

@@ -12,8 +12,9 @@ import (
 
 // StaffFields is the data of the template "stafffields", which shows every public field of a revision or a profile.
 type StaffFields struct {
-	Fields []StaffField // without the empty ones, and without the images
-	Images []StaffImage
+	Fields  []StaffField // without the empty ones, and without the images
+	Images  []StaffImage
+	Website []Piece // of an external author
 }
 
 // A StaffField is a public field whose values are split at the matches of rules.
