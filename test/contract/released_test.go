@@ -109,7 +109,7 @@ func questions(t *testing.T) []question {
 	}
 	for _, who := range tour(&world{post: "$post", comment: "$comment", own: "$own", spam: "$spam", held: "$held",
 		help: "$help", backtest: "$backtest",
-		decision: "$decision", person: "$person"}) {
+		decision: "$decision", person: "$person", longTopic: "$post"}) {
 		for _, p := range who.pages {
 			all = append(all, question{http.MethodGet, p[1], "", ""})
 		}

@@ -31,6 +31,7 @@ func tour(w *world) []visitor {
 		{"mira@example.org", password, [][2]string{{"my-feed", "/"}, {"new", "/new"}, {"thread", "/posts/" + w.post},
 			{"reply", "/posts/" + w.post + "?reply=" + w.comment}, {"rejected", "/posts/" + w.spam},
 			{"branch", "/posts/" + w.post + "?branch=" + w.own}, {"permalink", "/posts/" + w.post + "?comment=" + w.own},
+			{"long-topic", "/posts/" + w.longTopic},
 			{"edit", "/posts/" + w.spam + "/edit"}, {"delete", "/posts/" + w.spam + "/delete"},
 			{"edit-comment", "/posts/" + w.post + "/comments/" + w.own + "/edit"},
 			{"delete-comment", "/posts/" + w.post + "/comments/" + w.own + "/delete"},
@@ -52,7 +53,7 @@ func tour(w *world) []visitor {
 			{"reject-some", "/queue/bulk?outcome=reject&id=" + w.held + "&id=" + w.help}, {"review-help", "/queue/" + w.help},
 			{"overview", "/admin"}, {"admin-spaces", "/admin/spaces"},
 			{"review-raid", "/queue/" + w.raid}, {"lockdown", "/moderation/lockdown"},
-			{"people", "/people"}, {"invitations", "/invitations"},
+			{"people", "/people"}, {"most-active-people", "/people?sort=activity"}, {"invitations", "/invitations"},
 			{"person", "/people/" + w.person}, {"person-comments", "/people/" + w.person + "/comments"},
 			{"statistics", "/statistics"}, {"statistics-by-week", "/statistics?by=week"}, {"site", "/site"},
 			{"security", "/admin/security"}, {"transparency", "/statistics/transparency"},
@@ -122,6 +123,7 @@ func TestEveryPageIsAccessible(t *testing.T) {
 	s := serve(t, t.TempDir())
 	w := furnish(t, s)
 	furnishSite(t, s, &w)
+	w.longTopic = furnishBusyForum(t, s.operator())
 	toured = append(toured, tour(&w)...)
 	lacksNoPage(t, toured)
 	views := []view{{"light", 1280}, {"dark", 360}}
@@ -218,6 +220,8 @@ type world struct {
 	bulk string
 
 	sanction string
+
+	longTopic string
 }
 
 // furnish fills a server with what pages show, by routes that the released program has, too.
