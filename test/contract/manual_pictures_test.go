@@ -86,7 +86,7 @@ func illustrateForum(t *testing.T, s *server, post string) {
 	b.illustrate("topics", "main h1, #feed")
 	b.visit("/dashboard/notices")
 	b.shows("li.new", "Ben")
-	b.illustrate("notifications", "main h1, main :has(> li.new)")
+	b.illustrate("notifications", "main h1, main .panel")
 	b.visit("/posts/" + post)
 	b.click(comment + " [data-icon=reply]")
 	b.run(chromedp.KeyEvent("Thanks! Is it open on **Saturdays**?"))
