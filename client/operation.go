@@ -29,6 +29,12 @@ func (c *Client) Ready(ctx context.Context) bool {
 	return err == nil
 }
 
+// HasQuorum reports whether the server is ready and reaches a majority of its cluster, according to /quorumz.
+func (c *Client) HasQuorum(ctx context.Context) bool {
+	_, err := c.callOnce(ctx, request{method: http.MethodGet, path: "/quorumz", anonymous: true}, "", nil)
+	return err == nil
+}
+
 // Leaderless returns the names of the shards for which the server knows no leader. It requires no authentication, and
 // works when the cluster has no quorum.
 func (c *Client) Leaderless(ctx context.Context) ([]string, error) {

@@ -61,6 +61,9 @@ func (n *Node) startJobs(stage startupStage) {
 		run(n.spaces.Run)                               // every node; the control leader also expires content
 		run(n.hashLists.Run)                            // every node
 		r.Start(ctx, r.SearchIndex(n.searchIndex.Step)) // every node
+		if n.cfg.Clustered() {
+			run(n.runLease) // every node
+		}
 
 		run(n.backtests.Run)                               // control leader
 		r.StartOnLeader(ctx, r.Recalls())                  // control leader

@@ -3,6 +3,7 @@ package node
 import (
 	"cmp"
 	"context"
+	"errors"
 	"maps"
 	"sync/atomic"
 	"time"
@@ -17,6 +18,7 @@ import (
 
 // site is this node's cache of the site settings.
 type site struct {
+	settingsLease
 	control control.Client
 	known   atomic.Pointer[domain.Site] // nil until the first load
 
@@ -104,11 +106,18 @@ func (s *site) load(next *domain.Site) {
 	}
 }
 
-// readSite reloads the site settings from the local control replica.
+// readSite is loadSite for callers that try again later.
 func (n *Node) readSite() {
+	if err := n.loadSite(); err != nil && !errors.Is(err, shard.ErrNoLog) {
+		n.log.Error("failed to read site settings", "error", err)
+	}
+}
+
+// loadSite reloads the site settings from the local control replica.
+func (n *Node) loadSite() error {
 	a := n.sys.Shard(control.Name, 0).Local()
 	if a == nil {
-		return
+		return shard.ErrNoLog
 	}
 	current := n.current.Load() // before the read, which must see what the replica has caught up on
 	var next domain.Site
@@ -118,13 +127,13 @@ func (n *Node) readSite() {
 		return nil
 	})
 	if err != nil {
-		n.log.Error("failed to read site settings", "error", err)
-		return
+		return err
 	}
 	n.site.load(&next)
 	if current {
 		n.site.confirmed.Store(true)
 	}
+	return nil
 }
 
 // sitePatience is how long a starting node waits for current settings.

@@ -155,6 +155,7 @@ func (n *Node) createModeration() (err error) {
 
 	n.jobs = n.newJobGuard()
 	n.site = &site{control: n.control, isolated: n.isolated}
+	n.openLease()
 	n.raids = n.newRaidDetector()
 	if err := n.openRules(); err != nil {
 		return err

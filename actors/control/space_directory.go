@@ -84,13 +84,17 @@ func (d *Directory) fetchLeaderVersion(ctx context.Context) (uint64, error) {
 		return 0, nil
 	}
 
+	d.cacheLeaderVersion(marks.Any, now)
+	return marks.Any, nil
+}
+
+func (d *Directory) cacheLeaderVersion(mark uint64, asked time.Time) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if now.After(d.asked) {
-		d.mark = marks.Any
-		d.asked = now
+	if asked.After(d.asked) {
+		d.mark = mark
+		d.asked = asked
 	}
-	return marks.Any, nil
 }
 
 // queryLocal queries this node's replica. ok is false if there is no replica or the query fails.

@@ -90,7 +90,8 @@ spec:
           securityContext: {readOnlyRootFilesystem: true, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
           # Probes do not verify the certificate, and these endpoints accept any Host header.
           startupProbe: {httpGet: {path: /healthz, port: 8443, scheme: HTTPS}, periodSeconds: 1, failureThreshold: 300}
-          readinessProbe: {httpGet: {path: /readyz, port: 8443, scheme: HTTPS}, periodSeconds: 2}
+          # /quorumz takes a cut-off pod out of the Service. With /readyz, pods without a majority serve stale data.
+          readinessProbe: {httpGet: {path: /quorumz, port: 8443, scheme: HTTPS}, periodSeconds: 2}
           livenessProbe: {httpGet: {path: /healthz, port: 8443, scheme: HTTPS}, periodSeconds: 10, failureThreshold: 6}
           lifecycle: {preStop: {sleep: {seconds: 5}}}    # gives the load balancer time to stop routing here
           volumeMounts:

@@ -70,7 +70,7 @@ func originForm(target []byte) bool {
 // healthCheck reports whether target is a health check. These are exempt from the host check, because some load
 // balancers can only send the node's IP address.
 func healthCheck(target []byte) bool {
-	return string(target) == "/healthz" || string(target) == "/readyz"
+	return string(target) == "/healthz" || string(target) == "/readyz" || string(target) == "/quorumz"
 }
 
 // allowedHost checks the raw Host header, because fasthttp's URI parser drops user information and turns "evil@good"

@@ -9,6 +9,7 @@ func (g *Edge) Routes() []Route {
 		{Method: "GET", Pattern: "/api/events", Handler: g.Events, Access: Anyone, Where: Anywhere,
 			Scope: domain.ScopeEvents, Widget: WidgetGuests, StrictCookie: true},
 		{Method: "GET", Pattern: "/healthz", Handler: g.Healthz, Access: Open, Class: Unlimited, NonMembers: true},
+		{Method: "GET", Pattern: "/quorumz", Handler: g.Quorumz, Access: Open, Class: Unlimited, NonMembers: true},
 		{Method: "GET", Pattern: "/readyz", Handler: g.Readyz, Access: Open, Class: Unlimited, NonMembers: true},
 	}
 }

@@ -129,7 +129,7 @@ func respondStarting(ctx *fasthttp.RequestCtx) {
 	ctx.SetStatusCode(http.StatusServiceUnavailable)
 	ctx.Response.Header.Set("Retry-After", "1")
 	switch {
-	case string(ctx.RequestURI()) == "/readyz":
+	case string(ctx.RequestURI()) == "/readyz", string(ctx.RequestURI()) == "/quorumz":
 		ctx.SetContentType("application/json")
 		ctx.SetBodyString(`{"ready":false,"detail":{"starting":true}}`)
 	case bytes.Contains(ctx.Request.Header.Peek("Accept"), []byte("text/html")):

@@ -97,7 +97,7 @@ paths:
       tags: [Operation]
       summary: Check readiness
       description: |
-        Reports whether this node can serve requests. Use this endpoint for load balancer health checks.
+        Reports whether this node can serve requests, possibly from stale data. Load balancers should prefer `/quorumz`.
 
         A node is ready once it has caught up after startup and every shard for which it is the only voter is working.
         It is not ready while it is drained or shutting down, although it still serves requests, or while its disk is
@@ -131,6 +131,41 @@ paths:
                 code: unavailable
                 detail: The service is temporarily unavailable. Try again.
                 instance: /readyz
+                requestId: 0000000000s8c7v3fm2x4k9t1w
+                errors: [{message: The service is temporarily unavailable. Try again., code: unavailable}]
+  /quorumz:
+    get:
+      operationId: getQuorum
+      tags: [Operation]
+      summary: Check readiness and quorum
+      description: |
+        Reports whether this node is ready and has reached a majority of its cluster within the last eight seconds. Use
+        this endpoint for load balancer health checks. If no node passes, fall back to the nodes that pass `/readyz`,
+        which serve stale data. On a single node, both endpoints give the same result.
+      responses:
+        '200':
+          description: The node is ready and reaches a majority.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Readiness'}
+              example: {ready: true, detail: {leaderless: [], catchingUp: false, parkedEvents: 0}}
+        '503':
+          description: The node is not ready, or does not reach a majority.
+          headers:
+            Retry-After: {$ref: '#/components/headers/RetryAfter'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Readiness'}
+              example: {ready: false, detail: {leaderless: [posts/3], catchingUp: false, parkedEvents: 0}}
+            application/problem+json:
+              schema: {$ref: '#/components/schemas/Problem'}
+              example:
+                type: about:blank
+                title: Service Unavailable
+                status: 503
+                code: unavailable
+                detail: The service is temporarily unavailable. Try again.
+                instance: /quorumz
                 requestId: 0000000000s8c7v3fm2x4k9t1w
                 errors: [{message: The service is temporarily unavailable. Try again., code: unavailable}]
   /openapi.json:

@@ -265,6 +265,13 @@ func Query[R any](ctx context.Context, s *System, service string, slot domain.Sl
 	return r, err
 }
 
+// QueryWithPosition is [Query], and also returns the end of the shard's event log at the time of the read. A stale read
+// has no position.
+func QueryWithPosition[R any](ctx context.Context, s *System, service string, slot domain.Slot, code uint16,
+	q any) (R, domain.Position, error) {
+	return ask[R](ctx, s, service, slot, code, q)
+}
+
 func ask[R any](ctx context.Context, s *System, service string, slot domain.Slot, code uint16, c any) (R,
 	domain.Position, error) {
 	var r R

@@ -26,7 +26,23 @@ var proxyFiles = []string{"/etc/nginx/forum.pem", "cert.pem", "/etc/nginx/forum.
 func TestBehindAProxy(t *testing.T) {
 	t.Parallel()
 	s, _ := serveTLS(t, "--proxies", "127.0.0.1/32")
-	for name, run := range map[string]func(dir, config string) []string{
+	for name := range proxyCommands(t) {
+		t.Run(name, func(t *testing.T) {
+			_, port, _ := net.SplitHostPort(strings.TrimPrefix(s.url, "https://"))
+			config := strings.ReplaceAll(text(t, "../../deploy/proxy/"+name), "127.0.0.1:8443", "127.0.0.1:"+port)
+			address := startProxy(t, s, name, config)
+			serves(t, s, address)
+			if name == "nginx.conf" { // the others drop the header of a client that they do not trust
+				linksAuthors(t, s, address)
+			}
+			s = restarts(t, s, address)
+		})
+	}
+}
+
+// proxyCommands has a function for each example, which writes its config and returns the proxy's command line.
+func proxyCommands(t *testing.T) map[string]func(dir, config string) []string {
+	return map[string]func(dir, config string) []string{
 		"nginx.conf": func(dir, config string) []string {
 			paths := ""
 			for _, kind := range []string{"client_body", "proxy", "fastcgi", "uwsgi", "scgi"} {
@@ -48,29 +64,26 @@ func TestBehindAProxy(t *testing.T) {
 			write(t, file, alone+strings.Replace(config, "reverse_proxy ", own, 1))
 			return []string{"env", "XDG_DATA_HOME=" + dir, "XDG_CONFIG_HOME=" + dir, "caddy", "run", "--config", file}
 		},
-	} {
-		t.Run(name, func(t *testing.T) {
-			dir, front := t.TempDir(), freePort(t)
-			address := "127.0.0.1:" + front
-			for _, file := range []string{"ca.pem", "cert.pem", "key.pem"} {
-				write(t, filepath.Join(dir, file), text(t, filepath.Join(s.dir, "tls", file)))
-			}
-			write(t, filepath.Join(dir, "both.pem"),
-				text(t, filepath.Join(dir, "cert.pem"))+text(t, filepath.Join(dir, "key.pem")))
-			_, port, _ := net.SplitHostPort(strings.TrimPrefix(s.url, "https://"))
-			change := []string{"listen 443 ", "listen " + address + " ", "bind :443 ", "bind " + address + " ",
-				"forum.example.org {", "https://localhost:" + front + " {", "127.0.0.1:8443", "127.0.0.1:" + port}
-			for i := 0; i < len(proxyFiles); i += 2 {
-				change = append(change, proxyFiles[i], filepath.Join(dir, proxyFiles[i+1]))
-			}
-			proxy(t, run(dir, strings.NewReplacer(change...).Replace(text(t, "../../deploy/proxy/"+name)))...)
-			serves(t, s, address)
-			if name == "nginx.conf" { // the others drop the header of a client that they do not trust
-				linksAuthors(t, s, address)
-			}
-			s = restarts(t, s, address)
-		})
 	}
+}
+
+// startProxy runs an example's config on loopback with a server's certificates, and returns the proxy's address.
+func startProxy(t *testing.T, s *server, name, config string) string {
+	t.Helper()
+	dir, front := t.TempDir(), freePort(t)
+	address := "127.0.0.1:" + front
+	for _, file := range []string{"ca.pem", "cert.pem", "key.pem"} {
+		write(t, filepath.Join(dir, file), text(t, filepath.Join(s.dir, "tls", file)))
+	}
+	write(t, filepath.Join(dir, "both.pem"),
+		text(t, filepath.Join(dir, "cert.pem"))+text(t, filepath.Join(dir, "key.pem")))
+	change := []string{"listen 443 ", "listen " + address + " ", "bind :443 ", "bind " + address + " ",
+		"forum.example.org {", "https://localhost:" + front + " {"}
+	for i := 0; i < len(proxyFiles); i += 2 {
+		change = append(change, proxyFiles[i], filepath.Join(dir, proxyFiles[i+1]))
+	}
+	proxy(t, proxyCommands(t)[name](dir, strings.NewReplacer(change...).Replace(config))...)
+	return address
 }
 
 func text(t *testing.T, path string) string {

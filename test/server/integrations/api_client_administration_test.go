@@ -57,6 +57,7 @@ func callAudit(t *testing.T, s *testserver.Site) {
 func callOperations(t *testing.T, s *testserver.Site) {
 	assert.Equal(t, "ready", s.Operator.Ready(s.Ctx), true)
 	assert.Equal(t, "healthy", s.Operator.Healthy(s.Ctx), true)
+	assert.Equal(t, "has a quorum", s.Operator.HasQuorum(s.Ctx), true)
 	assert.Equal(t, "the status has checks", len(must(s.Operator.Status(s.Ctx)).Checks) > 0, true)
 
 	must(s.Operator.SendTestEmail(s.Ctx))
