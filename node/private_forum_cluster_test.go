@@ -41,6 +41,7 @@ func TestPrivateForumOnANodeThatMissedTheChange(t *testing.T) {
 	}
 	get("/api/feed").Want(http.StatusOK) // by itself, the node has only what was public
 
+	outdated.site.failures.Store(leasePatience) // skips the wait for a renewal
 	for _, path := range []string{"/", "/api/feed", "/feed.atom", "/robots.txt"} {
 		eventually(t, path+" is refused while newer posts can arrive", func() bool {
 			outdated.sys.Shard(posts.Name, 0).SetLeader(nodes[2].name)

@@ -112,7 +112,8 @@ func (n *Node) openFallback() (*fallbackProjection, error) {
 	if err != nil {
 		return nil, errors.Join(err, scratch.Close())
 	}
-	return &fallbackProjection{projection: projection{Projection: p, throttle: n.throttle}, scratch: scratch}, nil
+	old := projection{Projection: p, throttle: n.throttle, arriving: n.contentArriving}
+	return &fallbackProjection{projection: old, scratch: scratch}, nil
 }
 
 // complete reports whether a projection has a cursor for each of its sources.

@@ -101,7 +101,7 @@ var projected = []string{users.Name, posts.Name, comments.Name, tickets.Name}
 
 // followEvents feeds this node's read model from every event log.
 func (n *Node) followEvents(running context.Context) {
-	p := projection{n.query, n.opts.Trace, n.throttle, n.opts.beforeProject}
+	p := projection{n.query, n.opts.Trace, n.throttle, n.opts.beforeProject, n.contentArriving}
 	for _, service := range projected {
 		for i := range n.sys.Shards(service) {
 			n.running.Go(func() { shard.Follow(running, p, queryName, feeds{n}, service, i, n.log) })
@@ -211,6 +211,7 @@ type projection struct {
 	trace    *trace.Tracer
 	throttle *backpressure.Throttle
 	before   func(producer string) // may be nil
+	arriving func(producer string, index int, to shard.Cursor)
 }
 
 func (p projection) Cursor(producer string, index int) (shard.Cursor, bool) {
@@ -219,6 +220,7 @@ func (p projection) Cursor(producer string, index int) (shard.Cursor, bool) {
 }
 
 func (p projection) Apply(producer string, index int, from shard.Cursor, evs []domain.Event, to shard.Cursor) error {
+	p.arriving(producer, index, to)
 	if p.before != nil {
 		p.before(producer)
 	}
@@ -233,11 +235,13 @@ func (p projection) Apply(producer string, index int, from shard.Cursor, evs []d
 }
 
 func (p projection) Load(producer string, index int, evs []domain.Event) error {
+	p.arriving(producer, index, shard.Cursor{})
 	p.throttle.Reset()
 	return p.Projection.Load(query.Source{Service: producer, Shard: index}, evs)
 }
 
 func (p projection) Loaded(producer string, index int, to shard.Cursor) error {
+	p.arriving(producer, index, to)
 	return p.Projection.Loaded(query.Source{Service: producer, Shard: index}, query.Cursor(to))
 }
 

@@ -8,10 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"ticketing/actors/comments"
 	"ticketing/actors/control"
-	"ticketing/actors/posts"
-	"ticketing/actors/users"
 	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
@@ -21,9 +18,6 @@ type site struct {
 	settingsLease
 	control control.Client
 	known   atomic.Pointer[domain.Site] // nil until the first load
-
-	confirmed atomic.Bool // the settings are at least as new as the node's start
-	isolated  func() bool
 }
 
 var _ domain.SiteService = (*site)(nil)
@@ -36,16 +30,9 @@ func (s *site) Site() *domain.Site {
 	return &domain.Site{}
 }
 
-// Confirmed reports whether the settings apply to all content that this node has. Otherwise the gateway treats the
-// forum as private, because it may have become so while this node was down. An isolated node receives no newer content,
-// so it keeps a public forum readable.
-func (s *site) Confirmed() bool {
-	return s.confirmed.Load() || (s.known.Load() != nil && s.isolated())
-}
-
-// isolated reports whether this node knows no leader that could send it newer content or settings.
+// isolated reports whether this node knows no leader that could send it newer content.
 func (n *Node) isolated() bool {
-	for _, service := range [...]string{control.Name, users.Name, posts.Name, comments.Name} {
+	for _, service := range projected {
 		for _, sh := range n.sys.Shards(service) {
 			if sh.Leader() != "" {
 				return false
@@ -119,7 +106,7 @@ func (n *Node) loadSite() error {
 	if a == nil {
 		return shard.ErrNoLog
 	}
-	current := n.current.Load() // before the read, which must see what the replica has caught up on
+
 	var next domain.Site
 	err := a.Read(func(v *shard.View) error {
 		next = control.ReadSite(v)
@@ -130,9 +117,6 @@ func (n *Node) loadSite() error {
 		return err
 	}
 	n.site.load(&next)
-	if current {
-		n.site.confirmed.Store(true)
-	}
 	return nil
 }
 
@@ -144,7 +128,7 @@ func (n *Node) awaitSite(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, min(sitePatience, n.opts.patience))
 	defer cancel()
 
-	if retryUntil(ctx, n.site.confirmed.Load) != nil {
+	if retryUntil(ctx, n.site.valid) != nil {
 		n.log.Warn("starting before a majority of the cluster has confirmed the site settings")
 	}
 }

@@ -154,7 +154,7 @@ func (n *Node) createModeration() (err error) {
 	}
 
 	n.jobs = n.newJobGuard()
-	n.site = &site{control: n.control, isolated: n.isolated}
+	n.site = &site{control: n.control}
 	n.openLease()
 	n.raids = n.newRaidDetector()
 	if err := n.openRules(); err != nil {
@@ -204,6 +204,9 @@ func (n *Node) loadCredentials(ctx context.Context) error {
 // for review. A cluster with other members already has them.
 func (n *Node) installRules(ctx context.Context) error {
 	n.spaces = rollout.NewSpaces(n.rules)
+	if n.cfg.Clustered() {
+		n.spaces.UseLease(n.site)
+	}
 	n.createAnalysis()
 	return n.runStartupStep(ctx, n.life, "built-in rules", n.rules.Establish)
 }

@@ -18,6 +18,7 @@ const directoryAge = 4 * time.Second
 // recent version from the leader, and queries the leader otherwise. It is safe for concurrent use.
 type Directory struct {
 	sys    *system.System
+	lease  Lease // nil on a standalone node
 	cache  roleCache
 	list   atomic.Pointer[spaceList]
 	spaces atomic.Pointer[spaceCache]
@@ -51,6 +52,10 @@ func (d *Directory) requiredVersion(ctx context.Context) (uint64, error) {
 
 // Follow polls the leader's version until ctx ends, so that requests do not have to fetch it or wait for an election.
 func (d *Directory) Follow(ctx context.Context) {
+	if d.lease != nil { // its renewals poll
+		return
+	}
+
 	t := time.NewTicker(directoryAge / 4)
 	defer t.Stop()
 	for {
@@ -72,6 +77,10 @@ func (d *Directory) fetchLeaderVersion(ctx context.Context) (uint64, error) {
 	now := time.Now()
 	old := func() bool { return false }
 	tell := domain.StaleAllowed(ctx)
+	if tell != nil && d.lease != nil && d.lease.Frozen() { // no leader would respond
+		tell()
+		return 0, nil
+	}
 	if tell != nil {
 		ctx, old = domain.AllowStale(ctx)
 	}
@@ -81,7 +90,7 @@ func (d *Directory) fetchLeaderVersion(ctx context.Context) (uint64, error) {
 	}
 	if old() { // a stale response is acceptable only for this request
 		tell()
-		return 0, nil
+		return 0, d.checkLease(ctx)
 	}
 
 	d.cacheLeaderVersion(marks.Any, now)

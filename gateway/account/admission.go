@@ -52,6 +52,10 @@ func (g *Handlers) checkMode(c *edge.Call, token string) (none domain.Invitation
 // admit applies the sign-up mode to a new account, and uses up its invitation and its solution. purpose is that of the
 // challenge, or empty if another system has authenticated the person.
 func (g *Handlers) admit(s *edge.Spending, in applicant, purpose string) (a domain.Application, err error) {
+	if err := s.Call.RequireCurrentSettings(); err != nil { // sign-ups may have closed
+		return a, err
+	}
+
 	invitation, err := g.checkMode(s.Call, in.Invitation)
 	if err != nil {
 		return a, err

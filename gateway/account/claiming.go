@@ -82,6 +82,9 @@ func (g *Handlers) claimMethodOf(ctx context.Context, email string) (claimMethod
 // isAdmitted reports whether the sign-up mode lets the owner of an unclaimed account in. An import also creates
 // accounts for the authors of spam, who must not bypass a restriction.
 func (g *Handlers) isAdmitted(ctx context.Context, u *domain.User) (bool, error) {
+	if err := g.CheckSiteConfirmed(); err != nil {
+		return false, err
+	}
 	if g.SignUpSettings().Mode() == domain.SignUpsOpen || u.Verified || u.Roles.Moderates() {
 		return true, nil
 	}

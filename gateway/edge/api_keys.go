@@ -30,6 +30,11 @@ func (g *Edge) authenticateKey(c *Call, text []byte) (*Identity, error) {
 	if err != nil {
 		return nil, err
 	}
+	if c.staleUsed != nil && c.staleUsed() { // the key may be revoked, so it must not read anything newer
+		if err := g.CheckSiteConfirmed(); err != nil {
+			return nil, err
+		}
+	}
 
 	lesser := k.Space != "" && k.Scopes.Has(c.Route.LesserScope)
 	if need := c.Route.Scope; !k.Scopes.Has(need) && !lesser {

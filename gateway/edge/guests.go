@@ -28,6 +28,9 @@ func (g *Edge) GuestPolicy(space *domain.Space) domain.GuestPolicy {
 
 // CheckGuests refuses guests unless the space is public and allows them. A nil space is the default space.
 func (g *Edge) CheckGuests(space *domain.Space) error {
+	if err := g.CheckSiteConfirmed(); err != nil {
+		return err
+	}
 	if g.GuestPolicy(space) == domain.GuestsOff || (space != nil && !space.Public) {
 		return domain.Errorf(domain.Forbidden, "Guests cannot comment here. Sign in to continue.")
 	}

@@ -15,20 +15,6 @@ var (
 	errNotMember    = domain.Errorf(domain.Forbidden, "Only members can read this forum.")
 )
 
-// A siteCache is a [domain.SiteService] that may have missed changes while its node was down.
-type siteCache interface {
-	// Confirmed reports whether the settings apply to all content that the node has.
-	Confirmed() bool
-}
-
-// CheckSiteConfirmed returns Unavailable while this node cannot know whether the forum is private.
-func (g *Edge) CheckSiteConfirmed() error {
-	if cache, ok := g.Services.Site.(siteCache); ok && !cache.Confirmed() {
-		return domain.Errorf(domain.Unavailable, "")
-	}
-	return nil
-}
-
 // Private reports whether only members may read the forum. It is also true while this node cannot know.
 func (g *Edge) Private() bool {
 	return g.Services.Site != nil && (g.CheckSiteConfirmed() != nil || g.Services.Site.Site().Private)
@@ -89,6 +75,14 @@ func (c *Call) checkMembership() error {
 	if !c.Excluded() {
 		return nil
 	}
+	if c.Route.showsContent() {
+		if err := c.RequireSettings(); err != nil {
+			return err
+		}
+	}
+	if !c.Excluded() { // the settings were only unconfirmed
+		return nil
+	}
 	if !c.Route.NonMembers {
 		return c.refuseNonMember()
 	}
@@ -124,9 +118,13 @@ func (c *Call) restrictCaching() {
 	}
 }
 
-// checkStreamMembership ends a non-member's stream that was opened while the forum was public.
+// checkStreamMembership ends a non-member's stream that was opened while the forum was public. Without
+// confirmed settings, it also ends the streams of API keys, which may have been revoked.
 func (g *Edge) checkStreamMembership(s *Stream) {
-	if g.excludes(s.Caller) {
+	switch {
+	case g.CheckSiteConfirmed() != nil && (s.Use == ForKey || !g.isMember(s.Caller)):
+		s.Cancel(errStopping) // the client reconnects, perhaps to another node
+	case g.excludes(s.Caller):
 		s.Cancel(errRolesChanged)
 	}
 }

@@ -212,11 +212,14 @@ func (g *Edge) dispatch(c *Call) error {
 	if err == nil {
 		err = c.awaitPosition() // first, because the caller's roles and the request's space may depend on the write
 	}
+	c.delayVisitor()
 	if c.Route.queues() {
 		if err := g.awaitTurn(c); err != nil {
 			return err
 		}
 	}
+	c.preferStaleToFailure()
+	frozen := g.frozen()
 	if err == nil {
 		err = g.authenticate(c)
 	}
@@ -245,7 +248,7 @@ func (g *Edge) dispatch(c *Call) error {
 	if err := c.beginAudit(); err != nil {
 		return err
 	}
-	if err := c.Route.handle(c); err != nil {
+	if err := c.handleConfirmed(frozen); err != nil {
 		return err
 	}
 

@@ -140,6 +140,12 @@ func (g *Edge) identify(c *Call, u Use, token []byte) (*Identity, error) {
 	if u == ForKey {
 		return g.authenticateKey(c, token)
 	}
+	if g.settingsAge() > TokenLife+staleLife { // the signing key may have been rotated out
+		c.awaitSettings()
+		if g.settingsAge() > TokenLife+staleLife {
+			return nil, errUnconfirmed
+		}
+	}
 
 	id, err := g.Tokens.verify(u, token)
 	expired := errors.Is(err, errExpired)

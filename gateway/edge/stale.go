@@ -47,6 +47,27 @@ func (c *Call) readAllowStale() error {
 	return nil
 }
 
+// preferStaleToFailure allows stale data on lists, the widget, feeds and images once this node has lost a leader.
+// Browsers and feed readers do not send Allow-Stale. API keys have to, because it extends the life of a revoked key.
+func (c *Call) preferStaleToFailure() {
+	r := c.Route
+	isDocument := r.Method == "GET" && r.Page && r.Access == Open
+	if c.stale || r.RecentAuth || !(r.ReadModel || r.Class == ImageReads || isDocument) {
+		return
+	}
+	if c.Edge.settingsAge() < overdueAfter && !c.Edge.Behind() {
+		return
+	}
+	if use, _, _ := c.Edge.presented(&c.Request.Header); use == ForKey {
+		return
+	}
+
+	c.stale = true
+	if c.ctx != nil {
+		c.ctx = c.allowStale(c.ctx)
+	}
+}
+
 // allowStale lets queries fall back to this node's replicas, if the caller accepts stale data.
 func (c *Call) allowStale(ctx context.Context) context.Context {
 	if c.stale {

@@ -73,10 +73,13 @@ info:
     If the nodes with the latest state are unreachable, for example after a cluster loses a majority of its nodes, reads return 503. Send
     `Allow-Stale: 1` with a `GET` request to fall back, after half a second, to the local data of the node that received the request. The
     response then has `Stale: 1`, which means that the data was correct at some point but may be out of date. Access tokens that expire
-    during the outage can be used for reads for one more hour. Writes never use this fallback.
+    during the outage can be used for reads for one more hour. API keys work with this header for 30 seconds after the node last confirmed
+    them. Writes never use this fallback.
 
     Feeds, threads, searches and lists are always served from the node's local read model. They have `Stale: 1` when the node knows that
     its read model may be behind or does not include the write given in `Position`.
+
+    A node that receives new content but cannot confirm who may read it returns 503 to visitors and API keys, even with `Allow-Stale`.
 
     ## Rate limits
     Responses with status 429 or 503 include a `Retry-After` header with the number of seconds to wait. The operator can change these

@@ -106,7 +106,7 @@ paths:
         While `catchingUp` is true, feeds, threads and search on this node lack some content that other nodes show.
 
         `leaderless` lists the shards for which this node knows no leader. Leaderless shards alone do not make the node
-        unready, because no other node could serve them better and reads continue. See **Stale reads**.
+        unready, because reads continue. See **Stale reads**.
       responses:
         '200':
           description: The node is ready.

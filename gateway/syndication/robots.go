@@ -22,7 +22,7 @@ Sitemap: `
 
 // Robots serves robots.txt (RFC 9309).
 func (g *Handlers) Robots(c *edge.Call) error {
-	if err := g.CheckSiteConfirmed(); err != nil {
+	if err := c.RequireSettings(); err != nil {
 		return err
 	}
 	if g.Private() {

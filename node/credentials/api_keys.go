@@ -17,6 +17,10 @@ const (
 	apiKeysEvery = 2 * time.Second
 	// apiKeysMaxAge is the maximum age of the cache, and so the longest time for which a revoked key still works.
 	apiKeysMaxAge = 4 * time.Second
+	// apiKeysStaleAge replaces apiKeysMaxAge for reads that allow stale data, if the leader does not respond within
+	// apiKeysStaleWait.
+	apiKeysStaleAge  = 30 * time.Second
+	apiKeysStaleWait = 500 * time.Millisecond
 	// usageResolution is the precision of a key's last-used time.
 	usageResolution = time.Minute
 )
@@ -96,7 +100,7 @@ func (p *APIKeys) since(ctx context.Context, at time.Time) (*keyList, error) {
 		ids:   map[domain.ID]*domain.APIKey{},
 	}
 	if p.format() >= domain.ProgramsFormat { // older formats have no API keys
-		keys, err := p.Client.APIKeys(ctx)
+		keys, err := p.fromLeader(ctx)
 		if err != nil {
 			return nil, err
 		}
@@ -108,9 +112,6 @@ func (p *APIKeys) since(ctx context.Context, at time.Time) (*keyList, error) {
 			}
 		}
 	}
-	if use := domain.StaleAllowed(ctx); use != nil {
-		return next, nil // possibly stale, so it must not be cached
-	}
 	p.known.Store(next)
 	for id := range before.ids {
 		if next.ids[id] == nil {
@@ -120,6 +121,33 @@ func (p *APIKeys) since(ctx context.Context, at time.Time) (*keyList, error) {
 	return next, nil
 }
 
+// fromLeader reads the keys without the values of ctx, which may allow a stale read of unknown age.
+func (p *APIKeys) fromLeader(ctx context.Context) ([]domain.APIKey, error) {
+	strict, cancel := context.WithCancel(context.Background())
+	defer cancel()
+	stop := context.AfterFunc(ctx, cancel)
+	defer stop()
+	return p.Client.APIKeys(strict)
+}
+
+// reloadFor is since for a request with a key. If the request allows stale data, it may return the cached list.
+func (p *APIKeys) reloadFor(ctx context.Context, text domain.Digest, at time.Time) (*keyList, error) {
+	use := domain.StaleAllowed(ctx)
+	if use == nil {
+		return p.since(ctx, at)
+	}
+
+	soon, cancel := context.WithTimeout(ctx, apiKeysStaleWait)
+	defer cancel()
+	list, err := p.since(soon, at)
+	cached := p.known.Load()
+	if domain.KindOf(err) == domain.Unavailable && cached.of[text] != nil && time.Since(cached.asked) < apiKeysStaleAge {
+		use()
+		return cached, nil
+	}
+	return list, err
+}
+
 // KeyOf implements gateway.Programs.
 func (p *APIKeys) KeyOf(ctx context.Context, text domain.Digest) (domain.APIKey, error) {
 	list := p.known.Load()
@@ -127,7 +155,7 @@ func (p *APIKeys) KeyOf(ctx context.Context, text domain.Digest) (domain.APIKey,
 	k := list.of[text]
 	if k == nil || arrived.Sub(list.asked) > apiKeysMaxAge {
 		var err error
-		if list, err = p.since(ctx, arrived); err != nil {
+		if list, err = p.reloadFor(ctx, text, arrived); err != nil {
 			return domain.APIKey{}, err
 		}
 		k = list.of[text]
