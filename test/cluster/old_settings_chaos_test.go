@@ -73,7 +73,7 @@ func TestOldSettingsRevealNothingNewer(t *testing.T) {
 	c.Net.Split(Hold, []string{connected.Name}, []string{outdated.Name})
 	outdated.Stop()
 	outdated.Start()
-	outdated.WaitReady()
+	newClient(time.Minute).must(t, outdated, 200, "GET", "/openapi.json", nil) // it may serve without being ready
 	wantHidden("after an isolated restart")
 
 	c.Net.Heal()
