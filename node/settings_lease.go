@@ -12,7 +12,7 @@ import (
 
 const (
 	// leaseEvery is the interval at which a node confirms its settings with the control leader.
-	leaseEvery = time.Second
+	leaseEvery = 2 * time.Second
 	// leaseLife is how long a confirmation is valid. It is longer than an election.
 	leaseLife = 8 * time.Second
 	// leaseMargin is the rest of its life in which a lease only covers the requests that are under way.
