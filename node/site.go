@@ -3,25 +3,21 @@ package node
 import (
 	"cmp"
 	"context"
+	"errors"
 	"maps"
 	"sync/atomic"
 	"time"
 
-	"ticketing/actors/comments"
 	"ticketing/actors/control"
-	"ticketing/actors/posts"
-	"ticketing/actors/users"
 	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
 // site is this node's cache of the site settings.
 type site struct {
+	settingsLease
 	control control.Client
 	known   atomic.Pointer[domain.Site] // nil until the first load
-
-	confirmed atomic.Bool // the settings are at least as new as the node's start
-	isolated  func() bool
 }
 
 var _ domain.SiteService = (*site)(nil)
@@ -34,16 +30,9 @@ func (s *site) Site() *domain.Site {
 	return &domain.Site{}
 }
 
-// Confirmed reports whether the settings apply to all content that this node has. Otherwise the gateway treats the
-// forum as private, because it may have become so while this node was down. An isolated node receives no newer content,
-// so it keeps a public forum readable.
-func (s *site) Confirmed() bool {
-	return s.confirmed.Load() || (s.known.Load() != nil && s.isolated())
-}
-
-// isolated reports whether this node knows no leader that could send it newer content or settings.
+// isolated reports whether this node knows no leader that could send it newer content.
 func (n *Node) isolated() bool {
-	for _, service := range [...]string{control.Name, users.Name, posts.Name, comments.Name} {
+	for _, service := range projected {
 		for _, sh := range n.sys.Shards(service) {
 			if sh.Leader() != "" {
 				return false
@@ -104,13 +93,20 @@ func (s *site) load(next *domain.Site) {
 	}
 }
 
-// readSite reloads the site settings from the local control replica.
+// readSite is loadSite for callers that try again later.
 func (n *Node) readSite() {
+	if err := n.loadSite(); err != nil && !errors.Is(err, shard.ErrNoLog) {
+		n.log.Error("failed to read site settings", "error", err)
+	}
+}
+
+// loadSite reloads the site settings from the local control replica.
+func (n *Node) loadSite() error {
 	a := n.sys.Shard(control.Name, 0).Local()
 	if a == nil {
-		return
+		return shard.ErrNoLog
 	}
-	current := n.current.Load() // before the read, which must see what the replica has caught up on
+
 	var next domain.Site
 	err := a.Read(func(v *shard.View) error {
 		next = control.ReadSite(v)
@@ -118,13 +114,10 @@ func (n *Node) readSite() {
 		return nil
 	})
 	if err != nil {
-		n.log.Error("failed to read site settings", "error", err)
-		return
+		return err
 	}
 	n.site.load(&next)
-	if current {
-		n.site.confirmed.Store(true)
-	}
+	return nil
 }
 
 // sitePatience is how long a starting node waits for current settings.
@@ -135,7 +128,7 @@ func (n *Node) awaitSite(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, min(sitePatience, n.opts.patience))
 	defer cancel()
 
-	if retryUntil(ctx, n.site.confirmed.Load) != nil {
+	if retryUntil(ctx, n.site.valid) != nil {
 		n.log.Warn("starting before a majority of the cluster has confirmed the site settings")
 	}
 }
