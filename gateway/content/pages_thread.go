@@ -33,6 +33,7 @@ type threadView struct {
 	NextUnread string // the link to an unread comment that is not on the page
 	MarkURL    string // marks the page as read, for a browser without scripts
 	Unopened   bool   // the viewer has no read marker for the topic yet
+	LinkIsGone bool   // the address is the permalink of a comment that the viewer cannot see
 
 	participants [domain.MaxParticipants]domain.Author // unused entries are zero
 
@@ -161,6 +162,7 @@ func (g *Handlers) showPost(c *edge.Call, status int, sent *commentInput, f *web
 		c.Caller != nil {
 		out.Text, _ = g.quote(c, quoted, "") // the composer stays empty if the item is gone
 	}
+	out.LinkIsGone = !linked.IsZero() && !page.Focused && !c.IsStale()
 	out.setLinks(c, &page)
 	v := web.View{
 		Title:  out.Post.Title,

@@ -271,7 +271,7 @@ func (t *threadView) personalize(c *edge.Call, shared controls, focus domain.ID)
 	for i := range t.merged {
 		t.merged[i].Bookmarked = saved.Has(t.merged[i].Post.ID)
 	}
-	viewer, needsDivider := c.Viewer(), !fromScript(c) // a live update keeps the page's divider
+	viewer := c.Viewer()
 	for i := range t.Thread {
 		row := &t.Thread[i]
 		row.controls = shared.over(viewer, row.Author.ID)
@@ -285,12 +285,20 @@ func (t *threadView) personalize(c *edge.Call, shared controls, focus domain.ID)
 		if row.Parent.IsZero() {
 			row.Topic = t.mergedTitle(row.Post)
 		}
-		if row.Unread && needsDivider {
-			row.FirstUnread = true
-			needsDivider = false
-		}
+	}
+	if !fromScript(c) { // a live update keeps the page's divider
+		t.placeDivider()
 	}
 	return nil
+}
+
+// placeDivider marks the first unread comment, unless comments that the viewer has read follow it.
+func (t *threadView) placeDivider() {
+	first := slices.IndexFunc(t.Thread, func(row threadComment) bool { return row.Unread })
+	isOld := func(row threadComment) bool { return row.Visible() && !row.Unread && !row.Mine }
+	if first >= 0 && !slices.ContainsFunc(t.Thread[first:], isOld) {
+		t.Thread[first].FirstUnread = true
+	}
 }
 
 // mergedTitle returns the title of a merged topic, or "" if the page does not show its opening post.

@@ -105,7 +105,7 @@ var readable = regexp.MustCompile(`^([A-Z][a-z]+|(\{\d\}|\w+:?) \w.* .*|\w+ \w+)
 
 // unspoken are others, or texts that only pages in English have.
 var unspoken = []string{"use strict", "notice bad", "Approved", "Rule failed", "The upload failed.",
-	"Enter", "Escape", "Files", "Tab"}
+	"End", "Enter", "Escape", "Files", "Tab"}
 
 func (all *heard) addScripts(t *testing.T) {
 	t.Helper()

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
 
 	"ticketing/test/testutil/hosttest"
 	"ticketing/test/testutil/topics"
@@ -16,6 +17,7 @@ import (
 // longTopic has 300 comments from before Ada joined.
 type longTopic struct {
 	*tab
+	server   *server
 	ada      *client
 	op       *client
 	post     string
@@ -24,7 +26,7 @@ type longTopic struct {
 
 func openLongTopic(t *testing.T) *longTopic {
 	s := serve(t, t.TempDir())
-	l := &longTopic{tab: s.open(t), ada: s.signUp("ada"), op: s.operator()}
+	l := &longTopic{tab: s.open(t), server: s, ada: s.signUp("ada"), op: s.operator()}
 	retireBuiltins(t, l.op)
 	push(t, l.op, "approver", hosttest.ApproveAll, nil)
 	rows := topics.TreeRows(300, time.Now().Add(-time.Hour))
@@ -180,4 +182,30 @@ func (l *longTopic) submit(what, comment string) {
 		l.press(".thread .composer .buttons button")
 		l.waitFor("the form closes", `!document.querySelector(".thread .composer")`)
 	})
+}
+
+func TestLongTopicReachesBothEndsAndDecidesInPlace(t *testing.T) {
+	t.Parallel()
+	l := openLongTopic(t)
+	l.visit("/posts/" + l.post + "?comment=" + l.comments[270])
+	l.run(chromedp.KeyEvent(kb.End))
+	l.shows("#position", "300 of 300")
+	l.press("#topic-bar a")
+	l.waitFor("the first comment is loaded", topOf("#c-"+l.comments[0])+" < innerHeight")
+
+	push(t, l.op, "holder", hosttest.HoldAll, nil)
+	body := map[string]string{"text": "Please review this.", "parentId": l.comments[150]}
+	held := l.ada.must(t, 201, "POST", "/api/posts/"+l.post+"/comments", body).str("id")
+	openTicket(t, l.op, held)
+	l.tab = l.server.open(t)
+	l.signIn(operatorEmail, operatorPassword)
+	l.visit("/posts/" + l.post + "?comment=" + held + "#c-" + held)
+	l.waitFor("the comment has the focus", `document.activeElement.autofocus`)
+	l.staysPut("approving and undoing", "#c-"+held, func() {
+		l.press("#c-" + held + " [value=approve]")
+		l.waitFor("it is approved", `!document.querySelector(".verdict")`)
+		l.press("#notice button")
+		l.shows("#c-"+held+" .verdict", "Approve")
+	})
+	l.calm()
 }

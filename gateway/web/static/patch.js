@@ -5,7 +5,7 @@
 export const parse = (html) => new DOMParser().parseFromString(html, "text/html");
 
 /** Attributes that record what the reader did or has yet to see. An update never changes them. */
-const readerState = new Set(["open", "autofocus", "tabindex"]);
+const readerState = new Set(["open", "autofocus", "tabindex", "data-upward"]);
 
 /** @param {Node} node */
 const isKept = (node) => node instanceof Element && node.hasAttribute("data-keep");

@@ -68,8 +68,8 @@ function showRefusal(form, response, page) {
   const fields = [...faults?.querySelectorAll("li") ?? []].map((item) => item.textContent).join(" ");
   const textContent = fields || faults?.textContent || causeOf(response, page);
   const message = Object.assign(document.createElement("p"), {className: "faults", role: "alert", textContent});
-  form.querySelector(".buttons")?.before(message);
-  message.scrollIntoView({block: "nearest"});
+  form.prepend(message);
+  form.scrollIntoView({block: "nearest"});
 
   // Without an answer from the server the key stays, so that sending again cannot post twice.
   const key = faults?.closest("form")?.idempotency_key?.value;
@@ -112,6 +112,36 @@ async function showResult(section, target, page) {
   if (id) history.replaceState(history.state, "", linkTo(id)); // the old URL may open the form again
 }
 
+/**
+ * @param {string} url
+ * @param {FormData} data
+ */
+function post(url, data) {
+  return request(url, {method: "POST", body: new URLSearchParams([...data].map(([name, value]) => [name, String(value)]))});
+}
+
+/**
+ * Sends a moderator's decision about a comment, or its undo.
+ * @param {SubmitEvent} e
+ */
+async function decide(e) {
+  const button = /** @type {HTMLButtonElement | null} */ (e.submitter);
+  if (!button?.form || !button.matches(".thread .verdict > button, .floating button")) return;
+  e.preventDefault();
+  if (button.ariaBusy) return;
+
+  button.ariaBusy = "true";
+  const {response, page} = await post(button.getAttribute("formaction") ?? button.form.action, new FormData(button.form, button));
+  button.ariaBusy = null;
+  if (response?.redirected && !page.getElementById("thread")) return location.assign(response.url);
+
+  const notice = response?.redirected && page.querySelector("#notice > *");
+  if (notice) toast(notice);
+  else if (!response?.redirected) toastError(page.getElementById("faults")?.textContent || causeOf(response, page));
+  markOutdated();
+  update();
+}
+
 /** @param {SubmitEvent} e */
 async function send(e) {
   const form = /** @type {HTMLFormElement} */ (e.target);
@@ -125,8 +155,7 @@ async function send(e) {
   form.querySelector(".faults")?.remove();
   const fields = [...form.querySelectorAll("textarea")];
   for (const field of fields) field.readOnly = true; // what is typed now would be lost
-  const body = new URLSearchParams([...new FormData(form)].map(([name, value]) => [name, String(value)]));
-  const {response, page} = await request(form.action, {method: "POST", body});
+  const {response, page} = await post(form.action, new FormData(form));
   const target = new URL(response?.url ?? form.action);
 
   if (response?.redirected && target.pathname !== "/login") {
@@ -141,6 +170,7 @@ async function send(e) {
 
 export function startForms() {
   addEventListener("submit", send);
+  addEventListener("submit", decide);
   topic.addEventListener("click", (e) => {
     const link = clickedLink(e);
     const comment = commentOf(link);

@@ -89,8 +89,9 @@ function enter() {
  * @param {string} id
  */
 export function linkTo(id) {
-  const sort = new URL(topic.dataset.view ?? "", location.href).searchParams.get("sort");
-  return (sort === "oldest" ? "?" : "?sort=" + sort + "&") + "comment=" + id + "#c-" + id;
+  const {pathname, searchParams} = new URL(topic.dataset.view ?? "", location.href);
+  const sort = searchParams.get("sort");
+  return pathname + (sort === "oldest" ? "?" : "?sort=" + sort + "&") + "comment=" + id + "#c-" + id;
 }
 
 /**
@@ -123,6 +124,13 @@ export async function startHistory() {
 
   const place = enter();
   if (place) return restorePage(place);
+
+  const returned = topic.querySelector(".composer:has(#faults)"); // for example, by the sign-in page
+  if (returned) {
+    history.replaceState(history.state, "", idOf(returned) ? linkTo(idOf(returned)) : "/posts/" + topic.dataset.topic);
+    returned.querySelector("textarea")?.focus({preventScroll: true});
+    return returned.scrollIntoView({block: "center"});
+  }
 
   const linked = /^#c-(\w{26})$/.exec(location.hash)?.[1];
   const needsLinked = linked && !location.search.includes(linked) && !commentByID(linked);

@@ -2,8 +2,8 @@
 // Follows the links to gaps and comments of this topic without a page load, and loads more as the reader scrolls.
 import {toastError} from "./messages.js";
 import {pushPlace} from "./topic_history.js";
-import {isLoading, refreshNearby, topic, update} from "./topic_loader.js";
-import {all, commentByID, distance, focusComment, highlight, topOf} from "./topic_viewport.js";
+import {refreshNearby, settled, topic, update} from "./topic_loader.js";
+import {all, commentByID, commentOf, distance, focusComment, highlight, topOf} from "./topic_viewport.js";
 
 /**
  * Returns the link of a click, unless the reader wants it in another tab.
@@ -34,12 +34,12 @@ async function loadFor(link, options) {
  * @param {HTMLAnchorElement} link
  */
 export async function jumpTo(id, link) {
-  if (!commentByID(id)) await loadFor(link, {comment: id});
+  if (!commentByID(id) && !await loadFor(link, {comment: id})) return null;
   const comment = commentByID(id);
   if (comment) {
     highlight(comment);
     scrollBy(0, topOf(comment) - innerHeight / 4);
-  }
+  } else toastError("The linked comment is not available.");
   return comment;
 }
 
@@ -56,19 +56,45 @@ async function expand(gap) {
 }
 
 /**
- * Loads the top-level gap that the reader is about to reach. One on screen stays a link, so the end of the page can be
- * reached.
+ * Loads the top-level gap that the reader is about to reach. The top of the page is always the start of the topic.
  * @param {boolean} down
  */
 function loadAhead(down) {
-  const gap = all(".thread > .more > a, .pager > [data-gap]")
-    .find((link) => distance(link) > 0 && distance(link) < 1.5 * innerHeight && topOf(link) > 0 === down);
-  const comment = down ? gap?.dataset.gap : gap?.dataset.last;
-  if (comment) update({comment, view: down ? "forward" : "backward"});
+  const forward = down || !distance(all("#thread h1")[0]);
+  const gaps = all(".thread > .more > a, .pager > [data-gap]");
+  const gap = gaps.find((link) => distance(link) < 1.5 * innerHeight && topOf(link) > 0 === forward);
+  const comment = forward ? gap?.dataset.gap : gap?.dataset.last;
+  const composer = document.activeElement?.closest("#reply");
+  const writing = composer && !distance(composer);
+  if (comment && !writing) update({comment, view: forward ? "forward" : "backward"});
   else refreshNearby();
 }
 
+/** @param {HTMLAnchorElement} link */
+async function jumpToEnd(link) {
+  const lastRow = () => all(".thread article, [data-gap]").at(-1);
+  if (lastRow()?.matches("[data-gap]:not([data-last])") && !await loadFor(link, {})) return; // a fragment names the end
+  const comment = lastRow()?.dataset.last;
+  if (comment && !await loadFor(link, {comment, view: "backward"})) return;
+  focusComment(commentOf(lastRow()));
+  scrollTo(0, document.body.scrollHeight);
+}
+
+/** @param {KeyboardEvent} e */
+export const isTyping = (e) => Boolean(/** @type {Element} */ (e.target).closest("input, textarea, select, dialog"));
+
 export function startLinks() {
+  const position = /** @type {HTMLAnchorElement} */ (document.getElementById("position"));
+  position.addEventListener("click", (e) => {
+    e.preventDefault();
+    jumpToEnd(position);
+  });
+  document.addEventListener("keydown", (e) => {
+    if (e.key !== "End" || e.shiftKey || e.repeat || isTyping(e)) return;
+    e.preventDefault();
+    jumpToEnd(position);
+  });
+
   document.addEventListener("click", async (e) => {
     const link = clickedLink(e);
     if (!link || link.closest(".menu, .composer, #topic-bar")) return;
@@ -88,11 +114,22 @@ export function startLinks() {
   let lastY = scrollY;
   let timer = 0;
   addEventListener("scroll", () => {
-    timer ||= setTimeout(() => {
-      if (!isLoading()) loadAhead(scrollY > lastY);
+    timer ||= setTimeout(async () => {
+      await settled();
+      loadAhead(scrollY > lastY);
       lastY = scrollY;
       timer = 0;
     }, 200);
   });
-  topic.addEventListener("toggle", () => isLoading() || refreshNearby(), true);
+
+  topic.addEventListener("toggle", (e) => {
+    const details = /** @type {HTMLDetailsElement} */ (e.target);
+    if (details.matches(".menu")) {
+      const height = details.lastElementChild?.clientHeight ?? 0;
+      details.toggleAttribute("data-upward", topOf(details) > Math.max(height, innerHeight - height - 90));
+    }
+  }, true);
+  topic.addEventListener("click", (e) => {
+    if (/** @type {Element} */ (e.target).closest(".branch > summary")) setTimeout(refreshNearby); // once it has toggled
+  });
 }

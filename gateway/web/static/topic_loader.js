@@ -20,7 +20,6 @@ const maxRefreshed = 150;
 let outdated = new WeakSet();
 /** @type {Promise<unknown>} */
 let requests = Promise.resolve();
-let pending = 0;
 
 /** @typedef {{shown: string, kept: string, gaps: string}} Rows */
 /** @typedef {{status: number, error?: string}} Outcome */
@@ -34,7 +33,8 @@ let pending = 0;
  * @property {Record<string, string>} [headers]
  */
 
-export const isLoading = () => pending > 0;
+/** Waits for the requests that have started. */
+export const settled = () => requests;
 
 export function markOutdated() {
   outdated = new WeakSet(all(".thread article"));
@@ -77,8 +77,7 @@ export function describeRows(limit, wantsContent) {
  * @param {Update} [options]
  */
 export function update(options = {}) {
-  pending++;
-  const outcome = requests.then(() => load(options)).finally(() => pending--);
+  const outcome = requests.then(() => load(options));
   requests = outcome.catch(reportError);
   return outcome;
 }

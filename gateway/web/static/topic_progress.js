@@ -2,15 +2,15 @@
 // Reports the comments that were on screen as read, and runs the bar with the position and Next unread.
 import {precedes} from "./patch.js";
 import {linkTo} from "./topic_history.js";
-import {clickedLink, jumpTo} from "./topic_links.js";
-import {topic} from "./topic_loader.js";
+import {clickedLink, isTyping, jumpTo} from "./topic_links.js";
+import {topic, update} from "./topic_loader.js";
 import {all, byDistance, commentOf, distance, idOf, isCollapsed, topOf} from "./topic_viewport.js";
 
 /** A comment is read once it is on screen in two looks in a row, so that scrolling past does not count. */
 const lookInterval = 400;
 const reportInterval = 2000;
 const maxReported = 500;
-const barHeight = 56;
+const barHeight = 44;
 /** A shorter topic has the bar only for unread comments. */
 const longTopic = 10;
 
@@ -122,6 +122,7 @@ export function startProgress() {
 
   setInterval(look, lookInterval);
   document.addEventListener("visibilitychange", report);
+  addEventListener("focus", () => nextLink.hidden || update()); // another device may have read some
   addEventListener("pagehide", reportNow);
   look();
 
@@ -135,8 +136,7 @@ export function startProgress() {
     } else if (link) reportNow(); // before the next page counts the unread comments
   });
   document.addEventListener("keydown", (e) => {
-    const typing = /** @type {Element} */ (e.target).closest("input, textarea, select, dialog");
-    if (e.key !== "n" || e.repeat || e.ctrlKey || e.metaKey || e.altKey || typing) return;
+    if (e.key !== "n" || e.repeat || e.ctrlKey || e.metaKey || e.altKey || isTyping(e)) return;
     e.preventDefault();
     nextUnread();
   });

@@ -42,6 +42,7 @@ func TestFragmentsShowNoMoreThanPages(t *testing.T) {
 		s.Get(ada.Token(), url).WantText(200, "In reply to a hidden comment").Lacks("Moss", "Bobby", "data-same")
 	}
 	s.Get(bob.Token(), shown).Want(200, "Moss")
+	s.Get("", path+"?comment="+post.ID.String()).Want(200, "The linked comment is not available.")
 	s.Get("", shown+strings.Repeat("000000", domain.MaxViewComments)).Want(400)
 
 	s.CreateSpace("board")
