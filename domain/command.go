@@ -103,3 +103,9 @@ type Position struct {
 
 // CommandMeta returns the metadata of a command that embeds Meta.
 func (m *Meta) CommandMeta() *Meta { return m }
+
+// The errors of a command whose idempotency key has a stored reply that cannot be returned.
+var (
+	ErrKeyReused    error = Errorf(Reused, "This idempotency key was already used for a different request.")
+	ErrReplyDeleted error = Errorf(Reused, "This idempotency key was already used, for data that has since been deleted.")
+)

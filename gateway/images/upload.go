@@ -62,9 +62,9 @@ func (g *Handlers) firstUpload(c *edge.Call, meta domain.Meta) (domain.Image, er
 
 	upload, err := g.Services.Images.ImageUpload(c.Context(), id)
 	if domain.KindOf(err) == domain.NotFound {
-		err = domain.Errorf(domain.Reused, "This idempotency key was already used, for data that has since been deleted.")
+		err = domain.ErrReplyDeleted
 	} else if err == nil && upload.Space != c.Slug() {
-		err = domain.Errorf(domain.Reused, "This idempotency key was already used for a different request.")
+		err = domain.ErrKeyReused
 	}
 	return upload.Image, domain.Wrap(op, err)
 }

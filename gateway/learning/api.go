@@ -129,7 +129,7 @@ func (g *Handlers) replayTraining(c *edge.Call, _ *domain.StoredReply) error {
 
 	state, err := g.Services.Learning.Learning(c.Context(), keyOf(c, p))
 	if err == nil && state.Latest == nil {
-		err = domain.Errorf(domain.Reused, "This idempotency key was already used, for data that has since been deleted.")
+		err = domain.ErrReplyDeleted
 	}
 	return respond(c, state.Latest, err)
 }

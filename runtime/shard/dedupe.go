@@ -67,11 +67,11 @@ func (a *Actor) storedReply(tx *Tx, h *Handler, m *domain.Meta, cmd any) (reply 
 func readReply(view *View, m *domain.Meta, use func(encoded []byte) error) (found bool, err error) {
 	found = view.read(store.KindDedupe, dedupeKey(m.ID), func(v []byte) {
 		if len(v) == bodyHashLen { // see withoutReply
-			err = domain.Errorf(domain.Reused, "This idempotency key was already used, for data that has since been deleted.")
+			err = domain.ErrReplyDeleted
 			return
 		}
 		if body := binary.BigEndian.Uint64(v); body != m.Body {
-			err = domain.Errorf(domain.Reused, "This idempotency key was already used for a different request.")
+			err = domain.ErrKeyReused
 			return
 		}
 		err = use(v[bodyHashLen:])
