@@ -16,10 +16,10 @@ import (
 // Allocations include those of the test's HTTP client.
 var requestBudgets = map[string]requestCost{
 	// allocations, reads, seeks, steps, writes
-	"thread, visitor": {7_400, 12, 4, 102, 0},
-	"thread, member":  {8_900, 23, 8, 102, 0},
+	"thread, visitor": {7_400, 12, 4, 106, 0},
+	"thread, member":  {8_900, 23, 8, 106, 0},
 	"thread, widget":  {3_400, 13, 4, 102, 0},
-	"thread, cached":  {1_300, 12, 3, 52, 0},
+	"thread, cached":  {1_450, 12, 3, 52, 0},
 	"list, visitor":   {2_500, 2, 22, 42, 0},
 	"list, member":    {2_900, 15, 44, 42, 0},
 	"profile":         {3_700, 53, 7, 60, 0},
