@@ -14,6 +14,9 @@ func TestSameVerdictAsTheTypedText(t *testing.T) {
 	for i, tc := range []struct{ name, website, text, want string }{
 		{"Ada", "", `shed plans <a href="https://a.example/">https://a.example/</a> wooden sheds`, "hold"},
 		{"Bo", "", `See <a title="Plans" href=https://b.example/>the plans</a>`, "hold"},
+		{"Bea", "", `shed plans <a href="//b.example.com/">wooden sheds</a>`, "hold"},
+		{"Ben", "", `shed plans <a href="b.example.com">wooden sheds</a>`, "hold"},
+		{"Bob", "", `shed plans <a href=”https://b.example.com/”>wooden sheds</a>`, "hold"},
 		{"Cy", "https://c.example/member.php?uid=48213", "The article answered my question.", "hold"},
 		{"Di", "https://d.example/", "Thanks for making this free, I will try it tonight.", "allow"},
 		{"Ed", "https://e.example/", "That answers the \r\nquestion.", "allow"},

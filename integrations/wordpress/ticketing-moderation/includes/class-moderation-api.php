@@ -296,7 +296,7 @@ final class Moderation_Api {
 	 * @param string $html The comment's content.
 	 */
 	private static function reveal_link_markup( string $html ): string {
-		$link = '~<a (?:title="[^"<>]*" )?\Khref=(["\'])(https?://[\w.-]+(?:[/?#][^\s"\'<>]*)?)\1~i';
+		$link = '~<a (?:title="[^"<>]*" )?\Khref=(["\'])((?:(?:https?:)?//|[\w-]+\.)[\w.-]+(?:[/?#][^\s"\'<>]*)?)\1~i';
 		preg_match_all( $link, $html, $found );
 		$html = preg_replace( $link, '', $html ) ?? $html;
 		foreach ( $found[2] as $target ) {
