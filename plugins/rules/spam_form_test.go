@@ -90,6 +90,9 @@ func TestHomePagesAndProfilesAddNoPoints(t *testing.T) {
 		"https://uni.example/people/ann.lee/", "https://sites.google.com/view/kimlee", "https://team.example/blogs/kim",
 		"http://www.google.com/accounts/o8/id?id=AItOaw", "http://http://kim-lee.blogspot.com/",
 		"https://plus.google.com/u/0/1025734953/about", "https://kim.example/?utm_source=comments",
+		"https://www.facebook.com/app_scoped_user_id/10153552072041116/", "https://www.strava.com/athletes/1234567",
+		"https://www.facebook.com/people/Kim-Lee/100004123456789/", "https://www.goodreads.com/user/show/1234567-kim",
+		"https://steamcommunity.com/profiles/76561198012345678",
 		"https://kim.example/блог", "https://kim.example/%E5%8D%9A%E5%AE%A2",
 	} {
 		if o := j.Judge(formItem("Kim", website, thanks), nil).Outcomes[0]; o.Score != want {

@@ -54,17 +54,29 @@ static int is_one_segment(tk_bytes path) {
 	return 1;
 }
 
+/* is_profile_path reports whether a link consists of a prefix and one more segment. A final "*" in the prefix stands
+ * for another segment. */
+static int is_profile_path(tk_bytes link, const char *prefix) {
+	for (; *prefix && *prefix != '*'; prefix++, link.p++, link.n--) {
+		if (link.n == 0 || (*link.p | 32) != (*prefix | 32)) return 0;
+	}
+	for (int skipping = *prefix == '*'; skipping && link.n > 0; link.p++, link.n--) skipping = *link.p != '/';
+	return is_one_segment(link);
+}
+
 /* is_profile reports whether a link leads to a person's page on a social network, a code host or an OpenID
  * provider. */
 static int is_profile(const link_span *l) {
 	static const char *const prefixes[] = {
 		"about.me/", "ameblo.jp/", "behance.net/", "bitbucket.org/", "blog.csdn.net/", "blog.naver.com/",
 		"blogger.com/profile/", "bsky.app/profile/", "cnblogs.com/", "codeberg.org/", "codepen.io/", "dev.to/",
-		"dribbble.com/", "facebook.com/", "flickr.com/photos/", "github.com/", "gitlab.com/",
+		"dribbble.com/", "facebook.com/", "facebook.com/app_scoped_user_id/", "facebook.com/people/*",
+		"flickr.com/photos/", "github.com/", "gitlab.com/", "goodreads.com/user/show/",
 		"google.com/accounts/o8/", "google.com/profiles/", "gravatar.com/", "habr.com/en/users/",
 		"habr.com/ru/users/", "instagram.com/", "keybase.io/", "linkedin.com/in/", "me.yahoo.com/a/",
 		"ok.ru/profile/", "orcid.org/", "plus.google.com/", "plus.google.com/u/0/", "qiita.com/", "reddit.com/user/",
-		"researchgate.net/profile/", "scholar.google.com/", "space.bilibili.com/", "t.me/", "twitter.com/",
+		"researchgate.net/profile/", "scholar.google.com/", "space.bilibili.com/", "steamcommunity.com/id/",
+		"steamcommunity.com/profiles/", "strava.com/athletes/", "t.me/", "twitter.com/",
 		"twitter.com/#!/", "vk.com/", "weibo.com/", "weibo.com/u/", "x.com/", "youtube.com/c/",
 		"youtube.com/channel/", "youtube.com/user/", "zenn.dev/", "zhihu.com/people/",
 	};
@@ -76,8 +88,7 @@ static int is_profile(const link_span *l) {
 	for (uint32_t i = 0; i < sizeof prefixes / sizeof *prefixes; i++) {
 		tk_bytes whole = {l->host, (uint32_t)(l->end - l->host)};
 		tk_bytes parent = {domain, (uint32_t)(l->end - domain)};
-		if (skip_prefix(&whole, prefixes[i]) && is_one_segment(whole)) return 1;
-		if (skip_prefix(&parent, prefixes[i]) && is_one_segment(parent)) return 1;
+		if (is_profile_path(whole, prefixes[i]) || is_profile_path(parent, prefixes[i])) return 1;
 	}
 	return 0;
 }
