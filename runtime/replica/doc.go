@@ -9,6 +9,35 @@
 // A local snapshot consists only of metadata. It is written after the state is flushed, and the log is then compacted.
 // A follower that is too far behind receives the shard's key range as a stream.
 //
+// # Assumptions about hashicorp/raft
+//
+// This package relies on the following behavior of version 1.8.0, which its API does not promise. Check each item when
+// upgrading the library. The named test covers the safeguard, and issue numbers refer to
+// https://github.com/hashicorp/raft/issues.
+//
+//   - The heartbeat handler changes the term outside the main goroutine, which lets replicas diverge (issue 695). We
+//     replace the handler, and assume that the main goroutine accepts heartbeats as ordinary requests.
+//     TestDeposedLeaderWritesNothingInTheNewTerm.
+//   - LeadershipTransfer can block forever (issue 696). We send TimeoutNow ourselves, and assume that a follower acts
+//     on it without a transfer in progress at the leader. TestTransferToSilence and TestHandOver.
+//   - A conflicting entry at a snapshot's last index makes a follower install snapshots in a loop (issue 697). We
+//     assume that a previous index of 0 turns the check off. TestFollowerContinuesAfterSnapshot.
+//   - A snapshot of entries that a follower already has resets its members and its state, so we decline it.
+//     TestRedundantSnapshotUndoesNothing and TestOlderSnapshot.
+//   - A follower looks for a request's previous entry in its log even if it has compacted that entry.
+//     TestLeaderBehindCompaction.
+//   - A follower commits up to its own last index, and not up to the request's last entry. TestClamp.
+//   - A leader reads the entry before those that it sends from the log, even if that entry ends a snapshot.
+//     TestPlaceholder.
+//   - VerifyLeader counts responses to earlier requests. TestOldAnswer.
+//   - A candidate requests votes before its own vote is stored. TestElectionPromisesAreDurable.
+//   - After a failed response, a pipeline's responses are no longer read, but it may still get requests.
+//     TestFailedPipelineEnds.
+//   - The main goroutine handles one request at a time, and ignores one without a command. A heartbeat has neither a
+//     previous entry nor entries. TestLeadersProcessEnds and TestHeartbeatsWhileRaftIsBlocked.
+//   - A leader whose requests all fail steps down after LeaderLeaseTimeout. TestResignWithoutATransfer.
+//   - Raft keeps handling requests for a moment after Shutdown. TestStopInInstall.
+//
 // # Log entries
 //
 // An entry is stored under its index (see package store). The value consists of the entry type (1 byte, using Raft's
