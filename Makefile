@@ -310,7 +310,7 @@ chaos: deps build faults
 		-run 'Chaos|Crash|PowerLoss|Kill' -v ./bench ./runtime/... ./actors/control/... ./node/... ./test/...
 	$(TEST) -timeout 0 -run TestSequences ./test/model -rapid.seed 1 -rapid.checks $(SEQUENCES) -sample 8
 
-## faults: run the process tests at full size, including those under heavy load that CI leaves out
+## faults: run the process tests at full size, including those under heavy load that CI leaves out; needs root
 faults: deps
 	$(TEST) -tags chaos -p 1 -parallel 3 $(PROCESSES)
 

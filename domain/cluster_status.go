@@ -74,6 +74,21 @@ type NodeReport struct {
 	DamagedFiles string `cbor:"27,keyasint,omitempty" json:"-"`
 	// PurgeError is the latest error of a purge of deleted data that keeps failing.
 	PurgeError string `cbor:"28,keyasint,omitempty" json:"-"`
+	// Links is empty on a standalone node, and in the reports of older releases.
+	Links LinkReport `cbor:"29,keyasint,omitzero" json:"-"`
+}
+
+// LinkReport is a node's view of its connections to the other members. A member whose link has only just stopped
+// working is in neither list.
+type LinkReport struct {
+	// Working lists the members that the node can connect to.
+	Working []string `cbor:"1,keyasint,omitempty"`
+	// Broken lists the members that it has failed to connect to for several seconds.
+	Broken []string `cbor:"2,keyasint,omitempty"`
+	// HalfConnected is set while broken links make the node give up its shards.
+	HalfConnected bool `cbor:"3,keyasint,omitempty"`
+	// Recovering is set for a while after that, so that a flapping link does not move leaders back and forth.
+	Recovering bool `cbor:"4,keyasint,omitempty"`
 }
 
 // ClusterStatus is the operator's view of the cluster.

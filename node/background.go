@@ -42,6 +42,7 @@ func (n *Node) startJobs(stage startupStage) {
 	case clusterConnected:
 		run(n.watchRecovery) // every node
 		run(n.runReports)    // every node
+		run(n.runLinkProbes) // every node
 
 	case controlOpen:
 		run(n.followSite) // every node

@@ -5,6 +5,8 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"math/rand/v2"
+	"slices"
 	"time"
 
 	"ticketing/domain"
@@ -39,10 +41,34 @@ func (f feeds) local(sh *system.Shard, after shard.Cursor) *shard.Actor {
 	return a
 }
 
+// responsiveHolder returns a random other node that has a log and responds to calls, or "" if there is none.
+func (f feeds) responsiveHolder(sh *system.Shard) string {
+	holders := f.n.members.Holders(sh.Service, sh.Index)
+	for _, i := range rand.Perm(len(holders)) {
+		if f.n.links.Responsive(holders[i]) {
+			return holders[i]
+		}
+	}
+	return ""
+}
+
+// cutOff reports whether a broken link may be keeping new entries from the local replica. An election is no such case:
+// the replica gets the new leader's entries as soon as any other does.
+func (f feeds) cutOff(sh *system.Shard) bool {
+	if leader := sh.Leader(); leader != "" {
+		return f.n.links.Unresponsive(leader)
+	}
+	return slices.ContainsFunc(f.n.members.Holders(sh.Service, sh.Index), f.n.links.Unresponsive)
+}
+
 // elsewhere returns another node that has a log, preferably the leader, or "" if there is none.
 func (f feeds) elsewhere(sh *system.Shard) string {
-	if leader := sh.Leader(); leader != "" && leader != f.n.name {
+	leader := sh.Leader()
+	if leader != "" && leader != f.n.name && !f.n.links.Unresponsive(leader) {
 		return leader
+	}
+	if node := f.responsiveHolder(sh); node != "" {
+		return node
 	}
 	for _, node := range f.n.members.Holders(sh.Service, sh.Index) {
 		if node != f.n.name {
@@ -76,7 +102,7 @@ func (f feeds) newest(producer string, index int, after shard.Cursor) (here *sha
 		if a := sh.Local(); a != nil && a.Leading() {
 			return a, "", nil
 		}
-		if leader := sh.Leader(); leader != "" && leader != f.n.name {
+		if leader := sh.Leader(); leader != "" && leader != f.n.name && !f.n.links.Unresponsive(leader) {
 			return nil, leader, nil
 		}
 	}
@@ -130,7 +156,21 @@ func (f feeds) Poll(ctx context.Context, producer string, index int, c shard.Con
 	if err != nil {
 		return nil, after, err
 	}
-	evs, upto, _, err := f.pollAt(ctx, here, node, c, pollLog{producer, index, c.Service, c.Shard, after, durable, wait})
+
+	q := pollLog{producer, index, c.Service, c.Shard, after, durable, wait}
+	sh := f.n.sys.Shard(producer, index)
+	if here != nil && f.cutOff(sh) && here.Feed().Head().Seq <= after.Seq {
+		// A stale replica looks like a quiet one, so wait on a node that may still hear from the leader.
+		if other := f.responsiveHolder(sh); other != "" {
+			evs, upto, _, err := f.pollAt(ctx, nil, other, c, q)
+			if err == nil {
+				return evs, upto, nil
+			}
+			q.Wait = min(wait, probeEvery)
+		}
+	}
+
+	evs, upto, _, err := f.pollAt(ctx, here, node, c, q)
 	return evs, upto, err
 }
 

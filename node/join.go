@@ -194,9 +194,9 @@ func (n *Node) forwardJoin(ctx context.Context, node string, arg []byte) (none d
 // pingTimeout limits a liveness probe.
 const pingTimeout = 2 * time.Second
 
-// ping serves a liveness probe.
+// ping serves a liveness or link probe.
 func (n *Node) ping(context.Context, string, nothing) (domain.NodeReport, error) {
-	return domain.NodeReport{Node: n.name, Incarnation: n.incarnation.Load()}, nil
+	return domain.NodeReport{Node: n.name, Incarnation: n.incarnation.Load(), Links: n.links.Report()}, nil
 }
 
 // answers reports whether a node responds to a ping in time.

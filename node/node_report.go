@@ -49,6 +49,7 @@ func (n *Node) report() domain.NodeReport {
 	r.DamagedFiles = n.damagedFiles()
 	r.PurgeError = n.purgeError()
 	r.ClockError = n.clockError()
+	r.Links = n.links.Report()
 	r.DiskFree, r.DiskTotal = diskSpace(n.cfg.Data)
 	if n.rules != nil {
 		r.Generation, r.RuleError = n.rules.Prepared()

@@ -275,7 +275,7 @@ func (n *Node) change(_ context.Context, _ string, c groupChange) (groupChanged,
 // answerCluster registers the handlers for membership, placement, status and rule RPCs.
 func (n *Node) answerCluster() {
 	n.peers.Handle(joinPurpose, n.serveJoin)
-	n.peers.Handle(helloPurpose, hello)
+	n.peers.Handle(helloPurpose, n.hello)
 	n.peers.Handle(recoveryPurpose, n.serveRecoveryProbe)
 	answer(n, callJoin, n.addMember)
 	answer(n, callReport, n.reported)

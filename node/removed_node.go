@@ -4,16 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net"
-	"time"
 
 	"ticketing/runtime/peer"
 	"ticketing/runtime/wire"
 )
-
-// helloPurpose identifies the peer streams that test membership. They carry no data: the result is whether the peer
-// accepts the stream, or why it refuses.
-const helloPurpose = "hello"
 
 // Evicted is the error of a node that the cluster refuses in its current state. Restarting the node does not help.
 type Evicted struct{ error }
@@ -80,10 +74,4 @@ func (n *Node) refusedBy(ctx context.Context, node string) *peer.Refused {
 		return r
 	}
 	return nil
-}
-
-// hello serves a hello stream by closing it.
-func hello(conn net.Conn, _ string, _ []byte) {
-	_ = conn.SetDeadline(time.Now().Add(reportEvery))
-	_ = conn.Close()
 }

@@ -44,7 +44,12 @@ func (n *Node) status(ctx context.Context, _ string, _ nothing) (domain.ClusterS
 		m.Members = []domain.Member{alone}
 	}
 	all := n.reports.Latest()
-	all[n.name] = placement.ReceivedReport{Report: n.report(), At: n.opts.Now().UTC(), Alive: true}
+	all[n.name] = placement.ReceivedReport{
+		Report: n.report(),
+		At:     n.opts.Now().UTC(),
+		Alive:  true,
+		Behind: all[n.name].Behind,
+	}
 	s := placement.Status(m, all, n.cfg.Retention)
 	if !n.leadsControl() {
 		n.addLocalViewFaults(ctx, &s)

@@ -139,9 +139,11 @@ paths:
       tags: [Operation]
       summary: Check readiness and quorum
       description: |
-        Reports whether this node is ready and has reached a majority of its cluster within the last eight seconds. Use
-        this endpoint for load balancer health checks. If no node passes, fall back to the nodes that pass `/readyz`,
-        which serve stale data. On a single node, both endpoints give the same result.
+        Reports whether this node is ready and has reached a majority of its cluster within the last eight seconds. The
+        check also fails while the node has given up its shards because of a broken link or a closed cluster port.
+
+        Use this endpoint for load balancer health checks. If no node passes, fall back to the nodes that pass
+        `/readyz`, which serve stale data. On a single node, both endpoints give the same result.
       responses:
         '200':
           description: The node is ready and reaches a majority.

@@ -1,6 +1,6 @@
-// Package membership holds a node's view of the other nodes: its copy of the cluster map and, on the leader of the
-// control service, the heartbeat reports from which liveness, clock skew and disk failures are derived. It does no I/O:
-// package node exchanges the reports and carries out the placement plan.
+// Package membership holds a node's view of the other nodes: its copy of the cluster map, the state of its links and, on
+// the leader of the control service, the heartbeat reports from which liveness, progress, clock skew and disk failures
+// are derived. It does no I/O: package node sends the probes, exchanges the reports and carries out the placement plan.
 package membership
 
 import (

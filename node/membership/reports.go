@@ -21,6 +21,7 @@ type Reports struct {
 	all        func() []string // returns the members, or nil if they are unknown
 	since      time.Time       // when this node became the control leader; zero if it is not
 	last       map[string]heard
+	progress   progress
 	remembered []DiskFailure // as last received from the control leader
 }
 
@@ -41,6 +42,7 @@ type DiskFailure struct {
 type heard struct {
 	at     time.Time
 	report domain.NodeReport
+	behind map[string]bool // see placement.ReceivedReport
 }
 
 // Lead records whether this node is the control leader. A change of leadership discards all reports.
@@ -54,6 +56,7 @@ func (r *Reports) Lead(leading bool) {
 	case r.since.IsZero():
 		r.since = r.now()
 		r.last = map[string]heard{}
+		r.progress = newProgress()
 	}
 }
 
@@ -78,7 +81,8 @@ func (r *Reports) Add(report domain.NodeReport) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.last != nil {
-		r.last[report.Node] = heard{r.now(), report}
+		now := r.now()
+		r.last[report.Node] = heard{now, report, r.progress.observe(report, now)}
 	}
 }
 
@@ -160,7 +164,12 @@ func (r *Reports) Latest() map[string]placement.ReceivedReport {
 		out[w.Node] = placement.ReceivedReport{Report: said, At: w.At.UTC()}
 	}
 	for node, h := range r.last {
-		out[node] = placement.ReceivedReport{Report: h.report, At: h.at.UTC(), Alive: r.now().Sub(h.at) < aliveFor}
+		out[node] = placement.ReceivedReport{
+			Report: h.report,
+			At:     h.at.UTC(),
+			Alive:  r.now().Sub(h.at) < aliveFor,
+			Behind: h.behind,
+		}
 	}
 	return out
 }

@@ -27,6 +27,8 @@ type node struct {
 	groups   []*Replica
 	machines []*counting
 	wires    []*wire
+
+	dropsEntries atomic.Bool // outgoing requests with entries fail, while heartbeats pass
 }
 
 func (n *node) name() string                { return fmt.Sprintf("n%d", n.id) }

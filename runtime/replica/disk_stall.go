@@ -19,9 +19,10 @@ var errDiskStalled = errors.New("replica: this node's disk is stalled")
 // disk instead.
 func (r *Replica) diskStalled() bool { return r.cfg.Store.Hangs() && r.otherVoters() }
 
-// silenced reports whether a disk stall must suppress the leader's next request, and signals a leadership change if so.
-func (r *Replica) silenced() bool {
-	if !r.diskStalled() {
+// silenced reports whether a disk stall or [Replica.Resign] must suppress the next request of a term's leader, and
+// signals a leadership change if so.
+func (r *Replica) silenced(term uint64) bool {
+	if r.resigned.Load() != term && !r.diskStalled() {
 		return false
 	}
 	r.signal()

@@ -123,6 +123,7 @@ type Replica struct {
 	closed       sync.Once
 	closeErr     error
 	led          atomic.Uint64 // term in which Lead has succeeded
+	resigned     atomic.Uint64 // term in which the leader sends no more requests
 	transferMu   sync.Mutex    // held during a leadership transfer
 	transferring atomic.Bool   // appends are refused, so that the transfer target can catch up
 	appending    atomic.Int64  // appends whose outcome is not known yet

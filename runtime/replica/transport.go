@@ -33,8 +33,8 @@ type transport struct {
 	hasEntry func(index, term uint64) bool
 	// syncWAL makes the stored term durable.
 	syncWAL func() error
-	// silenced reports whether this replica must not send requests as a leader.
-	silenced func() bool
+	// silenced reports whether this replica must not send requests as the leader of a term.
+	silenced func(term uint64) bool
 
 	sent     atomic.Uint64 // sequence number of the last request
 	mu       sync.Mutex
@@ -51,6 +51,7 @@ type match struct{ term, index uint64 }
 
 var (
 	errAlone       = errors.New("replica: not connected")
+	errSilenced    = errors.New("replica: this node has resigned, or its disk is stalled")
 	errPlaceholder = errors.New("replica: the entry has been compacted")
 )
 
@@ -65,7 +66,7 @@ func newTransport(c *Config, compacted func() (index, term uint64)) (*transport,
 		pinLog:    func(_ raft.ServerID, _ uint64, send func() error) error { return send() },
 		hasEntry:  func(uint64, uint64) bool { return false },
 		syncWAL:   func() error { return nil },
-		silenced:  func() bool { return false },
+		silenced:  func(uint64) bool { return false },
 		answers:   map[raft.ServerID]answer{},
 		matches:   map[raft.ServerID]match{},
 		answered:  make(chan struct{}),
@@ -266,8 +267,8 @@ func (t *transport) Consumer() <-chan raft.RPC { return t.inbox }
 // A placeholder stands for an entry that was compacted while the request was being built. Sending it would replace a
 // command with a no-op. guard fails instead, and Raft retries with a snapshot.
 func (t *transport) guard(a *raft.AppendEntriesRequest) (*raft.AppendEntriesRequest, error) {
-	if t.silenced() {
-		return nil, errDiskStalled
+	if t.silenced(a.Term) {
+		return nil, errSilenced
 	}
 	for _, e := range a.Entries {
 		if len(e.Extensions) > 0 {

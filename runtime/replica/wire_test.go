@@ -149,6 +149,10 @@ func (w *wire) sent(send func() error) error {
 
 func (w *wire) AppendEntries(id raft.ServerID, a raft.ServerAddress, q *raft.AppendEntriesRequest,
 	r *raft.AppendEntriesResponse) error {
+	if len(q.Entries) > 0 && w.n.dropsEntries.Load() {
+		return errDead
+	}
+
 	c := *q // Raft reuses the request after a timeout, while the receiver may still be reading it
 	return w.sent(func() error { return w.InmemTransport.AppendEntries(id, a, &c, r) })
 }
@@ -197,7 +201,7 @@ type mortalPipeline struct {
 
 func (p *mortalPipeline) AppendEntries(q *raft.AppendEntriesRequest,
 	r *raft.AppendEntriesResponse) (raft.AppendFuture, error) {
-	if p.n.dead.Load() {
+	if p.n.dead.Load() || (len(q.Entries) > 0 && p.n.dropsEntries.Load()) {
 		return nil, errDead
 	}
 	return p.AppendPipeline.AppendEntries(q, r)

@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 )
@@ -27,20 +28,31 @@ type namespaces struct {
 	hosts map[string]int      // held: mu; node → the last byte of its address
 	bad   map[link]struct{}   // held: mu; links that drop all packets
 	slow  map[string]struct{} // held: mu; nodes whose packets are delayed
+
+	filtered map[string]struct{} // held: mu; nodes with firewall rules
 }
+
+// bridges numbers the networks of this process, so that tests can run in parallel.
+var bridges atomic.Int64
 
 // nowhere is an unassigned MAC address.
 const nowhere = "02:00:00:00:00:fe"
 
 func newNamespaces(tb testing.TB) *namespaces {
 	tb.Helper()
+	if os.Getuid() != 0 {
+		tb.Fatal("this test needs root, to create network namespaces")
+	}
+
 	s := &namespaces{
 		tb:     tb,
-		prefix: fmt.Sprintf("tk%d", os.Getpid()%100_000),
+		prefix: fmt.Sprintf("tk%d-%d", os.Getpid()%100_000, bridges.Add(1)),
 		net:    os.Getpid() % 250,
 		hosts:  map[string]int{},
 		bad:    map[link]struct{}{},
 		slow:   map[string]struct{}{},
+
+		filtered: map[string]struct{}{},
 	}
 	s.must("link", "add", s.prefix, "type", "bridge")
 	tb.Cleanup(s.remove)
@@ -115,9 +127,29 @@ func (s *namespaces) set(from, to string, w way) {
 	}
 }
 
-// heal removes all packet loss and delay.
+// drop adds a firewall rule to a node's namespace. hook is "input" or "output", and match is an nftables expression.
+func (s *namespaces) drop(node, hook, match string) {
+	s.tb.Helper()
+	rules := fmt.Sprintf(`add table inet faults
+		add chain inet faults %[1]s { type filter hook %[1]s priority 0; }
+		add rule inet faults %[1]s ip daddr != 127.0.0.0/8 %[2]s drop`, hook, match)
+	s.must("netns", "exec", s.prefix+node, "nft", rules)
+
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.filtered[node] = struct{}{}
+}
+
+// heal removes all packet loss, delay and firewall rules.
 func (s *namespaces) heal() {
 	s.mu.Lock()
+	for node := range s.filtered {
+		if err := ip("netns", "exec", s.prefix+node, "nft", "delete table inet faults"); err != nil {
+			s.tb.Error(err)
+		}
+	}
+	clear(s.filtered)
+
 	var links []link
 	for l := range s.bad {
 		links = append(links, l)

@@ -99,7 +99,7 @@ var mutants = []mutant{
 	{"8", "An unresponsive disk is never declared failed", "runtime/store/failstop.go",
 		"case left == 0:", "case left < -watchdogTicks:", "./runtime/store", "TestHangingDisk"},
 	{"8", "A leader with a stalled disk keeps sending heartbeats", "runtime/replica/transport.go",
-		"if t.silenced() {", "if false {", "./runtime/replica", "TestHangingDisk"},
+		"if t.silenced(a.Term) {", "if false {", "./runtime/replica", "TestHangingDisk"},
 	{"8", "Event streams stay connected to a node with a stalled disk", "node/lag.go",
 		"n.gateway.Dismiss()", "_ = n.gateway", "./node", "TestListenersLeaveAHangingDisk"},
 	{"21", "The position of a comment does not include its post", "node/positions.go",

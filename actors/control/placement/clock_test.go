@@ -32,7 +32,7 @@ func TestClocks(t *testing.T) {
 			if r.Clock = at.Add(ahead); ahead < -time.Hour {
 				r.Clock = time.Time{}
 			}
-			heard[node] = ReceivedReport{r, at, true}
+			heard[node] = ReceivedReport{Report: r, At: at, Alive: true}
 		}
 		var clocks []string
 		for _, f := range Status(c.m, heard, time.Hour).Faults {
@@ -86,7 +86,7 @@ func TestFullDisk(t *testing.T) {
 		r.DiskFull = true
 		c.reports[node] = r
 		for node, r := range c.reports {
-			heard[node] = ReceivedReport{r, time.UnixMilli(0), true}
+			heard[node] = ReceivedReport{Report: r, At: time.UnixMilli(0), Alive: true}
 		}
 		if got := Status(c.m, heard, time.Hour).Faults; len(got) != i+1 || got[i] != want {
 			t.Errorf("%q", got)
@@ -103,7 +103,7 @@ func TestLateCertificate(t *testing.T) {
 	heard := map[string]ReceivedReport{}
 	for node, r := range c.reports {
 		r.CertificateError = "the certificate for other nodes expires on 2027-01-03"
-		heard[node] = ReceivedReport{r, time.UnixMilli(0), node == "n1"}
+		heard[node] = ReceivedReport{Report: r, At: time.UnixMilli(0), Alive: node == "n1"}
 	}
 	want := "Renew a certificate on node n1: the certificate for other nodes expires on 2027-01-03."
 	if got := Status(c.m, heard, time.Hour).Faults; len(got) != 2 || got[1] != want {
@@ -114,12 +114,13 @@ func TestLateCertificate(t *testing.T) {
 // After the loss of one node an operator reads one line, and not one for each shard.
 func TestOneNodeIsOneFault(t *testing.T) {
 	c := scene(t, "n1 up", "n2 up", "n3 up silent", "control/0 9: n1* n2 n3!", "posts/0 9: n1* n2 n3!", "posts/1 9: n1 n2* n3!")
-	heard := map[string]ReceivedReport{"n3": {domain.NodeReport{Node: "n3", Incarnation: 3}, time.UnixMilli(0), false}}
+	heard := map[string]ReceivedReport{"n3": {Report: domain.NodeReport{Node: "n3", Incarnation: 3}, At: time.UnixMilli(0)}}
 	for node, r := range c.reports {
-		heard[node] = ReceivedReport{r, time.UnixMilli(0), true}
+		heard[node] = ReceivedReport{Report: r, At: time.UnixMilli(0), Alive: true}
 	}
 	want := "Node n3 has been unreachable since 1970-01-01T00:00:00Z. Shards missing its vote: 3. " +
-		"Start it, or run cluster remove --dead if it is permanently lost."
+		"Start it, or run cluster remove --dead if it is permanently lost. " +
+		"If it is running, check the firewall and the network's MTU for n3:7000."
 	if got := Status(c.m, heard, time.Hour).Faults; len(got) != 1 || got[0] != want {
 		t.Errorf("%q", got)
 	}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -11,16 +12,22 @@ import (
 )
 
 // faults describes the cluster's problems for operators. Each is reported once, with causes before their effects.
-func (pl *planner) faults(st *domain.ClusterStatus, retention time.Duration) (faults []string) {
+func (pl *planner) faults(st *domain.ClusterStatus, heard map[string]ReceivedReport,
+	retention time.Duration) (faults []string) {
 	say := func(format string, args ...any) { faults = append(faults, fmt.Sprintf(format, args...)) }
 	away, short := pl.underReplicated()
-	faults = clockFaults(st.Nodes)
+	faults = append(clockFaults(st.Nodes), pl.linkFaults(st.Nodes)...)
 	for i := range st.Nodes {
-		if f := nodeFault(&st.Nodes[i], away[st.Nodes[i].Node]); f != "" {
+		n := &st.Nodes[i]
+		if !n.Alive && len(pl.cannotConnectTo(n.Node)) > 0 {
+			continue // a link fault explains why its reports are missing
+		}
+		if f := nodeFault(n, away[n.Node]); f != "" {
 			say("%s", f)
 		}
 	}
 
+	faults = append(faults, pl.progressFaults(st.Nodes, heard)...)
 	faults = append(faults, ResourceFaults(st.Nodes)...)
 	for _, name := range slices.Sorted(maps.Keys(short)) {
 		say("%s %s.", name, short[name])
@@ -51,7 +58,10 @@ func (pl *planner) faults(st *domain.ClusterStatus, retention time.Duration) (fa
 	return faults
 }
 
-func (s *shardState) name() string { return fmt.Sprintf("%s/%d", s.p.Service, s.p.Shard) }
+// ShardName returns the name that faults give a shard, such as comments/2.
+func ShardName(service string, shard int) string { return service + "/" + strconv.Itoa(shard) }
+
+func (s *shardState) name() string { return ShardName(s.p.Service, s.p.Shard) }
 
 // underReplicated finds the shards with too few running voters. away counts, for each unreachable node, the shards that
 // lack only that node's voter. others maps the names of the remaining shards to a description.
@@ -89,7 +99,10 @@ func (pl *planner) underReplicated() (away map[string]int, others map[string]str
 func Unheard(node string) string { return fmt.Sprintf("Node %s is unreachable.", node) }
 
 // unreachableAdvice tells the operator what to do about an unreachable node.
-const unreachableAdvice = " Start it, or run cluster remove --dead if it is permanently lost."
+func unreachableAdvice(n *domain.NodeStatus) string {
+	return " Start it, or run cluster remove --dead if it is permanently lost. If it is running, check the firewall " +
+		"and the network's MTU for " + n.Address + "."
+}
 
 // nodeFault describes a node's problem, or returns "". missed is the number of shards that lack the node's vote.
 func nodeFault(n *domain.NodeStatus, missed int) string {
@@ -101,13 +114,13 @@ func nodeFault(n *domain.NodeStatus, missed int) string {
 	case n.State == domain.MemberRemoved:
 		return ""
 	case !n.Alive && n.SeenAt.IsZero():
-		return Unheard(n.Node) + without + unreachableAdvice
+		return Unheard(n.Node) + without + unreachableAdvice(n)
 	case !n.Alive && n.DiskError != "":
 		return fmt.Sprintf("Node %s has been unreachable since %s. Its disk had stalled before that (%s).%s", n.Node,
 			n.SeenAt.UTC().Format(time.RFC3339), n.DiskError, without)
 	case !n.Alive:
 		return fmt.Sprintf("Node %s has been unreachable since %s.", n.Node, n.SeenAt.UTC().Format(time.RFC3339)) +
-			without + unreachableAdvice
+			without + unreachableAdvice(n)
 	case n.DiskError != "":
 		return fmt.Sprintf("The disk of node %s is stalled (%s). Other nodes lead its shards until it recovers. If the "+
 			"stall continues, the node exits.",

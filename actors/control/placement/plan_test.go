@@ -31,7 +31,7 @@ func scene(t *testing.T, lines ...string) *cluster {
 			c.shard(t, f)
 			continue
 		}
-		m := domain.Member{Node: f[0], Incarnation: uint64(len(c.m.Members) + 1)}
+		m := domain.Member{Node: f[0], Incarnation: uint64(len(c.m.Members) + 1), Address: f[0] + ":7000"}
 		if err := m.State.UnmarshalText([]byte(f[1])); err != nil {
 			t.Fatal(err)
 		}
@@ -347,14 +347,15 @@ func TestStatus(t *testing.T) {
 	at := time.UnixMilli(1_700_000_000_000).UTC()
 	heard := map[string]ReceivedReport{}
 	for node, r := range c.reports {
-		heard[node] = ReceivedReport{r, at, true}
+		heard[node] = ReceivedReport{Report: r, At: at, Alive: true}
 	}
-	heard["n3"] = ReceivedReport{domain.NodeReport{Node: "n3", Incarnation: 3, Ready: true, DiskFree: 7}, at, false}
+	heard["n3"] = ReceivedReport{Report: domain.NodeReport{Node: "n3", Incarnation: 3, Ready: true, DiskFree: 7}, At: at}
 	st := Status(c.m, heard, time.Hour)
 	want := []string{
 		"Node n2 could not prepare the rule set: broken",
 		"Node n3 has been unreachable since 2023-11-14T22:13:20Z. Shards missing its vote: 1. " +
-			"Start it, or run cluster remove --dead if it is permanently lost.",
+			"Start it, or run cluster remove --dead if it is permanently lost. " +
+			"If it is running, check the firewall and the network's MTU for n3:7000.",
 		"posts/0 is under-replicated: 2 of 3 voters are running.",
 		"posts/1 has no leader and cannot accept writes.",
 	}
@@ -373,7 +374,8 @@ func TestStatus(t *testing.T) {
 	}
 	delete(heard, "n3")
 	const unheard = "Node n3 is unreachable. Shards missing its vote: 1. " +
-		"Start it, or run cluster remove --dead if it is permanently lost."
+		"Start it, or run cluster remove --dead if it is permanently lost. " +
+		"If it is running, check the firewall and the network's MTU for n3:7000."
 	if got := Status(c.m, heard, time.Hour).Faults[1]; got != unheard {
 		t.Error(got)
 	}
@@ -385,7 +387,7 @@ func TestLagIsAFault(t *testing.T) {
 	groups := c.reports["n1"].Groups
 	groups[0].Lag, groups[0].Slowest = 90*time.Minute+time.Second/3, "tickets/2"
 	groups[1].Lag, groups[1].Slowest = time.Minute, "query/0"
-	st := Status(c.m, map[string]ReceivedReport{"n1": {c.reports["n1"], time.Time{}, true}}, time.Hour)
+	st := Status(c.m, map[string]ReceivedReport{"n1": {Report: c.reports["n1"], Alive: true}}, time.Hour)
 	if want := []string{"tickets/2 is lagging behind control/0: its oldest unprocessed event is 1h30m0s old."}; !reflect.DeepEqual(st.Faults, want) {
 		t.Errorf("%q", st.Faults)
 	}

@@ -230,11 +230,14 @@ func (pl *planner) up(node string) bool {
 	return m != nil && m.State == domain.MemberUp
 }
 
-// healthy reports whether a node is alive, has an accurate clock, and has a responsive disk with free space. An
-// unhealthy node leads only if no healthy node can.
+// healthy reports whether a node is alive, and has working links, an accurate clock and a responsive disk with free
+// space. An unhealthy node leads only if no healthy node can.
 func (pl *planner) healthy(node string) bool {
 	r := pl.alive[node]
-	return r != nil && r.DiskError == "" && !r.DiskFull && pl.clocks[node].Abs() < ClockLimit
+	if r == nil || r.Links.HalfConnected || r.Links.Recovering {
+		return false
+	}
+	return r.DiskError == "" && !r.DiskFull && pl.clocks[node].Abs() < ClockLimit
 }
 
 // replication returns a shard's target number of voters.

@@ -12,7 +12,13 @@ type ReceivedReport struct {
 	Report domain.NodeReport
 	At     time.Time
 	Alive  bool // the report is recent
+	// Behind holds the [ShardName] of each shard in which the node has not applied an entry that was committed more
+	// than BehindAfter ago.
+	Behind map[string]bool
 }
+
+// BehindAfter is how long a replica may take to apply a committed entry before that is a fault.
+const BehindAfter = 10 * time.Second
 
 // Alive returns the reports of the live nodes, for [Plan].
 func Alive(heard map[string]ReceivedReport) map[string]domain.NodeReport {
@@ -71,7 +77,7 @@ func Status(m domain.ClusterMap, heard map[string]ReceivedReport, retention time
 		st.Groups = append(st.Groups, g)
 	}
 
-	st.Faults = append(st.Faults, pl.faults(&st, retention)...)
+	st.Faults = append(st.Faults, pl.faults(&st, heard, retention)...)
 	return st
 }
 
