@@ -2,6 +2,7 @@ package export
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"ticketing/api"
@@ -141,13 +142,31 @@ func parseDecision(d *api.RecordDecision) (one domain.Decision, err error) {
 	}
 	for _, o := range d.Rules {
 		one.Rules = append(one.Rules, domain.RuleOutcome{
-			Rule:   o.Rule,
-			Action: o.Action,
-			Labels: o.Labels,
-			Score:  min(o.Score, domain.FullScore),
+			Rule:        o.Rule,
+			Action:      o.Action,
+			Labels:      o.Labels,
+			LabelScores: importedScores(o.Labels),
+			Score:       min(o.Score, domain.FullScore),
 		})
 	}
 	one.Policy, one.Basis, err = parseGrounds(&d.Grounds)
 	one.Basis.Strike = one.Basis.Strike && d.Status == domain.Rejected
 	return one, cmp.Or(err, domain.CheckReason(d.Reason))
+}
+
+// importedScores returns the scores of an imported outcome's labels, or nil if all of them count in full. An export has
+// no scores, and the toxicity rule lists the label for self-harm even with a score of 0. Without a score, every text
+// that it held would open a crisis ticket.
+func importedScores(labels []string) []uint16 {
+	if !slices.Contains(labels, domain.LabelSelfHarmIntent) {
+		return nil
+	}
+
+	scores := make([]uint16, len(labels))
+	for i, label := range labels {
+		if label != domain.LabelSelfHarmIntent {
+			scores[i] = domain.FullScore
+		}
+	}
+	return scores
 }

@@ -40,6 +40,20 @@ func awaitsReview(t *domain.Ticket) bool {
 		(!t.Subject.Timeless() || t.Item.OfAccount())
 }
 
+// cameFromExport reports whether a ticket's post or comment was held on another server, which has emailed about it.
+// Such content keeps its ID, so the ticket does not tell. The read model may not have the content yet.
+func (d *dispatcher) cameFromExport(t *domain.Ticket) (bool, error) {
+	switch t.Item {
+	case domain.KindPost:
+		post, err := d.Services.Posts.Post(d.ctx, t.Subject)
+		return post.LastChangedByImport(), ignoreNotFound(err)
+	case domain.KindComment:
+		comment, err := d.Services.Comments.Comment(d.ctx, t.Subject)
+		return comment.LastChangedByImport(), ignoreNotFound(err)
+	}
+	return false, nil
+}
+
 // informsOperators reports whether a ticket is a message from the server to the operators of its space.
 func informsOperators(t *domain.Ticket) bool { return t.AboutTrial() || t.LearnedPolicy() != "" }
 
@@ -80,6 +94,11 @@ func (d *dispatcher) ticket(ev *domain.Event, t *domain.Ticket) error {
 		n.Author = domain.ID{}
 	}
 	held := ev.Type == domain.EvTicketOpened && awaitsReview(t)
+	if held {
+		if restored, err := d.cameFromExport(t); err != nil || restored {
+			return err
+		}
+	}
 	switch urgent := news && urgency(t) != ""; {
 	case urgent && held:
 		n.Categories |= domain.EmailHeld

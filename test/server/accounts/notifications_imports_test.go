@@ -36,6 +36,38 @@ func TestImportedChangesSendNoEmail(t *testing.T) {
 	f.wantEmails()
 }
 
+// An export has the labels of a rule's outcome, but not their scores.
+func TestImportedHoldsAlertNobody(t *testing.T) {
+	t.Parallel()
+	s := testserver.Start(t, testserver.WithEmail())
+	f := newNotificationFixture(s)
+	moderator := s.Verify(s.Moderator("Mo"))
+	setEmailSettings(s, moderator, client.EmailSettings{Held: "immediate"})
+
+	outcome := api.RecordOutcome{
+		Rule:   "toxicity",
+		Action: domain.ActionHold,
+		Labels: []string{"profanity", domain.LabelSelfHarmIntent},
+	}
+	held := api.Record{
+		Type:      api.RecordComment,
+		ID:        domain.NewID(f.post.Slot(), s.Now(), 1),
+		Post:      f.post,
+		Author:    f.ann.ID,
+		Text:      "This is fucking great.",
+		Status:    domain.Held.String(),
+		CreatedAt: s.Now(),
+		Origin:    &api.RecordOrigin{Version: api.ExportVersion, ExportedAt: s.Now()},
+		Decisions: []api.RecordDecision{
+			{Revision: 1, Status: domain.Held, At: s.Now(), Rules: []api.RecordOutcome{outcome}},
+		},
+	}
+	must(s.Operator.ImportRecords(s.Ctx, domain.ID{}, []api.Record{held}))
+
+	s.Get(moderator.Token(), "/queue").Want(200, "fucking great").Lacks("crisis")
+	f.wantEmails()
+}
+
 func TestImportsSendNothing(t *testing.T) {
 	t.Parallel()
 	s := testserver.Start(t, testserver.WithEmail())
