@@ -8,6 +8,7 @@ import (
 
 	"ticketing/api"
 	"ticketing/domain"
+	"ticketing/gateway/account"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
@@ -84,6 +85,9 @@ func (g *Handlers) showPerson(c *edge.Call, status int, out personView, f *web.F
 		return domain.Wrap(op, err)
 	}
 	out.Person = personOf(c, &u)
+	if !account.HasMailbox(out.Email) {
+		out.Email = "" // the placeholder of a guest or an imported author
+	}
 	out.Approval = g.currentApproval(c, &u)
 	out.Lengths = suspensionLengths
 	out.Here = "/people/" + id.String()

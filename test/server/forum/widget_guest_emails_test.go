@@ -121,6 +121,7 @@ func TestGuestEmailIsNoAccount(t *testing.T) {
 	s := f.site
 	question := f.subscribedGuest()
 	s.Get(s.Operator.Token(), "/api/users").Want(200, "Gil").Lacks(gilsEmail)
+	s.Get(s.Operator.Token(), "/people/"+question.Author.ID.String()).Want(200, "Gil").Lacks(gilsEmail, "guest.invalid")
 	f.publicTopic(question).Want(200).Lacks(gilsEmail)
 
 	member := s.MemberWithEmail("Gilbert", gilsEmail)
