@@ -173,6 +173,29 @@ func TestLongTopicKeepsThePlace(t *testing.T) {
 	l.calm()
 }
 
+func TestDraftsSurviveBackAndARemovedParent(t *testing.T) {
+	t.Parallel()
+	l := openLongTopic(t)
+	parent := l.answer(l.comments[0], "This will be removed.")
+	l.awaitListed(`"commentCount":301`)
+	l.visit("/posts/" + l.post + "?comment=" + parent)
+	l.press("#reply textarea")
+	l.run(chromedp.KeyEvent("A new comment"))
+	l.press("#c-" + parent + " > article [data-icon=reply]")
+	l.run(chromedp.KeyEvent("A reply"))
+
+	const drafts = `[...document.querySelectorAll(".composer textarea")].map(f => f.value).join("|")`
+	l.visit("/")
+	ask[bool](l.tab, `history.back(), true`)
+	l.waitFor("Back restores each draft in its own form", drafts+` === "A reply|A new comment"`)
+
+	l.op.must(t, 204, "DELETE", "/api/posts/"+l.post+"/comments/"+parent+"?reason=Off+topic", nil, "If-Match", "*")
+	l.awaitListed(`"commentCount":300`)
+	ask[bool](l.tab, `location.reload(), true`)
+	l.waitFor("the reply's draft moves to the remaining form", drafts+` === "A new comment\n\nA reply"`)
+	l.shows("#notice", "Show your draft")
+}
+
 // submit sends the open form of a comment.
 func (l *longTopic) submit(what, comment string) {
 	l.t.Helper()

@@ -16,9 +16,9 @@
   // Forms with room for a text, and in them what is text.
   const fields = (form) => form.method === "post" && form.querySelector("textarea") && !("noDrafts" in form.dataset)
     ? [...form.querySelectorAll("textarea, input[type=text]")] : [];
-  const nameOf = (field) => {
-    const form = field.form, to = new URL(form.action);
-    return [prefix + user, to.pathname + to.search, form.elements.parent?.value || "", field.name].join(" ");
+  const nameOf = (field, parent = field.form.elements.parent?.value || "") => {
+    const to = new URL(field.form.action);
+    return [prefix + user, to.pathname + to.search, parent, field.name].join(" ");
   };
 
   function keep(field, sent) {
@@ -108,5 +108,27 @@
   document.addEventListener("form:added", (e) => {
     flush();
     restore(e.target);
+  });
+
+  // After Back, the browser refills fields by their position, so a reply's text can land in the form for new comments.
+  addEventListener("pageshow", (e) => {
+    const field = document.querySelector("#reply textarea");
+    if (e.persisted || !field) return;
+    flush();
+    const draft = read(nameOf(field));
+    const text = draft?.was === field.defaultValue ? draft.text : field.defaultValue;
+    if (field.value !== text) field.value = text;
+  });
+
+  // Appends the draft of a reply to the event's field, and cancels the event if there was one.
+  document.addEventListener("draft:move", (e) => {
+    const field = e.target;
+    const name = nameOf(field, e.detail);
+    const draft = read(name);
+    if (!draft) return;
+    field.value = (field.value + "\n\n" + draft.text).trimStart();
+    store.removeItem(name);
+    keep(field);
+    e.preventDefault();
   });
 })();

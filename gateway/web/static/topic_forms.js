@@ -14,6 +14,7 @@ import {commentByID, commentOf, distance, focusComment, highlight, idOf, keeping
 export async function openForm(id, icon) {
   const comment = commentByID(id);
   const link = comment?.querySelector(":scope > article a[data-icon=" + icon + "]");
+  if (!link && icon === "reply") return moveDraft(id);
   if (!comment || !(link instanceof HTMLAnchorElement) || link.ariaBusy) return;
   if (icon === "reply") return link.click();
 
@@ -34,6 +35,21 @@ export async function openForm(id, icon) {
   if (first instanceof HTMLTextAreaElement) first.selectionStart = first.value.length;
   first?.focus({preventScroll: true});
   section.scrollIntoView({block: "nearest"});
+}
+
+/**
+ * Moves the draft of a reply to the form for new comments, because its parent takes no more replies.
+ * @param {string} id of the parent
+ */
+function moveDraft(id) {
+  const event = new CustomEvent("draft:move", {detail: id, bubbles: true, cancelable: true});
+  document.querySelector("#reply textarea")?.dispatchEvent(event);
+  if (!event.defaultPrevented) return;
+
+  const message = Object.assign(document.createElement("p"), {className: "notice"});
+  const link = Object.assign(document.createElement("a"), {href: "#reply", textContent: "Show your draft"});
+  message.append("The comment you are replying to no longer exists.", " ", link);
+  toast(message);
 }
 
 /**
