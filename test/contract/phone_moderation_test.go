@@ -58,7 +58,7 @@ func TestModerateOnAPhone(t *testing.T) {
 	until(t, s.operator(), comments+"/"+held, "held")
 	b.visit("/posts/" + post)
 	b.shows("#c-"+held+" .cause", "The spam filter found")
-	b.goes("#c-"+held+" [value=reject]", "/posts/*")
+	b.click("#c-" + held + " [value=reject]")
 	b.shows("#c-"+held+" .muted:not([open]) > summary", "Show comment")
 	b.inView("#notice button")
 	look("thread")
