@@ -9,15 +9,15 @@ import (
 	"sync"
 	"time"
 
+	"ticketing/actors/control/placement"
 	"ticketing/domain"
-	"ticketing/node/membership"
 	"ticketing/runtime/peer"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/wire"
 )
 
 const (
-	// probeEvery is the length of a probe round.
+	// probeEvery is the length of a probe round, on which the thresholds of package membership depend.
 	probeEvery = time.Second
 	// probeTimeout spans several rounds, so that a slow response still counts.
 	probeTimeout = 5 * time.Second
@@ -122,14 +122,10 @@ func (n *Node) votersOfLedGroups() (led [][]string) {
 	return led
 }
 
-// resignAll gives up every leadership that another node can take. It passes over the unfit nodes, and those that are
-// drained or leaving, from which placement would move the leadership back.
+// resignAll gives up every leadership that a node outside of unfit can take. A drained node is eligible, because it may
+// be the only one that this node reaches. Placement then moves the leadership on.
 func (n *Node) resignAll(unfit []string) {
-	m, _ := n.members.Current()
-	eligible := func(node string) bool {
-		member := m.Member(node)
-		return member != nil && member.State == domain.MemberUp && !slices.Contains(unfit, node)
-	}
+	eligible := func(node string) bool { return !slices.Contains(unfit, node) }
 
 	var all sync.WaitGroup
 	for _, g := range n.replicas() {
@@ -153,6 +149,6 @@ func (n *Node) announceLinks(before, now domain.LinkReport) {
 		}
 	case before.HalfConnected && !now.HalfConnected:
 		n.log.Info("this node is connected again, and gets its shards back if that lasts",
-			"wait", (membership.RecoveryRounds * probeEvery).String())
+			"wait", placement.RecoverAfter.String())
 	}
 }

@@ -5,12 +5,14 @@ import (
 	"maps"
 	"slices"
 	"sync"
+	"time"
 
+	"ticketing/actors/control/placement"
 	"ticketing/domain"
 )
 
-// Thresholds of [Links], in probe rounds. Rounds are counted instead of seconds, so a node that gets no CPU time does
-// not conclude that its peers were silent.
+// Thresholds of [Links], in probe rounds of a second. Rounds are counted instead of time, so a node that gets no CPU
+// does not conclude that its peers were silent.
 const (
 	// workingFor is how long a response proves that a link works. It allows for one late probe.
 	workingFor = 2
@@ -20,8 +22,8 @@ const (
 	// yieldAfter is how long a node must look half connected before it acts. Its peers notice a crash or a restart up
 	// to two rounds apart, and in between, one link looks broken.
 	yieldAfter = 3
-	// RecoveryRounds is how long a node's links must work before it gets its shards back.
-	RecoveryRounds = 30
+	// recoveryRounds is how long a node's links must work before it gets its shards back.
+	recoveryRounds = int(placement.RecoverAfter / time.Second)
 )
 
 // Links tracks which members a node can connect to, and decides whether the node is half connected: able to keep its
@@ -163,7 +165,7 @@ func (l *Links) Decide(led [][]string) (unfit []string) {
 	relapsed := l.recovery > 0 && (l.suspected > 0 || cutOff)
 	l.half = l.suspected >= yieldAfter || relapsed
 	if l.half {
-		l.recovery = RecoveryRounds
+		l.recovery = recoveryRounds
 	} else if l.recovery > 0 {
 		l.recovery--
 	}

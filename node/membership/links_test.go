@@ -114,7 +114,7 @@ func TestLeaderThatOnlyHeartbeatsReachYields(t *testing.T) {
 	assert.Equal(t, "the nodes that yield", n.run(9), []string{"n1"})
 
 	n.led["n1"] = nil
-	n.run(2 * RecoveryRounds)
+	n.run(2 * recoveryRounds)
 	assert.Equal(t, "half connected without a leadership", n.links["n1"].Report().HalfConnected, true)
 }
 
@@ -124,7 +124,7 @@ func TestFlappingLinkDelaysTheRecovery(t *testing.T) {
 		n.dials = without("n2>n3", "n3>n2")
 		n.run(9)
 		n.dials = without()
-		n.run(RecoveryRounds - 1)
+		n.run(recoveryRounds - 1)
 		assert.Equal(t, "recovering", n.links["n3"].Report().Recovering, true)
 	}
 

@@ -42,26 +42,28 @@ func loseOneWay(from, to string) func(*Cluster) *Node {
 // They do not run in parallel with other tests, because they have a time limit.
 func TestLastingFaults(t *testing.T) {
 	for _, tc := range []struct {
-		name   string
-		nodes  int
-		inject func(*Cluster) *Node
+		name    string
+		nodes   int
+		inject  func(*Cluster) *Node
+		drained string
 	}{
-		{"closed port", 3, closePort("n3")},
-		{"closed port of the control leader", 3, closePort("n1")},
-		{"link between n1 and n2", 3, breakLink("n1", "n2")},
-		{"link between n1 and n3", 3, breakLink("n1", "n3")},
-		{"link between n2 and n3", 3, breakLink("n2", "n3")},
-		{"one-way loss", 3, loseOneWay("n3", "n2")},
-		{"large packets", 3, dropLargePackets("n3")},
-		{"large packets of the control leader", 3, dropLargePackets("n1")},
-		{"closed port among five nodes", 5, closePort("n2")},
-		{"link among five nodes", 5, breakLink("n2", "n4")},
+		{"closed port", 3, closePort("n3"), ""},
+		{"closed port of the control leader", 3, closePort("n1"), ""},
+		{"link between n1 and n2", 3, breakLink("n1", "n2"), ""},
+		{"link between n1 and n3", 3, breakLink("n1", "n3"), ""},
+		{"link between n2 and n3", 3, breakLink("n2", "n3"), ""},
+		{"link beside a drained node", 3, breakLink("n1", "n3"), "n2"},
+		{"one-way loss", 3, loseOneWay("n3", "n2"), ""},
+		{"large packets", 3, dropLargePackets("n3"), ""},
+		{"large packets of the control leader", 3, dropLargePackets("n1"), ""},
+		{"closed port among five nodes", 5, closePort("n2"), ""},
+		{"link among five nodes", 5, breakLink("n2", "n4"), ""},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			t.Parallel()
 			address := freeAddress(t)
 			c := Start(t, Options{Nodes: tc.nodes, Shards: 4, Spaces: true, Config: fmt.Sprintf("hosts: %q\n", address)})
-			c.survive(t, lastingFault{inject: tc.inject, front: c.haproxy(address), timed: true})
+			c.survive(t, lastingFault{inject: tc.inject, front: c.haproxy(address), drained: tc.drained, timed: true})
 		})
 	}
 }

@@ -30,6 +30,8 @@ type lastingFault struct {
 	inject func(c *Cluster) *Node
 	// front is a load balancer for the background load. Without it, clients choose nodes at random.
 	front *Node
+	// drained names a node that is drained before the fault, and until it ends.
+	drained string
 	// timed enforces progressWithin, which needs a machine that is not overloaded.
 	timed bool
 }
@@ -61,6 +63,10 @@ func (c *Cluster) survive(t *testing.T, fault lastingFault) {
 		pick = func() *Node { return fault.front }
 	}
 
+	if fault.drained != "" {
+		c.mustCommand("cluster", "drain", fault.drained, "--wait")
+	}
+
 	var yielding *Node
 	load.during(t, 4, pick, func() {
 		yielding = fault.inject(c)
@@ -88,6 +94,9 @@ func (c *Cluster) survive(t *testing.T, fault lastingFault) {
 		c.until("the load reaches every shard", func() bool { return load.everyShard(now) })
 	})
 
+	if fault.drained != "" {
+		c.mustCommand("cluster", "undrain", fault.drained)
+	}
 	c.Net.Heal()
 	c.WaitStatus(3*time.Minute, func(s domain.ClusterStatus) string {
 		if !slices.ContainsFunc(s.Groups, func(g domain.ShardStatus) bool { return g.Leader == yielding.Name }) {
@@ -100,6 +109,14 @@ func (c *Cluster) survive(t *testing.T, fault lastingFault) {
 	load.Finish(t)
 	load.Verify(t, c.Nodes()...)
 	c.Audit().Has(load)
+}
+
+// mustCommand runs a CLI command against the first node.
+func (c *Cluster) mustCommand(args ...string) {
+	c.tb.Helper()
+	if out, err := c.command(c.Nodes()[0], args...); err != nil {
+		c.tb.Fatalf("%q: %v: %s", args, err, out)
+	}
 }
 
 // authorOfEachShard signs up members until each shard of the services that are partitioned by author has one.

@@ -7,16 +7,19 @@ import (
 )
 
 // eligible reports whether a replica can take over leadership. It must be a running, caught-up voter on a node that is
-// up. For a moderation shard, the node must also have prepared the newest rules.
+// up and would not resign again. For a moderation shard, the node must also have prepared the newest rules.
 func (pl *planner) eligible(s *shardState, r *domain.ReplicaPlace) bool {
 	m, in := s.member(r.ID)
 	if r.Stage != domain.StageVoter || !in || !m.Voter || r.ID == s.leader.ID || !pl.up(r.Node) || !pl.caughtUp(s, r.ID) {
 		return false
 	}
+	report := pl.alive[r.Node]
+	if report != nil && report.Links.HalfConnected {
+		return false
+	}
 	if s.p.Service != domain.ServiceModeration {
 		return true
 	}
-	report := pl.alive[r.Node]
 	return report != nil && report.RuleError == "" && report.Generation >= pl.newest
 }
 

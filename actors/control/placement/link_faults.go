@@ -5,9 +5,13 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"ticketing/domain"
 )
+
+// RecoverAfter is how long the links of a node that was half connected must work before it gets its shards back.
+const RecoverAfter = 30 * time.Second
 
 // runningElsewhere reports whether a live node can connect to a node whose own reports do not arrive.
 func (pl *planner) runningElsewhere(node string) bool {
@@ -51,7 +55,7 @@ func (pl *planner) linkFaults(nodes []domain.NodeStatus) (faults []string) {
 			faults = append(faults, fmt.Sprintf("Node %s is half connected, so other nodes lead its shards.", r.Node))
 		case r.Links.Recovering:
 			faults = append(faults, fmt.Sprintf("Node %s is connected again. It gets its shards back when its links "+
-				"have worked for 30 seconds.", r.Node))
+				"have worked for %v.", r.Node, RecoverAfter))
 		}
 	}
 	return faults

@@ -60,3 +60,12 @@ func TestRecoveringNodeGetsNoLeadership(t *testing.T) {
 	c.setLinks("n2", domain.LinkReport{Recovering: true})
 	assert.Equal(t, "the plan for a recovering node", c.plan(), nil)
 }
+
+func TestDrainedNodeKeepsWhatAHalfConnectedOneWouldResign(t *testing.T) {
+	c := scene(t, "n1 draining", "n2 up", "posts/0 9: n1* n2")
+	c.m.Replication = 2
+	assert.Equal(t, "the plan for a healthy node", c.plan(), []string{"transfer leader posts/0 n2"})
+
+	c.setLinks("n2", domain.LinkReport{HalfConnected: true})
+	assert.Equal(t, "the plan for a half-connected node", c.plan(), nil)
+}
