@@ -340,7 +340,7 @@ func TestPlaceholder(t *testing.T) {
 	if err := s.log.GetLog(m.Index-1, &raft.Log{}); err != raft.ErrLogNotFound { //nolint:errorlint // raft compares with ==
 		t.Errorf("the entry before: %v", err)
 	}
-	req := &raft.AppendEntriesRequest{Entries: []*raft.Log{{Index: m.Index - 1}, &l}}
+	req := &raft.AppendEntriesRequest{Term: 1, Entries: []*raft.Log{{Index: m.Index - 1}, &l}}
 	if err := s.transport.AppendEntries("", "", req, nil); !errors.Is(err, errPlaceholder) {
 		t.Errorf("a placeholder is sent: %v", err)
 	}
