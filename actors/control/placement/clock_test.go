@@ -114,7 +114,9 @@ func TestLateCertificate(t *testing.T) {
 // After the loss of one node an operator reads one line, and not one for each shard.
 func TestOneNodeIsOneFault(t *testing.T) {
 	c := scene(t, "n1 up", "n2 up", "n3 up silent", "control/0 9: n1* n2 n3!", "posts/0 9: n1* n2 n3!", "posts/1 9: n1 n2* n3!")
-	heard := map[string]ReceivedReport{"n3": {Report: domain.NodeReport{Node: "n3", Incarnation: 3}, At: time.UnixMilli(0)}}
+	heard := map[string]ReceivedReport{
+		"n3": {Report: domain.NodeReport{Node: "n3", Incarnation: 3}, At: time.UnixMilli(0)},
+	}
 	for node, r := range c.reports {
 		heard[node] = ReceivedReport{Report: r, At: time.UnixMilli(0), Alive: true}
 	}
