@@ -64,7 +64,7 @@ func (c *Cluster) survive(t *testing.T, fault lastingFault) {
 	}
 
 	if fault.drained != "" {
-		c.mustCommand("cluster", "drain", fault.drained, "--wait")
+		c.drain(fault.drained)
 	}
 
 	var yielding *Node
@@ -95,7 +95,9 @@ func (c *Cluster) survive(t *testing.T, fault lastingFault) {
 	})
 
 	if fault.drained != "" {
-		c.mustCommand("cluster", "undrain", fault.drained)
+		if err := c.Member(http.MethodPost, fault.drained, "/undrain"); err != nil {
+			t.Fatal(err)
+		}
 	}
 	c.Net.Heal()
 	c.WaitStatus(3*time.Minute, func(s domain.ClusterStatus) string {
@@ -111,12 +113,18 @@ func (c *Cluster) survive(t *testing.T, fault lastingFault) {
 	c.Audit().Has(load)
 }
 
-// mustCommand runs a CLI command against the first node.
-func (c *Cluster) mustCommand(args ...string) {
+// drain drains a node, and waits until it leads no shard.
+func (c *Cluster) drain(node string) {
 	c.tb.Helper()
-	if out, err := c.command(c.Nodes()[0], args...); err != nil {
-		c.tb.Fatalf("%q: %v: %s", args, err, out)
+	if err := c.Member(http.MethodPost, node, "/drain"); err != nil {
+		c.tb.Fatal(err)
 	}
+	c.WaitStatus(2*time.Minute, func(s domain.ClusterStatus) string {
+		if slices.ContainsFunc(s.Groups, func(g domain.ShardStatus) bool { return g.Leader == node || g.Leader == "" }) {
+			return node + " still leads, or its successor does not yet"
+		}
+		return ""
+	})
 }
 
 // authorOfEachShard signs up members until each shard of the services that are partitioned by author has one.
