@@ -2,6 +2,7 @@ package forum_test
 
 import (
 	"bytes"
+	"encoding/json"
 	"fmt"
 	"regexp"
 	"slices"
@@ -111,18 +112,40 @@ func BenchmarkNextUnread(b *testing.B) {
 	}
 }
 
-// importTree returns the IDs of a new post and its comments.
+// importTree returns the IDs of a new post and its comments. Keys are valid only within a request, so rows refer to
+// those of earlier batches by ID.
 func importTree(s *testserver.Site, size int) (ids []domain.ID) {
-	rows := slices.Collect(bytes.Lines(topics.TreeRows(size, s.Now().Add(time.Second))))
+	lines := slices.Collect(bytes.Lines(topics.TreeRows(size, s.Now().Add(time.Second))))
 	s.Advance(time.Minute)
-	for batch := range slices.Chunk(rows, 500) {
-		var results api.List[struct{ ID domain.ID }]
-		s.Do(s.Operator.Token(), "POST", "/api/import", string(bytes.Join(batch, nil)),
-			"Content-Type", "application/x-ndjson").Want(200).Decode(&results)
-		for _, result := range results.Items {
+
+	imported := map[string]domain.ID{}
+	resolve := func(key *string, id *domain.ID) {
+		if known, ok := imported[*key]; ok {
+			*key = ""
+			*id = known
+		}
+	}
+	for batch := range slices.Chunk(lines, 500) {
+		rows := make([]api.Row, len(batch))
+		for i := range rows {
+			row := &rows[i]
+			if err := json.Unmarshal(batch[i], row); err != nil {
+				s.T.Fatal(err)
+			}
+			resolve(&row.Author, &row.AuthorID)
+			resolve(&row.Post, &row.PostID)
+			resolve(&row.Parent, &row.ParentID)
+		}
+
+		for i, result := range must(s.Operator.Import(s.Ctx, rows)) {
+			if result.Error != "" {
+				s.T.Fatal(result.Error)
+			}
+			imported[rows[i].Key] = result.ID
 			ids = append(ids, result.ID)
 		}
 	}
+
 	s.Until("all comments are listed", func() bool {
 		return strings.Contains(s.Get("", "/api/topics").Body, fmt.Sprint(`"commentCount":`, size))
 	})
