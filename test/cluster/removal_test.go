@@ -107,27 +107,31 @@ func deadNode(t *testing.T, c *Cluster, l *Load) {
 	t.Logf("%s was replaced %v after it was killed", victim.Name, took.Round(10*time.Millisecond))
 }
 
-// secondVictim prefers a node that can die together with first, and leave every shard of users its majority. Without
-// that, the accounts in such a shard cannot authenticate, and the test cannot even read the cluster's status.
-func secondVictim(c *Cluster, s domain.ClusterStatus, first *Node) *Node {
-	for _, n := range c.Nodes() {
-		keepsUsers := n != first
-		for shard := range c.shards {
-			g := Group(s, "users", shard)
-			keepsUsers = keepsUsers && runningVoters(g, []*Node{first, n}) > voters(g)/2
-		}
-		if keepsUsers {
-			return n
+// twoVictims returns two nodes whose deaths leave every shard of users its majority. Without that, the accounts in such
+// a shard cannot authenticate, and the test cannot even read the cluster's status. One of them is the control leader,
+// unless the placement has no such pair.
+func twoVictims(c *Cluster, s domain.ClusterStatus) []*Node {
+	leader := c.Node(Group(s, "control", 0).Leader)
+	for _, first := range append([]*Node{leader}, c.Nodes()...) {
+		for _, second := range c.Nodes() {
+			victims := []*Node{first, second}
+			keepsUsers := second != first
+			for shard := range c.shards {
+				g := Group(s, "users", shard)
+				keepsUsers = keepsUsers && runningVoters(g, victims) > voters(g)/2
+			}
+			if keepsUsers {
+				return victims
+			}
 		}
 	}
-	return c.anyBut(first)
+	c.tb.Fatalf("no two nodes can die:\n%s", describe(s))
+	return nil
 }
 
-// Two of five nodes are killed, control's leader among them. Control and every shard that has a majority left go on.
+// Two of five nodes are killed. Control and every shard that has a majority left go on.
 func twoOfFive(t *testing.T, c *Cluster, l *Load) {
-	s := c.WaitSettled()
-	leader := c.Node(Group(s, "control", 0).Leader)
-	victims := []*Node{leader, secondVictim(c, s, leader)}
+	victims := twoVictims(c, c.WaitSettled())
 	l.during(t, 4, c.anyLive, func() {
 		for _, n := range victims {
 			n.Kill()
