@@ -196,7 +196,12 @@ const pingTimeout = 2 * time.Second
 
 // ping serves a liveness or link probe.
 func (n *Node) ping(context.Context, string, nothing) (domain.NodeReport, error) {
-	return domain.NodeReport{Node: n.name, Incarnation: n.incarnation.Load(), Links: n.links.Report()}, nil
+	return domain.NodeReport{
+		Node:        n.name,
+		Incarnation: n.incarnation.Load(),
+		StartedAt:   n.started,
+		Links:       n.links.Report(),
+	}, nil
 }
 
 // answers reports whether a node responds to a ping in time.

@@ -70,7 +70,7 @@ func (n *Node) probeByCall(running context.Context, node string) {
 
 	r, err := call[domain.NodeReport](ctx, n, node, callPing, paddedPing{make([]byte, probeBytes)})
 	if err == nil {
-		n.links.CallSucceeded(node, r.Links)
+		n.links.CallSucceeded(node, r.StartedAt, r.Links)
 	}
 }
 

@@ -22,6 +22,12 @@ const (
 	// yieldAfter is how long a node must look half connected before it acts. Its peers notice a crash or a restart up
 	// to two rounds apart, and in between, one link looks broken.
 	yieldAfter = 3
+	// interruptedAfter is how long a peer must be silent for that to count as an interruption of its link.
+	interruptedAfter = 4
+	// flappingAfter is how many interruptions make a link count as broken, even while it works.
+	flappingAfter = 3
+	// steadyAfter is how long a link must go without an interruption for the earlier ones to be forgotten.
+	steadyAfter = 20
 	// recoveryRounds is how long a node's links must work before it gets its shards back.
 	recoveryRounds = int(placement.RecoverAfter / time.Second)
 )
@@ -41,9 +47,29 @@ type Links struct {
 
 // peerLink is the state of the link to one member.
 type peerLink struct {
-	silent     int               // rounds since a probe of either kind succeeded
-	unanswered int               // rounds since a call succeeded, which needs a connection in each direction
-	report     domain.LinkReport // the member's own view, as of its last response
+	silent        int               // rounds since a probe of either kind succeeded
+	unanswered    int               // rounds since a call succeeded, which needs a connection in each direction
+	interruptions int               // since the link was last steady
+	steady        int               // rounds since the last interruption
+	startedAt     time.Time         // when the member's process started
+	report        domain.LinkReport // the member's own view, as of its last response
+}
+
+// beginRound advances the link's counters.
+func (p *peerLink) beginRound() {
+	p.silent++
+	p.unanswered++
+	p.steady++
+
+	if p.silent == interruptedAfter {
+		p.interruptions++
+	}
+	if p.silent >= interruptedAfter {
+		p.steady = 0
+	}
+	if p.steady >= steadyAfter {
+		p.interruptions = 0
+	}
 }
 
 // A Probe says how to test the link to a member in one round.
@@ -75,19 +101,27 @@ func (l *Links) BeginRound(self string, members []string) (probes []Probe) {
 		}
 
 		p := l.peers[node]
-		p.silent++
-		p.unanswered++
+		p.beginRound()
 		probes = append(probes, Probe{Node: node, Call: !p.broken(), Dial: p.unanswered > 1})
 	}
 	return probes
 }
 
 // CallSucceeded records a member's response to a call. The response may belong to an earlier round.
-func (l *Links) CallSucceeded(node string, report domain.LinkReport) {
+func (l *Links) CallSucceeded(node string, startedAt time.Time, report domain.LinkReport) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if p := l.peers[node]; p != nil {
-		*p = peerLink{report: report}
+	p := l.peers[node]
+	if p == nil {
+		return
+	}
+
+	p.silent = 0
+	p.unanswered = 0
+	p.report = report
+	if !startedAt.Equal(p.startedAt) { // the silence was a restart, and no fault of the link
+		p.startedAt = startedAt
+		p.interruptions = 0
 	}
 }
 
@@ -101,8 +135,9 @@ func (l *Links) DialSucceeded(node string, report domain.LinkReport) {
 	}
 }
 
-func (p *peerLink) working() bool { return p.silent <= workingFor }
-func (p *peerLink) broken() bool  { return p.silent >= brokenAfter }
+func (p *peerLink) working() bool  { return p.silent <= workingFor }
+func (p *peerLink) broken() bool   { return p.silent >= brokenAfter }
+func (p *peerLink) flapping() bool { return p.interruptions >= flappingAfter }
 
 // Responsive reports whether a member has responded to a recent call.
 func (l *Links) Responsive(node string) bool {
@@ -131,10 +166,10 @@ func (l *Links) report() domain.LinkReport {
 	r := domain.LinkReport{HalfConnected: l.half, Recovering: !l.half && l.recovery > 0}
 	for _, node := range slices.Sorted(maps.Keys(l.peers)) {
 		switch p := l.peers[node]; {
+		case p.broken() || p.flapping():
+			r.Broken = append(r.Broken, node)
 		case p.working():
 			r.Working = append(r.Working, node)
-		case p.broken():
-			r.Broken = append(r.Broken, node)
 		}
 	}
 	return r

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"testing"
+	"time"
 
 	"ticketing/test/testutil/assert"
 )
@@ -17,10 +18,13 @@ type network struct {
 	dials func(from, to string) bool
 	// queued makes all calls time out, as an overload does.
 	queued bool
+	// started is the start time of each node's process.
+	started map[string]time.Time
 }
 
 func newNetwork(size int) *network {
 	n := &network{links: map[string]*Links{}, led: map[string][][]string{}, dials: without()}
+	n.started = map[string]time.Time{}
 	for i := range size {
 		name := fmt.Sprint("n", i+1)
 		n.names = append(n.names, name)
@@ -55,7 +59,7 @@ func (n *network) run(rounds int) (half []string) {
 					l.DialSucceeded(p.Node, n.links[p.Node].Report())
 				}
 				if p.Call && !n.queued && n.dials(name, p.Node) && n.dials(p.Node, name) {
-					l.CallSucceeded(p.Node, n.links[p.Node].Report())
+					l.CallSucceeded(p.Node, n.started[p.Node], n.links[p.Node].Report())
 				}
 			}
 		}
@@ -130,4 +134,61 @@ func TestFlappingLinkDelaysTheRecovery(t *testing.T) {
 
 	n.run(5)
 	assert.Equal(t, "recovering after a quiet period", n.links["n3"].Report().Recovering, false)
+}
+
+// interrupt breaks the given directions for five rounds, which is too short to make a node yield, and then restores them
+// for some rounds. It returns the nodes that were half connected meanwhile.
+func (n *network) interrupt(restored int, directions ...string) (half []string) {
+	n.dials = without(directions...)
+	half = n.run(5)
+	n.dials = without()
+	half = append(half, n.run(restored)...)
+	slices.Sort(half)
+	return slices.Compact(half)
+}
+
+func TestRepeatedInterruptionsCountAsABrokenLink(t *testing.T) {
+	for _, tc := range []struct {
+		name       string
+		directions []string
+		want       string
+	}{
+		{"one link", []string{"n1>n2", "n2>n1"}, "n2"},
+		{"all links of a node", []string{"*>n1", "n1>*"}, "n1"},
+	} {
+		t.Run(tc.name, func(t *testing.T) {
+			n := newNetwork(3)
+			for range flappingAfter - 1 {
+				assert.Equal(t, "the nodes that yield at first", n.interrupt(5, tc.directions...), nil)
+			}
+			for range 10 {
+				assert.Equal(t, "those that yield later", n.interrupt(5, tc.directions...), []string{tc.want})
+			}
+
+			n.run(steadyAfter + recoveryRounds + 5)
+			report := n.links[tc.want].Report()
+			assert.Equal(t, "still avoided", report.HalfConnected || report.Recovering, false)
+			assert.Equal(t, "the broken links", report.Broken, nil)
+		})
+	}
+}
+
+func TestRareInterruptionsMakeNoNodeYield(t *testing.T) {
+	n := newNetwork(3)
+	for range 10 {
+		assert.Equal(t, "the nodes that yield", n.interrupt(steadyAfter+2, "n1>n2", "n2>n1"), nil)
+	}
+}
+
+func TestRestartsAreNotAFlappingLink(t *testing.T) {
+	n := newNetwork(3)
+	for range 10 {
+		n.dials = without("*>n1", "n1>*")
+		assert.Equal(t, "the nodes that yield while n1 is down", n.run(5), nil)
+
+		n.links["n1"] = &Links{}
+		n.started["n1"] = n.started["n1"].Add(time.Minute)
+		n.dials = without()
+		assert.Equal(t, "those that yield after its restart", n.run(5), nil)
+	}
 }

@@ -3,12 +3,14 @@
 package cluster
 
 import (
+	"context"
 	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 )
@@ -66,6 +68,33 @@ func TestLastingFaults(t *testing.T) {
 			c.survive(t, lastingFault{inject: tc.inject, front: c.haproxy(address), drained: tc.drained, timed: true})
 		})
 	}
+}
+
+// No single outage of this link lasts long enough to make a node yield.
+func TestClusterWorksAroundAFlappingLink(t *testing.T) {
+	parallel(t)
+	c := Start(t, Options{})
+	ctx, cancel := context.WithCancel(t.Context())
+	var flapping sync.WaitGroup
+	stop := func() {
+		cancel()
+		flapping.Wait()
+	}
+	defer stop()
+
+	inject := func(c *Cluster) *Node {
+		flapping.Go(func() {
+			tick := time.Tick(5 * time.Second)
+			for ctx.Err() == nil {
+				c.Net.Split(Hold, []string{"n2"}, []string{"n3"})
+				<-tick
+				c.Net.Heal()
+				<-tick
+			}
+		})
+		return c.Node("n3")
+	}
+	c.survive(t, lastingFault{inject: inject, stop: stop})
 }
 
 // A restarted node whose port is closed sends reports, but replicates nothing. A rolling restart must stop there.

@@ -28,6 +28,8 @@ const (
 type lastingFault struct {
 	// inject starts the fault, and returns the node that must give up its shards.
 	inject func(c *Cluster) *Node
+	// stop is called before the network is repaired, if inject keeps changing it.
+	stop func()
 	// front is a load balancer for the background load. Without it, clients choose nodes at random.
 	front *Node
 	// drained names a node that is drained before the fault, and until it ends.
@@ -98,6 +100,9 @@ func (c *Cluster) survive(t *testing.T, fault lastingFault) {
 		if err := c.Member(http.MethodPost, fault.drained, "/undrain"); err != nil {
 			t.Fatal(err)
 		}
+	}
+	if fault.stop != nil {
+		fault.stop()
 	}
 	c.Net.Heal()
 	c.WaitStatus(3*time.Minute, func(s domain.ClusterStatus) string {
