@@ -70,9 +70,15 @@ func (c *Call) changeFollows(cmd domain.ChangeFollows) (err error) {
 }
 
 // deletedFollows finds the caller's follows of deleted threads, so that they do not count toward the limit. It is best
-// effort: the next follow finds what an error hid.
+// effort: the next follow finds what an error hid. It reads every followed thread, so it does nothing until the caller
+// is close to the limit.
 func (c *Call) deletedFollows() (deleted []domain.ID) {
+	const unseen = 10 // allows for follows that the read model does not show yet
 	follows, _ := c.Follows()
+	if len(follows)+unseen < domain.MaxFollows {
+		return nil
+	}
+
 	for _, f := range follows {
 		if c.ThreadStatus(f.Post) == api.ThreadDeleted {
 			deleted = append(deleted, f.Post)
