@@ -17,7 +17,7 @@ import (
 const (
 	TextLimit    = 256 << 10 // a post as JSON: 20,000 characters, each of which may be an escape sequence
 	RuleLimit    = 1 << 20   // a rule as JSON: a config of 256 KiB, however it is escaped
-	ListLimit    = 4 << 20   // a list of more than 100,000 words or domains
+	ListLimit    = 4 << 20   // a list file of more than 100,000 words or domains
 	LabelsLimit  = 4 << 20   // a backtest as JSON: a config and 50,000 labels
 	AnalyzeLimit = 1 << 20   // a text to score, with context that is ignored
 	ImportLimit  = 8 << 20

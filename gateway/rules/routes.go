@@ -3,6 +3,7 @@ package rules
 import (
 	"slices"
 
+	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
@@ -71,15 +72,15 @@ func (g *Handlers) apiRoutes() []edge.Route {
 		{Method: "GET", Pattern: "/api/lists/{name}", Handler: g.GetNamedList, Access: edge.Moderator,
 			Where: edge.InQuery, Scope: domain.ScopeRules},
 		{Method: "PUT", Pattern: "/api/lists/{name}", Handler: g.PutNamedList, Access: edge.Moderator,
-			Where: edge.InQuery, Scope: domain.ScopeRules, RecentAuth: true, Audit: "list.save", Limit: edge.ListLimit,
-			Timeout: edge.ImportExpiry, Replay: g.replayNamedList},
+			Where: edge.InQuery, Scope: domain.ScopeRules, RecentAuth: true, Audit: "list.save",
+			Limit: api.MaxListRequest, Timeout: edge.ImportExpiry, Replay: g.replayNamedList},
 		{Method: "DELETE", Pattern: "/api/lists/{name}", Handler: g.DeleteNamedList, Access: edge.Moderator,
 			Where: edge.InQuery, Scope: domain.ScopeRules, RecentAuth: true, Audit: "list.delete"},
 		{Method: "GET", Pattern: "/api/rules/{name}/lists", Handler: g.ListRuleLists, Access: edge.Operator,
 			Where: edge.InQuery, Scope: domain.ScopeRules},
 		{Method: "POST", Pattern: "/api/rules/{name}/lists", Handler: g.ChangeRuleList, Access: edge.Operator,
 			Where: edge.InQuery, Scope: domain.ScopeRules, RecentAuth: true, Audit: "rule.edit_list",
-			Limit: edge.ListLimit, Timeout: edge.ImportExpiry, Replay: g.replayRuleList},
+			Limit: api.MaxListRequest, Timeout: edge.ImportExpiry, Replay: g.replayRuleList},
 		{Method: "GET", Pattern: "/api/rules/{name}/stats", Handler: g.RuleStats, Access: edge.Operator,
 			Where: edge.InQuery, Scope: domain.ScopeRules},
 		{Method: "GET", Pattern: "/api/rules/{name}/logs", Handler: g.RuleLogs, Access: edge.Operator,
