@@ -20,6 +20,9 @@ type HashList struct {
 	HashListSettings
 	HashListVersion
 	Versions []HashListVersion `json:"versions,omitzero"` // newest first; set only when a single list is read
+	// Capacity is how many hashes the list can have, given the other lists and the server's memory. It is set only when
+	// a single list is read.
+	Capacity *int `json:"capacity,omitzero"`
 }
 
 // HashListVersion is one version of a hash list.

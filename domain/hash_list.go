@@ -207,6 +207,8 @@ type HashListService interface {
 	HashLists(ctx context.Context, space string) ([]HashList, error)
 	// HashList returns one of those lists, or NotFound. If two have the name, it returns the space's own.
 	HashList(ctx context.Context, space, name string) (HashList, error)
+	// HashListCapacity returns how many hashes a list can have, given the other lists and this node's memory.
+	HashListCapacity(list *HashList) int
 	// Hashes returns the sorted entries of one of a list's Versions. It is Forbidden for a restricted list.
 	Hashes(ctx context.Context, list *HashList, version uint64) ([]ImageHash, error)
 	SaveHashList(ctx context.Context, c SaveHashList) (HashList, error)

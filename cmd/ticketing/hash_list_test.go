@@ -6,7 +6,9 @@ import (
 	"testing"
 
 	"ticketing/api"
+	"ticketing/node"
 	"ticketing/test/testutil/testimage"
+	"ticketing/test/testutil/testserver"
 )
 
 func numberedHashes(first, count int) string {
@@ -50,4 +52,37 @@ func TestHashListCommands(t *testing.T) {
 	says("hold", "", "list")
 	says("", "", "delete", "scams")
 	fail(t, "", "hash-list", "export", "scams")
+}
+
+// A long file takes several requests, so the server alone would refuse it only after the first ones.
+func TestHashesThatDoNotFitChangeNothing(t *testing.T) {
+	s := testserver.Start(t, testserver.WithNodeOptions(func(o *node.Options) { o.Memory.Limit = 128 << 20 }))
+	t.Setenv("TICKETING_URL", s.URL)
+	t.Setenv("TICKETING_TOKEN", s.Operator.Token())
+	succeed(t, "", "hash-list", "create", "scams")
+	succeed(t, numberedHashes(1, 1_000), "hash-list", "add", "scams", "-")
+	list, err := s.Operator.HashList(t.Context(), "scams")
+	if err != nil || list.Capacity == nil || *list.Capacity <= api.MaxHashesPerRequest {
+		t.Fatalf("the list is %+v: %v", list, err)
+	}
+	capacity := *list.Capacity
+
+	for name, file := range map[string]string{
+		"too many":                      numberedHashes(1, 2*capacity),
+		"too many with the stored ones": numberedHashes(2, capacity),
+	} {
+		if said := fail(t, file, "hash-list", "add", "scams", "-"); !strings.Contains(said, "nothing was changed") {
+			t.Errorf("%s: %s", name, said)
+		}
+	}
+
+	twice := strings.Repeat(numberedHashes(1, capacity), 2)
+	want := fmt.Sprintf("%d added, 0 removed, %d in the list", capacity-1_000, capacity)
+	if said := succeed(t, twice, "hash-list", "add", "scams", "-"); !strings.Contains(said, want) {
+		t.Errorf("got %s, want %s", said, want)
+	}
+	oneMore := numberedHashes(capacity+1, 1)
+	if said := fail(t, oneMore, "hash-list", "add", "scams", "-"); !strings.Contains(said, "memory limit") {
+		t.Errorf("one more than the capacity: %s", said)
+	}
 }

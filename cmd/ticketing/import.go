@@ -61,6 +61,8 @@ func (a *app) importCommand(use, short, long string,
 		ctx, stop := signal.NotifyContext(c.Context(), os.Interrupt)
 		defer stop()
 		context.AfterFunc(ctx, stop) // a second Ctrl-C exits immediately
+		defer leaveMemoryToServer()()
+
 		api, err := r.connect(ctx)
 		if err != nil {
 			return err

@@ -17,6 +17,16 @@ import (
 // gcPercent is the server's GOGC under sustained load. Compared with 100, it saves a tenth of the CPU time.
 const gcPercent = 220
 
+// leaveMemoryToServer makes a command collect garbage early, unless GOGC is set. It is for commands whose memory grows
+// with their input, because they often run beside a server that uses most of a small machine.
+func leaveMemoryToServer() (restore func()) {
+	if os.Getenv("GOGC") != "" {
+		return func() {}
+	}
+	before := debug.SetGCPercent(25)
+	return func() { debug.SetGCPercent(before) }
+}
+
 // availableMemory is the memory that the process can get, in bytes. A field is 0 if it is unknown or unlimited.
 type availableMemory struct{ cgroup, physical int64 }
 

@@ -237,6 +237,7 @@ components:
             action: {type: string, enum: [reject, hold, none]}
             restricted: {type: boolean}
             versions: {type: array, items: {$ref: '#/components/schemas/HashListVersion'}, description: 'Newest first. Included only when a single list is read.'}
+            capacity: {type: integer, description: "How many hashes the list can have, given the other lists and the server's memory. Included only when a single list is read."}
     HashLists:
       type: object
       required: [items]

@@ -100,8 +100,11 @@ func (g *Handlers) GetHashList(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
+
+	out := hashListOf(&l, g.NameLookup(c))
+	out.Capacity = new(g.Services.HashLists.HashListCapacity(&l))
 	c.SetETag(l.Version)
-	return c.Reply(http.StatusOK, new(hashListOf(&l, g.NameLookup(c))))
+	return c.Reply(http.StatusOK, &out)
 }
 
 // PutHashList creates an empty list, or replaces the settings of one.

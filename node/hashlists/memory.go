@@ -1,6 +1,8 @@
 package hashlists
 
 import (
+	"sort"
+
 	"ticketing/domain"
 	"ticketing/internal/images/hashlist"
 )
@@ -16,6 +18,26 @@ func (s *Service) memoryWith(l *domain.HashList, hashes int) int64 {
 		}
 	}
 	return total
+}
+
+// HashListCapacity implements [domain.HashListService].
+func (s *Service) HashListCapacity(l *domain.HashList) int {
+	capacity := domain.MaxSpaceHashes
+	if l.Space == domain.FirstSpace {
+		capacity = domain.MaxServerHashes
+	}
+	all, _ := s.control.AllLocalHashLists()
+	for i := range all {
+		if all[i].Space == l.Space && all[i].ID != l.ID {
+			capacity -= all[i].Count
+		}
+	}
+
+	if s.maxBytes > 0 {
+		free := s.maxBytes - s.memoryWith(l, 0)
+		capacity = sort.Search(capacity, func(hashes int) bool { return hashlist.Memory(hashes+1) > free })
+	}
+	return max(capacity, l.Count)
 }
 
 // checkMemory refuses to grow a list beyond the lists' share of the memory limit.

@@ -1,6 +1,8 @@
 package hashlist
 
 import (
+	"bytes"
+	"cmp"
 	"maps"
 	"slices"
 
@@ -16,6 +18,17 @@ func NewHashes(list []domain.ImageHash) (h Hashes) {
 		h[one.Type&1] = append(h[one.Type&1], one.Value)
 	}
 	return Hashes{sorted(h[0]), sorted(h[1])}
+}
+
+// Distinct sorts hashes in place, and removes the duplicates.
+func Distinct(list []domain.ImageHash) []domain.ImageHash {
+	slices.SortFunc(list, Compare)
+	return slices.Compact(list)
+}
+
+// Compare orders hashes as [Hashes.List] does.
+func Compare(a, b domain.ImageHash) int {
+	return cmp.Or(cmp.Compare(a.Type, b.Type), bytes.Compare(a.Value[:], b.Value[:]))
 }
 
 // Len returns the number of hashes.

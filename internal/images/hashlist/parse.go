@@ -20,7 +20,7 @@ const (
 
 // A File is the result of [Parse].
 type File struct {
-	Hashes []domain.ImageHash // in the order of the lines, with duplicates
+	Hashes []domain.ImageHash // in the order of the lines and with duplicates, unless they exceed [Options.Max]
 	// Ignored counts the valid lines that must not be listed: other signal types, PDQ hashes of low quality, hashes that
 	// ThreatExchange marks as harmless, and those that Unconfirmed counts.
 	Ignored     int
@@ -51,7 +51,12 @@ type Options struct {
 	Bare *domain.HashType
 	// Unconfirmed includes the hashes of ThreatExchange's categories INVESTIGATION_SEED and DISPUTED.
 	Unconfirmed bool
+	// Max, if set, bounds the memory: Parse stops with [ErrTooMany] soon after it has seen more different hashes.
+	Max int
 }
+
+// ErrTooMany reports that a file has more hashes than [Options.Max].
+var ErrTooMany = errors.New("too many hashes")
 
 // Parse reads a list with one hash per line, in UTF-8 or any encoding that extends ASCII. The formats are:
 //
@@ -79,6 +84,12 @@ func Parse(r io.Reader, o Options) (File, error) {
 			return File{}, err
 		default:
 			p.readRow(cells, line)
+		}
+
+		if o.Max > 0 && len(p.Hashes) > o.Max+o.Max/4 {
+			if p.Hashes = Distinct(p.Hashes); len(p.Hashes) > o.Max {
+				return File{}, ErrTooMany
+			}
 		}
 	}
 }
