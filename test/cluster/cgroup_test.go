@@ -43,6 +43,7 @@ func newMemoryCgroup(tb testing.TB, parent string, limit int) memoryCgroup {
 // pages to the group that cached them first.
 func (g memoryCgroup) wrap(tb testing.TB, binary string) string {
 	const script = `echo $$ > '%s/cgroup.procs'
+unset GOGC # which the Makefile sets for tests
 if [ ! -e '%[3]s' ]; then
 	cp '%[2]s' '%[3]s'
 	sync '%[3]s'

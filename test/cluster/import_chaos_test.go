@@ -4,58 +4,20 @@ package cluster
 
 import (
 	"bytes"
-	"compress/gzip"
 	"fmt"
-	"io"
-	"mime/multipart"
 	"net/http"
-	"net/http/cookiejar"
-	"path"
-	"regexp"
 	"strings"
 	"testing"
 
 	"ticketing/internal/importer/upload"
 )
 
-var hiddenField = regexp.MustCompile(`name="(csrf_token|preview)" value="([^"]*)"`)
-
-// submitForm signs in as the operator and submits the form of a page, with a compressed file unless text is nil. It
-// returns the last segment of the path that follows.
+// submitForm submits a page's form as the operator, on any node.
 func (c *Cluster) submitForm(t *testing.T, page string, text []byte, fields map[string]string) (next string) {
-	jar, _ := cookiejar.New(nil)
-	browser, site, op := &http.Client{Jar: jar}, c.anyLive().URL, c.Operator().user
-	read := func(res *http.Response, err error) string {
-		if err != nil || res.StatusCode != http.StatusOK {
-			t.Fatalf("%v, %v", res, err)
-		}
-		defer res.Body.Close()
-		body, _ := io.ReadAll(res.Body) // an error shows as a missing token
-		next = path.Base(res.Request.URL.Path)
-		return string(body)
+	next, err := submitForm(t, c.anyLive(), page, text, fields)
+	if err != nil {
+		t.Fatal(err)
 	}
-	submit := func(page string, text []byte, fields map[string]string) {
-		for _, m := range hiddenField.FindAllStringSubmatch(read(browser.Get(site+page)), -1) {
-			fields[m[1]] = m[2]
-		}
-		var body bytes.Buffer // writes to it do not fail
-		form := multipart.NewWriter(&body)
-		for name, value := range fields {
-			_ = form.WriteField(name, value)
-		}
-		if text != nil {
-			file, _ := form.CreateFormFile("file", "a.csv.gz")
-			z := gzip.NewWriter(file)
-			_, _ = z.Write(text)
-			_ = z.Close()
-		}
-		_ = form.Close()
-		r, _ := http.NewRequest(http.MethodPost, site+page, &body)
-		r.Header = http.Header{"Content-Type": {form.FormDataContentType()}, "Origin": {site}}
-		read(browser.Do(r))
-	}
-	submit("/login", nil, map[string]string{"email": op.email, "password": op.password})
-	submit(page, text, fields)
 	return next
 }
 

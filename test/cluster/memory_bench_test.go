@@ -4,12 +4,9 @@ import (
 	"cmp"
 	"context"
 	"flag"
-	"path/filepath"
 	"slices"
 	"testing"
 	"time"
-
-	"golang.org/x/sync/errgroup"
 )
 
 var (
@@ -127,24 +124,4 @@ func (s *blog) awaitIdle(b *testing.B) {
 		}
 	}
 	b.Fatalf("the server is still busy after %d seconds", maxSeconds)
-}
-
-// BenchmarkLargeSite runs a site with 300,000 comments on one core and 448 MiB, which is about what a machine with
-// 512 MB leaves. The import and backup commands share both with the server. Use -benchtime 1x.
-func BenchmarkLargeSite(b *testing.B) {
-	group := newMemoryCgroup(b, *cgroupParent, 448<<20)
-	program := onOneCore(b, group.wrap(b, Binary(b)))
-	s := &blog{node: newStandalone(b, program), group: group}
-	archive := filepath.Join(b.TempDir(), "backup.tar.zst")
-
-	s.step(b, "start", s.start)
-	s.step(b, "import", s.importer(b, program, cmp.Or(*siteComments, 300_000)))
-	s.step(b, "crawl-and-comments", func(ctx context.Context) error {
-		both, ctx := errgroup.WithContext(ctx)
-		both.Go(func() error { return s.crawl(ctx) })
-		both.Go(func() error { return s.commenter(1_000)(ctx) })
-		return both.Wait()
-	})
-	s.step(b, "backup", s.command(program, "backup", archive))
-	s.step(b, "verify", s.command(program, "backup", "verify", archive))
 }

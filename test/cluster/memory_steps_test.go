@@ -3,7 +3,6 @@ package cluster
 import (
 	"bytes"
 	"context"
-	"encoding/csv"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -12,52 +11,55 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"strings"
 	"testing"
 	"time"
 
 	"ticketing/client"
 	"ticketing/domain"
-	"ticketing/examples/data"
+	"ticketing/test/testutil/rulesets"
 )
 
 const commentsPerThread = 50
 
 // writeSite writes an import file with ordinary comments in Markdown, and an author for every ten of them.
 func writeSite(tb testing.TB, comments int) (path string) {
-	const textColumn = 3
-	records, err := csv.NewReader(strings.NewReader(data.Ordinary)).ReadAll()
-	if err != nil {
-		tb.Fatal(err)
-	}
-	records = records[1:]
-
-	var file bytes.Buffer
-	write := func(r client.Row) { _ = json.NewEncoder(&file).Encode(r) } // cannot fail
+	texts := rulesets.Comments()
+	var file importFile
 	authors := max(comments/10, 1)
 	for i := range authors {
-		write(client.Row{Type: "user", Key: fmt.Sprint(i), Name: fmt.Sprint("Reader ", i)})
+		file.add(client.Row{Type: "user", Key: fmt.Sprint(i), Name: fmt.Sprint("Reader ", i)})
 	}
 
 	for i := range comments {
 		post := fmt.Sprint(i / commentsPerThread)
 		at := time.Date(2020, 1, 1, 0, i, 0, 0, time.UTC)
 		if i%commentsPerThread == 0 {
-			write(client.Row{Type: "post", Key: post, Author: "0", Title: "Question " + post, Status: "approved",
+			file.add(client.Row{Type: "post", Key: post, Author: "0", Title: "Question " + post, Status: "approved",
 				CreatedAt: at})
 		}
 
 		comment := client.Row{Type: "comment", Key: fmt.Sprint(i), Post: post, Author: fmt.Sprint(i % authors),
-			Text: fmt.Sprint(records[i%len(records)][textColumn], " ", i), Format: "markdown", Status: "approved",
+			Text: fmt.Sprint(texts[i%len(texts)], " ", i), Format: "markdown", Status: "approved",
 			CreatedAt: at}
 		if i%5 == 1 {
 			comment.Parent = fmt.Sprint(i - 1)
 		}
-		write(comment)
+		file.add(comment)
 	}
+	return file.save(tb)
+}
 
-	path = filepath.Join(tb.TempDir(), "site.jsonl")
-	if err := os.WriteFile(path, file.Bytes(), 0o600); err != nil {
+// An importFile collects rows as JSON Lines.
+type importFile struct{ bytes.Buffer }
+
+func (f *importFile) add(r client.Row) { _ = json.NewEncoder(f).Encode(r) } // cannot fail
+
+func (f *importFile) save(tb testing.TB) (path string) { return saveFile(tb, "site.jsonl", f.Bytes()) }
+
+// saveFile writes a temporary file.
+func saveFile(tb testing.TB, name string, content []byte) (path string) {
+	path = filepath.Join(tb.TempDir(), name)
+	if err := os.WriteFile(path, content, 0o600); err != nil {
 		tb.Fatal(err)
 	}
 	return path

@@ -5,6 +5,9 @@ import (
 	"os"
 	"strings"
 	"testing"
+	"time"
+
+	"golang.org/x/sys/unix"
 )
 
 // processStatus returns the first number in a field of a process's status. Sizes are in KiB.
@@ -19,14 +22,10 @@ func processStatus(tb testing.TB, pid int, field string) (n int) {
 
 // processCPU returns a process's user and system time in seconds, or 0 if it does not exist.
 func processCPU(pid int) float64 {
-	const userField, ticksPerSecond = 11, 100 // fields are counted after the command's name
-	text, _ := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
-	_, rest, found := strings.Cut(string(text), ") ")
-	if !found {
+	clock := int32(^pid<<3 | 2) // as clock_getcpuclockid(3) computes it on Linux
+	var used unix.Timespec
+	if pid == 0 || unix.ClockGettime(clock, &used) != nil {
 		return 0
 	}
-
-	var user, system float64
-	_, _ = fmt.Sscan(strings.Join(strings.Fields(rest)[userField:], " "), &user, &system)
-	return (user + system) / ticksPerSecond
+	return time.Duration(used.Nano()).Seconds()
 }
