@@ -39,9 +39,10 @@ func listAccountArrival(b *pebble.Batch, u *domain.User) error {
 	return setOrDelete(b, arrivalKey(u.ID), wire.Marshal(&Arrival{ID: u.ID}), !u.Verified && !u.Removed)
 }
 
-// Arrivals returns up to limit of the arrivals for which [Projection.ArrivalsScheduled] has not been called. The first
-// call for a database reads all accounts and all held and rejected items.
-func (p *Projection) Arrivals(ctx context.Context, limit int) (list []Arrival, _ error) {
+// Arrivals returns up to limit of the arrivals for which [Projection.ArrivalsScheduled] has not been called, in the
+// order of their IDs. Starting at from saves stepping over the deleted entries of earlier batches. The first call for a
+// database reads all accounts and all held and rejected items.
+func (p *Projection) Arrivals(ctx context.Context, from domain.ID, limit int) (list []Arrival, _ error) {
 	const op = "query.Arrivals"
 	if err := p.backfillArrivals(ctx); err != nil {
 		return nil, domain.Wrap(op, err)
@@ -51,7 +52,7 @@ func (p *Projection) Arrivals(ctx context.Context, limit int) (list []Arrival, _
 	if err != nil {
 		return nil, domain.Wrap(op, err)
 	}
-	for ok := it.First(); ok && err == nil && len(list) < limit; ok = it.Next() {
+	for ok := it.SeekGE(arrivalKey(from)); ok && err == nil && len(list) < limit; ok = it.Next() {
 		var a Arrival
 		err = wire.Unmarshal(it.Value(), &a)
 		list = append(list, a)

@@ -62,6 +62,7 @@ type Job struct {
 	Options
 	busy   chan struct{} // a lock that Close can stop waiting for
 	sample *sample       // guarded by busy; nil before the first step, and while retention is off
+	resume domain.ID     // guarded by busy; the last arrival of a full batch, where the next batch starts
 }
 
 // New returns a job, whose Step the caller runs every [Interval].
@@ -128,7 +129,9 @@ func (j *Job) scheduleArrivals(ctx context.Context) (more bool, _ error) {
 		j.sample = &sample{s.Clock.Version, j.Uptime()}
 	}
 
-	arrivals, err := j.Query.Arrivals(ctx, control.ExpiryBatch)
+	from := j.resume
+	j.resume = domain.ID{} // unless this step schedules a full batch, the next one starts over
+	arrivals, err := j.Query.Arrivals(ctx, from, control.ExpiryBatch)
 	if err != nil {
 		return false, err
 	}
@@ -156,7 +159,13 @@ func (j *Job) scheduleArrivals(ctx context.Context) (more bool, _ error) {
 		return false, err
 	}
 	j.sample = &sample{clock.Version, uptime}
-	return more, j.Query.ArrivalsScheduled(arrivals)
+	if err := j.Query.ArrivalsScheduled(arrivals); err != nil {
+		return false, err
+	}
+	if more {
+		j.resume = arrivals[len(arrivals)-1].ID
+	}
+	return more, nil
 }
 
 // newEntry starts the period of an arrival. Only the wall clock knows the age of an item from before retention was
