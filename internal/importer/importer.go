@@ -43,9 +43,14 @@ type Target struct {
 // checkKept fails if a reader keeps more records in memory than MaxRows allows.
 func (to Target) checkKept(records int) error {
 	if to.MaxRows > 0 && records > to.MaxRows {
-		return fmt.Errorf("the file has more than %d rows; import it with the command line", to.MaxRows)
+		return TooManyRows(to.MaxRows)
 	}
 	return nil
+}
+
+// TooManyRows returns the error for a file that exceeds a limit on rows. One line of a file can yield several rows.
+func TooManyRows(limit int) error {
+	return fmt.Errorf("the file has more than %d comments, authors and pages; import it with the command line", limit)
 }
 
 // Statuses of rows.

@@ -8,6 +8,7 @@ import (
 	"io"
 
 	"ticketing/api"
+	"ticketing/internal/importer"
 )
 
 const (
@@ -36,7 +37,7 @@ func (u *usage) add(r *api.Row) {
 func (u *usage) check(maxRows int) error {
 	switch {
 	case maxRows > 0 && u.rows > maxRows:
-		return fmt.Errorf("the file has more than %d rows; import it with the command line", maxRows)
+		return importer.TooManyRows(maxRows)
 	case maxRows > 0 && u.labels > maxRows*labelBytesPerRow:
 		return fmt.Errorf("the file has more than %d MB of titles, links and names; import it with the command line",
 			maxRows*labelBytesPerRow/1e6)
