@@ -1,8 +1,10 @@
 package shard
 
 import (
+	"cmp"
 	"context"
 	"slices"
+	"sync/atomic"
 
 	"ticketing/domain"
 )
@@ -14,6 +16,9 @@ import (
 type progress struct {
 	seen    Cursor // in the producer's log
 	effects Cursor // in the consumer's log
+	// checked, if set, is a later cursor up to which no tracked event follows seen. A puller sleeps through events that
+	// it does not want, and without this, every reader would scan all of them again.
+	checked atomic.Pointer[Cursor]
 }
 
 // tracks reports whether readers wait for the effects of an event.
@@ -27,9 +32,15 @@ func (a *Actor) Effects(ctx context.Context, of domain.Position) (effects domain
 	if p == nil {
 		return effects, leading
 	}
+
 	at := p.progress.Load()
+	from := *cmp.Or(at.checked.Load(), &at.seen)
 	tracked := func(ev *domain.Event) bool { return p.consumer.Want(ev) && p.sub.tracks(ev) }
-	return at.effects.In(p.consumer.Service, a.cfg.Index), !Pending(ctx, a.cfg.Source, tracked, at.seen, of)
+	done = !Pending(ctx, a.cfg.Source, tracked, from, of)
+	if done && of.Epoch == from.Epoch && of.Seq > from.Seq {
+		at.checked.Store(&Cursor{of.Epoch, of.Seq})
+	}
+	return at.effects.In(p.consumer.Service, a.cfg.Index), done
 }
 
 // pullerOf returns the puller of a producer's shard. It returns nil unless this shard leads and subscribes to that log.

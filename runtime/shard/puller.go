@@ -120,7 +120,7 @@ func (p *puller) run(ctx context.Context) {
 	}
 }
 
-func (p *puller) publish() { p.progress.Store(&progress{p.seen, p.effects}) }
+func (p *puller) publish() { p.progress.Store(&progress{seen: p.seen, effects: p.effects}) }
 
 // watch logs once when the feed has been failing for stuckAfter, and again when it recovers.
 func (p *puller) watch(err error) {
