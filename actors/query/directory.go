@@ -3,6 +3,7 @@ package query
 import (
 	"context"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -16,6 +17,7 @@ import (
 type directoryEntry struct {
 	at          place
 	name, email string // folded
+	handle      string // in lower case
 	roles       domain.Roles
 	suspended   time.Time // end of the suspension
 	removed     bool
@@ -27,13 +29,14 @@ func directoryEntryOf(u *domain.User) directoryEntry {
 		at:        placeOf(u.CreatedAt, u.ID),
 		name:      foldName(u.Name),
 		email:     u.Email,
+		handle:    strings.ToLower(u.Handle),
 		roles:     u.Roles,
 		suspended: u.Suspension.Until,
 		removed:   u.Removed,
 	}
 }
 
-// directory is an in-memory index of all accounts, with about 230 bytes for each. The first search loads it. Scanning
+// directory is an in-memory index of all accounts, with about 260 bytes for each. The first search loads it. Scanning
 // the stored accounts instead takes about 100 times as long.
 type directory struct {
 	loading   sync.Mutex // acquired before mu

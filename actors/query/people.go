@@ -66,6 +66,8 @@ func matchesPeopleFilter(f *domain.PeopleFilter, c *directoryEntry) bool {
 		return false
 	case f.Text == "", strings.Contains(c.name, f.Text):
 		return true
+	case c.handle != "" && c.handle == strings.TrimPrefix(f.Text, "@"):
+		return true
 	}
 	return f.Emails && strings.Contains(c.email, f.Text)
 }

@@ -15,7 +15,7 @@ func TestPeople(t *testing.T) {
 		{Name: "Ann Müller", Email: "ann@example.org"},
 		{Name: "Bob", Email: "mul@example.org", Roles: domain.RoleModerator},
 		{Name: "MULLIGAN", Suspension: domain.Suspension{Until: began.Add(time.Hour)}}, {Name: "amüller"},
-		{Name: "x", Removed: true}, {Name: "Zoë"}, {Name: "Κόσμος O’Neill"},
+		{Name: "x", Removed: true}, {Name: "Zoë", Handle: "Reader_17"}, {Name: "Κόσμος O’Neill"},
 	} {
 		u.CreatedAt = began.Add(time.Duration(i) * time.Second)
 		u.ID = domain.NewID(domain.Slot(900-100*i), u.CreatedAt, uint64(i))
@@ -31,6 +31,9 @@ func TestPeople(t *testing.T) {
 		{"name", domain.PeopleFilter{Text: " MÜL"}, []string{"amüller", "Ann Müller"}},
 		{"other letters", domain.PeopleFilter{Text: "ΚΌΣΜΟΣ O'N"}, []string{"Κόσμος O’Neill"}},
 		{"name only", domain.PeopleFilter{Text: "mul"}, []string{"MULLIGAN"}},
+		{"handle", domain.PeopleFilter{Text: "reader_17"}, []string{"Zoë"}},
+		{"mention", domain.PeopleFilter{Text: "@READER_17"}, []string{"Zoë"}},
+		{"part of a handle", domain.PeopleFilter{Text: "reader_1"}, nil},
 		{"address, too", domain.PeopleFilter{Text: "mul", Emails: true}, []string{"MULLIGAN", "Bob"}},
 		{"staff", domain.PeopleFilter{Role: domain.RoleModerator | domain.RoleOperator}, []string{"Bob"}},
 		{"suspended", domain.PeopleFilter{Suspended: began}, []string{"MULLIGAN"}},

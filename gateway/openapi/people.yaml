@@ -180,7 +180,7 @@ components:
     PeopleText:
       name: q
       in: query
-      description: A case-insensitive substring of the display name. For operators, it also matches email addresses.
+      description: A case-insensitive substring of the display name, or a whole handle. For operators, it also matches email addresses.
       schema: {type: string, maxLength: 200}
       example: ann
     PeopleWho:
