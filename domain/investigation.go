@@ -101,6 +101,8 @@ type InvestigationSearch struct {
 	Before ID // the Next of the previous page; the result then describes only the remaining content
 	// Quick returns what is found in about a tenth of a second.
 	Quick bool
+	// Patient searches for longer than the API promises, because a person is watching who can stop it.
+	Patient bool
 	// Key, if set, identifies the search on this node. A newer search with the same key cancels it.
 	Key string
 }

@@ -74,4 +74,15 @@ func TestSearchRestsIsCanceledAndStopsInTime(t *testing.T) {
 	if err != nil || r.Coverage.Complete || r.Coverage.Examined >= 200 || !r.Next.IsZero() {
 		t.Errorf("a quick search that runs out of time has the coverage %+v: %v", r.Coverage, err)
 	}
+
+	tick.by.Store(int64(time.Second))
+	search.Quick = false
+	for patient, limit := range map[bool]time.Duration{false: 20 * time.Second, true: 50 * time.Second} {
+		search.Patient = patient
+		began := clock.now()
+		r, err := n.searches.Investigate(t.Context(), search)
+		if took := clock.now().Sub(began); err != nil || (!r.Coverage.Complete && took < limit) {
+			t.Errorf("a search with a limit of %v gave up after %v: %v", limit, took, err)
+		}
+	}
 }

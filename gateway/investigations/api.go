@@ -127,10 +127,11 @@ func searchKey(c *edge.Call, key string) string {
 
 func (g *Handlers) search(c *edge.Call, in *api.InvestigationSearch) (r domain.InvestigationResult, err error) {
 	s := domain.InvestigationSearch{
-		Limit:  cmp.Or(in.Limit, domain.DefaultInvestigationItems),
-		Before: in.Before,
-		Quick:  in.Quick,
-		Key:    searchKey(c, in.Key),
+		Limit:   cmp.Or(in.Limit, domain.DefaultInvestigationItems),
+		Before:  in.Before,
+		Quick:   in.Quick,
+		Patient: c.Route.Page,
+		Key:     searchKey(c, in.Key),
 	}
 	if s.Limit < 1 || s.Limit > domain.MaxInvestigationItems {
 		return r, domain.InvalidField("limit", "The limit must be from 1 to %d.", domain.MaxInvestigationItems)

@@ -18,8 +18,9 @@ import (
 
 const (
 	// After these times, a search returns what it has found so far.
-	quickSearchTime = 140 * time.Millisecond
-	searchTime      = 20 * time.Second
+	quickSearchTime   = 140 * time.Millisecond
+	searchTime        = 20 * time.Second
+	patientSearchTime = 50 * time.Second // proxies usually give up after 60 seconds
 
 	// The first page of a bucket is small, and later ones grow, so that the newest content of all authors comes first.
 	firstScanRows  = 32
@@ -101,10 +102,7 @@ func (v *Service) search(ctx context.Context,
 	}
 	defer m.judge.Close()
 	now := v.opts.Pool.Now
-	deadline := now().Add(searchTime)
-	if s.Quick {
-		deadline = now().Add(quickSearchTime)
-	}
+	deadline := now().Add(timeLimit(s))
 	buckets := newBuckets()
 	sum := newSummary(s)
 	for first := true; ; first = false {
@@ -128,6 +126,16 @@ func (v *Service) search(ctx context.Context,
 			return none, err
 		}
 	}
+}
+
+func timeLimit(s *domain.InvestigationSearch) time.Duration {
+	switch {
+	case s.Quick:
+		return quickSearchTime
+	case s.Patient:
+		return patientSearchTime
+	}
+	return searchTime
 }
 
 // A bucket is the position of a search in a range of slots.
