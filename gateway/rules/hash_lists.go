@@ -27,7 +27,8 @@ func (g *Handlers) hashListRoutes() []edge.Route {
 		{Method: "DELETE", Pattern: list, Handler: g.DeleteHashList, Audit: "hash_list.delete"},
 		{Method: "GET", Pattern: list + "/hashes", Handler: g.ExportHashes, Timeout: slow},
 		{Method: "POST", Pattern: list + "/hashes", Handler: g.ChangeHashes, Audit: "hash_list.change",
-			Images: true, Limit: edge.ImageUploadLimit, Timeout: slow},
+			Images: true, Limit: edge.ImageUploadLimit, Timeout: slow,
+			TooLarge: "A list file or an image can be at most 10 MB. Send a longer list in several requests."},
 		{Method: "POST", Pattern: list + "/restore", Handler: g.RestoreHashList, Audit: "hash_list.restore",
 			Timeout: slow},
 

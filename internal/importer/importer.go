@@ -50,7 +50,8 @@ func (to Target) checkKept(records int) error {
 
 // TooManyRows returns the error for a file that exceeds a limit on rows. One line of a file can yield several rows.
 func TooManyRows(limit int) error {
-	return fmt.Errorf("the file has more than %d comments, authors and pages; import it with the command line", limit)
+	return fmt.Errorf("the file has more than %d rows, if each comment, author and page counts as one; import it with "+
+		"the command line", limit)
 }
 
 // Statuses of rows.

@@ -136,8 +136,8 @@ func TestFlappingLinkDelaysTheRecovery(t *testing.T) {
 	assert.Equal(t, "recovering after a quiet period", n.links["n3"].Report().Recovering, false)
 }
 
-// interrupt breaks the given directions for five rounds, which is too short to make a node yield, and then restores them
-// for some rounds. It returns the nodes that were half connected meanwhile.
+// interrupt breaks the given directions for five rounds, which is too short to make a node yield, and then restores
+// them for some rounds. It returns the nodes that were half connected meanwhile.
 func (n *network) interrupt(restored int, directions ...string) (half []string) {
 	n.dials = without(directions...)
 	half = n.run(5)

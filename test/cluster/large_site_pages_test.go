@@ -100,8 +100,8 @@ func linksOf(base *url.URL, page browser.Response) (links []string) {
 	return links
 }
 
-// apiReads returns a URL for each GET operation of the API, except streams and downloads of the whole site. An operation
-// about something that the site does not have answers with an error, and costs nothing.
+// apiReads returns a URL for each GET operation of the API, except streams and downloads of the whole site. An
+// operation about something that the site does not have answers with an error, and costs nothing.
 func (s *largeSite) apiReads(b *testing.B) (paths []string) {
 	var description struct{ Paths map[string]map[string]any }
 	openBrowser(b, s.node, "").Get("/openapi.json").Decode(&description)

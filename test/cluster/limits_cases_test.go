@@ -279,7 +279,10 @@ func runningRules(b *testing.B, s *blog, n int) job {
 func longScript(b *testing.B, s *blog, n int) job {
 	s.must(b, s.createSite)
 	s.must(b, s.scripts(1))
-	const end = "}\nexport default ({ text }) =>\n\ttext.split(\" \").some((w) => scores[w] > 5) ? { action: \"hold\" } : undefined\n"
+	const end = `}
+export default ({ text }) =>
+	text.split(" ").some((word) => scores[word] > 5) ? { action: "hold" } : undefined
+`
 	script := []byte("const scores = {\n")
 	for i := 0; len(script) < n-len(end)-100; i++ {
 		script = fmt.Appendf(script, "\t%q: %d,\n", rulesets.Word(i), 6+i%4)
@@ -391,11 +394,11 @@ func photos(_ *testing.B, s *blog, n int) job {
 func uploadedImport(b *testing.B, s *blog, n int) job {
 	var file bytes.Buffer
 	rows := csv.NewWriter(&file) // writes to a buffer do not fail
-	_ = rows.Write([]string{"title", "author", "text"})
-	const pages, authors = 500, 2_000 // these count toward the limit too
-	for i := range n - pages - authors {
-		text := fmt.Sprintf("%.70s", ordinary[i%len(ordinary)]) // longer ones would exceed the size of an upload
-		_ = rows.Write([]string{fmt.Sprint("Page ", i%pages), fmt.Sprint("Reader ", i%authors), text})
+	_ = rows.Write([]string{"id", "title", "author", "text"})
+	const pages, authors = 500, 2_000 // these count toward the limit too, and so does the author of the pages
+	for i := range n - pages - authors - 1 {
+		text := fmt.Sprintf("%.60s", ordinary[i%len(ordinary)]) // longer ones would exceed the size of an upload
+		_ = rows.Write([]string{fmt.Sprint(i), fmt.Sprint("Page ", i%pages), fmt.Sprint("Reader ", i%authors), text})
 	}
 	rows.Flush()
 

@@ -22,7 +22,8 @@ func TestLongestListIsAcceptedAsJSON(t *testing.T) {
 	for i := range domain.MaxNamedList/lineBytes + 1 {
 		change.Entries = append(change.Entries, fmt.Sprintf("a%054d.example", i))
 	}
-	if _, err := s.Operator.SaveNamedList(s.Ctx, "long", "", change); err == nil || !strings.Contains(err.Error(), "list") {
+	_, err := s.Operator.SaveNamedList(s.Ctx, "long", "", change)
+	if err == nil || !strings.Contains(err.Error(), "A list must be at most") {
 		t.Errorf("past the limit: %v", err)
 	}
 
