@@ -26,15 +26,22 @@ func (r *Replica) Transfer(id string) error {
 	}
 
 	term := r.raft.CurrentTerm()
-	if r.closing.Load() || !r.leads(term) || !r.transferMu.TryLock() {
+	if r.closing.Load() || !r.leads(term) {
 		return ErrNotLeader
 	}
-	defer r.transferMu.Unlock()
 
+	r.cfg.hooks.at("transfer waits for a response")
 	next, found := r.successor(others, term)
 	if !found {
 		return r.transferError(term, others[0], "is not responding")
 	}
+
+	// The lock is taken only now, so that repeated requests for an unreachable target cannot block other transfers.
+	if !r.leads(term) || !r.transferMu.TryLock() {
+		return ErrNotLeader
+	}
+	defer r.transferMu.Unlock()
+
 	if r.cfg.Heir != nil {
 		r.cfg.Heir(string(next.Address))
 	}
