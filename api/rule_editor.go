@@ -71,10 +71,6 @@ type ListVersion struct {
 	ByName  string    `json:"byName,omitzero"`
 }
 
-// MaxListRequest is the size of the largest request that changes a word list, in bytes. As JSON, the longest list needs
-// more than its own size, for quotes and escape sequences.
-const MaxListRequest = 8 << 20
-
 // NamedListChange creates a named list or replaces its entries.
 type NamedListChange struct {
 	Kind        string   `json:"kind"`

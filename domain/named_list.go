@@ -16,6 +16,10 @@ const (
 	MaxListDescription   = 200     // characters
 )
 
+// MaxListRequest is the size of the largest request that changes a word list, in bytes. As JSON, the longest list needs
+// more than its own size, for quotes and escape sequences.
+const MaxListRequest = 8 << 20
+
 // A NamedList is a list of words or domains that conditions refer to by name.
 type NamedList struct {
 	Name        string `cbor:"1,keyasint"`

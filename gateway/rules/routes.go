@@ -3,7 +3,6 @@ package rules
 import (
 	"slices"
 
-	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
@@ -73,14 +72,14 @@ func (g *Handlers) apiRoutes() []edge.Route {
 			Where: edge.InQuery, Scope: domain.ScopeRules},
 		{Method: "PUT", Pattern: "/api/lists/{name}", Handler: g.PutNamedList, Access: edge.Moderator,
 			Where: edge.InQuery, Scope: domain.ScopeRules, RecentAuth: true, Audit: "list.save",
-			Limit: api.MaxListRequest, Timeout: edge.ImportExpiry, Replay: g.replayNamedList},
+			Limit: domain.MaxListRequest, Timeout: edge.ImportExpiry, Replay: g.replayNamedList},
 		{Method: "DELETE", Pattern: "/api/lists/{name}", Handler: g.DeleteNamedList, Access: edge.Moderator,
 			Where: edge.InQuery, Scope: domain.ScopeRules, RecentAuth: true, Audit: "list.delete"},
 		{Method: "GET", Pattern: "/api/rules/{name}/lists", Handler: g.ListRuleLists, Access: edge.Operator,
 			Where: edge.InQuery, Scope: domain.ScopeRules},
 		{Method: "POST", Pattern: "/api/rules/{name}/lists", Handler: g.ChangeRuleList, Access: edge.Operator,
 			Where: edge.InQuery, Scope: domain.ScopeRules, RecentAuth: true, Audit: "rule.edit_list",
-			Limit: api.MaxListRequest, Timeout: edge.ImportExpiry, Replay: g.replayRuleList},
+			Limit: domain.MaxListRequest, Timeout: edge.ImportExpiry, Replay: g.replayRuleList},
 		{Method: "GET", Pattern: "/api/rules/{name}/stats", Handler: g.RuleStats, Access: edge.Operator,
 			Where: edge.InQuery, Scope: domain.ScopeRules},
 		{Method: "GET", Pattern: "/api/rules/{name}/logs", Handler: g.RuleLogs, Access: edge.Operator,

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"ticketing/api"
 	"ticketing/client"
 	"ticketing/domain"
 	"ticketing/internal/rules/ruleconfig"
@@ -36,8 +35,8 @@ func (p *Plan) planLists() error {
 		l := c.to.(namedList)
 		text := lists.Text(l.Entries)
 		change := client.NamedListChange{Kind: l.Kind, Description: l.Description, Entries: strings.Split(text, "\n")}
-		if len(encode(change)) > api.MaxListRequest {
-			return p.dir.source(c.Key).errorAt(nil, fmt.Sprintf("the list exceeds %d MiB as JSON", api.MaxListRequest>>20))
+		if len(encode(change)) > domain.MaxListRequest {
+			return p.dir.source(c.Key).errorAt(nil, fmt.Sprintf("the list exceeds %d MiB as JSON", domain.MaxListRequest>>20))
 		}
 		p.dryRun.Lists = append(p.dryRun.Lists,
 			domain.DraftList{Name: c.Name, Kind: l.Kind, Description: l.Description, Text: text})
