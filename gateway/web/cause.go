@@ -136,6 +136,10 @@ func (g *Web) ruleCause(c *edge.Call, d *domain.Decision, reason string) Cause {
 		block := g.blockOf(c, item.Images(), cause.Name)
 		cause.Text, cause.BlockedBy, cause.BlockedAt = "", g.NameLookup(c)(block.By), block.At
 	case "spam":
+		if slices.ContainsFunc(o.Labels, isFormSignal) {
+			break
+		}
+
 		item, _ := g.Services.Moderation.Seen(c.Context(), d.ID)
 		markers, _ := g.MarkersOf(c.Context(), domain.Decision{Status: d.Status, Rules: []domain.RuleOutcome{*o}})
 		for _, piece := range Marked(item.Title+"\n"+item.Text, markers...) {
@@ -145,6 +149,12 @@ func (g *Web) ruleCause(c *edge.Call, d *domain.Decision, reason string) Cause {
 		}
 	}
 	return cause
+}
+
+// isFormSignal reports whether a label of the spam rule is about the comment form. Such a signal holds a comment by
+// itself, so a phrase beside it is not the cause.
+func isFormSignal(label string) bool {
+	return slices.Contains([]string{"website", "unfamiliar-script", "stray-breaks", "form-test"}, label)
 }
 
 // blockOf returns the recent bulk action that put one of the images on a list, or the zero action.
