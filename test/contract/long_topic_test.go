@@ -196,6 +196,26 @@ func TestDraftsSurviveBackAndARemovedParent(t *testing.T) {
 	l.shows("#notice", "Show your draft")
 }
 
+func TestReplyWarnsWhenItsBranchIsRemoved(t *testing.T) {
+	t.Parallel()
+	l := openLongTopic(t)
+	top := l.answer(l.comments[0], "This branch will be removed.")
+	l.awaitListed(`"commentCount":301`)
+	parent := l.answer(top, "So will this reply.")
+	l.awaitListed(`"commentCount":302`)
+	l.visit("/posts/" + l.post + "?comment=" + parent)
+	l.press("#c-" + parent + " > article [data-icon=reply]")
+	l.run(chromedp.KeyEvent("A reply"))
+
+	for _, id := range []string{parent, top} {
+		l.op.must(t, 204, "DELETE", "/api/posts/"+l.post+"/comments/"+id+"?reason=Off+topic", nil, "If-Match", "*")
+	}
+	l.shows("#c-"+parent+" > .composer .faults", "The comment you are replying to no longer exists.")
+	l.waitFor("the removed branch has no button to collapse it",
+		`!document.querySelector("#c-`+top+` > .branch > summary").checkVisibility()`)
+	l.waitFor("the draft keeps the focus", `document.activeElement.value === "A reply"`)
+}
+
 // submit sends the open form of a comment.
 func (l *longTopic) submit(what, comment string) {
 	l.t.Helper()

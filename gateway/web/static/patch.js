@@ -64,6 +64,7 @@ function discard(node) {
   if (isKept(node)) return;
   if (!(node instanceof Element) || !node.querySelector(".composer")) return node.remove();
   node.removeAttribute("data-unseen");
+  node.setAttribute("data-gone", "");
   node.querySelectorAll(":scope > :not(summary)").forEach(discard);
 }
 

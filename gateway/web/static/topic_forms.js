@@ -4,7 +4,9 @@ import {causeOf, toast, toastError} from "./messages.js";
 import {linkTo} from "./topic_history.js";
 import {clickedLink} from "./topic_links.js";
 import {announceForm, markOutdated, request, topic, update} from "./topic_loader.js";
-import {commentByID, commentOf, distance, focusComment, highlight, idOf, keepingPlace} from "./topic_viewport.js";
+import {all, commentByID, commentOf, distance, focusComment, highlight, idOf, keepingPlace} from "./topic_viewport.js";
+
+const parentIsGone = "The comment you are replying to no longer exists.";
 
 /**
  * Opens a form under a comment.
@@ -48,8 +50,25 @@ function moveDraft(id) {
 
   const message = Object.assign(document.createElement("p"), {className: "notice"});
   const link = Object.assign(document.createElement("a"), {href: "#reply", textContent: "Show your draft"});
-  message.append("The comment you are replying to no longer exists.", " ", link);
+  message.append(parentIsGone, " ", link);
   toast(message);
+}
+
+/** Warns the writer of a reply while its parent is removed, so that they need not send the reply to find out. */
+function warnOfMissingParents() {
+  for (const section of all(".thread .composer:not([data-change])")) {
+    const isOrphaned = !commentOf(section)?.querySelector(":scope > article:not(:has(> .gone))");
+    if (isOrphaned === section.hasAttribute("data-orphaned")) continue;
+
+    section.toggleAttribute("data-orphaned", isOrphaned);
+    section.querySelector(".faults")?.remove();
+    if (isOrphaned) section.querySelector("form")?.prepend(errorMessage(parentIsGone));
+  }
+}
+
+/** @param {string} textContent */
+function errorMessage(textContent) {
+  return Object.assign(document.createElement("p"), {className: "faults", role: "alert", textContent});
 }
 
 /**
@@ -82,9 +101,7 @@ function adopt(section, id, icon) {
 function showRefusal(form, response, page) {
   const faults = page.getElementById("faults");
   const fields = [...faults?.querySelectorAll("li") ?? []].map((item) => item.textContent).join(" ");
-  const textContent = fields || faults?.textContent || causeOf(response, page);
-  const message = Object.assign(document.createElement("p"), {className: "faults", role: "alert", textContent});
-  form.prepend(message);
+  form.prepend(errorMessage(fields || faults?.textContent || causeOf(response, page)));
   form.scrollIntoView({block: "nearest"});
 
   // Without an answer from the server the key stays, so that sending again cannot post twice.
@@ -187,6 +204,7 @@ async function send(e) {
 export function startForms() {
   addEventListener("submit", send);
   addEventListener("submit", decide);
+  topic.addEventListener("htmx:afterSettle", warnOfMissingParents);
   topic.addEventListener("click", (e) => {
     const link = clickedLink(e);
     const comment = commentOf(link);
