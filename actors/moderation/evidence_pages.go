@@ -152,12 +152,19 @@ func (r *pageReader) addCase(k shard.Key, val []byte) {
 	names.addReports(r.view, &e.Item)
 	r.page.Cases = append(r.page.Cases, Case{Evidence: domain.Evidence{Item: e.Item}})
 	c := &r.page.Cases[len(r.page.Cases)-1]
-	if repeat := r.addDecisions(c, domain.ID(k[3:])); (repeat && !r.Repeats) || !c.Was.Sanction.IsZero() {
+	repeat := r.addDecisions(c, domain.ID(k[3:]))
+	if (repeat && !r.Repeats) || !c.Was.Sanction.IsZero() || isSelfApprovedTopic(&c.Was) {
 		r.page.Cases = r.page.Cases[:len(r.page.Cases)-1]
 		return
 	}
 
 	r.size += c.size()
+}
+
+// isSelfApprovedTopic reports whether a first decision published a topic in its own author's name. That is how the
+// server creates and names the topic of an embedded page, which neither the rules nor a moderator have evaluated.
+func isSelfApprovedTopic(first *domain.Decision) bool {
+	return first.Kind == domain.KindPost && !first.By.IsZero() && first.By == first.Author
 }
 
 // runsIn is [ruleRunsIn] with a cache.

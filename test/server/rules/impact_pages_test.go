@@ -119,6 +119,17 @@ func TestHoldChoiceIsBacktestedWithTheWords(t *testing.T) {
 	assert.Equal(t, "the choice after a backtest", must(s.Operator.Site(s.Ctx)).Hold, domain.HoldAll)
 }
 
+func TestBacktestLeavesOutTheTopicsOfEmbeddedPages(t *testing.T) {
+	t.Parallel()
+	s := testserver.Start(t)
+	s.CreateBlog().Comment(s.Member("bob"), testserver.BlogPage("/hello"), "A fine article.")
+
+	s.OpenForm(s.Operator, "/spaces/blog/rules", "choices").
+		Submit(basicsPath+"?space=blog", "hold", "all", "holdBefore", "suspicious", "backtest", "only").
+		WantText(200, "Of the only item, this would newly hold 1").
+		LacksText("Moderators approved")
+}
+
 func TestTryingACommentUsesAndKeepsUnsavedSettings(t *testing.T) {
 	t.Parallel()
 	s := testserver.Start(t)
