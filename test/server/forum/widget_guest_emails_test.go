@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"ticketing/api"
+	"ticketing/client"
+	"ticketing/domain"
 	"ticketing/test/testutil/assert"
 	"ticketing/test/testutil/testserver"
 )
@@ -53,6 +55,38 @@ func TestStoryGuestHearsOfTheAnswer(t *testing.T) {
 	s.Do("", "POST", unsubscribe, "").Want(200, "Your email address was deleted.")
 	s.WantNotInBackup(gilsEmail)
 	s.Get("", emailedPath(request, "/verify")).Want(400, "no longer valid")
+}
+
+func TestGuestHearsOfTheAnswerUnderEveryHoldMode(t *testing.T) {
+	t.Parallel()
+	for mode, wantTickets := range map[domain.HoldMode][2]int{ // after the guest's first and second comment
+		domain.HoldSuspicious: {0, 0},
+		domain.HoldFirst:      {1, 0},
+		domain.HoldAll:        {1, 1},
+	} {
+		t.Run(string(mode), func(t *testing.T) {
+			t.Parallel()
+			f := newBlogWithEmail(t)
+			s := f.site
+			must(s.Operator.ChangeSite(s.Ctx, must(s.Operator.Site(s.Ctx)).Version, client.SiteChange{Hold: &mode}))
+
+			gil := f.guest("Gil")
+			question := f.send(gil, onLisbon("How much was it?", gilsEmail))
+			assert.Equal(t, "tickets after the first comment", len(s.OpenTickets()), wantTickets[0])
+			if wantTickets[0] > 0 {
+				s.Decide(question.ID, "approve", "")
+			}
+			f.confirm(f.guestMail(gilsEmail))
+
+			answer := onLisbon("About 600 euros.", "")
+			answer.ParentID = question.ID
+			f.send(widgetTokenOf(f.owner), answer)
+			assert.Contains(t, "the guest's email", f.guestMail(gilsEmail).Text, "600 euros")
+
+			f.send(gil, onLisbon("That is less than I thought.", ""))
+			assert.Equal(t, "tickets after the second comment", len(s.OpenTickets()), wantTickets[1])
+		})
+	}
 }
 
 func TestGuestIsAskedOnceAndOnlyAfterPublication(t *testing.T) {
