@@ -12,6 +12,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"ticketing/test/testutil/browser"
 	"ticketing/test/testutil/cleanup"
 )
 
@@ -69,7 +70,20 @@ func TestListenersLeaveAHangingDisk(t *testing.T) {
 	}
 	go n.Serve(ln) // closed with the node
 	url := n.URL(ln.Addr())
-	resp, err := http.Get(url + "/api/events")
+
+	// The expiry of the settings must not end the stream first. It ends a visitor's always, and a member's only once the
+	// health checks have started.
+	eventually(t, "the health checks have started", n.healthStarted.Load)
+	n.healthStarted.Store(false)
+	post := func(path, body string) browser.Response {
+		return browser.Send(t, http.DefaultClient, "POST", url+path, body, "Content-Type", "application/json")
+	}
+	post("/api/users/signup", `{"email":"bob@example.org","name":"Bob","password":"a long passphrase"}`).WantSuccess()
+	tokens := post("/api/token", `{"email":"bob@example.org","password":"a long passphrase"}`).WantSuccess()
+
+	events := orPanic(http.NewRequestWithContext(t.Context(), "GET", url+"/api/events", nil))
+	events.Header.Set("Authorization", "Bearer "+tokens.Field("accessToken"))
+	resp, err := http.DefaultClient.Do(events)
 	if err != nil {
 		t.Fatal(err)
 	}
