@@ -139,7 +139,7 @@ func (r *versionRunner) beginCall(ev *evaluation, state domain.RuleState, search
 }
 
 // invokeGuest copies the item into the guest's input buffer, and calls tk_eval with the rule's fuel limit minus
-// searchFuel. It returns a valid verdict, or a non-empty failure.
+// searchFuel. It returns a valid verdict, or a non-empty failure. After a verdict, it restores a script's heap.
 func (r *versionRunner) invokeGuest(ev *evaluation, searchFuel int,
 	timeout, extension time.Duration) (verdict abi.Verdict, failure string) {
 	in := r.instance
@@ -167,6 +167,8 @@ func (r *versionRunner) invokeGuest(ev *evaluation, searchFuel int,
 		return abi.Verdict{}, "bad output: " + err.Error()
 	case verdict.Status == abi.StatusError:
 		return abi.Verdict{}, "guest error " + strconv.FormatUint(uint64(verdict.Code), 10)
+	case in.snapshot != nil && !scriptCards.Restore(in.backing.b):
+		return abi.Verdict{}, "bad pointer"
 	}
 	return verdict, ""
 }

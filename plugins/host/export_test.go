@@ -75,3 +75,15 @@ func SharedLists() (n int) {
 	}
 	return n
 }
+
+// IdleMemory returns the memory of the pooled instance that was used last.
+func (h *Host) IdleMemory() []byte {
+	h.pool.mu.Lock()
+	defer h.pool.mu.Unlock()
+	for _, e := range h.pool.entries {
+		if e.usedAt == h.pool.clock {
+			return e.idle[len(e.idle)-1].backing.b
+		}
+	}
+	return nil
+}

@@ -145,6 +145,11 @@ func (c *call) guestBytes(memory api.Memory, ptr, n uint64) []byte {
 	if !ok {
 		c.abort("bad pointer")
 	}
+
+	if c.loaded.version.payload != nil { // the caller may write to b
+		whole, _ := memory.Read(0, memory.Size())
+		scriptCards.Mark(whole, uint32(ptr), uint32(n))
+	}
 	return b
 }
 

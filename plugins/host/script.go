@@ -29,6 +29,10 @@ func isLargeScript(wasm []byte) bool {
 // each trial. Sharing is safe: compiled code is immutable, and imports find their host through the call's context.
 var scriptEngines = engineCache{byPages: map[uint32]*version{}}
 
+// scriptCards records what a call writes in an instance of the shared engine. A short script writes a few kilobytes of a
+// heap that has 290 KB. No rule gets more memory than the table covers; see maxLimits.
+var scriptCards = meter.CardTable{Address: javascript.UnusedAddress, Restorer: javascript.RestoreFunction}
+
 // An engineCache holds the compiled JavaScript engine for each memory limit in use, and for the one that was used last.
 type engineCache struct {
 	compiling sync.Mutex // held while an engine is looked up or compiled, so that it is compiled only once
@@ -44,7 +48,7 @@ func (c *engineCache) acquire(ctx context.Context, h *Host, pages uint32) (*vers
 	if engine := c.ref(pages, nil); engine != nil {
 		return engine, nil
 	}
-	metered, m, err := meter.Rewrite(javascript.Engine(), admissionLimits())
+	metered, m, err := meter.RewriteWithCards(javascript.Engine(), admissionLimits(), scriptCards)
 	if err != nil {
 		return nil, err
 	}

@@ -19,5 +19,6 @@
 //
 // The engine evaluates the script's top-level code in tk_init and then copies its heap. Each tk_eval starts by
 // restoring that copy, so variables, prototypes and the allocator's state are the same for every item, as is the fuel.
-// The host keeps a snapshot of the memory after tk_init, from which it makes further instances without running code.
+// On the shared engine, the host takes over that copy, and restores only the parts of the heap that a call has written.
+// It also keeps a snapshot of the memory after tk_init, from which it makes further instances without running code.
 package javascript

@@ -15,6 +15,14 @@ var engine []byte
 // PayloadAddress is where the engine expects the payload in its memory.
 const PayloadAddress = 512 << 10
 
+// UnusedAddress is above the engine's stack and variables. The engine never accesses the memory from there to
+// PayloadAddress.
+const UnusedAddress = 376 << 10
+
+// RestoreFunction is the index of heap_restore in the engine, which has no names. A new build of the engine can change
+// it, and then fails TestSharedEngineRestoresTheWholeHeap in package host.
+const RestoreFunction = 41
+
 // ExportLocate is the engine's function that finds where the host stopped a script. It returns the address and length
 // of a text such as "rule.js:12", packed like the result of tk_buf.
 const ExportLocate = "tk_locate"

@@ -5,9 +5,10 @@ type funcLayout struct {
 	fuelLocal uint32 // valid if fuelInLocal is set
 	// fuelInLocal is set if the function caches the fuel in a local. In a loop, a global costs a dependent store and
 	// load, whereas a local stays in a register.
-	fuelInLocal bool
-	lengthLocal uint32 // holds the length of a bulk instruction
-	hasEpilogue bool   // the code is wrapped in a block, so that every exit reaches the epilogue
+	fuelInLocal   bool
+	lengthLocal   uint32 // holds the length of a bulk instruction
+	barrierLocals uint32 // the first of the locals that a write barrier uses
+	hasEpilogue   bool   // the code is wrapped in a block, so that every exit reaches the epilogue
 }
 
 // emitFunction appends the instrumented form of the function that w has read to the code section. Only a function that
@@ -15,20 +16,25 @@ type funcLayout struct {
 func (o *rewriter) emitFunction(w *walker) {
 	locals := uint32(w.params + w.declared)
 	o.layout = funcLayout{
-		lengthLocal: locals,
-		fuelLocal:   locals + boolToU32(w.hasBulk),
-		fuelInLocal: w.hasLoops,
-		hasEpilogue: w.hasCalls || w.hasLoops,
+		lengthLocal:   locals,
+		fuelLocal:     locals + boolToU32(w.hasBulk),
+		barrierLocals: locals + boolToU32(w.hasBulk) + boolToU32(w.hasLoops),
+		fuelInLocal:   w.hasLoops,
+		hasEpilogue:   w.hasCalls || w.hasLoops,
 	}
 
 	// The added locals follow the original ones, whose indices therefore stay valid.
-	o.fn = appendU32(o.fn[:0], w.groups+boolToU32(w.hasBulk)+boolToU32(w.hasLoops))
+	barrierTypes := o.barrierLocalTypes()
+	o.fn = appendU32(o.fn[:0], w.groups+boolToU32(w.hasBulk)+boolToU32(w.hasLoops)+uint32(len(barrierTypes)))
 	o.fn = append(o.fn, w.r.b[w.groupsAt:w.codeAt]...)
 	if w.hasBulk {
 		o.fn = append(o.fn, 1, I32)
 	}
 	if w.hasLoops {
 		o.fn = append(o.fn, 1, I64)
+	}
+	for _, t := range barrierTypes {
+		o.fn = append(o.fn, 1, t)
 	}
 
 	if w.hasCalls {
@@ -78,7 +84,9 @@ func (o *rewriter) emitInstructions(w *walker) {
 			o.emitFuelCheck()
 		case editCopy, editFill:
 			o.emitLengthCharge(editBulk)
-			o.emitChunked(e.kind, w.r.b[e.from:e.to])
+			o.emitBulk(e.kind, w.r.b[e.from:e.to])
+		case editStore:
+			o.emitStore(w.r.b[e.from:e.to], e.arg)
 		default:
 			o.emitLengthCharge(e.kind)
 		}

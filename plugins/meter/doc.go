@@ -37,6 +37,8 @@
 //     256 KiB in chunks of that size, and call refill between chunks.
 //   - It appends the function types that these additions need.
 //
+// [RewriteWithCards] also adds a write barrier to each store, memory.copy and memory.fill. See [CardTable].
+//
 // A guest may not import from ticketing_meter or export a name with that prefix.
 //
 // Before a call, the host sets the fuel to at most [Slice]. Code subtracts its cost before it runs. When the fuel is

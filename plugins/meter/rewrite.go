@@ -16,8 +16,13 @@ const Slice = 100_000
 // Rewrite returns a copy of the module with fuel metering, as the package comment describes. It performs the checks of
 // [Inspect] in the same pass, and its error is a *[Fault]. The same module and call depth always give the same bytes.
 func Rewrite(wasm []byte, l Limits) ([]byte, *Module, error) {
+	return rewrite(wasm, l, nil)
+}
+
+// rewrite instruments a module, with write barriers unless cards is nil.
+func rewrite(wasm []byte, l Limits, cards *CardTable) ([]byte, *Module, error) {
 	p := parser{limits: l.withDefaults()}
-	p.out = &rewriter{p: &p, typeIndexes: map[string]uint32{}}
+	p.out = &rewriter{p: &p, typeIndexes: map[string]uint32{}, cards: cards}
 	if f := p.parse(wasm); f != nil {
 		return nil, nil, f
 	}
@@ -40,6 +45,9 @@ type rewriter struct {
 	numHelpers  uint32      // the number of helpers in use
 	addedTypes  []FuncType
 	typeIndexes map[string]uint32 // by signature; filled on first use
+
+	cards          *CardTable // nil unless the module gets write barriers
+	skippedRestore bool       // the copy that restores the heap has been removed
 }
 
 // sectionData holds a section's entries apart from their count, so that more can be appended.

@@ -47,6 +47,7 @@ const (
 	editFill                     // like editBulk, and perform the memory.fill in chunks
 	editEntries                  // insert a charge for the count of table entries on top of the stack
 	editGrow                     // insert a charge for the page count on top of the stack
+	editStore                    // add a write barrier to a store with the offset arg
 )
 
 // A walker validates a function body, divides it into segments, and lists the edits that instrument it. Its results are
@@ -215,7 +216,7 @@ func (w *walker) readOperand(o operand, at, op int) (number uint32) {
 			r.failAt(at, "refers to function %d, which is not declared", i)
 		}
 	case memoryAccess:
-		w.readMemArg()
+		w.addStoreBarrier(op, at, w.readMemArg())
 	case memoryZero:
 		w.readMemoryIndex()
 		if op == opMemoryGrow {
@@ -263,6 +264,10 @@ func (w *walker) rejectOpcode(o operand, at, op int) {
 func (w *walker) readPrefixed(op, at int) {
 	sub := w.r.u32()
 	if !w.r.ok() {
+		return
+	}
+	if w.needsBarriers() && (op == opVector || sub == miscMemoryInit) {
+		w.r.failAt(at, "has the instruction %#x %d, which has no write barrier", op, sub)
 		return
 	}
 	if op == opMisc {
@@ -360,14 +365,15 @@ func (w *walker) insert(kind editKind, at int) {
 	w.edits = append(w.edits, edit{kind: kind, from: at, to: at})
 }
 
-// readMemArg reads the alignment and offset of a load or store.
-func (w *walker) readMemArg() {
+// readMemArg reads the alignment and offset of a load or store, and returns the offset.
+func (w *walker) readMemArg() (offset uint32) {
 	at := w.r.pos
 	if align := w.r.u32(); align >= 32 {
 		w.r.failAt(at, "uses several memories or 64-bit addresses, which are not supported")
 	}
-	w.r.u32()
+	offset = w.r.u32()
 	w.requireMemory(at)
+	return offset
 }
 
 // readMemoryIndex reads a memory index, which must be a single zero byte.
