@@ -46,6 +46,7 @@ type idleInstance struct {
 	*instance
 	bytes  int64
 	usedAt uint64
+	cpu    any // on which it ran; see currentCPU
 }
 
 // instanceOverhead is the approximate memory of an instance besides the guest's own: its stack, tables and globals.
@@ -131,14 +132,32 @@ type loan struct {
 	free bool
 }
 
-// borrow takes the most recently used instance of an entry, whose memory is the most likely to be in the CPU's cache.
+// cpuTokens gives each of the scheduler's processors a token of its own, most of the time.
+var cpuTokens = sync.Pool{New: func() any { return new(byte) }}
+
+// currentCPU returns a value that identifies the calling goroutine's CPU. It is only a hint.
+func currentCPU() any {
+	token := cpuTokens.Get()
+	cpuTokens.Put(token)
+	return token
+}
+
+// borrow takes the instance of an entry whose memory is the most likely to be in the CPU's cache: the last one that ran
+// on this CPU, or else the last one that ran at all.
 func (p *instancePool) borrow(e *poolEntry) loan {
+	cpu := currentCPU()
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if len(e.idle) == 0 {
 		free := e.owed == 0
 		e.owed = max(e.owed-1, 0)
 		return loan{snapshot: e.snapshot, free: free}
+	}
+
+	for i, idle := range slices.Backward(e.idle) {
+		if idle.cpu == cpu {
+			return loan{instance: p.takeIdle(e, i)}
+		}
 	}
 	return loan{instance: p.takeIdle(e, len(e.idle)-1)}
 }
@@ -154,7 +173,7 @@ func (p *instancePool) noteRetired(e *poolEntry) {
 func (p *instancePool) put(e *poolEntry, in *instance) {
 	p.mu.Lock()
 	p.clock++
-	idle := idleInstance{in, in.memoryBytes() + instanceOverhead, p.clock}
+	idle := idleInstance{in, in.memoryBytes() + instanceOverhead, p.clock, currentCPU()}
 	e.idle = append(e.idle, idle)
 	e.usedAt = p.clock
 	e.started = true
