@@ -37,7 +37,18 @@ func (s *site) pass(d time.Duration) {
 		for range backlogNudges {
 			s.advance(nudge)
 		}
+		s.awaitSpamExpiry()
 	}
+}
+
+// awaitSpamExpiry waits until the expiry job has worked off its backlog, which can take longer than backlogNudges. A
+// step would make it time out, and a notice that is given late postpones the deletion by as much.
+func (s *site) awaitSpamExpiry() {
+	s.await("the spam expiry job is idle", func() bool {
+		return !slices.ContainsFunc(s.nodes, func(n *node) bool {
+			return bytes.Contains(s.admin(n, "/debug/pprof/goroutine?debug=1"), []byte("expiry.(*Job).Step"))
+		})
+	})
 }
 
 func (s *site) advance(d time.Duration) {
