@@ -166,8 +166,26 @@ func (n *Node) Kill() {
 	}
 }
 
-// Suspend freezes the process until Resume is called.
-func (n *Node) Suspend() { n.signal(syscall.SIGSTOP) }
+// Suspend freezes the process until Resume is called. It waits until the signal has reached every thread, because one
+// that still runs would accept the next request.
+func (n *Node) Suspend() {
+	n.signal(syscall.SIGSTOP)
+	for sent := time.Now(); n.hasActiveThread() && time.Since(sent) < time.Second; {
+		pause()
+	}
+}
+
+// hasActiveThread reports whether a thread of the process runs, or can wake up and run. It is false without /proc.
+func (n *Node) hasActiveThread() bool {
+	files, _ := filepath.Glob(fmt.Sprintf("/proc/%d/task/*/stat", n.Pid()))
+	for _, file := range files {
+		stat, _ := os.ReadFile(file)
+		if bytes.Contains(stat, []byte(") R ")) || bytes.Contains(stat, []byte(") S ")) {
+			return true
+		}
+	}
+	return false
+}
 
 // Resume continues a suspended process.
 func (n *Node) Resume() { n.signal(syscall.SIGCONT) }
