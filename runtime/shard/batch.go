@@ -88,10 +88,10 @@ func (b *batch) wrote(kind store.Kind, key string) bool {
 	return ok
 }
 
-// cacheRead adds the result of a store lookup to the read cache.
+// cacheRead adds the result of a store lookup to the read cache. val is nil if the key has no value.
 func (b *batch) cacheRead(kind store.Kind, k, val []byte) {
 	b.scratch = append(append(b.scratch[:0], byte(kind)), k...)
-	b.recent.put(string(b.scratch), val)
+	b.recent.put(b.scratch, val)
 }
 
 func (b *batch) each(kind store.Kind, prefix []byte, fn func(write)) {

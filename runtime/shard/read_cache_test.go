@@ -1,7 +1,9 @@
 package shard
 
 import (
+	"bytes"
 	"fmt"
+	"math/rand/v2"
 	"slices"
 	"testing"
 	"time"
@@ -29,6 +31,88 @@ func TestReadCacheFollowsWrites(t *testing.T) {
 		if val, ok := next.lookup(store.KindState, []byte(key)); string(val) != want || ok != (key != "unread") {
 			t.Errorf("%s: %q, cached: %t", key, val, ok)
 		}
+	}
+}
+
+// collidingKeys returns two state keys with the same hash.
+func collidingKeys(r *rand.Rand) []string {
+	seen := map[keyHash]string{}
+	for {
+		key := fmt.Sprint(r.Uint64())
+		hash := hashOf(append([]byte{byte(store.KindState)}, key...))
+		if other, ok := seen[hash]; ok {
+			return []string{other, key}
+		}
+		seen[hash] = key
+	}
+}
+
+// Through evictions, hash collisions, deletions and changes of size, the cache returns the committed value or nothing,
+// and stays within its bound.
+func TestReadCacheAgreesWithTheStore(t *testing.T) {
+	const largest = recentBytes / 8
+	r := rand.New(rand.NewPCG(1, 2))
+	keys := collidingKeys(r)
+	for i := range 60 {
+		keys = append(keys, fmt.Sprint("key-", i))
+	}
+
+	var cache readCache
+	stored := map[string][]byte{}
+	hits, misses := 0, 0
+	room := new(arena)
+	for index := range uint64(5_000) {
+		b := newBatch(Meta{Base: index}, &cache, time.Time{}, room)
+		for range 4 {
+			key := keys[r.IntN(len(keys))]
+			val, ok := b.lookup(store.KindState, []byte(key))
+			if !ok {
+				misses++
+				b.cacheRead(store.KindState, []byte(key), stored[key])
+				continue
+			}
+
+			hits++
+			if want := stored[key]; !bytes.Equal(val, want) || (val == nil) != (want == nil) {
+				t.Fatalf("at %d, %s is %.8q (%d bytes), want %.8q (%d bytes)", index, key, val, len(val), want, len(want))
+			}
+		}
+
+		key := keys[r.IntN(len(keys))]
+		val := bytes.Repeat([]byte{byte(index)}, []int{0, 3, 3, 200, largest}[r.IntN(5)])
+		if r.IntN(6) == 0 {
+			val = nil
+		}
+		stored[key] = val
+		b.set(write{kind: store.KindState, key: []byte(key), val: val, cache: r.IntN(2) == 0})
+		cache.commit(b, index+1)
+
+		if size := cache.young.size() + cache.old.size(); size > 2*(recentBytes+largest+100) {
+			t.Fatalf("at %d, the cache has %d bytes", index, size)
+		}
+	}
+
+	if hits < 1_000 || misses < 1_000 {
+		t.Errorf("%d hits and %d misses, want many of both", hits, misses)
+	}
+}
+
+// Values that fit into both generations together stay cached while they are read and rewritten.
+func TestReadCacheKeepsWhatFits(t *testing.T) {
+	const keys, entryBytes = 6_000, 64
+	var cache readCache
+	room := new(arena)
+	for round := range uint64(3) {
+		b := newBatch(Meta{Base: round}, &cache, time.Time{}, room)
+		for i := range keys {
+			key := fmt.Appendf(nil, "%020d", i)
+			val := bytes.Repeat([]byte{byte(round)}, entryBytes-len(key))
+			if _, ok := b.lookup(store.KindState, key); !ok && round > 0 {
+				t.Fatalf("key %d was evicted before round %d", i, round)
+			}
+			b.set(write{kind: store.KindState, key: key, val: val, cache: true})
+		}
+		cache.commit(b, round+1)
 	}
 }
 

@@ -202,7 +202,7 @@ func TestReadValuesAreOfTheState(t *testing.T) {
 	}
 	a := w.actors["notes"]
 	key := append([]byte{byte(store.KindState)}, KeyOf('n', domain.ID{0, 0, 1})...)
-	if _, ok := a.recent.young[string(key)]; !ok {
+	if _, ok := a.recent.get(key); !ok {
 		t.Error("what was read is not remembered")
 	}
 	now := a.cfg.Machine.Meta()
@@ -213,27 +213,6 @@ func TestReadValuesAreOfTheState(t *testing.T) {
 	}
 	if n := w.count("notes", 1); n != 99 {
 		t.Errorf("after another leader's entry: %d", n)
-	}
-}
-
-// A value that is deleted stays so, and the bound on what is remembered loses nothing.
-func TestRecentForgetsInOrder(t *testing.T) {
-	var r readCache
-	r.put("k", []byte("v"))
-	big := make([]byte, recentBytes)
-	r.put("a", big)
-	if v, ok := r.get([]byte("k")); !ok || string(v) != "v" {
-		t.Errorf("in the old generation: %q, %v", v, ok)
-	}
-	r.put("k", nil)
-	if v, ok := r.get([]byte("k")); !ok || v != nil {
-		t.Errorf("after its deletion: %q, %v", v, ok)
-	}
-	r.put("b", big)
-	r.put("c", big)
-	r.put("d", big)
-	if _, ok := r.get([]byte("k")); ok || len(r.young)+len(r.old) > 3 {
-		t.Errorf("nothing is forgotten: %d and %d values", len(r.young), len(r.old))
 	}
 }
 

@@ -133,7 +133,8 @@ func (v *View) decode(key, b []byte, value any) {
 // Has reports whether a key has a value.
 func (v *View) Has(k Key) bool { return v.read(store.KindState, k, func([]byte) {}) }
 
-// read finds the newest value of a key. It checks this command's writes, then the batch, and then the store.
+// read finds the newest value of a key. It checks this command's writes, then the batch, and then the store. The value
+// is valid only during the call to use.
 func (v *View) read(kind store.Kind, k []byte, use func([]byte)) bool {
 	own := v.own
 	if !v.mayBeWritten(kind, k) {
@@ -160,11 +161,12 @@ func (v *View) read(kind store.Kind, k []byte, use func([]byte)) bool {
 		return v.stored(kind, k, use)
 	}
 
-	var val []byte
-	found := v.stored(kind, k, func(b []byte) { val = bytes.Clone(b) }) // b is valid only during the call
-	v.batch.cacheRead(kind, k, val)
-	if found {
+	found := v.stored(kind, k, func(val []byte) {
+		v.batch.cacheRead(kind, k, val)
 		use(val)
+	})
+	if !found {
+		v.batch.cacheRead(kind, k, nil)
 	}
 	return found
 }
