@@ -34,6 +34,52 @@ func newAutomaton(x *Index) *automaton {
 	return a
 }
 
+// blockStates has the state after each byte of a block of text, including the flag endsWord.
+type blockStates [256]uint32
+
+// step returns the state after a byte. Both states may have the flag endsWord.
+func (a *automaton) step(state uint32, c byte) uint32 {
+	return a.next[state&^endsWord+uint32(a.class[c])]
+}
+
+// advance computes the states for a block that follows a state, and returns the last one.
+//
+// Each lookup needs the result of the previous one, and a large table does not stay in the CPU's cache. advance
+// therefore reads the four quarters of the block side by side, so that their cache misses overlap. It starts the later
+// quarters in the initial state, and then corrects each until the states agree, which usually takes a few bytes.
+func advance[T string | []byte](a *automaton, state uint32, block T, states *blockStates) uint32 {
+	quarter := len(block) / 4
+	first, second, third, fourth := state, uint32(0), uint32(0), uint32(0)
+	for i := range quarter {
+		first = a.step(first, block[i])
+		second = a.step(second, block[quarter+i])
+		third = a.step(third, block[2*quarter+i])
+		fourth = a.step(fourth, block[3*quarter+i])
+		states[i] = first
+		states[quarter+i] = second
+		states[2*quarter+i] = third
+		states[3*quarter+i] = fourth
+	}
+
+	state = first
+	for start := quarter; start < 4*quarter; start += quarter {
+		for i := start; i < start+quarter; i++ {
+			state = a.step(state, block[i])
+			if state == states[i] {
+				break
+			}
+			states[i] = state
+		}
+		state = states[start+quarter-1]
+	}
+
+	for i := 4 * quarter; i < len(block); i++ {
+		state = a.step(state, block[i])
+		states[i] = state
+	}
+	return state
+}
+
 // classify gives every byte that occurs in the words a class of its own. Class 0 is for all others.
 func (a *automaton) classify(text []byte) {
 	a.classes = 1

@@ -25,18 +25,20 @@ func eachCandidate[T string | []byte](f *Finder, text T, t *Trail, yield func(c 
 	}
 
 	only := &f.parts[0]
-	next := a.next
-	state := uint32(0)
-	for i := range len(text) {
-		state = next[state+uint32(a.class[text[i]])]
-		if state < endsWord {
-			continue
-		}
+	var states blockStates
+	last := uint32(0)
+	for start := 0; start < len(text); start += len(states) {
+		block := text[start:min(start+len(states), len(text))]
+		last = advance(a, last, block, &states)
+		for i, state := range states[:len(block)] {
+			if state < endsWord {
+				continue
+			}
 
-		state &^= endsWord
-		for n := a.longest[state/a.classes]; n != noWord; n = only.words[n].shorter {
-			if !yield(candidate{&only.words[n], only}, i+1) {
-				return
+			for n := a.longest[(state&^endsWord)/a.classes]; n != noWord; n = only.words[n].shorter {
+				if !yield(candidate{&only.words[n], only}, start+i+1) {
+					return
+				}
 			}
 		}
 	}
