@@ -65,6 +65,9 @@ func (c Client) judgeOnShard(ctx context.Context, m domain.Meta,
 		if err != nil {
 			return nil, err
 		}
+		if all == nil && len(some) == len(texts) {
+			return some, nil
+		}
 		all = append(all, some...)
 		texts = texts[min(len(some), n):]
 		m = domain.Meta{At: m.At}

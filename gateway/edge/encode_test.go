@@ -99,3 +99,15 @@ func TestEncodersWriteVerdicts(t *testing.T) {
 		t.Errorf("verdicts are\n%s, want\n%s", got, want)
 	}
 }
+
+func TestScoresHaveTheirShortestForm(t *testing.T) {
+	scores := []float64{0.00004, 0.00005, 0.12345, 1.0 / 3, 0.99999, 1.5, -0.25}
+	for steps := range domain.FullScore + 1 {
+		scores = append(scores, float64(steps)/domain.FullScore)
+	}
+	for _, score := range scores {
+		if got, want := string(appendScore(nil, score)), marshal(t, score); got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
+	}
+}

@@ -7,6 +7,7 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"ticketing/api"
+	"ticketing/domain"
 )
 
 // AppendVerdicts writes the response to a batch request of the Moderation API.
@@ -80,7 +81,22 @@ func appendItemError(b []byte, e *api.ItemError) []byte {
 
 func appendLabel(b []byte, l *api.VerdictLabel) []byte {
 	b = appendString(append(b, `{"name":`...), l.Name)
-	return append(strconv.AppendFloat(append(b, `,"score":`...), l.Score, 'f', -1, 64), '}')
+	return append(appendScore(append(b, `,"score":`...), l.Score), '}')
+}
+
+// appendScore writes the shortest decimal form of a score. Rules score in steps of 0.0001, which need no search for it.
+func appendScore(b []byte, score float64) []byte {
+	steps := int(score*domain.FullScore + 0.5)
+	if steps <= 0 || steps >= domain.FullScore || float64(steps)/domain.FullScore != score {
+		return strconv.AppendFloat(b, score, 'f', -1, 64)
+	}
+
+	b = append(b, "0."...)
+	for place := domain.FullScore / 10; steps > 0; place /= 10 {
+		b = append(b, byte('0'+steps/place))
+		steps %= place
+	}
+	return b
 }
 
 func appendPlace(b []byte, p *api.Place) []byte {

@@ -63,7 +63,7 @@ func (g *Edge) membershipsOf(ctx context.Context, who *Identity) (map[string]dom
 	switch {
 	case who == nil || !g.hasSpaces():
 		return nil, nil
-	case who.home != "" && who.scope.IsZero():
+	case who.isSpaceKey():
 		return map[string]domain.Roles{who.home: who.atHome}, nil
 	}
 
@@ -78,6 +78,18 @@ func (g *Edge) membershipsOf(ctx context.Context, who *Identity) (map[string]dom
 	}
 	return roles, domain.Wrap("gateway.membershipsOf", err)
 }
+
+// membershipIn returns the entry of [Edge.membershipsOf] for one space. It builds no map for a space's own API key.
+func (g *Edge) membershipIn(ctx context.Context, who *Identity, slug string) (domain.Roles, error) {
+	if who != nil && who.isSpaceKey() && who.home == slug {
+		return who.atHome, nil
+	}
+	roles, err := g.membershipsOf(ctx, who)
+	return roles[slug], err
+}
+
+// isSpaceKey reports whether an identity is an API key that is restricted to one space.
+func (id *Identity) isSpaceKey() bool { return id.home != "" && id.scope.IsZero() }
 
 // Memberships returns the caller's roles in the spaces that they are a member of.
 func (c *Call) Memberships() (map[string]domain.Roles, error) {
@@ -128,18 +140,18 @@ func (g *Edge) rolesIn(ctx context.Context, who *Identity, slug string) (*domain
 		return nil, nil, domain.Wrap("gateway.visit", err)
 	}
 
-	roles, err := g.membershipsOf(ctx, who)
+	roles, err := g.membershipIn(ctx, who, slug)
 	switch {
 	case err != nil:
 		return nil, nil, err
-	case !who.admitted(&space, roles[slug]):
+	case !who.admitted(&space, roles):
 		return nil, nil, errNoSpace()
-	case roles[slug] == 0 || who.Roles.Has(domain.RoleOperator):
+	case roles == 0 || who.Roles.Has(domain.RoleOperator):
 		return &space, who, nil
 	}
 
 	there := *who
-	there.Roles = who.Roles | roles[slug]
+	there.Roles = who.Roles | roles
 	there.Space = space.Slug
 	return &space, &there, nil
 }

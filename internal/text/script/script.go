@@ -5,7 +5,6 @@ import (
 	"regexp"
 	"strings"
 	"unicode"
-	"unicode/utf8"
 )
 
 // A Script is a writing system. Its numbers are stored, and never change.
@@ -35,7 +34,7 @@ var quotation = regexp.MustCompile("(?m)`+[^`]+`+" + `|"[^"]*"|[“„][^“”]
 // Of returns the script of a text's start, without its URLs. A Latin sentence stays Latin whatever it quotes.
 func Of(text string) Script {
 	text = text[:min(len(text), maxBytes)]
-	if utf8.RuneCountInString(text) == len(text) {
+	if !hasOtherScript(text) {
 		return Latin
 	}
 
@@ -47,6 +46,17 @@ func Of(text string) Script {
 		return dominant(own)
 	}
 	return used
+}
+
+// hasOtherScript reports whether any character of a text belongs to one of the other scripts. In Latin text, few
+// characters need a lookup: mostly quotation marks and emoji.
+func hasOtherScript(text string) bool {
+	for _, r := range text {
+		if r >= firstOther && ofRune(r) != Latin {
+			return true
+		}
+	}
+	return false
 }
 
 // latinWords counts the words that have only Latin letters, unlike URLs and markup.
