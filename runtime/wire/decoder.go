@@ -20,7 +20,7 @@ import (
 // [Unmarshal] lets the library decide.
 type decoder func(r *Reader, p unsafe.Pointer)
 
-var decoders sync.Map // reflect.Type → decoder
+var decoders typeCache[decoder]
 
 // unmarshalers are the interfaces through which a type decodes itself.
 var unmarshalers = []reflect.Type{reflect.TypeFor[cbor.Unmarshaler](), reflect.TypeFor[encoding.BinaryUnmarshaler]()}
@@ -40,14 +40,7 @@ func decode(b []byte, v any) bool {
 	return r.Err() == nil
 }
 
-func decoderOf(t reflect.Type) decoder {
-	if d, ok := decoders.Load(t); ok {
-		return d.(decoder)
-	}
-	d := newDecoder(t)
-	decoders.Store(t, d)
-	return d
-}
+func decoderOf(t reflect.Type) decoder { return decoders.get(t, newDecoder) }
 
 // lazyDecoder builds a decoder on first use, and limits the nesting depth, because a type may be recursive.
 func lazyDecoder(t reflect.Type) decoder {

@@ -18,7 +18,7 @@ import (
 // Rare types are delegated to the library: maps, floats, interfaces, and structs with non-integer keys.
 type encoder func(b []byte, p unsafe.Pointer) []byte
 
-var encoders sync.Map // reflect.Type → encoder
+var encoders typeCache[encoder]
 
 // Append appends the output of [Marshal] to b.
 func Append(b []byte, v any) []byte {
@@ -38,14 +38,7 @@ func Append(b []byte, v any) []byte {
 	return encoderOf(r.Type().Elem())(b, r.UnsafePointer())
 }
 
-func encoderOf(t reflect.Type) encoder {
-	if e, ok := encoders.Load(t); ok {
-		return e.(encoder)
-	}
-	e := newEncoder(t)
-	encoders.Store(t, e)
-	return e
-}
+func encoderOf(t reflect.Type) encoder { return encoders.get(t, newEncoder) }
 
 // lazyEncoder builds an encoder on first use, because a type may be recursive.
 func lazyEncoder(t reflect.Type) func() encoder {
