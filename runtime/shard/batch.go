@@ -33,6 +33,7 @@ type batch struct {
 
 	opened       time.Time   // when the first round began
 	closed       bool        // all further replies wait for the commit
+	ledAlone     bool        // see Actor.leadsAlone
 	acknowledged int         // number of replies already sent
 	timer        *time.Timer // closes the batch, if it was left open
 

@@ -33,10 +33,17 @@ func (a *Actor) replyModeOf(tx *Tx, m *domain.Meta) replyMode {
 		a.cfg.CommitDelay == 0 || a.cfg.Now().Sub(b.opened) >= a.cfg.CommitDelay,
 		slices.ContainsFunc(tx.own, func(w write) bool { return w.kind == store.KindState && !tx.losable(w.key) }):
 		return afterCommit
-	case a.log.LeadsAlone() && !a.superseded(b):
+	case a.leadsAlone(b) && !a.superseded(b):
 		return immediately
 	}
 	return afterLeaderCheck
+}
+
+// leadsAlone is [replica.Log.LeadsAlone]. One answer serves a whole round of evaluation, because all of its requests
+// arrived before the round began.
+func (a *Actor) leadsAlone(b *batch) bool {
+	b.ledAlone = b.ledAlone || a.log.LeadsAlone()
+	return b.ledAlone
 }
 
 // respond sends a reply now, or leaves it in the batch until the batch is settled.

@@ -56,7 +56,7 @@ type faultyLog struct {
 	deposed, dropped atomic.Bool
 }
 
-func (l *faultyLog) LeadsAlone() bool { return !l.clustered && l.Log.LeadsAlone() }
+func (l *faultyLog) LeadsAlone() bool { return !l.clustered && !l.deposed.Load() && l.Log.LeadsAlone() }
 
 func (l *faultyLog) Verify() error {
 	if l.deposed.Load() {
@@ -201,12 +201,13 @@ func TestEarlyReplyRevealsNoUncommittedWrite(t *testing.T) {
 }
 
 func TestDeposedLeaderSendsNoEarlyReply(t *testing.T) {
-	w := startVisits(t, true)
-	w.visit(visit{Visits: 1})
-	w.faults.deposed.Store(true)
-	if r := w.ask("notes", opVisit, w.set(1, "")); !r.Retry {
-		t.Errorf("%+v", r)
-	}
+	aloneAndClustered(t, func(t *testing.T, w visitWorld) {
+		w.visit(visit{Visits: 1})
+		w.faults.deposed.Store(true)
+		if r := w.ask("notes", opVisit, w.set(1, "")); !r.Retry {
+			t.Errorf("%+v", r)
+		}
+	})
 }
 
 func TestOpenBatchIsDiscardedAfterAnotherLeader(t *testing.T) {

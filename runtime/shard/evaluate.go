@@ -60,6 +60,7 @@ func (a *Actor) nextBatch() *batch {
 	}
 
 	b.began = now
+	b.ledAlone = false
 	if a.cfg.Format != nil {
 		b.format = a.cfg.Format()
 	}
