@@ -25,6 +25,8 @@ import (
 //  7. retireIfUnusable closes an instance that failed or is leaking memory, so that it cannot affect the next item.
 //  8. returnInstance puts a borrowed instance back into the pool, now that it is known to be usable.
 //  9. recordUsage updates the statistics and the circuit breaker. It comes last, so that the time covers all stages.
+//
+// A call that needs much memory waits for a turn in stage 4, and keeps it until the end: see beforeGrowth.
 func (r *versionRunner) run(ev *evaluation, state domain.RuleState, o *domain.RuleOutcome) (reads []byte) {
 	mayMatch, searchFuel := r.prefilter(&ev.view)
 	if !mayMatch {
@@ -32,6 +34,7 @@ func (r *versionRunner) run(ev *evaluation, state domain.RuleState, o *domain.Ru
 		return nil
 	}
 
+	defer r.endGrowth()
 	began := ev.now
 	verdict, failure := r.attempt(ev, state, searchFuel)
 	reads = r.recordOutcome(ev, verdict, failure, o)
@@ -152,7 +155,11 @@ func (r *versionRunner) invokeGuest(ev *evaluation, searchFuel int,
 	r.call.extension = extension
 	in.stack[0] = uint64(in.buffer)
 	in.stack[1] = uint64(len(frame))
-	if err := in.eval.CallWithStack(r.call.ctx, in.stack[:]); err != nil {
+	r.growth.from = len(in.backing.b)
+	in.backing.runner = r
+	err := in.eval.CallWithStack(r.call.ctx, in.stack[:])
+	in.backing.runner = nil
+	if err != nil {
 		return abi.Verdict{}, r.call.classifyFailure(err, in.memoryNearlyFull(r.loaded))
 	}
 
@@ -161,7 +168,7 @@ func (r *versionRunner) invokeGuest(ev *evaluation, searchFuel int,
 		return abi.Verdict{}, failedFuel
 	}
 
-	verdict, err := abi.UnpackVerdict(in.stack[0])
+	verdict, err = abi.UnpackVerdict(in.stack[0])
 	switch {
 	case err != nil:
 		return abi.Verdict{}, "bad output: " + err.Error()
@@ -220,8 +227,8 @@ func (r *versionRunner) recordOutcome(ev *evaluation, verdict abi.Verdict, failu
 const minCallsPerInstance = 10
 
 // retireIfUnusable closes the instance after a failure, which may have left its memory inconsistent, or if its memory
-// has grown close to the limit. Filling the memory in fewer than minCallsPerInstance calls counts as a failure for the
-// circuit breaker, but the verdict stands.
+// has grown close to the limit or has a buffer of that size. Filling the memory in fewer than minCallsPerInstance calls
+// counts as a failure for the circuit breaker, but the verdict stands.
 func (r *versionRunner) retireIfUnusable(ev *evaluation, failure string) {
 	if failure != "" {
 		r.retireInstance(ev, failure)
@@ -231,14 +238,12 @@ func (r *versionRunner) retireIfUnusable(ev *evaluation, failure string) {
 	in := r.instance
 	r.served++
 	leaking := in.memoryNearlyFull(r.loaded) && in.memory.Size() > in.initialMemory
-	if !leaking {
-		return
-	}
-
-	if r.served < minCallsPerInstance {
+	if leaking && r.served < minCallsPerInstance {
 		r.usage.recordMemoryLeak(ev.view.item.Author.ID)
 	}
-	r.retireInstance(ev, "")
+	if leaking || r.hasOversizedBuffer() {
+		r.retireInstance(ev, "")
+	}
 }
 
 // retireInstance closes the runner's instance, if it has one, and logs where a failure stopped a script. A script gets
@@ -246,6 +251,10 @@ func (r *versionRunner) retireIfUnusable(ev *evaluation, failure string) {
 func (r *versionRunner) retireInstance(ev *evaluation, failure string) {
 	if r.instance == nil {
 		return
+	}
+
+	if r.hasOversizedBuffer() {
+		defer r.instance.backing.recycle() // last, or the restored instance would discard it as too large
 	}
 
 	s := r.instance.snapshot

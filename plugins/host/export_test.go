@@ -87,3 +87,10 @@ func (h *Host) IdleMemory() []byte {
 	}
 	return nil
 }
+
+// PoolBytes returns the memory of the idle instances and the snapshots.
+func (h *Host) PoolBytes() int64 {
+	h.pool.mu.Lock()
+	defer h.pool.mu.Unlock()
+	return h.pool.bytes
+}

@@ -34,7 +34,8 @@ type Options struct {
 	Tripped func(domain.RuleTrip)
 	// Format returns the cluster format, which selects the version of text matching. If nil, the newest is used.
 	Format func() int
-	// PoolMemory limits the idle instances of scripts and of spaces' rules, in bytes. 0 is no limit.
+	// PoolMemory limits the idle instances of scripts and of spaces' rules, in bytes. It also sets how many calls can
+	// grow their memory by megabytes at the same time. 0 is no limit.
 	PoolMemory int64
 }
 
@@ -67,6 +68,7 @@ type Host struct {
 	matching      sync.Mutex   // held while a sharedMatcher is looked up or built
 	goldenResults goldenResults
 	pool          instancePool
+	growthTurns   growthTurns
 
 	mu            sync.Mutex
 	closed        bool                        // held: mu
@@ -97,6 +99,7 @@ func New(source domain.ModuleSource, opts Options) *Host {
 		currentJudges: map[*judge]struct{}{},
 		goldenResults: goldenResults{done: map[domain.Digest]goldenResult{}},
 	}
+	h.growthTurns = newGrowthTurns(&h.opts)
 	h.pool.limit = opts.PoolMemory
 	h.pool.entries = map[instanceKey]*poolEntry{}
 	h.pool.spaceBytes = map[string]*int64{}

@@ -15,6 +15,9 @@ type linearMemory struct {
 	// instances constantly, and would otherwise keep the garbage collector running. It may be nil.
 	recycled *sync.Pool
 
+	// runner is the one whose call uses the memory. It is nil between calls, and while the instance starts.
+	runner *versionRunner
+
 	// These apply to the first allocation.
 	capacity uint64 // at least this many bytes
 	aligned  bool   // to a hugePage; the alignment is lost if the memory outgrows its capacity
@@ -55,10 +58,21 @@ func (m *linearMemory) recycle() {
 // Reallocate resizes the memory for wazero, and preserves its content.
 func (m *linearMemory) Reallocate(size uint64) []byte {
 	if int(size) > cap(m.b) {
-		m.b = append(m.b, make([]byte, int(size)-len(m.b))...)
+		m.enlarge(int(size))
 	}
 	m.b = m.b[:size]
 	return m.b
+}
+
+// enlarge moves the content to a buffer with a capacity of at least size.
+func (m *linearMemory) enlarge(size int) {
+	if m.runner != nil {
+		if capacity := m.runner.beforeGrowth(size); capacity > size {
+			m.b = append(m.emptyBuffer(capacity), m.b...)
+			return
+		}
+	}
+	m.b = append(m.b, make([]byte, size-len(m.b))...)
 }
 
 // Free leaves the memory to the garbage collector.

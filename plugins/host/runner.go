@@ -21,6 +21,7 @@ type versionRunner struct {
 	served      int        // successful calls since an instance was last retired
 	frameIndex  int        // the frame of the itemView that the instance receives
 	lastWasSlow bool       // the last call took longer than the rule's timeout
+	growth      growth     // of the current call
 }
 
 // A versionRole is a loaded version together with its role in a rule.
