@@ -55,6 +55,10 @@ type Controller struct {
 	seedAgain  atomic.Int64 // the cluster format that a postponed built-in rule waits for; 0: none
 	late       uint64       // the last generation for which reevaluateHeld has finished
 
+	// listMu serializes this node's saves of lists, and its changes in spaces that use lists. Each is then checked
+	// against the memory of the others, and does not evict their uploads. It is locked before mu.
+	listMu sync.Mutex
+
 	readyMu    sync.Mutex
 	generation uint64 // of the newest committed set that is prepared here
 	failed     uint64 // a newer generation that could not be prepared, or 0
@@ -173,7 +177,7 @@ func (m *Controller) prepareChanged(ctx context.Context, set, next domain.RuleSe
 	if err := m.checkChange(ctx, domain.FirstSpace, &set, &next); err != nil {
 		return err
 	}
-	if err := m.checkLists(ctx, set.Rules, next.Rules); err != nil {
+	if err := m.checkLists(ctx, domain.FirstSpace, set.Rules, next.Rules); err != nil {
 		return err
 	}
 	if err := m.runInlineTests(ctx, &set, &next); err != nil {

@@ -99,7 +99,7 @@ func (d *draft) checkLists(ctx context.Context) error {
 	fitting := slices.DeleteFunc(slices.Clone(d.after.Rules), func(r domain.Rule) bool { return !unchanged(r) })
 	for _, r := range slices.DeleteFunc(slices.Clone(d.after.Rules), unchanged) {
 		fitting = append(fitting, r)
-		if err := d.rules.checkLists(ctx, d.before.Rules, fitting); err != nil {
+		if err := d.rules.checkLists(ctx, d.space, d.before.Rules, fitting); err != nil {
 			return d.report(domain.DraftProblem{Rule: r.Name}, err)
 		}
 	}
@@ -158,7 +158,7 @@ func (d *draft) changeList(ctx context.Context, l *domain.DraftList) error {
 	if d.space != domain.FirstSpace {
 		return nil
 	}
-	if err := d.rules.checkLists(ctx, d.before.Rules, d.after.Rules); err != nil {
+	if err := d.rules.checkLists(ctx, d.space, d.before.Rules, d.after.Rules); err != nil {
 		return err
 	}
 	return NewEditor(d.spaces).trySpaces(ctx, &c, version.Digest)

@@ -88,7 +88,7 @@ func (e Editor) DraftConditions(ctx context.Context, space string, config []byte
 		err = spaceRules{m, e.spaces, space}.affords(ctx, draft)
 	}
 	if err == nil {
-		err = m.checkListMemory(ctx, []domain.Rule{r}, []domain.Rule{draft})
+		err = m.checkListMemory(ctx, space, []domain.Rule{r}, []domain.Rule{draft})
 	}
 	return draft, domain.Wrap(op, err)
 }

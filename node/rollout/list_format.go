@@ -15,8 +15,8 @@ type console interface {
 }
 
 // checkLists refuses a change whose stored lists do not fit in memory, or are too long for the cluster format.
-func (m *Controller) checkLists(ctx context.Context, before, next []domain.Rule) error {
-	if err := m.checkListMemory(ctx, before, next); err != nil || m.format() >= domain.Format10 {
+func (m *Controller) checkLists(ctx context.Context, space string, before, next []domain.Rule) error {
+	if err := m.checkListMemory(ctx, space, before, next); err != nil || m.format() >= domain.Format10 {
 		return err
 	}
 

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"math"
 	"slices"
 
@@ -65,6 +66,16 @@ func listsOf(rule string, config []byte) (all []usedList) {
 	return all
 }
 
+// nameOfList returns the name by which error messages refer to a stored list of a rule.
+func nameOfList(r *domain.Rule, d domain.Digest) string {
+	for _, l := range listsOf(r.Name, r.Config) {
+		if l.digest == d.String() {
+			return l.name
+		}
+	}
+	return "a list of the rule " + r.Name
+}
+
 // loadedLists is like usedLists, but includes the lists of the previous configurations that serve as fallbacks.
 func loadedLists(rules []domain.Rule) []usedList {
 	all := usedLists(rules...)
@@ -76,9 +87,10 @@ func loadedLists(rules []domain.Rule) []usedList {
 	return all
 }
 
-// checkListMemory refuses a change after which the lists of the running rules would exceed their share of the memory
-// limit. Rules that are already over it may change in any way that needs no more memory, and may be rolled back.
-func (m *Controller) checkListMemory(ctx context.Context, before, next []domain.Rule) error {
+// checkListMemory refuses a change in a space, or of the server-wide rules, after which the lists of all running rules
+// would exceed their share of the memory limit. Rules that are already over it may change in any way that needs no more
+// memory, and server-wide rules may be rolled back.
+func (m *Controller) checkListMemory(ctx context.Context, space string, before, next []domain.Rule) error {
 	if m.listMemory == 0 {
 		return nil
 	}
@@ -92,10 +104,15 @@ func (m *Controller) checkListMemory(ctx context.Context, before, next []domain.
 
 	sizes := map[usedList]int64{}
 	total, err := m.measureLists(ctx, wanted, sizes)
-	if err != nil || total <= m.listMemory {
+	if err != nil {
 		return err
 	}
-	if current, err := m.measureLists(ctx, usedLists(before...), sizes); err != nil || total <= current {
+	current := usedLists(before...)
+	elsewhere, err := m.measureOtherSpaces(ctx, space, slices.Concat(wanted, current))
+	if err != nil || total+elsewhere <= m.listMemory {
+		return err
+	}
+	if currentTotal, err := m.measureLists(ctx, current, sizes); err != nil || total <= currentTotal {
 		return err
 	}
 
@@ -106,7 +123,34 @@ func (m *Controller) checkListMemory(ctx context.Context, before, next []domain.
 		beside = fmt.Sprintf(" The other lists in use need %s, and the largest of them is %s.",
 			mebibytes(total-sizes[refused]), slices.MaxFunc(others, bySize).name)
 	}
+	if elsewhere > 0 { // without their names, which the caller may not be allowed to see
+		beside += fmt.Sprintf(" The lists of other spaces need %s.", mebibytes(elsewhere))
+	}
 	return m.listTooLarge(refused.name, sizes[refused], beside)
+}
+
+// measureOtherSpaces returns the memory of the lists that the rules of all spaces but one use, in bytes. It leaves out
+// the counted lists. A space's rules are loaded only while it has traffic, but all spaces can have traffic at once.
+func (m *Controller) measureOtherSpaces(ctx context.Context, except string, counted []usedList) (int64, error) {
+	others := map[usedList]bool{}
+	for mark := uint64(0); ; {
+		spaces, err := m.control.SpacesSince(ctx, mark)
+		if err != nil {
+			return 0, err
+		}
+		if len(spaces) == 0 {
+			return m.measureLists(ctx, slices.Collect(maps.Keys(others)), map[usedList]int64{})
+		}
+
+		for _, s := range spaces {
+			mark = s.Space.Changed
+			for _, l := range usedLists(s.Rules...) {
+				if s.Space.Slug != except && !slices.Contains(counted, l) {
+					others[l] = true
+				}
+			}
+		}
+	}
 }
 
 // measureLists returns the total memory of some lists, in bytes. It caches that of each in sizes.

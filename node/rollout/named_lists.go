@@ -127,6 +127,9 @@ func (e Editor) SaveNamedList(ctx context.Context, c domain.SaveNamedList) (doma
 	if err := m.checkListEntries(ctx, &c); err != nil {
 		return domain.NamedList{}, domain.Wrap(op, err)
 	}
+
+	m.listMu.Lock()
+	defer m.listMu.Unlock()
 	digest, err := m.control.StageList(ctx, &c)
 	if err != nil {
 		return domain.NamedList{}, domain.Wrap(op, err)

@@ -123,6 +123,9 @@ func (m *Controller) KeepList(ctx context.Context, c domain.KeepList) (domain.Di
 	if err := domain.NeedsFormat(m.format(), domain.ListsFormat); err != nil {
 		return domain.Digest{}, domain.Wrap("node.KeepList", err)
 	}
+
+	m.listMu.Lock()
+	defer m.listMu.Unlock()
 	return m.control.KeepList(ctx, c)
 }
 

@@ -70,10 +70,15 @@ func (s spaceRules) apply(ctx context.Context, c domain.SetRule, commit commitFu
 	if err == nil {
 		err = s.checkChange(ctx, s.slug, &before, &set)
 	}
-	if err == nil {
-		err = s.starts(ctx, &before, &set, c.Name)
-	}
 	if err != nil {
+		return domain.RuleSet{}, err
+	}
+
+	if len(usedLists(set.Rules...)) > 0 {
+		s.listMu.Lock()
+		defer s.listMu.Unlock()
+	}
+	if err := s.starts(ctx, &before, &set, c.Name); err != nil {
 		return domain.RuleSet{}, err
 	}
 	if set, err = commit(ctx, c); err == nil {
@@ -134,13 +139,17 @@ func (s spaceRules) starts(ctx context.Context, before, set *domain.RuleSet, nam
 }
 
 // checkListsBesideServer applies checkLists to the rules of the space together with the server-wide ones.
-// Other spaces do not count, because their rules are loaded only while they have traffic.
 func (s spaceRules) checkListsBesideServer(ctx context.Context, before, next *domain.RuleSet) error {
 	server, err := s.Controller.RuleSet(ctx)
 	if err != nil {
 		return err
 	}
-	return s.checkLists(ctx, slices.Concat(server.Rules, before.Rules), slices.Concat(server.Rules, next.Rules))
+
+	current := slices.Clone(before.Rules)
+	for i := range current {
+		current[i].PrevConf = nil // a space has no fallbacks, so these lists are not in memory
+	}
+	return s.checkLists(ctx, s.slug, slices.Concat(server.Rules, current), slices.Concat(server.Rules, next.Rules))
 }
 
 // spaceLimits returns the limits of a space's rule. A space sets none, but built-in versions come with theirs.
@@ -151,8 +160,11 @@ func spaceLimits(r *domain.Rule) domain.RuleLimits {
 	return rules.LimitsOf(r.Active)
 }
 
-var errSpaceLists = domain.Errorf(domain.Invalid,
-	"The stored lists of a space must total at most %d bytes. Remove some entries.", domain.MaxSpaceLists)
+// overSpaceQuota returns the error for a list of size bytes, with which the lists of a space exceed their quota.
+func overSpaceQuota(name string, size int) error {
+	return domain.Errorf(domain.Invalid, "The stored lists of a space must total at most %d bytes, and %s has %d. "+
+		"Remove some entries.", domain.MaxSpaceLists, name, size)
+}
 
 // affords refuses rules whose stored lists exceed a space's quota. Lists take memory on every node, and a shard blocks
 // while they are compiled.
@@ -166,7 +178,7 @@ func (s spaceRules) affords(ctx context.Context, rules ...domain.Rule) error {
 			}
 			size += len(text)
 			if size > domain.MaxSpaceLists {
-				return errSpaceLists
+				return overSpaceQuota(nameOfList(&rules[i], d), len(text))
 			}
 		}
 	}
@@ -176,7 +188,7 @@ func (s spaceRules) affords(ctx context.Context, rules ...domain.Rule) error {
 // KeepList implements domain.PluginService.
 func (s spaceRules) KeepList(ctx context.Context, c domain.KeepList) (domain.Digest, error) {
 	if len(c.Text) > domain.MaxSpaceLists {
-		return domain.Digest{}, errSpaceLists
+		return domain.Digest{}, overSpaceQuota("this list", len(c.Text))
 	}
 	return s.Controller.KeepList(ctx, c)
 }

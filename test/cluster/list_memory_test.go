@@ -1,14 +1,18 @@
 package cluster
 
 import (
+	"context"
+	"errors"
 	"fmt"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"ticketing/client"
 	"ticketing/domain"
 	"ticketing/internal/rules/conditions"
 	"ticketing/plugins/rules"
+	"ticketing/test/testutil/assert"
 	"ticketing/test/testutil/rulesets"
 )
 
@@ -85,4 +89,111 @@ func TestListsThatDoNotFitAreRefused(t *testing.T) {
 	accepted(err)
 	_, err = s.operator.Rollback(ctx, "conditions", "")
 	refused(err, "the list second")
+}
+
+// spacesWithLists is a server with 16 MiB for lists, and a client for each of its spaces.
+type spacesWithLists struct {
+	*blog
+	in      []*client.Client
+	domains []string
+}
+
+// longListSize is the number of domains that take 5.6 MiB, so that two such lists fit.
+const longListSize = 40_000
+
+func succeeds(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func startSpacesWithLists(t *testing.T, n int) *spacesWithLists {
+	s := &spacesWithLists{
+		blog:    &blog{node: newStandalone(t, Binary(t), "memory: 128")},
+		domains: rulesets.Domains(longListSize + n + 1),
+	}
+	succeeds(t, s.start(t.Context()))
+
+	for i := range n {
+		slug := fmt.Sprint("site-", i)
+		_, err := s.operator.CreateSpace(t.Context(), slug, slug)
+		succeeds(t, err)
+		in, err := client.New(s.node.URL, client.Options{Token: s.operator.Token(), Space: slug})
+		succeeds(t, err)
+		s.in = append(s.in, in)
+	}
+	s.in = append(s.in, s.operator) // the server-wide rules come last
+	return s
+}
+
+// save gives the i-th space a list, whose name and entries no other has.
+func (s *spacesWithLists) save(ctx context.Context, i, size int) error {
+	return (&blog{operator: s.in[i]}).saveList(ctx, fmt.Sprint("list-", i), s.domains[i:][:size])
+}
+
+// use makes the i-th space use its list.
+func (s *spacesWithLists) use(ctx context.Context, i int) error {
+	rule := rulesets.LinksIn(fmt.Sprint("list-", i))
+	return saveConditions(ctx, s.in[i], conditions.Config{Rules: []conditions.Rule{rule}})
+}
+
+// Any space can have traffic at any time, so the lists of all spaces must fit together.
+func TestListsOfAllSpacesMustFitTogether(t *testing.T) {
+	parallel(t)
+	ctx := t.Context()
+	const server = 3
+	s := startSpacesWithLists(t, server)
+	refused := func(i int) {
+		t.Helper()
+		message := fmt.Sprint(s.use(ctx, i))
+		assert.Contains(t, "the refusal", message, fmt.Sprintf("the list list-%d needs", i), "other spaces need 11.")
+		assert.Equal(t, "lists that the refusal names", strings.Count(message, "list-"), 1)
+	}
+	for i := range s.in {
+		succeeds(t, s.save(ctx, i, longListSize))
+	}
+
+	succeeds(t, errors.Join(s.use(ctx, 0), s.use(ctx, 1)))
+	refused(2)
+	refused(server)
+
+	// A space's previous configuration is not in memory, so its return is a change like any other.
+	succeeds(t, saveConditions(ctx, s.in[0], rulesets.Conditions(0, 1)))
+	succeeds(t, s.use(ctx, 2))
+	refused(0)
+
+	// A list does not count twice when it changes, and makes room for others when it shrinks.
+	succeeds(t, s.save(ctx, 1, longListSize+1))
+	succeeds(t, s.save(ctx, 1, 100))
+	succeeds(t, s.use(ctx, server))
+}
+
+// Saves do not evict each other's uploads, and each change is checked against the result of the others.
+func TestSpacesChangeTheirListsConcurrently(t *testing.T) {
+	parallel(t)
+	ctx := t.Context()
+	const spaces = 8
+	s := startSpacesWithLists(t, spaces)
+	accepted := func(change func(i int) error) int32 {
+		var n atomic.Int32
+		succeeds(t, concurrently(spaces, spaces, func(i int) error {
+			err := change(i)
+			if err == nil {
+				n.Add(1)
+			} else if !strings.Contains(err.Error(), "16.0 MiB for lists") {
+				return err
+			}
+			return nil
+		}))
+		return n.Load()
+	}
+	save := func(size int) func(int) error { return func(i int) error { return s.save(ctx, i, size) } }
+	use := func(i int) error { return s.use(ctx, i) }
+
+	assert.Equal(t, "unused lists", accepted(save(longListSize)), spaces)
+	assert.Equal(t, "uses of long lists", accepted(use), 2)
+	assert.Equal(t, "short lists", accepted(save(100)), spaces)
+	assert.Equal(t, "uses of short lists", accepted(use), spaces)
+	assert.Equal(t, "lists that grow", accepted(save(longListSize)), 2)
 }
