@@ -74,7 +74,8 @@ func TestReadCacheAgreesWithTheStore(t *testing.T) {
 
 			hits++
 			if want := stored[key]; !bytes.Equal(val, want) || (val == nil) != (want == nil) {
-				t.Fatalf("at %d, %s is %.8q (%d bytes), want %.8q (%d bytes)", index, key, val, len(val), want, len(want))
+				t.Fatalf("at %d, %s is %.8q (%d bytes), want %.8q (%d bytes)",
+					index, key, val, len(val), want, len(want))
 			}
 		}
 
