@@ -1,6 +1,6 @@
 package host
 
-// maxFreeGrowth is by how many bytes a call can grow its memory without waiting for a turn.
+// maxFreeGrowth is the number of bytes that a call can add to its memory without waiting for a turn.
 const maxFreeGrowth = 4 << 20
 
 // growthTurns limits how many calls grow their memory by more than maxFreeGrowth at the same time. All shards could

@@ -52,7 +52,7 @@ func TestStoryRulesOfASpace(t *testing.T) {
 	assert.Equal(t, "ten long lists", testserver.StatusOf(ola.SetRule(s.Ctx, "blocklist", "*", change)), 400)
 	tried := s.Do(ola.Token(), "POST", "/api/rules/blocklist/try?space=chess",
 		`{"text":"Hello.","config":`+string(change.Config)+`}`)
-	assert.Contains(t, "a dry run with these lists", tried.Body, "stored lists of a space")
+	assert.Contains(t, "a dry run with these lists", tried.Body, "stored lists of a space", "of the rule blocklist has")
 
 	must(ola.Rollback(s.Ctx, "blocklist", ""))
 	assert.Equal(t, "rolled back", action("chess", "What a blunder9999."), "allow")
