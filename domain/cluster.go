@@ -67,9 +67,12 @@ const Format8 = 8
 // Format9 is the cluster format of release 1b88f14d.
 const Format9 = 9
 
-// Format10 is the cluster format for data that release 1b88f14d would drop or misread. A command must check for it
-// before it stores or sends such data.
+// Format10 is the cluster format of release c0643456.
 const Format10 = 10
+
+// Format11 is the cluster format for data that release c0643456 would drop or misread. A command must check for it
+// before it stores or sends such data.
+const Format11 = 11
 
 // NeedsFormat returns a Conflict error if the cluster's format (have) is older than a feature requires (want).
 func NeedsFormat(have, want int) error {
