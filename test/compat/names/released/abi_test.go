@@ -102,6 +102,7 @@ var _ = map[bool]abi.FieldID{false: abi.FieldRevision, abi.FieldRevision == 14: 
 var _ = (*uint64)((*abi.FieldSet)(nil))
 var _ interface {
 	Has(id abi.FieldID) bool
+	NeedsFormat10() bool
 	NeedsFormat9() bool
 	Words() []string
 } = *new(abi.FieldSet)
@@ -120,8 +121,12 @@ var _ func(module []byte) ([]byte, error) = abi.FindManifest
 var _ = map[bool]int{false: abi.FlagEdit, abi.FlagEdit == 1: abi.FlagEdit}
 var _ = map[bool]int{false: abi.FlagMixedAlphabets, abi.FlagMixedAlphabets == 16: abi.FlagMixedAlphabets}
 var _ = map[bool]int{false: abi.FlagModerator, abi.FlagModerator == 2: abi.FlagModerator}
+var _ = map[bool]int{false: abi.FlagOnProbation, abi.FlagOnProbation == 128: abi.FlagOnProbation}
 var _ = map[bool]int{false: abi.FlagOnTopicLink, abi.FlagOnTopicLink == 8: abi.FlagOnTopicLink}
 var _ = map[bool]int{false: abi.FlagOperator, abi.FlagOperator == 4: abi.FlagOperator}
+var _ = map[bool]int{false: abi.FlagUnfamiliarScript, abi.FlagUnfamiliarScript == 64: abi.FlagUnfamiliarScript}
+var _ = map[bool]int{false: abi.FlagVouched, abi.FlagVouched == 256: abi.FlagVouched}
+var _ = map[bool]int{false: abi.FlagWebsite, abi.FlagWebsite == 32: abi.FlagWebsite}
 var _ = func(v *abi.Frame) {
 	var _ *abi.Header = &v.Header
 }
@@ -170,6 +175,7 @@ var _ = map[bool]abi.ErrorCode{false: abi.Limit, abi.Limit == -3: abi.Limit}
 var _ = map[bool]rune{false: abi.Magic, abi.Magic == 19284: abi.Magic}
 var _ = map[bool]string{false: abi.ManifestFile, abi.ManifestFile == "plugin.json": abi.ManifestFile}
 var _ = map[bool]string{false: abi.ManifestSection, abi.ManifestSection == "ticketing.manifest": abi.ManifestSection}
+var _ = map[bool]int{false: abi.MatchDisguised, abi.MatchDisguised == 1073741824: abi.MatchDisguised}
 var _ = map[bool]int{false: abi.MaxDelta, abi.MaxDelta == 2147483647: abi.MaxDelta}
 var _ = map[bool]int{false: abi.MaxDetail, abi.MaxDetail == 1024: abi.MaxDetail}
 var _ = map[bool]int{false: abi.MaxExempts, abi.MaxExempts == 32: abi.MaxExempts}

@@ -199,6 +199,7 @@ var _ = func(v *client.Case) {
 	var _ *[]domain.ID = &v.NoticeTickets
 	var _ *[]api.TicketVersion = &v.OtherVersions
 	var _ *[]api.TicketMessage = &v.Context
+	var _ **api.HostPage = &v.Page
 }
 var _ = func(v *client.Category) {
 	var _ *string = &v.Slug
@@ -212,6 +213,7 @@ var _ = func(v *client.CategoryChange) {
 	var _ **string = &v.Name
 	var _ **string = &v.Description
 	var _ **int = &v.Position
+	var _ *string = &v.Slug
 }
 var _ map[client.CategoryChange]bool
 var _ = func(v *client.ChangedHashes) {
@@ -376,6 +378,7 @@ var _ interface {
 	Following(ctx context.Context, post domain.ID, position string) (bool, error)
 	Follows(ctx context.Context, position string) ([]client.Follow, error)
 	ForgetSuggestions(ctx context.Context) error
+	HasQuorum(ctx context.Context) bool
 	HashList(ctx context.Context, name string) (l client.HashList, err error)
 	HashLists(ctx context.Context) ([]client.HashList, error)
 	Healthy(ctx context.Context) bool
@@ -617,6 +620,7 @@ var _ interface {
 	Upload(ctx context.Context, name string, module []byte) (v domain.PluginVersion, existed bool, err error)
 	UploadImage(ctx context.Context, file []byte) (image client.Attachment, err error)
 	Usage(ctx context.Context) ([]domain.RuleUsage, error)
+	VerifyShard(ctx context.Context, q domain.VerifyShard) (v domain.ShardVerification, err error)
 	Versions(ctx context.Context, name string) ([]domain.PluginVersion, error)
 	Webhook(ctx context.Context, id domain.ID) (client.Webhook, error)
 	WebhookEvents(ctx context.Context, id domain.ID, after uint64, p client.Page) (client.List[client.WebhookEntry], error)
@@ -654,6 +658,7 @@ var _ = func(v *client.Comment) {
 	var _ *int = &v.Likes
 	var _ *bool = &v.Liked
 	var _ *bool = &v.Inaccessible
+	var _ *bool = &v.Premoderated
 	var _ *api.ThreadStatus = &v.ThreadStatus
 }
 var _ map[client.Comment]bool
@@ -746,6 +751,7 @@ var _ = func(v *client.EmbedThread) {
 	var _ *domain.GuestPolicy = &v.Guests
 	var _ **api.Palette = &v.Palette
 	var _ *string = &v.Language
+	var _ *bool = &v.AskEmail
 	var _ *map[string]string = &v.Strings
 	var _ *[]string = &v.ReportReasons
 }
@@ -924,6 +930,7 @@ var _ = func(v *client.HashList) {
 	var _ *api.HashListSettings = &v.HashListSettings
 	var _ *api.HashListVersion = &v.HashListVersion
 	var _ *[]api.HashListVersion = &v.Versions
+	var _ **int = &v.Capacity
 }
 var _ = func(v *client.HashListSettings) {
 	var _ *string = &v.Description
@@ -1313,6 +1320,7 @@ var _ = func(v *client.NewEmbedComment) {
 	var _ *string = &v.Locale
 	var _ *domain.TextFormat = &v.Format
 	var _ **api.AttachmentRefs = &v.Images
+	var _ *string = &v.Email
 }
 var _ map[client.NewEmbedComment]bool
 var _ = func(v *client.NewImageBlock) {
@@ -1348,6 +1356,7 @@ var _ = func(v *client.NewLegalNotice) {
 	var _ *bool = &v.GoodFaith
 	var _ *string = &v.Language
 	var _ *string = &v.Solution
+	var _ *bool = &v.ShareSender
 }
 var _ = func(v *client.NewModelTest) {
 	var _ *api.ModelChange = &v.Endpoint
@@ -1578,6 +1587,7 @@ var _ = func(v *client.Post) {
 	var _ *int = &v.Likes
 	var _ *bool = &v.Liked
 	var _ *bool = &v.Inaccessible
+	var _ *bool = &v.Premoderated
 	var _ *bool = &v.Pinned
 	var _ *bool = &v.Locked
 	var _ *int = &v.CommentCount
@@ -1926,6 +1936,7 @@ var _ = func(v *client.Site) {
 	var _ *string = &v.Helpline
 	var _ *domain.QueueSettings = &v.Queue
 	var _ *int = &v.AutoLockDays
+	var _ *int = &v.SpamRetentionDays
 	var _ *domain.Purpose = &v.Purpose
 	var _ *bool = &v.StaffThreads
 	var _ *bool = &v.ImageUploads
@@ -1942,6 +1953,7 @@ var _ = func(v *client.SiteChange) {
 	var _ **string = &v.Helpline
 	var _ **[]string = &v.RefusedDomains
 	var _ **int = &v.AutoLockDays
+	var _ **int = &v.SpamRetentionDays
 	var _ **domain.Purpose = &v.Purpose
 	var _ **bool = &v.StaffThreads
 	var _ **bool = &v.ImageUploads

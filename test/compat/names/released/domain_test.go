@@ -22,6 +22,7 @@ var _ = func(v *domain.APIKey) {
 	var _ *domain.ID = &v.CreatedBy
 	var _ *time.Time = &v.ExpiresAt
 	var _ *time.Time = &v.UsedAt
+	var _ *bool = &v.Expired
 }
 var _ map[domain.APIKey]bool
 var _ interface {
@@ -171,6 +172,9 @@ var _ = func(v *domain.AnnounceProblem) {
 	var _ *domain.Meta = &v.Meta
 	var _ *string = &v.Check
 	var _ *string = &v.Message
+	var _ *bool = &v.Solved
+	var _ *bool = &v.Retry
+	var _ *string = &v.ChatMessage
 }
 var _ map[domain.AnnounceProblem]bool
 var _ interface {
@@ -218,6 +222,7 @@ var _ = func(v *domain.Application) {
 	var _ *bool = &v.NeedsApproval
 	var _ *string = &v.Message
 	var _ *domain.Answer = &v.Challenge
+	var _ *bool = &v.Permanent
 }
 var _ map[domain.Application]bool
 var _ interface {
@@ -397,6 +402,7 @@ var _ = func(v *domain.AuthorEmail) {
 	var _ *string = &v.Handle
 	var _ *domain.LinkCounts = &v.Links
 	var _ *domain.Answer = &v.Challenge
+	var _ *bool = &v.StaffInWidget
 }
 var _ map[domain.AuthorEmail]bool
 var _ interface {
@@ -679,6 +685,7 @@ var _ interface {
 	Chosen(rule string, author domain.ID) bool
 	Same(other *domain.Candidate) bool
 } = new(domain.Candidate)
+var _ func(t *time.Time, limit time.Time) bool = domain.CapTime
 var _ = (*[]domain.Category)((*domain.Categories)(nil))
 var _ interface {
 	Find(slug string) (domain.Category, bool)
@@ -700,6 +707,12 @@ var _ = func(v *domain.CategoryChange) {
 }
 var _ map[domain.CategoryChange]bool
 var _ func(slug string) string = domain.CategoryKey
+var _ = func(v *domain.CategoryRequest) {
+	var _ *uint32 = &v.Rev
+	var _ *string = &v.From
+	var _ *string = &v.To
+}
+var _ map[domain.CategoryRequest]bool
 var _ = map[bool]domain.PriorityCause{false: domain.CauseCrisis, domain.CauseCrisis == "crisis": domain.CauseCrisis}
 var _ = map[bool]domain.PriorityCause{false: domain.CauseDanger, domain.CauseDanger == "danger": domain.CauseDanger}
 var _ = map[bool]domain.PriorityCause{false: domain.CauseEscalated, domain.CauseEscalated == "escalated": domain.CauseEscalated}
@@ -903,6 +916,7 @@ var _ = func(v *domain.ChangeSite) {
 	var _ *uint64 = &v.IfMatch
 	var _ **[]string = &v.RefusedDomains
 	var _ **int = &v.AutoLockDays
+	var _ **int = &v.SpamRetentionDays
 	var _ *domain.PerspectiveChange = &v.Perspective
 	var _ **domain.OIDCChange = &v.OIDC
 	var _ **domain.BrandingChange = &v.Branding
@@ -986,6 +1000,7 @@ var _ func(bio string) error = domain.CheckBio
 var _ func(category string, space string, format int) error = domain.CheckCategoryIn
 var _ = map[bool]string{false: domain.CheckCertificate, domain.CheckCertificate == "certificate": domain.CheckCertificate}
 var _ func(events []string) error = domain.CheckChatEvents
+var _ = map[bool]string{false: domain.CheckClock, domain.CheckClock == "clock": domain.CheckClock}
 var _ = map[bool]string{false: domain.CheckCluster, domain.CheckCluster == "cluster": domain.CheckCluster}
 var _ func(text string) error = domain.CheckComment
 var _ func(text string, images *domain.Images) error = domain.CheckCommentWithImages
@@ -1013,6 +1028,17 @@ var _ func(events []string, space string) error = domain.CheckWebhookEvents
 var _ func(address string) error = domain.CheckWebhookURL
 var _ = map[bool]string{false: domain.CheckWebhooks, domain.CheckWebhooks == "webhooks": domain.CheckWebhooks}
 var _ = map[bool]string{false: domain.ClaimEmail, domain.ClaimEmail == "email": domain.ClaimEmail}
+var _ = func(v *domain.ClaimGuestConfirmation) {
+	var _ *domain.Meta = &v.Meta
+	var _ *domain.ID = &v.User
+	var _ *domain.ID = &v.ID
+	var _ *domain.ID = &v.Mail
+	var _ *domain.ID = &v.Comment
+}
+var _ map[domain.ClaimGuestConfirmation]bool
+var _ interface {
+	CommandMeta() *domain.Meta
+} = new(domain.ClaimGuestConfirmation)
 var _ = map[bool]string{false: domain.ClaimName, domain.ClaimName == "name": domain.ClaimName}
 var _ = func(v *domain.ClaimTicket) {
 	var _ *domain.Meta = &v.Meta
@@ -1024,6 +1050,7 @@ var _ interface {
 	CommandMeta() *domain.Meta
 } = new(domain.ClaimTicket)
 var _ func(agent string) string = domain.CleanAgent
+var _ = map[bool]time.Duration{false: domain.ClockLeeway, domain.ClockLeeway == 60000000000: domain.ClockLeeway}
 var _ = func(v *domain.ClusterChanged) {
 	var _ *uint64 = &v.Version
 }
@@ -1155,6 +1182,7 @@ var _ = func(v *domain.Comment) {
 	var _ *domain.Content = &v.Content
 	var _ *string = &v.ShownText
 	var _ *domain.ID = &v.Answers
+	var _ **domain.ReportedPage = &v.Page
 }
 var _ map[domain.Comment]bool
 var _ interface {
@@ -1165,6 +1193,7 @@ var _ interface {
 	Matches(version uint64) bool
 	ModifiedAt() time.Time
 	Outcome() domain.NoticeKind
+	Premoderated() bool
 	Public() (domain.Comment, bool)
 	Reviewed(s domain.Status, at time.Time) time.Time
 	TakesBack(d *domain.Decision) bool
@@ -1192,6 +1221,7 @@ var _ interface {
 	Mention(now *domain.Mentions, at time.Time)
 	ModifiedAt() time.Time
 	Outcome() domain.NoticeKind
+	Premoderated() bool
 	Public() (domain.Comment, bool)
 	PublicFields() domain.PublicFields
 	Publish()
@@ -1206,6 +1236,7 @@ var _ interface {
 	TakesBack(d *domain.Decision) bool
 	Update(s *domain.Standing)
 	Visible() bool
+	Withheld() bool
 } = new(domain.Comment)
 var _ = func(v *domain.CommentChange) {
 	var _ *domain.Comment = &v.Comment
@@ -1220,6 +1251,7 @@ var _ = func(v *domain.CommentCreated) {
 	var _ *bool = &v.OnTopicLink
 	var _ *domain.QuoteSet = &v.Quotes
 	var _ *domain.QuoteSet = &v.Attributions
+	var _ **domain.TopicFacts = &v.Topic
 	var _ *uint64 = &v.Epoch
 	var _ **domain.Restored = &v.Restored
 }
@@ -1242,6 +1274,7 @@ var _ = func(v *domain.CommentEdited) {
 	var _ *bool = &v.OnTopicLink
 	var _ *domain.QuoteSet = &v.Quotes
 	var _ *domain.QuoteSet = &v.Attributions
+	var _ **domain.TopicFacts = &v.Topic
 	var _ **domain.Restored = &v.Restored
 }
 var _ map[domain.CommentEdited]bool
@@ -1287,6 +1320,15 @@ var _ = (*string)((*domain.ConfigSource)(nil))
 var _ interface {
 	Words() string
 } = *new(domain.ConfigSource)
+var _ = func(v *domain.ConfirmGuestEmail) {
+	var _ *domain.Meta = &v.Meta
+	var _ *domain.ID = &v.User
+	var _ *domain.ID = &v.ID
+}
+var _ map[domain.ConfirmGuestEmail]bool
+var _ interface {
+	CommandMeta() *domain.Meta
+} = new(domain.ConfirmGuestEmail)
 var _ = map[bool]domain.NoticeAction{false: domain.ConfirmNotice, domain.ConfirmNotice == "confirm": domain.ConfirmNotice}
 var _ = map[bool]domain.Kind{false: domain.Conflict, domain.Conflict == 7: domain.Conflict}
 var _ = func(v *domain.Confusion) {
@@ -1351,6 +1393,7 @@ var _ interface {
 	Matches(version uint64) bool
 	ModifiedAt() time.Time
 	Outcome() domain.NoticeKind
+	Premoderated() bool
 	Reviewed(s domain.Status, at time.Time) time.Time
 	TakesBack(d *domain.Decision) bool
 	Visible() bool
@@ -1375,6 +1418,7 @@ var _ interface {
 	Mention(now *domain.Mentions, at time.Time)
 	ModifiedAt() time.Time
 	Outcome() domain.NoticeKind
+	Premoderated() bool
 	Publish()
 	Reimport(s *domain.Standing) domain.RestoreOutcome
 	Remove(reason string, at time.Time) bool
@@ -1384,6 +1428,7 @@ var _ interface {
 	TakesBack(d *domain.Decision) bool
 	Update(s *domain.Standing)
 	Visible() bool
+	Withheld() bool
 } = new(domain.Content)
 var _ = func(v *domain.ContentBaseline) {
 	var _ *domain.ContentState = &v.State
@@ -1474,6 +1519,8 @@ var _ = func(v *domain.CreateComment) {
 	var _ **domain.Mentions = &v.Mentions
 	var _ *bool = &v.Merged
 	var _ **domain.Images = &v.Images
+	var _ **domain.TopicFacts = &v.Topic
+	var _ **domain.ReportedPage = &v.Page
 }
 var _ map[domain.CreateComment]bool
 var _ interface {
@@ -1631,13 +1678,16 @@ var _ interface {
 	Crisis() bool
 	Deciding() (strictest *domain.RuleOutcome)
 	ForAuthor() domain.Decision
+	HoldCause() domain.HoldCause
 	HumanLabel() bool
 	InTrial() bool
 	Late() bool
 	MentionsSelfHarm() bool
+	OnlyWaits() bool
 	Ordered() bool
 	Origin() domain.Origin
 	Overturned(later []domain.Decision) bool
+	Premoderated() bool
 	Prevails() bool
 	ReasonCode() domain.ReasonCode
 	Redact(es domain.Erasures) bool
@@ -1647,6 +1697,7 @@ var _ interface {
 	SetApplied(messages []domain.SentMessage, labels []domain.AddedLabel)
 	SetReason(format int, code domain.ReasonCode, text string)
 	Statement() *domain.Statement
+	StatusByRules() domain.Status
 	StoppedByRules() bool
 	Sweeping() bool
 	Verdict() domain.Verdict
@@ -1688,6 +1739,7 @@ var _ = map[bool]float64{false: domain.DefaultLearningShare, domain.DefaultLearn
 var _ = map[bool]int{false: domain.DefaultLimit, domain.DefaultLimit == 20: domain.DefaultLimit}
 var _ func() domain.ModelSettings = domain.DefaultLocalModelSettings
 var _ func() domain.ModelSettings = domain.DefaultModelSettings
+var _ = map[bool]int{false: domain.DefaultSpamRetentionDays, domain.DefaultSpamRetentionDays == 180: domain.DefaultSpamRetentionDays}
 var _ func() domain.StrikeSettings = domain.DefaultStrikeSettings
 var _ = map[bool]time.Duration{false: domain.DefaultWarningDuration, domain.DefaultWarningDuration == 2592000000000000: domain.DefaultWarningDuration}
 var _ = map[bool]domain.CategoryAction{false: domain.DeleteCategory, domain.DeleteCategory == 3: domain.DeleteCategory}
@@ -1887,6 +1939,7 @@ var _ = func(v *domain.DryRun) {
 	var _ *[]domain.DraftList = &v.Lists
 	var _ *int = &v.Items
 	var _ *bool = &v.Excerpts
+	var _ *[]string = &v.Without
 }
 var _ = func(v *domain.DryRunResult) {
 	var _ *[]domain.DraftProblem = &v.Problems
@@ -1912,6 +1965,7 @@ var _ = func(v *domain.EditComment) {
 	var _ **domain.Mentions = &v.Mentions
 	var _ *bool = &v.Merged
 	var _ **domain.Images = &v.Images
+	var _ **domain.TopicFacts = &v.Topic
 }
 var _ map[domain.EditComment]bool
 var _ interface {
@@ -1929,6 +1983,8 @@ var _ = func(v *domain.EditPost) {
 	var _ **domain.Mentions = &v.Mentions
 	var _ **domain.Tags = &v.Tags
 	var _ **domain.Images = &v.Images
+	var _ **domain.TopicFacts = &v.Topic
+	var _ **string = &v.Category
 }
 var _ map[domain.EditPost]bool
 var _ interface {
@@ -1952,6 +2008,7 @@ var _ = func(v *domain.EmailMessage) {
 	var _ *string = &v.Text
 	var _ *domain.ID = &v.Thread
 	var _ *string = &v.Unsubscribe
+	var _ *bool = &v.Test
 }
 var _ map[domain.EmailMessage]bool
 var _ = func(v *domain.EmailNotification) {
@@ -1963,6 +2020,9 @@ var _ = func(v *domain.EmailNotification) {
 	var _ *int64 = &v.Version
 	var _ *bool = &v.Move
 	var _ *bool = &v.Message
+	var _ *bool = &v.SpamExpiry
+	var _ *string = &v.Space
+	var _ *bool = &v.Confirmation
 }
 var _ map[domain.EmailNotification]bool
 var _ = map[bool]domain.EmailCategories{false: domain.EmailReplies, domain.EmailReplies == 1: domain.EmailReplies}
@@ -2068,6 +2128,8 @@ var _ interface {
 	Unquote(t *domain.OutsideText) bool
 } = *new(domain.Erasures)
 var _ *error = &domain.ErrJobStopped
+var _ *error = &domain.ErrKeyReused
+var _ *error = &domain.ErrReplyDeleted
 var _ *error = &domain.ErrTooManyPasskeys
 var _ = func(v *domain.Error) {
 	var _ *domain.Kind = &v.Kind
@@ -2139,6 +2201,7 @@ var _ = map[bool]domain.EventType{false: domain.EvPostModerated, domain.EvPostMo
 var _ = map[bool]domain.EventType{false: domain.EvRaidCandidate, domain.EvRaidCandidate == 75: domain.EvRaidCandidate}
 var _ = map[bool]domain.EventType{false: domain.EvRaidChanged, domain.EvRaidChanged == 94: domain.EvRaidChanged}
 var _ = map[bool]domain.EventType{false: domain.EvRaidCopyLeft, domain.EvRaidCopyLeft == 76: domain.EvRaidCopyLeft}
+var _ = map[bool]domain.EventType{false: domain.EvReportPrioritized, domain.EvReportPrioritized == 64: domain.EvReportPrioritized}
 var _ = map[bool]domain.EventType{false: domain.EvRuleSetChanged, domain.EvRuleSetChanged == 101: domain.EvRuleSetChanged}
 var _ = map[bool]domain.EventType{false: domain.EvRuleSurge, domain.EvRuleSurge == 69: domain.EvRuleSurge}
 var _ = map[bool]domain.EventType{false: domain.EvSanctionChanged, domain.EvSanctionChanged == 400: domain.EvSanctionChanged}
@@ -2178,6 +2241,16 @@ var _ = func(v *domain.Evidence) {
 	var _ *domain.Item = &v.Item
 	var _ *[][]byte = &v.Reads
 }
+var _ = func(v *domain.ExpireItem) {
+	var _ *domain.Meta = &v.Meta
+	var _ *domain.ID = &v.ID
+	var _ *uint64 = &v.Moved
+}
+var _ map[domain.ExpireItem]bool
+var _ interface {
+	Check(item *domain.Content) error
+	CommandMeta() *domain.Meta
+} = new(domain.ExpireItem)
 var _ = func(v *domain.ExplainRequest) {
 	var _ *domain.ID = &v.Decision
 	var _ *[]string = &v.Spaces
@@ -2432,6 +2505,7 @@ var _ map[domain.ForgetSuggestions]bool
 var _ interface {
 	CommandMeta() *domain.Meta
 } = new(domain.ForgetSuggestions)
+var _ = map[bool]int{false: domain.Format10, domain.Format10 == 10: domain.Format10}
 var _ = map[bool]int{false: domain.Format6, domain.Format6 == 6: domain.Format6}
 var _ = map[bool]int{false: domain.Format7, domain.Format7 == 7: domain.Format7}
 var _ = map[bool]int{false: domain.Format8, domain.Format8 == 8: domain.Format8}
@@ -2469,6 +2543,7 @@ var _ interface {
 	CommandMeta() *domain.Meta
 } = new(domain.FoundCluster)
 var _ = map[bool]int{false: domain.FullScore, domain.FullScore == 10000: domain.FullScore}
+var _ func(t time.Time, now time.Time) bool = domain.FutureDated
 var _ = map[bool]time.Duration{false: domain.GeneratedTTL, domain.GeneratedTTL == 600000000000: domain.GeneratedTTL}
 var _ = func(v *domain.GiveName) {
 	var _ *domain.Meta = &v.Meta
@@ -2554,6 +2629,27 @@ var _ = func(v *domain.GroupReport) {
 	var _ *string = &v.Slowest
 }
 var _ = map[bool]string{false: domain.GroupStopped, domain.GroupStopped == "stopped": domain.GroupStopped}
+var _ = func(v *domain.GuestEmail) {
+	var _ *domain.ID = &v.ID
+	var _ *string = &v.Address
+	var _ *string = &v.Language
+	var _ *bool = &v.Confirmed
+	var _ *time.Time = &v.Expires
+	var _ *domain.ID = &v.Mail
+	var _ *domain.ID = &v.Comment
+}
+var _ map[domain.GuestEmail]bool
+var _ interface {
+	Expired(at time.Time) bool
+} = *new(domain.GuestEmail)
+var _ = map[bool]time.Duration{false: domain.GuestEmailLife, domain.GuestEmailLife == 604800000000000: domain.GuestEmailLife}
+var _ interface {
+	ClaimGuestConfirmation(ctx context.Context, c domain.ClaimGuestConfirmation) error
+	ConfirmGuestEmail(ctx context.Context, c domain.ConfirmGuestEmail) error
+	GuestEmail(ctx context.Context, user domain.ID) (domain.GuestEmail, error)
+	GuestsWithEmail(ctx context.Context, address string) ([]domain.ID, error)
+	SetGuestEmail(ctx context.Context, c domain.SetGuestEmail) error
+} = domain.GuestEmailService(nil)
 var _ = (*string)((*domain.GuestPolicy)(nil))
 var _ = map[bool]domain.GuestPolicy{false: domain.GuestsAllowed, domain.GuestsAllowed == "allowed": domain.GuestsAllowed}
 var _ = map[bool]domain.GuestPolicy{false: domain.GuestsHeld, domain.GuestsHeld == "held": domain.GuestsHeld}
@@ -2597,6 +2693,7 @@ var _ interface {
 	ChangeHashes(ctx context.Context, c domain.ChangeHashes) (domain.ChangedHashes, error)
 	DeleteHashList(ctx context.Context, c domain.DeleteHashList) error
 	HashList(ctx context.Context, space string, name string) (domain.HashList, error)
+	HashListCapacity(list *domain.HashList) int
 	HashLists(ctx context.Context, space string) ([]domain.HashList, error)
 	Hashes(ctx context.Context, list *domain.HashList, version uint64) ([]domain.ImageHash, error)
 	SaveHashList(ctx context.Context, c domain.SaveHashList) (domain.HashList, error)
@@ -2640,6 +2737,10 @@ var _ interface {
 	Failing() domain.HealthChecks
 } = *new(domain.HealthChecks)
 var _ = map[bool]domain.HealthState{false: domain.HealthFailing, domain.HealthFailing == "failing": domain.HealthFailing}
+var _ = func(v *domain.HealthMessage) {
+	var _ *bool = &v.Solved
+	var _ *[]string = &v.Sentences
+}
 var _ = map[bool]domain.HealthState{false: domain.HealthOK, domain.HealthOK == "ok": domain.HealthOK}
 var _ = map[bool]domain.HealthState{false: domain.HealthOff, domain.HealthOff == "off": domain.HealthOff}
 var _ = func(v *domain.HealthReport) {
@@ -2653,6 +2754,13 @@ var _ interface {
 var _ = (*string)((*domain.HealthState)(nil))
 var _ = map[bool]domain.HealthState{false: domain.HealthUnknown, domain.HealthUnknown == "unknown": domain.HealthUnknown}
 var _ = map[bool]domain.Status{false: domain.Held, domain.Held == 4: domain.Held}
+var _ = map[bool]domain.HoldCause{false: domain.HeldForApproval, domain.HeldForApproval == "approval": domain.HeldForApproval}
+var _ = map[bool]domain.HoldCause{false: domain.HeldForImages, domain.HeldForImages == "images": domain.HeldForImages}
+var _ = map[bool]domain.HoldCause{false: domain.HeldForSwearing, domain.HeldForSwearing == "swearing": domain.HeldForSwearing}
+var _ = map[bool]domain.HoldCause{false: domain.HeldInLockdown, domain.HeldInLockdown == "lockdown": domain.HeldInLockdown}
+var _ = map[bool]domain.HoldCause{false: domain.HeldInRaid, domain.HeldInRaid == "raid": domain.HeldInRaid}
+var _ = map[bool]domain.HoldCause{false: domain.HeldOtherwise, domain.HeldOtherwise == "other": domain.HeldOtherwise}
+var _ = map[bool]domain.HoldCause{false: domain.HeldSignUp, domain.HeldSignUp == "signup": domain.HeldSignUp}
 var _ = map[bool]string{false: domain.HiddenByReportsReason, domain.HiddenByReportsReason == "It was reported by trusted members, so it is hidden until a moderator has reviewed it.": domain.HiddenByReportsReason}
 var _ = func(v *domain.Hint) {
 	var _ *domain.HintKind = &v.Kind
@@ -2677,6 +2785,13 @@ var _ = map[bool]domain.HintKind{false: domain.HintLike, domain.HintLike == 6: d
 var _ = map[bool]domain.HintKind{false: domain.HintNotice, domain.HintNotice == 5: domain.HintNotice}
 var _ = map[bool]domain.HintKind{false: domain.HintTicket, domain.HintTicket == 4: domain.HintTicket}
 var _ = map[bool]domain.HoldMode{false: domain.HoldAll, domain.HoldAll == "all": domain.HoldAll}
+var _ = (*string)((*domain.HoldCause)(nil))
+var _ interface {
+	Rule() (plugin string, name string)
+} = *new(domain.HoldCause)
+var _ interface {
+	CountHoldCauses(ctx context.Context, spaces []string, limit int) (counts map[domain.HoldCause]int, partial bool, err error)
+} = domain.HoldCauseQuery(nil)
 var _ = map[bool]domain.HoldMode{false: domain.HoldFirst, domain.HoldFirst == "first": domain.HoldFirst}
 var _ = (*string)((*domain.HoldMode)(nil))
 var _ = map[bool]domain.HoldMode{false: domain.HoldSuspicious, domain.HoldSuspicious == "suspicious": domain.HoldSuspicious}
@@ -2709,6 +2824,7 @@ var _ interface {
 	Imported() domain.ID
 	IsZero() bool
 	MarshalText() ([]byte, error)
+	Short() domain.ShortID
 	Slot() domain.Slot
 	String() string
 	Time() time.Time
@@ -2719,6 +2835,7 @@ var _ interface {
 	Imported() domain.ID
 	IsZero() bool
 	MarshalText() ([]byte, error)
+	Short() domain.ShortID
 	Slot() domain.Slot
 	String() string
 	Time() time.Time
@@ -2877,6 +2994,12 @@ var _ = func(v *domain.Impact) {
 	var _ *domain.ImpactGroup = &v.Released
 	var _ *domain.ImpactGroup = &v.Failed
 	var _ *int = &v.FailedBefore
+	var _ *domain.ImpactGroup = &v.Queued
+	var _ *domain.ImpactGroup = &v.Messaged
+	var _ *domain.ImpactGroup = &v.Labeled
+	var _ *int = &v.Published
+	var _ *int = &v.Stopped
+	var _ *int = &v.Unrecorded
 }
 var _ interface {
 	Changed() int
@@ -2892,6 +3015,9 @@ var _ = func(v *domain.ImpactSample) {
 	var _ *string = &v.Rule
 	var _ *string = &v.Failure
 	var _ *string = &v.Text
+	var _ *string = &v.Detail
+	var _ *time.Time = &v.Written
+	var _ *domain.Status = &v.Status
 }
 var _ map[domain.ImpactSample]bool
 var _ = func(v *domain.Import) {
@@ -3080,6 +3206,7 @@ var _ = func(v *domain.InvestigationSearch) {
 	var _ *int = &v.Limit
 	var _ *domain.ID = &v.Before
 	var _ *bool = &v.Quick
+	var _ *bool = &v.Patient
 	var _ *string = &v.Key
 }
 var _ interface {
@@ -3149,6 +3276,7 @@ var _ interface {
 	BodyRecorded() bool
 	ByNewAccount() bool
 	ByNewcomer() bool
+	ByStaffInWidget() bool
 	CurrentTags() domain.PostTags
 	EnsureSignals() *domain.Signals
 	Excerpt(n int) string
@@ -3163,6 +3291,7 @@ var _ interface {
 	RuleRevision() uint64
 	SetBody(body string, source string)
 	SetPublicFields(f domain.PublicFields)
+	Topic() (facts domain.TopicFacts, known bool)
 	TypedSource() (source string, known bool)
 } = new(domain.Item)
 var _ = (*uint8)((*domain.ItemKind)(nil))
@@ -3472,6 +3601,7 @@ var _ = func(v *domain.LegalNotice) {
 var _ interface {
 	CanAnswer() bool
 	CanObject() bool
+	CanShareSender() bool
 	NeedsEmail() bool
 	Result() domain.ReportResult
 	Shown() domain.LegalOutcome
@@ -3634,6 +3764,12 @@ var _ map[domain.LinkPage]bool
 var _ interface {
 	CommandMeta() *domain.Meta
 } = new(domain.LinkPage)
+var _ = func(v *domain.LinkReport) {
+	var _ *[]string = &v.Working
+	var _ *[]string = &v.Broken
+	var _ *bool = &v.HalfConnected
+	var _ *bool = &v.Recovering
+}
 var _ = func(v *domain.LinkedIdentities) {
 	var _ *domain.User = &v.User
 	var _ *[]domain.LinkedIdentity = &v.Identities
@@ -3714,6 +3850,7 @@ var _ = func(v *domain.Mail) {
 	var _ *[]domain.EmailNotification = &v.Notifications
 	var _ *bool = &v.Truncated
 }
+var _ = map[bool]time.Duration{false: domain.MailLife, domain.MailLife == 1209600000000000: domain.MailLife}
 var _ func(address string) string = domain.Mailbox
 var _ = func(v *domain.Manifest) {
 	var _ *string = &v.Name
@@ -3845,6 +3982,7 @@ var _ = map[bool]int{false: domain.MaxLinkKeys, domain.MaxLinkKeys == 4: domain.
 var _ = map[bool]int{false: domain.MaxLinkedIdentities, domain.MaxLinkedIdentities == 10: domain.MaxLinkedIdentities}
 var _ = map[bool]int{false: domain.MaxList, domain.MaxList == 8388608: domain.MaxList}
 var _ = map[bool]int{false: domain.MaxListDescription, domain.MaxListDescription == 200: domain.MaxListDescription}
+var _ = map[bool]int{false: domain.MaxListRequest, domain.MaxListRequest == 8388608: domain.MaxListRequest}
 var _ = map[bool]time.Duration{false: domain.MaxLockdown, domain.MaxLockdown == 604800000000000: domain.MaxLockdown}
 var _ = map[bool]int{false: domain.MaxLogoBytes, domain.MaxLogoBytes == 32768: domain.MaxLogoBytes}
 var _ = map[bool]int{false: domain.MaxManifest, domain.MaxManifest == 262144: domain.MaxManifest}
@@ -3928,6 +4066,7 @@ var _ = map[bool]int{false: domain.MaxSpaceName, domain.MaxSpaceName == 100: dom
 var _ = map[bool]int{false: domain.MaxSpaceOrder, domain.MaxSpaceOrder == 10000: domain.MaxSpaceOrder}
 var _ = map[bool]int{false: domain.MaxSpaceRules, domain.MaxSpaceRules == 10: domain.MaxSpaceRules}
 var _ = map[bool]int{false: domain.MaxSpaces, domain.MaxSpaces == 1000: domain.MaxSpaces}
+var _ = map[bool]int{false: domain.MaxSpamRetentionDays, domain.MaxSpamRetentionDays == 3650: domain.MaxSpamRetentionDays}
 var _ = map[bool]int{false: domain.MaxStrikeDays, domain.MaxStrikeDays == 3650: domain.MaxStrikeDays}
 var _ = map[bool]int{false: domain.MaxStrikePoints, domain.MaxStrikePoints == 1000: domain.MaxStrikePoints}
 var _ = map[bool]int{false: domain.MaxStrikeThresholds, domain.MaxStrikeThresholds == 10: domain.MaxStrikeThresholds}
@@ -3950,6 +4089,8 @@ var _ = map[bool]int{false: domain.MaxTrustedDomains, domain.MaxTrustedDomains =
 var _ = map[bool]int{false: domain.MaxUnpublishedImageBytes, domain.MaxUnpublishedImageBytes == 52428800: domain.MaxUnpublishedImageBytes}
 var _ = map[bool]int{false: domain.MaxUnread, domain.MaxUnread == 100: domain.MaxUnread}
 var _ = map[bool]int{false: domain.MaxUserName, domain.MaxUserName == 60: domain.MaxUserName}
+var _ = map[bool]int{false: domain.MaxViewComments, domain.MaxViewComments == 500: domain.MaxViewComments}
+var _ = map[bool]int{false: domain.MaxViewRows, domain.MaxViewRows == 1000: domain.MaxViewRows}
 var _ = map[bool]int{false: domain.MaxWebhookEvents, domain.MaxWebhookEvents == 100000: domain.MaxWebhookEvents}
 var _ = map[bool]int{false: domain.MaxWebhookSecrets, domain.MaxWebhookSecrets == 10: domain.MaxWebhookSecrets}
 var _ = map[bool]int{false: domain.MaxWebhookURL, domain.MaxWebhookURL == 2000: domain.MaxWebhookURL}
@@ -3957,6 +4098,7 @@ var _ = map[bool]int{false: domain.MaxWebhookWaiting, domain.MaxWebhookWaiting =
 var _ = map[bool]int{false: domain.MaxWebhooks, domain.MaxWebhooks == 20: domain.MaxWebhooks}
 var _ = map[bool]int{false: domain.MaxWebhooksAll, domain.MaxWebhooksAll == 500: domain.MaxWebhooksAll}
 var _ = map[bool]int{false: domain.MaxWhy, domain.MaxWhy == 500: domain.MaxWhy}
+var _ = map[bool]time.Duration{false: domain.MaxZoneOffset, domain.MaxZoneOffset == 54000000000000: domain.MaxZoneOffset}
 var _ = func(v *domain.MedianTime) {
 	var _ *int = &v.AtMostSeconds
 	var _ *int = &v.OverSeconds
@@ -4036,6 +4178,7 @@ var _ = func(v *domain.Meta) {
 	var _ *time.Time = &v.At
 	var _ *bool = &v.Fresh
 	var _ **domain.AuditRecord = &v.Audit
+	var _ *string = &v.RetryNote
 }
 var _ map[domain.Meta]bool
 var _ interface {
@@ -4047,6 +4190,7 @@ var _ = map[bool]float64{false: domain.MinLearningShare, domain.MinLearningShare
 var _ = map[bool]int{false: domain.MinLearningViolations, domain.MinLearningViolations == 10: domain.MinLearningViolations}
 var _ = map[bool]int{false: domain.MinModelTextBytes, domain.MinModelTextBytes == 1000: domain.MinModelTextBytes}
 var _ = map[bool]int{false: domain.MinPassword, domain.MinPassword == 8: domain.MinPassword}
+var _ = map[bool]int{false: domain.MinSpamRetentionDays, domain.MinSpamRetentionDays == 30: domain.MinSpamRetentionDays}
 var _ = map[bool]int{false: domain.MinTreeReplies, domain.MinTreeReplies == 50: domain.MinTreeReplies}
 var _ = func(v *domain.ModelAnswer) {
 	var _ *string = &v.Endpoint
@@ -4285,6 +4429,7 @@ var _ = func(v *domain.NamedList) {
 	var _ *[]domain.ListVersion = &v.Versions
 	var _ *[]domain.ListUse = &v.UsedBy
 }
+var _ = map[bool]int{false: domain.NamedParentDepth, domain.NamedParentDepth == 4: domain.NamedParentDepth}
 var _ func(have int, want int) error = domain.NeedsFormat
 var _ interface {
 	NetworkKeys(ctx context.Context) ([][]byte, error)
@@ -4320,6 +4465,10 @@ var _ = func(v *domain.NodeReport) {
 	var _ *string = &v.CertificateError
 	var _ *uint64 = &v.DiskTotal
 	var _ *string = &v.ProxyError
+	var _ *string = &v.ClockError
+	var _ *string = &v.DamagedFiles
+	var _ *string = &v.PurgeError
+	var _ *domain.LinkReport = &v.Links
 }
 var _ = func(v *domain.NodeStatus) {
 	var _ *string = &v.Node
@@ -4343,6 +4492,9 @@ var _ = func(v *domain.NodeStatus) {
 	var _ *string = &v.CertificateError
 	var _ *uint64 = &v.DiskTotal
 	var _ *string = &v.ProxyError
+	var _ *string = &v.ClockError
+	var _ *string = &v.DamagedFiles
+	var _ *string = &v.PurgeError
 }
 var _ map[domain.NodeStatus]bool
 var _ func(email string) (string, error) = domain.NormalizeEmail
@@ -4405,6 +4557,7 @@ var _ = func(v *domain.NoticeDetails) {
 	var _ *string = &v.Email
 	var _ *string = &v.Objection
 	var _ *[]domain.LegalReply = &v.Replies
+	var _ *bool = &v.Shared
 }
 var _ = map[bool]time.Duration{false: domain.NoticeDue, domain.NoticeDue == 172800000000000: domain.NoticeDue}
 var _ = map[bool]domain.NoticeKind{false: domain.NoticeEdited, domain.NoticeEdited == 7: domain.NoticeEdited}
@@ -4476,6 +4629,11 @@ var _ interface {
 var _ interface {
 	ChangeEmailSettings(ctx context.Context, c domain.ChangeEmailSettings) (domain.EmailSettings, error)
 	ChangeFollows(ctx context.Context, c domain.ChangeFollows) (domain.Position, error)
+	ClaimGuestConfirmation(ctx context.Context, c domain.ClaimGuestConfirmation) error
+	ConfirmGuestEmail(ctx context.Context, c domain.ConfirmGuestEmail) error
+	GuestEmail(ctx context.Context, user domain.ID) (domain.GuestEmail, error)
+	GuestsWithEmail(ctx context.Context, address string) ([]domain.ID, error)
+	SetGuestEmail(ctx context.Context, c domain.SetGuestEmail) error
 } = domain.NotificationService(nil)
 var _ = map[bool]time.Duration{false: domain.NotificationWindow, domain.NotificationWindow == 604800000000000: domain.NotificationWindow}
 var _ = map[bool]string{false: domain.OIDCAny, domain.OIDCAny == "*": domain.OIDCAny}
@@ -4534,6 +4692,7 @@ var _ = func(v *domain.Objector) {
 }
 var _ map[domain.Objector]bool
 var _ = map[bool]domain.CommentOrder{false: domain.OldestFirst, domain.OldestFirst == 0: domain.OldestFirst}
+var _ func(all []domain.Decision) (waited bool) = domain.OnlyWaited
 var _ = func(v *domain.OpenTicket) {
 	var _ *domain.Meta = &v.Meta
 	var _ *domain.Principal = &v.By
@@ -4669,6 +4828,7 @@ var _ = func(v *domain.Page) {
 	var _ *domain.ID = &v.Author
 	var _ *[]domain.ID = &v.IDs
 	var _ *string = &v.Category
+	var _ *bool = &v.Unread
 }
 var _ = func(v *domain.PageLink) {
 	var _ *domain.PageName = &v.Name
@@ -4720,6 +4880,7 @@ var _ func(list string, separator string) (positions []domain.Position, err erro
 var _ func(name string) domain.ReasonCode = domain.ParseReasonCode
 var _ func(names []string) (domain.Roles, error) = domain.ParseRoles
 var _ func(names []string) (ss domain.Scopes, err error) = domain.ParseScopes
+var _ func(text string) ([]domain.ShortID, error) = domain.ParseShortIDs
 var _ func(name string) (domain.Roles, error) = domain.ParseSpaceRole
 var _ func(names ...string) (domain.Tags, error) = domain.ParseTags
 var _ = func(v *domain.Passkey) {
@@ -4766,13 +4927,26 @@ var _ = func(v *domain.PeopleFilter) {
 	var _ *bool = &v.Emails
 	var _ *domain.Roles = &v.Role
 	var _ *time.Time = &v.Suspended
+	var _ *domain.PeopleOrder = &v.Order
+	var _ *bool = &v.WithActivity
 }
 var _ map[domain.PeopleFilter]bool
 var _ = map[bool]int{false: domain.PeopleFormat, domain.PeopleFormat == 5: domain.PeopleFormat}
+var _ = map[bool]domain.PeopleOrder{false: domain.PeopleMostActive, domain.PeopleMostActive == 1: domain.PeopleMostActive}
+var _ = map[bool]domain.PeopleOrder{false: domain.PeopleNewest, domain.PeopleNewest == 0: domain.PeopleNewest}
+var _ = (*uint8)((*domain.PeopleOrder)(nil))
 var _ = func(v *domain.PeoplePage) {
 	var _ *[]domain.User = &v.People
 	var _ *string = &v.Next
+	var _ *map[domain.ID]domain.PersonActivity = &v.Activity
 }
+var _ = map[bool]domain.PeopleOrder{false: domain.PeopleRecentlyActive, domain.PeopleRecentlyActive == 2: domain.PeopleRecentlyActive}
+var _ = func(v *domain.PersonActivity) {
+	var _ *int = &v.Posts
+	var _ *int = &v.Comments
+	var _ *time.Time = &v.Latest
+}
+var _ map[domain.PersonActivity]bool
 var _ = func(v *domain.PerspectiveChange) {
 	var _ **bool = &v.DropIn
 	var _ *bool = &v.DismissGaps
@@ -4964,6 +5138,7 @@ var _ = func(v *domain.Post) {
 	var _ *time.Time = &v.PinnedAt
 	var _ *domain.ThreadLock = &v.Lock
 	var _ *bool = &v.Embedded
+	var _ *domain.ID = &v.TitledBy
 	var _ *domain.Tags = &v.Tags
 	var _ *domain.Tags = &v.ShownTags
 	var _ *bool = &v.Relocated
@@ -4983,6 +5158,7 @@ var _ interface {
 	ModifiedAt() time.Time
 	Outcome() domain.NoticeKind
 	Pinned() bool
+	Premoderated() bool
 	Public() (domain.Post, bool)
 	Ref() domain.PostRef
 	Reviewed(s domain.Status, at time.Time) time.Time
@@ -4997,6 +5173,8 @@ var _ interface {
 	ApplyAutoLock(days int, now time.Time)
 	AutoLockAt(days int) time.Time
 	Awaits(d *domain.Decision) bool
+	CategoryAt(rev uint32) string
+	CheckCategoryEditor(by domain.Principal) error
 	ClearShown()
 	Correct(s *domain.Standing) (by domain.ID)
 	Corrects(id domain.ID, same bool, s *domain.Standing) bool
@@ -5004,6 +5182,7 @@ var _ interface {
 	Decide(d *domain.Decision, at time.Time)
 	Edit(at time.Time)
 	EditedImages(edit *domain.Images) *domain.Images
+	FactsFor(post domain.ID, author domain.ID, deleted domain.Categories) *domain.TopicFacts
 	ForOutsider() domain.Post
 	FromImport() bool
 	HideErased(author domain.Author)
@@ -5015,6 +5194,7 @@ var _ interface {
 	ModifiedAt() time.Time
 	Outcome() domain.NoticeKind
 	Pinned() bool
+	Premoderated() bool
 	Public() (domain.Post, bool)
 	PublicFields() domain.PublicFields
 	Publish()
@@ -5031,6 +5211,7 @@ var _ interface {
 	TakesBack(d *domain.Decision) bool
 	Update(s *domain.Standing)
 	Visible() bool
+	Withheld() bool
 } = new(domain.Post)
 var _ = func(v *domain.PostChange) {
 	var _ *domain.Post = &v.Post
@@ -5066,6 +5247,7 @@ var _ = func(v *domain.PostEdited) {
 	var _ *bool = &v.TagsChanged
 	var _ *bool = &v.CategoryChanged
 	var _ *domain.Tags = &v.AddedTags
+	var _ **domain.TopicFacts = &v.Topic
 }
 var _ map[domain.PostEdited]bool
 var _ interface {
@@ -5161,6 +5343,7 @@ var _ = map[bool]string{false: domain.PriorityLabelPrefix, domain.PriorityLabelP
 var _ = map[bool]domain.TicketPriority{false: domain.PriorityLow, domain.PriorityLow == 1: domain.PriorityLow}
 var _ = map[bool]domain.TicketPriority{false: domain.PriorityNormal, domain.PriorityNormal == 2: domain.PriorityNormal}
 var _ = map[bool]domain.TicketPriority{false: domain.PriorityUrgent, domain.PriorityUrgent == 3: domain.PriorityUrgent}
+var _ = map[bool]time.Duration{false: domain.ProbationPeriod, domain.ProbationPeriod == 86400000000000: domain.ProbationPeriod}
 var _ interface {
 	Activity(ctx context.Context, author domain.ID, canRead func(space string) bool, limit int) (domain.Activity, error)
 	Bookmarks(ctx context.Context, user domain.ID) (domain.Bookmarks, error)
@@ -5695,6 +5878,7 @@ var _ = func(v *domain.Relocation) {
 	var _ *time.Time = &v.At
 	var _ *bool = &v.Notify
 	var _ *string = &v.Former
+	var _ *domain.CategoryRequest = &v.Request
 }
 var _ map[domain.Relocation]bool
 var _ interface {
@@ -5760,6 +5944,15 @@ var _ interface {
 	OpenProbe(ctx context.Context, stored domain.RuleOutcome, config []byte, reads []byte) (domain.RuleProbe, error)
 	Replay(ctx context.Context, item *domain.Item, stored domain.RuleOutcome, config []byte, reads []byte) (domain.RuleReplay, error)
 } = domain.Replayer(nil)
+var _ = func(v *domain.ReplicaHash) {
+	var _ *string = &v.Node
+	var _ *uint64 = &v.Index
+	var _ *uint64 = &v.Bytes
+	var _ *string = &v.Hash
+	var _ *string = &v.Error
+	var _ *bool = &v.Skipped
+}
+var _ map[domain.ReplicaHash]bool
 var _ func(node string, number uint64) string = domain.ReplicaID
 var _ = func(v *domain.ReplicaPlace) {
 	var _ *string = &v.Node
@@ -5787,6 +5980,9 @@ var _ = func(v *domain.ReplicaStatus) {
 	var _ *uint64 = &v.Lag
 }
 var _ map[domain.ReplicaStatus]bool
+var _ interface {
+	VerifyShard(ctx context.Context, q domain.VerifyShard) (domain.ShardVerification, error)
+} = domain.ReplicaVerifier(nil)
 var _ = map[bool]domain.NoticeAction{false: domain.ReplyNotice, domain.ReplyNotice == "reply": domain.ReplyNotice}
 var _ = func(v *domain.ReportFacts) {
 	var _ *bool = &v.Unpublished
@@ -5796,6 +5992,15 @@ var _ map[domain.ReportFacts]bool
 var _ interface {
 	Rank(severity domain.PolicySeverity, text string, at time.Time) domain.TicketRank
 } = *new(domain.ReportFacts)
+var _ = func(v *domain.ReportPrioritized) {
+	var _ *domain.ID = &v.Ticket
+	var _ *domain.TicketPriority = &v.Priority
+	var _ *string = &v.Rule
+}
+var _ map[domain.ReportPrioritized]bool
+var _ interface {
+	Header() (domain.EventType, domain.ID, domain.ID, uint32)
+} = *new(domain.ReportPrioritized)
 var _ = func(v *domain.ReportResult) {
 	var _ *domain.LegalOutcome = &v.Outcome
 	var _ *domain.OutcomeDetail = &v.Detail
@@ -5811,6 +6016,11 @@ var _ = func(v *domain.ReportTally) {
 	var _ *bool = &v.Hide
 }
 var _ map[domain.ReportTally]bool
+var _ = func(v *domain.ReportedPage) {
+	var _ *string = &v.Title
+	var _ *string = &v.URL
+}
+var _ map[domain.ReportedPage]bool
 var _ = func(v *domain.ReportedVersion) {
 	var _ *uint32 = &v.Rev
 	var _ *domain.Tags = &v.Tags
@@ -6455,6 +6665,7 @@ var _ = func(v *domain.SaveImage) {
 	var _ *domain.ImageFiles = &v.Files
 	var _ *domain.ImageUse = &v.Use
 	var _ *bool = &v.Import
+	var _ *bool = &v.Deduplicate
 }
 var _ interface {
 	CommandMeta() *domain.Meta
@@ -6598,6 +6809,7 @@ var _ = map[bool]string{false: domain.ServerBlockList, domain.ServerBlockList ==
 var _ = func(v *domain.ServerProblem) {
 	var _ *string = &v.Check
 	var _ *string = &v.Message
+	var _ *bool = &v.Solved
 }
 var _ map[domain.ServerProblem]bool
 var _ = map[bool]string{false: domain.ServiceAudit, domain.ServiceAudit == "audit": domain.ServiceAudit}
@@ -6626,6 +6838,7 @@ var _ = func(v *domain.Session) {
 var _ map[domain.Session]bool
 var _ interface {
 	Alive(at time.Time) bool
+	ExpiresAt() time.Time
 	Proven() time.Time
 } = *new(domain.Session)
 var _ = map[bool]time.Duration{false: domain.SessionAbsolute, domain.SessionAbsolute == 2592000000000000: domain.SessionAbsolute}
@@ -6691,6 +6904,18 @@ var _ map[domain.SetDisabled]bool
 var _ interface {
 	CommandMeta() *domain.Meta
 } = new(domain.SetDisabled)
+var _ = func(v *domain.SetGuestEmail) {
+	var _ *domain.Meta = &v.Meta
+	var _ *domain.ID = &v.User
+	var _ *domain.ID = &v.ID
+	var _ *string = &v.Address
+	var _ *string = &v.Language
+	var _ *bool = &v.Confirmed
+}
+var _ map[domain.SetGuestEmail]bool
+var _ interface {
+	CommandMeta() *domain.Meta
+} = new(domain.SetGuestEmail)
 var _ = func(v *domain.SetHandle) {
 	var _ *domain.Meta = &v.Meta
 	var _ *domain.ID = &v.User
@@ -6847,6 +7072,18 @@ var _ = func(v *domain.ShardStatus) {
 	var _ *[]domain.ReplicaStatus = &v.Replicas
 	var _ *uint64 = &v.Size
 }
+var _ = func(v *domain.ShardVerification) {
+	var _ *domain.ID = &v.ID
+	var _ *string = &v.Service
+	var _ *int = &v.Shard
+	var _ *domain.VerificationState = &v.State
+	var _ *[]domain.ReplicaHash = &v.Replicas
+	var _ *[]string = &v.Diverged
+	var _ *string = &v.Remedy
+}
+var _ = map[bool]domain.NoticeAction{false: domain.ShareSender, domain.ShareSender == "share": domain.ShareSender}
+var _ = (*uint32)((*domain.ShortID)(nil))
+var _ = map[bool]int{false: domain.ShortIDLen, domain.ShortIDLen == 6: domain.ShortIDLen}
 var _ func(text string) bool = domain.Shows
 var _ = func(v *domain.SignInCode) {
 	var _ *[]byte = &v.Hash
@@ -6943,6 +7180,12 @@ var _ = func(v *domain.Signals) {
 	var _ **domain.PostTags = &v.Tags
 	var _ *map[string]string = &v.ItemAttributes
 	var _ *[]string = &v.AuthorLabels
+	var _ **domain.TopicFacts = &v.Topic
+	var _ *bool = &v.StaffInWidget
+	var _ *bool = &v.HasWebsite
+	var _ *bool = &v.UnfamiliarScript
+	var _ *bool = &v.OnProbation
+	var _ *bool = &v.Vouched
 }
 var _ = func(v *domain.Signature) {
 	var _ *string = &v.Key
@@ -6970,6 +7213,7 @@ var _ = func(v *domain.Site) {
 	var _ *uint64 = &v.Moved
 	var _ *[]string = &v.RefusedDomains
 	var _ *int = &v.AutoLockDays
+	var _ *int = &v.SpamRetentionDays
 	var _ *domain.PerspectiveSettings = &v.Perspective
 	var _ *domain.OIDCSettings = &v.OIDC
 	var _ *domain.Branding = &v.Branding
@@ -7345,6 +7589,10 @@ var _ interface {
 	TenantIssuer(tenant string) string
 	Validate() error
 } = new(domain.StoredOIDCProvider)
+var _ = func(v *domain.StoredReply) {
+	var _ *string = &v.Note
+	var _ *func(reply any) error = &v.Decode
+}
 var _ func(all []domain.Sanction, space string, at time.Time) (strictest *domain.Sanction) = domain.StrictestSanction
 var _ = func(v *domain.Strike) {
 	var _ *domain.ID = &v.Decision
@@ -7474,6 +7722,8 @@ var _ = func(v *domain.TestAuthor) {
 	var _ *map[string]string = &v.Attributes
 	var _ **bool = &v.ChallengePassed
 	var _ *[]string = &v.Labels
+	var _ *bool = &v.OnProbation
+	var _ *bool = &v.Vouched
 	var _ *bool = &v.AsString
 }
 var _ interface {
@@ -7517,6 +7767,9 @@ var _ = func(v *domain.TestItem) {
 	var _ *[]domain.RuleImage = &v.Images
 	var _ *[]string = &v.AltTexts
 	var _ *domain.TestAuthor = &v.Author
+	var _ *string = &v.Category
+	var _ *domain.TestTopic = &v.Topic
+	var _ *bool = &v.UnfamiliarScript
 	var _ *uint32 = &v.Reports
 	var _ *uint32 = &v.SimilarAuthors
 	var _ *uint32 = &v.DomainAuthors
@@ -7557,6 +7810,13 @@ var _ = func(v *domain.TestState) {
 	var _ *map[string]string = &v.Values
 	var _ *bool = &v.Full
 }
+var _ = func(v *domain.TestTopic) {
+	var _ *domain.ID = &v.ID
+	var _ **bool = &v.ByAuthor
+	var _ *domain.Tags = &v.Tags
+	var _ *bool = &v.Unknown
+}
+var _ map[domain.TestTopic]bool
 var _ = (*uint8)((*domain.TextFormat)(nil))
 var _ interface {
 	Check(cluster int) error
@@ -7692,6 +7952,7 @@ var _ = func(v *domain.Ticket) {
 	var _ *domain.OutcomeDetail = &v.RemovedPart
 	var _ *string = &v.RemovalSource
 	var _ *domain.TicketRank = &v.Ranked
+	var _ *domain.HoldCause = &v.StoredCause
 	var _ *domain.ReportTally = &v.Tally
 	var _ *bool = &v.Automatic
 	var _ **domain.Raid = &v.Raid
@@ -7736,6 +7997,7 @@ var _ interface {
 	ContestsState(c *domain.Content) bool
 	Crisis() bool
 	HandledBy(p domain.Principal) bool
+	HoldCause() domain.HoldCause
 	Impartial(by domain.Principal, origin domain.Ticket) error
 	LearnedPolicy() string
 	Notice() (domain.NoticeKind, time.Time)
@@ -7837,6 +8099,7 @@ var _ = func(v *domain.TicketFilter) {
 	var _ *domain.ID = &v.Own
 	var _ *domain.TicketPriority = &v.Priority
 	var _ *string = &v.Type
+	var _ *domain.HoldCause = &v.Cause
 	var _ *domain.QueueSettings = &v.Due
 }
 var _ interface {
@@ -7928,6 +8191,8 @@ var _ = func(v *domain.TitleThread) {
 	var _ *domain.ID = &v.Thread
 	var _ *string = &v.Title
 	var _ *string = &v.Body
+	var _ *uint32 = &v.Rev
+	var _ *domain.ID = &v.TitledBy
 }
 var _ map[domain.TitleThread]bool
 var _ interface {
@@ -7943,6 +8208,13 @@ var _ = func(v *domain.Topic) {
 var _ interface {
 	Unlisted() bool
 } = new(domain.Topic)
+var _ = func(v *domain.TopicFacts) {
+	var _ *domain.ID = &v.ID
+	var _ *string = &v.Category
+	var _ *bool = &v.ByAuthor
+	var _ *domain.Tags = &v.Tags
+}
+var _ map[domain.TopicFacts]bool
 var _ = func(v *domain.TopicPage) {
 	var _ *[]domain.Topic = &v.Topics
 	var _ *string = &v.Next
@@ -7981,6 +8253,14 @@ var _ = func(v *domain.TransparencyReport) {
 var _ interface {
 	Period() string
 } = new(domain.TransparencyReport)
+var _ = func(v *domain.TreeGap) {
+	var _ *domain.ID = &v.First
+	var _ *domain.ID = &v.Last
+	var _ *bool = &v.Earlier
+	var _ *int = &v.Unread
+	var _ *domain.ID = &v.FirstUnread
+}
+var _ map[domain.TreeGap]bool
 var _ = func(v *domain.TreePage) {
 	var _ *domain.FeedPost = &v.Post
 	var _ *[]domain.Post = &v.MergedPosts
@@ -7995,6 +8275,9 @@ var _ = func(v *domain.TreePage) {
 	var _ *time.Time = &v.PageReadUpTo
 	var _ *[]domain.SeenComment = &v.Seen
 	var _ *[]domain.ID = &v.UnreadPosts
+	var _ *domain.TreeGap = &v.Rest
+	var _ *domain.ID = &v.NextUnread
+	var _ *[]domain.Author = &v.Participants
 }
 var _ = func(v *domain.TreeRequest) {
 	var _ *domain.CommentOrder = &v.Order
@@ -8002,6 +8285,7 @@ var _ = func(v *domain.TreeRequest) {
 	var _ *string = &v.After
 	var _ *domain.ID = &v.Branch
 	var _ *domain.ID = &v.Focus
+	var _ **domain.TreeView = &v.View
 }
 var _ map[domain.TreeRequest]bool
 var _ = func(v *domain.TreeRow) {
@@ -8012,8 +8296,21 @@ var _ = func(v *domain.TreeRow) {
 	var _ *int = &v.Replies
 	var _ *int = &v.More
 	var _ *string = &v.Cursor
+	var _ *domain.TreeGap = &v.Gap
+	var _ *bool = &v.Unseen
+	var _ *bool = &v.Kept
+	var _ *domain.Author = &v.ParentAuthor
 }
 var _ map[domain.TreeRow]bool
+var _ = func(v *domain.TreeView) {
+	var _ *domain.ViewMode = &v.Mode
+	var _ *[]domain.ShortID = &v.Shown
+	var _ *[]domain.ShortID = &v.Kept
+	var _ *[]domain.ShortID = &v.Gaps
+	var _ *[]domain.ID = &v.Listed
+	var _ *time.Time = &v.OpenedAt
+	var _ *bool = &v.FirstVisit
+}
 var _ = func(v *domain.TrialActions) {
 	var _ *domain.Action = &v.Rules
 	var _ *domain.Action = &v.Incumbent
@@ -8230,6 +8527,7 @@ var _ interface {
 var _ = func(v *domain.UserSession) {
 	var _ *domain.Session = &v.Session
 	var _ *domain.User = &v.User
+	var _ *uint32 = &v.ClockResets
 }
 var _ map[domain.UserSession]bool
 var _ = func(v *domain.UserSignedUp) {
@@ -8245,6 +8543,7 @@ var _ func(name string) bool = domain.ValidAttributeName
 var _ func(name string) bool = domain.ValidAuthorLabel
 var _ func(name string) bool = domain.ValidNode
 var _ func(name string) bool = domain.ValidPluginName
+var _ func(slug string) bool = domain.ValidSlug
 var _ func(f *domain.Fields, field string, id string) = domain.ValidateExternalID
 var _ func(f *domain.Fields, name string) = domain.ValidateItemType
 var _ func(key []byte, value []byte) int = domain.ValueSize
@@ -8260,6 +8559,7 @@ var _ interface {
 	BodyRecorded() bool
 	ByNewAccount() bool
 	ByNewcomer() bool
+	ByStaffInWidget() bool
 	CurrentTags() domain.PostTags
 	EnsureSignals() *domain.Signals
 	Excerpt(n int) string
@@ -8274,6 +8574,7 @@ var _ interface {
 	RuleRevision() uint64
 	SetBody(body string, source string)
 	SetPublicFields(f domain.PublicFields)
+	Topic() (facts domain.TopicFacts, known bool)
 	TypedSource() (source string, known bool)
 } = new(domain.Variant)
 var _ = func(v *domain.Verdict) {
@@ -8300,6 +8601,12 @@ var _ interface {
 	MentionsSelfHarm() bool
 	Redact(es domain.Erasures) bool
 } = new(domain.Verdict)
+var _ = map[bool]domain.VerificationState{false: domain.VerificationConsistent, domain.VerificationConsistent == "consistent": domain.VerificationConsistent}
+var _ = map[bool]domain.VerificationState{false: domain.VerificationDiverged, domain.VerificationDiverged == "diverged": domain.VerificationDiverged}
+var _ = map[bool]domain.VerificationState{false: domain.VerificationIncomplete, domain.VerificationIncomplete == "incomplete": domain.VerificationIncomplete}
+var _ = map[bool]domain.VerificationState{false: domain.VerificationRunning, domain.VerificationRunning == "running": domain.VerificationRunning}
+var _ = map[bool]domain.VerificationState{false: domain.VerificationSkipped, domain.VerificationSkipped == "skipped": domain.VerificationSkipped}
+var _ = (*string)((*domain.VerificationState)(nil))
 var _ = func(v *domain.VerifyEmail) {
 	var _ *domain.Meta = &v.Meta
 	var _ *domain.ID = &v.User
@@ -8309,6 +8616,12 @@ var _ interface {
 	CommandMeta() *domain.Meta
 } = new(domain.VerifyEmail)
 var _ = map[bool]time.Duration{false: domain.VerifyLife, domain.VerifyLife == 86400000000000: domain.VerifyLife}
+var _ = func(v *domain.VerifyShard) {
+	var _ *string = &v.Service
+	var _ *int = &v.Shard
+	var _ *domain.ID = &v.ID
+}
+var _ map[domain.VerifyShard]bool
 var _ = map[bool]domain.VersionState{false: domain.VersionActive, domain.VersionActive == "active": domain.VersionActive}
 var _ = map[bool]domain.VersionState{false: domain.VersionAdmitted, domain.VersionAdmitted == "admitted": domain.VersionAdmitted}
 var _ = map[bool]domain.VersionState{false: domain.VersionCanary, domain.VersionCanary == "canary": domain.VersionCanary}
@@ -8360,6 +8673,12 @@ var _ interface {
 	Agreement() float64
 } = new(domain.VersionStats)
 var _ = map[bool]domain.VersionState{false: domain.VersionUploaded, domain.VersionUploaded == "uploaded": domain.VersionUploaded}
+var _ = map[bool]domain.ViewMode{false: domain.ViewAround, domain.ViewAround == 1: domain.ViewAround}
+var _ = map[bool]domain.ViewMode{false: domain.ViewBackward, domain.ViewBackward == 3: domain.ViewBackward}
+var _ = map[bool]domain.ViewMode{false: domain.ViewForward, domain.ViewForward == 2: domain.ViewForward}
+var _ = map[bool]domain.ViewMode{false: domain.ViewList, domain.ViewList == 4: domain.ViewList}
+var _ = (*uint8)((*domain.ViewMode)(nil))
+var _ = map[bool]domain.ViewMode{false: domain.ViewPage, domain.ViewPage == 0: domain.ViewPage}
 var _ = func(v *domain.Viewer) {
 	var _ *domain.ID = &v.ID
 	var _ *bool = &v.Moderates
@@ -8499,6 +8818,7 @@ var _ map[domain.WindowCounter]bool
 var _ interface {
 	Add(delta int64, window time.Duration, at time.Time) int64
 	Ended(at time.Time) bool
+	ResetIfFutureDated(now time.Time)
 } = new(domain.WindowCounter)
 var _ = func(v *domain.WishName) {
 	var _ *domain.Meta = &v.Meta
@@ -8530,6 +8850,7 @@ var _ map[domain.Withdrawn]bool
 var _ interface {
 	Header() (domain.EventType, domain.ID, domain.ID, uint32)
 } = *new(domain.Withdrawn)
+var _ func(now time.Time, expires time.Time, lifetime time.Duration) bool = domain.WithinLifetime
 var _ func(ctx context.Context) context.Context = domain.WithoutAudit
 var _ func(text string) domain.Digest = domain.WordingDigest
 var _ func(op string, err error) error = domain.Wrap

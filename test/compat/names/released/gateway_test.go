@@ -18,6 +18,7 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway"
 	"ticketing/gateway/edge"
+	"ticketing/gateway/translation"
 	"time"
 )
 
@@ -102,12 +103,15 @@ var _ interface {
 	Revoke(user domain.ID, session domain.ID, at time.Time)
 	RoleChanged(user domain.ID)
 	RunImportJob(ctx context.Context, tempDir string) (bool, error)
+	SendHealthEmail(ctx context.Context, message domain.HealthMessage) error
 	Serve(ln net.Listener) error
 	Shutdown(ctx context.Context) error
+	StaffLanguage() *translation.Language
 	Statement(s *domain.Statement) *api.Statement
 	TellProblem(ctx context.Context, check domain.HealthCheck, cause domain.CommandID) (int, error)
 	TellWebhookOff(ctx context.Context, w *domain.Webhook)
 	URL(ln net.Addr) string
+	WarnOfSpamExpiry(ctx context.Context, space string, edition int64) error
 } = new(gateway.Gateway)
 var _ func(password string) string = gateway.HashPassword
 var _ interface {
@@ -148,6 +152,7 @@ var _ = func(v *gateway.Services) {
 	var _ *domain.ModerationService = &v.Moderation
 	var _ *domain.TicketService = &v.Tickets
 	var _ *domain.QueueQuery = &v.Queue
+	var _ *domain.HoldCauseQuery = &v.HoldCauses
 	var _ *domain.PluginService = &v.Plugins
 	var _ *domain.QueryService = &v.Query
 	var _ *edge.Mailer = &v.Mail
@@ -157,6 +162,7 @@ var _ = func(v *gateway.Services) {
 	var _ *domain.BacktestService = &v.Backtests
 	var _ *domain.RulePreviewService = &v.Previews
 	var _ *edge.RuleTester = &v.RuleTester
+	var _ *edge.Backtester = &v.Backtester
 	var _ *edge.RuleDebugger = &v.RuleDebugger
 	var _ *domain.ScriptService = &v.Scripts
 	var _ *domain.LogoSource = &v.Logos
@@ -173,6 +179,8 @@ var _ = func(v *gateway.Services) {
 	var _ *domain.HashListService = &v.HashLists
 	var _ *domain.ImageService = &v.Images
 	var _ *domain.ImportUndoer = &v.ImportUndoer
+	var _ *domain.ReplicaVerifier = &v.Verifier
+	var _ *edge.StoredReplies = &v.Replies
 	var _ *domain.JobGuard = &v.Jobs
 	var _ *domain.HealthService = &v.Checks
 	var _ *domain.DeviceGrantService = &v.DeviceGrants

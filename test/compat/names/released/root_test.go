@@ -23,6 +23,7 @@ var _ = func(v *ticketing.APIKey) {
 	var _ *domain.ID = &v.CreatedBy
 	var _ *time.Time = &v.ExpiresAt
 	var _ *time.Time = &v.UsedAt
+	var _ *bool = &v.Expired
 }
 var _ map[ticketing.APIKey]bool
 var _ interface {
@@ -265,6 +266,7 @@ var _ = func(v *ticketing.ChangeSite) {
 	var _ *uint64 = &v.IfMatch
 	var _ **[]string = &v.RefusedDomains
 	var _ **int = &v.AutoLockDays
+	var _ **int = &v.SpamRetentionDays
 	var _ *domain.PerspectiveChange = &v.Perspective
 	var _ **domain.OIDCChange = &v.OIDC
 	var _ **domain.BrandingChange = &v.Branding
@@ -455,6 +457,7 @@ var _ = func(v *ticketing.Comment) {
 	var _ *domain.Content = &v.Content
 	var _ *string = &v.ShownText
 	var _ *domain.ID = &v.Answers
+	var _ **domain.ReportedPage = &v.Page
 }
 var _ map[ticketing.Comment]bool
 var _ interface {
@@ -465,6 +468,7 @@ var _ interface {
 	Matches(version uint64) bool
 	ModifiedAt() time.Time
 	Outcome() domain.NoticeKind
+	Premoderated() bool
 	Public() (domain.Comment, bool)
 	Reviewed(s domain.Status, at time.Time) time.Time
 	TakesBack(d *domain.Decision) bool
@@ -492,6 +496,7 @@ var _ interface {
 	Mention(now *domain.Mentions, at time.Time)
 	ModifiedAt() time.Time
 	Outcome() domain.NoticeKind
+	Premoderated() bool
 	Public() (domain.Comment, bool)
 	PublicFields() domain.PublicFields
 	Publish()
@@ -506,6 +511,7 @@ var _ interface {
 	TakesBack(d *domain.Decision) bool
 	Update(s *domain.Standing)
 	Visible() bool
+	Withheld() bool
 } = new(ticketing.Comment)
 var _ = func(v *ticketing.CommentChange) {
 	var _ *domain.Comment = &v.Comment
@@ -520,6 +526,7 @@ var _ = func(v *ticketing.CommentCreated) {
 	var _ *bool = &v.OnTopicLink
 	var _ *domain.QuoteSet = &v.Quotes
 	var _ *domain.QuoteSet = &v.Attributions
+	var _ **domain.TopicFacts = &v.Topic
 	var _ *uint64 = &v.Epoch
 	var _ **domain.Restored = &v.Restored
 }
@@ -542,6 +549,7 @@ var _ = func(v *ticketing.CommentEdited) {
 	var _ *bool = &v.OnTopicLink
 	var _ *domain.QuoteSet = &v.Quotes
 	var _ *domain.QuoteSet = &v.Attributions
+	var _ **domain.TopicFacts = &v.Topic
 	var _ **domain.Restored = &v.Restored
 }
 var _ map[ticketing.CommentEdited]bool
@@ -644,6 +652,7 @@ var _ interface {
 	Matches(version uint64) bool
 	ModifiedAt() time.Time
 	Outcome() domain.NoticeKind
+	Premoderated() bool
 	Reviewed(s domain.Status, at time.Time) time.Time
 	TakesBack(d *domain.Decision) bool
 	Visible() bool
@@ -668,6 +677,7 @@ var _ interface {
 	Mention(now *domain.Mentions, at time.Time)
 	ModifiedAt() time.Time
 	Outcome() domain.NoticeKind
+	Premoderated() bool
 	Publish()
 	Reimport(s *domain.Standing) domain.RestoreOutcome
 	Remove(reason string, at time.Time) bool
@@ -677,6 +687,7 @@ var _ interface {
 	TakesBack(d *domain.Decision) bool
 	Update(s *domain.Standing)
 	Visible() bool
+	Withheld() bool
 } = new(ticketing.Content)
 var _ func(key []byte) int = ticketing.CounterSize
 var _ = func(v *ticketing.Counts) {
@@ -717,6 +728,8 @@ var _ = func(v *ticketing.CreateComment) {
 	var _ **domain.Mentions = &v.Mentions
 	var _ *bool = &v.Merged
 	var _ **domain.Images = &v.Images
+	var _ **domain.TopicFacts = &v.Topic
+	var _ **domain.ReportedPage = &v.Page
 }
 var _ map[ticketing.CreateComment]bool
 var _ interface {
@@ -860,13 +873,16 @@ var _ interface {
 	Crisis() bool
 	Deciding() (strictest *domain.RuleOutcome)
 	ForAuthor() domain.Decision
+	HoldCause() domain.HoldCause
 	HumanLabel() bool
 	InTrial() bool
 	Late() bool
 	MentionsSelfHarm() bool
+	OnlyWaits() bool
 	Ordered() bool
 	Origin() domain.Origin
 	Overturned(later []domain.Decision) bool
+	Premoderated() bool
 	Prevails() bool
 	ReasonCode() domain.ReasonCode
 	Redact(es domain.Erasures) bool
@@ -876,6 +892,7 @@ var _ interface {
 	SetApplied(messages []domain.SentMessage, labels []domain.AddedLabel)
 	SetReason(format int, code domain.ReasonCode, text string)
 	Statement() *domain.Statement
+	StatusByRules() domain.Status
 	StoppedByRules() bool
 	Sweeping() bool
 	Verdict() domain.Verdict
@@ -990,6 +1007,7 @@ var _ = func(v *ticketing.EditComment) {
 	var _ **domain.Mentions = &v.Mentions
 	var _ *bool = &v.Merged
 	var _ **domain.Images = &v.Images
+	var _ **domain.TopicFacts = &v.Topic
 }
 var _ map[ticketing.EditComment]bool
 var _ interface {
@@ -1007,6 +1025,8 @@ var _ = func(v *ticketing.EditPost) {
 	var _ **domain.Mentions = &v.Mentions
 	var _ **domain.Tags = &v.Tags
 	var _ **domain.Images = &v.Images
+	var _ **domain.TopicFacts = &v.Topic
+	var _ **string = &v.Category
 }
 var _ map[ticketing.EditPost]bool
 var _ interface {
@@ -1388,6 +1408,7 @@ var _ interface {
 	Imported() domain.ID
 	IsZero() bool
 	MarshalText() ([]byte, error)
+	Short() domain.ShortID
 	Slot() domain.Slot
 	String() string
 	Time() time.Time
@@ -1398,6 +1419,7 @@ var _ interface {
 	Imported() domain.ID
 	IsZero() bool
 	MarshalText() ([]byte, error)
+	Short() domain.ShortID
 	Slot() domain.Slot
 	String() string
 	Time() time.Time
@@ -1455,6 +1477,7 @@ var _ interface {
 	BodyRecorded() bool
 	ByNewAccount() bool
 	ByNewcomer() bool
+	ByStaffInWidget() bool
 	CurrentTags() domain.PostTags
 	EnsureSignals() *domain.Signals
 	Excerpt(n int) string
@@ -1469,6 +1492,7 @@ var _ interface {
 	RuleRevision() uint64
 	SetBody(body string, source string)
 	SetPublicFields(f domain.PublicFields)
+	Topic() (facts domain.TopicFacts, known bool)
 	TypedSource() (source string, known bool)
 } = new(ticketing.Item)
 var _ = (*uint8)((*ticketing.ItemKind)(nil))
@@ -1755,6 +1779,7 @@ var _ = func(v *ticketing.Meta) {
 	var _ *time.Time = &v.At
 	var _ *bool = &v.Fresh
 	var _ **domain.AuditRecord = &v.Audit
+	var _ *string = &v.RetryNote
 }
 var _ map[ticketing.Meta]bool
 var _ interface {
@@ -1844,6 +1869,10 @@ var _ = func(v *ticketing.NodeReport) {
 	var _ *string = &v.CertificateError
 	var _ *uint64 = &v.DiskTotal
 	var _ *string = &v.ProxyError
+	var _ *string = &v.ClockError
+	var _ *string = &v.DamagedFiles
+	var _ *string = &v.PurgeError
+	var _ *domain.LinkReport = &v.Links
 }
 var _ = func(v *ticketing.NodeStatus) {
 	var _ *string = &v.Node
@@ -1867,6 +1896,9 @@ var _ = func(v *ticketing.NodeStatus) {
 	var _ *string = &v.CertificateError
 	var _ *uint64 = &v.DiskTotal
 	var _ *string = &v.ProxyError
+	var _ *string = &v.ClockError
+	var _ *string = &v.DamagedFiles
+	var _ *string = &v.PurgeError
 }
 var _ map[ticketing.NodeStatus]bool
 var _ func(email string) (string, error) = ticketing.NormalizeEmail
@@ -2023,6 +2055,7 @@ var _ = func(v *ticketing.Page) {
 	var _ *domain.ID = &v.Author
 	var _ *[]domain.ID = &v.IDs
 	var _ *string = &v.Category
+	var _ *bool = &v.Unread
 }
 var _ func(text string) (ticketing.ID, error) = ticketing.ParseID
 var _ func(s string) (id ticketing.LetterID, err error) = ticketing.ParseLetterID
@@ -2035,12 +2068,15 @@ var _ = func(v *ticketing.PeopleFilter) {
 	var _ *bool = &v.Emails
 	var _ *domain.Roles = &v.Role
 	var _ *time.Time = &v.Suspended
+	var _ *domain.PeopleOrder = &v.Order
+	var _ *bool = &v.WithActivity
 }
 var _ map[ticketing.PeopleFilter]bool
 var _ = map[bool]int{false: ticketing.PeopleFormat, ticketing.PeopleFormat == 5: ticketing.PeopleFormat}
 var _ = func(v *ticketing.PeoplePage) {
 	var _ *[]domain.User = &v.People
 	var _ *string = &v.Next
+	var _ *map[domain.ID]domain.PersonActivity = &v.Activity
 }
 var _ = func(v *ticketing.Placement) {
 	var _ *string = &v.Service
@@ -2127,6 +2163,7 @@ var _ = func(v *ticketing.Post) {
 	var _ *time.Time = &v.PinnedAt
 	var _ *domain.ThreadLock = &v.Lock
 	var _ *bool = &v.Embedded
+	var _ *domain.ID = &v.TitledBy
 	var _ *domain.Tags = &v.Tags
 	var _ *domain.Tags = &v.ShownTags
 	var _ *bool = &v.Relocated
@@ -2146,6 +2183,7 @@ var _ interface {
 	ModifiedAt() time.Time
 	Outcome() domain.NoticeKind
 	Pinned() bool
+	Premoderated() bool
 	Public() (domain.Post, bool)
 	Ref() domain.PostRef
 	Reviewed(s domain.Status, at time.Time) time.Time
@@ -2160,6 +2198,8 @@ var _ interface {
 	ApplyAutoLock(days int, now time.Time)
 	AutoLockAt(days int) time.Time
 	Awaits(d *domain.Decision) bool
+	CategoryAt(rev uint32) string
+	CheckCategoryEditor(by domain.Principal) error
 	ClearShown()
 	Correct(s *domain.Standing) (by domain.ID)
 	Corrects(id domain.ID, same bool, s *domain.Standing) bool
@@ -2167,6 +2207,7 @@ var _ interface {
 	Decide(d *domain.Decision, at time.Time)
 	Edit(at time.Time)
 	EditedImages(edit *domain.Images) *domain.Images
+	FactsFor(post domain.ID, author domain.ID, deleted domain.Categories) *domain.TopicFacts
 	ForOutsider() domain.Post
 	FromImport() bool
 	HideErased(author domain.Author)
@@ -2178,6 +2219,7 @@ var _ interface {
 	ModifiedAt() time.Time
 	Outcome() domain.NoticeKind
 	Pinned() bool
+	Premoderated() bool
 	Public() (domain.Post, bool)
 	PublicFields() domain.PublicFields
 	Publish()
@@ -2194,6 +2236,7 @@ var _ interface {
 	TakesBack(d *domain.Decision) bool
 	Update(s *domain.Standing)
 	Visible() bool
+	Withheld() bool
 } = new(ticketing.Post)
 var _ = func(v *ticketing.PostChange) {
 	var _ *domain.Post = &v.Post
@@ -2229,6 +2272,7 @@ var _ = func(v *ticketing.PostEdited) {
 	var _ *bool = &v.TagsChanged
 	var _ *bool = &v.CategoryChanged
 	var _ *domain.Tags = &v.AddedTags
+	var _ **domain.TopicFacts = &v.Topic
 }
 var _ map[ticketing.PostEdited]bool
 var _ interface {
@@ -2779,6 +2823,7 @@ var _ = func(v *ticketing.Session) {
 var _ map[ticketing.Session]bool
 var _ interface {
 	Alive(at time.Time) bool
+	ExpiresAt() time.Time
 	Proven() time.Time
 } = *new(ticketing.Session)
 var _ = map[bool]time.Duration{false: ticketing.SessionAbsolute, ticketing.SessionAbsolute == 2592000000000000: ticketing.SessionAbsolute}
@@ -2992,6 +3037,7 @@ var _ = func(v *ticketing.Site) {
 	var _ *uint64 = &v.Moved
 	var _ *[]string = &v.RefusedDomains
 	var _ *int = &v.AutoLockDays
+	var _ *int = &v.SpamRetentionDays
 	var _ *domain.PerspectiveSettings = &v.Perspective
 	var _ *domain.OIDCSettings = &v.OIDC
 	var _ *domain.Branding = &v.Branding
@@ -3327,6 +3373,7 @@ var _ = func(v *ticketing.Ticket) {
 	var _ *domain.OutcomeDetail = &v.RemovedPart
 	var _ *string = &v.RemovalSource
 	var _ *domain.TicketRank = &v.Ranked
+	var _ *domain.HoldCause = &v.StoredCause
 	var _ *domain.ReportTally = &v.Tally
 	var _ *bool = &v.Automatic
 	var _ **domain.Raid = &v.Raid
@@ -3371,6 +3418,7 @@ var _ interface {
 	ContestsState(c *domain.Content) bool
 	Crisis() bool
 	HandledBy(p domain.Principal) bool
+	HoldCause() domain.HoldCause
 	Impartial(by domain.Principal, origin domain.Ticket) error
 	LearnedPolicy() string
 	Notice() (domain.NoticeKind, time.Time)
@@ -3454,6 +3502,7 @@ var _ = func(v *ticketing.TicketFilter) {
 	var _ *domain.ID = &v.Own
 	var _ *domain.TicketPriority = &v.Priority
 	var _ *string = &v.Type
+	var _ *domain.HoldCause = &v.Cause
 	var _ *domain.QueueSettings = &v.Due
 }
 var _ interface {
@@ -3628,6 +3677,7 @@ var _ interface {
 var _ = func(v *ticketing.UserSession) {
 	var _ *domain.Session = &v.Session
 	var _ *domain.User = &v.User
+	var _ *uint32 = &v.ClockResets
 }
 var _ map[ticketing.UserSession]bool
 var _ = func(v *ticketing.UserSignedUp) {
@@ -3862,6 +3912,7 @@ var _ map[ticketing.WindowCounter]bool
 var _ interface {
 	Add(delta int64, window time.Duration, at time.Time) int64
 	Ended(at time.Time) bool
+	ResetIfFutureDated(now time.Time)
 } = new(ticketing.WindowCounter)
 var _ = func(v *ticketing.WishName) {
 	var _ *domain.Meta = &v.Meta

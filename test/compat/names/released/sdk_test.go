@@ -26,6 +26,7 @@ var _ = map[bool]rule.Field{false: rule.AuthorID, rule.AuthorID == 26: rule.Auth
 var _ = map[bool]rule.Field{false: rule.AuthorLabels, rule.AuthorLabels == 40: rule.AuthorLabels}
 var _ = map[bool]rule.Field{false: rule.AuthorName, rule.AuthorName == 15: rule.AuthorName}
 var _ = map[bool]rule.Field{false: rule.Body, rule.Body == 33: rule.Body}
+var _ = map[bool]rule.Field{false: rule.Category, rule.Category == 45: rule.Category}
 var _ = map[bool]rule.Field{false: rule.ChallengePassed, rule.ChallengePassed == 44: rule.ChallengePassed}
 var _ func(search int) (matched bool, known bool, entry string) = rule.Condition
 var _ func(ns uint32, key rule.Field, delta int64, window time.Duration) (sum int64, ok bool) = rule.Count
@@ -182,6 +183,9 @@ var _ func(config []byte) error = rule.Start
 var _ = map[bool]rule.Field{false: rule.Tags, rule.Tags == 37: rule.Tags}
 var _ = map[bool]rule.Field{false: rule.Text, rule.Text == 6: rule.Text}
 var _ = map[bool]rule.Field{false: rule.Title, rule.Title == 5: rule.Title}
+var _ = map[bool]rule.Field{false: rule.TopicByAuthor, rule.TopicByAuthor == 46: rule.TopicByAuthor}
+var _ = map[bool]rule.Field{false: rule.TopicID, rule.TopicID == 48: rule.TopicID}
+var _ = map[bool]rule.Field{false: rule.TopicTags, rule.TopicTags == 47: rule.TopicTags}
 var _ = map[bool]rule.Field{false: rule.Type, rule.Type == 36: rule.Type}
 var _ = func(v *rule.Verdict) {
 	var _ *rule.Action = &v.Action
