@@ -17,6 +17,7 @@ import (
 var releasedModules = []string{
 	"sha256:d689a3509a2281984e3d68b2095748b7521473a0e4ff9bcd68a80aed874f9d40", // 8bd709b0
 	"sha256:ecc1f79ea5a63b5cb9db3a79e9b6823f8c396abc5cea2fa6d1b41b32fc682ec3", // 1b88f14d
+	"sha256:9801fb857b109fec31a2be74004dd9f0464817d65cb332db865415dc3dc1139a", // c0643456
 }
 
 // isCalibrated reports whether scale.json fits a module. A retrained module has another digest.

@@ -121,10 +121,12 @@ var releasedModules = map[string]string{
 	"sha256:1aea823e89c9466f54bc2c1c624ac6541ef8fbdb141ccd5e47959791c6300e94": "toxicity",   // c4763763
 	"sha256:d689a3509a2281984e3d68b2095748b7521473a0e4ff9bcd68a80aed874f9d40": "toxicity",   // 8bd709b0
 	"sha256:ecc1f79ea5a63b5cb9db3a79e9b6823f8c396abc5cea2fa6d1b41b32fc682ec3": "toxicity",   // 1b88f14d
+	"sha256:9801fb857b109fec31a2be74004dd9f0464817d65cb332db865415dc3dc1139a": "toxicity",   // c0643456
 	"sha256:7f154496ef096491788cd96cd8662b84bbae9a9fe12c731b4f9871f350e5682e": "conditions", // 916abab
 	"sha256:5add5ab7f2b5cde8fd19af0fb56f2154230477cac0530c4d23464d5ffda67baf": "conditions", // bfddd1e7
 	"sha256:6f49a91852f011b27cdfc26a413c35edf69244364c71f1cbe972ae834fda76e0": "conditions", // 8bd709b0
 	"sha256:fdf7c9a26cbe20daf1cece2329c91ff6ab57ad12a6f7ceee55338381d24ec0b2": "conditions", // 1b88f14d
+	"sha256:dceb1cc1a1f865f9936806800d294e49ad8c5f5ed5ac577112d9b5281118f3be": "conditions", // c0643456
 
 	"sha256:01befa1c5b3d1b7a8d64986870289d4c9aa6b2e791205d82c31e7f65748f8f09": domain.LearnedRule, // 8bd709b0
 	"sha256:f83b6c514cb0c04518e30af9a6cd3b9c191576a9c474dc9d70e44fc4b0bf527d": domain.LearnedRule, // 1b88f14d
