@@ -19,6 +19,8 @@ const (
 	memoryPerConnection = 128 << 10
 	// keptResponseBuffer is the largest response buffer that a connection keeps while many are open.
 	keptResponseBuffer = 8 << 10
+	// maxKeptResponse is the largest one that it keeps otherwise.
+	maxKeptResponse = 128 << 10
 )
 
 func (g *Edge) openConnections() int {
@@ -102,7 +104,7 @@ func (l *listener) refuse(nc net.Conn) {
 		go func() {
 			respond(requestPath(nc))
 			_ = nc.SetReadDeadline(time.Now().Add(lingerTimeout))
-			(&conn{Conn: nc}).drain()
+			drain(nc)
 		}()
 	default:
 		respond(nil)

@@ -60,7 +60,7 @@ type Edge struct {
 	callbacks *callbacks
 	router    fasthttp.RequestHandler
 	bounds    []bodyBound
-	bodies    *largeBodies
+	bodies    *bodyBudgets
 	reads     *readGate
 	Mounted   []Route           // the route table; read-only after Mount
 	targets   []string          // patterns of the pages that a sign-in may redirect to
@@ -102,7 +102,7 @@ func New(c Config, s Services, k Keys, h Health, log *slog.Logger) *Edge {
 			Write:     10 * time.Second,
 		},
 	}
-	e.bodies = newLargeBodies(e.Config.MemoryLimit)
+	e.bodies = newBodyBudgets(e.Config.MemoryLimit)
 	e.reads = newReadGate(runtime.GOMAXPROCS(0))
 	e.conns.fresh = make(map[*conn]struct{})
 	if c.HSTS { // no includeSubDomains: HSTS covers all ports, and users cannot override it

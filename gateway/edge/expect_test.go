@@ -17,7 +17,9 @@ func TestContinueCanBeWrittenOnAConnectionThatWasIdle(t *testing.T) {
 		t.Fatal(err)
 	}
 	var ctx fasthttp.RequestCtx
-	ctx.Init2(server, nil, false)
+	c := newConn(server)
+	c.request.readLimit = bodyLimit
+	ctx.Init2(c, nil, false)
 	ctx.Request.Header.SetMethod("POST")
 	ctx.Request.Header.SetHost("example.org")
 	ctx.Request.Header.SetRequestURI("/api/images")

@@ -29,7 +29,9 @@ func FuzzUnread(f *testing.F) {
 			return
 		}
 		var ctx fasthttp.RequestCtx
-		ctx.Init(&fasthttp.Request{}, &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)}, nil)
+		c := stalledConn(t)
+		c.used.Store(true)
+		ctx.Init2(c, nil, false)
 		g.refuseUnread(&ctx, err)
 		if status := ctx.Response.StatusCode(); status < 400 || status >= 500 {
 			t.Errorf("%d for %q: %s", status, b, ctx.Response.Body())

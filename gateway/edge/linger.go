@@ -2,6 +2,7 @@ package edge
 
 import (
 	"io"
+	"net"
 	"time"
 
 	"github.com/valyala/fasthttp"
@@ -30,7 +31,7 @@ func (c *conn) Close() error {
 	if c.linger.Swap(false) && c.SetReadDeadline(time.Now().Add(lingerTimeout)) == nil {
 		select {
 		case lingering <- struct{}{}:
-			go c.drain()
+			go drain(c.Conn)
 			return nil
 		default:
 		}
@@ -38,11 +39,11 @@ func (c *conn) Close() error {
 	return c.Conn.Close()
 }
 
-func (c *conn) drain() {
-	if tcp, ok := c.Conn.(interface{ CloseWrite() error }); ok {
+func drain(nc net.Conn) {
+	if tcp, ok := nc.(interface{ CloseWrite() error }); ok {
 		_ = tcp.CloseWrite() // for a client that waits for the end of the response
 	}
-	_, _ = io.Copy(io.Discard, c.Conn)
-	_ = c.Conn.Close()
+	_, _ = io.Copy(io.Discard, nc)
+	_ = nc.Close()
 	<-lingering
 }

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"net"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/valyala/fasthttp"
@@ -37,7 +36,7 @@ func (l *listener) Accept() (net.Conn, error) {
 			if unwrapConn(nc) != nil { // already wrapped by a StartupListener
 				return nc, nil
 			}
-			c := &conn{Conn: nc}
+			c := newConn(nc)
 			if l.tls != nil {
 				return &secureConn{Conn: tls.Server(c, l.tls), plain: c}, nil
 			}
@@ -52,67 +51,12 @@ func (l *listener) Accept() (net.Conn, error) {
 	}
 }
 
-// conn is a connection that tracks whether it has carried a request.
-type conn struct {
-	net.Conn
-	used   atomic.Bool
-	linger atomic.Bool // see Close
-	replay replayBuffer
-}
-
-// Read implements net.Conn.
-func (c *conn) Read(b []byte) (int, error) { return c.replay.read(c.Conn, b) }
-
-// secureConn is a conn with TLS. The handshake runs in the worker goroutine, so that silent clients cannot block
-// Accept.
-type secureConn struct {
-	*tls.Conn
-	plain  *conn
-	replay replayBuffer
-}
-
-// Read implements net.Conn.
-func (c *secureConn) Read(b []byte) (int, error) { return c.replay.read(c.Conn, b) }
-
-// replayBuffer holds bytes that were read from a connection and must be read again.
-type replayBuffer []byte
-
-func (r *replayBuffer) read(rest net.Conn, b []byte) (int, error) {
-	if len(*r) == 0 {
-		return rest.Read(b)
-	}
-	n := copy(b, *r)
-	*r = (*r)[n:]
-	return n, nil
-}
-
-// unread pushes bytes back onto a connection from listener.
-func unread(nc net.Conn, seen []byte) {
-	switch nc := nc.(type) {
-	case *conn:
-		nc.replay = seen
-	case *secureConn:
-		nc.replay = seen
-	}
-}
-
 // connSet tracks connections that have not carried a request yet, so that Stop can close them. fasthttp's shutdown
 // would wait five seconds for them.
 type connSet struct {
 	mu      sync.Mutex
 	fresh   map[*conn]struct{}
 	closing bool // new connections are closed immediately
-}
-
-// unwrapConn returns the conn underneath nc, or nil if nc did not come from listener.
-func unwrapConn(nc net.Conn) *conn {
-	switch nc := nc.(type) {
-	case *conn:
-		return nc
-	case *secureConn:
-		return nc.plain
-	}
-	return nil
 }
 
 func (s *connSet) state(nc net.Conn, state fasthttp.ConnState) {
@@ -130,7 +74,10 @@ func (s *connSet) state(nc net.Conn, state fasthttp.ConnState) {
 		if closing {
 			c.Close()
 		}
+	case fasthttp.StateIdle:
+		c.endRequest()
 	case fasthttp.StateActive, fasthttp.StateClosed:
+		c.endRequest()
 		if !c.used.Swap(true) {
 			s.mu.Lock()
 			delete(s.fresh, c)

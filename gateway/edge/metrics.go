@@ -72,11 +72,11 @@ func (m *Metrics) watchStreams(s *streams) {
 	}, func() float64 { return float64(s.number()) }))
 }
 
-func (m *Metrics) watchBodies(b *largeBodies) {
+func (m *Metrics) watchBodies(b *bodyBudgets) {
 	m.registry.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{
 		Name: "ticketing_http_large_body_bytes",
 		Help: "Bytes reserved for the bodies of requests with images.",
-	}, func() float64 { return float64(b.reserved.Load()) }))
+	}, func() float64 { return float64(b.keys.used.Load() + b.sessions.used.Load()) }))
 }
 
 // series is a route's metrics. Each is created when it is first used, because hosted Prometheus services bill by series

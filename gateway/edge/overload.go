@@ -5,7 +5,10 @@ import (
 	"hash/maphash"
 	"html/template"
 	"net/http"
+	"net/netip"
 	"time"
+
+	"github.com/valyala/fasthttp"
 
 	"ticketing/domain"
 )
@@ -41,26 +44,38 @@ func (g *Edge) awaitTurn(c *Call) error {
 	return nil
 }
 
-// readerOf identifies a client by its account, or else by its IPv4 address or IPv6 /48.
+// readerOf returns the client of a read, and its queue.
 func (g *Edge) readerOf(c *Call) reader {
-	if account, ok := g.presentedAccount(c); ok {
-		return reader{client: maphash.Comparable(g.limits.seed, account), preferred: true}
-	}
+	client, signedIn := g.clientOf(c.RequestCtx, c.At)
+	return reader{client: uint64(client), preferred: signedIn || c.Route.Preferred || c.Route.PreSession}
+}
 
-	addr := untranslated(g.clientAddr(c.RequestCtx))
+// clientOf identifies a client by its account, or else by its network.
+func (g *Edge) clientOf(ctx *fasthttp.RequestCtx, now time.Time) (client clientID, signedIn bool) {
+	if account, ok := g.presentedAccount(&ctx.Request.Header, now); ok {
+		return g.accountClient(account), true
+	}
+	return g.networkClient(g.clientAddr(ctx)), false
+}
+
+func (g *Edge) accountClient(account domain.ID) clientID {
+	return clientID(maphash.Comparable(g.limits.seed, account))
+}
+
+// networkClient identifies a client by its IPv4 address or IPv6 /48.
+func (g *Edge) networkClient(addr netip.Addr) clientID {
+	addr = untranslated(addr)
 	network := addr.As16()
 	if addr.Is6() {
 		clear(network[6:])
 	}
-
-	preferred := c.Route.Preferred || c.Route.PreSession
-	return reader{client: maphash.Comparable(g.limits.seed, network), preferred: preferred}
+	return clientID(maphash.Comparable(g.limits.seed, network))
 }
 
 // presentedAccount returns the user or API key of a credential that this node can verify without calling a service. A
 // cookie that is due for renewal counts. The result must not be used for authorization.
-func (g *Edge) presentedAccount(c *Call) (domain.ID, bool) {
-	use, token, err := g.presented(&c.Request.Header)
+func (g *Edge) presentedAccount(h *fasthttp.RequestHeader, now time.Time) (domain.ID, bool) {
+	use, token, err := g.presented(h)
 	if err != nil || len(token) == 0 {
 		return domain.ID{}, false
 	}
@@ -71,11 +86,11 @@ func (g *Edge) presentedAccount(c *Call) (domain.ID, bool) {
 		if !found {
 			return domain.ID{}, false
 		}
-		return key.ID, !key.Over(c.At)
+		return key.ID, !key.Over(now)
 	}
 
 	id, err := g.Tokens.verify(use, token)
-	renewable := use == ForBrowser && errors.Is(err, errExpired) && c.At.Sub(id.Expires) < domain.SessionIdle
+	renewable := use == ForBrowser && errors.Is(err, errExpired) && now.Sub(id.Expires) < domain.SessionIdle
 	if err != nil && !renewable {
 		return domain.ID{}, false
 	}

@@ -1,7 +1,6 @@
 package edge
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -23,6 +22,9 @@ const (
 )
 
 func (g *Edge) newServer() *fasthttp.Server {
+	// fasthttp would otherwise keep the largest buffers with each connection, and pass them on to later ones.
+	fasthttp.SetBodySizePoolLimit(smallBody, maxKeptResponse)
+
 	g.callbacks = new(callbacks)
 	g.callbacks.edge.Store(g)
 	return &fasthttp.Server{
@@ -151,11 +153,17 @@ func RequestID(ctx *fasthttp.RequestCtx) string {
 
 // refuseUnread responds to a request that fasthttp could not read.
 func (g *Edge) refuseUnread(ctx *fasthttp.RequestCtx, err error) {
-	grant := g.bodies.cancel(&ctx.Request.Header)
-	if c := unwrapConn(ctx.Conn()); c != nil && !c.used.Load() {
+	c := unwrapConn(ctx.Conn())
+	if !c.used.Load() {
 		_ = c.Close() // an unused preconnect from a browser
 		return
 	}
+	if !c.beginWork() {
+		lingerOnClose(ctx)
+		g.refuseBusy(ctx, c)
+		return
+	}
+	defer c.endWork()
 
 	var small *fasthttp.ErrSmallBuffer
 	var timeout net.Error
@@ -175,8 +183,8 @@ func (g *Edge) refuseUnread(ctx *fasthttp.RequestCtx, err error) {
 		lingerOnClose(ctx)
 	}
 	ctx.Response.Reset()
-	if status == fasthttp.StatusRequestEntityTooLarge && grant != nil {
-		g.refuseLargeBody(ctx, grant)
+	if status == fasthttp.StatusRequestEntityTooLarge && c.request.refusal != 0 {
+		g.refuseBody(ctx, c.request.refusal)
 		return
 	}
 	if status == fasthttp.StatusRequestEntityTooLarge && g.routeOversizeForm(ctx) {
@@ -190,38 +198,31 @@ func (g *Edge) refuseUnread(ctx *fasthttp.RequestCtx, err error) {
 
 // headerReceived decides how much of a body the server reads. It cannot refuse the request itself.
 func (g *Edge) headerReceived(h *fasthttp.RequestHeader) fasthttp.RequestConfig {
-	g.bodies.cancel(h) // left by a broken connection that used the same header
-	if rt := g.bodies.routeOf(h); rt != nil {
-		return g.admitLargeBody(h, rt)
-	}
-	return g.readLimits(h)
+	ctx := requestOf(h)
+	return g.admitBody(ctx, unwrapConn(ctx.Conn()))
 }
 
-// readLimits gives operators the limit of a route that has its own, and everyone else the usual one.
-func (g *Edge) readLimits(h *fasthttp.RequestHeader) fasthttp.RequestConfig {
-	if b := g.boundOf(h); b != nil {
-		return fasthttp.RequestConfig{ReadTimeout: slowRead, MaxRequestBodySize: b.limit}
+// serve is the server's handler.
+func (g *Edge) serve(ctx *fasthttp.RequestCtx) {
+	c := unwrapConn(ctx.Conn())
+	if !c.beginWork() {
+		g.refuseBusy(ctx, c)
+		return
 	}
-	return fasthttp.RequestConfig{MaxRequestBodySize: bodyLimit}
+
+	c.bodyReceived(&ctx.Request)
+	g.Handle(ctx)
+	c.endWork()
 }
 
-// boundOf returns the bodyBound of a request's route, or nil if it has none or the caller is not an operator.
-func (g *Edge) boundOf(h *fasthttp.RequestHeader) *bodyBound {
-	for i := range g.bounds {
-		if b := &g.bounds[i]; b.match(h) && g.presentsOperator(h) {
-			return b
-		}
-	}
-	return nil
-}
-
-// tooLarge returns the error message for a body that exceeds its bodyBound. Without a bound it returns "", because the
-// route's limit may be lower than the default.
-func (g *Edge) tooLarge(h *fasthttp.RequestHeader) string {
-	if b := g.boundOf(h); b != nil {
-		return b.message
-	}
-	return ""
+// refuseBusy responds to a request for which the server has no memory, and closes the connection.
+func (g *Edge) refuseBusy(ctx *fasthttp.RequestCtx, c *conn) {
+	c.farewell = true
+	g.prepare(ctx)
+	ctx.Response.Header.Set(fasthttp.HeaderRetryAfter, "1")
+	g.refuseUnrouted(ctx, fasthttp.StatusServiceUnavailable, "")
+	g.Metrics.limited.WithLabelValues("overload").Inc()
+	ctx.SetConnectionClose()
 }
 
 // expect accepts or refuses a request with "Expect: 100-continue" before the client sends the body.
@@ -229,11 +230,10 @@ func (g *Edge) expect(ctx *fasthttp.RequestCtx) int {
 	status := fasthttp.StatusContinue
 	detail := ""
 	h := &ctx.Request.Header
-	grant := g.bodies.find(h)
+	c := unwrapConn(ctx.Conn())
 	if st := g.check(ctx); st != 0 {
 		status = st
-	} else if (grant != nil && h.ContentLength() > grant.readLimit) ||
-		(grant == nil && h.ContentLength() > g.readLimits(h).MaxRequestBodySize) {
+	} else if h.ContentLength() > c.request.readLimit {
 		status = fasthttp.StatusRequestEntityTooLarge
 		detail = g.tooLarge(h)
 	}
@@ -244,9 +244,8 @@ func (g *Edge) expect(ctx *fasthttp.RequestCtx) int {
 	}
 
 	lingerOnClose(ctx) // a client need not wait for 100 Continue
-	g.bodies.cancel(h)
-	if status == fasthttp.StatusRequestEntityTooLarge && grant != nil {
-		g.refuseLargeBody(ctx, grant)
+	if status == fasthttp.StatusRequestEntityTooLarge && c.request.refusal != 0 {
+		g.refuseBody(ctx, c.request.refusal)
 		return ctx.Response.StatusCode()
 	}
 	if status == fasthttp.StatusRequestEntityTooLarge && g.routeOversizeForm(ctx) {
@@ -256,28 +255,6 @@ func (g *Edge) expect(ctx *fasthttp.RequestCtx) int {
 	g.prepare(ctx)
 	g.refuseUnrouted(ctx, status, detail)
 	return status
-}
-
-// bodyBound is the body size limit of a route on which operators may exceed the default. It is matched before routing.
-type bodyBound struct {
-	method, prefix, suffix []byte
-	named                  bool // a path parameter lies between prefix and suffix
-	limit                  int
-	message                string // for a larger body
-}
-
-func (b *bodyBound) match(h *fasthttp.RequestHeader) bool {
-	if !bytes.Equal(h.Method(), b.method) {
-		return false
-	}
-	path := h.RequestURI()
-	if i := bytes.IndexByte(path, '?'); i >= 0 {
-		path = path[:i]
-	}
-	if !b.named {
-		return bytes.Equal(path, b.prefix)
-	}
-	return len(path) >= len(b.prefix)+len(b.suffix) && bytes.HasPrefix(path, b.prefix) && bytes.HasSuffix(path, b.suffix)
 }
 
 // debugLogger logs fasthttp's messages at debug level, because clients cause all of them.

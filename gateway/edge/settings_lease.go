@@ -81,7 +81,7 @@ func (c *Call) delayVisitor() {
 	if !c.Route.showsContent() || c.Edge.settingsAge() < overdueAfter {
 		return
 	}
-	if _, signedIn := c.Edge.presentedAccount(c); !signedIn {
+	if _, signedIn := c.Edge.presentedAccount(&c.Request.Header, c.At); !signedIn {
 		c.awaitSettings()
 	}
 }
