@@ -134,6 +134,8 @@ func (n *Node) openPeers(cluster string) (err error) {
 		Admit:   n.admit,
 		Log:     n.log,
 		Now:     n.opts.Now,
+
+		Handshakes: n.opts.Memory.maxHandshakes(),
 	})
 	if err != nil {
 		// Name the settings, because the files may be copies of inline values.

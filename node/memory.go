@@ -2,6 +2,7 @@ package node
 
 import (
 	"ticketing/internal/images/imaging"
+	"ticketing/runtime/peer"
 	"ticketing/runtime/store"
 )
 
@@ -66,6 +67,9 @@ func (m Memory) maxSearchIndex() int {
 	}
 	return int(min(m.shared()/8, fullSize))
 }
+
+// maxHandshakes is how many connections to the cluster port may be unauthenticated; 0 is the default.
+func (m Memory) maxHandshakes() int { return int(min(m.Limit>>20, peer.DefaultHandshakes)) }
 
 // storageBeside returns what the databases may take if the rest of the live heap has that many bytes. This accounts
 // for the other shares, and for the consumers without one, such as running jobs. A third of the limit stays

@@ -12,14 +12,18 @@ import (
 	"time"
 
 	"ticketing/config"
+	"ticketing/internal/connlimit"
 	"ticketing/node"
 )
+
+// metricsConnections limits a metrics port that other machines can reach. Each can take half a megabyte.
+const metricsConnections = 16
 
 // serveAdmin serves metrics until the listener closes. On a loopback address, it also serves profiles.
 func serveAdmin(ln net.Listener, n *node.Node, cfg config.Config) error {
 	mux := http.NewServeMux()
 	if cfg.AdminRemote() {
-		ln = tls.NewListener(ln, n.TLS())
+		ln = tls.NewListener(connlimit.Listener(ln, metricsConnections), n.TLS())
 		mux.Handle("GET /metrics", withToken(cfg.MetricsToken, n.Metrics()))
 	} else {
 		mux.Handle("GET /metrics", n.Metrics())
@@ -29,7 +33,7 @@ func serveAdmin(ln net.Listener, n *node.Node, cfg config.Config) error {
 		mux.HandleFunc("GET /debug/pprof/symbol", pprof.Symbol)
 		mux.HandleFunc("GET /debug/pprof/trace", pprof.Trace)
 	}
-	s := &http.Server{Handler: mux, ReadHeaderTimeout: 5 * time.Second}
+	s := &http.Server{Handler: mux, ReadHeaderTimeout: 5 * time.Second, MaxHeaderBytes: 16 << 10}
 	err := s.Serve(ln)
 	if errors.Is(err, net.ErrClosed) {
 		return nil

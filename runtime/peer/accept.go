@@ -13,27 +13,39 @@ import (
 // linger is how long a refused peer has to read the reason.
 const linger = time.Second
 
-// acquireHandshake waits for a handshake slot, and fails if the queue is full or the wait times out. leave releases the
-// slot.
-func (p *Peers) acquireHandshake() (leave func(), err error) {
-	select {
-	case p.waiting <- struct{}{}:
-	default:
+// maxHandshakeBytes is how much a peer can send before it is authenticated. It fits a chain of several RSA certificates.
+// crypto/tls would buffer 256 KiB.
+const maxHandshakeBytes = 16 << 10
+
+// acquireHandshake counts a connection as unauthenticated until leave is called. It fails if there are too many.
+func (p *Peers) acquireHandshake(conn net.Conn) (leave func(), err error) {
+	leave, ok := p.unauthenticated.Add(conn)
+	if !ok {
 		return nil, refusef("too many", "too many concurrent connection attempts")
 	}
-	t := time.NewTimer(p.cfg.Handshake)
-	defer t.Stop()
-	select {
-	case p.slots <- struct{}{}:
-		return func() { <-p.slots; <-p.waiting }, nil
-	case <-t.C:
-		<-p.waiting
-		return nil, refusef("too many", "too many concurrent connection attempts")
-	}
+	return leave, nil
 }
 
 // movable is a connection whose socket can be moved to another file descriptor below TLS.
-type movable struct{ net.Conn }
+type movable struct {
+	net.Conn
+	authenticated bool
+	received      int // bytes before authentication
+}
+
+// Read implements net.Conn.
+func (m *movable) Read(b []byte) (int, error) {
+	if m.authenticated {
+		return m.Conn.Read(b)
+	}
+	if m.received == maxHandshakeBytes {
+		return 0, fmt.Errorf("the peer sent more than %d KiB", maxHandshakeBytes>>10)
+	}
+
+	n, err := m.Conn.Read(b[:min(len(b), maxHandshakeBytes-m.received)])
+	m.received += n
+	return n, err
+}
 
 // detach moves the socket to a new descriptor, so that holders of the old connection cannot affect it: gRPC clears the
 // deadlines of connections that it has handed off. If the move fails, the connection is left as it is.
@@ -75,7 +87,7 @@ type accepted struct {
 
 // handshake runs the server side of the TLS handshake, within [Config.Handshake].
 func (p *Peers) handshake(raw net.Conn, config func(*material) *tls.Config) (*accepted, error) {
-	a := &accepted{raw: &movable{raw}}
+	a := &accepted{raw: &movable{Conn: raw}}
 	a.below = &coalescer{Conn: a.raw}
 	a.raw.keepAlive()
 	if err := raw.SetDeadline(time.Now().Add(p.cfg.Handshake)); err != nil {
@@ -91,6 +103,7 @@ func (p *Peers) handshake(raw net.Conn, config func(*material) *tls.Config) (*ac
 		return nil, err
 	}
 
+	a.raw.authenticated = true
 	_, a.node, _ = identity(a.ConnectionState().PeerCertificates[0]) // already verified
 	return a, nil
 }
@@ -208,7 +221,7 @@ func (p *Peers) accept(conn net.Conn) {
 }
 
 func (p *Peers) serve(conn net.Conn) error {
-	leave, err := p.acquireHandshake()
+	leave, err := p.acquireHandshake(conn)
 	if err != nil {
 		return err
 	}

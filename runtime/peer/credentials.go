@@ -68,7 +68,7 @@ func (c grpcCredentials) ServerHandshake(raw net.Conn) (net.Conn, credentials.Au
 }
 
 func (c grpcCredentials) serve(raw net.Conn) (*accepted, error) {
-	leave, err := c.p.acquireHandshake()
+	leave, err := c.p.acquireHandshake(raw)
 	if err != nil {
 		return nil, err
 	}

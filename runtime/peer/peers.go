@@ -10,6 +10,8 @@ import (
 	"slices"
 	"sync"
 	"time"
+
+	"ticketing/internal/connlimit"
 )
 
 // Config configures a node's inbound and outbound connections.
@@ -31,8 +33,11 @@ type Config struct {
 	Log        *slog.Logger     // default slog.Default()
 	Now        func() time.Time // default time.Now
 	Handshake  time.Duration    // timeout for establishing a connection, on either side; default 5 s
-	Handshakes int              // concurrent handshakes; as many again may queue, more are refused; default 256
+	Handshakes int              // concurrent inbound handshakes, of up to 100 KiB each; default [DefaultHandshakes]
 }
+
+// DefaultHandshakes is the default of [Config.Handshakes].
+const DefaultHandshakes = 512
 
 // Actors is the purpose that [Config.Admit] receives for gRPC connections.
 const Actors = "actors"
@@ -45,8 +50,8 @@ type Peers struct {
 	cfg      Config
 	certs    certReloader
 	refusals refusals
-	slots    chan struct{} // semaphore for running handshakes
-	waiting  chan struct{} // semaphore for running and queued handshakes
+
+	unauthenticated *connlimit.Set
 
 	mu        sync.Mutex
 	handlers  map[string]handler
@@ -79,17 +84,16 @@ func New(c Config) (*Peers, error) {
 		c.Handshake = 5 * time.Second
 	}
 	if c.Handshakes == 0 {
-		c.Handshakes = 256
+		c.Handshakes = DefaultHandshakes
 	}
 	p := &Peers{
 		cfg:       c,
-		slots:     make(chan struct{}, c.Handshakes),
-		waiting:   make(chan struct{}, 2*c.Handshakes),
 		handlers:  map[string]handler{},
 		conns:     map[*stream]struct{}{},
 		listeners: map[net.Listener]struct{}{},
 		closed:    make(chan struct{}),
 	}
+	p.unauthenticated = connlimit.NewSet(c.Handshakes)
 	p.refusals = refusals{log: c.Log, now: c.Now, last: map[refusalKey]time.Time{}}
 	p.certs.p = p
 	stamps, err := p.certs.stamps()
