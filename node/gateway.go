@@ -93,7 +93,7 @@ func (n *Node) openStartupListener() {
 	if !n.cfg.Dev {
 		secure = n.TLS()
 	}
-	n.startup = edge.NewStartupListener(n.opts.Listener, secure, startPatience)
+	n.startup = edge.NewStartupListener(n.opts.Listener, secure, startPatience, n.opts.Memory.Limit)
 }
 
 // TLS returns the TLS configuration for the public listeners. There is no public certificate with --dev.

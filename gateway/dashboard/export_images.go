@@ -17,6 +17,9 @@ import (
 // imageTimeout limits reading one image and sending it. The export as a whole has no time limit.
 const imageTimeout = 2 * time.Minute
 
+// imageMemory is what the largest stored image takes while it is encoded, in bytes.
+const imageMemory = 12 << 20
+
 // addImages notes the uploads of a post or comment.
 func (e *personalData) addImages(c *domain.Content) {
 	e.images = append(e.images, api.RecordImagesOf(c.Images)...)
@@ -37,6 +40,9 @@ func (e *personalData) addPictures(u *domain.User) {
 func (g *Handlers) appendImages(c *edge.Call, images []api.RecordImage) error {
 	if len(images) == 0 || c.IsHead() {
 		return nil
+	}
+	if err := c.ReserveResponse(2*len(c.Response.Body()) + imageMemory); err != nil {
+		return err
 	}
 	if err := g.LoadRecordImage(c.Context(), &images[0]); err != nil {
 		return err

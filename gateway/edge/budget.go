@@ -20,6 +20,9 @@ type budget struct {
 	share int64         // for one client, unless it has only one reservation
 	grace time.Duration // how long a connection may stall before it can be evicted
 
+	// hurriesMajority gives a client that holds more than all others only shortGrace.
+	hurriesMajority bool
+
 	used atomic.Int64 // changed under mu
 
 	mu          sync.Mutex
@@ -131,11 +134,50 @@ func (r *reservation) grow(change int64) {
 	b := r.budget
 	b.mu.Lock()
 	defer b.mu.Unlock()
+	b.resize(r, change)
+}
+
+// tryGrow is grow, but reports false instead of overdrawing the budget. A modest client always succeeds.
+func (r *reservation) tryGrow(change int64) bool {
+	if r == nil {
+		return true
+	}
+
+	b := r.budget
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if !b.hasRoom(change-b.overdraft()) && !b.isModest(r.usage.held+change) {
+		return false
+	}
+	b.resize(r, change)
+	return true
+}
+
+// held: mu
+func (b *budget) resize(r *reservation, change int64) {
 	if r.granted {
 		r.size += change
 		r.usage.held += change
 		b.used.Add(change)
 		b.notify()
+	}
+}
+
+// transfer moves a granted reservation to another client.
+func (r *reservation) transfer(client clientID) {
+	if r == nil {
+		return
+	}
+
+	b := r.budget
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if r.granted && r.client != client {
+		r.usage.held -= r.size
+		b.unregister(r)
+		r.client = client
+		r.usage = b.join(client)
+		r.usage.held += r.size
 	}
 }
 

@@ -12,15 +12,18 @@ const (
 
 	// How long a connection may stall before it is evicted. Nothing is evicted while its budget has room.
 	usualGrace    = time.Second
-	shortGrace    = 250 * time.Millisecond // while the budget is overdrawn
+	shortGrace    = 250 * time.Millisecond // beyond the overdraft; see also hurriesMajority
 	transferGrace = 10 * time.Second       // for an upload or a download that would be expensive to repeat
 )
 
-// overdrawn reports whether charges have taken the budget far beyond its limit.
-func (b *budget) overdrawn() bool { return b.used.Load() > b.limit+b.limit/8 }
+// overdraft is how far charges may exceed the limit while stalled connections have their usual grace.
+func (b *budget) overdraft() int64 { return b.limit / 8 }
+
+// isModest reports whether a client that holds that much has less than half of the average. held: mu
+func (b *budget) isModest(held int64) bool { return 2*held*int64(len(b.clients)) < b.used.Load() }
 
 // evict frees at least the missing bytes if enough eligible connections have stalled. It begins with the client that
-// holds the most, and with its connection that has stalled longest. held: mu
+// holds the most, and with its connection that has stalled longest. It spares modest clients. held: mu
 func (b *budget) evict(missing int64, eligible func(*reservation) bool) {
 	now := uptime()
 	if now-b.scanned < scanInterval {
@@ -36,7 +39,11 @@ func (b *budget) evict(missing int64, eligible func(*reservation) bool) {
 	for r := range b.granted {
 		if r.conn.isEvicted() {
 			missing -= r.size // its goroutine is about to release it
-		} else if stalled := r.conn.stalledFor(now); stalled >= b.graceOf(r) && eligible(r) {
+			continue
+		}
+
+		stalled := r.conn.stalledFor(now)
+		if stalled >= b.graceOf(r) && !b.isModest(r.usage.held) && eligible(r) {
 			victims = append(victims, victim{r, stalled})
 		}
 	}
@@ -59,8 +66,8 @@ func (b *budget) graceOf(r *reservation) time.Duration {
 	switch {
 	case r.conn.transferring.Load():
 		return transferGrace
-	case b.overdrawn():
-		return shortGrace
+	case !b.hasRoom(-b.overdraft()), b.hurriesMajority && r.usage.held > b.used.Load()/2:
+		return min(b.grace, shortGrace)
 	}
 	return b.grace
 }

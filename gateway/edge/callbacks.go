@@ -51,5 +51,7 @@ func (c *callbacks) connState(nc net.Conn, state fasthttp.ConnState) {
 		g.conns.state(nc, state)
 	} else if state == fasthttp.StateNew { // Serve was called after Stop
 		_ = nc.Close()
+	} else if state == fasthttp.StateClosed {
+		unwrapConn(nc).own.release()
 	}
 }

@@ -1,7 +1,7 @@
 package edge
 
 import (
-	"crypto/tls"
+	"io"
 	"math"
 	"net"
 	"os"
@@ -43,15 +43,22 @@ type conn struct {
 	moved        atomic.Int64  // bytes since the last progress
 	transferring atomic.Bool   // see transferGrace
 	evicted      chan struct{} // closed by evict
+	farewell     atomic.Bool   // the next write tells an evicted client to try again
+	onEvict      func()        // may be nil; only a handler may set it
 
-	// Only the connection's goroutine uses the following fields.
-	request  requestState
-	farewell bool // the next write tells an evicted client to try again
+	own         *reservation // in the connectionBudget; nil until the server accepts the connection
+	socketBytes int64        // the part of own that measureSockets has charged
+
+	// Only the connection's goroutine uses request.
+	request requestState
 }
 
 // requestState is what a connection keeps from a request's header until its response is written.
 type requestState struct {
-	body      *reservation
+	body, response *reservation
+	headerCost     int64
+	held           int64 // the part of conn.own that is the request's
+
 	readLimit int // the largest body that the server reads
 	refusal   int // the value of unreadLimit for a larger body; 0 if only the route's limit applies
 }
@@ -88,12 +95,21 @@ func (c *conn) Read(b []byte) (int, error) {
 
 	n, err := c.replay.read(c.Conn, b)
 	c.count(n)
-	return n, err
+	return n, c.reportEOF(err)
+}
+
+// reportEOF makes the end of a connection in the middle of a request an error. fasthttp passes only errors to
+// [Edge.refuseUnread], which frees the request's buffers.
+func (c *conn) reportEOF(err error) error {
+	if err == io.EOF && c.request.headerCost > 0 {
+		return io.ErrUnexpectedEOF
+	}
+	return err
 }
 
 // Write implements net.Conn.
 func (c *conn) Write(b []byte) (written int, err error) {
-	if c.isEvicted() && c.farewell {
+	if c.isEvicted() && c.farewell.Load() {
 		_ = c.SetWriteDeadline(time.Now().Add(farewellTimeout)) // the write reports a broken connection
 		return c.Conn.Write(b)
 	}
@@ -108,7 +124,17 @@ func (c *conn) Write(b []byte) (written int, err error) {
 		written += n
 		c.count(n)
 	}
+	if err != nil {
+		c.discardUnsent()
+	}
 	return written, err
+}
+
+// discardUnsent makes Close reset the connection. The kernel would otherwise keep its unsent data for minutes.
+func (c *conn) discardUnsent() {
+	if tcp, ok := c.Conn.(*net.TCPConn); ok {
+		_ = tcp.SetLinger(0) // fails only if the connection is already closed
+	}
 }
 
 // count records transferred bytes.
@@ -161,28 +187,29 @@ func (c *conn) evict(lastProgress time.Duration) bool {
 
 	close(c.evicted)
 	_ = c.SetDeadline(time.Unix(1, 0)) // fails only if the connection is already closed
+	if c.onEvict != nil {
+		c.onEvict()
+	}
 	return true
+}
+
+// evictNow is evict for the connection's own goroutine, outside a handler.
+func (c *conn) evictNow() {
+	for !c.isEvicted() {
+		c.evict(time.Duration(c.waitingSince.Load()))
+	}
 }
 
 // endRequest releases what the last request has reserved.
 func (c *conn) endRequest() {
 	c.request.body.release()
+	c.request.response.release()
+	c.own.grow(-c.request.held)
 	c.request = requestState{}
 	if c.transferring.Load() {
 		c.transferring.Store(false)
 	}
 }
-
-// secureConn is a conn with TLS. The handshake runs in the worker goroutine, so that silent clients cannot block
-// Accept.
-type secureConn struct {
-	*tls.Conn
-	plain  *conn
-	replay replayBuffer
-}
-
-// Read implements net.Conn.
-func (c *secureConn) Read(b []byte) (int, error) { return c.replay.read(c.Conn, b) }
 
 // replayBuffer holds bytes that were read from a connection and must be read again.
 type replayBuffer []byte

@@ -14,11 +14,11 @@ const refusalTimeout = 5 * time.Second
 
 const (
 	defaultConnections = 10_000
-	// memoryPerConnection is the part of the memory limit that allows one connection. Its buffers and its stack take
-	// less than half of that.
+	// memoryPerConnection is the part of the memory limit that allows one connection. The connectionBudget bounds
+	// what they take.
 	memoryPerConnection = 128 << 10
 	// keptResponseBuffer is the largest response buffer that a connection keeps while many are open.
-	keptResponseBuffer = 8 << 10
+	keptResponseBuffer = smallResponse
 	// maxKeptResponse is the largest one that it keeps otherwise.
 	maxKeptResponse = 128 << 10
 )
@@ -30,19 +30,33 @@ func (g *Edge) openConnections() int {
 	return int(g.server.GetOpenConnectionsCount())
 }
 
-// full reports whether the limit of open connections is reached.
-func (g *Edge) full() bool { return g.openConnections() >= g.Config.MaxConns }
+// full reports whether another connection would exceed the limit on their number or their memory.
+func (g *Edge) full() bool {
+	return g.openConnections() >= g.Config.MaxConns || !g.connections.hasRoom(g.connections.cost)
+}
 
-// nearlyFull reports whether less than a quarter of the allowed connections is left. Readers must then give theirs up
+// nearlyFull reports whether less than a quarter of either limit is left. Readers must then give their connections up
 // quickly, so that writers can connect.
-func (g *Edge) nearlyFull() bool { return g.openConnections() > g.Config.MaxConns-g.Config.MaxConns/4 }
+func (g *Edge) nearlyFull() bool {
+	return g.openConnections() > g.Config.MaxConns-g.Config.MaxConns/4 || !g.connections.hasRoom(g.connections.limit/4)
+}
 
-// limitKeepAlive bounds what a reader's connection holds between requests. The response must be complete.
-func (g *Edge) limitKeepAlive(response *fasthttp.Response) {
-	if g.openConnections() <= g.Config.MaxConns/16 || response.IsBodyStream() {
+// manyConnections reports whether enough connections are open that it matters what each holds.
+func (g *Edge) manyConnections() bool { return g.openConnections() > g.Config.MaxConns/16 }
+
+func (g *Edge) makeRoom(newcomer net.Conn) { g.connections.makeRoom(g.peerClient(newcomer)) }
+
+func (g *Edge) count(c *conn) { g.connections.admit(c, g.peerClient(c)) }
+
+// limitKeepAlive bounds what a connection holds between requests. The response must be complete.
+func (g *Edge) limitKeepAlive(ctx *fasthttp.RequestCtx) {
+	response := &ctx.Response
+	if !g.manyConnections() || response.IsBodyStream() {
 		return
 	}
-	if g.nearlyFull() {
+
+	hasWritten := unsafeMethod(ctx.Method()) && response.StatusCode() < fasthttp.StatusBadRequest
+	if !hasWritten && g.nearlyFull() {
 		response.SetConnectionClose()
 	}
 
@@ -55,24 +69,32 @@ func (g *Edge) limitKeepAlive(response *fasthttp.Response) {
 // awaitRoom reports whether another connection can be served. Near the limit, it delays accepting, so new connections
 // wait in the kernel's backlog in order. Otherwise clients that reconnect at once would take the connections that
 // readers give up, and fill the CPU with refusals.
-func (l *listener) awaitRoom() bool {
+func (l *listener) awaitRoom(newcomer net.Conn) bool {
 	const (
 		pause           = 2 * time.Millisecond
 		acceptsPerPause = 16
 		patience        = crowdedReadWait + time.Second
 	)
 
-	if l.nearlyFull() && !l.stuck {
+	stillFull := func() bool {
+		full := l.limit.full()
+		if full {
+			l.limit.makeRoom(newcomer)
+		}
+		return full
+	}
+
+	if l.limit.nearlyFull() && !l.stuck {
 		l.crowded++
 		if l.crowded%acceptsPerPause == 0 {
 			time.Sleep(pause)
 		}
-		for began := time.Now(); l.full() && time.Since(began) < patience; {
+		for began := time.Now(); stillFull() && time.Since(began) < patience; {
 			time.Sleep(pause)
 		}
 	}
 
-	l.stuck = l.full()
+	l.stuck = stillFull()
 	return !l.stuck
 }
 
@@ -97,7 +119,7 @@ func (l *listener) refuse(nc net.Conn) {
 
 	respond := func(path []byte) {
 		_ = nc.SetWriteDeadline(time.Now().Add(refusalTimeout))
-		_, _ = nc.Write(l.refusal(path)) // fits into an empty socket buffer
+		_, _ = nc.Write(l.limit.refusal(path)) // fits into an empty socket buffer
 	}
 	select {
 	case lingering <- struct{}{}:

@@ -73,19 +73,29 @@ func TestIdleReadersLeaveConnectionsForWriters(t *testing.T) {
 	request("POST /api/small", small)
 }
 
+// fixedLimit is a limit that evictions do not change.
+type fixedLimit struct {
+	connectionLimit
+	isFull func() bool
+}
+
+func (l fixedLimit) full() bool       { return l.isFull() }
+func (l fixedLimit) nearlyFull() bool { return l.isFull() }
+func (fixedLimit) makeRoom(net.Conn)  {}
+
 func TestFullListenerWaitsBeforeItRefuses(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		freeAt := time.Now().Add(100 * time.Millisecond)
 		full := func() bool { return time.Now().Before(freeAt) }
-		l := &listener{full: full, nearlyFull: full}
-		if !l.awaitRoom() {
+		l := &listener{limit: fixedLimit{isFull: full}}
+		if !l.awaitRoom(nil) {
 			t.Error("a short burst is refused")
 		}
 
 		freeAt = time.Now().Add(time.Hour)
-		first := l.awaitRoom()
+		first := l.awaitRoom(nil)
 		began := time.Now()
-		if first || l.awaitRoom() || time.Since(began) > 0 {
+		if first || l.awaitRoom(nil) || time.Since(began) > 0 {
 			t.Error("a listener that stays full must refuse, and wait only once")
 		}
 	})

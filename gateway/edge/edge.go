@@ -3,6 +3,7 @@
 // A request passes through these stages in order:
 //
 //   - The listener enforces the connection limit, and the request header determines how much of the body is read.
+//     The connection, the header, the body and later the response each take their memory from a budget.
 //   - [Edge.Handle] sets the security headers, validates the host and path, and applies CORS.
 //   - The router selects a [Route], and cross-site writes are refused.
 //   - A read waits for its turn if the CPUs are busy.
@@ -61,6 +62,7 @@ type Edge struct {
 	router    fasthttp.RequestHandler
 	bounds    []bodyBound
 	bodies    *bodyBudgets
+	responses responseBudgets
 	reads     *readGate
 	Mounted   []Route           // the route table; read-only after Mount
 	targets   []string          // patterns of the pages that a sign-in may redirect to
@@ -73,11 +75,14 @@ type Edge struct {
 	conns     connSet
 	proxy     proxyCheck
 	draining  atomic.Bool
+
+	connections *connectionBudget
 }
 
 // New returns an Edge without routes. Call [Edge.Mount] to add them.
 func New(c Config, s Services, k Keys, h Health, log *slog.Logger) *Edge {
 	secret := k.Secret()
+	connections := newConnectionBudget(&c)
 	e := &Edge{
 		Config:   c,
 		Services: s,
@@ -92,7 +97,7 @@ func New(c Config, s Services, k Keys, h Health, log *slog.Logger) *Edge {
 		Names:    newLogNames(secret),
 		limits:   newLimits(c.Limits, secret, c.Now),
 		Metrics:  newMetrics(),
-		streams:  newStreams(max(1, c.MaxConns/2)),
+		streams:  newStreams(max(1, min(c.MaxConns/2, connections.maxStreams()))),
 		linkMACs: newMACPool(DurableKey(k, domain.DurableLinkKey)),
 		recorded: newRecordedLinks(),
 		Timing: Timing{
@@ -102,6 +107,8 @@ func New(c Config, s Services, k Keys, h Health, log *slog.Logger) *Edge {
 			Write:     10 * time.Second,
 		},
 	}
+	e.connections = connections
+	e.responses = newResponseBudgets(e.Config.MemoryLimit)
 	e.bodies = newBodyBudgets(e.Config.MemoryLimit)
 	e.reads = newReadGate(runtime.GOMAXPROCS(0))
 	e.conns.fresh = make(map[*conn]struct{})

@@ -78,6 +78,13 @@ func (g *Edge) OpenStream(c *Call) (*Stream, error) {
 		return nil, unauthorized()
 	}
 
+	if nc := unwrapConn(s.conn); nc != nil {
+		g.followProxy(c.RequestCtx, nc)
+		nc.own.grow(streamCost)
+		nc.request.held += streamCost
+		nc.onEvict = func() { s.Cancel(errStopping) }
+	}
+
 	s.request = RequestID(c.RequestCtx)
 	s.Timing = g.Timing
 	s.checked = time.Now()

@@ -48,6 +48,10 @@ func (c *Call) Form() (*Form, error) {
 		return nil, err
 	}
 
+	if !c.holdFields(body) {
+		return nil, errOverloaded
+	}
+
 	f := &Form{}
 	if c.isMultipart() {
 		err = f.readParts(body, string(c.Request.Header.ContentType()))
@@ -66,6 +70,23 @@ func (c *Call) Form() (*Form, error) {
 
 	c.Sent = f
 	return f, nil
+}
+
+// holdFields charges the connection for a form with very many fields, which take far more memory than their text. It
+// reports false if there is none.
+func (c *Call) holdFields(body []byte) bool {
+	const (
+		usualFields = 100
+		maxFields   = 10_000 // url.ParseQuery refuses more
+		perField    = 128
+	)
+
+	nc := unwrapConn(c.Conn())
+	if nc == nil || c.isMultipart() { // see maxParts
+		return true
+	}
+	fields := min(bytes.Count(body, []byte("&")), maxFields)
+	return fields <= usualFields || nc.holdForRequest(int64(fields*perField))
 }
 
 func (c *Call) isMultipart() bool {

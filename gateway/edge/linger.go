@@ -36,6 +36,9 @@ func (c *conn) Close() error {
 		default:
 		}
 	}
+	if c.isEvicted() && !c.farewell.Load() {
+		c.discardUnsent()
+	}
 	return c.Conn.Close()
 }
 

@@ -14,13 +14,23 @@ import (
 // whereas fasthttp stops serving after any Accept error other than a timeout.
 type listener struct {
 	net.Listener
-	tls     *tls.Config
-	full    func() bool              // reports whether the connection limit is reached; may be nil
-	refusal func(path []byte) []byte // returns the response for a connection beyond the limit
+	tls *tls.Config
 
-	nearlyFull func() bool // may be nil only if full is
-	crowded    int         // counts the connections that were accepted near the limit
-	stuck      bool        // waiting has freed no connection
+	limit   connectionLimit // may be nil
+	crowded int             // counts the connections that were accepted near the limit
+	stuck   bool            // waiting has freed no connection
+}
+
+// A connectionLimit decides which connections a listener accepts.
+type connectionLimit interface {
+	full() bool
+	nearlyFull() bool
+	// makeRoom evicts stalled connections for a new one, without waiting for them to close.
+	makeRoom(newcomer net.Conn)
+	// count records an accepted connection.
+	count(c *conn)
+	// refusal returns the response for a connection beyond the limit.
+	refusal(path []byte) []byte
 }
 
 // Accept retries temporary errors, such as EMFILE and ECONNABORTED, with exponential backoff.
@@ -29,18 +39,11 @@ func (l *listener) Accept() (net.Conn, error) {
 	for {
 		nc, err := l.Listener.Accept()
 		if err == nil {
-			if l.full != nil && !l.awaitRoom() {
+			if l.limit != nil && !l.awaitRoom(nc) {
 				l.refuse(nc)
 				continue
 			}
-			if unwrapConn(nc) != nil { // already wrapped by a StartupListener
-				return nc, nil
-			}
-			c := newConn(nc)
-			if l.tls != nil {
-				return &secureConn{Conn: tls.Server(c, l.tls), plain: c}, nil
-			}
-			return c, nil
+			return l.wrap(nc), nil
 		}
 		var temporary interface{ Temporary() bool }
 		if !errors.As(err, &temporary) || !temporary.Temporary() {
@@ -49,6 +52,22 @@ func (l *listener) Accept() (net.Conn, error) {
 		time.Sleep(pause)
 		pause = min(2*pause, time.Second)
 	}
+}
+
+func (l *listener) wrap(nc net.Conn) net.Conn {
+	c := unwrapConn(nc)
+	if c == nil { // a StartupListener has wrapped its connections already
+		c = newConn(nc)
+		nc = c
+		if l.tls != nil {
+			nc = newSecureConn(c, l.tls)
+		}
+	}
+
+	if l.limit != nil {
+		l.limit.count(c)
+	}
+	return nc
 }
 
 // connSet tracks connections that have not carried a request yet, so that Stop can close them. fasthttp's shutdown
@@ -76,8 +95,11 @@ func (s *connSet) state(nc net.Conn, state fasthttp.ConnState) {
 		}
 	case fasthttp.StateIdle:
 		c.endRequest()
-	case fasthttp.StateActive, fasthttp.StateClosed:
+	case fasthttp.StateClosed:
 		c.endRequest()
+		c.own.release()
+		fallthrough
+	case fasthttp.StateActive:
 		if !c.used.Swap(true) {
 			s.mu.Lock()
 			delete(s.fresh, c)

@@ -71,7 +71,9 @@ func newBodyBudgets(memoryLimit int64) *bodyBudgets {
 const assumedMemory = 2 << 30
 
 // eighthOf returns an eighth of a memory limit, but enough for the largest image.
-func eighthOf(memoryLimit int64) int64 { return max(cmp.Or(memoryLimit, assumedMemory)/8, chunkedLimit) }
+func eighthOf(memoryLimit int64) int64 {
+	return max(cmp.Or(memoryLimit, assumedMemory)/8, chunkedLimit)
+}
 
 func isChunked(h *fasthttp.RequestHeader) bool { return h.ContentLength() == -1 }
 

@@ -58,13 +58,8 @@ func (g *Edge) Mount(all []Route) {
 
 // Serve serves requests on the listener until Stop, and closes it.
 func (g *Edge) Serve(ln net.Listener) error {
-	return g.server.Serve(&listener{
-		Listener:   ln,
-		tls:        g.Config.TLS,
-		full:       g.full,
-		nearlyFull: g.nearlyFull,
-		refusal:    g.refusal,
-	})
+	limitUnsent(ln)
+	return g.server.Serve(&listener{Listener: ln, tls: g.Config.TLS, limit: g})
 }
 
 // Drain fails the readiness check, so that load balancers stop sending traffic, and ends all streams. Other requests

@@ -79,9 +79,6 @@ func (g *Edge) Handle(ctx *fasthttp.RequestCtx) {
 	}
 
 	g.router(ctx)
-	if ctx.IsGet() || ctx.IsHead() {
-		g.limitKeepAlive(&ctx.Response)
-	}
 }
 
 // refuseUnrouted answers a request that does not reach the router. Scripts of allowed origins can read the error.
@@ -158,6 +155,8 @@ func (g *Edge) refuseUnread(ctx *fasthttp.RequestCtx, err error) {
 		_ = c.Close() // an unused preconnect from a browser
 		return
 	}
+
+	defer func() { ctx.Request = fasthttp.Request{} }() // see dropBuffers
 	if !c.beginWork() {
 		lingerOnClose(ctx)
 		g.refuseBusy(ctx, c)
@@ -199,29 +198,44 @@ func (g *Edge) refuseUnread(ctx *fasthttp.RequestCtx, err error) {
 // headerReceived decides how much of a body the server reads. It cannot refuse the request itself.
 func (g *Edge) headerReceived(h *fasthttp.RequestHeader) fasthttp.RequestConfig {
 	ctx := requestOf(h)
-	return g.admitBody(ctx, unwrapConn(ctx.Conn()))
+	c := unwrapConn(ctx.Conn())
+	if g.manyConnections() {
+		g.followProxy(ctx, c)
+	}
+
+	if !c.admitHeader(h) {
+		c.evictNow()
+		return fasthttp.RequestConfig{MaxRequestBodySize: 1}
+	}
+	return g.admitBody(ctx, c)
 }
 
 // serve is the server's handler.
 func (g *Edge) serve(ctx *fasthttp.RequestCtx) {
 	c := unwrapConn(ctx.Conn())
-	if !c.beginWork() {
+	if c.beginWork() {
+		c.bodyReceived(&ctx.Request)
+		g.Handle(ctx)
+		g.holdResponse(ctx, c)
+		g.limitKeepAlive(ctx)
+		c.endWork()
+	} else {
 		g.refuseBusy(ctx, c)
-		return
 	}
 
-	c.bodyReceived(&ctx.Request)
-	g.Handle(ctx)
-	c.endWork()
+	if isDownload(&ctx.Response) { // its writer may still use the request
+		c.transferring.Store(true)
+	} else {
+		c.dropBuffers(ctx)
+	}
 }
 
 // refuseBusy responds to a request for which the server has no memory, and closes the connection.
 func (g *Edge) refuseBusy(ctx *fasthttp.RequestCtx, c *conn) {
-	c.farewell = true
+	c.farewell.Store(true)
 	g.prepare(ctx)
-	ctx.Response.Header.Set(fasthttp.HeaderRetryAfter, "1")
-	g.refuseUnrouted(ctx, fasthttp.StatusServiceUnavailable, "")
-	g.Metrics.limited.WithLabelValues("overload").Inc()
+	g.refuseOverload(&Call{RequestCtx: ctx, Edge: g, Route: &Route{Page: true}})
+	g.allowOrigin(ctx)
 	ctx.SetConnectionClose()
 }
 
@@ -231,6 +245,13 @@ func (g *Edge) expect(ctx *fasthttp.RequestCtx) int {
 	detail := ""
 	h := &ctx.Request.Header
 	c := unwrapConn(ctx.Conn())
+	if c.isEvicted() {
+		lingerOnClose(ctx)
+		g.refuseBusy(ctx, c)
+		c.dropBuffers(ctx)
+		return ctx.Response.StatusCode()
+	}
+
 	if st := g.check(ctx); st != 0 {
 		status = st
 	} else if h.ContentLength() > c.request.readLimit {
@@ -243,6 +264,7 @@ func (g *Edge) expect(ctx *fasthttp.RequestCtx) int {
 		return status
 	}
 
+	defer c.dropBuffers(ctx)
 	lingerOnClose(ctx) // a client need not wait for 100 Continue
 	if status == fasthttp.StatusRequestEntityTooLarge && c.request.refusal != 0 {
 		g.refuseBody(ctx, c.request.refusal)

@@ -3,6 +3,7 @@ package edge
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"crypto/tls"
 	"io"
 	"net"
@@ -15,6 +16,8 @@ import (
 
 const (
 	startupConns       = 1024             // maximum connections during startup; half of them may wait
+	startupMemory      = 512 << 10        // the part of the memory limit that allows one of them
+	startupHeaderCost  = 96 << 10         // the most that the header of a waiting request may take
 	startupReadTimeout = 10 * time.Second // for the TLS handshake and the request header
 	starting           = "This server is starting. Try again in a moment."
 )
@@ -33,13 +36,16 @@ type StartupListener struct {
 }
 
 // NewStartupListener serves ln until it is closed. secure must be the server's TLS configuration, or nil for plain
-// HTTP. patience is how long a request waits for the server.
-func NewStartupListener(ln net.Listener, secure *tls.Config, patience time.Duration) *StartupListener {
+// HTTP. patience is how long a request waits for the server. memoryLimit is that of the process in bytes, or 0.
+func NewStartupListener(ln net.Listener, secure *tls.Config, patience time.Duration,
+	memoryLimit int64) *StartupListener {
+	limitUnsent(ln)
+	fitting := max(2, int(cmp.Or(memoryLimit, assumedMemory)/startupMemory))
 	p := &StartupListener{
 		Listener: &listener{Listener: ln, tls: secure},
 		patience: patience,
 		inside:   make(chan net.Conn),
-		seats:    make(chan struct{}, min(startupConns, fileLimit())),
+		seats:    make(chan struct{}, min(startupConns, fitting, fileLimit())),
 		open:     make(chan struct{}),
 		closed:   make(chan struct{}),
 	}
@@ -95,7 +101,7 @@ func (p *StartupListener) serveConn(c net.Conn) (taken bool) {
 	var seen bytes.Buffer
 	_ = c.SetDeadline(time.Now().Add(startupReadTimeout))
 	_ = ctx.Request.Header.Read(bufio.NewReaderSize(io.TeeReader(c, &seen), headerLimit)) // the server reports errors
-	if seen.Len() == 0 {
+	if seen.Len() == 0 || (!p.isOpen() && headerCost(&ctx.Request.Header) > startupHeaderCost) {
 		return false
 	}
 	if p.isOpen() || (!healthCheck(ctx.RequestURI()) && len(p.seats) <= cap(p.seats)/2) {

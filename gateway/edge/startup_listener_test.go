@@ -22,7 +22,7 @@ func porchOn(t *testing.T, scheme string, patience time.Duration) (p *StartupLis
 	if err != nil {
 		t.Fatal(err)
 	}
-	p = NewStartupListener(ln, map[string]*tls.Config{"https": trusted.TLS}[scheme], patience)
+	p = NewStartupListener(ln, map[string]*tls.Config{"https": trusted.TLS}[scheme], patience, 0)
 	t.Cleanup(func() { p.Close() })
 	return p, func(path, body string) string {
 		r, _ := http.NewRequest(http.MethodGet, scheme+"://"+ln.Addr().String()+path, strings.NewReader(body))

@@ -46,6 +46,7 @@ type streams struct {
 	mu      sync.Mutex
 	stopped bool
 	count   int
+	probed  time.Time                          // when makeRoom last looked for clients that have left
 	of      map[domain.ID]map[*Stream]struct{} // by session, or by address if anonymous
 }
 
@@ -60,7 +61,7 @@ func (g *streams) open(who *Identity, u Use, conn net.Conn) (*Stream, error) {
 	if g.stopped {
 		return nil, domain.Errorf(domain.Unavailable, "This node is stopping.")
 	}
-	if g.count >= g.max {
+	if g.count >= g.max && !g.makeRoom(who) {
 		return nil, &domain.Error{
 			Kind:       domain.Unavailable,
 			Code:       domain.CodeBusy,
@@ -105,11 +106,46 @@ func (g *streams) open(who *Identity, u Use, conn net.Conn) (*Stream, error) {
 	return s, nil
 }
 
+// makeRoom ends the streams of clients that have left. If there are none, it ends an anonymous stream of the address
+// with the most, for a caller who is signed in or has far fewer. It reports whether a stream can be added. held: mu
+func (g *streams) makeRoom(who *Identity) bool {
+	probe := time.Since(g.probed) >= time.Second
+	if probe {
+		g.probed = time.Now()
+	}
+
+	var victim *Stream
+	most := 0
+	if who.User.IsZero() {
+		most = len(g.of[who.Session]) + maxStreams
+	}
+	for _, theirs := range g.of {
+		for s := range theirs {
+			if probe && peerClosed(s.conn) {
+				g.remove(s)
+			} else if s.Caller.User.IsZero() && len(theirs) > most {
+				victim = s
+				most = len(theirs)
+			}
+		}
+	}
+
+	if g.count >= g.max && victim != nil {
+		g.remove(victim)
+	}
+	return g.count < g.max
+}
+
 // close cancels and unregisters a stream. It is idempotent.
 func (g *streams) close(s *Stream) {
-	s.Cancel(errStopping)
 	g.mu.Lock()
 	defer g.mu.Unlock()
+	g.remove(s)
+}
+
+// held: mu
+func (g *streams) remove(s *Stream) {
+	s.Cancel(errStopping)
 	if _, ok := g.of[s.Caller.Session][s]; !ok {
 		return
 	}
@@ -172,20 +208,11 @@ func (g *streams) endUser(user domain.ID) {
 	g.end(errRolesChanged, func(s *Stream) bool { return s.Caller.User == user })
 }
 
-// NetConn returns the underlying connection.
-func (c *conn) NetConn() net.Conn { return c.Conn }
-
 // peerClosed reports whether a client that only reads has closed its side of the connection. It does not block.
 func peerClosed(c net.Conn) bool {
-	encrypted := false
-	for {
-		outer, ok := c.(interface{ NetConn() net.Conn })
-		if !ok {
-			break
-		}
-		_, plain := c.(*conn)
-		encrypted = encrypted || !plain
-		c = outer.NetConn()
+	_, encrypted := c.(*secureConn)
+	if wrapped := unwrapConn(c); wrapped != nil {
+		c = wrapped.Conn
 	}
 
 	sc, ok := c.(syscall.Conn)

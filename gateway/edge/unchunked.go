@@ -13,6 +13,11 @@ func unchunk(ctx *fasthttp.RequestCtx) {
 		return
 	}
 	conn := ctx.Conn()
+	if c := unwrapConn(conn); c != nil {
+		c.transferring.Store(isDownload(&ctx.Response))
+		c.endWork()
+	}
+
 	reply := &ctx.Response
 	defer conn.Close()
 	defer reply.ResetBody() // unblocks the stream's writer

@@ -42,6 +42,9 @@ func (g *Handlers) Serve(c *edge.Call) error {
 	if string(c.Request.Header.Peek("If-None-Match")) == etag {
 		c.SetStatusCode(http.StatusNotModified)
 	} else {
+		if err := c.ReserveResponse(int(upload.Files[size].Bytes)); err != nil {
+			return err
+		}
 		data, err := g.Services.Images.ReadImage(c.Context(), &upload.ImageUpload, domain.ImageSize(size))
 		if err != nil {
 			return domain.Wrap("images.Serve", err)

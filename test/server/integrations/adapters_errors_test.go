@@ -61,7 +61,7 @@ func TestErrorFormats(t *testing.T) {
 	s.Do(s.Operator.Token(), "PATCH", "/api/spaces/app", `{"textsPerMinute":1}`).WantSuccess()
 	app.moderate(harmlessText)
 	ln := must(net.Listen("tcp", "127.0.0.1:0"))
-	defer edge.NewStartupListener(ln, nil, time.Millisecond).Close()
+	defer edge.NewStartupListener(ln, nil, time.Millisecond, 0).Close()
 
 	for _, p := range []struct {
 		path, body string
