@@ -27,7 +27,7 @@ func (t *ruleStats) removeReasons(subject domain.ID) {
 
 // DeletedContent returns an erasure for each sample whose content is deleted or has expired.
 func (c Client) DeletedContent(ctx context.Context, samples []Sample) (es domain.Erasures, err error) {
-	err = c.eachExcerpt(ctx, samples, 0, func(s Sample, x *excerpt) {
+	err = c.eachExcerpt(ctx, domain.FirstSpace, samples, 0, func(s Sample, x *excerpt) {
 		if x.Deleted {
 			es = append(es, domain.Erasure{Author: s.Author, Item: s.Subject})
 		}

@@ -73,6 +73,8 @@ type Sample struct {
 type excerptsQuery struct {
 	Excerpts []excerpt `cbor:"1,keyasint"`
 	Bytes    int       `cbor:"2,keyasint"`
+	// Space, if set, makes content that has moved to another space count as deleted. Earlier releases ignore it.
+	Space string `cbor:"3,keyasint,omitempty"`
 }
 
 type excerpt struct {
@@ -82,8 +84,9 @@ type excerpt struct {
 	Deleted bool      `cbor:"4,keyasint,omitempty"`
 }
 
-// excerpts resolves references. For a sample that was stored with its text, it only checks for deletion.
+// excerpts resolves references. For a sample that was stored with its text, it only checks the content.
 func (s *service) excerpts(v *shard.View, q *excerptsQuery) ([]excerpt, error) {
+	moved := func(e *storedEvidence) bool { return q.Space != domain.FirstSpace && e.Item.Space != q.Space }
 	all := slices.Clone(q.Excerpts)
 	for i := range all {
 		x := &all[i]
@@ -91,20 +94,21 @@ func (s *service) excerpts(v *shard.View, q *excerptsQuery) ([]excerpt, error) {
 		if id, err := domain.ParseID(ref); isRef && err == nil && id.Slot() == x.Author.Slot() {
 			e, ok := storedInput(v, id)
 			x.Text = e.Item.Excerpt(q.Bytes)
-			x.Deleted = !ok || e.Item.ID != x.Subject
+			x.Deleted = !ok || e.Item.ID != x.Subject || moved(&e)
 			continue
 		}
 		decisions, _ := s.decisions(v, &bySubject{x.Author, x.Subject})
 		x.Deleted = slices.ContainsFunc(decisions, func(d domain.Decision) bool {
 			var e storedEvidence
-			return v.Get(evidenceKey(d.ID), &e) && e.Gone
+			return v.Get(evidenceKey(d.ID), &e) && (e.Gone || moved(&e))
 		})
 	}
 	return all, nil
 }
 
 // eachExcerpt calls fn with each sample and the first bytes of its content.
-func (c Client) eachExcerpt(ctx context.Context, samples []Sample, bytes int, fn func(Sample, *excerpt)) error {
+func (c Client) eachExcerpt(ctx context.Context, space string, samples []Sample, bytes int,
+	fn func(Sample, *excerpt)) error {
 	shards := len(c.sys.Shards(Name))
 	byShard := map[int][]Sample{}
 	for _, s := range samples {
@@ -115,7 +119,7 @@ func (c Client) eachExcerpt(ctx context.Context, samples []Sample, bytes int, fn
 	}
 
 	for n, group := range byShard {
-		q := excerptsQuery{Bytes: bytes}
+		q := excerptsQuery{Bytes: bytes, Space: space}
 		for _, s := range group {
 			q.Excerpts = append(q.Excerpts, excerpt{Author: s.Author, Subject: s.Subject, Text: *s.Text})
 		}
@@ -131,9 +135,9 @@ func (c Client) eachExcerpt(ctx context.Context, samples []Sample, bytes int, fn
 }
 
 // LoadExcerpts replaces the references in samples with the first bytes of the content, and blanks out the samples of
-// deleted content. It requires format 6.
-func (c Client) LoadExcerpts(ctx context.Context, samples []Sample, bytes int) error {
-	return c.eachExcerpt(ctx, samples, bytes, func(s Sample, x *excerpt) {
+// content that was deleted or has left the space. [domain.FirstSpace] stands for all spaces. It requires format 6.
+func (c Client) LoadExcerpts(ctx context.Context, space string, samples []Sample, bytes int) error {
+	return c.eachExcerpt(ctx, space, samples, bytes, func(s Sample, x *excerpt) {
 		*s.Text = x.Text
 		if x.Deleted {
 			*s.Text = deletedExcerpt
@@ -166,6 +170,6 @@ func BacktestSamples(r *domain.BacktestReport) (samples []Sample) {
 }
 
 // LoadShadowExcerpts is [Client.LoadExcerpts] for the result of [Client.Stats].
-func (c Client) LoadShadowExcerpts(ctx context.Context, stats []domain.VersionStats) error {
-	return c.LoadExcerpts(ctx, shadowSamples(stats...), sampleBytes)
+func (c Client) LoadShadowExcerpts(ctx context.Context, space string, stats []domain.VersionStats) error {
+	return c.LoadExcerpts(ctx, space, shadowSamples(stats...), sampleBytes)
 }

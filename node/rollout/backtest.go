@@ -136,7 +136,7 @@ func (b *Backtests) Backtest(ctx context.Context, id domain.ID) (domain.Backtest
 		return t, err
 	}
 	t.Report = new(backtest.Clone(t.Report))
-	return t, b.moderation.LoadExcerpts(ctx, moderation.BacktestSamples(t.Report), backtest.SampleBytes)
+	return t, b.moderation.LoadExcerpts(ctx, t.Space, moderation.BacktestSamples(t.Report), backtest.SampleBytes)
 }
 
 // CancelBacktest implements domain.BacktestService.

@@ -164,7 +164,7 @@ func (s *Deployments) run(ctx context.Context, by domain.Principal, space string
 	key := impactKey(d, r)
 	if cached := cache.get(key, s.pool.Now()); cached != nil {
 		result.Impact = cached
-		return result, dropDeletedSamples(ctx, d.rules.moderation, cached)
+		return result, dropUnreadableSamples(ctx, d.rules.moderation, space, cached)
 	}
 	if err := run.all(ctx, r.Items); err != nil {
 		return result, err

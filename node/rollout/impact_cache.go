@@ -78,7 +78,7 @@ func (c *impactCache) put(key domain.Digest, impact *domain.Impact, now time.Tim
 	})
 }
 
-// get returns a recent result, or nil. Its samples are shared, and may be of content that has been deleted since.
+// get returns a recent result, or nil. Its samples are shared, and may be of content that has been deleted or moved since.
 func (c *impactCache) get(key domain.Digest, now time.Time) *domain.Impact {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -90,12 +90,13 @@ func (c *impactCache) get(key domain.Digest, now time.Time) *domain.Impact {
 	return nil
 }
 
-// dropDeletedSamples replaces the samples of a cached result by those whose content still exists.
-func dropDeletedSamples(ctx context.Context, evidence moderation.Client, i *domain.Impact) error {
+// dropUnreadableSamples replaces the samples of a cached result by those whose content still exists, and has not left
+// the backtest's space.
+func dropUnreadableSamples(ctx context.Context, evidence moderation.Client, space string, i *domain.Impact) error {
 	for _, g := range []*domain.ImpactGroup{&i.Held, &i.Rejected, &i.Released, &i.Failed, &i.Queued, &i.Messaged, &i.Labeled} {
 		var kept []domain.ImpactSample
 		for _, s := range g.Samples {
-			c, err := evidence.RecentCase(ctx, moderation.RecentFilter{}, s.Decision)
+			c, err := evidence.RecentCase(ctx, moderation.RecentFilter{Space: space}, s.Decision)
 			if err != nil {
 				return err
 			}

@@ -193,12 +193,17 @@ func (m *Controller) SetSigner(ctx context.Context, c domain.SetSigner) ([]domai
 
 // Stats implements domain.PluginService.
 func (m *Controller) Stats(ctx context.Context, rule string) ([]domain.VersionStats, error) {
+	return m.statsIn(ctx, domain.FirstSpace, rule)
+}
+
+// statsIn returns the statistics of a rule, with the samples that the operators of its space may read.
+func (m *Controller) statsIn(ctx context.Context, space, rule string) ([]domain.VersionStats, error) {
 	if m.platform() != nil {
 		return nil, nil
 	}
 	stats, err := m.moderation.Stats(ctx, rule)
 	if err == nil && m.needsFormat6() == nil {
-		err = m.moderation.LoadShadowExcerpts(ctx, stats)
+		err = m.moderation.LoadShadowExcerpts(ctx, space, stats)
 	}
 	return stats, err
 }

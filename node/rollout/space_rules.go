@@ -243,7 +243,7 @@ func (s spaceRules) History(ctx context.Context, name string, limit int) (all []
 
 // Stats implements domain.PluginService.
 func (s spaceRules) Stats(ctx context.Context, rule string) ([]domain.VersionStats, error) {
-	all, err := s.Controller.Stats(ctx, domain.SpaceRuleName(s.slug, rule))
+	all, err := s.statsIn(ctx, s.slug, domain.SpaceRuleName(s.slug, rule))
 	for i := range all {
 		all[i].Rule = rule
 	}

@@ -204,6 +204,26 @@ func TestSavingReusesTheBacktestThatWasShown(t *testing.T) {
 	form.Submit(basicsPath, "words", "plant8").WantText(409, "Of the last 1,000 items")
 }
 
+func TestReusedBacktestOmitsMovedTopics(t *testing.T) {
+	t.Parallel()
+	s := testserver.Start(t, testserver.WithSpaces("app", "other"), largeCache)
+	var texts []string
+	for i := range 1000 {
+		texts = append(texts, fmt.Sprintf("Row %d has plant%d.", i, i%400))
+	}
+	s.StoreTexts("app", texts...)
+	topic := s.Post(s.MemberOf("ada", "member", "app"), "app", "My private plant7")
+
+	const effect = "Of the last 1,001 items"
+	const path = basicsPath + "?space=app"
+	mia := s.MemberOf("mia", "moderator", "app")
+	form := s.OpenForm(mia, "/moderation/rules?space=app", "choices").Set("words", "plant7")
+	form.Submit(path, "backtest", "only").WantText(200, effect, "My private")
+
+	must(s.Operator.MovePost(s.Ctx, topic.ID, "other"))
+	form.Submit(path, "backtest", "only").WantText(200, effect, "has plant7").LacksText("My private")
+}
+
 func TestBuilderShowsTheEffectOfLabels(t *testing.T) {
 	t.Parallel()
 	s := testserver.Start(t, testserver.WithSpaces("app", "other"))

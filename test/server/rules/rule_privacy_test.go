@@ -18,7 +18,7 @@ import (
 
 func TestSamplesForgetDeletedContent(t *testing.T) {
 	t.Parallel()
-	s := testserver.Start(t, testserver.WithSpaces("chess"))
+	s := testserver.Start(t, testserver.WithSpaces("chess", "golf"))
 	ada := s.MemberOf("ada", "member", "chess")
 	ola := s.In("chess", s.MemberOf("ola", "operator", "chess"))
 	change := holding("containsWord", "blunder")
@@ -28,7 +28,7 @@ func TestSamplesForgetDeletedContent(t *testing.T) {
 	const secret = "A secret blunder"
 	const famous = "A famous blunder"
 	regretted := s.Post(ada, "chess", secret)
-	s.Post(ada, "chess", famous)
+	moved := s.Post(ada, "chess", famous)
 	b := must(ola.StartBacktest(s.Ctx, client.NewBacktest{
 		Rule:   "conditions",
 		Config: change.Config,
@@ -53,6 +53,9 @@ func TestSamplesForgetDeletedContent(t *testing.T) {
 	s.Until("the samples are erased", func() bool {
 		return slices.Equal(titles(), []string{famous, famous, "[deleted]", "[deleted]"})
 	})
+
+	must(s.Operator.MovePost(s.Ctx, moved.ID, "golf"))
+	assert.Equal(t, "after a move", titles(), slices.Repeat([]string{"[deleted]"}, 4))
 }
 
 func TestSamplesDoNotQuoteStatelessChecks(t *testing.T) {
