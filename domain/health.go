@@ -16,6 +16,7 @@ const (
 	CheckProxy       = "proxy"
 	CheckWebhooks    = "webhooks"
 	CheckRules       = "rules"
+	CheckLists       = "lists"
 	CheckNotices     = "notices"
 	CheckJobs        = "jobs"
 	CheckUpgrade     = "upgrade"

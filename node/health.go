@@ -35,6 +35,7 @@ func (n *Node) openHealth() (err error) {
 		StoppedJobs:  n.jobs.StoppedJobs,
 		Webhooks:     webhooks.Webhooks,
 		Versions:     n.control.Versions,
+		ListUsage:    n.rules.ListUsage,
 		Tickets:      n.readModel.Tickets,
 		Queue:        func() domain.QueueSettings { return n.site.Site().QueueSettings() },
 		BackupEvery:  n.cfg.BackupEvery,

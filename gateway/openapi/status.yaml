@@ -62,8 +62,8 @@ components:
         name:
           type: string
           description: |
-            One of `email`, `backup`, `disk`, `certificate`, `clock`, `proxy`, `webhooks`, `rules`, `notices`, `jobs`,
-            `upgrade` and, in a cluster, `cluster`.
+            One of `email`, `backup`, `disk`, `certificate`, `clock`, `proxy`, `webhooks`, `rules`, `lists`, `notices`,
+            `jobs`, `upgrade` and, in a cluster, `cluster`.
         state:
           type: string
           enum: [ok, failing, 'off', unknown]

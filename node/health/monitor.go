@@ -13,6 +13,7 @@ import (
 
 	"ticketing/actors/control"
 	"ticketing/domain"
+	"ticketing/node/rollout"
 )
 
 const (
@@ -39,6 +40,7 @@ type Options struct {
 	StoppedJobs func() []domain.StoppedJob
 	Webhooks    func(context.Context) ([]domain.Webhook, error)
 	Versions    func(context.Context) ([]domain.PluginVersion, error)
+	ListUsage   func(context.Context) (rollout.ListUsage, error)
 	Tickets     func(context.Context, domain.TicketFilter, domain.Page) (domain.TicketPage, error)
 	Queue       func() domain.QueueSettings
 
@@ -146,11 +148,12 @@ func (m *Monitor) runChecks(ctx context.Context) []result {
 
 	var status domain.ClusterStatus
 	var statusErr error
-	var webhooks, rules, notices result
+	var webhooks, rules, lists, notices result
 	var reads sync.WaitGroup
 	reads.Go(func() { status, statusErr = m.Status(ctx) })
 	reads.Go(func() { webhooks = m.checkWebhooks(ctx) })
 	reads.Go(func() { rules = m.checkRules(ctx) })
+	reads.Go(func() { lists = m.checkLists(ctx) })
 	reads.Go(func() { notices = m.checkNotices(ctx) })
 	reads.Wait()
 
@@ -169,6 +172,7 @@ func (m *Monitor) runChecks(ctx context.Context) []result {
 		fromStatus(domain.CheckProxy, checkProxy),
 		webhooks,
 		rules,
+		lists,
 		notices,
 		checkJobs(m.StoppedJobs()),
 		fromStatus(domain.CheckUpgrade, checkUpgrade),

@@ -12,6 +12,7 @@ import (
 
 	"ticketing/actors/control"
 	"ticketing/domain"
+	"ticketing/node/rollout"
 )
 
 // A world is the state of a healthy cluster, which a test can break, and the announcements that it has received.
@@ -24,6 +25,7 @@ type world struct {
 	status   domain.ClusterStatus
 	webhooks []domain.Webhook
 	versions []domain.PluginVersion
+	lists    rollout.ListUsage
 	jobs     []domain.StoppedJob
 	smtp     error
 	outage   error
@@ -76,6 +78,7 @@ func (w *world) leader() *Monitor {
 		Status:      func(context.Context) (domain.ClusterStatus, error) { return w.status, w.outage },
 		Webhooks:    func(context.Context) ([]domain.Webhook, error) { return w.webhooks, w.outage },
 		Versions:    func(context.Context) ([]domain.PluginVersion, error) { return w.versions, w.outage },
+		ListUsage:   func(context.Context) (rollout.ListUsage, error) { return w.lists, w.outage },
 		StoppedJobs: func() []domain.StoppedJob { return w.jobs },
 		Queue:       new(domain.Site).QueueSettings,
 		Tickets: func(context.Context, domain.TicketFilter, domain.Page) (domain.TicketPage, error) {
@@ -138,6 +141,9 @@ func TestEachProblemHasARemedyAndIsAnnouncedOnce(t *testing.T) {
 		domain.CheckJobs:        func(w *world) { w.jobs = []domain.StoppedJob{{Cause: "SECRET"}} },
 		domain.CheckUpgrade:     func(w *world) { w.status.Format = 8 },
 		domain.CheckCluster:     func(w *world) { w.status.Faults = []string{"SECRET"} },
+		domain.CheckLists: func(w *world) {
+			w.lists = rollout.ListUsage{Needed: 2, Share: 1, Lists: []rollout.ListSize{{Name: "SECRET", Size: 2}}}
+		},
 		domain.CheckRules: func(w *world) {
 			w.versions = []domain.PluginVersion{{Name: "spam", State: domain.VersionQuarantined, Reason: "SECRET"}}
 		},

@@ -57,7 +57,8 @@ type Controller struct {
 
 	// listMu serializes this node's saves of lists, and its changes in spaces that use lists. Each is then checked
 	// against the memory of the others, and does not evict their uploads. It is locked before mu.
-	listMu sync.Mutex
+	listMu    sync.Mutex
+	listSizes atomic.Value // of the last measurement; a listSizes that is not modified
 
 	readyMu    sync.Mutex
 	generation uint64 // of the newest committed set that is prepared here

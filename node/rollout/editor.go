@@ -54,7 +54,8 @@ func (e Editor) DraftConditions(ctx context.Context, space string, config []byte
 		return domain.Rule{}, domain.Wrap(op, err)
 	}
 
-	r, err := e.Conditions(ctx, space)
+	set, err := e.scope(space).RuleSet(ctx)
+	r := control.ConditionsOf(&set)
 	if err != nil {
 		return r, domain.Wrap(op, err)
 	}
@@ -88,7 +89,8 @@ func (e Editor) DraftConditions(ctx context.Context, space string, config []byte
 		err = spaceRules{m, e.spaces, space}.affords(ctx, draft)
 	}
 	if err == nil {
-		err = m.checkListMemory(ctx, space, []domain.Rule{r}, []domain.Rule{draft})
+		others := slices.DeleteFunc(slices.Clone(set.Rules), func(other domain.Rule) bool { return other.Name == r.Name })
+		err = m.checkListMemory(ctx, space, set.Rules, append(others, draft))
 	}
 	return draft, domain.Wrap(op, err)
 }

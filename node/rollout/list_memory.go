@@ -2,10 +2,8 @@ package rollout
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"fmt"
-	"maps"
 	"math"
 	"slices"
 
@@ -13,6 +11,13 @@ import (
 	"ticketing/internal/rules/ruleconfig"
 	"ticketing/plugins/host"
 )
+
+// listAllowance is the memory for lists, in bytes, that each space and the server-wide rules have outside the share. It
+// is also the most that a small edit adds: about 100 domains, or 200 words.
+const listAllowance = 16 << 10
+
+// overdraftSteps is the number of steps into which [Controller.listCeiling] divides the share.
+const overdraftSteps = 4
 
 // A usedList is a stored list in the form in which rules search it. Lists with different names count separately even
 // if their entries are equal and share memory, because an edit of either would end that.
@@ -46,7 +51,7 @@ func listsOf(rule string, config []byte) (all []usedList) {
 	pins := ruleconfig.Pins(config)
 	for _, ref := range slices.Concat(ruleconfig.ListRefs(config), ruleconfig.SetRefs(config)) {
 		all = append(all, usedList{
-			name:    "the list " + ref.List,
+			name:    nameOfNamedList(ref.List),
 			digest:  pins[ref.List].Digest,
 			domains: ref.Kind == domain.ListDomains,
 		})
@@ -65,6 +70,8 @@ func listsOf(rule string, config []byte) (all []usedList) {
 	}
 	return all
 }
+
+func nameOfNamedList(list string) string { return "the list " + list }
 
 // nameOfList returns the name by which error messages refer to a stored list of a rule.
 func nameOfList(r *domain.Rule, d domain.Digest) string {
@@ -88,8 +95,8 @@ func loadedLists(rules []domain.Rule) []usedList {
 }
 
 // checkListMemory refuses a change in a space, or of the server-wide rules, after which the lists of all running rules
-// would exceed their share of the memory limit. Rules that are already over it may change in any way that needs no more
-// memory, and server-wide rules may be rolled back.
+// would exceed their share of the memory limit. A server that is already over it accepts small edits, and any change
+// that needs no more memory. Server-wide rules may always be rolled back.
 func (m *Controller) checkListMemory(ctx context.Context, space string, before, next []domain.Rule) error {
 	if m.listMemory == 0 {
 		return nil
@@ -102,75 +109,60 @@ func (m *Controller) checkListMemory(ctx context.Context, space string, before, 
 		return nil
 	}
 
-	sizes := map[usedList]int64{}
-	total, err := m.measureLists(ctx, wanted, sizes)
+	now, err := m.listsInUse(ctx)
 	if err != nil {
 		return err
 	}
-	current := usedLists(before...)
-	elsewhere, err := m.measureOtherSpaces(ctx, space, slices.Concat(wanted, current))
-	if err != nil || total+elsewhere <= m.listMemory {
+	now[space] = usedLists(before...)
+	named, err := m.registry.NamedLists(ctx, space)
+	if err != nil && m.needsFormat6() == nil {
 		return err
 	}
-	if currentTotal, err := m.measureLists(ctx, current, sizes); err != nil || total <= currentTotal {
+	then := now.after(space, wanted, named)
+	sizes, err := m.measureLists(ctx, now, then)
+	if err != nil {
 		return err
 	}
 
-	bySize := func(a, b usedList) int { return cmp.Compare(sizes[a], sizes[b]) }
-	refused := slices.MaxFunc(added, bySize)
-	beside := ""
-	if others := slices.DeleteFunc(wanted, func(l usedList) bool { return l == refused }); len(others) > 0 {
-		beside = fmt.Sprintf(" The other lists in use need %s, and the largest of them is %s.",
-			mebibytes(total-sizes[refused]), slices.MaxFunc(others, bySize).name)
+	growth := sizes.sum(wanted) - sizes.sum(now[space])
+	current := sizes.counted(now)
+	total := sizes.counted(then)
+	switch {
+	case total <= max(m.listMemory, current), growth <= 0:
+		return nil
+	case growth <= listAllowance && total <= m.listCeiling(current):
+		return nil
 	}
-	if elsewhere > 0 { // without their names, which the caller may not be allowed to see
+	return m.listsDoNotFit(then, space, slices.MaxFunc(added, sizes.compare), sizes)
+}
+
+// listCeiling returns the memory up to which small edits may take lists that now need current bytes. That is the share,
+// or the next of several fixed steps above it. No edit passes a step, so a series of edits cannot either, and nothing
+// has to remember where it began.
+func (m *Controller) listCeiling(current int64) int64 {
+	step := max(m.listMemory/overdraftSteps, 1)
+	excess := max(current-m.listMemory, 0)
+	return m.listMemory + (excess+step-1)/step*step
+}
+
+// listsDoNotFit returns the error for a list of a space. It does not name the lists of other spaces, which the caller
+// may not be allowed to see.
+func (m *Controller) listsDoNotFit(all listsBySpace, space string, refused usedList, sizes listSizes) error {
+	others := slices.Concat(all[domain.FirstSpace], all[space])
+	others = slices.DeleteFunc(others, func(l usedList) bool { return l == refused })
+
+	beside := ""
+	if len(others) > 0 {
+		beside = fmt.Sprintf(" The other lists in use need %s, and the largest of them is %s.",
+			mebibytes(sizes.sum(others)), slices.MaxFunc(others, sizes.compare).name)
+	}
+	if elsewhere := sizes.sum(all.flat()) - sizes.sum(append(others, refused)); elsewhere > 0 {
 		beside += fmt.Sprintf(" The lists of other spaces need %s.", mebibytes(elsewhere))
 	}
 	return m.listTooLarge(refused.name, sizes[refused], beside)
 }
 
-// measureOtherSpaces returns the memory of the lists that the rules of all spaces but one use, in bytes. It leaves out
-// the counted lists. A space's rules are loaded only while it has traffic, but all spaces can have traffic at once.
-func (m *Controller) measureOtherSpaces(ctx context.Context, except string, counted []usedList) (int64, error) {
-	others := map[usedList]bool{}
-	for mark := uint64(0); ; {
-		spaces, err := m.control.SpacesSince(ctx, mark)
-		if err != nil {
-			return 0, err
-		}
-		if len(spaces) == 0 {
-			return m.measureLists(ctx, slices.Collect(maps.Keys(others)), map[usedList]int64{})
-		}
-
-		for _, s := range spaces {
-			mark = s.Space.Changed
-			for _, l := range usedLists(s.Rules...) {
-				if s.Space.Slug != except && !slices.Contains(counted, l) {
-					others[l] = true
-				}
-			}
-		}
-	}
-}
-
-// measureLists returns the total memory of some lists, in bytes. It caches that of each in sizes.
-func (m *Controller) measureLists(ctx context.Context, lists []usedList,
-	sizes map[usedList]int64) (total int64, _ error) {
-	for _, l := range lists {
-		var d domain.Digest
-		if _, known := sizes[l]; !known && d.UnmarshalText([]byte(l.digest)) == nil {
-			text, err := m.List(ctx, d)
-			if err != nil && domain.KindOf(err) != domain.NotFound { // loading reports a missing list
-				return 0, err
-			}
-			sizes[l] = host.ListMemory(text, l.domains)
-		}
-		total += sizes[l]
-	}
-	return total, nil
-}
-
-// checkListFits refuses a named list that no rule could use within the memory limit, unless it needs no more than the
+// checkListFits refuses a named list that no rule could use within the memory limit, unless it is a small edit of the
 // stored version.
 func (m *Controller) checkListFits(ctx context.Context, c *domain.SaveNamedList) error {
 	if m.listMemory == 0 {
@@ -184,10 +176,10 @@ func (m *Controller) checkListFits(ctx context.Context, c *domain.SaveNamedList)
 	}
 
 	stored, err := m.storedText(ctx, c)
-	if err != nil || size <= host.ListMemory(stored, domains) {
+	if err != nil || size <= host.ListMemory(stored, domains)+listAllowance {
 		return err
 	}
-	return m.listTooLarge("the list "+c.Name, size, "")
+	return m.listTooLarge(nameOfNamedList(c.Name), size, "")
 }
 
 // listTooLarge returns the error for a list that needs size bytes. beside describes the other lists, if there are any.

@@ -119,7 +119,7 @@ func (s spaceRules) starts(ctx context.Context, before, set *domain.RuleSet, nam
 	if err := s.affords(ctx, shadows...); err != nil {
 		return err
 	}
-	if err := s.checkListsBesideServer(ctx, before, set); err != nil {
+	if err := s.checkSpaceLists(ctx, before, set); err != nil {
 		return err
 	}
 	if err := s.engine.Prove(ctx, trial); err != nil {
@@ -138,18 +138,13 @@ func (s spaceRules) starts(ctx context.Context, before, set *domain.RuleSet, nam
 	return err
 }
 
-// checkListsBesideServer applies checkLists to the rules of the space together with the server-wide ones.
-func (s spaceRules) checkListsBesideServer(ctx context.Context, before, next *domain.RuleSet) error {
-	server, err := s.Controller.RuleSet(ctx)
-	if err != nil {
-		return err
-	}
-
+// checkSpaceLists applies checkLists to a change of the space's rules.
+func (s spaceRules) checkSpaceLists(ctx context.Context, before, next *domain.RuleSet) error {
 	current := slices.Clone(before.Rules)
 	for i := range current {
 		current[i].PrevConf = nil // a space has no fallbacks, so these lists are not in memory
 	}
-	return s.checkLists(ctx, s.slug, slices.Concat(server.Rules, current), slices.Concat(server.Rules, next.Rules))
+	return s.checkLists(ctx, s.slug, current, next.Rules)
 }
 
 // spaceLimits returns the limits of a space's rule. A space sets none, but built-in versions come with theirs.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -75,7 +76,7 @@ func TestListsThatDoNotFitAreRefused(t *testing.T) {
 	accepted(err)
 	refused(fmt.Errorf("%+v", result.Problems), "List:first Field: Message:Nothing was changed: the list first")
 
-	// A server with less memory still loads the lists, and lets them shrink but not grow.
+	// A server with less memory still loads the lists, and refuses only large additions.
 	s.node.Stop()
 	s.node.Program = writeScript(t, fmt.Sprintf(`exec '%s' "$@" --memory 64`, Binary(t)))
 	accepted(s.start(ctx))
@@ -167,6 +168,66 @@ func TestListsOfAllSpacesMustFitTogether(t *testing.T) {
 	succeeds(t, s.save(ctx, 1, longListSize+1))
 	succeeds(t, s.save(ctx, 1, 100))
 	succeeds(t, s.use(ctx, server))
+}
+
+// A lower limit has the same effect as an upgrade from a release that did not add up the lists of all spaces.
+func TestSmallEditsOfListsThatExceedTheirShare(t *testing.T) {
+	parallel(t)
+	ctx := t.Context()
+	const small, server = 2, 3
+	s := startSpacesWithLists(t, server)
+	s.domains = rulesets.Domains(2 * longListSize)
+	sizes := []int{longListSize, longListSize - 7_000, 3, 3}
+	for i, size := range sizes {
+		succeeds(t, errors.Join(s.save(ctx, i, size), s.use(ctx, i)))
+	}
+	shared := conditions.Config{Rules: []conditions.Rule{rulesets.LinksIn("list-2"), rulesets.LinksIn("list-3")}}
+	shared.Rules[1].Name = "shared"
+	succeeds(t, saveConditions(ctx, s.in[small], shared))
+
+	health := func() domain.HealthCheck {
+		report, err := s.operator.Status(ctx)
+		succeeds(t, err)
+		isLists := func(c domain.HealthCheck) bool { return c.Name == domain.CheckLists }
+		return report.Checks[slices.IndexFunc(report.Checks, isLists)]
+	}
+	grow := func(i, by int) error {
+		err := s.save(ctx, i, sizes[i]+by)
+		if err == nil {
+			sizes[i] += by
+		}
+		return err
+	}
+	assert.Equal(t, "the check", health().State, domain.HealthOK)
+
+	s.node.Stop()
+	s.node.Program = writeScript(t, fmt.Sprintf(`exec '%s' "$@" --memory 64`, Binary(t)))
+	succeeds(t, s.start(ctx))
+	assert.Equal(t, "the check with less memory", health().State, domain.HealthFailing)
+	assert.Contains(t, "the check", health().Detail, "has 8.0 MiB for them. The site site-0 uses the list list-0 (5.",
+		"site-1 uses the list list-1")
+
+	for i := range sizes {
+		succeeds(t, grow(i, 1))
+		assert.Contains(t, "a large addition", fmt.Sprint(grow(i, 1000)), "8.0 MiB for lists")
+	}
+
+	// Repeated edits end at the next step, which is 10 MiB. The small lists can still grow then.
+	succeeds(t, grow(1, -2_000))
+	for by, edits := 100, 0; by > 0; edits++ {
+		if edits == 40 {
+			t.Fatalf("small edits have no limit: %s", health().Detail)
+		}
+		if grow(1, by) != nil {
+			by /= 10
+		}
+	}
+	assert.Contains(t, "the check at the limit", health().Detail, "need 10.0 MiB")
+	succeeds(t, errors.Join(grow(small, 20), grow(server, 20)))
+	assert.Contains(t, "one more entry", fmt.Sprint(grow(1, 1)), "8.0 MiB for lists")
+
+	succeeds(t, s.save(ctx, 1, 100))
+	assert.Equal(t, "the check with a shorter list", health().State, domain.HealthOK)
 }
 
 // Saves do not evict each other's uploads, and each change is checked against the result of the others.
