@@ -1,6 +1,7 @@
 package query
 
 import (
+	"context"
 	"strings"
 	"testing"
 	"time"
@@ -55,6 +56,7 @@ func blocksRead(t *testing.T, p *Projection, read func()) int64 {
 
 func TestWorkOfRepeatedWords(t *testing.T) {
 	p := withPost(t)
+	p.limits.searchDepth = 1 // so that a little text is enough
 	phrase := strings.Repeat("a ", 95) + "b"
 	publishComments(t, p, 50, "b "+strings.Repeat("a longwinded ", 700), func(i int, c *domain.Comment) {
 		if i == 0 {
@@ -78,6 +80,39 @@ func TestWorkOfRepeatedWords(t *testing.T) {
 		}
 	}
 }
+
+func TestRarePhraseOfCommonWords(t *testing.T) {
+	p := withPost(t)
+	publishComments(t, p, 4500, "what is it", func(i int, c *domain.Comment) {
+		if i%4000 == 0 {
+			c.Text = "it is what it is"
+		}
+	})
+
+	for _, order := range []domain.SearchOrder{domain.SearchNewest, domain.SearchRelevance} {
+		f := domain.SearchFilter{Text: `"it is what it is"`, Order: order}
+		p.limits.searchDepth = searchDepth
+		if hits, pages := searchToEnd(t, p, f, 20); hits != 2 || pages != 1 {
+			t.Errorf("order %d: %d hits on %d pages, want 2 on 1", order, hits, pages)
+		}
+
+		late, err := p.Find(overdue{t.Context()}, domain.Viewer{}, f, domain.Page{})
+		if err != nil || len(late.Hits) != 0 || late.Next == "" {
+			t.Errorf("order %d: a page without time has %d hits and the cursor %q: %v",
+				order, len(late.Hits), late.Next, err)
+		}
+
+		p.limits.searchDepth = 1
+		if hits, pages := searchToEnd(t, p, f, 20); hits != 2 || pages < 3 {
+			t.Errorf("order %d: with little depth, %d hits on %d pages, want 2 on several", order, hits, pages)
+		}
+	}
+}
+
+// overdue is a context that has no time left, but is not canceled.
+type overdue struct{ context.Context }
+
+func (overdue) Deadline() (time.Time, bool) { return time.Now().Add(-time.Hour), true }
 
 func TestWorkOfCommonNames(t *testing.T) {
 	blocks := func(users int) int64 {

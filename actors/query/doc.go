@@ -123,6 +123,9 @@
 // reading newer comments. Word forms are not indexed: a query scans the terms that begin like a word's stem. One more
 // term has the title's length, so that the shortest of many matching titles are found without reading the others.
 //
+// The index has no positions, so a phrase is checked against every item that has its words. A page reads on until it
+// is full, has checked about 50,000 candidates, or has used half of its request's time.
+//
 // # Activity
 //
 // A post's activity time is the publication time of its latest visible comment, or its own. That is the creation time

@@ -127,6 +127,7 @@ type Projection struct {
 type limits struct {
 	window, segmentDocs, segmentPostings int
 	scan                                 int // maximum number of invisible items that one page skips
+	searchDepth                          int
 
 	cacheBytes int64 // for all caches together
 
@@ -167,6 +168,7 @@ func Open(db *pebble.DB, options ...Option) (*Projection, error) {
 			segmentDocs:     segmentDocs,
 			segmentPostings: segmentPostings,
 			scan:            1000,
+			searchDepth:     searchDepth,
 			words:           words.V3,
 			now:             time.Now,
 			cacheBytes:      fullCacheBytes,

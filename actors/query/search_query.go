@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"time"
 
 	"github.com/cockroachdb/pebble/v2"
 
@@ -21,14 +22,19 @@ type searchPlan struct {
 	lookups [][]words.Term // a candidate must have all terms of at least one list
 
 	spaces map[string]bool
-	weight int // the cost of matching a text, relative to that of a short query
+	weight int       // the cost of matching a text, relative to that of a short query
+	depth  int       // the factor for the limits on the work of a page
+	stopAt time.Time // when the page ends early; zero is never
 }
 
 const (
-	// searchBytes is the amount of text after which a page of a short query ends early.
+	// searchBytes is the amount of text after which a page of a short query ends early, at depth 1.
 	searchBytes = maxWindows * windowBytes
 	// wordsPerWeight is the number of words in a query that add 1 to its weight.
 	wordsPerWeight = 16
+	// searchDepth lets a page check about 50,000 candidates. The index has neither positions nor categories, so a
+	// phrase of common words or a filter can reject thousands of them for each match.
+	searchDepth = 50
 )
 
 // Search searches published content, newest first.
@@ -60,6 +66,9 @@ func (p *Projection) find(ctx context.Context, s domain.Scope, f domain.SearchFi
 	if err != nil {
 		return page, err
 	}
+	if deadline, ok := ctx.Deadline(); ok { // a page that ends early is better than a timeout
+		h.stopAt = time.Now().Add(time.Until(deadline) / 2)
+	}
 	if f.Order != domain.SearchNewest && !h.query.Empty() {
 		return p.findRanked(ctx, h, pg)
 	}
@@ -70,7 +79,8 @@ func (p *Projection) find(ctx context.Context, s domain.Scope, f domain.SearchFi
 	}
 
 	g := p.pager(pg)
-	budget := searchBytes / h.weight
+	g.scan *= h.depth
+	budget := h.depth * searchBytes / h.weight
 	// Batches grow, so that a small page does not repeat the index lookups for every few candidates that it skips.
 	for batch := g.limit + 1 + g.limit/4; len(h.lookups) > 0; batch = min(4*batch, 2*windowDocs) {
 		docs, all, err := p.candidates(h.lookups, before, batch)
@@ -109,10 +119,15 @@ func (p *Projection) find(ctx context.Context, s domain.Scope, f domain.SearchFi
 		if ctx.Err() != nil {
 			return page, &domain.Error{Kind: domain.Unavailable, Err: ctx.Err()}
 		}
+		if h.isLate() {
+			budget = 0
+		}
 		before = &docs[len(docs)-1].at
 	}
 	return page, nil
 }
+
+func (h *searchPlan) isLate() bool { return !h.stopAt.IsZero() && time.Now().After(h.stopAt) }
 
 // planSearch validates and authorizes a search, and translates it into index terms.
 func (p *Projection) planSearch(s domain.Scope, f domain.SearchFilter) (h *searchPlan, err error) {
@@ -134,7 +149,9 @@ func (p *Projection) planSearch(s domain.Scope, f domain.SearchFilter) (h *searc
 	}
 
 	h = &searchPlan{SearchFilter: f, query: words.NewQuery(p.limits.words, f.Text), spaces: spaces}
+	h.depth = p.limits.searchDepth
 	if f.Order == domain.SearchSimilar {
+		h.depth = 1 // these are suggestions, which are requested while a member types
 		h.query = words.Keywords(p.limits.words, f.Text, f.Language, maxKeywords)
 	} else if f.Author.IsZero() && !h.query.Empty() {
 		if h.authors, err = p.authorsMatching(h.query); err != nil {
@@ -144,6 +161,7 @@ func (p *Projection) planSearch(s domain.Scope, f domain.SearchFilter) (h *searc
 	if f.Order != domain.SearchNewest {
 		h.query = h.query.WithForms(f.Language)
 	}
+	h.query = h.query.WithScratch()
 	h.weight = 1 + h.countWords(p.limits.words)/wordsPerWeight
 	h.lookups = h.lookupsOf("", h.query)
 	for _, id := range h.authors {

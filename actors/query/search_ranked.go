@@ -16,7 +16,7 @@ import (
 const (
 	windowDocs  = 200
 	windowBytes = 128 << 10 // of text, after which a window ends early
-	maxWindows  = 10        // that one page reads, in full windows
+	maxWindows  = 10        // that one page reads at depth 1, in full windows
 
 	titleBoost  = 2 // for the query's words in the title of a post that needs its text to match
 	maxKeywords = 6 // of a new title
@@ -72,7 +72,7 @@ func (p *Projection) findRanked(ctx context.Context, h *searchPlan,
 		}
 	}
 
-	for budget := maxWindows * windowDocs / h.weight; budget > 0 && int(at.tier) < len(tiers); {
+	for budget := h.depth * maxWindows * windowDocs / h.weight; budget > 0 && int(at.tier) < len(tiers); {
 		if ctx.Err() != nil {
 			return page, &domain.Error{Kind: domain.Unavailable, Err: ctx.Err()}
 		}
@@ -103,6 +103,9 @@ func (p *Projection) findRanked(ctx context.Context, h *searchPlan,
 		at = (rankCursor{tier: at.tier, before: w.end})
 		if w.last {
 			at = rankCursor{tier: t.next, before: start}
+		}
+		if h.isLate() {
+			break
 		}
 	}
 

@@ -12,6 +12,31 @@ import (
 type Query struct {
 	version Version
 	phrases []phrase
+	scratch *unitScratch // nil unless [Query.WithScratch] made the query
+}
+
+// unitScratch is the memory for splitting one text at a time.
+type unitScratch struct {
+	Units
+	units []unit
+}
+
+// split returns the units of a text, which are valid until the next call.
+func (s *unitScratch) split(text string) []unit {
+	s.units = appendUnits(s.units[:0], &s.Units, text)
+	return s.units
+}
+
+// WithScratch returns a copy of the query that reuses its memory from text to text. It is not safe for concurrent use.
+func (q *Query) WithScratch() *Query {
+	return &Query{version: q.version, phrases: q.phrases, scratch: q.splitter()}
+}
+
+func (q *Query) splitter() *unitScratch {
+	if q.scratch != nil {
+		return q.scratch
+	}
+	return &unitScratch{Units: Units{folder: NewFolder(q.version)}}
 }
 
 type phrase struct {
@@ -90,10 +115,17 @@ func queryParts(text string) iter.Seq2[string, bool] {
 	}
 }
 
-func unitsOf(u *Units, text string) (units []unit) {
+func unitsOf(u *Units, text string) []unit { return appendUnits(nil, u, text) }
+
+func appendUnits(units []unit, u *Units, text string) []unit {
 	u.Reset(text)
+	folded := string(u.folded.Text)
 	for w := u.Unit(); w != nil; w = u.Unit() {
-		next := unit{text: string(w), single: u.Single, next: u.Next, place: Place{u.start, u.offset()}}
+		next := unit{single: u.Single, next: u.Next, place: Place{u.start, u.offset()}}
+		next.text = folded[u.start:min(u.start+len(w), len(folded))] // most units need no string of their own
+		if next.text != string(w) {
+			next.text = string(w)
+		}
 		if joined, end := u.joined(nil); end > 0 {
 			next.joined = string(joined)
 			next.joinedEnd = end
@@ -135,14 +167,16 @@ func (q *Query) In(texts ...string) bool {
 	if q.Empty() {
 		return false
 	}
-	u := Units{folder: NewFolder(q.version)}
-	all := make([][]unit, len(texts))
-	for i, t := range texts {
-		all[i] = unitsOf(&u, t)
+
+	s := q.splitter()
+	found := make([]bool, len(q.phrases))
+	for _, text := range texts {
+		units := s.split(text)
+		for i := range q.phrases {
+			found[i] = found[i] || q.phrases[i].in(units)
+		}
 	}
-	return !slices.ContainsFunc(q.phrases, func(p phrase) bool {
-		return !slices.ContainsFunc(all, p.in)
-	})
+	return !slices.Contains(found, false)
 }
 
 // Places returns the ranges of a text that match the query's words and phrases, in order and without overlaps.

@@ -108,14 +108,14 @@ func (q *Query) Relevance(title string, texts ...string) (score float64, matched
 		return 0, 0
 	}
 
-	u := Units{folder: NewFolder(q.version)}
+	s := q.splitter()
 	found := make([]occurrences, len(q.phrases))
-	length := q.count(found, unitsOf(&u, title))
+	length := q.count(found, s.split(title))
 	for n := range found {
 		found[n].sum = found[n].best
 	}
 	for _, text := range texts {
-		length += q.count(found, unitsOf(&u, text))
+		length += q.count(found, s.split(text))
 	}
 
 	damping := saturation * (1 - lengthEffect + lengthEffect*float64(length)/typicalLength)
