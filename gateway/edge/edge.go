@@ -41,6 +41,7 @@ type Edge struct {
 	Cursors  *Cursors
 	Names    *LogNames
 	limits   *limits
+	meter    *cpuMeter
 	Metrics  *Metrics
 	streams  *streams
 	CSRF     *CSRF
@@ -95,6 +96,7 @@ func New(c Config, s Services, k Keys, h Health, log *slog.Logger) *Edge {
 		CSRF:     newCSRF(secret),
 		Cursors:  newCursors(secret),
 		Names:    newLogNames(secret),
+		meter:    &cpuMeter{processCPU: processCPU},
 		limits:   newLimits(c.Limits, secret, c.Now),
 		Metrics:  newMetrics(),
 		streams:  newStreams(max(1, min(c.MaxConns/2, connections.maxStreams()))),

@@ -27,6 +27,7 @@ const (
 	Unlimited        // health checks, and bulk operations of operators
 	ImageReads       // per user, or per address if anonymous; one page can show hundreds
 	resetsOf         // password resets per account
+	readCPU          // milliseconds of CPU time for expensive reads; see read_cost.go
 	keyed            // limits whose callers supply their own key and quota
 	classes
 )
@@ -49,6 +50,7 @@ var quotas = [classes]quota{
 	Uploads:  {"uploads", 2 * domain.MaxRules, time.Hour}, // a deployment of a whole rule set, and its correction
 
 	ImageReads: {"images", 3000, time.Minute},
+	readCPU:    {"read-cpu", 10_000, time.Minute},
 }
 
 // Backoff after wrong passwords for one account. After freeFailures, each failure doubles the delay, which allows about
@@ -196,6 +198,37 @@ func (l *limits) waitFor(k limitKey, q quota, n int) time.Duration {
 	return wait
 }
 
+// maxDebt is the longest time that spend makes a client wait.
+const maxDebt = 10 * time.Minute
+
+// spend charges n units that have already been used, so the bucket can be overdrawn.
+func (l *limits) spend(k limitKey, q quota, n float64) {
+	now := l.now().UnixNano()
+	s := l.shard(k)
+	s.mu.Lock()
+	defer s.mu.Unlock()
+
+	at := s.entries[k].at
+	if at < now || clockWentBack(at, now, q.period+2*maxDebt) {
+		at = now
+	}
+	at = min(at+int64(n*float64(q.period)/q.burst), now+int64(q.period+maxDebt))
+	s.put(k, limitEntry{at: at, until: at}, now)
+}
+
+// debt returns the time until a bucket is no longer overdrawn.
+func (l *limits) debt(k limitKey, q quota, now time.Time) time.Duration {
+	s := l.shard(k)
+	s.mu.Lock()
+	at := s.entries[k].at
+	s.mu.Unlock()
+
+	if clockWentBack(at, now.UnixNano(), q.period+2*maxDebt) {
+		return 0
+	}
+	return max(0, time.Duration(at-now.UnixNano())-q.period)
+}
+
 // after returns a bucket's theoretical arrival time after n more requests, and the time until they are allowed.
 func (q quota) after(at, now int64, n int) (next int64, wait time.Duration) {
 	step := max(1, int64(float64(q.period)/q.burst))
@@ -230,16 +263,20 @@ func (l *limits) accountKey(c Class, email string) limitKey {
 	return k
 }
 
+// class returns the rate limit class of the request.
+func (c *Call) class() Class {
+	switch {
+	case c.Route.Class != byMethod:
+		return c.Route.Class
+	case unsafeMethod(c.Method()):
+		return Writes
+	}
+	return Reads
+}
+
 // charge applies the route's rate limit after authentication. It returns Limited, with the time to wait.
 func (g *Edge) charge(c *Call) error {
-	cl := c.Route.Class
-	if cl == byMethod {
-		cl = Reads
-		if unsafeMethod(c.Method()) {
-			cl = Writes
-		}
-	}
-
+	cl := c.class()
 	l := g.limits
 	if cl == Unlimited || (c.Route.OwnLimit != nil && c.Route.OwnLimit(c)) {
 		return nil

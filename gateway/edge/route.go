@@ -253,7 +253,7 @@ func (g *Edge) dispatch(c *Call) error {
 	if err := c.beginAudit(); err != nil {
 		return err
 	}
-	if err := c.handleConfirmed(frozen); err != nil {
+	if err := c.handleMetered(frozen); err != nil {
 		return err
 	}
 
