@@ -42,6 +42,7 @@ type Edge struct {
 	Names    *LogNames
 	limits   *limits
 	meter    *cpuMeter
+	lanes    *readLanes
 	Metrics  *Metrics
 	streams  *streams
 	CSRF     *CSRF
@@ -96,6 +97,7 @@ func New(c Config, s Services, k Keys, h Health, log *slog.Logger) *Edge {
 		CSRF:     newCSRF(secret),
 		Cursors:  newCursors(secret),
 		Names:    newLogNames(secret),
+		lanes:    newReadLanes(),
 		meter:    &cpuMeter{processCPU: processCPU},
 		limits:   newLimits(c.Limits, secret, c.Now),
 		Metrics:  newMetrics(),

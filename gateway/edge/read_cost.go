@@ -1,6 +1,9 @@
 package edge
 
-import "time"
+import (
+	"hash/maphash"
+	"time"
+)
 
 // freeReadCPU is the CPU time that the limit on the number of reads covers. Only the rest counts toward [readCPU], so
 // ordinary pages cost nothing.
@@ -15,6 +18,17 @@ type readPayer struct {
 	quota quota
 }
 
+// readLanes are the locks for [Route.Expensive]. Networks whose hashes collide share one.
+type readLanes [256]chan struct{}
+
+func newReadLanes() *readLanes {
+	lanes := new(readLanes)
+	for i := range lanes {
+		lanes[i] = make(chan struct{}, 1)
+	}
+	return lanes
+}
+
 // handleMetered runs the route's handler. It charges a visitor or a member for the CPU time of an expensive read, and
 // refuses their reads while they have used more than their quota. It measures instead of estimating, because the cost
 // of most routes depends on the site's content.
@@ -24,8 +38,19 @@ func (c *Call) handleMetered(wasFrozen bool) error {
 	}
 
 	g := c.Edge
+	client, network := c.readPayers()
+	if c.Route.Expensive {
+		lane := g.lanes[maphash.Comparable(g.limits.seed, network.key)%uint64(len(g.lanes))]
+		select {
+		case lane <- struct{}{}:
+			defer func() { <-lane }()
+		case <-time.After(g.Config.RequestTimeout):
+			return errOverloaded
+		}
+	}
+
 	now := g.Now()
-	payers := c.readPayers()
+	payers := [...]readPayer{client, network}
 	for _, p := range payers {
 		if err := c.limited(p.quota, g.limits.debt(p.key, p.quota, now)); err != nil {
 			return err
@@ -56,11 +81,11 @@ func (c *Call) paysForCPU() bool {
 
 // readPayers returns the buckets of the client, and of its IPv4 address or IPv6 /48. The second keeps further accounts
 // or addresses from multiplying the quota. Members and visitors have separate ones, so a crawler limits no member.
-func (c *Call) readPayers() [2]readPayer {
+func (c *Call) readPayers() (client, network readPayer) {
 	addr := untranslated(c.Edge.clientAddr(c.RequestCtx))
-	client := readPayer{addressKey(readCPU, addr), c.Edge.limits.of(readCPU)}
+	client = readPayer{addressKey(readCPU, addr), c.Edge.limits.of(readCPU)}
 
-	network := client
+	network = client
 	network.key.kind = 'n'
 	network.quota.burst *= networkReadCPU
 	if addr.Is6() {
@@ -71,5 +96,5 @@ func (c *Call) readPayers() [2]readPayer {
 		client.key = limitKey{class: readCPU, kind: 'u', who: c.Caller.User}
 		network.key.kind = 'm'
 	}
-	return [2]readPayer{client, network}
+	return client, network
 }

@@ -2,8 +2,11 @@ package edge
 
 import (
 	"fmt"
+	"maps"
 	"net/netip"
+	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/valyala/fasthttp"
@@ -146,6 +149,43 @@ func TestExpensiveReadsLimitOnlyTheirClient(t *testing.T) {
 	g.want(200, crawler, "GET", "/api/huge")
 	g.clock.advance(-time.Hour)
 	g.want(200, crawler, "GET", "/api/cheap")
+}
+
+// Without taking turns, all of these would begin before the first is charged.
+func TestConcurrentExpensiveReadsCannotOverdraw(t *testing.T) {
+	for _, tc := range []struct {
+		waits time.Duration
+		want  map[domain.Kind]int
+	}{
+		{time.Millisecond, map[domain.Kind]int{domain.OK: 12, domain.Limited: 88}},
+		{4 * time.Second, map[domain.Kind]int{domain.OK: 3, domain.Unavailable: 97}},
+	} {
+		g := newCostTest(t, 1)
+		route := &Route{Expensive: true, Handler: func(c *Call) error {
+			time.Sleep(tc.waits) // on the fake clock, until all other requests are waiting
+			return g.takes(time.Second, time.Second)(c)
+		}}
+
+		var errs []error
+		synctest.Test(t, func(*testing.T) {
+			g.lanes = newReadLanes()
+			errs = make([]error, 100)
+			var all sync.WaitGroup
+			for i := range errs {
+				c := &Call{RequestCtx: requestFrom("192.0.2.1", "GET", "/"), Edge: g.Edge, Route: route}
+				all.Go(func() { errs[i] = c.handleMetered(false) })
+			}
+			all.Wait()
+		})
+
+		got := map[domain.Kind]int{}
+		for _, err := range errs {
+			got[domain.KindOf(err)]++
+		}
+		if !maps.Equal(got, tc.want) {
+			t.Errorf("reads that wait for %v: got %v, want %v", tc.waits, got, tc.want)
+		}
+	}
 }
 
 // Neither cheap reads, nor waiting, nor the work of other goroutines uses up the quota.

@@ -74,6 +74,10 @@ type Route struct {
 	// it queues with the reads of signed-in callers. PreSession implies it.
 	Preferred bool
 
+	// Expensive marks a read that can take a second of CPU time. Each address runs one at a time, because it is charged
+	// only afterwards.
+	Expensive bool
+
 	// Prompt marks a route that receives preserved uploads. Signed-in callers can send up to Limit, as with Images.
 	Prompt bool
 
