@@ -74,7 +74,7 @@ func (n *nodeState) Format() int {
 	if n.oldFormat.Load() {
 		return domain.UndoFormat
 	}
-	return domain.Format10
+	return domain.Format11
 }
 
 func (n *nodeState) HearsOf(domain.ID) bool { return !n.missesRevocations.Load() }
