@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"crypto/hmac"
 	"net/http"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -81,7 +82,9 @@ func (g *Handlers) showStatus(c *edge.Call, status int, all []domain.LegalNotice
 		}
 	}
 	v.Emails = v.Details.Email != "" && g.Services.Mail != nil
-	if token := string(c.QueryArgs().Peek("confirm")); !v.Confirmed && !v.Erased && g.confirms(v.Reference, token) {
+	// Each notice is confirmed by a command of its own, so an interrupted confirmation must be offered again.
+	unconfirmed := slices.ContainsFunc(all, func(n domain.LegalNotice) bool { return !n.Confirmed && !n.Erased })
+	if token := string(c.QueryArgs().Peek("confirm")); unconfirmed && g.confirms(v.Reference, token) {
 		v.Confirmation = token // mail scanners open links, so confirming takes a POST
 	}
 	c.Response.Header.Set("X-Robots-Tag", "noindex")
