@@ -59,6 +59,8 @@ type Person struct {
 	// Picture and PendingPicture are as in [User].
 	Picture        domain.ID `json:"picture,omitzero"`
 	PendingPicture domain.ID `json:"pendingPicture,omitzero"`
+	// Erasure is set while the server deletes the content of a deleted account. It is for operators only.
+	Erasure *domain.ErasureProgress `json:"erasure,omitempty"`
 	// Log lists the actions that moderators and operators took on the account, newest first. It is omitted in lists.
 	Log []domain.AccountEntry `json:"log,omitempty"`
 }

@@ -12,7 +12,7 @@ import (
 // PeopleFilter selects accounts. Zero fields match all accounts.
 type PeopleFilter struct {
 	Text string // a substring of the name or, for operators, of the email address
-	Who  string // "staff" or "suspended"
+	Who  string // "staff", "suspended" or, for operators, "deleted": deleted accounts that still have content
 }
 
 // People lists the accounts that match a filter, newest first. It requires the moderator role.
@@ -78,8 +78,9 @@ type PersonDeletion struct {
 	Posts    bool `json:"posts"` // this also hides other users' comments on them
 }
 
-// DeletePerson deletes another user's account, unless it belongs to staff or an API key. Repeating the call deletes the
-// selected content that remains. It requires the operator role.
+// DeletePerson deletes another user's account, unless it belongs to staff or an API key. It succeeds once the
+// selected content is deleted too. After a timeout the server continues, and [Client.Person] shows its progress.
+// Repeating the call deletes the selected content that remains. It requires the operator role.
 func (c *Client) DeletePerson(ctx context.Context, id domain.ID, also PersonDeletion) error {
 	_, err := c.send(ctx, request{method: http.MethodDelete, path: "/api/users/" + id.String(), slow: true}, also, nil)
 	return err

@@ -105,6 +105,8 @@ type PeopleFilter struct {
 	Emails    bool      // whether Text also matches email addresses
 	Role      Roles     // accounts with any of these roles
 	Suspended time.Time // accounts that are suspended at this time
+	// Deleted selects the deleted accounts that still have posts or comments, instead of the existing accounts.
+	Deleted bool
 
 	Order        PeopleOrder
 	WithActivity bool // whether to fill in [PeoplePage.Activity]

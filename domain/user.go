@@ -100,6 +100,8 @@ type User struct {
 	// SignUpReview is zero unless the sign-up needed approval. It and Challenge are set from [Format8] on.
 	SignUpReview SignUpReview `cbor:"500,keyasint,omitzero"`
 	Challenge    Answer       `cbor:"501,keyasint,omitempty"` // see [Application]
+	// Erasure is the content that a background job has yet to delete, from [Format11] on. Only a deleted account has it.
+	Erasure ContentErasure `cbor:"1100,keyasint,omitzero"`
 }
 
 // ProfileRemovals says when a moderator last removed each part of a profile. Its owner has a notification about each.

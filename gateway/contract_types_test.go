@@ -166,7 +166,8 @@ var describedTypes = map[string]any{
 	"Invitation": api.Invitation{}, "NewInvitation": api.NewInvitation{}, "Challenge": altcha.Challenge{},
 	"Challenge.parameters": altcha.Parameters{}, "AuthorNote": api.AuthorNote{}, "NewAuthorNote": api.NewAuthorNote{},
 	"AuthorLabel": api.AuthorLabel{}, "NewAuthorLabel": api.NewAuthorLabel{}, "AppliedEffects": domain.AppliedEffects{},
-	"LinkUse": api.LinkUse{}, "LinkedAuthor": api.LinkedAuthor{}, "SamePerson": api.SamePerson{},
+	"ErasureProgress": domain.ErasureProgress{},
+	"LinkUse":         api.LinkUse{}, "LinkedAuthor": api.LinkedAuthor{}, "SamePerson": api.SamePerson{},
 
 	"Sanction": api.Sanction{}, "Sanction.content": api.SanctionContent{}, "NewSanction": api.NewSanction{},
 	"SanctionedAuthor": api.SanctionedAuthor{}, "SanctionAppeal": api.SanctionAppeal{},

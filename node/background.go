@@ -92,6 +92,7 @@ func (n *Node) startJobs(stage startupStage) {
 
 		r.StartOnLeader(ctx, r.SuspensionSync())  // control leader
 		r.StartOnLeader(ctx, r.SampleErasure())   // control leader
+		r.StartOnLeader(ctx, r.ContentErasure())  // control leader
 		r.StartOnLeader(ctx, r.Imports())         // control leader
 		r.StartOnLeader(ctx, r.Learning(n.learn)) // control leader
 		r.Start(ctx, r.SpaceErasure())            // control leader

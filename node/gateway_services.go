@@ -27,6 +27,7 @@ func (n *Node) Services() gateway.Services {
 		Identities:       n.users,
 		MembershipMapper: n.spaces,
 		AccountDeleter:   n.users,
+		ContentEraser:    n.background.ContentEraser(),
 		Programs:         n.apiKeys,
 		Apps:             n.control,
 		Profiles:         n.readModel,

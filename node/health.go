@@ -33,6 +33,7 @@ func (n *Node) openHealth() (err error) {
 		Status:       n.statusForHealth,
 		Clustered:    n.cfg.Clustered(),
 		StoppedJobs:  n.jobs.StoppedJobs,
+		Erasures:     n.readModel.ContentErasures,
 		Webhooks:     webhooks.Webhooks,
 		Versions:     n.control.Versions,
 		ListUsage:    n.rules.ListUsage,

@@ -39,6 +39,7 @@ func (c *change) commit(cursor func(*pebble.Batch) error, published func()) erro
 	for _, write := range []func(*pebble.Batch) error{c.writeMerges, c.writeUsers, c.writePosts, c.writeComments,
 		c.countTopics, c.writeActive, c.writeCounts, c.writeTickets, c.writeDays, c.writeSpaces, c.writeMarks,
 		c.writePins, c.writeReadMarkers, c.writeFollows, c.writePageLinks, c.writeSanctions, c.listDeletedAccounts,
+		c.listContentErasures,
 		c.listBioChanges, c.writeBookmarks, c.writeAuthorLinks, c.writeLog} {
 		if err := write(b); err != nil {
 			return err

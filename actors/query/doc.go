@@ -64,6 +64,7 @@
 //	i 8 user(16)               deleted account whose tickets are still to be erased
 //	i 10 item(16) place        report tickets about a post or comment: state(1)
 //	i 11 id(16)                item or account that spam retention has yet to schedule: Arrival (CBOR)
+//	i 12 user(16)              deleted account whose content is being erased
 //	j post(16)                 pinned post
 //	k user(16)                 the accounts that the user has muted (CBOR)
 //	l number(8)                documents of one batch that are not yet in a search segment: document…

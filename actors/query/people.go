@@ -9,7 +9,7 @@ import (
 	"ticketing/internal/text/words"
 )
 
-// People lists accounts. Deleted accounts are omitted, except when the filter selects suspended users.
+// People lists accounts. Deleted accounts are omitted, except when the filter selects them or suspended users.
 func (p *Projection) People(ctx context.Context, f domain.PeopleFilter,
 	pg domain.Page) (domain.PeoplePage, error) {
 	const op = "query.People"
@@ -21,6 +21,12 @@ func (p *Projection) People(ctx context.Context, f domain.PeopleFilter,
 	if err := p.people.open(ctx, p.db); err != nil {
 		return page, domain.Wrap(op, err)
 	}
+	people := &p.people
+	if f.Deleted {
+		if people, err = p.deletedAuthors(ctx); err != nil {
+			return page, domain.Wrap(op, err)
+		}
+	}
 
 	before := &after
 	if !further {
@@ -28,13 +34,13 @@ func (p *Projection) People(ctx context.Context, f domain.PeopleFilter,
 	}
 	f.Text = foldName(f.Text)
 	if f.Order != domain.PeopleNewest {
-		if err := p.people.recount(ctx, p.db, p.people.uncounted(&f)); err != nil {
+		if err := people.recount(ctx, p.db, people.uncounted(&f)); err != nil {
 			return page, domain.Wrap(op, err)
 		}
 	}
 
 	limit := p.pager(pg).limit
-	found := p.people.find(&f, before, limit+1)
+	found := people.find(&f, before, limit+1)
 	if len(found) > limit {
 		found = found[:limit]
 		page.Next = formatAfter(listPeople, found[limit-1])
@@ -47,7 +53,7 @@ func (p *Projection) People(ctx context.Context, f domain.PeopleFilter,
 		page.People = append(page.People, u)
 	}
 	if f.WithActivity {
-		page.Activity, err = p.people.activityOf(ctx, p.db, found)
+		page.Activity, err = people.activityOf(ctx, p.db, found)
 	}
 	return page, domain.Wrap(op, err)
 }
@@ -60,7 +66,7 @@ func foldName(s string) string {
 
 func matchesPeopleFilter(f *domain.PeopleFilter, c *directoryEntry) bool {
 	switch {
-	case c.removed && f.Suspended.IsZero(): // deleted accounts are listed only so that a suspension can be lifted
+	case c.removed && !f.Deleted && f.Suspended.IsZero(): // a deleted account's suspension can still be lifted
 		return false
 	case f.Role != 0 && c.roles&f.Role == 0, !f.Suspended.IsZero() && !f.Suspended.Before(c.suspended):
 		return false

@@ -104,6 +104,7 @@ type Projection struct {
 
 	orphaned       chan struct{} // see LikesOrphaned
 	accountDeleted chan struct{} // see AccountDeleted
+	erasureStarted chan struct{} // see ErasureStarted
 	bioChanged     chan struct{} // see BioChanged
 
 	mergedPostDeleted chan struct{} // see MergedPostDeleted
@@ -191,6 +192,7 @@ func Open(db *pebble.DB, options ...Option) (*Projection, error) {
 	p.mergedPostDeleted = make(chan struct{}, 1)
 	p.orphaned = make(chan struct{}, 1)
 	p.accountDeleted = make(chan struct{}, 1)
+	p.erasureStarted = make(chan struct{}, 1)
 	p.bioChanged = make(chan struct{}, 1)
 	close(p.flushDone)
 	for _, load := range []func() error{p.openFormat, p.openCursors, p.openTotals, p.openSpaces, p.openStatistics,

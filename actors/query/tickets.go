@@ -27,6 +27,7 @@ const (
 	bioChanges         = 9  // see bio_reviews.go
 	reportsByItem      = 10 // see quote_reports.go
 	arrivals           = 11 // see arrivals.go
+	contentErasures    = 12 // see content_erasures.go
 )
 
 func ticketList(list byte, of ...byte) []byte { return append([]byte{kindTickets, list}, of...) }

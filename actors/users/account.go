@@ -243,7 +243,7 @@ func (s *service) removeUser(tx *shard.Tx, c *removeCommand) (domain.User, error
 	}
 
 	recordOwner(tx, c.User.Slot(), c.Address, c.User)
-	s.erase(tx, &a)
+	s.eraseAndRelease(tx, &a)
 	return a.User, nil
 }
 
@@ -269,6 +269,7 @@ func (s *service) erase(tx *shard.Tx, a *account) {
 			CreatedAt:  a.User.CreatedAt,
 			Removed:    true,
 			Suspension: retainSuspension(tx, a),
+			Erasure:    a.User.Erasure,
 		},
 		LateBanUntil: lateBanDeadline(tx),
 	}

@@ -27,6 +27,8 @@ func NewClient(sys *system.System, key []byte, now func() time.Time, format func
 	return Client{sys, key, now, format}
 }
 
+func (c Client) commandTime() time.Time { return c.now().UTC().Truncate(time.Millisecond) }
+
 func (c Client) slot(email string) domain.Slot { return c.hash(email).slot() }
 
 // UserID implements domain.UserService.
@@ -155,13 +157,17 @@ func (c Client) remove(ctx context.Context, cmd removeCommand) (domain.User, err
 		}
 	}
 
-	if c.slot(before.Email) != cmd.User.Slot() {
+	moved := c.slot(before.Email) != cmd.User.Slot()
+	if moved {
 		gone = append(gone, before.Email)
 	}
 	for _, email := range gone {
 		if err == nil {
 			err = c.release(ctx, cmd.Meta, cmd.User, email, time.Time{})
 		}
+	}
+	if err == nil && moved {
+		err = c.forgetAddress(ctx, cmd.User)
 	}
 
 	if err == nil && before.Handle != "" {

@@ -71,14 +71,14 @@ func (s *service) removeExpired(tx *shard.Tx, c *removeCommand) (domain.User, er
 		return a.User, &domain.Error{Kind: domain.Conflict, Op: "users.removeExpired"}
 	}
 
-	s.erase(tx, &a)
+	s.eraseAndRelease(tx, &a)
 	return a.User, nil
 }
 
 // Expire deletes a guest or an unconfirmed account that has nothing else in this service, and leaves other accounts
 // alone. It is Conflict if only a recent visit prevents the deletion. It needs [domain.Format10].
 func (c Client) Expire(ctx context.Context, user domain.ID) (deleted bool, err error) {
-	cmd := domain.RemoveUser{Meta: domain.Meta{At: c.now().UTC().Truncate(time.Millisecond)}, User: user}
+	cmd := domain.RemoveUser{Meta: domain.Meta{At: c.commandTime()}, User: user}
 	u, err := c.remove(ctx, removeCommand{RemoveUser: cmd, Expired: true})
 	return u.Removed, err
 }

@@ -120,4 +120,9 @@ const (
 	opSpend             = 1001
 	opChangeInvitation  = 1002
 	opInvitations       = 1003
+
+	opStartErasure  = 1100
+	opFinishErasure = 1101
+	opLeftAddress   = 1102
+	opForgetAddress = 1103
 )

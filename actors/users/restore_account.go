@@ -142,7 +142,7 @@ func (s *service) removeImported(tx *shard.Tx, c *removeCommand) (domain.User, e
 	a, err := find(&tx.View, c.User)
 	if err == nil && !a.User.Removed && deletableByImport(&tx.View, &a, c.Source) {
 		recordOwner(tx, c.User.Slot(), c.Address, c.User)
-		s.erase(tx, &a)
+		s.eraseAndRelease(tx, &a)
 	}
 	return a.User, err
 }

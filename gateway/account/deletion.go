@@ -97,8 +97,8 @@ func (g *Handlers) proveOwner(c *edge.Call, proof deletionProof) (domain.RemoveU
 }
 
 // DeleteAccountOf deletes a user's account on behalf of the calling operator, unless it is deleted already. It is
-// Conflict for staff and API keys.
-func (g *Handlers) DeleteAccountOf(c *edge.Call, user domain.ID) error {
+// Conflict for staff and API keys. From [domain.Format11] on, the same command stores the job that erases the content.
+func (g *Handlers) DeleteAccountOf(c *edge.Call, user domain.ID, content domain.ContentErasure) error {
 	const op = "gateway.DeleteAccountOf"
 	if err := c.RequireFormat(domain.Format9); err != nil {
 		return err
@@ -125,7 +125,7 @@ func (g *Handlers) DeleteAccountOf(c *edge.Call, user domain.ID) error {
 		}
 	}
 
-	return g.removeAccount(c, domain.RemoveUser{User: user},
+	return g.removeAccount(c, domain.RemoveUser{User: user, Erasure: content},
 		func(ctx context.Context, cmd domain.RemoveUser) (domain.User, error) {
 			return g.Services.AccountDeleter.DeleteAccount(ctx, c.Caller.Principal(), cmd)
 		})
@@ -151,7 +151,7 @@ func (g *Handlers) removeAccount(c *edge.Call, cmd domain.RemoveUser,
 	g.RoleChanged(u.ID)
 	g.Audit(c, slog.LevelWarn, "account removed", u.ID)
 	if err := g.leaveSpaces(c, u); err != nil { // the account is deleted regardless, so the request succeeds
-		g.Log.Warn("failed to remove a deleted account from its spaces; space operators can remove it manually",
+		g.Log.Warn("failed to remove a deleted account from its spaces; a background job will do it",
 			"user", u.ID, "error", err)
 	}
 	return nil

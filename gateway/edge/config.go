@@ -142,6 +142,7 @@ type Services struct {
 	Trials          domain.TrialService
 
 	AccountDeleter   AccountDeleter         // nil: only owners can delete accounts
+	ContentEraser    ContentEraser          // nil: the content of deleted accounts cannot be deleted
 	AccountRestorer  domain.AccountRestorer // nil: imports work as in format 6, and SanctionRestorer is nil too
 	SanctionRestorer domain.SanctionRestorer
 	SignUpRestorer   domain.SignUpRestorer

@@ -40,9 +40,13 @@ paths:
       summary: Delete a user's account
       description: |
         Deletes the account of a member, a guest or an imported author, with the same effects as `DELETE /api/users/me`.
-        Their content stays under the name "deleted user" unless you select it. Repeating the request deletes the
-        selected content that remains, for example after a timeout. Accounts of staff and API keys are refused with 409.
+        Their content stays under the name "deleted user" unless you select it. For an account that is deleted
+        already, the request deletes the selected content that remains. Accounts of staff and API keys are refused with 409.
         Requires cluster format 9.
+
+        The request succeeds only when the content is deleted, and fails with 503 after a minute. From cluster format 11,
+        a background job continues after a timeout or a restart, and the user's `erasure` shows its progress. Repeat the
+        request to wait for it.
       requestBody:
         required: false
         content:
@@ -186,8 +190,8 @@ components:
     PeopleWho:
       name: who
       in: query
-      description: Return only moderators and operators (`staff`), or only currently suspended users (`suspended`).
-      schema: {type: string, enum: [staff, suspended]}
+      description: Return only moderators and operators (`staff`), currently suspended users (`suspended`), or deleted accounts that still have posts or comments (`deleted`, for operators).
+      schema: {type: string, enum: [staff, suspended, deleted]}
   schemas:
     Person:
       type: object
@@ -211,10 +215,20 @@ components:
         wantedName: {type: string, description: A requested display name that is waiting for moderator review.}
         picture: {$ref: '#/components/schemas/Id', description: 'The profile picture, which is served at `/images/{id}/thumbnail`.'}
         pendingPicture: {$ref: '#/components/schemas/Id', description: 'A profile picture that is waiting for moderator review.'}
+        erasure: {$ref: '#/components/schemas/ErasureProgress'}
         log:
           type: array
           description: Moderator and operator actions on the account, newest first. Omitted in list responses.
           items: {$ref: '#/components/schemas/AccountEntry'}
+    ErasureProgress:
+      type: object
+      description: Present while the server deletes the content of a deleted account. Visible only to operators.
+      required: [comments, posts, startedAt, remaining]
+      properties:
+        comments: {type: boolean, description: Whether the user's comments are being deleted.}
+        posts: {type: boolean, description: Whether the user's posts are being deleted.}
+        startedAt: {$ref: '#/components/schemas/Time'}
+        remaining: {type: integer, minimum: 0, description: The number of those posts and comments that are not deleted yet.}
     PersonList:
       type: object
       required: [items]

@@ -1,110 +1,114 @@
 package people
 
 import (
+	"context"
+	"slices"
+	"time"
+
+	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
 )
 
-// deletionChoices selects the content that is deleted with an account.
-type deletionChoices struct {
-	Comments bool `json:"comments"`
-	Posts    bool `json:"posts"`
+// formPatience is how long the form waits for an erasure before the account's page shows its progress instead.
+const formPatience = 2 * time.Second
+
+var errErasureUnfinished = &domain.Error{
+	Kind:       domain.Unavailable,
+	RetryAfter: 5 * time.Second,
+	Msg:        "The account is deleted, but some of its content is not yet. The account's page shows the progress.",
 }
 
-// Delete deletes another user's account and, optionally, their content.
+// Delete deletes another user's account and, optionally, their content. It succeeds only when all of that is deleted.
 func (g *Handlers) Delete(c *edge.Call) error {
 	id, err := c.ID("id")
 	if err != nil {
 		return err
 	}
-	var in deletionChoices
+	var in struct {
+		Comments bool `json:"comments"`
+		Posts    bool `json:"posts"`
+	}
 	if err := c.OptionalJSON(&in); err != nil {
 		return err
 	}
 
-	if err := g.deletePerson(c, id, in); err != nil {
+	content := domain.ContentErasure{Comments: in.Comments, Posts: in.Posts}
+	if err := g.deletePerson(c, id, content); err != nil {
 		return err
+	}
+	if !g.awaitErasure(c.Context(), id, content) {
+		return errErasureUnfinished
 	}
 	c.SetStatusCode(204)
 	return nil
 }
 
-// DeleteForm is [Handlers.Delete] for the account's page.
+// DeleteForm is [Handlers.Delete] for the account's page, except that it does not wait for a long erasure.
 func (g *Handlers) DeleteForm(c *edge.Call) error {
-	return g.handlePersonForm(c, "person-deleted", func(f *edge.Form, _ domain.Meta, id domain.ID) error {
-		return g.deletePerson(c, id, deletionChoices{Comments: f.Get("comments") != "", Posts: f.Get("posts") != ""})
-	})
-}
-
-// deletePerson deletes the account first, so that a refusal loses no content and the user cannot add more. Repeating it
-// deletes the content that remains.
-func (g *Handlers) deletePerson(c *edge.Call, id domain.ID, also deletionChoices) error {
-	const op = "people.deletePerson"
-	if err := g.account.DeleteAccountOf(c, id); err != nil {
+	id, f, _, err := web.ItemCommandForm(c)
+	if err != nil {
 		return err
 	}
-	if !also.Comments && !also.Posts {
-		return nil
+
+	content := domain.ContentErasure{Comments: f.Get("comments") != "", Posts: f.Get("posts") != ""}
+	if err := g.deletePerson(c, id, content); err != nil {
+		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error {
+			return g.showPerson(c, status, personView{}, fs)
+		})
 	}
 
-	// This node's read model may still lack the user's latest content.
-	if err := g.Services.Exports.AwaitCurrent(c.Context()); err != nil {
-		return domain.Wrap(op, err)
+	ctx, cancel := context.WithTimeout(c.Context(), formPatience)
+	defer cancel()
+	done := "person-deleted"
+	if !g.awaitErasure(ctx, id, content) {
+		done = "person-erasing"
+	}
+	return web.RedirectWithFlash(c, "/people/"+id.String(), done)
+}
+
+// deletePerson deletes the account first, so that a refusal loses no content and the user cannot add more. For an
+// account that is deleted already, it starts the erasure of the content that remains.
+func (g *Handlers) deletePerson(c *edge.Call, id domain.ID, content domain.ContentErasure) error {
+	if content.Pending() && g.Services.ContentEraser == nil {
+		return edge.NotFound()
+	}
+	if err := g.account.DeleteAccountOf(c, id, content); err != nil || !content.Pending() {
+		return err
 	}
 
 	c.AuditAction("user.delete_content")
-	if also.Comments {
-		if err := g.deleteComments(c, id); err != nil {
-			return domain.Wrap(op, err)
-		}
+	if err := c.AuditNow(); err != nil {
+		return err
 	}
-	if also.Posts {
-		return domain.Wrap(op, g.deletePosts(c, id))
-	}
-	return nil
+	return domain.Wrap("people.deletePerson", g.Services.ContentEraser.StartErasure(c.Context(), id, content))
 }
 
-func (g *Handlers) deleteComments(c *edge.Call, author domain.ID) error {
-	page := domain.Page{Limit: domain.MaxLimit}
-	for {
-		found, err := g.Services.Query.OwnComments(c.Context(), author, 0, page)
-		if err != nil {
-			return err
-		}
-		for _, comment := range found.Comments {
-			_, err := g.Services.Comments.DeleteComment(c.Context(), deletionByAuthor(c, author, comment.ID))
-			if err != nil && domain.KindOf(err) != domain.NotFound {
-				return err
-			}
-		}
-		if found.Next == "" {
-			return nil
-		}
-		page.After = found.Next
-	}
+// awaitErasure reports whether the content that deletePerson was given is deleted before ctx ends.
+func (g *Handlers) awaitErasure(ctx context.Context, id domain.ID, content domain.ContentErasure) bool {
+	hasJob := content.Pending() && g.HasFormat(domain.Format11)
+	return !hasJob || g.Services.ContentEraser.AwaitErasure(ctx, id)
 }
 
-func (g *Handlers) deletePosts(c *edge.Call, author domain.ID) error {
-	page := domain.Page{Limit: domain.MaxLimit}
-	for {
-		found, err := g.Services.Query.OwnPosts(c.Context(), author, 0, page)
-		if err != nil {
-			return err
-		}
-		for _, entry := range found.Posts {
-			_, err := g.Services.Posts.DeletePost(c.Context(), deletionByAuthor(c, author, entry.Post.ID))
-			if err != nil && domain.KindOf(err) != domain.NotFound {
-				return err
-			}
-		}
-		if found.Next == "" {
-			return nil
-		}
-		page.After = found.Next
+// personWithErasure is personOf, with the progress of the account's erasure for operators.
+func (g *Handlers) personWithErasure(c *edge.Call, u *domain.User) (api.Person, error) {
+	p := personOf(c, u)
+	if !u.Erasure.Pending() || !c.IsOperator() || g.Services.ContentEraser == nil {
+		return p, nil
 	}
+
+	all, err := g.Services.ContentEraser.ContentErasures(c.Context())
+	p.Erasure = &domain.ErasureProgress{ContentErasure: u.Erasure}
+	if i := slices.IndexFunc(all, func(e domain.ErasureProgress) bool { return e.Account == u.ID }); i >= 0 {
+		p.Erasure.Remaining = all[i].Remaining
+	}
+	return p, domain.Wrap("people.personWithErasure", err)
 }
 
-// deletionByAuthor returns a command in the author's name, because an operator's would only hide the text.
-func deletionByAuthor(c *edge.Call, author, item domain.ID) domain.DeleteItem {
-	return domain.DeleteItem{Meta: c.FreshMeta(), By: domain.Principal{ID: author}, ID: item, IfMatch: domain.AnyMatch}
+// erasureStopped reports whether an account's erasure waits for an operator to retry it.
+func (g *Handlers) erasureStopped(account domain.ID) bool {
+	id := domain.ContentErasureJob(account).ID
+	return g.Services.Jobs != nil &&
+		slices.ContainsFunc(g.Services.Jobs.StoppedJobs(), func(job domain.StoppedJob) bool { return job.ID == id })
 }

@@ -62,7 +62,11 @@ func (g *Handlers) ListPage(c *edge.Call) error {
 
 	out := listView{Text: text, Who: who, Sort: sortNames[f.Order], Emails: f.Emails, Activity: found.Activity}
 	for i := range found.People {
-		out.People = append(out.People, personOf(c, &found.People[i]))
+		person, err := g.personWithErasure(c, &found.People[i])
+		if err != nil {
+			return err
+		}
+		out.People = append(out.People, person)
 	}
 	v := web.View{Title: "People", Tab: who, Data: &out}
 	web.Links(c, &v, out.URL(who, out.Sort), page, found.Next)

@@ -28,6 +28,7 @@ type personView struct {
 	IsOperator bool // the viewer is an operator
 	Manages    bool // the viewer may suspend and rename this user
 	Deletes    bool // the viewer is offered to delete the account, or the content that it has left
+	Stopped    bool // the erasure of its content waits for a retry
 	Self       bool
 	Here       string
 	CanMail    bool
@@ -84,7 +85,10 @@ func (g *Handlers) showPerson(c *edge.Call, status int, out personView, f *web.F
 	if err != nil {
 		return domain.Wrap(op, err)
 	}
-	out.Person = personOf(c, &u)
+	if out.Person, err = g.personWithErasure(c, &u); err != nil {
+		return err
+	}
+	out.Stopped = out.Erasure != nil && g.erasureStopped(id)
 	if !account.HasMailbox(out.Email) {
 		out.Email = "" // the placeholder of a guest or an imported author
 	}

@@ -35,7 +35,8 @@ func personOf(c *edge.Call, u *domain.User) api.Person {
 	return p
 }
 
-// parseFilter reads the filter of a user list from the query. who is "staff", "suspended", or empty for all users.
+// parseFilter reads the filter of a user list from the query. who is "staff", "suspended", "deleted", or empty for all
+// users.
 func parseFilter(c *edge.Call) (f domain.PeopleFilter, who string, err error) {
 	if f.Text, err = c.Query("q"); err != nil {
 		return f, "", err
@@ -56,8 +57,13 @@ func parseFilter(c *edge.Call) (f domain.PeopleFilter, who string, err error) {
 		f.Role = domain.RoleModerator | domain.RoleOperator
 	case "suspended":
 		f.Suspended = c.At
+	case "deleted":
+		if !c.IsOperator() {
+			return f, "", domain.Errorf(domain.Forbidden, "")
+		}
+		f.Deleted = true
 	default:
-		return f, "", domain.InvalidField("who", "The who parameter must be staff or suspended, or be omitted.")
+		return f, "", domain.InvalidField("who", "The who parameter must be staff, suspended or deleted, or be omitted.")
 	}
 	return f, who, nil
 }
@@ -92,7 +98,9 @@ func (g *Handlers) List(c *edge.Call) error {
 	}
 	out := api.List[api.Person]{Items: make([]api.Person, len(found.People)), Next: found.Next}
 	for i := range found.People {
-		out.Items[i] = personOf(c, &found.People[i])
+		if out.Items[i], err = g.personWithErasure(c, &found.People[i]); err != nil {
+			return err
+		}
 	}
 	return c.Reply(200, &out)
 }
@@ -107,7 +115,10 @@ func (g *Handlers) Get(c *edge.Call) error {
 	if err != nil {
 		return domain.Wrap("gateway.person", err)
 	}
-	out := personOf(c, &u)
+	out, err := g.personWithErasure(c, &u)
+	if err != nil {
+		return err
+	}
 	out.Log, err = g.Services.Users.AccountLog(c.Context(), id)
 	if _, err = tolerateUnavailable(err); err != nil {
 		return domain.Wrap("gateway.person", err)

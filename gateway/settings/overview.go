@@ -29,8 +29,8 @@ type overview struct {
 	Purpose   domain.Purpose
 	CanChoose bool // the cluster format can store a purpose
 
-	// The health checks are only on the server's overview. Problems has the failing ones, Essentials has email and
-	// backups if they do not fail, and OtherChecks has the rest.
+	// The health checks are only on the server's overview. Problems has the failing ones, Essentials has email,
+	// backups and running jobs if they do not fail, and OtherChecks has the rest.
 	Problems, Essentials, OtherChecks domain.HealthChecks
 	TestEmailError                    string
 }
@@ -39,11 +39,13 @@ func (o *overview) addChecks(checks domain.HealthChecks) {
 	for _, check := range checks {
 		failing := check.State == domain.HealthFailing
 		switch {
-		case failing && check.Name == domain.CheckJobs: // Stopped has these, with their buttons
+		case failing && check.Name == domain.CheckJobs && len(o.Stopped) > 0: // Stopped has these, with their buttons
 		case failing && check.Name == domain.CheckRules && len(o.Paused) > 0:
 		case failing:
 			o.Problems = append(o.Problems, check)
 		case check.Name == domain.CheckEmail || check.Name == domain.CheckBackup:
+			o.Essentials = append(o.Essentials, check)
+		case check.Name == domain.CheckJobs && check.Detail != "": // the progress of a job
 			o.Essentials = append(o.Essentials, check)
 		default:
 			o.OtherChecks = append(o.OtherChecks, check)

@@ -38,6 +38,7 @@ type Options struct {
 	Status      func(context.Context) (domain.ClusterStatus, error)
 	Clustered   bool
 	StoppedJobs func() []domain.StoppedJob
+	Erasures    func(context.Context) ([]domain.ErasureProgress, error)
 	Webhooks    func(context.Context) ([]domain.Webhook, error)
 	Versions    func(context.Context) ([]domain.PluginVersion, error)
 	ListUsage   func(context.Context) (rollout.ListUsage, error)
@@ -148,13 +149,14 @@ func (m *Monitor) runChecks(ctx context.Context) []result {
 
 	var status domain.ClusterStatus
 	var statusErr error
-	var webhooks, rules, lists, notices result
+	var webhooks, rules, lists, notices, jobs result
 	var reads sync.WaitGroup
 	reads.Go(func() { status, statusErr = m.Status(ctx) })
 	reads.Go(func() { webhooks = m.checkWebhooks(ctx) })
 	reads.Go(func() { rules = m.checkRules(ctx) })
 	reads.Go(func() { lists = m.checkLists(ctx) })
 	reads.Go(func() { notices = m.checkNotices(ctx) })
+	reads.Go(func() { jobs = m.checkJobs(ctx) })
 	reads.Wait()
 
 	fromStatus := func(name string, check func(*domain.ClusterStatus) result) result {
@@ -174,7 +176,7 @@ func (m *Monitor) runChecks(ctx context.Context) []result {
 		rules,
 		lists,
 		notices,
-		checkJobs(m.StoppedJobs()),
+		jobs,
 		fromStatus(domain.CheckUpgrade, checkUpgrade),
 	}
 	if m.Clustered {

@@ -27,6 +27,7 @@ type world struct {
 	versions []domain.PluginVersion
 	lists    rollout.ListUsage
 	jobs     []domain.StoppedJob
+	erasures []domain.ErasureProgress
 	smtp     error
 	outage   error
 	hasChat  bool
@@ -80,6 +81,7 @@ func (w *world) leader() *Monitor {
 		Versions:    func(context.Context) ([]domain.PluginVersion, error) { return w.versions, w.outage },
 		ListUsage:   func(context.Context) (rollout.ListUsage, error) { return w.lists, w.outage },
 		StoppedJobs: func() []domain.StoppedJob { return w.jobs },
+		Erasures:    func(context.Context) ([]domain.ErasureProgress, error) { return w.erasures, nil },
 		Queue:       new(domain.Site).QueueSettings,
 		Tickets: func(context.Context, domain.TicketFilter, domain.Page) (domain.TicketPage, error) {
 			return domain.TicketPage{}, nil

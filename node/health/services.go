@@ -103,15 +103,3 @@ func (m *Monitor) checkNotices(ctx context.Context) result {
 	}
 	return r
 }
-
-func checkJobs(stopped []domain.StoppedJob) result {
-	r := passed(domain.CheckJobs, "No background job is stopped.")
-	for _, job := range stopped {
-		r.add(job.ID, "%s: %s", job.Name, job.Cause)
-	}
-
-	if len(stopped) > 0 {
-		r.fail("A background job is stopped.", "Fix the cause, and then retry the job on the overview page.", "")
-	}
-	return r
-}

@@ -40,6 +40,7 @@ type Runner struct {
 	Control    control.Client
 	Moderation moderation.Client
 	Users      users.Client
+	Spaces     domain.SpaceService
 	Models     domain.ModelService
 	Images     *images.Service
 	Feeds      Feeds
@@ -58,6 +59,8 @@ type ReadModel interface {
 	domain.QueryService
 	domain.QueueQuery
 	domain.PageLinkQuery
+	ContentErasures(context.Context) ([]domain.ErasureProgress, error)
+	OwnItemIDs(author domain.ID, kind domain.ItemKind, p domain.Page) (ids []domain.ID, next string, err error)
 	StaleBans() ([]domain.Sanction, error)
 	SuspendedAccounts(at time.Time) ([]domain.ID, error)
 	WaitFor(context.Context, query.Source, query.Cursor) error

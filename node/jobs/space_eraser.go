@@ -10,7 +10,6 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"ticketing/actors/comments"
 	"ticketing/actors/control"
 	"ticketing/actors/hooks"
 	"ticketing/actors/posts"
@@ -181,31 +180,18 @@ func (r *Runner) eraseThreads(ctx context.Context, slug string, erased func()) (
 func (r *Runner) eraseThread(ctx context.Context, post *domain.Post, found *atomic.Int64, erased func()) error {
 	var commands errgroup.Group
 	commands.SetLimit(eraseComments)
-	erase := func(id, author domain.ID) {
+	erase := func(kind domain.ItemKind, id, author domain.ID) {
 		found.Add(1)
-		cmd := domain.DeleteItem{By: domain.Principal{ID: author}, ID: id, IfMatch: domain.AnyMatch}
-		commands.Go(func() error {
-			return eraseCall(ctx, func(ctx context.Context) (err error) {
-				if id == post.ID {
-					_, err = posts.NewClient(r.System).DeletePost(ctx, cmd)
-				} else {
-					_, err = comments.NewClient(r.System).DeleteComment(ctx, cmd)
-				}
-				if err == nil {
-					erased()
-				}
-				return err
-			})
-		})
+		commands.Go(func() error { return r.deleteAsAuthor(ctx, author, kind, id, erased) })
 	}
 	if !post.Deleted {
-		erase(post.ID, post.Author.ID)
+		erase(domain.KindPost, post.ID, post.Author.ID)
 	}
 	for after := (*domain.Comment)(nil); ; {
 		page, err := r.Query.AllComments(ctx, post.ID, after)
 		for i := range page {
 			if after = &page[i]; !after.Deleted {
-				erase(after.ID, after.Author.ID)
+				erase(domain.KindComment, after.ID, after.Author.ID)
 			}
 		}
 		if err = errors.Join(err, commands.Wait()); err != nil || len(page) == 0 {

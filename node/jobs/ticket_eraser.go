@@ -8,7 +8,8 @@ import (
 	"ticketing/domain"
 )
 
-// TicketErasure erases deleted accounts from tickets. It is idempotent.
+// TicketErasure erases deleted accounts from tickets, and completes a deletion whose request was interrupted. It is
+// idempotent.
 func (r *Runner) TicketErasure() Job {
 	return Job{Name: "ticket erasure", Wake: r.Query.AccountDeleted(), Retry: eraseRetry, Step: r.eraseTickets}
 }
@@ -35,6 +36,10 @@ func (r *Runner) eraseTicketsOf(ctx context.Context, accounts []domain.ID) error
 			if err := r.eraseListedTickets(ctx, account, filter); err != nil {
 				return err
 			}
+		}
+		complete := func(ctx context.Context) error { return r.completeDeletion(ctx, account) }
+		if err := eraseCall(ctx, complete); err != nil {
+			return err
 		}
 		if err := r.Query.TicketsErased(account); err != nil {
 			return err
