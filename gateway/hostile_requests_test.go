@@ -108,6 +108,14 @@ var hostileRows = []struct {
 	{80, "what is not for outside", "gateway.TestNotForOutside80"},
 	{81, "plain HTTP", "test/contract.TestFirstStartIsSecure"},
 	{82, "old TLS", "gateway/certificate.TestHandshakes82"},
+	{83, "many unfinished bodies",
+		"gateway/edge.TestOneAddressCannotTakeTheBodyBudget test/cluster.TestUnfinishedRequestsFromOneAddress"},
+	{84, "thousands of parameters or fields",
+		"gateway/edge.TestLargeHeaderNeedsMemory gateway/edge.TestFormOfManyFieldsNeedsMemory"},
+	{85, "a long TLS message", "gateway/edge.TestLongTLSMessageIsRefused"},
+	{86, "unread responses",
+		"gateway/edge.TestUnreadResponsesShareABudget gateway/edge.TestClosedConnectionCountsUntilItsDataIsSent"},
+	{87, "all connections from one address", "gateway/edge.TestStalledConnectionsMakeRoom"},
 }
 
 // Every row is there once, and its tests exist.

@@ -16,9 +16,11 @@ type clientID uint64
 // A reservation that does not fit waits, and the client that asks for the least is served first. Meanwhile, the budget
 // evicts connections that hold a reservation and make no progress.
 type budget struct {
-	limit int64         // for all clients together
-	share int64         // for one client, unless it has only one reservation
-	grace time.Duration // how long a connection may stall before it can be evicted
+	limit int64 // for all clients together
+	share int64 // for one client, unless it has only one reservation
+
+	// How long a connection may stall before it can be evicted; the second applies while it is transferring.
+	grace, transferGrace time.Duration
 
 	// hurriesMajority gives a client that holds more than all others only shortGrace.
 	hurriesMajority bool
@@ -52,18 +54,20 @@ type reservation struct {
 	size    int64
 	granted bool
 
-	ready chan struct{} // closed when a waiting reservation is granted
+	socketBytes int64         // the part of size that measureSockets has charged; only it uses this field
+	ready       chan struct{} // closed when a waiting reservation is granted
 }
 
-func newBudget(limit, share int64, grace time.Duration) *budget {
+func newBudget(limit, share int64) *budget {
 	return &budget{
-		limit:   limit,
-		share:   share,
-		grace:   grace,
-		granted: map[*reservation]struct{}{},
-		clients: map[clientID]*usage{},
-		changed: make(chan struct{}, 1),
-		scanned: uptime() - scanInterval,
+		limit:         limit,
+		share:         share,
+		grace:         usualGrace,
+		transferGrace: transferGrace,
+		granted:       map[*reservation]struct{}{},
+		clients:       map[clientID]*usage{},
+		changed:       make(chan struct{}, 1),
+		scanned:       uptime() - scanInterval,
 	}
 }
 
@@ -125,6 +129,22 @@ func (b *budget) charge(c *conn, client clientID, size int64) *reservation {
 	return r
 }
 
+// duplicate charges a reservation's client once more, for an owner that outlives the reservation.
+func (r *reservation) duplicate() *reservation {
+	r.budget.mu.Lock()
+	client := r.client
+	r.budget.mu.Unlock()
+	return r.budget.charge(r.conn, client, connectionCost)
+}
+
+// isWaiting reports whether a client waits for a reservation.
+func (b *budget) isWaiting(client clientID) bool {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	u := b.clients[client]
+	return u != nil && u.wanted > 0
+}
+
 // grow changes the size of a granted reservation without waiting. A negative change shrinks it.
 func (r *reservation) grow(change int64) {
 	if r == nil || change == 0 {
@@ -137,7 +157,8 @@ func (r *reservation) grow(change int64) {
 	b.resize(r, change)
 }
 
-// tryGrow is grow, but reports false instead of overdrawing the budget. A modest client always succeeds.
+// tryGrow is grow, but reports false instead of exceeding the overdraft. A large change must even leave a quarter of the
+// budget free, or a few of them would keep new connections out. A client that stays modest always succeeds.
 func (r *reservation) tryGrow(change int64) bool {
 	if r == nil {
 		return true
@@ -146,7 +167,13 @@ func (r *reservation) tryGrow(change int64) bool {
 	b := r.budget
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if !b.hasRoom(change-b.overdraft()) && !b.isModest(r.usage.held+change) {
+
+	const largeChange = 64 << 10
+	spare := -b.overdraft()
+	if change > largeChange {
+		spare = b.limit / 4
+	}
+	if !b.hasRoom(change+spare) && !b.isModest(r.usage.held+change) {
 		return false
 	}
 	b.resize(r, change)

@@ -65,7 +65,7 @@ func (b *budget) evict(missing int64, eligible func(*reservation) bool) {
 func (b *budget) graceOf(r *reservation) time.Duration {
 	switch {
 	case r.conn.transferring.Load():
-		return transferGrace
+		return b.transferGrace
 	case !b.hasRoom(-b.overdraft()), b.hurriesMajority && r.usage.held > b.used.Load()/2:
 		return min(b.grace, shortGrace)
 	}

@@ -44,7 +44,7 @@ func wantEmpty(t *testing.T, b *budget) {
 func TestBodyBudgets(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const ada, bo, key = 1, 2, 3
-		b, c := newBodyBudgets(0), busyConn(t)
+		b, c := newBodyBudgets(&Config{}), busyConn(t)
 		first := b.sessions.reserve(c, ada, userShare, largeBodyWait)
 		if b.sessions.reserve(c, ada, 1, largeBodyWait) != nil {
 			t.Error("a user exceeds their share")
@@ -74,7 +74,7 @@ func TestBodyBudgets(t *testing.T) {
 
 func TestModestClientIsServedFirst(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		b, c := newBudget(10, 5, usualGrace), busyConn(t)
+		b, c := newBudget(10, 5), busyConn(t)
 		holder := b.reserve(c, 1, 10, 0)
 		served := make(chan clientID, 4)
 		ask := func(client clientID) {
@@ -99,7 +99,7 @@ func TestModestClientIsServedFirst(t *testing.T) {
 
 func TestLargeReservationIsNotOvertakenForever(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		b, c := newBudget(10, 10, usualGrace), busyConn(t)
+		b, c := newBudget(10, 10), busyConn(t)
 		small := b.reserve(c, 1, 1, 0)
 		go func() { b.reserve(c, 1, 10, time.Hour).release() }()
 		synctest.Wait()
@@ -114,7 +114,7 @@ func TestLargeReservationIsNotOvertakenForever(t *testing.T) {
 
 func TestOnlyStalledConnectionsAreEvicted(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		b := newBudget(10, 5, usualGrace)
+		b := newBudget(10, 5)
 		hold := func(c *conn, client clientID, size int64) *conn {
 			releaseOnEviction(t, b.reserve(c, client, size, 0))
 			return c
@@ -141,7 +141,7 @@ func TestOnlyStalledConnectionsAreEvicted(t *testing.T) {
 
 func TestSlowButSteadyClientIsNotEvicted(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		b, steady := newBudget(10, 5, usualGrace), stalledConn(t)
+		b, steady := newBudget(10, 5), stalledConn(t)
 		defer b.reserve(steady, 1, 10, 0).release()
 		for range 10 {
 			if b.reserve(busyConn(t), 2, 1, usualGrace/2) != nil || steady.isEvicted() {

@@ -39,6 +39,8 @@ type conn struct {
 	linger atomic.Bool // see Close
 	replay replayBuffer
 
+	closed, writeFailed atomic.Bool
+
 	waitingSince atomic.Int64  // the uptime of the last progress, unless it is one of the constants above
 	moved        atomic.Int64  // bytes since the last progress
 	transferring atomic.Bool   // see transferGrace
@@ -46,8 +48,7 @@ type conn struct {
 	farewell     atomic.Bool   // the next write tells an evicted client to try again
 	onEvict      func()        // may be nil; only a handler may set it
 
-	own         *reservation // in the connectionBudget; nil until the server accepts the connection
-	socketBytes int64        // the part of own that measureSockets has charged
+	own *reservation // in the connectionBudget; nil until the server accepts the connection
 
 	// Only the connection's goroutine uses request.
 	request requestState
@@ -125,16 +126,9 @@ func (c *conn) Write(b []byte) (written int, err error) {
 		c.count(n)
 	}
 	if err != nil {
-		c.discardUnsent()
+		c.writeFailed.Store(true)
 	}
 	return written, err
-}
-
-// discardUnsent makes Close reset the connection. The kernel would otherwise keep its unsent data for minutes.
-func (c *conn) discardUnsent() {
-	if tcp, ok := c.Conn.(*net.TCPConn); ok {
-		_ = tcp.SetLinger(0) // fails only if the connection is already closed
-	}
 }
 
 // count records transferred bytes.

@@ -22,6 +22,11 @@ const (
 	// browserUsage is more than the connections of one browser take.
 	browserUsage = 512 << 10
 
+	// Data in sockets counts twice, because it is outside the memory limit. It must fit into what the limit leaves.
+	socketWeight = 2
+	// receiveBuffer is what Linux accepts by default for a connection that the server does not read.
+	receiveBuffer = 128 << 10
+
 	// Sockets are measured while more than fewConnections are open. The interval grows with their number.
 	fewConnections     = 8
 	socketInterval     = 100 * time.Millisecond
@@ -50,8 +55,9 @@ func newConnectionBudget(c *Config) *connectionBudget {
 		limit = int64(c.MaxConns) * (cost + streamCost)
 	}
 
-	b := newBudget(limit, limit, usualGrace)
+	b := newBudget(limit, limit)
 	b.hurriesMajority = true
+	b.transferGrace *= 2 // an upload must outlast the stalled one whose reservation it waits for
 	return &connectionBudget{budget: b, cost: cost}
 }
 
@@ -88,10 +94,10 @@ func (b *connectionBudget) measureSockets() {
 	for _, r := range all {
 		var size int64
 		if stalled := r.conn.stalledFor(now); stalled == 0 || stalled >= socketInterval {
-			size = socketMemory(r.conn.Conn)
+			size = socketWeight * socketMemory(r.conn.Conn)
 		}
-		r.grow(size - r.conn.socketBytes)
-		r.conn.socketBytes = size
+		r.grow(size - r.socketBytes)
+		r.socketBytes = size
 	}
 
 	if len(all) <= fewConnections {

@@ -113,8 +113,9 @@ func New(c Config, s Services, k Keys, h Health, log *slog.Logger) *Edge {
 	}
 	e.connections = connections
 	e.responses = newResponseBudgets(e.Config.MemoryLimit)
-	e.bodies = newBodyBudgets(e.Config.MemoryLimit)
+	e.bodies = newBodyBudgets(&c)
 	e.reads = newReadGate(runtime.GOMAXPROCS(0))
+	e.reads.maxRecent = e.maxRecentReads
 	e.conns.fresh = make(map[*conn]struct{})
 	if c.HSTS { // no includeSubDomains: HSTS covers all ports, and users cannot override it
 		e.hsts = fmt.Appendf(nil, "max-age=%d", int(max(0, c.HSTSAge).Seconds()))

@@ -28,7 +28,11 @@ func lingerOnClose(ctx *fasthttp.RequestCtx) {
 
 // Close implements net.Conn.
 func (c *conn) Close() error {
-	if c.linger.Swap(false) && c.SetReadDeadline(time.Now().Add(lingerTimeout)) == nil {
+	if c.closed.Swap(true) {
+		return net.ErrClosed
+	}
+
+	if c.linger.Load() && c.SetReadDeadline(time.Now().Add(lingerTimeout)) == nil {
 		select {
 		case lingering <- struct{}{}:
 			go drain(c.Conn)
@@ -36,10 +40,38 @@ func (c *conn) Close() error {
 		default:
 		}
 	}
-	if c.isEvicted() && !c.farewell.Load() {
-		c.discardUnsent()
+
+	tcp, ok := c.Conn.(*net.TCPConn)
+	if !ok || c.own == nil || unsentBytes(tcp) == 0 {
+		return c.Conn.Close()
 	}
-	return c.Conn.Close()
+
+	_ = tcp.CloseRead() // these two end the calls that are blocked, as Close would
+	_ = tcp.CloseWrite()
+	go c.closeWhenSent(tcp, c.own.duplicate())
+	return nil
+}
+
+// closeWhenSent keeps a connection in its budget until the client has taken the rest of the response. After a Close,
+// the kernel would keep that data for minutes, for any number of clients that do not read.
+func (c *conn) closeWhenSent(tcp *net.TCPConn, r *reservation) {
+	defer r.release()
+	defer tcp.Close()
+	poll := time.NewTicker(50 * time.Millisecond)
+	defer poll.Stop()
+
+	began := time.Now()
+	for unsent := unsentBytes(tcp); unsent > 0; {
+		if c.isEvicted() || c.writeFailed.Load() || time.Since(began) > lingerTimeout {
+			_ = tcp.SetLinger(0) // Close then discards the data
+			return
+		}
+
+		<-poll.C
+		before := unsent
+		unsent = unsentBytes(tcp)
+		c.count(before - unsent)
+	}
 }
 
 func drain(nc net.Conn) {

@@ -57,6 +57,7 @@ func (l *listener) Accept() (net.Conn, error) {
 func (l *listener) wrap(nc net.Conn) net.Conn {
 	c := unwrapConn(nc)
 	if c == nil { // a StartupListener has wrapped its connections already
+		limitUnsent(nc)
 		c = newConn(nc)
 		nc = c
 		if l.tls != nil {

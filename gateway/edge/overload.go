@@ -4,6 +4,7 @@ import (
 	"errors"
 	"hash/maphash"
 	"html/template"
+	"math"
 	"net/http"
 	"net/netip"
 	"time"
@@ -42,6 +43,15 @@ func (g *Edge) awaitTurn(c *Call) error {
 
 	c.turn = turn
 	return nil
+}
+
+// maxRecentReads returns how many reads the memory limit allows at once. While a shard has no leader, many reads only
+// wait for it, and must not hold up the others.
+func (g *Edge) maxRecentReads() int {
+	if g.Config.MemoryLimit == 0 || g.Behind() {
+		return math.MaxInt
+	}
+	return max(2, 1+int(g.Config.MemoryLimit/memoryPerRead))
 }
 
 // readerOf returns the client of a read, and its queue.

@@ -41,11 +41,10 @@ func (c *Call) handleMetered(wasFrozen bool) error {
 	client, network := c.readPayers()
 	if c.Route.Expensive {
 		lane := g.lanes[maphash.Comparable(g.limits.seed, network.key)%uint64(len(g.lanes))]
-		select {
-		case lane <- struct{}{}:
-			defer func() { <-lane }()
-		case <-time.After(g.Config.RequestTimeout):
-			return errOverloaded
+		leave, err := c.enterLane(lane)
+		defer leave()
+		if err != nil {
+			return err
 		}
 	}
 
@@ -68,6 +67,29 @@ func (c *Call) handleMetered(wasFrozen bool) error {
 		}
 	}()
 	return c.handleConfirmed(wasFrozen)
+}
+
+// enterLane waits until no other read is in a lane. The caller must call leave, also after an error.
+func (c *Call) enterLane(lane chan struct{}) (leave func(), err error) {
+	exit := func() { <-lane }
+	select {
+	case lane <- struct{}{}:
+		return exit, nil
+	default:
+	}
+
+	leave = func() {}
+	err = c.waitIdly(func(evicted <-chan struct{}) bool {
+		select {
+		case lane <- struct{}{}:
+			leave = exit
+			return true
+		case <-time.After(c.Edge.Config.RequestTimeout):
+		case <-evicted:
+		}
+		return false
+	})
+	return leave, err
 }
 
 // paysForCPU leaves out the work of staff, and the cheap reads that a visitor at a limited address needs to sign in.

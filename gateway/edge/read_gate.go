@@ -1,6 +1,7 @@
 package edge
 
 import (
+	"math"
 	"runtime"
 	"sync"
 	"time"
@@ -21,6 +22,12 @@ const (
 	blockedPerSlot = 16
 	blockedPause   = time.Millisecond
 
+	// A read that builds the largest list takes tens of megabytes, and nothing tells it apart beforehand. Each
+	// memoryPerRead of the memory limit therefore allows one more unfinished read. After one to two readEpochs, one is
+	// taken to wait for something else, and no longer counts.
+	memoryPerRead = 64 << 20
+	readEpoch     = time.Second
+
 	// Of this many admissions, one goes to the ordinary queue even if preferred reads are waiting.
 	ordinaryEvery = 4
 )
@@ -32,14 +39,17 @@ const (
 // handlers on one CPU never overlap, so they would always find a free slot. A slot lasts only for its round, so a read
 // that waits for a disk or another node does not hold up the others.
 type readGate struct {
-	slots int
-	clock func() time.Duration // monotonic
-	yield func()               // lets the other runnable goroutines run
+	slots     int
+	maxRecent func() int           // limits the unfinished reads of this epoch and the previous one; must not block
+	clock     func() time.Duration // monotonic
+	yield     func()               // lets the other runnable goroutines run
 
 	mu                  sync.Mutex
 	round               uint64 // counts from 1
 	running             int    // unfinished reads of this round
 	unfinished          int    // of all rounds
+	epoch               int64
+	recent              [2]int // unfinished reads of this epoch and the previous one
 	credit, spent       time.Duration
 	preferred, ordinary readQueue
 	dequeued            uint64
@@ -49,6 +59,7 @@ type readGate struct {
 // A readTurn is the admission of one read. The zero value is none.
 type readTurn struct {
 	round uint64
+	epoch int64
 	began time.Duration
 }
 
@@ -61,11 +72,12 @@ type reader struct {
 func newReadGate(slots int) *readGate {
 	start := time.Now()
 	return &readGate{
-		slots:  slots,
-		round:  1,
-		credit: minRoundCredit,
-		yield:  runtime.Gosched,
-		clock:  func() time.Duration { return time.Since(start) },
+		slots:     slots,
+		maxRecent: func() int { return math.MaxInt },
+		round:     1,
+		credit:    minRoundCredit,
+		yield:     runtime.Gosched,
+		clock:     func() time.Duration { return time.Since(start) },
 	}
 }
 
@@ -74,18 +86,36 @@ func (g *readGate) tryEnter() (readTurn, bool) {
 	now := g.clock()
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	if !g.hasRoom() { // which is also the case whenever a read is queued
+	if !g.hasRoom() || g.hasQueued() {
 		return readTurn{}, false
 	}
+	return g.admit(now), true
+}
 
+// held: mu
+func (g *readGate) admit(now time.Duration) readTurn {
+	g.advanceEpoch(now)
 	g.running++
 	g.unfinished++
-	return readTurn{g.round, now}, true
+	g.recent[0]++
+	return readTurn{g.round, g.epoch, now}
+}
+
+// held: mu
+func (g *readGate) advanceEpoch(now time.Duration) {
+	switch epoch := int64(now / readEpoch); {
+	case epoch == g.epoch+1:
+		g.epoch = epoch
+		g.recent = [2]int{0, g.recent[0]}
+	case epoch > g.epoch:
+		g.epoch = epoch
+		g.recent = [2]int{}
+	}
 }
 
 // enter waits for a turn. It returns false if the read is refused.
 func (g *readGate) enter(r reader) (readTurn, bool) {
-	queued := queuedRead{since: g.clock(), round: make(chan uint64, 1)}
+	queued := queuedRead{since: g.clock(), turn: make(chan readTurn, 1)}
 	queue := &g.ordinary
 	if r.preferred {
 		queue = &g.preferred
@@ -100,8 +130,9 @@ func (g *readGate) enter(r reader) (readTurn, bool) {
 	}
 	g.mu.Unlock()
 
-	round := <-queued.round
-	return readTurn{round, g.clock()}, round != 0
+	turn := <-queued.turn
+	turn.began = g.clock()
+	return turn, turn.round != 0
 }
 
 // shed shortens each queue to keep reads at once, to free their connections.
@@ -122,15 +153,24 @@ func (g *readGate) leave(t readTurn) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	g.unfinished--
+	if age := g.epoch - t.epoch; age < int64(len(g.recent)) {
+		g.recent[age]--
+	}
 	if t.round == g.round {
 		g.running--
 		g.spent += took / time.Duration(g.slots)
-		g.admitQueued()
 	}
+	g.admitQueued()
 }
 
 // held: mu
-func (g *readGate) hasRoom() bool { return g.running < g.slots && g.spent < g.credit }
+func (g *readGate) hasRoom() bool { return g.running < g.slots && g.spent < g.credit && g.hasMemory() }
+
+// held: mu
+func (g *readGate) hasMemory() bool {
+	recent := g.recent[0] + g.recent[1]
+	return recent == 0 || recent < g.maxRecent()
+}
 
 // held: mu
 func (g *readGate) hasQueued() bool { return g.preferred.length+g.ordinary.length > 0 }
@@ -144,9 +184,7 @@ func (g *readGate) admitQueued() {
 			queue = &g.ordinary
 		}
 
-		g.running++
-		g.unfinished++
-		queue.pop().round <- g.round
+		queue.pop().turn <- g.admit(g.clock())
 	}
 }
 
@@ -167,13 +205,14 @@ func (g *readGate) awaitRoundEnd() {
 
 		g.mu.Lock()
 		full := g.running == g.slots
+		hasMemory := g.hasMemory()
 		manyBlocked := g.unfinished > blockedPerSlot*g.slots
 		g.mu.Unlock()
 
 		if full && busy {
 			continue
 		}
-		if full && manyBlocked {
+		if (full && manyBlocked) || !hasMemory {
 			time.Sleep(blockedPause)
 		}
 		return
@@ -186,6 +225,7 @@ func (g *readGate) beginRound(previous time.Duration) bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 
+	g.advanceEpoch(now)
 	g.round++
 	g.running = 0
 	g.credit = min(max((previous-g.spent)/2, minRoundCredit), maxRoundCredit)

@@ -188,3 +188,22 @@ func TestBusierClientIsNotStarved(t *testing.T) {
 	}
 	t.Error("the oldest read waits behind all new clients")
 }
+
+func TestMemoryLimitsUnfinishedReads(t *testing.T) {
+	withGate(t, time.Millisecond, func(t *testing.T, g *gateTest) {
+		g.maxRecent = func() int { return 3 }
+		wantUnfinished := func(after time.Duration, want int) {
+			t.Helper()
+			<-time.After(after)
+			g.mu.Lock()
+			defer g.mu.Unlock()
+			if g.unfinished != want {
+				t.Errorf("%d reads are unfinished, want %d", g.unfinished, want)
+			}
+		}
+
+		g.read(9, "a", reader{}, time.Minute)
+		wantUnfinished(readEpoch, 3)
+		wantUnfinished(readEpoch+readEpoch/2, 6) // the first reads evidently wait for something else
+	})
+}

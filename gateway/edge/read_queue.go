@@ -27,7 +27,7 @@ const oldestEvery = 2
 
 type queuedRead struct {
 	since time.Duration // on the gate's clock
-	round chan uint64   // receives the round that admits the read, or 0 for a refusal
+	turn  chan readTurn // receives the zero value for a refusal
 }
 
 // A readQueue is a multilevel feedback queue: the fewer reads a client has queued recently, the sooner its next read is
@@ -88,7 +88,7 @@ func (q *readQueue) popLevel(level int) queuedRead {
 func (q *readQueue) refuseOverdue(now time.Duration) {
 	for level := usageLevels - 1; level >= 0; level-- {
 		for len(q.levels[level]) > 0 && now-q.levels[level][0].since >= q.maxWait() {
-			q.popLevel(level).round <- 0
+			q.popLevel(level).turn <- readTurn{}
 		}
 	}
 }
@@ -97,7 +97,7 @@ func (q *readQueue) refuseOverdue(now time.Duration) {
 func (q *readQueue) refuseExcess(keep int) {
 	for level := usageLevels - 1; level >= 0; level-- {
 		for len(q.levels[level]) > 0 && q.length > keep {
-			q.popLevel(level).round <- 0
+			q.popLevel(level).turn <- readTurn{}
 		}
 	}
 }

@@ -48,22 +48,23 @@ const bodiesBusy = "The server is busy with other uploads. Try again in a moment
 // bodyBudgets are separate, so that visitors cannot delay members' uploads, and members cannot delay the Moderation API
 // or an operator.
 type bodyBudgets struct {
-	routes []*Route // with images
+	routes []*Route      // with images
+	wait   time.Duration // for an ordinary body
 
 	ordinary       *budget // up to bodyLimit, from anybody
 	keys, sessions *budget // above TextLimit, on routes with images
 	operators      *budget // above TextLimit, on routes with a bodyBound
 }
 
-// newBodyBudgets takes the process's memory limit in bytes, or 0.
-func newBodyBudgets(memoryLimit int64) *bodyBudgets {
-	ordinary := eighthOf(memoryLimit)
+func newBodyBudgets(c *Config) *bodyBudgets {
+	ordinary := eighthOf(c.MemoryLimit)
 	large := min(ordinary, largeBodyBudget)
 	return &bodyBudgets{
-		ordinary:  newBudget(ordinary, ordinary/2, usualGrace),
-		keys:      newBudget(large, large, transferGrace),
-		sessions:  newBudget(large, userShare, transferGrace),
-		operators: newBudget(large, large, transferGrace),
+		wait:      c.ReadTimeout,
+		ordinary:  newBudget(ordinary, ordinary/2),
+		keys:      newBudget(large, large),
+		sessions:  newBudget(large, userShare),
+		operators: newBudget(large, large),
 	}
 }
 
@@ -155,8 +156,7 @@ func ordinaryBodyCost(h *fasthttp.RequestHeader) int64 {
 func (g *Edge) reserveOrdinaryBody(ctx *fasthttp.RequestCtx, c *conn) {
 	client, _ := g.clientOf(ctx, g.Now())
 	cost := ordinaryBodyCost(&ctx.Request.Header)
-	c.request.body = g.bodies.ordinary.reserve(c, client, cost, g.Config.ReadTimeout)
-	if c.request.body == nil {
+	if !c.reserveBody(g.bodies.ordinary, client, cost, g.bodies.wait) {
 		c.request.leaveUnread(&ctx.Request.Header)
 	}
 }
@@ -169,12 +169,9 @@ func (g *Edge) reserveOperatorBody(h *fasthttp.RequestHeader, c *conn) {
 	}
 
 	b := g.bodies.operators
-	c.request.body = b.reserve(c, 0, min(int64(size), b.limit), largeBodyWait)
-	if c.request.body == nil {
+	if !c.reserveLargeBody(b, 0, min(int64(size), b.limit), largeBodyWait) {
 		c.request.leaveUnread(h)
-		return
 	}
-	c.transferring.Store(true)
 }
 
 // reserveImages reports whether a body on a route with images has a reservation. If not, the usual limit applies.
@@ -201,16 +198,36 @@ func (g *Edge) reserveImages(h *fasthttp.RequestHeader, c *conn, rt *Route) bool
 		return false
 	}
 
-	c.request.body = b.reserve(c, g.accountClient(user), int64(size), wait)
-	if c.request.body == nil {
+	if !c.reserveLargeBody(b, g.accountClient(user), int64(size), wait) {
 		c.request.refusal = noSpace
 		return false
 	}
 
 	c.request.readLimit = size
 	c.request.refusal = size
-	c.transferring.Store(true)
 	return true
+}
+
+// reserveBody reports whether the request has got a reservation. To wait, it must pay for filling its socket,
+// unless it is a transfer.
+func (c *conn) reserveBody(b *budget, client clientID, size int64, wait time.Duration) bool {
+	c.request.body = b.reserve(c, client, size, 0)
+	if c.request.body != nil || wait == 0 {
+		return c.request.body != nil
+	}
+
+	if c.transferring.Load() || c.holdForRequest(min(size, receiveBuffer)) {
+		c.request.body = b.reserve(c, client, size, wait)
+	}
+	return c.request.body != nil
+}
+
+// reserveLargeBody is reserveBody for a transfer. Of a client's waiting bodies, only the first counts as one.
+func (c *conn) reserveLargeBody(b *budget, client clientID, size int64, wait time.Duration) bool {
+	c.transferring.Store(!b.isWaiting(client))
+	reserved := c.reserveBody(b, client, size, wait)
+	c.transferring.Store(reserved)
+	return reserved
 }
 
 // leaveUnread refuses a body that has no reservation, unless it turns out to be small.

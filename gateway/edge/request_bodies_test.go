@@ -129,7 +129,7 @@ func TestStalledBodiesMakeRoom(t *testing.T) {
 	setGrace(s.bodies.ordinary, time.Hour)
 	var stalled []net.Conn
 	for i := range 4 {
-		stalled = append(stalled, s.announce(fmt.Sprint("203.0.113.", i), bodyLimit))
+		stalled = append(stalled, s.announce(fmt.Sprint("203.0.113.", i), bodyLimit-i)) // the first is largest
 		s.await(s.bodies.ordinary, i+1, 0)
 	}
 	comment := s.post("198.51.100.1", 60_000)
@@ -142,7 +142,8 @@ func TestStalledBodiesMakeRoom(t *testing.T) {
 }
 
 func TestBodyWithoutRoomIsRefused(t *testing.T) {
-	s := startSmallServer(t, func(c *Config) { c.ReadTimeout = time.Second })
+	s := startSmallServer(t, nil)
+	s.bodies.wait = time.Millisecond
 	full := s.bodies.ordinary.charge(busyConn(t), 0, s.bodies.ordinary.limit)
 	chunked := func(length int) net.Conn {
 		return s.send("203.0.113.1", "POST /api/length",

@@ -58,7 +58,6 @@ func (g *Edge) Mount(all []Route) {
 
 // Serve serves requests on the listener until Stop, and closes it.
 func (g *Edge) Serve(ln net.Listener) error {
-	limitUnsent(ln)
 	return g.server.Serve(&listener{Listener: ln, tls: g.Config.TLS, limit: g})
 }
 

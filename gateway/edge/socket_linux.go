@@ -12,11 +12,16 @@ import (
 // several megabytes for each client that does not read. Data in flight does not count, so downloads stay as fast.
 const maxUnsent = 64 << 10
 
-// limitUnsent sets maxUnsent on a listener, whose connections inherit it.
-func limitUnsent(ln net.Listener) {
-	controlSocket(ln, func(fd uintptr) {
+func limitUnsent(nc net.Conn) {
+	controlSocket(nc, func(fd uintptr) {
 		_ = unix.SetsockoptInt(int(fd), unix.IPPROTO_TCP, unix.TCP_NOTSENT_LOWAT, maxUnsent) // it may not be TCP
 	})
+}
+
+// unsentBytes returns how much of what was written to a connection the kernel has not sent, or 0 if that is unknown.
+func unsentBytes(nc net.Conn) (unsent int) {
+	controlSocket(nc, func(fd uintptr) { unsent, _ = unix.IoctlGetInt(int(fd), unix.SIOCOUTQNSD) })
+	return unsent
 }
 
 // socketMemory returns the bytes that the kernel holds for a connection in both directions, or 0 if that is unknown.
@@ -30,9 +35,9 @@ func socketMemory(nc net.Conn) int64 {
 	return int64(info[unix.SK_MEMINFO_RMEM_ALLOC]) + int64(info[unix.SK_MEMINFO_WMEM_QUEUED])
 }
 
-// controlSocket calls do with the descriptor of a listener or a connection, if it has one and is still open.
-func controlSocket(socket any, do func(fd uintptr)) {
-	sc, ok := socket.(syscall.Conn)
+// controlSocket calls do with the descriptor of a connection, if it has one and is still open.
+func controlSocket(nc net.Conn, do func(fd uintptr)) {
+	sc, ok := nc.(syscall.Conn)
 	if !ok {
 		return
 	}

@@ -39,7 +39,6 @@ type StartupListener struct {
 // HTTP. patience is how long a request waits for the server. memoryLimit is that of the process in bytes, or 0.
 func NewStartupListener(ln net.Listener, secure *tls.Config, patience time.Duration,
 	memoryLimit int64) *StartupListener {
-	limitUnsent(ln)
 	fitting := max(2, int(cmp.Or(memoryLimit, assumedMemory)/startupMemory))
 	p := &StartupListener{
 		Listener: &listener{Listener: ln, tls: secure},

@@ -2,6 +2,7 @@ package edge
 
 import (
 	"bytes"
+	"time"
 
 	"github.com/valyala/fasthttp"
 )
@@ -22,12 +23,12 @@ func newResponseBudgets(memoryLimit int64) responseBudgets {
 	downloads := eighthOf(memoryLimit)
 	pages := downloads / 4
 	return responseBudgets{
-		pages:     newBudget(pages, pages/2, usualGrace),
-		downloads: newBudget(downloads, downloads/2, usualGrace),
+		pages:     newBudget(pages, pages/2),
+		downloads: newBudget(downloads, downloads/2),
 	}
 }
 
-// of returns the budget for a response, and the size to reserve. A response that exceeds a client's share gets all of it.
+// of returns the budget for a response, and the size to reserve, which is at most a client's share.
 func (b responseBudgets) of(size int) (*budget, int64) {
 	if size <= largestPage {
 		return b.pages, int64(size)
@@ -57,18 +58,13 @@ func (g *Edge) holdResponse(ctx *fasthttp.RequestCtx, c *conn) {
 	ctx.Response.ReleaseBody(0)
 	ctx.Response.Reset()
 	ctx.ResetUserValues()
-	if g.awaitResponseRoom(c, b, client, size) {
+	c.endWork()
+	c.request.response = b.reserve(c, client, size, g.Config.WriteTimeout)
+	if c.beginWork() && c.request.response != nil {
 		g.Handle(ctx)
 	} else {
 		g.refuseBusy(ctx, c)
 	}
-}
-
-// awaitResponseRoom reports whether a response has got its reservation. The connection can be evicted while it waits.
-func (g *Edge) awaitResponseRoom(c *conn, b *budget, client clientID, size int64) bool {
-	c.endWork()
-	c.request.response = b.reserve(c, client, size, g.Config.WriteTimeout)
-	return c.beginWork() && c.request.response != nil
 }
 
 // ReserveResponse waits until the server has memory for a response of the given size in bytes, or returns Unavailable.
@@ -80,26 +76,17 @@ func (c *Call) ReserveResponse(size int) error {
 		return nil
 	}
 
+	c.leaveTurn() // the reservation limits these reads, which may wait for a bucket
 	b, reserved := g.responses.of(size)
 	client, _ := g.clientOf(c.RequestCtx, c.At)
-	nc.request.response = b.reserve(nc, client, reserved, 0)
-	if nc.request.response != nil {
+	reserve := func(wait time.Duration) bool {
+		nc.request.response = b.reserve(nc, client, reserved, wait)
+		return nc.request.response != nil
+	}
+	if reserve(0) {
 		return nil
 	}
-
-	g.reads.leave(c.turn)
-	c.turn = readTurn{}
-	if c.cancel != nil {
-		c.cancel()
-		c.ctx = nil
-	}
-
-	if !g.awaitResponseRoom(nc, b, client, reserved) {
-		nc.farewell.Store(true)
-		c.SetConnectionClose()
-		return errOverloaded
-	}
-	return nil
+	return c.waitIdly(func(<-chan struct{}) bool { return reserve(g.Config.WriteTimeout) })
 }
 
 // isDownload reports whether a response is streamed, but is not an event stream.

@@ -42,6 +42,8 @@ func TestHostile(t *testing.T) {
 	}{
 		{"plaintext", nil, []byte("GET / HTTP/1.1\r\nHost: n1\r\n\r\n"), "is not using TLS"},
 		{"garbage", nil, bytes.Repeat([]byte{0x16, 3, 1, 0, 5, 0xff}, 100), "the handshake failed"},
+		{"a long handshake", nil, append([]byte{0x16, 3, 1, 0x40, 0, 1, 0, 0xff, 0xff}, make([]byte, 16<<10)...),
+			"the peer sent more than 16 KiB"},
 		{"silence", nil, nil, "did not complete the handshake in time"},
 		{"no certificate", &tls.Config{NextProtos: []string{protoStream}}, header, "client didn't provide a certificate"},
 		{"old TLS", func() *tls.Config { c := w.pair(valid); c.MaxVersion = tls.VersionTLS12; return c }(), header,
