@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -18,25 +19,63 @@ func newMemoryCgroup(tb testing.TB, parent string, limit int) memoryCgroup {
 		tb.Skip("needs -cgroup")
 	}
 
-	dir, err := os.MkdirTemp(parent, "ticketing-test-")
+	group, err := createMemoryCgroup(tb, parent, limit)
 	if err != nil {
 		tb.Fatalf("creating a cgroup: %v", err)
+	}
+	return group
+}
+
+// tryMemoryCgroup is newMemoryCgroup below the flag's group, or else below this process's own. It returns "" if it
+// cannot create one there.
+func tryMemoryCgroup(tb testing.TB, limit int) memoryCgroup {
+	group, err := createMemoryCgroup(tb, cmp.Or(*cgroupParent, ownMemoryCgroup()), limit)
+	if err != nil {
+		tb.Logf("the kernel will not enforce the memory limit: %v", err)
+	}
+	return group
+}
+
+func ownMemoryCgroup() string {
+	const mount = "/sys/fs/cgroup"
+	groups, _ := os.ReadFile("/proc/self/cgroup")
+	if _, rest, isVersion1 := strings.Cut(string(groups), ":memory:"); isVersion1 {
+		path, _, _ := strings.Cut(rest, "\n")
+		return filepath.Join(mount, "memory", path)
+	}
+
+	// In version 2, a group with processes cannot pass its controllers on, so the new one becomes its sibling.
+	_, path, _ := strings.Cut(strings.TrimSpace(string(groups)), "0::")
+	return filepath.Join(mount, filepath.Dir(path))
+}
+
+func createMemoryCgroup(tb testing.TB, parent string, limit int) (memoryCgroup, error) {
+	dir, err := os.MkdirTemp(parent, "ticketing-test-")
+	if err != nil {
+		return "", err
 	}
 	tb.Cleanup(func() {
 		if err := os.Remove(dir); err != nil {
 			tb.Error(err)
 		}
 	})
+
+	// Version 1 counts sockets only if they have a limit, which is separate. This one is never reached.
 	settings := map[string]int{"memory.limit_in_bytes": limit, "memory.swappiness": 0}
+	optional := map[string]int{"memory.kmem.tcp.limit_in_bytes": 100 * limit}
 	if _, err := os.Stat(filepath.Join(dir, "memory.max")); err == nil {
-		settings = map[string]int{"memory.max": limit, "memory.swap.max": 0}
+		settings = map[string]int{"memory.max": limit}
+		optional = map[string]int{"memory.swap.max": 0}
 	}
 	for file, value := range settings {
 		if err := os.WriteFile(filepath.Join(dir, file), []byte(strconv.Itoa(value)), 0); err != nil {
-			tb.Fatalf("limiting the cgroup's memory: %v", err)
+			return "", err
 		}
 	}
-	return memoryCgroup(dir)
+	for file, value := range optional {
+		_ = os.WriteFile(filepath.Join(dir, file), []byte(strconv.Itoa(value)), 0) // some kernels lack the file
+	}
+	return memoryCgroup(dir), nil
 }
 
 // wrap returns a script that runs a binary in the group. The script runs a copy, because the kernel charges a file's
@@ -69,6 +108,13 @@ func writeScript(tb testing.TB, commands string) (path string) {
 // anonymousMiB returns the memory of the group's processes that the kernel cannot reclaim.
 func (g memoryCgroup) anonymousMiB() float64 {
 	return float64(g.field("memory.stat", "total_rss")+g.field("memory.stat", "anon")) / (1 << 20)
+}
+
+// socketMiB returns the memory of the group's TCP sockets, which version 2 counts toward the limit.
+func (g memoryCgroup) socketMiB() float64 {
+	text, _ := os.ReadFile(filepath.Join(string(g), "memory.kmem.tcp.usage_in_bytes"))
+	version1, _ := strconv.Atoi(strings.TrimSpace(string(text)))
+	return float64(version1+g.field("memory.stat", "sock")) / (1 << 20)
 }
 
 // oomKills returns the number of processes that the kernel has killed for the limit.
