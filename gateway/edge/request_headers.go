@@ -30,6 +30,21 @@ func (c *conn) admitHeader(h *fasthttp.RequestHeader) bool {
 	return c.request.headerCost <= headerAllowance || c.holdForRequest(c.request.headerCost-headerAllowance)
 }
 
+// stripRequest leaves only what an error response depends on, so that nothing parses the rest or reads the body.
+func stripRequest(ctx *fasthttp.RequestCtx) {
+	h := &ctx.Request.Header
+	method := h.Method()
+	path, _, _ := bytes.Cut(h.RequestURI(), []byte("?"))
+	origin := h.PeekBytes(hdrOrigin)
+	accept := h.Peek(fasthttp.HeaderAccept)
+
+	ctx.Request = fasthttp.Request{}
+	h.SetMethodBytes(method)
+	h.SetRequestURIBytes(path)
+	h.SetBytesKV(hdrOrigin, origin)
+	h.SetBytesV(fasthttp.HeaderAccept, accept)
+}
+
 // holdForRequest charges the connection until its response is written. It reports false if there is no memory.
 func (c *conn) holdForRequest(size int64) bool {
 	if !c.own.tryGrow(size) {

@@ -204,8 +204,10 @@ func (g *Edge) headerReceived(h *fasthttp.RequestHeader) fasthttp.RequestConfig 
 	}
 
 	if !c.admitHeader(h) {
-		c.evictNow()
-		return fasthttp.RequestConfig{MaxRequestBodySize: 1}
+		c.evictNow() // so that serve refuses the request
+		lingerOnClose(ctx)
+		stripRequest(ctx)
+		return fasthttp.RequestConfig{}
 	}
 	return g.admitBody(ctx, c)
 }
