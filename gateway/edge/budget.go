@@ -22,6 +22,8 @@ type budget struct {
 	// How long a connection may stall before it can be evicted; the second applies while it is transferring.
 	grace, transferGrace time.Duration
 
+	// lease is how long a reservation may keep other clients waiting, even if its connection makes progress; 0 is forever.
+	lease time.Duration
 	// hurriesMajority gives a client that holds more than all others only shortGrace.
 	hurriesMajority bool
 
@@ -53,6 +55,7 @@ type reservation struct {
 	usage   *usage
 	size    int64
 	granted bool
+	expires time.Duration // the uptime at which its lease ends, if the budget has one
 
 	socketBytes int64         // the part of size that measureSockets has charged; only it uses this field
 	ready       chan struct{} // closed when a waiting reservation is granted
@@ -257,6 +260,9 @@ func (b *budget) unregister(r *reservation) {
 // held: mu
 func (b *budget) grant(r *reservation) {
 	r.granted = true
+	if b.lease > 0 {
+		r.expires = uptime() + b.lease
+	}
 	r.usage.held += r.size
 	b.used.Add(r.size)
 	b.granted[r] = struct{}{}

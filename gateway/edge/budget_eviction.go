@@ -43,7 +43,8 @@ func (b *budget) evict(missing int64, eligible func(*reservation) bool) {
 		}
 
 		stalled := r.conn.stalledFor(now)
-		if stalled >= b.graceOf(r) && !b.isModest(r.usage.held) && eligible(r) {
+		expired := b.lease > 0 && b.contended && now >= r.expires
+		if (expired || stalled >= b.graceOf(r)) && !b.isModest(r.usage.held) && eligible(r) {
 			victims = append(victims, victim{r, stalled})
 		}
 	}

@@ -159,3 +159,24 @@ func TestSlowButSteadyClientIsNotEvicted(t *testing.T) {
 		}
 	})
 }
+
+func TestSteadyClientKeepsOthersWaitingOnlyForItsLease(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		b, steady := newBudget(10, 5), stalledConn(t)
+		b.lease = time.Minute
+		releaseOnEviction(t, b.reserve(steady, 1, 10, 0))
+		waits := func(client clientID) (waited time.Duration) {
+			for ; waited < 2*b.lease && b.reserve(busyConn(t), client, 1, usualGrace/2) == nil; waited += usualGrace / 2 {
+				steady.count(progressBytes)
+			}
+			return waited
+		}
+
+		if waits(1) < 2*b.lease {
+			t.Error("a client's next request ends its own download")
+		}
+		if waits(2) > 0 || !steady.isEvicted() {
+			t.Error("another client waits beyond the lease")
+		}
+	})
+}

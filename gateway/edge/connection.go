@@ -39,7 +39,13 @@ type conn struct {
 	linger atomic.Bool // see Close
 	replay replayBuffer
 
-	closed, writeFailed atomic.Bool
+	closed      atomic.Bool
+	writeFailed atomic.Bool // the response is incomplete, so its unsent data can be discarded
+	closingTLS  atomic.Bool // the next write is only the alert that ends a TLS session
+
+	// nextDeadline, if set, gives the deadline for each piece of a response, instead of one for all of it. The zero time
+	// keeps the current deadline.
+	nextDeadline atomic.Pointer[func() time.Time]
 
 	waitingSince atomic.Int64  // the uptime of the last progress, unless it is one of the constants above
 	moved        atomic.Int64  // bytes since the last progress
@@ -116,6 +122,7 @@ func (c *conn) Write(b []byte) (written int, err error) {
 	}
 
 	for written < len(b) && err == nil {
+		c.extendWriteDeadline()
 		if c.isEvicted() {
 			return written, os.ErrDeadlineExceeded
 		}
@@ -125,10 +132,20 @@ func (c *conn) Write(b []byte) (written int, err error) {
 		written += n
 		c.count(n)
 	}
-	if err != nil {
+	if err != nil && !c.closingTLS.Load() {
 		c.writeFailed.Store(true)
 	}
 	return written, err
+}
+
+func (c *conn) extendWriteDeadline() {
+	next := c.nextDeadline.Load()
+	if next == nil || c.closingTLS.Load() {
+		return
+	}
+	if deadline := (*next)(); !deadline.IsZero() {
+		_ = c.SetWriteDeadline(deadline) // the write reports a broken connection
+	}
 }
 
 // count records transferred bytes.
@@ -197,7 +214,10 @@ func (c *conn) evictNow() {
 // endRequest releases what the last request has reserved.
 func (c *conn) endRequest() {
 	c.request.body.release()
-	c.request.response.release()
+	if c.request.response != nil {
+		c.request.response.release()
+		c.nextDeadline.Store(nil)
+	}
 	c.own.grow(-c.request.held)
 	c.request = requestState{}
 	if c.transferring.Load() {

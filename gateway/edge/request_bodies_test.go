@@ -102,6 +102,7 @@ func setGrace(b *budget, grace time.Duration) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.grace = grace
+	b.transferGrace = grace
 }
 
 func TestOneAddressCannotTakeTheBodyBudget(t *testing.T) {

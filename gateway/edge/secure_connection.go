@@ -38,6 +38,12 @@ func (c *secureConn) Read(b []byte) (int, error) {
 	return n, c.plain.reportEOF(err)
 }
 
+// Close implements net.Conn.
+func (c *secureConn) Close() error {
+	c.plain.closingTLS.Store(true)
+	return c.Conn.Close()
+}
+
 // A tlsMeter sits below TLS, and charges the connection for the size of the TLS buffers.
 type tlsMeter struct {
 	*conn

@@ -219,6 +219,7 @@ func (g *Edge) serve(ctx *fasthttp.RequestCtx) {
 		c.bodyReceived(&ctx.Request)
 		g.Handle(ctx)
 		g.holdResponse(ctx, c)
+		g.paceResponse(ctx, c)
 		g.limitKeepAlive(ctx)
 		c.endWork()
 	} else {

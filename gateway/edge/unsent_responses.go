@@ -13,6 +13,13 @@ const (
 	largestPage   = 256 << 10 // the largest response that does not count as a download
 )
 
+const (
+	// responseWait is how long a response waits for room. On a slow connection, a page's images follow one another.
+	responseWait = time.Minute
+	// responseLease is how long a client that reads slowly but steadily may keep other clients waiting.
+	responseLease = 30 * time.Second
+)
+
 // responseBudgets are separate, so that downloads cannot delay pages.
 type responseBudgets struct {
 	pages, downloads *budget
@@ -22,10 +29,10 @@ type responseBudgets struct {
 func newResponseBudgets(memoryLimit int64) responseBudgets {
 	downloads := eighthOf(memoryLimit)
 	pages := downloads / 4
-	return responseBudgets{
-		pages:     newBudget(pages, pages/2),
-		downloads: newBudget(downloads, downloads/2),
-	}
+	b := responseBudgets{pages: newBudget(pages, pages/2), downloads: newBudget(downloads, downloads/2)}
+	b.pages.lease = responseLease
+	b.downloads.lease = responseLease
+	return b
 }
 
 // of returns the budget for a response, and the size to reserve, which is at most a client's share.
@@ -59,12 +66,29 @@ func (g *Edge) holdResponse(ctx *fasthttp.RequestCtx, c *conn) {
 	ctx.Response.Reset()
 	ctx.ResetUserValues()
 	c.endWork()
-	c.request.response = b.reserve(c, client, size, g.Config.WriteTimeout)
-	if c.beginWork() && c.request.response != nil {
+	c.request.response = b.reserve(c, client, size, responseWait)
+	if c.beginWork() && c.request.response != nil && !peerClosed(ctx.Conn()) {
 		g.Handle(ctx)
 	} else {
 		g.refuseBusy(ctx, c)
 	}
+}
+
+// paceResponse lets a client take as long as it needs for a read that has a reservation, as long as it keeps reading.
+// The socket buffers little, so a single timeout would cut off a large image on a slow connection.
+func (g *Edge) paceResponse(ctx *fasthttp.RequestCtx, c *conn) {
+	r := c.request.response
+	if r == nil || ctx.Response.IsBodyStream() || unsafeMethod(ctx.Method()) {
+		return
+	}
+
+	c.transferring.Store(r.budget == g.responses.downloads)
+	c.nextDeadline.Store(new(func() time.Time {
+		if g.draining.Load() {
+			return time.Time{}
+		}
+		return time.Now().Add(g.Config.WriteTimeout)
+	}))
 }
 
 // ReserveResponse waits until the server has memory for a response of the given size in bytes, or returns Unavailable.
@@ -86,7 +110,7 @@ func (c *Call) ReserveResponse(size int) error {
 	if reserve(0) {
 		return nil
 	}
-	return c.waitIdly(func(<-chan struct{}) bool { return reserve(g.Config.WriteTimeout) })
+	return c.waitIdly(func(<-chan struct{}) bool { return reserve(responseWait) })
 }
 
 // isDownload reports whether a response is streamed, but is not an event stream.

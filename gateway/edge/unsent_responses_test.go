@@ -6,7 +6,10 @@ import (
 	"net/http"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
+
+	"github.com/valyala/fasthttp"
 )
 
 // downloadSize is half of a client's share on a smallServer, and more than the sockets hold.
@@ -29,6 +32,7 @@ func TestUnreadResponsesShareABudget(t *testing.T) {
 			s := startSmallServer(t, func(c *Config) { c.WriteTimeout = time.Hour },
 				Route{Method: "GET", Pattern: "/api/download", Handler: download})
 			downloads := s.responses.downloads
+			downloads.lease = 0
 			setGrace(downloads, time.Hour)
 			get := func(client string) net.Conn {
 				nc := s.send(client, "GET /api/download", "\r\n")
@@ -64,4 +68,27 @@ func TestUnreadResponsesShareABudget(t *testing.T) {
 			s.want(patient, http.StatusOK)
 		})
 	}
+}
+
+func TestResponseMayTakeLongerThanTheWriteTimeout(t *testing.T) {
+	g := newEdge(Config{Dev: true, WriteTimeout: time.Minute})
+	synctest.Test(t, func(t *testing.T) {
+		for pause, complete := range map[time.Duration]bool{59 * time.Second: true, 61 * time.Second: false} {
+			ours, theirs := net.Pipe()
+			c := newConn(ours)
+			c.request.response = &reservation{budget: g.responses.downloads}
+			g.paceResponse(new(fasthttp.RequestCtx), c)
+			go func() {
+				for err := error(nil); err == nil; _, err = theirs.Read(make([]byte, writePiece)) {
+					<-time.After(pause)
+				}
+			}()
+
+			if _, err := c.Write(make([]byte, 10*writePiece)); (err == nil) != complete {
+				t.Errorf("with pauses of %v: %v", pause, err)
+			}
+			ours.Close()
+			<-time.After(pause)
+		}
+	})
 }
