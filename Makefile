@@ -312,7 +312,7 @@ chaos: deps build faults
 
 ## faults: run the process tests at full size, including those under heavy load that CI leaves out; needs root
 faults: deps
-	$(TEST) -tags chaos -p 1 -parallel 3 $(PROCESSES)
+	$(TEST) -tags chaos -timeout 90m -p 1 -parallel 3 $(PROCESSES)
 
 ## soak: simulate two years of a quiet site on one node, and three months on three; needs Linux on amd64
 soak:

@@ -57,7 +57,7 @@ type reservation struct {
 	granted bool
 	expires time.Duration // the uptime at which its lease ends, if the budget has one
 
-	socketBytes int64         // the part of size that measureSockets has charged; only it uses this field
+	socketBytes atomic.Int64  // see chargeSocket
 	ready       chan struct{} // closed when a waiting reservation is granted
 }
 

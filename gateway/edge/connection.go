@@ -67,7 +67,7 @@ type requestState struct {
 	held           int64 // the part of conn.own that is the request's
 
 	readLimit int // the largest body that the server reads
-	refusal   int // the value of unreadLimit for a larger body; 0 if only the route's limit applies
+	refusal   int // for a larger body: a limit, noSpace or overloaded; 0 if only the route's limit applies
 }
 
 func newConn(nc net.Conn) *conn {

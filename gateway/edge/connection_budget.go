@@ -68,7 +68,12 @@ func (b *connectionBudget) maxStreams() int { return int(b.limit / 3 * 2 / (b.co
 func (b *connectionBudget) admit(c *conn, client clientID) {
 	c.noteProgress() // it may have waited for the server to start
 	c.own = b.charge(c, client, b.cost)
-	if b.used.Load() > fewConnections*b.cost && b.measuring.CompareAndSwap(false, true) {
+	if b.used.Load() <= fewConnections*b.cost {
+		return
+	}
+
+	c.own.chargeSocket(socketMemory(c.Conn)) // what has arrived while it was in the listener's backlog
+	if b.measuring.CompareAndSwap(false, true) {
 		time.AfterFunc(socketInterval, b.measureSockets)
 	}
 }
@@ -94,10 +99,9 @@ func (b *connectionBudget) measureSockets() {
 	for _, r := range all {
 		var size int64
 		if stalled := r.conn.stalledFor(now); stalled == 0 || stalled >= socketInterval {
-			size = socketWeight * socketMemory(r.conn.Conn)
+			size = socketMemory(r.conn.Conn)
 		}
-		r.grow(size - r.socketBytes)
-		r.socketBytes = size
+		r.chargeSocket(size)
 	}
 
 	if len(all) <= fewConnections {
@@ -105,6 +109,11 @@ func (b *connectionBudget) measureSockets() {
 		return
 	}
 	time.AfterFunc(max(socketInterval, time.Duration(len(all))*socketIntervalEach), b.measureSockets)
+}
+
+// chargeSocket replaces what a connection pays for the data in its socket.
+func (r *reservation) chargeSocket(size int64) {
+	r.grow(socketWeight * (size - r.socketBytes.Swap(size)))
 }
 
 // peerClient identifies the client of a connection that has not sent a request.

@@ -40,8 +40,11 @@ const (
 	largeReading  = 2 * time.Minute
 )
 
-// noSpace is the value of unreadLimit for a body that got no reservation in time.
-const noSpace = -1
+// Refusals of a body that got no reservation in time.
+const (
+	noSpace    = -1 // the value of unreadLimit for an upload
+	overloaded = -2 // for any other body; these come in floods, so they reach no route and no log
+)
 
 const bodiesBusy = "The server is busy with other uploads. Try again in a moment."
 
@@ -232,7 +235,7 @@ func (c *conn) reserveLargeBody(b *budget, client clientID, size int64, wait tim
 
 // leaveUnread refuses a body that has no reservation, unless it turns out to be small.
 func (r *requestState) leaveUnread(h *fasthttp.RequestHeader) {
-	r.refusal = noSpace
+	r.refusal = overloaded
 	r.readLimit = smallBody
 	if len(h.ContentEncoding()) > 0 {
 		r.readLimit = smallBody / maxInflation
@@ -253,12 +256,15 @@ func (c *conn) bodyReceived(request *fasthttp.Request) {
 }
 
 // refuseBody sends a request through its route without its body, so that the caller learns of bad credentials before
-// the size limit or a busy server. refusal is the value of unreadLimit.
-func (g *Edge) refuseBody(ctx *fasthttp.RequestCtx, refusal int) {
-	defer ctx.SetConnectionClose()
-	if refusal == noSpace {
-		g.Metrics.limited.WithLabelValues("overload").Inc()
+// the size limit or a busy server.
+func (g *Edge) refuseBody(ctx *fasthttp.RequestCtx, c *conn) {
+	refusal := c.request.refusal
+	if refusal == overloaded {
+		g.refuseBusy(ctx, c)
+		return
 	}
+
+	defer ctx.SetConnectionClose()
 	if len(ctx.Request.Header.Host()) > 0 {
 		ctx.SetUserValue(unreadLimit, refusal)
 		ctx.Request.ResetBody()

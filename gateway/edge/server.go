@@ -183,7 +183,7 @@ func (g *Edge) refuseUnread(ctx *fasthttp.RequestCtx, err error) {
 	}
 	ctx.Response.Reset()
 	if status == fasthttp.StatusRequestEntityTooLarge && c.request.refusal != 0 {
-		g.refuseBody(ctx, c.request.refusal)
+		g.refuseBody(ctx, c)
 		return
 	}
 	if status == fasthttp.StatusRequestEntityTooLarge && g.routeOversizeForm(ctx) {
@@ -270,7 +270,7 @@ func (g *Edge) expect(ctx *fasthttp.RequestCtx) int {
 	defer c.dropBuffers(ctx)
 	lingerOnClose(ctx) // a client need not wait for 100 Continue
 	if status == fasthttp.StatusRequestEntityTooLarge && c.request.refusal != 0 {
-		g.refuseBody(ctx, c.request.refusal)
+		g.refuseBody(ctx, c)
 		return ctx.Response.StatusCode()
 	}
 	if status == fasthttp.StatusRequestEntityTooLarge && g.routeOversizeForm(ctx) {

@@ -12,6 +12,7 @@ import (
 	"math/rand/v2"
 	"net/http"
 	"os"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -199,19 +200,25 @@ func (s *smallSite) browse() error {
 	return nil
 }
 
-// usedMiB returns the server's memory that the kernel cannot reclaim.
-func (s *smallSite) usedMiB() float64 {
+// memoryGauge returns a function for [watchPeak] that samples the server's memory that the kernel cannot reclaim, in MiB.
+// Data in sockets counts if it stays for half a second, because clients can send a burst before the server can react.
+func (s *smallSite) memoryGauge() func() float64 {
 	if s.group == "" {
-		return float64(processStatus(s.t, s.Pid(), "RssAnon")) / 1024
+		return func() float64 { return float64(processStatus(s.t, s.Pid(), "RssAnon")) / 1024 }
 	}
-	return s.group.anonymousMiB() + s.group.socketMiB()
+
+	sockets := make([]float64, 25)
+	return func() float64 {
+		sockets = append(sockets[1:], s.group.socketMiB())
+		return s.group.anonymousMiB() + slices.Min(sockets)
+	}
 }
 
 // withstand runs slow clients up to the connection limit for a few seconds, and until each of meanwhile has returned.
 func (s *smallSite) withstand(t *testing.T, kinds []slowClient, addresses int, meanwhile ...func() error) {
 	const duration = 3 * time.Second
 	connections := memorySetting[s.capMiB] * 8
-	peak := watchPeak(s.usedMiB)
+	peak := watchPeak(s.memoryGauge())
 	defer peak()
 	crowd := s.gather(kinds, connections, addresses)
 	defer crowd.stop()
