@@ -30,3 +30,22 @@ func TestContinueCanBeWrittenOnAConnectionThatWasIdle(t *testing.T) {
 		t.Errorf("status %d, %v", status, err)
 	}
 }
+
+func TestRefusalCanBeWrittenAfterALongWait(t *testing.T) {
+	server, client := net.Pipe()
+	defer server.Close()
+	go func() { _, _ = io.Copy(io.Discard, client) }()
+	if err := server.SetWriteDeadline(time.Now().Add(-time.Second)); err != nil { // that of the TLS handshake
+		t.Fatal(err)
+	}
+
+	var ctx fasthttp.RequestCtx
+	c := newConn(server)
+	c.used.Store(true)
+	c.request.refusal = overloaded
+	ctx.Init2(c, nil, false)
+	newEdge(Config{Dev: true}).refuseUnread(&ctx, fasthttp.ErrBodyTooLarge)
+	if _, err := ctx.Response.WriteTo(c); err != nil || ctx.Response.StatusCode() != fasthttp.StatusServiceUnavailable {
+		t.Errorf("status %d, %v", ctx.Response.StatusCode(), err)
+	}
+}

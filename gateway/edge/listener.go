@@ -79,6 +79,7 @@ type connSet struct {
 	closing bool // new connections are closed immediately
 }
 
+// state follows a connection through the server, and releases its reservations.
 func (s *connSet) state(nc net.Conn, state fasthttp.ConnState) {
 	c := unwrapConn(nc)
 	if c == nil {
@@ -94,18 +95,23 @@ func (s *connSet) state(nc net.Conn, state fasthttp.ConnState) {
 		if closing {
 			c.Close()
 		}
+	case fasthttp.StateActive:
+		c.noteProgress()
+		s.forget(c)
 	case fasthttp.StateIdle:
 		c.endRequest()
 	case fasthttp.StateClosed:
 		c.endRequest()
 		c.own.release()
-		fallthrough
-	case fasthttp.StateActive:
-		if !c.used.Swap(true) {
-			s.mu.Lock()
-			delete(s.fresh, c)
-			s.mu.Unlock()
-		}
+		s.forget(c)
+	}
+}
+
+func (s *connSet) forget(c *conn) {
+	if !c.used.Swap(true) {
+		s.mu.Lock()
+		delete(s.fresh, c)
+		s.mu.Unlock()
 	}
 }
 

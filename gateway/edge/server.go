@@ -164,6 +164,9 @@ func (g *Edge) refuseUnread(ctx *fasthttp.RequestCtx, err error) {
 	}
 	defer c.endWork()
 
+	// The request may have waited beyond the deadline of the handshake or the previous response, which fasthttp keeps.
+	_ = c.SetWriteDeadline(time.Now().Add(g.Config.WriteTimeout)) // the write reports a broken connection
+
 	var small *fasthttp.ErrSmallBuffer
 	var timeout net.Error
 	status := fasthttp.StatusBadRequest
