@@ -54,7 +54,7 @@ var notices = map[string]string{
 	"totp-removed":    "The authenticator app was removed.",
 	"factors-reset":   "Two-factor authentication was reset, and the user was signed out everywhere.",
 	"person-deleted":  "The account and any content that you selected were deleted.",
-	"person-erasing":  "The account was deleted. The content that you selected is being erased.",
+	"person-erasing":  "The account was deleted. This page shows how much of its content is left.",
 	"moved":           "Your email address was changed.",
 	"verified":        "Your email address is confirmed.",
 	"uploaded":        "The version was uploaded. It has no effect until you activate it.",

@@ -47,7 +47,7 @@ func TestStoppedErasureIsReportedAndCanBeRetried(t *testing.T) {
 
 	b := s.SignedInBrowser(testserver.OperatorEmail, testserver.OperatorPassword)
 	b.Submit(b.Get(page), page+"/delete", url.Values{"posts": {"1"}}).
-		WantText(200, "The content that you selected is being erased.", "The erasure has stopped. Items left: 2.")
+		WantText(200, "This page shows how much of its content is left.", "The erasure has stopped. Items left: 2.")
 	s.OpenForm(s.Owner(), "/people?who=deleted", "").WantText(200, "being erased")
 	s.OpenForm(s.Owner(), "/admin", "").WantText(200, "The erasure of a deleted account's content")
 	s.Get(s.Operator.Token(), "/api/status").Want(200, `"healthy":false`, "A background job is stopped.")
