@@ -141,7 +141,7 @@ func TestHostileRowsAreProven(t *testing.T) {
 			}
 		}
 	}
-	if len(hostileRows) != 82 {
+	if len(hostileRows) != 87 {
 		t.Errorf("%d rows", len(hostileRows))
 	}
 }

@@ -4,7 +4,6 @@ package audit
 
 import (
 	"bufio"
-	"cmp"
 	"context"
 	"fmt"
 	"net/http"
@@ -23,7 +22,6 @@ import (
 const (
 	maxFilterLength = 200 // bytes of a filter's value
 	exportBatch     = 500 // entries per query
-	exportStep      = time.Minute
 )
 
 // Handlers serves the audit log. The routes are in package gateway.
@@ -189,11 +187,7 @@ func (g *Handlers) Export(c *edge.Call) error {
 		return err
 	}
 
-	err = c.SetWriteDeadline(time.Time{})
-	if err == nil {
-		err = c.AuditNow()
-	}
-	if err != nil {
+	if err := c.AuditNow(); err != nil {
 		done()
 		return domain.Wrap("audit.Export", err)
 	}
@@ -201,14 +195,10 @@ func (g *Handlers) Export(c *edge.Call) error {
 		fmt.Sprintf(`attachment; filename="audit-%s.jsonl"`, c.At.Format(time.DateOnly)))
 	c.SetConnectionClose()
 	request := edge.RequestID(c.RequestCtx)
-	conn := c.Conn()
 	read := func(from int64) (domain.AuditRange, error) {
 		ctx, cancel := context.WithTimeout(context.Background(), g.Config.RequestTimeout)
 		defer cancel()
-		r, err := g.Services.Audit.ReadAudit(ctx, from, exportBatch)
-		// Extend the deadline even after a failed read, so that the buffered entries still reach the client.
-		deadlineErr := conn.SetWriteDeadline(time.Now().Add(exportStep))
-		return r, cmp.Or(err, deadlineErr)
+		return g.Services.Audit.ReadAudit(ctx, from, exportBatch)
 	}
 	c.SetBodyStreamWriter(func(w *bufio.Writer) {
 		defer done()

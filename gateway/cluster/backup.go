@@ -17,7 +17,6 @@ import (
 
 const (
 	BackupBegins = 30 * time.Second // time limit to snapshot and inspect all shards
-	backupWrite  = time.Minute      // time limit for each write to the connection
 	backupChunk  = 64 << 10         // bytes per write
 )
 
@@ -46,13 +45,8 @@ func (g *Handlers) Backup(c *edge.Call) error {
 		done()
 		return domain.Wrap(op, err)
 	}
-	// The server's deadline for the whole response would truncate the backup, so each write gets its own.
 	c.AuditDetail("keys", strconv.FormatBool(recipient != ""))
-	err = c.SetWriteDeadline(time.Time{})
-	if err == nil {
-		err = c.AuditNow()
-	}
-	if err != nil {
+	if err := c.AuditNow(); err != nil {
 		done()
 		b.Close()
 		return domain.Wrap(op, err)
@@ -87,7 +81,7 @@ func (g *Handlers) sendBackup(b edge.Backup, request string, conn net.Conn, w *b
 	}()
 	defer b.Close()
 	defer context.AfterFunc(b.Context(), func() { _ = conn.Close() })() // unblocks a write to a stalled client
-	err := b.WriteTar(&deadlineWriter{w, conn})
+	err := b.WriteTar(chunkWriter{w})
 	if err == nil {
 		err = w.Flush()
 	}
@@ -98,19 +92,11 @@ func (g *Handlers) sendBackup(b edge.Backup, request string, conn net.Conn, w *b
 	sent()
 }
 
-// deadlineWriter extends the connection's deadline before each write. It splits large writes, because the HTTP
-// server copies each one, and a slow client could not read it in time.
-type deadlineWriter struct {
-	w    *bufio.Writer
-	conn net.Conn
-}
+// chunkWriter splits large writes, because the HTTP server copies each one.
+type chunkWriter struct{ w *bufio.Writer }
 
-func (p *deadlineWriter) Write(b []byte) (written int, _ error) {
+func (p chunkWriter) Write(b []byte) (written int, _ error) {
 	for chunk := range slices.Chunk(b, backupChunk) {
-		if err := p.conn.SetWriteDeadline(time.Now().Add(backupWrite)); err != nil {
-			return written, err
-		}
-
 		n, err := p.w.Write(chunk)
 		written += n
 		if err != nil {

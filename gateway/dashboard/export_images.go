@@ -5,7 +5,6 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
-	"net"
 	"slices"
 	"time"
 
@@ -14,7 +13,7 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// imageTimeout limits reading one image and sending it. The export as a whole has no time limit.
+// imageTimeout limits reading one image. The export as a whole has no time limit.
 const imageTimeout = 2 * time.Minute
 
 // imageMemory is what the largest stored image takes while it is encoded, in bytes.
@@ -54,12 +53,11 @@ func (g *Handlers) appendImages(c *edge.Call, images []api.RecordImage) error {
 	head := bytes.Clone(bytes.TrimSuffix(c.Response.Body(), []byte("}\n")))
 	request := edge.RequestID(c.RequestCtx)
 	conn := c.Conn()
-	_ = c.SetWriteDeadline(time.Time{}) // a write reports what is wrong with the connection
 	c.SetConnectionClose()
 	c.SetBodyStreamWriter(func(w *bufio.Writer) {
 		defer done()
 		// RunConcurrently recovers from a panic.
-		if err := g.RunConcurrently(1, func(int) error { return g.writeImages(w, conn, head, images) })[0]; err != nil {
+		if err := g.RunConcurrently(1, func(int) error { return g.writeImages(w, head, images) })[0]; err != nil {
 			g.Log.Warn("data export interrupted", "request", request, "error", err.Error())
 			_ = conn.Close() // the status is sent, so only this tells the client that the download has failed
 		}
@@ -67,17 +65,16 @@ func (g *Handlers) appendImages(c *edge.Call, images []api.RecordImage) error {
 	return nil
 }
 
-func (g *Handlers) writeImages(w *bufio.Writer, conn net.Conn, head []byte, images []api.RecordImage) error {
+func (g *Handlers) writeImages(w *bufio.Writer, head []byte, images []api.RecordImage) error {
 	separator := string(head) + `,"images":[`
 	for _, img := range images {
-		ctx, cancel := context.WithTimeout(context.Background(), imageTimeout)
-		err := conn.SetWriteDeadline(time.Now().Add(imageTimeout))
-		if err == nil && img.Data == nil {
-			err = g.LoadRecordImage(ctx, &img)
-		}
-		cancel()
-		if err != nil {
-			return err
+		if img.Data == nil {
+			ctx, cancel := context.WithTimeout(context.Background(), imageTimeout)
+			err := g.LoadRecordImage(ctx, &img)
+			cancel()
+			if err != nil {
+				return err
+			}
 		}
 		_, _ = w.WriteString(separator) // the next write returns its error
 		if err := json.NewEncoder(w).Encode(img); err != nil {

@@ -22,7 +22,7 @@ type budget struct {
 	// How long a connection may stall before it can be evicted; the second applies while it is transferring.
 	grace, transferGrace time.Duration
 
-	// lease is how long a reservation may keep other clients waiting, even if its connection makes progress; 0 is forever.
+	// lease is how long a reservation may keep other clients waiting, even if it makes progress; 0 is forever.
 	lease time.Duration
 	// hurriesMajority gives a client that holds more than all others only shortGrace.
 	hurriesMajority bool
@@ -160,8 +160,8 @@ func (r *reservation) grow(change int64) {
 	b.resize(r, change)
 }
 
-// tryGrow is grow, but reports false instead of exceeding the overdraft. A large change must even leave a quarter of the
-// budget free, or a few of them would keep new connections out. A client that stays modest always succeeds.
+// tryGrow is grow, but reports false instead of exceeding the overdraft. A large change must even leave a quarter of
+// the budget free, or a few of them would keep new connections out. A client that stays modest always succeeds.
 func (r *reservation) tryGrow(change int64) bool {
 	if r == nil {
 		return true

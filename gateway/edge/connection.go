@@ -63,6 +63,7 @@ type conn struct {
 // requestState is what a connection keeps from a request's header until its response is written.
 type requestState struct {
 	body, response *reservation
+	file           *fileBody // see [Call.SendFile]
 	headerCost     int64
 	held           int64 // the part of conn.own that is the request's
 
@@ -214,8 +215,8 @@ func (c *conn) evictNow() {
 // endRequest releases what the last request has reserved.
 func (c *conn) endRequest() {
 	c.request.body.release()
-	if c.request.response != nil {
-		c.request.response.release()
+	c.request.response.release()
+	if c.nextDeadline.Load() != nil {
 		c.nextDeadline.Store(nil)
 	}
 	c.own.grow(-c.request.held)

@@ -149,7 +149,8 @@ func TestStreamOfAClientThatLeftIsReplaced(t *testing.T) {
 			<-s.Ctx.Done()
 		})
 	}
-	s := startSmallServer(t, func(c *Config) { c.MaxConns = 3 }, Route{Method: "GET", Pattern: "/api/hold", Handler: hold})
+	s := startSmallServer(t, func(c *Config) { c.MaxConns = 3 },
+		Route{Method: "GET", Pattern: "/api/hold", Handler: hold})
 	defer s.Drain()
 	opens := func(client string) bool {
 		nc := s.send(client, "GET /api/hold", "\r\n")

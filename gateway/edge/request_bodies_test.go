@@ -171,7 +171,8 @@ func TestChunkedBodyKeepsOnlyWhatItNeeds(t *testing.T) {
 	reserved := func(c *Call) error { return c.Reply(http.StatusOK, s.bodies.ordinary.used.Load()) }
 	s = startSmallServer(t, nil, Route{Method: "POST", Pattern: "/api/reserved", Handler: reserved})
 	for trailer, want := range map[string]int{"": 5 * parsingFactor, "Checksum: 1\r\n": bodyLimit * parsingFactor} {
-		nc := s.send("203.0.113.1", "POST /api/reserved", "Transfer-Encoding: chunked\r\n\r\n5\r\nhello\r\n0\r\n"+trailer+"\r\n")
+		nc := s.send("203.0.113.1", "POST /api/reserved",
+			"Transfer-Encoding: chunked\r\n\r\n5\r\nhello\r\n0\r\n"+trailer+"\r\n")
 		if got := s.want(nc, http.StatusOK); got != fmt.Sprint(want) {
 			t.Errorf("with the trailer %q, %s bytes are reserved", trailer, got)
 		}

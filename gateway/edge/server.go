@@ -52,7 +52,7 @@ func (g *Edge) newServer() *fasthttp.Server {
 // Handle is the entry point of every request that fasthttp could parse.
 func (g *Edge) Handle(ctx *fasthttp.RequestCtx) {
 	g.prepare(ctx)
-	defer unchunk(ctx) // last, when the header is complete
+	defer g.unchunk(ctx) // last, when the header is complete
 	defer func() {
 		if r := recover(); r != nil {
 			g.Log.Error("panic in a handler", "request", RequestID(ctx), "panic", fmt.Sprint(r), "stack", string(debug.Stack()))
@@ -222,16 +222,15 @@ func (g *Edge) serve(ctx *fasthttp.RequestCtx) {
 		c.bodyReceived(&ctx.Request)
 		g.Handle(ctx)
 		g.holdResponse(ctx, c)
-		g.paceResponse(ctx, c)
 		g.limitKeepAlive(ctx)
+		c.streamFile(&ctx.Response)
+		g.paceResponse(ctx, c)
 		c.endWork()
 	} else {
 		g.refuseBusy(ctx, c)
 	}
 
-	if isDownload(&ctx.Response) { // its writer may still use the request
-		c.transferring.Store(true)
-	} else {
+	if c.request.file != nil || !isDownload(&ctx.Response) { // the writer of a download may still use the request
 		c.dropBuffers(ctx)
 	}
 }

@@ -8,13 +8,13 @@ import (
 
 // unchunk writes a streamed response to an HTTP/1.0 client, and closes the connection to mark its end. fasthttp would
 // use chunked encoding, which HTTP/1.0 does not support (RFC 9112, 6.1).
-func unchunk(ctx *fasthttp.RequestCtx) {
+func (g *Edge) unchunk(ctx *fasthttp.RequestCtx) {
 	if ctx.Request.Header.IsHTTP11() || !ctx.Response.IsBodyStream() {
 		return
 	}
 	conn := ctx.Conn()
 	if c := unwrapConn(conn); c != nil {
-		c.transferring.Store(isDownload(&ctx.Response))
+		g.paceResponse(ctx, c)
 		c.endWork()
 	}
 
@@ -24,6 +24,6 @@ func unchunk(ctx *fasthttp.RequestCtx) {
 	reply.Header.Del(fasthttp.HeaderTransferEncoding)
 	reply.SetConnectionClose()
 	if _, err := reply.Header.WriteTo(conn); err == nil && !ctx.IsHead() {
-		_, _ = io.Copy(conn, reply.BodyStream()) // streams set their own deadlines and report their own errors
+		_, _ = io.Copy(conn, reply.BodyStream()) // streams report their own errors
 	}
 }

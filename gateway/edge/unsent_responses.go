@@ -16,6 +16,8 @@ const (
 const (
 	// responseWait is how long a response waits for room. On a slow connection, a page's images follow one another.
 	responseWait = time.Minute
+	// downloadPause is how long a client may stop reading an export or a backup.
+	downloadPause = 2 * time.Minute
 	// responseLease is how long a client that reads slowly but steadily may keep other clients waiting.
 	responseLease = 30 * time.Second
 )
@@ -65,6 +67,7 @@ func (g *Edge) holdResponse(ctx *fasthttp.RequestCtx, c *conn) {
 	ctx.Response.ReleaseBody(0)
 	ctx.Response.Reset()
 	ctx.ResetUserValues()
+	c.request.file = nil
 	c.endWork()
 	c.request.response = b.reserve(c, client, size, responseWait)
 	if c.beginWork() && c.request.response != nil && !peerClosed(ctx.Conn()) {
@@ -74,20 +77,26 @@ func (g *Edge) holdResponse(ctx *fasthttp.RequestCtx, c *conn) {
 	}
 }
 
-// paceResponse lets a client take as long as it needs for a read that has a reservation, as long as it keeps reading.
-// The socket buffers little, so a single timeout would cut off a large image on a slow connection.
+// paceResponse lets a client take as long as it needs for a large response, as long as it keeps reading. The socket
+// buffers little, so a single timeout would cut off an image or an export on a slow connection.
 func (g *Edge) paceResponse(ctx *fasthttp.RequestCtx, c *conn) {
-	r := c.request.response
-	if r == nil || ctx.Response.IsBodyStream() || unsafeMethod(ctx.Method()) {
+	pause := g.Config.WriteTimeout
+	switch r := c.request.response; {
+	case c.request.file != nil: // any number of these can run, so they get no transferGrace
+	case isDownload(&ctx.Response):
+		c.transferring.Store(true)
+		pause = downloadPause
+	case r != nil && !unsafeMethod(ctx.Method()):
+		c.transferring.Store(r.budget == g.responses.downloads)
+	default:
 		return
 	}
 
-	c.transferring.Store(r.budget == g.responses.downloads)
 	c.nextDeadline.Store(new(func() time.Time {
 		if g.draining.Load() {
 			return time.Time{}
 		}
-		return time.Now().Add(g.Config.WriteTimeout)
+		return time.Now().Add(pause)
 	}))
 }
 

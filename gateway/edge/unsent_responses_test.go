@@ -1,7 +1,12 @@
 package edge
 
 import (
+	"bufio"
+	"bytes"
+	"errors"
 	"fmt"
+	"io"
+	"math/rand/v2"
 	"net"
 	"net/http"
 	"sync/atomic"
@@ -70,25 +75,70 @@ func TestUnreadResponsesShareABudget(t *testing.T) {
 	}
 }
 
+func TestSlowClientsOfAFileNeedNoReservation(t *testing.T) {
+	data := make([]byte, downloadSize)
+	_, _ = rand.NewChaCha8([32]byte{}).Read(data)
+	send := func(c *Call) error {
+		err := c.ReserveResponse(len(data))
+		c.SendFile(data, bytes.NewReader(data))
+		return err
+	}
+	refuse := func(c *Call) error { return errors.Join(send(c), NotFound()) }
+	s := startSmallServer(t, func(c *Config) { c.WriteTimeout = time.Hour },
+		Route{Method: "GET", Pattern: "/api/file", Handler: send},
+		Route{Method: "GET", Pattern: "/api/refused", Handler: refuse})
+	s.responses.downloads.lease = 0
+	setGrace(s.responses.downloads, time.Hour)
+
+	var begun []*http.Response
+	for range 6 { // three times the client's share
+		response, err := http.ReadResponse(bufio.NewReader(s.send("203.0.113.1", "GET /api/file", "\r\n")), nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		begun = append(begun, response)
+	}
+	for _, response := range begun {
+		if got, err := io.ReadAll(response.Body); err != nil || !bytes.Equal(got, data) {
+			t.Errorf("the response has %d bytes: %v", len(got), err)
+		}
+	}
+
+	if got := s.want(s.send("203.0.113.1", "GET /api/refused", "\r\n"), http.StatusNotFound); len(got) > 1000 {
+		t.Error("the file replaces an error")
+	}
+}
+
 func TestResponseMayTakeLongerThanTheWriteTimeout(t *testing.T) {
 	g := newEdge(Config{Dev: true, WriteTimeout: time.Minute})
-	synctest.Test(t, func(t *testing.T) {
-		for pause, complete := range map[time.Duration]bool{59 * time.Second: true, 61 * time.Second: false} {
-			ours, theirs := net.Pipe()
-			c := newConn(ours)
-			c.request.response = &reservation{budget: g.responses.downloads}
-			g.paceResponse(new(fasthttp.RequestCtx), c)
-			go func() {
-				for err := error(nil); err == nil; _, err = theirs.Read(make([]byte, writePiece)) {
-					<-time.After(pause)
-				}
-			}()
+	type paced struct {
+		name    string
+		pause   time.Duration // the longest that the client may make
+		respond func(*fasthttp.RequestCtx, *conn)
+	}
+	for _, tc := range []paced{
+		{"a list", time.Minute, func(_ *fasthttp.RequestCtx, c *conn) { c.request.response = new(reservation) }},
+		{"a file", time.Minute, func(_ *fasthttp.RequestCtx, c *conn) { c.request.file = new(fileBody) }},
+		{"an export", downloadPause, func(ctx *fasthttp.RequestCtx, _ *conn) { ctx.SetBodyStream(http.NoBody, -1) }},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			for _, pause := range []time.Duration{tc.pause - time.Second, tc.pause + time.Second} {
+				ours, theirs := net.Pipe()
+				ctx, c := new(fasthttp.RequestCtx), newConn(ours)
+				tc.respond(ctx, c)
+				g.paceResponse(ctx, c)
+				go func() {
+					for err := error(nil); err == nil; _, err = theirs.Read(make([]byte, writePiece)) {
+						<-time.After(pause)
+					}
+				}()
 
-			if _, err := c.Write(make([]byte, 10*writePiece)); (err == nil) != complete {
-				t.Errorf("with pauses of %v: %v", pause, err)
+				if _, err := c.Write(make([]byte, 10*writePiece)); (err == nil) != (pause < tc.pause) {
+					t.Errorf("%s with pauses of %v: %v", tc.name, pause, err)
+				}
+				ours.Close()
+				<-time.After(pause)
 			}
-			ours.Close()
-			<-time.After(pause)
-		}
-	})
+		})
+	}
 }

@@ -19,7 +19,7 @@ import (
 	"ticketing/gateway/web"
 )
 
-// stepTimeout limits each call to a service and each write to the client. An export as a whole has no time limit.
+// stepTimeout limits each call to a service. An export as a whole has no time limit.
 const stepTimeout = time.Minute
 
 // Handlers serve exports and their import.
@@ -47,11 +47,7 @@ func (g *Handlers) Export(c *edge.Call) error {
 	}
 	c.AuditDetail("wholeServer", strconv.FormatBool(e.wholeServer))
 	c.AuditDetail("emails", strconv.FormatBool(e.emails))
-	err = c.SetWriteDeadline(time.Time{})
-	if err == nil {
-		err = c.AuditNow()
-	}
-	if err != nil {
+	if err := c.AuditNow(); err != nil {
 		done()
 		return domain.Wrap("export.Export", err)
 	}
@@ -62,13 +58,11 @@ func (g *Handlers) Export(c *edge.Call) error {
 		fmt.Sprintf(`attachment; filename="%s-%s.jsonl"`, cmp.Or(c.Slug(), "ticketing"), c.At.Format(time.DateOnly)))
 	c.SetConnectionClose()
 	request := edge.RequestID(c.RequestCtx)
-	conn := c.Conn()
 	c.SetBodyStreamWriter(func(w *bufio.Writer) {
 		defer done()
 		e.out = w
 		e.encoder = json.NewEncoder(w)
 		e.checkRole = checkRole
-		e.extendDeadline = func() error { return conn.SetWriteDeadline(time.Now().Add(stepTimeout)) }
 		// RunConcurrently recovers from a panic. The status is already sent, so the client notices a failure by the
 		// missing last line.
 		if err := g.RunConcurrently(1, func(int) error { return e.run() })[0]; err != nil {
@@ -143,14 +137,13 @@ type exporter struct {
 	categories     domain.Categories        // as the export lists them
 	exported       map[string]*domain.Space // by slug; the default space is the zero value
 
-	out            *bufio.Writer
-	encoder        *json.Encoder
-	extendDeadline func() error
-	checkRole      func() error
-	checked        time.Time // when checkAccess last began
-	written        int
-	users          map[domain.ID]bool // already written
-	deleters       map[domain.ID]bool // the authors of deleted content
+	out       *bufio.Writer
+	encoder   *json.Encoder
+	checkRole func() error
+	checked   time.Time // when checkAccess last began
+	written   int
+	users     map[domain.ID]bool // already written
+	deleters  map[domain.ID]bool // the authors of deleted content
 	// strikesAt has the start of an author's oldest automatic sanction. The strikes that counted then keep it in force.
 	strikesAt       map[domain.ID]time.Time
 	serverSanctions map[domain.ID][]domain.Sanction // by author
@@ -232,8 +225,7 @@ func (e *exporter) write(r *api.Record) error {
 		}
 	}
 
-	hasImages := len(r.ImageRefs()) > 0
-	if hasImages {
+	if len(r.ImageRefs()) > 0 {
 		defer func() { // the caller keeps a page of records
 			r.Images = nil
 			r.PublishedImages = nil
@@ -245,11 +237,6 @@ func (e *exporter) write(r *api.Record) error {
 
 	if err := e.checkAccess(); err != nil {
 		return err
-	}
-	if e.written%100 == 0 || hasImages {
-		if err := e.extendDeadline(); err != nil {
-			return err
-		}
 	}
 
 	e.written++

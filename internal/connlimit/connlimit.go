@@ -31,8 +31,8 @@ type member struct {
 // NewSet returns a set for at most that many connections, which must be positive.
 func NewSet(most int) *Set { return &Set{max: most, counts: map[netip.Prefix]int{}} }
 
-// Add reports whether there is room for a connection. If the set is full, it closes the oldest connection of the address
-// with the most, provided that the newcomer's address has fewer, or that this connection is older than a second.
+// Add reports whether there is room for a connection. If the set is full, it closes the oldest connection of the
+// address with the most, provided that the newcomer's address has fewer, or that this connection is over a second old.
 //
 // remove takes the connection out of the set without closing it, and is idempotent.
 func (s *Set) Add(conn net.Conn) (remove func(), ok bool) {

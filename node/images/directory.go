@@ -83,6 +83,31 @@ func (d Directory) Get(f File) ([]byte, error) {
 	return data, err
 }
 
+// Reader returns a reader for a file, or nil if it is missing. The reader opens the file for each read, so any number of
+// slow downloads take no file descriptors.
+func (d Directory) Reader(f File) io.ReaderAt {
+	_, path := d.locate(f)
+	if _, err := d.FS.Stat(path); err != nil {
+		return nil
+	}
+	return reopeningReader{d.FS, path}
+}
+
+type reopeningReader struct {
+	fs   vfs.FS
+	path string
+}
+
+// ReadAt implements io.ReaderAt.
+func (r reopeningReader) ReadAt(b []byte, offset int64) (int, error) {
+	file, err := r.fs.Open(r.path)
+	if err != nil {
+		return 0, err
+	}
+	defer file.Close()
+	return file.ReadAt(b, offset)
+}
+
 // Delete durably removes a file, and what an interrupted Put has left of it. A missing file is not an error.
 func (d Directory) Delete(f File) error {
 	folder, path := d.locate(f)

@@ -7,6 +7,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"log/slog"
 	"path"
@@ -161,6 +162,14 @@ func (s *Service) ReadImage(ctx context.Context, upload *domain.ImageUpload, siz
 		return nil, errNoFile
 	}
 	return s.ReadFile(ctx, File{upload.Image.Upload, size}, upload.Files[size].SHA256)
+}
+
+// LocalImage returns a reader for a file in the data directory, or nil if it is not there. The reader verifies nothing.
+func (s *Service) LocalImage(upload *domain.ImageUpload, size domain.ImageSize) io.ReaderAt {
+	if s.moved.Load() {
+		return nil
+	}
+	return s.opts.Directory.Reader(File{upload.Image.Upload, size})
 }
 
 var errNoFile = domain.Errorf(domain.NotFound, "Image not found.")

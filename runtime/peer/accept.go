@@ -13,8 +13,8 @@ import (
 // linger is how long a refused peer has to read the reason.
 const linger = time.Second
 
-// maxHandshakeBytes is how much a peer can send before it is authenticated. It fits a chain of several RSA certificates.
-// crypto/tls would buffer 256 KiB.
+// maxHandshakeBytes is how much a peer can send before it is authenticated. It fits a chain of several RSA
+// certificates. crypto/tls would buffer 256 KiB.
 const maxHandshakeBytes = 16 << 10
 
 // acquireHandshake counts a connection as unauthenticated until leave is called. It fails if there are too many.

@@ -48,7 +48,8 @@ func (s *smallSite) slowClients() []slowClient {
 		{name: "small body", send: unfinished(post("/api/token", filler(4000), json))},
 		{name: "body of 250 kB", send: unfinished(post("/api/token", filler(250_000), json))},
 		{name: "body of 1 MB", send: unfinished(post("/api/token", filler(1_000_000), json))},
-		{name: "chunked body", send: head("POST /api/token", "Transfer-Encoding: chunked") + "\r\nfffff\r\n" + filler(1e6)},
+		{name: "chunked body",
+			send: head("POST /api/token", "Transfer-Encoding: chunked") + "\r\nfffff\r\n" + filler(1e6)},
 		{name: "form of many fields", send: post("/login", manyFields(), form, "Origin: "+s.URL), ignores: true},
 		{name: "compressed body", ignores: true, send: post("/v1alpha1/batch", compressedBatch(),
 			"Content-Type: multipart/mixed; boundary=b", "Content-Encoding: gzip")},
@@ -57,7 +58,8 @@ func (s *smallSite) slowClients() []slowClient {
 		{name: "event stream", send: get("/api/events") + filler(200_000), ignores: true},
 	}
 	if s.clustered() {
-		kinds = append(kinds, slowClient{name: "cluster port", address: s.direct, raw: true, send: unfinishedClientHello()})
+		kinds = append(kinds,
+			slowClient{name: "cluster port", address: s.direct, raw: true, send: unfinishedClientHello()})
 	} else {
 		kinds = append(kinds,
 			slowClient{name: "member's upload", send: head("POST /api/images", "Authorization: Bearer "+s.intruder,
@@ -160,8 +162,8 @@ func (s *smallSite) hold(ctx context.Context, kind slowClient, from *net.TCPAddr
 		nc = tls.Client(tcp, &tls.Config{InsecureSkipVerify: true, CurvePreferences: []tls.CurveID{tls.X25519}})
 	}
 
-	piece := make([]byte, 16<<10)
-	if _, err := io.CopyBuffer(struct{ io.Writer }{nc}, io.LimitReader(strings.NewReader(kind.send), 1<<30), piece); err != nil {
+	// Without the limit, the reader would write a copy of the whole request at once.
+	if _, err := io.Copy(nc, io.LimitReader(strings.NewReader(kind.send), int64(len(kind.send)))); err != nil {
 		return
 	}
 	if !kind.ignores {

@@ -200,7 +200,7 @@ func (s *smallSite) browse() error {
 	return nil
 }
 
-// memoryGauge returns a function for [watchPeak] that samples the server's memory that the kernel cannot reclaim, in MiB.
+// memoryGauge returns a function that samples the server's memory that the kernel cannot reclaim, in MiB.
 // Data in sockets counts if it stays for half a second, because clients can send a burst before the server can react.
 func (s *smallSite) memoryGauge() func() float64 {
 	if s.group == "" {
