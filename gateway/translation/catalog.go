@@ -3,7 +3,6 @@
 package translation
 
 import (
-	"embed"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -17,10 +16,8 @@ import (
 	"golang.org/x/text/language"
 
 	"ticketing/domain"
+	"ticketing/gateway/translation/languages"
 )
-
-//go:embed languages/*.json
-var files embed.FS
 
 // A Language translates pages from English. Its methods return text unchanged if the catalog has no translation. A nil
 // Language is English.
@@ -56,7 +53,7 @@ var Languages = sync.OnceValues(NewLanguages)
 // otherwise keep them all in memory.
 func NewLanguages() ([]*Language, error) {
 	const op = "translation.NewLanguages"
-	entries, err := files.ReadDir("languages")
+	entries, err := languages.Files.ReadDir(".")
 	if err != nil {
 		return nil, domain.Wrap(op, err)
 	}
@@ -64,7 +61,7 @@ func NewLanguages() ([]*Language, error) {
 	var all []*Language
 	for _, e := range entries {
 		l, err := newLanguage(strings.TrimSuffix(e.Name(), ".json"), func() []byte {
-			text, _ := files.ReadFile(path.Join("languages", e.Name())) // embedded, so it cannot fail
+			text, _ := languages.Files.ReadFile(e.Name()) // embedded, so it cannot fail
 			return text
 		})
 		if err != nil {

@@ -2,7 +2,6 @@ package web
 
 import (
 	"bytes"
-	"embed"
 	"encoding/hex"
 	"hash/fnv"
 	"io/fs"
@@ -17,17 +16,15 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/translation"
+	"ticketing/gateway/web/static"
 )
-
-//go:embed templates static
-var embedded embed.FS
 
 // staticFiles lists the files that pages link to. static/vendor/README.md records the versions and checksums of the
 // vendored ones.
 func staticFiles() (names []string, err error) {
-	err = fs.WalkDir(embedded, "static", func(name string, _ fs.DirEntry, err error) error {
+	err = fs.WalkDir(static.Files, ".", func(name string, _ fs.DirEntry, err error) error {
 		if assetTypes[path.Ext(name)] != "" {
-			names = append(names, strings.TrimPrefix(name, "static/"))
+			names = append(names, name)
 		}
 		return err
 	})
@@ -109,7 +106,7 @@ func assetBody(name string, l *translation.Language) (body []byte, err error) {
 		parts = []string{name}
 	}
 	for _, f := range parts {
-		part, err := embedded.ReadFile("static/" + f)
+		part, err := static.Files.ReadFile(f)
 		if err != nil {
 			return nil, err
 		}

@@ -5,15 +5,17 @@ import (
 	"encoding/hex"
 	"strings"
 	"testing"
+
+	"ticketing/gateway/web/static"
 )
 
 // What others wrote is what the record says, and everything on record is there.
 func TestVendoredFiles(t *testing.T) {
-	record, err := embedded.ReadFile("static/vendor/README.md")
+	record, err := static.Files.ReadFile("vendor/README.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	files, err := embedded.ReadDir("static/vendor")
+	files, err := static.Files.ReadDir("vendor")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -22,7 +24,7 @@ func TestVendoredFiles(t *testing.T) {
 		if !strings.HasSuffix(f.Name(), ".js") && !strings.HasSuffix(f.Name(), ".css") {
 			continue
 		}
-		body, err := embedded.ReadFile("static/vendor/" + f.Name())
+		body, err := static.Files.ReadFile("vendor/" + f.Name())
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -12,6 +12,7 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/translation"
+	"ticketing/gateway/web/templates"
 )
 
 // edition holds the templates for one language.
@@ -92,8 +93,8 @@ func isStaffPage(name string) bool { return staffPages()[name] }
 
 var staffPages = sync.OnceValue(func() map[string]bool {
 	names := make(map[string]bool)
-	for _, dir := range []string{"templates/admin", "templates/moderation"} {
-		entries, _ := embedded.ReadDir(dir) // embedded, so it cannot fail
+	for _, dir := range []string{"admin", "moderation"} {
+		entries, _ := templates.Files.ReadDir(dir) // embedded, so it cannot fail
 		for _, e := range entries {
 			names[e.Name()] = true
 		}

@@ -12,9 +12,10 @@ import (
 	"text/template/parse"
 
 	"ticketing/gateway/translation"
+	"ticketing/gateway/web/templates"
 )
 
-const templatePattern = "templates/*/*.html"
+const templatePattern = "*/*.html"
 
 var (
 	templateDefinition = regexp.MustCompile(`\{\{-? ?define "([^"]+)"`)
@@ -24,9 +25,9 @@ var (
 // templateFiles maps the name of each template to the file that defines it.
 var templateFiles = sync.OnceValue(func() map[string]string {
 	byName := make(map[string]string)
-	files, _ := fs.Glob(embedded, templatePattern) // embedded, so neither call can fail
+	files, _ := fs.Glob(templates.Files, templatePattern) // embedded, so neither call can fail
 	for _, file := range files {
-		source, _ := embedded.ReadFile(file)
+		source, _ := templates.Files.ReadFile(file)
 		byName[path.Base(file)] = file
 		for _, match := range templateDefinition.FindAllSubmatch(source, -1) {
 			byName[string(match[1])] = file
@@ -107,7 +108,7 @@ func (r *Renderer) load(root string) (*template.Template, error) {
 // parseTemplate returns a template's tree. It adds the template's file to parsed, unless it is already there.
 func parseTemplate(parsed *template.Template, name string) (*parse.Tree, error) {
 	if parsed.Lookup(name) == nil {
-		if _, err := parsed.ParseFS(embedded, templateFiles()[name]); err != nil {
+		if _, err := parsed.ParseFS(templates.Files, templateFiles()[name]); err != nil {
 			return nil, fmt.Errorf("loading the template %q: %w", name, err)
 		}
 	}

@@ -8,12 +8,13 @@ import (
 	"path"
 	"testing"
 
+	"ticketing/gateway/web/templates"
 	"ticketing/test/testutil/shortrun"
 )
 
 func parseTemplates(t *testing.T, pattern string) *template.Template {
 	t.Helper()
-	parsed, err := template.New("").Funcs(testEditions(t).all[0].pages.funcs).ParseFS(embedded, pattern)
+	parsed, err := template.New("").Funcs(testEditions(t).all[0].pages.funcs).ParseFS(templates.Files, pattern)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -30,7 +31,7 @@ func testEditions(t *testing.T) *editions {
 }
 
 func TestEveryTemplateIsDefinedOnce(t *testing.T) {
-	files, err := fs.Glob(embedded, templatePattern)
+	files, err := fs.Glob(templates.Files, templatePattern)
 	if err != nil || len(files) == 0 {
 		t.Fatal(err)
 	}

@@ -15,12 +15,13 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"ticketing/gateway/web/static"
 	"ticketing/test/testutil/chromium"
 )
 
 // Scripts say the same as the server, in the reader's zone, and go on saying it while the page stays open.
 func TestTimesInTheBrowser(t *testing.T) {
-	script, err := embedded.ReadFile("static/times.js")
+	script, err := static.Files.ReadFile("times.js")
 	if err != nil {
 		t.Fatal(err)
 	}

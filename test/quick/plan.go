@@ -74,15 +74,16 @@ func newPlan(hasTests map[string]bool, files, integration []string) plan {
 	return p
 }
 
-// packageOf returns the nearest package above a file, so that templates and test data count for their package. Only Go
-// files count for the root package. The result is empty if there is no such package.
+// packageOf returns the nearest package above a file, so that templates and test data count for their package. For
+// these, it passes over packages without tests, which only embed them. Only Go files count for the root package. The
+// result is empty if there is no such package.
 func packageOf(file string, packages map[string]bool) string {
 	if path.Dir(file) == "." && path.Ext(file) == ".go" {
 		return module
 	}
 	for dir := path.Dir(file); dir != "."; dir = path.Dir(dir) {
 		pkg := path.Join(module, dir)
-		if _, ok := packages[pkg]; ok {
+		if tested, ok := packages[pkg]; tested || (ok && path.Ext(file) == ".go") {
 			return pkg
 		}
 	}

@@ -41,6 +41,13 @@ func TestPlanAddsChangedPackages(t *testing.T) {
 	}
 }
 
+func TestEmbeddedFilesCountForThePackageThatTestsThem(t *testing.T) {
+	hasTests := map[string]bool{"ticketing/gateway/translation": true, "ticketing/gateway/translation/languages": false}
+	if got := packageOf("gateway/translation/languages/de.json", hasTests); got != "ticketing/gateway/translation" {
+		t.Errorf("a catalog counts for %q", got)
+	}
+}
+
 // A renamed package must not drop out of make test unnoticed.
 func TestListedPackagesHaveTests(t *testing.T) {
 	t.Chdir("../..")
