@@ -15,6 +15,9 @@ export GOFLAGS := $(shell $(GO) env GOFLAGS 2>/dev/null) -trimpath -gcflags=all=
 # Like the packaged binary, everything is built without cgo, unless the race detector needs it.
 export CGO_ENABLED = 0
 
+# LEAVE_OUT names slow toolchain checks that do not run: php-types, engine, model-server or arm64. .ci/run sets it.
+left_out = $(filter $(1),$(LEAVE_OUT))
+
 .PHONY: run cluster demo check lint-api vulncheck bench bench-peers
 .PHONY: help rules build install deps fuzz compare-release screenshots package
 
@@ -147,7 +150,7 @@ wordpress:
 check: check-php
 check-php: deps
 	.ci/php/lint
-	.ci/php/check-types
+	$(if $(call left_out,php-types),,.ci/php/check-types)
 
 ## lint-api: lint the OpenAPI description with Redocly; needs Node.js
 lint-api: build
@@ -266,11 +269,11 @@ test-arm64-package: deps
 	dpkg-deb --extract bin/arm64/*_arm64.deb bin/arm64
 	qemu-aarch64 bin/arm64/usr/bin/ticketing demo
 
-test-tools: test-arm64
-	./.ci/llama/install
-	$(TEST) $(TOOLED)
+test-tools: $(if $(call left_out,arm64),,test-arm64)
+	$(if $(call left_out,model-server),,./.ci/llama/install)
+	$(TEST) $(if $(call left_out,engine),-skip TestEngineMatchesItsSource) $(TOOLED)
 	$(TEST) -tags integration -run "^($$(sed -nE 's/^func (Test\w+).*/\1/p' $(TAGGED) | paste -sd '|'))$$" \
-		$$(dirname $(TAGGED) | sort -u | sed 's|^|./|')
+		$(if $(call left_out,model-server),-skip TestChatWithLlamaServer) $$(dirname $(TAGGED) | sort -u | sed 's|^|./|')
 
 test-race:
 	CGO_ENABLED=1 $(TEST) $(RACE) -p 1 -short -skip $(call any,$(RACE_SKIP)) $(RACE_PACKAGES)
