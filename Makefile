@@ -72,7 +72,7 @@ package:
 ### Linters and generated files
 
 # The linters also check files behind these build tags.
-TAGS := integration,chaos,netns,released,mutants,peers
+TAGS := integration,chaos,netns,released,mutants,peers,docker
 
 ## check: run the linters and type checkers of all languages, and fail if a generated file is out of date
 check: deps
@@ -218,7 +218,8 @@ TEST     = $(GOTEST) -vet=off -timeout 30m $(COMPILE) $(if $(CI),-count=1)
 # Some packages mostly wait for timers, so one more runs than there are cores.
 JOBS    ?= $(shell echo $$(($$(getconf _NPROCESSORS_ONLN) + 1)))
 PARTS   := test-processes test-tools test-race
-TESTS   := test test-short test-full test-integration test-peers test-lag race faults chaos soak mutants $(PARTS)
+TESTS   := test test-short test-full test-integration test-peers test-compose test-lag race faults chaos soak \
+           mutants $(PARTS)
 .PHONY: $(TESTS)
 
 $(TESTS): export GORACE = atexit_sleep_ms=0
@@ -283,6 +284,10 @@ test-race:
 test-peers: deps
 	for install in .ci/peers/*/install; do $$install || exit; done
 	$(TEST) -p 1 -tags peers ./test/peers/...
+
+## test-compose: build the container image, and run the cluster of compose.yaml; needs a Docker engine on this machine
+test-compose:
+	$(TEST) -count=1 -tags docker -run 'TestCompose$$' ./deploy/packaging
 
 ## race: run the tests of make test-full with the race detector, except the files tagged !race
 race:

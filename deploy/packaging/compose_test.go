@@ -1,3 +1,5 @@
+//go:build docker
+
 package packaging
 
 import (
@@ -17,7 +19,7 @@ import (
 )
 
 // TestCompose builds the image, and does what the top of compose.yaml says: three nodes become a cluster, stay one in
-// new containers, and a Prometheus in a fourth reads their metrics. It needs Docker; without, there is TestImage.
+// new containers, and a Prometheus in a fourth reads their metrics. make test-compose runs it.
 func TestCompose(t *testing.T) {
 	p := newProject(t, engineUser(t))
 	p.follow("mkdir ", "docker compose build", "docker compose run --rm admin cluster ", "docker compose up ")
@@ -36,20 +38,20 @@ func TestCompose(t *testing.T) {
 	})
 }
 
-// engineUser returns as whom containers get at this user's files, and skips the test if this machine has no engine.
+// engineUser returns as whom containers get at this user's files, and fails the test if this machine has no engine.
 func engineUser(t *testing.T) (env []string) {
 	ask := func(args ...string) string {
 		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 		defer cancel()
 		out, err := exec.CommandContext(ctx, "docker", args...).Output()
 		if err != nil {
-			t.Skipf("no Docker with Compose: docker %s: %v", args[0], err)
+			t.Fatalf("no Docker with Compose: docker %s: %v", args[0], err)
 		}
 		return string(out)
 	}
 	ask("compose", "version")
 	if host := ask("context", "inspect", "--format", "{{.Endpoints.docker.Host}}"); !strings.HasPrefix(host, "unix:") {
-		t.Skip("the engine is on another machine, without the files and ports of this one")
+		t.Fatal("the engine is on another machine, without the files and ports of this one")
 	}
 	if strings.Contains(ask("info"), "rootless") {
 		return []string{"UID=0", "GID=0"}
