@@ -73,7 +73,7 @@ const minTrace, maxTrace = 6, 32
 
 // eraseRuleState deletes the rule state that contains erased items. Rule state is opaque and shared by the authors of
 // a slot, so it is searched by content. Counters are short-lived and may be keyed by text that was never stored, so
-// erasing an author resets all of the space's counters in the slot.
+// erasing an author resets the space's counters in the slot, except those of other authors.
 func eraseRuleState(tx *shard.Tx, e *domain.Erasure, items []domain.Item) {
 	traces := tracesOf(e, items)
 	rules := []byte(domain.SpaceRuleName(e.Space, ""))
@@ -91,12 +91,18 @@ func eraseRuleState(tx *shard.Tx, e *domain.Erasure, items []domain.Item) {
 			} else {
 				key = key[4:] // after the namespace
 			}
-			if (table == tableCounter && e.Item.IsZero()) || contains(key) || contains(v.Value) {
+			reset := table == tableCounter && e.Item.IsZero() && !isNeighbor(key, e.Author)
+			if reset || contains(key) || contains(v.Value) {
 				tx.Delete(k) // the rule's next cleanup pass corrects its usage
 			}
 			return true
 		})
 	}
+}
+
+// isNeighbor reports whether a counter's key is the ID of another author in the same slot.
+func isNeighbor(key []byte, author domain.ID) bool {
+	return len(key) == len(author) && domain.ID(key) != author && domain.ID(key).Slot() == author.Slot()
 }
 
 // tracesOf returns the strings by which rule state is recognized.

@@ -107,6 +107,31 @@ func TestErasureOfRuleStateAndSamples(t *testing.T) {
 	}
 }
 
+func TestErasureKeepsTheCountersOfOtherAuthors(t *testing.T) {
+	w, run := newErasureWorld(t)
+	erased := domain.OutsideText{Space: "game", Writer: "kim"}
+	neighbor := domain.OutsideText{Space: "game"}
+	for i := 0; neighbor.Writer == "" || neighbor.Author().ID.Slot() != erased.Author().ID.Slot(); i++ {
+		neighbor.Writer = fmt.Sprint("player-", i)
+	}
+
+	erasedID, neighborID := erased.Author().ID, neighbor.Author().ID
+	count := func() (sums string) {
+		run(func(m *ruleState) {
+			for _, key := range [][]byte{erasedID[:], neighborID[:], []byte("16 bytes of text")} {
+				sum, _ := m.AddCounter("r", 1, key, 1, time.Hour, w.at)
+				sums += fmt.Sprint(sum)
+			}
+		})
+		return sums
+	}
+	count()
+	w.erase(erased, func() {})
+	if got := count(); got != "121" {
+		t.Errorf("the counts of the erased author, another author and a text are %s, want 1, 2 and 1", got)
+	}
+}
+
 func TestAnAuthorWithoutANameIsReplayedUntilErasureBegins(t *testing.T) {
 	for _, key := range []string{"1", ""} {
 		w, _ := newErasureWorld(t)
