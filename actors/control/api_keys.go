@@ -2,7 +2,6 @@ package control
 
 import (
 	"context"
-	"slices"
 	"time"
 
 	"ticketing/domain"
@@ -53,14 +52,12 @@ func (s *service) createKey(tx *shard.Tx, c *domain.CreateKey) (domain.APIKey, e
 		return k, domain.Errorf(domain.Forbidden, "Only an operator can manage API keys and SSO apps.")
 	}
 
-	have, _ := s.apiKeys(&tx.View, nil)
-	if len(have) >= domain.MaxKeys {
+	total, inSpace := countKeys(&tx.View, k.Space)
+	if total >= domain.MaxKeys {
 		return k, domain.Errorf(domain.Conflict, "The limit of %d API keys has been reached. Revoke unused keys first.",
 			domain.MaxKeys)
 	}
-
-	have = slices.DeleteFunc(have, func(other domain.APIKey) bool { return other.Space != k.Space })
-	if k.Space != "" && len(have) >= domain.MaxSpaceKeys {
+	if inSpace >= domain.MaxSpaceKeys {
 		return k, domain.Errorf(domain.Conflict, "The limit of %d API keys has been reached. Revoke unused keys first.",
 			domain.MaxSpaceKeys)
 	}
@@ -69,6 +66,27 @@ func (s *service) createKey(tx *shard.Tx, c *domain.CreateKey) (domain.APIKey, e
 	k.CreatedBy = c.By.ID
 	tx.Put(apiKeyKey(k.ID), &k)
 	return k, nil
+}
+
+// countKeys counts all API keys, and those of a space unless it is empty. It decodes only what it needs.
+func countKeys(v *shard.View, space string) (total, inSpace int) {
+	var key struct {
+		Space string `cbor:"4,keyasint,omitempty"` // as in domain.APIKey
+	}
+	v.Scan(at(tableAPIKey), func(_ shard.Key, decode func(any)) bool {
+		total++
+		if space == "" {
+			return true
+		}
+
+		key.Space = ""
+		decode(&key)
+		if key.Space == space {
+			inSpace++
+		}
+		return true
+	})
+	return total, inSpace
 }
 
 // apiKeys lists the API keys, ordered by ID.

@@ -25,7 +25,8 @@ const (
 	usageResolution = time.Minute
 )
 
-// APIKeys is a node's cache of the cluster's API keys.
+// APIKeys is a node's cache of the cluster's API keys. Creating a key does not reload it, because the key's first use
+// does.
 type APIKeys struct {
 	control.Client
 	now    func() time.Time
@@ -209,12 +210,6 @@ func (p *APIKeys) changed(ctx context.Context, err error) error {
 		_, err = p.since(ctx, time.Now())
 	}
 	return err
-}
-
-// CreateKey implements gateway.Programs.
-func (p *APIKeys) CreateKey(ctx context.Context, c domain.CreateKey) (domain.APIKey, error) {
-	k, err := p.Client.CreateKey(ctx, c)
-	return k, p.changed(ctx, err)
 }
 
 // RotateKey implements gateway.Programs.
