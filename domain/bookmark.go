@@ -45,3 +45,29 @@ type BookmarksChanged struct {
 func (e BookmarksChanged) Header() (EventType, ID, ID, uint32) {
 	return EvBookmarksChanged, e.User, e.User, 0
 }
+
+// EvBookmarkChanged is emitted by the users service, from [Format11] on.
+const EvBookmarkChanged EventType = 491
+
+// BookmarkChanged adds one bookmark after the user's others, or removes it.
+type BookmarkChanged struct {
+	User     ID       `cbor:"1,keyasint"`
+	Bookmark Bookmark `cbor:"2,keyasint"`
+	Saved    bool     `cbor:"3,keyasint,omitempty"`
+}
+
+// Header implements [EventData].
+func (e BookmarkChanged) Header() (EventType, ID, ID, uint32) {
+	return EvBookmarkChanged, e.User, e.User, 0
+}
+
+// Apply returns the list with the change, and may modify it. Applying a change twice has no further effect.
+func (e BookmarkChanged) Apply(list Bookmarks) Bookmarks {
+	if !e.Saved {
+		return slices.DeleteFunc(list, func(b Bookmark) bool { return b.Item == e.Bookmark.Item })
+	}
+	if list.Has(e.Bookmark.Item) {
+		return list
+	}
+	return append(list, e.Bookmark)
+}

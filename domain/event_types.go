@@ -87,6 +87,7 @@ var events = [...]eventInfo{
 	EvLikesReset:         event[LikesReset]("LikesReset"),
 	EvModerated:          event[Moderated]("Moderated"),
 	EvBookmarksChanged:   event[BookmarksChanged]("BookmarksChanged"),
+	EvBookmarkChanged:    event[BookmarkChanged]("BookmarkChanged"),
 	EvMutesChanged:       event[MutesChanged]("MutesChanged"),
 	EvNoticeDecided:      event[LegalNoticeDecided]("LegalNoticeDecided"),
 	EvNoticesRead:        event[NoticesRead]("NoticesRead"),

@@ -12,16 +12,33 @@ import (
 // kindBookmarks maps user(16) → the user's bookmarks (CBOR).
 const kindBookmarks = '*'
 
+func (c *change) putBookmarks(user domain.ID, list domain.Bookmarks) {
+	if c.bookmarks == nil {
+		c.bookmarks = map[domain.ID]domain.Bookmarks{}
+	}
+	c.bookmarks[user] = list
+}
+
+func (c *change) changeBookmark(e *domain.BookmarkChanged) error {
+	list, changed := c.bookmarks[e.User]
+	if !changed {
+		if _, err := c.p.read(idKey(kindBookmarks, e.User), &list); err != nil {
+			return err
+		}
+	}
+	c.putBookmarks(e.User, e.Apply(list))
+	return nil
+}
+
 // writeBookmarks stores the changed lists, and deletes those of deleted accounts, for which a snapshot has no event.
 func (c *change) writeBookmarks(b *pebble.Batch) error {
 	for id, s := range c.users {
 		if s.now.Removed {
-			c.bookmarks = append(c.bookmarks, &domain.BookmarksChanged{User: id})
+			c.putBookmarks(id, nil)
 		}
 	}
-	for _, e := range c.bookmarks {
-		err := setOrDelete(b, idKey(kindBookmarks, e.User), wire.Marshal(e.Bookmarks), len(e.Bookmarks) > 0)
-		if err != nil {
+	for user, list := range c.bookmarks {
+		if err := setOrDelete(b, idKey(kindBookmarks, user), wire.Marshal(list), len(list) > 0); err != nil {
 			return err
 		}
 	}

@@ -3,6 +3,7 @@ package query
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/cockroachdb/pebble/v2"
 
@@ -35,7 +36,7 @@ type change struct {
 	markers map[domain.ID]map[domain.ID]*domain.ThreadRead // by user and post
 
 	sanctions map[domain.ID]*sanctionState
-	bookmarks []*domain.BookmarksChanged
+	bookmarks map[domain.ID]domain.Bookmarks
 
 	authorLinks  map[domain.ID]*domain.AuthorLinks
 	changedLinks []domain.ID // their hashes
@@ -245,8 +246,10 @@ func (c *change) applyEvent(ev *domain.Event) error {
 		c.mutes = append(c.mutes, d)
 		return nil
 	case *domain.BookmarksChanged:
-		c.bookmarks = append(c.bookmarks, d)
+		c.putBookmarks(d.User, slices.Clone(d.Bookmarks)) // other consumers share the event
 		return nil
+	case *domain.BookmarkChanged:
+		return c.changeBookmark(d)
 	case *domain.UserChanged:
 		return c.putUser(&d.User)
 	case *domain.FollowsChanged:

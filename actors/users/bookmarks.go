@@ -9,46 +9,44 @@ import (
 	"ticketing/runtime/system"
 )
 
-// tableBookmarks maps user ID → domain.BookmarksChanged.
-const tableBookmarks = 'b'
+var errTooManyBookmarks = domain.Errorf(domain.Conflict, "You can have at most %d bookmarks. Remove one first.",
+	domain.MaxBookmarks)
 
-func bookmarksKey(user domain.ID) shard.Key { return shard.KeyOf(tableBookmarks, user) }
-
-func loadBookmarks(tx *shard.Tx, user domain.ID) *domain.BookmarksChanged {
-	list := &domain.BookmarksChanged{User: user}
-	tx.Get(bookmarksKey(user), list)
-	return list
-}
-
-func saveBookmarks(tx *shard.Tx, list *domain.BookmarksChanged) {
-	if len(list.Bookmarks) == 0 {
-		tx.Delete(bookmarksKey(list.User))
-	} else {
-		tx.Put(bookmarksKey(list.User), list)
-	}
-	tx.Emit(list)
-}
-
-func setBookmark(tx *shard.Tx, c *domain.SetBookmark) (struct{}, error) {
+func setBookmark(tx *shard.Tx, c *domain.SetBookmark) (done struct{}, _ error) {
 	if err := domain.NeedsFormat(tx.Format(), domain.Format8); err != nil {
-		return struct{}{}, err
+		return done, err
+	}
+	if _, err := activeAccount(&tx.View, c.User); err != nil {
+		return done, err
 	}
 
-	list := loadBookmarks(tx, c.User)
-	switch _, err := activeAccount(&tx.View, c.User); {
-	case err != nil || list.Bookmarks.Has(c.Item) == c.Saved:
-		return struct{}{}, err
-	case !c.Saved:
-		list.Bookmarks = slices.DeleteFunc(list.Bookmarks, func(b domain.Bookmark) bool { return b.Item == c.Item })
-	case len(list.Bookmarks) >= domain.MaxBookmarks:
-		return struct{}{}, domain.Errorf(domain.Conflict, "You can have at most %d bookmarks. Remove one first.",
-			domain.MaxBookmarks)
-	default:
-		list.Bookmarks = append(list.Bookmarks, domain.Bookmark{Post: c.Post, Item: c.Item, At: tx.At()})
+	header := loadBookmarkHeader(&tx.View, c.User)
+	has := header.Inline.Has(c.Item) || tx.Has(bookmarkKey(c.User, c.Item))
+	if has == c.Saved {
+		return done, nil
+	}
+	if c.Saved && len(header.Inline)+header.Rows >= domain.MaxBookmarks {
+		return done, errTooManyBookmarks
 	}
 
-	saveBookmarks(tx, list)
-	return struct{}{}, nil
+	change := &domain.BookmarkChanged{
+		User:     c.User,
+		Bookmark: domain.Bookmark{Post: c.Post, Item: c.Item, At: tx.At()},
+		Saved:    c.Saved,
+	}
+	if tx.Format() < domain.Format11 || len(header.Inline) > 0 {
+		saveBookmarks(tx, &domain.BookmarksChanged{User: c.User, Bookmarks: change.Apply(header.Inline)})
+		return done, nil
+	}
+
+	if c.Saved {
+		header.addRow(tx, change.Bookmark)
+	} else {
+		header.deleteRow(tx, c.Item)
+	}
+	header.store(tx)
+	tx.Emit(change)
+	return done, nil
 }
 
 // eraseBookmarks deletes the bookmarks of a deleted account.
@@ -70,7 +68,7 @@ func mergeBookmarks(tx *shard.Tx, c *domain.RestorePreferences, base *preference
 	}
 
 	added, removed := advance(&base.Bookmarks, items, c.Scope)
-	list := loadBookmarks(tx, c.Account.User)
+	list := loadBookmarks(&tx.View, c.Account.User)
 	before := slices.Clone(list.Bookmarks)
 	list.Bookmarks = slices.DeleteFunc(list.Bookmarks, func(b domain.Bookmark) bool { return removed[b.Item] })
 	for _, b := range c.Bookmarks {
@@ -86,12 +84,6 @@ func mergeBookmarks(tx *shard.Tx, c *domain.RestorePreferences, base *preference
 	slices.SortStableFunc(list.Bookmarks, func(a, b domain.Bookmark) int { return a.At.Compare(b.At) })
 	saveBookmarks(tx, list)
 	return domain.RestoreUpdated
-}
-
-func exportBookmarks(decode func(any), emit func(domain.EventData) error) error {
-	var list domain.BookmarksChanged
-	decode(&list)
-	return emit(&list)
 }
 
 // SetBookmark implements domain.ProfileService.

@@ -200,7 +200,7 @@ func export(v *shard.View, emit func(domain.EventData) error) (err error) {
 			return err == nil
 		}
 		if k.Table() == tableBookmarks {
-			err = exportBookmarks(decode, emit)
+			err = exportBookmarks(v, decode, emit)
 			return err == nil
 		}
 		if k.Table() != tableAccount {

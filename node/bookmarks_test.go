@@ -1,0 +1,73 @@
+package node
+
+import (
+	"math/rand/v2"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"ticketing/domain"
+	"ticketing/test/testutil/assert"
+)
+
+// Format 11 stores each bookmark in a row. The list keeps its order and its limit, also in a rebuilt read model.
+func TestBookmarksSurviveFormat11(t *testing.T) {
+	t.Parallel()
+	fs, ctx := vfs.NewMem(), t.Context()
+	closeNode(t, program{newest: domain.Format10}.open(t, fs))
+	n := program{newest: domain.Format11}.open(t, fs)
+	b := &bench{T: t, users: n.Services().Users, at: time.Now().UTC().Truncate(time.Millisecond)}
+	user := b.signUp("ada@example.org", "hash", domain.RoleUser).ID
+
+	random := rand.New(rand.NewPCG(1, 2))
+	var want []domain.ID
+	set := func(item domain.ID, saved bool) error {
+		_, err := n.users.SetBookmark(ctx, domain.SetBookmark{Meta: b.meta(), User: user, Item: item, Saved: saved})
+		return err
+	}
+	add := func(count int) {
+		for range count {
+			want = append(want, domain.NewID(domain.Slot(random.IntN(domain.Slots)), b.at, random.Uint64()))
+			b.must(set(want[len(want)-1], true))
+		}
+	}
+	remove := func(i int) {
+		b.must(set(want[i], false))
+		b.must(set(want[i], false))
+		want = slices.Delete(want, i, i+1)
+	}
+	check := func(when string) {
+		t.Helper()
+		waitIdle(t, n)
+		saved, err := n.query.Bookmarks(ctx, user)
+		b.must(err)
+		var got []domain.ID
+		for _, bookmark := range saved {
+			got = append(got, bookmark.Item)
+		}
+		assert.Equal(t, "the bookmarks "+when, got, want)
+	}
+
+	add(5)
+	remove(1)
+	check("before the upgrade")
+
+	raised(t, n, domain.Format11)
+	b.must(set(want[0], true))
+	remove(2)
+	add(domain.MaxBookmarks - len(want))
+	b.must(set(want[0], true))
+	assert.Equal(t, "one more than the limit", domain.KindOf(set(user, true)), domain.Conflict)
+	remove(0)
+	remove(100)
+	add(2)
+	check("after the upgrade")
+
+	closeNode(t, n)
+	b.must(fs.RemoveAll(fs.PathJoin(n.cfg.Data, queryFolder())))
+	n = program{newest: domain.Format11}.open(t, fs)
+	defer closeNode(t, n)
+	check("after a rebuild")
+}
