@@ -5,14 +5,15 @@ import (
 	"slices"
 )
 
-// forumModules lists the JavaScript modules that are served as forum.js. The last one starts the others.
+// forumModules lists the JavaScript modules that are served as forum.js. Each imports only earlier ones, and the
+// last one starts the others.
 var forumModules = []string{
 	"patch.js",
-	"messages.js",
 	"topic_viewport.js",
+	"messages.js",
 	"topic_loader.js",
-	"topic_links.js",
 	"topic_history.js",
+	"topic_links.js",
 	"topic_progress.js",
 	"topic_forms.js",
 	"forum.js",

@@ -3,7 +3,7 @@
 // with those that it imports.
 import {causeOf} from "./messages.js";
 import {parse, patchChildren} from "./patch.js";
-import {startForms} from "./topic_forms.js";
+import {openForm, startForms} from "./topic_forms.js";
 import {startHistory} from "./topic_history.js";
 import {startLinks} from "./topic_links.js";
 import {startLoader, topic} from "./topic_loader.js";
@@ -13,7 +13,7 @@ if (topic) {
   startLoader();
   startLinks();
   startForms();
-  startHistory().then(startProgress);
+  startHistory(openForm).then(startProgress);
 }
 
 // During a rolling upgrade, this script can also get the topic page of an earlier release.

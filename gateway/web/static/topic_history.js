@@ -1,6 +1,5 @@
 // @ts-check
 // Brings the reader back to the same place after a reload, Back or Forward.
-import {openForm} from "./topic_forms.js";
 import {describeRows, topic, update} from "./topic_loader.js";
 import {all, byDistance, commentByID, commentOf, distance, focusComment, idOf, topOf} from "./topic_viewport.js";
 
@@ -15,6 +14,8 @@ import {all, byDistance, commentByID, commentOf, distance, focusComment, idOf, t
  * @property {string} focus the ID of a comment
  * @property {string} field the ID of the focused element
  */
+
+/** @typedef {(id: string, icon: string) => Promise<void>} FormOpener */
 
 const maxPlaces = 30;
 const maxRestored = 450;
@@ -58,8 +59,11 @@ function scrollToPlace({tops, y}) {
   scrollTo(0, article && y ? scrollY + topOf(article) - top : y);
 }
 
-/** @param {Place} place */
-async function restorePage(place) {
+/**
+ * @param {Place} place
+ * @param {FormOpener} openForm
+ */
+async function restorePage(place, openForm) {
   restoring = true;
   scrollToPlace(place);
   const present = describeRows(Infinity, () => true).shown;
@@ -103,7 +107,8 @@ export function pushPlace(id) {
   enter();
 }
 
-export async function startHistory() {
+/** @param {FormOpener} openForm */
+export async function startHistory(openForm) {
   history.scrollRestoration = "manual";
   addEventListener("pagehide", savePlace);
   document.addEventListener("visibilitychange", savePlace); // a phone may discard the tab without another event
@@ -123,7 +128,7 @@ export async function startHistory() {
   });
 
   const place = enter();
-  if (place) return restorePage(place);
+  if (place) return restorePage(place, openForm);
 
   const returned = topic.querySelector(".composer:has(#faults)"); // for example, by the sign-in page
   if (returned) {
