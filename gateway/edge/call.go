@@ -48,6 +48,10 @@ type Call struct {
 	read      []string  // the query parameters that were read
 	few       [3]string // initial backing array of read
 
+	// LastEvent is the ID of the newest event before a page's handler ran, at which the page's stream starts. It is
+	// empty for visitors, and for parts of pages.
+	LastEvent string
+
 	turn readTurn // zero unless the request passed the read gate
 
 	audit *auditDraft // nil: the request is not recorded in the audit log

@@ -38,7 +38,7 @@ func (g *Edge) Events(c *Call) error {
 		}
 	}
 
-	after, err := c.LastEventID()
+	after, err := c.streamStart()
 	if err != nil {
 		return err
 	}

@@ -120,6 +120,7 @@ func (r Route) withDefaults() Route {
 }
 
 func (r *Route) handle(c *Call) error {
+	c.noteLastEvent()
 	if r.Form == nil {
 		return r.Handler(c)
 	}

@@ -108,6 +108,10 @@ paths:
           in: query
           description: Also receive events for the comments on this post.
           schema: {$ref: '#/components/schemas/Id'}
+        - name: after
+          in: query
+          description: The same as `Last-Event-ID`, which takes precedence, for clients that cannot set that header.
+          schema: {type: string}
         - {$ref: '#/components/parameters/LastEventId'}
         - {$ref: '#/components/parameters/AllowStale'}
       responses:

@@ -57,6 +57,7 @@ type visitor struct {
 	muted    bool
 
 	Unapproved string // says that their sign-up is not approved
+	LastEvent  string // see [edge.Call.LastEvent]
 }
 
 // View is the data that every page template receives.
@@ -193,6 +194,7 @@ func (g *Web) Render(c *edge.Call, status int, name string, v View) error {
 			IsOperator:     roles.Has(domain.RoleOperator),
 			RightsWithheld: c.StaffRightsWithheld(),
 			Picture:        g.ownPicture(c),
+			LastEvent:      c.LastEvent,
 		}
 		if c.Suspended() {
 			v.Visitor.Suspended = c.Caller.Suspended

@@ -204,7 +204,6 @@ func TestReplyWarnsWhenItsBranchIsRemoved(t *testing.T) {
 	parent := l.answer(top, "So will this reply.")
 	l.awaitListed(`"commentCount":302`)
 	l.visit("/posts/" + l.post + "?comment=" + parent)
-	l.waitFor("the page listens", `document.body.dataset.live === "leads"`)
 	l.press("#c-" + parent + " > article [data-icon=reply]")
 	l.run(chromedp.KeyEvent("A reply"))
 

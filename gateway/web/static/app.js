@@ -282,14 +282,13 @@
     latest = at || latest;
     if (kind === "connected") connected(data); else tell(namesOf(kind, data));
   }
-  // After a write, a decision can follow at any moment. An external model can even hold what is already published.
-  const expectsDecision = () => $("#thread .badge.pending, #notice:has(*) ~ #thread");
   function follow(channel) {
     const spread = (kind, data, at) => {
       channel?.postMessage({kind, data, at});
       hear({kind, data, at});
     };
-    listen("/api/events", (source, again) => {
+    const rendered = body.dataset.event; // the stream starts with what has changed since
+    listen(rendered ? "/api/events?after=" + rendered : "/api/events", (source, again) => {
       for (const kind of kinds.concat("reset")) source.addEventListener(kind, (e) => {
         let data = {};
         try { data = JSON.parse(e.data); } catch { /* a hint without details */ }
@@ -298,8 +297,7 @@
       source.addEventListener("ready", () => {
         body.dataset.live = "leads";
         spread("connected", true);
-        // A new stream does not report what was missed, such as a decision that followed the page's rendering.
-        if (again || expectsDecision()) spread("reset", {});
+        if (again || !rendered) spread("reset", {});
         again = false;
       });
       source.addEventListener("error", () => {
@@ -319,10 +317,12 @@
       const channel = new BroadcastChannel(name);
       channel.onmessage = (e) => hear(e.data);
       body.dataset.live = "follows";
-      navigator.locks.query().then(({held}) => { // another tab may have relayed the decision while this page loaded
-        if (expectsDecision() && held.some((lock) => lock.name === name)) tell(namesOf("reset", {}));
-      });
-      navigator.locks.request(name, () => new Promise(() => follow(channel))); // until this tab closes
+      // If another tab holds the stream, it may have relayed a change while this page loaded.
+      const catchUp = setTimeout(() => tell(namesOf("reset", {})), 500);
+      navigator.locks.request(name, () => new Promise(() => { // until this tab closes
+        clearTimeout(catchUp);
+        follow(channel);
+      }));
     } else follow(null);
   }
 
