@@ -28,6 +28,7 @@ const (
 type person struct {
 	key
 	name, id, email, token string
+	refreshToken           string
 	kind                   personKind
 	roles                  map[string]string // by space
 	serverRole             string

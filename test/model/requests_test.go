@@ -54,8 +54,17 @@ var noRedirects = &http.Client{
 	CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 }
 
-// do sends a request as a person, and repeats it while the server is unavailable.
-func (w *world) do(p *person, method, path, body string, headers ...string) (r response) {
+// do sends a request as a person, and repeats it if their access token has expired.
+func (w *world) do(p *person, method, path, body string, headers ...string) response {
+	r := w.sendAs(p, method, path, body, headers...)
+	if r.Status == http.StatusUnauthorized && strings.Contains(r.Body, "token_expired") && w.refresh(p) {
+		return w.sendAs(p, method, path, body, headers...)
+	}
+	return r
+}
+
+// sendAs repeats a request while the server is unavailable.
+func (w *world) sendAs(p *person, method, path, body string, headers ...string) (r response) {
 	if p.token != "" {
 		headers = append(headers, "Authorization", "Bearer "+p.token)
 	}

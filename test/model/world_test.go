@@ -92,8 +92,29 @@ func (w *world) signIn(p *person) {
 	if p.operator() {
 		password = testserver.OperatorPassword
 	}
-	p.token = w.call(&person{}, "POST", "/api/token", object{"email": p.email, "password": password}).Field("accessToken")
+	p.keepTokens(w.call(&person{}, "POST", "/api/token", object{"email": p.email, "password": password}))
 	p.id = w.get(p, "/api/users/me").Field("id")
+}
+
+func (p *person) keepTokens(r response) {
+	p.token = r.Field("accessToken")
+	p.refreshToken = r.Field("refreshToken")
+}
+
+// refresh replaces an expired access token, because a slow sequence outlives it. It reports whether the session lives.
+func (w *world) refresh(p *person) bool {
+	path, client := "/api/token", &person{}
+	if p.kind == widgetUser {
+		path = "/api/embed/token?space=" + blog
+		client.kind = widgetUser
+	}
+
+	r := w.try(client, "POST", path, object{"refreshToken": p.refreshToken})
+	if r.Status != http.StatusOK {
+		return false
+	}
+	p.keepTokens(r)
+	return true
 }
 
 // newName returns a person's next display name. Former names stay in staff records, such as the audit log.
@@ -118,9 +139,12 @@ func (w *world) signUp(name string) *person {
 	p.email = address.word + "@example.org"
 	r := w.call(p, "POST", "/api/users/signup", object{"email": p.email, "password": testserver.Password,
 		"name": w.newName(p, uint64(p.key)<<40), "handle": name, "tokens": true})
-	var created struct{ Tokens struct{ AccessToken string } }
+	var created struct {
+		Tokens struct{ AccessToken, RefreshToken string }
+	}
 	must(0, json.Unmarshal([]byte(r.Body), &created))
 	p.id, p.token = r.Field("id"), created.Tokens.AccessToken
+	p.refreshToken = created.Tokens.RefreshToken
 	for verified := false; !verified; {
 		if link := verifyLink.FindStringSubmatch(w.smtp.Next().Text); link != nil {
 			verified = w.call(&person{}, "POST", "/api/users/verify/confirm", object{"token": link[1]}).Status == 200
@@ -215,10 +239,10 @@ func (w *world) populate() {
 	}
 
 	popup := browser.New(w.t, w.url, blogOrigin, blog)
-	dee.token, _ = popup.Tokens("code", popup.Authorize(dee.email, testserver.Password))
+	dee.token, dee.refreshToken = popup.Tokens("code", popup.Authorize(dee.email, testserver.Password))
 	dee.kind = widgetUser
 	guest := w.addPerson("a guest", widgetUser)
-	guest.token, _ = popup.Tokens("guestName", "Gus")
+	guest.token, guest.refreshToken = popup.Tokens("guestName", "Gus")
 
 	w.clubKey = w.addKey("the club's key", club, "read", "moderate", "judge", "events")
 	w.clubKey.roles[club] = "moderator"
