@@ -1,8 +1,10 @@
 package node
 
 import (
+	"fmt"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -70,4 +72,14 @@ func TestBookmarksSurviveFormat11(t *testing.T) {
 	n = program{newest: domain.Format11}.open(t, fs)
 	defer closeNode(t, n)
 	check("after a rebuild")
+
+	item := string(want[0][:])
+	hasRow := func() bool {
+		return strings.Contains(strings.Join(holding(t, n.store.State("users"), item), " "), fmt.Sprintf("%x", item))
+	}
+	assert.Equal(t, "a bookmark has a row", hasRow(), true)
+	b.must(second(n.users.RemoveUser(ctx, domain.RemoveUser{Meta: b.meta(), User: user, PasswordHash: "hash"})))
+	want = nil
+	check("of a deleted account")
+	assert.Equal(t, "a deleted account's bookmark has a row", hasRow(), false)
 }
