@@ -40,6 +40,9 @@ func (n *Node) WaitIdle(ctx context.Context) error {
 	}
 }
 
+// DueJobs names the background jobs that have work now. A test that moves the clock calls it until it is empty.
+func (n *Node) DueJobs() []string { return n.background.Due() }
+
 // checkIdle returns nil if no event is waiting for a consumer, and otherwise the reason.
 func (n *Node) checkIdle(ctx context.Context) error {
 	groups := n.replicas()

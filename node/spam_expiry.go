@@ -52,7 +52,7 @@ func (n *Node) startSpamExpiry(running context.Context) {
 	n.running.Go(func() {
 		select {
 		case <-n.caught:
-			jobs.Run(running, n.log, job)
+			n.background.Start(running, job)
 		case <-running.Done():
 		}
 	})

@@ -5,6 +5,7 @@ import (
 	"crypto/subtle"
 	"crypto/tls"
 	"errors"
+	"fmt"
 	"net"
 	"net/http"
 	"net/http/pprof"
@@ -19,7 +20,8 @@ import (
 // metricsConnections limits a metrics port that other machines can reach. Each can take half a megabyte.
 const metricsConnections = 16
 
-// serveAdmin serves metrics until the listener closes. On a loopback address, it also serves profiles.
+// serveAdmin serves metrics until the listener closes. On a loopback address, it also serves profiles, and the
+// names of the background jobs that are due.
 func serveAdmin(ln net.Listener, n *node.Node, cfg config.Config) error {
 	mux := http.NewServeMux()
 	if cfg.AdminRemote() {
@@ -32,6 +34,11 @@ func serveAdmin(ln net.Listener, n *node.Node, cfg config.Config) error {
 		mux.HandleFunc("GET /debug/pprof/profile", pprof.Profile)
 		mux.HandleFunc("GET /debug/pprof/symbol", pprof.Symbol)
 		mux.HandleFunc("GET /debug/pprof/trace", pprof.Trace)
+		mux.HandleFunc("GET /debug/jobs", func(w http.ResponseWriter, _ *http.Request) {
+			for _, name := range n.DueJobs() {
+				fmt.Fprintln(w, name)
+			}
+		})
 	}
 	s := &http.Server{Handler: mux, ReadHeaderTimeout: 5 * time.Second, MaxHeaderBytes: 16 << 10}
 	err := s.Serve(ln)

@@ -18,8 +18,12 @@ type Job struct {
 	Wake  <-chan struct{} // optional: runs the job before Every has passed
 	Ready func() bool     // optional: for example, this node leads the control service
 
+	Continuous bool // Step waits for work or limits its CPU time, so the job never counts as due; see [Runner.Due]
+
 	// Step is called again at once while it reports more work.
 	Step func(context.Context) (more bool, err error)
+
+	resting chan time.Time // optional: offers the time of the next run while the job rests, or zero if it has none
 }
 
 // errNotYet says that a job waits for another node, a service or the cluster format. It is not logged.
@@ -35,18 +39,33 @@ func Run(ctx context.Context, log *slog.Logger, j Job) {
 		}
 		failures.record(ctx, err)
 		if err != nil && j.Retry > 0 {
-			pause(ctx, j.Retry)
+			j.rest(ctx, time.Now().Add(j.Retry), nil)
 			continue
 		}
-		var due <-chan time.Time
+		var next time.Time
 		if j.Every > 0 {
-			due = time.After(shard.UntilMultiple(j.Every)) // aligned timers wake an idle node less often
+			next = time.Now().Add(shard.UntilMultiple(j.Every)) // aligned timers wake an idle node less often
 		}
+		j.rest(ctx, next, j.Wake)
+	}
+}
+
+// rest waits until a time, unless that is zero, or until the job is woken.
+func (j *Job) rest(ctx context.Context, until time.Time, wake <-chan struct{}) {
+	var due <-chan time.Time
+	if !until.IsZero() {
+		due = time.After(time.Until(until))
+	}
+
+	for {
 		select {
+		case j.resting <- until:
+			continue
 		case <-due:
-		case <-j.Wake:
+		case <-wake:
 		case <-ctx.Done():
 		}
+		return
 	}
 }
 

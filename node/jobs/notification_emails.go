@@ -49,6 +49,8 @@ func (r *Runner) NotificationEmails() []Job {
 				Retry: emailRetry,
 				Ready: feed.leads,
 				Step:  feed.step,
+
+				Continuous: true,
 			})
 		}
 	}

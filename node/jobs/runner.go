@@ -52,6 +52,7 @@ type Runner struct {
 	erasureBegun chan struct{} // wakes the erasure job
 	imagesErased chan struct{} // wakes the image cleanup
 	reevaluation reevaluation
+	started      startedJobs
 }
 
 // ReadModel is the read model that serves requests.
@@ -91,6 +92,7 @@ func NewRunner(r *Runner) *Runner {
 // Start runs jobs until ctx ends.
 func (r *Runner) Start(ctx context.Context, jobs ...Job) {
 	for _, j := range jobs {
+		j = r.started.add(j)
 		r.Go(func() { Run(ctx, r.Log, j) })
 	}
 }
@@ -98,8 +100,9 @@ func (r *Runner) Start(ctx context.Context, jobs ...Job) {
 // StartOnLeader runs a job, after one interval, whenever this node leads the control service.
 func (r *Runner) StartOnLeader(ctx context.Context, j Job) {
 	j.Ready = func() bool { return r.LeadsControl() && r.Format() >= domain.Format6 }
+	j = r.started.add(j)
 	r.Go(func() {
-		pause(ctx, j.Every)
+		j.rest(ctx, time.Now().Add(j.Every), nil)
 		Run(ctx, r.Log, j)
 	})
 }

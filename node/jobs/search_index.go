@@ -28,5 +28,7 @@ func (r *Runner) SearchIndex(step func(context.Context) (more bool, err error)) 
 			pause(ctx, indexRest*time.Since(start))
 			return more, err
 		},
+
+		Continuous: true,
 	}
 }

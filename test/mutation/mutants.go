@@ -478,7 +478,7 @@ var mutants = []mutant{
 	{"26", "A server does not start the purge", "node/background.go",
 		"run(n.runPurge)", "", "./test/soak", "TestMonths"},
 	{"26", "A server does not start the expiry of spam", "node/spam_expiry.go",
-		"jobs.Run(running, n.log, job)", "_ = job", "./test/soak", "TestMonths"},
+		"n.background.Start(running, job)", "_ = job", "./test/soak", "TestMonths"},
 	{"26", "A server does not start the cleanup of shards", "runtime/shard/actor.go",
 		"a.tidy()", "", "./test/soak", "TestMonths"},
 	{"26", "A server does not start the expiry of events", "runtime/shard/actor.go",

@@ -142,7 +142,7 @@ func (r *retention) checkpoints(first, last time.Time) (all []checkpoint) {
 
 // idleUntil lets time pass without requests, because the periods must also hold on an idle server.
 func (r *retention) idleUntil(end time.Time) {
-	r.awaitSpamExpiry()
+	r.awaitJobs()
 	for r.clock.Now().Before(end) {
 		r.pass(min(time.Hour, end.Sub(r.clock.Now())))
 		for range 4 {

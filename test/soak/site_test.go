@@ -46,6 +46,8 @@ type node struct {
 	admin   string // the URL of pprof
 	args    []string
 	process *exec.Cmd
+
+	peakMemory int // see [site.sampleMemory]
 }
 
 func startSite(t *testing.T, nodes int) *site {

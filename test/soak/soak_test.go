@@ -13,7 +13,8 @@ import (
 var long = flag.Bool("long", false, "also run the tests of make soak")
 
 const (
-	maxRSS = 280 << 20
+	// maxMemory limits the anonymous memory of each node.
+	maxMemory = 280 << 20
 	// maxGrowth limits the last measurement, relative to the first.
 	maxGrowth = 1.5
 )
@@ -74,10 +75,9 @@ func (s *site) checkGrowth(first, last usage) {
 	s.t.Logf("review queue: %s", s.operator.do("GET /api/tickets/counts", nil).body)
 
 	for _, n := range s.nodes {
-		peak := s.peakRSS(n)
-		s.t.Logf("peak RSS: %d MiB", peak>>20)
-		if peak > maxRSS {
-			s.t.Errorf("the peak RSS is above %d MiB", maxRSS>>20)
+		s.t.Logf("peak of anonymous memory: %d MiB", n.peakMemory>>20)
+		if n.peakMemory > maxMemory {
+			s.t.Errorf("the peak of anonymous memory is above %d MiB", maxMemory>>20)
 		}
 	}
 }

@@ -37,17 +37,20 @@ func (s *site) pass(d time.Duration) {
 		for range backlogNudges {
 			s.advance(nudge)
 		}
-		s.awaitSpamExpiry()
 	}
+	s.awaitJobs()
 }
 
-// awaitSpamExpiry waits until the expiry job has worked off its backlog, which can take longer than backlogNudges. A
-// step would make it time out, and a notice that is given late postpones the deletion by as much.
-func (s *site) awaitSpamExpiry() {
-	s.await("the spam expiry job is idle", func() bool {
-		return !slices.ContainsFunc(s.nodes, func(n *node) bool {
-			return bytes.Contains(s.admin(n, "/debug/pprof/goroutine?debug=1"), []byte("expiry.(*Job).Step"))
-		})
+// awaitJobs waits until all due background jobs have finished. A job that waits for a timer makes its node look idle,
+// and the next step would make it time out. A notice about spam that is given late postpones the deletion by as much.
+func (s *site) awaitJobs() {
+	hasDueJobs := func(n *node) bool { return len(s.admin(n, "/debug/jobs")) > 0 }
+	poll.Until(s.t, "no background job is due", func() bool {
+		if !slices.ContainsFunc(s.nodes, hasDueJobs) {
+			return true
+		}
+		s.advance(nudge)
+		return false
 	})
 }
 
@@ -84,6 +87,9 @@ func (s *site) waitIdle() {
 		idle++
 		if slices.ContainsFunc(s.nodes, s.busy) {
 			idle = 0
+		}
+		for _, n := range s.nodes {
+			s.sampleMemory(n)
 		}
 		return idle == idlePolls
 	})

@@ -105,7 +105,7 @@ func (tr *traffic) step(d time.Duration) {
 
 	tr.pass(d)
 	if tr.comments%(30*commentsPerDay) == 0 {
-		tr.t.Logf("day %d: %d comments, peak RSS %d MiB", tr.day(), tr.comments, tr.peakRSS(tr.nodes[0])>>20)
+		tr.t.Logf("day %d: %d comments, peak memory %d MiB", tr.day(), tr.comments, tr.nodes[0].peakMemory>>20)
 	}
 }
 

@@ -58,11 +58,12 @@ func (s *site) admin(n *node, path string) []byte {
 	return r.body
 }
 
-// peakRSS returns the most memory that a node has had since its start, in bytes.
-func (s *site) peakRSS(n *node) int {
+// sampleMemory updates a node's peak of anonymous memory, for which the kernel keeps no maximum. The rest of the RSS is
+// pages of the binary, which one machine evicts and another keeps.
+func (s *site) sampleMemory(n *node) {
 	status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", n.process.Process.Pid))
 	s.must(err)
-	return s.numberAfter("VmHWM:", status) << 10
+	n.peakMemory = max(n.peakMemory, s.numberAfter("RssAnon:", status)<<10)
 }
 
 func (s *site) numberAfter(label string, text []byte) int {
