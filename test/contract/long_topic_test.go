@@ -76,6 +76,12 @@ func (l *longTopic) staysPut(what, selector string, action func()) {
 	}
 }
 
+// leave runs a script that navigates. The timer lets the browser answer first, because the navigation could lose that.
+func (l *longTopic) leave(script string) {
+	l.t.Helper()
+	ask[bool](l.tab, `setTimeout(() => `+script+`), true`)
+}
+
 func TestNextUnreadReachesEveryReply(t *testing.T) {
 	t.Parallel()
 	l := openLongTopic(t)
@@ -137,10 +143,10 @@ func TestLongTopicKeepsThePlace(t *testing.T) {
 	l.run(chromedp.KeyEvent("A draft"))
 	top := ask[float64](l.tab, topOf(comment))
 	restored := fmt.Sprintf(`document.activeElement.value === "A draft" && Math.abs(%s - %f) < 3`, topOf(comment), top)
-	ask[bool](l.tab, `location.reload(), true`)
+	l.leave(`location.reload()`)
 	l.waitFor("a reload restores the place and the draft", `!window.samePage && `+restored)
 	l.visit("/")
-	ask[bool](l.tab, `history.back(), true`)
+	l.leave(`history.back()`)
 	l.waitFor("Back restores the place and the draft", restored)
 
 	// The server stores the first attempt, but its response is lost.
@@ -186,12 +192,12 @@ func TestDraftsSurviveBackAndARemovedParent(t *testing.T) {
 
 	const drafts = `[...document.querySelectorAll(".composer textarea")].map(f => f.value).join("|")`
 	l.visit("/")
-	ask[bool](l.tab, `history.back(), true`)
+	l.leave(`history.back()`)
 	l.waitFor("Back restores each draft in its own form", drafts+` === "A reply|A new comment"`)
 
 	l.op.must(t, 204, "DELETE", "/api/posts/"+l.post+"/comments/"+parent+"?reason=Off+topic", nil, "If-Match", "*")
 	l.awaitListed(`"commentCount":300`)
-	ask[bool](l.tab, `location.reload(), true`)
+	l.leave(`location.reload()`)
 	l.waitFor("the reply's draft moves to the remaining form", drafts+` === "A new comment\n\nA reply"`)
 	l.shows("#notice", "Show your draft")
 }
