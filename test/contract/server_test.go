@@ -29,11 +29,15 @@ const (
 	operatorPassword = "correct-horse-battery"
 )
 
+// buildDir has the binary, if a test has needed it.
+var buildDir string
+
 var binary = sync.OnceValues(func() (string, error) {
 	dir, err := os.MkdirTemp("", "ticketing-contract")
 	if err != nil {
 		return "", err
 	}
+	buildDir = dir
 	path := filepath.Join(dir, "ticketing")
 	out, err := exec.Command("go", "build", "-ldflags=-w", "-o", path, "ticketing/cmd/ticketing").CombinedOutput()
 	if err != nil {
@@ -44,9 +48,7 @@ var binary = sync.OnceValues(func() (string, error) {
 
 func TestMain(m *testing.M) {
 	code := cluster.Run(m)
-	if path, err := binary(); err == nil {
-		_ = os.RemoveAll(filepath.Dir(path))
-	}
+	_ = os.RemoveAll(buildDir)
 	os.Exit(code)
 }
 

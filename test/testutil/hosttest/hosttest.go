@@ -79,13 +79,17 @@ func GoGuest(t testing.TB) []byte {
 	return BuildGo(t, checkout.Path("test/testutil/hosttest/testdata/goguest"))
 }
 
+// goFlags replaces the test's own flags in a build for WebAssembly. They are those of the Makefile, which package
+// authoring inherits, so that Go's library is compiled once.
+const goFlags = "GOFLAGS=-gcflags=all=-dwarf=false"
+
 // BuildGo builds the rule in a directory with the stock Go toolchain.
 func BuildGo(t testing.TB, dir string) []byte {
 	t.Helper()
 	out := filepath.Join(t.TempDir(), "guest.wasm")
 	build := exec.Command("go", "build", "-buildmode=c-shared", "-ldflags=-s -w", "-trimpath", "-o", out, "main.go")
 	build.Dir = dir
-	build.Env = append(os.Environ(), "GOOS=wasip1", "GOARCH=wasm", "CGO_ENABLED=0", "GOFLAGS=")
+	build.Env = append(os.Environ(), "GOOS=wasip1", "GOARCH=wasm", "CGO_ENABLED=0", goFlags)
 	if text, err := build.CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, text)
 	}
