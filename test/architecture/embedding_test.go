@@ -28,7 +28,7 @@ func TestEditedFilesAreEmbeddedInSmallPackages(t *testing.T) {
 
 	for _, dir := range embedders {
 		if n := len(importers[module+"/"+dir]); n > maxEmbedderImporters {
-			t.Errorf("an edit of a file that %s embeds recompiles %d packages: embed it in a package of its own", dir, n+1)
+			t.Errorf("an edit of a file that %s embeds recompiles %d packages: give it its own package", dir, n+1)
 		}
 	}
 	if !slices.Contains(embedders, "gateway/web/static") {

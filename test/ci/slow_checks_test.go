@@ -97,7 +97,7 @@ func newRepository(t *testing.T) string {
 
 func wantToRun(t *testing.T, dir, after string, checks ...string) {
 	t.Helper()
-	want := slices.DeleteFunc(slices.Clone(slowChecks), func(check string) bool { return slices.Contains(checks, check) })
+	want := slices.DeleteFunc(slices.Clone(slowChecks), func(c string) bool { return slices.Contains(checks, c) })
 	if got := strings.Fields(shell(t, dir, ".ci/unchanged-checks")); !slices.Equal(got, want) {
 		t.Errorf("after %s, CI leaves out %v, want %v", after, got, want)
 	}
@@ -141,8 +141,11 @@ func TestMakeLeavesOutOnlyTheNamedCheck(t *testing.T) {
 		runs := map[string]bool{
 			"php-types":    strings.Contains(plan, ".ci/php/check-types"),
 			"engine":       !strings.Contains(plan, "TestEngineMatchesItsSource"),
-			"model-server": strings.Contains(plan, ".ci/llama/install") || !strings.Contains(plan, "TestChatWithLlamaServer"),
+			"model-server": !strings.Contains(plan, "TestChatWithLlamaServer"),
 			"arm64":        strings.Contains(plan, "qemu-aarch64"),
+		}
+		if strings.Contains(plan, ".ci/llama/install") != runs["model-server"] {
+			t.Errorf("with LEAVE_OUT=%s, the model server's installation does not match its test", leftOut)
 		}
 		for _, check := range slowChecks {
 			if runs[check] == (check == leftOut) {

@@ -30,7 +30,8 @@ func TestPagesShowChangesFromBeforeTheirStream(t *testing.T) {
 			first.shows("#thread", text) // so it has relayed the change
 		}
 
-		ask[bool](b, `(history.replaceState(null, "", "/posts/`+post+`"), document.write(rendered), document.close(), true)`)
+		ask[bool](b, `history.replaceState(null, "", "/posts/`+post+`"), true`)
+		ask[bool](b, `document.write(rendered), document.close(), true`)
 		b.shows("#thread", text)
 		b.waitFor("the page "+role, `document.body.dataset.live === "`+role+`"`)
 	}
