@@ -94,6 +94,7 @@ func TestQuotesRevealNothing(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			s := testserver.Start(t, testserver.WithSpaces("chess"))
+			must(s.Operator.Retire(s.Ctx, "toxicity", "*", "")) // it takes some IDs in links for disguised insults
 			check(t, s, newQuoteFixture(s))
 		})
 	}
