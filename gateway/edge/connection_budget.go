@@ -20,7 +20,7 @@ const (
 
 const (
 	// browserUsage is more than the connections of one browser take.
-	browserUsage = 512 << 10
+	browserUsage = 1 << 20
 
 	// Data in sockets counts twice, because it is outside the memory limit. It must fit into what the limit leaves.
 	socketWeight = 2
