@@ -75,6 +75,7 @@ package:
 TAGS := integration,chaos,netns,released,mutants,peers,docker
 
 ## check: run the linters and type checkers of all languages, and fail if a generated file is out of date
+check: export GOGC = 400
 check: deps
 	@test -z "$$(gofmt -l $$(git ls-files '*.go'))" || { gofmt -l $$(git ls-files '*.go'); echo "run gofmt"; exit 1; }
 	$(GO) vet -tags $(TAGS) ./... $(GOFUN)
@@ -207,14 +208,9 @@ RACE    := -race -tags pebblegozstd $(foreach p,frontend ssa backend/...,-gcflag
 RACE    += -toolexec '"$(CURDIR)/.ci/race-toolexec"' '-gcflags=github.com/cockroachdb/pebble/v2=-dwarf=false -no-iterator-stacks'
 # .ci/run replaces go test with a wrapper that records durations.
 GOTEST  ?= $(GO) test
-# Compiling is half of a short run. The compiler collects garbage as rarely as in make build, and does not optimize the
-# server tests, or the libraries that only tests use.
-UNOPTIMIZED := $(addprefix ticketing/test/,server/... model architecture testutil/testserver) \
-               $(addprefix github.com/,getkin/... google/go-cmp/... mmcdole/... a-h/parse a-h/templ/parser/...) \
-               go.yaml.in/yaml/v4/... pgregory.net/rapid
-COMPILE := -toolexec 'env GOGC=400' $(foreach p,$(UNOPTIMIZED),'-gcflags=$(p)=-dwarf=false -N -l -c=1')
-# CI does not use cached test results.
-TEST     = $(GOTEST) -vet=off -timeout 30m $(COMPILE) $(if $(CI),-count=1)
+# Compiling is half of a short run, so the compiler collects garbage as rarely as in make build. CI does not use cached
+# test results.
+TEST     = $(GOTEST) -vet=off -timeout 30m -toolexec 'env GOGC=400' $(if $(CI),-count=1)
 # Some packages mostly wait for timers, so one more runs than there are cores.
 JOBS    ?= $(shell echo $$(($$(getconf _NPROCESSORS_ONLN) + 1)))
 PARTS   := test-processes test-tools test-race
