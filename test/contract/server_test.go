@@ -93,8 +93,15 @@ func serveWith(t *testing.T, dir string, env []string, wrap ...string) *server {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return start(t, dir, http.DefaultClient, env,
-		append(wrap, path, "serve", "--dev", "--data", dir, "--http", "127.0.0.1:"+freePort(t))...)
+
+	if len(wrap) == 0 && fitsTemplate(dir, env) { // a wrapper watches or limits the first start too
+		copyTemplate(t, path, dir)
+	}
+	return start(t, dir, http.DefaultClient, env, append(wrap, serveCommand(t, path, dir)...)...)
+}
+
+func serveCommand(t *testing.T, program, dir string) []string {
+	return []string{program, "serve", "--dev", "--data", dir, "--http", "127.0.0.1:" + freePort(t)}
 }
 
 // start runs a serve command line with additional environment variables, and uses client to wait until the server is
