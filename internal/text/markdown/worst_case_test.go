@@ -6,9 +6,10 @@ import (
 	"fmt"
 	"runtime"
 	"strings"
-	"syscall"
 	"testing"
 	"time"
+
+	"golang.org/x/sys/unix"
 
 	"ticketing/domain"
 )
@@ -41,19 +42,25 @@ func TestDearTexts(t *testing.T) {
 	cost(longest("a\n")) // makes the parser
 	usual := cost(longest("a\n"))
 	for _, c := range dear {
-		if took := cost(longest(c)); took > 10*usual {
+		took := cost(longest(c))
+		for try := 1; try < 5 && took > 10*usual; try++ { // one measurement can include a garbage collection
+			took = cost(longest(c))
+		}
+		if took > 10*usual {
 			t.Errorf("%q, again and again, takes %v, and lines of one letter %v", c, took, usual)
 		}
 	}
 }
 
+// used reads the thread's CPU clock. Getrusage would be up to a scheduler tick behind, which is longer than most texts
+// take.
 func used(t *testing.T) time.Duration {
 	t.Helper()
-	var u syscall.Rusage
-	if err := syscall.Getrusage(syscall.RUSAGE_THREAD, &u); err != nil {
+	var now unix.Timespec
+	if err := unix.ClockGettime(unix.CLOCK_THREAD_CPUTIME_ID, &now); err != nil {
 		t.Fatal(err)
 	}
-	return time.Duration(u.Utime.Nano() + u.Stime.Nano())
+	return time.Duration(now.Nano())
 }
 
 func BenchmarkDear(b *testing.B) {
