@@ -173,6 +173,14 @@ func TestLongTopicKeepsThePlace(t *testing.T) {
 
 	l.press(own + " [data-icon=trash]")
 	l.shows(own+" .composer", "Delete your comment?")
+	// The page learns of the deletion from its event stream before the response arrives.
+	ask[bool](l.tab, fmt.Sprintf(`const relay = fetch; window.fetch = async (url, options) => {
+		const response = await relay(url, options);
+		if (options?.method !== "POST" || !url.includes("delete")) return response;
+		window.fetch = relay;
+		while (document.querySelector(%q)?.textContent.includes("A draft")) await new Promise(requestAnimationFrame);
+		return response;
+	}; true`, own+" > article"))
 	l.submit("deleting", comment)
 	l.waitFor("the reply is gone", fmt.Sprintf(`!document.querySelector(%q)`, own))
 	l.awaitListed(`"commentCount":300`)

@@ -51,7 +51,8 @@ export function focusComment(comment) {
  */
 export function keepingPlace(change, preferred) {
   const focused = document.activeElement;
-  const active = focused?.closest(".composer, article, li[id^=c-]");
+  // A form that has sent a change is about to close, so its comment keeps its place instead.
+  const active = focused?.closest(".composer:not([data-change]:has([aria-busy])), article, li[id^=c-]");
   const candidates = [
     preferred ?? [],
     active && !distance(active.querySelector("article") ?? active) ? active : [],
