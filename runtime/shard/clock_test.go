@@ -89,6 +89,8 @@ func TestFutureDatedEventsAndRepliesExpire(t *testing.T) {
 	keyed.Meta.ID = domain.KeyCommandID(domain.ID{1}, "POST /notes", "key")
 	w.ask("notes", opSet, keyed)
 
+	// The shard begins to measure the age of its events only once it has heard from its consumer.
+	eventually(t, "the consumer has reported", func() bool { return actor.Feed().heard("tally") })
 	w.tickAfter("notes", -year)
 	w.tickAfter("notes", 3*time.Hour)
 	eventually(t, "the events expire", func() bool {
