@@ -7,6 +7,7 @@ import (
 	"os"
 	"runtime"
 	"runtime/debug"
+	"strings"
 
 	"github.com/spf13/cobra"
 )
@@ -21,11 +22,16 @@ type build struct {
 	Platform string `json:"platform"`
 }
 
-// unstamped is the version of a binary that was built without version control information.
+// The linker sets these to the output of deploy/packaging/version.sh. They take precedence over Go's own version
+// control information, which a source archive lacks.
+var stampedVersion, stampedRevision, stampedTime string
+
+// unstamped is the version of a binary that was built without a version and without version control information.
 const unstamped = "(devel)"
 
 // buildMark returns a suffix that distinguishes unstamped binaries, so that operators can follow an upgrade. It is a
-// checksum of the file's first 32 KiB, which contain the linker's build ID.
+// checksum of the file's first 32 KiB, which contain the linker's build ID. The word "build" keeps it from being
+// taken for a commit.
 func buildMark() string {
 	f, err := os.Open("/proc/self/exe") // the running binary, even if the file has been replaced
 	if err != nil {
@@ -36,7 +42,7 @@ func buildMark() string {
 	if _, err := io.CopyN(sum, f, 32<<10); err != nil {
 		return ""
 	}
-	return fmt.Sprintf("-%08x", sum.Sum32())
+	return fmt.Sprintf("-build.%08x", sum.Sum32())
 }
 
 func readBuild() build {
@@ -47,9 +53,6 @@ func readBuild() build {
 	}
 	if info.Main.Version != "" {
 		b.Version = info.Main.Version
-	}
-	if b.Version == unstamped {
-		b.Version += buildMark()
 	}
 	tags := ""
 	for _, s := range info.Settings {
@@ -63,6 +66,16 @@ func readBuild() build {
 		case "-tags": // marks a nonstandard build
 			tags = "+" + s.Value
 		}
+	}
+
+	if stampedVersion != "" {
+		b.Version = stampedVersion
+		b.Revision = stampedRevision
+		b.Time = stampedTime
+		b.Modified = strings.HasSuffix(stampedVersion, "+dirty")
+	}
+	if b.Version == unstamped {
+		b.Version += buildMark()
 	}
 	b.Version += tags
 	return b
