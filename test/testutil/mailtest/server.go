@@ -67,14 +67,21 @@ const (
 	Plain         // no encryption
 )
 
-// New starts a server, which stops with the test.
+// New starts a server on loopback, which stops with the test.
 func New(t testing.TB, mode Mode) *Server {
 	t.Helper()
-	ln, err := net.Listen("tcp", "127.0.0.1:0")
+	return NewAt(t, mode, "127.0.0.1:0")
+}
+
+// NewAt is [New] for an address in the form host:port. The server's certificate also names that host.
+func NewAt(t testing.TB, mode Mode, address string) *Server {
+	t.Helper()
+	ln, err := net.Listen("tcp", address)
 	if err != nil {
 		t.Fatal(err)
 	}
-	cert, pool := certificate(t)
+	host, _, _ := net.SplitHostPort(address) // Listen has accepted it
+	cert, pool := certificate(t, host)
 	s := &Server{
 		t:         t,
 		Addr:      ln.Addr().String(),
@@ -230,8 +237,8 @@ type discard struct{}
 func (discard) Printf(string, ...any) {}
 func (discard) Println(...any)        {}
 
-// certificate returns a self-signed certificate for 127.0.0.1 and localhost, and a pool that trusts it.
-func certificate(t testing.TB) (tls.Certificate, *x509.CertPool) {
+// certificate returns a self-signed certificate for 127.0.0.1, localhost and host, and a pool that trusts it.
+func certificate(t testing.TB, host string) (tls.Certificate, *x509.CertPool) {
 	t.Helper()
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
@@ -246,6 +253,9 @@ func certificate(t testing.TB) (tls.Certificate, *x509.CertPool) {
 		IsCA:                  true,
 		BasicConstraintsValid: true,
 		KeyUsage:              x509.KeyUsageDigitalSignature | x509.KeyUsageCertSign,
+	}
+	if net.ParseIP(host) == nil {
+		c.DNSNames = append(c.DNSNames, host)
 	}
 	der, err := x509.CreateCertificate(rand.Reader, c, c, &key.PublicKey, key)
 	if err != nil {
