@@ -1,10 +1,12 @@
 #!/usr/bin/env bash
 # "image.sh DIR" writes ticketing_VERSION_oci.tar, an OCI archive with the image ticketing:VERSION for the architectures
 # in ARCHS. It needs no container engine. The settings in image.json are those of the Dockerfile.
+# Docker without the containerd image store reads only manifest.json, which names the images ticketing:VERSION-ARCH.
 # The format is specified at https://github.com/opencontainers/image-spec.
 # shellcheck source=deploy/packaging/common.sh
 source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
 version=$(version)
+name=ticketing:$(version oci)
 epoch=$(version epoch)
 layout=$tmp/layout
 mkdir -p "$layout/blobs/sha256"
@@ -53,13 +55,18 @@ for arch in ${ARCHS:-amd64 arm64}; do
 	store config.v1+json "$root/config" | jq -c --slurpfile layers "$root/layers" \
 		'{schemaVersion: 2, mediaType: "application/vnd.oci.image.manifest.v1+json", config: ., layers: $layers}' \
 		>"$root/manifest"
+	jq -c --arg name "$name-$arch" 'def blob: "blobs/" + (.digest | sub(":"; "/"));
+		{Config: (.config | blob), RepoTags: [$name], Layers: (.layers | map(blob))}' "$root/manifest" >>"$tmp/docker"
 	store manifest.v1+json "$root/manifest" |
 		jq -c --arg arch "$arch" '.platform = {os: "linux", architecture: $arch}' >>"$tmp/manifests"
 done
 
 index <"$tmp/manifests" >"$tmp/index"
 store index.v1+json "$tmp/index" |
-	jq -c --arg name "ticketing:$(version oci)" '.annotations = {"org.opencontainers.image.ref.name": $name}' |
-	index >"$layout/index.json"
+	jq -c --arg name "$name" '.annotations = {
+		"org.opencontainers.image.ref.name": $name,
+		"io.containerd.image.name": "docker.io/library/\($name)"
+	}' | index >"$layout/index.json"
+jq -sc . "$tmp/docker" >"$layout/manifest.json"
 echo '{"imageLayoutVersion":"1.0.0"}' >"$layout/oci-layout"
-archive --file "$out/ticketing_${version}_oci.tar" --directory "$layout" oci-layout index.json blobs
+archive --file "$out/ticketing_${version}_oci.tar" --directory "$layout" oci-layout index.json manifest.json blobs
