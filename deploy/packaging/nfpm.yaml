@@ -34,3 +34,4 @@ contents:
 scripts:
   postinstall: ../postinst.sh
   preremove: ../prerm.sh
+  postremove: ../postrm.sh
