@@ -1,0 +1,73 @@
+//go:build chaos && linux
+
+package installation
+
+import "ticketing/test/testutil/assert"
+
+const serviceConfig = "/etc/ticketing/node.yaml"
+
+// checkConfiguration makes mistakes that only show under the service's user and sandbox.
+func (s *packagedSite) checkConfiguration() {
+	s.t.Log("checking the configuration under sudo")
+	const check = "sudo ticketing config check"
+	s.run(check)
+	assert.Contains(s.t, "the configuration", s.run("sudo ticketing config print"), forumURL)
+
+	s.run("echo 'hots: [forum.example.org]' | sudo tee -a " + serviceConfig)
+	assert.Contains(s.t, "the check of a misspelled setting", s.refuse(check), "hots")
+	s.run("sudo sed -i /^hots:/d " + serviceConfig)
+
+	s.run("sudo chgrp root /etc/ticketing/upstream.key")
+	assert.Contains(s.t, "the check of an unreadable key", s.refuse(check), "upstream.key")
+	s.run("sudo chgrp ticketing /etc/ticketing/upstream.key")
+
+	s.run("sudo install -d -o ticketing /var/tmp/backups")
+	s.setBackupDirectory("/var/tmp/backups")
+	assert.Contains(s.t, "the check of a hidden directory", s.refuse(check), "/var/tmp")
+	s.setBackupDirectory("/var/backups/ticketing")
+	s.run(check)
+}
+
+// rescueOperator opens the data directory as root, with a umask that keeps other users out of root's files.
+func (s *packagedSite) rescueOperator() {
+	s.t.Log("rescuing the operator under sudo")
+	s.run("sudo systemctl stop ticketing")
+	s.run("umask 027 && sudo ticketing user rescue --email " + ownerEmail)
+	assert.Equal(s.t, "the files of other users", s.run("sudo find /var/lib/ticketing ! -user ticketing"), "")
+
+	s.run("sudo systemctl start ticketing")
+	s.awaitPosts()
+}
+
+// backUpOutsideSandbox moves the scheduled backups to a directory that the unit cannot write to, follows the remedy,
+// and moves them back. Each move makes a backup due, so the newest one then contains all posts.
+func (s *packagedSite) backUpOutsideSandbox() {
+	s.t.Log("backing up to a directory outside the sandbox")
+	apply := manualSteps(s.t, "single-node.md", "Files and settings", 1)[0]
+	s.run("sudo install -d -o ticketing /srv/backups")
+	s.setBackupDirectory("/srv/backups")
+
+	check, _ := s.try("sudo ticketing config check")
+	assert.Contains(s.t, "the check of a read-only directory", check, "ReadWritePaths")
+	s.run("sudo systemctl restart ticketing")
+	s.await("{ sudo ticketing status || true; } | grep ReadWritePaths")
+
+	s.run("sudo mkdir /etc/systemd/system/ticketing.service.d")
+	s.run("sudo tee /etc/systemd/system/ticketing.service.d/override.conf", "[Service]", "ReadWritePaths=/srv/backups")
+	s.run("sudo systemctl daemon-reload")
+	s.run(apply)
+	s.await("ls /srv/backups/*.age")
+	s.await("sudo ticketing status")
+
+	s.setBackupDirectory("/var/backups/ticketing")
+	s.run(apply)
+	s.await("sudo find /var/backups/ticketing -name '*.age' -newer " + serviceConfig + " | grep .")
+	s.await("sudo ticketing status")
+}
+
+// setBackupDirectory edits the setting backup.to that init has written.
+func (s *packagedSite) setBackupDirectory(dir string) {
+	s.t.Helper()
+	s.run(`sudo sed -i -E 's|^( +to:) .*|\1 ` + dir + `|' ` + serviceConfig)
+	s.run("sudo grep 'to: " + dir + "' " + serviceConfig)
+}
