@@ -1,25 +1,20 @@
-# A minimal image that contains only the binary and the public CA certificates.
+# A minimal image that contains only the binary, the public CA certificates and their license notices. make release
+# builds the same image without a container engine, from the settings in deploy/packaging/image.json.
 #
-# The image has no shell, so it has no HEALTHCHECK. Probe it from outside, over HTTPS on port 8443: GET /readyz returns 200 when the node
-# can serve requests and 503 otherwise, and GET /healthz is the liveness check.
+# The image has no shell, so it has no HEALTHCHECK. Probe it from outside, over HTTPS on port 8443: GET /readyz returns
+# 200 when the node can serve requests and 503 otherwise, and GET /healthz is the liveness check.
 FROM golang:1.26 AS build
 WORKDIR /src
 COPY go.mod go.sum ./
 COPY internal/gofun/go.mod internal/gofun/
 RUN go mod download
 COPY . .
-RUN CGO_ENABLED=0 go build -trimpath -ldflags='-s -w' -o /out/ticketing ./cmd/ticketing \
-	&& install -d -m 0700 /out/volumes/data \
-	&& install -d -m 0700 /out/volumes/backups \
-	&& install -d -m 1777 /out/volumes/tmp
+RUN deploy/packaging/rootfs.sh /out
 
 FROM scratch
-# Used to verify ACME servers, SMTP servers and trace collectors.
-COPY --from=build /etc/ssl/certs/ca-certificates.crt /etc/ssl/certs/ca-certificates.crt
-COPY --from=build /out/ticketing /ticketing
-# A new volume inherits the owner and mode of /data. Copy the parent: COPY preserves modes only for a directory's contents.
-# The same goes for a volume at /backups, for backup.to.
-# Imports and config check need /tmp. With a read-only root file system, mount a tmpfs or an emptyDir there.
+COPY --from=build /out/files /
+# Copy the parent of /data, /backups and /tmp, because COPY preserves modes only for a directory's contents.
+# With a read-only root file system, mount a tmpfs or an emptyDir at /tmp.
 COPY --from=build --chown=65532:65532 /out/volumes /
 USER 65532:65532
 WORKDIR /

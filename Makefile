@@ -18,15 +18,18 @@ export CGO_ENABLED = 0
 # LEAVE_OUT names slow toolchain checks that do not run: php-types, engine, model-server or arm64. .ci/run sets it.
 left_out = $(filter $(1),$(LEAVE_OUT))
 
+# These linker flags set the version. If the script cannot determine it, the binary is built without them.
+STAMP = $$(./deploy/packaging/version.sh ldflags)
+
 .PHONY: run cluster demo check lint-api vulncheck bench bench-peers
-.PHONY: help rules build install deps fuzz compare-release screenshots package
+.PHONY: help rules build install deps fuzz compare-release screenshots package release
 
 ### Building and running
 
 ## build: build bin/ticketing
 build:
 	@test -e bin/ticketing || echo "The first build takes several minutes. Later builds reuse its work."
-	GOGC=400 $(GO) build -ldflags='-s -w' -o bin/ticketing ./cmd/ticketing
+	GOGC=400 $(GO) build -ldflags="-s -w $(STAMP)" -o bin/ticketing ./cmd/ticketing
 
 ## help: list the targets
 help:
@@ -67,7 +70,11 @@ deps:
 
 ## package: build a .deb and a .tar.gz in dist; ARCH=arm64 or ARCH=amd64 selects another architecture
 package:
-	mkdir -p dist && ./deploy/packaging/build.sh dist
+	./deploy/packaging/build.sh dist
+
+## release: build the packages, the container image, the WordPress plugin, the clients, SBOMs and checksums in dist
+release:
+	./deploy/packaging/release.sh dist
 
 ### Linters and generated files
 
@@ -103,6 +110,12 @@ check-components:
 		$(GO) tool templ fmt -stdin-filepath $$file < $$file | diff -u $$file - || { echo "run make components"; exit 1; }; \
 	done
 	$(GO) tool templ generate -check -path gateway
+
+## check-workflows: run actionlint on the GitHub workflows, as make check does
+.PHONY: check-workflows
+check: check-workflows
+check-workflows:
+	$(GO) tool -modfile=.ci/actionlint.mod actionlint .github/workflows/*.yml
 
 ## check-python: run Ruff and mypy, as make check does
 PYTHON_SOURCES := examples/model-server/*.py .ci/llama/*.py plugins/trainer/corpus/*.py plugins/trainer/encoder/*.py \
@@ -145,7 +158,7 @@ check-clients: deps
 ## wordpress: build the WordPress plugin, dist/ticketing-moderation.zip
 .PHONY: wordpress check-php
 wordpress:
-	mkdir -p dist && $(GO) run ./integrations/wordpress/buildzip > dist/ticketing-moderation.zip
+	mkdir -p dist && $(GO) run -ldflags="$(STAMP)" ./integrations/wordpress/buildzip > dist/ticketing-moderation.zip
 
 ## check-php: run PHP_CodeSniffer and Mago's type check, as make check does; the first run compiles Mago
 check: check-php
@@ -215,7 +228,7 @@ TEST     = $(GOTEST) -vet=off -timeout 30m -toolexec 'env GOGC=400' $(if $(CI),-
 JOBS    ?= $(shell echo $$(($$(getconf _NPROCESSORS_ONLN) + 1)))
 PARTS   := test-processes test-tools test-race
 TESTS   := test test-short test-full test-integration test-peers test-compose test-lag race faults chaos soak \
-           mutants $(PARTS)
+           mutants test-release $(PARTS)
 .PHONY: $(TESTS)
 
 $(TESTS): export GORACE = atexit_sleep_ms=0
@@ -285,6 +298,10 @@ test-peers: deps
 test-compose:
 	$(TEST) -count=1 -tags docker -run 'TestCompose$$' ./deploy/packaging
 
+## test-release: build the release of HEAD from a clone and from a source archive, and compare and inspect its files
+test-release:
+	$(TEST) -count=1 -timeout 60m -tags chaos -run 'TestRelease$$' ./deploy/packaging
+
 ## race: run the tests of make test-full with the race detector, except the files tagged !race
 race:
 	CGO_ENABLED=1 $(TEST) $(RACE) -timeout 90m $(UNIT)
@@ -314,9 +331,11 @@ chaos: deps build faults
 		-run 'Chaos|Crash|PowerLoss|Kill' -v ./bench ./runtime/... ./actors/control/... ./node/... ./test/...
 	$(TEST) -timeout 0 -run TestSequences ./test/model -rapid.seed 1 -rapid.checks $(SEQUENCES) -sample 8
 
-## faults: run the process tests at full size, including those under heavy load that CI leaves out; needs root
+## faults: run the process tests at full size, and the installation tests under systemd and Podman; needs root
 faults: deps
+	./.ci/installation/install
 	$(TEST) -tags chaos -timeout 90m -p 1 -parallel 3 $(PROCESSES)
+	$(TEST) -tags chaos -timeout 90m -count=1 ./test/installation
 
 ## soak: simulate two years of a quiet site on one node, and three months on three; needs Linux on amd64
 soak:

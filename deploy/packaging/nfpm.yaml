@@ -1,7 +1,8 @@
 # Definition of the .deb package. build.sh runs nfpm in its staging directory.
 name: ticketing
 arch: ${ARCH}
-version: ${VERSION}
+version: ${DEB_VERSION}
+version_schema: none
 section: net
 maintainer: The maintainers of ticketing <maintainers@ticketing.invalid>
 description: |

@@ -24,7 +24,7 @@ while IFS=$'\t' read -r module root path; do
 		notices=()
 		for file in "$path"/*; do
 			name=${file##*/}
-			if [[ ! -f $file || $name = *.go ]]; then
+			if [[ ! -f $file || $name = *.go || $name = go.* ]]; then
 				continue
 			elif [[ ${name^^} =~ ^(.*LICEN[CS]E.*|COPYING.*|(NOTICE|PATENTS|COPYRIGHT)(\.TXT|\.MD)?)$ ]]; then
 				notices+=("$file")

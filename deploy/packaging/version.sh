@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Prints the version of this source tree, which is a Git checkout or the output of git archive.
 #
-# Usage: version.sh [semver|python|oci|epoch|ldflags]
+# Usage: version.sh [semver|deb|python|oci|epoch|ldflags]
 #
 # A commit with the tag v1.2.3 or v1.2.3-rc.1 has that version. Any other commit has a pseudo-version as Go defines it,
 # which sorts after the preceding tag, and then by commit time. A tree that differs from its commit adds "+dirty".
@@ -15,6 +15,7 @@ placeholder="\$Format:%H %ct %T %(describe:tags=true,match=$tags)\$"
 
 # archive_tree prints the ID of the Git tree that an unpacked archive has now.
 archive_tree() (
+	set -e
 	GIT_DIR=$(mktemp -d)
 	trap 'rm -rf "$GIT_DIR"' EXIT
 	export GIT_DIR GIT_WORK_TREE=$PWD GIT_CONFIG_GLOBAL=/dev/null
@@ -27,7 +28,8 @@ archive_tree() (
 dirty=
 if [[ $(<$stamp) != "$placeholder" ]]; then
 	read -r commit epoch tree described <$stamp
-	[[ $(archive_tree) = "$tree" ]] || dirty=dirty
+	unpacked=$(archive_tree)
+	[[ $unpacked = "$tree" ]] || dirty=dirty
 elif [[ -e .git ]] && commit=$(git rev-parse HEAD); then
 	epoch=$(git log -1 --no-show-signature --format=%ct)
 	described=$(git describe --tags --match "$tags" 2>/dev/null || true)
@@ -38,7 +40,9 @@ else
 	exit 1
 fi
 
-time=$(TZ=UTC printf '%(%Y%m%d%H%M%S)T' "$epoch")
+# The second form is that of macOS.
+date=$(date -u -d "@$epoch" +%FT%TZ 2>/dev/null || date -u -r "$epoch" +%FT%TZ)
+time=${date//[^0-9]/}
 short=${commit:0:12}
 number='(0|[1-9][0-9]*)'
 if [[ -z $described ]]; then
@@ -66,21 +70,27 @@ fi
 
 if [[ -n $dirty ]]; then
 	semver+=+dirty
-	[[ $python = *+* ]] && python+=.dirty || python+=+dirty
+	case $python in
+	*+*) python+=.dirty ;;
+	*) python+=+dirty ;;
+	esac
 fi
 
 case ${1:-semver} in
 semver) echo "$semver" ;;
+deb)
+	tilde="~" # a literal one would expand to the home directory
+	echo "${semver/-/$tilde}"
+	;;
 python) echo "$python" ;;
 oci) echo "${semver/+/_}" ;;
 epoch) echo "$epoch" ;;
 ldflags)
-	TZ=UTC printf -- '-X main.stampedVersion=v%s -X main.stampedRevision=%s -X main.stampedTime=%(%FT%TZ)T' \
-		"$semver" "$commit" "$epoch"
-	echo " -X ticketing/integrations/wordpress.stampedVersion=$semver"
+	echo "-X main.stampedVersion=v$semver -X main.stampedRevision=$commit -X main.stampedTime=$date" \
+		"-X ticketing/integrations/wordpress.stampedVersion=$semver"
 	;;
 *)
-	echo "usage: version.sh [semver|python|oci|epoch|ldflags]" >&2
+	echo "usage: version.sh [semver|deb|python|oci|epoch|ldflags]" >&2
 	exit 2
 	;;
 esac
