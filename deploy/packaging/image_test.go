@@ -3,11 +3,13 @@ package packaging
 import (
 	"context"
 	"crypto/tls"
+	"crypto/x509"
 	"encoding/json"
 	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"reflect"
 	"strings"
 	"syscall"
 	"testing"
@@ -27,13 +29,20 @@ func TestImage(t *testing.T) {
 		}
 		t.Skip("only root changes the root directory")
 	}
-	if _, err := os.Stat("/etc/ssl/certs/ca-certificates.crt"); err != nil {
+	if _, err := os.Stat("/usr/share/ca-certificates/mozilla"); err != nil {
 		if os.Getenv("CI") == "true" {
 			t.Fatal(err)
 		}
 		t.Skip("this machine trusts no authority: ", err)
 	}
 	root, user, command := image(t)
+	wantVersion(t, filepath.Join(root, "ticketing"), output(t, "./version.sh"))
+	wantNotices(t, filepath.Join(root, "ticketing"), filepath.Join(root, "usr/share/doc/ticketing/copyright"))
+	run(t, "grep", "MPL", filepath.Join(root, "usr/share/doc/ca-certificates/copyright"))
+	if !x509.NewCertPool().AppendCertsFromPEM([]byte(read(t, filepath.Join(root, "etc/ssl/certs/ca-certificates.crt")))) {
+		t.Error("the image has no CA certificates")
+	}
+
 	if err := os.Mkdir(filepath.Join(root, "proc"), 0o755); err != nil { // as engines do
 		t.Fatal(err)
 	}
@@ -79,6 +88,49 @@ func TestImage(t *testing.T) {
 	}
 }
 
+// The image of make release takes its settings from image.json, which must agree with the Dockerfile.
+func TestImageSettingsMatchDockerfile(t *testing.T) {
+	set := func(list, suffix string) map[string]any {
+		members := map[string]any{}
+		for name := range strings.FieldsSeq(list) {
+			members[name+suffix] = map[string]any{}
+		}
+		return members
+	}
+	decode := func(text string) (value any) {
+		if err := json.Unmarshal([]byte(text), &value); err != nil {
+			t.Fatal(err)
+		}
+		return value
+	}
+
+	want := map[string]any{}
+	_, lastStage, _ := strings.Cut(read(t, "../../Dockerfile"), "FROM scratch\n")
+	for line := range strings.Lines(lastStage) {
+		switch word, rest, _ := strings.Cut(strings.TrimSpace(line), " "); word {
+		case "USER":
+			want["User"] = rest
+		case "WORKDIR":
+			want["WorkingDir"] = rest
+		case "VOLUME":
+			want["Volumes"] = set(rest, "")
+		case "EXPOSE":
+			want["ExposedPorts"] = set(rest, "/tcp")
+		case "ENTRYPOINT":
+			want["Entrypoint"] = decode(rest)
+		case "CMD":
+			want["Cmd"] = decode(rest)
+		case "", "#", "COPY":
+		default:
+			t.Errorf("image.json has no equivalent of %s", word)
+		}
+	}
+
+	if got := decode(read(t, "image.json")); !reflect.DeepEqual(got, want) {
+		t.Errorf("image.json has %v, want %v", got, want)
+	}
+}
+
 // ready asks as a balancer does, which does not look at the certificate.
 func ready(ctx context.Context, address string) bool {
 	c := &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}, DisableKeepAlives: true}}
@@ -109,9 +161,8 @@ func image(t *testing.T) (root, user string, command []string) {
 	for line := range strings.Lines(strings.ReplaceAll(string(text), "\\\n", " ")) {
 		word, rest, _ := strings.Cut(strings.TrimSpace(line), " ")
 		switch {
-		case word == "RUN" && strings.Contains(rest, "go build"):
-			rest = strings.Replace(rest, " -trimpath", "", 1) // every library would be compiled once more
-			run(t, "sh", "-euc", "cd ../.. && "+strings.ReplaceAll(rest, "/out/", out+"/"))
+		case word == "RUN" && strings.Contains(rest, " /out"):
+			run(t, "sh", "-euc", "cd ../.. && "+strings.ReplaceAll(rest, " /out", " "+out))
 		case word == "COPY" && strings.HasPrefix(rest, "--from=build "):
 			fields := strings.Fields(strings.TrimPrefix(rest, "--from=build "))
 			owner := "0:0"

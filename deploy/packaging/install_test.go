@@ -33,13 +33,22 @@ func TestPackage(t *testing.T) {
 	}
 	out := t.TempDir()
 	run(t, "./build.sh", out)
-	debs, err := filepath.Glob(filepath.Join(out, "*.deb"))
-	if err != nil || len(debs) != 1 {
-		t.Fatalf("%q, %v", debs, err)
-	}
+	deb := only(t, out, "*.deb")
+	root := unpack(t, deb)
+
+	t.Run("version", func(t *testing.T) {
+		wantVersion(t, filepath.Join(root, "usr/bin/ticketing"), output(t, "./version.sh"))
+		got, want := output(t, "dpkg-deb", "--field", deb, "Version"), output(t, "./version.sh", "deb")
+		if clean(got) != clean(want) {
+			t.Errorf("the package has version %s, want %s", got, want)
+		}
+	})
+	t.Run("notices", func(t *testing.T) {
+		wantNotices(t, filepath.Join(root, "usr/bin/ticketing"), filepath.Join(root, "usr/share/doc/ticketing/copyright"))
+		tree := filepath.Join(unpack(t, only(t, out, "*.tar.gz")), "ticketing")
+		wantNotices(t, filepath.Join(tree, "ticketing"), filepath.Join(tree, "COPYRIGHT"))
+	})
 	t.Run("in an empty root", func(t *testing.T) {
-		root := t.TempDir()
-		run(t, "dpkg-deb", "--extract", debs[0], root)
 		if err := os.Mkdir(filepath.Join(root, "tmp"), 0o1777); err != nil {
 			t.Fatal(err)
 		}
@@ -57,7 +66,7 @@ func TestPackage(t *testing.T) {
 	for _, script := range []string{"install_to_purge.sh", "init_behind_nginx.sh"} {
 		t.Run(script, func(t *testing.T) {
 			run(t, "unshare", "--mount", "--net", "--pid", "--fork", "--kill-child", "bash", "-euc", sandbox, "sandbox",
-				t.TempDir(), debs[0], filepath.Join("testdata", script))
+				t.TempDir(), deb, filepath.Join("testdata", script))
 		})
 	}
 }
