@@ -11,6 +11,7 @@ const (
 	CheckEmail       = "email"
 	CheckBackup      = "backup"
 	CheckDisk        = "disk"
+	CheckAddress     = "address"
 	CheckCertificate = "certificate"
 	CheckClock       = "clock"
 	CheckProxy       = "proxy"

@@ -74,6 +74,9 @@ func (n *Node) gatewayConfig() (gateway.Config, error) {
 	if len(c.Hosts) == 0 {
 		c.Hosts = n.certificate.Names()
 	}
+	if public := edge.HostOf(c.PublicURL); len(c.Hosts) == 0 && public != "" { // the certificate has only wildcards
+		c.Hosts = []string{public}
+	}
 	if len(c.Hosts) == 0 {
 		return c, fmt.Errorf("hosts: certificate %s does not name a specific host; set hosts to the host names to serve", n.cfg.TLSCert)
 	}
@@ -176,6 +179,10 @@ func (n *Node) lateCertificates() string {
 // ownNames returns the host names and addresses under which this machine is probably reached.
 func (n *Node) ownNames() []string {
 	names := append([]string{"localhost", "127.0.0.1", "::1"}, n.cfg.Hosts...)
+	// A new name replaces the local CA, which a proxy or the clients of the listed hosts may trust.
+	if public := publicName(n.cfg); public != "" && len(n.cfg.Hosts) == 0 && len(n.cfg.Proxies) == 0 {
+		names = append(names, public)
+	}
 	if host, err := os.Hostname(); err == nil {
 		names = append(names, host)
 	}

@@ -39,6 +39,7 @@ func (n *Node) openHealth() (err error) {
 		ListUsage:    n.rules.ListUsage,
 		Tickets:      n.readModel.Tickets,
 		Queue:        func() domain.QueueSettings { return n.site.Site().QueueSettings() },
+		Address:      func() health.Address { return n.publicAddress(n.listenAddress()) },
 		BackupEvery:  n.cfg.BackupEvery,
 		TellChat:     webhooks.AnnounceProblem,
 		ChatDelivery: webhooks.ProblemDelivery,
@@ -67,6 +68,7 @@ func (n *Node) openHealth() (err error) {
 			return err
 		}
 		options.BackupTarget = n.schedule.Target()
+		options.TemporaryBackups = n.temporaryBackupDirectory()
 	}
 
 	mailer, sendsEmail := n.mail.(*mail.Mailer)

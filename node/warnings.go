@@ -2,7 +2,6 @@ package node
 
 import (
 	"crypto/tls"
-	"fmt"
 	"log/slog"
 	"net"
 	"time"
@@ -32,9 +31,15 @@ func (n *Node) LogWarnings(ln net.Addr) {
 
 func (n *Node) warnings(address string) []string {
 	warnings := n.cfg.Warnings()
-	if url, doubt := n.publicURL(address); doubt != "" {
-		warnings = append(warnings, fmt.Sprintf(
-			"public.url: not set, and %s; appeal links and webhook events will use %s", doubt, url))
+	public := n.publicAddress(address)
+	for _, warning := range []string{public.Doubt, public.CertificateError} {
+		if warning != "" {
+			warnings = append(warnings, warning)
+		}
+	}
+	if dir := n.temporaryBackupDirectory(); dir != "" {
+		warnings = append(warnings, "backup.to: "+dir+" is a temporary directory, which systemd deletes when the "+
+			"service stops")
 	}
 	return warnings
 }

@@ -3,12 +3,13 @@ package edge
 import (
 	"cmp"
 	"net"
+	"slices"
 	"strings"
 )
 
 // SetHosts builds the allowlist for the Host header. A name without a port is allowed both bare, as browsers send it
-// for port 443, and with the listener's port. Loopback names with the listener's port are always allowed, so that an
-// operator can reach the local node.
+// for port 443, and with the listener's port. The host of the public URL is always allowed. So are loopback names with
+// the listener's port, so that an operator can reach the local node.
 func (g *Edge) SetHosts(ln net.Addr) {
 	if ln != nil {
 		address := ln.String()
@@ -17,10 +18,14 @@ func (g *Edge) SetHosts(ln net.Addr) {
 	home, _ := PublicURL(&g.Config, cmp.Or(g.listening(), g.Config.HTTP))
 	g.home.Store(&home)
 	hosts := make(map[string]bool)
+	if public := HostOf(g.Config.PublicURL); public != "" {
+		hosts[public] = true
+	}
 	for _, h := range g.Config.Hosts {
 		h = strings.ToLower(h)
 		if _, _, err := net.SplitHostPort(h); err == nil {
 			hosts[h] = true
+			hosts[strings.TrimSuffix(h, ":443")] = true
 			continue
 		}
 		h = strings.Trim(h, "[]")
@@ -45,7 +50,7 @@ func (g *Edge) SetHosts(ln net.Addr) {
 		if err != nil {
 			continue
 		}
-		names := []string{"localhost", "127.0.0.1", "::1"}
+		names := loopbackNames()
 		if g.Config.Dev {
 			names = append(names, strings.ToLower(host))
 		}
@@ -57,6 +62,8 @@ func (g *Edge) SetHosts(ln net.Addr) {
 	g.hosts.Store(&hosts)
 }
 
+func loopbackNames() []string { return []string{"localhost", "127.0.0.1", "::1"} }
+
 // listening returns the listener's address, or "" before it is known.
 func (g *Edge) listening() string {
 	if a := g.address.Load(); a != nil {
@@ -65,7 +72,8 @@ func (g *Edge) listening() string {
 	return ""
 }
 
-// URL returns the base URL of a listener. With TLS, an unspecified address is replaced by the first allowed host.
+// URL returns a base URL at which a listener answers. With TLS, an address that is not an allowed host is replaced by
+// the first one that is.
 func (g *Edge) URL(ln net.Addr) string { return g.Config.listenerURL(ln.String()) }
 
 func (c *Config) listenerURL(address string) string {
@@ -73,10 +81,11 @@ func (c *Config) listenerURL(address string) string {
 		return "http://" + address
 	}
 	host, port, err := net.SplitHostPort(address)
-	if ip := net.ParseIP(host); err == nil && (host == "" || ip.IsUnspecified()) && len(c.Hosts) > 0 {
+	isListed := func(allowed string) bool { return strings.Trim(allowed, "[]") == host || allowed == address }
+	if err == nil && len(c.Hosts) > 0 && !slices.ContainsFunc(slices.Concat(loopbackNames(), c.Hosts), isListed) {
 		host = c.Hosts[0]
 		if _, _, err := net.SplitHostPort(host); err == nil {
-			return "https://" + host
+			return "https://" + strings.TrimSuffix(host, ":443")
 		}
 	}
 	return "https://" + strings.TrimSuffix(net.JoinHostPort(strings.Trim(host, "[]"), port), ":443")

@@ -3,8 +3,11 @@ package edge
 import (
 	"net"
 	"net/netip"
+	"net/url"
 	"slices"
 	"strings"
+
+	"ticketing/internal/text/lists"
 )
 
 // Home is the public URL, such as https://example.org. Every absolute link that leaves the server begins with it:
@@ -38,6 +41,26 @@ func PublicURL(c *Config, address string) (url, doubt string) {
 		doubt = "clients may reach port " + port + " through a different public port"
 	}
 	return "https://" + strings.TrimSuffix(host, ":443"), doubt
+}
+
+// HostOf returns the Host header that a browser sends for a URL, or "" if the URL has no valid host.
+func HostOf(address string) string {
+	u, err := url.Parse(address)
+	if err != nil {
+		return ""
+	}
+	host, err := lists.Host(u.Host)
+	if err != nil {
+		return ""
+	}
+
+	if ip, err := netip.ParseAddr(host); err == nil && ip.Is6() {
+		return "[" + host + "]"
+	}
+	if u.Scheme == "http" {
+		return strings.TrimSuffix(host, ":80")
+	}
+	return strings.TrimSuffix(host, ":443")
 }
 
 // publicNames returns the hosts that are DNS names for the internet, with their ports.

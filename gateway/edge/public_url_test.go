@@ -52,3 +52,45 @@ func TestPublicURL(t *testing.T) {
 		}
 	}
 }
+
+func TestEveryPrintedAddressIsAnswered(t *testing.T) {
+	proxy := []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}
+	for _, public := range []string{"", "https://A.example", "https://a.example:443", "https://[2001:db8::1]:444"} {
+		for _, hosts := range []string{"localhost", "a.example", "a.example:443", "a.example:444 b.example", "10.0.0.1"} {
+			for _, listener := range []string{"0.0.0.0:8443", "[::]:443", "10.0.0.1:8443", "127.0.0.1:443", "[::1]:8443"} {
+				for _, proxies := range [][]netip.Prefix{nil, proxy} {
+					e := newEdge(Config{PublicURL: public, Hosts: strings.Fields(hosts), Proxies: proxies,
+						HTTP: listener, TLS: new(tls.Config)})
+					ln := net.TCPAddrFromAddrPort(netip.MustParseAddrPort(listener))
+					e.SetHosts(ln)
+
+					for _, printed := range []string{e.Home(), e.URL(ln)} {
+						if !e.allowedHost([]byte(HostOf(printed))) {
+							t.Errorf("public.url %q, hosts %q, on %s: %s is refused", public, hosts, listener, printed)
+						}
+					}
+					for _, foreign := range []string{"c.example", "a.example.org", "a.example:445", "10.0.0.2:8443"} {
+						if e.allowedHost([]byte(foreign)) {
+							t.Errorf("public.url %q, hosts %q, on %s: %s is accepted", public, hosts, listener, foreign)
+						}
+					}
+				}
+			}
+		}
+	}
+}
+
+func TestHostOf(t *testing.T) {
+	for url, want := range map[string]string{
+		"https://Forum.Example.org:443/": "forum.example.org",
+		"http://localhost:80":            "localhost",
+		"http://localhost:443":           "localhost:443",
+		"https://bücher.example":         "xn--bcher-kva.example",
+		"https://[::1]":                  "[::1]",
+		"":                               "",
+	} {
+		if got := HostOf(url); got != want {
+			t.Errorf("%q: got %q, want %q", url, got, want)
+		}
+	}
+}

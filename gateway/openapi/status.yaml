@@ -62,7 +62,8 @@ components:
         name:
           type: string
           description: |
-            One of `email`, `backup`, `disk`, `certificate`, `clock`, `proxy`, `webhooks`, `rules`, `lists`, `notices`,
+            One of `email`, `backup`, `disk`, `address`, `certificate`, `clock`, `proxy`, `webhooks`, `rules`, `lists`,
+            `notices`,
             `jobs`, `upgrade` and, in a cluster, `cluster`.
         state:
           type: string

@@ -2,6 +2,7 @@ package health
 
 import (
 	"strings"
+	"syscall"
 	"time"
 
 	"ticketing/actors/control"
@@ -45,6 +46,16 @@ func (m *Monitor) checkBackup(s *domain.ClusterStatus) result {
 	r.At = m.backupTime(last)
 
 	switch {
+	case m.TemporaryBackups != "":
+		r.fail("The backups are lost whenever the server stops.", "Set backup.to to a directory outside /tmp and "+
+			"/var/tmp, and restart the server.", page+"#if-a-backup-fails")
+		r.addDetail("For the system service, %s is a private, temporary directory", m.TemporaryBackups)
+	case strings.Contains(record.Error, syscall.EROFS.Error()):
+		r.fail("The last backup failed.", "The server may not write to backup.to. With systemd, add the directory to "+
+			"the unit's ReadWritePaths. In a container, mount a volume there. Then restart the server.",
+			page+"#if-a-backup-fails")
+		r.At = record.AttemptedAt
+		r.addDetail("%s", record.Error)
 	case namesDamagedFile(record.Error, s):
 		r.fail("The last backup failed.", "A damaged database file prevents new backups. Keep the existing ones, and "+
 			"follow the remedy for that file.", manual+"troubleshooting#damaged-files")

@@ -44,12 +44,15 @@ type Options struct {
 	ListUsage   func(context.Context) (rollout.ListUsage, error)
 	Tickets     func(context.Context, domain.TicketFilter, domain.Page) (domain.TicketPage, error)
 	Queue       func() domain.QueueSettings
+	Address     func() Address
 
 	// ProbeMail connects to the SMTP server, and sends nothing. It is nil if email is not configured.
 	ProbeMail func(context.Context) error
 	// BackupTarget is that of the schedule, or empty if there is none.
 	BackupTarget string
 	BackupEvery  time.Duration
+	// TemporaryBackups is the directory of the backups if it is deleted when the server stops, and otherwise empty.
+	TemporaryBackups string
 
 	// TellChat queues a message, and returns the number of working chats that have it. Repeating a command ID queues
 	// nothing more.
@@ -169,6 +172,7 @@ func (m *Monitor) runChecks(ctx context.Context) []result {
 		{HealthCheck: m.EmailHealth()},
 		m.checkBackup(&status),
 		fromStatus(domain.CheckDisk, checkStorage),
+		checkAddress(m.Address()),
 		fromStatus(domain.CheckCertificate, checkCertificates),
 		fromStatus(domain.CheckClock, checkClock),
 		fromStatus(domain.CheckProxy, checkProxy),

@@ -83,6 +83,7 @@ func (w *world) leader() *Monitor {
 		StoppedJobs: func() []domain.StoppedJob { return w.jobs },
 		Erasures:    func(context.Context) ([]domain.ErasureProgress, error) { return w.erasures, nil },
 		Queue:       new(domain.Site).QueueSettings,
+		Address:     func() Address { return Address{URL: "https://forum.example.org"} },
 		Tickets: func(context.Context, domain.TicketFilter, domain.Page) (domain.TicketPage, error) {
 			return domain.TicketPage{}, nil
 		},
