@@ -25,6 +25,7 @@ const (
 	AuditViaAPI    = "api"    // the API with a person's session, which includes the CLI
 	AuditViaKey    = "key"    // the API with an API key
 	AuditViaServer = "server" // the server itself
+	AuditViaLocal  = "local"  // the CLI with access to the data directory, and without an account
 )
 
 // An AuditRecord describes one staff action. It never holds secrets or content.

@@ -23,7 +23,7 @@ import (
 
 // adminSocketFile is a Unix socket in the data directory that serves the health checks and the cluster status, the
 // latter even while a starting node waits for its peers. It needs no account, because only the node's user and root can
-// open it. It also has the routes for lost image files.
+// open it. It also has the routes for backups, upgrades and lost image files.
 const adminSocketFile = "status.sock"
 
 // healthPath is the socket's path for the health checks. An unknown path returns the cluster status.
@@ -50,6 +50,7 @@ func (n *Node) serveAdminSocket(running context.Context) {
 	routes.Handle("/", jsonHandler(n.ClusterStatus))
 	routes.Handle(healthPath, jsonHandler(n.checkHealth))
 	n.routeImageRecovery(routes)
+	n.routeUpgrade(routes)
 	s := &http.Server{
 		ReadHeaderTimeout: adminSocketTimeout,
 		Handler:           routes,
@@ -80,10 +81,17 @@ func listenIn(dir string) (ln net.Listener, err error) {
 		ln, err = net.Listen("unix", path)
 		return err
 	})
-	if err == nil {
-		ln.(*net.UnixListener).SetUnlinkOnClose(false) // a /proc/self/fd path may be reused by then
+	if err != nil {
+		return nil, err
 	}
-	return ln, err
+
+	ln.(*net.UnixListener).SetUnlinkOnClose(false) // a /proc/self/fd path may be reused by then
+
+	// The socket hands out all data, whatever the umask and the directory's mode are.
+	if err := os.Chmod(filepath.Join(dir, adminSocketFile), 0o600); err != nil {
+		return nil, errors.Join(err, ln.Close())
+	}
+	return ln, nil
 }
 
 // maxSocketPath is a socket path length, in bytes, that every operating system accepts.
@@ -129,38 +137,60 @@ func readAdminSocket(ctx context.Context, dir, path string, result any) error {
 	return callAdminSocket(ctx, dir, http.MethodGet, path, nil, result)
 }
 
-// callAdminSocket sends a request, and decodes the response into result.
-func callAdminSocket(ctx context.Context, dir, method, path string, body []byte, result any) error {
-	transport := &http.Transport{DialContext: func(ctx context.Context, _, _ string) (conn net.Conn, err error) {
-		err = withSocketPath(dir, func(path string) error {
-			conn, err = new(net.Dialer).DialContext(ctx, "unix", path)
-			return err
-		})
-		return conn, err
-	}}
-	defer transport.CloseIdleConnections()
-	request, err := http.NewRequestWithContext(ctx, method, "http://node"+path, bytes.NewReader(body))
+// RunsHere returns an error unless a server runs in dir, and the caller may use its admin socket.
+func RunsHere(ctx context.Context, dir string) error {
+	conn, err := dialAdminSocket(ctx, dir)
 	if err != nil {
 		return err
 	}
+	return conn.Close()
+}
 
-	response, err := (&http.Client{Transport: transport, Timeout: adminActionTimeout}).Do(request)
-	switch {
-	case errors.Is(err, syscall.ECONNREFUSED) || errors.Is(err, fs.ErrNotExist):
-		return fmt.Errorf("no server is running with the data directory %s", dir)
-	case errors.Is(err, fs.ErrPermission):
-		return fmt.Errorf("only root or the user that runs the server can access %s", dir)
-	case err != nil:
+// callAdminSocket sends a request, and decodes the response into result.
+func callAdminSocket(ctx context.Context, dir, method, path string, body []byte, result any) error {
+	ctx, cancel := context.WithTimeout(ctx, adminActionTimeout)
+	defer cancel()
+	response, err := requestAdminSocket(ctx, dir, method, path, body)
+	if err != nil {
 		return err
 	}
 	defer response.Body.Close()
+	return json.NewDecoder(response.Body).Decode(result)
+}
 
+// requestAdminSocket returns a successful response, whose body the caller must close.
+func requestAdminSocket(ctx context.Context, dir, method, path string, body []byte) (*http.Response, error) {
+	request, err := http.NewRequestWithContext(ctx, method, "http://node"+path, bytes.NewReader(body))
+	if err != nil {
+		return nil, err
+	}
+	transport := &http.Transport{
+		DisableKeepAlives: true,
+		DialContext:       func(ctx context.Context, _, _ string) (net.Conn, error) { return dialAdminSocket(ctx, dir) },
+	}
+	response, err := transport.RoundTrip(request)
+	if err != nil || response.StatusCode == http.StatusOK {
+		return response, err
+	}
+
+	defer response.Body.Close()
 	if response.StatusCode == http.StatusConflict {
 		message, _ := io.ReadAll(response.Body)
-		return errors.New(string(bytes.TrimSpace(message)))
+		return nil, errors.New(string(bytes.TrimSpace(message)))
 	}
-	if response.StatusCode != http.StatusOK {
-		return errStarting
+	return nil, errStarting
+}
+
+func dialAdminSocket(ctx context.Context, dir string) (conn net.Conn, err error) {
+	err = withSocketPath(dir, func(path string) error {
+		conn, err = new(net.Dialer).DialContext(ctx, "unix", path)
+		return err
+	})
+	switch {
+	case errors.Is(err, syscall.ECONNREFUSED) || errors.Is(err, fs.ErrNotExist):
+		return nil, fmt.Errorf("no server is running with the data directory %s", dir)
+	case errors.Is(err, fs.ErrPermission):
+		return nil, fmt.Errorf("only root or the user that runs the server can access %s", dir)
 	}
-	return json.NewDecoder(response.Body).Decode(result)
+	return conn, err
 }

@@ -16,6 +16,11 @@ type Rescued struct {
 	PasswordSet  bool
 }
 
+// serverAdministrator stands for someone who has access to the data directory, and no account.
+func serverAdministrator() domain.Principal {
+	return domain.Principal{Name: "Server administrator", Roles: domain.RoleOperator}
+}
+
 // Rescue gives an account back to its owner. It needs no session, only access to the data directory. It removes the
 // second factors and, unless password is empty, sets a new password. All sessions end, and the owner is emailed. It is
 // Conflict if there is nothing to change, or if the account would be left without a way to sign in.
@@ -33,7 +38,7 @@ func (n *Node) Rescue(ctx context.Context, email, password string) (r Rescued, e
 		return r, domain.Errorf(domain.Conflict,
 			"This account has no password, so it could not sign in without its passkeys. Add --new-password.")
 	}
-	by := domain.Principal{Name: "Server administrator", Roles: domain.RoleOperator}
+	by := serverAdministrator()
 	if password != "" { // first, so that a weak password changes nothing
 		if err := n.replacePassword(ctx, by, known.User, password); err != nil {
 			return r, err

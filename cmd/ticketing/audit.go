@@ -69,7 +69,7 @@ func auditRow(e *api.AuditEntry) []string {
 	if e.Erased {
 		details = append(details, "(erased)")
 	}
-	actor := domain.AuditViaServer
+	actor := e.Via // without an account or a key, the server or a local command
 	if !e.Actor.ID.IsZero() {
 		actor = cmp.Or(e.Actor.Name, e.Actor.ID.String())
 	}

@@ -11,12 +11,13 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"ticketing/cmd/ticketing/setup"
 	"ticketing/node"
 	"ticketing/node/backup"
 )
 
 func (a *app) backup() *cobra.Command {
-	var r remote
+	var server ownedServerFlags
 	var keys, fromStdin, asJSON bool
 	c := &cobra.Command{
 		Use:   "backup OUT",
@@ -29,9 +30,11 @@ The keys that sign sessions and appeal links are not included by default. With -
 included and encrypted with a passphrase, so that sessions and appeal links remain valid after a
 restore.
 
-To let the server make backups on a schedule, set backup.to in its configuration.`,
+To let the server make backups on a schedule, set backup.to in its configuration.
+
+` + ownedServerHelp,
 	}
-	r.flags(c)
+	server.flags(c)
 	c.Flags().BoolVar(&keys, "keys", false, "include the cluster's signing keys, encrypted with a passphrase")
 	c.Flags().BoolVar(&fromStdin, "passphrase-stdin", false, "read the passphrase from standard input")
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
@@ -50,7 +53,11 @@ To let the server make backups on a schedule, set backup.to in its configuration
 				return err
 			}
 		}
-		return a.takeBackup(c.Context(), &r, args[0], courier, asJSON)
+		api, err := server.find(c, server.connect)
+		if err != nil {
+			return err
+		}
+		return errors.Join(a.takeBackup(c.Context(), api, args[0], courier, asJSON), setup.GiveToService(args[0]))
 	}
 	c.AddCommand(a.backupVerify(), a.backupRecoverImages(), a.backupAcceptLoss())
 	return c
@@ -64,11 +71,8 @@ func looksLikeCommand(c *cobra.Command, word string) bool {
 }
 
 // takeBackup downloads a backup. If that fails, it deletes the partial output.
-func (a *app) takeBackup(ctx context.Context, r *remote, path string, courier *backup.Courier, asJSON bool) error {
-	api, err := r.connect(ctx)
-	if err != nil {
-		return err
-	}
+func (a *app) takeBackup(ctx context.Context, api ownedServer, path string, courier *backup.Courier,
+	asJSON bool) error {
 	recipient := ""
 	if courier != nil {
 		recipient = courier.Recipient()

@@ -1,15 +1,10 @@
 package main
 
 import (
-	"errors"
 	"fmt"
-	"io/fs"
-	"os"
 
 	"github.com/spf13/cobra"
 
-	"ticketing/cmd/ticketing/setup"
-	"ticketing/config"
 	"ticketing/node"
 	"ticketing/node/backup"
 )
@@ -29,7 +24,7 @@ from before the loss, and then any backups in backup.to from before a restore.`,
 	flags.flags(c.Flags(), "YAML config file of a server on this machine")
 	c.Flags().String("data", "", "data directory of a server on this machine")
 	c.RunE = func(c *cobra.Command, args []string) error {
-		cfg, err := localServerConfig(c, flags.file)
+		cfg, err := localServerConfig(flags.file, c.Flags())
 		if err != nil {
 			return err
 		}
@@ -68,7 +63,7 @@ Run this on the server's machine, as root or as its user.`,
 	c.Flags().StringVar(&file, "config", "", "YAML config file of a server on this machine")
 	c.Flags().String("data", "", "data directory of a server on this machine")
 	c.RunE = func(c *cobra.Command, _ []string) error {
-		cfg, err := localServerConfig(c, file)
+		cfg, err := localServerConfig(file, c.Flags())
 		if err != nil {
 			return err
 		}
@@ -85,13 +80,4 @@ Run this on the server's machine, as root or as its user.`,
 		return err
 	}
 	return c
-}
-
-// localServerConfig reads the settings of the server that the flags name, or else those of the system service.
-func localServerConfig(c *cobra.Command, file string) (config.Config, error) {
-	_, err := os.Stat(setup.ServiceConfig)
-	if file == "" && !c.Flags().Changed("data") && !errors.Is(err, fs.ErrNotExist) {
-		file = setup.ServiceConfig
-	}
-	return config.Read(file, os.Environ(), c.Flags())
 }

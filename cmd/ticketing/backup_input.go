@@ -3,7 +3,6 @@ package main
 import (
 	"errors"
 	"fmt"
-	"os"
 
 	"github.com/spf13/pflag"
 
@@ -19,7 +18,11 @@ An encrypted backup needs its age private key: pass the key's file with --identi
 --identity - and paste the key.`
 
 // backupInput has the flags of the commands that read a backup.
-type backupInput struct{ file, identity string }
+type backupInput struct {
+	file, identity string
+
+	source configSource // set by resolveBackup, if it needs the settings
+}
 
 func (in *backupInput) flags(f *pflag.FlagSet, configHelp string) {
 	f.StringVar(&in.file, "config", "", configHelp)
@@ -28,18 +31,19 @@ func (in *backupInput) flags(f *pflag.FlagSet, configHelp string) {
 
 // resolveBackup returns where to read the backup that args name. flags override the settings, and may be nil.
 func (a *app) resolveBackup(in *backupInput, args []string, flags *pflag.FlagSet) (input backup.Input, err error) {
-	environ := os.Environ()
 	if len(args) > 0 {
 		input.Location = args[0]
 	}
 	_, _, inBucket := config.SplitBucketURL(input.Location)
-	if inBucket { // so that the S3 settings are validated for it
-		environ = append(environ, "TICKETING_BACKUP_TO="+input.Location)
-	}
 
 	// A backup on disk can be verified whatever the environment says.
 	if flags != nil || inBucket || input.Location == "" {
-		if input.Config, err = config.Load(in.file, environ, flags); err != nil {
+		in.source = a.findConfig(in.file, flags)
+		source := in.source
+		if inBucket { // so that the S3 settings are validated for it
+			source.environ = append(source.environ, "TICKETING_BACKUP_TO="+input.Location)
+		}
+		if input.Config, err = source.load(flags); err != nil {
 			return input, err
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"ticketing/cmd/ticketing/setup"
 	"ticketing/config"
 	"ticketing/node"
 	"ticketing/node/clusterconfig"
@@ -78,7 +79,7 @@ first node of the cluster. Its data is not modified.`,
 		case dir != "":
 			return a.createCluster(c.Flags(), file, dir)
 		}
-		cfg, err := config.Load(file, os.Environ(), c.Flags())
+		cfg, err := a.findConfig(file, c.Flags()).load(c.Flags())
 		if err != nil {
 			return err
 		}
@@ -87,7 +88,7 @@ first node of the cluster. Its data is not modified.`,
 			return err
 		}
 		shards, err := node.InitCluster(cfg, id, a.logger(cfg), a.fatal)
-		if err != nil {
+		if err = errors.Join(err, setup.GiveToService(cfg.Data)); err != nil {
 			return err
 		}
 		_, err = fmt.Fprintf(a.out, "created a cluster with %s in %s\n", plural(shards, "shard"), cfg.Data)
@@ -122,6 +123,9 @@ func (a *app) createCluster(flags *pflag.FlagSet, file, dir string) error {
 	shards, err := node.InitCluster(cfg, authority.Cluster(), a.logger(cfg), a.fatal)
 	if err != nil {
 		undo()
+		return err
+	}
+	if err := setup.GiveToService(cfg.Data); err != nil {
 		return err
 	}
 	path := clusterconfig.ConfigPath(dir, cfg.NodeID)

@@ -56,6 +56,7 @@ func (a *app) clusterUndrain() *cobra.Command {
 }
 
 func (a *app) clusterUpgrade() *cobra.Command {
+	var server ownedServerFlags
 	c := &cobra.Command{
 		Use:   "upgrade",
 		Short: "Finalize an upgrade after all nodes run the new release",
@@ -64,16 +65,24 @@ func (a *app) clusterUpgrade() *cobra.Command {
 
 Until you run this command, the cluster stores and sends only data that the previous release
 understands, so you can downgrade any node. Afterward, the cluster refuses nodes that run an older
-release. If no newer format is available, nothing changes.`,
+release. If no newer format is available, nothing changes.
+
+` + ownedServerHelp,
 	}
-	return withServer(c, func(c *cobra.Command, api *client.Client, _ []string) error {
+	server.flags(c)
+	c.RunE = func(c *cobra.Command, _ []string) error {
+		api, err := server.find(c, server.connect)
+		if err != nil {
+			return err
+		}
 		format, err := api.RaiseFormat(c.Context())
 		if err != nil {
 			return err
 		}
 		_, err = fmt.Fprintf(a.out, "the cluster format is %d\n", format)
 		return err
-	})
+	}
+	return c
 }
 
 func (a *app) clusterRemove() *cobra.Command {

@@ -14,7 +14,6 @@ import (
 	"ticketing/client"
 	"ticketing/cmd/ticketing/display"
 	"ticketing/domain"
-	"ticketing/node"
 )
 
 // watchEvery is the polling interval for the status. Nodes report once per second.
@@ -25,29 +24,19 @@ type statusSource interface {
 	Cluster(ctx context.Context) (domain.ClusterStatus, error)
 }
 
-// dataDirectory is the data directory of a local server. Anyone with access to the directory can query the server's
-// status without an account.
-type dataDirectory string
-
-// Cluster implements statusSource.
-func (d dataDirectory) Cluster(ctx context.Context) (domain.ClusterStatus, error) {
-	return node.StatusHere(ctx, string(d))
-}
-
 func (a *app) clusterStatus() *cobra.Command {
-	var r remote
-	var data string
+	var server ownedServerFlags
 	var w waitOptions
 	var asJSON, watch, check bool
 	c := &cobra.Command{
 		Use:   "status",
 		Short: "Show the status of nodes and shards",
 		Args:  between(0, 0),
+		Long:  "Show the status of nodes and shards.\n\n" + ownedServerHelp,
 		Example: `  ticketing cluster status --email operator@example.org
-  runuser -u ticketing -- ticketing cluster status --data /var/lib/ticketing`,
+  sudo ticketing cluster status`,
 	}
-	r.flags(c)
-	c.Flags().StringVar(&data, "data", "", "data directory of a server on this machine to query without signing in")
+	server.flags(c)
 	w.flags(c, "until there are no problems and no replica moves, then print the status")
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	c.Flags().BoolVar(&check, "check", false,
@@ -57,13 +46,9 @@ func (a *app) clusterStatus() *cobra.Command {
 		if _, ok := terminal(a.out); watch && (asJSON || !ok) {
 			return errors.New("--watch requires a terminal and cannot be used with --json")
 		}
-		var api statusSource = dataDirectory(data)
-		if data == "" {
-			server, err := r.connectToRead(c.Context())
-			if err != nil {
-				return err
-			}
-			api = server
+		api, err := server.find(c, server.connectToRead)
+		if err != nil {
+			return err
 		}
 		if watch {
 			return a.watchCluster(c.Context(), api)

@@ -24,11 +24,17 @@ func (a *app) configCheck() *cobra.Command {
 		Short: "Check whether a node would start with this configuration",
 		Args:  between(0, 0),
 		Long: `Check whether a node would start with this configuration. The command validates the settings, the
-certificates that they refer to and the data directory. It does not change anything.`,
+certificates that they refer to and the data directory. It does not change anything.
+
+With the package, it checks the system service, including what its user and its sandbox can reach.`,
 	}
 	c.Flags().StringVar(&file, "config", "", "YAML config file")
 	c.RunE = func(*cobra.Command, []string) error {
-		cfg, err := config.Load(file, os.Environ(), nil)
+		source := a.findConfig(file, nil)
+		cfg, err := source.load(nil)
+		if err == nil && source.service {
+			err = setup.CheckService(cfg)
+		}
 		if err != nil {
 			return err
 		}
@@ -58,7 +64,7 @@ func (a *app) configPrint() *cobra.Command {
 	c.Flags().StringVar(&file, "config", "", "YAML config file")
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	c.RunE = func(*cobra.Command, []string) error {
-		cfg, err := config.Load(file, os.Environ(), nil)
+		cfg, err := a.findConfig(file, nil).load(nil)
 		if err != nil {
 			return err
 		}

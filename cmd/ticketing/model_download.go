@@ -2,6 +2,7 @@ package main
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -11,6 +12,7 @@ import (
 	"github.com/schollz/progressbar/v3"
 	"github.com/spf13/cobra"
 
+	"ticketing/cmd/ticketing/setup"
 	"ticketing/internal/models/localmodel"
 )
 
@@ -28,7 +30,7 @@ func (a *app) modelDownload() *cobra.Command {
 				Progress: a.downloadProgress,
 				Waiting:  a.downloadWaits,
 			}
-			if err := localmodel.Install(c.Context(), dir, from); err != nil {
+			if err := errors.Join(localmodel.Install(c.Context(), dir, from), setup.GiveToService(dir)); err != nil {
 				return err
 			}
 			_, err := fmt.Fprintf(a.out, "the model is ready; to use it: ticketing serve --models.local %s\n", dir)

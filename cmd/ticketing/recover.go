@@ -1,12 +1,13 @@
 package main
 
 import (
+	"context"
 	"fmt"
-	"os"
 	"strings"
 
 	"github.com/spf13/cobra"
 
+	"ticketing/cmd/ticketing/setup"
 	"ticketing/config"
 	"ticketing/node"
 )
@@ -18,9 +19,12 @@ type recovered struct {
 	Done bool     `json:"done"`
 }
 
+// recoverOptions are the flags of cluster recover.
+type recoverOptions struct{ unsafe, empty, json bool }
+
 func (a *app) clusterRecover() *cobra.Command {
 	var file string
-	var unsafe, empty, asJSON bool
+	var o recoverOptions
 	c := &cobra.Command{
 		Use:   "recover --data DIR",
 		Short: "Recover from permanent quorum loss by making a stopped node the only member",
@@ -37,38 +41,48 @@ back with new join tokens.`,
 	f := c.Flags()
 	f.String("data", config.Default().Data, "the node's data directory")
 	f.StringVar(&file, "config", "", "YAML file with the node's settings")
-	f.BoolVar(&unsafe, "unsafe", false, "perform the recovery and accept possible data loss")
-	f.BoolVar(&empty, "empty-missing", false, "recreate shards that this node has no replica of as empty shards")
-	f.BoolVar(&asJSON, "json", false, "print JSON")
+	f.BoolVar(&o.unsafe, "unsafe", false, "perform the recovery and accept possible data loss")
+	f.BoolVar(&o.empty, "empty-missing", false, "recreate shards that this node has no replica of as empty shards")
+	f.BoolVar(&o.json, "json", false, "print JSON")
 	c.RunE = func(c *cobra.Command, _ []string) error {
-		cfg, err := config.Load(file, os.Environ(), c.Flags())
+		source := a.findConfig(file, c.Flags())
+		cfg, err := source.load(c.Flags())
 		if err != nil {
 			return err
 		}
-		cfg.Log = "error"
-		opts := a.nodeOptions(cfg)
-		s, err := node.Survey(cfg, opts)
-		if err != nil {
-			return err
+		if _, named := namedData(c.Flags()); o.unsafe && source.service && file == "" && !named {
+			return fmt.Errorf("--unsafe can discard data; to recover the system service, also pass --data %s", cfg.Data)
 		}
-		if !unsafe {
-			return a.printSurvivor(s, asJSON, false)
-		}
-		missing := node.RefuseMissing
-		if empty {
-			missing = node.EmptyMissing
-		}
-		done, err := node.Recover(c.Context(), cfg, opts, missing)
-		if err != nil {
-			return err
-		}
-		// The other fields keep the survey's values.
-		s.Number = done.Number
-		s.Skipped = done.Skipped
-		s.Kept = done.Kept
-		return a.printSurvivor(s, asJSON, true)
+		return setup.AsService(cfg.Data, func() error { return a.recoverNode(c.Context(), cfg, o) })
 	}
 	return c
+}
+
+func (a *app) recoverNode(ctx context.Context, cfg config.Config, o recoverOptions) error {
+	cfg.Log = "error"
+	opts := a.nodeOptions(cfg)
+	s, err := node.Survey(cfg, opts)
+	if err != nil {
+		return err
+	}
+	if !o.unsafe {
+		return a.printSurvivor(s, o.json, false)
+	}
+
+	missing := node.RefuseMissing
+	if o.empty {
+		missing = node.EmptyMissing
+	}
+	done, err := node.Recover(ctx, cfg, opts, missing)
+	if err != nil {
+		return err
+	}
+
+	// The other fields keep the survey's values.
+	s.Number = done.Number
+	s.Skipped = done.Skipped
+	s.Kept = done.Kept
+	return a.printSurvivor(s, o.json, true)
 }
 
 func (a *app) printSurvivor(s node.Survivor, asJSON, done bool) error {

@@ -80,8 +80,7 @@ func (r *remote) connectToRead(ctx context.Context) (*client.Client, error) {
 	}
 	email := r.account()
 	if email == "" {
-		return nil, fmt.Errorf("not signed in to %s: run ticketing login --url URL, pass --token (or "+
-			"TICKETING_TOKEN), or pass --email (or TICKETING_EMAIL) with TICKETING_PASSWORD", r.shownURL())
+		return nil, r.errNotSignedIn()
 	}
 	password := os.Getenv("TICKETING_PASSWORD")
 	if password == "" {
@@ -93,6 +92,11 @@ func (r *remote) connectToRead(ctx context.Context) (*client.Client, error) {
 			"ticketing login, or use an API key in TICKETING_TOKEN")
 	}
 	return c, err
+}
+
+func (r *remote) errNotSignedIn() error {
+	return fmt.Errorf("not signed in to %s: run ticketing login --url URL, pass --token (or "+
+		"TICKETING_TOKEN), or pass --email (or TICKETING_EMAIL) with TICKETING_PASSWORD", r.shownURL())
 }
 
 // shownURL returns the server's URL for messages, without a password that it may contain.

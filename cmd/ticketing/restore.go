@@ -3,8 +3,8 @@ package main
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
-	"os"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -25,11 +25,13 @@ type restoreOptions struct {
 func (a *app) restore() *cobra.Command {
 	var o restoreOptions
 	c := &cobra.Command{
-		Use:   "restore [IN] --data DIR",
+		Use:   "restore [IN]",
 		Short: "Restore a backup as the first node of a new cluster",
 		Args:  between(0, 1),
-		Long: `Restore a backup as the first node of a new cluster. The data directory must be empty or newly
-initialized. Add other nodes afterward, as for any new cluster.
+		Long: `Restore a backup as the first node of a new cluster. The data directory must be missing or
+empty. Add other nodes afterward, as for any new cluster.
+
+With the package, sudo ticketing restore restores the system service, and prints the remaining steps.
 
 ` + backupInputHelp + `
 
@@ -60,7 +62,7 @@ a temporary node that runs in this process and accepts no connections.`,
 // nodeConfig completes the settings of the restored node. It refuses flags that contradict the file or the environment,
 // because serve would then refuse the data directory.
 func (o restoreOptions) nodeConfig(cfg config.Config) (config.Config, error) {
-	configured, err := config.Read(o.file, os.Environ(), nil)
+	configured, err := o.source.read(nil)
 	if err != nil {
 		return configured, err
 	}
@@ -115,10 +117,7 @@ func (a *app) runRestore(ctx context.Context, in backup.Input, o restoreOptions)
 	cfg.Log = "error"
 	out, err := node.Restore(ctx, cfg, in.Location, r, a.nodeOptions(cfg))
 	bar.done()
-	if err != nil {
-		return withIdentityHint(err)
-	}
-	if err := setup.GiveToService(cfg.Data); err != nil {
+	if err := errors.Join(withIdentityHint(err), setup.GiveToService(cfg.Data)); err != nil {
 		return err
 	}
 
@@ -151,6 +150,9 @@ func (a *app) runRestore(ctx context.Context, in backup.Input, o restoreOptions)
 		_, err = fmt.Fprintf(a.out, "warning: without the keys, authenticator apps no longer work for %s; the owners "+
 			"must sign in with a recovery code or passkey, or have an operator reset their two-factor authentication\n",
 			plural(out.LostTOTP, "account"))
+	}
+	if err == nil && o.source.service {
+		_, err = fmt.Fprint(a.out, setup.StepsAfterRestore(cfg))
 	}
 	return err
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"ticketing/cmd/ticketing/display"
+	"ticketing/cmd/ticketing/setup"
 	"ticketing/config"
 	"ticketing/internal/logredact"
 	"ticketing/node"
@@ -47,7 +48,7 @@ func (a *app) serve() *cobra.Command {
 		ctx, stop := signal.NotifyContext(c.Context(), os.Interrupt, syscall.SIGTERM)
 		defer stop()
 		context.AfterFunc(ctx, stop)
-		return a.runServer(ctx, cfg)
+		return errors.Join(a.runServer(ctx, cfg), setup.GiveToService(cfg.Data))
 	}
 	return c
 }

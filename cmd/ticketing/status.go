@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -73,16 +74,17 @@ func (o *statusOptions) fetch(ctx context.Context, c *cobra.Command) (domain.Hea
 		return o.fetchRemote(ctx)
 	}
 
+	source := configSource{file: file, environ: os.Environ()}
 	_, packageErr := os.Stat(setup.ServiceConfig)
 	if !namesLocal && packageErr == nil {
-		file = setup.ServiceConfig
+		source = serviceSource()
 	}
-	cfg, err := config.Read(file, os.Environ(), c.Flags())
+	cfg, err := source.read(c.Flags())
 	if err == nil {
 		var report domain.HealthReport
 		if report, err = node.HealthHere(ctx, cfg.Data); err == nil {
 			o.server = "on this machine, with its data in " + cfg.Data
-			return report, nil
+			return withServiceCheck(report, cfg.Data), nil
 		}
 	}
 
@@ -98,6 +100,23 @@ func (o *statusOptions) fetch(ctx context.Context, c *cobra.Command) (domain.Hea
 		err = errors.New("found no server on this machine: pass --config or --data, or sign in with ticketing login")
 	}
 	return domain.HealthReport{}, err
+}
+
+// withServiceCheck adds what the server cannot see from inside its sandbox, if data is the system service's.
+func withServiceCheck(report domain.HealthReport, data string) domain.HealthReport {
+	if _, err := os.Stat(setup.ServiceConfig); err != nil {
+		return report
+	}
+	cfg, _ := config.Read(setup.ServiceConfig, setup.ServiceEnvironment(), nil) // the check reports a mistake
+	if !sameFile(data, cmp.Or(cfg.Data, setup.ServiceData)) {
+		return report
+	}
+
+	if check, running := setup.ServiceHealth(); running {
+		report.Checks = append(report.Checks, check)
+		report.Healthy = len(report.Checks.Failing()) == 0
+	}
+	return report
 }
 
 func (o *statusOptions) fetchRemote(ctx context.Context) (domain.HealthReport, error) {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"ticketing/cmd/ticketing/setup"
 	"ticketing/config"
 	"ticketing/domain"
 	"ticketing/gateway"
@@ -42,11 +43,11 @@ func (a *app) userCreate() *cobra.Command {
 	f.BoolVar(&o.fromStdin, "password-stdin", false, "read the password from standard input")
 	f.BoolVar(&o.json, "json", false, "print JSON")
 	c.RunE = func(c *cobra.Command, _ []string) error {
-		cfg, err := config.Load(o.file, os.Environ(), c.Flags())
+		cfg, err := a.findConfig(o.file, c.Flags()).load(c.Flags())
 		if err != nil {
 			return err
 		}
-		return a.createUser(c.Context(), cfg, o)
+		return setup.AsService(cfg.Data, func() error { return a.createUser(c.Context(), cfg, o) })
 	}
 	return c
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"ticketing/client"
+	"ticketing/cmd/ticketing/setup"
 	"ticketing/config"
 	"ticketing/domain"
 	"ticketing/gateway"
@@ -78,11 +79,11 @@ func (a *app) userRescue() *cobra.Command {
 	f.BoolVar(&o.newPassword, "new-password", false, "also set a new password, which is prompted for")
 	f.BoolVar(&o.fromStdin, "password-stdin", false, "also set a new password, which is read from standard input")
 	c.RunE = func(c *cobra.Command, _ []string) error {
-		cfg, err := config.Load(o.file, os.Environ(), c.Flags())
+		cfg, err := a.findConfig(o.file, c.Flags()).load(c.Flags())
 		if err != nil {
 			return err
 		}
-		return a.rescueUser(c.Context(), cfg, o)
+		return setup.AsService(cfg.Data, func() error { return a.rescueUser(c.Context(), cfg, o) })
 	}
 	return c
 }

@@ -124,7 +124,9 @@ components:
         index: {type: integer, format: int64, minimum: 0, description: 'The position in the log, from 0.'}
         at: {type: string, format: date-time, description: When the server received the request.}
         action: {type: string, description: 'A noun and a verb, such as `ticket.decide`. New actions may be added.'}
-        via: {type: string, description: '`page`, `api`, `key` (an API key) or `server`.'}
+        via:
+          type: string
+          description: '`page`, `api`, `key` (an API key), `local` (a command on the server''s machine) or `server`.'
         actor: {$ref: '#/components/schemas/AuditActor'}
         space: {type: string, description: The slug of the space. Omitted for the server and the default space.}
         target: {$ref: '#/components/schemas/AuditTarget'}

@@ -31,6 +31,18 @@ type Installation struct {
 	Config, Data string
 	Backups      string          // the default directory for backups
 	Service      *ServiceAccount // nil if the server runs as the user who runs init
+
+	unit unit // of Service
+}
+
+func serviceInstallation(service *ServiceAccount) Installation {
+	return Installation{
+		Config:  ServiceConfig,
+		Data:    ServiceData,
+		Backups: serviceBackups,
+		Service: service,
+		unit:    readUnit(),
+	}
 }
 
 // FindInstallation chooses the system service if it is installed, unless configFlag names another file.
@@ -56,7 +68,7 @@ func FindInstallation(configFlag, dataFlag string) (Installation, error) {
 		return Installation{}, fmt.Errorf("--data: the system service can write only to %s; mount your disk there, "+
 			"or pass --config FILE to set up a separate server", ServiceData)
 	}
-	return Installation{Config: ServiceConfig, Data: ServiceData, Backups: serviceBackups, Service: service}, nil
+	return serviceInstallation(service), nil
 }
 
 // absolutePath resolves a path as a shell would, including a leading ~/.
@@ -162,20 +174,29 @@ func (i Installation) checkReadable(file string) error {
 	if i.Service == nil {
 		return nil
 	}
-	if err := checkVisibleToService(file); err != nil {
+	if err := i.unit.checkVisible(file); err != nil {
 		return err
 	}
-	if !i.Service.may("-r", file) {
-		return fmt.Errorf("the user %s cannot read %s; copy it with: sudo install -m 0640 -g %[1]s %[3]s %[4]s/",
-			serviceUser, file, shellQuote(file), filepath.Dir(i.Config))
+	if i.Service.may("-r", file) {
+		return nil
 	}
-	return nil
+
+	dir := filepath.Dir(i.Config)
+	if _, err := os.Stat(file); err != nil {
+		return fmt.Errorf("%s: %w", file, display.Cause(err))
+	}
+	if target, _ := filepath.EvalSymlinks(file); isBelow(target, dir) {
+		return fmt.Errorf("the user %s cannot read %s; repair that with: sudo chgrp -R %[1]s %[3]s && "+
+			"sudo chmod -R g+rX %[3]s", serviceUser, file, dir)
+	}
+	return fmt.Errorf("the user %s cannot read %s; copy it with: sudo install -m 0640 -g %[1]s %[3]s %[4]s/",
+		serviceUser, file, shellQuote(file), dir)
 }
 
 // checkWritable returns an error if the server could not write to dir, which init creates if it is missing.
 func (i Installation) checkWritable(dir string) error {
 	if i.Service != nil && dir != i.Backups {
-		if err := checkVisibleToService(dir); err != nil {
+		if err := i.unit.checkVisible(dir); err != nil {
 			return err
 		}
 	}

@@ -27,16 +27,20 @@ func (s *setup) printNextSteps() error {
 		fmt.Fprintln(&out, WithoutMail)
 	}
 
+	_, err := fmt.Fprint(s.console.Out, out.String(), formatSteps(s.nextSteps()))
+	return err
+}
+
+func formatSteps(steps []nextStep) string {
+	var out strings.Builder
 	fmt.Fprintln(&out, "\nNext steps:")
-	for i, step := range s.nextSteps() {
+	for i, step := range steps {
 		fmt.Fprintf(&out, "\n%d. %s\n", i+1, strings.ReplaceAll(step.text, "\n", "\n   "))
 		for _, line := range step.lines {
 			fmt.Fprintf(&out, "     %s\n", line)
 		}
 	}
-
-	_, err := fmt.Fprint(s.console.Out, out.String())
-	return err
+	return out.String()
 }
 
 const adminStep = "In the admin area, send a test email from the overview, and connect your chat under\n" +
@@ -76,20 +80,28 @@ func (s *setup) nextSteps() []nextStep {
 
 func (s *setup) nginxSteps() []nextStep {
 	file := s.target.besideConfig(nginxFile)
-	var steps []nextStep
 	if s.nginxCert == "" {
-		steps = append(steps, nextStep{
-			"Get a certificate for nginx. If you already have one, change the two ssl_certificate lines\nin " +
-				file + " instead.",
-			[]string{"sudo certbot certonly --nginx -d " + s.site.Hostname() +
-				" --deploy-hook 'systemctl reload nginx'"}})
+		return []nextStep{certificateStep(file, s.site.Hostname()), linkStep(file)}
 	}
-	return append(steps, nextStep{
+	return []nextStep{linkStep(file)}
+}
+
+func certificateStep(nginxConfig, host string) nextStep {
+	return nextStep{
+		"Get a certificate for nginx. If you already have one, change the two ssl_certificate lines\nin " +
+			nginxConfig + " instead.",
+		[]string{"sudo certbot certonly --nginx -d " + host + " --deploy-hook 'systemctl reload nginx'"}}
+}
+
+const nginxLink = "/etc/nginx/conf.d/ticketing.conf"
+
+func linkStep(nginxConfig string) nextStep {
+	return nextStep{
 		"Turn on the nginx configuration. For another proxy, see \"Reverse proxies\" in the manual.",
 		[]string{
-			"sudo ln -s " + shellQuote(file) + " /etc/nginx/conf.d/ticketing.conf",
+			"sudo ln -s " + shellQuote(nginxConfig) + " " + nginxLink,
 			"sudo nginx -t && sudo systemctl reload nginx",
-		}})
+		}}
 }
 
 var plainShellWord = regexp.MustCompile(`^[\w/.:@%+=,-]+$`)

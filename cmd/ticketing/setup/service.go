@@ -1,6 +1,7 @@
 package setup
 
 import (
+	"errors"
 	"fmt"
 	"io/fs"
 	"os"
@@ -10,6 +11,8 @@ import (
 	"strconv"
 	"strings"
 	"syscall"
+
+	"ticketing/config"
 )
 
 // serviceUser is the user of the systemd unit.
@@ -54,35 +57,108 @@ func (s *ServiceAccount) may(operator, path string) bool {
 	return test.Run() == nil
 }
 
-// own gives a file, or a directory and its contents, to the account. It does not follow links.
-func (s *ServiceAccount) own(root string) error {
-	return filepath.WalkDir(root, func(path string, _ fs.DirEntry, err error) error {
-		if err != nil {
-			return err
+// own gives a file, or a directory and its contents, to the account. It follows no link that the account could have made.
+func (s *ServiceAccount) own(path string) error {
+	dir, name := path, "." // follows a link to another disk
+	if info, err := os.Stat(path); s.owns(filepath.Dir(path)) || (err == nil && !info.IsDir()) {
+		dir, name = filepath.Split(path)
+	}
+	root, err := os.OpenRoot(dir)
+	if err != nil {
+		return err
+	}
+	defer root.Close()
+
+	return fs.WalkDir(root.FS(), name, func(path string, _ fs.DirEntry, err error) error {
+		if err == nil {
+			err = root.Lchown(path, s.UID, s.GID)
 		}
-		return os.Lchown(path, s.UID, s.GID)
+		if errors.Is(err, fs.ErrNotExist) { // a running server has deleted it
+			return nil
+		}
+		return err
 	})
 }
 
-// checkVisibleToService returns an error for a path that the unit hides with ProtectHome or PrivateTmp.
-func checkVisibleToService(path string) error {
-	for _, hidden := range []string{"/home", "/root", "/run/user", "/tmp", "/var/tmp"} {
-		if isBelow(path, hidden) {
-			return fmt.Errorf("the system service cannot see %s; choose a place outside it", hidden)
-		}
-	}
-	return nil
+// owns reports whether a file exists, and belongs to the account.
+func (s *ServiceAccount) owns(path string) bool {
+	info, err := os.Stat(path)
+	return err == nil && int(info.Sys().(*syscall.Stat_t).Uid) == s.UID
+}
+
+// isForeign reports whether a file exists, and belongs to someone else.
+func (s *ServiceAccount) isForeign(path string) bool {
+	info, err := os.Stat(path)
+	return err == nil && int(info.Sys().(*syscall.Stat_t).Uid) != s.UID
 }
 
 // isBelow reports whether a clean path is dir or something in it.
 func isBelow(path, dir string) bool { return strings.HasPrefix(path+"/", dir+"/") }
 
-// GiveToService lets the system service use its data directory after root has restored it.
-func GiveToService(data string) error {
-	path, err := filepath.Abs(data)
+// ServiceEnvironment returns the variables that the unit gives to the system service.
+func ServiceEnvironment() []string { return readUnit().environment() }
+
+// serviceOf returns the system service's account and the absolute path, if the caller is root and the path is that
+// service's: its data directory, or something that the account owns, or an entry of a directory that it owns.
+func serviceOf(path string) (*ServiceAccount, string) {
 	service := findServiceAccount()
-	if err != nil || path != ServiceData || service == nil || os.Geteuid() != 0 {
+	path, err := filepath.Abs(path)
+	if service == nil || err != nil || os.Geteuid() != 0 {
+		return nil, ""
+	}
+	if _, err := os.Stat(path); err != nil {
+		return nil, ""
+	}
+
+	cfg, _ := config.Read(ServiceConfig, nil, nil) // a file with a mistake names no directory
+	if path != ServiceData && path != filepath.Clean(cfg.Data) && !service.owns(path) && !service.owns(filepath.Dir(path)) {
+		return nil, ""
+	}
+	return service, path
+}
+
+// GiveToService lets the system service use what root has written to one of its directories. It leaves other paths alone.
+func GiveToService(path string) error {
+	service, path := serviceOf(path)
+	if service == nil {
+		return nil
+	}
+	return service.own(path)
+}
+
+// AsService calls work. If the caller is root and data is the system service's, the process first becomes that
+// service's user for good, so that even an interrupted command leaves no file that the service cannot read.
+func AsService(data string, work func() error) error {
+	service, path := serviceOf(data)
+	if service == nil {
+		return work()
+	}
+	if err := service.own(path); err != nil { // repairs what an earlier command has left
 		return err
 	}
-	return service.own(path + "/") // the slash follows a link to another disk
+
+	self, err := os.Executable()
+	if err != nil || !service.may("-x", self) || !service.may("-w", data) {
+		// The account could not start the compiler process, or could not reach the directory from here.
+		return errors.Join(work(), service.own(path))
+	}
+	if err := service.become(); err != nil {
+		return fmt.Errorf("cannot act as the user %s: %w", serviceUser, err)
+	}
+	return work()
+}
+
+func (s *ServiceAccount) become() error {
+	var groups []int
+	for _, group := range s.groups {
+		groups = append(groups, int(group))
+	}
+
+	if err := syscall.Setgroups(groups); err != nil {
+		return err
+	}
+	if err := syscall.Setgid(s.GID); err != nil {
+		return err
+	}
+	return syscall.Setuid(s.UID)
 }
