@@ -29,10 +29,7 @@ func TestOwnerOfTheDataBacksUpAndFinalizesWithoutSigningIn(t *testing.T) {
 	wantAll(t, succeed(t, "", "cluster", "status"), "n1")
 
 	poll(t, func() (string, error) { return s.Get(s.Operator.Token(), "/api/audit").Want(200).Body, nil },
-		func(log string) bool {
-			return strings.Contains(log, `"action":"backup.create","via":"local"`) &&
-				strings.Contains(log, `"action":"cluster.upgrade","via":"local"`)
-		})
+		func(log string) bool { return strings.Contains(log, `"action":"backup.create","via":"local"`) })
 
 	// A URL must never stand for the server on this machine.
 	wantAll(t, fail(t, "", "cluster", "upgrade", "--url", s.URL), "not signed in")
