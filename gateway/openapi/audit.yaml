@@ -138,7 +138,7 @@ components:
         erased: {type: boolean, description: "The target's ID, the affected person and the details were erased."}
     AuditActor:
       type: object
-      description: The account or API key that acted. Omitted for the server's own entries.
+      description: The account or API key that acted. Omitted for the server's own entries and for local commands.
       required: [id]
       properties:
         id: {$ref: '#/components/schemas/Id'}
