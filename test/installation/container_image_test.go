@@ -12,12 +12,8 @@ import (
 	"ticketing/test/testutil/checkout"
 )
 
-// containerOldRelease is the commit that the test upgrades from. It is also the tag of its image.
-const containerOldRelease = "c0643456"
-
-// containerBuildFiles returns a directory with the current image archive, and with the old release's build context in
-// "old". The context has the last stage of that release's Dockerfile. The first stage needs a base image from a
-// registry, so its commands run here instead.
+// containerBuildFiles returns a directory with the current image archive, and with the build context of releasedCommit
+// in "old".
 func containerBuildFiles(t *testing.T) string {
 	t.Helper()
 	files := t.TempDir()
@@ -25,8 +21,17 @@ func containerBuildFiles(t *testing.T) string {
 	containerShell(t, checkout.Path("."), `ARCHS=$1 deploy/packaging/image.sh "$2"
 		mv "$2"/*.tar "$3/ticketing_$(deploy/packaging/version.sh oci)_oci.tar"`, runtime.GOARCH, t.TempDir(), files)
 
+	old := cachedDirectory(t, releasedCommit+"-image-"+runtime.GOARCH, func(dir string) { containerOldContext(t, dir) })
+	onHost(t, "cp", "-a", old, filepath.Join(files, "old"))
+	return files
+}
+
+// containerOldContext writes a build context with the last stage of releasedCommit's Dockerfile. The first stage needs
+// a base image from a registry, so its commands run here instead.
+func containerOldContext(t *testing.T, dir string) {
+	t.Helper()
 	source := t.TempDir()
-	containerShell(t, checkout.Path("."), `git archive "$1" | tar -x -C "$2"`, containerOldRelease, source)
+	containerShell(t, checkout.Path("."), `git archive "$1" | tar -x -C "$2"`, releasedCommit, source)
 	dockerfile, err := os.ReadFile(filepath.Join(source, "Dockerfile"))
 	if err != nil {
 		t.Fatal(err)
@@ -34,11 +39,9 @@ func containerBuildFiles(t *testing.T) string {
 	firstStage, lastStage, _ := strings.Cut(string(dockerfile), "FROM scratch\n")
 	_, build, _ := strings.Cut(firstStage, "COPY . .\nRUN ")
 
-	old := filepath.Join(files, "old")
-	containerShell(t, source, `install -D -m 0644 {,"$1"}/etc/ssl/certs/ca-certificates.crt
-		`+strings.ReplaceAll(build, "/out/", `"$1"/out/`), old)
-	containerWrite(t, filepath.Join(old, "Dockerfile"), "FROM scratch AS build\nCOPY . /\nFROM scratch\n"+lastStage)
-	return files
+	containerShell(t, source, `install -D -m 0644 {,"$1"}/etc/ssl/certs/ca-certificates.crt`, dir)
+	containerShell(t, source, strings.ReplaceAll(build, "/out/", `"$1"/out/`), dir)
+	containerWrite(t, filepath.Join(dir, "Dockerfile"), "FROM scratch AS build\nCOPY . /\nFROM scratch\n"+lastStage)
 }
 
 // containerNewRelease returns the version in the name of the current image archive.

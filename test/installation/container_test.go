@@ -41,6 +41,7 @@ func containerNewSite(t *testing.T, network *containerNetwork) {
 	site.setUp(h)
 	site.wantPosts()
 	h.wantHealthy()
+	assert.Lacks(t, "the log", h.run("docker logs ticketing"), "public.url")
 	options := h.run("docker inspect -f 'read-only={{.HostConfig.ReadonlyRootfs}} {{.OCIRuntime}}' ticketing")
 	assert.Contains(t, "the container's options", options, "read-only=true runc")
 
@@ -67,7 +68,7 @@ func containerNewSite(t *testing.T, network *containerNetwork) {
 
 // containerLifecycle takes a site with an ACME certificate from the old release to a new machine.
 func containerLifecycle(t *testing.T, network *containerNetwork) {
-	const old = containerOldRelease
+	const old = releasedCommit
 	release := containerNewRelease(t)
 	h := containerNewHost(t, network)
 
