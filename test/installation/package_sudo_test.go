@@ -32,8 +32,13 @@ func (s *packagedSite) checkConfiguration() {
 func (s *packagedSite) rescueOperator() {
 	s.t.Log("rescuing the operator under sudo")
 	s.run("sudo systemctl stop ticketing")
-	s.run("umask 027 && sudo ticketing user rescue --email " + ownerEmail)
-	assert.Equal(s.t, "the files of other users", s.run("sudo find /var/lib/ticketing ! -user ticketing"), "")
+	const rescue = "umask 027 && sudo ticketing user rescue --email " + ownerEmail
+	const findForeign = "sudo find /var/lib/ticketing ! -user ticketing"
+
+	s.refuse(rescue) // the account has no second factor to remove
+	assert.Equal(s.t, "other users' files after a failed rescue", s.run(findForeign), "")
+	s.run(rescue+" --password-stdin", ownerPassword)
+	assert.Equal(s.t, "other users' files after a rescue", s.run(findForeign), "")
 
 	s.run("sudo systemctl start ticketing")
 	s.awaitPosts()
@@ -47,8 +52,7 @@ func (s *packagedSite) backUpOutsideSandbox() {
 	s.run("sudo install -d -o ticketing /srv/backups")
 	s.setBackupDirectory("/srv/backups")
 
-	check, _ := s.try("sudo ticketing config check")
-	assert.Contains(s.t, "the check of a read-only directory", check, "ReadWritePaths")
+	assert.Contains(s.t, "the check of a read-only directory", s.refuse(apply), "ReadWritePaths")
 	s.run("sudo systemctl restart ticketing")
 	s.await("{ sudo ticketing status || true; } | grep ReadWritePaths")
 
