@@ -39,7 +39,8 @@ func TestImage(t *testing.T) {
 	wantVersion(t, filepath.Join(root, "ticketing"), output(t, "./version.sh"))
 	wantNotices(t, filepath.Join(root, "ticketing"), filepath.Join(root, "usr/share/doc/ticketing/copyright"))
 	run(t, "grep", "MPL", filepath.Join(root, "usr/share/doc/ca-certificates/copyright"))
-	if !x509.NewCertPool().AppendCertsFromPEM([]byte(read(t, filepath.Join(root, "etc/ssl/certs/ca-certificates.crt")))) {
+	bundle := read(t, filepath.Join(root, "etc/ssl/certs/ca-certificates.crt"))
+	if !x509.NewCertPool().AppendCertsFromPEM([]byte(bundle)) {
 		t.Error("the image has no CA certificates")
 	}
 
