@@ -8,24 +8,26 @@ import (
 	"ticketing/config"
 )
 
-// temporaryBackupDirectory returns backup.to if systemd's PrivateTmp has replaced that directory, and otherwise "".
-func (n *Node) temporaryBackupDirectory() string {
-	if _, _, inBucket := config.SplitBucketURL(n.cfg.BackupTo); inBucket || n.cfg.BackupTo == "" {
+// backupDirectory returns the directory of the scheduled backups, or "" if they are off or go to a bucket.
+func (n *Node) backupDirectory() string {
+	if _, _, inBucket := config.SplitBucketURL(n.cfg.BackupTo); inBucket {
 		return ""
+	}
+	return n.cfg.BackupTo
+}
+
+// hasTemporaryBackups reports whether systemd's PrivateTmp has replaced the directory of the backups.
+func (n *Node) hasTemporaryBackups() bool {
+	dir, err := filepath.Abs(n.backupDirectory())
+	if n.backupDirectory() == "" || err != nil {
+		return false
 	}
 
-	dir, err := filepath.Abs(n.cfg.BackupTo)
-	if err != nil {
-		return ""
-	}
 	if target, err := filepath.EvalSymlinks(dir); err == nil {
 		dir = target
 	}
 	mounts, _ := os.ReadFile("/proc/self/mountinfo") // only Linux has it, and systemd
-	if !isInPrivateTmp(string(mounts), dir) {
-		return ""
-	}
-	return n.cfg.BackupTo
+	return isInPrivateTmp(string(mounts), dir)
 }
 
 // isInPrivateTmp reports whether the mount that contains dir is a service's own /tmp or /var/tmp. mounts has the format

@@ -187,7 +187,7 @@ func (n *Node) ownNames() []string {
 		names = append(names, host)
 	}
 	host, _, _ := net.SplitHostPort(n.cfg.Address()) // checked by Config.Validate
-	if ip := net.ParseIP(host); ip == nil || !ip.IsUnspecified() {
+	if ip := net.ParseIP(host); host != "" && (ip == nil || !ip.IsUnspecified()) {
 		names = append(names, host)
 	}
 	return names

@@ -68,7 +68,8 @@ func (n *Node) openHealth() (err error) {
 			return err
 		}
 		options.BackupTarget = n.schedule.Target()
-		options.TemporaryBackups = n.temporaryBackupDirectory()
+		options.BackupDirectory = n.backupDirectory()
+		options.TemporaryBackups = n.hasTemporaryBackups()
 	}
 
 	mailer, sendsEmail := n.mail.(*mail.Mailer)

@@ -26,6 +26,7 @@ func TestMismatchedAddressesAreNamed(t *testing.T) {
 		"the port in hosts":     {hosts: "a.example:443"},
 		"both agree":            {public: "https://a.example", hosts: "a.example:443", ownCertificate: true},
 		"a guessed port":        {hosts: "a.example", want: "will use https://a.example:8443"},
+		"no name":               {want: "will use https://localhost:8443"},
 		"other hosts":           {public: "https://b.example", hosts: "a.example", want: "hosts lists only a.example"},
 		"another certificate":   {public: "https://b.example", ownCertificate: true, want: "not valid for that name"},
 		"a proxy's certificate": {public: "https://b.example", proxies: "127.0.0.1", ownCertificate: true},

@@ -37,9 +37,9 @@ func (n *Node) warnings(address string) []string {
 			warnings = append(warnings, warning)
 		}
 	}
-	if dir := n.temporaryBackupDirectory(); dir != "" {
-		warnings = append(warnings, "backup.to: "+dir+" is a temporary directory, which systemd deletes when the "+
-			"service stops")
+	if n.hasTemporaryBackups() {
+		warnings = append(warnings, "backup.to: "+n.cfg.BackupTo+" is a temporary directory, which systemd deletes "+
+			"when the service stops")
 	}
 	return warnings
 }

@@ -43,6 +43,11 @@ To let the server make backups on a schedule, set backup.to in its configuration
 			return fmt.Errorf("%w; to write a backup with that name, use ./%s", unknownCommand(c, args[0]), args[0])
 		}
 
+		if args[0] == "-" || strings.Contains(args[0], "://") {
+			return fmt.Errorf("cannot write a backup to %s; name a file or a directory, or set backup.to for a bucket",
+				args[0])
+		}
+
 		var courier *backup.Courier
 		if keys {
 			p, err := a.readNewSecret(secretPassphrase(), fromStdin)

@@ -54,6 +54,11 @@ func (a *app) resolveBackup(in *backupInput, args []string, flags *pflag.FlagSet
 		return input, errors.New("name a backup, or pass --config with a file that sets backup.to")
 	}
 
+	for _, skipped := range input.Skipped() {
+		fmt.Fprintf(a.err, "warning: skipping %s, which is not a scheduled backup and may be newer; to use it, name it\n",
+			skipped)
+	}
+
 	if in.identity != "" {
 		if input.Identity, err = a.readIdentity(in.identity); err != nil {
 			return input, fmt.Errorf("--identity: %w", err)

@@ -37,6 +37,16 @@ func serviceSource() configSource {
 // findConfig returns the system service's settings, unless the caller names another file or data directory, or cannot
 // read them. file is the value of --config, and flags may be nil.
 func (a *app) findConfig(file string, flags *pflag.FlagSet) configSource {
+	source := a.chooseConfig(file, flags)
+	if source.service {
+		for _, warning := range setup.ServiceWarnings() {
+			fmt.Fprintln(a.err, "warning:", warning)
+		}
+	}
+	return source
+}
+
+func (a *app) chooseConfig(file string, flags *pflag.FlagSet) configSource {
 	own := configSource{file: file, environ: os.Environ()}
 	if sameFile(file, setup.ServiceConfig) {
 		return serviceSource()

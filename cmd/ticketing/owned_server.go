@@ -6,10 +6,12 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"os"
 
 	"github.com/spf13/cobra"
 
 	"ticketing/client"
+	"ticketing/cmd/ticketing/setup"
 	"ticketing/domain"
 	"ticketing/node"
 )
@@ -68,6 +70,7 @@ func (o *ownedServerFlags) find(c *cobra.Command,
 	if err == nil && !namesLocal {
 		err = node.RunsHere(c.Context(), cfg.Data)
 	}
+	_, serviceErr := os.Stat(setup.ServiceConfig)
 	switch {
 	case err == nil:
 		return dataDirectory(cfg.Data), nil
@@ -75,6 +78,13 @@ func (o *ownedServerFlags) find(c *cobra.Command,
 		return nil, err
 	case errors.Is(err, fs.ErrPermission):
 		return nil, fmt.Errorf("%w; or run this command with sudo on the server's machine", o.errNotSignedIn())
+	case serviceErr == nil:
+		return nil, withServiceLogHint(err)
 	}
 	return nil, fmt.Errorf("%w; %w", err, o.errNotSignedIn())
+}
+
+// withServiceLogHint says where to look after the system service has not answered.
+func withServiceLogHint(err error) error {
+	return fmt.Errorf("%w; for the service's log, run: sudo journalctl -u ticketing", err)
 }

@@ -91,7 +91,9 @@ func (o *statusOptions) fetch(ctx context.Context, c *cobra.Command) (domain.Hea
 	o.useRememberedServer()
 	_, dataErr := os.Stat(cfg.Data)
 	switch {
-	case namesLocal || (packageErr == nil && !errors.Is(err, fs.ErrPermission)):
+	case namesLocal:
+	case packageErr == nil && !errors.Is(err, fs.ErrPermission):
+		err = withServiceLogHint(err)
 	case o.signedIn():
 		return o.fetchRemote(ctx)
 	case errors.Is(packageErr, fs.ErrPermission) || errors.Is(err, fs.ErrPermission):

@@ -39,6 +39,9 @@ if [ -d /run/systemd/system ]; then
 	systemctl daemon-reload
 	if should_run && systemctl restart ticketing.service; then
 		started=yes
+		# systemctl reports success as soon as the process exists.
+		problems=$(ticketing config check --config /etc/ticketing/node.yaml 2>&1) ||
+			printf 'The server may not be able to start:\n%s\n' "$problems"
 	fi
 fi
 rm -f $resume

@@ -94,3 +94,18 @@ func TestHostOf(t *testing.T) {
 		}
 	}
 }
+
+func TestRedirectLeadsToThePublicPort(t *testing.T) {
+	e := newEdge(Config{PublicURL: "https://a.example:9443", Hosts: []string{"a.example", "b.example"},
+		HTTP: ":8443", TLS: new(tls.Config)})
+	for host, want := range map[string]string{
+		"A.example": "https://a.example:9443",
+		"b.example": "https://b.example",
+		"a":         "",
+		"":          "",
+	} {
+		if got := e.secureURL(host); got != want {
+			t.Errorf("%q: got %q, want %q", host, got, want)
+		}
+	}
+}

@@ -42,10 +42,13 @@ func navigates(method, path, mode string) bool {
 }
 
 // secureURL returns the HTTPS origin for the Host of a plain HTTP request, or "" if the host is not allowed. A Host
-// without a port maps to port 443, which may be forwarded to the listener. A Host with a port maps to the listener's
-// port.
+// without a port maps to the public URL if that has the same name, and otherwise to port 443, which may be forwarded to
+// the listener. A Host with a port maps to the listener's port.
 func (g *Edge) secureURL(host string) string {
 	target := strings.ToLower(host)
+	if public := HostOf(g.Config.PublicURL); strings.HasPrefix(public, target+":") {
+		return "https://" + public
+	}
 	if name, _, err := net.SplitHostPort(target); err == nil {
 		_, port, _ := net.SplitHostPort(g.listening())
 		target = net.JoinHostPort(name, port)

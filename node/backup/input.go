@@ -119,6 +119,23 @@ func checkDates(d destination, names []string) error {
 	return nil
 }
 
+// Skipped returns the backups in a directory that were made by hand, and that the directory therefore never stands for.
+func (in Input) Skipped() (paths []string) {
+	if !mayHoldScheduled(in.Location) {
+		return nil
+	}
+
+	entries, _ := os.ReadDir(in.Location) // reading the backup reports the error
+	for _, entry := range entries {
+		file := path.Join(in.Location, entry.Name())
+		_, err := os.Stat(path.Join(file, manifestName))
+		if clusterOf(entry.Name()) == "" && (strings.HasSuffix(file, Suffix) || err == nil) {
+			paths = append(paths, file)
+		}
+	}
+	return paths
+}
+
 // mayHoldScheduled reports whether a path is a directory that is not a backup itself.
 func mayHoldScheduled(dir string) bool {
 	if info, err := os.Stat(dir); err != nil || !info.IsDir() {

@@ -13,7 +13,7 @@ type Address struct {
 
 func checkAddress(a Address) result {
 	const page = "/docs/manual/reference/configuration#public-url"
-	r := passed(domain.CheckAddress, "The server answers at its public address.")
+	r := passed(domain.CheckAddress, "The settings agree on the public address.")
 	switch {
 	case a.CertificateError != "":
 		r.fail("The certificate is not valid for the public address.", "Correct public.url, or get a certificate for "+

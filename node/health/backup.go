@@ -1,6 +1,9 @@
 package health
 
 import (
+	"errors"
+	"io/fs"
+	"os"
 	"strings"
 	"syscall"
 	"time"
@@ -46,10 +49,10 @@ func (m *Monitor) checkBackup(s *domain.ClusterStatus) result {
 	r.At = m.backupTime(last)
 
 	switch {
-	case m.TemporaryBackups != "":
+	case m.TemporaryBackups:
 		r.fail("The backups are lost whenever the server stops.", "Set backup.to to a directory outside /tmp and "+
 			"/var/tmp, and restart the server.", page+"#if-a-backup-fails")
-		r.addDetail("For the system service, %s is a private, temporary directory", m.TemporaryBackups)
+		r.addDetail("For the system service, %s is a private, temporary directory", m.BackupDirectory)
 	case strings.Contains(record.Error, syscall.EROFS.Error()):
 		r.fail("The last backup failed.", "The server may not write to backup.to. With systemd, add the directory to "+
 			"the unit's ReadWritePaths. In a container, mount a volume there. Then restart the server.",
@@ -70,6 +73,9 @@ func (m *Monitor) checkBackup(s *domain.ClusterStatus) result {
 	case record.Attempts > maxInterruptions || m.isBackupOverdue(last):
 		r.fail("The backup is overdue.", "Look in the server's log for restarts, and check that the destination in "+
 			"backup.to responds.", page+"#if-a-backup-fails")
+	case !last.At.IsZero() && m.isBackupDirectoryMissing():
+		r.fail("The directory of the backups is missing.", "Put it back, or check that its disk is mounted.",
+			page+"#if-a-backup-fails")
 	case last.Warning != "" && last.MissingImages > 0:
 		r.fail("The server has lost image files.", "On the server, run “ticketing backup recover-images” to get them "+
 			"back, or “ticketing backup accept-loss” to give them up. Until then, the last complete backup is kept, "+
@@ -109,6 +115,15 @@ func namesDamagedFile(failure string, s *domain.ClusterStatus) bool {
 		}
 	}
 	return false
+}
+
+// isBackupDirectoryMissing is false in a cluster, where only the node that made the last backup may have the directory.
+func (m *Monitor) isBackupDirectoryMissing() bool {
+	if m.BackupDirectory == "" || m.Clustered {
+		return false
+	}
+	_, err := os.Stat(m.BackupDirectory)
+	return errors.Is(err, fs.ErrNotExist)
 }
 
 // isBackupOverdue gives a node that has just started time to catch up.

@@ -51,8 +51,9 @@ type Options struct {
 	// BackupTarget is that of the schedule, or empty if there is none.
 	BackupTarget string
 	BackupEvery  time.Duration
-	// TemporaryBackups is the directory of the backups if it is deleted when the server stops, and otherwise empty.
-	TemporaryBackups string
+	// BackupDirectory is empty for a bucket. TemporaryBackups says that it is deleted when the server stops.
+	BackupDirectory  string
+	TemporaryBackups bool
 
 	// TellChat queues a message, and returns the number of working chats that have it. Repeating a command ID queues
 	// nothing more.

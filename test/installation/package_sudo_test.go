@@ -24,7 +24,21 @@ func (s *packagedSite) checkConfiguration() {
 	s.run("sudo install -d -o ticketing /var/tmp/backups")
 	s.setBackupDirectory("/var/tmp/backups")
 	assert.Contains(s.t, "the check of a hidden directory", s.refuse(check), "/var/tmp")
+	s.run("sudo install -d -o ticketing /srv/linked && sudo ln -s /srv/linked /var/backups/ticketing/link")
+	s.setBackupDirectory("/var/backups/ticketing/link")
+	assert.Contains(s.t, "the check of a link that leaves the sandbox", s.refuse(check), "/srv/linked")
+	s.run("sudo rm /var/backups/ticketing/link")
 	s.setBackupDirectory("/var/backups/ticketing")
+
+	const dropIns = "/run/systemd/system/ticketing.service.d"
+	s.run("sudo mkdir -p " + dropIns)
+	s.run("sudo tee "+dropIns+"/own.conf", "[Service]", "EnvironmentFile=/etc/default/missing", "ExecStart=",
+		"ExecStart=/usr/bin/ticketing serve --config /etc/ticketing/other.yaml")
+	s.run("sudo systemctl daemon-reload")
+	refusal := s.refuse(check)
+	assert.Contains(s.t, "the check of a missing file", refusal, "/etc/default/missing")
+	assert.Contains(s.t, "the check of another command line", refusal, "other.yaml")
+	s.run("sudo rm -r " + dropIns + " && sudo systemctl daemon-reload")
 	s.run(check)
 }
 

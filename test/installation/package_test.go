@@ -3,6 +3,7 @@
 package installation
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -58,11 +59,13 @@ func TestPackageLifecycle(t *testing.T) {
 	s.restoreInPlace()
 
 	s.machine = newMachine(t, root)
-	s.restoreOnNewMachine(saved)
+	s.restoreOnNewMachine(saved, "", s.backupKey)
 	s.reboot()
 	s.awaitPosts()
 	s.await("sudo ticketing status")
 	s.post("Written after the reboot")
+
+	s.move(root)
 }
 
 func (s *packagedSite) setUp() {
@@ -162,7 +165,24 @@ func (s *packagedSite) restoreInPlace() {
 	s.run("sudo systemctl disable --now ticketing")
 }
 
-func (s *packagedSite) restoreOnNewMachine(saved string) {
+// move takes the site to another machine, with the posts that no scheduled backup has yet.
+func (s *packagedSite) move(root string) {
+	s.t.Log("moving")
+	const passphrase = "a long passphrase"
+	steps := manualSteps(s.t, "backup.md", "Move to a new machine", 2)
+	unattended := strings.NewReplacer("--keys", "--keys --passphrase-stdin")
+
+	s.run(unattended.Replace(steps[0]), passphrase)
+	s.run("rm -r saved")
+	s.run(manualSteps(s.t, "backup.md", "Keep a copy elsewhere", 1)[0])
+	saved := filepath.Join(s.root, ownerHome, "saved")
+
+	s.machine = newMachine(s.t, root)
+	s.restoreOnNewMachine(saved, unattended.Replace(steps[1]), passphrase)
+}
+
+// restoreOnNewMachine types a secret into the manual's restore command, or into otherRestore if that is not empty.
+func (s *packagedSite) restoreOnNewMachine(saved, otherRestore, secret string) {
 	s.t.Log("restoring on a new machine")
 	steps := manualSteps(s.t, "backup.md", "Restore on a new machine", 6)
 	install, configure, restore, publish, start, status := steps[0], steps[1], steps[2], steps[3], steps[4], steps[5]
@@ -171,7 +191,7 @@ func (s *packagedSite) restoreOnNewMachine(saved string) {
 	s.upload(saved)
 	s.run(install)
 	s.run(configure)
-	assert.Contains(s.t, "the output of restore", s.run(restore, s.backupKey), start)
+	assert.Contains(s.t, "the output of restore", s.run(cmp.Or(otherRestore, restore), secret), start)
 	s.run(publish)
 	s.run(start)
 	s.awaitPosts()

@@ -68,7 +68,7 @@ func (s *setup) nextSteps() []nextStep {
 
 	if dir := s.backupDirectory(); dir != "" && !isBelow(dir, s.target.Backups) {
 		steps = append(steps, nextStep{"Let the service write its backups. Run sudo systemctl edit ticketing, and add:",
-			[]string{"[Service]", fmt.Sprintf("ReadWritePaths=%q", dir)}})
+			[]string{"[Service]", fmt.Sprintf("ReadWritePaths=%q", "-"+dir)}})
 	}
 	return append(steps,
 		nextStep{"Start the server:", []string{"sudo systemctl enable --now ticketing"}},

@@ -98,6 +98,9 @@ func isBelow(path, dir string) bool { return strings.HasPrefix(path+"/", dir+"/"
 // ServiceEnvironment returns the variables that the unit gives to the system service.
 func ServiceEnvironment() []string { return readUnit().environment() }
 
+// ServiceWarnings says why the system service may have other settings than its file and its variables.
+func ServiceWarnings() []string { return readUnit().warnings() }
+
 // serviceOf returns the system service's account and the absolute path, if the caller is root and the path is that
 // service's: its data directory, or something that the account owns, or an entry of a directory that it owns.
 func serviceOf(path string) (*ServiceAccount, string) {

@@ -32,6 +32,7 @@ func (i Installation) problems(cfg config.Config) (all []error) {
 		}
 	}
 
+	all = i.unit.missingPaths()
 	check("config", i.Config, i.checkReadable)
 	check("tls.cert", cfg.TLSCert, i.checkReadable)
 	check("tls.key", cfg.TLSKey, i.checkReadable)

@@ -2,9 +2,12 @@ package setup
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -84,16 +87,65 @@ func unquote(value string) string {
 func (u unit) environment() []string {
 	environ := u.list("Environment")
 	for _, entry := range u["EnvironmentFiles"] {
-		path, _, _ := strings.Cut(entry, " (ignore_errors=")
-		text, _ := os.ReadFile(path)
-		for line := range strings.Lines(string(text)) {
-			name, value, ok := strings.Cut(strings.TrimSpace(line), "=")
-			if ok && !strings.HasPrefix(name, "#") && !strings.HasPrefix(name, ";") {
-				environ = append(environ, strings.TrimSpace(name)+"="+unquote(strings.TrimSpace(value)))
-			}
+		files, _ := environmentFiles(entry)
+		for _, file := range files {
+			text, _ := os.ReadFile(file)
+			environ = append(environ, parseEnvironment(string(text))...)
 		}
 	}
 	return environ
+}
+
+// environmentFiles returns the existing files of an entry of the property EnvironmentFiles.
+func environmentFiles(entry string) (files []string, optional bool) {
+	pattern, ignoreErrors, _ := strings.Cut(entry, " (ignore_errors=")
+	files, _ = filepath.Glob(pattern) // a malformed pattern matches nothing
+	return files, ignoreErrors == "yes)"
+}
+
+func parseEnvironment(text string) (environ []string) {
+	for line := range strings.Lines(text) {
+		name, value, ok := strings.Cut(strings.TrimSpace(line), "=")
+		if ok && !strings.HasPrefix(name, "#") && !strings.HasPrefix(name, ";") {
+			environ = append(environ, strings.TrimSpace(name)+"="+unquote(strings.TrimSpace(value)))
+		}
+	}
+	return environ
+}
+
+// missingPaths returns an error for each path without which systemd refuses to start the unit.
+func (u unit) missingPaths() (all []error) {
+	missing := func(property, path string) {
+		all = append(all, fmt.Errorf("%s: %s does not exist, so systemd cannot start the service", property, path))
+	}
+
+	for _, entry := range u["EnvironmentFiles"] {
+		if files, optional := environmentFiles(entry); len(files) == 0 && !optional {
+			missing("EnvironmentFile", strings.TrimSuffix(entry, " (ignore_errors=no)"))
+		}
+	}
+	for _, path := range u.list("ReadWritePaths") {
+		_, err := os.Stat(strings.TrimPrefix(path, "+"))
+		if errors.Is(err, fs.ErrNotExist) && !strings.HasPrefix(path, "-") {
+			missing("ReadWritePaths", path)
+		}
+	}
+	return all
+}
+
+var commandLine = regexp.MustCompile(`argv\[\]=\S+ (.*?) ; `)
+
+// warnings says why the service may have other settings than its file and its variables.
+func (u unit) warnings() (all []string) {
+	match := commandLine.FindStringSubmatch(strings.Join(u["ExecStart"], " "))
+	if match != nil && strings.Replace(match[1], "--config=", "--config ", 1) != "serve --config "+ServiceConfig {
+		all = append(all, fmt.Sprintf("the service runs with %q, but this command reads only %s; move those settings "+
+			"there, or pass --config", match[1], ServiceConfig))
+	}
+	if u.is("NeedDaemonReload", "yes") {
+		all = append(all, "the unit has changes that are not in effect; run sudo systemctl daemon-reload")
+	}
+	return all
 }
 
 // covers reports whether a property lists a path or one of its parents. For a bind mount, the destination counts.
@@ -104,8 +156,16 @@ func (u unit) covers(name, path string) bool {
 		if len(parts) > 1 && strings.HasPrefix(parts[1], "/") {
 			dir = parts[1]
 		}
-		return isBelow(path, strings.TrimSuffix(dir, "/"))
+		return isBelow(path, strings.TrimSuffix(dir, "/")) || isBelow(path, resolve(dir))
 	})
+}
+
+// resolve follows the links in a path, if it exists.
+func resolve(path string) string {
+	if target, err := filepath.EvalSymlinks(path); err == nil {
+		return target
+	}
+	return path
 }
 
 // checkVisible returns an error for a path that the unit hides with ProtectHome or PrivateTmp.
@@ -119,7 +179,8 @@ func (u unit) checkVisible(path string) error {
 	}
 
 	for _, dir := range hidden {
-		if isBelow(path, dir) && !u.covers("BindPaths", path) && !u.covers("BindReadOnlyPaths", path) {
+		isHidden := isBelow(path, dir) || isBelow(resolve(path), dir)
+		if isHidden && !u.covers("BindPaths", path) && !u.covers("BindReadOnlyPaths", path) {
 			return fmt.Errorf("the system service cannot see %s; choose a place outside it", dir)
 		}
 	}
@@ -128,10 +189,11 @@ func (u unit) checkVisible(path string) error {
 
 // checkWritable returns an error for a path that the unit makes read-only.
 func (u unit) checkWritable(path string) error {
-	if !u.is("ProtectSystem", "strict") || isBelow(path, ServiceData) || u.covers("ReadWritePaths", path) ||
+	path = resolve(path)
+	if !u.is("ProtectSystem", "strict") || isBelow(path, resolve(ServiceData)) || u.covers("ReadWritePaths", path) ||
 		u.covers("BindPaths", path) {
 		return nil
 	}
 	return fmt.Errorf("the system service may not write to %s; run sudo systemctl edit ticketing, and add "+
-		"ReadWritePaths=%[1]q below [Service]", path)
+		"ReadWritePaths=%q below [Service]", path, "-"+path)
 }

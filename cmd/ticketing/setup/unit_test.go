@@ -1,6 +1,7 @@
 package setup
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"slices"
@@ -83,4 +84,28 @@ func FuzzUnitEnvironment(f *testing.F) {
 			t.Errorf("%q: got %q", value, got)
 		}
 	})
+}
+
+func TestUnitProblems(t *testing.T) {
+	const start = "ExecStart={ path=/usr/bin/ticketing ; argv[]=/usr/bin/ticketing serve --config "
+	for properties, want := range map[string]string{
+		start + "/etc/ticketing/node.yaml ; ignore_errors=no }":                "",
+		start + "/etc/ticketing/prod.yaml ; ignore_errors=no }":                "prod.yaml",
+		start + "/etc/ticketing/node.yaml --backup.to /x ; ignore_errors=no }": "--backup.to",
+		"NeedDaemonReload=yes":                            "daemon-reload",
+		"EnvironmentFiles=/missing (ignore_errors=yes)":   "",
+		"EnvironmentFiles=/etc/passw* (ignore_errors=no)": "",
+		"EnvironmentFiles=/missing (ignore_errors=no)":    "/missing does not exist",
+		"ReadWritePaths=/var -/missing":                   "",
+		"ReadWritePaths=/var /missing":                    "/missing does not exist",
+	} {
+		u := parseUnit(properties)
+		got := strings.Join(u.warnings(), "")
+		if err := errors.Join(u.missingPaths()...); err != nil {
+			got += err.Error()
+		}
+		if !strings.Contains(got, want) || (want == "" && got != "") {
+			t.Errorf("%s: got %q, want %q", properties, got, want)
+		}
+	}
 }
