@@ -5,6 +5,7 @@ import (
 	"errors"
 	"net/http"
 	"net/url"
+	"slices"
 	"time"
 
 	"github.com/minio/minio-go/v7"
@@ -39,5 +40,10 @@ func (b *Bucket) isTransient(err error) bool {
 	if _, ok := errors.AsType[*url.Error](err); ok {
 		return b.working.Load()
 	}
-	return minio.ToErrorResponse(err).StatusCode >= http.StatusBadRequest && !Refused(err)
+
+	response := minio.ToErrorResponse(err)
+	if response.StatusCode < http.StatusBadRequest { // completing an upload can fail after the status 200 was sent
+		return slices.Contains([]string{"InternalError", "ServiceUnavailable", "SlowDown"}, response.Code)
+	}
+	return !Refused(err)
 }

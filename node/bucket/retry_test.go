@@ -64,3 +64,41 @@ func TestUploadOutlastsAShortOutage(t *testing.T) {
 		})
 	}
 }
+
+// lateFailure answers the first completion of an upload with an error code inside a 200 response, as S3 can.
+type lateFailure struct {
+	busyService
+	code        string
+	completions int
+}
+
+func (s *lateFailure) RoundTrip(r *http.Request) (*http.Response, error) {
+	if r.Method != http.MethodPost || !r.URL.Query().Has("uploadId") {
+		return s.busyService.RoundTrip(r)
+	}
+	s.completions++
+	if s.completions > 1 {
+		return s.busyService.RoundTrip(r)
+	}
+
+	w := httptest.NewRecorder()
+	fmt.Fprintf(w, "<Error><Code>%s</Code><Message>It has failed.</Message></Error>", s.code)
+	return w.Result(), nil
+}
+
+func TestErrorInsideASuccessfulResponse(t *testing.T) {
+	for code, stored := range map[string]bool{"InternalError": true, "SlowDown": true, "InvalidPart": false} {
+		synctest.Test(t, func(t *testing.T) {
+			service := &lateFailure{code: code}
+			client, err := minio.New("s3.invalid", &minio.Options{Region: "test", MaxRetries: 1, Transport: service})
+			if err != nil {
+				t.Fatal(err)
+			}
+
+			b := &Bucket{client: client, name: "b1b"}
+			if err := b.Upload(t.Context(), "key", strings.NewReader("data")); (err == nil) != stored {
+				t.Errorf("%s: %v after %d completions", code, err, service.completions)
+			}
+		})
+	}
+}
