@@ -35,8 +35,10 @@ Without --unsafe, the command only reports the node's state for each shard and w
 With --unsafe, the node continues without the others, and any acknowledged write that it does not
 have is lost. Choose the node with the highest log indexes (the LAST column).
 
-Never start the other nodes again with their old data. Empty their data directories and add them
-back with new join tokens.`,
+In a cluster with more nodes than replicas, no node has every shard; restore a backup instead.
+
+Never start the other nodes again with their old data. Move their data directories away, because
+they may have the last copy of some data, and add the nodes back with new join tokens.`,
 	}
 	f := c.Flags()
 	f.String("data", config.Default().Data, "the node's data directory")
