@@ -32,7 +32,7 @@ func TestArrivalsAreBackfilledOnce(t *testing.T) {
 }
 
 func TestWorkOfALongListOfArrivals(t *testing.T) {
-	p := openEmpty(t)
+	p := openWithoutBackgroundReads(t)
 	if _, err := p.Arrivals(t.Context(), domain.ID{}, 1); err != nil { // completes the backfill
 		t.Fatal(err)
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/cockroachdb/pebble/v2"
+	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"ticketing/domain"
 )
@@ -39,6 +40,16 @@ func searchToEnd(t *testing.T, p *Projection, f domain.SearchFilter, limit int) 
 		pg.After = page.Next
 	}
 	return hits, pages
+}
+
+// openWithoutBackgroundReads opens an empty projection for blocksRead. Pebble's counters include the blocks that
+// compactions and the collection of table statistics read, so both are off.
+func openWithoutBackgroundReads(t *testing.T) *Projection {
+	t.Helper()
+	return openOn(t, openDB(t, vfs.NewMem(), func(o *pebble.Options) {
+		o.DisableAutomaticCompactions = true
+		o.DisableTableStats = true
+	}))
 }
 
 // blocksRead counts the database blocks that read accesses.
@@ -116,7 +127,7 @@ func (overdue) Deadline() (time.Time, bool) { return time.Now().Add(-time.Hour),
 
 func TestWorkOfCommonNames(t *testing.T) {
 	blocks := func(users int) int64 {
-		p := openEmpty(t)
+		p := openWithoutBackgroundReads(t)
 		b := p.db.NewBatch()
 		for i := range users {
 			id := domain.NewID(domain.Slot(i%domain.Slots), began, uint64(i))

@@ -372,10 +372,14 @@ func (w *world) play(n int) {
 	}
 }
 
-func openDB(t testing.TB, fs vfs.FS) *pebble.DB {
+func openDB(t testing.TB, fs vfs.FS, edits ...func(*pebble.Options)) *pebble.DB {
 	t.Helper()
-	db, err := pebble.Open("query", &pebble.Options{FS: fs, DisableWAL: true, Logger: quiet{},
-		FormatMajorVersion: pebble.FormatNewest})
+	options := &pebble.Options{FS: fs, DisableWAL: true, Logger: quiet{}, FormatMajorVersion: pebble.FormatNewest}
+	for _, edit := range edits {
+		edit(options)
+	}
+
+	db, err := pebble.Open("query", options)
 	if err != nil {
 		t.Fatal(err)
 	}
