@@ -76,6 +76,11 @@ type NodeReport struct {
 	PurgeError string `cbor:"28,keyasint,omitempty" json:"-"`
 	// Links is empty on a standalone node, and in the reports of older releases.
 	Links LinkReport `cbor:"29,keyasint,omitzero" json:"-"`
+	// Settings, Disk and Replication are empty in the reports of older releases.
+	Settings SettingsReport `cbor:"30,keyasint,omitzero" json:"-"`
+	Disk     DiskReport     `cbor:"31,keyasint,omitzero" json:"-"`
+	// Replication is the node's setting cluster.replication.
+	Replication int `cbor:"32,keyasint,omitempty" json:"-"`
 }
 
 // LinkReport is a node's view of its connections to the other members. A member whose link has only just stopped

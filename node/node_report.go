@@ -50,6 +50,8 @@ func (n *Node) report() domain.NodeReport {
 	r.PurgeError = n.purgeError()
 	r.ClockError = n.clockError()
 	r.Links = n.links.Report()
+	r.Settings = n.settingsReport()
+	r.Replication = n.configuredReplication()
 	r.DiskFree, r.DiskTotal = diskSpace(n.cfg.Data)
 	if n.rules != nil {
 		r.Generation, r.RuleError = n.rules.Prepared()

@@ -1,0 +1,5 @@
+package placement
+
+import "ticketing/domain"
+
+func (pl *planner) slowDiskFaults(nodes []domain.NodeStatus) []string { return nil }

@@ -1,0 +1,4 @@
+package domain
+
+// DiskReport describes the speed of a node's disk.
+type DiskReport struct{}

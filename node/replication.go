@@ -1,0 +1,3 @@
+package node
+
+func (n *Node) configuredReplication() int { return 0 }

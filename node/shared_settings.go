@@ -1,0 +1,5 @@
+package node
+
+import "ticketing/domain"
+
+func (n *Node) settingsReport() domain.SettingsReport { return domain.SettingsReport{} }
