@@ -210,4 +210,7 @@ func writeFile(fsys vfs.FS, dir, name string, content []byte) error {
 // recovery is the persistent state of an unfinished recovery.
 type recovery struct {
 	Number uint64 `json:"number"` // in the new replicas' IDs; also the new epoch of the event logs
+	// With names the other survivors. Copying is set until this node has their shards.
+	With    []string `json:"with,omitempty"`
+	Copying bool     `json:"copying,omitempty"`
 }

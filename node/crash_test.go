@@ -91,7 +91,7 @@ func TestRecoverCrash(t *testing.T) {
 	t.Parallel()
 	fs, people, acked, keyed := lonely(t, 1)
 	watched := &watchedFS{FS: fs, mem: fs, every: 2}
-	if _, err := Recover(t.Context(), smallConfig(0), quietOptions(t, watched), RefuseMissing); err != nil {
+	if _, err := Recover(t.Context(), smallConfig(0), quietOptions(t, watched), Recovery{}); err != nil {
 		t.Fatal(err)
 	}
 	told := 0
@@ -111,7 +111,7 @@ func TestRecoverCrash(t *testing.T) {
 			told++
 		}
 		cancel()
-		if _, err := Recover(t.Context(), smallConfig(0), quietOptions(t, left), RefuseMissing); err != nil {
+		if _, err := Recover(t.Context(), smallConfig(0), quietOptions(t, left), Recovery{}); err != nil {
 			t.Fatalf("crash %d: %v", i, err)
 		}
 		n := openShards(t, left, 0)

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"path/filepath"
 	"slices"
 	"sync"
 	"time"
@@ -22,97 +21,44 @@ import (
 	"ticketing/runtime/system"
 )
 
-// Survivor describes the data of a stopped node, so that an operator can decide whether to recover the cluster from it.
-type Survivor struct {
-	Cluster string          `json:"cluster"`
-	Node    string          `json:"node"`
-	Shards  []SurvivorShard `json:"shards"`
-	// Number identifies a completed or interrupted recovery. It is 0 if there is none.
-	Number uint64 `json:"number,omitempty"`
-	// Skipped counts the events that consumers will never receive, because the producer has already trimmed them. Kept
-	// counts the lost events whose effects remain in consumers. Both are set by a completed recovery.
-	Skipped uint64 `json:"skipped"`
-	Kept    uint64 `json:"kept"`
+// Recovery says how to recover a cluster.
+type Recovery struct {
+	// With lists the data directories of the other survivors, or copies of them. Their data is not changed.
+	With []string
+	// EmptyMissing starts the shards that no survivor has empty. Otherwise such shards fail the recovery.
+	EmptyMissing bool
+	// Progress, if set, is called before a shard is copied from another survivor.
+	Progress func(shard, from string)
 }
 
-// SurvivorShard describes the node's replica of one shard.
-type SurvivorShard struct {
-	Service string   `json:"service"`
-	Shard   int      `json:"shard"`
-	Here    bool     `json:"here"`    // the node has a replica
-	Replica string   `json:"replica"` // the replica's ID
-	Voter   bool     `json:"voter"`
-	Others  []string `json:"others"`  // the other voters known to this node
-	Last    uint64   `json:"last"`    // index of the last log entry
-	Term    uint64   `json:"term"`    // term of that entry
-	Applied uint64   `json:"applied"` // last applied index; later entries may not have been committed
-}
-
-// Name returns the shard's display name.
-func (s *SurvivorShard) Name() string { return system.Name(s.Service, s.Shard) }
-
-// Loss describes what a recovery may lose in this shard.
-func (s *SurvivorShard) Loss() string {
-	switch {
-	case !s.Here:
-		return "this node has no replica: all data in the shard is lost"
-	case len(s.Others) == 0:
-		return "this node is the only voter: nothing is lost"
-	case !s.Voter:
-		return fmt.Sprintf("this node is not a voter and may be far behind: writes that other nodes acknowledged after "+
-			"entry %d of term %d are lost", s.Last, s.Term)
-	case s.Last > s.Applied:
-		return fmt.Sprintf("writes that %v acknowledged after entry %d of term %d are lost; entries %d to %d are kept, "+
-			"but may never have been acknowledged", s.Others, s.Last, s.Term, s.Applied+1, s.Last)
-	}
-	return fmt.Sprintf("writes that %v acknowledged after entry %d of term %d are lost", s.Others, s.Last, s.Term)
-}
-
-// Missing returns the names of the shards of which the node has no replica.
-func (s *Survivor) Missing() (names []string) {
-	for i := range s.Shards {
-		if !s.Shards[i].Here {
-			names = append(names, s.Shards[i].Name())
-		}
-	}
-	return names
-}
-
-// Survey inspects the data directory of a stopped node without changing it.
-func Survey(cfg config.Config, opts Options) (s Survivor, err error) {
-	r, err := openRecovery(cfg, opts)
+// Survey reports what [Recover] would keep and lose, without changing any data.
+func Survey(cfg config.Config, opts Options, how Recovery) (s Survivor, err error) {
+	r, err := openRecovery(cfg, opts, how.With)
 	if err != nil {
 		return s, err
 	}
 	s, err = r.survey()
-	return s, errors.Join(err, r.n.store.Close())
+	return s, errors.Join(err, r.close())
 }
 
-// Missing selects how a recovery treats shards of which the node has no replica.
-type Missing int
-
-const (
-	RefuseMissing Missing = iota // the recovery fails
-	EmptyMissing                 // the shards start empty
-)
-
-// Recover restores a quorum after the permanent loss of the other nodes, by making a stopped node the cluster's only
-// member. Writes that this node had not received are lost. The other nodes must never start again with their old data,
-// and the cluster refuses them. After an interruption, [Open] refuses the directory until Recover is run again.
-func Recover(ctx context.Context, cfg config.Config, opts Options, missing Missing) (s Survivor, err error) {
-	r, err := openRecovery(cfg, opts)
+// Recover restores a quorum after the permanent loss of nodes, by making a stopped node the cluster's only member. That
+// node gets the most complete replica of each shard that any survivor has. Writes that no survivor had received are
+// lost. The other nodes must never start again with their old data, and the cluster refuses them. After an
+// interruption, [Open] refuses the directory until Recover is run again.
+func Recover(ctx context.Context, cfg config.Config, opts Options, how Recovery) (s Survivor, err error) {
+	r, err := openRecovery(cfg, opts, how.With)
 	if err != nil {
 		return s, err
 	}
 	s, err = r.survey()
-	if err == nil && missing == RefuseMissing && len(s.Missing()) > 0 {
-		err = fmt.Errorf("this node has no replica of %v; recover a node that has one, or use --empty-missing to start "+
-			"these shards empty", s.Missing())
+	if err == nil && !how.EmptyMissing && len(s.Missing()) > 0 {
+		err = fmt.Errorf("this node has no replica of %v; pass the data directories of all other survivors with --with, "+
+			"restore a backup, or use --empty-missing to lose all data in these shards", s.Missing())
 	}
 	if err == nil {
-		err = r.run(ctx, &s)
+		err = r.run(ctx, &s, how)
 	}
-	if err = errors.Join(err, r.n.store.Close()); err != nil {
+	if err = errors.Join(err, r.close()); err != nil {
 		return s, err
 	}
 	// Clearing the marker completes the recovery.
@@ -120,119 +66,57 @@ func Recover(ctx context.Context, cfg config.Config, opts Options, missing Missi
 	return s, writeCluster(r.n.opts.FS, r.n.cfg.Data, r.record)
 }
 
-// recoveryRun is the state of a recovery. Only the store of its node is open.
+// recoveryRun is the state of a recovery.
 type recoveryRun struct {
-	n      *Node
-	record clusterRecord
-	shards []recoveredShard
+	*stoppedNode // becomes the only member
+	others       []*stoppedNode
+	shards       []recoveredShard
 }
 
 type recoveredShard struct {
 	service serviceSpec
 	index   int
 	id      store.ShardID
-	found   bool
+	source  *stoppedNode // has the most complete replica; nil if the shard is missing
 }
+
+func (s *recoveredShard) found() bool { return s.source != nil }
 
 func (s *recoveredShard) producer() shard.Producer {
 	return shard.Producer{Service: s.service.name, Shard: s.index}
 }
 
-func openRecovery(cfg config.Config, opts Options) (r *recoveryRun, err error) {
+func openRecovery(cfg config.Config, opts Options, others []string) (*recoveryRun, error) {
 	if opts.FS == nil {
 		opts.FS = vfs.Default
 	}
 	if opts.Now == nil {
 		opts.Now = time.Now
 	}
-	r = &recoveryRun{n: &Node{cfg: cfg, opts: opts, log: opts.Log}}
-	if r.n.cfg.Data, err = filepath.Abs(cfg.Data); err != nil {
+
+	self, err := openStopped(cfg, opts)
+	if err != nil {
 		return nil, err
 	}
-	found := false
-	if r.record, found, err = readCluster(opts.FS, r.n.cfg.Data); err != nil {
-		return nil, err
+	r := &recoveryRun{stoppedNode: self}
+	if err := r.openOthers(others); err != nil {
+		return nil, errors.Join(err, r.close())
 	}
-	switch {
-	case !found:
-		return nil, fmt.Errorf("%s contains no cluster", cfg.Data)
-	case r.record.Creating || r.record.Joining || r.record.Restoring:
-		return nil, fmt.Errorf("%s never finished joining a cluster: there is nothing to recover", cfg.Data)
-	}
-	if r.record.Node == "" {
-		r.record.Node = soleNode
-	}
-	r.n.cfg.Shards = r.record.Shards
-	if err := r.n.loadMap(); err != nil { // the map says which services exist
-		return nil, err
-	}
-	r.n.store, err = store.Open(r.n.storeOptions(r.n.cfg))
-	return r, err
+	return r, nil
 }
 
-// survey inspects all shards.
-func (r *recoveryRun) survey() (Survivor, error) {
-	out := Survivor{Cluster: r.record.Cluster, Node: r.record.Node}
-	if r.record.Recovery != nil {
-		out.Number = r.record.Recovery.Number
-	}
-	r.shards = nil
-	for _, s := range r.n.existing() {
-		for i := range s.shards {
-			one := recoveredShard{service: s, index: i, id: store.NewShardID(s.number, i)}
-			seen, found, err := replica.Inspect(r.n.store, s.name, one.id)
-			if err != nil {
-				return out, err
-			}
-			id, _, err := replica.StoredID(r.n.store, one.id)
-			if err != nil {
-				return out, err
-			}
-			one.found = found
-			r.shards = append(r.shards, one)
-			out.Shards = append(out.Shards, surveyed(r.record.Node, &one, seen, cmpOr(id, r.record.Node)))
-		}
-	}
-	return out, nil
-}
+func (r *recoveryRun) close() error { return errors.Join(r.closeOthers(), r.n.store.Close()) }
 
-func cmpOr(s, otherwise string) string {
-	if s == "" {
-		return otherwise
-	}
-	return s
-}
-
-func surveyed(node string, s *recoveredShard, seen replica.Inspection, id string) SurvivorShard {
-	one := SurvivorShard{
-		Service: s.service.name,
-		Shard:   s.index,
-		Here:    s.found,
-		Others:  []string{},
-		Last:    seen.End(),
-		Term:    seen.LastTerm,
-		Applied: seen.Applied,
-	}
-	if s.found {
-		one.Replica = id
-	}
-	for _, m := range seen.Members {
-		switch {
-		case m.ID == id:
-			one.Voter = m.Voter
-		case m.Voter && m.Node != node:
-			one.Others = append(one.Others, m.Node)
-		}
-	}
-	slices.Sort(one.Others) // makes the output of different nodes comparable
-	return one
-}
-
-// run performs the recovery: it applies the remaining log entries, rewrites the shards' records and the map, and
-// restarts each Raft group with a single voter.
-func (r *recoveryRun) run(ctx context.Context, s *Survivor) error {
+// run performs the recovery: it gathers the replicas, applies their remaining log entries, rewrites the shards' records
+// and the map, and restarts each Raft group with a single voter.
+func (r *recoveryRun) run(ctx context.Context, s *Survivor, how Recovery) error {
 	if err := r.begin(s); err != nil {
 		return err
+	}
+	if r.record.Recovery.Copying {
+		if err := r.copyFromOthers(ctx, how.Progress); err != nil {
+			return err
+		}
 	}
 	if err := r.applyAll(ctx, s.Number); err != nil {
 		return err
@@ -240,7 +124,7 @@ func (r *recoveryRun) run(ctx context.Context, s *Survivor) error {
 	renewal := &shard.Renewal{Epoch: s.Number, Logs: map[shard.Producer]shard.Meta{}}
 	for i := range r.shards {
 		one := &r.shards[i]
-		if !one.found {
+		if !one.found() {
 			continue
 		}
 		m, err := shard.ReadMeta(r.n.store.State(one.service.name), one.id)
@@ -275,16 +159,18 @@ func (r *recoveryRun) run(ctx context.Context, s *Survivor) error {
 // recovery is complete. An interrupted recovery keeps its number.
 func (r *recoveryRun) begin(s *Survivor) error {
 	if r.record.Recovery == nil {
-		number := uint64(max(r.n.opts.Now().Unix(), 1))
-		for i := range r.shards {
-			m, err := shard.ReadMeta(r.n.store.State(r.shards[i].service.name), r.shards[i].id)
-			if err != nil {
-				return err
-			}
-			number = max(number, m.Epoch+1)
+		epoch, err := r.epoch()
+		if err != nil {
+			return err
 		}
-		m, _ := control.ReadMap(r.controlView())
-		r.record.Recovery = &recovery{Number: max(number, m.Next)}
+		own, _ := control.ReadMap(r.controlView())
+		newest, _ := r.n.members.Current()
+		number := max(uint64(max(r.n.opts.Now().Unix(), 1)), epoch+1, own.Next, newest.Next)
+		r.record.Recovery = &recovery{Number: number}
+	}
+	if len(r.others) > 0 {
+		r.record.Recovery.With = r.otherNames()
+		r.record.Recovery.Copying = true
 	}
 	s.Number = r.record.Recovery.Number
 	return writeCluster(r.n.opts.FS, r.n.cfg.Data, r.record)
@@ -304,7 +190,7 @@ func (r *recoveryRun) applyAll(ctx context.Context, number uint64) error {
 	errs := make([]error, len(r.shards))
 	var wg sync.WaitGroup
 	for i := range r.shards {
-		if r.shards[i].found {
+		if r.shards[i].found() {
 			wg.Go(func() { errs[i] = r.apply(ctx, &r.shards[i], domain.ReplicaID(r.record.Node, number)) })
 		}
 	}
@@ -361,7 +247,7 @@ func (r *recoveryRun) resetQueryIfAhead(renewal *shard.Renewal) error {
 	}
 	lost := slices.ContainsFunc(r.shards, func(one recoveredShard) bool {
 		at, _ := p.Cursor(query.Source{Service: one.service.name, Shard: one.index})
-		return !one.found || at.Seq > renewal.Logs[one.producer()].Head
+		return !one.found() || at.Seq > renewal.Logs[one.producer()].Head
 	})
 	if err := p.Close(); err != nil || !lost {
 		return err
@@ -379,7 +265,10 @@ func (r *recoveryRun) renew(one *recoveredShard, renewal *shard.Renewal, s *Surv
 	g := replica.Sole{Shard: one.id, ID: domain.ReplicaID(s.Node, s.Number), Node: s.Node, Index: 2, Term: 1}
 	b := db.NewBatch()
 	defer b.Close()
-	if !one.found {
+	if !one.found() {
+		if err := replica.Destroy(r.n.store, one.service.name, one.id); err != nil { // the remains of a removal
+			return g, err
+		}
 		key, value := shard.Meta{First: 1, Epoch: renewal.Epoch}.Record()
 		if err := b.Set(store.StateKey(one.id, store.KindMeta, key), value, nil); err != nil {
 			return g, err

@@ -90,7 +90,7 @@ func TestRecover(t *testing.T) {
 		closeNode(t, n)
 		t.Fatal("a node without a majority has started")
 	}
-	seen, err := Survey(smallConfig(0), quietOptions(t, fs))
+	seen, err := Survey(smallConfig(0), quietOptions(t, fs), Recovery{})
 	if err != nil || len(seen.Shards) != 13 || seen.Number != 0 {
 		t.Fatalf("%+v, %v", seen, err)
 	}
@@ -100,11 +100,11 @@ func TestRecover(t *testing.T) {
 			t.Errorf("%+v: %s", s, s.Loss())
 		}
 	}
-	again, err := Survey(smallConfig(0), quietOptions(t, fs))
+	again, err := Survey(smallConfig(0), quietOptions(t, fs), Recovery{})
 	if err != nil || len(again.Shards) != len(seen.Shards) || again.Shards[0].Last != seen.Shards[0].Last {
 		t.Errorf("a survey changed something: %+v, %v", again, err)
 	}
-	done, err := Recover(t.Context(), smallConfig(0), quietOptions(t, fs), RefuseMissing)
+	done, err := Recover(t.Context(), smallConfig(0), quietOptions(t, fs), Recovery{})
 	if err != nil || done.Skipped != 0 || done.Kept != 0 {
 		t.Fatalf("%+v, %v", done, err)
 	}
@@ -134,7 +134,7 @@ func TestRecover(t *testing.T) {
 	}
 	newVisitor(t, n, people).post(rand.New(rand.NewPCG(12, 12)))
 	closeNode(t, n)
-	if healthy, err := Survey(smallConfig(0), quietOptions(t, fs)); err != nil || len(healthy.Shards[3].Others) != 0 || !strings.Contains(healthy.Shards[3].Loss(), "nothing is lost") {
+	if healthy, err := Survey(smallConfig(0), quietOptions(t, fs), Recovery{}); err != nil || len(healthy.Shards[3].Others) != 0 || !strings.Contains(healthy.Shards[3].Loss(), "nothing is lost") {
 		t.Errorf("%+v, %v", healthy, err)
 	}
 	settled(t, openShards(t, fs, 0), people, acked, keyed)
@@ -161,7 +161,7 @@ func TestRecoverTails(t *testing.T) {
 			t.Fatal(err)
 		}
 	})
-	done, err := Recover(t.Context(), smallConfig(0), quietOptions(t, fs), RefuseMissing)
+	done, err := Recover(t.Context(), smallConfig(0), quietOptions(t, fs), Recovery{})
 	if err != nil || done.Kept != 7 || done.Skipped != 0 {
 		t.Fatalf("%+v, %v", done, err)
 	}
@@ -180,10 +180,10 @@ func TestRecoverMissing(t *testing.T) {
 			t.Fatal(err)
 		}
 	})
-	if _, err := Recover(t.Context(), smallConfig(0), quietOptions(t, fs), RefuseMissing); err == nil || !strings.Contains(err.Error(), "tickets/shard/01") {
+	if _, err := Recover(t.Context(), smallConfig(0), quietOptions(t, fs), Recovery{}); err == nil || !strings.Contains(err.Error(), "tickets/shard/01") {
 		t.Fatalf("%v", err)
 	}
-	done, err := Recover(t.Context(), smallConfig(0), quietOptions(t, fs), EmptyMissing)
+	done, err := Recover(t.Context(), smallConfig(0), quietOptions(t, fs), Recovery{EmptyMissing: true})
 	if err != nil || len(done.Missing()) != 1 {
 		t.Fatalf("%+v, %v", done, err)
 	}
@@ -223,7 +223,7 @@ func TestRecoverForgetsTheLost(t *testing.T) {
 					t.Fatal(err)
 				}
 			})
-			if _, err := Recover(t.Context(), smallConfig(0), quietOptions(t, fs), EmptyMissing); err != nil {
+			if _, err := Recover(t.Context(), smallConfig(0), quietOptions(t, fs), Recovery{EmptyMissing: true}); err != nil {
 				t.Fatal(err)
 			}
 			s := openShards(t, fs, 0).Services()

@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"strings"
 
@@ -20,22 +21,27 @@ type recovered struct {
 }
 
 // recoverOptions are the flags of cluster recover.
-type recoverOptions struct{ unsafe, empty, json bool }
+type recoverOptions struct {
+	node.Recovery
+	unsafe, json bool
+}
 
 func (a *app) clusterRecover() *cobra.Command {
 	var file string
 	var o recoverOptions
 	c := &cobra.Command{
-		Use:   "recover --data DIR",
+		Use:   "recover --data DIR [--with DIR]...",
 		Short: "Recover from permanent quorum loss by making a stopped node the only member",
 		Args:  between(0, 0),
 		Long: `Recover from permanent quorum loss by making a stopped node the only member of its cluster.
 
-Without --unsafe, the command only reports the node's state for each shard and what would be lost.
-With --unsafe, the node continues without the others, and any acknowledged write that it does not
-have is lost. Choose the node with the highest log indexes (the LAST column).
+Stop all survivors, copy their data directories to one of them, and name each copy with --with. The
+node then gets the most complete replica of every shard. In a cluster with more nodes than replicas,
+no single node has every shard.
 
-In a cluster with more nodes than replicas, no node has every shard; restore a backup instead.
+Without --unsafe, the command only reports which replica of each shard it would keep, and what would
+be lost. With --unsafe, the node continues without the others, and any acknowledged write that no
+survivor has is lost. If the command is interrupted, run it again.
 
 Never start the other nodes again with their old data. Move their data directories away, because
 they may have the last copy of some data, and add the nodes back with new join tokens.`,
@@ -44,7 +50,8 @@ they may have the last copy of some data, and add the nodes back with new join t
 	f.String("data", config.Default().Data, "the node's data directory")
 	f.StringVar(&file, "config", "", "YAML file with the node's settings")
 	f.BoolVar(&o.unsafe, "unsafe", false, "perform the recovery and accept possible data loss")
-	f.BoolVar(&o.empty, "empty-missing", false, "recreate shards that this node has no replica of as empty shards")
+	f.StringArrayVar(&o.With, "with", nil, "the data `directory` of another survivor; repeat it for each")
+	f.BoolVar(&o.EmptyMissing, "empty-missing", false, "lose all data in the shards that no survivor has")
 	f.BoolVar(&o.json, "json", false, "print JSON")
 	c.RunE = func(c *cobra.Command, _ []string) error {
 		source := a.findConfig(file, c.Flags())
@@ -55,6 +62,9 @@ they may have the last copy of some data, and add the nodes back with new join t
 		if _, named := namedData(c.Flags()); o.unsafe && source.service && file == "" && !named {
 			return fmt.Errorf("--unsafe can discard data; to recover the system service, also pass --data %s", cfg.Data)
 		}
+		if len(o.With) > 0 { // the service's user may be unable to read the other directories
+			return errors.Join(a.recoverNode(c.Context(), cfg, o), setup.GiveToService(cfg.Data))
+		}
 		return setup.AsService(cfg.Data, func() error { return a.recoverNode(c.Context(), cfg, o) })
 	}
 	return c
@@ -63,27 +73,21 @@ they may have the last copy of some data, and add the nodes back with new join t
 func (a *app) recoverNode(ctx context.Context, cfg config.Config, o recoverOptions) error {
 	cfg.Log = "error"
 	opts := a.nodeOptions(cfg)
-	s, err := node.Survey(cfg, opts)
-	if err != nil {
-		return err
-	}
 	if !o.unsafe {
+		s, err := node.Survey(cfg, opts, o.Recovery)
+		if err != nil {
+			return err
+		}
 		return a.printSurvivor(s, o.json, false)
 	}
 
-	missing := node.RefuseMissing
-	if o.empty {
-		missing = node.EmptyMissing
+	if !o.json {
+		o.Progress = func(shard, from string) { fmt.Fprintf(a.err, "copying %s from node %s\n", shard, from) }
 	}
-	done, err := node.Recover(ctx, cfg, opts, missing)
+	s, err := node.Recover(ctx, cfg, opts, o.Recovery)
 	if err != nil {
 		return err
 	}
-
-	// The other fields keep the survey's values.
-	s.Number = done.Number
-	s.Skipped = done.Skipped
-	s.Kept = done.Kept
 	return a.printSurvivor(s, o.json, true)
 }
 
@@ -109,15 +113,40 @@ func (a *app) printSurvivor(s node.Survivor, asJSON, done bool) error {
 	if err := a.table(head, rows); err != nil {
 		return err
 	}
-	if !done {
-		_, err := fmt.Fprintf(a.out,
-			"\nnothing was changed; add --unsafe to make node %s the only member and accept the loss shown above\n",
-			s.Node)
+	if _, err := fmt.Fprintf(a.out, "\n%s\n", summarizeLoss(s, done)); err != nil {
 		return err
 	}
-	_, err := fmt.Fprintf(a.out, "\nnode %s is now the only member of cluster %s. %s will never reach some "+
+	if !done {
+		_, err := fmt.Fprintf(a.out,
+			"nothing was changed; add --unsafe to make node %s the only member and accept the loss shown above\n", s.Node)
+		return err
+	}
+	_, err := fmt.Fprintf(a.out, "node %s is now the only member of cluster %s. %s will never reach some "+
 		"shards; %s lost after taking effect.\n"+
 		"Never start the other nodes with their old data.\n", s.Node, s.Cluster,
 		plural(s.Skipped, "event"), plural(s.Kept, "event"))
 	return err
+}
+
+// summarizeLoss counts the shards by what they lose, and names the nodes that may have more.
+func summarizeLoss(s node.Survivor, done bool) string {
+	complete := 0
+	for i := range s.Shards {
+		if s.Shards[i].Complete {
+			complete++
+		}
+	}
+	missing := len(s.Missing())
+	text := fmt.Sprintf("Of %d shards, %d are complete, %d may lack their newest writes, and %d are missing.",
+		len(s.Shards), complete, len(s.Shards)-complete-missing, missing)
+
+	switch absent := strings.Join(s.Absent(), ", "); {
+	case s.Number > 0 && !done:
+		text += "\nAn earlier recovery was interrupted. The node does not start until you repeat it."
+	case absent != "" && done:
+		text += "\nKeep any data directory that is left of " + absent + ": it may have the last copy of some data."
+	case absent != "":
+		text += "\nIf a data directory is left of " + absent + ", add it with --with: it may have more."
+	}
+	return text
 }

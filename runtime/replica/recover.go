@@ -24,13 +24,15 @@ type Inspection struct {
 // End returns the index of the last entry in the log or the snapshot.
 func (i Inspection) End() uint64 { return max(i.Last, i.Snapshot) }
 
-// Inspect reads the data of a closed group. found is false if this node has none.
+// Inspect reads the data of a closed group. found is false if this node has none: also if the replica has yet to
+// receive its first entry, or is partly removed.
 func Inspect(s *store.Node, service string, shard store.ShardID) (i Inspection, found bool, err error) {
 	o, err := openOffline(s, service, shard)
 	if err != nil {
 		return i, false, fmt.Errorf("replica %v: %w", shard, err)
 	}
-	return o.Inspection, o.Term > 0 || o.End() > 0, nil
+	_, removing, err := readString(s.Log(), store.StableKey(shard, removalName))
+	return o.Inspection, o.End() > 0 && !removing, err
 }
 
 // Isolate recovers from a loss of quorum. It makes a closed replica the only voter of its group, by appending a
