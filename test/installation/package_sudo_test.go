@@ -2,7 +2,10 @@
 
 package installation
 
-import "ticketing/test/testutil/assert"
+import (
+	"ticketing/test/testutil/assert"
+	"ticketing/test/testutil/manual"
+)
 
 const serviceConfig = "/etc/ticketing/node.yaml"
 
@@ -62,7 +65,7 @@ func (s *packagedSite) rescueOperator() {
 // and moves them back. Each move makes a backup due, so the newest one then contains all posts.
 func (s *packagedSite) backUpOutsideSandbox() {
 	s.t.Log("backing up to a directory outside the sandbox")
-	apply := manualSteps(s.t, "single-node.md", "Files and settings", 1)[0]
+	apply := manual.Steps(s.t, "single-node.md", "Files and settings", 1)[0]
 	s.run("sudo install -d -o ticketing /srv/backups")
 	s.setBackupDirectory("/srv/backups")
 

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"ticketing/test/testutil/assert"
+	"ticketing/test/testutil/manual"
 )
 
 const (
@@ -70,7 +71,7 @@ func TestPackageLifecycle(t *testing.T) {
 
 func (s *packagedSite) setUp() {
 	s.t.Log("setting up a site with the released package")
-	steps := manualSteps(s.t, "single-node.md", "Set up a site", 6)
+	steps := manual.Steps(s.t, "single-node.md", "Set up a site", 6)
 	install, initialize, certify, start, findLink, status := steps[0], steps[1], steps[2], steps[3], steps[4], steps[5]
 
 	s.upload(s.released)
@@ -100,8 +101,8 @@ func (s *packagedSite) createOperator(link string) {
 
 func (s *packagedSite) upgrade() {
 	s.t.Log("upgrading, rolling back, upgrading again and finalizing")
-	backUp := manualSteps(s.t, "upgrades.md", "Before you start", 1)[0]
-	steps := manualSteps(s.t, "upgrades.md", "Upgrade a single node", 3)
+	backUp := manual.Steps(s.t, "upgrades.md", "Before you start", 1)[0]
+	steps := manual.Steps(s.t, "upgrades.md", "Upgrade a single node", 3)
 	install, status, finalize := steps[0], steps[1], steps[2]
 
 	// The manual makes this exception for the released version.
@@ -130,7 +131,7 @@ func (s *packagedSite) upgrade() {
 
 // rollBack installs the released package while both packages are in the directory.
 func (s *packagedSite) rollBack() {
-	install := manualSteps(s.t, "upgrades.md", "Roll back", 1)[0]
+	install := manual.Steps(s.t, "upgrades.md", "Roll back", 1)[0]
 	s.run(strings.ReplaceAll(install, "OLD.deb", filepath.Base(s.released)))
 }
 
@@ -142,17 +143,17 @@ func (s *packagedSite) runningBinary() string {
 // backUp makes a backup by hand, and returns the directory that the manual says to keep on another machine.
 func (s *packagedSite) backUp() string {
 	s.t.Log("backing up")
-	s.run(manualSteps(s.t, "backup.md", "Make a backup by hand", 1)[0])
+	s.run(manual.Steps(s.t, "backup.md", "Make a backup by hand", 1)[0])
 	s.run("sudo ticketing backup verify monday.tar.zst")
 	s.run("sudo ticketing backup verify --identity -", s.backupKey)
 
-	s.run(manualSteps(s.t, "backup.md", "Keep a copy elsewhere", 1)[0])
+	s.run(manual.Steps(s.t, "backup.md", "Keep a copy elsewhere", 1)[0])
 	return filepath.Join(s.root, ownerHome, "saved")
 }
 
 func (s *packagedSite) restoreInPlace() {
 	s.t.Log("restoring on the same machine")
-	steps := manualSteps(s.t, "backup.md", "Restore a single node", 3) // the last is for a server without the package
+	steps := manual.Steps(s.t, "backup.md", "Restore a single node", 3) // the last is for a server without the package
 	moveAway, restore := steps[0], steps[1]
 
 	s.run("sudo systemctl stop ticketing")
@@ -169,12 +170,12 @@ func (s *packagedSite) restoreInPlace() {
 func (s *packagedSite) move(root string) {
 	s.t.Log("moving")
 	const passphrase = "a long passphrase"
-	steps := manualSteps(s.t, "backup.md", "Move to a new machine", 2)
+	steps := manual.Steps(s.t, "backup.md", "Move to a new machine", 2)
 	unattended := strings.NewReplacer("--keys", "--keys --passphrase-stdin")
 
 	s.run(unattended.Replace(steps[0]), passphrase)
 	s.run("rm -r saved")
-	s.run(manualSteps(s.t, "backup.md", "Keep a copy elsewhere", 1)[0])
+	s.run(manual.Steps(s.t, "backup.md", "Keep a copy elsewhere", 1)[0])
 	saved := filepath.Join(s.root, ownerHome, "saved")
 
 	s.machine = newMachine(s.t, root)
@@ -184,7 +185,7 @@ func (s *packagedSite) move(root string) {
 // restoreOnNewMachine types a secret into the manual's restore command, or into otherRestore if that is not empty.
 func (s *packagedSite) restoreOnNewMachine(saved, otherRestore, secret string) {
 	s.t.Log("restoring on a new machine")
-	steps := manualSteps(s.t, "backup.md", "Restore on a new machine", 6)
+	steps := manual.Steps(s.t, "backup.md", "Restore on a new machine", 6)
 	install, configure, restore, publish, start, status := steps[0], steps[1], steps[2], steps[3], steps[4], steps[5]
 
 	s.upload(s.current)

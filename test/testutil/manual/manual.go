@@ -1,6 +1,5 @@
-//go:build chaos && linux
-
-package installation
+// Package manual lets tests run the commands of the manual, instead of copies of them.
+package manual
 
 import (
 	"os"
@@ -16,9 +15,9 @@ var (
 	markdownShell   = regexp.MustCompile("(?s)```sh\n(.*?)```")
 )
 
-// manualSteps returns the shell blocks between a heading of a page in docs/operations and the next heading. It ends the
+// Steps returns the shell blocks between a heading of a page in docs/operations and the next heading. It ends the
 // test unless there are as many as the caller expects, so that no new step of the manual goes untested.
-func manualSteps(t *testing.T, page, heading string, count int) []string {
+func Steps(t *testing.T, page, heading string, count int) []string {
 	t.Helper()
 	text, err := os.ReadFile(checkout.Path("docs/operations/" + page))
 	if err != nil {
