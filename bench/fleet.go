@@ -57,6 +57,7 @@ func nodeName(number int) string { return fmt.Sprintf("n%d", number) }
 func (f *fleet) add() (*process, error) {
 	c := config.Default()
 	c.Dev, c.Log, c.NodeID = true, "warn", nodeName(len(f.nodes)+1)
+	c.Limits = 0 // as with --dev
 	c.Data = filepath.Join(f.dir, c.NodeID)
 	for _, address := range []*string{&c.HTTP, &c.Admin, &c.ClusterListen} {
 		var err error

@@ -46,6 +46,16 @@ func Read(path string, environ []string, flags *pflag.FlagSet) (Config, error) {
 	return c, err
 }
 
+// ReadExplicit is like [Read], but also returns the names of the settings that the file, the environment or a flag has
+// set, even if to their defaults.
+func ReadExplicit(path string, environ []string, flags *pflag.FlagSet) (c Config, keys []string, err error) {
+	c, k, err := read(path, environ, flags)
+	if err != nil {
+		return c, nil, err
+	}
+	return c, k.Keys(), nil
+}
+
 // read is like Read, but also returns the settings that were set explicitly.
 func read(path string, environ []string, flags *pflag.FlagSet) (c Config, k *koanf.Koanf, err error) {
 	k = koanf.NewWithConf(koanf.Conf{Delim: "."})

@@ -4,7 +4,9 @@
 //
 //	ca.pem      the authority's certificate, which every configuration file also contains
 //	ca.key      the authority's private key; anyone who has it can add nodes
-//	NODE.yaml   a node's configuration, including its private key
+//	NODE.yaml   a node's configuration, including its private key and the secrets among its settings
+//
+// The package also classifies the settings: which of them a new node inherits, and which must be equal on all nodes.
 package clusterconfig
 
 import (
@@ -137,6 +139,8 @@ func (a *Authority) Save(dir string, first config.Config) (undo func(), err erro
 // ConfigPath returns the path of a node's config in the authority's directory.
 func ConfigPath(dir, node string) string { return filepath.Join(dir, node+configExt) }
 
+func configPaths(dir string) ([]string, error) { return filepath.Glob(ConfigPath(dir, "*")) }
+
 // WriteNew creates, writes and syncs a file. It fails if the file exists.
 func WriteNew(path string, text []byte, mode os.FileMode) error {
 	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, mode)
@@ -157,7 +161,7 @@ func WriteNew(path string, text []byte, mode os.FileMode) error {
 // Addresses returns the advertised addresses of all nodes except node, from the configs in the authority's directory.
 // It skips files that do not parse, such as one that is still being written.
 func Addresses(dir, node string) ([]string, error) {
-	paths, err := filepath.Glob(filepath.Join(dir, "*"+configExt))
+	paths, err := configPaths(dir)
 	if err != nil {
 		return nil, err
 	}

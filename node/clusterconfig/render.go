@@ -3,7 +3,6 @@ package clusterconfig
 import (
 	"bytes"
 	"fmt"
-	"reflect"
 	"strings"
 	"time"
 
@@ -12,27 +11,18 @@ import (
 	"ticketing/config"
 )
 
-// secrets are the settings that may hold credentials of a machine or person. Render omits them.
-var secrets = map[string]bool{
-	"operator.email":     true,
-	"operator.password":  true,
-	"smtp.url":           true,
-	"oidc.client_secret": true,
-	"oidc.providers":     true,
-}
-
-// Render returns a config as YAML, headed by comment. It includes data and every non-default setting except secrets, in
-// the order of the struct.
+// Render returns a config as YAML, headed by comment. It includes data and every non-default setting, in the order of
+// the struct. That includes secrets, except for the first operator's credentials, which belong to a person.
 func Render(c config.Config, comment string) ([]byte, error) {
+	c.OperatorEmail = ""
+	c.OperatorPassword = ""
+	base := defaultsFor(c)
+	base.Data = ""
+
 	root := &yaml.Node{Kind: yaml.MappingNode}
-	value := reflect.ValueOf(c)
-	initial := reflect.ValueOf(config.Default())
-	for i, key := range config.Keys() {
-		if v := value.Field(i); !secrets[key] &&
-			(key == "data" || !reflect.DeepEqual(v.Interface(), initial.Field(i).Interface())) {
-			if err := put(root, key, v.Interface()); err != nil {
-				return nil, fmt.Errorf("%s: %w", key, err)
-			}
+	for _, key := range changedKeys(c, base) {
+		if err := put(root, key, field(&c, key).Interface()); err != nil {
+			return nil, fmt.Errorf("%s: %w", key, err)
 		}
 	}
 	return encode(root, comment)
