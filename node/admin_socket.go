@@ -23,7 +23,7 @@ import (
 
 // adminSocketFile is a Unix socket in the data directory that serves the health checks and the cluster status, the
 // latter even while a starting node waits for its peers. It needs no account, because only the node's user and root can
-// open it. It also has the routes for backups, upgrades and lost image files.
+// open it. It also has the routes for backups, upgrades, lost image files and the settings.
 const adminSocketFile = "status.sock"
 
 // healthPath is the socket's path for the health checks. An unknown path returns the cluster status.
@@ -49,6 +49,7 @@ func (n *Node) serveAdminSocket(running context.Context) {
 	routes := http.NewServeMux()
 	routes.Handle("/", jsonHandler(n.ClusterStatus))
 	routes.Handle(healthPath, jsonHandler(n.checkHealth))
+	routes.Handle(configPath, jsonHandler(n.readConfig))
 	n.routeImageRecovery(routes)
 	n.routeUpgrade(routes)
 	s := &http.Server{

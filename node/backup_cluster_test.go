@@ -38,6 +38,10 @@ func memberOf(t *testing.T, ca *peer.Authority, name string, first *Node, opts O
 	}
 	cfg := smallConfig(2)
 	cfg.Data, cfg.NodeID, cfg.ClusterListen = filepath.Join(ramdir.New(t), name), name, ln.Addr().String()
+	cfg.Hosts = []string{"localhost"}
+	cfg.WebhooksAllow = []string{"127.0.0.1/32"}
+	cfg.ModelsAllow = cfg.WebhooksAllow
+	cfg.OIDCAllow = cfg.WebhooksAllow
 	for _, change := range configure {
 		change(&cfg)
 	}
@@ -49,8 +53,6 @@ func memberOf(t *testing.T, ca *peer.Authority, name string, first *Node, opts O
 	cfg.ClusterCA, cfg.ClusterCert, cfg.ClusterKey = string(authority), string(cert), string(key)
 	if first != nil {
 		cfg.Dev, cfg.ClusterJoin = false, []string{first.cfg.ClusterListen}
-		cfg.Hosts, cfg.WebhooksAllow = []string{"localhost"}, []string{"127.0.0.1/32"}
-		cfg.ModelsAllow, cfg.OIDCAllow = cfg.WebhooksAllow, cfg.WebhooksAllow
 		if cfg.ClusterToken, err = ca.Token(name, time.Hour, time.Now()); err != nil {
 			t.Fatal(err)
 		}

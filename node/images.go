@@ -1,6 +1,7 @@
 package node
 
 import (
+	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/prometheus/client_golang/prometheus"
 
 	"ticketing/actors/moderation"
@@ -21,6 +22,11 @@ func (n *Node) newImages() (*images.Service, error) {
 
 func (n *Node) imageDirectory() images.Directory {
 	return images.Directory{FS: n.opts.FS, Data: n.cfg.Data}
+}
+
+// HasLocalImages reports whether a data directory contains image files. The node may be running.
+func HasLocalImages(data string) (bool, error) {
+	return images.Directory{FS: vfs.Default, Data: data}.HasFiles()
 }
 
 var (

@@ -160,6 +160,7 @@ type Node struct {
 	current      atomic.Bool   // the map is at least as new as this node's start
 	reports      *membership.Reports
 	links        membership.Links
+	settings     domain.SettingsReport // without LocalImages
 	disk         measured
 	full         atomic.Pointer[[]shardKey] // shards that lack disk space for writes; only in a cluster
 	clockOffset  atomic.Int64               // this node's clock offset from the majority, in ns

@@ -48,6 +48,7 @@ func (n *Node) start(ctx context.Context) error {
 	if err := n.identify(ctx); err != nil {
 		return err
 	}
+	n.summarizeSettings()
 	if err := n.createActorSystem(ctx); err != nil {
 		return err
 	}

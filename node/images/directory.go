@@ -128,6 +128,15 @@ func (d Directory) Walk(fn func(File) error) error {
 	})
 }
 
+// HasFiles reports whether Walk would find a file.
+func (d Directory) HasFiles() (bool, error) {
+	err := d.Walk(func(File) error { return fs.SkipAll })
+	if errors.Is(err, fs.SkipAll) {
+		return true, nil
+	}
+	return false, err
+}
+
 func (d Directory) eachFolder(fn func(path string) error) error {
 	names, err := d.FS.List(d.Path())
 	if err != nil {

@@ -44,6 +44,8 @@ type Service struct {
 	moved  atomic.Bool  // the data directory has no file left for the bucket
 	moving sync.RWMutex // keeps deletions from overtaking the move of a file
 
+	unshared atomic.Bool // see HasUnsharedFiles
+
 	reads, writes, deletes breaker
 	diskLow                atomic.Bool // the last upload was refused for lack of disk space
 
@@ -77,6 +79,7 @@ func New(o Options) (s *Service, err error) {
 				"bucket", o.Config.S3Bucket)
 		}
 	}
+	s.findUnsharedFiles()
 	return s, nil
 }
 
@@ -279,6 +282,9 @@ func (s *Service) DeleteFiles(ctx context.Context, upload domain.ID) error {
 		}
 		return err
 	})
+	if s.bucket == nil && s.unshared.Load() {
+		s.findUnsharedFiles()
+	}
 	if err == nil {
 		err = s.CanStoreImages() // in a cluster without a bucket, the files may be on another node
 	}

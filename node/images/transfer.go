@@ -8,6 +8,18 @@ import (
 	"ticketing/domain"
 )
 
+// HasUnsharedFiles reports whether this is a cluster node with files in its data directory, which no other node can
+// read. It does not access the disk.
+func (s *Service) HasUnsharedFiles() bool { return s.unshared.Load() }
+
+// findUnsharedFiles assumes that a directory that cannot be read has files. A cluster node never adds any.
+func (s *Service) findUnsharedFiles() {
+	if s.opts.Config.Clustered() {
+		found, err := s.opts.Directory.HasFiles()
+		s.unshared.Store(found || err != nil)
+	}
+}
+
 // MoveToBucket moves the files in the data directory into the bucket, if there is one. They are there after a restore,
 // and after a single node was given a bucket.
 func (s *Service) MoveToBucket(ctx context.Context) error {
@@ -26,6 +38,7 @@ func (s *Service) MoveToBucket(ctx context.Context) error {
 		return err
 	}
 	s.moved.Store(true)
+	s.unshared.Store(false)
 	if files > 0 {
 		s.opts.Log.Info("moved images to the bucket", "files", files)
 	}

@@ -1,0 +1,120 @@
+//go:build !race
+
+package node
+
+import (
+	"encoding/json"
+	"net/http"
+	"net/http/httptest"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"ticketing/config"
+	"ticketing/domain"
+	"ticketing/runtime/peer"
+	"ticketing/test/testutil/shortrun"
+)
+
+func hasFault(t *testing.T, n *Node, part string) bool {
+	s, err := n.ClusterStatus(t.Context())
+	return err == nil && slices.ContainsFunc(s.Faults, func(f string) bool { return strings.Contains(f, part) })
+}
+
+// reopenWith restarts a node with other settings.
+func reopenWith(t *testing.T, n *Node, cfg config.Config) *Node {
+	t.Helper()
+	closeNode(t, n)
+	n, err := Open(t.Context(), cfg, quietOptions(t, nil))
+	if err != nil {
+		t.Fatal(err)
+	}
+	closeAtEnd(t, n)
+	return n
+}
+
+func TestStatusNamesDifferingSettings(t *testing.T) {
+	t.Parallel()
+	shortrun.Skip(t, "starts two nodes")
+	ca, err := peer.NewAuthority("testcluster", time.Now())
+	if err != nil {
+		t.Fatal(err)
+	}
+	withKey := func(key string) func(*config.Config) {
+		return func(cfg *config.Config) { cfg.AnalyzeKeys = []string{key + "-secret-0123456789=1"} }
+	}
+	first := memberOf(t, ca, "n1", nil, quietOptions(t, nil), withKey("first"))
+	second := memberOf(t, ca, "n2", first, quietOptions(t, nil), withKey("second"))
+
+	eventually(t, "the status names the setting", func() bool {
+		return hasFault(t, second, "Nodes differ in analyze.keys: one value on n1; another value on n2.")
+	})
+	status, err := second.ClusterStatus(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	public, _ := json.Marshal([]any{status, second.report(), second.health.CheckHealth(t.Context())})
+	for _, secret := range []string{"-secret-", first.settings.Shared.Of("analyze.keys"),
+		second.settings.Shared.Of("analyze.keys")} {
+		if strings.Contains(string(public), secret) {
+			t.Errorf("%q is in %s", secret, public)
+		}
+	}
+
+	// The node starts although it differs, and its restart may be the first of a rolling change.
+	second = reopenWith(t, second, second.cfg)
+	eventually(t, "the status has no fault", func() bool {
+		s, err := second.ClusterStatus(t.Context())
+		return err == nil && len(s.Faults) == 0
+	})
+}
+
+func TestStatusReportsImagesUntilTheyAreInTheBucket(t *testing.T) {
+	t.Parallel()
+	shortrun.Skip(t, "restarts a node three times")
+	var available atomic.Bool
+	var stored atomic.Int32
+	bucket := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if !available.Load() {
+			w.WriteHeader(http.StatusForbidden)
+		} else if r.Method == http.MethodPut {
+			stored.Add(1)
+		}
+	}))
+	t.Cleanup(bucket.Close)
+
+	n := firstNode(t)
+	clustered := n.cfg
+	alone := smallConfig(1)
+	alone.Data = clustered.Data
+	n = reopenWith(t, n, alone)
+	if _, err := n.images.SaveImage(t.Context(), newImage(domain.NewID(1, time.Now(), 1))); err != nil {
+		t.Fatal(err)
+	}
+	if hasFault(t, n, "images") {
+		t.Error("a standalone node's images are a fault")
+	}
+
+	n = reopenWith(t, n, clustered)
+	if !hasFault(t, n, "n1 has the only copy of some images, which other nodes cannot read. Give every node the s3") {
+		t.Error("the images are not reported without a bucket")
+	}
+
+	clustered.S3Endpoint = bucket.URL
+	clustered.S3Region = "test"
+	clustered.S3Bucket = "images"
+	clustered.S3AccessKey = "access"
+	clustered.S3SecretKey = "secret"
+	n = reopenWith(t, n, clustered)
+	if !hasFault(t, n, "It is moving them to the bucket") {
+		t.Error("the images are not reported while the bucket refuses them")
+	}
+
+	available.Store(true)
+	eventually(t, "the images have moved", func() bool { return !n.report().Settings.LocalImages })
+	if stored.Load() != domain.ImageSizes || localImageFiles(n) != 0 || hasFault(t, n, "images") {
+		t.Errorf("the bucket has %d files, and the node has %d", stored.Load(), localImageFiles(n))
+	}
+}
