@@ -1,6 +1,7 @@
 package main
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"net"
@@ -59,7 +60,9 @@ To add more nodes later, pass --dir. The command then writes these files to that
   NODE.yaml  the first node's config file, for serve --config
 
 With --dir and --existing, the standalone node that is already in the data directory becomes the
-first node of the cluster. Its data is not modified.`,
+first node of the cluster. Its data is not modified. NODE.yaml gets the settings of the running
+node, including its secrets; --config, environment variables and flags override them. A node that has
+images needs the s3 settings, so that it can move the images to a bucket.`,
 		Example: `  ticketing cluster init --data data
   ticketing cluster init --dir keys --node n1 --advertise 10.0.0.1:7000 --data /var/lib/ticketing
   ticketing cluster init --dir keys --config n1-settings.yaml`,
@@ -75,7 +78,7 @@ first node of the cluster. Its data is not modified.`,
 		case existing && dir == "":
 			return errors.New("--existing requires --dir DIR, the directory for the cluster CA")
 		case existing:
-			return a.extendNode(c.Flags(), file, dir)
+			return a.extendNode(c.Context(), c.Flags(), file, dir)
 		case dir != "":
 			return a.createCluster(c.Flags(), file, dir)
 		}
@@ -103,10 +106,11 @@ func (a *app) createCluster(flags *pflag.FlagSet, file, dir string) error {
 	if err != nil {
 		return err
 	}
-	cfg, err := config.Read(file, os.Environ(), flags)
+	draft, err := clusterconfig.ReadDraft(file, os.Environ(), flags)
 	if err != nil {
 		return err
 	}
+	cfg := draft.Config
 	if cfg.NodeID == "" {
 		cfg.NodeID = "n1"
 	}
@@ -128,6 +132,11 @@ func (a *app) createCluster(flags *pflag.FlagSet, file, dir string) error {
 	if err := setup.GiveToService(cfg.Data); err != nil {
 		return err
 	}
+
+	var notes settingsNotes
+	notes.addRequirements(cfg)
+	a.printNotes(&notes)
+
 	path := clusterconfig.ConfigPath(dir, cfg.NodeID)
 	_, err = fmt.Fprintf(a.out,
 		"created cluster %s with %s in %s\n"+
@@ -140,18 +149,30 @@ func (a *app) createCluster(flags *pflag.FlagSet, file, dir string) error {
 
 // extendNode creates the cluster CA and a cluster configuration for an existing standalone node. It does not modify the
 // node's data.
-func (a *app) extendNode(flags *pflag.FlagSet, file, dir string) error {
-	cfg, err := config.Read(file, os.Environ(), flags)
+func (a *app) extendNode(ctx context.Context, flags *pflag.FlagSet, file, dir string) error {
+	source := a.findConfig(file, flags)
+	draft, err := clusterconfig.ReadDraft(source.file, source.environ, flags)
 	if err != nil {
 		return err
 	}
-	if cfg.Data, err = filepath.Abs(cfg.Data); err != nil {
+	if draft.Data, err = filepath.Abs(draft.Data); err != nil {
 		return err
 	}
-	e, err := node.ReadExisting(cfg)
+	e, err := node.ReadExisting(draft.Config)
 	if err != nil {
 		return err
 	}
+
+	var notes settingsNotes
+	if source.file != "" {
+		notes.add("copied the settings in %s", source.file)
+	}
+	notes.inheritFromRunningNode(ctx, draft, source.file != "")
+	cfg := draft.Config
+	if err := notes.checkImages(cfg); err != nil {
+		return err
+	}
+
 	if e.Cluster == "" {
 		e.Cluster = clusterconfig.NewID()
 	}
@@ -161,16 +182,24 @@ func (a *app) extendNode(flags *pflag.FlagSet, file, dir string) error {
 	}
 	cfg.NodeID = e.Node
 	if err := certify(authority, &cfg); err != nil {
-		return err
+		return notes.explain(err)
 	}
 	if _, err := authority.Save(dir, cfg); err != nil {
 		return err
 	}
+	notes.addRequirements(cfg)
+	a.printNotes(&notes)
+
+	path := clusterconfig.ConfigPath(dir, cfg.NodeID)
+	restart := "stop the node, and start it with: ticketing serve --config " + path
+	if source.service {
+		restart = fmt.Sprintf("install the node's new config:    sudo install -m 0640 -g ticketing %s %s\n"+
+			"restart the node:                 sudo systemctl restart ticketing", path, setup.ServiceConfig)
+	}
 	_, err = fmt.Fprintf(a.out,
-		"cluster %s with %s in %s now has a CA in %s: store ca.key securely, and not on a node\n"+
-			"stop the node, and start it with: ticketing serve --config %s\n"+
+		"cluster %s with %s in %s now has a CA in %s: store ca.key securely, and not on a node\n%s\n"+
 			"then add another node:            ticketing cluster add n2 --dir %s --advertise HOST:PORT\n",
-		e.Cluster, plural(e.Shards, "shard"), cfg.Data, dir, clusterconfig.ConfigPath(dir, cfg.NodeID), dir)
+		e.Cluster, plural(e.Shards, "shard"), cfg.Data, dir, restart, dir)
 	return err
 }
 

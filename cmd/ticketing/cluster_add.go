@@ -7,7 +7,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"ticketing/config"
 	"ticketing/node/clusterconfig"
 )
 
@@ -18,13 +17,15 @@ func (a *app) clusterAdd() *cobra.Command {
 		Use:   "add NODE",
 		Short: "Generate the config, certificate and join token for a new node",
 		Args:  between(1, 1),
-		Long: `Generate a complete config file for a new node. The file contains the node's private key and a
-single-use join token, so keep it secret.
+		Long: `Generate a complete config file for a new node. The file contains the node's private key, a
+single-use join token and secrets such as smtp.url, so keep it secret.
 
 The command does not contact the cluster. The node joins when you start it with this config. To add
 a node again after removing it, run the same command for a new config.
 
-You can pass any setting of serve, as a flag or with --config, to include it in the generated file.`,
+The node inherits the settings of the first node's config in --dir, except for those that depend on
+the machine, such as data, http and tls.cert. The command lists what it copies and what it leaves out.
+You can add or override any setting of serve, as a flag or with --config.`,
 		Example: `  ticketing cluster add n2 --dir keys --advertise 10.0.0.2:7000 --data /var/lib/ticketing --out n2.yaml
   ticketing cluster add n2 --dir keys --config n2-settings.yaml --out n2.yaml`,
 	}
@@ -46,10 +47,16 @@ You can pass any setting of serve, as a flag or with --config, to include it in 
 			return err
 		}
 		// Ignore the environment, which belongs to this machine and not to the new node.
-		cfg, err := config.Read(file, nil, c.Flags())
+		draft, err := clusterconfig.ReadDraft(file, nil, c.Flags())
 		if err != nil {
 			return err
 		}
+		var notes settingsNotes
+		if err := notes.inheritFromTemplate(draft, authority, dir); err != nil {
+			return err
+		}
+
+		cfg := draft.Config
 		if cfg.NodeID != "" && cfg.NodeID != name {
 			return fmt.Errorf("the settings are for node %s, not %s", cfg.NodeID, name)
 		}
@@ -65,7 +72,7 @@ You can pass any setting of serve, as a flag or with --config, to include it in 
 			}
 		}
 		if err := certify(authority, &cfg); err != nil {
-			return err
+			return notes.explain(err)
 		}
 		text, err := clusterconfig.Render(cfg, fmt.Sprintf("Node %s of cluster %s. This file contains the node's "+
 			"private key and a single-use join token that is valid until %s: keep it secret.",
@@ -73,7 +80,13 @@ You can pass any setting of serve, as a flag or with --config, to include it in 
 		if err != nil {
 			return err
 		}
-		return a.writeSecret(out, text)
+		if err := a.writeSecret(out, text); err != nil {
+			return err
+		}
+
+		notes.addRequirements(cfg)
+		a.printNotes(&notes)
+		return nil
 	}
 	return c
 }
