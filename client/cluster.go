@@ -31,16 +31,40 @@ func (c *Client) Undrain(ctx context.Context, node string) error {
 // RemoveNode removes a node from the cluster after moving its replicas to other nodes. It returns once the change is
 // committed, without waiting for the transfers.
 func (c *Client) RemoveNode(ctx context.Context, node string) error {
-	return c.setMember(ctx, request{method: http.MethodDelete, path: nodePath(node)})
+	return c.RemoveNodeWith(ctx, node, NodeRemoval{})
 }
 
 // RemoveDeadNode removes a node that is permanently lost. The server rejects the request if the node is alive.
 func (c *Client) RemoveDeadNode(ctx context.Context, node string) error {
-	return c.setMember(ctx, request{
-		method: http.MethodDelete,
-		path:   nodePath(node),
-		query:  url.Values{"dead": {"true"}},
-	})
+	return c.RemoveNodeWith(ctx, node, NodeRemoval{Dead: true})
+}
+
+// NodeRemoval holds the options of [Client.RemoveNodeWith].
+type NodeRemoval struct {
+	// Dead abandons the replicas of a node that is permanently lost, instead of moving them.
+	Dead bool
+	// AcceptLoss removes the node even if it has the only copy of images, or if shards without a quorum lack its vote.
+	AcceptLoss bool
+}
+
+// RemoveNodeWith is [Client.RemoveNode] with options.
+func (c *Client) RemoveNodeWith(ctx context.Context, node string, o NodeRemoval) error {
+	query := url.Values{}
+	if o.Dead {
+		query.Set("dead", "true")
+	}
+	if o.AcceptLoss {
+		query.Set("acceptLoss", "true")
+	}
+	return c.setMember(ctx, request{method: http.MethodDelete, path: nodePath(node), query: query})
+}
+
+// RaiseReplication raises the number of voting replicas per shard to 3 or 5. It returns once the change is committed,
+// without waiting for the new replicas. The number cannot be lowered.
+func (c *Client) RaiseReplication(ctx context.Context, replication int) error {
+	r := request{method: http.MethodPost, path: "/api/cluster/replication", keyed: true}
+	_, err := c.send(ctx, r, map[string]int{"replication": replication}, nil)
+	return err
 }
 
 // RaiseFormat upgrades the cluster to the newest format that every node's binary supports, and returns that format.

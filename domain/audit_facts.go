@@ -334,7 +334,15 @@ func (r Import) auditFacts(ID) auditFacts {
 
 func (c *SetMember) auditFacts(ID) auditFacts {
 	verbs := map[MemberState]string{MemberUp: "undrain", MemberDraining: "drain"}
-	return auditFacts{noun: "node", verb: verbs[c.State], details: []string{"state", c.State.String()}}
+	f := auditFacts{noun: "node", verb: verbs[c.State], details: []string{"state", c.State.String()}}
+	if c.AcceptLoss {
+		f.details = append(f.details, "acceptLoss", "true")
+	}
+	return f
+}
+
+func (c *RaiseReplication) auditFacts(ID) auditFacts {
+	return auditFacts{noun: "cluster", details: []string{"replication", strconv.Itoa(c.Replication)}}
 }
 
 func (v *Verdict) auditFacts(ID) auditFacts {

@@ -16,6 +16,9 @@ const (
 // MaxControlVoters limits the voting replicas of the control service. Its replicas on further members are learners.
 const MaxControlVoters = 5
 
+// DefaultReplication is the default of the setting cluster.replication.
+const DefaultReplication = 3
+
 // FirstFormat is the cluster format of data that was stored before formats were numbered.
 const FirstFormat = 1
 

@@ -1,5 +1,7 @@
 package domain
 
+import "context"
+
 // ServiceShards is a service with the number of its shards.
 type ServiceShards struct {
 	Service string `cbor:"1,keyasint"`
@@ -60,6 +62,10 @@ type SetMember struct {
 	Node  string      `cbor:"3,keyasint"`
 	State MemberState `cbor:"4,keyasint"`
 	Alive bool        `cbor:"5,keyasint,omitempty"` // whether the caller sees the member running
+	// Loss describes what the member's removal would lose, as far as the caller knows. If it is not empty, the removal
+	// fails with Conflict unless AcceptLoss is set.
+	Loss       string `cbor:"6,keyasint,omitempty"`
+	AcceptLoss bool   `cbor:"7,keyasint,omitempty"`
 }
 
 // RaiseFormat upgrades the cluster to the newest format that all members support, and returns the cluster's format. The
@@ -68,6 +74,21 @@ type SetMember struct {
 type RaiseFormat struct {
 	Meta `cbor:"1,keyasint"`
 	By   Principal `cbor:"2,keyasint"`
+}
+
+// RaiseReplication raises the number of voters per shard to 3 or 5. The missing replicas are added in the background,
+// as far as there are nodes for them. The current number is accepted, and changes nothing.
+type RaiseReplication struct {
+	Meta        `cbor:"1,keyasint"`
+	By          Principal `cbor:"2,keyasint"`
+	Replication int       `cbor:"3,keyasint"`
+}
+
+// A ReplicationService changes the cluster's replication factor.
+type ReplicationService interface {
+	// RaiseReplication fails with Invalid unless the number is 1, 3 or 5, with Forbidden unless an operator asks, and
+	// with Conflict if the number is below the current one or the cluster's format is older than [Format11].
+	RaiseReplication(ctx context.Context, c RaiseReplication) error
 }
 
 // ExtendCluster adds missing services to the cluster map, and leaves existing services unchanged. It spreads the new

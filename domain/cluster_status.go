@@ -1,6 +1,9 @@
 package domain
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // The Raft states of a replica, for [GroupReport.State].
 const (
@@ -106,13 +109,22 @@ type ClusterStatus struct {
 	Groups      []ShardStatus `cbor:"6,keyasint" json:"groups"`
 	// Moves lists the replicas that are being added or removed.
 	Moves []ReplicaStatus `cbor:"7,keyasint" json:"moves"`
-	// Faults describes each problem in a sentence. It is empty if the cluster is healthy.
+	// Faults describes each problem of the nodes and shards in a sentence. It is empty if they are healthy.
 	Faults []string `cbor:"8,keyasint" json:"faults"`
 	Format int      `cbor:"9,keyasint" json:"format"`
 	Common int      `cbor:"10,keyasint" json:"commonFormat"` // the newest format that all nodes support
 	// StoppedJobs are added by the node that answers. Each also has a fault.
 	StoppedJobs []StoppedJob `cbor:"-" json:"stoppedJobs,omitempty"`
+	// FailuresTolerated is the number of further nodes that can fail now, whichever they are, before a shard loses its
+	// quorum. It is nil in a node's local view, and if the control leader runs an older release.
+	FailuresTolerated *int `cbor:"11,keyasint,omitempty" json:"failuresTolerated,omitempty"`
+	// Warnings describes the problems of the configuration. They are separate from Faults, because clients wait for the
+	// faults to end, for example in a rolling restart.
+	Warnings []string `cbor:"12,keyasint,omitempty" json:"warnings,omitempty"`
 }
+
+// Problems returns the faults, followed by the warnings.
+func (s *ClusterStatus) Problems() []string { return slices.Concat(s.Faults, s.Warnings) }
 
 // NodeStatus combines a member's entry in the map with its latest report.
 type NodeStatus struct {
@@ -166,6 +178,9 @@ type ShardStatus struct {
 	Replicas []ReplicaStatus `cbor:"6,keyasint" json:"replicas"`
 	// Size is a recent estimate of the state's size on the leader's disk, in bytes.
 	Size uint64 `cbor:"7,keyasint,omitempty" json:"size"`
+	// QuorumLost is set if the shard cannot elect a leader until unreachable nodes return. It is never set in a node's
+	// local view.
+	QuorumLost bool `cbor:"8,keyasint,omitempty" json:"quorumLost,omitempty"`
 }
 
 // ReplicaStatus combines a replica's entry in the map with the nodes' reports.

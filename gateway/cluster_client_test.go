@@ -47,7 +47,10 @@ func newFaultyCluster(t *testing.T) (s *site, operator *client) {
 func TestClusterExamples(t *testing.T) {
 	t.Parallel()
 	for _, op := range loadModel(t).Operations {
-		if !strings.HasPrefix(op.Path, "/api/cluster") || op.ID == "verifyShard" { // a standalone server accepts that
+		if !strings.HasPrefix(op.Path, "/api/cluster") {
+			continue
+		}
+		if op.ID == "verifyShard" || op.ID == "raiseReplication" { // a standalone server accepts these
 			continue
 		}
 
@@ -138,4 +141,12 @@ func TestGoClientOnCluster(t *testing.T) {
 	if e, ok := errors.AsType[*goclient.Error](err); !ok || e.Status != http.StatusConflict {
 		t.Errorf("removing a live node as dead: %v", err)
 	}
+
+	err = c.RemoveNode(ctx, "n1")
+	if e, ok := errors.AsType[*goclient.Error](err); !ok || e.Status != http.StatusConflict {
+		t.Errorf("removing a node with images: %v", err)
+	}
+	check(c.RemoveNodeWith(ctx, "n1", goclient.NodeRemoval{AcceptLoss: true}))
+	assert.Equal(t, "the node with images", s.m.cluster.Nodes[0].State, domain.MemberLeaving)
+	operator.do("DELETE", "/api/cluster/nodes/n1?acceptLoss=perhaps", "").want(http.StatusBadRequest)
 }

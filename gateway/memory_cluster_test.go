@@ -130,6 +130,14 @@ func (m memoryCluster) RaiseFormat(_ context.Context, c domain.RaiseFormat) (int
 	})
 }
 
+func (m memoryCluster) RaiseReplication(_ context.Context, c domain.RaiseReplication) error {
+	_, err := once(m.memory, c.Meta, func() (struct{}, error) {
+		m.cluster.Replication = c.Replication
+		return struct{}{}, nil
+	})
+	return err
+}
+
 func (m memoryCluster) SetMember(_ context.Context, c domain.SetMember) error {
 	_, err := once(m.memory, c.Meta, func() (struct{}, error) {
 		var none struct{}
@@ -141,6 +149,8 @@ func (m memoryCluster) SetMember(_ context.Context, c domain.SetMember) error {
 			return none, domain.Errorf(domain.NotFound, "The cluster has no node %q.", c.Node)
 		case c.State == domain.MemberRemoved && m.cluster.Nodes[i].Alive:
 			return none, domain.Errorf(domain.Conflict, "The node %s is alive.", c.Node)
+		case c.State == domain.MemberLeaving && c.Node == "n1" && !c.AcceptLoss:
+			return none, domain.Errorf(domain.Conflict, "Node n1 has the only copy of the images.")
 		}
 		m.cluster.Nodes[i].State = c.State
 		return none, nil

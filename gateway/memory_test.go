@@ -93,18 +93,19 @@ func newMemory() *memory {
 
 	m.forum.m = m
 	m.Services = edge.Services{
-		Users:      memoryUsers{memory: m},
-		Posts:      memoryPosts{memory: m},
-		Comments:   memoryComments{memory: m},
-		Moderation: memoryModeration{memory: m},
-		Tickets:    memoryTickets{memory: m},
-		Query:      memoryQuery{memory: m},
-		Programs:   memoryKeys{memory: m},
-		Cluster:    memoryCluster{memory: m},
-		Forum:      &m.forum,
-		Spaces:     &memorySpaces{},
-		Site:       &memorySite{},
-		Plugins:    noRules{},
+		Users:       memoryUsers{memory: m},
+		Posts:       memoryPosts{memory: m},
+		Comments:    memoryComments{memory: m},
+		Moderation:  memoryModeration{memory: m},
+		Tickets:     memoryTickets{memory: m},
+		Query:       memoryQuery{memory: m},
+		Programs:    memoryKeys{memory: m},
+		Cluster:     memoryCluster{memory: m},
+		Replication: memoryCluster{memory: m},
+		Forum:       &m.forum,
+		Spaces:      &memorySpaces{},
+		Site:        &memorySite{},
+		Plugins:     noRules{},
 	}
 	return m
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"ticketing/domain"
+	"ticketing/test/testutil/assert"
 )
 
 func TestClusterPage(t *testing.T) {
@@ -38,6 +39,22 @@ func TestClusterPage(t *testing.T) {
 	}
 	op.do("GET", "/cluster/n9/drain", "").want(404)
 	op.do("GET", "/cluster/n1/explode", "").want(404)
+}
+
+func TestClusterPageShowsToleranceAndWarnings(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	op := s.signedIn("op", domain.RoleOperator)
+	page := func() string { return string(op.do("GET", "/cluster", "").want(200).Body) }
+	assert.Lacks(t, "an unknown tolerance", page(), "tolerate")
+
+	s.m.cluster.FailuresTolerated = new(0)
+	assert.Contains(t, "no tolerance", page(), "cannot tolerate a node failure")
+
+	s.m.cluster.FailuresTolerated = new(2)
+	s.m.cluster.Faults = nil
+	s.m.cluster.Warnings = []string{"A setting has no effect."}
+	assert.Contains(t, "a warning", page(), "tolerates 2 node failures", "1 problem", "A setting has no effect.")
 }
 
 // Nodes are changed by forms, after a page that asks.

@@ -129,6 +129,7 @@ func (n *Node) Services() gateway.Services {
 		Cluster:       n,
 		Backups:       n.backups,
 		Verifier:      n,
+		Replication:   n,
 		Replies:       storedReplies{n.sys},
 		Jobs:          n.jobs,
 		Checks:        n.health,

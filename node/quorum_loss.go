@@ -58,6 +58,7 @@ func (n *Node) addLocalViewFaults(ctx context.Context, s *domain.ClusterStatus) 
 	if away := n.silent(ctx); len(away) > 0 && !n.knowsMajority() {
 		first = append([]string{"Writes are unavailable until enough of these unreachable nodes are back: " +
 			strings.Join(away, ", ") + ". Start them."}, first...)
+		first = append(first, "If the unreachable nodes are permanently lost, "+placement.RecoveryAdvice)
 	}
 	s.Faults = append(first, s.Faults...)
 }

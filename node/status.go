@@ -90,10 +90,10 @@ func (n *Node) RaiseFormat(ctx context.Context, c domain.RaiseFormat) (int, erro
 	return format, err
 }
 
-// setMember runs on the control leader, which knows which nodes are alive. Only the removal of a dead node depends on
-// that. A newly elected leader then waits until it knows, or until ctx ends.
+// setMember runs on the control leader, which has the nodes' reports. Only a removal depends on them. A newly elected
+// leader then waits until it has them, or until ctx ends.
 func (n *Node) setMember(ctx context.Context, _ string, c domain.SetMember) (none nothing, err error) {
-	if c.State == domain.MemberRemoved {
+	if !c.State.Stays() {
 		known := false
 		for c.Alive, known = n.reports.Alive(c.Node); !known; c.Alive, known = n.reports.Alive(c.Node) {
 			if ctx.Err() != nil || !n.leadsControl() {
@@ -102,6 +102,12 @@ func (n *Node) setMember(ctx context.Context, _ string, c domain.SetMember) (non
 			}
 			n.pause(ctx, reportEvery/4)
 		}
+
+		m, err := n.control.Map(ctx)
+		if err != nil {
+			return none, err
+		}
+		c.Loss = placement.RemovalLoss(m, n.reports.Latest(), c.Node, c.State)
 	}
 	err = n.control.SetMember(ctx, c)
 	n.readMap() // so that the next status shows the change

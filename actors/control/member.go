@@ -56,7 +56,15 @@ func checkMemberTransition(tx *shard.Tx, m *domain.Member, c *domain.SetMember) 
 			"Node %s is still running. Remove it without marking it as dead, so that it can transfer its replicas.",
 			m.Node)
 	}
-	return checkRemovable(tx, m.Node, c.State)
+
+	if err := checkRemovable(tx, m.Node, c.State); err != nil {
+		return err
+	}
+	if c.Loss != "" && !c.AcceptLoss {
+		return domain.Errorf(domain.Conflict, "%s To remove the node anyway, run cluster remove with --accept-loss.",
+			c.Loss)
+	}
+	return nil
 }
 
 // checkRemovable checks that a node can leave the cluster. Another node must be up, and a dead node must not hold the

@@ -37,6 +37,8 @@ const (
 	opExtend       = 32
 	opPutList      = 33
 
+	opRaiseReplication = 34
+
 	opStartBacktest  = 60
 	opBacktests      = 61
 	opBacktest       = 62

@@ -13,8 +13,8 @@ import (
 )
 
 // TestPlacementChaos runs the planner and the real service against a model cluster: nodes join, drain, leave, fall
-// silent, lose their disks and are removed; actions are lost, halved or late. After every step the safety rules hold,
-// and when calm returns the cluster reaches the goal and then rests.
+// silent, lose their disks and are removed; the replication factor rises; actions are lost, halved or late. After every
+// step the safety rules hold, and when calm returns the cluster reaches the goal and then rests.
 func TestPlacementChaos(t *testing.T) {
 	seeds := uint64(12)
 	if s, err := strconv.ParseUint(os.Getenv("CHAOS_SEEDS"), 10, 64); err == nil {
@@ -24,7 +24,10 @@ func TestPlacementChaos(t *testing.T) {
 	for seed := range seeds {
 		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) {
 			w := newWorld(t, seed, domain.ServiceShards{Service: "comments", Shards: 4}, domain.ServiceShards{Service: domain.ServiceModeration, Shards: 2}, posts)
-			for range 150 {
+			for step := range 150 {
+				if seed%4 == 3 && step == 75 {
+					must(t, w.c.RaiseReplication(t.Context(), domain.RaiseReplication{By: operator, Replication: 5}))
+				}
 				w.disturb()
 				w.round()
 			}
@@ -212,7 +215,7 @@ func (w *world) goal() {
 				replicas[r.Node]++
 			}
 		}
-		want := min(3, up)
+		want := min(w.m.Replication, up)
 		if p.Service == control.Name {
 			want = min(domain.MaxControlVoters, up)
 			if len(p.Replicas) != up {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -87,7 +88,7 @@ release. If no newer format is available, nothing changes.
 
 func (a *app) clusterRemove() *cobra.Command {
 	var w waitOptions
-	var dead bool
+	var removal client.NodeRemoval
 	c := &cobra.Command{
 		Use:   "remove NODE",
 		Short: "Remove a node from the cluster",
@@ -96,17 +97,23 @@ func (a *app) clusterRemove() *cobra.Command {
 you can stop it. Until the removal is complete, "ticketing cluster undrain" cancels it.
 
 Use --dead for a node that is permanently lost. Its replicas are abandoned instead of moved. The
-cluster refuses --dead while the node is alive.`,
+cluster refuses --dead while the node is alive.
+
+The cluster also refuses to remove a node that has images outside a bucket, and refuses --dead while
+shards that have lost their quorum lack the node's vote. --accept-loss overrides both refusals.`,
 	}
 	w.flags(c, "until the node is removed from the cluster")
-	c.Flags().BoolVar(&dead, "dead", false, "the node is permanently lost; abandon its replicas")
+	c.Flags().BoolVar(&removal.Dead, "dead", false, "the node is permanently lost; abandon its replicas")
+	c.Flags().BoolVar(&removal.AcceptLoss, "accept-loss", false,
+		"remove the node even if the cluster still needs its images or its votes")
 	return withServer(c, func(c *cobra.Command, api *client.Client, args []string) error {
-		remove := api.RemoveNode
-		if dead {
-			remove = api.RemoveDeadNode
-		}
-		if err := remove(c.Context(), args[0]); err != nil {
+		if err := api.RemoveNodeWith(c.Context(), args[0], removal); err != nil {
 			return err
+		}
+		if removal.Dead && removal.AcceptLoss {
+			if err := checkRepairable(c.Context(), api, args[0]); err != nil {
+				return err
+			}
 		}
 		if w.on {
 			if err := a.wait(c.Context(), api, w, gone(args[0])); err != nil {
@@ -119,6 +126,27 @@ cluster refuses --dead while the node is alive.`,
 			"%s is leaving the cluster; run ticketing cluster status to see the progress\n", args[0])
 		return err
 	})
+}
+
+// checkRepairable returns an error that names the shards in which a removed node's replica cannot be replaced. Such a
+// removal never completes.
+func checkRepairable(ctx context.Context, api statusSource, node string) error {
+	s, err := api.Cluster(ctx)
+	if err != nil {
+		return fmt.Errorf("%s is marked as removed, but the cluster status is unavailable: %w", node, err)
+	}
+
+	var shards []string
+	for _, g := range s.Groups {
+		if g.QuorumLost && slices.ContainsFunc(g.Replicas, func(r domain.ReplicaStatus) bool { return r.Node == node }) {
+			shards = append(shards, shardName(g.Service, g.Shard))
+		}
+	}
+	if len(shards) == 0 {
+		return nil
+	}
+	return fmt.Errorf("%s is marked as removed, but these shards have lost their quorum and cannot be repaired: %s; "+
+		"ticketing cluster status shows the remedy", node, display.Printable(strings.Join(shards, ", ")))
 }
 
 // waitOptions says whether and how long a command waits for its change to take effect.
@@ -142,6 +170,7 @@ type goal struct {
 
 // settled is reached when there are no faults or replica moves for longer than the cluster takes to detect a dead node.
 // It ignores certificates that are due for renewal, which count as one fault per node but should not delay a restart.
+// It also ignores warnings, which no waiting resolves.
 func settled() goal {
 	return goal{"waiting for the cluster to settle",
 		"problems and replica moves", func(s domain.ClusterStatus) (int, error) {

@@ -37,7 +37,7 @@ func (a *app) clusterStatus() *cobra.Command {
   sudo ticketing cluster status`,
 	}
 	server.flags(c)
-	w.flags(c, "until there are no problems and no replica moves, then print the status")
+	w.flags(c, "until all nodes and shards work and no replica moves, then print the status")
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	c.Flags().BoolVar(&check, "check", false,
 		"exit with an error if the cluster has a problem, for cron jobs and monitoring")
@@ -67,8 +67,8 @@ func (a *app) clusterStatus() *cobra.Command {
 		} else {
 			err = a.printCluster(s, time.Now())
 		}
-		if err == nil && check && len(s.Faults) > 0 {
-			return fmt.Errorf("the cluster has %s", plural(len(s.Faults), "problem"))
+		if err == nil && check && len(s.Problems()) > 0 {
+			return fmt.Errorf("the cluster has %s", plural(len(s.Problems()), "problem"))
 		}
 		return err
 	}
@@ -105,14 +105,18 @@ func (a *app) watchCluster(ctx context.Context, api statusSource) error {
 	}
 }
 
-// printCluster prints the status as tables, with the faults first.
+// printCluster prints the status as tables, with the problems first.
 func (a *app) printCluster(s domain.ClusterStatus, now time.Time) error {
-	fmt.Fprintf(a.out, "cluster %s: %s, %s per service, up to %s per shard\n\n", display.Printable(s.Cluster),
+	fmt.Fprintf(a.out, "cluster %s: %s, %s per service, up to %s per shard\n", display.Printable(s.Cluster),
 		plural(len(s.Nodes), "node"), plural(s.Shards, "shard"), plural(s.Replication, "voting replica"))
-	for _, f := range s.Faults {
-		fmt.Fprintf(a.out, "! %s\n", display.Printable(f))
+	a.printFailuresTolerated(s)
+	fmt.Fprintln(a.out)
+
+	problems := s.Problems()
+	for _, problem := range problems {
+		fmt.Fprintf(a.out, "! %s\n", display.Printable(problem))
 	}
-	if len(s.Faults) > 0 {
+	if len(problems) > 0 {
 		fmt.Fprintln(a.out)
 	}
 	if s.Common > s.Format {
@@ -140,6 +144,13 @@ func (a *app) printCluster(s domain.ClusterStatus, now time.Time) error {
 		rows[i] = []string{shardName(m.Service, m.Shard), m.Node, m.Stage.String(), strconv.FormatUint(m.Lag, 10)}
 	}
 	return a.table([]string{"MOVE", "NODE", "STAGE", "BEHIND"}, rows)
+}
+
+// printFailuresTolerated prints how many more nodes can fail without an outage, if that is known.
+func (a *app) printFailuresTolerated(s domain.ClusterStatus) {
+	if s.FailuresTolerated != nil {
+		fmt.Fprintf(a.out, "node failures tolerated right now: %d\n", *s.FailuresTolerated)
+	}
 }
 
 func nodeRow(n *domain.NodeStatus, now time.Time) []string {
@@ -173,6 +184,8 @@ func nodeRow(n *domain.NodeStatus, now time.Time) []string {
 func shardRow(g *domain.ShardStatus) []string {
 	leader := g.Leader
 	switch {
+	case g.QuorumLost:
+		leader = "none (quorum lost)"
 	case leader == "":
 		leader = "none"
 	case !g.Serving:

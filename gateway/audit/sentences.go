@@ -31,6 +31,7 @@ var sentences = map[string]string{
 	"bulk.block_image":      "blocked an image in the bulk action %s",
 	"bulk.start":            "started the bulk action %s",
 	"bulk.undo":             "undid the bulk action %s",
+	"cluster.replication":   "raised the replication factor",
 	"cluster.upgrade":       "upgraded the cluster",
 	"comment.edit":          "edited the comment %s",
 	"comment.remove":        "removed the comment %s",

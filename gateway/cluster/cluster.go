@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"log/slog"
-	"strconv"
 	"time"
 
 	"ticketing/domain"
@@ -47,25 +46,43 @@ func (g *Handlers) GetCluster(c *edge.Call) error {
 	return c.Respond(&s, err)
 }
 
-func (g *Handlers) DrainNode(c *edge.Call) error { return g.changeMember(c, domain.MemberDraining) }
+func (g *Handlers) DrainNode(c *edge.Call) error {
+	return g.changeMember(c, domain.SetMember{State: domain.MemberDraining})
+}
 
-func (g *Handlers) UndrainNode(c *edge.Call) error { return g.changeMember(c, domain.MemberUp) }
+func (g *Handlers) UndrainNode(c *edge.Call) error {
+	return g.changeMember(c, domain.SetMember{State: domain.MemberUp})
+}
 
-// RemoveNode asks a node to leave the cluster. With ?dead=true, it removes a node that has failed permanently.
+// RemoveNode asks a node to leave the cluster. With ?dead=true, it removes a node that has failed permanently. With
+// ?acceptLoss=true, it also removes a node whose data the cluster still needs.
 func (g *Handlers) RemoveNode(c *edge.Call) error {
-	s, err := c.Query("dead")
+	dead, err := queryFlag(c, "dead")
 	if err != nil {
 		return err
 	}
-	becomes := domain.MemberLeaving
-	switch s {
-	case "", strconv.FormatBool(false):
-	case strconv.FormatBool(true):
-		becomes = domain.MemberRemoved
-	default:
-		return domain.InvalidField("dead", "Must be true or false.")
+	acceptLoss, err := queryFlag(c, "acceptLoss")
+	if err != nil {
+		return err
 	}
-	return g.changeMember(c, becomes)
+
+	change := domain.SetMember{State: domain.MemberLeaving, AcceptLoss: acceptLoss}
+	if dead {
+		change.State = domain.MemberRemoved
+	}
+	return g.changeMember(c, change)
+}
+
+// queryFlag returns a query parameter that is true, false or absent.
+func queryFlag(c *edge.Call, name string) (bool, error) {
+	s, err := c.Query(name)
+	if err != nil {
+		return false, err
+	}
+	if s != "" && s != "true" && s != "false" {
+		return false, domain.InvalidField(name, "Must be true or false.")
+	}
+	return s == "true", nil
 }
 
 // formatView is the response to a format upgrade.
@@ -92,16 +109,16 @@ func (g *Handlers) RaiseFormat(c *edge.Call) error {
 	return c.Reply(200, formatView{format})
 }
 
-func (g *Handlers) changeMember(c *edge.Call, becomes domain.MemberState) error {
-	node, err := g.setMember(c, becomes)
+func (g *Handlers) changeMember(c *edge.Call, change domain.SetMember) error {
+	node, err := g.setMember(c, change)
 	if err != nil {
 		return err
 	}
-	return c.Reply(200, memberView{node, becomes})
+	return c.Reply(200, memberView{node, change.State})
 }
 
-// setMember sets the desired state of the node in the request's path.
-func (g *Handlers) setMember(c *edge.Call, becomes domain.MemberState) (node string, err error) {
+// setMember sets the desired state of the node in the request's path. It adds the node and the caller to change.
+func (g *Handlers) setMember(c *edge.Call, change domain.SetMember) (node string, err error) {
 	node, _ = c.UserValue("node").(string)
 	if g.Services.Cluster == nil || !domain.ValidNode(node) {
 		return "", edge.NotFound()
@@ -112,17 +129,15 @@ func (g *Handlers) setMember(c *edge.Call, becomes domain.MemberState) (node str
 		return "", err
 	}
 	if !meta.Fresh { // one path serves two states, so bind the idempotency key to the requested state
-		meta.Body = domain.Hash64(c.IdempotentBody(), []byte(becomes.String()))
+		meta.Body = domain.Hash64(c.IdempotentBody(), []byte(change.State.String()))
 	}
-	err = g.Services.Cluster.SetMember(c.Context(), domain.SetMember{
-		Meta:  meta,
-		By:    c.Caller.Principal(),
-		Node:  node,
-		State: becomes,
-	})
-	if err != nil {
+
+	change.Meta = meta
+	change.By = c.Caller.Principal()
+	change.Node = node
+	if err := g.Services.Cluster.SetMember(c.Context(), change); err != nil {
 		return "", domain.Wrap("gateway.setMember", err)
 	}
-	g.Audit(c, slog.LevelWarn, memberEvents[becomes], c.Caller.User, slog.String("node", node))
+	g.Audit(c, slog.LevelWarn, memberEvents[change.State], c.Caller.User, slog.String("node", node))
 	return node, nil
 }

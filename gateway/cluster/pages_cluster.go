@@ -18,6 +18,17 @@ type clusterView struct {
 	Services []serviceGrid
 }
 
+// Tolerance says how many failed nodes the cluster survives now, or returns "" if that is unknown.
+func (v *clusterView) Tolerance() string {
+	switch {
+	case v.FailuresTolerated == nil:
+		return ""
+	case *v.FailuresTolerated == 0:
+		return "Right now, the cluster cannot tolerate a node failure."
+	}
+	return "Right now, the cluster tolerates " + web.Count(*v.FailuresTolerated, "node failure", "node failures") + "."
+}
+
 // nodeCard describes one node on the cluster page.
 type nodeCard struct {
 	domain.NodeStatus
@@ -120,6 +131,8 @@ func newGrid(service string, nodes []domain.NodeStatus) serviceGrid {
 func (g *serviceGrid) add(s *domain.ShardStatus) {
 	h := shardHead{Shard: s.Shard}
 	switch {
+	case s.QuorumLost:
+		h.Fault = "quorum lost"
 	case s.Leader == "":
 		h.Fault = "no leader"
 	case !s.Serving:
@@ -237,7 +250,7 @@ func (g *Handlers) MemberForm(c *edge.Call) error {
 	if _, err := c.Form(); err != nil {
 		return err
 	}
-	if _, err := g.setMember(c, m.State); err != nil {
+	if _, err := g.setMember(c, domain.SetMember{State: m.State}); err != nil {
 		return g.RedisplayForm(c, err, func(status int,
 			f *web.FormErrors) error {
 			return g.confirmMemberChange(c, status, m, f)

@@ -8,6 +8,8 @@ func (g *Handlers) Routes() []edge.Route {
 		{Method: "GET", Pattern: "/api/cluster", Handler: g.GetCluster, Access: edge.Operator},
 		{Method: "POST", Pattern: "/api/cluster/format", Handler: g.RaiseFormat, Access: edge.Operator,
 			RecentAuth: true, Audit: "cluster.upgrade"},
+		{Method: "POST", Pattern: "/api/cluster/replication", Handler: g.RaiseReplication, Access: edge.Operator,
+			RecentAuth: true, Audit: "cluster.replication"},
 		{Method: "POST", Pattern: "/api/cluster/verify", Handler: g.VerifyShard, Access: edge.Operator,
 			Class: edge.Reads, Audit: edge.NotAudited},
 		{Method: "GET", Pattern: "/api/cluster/letters", Handler: g.DeadLetters, Access: edge.Operator},

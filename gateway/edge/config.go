@@ -95,6 +95,7 @@ type Services struct {
 
 	ImportUndoer domain.ImportUndoer
 	Verifier     domain.ReplicaVerifier
+	Replication  domain.ReplicationService
 	Replies      StoredReplies
 	Jobs         domain.JobGuard
 	Checks       domain.HealthService // nil: there are no health checks

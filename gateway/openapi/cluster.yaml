@@ -39,6 +39,7 @@ paths:
                 faults: ['posts/3 has 1 of 2 replicas.']
                 format: 1
                 commonFormat: 2
+                failuresTolerated: 0
         '404': {$ref: '#/components/responses/NotFound'}
   /api/cluster/format:
     post:
@@ -61,6 +62,35 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/ClusterFormat'}
               example: {format: 2}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+  /api/cluster/replication:
+    post:
+      operationId: raiseReplication
+      tags: [Cluster]
+      summary: Raise the replication factor
+      description: |
+        Raises the number of voting replicas per shard. The cluster adds the missing replicas in the background. Track
+        progress with `GET /api/cluster`. A node holds at most one replica of a shard, so a cluster with fewer nodes
+        adds the remaining replicas when more nodes join.
+
+        The current value is accepted, and changes nothing. The response is 409 for a lower value, and before the
+        cluster format is 11.
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ClusterReplication'}
+            example: {replication: 5}
+      responses:
+        '200':
+          description: The replication factor.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ClusterReplication'}
+              example: {replication: 5}
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
   /api/cluster/letters:
@@ -132,7 +162,10 @@ paths:
         progress with `GET /api/cluster`. Until the removal completes, you can cancel it with `undrain`.
 
         For a node that is permanently lost, set `dead=true` to abandon its replicas immediately. This cannot be undone.
-        The request fails if the node is still reachable or holds the only copy of any data.
+        The request fails if the node is still reachable or holds the only copy of a shard.
+
+        Unless you set `acceptLoss=true`, the request also fails if the node has images that are not in a bucket, or if
+        the node is dead and shards that have lost their quorum lack its vote. The error names those shards.
 
         The cluster never removes a node just because it is unreachable.
       parameters:
@@ -140,6 +173,11 @@ paths:
         - name: dead
           in: query
           description: Whether the node is permanently lost.
+          schema: {type: boolean, default: false}
+          example: false
+        - name: acceptLoss
+          in: query
+          description: Whether to remove the node even if the cluster still needs its images or its votes.
           schema: {type: boolean, default: false}
           example: false
       responses:
@@ -264,6 +302,11 @@ components:
       properties:
         node: {$ref: '#/components/schemas/NodeName'}
         state: {$ref: '#/components/schemas/MemberState'}
+    ClusterReplication:
+      type: object
+      required: [replication]
+      properties:
+        replication: {type: integer, enum: [1, 3, 5], description: The number of voting replicas per shard.}
     ClusterFormat:
       type: object
       required: [format]
@@ -291,8 +334,18 @@ components:
           items: {$ref: '#/components/schemas/Replica'}
         faults:
           type: array
-          description: Human-readable descriptions of current problems. Empty if the cluster is healthy.
+          description: Human-readable descriptions of current problems of nodes and shards. Empty if they are healthy.
           items: {type: string}
+        warnings:
+          type: array
+          description: Human-readable descriptions of configuration problems, such as a setting that has no effect.
+          items: {type: string}
+        failuresTolerated:
+          type: integer
+          minimum: 0
+          description: |
+            How many more nodes can fail right now before a shard loses its quorum. Omitted if the cluster leader is
+            unreachable or runs an older release.
         format: {type: integer, minimum: 1, maximum: 255, description: The storage and wire format that the cluster uses.}
         stoppedJobs:
           type: array
@@ -335,6 +388,7 @@ components:
           description: The shard's leader. Omitted if no leader is known.
         term: {type: integer, minimum: 0, description: 'The Raft term, which increases with each election.'}
         serving: {type: boolean, description: Whether the leader is serving requests.}
+        quorumLost: {type: boolean, description: Whether too few voters are reachable to elect a leader.}
         size: {type: integer, minimum: 0, description: 'The approximate size of the shard''s state on the leader''s disk, in bytes. The value may be out of date.'}
         replicas:
           type: array

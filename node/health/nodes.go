@@ -88,11 +88,12 @@ func checkUpgrade(s *domain.ClusterStatus) result {
 
 func checkCluster(s *domain.ClusterStatus) result {
 	r := passed(domain.CheckCluster, "All nodes and shards are working.")
-	for _, fault := range s.Faults[:min(len(s.Faults), maxDetails)] {
-		r.addDetail("%s", fault)
+	problems := s.Problems()
+	for _, problem := range problems[:min(len(problems), maxDetails)] {
+		r.addDetail("%s", problem)
 	}
 
-	if len(s.Faults) > 0 {
+	if len(problems) > 0 {
 		r.fail("The cluster has a problem.", "Open the Cluster page, or run “ticketing cluster status”.", "/cluster")
 	}
 	return r

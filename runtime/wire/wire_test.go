@@ -39,7 +39,7 @@ func golden() map[string]any {
 		new(domain.ReadNotices), new(domain.AuthorRecord), new(domain.Error),
 		new(domain.ClusterMap), new(domain.FoundCluster), new(domain.JoinCluster), new(domain.Joined), new(domain.AnnounceMember),
 		new(domain.SetMember), new(domain.RaiseFormat), new(domain.AssignReplica), new(domain.StageReplica), new(domain.DropReplica), new(domain.FinishMember),
-		new(domain.ExtendCluster),
+		new(domain.ExtendCluster), new(domain.RaiseReplication),
 		new(domain.Suspend), new(domain.GiveName), new(domain.WishName), new(domain.StartHandover), new(domain.AccountEntry),
 		new(domain.MoveEmail), new(domain.ChangeEmail), new(domain.RestoreEmail), new(domain.EmailChanged),
 		new(domain.ChangeFollows), new(domain.ChangeEmailSettings), new(domain.QueueNotifications),

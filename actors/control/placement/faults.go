@@ -5,7 +5,6 @@ import (
 	"maps"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"ticketing/domain"
@@ -22,7 +21,7 @@ func (pl *planner) faults(st *domain.ClusterStatus, heard map[string]ReceivedRep
 		if !n.Alive && len(pl.cannotConnectTo(n.Node)) > 0 {
 			continue // a link fault explains why its reports are missing
 		}
-		if f := nodeFault(n, away[n.Node]); f != "" {
+		if f := pl.nodeFault(n, away[n.Node]); f != "" {
 			say("%s", f)
 		}
 	}
@@ -35,11 +34,9 @@ func (pl *planner) faults(st *domain.ClusterStatus, heard map[string]ReceivedRep
 		say("%s %s.", name, short[name])
 	}
 
-	var leaderless []string // reported together, because losing the quorum affects every shard
 	for _, s := range pl.shards {
 		name := s.name()
 		if s.leader == nil {
-			leaderless = append(leaderless, name)
 			continue
 		}
 		if !s.leader.Serving {
@@ -50,14 +47,7 @@ func (pl *planner) faults(st *domain.ClusterStatus, heard map[string]ReceivedRep
 				s.leader.Lag.Truncate(time.Second))
 		}
 	}
-
-	switch n := len(leaderless); {
-	case n == 1:
-		say("%s has no leader and cannot accept writes.", leaderless[0])
-	case n > 1:
-		say("%d shards have no leader and cannot accept writes: %s.", n, strings.Join(leaderless, ", "))
-	}
-	return faults
+	return append(faults, pl.leaderlessFaults()...)
 }
 
 // ShardName returns the name that faults give a shard, such as comments/2.
@@ -101,13 +91,16 @@ func (pl *planner) underReplicated() (away map[string]int, others map[string]str
 func Unheard(node string) string { return fmt.Sprintf("Node %s is unreachable.", node) }
 
 // unreachableAdvice tells the operator what to do about an unreachable node.
-func unreachableAdvice(n *domain.NodeStatus) string {
-	return " Start it, or run cluster remove --dead if it is permanently lost. If it is running, check the firewall " +
-		"and the network's MTU for " + n.Address + "."
+func (pl *planner) unreachableAdvice(n *domain.NodeStatus) string {
+	advice := " Start it, or run cluster remove --dead if it is permanently lost."
+	if len(pl.neededForQuorum(n.Node)) > 0 { // a removal would not help, and the shards' fault has the remedy
+		advice = " Start it."
+	}
+	return advice + " If it is running, check the firewall and the network's MTU for " + n.Address + "."
 }
 
 // nodeFault describes a node's problem, or returns "". missed is the number of shards that lack the node's vote.
-func nodeFault(n *domain.NodeStatus, missed int) string {
+func (pl *planner) nodeFault(n *domain.NodeStatus, missed int) string {
 	without := ""
 	if missed > 0 {
 		without = fmt.Sprintf(" Shards missing its vote: %d.", missed)
@@ -116,13 +109,13 @@ func nodeFault(n *domain.NodeStatus, missed int) string {
 	case n.State == domain.MemberRemoved:
 		return ""
 	case !n.Alive && n.SeenAt.IsZero():
-		return Unheard(n.Node) + without + unreachableAdvice(n)
+		return Unheard(n.Node) + without + pl.unreachableAdvice(n)
 	case !n.Alive && n.DiskError != "":
 		return fmt.Sprintf("Node %s has been unreachable since %s. Its disk had stalled before that (%s).%s", n.Node,
 			n.SeenAt.UTC().Format(time.RFC3339), n.DiskError, without)
 	case !n.Alive:
 		return fmt.Sprintf("Node %s has been unreachable since %s.", n.Node, n.SeenAt.UTC().Format(time.RFC3339)) +
-			without + unreachableAdvice(n)
+			without + pl.unreachableAdvice(n)
 	case n.DiskError != "":
 		return fmt.Sprintf("The disk of node %s is stalled (%s). Other nodes lead its shards until it recovers. If the "+
 			"stall continues, the node exits.",

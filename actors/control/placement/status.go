@@ -61,8 +61,10 @@ func Status(m domain.ClusterMap, heard map[string]ReceivedReport, retention time
 		}
 		return &st.Nodes[i]
 	}
+	local := pl.localView()
 	for _, s := range pl.shards {
 		g := s.status()
+		g.QuorumLost = !local && pl.quorumLoss(s) != nil
 		if s.leader != nil {
 			node(s.node).Leaders++
 		}
@@ -78,6 +80,10 @@ func Status(m domain.ClusterMap, heard map[string]ReceivedReport, retention time
 	}
 
 	st.Faults = append(st.Faults, pl.faults(&st, heard, retention)...)
+	st.Warnings = pl.replicationWarnings()
+	if !local {
+		st.FailuresTolerated = new(pl.failuresTolerated())
+	}
 	return st
 }
 

@@ -71,6 +71,9 @@ func callCluster(t *testing.T, s *testserver.Site) {
 	assert.Equal(t, "nodes", len(must(s.Operator.Cluster(s.Ctx)).Nodes), 1)
 	assert.Equal(t, "dead letters", len(must(s.Operator.DeadLetters(s.Ctx, 5))), 0)
 	assert.Equal(t, "the format", must(s.Operator.RaiseFormat(s.Ctx)), s.Node.Format())
+	assert.Equal(t, "raising the replication factor", s.Operator.RaiseReplication(s.Ctx, 5), nil)
+	assert.Equal(t, "the replication factor", must(s.Operator.Cluster(s.Ctx)).Replication, 5)
+	assert.Equal(t, "lowering it", testserver.StatusOf(nil, s.Operator.RaiseReplication(s.Ctx, 3)), http.StatusConflict)
 
 	verification := must(s.Operator.VerifyShard(s.Ctx, domain.VerifyShard{Service: "comments"}))
 	assert.Equal(t, "the comparison of one replica", verification.State, domain.VerificationSkipped)
