@@ -55,7 +55,8 @@ func TestOnlyTheCommandRaisesReplication(t *testing.T) {
 	assert.Equal(t, "after a new setting and an upgrade", s.Replication, 3)
 	assert.Contains(t, "the warnings", strings.Join(s.Warnings, " "), "ticketing cluster replication 5")
 
-	audited := domain.RaiseReplication{Meta: n.localAudit("cluster.replication", nil), By: rollout.System, Replication: 5}
+	meta := n.localAudit("cluster.replication", nil)
+	audited := domain.RaiseReplication{Meta: meta, By: rollout.System, Replication: 5}
 	assert.Equal(t, "the command", n.RaiseReplication(t.Context(), audited), nil)
 	assert.Equal(t, "the warnings afterward", currentStatus(t, n).Warnings, nil)
 	eventually(t, "the audit log has the number", func() bool {

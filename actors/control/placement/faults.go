@@ -56,7 +56,7 @@ func ShardName(service string, shard int) string { return service + "/" + strcon
 func (s *shardState) name() string { return ShardName(s.p.Service, s.p.Shard) }
 
 // underReplicated finds the shards with too few running voters. away counts, for each unreachable node, the shards that
-// lack only that node's voter. others maps the names of the remaining shards to a description.
+// lack its voter, and lack only voters on such nodes. others maps the remaining shards' names to a description.
 func (pl *planner) underReplicated() (away map[string]int, others map[string]string) {
 	away = map[string]int{}
 	others = map[string]string{}
@@ -65,20 +65,22 @@ func (pl *planner) underReplicated() (away map[string]int, others map[string]str
 			continue
 		}
 		alive := 0
-		silent := ""
+		var silent []string
 		for _, m := range s.members {
 			switch {
 			case !m.Voter:
 			case s.groups[m.ID] != nil:
 				alive++
 			case pl.alive[m.Node] == nil:
-				silent = m.Node
+				silent = append(silent, m.Node)
 			}
 		}
 		switch want := pl.replication(s); {
 		case alive >= want:
-		case alive == want-1 && silent != "":
-			away[silent]++
+		case alive+len(silent) >= want:
+			for _, node := range silent {
+				away[node]++
+			}
 		default:
 			others[s.name()] = fmt.Sprintf("is under-replicated: %d of %d voters are running", alive, want)
 		}

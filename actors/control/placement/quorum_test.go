@@ -56,6 +56,15 @@ func TestFailuresTolerated(t *testing.T) {
 	}
 }
 
+func TestTwoUnreachableNodesAreTwoFaults(t *testing.T) {
+	c := fiveNodes(t, "up silent", "up silent", "posts/0 9: n1* n2 n3 n4 n5")
+	c.m.Replication = 5
+	faults := Status(c.m, c.heard(), time.Hour).Faults
+	assert.Equal(t, "the number of faults", len(faults), 2)
+	assert.Contains(t, "the faults", strings.Join(faults, " "), "Node n4 is unreachable. Shards missing its vote: 2.",
+		"Node n5 is unreachable. Shards missing its vote: 2.")
+}
+
 // A node that is not the control leader has only its own report, and must not conclude that the others are lost.
 func TestLocalViewClaimsNoQuorumLoss(t *testing.T) {
 	c := scene(t, "n1 up", "n2 up silent", "n3 up silent", "control/0 9: n1 n2* n3", "posts/0 9: n1 n2* n3")
