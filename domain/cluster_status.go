@@ -121,6 +121,8 @@ type ClusterStatus struct {
 	// Warnings describes the problems of the configuration. They are separate from Faults, because clients wait for the
 	// faults to end, for example in a rolling restart.
 	Warnings []string `cbor:"12,keyasint,omitempty" json:"warnings,omitempty"`
+	// Notices describes unfinished changes that are not problems yet, such as a rolling change of a setting.
+	Notices []string `cbor:"13,keyasint,omitempty" json:"notices,omitempty"`
 }
 
 // Problems returns the faults, followed by the warnings.

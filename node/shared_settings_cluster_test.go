@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"net/http"
 	"net/http/httptest"
-	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -18,9 +17,9 @@ import (
 	"ticketing/test/testutil/shortrun"
 )
 
-func hasFault(t *testing.T, n *Node, part string) bool {
+func hasProblem(t *testing.T, n *Node, part string) bool {
 	s, err := n.ClusterStatus(t.Context())
-	return err == nil && slices.ContainsFunc(s.Faults, func(f string) bool { return strings.Contains(f, part) })
+	return err == nil && strings.Contains(strings.Join(s.Problems(), "\n"), part)
 }
 
 // reopenWith restarts a node with other settings.
@@ -49,7 +48,7 @@ func TestStatusNamesDifferingSettings(t *testing.T) {
 	second := memberOf(t, ca, "n2", first, quietOptions(t, nil), withKey("second"))
 
 	eventually(t, "the status names the setting", func() bool {
-		return hasFault(t, second, "Nodes differ in analyze.keys: one value on n1; another value on n2.")
+		return hasProblem(t, second, "Nodes differ in analyze.keys: one value on n1; another value on n2.")
 	})
 	status, err := second.ClusterStatus(t.Context())
 	if err != nil {
@@ -65,9 +64,9 @@ func TestStatusNamesDifferingSettings(t *testing.T) {
 
 	// The node starts although it differs, and its restart may be the first of a rolling change.
 	second = reopenWith(t, second, second.cfg)
-	eventually(t, "the status has no fault", func() bool {
+	eventually(t, "the difference is only a notice", func() bool {
 		s, err := second.ClusterStatus(t.Context())
-		return err == nil && len(s.Faults) == 0
+		return err == nil && len(s.Problems()) == 0 && len(s.Notices) == 1
 	})
 }
 
@@ -93,12 +92,12 @@ func TestStatusReportsImagesUntilTheyAreInTheBucket(t *testing.T) {
 	if _, err := n.images.SaveImage(t.Context(), newImage(domain.NewID(1, time.Now(), 1))); err != nil {
 		t.Fatal(err)
 	}
-	if hasFault(t, n, "images") {
+	if hasProblem(t, n, "images") {
 		t.Error("a standalone node's images are a fault")
 	}
 
 	n = reopenWith(t, n, clustered)
-	if !hasFault(t, n, "n1 has the only copy of some images, which other nodes cannot read. Give every node the s3") {
+	if !hasProblem(t, n, "n1 has the only copy of some images, which other nodes cannot read. Give every node the s3") {
 		t.Error("the images are not reported without a bucket")
 	}
 
@@ -108,13 +107,13 @@ func TestStatusReportsImagesUntilTheyAreInTheBucket(t *testing.T) {
 	clustered.S3AccessKey = "access"
 	clustered.S3SecretKey = "secret"
 	n = reopenWith(t, n, clustered)
-	if !hasFault(t, n, "It is moving them to the bucket") {
+	if !hasProblem(t, n, "It is moving them to the bucket") {
 		t.Error("the images are not reported while the bucket refuses them")
 	}
 
 	available.Store(true)
 	eventually(t, "the images have moved", func() bool { return !n.report().Settings.LocalImages })
-	if stored.Load() != domain.ImageSizes || localImageFiles(n) != 0 || hasFault(t, n, "images") {
+	if stored.Load() != domain.ImageSizes || localImageFiles(n) != 0 || hasProblem(t, n, "images") {
 		t.Errorf("the bucket has %d files, and the node has %d", stored.Load(), localImageFiles(n))
 	}
 }

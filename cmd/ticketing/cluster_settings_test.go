@@ -146,6 +146,13 @@ func TestConversionKeepsSettingsAndImages(t *testing.T) {
 	}
 }
 
+func TestRollingChangeIsShownButPassesTheCheck(t *testing.T) {
+	s := twoNodes(nil)
+	s.Notices = []string{"Nodes differ in hosts."}
+	statuses(t, s)
+	wantAll(t, succeed(t, "", "cluster", "status", "--check"), "\nnote: Nodes differ in hosts.\n")
+}
+
 func TestConversionOfAStoppedNode(t *testing.T) {
 	data := t.TempDir()
 	succeed(t, "", "cluster", "init", "--data", data)

@@ -116,7 +116,10 @@ func (a *app) printCluster(s domain.ClusterStatus, now time.Time) error {
 	for _, problem := range problems {
 		fmt.Fprintf(a.out, "! %s\n", display.Printable(problem))
 	}
-	if len(problems) > 0 {
+	for _, notice := range s.Notices {
+		fmt.Fprintf(a.out, "note: %s\n", display.Printable(notice))
+	}
+	if len(problems)+len(s.Notices) > 0 {
 		fmt.Fprintln(a.out)
 	}
 	if s.Common > s.Format {

@@ -340,6 +340,10 @@ components:
           type: array
           description: Human-readable descriptions of configuration problems, such as a setting that has no effect.
           items: {type: string}
+        notices:
+          type: array
+          description: Unfinished changes that are not problems yet, such as a rolling change of a setting.
+          items: {type: string}
         failuresTolerated:
           type: integer
           minimum: 0

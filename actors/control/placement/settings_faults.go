@@ -16,8 +16,7 @@ const rollingChangePatience = 30 * time.Minute
 // settingsFaults describes the images that are not in the bucket yet.
 func (pl *planner) settingsFaults(nodes []domain.NodeStatus, heard map[string]ReceivedReport) []string {
 	_, moving := pl.localImages(nodes, heard)
-	warnings, _ := pl.settingsWarnings(nodes, heard)
-	return append(moving, warnings...)
+	return moving
 }
 
 // settingsWarnings describes what only a change of settings can resolve: images without a bucket, and shared settings

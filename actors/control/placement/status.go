@@ -80,7 +80,8 @@ func Status(m domain.ClusterMap, heard map[string]ReceivedReport, retention time
 	}
 
 	st.Faults = append(st.Faults, pl.faults(&st, heard, retention)...)
-	st.Warnings = pl.replicationWarnings()
+	st.Warnings, st.Notices = pl.settingsWarnings(st.Nodes, heard)
+	st.Warnings = append(st.Warnings, pl.replicationWarnings()...)
 	if !local {
 		st.FailuresTolerated = new(pl.failuresTolerated())
 	}
