@@ -21,7 +21,7 @@ import (
 func (a *app) cluster() *cobra.Command {
 	return group("cluster", "Create a cluster and manage its nodes", a.clusterInit(), a.clusterAdd(), a.clusterRenew(),
 		a.clusterStatus(), a.clusterDrain(), a.clusterUndrain(), a.clusterRemove(), a.clusterUpgrade(), a.clusterLetters(),
-		a.clusterRedeliver(), a.clusterRetry(), a.clusterVerify(), a.clusterRecover())
+		a.clusterRedeliver(), a.clusterRetry(), a.clusterVerify(), a.clusterRecover(), a.clusterReplication())
 }
 
 // shortNames maps flag aliases to the frequently used cluster settings that they stand for.
