@@ -24,7 +24,6 @@ func TestGrowth(t *testing.T) {
 	l := s.NewLoad("growth")
 
 	s.convert()
-	l.during(t, 2, s.anyLive, func() { s.addNodes("n2", "n3") })
 	s.check("on three nodes")
 	l.during(t, 2, s.anyLive, s.restartEach)
 	s.check("after a rolling restart of three nodes")
@@ -45,7 +44,7 @@ func TestGrowth(t *testing.T) {
 	s.check("with five replicas")
 	l.during(t, 2, s.anyLive, s.restartEach)
 	s.check("after a rolling restart of five nodes")
-	assert.Contains(t, "the status", s.run("ticketing cluster status"), "2 failed nodes")
+	assert.Contains(t, "the status", s.run("ticketing cluster status"), "tolerated right now: 2")
 
 	l.during(t, 2, s.anyLive, func() {
 		s.Node("n2").Kill()
@@ -58,24 +57,26 @@ func TestGrowth(t *testing.T) {
 	l.Verify(t, s.Live()...)
 }
 
-// convert turns the single node into the first node of a cluster. That must wait for its images to be in the bucket.
+// convert turns the single node into a cluster of three. That needs a bucket for its images.
 func (s *growingSite) convert() {
 	n1 := s.Node("n1")
-	convert := manual.Steps(s.t, "clusters.md", "Convert a single node to a cluster", 1)[0]
+	steps := manual.Steps(s.t, "clusters.md", "Convert a single node to a cluster", 3)
+	convert := steps[0] + " --config node.yaml"
 	if out, err := s.try(convert); err == nil || !strings.Contains(out, "bucket") {
-		s.t.Fatalf("a conversion with images in the data directory: %v: %s", err, out)
+		s.t.Fatalf("a conversion with images and no bucket: %v: %s", err, out)
 	}
 
-	n1.Stop()
 	s.run("echo '  bucket: " + seaweedfs.Bucket + "' >> node.yaml")
-	s.start("n1")
-	s.until("the images are moved", func() bool { return strings.Contains(n1.Log(), "moved images to the bucket") })
-
 	s.run(convert)
 	n1.Stop()
 	n1.config = filepath.Join(s.dir, "keys", "n1.yaml")
 	s.start("n1")
+	s.run(steps[1])
 	s.check("after the conversion")
+
+	s.run(steps[2])
+	s.start("n2", "n3")
+	s.run(steps[1])
 }
 
 // addNodes adds each node as the manual adds n2.
