@@ -35,7 +35,8 @@ type growingSite struct {
 	post    string
 }
 
-const growingSettings = `data: %q
+const growingSettings = `dev: true
+data: %q
 http: %q
 shards: 4
 limits: 0
@@ -94,6 +95,7 @@ func startGrowingSite(t *testing.T) *growingSite {
 		ticketing plugin test my-rule
 		ticketing plugin push my-rule my-rule/my-rule.wasm
 		ticketing plugin activate my-rule v1 --config my-rule/config.json`)
+	s.Operator().must(t, n1, http.StatusOK, http.MethodPatch, "/api/site", map[string]bool{"imageUploads": true})
 	topic := map[string]string{"title": "A thread", "body": "About nothing much."}
 	s.post = s.Operator().must(t, n1, http.StatusCreated, http.MethodPost, "/api/posts", topic).Str("id")
 	return s
@@ -114,7 +116,8 @@ var (
 	manualAdvertise = regexp.MustCompile(`--advertise 10\.0\.0\.(\d)`)
 )
 
-// try runs commands of the manual in the operator's directory, with this site's addresses and paths.
+// try runs commands of the manual in the operator's directory, with this site's addresses and paths. The nodes run
+// in development mode, which serves plain HTTP.
 func (s *growingSite) try(commands string) (string, error) {
 	nodeIn := func(pattern *regexp.Regexp, text string) *Node {
 		return s.Node("n" + pattern.FindStringSubmatch(text)[1])
@@ -124,7 +127,7 @@ func (s *growingSite) try(commands string) (string, error) {
 		line = manualDirectory.ReplaceAllStringFunc(line, func(m string) string { return nodeIn(manualDirectory, m).Dir })
 		if manualAdvertise.MatchString(line) {
 			n := nodeIn(manualAdvertise, line)
-			line = strings.TrimSpace(line) + " --http " + strings.TrimPrefix(n.URL, "http://") + "\n"
+			line = strings.TrimSpace(line) + " --dev --http " + strings.TrimPrefix(n.URL, "http://") + "\n"
 			line = strings.ReplaceAll(line, "/var/lib/ticketing", n.Dir)
 		}
 		line = strings.ReplaceAll(line, "/etc/ticketing/", "")
@@ -206,7 +209,7 @@ func (s *growingSite) checkEmail(n *Node) {
 func (s *growingSite) checkScript(n *Node) {
 	s.t.Helper()
 	comments := "/api/posts/" + s.post + "/comments"
-	text := map[string]string{"text": fmt.Sprintf("Remark %d needs-review, I think.", s.members)}
+	text := map[string]string{"text": fmt.Sprintf("Remark %d: I doubt that there is a miracle cure.", s.members)}
 	id := s.member.must(s.t, n, http.StatusCreated, http.MethodPost, comments, text,
 		"Idempotency-Key", fmt.Sprintf("growth-script-%04d", s.members)).Str("id")
 
