@@ -201,6 +201,7 @@ func (n *Node) ping(context.Context, string, nothing) (domain.NodeReport, error)
 		Incarnation: n.incarnation.Load(),
 		StartedAt:   n.started,
 		Links:       n.links.Report(),
+		Disk:        n.links.DiskReport(),
 	}, nil
 }
 

@@ -36,19 +36,27 @@ type paddedPing struct {
 	Padding []byte `cbor:"1,keyasint"`
 }
 
-// runLinkProbes probes all other members once per round, and gives up this node's shards while it is half connected. It
-// returns when running ends.
+// runLinkProbes probes all other members once per round, and gives up this node's shards while it is half connected or
+// its disk is slow. It returns when running ends.
 func (n *Node) runLinkProbes(running context.Context) {
 	var work sync.WaitGroup
 	defer work.Wait()
 
 	var before domain.LinkReport
+	var probingDisk sync.Mutex // held during a probe, which can last several rounds
 	for ; running.Err() == nil; n.pause(running, shard.UntilMultiple(probeEvery)) {
 		probes := n.links.BeginRound(n.name, n.members.Names())
 		unfit := n.links.Decide(n.votersOfLedGroups())
 		now := n.links.Report()
 		n.announceLinks(before, now)
 		before = now
+
+		if n.compareDisks() && probingDisk.TryLock() {
+			work.Go(func() {
+				defer probingDisk.Unlock()
+				n.store.ProbeDisk()
+			})
+		}
 
 		for _, p := range probes {
 			if p.Call {
@@ -58,7 +66,7 @@ func (n *Node) runLinkProbes(running context.Context) {
 				work.Go(func() { n.probeByDial(running, p.Node) })
 			}
 		}
-		if now.HalfConnected {
+		if now.HalfConnected || n.links.DiskReport().Yielding {
 			work.Go(func() { n.resignAll(unfit) })
 		}
 	}
@@ -71,6 +79,7 @@ func (n *Node) probeByCall(running context.Context, node string) {
 	r, err := call[domain.NodeReport](ctx, n, node, callPing, paddedPing{make([]byte, probeBytes)})
 	if err == nil {
 		n.links.CallSucceeded(node, r.StartedAt, r.Links)
+		n.links.DiskReported(node, r.Disk)
 	}
 }
 
@@ -107,19 +116,20 @@ func (n *Node) hello(conn net.Conn, _ string, _ []byte) {
 // votersOfLedGroups returns the voters' nodes of each Raft group that this node leads.
 func (n *Node) votersOfLedGroups() (led [][]string) {
 	for _, g := range n.replicas() {
-		if _, self := g.replica.Leader(); !self {
-			continue
+		if _, self := g.replica.Leader(); self {
+			led = append(led, g.voterNodes())
 		}
-
-		var voters []string
-		for _, m := range g.replica.Members() {
-			if m.Voter {
-				voters = append(voters, m.Node)
-			}
-		}
-		led = append(led, voters)
 	}
 	return led
+}
+
+func (g *group) voterNodes() (nodes []string) {
+	for _, m := range g.replica.Members() {
+		if m.Voter {
+			nodes = append(nodes, m.Node)
+		}
+	}
+	return nodes
 }
 
 // resignAll gives up every leadership that a node outside of unfit can take. A drained node is eligible, because it may
@@ -129,7 +139,9 @@ func (n *Node) resignAll(unfit []string) {
 
 	var all sync.WaitGroup
 	for _, g := range n.replicas() {
-		all.Go(func() { g.replica.Resign(eligible) })
+		if n.links.MustResign(g.voterNodes()) {
+			all.Go(func() { g.replica.Resign(eligible) })
+		}
 	}
 	all.Wait()
 }

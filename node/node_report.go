@@ -50,6 +50,7 @@ func (n *Node) report() domain.NodeReport {
 	r.PurgeError = n.purgeError()
 	r.ClockError = n.clockError()
 	r.Links = n.links.Report()
+	r.Disk = n.links.DiskReport()
 	r.Settings = n.settingsReport()
 	r.Replication = n.configuredReplication()
 	r.DiskFree, r.DiskTotal = diskSpace(n.cfg.Data)

@@ -10,8 +10,8 @@ func (g *Edge) Readyz(c *Call) error { return g.replyReadiness(c, true) }
 
 // A clusterMember is a [Health] that can lose contact with the majority of its cluster.
 type clusterMember interface {
-	// HasQuorum reports whether the node has reached a majority within the last few seconds, and no broken link has
-	// made it give up its shards. It must not block.
+	// HasQuorum reports whether the node has reached a majority within the last few seconds, and no broken link or
+	// slow disk has made it give up its shards. It must not block.
 	HasQuorum() bool
 }
 

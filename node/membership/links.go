@@ -34,8 +34,8 @@ const (
 
 // Links tracks which members a node can connect to, and decides whether the node is half connected: able to keep its
 // Raft leaderships, but not to do a leader's work. Each node decides for itself, from its own probes and those that its
-// peers report, because the control leader can be one end of the broken link. The zero value has no links. Links is safe
-// for concurrent use.
+// peers report, because the control leader can be one end of the broken link. The same probes compare the nodes' disks;
+// see [Links.DecideDisk]. The zero value has no links. Links is safe for concurrent use.
 type Links struct {
 	mu        sync.Mutex
 	self      string
@@ -43,6 +43,7 @@ type Links struct {
 	suspected int  // consecutive rounds in which this node looked half connected
 	half      bool // this node is half connected
 	recovery  int  // rounds left until this node may lead again
+	disk      diskState
 }
 
 // peerLink is the state of the link to one member.
@@ -53,6 +54,7 @@ type peerLink struct {
 	steady        int               // rounds since the last interruption
 	startedAt     time.Time         // when the member's process started
 	report        domain.LinkReport // the member's own view, as of its last response
+	disk          domain.DiskReport // as of its last response to a call
 }
 
 // beginRound advances the link's counters.
@@ -206,7 +208,9 @@ func (l *Links) Decide(led [][]string) (unfit []string) {
 	}
 
 	for node, view := range views {
-		if view.HalfConnected {
+		// A half-connected node may reach only a node with a slow disk, which then passes the shards on.
+		slow := !l.half && node != l.self && l.peers[node].disk.Yielding
+		if view.HalfConnected || slow {
 			yielding = append(yielding, node)
 		}
 	}

@@ -2,6 +2,7 @@ package store
 
 import (
 	"fmt"
+	"strings"
 	"sync"
 	"time"
 
@@ -18,6 +19,7 @@ type failStop struct {
 	vfs.FS
 	patience time.Duration // timeout of one write or sync
 	slow     *slowOps
+	syncs    *syncTimer
 	space    *diskSpace
 	fatal    func(error)
 }
@@ -132,15 +134,18 @@ func (f failStopFile) WriteAt(p []byte, at int64) (int, error) {
 }
 
 // Sync implements vfs.File.
-func (f failStopFile) Sync() error {
-	defer f.watch("syncing")()
-	return f.check("syncing", f.File.Sync())
-}
+func (f failStopFile) Sync() error { return f.sync(f.File.Sync) }
 
 // SyncData implements vfs.File.
-func (f failStopFile) SyncData() error {
+func (f failStopFile) SyncData() error { return f.sync(f.File.SyncData) }
+
+func (f failStopFile) sync(do func() error) error {
 	defer f.watch("syncing")()
-	return f.check("syncing", f.File.SyncData())
+	if strings.HasSuffix(f.name, walSuffix) {
+		began := f.disk.syncs.begin()
+		defer f.disk.syncs.end(began)
+	}
+	return f.check("syncing", do())
 }
 
 // SyncTo implements vfs.File.

@@ -26,8 +26,9 @@ func TestHangingDisk(t *testing.T) {
 			var failed []time.Duration
 			began := time.Now()
 			n := &Node{slow: slowOps{limit: DefaultPatience / stallDivisor}}
-			f := failStopFile{sick{delay: delay}, "000001.log",
-				&failStop{nil, DefaultPatience, &n.slow, &n.space, func(error) { failed = append(failed, time.Since(began)) }}}
+			fatal := func(error) { failed = append(failed, time.Since(began)) }
+			disk := &failStop{nil, DefaultPatience, &n.slow, &n.syncs, &n.space, fatal}
+			f := failStopFile{sick{delay: delay}, "000001.log", disk}
 			time.AfterFunc(DefaultPatience/2+time.Second, func() {
 				if got := n.Hanging(); !n.Hangs() || got != "syncing 000001.log: the disk has not responded for 10s" {
 					t.Errorf("after half of its time: %q", got)

@@ -207,7 +207,7 @@ func (n *Node) createDB(name, dir string, cache *pebble.Cache) error {
 }
 
 func (n *Node) dbOptions(name string, cache *pebble.Cache) *pebble.Options {
-	disk := &failStop{n.fs, n.opts.Patience, &n.slow, &n.space, n.Fatal}
+	disk := &failStop{n.fs, n.opts.Patience, &n.slow, &n.syncs, &n.space, n.Fatal}
 	o := &pebble.Options{
 		FS:                 bufferedTables{optionalRecycling{disk, &n.noRecycling}},
 		Cache:              cache,

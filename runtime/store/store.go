@@ -58,6 +58,7 @@ type Node struct {
 	closing atomic.Bool // the databases are closing, so background errors are ignored
 	fatal   sync.Once
 	slow    slowOps
+	syncs   syncTimer
 	space   diskSpace
 
 	damaged []*Damage   // constant once the first database is open

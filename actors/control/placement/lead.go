@@ -14,7 +14,7 @@ func (pl *planner) eligible(s *shardState, r *domain.ReplicaPlace) bool {
 		return false
 	}
 	report := pl.alive[r.Node]
-	if report != nil && report.Links.HalfConnected {
+	if report != nil && (report.Links.HalfConnected || report.Disk.Yielding) {
 		return false
 	}
 	if s.p.Service != domain.ServiceModeration {
@@ -52,7 +52,7 @@ func (pl *planner) evacuate() {
 			continue
 		}
 		stays := pl.up(s.node) && (s.p.Service != domain.ServiceModeration || pl.alive[s.node].RuleError == "")
-		if stays && pl.healthy(s.node) {
+		if stays && (pl.healthy(s.node) || (pl.alive[s.node].Disk.Slow && pl.needsSlowVoter(s))) {
 			continue
 		}
 		if to := pl.nextLeader(s); to != nil && (!stays || pl.healthy(to.Node)) {
@@ -71,7 +71,7 @@ func (pl *planner) balanceLeaders() {
 		var to *domain.ReplicaPlace
 		var gain [2]int
 		for _, s := range pl.shards {
-			if s.busy || s.p.Service == domain.ServiceControl {
+			if s.busy || s.p.Service == domain.ServiceControl || pl.needsSlowVoter(s) {
 				continue
 			}
 			successor := pl.nextLeader(s)

@@ -230,11 +230,11 @@ func (pl *planner) up(node string) bool {
 	return m != nil && m.State == domain.MemberUp
 }
 
-// healthy reports whether a node is alive, and has working links, an accurate clock and a responsive disk with free
-// space. An unhealthy node leads only if no healthy node can.
+// healthy reports whether a node is alive, and has working links, an accurate clock and a disk that keeps up and has
+// free space. An unhealthy node leads only if no healthy node can.
 func (pl *planner) healthy(node string) bool {
 	r := pl.alive[node]
-	if r == nil || r.Links.HalfConnected || r.Links.Recovering {
+	if r == nil || r.Links.HalfConnected || r.Links.Recovering || r.Disk.Wait > 0 {
 		return false
 	}
 	return r.DiskError == "" && !r.DiskFull && pl.clocks[node].Abs() < ClockLimit
