@@ -100,20 +100,9 @@ func (c *Cluster) says(fault string) bool {
 	return err == nil && slices.ContainsFunc(s.Faults, func(f string) bool { return strings.Contains(f, fault) })
 }
 
+// Syncs of 200 ms are far below the limit of a stall.
 func slowSync(t *testing.T, c *Cluster, l *Load) {
-	victim := c.Leader("comments", 0)
-	began := time.Now()
-	l.during(t, 8, c.anyLive, func() {
-		stop := victim.trouble("fsync,fdatasync:delay_enter=100ms")
-		c.until("writes go on", func() bool { return l.since(began) > 300 })
-		stop()
-	})
-	if victim.Pid() == 0 {
-		t.Errorf("a slow disk ended %s\n%s", victim.Name, tail(victim.Log(), 20))
-	}
-	t.Logf("with fsyncs of 100 ms on %s: %d writes in %v, p50 %v, p99 %v", victim.Name, l.since(began), time.Since(began).Round(time.Millisecond),
-		l.quantile(0.5, began), l.quantile(0.99, began))
-	c.WaitSettled()
+	c.surviveSlowDisk(t, l, c.Leader("comments", 0), 200*time.Millisecond)
 }
 
 // Clients work with the same comments while the disks of two nodes run out of room in turn; what they see is linearizable.
