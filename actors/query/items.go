@@ -3,6 +3,7 @@ package query
 import (
 	"errors"
 	"fmt"
+	"time"
 
 	"github.com/cockroachdb/pebble/v2"
 
@@ -182,6 +183,8 @@ func (c *change) putPost(in *domain.Post) error {
 	}
 
 	now := *in
+	now.Told = time.Time{} // a snapshot has these times, but the event of a decision does not
+	now.ShownTold = time.Time{}
 	if now.Deleted {
 		withdrawPost(&now)
 	}
