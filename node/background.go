@@ -76,7 +76,6 @@ func (n *Node) startJobs(stage startupStage) {
 		run(n.runPurge) // every node, for its own files
 
 	case gatewayCreated:
-		n.followEvents(ctx)                 // every node
 		n.followRaids(ctx)                  // every node
 		n.followRevocations(ctx)            // every node
 		run(n.apiKeys.Run)                  // every node
@@ -107,7 +106,7 @@ func (n *Node) startJobs(stage startupStage) {
 			r.Start(ctx, r.NotificationEmails()...) // leader of the email queue
 		}
 
-		run(n.awaitQuery) // every node, once
+		run(n.runReadModel) // every node; last, because it may replace the read model that the jobs were given
 
 	case readyToServe:
 		run(n.health.Run)            // every node; the control leader announces problems

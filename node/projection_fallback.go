@@ -9,34 +9,9 @@ import (
 
 	"ticketing/actors/query"
 	"ticketing/domain"
-	"ticketing/node/jobs"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/store"
 )
-
-// readModel is the read model's interface for feeds, threads and searches.
-type readModel interface {
-	domain.QueryService
-	domain.SitemapQuery
-	domain.QueueQuery
-	domain.HoldCauseQuery
-	domain.FollowQuery
-	domain.PageLinkQuery
-	domain.ProfileQuery
-	domain.ForumQuery
-	CountTopics(space string) (topics, comments uint64)
-	domain.ExportQuery
-	domain.QuoteQuery
-	ConfirmPostQuotes(*domain.Post) error
-	ConfirmCommentQuotes(*domain.Comment) error
-	BorrowedQuotes(*domain.Comment) (domain.QuoteSet, error)
-	HasQuoteSource(post, id domain.ID) (bool, error)
-	PublishedPost(id domain.ID) (domain.Post, bool)
-	domain.SanctionQuery
-	domain.AuthorLinkQuery
-	jobs.ReadModel
-	domain.LikeQuery
-}
 
 // fallbackProjection is the read model that an older release has left. It serves reads while the new one is built.
 type fallbackProjection struct {
@@ -45,8 +20,7 @@ type fallbackProjection struct {
 	giveUp  context.CancelFunc
 }
 
-// Load implements shard.Projection. It abandons the fallback, which would itself need a rebuild now that its events
-// have been trimmed.
+// Load implements shard.Projection. It abandons the fallback, which lacks a shard and would itself need a rebuild.
 func (s *fallbackProjection) Load(string, int, []domain.Event) error {
 	s.giveUp()
 	return context.Canceled
@@ -71,23 +45,24 @@ func (n *Node) openQuery(running context.Context) (err error) {
 	if n.query, err = query.Open(n.store.State(queryFolder()), n.queryOptions()...); err != nil {
 		return err
 	}
-	n.readModel = n.query
 	defer n.readModelOpen.Store(true)
 	old, err := n.openFallback()
 	if err != nil {
 		n.log.Warn("old read model cannot serve requests during the rebuild", "error", err)
 	}
 	if old == nil {
+		n.readModel = &servedModel{Relay: query.NewRelay(n.query)}
 		n.pruneOldQueries()
 		return nil
 	}
-	relay := query.NewRelay(old.Projection)
-	n.readModel = relay
+	n.readModel = &servedModel{Relay: query.NewRelay(old.Projection)}
 	n.log.Info("rebuilding the read model; serving from the old one meanwhile")
 	n.running.Go(func() {
 		began := time.Now()
 		built := n.runFallback(running, old)
-		if err := errors.Join(relay.HandOver(n.query), old.scratch.Close()); err != nil {
+		var err error
+		n.withQuery(func() { err = n.readModel.HandOver(n.query) })
+		if err := errors.Join(err, old.scratch.Close()); err != nil {
 			n.log.Warn("failed to delete old read model", "err", err)
 		}
 		if built && n.store.FlushState(queryFolder()) == nil { // else the next start needs the old one
@@ -131,7 +106,12 @@ func (n *Node) runFallback(running context.Context, old *fallbackProjection) (bu
 	old.giveUp = stop
 	var followers sync.WaitGroup
 	for _, s := range n.sources() {
-		followers.Go(func() { shard.Follow(following, old, queryName, feeds{n}, s.Service, s.Shard, n.log) })
+		followers.Go(func() {
+			defer stop()
+			if err := shard.Follow(following, old, queryName, feeds{n}, s.Service, s.Shard, n.log); err != nil {
+				n.log.Warn("old read model cannot serve requests during the rebuild", "error", err)
+			}
+		})
 	}
 	if n.awaitRebuild(following, old) { // twice, so that the old one is frozen only briefly
 		built = n.awaitRebuild(following, old)
@@ -144,7 +124,10 @@ func (n *Node) runFallback(running context.Context, old *fallbackProjection) (bu
 // awaitRebuild waits until the new read model has reached the old one's cursors. It reports false if ctx ends first.
 func (n *Node) awaitRebuild(ctx context.Context, old *fallbackProjection) bool {
 	for _, s := range n.sources() {
-		if at, _ := old.Projection.Cursor(s); n.query.WaitFor(ctx, s, at) != nil {
+		var err error
+		at, _ := old.Projection.Cursor(s)
+		n.background.Interruptible(ctx, func(ctx context.Context) { err = n.query.WaitFor(ctx, s, at) })
+		if err != nil {
 			return false
 		}
 	}

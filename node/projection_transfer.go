@@ -61,13 +61,25 @@ func (n *Node) sources() (all []query.Source) {
 	return all
 }
 
-// beginQuery copies the read model from another node if this node has none. Indexing everything again would take many
-// times longer, and take CPU from requests. If no node can provide a copy, the read model is built from the services'
-// state.
+// beginQuery leaves the database with a complete read model, or empty, to be built from the services' state.
 func (n *Node) beginQuery(ctx context.Context) error {
-	if begun, err := query.Begun(n.store.State(queryFolder())); err != nil || begun || !n.cfg.Clustered() {
+	db := n.store.State(queryFolder())
+	if resumable, err := query.Resumable(db, n.sources()); err != nil || resumable {
 		return err
 	}
+	if n.copyQuery(ctx) {
+		return nil
+	}
+	return query.Clear(db)
+}
+
+// copyQuery replaces the read model with another node's, and reports whether any node has provided one. Indexing
+// everything again would take many times longer, and take CPU from requests.
+func (n *Node) copyQuery(ctx context.Context) bool {
+	if !n.cfg.Clustered() {
+		return false
+	}
+
 	asked := 0
 	for _, node := range n.senders(ctx) {
 		if asked == copyTries || ctx.Err() != nil {
@@ -79,14 +91,14 @@ func (n *Node) beginQuery(ctx context.Context) error {
 		if err == nil {
 			n.copiedAt.Store(n.opts.Now().UnixNano())
 			n.log.Info("read model transferred from another node", "from", node, "bytes", n.copied.Load()-before, "took", time.Since(begun))
-			break
+			return true
 		}
 		if reached {
 			asked++
 		}
 		n.log.Info("read model not transferred", "from", node, "error", err)
 	}
-	return nil
+	return false
 }
 
 // senders returns the other members, ordered by how much replica data each still has to send to this node, least first.
@@ -184,7 +196,7 @@ func (n *Node) readCopy(in io.Reader) error {
 // fatal.
 func (n *Node) storing(err error) error {
 	if bad := (*store.BadTable)(nil); err != nil && !errors.As(err, &bad) {
-		n.store.Fatal(fmt.Errorf("installing the transferred read model: %w", err))
+		n.store.Fatal(fmt.Errorf("replacing the read model: %w", err))
 	}
 	return err
 }
@@ -206,7 +218,7 @@ func (n *Node) fillCopy(tables *store.Replacement, in io.Reader, take func(key, 
 	if err := seen.Lacks(n.sources()); err != nil {
 		return err
 	}
-	return n.storing(n.store.Ingest(queryFolder(), copyPrefix, count))
+	return n.installQuery(func() error { return n.store.Ingest(queryFolder(), copyPrefix, count) })
 }
 
 // copyReader counts the received bytes, and times out if the sender is slower than copyStep per frameTimeout.

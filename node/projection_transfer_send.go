@@ -27,11 +27,10 @@ const copyTables = 3
 func (n *Node) sendCopy(conn net.Conn, node string, arg []byte) {
 	defer conn.Close()
 	out := patientConn{conn}
-	tables, err := n.copyable(arg)
+	view, tables, err := n.viewToSend(arg)
 	if err != nil {
 		_, _ = out.Write(append([]byte{copyRefused}, err.Error()...))
 	} else {
-		view := n.query.View()
 		if tables {
 			err = n.writeTables(out, view)
 		} else {
@@ -42,6 +41,18 @@ func (n *Node) sendCopy(conn net.Conn, node string, arg []byte) {
 	if err != nil {
 		n.log.Debug("failed to send the read model", "to", node, "error", err)
 	}
+}
+
+// viewToSend returns a snapshot of the read model if it is copyable. The snapshot outlasts a replacement.
+func (n *Node) viewToSend(arg []byte) (view *pebble.Snapshot, tables bool, err error) {
+	n.withQuery(func() {
+		if n.readModel.outdated.Load() {
+			err = errors.New("this node is replacing its read model")
+		} else if tables, err = n.copyable(arg); err == nil {
+			view = n.query.View()
+		}
+	})
+	return view, tables, err
 }
 
 // copyable returns an error if the requester cannot use this node's read model. tables reports whether it accepts

@@ -141,7 +141,7 @@ func copyBetween(t *testing.T, from *Node, write func(io.Writer, pebble.Reader) 
 	if err := db.Set([]byte("u of a beginning that was never ended"), nil, pebble.NoSync); err != nil {
 		t.Fatal(err)
 	}
-	if begun, err := query.Begun(db); begun || err != nil {
+	if begun, err := query.Resumable(db, n.sources()); begun || err != nil {
 		t.Fatalf("a projection without a cursor has begun (%v)", err)
 	}
 	view := from.query.View()
@@ -162,7 +162,7 @@ func copyBetween(t *testing.T, from *Node, write func(io.Writer, pebble.Reader) 
 	if names := n.spooled(t); len(names) != 0 {
 		t.Errorf("the spool holds %v", names)
 	}
-	if begun, err := query.Begun(db); !begun || err != nil {
+	if begun, err := query.Resumable(db, n.sources()); !begun || err != nil {
 		t.Errorf("it has not begun (%v)", err)
 	}
 	p, err := query.Open(db)

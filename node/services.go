@@ -99,16 +99,6 @@ func (n *Node) indexedServices() map[string]int {
 // projected lists the services whose events the read model follows.
 var projected = []string{users.Name, posts.Name, comments.Name, tickets.Name}
 
-// followEvents feeds this node's read model from every event log.
-func (n *Node) followEvents(running context.Context) {
-	p := projection{n.query, n.opts.Trace, n.throttle, n.opts.beforeProject, n.contentArriving}
-	for _, service := range projected {
-		for i := range n.sys.Shards(service) {
-			n.running.Go(func() { shard.Follow(running, p, queryName, feeds{n}, service, i, n.log) })
-		}
-	}
-}
-
 // followRevocations tells this node's gateway of the sessions that end on any node.
 func (n *Node) followRevocations(running context.Context) {
 	feed := credentials.Feed{Logs: feeds{n}, Gateway: n.gateway, Now: n.opts.Now, Log: n.log}
@@ -117,9 +107,8 @@ func (n *Node) followRevocations(running context.Context) {
 	}
 }
 
-// awaitQuery closes n.caught once the node has caught up, and logs the progress until then. Each round fetches the ends
-// of the logs again, because the replica that reported an end may be gone, and the remaining ones may have fewer
-// events.
+// awaitQuery records when the node has caught up, and logs the progress until then. Each round fetches the ends of the
+// logs again, because the replica that reported an end may be gone, and the remaining ones may have fewer events.
 func (n *Node) awaitQuery(running context.Context) {
 	for {
 		soon, cancel := context.WithTimeout(running, n.opts.patience)
@@ -130,7 +119,10 @@ func (n *Node) awaitQuery(running context.Context) {
 		cancel()
 		switch {
 		case err == nil:
-			close(n.caught)
+			n.readModel.outdated.Store(false)
+			if n.catchingUp() { // for the first time since the start
+				close(n.caught)
+			}
 			return
 		case running.Err() != nil:
 			return
@@ -140,11 +132,11 @@ func (n *Node) awaitQuery(running context.Context) {
 	}
 }
 
-// catchingUp reports whether the node has yet to catch up after its start.
+// catchingUp reports whether the node has yet to catch up, after its start or a replacement of its read model.
 func (n *Node) catchingUp() bool {
 	select {
 	case <-n.caught:
-		return false
+		return n.readModel.outdated.Load()
 	default:
 		return true
 	}

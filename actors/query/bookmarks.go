@@ -30,7 +30,7 @@ func (c *change) changeBookmark(e *domain.BookmarkChanged) error {
 	return nil
 }
 
-// writeBookmarks stores the changed lists, and deletes those of deleted accounts, for which a snapshot has no event.
+// writeBookmarks stores the changed lists, and deletes those of deleted accounts.
 func (c *change) writeBookmarks(b *pebble.Batch) error {
 	for id, s := range c.users {
 		if s.now.Removed {

@@ -165,7 +165,8 @@ func (p *Projection) Apply(s Source, from Cursor, events []domain.Event, to Curs
 }
 
 // Load applies part of a snapshot of a producer's state, given as events that carry whole items. Items that are not
-// newer than the stored ones are ignored. The cursor does not move until [Projection.Loaded] is called.
+// newer than the stored ones are ignored, and nothing is deleted. The cursor does not move until [Projection.Loaded] is
+// called.
 func (p *Projection) Load(s Source, events []domain.Event) error {
 	p.write.Lock()
 	defer p.write.Unlock()

@@ -16,32 +16,37 @@ const Format = format
 // Range returns the bounds of all keys of a projection; hi is exclusive.
 func Range() (lo, hi []byte) { return []byte{0}, []byte{0xff} }
 
-// Begun reports whether the database contains a projection that [Open] would resume. If it does not, the caller may
-// replace the keys in [Range] before opening it.
-func Begun(db pebble.Reader) (bool, error) {
-	v, closer, err := db.Get(metaKey("format"))
-	if errors.Is(err, pebble.ErrNotFound) {
-		return false, nil
-	}
+// Resumable reports whether the database has a projection that was completely loaded from the sources, or one of a
+// newer format, which [Open] rejects. Otherwise the caller must [Clear] or replace the keys in [Range] before Open: the
+// items of an interrupted load may have been deleted since, and another load would not remove them.
+func Resumable(db pebble.Reader, sources []Source) (bool, error) {
+	var c Contents
+	err := c.Look(func(lo, hi []byte, each func(key, value []byte) error) error {
+		it, err := db.NewIter(&pebble.IterOptions{LowerBound: lo, UpperBound: hi})
+		if err != nil {
+			return err
+		}
+		for ok := it.First(); ok && err == nil; ok = it.Next() {
+			err = each(it.Key(), it.Value())
+		}
+		return errors.Join(err, it.Close())
+	})
+	return c.format > format || c.Lacks(sources) == nil, err
+}
+
+// Clear deletes the projection in a database, if there is one. The projection must not be open.
+func Clear(db *pebble.DB) error {
+	lo, hi := Range()
+	it, err := db.NewIter(&pebble.IterOptions{LowerBound: lo, UpperBound: hi})
 	if err != nil {
-		return false, err
+		return err
 	}
 
-	n, used := binary.Uvarint(v)
-	if err := closer.Close(); err != nil {
-		return false, err
+	found := it.First()
+	if err := it.Close(); err != nil || !found {
+		return err
 	}
-	if used > 0 && n > 0 && n < format {
-		return false, nil
-	}
-
-	it, err := db.NewIter(&pebble.IterOptions{LowerBound: []byte{kindCursor}, UpperBound: []byte{kindCursor + 1}})
-	if err != nil {
-		return false, err
-	}
-
-	begun := it.First()
-	return begun, errors.Join(it.Error(), it.Close())
+	return db.DeleteRange(lo, hi, pebble.NoSync)
 }
 
 // View returns a snapshot of the projection, which never includes a partial change. The caller must close the snapshot

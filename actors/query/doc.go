@@ -11,6 +11,9 @@
 // applying events that the loaded state already includes has no effect. Deleted items remain as tombstones without
 // text.
 //
+// A snapshot lacks the bookmarks, likes and other rows that were deleted without a tombstone. A projection that has
+// missed events, or whose load was interrupted, is therefore replaced as a whole ([Relay.Replace], [Resumable]).
+//
 // # Format changes
 //
 // A database in another format is rebuilt. During the rebuild, the old database keeps following events and serving

@@ -102,12 +102,7 @@ type Projection struct {
 	version atomic.Uint64
 	done    chan struct{} // closed by Close
 
-	orphaned       chan struct{} // see LikesOrphaned
-	accountDeleted chan struct{} // see AccountDeleted
-	erasureStarted chan struct{} // see ErasureStarted
-	bioChanged     chan struct{} // see BioChanged
-
-	mergedPostDeleted chan struct{} // see MergedPostDeleted
+	jobSignals
 
 	mu       sync.RWMutex // guards the following fields, which reflect only committed changes
 	closed   bool
@@ -123,6 +118,15 @@ type Projection struct {
 	indexing sync.RWMutex // guards the contents of index; acquired after mu
 	index    *memIndex    // replaced under mu
 	flushing *memIndex    // immutable index that is being written as a segment, or nil; guarded by mu
+}
+
+// jobSignals has the channels that wake background jobs. A projection passes them on to its replacement.
+type jobSignals struct {
+	orphaned          chan struct{} // see LikesOrphaned
+	accountDeleted    chan struct{} // see AccountDeleted
+	erasureStarted    chan struct{} // see ErasureStarted
+	bioChanged        chan struct{} // see BioChanged
+	mergedPostDeleted chan struct{} // see MergedPostDeleted
 }
 
 type limits struct {
@@ -225,15 +229,10 @@ func (p *Projection) openFormat() error {
 
 // clearDatabase deletes all data of an older format, so that the projection is rebuilt from the producers.
 func (p *Projection) clearDatabase() error {
-	b := p.db.NewBatch()
-	defer b.Close()
-	if err := b.DeleteRange([]byte{0}, []byte{0xff}, nil); err != nil {
+	if err := Clear(p.db.DB); err != nil {
 		return err
 	}
-	if err := b.Set(metaKey("format"), binary.AppendUvarint(nil, format), nil); err != nil {
-		return err
-	}
-	return b.Commit(pebble.NoSync)
+	return p.db.Set(metaKey("format"), binary.AppendUvarint(nil, format), pebble.NoSync)
 }
 
 func (p *Projection) openCursors() error {

@@ -10,7 +10,7 @@ import (
 
 var _ domain.QueryService = (*Relay)(nil)
 
-// A Relay forwards queries to a projection, which [Relay.HandOver] can replace while the server runs.
+// A Relay forwards queries to a projection, which can be replaced while the server runs.
 type Relay struct {
 	mu sync.RWMutex // held for reading while a query uses p's database
 	p  *Projection
@@ -29,6 +29,32 @@ func (r *Relay) HandOver(next *Projection) error {
 	r.p = next
 	r.mu.Unlock()
 	return old.Close()
+}
+
+// Replace closes old, lets fill replace the contents of its database, and opens the result with the same options. If
+// the relay forwards to old, it switches as in [Relay.HandOver]. Queries through the relay wait meanwhile, and nothing
+// else may use old.
+func (r *Relay) Replace(old *Projection, fill func() error) (*Projection, error) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if err := old.Close(); err != nil {
+		return nil, err
+	}
+	if err := fill(); err != nil {
+		return nil, err
+	}
+
+	next, err := Open(old.db.DB, func(l *limits) { *l = old.limits })
+	if err != nil {
+		return nil, err
+	}
+
+	next.jobSignals = old.jobSignals
+	next.version.Add(old.FeedVersion() + 1)
+	if r.p == old {
+		r.p = next
+	}
+	return next, nil
 }
 
 func (r *Relay) current() *Projection {

@@ -17,7 +17,8 @@ import (
 	"ticketing/runtime/system"
 )
 
-// Runner has what the jobs need from their node. Do not change a field after starting a job that uses it.
+// Runner has what the jobs need from their node. Do not change a field after starting a job that uses it, except in
+// [Runner.Interrupt].
 type Runner struct {
 	Log     *slog.Logger
 	Now     func() time.Time
@@ -29,7 +30,7 @@ type Runner struct {
 	Format       func() int  // the cluster format
 	LeadsControl func() bool // this node leads the control service
 	AllUpgraded  func() bool // every member supports format 6
-	CatchingUp   func() bool // the read model has not caught up since the start
+	CatchingUp   func() bool // the read model has not caught up since it was opened
 	// CaughtUp waits until the read model has the events of all reachable logs, and AwaitCurrent until a read model has
 	// those of all logs. Patience limits CaughtUp where a job can try again.
 	CaughtUp     func(context.Context) error
@@ -53,6 +54,7 @@ type Runner struct {
 	imagesErased chan struct{} // wakes the image cleanup
 	reevaluation reevaluation
 	started      startedJobs
+	round        round
 }
 
 // ReadModel is the read model that serves requests.
@@ -93,7 +95,7 @@ func NewRunner(r *Runner) *Runner {
 func (r *Runner) Start(ctx context.Context, jobs ...Job) {
 	for _, j := range jobs {
 		j = r.started.add(j)
-		r.Go(func() { Run(ctx, r.Log, j) })
+		r.Go(func() { r.run(ctx, j) })
 	}
 }
 
@@ -103,6 +105,10 @@ func (r *Runner) StartOnLeader(ctx context.Context, j Job) {
 	j = r.started.add(j)
 	r.Go(func() {
 		j.rest(ctx, time.Now().Add(j.Every), nil)
-		Run(ctx, r.Log, j)
+		r.run(ctx, j)
 	})
+}
+
+func (r *Runner) run(ctx context.Context, j Job) {
+	r.Interruptible(ctx, func(ctx context.Context) { Run(ctx, r.Log, j) })
 }

@@ -33,11 +33,16 @@ type Exporter interface {
 	Export(ctx context.Context, producer string, shard int, take func([]domain.Event) error) (Cursor, error)
 }
 
-// Follow keeps a projection up to date with one producer shard until ctx is done, polling as the consumer name. It
-// bootstraps the projection from the producer's state if the projection is new, if its next events have been trimmed,
-// or if its cursor belongs to another log.
+// ErrPartial means that a projection has loaded only a part of a snapshot.
+var ErrPartial = errors.New("shard: the snapshot was loaded only in part")
+
+// Follow keeps a projection up to date with one producer shard until ctx is done, polling as the consumer name. If the
+// projection has no cursor, it must have nothing of the shard, and Follow first loads the shard's state.
+//
+// A snapshot does not say what was deleted, so Follow never loads one over existing items. It returns [ErrTrimmed],
+// [ErrAhead] or [ErrPartial] instead, and the caller must replace the projection. It retries after any other error.
 func Follow(ctx context.Context, p Projection, name string, from Exporter, producer string, index int,
-	log *slog.Logger) {
+	log *slog.Logger) error {
 	f := follower{p, Consumer{Service: name, Shard: index}, from, producer, index}
 	for ctx.Err() == nil {
 		at, ok := p.Cursor(producer, index)
@@ -47,17 +52,20 @@ func Follow(ctx context.Context, p Projection, name string, from Exporter, produ
 		} else {
 			err = f.follow(ctx, at)
 		}
-		if errors.Is(err, ErrTrimmed) || errors.Is(err, ErrAhead) {
-			log.Warn("restarting projection", "projection", name, "producer", producer, "shard", index, "cause", err)
-			err = f.bootstrap(ctx)
+		if err == nil || ctx.Err() != nil {
+			continue
 		}
-		if err != nil && ctx.Err() == nil {
-			if !errors.Is(err, ErrNoLog) {
-				log.Error("projection failed to follow the event log", "projection", name, "producer", producer, "shard", index, "error", err)
-			}
-			pause(ctx, followRetry)
+
+		if errors.Is(err, ErrTrimmed) || errors.Is(err, ErrAhead) || errors.Is(err, ErrPartial) {
+			return fmt.Errorf("%s/%02d: %w", producer, index, err)
 		}
+		if !errors.Is(err, ErrNoLog) {
+			log.Error("projection failed to follow the event log", "projection", name, "producer", producer,
+				"shard", index, "error", err)
+		}
+		pause(ctx, followRetry)
 	}
+	return nil
 }
 
 // followRetry is how long a follower waits after an error.
@@ -97,13 +105,18 @@ func (f follower) follow(ctx context.Context, at Cursor) error {
 
 // bootstrap loads a consistent snapshot of the shard's state into the projection.
 func (f follower) bootstrap(ctx context.Context) error {
+	begun := false
 	at, err := f.from.Export(ctx, f.producer, f.index, func(evs []domain.Event) error {
+		begun = true
 		return f.p.Load(f.producer, f.index, evs)
 	})
-	if err != nil {
-		return err
+	if err == nil {
+		err = f.p.Loaded(f.producer, f.index, at)
 	}
-	return f.p.Loaded(f.producer, f.index, at)
+	if err != nil && begun {
+		return fmt.Errorf("%w: %w", ErrPartial, err)
+	}
+	return err
 }
 
 // Export streams this replica's state, as described for [Exporter].

@@ -661,7 +661,7 @@ func TestScannerBack(t *testing.T) {
 	}
 }
 
-// A projection begins from the state when it is new or too far behind, and follows the events from there.
+// A projection begins from the state when it is new, and follows the events from there.
 func TestProjectionFollows(t *testing.T) {
 	w := start(t, vfs.NewMem(), nil, notes, tally(nil))
 	for i := range 300 {
@@ -670,12 +670,38 @@ func TestProjectionFollows(t *testing.T) {
 	p := &copyOf{texts: map[domain.ID]string{}}
 	ctx, cancel := context.WithCancel(t.Context())
 	var following sync.WaitGroup
-	following.Go(func() { Follow(ctx, p, "copy", w, "notes", 0, w.actors["notes"].cfg.Logger) })
+	following.Go(func() { _ = Follow(ctx, p, "copy", w, "notes", 0, w.actors["notes"].cfg.Logger) })
 	defer following.Wait()
 	defer cancel()
 	eventually(t, "the copy is loaded", func() bool { return p.len() == 256 })
 	w.ask("notes", opSet, w.set(7, "newest"))
 	eventually(t, "the copy follows", func() bool { return p.text(7) == "newest" })
+}
+
+// A snapshot does not say what was deleted, so Follow must not load one over anything.
+func TestProjectionIsNotLoadedTwice(t *testing.T) {
+	w := start(t, vfs.NewMem(), nil, notes, tally(nil))
+	w.ask("notes", opSet, w.set(1, "text"))
+	follow := func(p Projection, from Exporter) error {
+		return Follow(t.Context(), p, "copy", from, "notes", 0, w.actors["notes"].cfg.Logger)
+	}
+
+	p := &copyOf{texts: map[domain.ID]string{}, at: Cursor{Epoch: 7, Seq: 1}, ok: true}
+	if err := follow(p, w); !errors.Is(err, ErrAhead) || p.len() != 0 {
+		t.Errorf("with a cursor of another log: %d items, %v", p.len(), err)
+	}
+	if err := follow(&copyOf{texts: map[domain.ID]string{}}, brokenExport{w}); !errors.Is(err, ErrPartial) {
+		t.Errorf("after a part of the snapshot: %v", err)
+	}
+}
+
+// brokenExport loses its connection before the end of a snapshot.
+type brokenExport struct{ Exporter }
+
+func (b brokenExport) Export(ctx context.Context, producer string, shard int,
+	take func([]domain.Event) error) (Cursor, error) {
+	_, err := b.Exporter.Export(ctx, producer, shard, take)
+	return Cursor{}, errors.Join(err, ErrNoLog)
 }
 
 type copyOf struct {
