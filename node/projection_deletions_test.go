@@ -145,7 +145,7 @@ func (s *deletionScenario) prepareThreads(deletions map[string]func() error) {
 
 	post := s.post(op)
 	reply := s.comment(ann, post)
-	deletions["comment, and its notification"] = func() error { return second(ann.DeleteComment(ctx, post, reply, "*")) }
+	deletions["comment and notification"] = func() error { return second(ann.DeleteComment(ctx, post, reply, "*")) }
 
 	s.must(second(op.SetTags(ctx, post, "*", "roses")))
 	deletions["tag"] = func() error { return second(op.SetTags(ctx, post, "*")) }
@@ -281,7 +281,7 @@ func (s *deletionScenario) prepareSpaces(deletions map[string]func() error) {
 			By:   jobs.Operator,
 			Slug: "blog",
 		}))
-		eventually(s.t, "the space is erased", func() bool { return second(op.CreateSpace(ctx, "blog", "Blog")) == nil })
+		eventually(s.t, "the slug is free", func() bool { return second(op.CreateSpace(ctx, "blog", "Blog")) == nil })
 		return nil
 	}
 }
