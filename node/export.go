@@ -10,7 +10,7 @@ import (
 
 // exportSource implements domain.ExportSource.
 type exportSource struct {
-	readModel
+	*servedModel
 	node *Node
 }
 

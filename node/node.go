@@ -175,9 +175,9 @@ type Node struct {
 	rules         *rollout.Controller
 	moderation    moderation.Client
 	users         users.Client
-	query         *query.Projection
-	readModel     readModel   // serves reads: query, or an older read model while query is rebuilt
-	readModelOpen atomic.Bool // readModel is set
+	query         *query.Projection // replaced by installQuery; see withQuery
+	readModel     *servedModel      // serves reads: query, or an older read model while query is rebuilt
+	readModelOpen atomic.Bool       // readModel is set
 	throttle      *backpressure.Throttle
 	gateway       *gateway.Gateway
 	startup       *edge.StartupListener // nil without Options.Listener

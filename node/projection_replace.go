@@ -13,9 +13,6 @@ import (
 // maxReplacementDelay limits the backoff between replacements of a read model that never becomes complete.
 const maxReplacementDelay = time.Minute
 
-// readModel is the read model that serves requests.
-type readModel = *servedModel
-
 // A servedModel forwards reads to the current projection.
 type servedModel struct {
 	*query.Relay

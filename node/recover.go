@@ -133,9 +133,7 @@ func (r *recoveryRun) run(ctx context.Context, s *Survivor, how Recovery) error 
 		}
 		renewal.Logs[one.producer()] = m
 	}
-	// Reset the read model before seeding the groups. After that, a repeated recovery could not tell which shards were
-	// missing.
-	if err := r.resetQueryIfAhead(renewal); err != nil {
+	if err := r.clearReadModels(); err != nil {
 		return err
 	}
 	groups := map[string][]replica.Sole{}
@@ -234,26 +232,12 @@ func (r *recoveryRun) apply(ctx context.Context, s *recoveredShard, id string) e
 	return errors.Join(err, g.Close())
 }
 
-// resetQueryIfAhead clears the read model if it contains events that the shards have lost. It is reloaded from the
-// shards' state in any case, but reloading removes nothing.
-func (r *recoveryRun) resetQueryIfAhead(renewal *shard.Renewal) error {
-	if err := r.n.deleteOtherQueries(); err != nil { // they may contain lost events too
+// clearReadModels deletes the read models, which may contain lost events. The node rebuilds its own when it starts.
+func (r *recoveryRun) clearReadModels() error {
+	if err := r.n.deleteOtherQueries(); err != nil {
 		return err
 	}
-	db := r.n.store.State(queryFolder())
-	p, err := query.Open(db)
-	if err != nil {
-		return err
-	}
-	lost := slices.ContainsFunc(r.shards, func(one recoveredShard) bool {
-		at, _ := p.Cursor(query.Source{Service: one.service.name, Shard: one.index})
-		return !one.found() || at.Seq > renewal.Logs[one.producer()].Head
-	})
-	if err := p.Close(); err != nil || !lost {
-		return err
-	}
-	lo, hi := query.Range()
-	if err := db.DeleteRange(lo, hi, pebble.NoSync); err != nil {
+	if err := query.Clear(r.n.store.State(queryFolder())); err != nil {
 		return err
 	}
 	return r.n.store.FlushState(queryFolder())

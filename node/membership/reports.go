@@ -30,13 +30,14 @@ func NewReports(now func() time.Time, members func() []string) *Reports {
 	return &Reports{now: now, all: members}
 }
 
-// DiskFailure is a node's report of a stalled disk. Every node keeps a copy, because the failure may cause a change of
-// control leader, and the new leader would never get the report from the failed node.
+// DiskFailure is a node's report of a stalled disk, or of images that only its disk has. Every node keeps a copy, because
+// a new control leader would never get the report from a node that has failed.
 type DiskFailure struct {
 	Node        string    `cbor:"1,keyasint"`
 	Incarnation uint64    `cbor:"2,keyasint"`
 	At          time.Time `cbor:"3,keyasint"`
 	DiskError   string    `cbor:"4,keyasint"`
+	LocalImages bool      `cbor:"5,keyasint,omitempty"`
 }
 
 type heard struct {
@@ -128,8 +129,8 @@ func (r *Reports) Fresh() (live map[string]domain.NodeReport, ok bool) {
 // to this leader. r.mu must be held.
 func (r *Reports) diskFailures() (all []DiskFailure) {
 	for node, h := range r.last {
-		if h.report.DiskError != "" {
-			all = append(all, DiskFailure{node, h.report.Incarnation, h.at, h.report.DiskError})
+		if said := &h.report; said.DiskError != "" || said.Settings.LocalImages {
+			all = append(all, DiskFailure{node, said.Incarnation, h.at, said.DiskError, said.Settings.LocalImages})
 		}
 	}
 	for _, w := range r.remembered {
@@ -161,6 +162,7 @@ func (r *Reports) Latest() map[string]placement.ReceivedReport {
 	out := map[string]placement.ReceivedReport{}
 	for _, w := range r.diskFailures() {
 		said := domain.NodeReport{Node: w.Node, Incarnation: w.Incarnation, DiskError: w.DiskError}
+		said.Settings.LocalImages = w.LocalImages
 		out[w.Node] = placement.ReceivedReport{Report: said, At: w.At.UTC()}
 	}
 	for node, h := range r.last {

@@ -78,6 +78,18 @@ func TestLastWords(t *testing.T) {
 	}
 }
 
+func TestLocalImagesOutlastTheControlLeader(t *testing.T) {
+	clock := func() time.Time { return time.UnixMilli(1_700_000_000_000) }
+	before, next := Reports{now: clock}, Reports{now: clock}
+	before.Lead(true)
+	before.Add(domain.NodeReport{Node: "n1", Incarnation: 7, Settings: domain.SettingsReport{LocalImages: true}})
+	next.RememberDiskFailures(before.DiskFailures())
+	next.Lead(true)
+	if h := next.Latest()["n1"]; h.Alive || !h.Report.Settings.LocalImages || h.Report.Incarnation != 7 {
+		t.Errorf("%+v", h)
+	}
+}
+
 // TestAmend: what a leader answers to a change of its group counts as reported by its node, and only if that has reported the group.
 func TestAmend(t *testing.T) {
 	r := Reports{now: time.Now, all: func() []string { return []string{"n1"} }}

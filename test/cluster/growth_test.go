@@ -25,10 +25,10 @@ func TestGrowth(t *testing.T) {
 
 	s.convert()
 	s.check("on three nodes")
-	l.during(t, 2, s.anyLive, s.restartEach)
+	l.during(t, 4, s.anyLive, s.restartEach)
 	s.check("after a rolling restart of three nodes")
 
-	l.during(t, 2, s.anyLive, func() { s.addNodes("n4", "n5") })
+	l.during(t, 4, s.anyLive, func() { s.addNodes("n4", "n5") })
 	s.check("on five nodes")
 	l.Finish(t)
 	for _, n := range s.Nodes() {
@@ -40,13 +40,13 @@ func TestGrowth(t *testing.T) {
 	s.check("after the recovery")
 	s.addNodes("n2", "n3", "n4", "n5")
 
-	l.during(t, 2, s.anyLive, func() { s.run(manual.Steps(t, "clusters.md", "Choose the cluster size", 1)[0]) })
+	l.during(t, 4, s.anyLive, func() { s.run(manual.Steps(t, "clusters.md", "Choose the cluster size", 1)[0]) })
 	s.check("with five replicas")
-	l.during(t, 2, s.anyLive, s.restartEach)
+	l.during(t, 4, s.anyLive, s.restartEach)
 	s.check("after a rolling restart of five nodes")
 	assert.Contains(t, "the status", s.run("ticketing cluster status"), "tolerated right now: 2")
 
-	l.during(t, 2, s.anyLive, func() {
+	l.during(t, 4, s.anyLive, func() {
 		s.Node("n2").Kill()
 		s.Node("n4").Kill()
 		at := time.Now()

@@ -26,8 +26,8 @@ func (pl *planner) faults(st *domain.ClusterStatus, heard map[string]ReceivedRep
 		}
 	}
 
-	faults = append(faults, pl.progressFaults(st.Nodes, heard)...)
 	faults = append(faults, pl.slowDiskFaults(st.Nodes)...)
+	faults = append(faults, pl.progressFaults(st.Nodes, heard)...)
 	faults = append(faults, ResourceFaults(st.Nodes)...)
 	faults = append(faults, pl.settingsFaults(st.Nodes, heard)...)
 	for _, name := range slices.Sorted(maps.Keys(short)) {
