@@ -95,7 +95,7 @@ func configFlags(f *pflag.FlagSet) {
 	f.Int("cluster.move_rate", d.ClusterMoveRate,
 		"maximum rate at which this node sends snapshots to other nodes, in MB per second")
 	f.Int("cluster.replication", d.ClusterReplication,
-		"number of voting replicas per shard in a new cluster: 1, 3 or 5; see cluster replication")
+		"number of voting replicas per shard in a new cluster: 1, 3 or 5")
 	f.String("cluster.ca", d.ClusterCA, "PEM file with the cluster CA certificate")
 	f.String("cluster.cert", d.ClusterCert, "PEM file with this node's cluster certificate")
 	f.String("cluster.key", d.ClusterKey, "PEM file with this node's cluster private key; set the join token as "+
