@@ -106,6 +106,8 @@ type AssignReplica struct {
 	Service string `cbor:"2,keyasint"`
 	Shard   int    `cbor:"3,keyasint"`
 	Node    string `cbor:"4,keyasint"`
+	// ID, if set, names a replica that has left the shard, but that the node still runs with all its data.
+	ID string `cbor:"5,keyasint,omitempty"`
 }
 
 // StageReplica advances a replica from stage From to the later stage To. It also succeeds if the replica is already in

@@ -184,7 +184,7 @@ func describe(a placement.Action) string {
 func (n *Node) act(ctx context.Context, a placement.Action) error {
 	switch a.Step {
 	case placement.Assign:
-		_, err := n.control.Assign(ctx, domain.AssignReplica{Service: a.Service, Shard: a.Shard, Node: a.Node})
+		_, err := n.control.Assign(ctx, domain.AssignReplica{Service: a.Service, Shard: a.Shard, Node: a.Node, ID: a.ID})
 		return err
 	case placement.SetStage:
 		return n.control.Stage(ctx, domain.StageReplica{

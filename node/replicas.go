@@ -262,6 +262,9 @@ func (n *Node) matchReplica(running context.Context, s serviceSpec, index int, m
 	if have != nil && n.listed(m, s, index, have.id) { // still leaving its group
 		return nil
 	}
+	if have != nil && s.name == control.Name { // it may rejoin its group, and nothing else could deliver a newer map
+		return nil
+	}
 	if (have != nil || !placed) && !n.current.Load() {
 		return nil
 	}

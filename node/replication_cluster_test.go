@@ -135,3 +135,34 @@ func TestDeadNodeIsKeptForShardsWithoutQuorum(t *testing.T) {
 	removal.AcceptLoss = true
 	assert.Equal(t, "the deliberate removal", remove(), nil)
 }
+
+// A node gets the cluster map only through its control replica, which is the first to go in a removal.
+func TestCanceledRemovalReturnsTheControlReplica(t *testing.T) {
+	t.Parallel()
+	c := newGrowingCluster(t)
+	c.growTo(4)
+	c.awaitBalance()
+	setState := func(state domain.MemberState) {
+		eventually(t, "the control leader accepts the change", func() bool {
+			return c.nodes[0].SetMember(t.Context(), domain.SetMember{By: rollout.System, Node: "n3", State: state}) == nil
+		})
+	}
+	controlStage := func(s domain.ClusterStatus) domain.ReplicaStage {
+		control := slices.IndexFunc(s.Groups, func(g domain.ShardStatus) bool { return g.Service == domain.ServiceControl })
+		for _, r := range s.Groups[control].Replicas {
+			if r.Node == "n3" {
+				return r.Stage
+			}
+		}
+		return 0
+	}
+
+	closeNode(t, c.nodes[3]) // some of n3's replicas now have nowhere to go
+	setState(domain.MemberLeaving)
+	c.awaitStatus("n3 has lost its control replica", func(s domain.ClusterStatus) bool { return controlStage(s) == 0 })
+
+	setState(domain.MemberUp)
+	c.awaitStatus("n3 is back in service", func(s domain.ClusterStatus) bool {
+		return controlStage(s) == domain.StageVoter && s.Nodes[2].Ready
+	})
+}

@@ -17,8 +17,8 @@ func readPlacement(tx *shard.Tx, service string, index int) (h clusterHead, p do
 	return h, p, err
 }
 
-// assign adds a replica with a new, unique ID to a shard. Except for the control shard, only one replica can be added
-// at a time.
+// assign adds a replica to a shard, with a new, unique ID unless the command has one. Except for the control shard, only
+// one replica can be added at a time.
 func (s *service) assign(tx *shard.Tx, c *domain.AssignReplica) (domain.ReplicaPlace, error) {
 	var none domain.ReplicaPlace
 	h, p, err := readPlacement(tx, c.Service, c.Shard)
@@ -43,7 +43,10 @@ func (s *service) assign(tx *shard.Tx, c *domain.AssignReplica) (domain.ReplicaP
 		}
 	}
 
-	r := domain.ReplicaPlace{Node: c.Node, ID: domain.ReplicaID(c.Node, h.allocateNumber()), Stage: domain.StageAdding}
+	r := domain.ReplicaPlace{Node: c.Node, ID: c.ID, Stage: domain.StageAdding}
+	if r.ID == "" {
+		r.ID = domain.ReplicaID(c.Node, h.allocateNumber())
+	}
 	p.Replicas = append(p.Replicas, r)
 	putPlacement(tx, &p)
 	h.saveNewVersion(tx)

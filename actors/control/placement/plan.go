@@ -77,7 +77,7 @@ type Action struct {
 	Shard   int
 	Leader  string // the node that led the shard when the plan was made; empty where no leader is needed
 	Node    string // the replica's node, or the member to delete
-	ID      string // the replica; empty for Assign and FinishRemoval
+	ID      string // the replica; empty for FinishRemoval, and for Assign unless the node already has it
 	// From and To are the stages of SetStage.
 	From, To domain.ReplicaStage
 	// Incarnation is the member's incarnation, for FinishRemoval.

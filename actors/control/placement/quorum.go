@@ -63,7 +63,7 @@ func (pl *planner) failuresTolerated() int {
 
 // canAcknowledge reports whether a node can be relied on to acknowledge writes. r is nil if the node is unreachable.
 func canAcknowledge(r *domain.NodeReport) bool {
-	return r != nil && r.DiskError == "" && !r.DiskFull && !r.Links.HalfConnected
+	return r != nil && r.DiskError == "" && !r.DiskFull && !r.Disk.Slow && !r.Links.HalfConnected
 }
 
 // A quorumLoss describes a shard that has too few voters left to elect a leader.

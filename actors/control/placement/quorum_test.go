@@ -47,6 +47,7 @@ func TestFailuresTolerated(t *testing.T) {
 
 	for name, change := range map[string]func(*domain.NodeReport){
 		"a stalled disk":        func(r *domain.NodeReport) { r.DiskError = "sync" },
+		"a slow disk":           func(r *domain.NodeReport) { r.Disk.Slow = true },
 		"a full disk":           func(r *domain.NodeReport) { r.DiskFull = true },
 		"a half-connected node": func(r *domain.NodeReport) { r.Links.HalfConnected = true },
 	} {
@@ -170,4 +171,10 @@ func TestIneffectiveReplicationSetting(t *testing.T) {
 		assert.Equal(t, tc.name+": the warnings", len(s.Warnings), min(1, len(tc.want)))
 		assert.Contains(t, tc.name, strings.Join(s.Warnings, " "), tc.want...)
 	}
+}
+
+func TestMoveOfTheOnlyReplicaIsNotReversed(t *testing.T) {
+	c := scene(t, "n1 up", "n2 up", "posts/0 5: n1* n2.9", "posts/1 5: n1*")
+	c.m.Replication = 1
+	assert.Equal(t, "the plan", c.plan(), []string{"set stage posts/0 n1 voter-leaving"})
 }

@@ -149,7 +149,10 @@ func (pl *planner) compareForRemoval(s *shardState, a, b *domain.ReplicaPlace) i
 
 	leads := func(r *domain.ReplicaPlace) bool { return s.leader != nil && r.ID == s.leader.ID }
 	g := pl.load.gap(s.p.Service, a.Node, b.Node)
-	if leads(a) != leads(b) && max(g[0], -g[0]) <= 1 {
+	// Keeping the leader on a fuller node at the expense of the newest replica would reverse a move, forever.
+	newest := &s.p.Replicas[len(s.p.Replicas)-1]
+	reverses := len(s.p.Replicas) > pl.replication(s) && ((b == newest && g[0] > 0) || (a == newest && g[0] < 0))
+	if leads(a) != leads(b) && max(g[0], -g[0]) <= 1 && !reverses {
 		if leads(b) {
 			return 1
 		}
@@ -193,9 +196,21 @@ func (pl *planner) addMissingReplicas() {
 	})
 	for _, s := range lacking {
 		if node := pl.candidate(s); node != "" && (s.control || pl.canAssign()) {
-			pl.addAction(s, Action{Step: Assign, Node: node})
+			pl.addAction(s, Action{Step: Assign, Node: node, ID: pl.retainedReplica(s, node)})
 		}
 	}
+}
+
+// retainedReplica returns the ID of the control replica that a node still runs after it was taken out of the group, as
+// during a removal that was then canceled. The node could never learn of a new replica, because it gets the map only
+// through this one. The result is empty for other shards.
+func (pl *planner) retainedReplica(s *shardState, node string) string {
+	for _, g := range pl.alive[node].Groups {
+		if s.control && g.Service == domain.ServiceControl {
+			return g.ID
+		}
+	}
+	return ""
 }
 
 // shrink marks replicas as leaving: those on departing nodes once they are replaced, and those that a move has made
