@@ -34,7 +34,7 @@ func openStopped(cfg config.Config, opts Options) (s *stoppedNode, err error) {
 	}
 	switch {
 	case !found:
-		return nil, fmt.Errorf("%s contains no cluster", cfg.Data)
+		return nil, fmt.Errorf("%s contains no cluster; a data directory has the file %s", cfg.Data, clusterFile)
 	case s.record.Creating || s.record.Joining || s.record.Restoring:
 		return nil, fmt.Errorf("%s never finished joining a cluster: there is nothing to recover", cfg.Data)
 	}
@@ -73,8 +73,12 @@ func (r *recoveryRun) openOthers(dirs []string) error {
 		cfg := r.n.cfg
 		cfg.Data = dir
 		cfg.Cache = otherCache
-		if path, _ := filepath.Abs(dir); path == r.n.cfg.Data {
+		path, _ := filepath.Abs(dir)
+		if path == r.n.cfg.Data {
 			return fmt.Errorf("%s is the data directory of this node; name only those of the other survivors", dir)
+		}
+		if slices.ContainsFunc(r.others, func(other *stoppedNode) bool { return other.n.cfg.Data == path }) {
+			return fmt.Errorf("%s is named twice", dir)
 		}
 
 		other, err := openStopped(cfg, r.n.opts)
@@ -152,7 +156,7 @@ func (r *recoveryRun) resumeWith(begun *recovery) error {
 	for _, node := range given {
 		if !slices.Contains(begun.With, node) {
 			return fmt.Errorf("the interrupted recovery has gone too far to take shards from node %s; finish it without "+
-				"that node, or recover another survivor instead", node)
+				"that node", node)
 		}
 	}
 	return r.closeOthers()

@@ -148,6 +148,7 @@ func TestRecoverRefusesUnrelatedData(t *testing.T) {
 	for dir, want := range map[string]string{
 		"/foreign":          "belongs to cluster another",
 		"/early":            "a second data directory of node n1",
+		otherSurvivor + "/": "is named twice",
 		"/nowhere":          "contains no cluster",
 		smallConfig(0).Data: "the data directory of this node",
 	} {
@@ -206,4 +207,26 @@ func TestRecoverWithOthersCrash(t *testing.T) {
 	if copying == 0 || later == 0 {
 		t.Errorf("%d crashes came during the copying, and %d later", copying, later)
 	}
+}
+
+func TestRecoverRefusesAnIncompleteCopy(t *testing.T) {
+	t.Parallel()
+	s := newTwoSurvivors(t)
+	copyDirectory(t, s.fs, otherSurvivor, "/partial")
+	if err := s.fs.RemoveAll("/partial/log"); err != nil {
+		t.Fatal(err)
+	}
+	copyDirectory(t, s.fs, "/early/log", "/partial/log") // it ends before the state
+
+	how := Recovery{With: []string{"/partial"}}
+	if _, err := Recover(t.Context(), smallConfig(0), quietOptions(t, s.fs), how); err == nil ||
+		!strings.Contains(err.Error(), "/partial/log is damaged") {
+		t.Fatalf("a recovery with an incomplete copy: %v", err)
+	}
+
+	how.With = []string{otherSurvivor}
+	if _, err := Recover(t.Context(), smallConfig(0), quietOptions(t, s.fs), how); err != nil {
+		t.Fatal(err)
+	}
+	s.check(t, s.fs)
 }

@@ -139,7 +139,9 @@ func (r *recoveryRun) inspect(s *recoveredShard) (all []survivingReplica, err er
 	for _, in := range append([]*stoppedNode{r.stoppedNode}, r.others...) {
 		seen, found, err := replica.Inspect(in.n.store, s.service.name, s.id)
 		if err != nil {
-			return nil, fmt.Errorf("%s: %w", in.n.cfg.Data, err)
+			// Not wrapped: the remedy for a damaged node is to empty it, which could destroy a last copy here.
+			return nil, fmt.Errorf("%s is incomplete or damaged (%v); if it is a copy, copy it again from the stopped "+
+				"node; otherwise recover without it", in.n.cfg.Data, err)
 		}
 		id, _, err := replica.StoredID(in.n.store, s.id)
 		if err != nil {

@@ -121,10 +121,13 @@ func (a *app) printSurvivor(s node.Survivor, asJSON, done bool) error {
 			"nothing was changed; add --unsafe to make node %s the only member and accept the loss shown above\n", s.Node)
 		return err
 	}
-	_, err := fmt.Fprintf(a.out, "node %s is now the only member of cluster %s. %s will never reach some "+
-		"shards; %s lost after taking effect.\n"+
-		"Never start the other nodes with their old data.\n", s.Node, s.Cluster,
-		plural(s.Skipped, "event"), plural(s.Kept, "event"))
+
+	text := fmt.Sprintf("node %s is now the only member of cluster %s.\n", s.Node, s.Cluster)
+	if s.Skipped+s.Kept > 0 {
+		text += fmt.Sprintf("Some shards are older than others: they have missed %s, and lost %s that other shards "+
+			"had already processed.\n", plural(s.Skipped, "event"), plural(s.Kept, "event"))
+	}
+	_, err := fmt.Fprintln(a.out, text+"Never start the other nodes with their old data.")
 	return err
 }
 

@@ -173,26 +173,37 @@ func (r *Replica) finishInstall() error {
 
 // check verifies that the log, the snapshot and the state are consistent. Raft would silently lose entries otherwise.
 func (r *Replica) check() error {
-	first, last := r.log.bounds()
-	applied := r.fsm.applied.Load()
-	floor := r.fsm.floor
+	if r.cfg.hooks.noCheck {
+		return nil
+	}
+	e := extent{applied: r.fsm.applied.Load(), floor: r.fsm.floor, snapshot: r.snaps.current()}
+	e.first, e.last = r.log.bounds()
+	return e.check(r.cfg.Store, r.cfg.Service)
+}
+
+// An extent says which entries a replica has in its log, its snapshot and its state.
+type extent struct {
+	first, last    uint64
+	snapshot       *meta // nil if there is none
+	applied, floor uint64
+}
+
+func (e extent) check(s *store.Node, service string) error {
 	var index, content uint64
-	if m := r.snaps.current(); m != nil {
-		index = m.Index
-		content = m.content
+	if e.snapshot != nil {
+		index = e.snapshot.Index
+		content = e.snapshot.content
 	}
 	switch {
-	case r.cfg.hooks.noCheck:
-		return nil
-	case max(floor, applied) < index:
+	case max(e.floor, e.applied) < index:
 		return fmt.Errorf("the state is at entry %d, but the log was compacted up to entry %d: %w",
-			max(floor, applied), index, r.cfg.Store.DamagedState(r.cfg.Service))
-	case first > index+1:
+			max(e.floor, e.applied), index, s.DamagedState(service))
+	case e.first > index+1:
 		return fmt.Errorf("the log begins at entry %d, but the snapshot ends at entry %d: %w",
-			first, index, r.cfg.Store.DamagedLog())
-	case applied > max(last, index, content):
+			e.first, index, s.DamagedLog())
+	case e.applied > max(e.last, index, content):
 		return fmt.Errorf("the state is at entry %d, but the log ends at entry %d: %w",
-			applied, max(last, index), r.cfg.Store.DamagedLog())
+			e.applied, max(e.last, index), s.DamagedLog())
 	}
 	return nil
 }

@@ -25,14 +25,31 @@ type Inspection struct {
 func (i Inspection) End() uint64 { return max(i.Last, i.Snapshot) }
 
 // Inspect reads the data of a closed group. found is false if this node has none: also if the replica has yet to
-// receive its first entry, or is partly removed.
+// receive its first entry, or is partly removed. It fails if [Open] would find the data inconsistent.
 func Inspect(s *store.Node, service string, shard store.ShardID) (i Inspection, found bool, err error) {
+	if _, removing, err := readString(s.Log(), store.StableKey(shard, removalName)); err != nil || removing {
+		return i, false, err
+	}
+
 	o, err := openOffline(s, service, shard)
+	if err == nil {
+		err = o.check(s, service, shard)
+	}
 	if err != nil {
 		return i, false, fmt.Errorf("replica %v: %w", shard, err)
 	}
-	_, removing, err := readString(s.Log(), store.StableKey(shard, removalName))
-	return o.Inspection, o.End() > 0 && !removing, err
+	return o.Inspection, o.End() > 0, nil
+}
+
+func (o *offline) check(s *store.Node, service string, shard store.ShardID) error {
+	if o.snapshot != nil && o.snapshot.pending != "" { // Open restores it first
+		return nil
+	}
+	floor, err := store.Uint64(s.State(service), store.FloorKey(shard))
+	if err != nil {
+		return err
+	}
+	return extent{o.First, o.Last, o.snapshot, o.Applied, floor}.check(s, service)
 }
 
 // Isolate recovers from a loss of quorum. It makes a closed replica the only voter of its group, by appending a
@@ -71,8 +88,9 @@ func Isolate(s *store.Node, service string, shard store.ShardID, id, node string
 // offline gives access to the stores of a closed group.
 type offline struct {
 	Inspection
-	log    *logStore
-	config raft.Configuration
+	log      *logStore
+	snapshot *meta // nil if there is none
+	config   raft.Configuration
 }
 
 func openOffline(s *store.Node, service string, shard store.ShardID) (o *offline, err error) {
@@ -94,6 +112,7 @@ func openOffline(s *store.Node, service string, shard store.ShardID) (o *offline
 		return nil, err
 	}
 	if m != nil {
+		o.snapshot = m
 		o.Snapshot = m.Index
 		o.LastTerm = m.Term
 		o.config = m.Configuration
