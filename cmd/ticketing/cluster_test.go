@@ -487,6 +487,25 @@ func TestWithoutMajority(t *testing.T) {
 	}
 }
 
+func TestSignInWithoutTheAccountsShard(t *testing.T) {
+	shortrun.Skip(t, "requests time out in real time")
+	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path == "/readyz" {
+			_, _ = w.Write([]byte(`{"ready":true,"detail":{"leaderless":["users/shard/01"]}}`))
+			return
+		}
+		w.Header().Set("Retry-After", "10")
+		w.WriteHeader(http.StatusServiceUnavailable)
+	}))
+	t.Cleanup(s.Close)
+	t.Setenv("TICKETING_TOKEN", "")
+	t.Setenv("TICKETING_PASSWORD", "x")
+	line := fail(t, "", "cluster", "status", "--url", s.URL, "--email", "op@example.org")
+	if !strings.Contains(line, "including some with accounts") || !strings.Contains(line, "cluster status --data") {
+		t.Error(line)
+	}
+}
+
 func TestClusterChanges(t *testing.T) {
 	changes := statuses(t, twoNodes(func(n *domain.NodeStatus) { n.Leaders = 0 }))
 	for _, tc := range []struct{ args, prints, asks string }{

@@ -20,31 +20,51 @@ const (
 	quorumCheckTimeout = 2 * time.Second // for one request for the leaderless shards
 )
 
+// accountsService is the service that a sign-in writes to.
+const accountsService = "users"
+
 // errNoMajority is the error of a command that cannot run because the cluster has no quorum.
 type errNoMajority struct {
 	url        string
 	leaderless int
 }
 
+const quorumAdvice = "Restart the other nodes. To see a node's status without signing in, run cluster status --data " +
+	"DIRECTORY on its machine. If the other nodes are permanently lost, see ticketing cluster recover --help"
+
 func (e errNoMajority) Error() string {
 	return fmt.Sprintf("no majority: %s sees no leader for %s, including the control service, so sign-ins and "+
-		"writes are unavailable. Restart the other nodes. To see a node's status without signing in, run "+
-		"cluster status --data DIRECTORY on its machine. If the other nodes are permanently lost, see "+
-		"ticketing cluster recover --help", e.url, plural(e.leaderless, "shard"))
+		"writes are unavailable. %s", e.url, plural(e.leaderless, "shard"), quorumAdvice)
 }
 
-// controlHasLeader counts the leaderless shards, and reports whether the control service has a leader. If the check
-// fails, it reports true, because the command's own request will give a better error.
-func controlHasLeader(ctx context.Context, api *client.Client) (leaderless int, yes bool) {
+// errNoAccounts is the error of a sign-in that hangs while shards with accounts have no leader. In a cluster with more
+// nodes than replicas, that can happen although the control service has one.
+type errNoAccounts struct{ errNoMajority }
+
+func (e errNoAccounts) Error() string {
+	return fmt.Sprintf("no majority: %s sees no leader for %s, including some with accounts, so signing in fails. %s",
+		e.url, plural(e.leaderless, "shard"), quorumAdvice)
+}
+
+// leaderlessShards returns the names of the shards without a leader. If the check fails, it returns none, because the
+// command's own request will give a better error.
+func leaderlessShards(ctx context.Context, api *client.Client) []string {
 	ctx, cancel := context.WithTimeout(ctx, quorumCheckTimeout)
 	defer cancel()
 	shards, err := api.Leaderless(ctx)
-	none := func(name string) bool { return strings.HasPrefix(name, domain.ServiceControl+"/") }
-	return len(shards), err != nil || !slices.ContainsFunc(shards, none)
+	if err != nil {
+		return nil
+	}
+	return shards
+}
+
+func hasShardOf(shards []string, service string) bool {
+	return slices.ContainsFunc(shards, func(name string) bool { return strings.HasPrefix(name, service+"/") })
 }
 
 // withMajority waits until the control service has a leader, and then calls do. If there is no leader for longer than
-// quorumTimeout, before or during the call, it cancels the call and returns errNoMajority.
+// quorumTimeout, before or during the call, it cancels the call and returns errNoMajority. It returns errNoAccounts
+// if the call lasts that long while a shard of the users service has no leader.
 func (r *remote) withMajority(ctx context.Context, api *client.Client, do func(context.Context) error) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
@@ -56,9 +76,9 @@ func (r *remote) withMajority(ctx context.Context, api *client.Client, do func(c
 		return context.Cause(ctx)
 	}
 	err := do(ctx)
-	var lost errNoMajority
-	if err != nil && errors.As(context.Cause(ctx), &lost) {
-		return lost
+	cause := context.Cause(ctx)
+	if err != nil && (errors.As(cause, new(errNoMajority)) || errors.As(cause, new(errNoAccounts))) {
+		return cause
 	}
 	return err
 }
@@ -69,18 +89,27 @@ func (r *remote) watchMajority(ctx context.Context, api *client.Client, lost con
 	tick := time.NewTicker(quorumPollInterval)
 	defer tick.Stop()
 	since := time.Now()
+	accountsSince := since
 	for ctx.Err() == nil {
-		count, yes := controlHasLeader(ctx, api)
-		if yes {
+		shards := leaderlessShards(ctx, api)
+		if !hasShardOf(shards, domain.ServiceControl) {
 			since = time.Now()
 			if ready != nil {
 				close(ready)
 				ready = nil
 			}
 		} else if time.Since(since) > quorumTimeout {
-			lost(errNoMajority{r.url, count})
+			lost(errNoMajority{r.url, len(shards)})
 			return
 		}
+
+		if ready != nil || !hasShardOf(shards, accountsService) {
+			accountsSince = time.Now()
+		} else if time.Since(accountsSince) > quorumTimeout && !hasShardOf(shards, domain.ServiceControl) {
+			lost(errNoAccounts{errNoMajority{r.url, len(shards)}})
+			return
+		}
+
 		select {
 		case <-tick.C:
 		case <-ctx.Done():

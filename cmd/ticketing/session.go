@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"ticketing/client"
+	"ticketing/domain"
 )
 
 // A session is saved by ticketing login for later commands. There is one file per server, and it has no password.
@@ -89,7 +90,13 @@ func (s *session) resume(ctx context.Context, r remote) (*client.Client, error) 
 		return nil, err
 	}
 	// The session cannot be verified without a quorum, but some commands still work.
-	if _, yes := controlHasLeader(ctx, c); !yes {
+	leaderless := leaderlessShards(ctx, c)
+	if hasShardOf(leaderless, domain.ServiceControl) {
+		return c, nil
+	}
+	if hasShardOf(leaderless, accountsService) {
+		fmt.Fprintln(os.Stderr, "ticketing: some shards with accounts have no leader, so an expired session cannot be "+
+			"renewed. Without signing in, cluster status --data DIRECTORY works on a node's machine.")
 		return c, nil
 	}
 	var refused *client.Error
