@@ -86,6 +86,8 @@ func (pl *planner) reconcile(s *shardState) bool {
 		case r.Stage == domain.StageLeaving:
 		case !pl.staying(r.Node) && !(in && m.Voter), r.Stage == domain.StageVoter && !in:
 			to = domain.StageLeaving
+		case !in && r.Stage == domain.StageAdding && pl.neverOpens(s, r):
+			to = domain.StageLeaving
 		case in && m.Voter && r.Stage == domain.StageAdding && s.groups[r.ID] == nil && pl.staying(r.Node):
 			// This founding voter has no data yet. If the map listed it as a voter, its node would treat the data as
 			// lost.
@@ -100,6 +102,13 @@ func (pl *planner) reconcile(s *shardState) bool {
 		}
 	}
 	return false
+}
+
+// neverOpens reports whether a new replica was assigned before its node reported a retained one, which must take its
+// place.
+func (pl *planner) neverOpens(s *shardState, r *domain.ReplicaPlace) bool {
+	retained := pl.retainedReplica(s, r.Node)
+	return retained != "" && s.p.Replica(retained) == nil
 }
 
 // hasOtherVoter reports whether the map lists a voter other than the given replica.

@@ -178,3 +178,16 @@ func TestMoveOfTheOnlyReplicaIsNotReversed(t *testing.T) {
 	c.m.Replication = 1
 	assert.Equal(t, "the plan", c.plan(), []string{"set stage posts/0 n1 voter-leaving"})
 }
+
+func TestRetainedControlReplicaRejoins(t *testing.T) {
+	for control, want := range map[string]string{
+		"control/0 5: n1* n2.1":        "assign control/0 n3.2",
+		"control/0 5: n1* n2.1 n3.9+!": "set stage control/0 n3.9 adding-leaving",
+	} {
+		c := scene(t, "n1 up", "n2 up", "n3 up", control)
+		c.changeReport("n3", func(r *domain.NodeReport) {
+			r.Groups = append(r.Groups, domain.GroupReport{Service: domain.ServiceControl, ID: "n3.2"})
+		})
+		assert.Equal(t, control, c.plan(), []string{want})
+	}
+}

@@ -205,8 +205,12 @@ func (pl *planner) addMissingReplicas() {
 // during a removal that was then canceled. The node could never learn of a new replica, because it gets the map only
 // through this one. The result is empty for other shards.
 func (pl *planner) retainedReplica(s *shardState, node string) string {
-	for _, g := range pl.alive[node].Groups {
-		if s.control && g.Service == domain.ServiceControl {
+	report := pl.alive[node]
+	if !s.control || report == nil {
+		return ""
+	}
+	for _, g := range report.Groups {
+		if g.Service == domain.ServiceControl {
 			return g.ID
 		}
 	}
