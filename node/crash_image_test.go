@@ -1,5 +1,3 @@
-//go:build !race
-
 package node
 
 import (
@@ -8,6 +6,7 @@ import (
 	"io"
 	"math/rand/v2"
 	"runtime"
+	"sync"
 	"testing"
 	"unique"
 
@@ -101,6 +100,77 @@ func (c *crashImage) mount(t *testing.T) vfs.FS {
 		}
 	}
 	return struct{ vfs.FS }{fs} // wrapped, so that copyTemplate does not fill an empty image
+}
+
+// watchedFS takes a copy of the disk, as a power loss would leave it, before every few writes that matter.
+type watchedFS struct {
+	vfs.FS
+	mem   *storetest.Disk
+	every int
+
+	mu    sync.Mutex
+	count int
+	left  []*crashImage
+}
+
+func (w *watchedFS) look() {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if w.count++; w.count%w.every == 0 {
+		w.left = append(w.left, newCrashImage(w.mem))
+	}
+}
+
+func (w *watchedFS) Create(name string, c vfs.DiskWriteCategory) (vfs.File, error) {
+	w.look()
+	return w.FS.Create(name, c)
+}
+
+func (w *watchedFS) Rename(a, b string) error {
+	w.look()
+	return w.FS.Rename(a, b)
+}
+
+func (w *watchedFS) Remove(name string) error {
+	w.look()
+	return w.FS.Remove(name)
+}
+
+func (w *watchedFS) OpenDir(name string) (vfs.File, error) {
+	w.look()
+	return w.FS.OpenDir(name)
+}
+
+// take returns the copies that were taken since the last call.
+func (w *watchedFS) take() []*crashImage {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	left := w.left
+	w.left = nil
+	return left
+}
+
+// syncedFS also takes copies when something was synced: whatever commits.
+type syncedFS struct{ *watchedFS }
+
+func (s syncedFS) Create(name string, c vfs.DiskWriteCategory) (vfs.File, error) {
+	f, err := s.watchedFS.Create(name, c)
+	return syncedFile{f, s.watchedFS}, err
+}
+
+type syncedFile struct {
+	vfs.File
+	w *watchedFS
+}
+
+func (f syncedFile) Sync() error {
+	defer f.w.look()
+	return f.File.Sync()
+}
+
+func (f syncedFile) SyncData() error {
+	defer f.w.look()
+	return f.File.SyncData()
 }
 
 // This test measures the heap, so it must not run in parallel with others.

@@ -10,7 +10,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
@@ -154,75 +153,4 @@ func TestNewServiceCrash(t *testing.T) {
 	if len(left) < 3 || met[after.newest] < shortrun.Size(2, 1) {
 		t.Errorf("%d crashes, by the format that was reached: %v", len(left), met)
 	}
-}
-
-// watchedFS takes a copy of the disk, as a power loss would leave it, before every few writes that matter.
-type watchedFS struct {
-	vfs.FS
-	mem   *storetest.Disk
-	every int
-
-	mu    sync.Mutex
-	count int
-	left  []*crashImage
-}
-
-func (w *watchedFS) look() {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	if w.count++; w.count%w.every == 0 {
-		w.left = append(w.left, newCrashImage(w.mem))
-	}
-}
-
-func (w *watchedFS) Create(name string, c vfs.DiskWriteCategory) (vfs.File, error) {
-	w.look()
-	return w.FS.Create(name, c)
-}
-
-func (w *watchedFS) Rename(a, b string) error {
-	w.look()
-	return w.FS.Rename(a, b)
-}
-
-func (w *watchedFS) Remove(name string) error {
-	w.look()
-	return w.FS.Remove(name)
-}
-
-func (w *watchedFS) OpenDir(name string) (vfs.File, error) {
-	w.look()
-	return w.FS.OpenDir(name)
-}
-
-// take returns the copies that were taken since the last call.
-func (w *watchedFS) take() []*crashImage {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	left := w.left
-	w.left = nil
-	return left
-}
-
-// syncedFS also takes copies when something was synced: whatever commits.
-type syncedFS struct{ *watchedFS }
-
-func (s syncedFS) Create(name string, c vfs.DiskWriteCategory) (vfs.File, error) {
-	f, err := s.watchedFS.Create(name, c)
-	return syncedFile{f, s.watchedFS}, err
-}
-
-type syncedFile struct {
-	vfs.File
-	w *watchedFS
-}
-
-func (f syncedFile) Sync() error {
-	defer f.w.look()
-	return f.File.Sync()
-}
-
-func (f syncedFile) SyncData() error {
-	defer f.w.look()
-	return f.File.SyncData()
 }
