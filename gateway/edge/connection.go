@@ -56,8 +56,9 @@ type conn struct {
 
 	own *reservation // in the connectionBudget; nil until the server accepts the connection
 
-	// Only the connection's goroutine uses request.
-	request requestState
+	// Only the connection's goroutine uses these.
+	request  requestState
+	buffered bufferedFields
 }
 
 // requestState is what a connection keeps from a request's header until its response is written.
@@ -97,6 +98,13 @@ func requestOf(h *fasthttp.RequestHeader) *fasthttp.RequestCtx {
 
 // Read implements net.Conn.
 func (c *conn) Read(b []byte) (int, error) {
+	c.releaseFields(len(b))
+	n, err := c.readSocket(b)
+	return c.admitFields(b, n), err
+}
+
+// readSocket is Read for bytes that may be encrypted.
+func (c *conn) readSocket(b []byte) (int, error) {
 	if c.isEvicted() { // the server may have replaced the deadline that evict has set
 		return 0, os.ErrDeadlineExceeded
 	}

@@ -61,6 +61,51 @@ func TestLargeHeaderNeedsMemory(t *testing.T) {
 	s.want(s.send("203.0.113.1", "GET /api/used", "Cookie: "+strings.Repeat("x", 8000)+"\r\n\r\n"), http.StatusOK)
 }
 
+// fasthttp parses the fields that have arrived, and keeps them while it waits for the rest.
+func TestUnfinishedHeaderNeedsMemory(t *testing.T) {
+	fields := strings.Repeat("a:\r\n", 3500)
+	names := "tRailer: a"
+	for i := range 3000 {
+		names += fmt.Sprintf(",%x", i)
+	}
+
+	for name, rest := range map[string]string{
+		"fields":        fields,
+		"trailer names": names + "\r\n",
+		"pipelined":     "\r\nGET /api/none HTTP/1.1\r\n" + fields,
+		"trailers":      "Transfer-Encoding: chunked\r\n\r\n0\r\n" + fields,
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := startSmallServer(t, nil)
+			setGrace(s.connections.budget, time.Hour)
+			first := s.send("203.0.113.1", "GET /api/none", rest)
+			poll.Until(t, "the fields are charged", func() bool { return s.connections.used.Load() > 300<<10 })
+
+			defer s.connections.charge(busyConn(t), s.peerClient(first), s.connections.limit/4*3).release()
+			s.want(s.send("203.0.113.1", "GET /api/none", rest), http.StatusServiceUnavailable)
+
+			first.Close()
+			poll.Until(t, "the fields are released", func() bool {
+				return s.connections.used.Load() == s.connections.limit/4*3
+			})
+		})
+	}
+}
+
+func TestBodyOfShortLinesArrivesUnderPressure(t *testing.T) {
+	size := func(c *Call) error { return c.Reply(http.StatusOK, len(c.PostBody())) }
+	s := startSmallServer(t, nil, Route{Method: "POST", Pattern: "/api/size", Handler: size, IgnoreCookie: true})
+	const lines = 20_000
+	nc := s.send("203.0.113.1", "POST /api/size", fmt.Sprintf("Content-Length: %d\r\n\r\n", 2*lines))
+	s.await(s.bodies.ordinary, 1, 0)
+
+	defer s.connections.charge(busyConn(t), s.peerClient(nc), s.connections.limit/4*3).release()
+	for range lines / 4000 {
+		_, _ = io.WriteString(nc, strings.Repeat("a\n", 4000))
+	}
+	s.want(nc, http.StatusOK)
+}
+
 func TestFormOfManyFieldsNeedsMemory(t *testing.T) {
 	accept := func(c *Call, _ *Form) error { return c.NoContent(nil) }
 	s := startSmallServer(t, nil, Route{Method: "POST", Pattern: "/api/form", Form: accept, IgnoreCookie: true})

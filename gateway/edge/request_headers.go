@@ -12,16 +12,21 @@ const (
 	headerAllowance = 12 << 10
 	// headerTurnover is the cost of all headers after which a request's buffers are replaced, on average.
 	headerTurnover = 64 << 10
+	// recordCost is what fasthttp takes for a field, a cookie, a query parameter or the name of a trailer.
+	recordCost = 128
 )
 
 // headerCost returns the memory that a header takes once it is parsed. fasthttp copies its text up to four times, and
 // has a record for each field, cookie and query parameter. A header of 16 KiB can therefore take a megabyte.
 func headerCost(h *fasthttp.RequestHeader) int64 {
-	const copies, perRecord = 4, 128
+	const copies = 4
 	fields := h.RawHeaders()
 	target := h.RequestURI()
 	records := bytes.Count(fields, []byte("\n")) + bytes.Count(fields, []byte(";")) + bytes.Count(target, []byte("&"))
-	return int64(copies*(len(fields)+len(target)) + perRecord*records)
+	for range h.Trailers() {
+		records++
+	}
+	return int64(copies*(len(fields)+len(target)) + recordCost*records)
 }
 
 // admitHeader charges the connection for a large header. It reports false if there is no memory for it.

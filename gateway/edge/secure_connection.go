@@ -31,11 +31,12 @@ func newSecureConn(c *conn, config *tls.Config) *secureConn {
 
 // Read implements net.Conn.
 func (c *secureConn) Read(b []byte) (int, error) {
+	c.plain.releaseFields(len(b))
 	n, err := c.replay.read(c.Conn, b)
 	if n > 0 {
 		c.below.undecrypted = 0
 	}
-	return n, c.plain.reportEOF(err)
+	return c.plain.admitFields(b, n), c.plain.reportEOF(err)
 }
 
 // Close implements net.Conn.
@@ -57,7 +58,7 @@ func (m *tlsMeter) Read(b []byte) (int, error) {
 		return 0, errLongTLSMessage
 	}
 
-	n, err := m.conn.Read(b[:min(len(b), maxUndecrypted-m.undecrypted)])
+	n, err := m.readSocket(b[:min(len(b), maxUndecrypted-m.undecrypted)])
 	m.undecrypted += n
 	if m.undecrypted <= m.charged {
 		return n, err

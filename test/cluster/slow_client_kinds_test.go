@@ -44,6 +44,8 @@ func (s *smallSite) slowClients() []slowClient {
 		{name: "silent", raw: true},
 		{name: "unfinished header", send: head("GET /", "Cookie: "+filler(15_000))},
 		{name: "thousands of fields", send: unfinished(post("/api/token", "{}", strings.Repeat("a:\r\n", 3500)+json))},
+		{name: "unfinished fields", send: head("GET /", strings.Repeat("a:\r\n", 3500)+json)},
+		{name: "pipelined fields", send: get("/healthz") + head("GET /", strings.Repeat("a:\r\n", 3500)+json)},
 		{name: "thousands of parameters", send: get("/api/feed?" + strings.Repeat("a&", 7500)), ignores: true},
 		{name: "small body", send: unfinished(post("/api/token", filler(4000), json))},
 		{name: "body of 250 kB", send: unfinished(post("/api/token", filler(250_000), json))},
