@@ -266,12 +266,13 @@ test-processes:
 race-build:
 	CGO_ENABLED=1 nice -n 19 $(GO) list $(RACE) -export -test $(RACE_PACKAGES) $(RACE_SERVERS) >/dev/null
 
-## test-arm64: test the local model's arm64 kernels under emulation, with and without the dot product extension
+## test-arm64: test the arm64 assembly under emulation, with and without the dot product extension
 .PHONY: test-arm64 test-arm64-package
 test-arm64:
 	GOARCH=arm64 $(GO) test -vet=off -c -o bin/encoder-arm64.test ./internal/models/localmodel/encoder
 	qemu-aarch64 -cpu cortex-a72 bin/encoder-arm64.test -kernel multiplyNEON
 	qemu-aarch64 -cpu neoverse-n1 bin/encoder-arm64.test -kernel multiplyDot
+	GOARCH=arm64 $(GO) test -vet=asmdecl -exec qemu-aarch64 ./plugins/host/memimage
 
 ## test-arm64-package: build the arm64 package, and run its demo under emulation
 test-arm64-package: deps

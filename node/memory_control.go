@@ -67,7 +67,7 @@ func (c *memoryControl) adjust(live int64) {
 		c.setLimit()
 	}
 	if c.budget.Limit > 0 && store.UsesGoHeap {
-		c.node.store.LimitMemory(c.budget.storageBeside(live - storage))
+		c.node.store.LimitMemory(c.budget.storageBeside(live - storage + c.node.host.MappedMemory()))
 	}
 }
 
@@ -105,7 +105,7 @@ func (c *memoryControl) collapseHeap() {
 
 // setLimit sets the runtime's soft limit, and warns once if the budget is too small.
 func (c *memoryControl) setLimit() {
-	limit := c.budget.heapLimit(c.node.store.MemoryCapacity())
+	limit := c.budget.heapLimit(c.node.store.MemoryCapacity()) - c.node.host.MappedMemory()
 	needed := c.pacer.softLimit(limit)
 	debug.SetMemoryLimit(needed)
 

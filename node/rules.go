@@ -5,6 +5,8 @@ import (
 	"sync"
 	"time"
 
+	"github.com/cockroachdb/pebble/v2/vfs"
+
 	"ticketing/actors/control"
 	"ticketing/actors/moderation"
 	"ticketing/domain"
@@ -12,6 +14,7 @@ import (
 	"ticketing/plugins/host"
 	"ticketing/plugins/locator"
 	"ticketing/plugins/rules"
+	"ticketing/runtime/store"
 )
 
 // openRules connects the plugin host and the rollout controller to each other and to this node.
@@ -29,6 +32,7 @@ func (n *Node) openRules() error {
 		GoldenCache: n.opts.GoldenCache,
 		Format:      n.members.Format,
 		PoolMemory:  n.opts.Memory.maxRuleInstances(),
+		ImageDir:    n.scriptImageDir,
 		Tripped:     func(trip domain.RuleTrip) { n.rules.Trip(trip) },
 	})
 	n.moderation = moderation.NewClient(n.sys, n.host)
@@ -39,6 +43,18 @@ func (n *Node) openRules() error {
 	n.spamTraining = &spamTraining{node: n}
 	n.scripts = rollout.NewScripts(n.rules, n.host, n.opts.Examples)
 	return nil
+}
+
+// scriptImageDir implements [host.Options.ImageDir]. It leaves the last of the disk's space to the databases. The
+// temporary directory would not do, because it may be in RAM.
+func (n *Node) scriptImageDir() string {
+	if n.opts.FS != vfs.Default {
+		return ""
+	}
+	if u, err := n.opts.FS.GetDiskUsage(n.cfg.Data); err == nil && u.AvailBytes < store.LowSpace(u.TotalBytes) {
+		return ""
+	}
+	return n.cfg.Data
 }
 
 // moduleSource takes the built-in modules from the binary, which saves copying and hashing several megabytes whenever

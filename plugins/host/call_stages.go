@@ -26,7 +26,8 @@ import (
 //  8. returnInstance puts a borrowed instance back into the pool, now that it is known to be usable.
 //  9. recordUsage updates the statistics and the circuit breaker. It comes last, so that the time covers all stages.
 //
-// A call that needs much memory waits for a turn in stage 4, and keeps it until the end: see beforeGrowth.
+// A call that needs much memory waits for a turn in stage 4, and keeps it until the end: see beforeGrowth. If the
+// disk fails to return a script's memory, stages 2 to 5 are repeated once, from a new start.
 func (r *versionRunner) run(ev *evaluation, state domain.RuleState, o *domain.RuleOutcome) (reads []byte) {
 	mayMatch, searchFuel := r.prefilter(&ev.view)
 	if !mayMatch {
@@ -37,6 +38,12 @@ func (r *versionRunner) run(ev *evaluation, state domain.RuleState, o *domain.Ru
 	defer r.endGrowth()
 	began := ev.now
 	verdict, failure := r.attempt(ev, state, searchFuel)
+	if failure == failedHost && r.instance.isDamaged() {
+		r.discardDamaged()
+		r.endGrowth()
+		verdict, failure = r.attempt(ev, state, searchFuel)
+	}
+
 	reads = r.recordOutcome(ev, verdict, failure, o)
 	r.retireIfUnusable(ev, failure)
 	r.returnInstance()
@@ -67,6 +74,9 @@ func (r *versionRunner) attempt(ev *evaluation, state domain.RuleState,
 	r.beginCall(ev, state, searchFuel)
 	timeout, extension := r.timeLimits()
 	verdict, failure = r.invokeGuest(ev, searchFuel, timeout, extension)
+	if r.instance.isDamaged() {
+		verdict, failure = abi.Verdict{}, failedHost
+	}
 	r.endCall(failure)
 	return verdict, failure
 }
@@ -100,6 +110,7 @@ func (r *versionRunner) ensureInstance(ev *evaluation) error {
 		return nil
 	}
 
+	defer offered.snapshot.release()
 	fuel, err := r.replaceInstance(&ev.view, offered.snapshot)
 	if err != nil || !offered.free {
 		r.chargeRestart(ev, fuel)
@@ -108,10 +119,10 @@ func (r *versionRunner) ensureInstance(ev *evaluation) error {
 	return err
 }
 
-// replaceInstance restores an instance from s, or starts one if s is nil. It returns the fuel for that.
+// replaceInstance restores an instance from s, or starts one if that is not possible. It returns the fuel for that.
 func (r *versionRunner) replaceInstance(view *itemView, s *snapshot) (fuel uint64, err error) {
-	if s != nil {
-		return s.fuel(), r.restoreInstance(view, s)
+	if s != nil && r.restoreInstance(view, s) == nil {
+		return s.fuel(), nil
 	}
 
 	err = r.startInstance(view)
@@ -174,7 +185,7 @@ func (r *versionRunner) invokeGuest(ev *evaluation, searchFuel int,
 		return abi.Verdict{}, "bad output: " + err.Error()
 	case verdict.Status == abi.StatusError:
 		return abi.Verdict{}, "guest error " + strconv.FormatUint(uint64(verdict.Code), 10)
-	case in.snapshot != nil && !scriptCards.Restore(in.backing.b):
+	case in.snapshot != nil && !in.restoreHeap():
 		return abi.Verdict{}, "bad pointer"
 	}
 	return verdict, ""
@@ -258,6 +269,8 @@ func (r *versionRunner) retireInstance(ev *evaluation, failure string) {
 	}
 
 	s := r.instance.snapshot
+	s.retain()
+	defer s.release()
 	r.instance.logScriptStop(r.call, failure)
 	r.closeInstance()
 	r.served = 0

@@ -37,6 +37,9 @@ type Options struct {
 	// PoolMemory limits the idle instances of scripts and of spaces' rules, in bytes. It also sets how many calls can
 	// grow their memory by megabytes at the same time. 0 is no limit.
 	PoolMemory int64
+	// ImageDir returns the directory for the files through which a large script's instances share their memory, or ""
+	// if no file may be written now. If nil, each instance has a memory of its own.
+	ImageDir func() string
 }
 
 func (o Options) withDefaults() Options {
@@ -48,6 +51,9 @@ func (o Options) withDefaults() Options {
 	}
 	if o.Tripped == nil {
 		o.Tripped = func(domain.RuleTrip) {}
+	}
+	if o.ImageDir == nil {
+		o.ImageDir = func() string { return "" }
 	}
 	o.Usual = fillLimits(o.Usual, defaultLimits())
 	o.Most = fillLimits(o.Most, maxLimits())
@@ -63,11 +69,11 @@ type Host struct {
 	usage  *usageTracker
 
 	liveInstances atomic.Int64 // started and not yet closed
-	instanceBytes atomic.Int64 // their memory after initialization
+	instanceBytes atomic.Int64 // their memory in the Go heap after initialization
 	loading       sync.Mutex   // held while a rule loads, so that a module is not compiled twice concurrently
 	matching      sync.Mutex   // held while a sharedMatcher is looked up or built
 	goldenResults goldenResults
-	pool          instancePool
+	pool          *instancePool
 	growthTurns   growthTurns
 
 	mu            sync.Mutex
@@ -100,9 +106,7 @@ func New(source domain.ModuleSource, opts Options) *Host {
 		goldenResults: goldenResults{done: map[domain.Digest]goldenResult{}},
 	}
 	h.growthTurns = newGrowthTurns(&h.opts)
-	h.pool.limit = opts.PoolMemory
-	h.pool.entries = map[instanceKey]*poolEntry{}
-	h.pool.spaceBytes = map[string]*int64{}
+	h.pool = newInstancePool(opts.PoolMemory)
 	h.logs = newRuleLogs(h.opts.Log)
 	h.usage = &usageTracker{host: h, accounts: map[accountKey]*account{}}
 	return h
@@ -187,7 +191,7 @@ func (h *Host) open(ctx context.Context, set domain.RuleSet, opts judgeOptions) 
 	return j, nil
 }
 
-// InstanceMemory returns the bytes of guest memory that the live instances started with. It is part of the Go heap.
+// InstanceMemory returns the bytes of guest memory in the Go heap that the live instances started with.
 func (h *Host) InstanceMemory() int64 { return h.instanceBytes.Load() }
 
 // Holds returns the numbers of loaded versions and of live instances.

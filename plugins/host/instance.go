@@ -39,17 +39,40 @@ func (in *instance) markStarted(h *Host) {
 	in.initialMemory = in.memory.Size()
 	in.host = h
 	h.liveInstances.Add(1)
-	h.instanceBytes.Add(int64(in.initialMemory))
+	h.instanceBytes.Add(in.initialHeapBytes())
 }
 
-// memoryBytes returns the capacity of the guest's memory.
-func (in *instance) memoryBytes() int64 { return int64(cap(in.backing.b)) }
+// initialHeapBytes returns how much of the Go heap the guest's memory took after its start.
+func (in *instance) initialHeapBytes() int64 {
+	if in.backing.mapping != nil {
+		return 0
+	}
+	return int64(in.initialMemory)
+}
+
+// memoryBytes returns the RAM that the guest's memory takes, apart from what it shares.
+func (in *instance) memoryBytes() int64 {
+	if m := in.backing.mapping; m != nil {
+		return m.private
+	}
+	return int64(cap(in.backing.b))
+}
 
 func (in *instance) close() {
 	in.module.Close(context.Background())
 	if in.host != nil {
 		in.host.liveInstances.Add(-1)
-		in.host.instanceBytes.Add(-int64(in.initialMemory))
+		in.host.instanceBytes.Add(-in.initialHeapBytes())
+	}
+	in.unmap()
+}
+
+// unmap frees a memory that is outside the Go heap.
+func (in *instance) unmap() {
+	if m := in.backing.mapping; m != nil {
+		in.backing.b = nil
+		m.close()
+		in.snapshot.release()
 	}
 }
 
@@ -161,10 +184,20 @@ func (in *instance) instantiate(v *version, memorySize uint32) error {
 		capacity: uint64(memorySize),
 		aligned:  v.alignsMemory(),
 	}
+	if s := in.snapshot; s != nil && s.image != nil {
+		m, err := newMapping(s.image, v)
+		if err != nil {
+			return err
+		}
+		in.backing.mapping = m
+		s.retain()
+	}
+
 	ctx := experimental.WithMemoryAllocator(context.Background(), in.backing)
 	config := wazero.NewModuleConfig().WithName("").WithStartFunctions()
 	module, err := v.runtime.InstantiateModule(ctx, v.code, config)
 	if err != nil {
+		in.unmap()
 		return err
 	}
 

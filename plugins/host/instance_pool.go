@@ -4,17 +4,22 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
+
+	"ticketing/domain"
 )
 
 // An instancePool lends instances to runners for one call at a time, and keeps the idle ones within a memory limit. The
 // number of a rule's instances therefore follows its concurrent calls, and not the number of shards.
 //
 // Instances are exchanged only between runners with the same instanceKey, which includes the rule's name and so its
-// space. When the pool is full, it closes the least recently used instance. It keeps a script's snapshot, which is much
-// smaller and quick to restore, until snapshots fill half of the pool. A space that holds more than a quarter of a full
-// pool gives up its own instances first, so that it cannot push out those of the others.
+// space. A script also has a snapshot, from which an instance is quick to restore. See [eviction] for a full pool.
+//
+// A host shares its pool with its sandboxes, so that a dry run has the same budget, and needs no instances of its own
+// for the scripts that it leaves unchanged.
 type instancePool struct {
-	limit int64 // in bytes; 0 is none
+	limit       int64        // in bytes; 0 is none
+	mappedBytes atomic.Int64 // see [Host.MappedMemory]
 
 	// All other members, and those of the entries, are guarded by mu.
 	mu            sync.Mutex
@@ -24,6 +29,16 @@ type instancePool struct {
 	snapshotBytes int64
 	clock         uint64 // counts the returned instances
 	evictions     uint64
+	scriptBytes   map[domain.Digest]int64 // see [Host.ScriptMemory]
+}
+
+func newInstancePool(limit int64) *instancePool {
+	return &instancePool{
+		limit:       limit,
+		entries:     map[instanceKey]*poolEntry{},
+		spaceBytes:  map[string]*int64{},
+		scriptBytes: map[domain.Digest]int64{},
+	}
 }
 
 // A poolEntry holds the idle instances and the snapshot for one key.
@@ -37,6 +52,7 @@ type poolEntry struct {
 	snapshot *snapshot      // nil unless the rule is a script
 	usedAt   uint64         // by the pool's clock
 	started  bool           // an instance has started, so the module accepts its configuration
+	needs    int64          // the most bytes that the snapshot and one instance have taken
 	// owed is how many instances the rule has lost by its own fault, and has not yet paid to replace. They failed, or
 	// were evicted because of the size of their own space.
 	owed int
@@ -100,12 +116,29 @@ func (p *instancePool) release(entries ...*poolEntry) {
 	closeInstances(unused)
 }
 
-// remove deletes an entry, and returns its instances. held: mu
-func (p *instancePool) remove(e *poolEntry) (unused []*instance) {
+// empty drops an entry's snapshot, and returns its instances. held: mu
+func (p *instancePool) empty(e *poolEntry) (unused []*instance) {
 	for len(e.idle) > 0 {
 		unused = append(unused, p.takeIdle(e, 0))
 	}
 	p.setSnapshot(e, nil)
+	return unused
+}
+
+// discardSnapshot empties an entry if it still has the given snapshot.
+func (p *instancePool) discardSnapshot(e *poolEntry, s *snapshot) {
+	var unused []*instance
+	p.mu.Lock()
+	if e.snapshot == s {
+		unused = p.empty(e)
+	}
+	p.mu.Unlock()
+	closeInstances(unused)
+}
+
+// remove deletes an entry, and returns its instances. held: mu
+func (p *instancePool) remove(e *poolEntry) []*instance {
+	unused := p.empty(e)
 	delete(p.entries, e.key)
 
 	for _, other := range p.entries {
@@ -127,7 +160,7 @@ func (p *instancePool) hasStarted(e *poolEntry) bool {
 // A loan is what the pool has for a call.
 type loan struct {
 	instance *instance // nil if none is idle
-	snapshot *snapshot // nil if there is none either
+	snapshot *snapshot // nil if there is none either; the borrower releases it
 	// free means that the rule need not pay for a new instance, because it has not caused the lack of one.
 	free bool
 }
@@ -151,6 +184,7 @@ func (p *instancePool) borrow(e *poolEntry) loan {
 	if len(e.idle) == 0 {
 		free := e.owed == 0
 		e.owed = max(e.owed-1, 0)
+		e.snapshot.retain()
 		return loan{snapshot: e.snapshot, free: free}
 	}
 
@@ -172,17 +206,30 @@ func (p *instancePool) noteRetired(e *poolEntry) {
 // put adds an instance that is between two calls, and closes what no longer fits, which may be that instance.
 func (p *instancePool) put(e *poolEntry, in *instance) {
 	p.mu.Lock()
+	if e.snapshot != nil && e.snapshot != in.snapshot && in.snapshot.image != nil { // calls have started it at once
+		p.mu.Unlock()
+		in.close()
+		return
+	}
+
 	p.clock++
 	idle := idleInstance{in, in.memoryBytes() + instanceOverhead, p.clock, currentCPU()}
 	e.idle = append(e.idle, idle)
+	previousUse := e.usedAt
 	e.usedAt = p.clock
 	e.started = true
 	p.count(e, idle.bytes)
 	if e.snapshot == nil {
 		p.setSnapshot(e, in.snapshot)
 	}
+	if len(e.idle) == 1 {
+		p.count(e, e.snapshot.sharedBytes())
+	}
+	if e.snapshot != nil {
+		p.noteScriptBytes(e, idle.bytes+e.snapshot.bytes()+e.snapshot.sharedBytes())
+	}
 
-	evicted := p.evict(e)
+	evicted := eviction{p, e, previousUse}.run()
 	p.mu.Unlock()
 	for _, in := range evicted {
 		in.close()
@@ -190,56 +237,22 @@ func (p *instancePool) put(e *poolEntry, in *instance) {
 	}
 }
 
-// evict makes the pool fit its limit after latest has grown, and returns the instances to close. held: mu
-func (p *instancePool) evict(latest *poolEntry) (evicted []*instance) {
-	for p.limit > 0 && p.bytes > p.limit {
-		overShare := latest.space != "" && *latest.spaceBytes > p.limit/4
-		withInstance, withSnapshot := p.leastRecentlyUsed(func(e *poolEntry) bool {
-			return !overShare || e.space == latest.space
-		})
-
-		p.evictions++
-		if withInstance == nil || (withSnapshot != nil && p.snapshotBytes > p.limit/2) {
-			p.setSnapshot(withSnapshot, nil)
-			continue
-		}
-
-		evicted = append(evicted, p.takeIdle(withInstance, 0))
-		if overShare {
-			withInstance.owed++
-		}
-	}
-	return evicted
-}
-
-// leastRecentlyUsed returns the selected entries with the oldest idle instance and with the oldest snapshot. Either is
-// nil if there is none. The search is linear, but costs far less than replacing an instance. held: mu
-func (p *instancePool) leastRecentlyUsed(selected func(*poolEntry) bool) (withInstance, withSnapshot *poolEntry) {
-	for _, e := range p.entries {
-		if !selected(e) {
-			continue
-		}
-		if len(e.idle) > 0 && (withInstance == nil || e.idle[0].usedAt < withInstance.idle[0].usedAt) {
-			withInstance = e
-		}
-		if e.snapshot != nil && (withSnapshot == nil || e.usedAt < withSnapshot.usedAt) {
-			withSnapshot = e
-		}
-	}
-	return withInstance, withSnapshot
-}
-
 // takeIdle removes and returns an entry's i-th idle instance. held: mu
 func (p *instancePool) takeIdle(e *poolEntry, i int) *instance {
 	idle := e.idle[i]
 	e.idle = slices.Delete(e.idle, i, i+1)
 	p.count(e, -idle.bytes)
+	if len(e.idle) == 0 {
+		p.count(e, -e.snapshot.sharedBytes())
+	}
 	return idle.instance
 }
 
 // setSnapshot replaces an entry's snapshot. Either may be nil. held: mu
 func (p *instancePool) setSnapshot(e *poolEntry, s *snapshot) {
 	growth := s.bytes() - e.snapshot.bytes()
+	s.retain()
+	e.snapshot.release()
 	e.snapshot = s
 	p.snapshotBytes += growth
 	p.count(e, growth)
@@ -251,9 +264,27 @@ func (p *instancePool) count(e *poolEntry, bytes int64) {
 	*e.spaceBytes += bytes
 }
 
-// Evictions returns how many instances and snapshots the host has dropped to stay within [Options.PoolMemory].
-func (h *Host) Evictions() uint64 {
+// noteScriptBytes records what a script's snapshot and one of its instances take. held: mu
+func (p *instancePool) noteScriptBytes(e *poolEntry, bytes int64) {
+	const maxRemembered = 10_000 // every dry run can add some
+	if bytes <= e.needs {
+		return
+	}
+	if len(p.scriptBytes) >= maxRemembered {
+		clear(p.scriptBytes)
+		for _, other := range p.entries {
+			other.needs = 0
+		}
+	}
+
+	e.needs = bytes
+	p.scriptBytes[e.key.script.digest] = bytes
+}
+
+// ScriptMemory returns how many bytes of [Options.PoolMemory] a script needs to keep one instance. It returns 0 for
+// other modules, and for a script that this host has not started.
+func (h *Host) ScriptMemory(d domain.Digest) int64 {
 	h.pool.mu.Lock()
 	defer h.pool.mu.Unlock()
-	return h.pool.evictions
+	return h.pool.scriptBytes[d]
 }

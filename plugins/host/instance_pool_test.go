@@ -163,6 +163,65 @@ func TestPoolClosesTheLeastRecentlyUsedForFree(t *testing.T) {
 	assert.Equal(t, "starts of the first site, which has a snapshot", len(h.Logs("site-0/r", 200)), 1)
 }
 
+// Every item runs the rules in the same order, so the least recently used instance is always the next one needed.
+func TestOnlyScriptsThatDoNotFitAreReplaced(t *testing.T) {
+	const fitting, items = 5, 10
+	for _, space := range []string{"", "site/"} {
+		for _, surplus := range []int{1, 3} {
+			source := hosttest.NewSource()
+			var all []domain.Rule
+			for i := range fitting + surplus {
+				all = append(all, customScript(t, source, fmt.Sprint(space, "r", i),
+					`console.log("started"); export default () => {}`))
+			}
+
+			roomy := hostWithPool(t, source, 0)
+			late(t, roomy, ruleSet(0, all[:fitting]...))
+			h := hostWithPool(t, source, roomy.PoolBytes()+scriptBytes/2) // also has room for the other snapshots
+			j := late(t, h, ruleSet(0, all...))
+			j.Judge(comment("x"), nil)
+
+			before := h.Evictions()
+			for range items {
+				assert.Equal(t, "a failure", failure(j.Judge(comment("x"), nil)), "")
+			}
+			assert.Equal(t, "evictions", h.Evictions()-before, uint64(items*surplus))
+			for _, rule := range all {
+				assert.Equal(t, "starts of "+rule.Name, len(h.Logs(rule.Name, 200)), 1)
+			}
+		}
+	}
+}
+
+func TestSandboxSharesThePool(t *testing.T) {
+	source := hosttest.NewSource()
+	h := hostWithPool(t, source, 3*scriptBytes)
+	unchanged := scriptRule(source, "r", 1)
+	live := late(t, h, ruleSet(1, unchanged))
+	alone := h.PoolBytes()
+
+	sandbox := h.SandboxFor(source)
+	trial := late(t, sandbox, ruleSet(0, unchanged))
+	assert.Equal(t, "the verdict", one(t, trial, comment(rulesets.Word(1)), nil).Action, domain.ActionHold)
+	runs(t, sandbox, "for an unchanged script", 0)
+
+	var changed []domain.Rule
+	for i := range 5 {
+		changed = append(changed, scriptRule(source, fmt.Sprint("new", i), 2))
+	}
+	more := late(t, sandbox, ruleSet(0, changed...))
+	if held := h.PoolBytes(); held <= alone || held > 3*scriptBytes {
+		t.Errorf("the pool has %d bytes, and %d without the sandbox", held, alone)
+	}
+	runs(t, h, "beside the sandbox's scripts", 1)
+
+	trial.Close()
+	more.Close()
+	sandbox.Close()
+	assert.Equal(t, "the pool without the sandbox", h.PoolBytes(), alone)
+	assert.Equal(t, "the live verdict", one(t, live, comment(rulesets.Word(1)), nil).Action, domain.ActionHold)
+}
+
 func TestLargeSiteEvictsOnlyItsOwnInstances(t *testing.T) {
 	source := hosttest.NewSource(hosttest.Boom)
 	h := hostWithPool(t, source, 5*scriptBytes)

@@ -7,9 +7,10 @@ import (
 )
 
 // A linearMemory is a guest's memory. It is in the Go heap like wazero's own, but the host chooses and knows its
-// capacity.
+// capacity. The exception is a script with an image, whose memory is a mapping.
 type linearMemory struct {
-	b []byte
+	b       []byte
+	mapping *mapping // may be nil
 
 	// recycled holds the buffers of evicted instances of the same module, each as a *[]byte. A full pool replaces
 	// instances constantly, and would otherwise keep the garbage collector running. It may be nil.
@@ -25,6 +26,11 @@ type linearMemory struct {
 
 // Allocate implements experimental.MemoryAllocator, for a single instance.
 func (m *linearMemory) Allocate(size, _ uint64) experimental.LinearMemory {
+	if m.mapping != nil {
+		m.b = m.mapping.Bytes()[:0]
+		return m
+	}
+
 	size = max(size, m.capacity)
 	if !m.aligned {
 		m.b = m.emptyBuffer(int(size))
@@ -51,7 +57,9 @@ func (m *linearMemory) emptyBuffer(size int) []byte {
 
 // recycle offers the buffer to the module's next instance. The instance that has used it must be closed.
 func (m *linearMemory) recycle() {
-	m.recycled.Put(new(m.b))
+	if m.mapping == nil {
+		m.recycled.Put(new(m.b))
+	}
 	m.b = nil
 }
 
@@ -59,6 +67,9 @@ func (m *linearMemory) recycle() {
 func (m *linearMemory) Reallocate(size uint64) []byte {
 	if int(size) > cap(m.b) {
 		m.enlarge(int(size))
+	} else if m.mapping != nil && m.runner != nil {
+		m.runner.beforeGrowth(int(size))
+		m.mapping.grow(int64(int(size) - len(m.b)))
 	}
 	m.b = m.b[:size]
 	return m.b
@@ -75,5 +86,5 @@ func (m *linearMemory) enlarge(size int) {
 	m.b = append(m.b, make([]byte, size-len(m.b))...)
 }
 
-// Free leaves the memory to the garbage collector.
+// Free leaves the memory to the garbage collector, or to [instance.close]. wazero also calls it when a guest exits.
 func (*linearMemory) Free() {}

@@ -102,6 +102,10 @@ func (r *versionRunner) startInstance(view *itemView) error {
 	if err != nil {
 		return err
 	}
+	if r.pooled != nil {
+		in = in.shareMemory(r.host, r.loaded.version)
+	}
+
 	r.setInstance(view, in)
 	return nil
 }

@@ -6,8 +6,9 @@ import (
 	"ticketing/domain"
 )
 
-// Sandbox returns a host for one module that is not stored. It has the limits and the compiler of h, but none of its
-// locks, logs or statistics, so the module cannot delay a rule change or trip a circuit breaker. The caller closes it.
+// Sandbox returns a host for one module that is not stored. It has the limits, the compiler and the memory budget of h,
+// but loads modules by itself, and has no logs or statistics. The module therefore cannot delay a rule change or trip a
+// circuit breaker. The caller closes the sandbox.
 func (h *Host) Sandbox(module []byte) *Host {
 	return h.SandboxFor(overlay{h.source, domain.DigestOf(module), module})
 }
@@ -17,7 +18,10 @@ func (h *Host) SandboxFor(source domain.ModuleSource) *Host {
 	opts := h.opts
 	opts.Log = nil
 	opts.Tripped = nil
-	return New(source, opts)
+	sandbox := New(source, opts)
+	sandbox.pool = h.pool
+	sandbox.growthTurns = h.growthTurns
+	return sandbox
 }
 
 // overlay adds one module to a source, which still provides the lists that a config refers to.

@@ -16,7 +16,8 @@ const restoreBytesPerFuel = 4
 // The engine keeps all of its state in its memory, apart from the stack pointer, which is at its initial value between
 // calls. Restoring a snapshot therefore runs no guest code, and gives the same verdicts and fuel as a start.
 type snapshot struct {
-	segments   []segment // the parts of the memory that differ from that of a new instance
+	segments   []segment    // the parts of the memory that differ from that of a new instance
+	image      *scriptImage // takes the place of the segments; may be nil
 	memorySize uint32
 	buffer     uint32
 	bufferSize int
@@ -61,16 +62,27 @@ func (s *snapshot) restore(h *Host, v *version) (*instance, error) {
 		return nil, err
 	}
 
-	memory, _ := in.memory.Read(0, s.memorySize)
-	for _, segment := range s.segments {
-		if _, err := s2.Decode(memory[segment.address:], segment.compressed); err != nil {
-			in.close()
-			return nil, err
-		}
+	if err := s.fill(in.backing); err != nil {
+		in.close()
+		return nil, err
 	}
 
 	in.markStarted(h)
 	return in, nil
+}
+
+// fill gives the memory of a new instance the snapshot's contents.
+func (s *snapshot) fill(m *linearMemory) error {
+	if s.image != nil {
+		return m.mapping.Overlay(s.image.Image)
+	}
+
+	for _, segment := range s.segments {
+		if _, err := s2.Decode(m.b[segment.address:], segment.compressed); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // fuel returns what restoring the snapshot costs.
@@ -80,6 +92,9 @@ func (s *snapshot) fuel() uint64 { return uint64(s.memorySize / restoreBytesPerF
 func (s *snapshot) bytes() (n int64) {
 	if s == nil {
 		return 0
+	}
+	if s.image != nil {
+		return int64(len(s.image.Bytes()) / imageStoredDivisor)
 	}
 	for _, segment := range s.segments {
 		n += int64(len(segment.compressed))

@@ -10,14 +10,18 @@ import (
 // An instanceKey identifies instances that are interchangeable between items. Golden tests check that earlier items do
 // not affect an instance's verdicts.
 type instanceKey struct {
-	loaded *loadedRule
+	loaded *loadedRule       // nil for a script on the shared engine, whose instances can serve any host
+	script ruleKey           // set in its place
 	rule   string            // the name seeds the random numbers during startup
 	limits domain.RuleLimits // the limits that the instance started with
 }
 
 // instanceKey returns the key of the instances that the runner can use.
 func (r *versionRunner) instanceKey() instanceKey {
-	return instanceKey{r.loaded, r.call.rule, r.call.limits}
+	if r.loaded.version.payload != nil {
+		return instanceKey{script: r.loaded.key, rule: r.call.rule, limits: r.call.limits}
+	}
+	return instanceKey{loaded: r.loaded, rule: r.call.rule, limits: r.call.limits}
 }
 
 // spareInstances holds started instances, so that a judge does not have to start one of its own between two items. It

@@ -53,11 +53,26 @@ func (t CardTable) Mark(memory []byte, address, n uint32) {
 // Restore performs the copy that the last call skipped, for the cards that were written since the previous Restore. It
 // reports false if the copy is out of bounds, which only a module with a corrupted memory can cause.
 func (t CardTable) Restore(memory []byte) bool {
+	saved := uint64(binary.LittleEndian.Uint32(memory[t.Address+4:]))
+	return saved <= uint64(len(memory)) && t.restore(memory, memory[saved:], func(int) {})
+}
+
+// RestoreFrom is like Restore, but copies from an earlier state of the memory, and never reads the module's saved heap.
+// It calls restored with an address in each written card.
+func (t CardTable) RestoreFrom(memory, earlier []byte, restored func(address int)) bool {
+	heap := uint64(binary.LittleEndian.Uint32(memory[t.Address:]))
+	return heap <= uint64(len(earlier)) && t.restore(memory, earlier[heap:], restored)
+}
+
+// Clear marks all cards as unwritten.
+func (t CardTable) Clear(memory []byte) { clear(memory[t.cardsAddress():][:numCards]) }
+
+// restore copies the written cards of the heap from saved, which begins with the heap's first byte.
+func (t CardTable) restore(memory, saved []byte, restored func(address int)) bool {
 	operands := memory[t.Address:]
 	heap := uint64(binary.LittleEndian.Uint32(operands))
-	saved := uint64(binary.LittleEndian.Uint32(operands[4:]))
 	size := uint64(binary.LittleEndian.Uint32(operands[8:]))
-	if max(heap, saved)+size > uint64(len(memory)) {
+	if heap+size > uint64(len(memory)) || size > uint64(len(saved)) {
 		return false
 	}
 
@@ -74,6 +89,9 @@ func (t CardTable) Restore(memory []byte) bool {
 		card := (first>>cardLog2 + uint64(i)) << cardLog2
 		from := max(card, heap)
 		to := min(card+cardBytes+maxStoreBytes, heap+size)
-		copy(memory[from:to], memory[saved+from-heap:])
+		if from < to {
+			copy(memory[from:to], saved[from-heap:])
+			restored(int(from))
+		}
 	}
 }

@@ -102,7 +102,7 @@ type spacesWithLists struct {
 // longListSize is the number of domains that take 5.6 MiB, so that two such lists fit.
 const longListSize = 40_000
 
-func succeeds(t *testing.T, err error) {
+func succeeds(t testing.TB, err error) {
 	t.Helper()
 	if err != nil {
 		t.Fatal(err)

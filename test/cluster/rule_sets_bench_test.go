@@ -280,25 +280,25 @@ func compareChecks(b *testing.B, scripts int) {
 		s.step(b, "rules", s.scripts(scripts))
 		servers = append(servers, s)
 	}
-	reportCheckCosts(b, 10_000/(1+scripts/3), servers...)
+	reportCheckCosts(b, 10_000/(1+scripts/3), 64, servers...)
 }
 
 // manyConditions reports the CPU time of a stateless check with 300 conditions, relative to the default rules alone.
 func manyConditions(b *testing.B) {
 	s := startRuleServer(b, Binary(b), "")
 	s.step(b, "rules", func(ctx context.Context) error { return saveConditions(ctx, s.operator, benchmarkConditions(b)) })
-	reportCheckCosts(b, 4_000, s, startRuleServer(b, Binary(b), ""))
+	reportCheckCosts(b, 4_000, 64, s, startRuleServer(b, Binary(b), ""))
 }
 
-// reportCheckCosts sends rounds of n checks over 64 connections to each server in turn. It reports the first server's
+// reportCheckCosts sends rounds of n checks to each server in turn. It reports the first server's
 // median CPU time per check and, if there is a second server, the median ratio to that one's.
-func reportCheckCosts(b *testing.B, n int, servers ...*blog) {
+func reportCheckCosts(b *testing.B, n, connections int, servers ...*blog) {
 	const rounds = 5
 	var micros, ratios []float64
 	for round := range 1 + rounds {
 		var cpu []float64
 		for _, s := range servers {
-			cpu = append(cpu, s.step(b, "checks", s.checker(n, 64, "site")))
+			cpu = append(cpu, s.step(b, "checks", s.checker(n, connections, "site")))
 		}
 		if round > 0 { // the first round grows the heap
 			micros = append(micros, cpu[0]/float64(n)*1e6)
