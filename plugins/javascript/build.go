@@ -49,8 +49,8 @@ type projectFiles struct {
 func Build(s Source) ([]byte, error) {
 	script := s.Project.Script
 	if len(script) > MaxScript {
-		return nil, domain.InvalidField("script", "The script has %d bytes; at most %d are allowed.", len(script),
-			MaxScript)
+		return nil, domain.InvalidField("script", "The script has %d bytes; at most %d are allowed. %s", len(script),
+			MaxScript, sizeAdvice(script))
 	}
 	if before, _, found := strings.Cut(script, "\x00"); found {
 		return nil, domain.InvalidField("script", `%s:%d: The script contains a null character; write it as \0.`,
@@ -60,7 +60,7 @@ func Build(s Source) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	code := runtimeFor(script) + globalsFor(script) + "\x00" + script
+	code := runtimeFor(script) + globalsFor(script) + casingFor(script) + "\x00" + script
 	payload := slices.Concat(declared.metadata(s.Lines), []byte("\x00"+code+"\x00"))
 	if len(payload) > maxPayload {
 		return nil, domain.InvalidField("script", "The script has too many lines.")

@@ -6,6 +6,8 @@ import (
 )
 
 var (
+	//go:embed casing.js
+	casingSource string
 	//go:embed encoding.js
 	encodingSource string
 	//go:embed url_host.js
@@ -15,6 +17,7 @@ var (
 
 	usesURL      = regexp.MustCompile(`\bURL(SearchParams)?\b`)
 	usesEncoding = regexp.MustCompile(`\bText(En|De)coder\b`)
+	passesLocale = regexp.MustCompile(`\btoLocale(Lower|Upper)Case(\(\s*[^\s)]|\.(call|apply)\b)`)
 
 	// moduleSyntax matches what connects these files for tsc and ESLint. In the engine they share one scope.
 	moduleSyntax = regexp.MustCompile(`(?m)^(import .*|export )`)
@@ -33,4 +36,12 @@ func globalsFor(script string) string {
 		return ""
 	}
 	return "{\n" + moduleSyntax.ReplaceAllString(source, "") + "}\n"
+}
+
+// casingFor returns the code that accepts a locale in case conversions, if a script passes one.
+func casingFor(script string) string {
+	if !passesLocale.MatchString(script) {
+		return ""
+	}
+	return "{\n" + casingSource + "}\n"
 }

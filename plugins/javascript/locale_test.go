@@ -39,3 +39,22 @@ func TestLocalesAndTimeZonesAreRefused(t *testing.T) {
 		}
 	}
 }
+
+func TestCaseConversionAcceptsOrdinaryLocales(t *testing.T) {
+	r := start(t, domain.ScriptProject{Script: `export default item => {
+		const locales = JSON.parse(item.text)
+		return { detail: "Iß".toLocaleLowerCase(locales) + "iß".toLocaleUpperCase(locales) }
+	}`})
+	for locales, accepted := range map[string]bool{
+		`"en-US"`: true, `"DE"`: true, `["fr", "tr"]`: true, `[]`: true,
+		`"tr"`: false, `"AZ-Latn"`: false, `["lt", "en"]`: false, `"el"`: false, `"en_US"`: false, `null`: false,
+	} {
+		o := r.run(locales)
+		if accepted && o.Detail != "ißISS" {
+			t.Errorf("%s: %+v, log %q", locales, o, r.log())
+		}
+		if !accepted && (o.Failure == "" || !strings.Contains(r.log(), "locales and options are not supported")) {
+			t.Errorf("%s is not refused: %+v, log %q", locales, o, r.log())
+		}
+	}
+}
