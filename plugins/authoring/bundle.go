@@ -19,27 +19,15 @@ type bundled struct {
 	files  int      // that went into it
 }
 
-// bundle checks the syntax of a script, strips its types and inlines its imports. dir must be absolute.
+// bundle checks the syntax of a script, strips its types and inlines its imports. dir must be absolute, and free of
+// symbolic links.
 func bundle(dir, entry string, warn func(string)) (bundled, error) {
-	result := esbuild.Build(esbuild.BuildOptions{
-		AbsWorkingDir:  dir,
-		EntryPoints:    []string{entry},
-		Outfile:        "bundle.js",
-		Bundle:         true,
-		External:       []string{"ticketing"},
-		Format:         esbuild.FormatESModule,
-		Target:         esbuild.ES2024,
-		Platform:       esbuild.PlatformNeutral,
-		MainFields:     []string{"module", "main"},
-		Charset:        esbuild.CharsetUTF8,
-		Sourcemap:      esbuild.SourceMapExternal,
-		SourcesContent: esbuild.SourcesContentExclude,
-		Metafile:       true,
-		LogLevel:       esbuild.LogLevelSilent,
-		Plugins:        []esbuild.Plugin{{Name: "encodings", Setup: decodeSources}},
-	})
+	result := esbuild.Build(bundleOptions(dir, entry))
 	if len(result.Errors) > 0 {
-		return bundled{}, bundleError(result.Errors)
+		var imports *importGraph
+		if result, imports = bundleForBrowser(dir, entry); len(result.Errors) > 0 {
+			return bundled{}, bundleError(dir, result.Errors, imports)
+		}
 	}
 	for _, m := range result.Warnings {
 		warn(formatDiagnostic(m))
@@ -65,6 +53,42 @@ func bundle(dir, entry string, warn func(string)) (bundled, error) {
 	return b, err
 }
 
+// bundleOptions returns the options that select each package's general build.
+func bundleOptions(dir, entry string, plugins ...esbuild.Plugin) esbuild.BuildOptions {
+	return esbuild.BuildOptions{
+		AbsWorkingDir:  dir,
+		EntryPoints:    []string{entry},
+		Outfile:        "bundle.js",
+		Bundle:         true,
+		External:       []string{"ticketing"},
+		Format:         esbuild.FormatESModule,
+		Target:         esbuild.ES2024,
+		Platform:       esbuild.PlatformNeutral,
+		MainFields:     []string{"module", "main"},
+		Charset:        esbuild.CharsetUTF8,
+		Sourcemap:      esbuild.SourceMapExternal,
+		SourcesContent: esbuild.SourcesContentExclude,
+		Metafile:       true,
+		LogLevel:       esbuild.LogLevelSilent,
+		Plugins:        append(plugins, esbuild.Plugin{Name: "encodings", Setup: decodeSources}),
+	}
+}
+
+// bundleForBrowser uses the browser builds of the packages whose general builds cannot be bundled, and of their
+// dependencies. The other packages keep their general builds, because a browser build can need a DOM.
+func bundleForBrowser(dir, entry string) (esbuild.BuildResult, *importGraph) {
+	var general importGraph
+	failed := esbuild.Build(bundleOptions(dir, entry, general.plugin()))
+
+	imports := &importGraph{pinned: general.workingImports(dir, failed.Errors)}
+	options := bundleOptions(dir, entry, imports.plugin())
+	options.Platform = esbuild.PlatformBrowser
+	options.MainFields = nil                          // the platform's default starts with "browser"
+	options.Conditions = []string{"worker", "module"} // a build for web workers needs no DOM
+	options.Define = map[string]string{"process.env.NODE_ENV": `"production"`, "self": "globalThis"}
+	return esbuild.Build(options), imports
+}
+
 // decodeSources lets esbuild read files that were saved as UTF-16, and makes a bundle independent of line endings.
 func decodeSources(build esbuild.PluginBuild) {
 	build.OnLoad(esbuild.OnLoadOptions{Filter: `\.([cm]?[jt]s|json|txt)$`},
@@ -76,21 +100,6 @@ func decodeSources(build esbuild.PluginBuild) {
 			contents := strings.ReplaceAll(string(text), "\r\n", "\n")
 			return esbuild.OnLoadResult{Contents: &contents, Loader: esbuild.LoaderDefault}, nil
 		})
-}
-
-func bundleError(messages []esbuild.Message) error {
-	var errs []error
-	for _, m := range messages[:min(len(messages), 10)] {
-		errs = append(errs, errors.New(formatDiagnostic(m)))
-	}
-	return errors.Join(errs...)
-}
-
-func formatDiagnostic(m esbuild.Message) string {
-	if at := m.Location; at != nil {
-		return fmt.Sprintf("%s:%d:%d: %s", at.File, at.Line, at.Column+1, m.Text)
-	}
-	return m.Text
 }
 
 // lineOrigins decodes the mappings of a source map (ECMA-426). For each generated line, it returns the file and line

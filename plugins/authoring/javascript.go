@@ -124,6 +124,9 @@ func ScriptFiles(name string) (map[string][]byte, error) {
 func compileScript(entry string) func(context.Context, job) ([]byte, error) {
 	return func(_ context.Context, j job) ([]byte, error) {
 		dir, err := filepath.Abs(j.dir)
+		if err == nil {
+			dir, err = filepath.EvalSymlinks(dir)
+		}
 		if err != nil {
 			return nil, err
 		}
@@ -135,11 +138,17 @@ func compileScript(entry string) func(context.Context, job) ([]byte, error) {
 		if err != nil {
 			return nil, err
 		}
-		if entry == javascript.ScriptFile && b.files == 1 { // keep the author's text, for the editor
-			return buildScript(p, nil)
+
+		var lines []string
+		if entry != javascript.ScriptFile || b.files > 1 { // otherwise, keep the author's text for the editor
+			p.Script = b.script
+			lines = b.lines
 		}
-		p.Script = b.script
-		return buildScript(p, b.lines)
+		module, err := buildScript(p, lines)
+		if e, ok := errors.AsType[*domain.Error](err); ok && len(e.Fields) == 1 { // its Msg speaks of a request
+			return nil, errors.New(e.Fields[0].Message)
+		}
+		return module, err
 	}
 }
 
