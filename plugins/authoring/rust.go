@@ -24,6 +24,9 @@ func compileRust(ctx context.Context, j job) ([]byte, error) {
 	var diagnostics strings.Builder
 	c.Dir = j.dir
 	c.Stderr = &diagnostics
+	if err := remapPaths(ctx, c); err != nil {
+		return nil, err
+	}
 	messages, err := c.Output()
 	if err != nil {
 		return nil, cargoError(diagnostics.String(), err)
