@@ -222,7 +222,7 @@ func Default() Config {
 		TraceRatio:         0.01,
 		PasswordMin:        8,
 		ProgramsIdle:       720 * time.Hour,
-		RulesModuleSize:    4096,
+		RulesModuleSize:    8192,
 		BackupEvery:        24 * time.Hour,
 		BackupKeep:         7,
 		Log:                "info",

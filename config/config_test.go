@@ -170,7 +170,7 @@ func TestModuleSizes(t *testing.T) {
 	if c, err := Load("", []string{fmt.Sprintf("TICKETING_RULES_MODULE_SIZE=%d", domain.MaxModule>>10)}, nil); err != nil || c.RulesModuleSize<<10 != domain.MaxModule {
 		t.Errorf("%d, %v", c.RulesModuleSize, err)
 	}
-	if n := Default().RulesModuleSize << 10; n != domain.UsualModule {
+	if n := Default().RulesModuleSize << 10; n != domain.DefaultModuleSize {
 		t.Errorf("%d bytes by default", n)
 	}
 }

@@ -12,10 +12,13 @@ import (
 // Limits of the plugin registry.
 const (
 	MaxModule     = 16 << 20  // the hard limit for an uploaded module, in bytes
-	UsualModule   = 4 << 20   // the default limit for an uploaded module, in bytes
+	UsualModule   = 4 << 20   // the DefaultModuleSize of release c0643456 and earlier
 	MaxRuleConfig = 256 << 10 // bytes of one rule's JSON config
 	MaxRules      = 32        // rules in a rule set
 )
+
+// DefaultModuleSize is the default limit for an uploaded module, in bytes. Go's runtime alone takes 3 MiB.
+const DefaultModuleSize = 8 << 20
 
 var pluginName = regexp.MustCompile(`^[a-z][a-z0-9-]{0,39}$`)
 

@@ -46,7 +46,7 @@ func TestUploadLimitIsForOperators(t *testing.T) {
 	}
 	op := s.signedIn("op", domain.RoleOperator)
 	got := s.raw(t, "POST /api/plugins/links/versions HTTP/1.1\r\nHost: HOST\r\nCookie: session="+op.cookie+
-		fmt.Sprintf("\r\nContent-Length: %d\r\n\r\n", domain.UsualModule+edge.ModuleExcess+1))
+		fmt.Sprintf("\r\nContent-Length: %d\r\n\r\n", domain.DefaultModuleSize+edge.ModuleExcess+1))
 	if len(got) != 1 || got[0] != 413 {
 		t.Errorf("%v", got)
 	}
@@ -56,7 +56,7 @@ func TestUploadLimitIsForOperators(t *testing.T) {
 func TestModuleSize(t *testing.T) {
 	t.Parallel()
 	for _, setting := range []int{0, 64 << 10, domain.MaxModule} {
-		size := cmp.Or(setting, domain.UsualModule)
+		size := cmp.Or(setting, domain.DefaultModuleSize)
 		m := newMemory()
 		m.Plugins = anyModule{}
 		s := newSiteOf(t, m, func(c *edge.Config) { c.ModuleSize = setting })

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -226,7 +225,6 @@ func (a *app) printCases(cases []authoring.Case, verbose bool) error {
 		return err
 	}
 	var rows [][]string
-	var denied []string
 	failed := 0
 	remembers := false
 	for _, c := range cases {
@@ -242,7 +240,6 @@ func (a *app) printCases(cases []authoring.Case, verbose bool) error {
 		rows = append(rows, []string{state, c.Name, verdict(&c.Outcome), strconv.FormatUint(c.Outcome.Fuel, 10), used,
 			c.Took.Round(100 * time.Nanosecond).String()})
 		remembers = remembers || c.Remembers
-		denied = append(denied, c.Denied...)
 	}
 	head := []string{"", "GOLDEN TEST", "VERDICT", "FIRST-CALL COST", "REPEAT COST", "TIME"}
 	if err := a.table(head, rows); err != nil {
@@ -256,11 +253,8 @@ func (a *app) printCases(cases []authoring.Case, verbose bool) error {
 		fmt.Fprintln(a.out, "\nthe rule's result depends on earlier calls, for example through a global variable "+
 			"or, in Go, map iteration order; use the host's counters and values to keep state")
 	}
-	if len(denied) > 0 {
-		slices.Sort(denied)
-		fmt.Fprintf(a.out,
-			"\nthe rule reads fields that its manifest does not declare, so it does not receive them: %s\n",
-			strings.Join(slices.Compact(denied), ", "))
+	if note := authoring.UndeclaredFields(cases); note != "" {
+		fmt.Fprintln(a.out, "\n"+note)
 	}
 	sum := a.color(green, fmt.Sprintf("%d passed", len(cases)-failed))
 	if failed > 0 {

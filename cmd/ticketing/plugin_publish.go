@@ -102,7 +102,7 @@ func (p *publishCommand) testedArtifact(ctx context.Context, path string, ref oc
 	if a.Module, err = authoring.ReadModule(r.Path); err == nil && domain.DigestOf(a.Module) != r.Digest {
 		err = fmt.Errorf("not published: %s changed while it was being tested", r.Path)
 	}
-	if len(a.Module) > domain.UsualModule {
+	if len(a.Module) > domain.DefaultModuleSize {
 		fmt.Fprintln(p.err, "warning: "+authoring.TooLarge(len(a.Module)))
 	}
 	return a, err

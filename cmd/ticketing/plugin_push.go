@@ -28,6 +28,9 @@ func (a *app) pluginPush() *cobra.Command {
 			if err != nil {
 				return err
 			}
+			if !existed {
+				a.printBuildWarnings(authoring.FieldWarnings(ctx, module))
+			}
 			if asJSON {
 				return a.json(v)
 			}

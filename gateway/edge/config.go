@@ -280,7 +280,7 @@ type Config struct {
 	MemoryLimit     int64            // of the process in bytes; bounds uploads and password hashing; 0 is unlimited
 	Language        string           // of pages if no requested language is available; default "en"
 	SignUpStrict    bool             // sign-up does not reveal whether an email address is taken
-	ModuleSize      int              // maximum size of an uploaded module in bytes; default 4 MiB
+	ModuleSize      int              // maximum size of an uploaded module in bytes; default 8 MiB
 	AnalyzeKeys     []AnalyzeKey     // for the Perspective API; if empty and with Dev, local clients need no key
 	OIDC            OIDCConfig       // single sign-on
 	AnalyzeKeep     bool             // store the scores that Perspective API clients suggest
@@ -318,7 +318,7 @@ func (c *Config) Complete() error {
 		c.PasswordMin = domain.MinPassword
 	}
 	if c.ModuleSize == 0 {
-		c.ModuleSize = domain.UsualModule
+		c.ModuleSize = domain.DefaultModuleSize
 	}
 	if c.Limits == 0 {
 		c.Limits = 1

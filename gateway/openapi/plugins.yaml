@@ -44,7 +44,7 @@ paths:
         resumes it. If it was rejected, the server checks it again. A version that has passed its checks does not count
         toward the rate limit again.
 
-        The request times out after 60 seconds. The maximum module size is 4 MiB by default; the `rules.module_size`
+        The request times out after 60 seconds. The maximum module size is 8 MiB by default; the `rules.module_size`
         setting can change it, up to 16 MiB.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:

@@ -322,7 +322,7 @@
 //	limits        Resource limits. A manifest can lower the defaults (10 million units of fuel, 20 ms, 1,000 host
 //	              calls) and raise the memory limit. An operator must allow any other increase in the rule's limits.
 //	              With "x-limits": "large" in config, the defaults are 200 million units of fuel, 2 billion for
-//	              startup, and 32 MiB. Golden tests get the fuel that the manifest requests. See domain.RuleLimits.
+//	              startup, and 32 MiB. Golden tests get all limits that the manifest requests. See domain.RuleLimits.
 //	golden        Golden tests. They must pass on a server before the version can run there. Each test runs on a fresh
 //	              instance and on one that has run other tests, and must get the same verdict on both. See
 //	              domain.GoldenTest.

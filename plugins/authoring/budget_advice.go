@@ -17,6 +17,11 @@ const shortText = 500
 
 // advise sets the grant and the warnings from the measurements. most has the highest limits that an operator can set.
 func (b *Budget) advise(m domain.Manifest, most domain.RuleLimits) {
+	b.Grant = host.NeedGrant(m, b.Limits)
+	for _, gap := range b.Grant.Beyond(b.Limits) {
+		b.warnf("the tests ran with the requested %s of %d, but the rule gets %d without a grant", gap.Limit, gap.Asked,
+			gap.Granted)
+	}
 	if b.StartFuel > b.Limits.InitFuel {
 		b.warnf("the rule needs %d fuel to start, and gets %d", b.StartFuel, b.Limits.InitFuel)
 		b.Grant.InitFuel = min(withMargin(b.StartFuel), most.InitFuel)
@@ -32,9 +37,14 @@ func (b *Budget) advise(m domain.Manifest, most domain.RuleLimits) {
 
 		switch {
 		case t.Failure == "fuel":
-			b.warnf("the rule runs out of fuel on %s; the longest needs more than an operator can grant", text)
+			reader := "the rule"
+			if name := javascript.PackageIn(t.Log); name != "" {
+				reader = "the package " + name
+			}
+			b.warnf("the rule runs out of fuel on %s; the longest needs more than an operator can grant, so let %s "+
+				"read only the start of a long text", text, reader)
 		case t.Failure != "":
-			b.warnf("the rule fails on %s: %s", text, cmp.Or(t.Log, t.Failure))
+			b.warnf("the rule fails on %s: %s", text, t.explanation)
 		case t.FailsAt > 0:
 			b.warnf("the rule runs out of fuel on %s", text)
 			b.Grant.Fuel = max(b.Grant.Fuel, min(withMargin(t.Fuel), most.Fuel))
@@ -57,12 +67,14 @@ func (d *Deployment) grantAdvice(m domain.Manifest, needed domain.RuleLimits) st
 	switch {
 	case largeLimitsSuffice(m, needed) && d.Limits == (domain.RuleLimits{}):
 		return largeLimitsAdvice
+	case d.SettingsFile == "" && !isOnlyFuel(needed):
+		return "a space's rules cannot get higher limits, so deploy the rule for the whole server if it needs them"
 	case d.SettingsFile == "":
 		return "a space's rules cannot get more fuel, so let the rule read only the start of a long text"
 	}
 
 	limits, _ := json.Marshal(needed) // it has only numbers
-	advice := fmt.Sprintf(`grant more fuel with "limits": %s in %s`, limits, d.SettingsFile)
+	advice := fmt.Sprintf(`grant %s with "limits": %s in %s`, describeGrant(needed), limits, d.SettingsFile)
 	if len(needed.Beyond(needed.Least(m.Limits))) > 0 {
 		advice += ", and in plugin.json, whose limits are lower"
 	}
@@ -73,8 +85,19 @@ const largeLimitsAdvice = `to get the fuel for libraries, add "x-limits": "large
 
 // largeLimitsSuffice reports whether a rule only has to ask for the large limits.
 func largeLimitsSuffice(m domain.Manifest, needed domain.RuleLimits) bool {
-	fitsLarge := needed.Least(host.LargeLimits())
-	return !host.HasLargeLimits(m) && host.TestLimits(m) == (domain.RuleLimits{}) && len(needed.Beyond(fitsLarge)) == 0
+	fitsLarge := isOnlyFuel(needed) && len(needed.Beyond(host.LargeLimits())) == 0
+	return fitsLarge && !host.HasLargeLimits(m) && m.Limits.Fuel == 0 && m.Limits.InitFuel == 0
+}
+
+func isOnlyFuel(l domain.RuleLimits) bool {
+	return l == domain.RuleLimits{Fuel: l.Fuel, InitFuel: l.InitFuel}
+}
+
+func describeGrant(needed domain.RuleLimits) string {
+	if isOnlyFuel(needed) {
+		return "more fuel"
+	}
+	return "higher limits"
 }
 
 // grantAdvice says how a rule gets the limits that it needs.
@@ -92,6 +115,9 @@ func grantAdvice(m domain.Manifest, needed domain.RuleLimits) string {
 	}
 	grant := fmt.Sprintf("an operator grants it with: ticketing plugin activate %s VERSION%s", cmp.Or(m.Name, "NAME"),
 		&flags)
+	if needed.Fuel == 0 && needed.InitFuel == 0 {
+		return grant
+	}
 	if requested.Fuel >= needed.Fuel && requested.InitFuel >= needed.InitFuel {
 		return "plugin.json requests enough fuel; " + grant
 	}

@@ -55,7 +55,7 @@ func Inspect(ctx context.Context, path string) (Inspection, error) {
 		Exports: []string{},
 		Needs:   []string{},
 	}
-	if len(module) > domain.UsualModule {
+	if len(module) > domain.DefaultModuleSize {
 		in.Large = TooLarge(len(module))
 	}
 	if m, err := meter.Inspect(module, meter.Limits{CallDepth: 4096, ModuleBytes: len(module)}); err == nil {
@@ -90,9 +90,9 @@ func Inspect(ctx context.Context, path string) (Inspection, error) {
 
 // TooLarge returns advice for a module that exceeds the default size limit.
 func TooLarge(size int) string {
-	return fmt.Sprintf("the module is %.1f MiB, and a server accepts at most %d MiB unless rules.module_size is "+
-		"raised: strip debug information, "+
-		"for example with -ldflags=-s in Go or strip = true in Cargo.toml", float64(size)/(1<<20), domain.UsualModule>>20)
+	return fmt.Sprintf("the module is %.1f MiB, and a server accepts at most %d MiB by default; use fewer or smaller "+
+		"dependencies, or ask the operator to set rules.module_size to at least %d", float64(size)/(1<<20),
+		domain.DefaultModuleSize>>20, (size+1023)>>10)
 }
 
 func (in *Inspection) describe(m *meter.Module) {

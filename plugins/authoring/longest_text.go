@@ -14,6 +14,7 @@ import (
 	"ticketing/internal/rules/ruleitem"
 	"ticketing/plugins/abi"
 	"ticketing/plugins/host"
+	"ticketing/plugins/javascript"
 )
 
 // prose stands for ordinary content. It has what rules often look at: numbers, a link and characters beyond Latin-1.
@@ -39,7 +40,7 @@ type Budget struct {
 	Limits    domain.RuleLimits `json:"limits"` // without an operator's grant, unless a [Deployment] has one
 	StartFuel uint64            `json:"startFuel,omitzero"`
 	Texts     []LongText        `json:"texts,omitzero"`
-	Grant     domain.RuleLimits `json:"grant,omitzero"` // the fuel that would suffice, where Limits does not
+	Grant     domain.RuleLimits `json:"grant,omitzero"` // the limits that would suffice, where Limits does not
 	Warnings  []string          `json:"warnings,omitzero"`
 
 	startErr error // why the rule does not start, even with the most fuel
@@ -57,6 +58,8 @@ type LongText struct {
 	Log     string        `json:"log,omitzero"` // the last error that the rule logged
 	// FailsAt is about the length from which the rule fails under the budget's limits, or 0 if it does not.
 	FailsAt int `json:"failsAt,omitzero"`
+
+	explanation string // of Failure, with the next step
 }
 
 // Subject returns what was tried, such as "comment" or "edited post".
@@ -122,7 +125,8 @@ func (b *bench) newBudget(granted domain.RuleLimits) (_ *Budget, most domain.Rul
 
 func (b *Budget) notStarted(err error) *Budget {
 	b.startErr = err
-	b.warnf("the longest text was not tried, because the rule does not start: %s", message(err))
+	why := strings.TrimSpace(message(err) + " " + javascript.PackageAdvice(message(err)))
+	b.warnf("the longest text was not tried, because the rule does not start: %s", why)
 	return b
 }
 
@@ -219,6 +223,7 @@ func (t *lengthTrial) measure(ctx context.Context, result LongText) LongText {
 	result.Took = time.Duration(o.Micros) * time.Microsecond
 	result.Failure = o.Failure
 	result.Log = logged
+	result.explanation = t.gauge.Explain(o.Failure, logged)
 	if o.Failure == "" && o.Fuel <= t.usual {
 		return result
 	}

@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"ticketing/domain"
 	"ticketing/internal/importer/labels"
@@ -14,6 +15,7 @@ import (
 	"ticketing/internal/textfile"
 	"ticketing/plugins/abi"
 	"ticketing/plugins/host"
+	"ticketing/plugins/javascript"
 )
 
 // Report is the result of testing a rule.
@@ -25,7 +27,7 @@ type Report struct {
 	Failed   int             `json:"failed"` // golden tests that did not pass
 	Budget   *Budget         `json:"budget"`
 	Data     *Score          `json:"data,omitzero"`
-	Warnings []string        `json:"warnings,omitempty"` // of the build; set even if a later step returns an error
+	Warnings []string        `json:"warnings,omitempty"` // about the module; set even if a later step returns an error
 }
 
 // Data describes the labeled examples on which a rule is tested.
@@ -58,6 +60,9 @@ func Test(ctx context.Context, path string, data *Data) (Report, error) {
 	if err != nil {
 		return r, err
 	}
+	if len(module) > domain.DefaultModuleSize {
+		r.Warnings = append(r.Warnings, TooLarge(len(module)))
+	}
 	b, err := open(module)
 	if err != nil {
 		return r, fmt.Errorf("%s: %s", path, message(err))
@@ -75,7 +80,7 @@ func Test(ctx context.Context, path string, data *Data) (Report, error) {
 				limits.InitFuel, grantAdvice(b.manifest, r.Budget.Grant))
 		}
 		if errors.Is(r.Budget.startErr, host.ErrStartupFuel) { // it also says that no grant would help
-			err = r.Budget.startErr
+			err = errors.New(strings.TrimSpace(message(r.Budget.startErr) + " " + javascript.BlameSize(module)))
 		}
 		return r, fmt.Errorf("%s: %s", path, message(err))
 	}

@@ -19,6 +19,9 @@ import (
 // cause first and then a long stack trace.
 const maxTrialLogLines = 20
 
+// wantStart is what a golden test expected if its instance did not start.
+const wantStart = "a module that starts"
+
 // A Trial is the result of a golden test. Outcome, Took and Log come from the run on a fresh instance.
 type Trial struct {
 	Case    string
@@ -43,17 +46,29 @@ func (h *Host) Golden(ctx context.Context, d domain.Digest) ([]Trial, error) {
 	if err != nil {
 		return nil, domain.Wrap(op, err)
 	}
-	trials, err := h.runGolden(ctx, d, wasm, h.wordsVersion())
+	trials, err := h.runGolden(ctx, d, wasm, testOptions{words: h.wordsVersion()})
 	return trials, domain.Wrap(op, err)
 }
 
-// runGolden compiles a module and tests it as Golden describes, with the given version of text matching.
-func (h *Host) runGolden(ctx context.Context, d domain.Digest, wasm []byte, matching words.Version) ([]Trial, error) {
+// testOptions select the conditions under which golden tests run.
+type testOptions struct {
+	words    words.Version
+	onlyFuel bool // grant no other limit that the manifest requests; see checkOlderNodes
+}
+
+// runGolden compiles a module and tests it as Golden describes.
+func (h *Host) runGolden(ctx context.Context, d domain.Digest, wasm []byte, o testOptions) ([]Trial, error) {
 	v, err := h.buildVersion(ctx, versionKey{digest: d}, wasm)
 	if err != nil {
 		return nil, err
 	}
 	defer v.close()
+	if o.onlyFuel {
+		h.grantOnlyFuel(v)
+	}
+	done := h.takeMemoryTurn(v)
+	defer done()
+
 	if len(v.golden) == 0 {
 		return nil, h.checkStarts(v)
 	}
@@ -62,7 +77,7 @@ func (h *Host) runGolden(ctx context.Context, d domain.Digest, wasm []byte, matc
 			return nil, err
 		}
 	}
-	return h.runTrials(ctx, v, matching, goldenFuelFor(v.manifest))
+	return h.runTrials(ctx, v, o.words, goldenFuelFor(v.manifest))
 }
 
 // runTrials runs a version's golden tests on fresh instances, and then the passing ones on one shared instance per
@@ -123,6 +138,9 @@ func (h *Host) runOnFreshInstance(ctx context.Context, v *testedVersion, g *doma
 	}
 	t.setFault(fault)
 	explainScriptFailure(v.manifest, t)
+	if t.Fault != nil && (t.Outcome.Failure != "" || t.Fault.Want == wantStart) {
+		t.Fault.Got = s.runner.call.withNextStep(t.Fault.Got)
+	}
 	return err
 }
 
@@ -238,7 +256,7 @@ func (s *standaloneRunner) runGoldenCase(ctx context.Context, g *domain.GoldenTe
 				return nil, e
 			}
 			if err != nil {
-				return &domain.GoldenFault{Want: "a module that starts", Got: userMessage(err)}, nil
+				return &domain.GoldenFault{Want: wantStart, Got: userMessage(err)}, nil
 			}
 		}
 

@@ -1,6 +1,9 @@
 package host
 
 import (
+	"context"
+	"slices"
+
 	"ticketing/domain"
 	"ticketing/plugins/javascript"
 )
@@ -18,10 +21,45 @@ func goldenFuelFor(m domain.Manifest) uint64 {
 	return goldenFuel
 }
 
-// TestLimits returns the limits that tests grant in place of an operator: the fuel that the manifest requests. An
-// operator can grant fuel only to a version that has passed its tests.
-func TestLimits(m domain.Manifest) domain.RuleLimits {
-	return domain.RuleLimits{Fuel: m.Limits.Fuel, InitFuel: m.Limits.InitFuel}
+// TestLimits returns the limits that tests grant in place of an operator: all that the manifest requests, which
+// [Host.Effective] lowers to the server's maximums. An operator can grant limits only to a version that has passed its
+// tests.
+func TestLimits(m domain.Manifest) domain.RuleLimits { return m.Limits }
+
+// grantOnlyFuel lowers the limits that a version under test requests to those that it gets with a grant of only fuel.
+func (h *Host) grantOnlyFuel(v *version) {
+	fuel := domain.RuleLimits{Fuel: v.manifest.Limits.Fuel, InitFuel: v.manifest.Limits.InitFuel}
+	v.manifest.Limits = h.Effective(domain.Rule{Limits: fuel}, v.manifest)
+}
+
+// checkOlderNodes returns Invalid if a module that has passed its golden tests would fail them on a node from before
+// cluster format 11, which grants them only fuel. Every node tests the modules of a rule set, and a node on which one
+// fails moderates nothing.
+func (h *Host) checkOlderNodes(ctx context.Context, d domain.Digest, wasm []byte) error {
+	if h.opts.Format == nil || h.opts.Format() >= domain.Format11 {
+		return nil
+	}
+	m, err := h.check(wasm)
+	if err != nil || m.Golden == 0 || NeedGrant(m, h.Effective(domain.Rule{}, m)) == (domain.RuleLimits{}) {
+		return err
+	}
+
+	trials, err := h.runGolden(ctx, d, wasm, testOptions{words: h.wordsVersion(), onlyFuel: true})
+	if domain.KindOf(err) == domain.Invalid || slices.ContainsFunc(trials, func(t Trial) bool { return t.Fault != nil }) {
+		return invalid("The golden tests need the limits that the manifest requests. %s Then upload the module again.",
+			userMessage(domain.NeedsFormat(h.opts.Format(), domain.Format11)))
+	}
+	return err
+}
+
+// takeMemoryTurn lets only one module at a time run its tests with more than the large limits' memory, so that
+// concurrent uploads cannot add up beyond the node's memory budget. The caller must call done.
+func (h *Host) takeMemoryTurn(v *version) (done func()) {
+	if v.pages <= LargeLimits().MemoryPages {
+		return func() {}
+	}
+	h.goldenResults.largeMemory.Lock()
+	return h.goldenResults.largeMemory.Unlock
 }
 
 // closeRunner closes a runner from newGoldenRunner, but keeps a script's instance for the next test. The engine

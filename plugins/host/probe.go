@@ -17,6 +17,9 @@ func (h *Host) Probe(ctx context.Context, d domain.Digest) ([]domain.GoldenFault
 	}
 	faults, err := h.goldenFaults(ctx, d, wasm, h.wordsVersion())
 	if err == nil && len(faults) == 0 {
+		err = h.checkOlderNodes(ctx, d, wasm)
+	}
+	if err == nil && len(faults) == 0 {
 		h.goldenResults.store(d, h.opts.Now(), nil)
 	}
 	return faults, domain.Wrap(op, err)
@@ -30,7 +33,7 @@ func (h *Host) goldenFaults(ctx context.Context, d domain.Digest, wasm []byte,
 		return nil, nil
 	}
 
-	trials, err := h.runGolden(ctx, d, wasm, matching)
+	trials, err := h.runGolden(ctx, d, wasm, testOptions{words: matching})
 	if err != nil {
 		return nil, err
 	}
@@ -62,5 +65,5 @@ func (h *Host) checkStarts(v *version) error {
 	if errors.As(err, &r) && r.badConfig {
 		return nil
 	}
-	return invalid("The module cannot be used: %s", userMessage(err))
+	return invalid("The module cannot be used: %s", c.withNextStep(userMessage(err)))
 }

@@ -9,8 +9,8 @@ import (
 	"ticketing/plugins/authoring"
 )
 
-// warnOfLongContent tries the changed rules on the longest content, as ticketing plugin test does, but with the
-// settings that they would run with. It covers the rules whose modules are in the directory.
+// warnOfLongContent gives the warnings of ticketing plugin test for the changed rules whose modules are in the
+// directory. It tries the longest content with the settings that they would run with.
 func (p *Plan) warnOfLongContent(ctx context.Context) {
 	for _, c := range p.Changes.writes(Rule) {
 		s, on := c.to.(settings)
@@ -23,7 +23,8 @@ func (p *Plan) warnOfLongContent(ctx context.Context) {
 		if p.server.Space == domain.FirstSpace {
 			d.SettingsFile = filepath.Join(p.Dir, settingsDir, c.Name+".json")
 		}
-		for _, warning := range authoring.BudgetWarnings(ctx, local.module, d) {
+		warnings := authoring.FieldWarnings(ctx, local.module)
+		for _, warning := range append(warnings, authoring.BudgetWarnings(ctx, local.module, d)...) {
 			p.Notify(fmt.Sprintf("warning: %s: %s", local.path, warning))
 		}
 	}

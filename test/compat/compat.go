@@ -70,10 +70,19 @@ func (r Release) Keep(t *testing.T, name string, offered []string) {
 		return
 	}
 	for line := range strings.Lines(string(r.Read(t, name))) {
-		if line = strings.TrimSuffix(line, "\n"); !slices.Contains(offered, line) {
+		if line = strings.TrimSuffix(line, "\n"); !slices.Contains(offered, withRaisedDefault(line)) {
 			t.Errorf("release %s has this in %s, and the current code does not: %s", r, name, line)
 		}
 	}
+}
+
+// withRaisedDefault returns a released line with today's default, if that is an upper limit which has been raised. Such
+// a server accepts everything that it did before.
+func withRaisedDefault(line string) string {
+	if before, ok := strings.CutSuffix(line, ` int "4096"`); ok && strings.Contains(line, "rules.module_size ") {
+		return before + ` int "8192"`
+	}
+	return line
 }
 
 // Read returns one of the release's files.

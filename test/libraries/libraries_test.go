@@ -50,7 +50,7 @@ func TestLibrariesHandleTheLongestTexts(t *testing.T) {
 					t.Errorf("%+v", text)
 				}
 			}
-			if info, err := os.Stat(report.Path); err != nil || info.Size() > domain.UsualModule {
+			if info, err := os.Stat(report.Path); err != nil || info.Size() > domain.DefaultModuleSize {
 				t.Errorf("the module exceeds the default of rules.module_size (%v)", err)
 			}
 		})
