@@ -30,6 +30,7 @@ type Backtest struct {
 	Config     json.RawMessage      `json:"config,omitzero"` // omitted in lists, like Report
 	ConfigFrom domain.ConfigSource  `json:"configFrom,omitempty"`
 	Report     *BacktestReport      `json:"report,omitzero"`
+	Limits     *domain.RuleLimits   `json:"limits,omitzero"` // set if they replace the rule's limits
 }
 
 // BacktestReport compares a version's verdicts with the actual decisions. An item counts as caught if the verdict is
@@ -98,6 +99,8 @@ type NewBacktest struct {
 	To     time.Time       `json:"to,omitzero"`
 	CPU    float64         `json:"cpu,omitzero"`
 	Labels []Label         `json:"labels,omitempty"` // at most domain.MaxLabels, one per item
+
+	Limits *domain.RuleLimits `json:"limits,omitzero"` // nil uses the rule's limits
 }
 
 // Label marks an item as good or bad. It identifies the item by its ID or its import key.

@@ -76,6 +76,8 @@ type Backtest struct {
 	ConfigFrom ConfigSource `cbor:"20,keyasint,omitempty" json:"configFrom,omitzero"`
 	// Space is set for a backtest of a space's own rule, which covers only that space's content.
 	Space string `cbor:"38,keyasint,omitempty" json:"space,omitzero"`
+	// Limits replaces the limits of the rule, unless it is nil. It requires [Format11].
+	Limits *RuleLimits `cbor:"1100,keyasint,omitempty" json:"limits,omitzero"`
 }
 
 // BacktestReport compares a candidate's verdicts with the actual decisions. An item counts as caught if the verdict is
@@ -197,6 +199,8 @@ type StartBacktest struct {
 	// ConfigFrom is set by the service. Callers leave it empty.
 	ConfigFrom ConfigSource `cbor:"11,keyasint,omitempty"`
 	Space      string       `cbor:"29,keyasint,omitempty"` // see Backtest.Space; requires Format6
+
+	Limits *RuleLimits `cbor:"1100,keyasint,omitempty"` // see Backtest.Limits; not allowed in a space
 }
 
 // BacktestService runs candidate plugin versions over stored content.

@@ -137,6 +137,9 @@ func (s *service) startBacktest(tx *shard.Tx, c *domain.StartBacktest) (domain.B
 	if err := checkBacktest(c); err != nil {
 		return domain.Backtest{}, err
 	}
+	if c.Limits != nil && tx.Format() < domain.Format11 {
+		return domain.Backtest{}, domain.NeedsFormat(tx.Format(), domain.Format11)
+	}
 
 	v, err := s.testableVersion(tx, c)
 	if err != nil {
@@ -168,6 +171,7 @@ func (s *service) startBacktest(tx *shard.Tx, c *domain.StartBacktest) (domain.B
 		Labels:     c.Labels.Len(),
 		ConfigFrom: c.ConfigFrom,
 		Space:      c.Space,
+		Limits:     c.Limits,
 	}
 	if b.CPU == 0 {
 		b.CPU = defaultCPU
@@ -213,6 +217,9 @@ func checkBacktest(c *domain.StartBacktest) error {
 	}
 	if len(c.Config) > domain.MaxRuleConfig {
 		f.Add("config", "The rule configuration must be at most %d bytes.", domain.MaxRuleConfig)
+	}
+	if c.Limits != nil && c.Space != domain.FirstSpace {
+		f.Add("limits", "A space's rules always have the default limits.")
 	}
 	for _, k := range c.Kinds {
 		if k.String() == "" {

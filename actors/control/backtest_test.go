@@ -8,6 +8,7 @@ import (
 
 	"ticketing/actors/control"
 	"ticketing/domain"
+	"ticketing/runtime/shard"
 )
 
 // queue makes a plugin and queues backtests of it.
@@ -192,4 +193,23 @@ func TestBacktestsAreBounded(t *testing.T) {
 	if _, err := c.StartBacktest(t.Context(), domain.StartBacktest{By: operator, Rule: "links", Digest: waiting.Digest}); domain.KindOf(err) != domain.Conflict {
 		t.Error(err)
 	}
+}
+
+func TestBacktestLimitsNeedFormat11AndTheWholeServer(t *testing.T) {
+	e := newEditing(t, control.Policy{})
+	cmd := domain.StartBacktest{By: operator, Rule: domain.ConditionsRule, Digest: e.builtin,
+		Limits: &domain.RuleLimits{Fuel: 1_000}}
+	b, err := e.StartBacktest(t.Context(), cmd)
+	must(t, err)
+	if stored, err := e.Backtest(t.Context(), b.ID); err != nil || !reflect.DeepEqual(stored.Limits, cmd.Limits) {
+		t.Errorf("stored limits %+v, %v", stored.Limits, err)
+	}
+
+	older, _ := openSpec(t, func() shard.Spec { return control.New(control.Policy{}) },
+		func() int { return domain.Format10 })
+	_, err = older.StartBacktest(t.Context(), cmd)
+	refused(t, err, domain.Conflict, "requires format 11")
+
+	cmd.Space = "chess"
+	e.want("in a space", domain.Invalid)(e.StartBacktest(t.Context(), cmd))
 }

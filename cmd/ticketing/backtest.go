@@ -1,11 +1,13 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	_ "embed"
 	"errors"
 	"fmt"
 	"html/template"
+	"net/http"
 	"os"
 	"os/signal"
 	"strconv"
@@ -22,7 +24,7 @@ import (
 // backtestFlags holds the flags of plugin backtest.
 type backtestFlags struct {
 	config, from, to, html string
-	kinds                  []string
+	kinds, limits          []string
 	cpu                    float64
 	detach                 bool
 	labels                 labelFlags
@@ -99,6 +101,8 @@ running. Use "ticketing plugin backtest-reports" to view or cancel it.`
 		"column of the label file that contains import keys")
 	c.Flags().StringVar(&f.labels.columns.Label, "label", "", "column of the label file that contains the label")
 	meaningFlags(c, &f.labels.columns.Meaning)
+	c.Flags().StringArrayVar(&f.limits, "limit", nil,
+		"set a resource limit for this backtest, such as fuel=400000000; may be repeated (default: the rule's limits)")
 	c.Flags().StringVar(&f.html, "html", "", "also write the report to this file as HTML")
 	c.Flags().BoolVar(&f.detach, "detach", false, "start the backtest and return without waiting for it")
 	return c
@@ -131,8 +135,24 @@ func (f *backtestFlags) request(ctx context.Context, a *app, api *client.Client,
 	if n.Labels, err = f.labels.read(a); err != nil {
 		return n, err
 	}
+	if n.Limits, err = f.changedLimits(ctx, api, name); err != nil {
+		return n, err
+	}
 	n.Digest, err = findVersion(ctx, api, name, version)
 	return n, err
+}
+
+// changedLimits returns the rule's limits with the values of --limit, or nil if there are none.
+func (f *backtestFlags) changedLimits(ctx context.Context, api *client.Client,
+	name string) (*domain.RuleLimits, error) {
+	if len(f.limits) == 0 {
+		return nil, nil
+	}
+	rule, err := api.Rule(ctx, name)
+	if err != nil && !hasStatus(err, http.StatusNotFound) { // a new plugin has no rule yet
+		return nil, err
+	}
+	return &rule.Limits, setLimits(&rule.Limits, f.limits)
 }
 
 // parseTime parses an RFC 3339 time, or a date in UTC. An empty string is the zero time.
@@ -281,6 +301,9 @@ func (a *app) printBacktest(b client.Backtest, html string, asJSON bool) error {
 			from += ": " + display.Printable(excerpt(b.Config))
 		}
 		fmt.Fprintln(a.out, "config: "+from)
+	}
+	if b.Limits != nil {
+		fmt.Fprintln(a.out, "limits: "+cmp.Or(limitsText(*b.Limits), "the server's defaults"))
 	}
 	r := b.Report
 	if r == nil {

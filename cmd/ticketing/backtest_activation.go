@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/http"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -31,7 +32,7 @@ func (a *app) printActivation(ctx context.Context, api *client.Client, b *client
 	report.printImpact()
 }
 
-// activationImpact makes a dry run of giving a rule the version and the config of a backtest.
+// activationImpact makes a dry run of giving a rule the version, the config and the limits of a backtest.
 func activationImpact(ctx context.Context, api *client.Client, b *client.Backtest) (*domain.Impact, error) {
 	draft := domain.DraftRule{Name: b.Rule, Config: b.Config}
 	if err := draft.Active.UnmarshalText([]byte(b.Digest)); err != nil {
@@ -42,8 +43,11 @@ func activationImpact(ctx context.Context, api *client.Client, b *client.Backtes
 	if err == nil {
 		err = keepSettings(&draft, &rule)
 	}
-	if err != nil && domain.KindOf(err) != domain.NotFound {
+	if err != nil && !hasStatus(err, http.StatusNotFound) {
 		return nil, err
+	}
+	if b.Limits != nil {
+		draft.Limits = *b.Limits
 	}
 
 	result, err := api.DryRun(ctx, &domain.DryRun{

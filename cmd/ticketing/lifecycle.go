@@ -70,6 +70,8 @@ func (a *app) pluginShadow() *cobra.Command {
 					return chosen, err
 				})
 		})
+	c.Long = `Run a plugin version in shadow mode, without affecting decisions. To see where it disagrees with the
+rule, run "ticketing plugin stats NAME".`
 	c.Flags().StringVar(&config, "config", "", configUsage)
 	c.Flags().BoolVar(&off, "off", false, "remove the shadow")
 	limitFlag(c, &limits)

@@ -28,7 +28,8 @@ func (a *app) plugin() *cobra.Command {
 		a.pluginCanary(), inSpace(a.pluginPromote()), inSpace(a.pluginActivate()), inSpace(a.pluginWords()),
 		inSpace(a.pluginRollback()), inSpace(a.pluginRetire()), a.pluginResume())
 	addSection(c, "Observe rules", inSpace(a.pluginList()), inSpace(a.pluginHistory()), inSpace(a.pluginLogs()),
-		a.pluginUsage(), inSpace(a.pluginDecisions()), formerly("backtests", inSpace(a.pluginBacktests())))
+		inSpace(a.pluginStats()), a.pluginUsage(), inSpace(a.pluginDecisions()),
+		formerly("backtests", inSpace(a.pluginBacktests())))
 	addSection(c, "Share plugins", a.pluginPublish(), a.pluginInstall(), a.pluginSign(), a.pluginKeys())
 	return c
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/http"
 	"os"
 	"slices"
 
@@ -35,7 +36,7 @@ func (a *app) pluginTrain() *cobra.Command {
 			config := base.Config
 			if r, err := api.Rule(ctx, toxicityRule); err == nil && r.Active != "" {
 				config = r.Config
-			} else if err != nil && domain.KindOf(err) != domain.NotFound {
+			} else if err != nil && !hasStatus(err, http.StatusNotFound) {
 				return err
 			}
 			decided, err := a.decidedLessons(ctx, api)

@@ -182,6 +182,11 @@ components:
           description: |
             Ground-truth labels from an external source, at most one per item. Labels for items that are not stored are
             ignored.
+        limits:
+          oneOf: [{$ref: '#/components/schemas/RuleLimits'}, {type: 'null'}]
+          description: |
+            Replaces all of the rule's limits for this backtest. Defaults to the rule's limits. Values above the
+            server's limits are not accepted, and neither are limits in a space. Requires cluster format 11.
     Label:
       type: object
       description: |
@@ -219,6 +224,7 @@ components:
         endedAt: {$ref: '#/components/schemas/Time'}
         config: {type: object, description: 'The configuration passed to the plugin at initialization. Omitted if there is none, in lists, and in the response that starts the backtest.'}
         configFrom: {type: string, enum: [given, rule, builtin, none], description: 'The source of the configuration: the request (`given`), the rule''s current configuration (`rule`), the default of a built-in rule (`builtin`), or `none`. Omitted for backtests created before the server recorded the source.'}
+        limits: {$ref: '#/components/schemas/RuleLimits', description: The limits that the request has set.}
         report: {$ref: '#/components/schemas/BacktestReport'}
     BacktestReport:
       type: object

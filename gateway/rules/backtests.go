@@ -38,6 +38,7 @@ func backtestOf(b *domain.Backtest, called func(domain.ID) string) api.Backtest 
 		EndedAt:    b.EndedAt,
 		ConfigFrom: b.ConfigFrom,
 		Space:      b.Space,
+		Limits:     b.Limits,
 	}
 	if len(b.Config) > 0 {
 		v.Config = b.Config
@@ -102,6 +103,8 @@ type backtestInput struct {
 	To     time.Time         `json:"to"`
 	CPU    float64           `json:"cpu"`
 	Labels []api.Label       `json:"labels"`
+
+	Limits *domain.RuleLimits `json:"limits"`
 }
 
 // labels validates the request's ground-truth labels, and groups the items into good and bad.
@@ -173,6 +176,15 @@ func (g *Handlers) queueBacktest(c *edge.Call, in *backtestInput) (b domain.Back
 		CPU:    in.CPU,
 	}
 	cmd.Space = c.Slug()
+	cmd.Limits = in.Limits
+	if in.Limits != nil {
+		_, most := g.Services.Plugins.Limits()
+		// The control service also checks the format, but an older leader would drop the field.
+		err := cmp.Or(in.Limits.Within(most), domain.NeedsFormat(g.Format(), domain.Format11))
+		if err != nil {
+			return b, err
+		}
+	}
 	if cmd.Labels, err = in.labels(); err != nil {
 		return b, err
 	}
