@@ -55,7 +55,7 @@ func TestUploadSize(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	large := padded(hosttest.HoldAll, domain.UsualModule+1)
+	large := padded(hosttest.HoldAll, domain.DefaultModuleSize+1)
 	v, _, err := n.rules.Upload(t.Context(), domain.UploadPlugin{By: rollout.System, Name: "links", Module: large})
 	if err != nil || v.State != domain.VersionProbed || v.Size != len(large) {
 		t.Fatalf("%+v, %v", v, err)
@@ -73,9 +73,9 @@ func TestUploadSize(t *testing.T) {
 	if err := n.host.Prepare(t.Context(), set); err != nil {
 		t.Errorf("a module that is there: %v", err)
 	}
-	other := padded(hosttest.RejectAll, domain.UsualModule+1)
+	other := padded(hosttest.RejectAll, domain.DefaultModuleSize+1)
 	_, _, err = n.rules.Upload(t.Context(), domain.UploadPlugin{By: rollout.System, Name: "links", Module: other})
-	if domain.KindOf(err) != domain.TooLarge || !strings.Contains(err.Error(), "4194304 (rules.module_size)") {
+	if domain.KindOf(err) != domain.TooLarge || !strings.Contains(err.Error(), "8388608 (rules.module_size)") {
 		t.Errorf("a new one: %v", err)
 	}
 	all, err := n.rules.Plugins(t.Context())

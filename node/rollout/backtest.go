@@ -88,7 +88,8 @@ func (b *Backtests) StartBacktest(ctx context.Context, c domain.StartBacktest) (
 	if err != nil {
 		return domain.Backtest{}, domain.Wrap(op, err)
 	}
-	j, err := b.OpenCandidate(ctx, &domain.Backtest{Rule: c.Rule, Digest: c.Digest, Config: c.Config, Space: c.Space})
+	candidate := domain.Backtest{Rule: c.Rule, Digest: c.Digest, Config: c.Config, Space: c.Space, Limits: c.Limits}
+	j, err := b.OpenCandidate(ctx, &candidate)
 	if err != nil {
 		return domain.Backtest{}, domain.Wrap(op, err)
 	}
@@ -144,8 +145,8 @@ func (b *Backtests) CancelBacktest(ctx context.Context, by domain.Principal, id 
 	return b.control.CancelBacktest(ctx, by, id)
 }
 
-// OpenCandidate loads the candidate as a single rule that evaluates every item, with the rule's limits and the default
-// failure policy.
+// OpenCandidate loads the candidate as a single rule that evaluates every item, with the default failure policy. It
+// has the rule's limits, unless the backtest has its own.
 func (b *Backtests) OpenCandidate(ctx context.Context, t *domain.Backtest) (domain.Judge, error) {
 	rule := domain.Rule{Name: t.Rule, Active: t.Digest, Version: t.Version, Config: t.Config}
 	versions, err := b.rules.Plugins(ctx)
@@ -175,6 +176,9 @@ func (b *Backtests) OpenCandidate(ctx context.Context, t *domain.Backtest) (doma
 		if r := &set.Rules[i]; r.Name == t.Rule {
 			rule.Limits = r.Limits
 		}
+	}
+	if t.Limits != nil {
+		rule.Limits = *t.Limits
 	}
 	return b.host.OpenUnlogged(ctx, rule)
 }

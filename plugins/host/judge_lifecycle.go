@@ -89,7 +89,7 @@ func (j *judge) startRunner(r *versionRunner, predecessor *judge, generation uin
 	}
 
 	defer r.returnInstance()
-	return r.startInstance(&j.view)
+	return r.call.explainStart(r.startInstance(&j.view))
 }
 
 // retainPooled returns new references to the judge's entries in the pool.

@@ -1,6 +1,7 @@
 package host
 
 import (
+	"errors"
 	"fmt"
 	"regexp"
 	"strings"
@@ -94,4 +95,12 @@ func NeedGrant(m domain.Manifest, granted domain.RuleLimits) (needed domain.Rule
 		}
 	}
 	return needed
+}
+
+// explainStart adds the next step to the error of a start that has exceeded a limit. It returns other errors unchanged.
+func (c *call) explainStart(err error) error {
+	if domain.KindOf(err) != domain.Invalid || exceededLimit(userMessage(err)) == "" {
+		return err
+	}
+	return &domain.Error{Kind: domain.Invalid, Msg: c.withNextStep(userMessage(err)), Err: errors.Unwrap(err)}
 }
