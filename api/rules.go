@@ -27,6 +27,9 @@ type Rule struct {
 	ETag            string            `json:"etag"`
 	// Generation is the generation of the whole rule set. It is set only in responses with a single rule.
 	Generation uint64 `json:"generation,omitzero"`
+	// Warning says that the rule is a script, and that the scripts do not fit in memory. It is set only in responses
+	// with a single rule.
+	Warning string `json:"warning,omitzero"`
 }
 
 // Change returns a RuleChange with the rule's current settings, as a starting point for an update.

@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
+	"fmt"
 	"regexp"
 	"time"
 )
@@ -185,4 +186,21 @@ type PluginService interface {
 	// rule or a copy with another version or configuration.
 	Effective(rule Rule, m Manifest) RuleLimits
 	Try(ctx context.Context, rule Rule, item *Item) (RuleOutcome, []RuleLog, error)
+	// ScriptMemory reports whether the scripts that run on one item fit in this node's memory.
+	ScriptMemory(ctx context.Context) (ScriptMemory, error)
+}
+
+// ScriptMemory compares what scripts need with their share of a node's memory limit, in bytes.
+type ScriptMemory struct {
+	Needed int64
+	Share  int64 // 0 if there is no limit
+}
+
+// Exceeded reports whether some scripts must be loaded again for each item.
+func (m ScriptMemory) Exceeded() bool { return m.Share > 0 && m.Needed > m.Share }
+
+// String returns both sizes in a sentence.
+func (m ScriptMemory) String() string {
+	return fmt.Sprintf("The scripts need %.1f MiB, and the server has %.1f MiB for them.",
+		float64(m.Needed)/(1<<20), float64(m.Share)/(1<<20))
 }

@@ -37,6 +37,7 @@ func (n *Node) openHealth() (err error) {
 		Webhooks:     webhooks.Webhooks,
 		Versions:     n.control.Versions,
 		ListUsage:    n.rules.ListUsage,
+		Scripts:      n.rules.ScriptMemory,
 		Tickets:      n.readModel.Tickets,
 		Queue:        func() domain.QueueSettings { return n.site.Site().QueueSettings() },
 		Address:      func() health.Address { return n.publicAddress(n.listenAddress()) },

@@ -14,6 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"ticketing/client"
+	"ticketing/cmd/ticketing/display"
 	"ticketing/domain"
 	"ticketing/internal/textfile"
 	"ticketing/plugins/host"
@@ -320,6 +321,9 @@ func (a *app) pluginRollback() *cobra.Command {
 func (a *app) printRule(r client.Rule, err error, asJSON bool) error {
 	if err != nil {
 		return err
+	}
+	if r.Warning != "" {
+		defer fmt.Fprintln(a.err, "warning:", display.Printable(r.Warning))
 	}
 	if asJSON {
 		return a.json(r)

@@ -25,9 +25,21 @@ func (a *app) printBudget(b *authoring.Budget) error {
 			return err
 		}
 	}
+	a.printInstanceSize(b)
 
 	for _, warning := range b.Warnings {
 		fmt.Fprintln(a.err, "warning:", display.Printable(warning))
 	}
 	return nil
+}
+
+func (a *app) printInstanceSize(b *authoring.Budget) {
+	const mib = 1 << 20
+	if b.InstanceBytes > 0 {
+		fmt.Fprintf(a.out, "An instance takes %.1f MiB of memory.\n", float64(b.InstanceBytes)/mib)
+	}
+	if b.SharedBytes > 0 {
+		fmt.Fprintf(a.out, "A server on Linux keeps most of it in a shared file, and counts about %.1f MiB.\n",
+			float64(b.SharedBytes)/mib)
+	}
 }

@@ -418,6 +418,7 @@ components:
         suspendedUntil: {$ref: '#/components/schemas/Time', description: When the rule's suspension ends. Present if the active version is quarantined and there is no version to fall back to.}
         etag: {type: string, description: The value to send in `If-Match`.}
         generation: {type: integer, minimum: 0, description: The generation of the whole rule set.}
+        warning: {type: string, description: 'Present if the rule is a script, and the scripts do not fit in the memory of the node that responds. Lists of rules do not have it.'}
     RuleSet:
       type: object
       required: [generation, items]

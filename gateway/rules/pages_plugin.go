@@ -32,6 +32,12 @@ func (p *pluginTop) CanOpen(page string) bool {
 	return (page == "" || p.hasTab(page[1:])) && p.call.MayOpen("/plugins/{name}"+page, p.space)
 }
 
+// ScriptsDoNotFit reports whether the plugin runs a script, and the scripts exceed their share of memory.
+func (p *pluginTop) ScriptsDoNotFit() bool {
+	r := web.FindRule(&p.set, p.Name)
+	return r != nil && scriptMemory(p.call, r, p.Versions).Exceeded()
+}
+
 // pluginTop reads the plugin that the path names, for one of its pages.
 func (g *Handlers) pluginTop(c *edge.Call, tab string) (pluginTop, error) {
 	name, err := c.PathName()

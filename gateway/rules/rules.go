@@ -12,6 +12,7 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
+	"ticketing/plugins/javascript"
 )
 
 func candidateOf(c *domain.Candidate) *api.Candidate {
@@ -125,8 +126,24 @@ func (g *Handlers) sendRule(c *edge.Call, status int, set *domain.RuleSet, name 
 	}
 	v := g.ruleOf(r, versions)
 	v.Generation = set.Generation
+	if usage := scriptMemory(c, r, versions); usage.Exceeded() {
+		v.Warning = usage.String() + " All of them run, but moderation is slower. Turn off a script, or raise the " +
+			"setting “memory”."
+	}
 	c.SetETag(r.Changed)
 	return c.Reply(status, &v)
+}
+
+// scriptMemory returns the zero value unless a rule runs a script. It does so after an error too, which must not make a
+// saved change look failed.
+func scriptMemory(c *edge.Call, r *domain.Rule, versions []domain.PluginVersion) (usage domain.ScriptMemory) {
+	runsScript := slices.ContainsFunc(versions, func(v domain.PluginVersion) bool {
+		return v.Name == r.Name && javascript.IsScript(v.Manifest)
+	})
+	if runsScript && !r.Idle() {
+		usage, _ = c.Rules().ScriptMemory(c.Context())
+	}
+	return usage
 }
 
 func (g *Handlers) GetRule(c *edge.Call) error {

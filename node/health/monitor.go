@@ -42,6 +42,7 @@ type Options struct {
 	Webhooks    func(context.Context) ([]domain.Webhook, error)
 	Versions    func(context.Context) ([]domain.PluginVersion, error)
 	ListUsage   func(context.Context) (rollout.ListUsage, error)
+	Scripts     func(context.Context) (domain.ScriptMemory, error)
 	Tickets     func(context.Context, domain.TicketFilter, domain.Page) (domain.TicketPage, error)
 	Queue       func() domain.QueueSettings
 	Address     func() Address

@@ -80,6 +80,7 @@ func (w *world) leader() *Monitor {
 		Webhooks:    func(context.Context) ([]domain.Webhook, error) { return w.webhooks, w.outage },
 		Versions:    func(context.Context) ([]domain.PluginVersion, error) { return w.versions, w.outage },
 		ListUsage:   func(context.Context) (rollout.ListUsage, error) { return w.lists, w.outage },
+		Scripts:     func(context.Context) (domain.ScriptMemory, error) { return domain.ScriptMemory{}, w.outage },
 		StoppedJobs: func() []domain.StoppedJob { return w.jobs },
 		Erasures:    func(context.Context) ([]domain.ErasureProgress, error) { return w.erasures, nil },
 		Queue:       new(domain.Site).QueueSettings,

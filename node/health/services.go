@@ -59,6 +59,17 @@ func (m *Monitor) checkRules(ctx context.Context) result {
 	if len(r.subjects) > 0 {
 		r.fail("A rule is paused after errors.", "Read the rule's errors, and then activate a version that works, or "+
 			"turn the rule off.", "/plugins/"+r.subjects[0])
+		return r
+	}
+
+	scripts, err := m.Scripts(ctx)
+	if err != nil {
+		return unreadable(domain.CheckRules)
+	}
+	if scripts.Exceeded() {
+		r.addDetail("%s", scripts)
+		r.fail("The scripts do not fit in memory, so moderation is slower.",
+			"Turn off a script, or raise the setting “memory”.", "/plugins")
 	}
 	return r
 }

@@ -12,6 +12,8 @@ import (
 type console interface {
 	domain.RuleConsole
 	ListsNeedFormat10(ctx context.Context, rule domain.Rule) bool
+	PoolMemory() int64
+	ScriptMemory(d domain.Digest) int64
 }
 
 // checkLists refuses a change whose stored lists do not fit in memory, or are too long for the cluster format.

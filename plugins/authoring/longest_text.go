@@ -43,6 +43,11 @@ type Budget struct {
 	Grant     domain.RuleLimits `json:"grant,omitzero"` // the limits that would suffice, where Limits does not
 	Warnings  []string          `json:"warnings,omitzero"`
 
+	// InstanceBytes is the memory of a started instance. SharedBytes estimates what a server on Linux counts for a
+	// large script instead, whose instances share that memory.
+	InstanceBytes int64 `json:"instanceBytes,omitzero"`
+	SharedBytes   int64 `json:"sharedBytes,omitzero"`
+
 	startErr error // why the rule does not start, even with the most fuel
 }
 
@@ -141,6 +146,8 @@ func (b *bench) measureBudget(ctx context.Context, d *Deployment) *Budget {
 	defer gauge.Close()
 
 	budget.StartFuel = gauge.StartFuel
+	budget.InstanceBytes = gauge.Size.Memory
+	budget.SharedBytes = gauge.Size.Shared
 	trial := lengthTrial{gauge: gauge, samples: b.longSamples(), usual: budget.Limits.Fuel, most: most.Fuel}
 	readsEdits := slices.Contains(b.manifest.Fields, "previous_source")
 	for _, t := range []LongText{

@@ -14,6 +14,8 @@
 // take no locks. When the rule set changes, the new judge takes over those that are unchanged, and gets the others from
 // the spares that were started when the set was prepared (spares.go).
 //
+// The instances of a large script map its started memory copy-on-write from one file (script_image.go).
+//
 // A long list is compiled once, and shared by all configurations that have its entries (word_lists.go).
 //
 // # The life of a call

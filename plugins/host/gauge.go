@@ -11,6 +11,7 @@ import (
 // tools, and for one goroutine.
 type Gauge struct {
 	StartFuel uint64 // used to start an instance
+	Size      InstanceSize
 
 	version *version
 	runner  *standaloneRunner
@@ -33,7 +34,7 @@ func (h *Host) OpenGauge(ctx context.Context, wasm, config []byte) (*Gauge, erro
 		v.close()
 		return nil, &domain.Error{Kind: domain.Invalid, Msg: userMessage(err), Err: err}
 	}
-	return &Gauge{StartFuel: s.runner.call.fuelUsed(), version: v, runner: s}, nil
+	return &Gauge{StartFuel: s.runner.call.fuelUsed(), Size: s.runner.instance.size(v), version: v, runner: s}, nil
 }
 
 // Run evaluates an item with empty state and the given fuel. It also returns the last error that the rule logged. The

@@ -17,8 +17,6 @@ const goldenRetryDelay = 15 * time.Second
 // goldenResults caches the results of golden tests, for each module that was uploaded to this node or is in a rule set.
 // They are neither stored nor shared, because another release or machine may get different results.
 type goldenResults struct {
-	largeMemory sync.Mutex // see takeMemoryTurn
-
 	running sync.Mutex // held while golden tests run, so that a module is not tested twice concurrently
 	mu      sync.Mutex
 	done    map[domain.Digest]goldenResult // held: mu

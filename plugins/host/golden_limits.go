@@ -58,8 +58,8 @@ func (h *Host) takeMemoryTurn(v *version) (done func()) {
 	if v.pages <= LargeLimits().MemoryPages {
 		return func() {}
 	}
-	h.goldenResults.largeMemory.Lock()
-	return h.goldenResults.largeMemory.Unlock
+	h.largeTests.Lock()
+	return h.largeTests.Unlock
 }
 
 // closeRunner closes a runner from newGoldenRunner, but keeps a script's instance for the next test. The engine

@@ -75,6 +75,7 @@ type Host struct {
 	goldenResults goldenResults
 	pool          *instancePool
 	growthTurns   growthTurns
+	largeTests    *sync.Mutex // see takeMemoryTurn
 
 	mu            sync.Mutex
 	closed        bool                        // held: mu
@@ -107,6 +108,7 @@ func New(source domain.ModuleSource, opts Options) *Host {
 	}
 	h.growthTurns = newGrowthTurns(&h.opts)
 	h.pool = newInstancePool(opts.PoolMemory)
+	h.largeTests = new(sync.Mutex)
 	h.logs = newRuleLogs(h.opts.Log)
 	h.usage = &usageTracker{host: h, accounts: map[accountKey]*account{}}
 	return h

@@ -263,28 +263,3 @@ func (p *instancePool) count(e *poolEntry, bytes int64) {
 	p.bytes += bytes
 	*e.spaceBytes += bytes
 }
-
-// noteScriptBytes records what a script's snapshot and one of its instances take. held: mu
-func (p *instancePool) noteScriptBytes(e *poolEntry, bytes int64) {
-	const maxRemembered = 10_000 // every dry run can add some
-	if bytes <= e.needs {
-		return
-	}
-	if len(p.scriptBytes) >= maxRemembered {
-		clear(p.scriptBytes)
-		for _, other := range p.entries {
-			other.needs = 0
-		}
-	}
-
-	e.needs = bytes
-	p.scriptBytes[e.key.script.digest] = bytes
-}
-
-// ScriptMemory returns how many bytes of [Options.PoolMemory] a script needs to keep one instance. It returns 0 for
-// other modules, and for a script that this host has not started.
-func (h *Host) ScriptMemory(d domain.Digest) int64 {
-	h.pool.mu.Lock()
-	defer h.pool.mu.Unlock()
-	return h.pool.scriptBytes[d]
-}

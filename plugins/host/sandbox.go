@@ -21,6 +21,7 @@ func (h *Host) SandboxFor(source domain.ModuleSource) *Host {
 	sandbox := New(source, opts)
 	sandbox.pool = h.pool
 	sandbox.growthTurns = h.growthTurns
+	sandbox.largeTests = h.largeTests
 	return sandbox
 }
 

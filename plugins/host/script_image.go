@@ -57,7 +57,7 @@ func (s *snapshot) release() {
 // shareMemory replaces a large script's instance that has just started with one that maps an image. It returns the
 // same instance if that is not possible, for example on a full disk.
 func (in *instance) shareMemory(h *Host, v *version) *instance {
-	if in.snapshot == nil || in.memory.Size() < minImageBytes {
+	if !in.wantsImage() {
 		return in
 	}
 	dir := h.opts.ImageDir()
@@ -76,14 +76,19 @@ func (in *instance) shareMemory(h *Host, v *version) *instance {
 	return mapped
 }
 
-func (in *instance) restoreFromImage(h *Host, v *version, dir string) (*instance, error) {
-	memory := in.backing.b
-	scriptCards.Clear(memory) // or the first call would make the whole heap private
+func (in *instance) wantsImage() bool { return in.snapshot != nil && in.memory.Size() >= minImageBytes }
 
-	// The heap follows the payload, and is followed by the engine's copy of it, whose place the image takes.
+// imageBytes returns how much of a started script's memory its image needs. The heap follows the payload, and is
+// followed by the engine's copy of it. The image takes the place of that copy.
+func (in *instance) imageBytes(v *version) int {
 	heap := javascript.PayloadAddress + len(v.payload) + 8 // at the latest, after its alignment
-	pages := (heap+len(memory))/2/pageSize + 1
-	file, err := memimage.Write(dir, memory[:min(pages*pageSize, len(memory))])
+	size := int(in.memory.Size())
+	return min(((heap+size)/2/pageSize+1)*pageSize, size)
+}
+
+func (in *instance) restoreFromImage(h *Host, v *version, dir string) (*instance, error) {
+	scriptCards.Clear(in.backing.b) // or the first call would make the whole heap private
+	file, err := memimage.Write(dir, in.backing.b[:in.imageBytes(v)])
 	if err != nil {
 		return nil, err
 	}
