@@ -143,6 +143,21 @@ func (i *Impact) Changed() int {
 	return i.Held.Count + i.Rejected.Count + i.Released.Count + i.Queued.Count
 }
 
+// harmfulPercent is the share of the published items that a change may newly stop without a question.
+const harmfulPercent = 2
+
+// Harmful reports whether the change newly stops so much published content that a page asks before saving it.
+func (i *Impact) Harmful() bool { return 100*i.Stopped > harmfulPercent*i.Published }
+
+// Settled reports whether more items of the same kind are unlikely to change the result of Harmful. The count of stopped
+// items must be three standard deviations from that of a change which is just harmful.
+func (i *Impact) Settled() bool {
+	const share = harmfulPercent / 100.0
+	expected := share * float64(i.Published)
+	distance := float64(i.Stopped) - expected
+	return distance*distance > 9*expected*(1-share)
+}
+
 // An ImpactGroup counts items, and has up to [PreviewSamples] of the newest ones.
 type ImpactGroup struct {
 	Count int `json:"count"`

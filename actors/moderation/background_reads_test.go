@@ -67,6 +67,33 @@ func TestPollsDoNotReadUnchangedShards(t *testing.T) {
 	}
 }
 
+func TestRecentCasesBeginWithASmallPage(t *testing.T) {
+	w := newWorld(t)
+	w.rules()
+	author := w.author(0)
+	for i := range firstPageCases + 10 {
+		w.later(time.Second)
+		w.comment(author, fmt.Sprint("Heron ", i))
+	}
+
+	var beforePages []int // the number of cases that each page follows
+	cases := 0
+	for c, err := range w.RecentCases(t.Context(), RecentFilter{}) {
+		switch {
+		case err != nil:
+			t.Fatal(err)
+		case c == nil:
+			beforePages = append(beforePages, cases)
+		default:
+			cases++
+		}
+	}
+
+	if cases != firstPageCases+10 || slices.Max(beforePages) != firstPageCases {
+		t.Errorf("%d cases, and pages after %v of them", cases, beforePages)
+	}
+}
+
 func TestRecentCasesReadAheadOnlyAsExpected(t *testing.T) {
 	w := newWorld(t)
 	w.rules()

@@ -21,6 +21,8 @@ const (
 	recentPageSteps = 256
 	recentSkips     = 2 // decisions that one step examines at most
 	recentPageBytes = 128 << 10
+	// firstPageCases limits a shard's first local page, because a scan yields nothing until it has one of each shard.
+	firstPageCases = 160
 	// maxRecentScan bounds the decisions that one scan examines. Evidence has no index by space.
 	maxRecentScan = 200_000
 )
@@ -64,6 +66,7 @@ type recentQuery struct {
 	Only  domain.ID   `cbor:"5,keyasint,omitzero"`
 	Also  []domain.ID `cbor:"6,keyasint,omitempty"` // more like Only, from [domain.Format8] on
 	local bool
+	first bool // no page of the shard precedes it
 	limit int // of the cases in a local page; 0 is none
 }
 
@@ -235,6 +238,7 @@ func (c Client) RecentCases(ctx context.Context, f RecentFilter) iter.Seq2[*Case
 				First:  slotOf(i, n),
 				End:    slotOf(i+1, n),
 				Before: idAfter(f.Until),
+				first:  true,
 			}}
 		}
 		for examined := uint64(0); ; {
@@ -256,6 +260,7 @@ func (c Client) RecentCases(ctx context.Context, f RecentFilter) iter.Seq2[*Case
 			}
 			next.cases = page.Cases
 			next.query.Before = page.Next
+			next.query.first = false
 			examined += page.Looked
 			if !yield(nil, nil) {
 				return
@@ -289,6 +294,9 @@ func (c Client) recentPage(ctx context.Context, q recentQuery) (Page, error) {
 	}
 	q.local = true
 	q.limit = q.Filter.Expected * 5 / 4 / len(c.sys.Shards(Name)) // a little more than the shard's share
+	if q.first && (q.limit == 0 || q.limit > 4*firstPageCases) {
+		q.limit = firstPageCases
+	}
 	page, err := a.Stale(opRecentCases, &q)
 	if err != nil {
 		return Page{}, err

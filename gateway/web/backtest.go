@@ -20,19 +20,14 @@ const (
 	backtestOnly  = "only" // the value of the button that saves nothing
 )
 
-// askAbovePercent is the share of the published items that a change may newly stop without a question.
-const askAbovePercent = 2
-
 // A Backtest is what a change would do to recent content, for the template "impact".
 type Backtest struct {
 	*domain.Impact        // nil if there is a problem
 	Problem        string // why there is no result
 }
 
-// Harmful reports whether the change newly stops so much published content that a page asks before saving it.
-func (b *Backtest) Harmful() bool {
-	return b.Impact != nil && 100*b.Stopped > askAbovePercent*b.Published
-}
+// Harmful is [domain.Impact.Harmful], and false without a result.
+func (b *Backtest) Harmful() bool { return b.Impact != nil && b.Impact.Harmful() }
 
 // StoppedShare returns the share of the published items that the change newly stops.
 func (b *Backtest) StoppedShare() string { return Share(float64(b.Stopped) / float64(b.Published)) }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 	"sync"
-	"time"
 
 	"ticketing/domain"
 	"ticketing/node/workers"
@@ -84,7 +83,7 @@ func (s *Deployments) DryRun(ctx context.Context, by domain.Principal, space str
 	}
 	defer turn.Unlock()
 
-	result, err := s.run(ctx, by, space, r, impactTimeout, nil)
+	result, err := s.run(ctx, by, space, r, impactPlan{limit: impactTimeout}, nil)
 	return result, domain.Wrap("rollout.DryRun", err)
 }
 
@@ -94,21 +93,24 @@ func (s *Deployments) Backtest(ctx context.Context, by domain.Principal, space s
 	r *domain.DryRun) (domain.DryRunResult, error) {
 	ctx, release := s.requests.Supersede(ctx, backtestKey(by))
 	defer release()
-	return s.forPage(ctx, by, space, r, pageTimeout)
+	return s.forPage(ctx, by, space, r, impactPlan{limit: pageTimeout})
 }
 
-// BacktestBeforeSaving is like Backtest, but has less time, and no other backtest cancels it.
+// BacktestBeforeSaving is like Backtest, but has less time, and ends once its result is [domain.Impact.Settled]. No
+// other backtest cancels it.
 func (s *Deployments) BacktestBeforeSaving(ctx context.Context, by domain.Principal, space string,
 	r *domain.DryRun) (domain.DryRunResult, error) {
 	s.requests.CancelLocal(backtestKey(by))
-	return s.forPage(ctx, by, space, r, savingTimeout)
+	plan := impactPlan{limit: savingTimeout, overtime: savingTimeout * 3 / 4, beforeSaving: true}
+	return s.forPage(ctx, by, space, r, plan)
 }
 
 func backtestKey(by domain.Principal) string { return workers.Key("backtest", by.ID.String()) }
 
-// forPage returns a truncated result after limit. It fails after twice that time, which includes waiting for its turn.
+// forPage returns a truncated result after the plan's limit. It fails after twice that time, which includes waiting for
+// its turn.
 func (s *Deployments) forPage(ctx context.Context, by domain.Principal, space string, r *domain.DryRun,
-	limit time.Duration) (result domain.DryRunResult, err error) {
+	plan impactPlan) (result domain.DryRunResult, err error) {
 	forOperators := func(r domain.DraftRule) bool { return r.Name != domain.ConditionsRule || r.Module != nil }
 	if !by.Moderates(space) || (!by.Operates(space) && slices.ContainsFunc(r.Rules, forOperators)) {
 		return result, domain.Errorf(domain.Forbidden, "")
@@ -117,7 +119,7 @@ func (s *Deployments) forPage(ctx context.Context, by domain.Principal, space st
 		return result, err
 	}
 
-	ctx, cancel := context.WithTimeout(ctx, 2*limit)
+	ctx, cancel := context.WithTimeout(ctx, 2*plan.limit)
 	defer cancel()
 
 	turn := s.spacePages
@@ -127,7 +129,7 @@ func (s *Deployments) forPage(ctx context.Context, by domain.Principal, space st
 	select {
 	case turn <- struct{}{}:
 		defer func() { <-turn }()
-		result, err = s.run(ctx, by, space, r, limit, &s.shown)
+		result, err = s.run(ctx, by, space, r, plan, &s.shown)
 	case <-ctx.Done():
 		err = ctx.Err()
 	}
@@ -139,8 +141,8 @@ func (s *Deployments) forPage(ctx context.Context, by domain.Principal, space st
 
 // run validates changes, and backtests them for a limited time. It takes the result from a cache, unless that is nil.
 func (s *Deployments) run(ctx context.Context, by domain.Principal, space string, r *domain.DryRun,
-	limit time.Duration, cache *impactCache) (result domain.DryRunResult, _ error) {
-	deadline := s.pool.Now().Add(limit)
+	plan impactPlan, cache *impactCache) (result domain.DryRunResult, _ error) {
+	began := s.pool.Now()
 	d := newDraft(s.spaces, s.host, by, space)
 	defer d.sandbox.Close()
 	err := s.pool.Run(ctx, func(t *workers.Throttle) error {
@@ -154,11 +156,9 @@ func (s *Deployments) run(ctx context.Context, by domain.Principal, space string
 		return result, err
 	}
 
-	run := impactRun{draft: d, pool: s.pool, deadline: deadline}
-	run.Excerpts = r.Excerpts
-	result.Impact = &run.Impact
 	if cache == nil {
-		return result, run.all(ctx, r.Items)
+		result.Impact, err = plan.measure(ctx, d, s.pool, r, began)
+		return result, err
 	}
 
 	key := impactKey(d, r)
@@ -166,9 +166,11 @@ func (s *Deployments) run(ctx context.Context, by domain.Principal, space string
 		result.Impact = cached
 		return result, dropUnreadableSamples(ctx, d.rules.moderation, space, cached)
 	}
-	if err := run.all(ctx, r.Items); err != nil {
+	if result.Impact, err = plan.measure(ctx, d, s.pool, r, began); err != nil {
 		return result, err
 	}
-	cache.put(key, result.Impact, s.pool.Now())
+	if !plan.beforeSaving || !result.Impact.Settled() { // a settled one may have ended early
+		cache.put(key, result.Impact, s.pool.Now())
+	}
 	return result, nil
 }

@@ -28,6 +28,9 @@ type impactRun struct {
 	draft    *draft
 	pool     *workers.Pool
 	deadline time.Time
+
+	pair      *rulePair // of the space that was evaluated last, or nil
+	pairSpace string
 }
 
 // A recordedCase is a case with what its stored decision did to the author.
@@ -39,15 +42,15 @@ type recordedCase struct {
 
 func (c *recordedCase) slot() domain.Slot { return c.Item.Author.ID.Slot() }
 
-// all evaluates up to limit recent items.
-func (r *impactRun) all(ctx context.Context, limit int) error {
+// newest evaluates up to limit recent items. It reports whether there may be more.
+func (r *impactRun) newest(ctx context.Context, limit int) (more bool, _ error) {
 	var bySpace map[string][]recordedCase
 	err := r.pool.Borrow(ctx, func(t *workers.Throttle) (err error) {
 		bySpace, err = r.read(ctx, t, limit)
 		return err
 	})
 	if err != nil {
-		return err
+		return false, err
 	}
 
 	for _, slug := range slices.Sorted(maps.Keys(bySpace)) {
@@ -55,10 +58,11 @@ func (r *impactRun) all(ctx context.Context, limit int) error {
 			break
 		}
 		if err := r.oneSpace(ctx, slug, bySpace[slug]); err != nil {
-			return err
+			return false, err
 		}
+		limit -= len(bySpace[slug])
 	}
-	return nil
+	return limit == 0, nil
 }
 
 // expired reports whether the time is up, and then marks the result as truncated.
@@ -68,10 +72,11 @@ func (r *impactRun) expired() bool {
 	return late
 }
 
-// read returns the most recent cases by space, newest first.
+// read returns the most recent cases by space, newest first. It leaves half of the time for evaluating them.
 func (r *impactRun) read(ctx context.Context, t *workers.Throttle, limit int) (map[string][]recordedCase, error) {
 	bySpace := map[string][]recordedCase{}
 	size := 0
+	stop := t.Time().Add(r.deadline.Sub(t.Time()) / 2)
 	filter := moderation.RecentFilter{Space: r.draft.space, Expected: limit, Outcomes: true}
 	for c, err := range r.draft.rules.moderation.RecentCases(ctx, filter) {
 		if err != nil {
@@ -80,6 +85,10 @@ func (r *impactRun) read(ctx context.Context, t *workers.Throttle, limit int) (m
 		if c == nil {
 			if err := t.Wait(ctx); err != nil {
 				return nil, err
+			}
+			if len(bySpace) > 0 && t.Time().After(stop) {
+				r.Truncated = true
+				break
 			}
 			continue
 		}
@@ -116,11 +125,13 @@ func (r *impactRun) oneSpace(ctx context.Context, slug string, cases []recordedC
 		return err
 	}
 
-	pair, err := r.draft.openPair(ctx, &space)
-	if err != nil {
-		return err
+	if r.pair == nil || r.pairSpace != slug {
+		r.closePair()
+		if r.pair, err = r.draft.openPair(ctx, &space); err != nil {
+			return err
+		}
+		r.pairSpace = slug
 	}
-	defer pair.close()
 
 	slices.Reverse(cases)
 	slices.SortStableFunc(cases, func(a, b recordedCase) int {
@@ -131,12 +142,19 @@ func (r *impactRun) oneSpace(ctx context.Context, slug string, cases []recordedC
 		for n < len(cases) && cases[n].slot() == cases[0].slot() {
 			n++
 		}
-		if err := r.oneSlot(ctx, pair, cases[:n]); err != nil {
+		if err := r.oneSlot(ctx, r.pair, cases[:n]); err != nil {
 			return err
 		}
 		cases = cases[n:]
 	}
 	return nil
+}
+
+func (r *impactRun) closePair() {
+	if r.pair != nil {
+		r.pair.close()
+		r.pair = nil
+	}
 }
 
 // oneSlot evaluates the cases of a slot. Neither rule state nor labels reach other slots, so if the changed rules give
