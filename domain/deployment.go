@@ -102,6 +102,8 @@ type DraftList struct {
 type DryRunResult struct {
 	Problems []DraftProblem `json:"problems"`
 	Impact   *Impact        `json:"impact,omitzero"` // nil if there are problems, or no backtest was requested
+	// Warning says that the scripts would not fit in memory. It does not prevent the change.
+	Warning string `json:"warning,omitzero"`
 }
 
 // A DraftProblem is the reason why the server would refuse the change of one rule or list.

@@ -194,13 +194,28 @@ type PluginService interface {
 type ScriptMemory struct {
 	Needed int64
 	Share  int64 // 0 if there is no limit
+
+	Largest  string // the rule that needs the most
+	DiskFull bool   // large scripts cannot share their memory through files
 }
 
 // Exceeded reports whether some scripts must be loaded again for each item.
 func (m ScriptMemory) Exceeded() bool { return m.Share > 0 && m.Needed > m.Share }
 
-// String returns both sizes in a sentence.
+// String describes the usage in sentences.
 func (m ScriptMemory) String() string {
-	return fmt.Sprintf("The scripts need %.1f MiB, and the server has %.1f MiB for them.",
-		float64(m.Needed)/(1<<20), float64(m.Share)/(1<<20))
+	text := fmt.Sprintf("The scripts need %.1f MiB, and the server has %.1f MiB for them. The largest is %s.",
+		float64(m.Needed)/(1<<20), float64(m.Share)/(1<<20), m.Largest)
+	if m.DiskFull {
+		text += " Free some disk space first, because large scripts need far less memory if they can use a file."
+	}
+	return text
+}
+
+// Warning returns a message with the next step, or "" if the scripts fit.
+func (m ScriptMemory) Warning() string {
+	if !m.Exceeded() {
+		return ""
+	}
+	return m.String() + " Moderation is slower until they fit. Turn off a script, or raise the setting “memory”."
 }

@@ -32,7 +32,7 @@ func (n *Node) openRules() error {
 		GoldenCache: n.opts.GoldenCache,
 		Format:      n.members.Format,
 		PoolMemory:  n.opts.Memory.maxRuleInstances(),
-		ImageDir:    n.scriptImageDir,
+		ImageDir:    n.scriptImageDir(),
 		Tripped:     func(trip domain.RuleTrip) { n.rules.Trip(trip) },
 	})
 	n.moderation = moderation.NewClient(n.sys, n.host)
@@ -45,16 +45,20 @@ func (n *Node) openRules() error {
 	return nil
 }
 
-// scriptImageDir implements [host.Options.ImageDir]. It leaves the last of the disk's space to the databases. The
-// temporary directory would not do, because it may be in RAM.
-func (n *Node) scriptImageDir() string {
+// scriptImageDir returns [host.Options.ImageDir]. The temporary directory would not do, because it may be in RAM.
+func (n *Node) scriptImageDir() func() string {
+	const spare = 128 << 20 // the databases refuse new data below half of this
 	if n.opts.FS != vfs.Default {
-		return ""
+		return nil
 	}
-	if u, err := n.opts.FS.GetDiskUsage(n.cfg.Data); err == nil && u.AvailBytes < store.LowSpace(u.TotalBytes) {
-		return ""
+
+	return func() string {
+		u, err := n.opts.FS.GetDiskUsage(n.cfg.Data)
+		if err == nil && u.AvailBytes < min(spare, store.LowSpace(u.TotalBytes)) {
+			return ""
+		}
+		return n.cfg.Data
 	}
-	return n.cfg.Data
 }
 
 // moduleSource takes the built-in modules from the binary, which saves copying and hashing several megabytes whenever

@@ -150,6 +150,7 @@ components:
       properties:
         problems: {type: array, items: {$ref: '#/components/schemas/DraftProblem'}}
         impact: {$ref: '#/components/schemas/Impact', description: 'Omitted if there are problems, or without `items`.'}
+        warning: {type: string, description: 'Present if a script changes, and the scripts would not fit in memory.'}
     DraftProblem:
       type: object
       description: The reason why the server would refuse the change of one rule or list.

@@ -126,10 +126,7 @@ func (g *Handlers) sendRule(c *edge.Call, status int, set *domain.RuleSet, name 
 	}
 	v := g.ruleOf(r, versions)
 	v.Generation = set.Generation
-	if usage := scriptMemory(c, r, versions); usage.Exceeded() {
-		v.Warning = usage.String() + " All of them run, but moderation is slower. Turn off a script, or raise the " +
-			"setting “memory”."
-	}
+	v.Warning = scriptMemory(c, r, versions).Warning()
 	c.SetETag(r.Changed)
 	return c.Reply(status, &v)
 }

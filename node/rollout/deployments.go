@@ -151,6 +151,9 @@ func (s *Deployments) run(ctx context.Context, by domain.Principal, space string
 		}
 		return d.check(ctx, r)
 	})
+	if err == nil {
+		result.Warning, err = d.scriptWarning(ctx)
+	}
 	result.Problems = d.problems
 	if err != nil || len(d.problems) > 0 || r.Items == 0 {
 		return result, err

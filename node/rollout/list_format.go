@@ -13,6 +13,7 @@ type console interface {
 	domain.RuleConsole
 	ListsNeedFormat10(ctx context.Context, rule domain.Rule) bool
 	PoolMemory() int64
+	LacksDiskForImages() bool
 	ScriptMemory(d domain.Digest) int64
 }
 

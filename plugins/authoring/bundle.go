@@ -22,7 +22,7 @@ type bundled struct {
 // bundle checks the syntax of a script, strips its types and inlines its imports. dir must be absolute, and free of
 // symbolic links.
 func bundle(dir, entry string, warn func(string)) (bundled, error) {
-	result := esbuild.Build(bundleOptions(dir, entry))
+	result := esbuild.Build(bundleOptions(dir, entry, decodeSources(everyFile)))
 	if len(result.Errors) > 0 {
 		var imports *importGraph
 		if result, imports = bundleForBrowser(dir, entry); len(result.Errors) > 0 {
@@ -70,7 +70,7 @@ func bundleOptions(dir, entry string, plugins ...esbuild.Plugin) esbuild.BuildOp
 		SourcesContent: esbuild.SourcesContentExclude,
 		Metafile:       true,
 		LogLevel:       esbuild.LogLevelSilent,
-		Plugins:        append(plugins, esbuild.Plugin{Name: "encodings", Setup: decodeSources}),
+		Plugins:        plugins,
 	}
 }
 
@@ -78,10 +78,12 @@ func bundleOptions(dir, entry string, plugins ...esbuild.Plugin) esbuild.BuildOp
 // dependencies. The other packages keep their general builds, because a browser build can need a DOM.
 func bundleForBrowser(dir, entry string) (esbuild.BuildResult, *importGraph) {
 	var general importGraph
-	failed := esbuild.Build(bundleOptions(dir, entry, general.plugin()))
+	failed := esbuild.Build(bundleOptions(dir, entry, general.plugin(), decodeSources(everyFile)))
 
 	imports := &importGraph{pinned: general.workingImports(dir, failed.Errors)}
-	options := bundleOptions(dir, entry, imports.plugin())
+	// Esbuild omits a file that the field "browser" maps to false only if no plugin loads it.
+	ownFile := func(file string) bool { return packageOf(dir, file) == "" }
+	options := bundleOptions(dir, entry, imports.plugin(), decodeSources(ownFile))
 	options.Platform = esbuild.PlatformBrowser
 	options.MainFields = nil                          // the platform's default starts with "browser"
 	options.Conditions = []string{"worker", "module"} // a build for web workers needs no DOM
@@ -89,17 +91,27 @@ func bundleForBrowser(dir, entry string) (esbuild.BuildResult, *importGraph) {
 	return esbuild.Build(options), imports
 }
 
-// decodeSources lets esbuild read files that were saved as UTF-16, and makes a bundle independent of line endings.
-func decodeSources(build esbuild.PluginBuild) {
-	build.OnLoad(esbuild.OnLoadOptions{Filter: `\.([cm]?[jt]s|json|txt)$`},
-		func(file esbuild.OnLoadArgs) (esbuild.OnLoadResult, error) {
-			text, err := textfile.Read(file.Path)
-			if err != nil {
-				return esbuild.OnLoadResult{}, fmt.Errorf("%s: %w", filepath.Base(file.Path), err)
-			}
-			contents := strings.ReplaceAll(string(text), "\r\n", "\n")
-			return esbuild.OnLoadResult{Contents: &contents, Loader: esbuild.LoaderDefault}, nil
-		})
+func everyFile(string) bool { return true }
+
+// decodeSources lets esbuild read the selected files if they were saved as UTF-16, and makes a bundle independent of
+// their line endings.
+func decodeSources(selected func(file string) bool) esbuild.Plugin {
+	load := func(file esbuild.OnLoadArgs) (esbuild.OnLoadResult, error) {
+		if !selected(file.Path) {
+			return esbuild.OnLoadResult{}, nil
+		}
+
+		text, err := textfile.Read(file.Path)
+		if err != nil {
+			return esbuild.OnLoadResult{}, fmt.Errorf("%s: %w", filepath.Base(file.Path), err)
+		}
+		contents := strings.ReplaceAll(string(text), "\r\n", "\n")
+		return esbuild.OnLoadResult{Contents: &contents, Loader: esbuild.LoaderDefault}, nil
+	}
+
+	return esbuild.Plugin{Name: "encodings", Setup: func(build esbuild.PluginBuild) {
+		build.OnLoad(esbuild.OnLoadOptions{Filter: `\.([cm]?[jt]s|json|txt)$`}, load)
+	}}
 }
 
 // lineOrigins decodes the mappings of a source map (ECMA-426). For each generated line, it returns the file and line

@@ -105,6 +105,10 @@ func (r *versionRunner) ensureInstance(ev *evaluation) error {
 	if r.pooled != nil {
 		offered = r.host.pool.borrow(r.pooled)
 	}
+	if in := offered.instance; in != nil && r.host.canGetImage(in.snapshot) { // the disk has room again
+		offered = loan{snapshot: in.snapshot, free: true}
+		in.close()
+	}
 	if offered.instance != nil {
 		r.setInstance(&ev.view, offered.instance)
 		return nil

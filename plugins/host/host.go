@@ -38,7 +38,7 @@ type Options struct {
 	// grow their memory by megabytes at the same time. 0 is no limit.
 	PoolMemory int64
 	// ImageDir returns the directory for the files through which a large script's instances share their memory, or ""
-	// if no file may be written now. If nil, each instance has a memory of its own.
+	// while the disk is too full. If nil, each instance has a memory of its own.
 	ImageDir func() string
 }
 
@@ -51,9 +51,6 @@ func (o Options) withDefaults() Options {
 	}
 	if o.Tripped == nil {
 		o.Tripped = func(domain.RuleTrip) {}
-	}
-	if o.ImageDir == nil {
-		o.ImageDir = func() string { return "" }
 	}
 	o.Usual = fillLimits(o.Usual, defaultLimits())
 	o.Most = fillLimits(o.Most, maxLimits())
@@ -70,6 +67,7 @@ type Host struct {
 
 	liveInstances atomic.Int64 // started and not yet closed
 	instanceBytes atomic.Int64 // their memory in the Go heap after initialization
+	nextImage     atomic.Int64 // the reading of clock before which no image is written
 	loading       sync.Mutex   // held while a rule loads, so that a module is not compiled twice concurrently
 	matching      sync.Mutex   // held while a sharedMatcher is looked up or built
 	goldenResults goldenResults

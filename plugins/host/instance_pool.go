@@ -68,11 +68,11 @@ type idleInstance struct {
 // instanceOverhead is the approximate memory of an instance besides the guest's own: its stack, tables and globals.
 const instanceOverhead = 64 << 10
 
-// isPooled reports whether the judges of rule sets borrow a rule's instances. A script begins each call from its
-// snapshot, so any instance serves as well as any other. The rules of spaces are pooled too, because their number has
-// no bound. Other server-wide rules keep an instance on each shard, with whatever the guest has cached in it.
-func isPooled(rule string, l *loadedRule) bool {
-	return l.version.payload != nil || spaceOf(rule) != ""
+// isPooled reports whether a judge borrows a rule's instances. A script begins each call from its snapshot, so any
+// instance serves as well as any other. Unless the judge is single, the rules of spaces are pooled too, because their
+// number has no bound. Other server-wide rules keep an instance on each shard, with whatever the guest has cached in it.
+func isPooled(rule string, l *loadedRule, single bool) bool {
+	return l.version.payload != nil || (!single && spaceOf(rule) != "")
 }
 
 // spaceOf returns the space of a name that domain.SpaceRuleName has returned, or "" for a server-wide rule.
@@ -206,10 +206,15 @@ func (p *instancePool) noteRetired(e *poolEntry) {
 // put adds an instance that is between two calls, and closes what no longer fits, which may be that instance.
 func (p *instancePool) put(e *poolEntry, in *instance) {
 	p.mu.Lock()
-	if e.snapshot != nil && e.snapshot != in.snapshot && in.snapshot.image != nil { // calls have started it at once
-		p.mu.Unlock()
-		in.close()
-		return
+	var evicted []*instance
+	if e.snapshot != nil && e.snapshot.image != in.snapshot.image {
+		if e.snapshot.image != nil { // the instance has no image, or a second one from a concurrent start
+			p.mu.Unlock()
+			in.close()
+			return
+		}
+		evicted = p.empty(e) // the script has got its image late
+		e.needs = 0
 	}
 
 	p.clock++
@@ -229,7 +234,7 @@ func (p *instancePool) put(e *poolEntry, in *instance) {
 		p.noteScriptBytes(e, idle.bytes+e.snapshot.bytes()+e.snapshot.sharedBytes())
 	}
 
-	evicted := eviction{p, e, previousUse}.run()
+	evicted = append(evicted, eviction{p, e, previousUse}.run()...)
 	p.mu.Unlock()
 	for _, in := range evicted {
 		in.close()

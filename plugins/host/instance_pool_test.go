@@ -107,7 +107,7 @@ func TestEvictionChangesNoOutcome(t *testing.T) {
 			j := late(t, h, ruleSet(0, all...))
 			for _, text := range texts {
 				for i, got := range j.Judge(comment(text), nil).Outcomes {
-					want, _, err := h.Try(t.Context(), all[i], comment(text))
+					want, _, err := hostWithPool(t, source, 0).Try(t.Context(), all[i], comment(text))
 					if err != nil {
 						t.Fatal(err)
 					}
@@ -191,6 +191,28 @@ func TestOnlyScriptsThatDoNotFitAreReplaced(t *testing.T) {
 			}
 		}
 	}
+}
+
+// The page of a ticket runs every rule at once. Starting 16 scripts with libraries for it would take 250 MiB.
+func TestConsoleAndReplaysBorrowTheLiveScript(t *testing.T) {
+	source := hosttest.NewSource()
+	h := hostWithPool(t, source, 0)
+	rule := customScript(t, source, "r", `console.log("started"); export default () => ({ action: "hold" })`)
+	stored := one(t, late(t, h, ruleSet(1, rule)), comment("x"), nil)
+
+	consulted, err := h.Consult(t.Context(), rule)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer consulted.Close()
+	assert.Equal(t, "the console's verdict", one(t, consulted, comment("x"), nil).Action, domain.ActionHold)
+
+	replay, err := h.Replay(t.Context(), comment("x"), stored, nil, nil)
+	if err != nil || !replay.SameFuel {
+		t.Errorf("the replay is %+v, %v", replay, err)
+	}
+	runs(t, h, "with the console", 1)
+	assert.Equal(t, "starts", len(h.Logs("r", 200)), 1)
 }
 
 func TestSandboxSharesThePool(t *testing.T) {

@@ -13,8 +13,8 @@ import (
 type judgeOptions struct {
 	words       words.Version
 	predecessor *judge // the judge that it replaces, and whose matching instances it takes over; may be nil
-	// single is for replays and the console. The judge starts fresh instances and never uses the pool, and its caller
-	// gets failures with the outcome and not in the log.
+	// single is for replays and the console. The judge starts fresh instances, except for scripts, whose pooled
+	// ones are as good. Its caller gets failures with the outcome and not in the log.
 	single bool
 }
 
@@ -66,7 +66,7 @@ func (j *judge) addRule(set *domain.RuleSet, i int, predecessor *judge) error {
 		usage := j.host.usage.openCounter(&r.rule, slot.versionRole, set.Generation, &j.usage)
 		runner := j.host.newRunner(&j.view, &r.rule, slot.versionRole, usage)
 		*slot.runner = runner
-		if !j.single && isPooled(r.rule.Name, slot.loaded) {
+		if isPooled(r.rule.Name, slot.loaded, j.single) {
 			runner.pooled = j.host.pool.retain(runner.instanceKey())
 		}
 		if runner == r.fallback {

@@ -63,6 +63,8 @@ func (c *call) limitAdvice(limit string) string {
 	switch {
 	case have >= most:
 		return fmt.Sprintf("%s is at its maximum of %d, so the rule must do less or use another library.", limit, most)
+	case requested > have && spaceOf(c.rule) != "":
+		return fmt.Sprintf("The module requests more %s, which only a server-wide rule can be granted.", limit)
 	case requested > have:
 		return fmt.Sprintf("The module requests more; grant it with --limit %s=%d.", limit, requested)
 	}

@@ -37,7 +37,7 @@ func (ev eviction) run() (evicted []*instance) {
 			withInstance = ev.latest
 		}
 		evicted = append(evicted, p.takeIdle(withInstance, 0))
-		if overShare {
+		if overShare && (withInstance.snapshot == nil || !withInstance.snapshot.lacksImage) { // or the disk is at fault
 			withInstance.owed++
 		}
 	}

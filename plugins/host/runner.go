@@ -139,10 +139,15 @@ func (r *versionRunner) giveUpInstance() *instance {
 // restoreInstance gives the runner a new instance from a snapshot.
 func (r *versionRunner) restoreInstance(view *itemView, s *snapshot) error {
 	in, err := s.restore(r.host, r.loaded.version)
-	if err == nil {
-		r.setInstance(view, in)
+	if err != nil {
+		return err
 	}
-	return err
+	if r.host.canGetImage(s) {
+		in = in.shareMemory(r.host, r.loaded.version)
+	}
+
+	r.setInstance(view, in)
+	return nil
 }
 
 // returnInstance puts the instance of a pooled runner back into the pool.

@@ -1,8 +1,10 @@
 package host
 
 import (
+	"errors"
 	"os"
 	"sync/atomic"
+	"time"
 
 	"ticketing/plugins/host/memimage"
 	"ticketing/plugins/javascript"
@@ -54,20 +56,38 @@ func (s *snapshot) release() {
 	}
 }
 
-// shareMemory replaces a large script's instance that has just started with one that maps an image. It returns the
-// same instance if that is not possible, for example on a full disk.
-func (in *instance) shareMemory(h *Host, v *version) *instance {
-	if !in.wantsImage() {
-		return in
+// imageRetryDelay is the time after a failed write in which no image is written.
+const imageRetryDelay = time.Minute
+
+// imageDir returns the directory for a new image, or "" if the disk cannot take one now. Options.ImageDir must be set.
+func (h *Host) imageDir() string {
+	if h.clock() < h.nextImage.Load() {
+		return ""
 	}
-	dir := h.opts.ImageDir()
-	if dir == "" {
+	return h.opts.ImageDir()
+}
+
+// LacksDiskForImages reports whether large scripts that start now cannot share their memory, because of the disk.
+func (h *Host) LacksDiskForImages() bool { return h.writesImages() && h.imageDir() == "" }
+
+func (h *Host) writesImages() bool { return memimage.Supported && h.opts.ImageDir != nil }
+
+// canGetImage reports whether a snapshot, which may be nil, lacks an image that the disk can take now.
+func (h *Host) canGetImage(s *snapshot) bool { return s != nil && s.lacksImage && h.imageDir() != "" }
+
+// shareMemory replaces a large script's instance that has seen no item with one that maps an image. It returns the same
+// instance if that is not possible, for example on a full disk.
+func (in *instance) shareMemory(h *Host, v *version) *instance {
+	if !in.wantsImage() || !h.writesImages() {
 		return in
 	}
 
-	mapped, err := in.restoreFromImage(h, v, dir)
+	mapped, err := in.restoreFromImage(h, v)
 	if err != nil {
-		h.opts.Log.Debug("a script's instances cannot share their memory", "err", err)
+		if !in.snapshot.lacksImage { // then no other instance has it yet
+			in.snapshot.lacksImage = true
+			h.opts.Log.Debug("a script's instances cannot share their memory", "err", err)
+		}
 		return in
 	}
 
@@ -86,7 +106,17 @@ func (in *instance) imageBytes(v *version) int {
 	return min(((heap+size)/2/pageSize+1)*pageSize, size)
 }
 
-func (in *instance) restoreFromImage(h *Host, v *version, dir string) (*instance, error) {
+func (in *instance) restoreFromImage(h *Host, v *version) (_ *instance, err error) {
+	dir := h.imageDir()
+	if dir == "" {
+		return nil, errors.New("the disk is too full, or a recent write has failed")
+	}
+	defer func() {
+		if err != nil {
+			h.nextImage.Store(h.clock() + int64(imageRetryDelay))
+		}
+	}()
+
 	scriptCards.Clear(in.backing.b) // or the first call would make the whole heap private
 	file, err := memimage.Write(dir, in.backing.b[:in.imageBytes(v)])
 	if err != nil {
@@ -95,6 +125,7 @@ func (in *instance) restoreFromImage(h *Host, v *version, dir string) (*instance
 
 	s := *in.snapshot
 	s.segments = nil
+	s.lacksImage = false
 	s.image = &scriptImage{Image: file, pool: h.pool}
 	s.retain()
 	defer s.release()

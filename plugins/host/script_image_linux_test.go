@@ -181,6 +181,39 @@ func TestScriptRunsIfItsImageCannotBeWritten(t *testing.T) {
 	assert.Equal(t, "mapped memory", h.MappedMemory(), 0)
 }
 
+func TestFullDiskCostsASiteNothingAndEnds(t *testing.T) {
+	source := hosttest.NewSource()
+	dir := ""
+	h := host.NewUntimed(source, host.Options{
+		CodeCache:  sharedCode,
+		PoolMemory: 8 << 20,
+		ImageDir:   func() string { return dir },
+	})
+	t.Cleanup(h.Close)
+	all := []domain.Rule{largeRule(t, source, "server"), largeRule(t, source, "site/r")}
+	j := late(t, h, ruleSet(0, all...))
+	evictions := func() uint64 {
+		before := h.Evictions()
+		for range 2 {
+			judged := j.Judge(comment("plain"), memstate.New())
+			assert.Equal(t, "the site's fuel for new instances", judged.RestartFuel, 0)
+			for _, o := range judged.Outcomes {
+				assert.Equal(t, o.Rule, o.Failure+o.Detail, "11 1")
+			}
+		}
+		return h.Evictions() - before
+	}
+
+	assert.Equal(t, "evictions on the full disk", evictions() > 0 && h.LacksDiskForImages(), true)
+	without := h.ScriptMemory(all[0].Active)
+
+	dir = t.TempDir()
+	evictions()
+	assert.Equal(t, "evictions with space", evictions(), 0)
+	assert.Equal(t, "images", len(openImages(dir)), 2)
+	assert.Equal(t, "the script needs less", h.ScriptMemory(all[0].Active) < without/3, true)
+}
+
 func TestImageShrinksAScriptsPartOfThePool(t *testing.T) {
 	source := hosttest.NewSource()
 	rule := largeRule(t, source, "r")

@@ -18,6 +18,7 @@ const restoreBytesPerFuel = 4
 type snapshot struct {
 	segments   []segment    // the parts of the memory that differ from that of a new instance
 	image      *scriptImage // takes the place of the segments; may be nil
+	lacksImage bool         // only the disk has prevented an image
 	memorySize uint32
 	buffer     uint32
 	bufferSize int

@@ -29,6 +29,10 @@ func PackageIn(text string) string {
 // PackageAdvice returns the next step after an exception in a package, or "" if the message describes something else.
 func PackageAdvice(message string) string {
 	name := PackageIn(message)
+	if strings.Contains(message, "Dynamic require of") { // esbuild's own code throws it, outside the package
+		return "A package computes the name of a module that it requires, so the build cannot bundle that module. " +
+			"Import a part of the package that does not, or choose another package."
+	}
 	if name == "" {
 		return ""
 	}

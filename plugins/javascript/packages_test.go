@@ -21,6 +21,10 @@ func packages() map[string]string {
 		"colors/index.js":     `module.exports = process.platform`,
 		"colors/browser.js":   `module.exports = typeof self`,
 
+		"omitted/package.json": `{"browser": {"./node.js": false}}`,
+		"omitted/index.js":     `require("./node.js"); module.exports = "omitted"`,
+		"omitted/node.js":      `require("path")`,
+
 		"condition/package.json": `{"exports": {"worker": "./worker.js", "browser": "./dom.js", "default": "./node.js"}}`,
 		"condition/node.js":      `export { default } from "node:stream"`,
 		"condition/dom.js":       `export default document.title`,
@@ -34,6 +38,7 @@ func packages() map[string]string {
 
 		"@db/client/index.js": `require("os"); module.exports = require("socket")`,
 		"socket/index.js":     `require("node:net"); require("tls"); require("node:tls")`,
+		"dynamic/index.js":    `module.exports = require(["pa", "th"].join(""))`,
 		"buffers/index.js":    `export default Buffer.from("x")`,
 		"collator/index.js":   `export default text => text.localeCompare("b", "sv")`,
 		"huge/index.js":       `export default "` + strings.Repeat("x", javascript.MaxScript) + `"`,
@@ -55,6 +60,7 @@ func TestBrowserBuildsReplaceOnlyThoseThatFail(t *testing.T) {
 	for imports, want := range map[string]string{
 		"general":                 "general",
 		"field":                   "field+object+production",
+		"omitted":                 "omitted",
 		"condition":               "worker",
 		"general field condition": "general field+object+production worker",
 	} {
@@ -79,6 +85,7 @@ func TestFailuresNameThePackageAndTheNextStep(t *testing.T) {
 		{"absent", "x", "install it with: npm install absent"},
 		{"huge", "x", "The package huge takes 1048"},
 		{"buffers", "x", "The package buffers needs Buffer, which scripts do not have. Import a part"},
+		{"dynamic", "x", "A package computes the name of a module that it requires"},
 		{"collator", `x("a")`, "The package collator needs Intl, which scripts do not have."},
 		{"table", "x", `largest package is table. Request more with "limits": {"memoryPages": 1024} in plugin.json.`},
 		{"deep", "x(140)", `in the package deep. Request more with "limits": {"callDepth": 4096} in plugin.json.`},

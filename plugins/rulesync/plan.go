@@ -172,6 +172,9 @@ func (p *Plan) Check(ctx context.Context, b Backtest) (*domain.Impact, error) {
 			err = errors.Join(err, p.locateRule(problem))
 		}
 	}
+	if result.Warning != "" {
+		p.Notify("warning: " + result.Warning)
+	}
 	if err == nil {
 		p.warnOfLongContent(ctx)
 	}

@@ -144,9 +144,6 @@ func (p *Plan) setRule(name string, change func(*client.Rule) client.RuleChange)
 		next := change(&r)
 		next.Why = cmp.Or(next.Why, p.why)
 		p.server.rules[name], err = p.Client.SetRule(ctx, name, r.ETag, next)
-		if warning := p.server.rules[name].Warning; warning != "" {
-			p.Notify("warning: " + name + ": " + warning)
-		}
 		return err
 	}
 }

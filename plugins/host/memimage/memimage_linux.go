@@ -11,6 +11,9 @@ import (
 	"golang.org/x/sys/unix"
 )
 
+// Supported reports whether this system has images.
+const Supported = true
+
 const readWrite = unix.PROT_READ | unix.PROT_WRITE
 
 // An Image is an immutable file. It is safe for concurrent use.

@@ -4,6 +4,9 @@ package memimage
 
 import "errors"
 
+// Supported reports whether this system has images.
+const Supported = false
+
 // An Image is an immutable file.
 type Image struct{}
 
