@@ -24,8 +24,9 @@ type budget struct {
 
 	// lease is how long a reservation may keep other clients waiting, even if it makes progress; 0 is forever.
 	lease time.Duration
-	// hurriesMajority gives a client that holds more than all others only shortGrace.
-	hurriesMajority bool
+	// favorsLighter gives a client that holds less than the average a longer grace, and one that holds more than all
+	// others only shortGrace.
+	favorsLighter bool
 
 	used atomic.Int64 // changed under mu
 

@@ -12,8 +12,12 @@ const (
 
 	// How long a connection may stall before it is evicted. Nothing is evicted while its budget has room.
 	usualGrace    = time.Second
-	shortGrace    = 250 * time.Millisecond // beyond the overdraft; see also hurriesMajority
+	shortGrace    = 250 * time.Millisecond // beyond the overdraft; see also favorsLighter
 	transferGrace = 10 * time.Second       // for an upload or a download that would be expensive to repeat
+
+	// lighterGraces is how many times longer the grace of a lighter client is. On a busy machine, its connection can
+	// stall just because the server has not read it yet.
+	lighterGraces = 5
 )
 
 // overdraft is how far charges may exceed the limit while stalled connections have their usual grace.
@@ -67,7 +71,9 @@ func (b *budget) graceOf(r *reservation) time.Duration {
 	switch {
 	case r.conn.transferring.Load():
 		return b.transferGrace
-	case !b.hasRoom(-b.overdraft()), b.hurriesMajority && r.usage.held > b.used.Load()/2:
+	case b.favorsLighter && r.usage.held*int64(len(b.clients)) < b.used.Load():
+		return lighterGraces * b.grace
+	case !b.hasRoom(-b.overdraft()), b.favorsLighter && r.usage.held > b.used.Load()/2:
 		return min(b.grace, shortGrace)
 	}
 	return b.grace

@@ -2,6 +2,7 @@ package edge
 
 import (
 	"net"
+	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -135,6 +136,25 @@ func TestOnlyStalledConnectionsAreEvicted(t *testing.T) {
 
 		if b.reserve(busyConn(t), 6, 10, 2*transferGrace) != nil || !uploading.isEvicted() || working.isEvicted() {
 			t.Error("want the abandoned upload evicted in the end, but never a running request")
+		}
+	})
+}
+
+// A crowd replaces its connections all the time, so they are rarely the ones that have stalled longest.
+func TestLighterClientOutlastsACrowdOfNewConnections(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		b := newBudget(100, 100)
+		b.favorsLighter = true
+		visitor := releaseOnEviction(t, b.charge(stalledConn(t), 1, 20)).conn
+		<-time.After(2 * usualGrace)
+
+		var crowd []*conn
+		for client := range clientID(3) {
+			crowd = append(crowd, releaseOnEviction(t, b.charge(stalledConn(t), 2+client, 35)).conn)
+		}
+		<-time.After(2 * usualGrace)
+		if visitor.isEvicted() || !slices.ContainsFunc(crowd, (*conn).isEvicted) {
+			t.Error("want a connection of the crowd evicted, and not the visitor's")
 		}
 	})
 }

@@ -56,7 +56,7 @@ func newConnectionBudget(c *Config) *connectionBudget {
 	}
 
 	b := newBudget(limit, limit)
-	b.hurriesMajority = true
+	b.favorsLighter = true
 	b.transferGrace *= 2 // an upload must outlast the stalled one whose reservation it waits for
 	return &connectionBudget{budget: b, cost: cost}
 }
