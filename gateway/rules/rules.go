@@ -12,7 +12,6 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
-	"ticketing/plugins/javascript"
 )
 
 func candidateOf(c *domain.Candidate) *api.Candidate {
@@ -134,8 +133,9 @@ func (g *Handlers) sendRule(c *edge.Call, status int, set *domain.RuleSet, name 
 // scriptMemory returns the zero value unless a rule runs a script. It does so after an error too, which must not make a
 // saved change look failed.
 func scriptMemory(c *edge.Call, r *domain.Rule, versions []domain.PluginVersion) (usage domain.ScriptMemory) {
-	runsScript := slices.ContainsFunc(versions, func(v domain.PluginVersion) bool {
-		return v.Name == r.Name && javascript.IsScript(v.Manifest)
+	scripts := c.Edge.Services.Scripts
+	runsScript := scripts != nil && slices.ContainsFunc(versions, func(v domain.PluginVersion) bool {
+		return v.Name == r.Name && scripts.IsScript(v.Manifest)
 	})
 	if runsScript && !r.Idle() {
 		usage, _ = c.Rules().ScriptMemory(c.Context())

@@ -109,9 +109,10 @@ func decodeSources(selected func(file string) bool) esbuild.Plugin {
 		return esbuild.OnLoadResult{Contents: &contents, Loader: esbuild.LoaderDefault}, nil
 	}
 
-	return esbuild.Plugin{Name: "encodings", Setup: func(build esbuild.PluginBuild) {
+	setup := func(build esbuild.PluginBuild) {
 		build.OnLoad(esbuild.OnLoadOptions{Filter: `\.([cm]?[jt]s|json|txt)$`}, load)
-	}}
+	}
+	return esbuild.Plugin{Name: "encodings", Setup: setup}
 }
 
 // lineOrigins decodes the mappings of a source map (ECMA-426). For each generated line, it returns the file and line
