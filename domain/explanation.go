@@ -133,6 +133,8 @@ type OverturnedCause struct {
 	Context  string          `json:"context,omitempty"`
 	Count    int             `json:"count"`
 	Examples []OverturnedHit `json:"examples"` // the newest few
+	// Older counts a rule's mistakes that precede those which the report explains. It has no Kind and no Condition.
+	Older bool `json:"older,omitzero"`
 }
 
 // An OverturnedHit is one overturned decision.
@@ -142,12 +144,12 @@ type OverturnedHit struct {
 	Text     string `json:"text"`     // the start of the title and text
 }
 
-// OverturnedReport ranks the causes of the recent automatic decisions that moderators overturned.
+// OverturnedReport ranks the causes of the automatic decisions that moderators overturned.
 type OverturnedReport struct {
 	Examined   uint64    `json:"examined"`       // decisions, overturned or not
 	Since      time.Time `json:"since,omitzero"` // the time of the oldest one
 	Overturned int       `json:"overturned"`
-	// Truncated reports that the report reached its time limit or [MaxOverturned].
+	// Truncated reports that the report reached its time limit, and leaves out the oldest overturned decisions.
 	Truncated bool              `json:"truncated"`
 	Causes    []OverturnedCause `json:"causes"` // the most frequent first
 }

@@ -160,6 +160,12 @@ func (it *Item) RuleRevision() uint64 {
 	return uint64(it.Rev)
 }
 
+// An AuthoredItem names a post, a comment or external content together with its author, whose slot has its decisions.
+type AuthoredItem struct {
+	Author ID
+	ID     ID
+}
+
 // FullScore is the highest score of an outcome and of a label.
 const FullScore = 10_000
 
@@ -394,6 +400,10 @@ type ModerationService interface {
 	RecallService
 	// Decisions returns all decisions about an item of an author, oldest first.
 	Decisions(ctx context.Context, author, subject ID) ([]Decision, error)
+	// EachDecisions calls visit once for each item, with its index and all decisions about it, oldest first. They may
+	// lack a model's rationale. The calls are in no particular order, and may be concurrent. all is valid only during
+	// the call, which must not use the service.
+	EachDecisions(ctx context.Context, items []AuthoredItem, visit func(i int, all []Decision)) error
 	// DecisionLog lists the decisions about all items, newest first. With a selective filter, a page may be short or
 	// empty even though more pages follow.
 	DecisionLog(ctx context.Context, f DecisionFilter, p Page) (DecisionPage, error)

@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"strings"
 	"time"
 
 	"ticketing/domain"
@@ -49,8 +50,13 @@ func (n *Node) resolvedComment(post, id domain.ID) (domain.Comment, error) {
 	return c, err
 }
 
-// borrowedQuotes returns a stored comment at a revision, with those of its quotes that are another user's words.
+// borrowedQuotes returns a stored comment at a revision, with those of its quotes that are another user's words. The
+// comment may be the zero value if there are none.
 func (n *Node) borrowedQuotes(item *domain.Item) (domain.Comment, domain.QuoteSet, error) {
+	if source, known := item.TypedSource(); known && !strings.Contains(source, ">") {
+		return domain.Comment{}, 0, nil
+	}
+
 	c := n.storedComment(item.Post, item.ID)
 	if c.Rev != item.Rev {
 		c, _ = c.Public()

@@ -1,6 +1,7 @@
 package moderation
 
 import (
+	"bytes"
 	"context"
 	"iter"
 	"slices"
@@ -25,7 +26,6 @@ func (r *pageReader) addHistory(c *Case, evidence domain.ID) bool {
 	key = key[:len(key)-2]
 	r.decisions.Scan(key, key, func(k shard.Key, val []byte) bool {
 		c.History = append(c.History, domain.Decision{})
-		r.size += len(val)
 		return !r.failed(k, r.readComplete(&c.History[len(c.History)-1], val))
 	})
 	return len(c.History) > 0 && c.History[0].ID == evidence
@@ -41,14 +41,23 @@ type Review struct {
 type reviewQuery struct {
 	Range logQuery  `cbor:"1,keyasint"`
 	Since time.Time `cbor:"2,keyasint,omitzero"`
+	// Overturned asks for the overturned decisions of one bucket, with only Review.First. Earlier releases ignore it,
+	// and return all reviews.
+	Overturned bool `cbor:"1100,keyasint,omitempty"`
 }
 
 type reviewPage struct {
 	Reviews []Review  `cbor:"1,keyasint,omitempty"`
 	Next    domain.ID `cbor:"2,keyasint,omitzero"`
+
+	Decisions DecisionCount `cbor:"1100,keyasint,omitzero"` // for reviewQuery.Overturned
 }
 
 func reviews(v *shard.View, q *reviewQuery) (p reviewPage, err error) {
+	if q.Overturned {
+		return overturnedInBucket(v, q)
+	}
+
 	// Looking for reviews reads a block for each slot, which a poll of an unchanged shard must not do.
 	applied, err := v.AppliedAt()
 	if err != nil || applied.Before(q.Since) {
@@ -90,7 +99,10 @@ type ReviewFilter struct {
 // Reviews returns the newest reviews. It calls pause between pages, and stops at its error.
 func (c Client) Reviews(ctx context.Context, f ReviewFilter, pause func() error) (all []Review, _ error) {
 	for i := range c.sys.Shards(Name) {
-		q := reviewQuery{logQuery{First: c.firstSlot(i), End: c.firstSlot(i + 1), Before: idAfter(f.Until)}, f.Since}
+		q := reviewQuery{
+			Range: logQuery{First: c.firstSlot(i), End: c.firstSlot(i + 1), Before: idAfter(f.Until)},
+			Since: f.Since,
+		}
 		enough := len(all) + f.Limit
 		for n := 0; n < maxReviewScan && len(all) < enough && !q.Range.Before.IsZero(); n += logKeys {
 			page, err := queryConcurrently[reviewPage](ctx, c, q.Range.First, opReviews, new(q))
@@ -113,6 +125,11 @@ func (c Client) Reviews(ctx context.Context, f ReviewFilter, pause func() error)
 // Histories yields the cases of first decisions with their [Case.History], in no particular order. It leaves out
 // content that is deleted or in another space.
 func (c Client) Histories(ctx context.Context, space string, first []domain.ID) iter.Seq2[*Case, error] {
+	return c.casesOf(ctx, RecentFilter{Space: space, History: true}, first)
+}
+
+// casesOf yields the cases of decisions that pass a filter, in no particular order.
+func (c Client) casesOf(ctx context.Context, f RecentFilter, first []domain.ID) iter.Seq2[*Case, error] {
 	byShard := make([][]domain.ID, len(c.sys.Shards(Name)))
 	for _, id := range first {
 		if id.Slot() < domain.Slots {
@@ -122,11 +139,12 @@ func (c Client) Histories(ctx context.Context, space string, first []domain.ID) 
 	}
 	return func(yield func(*Case, error) bool) {
 		for _, ids := range byShard {
+			slices.SortFunc(ids, func(a, b domain.ID) int { return bytes.Compare(a[:], b[:]) }) // neighbors share blocks
 			for batch := range slices.Chunk(ids, caseBatch) {
-				q := &recentQuery{Filter: RecentFilter{Space: space, History: true}, Only: batch[0], Also: batch[1:]}
+				q := &recentQuery{Filter: f, Only: batch[0], Also: batch[1:]}
 				page, err := queryConcurrently[Page](ctx, c, batch[0].Slot(), opRecentCases, q)
 				if err != nil {
-					yield(nil, domain.Wrap("moderation.Histories", err))
+					yield(nil, domain.Wrap("moderation.casesOf", err))
 					return
 				}
 				for i := range page.Cases {

@@ -14,6 +14,8 @@ import (
 const (
 	pageBytes = 256 << 10
 	pageKeys  = 512
+
+	fixedCaseBytes = 256 // without texts and outcomes
 )
 
 // Query selects the evidence of automatic decisions in one slot, in the order of their times.
@@ -50,8 +52,8 @@ type Page struct {
 }
 
 // Case is a decision with its evidence and its current status. It omits the rules' reads, because a backtest runs other
-// rules with their own state. By default, Was has only its identifiers, its status, and the names and actions of the
-// rules that stopped the item or exempted it from other rules.
+// rules with their own state. By default, Was has only its identifiers, its status, its editor, its applied effects,
+// and the names and actions of the rules that stopped the item or exempted it from other rules.
 type Case struct {
 	Evidence domain.Evidence `cbor:"1,keyasint"`
 	Was      domain.Decision `cbor:"2,keyasint"`           // the rules' decision
@@ -64,8 +66,8 @@ type Case struct {
 
 // size estimates the size of the case in bytes.
 func (c *Case) size() int {
-	const fixed, outcome = 256, 64 // without texts
-	n := fixed + len(c.Evidence.Item.Text) + len(c.Evidence.Item.Title)
+	const outcome = 64 // without texts
+	n := fixedCaseBytes + len(c.Evidence.Item.Text) + len(c.Evidence.Item.Title)
 	for i := range c.Was.Rules {
 		n += outcome + len(c.Was.Rules[i].Rule)
 	}
@@ -135,30 +137,48 @@ func (r *pageReader) readCases() {
 // addCase adds one evidence row to the page, if the query selects it.
 func (r *pageReader) addCase(k shard.Key, val []byte) {
 	var e storedEvidence
-	if r.failed(k, e.read(val)) || !r.hasKind(e.Item.Kind) || !r.runsIn(e.Item.Space) {
+	if !r.readEvidence(&e, k, val) {
 		return
+	}
+
+	last := len(r.page.Cases)
+	r.page.Cases = append(r.page.Cases, Case{})
+	if !r.fillCase(&r.page.Cases[last], &e, domain.ID(k[3:])) {
+		r.page.Cases = r.page.Cases[:last]
+		return
+	}
+	r.size += r.page.Cases[last].size()
+}
+
+// readEvidence decodes a row, and reports whether it has content of a kind and a space that the query selects.
+func (r *pageReader) readEvidence(e *storedEvidence, k shard.Key, val []byte) bool {
+	if r.failed(k, e.read(val)) || !r.hasKind(e.Item.Kind) || !r.runsIn(e.Item.Space) {
+		return false
 	}
 	if e.Gone {
 		r.page.Missing++
-		return
 	}
+	return !e.Gone
+}
 
-	names, known := r.names[e.Item.Author.ID]
-	if !known {
-		r.view.Get(namesKey(e.Item.Author.ID), &names)
-		r.names[e.Item.Author.ID] = names
-	}
-	names.restoreName(&e)
+// fillCase makes a case from evidence and its decisions, and reports whether the query selects it.
+func (r *pageReader) fillCase(c *Case, e *storedEvidence, id domain.ID) bool {
+	names := r.namesOf(e.Item.Author.ID)
+	names.restoreName(e)
 	names.addReports(r.view, &e.Item)
-	r.page.Cases = append(r.page.Cases, Case{Evidence: domain.Evidence{Item: e.Item}})
-	c := &r.page.Cases[len(r.page.Cases)-1]
-	repeat := r.addDecisions(c, domain.ID(k[3:]))
-	if (repeat && !r.Repeats) || !c.Was.Sanction.IsZero() || isSelfApprovedTopic(&c.Was) {
-		r.page.Cases = r.page.Cases[:len(r.page.Cases)-1]
-		return
-	}
+	c.Evidence.Item = e.Item
 
-	r.size += c.size()
+	repeat := r.addDecisions(c, id)
+	return (!repeat || r.Repeats) && c.Was.Sanction.IsZero() && !isSelfApprovedTopic(&c.Was)
+}
+
+func (r *pageReader) namesOf(author domain.ID) storedNames {
+	names, known := r.names[author]
+	if !known {
+		r.view.Get(namesKey(author), &names)
+		r.names[author] = names
+	}
+	return names
 }
 
 // isSelfApprovedTopic reports whether a first decision published a topic in its own author's name. That is how the
@@ -184,8 +204,13 @@ func (r *pageReader) runsIn(space string) bool {
 // first decision. It reports whether a recall, a report or an answer caused the decision with the given ID.
 func (r *pageReader) addDecisions(c *Case, id domain.ID) (repeat bool) {
 	item := &c.Evidence.Item
-	prefix := revisionPrefix(item.Author.ID, item.ID, item.Rev)
-	r.decisions.Scan(prefix, prefix, func(k shard.Key, val []byte) bool {
+	return r.addDecisionsAt(c, revisionPrefix(item.Author.ID, item.ID, item.Rev), id)
+}
+
+// addDecisionsAt is addDecisions for the revision with a revisionPrefix.
+func (r *pageReader) addDecisionsAt(c *Case, revision shard.Key, id domain.ID) (repeat bool) {
+	item := &c.Evidence.Item
+	r.decisions.Scan(revision, revision, func(k shard.Key, val []byte) bool {
 		var d domain.Decision
 		if r.failed(k, r.read(&d, val)) {
 			return false
@@ -197,7 +222,7 @@ func (r *pageReader) addDecisions(c *Case, id domain.ID) (repeat bool) {
 			c.Was = d
 			if r.Outcomes {
 				c.Was = domain.Decision{}
-				r.view.Get(k, &c.Was)
+				r.failed(k, r.readComplete(&c.Was, val))
 			}
 		}
 		if !d.AboutAuthor() { // a ban removes content that nobody has reviewed
@@ -292,6 +317,10 @@ func (r *pageReader) read(d *domain.Decision, val []byte) error {
 			}
 		case 10:
 			w.Fill(d.By[:])
+		case 15:
+			w.Decode(&d.Editor)
+		case 710:
+			w.Decode(&d.Applied)
 		case 22:
 			w.Fill(d.Recall[:])
 		case 150:

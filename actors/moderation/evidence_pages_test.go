@@ -81,7 +81,7 @@ func TestReadDecision(t *testing.T) {
 		domain.RuleOutcome{Rule: "rejects", Action: domain.ActionReject, Detail: "d"})
 	want := domain.Decision{ID: full.ID, Kind: full.Kind, Subject: full.Subject, Rev: full.Rev, Author: full.Author,
 		Status: full.Status, By: full.By, Recall: full.Recall, Model: full.Model, Reports: full.Reports,
-		Sanction: full.Sanction, Basis: domain.DecisionBasis{Bulk: full.Basis.Bulk},
+		Editor: full.Editor, Applied: full.Applied, Sanction: full.Sanction, Basis: domain.DecisionBasis{Bulk: full.Basis.Bulk},
 		Rules: []domain.RuleOutcome{
 			{Rule: allows.Rule, Action: allows.Action, Abstain: true, Exempts: allows.Exempts, Exempt: true},
 			{Rule: "holds", Action: domain.ActionHold},

@@ -122,6 +122,9 @@ type Scan struct {
 	filter ScanFilter
 	bases  map[int]uint64   // of the leaders, by shard
 	words  *words.WordQuery // nil until AddQuotes needs it
+
+	authors  *AuthorFilter     // may be nil
+	narrowed [ScanBuckets]bool // authors was applied to the bucket
 }
 
 // NewScan begins a scan.
@@ -165,6 +168,10 @@ func (s *Scan) Next(ctx context.Context, heads ScanHeads, rows int) (ScanPage, e
 		return system.Query[ScanPage](ctx, s.client.sys, Name, slot, opScanCandidates, q)
 	}
 	q.index = s.index
+	if bucket := slot / jobSlots; !s.narrowed[bucket] {
+		q.authors = s.authors
+		s.narrowed[bucket] = true
+	}
 	v, err := a.Stale(opScanCandidates, q)
 	page, _ := v.(ScanPage)
 	return page, err

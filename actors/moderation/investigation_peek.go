@@ -1,6 +1,7 @@
 package moderation
 
 import (
+	"bytes"
 	"time"
 
 	"ticketing/domain"
@@ -14,6 +15,8 @@ type evidencePeek struct {
 	at                 time.Time
 	space, title, text []byte
 	gone, hasImages    bool
+	source             []byte // see [domain.Item.Source]
+	bodyRecorded       bool
 }
 
 // searchable reports whether the row belongs to the first decision about a revision that still has its content.
@@ -23,6 +26,11 @@ func (p *evidencePeek) searchable(decision domain.ID) bool {
 
 // content returns the text to which a prefilter applies.
 func (p *evidencePeek) content() string { return string(p.title) + "\n" + string(p.text) }
+
+// mayQuote reports false only if the evidence shows that the revision has no block quote.
+func (p *evidencePeek) mayQuote() bool {
+	return !p.bodyRecorded || bytes.ContainsRune(p.source, '>') || bytes.ContainsRune(p.text, '>')
+}
 
 func (p *evidencePeek) read(val []byte) error {
 	w := wire.NewReader(val)
@@ -58,6 +66,10 @@ func (p *evidencePeek) readItem(w *wire.Reader) {
 			p.space = w.Text()
 		case 20:
 			p.readSignals(w)
+		case 21:
+			p.bodyRecorded = w.Uint() != 0
+		case 22:
+			p.source = w.Text()
 		default:
 			w.Skip()
 		}

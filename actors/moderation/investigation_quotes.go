@@ -26,7 +26,7 @@ func (x *SearchIndex) IncludeQuotes(l CommentLookup) { x.comments = l }
 // withQuotes returns the whole text of a revision if it may have quotes, and otherwise "". known is false if the read
 // model does not have the revision.
 func (l CommentLookup) withQuotes(p *evidencePeek) (text string, known bool) {
-	if l == nil || p.post.IsZero() {
+	if l == nil || p.post.IsZero() || !p.mayQuote() {
 		return "", true
 	}
 

@@ -69,7 +69,9 @@ type scanQuery struct {
 	Heads  ScanHeads  `cbor:"2,keyasint"`
 	Rows   int        `cbor:"3,keyasint"`
 
-	index *SearchIndex // only for a replica on this node
+	// The other fields are only for a replica on this node.
+	index   *SearchIndex
+	authors *AuthorFilter
 }
 
 // A Candidate is a revision with its first decision. It may have been replaced since.
@@ -128,7 +130,10 @@ func (s *service) scanCandidatesOf(v *shard.View, q *scanQuery) (ScanPage, error
 	r.signatures = slices.Concat(r.wordFilter, q.Filter.Text).ForSignatures()
 	defer r.evidence.Close()
 	defer r.decisions.Close()
-	if len(r.signatures) == 0 { // then nearly every row is a candidate
+	if q.authors != nil {
+		r.skipSlots(q.authors)
+	}
+	if len(r.signatures) == 0 && !r.out.Heads.Newest().IsZero() { // then nearly every row is a candidate
 		r.out.Candidates = make([]Candidate, 0, min(q.Rows, scanCandidates))
 	}
 	var open []*domain.ID
@@ -241,15 +246,6 @@ func (r *candidateReader) textPasses(text string) bool {
 		return false
 	}
 	return len(r.wordFilter) == 0 || (r.wordFilter.Passes(words.WithoutAccents(r.folded.Text)) && r.words.In(text))
-}
-
-func (r *candidateReader) namesOf(author domain.ID) storedNames {
-	names, known := r.names[author]
-	if !known {
-		r.view.Get(namesKey(author), &names)
-		r.names[author] = names
-	}
-	return names
 }
 
 // addOutcomes adds the results of rules and of external models to the candidates, as a preview does. It visits their

@@ -1,28 +1,20 @@
 package moderation
 
 import (
-	"container/heap"
 	"context"
-	"encoding/binary"
 	"iter"
 	"slices"
 	"time"
 
 	"ticketing/domain"
-	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
-	"ticketing/runtime/wire"
 )
 
 const (
-	// localPageFactor is how much larger a page is when it is read from a local snapshot. Remote pages stay small,
-	// because they are read in the shard's actor, between its commands.
-	localPageFactor = 8
-	recentPageSteps = 256
-	recentSkips     = 2 // decisions that one step examines at most
-	recentPageBytes = 128 << 10
 	// firstPageCases limits a shard's first local page, because a scan yields nothing until it has one of each shard.
 	firstPageCases = 160
+	// maxPageCases limits the page of a scan that asks for all of its cases at once.
+	maxPageCases = 4_096
 	// maxRecentScan bounds the decisions that one scan examines. Evidence has no index by space.
 	maxRecentScan = 200_000
 )
@@ -46,6 +38,12 @@ type RecentFilter struct {
 	Since time.Time `cbor:"-"`
 	// Expected, if set, is about how many cases the caller will take. It limits how far the scan reads ahead.
 	Expected int `cbor:"-"`
+	// AtOnce means that the caller needs all expected cases before it can use any. Each page costs a pass over a
+	// shard's slots and decisions, so the scan then reads as few pages as it can.
+	AtOnce bool `cbor:"-"`
+	// LocalSummaries makes a local replica ignore Outcomes. It is for callers that need Outcomes only because earlier
+	// releases leave the editor and the applied effects out of the default decision; see [Case].
+	LocalSummaries bool `cbor:"-"`
 }
 
 // ends reports whether a scan stops at a decision, after examining a number of them.
@@ -67,148 +65,7 @@ type recentQuery struct {
 	Also  []domain.ID `cbor:"6,keyasint,omitempty"` // more like Only, from [domain.Format8] on
 	local bool
 	first bool // no page of the shard precedes it
-	limit int // of the cases in a local page; 0 is none
-}
-
-// A slotHead is the next decision of a slot that the scan has to look at.
-type slotHead struct {
-	id       domain.ID
-	included bool   // it is in a selected space
-	examined uint64 // itself, and the decisions of other spaces that were skipped to reach it
-}
-
-// slotHeap is a heap with the newest decision on top.
-type slotHeap []slotHead
-
-func (h slotHeap) Len() int           { return len(h) }
-func (h slotHeap) Less(i, j int) bool { return newestFirst(h[i].id, h[j].id) < 0 }
-func (h slotHeap) Swap(i, j int)      { h[i], h[j] = h[j], h[i] }
-func (h *slotHeap) Push(head any)     { *h = append(*h, head.(slotHead)) }
-func (h *slotHeap) Pop() any {
-	last := (*h)[len(*h)-1]
-	*h = (*h)[:len(*h)-1]
-	return last
-}
-
-// A recentReader makes one page for a recentQuery.
-type recentReader struct {
-	pageReader
-	filter RecentFilter
-	factor int // of the page's limits
-	heads  slotHeap
-}
-
-// recentCases merges the slots' evidence by time, until the page is full.
-func (s *service) recentCases(v *shard.View, q *recentQuery) (Page, error) {
-	query := &Query{Outcomes: q.Filter.Outcomes, Repeats: !q.Only.IsZero() || q.Filter.Judgments}
-	r := recentReader{
-		filter: q.Filter,
-		factor: 1,
-		pageReader: pageReader{
-			Query:     query,
-			view:      v,
-			evidence:  v.Scanner(nil),
-			decisions: v.Scanner(nil),
-			names:     map[domain.ID]storedNames{},
-			rules:     map[string]string{},
-		},
-	}
-	defer r.evidence.Close()
-	defer r.decisions.Close()
-	if q.Filter.Space == domain.FirstSpace {
-		r.Rule = q.Filter.Rule
-	}
-	if q.local {
-		r.factor = localPageFactor
-	}
-	if !q.Only.IsZero() {
-		r.add(q.Only)
-		for _, id := range q.Also {
-			r.add(id)
-		}
-		return r.page, r.err
-	}
-
-	r.page.Cases = slices.Grow(r.page.Cases, q.limit)
-	before := q.Before
-	for slot := q.First; slot < q.End; slot++ {
-		binary.BigEndian.PutUint16(before[:], uint16(slot))
-		r.advance(before)
-	}
-
-	for steps := 1; len(r.heads) > 0 && r.err == nil; steps++ {
-		head := heap.Pop(&r.heads).(slotHead)
-		r.page.Looked += head.examined
-		if head.included {
-			r.add(head.id)
-		}
-		enough := q.limit > 0 && len(r.page.Cases) == q.limit
-		if enough || steps == r.factor*recentPageSteps || r.size >= r.factor*recentPageBytes {
-			r.page.Next = head.id
-			break
-		}
-		r.advance(head.id)
-	}
-	return r.page, r.err
-}
-
-// advance finds the next head of a slot. It skips a few decisions of other spaces, which is cheaper than a seek each.
-func (r *recentReader) advance(before domain.ID) {
-	var head slotHead
-	r.evidence.Back(shard.KeyAt(tableEvidence, before.Slot()), evidenceKey(before), func(k shard.Key) bool {
-		head = slotHead{domain.ID(k[3:]), r.includes(r.evidence.Value()), head.examined + 1}
-		return !head.included && int(head.examined) < r.factor*recentSkips
-	})
-	if head.examined > 0 {
-		heap.Push(&r.heads, head)
-	}
-}
-
-// includes reports whether stored evidence is in a selected space.
-func (r *recentReader) includes(evidence []byte) bool {
-	if r.filter.Space == domain.FirstSpace && !r.filter.History {
-		return true // [pageReader.one] leaves out the spaces in which the rule does not run
-	}
-	const itemKey, spaceKey = 1, 14
-	w := wire.NewReader(evidence)
-	if !seekField(&w, itemKey) || !seekField(&w, spaceKey) {
-		return r.filter.Space == domain.FirstSpace
-	}
-	return string(w.Text()) == r.filter.Space
-}
-
-// seekField moves a reader from the start of a map to the value of a key, and reports whether the map has that key.
-func seekField(w *wire.Reader, key uint64) bool {
-	for n := w.Map(); n > 0; n-- {
-		if w.Uint() == key {
-			return true
-		}
-		w.Skip()
-	}
-	return false
-}
-
-// add adds a decision's case to the page, unless its content was deleted or the filter excludes it.
-func (r *recentReader) add(decision domain.ID) {
-	key := evidenceKey(decision)
-	before := len(r.page.Cases)
-	r.evidence.Scan(key, key, func(k shard.Key, val []byte) bool {
-		if r.includes(val) {
-			r.addCase(k, val)
-		}
-		return false
-	})
-	if len(r.page.Cases) == before {
-		return
-	}
-
-	c := &r.page.Cases[before]
-	contentOnly := r.filter.Judgments || r.filter.History // tuning and training need a text
-	if (contentOnly && c.Evidence.Item.Event) || (r.filter.Judgments && !r.addJudgments(c, decision)) ||
-		(r.filter.History && !r.addHistory(c, decision)) {
-		r.page.Cases = r.page.Cases[:before]
-	}
-	c.Was.ID = decision // a revision that was evaluated again has several decisions with evidence
+	limit int  // of the cases in a local page; 0 is none
 }
 
 // recentCursor is the position of a scan in one shard.
@@ -294,9 +151,11 @@ func (c Client) recentPage(ctx context.Context, q recentQuery) (Page, error) {
 	}
 	q.local = true
 	q.limit = q.Filter.Expected * 5 / 4 / len(c.sys.Shards(Name)) // a little more than the shard's share
-	if q.first && (q.limit == 0 || q.limit > 4*firstPageCases) {
+	q.limit = min(q.limit, maxPageCases)
+	if q.first && !q.Filter.AtOnce && (q.limit == 0 || q.limit > 4*firstPageCases) {
 		q.limit = firstPageCases
 	}
+	q.Filter.Outcomes = q.Filter.Outcomes && !q.Filter.LocalSummaries
 	page, err := a.Stale(opRecentCases, &q)
 	if err != nil {
 		return Page{}, err

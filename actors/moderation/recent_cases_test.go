@@ -51,3 +51,66 @@ func TestEvidenceIsSelectedBySpace(t *testing.T) {
 		}
 	}
 }
+
+// A page reads each slot and each shard's decisions in one pass, so its work does not grow with the number of cases.
+func TestRecentCasesReadInOrder(t *testing.T) {
+	w := newWorldWith(t, inTxHandler())
+	w.rules()
+	const cases = 3_000
+	w.commentInBulk(cases)
+	w.compactedSize()
+
+	var got []domain.ID
+	blocks := w.blockReads(func() {
+		for c, err := range w.RecentCases(t.Context(), RecentFilter{Expected: worldShards * cases, AtOnce: true}) {
+			if err != nil {
+				t.Fatal(err)
+			} else if c != nil {
+				got = append(got, c.Was.ID)
+			}
+		}
+	})
+
+	if len(got) != cases || !slices.IsSortedFunc(got, newestFirst) {
+		t.Errorf("got %d cases, want %d with the newest first", len(got), cases)
+	}
+	const perSlot = 8 // for the newest evidence, and for the lookup of the author's name
+	if blocks > perSlot*domain.Slots/worldShards {
+		t.Errorf("%d cases read %d blocks", cases, blocks)
+	}
+}
+
+func TestQuotesAreLookedUpOnlyWhereTheyCanBe(t *testing.T) {
+	lookups := 0
+	comments := CommentLookup(func(_, _ domain.ID) domain.Comment {
+		lookups++
+		return domain.Comment{}
+	})
+
+	for _, tc := range []struct {
+		name, text string
+		legacy     bool
+		want       int
+	}{
+		{"no quote", "Some *herons*.", false, 0},
+		{"an omitted quote", "> Herons.\n\nYes.", false, 1},
+		{"evidence without its source", "Some herons.", true, 1},
+	} {
+		c := domain.Comment{Post: domain.NewID(0, noon, 1), Text: tc.text, Content: domain.Content{Format: domain.Markdown}}
+		e := storedEvidence{Item: *commentItem(&c, noon)}
+		omitQuotes(&e.Item, &c, 1, 0)
+		if tc.legacy {
+			e.Item.ForgetBody()
+		}
+
+		var p evidencePeek
+		if err := p.read(wire.Marshal(&e)); err != nil {
+			t.Fatal(err)
+		}
+		lookups = 0
+		comments.withQuotes(&p)
+		if lookups != tc.want {
+			t.Errorf("%s: %d lookups, want %d", tc.name, lookups, tc.want)
+		}
+	}
+}

@@ -162,3 +162,38 @@ func (s *Scan) queryNewest(ctx context.Context, q newestQuery) ([]writtenRevisio
 	found, _ := v.([]writtenRevision)
 	return found, err
 }
+
+// eachWritten calls visit with the searchable revisions of a bucket in the search's spaces, in no particular order.
+func eachWritten(v *shard.View, bucket domain.Slot, search *domain.Investigation,
+	visit func(writtenRevision)) (err error) {
+	keys := v.Scanner(nil)
+	defer keys.Close()
+
+	if v.IndexReady(tableWritten, bucket) {
+		for _, space := range writtenSpaces(keys, bucket) {
+			if !search.Covers(space) {
+				continue
+			}
+
+			prefix := writtenPrefix(bucket, space)
+			keys.Scan(prefix, prefix, func(k shard.Key, _ []byte) bool {
+				visit(readWrittenKey(k))
+				return true
+			})
+		}
+		return nil
+	}
+
+	for slot := bucket; slot < bucket+shard.BucketSlots && err == nil; slot++ {
+		prefix := shard.KeyAt(tableEvidence, slot)
+		keys.Scan(prefix, prefix, func(k shard.Key, val []byte) bool {
+			var p evidencePeek
+			id := domain.ID(k[3:])
+			if err = p.read(val); err == nil && p.searchable(id) && search.Covers(string(p.space)) {
+				visit(newWrittenRevision(id, p.at))
+			}
+			return err == nil
+		})
+	}
+	return err
+}

@@ -142,6 +142,7 @@ type exporter struct {
 	checkRole func() error
 	checked   time.Time // when checkAccess last began
 	written   int
+	queue     contentQueue
 	users     map[domain.ID]bool // already written
 	deleters  map[domain.ID]bool // the authors of deleted content
 	// strikesAt has the start of an author's oldest automatic sanction. The strikes that counted then keep it in force.

@@ -47,7 +47,7 @@ func (e *exporter) addMentions(r *api.Record, c *domain.Content) error {
 
 // belongs reports whether a user is part of the export. A mention does not add a stranger to the export of a space.
 func (e *exporter) belongs(ctx context.Context, user domain.ID) (bool, error) {
-	if user.IsZero() || e.wholeServer || e.users[user] {
+	if user.IsZero() || e.wholeServer || e.users[user] || e.queue.users[user] {
 		return !user.IsZero(), nil
 	}
 	exported := func(space string) bool { return e.exported[space] != nil }

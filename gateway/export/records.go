@@ -67,8 +67,10 @@ func postRecord(p *domain.Post) *api.Record {
 }
 
 func commentRecord(c *domain.Comment) *api.Record {
-	r := &api.Record{Status: statusDeleted, CreatedAt: c.CreatedAt}
-	if !c.Deleted {
+	var r *api.Record
+	if c.Deleted {
+		r = &api.Record{Status: statusDeleted, CreatedAt: c.CreatedAt}
+	} else {
 		r = contentRecord(&c.Content, c.PublicFields(), c.ShownFields())
 		r.Author = c.Author.ID
 	}

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"errors"
 	"slices"
 	"time"
 
@@ -114,6 +113,9 @@ func (e *exporter) writeIfMerged(p *domain.Post) error {
 		Status:    statusDeleted,
 		CreatedAt: p.CreatedAt,
 	})
+	if err == nil {
+		err = e.flushQueue()
+	}
 	if err != nil {
 		return err
 	}
@@ -171,9 +173,6 @@ func (e *exporter) writeThreads(slug string) (merges []api.Record, err error) {
 				merges = append(merges, api.Record{Type: api.RecordMerge, Post: f.Post.ID, Into: f.MergedInto})
 			}
 		}
-		if err := e.addDecisions(records); err != nil {
-			return nil, err
-		}
 
 		for _, r := range records {
 			if err := e.writeThread(r); err != nil {
@@ -183,13 +182,14 @@ func (e *exporter) writeThreads(slug string) (merges []api.Record, err error) {
 
 		at.After = page.Next
 		if page.Next == "" {
-			return merges, nil
+			return merges, e.flushQueue()
 		}
 	}
 }
 
+// writeThread queues a thread's records.
 func (e *exporter) writeThread(post *api.Record) error {
-	if err := e.write(post); err != nil {
+	if err := e.enqueue(post); err != nil {
 		return err
 	}
 	links, err := e.g.Services.Pages.PageLinksTo(context.Background(), post.ID)
@@ -197,7 +197,7 @@ func (e *exporter) writeThread(post *api.Record) error {
 		return err
 	}
 	for _, link := range links {
-		err := e.write(&api.Record{
+		err := e.enqueue(&api.Record{
 			Type:      api.RecordPage,
 			Post:      post.ID,
 			Key:       link.Name.Key,
@@ -242,12 +242,9 @@ func (e *exporter) writeComments(post domain.ID) error {
 		if err != nil {
 			return err
 		}
-		if err := e.addDecisions(records); err != nil {
-			return err
-		}
 
 		for _, r := range records {
-			if err := e.write(r); err != nil {
+			if err := e.enqueue(r); err != nil {
 				return err
 			}
 		}
@@ -258,8 +255,10 @@ func (e *exporter) writeComments(post domain.ID) error {
 // parentsFirst converts a page of comments. An imported reply can be dated before its parent. Such a parent is moved
 // ahead of the reply, and stays in early until its own turn has passed.
 func (e *exporter) parentsFirst(page []domain.Comment, early map[domain.ID]bool) (records []*api.Record, err error) {
+	passed := make(map[domain.ID]bool, len(page)) // these sort before the current comment
 	for i := range page {
 		c := &page[i]
+		passed[c.ID] = true
 		if c.Deleted {
 			e.deleters[c.Author.ID] = true
 		}
@@ -268,7 +267,7 @@ func (e *exporter) parentsFirst(page []domain.Comment, early map[domain.ID]bool)
 			continue
 		}
 		chain := []*domain.Comment{c}
-		for id := c.Parent; !id.IsZero() && !early[id]; {
+		for id := c.Parent; !id.IsZero() && !early[id] && !passed[id]; {
 			parent, err := e.g.Services.Exports.AnyComment(context.Background(), c.Post, id)
 			if err != nil {
 				return nil, err
@@ -330,26 +329,6 @@ func sortsBefore(a, b *domain.Comment) bool {
 	return cmp.Or(cmp.Compare(a.CreatedAt.UnixMilli(), b.CreatedAt.UnixMilli()), bytes.Compare(a.ID[:], b.ID[:])) < 0
 }
 
-// addDecisions reads the decisions about posts or comments from the moderation shards, concurrently.
-func (e *exporter) addDecisions(records []*api.Record) error {
-	ctx, cancel := context.WithTimeout(context.Background(), stepTimeout)
-	defer cancel()
-	return errors.Join(e.g.RunConcurrently(len(records), func(i int) error {
-		r := records[i]
-		if r.Status == statusDeleted {
-			return nil
-		}
-		all, err := e.g.Services.Moderation.Decisions(ctx, r.Author, r.ID)
-		for i, d := range all {
-			if d.Rev <= r.Revision { // unless it was edited just now
-				d.Basis.Strike = d.Basis.Strike && !d.Overturned(all[i+1:]) // which takes tickets to see
-				r.Decisions = append(r.Decisions, decisionRecord(&d))
-			}
-		}
-		return err
-	})...)
-}
-
 func (e *exporter) writeLikes(post domain.ID) error {
 	for at := (domain.Page{Limit: domain.MaxLimit}); ; {
 		page, err := e.g.Services.Likes.ThreadLikes(context.Background(), post, at)
@@ -362,7 +341,7 @@ func (e *exporter) writeLikes(post domain.ID) error {
 			if !like.OfPost() {
 				r.Comment = like.Item
 			}
-			if err := e.write(r); err != nil {
+			if err := e.enqueue(r); err != nil {
 				return err
 			}
 		}

@@ -54,9 +54,9 @@ paths:
       tags: [Decisions]
       summary: Rank the causes of overturned decisions
       description: |
-        Explains up to 200 recent decisions in which a rule held or rejected content that a moderator then approved,
-        and returns the 50 most frequent causes. Deleted content is left out. With `space`, the report covers that
-        space. Without it, the report covers all spaces.
+        Finds all decisions in which a rule held or rejected content that a moderator then approved, and returns the 50
+        most frequent causes. It explains up to 200 of the newest, and counts the older ones by rule. Deleted content
+        is left out. With `space`, the report covers that space. Without it, the report covers all spaces.
       parameters:
         - {$ref: '#/components/parameters/InSpace'}
         - {$ref: '#/components/parameters/AllowStale'}
@@ -172,15 +172,16 @@ components:
         context: {type: string, description: A longer phrase in which most of these mistakes had the words.}
         count: {type: integer, description: The number of overturned decisions with this cause.}
         examples: {type: array, items: {$ref: '#/components/schemas/OverturnedHit'}, description: The newest five.}
+        older: {type: boolean, description: This entry counts the rule's older mistakes that were not explained.}
     OverturnedReport:
       type: object
-      description: The causes of recent overturned decisions.
+      description: The causes of overturned decisions.
       required: [examined, overturned, truncated, causes]
       properties:
         examined: {type: integer, description: 'The number of decisions that were examined, overturned or not.'}
         since: {type: string, format: date-time, description: The time of the oldest examined decision.}
-        overturned: {type: integer, description: The number of overturned decisions that were explained.}
-        truncated: {type: boolean, description: The report reached its time limit or 200 overturned decisions.}
+        overturned: {type: integer, description: The number of overturned decisions.}
+        truncated: {type: boolean, description: The report reached its time limit and lacks the oldest ones.}
         causes:
           type: array
           items: {$ref: '#/components/schemas/OverturnedCause'}

@@ -268,6 +268,9 @@ components:
         items: {type: array, items: {$ref: '#/components/schemas/LearningItem'}}
         'yes': {type: integer}
         'no': {type: integer}
+        searched:
+          type: integer
+          description: The number of newest items among which the questions were chosen. A busy server reads fewer.
     LearningActivation:
       type: object
       additionalProperties: false

@@ -16,9 +16,9 @@ import (
 
 // After these times, the work stops and reports what it has found.
 const (
-	explainTimeout        = 2 * time.Second
-	overturnedScanTimeout = 3 * time.Second
-	overturnedTimeout     = 7 * time.Second // including the scan
+	explainTimeout           = 2 * time.Second
+	explainOverturnedTimeout = 4 * time.Second
+	overturnedTimeout        = 8 * time.Second // including the explanations
 )
 
 // Service explains decisions on one node.
@@ -100,59 +100,53 @@ func explainWithin(ctx context.Context, r *moderation.Reconstruction,
 // Overturned implements domain.ExplanationService.
 func (x *Service) Overturned(ctx context.Context, space string) (report domain.OverturnedReport, _ error) {
 	err := x.scans.Run(ctx, func(t *workers.Throttle) error {
-		deadline := t.Time().Add(overturnedTimeout)
-		revisions, err := x.findOverturned(ctx, space, &report, t)
 		var tally explain.Tally
-		for i := 0; err == nil && i < len(revisions); i++ {
-			if t.Time().After(deadline) {
-				report.Truncated = true
-				report.Examined = revisions[i].newer
-				report.Since = revisions[i].since
-				break
-			}
-			var counted bool
-			if counted, err = x.tally(ctx, &revisions[i].Decision, &tally, t); counted {
-				report.Overturned++
-			}
-		}
+		err := x.tallyOverturned(ctx, space, &report, &tally, t)
 		report.Causes = tally.Ranking()
 		return err
 	})
 	return report, domain.Wrap("explanations.Overturned", workers.Interrupted(ctx, "report", err))
 }
 
-// An overturnedRevision has the coverage of a report that ends just before it.
-type overturnedRevision struct {
-	domain.Decision
-	newer uint64
-	since time.Time
-}
+// tallyOverturned explains the newest overturned decisions, and counts the others by their rules.
+func (x *Service) tallyOverturned(ctx context.Context, space string, report *domain.OverturnedReport,
+	tally *explain.Tally, t *workers.Throttle) error {
+	candidates, among, err := x.moderation.FindOverturned(ctx, space, func() error { return t.Wait(ctx) })
+	if err != nil {
+		return err
+	}
+	report.Examined = among.Count
+	report.Since = among.Since
 
-// findOverturned returns the recent revisions that were stopped and then approved by a
-// moderator, newest first.
-func (x *Service) findOverturned(ctx context.Context, space string, report *domain.OverturnedReport,
-	t *workers.Throttle) (found []overturnedRevision, _ error) {
-	deadline := t.Time().Add(overturnedScanTimeout)
-	for c, err := range x.moderation.RecentCases(ctx, moderation.RecentFilter{Space: space}) {
+	began := t.Time()
+	for c, err := range x.moderation.OverturnedCases(ctx, space, candidates) {
 		if err == nil {
 			err = t.Wait(ctx)
 		}
 		if err != nil {
-			return nil, err
+			return err
 		}
-		if report.Truncated = len(found) == domain.MaxOverturned || t.Time().After(deadline); report.Truncated {
-			break
+
+		spent := t.Time().Sub(began)
+		counted := false
+		switch {
+		case spent > overturnedTimeout:
+			report.Truncated = true
+			return nil
+		case c == nil:
+		case report.Overturned < domain.MaxOverturned && spent < explainOverturnedTimeout:
+			counted, err = x.tally(ctx, &c.Was, tally, t)
+		default:
+			counted = tally.AddOlder(&c.Was, &c.Evidence.Item)
 		}
-		if c == nil {
-			continue
+		if err != nil {
+			return err
 		}
-		if c.Human && c.Status == domain.Approved && c.Was.Status != domain.Approved && !c.Was.OnlyWaits() {
-			revision := domain.Decision{Author: c.Was.Author, Subject: c.Was.Subject, Rev: c.Was.Rev}
-			found = append(found, overturnedRevision{revision, report.Examined, report.Since})
+		if counted {
+			report.Overturned++
 		}
-		report.Examined, report.Since = report.Examined+1, c.Was.ID.Time()
 	}
-	return found, nil
+	return nil
 }
 
 // tally explains the decision that stopped a revision, and reports whether it was one of a rule.

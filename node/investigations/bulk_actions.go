@@ -35,7 +35,7 @@ func (v *Service) StartBulkAction(ctx context.Context,
 	}
 	m, err := v.newMatcher(ctx, &c.Action.Search, c.Rule) // an action that cannot load its rule would never end
 	if err == nil {
-		m.judge.Close()
+		m.close()
 		a, err = v.opts.Moderation.StartBulkAction(ctx, c)
 	}
 	if err != nil {
@@ -151,7 +151,7 @@ func (v *Service) apply(ctx context.Context,
 	if err != nil {
 		return at, 0, err
 	}
-	defer m.judge.Close()
+	defer m.close()
 	continues := v.stepContinues()
 	for at = j.Cursor; err == nil && continues(at, items); {
 		var page matchPage

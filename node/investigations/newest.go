@@ -13,7 +13,7 @@ func (v *Service) newest(ctx context.Context, s *domain.InvestigationSearch) (r 
 	if err != nil {
 		return r, err
 	}
-	defer m.judge.Close()
+	defer m.close()
 
 	page, next, err := m.scan.Newest(ctx, s.Before, cmp.Or(s.Limit, domain.DefaultInvestigationItems))
 	if err != nil {

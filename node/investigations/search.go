@@ -100,7 +100,7 @@ func (v *Service) search(ctx context.Context,
 	if err != nil {
 		return none, err
 	}
-	defer m.judge.Close()
+	defer m.close()
 	now := v.opts.Pool.Now
 	deadline := now().Add(timeLimit(s))
 	buckets := newBuckets()
@@ -174,9 +174,18 @@ type matcher struct {
 	comment    func(post, id domain.ID) (domain.Comment, error)
 	borrowed   func(*domain.Item) (domain.Comment, domain.QuoteSet, error)
 	deleted    map[string]bool // by slug
+
+	authorJudge domain.Judge // see limitAuthors; may be nil
 }
 
-// newMatcher loads a draft. The caller closes the judge.
+func (m *matcher) close() {
+	m.judge.Close()
+	if m.authorJudge != nil {
+		m.authorJudge.Close()
+	}
+}
+
+// newMatcher loads a draft. The caller closes the matcher.
 func (v *Service) newMatcher(ctx context.Context, q *domain.Investigation, rule domain.Rule) (*matcher, error) {
 	m := &matcher{
 		search:     q,
@@ -210,6 +219,10 @@ func (v *Service) newMatcher(ctx context.Context, q *domain.Investigation, rule 
 		Quotes:   quotes,
 	}
 	m.scan, m.fillHandle = v.opts.Index.NewScan(filter), v.opts.Accounts.HandleFiller(ctx, rule.Config)
+	if err := v.limitAuthors(ctx, m, rule, *config); err != nil {
+		m.judge.Close()
+		return nil, err
+	}
 	return m, nil
 }
 

@@ -18,6 +18,10 @@ const (
 	trafficWindow = 2_000 // the latest items, on which a threshold is set
 	lessonWindow  = 5_000 // the latest items, in which teaching looks for questions and matches
 	recordWindow  = 50    // the latest reviewed holds, by which an active model is judged
+
+	// A person waits for a lesson, so its window ends after lessonTime, once it has minLessonWindow items.
+	lessonTime      = 4 * time.Second
+	minLessonWindow = 300
 )
 
 // A revision is an item with all decisions about it, oldest first.
@@ -40,6 +44,8 @@ type history struct {
 	calibrated bool      // see [learning.Model.Calibrated]
 	pause      func() error
 	revisions  map[domain.ID]*revision
+	recent     int         // revisions in the window
+	late       func() bool // if set, it can end the window early
 }
 
 func (l *Learner) newHistory(ctx context.Context, space string, t *workers.Throttle) *history {
@@ -70,8 +76,12 @@ func (h *history) add(cases iter.Seq2[*moderation.Case, error], window int) erro
 
 		item := c.Evidence.Item // a pointer into the case would keep its whole page in memory
 		h.revisions[c.Was.ID] = &revision{&item, c.History, window > 0}
-		window--
 		if window == 0 {
+			continue
+		}
+
+		h.recent++
+		if h.recent == window || (h.late != nil && h.recent >= minLessonWindow && h.late()) {
 			break
 		}
 	}

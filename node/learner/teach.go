@@ -56,14 +56,19 @@ func (l *Learner) LessonOf(ctx context.Context, k domain.LearningKey, decisions 
 	return l.lesson(ctx, s, decisions)
 }
 
-// search reads a space's past content, and returns the IDs of the examples that choose returns.
+// search reads a space's past content, and returns the IDs of the examples that choose returns. searched counts
+// the newest items that it has read.
 func (l *Learner) search(ctx context.Context, s *subject,
-	choose func(*history, []*learning.Example) ([]*learning.Example, error)) (ids []domain.ID, _ error) {
+	choose func(*history, []*learning.Example) ([]*learning.Example, error)) (ids []domain.ID, searched int, _ error) {
 	err := l.opts.Interactive.Run(ctx, func(t *workers.Throttle) error {
 		h := l.newHistory(ctx, s.Space, t)
+		deadline := t.Time().Add(lessonTime)
+		h.late = func() bool { return t.Time().After(deadline) }
 		if err := h.addAll(s, lessonWindow); err != nil {
 			return err
 		}
+
+		searched = h.recent
 		examples, _, err := h.examples(s)
 		if err == nil {
 			examples, err = choose(h, examples)
@@ -73,7 +78,7 @@ func (l *Learner) search(ctx context.Context, s *subject,
 		}
 		return err
 	})
-	return ids, domain.Wrap("learner.search", workers.Interrupted(ctx, "search", err))
+	return ids, searched, domain.Wrap("learner.search", workers.Interrupted(ctx, "search", err))
 }
 
 // NextLesson implements [domain.LearningService]. It also asks about approved content, which may predate the policy.
@@ -87,13 +92,16 @@ func (l *Learner) NextLesson(ctx context.Context, k domain.LearningKey, hint str
 	}
 	answers := s.answers()
 	open := func(e *learning.Example) bool { return e.Label != learning.Violation && answers[e.ID].Answer == "" }
-	ids, err := l.search(ctx, s, func(h *history, all []*learning.Example) ([]*learning.Example, error) {
+	ids, searched, err := l.search(ctx, s, func(h *history, all []*learning.Example) ([]*learning.Example, error) {
 		return learning.Questions(all, open, strings.TrimSpace(hint), h.pause)
 	})
 	if err != nil {
 		return none, err
 	}
-	return l.lesson(ctx, s, ids)
+
+	lesson, err := l.lesson(ctx, s, ids)
+	lesson.Searched = searched
+	return lesson, err
 }
 
 // PastMatches implements [domain.LearningService]. It leaves out the local model, which would take minutes.
@@ -102,7 +110,7 @@ func (l *Learner) PastMatches(ctx context.Context, k domain.LearningKey) ([]doma
 	if err != nil {
 		return nil, err
 	}
-	return l.search(ctx, s, func(h *history, all []*learning.Example) (matches []*learning.Example, err error) {
+	choose := func(h *history, all []*learning.Example) (matches []*learning.Example, err error) {
 		all = slices.DeleteFunc(all, func(e *learning.Example) bool {
 			r := h.revisions[e.ID]
 			return r.last().Status != domain.Approved || r.decisions[0].InTrial() || e.Item.Roles.Moderates()
@@ -118,5 +126,8 @@ func (l *Learner) PastMatches(ctx context.Context, k domain.LearningKey) ([]doma
 			}
 		}
 		return matches, err
-	})
+	}
+
+	ids, _, err := l.search(ctx, s, choose)
+	return ids, err
 }

@@ -77,7 +77,13 @@ func (r *impactRun) read(ctx context.Context, t *workers.Throttle, limit int) (m
 	bySpace := map[string][]recordedCase{}
 	size := 0
 	stop := t.Time().Add(r.deadline.Sub(t.Time()) / 2)
-	filter := moderation.RecentFilter{Space: r.draft.space, Expected: limit, Outcomes: true}
+	filter := moderation.RecentFilter{
+		Space:          r.draft.space,
+		Expected:       limit,
+		AtOnce:         true,
+		Outcomes:       true,
+		LocalSummaries: true,
+	}
 	for c, err := range r.draft.rules.moderation.RecentCases(ctx, filter) {
 		if err != nil {
 			return nil, err

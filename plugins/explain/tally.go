@@ -28,6 +28,7 @@ type tallyKey struct {
 	rule, match string
 	kind        domain.ChangeKind
 	text        string
+	older       bool
 }
 
 type tallied struct {
@@ -70,6 +71,25 @@ func (t *Tally) Add(e *domain.Explanation, item *domain.Item) {
 	}
 }
 
+// AddOlder counts a decision by the rules that stopped it, without an explanation. It reports false if no rule did.
+func (t *Tally) AddOlder(d *domain.Decision, item *domain.Item) (counted bool) {
+	hit := domain.OverturnedHit{Decision: d.ID, Author: item.AuthorID(), Text: item.Excerpt(exampleBytes)}
+	for i := range d.Rules {
+		o := &d.Rules[i]
+		if !o.Catches() {
+			continue
+		}
+
+		cause := domain.OverturnedCause{Rule: o.Rule, Older: true}
+		if len(o.Matches) > 0 {
+			cause.Match = o.Matches[0].Name
+		}
+		t.count(cause, hit, nil)
+		counted = true
+	}
+	return counted
+}
+
 // blame returns the causes that concern a rule, or none if there are too many.
 func blame(e *domain.Explanation, rule string) []domain.Change {
 	own := slices.DeleteFunc(slices.Clone(e.Causes), func(c domain.Change) bool {
@@ -82,7 +102,7 @@ func blame(e *domain.Explanation, rule string) []domain.Change {
 }
 
 func (t *Tally) count(cause domain.OverturnedCause, hit domain.OverturnedHit, contexts []string) {
-	key := tallyKey{cause.Rule, cause.Match, cause.Kind, cause.Text + cause.Condition}
+	key := tallyKey{cause.Rule, cause.Match, cause.Kind, cause.Text + cause.Condition, cause.Older}
 	if t.causes == nil {
 		t.causes = map[tallyKey]*tallied{}
 	}

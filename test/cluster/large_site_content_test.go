@@ -45,13 +45,17 @@ type largeSite struct {
 	comments  int
 	regular   client.User // the member who wrote most
 	longTopic domain.ID
+
+	allEvaluated bool // the rules evaluate every imported comment
 }
 
 // newSmallServer prepares a server whose commands share one core and 448 MiB with it. That is about what a machine with
 // 512 MB leaves.
-func newSmallServer(b *testing.B) *blog {
+func newSmallServer(b *testing.B) *blog { return newSmallServerOf(b, Binary(b)) }
+
+func newSmallServerOf(b *testing.B, program string, settings ...string) *blog {
 	group := newMemoryCgroup(b, *cgroupParent, 448<<20)
-	return &blog{node: newStandalone(b, onOneCore(b, group.wrap(b, Binary(b)))), group: group}
+	return &blog{node: newStandalone(b, onOneCore(b, group.wrap(b, program)), settings...), group: group}
 }
 
 // openLargeSite builds a site, or copies the one that -sites has kept. It then starts its server with cold caches.
@@ -169,6 +173,8 @@ func (s *largeSite) writeHistory(tb testing.TB) (path string) {
 		}
 
 		switch {
+		case s.allEvaluated:
+			comment.Status = ""
 		case i%commentsPerTicket == 8:
 			comment.Status = "held"
 		case i >= s.comments-s.comments/evaluatedShare:

@@ -278,6 +278,53 @@ func TestOverturnedDecisionsLeadToAnException(t *testing.T) {
 	s.Until("the erased content is left out", overturned(3))
 }
 
+// The report has every overturned decision: one more than it explains, and however much content came later.
+func TestQualityCoversEveryOverturnedDecision(t *testing.T) {
+	t.Parallel()
+	s := testserver.Start(t, testserver.WithSpaces("chess"), largeCache)
+	chess := s.In("chess", s.Operator)
+	must(0, saveConditions(s, chess, `{"rules":[{"name":"Gambling","when":
+		{"field":"text","op":"containsWord","value":["casino"]}}]}`))
+
+	const mistakes, upheld, later = domain.MaxOverturned + 1, 3, 300
+	var items []client.JudgedText
+	for i := range mistakes + upheld + later {
+		item := client.JudgedText{ID: fmt.Sprint(i), Text: fmt.Sprint("Move ", i), Keep: true}
+		item.Author.ID = fmt.Sprint("player-", i)
+		if i < mistakes+upheld {
+			item.Text = fmt.Sprint("Casino ", i)
+		}
+		items = append(items, item)
+	}
+	s.JudgeInBatches(s.Operator, "chess", items)
+
+	for i, item := range items[:mistakes+upheld] {
+		d := client.ExternalDecision{ID: item.ID, Decision: "approve"}
+		d.Author.ID = item.Author.ID
+		if i >= mistakes {
+			d.Decision = "reject"
+		}
+		must(s.Operator.DecideExternal(s.Ctx, "chess", d))
+	}
+
+	report := must(chess.OverturnedDecisions(s.Ctx))
+	counted := 0
+	older := 0
+	for _, cause := range report.Causes {
+		if cause.Match == "Gambling" {
+			counted += cause.Count
+		}
+		if cause.Older {
+			older += cause.Count
+		}
+	}
+	if report.Truncated || report.Overturned != mistakes || report.Examined != uint64(len(items)) ||
+		counted != mistakes || older == 0 {
+		t.Errorf("%+v", report)
+	}
+	s.Get(s.Operator.Token(), "/moderation/quality?space=chess").WantText(http.StatusOK, "Older mistakes of this rule")
+}
+
 // BenchmarkExplanation requests explanations over HTTP, with the default rules and one builder rule.
 func BenchmarkExplanation(b *testing.B) {
 	s := testserver.Start(b, testserver.WithSpaces("chess"), largeCache)
