@@ -83,7 +83,7 @@ func (s *Deployments) DryRun(ctx context.Context, by domain.Principal, space str
 	}
 	defer turn.Unlock()
 
-	result, err := s.run(ctx, by, space, r, impactPlan{limit: impactTimeout}, nil)
+	result, err := s.run(ctx, by, space, r, impactPlan{limit: impactTimeout, onePass: true}, nil)
 	return result, domain.Wrap("rollout.DryRun", err)
 }
 

@@ -18,6 +18,8 @@ type impactPlan struct {
 	overtime time.Duration
 	// beforeSaving ends the backtest as soon as the change is plainly harmful or plainly harmless.
 	beforeSaving bool
+	// onePass asks for all items at once. Smaller windows would use time that a complete result may need.
+	onePass bool
 }
 
 // measure backtests a draft on ever larger windows of the newest items, and returns the result that covers the most.
@@ -29,7 +31,12 @@ func (p impactPlan) measure(ctx context.Context, d *draft, pool *workers.Pool, r
 	run.Excerpts = r.Excerpts
 	defer run.closePair()
 
-	for window := windowUpTo(firstWindow, r.Items); ; {
+	window := windowUpTo(firstWindow, r.Items)
+	if p.onePass {
+		window = r.Items
+	}
+
+	for {
 		windowBegan := pool.Now()
 		run.Impact = domain.Impact{}
 		more, err := run.newest(ctx, window)

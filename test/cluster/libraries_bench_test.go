@@ -132,7 +132,7 @@ func BenchmarkLibraries(b *testing.B) {
 	}
 
 	b.Run("dry-run", func(b *testing.B) {
-		const items = 2_000
+		const items = 1_000
 		small, large := startLibraryServers(b, l.build(b, 8, 1))
 		changed := l.build(b, 8, 2)
 		perItem := func(s *blog) float64 {
