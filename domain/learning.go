@@ -171,7 +171,7 @@ type Lesson struct {
 	Yes   int            `json:"yes"`   // answers so far
 	No    int            `json:"no"`
 	// Searched counts the newest items among which the questions were chosen. It is 0 for a lesson of given items.
-	Searched int `json:"searched,omitzero"`
+	Searched uint64 `json:"searched,omitzero"`
 }
 
 // LearningService trains one model per space and policy on moderators' decisions. It needs [Format8]. An unknown policy

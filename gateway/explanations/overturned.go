@@ -20,7 +20,7 @@ func (g *Handlers) Overturned(c *edge.Call) error {
 // OverturnedView is the section of the Quality page about overturned decisions.
 type OverturnedView struct {
 	domain.OverturnedReport
-	Groups [2][]causeView // words and links, and all other causes
+	Groups [3][]causeView // words and links, all other causes, and the older mistakes of each rule
 }
 
 // A causeView is a cause with the remedies that are open to the viewer.
@@ -50,7 +50,9 @@ func (g *Handlers) OverturnedSection(c *edge.Call) (*OverturnedView, error) {
 	for _, cause := range report.Causes {
 		row := newCauseView(c, &cause, moderated)
 		group := 1
-		if cause.Kind == domain.ChangeWords || cause.Kind == domain.ChangeLink {
+		if cause.Older {
+			group = 2
+		} else if cause.Kind == domain.ChangeWords || cause.Kind == domain.ChangeLink {
 			group = 0
 		} else if cause.Kind != "" {
 			row.Fact = w.say("Stopped because of {1}", w.say(factNames[cause.Kind], w.quote(cause.Text)))

@@ -30,13 +30,50 @@ func (v *Service) limitAuthors(ctx context.Context, m *matcher, rule domain.Rule
 	m.scan.LimitAuthors(&moderation.AuthorFilter{
 		ExternalIDs: about.AuthorIDs(),
 		Account: func(item *domain.Item) bool {
-			defer m.state.Reset()
 			item.Kind = domain.KindComment
 			item.Space = m.search.Space
-			m.fillHandle(item)
-			outcomes := m.authorJudge.Judge(item, m.state).Outcomes
-			return len(outcomes) == 0 || outcomes[0].Failure != "" || outcomes[0].Catches()
+			o := m.evaluateWith(m.authorJudge, item, nil)
+			return o.Failure != "" || o.Catches()
 		},
 	})
 	return nil
+}
+
+// currentNames has the names that pages show for the authors of one page of a scan. Evidence has the name at the time
+// of writing, which a moderator may never have seen.
+type currentNames struct {
+	account func(domain.ID) (domain.User, error)
+	byID    map[domain.ID]currentName
+}
+
+// A currentName is the zero value for an account that is unknown or deleted.
+type currentName struct{ name, handle string }
+
+// renamed returns a copy of an item with its author's current name and handle, or nil if it has those already.
+func (c *currentNames) renamed(item *domain.Item) *domain.Item {
+	if c.account == nil || item.ExternalAuthor != "" {
+		return nil
+	}
+
+	now, known := c.byID[item.Author.ID]
+	if !known {
+		if u, err := c.account(item.Author.ID); err == nil && !u.Removed {
+			now = currentName{name: u.Name, handle: u.Handle}
+		}
+		c.byID[item.Author.ID] = now
+	}
+
+	var signals domain.Signals
+	if item.Signals != nil {
+		signals = *item.Signals
+	}
+	if now == (currentName{}) || now == (currentName{name: item.Author.Name, handle: signals.Handle}) {
+		return nil
+	}
+
+	changed := *item
+	signals.Handle = now.handle
+	changed.Signals = &signals
+	changed.Author.Name = now.name
+	return &changed
 }

@@ -176,6 +176,7 @@ type matcher struct {
 	deleted    map[string]bool // by slug
 
 	authorJudge domain.Judge // see limitAuthors; may be nil
+	names       currentNames // the zero value, unless the search looks for a name or a handle
 }
 
 func (m *matcher) close() {
@@ -219,6 +220,10 @@ func (v *Service) newMatcher(ctx context.Context, q *domain.Investigation, rule 
 		Quotes:   quotes,
 	}
 	m.scan, m.fillHandle = v.opts.Index.NewScan(filter), v.opts.Accounts.HandleFiller(ctx, rule.Config)
+	if config.Rules[0].When.LooksForName() && v.opts.Accounts != nil {
+		m.names.account = func(id domain.ID) (domain.User, error) { return v.opts.Accounts(ctx, id) }
+		m.names.byID = map[domain.ID]currentName{}
+	}
 	if err := v.limitAuthors(ctx, m, rule, *config); err != nil {
 		m.judge.Close()
 		return nil, err
@@ -258,6 +263,7 @@ type matchPage struct {
 }
 
 func (m *matcher) next(ctx context.Context, heads moderation.ScanHeads, rows int) (p matchPage, err error) {
+	clear(m.names.byID)
 	if p.ScanPage, err = m.scan.Next(ctx, heads, rows); err != nil {
 		return p, err
 	}
@@ -327,13 +333,29 @@ func (m *matcher) evaluateAsShown(c *moderation.Candidate) (o domain.RuleOutcome
 }
 
 func (m *matcher) evaluate(c *moderation.Candidate) domain.RuleOutcome {
-	defer m.state.Reset()
-	m.fillHandle(&c.Item)
-	state := &domain.StateWithOutcomes{RuleState: m.state, Outcomes: c.Outcomes}
-	if outcomes := m.judge.Judge(&c.Item, state).Outcomes; len(outcomes) > 0 {
-		return outcomes[0]
+	return m.evaluateWith(m.judge, &c.Item, c.Outcomes)
+}
+
+// evaluateWith evaluates an item as it was written and, if that does not match, with its author's current name.
+func (m *matcher) evaluateWith(judge domain.Judge, item *domain.Item, earlier []domain.RuleOutcome) domain.RuleOutcome {
+	run := func(item *domain.Item) domain.RuleOutcome {
+		defer m.state.Reset()
+		state := &domain.StateWithOutcomes{RuleState: m.state, Outcomes: earlier}
+		if outcomes := judge.Judge(item, state).Outcomes; len(outcomes) > 0 {
+			return outcomes[0]
+		}
+		return domain.RuleOutcome{Abstain: true}
 	}
-	return domain.RuleOutcome{Abstain: true}
+
+	m.fillHandle(item)
+	o := run(item)
+	if o.Failure != "" || o.Catches() {
+		return o
+	}
+	if renamed := m.names.renamed(item); renamed != nil {
+		return run(renamed)
+	}
+	return o
 }
 
 // spaceDeleted reports whether a space is gone. Its content stays in the store until a job has erased it.

@@ -100,7 +100,7 @@ func (l *Learner) NextLesson(ctx context.Context, k domain.LearningKey, hint str
 	}
 
 	lesson, err := l.lesson(ctx, s, ids)
-	lesson.Searched = searched
+	lesson.Searched = uint64(searched)
 	return lesson, err
 }
 

@@ -57,3 +57,22 @@ func (n *Node) AuthorIDs() (ids []string) {
 	}
 	return ids
 }
+
+// LooksForName reports whether a valid condition tests the author's name or handle, and negates no such test.
+func (n *Node) LooksForName() bool { return n.testsName() && !n.negatesName() }
+
+func (n *Node) testsName() bool {
+	for _, leaf := range n.Leaves("") {
+		if leaf.Field == FieldName || leaf.Field == FieldHandle {
+			return true
+		}
+	}
+	return false
+}
+
+func (n *Node) negatesName() bool {
+	if n.Not != nil {
+		return n.Not.testsName()
+	}
+	return slices.ContainsFunc(slices.Concat(n.All, n.Any), func(child Node) bool { return child.negatesName() })
+}

@@ -78,3 +78,21 @@ func TestSearchByAuthorEqualsAFullScan(t *testing.T) {
 		}
 	}
 }
+
+func TestSearchByNameFindsContentFromBeforeARename(t *testing.T) {
+	t.Parallel()
+	s := testserver.Start(t)
+	ann := s.Member("ann")
+	topic := s.Post(ann, "", "Herons")
+	must(ann.SetName(s.Ctx, "Karina"))
+	s.Comment(ann, topic.ID, "A crane.")
+	s.Comment(s.Member("bob"), topic.ID, "A stork.")
+
+	for when, want := range map[string]uint64{
+		`{"field":"author.name","op":"equals","value":["Karina"]}`:      2,
+		`{"field":"author.name","op":"equals","value":["ann"]}`:         1,
+		`{"not":{"field":"author.name","op":"equals","value":["ann"]}}`: 2,
+	} {
+		assert.Equal(t, when, investigate(s, s.Operator, where(when)).Matched, want)
+	}
+}

@@ -19,3 +19,15 @@ func TestLearningRefusesBadInput(t *testing.T) {
 	s.Get(op, "/moderation/learning/spam/teach?items=x").Want(400, "not a valid ID")
 	s.Do(op, "POST", "/api/learning/unknown/train", "").Want(404)
 }
+
+func TestTeachingSaysHowMuchItHasSearched(t *testing.T) {
+	t.Parallel()
+	s := testserver.Start(t, testserver.WithSpaces("chess"))
+	chess := s.In("chess", s.Operator)
+	for _, v := range s.StoreTexts("chess", "Hello there.", "Hello again.") {
+		must(0, chess.Teach(s.Ctx, "spam", "no", v.Decision))
+	}
+
+	s.Get(s.Operator.Token(), "/moderation/learning/spam/teach?space=chess&hint=hello").
+		WantText(200, "No similar content is left to ask about.", "Searched the newest 2 items.")
+}
