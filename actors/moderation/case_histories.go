@@ -132,7 +132,7 @@ func (c Client) Histories(ctx context.Context, space string, first []domain.ID) 
 func (c Client) casesOf(ctx context.Context, f RecentFilter, first []domain.ID) iter.Seq2[*Case, error] {
 	byShard := make([][]domain.ID, len(c.sys.Shards(Name)))
 	for _, id := range first {
-		if id.Slot() < domain.Slots {
+		if !id.IsZero() && id.Slot() < domain.Slots { // a query without an ID would ask for a page
 			i := id.Slot().Shard(len(byShard))
 			byShard[i] = append(byShard[i], id)
 		}
