@@ -77,7 +77,7 @@ func TestScriptsThatDoNotFit(t *testing.T) {
 	draft := domain.DraftRule{Name: "another", Active: domain.DigestOf(another), Module: another}
 	dryRun, err := s.operator.DryRun(ctx, &domain.DryRun{Rules: []domain.DraftRule{draft}})
 	succeeds(t, err)
-	assert.Contains(t, "the dry run's warning", dryRun.Warning, "the server has 21.3 MiB", "The largest is large.")
+	assert.Contains(t, "the dry run's warning", dryRun.Warning, "the server has 21.3 MiB", "largest is site/large.")
 	assert.Equal(t, "over ten scripts fit", scripts > 11, true)
 	assert.Equal(t, "the check fails", rulesFail(), true)
 	succeeds(t, s.wantAction("I like "+rulesets.Word(scripts-1), "hold")(ctx))
