@@ -16,14 +16,14 @@ const (
 	maxRegions = 4096
 	pageLog2   = 12 // no system has smaller pages
 	lengthBits = 24
-)
 
-//lint:ignore U1000 Only the handler in assembly uses these.
-const (
 	zerosProtection = readWrite
 	zerosFlags      = unix.MAP_PRIVATE | unix.MAP_ANON | unix.MAP_FIXED | unix.MAP_NORESERVE
 	sysMmap         = unix.SYS_MMAP
 )
+
+// The linter does not see uses in assembly.
+var _ = [...]int{zerosProtection, zerosFlags, sysMmap}
 
 // A region is a file mapping in which the handler repairs bus errors.
 type region struct {
