@@ -25,7 +25,8 @@ func bundle(dir, entry string, warn func(string)) (bundled, error) {
 	result := esbuild.Build(bundleOptions(dir, entry, decodeSources(everyFile)))
 	if len(result.Errors) > 0 {
 		var imports *importGraph
-		if result, imports = bundleForBrowser(dir, entry); len(result.Errors) > 0 {
+		result, imports = bundleForBrowser(dir, entry)
+		if len(result.Errors) > 0 {
 			return bundled{}, bundleError(dir, result.Errors, imports)
 		}
 	}

@@ -70,7 +70,8 @@ func (r Release) Keep(t *testing.T, name string, offered []string) {
 		return
 	}
 	for line := range strings.Lines(string(r.Read(t, name))) {
-		if line = strings.TrimSuffix(line, "\n"); !slices.Contains(offered, withRaisedDefault(line)) {
+		line = strings.TrimSuffix(line, "\n")
+		if !slices.Contains(offered, withRaisedDefault(line)) {
 			t.Errorf("release %s has this in %s, and the current code does not: %s", r, name, line)
 		}
 	}
