@@ -224,6 +224,9 @@ func (m *Mailer) message(email domain.EmailMessage) (*smtp.Msg, error) {
 		msg.SetGenHeaderPreformatted(smtp.HeaderListUnsubscribePost, "List-Unsubscribe=One-Click")
 	}
 	msg.SetBodyString(smtp.TypeTextPlain, email.Text)
+	if email.HTML != "" {
+		msg.AddAlternativeString(smtp.TypeTextHTML, email.HTML)
+	}
 	return msg, nil
 }
 

@@ -13,11 +13,14 @@ import (
 	"math/big"
 	"net"
 	"net/mail"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
 
+	"mime"
+	"mime/multipart"
 	"mime/quotedprintable"
 
 	"github.com/emersion/go-sasl"
@@ -35,6 +38,7 @@ type Mail struct {
 	From, To string // of the envelope
 	Header   mail.Header
 	Text     string // decoded
+	HTML     string // likewise; empty if the email has no such part
 	TLS      bool   // whether it arrived over TLS
 	User     string // the authenticated user
 }
@@ -215,18 +219,48 @@ func (s *session) Data(r io.Reader) error {
 	if err != nil {
 		return err
 	}
-	body := m.Body
-	if m.Header.Get("Content-Transfer-Encoding") == "quoted-printable" {
-		body = quotedprintable.NewReader(body)
-	}
-	text, err := io.ReadAll(body)
-	if err != nil {
+	if err := s.mail.readPart(m.Header.Get, m.Body); err != nil {
 		return err
 	}
 	_, s.mail.TLS = s.conn.TLSConnectionState()
-	s.mail.Header, s.mail.Text = m.Header, string(bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n")))
+	s.mail.Header = m.Header
 	s.server.mails <- s.mail
 	return nil
+}
+
+// readPart decodes the text and the HTML in a MIME part.
+func (m *Mail) readPart(header func(name string) string, body io.Reader) error {
+	kind, params, _ := mime.ParseMediaType(header("Content-Type"))
+	if strings.HasPrefix(kind, "multipart/") {
+		return m.readParts(multipart.NewReader(body, params["boundary"]))
+	}
+
+	if header("Content-Transfer-Encoding") == "quoted-printable" {
+		body = quotedprintable.NewReader(body)
+	}
+	raw, err := io.ReadAll(body)
+	text := strings.ReplaceAll(string(raw), "\r\n", "\n")
+	if kind == "text/html" {
+		m.HTML = text
+	} else {
+		m.Text = text
+	}
+	return err
+}
+
+func (m *Mail) readParts(parts *multipart.Reader) error {
+	for {
+		part, err := parts.NextRawPart()
+		if err == io.EOF {
+			return nil
+		}
+		if err != nil {
+			return err
+		}
+		if err := m.readPart(part.Header.Get, part); err != nil {
+			return err
+		}
+	}
 }
 
 func (s *session) Reset()        {}
