@@ -62,6 +62,8 @@ type EmbedViewer struct {
 	Suspended bool          `json:"suspended,omitzero"`
 	// CanUpload reports whether the user can attach images.
 	CanUpload bool `json:"canUpload,omitzero"`
+	// CanLike reports whether the user can like comments. A guest can after a moderator has approved a comment of theirs.
+	CanLike bool `json:"canLike,omitzero"`
 	// SanctionURL is the page on which the user can appeal the mute or ban that stops them from commenting.
 	SanctionURL string `json:"sanctionUrl,omitempty"`
 	// ConfirmURL is set if the user gets no emails about replies until they confirm their address on that page.
@@ -78,6 +80,8 @@ type EmbedRow struct {
 	HTML   string `json:"html,omitempty"`   // the sanitized text, with absolute links
 	Avatar string `json:"avatar,omitempty"` // an absolute URL
 	Muted  bool   `json:"muted,omitzero"`   // the viewer has muted the author
+	// ByOwner is set on a server for comments if one of its operators wrote the comment.
+	ByOwner bool `json:"byOwner,omitzero"`
 	// Appeal is set on the viewer's own rejected comments: available, open or closed.
 	Appeal string `json:"appeal,omitempty"`
 	// Helpline is a URL for the viewer, who wrote in this comment that they may harm themselves.

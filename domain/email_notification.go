@@ -35,6 +35,14 @@ type EmailNotification struct {
 	Confirmation bool `cbor:"860,keyasint,omitempty"`
 }
 
+// HeldSpamVersion is the [EmailNotification.Version] of a ticket about content that the spam filter has held.
+const HeldSpamVersion = 2
+
+// AboutSpam reports whether the notification is about content that the spam filter has held.
+func (n *EmailNotification) AboutSpam() bool {
+	return n.Kind == KindTicket && n.Version == HeldSpamVersion
+}
+
 // AddressedNotification is a notification with its recipient.
 type AddressedNotification struct {
 	EmailNotification `cbor:"1,keyasint"`
@@ -63,9 +71,11 @@ type NotificationQueue interface {
 	DueNotifications(ctx context.Context, by time.Time) ([]Mail, error)
 }
 
-// EmailMessage is a plain-text email that is ready to send.
+// EmailMessage is an email that is ready to send.
 type EmailMessage struct {
 	To, Subject, Text string
+	// HTML, if not empty, is an alternative to Text.
+	HTML string
 	// Thread, if not zero, is what mail clients group the email by.
 	Thread ID
 	// Unsubscribe, if not empty, is the URL for one-click unsubscribe (RFC 8058).

@@ -44,6 +44,8 @@ type ChangeEmailSettings struct {
 	User ID              `cbor:"2,keyasint"`
 	To   EmailSettings   `cbor:"3,keyasint"`
 	Off  EmailCategories `cbor:"4,keyasint,omitempty"`
+	// GuestAddress, unless it is zero, is the only [GuestEmail.ID] that the command may delete.
+	GuestAddress ID `cbor:"5,keyasint,omitzero"`
 }
 
 // NotificationService stores what users want to be notified of. Its commands are Conflict before Format6.

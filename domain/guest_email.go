@@ -5,25 +5,41 @@ import (
 	"time"
 )
 
-// GuestEmailLife is how long an unconfirmed [GuestEmail] waits for a comment to be published, and then for its owner.
-const GuestEmailLife = 7 * 24 * time.Hour
+const (
+	// GuestEmailWait is how long an unconfirmed [GuestEmail] waits for a comment to be published.
+	GuestEmailWait = 180 * 24 * time.Hour
+	// GuestEmailLife is how long it then waits for its owner, from the request for confirmation on.
+	GuestEmailLife = 7 * 24 * time.Hour
+	// DeclineLife is how long a mailbox gets no request for confirmation after its owner has declined one.
+	DeclineLife = 365 * 24 * time.Hour
+)
 
 // A GuestEmail is the address at which a guest wants to hear of replies. It is stored apart from the account, so
 // sign-in, password resets, rules, events and the read model never see it.
 type GuestEmail struct {
 	// ID is new for each address that the guest enters, so that a link confirms only the address that it was sent to.
-	ID        ID        `cbor:"1,keyasint,omitzero"`
-	Address   string    `cbor:"2,keyasint,omitempty"`
-	Language  string    `cbor:"3,keyasint,omitempty"`
-	Confirmed bool      `cbor:"4,keyasint,omitempty"`
-	Expires   time.Time `cbor:"5,keyasint,omitzero"` // zero once the address is confirmed
+	ID        ID     `cbor:"1,keyasint,omitzero"`
+	Address   string `cbor:"2,keyasint,omitempty"`
+	Language  string `cbor:"3,keyasint,omitempty"`
+	Confirmed bool   `cbor:"4,keyasint,omitempty"`
+	// Expires is [GuestEmailLife] after the address was entered or its request was sent, and zero once the address is
+	// confirmed. See [GuestEmail.Deadline].
+	Expires time.Time `cbor:"5,keyasint,omitzero"`
 	// Mail is the only email that may ask for confirmation, and Comment the published comment that caused it.
 	Mail    ID `cbor:"6,keyasint,omitzero"`
 	Comment ID `cbor:"7,keyasint,omitzero"`
 }
 
+// Deadline returns when an unconfirmed address is deleted.
+func (e GuestEmail) Deadline() time.Time {
+	if e.Mail.IsZero() {
+		return e.Expires.Add(GuestEmailWait - GuestEmailLife)
+	}
+	return e.Expires
+}
+
 // Expired reports whether the time for confirming the address has passed.
-func (e GuestEmail) Expired(at time.Time) bool { return !e.Confirmed && !at.Before(e.Expires) }
+func (e GuestEmail) Expired(at time.Time) bool { return !e.Confirmed && !at.Before(e.Deadline()) }
 
 // SetGuestEmail replaces a guest's address. Repeating the current address has no effect.
 type SetGuestEmail struct {
@@ -58,6 +74,8 @@ type GuestEmailService interface {
 	GuestEmail(ctx context.Context, user ID) (GuestEmail, error)
 	// GuestsWithEmail returns the guests who have confirmed an address. It reads all guests' addresses.
 	GuestsWithEmail(ctx context.Context, address string) ([]ID, error)
+	// GuestsWithMailbox is like GuestsWithEmail, but includes unconfirmed addresses and aliases. See [Mailbox].
+	GuestsWithMailbox(ctx context.Context, address string) ([]ID, error)
 	// SetGuestEmail is Invalid unless the user is a guest.
 	SetGuestEmail(ctx context.Context, c SetGuestEmail) error
 	// ClaimGuestConfirmation is NotFound if the address has expired or was replaced, or another email has the claim.

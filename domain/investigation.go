@@ -41,6 +41,9 @@ type Investigation struct {
 	// The service resolves Except to its items and authors, so that an edit or a deletion cannot end their protection.
 	SparedItems   []ID `cbor:"243,keyasint,omitempty" json:"-"`
 	SparedAuthors []ID `cbor:"244,keyasint,omitempty" json:"-"`
+
+	// ExceptPages leaves out the posts that stand for pages of other sites. A bulk action needs [Format11] to store it.
+	ExceptPages bool `cbor:"245,keyasint,omitempty" json:"-"`
 }
 
 // Covers reports whether a space is searched.
@@ -103,6 +106,8 @@ type InvestigationSearch struct {
 	Quick bool
 	// Patient searches for longer than the API promises, because a person is watching who can stop it.
 	Patient bool
+	// CountHidden fills in the previews' counts of hidden comments.
+	CountHidden bool
 	// Key, if set, identifies the search on this node. A newer search with the same key cancels it.
 	Key string
 }
@@ -160,6 +165,9 @@ type InvestigationFacet struct {
 type BulkPreview struct {
 	Changes  uint64 `json:"changes"`
 	Reviewed uint64 `json:"reviewed"` // change as well if the action includes human decisions
+	// Hidden and HiddenReviewed count other people's comments that are hidden with the posts among these two groups.
+	Hidden         uint64 `json:"-"`
+	HiddenReviewed uint64 `json:"-"`
 }
 
 // BulkKind is what a bulk action does.

@@ -82,6 +82,9 @@ type TitleThread struct {
 	// Rev is the revision to replace, if that is not the first. TitledBy is as in [Post]. Both need [Format10].
 	Rev      uint32 `cbor:"5,keyasint,omitempty"`
 	TitledBy ID     `cbor:"6,keyasint,omitzero"`
+	// ByStaff extends the command to imported pages, and to removed pages, which it publishes again. It is ignored
+	// before [Format11].
+	ByStaff bool `cbor:"7,keyasint,omitempty"`
 }
 
 // The events of embedded threads, which the posts service emits from Format6 on.
@@ -138,6 +141,15 @@ type PageLinkQuery interface {
 	MergedInto(thread ID) ID
 	// MergedFrom lists the other threads whose comments a thread shows.
 	MergedFrom(thread ID) []ID
+	// IsPage reports whether a post only holds the comments of a page. On a server for comments, that includes the
+	// imported pages that no link leads to.
+	IsPage(post ID, server Purpose) bool
+	// EachPage calls visit with each such post, in any status and in no particular order.
+	EachPage(ctx context.Context, server Purpose, visit func(*FeedPost)) error
+	// HasForumTopics reports whether any published post has a text of its own. See [Post.StandsForPage].
+	HasForumTopics() bool
+	// CommentsByOthers counts the published comments that hiding a post would hide, apart from its author's.
+	CommentsByOthers(post ID) (int, error)
 }
 
 // Unlisted reports whether lists leave the post out: it was merged into another thread, or it belongs to a page that

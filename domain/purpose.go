@@ -1,6 +1,6 @@
 package domain
 
-// A Purpose says what a space is used for. It selects the setup checklist and the defaults of a new space, and
+// A Purpose says what a space is used for. It selects the admin pages and the defaults of a new space, and
 // restricts nothing. It is empty until an operator has chosen one. Storing it needs [Format7].
 type Purpose string
 

@@ -211,6 +211,9 @@ type QueryService interface {
 	User(ctx context.Context, id ID) (User, error)
 	// People lists accounts, newest first. It scans all accounts.
 	People(ctx context.Context, f PeopleFilter, p Page) (PeoplePage, error)
+	// CountMembers counts the people who can sign in and are not banned at a time. Guests, imported authors and API keys
+	// do not count.
+	CountMembers(ctx context.Context, at time.Time) (int, error)
 	// Totals counts users, posts, comments and tickets.
 	Totals(ctx context.Context) (Totals, error)
 	// Statistics returns daily activity, starting with the day that contains since.

@@ -18,6 +18,9 @@ const (
 // ProgramIdle is the default idle timeout of an API client's session. Such a session has no absolute timeout.
 const ProgramIdle = 30 * 24 * time.Hour
 
+// GuestIdle is the idle timeout of a guest's session, which is the guest's only credential.
+const GuestIdle = 366 * 24 * time.Hour
+
 // RefreshAgain is the grace period in which a used refresh token gets the same response again. It allows for concurrent
 // requests and lost responses.
 const RefreshAgain = 30 * time.Second

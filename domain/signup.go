@@ -189,6 +189,8 @@ type Spend struct {
 	Refund bool      `cbor:"5,keyasint,omitempty"` // gives the holder's use back
 	// Invitation replaces Key, Limit and Until.
 	Invitation ID `cbor:"6,keyasint,omitzero"`
+	// Lasting lets Until be up to [DeclineLife] ahead, instead of a day. It is ignored before [Format11].
+	Lasting bool `cbor:"7,keyasint,omitempty"`
 }
 
 // Spent is the result of a [Spend].

@@ -52,9 +52,12 @@ func (g *Gateway) newHandlers() []edge.Route {
 	nodes := cluster.New(w)
 	plugins := rules.New(w, nodes)
 	g.notify, g.imports = notifications.New(w), imports.New(w, posts)
-	embedded := embed.New(w, posts, g.account)
+	embedded := embed.New(w, posts, g.account, g.notify)
 	moderationAPI := moderation.New(w)
 	ruleBuilder := builder.New(w)
+	site := settings.New(w, embedded.WidgetSeen, g.account)
+	queue := tickets.New(w, posts, site.Overview)
+	site.CommentsPage = queue.QueuePage
 	return slices.Concat(
 		g.edge.Routes(),
 		w.Routes(),
@@ -86,13 +89,13 @@ func (g *Gateway) newHandlers() []edge.Route {
 		quality.New(w).Routes(),
 		recall.New(w).Routes(),
 		sanctions.New(w).Routes(),
-		settings.New(w, embedded.WidgetSeen, g.account).Routes(),
+		site.Routes(),
 		spaces.New(w, g.account).Routes(),
 		moderationAPI.Routes(),
 		sso.New(w, g.account).Routes(),
 		statistics.New(w).Routes(),
 		syndication.New(w).Routes(),
-		tickets.New(w, posts).Routes(),
+		queue.Routes(),
 		webhooks.New(w).Routes(),
 		widget.Routes(),
 	)

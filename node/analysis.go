@@ -60,6 +60,9 @@ func (n *Node) newInvestigations(pool *workers.Pool, index *moderation.SearchInd
 		Pool:           pool,
 		Requests:       &n.cancelable,
 		BorrowedQuotes: n.borrowedQuotes,
+
+		IsPage:           func(post domain.ID) bool { return n.readModel.IsPage(post, n.site.Site().Purpose) },
+		CommentsByOthers: func(post domain.ID) (int, error) { return n.readModel.CommentsByOthers(post) },
 	})
 }
 

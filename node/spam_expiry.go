@@ -26,6 +26,7 @@ func (n *Node) startSpamExpiry(running context.Context) {
 		Now:          n.opts.Now,
 		Uptime:       uptime,
 		Site:         n.site.Site,
+		Format:       n.members.Format,
 		Email:        n.health.EmailHealth,
 		AwaitCurrent: func(ctx context.Context) error { return n.awaitCurrent(ctx, n.query.WaitFor) },
 		Warn:         n.gateway.WarnOfSpamExpiry,

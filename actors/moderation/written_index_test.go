@@ -60,7 +60,8 @@ func TestNewestBeforeAndAfterTheUpgrade(t *testing.T) {
 		var got []domain.ID
 		var before domain.ID
 		for range 3 {
-			page, next, err := w.NewSearchIndex(0).NewScan(ScanFilter{}).Newest(t.Context(), before, 3)
+			page, next, err := w.NewSearchIndex(0).NewScan(ScanFilter{}).Newest(t.Context(), before, 3,
+				func(*domain.InvestigationMatch) bool { return false })
 			for _, m := range ok(page, err) {
 				got = append(got, m.Decision)
 			}

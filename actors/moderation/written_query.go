@@ -95,8 +95,9 @@ func (l *newestList) readEvidence(keys shard.Scanner) (err error) {
 
 // Newest returns a page of the content in the scan's spaces and time range, by the time of writing. before is zero, or
 // the next of the previous page. next is zero on the last page, and an earlier page can have fewer items than limit.
-func (s *Scan) Newest(ctx context.Context, before domain.ID,
-	limit int) (page []domain.InvestigationMatch, next domain.ID, _ error) {
+// The page leaves out the matches for which skip is true.
+func (s *Scan) Newest(ctx context.Context, before domain.ID, limit int,
+	skip func(*domain.InvestigationMatch) bool) (page []domain.InvestigationMatch, next domain.ID, _ error) {
 	revisions, err := s.newestRevisions(ctx, before, limit+newestSlack)
 	if err != nil {
 		return nil, next, err
@@ -107,7 +108,7 @@ func (s *Scan) Newest(ctx context.Context, before domain.ID,
 		if err != nil {
 			return nil, next, err
 		}
-		if len(current) == 0 || !s.filter.Search.Covers(current[0].Space) { // it may have just moved
+		if len(current) == 0 || !s.filter.Search.Covers(current[0].Space) || skip(&current[0]) { // it may have just moved
 			continue
 		}
 		if len(page) == limit {

@@ -13,7 +13,8 @@ func expire(tx *shard.Tx, c *domain.ExpireItem) (done struct{}, _ error) {
 	if !tx.Get(key(c.ID), &post) {
 		return done, domain.Errorf(domain.NotFound, "Post not found.")
 	}
-	if err := c.Check(&post.Content); err != nil {
+	unusedPage := c.Page && post.Embedded && post.Moved == c.Moved && tx.Format() >= domain.Format11
+	if err := c.Check(&post.Content); err != nil && !unusedPage {
 		return done, err
 	}
 

@@ -13,7 +13,9 @@ func titleThread(tx *shard.Tx, c *domain.TitleThread) (struct{}, error) {
 	if err := domain.NeedsFormat(tx.Format(), domain.Format7); err != nil {
 		return struct{}{}, err
 	}
-	if err := domain.CheckPost(c.Title, c.Body); err != nil {
+	byStaff := c.ByStaff && tx.Format() >= domain.Format11
+	text := domain.CreatePost{Title: c.Title, Body: c.Body, Import: byStaff} // an imported page may have no body
+	if err := text.Check(); err != nil {
 		return struct{}{}, domain.Wrap("posts.titleThread", err)
 	}
 
@@ -23,7 +25,9 @@ func titleThread(tx *shard.Tx, c *domain.TitleThread) (struct{}, error) {
 	}
 
 	var p domain.Post
-	if tx.Get(key(c.Thread), &p) && p.Embedded && p.Rev == rev && p.Visible() {
+	found := tx.Get(key(c.Thread), &p) && p.Rev == rev
+	provisional := p.Embedded && p.Visible()
+	if found && (provisional || (byStaff && !p.Deleted && p.StandsForPage())) {
 		p.TitledBy = titledBy
 		p.Title = c.Title
 		p.Body = c.Body

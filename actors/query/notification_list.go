@@ -120,8 +120,10 @@ func (p *Projection) Unread(_ context.Context, user domain.ID, since time.Time) 
 			continue
 		}
 		seen := true
+		reviewed := ref.at.ms != ref.at.id.Time().UnixMilli()
 		if ref.class == classMention || ref.class == classThread || ref.class == classSpace || ref.class == classMerge ||
-			ref.class == classLike || (ref.class == classReply && len(in.mutes) > 0) || (ref.ownItem() && len(in.bans) > 0) {
+			ref.class == classLike || (ref.class == classReply && (reviewed || len(in.mutes) > 0)) ||
+			(ref.ownItem() && len(in.bans) > 0) {
 			if _, seen, err = in.resolve(ref); err != nil {
 				break
 			}
@@ -255,7 +257,7 @@ func (in *inbox) appendComments(refs []noticeRef, class byte, root domain.ID, si
 		if err != nil {
 			return nil, err
 		}
-		if !exists || m.Answers == in.user || !in.isNews(m.Author.ID, &m.Content) {
+		if !exists || m.Answers == in.user || !in.isNews(m.ID, m.Author.ID, &m.Content) {
 			continue
 		}
 		if class == classThread {
@@ -268,9 +270,11 @@ func (in *inbox) appendComments(refs []noticeRef, class byte, root domain.ID, si
 	return refs, published.err()
 }
 
-// isNews reports whether content is by another user who is not muted, and does not mention the user.
-func (in *inbox) isNews(author domain.ID, c *domain.Content) bool {
-	return author != in.user && !in.mutes.Has(author) && summarizeItem(c).mentioned(in.user) == 0
+// isNews reports whether content is by another user who is not muted, does not mention the user, and was not
+// approved by the user.
+func (in *inbox) isNews(item, author domain.ID, c *domain.Content) bool {
+	return author != in.user && !in.mutes.Has(author) && summarizeItem(c).mentioned(in.user) == 0 &&
+		!in.approvedByUser(item, author, c)
 }
 
 // resolve loads the subject of a notification; ok is false if there is nothing to show to the user.
@@ -397,6 +401,9 @@ func (in *inbox) published(ref noticeRef, kind domain.NoticeKind) (n domain.Noti
 		n.Title = post.Title
 		author = &m.Author
 		content = &m.Content
+	}
+	if in.approvedByUser(ref.at.id, author.ID, content) {
+		return domain.Notice{}, nil
 	}
 	// The recipient of a reply already takes part in the thread, which may be their own unpublished post.
 	if (!visible && kind != domain.NoticeReply) || in.mutes.Has(author.ID) || !in.canRead(content.Space) {

@@ -84,7 +84,7 @@ func (in *inbox) appendSpace(refs []noticeRef, slug string, since int64) ([]noti
 			from = max(since, post.Relocation.At.UnixMilli())
 		}
 		if at := placeOf(post.AppearedAt(), root); at.ms >= from && !root.Timeless() && !post.Embedded &&
-			in.isNews(post.Author.ID, &post.Content) {
+			in.isNews(root, post.Author.ID, &post.Content) {
 			refs = append(refs, noticeRef{at: at, class: classSpace})
 		}
 		if refs, err = in.appendComments(refs, classSpace, root, from); err != nil {

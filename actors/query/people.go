@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"time"
 
 	"ticketing/domain"
 	"ticketing/internal/text/words"
@@ -56,6 +57,31 @@ func (p *Projection) People(ctx context.Context, f domain.PeopleFilter,
 		page.Activity, err = people.activityOf(ctx, p.db, found)
 	}
 	return page, domain.Wrap(op, err)
+}
+
+// CountMembers implements domain.QueryService.
+func (p *Projection) CountMembers(ctx context.Context, at time.Time) (n int, _ error) {
+	if err := p.people.open(ctx, p.db); err != nil {
+		return 0, domain.Wrap("query.CountMembers", err)
+	}
+
+	p.people.mu.RLock()
+	defer p.people.mu.RUnlock()
+	for i := range p.people.entries {
+		e := &p.people.entries[i]
+		_, host, _ := strings.Cut(e.email, "@")
+		placeholder := host == "guest.invalid" || host == "import.invalid" || host == "key.invalid"
+		if !placeholder && !e.removed && !at.Before(e.suspended) {
+			n++
+		}
+	}
+	return n, nil
+}
+
+// CountMembers implements domain.QueryService.
+func (r *Relay) CountMembers(ctx context.Context, at time.Time) (int, error) {
+	defer r.mu.RUnlock()
+	return r.acquire().CountMembers(ctx, at)
 }
 
 // foldName normalizes a name, so that a search ignores differences such as case.

@@ -91,6 +91,7 @@ type Projection struct {
 
 	outlines     outlineCache
 	merges       threadMerges
+	topicCheck   topicCheck
 	participants *cache[recentAuthors]
 	handles      *cache[handleOwner] // by handleCacheKey
 	linked       linkFilter

@@ -72,6 +72,7 @@ func cleanupRow(tx *shard.Tx, k shard.Key, decode func(any)) {
 	case tableSession:
 		var o session
 		decode(&o)
+		o.applyGuestIdle(&tx.View)
 		o.redate(tx)
 		over = !o.effective().Alive(tx.At())
 	case tableProof:

@@ -12,7 +12,7 @@ import (
 // tableClockResets has [domain.UserSession.ClockResets] for each slot that had a session when the clock was set back.
 const tableClockResets = 'R'
 
-// maxQuotaPeriod is the longest period of a quota.
+// maxQuotaPeriod is the longest period of a quota that is not lasting.
 const maxQuotaPeriod = 24 * time.Hour
 
 // keepExpired implements [shard.Spec.KeepExpired] for the records that grant access.
@@ -28,6 +28,7 @@ func keepExpired(tx *shard.Tx, passed func(time.Time) bool) {
 		case tableSession:
 			var o session
 			decode(&o)
+			o.applyGuestIdle(&tx.View)
 			expired = passed(o.ExpiresAt())
 			sessionSlots[k.Slot()] = true
 		case tableProof:
@@ -41,7 +42,7 @@ func keepExpired(tx *shard.Tx, passed func(time.Time) bool) {
 		case tableGuestEmail:
 			var e domain.GuestEmail
 			decode(&e)
-			expired = !e.Confirmed && passed(e.Expires)
+			expired = !e.Confirmed && passed(e.Deadline())
 		case tableInvitation:
 			var q quota
 			decode(&q)
@@ -141,9 +142,14 @@ func (p *proof) redate(tx *shard.Tx, k shard.Key) {
 }
 
 func (q *quota) redate(tx *shard.Tx, k shard.Key) {
+	period := maxQuotaPeriod
+	if q.Lasting {
+		period = domain.DeclineLife
+	}
+
 	if q.Invitation != nil {
 		q.redateInvitation(tx, k)
-	} else if !tx.ClockInDoubt() && domain.CapTime(&q.Until, tx.At().Add(maxQuotaPeriod)) {
+	} else if !tx.ClockInDoubt() && domain.CapTime(&q.Until, tx.At().Add(period)) {
 		tx.Put(k, q)
 	}
 }

@@ -43,6 +43,9 @@ func (s *service) changeEmailSettings(tx *shard.Tx, c *domain.ChangeEmailSetting
 		return domain.EmailSettings{}, domain.Errorf(domain.NotFound, "User not found.")
 	}
 
+	if !c.GuestAddress.IsZero() && c.GuestAddress != currentGuestEmail(tx, c.User).ID {
+		return a.User.Emails, nil
+	}
 	if c.Off&domain.EmailReplies != 0 {
 		deleteGuestEmail(tx, &a.User)
 	}

@@ -27,6 +27,15 @@ type guestSearch struct {
 	Address string      `cbor:"1,keyasint"`
 	From    domain.Slot `cbor:"2,keyasint"`
 	To      domain.Slot `cbor:"3,keyasint"`
+	// Mailbox includes unconfirmed addresses and aliases. Releases before Format11 ignore it.
+	Mailbox bool `cbor:"4,keyasint,omitempty"`
+}
+
+func (q *guestSearch) matches(e *domain.GuestEmail) bool {
+	if q.Mailbox {
+		return domain.Mailbox(e.Address) == domain.Mailbox(q.Address)
+	}
+	return e.Confirmed && e.Address == q.Address
 }
 
 func guestsWithEmail(v *shard.View, q *guestSearch) (guests []domain.ID, err error) {
@@ -34,7 +43,7 @@ func guestsWithEmail(v *shard.View, q *guestSearch) (guests []domain.ID, err err
 		v.Scan(shard.KeyAt(tableGuestEmail, slot), func(k shard.Key, decode func(any)) bool {
 			var e domain.GuestEmail
 			decode(&e)
-			if e.Confirmed && e.Address == q.Address {
+			if q.matches(&e) {
 				guests = append(guests, domain.ID(k[3:]))
 			}
 			return true
@@ -75,15 +84,12 @@ func setGuestEmail(tx *shard.Tx, c *domain.SetGuestEmail) (done struct{}, _ erro
 	return done, nil
 }
 
-// claimGuestConfirmation restarts the address's week, because the comment may have waited for most of the first.
+// claimGuestConfirmation starts the address's week. So does each retry, because the request is not sent yet.
 func claimGuestConfirmation(tx *shard.Tx, c *domain.ClaimGuestConfirmation) (done struct{}, _ error) {
 	e := currentGuestEmail(tx, c.User)
 	claimedByOther := !e.Mail.IsZero() && e.Mail != c.Mail
 	if e.Address == "" || e.ID != c.ID || e.Confirmed || claimedByOther {
 		return done, errNoGuestEmail
-	}
-	if e.Mail == c.Mail { // a retry
-		return done, nil
 	}
 
 	e.Mail = c.Mail
@@ -121,11 +127,21 @@ func (c Client) GuestEmail(ctx context.Context, user domain.ID) (domain.GuestEma
 }
 
 // GuestsWithEmail implements domain.GuestEmailService.
-func (c Client) GuestsWithEmail(ctx context.Context, address string) (all []domain.ID, _ error) {
+func (c Client) GuestsWithEmail(ctx context.Context, address string) ([]domain.ID, error) {
+	return c.findGuests(ctx, guestSearch{Address: address})
+}
+
+// GuestsWithMailbox implements domain.GuestEmailService.
+func (c Client) GuestsWithMailbox(ctx context.Context, address string) ([]domain.ID, error) {
+	return c.findGuests(ctx, guestSearch{Address: address, Mailbox: true})
+}
+
+func (c Client) findGuests(ctx context.Context, q guestSearch) (all []domain.ID, _ error) {
 	slots := domain.Slot(domain.Slots / len(c.sys.Shards(Name)))
 	for from := domain.Slot(0); from < domain.Slots; from += slots {
-		q := &guestSearch{Address: address, From: from, To: from + slots}
-		guests, err := system.Query[[]domain.ID](ctx, c.sys, Name, from, opGuestsWithEmail, q)
+		q.From = from
+		q.To = from + slots
+		guests, err := system.Query[[]domain.ID](ctx, c.sys, Name, from, opGuestsWithEmail, &q)
 		if err != nil {
 			return nil, err
 		}

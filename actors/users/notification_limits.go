@@ -24,6 +24,7 @@ const (
 	maxDigest       = 50
 	maxDigestThread = 5 // about one followed thread
 	maxDigestAuthor = 10
+	maxDigestSpam   = 20 // in addition to maxDigest
 )
 
 // emailHistory is what the queue remembers of a user.
@@ -114,9 +115,14 @@ func addToDigest(tx *shard.Tx, n *domain.AddressedNotification) bool {
 }
 
 func fitsDigest(have []domain.EmailNotification, n *domain.EmailNotification) bool {
+	spam := count(have, func(o domain.EmailNotification) bool { return o.AboutSpam() })
+	if n.AboutSpam() {
+		return spam < maxDigestSpam
+	}
+
 	ofThread := count(have, func(o domain.EmailNotification) bool { return o.Post == n.Post })
 	ofAuthor := count(have, func(o domain.EmailNotification) bool { return o.Author == n.Author })
-	return len(have) < maxDigest && (n.Categories != domain.EmailThreads || ofThread < maxDigestThread) &&
+	return len(have)-spam < maxDigest && (n.Categories != domain.EmailThreads || ofThread < maxDigestThread) &&
 		(n.Author.IsZero() || ofAuthor < maxDigestAuthor)
 }
 

@@ -21,6 +21,8 @@ type quota struct {
 	Invitation *domain.Invitation `cbor:"3,keyasint,omitempty"`
 	// ProvisionalUntil is when the cleanup deletes an invitation if its creation is still in the future.
 	ProvisionalUntil time.Time `cbor:"4,keyasint,omitzero"`
+	// Lasting is as in [domain.Spend], from Format11 on.
+	Lasting bool `cbor:"5,keyasint,omitempty"`
 }
 
 type spendCommand struct {
@@ -46,7 +48,7 @@ func spend(tx *shard.Tx, c *spendCommand) (domain.Spent, error) {
 	tx.Get(c.key(), &q)
 	futureDated := q.Invitation == nil && domain.FutureDated(q.Until, c.Spend.Until)
 	if futureDated || !tx.At().Before(q.Until) {
-		q = quota{Until: c.Spend.Until}
+		q = quota{Until: c.Spend.Until, Lasting: c.Spend.Lasting && tx.Format() >= domain.Format11}
 	} else if q.Invitation != nil {
 		limit = q.Invitation.MaxUses
 	}
@@ -68,7 +70,7 @@ func spend(tx *shard.Tx, c *spendCommand) (domain.Spent, error) {
 
 // Spend implements domain.SignUpService.
 func (c Client) Spend(ctx context.Context, s domain.Spend) (domain.Spent, error) {
-	cmd := &spendCommand{Spend: s}
+	cmd := &spendCommand{Meta: domain.Meta{At: c.commandTime()}, Spend: s}
 	slot := invitationSlot
 	if s.Invitation.IsZero() {
 		cmd.Hash = c.hash("quota\x00" + s.Key)

@@ -35,6 +35,19 @@ func sessionWithUser(v *shard.View, o domain.Session, u domain.User) domain.User
 	return us
 }
 
+// applyGuestIdle gives a guest's session its idle timeout, whichever release has started it. A guest has no list of
+// sessions, so the session does not keep their IP address and browser for that long.
+func (o *session) applyGuestIdle(v *shard.View) {
+	if o.Scope.Origin == "" || o.Idle == domain.GuestIdle {
+		return
+	}
+	if a, err := find(v, o.User); err == nil && a.User.Guest {
+		o.Idle = domain.GuestIdle
+		o.Address = ""
+		o.Agent = ""
+	}
+}
+
 // startSession creates a session and deletes the user's expired sessions.
 func (s *service) startSession(tx *shard.Tx, c *domain.StartSession) (domain.UserSession, error) {
 	a, err := activeAccount(&tx.View, c.User)
@@ -94,6 +107,7 @@ func (s *service) createSession(tx *shard.Tx, c *domain.StartSession, user domai
 		n.Refresh = c.Refresh
 		n.Refreshes = 1
 		n.Idle = c.Idle
+		n.applyGuestIdle(&tx.View)
 	}
 
 	tx.Put(sessionKey(user, c.ID), n)
@@ -124,6 +138,7 @@ func (s *service) sessions(tx *shard.Tx, user domain.ID) (live []session) {
 	tx.Scan(shard.KeyOf(tableSession, user), func(_ shard.Key, decode func(any)) bool {
 		var o session
 		decode(&o)
+		o.applyGuestIdle(&tx.View)
 		if o.Alive(tx.At()) || tx.ClockJumped() {
 			live = append(live, o)
 		} else {
@@ -140,7 +155,9 @@ func (s *service) sessions(tx *shard.Tx, user domain.ID) (live []session) {
 // activeSession returns an unexpired session and its active account.
 func activeSession(tx *shard.Tx, user, id domain.ID) (session, account, error) {
 	var o session
-	if !tx.Get(sessionKey(user, id), &o) || !o.Alive(tx.At()) {
+	found := tx.Get(sessionKey(user, id), &o)
+	o.applyGuestIdle(&tx.View)
+	if !found || !o.Alive(tx.At()) {
 		return session{}, account{}, errNoSession
 	}
 	a, err := activeAccount(&tx.View, user)
@@ -182,8 +199,14 @@ func (s *service) refreshSession(tx *shard.Tx, c *domain.RefreshSession) (domain
 
 	r := domain.Refreshed{UserSession: sessionWithUser(&tx.View, o.Session, a.User)}
 	idle := tx.At().Sub(o.effective().SeenAt)
-	if subtle.ConstantTimeCompare(o.Refresh, c.New) == 1 && idle <= domain.RefreshAgain {
+	repeated := subtle.ConstantTimeCompare(o.Refresh, c.New) == 1
+	if repeated && idle <= domain.RefreshAgain {
 		return r, nil // a retry of a rotation that has just succeeded
+	}
+	if repeated && a.User.Guest { // they left the page before the response arrived, and cannot sign in again
+		o.touch(tx)
+		r.Session = o.Session
+		return r, nil
 	}
 	if subtle.ConstantTimeCompare(o.Refresh, c.Old) != 1 {
 		s.deleteSession(tx, o.Session)

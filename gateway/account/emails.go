@@ -11,6 +11,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
+	"ticketing/gateway/translation"
 	"ticketing/gateway/web"
 	"ticketing/internal/logredact"
 )
@@ -156,8 +157,28 @@ func (g *Handlers) send(ctx context.Context, m *domain.Mail, begin func() error)
 	l := g.Language(m.Language)
 	words := slices.Concat(m.Words, []string{"LIFE", l.Say(lifeText(left)), "SITE", g.SenderName()}) // the first value wins
 	body := l.Letter(text.before, words) + link + l.Letter(text.after, nil)
-	email := outgoing{to: to, subject: l.Say(text.subject), body: body, link: link, test: m.Kind == smtpTestMail}
-	return g.deliver(ctx, email, begin)
+	return g.deliver(ctx, outgoing{
+		language: l,
+		to:       to,
+		subject:  l.Say(text.subject),
+		body:     body,
+		link:     link,
+		button:   l.Say(text.button()),
+		test:     m.Kind == smtpTestMail,
+	}, begin)
+}
+
+// button returns the label of the email's link.
+func (t *mailText) button() string {
+	switch {
+	case t.path == restorePath:
+		return "Recover your account"
+	case t.secret:
+		return t.subject
+	case t.path == resetPath:
+		return mailTexts[resetMail].subject
+	}
+	return "View details"
 }
 
 // linkLife returns how long an email's link is valid if it is sent now, and how often its token has been renewed. An
@@ -178,8 +199,10 @@ func linkLife(m *domain.Mail, proof domain.ProofKind, now time.Time) (renewal in
 
 // outgoing is a translated email. Its body includes the link.
 type outgoing struct {
+	language                *translation.Language
 	to, subject, body, link string
-	test                    bool // as in [domain.EmailMessage]
+	button                  string // takes the link's place in the HTML part
+	test                    bool   // as in [domain.EmailMessage]
 }
 
 // deliver signs an email with the site's name and sends it. A development server without SMTP logs its link instead.
@@ -194,10 +217,18 @@ func (g *Handlers) deliver(ctx context.Context, m outgoing, begin func() error) 
 	}
 
 	text := m.body + "\n-- \n" + g.SenderName() + "\n"
-	if mailer, ok := g.Services.Mail.(edge.MessageMailer); ok && m.test {
-		return mailer.SendMessage(ctx, domain.EmailMessage{To: m.to, Subject: m.subject, Text: text, Test: true}, begin)
+	mailer, ok := g.Services.Mail.(edge.MessageMailer)
+	if !ok {
+		return g.Services.Mail.SendOnce(ctx, m.to, m.subject, text, begin)
 	}
-	return g.Services.Mail.SendOnce(ctx, m.to, m.subject, text, begin)
+
+	html := g.NewEmailHTML(m.language)
+	before, after, _ := strings.Cut(m.body, m.link)
+	html.Paragraphs(before)
+	html.Action(m.button, m.link)
+	html.Paragraphs(after)
+	message := domain.EmailMessage{To: m.to, Subject: m.subject, Text: text, HTML: html.String(), Test: m.test}
+	return mailer.SendMessage(ctx, message, begin)
 }
 
 // registerLinkToken returns the token for an email's link and, unless k is 0, registers it with the users service. The

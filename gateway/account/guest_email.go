@@ -43,28 +43,24 @@ func (g *Handlers) AsksGuestForEmail(c *edge.Call) bool {
 	return err == nil && !stored.Confirmed
 }
 
-// SaveGuestEmail stores the address that came with the caller's comment, if any. It sends nothing.
-func (g *Handlers) SaveGuestEmail(c *edge.Call, address string) error {
+// A GuestAddress is a valid address that came with a comment. The zero value means that there is none to store.
+type GuestAddress struct{ Email, Language string }
+
+// CheckGuestEmail validates the address that came with the caller's comment, if any.
+func (g *Handlers) CheckGuestEmail(c *edge.Call, address string) (GuestAddress, error) {
 	if strings.TrimSpace(address) == "" || !g.emailsGuests() {
-		return nil
+		return GuestAddress{}, nil
 	}
 	address, err := g.checkNewAddress(address)
 	if err != nil {
-		return err
+		return GuestAddress{}, err
 	}
-	tag, err := c.Query("lang")
-	if err != nil {
-		return err
+	if !c.Caller.Guest {
+		return GuestAddress{}, domain.InvalidField("email", "Only guests can leave an email address with a comment.")
 	}
 
-	err = g.Services.Notifications.SetGuestEmail(c.Context(), domain.SetGuestEmail{
-		Meta:     c.FreshMeta(),
-		User:     c.Caller.User,
-		ID:       domain.NewID(c.Caller.User.Slot(), c.At, edge.Entropy()),
-		Address:  address,
-		Language: g.WidgetLanguage(c, tag).Code(),
-	})
-	return domain.Wrap("gateway.SaveGuestEmail", err)
+	tag, err := c.Query("lang")
+	return GuestAddress{Email: address, Language: g.WidgetLanguage(c, tag).Code()}, err
 }
 
 // GuestConfirmationPath returns the link that confirms a guest's address. It signs nobody in.
@@ -136,12 +132,19 @@ func (g *Handlers) conversationURL(ctx context.Context, guest, comment domain.ID
 		return "/"
 	}
 
-	found, _ := g.Services.Query.Notices(ctx, guest, target.CreatedAt, domain.Page{Limit: domain.MaxLimit})
-	for _, n := range slices.Backward(found.Notices) {
-		if n.Kind == domain.NoticeReply && n.Comment != nil {
-			target = *n.Comment
-			break
-		}
+	if reply := FirstReply(ctx, g.Services.Query, guest, guest.Time()); reply != nil {
+		target = *reply
 	}
 	return cmp.Or(g.HostPageURL(ctx, &target, guest), web.LinkToComment(target.Post, target.ID))
+}
+
+// FirstReply returns the oldest published reply to a guest since a time. It returns nil if it finds none.
+func FirstReply(ctx context.Context, q domain.OwnQuery, guest domain.ID, since time.Time) *domain.Comment {
+	found, _ := q.Notices(ctx, guest, since, domain.Page{Limit: domain.MaxLimit})
+	for _, n := range slices.Backward(found.Notices) {
+		if n.Kind == domain.NoticeReply && n.Comment != nil {
+			return n.Comment
+		}
+	}
+	return nil
 }

@@ -180,5 +180,12 @@ func (g *Handlers) mailSender(ctx context.Context, n *domain.LegalNotice, subjec
 	body := strings.Join(paragraphs, "\n\n") +
 		l.Letter("\n\nYour reference is REFERENCE. Keep this private link to your notice's page:\n\n", words) + link +
 		l.Letter("\n\nIf you did not send this notice, you can ignore this email.\n", nil)
-	return g.deliver(ctx, outgoing{to: n.Details.Email, subject: l.Say(subject), body: body, link: link}, begin)
+	return g.deliver(ctx, outgoing{
+		language: l,
+		to:       n.Details.Email,
+		subject:  l.Say(subject),
+		body:     body,
+		link:     link,
+		button:   l.Say("View details"),
+	}, begin)
 }

@@ -103,6 +103,10 @@ func (g *Handlers) ShowList(c *edge.Call, status int, f *web.FormErrors) error {
 	env.Advisory = true
 	env.Categories = new(conditionform.CategoriesIn(c, c.Slug()))
 	for i := range set.Rules {
+		if set.Rules[i].SetsHoldMode() && g.IsBlog(c.Context()) { // a blog has that choice only on the Rules page
+			continue
+		}
+
 		r := newRuleView(c, c.Slug(), &set.Rules[i])
 		if flaw := new(conditions.Error); valid && errors.As(set.Flaw(env, i), &flaw) {
 			r.Flaw = flaw.Problem

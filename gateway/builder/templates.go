@@ -163,7 +163,9 @@ func templateViews(c *edge.Call) (groups []templateGroupView) {
 	for _, group := range templateGroups {
 		view := templateGroupView{Title: group.Title}
 		for _, t := range group.Templates {
-			if clusterSupports(c, t.Rule) {
+			config := conditions.Config{Rules: []conditions.Rule{t.Rule}}
+			ofForum := config.UsesTopic() || config.Uses(conditions.FieldStaffTags)
+			if clusterSupports(c, t.Rule) && (!ofForum || c.Edge.HasForum(c.Context())) {
 				link := editorLink(c.Slug(), "template", t.ID)
 				view.Templates = append(view.Templates, templateView{t.Name, t.About, link})
 			}

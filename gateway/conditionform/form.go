@@ -8,6 +8,7 @@ package conditionform
 
 import (
 	"slices"
+	"strings"
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
@@ -180,6 +181,11 @@ func (v conditionView) FieldGroups() (groups [][]conditions.Field) {
 // offers reports whether the cluster format has a field, and whether it can match in the form's space.
 func (f *Form) offers(field string) bool {
 	if field == conditions.FieldCategory && len(f.categories) == 0 {
+		return false
+	}
+	ofForum := strings.HasPrefix(field, "topic.") || field == conditions.FieldStaffTags ||
+		(field == conditions.FieldOrigin && f.call.Edge.ServerPurpose() == domain.PurposeComments)
+	if ofForum && !f.call.Edge.HasForum(f.call.Context()) {
 		return false
 	}
 	if f.call.Edge.HasFormat(domain.Format10) {

@@ -35,13 +35,14 @@ func (g *Handlers) CreateComment(c *edge.Call) error {
 	if err := c.JSON(&in); err != nil {
 		return err
 	}
-	return g.createComment(c, post, &in)
+	_, err = g.createComment(c, post, &in)
+	return err
 }
 
-func (g *Handlers) createComment(c *edge.Call, post domain.ID, in *commentInput) error {
+func (g *Handlers) createComment(c *edge.Call, post domain.ID, in *commentInput) (domain.ID, error) {
 	made, err := g.reply(c, post, in)
 	if err != nil {
-		return err
+		return domain.ID{}, err
 	}
 	post = in.post
 	out := domain.Comment{
@@ -65,7 +66,7 @@ func (g *Handlers) createComment(c *edge.Call, post domain.ID, in *commentInput)
 	c.SetLocation("/api/posts/"+post.String()+"/comments/", made.ID)
 	c.SetETag(out.Moved)
 	c.SendLine(201, edge.AppendComment(make([]byte, 0, 384+len(in.Text)), &out))
-	return nil
+	return made.ID, nil
 }
 
 // reply creates the caller's comment. It fills in the input's locale, post and attached images.

@@ -23,6 +23,9 @@ func (g *Handlers) serveLike(c *edge.Call, liked bool) error {
 	if err != nil {
 		return err
 	}
+	if liked && !c.MayLike() {
+		return domain.Errorf(domain.Forbidden, "You can like comments once a moderator has approved one of yours.")
+	}
 	result, err := g.SetLike(c, post, item, liked)
 	if err != nil {
 		return err

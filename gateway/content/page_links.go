@@ -36,9 +36,9 @@ func (g *Handlers) Reply(c *edge.Call, thread domain.ID, in *api.NewEmbedComment
 	return g.reply(c, thread, commentInputOf(in))
 }
 
-// CreateCommentIn creates a comment in a page's thread, and responds like [Handlers.CreateComment].
+// CreateCommentIn creates a comment in a page's thread, responds like [Handlers.CreateComment], and returns its ID.
 func (g *Handlers) CreateCommentIn(c *edge.Call, thread domain.ID, in *api.NewEmbedComment,
-	page *domain.ReportedPage) error {
+	page *domain.ReportedPage) (domain.ID, error) {
 	comment := commentInputOf(in)
 	comment.page = page
 	return g.createComment(c, thread, comment)

@@ -38,7 +38,7 @@ func (g *Handlers) postRemoval(c *edge.Call) (domain.Post, *removalView, error) 
 
 func (g *Handlers) commentRemoval(c *edge.Call) (domain.Comment, *removalView, error) {
 	m, err := g.editableComment(c)
-	back := web.LinkToComment(m.Post, m.ID)
+	back := g.Back(c, web.LinkToComment(m.Post, m.ID))
 	if c.Outsider && isMine(c.Viewer(), m.Author.ID) && !m.Deleted {
 		m = outsider.Comment(m)
 		back = "/dashboard/comments"
@@ -63,6 +63,9 @@ func (g *Handlers) DeleteCommentPage(c *edge.Call) error {
 	}
 	return g.showRemoval(c, http.StatusOK, r, nil)
 }
+
+// Items returns what is removed.
+func (r *removalView) Items() []domain.ID { return []domain.ID{r.itemID} }
 
 func (r *removalView) title() string {
 	switch comment := r.What == "comment"; {

@@ -32,6 +32,10 @@ func (g *Handlers) addModeration(c *edge.Call, t *threadView) (err error) {
 		}
 	}
 	add(&t.controls, t.Post.ID, t.Post.Author, &t.Post.Content)
+	if g.IsPage(t.Post.ID) {
+		t.CanBan = false
+		t.ManagedAsPage = g.IsBlog(c.Context())
+	}
 	if edge.IsPathWithheld(&t.Post) {
 		t.HostPage = g.HostPageForStaff(c.Context(), t.Post.ID, domain.ID{})
 	}

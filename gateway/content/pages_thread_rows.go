@@ -33,6 +33,7 @@ type controls struct {
 	Reported                bool      // Ticket is a report about published content
 	Cause                   web.Cause // of Ticket
 	CanBan                  bool      // the viewer can ban the author
+	ManagedAsPage           bool      // a blog's admin pages have the actions on the whole thread
 	Markdown                bool      // the cluster stores Markdown, which quotes need
 	CanBookmark, Bookmarked bool
 
@@ -114,7 +115,7 @@ func (p *openingPost) Actions() *itemActions {
 	}
 	if p.Merged {
 		a.Permalink += "#p-" + p.Post.ID.String()
-	} else if p.Moderates && p.Interactive && p.Post.Visible() {
+	} else if p.Moderates && p.Interactive && p.Post.Visible() && !p.ManagedAsPage {
 		a.Moderated = &p.Post
 	}
 	return a

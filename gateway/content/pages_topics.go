@@ -142,6 +142,9 @@ func (g *Handlers) FeedPage(c *edge.Call) error {
 	out.CanFollow = c.Caller != nil && g.CanFollowSpaces()
 	out.Following = edge.FollowsSpace(follows, out.Place)
 	v := web.View{Title: "Topics", Tab: "feed", Assets: forumAssets(c), Data: &out}
+	if !g.HasForum(c.Context()) {
+		v.Title = "Pages"
+	}
 	path := web.LinkToSpace(out.Place)
 	join := "?"
 	if category.Slug != "" {

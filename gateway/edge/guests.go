@@ -2,6 +2,7 @@ package edge
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"ticketing/domain"
@@ -11,6 +12,7 @@ import (
 var (
 	guestSignIns       = quota{"guest-sign-ins", 5, time.Hour}  // per address and space
 	guestComments      = quota{"guest-comments", 10, time.Hour} // per address and space; edits count
+	guestLikes         = quota{"guest-likes", 30, time.Hour}    // per address and space
 	guestSpaceComments = quota{"guest-space", 300, time.Hour}   // per space, which protects its review queue
 )
 
@@ -46,6 +48,9 @@ func (g *Edge) chargeGuestComment(c *Call) error {
 	if c.Caller == nil || !c.Caller.Guest || !c.Route.Publishes {
 		return nil
 	}
+	if c.Route.AllowMuted { // a like
+		return g.chargeGuest(c, guestLikes, c.Caller.home)
+	}
 	if err := g.chargeGuest(c, guestComments, c.Caller.home); err != nil {
 		return err
 	}
@@ -62,6 +67,30 @@ func (g *Edge) chargeGuest(c *Call, q quota, space string) error {
 		return g.limits.accountKey(keyed, q.name+"\x00"+space+"\x00"+string(network[:]))
 	})
 }
+
+// WasApproved reports whether a moderator has approved one of the caller's recent comments that are still published.
+// An approval by the rules does not count, because any spammer can get one with a harmless remark.
+func (c *Call) WasApproved() bool {
+	g := c.Edge
+	recent := domain.Page{Limit: domain.MaxLimit}
+	own, err := g.Services.Query.OwnComments(c.Context(), c.Caller.User, domain.Approved, recent)
+	if err != nil {
+		return false
+	}
+
+	return slices.ContainsFunc(own.Comments, func(m domain.Comment) bool {
+		if m.ReviewedAt.IsZero() {
+			return false
+		}
+		decisions, err := g.Services.Moderation.Decisions(c.Context(), c.Caller.User, m.ID)
+		return err == nil && slices.ContainsFunc(decisions, func(d domain.Decision) bool {
+			return d.Status == domain.Approved && d.Origin() == domain.OriginModerator
+		})
+	})
+}
+
+// MayLike reports whether the caller can like comments. One visitor can be many guests, so a guest needs an approval.
+func (c *Call) MayLike() bool { return c.Caller != nil && (!c.Caller.Guest || c.WasApproved()) }
 
 // GuestEmail returns a guest's address for replies, or the zero value.
 func (g *Edge) GuestEmail(ctx context.Context, guest domain.ID) (domain.GuestEmail, error) {

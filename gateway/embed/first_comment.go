@@ -14,7 +14,8 @@ func (g *Handlers) CreateComment(c *edge.Call) error {
 	if err := c.JSON(&in); err != nil {
 		return err
 	}
-	if err := g.account.SaveGuestEmail(c, in.Email); err != nil {
+	address, err := g.account.CheckGuestEmail(c, in.Email)
+	if err != nil {
 		return err
 	}
 
@@ -27,7 +28,11 @@ func (g *Handlers) CreateComment(c *edge.Call) error {
 		return err
 	}
 	reported := reportedPage(&thread, p, in.Title)
-	if err := g.content.CreateCommentIn(c, thread.ID, &in, reported); err != nil {
+	comment, err := g.content.CreateCommentIn(c, thread.ID, &in, reported)
+	if err != nil {
+		return err
+	}
+	if err := g.notifications.SaveGuestEmail(c, address, comment); err != nil {
 		return err
 	}
 
@@ -101,7 +106,7 @@ func (g *Handlers) startThread(c *edge.Call, p page, title string) (domain.ID, e
 
 // siteAccount returns the account that owns a site's threads, and creates it if necessary. Nobody can sign in to it.
 func (g *Handlers) siteAccount(c *edge.Call, p page) (domain.Author, error) {
-	email := domain.PageName{Space: p.space, Address: p.Site}.ID().String() + "@import.invalid"
+	email := edge.PageAccountEmail(p.space, p.Site)
 	id, err := g.Services.Users.UserID(c.Context(), email, c.At)
 	if err != nil {
 		return domain.Author{}, err

@@ -1,5 +1,6 @@
 // Package embed serves comment threads on the pages of other sites: the widget's API, the HTML fragment and the plain
-// link for readers without scripts, the moderators' tools for linking and merging threads, and the setup page.
+// link for readers without scripts, the moderators' tools for linking and merging threads, the admin pages that list
+// a site's pages, and the setup page.
 package embed
 
 import (
@@ -9,20 +10,22 @@ import (
 	"ticketing/gateway/account"
 	"ticketing/gateway/content"
 	"ticketing/gateway/edge"
+	"ticketing/gateway/notifications"
 	"ticketing/gateway/web"
 )
 
 // Handlers are the handlers of the embed routes.
 type Handlers struct {
 	*web.Web
-	content *content.Handlers
-	account *account.Handlers
-	visits  visitLog
+	content       *content.Handlers
+	account       *account.Handlers
+	notifications *notifications.Handlers
+	visits        visitLog
 }
 
 // New returns the handlers.
-func New(w *web.Web, c *content.Handlers, a *account.Handlers) *Handlers {
-	return &Handlers{Web: w, content: c, account: a}
+func New(w *web.Web, c *content.Handlers, a *account.Handlers, n *notifications.Handlers) *Handlers {
+	return &Handlers{Web: w, content: c, account: a, notifications: n}
 }
 
 // available returns an error unless the cluster can store embed settings and page links.

@@ -2,7 +2,6 @@ package embed
 
 import (
 	"cmp"
-	"slices"
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
@@ -51,7 +50,7 @@ func (g *Handlers) mayPublish(c *edge.Call, p page, title string) bool {
 	if c.Viewer().Moderates {
 		return true
 	}
-	if c.Caller.Guest && !g.wasApproved(c) {
+	if c.Caller.Guest && !c.WasApproved() {
 		return false
 	}
 
@@ -65,24 +64,4 @@ func (g *Handlers) mayPublish(c *edge.Call, p page, title string) bool {
 		Anonymous: g.HasFormat(domain.Format9), // rules must not label a page as if it were an author
 	}})
 	return err == nil && verdicts[0].Action == domain.ActionAllow
-}
-
-// wasApproved reports whether a moderator has approved one of the caller's recent comments that are still published.
-// An approval by the rules does not count, because any spammer can get one with a harmless remark.
-func (g *Handlers) wasApproved(c *edge.Call) bool {
-	recent := domain.Page{Limit: domain.MaxLimit}
-	own, err := g.Services.Query.OwnComments(c.Context(), c.Caller.User, domain.Approved, recent)
-	if err != nil {
-		return false
-	}
-
-	return slices.ContainsFunc(own.Comments, func(m domain.Comment) bool {
-		if m.ReviewedAt.IsZero() {
-			return false
-		}
-		decisions, err := g.Services.Moderation.Decisions(c.Context(), c.Caller.User, m.ID)
-		return err == nil && slices.ContainsFunc(decisions, func(d domain.Decision) bool {
-			return d.Status == domain.Approved && d.Origin() == domain.OriginModerator
-		})
-	})
 }

@@ -85,7 +85,7 @@ func (g *Handlers) describeSpace(c *edge.Call, v *setupView) {
 func (g *Handlers) embeddedSpaces(c *edge.Call) ([]domain.Space, error) {
 	spaces, err := c.Spaces()
 	spaces = slices.Insert(spaces, 0,
-		domain.Space{Slug: edge.FirstSpaceName, Name: "Main forum", Embed: g.EmbedSettings(nil)})
+		domain.Space{Slug: edge.FirstSpaceName, Name: g.DefaultSpaceName(c.Context()), Embed: g.EmbedSettings(nil)})
 	return slices.DeleteFunc(spaces, func(s domain.Space) bool { return len(s.Embed.Origins) == 0 }), err
 }
 

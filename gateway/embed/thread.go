@@ -48,6 +48,7 @@ func (g *Handlers) GetThread(c *edge.Call) error {
 			Author:    c.Byline(),
 			Suspended: c.Suspended(),
 			CanUpload: c.OffersImageUploads(c.Space),
+			CanLike:   c.MayLike(),
 		}
 		g.Byline(c, &out.Viewer.Author, c.Slug()) // a widget's token does not carry the user's roles
 		out.Viewer.Avatar = g.avatar(c, out.Viewer.Author)
@@ -108,6 +109,9 @@ func (g *Handlers) describe(post *domain.FeedPost, language *translation.Languag
 		Locked:       post.Post.Locked(),
 	}
 	if err := post.Post.Lock.Err(); err != nil {
+		if g.IsPage(post.Post.ID) {
+			err = errClosed()
+		}
 		return info, language.Say(edge.Sentence(err))
 	}
 	return info, ""
@@ -150,6 +154,7 @@ func (g *Handlers) rows(c *edge.Call, rows []domain.TreeRow, language *translati
 		if shown != nil {
 			out[i].HTML = web.TranslateHiddenQuotes(language, g.render(c.Context(), &m.Content, m.Text))
 			out[i].Avatar, out[i].Muted = g.avatar(c, m.Author), muted.Has(m.Author.ID)
+			out[i].ByOwner = m.Author.Moderator && g.isOwner(c, m.Author.ID)
 			g.linkImages(c, shown.Images, &m.Content)
 			shown.Reason = language.Reason(shown.Reason)
 			helpline.Add(c, m.ID, m.Author.ID, &m.Content, &out[i].Helpline)
@@ -163,6 +168,15 @@ func (g *Handlers) rows(c *edge.Call, rows []domain.TreeRow, language *translati
 	}
 	g.content.OfferHelpline(c, helpline)
 	return out, g.addAppeals(c, out, rows)
+}
+
+// isOwner reports whether readers know a user as the owner of the site that shows the comments.
+func (g *Handlers) isOwner(c *edge.Call, user domain.ID) bool {
+	if g.ServerPurpose() != domain.PurposeComments {
+		return false
+	}
+	u, err := g.Services.Query.User(c.Context(), user)
+	return err == nil && u.Roles.Has(domain.RoleOperator)
 }
 
 // setReadUpTo gives the viewer's first unread comment, and later comments by others, a time before all of them.

@@ -79,6 +79,7 @@ func investigationOf(c *edge.Call, f *api.InvestigationFilter) (q domain.Investi
 		ExceptStaff: f.ExceptStaff,
 		Only:        f.Only,
 		Except:      f.Except,
+		ExceptPages: c.Route.Page && c.Edge.HasFormat(domain.Format11),
 	}
 	when, err := conditionsOf(f)
 	switch {
@@ -132,6 +133,8 @@ func (g *Handlers) search(c *edge.Call, in *api.InvestigationSearch) (r domain.I
 		Quick:   in.Quick,
 		Patient: c.Route.Page,
 		Key:     searchKey(c, in.Key),
+
+		CountHidden: c.Route.Page && c.QueryArgs().Has("confirm"),
 	}
 	if s.Limit < 1 || s.Limit > domain.MaxInvestigationItems {
 		return r, domain.InvalidField("limit", "The limit must be from 1 to %d.", domain.MaxInvestigationItems)

@@ -81,7 +81,7 @@ func (g *Handlers) showBlock(c *edge.Call, status int, sent *edge.Form, faults *
 	for i := range p.Copies {
 		group := &p.Copies[i]
 		one := copiesView{group, []web.StaffImage{{ReviewImage: group.Image}},
-			matchView{InvestigationMatch: &group.Example}.URL(),
+			g.linkTo(c, &group.Example),
 			faults == nil || slices.Contains(sent.Values["near"], group.Fingerprint)}
 		if group.Exact {
 			v.Exact = &one

@@ -14,7 +14,7 @@ func (g *Handlers) newest(c *edge.Call, a address, before domain.ID) (r domain.I
 	}
 
 	s := domain.InvestigationSearch{
-		Investigation: domain.Investigation{Space: a.space, From: a.From, To: a.To},
+		Investigation: domain.Investigation{Space: a.space, From: a.From, To: a.To, ExceptPages: true},
 		Limit:         resultsPerPage,
 		Before:        before,
 	}
@@ -29,16 +29,20 @@ func (g *Handlers) newest(c *edge.Call, a address, before domain.ID) (r domain.I
 	return r, domain.Wrap("investigations.newest", err)
 }
 
-// addTopics sets the published titles of the comments' topics, and their pages on other sites. The list does without
-// them during an outage.
+// linkTo returns where staff see a match. For external content, that is the page of its decision.
+func (g *Handlers) linkTo(c *edge.Call, m *domain.InvestigationMatch) string {
+	if m.Kind == domain.KindText {
+		return "/decisions/" + m.Decision.String() + "/explanation"
+	}
+	return g.StaffLink(c.Context(), m.Kind, m.Subject, m.Post)
+}
+
+// addTopics sets the links, the published titles of the comments' topics, and their pages on other sites. The list does
+// without the titles during an outage.
 func (g *Handlers) addTopics(c *edge.Call, matches []matchView) {
 	posts := map[domain.ID]domain.Post{}
 	for i, m := range matches {
-		if m.Kind == domain.KindPost {
-			if page := g.HostPageForStaff(c.Context(), m.Subject, domain.ID{}); page != nil && page.Unapproved {
-				matches[i].Page = page
-			}
-		}
+		matches[i].URL = g.linkTo(c, m.InvestigationMatch)
 		if m.Kind != domain.KindComment {
 			continue
 		}
@@ -47,7 +51,8 @@ func (g *Handlers) addTopics(c *edge.Call, matches []matchView) {
 		if _, known := posts[root]; !known {
 			post, err := g.Services.Posts.Post(c.Context(), root)
 			if err != nil && domain.KindOf(err) != domain.NotFound {
-				return
+				posts[root] = domain.Post{}
+				continue
 			}
 			posts[root] = post
 		}

@@ -34,16 +34,9 @@ type resultsView struct {
 type matchView struct {
 	*domain.InvestigationMatch
 	Pieces []web.Piece
+	URL    string        // of the content; for external content, of its decision
 	Topic  string        // the title of a comment's topic
 	Page   *api.HostPage // of a comment on another site
-}
-
-// URL returns the content's page. For external content, that is the page of its decision.
-func (m matchView) URL() string {
-	if m.Kind == domain.KindText {
-		return "/decisions/" + m.Decision.String() + "/explanation"
-	}
-	return domain.ItemPath(m.Kind, m.Subject, m.Post)
 }
 
 // A column is a period in the chart, which is 100 high and has 10 of its width for each column.

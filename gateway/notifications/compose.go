@@ -7,6 +7,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/gateway/translation"
+	"ticketing/internal/delivery/mailhtml"
 )
 
 // Characters of a post or comment that an email quotes.
@@ -15,13 +16,14 @@ const (
 	maxDigestQuote = 300
 )
 
-// composer writes the plain text of one email.
+// composer writes the text and the HTML of one email.
 type composer struct {
 	language                *translation.Language
 	home, site, unsubscribe string
 	tag                     string // before the subject; may be empty
 	guest                   bool   // the recipient cannot sign in to this server's pages
 	body                    strings.Builder
+	html                    *mailhtml.Document
 }
 
 func (c *composer) compose(m *domain.Mail, entries []*entry) domain.EmailMessage {
@@ -48,12 +50,19 @@ func (c *composer) finish(out domain.EmailMessage) domain.EmailMessage {
 		out.Subject = "[" + plain(c.tag) + "] " + out.Subject
 	}
 	c.body.WriteString("-- \n" + c.site + "\n")
-	c.body.WriteString(c.language.Say("Unsubscribe") + ": " + c.unsubscribe + "\n")
+	c.footerLink("Unsubscribe", c.unsubscribe)
 	if !c.guest {
-		c.body.WriteString(c.language.Say("Notification settings") + ": " + c.home + settingsPath + "\n")
+		c.footerLink("Notification settings", c.home+settingsPath)
 	}
 	out.Text = c.body.String()
+	out.HTML = c.html.String()
 	return out
+}
+
+func (c *composer) footerLink(label, url string) {
+	label = c.language.Say(label)
+	c.body.WriteString(label + ": " + url + "\n")
+	c.html.FooterLink(label, url)
 }
 
 func (c *composer) digest(entries []*entry, truncated bool) {
@@ -62,28 +71,36 @@ func (c *composer) digest(entries []*entry, truncated bool) {
 		c.body.WriteString("\n")
 	}
 	if truncated && !c.guest {
-		c.paragraph(c.language.Say("There is more than fits in this email:") + " " + c.home + noticesPath)
+		more := c.language.Say("There is more than fits in this email:")
+		c.write(more + " " + c.home + noticesPath)
+		c.html.Paragraphs(more)
+		c.html.Link(c.language.Say("Notifications"), c.home+noticesPath)
 	}
 }
 
 func (c *composer) entry(e *entry, limit int) {
-	c.paragraph(line(c.language.Say(e.headline), e.author, e.title, e.space))
+	heading := line(c.language.Say(e.headline), e.author, e.title, e.space)
+	c.write(heading)
+	c.html.Heading(heading)
 	if e.text != "" {
-		c.paragraph(quote(e.text, limit))
+		c.quote(e.text, limit)
 	}
 	if e.text != "" && e.reason != "" { // tells the two quotes apart
 		c.body.WriteString(c.language.Say("Reason") + ":\n")
+		c.html.Paragraphs(c.language.Say("Reason") + ":")
 	}
 	if e.reason != "" {
-		c.paragraph(quote(c.language.Reason(e.reason), limit))
+		c.quote(c.language.Reason(e.reason), limit)
 	}
+
 	if strings.HasPrefix(e.path, "/") {
-		c.paragraph(c.home + e.path)
+		c.action(e.button(), c.home+e.path)
 	} else {
-		c.paragraph(e.path)
+		c.action(e.button(), e.path)
 	}
 	if e.page != "" {
-		c.paragraph(c.language.Say("Page") + ": " + plain(e.page))
+		c.write(c.language.Say("Page") + ": " + plain(strings.TrimSpace(e.pagePath+" "+e.page)))
+		c.html.Link(c.language.Say("View on the page"), e.page)
 	}
 	if e.statement == nil {
 		return
@@ -94,27 +111,58 @@ func (c *composer) entry(e *entry, limit int) {
 			c.paragraph(plain(text))
 		}
 	}
-	c.paragraph(c.language.Say("Statement of reasons") + ": " + e.statement.URL)
+	c.write(c.language.Say("Statement of reasons") + ": " + e.statement.URL)
+	c.html.Link(c.language.Say("Statement of reasons"), e.statement.URL)
 }
 
-func (c *composer) paragraph(text string) { c.body.WriteString(text + "\n\n") }
+// button returns the label of the entry's link.
+func (e *entry) button() string {
+	if e.thread.IsZero() {
+		return "View details"
+	}
+	return "View and reply"
+}
+
+// write adds a paragraph to the text part only.
+func (c *composer) write(text string) { c.body.WriteString(text + "\n\n") }
+
+func (c *composer) paragraph(text string) {
+	c.write(text)
+	c.html.Paragraphs(text)
+}
+
+// action adds the link that the email is about. The label is in English.
+func (c *composer) action(label, url string) {
+	c.write(url)
+	c.html.Action(c.language.Say(label), url)
+}
+
+// quote marks every line of a user's text, so that no part of it can pass for the site's own words.
+func (c *composer) quote(text string, limit int) {
+	lines := excerptLines(text, limit)
+	c.html.Quote(strings.Join(lines, "\n"))
+	for i, line := range lines {
+		lines[i] = strings.TrimRight("> "+line, " ")
+	}
+	c.write(strings.Join(lines, "\n"))
+}
 
 // line joins the parts that are not empty.
 func line(parts ...string) string {
 	return plain(strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), " · "))
 }
 
-// quote prefixes every line of a user's text, so that no part of it can pass for the site's own words.
-func quote(text string, limit int) string {
+// excerptLines returns the lines of a text's first characters.
+func excerptLines(text string, limit int) []string {
 	text = strings.TrimSpace(text)
 	if runes := []rune(text); len(runes) > limit {
 		text = string(runes[:limit]) + "…"
 	}
 	lines := strings.Split(strings.ReplaceAll(text, "\r\n", "\n"), "\n")
 	for i, line := range lines {
-		lines[i] = strings.TrimRight("> "+plain(line), " ")
+		lines[i] = plain(line)
 	}
-	return strings.Join(lines, "\n")
+	return lines
 }
 
 // plain removes the characters that could start a new line or reverse the text that follows.

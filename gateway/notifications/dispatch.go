@@ -52,6 +52,8 @@ func (d *dispatcher) event(ev *domain.Event) error {
 		if e.Restored == nil {
 			return d.item(ev, e.Comment.Post)
 		}
+	case *domain.CommentDeleted:
+		return d.followComment(&e.Comment, ev.At)
 	case *domain.ThreadMerged:
 		return d.merged(e)
 	case *domain.ThreadMoved:
@@ -84,7 +86,8 @@ func (d *dispatcher) notify(user domain.ID, n domain.EmailNotification, space st
 	if ok, err := d.admits(d.ctx, &u, &n, space); !ok {
 		return err
 	}
-	to := domain.AddressedNotification{EmailNotification: n, User: user, Daily: u.Emails.Immediate&n.Categories == 0}
+	daily := u.Emails.Immediate&n.Categories == 0 || n.AboutSpam()
+	to := domain.AddressedNotification{EmailNotification: n, User: user, Daily: daily}
 	if n.Categories&(domain.EmailDecisions|staffCategories) == 0 {
 		to.Delay = d.Config.ReplyEmailDelay
 	}

@@ -24,6 +24,9 @@ func (d *dispatcher) item(ev *domain.Event, post domain.ID) error {
 		n.Kind = domain.KindComment
 		content = &thread.Comments[0].Content
 		repliesTo = thread.Comments[0].Answers
+		if err := d.followComment(&thread.Comments[0], ev.At); err != nil {
+			return err
+		}
 	}
 	if kind := content.Outcome(); kind != 0 && kind != domain.NoticeHeld && fresh(content.ReviewedAt, ev) {
 		decision := n
@@ -43,11 +46,6 @@ func (d *dispatcher) item(ev *domain.Event, post domain.ID) error {
 	n.Author = ev.Author
 	if !content.Visible() || (n.Kind == domain.KindPost && thread.Post.Post.Embedded) {
 		return nil
-	}
-	if n.Kind == domain.KindComment && content.Status == domain.Approved {
-		if err := d.requestConfirmation(ev); err != nil {
-			return err
-		}
 	}
 	return d.published(ev, n, content, repliesTo, &thread.Post.Post)
 }

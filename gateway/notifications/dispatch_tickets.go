@@ -32,7 +32,12 @@ func urgency(t *domain.Ticket) string {
 }
 
 // heldVersion differs from every urgentVersion, so that a ticket which becomes urgent later notifies again.
-const heldVersion = 1
+func heldVersion(t *domain.Ticket) int64 {
+	if plugin, _ := t.HoldCause().Rule(); plugin == "spam" {
+		return domain.HeldSpamVersion
+	}
+	return 1
+}
 
 // awaitsReview reports whether a ticket is about content that is still held and was not imported.
 func awaitsReview(t *domain.Ticket) bool {
@@ -104,7 +109,7 @@ func (d *dispatcher) ticket(ev *domain.Event, t *domain.Ticket) error {
 		n.Categories |= domain.EmailHeld
 	case held:
 		n.Categories = domain.EmailHeld
-		n.Version = heldVersion
+		n.Version = heldVersion(t)
 		n.Author = t.Author
 	case !urgent:
 		return nil

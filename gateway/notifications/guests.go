@@ -12,10 +12,15 @@ import (
 // confirmationsPerDay limits the requests for confirmation that one mailbox gets, and those that one guest causes.
 const confirmationsPerDay = 3
 
-// confirmationText has nothing that the guest wrote: no name, comment, title or path. The address may be a stranger's.
-const confirmationText = "Your comment on SITE was published. Confirm this address to see any replies, and to get " +
-	"later ones by email:\n\nLINK\n\n" +
-	"If you did not ask for this, ignore this email. Your address will be deleted in a week."
+// The request for confirmation has nothing that a commenter wrote: no name, comment, title or path. The address may be
+// a stranger's.
+const (
+	publishedText = "Your comment on SITE was published. Confirm this address to see any replies, and to get " +
+		"later ones by email:"
+	repliedText = "Your comment on SITE was published, and you have a reply. Confirm this address to read it, and to " +
+		"get later replies by email:"
+	notYouText = "If you did not ask for this, ignore this email. Your address will be deleted in a week."
+)
 
 // addGuestEmail makes a guest with a confirmed address look like a member who wants emails only about replies.
 func (g *Handlers) addGuestEmail(ctx context.Context, u *domain.User) error {
@@ -32,26 +37,6 @@ func (g *Handlers) addGuestEmail(ctx context.Context, u *domain.User) error {
 	return err
 }
 
-// requestConfirmation queues the request to confirm an address, if the author of a published comment has left one.
-func (d *dispatcher) requestConfirmation(ev *domain.Event) error {
-	author, err := d.Services.Query.User(d.ctx, ev.Author)
-	if err == nil && !author.Guest { // a guest's account may be too new for the read model
-		return nil
-	}
-	e, err := d.GuestEmail(d.ctx, ev.Author)
-	if err != nil || e.Address == "" || e.Confirmed || !e.Mail.IsZero() {
-		return err
-	}
-
-	n := domain.EmailNotification{
-		Kind:         domain.KindComment,
-		Subject:      ev.Subject,
-		Version:      ev.At.UnixMilli(),
-		Confirmation: true,
-	}
-	return d.queue(domain.AddressedNotification{EmailNotification: n, User: ev.Author, Delay: d.Config.ReplyEmailDelay})
-}
-
 // sendConfirmation asks a guest to confirm their address, unless another email has, or the comment is hidden again.
 func (g *Handlers) sendConfirmation(ctx context.Context, u *domain.User, m *domain.Mail, begin func() error) error {
 	e, err := g.GuestEmail(ctx, u.ID)
@@ -65,6 +50,13 @@ func (g *Handlers) sendConfirmation(ctx context.Context, u *domain.User, m *doma
 	}
 	if admitted, err := g.admits(ctx, u, n, s.root.Space); !admitted {
 		return err
+	}
+	declined, err := g.HasDeclined(ctx, e.Address)
+	if err != nil {
+		return err
+	}
+	if declined {
+		return g.deleteGuestEmail(ctx, u.ID, &e)
 	}
 	if allowed, err := g.chargeConfirmation(ctx, u.ID, &e); !allowed {
 		return err
@@ -81,12 +73,27 @@ func (g *Handlers) sendConfirmation(ctx context.Context, u *domain.User, m *doma
 		return err
 	}
 
+	return g.mailer.SendMessage(ctx, g.composeConfirmation(ctx, u, &e, s), begin)
+}
+
+func (g *Handlers) composeConfirmation(ctx context.Context, u *domain.User, e *domain.GuestEmail,
+	s *subject) domain.EmailMessage {
 	u.Emails.Language = e.Language
-	c := g.composerFor(u, domain.EmailReplies, s.space)
+	unsubscribe := g.guestUnsubscribePath(u.ID, mailboxSubscription{space: s.slug, address: e.Address, request: true})
+	c := g.composerFor(u, unsubscribe, s.space)
+
+	title := "Get replies to your comment"
+	text := publishedText
+	if account.FirstReply(ctx, g.Services.Query, u.ID, u.CreatedAt) != nil {
+		title = "You have a reply"
+		text = repliedText
+	}
+
 	link := g.Home() + account.GuestConfirmationPath(g.Keys.Secret(), u.ID, e.ID)
-	c.paragraph(c.language.Letter(confirmationText, []string{"SITE", cmp.Or(s.space, c.site), "LINK", link}))
-	message := c.finish(domain.EmailMessage{To: e.Address, Subject: c.language.Say("Get replies to your comment")})
-	return g.mailer.SendMessage(ctx, message, begin)
+	c.paragraph(c.language.Letter(text, []string{"SITE", cmp.Or(s.space, c.site)}))
+	c.action("Confirm your email address", link)
+	c.paragraph(c.language.Say(notYouText))
+	return c.finish(domain.EmailMessage{To: e.Address, Subject: c.language.Say(title)})
 }
 
 // chargeConfirmation reports whether a request is within the limits. All attempts for one address count once.

@@ -20,10 +20,12 @@ type entry struct {
 	headline string    // in English, until it is translated
 	title    string    // of the thread, if the recipient may read it
 	space    string    // its name, likewise
+	slug     string    // of that space
 	author   string    // unless the headline has the name
 	text     string    // of the post or comment
 	reason   string    // of a moderation decision
-	page     string    // for staff: the URL or the path of a comment's page on another site
+	page     string    // for staff: the URL of a comment's page on another site
+	pagePath string    // that page's path, if page is a redirect to it
 	path     string    // or the absolute URL of a comment on the page that embeds it
 	thread   domain.ID // zero unless the entry is part of a conversation
 
@@ -44,7 +46,7 @@ func (g *Handlers) send(ctx context.Context, m *domain.Mail, begin func() error)
 		return ignoreNotFound(g.sendConfirmation(ctx, &u, m, begin))
 	}
 
-	var entries []*entry
+	var entries, spam []*entry
 	var categories domain.EmailCategories
 	for _, n := range m.Notifications {
 		n.Categories &= wanted(&u, &n)
@@ -55,11 +57,17 @@ func (g *Handlers) send(ctx context.Context, m *domain.Mail, begin func() error)
 		if err := ignoreNotFound(err); err != nil {
 			return err
 		}
-		if e != nil {
+		switch {
+		case e == nil:
+			continue
+		case n.AboutSpam():
+			spam = append(spam, e)
+		default:
 			entries = append(entries, e)
-			categories |= n.Categories
 		}
+		categories |= n.Categories
 	}
+	entries = append(entries, spam...)
 	if len(entries) == 0 {
 		return nil
 	}
@@ -69,20 +77,26 @@ func (g *Handlers) send(ctx context.Context, m *domain.Mail, begin func() error)
 		categories |= u.Emails.Daily // unsubscribing must also stop the next digest
 		space = ""
 	}
-	message := g.composerFor(&u, categories, space).compose(m, entries)
+	unsubscribe := g.unsubscribePath(subscription{u.ID, categories})
+	if u.Guest {
+		unsubscribe = g.guestUnsubscribePath(u.ID, mailboxSubscription{space: entries[0].slug, address: u.Email})
+	}
+	message := g.composerFor(&u, unsubscribe, space).compose(m, entries)
 	message.To = u.Email
 	return g.mailer.SendMessage(ctx, message, begin)
 }
 
-// composerFor begins an email whose unsubscribe link turns some categories off. space is a name, and may be empty.
-func (g *Handlers) composerFor(u *domain.User, categories domain.EmailCategories, space string) *composer {
+// composerFor begins an email with the path of its unsubscribe link. space is a name, and may be empty.
+func (g *Handlers) composerFor(u *domain.User, unsubscribe, space string) *composer {
+	language := g.Language(u.Emails.Language)
 	return &composer{
-		language:    g.Language(u.Emails.Language),
+		language:    language,
 		home:        g.Home(),
 		site:        g.SenderName(),
 		tag:         cmp.Or(g.Site().Name, space),
-		unsubscribe: g.Home() + g.unsubscribePath(subscription{u.ID, categories}),
+		unsubscribe: g.Home() + unsubscribe,
 		guest:       u.Guest,
+		html:        g.NewEmailHTML(language),
 	}
 }
 
@@ -142,6 +156,7 @@ func (g *Handlers) subjectOf(ctx context.Context, u *domain.User, n *domain.Emai
 	}
 	public, _ := s.root.Public()
 	s.title = public.Title
+	s.slug = s.root.Space
 	s.space = g.NameOfSpace(ctx, s.root.Space)
 	s.text = markdown.ForEmail(public.Format, public.Body, g.Home())
 	if s.Comment != nil {
@@ -167,7 +182,7 @@ func (g *Handlers) addUnapprovedPage(ctx context.Context, u *domain.User, s *sub
 	}
 	if s.Comment.Answers == u.ID && !s.Comment.Parent.IsZero() && edge.IsUntitled(&s.root) {
 		if own, err := g.Services.Comments.Comment(ctx, s.Comment.Parent); err == nil && own.Page != nil {
-			s.title = withoutLinks(own.Page.Title)
+			s.title = titleWithoutLinks(own.Page.Title)
 		}
 	}
 	if who, reads, _ := g.PrincipalIn(ctx, u, s.root.Space); !reads || !who.Moderates(s.root.Space) {
@@ -175,6 +190,8 @@ func (g *Handlers) addUnapprovedPage(ctx context.Context, u *domain.User, s *sub
 	}
 	if page := g.HostPageForStaff(ctx, s.Comment.Post, s.Comment.ID); page != nil {
 		g.setPage(&s.entry, page, s.Comment.Post, s.Comment.ID)
+	} else {
+		s.path = g.StaffLink(ctx, domain.KindComment, s.Comment.ID, s.Comment.Post)
 	}
 }
 
@@ -282,7 +299,7 @@ func (g *Handlers) ticketEntry(ctx context.Context, u *domain.User, n *domain.Em
 	}
 	about := web.Summarize(ctx, g.Edge, t)
 	if t.Item != domain.KindComment { // the topic of a comment is published
-		about.Title = withoutLinks(about.Title)
+		about.Title = titleWithoutLinks(about.Title)
 	}
 	e := &entry{
 		title:  about.Title,
@@ -291,6 +308,9 @@ func (g *Handlers) ticketEntry(ctx context.Context, u *domain.User, n *domain.Em
 		text:   withoutLinks(about.Excerpt),
 		reason: withoutLinks(about.Reason),
 		path:   "/queue/" + t.ID.String(),
+	}
+	if !(web.Cause{Text: about.Reason}).Warns() {
+		e.reason = ""
 	}
 	if about.Page != nil {
 		g.setPage(e, about.Page, t.Post, t.Subject)
@@ -303,6 +323,8 @@ func (g *Handlers) ticketEntry(ctx context.Context, u *domain.User, n *domain.Em
 		}
 	case n.Categories&domain.EmailHeld == 0 || !awaitsReview(t):
 		return nil, nil
+	case n.AboutSpam():
+		e.headline = "Held as likely spam"
 	default:
 		e.headline = web.NoticeText(domain.Notice{Kind: domain.NoticeReview, Ticket: t})
 	}

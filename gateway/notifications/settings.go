@@ -35,6 +35,18 @@ func settingsIn(s *api.EmailSettings) []setting {
 	}
 }
 
+// labelOf returns a setting's label. A server without a forum has pages instead of topics.
+func (g *Handlers) labelOf(c *edge.Call, f setting) string {
+	switch {
+	case g.HasForum(c.Context()):
+	case f.category == domain.EmailThreads:
+		return "New comments on pages you follow"
+	case f.category == domain.EmailSpaces:
+		return "New comments on sites you follow"
+	}
+	return f.Label
+}
+
 // SettingsOf converts email settings to their JSON form.
 func SettingsOf(s domain.EmailSettings) *api.EmailSettings {
 	out := &api.EmailSettings{Language: s.Language}
@@ -141,6 +153,7 @@ func (g *Handlers) SettingsPage(c *edge.Call) error {
 		v.Address = u.Email
 	}
 	for _, f := range settingsIn(SettingsOf(u.Emails)) {
+		f.Label = g.labelOf(c, f)
 		if f.category&staffCategories == 0 || moderated.Any() {
 			v.Settings = append(v.Settings, settingView{f.Name, f.Label, *f.Mode})
 		}

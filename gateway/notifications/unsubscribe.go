@@ -57,18 +57,17 @@ type unsubscribeView struct {
 	AllAction string // turns every category off; empty if Action does
 	Done      bool
 	Guest     bool // has no other emails and no settings
+	Declined  bool // the mailbox gets no more requests for confirmation
 }
 
 func (g *Handlers) showUnsubscribe(c *edge.Call, s subscription, v unsubscribeView) error {
 	for _, f := range settingsIn(new(api.EmailSettings)) {
 		if s.categories&f.category != 0 {
-			v.Labels = append(v.Labels, f.Label)
+			v.Labels = append(v.Labels, g.labelOf(c, f))
 		}
 	}
 	v.Action = g.unsubscribePath(s)
-	u, _ := g.Services.Query.User(c.Context(), s.user) // the members' page works for everyone
-	v.Guest = u.Guest
-	if s.categories != domain.EmailEvery && !v.Guest {
+	if s.categories != domain.EmailEvery {
 		v.AllAction = g.unsubscribePath(subscription{s.user, domain.EmailEvery})
 	}
 	return g.Render(c, http.StatusOK, "unsubscribe.html", web.View{Title: "Unsubscribe", Data: &v})
@@ -76,6 +75,10 @@ func (g *Handlers) showUnsubscribe(c *edge.Call, s subscription, v unsubscribeVi
 
 // UnsubscribePage asks for confirmation. It changes nothing, because mail scanners open links.
 func (g *Handlers) UnsubscribePage(c *edge.Call) error {
+	if _, ofGuest, _ := g.mailboxOf(c); ofGuest {
+		return g.showGuestUnsubscribe(c, unsubscribeView{})
+	}
+
 	s, err := g.subscriptionOf(c)
 	if err != nil {
 		return err
@@ -86,6 +89,18 @@ func (g *Handlers) UnsubscribePage(c *edge.Call) error {
 // Unsubscribe serves both the page's form and the one-click POST of RFC 8058, which has no cookie and no CSRF token,
 // and must not be redirected.
 func (g *Handlers) Unsubscribe(c *edge.Call) error {
+	mailbox, ofGuest, err := g.mailboxOf(c)
+	if err != nil {
+		return domain.Wrap("gateway.Unsubscribe", err)
+	}
+	if ofGuest {
+		declined, err := g.unsubscribeMailbox(c.Context(), mailbox)
+		if err != nil {
+			return domain.Wrap("gateway.Unsubscribe", err)
+		}
+		return g.showGuestUnsubscribe(c, unsubscribeView{Done: true, Declined: declined})
+	}
+
 	s, err := g.subscriptionOf(c)
 	if err != nil {
 		return err

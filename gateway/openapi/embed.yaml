@@ -445,6 +445,7 @@ components:
         avatar: {type: string, description: 'The URL of the user''s avatar.'}
         suspended: {type: boolean, description: 'The user cannot comment.'}
         canUpload: {type: boolean, description: Whether the user can attach images.}
+        canLike: {type: boolean, description: Whether the user can like comments. A guest can once a moderator has approved a comment of theirs.}
         confirmUrl: {type: string, description: Set if the user gets no emails about replies until they confirm their address on this page.}
         waiting: {type: integer, description: The number of comments in the space that are held for review. Set only if the user's account moderates the space.}
         queueUrl: {type: string, description: The page on which to decide the waiting comments. The widget's token cannot open it.}
@@ -465,6 +466,7 @@ components:
         html: {type: string, description: 'The sanitized text, with absolute links.'}
         avatar: {type: string, description: 'The URL of the author''s avatar.'}
         muted: {type: boolean, description: 'You have muted the author.'}
+        byOwner: {type: boolean, description: 'The author operates the server. Set only if the server''s purpose is `comments`.'}
         readUpTo:
           type: string
           format: date-time

@@ -10,7 +10,7 @@ paths:
         app, a `guestName`, or a `refreshToken`.
 
         The access token can read, write, edit, delete and like comments, follow threads, report and appeal. Guests cannot
-        like, follow or report. All other operations return 403.
+        follow or report, and can like comments only after a moderator has approved one of theirs. All other operations return 403.
       parameters:
         - name: space
           in: query

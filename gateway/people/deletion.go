@@ -51,8 +51,16 @@ func (g *Handlers) DeleteForm(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
+	if err := c.CheckPerson(id); err != nil {
+		return err
+	}
 
 	content := domain.ContentErasure{Comments: f.Get("comments") != "", Posts: f.Get("posts") != ""}
+	if content.Posts {
+		if err := c.CheckOwnsNoPage(id, edge.SpaceSet{All: true}); err != nil {
+			return err
+		}
+	}
 	if err := g.deletePerson(c, id, content); err != nil {
 		return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error {
 			return g.showPerson(c, status, personView{}, fs)

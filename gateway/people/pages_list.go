@@ -62,6 +62,9 @@ func (g *Handlers) ListPage(c *edge.Call) error {
 
 	out := listView{Text: text, Who: who, Sort: sortNames[f.Order], Emails: f.Emails, Activity: found.Activity}
 	for i := range found.People {
+		if g.IsPageAccount(c.Context(), &found.People[i]) {
+			continue
+		}
 		person, err := g.personWithErasure(c, &found.People[i])
 		if err != nil {
 			return err

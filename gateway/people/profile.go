@@ -120,7 +120,8 @@ func (g *Handlers) ProfilePage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	if c.Caller != nil && c.Caller.User != p.ID && c.MayOpen("/moderation/sanctions/new", "") {
+	if c.Caller != nil && c.Caller.User != p.ID && c.MayOpen("/moderation/sanctions/new", "") &&
+		c.CheckPerson(p.ID) == nil {
 		p.Sanctions = g.SanctionPanelOf(c, p.ID, nil)
 		if p.Held, err = heldItems(c, p.ID); err != nil {
 			return err

@@ -134,7 +134,7 @@ var builtinTexts = map[string]builtinText{
 			"points/repetition": {"Repetition", ""},
 			"points/model":      {"Spam model", "Multiplied by the spam probability. Enter 0 to turn the model off."},
 			"match":             {"Phrase and domain lists", "Each list that matches adds its points once."},
-			"match/*/signal":    {"Category", ""},
+			"match/*/signal":    {"Signal", ""},
 			"match/*/points":    {"Points", "Subtracted for harmless phrases."},
 			"match/*/short":     {"Extra points", "For very short content."},
 		}},

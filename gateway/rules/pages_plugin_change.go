@@ -191,7 +191,7 @@ func retireEffects(q *ruleChangeView) []string {
 		return r.Name != q.Rule.Name && !r.Active.IsZero()
 	})
 	if !othersRun && !q.inSpace {
-		says = append(says, "This is the last rule that is on. Without one, every topic and comment waits for a moderator.")
+		says = append(says, "This is the last rule that is on. Without one, all new content waits for a moderator.")
 	}
 	return append(says, "You can turn the rule on again at any time.")
 }

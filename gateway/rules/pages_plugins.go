@@ -65,7 +65,7 @@ func (g *Handlers) showPlugins(c *edge.Call, status int, p *rulesPage, f *web.Fo
 		if card.Inherited {
 			return card.SetsHoldMode() || p.Basics.Shows(domain.FirstSpace, card.RuleView)
 		}
-		return p.Basics.Shows(c.Slug(), card.RuleView)
+		return p.Basics.Shows(c.Slug(), card.RuleView) || (card.SetsHoldMode() && !g.HasForum(c.Context()))
 	})
 	return g.Render(c, status, "plugins.html",
 		web.View{Title: "Rules", Assets: []string{"rules.css"}, Errors: f, Data: p})

@@ -31,6 +31,7 @@ type formView struct {
 	Action    string
 	Scopes    []option // serverScope and the main forum have no text
 	Durations []option
+	Hidden    int // other people's comments that removing the author's content would hide
 
 	// What the form holds.
 	Kind, Hours, Scope, Reason string
@@ -66,9 +67,13 @@ func (g *Handlers) newForm(c *edge.Call) (v *formView, err error) {
 	v.Name = v.draft.ExternalID
 	if err == nil && !v.draft.External {
 		v.Name = g.NameLookup(c)(v.draft.Author)
+		err = c.CheckPerson(v.draft.Author)
 	}
 	if err == nil {
 		v.Scopes, err = scopes(c, &v.draft)
+	}
+	if !g.HasForum(c.Context()) && len(v.Scopes) > 1 {
+		v.Scopes = slices.DeleteFunc(v.Scopes, func(o option) bool { return o.Value == spacePrefix })
 	}
 	if err == nil && (v.Name == "" || len(v.Scopes) == 0) {
 		err = edge.NotFound()
@@ -150,6 +155,14 @@ func (g *Handlers) NewPage(c *edge.Call) error {
 func (g *Handlers) showForm(c *edge.Call, status int, v *formView, f *web.FormErrors) error {
 	if v.Spammer != nil {
 		return g.Render(c, status, "ban_spammer.html", web.View{Title: "Ban as spammer", Errors: f, Data: v})
+	}
+
+	moderated, err := c.AccessibleSpaces(edge.Moderator)
+	if err == nil && !v.draft.External {
+		v.Hidden, err = g.CommentsUnder(c, v.draft.Author, moderated)
+	}
+	if err != nil {
+		return domain.Wrap("sanctions.showForm", err)
 	}
 	return g.Render(c, status, "sanction_new.html", web.View{Title: "New sanction", Errors: f, Data: v})
 }

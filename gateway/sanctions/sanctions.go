@@ -75,8 +75,18 @@ func (g *Handlers) checkAccount(c *edge.Call, s *domain.Sanction) error {
 		return domain.InvalidField("user", "This user is not a member of the space.")
 	case u.Removed && s.Removal.State == 0 && (s.Kind < domain.SanctionMute || !g.HasFormat(domain.Format9)):
 		return domain.InvalidField("user", "This account was deleted.")
+	case s.Removal.State != 0:
+		return c.CheckOwnsNoPage(s.Author, spacesOf(s.Space, s.ServerWide))
 	}
 	return nil
+}
+
+// spacesOf returns the spaces that a sanction covers.
+func spacesOf(space string, serverWide bool) edge.SpaceSet {
+	if serverWide {
+		return edge.SpaceSet{All: true}
+	}
+	return edge.SpaceSet{Spaces: []string{space}}
 }
 
 // apply creates a sanction on the caller's behalf. policy is the ID of the policy that it cites, or empty.

@@ -38,12 +38,9 @@ func (l *checklist) add(name string, done bool) {
 // ChecklistForm sets the server's purpose, or hides or shows the setup checklist in this browser.
 func (g *Handlers) ChecklistForm(c *edge.Call, f *edge.Form) error {
 	if purpose := domain.Purpose(f.Get("purpose")); purpose != "" {
-		if _, err := g.change(c, domain.ChangeSite{
-			Meta:         c.FreshMeta(),
-			Purpose:      &purpose,
-			StaffThreads: new(purpose.StaffThreads()),
-			IfMatch:      domain.AnyMatch,
-		}); err != nil {
+		cmd := domain.ChangeSite{Meta: c.FreshMeta(), IfMatch: domain.AnyMatch}
+		g.setPurpose(&cmd, purpose)
+		if _, err := g.change(c, cmd); err != nil {
 			return err
 		}
 	} else {

@@ -2,7 +2,10 @@
 // reasons.
 package settings
 
-import "ticketing/gateway/web"
+import (
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+)
 
 // Handlers serves this package's API endpoints and pages. Its routes are declared in routes.go.
 type Handlers struct {
@@ -11,6 +14,9 @@ type Handlers struct {
 	// widgetSeen reports whether a site's widget has reached this node.
 	widgetSeen func(space, origin string) bool
 	mailer     TestMailer
+
+	// CommentsPage takes the overview's place on a server for a blog. It includes [Handlers.Overview].
+	CommentsPage func(*edge.Call) error
 }
 
 // New returns the handlers.

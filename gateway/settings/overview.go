@@ -28,6 +28,9 @@ type overview struct {
 	Dismissed bool
 	Purpose   domain.Purpose
 	CanChoose bool // the cluster format can store a purpose
+	InQueue   bool // the page lists the open tickets
+
+	Members, Topics uint64
 
 	// The health checks are only on the server's overview. Problems has the failing ones, Essentials has email,
 	// backups and running jobs if they do not fail, and OtherChecks has the rest.
@@ -62,12 +65,34 @@ func (g *Handlers) OverviewPage(c *edge.Call) error {
 	if (space != "" && c.SelectSpace(space) != nil) || !c.IsOperator() {
 		return c.SeeOther("/queue" + web.QueueFilter{Space: space}.Query())
 	}
+	if g.IsBlog(c.Context()) {
+		return g.CommentsPage(c)
+	}
 	return g.showOverview(c, "")
 }
 
 // showOverview renders the overview. testEmailError is set after a test email has failed.
-func (g *Handlers) showOverview(c *edge.Call, testEmailError string) (err error) {
-	page := overview{Lockdown: g.Site().InLockdown(c.Slug(), c.At), TestEmailError: testEmailError}
+func (g *Handlers) showOverview(c *edge.Call, testEmailError string) error {
+	page, err := g.readOverview(c)
+	if err != nil {
+		return err
+	}
+	page.TestEmailError = testEmailError
+	return g.Render(c, http.StatusOK, "overview.html", web.View{Title: "Overview", Data: page})
+}
+
+// Overview returns the data of the overview's templates, for a page that lists the held content itself.
+func (g *Handlers) Overview(c *edge.Call) (any, error) {
+	page, err := g.readOverview(c)
+	if err != nil {
+		return nil, err
+	}
+	page.InQueue = true
+	return page, nil
+}
+
+func (g *Handlers) readOverview(c *edge.Call) (page *overview, err error) {
+	page = &overview{Lockdown: g.Site().InLockdown(c.Slug(), c.At)}
 	reach := edge.SpaceSet{Spaces: []string{c.Slug()}}
 	if c.Space == nil {
 		reach = edge.SpaceSet{All: true}
@@ -80,7 +105,7 @@ func (g *Handlers) showOverview(c *edge.Call, testEmailError string) (err error)
 		}
 	}
 	if page.Totals, err = g.QueueTotals(c, reach); err != nil {
-		return domain.Wrap("settings.OverviewPage", err)
+		return nil, domain.Wrap("settings.readOverview", err)
 	}
 	set, _ := c.Rules().RuleSet(c.Context()) // the page also opens during an outage
 	page.Paused = slices.DeleteFunc(slices.Clone(set.Rules), func(r domain.Rule) bool { return r.SuspendedUntil.IsZero() })
@@ -104,8 +129,27 @@ func (g *Handlers) showOverview(c *edge.Call, testEmailError string) (err error)
 		}
 		page.Latest, err = g.latestContent(c)
 		page.Unread = err != nil
+		g.addFigures(c, page, reach)
 	}
-	return g.Render(c, http.StatusOK, "overview.html", web.View{Title: "Overview", Data: &page})
+	return page, nil
+}
+
+// addFigures counts the members and the topics. The page does without a figure that it cannot read.
+func (g *Handlers) addFigures(c *edge.Call, page *overview, reach edge.SpaceSet) {
+	if !g.HasForum(c.Context()) {
+		return
+	}
+	if c.Space == nil {
+		members, _ := g.Services.Query.CountMembers(c.Context(), c.At)
+		page.Members = uint64(members)
+	}
+
+	page.Topics = page.Totals.Posts[domain.Approved.String()]
+	_ = g.EachPage(c.Context(), reach, func(p *domain.FeedPost) {
+		if p.Post.Status == domain.Approved && page.Topics > 0 {
+			page.Topics--
+		}
+	})
 }
 
 // openNotices returns a few tickets with legal notices from among the newest open reports, or none during an outage.
@@ -122,7 +166,10 @@ func openNotices(c *edge.Call, reach edge.SpaceSet) []domain.Ticket {
 }
 
 // latestItem is a row of the overview's latest content.
-type latestItem struct{ domain.InvestigationMatch }
+type latestItem struct {
+	domain.InvestigationMatch
+	Path string // where staff see it; empty for external content
+}
 
 // Excerpt returns a topic's title, or the start of any other text.
 func (m latestItem) Excerpt() string {
@@ -133,26 +180,25 @@ func (m latestItem) Excerpt() string {
 	return title
 }
 
-// Path returns the item's page, or "" for external content.
-func (m latestItem) Path() string {
-	if m.Kind == domain.KindText {
-		return ""
-	}
-	return domain.ItemPath(m.Kind, m.Subject, m.Post)
-}
-
 // latestContent returns the content that was written last, each item once. It leaves out the items of a trial, so that
 // their reviews stay blind.
 func (g *Handlers) latestContent(c *edge.Call) (rows []latestItem, _ error) {
 	found, err := g.Services.Investigations.Investigate(c.Context(), domain.InvestigationSearch{
 		Limit:         latestScanned,
-		Investigation: domain.Investigation{Space: c.Slug(), AllSpaces: c.Space == nil},
+		Investigation: domain.Investigation{Space: c.Slug(), AllSpaces: c.Space == nil, ExceptPages: true},
 	})
+	belowQueue := g.IsBlog(c.Context())
 	for _, m := range found.Items {
 		listed := slices.ContainsFunc(rows, func(r latestItem) bool { return r.Subject == m.Subject })
-		if !listed && !m.Trial && len(rows) < latestShown {
-			rows = append(rows, latestItem{m})
+		if listed || m.Trial || len(rows) == latestShown || (belowQueue && m.Status != domain.Approved) {
+			continue
 		}
+
+		row := latestItem{InvestigationMatch: m}
+		if m.Kind != domain.KindText {
+			row.Path = g.StaffLink(c.Context(), m.Kind, m.Subject, m.Post)
+		}
+		rows = append(rows, row)
 	}
 	return rows, err
 }

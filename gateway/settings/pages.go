@@ -38,6 +38,10 @@ type page struct {
 	EmbedsComments     bool // on other websites, where visitors can read them unless the forum is private
 
 	Email domain.HealthCheck
+
+	// A server without a forum shows the general settings and the others on two pages.
+	Path          string
+	General, More bool
 }
 
 // announcementLength is a duration that the announcement form offers.
@@ -52,6 +56,14 @@ var announcementLengths = []announcementLength{{"", "until you remove it"}, {"1"
 // SettingsPage shows the site settings form.
 func (g *Handlers) SettingsPage(c *edge.Call) error {
 	s := *g.Site()
+	if c.Route.Pattern == web.MoreSettingsPath && g.HasForum(c.Context()) {
+		return c.SeeOther("/site")
+	}
+	if blog := g.onlyBlog(c); blog != nil {
+		s.AutoLockDays = s.AutoLockDaysIn(blog)
+		s.ImageUploads = g.ImageUploads(blog)
+	}
+
 	form := page{Site: s, Reasons: strings.Join(s.Choices(), "\n"), Domains: strings.Join(s.RefusedDomains, "\n")}
 	if s.AutoLockDays != 0 {
 		form.AutoLock = strconv.Itoa(s.AutoLockDays)
@@ -66,6 +78,9 @@ func (g *Handlers) SettingsPage(c *edge.Call) error {
 }
 
 func (g *Handlers) showSettings(c *edge.Call, status int, form page, f *web.FormErrors) error {
+	form.Path = c.Route.Pattern
+	form.General = form.Path != web.MoreSettingsPath
+	form.More = !form.General || g.HasForum(c.Context())
 	form.Lengths = announcementLengths
 	form.QueueFields = g.queueFields(c)
 	form.CanAutoLock = g.HasFormat(domain.Format6)
@@ -104,12 +119,16 @@ func (g *Handlers) SettingsForm(c *edge.Call, f *edge.Form) error {
 	}
 	form.Announcement.Text = f.Get("announcement")
 	form.Domains = f.Get("refusedDomains")
-	cmd := domain.ChangeSite{
-		Name:         &form.Name,
-		Rules:        &form.Rules,
-		Privacy:      &form.Privacy,
-		Announcement: &form.Announcement,
-		IfMatch:      version,
+	cmd := domain.ChangeSite{IfMatch: version}
+	general := c.Route.Pattern != web.MoreSettingsPath
+	more := f.Values.Has("announcement") || g.HasForum(c.Context())
+	if general {
+		cmd.Name = &form.Name
+		cmd.Rules = &form.Rules
+		cmd.Privacy = &form.Privacy
+	}
+	if more {
+		cmd.Announcement = &form.Announcement
 	}
 	if f.Values.Has("description") {
 		form.Description, cmd.Description = f.Get("description"), &form.Description
@@ -127,6 +146,10 @@ func (g *Handlers) SettingsForm(c *edge.Call, f *edge.Form) error {
 	if f.Values.Has("threads") {
 		form.StaffThreads, cmd.StaffThreads = f.Get("threads") == "staff", &form.StaffThreads
 	}
+	form.Purpose = cmp.Or(domain.Purpose(f.Get("purpose")), g.Site().Purpose)
+	if form.Purpose != g.Site().Purpose && (form.Purpose != domain.PurposeForum || g.Site().Purpose != "") {
+		g.setPurpose(&cmd, form.Purpose)
+	}
 	if f.Values.Has("imageUploads") {
 		form.ImageUploads, cmd.ImageUploads = f.Get("imageUploads") == "on", &form.ImageUploads
 	}
@@ -139,7 +162,7 @@ func (g *Handlers) SettingsForm(c *edge.Call, f *edge.Form) error {
 	form.AutoLock = f.Get("autoLockDays")
 	form.SpamRetention = f.Get("spamRetentionDays")
 	form.Announcement.Until, err = g.announcementExpiry(c, form.Days)
-	if err == nil {
+	if err == nil && more {
 		cmd.RefusedDomains, err = domainsOf(form.Domains)
 	}
 	if err == nil && f.Values.Has("autoLockDays") {
@@ -157,6 +180,9 @@ func (g *Handlers) SettingsForm(c *edge.Call, f *edge.Form) error {
 	if err == nil {
 		_, err = g.change(c, cmd)
 	}
+	if err == nil && cmd.AutoLockDays != nil && cmd.ImageUploads != nil {
+		err = g.dropBlogOverrides(c)
+	}
 	if domain.KindOf(err) == domain.Precondition {
 		form.Moved = g.Site().Moved
 		err = domain.Errorf(domain.Precondition, "Someone else changed these settings after you opened this page. "+
@@ -167,7 +193,12 @@ func (g *Handlers) SettingsForm(c *edge.Call, f *edge.Form) error {
 			return g.showSettings(c, status, form, faults)
 		})
 	}
-	return web.RedirectWithFlash(c, "/site", savedNotice(wasPrivate, form.Private))
+
+	back := c.Route.Pattern
+	if g.HasForum(c.Context()) {
+		back = "/site"
+	}
+	return web.RedirectWithFlash(c, back, savedNotice(wasPrivate, form.Private))
 }
 
 func signUpChange(f *edge.Form) (domain.SignUpSettings, domain.SignUpChange) {

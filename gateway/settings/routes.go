@@ -3,6 +3,7 @@ package settings
 import (
 	"ticketing/domain"
 	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
 )
 
 // Routes returns the routes that this package serves.
@@ -71,6 +72,9 @@ func (g *Handlers) Routes() []edge.Route {
 			Audit: "settings.change"},
 		{Method: "GET", Pattern: "/site", Handler: g.SettingsPage, Page: true, Access: edge.Operator},
 		{Method: "POST", Pattern: "/site", Form: g.SettingsForm, Page: true, Access: edge.Operator,
+			Audit: "settings.change", Limit: edge.RuleLimit},
+		{Method: "GET", Pattern: web.MoreSettingsPath, Handler: g.SettingsPage, Page: true, Access: edge.Operator},
+		{Method: "POST", Pattern: web.MoreSettingsPath, Form: g.SettingsForm, Page: true, Access: edge.Operator,
 			Audit: "settings.change", Limit: edge.RuleLimit},
 		{Method: "GET", Pattern: "/rules", Handler: g.RulesPage, Page: true, Access: edge.Anyone, NonMembers: true},
 		{Method: "GET", Pattern: "/privacy", Handler: g.PrivacyPage, Page: true, Access: edge.Anyone, NonMembers: true},

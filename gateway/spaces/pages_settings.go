@@ -23,6 +23,7 @@ type settingsView struct {
 	CanRestrictThreads bool
 	HasFormat8         bool
 	SiteAllowsImages   bool
+	Embedded           bool // other sites show the space's comments
 }
 
 // Without reports whether the form disables a server-wide rule.
@@ -73,6 +74,7 @@ func (g *Handlers) showSettings(c *edge.Call, status int, form url.Values, f *we
 	v.CanAutoLock = g.HasFormat(domain.Format6)
 	v.CanRestrictThreads = g.HasFormat(domain.Format7)
 	v.HasFormat8 = g.HasFormat(domain.Format8)
+	v.Embedded = len(c.Space.Embed.Origins) > 0
 	v.SiteAllowsImages = g.ImageUploads(nil)
 	for _, r := range set.Rules {
 		if (!r.Idle() && domain.RunsInSpaces(r.Name)) || v.Without(r.Name) {

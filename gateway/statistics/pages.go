@@ -2,6 +2,7 @@ package statistics
 
 import (
 	"net/http"
+	"sort"
 	"strconv"
 	"time"
 
@@ -68,6 +69,10 @@ func (g *Handlers) Page(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
+	if err := g.leaveOutPages(c, s.Periods); err != nil {
+		return err
+	}
+
 	v := view{Statistics: s, Charts: charts(&s)}
 	sums := map[domain.ID]api.Moderator{}
 	for i := len(s.Periods) - 1; i >= 0; i-- {
@@ -89,6 +94,17 @@ func (g *Handlers) Page(c *edge.Call) error {
 	}
 	sortModerators(v.Moderators)
 	return g.Render(c, http.StatusOK, "statistics.html", web.View{Title: "Statistics", Wide: true, Data: &v})
+}
+
+// leaveOutPages subtracts the pages of other sites, which the API counts as posts.
+func (g *Handlers) leaveOutPages(c *edge.Call, periods []api.Period) error {
+	spaces := edge.SpaceSet{All: c.Space == nil, Spaces: []string{c.Slug()}}
+	return g.EachPage(c.Context(), spaces, func(page *domain.FeedPost) {
+		i := sort.Search(len(periods), func(i int) bool { return periods[i].From.After(page.Post.CreatedAt) }) - 1
+		if i >= 0 && periods[i].Posts > 0 {
+			periods[i].Posts--
+		}
+	})
 }
 
 // durationText formats seconds as whole minutes, hours or days. It returns "" for 0.

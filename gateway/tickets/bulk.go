@@ -157,6 +157,14 @@ type bulkView struct {
 	Done    []domain.ID      // changed by this request
 }
 
+// Subjects returns the posts and comments that the tickets decide.
+func (v *bulkView) Subjects() (ids []domain.ID) {
+	for i := range v.Tickets {
+		ids = append(ids, v.Tickets[i].Subject)
+	}
+	return ids
+}
+
 // loadSelected reads a ticket and its item. It sets Why if the ticket cannot be part of a bulk decision.
 func (g *Handlers) loadSelected(c *edge.Call, id domain.ID) selectedTicket {
 	t, _, err := g.loadAsModerator(c, id)

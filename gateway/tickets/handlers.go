@@ -3,6 +3,7 @@ package tickets
 
 import (
 	"ticketing/gateway/content"
+	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
 
@@ -10,7 +11,11 @@ import (
 type Handlers struct {
 	*web.Web
 	content *content.Handlers
+	// overview returns the data of the overview's templates, which a blog's queue includes.
+	overview func(*edge.Call) (any, error)
 }
 
 // New returns the handlers.
-func New(w *web.Web, content *content.Handlers) *Handlers { return &Handlers{Web: w, content: content} }
+func New(w *web.Web, content *content.Handlers, overview func(*edge.Call) (any, error)) *Handlers {
+	return &Handlers{Web: w, content: content, overview: overview}
+}

@@ -37,7 +37,7 @@ func (g *Handlers) addNoticeContext(c *edge.Call, tc *domain.TicketCase, v *revi
 	item := &noticedItem{Content: content, Gone: content.Deleted, Link: "/posts/" + target.Subject.String()}
 	item.Excerpt, item.Writer = excerptAndAuthor(hit)
 	if hit.Comment != nil {
-		item.Link = domain.ItemPath(target.Item, target.Subject, target.Post)
+		item.Link = g.StaffLink(c.Context(), target.Item, target.Subject, target.Post)
 		item.Gone = item.Gone || c.ThreadStatus(target.Post) == api.ThreadDeleted
 	}
 

@@ -36,6 +36,7 @@ type queueTicket struct {
 	ImageCount   int
 	ThreadStatus api.ThreadStatus // of a comment, in the list
 	Page         *api.HostPage    // of a comment on another site
+	Topic        string           // the published title of a comment's topic or page
 }
 
 // queueView is the data of the queue page: the list, and the selected ticket beside it.
@@ -50,6 +51,9 @@ type queueView struct {
 	Totals         domain.Totals
 	Urgent         int
 	Overdue        int
+	ShowOverdue    bool              // a listed ticket is shown as overdue
+	Mixed          bool              // the listed tickets differ in priority
+	Overview       any               // on a server for a blog, the data of the overview's templates
 	AnyMine        bool              // the viewer has claimed a listed ticket
 	Spaces         []queueSpace      // to switch between; nil if there is only one
 	Locked         []domain.Lockdown // the active lockdowns of the listed spaces
@@ -94,6 +98,7 @@ type reviewView struct {
 	Barred    string // why the viewer may not decide the ticket
 
 	Explanation  *explanations.Panel
+	GuestEmail   *guestEmailView
 	Applicant    *applicantView // whose sign-up the ticket is about
 	LegalNotices []domain.LegalNotice
 	Conversation []api.TicketMessage
@@ -138,6 +143,7 @@ func (g *Handlers) queue(c *edge.Call, open *reviewView) (out queueView, err err
 			t.ImageCount = len(web.TicketImages(&t.Ticket, found.Items[i]))
 			if m := found.Items[i].Comment; m != nil && t.Outside == nil {
 				t.ThreadStatus = c.ThreadStatus(m.Post)
+				t.Topic = g.topicTitle(c, m)
 			}
 			if open == nil { // the narrow list beside a ticket shows no pages
 				t.Page = g.hostPage(c, &t.Ticket)
@@ -158,6 +164,7 @@ func (g *Handlers) queue(c *edge.Call, open *reviewView) (out queueView, err err
 		out.AnyMine = out.AnyMine || t.Mine
 		out.Tickets = append(out.Tickets, t)
 	}
+	g.showWhatDistinguishes(c, &out)
 	out.links = func(v *web.View) {
 		web.Links(c, v, path, page, c.Next(scope, found.Next))
 		if !filter.From.ID.IsZero() {
@@ -239,6 +246,16 @@ func (g *Handlers) QueuePage(c *edge.Call) error {
 	q.url = string(c.URI().RequestURI())
 	v := web.View{Title: "Queue", Tab: "queue", Wide: true, Data: &q, Assets: []string{"queue.js"}}
 	q.links(&v)
+	blog := g.IsBlog(c.Context())
+	if blog {
+		v.Title = "Comments"
+		v.Wide = false
+	}
+	if blog && c.IsOperator() && v.First == "" {
+		if q.Overview, err = g.overview(c); err != nil {
+			return err
+		}
+	}
 	return g.Render(c, http.StatusOK, "queue.html", v)
 }
 
@@ -256,6 +273,7 @@ func (g *Handlers) showReview(c *edge.Call, status int, sent *edge.Form, f *web.
 		return err
 	}
 	one.Explanation = g.explanation(c, one)
+	one.GuestEmail = g.guestEmailOf(c, &one.Ticket)
 	one.sayOnce()
 	q.Swearing = builder.New(g.Web).OfferSwearing(c, &one.Ticket, "/queue/"+one.ID.String()+q.Filter.Query())
 	q.Wisher = g.nameRequester(c, &one.Ticket)
@@ -450,6 +468,7 @@ func (g *Handlers) addThreadContext(c *edge.Call, t *domain.Ticket, out *reviewV
 		return nil
 	}
 	out.Page = g.hostPage(c, t)
+	out.Item.Link = g.StaffLink(c.Context(), t.Item, t.Subject, out.Item.Post)
 	post, err := g.content.Post(c, g.ThreadOf(out.Item.Post).Root)
 	if err == nil {
 		out.Thread = &post

@@ -27,7 +27,8 @@ func (g *Handlers) dueFor(c *edge.Call, t *domain.Ticket) api.TicketDue {
 // A dueView is a ticket's priority and due time on a page.
 type dueView struct {
 	api.TicketDue
-	Band, Class string // the text and the style of the badge
+	Band, Class string // the text and the style of the badge; Band is empty if it would distinguish nothing
+	Timed       bool   // the page shows the due time
 	// The time until or since the due time, rounded. Only one of the three is set.
 	Days, Hours, Minutes int
 	// The reason for a row: Concern if the text of a report set the priority, or else the name of the reported Policy.
@@ -36,7 +37,8 @@ type dueView struct {
 
 func (g *Handlers) dueViewOf(c *edge.Call, t *domain.Ticket) dueView {
 	const day = 24 * time.Hour
-	v := dueView{TicketDue: g.dueFor(c, t), Band: "Low", Class: "plain"}
+	v := dueView{TicketDue: g.dueFor(c, t)}
+	v.Timed = v.Priority != domain.PriorityLow
 	switch v.Priority {
 	case domain.PriorityUrgent:
 		v.Band = "Urgent"
@@ -62,6 +64,36 @@ func (g *Handlers) dueViewOf(c *edge.Call, t *domain.Ticket) dueView {
 		v.Policy = t.Policy.Name
 	}
 	return v
+}
+
+// showWhatDistinguishes decides which priorities and due times a list shows. Routine tickets have neither, unless they
+// are overdue, and a team shares them or other tickets have a higher priority.
+func (g *Handlers) showWhatDistinguishes(c *edge.Call, q *queueView) {
+	rows := make([]*queueTicket, len(q.Tickets))
+	for i := range q.Tickets {
+		rows[i] = &q.Tickets[i]
+		q.Mixed = q.Mixed || rows[i].Due.Priority != rows[0].Due.Priority
+	}
+	if q.One != nil {
+		rows = append(rows, &q.One.queueTicket)
+	}
+
+	teams := map[string]bool{} // by space
+	for _, t := range rows {
+		if !q.Mixed && t.Due.Priority == domain.PriorityNormal {
+			t.Due.Band = ""
+		}
+		if !t.Due.Overdue {
+			continue
+		}
+
+		if _, known := teams[t.Space]; !known {
+			staff, _ := g.ActiveStaff(c.Context(), t.Space) // the list is still in order without the times
+			teams[t.Space] = len(staff) > 1
+		}
+		t.Due.Timed = t.Due.Timed || q.Mixed || teams[t.Space]
+		q.ShowOverdue = q.ShowOverdue || t.Due.Timed
+	}
 }
 
 // countUrgentAndOverdue counts the urgent and the overdue tickets of some spaces, or of all if spaces is nil.

@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"ticketing/domain"
+	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
 
@@ -31,4 +32,29 @@ func (v *queueView) ReturnTo(row int) string {
 		return v.url
 	}
 	return v.url + "#row-" + strconv.Itoa(row)
+}
+
+// Routine reports whether the row is about held content, and so starts with its author.
+func (t queueTicket) Routine() bool {
+	return t.Kind == domain.TicketHeld && t.Raid == nil && !t.Subject.IsZero() && t.Writer != "" && !t.Crisis()
+}
+
+// NamesKind reports whether a routine row says what is held. New comments go without saying.
+func (t queueTicket) NamesKind() bool { return t.Item != domain.KindComment || t.Rev > 1 }
+
+// HasFilters reports whether the filters by kind and urgency would narrow the list.
+func (v *queueView) HasFilters() bool {
+	onlyHeld := v.Totals.Open[domain.TicketHeld.String()] == v.Totals.Tickets[domain.TicketOpen.String()]
+	filtered := v.Filter.Query() != web.QueueFilter{Space: v.Filter.Space}.Query()
+	return !onlyHeld || filtered || v.Urgent > 0 || v.AnyMine || v.Totals.Escalated > 0
+}
+
+// topicTitle returns the title of a comment's topic, or "" if it has no published one.
+func (g *Handlers) topicTitle(c *edge.Call, m *domain.Comment) string {
+	root := g.ThreadOf(m.Post).Root
+	listed, _ := g.Services.Query.Feed(c.Context(), domain.Viewer{}, domain.Page{Space: m.Space, IDs: []domain.ID{root}})
+	if len(listed.Posts) == 0 || edge.IsUntitled(&listed.Posts[0].Post) {
+		return ""
+	}
+	return listed.Posts[0].Post.Title
 }

@@ -86,7 +86,7 @@ func (g *Handlers) readCopy(c *edge.Call, one *domain.RaidCopy) (copyView, error
 	}
 	if one.Kind != domain.KindText {
 		v.Author.Name = cmp.Or(g.nameOf(c, one.Author), v.Author.Name)
-		v.Link = domain.ItemPath(one.Kind, one.Subject, one.Post)
+		v.Link = g.StaffLink(c.Context(), one.Kind, one.Subject, one.Post)
 	} else if err == nil && !domain.Shows(v.Author.Name) {
 		var kept domain.KeptText
 		kept, err = g.Services.Moderation.Kept(c.Context(), one.Decision)

@@ -9,6 +9,7 @@ var adminGuides = map[string]string{
 	"/admin/categories":        "guides/spaces#add-a-category",
 	"/admin/embed":             "guides/embed",
 	"/admin/imports":           "guides/importing",
+	"/admin/pages":             "guides/embed#close-a-page",
 	"/admin/policies":          "guides/policies",
 	"/admin/quality":           "guides/quality#review-random-samples",
 	"/admin/security":          "guides/two-factor-authentication#require-a-second-factor-for-staff",
@@ -44,6 +45,7 @@ var adminGuides = map[string]string{
 	"/statistics":              "guides/admin-area#statistics",
 	"/webhooks":                "guides/webhooks",
 	exportPage:                 "guides/exporting",
+	MoreSettingsPath:           "guides/admin-area#site-settings",
 	LearningPath:               "guides/learning",
 	sanctionsPage:              "guides/users#warn-mute-or-ban-someone",
 }

@@ -29,6 +29,9 @@ type Cause struct {
 // IsZero reports whether there is no cause to show.
 func (c Cause) IsZero() bool { return c == Cause{} }
 
+// Warns reports whether the cause says more than that the owner has chosen to approve such content.
+func (c Cause) Warns() bool { return !c.IsZero() && c.Text != premoderationText }
+
 // Finding returns Text without the announcement of a review, which is meant for the author.
 func (c Cause) Finding() string {
 	if c.Text == "A moderator will check it first." {

@@ -9,20 +9,56 @@ import (
 type ContentCount struct {
 	Posts, Comments int
 	More            bool // older content was not counted
+	Hidden          int  // other people's comments, which are hidden with the posts
 }
 
 // CountContent counts an author's content that is not already rejected, in one space or on the entire server.
 func (g *Web) CountContent(c *edge.Call, author domain.ID, space string, serverWide bool) (ContentCount, error) {
 	var items domain.AuthorItems
 	var err error
+	spaces := edge.SpaceSet{All: serverWide}
 	if serverWide {
 		items, err = g.Services.Query.AuthorItems(c.Context(), author)
 	} else {
+		spaces.Spaces = []string{space}
 		items, err = g.Services.Query.AuthorItemsIn(c.Context(), space, author)
 	}
-	return ContentCount{notRejected(items.Posts), notRejected(items.Comments), items.More}, err
+
+	n := ContentCount{Posts: notRejected(items.Posts), Comments: notRejected(items.Comments), More: items.More}
+	if err == nil && n.Posts > 0 {
+		n.Hidden, err = g.CommentsUnder(c, author, spaces)
+	}
+	return n, err
 }
 
 func notRejected(byStatus map[string]int) int {
 	return byStatus[domain.Approved.String()] + byStatus[domain.Held.String()] + byStatus[domain.Pending.String()]
+}
+
+// CommentsUnder counts the published comments of other people on an author's posts in some spaces.
+func (g *Web) CommentsUnder(c *edge.Call, author domain.ID, spaces edge.SpaceSet) (total int, _ error) {
+	for page, more := (domain.Page{Limit: domain.MaxLimit}), true; more; more = page.After != "" {
+		own, err := g.Services.Query.OwnPosts(c.Context(), author, 0, page)
+		if err != nil {
+			return 0, err
+		}
+
+		for i := range own.Posts {
+			if p := &own.Posts[i]; p.Comments > 0 && spaces.Has(p.Post.Space) {
+				total += g.CommentsByOthers(p.Post.ID)
+			}
+		}
+		page.After = own.Next
+	}
+	return total, nil
+}
+
+// CommentsByOthers counts the published comments that are hidden with a post, apart from its author's. A confirmation
+// does without the number after a failed read.
+func (g *Web) CommentsByOthers(post domain.ID) int {
+	if g.Services.Pages == nil {
+		return 0
+	}
+	n, _ := g.Services.Pages.CommentsByOthers(post)
+	return n
 }

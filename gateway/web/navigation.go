@@ -19,7 +19,7 @@ type navEntry struct {
 	pinned   bool       // stays visible while the menu of a narrow screen is closed
 	advanced bool       // listed under Advanced
 	ofSite   bool       // without a selected space, the entry opens in [Web.OnlySite]
-	ofForum  bool       // a server with a [Web.OnlySite] lists the entry only if it has categories
+	ofForum  bool       // listed only if the server has a forum; see [edge.Edge.HasForum]
 }
 
 const (
@@ -40,10 +40,24 @@ const (
 
 	// QualityPage is the path of the page about the accuracy of rules and moderators.
 	QualityPage = "/moderation/quality"
+	// MoreSettingsPath has the settings that a server without a forum leaves out of its general ones.
+	MoreSettingsPath = "/site/more"
+
+	pagesIcon = "M3.5 1.5h6l3 3v10h-9zM9.5 1.5v3h3M6 8h4M6 11h4"
+)
+
+var (
+	peopleSection = navEntry{
+		label: "People",
+		icon:  icons["user"],
+		pages: []string{"/people", "/spaces/{space}/members", sanctionsPage, "/invitations"},
+	}
+	rulesTab = navEntry{label: "Rules", pages: []string{pluginsPage, "/spaces/{space}/rules", builderPage}}
+	listsTab = navEntry{label: "Lists", pages: []string{"/moderation/lists", "/moderation/hash-lists"}}
 )
 
 // adminSections is the sidebar. Who sees an entry follows from the route table; see [edge.Call.MayOpen].
-var adminSections = []navEntry{
+var adminSections = slices.Concat([]navEntry{
 	{label: "Overview", pages: []string{overviewPage}, icon: "M2 7l6-5 6 5v7h-4v-4H6v4H2z"},
 	{label: "Queue", icon: icons["inbox"], pinned: true, tabs: []navEntry{
 		{label: "Queue", pages: []string{queuePage}},
@@ -54,11 +68,11 @@ var adminSections = []navEntry{
 		{label: "Decisions", pages: []string{"/decisions"}},
 		{label: "Restore", pages: []string{"/moderation/recall"}},
 	}},
-	{label: "People", icon: icons["user"], pages: []string{"/people", "/spaces/{space}/members", sanctionsPage,
-		"/invitations"}},
+	{label: "Pages", icon: pagesIcon, pages: []string{edge.PagesPath}},
+	peopleSection,
 	{label: "Rules", icon: icons["shield"], tabs: []navEntry{
-		{label: "Rules", pages: []string{pluginsPage, "/spaces/{space}/rules", builderPage}},
-		{label: "Lists", pages: []string{"/moderation/lists", "/moderation/hash-lists"}},
+		rulesTab,
+		listsTab,
 		{label: "Policies", pages: []string{"/admin/policies", LearningPath}},
 	}},
 	{label: "Settings", icon: icons["settings"], tabs: []navEntry{
@@ -71,6 +85,10 @@ var adminSections = []navEntry{
 		{label: "Export", pages: []string{exportPage}, ofSite: true},
 		{label: "Security", pages: []string{"/admin/security"}},
 	}},
+	{label: "More settings", advanced: true, pages: []string{MoreSettingsPath}},
+}, advancedSections)
+
+var advancedSections = []navEntry{
 	{label: "Statistics", advanced: true, tabs: []navEntry{
 		{label: "Statistics", pages: []string{"/statistics"}},
 		{label: "Transparency report", pages: []string{"/statistics/transparency"}},
@@ -105,10 +123,12 @@ type adminNav struct {
 	Space    spaceView   // the selected space; its slug is empty if there is none
 	Switch   bool        // the viewer has other spaces to choose from
 	Trials   []spaceView // the spaces whose trial the page announces
+	Website  string      // of a server for one blog
 
 	call     *edge.Call
 	spaces   []domain.Space // that the viewer moderates
 	onlySite string         // see [Web.OnlySite]
+	forum    bool
 }
 
 // CanOpen reports whether the viewer may open the admin page with the given route pattern, in the selected space.
@@ -144,14 +164,14 @@ func selectedSpace(c *edge.Call, moderated edge.SpaceSet) string {
 }
 
 // adminNavOf builds the navigation for a request in the admin area.
-func (g *Web) adminNavOf(c *edge.Call, moderated edge.SpaceSet) *adminNav {
+func (g *Web) adminNavOf(c *edge.Call, moderated edge.SpaceSet, site *siteView) *adminNav {
 	spaces, _ := c.Spaces() // no page fails because its navigation is incomplete
 	spaces = slices.DeleteFunc(spaces, func(s domain.Space) bool { return !moderated.Has(s.Slug) })
 	slug := selectedSpace(c, moderated)
 	current := currentPage(c.Route.Pattern)
 	// A server for one blog or app keeps that site in a space, which its owner need not notice in everyday work.
 	everyday := []string{overviewPage, queuePage, contentPage, embedPage, importsPage, LearningPath, settingsPage,
-		exportPage}
+		exportPage, edge.PagesPath}
 	onlySite := g.OnlySite(c)
 	if onlySite != "" && (slices.Contains(everyday, current) || c.Route.Pattern == presetsPage) {
 		slug = ""
@@ -162,13 +182,21 @@ func (g *Web) adminNavOf(c *edge.Call, moderated edge.SpaceSet) *adminNav {
 		call:     c,
 		spaces:   spaces,
 		onlySite: onlySite,
+		forum:    site.Forum,
+	}
+	sections := adminSections
+	if site.Blog {
+		sections = blogSections
+	}
+	if site.Blog && len(spaces) == 1 {
+		nav.Website = spaces[0].Link
 	}
 	if i := slices.IndexFunc(spaces, func(s domain.Space) bool { return s.Slug == slug }); i >= 0 {
 		nav.Space = spaceView{Slug: slug, Name: spaces[i].Name, Public: spaces[i].Public}
 	}
-	for _, section := range adminSections {
+	for _, section := range sections {
 		link := nav.link(&section, current)
-		if link.URL == "" || (!link.Current && !g.sectionApplies(c, section.allPages()[0], slug)) {
+		if link.URL == "" || (!link.Current && !g.sectionApplies(nav, section.allPages()[0], slug)) {
 			continue
 		}
 		if section.advanced {
@@ -185,8 +213,15 @@ func (g *Web) adminNavOf(c *edge.Call, moderated edge.SpaceSet) *adminNav {
 }
 
 // sectionApplies reports whether a section that the viewer may open has anything to show in the selected space.
-func (g *Web) sectionApplies(c *edge.Call, page, slug string) bool {
+func (g *Web) sectionApplies(n *adminNav, page, slug string) bool {
+	c := n.call
 	switch page {
+	case MoreSettingsPath:
+		return !n.forum
+	case edge.PagesPath:
+		embedded := func(s domain.Space) bool { return len(s.Embed.Origins) > 0 && (slug == "" || slug == s.Slug) }
+		return g.Site().Purpose == domain.PurposeComments || slices.ContainsFunc(n.spaces, embedded) ||
+			embedded(domain.Space{Embed: g.EmbedSettings(nil)})
 	case overviewPage:
 		return c.MayOpen("/site", slug) || c.MayOpen(settingsPage, slug)
 	case spacesPage:
@@ -215,7 +250,7 @@ func trialsOn(page, selected string, moderated []domain.Space) (trials []spaceVi
 // links returns the entries that the viewer may open.
 func (n *adminNav) links(entries []navEntry, current string) (links []navLink) {
 	for i := range entries {
-		if entries[i].ofForum && n.onlySite != "" && len(n.call.Edge.Categories()) == 0 {
+		if entries[i].ofForum && !n.forum {
 			continue
 		}
 		if link := n.link(&entries[i], current); link.URL != "" {
@@ -262,6 +297,9 @@ func (e *navEntry) allPages() []string {
 func currentPage(pattern string) (longest string) {
 	if pattern == welcomePage { // not part of the overview
 		return ""
+	}
+	if pattern == "/posts/{post}/pages" {
+		return edge.PagesPath
 	}
 	for i := range adminSections {
 		for _, page := range adminSections[i].allPages() {

@@ -102,6 +102,8 @@ type View struct {
 
 	Post *domain.FeedPost // on the page of a thread; for link previews
 
+	web     *Web
+	call    *edge.Call
 	out     io.Writer // receives the page while it is rendered
 	staff   bool      // the viewer moderates some space
 	countIn string    // the space whose open tickets Tally counts; empty for all that the viewer moderates
@@ -225,6 +227,8 @@ func (g *Web) Render(c *edge.Call, status int, name string, v View) error {
 	}
 	v.Refusal = c.FormRefusal()
 	in := g.localize(c, name, &v)
+	v.web = g
+	v.call = c
 	v.Site = g.siteOf(c)
 	g.setSpace(c, &v)
 	if v.Policies == nil {
@@ -236,7 +240,7 @@ func (g *Web) Render(c *edge.Call, status int, name string, v View) error {
 	if c.Caller != nil {
 		moderated, _ := c.AccessibleSpaces(edge.Moderator) // no page fails because its navigation is incomplete
 		if inAdminArea(c, moderated) {
-			v.Admin = g.adminNavOf(c, moderated)
+			v.Admin = g.adminNavOf(c, moderated, &v.Site)
 			v.countIn = v.Admin.Space.Slug
 		}
 		v.Tally = g.tallyOf(c, moderated, v.countIn)

@@ -20,6 +20,8 @@ type siteView struct {
 
 	SendsEmail bool
 	Excluded   bool // the forum is private, and the viewer is not a member
+	Forum      bool // see [edge.Edge.HasForum]
+	Blog       bool // see [edge.Edge.IsBlog]
 }
 
 // DisplayName returns the site's name, or else [Product].
@@ -42,6 +44,8 @@ func (g *Web) SenderName() string {
 // siteOf returns the siteView for a request.
 func (g *Web) siteOf(c *edge.Call) siteView {
 	v := siteView{Site: g.Site(), SendsEmail: g.Services.Mail != nil, Excluded: c.Excluded()}
+	v.Forum = !v.Purpose.StaffThreads() || g.HasForum(c.Context())
+	v.Blog = !v.Forum && v.Purpose == domain.PurposeComments
 	if a := &v.Announcement; a.Shown(c.At) && !v.Excluded {
 		if away, _ := edge.OneCookie(&c.Request.Header,
 			g.DismissalCookieName()); string(away) != announcementKey(a.Since) {

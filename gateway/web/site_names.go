@@ -2,6 +2,7 @@ package web
 
 import (
 	"cmp"
+	"context"
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
@@ -53,4 +54,12 @@ func (g *Web) EmbeddingSiteName(c *edge.Call, space *domain.Space, host string) 
 		return host
 	}
 	return space.Name
+}
+
+// DefaultSpaceName returns what staff call the default space.
+func (g *Web) DefaultSpaceName(ctx context.Context) string {
+	if g.HasForum(ctx) {
+		return "Main forum"
+	}
+	return cmp.Or(g.Site().Name, Product)
 }

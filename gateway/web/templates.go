@@ -66,6 +66,7 @@ func localizedFuncs(l *translation.Language) template.FuncMap {
 	return template.FuncMap{
 		"number":   func(n uint64) string { return figureText(l, false, n) },
 		"figure":   func(rounded bool, n uint64) string { return figureText(l, rounded, n) },
+		"intopic":  func(link string) bool { return strings.HasPrefix(link, "/posts/") },
 		"category": func(id string) string { return l.Say(categoryName(id)) },
 		"period":   func(by string, from time.Time) string { return periodText(l, by, from) },
 		"when":     func(t time.Time) string { return l.Time(t, translation.InFull) },

@@ -56,6 +56,7 @@ var english = map[string]string{
 	"editedByModerator":  "edited by a moderator",
 	"moderate":           "Moderate",
 	"moderator":          "Moderator",
+	"owner":              "Site owner",
 	"guest":              "Guest",
 	"muted":              "Comment by a member you ignore. Show it",
 	"unavailableComment": "This comment is not available.",
@@ -70,7 +71,9 @@ var english = map[string]string{
 	"reason":             "Reason: {1}",
 
 	"like":           "Like",
-	"guestLike":      "Sign in to like comments.",
+	"signInToLike":   "Sign in to like comments.",
+	"signInToReport": "Sign in to report comments.",
+	"guestLike":      "You can like comments once a moderator has approved one of yours.",
 	"reply":          "Reply",
 	"moreActions":    "More actions",
 	"copyLink":       "Copy link",

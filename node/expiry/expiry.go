@@ -39,6 +39,7 @@ type Options struct {
 	Now    func() time.Time
 	Uptime func() time.Duration // reads a monotonic clock
 	Site   func() *domain.Site
+	Format func() int // returns the cluster format
 	Email  func() domain.HealthCheck
 	// AwaitCurrent waits until Query has the events of all logs.
 	AwaitCurrent func(context.Context) error

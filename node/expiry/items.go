@@ -11,16 +11,17 @@ import (
 type item struct {
 	domain.Content
 	author domain.ID
+	post   domain.ID // of a comment
 	expire func(context.Context, domain.ExpireItem) error
 }
 
 func (j *Job) readItem(ctx context.Context, e control.ExpiryEntry) (item, error) {
 	if e.Kind == domain.KindPost {
 		p, err := j.Posts.Post(ctx, e.ID)
-		return item{p.Content, p.Author.ID, j.Posts.Expire}, err
+		return item{p.Content, p.Author.ID, domain.ID{}, j.Posts.Expire}, err
 	}
 	c, err := j.Comments.Comment(ctx, e.ID)
-	return item{c.Content, c.Author.ID, j.Comments.Expire}, err
+	return item{c.Content, c.Author.ID, c.Post, j.Comments.Expire}, err
 }
 
 func (b *batch) handleItem(ctx context.Context, e control.ExpiryEntry) error {
@@ -29,7 +30,7 @@ func (b *batch) handleItem(ctx context.Context, e control.ExpiryEntry) error {
 		return err
 	}
 	if it.Deleted && e.Notice != nil && it.Moved == e.Notice.Moved+1 { // by a batch that was interrupted
-		return b.finishDeletion(ctx, e, it.author)
+		return b.finishDeletion(ctx, e, &it)
 	}
 
 	class, err := b.examine(ctx, e, &it)
@@ -99,14 +100,20 @@ func (b *batch) deleteItem(ctx context.Context, e control.ExpiryEntry, it *item)
 	}
 
 	b.deletedItems++
-	return b.finishDeletion(ctx, e, it.author)
+	return b.finishDeletion(ctx, e, it)
 }
 
-// finishDeletion erases a deleted item's tickets, and makes its author due, who may have nothing else now.
-func (b *batch) finishDeletion(ctx context.Context, e control.ExpiryEntry, author domain.ID) error {
+// finishDeletion erases a deleted item's tickets and its unused page, and makes its author due, who may have nothing
+// else now.
+func (b *batch) finishDeletion(ctx context.Context, e control.ExpiryEntry, it *item) error {
+	author := it.author
 	if err := b.Tickets.Expire(ctx, author, e.ID); err != nil {
 		return err
 	}
+	if err := b.deleteUnusedPage(ctx, it.post); err != nil && domain.KindOf(err) != domain.NotFound {
+		return err
+	}
+
 	u, err := b.Users.User(ctx, author)
 	if err != nil {
 		return err

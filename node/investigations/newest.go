@@ -15,7 +15,7 @@ func (v *Service) newest(ctx context.Context, s *domain.InvestigationSearch) (r 
 	}
 	defer m.close()
 
-	page, next, err := m.scan.Newest(ctx, s.Before, cmp.Or(s.Limit, domain.DefaultInvestigationItems))
+	page, next, err := m.scan.Newest(ctx, s.Before, cmp.Or(s.Limit, domain.DefaultInvestigationItems), m.skips)
 	if err != nil {
 		return r, err
 	}

@@ -105,6 +105,7 @@ func (v *Service) search(ctx context.Context,
 	deadline := now().Add(timeLimit(s))
 	buckets := newBuckets()
 	sum := newSummary(s)
+	sum.commentsByOthers = v.opts.CommentsByOthers
 	for first := true; ; first = false {
 		next := slices.MinFunc(buckets, func(a, b *bucket) int { return moderation.NewestFirst(a.newest, b.newest) })
 		if next.newest.IsZero() || (!first && now().After(deadline)) {
@@ -173,6 +174,7 @@ type matcher struct {
 	spaces     Spaces
 	comment    func(post, id domain.ID) (domain.Comment, error)
 	borrowed   func(*domain.Item) (domain.Comment, domain.QuoteSet, error)
+	isPage     func(post domain.ID) bool
 	deleted    map[string]bool // by slug
 
 	authorJudge domain.Judge // see limitAuthors; may be nil
@@ -197,6 +199,7 @@ func (v *Service) newMatcher(ctx context.Context, q *domain.Investigation, rule 
 		deleted:    map[string]bool{domain.FirstSpace: false},
 		comment:    v.opts.Comment,
 		borrowed:   v.opts.BorrowedQuotes,
+		isPage:     v.opts.IsPage,
 	}
 	quotes := v.opts.Format() >= domain.Format9
 	if len(q.When) == 0 { // the scan itself compares words and images
@@ -298,13 +301,20 @@ func (m *matcher) next(ctx context.Context, heads moderation.ScanHeads, rows int
 		}
 	}
 	p.matches, err = m.scan.Matches(ctx, found)
-	p.matches = slices.DeleteFunc(p.matches, func(one domain.InvestigationMatch) bool { return !m.search.Admits(&one) })
+	p.matches = slices.DeleteFunc(p.matches, func(one domain.InvestigationMatch) bool {
+		return !m.search.Admits(&one) || m.skips(&one)
+	})
 	for i := range p.matches {
 		if c := quoting[p.matches[i].Decision]; c != nil {
 			c.MarkQuoted(&p.matches[i])
 		}
 	}
 	return p, err
+}
+
+// skips reports whether a match stands for a page, and the search leaves those out.
+func (m *matcher) skips(one *domain.InvestigationMatch) bool {
+	return m.search.ExceptPages && one.Kind == domain.KindPost && m.isPage(one.Subject)
 }
 
 // evaluateAsShown evaluates the author's own words and, if they do not match, the text with the quotes that readers

@@ -35,6 +35,9 @@ type Options struct {
 	Comment func(post, id domain.ID) (domain.Comment, error)
 	// BorrowedQuotes returns an item's stored comment, with those of its quotes that are another user's words.
 	BorrowedQuotes func(*domain.Item) (domain.Comment, domain.QuoteSet, error)
+	// IsPage and CommentsByOthers are as in [domain.PageLinkQuery].
+	IsPage           func(post domain.ID) bool
+	CommentsByOthers func(post domain.ID) (int, error)
 }
 
 // Drafts turns a configuration of the conditions plugin into a rule that can be loaded, without saving it.

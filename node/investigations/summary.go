@@ -23,6 +23,8 @@ type summary struct {
 	out    domain.InvestigationResult // its Items are the newest so far, and one more
 	times  timeline
 
+	commentsByOthers func(post domain.ID) (int, error)
+
 	authors, domains, rules, spaces, statuses facet
 }
 
@@ -65,13 +67,19 @@ func (s *summary) count(m *domain.InvestigationMatch) {
 	for _, rule := range m.Rules {
 		s.rules.add(rule, "")
 	}
+	hidden := 0
+	if s.search.CountHidden && m.Kind == domain.KindPost {
+		hidden, _ = s.commentsByOthers(m.Subject) // the preview is still useful without it
+	}
 	preview := func(action domain.BulkKind, p *domain.BulkPreview) {
 		switch {
 		case !s.search.Changes(action, m):
 		case m.Reviewed:
 			p.Reviewed++
+			p.HiddenReviewed += uint64(hidden)
 		default:
 			p.Changes++
+			p.Hidden += uint64(hidden)
 		}
 	}
 	preview(domain.BulkReview, &s.out.Review)

@@ -24,12 +24,12 @@ const (
 	maxEmailDelay   = 24 * time.Hour
 )
 
-// CausesEmail reports whether an event can lead to a notification email.
+// CausesEmail reports whether an event can lead to a notification email, or end a guest's wait for one.
 func CausesEmail(ev *domain.Event) bool {
 	switch ev.Type {
 	case domain.EvPostModerated, domain.EvPostEdited, domain.EvCommentModerated, domain.EvCommentEdited,
 		domain.EvTicketOpened, domain.EvTicketChanged, domain.EvTicketDecided, domain.EvSanctionChanged,
-		domain.EvThreadMerged, domain.EvThreadMoved:
+		domain.EvThreadMerged, domain.EvThreadMoved, domain.EvCommentDeleted:
 		return true
 	}
 	return false

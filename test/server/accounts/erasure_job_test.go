@@ -54,7 +54,7 @@ func TestStoppedErasureIsReportedAndCanBeRetried(t *testing.T) {
 
 	must(0, s.Node.Services().Jobs.RetryJob(s.Ctx, domain.ContentErasureJob(ann.ID).ID))
 	s.Until("the erasure is finished", func() bool { return must(s.Operator.Person(s.Ctx, ann.ID)).Erasure == nil })
-	s.OpenForm(s.Owner(), page, "").WantText(200, "No comments or topics of this account remain.")
+	s.OpenForm(s.Owner(), page, "").WantText(200, "No content of this account remains.")
 	exportWithEmails(s).Want(200, "About gardens").Lacks("Elm Street", "My shed")
 }
 

@@ -55,10 +55,10 @@ func TestEmailsAndWebhooksHaveNoImages(t *testing.T) {
 	})
 
 	for _, m := range mails {
-		sent += m.Text
-		if !strings.HasPrefix(m.Header.Get("Content-Type"), "text/plain") {
+		sent += m.Text + m.HTML
+		if !strings.HasPrefix(m.Header.Get("Content-Type"), "multipart/alternative") {
 			t.Errorf("an email has the type %s", m.Header.Get("Content-Type"))
 		}
 	}
-	assert.Lacks(t, "the emails and events", sent, image.String(), "/images/", "base64", "pdq", "sha256")
+	assert.Lacks(t, "the emails and events", sent, image.String(), "/images/", "<img", "base64", "pdq", "sha256")
 }

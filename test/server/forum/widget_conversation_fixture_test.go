@@ -3,6 +3,7 @@ package forum_test
 import (
 	"regexp"
 	"testing"
+	"time"
 
 	"ticketing/api"
 	"ticketing/client"
@@ -17,6 +18,8 @@ const (
 	lisbonPath  = "/2026/lisbon.html"
 	lisbonTitle = "A week in Lisbon"
 	gilsEmail   = "gil@mail.example"
+
+	day = 24 * time.Hour
 )
 
 func newBlogWithEmail(t *testing.T) *onlySiteFixture {
@@ -100,4 +103,20 @@ func (f *onlySiteFixture) subscribedGuest() client.Comment {
 func storedGuestEmail(s *testserver.Site, guest domain.ID) domain.GuestEmail {
 	s.WaitIdle()
 	return must(s.Node.Services().Notifications.GuestEmail(s.Ctx, guest))
+}
+
+// passDays advances the clock, and signs the owner in again.
+func (f *onlySiteFixture) passDays(days int) {
+	f.site.WaitIdle()
+	f.site.Advance(time.Duration(days) * day)
+	f.site.RenewSessions()
+	f.owner = f.signIn(testserver.OperatorEmail, testserver.OperatorPassword)
+}
+
+// publish sends a guest's comment, and approves it.
+func (f *onlySiteFixture) publish(token string, in api.NewEmbedComment) client.Comment {
+	f.site.T.Helper()
+	made := f.send(token, in)
+	f.site.Decide(made.ID, "approve", "")
+	return made
 }

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"strings"
 	"testing"
-	"time"
 
 	"ticketing/api"
 	"ticketing/client"
@@ -128,20 +127,20 @@ func TestGuestConfirmationsAreLimitedPerMailbox(t *testing.T) {
 
 func TestUnconfirmedGuestEmailExpires(t *testing.T) {
 	t.Parallel()
-	const day = 24 * time.Hour
 	f := newBlogWithEmail(t)
 	s := f.site
 	confirmed := f.subscribedGuest()
 	waiting := f.send(f.guest("Wanda"), onLisbon("I am still waiting.", "waiting@mail.example"))
 	late := f.send(f.guest("Lea"), onLisbon("Where did you stay?", "lea@mail.example"))
 
-	s.Advance(6 * day)
-	s.RenewSessions()
+	f.passDays(179)
+	f.owner.Get(f.ticketPath(late)).Want(200, "They get no email if the comment still waits after")
 	s.Decide(late.ID, "approve", "")
 	link := emailedPath(f.guestMail("lea@mail.example"), "/verify")
 
-	s.Advance(2 * day)
+	f.passDays(2)
 	assert.Equal(t, "the address of a comment that still waits", storedGuestEmail(s, waiting.Author.ID).Address, "")
+	f.owner.Get(f.ticketPath(waiting)).Want(200, "This guest will get no email about replies.")
 	s.Get("", link).Want(200)
 
 	s.Advance(6 * day)
@@ -212,4 +211,40 @@ func TestHeldCommentsDoNotDelayAnUrgentEmail(t *testing.T) {
 		email = f.site.SMTP.Next()
 	}
 	assert.Contains(t, "the owner's next email", email.Text, "A moderator escalated a ticket")
+}
+
+func TestGuestEmailGoesWithTheLastWaitingComment(t *testing.T) {
+	t.Parallel()
+	f := newBlogWithEmail(t)
+	s := f.site
+	gil := f.guest("Gil")
+	first := f.send(gil, onLisbon("How much was it?", gilsEmail))
+	second := f.send(gil, onLisbon("And how was the weather?", ""))
+	sam := f.send(f.guest("Sam"), onLisbon("Nice post.", "sam@mail.example"))
+
+	s.Decide(first.ID, "reject", "")
+	s.Decide(sam.ID, "reject", "")
+	s.Until("the rejected guest's address is deleted", func() bool {
+		return storedGuestEmail(s, sam.Author.ID).Address == ""
+	})
+	assert.Equal(t, "the address while a comment waits", storedGuestEmail(s, first.Author.ID).Address, gilsEmail)
+
+	f.visitor().Fetch(gil, "DELETE", commentPath(second), "").WantSuccess()
+	s.Until("the address is deleted", func() bool { return storedGuestEmail(s, first.Author.ID).Address == "" })
+}
+
+func TestConfirmationSaysThatAReplyIsWaiting(t *testing.T) {
+	t.Parallel()
+	f := newBlogWithEmail(t)
+	s := f.site
+	gil := f.guest("Gilberta")
+	question := f.send(gil, onLisbon("How much was it?", ""))
+	s.Decide(question.ID, "approve", "")
+	s.Reply(s.Owner(), question.PostID, question.ID, "About 600 euros.")
+
+	f.send(gil, onLisbon("Thank you.", gilsEmail))
+	request := f.guestMail(gilsEmail)
+	assert.Contains(t, "the subject", request.Header.Get("Subject"), "You have a reply")
+	assert.Contains(t, "the HTML", request.HTML, emailedPath(request, "/verify"), "Confirm your email address")
+	assert.Lacks(t, "the request", request.Text+request.HTML, "Gilberta", "How much", "isbon", "euros", "src=")
 }

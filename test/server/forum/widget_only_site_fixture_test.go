@@ -2,6 +2,7 @@ package forum_test
 
 import (
 	"fmt"
+	"net/url"
 
 	"ticketing/api"
 	"ticketing/domain"
@@ -75,3 +76,9 @@ func (f *onlySiteFixture) read(token string) (thread api.EmbedThread) {
 }
 
 func idOf(created browser.Response) domain.ID { return must(domain.ParseID(created.Field("id"))) }
+
+// post submits a form with all its fields, including repeated ones.
+func (f *onlySiteFixture) post(action string, form url.Values) browser.Response {
+	f.site.T.Helper()
+	return f.owner.Do("POST", action, form.Encode(), "Content-Type", "application/x-www-form-urlencoded")
+}

@@ -123,9 +123,9 @@ func TestOnlySiteHasTheServersNameAndSettings(t *testing.T) {
 	f.owner.Open(gardenPage).Want(200, "comment on <bdi>Garden notes</bdi>", "<strong>garden.example</strong> wants")
 
 	const settings = "/spaces/" + gardenSlug + "/settings"
-	links := adminLinks(s, "/site")
-	for _, path := range []string{settings, settings + "/export"} {
-		assert.Equal(t, "Settings links to "+path, slices.Contains(links, path), true)
+	for section, path := range map[string]string{"/site/more": settings, "/site": settings + "/export"} {
+		links := adminLinks(s, section)
+		assert.Equal(t, section+" links to "+path, slices.Contains(links, path), true)
 		assert.Equal(t, "the navigation of "+path, adminLinks(s, path), links)
 	}
 

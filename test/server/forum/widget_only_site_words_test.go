@@ -83,15 +83,20 @@ func awaitEmail(s *testserver.Site, text string) string {
 	}
 }
 
-// checkPage checks the words that a page shows or that a screen reader says, and returns the page's links.
+// checkPage checks a page's words, and returns its links.
 func checkPage(s *testserver.Site, where, page string) (links []string) {
+	return readPage(page, func(text string) { checkWords(s, where, text) })
+}
+
+// readPage calls read with each text that a page shows or that a screen reader says, and returns the page's links.
+func readPage(page string, read func(text string)) (links []string) {
 	for n := range must(html.Parse(strings.NewReader(page))).Descendants() {
 		if n.Type == html.TextNode && n.Parent.Data != "script" {
-			checkWords(s, where, n.Data)
+			read(n.Data)
 		}
 		for _, a := range n.Attr {
 			if slices.Contains([]string{"aria-label", "title", "placeholder", "alt"}, a.Key) {
-				checkWords(s, where, a.Val)
+				read(a.Val)
 			}
 			if n.Data == "a" && a.Key == "href" {
 				links = append(links, a.Val)

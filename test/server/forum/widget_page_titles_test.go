@@ -111,7 +111,7 @@ func TestApproveAndReplyLosesNoText(t *testing.T) {
 		ticket = f.owner.Get(path)
 		f.site.Decide(other.ID, outcome, "")
 		page := f.decideWithReply(ticket, path, "reply", "Yes, to "+outcome).Want(status)
-		assert.Equal(t, "the form has the text", strings.Contains(page.Body, "Yes, to"), outcome == "reject")
+		assert.Equal(t, "the form has the text", strings.Contains(page.Body, outcome+"</textarea>"), outcome == "reject")
 	}
 	f.publicTopic(question).Want(200, "Yes, to approve").Lacks("Yes, to reject")
 }

@@ -9,6 +9,7 @@ import (
 
 	"ticketing/client"
 	"ticketing/domain"
+	"ticketing/test/testutil/assert"
 	"ticketing/test/testutil/ramdir"
 	"ticketing/test/testutil/testserver"
 )
@@ -233,4 +234,32 @@ func TestSpamExpiryContinuesAfterARestart(t *testing.T) {
 	expiry.runAfterDays(1)
 	wantCommentExists(s, "on day 180", spam.ID, false)
 	wantAccountExists(s, "could not confirm", member, true)
+}
+
+func TestPageThatHadOnlySpamExpiresWithIt(t *testing.T) {
+	t.Parallel()
+	s, expiry := startWithSpamExpiry(t)
+	setSpamRetention(s, 30)
+	write := func(path, text string) client.Comment {
+		in := client.NewEmbedComment{EmbedPage: testserver.BlogPage(path), Text: text}
+		return must(newGuest(s, "Sam").CommentOnPage(s.Ctx, in))
+	}
+	const spam = "Buy cheap viagra online, best casino bonus at http://pills.example/buy now"
+	lonely := write("/buy-cheap-pills/", spam)
+	write("/buy-cheap-pills/", spam+"!")
+	shared := write("/roses/", spam+"!!")
+	waiting := write("/roses/", "When do you prune them?")
+
+	expiry.runAfterDays(16)
+	skipWallDays(s, 31)
+	expiry.runAfterDays(15)
+	wantCommentExists(s, "the spam", shared.ID, false)
+	wantCommentExists(s, "the reader's comment", waiting.ID, true)
+	for post, deleted := range map[domain.ID]bool{lonely.PostID: true, shared.PostID: false} {
+		assert.Equal(t, "the page is deleted", must(s.Node.Services().Posts.Post(s.Ctx, post)).Deleted, deleted)
+	}
+	links := must(s.Node.Services().Pages.PageLinksIn(s.Ctx, ""))
+	assert.Equal(t, "the pages that keep their paths", len(links), 1)
+
+	s.Decide(write("/buy-cheap-pills/", "Is this page about anything?").ID, "approve", "")
 }

@@ -25,7 +25,7 @@ func TestReportedAddressIsAheadOfHeldSpam(t *testing.T) {
 		t.Fatalf("the queue starts with %+v", queue[:2])
 	}
 	assert.ContainsInOrder(t, "the queue", s.Get(s.Operator.Token(), "/queue").Text(), "Urgent 1", "Urgent due in 4 h",
-		"12 Elm Street", "Private information", "Low due in 3 d", "offer 0 ", "It looks like advertising.")
+		"12 Elm Street", "Private information", "offer 0 ", "It looks like advertising.")
 	if own := must(vera.Ticket(s.Ctx, report.ID)); own.Priority != 0 {
 		t.Errorf("the reporter sees %+v", own.TicketDue)
 	}
