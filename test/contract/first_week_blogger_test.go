@@ -76,7 +76,7 @@ func TestBloggersFirstWeek(t *testing.T) {
 	b.click(`form[action="/site"] > button`)
 	b.shows(".brand", "Garden notes")
 	b.visit("/admin")
-	b.shows("h1", "Overview")
+	b.shows("h1", "Comments")
 	if b.is(`!!document.querySelector(".setup")`) {
 		t.Error("the checklist is not complete")
 	}

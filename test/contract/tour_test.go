@@ -66,6 +66,7 @@ func tour(w *world) []visitor {
 			{"appearance", "/appearance"}, {"space-appearance", "/appearance?space=my-game"},
 			{"audit", "/admin/audit"}, {"audit-filtered", "/admin/audit?action=space&q=game"},
 			{"embed", "/admin/embed"}, {"space-embed", "/admin/embed?space=my-game"},
+			{"pages", "/admin/pages"}, {"page", "/admin/pages/" + w.page}, {"more-settings", "/site/more"},
 			{"wordpress", "/admin/wordpress"},
 			{"thread-pages", "/posts/" + w.post + "/pages"}, {"thread-move", "/posts/" + w.post + "/move"},
 			{"tagged", "/?tag=help"},
@@ -219,6 +220,8 @@ type world struct {
 
 	bulk string
 
+	page string // the post that stands for another site's page
+
 	sanction string
 
 	longTopic string
@@ -318,6 +321,8 @@ func furnishSite(t *testing.T, s *server, w *world) {
 		map[string]string{"outcome": "approve"})
 	stageTrial(t, op, "my-shop")
 	op.must(t, 200, "PUT", "/api/embed/settings", map[string]any{"origins": []string{"https://blog.example"}})
+	w.page = op.must(t, 201, "POST", "/api/embed/comments",
+		map[string]string{"url": "https://blog.example/roses", "title": "Roses", "text": "Prune them in March."}).str("postId")
 	w.imported = op.must(t, 201, "POST", "/api/imports", map[string]string{"name": "comments.csv"}).str("id")
 	op.must(t, 200, "POST", "/api/import/records", map[string]any{"import": w.imported,
 		"records": []map[string]string{{"type": "user", "id": "0d8g38g88vz00mpm4aw6ne0za4", "name": "Ann"}}})

@@ -163,7 +163,7 @@ func usesCommentActions(r *reader) {
 }
 
 func linksModeratorsToTheThread(r *reader) {
-	const link = `article("A white wall")?.querySelector('.menu a[href*="/posts/"]')`
+	const link = `article("A white wall")?.querySelector('.menu a[href*="/admin/pages/"]')`
 	becomes := func(role string) {
 		r.blog.staff.must(r.t, 200, "POST", "/api/spaces/blog/members", map[string]string{"email": "ann@example.org", "role": role})
 		r.reload()
@@ -171,7 +171,7 @@ func linksModeratorsToTheThread(r *reader) {
 	r.expect(`!` + link)
 	becomes("moderator")
 	r.until(link + `?.textContent === "Moderate"`)
-	r.expect(`/\/posts\/\w+\?comment=(\w+)#c-\1$/.test(` + link + `.href)`)
+	r.expect(`/\/admin\/pages\/\w+\?comment=\w+/.test(` + link + `.href)`)
 	becomes("member")
 	r.until(`article("A white wall") && all(".account .name").length > 0 && !` + link)
 }

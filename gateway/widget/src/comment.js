@@ -54,6 +54,12 @@ export class CommentView {
     return this.row.muted && !this.#unmuted ? undefined : this.comment;
   }
 
+  /** Whether the reader can like, or can after signing in on a site that has no guests. */
+  get #invitesLike() {
+    const {data, isMember} = this.thread;
+    return isMember || data?.viewer?.canLike || !(data?.guests || data?.viewer);
+  }
+
   get isOwn() {
     return !!this.comment && this.comment.author.id === this.thread.data?.viewer?.author.id;
   }
@@ -72,7 +78,7 @@ export class CommentView {
     render(this.#status,
       [shown?.status, shown?.reason, row.reasonHtml, row.appeal, row.helpline, row.message, row.messageHtml],
       () => shown ? [...this.#helpline(), ...this.#ruleMessage(), ...this.#statusOf(shown)] : []);
-    render(this.#actions, [shown?.status, canWrite, data?.viewer], () => shown ? this.#actionsOf(shown) : []);
+    render(this.#actions, [shown?.status, canWrite, data?.viewer, data?.guests], () => shown ? this.#actionsOf(shown) : []);
     this.#updateParentLink();
     for (const item of this.replies.children) {
       const reply = this.thread.tree.views.get(item.getAttribute("data-id") ?? "");
@@ -87,6 +93,7 @@ export class CommentView {
   setLikes(change) {
     if (!this.comment) return;
     const {likes, liked} = Object.assign(this.comment, change), {text} = this.thread;
+    this.#like.hidden = !likes && !this.#invitesLike;
     this.#like.setAttribute("aria-pressed", String(!!liked));
     render(this.#like, [likes], () =>
       [icon("heart"), h("span", {class: "sr"}, text.get("like")), likes > 0 && likes.toLocaleString(text.language)]);
@@ -136,7 +143,7 @@ export class CommentView {
       avatar(this.row.avatar),
       h("bdi", {class: "name"}, author.name),
       author.handle && h("span", {class: "handle"}, `@${author.handle}`),
-      author.moderator && h("span", {class: "badge role"}, text.get("moderator")),
+      author.moderator && h("span", {class: "badge role"}, text.get(this.row.byOwner ? "owner" : "moderator")),
       author.guest && h("span", {class: "badge"}, text.get("guest")),
       h("a", {href: permalink(this.thread.api.page, this.id)}, h("time", {datetime: createdAt, title}, text.ago(time))),
       editedAt && h("span", {}, text.get(editedByModerator ? "editedByModerator" : "edited")),
@@ -202,7 +209,8 @@ export class CommentView {
   /** @param {CommentData} comment */
   #actionsOf(comment) {
     const {thread, isOwn} = this, {text, canWrite} = thread, published = comment.status === "approved";
-    const report = () => thread.isMember ? this.#open(reportForm) : thread.signIn();
+    const viewer = thread.data?.viewer;
+    const report = () => thread.isMember ? this.#open(reportForm) : this.#askToSignIn(text.get("signInToReport"));
     const legalNotice = `${server}/legal-notices?url=${encodeURIComponent(permalink(thread.api.page, this.id))}`;
     return [
       published && this.#like,
@@ -211,14 +219,23 @@ export class CommentView {
         button("", () => this.#copyLink(), icon("link"), text.get("copyLink")),
         isOwn && canWrite && button("", () => this.#open(editForm), icon("edit"), text.get("edit")),
         isOwn && button("delete", () => this.#open(deleteForm), icon("trash"), text.get("delete")),
-        !isOwn && published && button("", report, icon("flag"), text.get("report")),
+        !isOwn && published && !viewer?.author.guest && button("", report, icon("flag"), text.get("report")),
         !isOwn && published && h("a", {href: legalNotice, target: "_blank", rel: "noopener"},
           icon("flag"), text.get("reportIllegal")),
-        thread.data?.viewer?.author.moderator && thread.data.thread && h("a", {
-          href: `${thread.data.thread.url}?comment=${this.id}#c-${this.id}`, target: "_blank", rel: "noopener",
+        viewer?.author.moderator && h("a", {
+          href: `${server}/admin/pages/${comment.postId}?comment=${this.id}`, target: "_blank", rel: "noopener",
         }, icon("shield"), text.get("moderate")),
       ]),
     ];
+  }
+
+  /**
+   * Says why an action needs an account, and leaves it to the reader to open the sign-in form.
+   * @param {string} reason
+   */
+  #askToSignIn(reason) {
+    const {thread} = this;
+    fill(this.#message, reason, " ", button("link", () => thread.signIn(), thread.text.get("signIn")));
   }
 
   #unmute() {
@@ -241,8 +258,8 @@ export class CommentView {
   #toggleLike() {
     const {thread, comment} = this;
     if (!comment) return;
-    if (thread.data?.viewer?.author.guest) return this.say(thread.text.get("guestLike"));
-    if (!thread.isMember) return thread.signIn();
+    if (!this.#invitesLike && !comment.liked) return this.say(thread.text.get("guestLike"));
+    if (!thread.data?.viewer) return this.#askToSignIn(thread.text.get("signInToLike"));
     const before = {likes: comment.likes, liked: !!comment.liked}, liked = !before.liked;
     this.say("");
     this.setLikes({likes: before.likes + (liked ? 1 : -1), liked});

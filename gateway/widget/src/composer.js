@@ -32,6 +32,11 @@ export class Composer extends Form {
     const email = text.get("guestEmail");
     this.#guestEmail = h("input", {"aria-label": email, placeholder: email, type: "email", autocomplete: "email"});
     for (const field of [this.#guestName, draft.field]) field.addEventListener("input", () => this.#startChallenge());
+    // The form stays open once it was used. If it followed the focus, it would close during a click on one of its buttons.
+    this.element.classList.toggle("compact", !parent && draft.isEmpty);
+    for (const type of ["focusin", "input", "dragenter"]) {
+      this.element.addEventListener(type, () => this.element.classList.remove("compact"));
+    }
     this.update();
   }
 
@@ -43,13 +48,14 @@ export class Composer extends Form {
     const {text, access} = this.thread;
     const submit = text.get(this.parent ? "reply" : "comment");
     const askEmail = this.thread.data?.askEmail;
+    this.buttons.classList.toggle("signin", access === "anonymous");
     render(this.buttons, [access, askEmail, this.picker.allowed], () => [
       this.picker.allowed && this.picker.button,
       access === "open" ? this.#guestName : !askEmail && h("small", {}, text.get("markdown")),
       askEmail && this.#guestEmail,
       askEmail && h("p", {class: "privacy"}, text.get("guestEmailHint")),
       this.parent && button("ghost", () => this.#close(), text.get("cancel")),
-      access === "open" && button("ghost", () => this.thread.signIn(), text.get("signIn")),
+      this.parent && access === "open" && button("ghost", () => this.thread.signIn(), text.get("signIn")),
       access === "open" && h("button", {class: "primary"}, text.get("commentAsGuest")),
       access === "anonymous" && h("button", {class: "primary", formnovalidate: true}, text.get("signInToComment")),
       access === "signedIn" && h("button", {class: "primary"}, submit),

@@ -110,12 +110,11 @@ export class Layout {
       await session.signOut();
     };
     if (!viewer) {
-      return [!thread.canWrite && !session.tokens && button("ghost", () => thread.signIn(), text.get("signIn"))];
+      return [!session.tokens && button("ghost", () => thread.signIn(), text.get("signIn"))];
     }
     return [
       avatar(viewer.avatar),
       h("bdi", {class: "name"}, viewer.author.name),
-      viewer.author.guest && button("ghost", () => thread.signIn(), text.get("signIn")),
       !session.tokens?.subject && button("ghost", signOut, text.get("signOut")),
     ];
   }

@@ -53,6 +53,7 @@ interface Row {
   html?: string;
   avatar?: string;
   muted?: boolean;
+  byOwner?: boolean;
   readUpTo?: string;
   appeal?: "available" | "open" | "closed";
   helpline?: string;
@@ -73,7 +74,7 @@ interface ThreadData {
   next?: string;
   closed?: string;
   viewer?: {author: Author; avatar: string; suspended?: boolean; canUpload?: boolean; sanctionUrl?: string;
-    confirmUrl?: string; waiting?: number; queueUrl?: string};
+    canLike?: boolean; confirmUrl?: string; waiting?: number; queueUrl?: string};
   siteName: string;
   guests?: string;
   askEmail?: boolean;
