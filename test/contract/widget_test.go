@@ -400,7 +400,7 @@ func readsDotsAsHyphens(r *reader) {
 		map[string]any{"origins": []string{r.blog.origin}, "guests": "held"})
 	r.visit("/shop/")
 	r.eval(`(widget.setAttribute("site", "my.shop.example"), widget.removeAttribute("space"))`)
-	r.sees("Comment as guest")
+	r.until(`all("button.primary").some(b => b.textContent === "Comment as guest")`)
 }
 
 func commentsAsGuest(r *reader, page *tab) {

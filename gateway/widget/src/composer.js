@@ -35,7 +35,7 @@ export class Composer extends Form {
     // The form stays open once it was used. If it followed the focus, it would close during a click on one of its buttons.
     this.element.classList.toggle("compact", !parent && draft.isEmpty);
     for (const type of ["focusin", "input", "dragenter"]) {
-      this.element.addEventListener(type, () => this.element.classList.remove("compact"));
+      this.element.addEventListener(type, () => this.element.classList.remove("compact"), {capture: true});
     }
     this.update();
   }
