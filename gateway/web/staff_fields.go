@@ -23,6 +23,21 @@ type StaffField struct {
 	Marked [][]Piece
 }
 
+// IsShort reports whether the fields leave room below them on a phone's first screen.
+func (f StaffFields) IsShort() bool {
+	const (
+		lineBytes = 40
+		maxLines  = 8
+	)
+	size := 0
+	for _, field := range f.Fields {
+		for _, piece := range slices.Concat(field.Marked...) {
+			size += len(piece.Text) + lineBytes*strings.Count(piece.Text, "\n")
+		}
+	}
+	return len(f.Images) == 0 && size <= maxLines*lineBytes
+}
+
 // NewStaffFields prepares fields for a staff page. Their text must not be Markdown.
 func NewStaffFields(space string, f domain.PublicFields, by ...*words.Marker) StaffFields {
 	out := StaffFields{Images: StaffImages(space, f.Images.All())}
