@@ -42,7 +42,7 @@ func TestHoldFirstComments(t *testing.T) {
 	assert.Equal(t, "a rule objects", d.StoppedByRules(), false)
 	assert.Equal(t, "cites no policy", d.Policy.IsZero(), true)
 	s.Get(op, "/queue/"+s.TicketAbout(second.ID).ID.String()).
-		Want(200, "your choice under", "Pre-moderation of first comments")
+		Want(200, "Pre-moderation of first comments").Lacks(`class="reason cause"`)
 
 	ticket := s.TicketAbout(second.ID).ID
 	must(s.Operator.Decide(s.Ctx, ticket, "*", "approve", ""))
