@@ -78,10 +78,10 @@ func TestUploadReportsAndMapsPages(t *testing.T) {
 
 	here := tab.page.Path
 	tab.submit(here, nil, "format", "csv", "mapUrl", "\r\nold.example = https://blog.example\r\n")
-	tab.await("another topic of their page: 1", "https://blog.example</textarea>")
+	tab.await("another one on their page: 1", "https://blog.example</textarea>")
 
 	tab.submit(here, nil, "do", "confirm")
-	tab.await("finished", "another topic of their page: 1", "closed in the file: 1")
+	tab.await("finished", "another one on their page: 1", "closed in the file: 1")
 }
 
 func TestUploadLimits(t *testing.T) {
