@@ -33,6 +33,9 @@ func (r *retention) uncheckedRows() []string {
 		// These are weights, in which no bytes belong to one item.
 		"What a retrained spam filter",
 		"Its influence on a learned policy",
+		// These outlast the test. TestDecliningStopsRequestsForAYear and TestGuestIsRememberedForAYear check the periods.
+		"A keyed hash of a mailbox",
+		"A guest's session",
 	}
 	if len(r.nodes) > 1 {
 		rows = append(rows, "Uploaded images") // a cluster stores them in a bucket, which would refuse its clock
