@@ -109,7 +109,9 @@ type reviewView struct {
 }
 
 // CauseFirst reports whether the cause is shown above the item, because it would be out of sight below it.
-func (v *reviewView) CauseFirst() bool { return v.Item == nil || v.Previous != nil || !v.Fields.IsShort() }
+func (v *reviewView) CauseFirst() bool {
+	return v.Item == nil || v.Previous != nil || !v.Fields.IsShort()
+}
 
 // queue loads the ticket list. If open is not nil, the list is positioned around that ticket.
 func (g *Handlers) queue(c *edge.Call, open *reviewView) (out queueView, err error) {

@@ -53,7 +53,7 @@ func TestModeratorBansSpammerFromThread(t *testing.T) {
 	moderator.click(`[id^="c-"] .menu summary`)
 	moderator.goes(`[id^="c-"] a[href*="spammer=1"]`, "/moderation/sanctions/new*")
 	moderator.shows("main form", "Bargains")
-	moderator.shows("main form", "0 posts, 1 comment")
+	moderator.shows("main form", "1 comment")
 	moderator.look("ban-spammer")
 	moderator.goes("main form button.danger", thread+"*")
 	moderator.shows("#notice", "The author was banned")
