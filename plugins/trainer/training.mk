@@ -17,6 +17,11 @@ scorecard: build bin/python
 	$(if $(MODEL),./bin/ticketing model download $(MODEL))
 	$(DATASETS) plugins/trainer/scorecard/scorecard.py $(REPOS) bin/ticketing $(MODEL)
 
+## scorecard-forums: measure only the forums of the scorecard, and update their tables
+.PHONY: scorecard-forums
+scorecard-forums: build bin/python
+	$(DATASETS) plugins/trainer/scorecard/scorecard.py --forums --write $(REPOS) bin/ticketing
+
 ## perspective: fit the Perspective API's scores to Google's scale, after a change to the toxicity rule or the model
 .PHONY: perspective
 perspective: build bin/python/numpy

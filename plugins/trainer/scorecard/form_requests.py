@@ -24,6 +24,7 @@ def item_of(sample: Sample) -> dict[str, Any]:
     author = {"id": secrets.token_hex(8), "name": sample.name, "url": "" if sample.path == "widget" else sample.website}
     return {
         "id": secrets.token_hex(8),
+        **({"title": sample.title} if sample.title else {}),
         "text": through_wordpress(sample.text) if sample.path == "wordpress" else sample.text,
         "format": "html" if sample.path in ("html", "wordpress") else "text",
         "author": author,

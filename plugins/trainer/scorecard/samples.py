@@ -41,6 +41,7 @@ class Sample:
     path: str = "typed"  # or "html", "wordpress", "widget", or "fourth" for a comment after three empty remarks
     name: str = ""
     website: str = ""
+    title: str = ""  # makes the text a topic
 
 
 def kind_of(source: Source, row: Row) -> str:

@@ -1,6 +1,6 @@
 """Measures both error rates of the default rules on every test source.
 
-The command prints all tables. With a model, it also rewrites them in the manual and in the local model's card.
+The command prints all tables. With a model or --write, it also rewrites them in the manual and in the model's card.
 """
 
 import argparse
@@ -14,6 +14,7 @@ import comment_forms
 import communities
 import crisis
 import disguises
+import forums
 import languages
 import personal_info
 import perspective
@@ -89,7 +90,7 @@ def worst_groups(card: Scorecard) -> Table:
 
 def all_tables(card: Scorecard) -> dict[str, Table]:
     spam = card.select("comment", "blog spam", "advertising", "present-day")
-    sources = {s.name: s for topic in [*TOPICS, perspective] for s in [*SOURCES, *topic.SOURCES]}
+    sources = {s.name: s for topic in [*TOPICS, forums, perspective] for s in [*SOURCES, *topic.SOURCES]}
     credits: Table = [
         [f"[{s.name}](https://github.com/{s.repository}/tree/{s.commit[:12]})", s.use, s.credit, s.license]
         for s in sorted(sources.values(), key=lambda s: (s.use != "train", s.use))
@@ -130,28 +131,40 @@ def write(name: str, table: Table) -> None:
     sys.exit(f"No page has the table {name}")
 
 
+def measure(checkouts: Path, binary: Path, model: Path | None) -> dict[str, Table]:
+    """Return all tables but those of the forums."""
+    print("Reading the test sources", file=sys.stderr)
+    base = load(checkouts)
+    samples = base + [s for topic in TOPICS for s in topic.samples(base, checkouts)]
+
+    runs = [evaluate(binary, None, samples)]
+    for_model = [s for s in samples if s.kind not in WITHOUT_MODEL and s.path == "typed"]
+    runs.append(evaluate(binary, model, for_model) if model else {})
+
+    tables = all_tables(Scorecard(samples, runs))
+    with serve(binary, None, secrets.token_hex(16)) as server:
+        tables["perspective"] = perspective.table(server, checkouts)
+    return tables
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("checkouts", type=Path, help="the folder for the public repositories")
     parser.add_argument("binary", type=Path)
     parser.add_argument("model", type=Path, nargs="?", help="the folder with the local model")
+    parser.add_argument("--forums", action="store_true", help="measure only the forums, which do not use the model")
+    parser.add_argument("--write", action="store_true", help="with --forums, rewrite their tables")
     args = parser.parse_args()
-    print("Reading the test sources", file=sys.stderr)
-    base = load(args.checkouts)
-    samples = base + [s for topic in TOPICS for s in topic.samples(base, args.checkouts)]
+    if args.write and not args.forums:
+        parser.error("--write needs --forums, because the other tables have a column for the model")
 
-    runs = [evaluate(args.binary, None, samples)]
-    for_model = [s for s in samples if s.kind not in WITHOUT_MODEL and s.path == "typed"]
-    runs.append(evaluate(args.binary, args.model, for_model) if args.model else {})
-
-    tables = all_tables(Scorecard(samples, runs))
-    with serve(args.binary, None, secrets.token_hex(16)) as server:
-        tables["perspective"] = perspective.table(server, args.checkouts)
+    tables = {} if args.forums else measure(args.checkouts, args.binary, args.model)
+    tables |= forums.tables(args.binary, args.checkouts)
 
     for name, table in tables.items():
         if name != "sources":
             show(name, table)
-        if args.model:
+        if args.model or args.write:
             write(name, table)
 
 

@@ -8,7 +8,7 @@ import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
 from http.client import HTTPConnection
@@ -70,6 +70,17 @@ class Server:
         change = {"active": rule["active"], "config": rule["config"] | {"allow_swearing": True}}
         self.call("PUT", path, change, rule["etag"])
 
+    def import_rows(self, binary: Path, slug: str, rows: Iterable[dict[str, str]]) -> None:
+        """Import users, posts and comments with the binary's own command."""
+        env = own_environment() | {"TICKETING_URL": f"http://127.0.0.1:{self.port}", "TICKETING_TOKEN": self.token}
+        with tempfile.NamedTemporaryFile("w", suffix=".jsonl") as file:
+            file.writelines(json.dumps(row) + "\n" for row in rows)
+            file.flush()
+            command = [str(binary.resolve()), "import", "jsonl", file.name, f"--space={slug}"]
+            done = subprocess.run(command, env=env, capture_output=True, text=True, check=False)
+        if done.returncode:
+            sys.exit(f"The import into {slug} failed:\n{done.stdout}{done.stderr}")
+
     def judge(self, slug: str, samples: list[Sample]) -> list[Verdict]:
         """Repeat a batch that a rule or the model failed on, so that a busy machine does not change the rates."""
         for _ in range(5):
@@ -97,11 +108,16 @@ def verdict(result: dict[str, Any]) -> Verdict:
     return Verdict(stopped, crisis, scores)
 
 
+def own_environment() -> dict[str, str]:
+    """Return the environment without the settings of the user's own server."""
+    return {name: value for name, value in os.environ.items() if not name.startswith("TICKETING_")}
+
+
 @contextmanager
 def serve(binary: Path, model: Path | None, password: str) -> Iterator[Server]:
     with socket.create_server(("127.0.0.1", 0)) as free:
         server = Server(free.getsockname()[1])
-    env = {name: value for name, value in os.environ.items() if not name.startswith("TICKETING_")}
+    env = own_environment()
     env |= {"TICKETING_OPERATOR_EMAIL": "operator@example.org", "TICKETING_OPERATOR_PASSWORD": password}
     with tempfile.TemporaryDirectory() as data, tempfile.TemporaryFile("w+") as log:
         flags = ["--dev", f"--data={data}", f"--http=127.0.0.1:{server.port}", "--admin=127.0.0.1:0"]
