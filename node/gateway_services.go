@@ -83,10 +83,13 @@ func (n *Node) Services() gateway.Services {
 		Explanations: n.explanations,
 		Learning:     n.learner,
 		SpamTrainer:  n.spamTraining,
-		Models:       n.models.Service,
-		LocalModel:   n.models.Service,
 		Scorer:       n.scorer,
 		Suggestions:  n.control,
+
+		// Models.
+		Models:         n.models.Service,
+		LocalModel:     n.models.Service,
+		ModelEstimator: n.models,
 
 		// Moderation.
 		Moderation:      n.moderation,

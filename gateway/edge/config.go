@@ -127,6 +127,8 @@ type Services struct {
 	Models      domain.ModelService
 	LocalModel  LocalModel // may be nil
 
+	ModelEstimator ModelEstimator // nil: past calls cannot be counted
+
 	Policies domain.PolicyService // nil: policies cannot be edited
 	Strikes  domain.StrikeService // nil: there are no strikes and no statements of reasons
 
@@ -204,6 +206,15 @@ type Scorer interface {
 	// Score evaluates each text independently and stores nothing. It is Limited if there are too many concurrent
 	// requests.
 	Score(ctx context.Context, language string, texts []string) ([]domain.RuleOutcome, error)
+}
+
+// ModelEstimator applies the conditions of model endpoints to past content.
+type ModelEstimator interface {
+	// PastCalls returns the times at which the last of the endpoints would have been called, if content went to the
+	// first one that selects it. The result is complete back to from, which is later than since if there is more
+	// history than one call reads, or than the context's deadline allows.
+	PastCalls(ctx context.Context, endpoints []domain.ModelEndpoint,
+		since time.Time) (calls []time.Time, from time.Time, err error)
 }
 
 // LocalModel serves the requests that wait for the model inside the server. Its methods return before the context's

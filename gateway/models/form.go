@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"ticketing/domain"
+	"ticketing/gateway/web"
 )
 
 // form holds the editor's fields as they were typed. They have the JSON names of [domain.ModelSettings], so that
@@ -16,8 +17,32 @@ type form struct{ url.Values }
 // Lists reports whether a field with several values has this one.
 func (f form) Lists(field, value string) bool { return slices.Contains(f.Values[field], value) }
 
-// HadSecret reports whether the operator typed an API key. No page repeats it, so it must be typed again.
-func (f form) HadSecret() bool { return f.Get("secret") != "" }
+// keyField is the data of the template "modelkey".
+type keyField struct {
+	Retype bool // the operator typed a key, which no page repeats
+	Stored bool
+	Remove bool
+	Fault  string
+}
+
+// Key returns the state of the API key's field. saved is nil for a new endpoint.
+func (f form) Key(saved *domain.ModelEndpoint, faults *web.FormErrors) keyField {
+	return keyField{
+		Retype: f.Get("secret") != "",
+		Stored: saved != nil && saved.HasSecret,
+		Remove: f.Get("removeSecret") != "",
+		Fault:  faults.Of("secret"),
+	}
+}
+
+// secret returns the API key that was typed, "" to remove the stored one, or nil to keep it.
+func (f form) secret() *string {
+	key := strings.TrimSpace(f.Get("secret"))
+	if key == "" && f.Get("removeSecret") == "" {
+		return nil
+	}
+	return &key
+}
 
 func textFields(s *domain.ModelSettings) map[string]*string {
 	return map[string]*string{
@@ -121,9 +146,9 @@ func number(text string) int {
 
 // draft returns what the form describes. name is that of the saved endpoint, or "" for a new one.
 func (f form) draft(name string) domain.ModelDraft {
-	draft := domain.ModelDraft{Name: name}
-	if key := strings.TrimSpace(f.Get("secret")); key != "" || name == "" || f.Get("removeSecret") != "" {
-		draft.Secret = &key
+	draft := domain.ModelDraft{Name: name, Secret: f.secret()}
+	if name == "" && draft.Secret == nil {
+		draft.Secret = new("")
 	}
 	s := &draft.Settings
 	for field, text := range textFields(s) {

@@ -1,5 +1,6 @@
 // Package models handles the API and the admin pages of external model endpoints: registering them, testing them with
-// one text, and trying a policy on past human decisions. All its routes are for the server's operators.
+// one text, and trying a policy on past human decisions. It also provides the second opinion's card on the Rules page.
+// All its routes are for the server's operators.
 package models
 
 import (

@@ -34,7 +34,13 @@ type editor struct {
 	Here    string
 	Query   string // that selects the saved endpoint
 
-	Answer      *domain.ModelAnswer
+	Answer *domain.ModelAnswer
+	trialPanel
+}
+
+// trialPanel is the state of a trial on a page.
+type trialPanel struct {
+	TrialURL    string // receives each step
 	Trial       *api.ModelTrial
 	PanelFaults map[string]*web.FormErrors
 	Paused      bool // the trial does not continue by itself
@@ -55,6 +61,7 @@ func (g *Handlers) openEditor(c *edge.Call) (*editor, error) {
 		e.Saved, e.Form, e.Query = &saved, formOf(&saved), "?name="+url.QueryEscape(name)
 	}
 	e.Here = listPath + "/edit" + e.Query
+	e.TrialURL = listPath + "/trial" + e.Query
 	if c.IsPost() {
 		sent, err := c.Form()
 		if err != nil {
@@ -138,7 +145,7 @@ func (g *Handlers) DeleteForm(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	return web.RedirectWithFlash(c, listPath, "deleted")
+	return web.RedirectWithFlash(c, g.Back(c, listPath), "deleted")
 }
 
 // TestForm shows the editor with the answer to its sample text.
@@ -154,28 +161,32 @@ func (g *Handlers) TestForm(c *edge.Call) error {
 
 // TrialForm starts, continues or pauses a policy trial, and shows the editor with the result so far.
 func (g *Handlers) TrialForm(c *edge.Call) error {
-	return g.try(c, "trial", func(e *editor) error {
-		step := e.Form.Get("step")
-		cursor := e.Form.Get("cursor")
-		if step == "start" {
-			cursor = ""
+	return g.try(c, "trial", func(e *editor) error { return g.advanceTrial(c, &e.trialPanel, e.draft(), e.Form) })
+}
+
+// advanceTrial runs the step that a form asks for, and puts the result so far into the panel.
+func (g *Handlers) advanceTrial(c *edge.Call, panel *trialPanel, draft domain.ModelDraft, f form) error {
+	step := f.Get("step")
+	cursor := f.Get("cursor")
+	if step == "start" {
+		cursor = ""
+	}
+	if t, err := parseCursor(cursor); err == nil { // stays on the page if this step fails
+		if before, err := t.report(); err == nil {
+			panel.Trial = &before
+			panel.Paused = true
 		}
-		if t, err := parseCursor(cursor); err == nil { // stays on the page if this step fails
-			if before, err := t.report(); err == nil {
-				e.Trial = &before
-				e.Paused = true
-			}
-		}
-		if step == "pause" {
-			return nil
-		}
-		result, err := g.stepTrial(c, e.draft(), number(e.Form.Get("size")), cursor)
-		if err == nil {
-			e.Trial = &result
-			e.Paused = false
-		}
-		return err
-	})
+	}
+	if step == "pause" {
+		return nil
+	}
+
+	result, err := g.stepTrial(c, draft, number(f.Get("size")), cursor)
+	if err == nil {
+		panel.Trial = &result
+		panel.Paused = false
+	}
+	return err
 }
 
 // try runs an action that saves nothing, and shows the editor with the result or the faults in a panel.

@@ -4,6 +4,7 @@ package rules
 import (
 	"ticketing/gateway/builder"
 	"ticketing/gateway/cluster"
+	"ticketing/gateway/models"
 	"ticketing/gateway/web"
 )
 
@@ -12,9 +13,10 @@ type Handlers struct {
 	*web.Web
 	cluster *cluster.Handlers
 	builder *builder.Handlers
+	models  *models.Handlers
 }
 
 // New returns the handlers.
 func New(w *web.Web, cluster *cluster.Handlers) *Handlers {
-	return &Handlers{Web: w, cluster: cluster, builder: builder.New(w)}
+	return &Handlers{Web: w, cluster: cluster, builder: builder.New(w), models: models.New(w)}
 }

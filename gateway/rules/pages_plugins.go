@@ -9,6 +9,7 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway/builder"
 	"ticketing/gateway/edge"
+	"ticketing/gateway/models"
 	"ticketing/gateway/web"
 )
 
@@ -31,6 +32,9 @@ type rulesPage struct {
 	Refused   bool   // the page's faults are those of an upload
 	Backtests []domain.Backtest
 	Basics    *builder.Basics
+
+	Opinion        *models.Opinion
+	OpinionRefused bool // the page's faults are those of its card
 }
 
 // PluginsPage lists the rules that apply on the server, or in the request's space.
@@ -52,6 +56,11 @@ func (g *Handlers) showPlugins(c *edge.Call, status int, p *rulesPage, f *web.Fo
 	if p.Basics, err = g.builder.Basics(c); err != nil {
 		return err
 	}
+	if p.Opinion == nil {
+		if p.Opinion, err = g.models.Opinion(c); err != nil {
+			return err
+		}
+	}
 
 	cards = slices.DeleteFunc(cards, func(card ruleCard) bool { // the policies are among the everyday choices
 		return card.Learned() && (card.Rule == nil || card.Rule.SuspendedUntil.IsZero())
@@ -68,7 +77,7 @@ func (g *Handlers) showPlugins(c *edge.Call, status int, p *rulesPage, f *web.Fo
 		return p.Basics.Shows(c.Slug(), card.RuleView) || (card.SetsHoldMode() && !g.HasForum(c.Context()))
 	})
 	return g.Render(c, status, "plugins.html",
-		web.View{Title: "Rules", Assets: []string{"rules.css"}, Errors: f, Data: p})
+		web.View{Title: "Rules", Assets: []string{"rules.css", "models.css"}, Errors: f, Data: p})
 }
 
 // pluginCards lists the plugins by name, with their rules in the request's space.

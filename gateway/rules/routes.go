@@ -5,6 +5,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
+	"ticketing/gateway/models"
 )
 
 // Routes returns the routes that this package serves.
@@ -127,6 +128,10 @@ func (g *Handlers) pageRoutes() []edge.Route {
 			Timeout: edge.ImportExpiry},
 		{Method: "POST", Pattern: "/moderation/rules/try", Form: g.TryCommentForm, Page: true, Access: edge.Moderator,
 			Where: edge.InQuery, Audit: edge.NotAudited, Class: edge.Reads, Limit: edge.RuleLimit},
+		{Method: "POST", Pattern: models.OpinionPath, Form: g.OpinionForm, Page: true, Access: edge.Operator,
+			RecentAuth: true, Audit: "model.save", Timeout: models.RequestTimeout},
+		{Method: "POST", Pattern: models.OpinionTrialPath, Form: g.OpinionTrialForm, Page: true, Access: edge.Operator,
+			RecentAuth: true, Audit: edge.NotAudited, Limit: edge.RuleLimit, Timeout: models.RequestTimeout},
 		{Method: "GET", Pattern: "/plugins", Handler: g.PluginsPage, Page: true, Access: edge.Operator},
 		{Method: "POST", Pattern: "/plugins", Form: g.UploadForm, Page: true, Access: edge.Operator,
 			RecentAuth: true, Audit: "plugin.upload", Class: edge.Uploads,

@@ -81,7 +81,7 @@ var onlyEnglish = map[string]bool{
 	"import.html": true, "import_undo.html": true, "imports.html": true,
 	"admin_policies.html": true, "policy_edit.html": true, "security.html": true,
 	"sso.html": true, "sso_apps.html": true, "sso_edit.html": true, "sso_test.html": true,
-	"model_edit.html": true, "model_trial.html": true, "models.html": true,
+	"model_edit.html": true, "model_trial.html": true, "models.html": true, "second_opinion.html": true,
 	"rule_cards.html": true, "rule_settings.html": true, "script_editor.html": true, "script_new.html": true,
 	"plugin_history.html": true, "plugin_lists.html": true, "plugin_logs.html": true, "plugin_resume.html": true,
 	"plugin_try.html": true, "plugins.html": true, "programs.html": true, "replay.html": true, "webhook.html": true,

@@ -146,6 +146,40 @@ func TestExternalModelInBrowser(t *testing.T) {
 	b.calm()
 }
 
+// An operator turns on the second opinion without leaving the Rules page.
+func TestSecondOpinionInBrowser(t *testing.T) {
+	t.Parallel()
+	model := fakemodel.Start(t)
+	s := serve(t, t.TempDir())
+	ada, post := thread(t, s, "ada")
+	op := s.operator()
+	comments := "/api/posts/" + post + "/comments"
+	id := ada.must(t, 201, "POST", comments, map[string]string{"text": "You are a stupid idiot"}).str("id")
+	until(t, ada, comments+"/"+id, "held")
+	decide := fmt.Sprint("/api/tickets/", openTicket(t, op, id)["id"], "/decide")
+	op.must(t, 200, "POST", decide, map[string]string{"outcome": "reject"})
+	until(t, ada, comments+"/"+id, "rejected")
+
+	b := s.open(t)
+	b.signIn(operatorEmail, operatorPassword)
+	b.visit("/plugins")
+	b.press("#opinion-setup > summary")
+	b.fill("url", model.URL+"/v1")
+	b.fill("secret", modelKey)
+	b.review("opinion-setup")
+	b.press("#opinion-provider button")
+	b.shows("#second-opinion", "What leaves your server")
+	b.hidesModelKey()
+
+	b.press("#trial-start")
+	b.shows("#trial-result", "1 of 1 decision")
+	b.review("opinion-trial")
+	b.press("#opinion-on button")
+	b.shows("#second-opinion", "calls today")
+	b.review("opinion-on")
+	b.calm()
+}
+
 // A model holds a published comment after its author's page was rendered, but before the event stream connects.
 func TestHoldBeforeTheStreamConnects(t *testing.T) {
 	t.Parallel()
