@@ -109,6 +109,19 @@ func (g *Handlers) Opinion(c *edge.Call) (*Opinion, error) {
 	return o, nil
 }
 
+// Unanswered counts the content that the rules decided alone because the model failed or gave no usable answer. The
+// card reports the content beyond the budget separately.
+func (o *Opinion) Unanswered() (n uint64) {
+	for result, count := range o.Saved.Status.Results {
+		switch result {
+		case domain.ModelViolation, domain.ModelClean, domain.ModelDropped, domain.ModelFailedBudget:
+		default:
+			n += count
+		}
+	}
+	return n
+}
+
 // sortEndpoints finds the card's endpoint, and the enabled ones that compete with it for content.
 func (o *Opinion) sortEndpoints(all []domain.ModelEndpoint) {
 	for _, e := range all {

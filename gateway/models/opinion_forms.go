@@ -138,6 +138,8 @@ func (g *Handlers) checkProvider(c *edge.Call, draft domain.ModelDraft) (notice 
 		return "opinion-strict", nil
 	case answer.Verdict == domain.ModelClean, answer.Failure == domain.ModelFailedBudget:
 		return "opinion-on", nil // a used-up budget must not block the form that raises it
+	case answer.Failure == domain.ModelFailedTimeout:
+		answer.Rationale += " A model that has just started is slower, so try again, or use a faster one."
 	}
 	return "", domain.Errorf(domain.Conflict, "The model did not answer a test sentence, so nothing was changed. %s",
 		cmp.Or(answer.Rationale, "The model gave no usable answer."))

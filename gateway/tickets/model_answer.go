@@ -18,3 +18,10 @@ func (v *reviewView) ModelAnswer() *domain.ModelAnswer {
 	}
 	return nil
 }
+
+// HasModelReason reports whether a language model has found a violation and said why. The ticket then shows the answer
+// without a click, because its summary says only that a model flagged the content.
+func (v *reviewView) HasModelReason() bool {
+	answer := v.ModelAnswer()
+	return answer != nil && answer.Verdict == domain.ModelViolation && answer.Rationale != ""
+}

@@ -150,9 +150,10 @@
     xhr.send(new FormData(upload));
   });
 
-  // A form that backtests its change takes a few seconds.
+  // A form that backtests its change, or that waits for a model, takes a few seconds.
   document.addEventListener("submit", (e) => {
-    if (e.defaultPrevented || !e.target.elements.backtest || !e.submitter || e.submitter.formTarget) return;
+    const slow = e.target.elements.backtest || e.target.hasAttribute("data-slow");
+    if (e.defaultPrevented || !slow || !e.submitter || e.submitter.formTarget) return;
     e.submitter.setAttribute("aria-busy", "true");
     addEventListener("pageshow", () => e.submitter.removeAttribute("aria-busy"), {once: true});
   });

@@ -88,8 +88,9 @@ func TestStorySecondOpinionFromItsCard(t *testing.T) {
 
 	rude := o.Comment(o.Member("cyd"), topic.ID, "Go back to your marmalade")
 	assert.Equal(t, "after a violation", o.awaitAnswer(rude.ID).Status, domain.Held)
-	o.Follow(o.Operator.Token(), "GET", "/queue/"+o.TicketAbout(rude.ID).ID.String(), "").
+	ticket := o.OpenForm(o.Operator, "/queue/"+o.TicketAbout(rude.ID).ID.String(), "").
 		WantText(200, "violation", fakemodel.Rationale, opinionName)
+	assert.Contains(t, "the verdict is unfolded", ticket.Body, `id="why" open`)
 	for _, r := range o.fake.Requests() {
 		assert.Equal(t, "the key", r.Key, "sk-bread")
 		assert.Contains(t, "the policy", r.System, "No <b>recipes</b> with jam.", "phone number")
@@ -104,8 +105,10 @@ func TestStorySecondOpinionFromItsCard(t *testing.T) {
 	assert.Equal(t, "an insult while the model is down", o.awaitAnswer(insult).Status, domain.Held)
 	o.TicketAbout(insult)
 	o.Until("the error is reported", func() bool { return o.saved().Status.LastError != "" })
+	o.Until("both failures are counted", func() bool { return o.saved().Status.Results[domain.ModelFailedError] == 2 })
 
-	o.form("opinion-off").WantText(200, "The last call failed").Submit(opinionForm).WantText(200, "Second opinion Off")
+	o.form("opinion-off").WantText(200, "The last call failed", "without a verdict 2").
+		Submit(opinionForm).WantText(200, "Second opinion Off")
 	o.form("opinion-remove").Submit("/moderation/models/delete?back=/plugins").WantText(200, "Set up a second opinion")
 }
 
@@ -167,6 +170,10 @@ func TestSecondOpinionStaysOffUnlessItsProviderWorks(t *testing.T) {
 		page := o.turnOn("dailyBudget", "70").WantText(409, want, "Second opinion Off")
 		assert.Equal(t, "the typed budget", page.Fields.Get("dailyBudget"), "70")
 	}
+	o.fake.Script(func(fakemodel.Request) fakemodel.Reply { return fakemodel.Reply{Wait: t.Context().Done()} })
+	must(o.Operator.ChangeModel(o.Ctx, client.ModelChange{Name: opinionName, TimeoutSeconds: new(1)}))
+	o.turnOn().WantText(409, "did not respond in time", "try again")
+	must(o.Operator.ChangeModel(o.Ctx, client.ModelChange{Name: opinionName, TimeoutSeconds: new(30)}))
 	o.turnOn("dailyBudget", "many").WantText(400, "The daily budget must be from 1")
 	assert.Equal(t, "on", o.saved().Enabled, false)
 
@@ -250,7 +257,7 @@ func TestSecondOpinionKeepsOtherSettings(t *testing.T) {
 
 	o.setGuidelines("No recipes with jam.")
 	assert.Lacks(t, "the policy before its update", o.saved().Policy, "jam")
-	o.form("opinion-policy").Submit(opinionForm).WantText(200, "with your community guidelines").LacksText("Update the")
+	o.form("opinion-policy").Submit(opinionForm).WantText(200, "with your guidelines").LacksText("Update the")
 	assert.Contains(t, "the updated policy", o.saved().Policy, "jam")
 
 	want := must(o.Operator.ChangeModel(o.Ctx, client.ModelChange{
