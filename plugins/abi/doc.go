@@ -437,6 +437,9 @@
 // An entry that has only punctuation and symbols does not match their plain forms: ！ does not match "!",
 // and № does not match "no". A listed "!" matches both.
 //
+// An entry that mixes full-width and ASCII letters, and contains U+206F, matches only letters of the same widths. The
+// server adds that invisible character to such an entry when it is new in a list.
+//
 // # Regular expressions
 //
 // Regular expressions use Go's RE2 syntax. They run on the first 64 KiB of the field, without folding. If several

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"ticketing/internal/rules/conditions"
+	"ticketing/internal/text/words"
 )
 
 // identifierSearch compiles a leaf about the author's handle or ID. These are not folded like words, because two
@@ -12,7 +13,7 @@ import (
 func (c *ruleCompiler) identifierSearch(path string, n *conditions.Node, s search) (search, error) {
 	entries, err := c.entriesOf(path, n)
 	for _, entry := range entries {
-		s.entries = append(s.entries, conditions.IdentifierOf(n.Field, entry))
+		s.entries = append(s.entries, conditions.IdentifierOf(n.Field, words.WithoutWidthMarks(entry)))
 	}
 	slices.Sort(s.entries)
 	s.kind = searchIdentifier

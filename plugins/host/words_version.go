@@ -12,7 +12,9 @@ import (
 // node of an earlier release could not replay decisions that use a newer one.
 func (h *Host) wordsVersion() words.Version {
 	switch {
-	case h.opts.Format == nil || h.opts.Format() >= domain.Format10:
+	case h.opts.Format == nil || h.opts.Format() >= domain.Format11:
+		return words.V7
+	case h.opts.Format() >= domain.Format10:
 		return words.V6
 	case h.opts.Format() >= domain.Format9:
 		return words.V5

@@ -27,8 +27,10 @@ const (
 	V5 Version = 5
 	// V6 folds to the same text as V3, but does not widen an entry that has only punctuation. See punctuation.go.
 	V6 Version = 6
+	// V7 folds to the same text as V3, and lets an entry require the widths of its letters. See as_typed.go.
+	V7 Version = 7
 	// Newest is the default: the zero Version, and the zero value of every type here, behave like it.
-	Newest = V6
+	Newest = V7
 )
 
 func (v Version) before(other Version) bool { return v != 0 && v < other }

@@ -37,7 +37,7 @@ func (s Set) Add(f *Folder, entry string) bool {
 	if len(x.Text) == 0 {
 		return false
 	}
-	t := entryTraits(f.version, &x, inCapitals(entry))
+	t := entryTraits(f.version, entry, &x, inCapitals(entry))
 	same := s[string(x.Text)]
 	if len(same) < MaxEnding && !slices.ContainsFunc(same, func(o traits) bool { return slices.Equal(o, t) }) {
 		s[string(x.Text)] = append(same, t)

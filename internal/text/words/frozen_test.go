@@ -33,6 +33,7 @@ func TestVersionsNeverChange(t *testing.T) {
 		V2:     "cef482d28ce8d1bd199b84f1",
 		V3:     "09e15fcb8f83139f2732e474",
 		V6:     "3a636a2f23f35df466dd6fdb",
+		V7:     "e49069c104ab1e13910e20b2",
 	} {
 		t.Run(fmt.Sprint(v), func(t *testing.T) {
 			t.Parallel()

@@ -32,7 +32,7 @@ func lettersOf(v Version) *letterTable {
 	case v.before(V6):
 		return lettersV3()
 	}
-	return lettersV6()
+	return lettersV6() // V7 differs only in characters beyond the table
 }
 
 func newLetterTable(v Version) *letterTable {

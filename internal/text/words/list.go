@@ -64,7 +64,7 @@ func (l *List) Add(set, number int, spelled string, domain bool) error {
 		w.flags |= hasSpace
 	}
 	if !l.version.before(V3) {
-		w.traits = l.internTraits(entryTraits(l.version, &l.entry, domain || inCapitals(s)))
+		w.traits = l.internTraits(entryTraits(l.version, s, &l.entry, domain || inCapitals(s)))
 	}
 
 	l.own.add(w, text)

@@ -161,7 +161,7 @@ func plainLook(v Version, r rune) rune {
 // Word returns a listed word in the form that Reveal produces.
 func (d *Disguise) Word(f *Folder, spelled string) string {
 	f.Fold(&f.scratch, spelled)
-	if keepsForm(f.version, &f.scratch) {
+	if keepsForm(f.version, &f.scratch) || keepsWidths(f.version, spelled) {
 		return spelled
 	}
 	return string(d.append(nil, &f.scratch))

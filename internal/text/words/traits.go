@@ -18,6 +18,8 @@ const (
 	marked                        // an s that was part of ß, or a Greek vowel that had an accent
 	flagEnd                       // the second half of a flag
 	arabicDigit                   // some of them look like Latin letters, see [Disguise]
+
+	notFullWidth = flagEnd // only in the traits of an entry, which have no other use for this bit
 )
 
 // Styles of characters that fold into letters or digits but do not read as part of an ordinary word. A word may start
@@ -29,7 +31,7 @@ const (
 	styleSymbol                           // ™, ℹ, №, keycaps
 
 	// Since V6, punctuation that folds into other punctuation has a style too. These styles end no word.
-	styleWidth       // ！ and ｡
+	styleWidth       // ！ and ｡, and since V7 full-width letters
 	styleTypographic // ’, –, … and ‼
 
 	styles trait = 7 << 5
@@ -114,7 +116,7 @@ const maxCompared = 64
 // entryTraits returns the traits that a text is compared with: one for each byte of the folded entry, without white
 // space. Here, marked means that the text may have the mark. If anyMark is set, it may have every mark. A
 // style means that the text must have that style.
-func entryTraits(v Version, entry *Folded, anyMark bool) (out traits) {
+func entryTraits(v Version, spelled string, entry *Folded, anyMark bool) (out traits) {
 	compared := dotless | capitalI | marked
 	if keepsForm(v, entry) {
 		compared |= styles
@@ -138,6 +140,10 @@ func entryTraits(v Version, entry *Folded, anyMark bool) (out traits) {
 		if t != 0 {
 			out.set(n-utf8.RuneLen(r), n, t)
 		}
+	}
+
+	if keepsWidths(v, spelled) {
+		return requireWidths(out, entry)
 	}
 	return out
 }
@@ -173,6 +179,9 @@ func agrees[T string | []byte](entry traits, text T, of traits, start, end int) 
 			return false
 		}
 		if want&styles != 0 && want&styles != got&styles {
+			return false
+		}
+		if want&notFullWidth != 0 && got&styles == styleWidth {
 			return false
 		}
 		n++

@@ -121,5 +121,8 @@ func foldClusterBy(v Version, s string) foldedCluster {
 	if style == 0 && !v.before(V6) {
 		style = punctuationStyle(firstRune(s, 0), firstRune(folded, 0))
 	}
+	if isFullWidthLetter(firstRune(s, 0)) && !v.before(V7) {
+		style = styleWidth
+	}
 	return foldedCluster{string(folded), style | distinctionsOf(plain), !bytes.Equal(folded, old)}
 }
