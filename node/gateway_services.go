@@ -73,6 +73,7 @@ func (n *Node) Services() gateway.Services {
 		RuleEditor:   rollout.NewEditor(n.spaces),
 		RuleTester:   n.previews,
 		Backtester:   n.deployments,
+		ListMatcher:  n.deployments,
 		RuleDebugger: rollout.NewDebugger(n.rules, n.host),
 		Scripts:      n.scripts,
 		Deployments:  n.deployments,

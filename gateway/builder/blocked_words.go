@@ -172,7 +172,9 @@ func boxText(entries []string) string {
 }
 
 // singleSpaced returns an entry as the box shows it. Matching treats all white space alike.
-func singleSpaced(entry string) string { return strings.Join(strings.Fields(entry), " ") }
+func singleSpaced(entry string) string {
+	return strings.Join(lists.AsTyped(strings.Fields(entry)), " ")
+}
 
 // wordChanges compares two texts of the box. A line of the first text is one stored entry, and stays as it is.
 func wordChanges(before, after string) (added []string, removed map[string]bool, _ error) {
@@ -235,7 +237,7 @@ func checkWord(entry string) error {
 
 // changeBlockedWords creates the rule with its first word, and deletes it with its last.
 func (s *ruleSet) changeBlockedWords(added []string, removed map[string]bool) error {
-	present := s.blockedWords()
+	present := lists.AsTyped(s.blockedWords())
 	added = slices.DeleteFunc(slices.Clone(added), func(word string) bool { return slices.Contains(present, word) })
 	if len(present) == 0 {
 		s.addBlockedWordsRule()

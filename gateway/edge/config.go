@@ -73,6 +73,7 @@ type Services struct {
 	Previews     domain.RulePreviewService
 	RuleTester   RuleTester   // nil: comments cannot be tried
 	Backtester   Backtester   // nil: pages save changes without a backtest
+	ListMatcher  ListMatcher  // nil: a list's backtest names no entries
 	RuleDebugger RuleDebugger // nil: decisions cannot become tests
 	Scripts      domain.ScriptService
 	Logos        domain.LogoSource

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"ticketing/domain"
+	"ticketing/internal/text/lists"
 )
 
 // RuleTester runs all rules that apply in a space, without side effects. The caller checks permissions.
@@ -25,6 +26,13 @@ type Backtester interface {
 	// BacktestBeforeSaving is like Backtest, but has less time, and no other backtest cancels it.
 	BacktestBeforeSaving(ctx context.Context, by domain.Principal, space string,
 		d *domain.DryRun) (domain.DryRunResult, error)
+}
+
+// A ListMatcher finds the entries of a list that match published content.
+type ListMatcher interface {
+	// MatchList searches the recent content of a space for stored words or domains. The result quotes the content, so
+	// it is Forbidden for anyone but a moderator.
+	MatchList(ctx context.Context, by domain.Principal, space, kind string, entries []string) (*lists.Matches, error)
 }
 
 // RuleDebugger reproduces a rule's part in a past decision. Its results can quote the content, so the caller checks

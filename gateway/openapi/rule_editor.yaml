@@ -279,7 +279,7 @@ components:
             versions: {type: array, items: {$ref: '#/components/schemas/ListVersion'}, description: 'Newest first. Included only when a single list is read.'}
             usedBy: {type: array, items: {$ref: '#/components/schemas/ListUse'}, description: Included only when a single list is read.}
             refused: {type: array, items: {$ref: '#/components/schemas/ListNote'}, description: The first 100 entries that were skipped when saving.}
-            warnings: {type: array, items: {$ref: '#/components/schemas/ListNote'}, description: Saved entries that may not match as intended.}
+            warnings: {type: array, items: {$ref: '#/components/schemas/ListNote'}, description: 'Saved entries that may not match as intended, and the first of each kind of skipped ad blocker rule, with their count.'}
     NamedLists:
       type: object
       required: [items]

@@ -96,7 +96,7 @@ components:
             added: {type: integer, minimum: 0}
             removed: {type: integer, minimum: 0}
             refused: {type: array, items: {$ref: '#/components/schemas/ListNote'}, description: The first 100 entries that were skipped.}
-            warnings: {type: array, items: {$ref: '#/components/schemas/ListNote'}, description: 'Entries that may not match as intended, such as `a*b`.'}
+            warnings: {type: array, items: {$ref: '#/components/schemas/ListNote'}, description: 'Entries that may not match as intended, such as `a*b`, and the first of each kind of skipped ad blocker rule, with their count.'}
             etag: {type: string, description: The rule's ETag.}
     ListNote:
       type: object

@@ -33,9 +33,9 @@ func (g *Handlers) GetConditions(c *edge.Call) error {
 }
 
 func sendConditions(c *edge.Call, r *domain.Rule) error {
-	out := api.Conditions{Enabled: !r.Active.IsZero(), Config: configOf(r.Config), ETag: etagOf(r.Changed)}
+	out := api.Conditions{Enabled: !r.Active.IsZero(), Config: typedConfig(r.Config), ETag: etagOf(r.Changed)}
 	if r.Shadow != nil {
-		out.Shadow = configOf(r.Shadow.Config)
+		out.Shadow = typedConfig(r.Shadow.Config)
 	}
 	c.SetETag(r.Changed)
 	return c.Reply(http.StatusOK, &out)
@@ -61,6 +61,11 @@ func (g *Handlers) PutConditions(c *edge.Call) error {
 	if err := normalizeConfigDomains("config", &cmd.Config, r.Config); err != nil {
 		return err
 	}
+	draft := domain.SetRule{Config: cmd.Config}
+	if err := g.markNewWords(c, &draft, &r); err != nil {
+		return err
+	}
+	cmd.Config = draft.Config
 	if r, err = g.saveConditions(c, cmd); err != nil {
 		return err
 	}

@@ -54,16 +54,20 @@ func (g *Handlers) DryRun(c *edge.Call) error {
 		return domain.InvalidField("lists", "A dry run can change at most %d lists.", domain.MaxNamedLists)
 	}
 
-	if err := normalizeDraftRules(c, in.Rules); err != nil {
+	if err := g.normalizeDraftRules(c, in.Rules); err != nil {
 		return err
 	}
 	for i := range in.Lists {
 		l := &in.Lists[i]
-		read, err := listParser{kind: l.Kind, limit: listLimit(c, domain.MaxNamedList)}.parse("lists", l.Text)
+		before, err := g.currentEntries(c, l.Name)
 		if err != nil {
 			return err
 		}
-		l.Text = string(domain.ListText(read.Entries))
+		read, err := listParser{l.Kind, listLimit(c, domain.MaxNamedList), false, before}.parse("lists", l.Text)
+		if err != nil {
+			return err
+		}
+		l.Text = string(domain.ListText(storedEntries(l.Kind, read.Entries, before)))
 	}
 
 	if problems := g.uploadProblems(c, in.Rules); len(problems) > 0 {
@@ -99,7 +103,7 @@ func (g *Handlers) uploadProblems(c *edge.Call, rules []domain.DraftRule) []doma
 }
 
 // normalizeDraftRules checks and normalizes rules as PutRule does.
-func normalizeDraftRules(c *edge.Call, rules []domain.DraftRule) error {
+func (g *Handlers) normalizeDraftRules(c *edge.Call, rules []domain.DraftRule) error {
 	set, err := c.Rules().RuleSet(c.Context())
 	if err != nil {
 		return domain.Wrap("gateway.DryRun", err)
@@ -118,7 +122,11 @@ func normalizeDraftRules(c *edge.Call, rules []domain.DraftRule) error {
 		}
 
 		cmd := domain.SetRule{Config: r.Config}
-		if err := normalizeDomains(&cmd, web.FindRule(&set, r.Name)); err != nil {
+		current := web.FindRule(&set, r.Name)
+		if err := normalizeDomains(&cmd, current); err != nil {
+			return err
+		}
+		if err := g.markNewWords(c, &cmd, current); err != nil {
 			return err
 		}
 		r.Config = cmd.Config

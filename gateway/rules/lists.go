@@ -41,7 +41,7 @@ func (g *Handlers) ListRuleLists(c *edge.Call) error {
 		}
 		v := listOf(&all[i], len(entries))
 		if one {
-			v.Entries = edge.OrEmpty(entries)
+			v.Entries = edge.OrEmpty(lists.AsTyped(entries))
 		}
 		out.Items = append(out.Items, v)
 	}
@@ -155,6 +155,10 @@ func (g *Handlers) changeList(c *edge.Call, in *api.RuleListChange, match uint64
 	if err != nil {
 		return nil, err
 	}
+	web.CountSkipped(c, read.Skipped)
+	if !l.Allows() {
+		next = web.PruneList(c, l.Kind, next)
+	}
 	cmd := baseCommand(r)
 	cmd.Why = in.Why
 	if cmd.Config, err = g.withList(c, config, l, next); err != nil {
@@ -205,16 +209,17 @@ func listLimit(c *edge.Call, serverWide lists.Limit) lists.Limit {
 
 // listParser parses the entries that a request sends.
 type listParser struct {
-	kind  string
-	limit lists.Limit
-	skip  bool // invalid lines are not an error
+	kind   string
+	limit  lists.Limit
+	skip   bool     // invalid lines are not an error
+	stored []string // the entries of the list so far
 }
 
 // parse reports errors as those of a form field.
 func (p listParser) parse(field, text string) (*lists.List, error) {
 	parse := p.limit.Words
 	if p.kind == ruleconfig.Domains {
-		parse = p.limit.Domains
+		parse = func(text string) *lists.List { return p.limit.EditedDomains(text, p.stored) }
 	}
 	switch read := parse(text); {
 	case read.Invalid > 0 && !p.skip:
@@ -230,30 +235,31 @@ func (p listParser) parse(field, text string) (*lists.List, error) {
 // applyListChange applies a change to the entries of a list, and also returns the parsed text of the change.
 func applyListChange(in *api.RuleListChange, kind string, before []string, limit lists.Limit) ([]string, *lists.List, error) {
 	text := strings.Join(in.Entries, "\n")
-	read, err := listParser{kind, limit, in.Skip}.parse("entries", text)
+	read, err := listParser{kind, limit, in.Skip, before}.parse("entries", text)
 	if err != nil {
 		return nil, nil, err
 	}
 	var next []string
+	typed := lists.AsTyped(before)
 	switch in.Mode {
 	case "add":
-		next = union(before, read.Entries)
+		next = union(typed, read.Entries)
 	case "remove": // also match entries verbatim, because older releases normalized less
 		has := setOf(read.Entries)
 		for _, e := range in.Entries {
 			has[strings.TrimSpace(e)] = true
 		}
-		next = slices.DeleteFunc(slices.Clone(before), func(e string) bool { return has[e] })
+		next = slices.DeleteFunc(typed, func(e string) bool { return has[e] })
 	case "replace":
 		if len(read.Entries) == 0 && strings.TrimSpace(text) != "" {
 			return nil, nil, domain.InvalidField("entries", "Nothing was saved: %s.",
-				cmp.Or(firstNotes(read), "no line contains an entry"))
+				cmp.Or(firstNotes(read), whyEmpty(read)))
 		}
 		next = read.Entries
 	default:
 		return nil, nil, domain.InvalidField("mode", "The mode must be add, remove or replace.")
 	}
-	return edge.OrEmpty(next), read, nil
+	return edge.OrEmpty(storedEntries(kind, next, before)), read, nil
 }
 
 // union returns the entries of a list, followed by those of another that it lacks.
@@ -273,6 +279,14 @@ func firstNotes(l *lists.List) string {
 		said = append(said, fmt.Sprintf("and %d more", more))
 	}
 	return strings.Join(said, "; ")
+}
+
+// whyEmpty explains why a text without invalid lines has no entries.
+func whyEmpty(l *lists.List) string {
+	if l.Skipped == (lists.Skipped{}) {
+		return "no line contains an entry"
+	}
+	return "no line blocks a whole domain"
 }
 
 func notesOf(all []lists.Note) []api.ListNote {
@@ -328,13 +342,7 @@ func listStore(c *edge.Call) ruleconfig.ListStore {
 
 // storeLongLists moves long lists out of the configs that exceed [domain.MaxRuleConfig].
 func (g *Handlers) storeLongLists(c *edge.Call, cmd *domain.SetRule) (err error) {
-	configs := []*[]byte{&cmd.Config}
-	for _, of := range []*domain.Candidate{cmd.Shadow, cmd.Canary} { // normalizeDomains has copied them
-		if of != nil {
-			configs = append(configs, &of.Config)
-		}
-	}
-	for _, config := range configs {
+	for _, config := range configsOf(cmd) {
 		*config, err = ruleconfig.StoreLongLists(*config, listStore(c))
 		if err != nil {
 			return err

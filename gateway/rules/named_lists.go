@@ -9,6 +9,7 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
+	"ticketing/internal/text/lists"
 )
 
 func namedListOf(l *domain.NamedList, called func(domain.ID) string) api.NamedList {
@@ -79,7 +80,7 @@ func (g *Handlers) requestedList(c *edge.Call) (out api.NamedList, err error) {
 		return out, err
 	}
 	out = namedListOf(&l, g.NameLookup(c))
-	out.Entries, out.UsedBy = entries, edge.OrEmpty(out.UsedBy)
+	out.Entries, out.UsedBy = lists.AsTyped(entries), edge.OrEmpty(out.UsedBy)
 	return out, nil
 }
 
@@ -120,8 +121,14 @@ func (g *Handlers) PutNamedList(c *edge.Call) error {
 	if cmd.IfMatch, err = requiredMatch(c, old.Version); err != nil {
 		return err
 	}
+	var before []string
+	if old.Version > 0 {
+		if _, before, err = g.listEntries(c, &old, ""); err != nil {
+			return err
+		}
+	}
 	replace := &api.RuleListChange{Mode: "replace", Entries: in.Entries, Skip: in.Skip}
-	entries, read, err := applyListChange(replace, in.Kind, nil, listLimit(c, domain.MaxNamedList))
+	entries, read, err := applyListChange(replace, in.Kind, before, listLimit(c, domain.MaxNamedList))
 	if err != nil {
 		return err
 	}

@@ -3,6 +3,7 @@ package rules
 import (
 	"fmt"
 	"net/http"
+	"net/url"
 	"slices"
 	"strings"
 
@@ -10,6 +11,7 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
+	"ticketing/internal/rules/ruleconfig"
 	"ticketing/internal/text/lists"
 )
 
@@ -106,19 +108,20 @@ func (g *Handlers) CreateListForm(c *edge.Call, f *edge.Form) error {
 
 // entries returns the entries that a form asks for: those of the text area, followed by those of the file.
 func (in *namedListForm) entries(c *edge.Call, f *edge.Form, stored []string) (entries []string, _ error) {
-	p := listParser{in.Kind, listLimit(c, domain.MaxNamedList), in.Skip}
+	p := listParser{in.Kind, listLimit(c, domain.MaxNamedList), in.Skip, stored}
 	if !in.HadFile || !in.Replace {
 		typed, err := p.parse("entries", in.Text)
 		if err != nil {
 			return nil, err
 		}
+		web.CountSkipped(c, typed.Skipped)
 		entries = typed.Entries
 		if in.Long {
-			entries = union(stored, entries)
+			entries = union(lists.AsTyped(stored), entries)
 		}
 	}
 	if !in.HadFile {
-		return entries, nil
+		return storedEntries(in.Kind, entries, stored), nil
 	}
 	text, err := uploadedList(f)
 	if err != nil {
@@ -129,9 +132,17 @@ func (in *namedListForm) entries(c *edge.Call, f *edge.Form, stored []string) (e
 		return nil, err
 	}
 	if len(file.Entries) == 0 {
-		return nil, domain.InvalidField("file", "The file contains no entries.")
+		return nil, noEntriesIn(file)
 	}
-	return union(entries, file.Entries), nil
+	web.CountSkipped(c, file.Skipped)
+	return storedEntries(in.Kind, union(entries, file.Entries), stored), nil
+}
+
+func noEntriesIn(file *lists.List) error {
+	if file.Skipped == (lists.Skipped{}) {
+		return domain.InvalidField("file", "The file contains no entries.")
+	}
+	return domain.InvalidField("file", "The file contains no entries, because none of its rules blocks a whole domain.")
 }
 
 // NamedListPage shows a list for editing, with the rules that use it and its versions.
@@ -157,14 +168,15 @@ func (g *Handlers) showNamedList(c *edge.Call, status int, sent *edge.Form, f *w
 		p.Form.Text = ""
 		p.Form.Long = true
 	} else if l.Kind == domain.ListWords {
-		p.Warnings = lists.Words(p.Form.Text).Warned
+		p.Warnings = lists.WordWarnings(entries)
 	}
 	if sent != nil && sent.Values.Has("entries") {
 		p.Form = readListForm(sent, f)
 	}
 	p.Form.Kind = l.Kind
-	return g.Render(c, status, "named_list.html",
-		web.View{Title: l.Name, Quoted: true, Errors: f, Data: &p})
+	view := web.View{Title: l.Name, Quoted: true, Errors: f, Data: &p}
+	offerUndo(c, &view, namedListsPath+"/"+l.Name, "restore")
+	return g.Render(c, status, "named_list.html", view)
 }
 
 // NamedListForm saves a list, restores one of its versions, or deletes it.
@@ -173,15 +185,12 @@ func (g *Handlers) NamedListForm(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	next := namedListsPath + "/" + name
-	notice := "list-saved"
+	var saved domain.NamedList
 	match, err := edge.FormVersion(f)
 	if err == nil && f.Get("delete") != "" {
-		next = namedListsPath
-		notice = "deleted"
 		err = g.deleteNamedList(c, match)
 	} else if err == nil {
-		err = g.editNamedList(c, f, match)
+		saved, err = g.editNamedList(c, f, match)
 	}
 	if domain.KindOf(err) == domain.Precondition {
 		err = domain.Errorf(domain.Precondition, staleList)
@@ -192,26 +201,42 @@ func (g *Handlers) NamedListForm(c *edge.Call) error {
 			return g.showNamedList(c, status, f, fs)
 		})
 	}
-	return web.RedirectWithFlash(c, next+web.InSpace(c.Slug()), notice)
+
+	if f.Get("delete") != "" {
+		return web.RedirectWithFlash(c, namedListsPath+web.InSpace(c.Slug()), "deleted")
+	}
+	return redirectToSavedList(c, namedListsPath+"/"+name, url.Values{}, match, saved.Version)
 }
 
-func (g *Handlers) editNamedList(c *edge.Call, f *edge.Form, match uint64) error {
+func (g *Handlers) editNamedList(c *edge.Call, f *edge.Form, match uint64) (domain.NamedList, error) {
 	l, err := g.namedList(c)
 	if err != nil {
-		return err
+		return l, err
 	}
 	cmd := domain.SaveNamedList{Name: l.Name, Kind: l.Kind, Description: l.Description, IfMatch: match}
 	_, entries, err := g.listEntries(c, &l, f.Get("restore"))
-	if err == nil && f.Get("restore") == "" {
-		in := readListForm(f, nil)
-		in.Kind = l.Kind
-		cmd.Description = in.Description
-		entries, err = in.entries(c, f, entries)
+	if err != nil {
+		return l, err
 	}
-	if err == nil {
-		_, err = g.saveNamedList(c, cmd, entries)
+	if f.Get("restore") != "" {
+		return g.saveNamedList(c, cmd, entries)
 	}
-	return err
+
+	in := readListForm(f, nil)
+	in.Kind = l.Kind
+	cmd.Description = in.Description
+	if entries, err = in.entries(c, f, entries); err != nil {
+		return l, err
+	}
+
+	conditions, err := g.Services.RuleEditor.Conditions(c.Context(), c.Slug())
+	if err != nil {
+		return l, domain.Wrap("gateway.editNamedList", err)
+	}
+	if !ruleconfig.AllowsByList(conditions.Config, l.Name) {
+		entries = web.PruneList(c, l.Kind, entries)
+	}
+	return g.saveNamedList(c, cmd, entries)
 }
 
 // NamedListFile returns a version of a list as a text file, which the page can import again.

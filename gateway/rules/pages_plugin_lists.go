@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
+	"strconv"
 	"strings"
 
 	"ticketing/api"
@@ -79,8 +80,9 @@ func (g *Handlers) ListsPage(c *edge.Call) error {
 }
 
 func (g *Handlers) showLists(c *edge.Call, status int, p *listsPage, f *web.FormErrors) error {
-	return g.Render(c, status, "plugin_lists.html",
-		web.View{Title: "Lists: " + p.Title(), Tab: "plugins", Wide: true, Errors: f, Data: p})
+	view := web.View{Title: "Lists: " + p.Title(), Tab: "plugins", Wide: true, Errors: f, Data: p}
+	offerUndo(c, &view, "/plugins/"+p.Name+"/history", "generation")
+	return g.Render(c, status, "plugin_lists.html", view)
 }
 
 // listsPage loads the list that the URL or the form selects, or else the rule's first list.
@@ -121,7 +123,7 @@ func (g *Handlers) listsPage(c *edge.Call, f *edge.Form) (*listsPage, error) {
 		p.Text = ""
 		p.Long = true
 	} else if p.List.Kind == ruleconfig.Words {
-		p.Warnings = lists.Words(p.Text).Warned
+		p.Warnings = lists.WordWarnings(entries)
 	}
 	return p, nil
 }
@@ -154,10 +156,9 @@ func (g *Handlers) ListsForm(c *edge.Call, f *edge.Form) error {
 	if err == nil {
 		name, _ := c.UserValue("name").(string)
 		query := url.Values{"list": {done.List}, "kind": {done.Kind}}
-		if c.Space != nil {
-			query.Set("space", c.Slug())
-		}
-		return web.RedirectWithFlash(c, "/plugins/"+name+"/lists?"+query.Encode(), "list-saved")
+		before, _ := edge.FormVersion(f) // saveList has checked both
+		after, _ := strconv.ParseUint(strings.Trim(done.ETag, `"`), 10, 64)
+		return redirectToSavedList(c, "/plugins/"+name+"/lists", query, before, after)
 	}
 	return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error {
 		p, err := g.listsPage(c, f)
@@ -235,7 +236,8 @@ func listChange(f *edge.Form) (in *api.RuleListChange, field string, err error) 
 			in.Mode = "replace"
 		}
 	}
-	if field != "entries" && strings.TrimSpace(text) == "" {
+	testsAsItIs := field == "more" && slices.Contains(f.Values["backtest"], "only")
+	if field != "entries" && !testsAsItIs && strings.TrimSpace(text) == "" {
 		return nil, "", domain.InvalidField(field, "Enter one entry per line, or choose a file.")
 	}
 	in.Entries = []string{text}

@@ -50,7 +50,7 @@ func (g *Handlers) ListRevisions(c *edge.Call) error {
 			Why:        r.Why,
 			Active:     r.Digest,
 			Version:    r.Version,
-			Config:     configOf(r.Config),
+			Config:     typedConfig(r.Config),
 			OnFailure:  r.OnFailure.String(),
 			Scope:      kindNames(r.Scope),
 			Shadow:     candidateOf(r.Shadow),
@@ -118,6 +118,6 @@ func (g *Handlers) restore(c *edge.Call, in api.RuleRestore, match uint64) error
 	}
 	preserveOtherSettings(r, &cmd)
 	cmd.Canary = nil // like a rollback, because it was compared with a configuration that is no longer active
-	_, err = g.change(c, cmd)
+	_, err = g.changeBack(c, cmd)
 	return err
 }

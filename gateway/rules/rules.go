@@ -12,6 +12,7 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
+	"ticketing/internal/text/words"
 )
 
 func candidateOf(c *domain.Candidate) *api.Candidate {
@@ -21,7 +22,7 @@ func candidateOf(c *domain.Candidate) *api.Candidate {
 	out := &api.Candidate{
 		Digest:     c.Digest.String(),
 		Version:    c.Version,
-		Config:     configOf(c.Config),
+		Config:     typedConfig(c.Config),
 		Share:      c.Share,
 		Auto:       c.Auto,
 		MinJudged:  c.MinJudged,
@@ -42,6 +43,11 @@ func configOf(b []byte) json.RawMessage {
 	return b
 }
 
+// typedConfig is configOf for a response, which has list entries as they were typed.
+func typedConfig(b []byte) json.RawMessage {
+	return json.RawMessage(words.WithoutWidthMarks(string(configOf(b))))
+}
+
 // kindNames converts content kinds to their API names.
 func kindNames(kinds []domain.ItemKind) []string {
 	names := make([]string, len(kinds))
@@ -58,7 +64,7 @@ func (g *Handlers) ruleOf(r *domain.Rule, versions []domain.PluginVersion) api.R
 		Name:            r.Name,
 		Version:         r.Version,
 		Trusted:         r.Trusted,
-		Config:          configOf(r.Config),
+		Config:          typedConfig(r.Config),
 		OnFailure:       r.OnFailure.String(),
 		Scope:           kindNames(r.Scope),
 		ETag:            etagOf(r.Changed),
@@ -299,7 +305,17 @@ func (g *Handlers) setRule(c *edge.Call, status int, cmd domain.SetRule) error {
 }
 
 // change applies a rule change, for both the API and the forms. It first normalizes domains and stores long lists.
-func (g *Handlers) change(c *edge.Call, cmd domain.SetRule) (set domain.RuleSet, err error) {
+func (g *Handlers) change(c *edge.Call, cmd domain.SetRule) (domain.RuleSet, error) {
+	return g.changeWith(c, cmd, g.markNewWords)
+}
+
+// changeBack is change for a config from the rule's history, whose words keep the meaning that they had.
+func (g *Handlers) changeBack(c *edge.Call, cmd domain.SetRule) (domain.RuleSet, error) {
+	return g.changeWith(c, cmd, func(*edge.Call, *domain.SetRule, *domain.Rule) error { return nil })
+}
+
+func (g *Handlers) changeWith(c *edge.Call, cmd domain.SetRule,
+	markWords func(*edge.Call, *domain.SetRule, *domain.Rule) error) (set domain.RuleSet, err error) {
 	const op = "gateway.change"
 	if cmd.Meta, err = c.Meta(); err != nil {
 		return set, err
@@ -310,6 +326,9 @@ func (g *Handlers) change(c *edge.Call, cmd domain.SetRule) (set domain.RuleSet,
 	}
 	current := web.FindRule(&set, cmd.Name)
 	if err := normalizeDomains(&cmd, current); err != nil {
+		return set, err
+	}
+	if err := markWords(c, &cmd, current); err != nil {
 		return set, err
 	}
 	if err := g.backtestChange(c, current, &cmd); err != nil {

@@ -160,6 +160,7 @@ type RuleChange struct {
 	Space  string
 	Name   string     // of what changes, for the page that asks about it
 	Action RuleAction // empty for a change of settings or entries
+	Lists  []string   // the named lists that the change starts to use
 	Draft  func() (domain.DryRun, error)
 }
 
@@ -213,6 +214,7 @@ type backtestQuestion struct {
 	Change    RuleChange
 	Requested bool // the user chose Backtest, and not the button that saves
 	Kept      edge.PreservedForm
+	List      *ListBacktest // nil unless the form saves a list
 }
 
 func (*backtestQuestion) Error() string { return "the change awaits confirmation" }
@@ -225,6 +227,7 @@ func (g *Web) askAboutBacktest(c *edge.Call, cause error) (asked bool, _ error) 
 	}
 
 	q.Kept = g.PreserveForQuestion(c)
+	q.List = g.listBacktest(c, q.Change.Space)
 	status := http.StatusConflict
 	title := "Apply this change?"
 	if q.Requested {
@@ -236,8 +239,11 @@ func (g *Web) askAboutBacktest(c *edge.Call, cause error) (asked bool, _ error) 
 
 // AnswerForm continues with the form about which a backtest's page has asked.
 func (g *Web) AnswerForm(c *edge.Call, f *edge.Form) error {
-	if f.Get("do") == "apply" {
+	switch f.Get("do") {
+	case "apply":
 		return g.ReplayAnswered(c, f.Preserved(), edge.Confirmed)
+	case "drop":
+		return g.dropSelectedEntries(c, f)
 	}
 	return g.ReplayAnswered(c, f.Preserved(), edge.Declined)
 }

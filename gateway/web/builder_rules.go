@@ -50,7 +50,32 @@ func (g *Web) BuilderRules(ctx context.Context, space string) (*BuilderRules, er
 
 // BuilderChange describes saving a space's rules, under a name.
 func (g *Web) BuilderChange(c *edge.Call, space, name string, set *BuilderRules) RuleChange {
-	return RuleChange{Space: space, Name: name, Draft: func() (domain.DryRun, error) { return g.builderDraft(c, space, set) }}
+	return RuleChange{
+		Space: space,
+		Name:  name,
+		Lists: set.addedLists(),
+		Draft: func() (domain.DryRun, error) { return g.builderDraft(c, space, set) },
+	}
+}
+
+// addedLists returns the named lists that the rules use, and the stored ones do not.
+func (s *BuilderRules) addedLists() (names []string) {
+	pinned := ruleconfig.Pins(s.Stored.Config)
+	for _, use := range s.ListUses() {
+		if _, used := pinned[use.Name]; !used && !slices.Contains(names, use.Name) {
+			names = append(names, use.Name)
+		}
+	}
+	return names
+}
+
+// encode returns the configuration to save.
+func (s *BuilderRules) encode() ([]byte, error) {
+	config, err := s.Marshal()
+	if err != nil || !ruleconfig.HasUnmarkedWords(config) {
+		return config, err
+	}
+	return ruleconfig.WithStoredWords(config, ruleconfig.InlineWords(s.Stored.Config)), nil
 }
 
 // builderDraft returns the change that saving a space's rules would make.
@@ -97,7 +122,7 @@ func (g *Web) UpdateBuilderRules(c *edge.Call, space string, change func(*Builde
 			return err
 		}
 
-		config, err := set.Marshal()
+		config, err := set.encode()
 		if err == nil {
 			_, err = g.Services.RuleEditor.SaveConditions(c.Context(), domain.SaveConditions{
 				Meta:    c.FreshMeta(),

@@ -69,6 +69,7 @@ var notices = map[string]string{
 	"retired":         "The rule was turned off. You can turn it on again at any time.",
 	"shadowed":        "The shadow is running alongside the active version. It does not affect decisions.",
 	"list-saved":      "The list was saved.",
+	"list-pruned":     "The list was saved without the selected entries.",
 	"list-created":    "The list was created. It has no effect until a rule uses it.",
 	"watching":        "The rule is running in shadow mode. Its results are counted but do not affect decisions.",
 	"unshadowed":      "The shadow was stopped.",
@@ -167,7 +168,7 @@ const noticeAge = 30 // seconds
 
 // RedirectWithFlash redirects to a local page, which then shows the named flash message.
 func RedirectWithFlash(c *edge.Call, local, notice string) error {
-	c.Edge.WriteCookie(c, c.Edge.FlashCookieName(), notice+backtestFlash(c), noticeAge)
+	c.Edge.WriteCookie(c, c.Edge.FlashCookieName(), notice+skippedFlash(c)+backtestFlash(c), noticeAge)
 	return c.SeeOther(local)
 }
 
@@ -189,6 +190,7 @@ func (g *Web) takeNotice(c *edge.Call, v *View) {
 	parts := strings.Split(string(name), ".")
 	v.Notice = notices[parts[0]]
 	v.Backtest = parseBacktestFlash(parts[len(parts)-1])
+	v.Skipped = parseSkippedFlash(parts)
 	for _, text := range parts[1:] {
 		if id, err := domain.ParseID(text); err == nil {
 			v.Undone = append(v.Undone, id)

@@ -90,6 +90,9 @@ type View struct {
 	Others  []*edition // the languages to choose from
 	Data    any
 
+	UndoFields map[string]string // further fields of the undo form
+	Skipped    *SkippedLines     // of the list that the flash message is about
+
 	// Policies are those that the page's forms offer, by default the ones of the request's space. A form submits the
 	// policy's sentence. Policy is the ID of the one that is selected.
 	Policies *domain.PolicySet

@@ -107,6 +107,14 @@ func (s *Deployments) BacktestBeforeSaving(ctx context.Context, by domain.Princi
 
 func backtestKey(by domain.Principal) string { return workers.Key("backtest", by.ID.String()) }
 
+// pageTurn returns the semaphore for which a user's backtests wait.
+func (s *Deployments) pageTurn(by domain.Principal) chan struct{} {
+	if by.Moderates(domain.FirstSpace) {
+		return s.serverPages
+	}
+	return s.spacePages
+}
+
 // forPage returns a truncated result after the plan's limit. It fails after twice that time, which includes waiting for
 // its turn.
 func (s *Deployments) forPage(ctx context.Context, by domain.Principal, space string, r *domain.DryRun,
@@ -122,10 +130,7 @@ func (s *Deployments) forPage(ctx context.Context, by domain.Principal, space st
 	ctx, cancel := context.WithTimeout(ctx, 2*plan.limit)
 	defer cancel()
 
-	turn := s.spacePages
-	if by.Moderates(domain.FirstSpace) {
-		turn = s.serverPages
-	}
+	turn := s.pageTurn(by)
 	select {
 	case turn <- struct{}{}:
 		defer func() { <-turn }()

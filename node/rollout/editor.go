@@ -81,6 +81,9 @@ func (e Editor) DraftConditions(ctx context.Context, space string, config []byte
 	if config, err = e.withBodyDefaults(ctx, space, &r, config); err != nil {
 		return r, domain.Wrap(op, err)
 	}
+	if ruleconfig.HasUnmarkedWords(config) { // as saving would
+		config = ruleconfig.WithStoredWords(config, ruleconfig.InlineWords(r.Config))
+	}
 	draft.Config, err = m.pinLists(ctx, space, r.Name, config)
 	if err == nil {
 		err = m.checkConditions(ctx, space, &r, domain.Candidate{Digest: v.Digest, Config: draft.Config})

@@ -123,7 +123,9 @@ func (d *directory) readList(base string, f file) error {
 			"letters, digits and hyphens")
 	}
 
-	l, read := parseList(kind, string(f.text))
+	key := Key{List, name}
+	stored, _ := d.server.objects[key].(namedList)
+	l, read := parseList(kind, string(f.text), stored.Entries)
 	switch {
 	case read.Invalid > 0:
 		return fmt.Errorf("%s: %s", f.path, read.Refused[0])
@@ -131,7 +133,6 @@ func (d *directory) readList(base string, f file) error {
 		return fmt.Errorf("%s: a list can have at most %d MiB", f.path, domain.MaxNamedList>>20)
 	}
 
-	key := Key{List, name}
 	if fingerprint(l) != fingerprint(d.server.objects[key]) {
 		for _, note := range read.Warned {
 			d.notify(fmt.Sprintf("warning: %s: %s", f.path, note))

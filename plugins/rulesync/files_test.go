@@ -37,12 +37,13 @@ func FuzzListComments(f *testing.F) {
 	f.Add("# Description: Old\r\n# one\r\nmint\r\n\r\n# two\r\nsage\r\n# end", "# Description: New\nsage\n\\# dill\n")
 	f.Add("\n# one\n# Description: not the first line\n", "")
 	f.Fuzz(func(t *testing.T, old, next string) {
-		if _, read := parseList(domain.ListWords, old); read.Invalid > 0 || !utf8.ValidString(old+next) {
+		if _, read := parseList(domain.ListWords, old, nil); read.Invalid > 0 || !utf8.ValidString(old+next) {
 			return
 		}
-		pulled, _ := parseList(domain.ListWords, next)
-		want, _ := parseList(domain.ListWords, pulled.text())
-		if got, _ := parseList(domain.ListWords, pulled.textKeepingComments(old)); fingerprint(got) != fingerprint(want) {
+		pulled, _ := parseList(domain.ListWords, next, nil)
+		want, _ := parseList(domain.ListWords, pulled.text(), nil)
+		got, _ := parseList(domain.ListWords, pulled.textKeepingComments(old), nil)
+		if fingerprint(got) != fingerprint(want) {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	})

@@ -25,10 +25,11 @@ func (l namedList) text() string {
 }
 
 // parseList reads a list file, and also returns the parser's notes.
-func parseList(kind, text string) (namedList, *lists.List) {
+// stored has the entries that the list has on the server.
+func parseList(kind, text string, stored []string) (namedList, *lists.List) {
 	parse := lists.Limit(domain.MaxNamedList).Words
 	if kind == domain.ListDomains {
-		parse = lists.Limit(domain.MaxNamedList).Domains
+		parse = func(text string) *lists.List { return lists.Limit(domain.MaxNamedList).EditedDomains(text, stored) }
 	}
 	read := parse(text)
 
@@ -52,7 +53,11 @@ func (l namedList) textKeepingComments(old string) string {
 	commented := map[string]string{} // lines, by their entry
 	for line := range strings.Lines(old) {
 		line = strings.TrimSpace(line)
-		parsed, _ := parseList(l.Kind, line)
+		var stored []string
+		if _, isEntry := above[line]; isEntry {
+			stored = []string{line}
+		}
+		parsed, _ := parseList(l.Kind, line, stored)
 		if len(parsed.Entries) == 0 && !strings.HasPrefix(line, descriptionPrefix) {
 			pending.WriteString(line + "\n")
 		}

@@ -71,7 +71,7 @@ func (s *server) readLists(ctx context.Context) error {
 			return err
 		}
 		key := Key{List, l.Name}
-		s.objects[key], _ = parseList(l.Kind, namedList{l.Kind, l.Description, l.Entries}.text())
+		s.objects[key], _ = parseList(l.Kind, namedList{l.Kind, l.Description, l.Entries}.text(), l.Entries)
 		s.etags[key] = l.ETag
 	}
 	return nil

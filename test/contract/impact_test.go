@@ -31,3 +31,34 @@ func TestBacktestBeforeSavingInBrowser(t *testing.T) {
 	b.shows("#f-words", "1,000 dollars")
 	b.calm()
 }
+
+// An owner backtests a list that no rule uses yet, drops the entry that matches good comments, and undoes that.
+func TestDroppingListEntriesInBrowser(t *testing.T) {
+	t.Parallel()
+	s := serve(t, t.TempDir())
+	ada, post := thread(t, s, "ada")
+	comments := "/api/posts/" + post + "/comments"
+	for _, text := range []string{"I paid ten dollars for the seeds.", "The bonus packet was worth two dollars."} {
+		created := ada.must(t, 201, "POST", comments, map[string]string{"text": text})
+		until(t, ada, comments+"/"+created.str("id"), "approved")
+	}
+
+	b := s.open(t)
+	b.signIn(operatorEmail, operatorPassword)
+	b.visit("/moderation/lists")
+	b.fill("name", "spam")
+	b.fill("entries", "casino\ndollars\nbonus")
+	b.goes("form[enctype] button", "/moderation/lists/spam")
+
+	b.goes("button[value=only]", "/moderation/lists/spam")
+	b.shows(".list-matches", "The list matches 2 of 3 recent published items.")
+	b.shows(".list-matches mark", "dollars")
+	b.review("list-backtest")
+
+	b.goes("button[value=drop]", "/moderation/lists/spam?undo=*")
+	b.shows("#l-entries", "2 entries")
+	b.review("list-pruned")
+	b.goes("#notice button", "/moderation/lists/spam")
+	b.shows("#l-entries", "3 entries")
+	b.calm()
+}

@@ -37,6 +37,9 @@ type List struct {
 	absent    bool   // the set has no such list yet
 }
 
+// Allows reports whether a match counts in the author's favor, as in two of the spam rule's lists.
+func (l *List) Allows() bool { return l.Label == "known-site" || l.Label == "ordinary" }
+
 // Lists returns a configuration's lists in order. It skips malformed sets.
 func Lists(config []byte) []List {
 	return slices.DeleteFunc(possible(config), func(l List) bool { return l.absent })

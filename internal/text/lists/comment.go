@@ -3,20 +3,25 @@ package lists
 import (
 	"strings"
 	"unicode"
+	"unicode/utf8"
 )
 
 // isComment reports whether a trimmed line is a comment. Without the space, it is a hashtag.
 func isComment(line string) bool {
 	rest, ok := strings.CutPrefix(line, "#")
-	return ok && (rest == "" || rest[0] == ' ' || rest[0] == '\t')
+	next, _ := utf8.DecodeRuneInString(rest)
+	return ok && (rest == "" || isBlank(next))
 }
+
+// isBlank reports whether r is a tab or any kind of space. Text from web pages often has no-break spaces.
+func isBlank(r rune) bool { return r == '\t' || unicode.Is(unicode.Zs, r) }
 
 // startsComment reports whether the rest of a line after a word or phrase is a comment. That takes a tab or two spaces
 // before the #. After one space it belongs to the phrase, because cutting "we are # 1" would block "we are".
 func startsComment(rest string) bool {
-	comment := strings.TrimLeft(rest, " \t")
+	comment := strings.TrimLeftFunc(rest, isBlank)
 	gap := rest[:len(rest)-len(comment)]
-	return gap != "" && gap != " " && isComment(comment)
+	return (gap == "\t" || utf8.RuneCountInString(gap) > 1) && isComment(comment)
 }
 
 // withoutComment removes the comment from a trimmed line of a word list.

@@ -97,10 +97,10 @@ func dotVariants(host string) []string {
 var domains = idna.New(idna.MapForLookup(), idna.Transitional(false), idna.StrictDomainName(false))
 
 var (
-	scheme  = regexp.MustCompile(`^(?i:[a-z][a-z0-9+.-]*)://`)
-	port    = regexp.MustCompile(`:\d{1,5}$`)
-	letters = regexp.MustCompile(`^[a-z0-9_-]+$`)
-	number  = regexp.MustCompile(`^\d+$`)
+	scheme     = regexp.MustCompile(`^(?i:[a-z][a-z0-9+.-]*)://`)
+	port       = regexp.MustCompile(`:\d{1,5}$`)
+	validLabel = regexp.MustCompile(`^[a-z0-9_-]+$`)
+	number     = regexp.MustCompile(`^\d+$`)
 )
 
 // dots replaces the full stops that browsers treat as dots.
@@ -209,7 +209,7 @@ func ascii(name string) (string, error) {
 			return "", errors.New("the domain contains a space; enter one domain per line")
 		case strings.Contains(l, "*"):
 			return "", errors.New("* is allowed only at the start, to match all subdomains")
-		case !letters.MatchString(l):
+		case !validLabel.MatchString(l):
 			return "", fmt.Errorf("%q is not a valid domain", name)
 		case len(l) > 63 || len(plain) > 253:
 			return "", errTooLong

@@ -7,11 +7,11 @@ import (
 	"cmp"
 	"fmt"
 	"math"
-	"net/netip"
 	"regexp"
-	"slices"
 	"strings"
 	"unicode"
+
+	"ticketing/internal/text/words"
 )
 
 // A Note explains why a line was rejected, or how it was interpreted.
@@ -35,10 +35,12 @@ type List struct {
 	Refused []Note   // the first invalid lines
 	Invalid int      // the number of all invalid lines
 	Warned  []Note   // the first entries that may do something else than was meant
+	Skipped Skipped  // the valid lines that are not entries; Warned has the first of each kind
 	// TooLong reports that parsing stopped at the [Limit].
 	TooLong bool
 
 	seen         map[string]struct{}
+	firstSkipped [Exception + 1]Note
 	bytes, names int // what is left of the limit
 }
 
@@ -48,9 +50,6 @@ type Limit int
 
 // Words parses a list of words without a limit.
 func Words(text string) *List { return Limit(math.MaxInt32).Words(text) }
-
-// Domains parses a list of domains without a limit.
-func Domains(text string) *List { return Limit(math.MaxInt32).Domains(text) }
 
 func (limit Limit) start(text string) *List {
 	l := &List{seen: map[string]struct{}{}, bytes: int(limit) + 1, names: int(limit) / 4} // the last line has no break
@@ -119,7 +118,7 @@ func (limit Limit) Words(text string) *List {
 			return
 		}
 		s = withoutComment(s)
-		word := strings.Join(strings.Fields(s), " ")
+		word := strings.Join(strings.Fields(words.WithoutWidthMarks(s)), " ")
 		if strings.HasPrefix(word, `\#`) {
 			word = word[1:]
 		}
@@ -169,7 +168,7 @@ var (
 // otherwise "".
 func pasteWarning(line string) string {
 	switch {
-	case strings.Contains(line, " # "):
+	case strings.Contains(strings.Join(strings.Fields(line), " "), " # "):
 		return "the # and the text after it are part of the entry; to start a comment, put two spaces before the #"
 	case several.MatchString(line):
 		return "this entry is matched as one phrase; to match separate words, enter one per line"
@@ -179,71 +178,11 @@ func pasteWarning(line string) string {
 	return ""
 }
 
-// Domains parses a list of domains or URLs, a hosts file, or a blocklist for ad blockers or DNS servers. It also
-// accepts a table with a domain column, such as Mastodon's domain blocks.
-func (limit Limit) Domains(text string) *List {
-	l := limit.start(text)
-	if !l.addTable(text) {
-		l.each(text, l.addDomains)
-	}
-	return l
-}
-
-// addDomains adds the domains that a line names.
-func (l *List) addDomains(line int, s string) {
-	if !l.fits(line, s) {
-		return
-	}
-	for _, name := range namesIn(s) {
-		domain, err := Domain(name)
-		if err == nil {
-			l.add(domain)
-			continue
-		}
-		why := err.Error()
-		if strings.ContainsAny(name, columnSeparators) {
-			why += "; if this is a table, its header row must have a column named domain"
-		}
-		l.refuse(line, s, why)
-		return
-	}
-}
-
-var (
-	comment = regexp.MustCompile(`(^|\s)#.*|^!.*|^\[Adblock.*`)
-	blocker = regexp.MustCompile(`^\|\|([^\^$/|]+)(?:[\^/|]*)(?:\$.*)?$`)                              // ||bad.example^$third-party
-	server  = regexp.MustCompile(`^(?:address|server|local)=/([^/]+)/.*$`)                             // address=/bad.example/0.0.0.0
-	machine = regexp.MustCompile(`^(?:local|localhost|localhost\.localdomain|broadcasthost|ip6-\w+)$`) // in hosts files
-)
-
-// namesIn returns the domains on a line, without normalizing them. It returns nil for a comment.
-func namesIn(s string) []string {
-	if isPlainName(s) {
-		return []string{s}
-	}
-	if s = strings.TrimSpace(comment.ReplaceAllString(s, "")); s == "" {
-		return nil
-	}
-	for _, form := range []*regexp.Regexp{blocker, server} {
-		if m := form.FindStringSubmatch(s); m != nil {
-			return m[1:2]
-		}
-	}
-	fields := strings.Fields(s)
-	if _, err := netip.ParseAddr(fields[0]); err == nil && len(fields) > 1 {
-		return slices.DeleteFunc(fields[1:], func(name string) bool {
-			_, err := netip.ParseAddr(name)
-			return err == nil || machine.MatchString(name)
-		})
-	}
-	return []string{s}
-}
-
 // Text formats entries as a file that parses back to the same list.
 func Text(entries []string) string {
 	var b strings.Builder
 	for _, e := range entries {
-		e = strings.Join(strings.Fields(e), " ")
+		e = strings.Join(strings.Fields(words.WithoutWidthMarks(e)), " ")
 		if e == "#" || strings.HasPrefix(e, "# ") || strings.HasPrefix(e, `\#`) {
 			b.WriteByte('\\')
 		}

@@ -1,6 +1,7 @@
 package lists
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -60,7 +61,7 @@ func TestSpellings(t *testing.T) {
 func TestDomains(t *testing.T) {
 	l := Domains("# a list\r\n\r\n0.0.0.0 one.example two.example # both\n127.0.0.1\tlocalhost\n" +
 		"::1 localhost ip6-loopback\n" +
-		"! Title: ads\n[Adblock Plus 2.0]\n||three.example^\n||four.example^$third-party\naddress=/five.example/0.0.0.0\n" +
+		"! ads\n! and more\n||three.example^\n||four.example^$important\naddress=/five.example/0.0.0.0\n" +
 		"https://one.example/ # again\nnonsense\n@@||good.example^\nsix.example")
 	want := []string{"one.example", "two.example", "three.example", "four.example", "five.example", "six.example"}
 	if !slices.Equal(l.Entries, want) {
@@ -114,10 +115,44 @@ func TestCommentsAfterWords(t *testing.T) {
 }
 
 func TestWideningWarningsComeFirst(t *testing.T) {
-	l := Words(strings.Repeat("a, b\n", MaxNotes) + "bｅ\n*@\nｓｐａｍ\n*.example\n🍆*")
-	if len(l.Warned) != MaxNotes || !strings.HasSuffix(l.Warned[0].Why, `also matches "be"`) ||
-		!strings.HasSuffix(l.Warned[1].Why, `every "@"`) || l.Warned[2].Line != 1 {
-		t.Errorf("%d warnings, starting with %v", len(l.Warned), l.Warned[:3])
+	stored := StoredWords([]string{"ｃo", "bｅ", "*@", "ｓｐａｍ", "*.example", "🍆*"}, []string{"bｅ"})
+	for i := range MaxNotes {
+		stored = slices.Insert(stored, 0, fmt.Sprint("a, b", i))
+	}
+
+	all := WordWarnings(stored)
+	if len(all) != MaxNotes || !strings.Contains(all[0].Why, `also matches "be"`) ||
+		!strings.HasSuffix(all[1].Why, `every "@"`) || all[2].Line != 1 {
+		t.Errorf("%d warnings, starting with %v", len(all), all[:3])
+	}
+}
+
+func TestEverySpaceCountsBeforeAComment(t *testing.T) {
+	for line, want := range map[string][]string{
+		"jackpot\u00a0\u00a0#\u00a0seen in May": {"jackpot"},
+		"jackpot \u00a0# seen in May, June":     {"jackpot"},
+		"jackpot\u3000\u202f#":                  {"jackpot"},
+		"\u00a0#\u00a0Gambling":                 nil,
+		"we are\u00a0#\u00a01":                  {"we are # 1"},
+	} {
+		if got := Words(line).Entries; !slices.Equal(got, want) {
+			t.Errorf("the list %q has %q, want %q", line, got, want)
+		}
+
+		got := Pasted.Split(line)
+		for i := range got {
+			got[i] = strings.Join(strings.Fields(got[i]), " ")
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("the pasted text %q has %q, want %q", line, got, want)
+		}
+	}
+
+	if got := Pasted.Split("“a, b”\u00a0, c"); !slices.Equal(got, []string{"a, b", "c"}) {
+		t.Errorf("a quoted entry before a no-break space: %q", got)
+	}
+	if got := Domains("bad.example\u00a0# seen in May").Entries; !slices.Equal(got, []string{"bad.example"}) {
+		t.Errorf("a domain: %q", got)
 	}
 }
 

@@ -44,7 +44,7 @@ func (s Syntax) Split(text string) (entries []string) {
 		if isComment(line) {
 			continue
 		}
-		for _, bullet := range [...]string{"- ", "* ", "•"} {
+		for _, bullet := range [...]string{"- ", "* ", "-\u00a0", "*\u00a0", "•"} {
 			line = strings.TrimPrefix(line, bullet)
 		}
 		entries = s.appendEntries(entries, line)
@@ -106,7 +106,7 @@ func (s Syntax) appendEntries(entries []string, text string) []string {
 			return entries
 		}
 
-		text = strings.TrimLeft(rest, " \r")
+		text = strings.TrimLeftFunc(rest, isPadding)
 		separator, size := utf8.DecodeRuneInString(text)
 		startsLine = separator == '\n'
 		text = text[size:]
@@ -115,6 +115,9 @@ func (s Syntax) appendEntries(entries []string, text string) []string {
 		}
 	}
 }
+
+// isPadding reports whether r may stand between an entry and its separator.
+func isPadding(r rune) bool { return r == '\r' || unicode.Is(unicode.Zs, r) }
 
 func (s Syntax) isSeparator(r rune) bool {
 	return r == ',' || (s == Pasted && strings.ContainsRune(";，；、\t", r))
@@ -125,7 +128,7 @@ func (s Syntax) endsEntry(rest string) bool {
 	if s == Pasted && startsComment(rest) {
 		return true
 	}
-	next, size := utf8.DecodeRuneInString(strings.TrimLeft(rest, " \r"))
+	next, size := utf8.DecodeRuneInString(strings.TrimLeftFunc(rest, isPadding))
 	return size == 0 || next == '\n' || s.isSeparator(next)
 }
 

@@ -16,7 +16,7 @@ var preamble = regexp.MustCompile(`^\s*(?:#\s|sep=.\s*$)`)
 
 // addTable adds the domain column of a table. It reports false if the text does not start with such a header, apart
 // from comments and Excel's "sep=" line.
-func (l *List) addTable(text string) bool {
+func (r *domainReader) addTable(text string) bool {
 	first := ""
 	skipped := 0
 	comma := ","
@@ -31,26 +31,26 @@ func (l *List) addTable(text string) bool {
 	if i := strings.IndexAny(first, columnSeparators); i >= 0 {
 		comma = first[i : i+1]
 	}
-	r := textfile.NewRecords(strings.NewReader(text), rune(comma[0]))
-	header, _, _ := r.Read() // without a header there is no domain column
+	records := textfile.NewRecords(strings.NewReader(text), rune(comma[0]))
+	header, _, _ := records.Read() // without a header there is no domain column
 	domain := columnIndex(header, "domain")
 	severity := columnIndex(header, "severity")
-	for domain >= 0 && !l.TooLong {
-		row, line, err := r.Read()
+	for domain >= 0 && !r.TooLong {
+		row, line, err := records.Read()
 		line += skipped
 		switch {
 		case errors.Is(err, io.EOF):
 			return true
 		case err != nil:
-			l.refuse(line, "", err.Error())
-			l.TooLong = !errors.Is(err, textfile.ErrQuote) && !errors.Is(err, textfile.ErrLarge)
+			r.refuse(line, "", err.Error())
+			r.TooLong = !errors.Is(err, textfile.ErrQuote) && !errors.Is(err, textfile.ErrLarge)
 		case strings.HasPrefix(row[0], "# "), len(row) == 1 && row[0] == "":
 		case len(row) <= domain:
-			l.addDomains(line, strings.Join(row, comma))
+			r.addDomains(line, strings.Join(row, comma))
 		case severity >= 0 && severity < len(row) && strings.TrimSpace(row[severity]) == "noop":
-			l.warn(line, row[domain], "skipped because its severity is noop")
+			r.warn(line, row[domain], "skipped because its severity is noop")
 		default:
-			l.addDomains(line, row[domain])
+			r.addDomains(line, row[domain])
 		}
 	}
 	return domain >= 0

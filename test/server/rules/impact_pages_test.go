@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"net/url"
-	"strings"
 	"testing"
 
 	"ticketing/client"
@@ -42,14 +41,8 @@ func startWithContent(t *testing.T) *testserver.Site {
 // saveWithFlash submits a page's form, and returns the page that it leads to, with its flash message.
 func saveWithFlash(s *testserver.Site, page *testserver.FormPage, path string, changes ...string) browser.Response {
 	s.T.Helper()
-	saved := s.Do(s.Operator.Token(), "POST", path, page.Set(changes...).Fields.Encode()).Want(303)
-
-	var cookies []string
-	for _, header := range saved.Header.Values("Set-Cookie") {
-		pair, _, _ := strings.Cut(header, ";")
-		cookies = append(cookies, pair)
-	}
-	return s.Get(s.Operator.Token(), saved.Location(), "Cookie", strings.Join(cookies, "; "))
+	token := s.Operator.Token()
+	return followFlash(s, token, s.Do(token, "POST", path, page.Set(changes...).Fields.Encode()).Want(303))
 }
 
 func TestStoryBlockingAWordShowsItsEffect(t *testing.T) {
