@@ -22,6 +22,11 @@ scorecard: build bin/python
 scorecard-forums: build bin/python
 	$(DATASETS) plugins/trainer/scorecard/scorecard.py --forums --write $(REPOS) bin/ticketing
 
+## scorecard-blocklist: measure what the WordPress comment blocklist adds to the default rules
+.PHONY: scorecard-blocklist
+scorecard-blocklist: build bin/python
+	$(DATASETS) plugins/trainer/scorecard/wordpress_blocklist.py $(REPOS) bin/ticketing
+
 ## perspective: fit the Perspective API's scores to Google's scale, after a change to the toxicity rule or the model
 .PHONY: perspective
 perspective: build bin/python/numpy
