@@ -66,6 +66,14 @@ type Signals struct {
 	OnProbation bool `cbor:"882,keyasint,omitempty"`
 	// Vouched says that a moderator's approval of one of the author's items stands.
 	Vouched bool `cbor:"883,keyasint,omitempty"`
+
+	// The remaining fields exist from [Format11] on.
+
+	// NewDomains is the number of linked domains that are not familiar in the item's space. It is nil if the item
+	// cannot have a link, or if the space's history could not be read.
+	NewDomains *uint32 `cbor:"1110,keyasint,omitempty"`
+	// UnfamiliarTopic says that the item is a post with a new domain, and that few of its words occur in its space.
+	UnfamiliarTopic bool `cbor:"1111,keyasint,omitempty"`
 }
 
 // ProbationPeriod is how long an author stays on probation. See [Signals.OnProbation].

@@ -36,6 +36,10 @@ type TestItem struct {
 	Topic            TestTopic `json:"topic,omitzero"`
 	UnfamiliarScript bool      `json:"unfamiliarScript,omitzero"`
 
+	// NewDomains and UnfamiliarTopic need [Format11]. Without NewDomains, only well-known domains are familiar.
+	NewDomains      *uint32 `json:"newDomains,omitzero"`
+	UnfamiliarTopic bool    `json:"unfamiliarTopic,omitzero"`
+
 	Reports        uint32     `json:"reports,omitzero"`
 	SimilarAuthors uint32     `json:"similarAuthors,omitzero"`
 	DomainAuthors  uint32     `json:"domainAuthors,omitzero"`
@@ -126,6 +130,8 @@ type TestTopic struct {
 	ID       ID    `json:"id,omitzero"`
 	ByAuthor *bool `json:"byAuthor,omitzero"`
 	Tags     Tags  `json:"tags,omitzero"`
+	// AgeHours needs [Format11]. Without it, the topic was started at the time in its ID.
+	AgeHours float64 `json:"ageHours,omitzero"`
 	// Unknown says that neither the topic nor the category was recorded, as for old evidence.
 	Unknown bool `json:"unknown,omitzero"`
 }

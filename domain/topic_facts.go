@@ -1,5 +1,7 @@
 package domain
 
+import "time"
+
 // TopicFacts tell rules where a post or a comment was written. The topic is the post that opens the thread, so after a
 // merge it is the one that the others were merged into. They exist from [Format10] on, and are immutable.
 //
@@ -13,6 +15,20 @@ type TopicFacts struct {
 	ByAuthor bool `cbor:"3,keyasint,omitempty"`
 	// Tags are those of the published revision.
 	Tags Tags `cbor:"4,keyasint,omitempty"`
+	// Started is when an imported topic was created, in Unix milliseconds. The IDs of other topics have that time. It
+	// exists from [Format11] on.
+	Started int64 `cbor:"1110,keyasint,omitempty"`
+}
+
+// Dated returns the facts with the creation time of their topic, if its ID lacks that and the format can store it.
+func (f *TopicFacts) Dated(topic *Post, format int) *TopicFacts {
+	if format < Format11 || !topic.ID.Timeless() {
+		return f
+	}
+
+	dated := *f
+	dated.Started = topic.CreatedAt.UnixMilli()
+	return &dated
 }
 
 // FactsFor describes the post as the topic of an author's item. post is the item itself, or the comment's own post.
@@ -48,4 +64,19 @@ func (it *Item) Topic() (facts TopicFacts, known bool) {
 		facts.ID = it.Post
 	}
 	return facts, true
+}
+
+// TopicAge returns how old the item's topic was when the item was written. known is false if the item has no topic, and
+// for an imported topic whose time was not recorded.
+func (it *Item) TopicAge() (age time.Duration, known bool) {
+	facts, known := it.Topic()
+	if !known || (facts.Started == 0 && facts.ID.Timeless()) {
+		return 0, false
+	}
+
+	started := facts.ID.Time()
+	if facts.Started != 0 {
+		started = time.UnixMilli(facts.Started)
+	}
+	return max(it.At.Sub(started), 0).Truncate(time.Second), true
 }

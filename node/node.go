@@ -214,6 +214,7 @@ type Node struct {
 	control       control.Client
 	site          *site
 	raids         *raid.Detector
+	siteProfiles  *moderation.SiteProfiles
 	images        *images.Service
 	life          context.Context // canceled when the node stops
 	stop          context.CancelFunc

@@ -38,6 +38,7 @@ func (n *Node) services() []serviceSpec {
 	moderationSpec := func() shard.Spec {
 		spec := moderation.New(n.opts.Trace.Engine(n.host), n.raids, n.cfg.Shards, n.log,
 			moderation.WithComments(n.storedComment),
+			moderation.WithSiteProfiles(n.siteProfiles),
 			moderation.WithReplicas(func() []*system.Shard { return n.sys.Shards(moderation.Name) }))
 		return wrapSpec(spec, n.opts.wrapModeration)
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"ticketing/actors/control"
+	"ticketing/actors/moderation"
 	"ticketing/actors/users"
 	"ticketing/config"
 	"ticketing/domain"
@@ -158,6 +159,7 @@ func (n *Node) createModeration() (err error) {
 	n.site = &site{control: n.control}
 	n.openLease()
 	n.raids = n.newRaidDetector()
+	n.siteProfiles = moderation.NewSiteProfiles(func() moderation.Client { return n.moderation })
 	if err := n.openRules(); err != nil {
 		return err
 	}

@@ -20,6 +20,7 @@ func (s *service) callerDecision(tx *shard.Tx, c *callerDecisionCommand) (v doma
 		return v, err
 	}
 
+	s.profiles.changed()
 	it, ok := c.load(tx)
 	if !ok {
 		return v, errNoItem

@@ -27,6 +27,7 @@ type effectsCleanup struct {
 
 // tidy implements [shard.Spec.Tidy].
 func (s *service) tidy(tx *shard.Tx) (more bool) {
+	s.profiles.dropExpired()
 	s.ruleStateCleanup.step(tx)
 	return s.effectsCleanup.step(tx) || s.expireSamples(tx)
 }

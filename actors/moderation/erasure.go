@@ -65,7 +65,7 @@ func (s *service) erasureHandlers() []shard.Handler {
 		shard.Command(opErasureStep, s.erasureStep), shard.Command(opFinishErasure, finishErasure),
 		shard.Query(opErasurePending, erasurePending), shard.Query(opPendingErasures, pendingErasures),
 		shard.Query(opErasedSubjects, erasedSubjects), shard.Query(opExternalItem, externalItem),
-		shard.Query(opExternalHistory, externalHistory), shard.Command(opStorePublished, storePublished)}
+		shard.Query(opExternalHistory, externalHistory), shard.Command(opStorePublished, s.storePublished)}
 }
 
 type beginErasureCommand struct {
@@ -101,6 +101,7 @@ func (s *service) erasureStep(tx *shard.Tx, c *erasureCommand) (more bool, err e
 		return false, nil
 	}
 
+	s.profiles.changed()
 	eraseRuleState(tx, e, job.eraseDecisions(tx))
 	if more = job.Next != nil; !more {
 		s.stats.eraseSamples(domain.Erasures{*e})

@@ -171,6 +171,10 @@ func readSignals(w *wire.Reader) *domain.Signals {
 			s.OnProbation = w.Bool()
 		case 883:
 			s.Vouched = w.Bool()
+		case 1110:
+			s.NewDomains = new(uint32(w.Uint()))
+		case 1111:
+			s.UnfamiliarTopic = w.Bool()
 		default:
 			w.Skip()
 		}
@@ -190,6 +194,8 @@ func readTopic(w *wire.Reader) *domain.TopicFacts {
 			t.ByAuthor = w.Bool()
 		case 4:
 			t.Tags = domain.Tags(w.Text())
+		case 1110:
+			t.Started = w.Int()
 		default:
 			w.Skip()
 		}

@@ -136,7 +136,8 @@ func externalHistory(v *shard.View, q *externalHistoryQuery) (h domain.ExternalH
 
 // storePublished stores content that the caller has published, so that it can be reported. The rules do not run: they
 // have usually seen it in a stateless check, and would count it twice.
-func storePublished(tx *shard.Tx, c *judgeTexts) (struct{}, error) {
+func (s *service) storePublished(tx *shard.Tx, c *judgeTexts) (struct{}, error) {
+	s.profiles.changed()
 	t := &c.Texts[0]
 	item := t.Item(tx.At())
 	erasing := beingErased(&tx.View, item.Author.ID, item.ID)

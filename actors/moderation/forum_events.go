@@ -11,6 +11,7 @@ func (s *service) postCreated(tx *shard.Tx, _ *domain.Event, e *domain.PostCreat
 	usePostImages(tx, &e.Post)
 	item := postItem(tx.Format(), &e.Post, e.Post.CreatedAt, nil)
 	if imported := !e.By.IsZero(); imported {
+		s.profiles.changed()
 		restoreDecisions(tx, item, &e.Post.Content, e.By, e.Restored)
 		return nil
 	}
@@ -66,6 +67,7 @@ func (s *service) commentCreated(tx *shard.Tx, _ *domain.Event, e *domain.Commen
 	useCommentImages(tx, c)
 	item := withTopic(commentItem(c, c.CreatedAt), e.Topic)
 	if imported := !e.By.IsZero(); imported {
+		s.profiles.changed()
 		restoreDecisions(tx, item, &c.Content, e.By, e.Restored)
 		return nil
 	}

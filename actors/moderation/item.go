@@ -14,6 +14,9 @@ func postItem(format int, p *domain.Post, at time.Time, topic *domain.TopicFacts
 	if topic == nil && format >= domain.Format10 {
 		topic = &domain.TopicFacts{Category: p.Category}
 	}
+	if topic != nil && topic.ID.IsZero() {
+		topic = topic.Dated(p, format)
+	}
 
 	item := newItem(&domain.Item{
 		Kind:   domain.KindPost,

@@ -1,6 +1,7 @@
 package moderation
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -30,6 +31,13 @@ func (c *storedCounts) addTrust(item *domain.Item) {
 	case c.Approved > 0 && recent && !established:
 		item.EnsureSignals().OnProbation = true
 	}
+}
+
+// byKnownAuthor reports whether an item's author was staff, or had been made known by time or a moderator.
+func byKnownAuthor(item *domain.Item) bool {
+	s := cmp.Or(item.Signals, &domain.Signals{})
+	established := item.RuleCounts().Approved >= domain.EstablishedAfter && !s.OnProbation
+	return established || s.Vouched || s.StaffInWidget || item.Roles.Moderates()
 }
 
 // A standing says, as 0 or 1, whether an item is approved, and whether a moderator's approval of it stands. It also

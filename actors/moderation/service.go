@@ -52,6 +52,7 @@ type service struct {
 	comments CommentLookup          // only for investigations; may be nil
 	replicas func() []*system.Shard // see WithReplicas; may be nil
 	scripts  scriptCache
+	profiles *SiteProfiles // may be nil
 
 	routes     cachedRoutes
 	modelIndex modelIndex
@@ -122,17 +123,17 @@ func New(engine domain.RuleEngine, raids *raid.Detector, shards int, log *slog.L
 			Producer: "posts", Route: shard.ByAuthor, Background: []domain.EventType{domain.EvPostCreated},
 			On: map[domain.EventType]shard.EventHandler{
 				domain.EvPostCreated: shard.On(s.postCreated),
-				domain.EvPostEdited:  shard.On(s.postEdited),
-				domain.EvPostDeleted: shard.On(s.postDeleted),
+				domain.EvPostEdited:  s.changesHistory(shard.On(s.postEdited)),
+				domain.EvPostDeleted: s.changesHistory(shard.On(s.postDeleted)),
 				domain.EvThreadMoved: shard.On(forwardToHooks[*domain.ThreadMoved]),
 			},
 		}, {
 			Producer: "comments", Route: shard.ByAuthor, Background: []domain.EventType{domain.EvCommentCreated},
 			On: map[domain.EventType]shard.EventHandler{
 				domain.EvCommentCreated: shard.On(s.commentCreated),
-				domain.EvCommentEdited:  shard.On(s.commentEdited),
-				domain.EvCommentDeleted: shard.On(s.commentDeleted),
-				domain.EvItemMoved:      shard.On(itemMoved),
+				domain.EvCommentEdited:  s.changesHistory(shard.On(s.commentEdited)),
+				domain.EvCommentDeleted: s.changesHistory(shard.On(s.commentDeleted)),
+				domain.EvItemMoved:      s.changesHistory(shard.On(itemMoved)),
 				domain.EvThreadChanged:  shard.On(forwardToHooks[*domain.ThreadChanged]),
 			},
 		}, {
@@ -144,14 +145,14 @@ func New(engine domain.RuleEngine, raids *raid.Detector, shards int, log *slog.L
 			Producer: "tickets", Route: shard.ByAuthor, Background: []domain.EventType{domain.EvTicketAlert},
 			On: map[domain.EventType]shard.EventHandler{
 				domain.EvTicketOpened:  unlessErased(shard.On(s.ticketOpened)),
-				domain.EvTicketChanged: unlessErased(shard.On(s.ticketChanged)),
-				domain.EvTicketDecided: unlessErased(shard.On(s.ticketDecided)),
+				domain.EvTicketChanged: s.changesHistory(unlessErased(shard.On(s.ticketChanged))),
+				domain.EvTicketDecided: s.changesHistory(unlessErased(shard.On(s.ticketDecided))),
 				domain.EvRaidChanged:   shard.On(s.raidChanged),
 				domain.EvNoticeDecided: shard.On(forwardToHooks[*domain.LegalNoticeDecided]),
 				domain.EvTicketAlert:   shard.On(forwardToHooks[*domain.TicketAlert]),
 
 				domain.EvErasureBarrier:  shard.PassBarrier,
-				domain.EvSanctionChanged: shard.On(sanctionRelayed),
+				domain.EvSanctionChanged: s.changesHistory(shard.On(sanctionRelayed)),
 			},
 		}},
 		Gain: s.gainLeadership,

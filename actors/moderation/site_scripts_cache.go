@@ -60,11 +60,16 @@ func (s *service) hasUnfamiliarScript(tx *shard.Tx, item *domain.Item) bool {
 	return cached.unfamiliar
 }
 
-// countPublished counts the script of a text that the rules have approved.
+// countPublished counts the script of a text that the rules have approved. A newcomer's text cannot make its script
+// familiar, or spam without a link would prepare the way for spam with one.
 func (s *service) countPublished(tx *shard.Tx, item *domain.Item) {
-	cached := s.scripts.entry(tx, item.Space, script.Of(item.Body()))
+	used := script.Of(item.Body())
+	cached := s.scripts.entry(tx, item.Space, used)
 	common := &cached.common[item.Author.ID.Slot()/jobSlots]
 	if *common && !inScriptSample(item) {
+		return
+	}
+	if used != script.Latin && !byKnownAuthor(item) && s.hasUnfamiliarScript(tx, item) {
 		return
 	}
 	if countScript(tx, item, 1) {

@@ -54,6 +54,7 @@ func (s *service) eraseKeys(tx *shard.Tx, c *shard.EraseKeys) (struct{}, error) 
 	}
 
 	s.stats.beginBatch(&tx.View)
+	s.profiles.changed()
 	for _, k := range c.Keys {
 		switch k.Table() {
 		case tableDecision:

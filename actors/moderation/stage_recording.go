@@ -11,6 +11,9 @@ func (s *service) record(tx *shard.Tx, e *evaluation) {
 	if e.decision.Status == domain.Approved && !e.anonymous() {
 		s.countPublished(tx, e.item)
 	}
+	if e.decision.Status == domain.Approved && e.source != statelessCheck {
+		s.profiles.published(e.item)
+	}
 
 	switch e.source {
 	case forumContent:

@@ -31,7 +31,7 @@ func (s *service) gatherSignals(tx *shard.Tx, e *evaluation) {
 }
 
 // addAuthorAndSite loads the author's counts. It adds the signals about the author's probation and website, and about
-// the scripts of the space.
+// the scripts, domains and words of the space.
 func (s *service) addAuthorAndSite(tx *shard.Tx, e *evaluation) {
 	item := e.item
 	tx.Get(countsKey(item.Space, item.Author.ID), &e.counts)
@@ -46,6 +46,9 @@ func (s *service) addAuthorAndSite(tx *shard.Tx, e *evaluation) {
 	}
 	if !e.anonymous() && mayLink(item) && s.hasUnfamiliarScript(tx, item) {
 		item.EnsureSignals().UnfamiliarScript = true
+	}
+	if tx.Format() >= domain.Format11 && s.profiles != nil {
+		s.addSiteSignals(item)
 	}
 }
 

@@ -102,7 +102,7 @@ func (c *Condition) Input() string {
 }
 
 // HasUnits reports whether the leaf's number can be entered in several units.
-func (c *Condition) HasUnits() bool { return c.Field.Name == conditions.FieldAge }
+func (c *Condition) HasUnits() bool { return c.Field.Unit == "hours" }
 
 // entries returns the value of a leaf that takes strings.
 func (c *Condition) entries() []string {

@@ -188,6 +188,9 @@ func (f *Form) offers(field string) bool {
 	if ofForum && !f.call.Edge.HasForum(f.call.Context()) {
 		return false
 	}
+	if field == conditions.FieldTopicAge || field == conditions.FieldNewDomains {
+		return f.call.Edge.HasFormat(domain.Format11)
+	}
 	if f.call.Edge.HasFormat(domain.Format10) {
 		return true
 	}

@@ -18,7 +18,7 @@ func (g *Handlers) topicFacts(ctx context.Context, post, author domain.ID) (*dom
 	if !found {
 		return nil, err
 	}
-	return topic.FactsFor(post, author, g.DeletedCategories()), nil
+	return topic.FactsFor(post, author, g.DeletedCategories()).Dated(&topic, g.Format()), nil
 }
 
 // editedPostTopic returns the value of [domain.EditPost.Topic]. It is nil if the post surely has all the facts.

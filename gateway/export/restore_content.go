@@ -277,7 +277,7 @@ func (r *restorer) comment(rec *api.Record) (result api.RecordResult, err error)
 			return result, err
 		}
 		if r.g.HasFormat(domain.Format10) {
-			cmd.Topic = post.FactsFor(post.ID, cmd.Author.ID, r.g.DeletedCategories())
+			cmd.Topic = post.FactsFor(post.ID, cmd.Author.ID, r.g.DeletedCategories()).Dated(&post, r.g.Format())
 		}
 	}
 	made, err := r.g.Services.Comments.CreateComment(r.ctx, cmd)

@@ -139,7 +139,7 @@ func (g *Web) ruleCause(c *edge.Call, d *domain.Decision, reason string) Cause {
 		block := g.blockOf(c, item.Images(), cause.Name)
 		cause.Text, cause.BlockedBy, cause.BlockedAt = "", g.NameLookup(c)(block.By), block.At
 	case "spam":
-		if slices.ContainsFunc(o.Labels, isFormSignal) {
+		if slices.ContainsFunc(o.Labels, holdsAlone) {
 			break
 		}
 
@@ -154,10 +154,11 @@ func (g *Web) ruleCause(c *edge.Call, d *domain.Decision, reason string) Cause {
 	return cause
 }
 
-// isFormSignal reports whether a label of the spam rule is about the comment form. Such a signal holds a comment by
-// itself, so a phrase beside it is not the cause.
-func isFormSignal(label string) bool {
-	return slices.Contains([]string{"website", "unfamiliar-script", "stray-breaks", "form-test"}, label)
+// holdsAlone reports whether a label of the spam rule is a signal that holds content by itself. A phrase beside it is
+// then not the cause.
+func holdsAlone(label string) bool {
+	return slices.Contains([]string{"website", "unfamiliar-script", "stray-breaks", "form-test", "phone-number",
+		"unfamiliar-topic"}, label)
 }
 
 // blockOf returns the recent bulk action that put one of the images on a list, or the zero action.

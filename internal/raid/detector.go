@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"ticketing/domain"
+	"ticketing/internal/text/links"
 )
 
 // Config tells a Detector about its site. Its functions must not block.
@@ -90,7 +91,7 @@ func (d *Detector) Fingerprint(item *domain.Item, parents ...string) *domain.Rai
 			sources = append(sources, s.newSource(Source{Text: text}))
 		}
 	}
-	s.counted = func(l link) bool { return !d.trusts(asciiHost(l.host), item.Space, sources) }
+	s.counted = func(l link) bool { return !d.trusts(links.ASCII(l.host), item.Space, sources) }
 	text := item.Text
 	if item.Title != "" {
 		text = item.Title + "\n" + text
@@ -111,9 +112,12 @@ func (d *Detector) trusts(host, space string, sources []*source) bool {
 	return slices.ContainsFunc(d.Site().TrustedDomains, func(t string) bool { return within(host, t) }) ||
 		slices.ContainsFunc(d.Addresses(space), func(a string) bool { return sameSite(host, a) }) ||
 		slices.ContainsFunc(sources, func(s *source) bool {
-			return len(s.domains) > 0 && slices.Contains(s.domains, registeredDomain(host))
+			return len(s.domains) > 0 && slices.Contains(s.domains, links.Registered(host))
 		})
 }
+
+// Trusts reports whether a host is the site's own, or one that its operator has named as trusted.
+func (d *Detector) Trusts(host, space string) bool { return d.trusts(host, space, nil) }
 
 // Observe records a candidate whose decision is not committed yet, and returns its match. It is idempotent.
 func (d *Detector) Observe(c domain.RaidCandidate, at time.Time) Match {

@@ -1,12 +1,10 @@
 package raid
 
 import (
-	"net/netip"
 	"slices"
 	"strings"
 	"unicode"
 
-	"golang.org/x/net/idna"
 	"golang.org/x/net/publicsuffix"
 
 	"ticketing/internal/text/links"
@@ -22,13 +20,6 @@ const (
 // spamEndings make a name a link even where [links.IsBare] needs a path or a hyphen. A mistake costs little here,
 // because a domain counts only if several new authors name it.
 var spamEndings = strings.Fields("me gg ly cc top site online shop club")
-
-// commonDomains are linked by many unrelated people. Link shorteners and chat invitations are left out on purpose.
-var commonDomains = strings.Fields(`amazon.com apple.com archive.org arxiv.org bbc.co.uk bbc.com bsky.app
-	facebook.com giphy.com github.com gitlab.com gmail.com google.com hotmail.com imdb.com imgur.com instagram.com
-	linkedin.com medium.com microsoft.com mozilla.org nytimes.com outlook.com redd.it reddit.com reuters.com
-	spotify.com stackexchange.com stackoverflow.com steampowered.com tenor.com theguardian.com tiktok.com twitch.tv
-	twitter.com vimeo.com wikimedia.org wikipedia.org wiktionary.org x.com yahoo.com youtu.be youtube.com`)
 
 // productNames look like domains.
 var productNames = strings.Fields("ado.net asp.net makefile.pl socket.io vb.net")
@@ -138,38 +129,18 @@ func linkedDomains(text string, limit int, counted func(link) bool) (domains []s
 		if _, l, text = cutLink(text); l.host == "" {
 			break
 		}
-		d := registeredDomain(asciiHost(l.host))
-		if d != "" && !l.email && !slices.Contains(domains, d) && !slices.Contains(commonDomains, d) && counted(l) {
+		d := links.Registered(l.host)
+		if d != "" && !l.email && !slices.Contains(domains, d) && !links.IsWellKnown(d) && counted(l) {
 			domains = append(domains, strings.Clone(d))
 		}
 	}
 	return domains
 }
 
-func asciiHost(host string) string {
-	if ascii, err := idna.ToASCII(host); err == nil {
-		return ascii
-	}
-	return host
-}
-
-// registeredDomain returns the part of a host that its owner has registered, so that random subdomains count as one.
-// It is empty for a loopback address and for a name that nobody can register.
-func registeredDomain(host string) string {
-	if addr, err := netip.ParseAddr(host); err == nil {
-		if addr.IsLoopback() {
-			return ""
-		}
-		return host
-	}
-	registered, _ := publicsuffix.EffectiveTLDPlusOne(host)
-	return registered
-}
-
 // sameSite reports whether a host has the same registered domain as an address: a URL, or a host with optional port.
 func sameSite(host, address string) bool {
 	_, l, _ := cutLink("//" + address)
-	return l.host != "" && registeredDomain(asciiHost(l.host)) == registeredDomain(host)
+	return l.host != "" && links.Registered(l.host) == links.Registered(host)
 }
 
 // within reports whether a host is a domain or one of its subdomains. The domain may be an ending such as ".edu".

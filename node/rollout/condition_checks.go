@@ -66,6 +66,9 @@ func (m *Controller) checkConditions(ctx context.Context, space string, rule *do
 	if config.NeedsFormat9() && m.format() < domain.Format9 {
 		return domain.NeedsFormat(m.format(), domain.Format9)
 	}
+	if m.format() < domain.Format11 && config.NeedsFormat11() {
+		return domain.NeedsFormat(m.format(), domain.Format11)
+	}
 	if m.format() < domain.Format10 && config.UsesTopic() {
 		return domain.NeedsFormat(m.format(), domain.Format10)
 	}

@@ -8,6 +8,7 @@ import (
 	"ticketing/actors/moderation"
 	"ticketing/domain"
 	"ticketing/internal/rules/ruleconfig"
+	"ticketing/internal/rules/ruleitem"
 	"ticketing/node/replay"
 	"ticketing/node/workers"
 	"ticketing/plugins/memstate"
@@ -28,6 +29,7 @@ func (p *Previews) TryDraft(ctx context.Context, space *domain.Space, conditions
 	}
 	item := moderation.SampleComment(space.Slug, text, at)
 	item.EnsureSignals().Topic = &domain.TopicFacts{} // somebody else's, without a category or tags
+	item.Signals.NewDomains = ruleitem.DomainsOnNewSite(item)
 
 	err := p.pool.Run(ctx, func(*workers.Throttle) error {
 		var outcomes []domain.RuleOutcome

@@ -56,7 +56,8 @@
 //	 4  u32  flags      bit 0: the item is an edit; bit 1: the author is a moderator; bit 2: the author is an operator;
 //	                    bit 3: the item has an on-topic link; bit 4: it mixed alphabets before letter folding;
 //	                    bit 5: the text's last line is the author's website; bit 6: the script is unfamiliar;
-//	                    bit 7: the author is on probation; bit 8: a moderator has approved an item of the author
+//	                    bit 7: the author is on probation; bit 8: a moderator has approved an item of the author;
+//	                    bit 9: the topic is unfamiliar
 //	 8  i64  time       event time in Unix milliseconds, the plugin's only clock; 0 without the capability time
 //	16  u64  seed       the same for every evaluation of this revision
 //	24  u32  fields     number of entries
@@ -68,9 +69,10 @@
 // the post that started its thread, or with parent.text in the Moderation API. Words are compared by their first six
 // letters, outside links, in the first 2 KiB of each text. An author can copy words, so treat the flag as a hint.
 //
-// Bits 5 to 8 are not set by earlier servers. Bit 6 is set if the item seems to have a link, and the site hardly
+// Bits 5 to 9 are not set by earlier servers. Bit 6 is set if the item seems to have a link, and the site hardly
 // publishes its script, such as Cyrillic. An author is on probation for a day after the rules first approved their
-// content, unless bit 8 is set or the Moderation API calls them established.
+// content, unless bit 8 is set or the Moderation API calls them established. Bit 9 is set if a post links to a domain
+// that is new on the site, and few of its words occur in the site's other content.
 //
 // The low byte of an entry's type is 1 (number: 8 bytes, unsigned), 2 (text: UTF-8, not null-terminated) or 3 (bytes).
 // Bit 15 is set if the host truncated the value, at a character boundary, to fit the frame into the buffer. In that

@@ -7,7 +7,7 @@ import (
 	"ticketing/internal/rules/rulefield"
 )
 
-// A FieldSet is like [Fields], but also holds the fields from [FieldSlots] on. Those require cluster format 9 or 10,
+// A FieldSet is like [Fields], but also holds the fields from [FieldSlots] on. Those require cluster format 9 or later,
 // and a manifest that declares them.
 type FieldSet uint64
 
@@ -59,6 +59,9 @@ func (s FieldSet) NeedsFormat9() bool { return s>>FieldSlots != 0 }
 
 // NeedsFormat10 reports whether the set has a field that releases before cluster format 10 lack.
 func (s FieldSet) NeedsFormat10() bool { return s>>rulefield.Category != 0 }
+
+// NeedsFormat11 reports whether the set has a field that releases before cluster format 11 lack.
+func (s FieldSet) NeedsFormat11() bool { return s>>rulefield.TopicAgeHours != 0 }
 
 // Words returns the manifest names of the fields in the set, ordered by ID.
 func (s FieldSet) Words() []string {

@@ -27,6 +27,9 @@ const (
 	FlagUnfamiliarScript = 1 << 6
 	FlagOnProbation      = 1 << 7
 	FlagVouched          = 1 << 8
+
+	// FlagUnfamiliarTopic is set from cluster format 11 on.
+	FlagUnfamiliarTopic = 1 << 9
 )
 
 // A FieldID identifies a field of an item. The package comment lists the fields.

@@ -47,7 +47,10 @@ func (h *Host) Check(wasm []byte) (domain.Manifest, error) {
 // format returns the cluster format from which every node can read the manifest and provide what it declares, or 0.
 func (a *admittedModule) format() int {
 	testsTopic := func(g domain.GoldenTest) bool { return ruleitem.NeedsFormat10(g.Item) }
+	testsHistory := func(g domain.GoldenTest) bool { return ruleitem.NeedsFormat11(g.Item) }
 	switch {
+	case a.declared.NeedsFormat11(), slices.ContainsFunc(a.golden, testsHistory):
+		return domain.Format11
 	case a.declared.NeedsFormat10(), slices.ContainsFunc(a.golden, testsTopic):
 		return domain.Format10
 	case a.declared.NeedsFormat9(), a.can.Has(abi.CanAffectAuthors), a.testsNeedFormat9():

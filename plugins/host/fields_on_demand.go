@@ -29,7 +29,8 @@ func (c *call) onDemandField(id uint32) (*abi.Field, abi.ErrorCode) {
 	}
 	if !declared.Has(abi.FieldID(id)) {
 		c.denied |= 1 << id
-		if !declared.NeedsFormat9() || (spec.NeedsFormat10() && !declared.NeedsFormat10()) {
+		if !declared.NeedsFormat9() || (spec.NeedsFormat10() && !declared.NeedsFormat10()) ||
+			(spec.NeedsFormat11() && !declared.NeedsFormat11()) {
 			return nil, abi.BadArgument
 		}
 		return nil, abi.Denied
@@ -58,6 +59,8 @@ func (c *call) valueOf(spec *rulefield.Field) (value any, known bool) {
 		return spec.Text(item)
 	case spec.Bool != nil:
 		return spec.Bool(item)
+	case spec.Number != nil:
+		return spec.Number(item)
 	case spec.List != nil:
 		list, known := spec.List(item)
 		return append([]string{}, list...), known

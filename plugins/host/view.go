@@ -245,6 +245,9 @@ func signalFlags(s *domain.Signals) (flags uint32) {
 	if s.Vouched {
 		flags |= abi.FlagVouched
 	}
+	if s.UnfamiliarTopic {
+		flags |= abi.FlagUnfamiliarTopic
+	}
 	return flags
 }
 

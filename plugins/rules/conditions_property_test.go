@@ -105,6 +105,7 @@ func (g generator) sample() *domain.TestItem {
 		s.Text += " http://" + pick(g, hosts...) + pick(g, "", "/1")
 	}
 
+	s.NewDomains = new(small())
 	s.Body = &s.Text // the reference evaluator appends no tags
 	s.Source = strings.TrimSpace("a " + g.phrase())
 	s.Attributes = map[string]string{pick(g, "x", "y"): pick(g, g.phrase(), "1", "1.5")}
@@ -134,6 +135,7 @@ func (g generator) moveToForum(s *domain.TestItem) {
 
 	s.Category = pick(g, "", pick(g, categories...))
 	s.Topic.ID, _ = domain.ParseID(pick(g, topicIDs...))
+	s.Topic.AgeHours = float64(1+g.IntN(5)) / 2
 	if s.Kind == "comment" {
 		s.Topic.ByAuthor = new(g.IntN(2) == 0)
 		s.Topic.Tags = pick[domain.Tags](g, "", "x", "y z")
@@ -208,6 +210,7 @@ func valuesOf(field string, s *domain.TestItem) (values []string, known bool) {
 	add("tags", post, append(s.Tags.List(), s.StaffTags.List()...))
 	add("staffTags", post, s.StaffTags.List())
 	add("source", true, s.Source)
+	add("links.newDomains", true, *s.NewDomains)
 	add("addedLines", !s.IsEdit, s.Source)
 	if previous := s.PreviousSource; previous != nil {
 		all["previousSource"] = *previous
@@ -229,6 +232,7 @@ func valuesOf(field string, s *domain.TestItem) (values []string, known bool) {
 	add("origin", a.ID == "", "forum")
 	if a.ID == "" && !s.Topic.Unknown {
 		all["category"] = s.Category
+		all["topic.ageHours"] = s.Topic.AgeHours
 		all["topic.id"] = s.Topic.ID.String()
 		all["topic.byAuthor"] = post || *s.Topic.ByAuthor
 		all["topic.tags"] = s.Topic.Tags.List()

@@ -59,7 +59,8 @@ var builtins = sync.OnceValue(func() []Rule {
 		"db17020a7845280582e09e4c412efa0af85db9461aadda784ed4b96052fa16db",
 		"13c0ee1bdb7f7585921b9829ca50f460eede101f0ecb89dcbbd2c917e6963f52",
 		"7bb47a4a843fa258a8bc093b5e698bf92b0fded792053b1f01db25db2ed5ce11",
-		"13de369df204539265d9fefb067dcd19f31977a7f77e84f61716d069abb05760")
+		"13de369df204539265d9fefb067dcd19f31977a7f77e84f61716d069abb05760",
+		"2482411eb102131dea4d2d6a1e5ee67b3e5c94fb7e34247ec8da3f38aee231be")
 	spam.Calibrated = true
 	conditions := builtin("conditions", false)
 	conditions.Limits.Fuel = 200_000_000 // a pattern costs its size times the text's length

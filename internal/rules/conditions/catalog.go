@@ -204,11 +204,13 @@ var catalog = slices.Concat(
 		declared(rulefield.TopicByAuthor),
 		declared(rulefield.TopicTags),
 		declared(rulefield.TopicID),
+		declared(rulefield.TopicAgeHours),
 	),
 	group("Links",
 		Field{Name: FieldLinkDomain, Label: "A link's domain", Operators: domainOps},
 		Field{Name: FieldLinkURL, Label: "A link's address", Operators: []Operator{contains, matches}},
 		count(FieldLinkCount, "Number of links", ""),
+		declared(rulefield.NewDomains),
 	),
 	group("Images",
 		Field{

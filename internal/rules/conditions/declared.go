@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"ticketing/internal/rules/rulefield"
+	"ticketing/internal/rules/ruleitem"
 )
 
 // The names of the fields that package rulefield declares. They need cluster format 9.
@@ -15,6 +16,12 @@ const (
 	FieldStaffTags      = "staffTags"
 	FieldItemAttribute  = "attributes."
 	FieldAuthorLabels   = "author.labels"
+)
+
+// The names of the fields that depend on a site's history. They need cluster format 11.
+const (
+	FieldTopicAge   = "topic.ageHours"
+	FieldNewDomains = "links.newDomains"
 )
 
 // declared returns the catalog's entry for a field of package rulefield. Its operators follow from its shape.
@@ -32,6 +39,12 @@ func declared(id rulefield.ID) Field {
 		f.Operators = is(Boolean)
 		f.Yes = "The author started the topic"
 		f.No = "Someone else started the topic"
+	case id == rulefield.TopicAgeHours:
+		f.Operators = rangeOps
+		f.Unit = "hours"
+		f.Max = maxCount
+	case id == rulefield.NewDomains:
+		f = count(f.Name, f.Label, "")
 	case spec.Shape == rulefield.List:
 		f.Operators = includes(Labels)
 	case spec.Shape == rulefield.Map:
@@ -53,6 +66,15 @@ func (r *Rule) usesDeclared(is func(*rulefield.Field) bool) bool {
 // DeclaredFields returns the fields of package rulefield that the enabled rules read.
 func (c *Config) DeclaredFields() rulefield.Set {
 	return rulefield.Select(func(f *rulefield.Field) bool { return f.Condition != "" && c.Uses(f.Condition) })
+}
+
+// NeedsFormat11 reports whether a rule, even a disabled one, or one of its tests has something that releases before
+// cluster format 11 refuse.
+func (c *Config) NeedsFormat11() bool {
+	inTest := func(t Test) bool { return ruleitem.NeedsFormat11(t.Item) }
+	return slices.ContainsFunc(c.Rules, func(r Rule) bool {
+		return r.usesDeclared((*rulefield.Field).NeedsFormat11) || slices.ContainsFunc(r.Tests, inTest)
+	})
 }
 
 // needsFormat9 reports whether a rule has something that releases before cluster format 9 refuse.

@@ -10,7 +10,7 @@ func (r *Rule) AppliesToNames() bool {
 		FieldLinkURL, FieldLinkCount, FieldName, FieldSource}, r.Uses)
 	return (readsName || r.Action == Allow) && !slices.ContainsFunc([]string{FieldKind, FieldIsReply, FieldIsEdit,
 		FieldTags, FieldOrigin, FieldStaffTags, FieldPreviousSource, FieldAddedLines, FieldCategory, FieldTopicByAuthor,
-		FieldTopicTags, FieldTopicID}, r.Uses)
+		FieldTopicTags, FieldTopicID, FieldTopicAge, FieldNewDomains}, r.Uses)
 }
 
 // StopsNames reports whether a rule can hold or reject a display name.

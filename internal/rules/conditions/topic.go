@@ -21,9 +21,10 @@ const (
 // UsesTopic reports whether a rule, even a disabled one, or one of its tests refers to a category or a topic.
 // Releases before cluster format 10 cannot load such a configuration.
 func (c *Config) UsesTopic() bool {
+	aboutTopic := func(f *rulefield.Field) bool { return f.NeedsFormat10() && f.ID != rulefield.NewDomains }
 	inTest := func(t Test) bool { return ruleitem.NeedsFormat10(t.Item) }
 	return slices.ContainsFunc(c.Rules, func(r Rule) bool {
-		return r.usesDeclared((*rulefield.Field).NeedsFormat10) || slices.ContainsFunc(r.Tests, inTest)
+		return r.usesDeclared(aboutTopic) || slices.ContainsFunc(r.Tests, inTest)
 	})
 }
 

@@ -1,8 +1,8 @@
 // Package rulefield declares the fields of an item that rules read on demand. Each declaration yields the field's
 // number in the plugin ABI, its entry in the rule builder, its name in every SDK and its line in the reference.
 //
-// These fields need cluster format 9 or 10, and are never in a frame, so they change nothing for a plugin that does not
-// declare them. Package plugins/abi defines the fields with lower numbers.
+// These fields need cluster format 9 or later, and are never in a frame, so they change nothing for a plugin that does
+// not declare them. Package plugins/abi defines the fields with lower numbers.
 package rulefield
 
 import (
@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"ticketing/domain"
+	"ticketing/internal/text/links"
 )
 
 // An ID is a field's number in the plugin ABI.
@@ -35,6 +36,8 @@ const (
 	TopicByAuthor   ID = 46
 	TopicTags       ID = 47
 	TopicID         ID = 48
+	TopicAgeHours   ID = 49
+	NewDomains      ID = 50
 )
 
 // A Shape is the form of a field's value.
@@ -49,6 +52,7 @@ const (
 	Map                      // an object of strings
 	Counts                   // an object of numbers
 	Objects                  // an array of objects
+	Number                   // a number
 )
 
 // A Field describes one field. At most one of its functions is set, and returns false if the item does not have the
@@ -69,6 +73,8 @@ type Field struct {
 	Bool func(*domain.Item) (value, known bool)
 	List func(*domain.Item) ([]string, bool)
 	Map  func(*domain.Item) (map[string]string, bool)
+
+	Number func(*domain.Item) (float64, bool)
 }
 
 var fields = []Field{
@@ -176,6 +182,21 @@ var fields = []Field{
 			return topic.ID.String(), known
 		},
 	},
+	{
+		ID: TopicAgeHours, Name: "topic_age_hours", Shape: Number, Optional: true,
+		Condition: "topic.ageHours", Label: "Topic's age",
+		Doc: "The hours between the start of the topic and the item. Absent for external content.",
+		Number: func(it *domain.Item) (float64, bool) {
+			age, known := it.TopicAge()
+			return age.Hours(), known
+		},
+	},
+	{
+		ID: NewDomains, Name: "new_domains", Shape: Number, Optional: true,
+		Condition: "links.newDomains", Label: "Number of linked domains that are new on this site",
+		Doc:    "The number of linked domains that are not yet familiar on the site.",
+		Number: newDomains,
+	},
 }
 
 // All returns the fields in the order of their numbers. Callers must not modify them.
@@ -210,6 +231,9 @@ func (f *Field) Property() string {
 // NeedsFormat10 reports whether releases before cluster format 10 lack the field.
 func (f *Field) NeedsFormat10() bool { return f.ID >= Category }
 
+// NeedsFormat11 reports whether releases before cluster format 11 lack the field.
+func (f *Field) NeedsFormat11() bool { return f.ID >= TopicAgeHours }
+
 // NeedsFormat9Evidence reports whether the field is unknown for content that was stored before cluster format 9.
 func (f *Field) NeedsFormat9Evidence() bool {
 	return slices.Contains([]ID{Source, PreviousSource, AddedLines, StaffTags, AuthorLabels}, f.ID)
@@ -232,6 +256,10 @@ func Select(reads func(*Field) bool) (set Set) {
 func (s Set) Unrecorded(it *domain.Item) bool {
 	lacksTopic := signalsOf(it).Topic == nil && it.ExternalAuthor == ""
 	return slices.ContainsFunc(s, func(f *Field) bool {
+		if f.NeedsFormat11() {
+			_, known := f.Number(it)
+			return !known && (f.ID == NewDomains || it.ExternalAuthor == "")
+		}
 		return (f.NeedsFormat9Evidence() && !it.BodyRecorded()) || (f.NeedsFormat10() && lacksTopic)
 	})
 }
@@ -246,6 +274,9 @@ func (f *Field) Strings(to []string, it *domain.Item, key string) (_ []string, k
 	case f.Bool != nil:
 		value, known := f.Bool(it)
 		return append(to, strconv.FormatBool(value)), known
+	case f.Number != nil:
+		value, known := f.Number(it)
+		return append(to, strconv.FormatFloat(value, 'f', -1, 64)), known
 	case f.List != nil:
 		list, known := f.List(it)
 		return append(to, list...), known
@@ -261,6 +292,14 @@ func signalsOf(it *domain.Item) *domain.Signals {
 		return &domain.Signals{}
 	}
 	return it.Signals
+}
+
+// newDomains needs no record for an item without links.
+func newDomains(it *domain.Item) (float64, bool) {
+	if count := signalsOf(it).NewDomains; count != nil {
+		return float64(*count), true
+	}
+	return 0, !links.Possible(it.Title) && !links.Possible(it.Text)
 }
 
 func previousSource(it *domain.Item) (string, bool) {

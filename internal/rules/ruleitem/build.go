@@ -8,8 +8,10 @@ import (
 	"time"
 
 	"ticketing/domain"
+	"ticketing/internal/text/links"
 	"ticketing/internal/text/locale"
 	"ticketing/internal/text/markdown"
+	"ticketing/internal/text/siteprofile"
 )
 
 const millisPerHour = 3_600_000
@@ -72,6 +74,7 @@ func appendRepeated(all []*domain.Item, t *domain.TestItem, at time.Time, n int)
 		item := *first
 		item.At = at.Add(time.Duration(i) * time.Second)
 		item.ID = cmp.Or(t.IDs.Item, item.ID, domain.NewID(1, item.At, uint64(2+n+len(all))))
+		dateTopic(&item, t.Topic.AgeHours)
 		all = append(all, &item)
 	}
 	return all
@@ -95,6 +98,7 @@ func buildOne(t *domain.TestItem) *domain.Item {
 	}
 	addAuthor(item, t)
 	addText(item, t)
+	item.Signals.NewDomains = cmp.Or(t.NewDomains, DomainsOnNewSite(item))
 
 	switch {
 	case t.Origin == OriginAPI, needsAPI(t):
@@ -113,6 +117,14 @@ func buildOne(t *domain.TestItem) *domain.Item {
 	}
 	addTopic(item, t)
 	return item
+}
+
+// DomainsOnNewSite returns [domain.Signals.NewDomains] for an item on a site without a history.
+func DomainsOnNewSite(item *domain.Item) *uint32 {
+	if !links.Possible(item.Title) && !links.Possible(item.Text) {
+		return nil
+	}
+	return new(uint32(len(siteprofile.Domains(item.Title, item.Text))))
 }
 
 func addAuthor(item *domain.Item, t *domain.TestItem) {
@@ -214,6 +226,7 @@ func signalsOf(t *domain.TestItem) *domain.Signals {
 
 		HasWebsite:       a.URL != "" && t.Body == nil && !IsLinkback(t.Type),
 		UnfamiliarScript: t.UnfamiliarScript,
+		UnfamiliarTopic:  t.UnfamiliarTopic,
 		OnProbation:      a.OnProbation,
 		Vouched:          a.Vouched,
 	}

@@ -33,6 +33,10 @@ func Describe(item *domain.Item) domain.TestItem {
 		IDs:            domain.TestIDs{Item: item.ID, Post: item.Post, Parent: item.Parent, Author: item.Author.ID},
 	}
 	t.UnfamiliarScript = s.UnfamiliarScript
+	t.UnfamiliarTopic = s.UnfamiliarTopic
+	if s.NewDomains != nil && *s.NewDomains != *cmp.Or(DomainsOnNewSite(item), new(uint32)) {
+		t.NewDomains = s.NewDomains
+	}
 	t.Moderator = t.Author.Role == roleOperator && item.Roles.Has(domain.RoleModerator)
 
 	if item.Kind == domain.KindPost {

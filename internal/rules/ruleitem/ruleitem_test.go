@@ -18,7 +18,7 @@ const everyField = `{"kind": "post", "title": "For @bob", "text": "**Hi** [there
 		"reports": 4, "role": "moderator",
 		"emailVerified": true, "emailDomain": "b.example", "attributes": {"plan": "free"},
 		"challengePassed": false, "labels": ["watch"], "onProbation": true, "vouched": true},
-	"unfamiliarScript": true,
+	"unfamiliarScript": true, "unfamiliarTopic": true, "newDomains": 2,
 	"reports": 5, "similarAuthors": 6, "domainAuthors": 7, "onTopicLink": true, "linked": {"networkBanned": 1},
 	"model": {"verdict": "clean", "score": 1.5, "labels": {"spam": 2}, "embedding": [-1, 2]}}`
 
@@ -88,6 +88,7 @@ func TestCheckNamesTheProperty(t *testing.T) {
 		`{"topic": {"byAuthor": true}, "origin": "api"}`:      "topic",
 		`{"topic": {"unknown": true}, "category": "help"}`:    "topic.unknown",
 		`{"topic": {"tags": ["Bug"]}}`:                        "topic.tags",
+		`{"topic": {"ageHours": -1}}`:                         "topic.ageHours",
 		`{"body": "Hello"}`:                                   "body",
 		`{"altTexts": ["a"]}`:                                 "altTexts",
 		`{"decision": "x"}`:                                   "decision",
@@ -132,6 +133,7 @@ func FuzzDescribe(f *testing.F) {
 		`{"kind": "post", "tags": ["a"], "topic": {"id": "04t038g89hy40b75xy2asam56g"}}`,
 		`{"kind": "post", "tags": ["a"], "topic": {"byAuthor": false}}`,
 		`{"topic": {"unknown": true}}`,
+		`{"text": "a.com and b.com", "topic": {"ageHours": 30.5}}`,
 		`{"type": "follow", "author": {"id": "7"}, "moderator": true, "operator": true, "earlier": [{}]}`} {
 		f.Add(seed)
 	}

@@ -2,6 +2,7 @@ package ruleitem
 
 import (
 	"cmp"
+	"math"
 	"slices"
 
 	"ticketing/domain"
@@ -11,6 +12,12 @@ import (
 func NeedsFormat10(t domain.TestItem) bool {
 	hasNewSignal := t.UnfamiliarScript || t.Author.OnProbation || t.Author.Vouched
 	return hasNewSignal || describesTopic(&t) || slices.ContainsFunc(t.Earlier, NeedsFormat10)
+}
+
+// NeedsFormat11 reports whether a test item has a property that releases before cluster format 11 refuse.
+func NeedsFormat11(t domain.TestItem) bool {
+	return t.NewDomains != nil || t.UnfamiliarTopic || t.Topic.AgeHours != 0 ||
+		slices.ContainsFunc(t.Earlier, NeedsFormat11)
 }
 
 func describesTopic(t *domain.TestItem) bool {
@@ -49,12 +56,29 @@ func addTopic(item *domain.Item, t *domain.TestItem) {
 	}
 }
 
+// dateTopic gives the topic of an item its age. The item must have its time.
+func dateTopic(item *domain.Item, ageHours float64) {
+	if ageHours == 0 || item.Signals.Topic == nil {
+		return
+	}
+
+	signals := *item.Signals // repetitions of an item share them
+	signals.Topic = new(*signals.Topic)
+	signals.Topic.Started = item.At.UnixMilli() - int64(math.Round(ageHours*millisPerHour))
+	item.Signals = &signals
+}
+
 // describeTopic is the inverse of addTopic. It leaves out what follows from the item's other properties.
 func describeTopic(t *domain.TestItem, item *domain.Item) {
 	facts, known := item.Topic()
 	if !known {
 		t.Topic.Unknown = item.ExternalAuthor == ""
 		return
+	}
+
+	if facts.Started != 0 {
+		age, _ := item.TopicAge()
+		t.Topic.AgeHours = age.Hours()
 	}
 
 	t.Category = facts.Category
@@ -83,6 +107,8 @@ func checkTopic(t *domain.TestItem) *Problem {
 		return problem(path, "content from the Moderation API has neither a category nor a topic")
 	case t.Topic.Unknown && (t.Category != "" || t.Topic != domain.TestTopic{Unknown: true}):
 		return problem("topic.unknown", "cannot be combined with a category or with other properties of the topic")
+	case !(t.Topic.AgeHours >= 0 && t.Topic.AgeHours <= maxAgeHours):
+		return problem("topic.ageHours", "must be from 0 to %d", maxAgeHours)
 	case t.Category != "" && !domain.ValidSlug(t.Category):
 		return problem(path, `must be the slug in the category's address, such as "marketplace"`)
 	case t.Category != "" && t.Origin == OriginSpace:

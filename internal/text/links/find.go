@@ -3,6 +3,8 @@ package links
 import (
 	"slices"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"ticketing/internal/text/words"
 )
@@ -23,4 +25,22 @@ func Domains(text string, limit int) (hosts []string) {
 		}
 	}
 	return hosts
+}
+
+// Possible reports whether a text may have a link: it has a scheme, a full-width dot, or a dot before two letters. It is
+// much faster than [Find]. Recorded decisions replay through it, so its results must not change.
+func Possible(text string) bool {
+	if strings.Contains(text, "://") || strings.Contains(text, "．") {
+		return true
+	}
+
+	for text != "" {
+		_, text, _ = strings.Cut(text, ".")
+		first, size := utf8.DecodeRuneInString(text)
+		second, _ := utf8.DecodeRuneInString(text[size:])
+		if unicode.IsLetter(first) && unicode.IsLetter(second) {
+			return true
+		}
+	}
+	return false
 }

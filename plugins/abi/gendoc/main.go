@@ -81,6 +81,7 @@ func onDemandFields() string {
 		rulefield.Map:     "JSON object",
 		rulefield.Counts:  "JSON object",
 		rulefield.Objects: "JSON array",
+		rulefield.Number:  "JSON number",
 	}
 
 	var b strings.Builder

@@ -6,7 +6,7 @@
 
 /* Signals. The reason code is the lowest one that was found, counted from 1. */
 enum { PROMOTION, LINK, LINKS_ONLY, CONTACT, MONEY, PLEA, SHOUTING, REPETITION, RATE, MODEL, MARKUP, DISGUISE,
-	WEBSITE, SCRIPT, BREAKS, PROBE, SIGNALS };
+	WEBSITE, SCRIPT, BREAKS, PROBE, PHONE, TOPIC, SIGNALS };
 
 static const struct { const char *label, *clause; } signal_texts[SIGNALS] = {
 	[PROMOTION] = {"promotion", "asks people to visit, watch or follow something"},
@@ -25,6 +25,8 @@ static const struct { const char *label, *clause; } signal_texts[SIGNALS] = {
 	[SCRIPT] = {"unfamiliar-script", "uses a writing system that is rare here"},
 	[BREAKS] = {"stray-breaks", "breaks lines as spam programs do"},
 	[PROBE] = {"form-test", "resembles an automated test of the form"},
+	[PHONE] = {"phone-number", "draws attention to a phone number"},
+	[TOPIC] = {"unfamiliar-topic", "links to a site that is new here and differs from the usual topics"},
 };
 
 /* Sets of signals, with one bit for each. */

@@ -7,6 +7,7 @@
 #include "form.h"
 #include "message.h"
 #include "model.h"
+#include "phones.h"
 #include "requests.h"
 #include "style.h"
 #include "../staff.h"
@@ -38,7 +39,7 @@ static int32_t model_points; /* at a probability of 1; 0 turns the model off */
 static int32_t known_after = 3, known_percent = 60; /* approved items that make an author known; what points count then */
 static int probation; /* approved items do not count while their author is on probation */
 static int32_t deep_website; /* 0: the website is a part of the text */
-static int32_t script, stray_breaks, form_test;
+static int32_t script, stray_breaks, form_test, pushed_phone, unfamiliar_topic;
 static int32_t rate_items = 20, rate_seconds = 60; /* 0 items: no limit */
 
 static struct { uint8_t signal; int32_t points, if_short; int everyday; } sets[SETS];
@@ -77,6 +78,8 @@ static int32_t tk_init_rule(tk_bytes config) {
 	    !tk_json_int(points, "unfamiliar_script", 0, 100, &script) ||
 	    !tk_json_int(points, "stray_breaks", 0, 100, &stray_breaks) ||
 	    !tk_json_int(points, "form_test", 0, 100, &form_test) ||
+	    !tk_json_int(points, "phone_number", 0, 100, &pushed_phone) ||
+	    !tk_json_int(points, "unfamiliar_topic", 0, 100, &unfamiliar_topic) ||
 	    !tk_json_int(points, "mixed_alphabets", 0, 100, &disguise))
 		return REFUSED_NUMBER;
 	if (hold > reject) {
@@ -274,6 +277,7 @@ static void score_form(result *r, tk_bytes frame, const field *text, const link_
 	if (!website && !links) return;
 
 	if (tk_unfamiliar_script(frame)) add(&r->form, SCRIPT, script);
+	if (links && !allow_ads && tk_unfamiliar_topic(frame)) add(&r->form, TOPIC, unfamiliar_topic);
 
 	stray_summary s = find_stray_breaks(text->parsed);
 	if (links && s.doubled) {
@@ -305,6 +309,7 @@ static uint64_t verdict(const result *r, int32_t from_model, int32_t percent, ui
 	points += r->form.points;
 	findings found = r->firm.found;
 	found.certain |= r->form.found.certain;
+	if (found.certain & 1u << TOPIC) found.certain &= ~(1u << LINK); /* its clause names the link */
 	if (points < hold) found = (findings){0};
 	if (!links && r->firm.points < BLATANT) found = in_doubt(found); /* "check out my app" */
 	if (by_model && points >= hold) found.certain |= 1u << MODEL;
@@ -346,6 +351,7 @@ static uint64_t tk_eval_rule(tk_bytes frame) {
 	int known = approved >= (uint64_t)known_after;
 	int newcomer = !known && !tk_vouched(frame);
 	if (newcomer) score_form(&r, frame, &fields[0], website, links.count);
+	if (newcomer && pushed_phone && !allow_ads && pushes_phone(&title, &text)) add(&r.form, PHONE, pushed_phone);
 
 	/* Beside a phrase such as flattery, or keywords as the name, even a home page counts as a link. */
 	int has_phrase = r.weak.points > 0 || r.firm.found.suggested;

@@ -47,6 +47,8 @@ export enum Field {
   TopicByAuthor = 46,
   TopicTags = 47,
   TopicId = 48,
+  TopicAgeHours = 49,
+  NewDomains = 50,
 }
 
 /** The type of an item. */

@@ -70,6 +70,10 @@ enum {
 	TK_TOPIC_TAGS = 47,
 	// The ID of the post that opens the thread, as in its address. Absent for external content.
 	TK_TOPIC_ID = 48,
+	// The hours between the start of the topic and the item. Absent for external content.
+	TK_TOPIC_AGE_HOURS = 49,
+	// The number of linked domains that are not yet familiar on the site.
+	TK_NEW_DOMAINS = 50,
 	// End of the generated fields.
 };
 
@@ -175,6 +179,9 @@ static inline int tk_on_probation(tk_bytes frame) { return (frame.p[4] & 128) !=
 
 /* tk_vouched reports whether a moderator's approval of one of the author's items stands. */
 static inline int tk_vouched(tk_bytes frame) { return (frame.p[5] & 1) != 0; }
+
+/* tk_unfamiliar_topic reports whether a post links to a domain that is new on the site, and has few of its words. */
+static inline int tk_unfamiliar_topic(tk_bytes frame) { return (frame.p[5] & 2) != 0; }
 
 static inline uint64_t tk_number(tk_bytes frame, uint32_t field) {
 	tk_bytes v = tk_value(frame, field);

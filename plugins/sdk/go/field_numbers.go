@@ -2,8 +2,8 @@
 
 package rule
 
-// These fields require cluster format 9, or 10 from Category on, and are never in the frame. Read them
-// with ReadText, ReadBool or ReadJSON.
+// These fields require cluster format 9, 10 from Category on, or 11 from TopicAgeHours on. They are never
+// in the frame. Read them with ReadText, ReadBool or ReadJSON.
 const (
 	// The body as it was typed, with its Markdown or HTML and its quotes.
 	Source Field = 32
@@ -41,4 +41,8 @@ const (
 	TopicTags Field = 47
 	// The ID of the post that opens the thread, as in its address. Absent for external content.
 	TopicID Field = 48
+	// The hours between the start of the topic and the item. Absent for external content.
+	TopicAgeHours Field = 49
+	// The number of linked domains that are not yet familiar on the site.
+	NewDomains Field = 50
 )

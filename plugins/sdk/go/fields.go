@@ -24,8 +24,9 @@ func ReadBool(f Field) (value, known bool) {
 	return number != "" && number[0] == 1, known
 }
 
-// ReadJSON returns a field that is an array or an object. Read [Tags] and [AuthorLabels] as []string, [ItemAttributes]
-// as map[string]string, [LinkedAuthors] as map[string]int, and [Links] as a slice of [Link].
+// ReadJSON returns a field that is an array, an object or a number. Read [Tags] and [AuthorLabels] as []string,
+// [ItemAttributes] as map[string]string, [LinkedAuthors] as map[string]int, [Links] as a slice of [Link], and
+// [TopicAgeHours] and [NewDomains] as float64.
 func ReadJSON[T any](f Field) (value T, known bool) {
 	text, _ := ReadText(f)
 	err := json.Unmarshal([]byte(text), &value)

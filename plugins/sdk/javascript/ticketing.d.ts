@@ -149,6 +149,14 @@ declare module "ticketing" {
 		 * The ID of the post that opens the thread, as in its address. Absent for external content.
 		 */
 		readonly topicId: string | undefined
+		/**
+		 * The hours between the start of the topic and the item. Absent for external content.
+		 */
+		readonly topicAgeHours: number | undefined
+		/**
+		 * The number of linked domains that are not yet familiar on the site.
+		 */
+		readonly newDomains: number | undefined
 		// End of the generated fields.
 	}
 
