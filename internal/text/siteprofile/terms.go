@@ -54,21 +54,31 @@ func isPrivate(name string) bool {
 // wordsOf returns the sorted hashes of the different words in a title and at the start of a text. It leaves out URLs
 // and code, whose words are unfamiliar on every site.
 func wordsOf(title, text string) []uint32 {
-	words := appendWords(nil, title)
+	words := appendWords(make([]uint32, 0, 256), title)
 	left := maxTextBytes
 	for text != "" && left > 0 {
 		var prose string
 		prose, text = cutCode(text)
 		prose = prose[:min(len(prose), left)]
 		left -= len(prose)
-		for field := range strings.FieldsSeq(prose) {
-			field, _, _ = strings.Cut(field, "http")
-			words = appendWords(words, field)
+		for prose != "" {
+			var before string
+			before, prose = cutURL(prose)
+			words = appendWords(words, before)
 		}
 	}
 
 	slices.Sort(words)
 	return slices.Clone(slices.Compact(words))
+}
+
+// cutURL splits a text around its first URL, which ends at white space.
+func cutURL(text string) (before, after string) {
+	before, url, _ := strings.Cut(text, "http")
+	if end := strings.IndexFunc(url, unicode.IsSpace); end >= 0 {
+		return before, url[end:]
+	}
+	return before, ""
 }
 
 // cutCode splits a text around its first piece of Markdown code.
