@@ -27,11 +27,7 @@ var privateEndings = []string{".local", ".localhost", ".lan", ".internal"}
 // Domains returns the registered domains that a title and a text link to, except well-known and private ones.
 func Domains(title, text string) (domains []string) {
 	for _, part := range []string{title, text} {
-		if !links.Possible(part) {
-			continue
-		}
-
-		for _, host := range links.Domains(part, maxHosts) {
+		for _, host := range links.Domains(links.Excerpt(part), maxHosts) {
 			name := links.Registered(host)
 			counts := name != "" && !links.IsWellKnown(name) && !isPrivate(name)
 			if counts && len(domains) < maxDomains && !slices.Contains(domains, name) {
