@@ -33,11 +33,12 @@ func (c *storedCounts) addTrust(item *domain.Item) {
 	}
 }
 
-// byKnownAuthor reports whether an item's author was staff, or had been made known by time or a moderator.
+// byKnownAuthor reports whether an item's author was staff or established. One approval by a moderator is not enough,
+// because a spammer can get that with a harmless text.
 func byKnownAuthor(item *domain.Item) bool {
 	s := cmp.Or(item.Signals, &domain.Signals{})
 	established := item.RuleCounts().Approved >= domain.EstablishedAfter && !s.OnProbation
-	return established || s.Vouched || s.StaffInWidget || item.Roles.Moderates()
+	return established || s.StaffInWidget || item.Roles.Moderates()
 }
 
 // A standing says, as 0 or 1, whether an item is approved, and whether a moderator's approval of it stands. It also

@@ -62,7 +62,9 @@ func TestStoryAForumHoldsATopicThatDoesNotBelong(t *testing.T) {
 	comment := s.Comment(s.Member("Dan"), garden, "Joiners season their boards, says https://tables.example/b")
 	assert.Equal(t, "a comment", comment.Status, domain.Approved)
 
-	held := topic("Eve", "Walnut cabinets warp unless makers clamp their panels overnight: https://tables.example/c")
+	eve := s.Member("Eve")
+	held := s.PostWithTitle(eve, "", "Some notes",
+		"Walnut cabinets warp unless makers clamp their panels overnight: https://tables.example/c")
 	assert.Equal(t, "after others have published its domain", held.Status, domain.Held)
 	first := s.LastDecision(held.ID)
 	assert.Equal(t, "the reason", first.Reason,
@@ -76,6 +78,11 @@ func TestStoryAForumHoldsATopicThatDoesNotBelong(t *testing.T) {
 	later := topic("Fay", "Upholstered benches squeak whenever their springs loosen inside: https://tables.example/e")
 	assert.Equal(t, "after a moderator's approval", later.Status, domain.Approved)
 	s.WantSameReplay(first.ID)
+
+	unseen := s.Comment(eve, garden, "My other shop is https://chairs.example/a")
+	assert.Equal(t, "a comment by its author", unseen.Status, domain.Approved)
+	later = topic("Gus", "Velvet cushions flatten unless somebody shakes their feathers daily: https://chairs.example/b")
+	assert.Equal(t, "a domain that no moderator has seen", later.Status, domain.Held)
 }
 
 func TestRulesKnowNewDomainsAndTheTopicsAge(t *testing.T) {
