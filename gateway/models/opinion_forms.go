@@ -141,7 +141,7 @@ func (g *Handlers) checkProvider(c *edge.Call, draft domain.ModelDraft) (notice 
 	case answer.Failure == domain.ModelFailedTimeout:
 		answer.Rationale += " A model that has just started is slower, so try again, or use a faster one."
 	}
-	return "", domain.Errorf(domain.Conflict, "The model did not answer a test sentence, so nothing was changed. %s",
+	return "", domain.Errorf(domain.Conflict, "The model gave no verdict on a test sentence, so nothing was changed. %s",
 		cmp.Or(answer.Rationale, "The model gave no usable answer."))
 }
 
