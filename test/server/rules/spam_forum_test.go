@@ -106,7 +106,9 @@ func TestRulesKnowNewDomainsAndTheTopicsAge(t *testing.T) {
 				{"match": false, "item": {"text": "a.com and b.com", "newDomains": 1}}]}`,
 		`{"name": "Old topic", "when": {"field": "topic.ageHours", "op": "gt", "value": 720},
 			"tests": [{"match": true, "item": {"topic": {"ageHours": 721}}}, {"match": false, "item": {}}]}`)
-	status := func(post domain.ID, text string) domain.Status { return replayedStatus(s, s.Comment(ann, post, text).ID) }
+	status := func(post domain.ID, text string) domain.Status {
+		return replayedStatus(s, s.Comment(ann, post, text).ID)
+	}
 	assert.Equal(t, "in an old topic", status(garden, "Thank you."), domain.Held)
 	assert.Equal(t, "with one new domain", status(recent, "Compare seeds.example/a with tools.example/a"), domain.Approved)
 
