@@ -21,9 +21,15 @@ type spaceScript struct {
 }
 
 type cachedScript struct {
+	// Texts that are only counted have their own answer, so that they do not use up the sums of texts with a link.
+	forLinks, forCounts scriptAnswer
+
+	common [domain.Slots / jobSlots]bool // by bucket: the script's texts are only sampled
+}
+
+type scriptAnswer struct {
 	sums       int
 	unfamiliar bool
-	common     [domain.Slots / jobSlots]bool // by bucket: the script's texts are only sampled
 }
 
 // A scriptCache saves a busy space most reads of its [scriptCounts].
@@ -48,16 +54,16 @@ func (c *scriptCache) entry(tx *shard.Tx, space string, used script.Script) *cac
 // hasUnfamiliarScript reports whether an item's space hardly publishes its script. Latin is familiar everywhere.
 func (s *service) hasUnfamiliarScript(tx *shard.Tx, item *domain.Item) bool {
 	used := script.Of(item.Body())
-	if used == script.Latin || s.replicas == nil {
-		return false
-	}
+	return used != script.Latin && s.answerFor(&s.scripts.entry(tx, item.Space, used).forLinks, item.Space, used)
+}
 
-	cached := s.scripts.entry(tx, item.Space, used)
-	if cached.sums < sumsPerPeriod {
-		cached.sums++
-		cached.unfamiliar = s.isUnfamiliar(item.Space, used)
+// answerFor reports whether a script is unfamiliar. It repeats the last answer once the period's sums are used up.
+func (s *service) answerFor(last *scriptAnswer, space string, used script.Script) bool {
+	if last.sums < sumsPerPeriod && s.replicas != nil {
+		last.sums++
+		last.unfamiliar = s.isUnfamiliar(space, used)
 	}
-	return cached.unfamiliar
+	return last.unfamiliar
 }
 
 // countPublished counts the script of a text that the rules have approved. A newcomer's text cannot make its script
@@ -69,7 +75,7 @@ func (s *service) countPublished(tx *shard.Tx, item *domain.Item) {
 	if *common && !inScriptSample(item) {
 		return
 	}
-	if used != script.Latin && !byKnownAuthor(item) && s.hasUnfamiliarScript(tx, item) {
+	if used != script.Latin && !byKnownAuthor(item) && s.answerFor(&cached.forCounts, item.Space, used) {
 		return
 	}
 	if countScript(tx, item, 1) {
