@@ -158,7 +158,7 @@ func (g *Web) ruleCause(c *edge.Call, d *domain.Decision, reason string) Cause {
 // then not the cause.
 func holdsAlone(label string) bool {
 	return slices.Contains([]string{"website", "unfamiliar-script", "stray-breaks", "form-test", "phone-number",
-		"unfamiliar-topic"}, label)
+		"unrelated-post"}, label)
 }
 
 // blockOf returns the recent bulk action that put one of the images on a list, or the zero action.

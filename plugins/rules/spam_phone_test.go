@@ -90,7 +90,7 @@ func TestSignalsOfForumsSpareKnownAuthorsAndClassifieds(t *testing.T) {
 
 	j := open(t, "spam", "")
 	classifieds := open(t, "spam", strings.Replace(defaults, "{", `{"allow_ads": true,`, 1))
-	configured := open(t, "spam", strings.Replace(defaults, `"phone_number": 30, "unfamiliar_topic": 30`, `"link": 19`, 1))
+	configured := open(t, "spam", strings.Replace(defaults, `"phone_number": 30, "unrelated_post": 30`, `"link": 19`, 1))
 	for _, item := range []*domain.Item{phone, article} {
 		known := *item
 		known.Counts.Approved = 3

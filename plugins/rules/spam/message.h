@@ -26,7 +26,7 @@ static const struct { const char *label, *clause; } signal_texts[SIGNALS] = {
 	[BREAKS] = {"stray-breaks", "breaks lines as spam programs do"},
 	[PROBE] = {"form-test", "resembles an automated test of the form"},
 	[PHONE] = {"phone-number", "draws attention to a phone number"},
-	[TOPIC] = {"unfamiliar-topic", "links to a site that is new here and differs from the usual topics"},
+	[TOPIC] = {"unrelated-post", "links to a website that is new here and differs from the usual topics"},
 };
 
 /* Sets of signals, with one bit for each. */

@@ -39,7 +39,7 @@ static int32_t model_points; /* at a probability of 1; 0 turns the model off */
 static int32_t known_after = 3, known_percent = 60; /* approved items that make an author known; what points count then */
 static int probation; /* approved items do not count while their author is on probation */
 static int32_t deep_website; /* 0: the website is a part of the text */
-static int32_t script, stray_breaks, form_test, pushed_phone, unfamiliar_topic;
+static int32_t script, stray_breaks, form_test, pushed_phone, unrelated_post;
 static int32_t rate_items = 20, rate_seconds = 60; /* 0 items: no limit */
 
 static struct { uint8_t signal; int32_t points, if_short; int everyday; } sets[SETS];
@@ -79,7 +79,7 @@ static int32_t tk_init_rule(tk_bytes config) {
 	    !tk_json_int(points, "stray_breaks", 0, 100, &stray_breaks) ||
 	    !tk_json_int(points, "form_test", 0, 100, &form_test) ||
 	    !tk_json_int(points, "phone_number", 0, 100, &pushed_phone) ||
-	    !tk_json_int(points, "unfamiliar_topic", 0, 100, &unfamiliar_topic) ||
+	    !tk_json_int(points, "unrelated_post", 0, 100, &unrelated_post) ||
 	    !tk_json_int(points, "mixed_alphabets", 0, 100, &disguise))
 		return REFUSED_NUMBER;
 	if (hold > reject) {
@@ -277,7 +277,7 @@ static void score_form(result *r, tk_bytes frame, const field *text, const link_
 	if (!website && !links) return;
 
 	if (tk_unfamiliar_script(frame)) add(&r->form, SCRIPT, script);
-	if (links && !allow_ads && tk_unfamiliar_topic(frame)) add(&r->form, TOPIC, unfamiliar_topic);
+	if (links && !allow_ads && tk_unfamiliar_topic(frame)) add(&r->form, TOPIC, unrelated_post);
 
 	stray_summary s = find_stray_breaks(text->parsed);
 	if (links && s.doubled) {

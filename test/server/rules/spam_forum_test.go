@@ -68,7 +68,7 @@ func TestStoryAForumHoldsATopicThatDoesNotBelong(t *testing.T) {
 	assert.Equal(t, "after others have published its domain", held.Status, domain.Held)
 	first := s.LastDecision(held.ID)
 	assert.Equal(t, "the reason", first.Reason,
-		"Flagged because it links to a site that is new here and differs from the usual topics.")
+		"Flagged because it links to a website that is new here and differs from the usual topics.")
 
 	elsewhere := client.JudgedText{ID: "1", Title: "Some notes", Text: oakArticle + "https://tables.example/d"}
 	elsewhere.Author.ID = "1"
