@@ -7,6 +7,9 @@ type Category struct {
 	Description string `json:"description,omitempty"`
 	Topics      uint64 `json:"topics"`
 	Comments    uint64 `json:"comments"`
+
+	Color        string `json:"color,omitempty"`       // as #rrggbb
+	StaffThreads bool   `json:"staffThreads,omitzero"` // only moderators and operators start topics in it
 }
 
 // CategoryChange adds or edits a category. Nil fields are left unchanged, and a new category needs a name.
@@ -16,4 +19,7 @@ type CategoryChange struct {
 	Position    *int    `json:"position,omitzero"` // in the list of categories, from 1
 	// Slug replaces Name as the text from which a new category's slug is derived.
 	Slug string `json:"slug,omitempty"`
+
+	Color        *string `json:"color,omitzero"` // as #rrggbb; an empty string selects an unused color
+	StaffThreads *bool   `json:"staffThreads,omitzero"`
 }

@@ -23,6 +23,11 @@ type Category struct {
 	Slug        string `cbor:"1,keyasint" json:"slug"`
 	Name        string `cbor:"2,keyasint" json:"name"`
 	Description string `cbor:"3,keyasint,omitempty" json:"description,omitempty"`
+
+	// Color is #rrggbb. Before [Format11] it is not stored: see [Categories.WithColors].
+	Color string `cbor:"4,keyasint,omitempty" json:"color,omitempty"`
+	// StaffThreads lets only moderators and operators put topics into the category. It needs [Format11].
+	StaffThreads bool `cbor:"5,keyasint,omitempty" json:"staffThreads,omitzero"`
 }
 
 // Categories is a list of categories in display order.
@@ -90,6 +95,13 @@ type CategoryChange struct {
 	Name        *string        `cbor:"3,keyasint,omitempty"`
 	Description *string        `cbor:"4,keyasint,omitempty"`
 	Position    *int           `cbor:"5,keyasint,omitempty"` // from 1; a position past the end means the last
+
+	Color        *string `cbor:"6,keyasint,omitempty"` // an empty string selects a color that no other category has
+	StaffThreads *bool   `cbor:"7,keyasint,omitempty"`
+}
+
+func (c *CategoryChange) needsFormat11() bool {
+	return c != nil && (c.Color != nil || c.StaffThreads != nil)
 }
 
 func (c *CategoryChange) apply(s *Site) error {
@@ -122,6 +134,9 @@ func (c *CategoryChange) add(s *Site) error {
 	category, restored := s.DeletedCategories.Named(*cmp.Or(c.Name, new("")))
 	if restored {
 		s.DeletedCategories = s.DeletedCategories.without(category.Slug)
+		if s.Categories.hasColor(category.Color) { // it has been given to another category since
+			category.Color = ""
+		}
 	} else {
 		category.Slug = s.unusedCategorySlug(c.Slug)
 	}
@@ -141,7 +156,10 @@ func (s *Site) unusedCategorySlug(proposal string) string {
 func (c *CategoryChange) insert(s *Site, category Category, position int) error {
 	setIfPresent(&category.Name, c.Name)
 	setIfPresent(&category.Description, c.Description)
+	setIfPresent(&category.Color, c.Color)
+	setIfPresent(&category.StaffThreads, c.StaffThreads)
 	setIfPresent(&position, c.Position)
+	category.Color = strings.ToLower(category.Color)
 	category.Name = collapseSpaces(category.Name)
 	category.Description = collapseSpaces(category.Description)
 
@@ -168,6 +186,9 @@ func (c *Category) check(f *Fields) {
 		f.Add("name", "The name must not contain characters that change the text direction.")
 	}
 	checkOptionalText(f, "description", c.Description, MaxSiteDescription, false)
+	if c.Color != "" && !isHexColor(c.Color) {
+		f.Add("color", "Enter a color such as #2f6bc6.")
+	}
 }
 
 func (c *CategoryChange) auditFacts() auditFacts {
@@ -178,7 +199,7 @@ func (c *CategoryChange) auditFacts() auditFacts {
 		target: c.Slug,
 		details: []string{
 			"name", auditChange(c.Name), "description", auditChanged(c.Description), "position",
-			auditChange(c.Position)},
+			auditChange(c.Position), "color", auditChange(c.Color), "staffThreads", auditChange(c.StaffThreads)},
 	}
 }
 

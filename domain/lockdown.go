@@ -60,6 +60,9 @@ func (c *ChangeSite) Permitted() bool {
 
 // Format returns the cluster format that the change needs.
 func (c *ChangeSite) Format() int {
+	if c.Category.needsFormat11() {
+		return Format11
+	}
 	if c.SpamRetentionDays != nil {
 		return Format10
 	}

@@ -33,6 +33,7 @@ func (s *service) changeSite(tx *shard.Tx, c *domain.ChangeSite) (domain.Site, e
 
 	policies := site.Policies(domain.FirstSpace)
 	retention := site.SpamRetentionDays
+	storeCategoryColors(tx, &site) // as readers have seen them, before the order can change
 	site, err := c.Apply(site, tx.At())
 	if err == nil {
 		err = applyReasons(tx, policies, &site)
@@ -44,10 +45,18 @@ func (s *service) changeSite(tx *shard.Tx, c *domain.ChangeSite) (domain.Site, e
 		return site, err
 	}
 
+	storeCategoryColors(tx, &site)
 	recordRetentionChange(tx, retention, site.SpamRetentionDays)
 	tx.Put(at(tableSite), &site)
 	tx.Emit(&domain.SiteChanged{Version: site.Moved})
 	return site, nil
+}
+
+// storeCategoryColors stores the default colors, so that they no longer depend on the other categories.
+func storeCategoryColors(tx *shard.Tx, site *domain.Site) {
+	if tx.Format() >= domain.Format11 {
+		site.Categories = site.Categories.WithColors()
+	}
 }
 
 // ChangeSite updates the site settings and returns the result.

@@ -1,6 +1,8 @@
 package content
 
 import (
+	"slices"
+
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
@@ -15,6 +17,9 @@ func (g *Handlers) categoryPicker(c *edge.Call, p *domain.Post) *spacePicker {
 		return nil
 	}
 
+	categories = slices.DeleteFunc(slices.Clone(categories), func(category domain.Category) bool {
+		return !isFiledIn(p, category.Slug) && c.CheckStaffCategory(category.Slug) != nil
+	})
 	return &spacePicker{
 		Options: append([]spaceLabel{{}}, categoryLabels(categories)...),
 		Chosen:  placeKey(domain.FirstSpace, g.preselectedCategory(p)),
@@ -57,5 +62,19 @@ func (g *Handlers) checkCategoryEdit(c *edge.Call, post domain.ID, category stri
 	if g.ThreadOf(post).Root != post {
 		return domain.InvalidField("category", "A moderator moved this topic, so you cannot change its category.")
 	}
+	if refusal := c.CheckStaffCategory(category); refusal != nil {
+		p, err := g.Services.Posts.Post(c.Context(), post)
+		if err != nil {
+			return domain.Wrap("content.checkCategoryEdit", err)
+		}
+		if !isFiledIn(&p, category) {
+			return refusal
+		}
+	}
 	return c.CheckCategory(category)
+}
+
+// isFiledIn reports whether a post is in a category, or will be once its newest revision is published.
+func isFiledIn(p *domain.Post, category string) bool {
+	return p.Category == category || p.CategoryAt(p.Rev) == category
 }

@@ -12,6 +12,9 @@ import (
 // maxLatestTopics is the number of rows for which the list of categories reads the latest topic.
 const maxLatestTopics = 100
 
+// mainForumColor is gray, so that the main forum does not look like one of its categories.
+const mainForumColor = "#9aa0a6"
+
 // A categoryRow is a category, a space or the main forum in the list of categories.
 type categoryRow struct {
 	spaceLabel
@@ -59,7 +62,7 @@ func (g *Handlers) categoryRows(c *edge.Call) ([]categoryRow, error) {
 		return nil, err
 	}
 
-	rows := []categoryRow{{Description: g.Site().Description, Public: true}}
+	rows := []categoryRow{{spaceLabel: spaceLabel{Fill: mainForumColor}, Description: g.Site().Description, Public: true}}
 	for _, category := range g.Categories() {
 		rows = append(rows,
 			categoryRow{spaceLabel: categoryLabel(category), Description: category.Description, Public: true})

@@ -154,7 +154,7 @@ func (g *Handlers) FeedPage(c *edge.Call) error {
 		v.Tab = "spaces"
 		out.Unread = false
 		out.NewURL = "/new?category=" + category.Slug
-		out.MayStart = c.MayStartThread(nil)
+		out.MayStart = c.MayStartThreadIn(category)
 	} else if c.Space == nil && c.QueryArgs().Has("space") {
 		path = "/?space="
 		join = "&"

@@ -83,7 +83,7 @@ func otherAuthor(c *edge.Call, a domain.Author) string {
 
 func (g *Handlers) NewPostPage(c *edge.Call) error {
 	category, err := c.CategoryInQuery()
-	if err != nil {
+	if err = cmp.Or(err, c.CheckStaffCategory(category.Slug)); err != nil {
 		return err
 	}
 	return g.showNewPost(c, http.StatusOK, postInput{Category: category.Slug}, nil, nil)

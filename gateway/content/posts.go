@@ -70,7 +70,7 @@ func (g *Handlers) publish(c *edge.Call, in *postInput) (domain.Created, error) 
 	if err := c.CheckNewThread(); err != nil {
 		return domain.Created{}, err
 	}
-	if err := c.CheckCategory(in.Category); err != nil {
+	if err := cmp.Or(c.CheckCategory(in.Category), c.CheckStaffCategory(in.Category)); err != nil {
 		return domain.Created{}, err
 	}
 	if err := domain.CheckPostWithImages(in.Title, in.Body, in.Images.Images()); err != nil {

@@ -25,9 +25,9 @@ func parsePlaceKey(key string) (space, category string) {
 
 // spaceLabel names a category or a space in a list that covers several. It is zero for the default space.
 type spaceLabel struct {
-	Slug  string // see placeKey
-	Name  string
-	Color int // an index in web.AvatarPalette
+	Slug string // see placeKey
+	Name string
+	Fill string // the color of its swatch, as #rrggbb
 }
 
 // URL leads to the label's topic list.
@@ -44,7 +44,7 @@ func spaceLabels(spaces []domain.Space) []spaceLabel {
 	slices.SortFunc(spaces, domain.CompareSpaces)
 	labels := make([]spaceLabel, len(spaces))
 	for i, s := range spaces {
-		labels[i] = spaceLabel{s.Slug, s.Name, web.AvatarColor(s.ID)}
+		labels[i] = spaceLabel{s.Slug, s.Name, web.AvatarPalette[web.AvatarColor(s.ID)]}
 	}
 	return labels
 }
@@ -67,8 +67,7 @@ func categoryLabels(categories domain.Categories) []spaceLabel {
 }
 
 func categoryLabel(c domain.Category) spaceLabel {
-	color := domain.Hash64([]byte(c.Slug)) % uint64(len(web.AvatarPalette))
-	return spaceLabel{domain.CategoryKey(c.Slug), c.Name, int(color)}
+	return spaceLabel{domain.CategoryKey(c.Slug), c.Name, c.Color}
 }
 
 // labelIn returns the label of a category, if it exists, and otherwise that of a space, if spaces has it.

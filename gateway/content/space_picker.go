@@ -27,8 +27,19 @@ func pickSpaces(c *edge.Call, offer func(*domain.Space) bool) (*spacePicker, err
 	return p, nil
 }
 
-// spacesForNewPost lists the spaces in which the caller can start a thread.
-func spacesForNewPost(c *edge.Call) (*spacePicker, error) { return pickSpaces(c, c.MayStartThread) }
+// spacesForNewPost lists the categories and spaces in which the caller can start a thread.
+func spacesForNewPost(c *edge.Call) (*spacePicker, error) {
+	picker, err := pickSpaces(c, c.MayStartThread)
+	if err != nil {
+		return nil, err
+	}
+
+	picker.Options = slices.DeleteFunc(picker.Options, func(l spaceLabel) bool {
+		_, category := parsePlaceKey(l.Slug)
+		return c.CheckStaffCategory(category) != nil
+	})
+	return picker, nil
+}
 
 // mayStartThread reports whether a topic list offers New post. On the home page, any space will do.
 func mayStartThread(c *edge.Call) (bool, error) {

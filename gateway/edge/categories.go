@@ -1,13 +1,42 @@
 package edge
 
-import "ticketing/domain"
+import (
+	"cmp"
+	"strings"
 
-// Categories lists the categories of the main forum in display order. The caller must not modify the list.
+	"ticketing/domain"
+	"ticketing/internal/text/romanize"
+)
+
+// maxProposedSlug leaves room for the number that makes a slug unique.
+const maxProposedSlug = 50
+
+// ProposeCategorySlug derives a slug from a category's name.
+func ProposeCategorySlug(name string) string {
+	slug := strings.Join(romanize.Words(name), "-")
+	return cmp.Or(strings.TrimRight(slug[:min(len(slug), maxProposedSlug)], "-"), "category")
+}
+
+// coloredCategories caches the default colors of one version of the site settings.
+type coloredCategories struct {
+	site *domain.Site
+	list domain.Categories
+}
+
+// Categories lists the categories of the main forum in display order, each with a color. The caller must not modify
+// the list.
 func (g *Edge) Categories() domain.Categories {
 	if g.Services.Site == nil {
 		return nil
 	}
-	return g.Services.Site.Site().Categories
+
+	site := g.Services.Site.Site()
+	cached := g.categories.Load()
+	if cached == nil || cached.site != site {
+		cached = &coloredCategories{site: site, list: site.Categories.WithColors()}
+		g.categories.Store(cached)
+	}
+	return cached.list
 }
 
 // DeletedCategories lists the deleted categories that topics may still name. The caller must not modify the list.

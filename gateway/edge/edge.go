@@ -49,6 +49,8 @@ type Edge struct {
 	linkMACs *sync.Pool // of hash.Hash, for mailboxes and callers' keys
 	recorded *recordedLinks
 
+	categories atomic.Pointer[coloredCategories]
+
 	// The following fields must be set before requests are served.
 	ErrorPage func(c *Call, status int, detail string) // renders an error page
 	// Translate translates a message for a widget on a page with the given language tag.

@@ -20,8 +20,7 @@ func (c *Call) MayStartThread(space *domain.Space) bool {
 	if space != nil {
 		slug = space.Slug
 	}
-	who, err := c.In(slug)
-	return err == nil && who.Viewer().Moderates
+	return c.moderates(slug)
 }
 
 // CheckNewThread returns Forbidden if the caller cannot start a thread in the request's space.
@@ -30,4 +29,22 @@ func (c *Call) CheckNewThread() error {
 		return nil
 	}
 	return domain.Errorf(domain.Forbidden, "Only moderators can start topics here.")
+}
+
+// MayStartThreadIn is [Call.MayStartThread] for a category of the main forum.
+func (c *Call) MayStartThreadIn(category domain.Category) bool {
+	return c.MayStartThread(nil) && (!category.StaffThreads || c.moderates(domain.FirstSpace))
+}
+
+// CheckStaffCategory returns Forbidden if only staff can put topics into a category, and the caller is not staff.
+func (c *Call) CheckStaffCategory(slug string) error {
+	if category, _ := c.Edge.Categories().Find(slug); category.StaffThreads && !c.moderates(domain.FirstSpace) {
+		return domain.Errorf(domain.Forbidden, "Only moderators can start topics in this category.")
+	}
+	return nil
+}
+
+func (c *Call) moderates(space string) bool {
+	who, err := c.In(space)
+	return err == nil && who.Viewer().Moderates
 }

@@ -56,7 +56,7 @@ func (g *Handlers) newRestorer(c *edge.Call, in *api.RecordBatch) *restorer {
 	r.users.read = g.Services.Users.User
 	r.posts.read = g.Services.Posts.Post
 	r.spaces.read = r.readSpace
-	r.categorySlugs.read = r.readCategorySlug
+	r.categorySlugs.read = r.g.ImportedCategorySlug
 	if r.format7 {
 		r.origins.read = g.Services.AccountRestorer.AccountOrigin
 		r.sanctions.read = g.Services.Sanctions.Sanction

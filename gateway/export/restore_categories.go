@@ -1,32 +1,14 @@
 package export
 
 import (
-	"context"
+	"slices"
 	"strings"
 
 	"ticketing/api"
 	"ticketing/domain"
 )
 
-// Records name a category by its name, because its slug may belong to another category on this server.
-
-// categoryBaseline names the baseline that has the slug which an import chose for a category.
-func categoryBaseline(name string) string { return "category " + strings.ToLower(name) }
-
-// readCategorySlug returns the slug that a category of an export has on this server, or "" if it has none. It also
-// finds a category that was renamed or deleted here after an earlier import.
-func (r *restorer) readCategorySlug(ctx context.Context, name string) (string, error) {
-	if name == "" || !r.g.HasFormat(domain.Format9) {
-		return "", nil
-	}
-	if category, ok := r.g.Categories().Named(name); ok {
-		return category.Slug, nil
-	}
-	base, err := r.g.Services.AccountRestorer.ImportBaseline(ctx, domain.ID{}, categoryBaseline(name))
-	return base.Value, err
-}
-
-// categorySlug is readCategorySlug for something that is imported into a space. Only the default space has categories.
+// categorySlug returns the slug of a category that is imported into a space. Only the default space has categories.
 func (r *restorer) categorySlug(space, name string) (string, error) {
 	if space != domain.FirstSpace {
 		return "", nil
@@ -55,6 +37,9 @@ func (r *restorer) addCategories(rec *api.Record) (warning string, err error) {
 	}
 
 	for _, category := range rec.Categories {
+		if r.isColorTaken(category.Color, rec.Categories) {
+			category.Color = ""
+		}
 		err := r.addCategory(category)
 		if domain.KindOf(err) == domain.Conflict {
 			return "The forum has too many categories, so some topics are imported without theirs.", nil
@@ -63,32 +48,29 @@ func (r *restorer) addCategories(rec *api.Record) (warning string, err error) {
 			return "", err
 		}
 	}
+
+	isLimited := func(c domain.Category) bool { return c.StaffThreads }
+	if !r.g.HasFormat(domain.Format11) && slices.ContainsFunc(rec.Categories, isLimited) {
+		return "This cluster format cannot limit a category to staff, so members can start topics in all of them.", nil
+	}
 	return "", nil
 }
 
+// isColorTaken reports whether a category here has a color, and does not have it in the file too.
+func (r *restorer) isColorTaken(color string, file domain.Categories) bool {
+	return slices.ContainsFunc(r.g.Categories(), func(here domain.Category) bool {
+		there, _ := file.Named(here.Name)
+		return here.Color == color && there.Color != color
+	})
+}
+
 func (r *restorer) addCategory(file domain.Category) error {
-	slug, err := r.readCategorySlug(r.ctx, file.Name)
+	slug, err := r.g.ImportedCategorySlug(r.ctx, file.Name)
+	if slug == "" && err == nil {
+		slug, err = r.g.AddImportedCategory(r.ctx, r.by, r.at, file)
+	}
 	if err != nil {
 		return err
 	}
-	if slug == "" {
-		site, err := r.g.Services.Site.ChangeSite(r.ctx, domain.ChangeSite{
-			Meta:    r.meta(r.at),
-			By:      r.by,
-			IfMatch: domain.AnyMatch,
-			Category: &domain.CategoryChange{
-				Action:      domain.AddCategory,
-				Slug:        file.Slug,
-				Name:        &file.Name,
-				Description: &file.Description,
-			},
-		})
-		if err != nil {
-			return err
-		}
-		added, _ := site.Categories.Named(file.Name)
-		slug = added.Slug
-	}
-	return r.g.Services.AccountRestorer.SaveImportBaseline(r.ctx, r.meta(r.at),
-		domain.ImportBaseline{Name: categoryBaseline(file.Name), Value: slug, ExportedAt: r.at})
+	return r.g.RememberImportedCategory(r.ctx, r.at, file.Name, slug)
 }

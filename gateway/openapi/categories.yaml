@@ -114,6 +114,8 @@ components:
         description: {type: string}
         topics: {type: integer, description: The number of published topics.}
         comments: {type: integer, description: The number of published comments in those topics.}
+        color: {type: string, description: 'The color of its label, as `#rrggbb`.'}
+        staffThreads: {type: boolean, description: Whether only moderators and operators can put topics into it. Everyone can reply.}
     CategoryList:
       type: object
       required: [items]
@@ -128,3 +130,5 @@ components:
         description: {type: string, maxLength: 200}
         position: {type: integer, minimum: 1, description: The position in the list. A new category is last by default.}
         slug: {type: string, description: 'The slug that you propose for a new category, instead of one from its name. The server makes it valid and unique. It cannot be changed.'}
+        color: {type: string, description: 'A color as `#rrggbb`. By default, or if it is empty, the category gets a color that no other has. Requires cluster format 11.'}
+        staffThreads: {type: boolean, description: Whether only moderators and operators can put topics into the category. Requires cluster format 11.}

@@ -120,6 +120,8 @@ components:
             properties:
               slug: {type: string}
               name: {type: string}
+              color: {type: string}
+              staffThreads: {type: boolean}
               description: {type: string}
         category: {type: string, description: "The name of a post's category."}
         embed: {$ref: '#/components/schemas/EmbedSettings'}

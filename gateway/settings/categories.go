@@ -10,20 +10,16 @@ import (
 	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
-	"ticketing/internal/text/romanize"
 )
 
-// maxProposedSlug leaves room for the number that makes a slug unique.
-const maxProposedSlug = 50
-
-// proposeSlug derives a slug from a category's name.
-func proposeSlug(name string) string {
-	slug := strings.Join(romanize.Words(name), "-")
-	return cmp.Or(strings.TrimRight(slug[:min(len(slug), maxProposedSlug)], "-"), "category")
-}
-
 func (g *Handlers) categoryOf(c domain.Category) api.Category {
-	out := api.Category{Slug: c.Slug, Name: c.Name, Description: c.Description}
+	out := api.Category{
+		Slug:         c.Slug,
+		Name:         c.Name,
+		Description:  c.Description,
+		Color:        c.Color,
+		StaffThreads: c.StaffThreads,
+	}
 	out.Topics, out.Comments = g.Services.TopicCounts.CountTopics(domain.CategoryKey(c.Slug))
 	return out
 }
@@ -85,10 +81,12 @@ func (g *Handlers) changeCategory(c *edge.Call, action domain.CategoryAction,
 
 	slug, _ := c.UserValue("category").(string)
 	change := &domain.CategoryChange{
-		Action:      action,
-		Slug:        strings.ToValidUTF8(strings.Clone(slug), "?"),
-		Description: in.Description,
-		Position:    in.Position,
+		Action:       action,
+		Slug:         strings.ToValidUTF8(strings.Clone(slug), "?"),
+		Description:  in.Description,
+		Position:     in.Position,
+		Color:        in.Color,
+		StaffThreads: in.StaffThreads,
 	}
 	var name string
 	if in.Name != nil {
@@ -96,7 +94,7 @@ func (g *Handlers) changeCategory(c *edge.Call, action domain.CategoryAction,
 		change.Name = &name
 	}
 	if action == domain.AddCategory {
-		change.Slug = proposeSlug(cmp.Or(strings.TrimSpace(in.Slug), name))
+		change.Slug = edge.ProposeCategorySlug(cmp.Or(strings.TrimSpace(in.Slug), name))
 	} else if in.Slug != "" && in.Slug != slug {
 		return domain.Category{}, domain.InvalidField("slug", "The link of a category cannot be changed.")
 	}
@@ -105,9 +103,10 @@ func (g *Handlers) changeCategory(c *edge.Call, action domain.CategoryAction,
 		return domain.Category{}, err
 	}
 
-	category, _ := site.Categories.Find(change.Slug)
+	all := site.Categories.WithColors()
+	category, _ := all.Find(change.Slug)
 	if action == domain.AddCategory { // the proposed slug may have been taken
-		category, _ = site.Categories.Named(name)
+		category, _ = all.Named(name)
 	}
 	return category, nil
 }

@@ -1,6 +1,7 @@
 package settings
 
 import (
+	"cmp"
 	"net/http"
 	"strconv"
 	"strings"
@@ -13,10 +14,12 @@ import (
 
 // categoriesView is the data of the page that lists the categories, with a form to add one or to edit one.
 type categoriesView struct {
-	Categories   []api.Category
-	Form         domain.Category // its slug is empty for a new category
-	ProposedSlug string
-	Position     string // as typed
+	Categories    []api.Category
+	Form          domain.Category // its slug is empty for a new category
+	ProposedSlug  string
+	ProposedColor string // for a new category
+	Position      string // as typed
+	HasOptions    bool   // the cluster stores colors, and who can start topics
 }
 
 // CategoriesPage shows the categories, and the form for a new one.
@@ -42,6 +45,11 @@ func (g *Handlers) CategoryPage(c *edge.Call) error {
 
 func (g *Handlers) showCategories(c *edge.Call, status int, v *categoriesView, f *web.FormErrors) error {
 	v.Categories = g.allCategories()
+	v.HasOptions = g.HasFormat(domain.Format11)
+	if v.Form.Slug == "" {
+		v.ProposedColor = g.Categories().UnusedColor()
+		v.Form.Color = cmp.Or(v.Form.Color, v.ProposedColor)
+	}
 	return g.Render(c, status, "admin_categories.html", web.View{Title: "Categories", Tab: "site", Errors: f, Data: v})
 }
 
@@ -49,11 +57,24 @@ func (g *Handlers) showCategories(c *edge.Call, status int, v *categoriesView, f
 func (g *Handlers) CategoryForm(c *edge.Call, f *edge.Form) error {
 	slug, _ := c.UserValue("category").(string)
 	v := &categoriesView{
-		Form:         domain.Category{Slug: slug, Name: f.Get("name"), Description: f.Get("description")},
+		Form: domain.Category{
+			Slug:         slug,
+			Name:         f.Get("name"),
+			Description:  f.Get("description"),
+			Color:        f.Get("color"),
+			StaffThreads: f.Get("threads") == "staff",
+		},
 		Position:     strings.TrimSpace(f.Get("position")),
 		ProposedSlug: f.Get("slug"),
 	}
 	in := api.CategoryChange{Name: &v.Form.Name, Description: &v.Form.Description, Slug: v.ProposedSlug}
+	// The defaults of the form for a new category must not replace the choices of a category that it restores.
+	if f.Values.Has("color") && v.Form.Color != f.Get("proposedColor") {
+		in.Color = &v.Form.Color
+	}
+	if f.Values.Has("threads") && (slug != "" || v.Form.StaffThreads) {
+		in.StaffThreads = &v.Form.StaffThreads
+	}
 	if v.Position != "" {
 		position, _ := strconv.Atoi(v.Position) // anything but a number becomes 0, which the change refuses
 		in.Position = &position

@@ -13,16 +13,20 @@ func TestExportKeepsCategories(t *testing.T) {
 	from := testserver.Start(t)
 	to := testserver.Start(t)
 	must(from.Operator.CreateCategory(from.Ctx, client.CategoryChange{Name: new("C++"), Description: new("Native")}))
-	must(from.Operator.CreateCategory(from.Ctx, client.CategoryChange{Name: new("News")}))
+	must(from.Operator.CreateCategory(from.Ctx, client.CategoryChange{
+		Name:         new("News"),
+		Color:        new("#123456"),
+		StaffThreads: new(true),
+	}))
 	must(to.Operator.CreateCategory(to.Ctx, client.CategoryChange{Name: new("C#")}))
 	id := must(from.Member("Ann").CreatePostInCategory(from.Ctx, "", "c", "Templates", "How do they work?")).ID
 	must(from.Member("Bob").FollowCategory(from.Ctx, "news"))
 
 	importExport(to, exportOf(from, ""))
 	assert.Equal(t, "the categories", must(to.Operator.Categories(to.Ctx)), []client.Category{
-		{Slug: "c", Name: "C#"},
-		{Slug: "c-2", Name: "C++", Description: "Native", Topics: 1},
-		{Slug: "news", Name: "News"},
+		{Slug: "c", Name: "C#", Color: "#2f6bc6"},
+		{Slug: "c-2", Name: "C++", Description: "Native", Topics: 1, Color: "#e07b00"}, // its own color is taken
+		{Slug: "news", Name: "News", Color: "#123456", StaffThreads: true},
 	})
 	assert.Contains(t, "the export", exportOf(to, ""), `Z","category":"News"}]`)
 
@@ -31,8 +35,8 @@ func TestExportKeepsCategories(t *testing.T) {
 	must(from.Operator.MovePostToCategory(from.Ctx, id, "news"))
 	importExport(to, exportOf(from, ""))
 	assert.Equal(t, "after a second import", must(to.Operator.Categories(to.Ctx)), []client.Category{
-		{Slug: "c", Name: "C#"},
-		{Slug: "news", Name: "Updates", Topics: 1},
+		{Slug: "c", Name: "C#", Color: "#2f6bc6"},
+		{Slug: "news", Name: "Updates", Topics: 1, Color: "#123456", StaffThreads: true},
 	})
 }
 

@@ -1,4 +1,4 @@
-package settings
+package edge
 
 import (
 	"strings"
@@ -14,7 +14,7 @@ func FuzzProposeSlug(f *testing.F) {
 		f.Add(name)
 	}
 	f.Fuzz(func(t *testing.T, name string) {
-		slug := proposeSlug(name)
+		slug := ProposeCategorySlug(name)
 		change := domain.ChangeSite{Category: &domain.CategoryChange{Action: domain.AddCategory, Slug: slug,
 			Name: new("New")}}
 		site, err := change.Apply(domain.Site{Categories: domain.Categories{{Slug: slug, Name: "Old"}}}, time.Time{})

@@ -1,0 +1,28 @@
+package domain
+
+import "testing"
+
+// Earlier releases stored no colors.
+func TestCategoriesWithoutColorsGetDifferentOnes(t *testing.T) {
+	stored := make(Categories, MaxCategories)
+	stored[1].Color = defaultCategoryColor(0)
+
+	seen := map[string]bool{}
+	for i, c := range stored.WithColors() {
+		if seen[c.Color] || !isHexColor(c.Color) {
+			t.Errorf("category %d has the color %q", i, c.Color)
+		}
+		seen[c.Color] = true
+	}
+	if stored[0].Color != "" {
+		t.Error("the stored list was modified")
+	}
+}
+
+func TestCategoryOptionsNeedFormat11(t *testing.T) {
+	for _, change := range []CategoryChange{{Color: new("#123456")}, {StaffThreads: new(true)}} {
+		if got := (&ChangeSite{Category: &change}).Format(); got != Format11 {
+			t.Errorf("%+v needs format %d", change, got)
+		}
+	}
+}
