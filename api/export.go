@@ -63,6 +63,7 @@ type Record struct {
 	Trial        bool                  `json:"trial,omitzero"`
 	ImageUploads bool                  `json:"imageUploads,omitzero"`
 	Embed        *domain.EmbedSettings `json:"embed,omitempty"`
+	Branding     *RecordBranding       `json:"branding,omitempty"`
 
 	ForbidKeyTrials     bool   `json:"forbidKeyTrials,omitzero"`
 	InheritImageUploads bool   `json:"inheritImageUploads,omitzero"`

@@ -5,10 +5,19 @@ import "context"
 // MaxLogoBytes limits the size of a stored logo. Larger uploads are scaled down to fit.
 const MaxLogoBytes = 32 << 10
 
-// Branding is the logo and the accent color of the site or of a space. It requires Format6.
+// MaxFooterLinks limits the owner's links in the footer of each page.
+const MaxFooterLinks = 6
+
+// Branding is the appearance of the site or of a space. Accent and Logo require Format6, and the other fields
+// [Format11]. Only the site has an Icon and Links.
 type Branding struct {
 	Accent string `cbor:"1,keyasint,omitempty"` // as #rrggbb; empty for the default
 	Logo   Logo   `cbor:"2,keyasint,omitzero"`
+
+	DarkLogo Logo        `cbor:"3,keyasint,omitzero"`  // replaces Logo in dark mode
+	Icon     Logo        `cbor:"4,keyasint,omitzero"`  // of browser tabs; without one, it is derived from Logo
+	HideName bool        `cbor:"5,keyasint,omitempty"` // Logo, if there is one, is shown instead of the name
+	Links    FooterLinks `cbor:"6,keyasint,omitzero"`
 }
 
 // Logo describes a stored image. The zero value means that there is no logo.
@@ -18,25 +27,65 @@ type Logo struct {
 	Height int    `cbor:"3,keyasint"`
 }
 
+// A FooterLink leads from every page to an address of the owner's choice.
+type FooterLink struct {
+	Label string `cbor:"1,keyasint,omitempty"`
+	URL   string `cbor:"2,keyasint,omitempty"`
+}
+
+// FooterLinks holds links in display order, followed by zero values. It is an array so that [Branding] is comparable.
+type FooterLinks [MaxFooterLinks]FooterLink
+
+// List returns the links without the unused entries.
+func (l FooterLinks) List() []FooterLink {
+	used := 0
+	for used < len(l) && l[used].URL != "" {
+		used++
+	}
+	return l[:used]
+}
+
 // BrandingChange is the part of a [ChangeSite] or [ChangeSpace] command that changes the branding. A nil field stays as
-// it is, and a zero value removes the setting. The caller validates the color and the image.
+// it is, and a zero value removes the setting. The caller validates the color, the links and the images.
 type BrandingChange struct {
 	Accent *string `cbor:"1,keyasint,omitempty"`
 	Logo   *Logo   `cbor:"2,keyasint,omitempty"`
 	Image  []byte  `cbor:"3,keyasint,omitempty"` // the content of Logo
+
+	DarkLogo *Logo        `cbor:"4,keyasint,omitempty"`
+	Icon     *Logo        `cbor:"5,keyasint,omitempty"`
+	HideName *bool        `cbor:"6,keyasint,omitempty"`
+	Links    *FooterLinks `cbor:"7,keyasint,omitempty"`
+
+	DarkImage []byte `cbor:"8,keyasint,omitempty"` // the content of DarkLogo
+	IconImage []byte `cbor:"9,keyasint,omitempty"` // the content of Icon
+}
+
+// Format returns the cluster format that the change needs.
+func (c *BrandingChange) Format() int {
+	if c.DarkLogo != nil || c.Icon != nil || c.HideName != nil || c.Links != nil {
+		return Format11
+	}
+	return Format6
 }
 
 // apply does nothing if c is nil.
 func (c *BrandingChange) apply(b *Branding) {
-	if c != nil {
-		setIfPresent(&b.Accent, c.Accent)
-		setIfPresent(&b.Logo, c.Logo)
+	if c == nil {
+		return
 	}
+
+	setIfPresent(&b.Accent, c.Accent)
+	setIfPresent(&b.Logo, c.Logo)
+	setIfPresent(&b.DarkLogo, c.DarkLogo)
+	setIfPresent(&b.Icon, c.Icon)
+	setIfPresent(&b.HideName, c.HideName)
+	setIfPresent(&b.Links, c.Links)
 }
 
 // LogoSource reads stored logos. The caller checks that the viewer can read the space.
 type LogoSource interface {
 	// LogoImage returns the content of a space's logo, or of the site's for FirstSpace. The error is NotFound unless
-	// file names the current logo.
+	// file names the current logo, dark logo or icon.
 	LogoImage(ctx context.Context, space, file string) ([]byte, error)
 }

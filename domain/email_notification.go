@@ -71,11 +71,19 @@ type NotificationQueue interface {
 	DueNotifications(ctx context.Context, by time.Time) ([]Mail, error)
 }
 
+// An InlineImage is a file that an email carries for its HTML part.
+type InlineImage struct {
+	Name    string // a file name with the format's extension; the HTML refers to it as cid:Name
+	Content string // the file's bytes
+}
+
 // EmailMessage is an email that is ready to send.
 type EmailMessage struct {
 	To, Subject, Text string
 	// HTML, if not empty, is an alternative to Text.
 	HTML string
+	// Logo, if not zero, is attached to HTML.
+	Logo InlineImage
 	// Thread, if not zero, is what mail clients group the email by.
 	Thread ID
 	// Unsubscribe, if not empty, is the URL for one-click unsubscribe (RFC 8058).

@@ -181,6 +181,7 @@ var describedTypes = map[string]any{
 	"Attachment": api.Attachment{}, "AttachmentRef": api.AttachmentRef{},
 
 	"Branding": api.Branding{}, "BrandingChange": api.BrandingChange{}, "Logo": api.Logo{}, "Palette": api.Palette{},
+	"FooterLink": api.FooterLink{}, "Record.branding": api.RecordBranding{},
 
 	"Site": api.Site{}, "Announcement": api.Announcement{}, "Statistics": api.Statistics{}, "Period": api.Period{},
 	"ModeratorFigures": api.Moderator{}, "Waiting": domain.Waiting{},

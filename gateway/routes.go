@@ -58,6 +58,7 @@ func (g *Gateway) newHandlers() []edge.Route {
 	site := settings.New(w, embedded.WidgetSeen, g.account)
 	queue := tickets.New(w, posts, site.Overview)
 	site.CommentsPage = queue.QueuePage
+	appearance := branding.New(w)
 	return slices.Concat(
 		g.edge.Routes(),
 		w.Routes(),
@@ -70,14 +71,14 @@ func (g *Gateway) newHandlers() []edge.Route {
 		adapters.New(moderationAPI).Routes(),
 		audit.New(w).Routes(),
 		authors.New(w).Routes(),
-		branding.New(w).Routes(),
+		appearance.Routes(),
 		ruleBuilder.Routes(),
 		investigations.New(w, ruleBuilder).Routes(),
 		dashboard.New(w, g.account).Routes(),
 		editor.New(w, plugins).Routes(),
 		embedded.Routes(),
 		explanations.New(w).Routes(),
-		export.New(w, posts).Routes(),
+		export.New(w, posts, appearance).Routes(),
 		images.New(w, g.account, posts).Routes(),
 		integrations.New(w, g.account).Routes(),
 		learning.New(w).Routes(),

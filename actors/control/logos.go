@@ -8,7 +8,10 @@ import (
 	"ticketing/runtime/system"
 )
 
-const tableLogo = 'G' // slug, empty for the site → storedLogo
+const tableLogo = 'G' // slug, empty for the site, and one of logoSuffixes → storedLogo
+
+// logoSuffixes tell apart the keys of the logo, the dark logo and the icon. No slug has a slash.
+var logoSuffixes = [...]string{"", "/dark", "/icon"}
 
 type storedLogo struct {
 	File  string `cbor:"1,keyasint"`
@@ -20,35 +23,47 @@ type logoQuery struct {
 	File  string `cbor:"2,keyasint"`
 }
 
-func logoKey(space string) shard.Key { return at(tableLogo, []byte(space)) }
+func logoKey(space, suffix string) shard.Key { return at(tableLogo, []byte(space+suffix)) }
 
-// storeLogo replaces or deletes the image of a branding change. It does nothing if c is nil.
+// storeLogo replaces or deletes the images of a branding change. It does nothing if c is nil.
 func storeLogo(tx *shard.Tx, space string, c *domain.BrandingChange) error {
 	if c == nil {
 		return nil
 	}
-	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
+	if err := domain.NeedsFormat(tx.Format(), c.Format()); err != nil {
 		return err
 	}
-
-	switch {
-	case c.Logo == nil:
-	case len(c.Image) > domain.MaxLogoBytes:
+	if max(len(c.Image), len(c.DarkImage), len(c.IconImage)) > domain.MaxLogoBytes {
 		return domain.Errorf(domain.TooLarge, "A stored logo must be at most %d bytes.", domain.MaxLogoBytes)
-	case c.Logo.File == "":
-		tx.Delete(logoKey(space))
-	default:
-		tx.Put(logoKey(space), &storedLogo{c.Logo.File, c.Image})
+	}
+
+	images := [len(logoSuffixes)][]byte{c.Image, c.DarkImage, c.IconImage}
+	for i, logo := range [len(logoSuffixes)]*domain.Logo{c.Logo, c.DarkLogo, c.Icon} {
+		switch {
+		case logo == nil:
+		case logo.File == "":
+			tx.Delete(logoKey(space, logoSuffixes[i]))
+		default:
+			tx.Put(logoKey(space, logoSuffixes[i]), &storedLogo{logo.File, images[i]})
+		}
 	}
 	return nil
 }
 
-func (s *service) logo(v *shard.View, q *logoQuery) ([]byte, error) {
-	var stored storedLogo
-	if !v.Get(logoKey(q.Space), &stored) || stored.File != q.File {
-		return nil, domain.Errorf(domain.NotFound, "Logo not found.")
+func dropLogos(tx *shard.Tx, space string) {
+	for _, suffix := range logoSuffixes {
+		tx.Delete(logoKey(space, suffix))
 	}
-	return stored.Image, nil
+}
+
+func (s *service) logo(v *shard.View, q *logoQuery) ([]byte, error) {
+	for _, suffix := range logoSuffixes {
+		var stored storedLogo
+		if v.Get(logoKey(q.Space, suffix), &stored) && stored.File == q.File {
+			return stored.Image, nil
+		}
+	}
+	return nil, domain.Errorf(domain.NotFound, "Logo not found.")
 }
 
 // LogoImage implements domain.LogoSource. The file name identifies the content, so any replica that has it can answer.

@@ -67,7 +67,7 @@ func (s *service) deleteSpace(tx *shard.Tx, c *domain.DeleteSpace) (struct{}, er
 
 	tx.Delete(at(tableSpace, []byte(c.Slug)))
 	tx.Delete(at(tableSpaceRules, []byte(c.Slug)))
-	tx.Delete(logoKey(c.Slug))
+	dropLogos(tx, c.Slug)
 	s.revokeCredentials(tx, c.Slug)
 	dropRaidSettings(tx, c.Slug)
 	dropPolicies(tx, c.Slug)

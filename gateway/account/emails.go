@@ -222,12 +222,13 @@ func (g *Handlers) deliver(ctx context.Context, m outgoing, begin func() error) 
 		return g.Services.Mail.SendOnce(ctx, m.to, m.subject, text, begin)
 	}
 
-	html := g.NewEmailHTML(m.language)
+	html := g.NewEmailHTML(ctx, m.language)
 	before, after, _ := strings.Cut(m.body, m.link)
 	html.Paragraphs(before)
 	html.Action(m.button, m.link)
 	html.Paragraphs(after)
-	message := domain.EmailMessage{To: m.to, Subject: m.subject, Text: text, HTML: html.String(), Test: m.test}
+	message := domain.EmailMessage{To: m.to, Subject: m.subject, Text: text, Test: m.test}
+	html.AddTo(&message)
 	return mailer.SendMessage(ctx, message, begin)
 }
 

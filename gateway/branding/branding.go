@@ -1,27 +1,23 @@
-// Package branding handles the logo and the accent color of the site and of each space.
+// Package branding handles the appearance of the site and of each space: logos, the tab icon, the accent color and the
+// footer's links.
 package branding
 
 import (
 	"log/slog"
 	"net/http"
-	"strings"
 	"sync"
 
 	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
-	"ticketing/internal/images/logo"
-	"ticketing/internal/pages/accent"
 )
 
-// Handlers serves the branding API, its settings page, the logos and the accent stylesheets.
+// Handlers serves the branding API, its settings page, the images and the accent stylesheets.
 type Handlers struct {
 	*web.Web
 	decoding sync.Mutex // one upload is decoded at a time, because each can take 50 MB
-
-	icon   []byte // see AppIcon; guarded by decoding
-	iconOf domain.Branding
+	derived  derivedImages
 }
 
 // New returns the handlers.
@@ -29,32 +25,34 @@ func New(w *web.Web) *Handlers { return &Handlers{Web: w} }
 
 // Get returns the branding of the request's space, or of the site.
 func (g *Handlers) Get(c *edge.Call) error {
-	out := api.Branding{Accent: g.BrandingOf(c.Space).Accent, Logo: g.LogoOf(c.Space), Palette: g.PaletteOf(c.Space)}
-	if out.Logo != nil {
-		out.Logo.URL = g.Home() + out.Logo.URL
+	b := g.BrandingOf(c.Space)
+	out := api.Branding{
+		Accent:   b.Accent,
+		Palette:  g.PaletteOf(c.Space),
+		Logo:     g.Absolute(web.LinkToLogo(c.Space, b.Logo)),
+		DarkLogo: g.Absolute(web.LinkToLogo(c.Space, b.DarkLogo)),
+		Icon:     g.Absolute(web.LinkToLogo(c.Space, b.Icon)),
+		HideName: b.HideName,
+	}
+	if links := linksOf(&b); len(links) > 0 {
+		out.Links = &links
 	}
 	return c.Reply(http.StatusOK, &out)
 }
 
-// Change sets the accent color.
+// Change updates the branding, except for its images.
 func (g *Handlers) Change(c *edge.Call) error {
 	var in api.BrandingChange
 	if err := c.JSON(&in); err != nil {
 		return err
 	}
-	if in.Accent != nil {
-		if err := g.setAccent(c, *in.Accent); err != nil {
-			return err
-		}
+	if in == (api.BrandingChange{}) {
+		return g.Get(c)
 	}
-	return g.Get(c)
-}
 
-// PutLogo replaces the logo with the request body.
-func (g *Handlers) PutLogo(c *edge.Call) error {
-	upload, err := c.Body("application/octet-stream", "image/png", "image/jpeg")
+	change, err := parseChange(in)
 	if err == nil {
-		err = g.setLogo(c, upload)
+		err = g.commit(c, change)
 	}
 	if err != nil {
 		return err
@@ -62,45 +60,48 @@ func (g *Handlers) PutLogo(c *edge.Call) error {
 	return g.Get(c)
 }
 
-// DeleteLogo removes the logo.
-func (g *Handlers) DeleteLogo(c *edge.Call) error {
-	return c.NoContent(g.removeLogo(c))
-}
-
-func (g *Handlers) setAccent(c *edge.Call, text string) error {
-	if text = strings.TrimSpace(text); text != "" {
-		color, ok := accent.Parse(text)
-		if !ok {
-			return domain.InvalidField("accent", "Enter a hexadecimal color, such as #0f766e.")
-		}
-		text = color.String()
-	}
-	return g.commit(c, &domain.BrandingChange{Accent: &text})
-}
-
-func (g *Handlers) setLogo(c *edge.Call, upload []byte) error {
-	description, image, err := g.prepare(upload)
+// PutLogo replaces an image with the request body.
+func (g *Handlers) PutLogo(c *edge.Call) error {
+	kind, err := kindInQuery(c)
 	if err != nil {
 		return err
 	}
-	return g.commit(c, &domain.BrandingChange{Logo: &description, Image: image})
+	upload, err := c.Body("application/octet-stream", "image/png", "image/jpeg")
+	if err != nil {
+		return err
+	}
+
+	var change domain.BrandingChange
+	if err := g.addUpload(&change, kind, upload); err != nil {
+		return err
+	}
+	if err := g.commit(c, &change); err != nil {
+		return err
+	}
+	return g.Get(c)
 }
 
-func (g *Handlers) prepare(upload []byte) (domain.Logo, []byte, error) {
-	g.decoding.Lock()
-	defer g.decoding.Unlock()
-	return logo.Prepare(upload)
-}
+// DeleteLogo removes an image.
+func (g *Handlers) DeleteLogo(c *edge.Call) error {
+	kind, err := kindInQuery(c)
+	if err != nil {
+		return err
+	}
 
-func (g *Handlers) removeLogo(c *edge.Call) error {
-	return g.commit(c, &domain.BrandingChange{Logo: &domain.Logo{}})
+	var change domain.BrandingChange
+	kind.set(&change, domain.Logo{}, nil)
+	return c.NoContent(g.commit(c, &change))
 }
 
 // commit applies a change to the site, or to the request's space, which it then updates.
 func (g *Handlers) commit(c *edge.Call, change *domain.BrandingChange) error {
-	if err := c.RequireFormat(domain.Format6); err != nil {
+	if c.Space != nil && (change.Icon != nil || change.Links != nil) {
+		return domain.InvalidField("space", "The tab icon and the footer's links are set for the entire server.")
+	}
+	if err := c.RequireFormat(change.Format()); err != nil {
 		return err
 	}
+
 	meta, err := c.Meta()
 	switch {
 	case err != nil:

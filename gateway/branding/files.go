@@ -46,8 +46,10 @@ func logoCaching(c *edge.Call) string {
 	return scope + ", max-age=" + age
 }
 
+// The last rule is for the settings page, which previews both color schemes at once.
 const stylesheet = `:root { --accent: %s; --accent-fill: %s; --accent-ink: %s; }
 @media (prefers-color-scheme: dark) { :root { --accent-ink: %s; } }
+:root { --accent-on-light: %[3]s; --accent-on-dark: %[4]s; }
 `
 
 // Stylesheet serves the design tokens for the color in its file name, such as 0f766e.css. The Content-Security-Policy

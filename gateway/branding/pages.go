@@ -2,7 +2,9 @@ package branding
 
 import (
 	"cmp"
+	"maps"
 	"net/http"
+	"slices"
 
 	"ticketing/api"
 	"ticketing/domain"
@@ -13,51 +15,191 @@ import (
 // defaultAccent is the value of --accent in components.css.
 const defaultAccent = "#1f63c6"
 
+// spareLinkRows is the number of empty rows below the footer's links.
+const spareLinkRows = 2
+
 type settingsView struct {
-	Available bool // the cluster format can store branding
+	Available bool // the cluster format can store a logo and a color
+	Complete  bool // it can also store the other settings
 	Here      string
-	Logo      *api.Logo
-	Accent    string // the color in effect
-	Custom    bool   // the color is set here, and not inherited
+
+	Preview     *previewView
+	PreviewPath string
+
+	Logo, Dark, Icon imageField
+	HideName         bool
+	Accent           string // the color in effect
+	Custom           bool   // the color is set here
+	ResetAccent      bool   // the box is checked
+	Links            []linkRow
 }
 
-// SettingsPage shows the logo and the accent color of the request's space, or of the site.
+// MoreLinks reports whether there can be more links than the form has rows.
+func (v *settingsView) MoreLinks() bool { return len(v.Links) < domain.MaxFooterLinks }
+
+// An imageField uploads or removes one image.
+type imageField struct {
+	Kind        imageKind
+	Name        string // of the file input
+	Label, Hint string
+	Errors      *web.FormErrors
+	Stored      *api.Logo
+	Removing    bool // the box is checked
+}
+
+type linkRow struct {
+	api.FooterLink
+	Number               int
+	LabelField, URLField string
+}
+
+// fileField returns the name of the image's file input.
+func (k imageKind) fileField() string {
+	if k == mainLogo {
+		return "file"
+	}
+	return "file-" + string(k)
+}
+
+// SettingsPage shows the appearance of the request's space, or of the site, with a preview.
 func (g *Handlers) SettingsPage(c *edge.Call) error { return g.show(c, http.StatusOK, nil) }
 
-func (g *Handlers) show(c *edge.Call, status int, f *web.FormErrors) error {
+func (g *Handlers) show(c *edge.Call, status int, faults *web.FormErrors) error {
+	b := g.BrandingOf(c.Space)
+	sent := cmp.Or(c.Sent, &edge.Form{})
+	field := func(kind imageKind, stored domain.Logo, label, hint string) imageField {
+		return imageField{
+			Kind:     kind,
+			Name:     kind.fileField(),
+			Label:    label,
+			Hint:     hint,
+			Errors:   faults,
+			Stored:   web.LinkToLogo(c.Space, stored),
+			Removing: removes(sent, string(kind)),
+		}
+	}
+
 	v := settingsView{
-		Available: g.HasFormat(domain.Format6),
-		Here:      settingsPath(c),
-		Logo:      g.LogoOf(c.Space),
-		Accent:    cmp.Or(g.AccentOf(c.Space), defaultAccent),
-		Custom:    g.BrandingOf(c.Space).Accent != "",
+		Available:   g.HasFormat(domain.Format6),
+		Complete:    g.HasFormat(domain.Format11),
+		Here:        settingsPath(c),
+		Preview:     g.savedPreview(c.Space),
+		PreviewPath: "/appearance/preview" + web.InSpace(c.Slug()),
+		Logo:        field(mainLogo, b.Logo, "Image", "A transparent background looks best."),
+		Dark:        field(darkLogo, b.DarkLogo, "Logo for dark mode", "Replaces the logo on dark pages."),
+		Icon:        field(tabIcon, b.Icon, "Tab icon", "A square image. Without one, the icon comes from the logo or the name."),
+		HideName:    b.HideName,
+		Accent:      cmp.Or(sent.Get("accent"), g.AccentOf(c.Space), defaultAccent),
+		Custom:      b.Accent != "",
+		ResetAccent: removes(sent, "accent"),
+		Links:       linkRows(linksOf(&b), spareLinkRows),
 	}
-	if c.Sent != nil && c.Sent.Get("accent") != "" {
-		v.Accent = c.Sent.Get("accent")
+	if sent.Values.Has("name") {
+		v.HideName = sent.Get("name") == "hidden"
 	}
-	return g.Render(c, status, "appearance.html",
-		web.View{Title: "Appearance", Assets: []string{"appearance.css"}, Errors: f, Data: &v})
+	if typed := linksIn(sent); typed != nil {
+		v.Links = linkRows(typed, 0)
+	}
+
+	assets := []string{"appearance.css", "appearance.js"}
+	return g.Render(c, status, "appearance.html", web.View{Title: "Appearance", Assets: assets, Errors: faults, Data: &v})
+}
+
+func (g *Handlers) inheritedAccent(c *edge.Call) string {
+	if c.Space == nil {
+		return defaultAccent
+	}
+	return cmp.Or(g.AccentOf(nil), defaultAccent)
+}
+
+func linkRows(links []api.FooterLink, spare int) []linkRow {
+	rows := make([]linkRow, min(len(links)+spare, domain.MaxFooterLinks))
+	for i := range rows {
+		rows[i] = linkRow{Number: i + 1, LabelField: linkField(i, "label"), URLField: linkField(i, "url")}
+		if i < len(links) {
+			rows[i].FooterLink = links[i]
+		}
+	}
+	return rows
 }
 
 func settingsPath(c *edge.Call) string { return "/appearance" + web.InSpace(c.Slug()) }
 
-// SettingsForm handles all forms of the settings page.
-func (g *Handlers) SettingsForm(c *edge.Call, f *edge.Form) (err error) {
-	switch {
-	case f.Get("remove") == "logo":
-		err = g.removeLogo(c)
-	case f.Get("remove") == "accent":
-		err = g.setAccent(c, "")
-	case f.Values.Has("accent"):
-		err = g.setAccent(c, f.Get("accent"))
-	default:
-		err = g.setLogo(c, f.File)
+// SettingsForm saves the settings page. It changes nothing if any field is invalid.
+func (g *Handlers) SettingsForm(c *edge.Call, f *edge.Form) error {
+	change, err := g.changeIn(c, f)
+	if err == nil {
+		err = g.commit(c, change)
 	}
+	if err == nil {
+		return web.RedirectWithFlash(c, settingsPath(c), "noted")
+	}
+
+	return g.RedisplayForm(c, err, func(status int, faults *web.FormErrors) error {
+		if len(uploadsIn(f)) > 0 && faults.General == "" {
+			faults.General = "Nothing was saved. Correct the following, and choose your images again:"
+		}
+		return g.show(c, status, faults)
+	})
+}
+
+// changeIn returns the change that a form asks for. Absent fields stay as they are.
+func (g *Handlers) changeIn(c *edge.Call, f *edge.Form) (*domain.BrandingChange, error) {
+	var in api.BrandingChange
+	if removes(f, "accent") || f.Get("accent") == g.inheritedAccent(c) { // a color input cannot be left empty
+		in.Accent = new("")
+	} else if f.Values.Has("accent") {
+		in.Accent = new(f.Get("accent"))
+	}
+	if f.Values.Has("name") {
+		in.HideName = new(f.Get("name") == "hidden")
+	}
+	if links := linksIn(f); links != nil {
+		in.Links = &links
+	}
+
+	change, err := parseChange(in)
 	if err != nil {
-		return g.RedisplayForm(c, err, func(status int,
-			faults *web.FormErrors) error {
-			return g.show(c, status, faults)
-		})
+		return nil, err
 	}
-	return web.RedirectWithFlash(c, settingsPath(c), "noted")
+
+	uploads := uploadsIn(f)
+	for _, kind := range [...]imageKind{mainLogo, darkLogo, tabIcon} {
+		if upload, chosen := uploads[kind.fileField()]; chosen {
+			if err := g.addUpload(change, kind, upload); err != nil {
+				return nil, inField(kind.fileField(), err)
+			}
+		} else if removes(f, string(kind)) {
+			kind.set(change, domain.Logo{}, nil)
+		}
+	}
+	return change, nil
+}
+
+func removes(f *edge.Form, setting string) bool { return slices.Contains(f.Values["remove"], setting) }
+
+// uploadsIn returns the chosen files by field name.
+func uploadsIn(f *edge.Form) map[string][]byte {
+	uploads := map[string][]byte{}
+	maps.Copy(uploads, f.MoreFiles)
+	if len(f.File) > 0 || f.FileName != "" {
+		uploads["file"] = f.File
+	}
+	return uploads
+}
+
+// linksIn returns a form's rows of links, including the blank ones.
+func linksIn(f *edge.Form) (links []api.FooterLink) {
+	for i := 0; i < domain.MaxFooterLinks && f.Values.Has(linkField(i, "url")); i++ {
+		links = append(links, api.FooterLink{Label: f.Get(linkField(i, "label")), URL: f.Get(linkField(i, "url"))})
+	}
+	return links
+}
+
+// inField moves an error about an upload to its field.
+func inField(name string, err error) error {
+	if e, ok := web.AsError(err); ok && len(e.Fields) == 1 {
+		return domain.InvalidField(name, "%s", e.Fields[0].Message)
+	}
+	return err
 }

@@ -24,10 +24,14 @@ func (g *Handlers) Routes() []edge.Route {
 		{Method: "GET", Pattern: "/manifest.webmanifest", Handler: g.Manifest, Page: true, Access: edge.Open,
 			NonMembers: true},
 		{Method: "GET", Pattern: "/app-icon.png", Handler: g.AppIcon, Page: true, Access: edge.Open, NonMembers: true},
+		{Method: "GET", Pattern: "/branding/{file}", Handler: g.DerivedImage, Page: true, Access: edge.Open,
+			NonMembers: true},
 		{Method: "GET", Pattern: "/appearance", Handler: g.SettingsPage, Page: true, Access: edge.Operator,
 			Where: edge.InQuery},
 		{Method: "POST", Pattern: "/appearance", Form: g.SettingsForm, Page: true, Access: edge.Operator,
 			Where: edge.InQuery, Audit: "branding.change", Limit: edge.RuleLimit,
-			TooLarge: "The logo must be at most 1 MB."},
+			TooLarge: "The images must be at most 1 MB together. Upload them one at a time."},
+		{Method: "POST", Pattern: "/appearance/preview", Form: g.PreviewForm, Page: true, Access: edge.Operator,
+			Where: edge.InQuery, Audit: edge.NotAudited, Class: edge.Reads, Limit: edge.RuleLimit},
 	}
 }

@@ -23,6 +23,8 @@ type Form struct {
 	FileName string // empty if no file was chosen
 	// Images are the files of the field "attach", on routes with [Route.Images].
 	Images [][]byte
+	// MoreFiles are the chosen files of the fields whose names start with "file-", by field name.
+	MoreFiles map[string][]byte
 }
 
 // Get returns a field's value, or "" if it is absent.
@@ -115,6 +117,10 @@ func (c *Call) IdempotentBody() []byte {
 		digest := sha256.Sum256(image)
 		asked = append(asked, digest[:]...)
 	}
+	for _, name := range slices.Sorted(maps.Keys(c.Sent.MoreFiles)) {
+		digest := sha256.Sum256(c.Sent.MoreFiles[name])
+		asked = append(append(asked, name...), digest[:]...)
+	}
 	return asked
 }
 
@@ -130,6 +136,7 @@ func (f *Form) readParts(body []byte, contentType string) error {
 	}
 
 	f.Values = url.Values{}
+	f.MoreFiles = map[string][]byte{}
 	r := multipart.NewReader(bytes.NewReader(body), params["boundary"])
 	parts := bytes.NewBuffer(make([]byte, 0, len(body)+bytes.MinRead)) // never grows, so each file is copied once
 	for range maxParts {
@@ -143,16 +150,22 @@ func (f *Form) readParts(body []byte, contentType string) error {
 		if _, err := parts.ReadFrom(p); err != nil {
 			return fault
 		}
-		switch b := slices.Clip(parts.Bytes()[start:]); p.FormName() {
-		case "file":
+		b := slices.Clip(parts.Bytes()[start:])
+		chosen := len(b) > 0 || p.FileName() != "" // browsers send an empty part if no file was chosen
+		switch name := p.FormName(); {
+		case name == "file":
 			f.File = b
 			f.FileName = p.FileName()
-		case "attach":
-			if len(b) > 0 || p.FileName() != "" { // browsers send an empty part if no file was chosen
+		case name == "attach":
+			if chosen {
 				f.Images = append(f.Images, b)
 			}
+		case strings.HasPrefix(name, "file-"):
+			if chosen {
+				f.MoreFiles[name] = b
+			}
 		default:
-			f.Values.Add(p.FormName(), string(b))
+			f.Values.Add(name, string(b))
 		}
 	}
 	return fault

@@ -14,6 +14,7 @@ import (
 
 	"ticketing/api"
 	"ticketing/domain"
+	"ticketing/gateway/branding"
 	"ticketing/gateway/content"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
@@ -25,11 +26,12 @@ const stepTimeout = time.Minute
 // Handlers serve exports and their import.
 type Handlers struct {
 	*web.Web
-	content *content.Handlers
+	content  *content.Handlers
+	branding *branding.Handlers
 }
 
 // New returns the handlers.
-func New(w *web.Web, c *content.Handlers) *Handlers { return &Handlers{w, c} }
+func New(w *web.Web, c *content.Handlers, b *branding.Handlers) *Handlers { return &Handlers{w, c, b} }
 
 // Export streams the space that ?space= names, or else the whole server.
 func (g *Handlers) Export(c *edge.Call) error {

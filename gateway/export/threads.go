@@ -36,6 +36,15 @@ func (e *exporter) writeSpaces() error {
 		}
 		r.ImageUploads = e.g.ImageUploads(space)
 		e.markPrivate(r)
+
+		var err error
+		r.Branding, err = step(func(ctx context.Context) (*api.RecordBranding, error) {
+			return e.g.branding.Export(ctx, space)
+		})
+		if err != nil {
+			return err
+		}
+
 		if err := e.write(r); err != nil {
 			return err
 		}

@@ -51,6 +51,7 @@ func toVersion1(r *api.Record) bool {
 		r.InheritImageUploads = false
 		r.Description = ""
 		r.Order = 0
+		r.Branding = nil
 	}
 	if r.Published != nil {
 		r.Published.EditedByModerator = false

@@ -55,7 +55,7 @@ func (c *composer) finish(out domain.EmailMessage) domain.EmailMessage {
 		c.footerLink("Notification settings", c.home+settingsPath)
 	}
 	out.Text = c.body.String()
-	out.HTML = c.html.String()
+	c.html.AddTo(&out)
 	return out
 }
 

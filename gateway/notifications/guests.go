@@ -80,7 +80,7 @@ func (g *Handlers) composeConfirmation(ctx context.Context, u *domain.User, e *d
 	s *subject) domain.EmailMessage {
 	u.Emails.Language = e.Language
 	unsubscribe := g.guestUnsubscribePath(u.ID, mailboxSubscription{space: s.slug, address: e.Address, request: true})
-	c := g.composerFor(u, unsubscribe, s.space)
+	c := g.composerFor(ctx, u, unsubscribe, s.space)
 
 	title := "Get replies to your comment"
 	text := publishedText

@@ -81,13 +81,13 @@ func (g *Handlers) send(ctx context.Context, m *domain.Mail, begin func() error)
 	if u.Guest {
 		unsubscribe = g.guestUnsubscribePath(u.ID, mailboxSubscription{space: entries[0].slug, address: u.Email})
 	}
-	message := g.composerFor(&u, unsubscribe, space).compose(m, entries)
+	message := g.composerFor(ctx, &u, unsubscribe, space).compose(m, entries)
 	message.To = u.Email
 	return g.mailer.SendMessage(ctx, message, begin)
 }
 
 // composerFor begins an email with the path of its unsubscribe link. space is a name, and may be empty.
-func (g *Handlers) composerFor(u *domain.User, unsubscribe, space string) *composer {
+func (g *Handlers) composerFor(ctx context.Context, u *domain.User, unsubscribe, space string) *composer {
 	language := g.Language(u.Emails.Language)
 	return &composer{
 		language:    language,
@@ -96,7 +96,7 @@ func (g *Handlers) composerFor(u *domain.User, unsubscribe, space string) *compo
 		tag:         cmp.Or(g.Site().Name, space),
 		unsubscribe: g.Home() + unsubscribe,
 		guest:       u.Guest,
-		html:        g.NewEmailHTML(language),
+		html:        g.NewEmailHTML(ctx, language),
 	}
 }
 

@@ -4,7 +4,7 @@ paths:
       operationId: getBranding
       tags: [Operation]
       summary: Get the branding
-      description: Returns the logo and the accent color of a space or, without a space, of the site.
+      description: Returns the appearance of a space or, without a space, of the site.
       parameters: [{$ref: '#/components/parameters/InSpace'}, {$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
@@ -20,8 +20,10 @@ paths:
     patch:
       operationId: changeBranding
       tags: [Operation]
-      summary: Set the accent color
-      description: Sets the accent color of a space or, without a space, of the site. Requires cluster format 6.
+      summary: Update the branding
+      description: |
+        Updates the appearance of a space or, without a space, of the site. `accent` requires cluster format 6, and the
+        other fields format 11.
       parameters: [{$ref: '#/components/parameters/InSpace'}, {$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -50,7 +52,10 @@ paths:
         Replaces the logo of a space or, without a space, of the site. The body is a PNG or JPEG image of at most 1 MB
         and 4 megapixels. The format is detected from the content, and `image/png` and `image/jpeg` are also accepted as
         the media type. The server scales the image down and removes its metadata. Requires cluster format 6.
-      parameters: [{$ref: '#/components/parameters/InSpace'}, {$ref: '#/components/parameters/IdempotencyKey'}]
+      parameters:
+        - $ref: '#/components/parameters/InSpace'
+        - $ref: '#/components/parameters/LogoKind'
+        - $ref: '#/components/parameters/IdempotencyKey'
       requestBody:
         required: true
         content:
@@ -76,21 +81,49 @@ paths:
       tags: [Operation]
       summary: Remove the logo
       description: Removes the logo of a space or, without a space, of the site. Requires cluster format 6.
-      parameters: [{$ref: '#/components/parameters/InSpace'}, {$ref: '#/components/parameters/IdempotencyKey'}]
+      parameters:
+        - $ref: '#/components/parameters/InSpace'
+        - $ref: '#/components/parameters/LogoKind'
+        - $ref: '#/components/parameters/IdempotencyKey'
       responses:
         '204':
           description: There is no logo.
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
 components:
+  parameters:
+    LogoKind:
+      name: kind
+      in: query
+      description: |
+        The image: the logo, the logo for dark mode, or the tab icon. `dark` and `icon` require cluster format 11. Only
+        the site has an icon.
+      schema: {type: string, enum: [logo, dark, icon], default: logo}
   schemas:
     Branding:
       type: object
-      description: The logo and the accent color of the site or of a space.
+      description: The appearance of the site or of a space.
       properties:
         accent: {type: string, description: 'The color as `#rrggbb`. Omitted if none is set here.'}
         logo: {$ref: '#/components/schemas/Logo'}
         palette: {$ref: '#/components/schemas/Palette'}
+        darkLogo: {$ref: '#/components/schemas/Logo'}
+        icon: {$ref: '#/components/schemas/Logo'}
+        hideName: {type: boolean, description: 'Whether the logo, if there is one, is shown instead of the name.'}
+        links:
+          type: array
+          description: The links in the footer of every page. Omitted if there are none.
+          items: {$ref: '#/components/schemas/FooterLink'}
+    FooterLink:
+      type: object
+      description: A link in the footer of every page.
+      required: [label, url]
+      properties:
+        label: {type: string, maxLength: 40, description: The link's text.}
+        url:
+          type: string
+          maxLength: 500
+          description: 'An `https:`, `http:` or `mailto:` URL, or a path on this server.'
     Logo:
       type: object
       description: A logo. Only those who can read a space can fetch its logo.
@@ -114,3 +147,9 @@ components:
       description: The settings to update. Omitted fields are unchanged.
       properties:
         accent: {type: string, description: 'A color as `#rrggbb` or `#rgb`. An empty string restores the default.'}
+        hideName: {type: boolean, description: 'Whether the logo, if there is one, is shown instead of the name.'}
+        links:
+          type: array
+          maxItems: 6
+          description: Replaces the links in the footer. Only the site has them.
+          items: {$ref: '#/components/schemas/FooterLink'}

@@ -125,6 +125,16 @@ components:
               description: {type: string}
         category: {type: string, description: "The name of a post's category."}
         embed: {$ref: '#/components/schemas/EmbedSettings'}
+        branding:
+          type: object
+          description: The appearance of a space. An import applies it if the space has none.
+          properties:
+            accent: {type: string, description: 'The color as `#rrggbb`.'}
+            hideName: {type: boolean, description: Whether the logo is shown instead of the name.}
+            links: {type: array, items: {$ref: '#/components/schemas/FooterLink'}, description: The footer's links.}
+            logo: {type: string, description: 'A PNG or JPEG file, in Base64.'}
+            darkLogo: {type: string, description: 'The logo for dark mode, in Base64.'}
+            icon: {type: string, description: 'The uploaded tab icon, in Base64.'}
         handle: {type: string, description: The user's handle.}
         email: {type: string, description: The user's email address.}
         verified: {type: boolean, description: Whether the email address is verified.}

@@ -17,7 +17,7 @@ var adminGuides = map[string]string{
 	"/admin/sso":               "guides/openid-connect",
 	"/admin/tuning":            "guides/quality#tune-to-a-review-budget",
 	"/admin/wordpress":         "guides/wordpress",
-	"/appearance":              "guides/admin-area#logo-and-accent-color",
+	"/appearance":              "guides/admin-area#appearance",
 	"/cluster":                 "operations/clusters",
 	"/decisions":               "guides/managing-rules",
 	"/statistics/transparency": "guides/legal-notices#publish-a-transparency-report",

@@ -53,7 +53,6 @@ type asset struct {
 var assetTypes = map[string]string{
 	".css": "text/css; charset=utf-8",
 	".js":  "text/javascript; charset=utf-8",
-	".svg": "image/svg+xml",
 }
 
 // loadAssets builds the assets once, for all gateways in the process.

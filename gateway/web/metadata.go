@@ -91,7 +91,7 @@ func (g *Web) metadataOf(c *edge.Call, status int, v *View) *metadata {
 		return nil
 	}
 	m.Description = cmp.Or(m.Description, g.Site().Description)
-	m.Canonical, m.Image = g.Home()+path+pagingQuery(c), g.PublicLogoOf(c.Space)
+	m.Canonical, m.Image = g.Home()+path+pagingQuery(c), g.previewImageOf(c.Space)
 	return m
 }
 

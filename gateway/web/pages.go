@@ -100,7 +100,6 @@ type View struct {
 	// Ground takes the place of Policy on a page that removes content after a legal notice.
 	Ground *GroundChoice
 
-	Branding brandingView
 	Metadata *metadata // nil on a page that must not be indexed
 
 	Post *domain.FeedPost // on the page of a thread; for link previews
@@ -237,7 +236,7 @@ func (g *Web) Render(c *edge.Call, status int, name string, v View) error {
 	if v.Policies == nil {
 		v.Policies = v.Site.Policies(c.Slug())
 	}
-	v.Branding, v.Metadata = g.brandingView(c), g.metadataOf(c, status, &v)
+	v.Metadata = g.metadataOf(c, status, &v)
 	v.Action = string(c.RequestURI())
 	v.Sent = g.TakeSent(c, status)
 	if c.Caller != nil {

@@ -135,6 +135,11 @@ func TestEveryPageIsAccessible(t *testing.T) {
 	for i := range toured[1:] {
 		s.show(t, &toured[1+i], views)
 	}
+
+	brandRed(t, s.operator())
+	s.show(t, &visitor{pages: [][2]string{{"red-feed", "/"}, {"red-thread", "/posts/" + w.post}}}, views)
+	s.show(t, &visitor{operatorEmail, operatorPassword, [][2]string{{"red-queue", "/queue"},
+		{"red-review", "/queue/" + w.held}, {"red-appearance", "/appearance"}}}, views)
 }
 
 // A view is how pages are looked at.
@@ -180,7 +185,7 @@ func lacksNoPage(t *testing.T, toured []visitor) {
 			"/oidc/{provider}/link", // TestOIDCInChromium inspects these with a provider
 			"/feed.atom", "/spaces/{space}/feed.atom", "/posts/{post}/feed.atom", "/robots.txt", "/sitemap.xml",
 			"/sitemap-{part}", "/logos/{file}", "/accents/{file}", "/embed.js", "/avatars/{file}",
-			"/manifest.webmanifest", "/app-icon.png",
+			"/manifest.webmanifest", "/app-icon.png", "/branding/{file}",
 			"/admin/audit/export", "/docs/manual/images/{file}", "/admin/wordpress/plugin.zip",
 			"/login/verify", // TestTwoFactorInBrowser inspects it in the middle of a sign-in
 			"/admin/quality", "/moderation/overturned", "/spaces/{space}/checklist", "/queue/next", "/tally"}

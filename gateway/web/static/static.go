@@ -6,5 +6,5 @@ import "embed"
 
 // Files are the files of this directory, and those of other projects in vendor.
 //
-//go:embed *.css *.js *.svg vendor
+//go:embed *.css *.js vendor
 var Files embed.FS

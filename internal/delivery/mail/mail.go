@@ -227,6 +227,9 @@ func (m *Mailer) message(email domain.EmailMessage) (*smtp.Msg, error) {
 	if email.HTML != "" {
 		msg.AddAlternativeString(smtp.TypeTextHTML, email.HTML)
 	}
+	if logo := email.Logo; logo.Name != "" {
+		return msg, msg.EmbedReader(logo.Name, strings.NewReader(logo.Content))
+	}
 	return msg, nil
 }
 

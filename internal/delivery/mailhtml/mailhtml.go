@@ -1,14 +1,23 @@
-// Package mailhtml renders the HTML part of an email: paragraphs, quotes, one button and a footer. The result loads no
-// remote content, and all text is escaped.
+// Package mailhtml renders the HTML part of an email: a logo, paragraphs, quotes, one button and a footer. The result
+// loads no remote content, and all text is escaped.
 package mailhtml
 
 import (
 	"cmp"
 	"html/template"
+	"path"
 	"strings"
+
+	"ticketing/domain"
 )
 
 const defaultAccent = "#1f63c6"
+
+// The largest size at which a logo is shown, in CSS pixels.
+const (
+	maxLogoWidth  = 200
+	maxLogoHeight = 36
+)
 
 // A Document collects the parts of one email.
 type Document struct {
@@ -16,9 +25,36 @@ type Document struct {
 	Site     string // the sender's name
 	Accent   string // the button's color, on which white text is readable; empty selects the default
 
+	header    *header
 	blocks    []block
 	footer    []block
 	hasButton bool
+}
+
+// A header shows the logo above the body.
+type header struct {
+	Image         domain.InlineImage
+	Width, Height int
+	HideName      bool
+}
+
+// SetLogo shows the branding's logo, whose content is image, beside the site's name or instead of it.
+func (d *Document) SetLogo(b *domain.Branding, image []byte) {
+	scale := min(maxLogoWidth/float64(b.Logo.Width), maxLogoHeight/float64(b.Logo.Height))
+	d.header = &header{
+		Image:    domain.InlineImage{Name: "logo" + path.Ext(b.Logo.File), Content: string(image)},
+		Width:    max(1, int(float64(b.Logo.Width)*scale+0.5)),
+		Height:   max(1, int(float64(b.Logo.Height)*scale+0.5)),
+		HideName: b.HideName,
+	}
+}
+
+// AddTo sets an email's HTML part, and attaches the logo.
+func (d *Document) AddTo(m *domain.EmailMessage) {
+	m.HTML = d.String()
+	if d.header != nil && m.HTML != "" {
+		m.Logo = d.header.Image
+	}
 }
 
 // A block is one part of the body. Kind selects its markup.
@@ -67,12 +103,16 @@ func (d *Document) add(b block) {
 	}
 }
 
-// Mail clients ignore style sheets, so all styles are inline.
+// Mail clients ignore style sheets, so all styles are inline. The logo has a white background for their dark mode.
 var page = template.Must(template.New("email").Parse(`<!doctype html>
 <html lang="{{.Language}}"><head><meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1"></head>
 <body><div style="max-width:560px;margin:0 auto;padding:8px;font:16px/1.5 system-ui,sans-serif;overflow-wrap:anywhere">
-{{range .Blocks}}{{if eq .Kind "heading"}}<p dir="auto" style="margin-top:24px"><strong>{{.Text}}</strong></p>
+{{with .Header}}<p style="margin:0 0 16px;padding-bottom:12px;border-bottom:1px solid #c5cad1;font-size:18px">
+<img src="cid:{{.Image.Name}}" width="{{.Width}}" height="{{.Height}}" alt="{{if .HideName}}{{$.Site}}{{end}}"
+style="padding:4px;border-radius:6px;background:#ffffff;vertical-align:middle">
+{{- if not .HideName}} <strong style="vertical-align:middle">{{$.Site}}</strong>{{end}}</p>
+{{end}}{{range .Blocks}}{{if eq .Kind "heading"}}<p dir="auto" style="margin-top:24px"><strong>{{.Text}}</strong></p>
 {{else if eq .Kind "paragraph"}}<p dir="auto">{{.Text}}</p>
 {{else if eq .Kind "quote"}}<blockquote dir="auto" style="margin:16px 0;padding:0 12px;border-left:3px solid #c5cad1">
 {{- range $i, $line := .Lines}}{{if $i}}<br>{{end}}{{$line}}{{end}}</blockquote>
@@ -91,6 +131,7 @@ func (d *Document) String() string {
 		"Language": cmp.Or(d.Language, "en"),
 		"Site":     d.Site,
 		"Accent":   cmp.Or(d.Accent, defaultAccent),
+		"Header":   d.header,
 		"Blocks":   d.blocks,
 		"Footer":   d.footer,
 	})

@@ -1,5 +1,5 @@
 // Package logo turns an uploaded image into a small logo. The upload is decoded and encoded again, so only its pixels
-// are kept: no metadata, animation or trailing data reaches a browser.
+// are kept: no metadata, animation or trailing data reaches a browser. It also derives icons from a logo.
 package logo
 
 import (

@@ -36,6 +36,12 @@ func callBranding(t *testing.T, s *testserver.Site) {
 	assert.Equal(t, "the accent", branding.Accent, "#0f766e")
 	assert.Equal(t, "the logo's width", branding.Logo.Width, 40)
 	must(0, s.Operator.DeleteLogo(s.Ctx))
+
+	links := []client.FooterLink{{Label: "Home", URL: "https://example.org/"}}
+	changed := must(s.Operator.ChangeBranding(s.Ctx, client.BrandingChange{Links: &links}))
+	assert.Equal(t, "the links", *changed.Links, links)
+	assert.Equal(t, "the icon's width", must(s.Operator.SetLogoOfKind(s.Ctx, client.TabIcon, smallPNG())).Icon.Width, 40)
+	must(0, s.Operator.DeleteLogoOfKind(s.Ctx, client.TabIcon))
 }
 
 func callInvitations(t *testing.T, s *testserver.Site) {

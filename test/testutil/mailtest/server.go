@@ -8,6 +8,7 @@ import (
 	"crypto/rand"
 	"crypto/tls"
 	"crypto/x509"
+	"encoding/base64"
 	"encoding/pem"
 	"io"
 	"math/big"
@@ -37,10 +38,11 @@ const (
 type Mail struct {
 	From, To string // of the envelope
 	Header   mail.Header
-	Text     string // decoded
-	HTML     string // likewise; empty if the email has no such part
-	TLS      bool   // whether it arrived over TLS
-	User     string // the authenticated user
+	Text     string            // decoded
+	HTML     string            // likewise; empty if the email has no such part
+	Inline   map[string][]byte // the embedded files, by Content-ID
+	TLS      bool              // whether it arrived over TLS
+	User     string            // the authenticated user
 }
 
 // Server is a running SMTP server. Its fields may be set before the first email is sent.
@@ -228,11 +230,20 @@ func (s *session) Data(r io.Reader) error {
 	return nil
 }
 
-// readPart decodes the text and the HTML in a MIME part.
+// readPart decodes the text, the HTML and the embedded files in a MIME part.
 func (m *Mail) readPart(header func(name string) string, body io.Reader) error {
 	kind, params, _ := mime.ParseMediaType(header("Content-Type"))
 	if strings.HasPrefix(kind, "multipart/") {
 		return m.readParts(multipart.NewReader(body, params["boundary"]))
+	}
+
+	if id := header("Content-ID"); id != "" {
+		if m.Inline == nil {
+			m.Inline = map[string][]byte{}
+		}
+		file, err := io.ReadAll(base64.NewDecoder(base64.StdEncoding, body))
+		m.Inline[strings.Trim(id, "<>")] = file
+		return err
 	}
 
 	if header("Content-Transfer-Encoding") == "quoted-printable" {
