@@ -118,8 +118,9 @@ check-workflows:
 	$(GO) tool -modfile=.ci/actionlint.mod actionlint .github/workflows/*.yml
 
 ## check-python: run Ruff and mypy, as make check does
-PYTHON_SOURCES := examples/model-server/*.py .ci/llama/*.py plugins/trainer/corpus/*.py plugins/trainer/encoder/*.py \
-                  plugins/trainer/ngrams/*.py plugins/trainer/scorecard/*.py internal/images/imaging/testdata/*.py
+PYTHON_SOURCES := examples/discourse/*.py examples/model-server/*.py .ci/llama/*.py plugins/trainer/corpus/*.py \
+                  plugins/trainer/encoder/*.py plugins/trainer/ngrams/*.py plugins/trainer/scorecard/*.py \
+                  internal/images/imaging/testdata/*.py
 .PHONY: check-python
 check: check-python
 check-python: deps

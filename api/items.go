@@ -204,6 +204,10 @@ type Row struct {
 	// FormerKey and FormerPost are the keys that the item and a comment's post may have had in an earlier import.
 	FormerKey  string `json:"formerKey,omitempty"`
 	FormerPost string `json:"formerPost,omitempty"`
+
+	// Category is the name of a post's category, which is added to the forum if it is missing.
+	Category string  `json:"category,omitempty"`
+	Tags     RowTags `json:"tags,omitempty"`
 }
 
 // RowResult is the result of importing one row. Line starts at 1 in each request. If the row already existed, ID is set
@@ -226,4 +230,6 @@ type RowResult struct {
 	Locked bool `json:"locked,omitzero"`
 	// Unshown says why no page will show the post by its URL, such as [UnshownOtherSite].
 	Unshown string `json:"unshown,omitempty"`
+	// Warning says why a post was imported without its category, or without some of its tags.
+	Warning string `json:"warning,omitempty"`
 }

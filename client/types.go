@@ -15,6 +15,7 @@ type (
 	Event         = api.Event
 	Row           = api.Row
 	RowResult     = api.RowResult
+	RowTags       = api.RowTags
 	User          = api.User
 	Session       = api.Session
 	Person        = api.Person

@@ -271,6 +271,7 @@ func TestTypesAreDescribed(t *testing.T) {
 		"Attachments":         "is a list of Attachment",
 		"AttachmentRefs":      "is a list of AttachmentRef",
 		"ReviewImages":        "is a list of ReviewImage",
+		"RowTags":             "is a list of strings",
 		"TuningQuery":         "is in the query",
 		"ExternalReport":      "is the part of ItemReport that released clients send",
 		"ThreadStatus":        "is a string",

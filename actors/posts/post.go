@@ -89,9 +89,12 @@ func importExisting(tx *shard.Tx, p *domain.Post, c *domain.CreatePost) domain.C
 		return reimport(tx, p, c)
 	}
 
-	changed := tx.Format() >= domain.StandingFormat &&
-		p.Corrects(p.ID, p.Title == c.Title && p.Body == c.Body && p.Format == c.Format, c.Standing)
+	category, tags := importedFiling(tx, p, c)
+	same := p.Title == c.Title && p.Body == c.Body && p.Format == c.Format && p.Category == category && p.Tags == tags
+	changed := tx.Format() >= domain.StandingFormat && p.Corrects(p.ID, same, c.Standing)
 	if changed {
+		p.Category = category
+		p.Tags = tags
 		p.Title = c.Title
 		p.Body = c.Body
 		p.Format = c.Format

@@ -47,6 +47,25 @@ func refiledAtSource(have *domain.Post, c *domain.CreatePost) bool {
 		r.Rev == have.Rev && (c.Tags != have.Tags || r.ShownTags != have.ShownTags || c.Category != have.Category)
 }
 
+// importedFiling returns the category and the tags that a post has after a repeated import of its row. A row without
+// them changes nothing, and the choices of moderators and rules stay.
+func importedFiling(tx *shard.Tx, have *domain.Post, c *domain.CreatePost) (category string, tags domain.Tags) {
+	category = have.Category
+	tags = have.Tags
+	if tx.Format() < domain.Format11 {
+		return category, tags
+	}
+
+	if c.Category != "" && have.Relocation.At.IsZero() {
+		category = c.Category
+	}
+	rulesMayTag := c.Standing == nil
+	if c.Tags != "" && !have.Retagged && (tags == "" || !rulesMayTag) {
+		tags = c.Tags
+	}
+	return category, tags
+}
+
 // restoreShown sets the texts of the earlier published revision from an export. r is nil for other imports.
 func restoreShown(p *domain.Post, r *domain.Restored) {
 	if r != nil {

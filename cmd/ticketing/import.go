@@ -40,7 +40,8 @@ order.
 
   Required: text or comment; and link, thread or title to identify the thread
   Optional: id, parent, author, email, date, status (approved, rejected, deleted, pending),
-            format (text, html, markdown), closed, and flags such as spam, deleted and private
+            format (text, html, markdown), closed, and flags such as spam, deleted and private;
+            the thread's category and tags
 
 The command prints which column it uses for which field. Check that with --dry-run, and correct it
 with --column. To set the format of all rows, use --column format=html, markdown or text.
@@ -170,13 +171,13 @@ func (a *app) importJSONL() *cobra.Command {
 
   {"type":"user","key":"…","name":"…","email":"…"}
   {"type":"post","key":"…","author":"key of a user","title":"…","body":"…","link":"…",
-   "createdAt":"2014-07-22T15:27:50Z"}
+   "category":"its name","tags":["…"],"createdAt":"2014-07-22T15:27:50Z"}
   {"type":"comment","key":"…","post":"key of a post","parent":"key of a comment",
    "author":"key of a user","text":"…","createdAt":"…"}
 
 Posts and comments can have a "status" (approved, rejected, held, or for comments also deleted),
 which is preserved. Content without a status is evaluated by the rules. Set "format" to html or
-markdown for formatted text.
+markdown for formatted text. Missing categories are added to the forum.
 
 You choose the keys. The same key always identifies the same item, so it is safe to repeat an
 import. Rows can be in any order. Use authorId, postId and parentId to refer to users and content

@@ -45,6 +45,7 @@ type importer struct {
 	referrers map[string][]int         // by type, a NUL, and key: the rows that name it as their author or post
 	stored    map[*api.Row]*storedItem // the items that an earlier import created
 	resultOf  map[*api.Row]*api.RowResult
+	filings   map[*api.Row]filing // of the posts; filled before they are written
 
 	anonymous struct { // the shared author of rows that have none
 		sync.Mutex

@@ -52,6 +52,8 @@ func (im *importer) storePost(r *api.Row, id domain.ID) (_ domain.ID, created bo
 		Author:   author,
 		Title:    r.Title,
 		Body:     r.Body,
+		Category: im.filings[r].category,
+		Tags:     im.filings[r].tags,
 		Import:   true,
 		Locale:   r.Locale,
 		Standing: im.standing(r),

@@ -147,6 +147,7 @@ func (im *importer) run() error {
 	im.orderTies()
 	im.findStored()
 	im.importRows("user", im.user)
+	im.filePosts()
 	im.importRows("post", im.post)
 	im.importRows("comment", im.comment)
 	err := im.count()

@@ -273,6 +273,8 @@ components:
         title: {type: string, description: The post's title. A title that is too long is truncated.}
         body: {type: string, description: The post's body. Optional.}
         link: {type: string, description: 'The URL of the page that the post is about. It is added below the body, and the post becomes the embedded thread of that page. A link that starts with `/` is completed if the space has one site.'}
+        category: {type: string, description: 'The name or slug of the post''s category in the main forum. A missing category is added.'}
+        tags: {type: array, items: {type: string}, description: The post's tags.}
         pageKey: {type: string, description: 'The key by which the post''s page asks for its embedded thread, such as a Disqus identifier.'}
         locked: {type: boolean, description: 'Whether to lock the post''s thread. A thread that a moderator has unlocked stays open.'}
         separate: {type: boolean, description: 'Whether the post stays apart from a thread that its page already has. Otherwise, a post without a body is merged into that thread.'}
@@ -299,6 +301,7 @@ components:
         id: {$ref: '#/components/schemas/Id', description: 'Omitted for a row that failed, for a guest who has no new item in the request, for a post whose comments all exist under former keys, and for an `empty` post that is not needed.'}
         created: {type: boolean, description: Whether the record was created. False if it already existed.}
         truncated: {type: boolean, description: Whether only the beginning of the text was imported.}
+        warning: {type: string, description: 'Why a post was imported without its category, or without some of its tags.'}
         pageTaken: {type: boolean, description: 'Whether the post''s link shows another thread, which an import or a moderator has linked to it.'}
         page: {type: string, description: 'The URL of the post''s page, after its link was mapped and completed.'}
         merged: {type: boolean, description: Whether the request merged the post into the thread that its page already had.}

@@ -269,6 +269,21 @@ func (x *table) isClosed(r textfile.Row) bool {
 	return flag != ""
 }
 
+// valueOrNothing returns a cell, or "" if it has a word such as NULL.
+func valueOrNothing(r textfile.Row, column int) string {
+	if textfile.Nothing(r.Value(column)) {
+		return ""
+	}
+	return r.Value(column)
+}
+
+var tagSeparators = strings.NewReplacer(";", ",", "|", ",", "\n", ",", `"`, "")
+
+// tagsIn reads a cell with a list of tags, which may be an array of JSON or of PostgreSQL.
+func tagsIn(cell string) api.RowTags {
+	return api.RowTags(tagSeparators.Replace(strings.Trim(cell, "[]{} ")))
+}
+
 // page emits the post that a comment belongs to.
 func (x *table) page(r textfile.Row, comment *api.Row) (err error) {
 	link := strings.TrimSpace(r.Value(x.link))
@@ -282,6 +297,8 @@ func (x *table) page(r textfile.Row, comment *api.Row) (err error) {
 		Status:    approved,
 		Title:     cmp.Or(r.Value(x.title), r.Value(x.thread)),
 		Locked:    x.isClosed(r),
+		Category:  valueOrNothing(r, x.category),
+		Tags:      tagsIn(valueOrNothing(r, x.tags)),
 	}
 	if post.Author, err = x.people.site(r.Line(), link); err != nil {
 		return err

@@ -18,7 +18,7 @@ var ErrMissingColumn = errors.New("missing column")
 // columns has the position of each field's column, or -1.
 type columns struct {
 	text, link, thread, title, key, parent, name, email, time, format, status int
-	commentType, postType, postStatus, closed                                 int
+	commentType, postType, postStatus, closed, category, tags                 int
 
 	// keyTime is the time column that goes into the key of a row without an ID, and formerLink a link column that is
 	// ignored now. Both keep the keys that earlier releases derived.
@@ -59,6 +59,8 @@ func (c *columns) fields() []field {
 		{"status", &c.status, nil}, // see findStatusColumns
 		{"closed", &c.closed, []string{"closed", "is_closed", "comments_closed", "thread_closed", "locked", "is_locked",
 			"thread_locked", "read_only"}},
+		{"category", &c.category, []string{"category", "category_name"}},
+		{"tags", &c.tags, []string{"tags", "tag"}},
 	}
 }
 

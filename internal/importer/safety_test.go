@@ -171,6 +171,7 @@ func FuzzReaders(f *testing.F) {
 	f.Add(wxr(wxrItem("post_id=1 status=inherit", approvedComment("a"))))
 	f.Add("title,text,status\nT,\"a\nb\",0\n")
 	f.Add("nick,objectId,link,url,comment\nAnn,a,,/b,[@Ben](#b): ![x](data:,)\n")
+	f.Add("title,text,category,tags\nT,a,Help,\"{b;c|d}\"\n")
 	f.Add("tid,mode,text\n1,2,a\n")
 	f.Fuzz(func(t *testing.T, file string) {
 		for _, reader := range []func(io.Reader, Target) error{Disqus, WordPress, CSV} {

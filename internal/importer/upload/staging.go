@@ -95,7 +95,8 @@ func (st *staging) clip(r *sourced) {
 	if long := cut(&r.Text, maxTextBytes) || cut(&r.Body, maxTextBytes); long && r.Format == "html" {
 		st.im.partial(r.file, r.line, fmt.Sprintf("Only the first %d KiB of the HTML were imported.", maxTextBytes>>10))
 	}
-	for _, s := range []*string{&r.Name, &r.Email, &r.Title, &r.Link, &r.PageKey, &r.Format, &r.Locale, &r.Status} {
+	for _, s := range []*string{&r.Name, &r.Email, &r.Title, &r.Link, &r.PageKey, &r.Format, &r.Locale, &r.Status,
+		&r.Category, (*string)(&r.Tags)} {
 		if len(*s) > maxFieldBytes {
 			cut(s, maxFieldBytes)
 		}

@@ -169,7 +169,8 @@ func (im *Uploader) push(r sourced) error {
 		}
 	}
 	im.batch = append(im.batch, r)
-	im.bytes += len(r.Text) + len(r.Body) + len(r.Title) + len(r.Link) + len(r.Name) + len(r.Email)
+	im.bytes += len(r.Text) + len(r.Body) + len(r.Title) + len(r.Link) + len(r.Name) + len(r.Email) +
+		len(r.Category) + len(r.Tags)
 	return nil
 }
 
@@ -316,6 +317,9 @@ func (im *Uploader) note(r sourced, res api.RowResult) {
 		return
 	}
 	name := r.Type + "\x00" + r.Key
+	if res.Warning != "" && !im.unneeded[name] {
+		im.partial(r.file, r.line, res.Warning)
+	}
 	t := &im.summary.Comments
 	switch r.Type {
 	case "user":
