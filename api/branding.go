@@ -9,7 +9,7 @@ type Branding struct {
 
 	DarkLogo *Logo `json:"darkLogo,omitempty"` // replaces Logo in dark mode
 	Icon     *Logo `json:"icon,omitempty"`     // the uploaded tab icon
-	HideName bool  `json:"hideName,omitempty"` // Logo is shown instead of the name
+	HideName bool  `json:"hideName,omitzero"`  // Logo is shown instead of the name
 	// Links is nil if none are set here. It is a pointer so that Branding is comparable.
 	Links *[]FooterLink `json:"links,omitempty"`
 }
@@ -44,7 +44,7 @@ type BrandingChange struct {
 // RecordBranding is a [Branding] in an export. It has the content of its images.
 type RecordBranding struct {
 	Accent   string       `json:"accent,omitempty"`
-	HideName bool         `json:"hideName,omitempty"`
+	HideName bool         `json:"hideName,omitzero"`
 	Links    []FooterLink `json:"links,omitempty"`
 	Logo     []byte       `json:"logo,omitempty"`
 	DarkLogo []byte       `json:"darkLogo,omitempty"`
