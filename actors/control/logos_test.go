@@ -26,7 +26,8 @@ func TestBrandingRequiresFormat6(t *testing.T) {
 func TestAppearanceRequiresFormat11(t *testing.T) {
 	c, _ := openSpec(t, newControl, func() int { return domain.Format10 })
 	spaces := control.NewDirectory(c)
-	_, err := spaces.CreateSpace(t.Context(), domain.CreateSpace{By: operator, Space: domain.Space{Slug: "go", Name: "Go"}})
+	space := domain.Space{Slug: "go", Name: "Go"}
+	_, err := spaces.CreateSpace(t.Context(), domain.CreateSpace{By: operator, Space: space})
 	must(t, err)
 
 	logo := &domain.Logo{File: "a.png", Width: 1, Height: 1}
@@ -51,7 +52,8 @@ func TestAppearanceRequiresFormat11(t *testing.T) {
 func TestDeletingSpaceDeletesItsLogos(t *testing.T) {
 	c, _ := openSpec(t, newControl, func() int { return domain.Format11 })
 	spaces := control.NewDirectory(c)
-	_, err := spaces.CreateSpace(t.Context(), domain.CreateSpace{By: operator, Space: domain.Space{Slug: "go", Name: "Go"}})
+	space := domain.Space{Slug: "go", Name: "Go"}
+	_, err := spaces.CreateSpace(t.Context(), domain.CreateSpace{By: operator, Space: space})
 	must(t, err)
 	change := &domain.BrandingChange{Logo: &domain.Logo{File: "a.png"}, DarkLogo: &domain.Logo{File: "b.png"}}
 	_, err = spaces.ChangeSpace(t.Context(), domain.ChangeSpace{By: operator, Slug: "go", Branding: change})

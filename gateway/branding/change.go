@@ -110,7 +110,8 @@ func parseLinks(faults *domain.Fields, in []api.FooterLink) (links domain.Footer
 		}
 
 		if !isLinkLabel(label) {
-			faults.Add(linkField(i, "label"), "Enter the link's text, on one line of at most %d characters.", maxLinkLabel)
+			faults.Add(linkField(i, "label"),
+				"Enter the link's text, on one line of at most %d characters.", maxLinkLabel)
 		}
 		if utf8.RuneCountInString(address) > maxLinkURL {
 			faults.Add(linkField(i, "url"), "The address must be at most %d characters.", maxLinkURL)

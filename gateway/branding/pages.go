@@ -87,7 +87,7 @@ func (g *Handlers) show(c *edge.Call, status int, faults *web.FormErrors) error 
 		PreviewPath: "/appearance/preview" + web.InSpace(c.Slug()),
 		Logo:        field(mainLogo, b.Logo, "Image", "A transparent background looks best."),
 		Dark:        field(darkLogo, b.DarkLogo, "Logo for dark mode", "Replaces the logo on dark pages."),
-		Icon:        field(tabIcon, b.Icon, "Tab icon", "A square image. Without one, the icon comes from the logo or the name."),
+		Icon:        field(tabIcon, b.Icon, "Tab icon", "A square image. The default comes from the logo or the name."),
 		HideName:    b.HideName,
 		Accent:      cmp.Or(sent.Get("accent"), g.AccentOf(c.Space), defaultAccent),
 		Custom:      b.Accent != "",

@@ -75,7 +75,9 @@ func (g *Web) previewImageOf(space *domain.Space) *api.Logo {
 	if ownLogo || (!onlyIcon && !logo.IsWide(site.Logo.Width, site.Logo.Height)) {
 		return g.PublicLogoOf(space)
 	}
-	return g.Absolute(&api.Logo{URL: LinkToDerived(PreviewImage, g.Site()), Width: logo.LargeSize, Height: logo.LargeSize})
+
+	padded := LinkToDerived(PreviewImage, g.Site())
+	return g.Absolute(&api.Logo{URL: padded, Width: logo.LargeSize, Height: logo.LargeSize})
 }
 
 // The names of the images that are derived from the site's branding.

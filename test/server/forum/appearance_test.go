@@ -171,8 +171,8 @@ func TestAppearanceMovesWithAnExport(t *testing.T) {
 
 	s := testserver.Start(t)
 	invalid := api.Record{Type: api.RecordSpace, Branding: &api.RecordBranding{Logo: []byte("<svg/>")}}
-	assert.Contains(t, "the warning", must(s.Operator.ImportRecords(s.Ctx, domain.ID{}, []api.Record{invalid}))[0].Warning,
-		"The appearance was not imported.", "PNG or JPEG")
+	results := must(s.Operator.ImportRecords(s.Ctx, domain.ID{}, []api.Record{invalid}))
+	assert.Contains(t, "the warning", results[0].Warning, "The appearance was not imported.", "PNG or JPEG")
 
 	must(s.Operator.ImportRecords(s.Ctx, domain.ID{}, records))
 	for i, moved := range spaceRecords(s) {
