@@ -33,6 +33,7 @@ func BenchmarkPages(b *testing.B) {
 	g, m := benchGateway(b)
 	post := seedThread(m)
 	m.forum.freeze(b)
+	m.Site.(*memorySite).frozen = m.Site.Site()
 	for name, path := range map[string]string{"feed": "/", "thread": "/posts/" + post.String()} {
 		for _, language := range []string{"en", "de"} {
 			ctx := request(b, "GET "+path+" HTTP/1.1\r\nHost: bench\r\nAccept-Encoding: gzip\r\nAccept-Language: "+

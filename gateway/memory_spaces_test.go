@@ -105,11 +105,18 @@ type memorySite struct {
 	domain.SiteService
 	mu   sync.Mutex
 	site domain.Site
+
+	// frozen, if set, is shared by all readers, as on a real node. A copy for each would distort a benchmark.
+	frozen *domain.Site
 }
 
 func (s *memorySite) Site() *domain.Site {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	if s.frozen != nil {
+		return s.frozen
+	}
+
 	now := s.site
 	return &now
 }
