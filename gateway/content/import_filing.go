@@ -97,9 +97,14 @@ func (im *importer) category(name string) (string, error) {
 		return "", err
 	default:
 		operator := domain.Principal{ID: im.target.By, Roles: domain.RoleOperator}
-		if slug, err = im.g.AddImportedCategory(im.ctx, operator, im.at, file); err != nil {
+		added, err := im.g.AddImportedCategory(im.ctx, operator, im.at, file)
+		if slug != "" && domain.KindOf(err) == domain.Invalid {
+			return slug, nil // another node has just added it
+		}
+		if err != nil {
 			return "", err
 		}
+		slug = added
 	}
 
 	if im.target.DryRun {
