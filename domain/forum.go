@@ -74,8 +74,18 @@ type TreeRow struct {
 	Unseen bool
 	// Kept stands for one of [TreeView.Kept]. Comment has only ID, Post and Parent.
 	Kept bool
-	// ParentAuthor is set from NamedParentDepth on, if the viewer can see the parent.
+	// ParentAuthor is set where [NamesParent] is true, if the viewer can see the parent.
 	ParentAuthor Author
+}
+
+// NamesParent reports whether the row at an index is a reply whose position does not show its parent: other rows stand
+// between them, or it is too deep to be indented.
+func NamesParent(rows []TreeRow, i int) bool {
+	row := &rows[i]
+	if row.Depth == 0 {
+		return false
+	}
+	return row.Depth >= NamedParentDepth || i == 0 || rows[i-1].Depth != row.Depth-1
 }
 
 // TreePage is a post with a page of its comment tree.

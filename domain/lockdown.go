@@ -60,7 +60,7 @@ func (c *ChangeSite) Permitted() bool {
 
 // Format returns the cluster format that the change needs.
 func (c *ChangeSite) Format() int {
-	if c.Category.needsFormat11() {
+	if c.Category.needsFormat11() || c.ImagesDecided != nil {
 		return Format11
 	}
 	if c.SpamRetentionDays != nil {

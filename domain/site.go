@@ -56,6 +56,8 @@ type Site struct {
 	StaffThreads bool    `cbor:"61,keyasint,omitempty"`
 	// ImageUploads applies to the default space, to the spaces that inherit it, and to profile pictures.
 	ImageUploads bool `cbor:"220,keyasint,omitempty"`
+	// ImagesDecided is set once an operator has answered the checklist's question about images. It needs [Format11].
+	ImagesDecided bool `cbor:"221,keyasint,omitempty"`
 
 	Queue QueueSettings `cbor:"140,keyasint,omitzero"` // read it with [Site.QueueSettings]
 
@@ -206,6 +208,8 @@ type ChangeSite struct {
 	StaffThreads *bool    `cbor:"61,keyasint,omitempty"`
 	ImageUploads *bool    `cbor:"220,keyasint,omitempty"`
 
+	ImagesDecided *bool `cbor:"221,keyasint,omitempty"`
+
 	Queue *QueueSettingsChange `cbor:"140,keyasint,omitempty"`
 
 	Quality *QualityChange `cbor:"190,keyasint,omitempty"`
@@ -251,6 +255,7 @@ func (c *ChangeSite) Apply(s Site, at time.Time) (Site, error) {
 	setIfPresent(&s.Private, c.Private)
 	setIfPresent(&s.StaffThreads, c.StaffThreads)
 	setIfPresent(&s.ImageUploads, c.ImageUploads)
+	setIfPresent(&s.ImagesDecided, c.ImagesDecided)
 	setIfPresent(&s.AutoLockDays, c.AutoLockDays)
 	setIfPresent(&s.SpamRetentionDays, c.SpamRetentionDays)
 	setIfPresent(&s.StaffSecondFactor, c.StaffSecondFactor)

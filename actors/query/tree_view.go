@@ -262,11 +262,13 @@ func nameParents(rows []domain.TreeRow, layout []layoutRow, comments *commentRea
 	authors := map[domain.ID]domain.Author{}
 	for i := range rows {
 		row := &rows[i]
-		if row.Depth < domain.NamedParentDepth-1 || row.More > 0 || row.Kept || row.Placeholder {
+		if row.More > 0 || row.Kept || row.Placeholder {
 			continue
 		}
-		authors[row.Comment.ID] = row.Comment.Author
-		if row.Depth < domain.NamedParentDepth {
+		if row.Replies > 0 {
+			authors[row.Comment.ID] = row.Comment.Author
+		}
+		if !domain.NamesParent(rows, i) {
 			continue
 		}
 

@@ -60,7 +60,7 @@ func (r treeReader) checkView(m *threadModel, page domain.TreePage) {
 
 	comments := 0
 	unread := page.Rest.Unread
-	for _, row := range page.Rows {
+	for i, row := range page.Rows {
 		comments += row.More
 		unread += row.Gap.Unread
 		if row.Unseen {
@@ -70,7 +70,7 @@ func (r treeReader) checkView(m *threadModel, page domain.TreePage) {
 			continue
 		}
 		comments++
-		if row.Depth >= domain.NamedParentDepth && !row.Kept {
+		if domain.NamesParent(page.Rows, i) && !row.Kept {
 			assert.Equal(r, "the parent's author", row.ParentAuthor.Name, names[row.Comment.Parent])
 		}
 	}

@@ -561,7 +561,7 @@ func commentBody(r *web.Renderer, c *threadComment, actions *itemActions) templ.
 			}
 		}
 		if c.Text != "" {
-			templ_7745c5c3_Err = r.UserContent(r.Written(c.Format, c.Text, c.Renames)).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = r.UserContent(r.Written(c.Format, c.Text, c.Renames).Titled(c.Titles)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

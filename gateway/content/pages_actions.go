@@ -111,6 +111,6 @@ func (g *Handlers) PreviewForm(c *edge.Call, f *edge.Form) error {
 		return domain.Errorf(domain.TooLarge, "")
 	}
 	c.SetContentType("text/html; charset=utf-8")
-	c.SetBodyString(string(web.NewWritten(domain.Markdown, f.Get("text")).HTML))
+	c.SetBodyString(string(g.rendered(c, domain.Markdown, f.Get("text")).HTML))
 	return nil
 }

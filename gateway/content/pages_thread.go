@@ -249,9 +249,12 @@ func (g *Handlers) newThreadView(c *edge.Call, page *domain.TreePage, linked dom
 		Mentions:    g.mentionsURL(c),
 		Images:      newImageFields(c, nil),
 	}
+	links := g.TopicLinks(c)
+	t.Titles = links.TitlesIn(post.Body)
 	for i := range page.MergedPosts {
 		t.merged = append(t.merged, g.newOpeningPost(c, &page.MergedPosts[i], shared))
 		t.merged[i].Merged = true
+		t.merged[i].Titles = links.TitlesIn(page.MergedPosts[i].Body)
 	}
 	copy(t.participants[:], page.Participants)
 	t.Thread = nest(page.Rows)
@@ -259,6 +262,7 @@ func (g *Handlers) newThreadView(c *edge.Call, page *domain.TreePage, linked dom
 		m := &page.Rows[i].Comment
 		g.nameEditor(c, &t.Thread[i].Content)
 		t.Thread[i].Renames = g.RenamesIn(c.Context(), &m.Content, m.Text)
+		t.Thread[i].Titles = links.TitlesIn(m.Text)
 		if page.Rows[i].More > 0 {
 			t.Thread[i].GapURL = gapURL(&page.Rows[i], page.Order)
 		}

@@ -75,6 +75,7 @@ type openingPost struct {
 	Moderates bool
 	Merged    bool // it opens a topic that was merged into the thread
 	Renames   web.Renames
+	Titles    web.TopicTitles
 	In        spaceLabel // the category, if the post has one
 }
 
@@ -126,7 +127,7 @@ func (p *openingPost) fragment() web.Fragment {
 		Template: "opening",
 		Data:     p,
 		Time:     p.Post.CreatedAt,
-		Bytes:    len(p.Post.Body) + len(p.Post.ShownBody) + len(p.Post.Reason),
+		Bytes:    len(p.Post.Body) + len(p.Post.ShownBody) + len(p.Post.Reason) + len(p.Titles),
 	}
 	if p.Merged {
 		f.Template = "mergedpost"
@@ -153,6 +154,7 @@ type threadComment struct {
 	Kept         bool // see domain.TreeRow
 	Unseen       bool // see domain.TreeRow
 	Renames      web.Renames
+	Titles       web.TopicTitles
 	Topic        string // the title of the merged topic that a top-level comment answers
 	Placeholder  bool
 	ByPostAuthor bool
@@ -214,7 +216,7 @@ func cachedComment(r *web.Renderer, c *threadComment) templ.Component {
 		key := web.FragmentKey[threadComment]{
 			Input: *c,
 			Time:  c.CreatedAt,
-			Bytes: len(c.Text) + len(c.ShownText) + len(c.Reason) + len(c.Topic),
+			Bytes: len(c.Text) + len(c.ShownText) + len(c.Reason) + len(c.Topic) + len(c.Titles),
 		}
 		// These differ between readers, and only the surrounding list item uses them.
 		key.Input.Descendants = 0
@@ -236,7 +238,7 @@ func nest(rows []domain.TreeRow) []threadComment {
 			More:         r.More,
 			ParentName:   r.ParentAuthor.Name,
 			parentAuthor: r.ParentAuthor.ID,
-			NamesParent:  r.Depth >= domain.NamedParentDepth,
+			NamesParent:  domain.NamesParent(rows, i),
 			Kept:         r.Kept,
 			Unseen:       r.Unseen,
 			Placeholder:  r.Placeholder,

@@ -29,6 +29,8 @@ type topicsView struct {
 	SortURL    string          // the list's URL, without the value of its last parameter, sort
 	MayStart   bool            // the caller can start a thread
 
+	Welcome *welcome // only for visitors, on the first page of the home page
+
 	CanFollow, Following bool // the space or the category
 }
 
@@ -161,6 +163,9 @@ func (g *Handlers) FeedPage(c *edge.Call) error {
 		v.Title = "Main forum"
 		v.Tab = "spaces"
 		out.Unread = false
+	}
+	if c.Caller == nil && wholeList && c.Space == nil && !c.QueryArgs().Has("space") {
+		out.Welcome = g.welcome(c)
 	}
 	out.SortURL = path + join + "sort="
 	if tag != "" {

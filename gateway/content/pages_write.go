@@ -56,13 +56,17 @@ func (g *Handlers) showWriting(c *edge.Call, status int, title string, w *editor
 
 // preview renders the text if the form requests a preview, and otherwise returns nil. After a preview, the browser
 // keeps its saved draft.
-func preview(c *edge.Call, f *edge.Form, format domain.TextFormat, text string) *web.Written {
+func (g *Handlers) preview(c *edge.Call, f *edge.Form, format domain.TextFormat, text string) *web.Written {
 	if f.Get("preview") == "" {
 		return nil
 	}
 	c.Sent = nil
-	w := web.NewWritten(format, text)
-	return &w
+	return new(g.rendered(c, format, text))
+}
+
+// rendered returns a draft as its author would see it after sending it.
+func (g *Handlers) rendered(c *edge.Call, format domain.TextFormat, text string) web.Written {
+	return web.NewWritten(format, text).Titled(g.TopicLinks(c).TitlesIn(text))
 }
 
 // checkReason requires a reason when a moderator edits another user's content.
@@ -137,7 +141,7 @@ func (g *Handlers) NewPost(c *edge.Call, f *edge.Form) (err error) {
 	}
 	var made domain.Created
 	if in.Images, err = formImages(c, f); err == nil {
-		if seen := preview(c, f, in.Format, in.Body); seen != nil || onlyUploads(c, f) {
+		if seen := g.preview(c, f, in.Format, in.Body); seen != nil || onlyUploads(c, f) {
 			return g.showNewPost(c, http.StatusOK, in, nil, seen)
 		}
 		made, err = g.publish(c, &in)
@@ -167,7 +171,7 @@ func (g *Handlers) NewComment(c *edge.Call) error {
 	}
 	var made domain.Created
 	if in.Images, err = formImages(c, f); err == nil {
-		if in.Preview = preview(c, f, in.Format, in.Text); in.Preview != nil || onlyUploads(c, f) {
+		if in.Preview = g.preview(c, f, in.Format, in.Text); in.Preview != nil || onlyUploads(c, f) {
 			return g.showPost(c, http.StatusOK, &in, nil)
 		}
 		made, err = g.reply(c, post, &in)
@@ -262,7 +266,7 @@ func (g *Handlers) ChangePost(c *edge.Call) error {
 		Spaces:      g.submittedCategoryPicker(c, &p, f),
 		Unpublished: p.Status != domain.Approved,
 	}
-	meta, images, err := w.readEdit(c, f, p.Images)
+	meta, images, err := g.readEdit(c, f, &w, p.Images)
 	if err == nil && (w.Preview != nil || onlyUploads(c, f)) {
 		return g.showEditPost(c, http.StatusOK, &w, nil)
 	}
@@ -314,7 +318,7 @@ func (g *Handlers) revisePost(c *edge.Call, p *domain.Post, w *editorView, meta 
 
 // readEdit sets the version, the preview and the images from an edit form. A form without fields for images keeps the
 // current ones.
-func (w *editorView) readEdit(c *edge.Call, f *edge.Form, current *domain.Images) (meta domain.Meta,
+func (g *Handlers) readEdit(c *edge.Call, f *edge.Form, w *editorView, current *domain.Images) (meta domain.Meta,
 	images *api.AttachmentRefs, err error) {
 	meta, w.Version, err = readChangeForm(c, f)
 
@@ -324,7 +328,7 @@ func (w *editorView) readEdit(c *edge.Call, f *edge.Form, current *domain.Images
 		images = refsOf(current)
 	}
 	w.Images = newImageFields(c, images)
-	w.Preview = preview(c, f, w.Format, w.Text)
+	w.Preview = g.preview(c, f, w.Format, w.Text)
 	return meta, images, cmp.Or(err, uploadErr)
 }
 
@@ -384,7 +388,7 @@ func (g *Handlers) ChangeComment(c *edge.Call) error {
 		Format:      m.Format,
 		Unpublished: m.Status != domain.Approved,
 	}
-	meta, images, err := w.readEdit(c, f, m.Images)
+	meta, images, err := g.readEdit(c, f, &w, m.Images)
 	if err == nil && (w.Preview != nil || onlyUploads(c, f)) {
 		return g.showEditComment(c, http.StatusOK, &w, nil)
 	}

@@ -35,17 +35,22 @@ func (l *checklist) add(name string, done bool) {
 	}
 }
 
-// ChecklistForm sets the server's purpose, or hides or shows the setup checklist in this browser.
+// ChecklistForm stores an answer to one of the checklist's questions, or hides or shows the checklist in this browser.
 func (g *Handlers) ChecklistForm(c *edge.Call, f *edge.Form) error {
+	cmd := domain.ChangeSite{Meta: c.FreshMeta(), IfMatch: domain.AnyMatch}
 	if purpose := domain.Purpose(f.Get("purpose")); purpose != "" {
-		cmd := domain.ChangeSite{Meta: c.FreshMeta(), IfMatch: domain.AnyMatch}
 		g.setPurpose(&cmd, purpose)
-		if _, err := g.change(c, cmd); err != nil {
-			return err
-		}
-	} else {
-		c.AuditAction(edge.NotAudited)
 	}
+	if answer := f.Get("images"); answer != "" {
+		cmd.ImageUploads = new(answer == "on")
+		cmd.ImagesDecided = new(true)
+	}
+	if cmd.Purpose == nil && cmd.ImageUploads == nil {
+		c.AuditAction(edge.NotAudited)
+	} else if _, err := g.change(c, cmd); err != nil {
+		return err
+	}
+
 	if f.Get("dismiss") != "" {
 		g.SetCookie(c, checklistCookie, "dismissed", checklistCookieAge)
 	} else {
@@ -106,6 +111,9 @@ func (g *Handlers) addModerationSteps(c *edge.Call, list *checklist, rules []dom
 func (g *Handlers) addForumSteps(c *edge.Call, list *checklist, rules []domain.Rule) {
 	list.add("name", g.Site().Name != "")
 	list.add("guidelines", g.Site().Rules != "")
+	if g.Services.Images != nil && g.HasFormat(domain.Format11) {
+		list.add("images", g.Site().ImageUploads || g.Site().ImagesDecided)
+	}
 	list.add("email", g.emailWorks())
 	g.addReviewSteps(c, list, rules)
 	if done, err := g.hasIntegration(c); err == nil {

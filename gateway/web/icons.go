@@ -8,14 +8,17 @@ import (
 
 // icons maps the values of the data-icon attribute to SVG paths, which are stroked on a 16 × 16 grid.
 var icons = map[string]string{
+	"alert":    "M8 2.2 14.5 13.5h-13zm0 4.3v3.2m0 1.8v.1",
 	"at":       "M10.5 8a2.5 2.5 0 1 0-5 0 2.5 2.5 0 0 0 5 0V5.5v3.2a1.75 1.75 0 0 0 3.5 0V8a6 6 0 1 0-3 5.2",
 	"bell":     "M4 6.3a4 4 0 0 1 8 0c0 3 1 4 1.5 4.9h-11C3 10.3 4 9.3 4 6.3zm2.5 7.2a1.8 1.8 0 0 0 3 0",
 	"bold":     "M4.5 8h4a2.5 2.5 0 0 0 0-5h-4v10h4.7a2.5 2.5 0 0 0 0-5z",
 	"bookmark": bookmarkPath,
 	"check":    "m3 8.5 3.2 3.2L13 4.8",
+	"close":    "m4 4 8 8m0-8-8 8",
 	"code":     "M5.5 4.5 2 8l3.5 3.5m5-7L14 8l-3.5 3.5",
 	"comment":  "M3.5 2.8h9q1.5 0 1.5 1.5v5.2q0 1.5-1.5 1.5H8l-3.3 2.7V11H3.5Q2 11 2 9.5V4.3q0-1.5 1.5-1.5z",
 	"edit":     "m2.5 13.5.7-3.2L11 2.5 13.5 5l-7.8 7.8zM9.5 4 12 6.5",
+	"error":    "M8 1.8a6.2 6.2 0 1 0 .01 0M5.8 5.8l4.4 4.4m0-4.4-4.4 4.4",
 	"flag":     "M3.5 14V2.5h9l-2 3.2 2 3.3h-9",
 	"grid":     "M2.5 2.5h4v4h-4zm7 0h4v4h-4zm-7 7h4v4h-4zm7 0h4v4h-4z",
 	"heart":    heartPath,
@@ -40,6 +43,15 @@ var icons = map[string]string{
 	"user":     "M8 2.3a2.8 2.8 0 1 0 .01 0M2.8 13.7c.5-4.4 9.9-4.4 10.4 0",
 }
 
+// meanings lists the elements that have an icon without the attribute, so that color is never their only sign. A later
+// entry overrides an earlier one. components.css places the icons.
+var meanings = [...]struct{ selector, icon string }{
+	{"button.approve,.notice,.faults.calm", "check"},
+	{"button.reject", "close"},
+	{".reason", "alert"},
+	{".notice.bad,.reason.bad,.faults,.troubles,small.fault", "error"},
+}
+
 const bookmarkPath = "M4 2.5h8v11l-4-3-4 3z"
 
 const heartPath = "M8 13.5C4.5 11.2 2 8.8 2 6a3.1 3.1 0 0 1 6-1.1A3.1 3.1 0 0 1 14 6c0 2.8-2.5 5.2-6 7.5z"
@@ -52,6 +64,9 @@ func appendIconStyles(css []byte) []byte {
 		`<path fill='%s' d='%s'/></svg>")}` + "\n"
 	for _, name := range slices.Sorted(maps.Keys(icons)) {
 		css = fmt.Appendf(css, rule, "[data-icon="+name+"]", "none", icons[name])
+	}
+	for _, m := range meanings {
+		css = fmt.Appendf(css, rule, m.selector, "none", icons[m.icon])
 	}
 	css = fmt.Appendf(css, rule, "[data-icon=bookmark][aria-pressed=true]", "red", bookmarkPath)
 	return fmt.Appendf(css, rule, "[data-icon=heart][aria-pressed=true]", "red", heartPath)

@@ -16,11 +16,19 @@ type Written struct {
 	Text string // plain text, whose URLs become links
 
 	renames Renames
+	titles  TopicTitles
 }
 
 // Parts divides plain text into its links, its mentions and the rest.
 func (w Written) Parts() []markdown.Part {
 	return markdown.PartsWithMentions(w.Text, w.renames.ProfilePath)
+}
+
+// Titled returns the content with titles in place of the URLs of topics.
+func (w Written) Titled(titles TopicTitles) Written {
+	w.HTML = template.HTML(titles.replaceIn(string(w.HTML)))
+	w.titles = titles
+	return w
 }
 
 // NewWritten renders a text in its format. Stored content passes its renames, so that its mentions stay current.

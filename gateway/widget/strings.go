@@ -126,6 +126,7 @@ var english = map[string]string{
 	"altHint":       "Describe the image for people who cannot see it",
 	"noImage":       "This image is not available.",
 	"noAlt":         "Image without a description",
+	"noUploads":     "You cannot upload images here. You can link to the image instead.",
 	"uploading":     "Uploading…",
 	"tooManyImages": "You can attach at most 4 images.",
 	"animated":      "Only the first frame of an animation is shown.",

@@ -92,6 +92,27 @@ func TestAttachingImagesInBrowser(t *testing.T) {
 	b.inspectDressed("attachments-new-post")
 }
 
+func TestRefusedPasteSaysWhy(t *testing.T) {
+	t.Parallel()
+	s := serve(t, t.TempDir())
+	ada, post := thread(t, s, "ada")
+	comment := "#c-" + publish(t, ada, post, "", "Show me your beds.")
+	b := s.open(t)
+	b.signIn("ada@example.org", password)
+
+	b.visit("/posts/" + post)
+	b.click(comment + " [data-icon=reply]")
+	ask[bool](b, transfer(`document.querySelector(".thread textarea")`, "paste", "bed.jpg", photoFile(2)))
+	b.shows(comment+" [role=status]", "Image uploads are turned off here.")
+	b.inspectDressed("attachments-refused")
+
+	b.visit("/new")
+	if !b.is(transfer(`document.querySelector("textarea")`, "drop", "bed.jpg", photoFile(2))) {
+		t.Error("the browser would open the dropped file in place of the form")
+	}
+	b.shows("form [role=status]", "Image uploads are turned off here.")
+}
+
 // bitmap is a BMP file with one red pixel.
 const bitmap = "BM\x1e\x00\x00\x00\x00\x00\x00\x00\x1a\x00\x00\x00" +
 	"\x0c\x00\x00\x00\x01\x00\x01\x00\x01\x00\x18\x00\x00\x00\xff\x00"

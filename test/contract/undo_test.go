@@ -131,7 +131,7 @@ func TestQueueTogether(t *testing.T) {
 	b.shows("h1", "Reject 4 items?")
 	looks("preview")
 	all(0, "held")
-	b.goes("main form .danger", "/queue?kind=held")
+	b.goes("main form .reject", "/queue?kind=held")
 	b.shows("#notice", "4 items were rejected")
 	looks("decided")
 	all(1, "rejected")

@@ -218,7 +218,33 @@
     const field = root.querySelector(".editor textarea[data-markdown]");
     const suggestions = field?.form?.dataset.mentions;
     if (field) addToolbar(field);
+    if (field) explainRefusedFiles(field);
     if (field && suggestions) addSuggestions(field, suggestions);
+  }
+
+  /**
+   * Says why a pasted or dropped file is not attached, in a form that takes no images.
+   * @param {HTMLTextAreaElement} field
+   */
+  function explainRefusedFiles(field) {
+    if (field.form?.querySelector(".attachments input[type=file]")) return;
+
+    const note = create("p", {className: "refused", role: "status"});
+    field.closest(".editor")?.after(note);
+    /**
+     * @param {Event} event
+     * @param {DataTransfer | null} data
+     */
+    const refuse = (event, data) => {
+      // Office programs put a picture of the copied text beside it.
+      if (!data?.types.includes("Files") || (data.getData("text/html") && data.getData("text/plain"))) return;
+      event.preventDefault(); // the browser would open a dropped file in place of the page
+      if (event.type === "dragover") return;
+      note.textContent = "Image uploads are turned off here. You can link to the image instead.";
+    };
+    field.addEventListener("paste", (e) => refuse(e, e.clipboardData));
+    field.addEventListener("dragover", (e) => refuse(e, e.dataTransfer));
+    field.addEventListener("drop", (e) => refuse(e, e.dataTransfer));
   }
 
   /**

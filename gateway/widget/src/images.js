@@ -70,9 +70,11 @@ export class ImagePicker {
      */
     const receive = (event, data) => {
       // Office programs put a picture of the copied text beside it.
-      if (!this.allowed || !data?.types.includes("Files") || data.getData("text/html") && data.getData("text")) return;
+      if (!data?.types.includes("Files") || data.getData("text/html") && data.getData("text")) return;
       event.preventDefault();
-      if (event.type !== "dragover") this.#add(data.files);
+      if (event.type === "dragover") return;
+      if (this.allowed) this.#add(data.files);
+      else fill(this.#message, thread.text.get("noUploads"));
     };
     draft.field.onpaste = (event) => receive(event, event.clipboardData);
     draft.field.ondragover = draft.field.ondrop = (event) => receive(event, event.dataTransfer);

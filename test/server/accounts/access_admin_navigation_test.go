@@ -173,13 +173,14 @@ func TestSetupChecklist(t *testing.T) {
 	s := testserver.Start(t)
 	op := s.Operator.Token()
 
-	s.Get(op, "/admin").Want(200, "0 of 7 steps")
+	s.Get(op, "/admin").Want(200, "0 of 8 steps")
 	for _, step := range []struct {
 		link string
 		do   func()
 	}{
 		{"Name your site", func() { s.Do(op, "PATCH", "/api/site", `{"name":"Chess"}`).WantSuccess() }},
 		{"Write community guidelines", func() { s.Do(op, "PATCH", "/api/site", `{"rules":"Be kind."}`).WantSuccess() }},
+		{"Can members post pictures", func() { s.Do(op, "POST", "/admin/checklist", "images=off").WantRedirect() }},
 		{"Add a moderator", func() { must(s.Operator.SetRoles(s.Ctx, s.Member("sam").ID, "moderator")) }},
 		{"Create a rule", func() {
 			must(s.Operator.SetRule(s.Ctx, "conditions", "*", client.RuleChange{
@@ -199,6 +200,11 @@ func TestSetupChecklist(t *testing.T) {
 		s.Until(step.link+" is done", isDone)
 	}
 
-	s.Get(op, "/admin").Want(200, "6 of 7 steps", `<a href="/site#email">`)
+	s.Get(op, "/admin").Want(200, "7 of 8 steps", `<a href="/site#email">`)
 	s.Get(op, "/site").Want(200, `id="email"`, `id="f-name"`, `id="f-rules"`)
+
+	s.Get(op, "/new").Want(200).Lacks("Add images")
+	s.Do(op, "POST", "/admin/checklist", "images=on").WantRedirect()
+	s.Get(op, "/admin").Want(200, "Pictures are allowed.")
+	s.Get(op, "/new").Want(200, "Add images")
 }

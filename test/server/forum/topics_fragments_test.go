@@ -52,6 +52,20 @@ func TestFragmentsShowNoMoreThanPages(t *testing.T) {
 	s.Follow(ada.Token(), "POST", private+"/read", "comments=").Want(404)
 }
 
+func TestReplyNamesAParentThatIsNotDirectlyAbove(t *testing.T) {
+	t.Parallel()
+	s := testserver.Start(t)
+	post := s.Post(s.Operator, "", "What grows in the shade?")
+	parent := s.Reply(s.Member("Ada"), post.ID, domain.ID{}, "Try ferns.")
+	path := "/posts/" + post.ID.String()
+
+	s.Reply(s.Operator, post.ID, parent.ID, "Which kind?")
+	s.Get("", path).Want(200, "Which kind?").Lacks("In reply to")
+
+	s.Reply(s.Operator, post.ID, parent.ID, "Not in clay.")
+	s.Get("", path).WantText(200, "In reply to Ada Not in clay.")
+}
+
 func TestOnlyReportedCommentsBecomeRead(t *testing.T) {
 	t.Parallel()
 	s := testserver.Start(t)

@@ -66,7 +66,7 @@ func TestOwnCasesHaveNoButtons(t *testing.T) {
 	must(mia.Decide(s.Ctx, held.ID, "*", "reject", ""))
 	appeal := must(ann.AppealTicket(s.Ctx, held.ID, "Look again."))
 
-	const button = `value="reject" class="danger" data-key="r"`
+	const button = `value="reject" class="reject" data-key="r"`
 	for id, why := range map[domain.ID]string{own.ID: "review your own content",
 		appeal.ID: "against your own decision"} {
 		s.Get(mia.Token(), "/queue/"+id.String()).Want(200, why).Lacks(button)
