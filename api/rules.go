@@ -23,6 +23,7 @@ type Rule struct {
 	Limits          domain.RuleLimits `json:"limits,omitzero"`          // set by the operator
 	Effective       domain.RuleLimits `json:"effectiveLimits,omitzero"` // the limits that actually apply
 	Signed          bool              `json:"signed,omitzero"`
+	BeforeSending   bool              `json:"beforeSending,omitzero"`
 	SuspendedUntil  time.Time         `json:"suspendedUntil,omitzero"`
 	ETag            string            `json:"etag"`
 	// Generation is the generation of the whole rule set. It is set only in responses with a single rule.
@@ -130,6 +131,8 @@ type RuleChange struct {
 	Signed     *bool              `json:"signed,omitempty"` // nil keeps the current setting
 	Why        string             `json:"why,omitempty"`
 	AllowOlder bool               `json:"allowOlder,omitempty"`
+
+	BeforeSending *bool `json:"beforeSending,omitempty"` // nil keeps the current setting
 }
 
 // Promotion is the request to advance a candidate to its next rollout stage. Empty fields use the server's defaults.

@@ -171,7 +171,7 @@ func (c *SetRule) auditFacts(ID) auditFacts {
 
 	f.details = []string{"active", auditChoice(c.Active.IsZero(), "none", c.Active.String()),
 		"config", auditChoice(len(c.Config) == 0, "", DigestOf(c.Config).String()),
-		"onFailure", auditValue(c.OnFailure)}
+		"onFailure", auditValue(c.OnFailure), "beforeSending", auditChange(c.BeforeSending)}
 	if c.Shadow != nil {
 		f.details = append(f.details, "shadow", auditValue(c.Shadow.Digest))
 	}

@@ -125,6 +125,8 @@ type Item struct {
 	Signals *Signals `cbor:"20,keyasint,omitempty"`
 	// Markdown is the source of Text, if it is Markdown, so that raid detection finds the quotes. It is never stored.
 	Markdown string `cbor:"-"`
+	// Draft marks an item that has not been sent, whose evaluation must leave no trace. It is never stored.
+	Draft bool `cbor:"-" json:"-"`
 	// Scenario is set only for an item that was built from a [TestItem]. It is never stored.
 	Scenario *Scenario `cbor:"-"`
 	// ExternalAuthor is the author's ID in the system that sent external content. It is empty for an account.

@@ -73,6 +73,9 @@ type Rule struct {
 	// Barred means that Previous cannot be the fallback when the active version fails, because it is quarantined or
 	// lacks a required signature.
 	Barred bool `cbor:"17,keyasint,omitempty"`
+	// BeforeSending shows the rule's message to the author of a draft. It needs [Format11]. The builder's rules have
+	// their own marks, in Config.
+	BeforeSending bool `cbor:"18,keyasint,omitempty"`
 	// ForNames tells [RuleConsole.Try] and [RuleConsole.Consult] that the items are display names or handles, so that
 	// they skip the conditions that apply only to content. It is never stored.
 	ForNames bool `cbor:"-" json:"-"`
@@ -175,6 +178,8 @@ type SetRule struct {
 	Signed bool       `cbor:"14,keyasint,omitempty"`
 	Why    string     `cbor:"15,keyasint,omitempty"` // the reason for the history, up to 500 bytes
 	Older  bool       `cbor:"16,keyasint,omitempty"` // allow a version that was uploaded before the active one
+
+	BeforeSending *bool `cbor:"17,keyasint,omitempty"` // nil keeps [Rule.BeforeSending]
 }
 
 // AnyMatch is the IfMatch value that matches every version.

@@ -39,6 +39,8 @@ type RuleRevision struct {
 	Scope      []ItemKind    `cbor:"9,keyasint,omitempty"`
 	Shadow     *Candidate    `cbor:"10,keyasint,omitempty"`
 	Canary     *Candidate    `cbor:"11,keyasint,omitempty"`
+
+	BeforeSending bool `cbor:"12,keyasint,omitempty"`
 }
 
 // RuleEditor is the moderators' side of the rules: the conditions rule, rule history and named lists. The space is

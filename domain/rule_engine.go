@@ -120,6 +120,8 @@ type Judgement struct {
 	Reads [][]byte
 	// RestartFuel is the fuel used to replace instances that were lost to failures. It is not part of any outcome.
 	RestartFuel uint64
+	// Notes holds what the marked rules say about an [Item.Draft], before exemptions by other plugins.
+	Notes []DraftNote
 }
 
 // A ShadowOutcome is the verdict of a shadow version. It is used only for statistics.

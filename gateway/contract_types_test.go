@@ -39,6 +39,7 @@ var describedTypes = map[string]any{
 
 	"EmbedThread.mergedPosts": api.EmbedPost{},
 
+	"Draft": api.Draft{}, "DraftNotes": api.DraftNotes{}, "DraftNote": api.DraftNote{},
 	"EmbedPreview": api.EmbedPreview{}, "Bookmark": api.Bookmark{}, "BookmarkList": api.List[api.Bookmark]{},
 	"ExportedBookmark": domain.Bookmark{},
 

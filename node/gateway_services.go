@@ -72,6 +72,7 @@ func (n *Node) Services() gateway.Services {
 		Plugins:      n.rules,
 		RuleEditor:   rollout.NewEditor(n.spaces),
 		RuleTester:   n.previews,
+		Drafts:       rollout.NewDrafts(n.rules),
 		Backtester:   n.deployments,
 		ListMatcher:  n.deployments,
 		RuleDebugger: rollout.NewDebugger(n.rules, n.host),

@@ -3,8 +3,10 @@ package control
 import (
 	"context"
 	"errors"
+	"slices"
 
 	"ticketing/domain"
+	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
 )
 
@@ -64,6 +66,36 @@ func (c Client) Known() (domain.RuleSet, error) {
 		return domain.RuleSet{}, err
 	}
 	return set.(domain.RuleSet), nil
+}
+
+// Applied returns the index of the last entry that the local replica has applied, or 0 if there is no such replica.
+func (c Client) Applied() uint64 {
+	if a := c.sys.Shard(Name, 0).Local(); a != nil {
+		return a.Applied()
+	}
+	return 0
+}
+
+// KnownRulesIn returns the server's rules that run in a space, followed by its own, as the local replica has them.
+func (c Client) KnownRulesIn(slug string) (rules []domain.Rule, _ error) {
+	a := c.sys.Shard(Name, 0).Local()
+	if a == nil {
+		return nil, shard.ErrNoLog
+	}
+
+	err := a.Read(func(v *shard.View) error {
+		rules = currentRuleSet(v).Rules
+		if slug == domain.FirstSpace {
+			return nil
+		}
+
+		var space domain.Space
+		v.Get(at(tableSpace, []byte(slug)), &space)
+		rules = slices.DeleteFunc(rules, func(r domain.Rule) bool { return slices.Contains(space.Without, r.Name) })
+		rules = append(rules, rulesIn(v, slug).Rules...)
+		return nil
+	})
+	return rules, err
 }
 
 // SetRule commits the next generation of the rule set. The caller must have prepared its rules.

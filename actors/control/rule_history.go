@@ -46,6 +46,8 @@ func revisionOf(set *domain.RuleSet, r *domain.Rule) domain.RuleRevision {
 		Scope:      r.Scope,
 		Shadow:     r.Shadow,
 		Canary:     r.Canary,
+
+		BeforeSending: r.BeforeSending,
 	}
 	if r.Changed == set.Generation {
 		rev.At = set.At

@@ -111,6 +111,9 @@ func (s *service) commit(tx *shard.Tx, set domain.RuleSet, rule domain.Rule,
 // RequireFormat returns an error if the cluster format is too old for a change. Releases with the first format would
 // ignore the rule's candidates and limits, and drop them when they next changed the rule.
 func RequireFormat(format int, c *domain.SetRule) error {
+	if c.BeforeSending != nil && *c.BeforeSending {
+		return domain.NeedsFormat(format, domain.Format11)
+	}
 	if c.Shadow == nil && c.Canary == nil && c.Limits == (domain.RuleLimits{}) && !c.Signed {
 		return nil
 	}
@@ -217,6 +220,8 @@ func (p Policy) applyChange(set *domain.RuleSet, c *domain.SetRule, at time.Time
 		Canary:    stampCandidate(c.Canary, old.Canary, c.By.ID, at),
 		Limits:    c.Limits,
 		Signed:    c.Signed,
+
+		BeforeSending: *cmp.Or(c.BeforeSending, &old.BeforeSending),
 	}
 	if r == nil && (c.Rollback || next.Idle()) {
 		return old, domain.Errorf(domain.NotFound, "Rule %q not found.", c.Name)
@@ -238,8 +243,34 @@ func (p Policy) applyChange(set *domain.RuleSet, c *domain.SetRule, at time.Time
 		return old, err
 	}
 
+	if err := checkBeforeSending(&next, version); err != nil && !c.Rollback {
+		return old, err
+	} else if err != nil { // the mark must not prevent a rollback
+		next.BeforeSending = false
+	}
+
 	setRollbackTarget(&old, &next)
 	return next, nil
+}
+
+// checkBeforeSending refuses the mark if the rule's active version or its canary must not answer about drafts.
+func checkBeforeSending(r *domain.Rule, version Lookup) error {
+	if !r.BeforeSending {
+		return nil
+	}
+
+	deciding := []domain.Digest{r.Active}
+	if r.Canary != nil {
+		deciding = append(deciding, r.Canary.Digest)
+	}
+	for _, d := range deciding {
+		if v, ok := version(r.Name, d); ok {
+			if err := v.Manifest.CheckBeforeSending(); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
 }
 
 // rolledBack returns the rule after a rollback, which removes the canary if there is one, and otherwise activates the

@@ -35,6 +35,12 @@ func (s *service) changeSpaceRule(tx *shard.Tx, slug string, c *domain.SetRule) 
 		return set, err
 	}
 
+	if c.BeforeSending != nil && *c.BeforeSending {
+		if err := RequireFormat(tx.Format(), c); err != nil {
+			return set, err
+		}
+	}
+
 	server := currentRuleSet(&tx.View)
 	set, err = s.policy.Change(rulesIn(&tx.View, slug), c, tx.At(),
 		func(name string, d domain.Digest) (domain.PluginVersion, bool) {
@@ -130,6 +136,8 @@ func (s *service) spacesSince(v *shard.View, q *sinceMark) (out []domain.SpaceRu
 				OnFailure: r.OnFailure,
 				Scope:     r.Scope,
 				Shadow:    r.Shadow,
+
+				BeforeSending: r.BeforeSending,
 			})
 			size += overhead + totalSize(configsOf(r.Config, r.Shadow))
 		}

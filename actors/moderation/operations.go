@@ -131,4 +131,6 @@ const (
 	opImageBacklog         = 732
 
 	opReviews = 920
+
+	opCheckDraft = 930
 )

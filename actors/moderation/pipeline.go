@@ -81,6 +81,8 @@ const (
 	supersededExternal
 	// statelessCheck is external content of which neither the text nor the decision is stored.
 	statelessCheck
+	// forumDraft is a post or a comment that has not been sent; see drafts.go.
+	forumDraft
 )
 
 // decisionKind returns the kind of the decision. Rules see external content as a post or a comment, but decisions about

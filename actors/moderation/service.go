@@ -99,6 +99,7 @@ func New(engine domain.RuleEngine, raids *raid.Detector, shards int, log *slog.L
 			shard.Query(opRecentCases, s.recentCases),
 			shard.Command(opJudgeAgain, s.judgeAgain),
 			shard.Command(opJudgeTexts, s.judgeTexts),
+			shard.Command(opCheckDraft, s.checkDraft),
 			shard.Query(opSpacesMark, s.spacesMark),
 			shard.Command(opTakeSpaces, s.takeSpaces),
 			shard.Command(opRest, s.closeIdleSpaceRules),

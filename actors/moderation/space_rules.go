@@ -19,8 +19,8 @@ const (
 	// minBurstFuel covers two calls at the highest default limit and leaves some over, so that a long item does not
 	// use up a shard's share however many shards there are.
 	minBurstFuel = 500_000_000
-	// shadowBurst is the part of fuelBurst that shadows may use. Beyond it they are skipped, so that a shadow does not
-	// starve the active rules.
+	// shadowBurst is the part of fuelBurst that shadows and drafts may use. Beyond it they are skipped, so that they
+	// do not starve the active rules.
 	shadowBurst = fuelBurst / 4
 	// failureFuel is the minimum cost of a failed call, because the plugin instance has to be replaced.
 	failureFuel = 5_000_000
@@ -58,15 +58,16 @@ func (s *service) runSpaceRules(v *shard.View, space *storedSpace, item *domain.
 		clear(p.failures)
 	}
 
+	hasSpareFuel := p.spent < share*shadowBurst.Seconds()
 	switch burst := burstFuel(space, share); {
 	case p.judge == nil:
 		return p.failAll(item, domain.FailedLoading)
-	case p.spent >= burst, p.spent >= burst/2 && p.failures.exceeded(item.Author.ID):
+	case p.spent >= burst, p.spent >= burst/2 && p.failures.exceeded(item.Author.ID), item.Draft && !hasSpareFuel:
 		return p.failAll(item, domain.FailedShare)
 	}
 
 	judge := p.judge
-	if p.shadowed != nil && p.spent < share*shadowBurst.Seconds() {
+	if p.shadowed != nil && hasSpareFuel {
 		judge = p.shadowed
 	}
 	judged := judge.Judge(item, state)

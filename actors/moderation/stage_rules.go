@@ -86,6 +86,7 @@ func (s *service) runPlugins(v *shard.View, server domain.Judge, item *domain.It
 	}
 
 	all.Outcomes = append(all.Outcomes, own.Outcomes...)
+	all.Notes = append(all.Notes, own.Notes...)
 	return all
 }
 
@@ -115,12 +116,12 @@ func conclude(format int, item *domain.Item, outcomes []domain.RuleOutcome) *dom
 	case strictest == nil:
 		hold(format, d, domain.ReasonUndecided, item.Post)
 	case strictest.Effect() == domain.ActionReject:
-		code, text := outcomeReason(format, strictest, "It breaks the rule ")
+		code, text := ruleReason(format, strictest)
 		d.Status = domain.Rejected
 		d.Post = item.Post
 		d.SetReason(format, code, text)
 	case strictest.Effect() == domain.ActionHold:
-		code, text := outcomeReason(format, strictest, "A moderator will look at it because of the rule ")
+		code, text := ruleReason(format, strictest)
 		d.Status = domain.Held
 		d.Post = item.Post
 		setHoldReason(format, d, code, text)
@@ -129,4 +130,12 @@ func conclude(format int, item *domain.Item, outcomes []domain.RuleOutcome) *dom
 		d.Review = wantsReview(outcomes)
 	}
 	return d
+}
+
+// ruleReason returns what the author reads about an outcome that holds or rejects.
+func ruleReason(format int, o *domain.RuleOutcome) (domain.ReasonCode, string) {
+	if o.Effect() == domain.ActionReject {
+		return outcomeReason(format, o, "It breaks the rule ")
+	}
+	return outcomeReason(format, o, "A moderator will look at it because of the rule ")
 }

@@ -22,6 +22,8 @@ func (s *service) gatherSignals(tx *shard.Tx, e *evaluation) {
 	case forumContent:
 		rebuildCounts(tx, e.item.Space, e.item.Author.ID)
 		e.raid = s.checkRaid(tx, e.item, e.item.Kind)
+	case forumDraft: // raid detection would count it
+		rebuildCounts(tx, e.item.Space, e.item.Author.ID)
 	case storedExternal:
 		e.raid = s.checkRaid(tx, e.item, domain.KindText, e.request.Text.ParentText)
 	case supersededExternal, statelessCheck:

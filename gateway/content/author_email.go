@@ -7,9 +7,19 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// authorEmail returns what rules may know about the caller's account, and records the caller's network. For an
-// established author outside the widget, it reads only the token.
-func authorEmail(c *edge.Call) (account domain.AuthorEmail) {
+// authorEmail records the caller's network, and returns their [accountFacts].
+func authorEmail(c *edge.Call) domain.AuthorEmail {
+	var seen edge.Sighting
+	if c.Edge.HasAuthorLinks() {
+		seen = c.SightingOf(c.Caller.User)
+		c.RecordSightings(c.Slug(), seen)()
+	}
+	return accountFacts(c, seen)
+}
+
+// accountFacts returns what rules may know about the caller's account. For an established author outside the widget,
+// it reads only the token.
+func accountFacts(c *edge.Call, seen edge.Sighting) (account domain.AuthorEmail) {
 	g := c.Edge
 	if !g.HasFormat(domain.Format6) {
 		return account
@@ -23,12 +33,7 @@ func authorEmail(c *edge.Call) (account domain.AuthorEmail) {
 		}
 	}
 	account.StaffInWidget = g.HasFormat(domain.Format10) && c.StaffInWidget()
-	if !g.HasAuthorLinks() {
-		return account
-	}
-	seen := c.SightingOf(c.Caller.User)
-	c.RecordSightings(c.Slug(), seen)()
-	if seen.Established {
+	if !g.HasAuthorLinks() || seen.Established {
 		return account
 	}
 	email := c.Caller.Email

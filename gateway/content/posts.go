@@ -61,16 +61,7 @@ func (g *Handlers) CreatePost(c *edge.Call) error {
 
 // publish creates the caller's post in the space that the input names. It normalizes the input's locale and tags.
 func (g *Handlers) publish(c *edge.Call, in *postInput) (domain.Created, error) {
-	if err := c.SelectSpace(in.Space); err != nil {
-		return domain.Created{}, err
-	}
-	if err := c.CheckSanction(); err != nil {
-		return domain.Created{}, err
-	}
-	if err := c.CheckNewThread(); err != nil {
-		return domain.Created{}, err
-	}
-	if err := cmp.Or(c.CheckCategory(in.Category), c.CheckStaffCategory(in.Category)); err != nil {
+	if err := checkNewPostIn(c, in.Space, in.Category); err != nil {
 		return domain.Created{}, err
 	}
 	if err := domain.CheckPostWithImages(in.Title, in.Body, in.Images.Images()); err != nil {
@@ -104,6 +95,14 @@ func (g *Handlers) publish(c *edge.Call, in *postInput) (domain.Created, error) 
 		Tags:     tags,
 		Category: in.Category,
 	})
+}
+
+// checkNewPostIn makes a space the request's, and checks that the caller may start a topic there.
+func checkNewPostIn(c *edge.Call, space, category string) error {
+	if err := c.SelectSpace(space); err != nil {
+		return err
+	}
+	return cmp.Or(c.CheckSanction(), c.CheckNewThread(), c.CheckCategory(category), c.CheckStaffCategory(category))
 }
 
 // sendNewPost gives a command its ID and the input's images, and sends it.

@@ -76,6 +76,7 @@ type Services struct {
 	ListMatcher  ListMatcher  // nil: a list's backtest names no entries
 	RuleDebugger RuleDebugger // nil: decisions cannot become tests
 	Scripts      domain.ScriptService
+	Drafts       domain.DraftService // nil: no rule speaks before sending
 	Logos        domain.LogoSource
 	Sitemap      domain.SitemapQuery
 	Imports      domain.ImportService

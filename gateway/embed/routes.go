@@ -22,6 +22,8 @@ func (g *Handlers) Routes() []edge.Route {
 			Where: edge.InQuery, Scope: domain.ScopeWrite, Widget: edge.WidgetGuests, Publishes: true},
 		{Method: "POST", Pattern: "/api/embed/preview", Handler: g.Preview, Access: edge.Anyone, Where: edge.InQuery,
 			Scope: domain.ScopeRead, Widget: edge.WidgetGuests, Class: edge.Reads},
+		{Method: "POST", Pattern: "/api/drafts/check", Handler: g.CheckDraft, Access: edge.Anyone, Where: edge.InQuery,
+			Scope: domain.ScopeWrite, Widget: edge.WidgetGuests, Class: edge.Reads},
 		{Method: "GET", Pattern: "/api/embed/settings", Handler: g.GetSettings, Access: edge.Operator,
 			Where: edge.InQuery},
 		{Method: "PUT", Pattern: "/api/embed/settings", Handler: g.PutSettings, Access: edge.Operator,

@@ -237,6 +237,7 @@ components:
         canary: {oneOf: [{$ref: '#/components/schemas/NewCandidate'}, {type: 'null'}], description: A version that replaces the active version for a share of authors.}
         limits: {oneOf: [{$ref: '#/components/schemas/RuleLimits'}, {type: 'null'}], description: 'Resource limits for the rule, including its shadow and canary. Values above the server''s limits are not accepted.'}
         signed: {type: [boolean, 'null'], description: Whether only versions signed with a trusted key may run. Defaults to the current setting.}
+        beforeSending: {type: [boolean, 'null'], description: Whether authors see the rule's message before they send. Defaults to the current setting.}
         why: {type: [string, 'null'], maxLength: 500, description: The reason to record in the plugin's history.}
         allowOlder: {type: [boolean, 'null'], description: Set to `true` to allow a version that was uploaded before the active one. Otherwise the request fails for such a version.}
     NewCandidate:
@@ -415,6 +416,7 @@ components:
         limits: {$ref: '#/components/schemas/RuleLimits'}
         effectiveLimits: {$ref: '#/components/schemas/RuleLimits'}
         signed: {type: boolean, description: Whether only signed versions may run.}
+        beforeSending: {type: boolean, description: Whether authors see the rule's message before they send.}
         suspendedUntil: {$ref: '#/components/schemas/Time', description: When the rule's suspension ends. Present if the active version is quarantined and there is no version to fall back to.}
         etag: {type: string, description: The value to send in `If-Match`.}
         generation: {type: integer, minimum: 0, description: The generation of the whole rule set.}

@@ -73,6 +73,7 @@ func (g *Handlers) ruleOf(r *domain.Rule, versions []domain.PluginVersion) api.R
 		Canary:          candidateOf(r.Canary),
 		Limits:          r.Limits,
 		Signed:          r.Signed,
+		BeforeSending:   r.BeforeSending,
 	}
 	if !r.SuspendedUntil.IsZero() {
 		v.SuspendedUntil = r.SuspendedUntil.UTC()
@@ -173,6 +174,8 @@ type ruleInput struct {
 	Signed    *bool                `json:"signed"` // nil leaves the setting unchanged
 	Why       string               `json:"why"`
 	Older     bool                 `json:"allowOlder"`
+
+	BeforeSending *bool `json:"beforeSending"` // nil leaves the setting unchanged
 }
 
 // candidateInput is a shadow or a canary in a request.
@@ -250,6 +253,8 @@ func (g *Handlers) PutRule(c *edge.Call) error {
 		Signed:    signed,
 		Why:       in.Why,
 		Older:     in.Older,
+
+		BeforeSending: in.BeforeSending,
 	})
 }
 

@@ -101,6 +101,15 @@ func (m *BuilderMessages) ReasonHTML(l *translation.Language, text string) templ
 	return template.HTML(strings.TrimSpace(markdown.InlineHTML(message) + " " + plain))
 }
 
+// DraftNoteHTML renders a note as the same message is shown after the content is sent.
+func DraftNoteHTML(l *translation.Language, note domain.DraftNote) template.HTML {
+	var written *BuilderMessages
+	if note.Markdown && mayHaveMarkup(note.Message) {
+		written = &BuilderMessages{[]string{note.Message}}
+	}
+	return written.ReasonHTML(l, note.Message)
+}
+
 // ForEmail returns a reason or a message as plain text, in which links have their absolute addresses.
 func (m *BuilderMessages) ForEmail(text, home string) string {
 	message, rest := m.cut(text)

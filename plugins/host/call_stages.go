@@ -29,6 +29,10 @@ import (
 // A call that needs much memory waits for a turn in stage 4, and keeps it until the end: see beforeGrowth. If the
 // disk fails to return a script's memory, stages 2 to 5 are repeated once, from a new start.
 func (r *versionRunner) run(ev *evaluation, state domain.RuleState, o *domain.RuleOutcome) (reads []byte) {
+	if ev.view.item.Draft {
+		defer r.leaveNoTrace()()
+	}
+
 	mayMatch, searchFuel := r.prefilter(&ev.view)
 	if !mayMatch {
 		r.recordSkipped(ev, searchFuel, o)
@@ -217,8 +221,9 @@ func (r *versionRunner) recordOutcome(ev *evaluation, verdict abi.Verdict, failu
 	if failure != "" {
 		o.Failure = failure
 		o.Action = r.onFailure.Action()
-		r.host.opts.Log.Debug("rule failed", "rule", o.Rule, "version", o.Version, "item", ev.view.item.ID,
-			"failure", failure)
+		if item := ev.view.item; !item.Draft {
+			r.host.opts.Log.Debug("rule failed", "rule", o.Rule, "version", o.Version, "item", item.ID, "failure", failure)
+		}
 		return reads
 	}
 

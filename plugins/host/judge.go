@@ -68,7 +68,7 @@ func (j *judge) judgeInto(item *domain.Item, state domain.RuleState, out *domain
 		switch {
 		case item.Kind < numKinds && r.appliesTo[item.Kind]:
 			j.runRule(r, state, out)
-		case r.rule.Watches(item.Kind):
+		case r.rule.Watches(item.Kind) && !item.Draft:
 			j.runShadowOnlyRule(r, state, out)
 		}
 	}
@@ -79,7 +79,7 @@ func (j *judge) judgeInto(item *domain.Item, state domain.RuleState, out *domain
 // is rolled back, so that both versions start from the same state.
 func (j *judge) runRule(r *judgeRule, state domain.RuleState, out *domain.Judgement) {
 	var shadow *domain.ShadowOutcome
-	if r.shadow != nil {
+	if r.shadow != nil && !j.view.item.Draft {
 		shadow = appendShadow(out)
 		j.runShadow(r, state, &shadow.RuleOutcome)
 	}
@@ -95,6 +95,9 @@ func (j *judge) runRule(r *judgeRule, state domain.RuleState, out *domain.Judgem
 
 	if shadow != nil {
 		shadow.Actual = o.Action
+	}
+	if j.view.item.Draft {
+		out.Notes = append(out.Notes, r.draftNotes(j.view.item, o)...)
 	}
 }
 
@@ -126,7 +129,7 @@ func (j *judge) runWithFallback(r *judgeRule, state domain.RuleState, o *domain.
 	}
 
 	reads = first.run(&j.evaluation, state, o)
-	if o.Failure != "" && !j.single {
+	if o.Failure != "" && !j.single && !j.view.item.Draft {
 		first.call.logFailure(o.Failure)
 	}
 	if o.Failure == "" || second == nil {

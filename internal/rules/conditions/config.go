@@ -117,6 +117,8 @@ type Rule struct {
 	// BodyOnly makes conditions about the text's length, equality and anchors ignore what is appended to the body. It
 	// is nil in rules that earlier releases saved; see [Config.SetBodyDefaults].
 	BodyOnly *bool `json:"bodyOnly,omitzero"`
+	// BeforeSending shows the message to the author of a draft that matches. It needs cluster format 11.
+	BeforeSending bool `json:"beforeSending,omitzero"`
 
 	When  Node   `json:"when"`
 	Tests []Test `json:"tests,omitempty"`

@@ -73,7 +73,8 @@ func (c *Config) DeclaredFields() rulefield.Set {
 func (c *Config) NeedsFormat11() bool {
 	inTest := func(t Test) bool { return ruleitem.NeedsFormat11(t.Item) }
 	return slices.ContainsFunc(c.Rules, func(r Rule) bool {
-		return r.usesDeclared((*rulefield.Field).NeedsFormat11) || slices.ContainsFunc(r.Tests, inTest)
+		return r.BeforeSending || r.usesDeclared((*rulefield.Field).NeedsFormat11) ||
+			slices.ContainsFunc(r.Tests, inTest)
 	})
 }
 

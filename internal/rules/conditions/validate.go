@@ -175,7 +175,7 @@ func (v *validator) rule(path string, r *Rule) error {
 	if err := checkMessage(path+".message", r); err != nil {
 		return err
 	}
-	if err := checkEffects(path, r); err != nil {
+	if err := cmp.Or(checkEffects(path, r), checkBeforeSending(path, r)); err != nil {
 		return err
 	}
 	if r.Action == Reject && r.usesLinkCounts() {

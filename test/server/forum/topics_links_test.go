@@ -50,7 +50,7 @@ func TestLinkShowsOnlyATitleThatTheReaderMaySee(t *testing.T) {
 	t.Parallel()
 	s := testserver.Start(t, testserver.WithSpaces("board"))
 	ada := s.Member("Ada")
-	director := s.MemberIn("Dora", "board")
+	director := s.MemberOf("Dora", "member", "board")
 	private := s.PostWithTitle(s.Operator, "board", "Layoffs", "For the board only.")
 	held := s.PostWithTitle(ada, "", "Bargains", testserver.HeldText)
 	public := s.PostWithTitle(s.Operator, "", "Compost", "It takes a year.")
