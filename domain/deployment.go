@@ -87,6 +87,8 @@ type DraftRule struct {
 	Scope     []ItemKind      `json:"scope,omitempty"`
 	Limits    RuleLimits      `json:"limits,omitzero"`
 	Signed    bool            `json:"signed,omitzero"`
+
+	BeforeSending *bool `json:"beforeSending,omitempty"` // nil keeps [Rule.BeforeSending]
 }
 
 // A DraftList is the proposed state of a named list.
