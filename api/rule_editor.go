@@ -36,6 +36,8 @@ type RuleRevision struct {
 	Scope      []string        `json:"scope"`
 	Shadow     *Candidate      `json:"shadow,omitzero"`
 	Canary     *Candidate      `json:"canary,omitzero"`
+
+	BeforeSending bool `json:"beforeSending,omitzero"`
 }
 
 // RuleRestore selects the revision that a rule returns to.

@@ -109,7 +109,7 @@ func ruleNamed(rules []client.Rule, name string) *client.Rule {
 
 func (a *app) pluginActivate() *cobra.Command {
 	var config, onFailure, why string
-	var older, signed bool
+	var older, signed, beforeSending bool
 	var limits []string
 	var edit configEdit
 	var c *cobra.Command
@@ -150,6 +150,9 @@ func (a *app) pluginActivate() *cobra.Command {
 				if c.Flags().Changed("signed") {
 					change.Signed = &signed
 				}
+				if c.Flags().Changed("before-sending") {
+					change.BeforeSending = &beforeSending
+				}
 				return chosen, nil
 			})
 			if err == nil {
@@ -164,6 +167,8 @@ func (a *app) pluginActivate() *cobra.Command {
 	c.Flags().BoolVar(&older, "older", false, "allow a version that was uploaded before the active one")
 	limitFlag(c, &limits)
 	c.Flags().BoolVar(&signed, "signed", false, "require signed versions for this rule (default: unchanged)")
+	c.Flags().BoolVar(&beforeSending, "before-sending", false,
+		"show the rule's message to authors before they send, which lets them probe the rule (default: unchanged)")
 	c.Flags().StringVar(&why, "why", "", "reason to record in the plugin's history")
 	return c
 }

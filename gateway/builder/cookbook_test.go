@@ -39,6 +39,16 @@ func describe(c *conditionform.Condition) string {
 		return s.Subject + " " + s.Verb + " for links."
 	}
 
+	if slices.Equal(s.Entries, pricePatterns) {
+		return s.Subject + " " + s.Verb + " for prices."
+	}
+	if slices.Equal(s.Entries, vagueTitlePatterns) {
+		return s.Subject + " " + s.Verb + " for one short word, or only words such as “help”."
+	}
+	if c.Blank() {
+		return s.Subject + " " + s.Verb + " your choice."
+	}
+
 	values := s.Terms
 	for _, entry := range s.Entries {
 		if strings.Contains(entry, "`") {

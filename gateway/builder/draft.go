@@ -35,6 +35,7 @@ type draft struct {
 	Exempt                     []string
 	AuthorLabel, LabelDays     string
 	When                       *conditionform.Condition
+	BeforeSending              bool
 
 	// CorrectsBody says that the moderator has accepted the correction for a rule that counts appended text.
 	CorrectsBody bool
@@ -60,6 +61,7 @@ func draftOf(r *conditions.Rule) *draft {
 		Marks:    map[string]bool{},
 	}
 	d.QueuePriority = r.QueuePriority
+	d.BeforeSending = r.BeforeSending
 	d.LabelDays = defaultLabelDays
 	if r.LabelAuthor != nil {
 		d.AuthorLabel = r.LabelAuthor.Name
@@ -91,6 +93,7 @@ func parseDraft(form url.Values) (*draft, error) {
 		AuthorLabel:   get("authorLabel"),
 		LabelDays:     cmp.Or(get("labelDays"), defaultLabelDays),
 		CorrectsBody:  get("body") != "" || get("do") == "body",
+		BeforeSending: get("beforeSending") != "",
 	}
 	for name := range form {
 		if id, ok := strings.CutPrefix(name, markPrefix); ok {
@@ -157,17 +160,16 @@ func (d *draft) rule(stored *conditions.Rule) (r conditions.Rule, err error) {
 		Action:   d.Action,
 		Label:    d.Label,
 		Note:     d.Note,
-		Message:  d.Message,
 		When:     d.When.Node(),
 		Tests:    d.tests(stored),
 		BodyOnly: d.bodyOnly(stored),
 	}
 	if d.Action == conditions.Allow {
 		r.Exempt = d.Exempt
-		r.Message = ""
 	}
-	if d.Action == conditions.Premoderate { // the form hides the field
-		r.Message = ""
+	if d.Action != conditions.Allow && d.Action != conditions.Premoderate { // the form hides these fields
+		r.Message = d.Message
+		r.BeforeSending = d.BeforeSending
 	}
 	if d.Action.OpensTicket() {
 		r.QueuePriority = d.QueuePriority
@@ -175,7 +177,8 @@ func (d *draft) rule(stored *conditions.Rule) (r conditions.Rule, err error) {
 	if d.Name == "" {
 		faults.Add("name", "Enter a name for the rule.")
 	}
-	if d.Action == conditions.Notify && d.Message == "" {
+	stops := d.Action == conditions.Hold || d.Action == conditions.Reject // both have a default message
+	if d.Message == "" && (d.Action == conditions.Notify || (r.BeforeSending && !stops)) {
 		faults.Add("message", "Enter the message that the author should get.")
 	}
 	r.LabelAuthor = d.labelRequest(&faults)
@@ -228,6 +231,9 @@ func (d *draft) explain(err error, index int) error {
 	field, own := strings.CutPrefix(invalid.Path, rule)
 	if own && slices.Contains([]string{"name", "label", "note", "message", "priority", "expires"}, field) {
 		return domain.InvalidField(field, "This value cannot be used: %s.", invalid.Problem)
+	}
+	if own && field == "beforeSending" {
+		return domain.InvalidField(field, "Clear this checkbox, or remove the condition: %s.", invalid.Problem)
 	}
 	if own && field == "labelAuthor.name" {
 		return domain.InvalidField("authorLabel", "This value cannot be used: %s.", invalid.Problem)

@@ -27,6 +27,7 @@ type editorView struct {
 	set        *ruleSet
 	actions    []action
 	Exemptable []string // other rules and plugins
+	format11   bool     // the cluster has reached that format
 }
 
 // Exemptions returns the rules and plugins that an allow rule can exempt from.
@@ -39,6 +40,9 @@ func (v *editorView) Actions() []action { return v.actions }
 
 // OffersAuthorLabel reports whether the rule can label authors.
 func (v *editorView) OffersAuthorLabel() bool { return v.format9 }
+
+// OffersBeforeSending reports whether the rule can be shown to authors before they send.
+func (v *editorView) OffersBeforeSending() bool { return v.format11 }
 
 // KnownLabels returns the author labels that the space's rules set or test.
 func (v *editorView) KnownLabels() []string { return conditionform.AuthorLabelsOf(v.set.Rules) }
@@ -73,6 +77,7 @@ func (g *Handlers) newEditor(c *edge.Call, d *draft, set *ruleSet) (*editorView,
 		Off:     stored != nil && stored.Disabled,
 		Preview: newPreview(d, d.tests(stored)),
 	}
+	v.format11 = g.HasFormat(domain.Format11)
 	v.Preview.Loading = !d.When.Blank()
 	v.Session = strconv.FormatUint(edge.Entropy(), 36)
 	if c.Sent != nil {

@@ -19,6 +19,7 @@ type template struct {
 type templateGroup struct {
 	Title     string
 	Templates []template
+	ForForum  bool // a server without a forum does not offer them
 }
 
 func leaf(field, op string, value any) conditions.Node {
@@ -38,10 +39,11 @@ var (
 )
 
 var templateGroups = []templateGroup{
-	{"Spam and scams", spamTemplates},
-	{"Post quality", qualityTemplates},
-	{"New and trusted members", memberTemplates},
-	{"Reports and listings", reportTemplates},
+	{Title: "Spam and scams", Templates: spamTemplates},
+	{Title: "Post quality", Templates: qualityTemplates},
+	{Title: "Advice before sending", Templates: adviceTemplates, ForForum: true},
+	{Title: "New and trusted members", Templates: memberTemplates},
+	{Title: "Reports and listings", Templates: reportTemplates},
 }
 
 var spamTemplates = []template{
@@ -108,6 +110,51 @@ var qualityTemplates = []template{
 	}},
 }
 
+var adviceTemplates = []template{
+	{"price", "Ask for a price in a category that you choose, and reject a topic without one.", conditions.Rule{
+		Name: "Missing price", Action: conditions.Reject, BeforeSending: true,
+		Message: "Please add a price, such as $40 or 40 EUR, or write that it is free.",
+		When: allOf(isPost, leaf(conditions.FieldCategory, conditions.OpIs, nil),
+			not(leaf(conditions.FieldContent, conditions.OpMatches, pricePatterns)), not(needsNoPrice)),
+	}},
+	{"vague-title", "Ask for a better title than “Question” or “Please help”. The topic is published anyway.", conditions.Rule{
+		Name: "Titles that say too little", Action: conditions.Notify, BeforeSending: true,
+		Message: "You will get more replies if the title says what your topic is about.",
+		When:    allOf(isPost, isNotEdit, leaf(conditions.FieldTitle, conditions.OpMatches, vagueTitlePatterns)),
+	}},
+	{"old-topic", "Point out that a topic is over a year old. The reply is published anyway.", conditions.Rule{
+		Name: "Replies to old topics", Action: conditions.Notify, BeforeSending: true,
+		Message: "This topic was started over a year ago. If you have a new question, a new topic will get more replies.",
+		When: allOf(isComment, isNotEdit, leaf(conditions.FieldOrigin, conditions.OpIs, []string{"forum"}),
+			leaf(conditions.FieldTopicAge, conditions.OpAtLeast, 365*24),
+			leaf(conditions.FieldTopicByAuthor, conditions.OpIs, false)),
+	}},
+}
+
+// pricePatterns accept too much rather than too little, because a price that they miss gets a topic rejected.
+var pricePatterns = []string{
+	`\p{Sc}\W?\d|\d[kK]?\W{0,3}\p{Sc}|\d[.,][-–]`,
+	`(?i)\dk?\W{0,3}(eur|usd|gbp|chf|cad|aud|kr|dollar|pound|buck|quid|cent|each|firm|obo|ono|vb)`,
+	`(?i)\b(eur|euros?|usd|gbp|chf|cad|aud|kr|rs|price|asking|preis)(\W+(is|ist))?\W{0,3}\d`,
+}
+
+// needsNoPrice matches gifts, swaps, requests, open offers and items that are gone.
+var needsNoPrice = conditions.Node{
+	Field: conditions.FieldContent,
+	Op:    conditions.OpContainsWord,
+	Value: []string{"free", "giveaway", "giving away", "OBO", "best offer", "swap", "WTB", "WTT", "sold", "gratis",
+		"kostenlos", "verschenke*"},
+	Except: []string{"feel free", "smoke free", "smoke-free", "pet free", "pet-free", "free shipping"},
+}
+
+// vagueTitlePatterns match one short word, and any number of words that name no subject. They do not count characters,
+// because a few are enough in Chinese or Japanese.
+var vagueTitlePatterns = []string{
+	`^[[:punct:] ]*[A-Za-zÀ-ÿ]{0,12}[[:punct:] ]*$`,
+	`(?i)^(\b(help|please|pls|urgent|questions?|problems?|issue|error|bug|hi|hello|everyone|quick|newbie|needed|need|` +
+		`have|i|me|a|it|not|does|doesn.?t|work|working|hilfe|frage|bitte|dringend)\b[[:punct:] ]*)+$`,
+}
+
 var memberTemplates = []template{
 	{"first-post", "Publish what new members write, and queue it for a second look.", conditions.Rule{
 		Name: "First contributions", Action: conditions.Review,
@@ -158,26 +205,31 @@ type templateGroupView struct {
 
 type templateView struct{ Name, About, Link string }
 
-// templateViews returns the templates that the cluster can run. Each group has at least one.
+// templateViews returns the templates that the cluster can run. It leaves out empty groups.
 func templateViews(c *edge.Call) (groups []templateGroupView) {
 	for _, group := range templateGroups {
 		view := templateGroupView{Title: group.Title}
 		for _, t := range group.Templates {
 			config := conditions.Config{Rules: []conditions.Rule{t.Rule}}
-			ofForum := config.UsesTopic() || config.Uses(conditions.FieldStaffTags)
+			ofForum := group.ForForum || config.UsesTopic() || config.Uses(conditions.FieldStaffTags)
 			if clusterSupports(c, t.Rule) && (!ofForum || c.Edge.HasForum(c.Context())) {
 				link := editorLink(c.Slug(), "template", t.ID)
 				view.Templates = append(view.Templates, templateView{t.Name, t.About, link})
 			}
 		}
-		groups = append(groups, view)
+		if len(view.Templates) > 0 {
+			groups = append(groups, view)
+		}
 	}
 	return groups
 }
 
-// clusterSupports reports whether a rule needs nothing of cluster format 9, or the cluster has reached that format.
+// clusterSupports reports whether the cluster has reached the format that a rule needs.
 func clusterSupports(c *edge.Call, r conditions.Rule) bool {
 	config := conditions.Config{Rules: []conditions.Rule{r}}
+	if config.NeedsFormat11() {
+		return c.Edge.HasFormat(domain.Format11)
+	}
 	return c.Edge.HasFormat(domain.Format9) || !config.NeedsFormat9()
 }
 

@@ -134,6 +134,7 @@ components:
         scope: {type: array, items: {$ref: '#/components/schemas/ItemKind'}}
         limits: {$ref: '#/components/schemas/RuleLimits'}
         signed: {type: boolean}
+        beforeSending: {type: [boolean, 'null'], description: Whether authors see the rule's message before they send. Defaults to the current setting.}
     DraftList:
       type: object
       additionalProperties: false

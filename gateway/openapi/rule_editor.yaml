@@ -243,6 +243,7 @@ components:
         scope: {type: array, items: {type: string}}
         shadow: {$ref: '#/components/schemas/Candidate'}
         canary: {$ref: '#/components/schemas/Candidate'}
+        beforeSending: {type: boolean, description: Whether authors saw the rule's message before they sent.}
     RuleRevisionList:
       type: object
       required: [items]

@@ -120,9 +120,16 @@ func settingChanges(before, after *domain.RuleRevision, say func(string) string)
 		}
 		return strings.Join(kindNames(slices.Sorted(slices.Values(r.Scope))), ", ")
 	}
+	mark := func(r *domain.RuleRevision) string {
+		if r.BeforeSending {
+			return "on"
+		}
+		return "off"
+	}
 	add("Plugin version", before.Version, after.Version)
 	add("If the rule fails", before.OnFailure.String(), after.OnFailure.String())
 	add("Applies to", scope(before), scope(after))
+	add("Show this before sending", mark(before), mark(after))
 	return all
 }
 

@@ -55,6 +55,8 @@ func (g *Handlers) ListRevisions(c *edge.Call) error {
 			Scope:      kindNames(r.Scope),
 			Shadow:     candidateOf(r.Shadow),
 			Canary:     candidateOf(r.Canary),
+
+			BeforeSending: r.BeforeSending,
 		}
 	}
 	return c.Reply(http.StatusOK, api.List[api.RuleRevision]{Items: out})
@@ -81,8 +83,9 @@ func (g *Handlers) RestoreRule(c *edge.Call) error {
 	return g.sendRule(c, http.StatusOK, &set, name)
 }
 
-// restore saves a revision as a new generation. An operator restores the version, the configuration, the scope and the
-// failure policy, and a moderator only the configuration. Named lists keep their current entries.
+// restore saves a revision as a new generation. An operator restores the version, the configuration, the scope, the
+// failure policy and whether the rule is shown before sending, and a moderator only the configuration. Named lists keep
+// their current entries.
 func (g *Handlers) restore(c *edge.Call, in api.RuleRestore, match uint64) error {
 	name, all, err := g.revisions(c)
 	if err != nil {
@@ -115,6 +118,8 @@ func (g *Handlers) restore(c *edge.Call, in api.RuleRestore, match uint64) error
 		IfMatch:   match,
 		Why:       why,
 		Older:     true,
+
+		BeforeSending: &rev.BeforeSending,
 	}
 	preserveOtherSettings(r, &cmd)
 	cmd.Canary = nil // like a rollback, because it was compared with a configuration that is no longer active

@@ -154,6 +154,9 @@ func (g *Handlers) SwitchForm(c *edge.Call) error {
 			return g.showPlugin(c, status, nil, fs)
 		})
 	}
+	if f.Values.Has("beforeSending") { // this switch is on the plugin's page
+		return web.RedirectWithFlash(c, top.URL(""), notice)
+	}
 	return web.RedirectWithFlash(c, top.ListURL(), notice)
 }
 
@@ -162,6 +165,13 @@ func (g *Handlers) switchRule(c *edge.Call, p *pluginTop, f *edge.Form) (notice 
 	if err != nil {
 		return "", err
 	}
+	switch f.Get("beforeSending") {
+	case "on":
+		return "rule-marked", g.markRule(c, p, etag)
+	case "off":
+		return "rule-unmarked", g.unmarkRule(c, p, etag)
+	}
+
 	switch f.Get("state") {
 	case "on":
 		v, config, err := g.currentSettings(c, &p.pluginCard)

@@ -126,6 +126,8 @@ func DraftOf(current *domain.Rule, cmd *domain.SetRule) domain.DryRun {
 		Scope:     cmd.Scope,
 		Limits:    cmd.Limits,
 		Signed:    cmd.Signed,
+
+		BeforeSending: cmd.BeforeSending,
 	}
 	if StartsCanary(current, cmd) {
 		d.Active = cmd.Canary.Digest

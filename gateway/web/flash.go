@@ -63,6 +63,8 @@ var notices = map[string]string{
 	"rule-on":         "The rule is on.",
 	"rule-off":        "The rule is off. Its settings were kept.",
 	"rule-saved":      "The settings were saved and are active on every node.",
+	"rule-marked":     "Authors now see this rule's message before they send.",
+	"rule-unmarked":   "Authors no longer see this rule's message before they send.",
 	"rule-unchanged":  "There were no changes to save.",
 	"rolled-back":     "The rule was rolled back to its previous version.",
 	"rule-restored":   "The rule was rolled back.",

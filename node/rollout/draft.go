@@ -193,6 +193,8 @@ func (d *draft) changeRule(ctx context.Context, r *domain.DraftRule) (err error)
 		Signed:    r.Signed,
 		IfMatch:   domain.AnyMatch,
 		Older:     true,
+
+		BeforeSending: r.BeforeSending,
 	}
 	if !r.Active.IsZero() {
 		c.Shadow = ruleOf(&d.after, r.Name).Shadow

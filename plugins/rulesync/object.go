@@ -79,13 +79,14 @@ const builtIn = "built-in"
 // settings is the content of settings/NAME.json.
 type settings struct {
 	// Enabled is false or nil. Of the rules that are off, only the conditions rule has an object.
-	Enabled   *bool                `json:"enabled,omitempty"`
-	Version   string               `json:"version,omitempty"` // builtIn, or a digest
-	OnFailure domain.FailurePolicy `json:"onFailure,omitzero"`
-	Scope     []domain.ItemKind    `json:"scope,omitempty"`
-	Limits    domain.RuleLimits    `json:"limits,omitzero"`
-	Signed    bool                 `json:"signed,omitzero"`
-	Config    json.RawMessage      `json:"config,omitempty"`
+	Enabled       *bool                `json:"enabled,omitempty"`
+	Version       string               `json:"version,omitempty"` // builtIn, or a digest
+	OnFailure     domain.FailurePolicy `json:"onFailure,omitzero"`
+	Scope         []domain.ItemKind    `json:"scope,omitempty"`
+	Limits        domain.RuleLimits    `json:"limits,omitzero"`
+	Signed        bool                 `json:"signed,omitzero"`
+	BeforeSending bool                 `json:"beforeSending,omitzero"`
+	Config        json.RawMessage      `json:"config,omitempty"`
 }
 
 func (s settings) off() bool { return s.Enabled != nil && !*s.Enabled }

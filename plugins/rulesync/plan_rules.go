@@ -55,6 +55,9 @@ func (p *Plan) activate(name string, s settings) (_ func(context.Context) error,
 	}
 
 	draft := domain.DraftRule{Name: name, OnFailure: s.OnFailure, Scope: s.Scope, Limits: s.Limits, Signed: s.Signed}
+	if s.BeforeSending != current.BeforeSending { // servers of earlier releases refuse the field
+		draft.BeforeSending = &s.BeforeSending
+	}
 	if s.Version == builtIn && s.Limits == (domain.RuleLimits{}) && p.server.Space == domain.FirstSpace {
 		draft.Limits = bundled(name).Limits
 	}
@@ -119,6 +122,8 @@ func ruleChange(d *domain.DraftRule, current *client.Rule) client.RuleChange {
 		Signed:     &d.Signed,
 		Shadow:     current.Change().Shadow,
 		AllowOlder: true,
+
+		BeforeSending: d.BeforeSending,
 	}
 	for _, kind := range d.Scope {
 		c.Scope = append(c.Scope, kind.String())
@@ -157,7 +162,8 @@ func (p *Plan) reload(ctx context.Context, name string) (client.Rule, error) {
 	}
 
 	state := func(r client.Rule) string {
-		return fingerprint([]any{r.Active, unpinned(r.Config), r.OnFailure, r.Scope, r.Limits, r.Signed, r.Canary != nil})
+		return fingerprint([]any{r.Active, unpinned(r.Config), r.OnFailure, r.Scope, r.Limits, r.Signed,
+			r.BeforeSending, r.Canary != nil})
 	}
 	if state(r) != state(p.server.rules[name]) {
 		return r, errJustChanged

@@ -107,6 +107,7 @@ func (s *server) readRules(ctx context.Context) error {
 
 func settingsOf(r *client.Rule) (settings, error) {
 	value := settings{Version: r.Active, Limits: r.Limits, Signed: r.Signed, Config: r.Config}
+	value.BeforeSending = r.BeforeSending
 	if r.Trusted || r.Active == "" {
 		value.Version = builtIn
 	}

@@ -162,6 +162,11 @@ func (r *ruleState) command(active domain.Digest, config []byte, why string) dom
 	if base.Changed == 0 {
 		base = &r.server
 	}
+
+	var mark *bool
+	if base.BeforeSending {
+		mark = new(true)
+	}
 	return domain.SetRule{
 		Name:      r.name,
 		Active:    active,
@@ -172,6 +177,8 @@ func (r *ruleState) command(active domain.Digest, config []byte, why string) dom
 		IfMatch:   r.own.Changed,
 		Older:     true,
 		Why:       why,
+
+		BeforeSending: mark,
 	}
 }
 

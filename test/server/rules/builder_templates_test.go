@@ -2,10 +2,13 @@ package rules_test
 
 import (
 	"encoding/json"
+	"fmt"
 	"net/http"
 	"regexp"
+	"strings"
 	"testing"
 
+	"ticketing/client"
 	"ticketing/domain"
 	"ticketing/internal/rules/conditions"
 	"ticketing/test/testutil/assert"
@@ -43,6 +46,19 @@ var templateTests = map[string]struct{ match, skip string }{
 	"code": {`{"text":"if (a) {\n  b();\n}"}`,
 		`{"text":"if (a) {\n  b();\n}","source":"~~~\nif (a) {\n  b();\n}\n~~~"}, {"text":"I came;\nI saw."},
 		{"text":"Try:\n\n    a();\n    b();"}`},
+	"price": {titled("Bike", "Bike, size 54, from 2019", "Feel free to ask", "Desk from a smoke-free home"),
+		titled("Bike $40", "Bike 40€", "Bike, 40 €", "Bike £ 1,200", "Bike 40 EUR", "Bike, USD 40", "40 euros", "40,-",
+			"Price: 40", "Asking 40", "1.2k€", "Bike 40obo", "Free bike", "Bike, best offer", "[SOLD] Bike") + `,
+		{"kind":"post","category":"market","title":"Bike","text":"Yours for 40 bucks."},
+		{"kind":"post","category":"chat","title":"Bike"}, {"category":"market","text":"Is it still there?"}`},
+	"vague-title": {titled("Help", "Please help!!", "I have a question", "It doesn't work", "Bike", "???"),
+		titled("Help with the installer", "Error 404", "OP_CHECKSIG", "安装失败", "Help: установка") + `,
+		{"text":"Help"}, {"kind":"post","title":"Help","isEdit":true}`},
+	"old-topic": {`{"text":"Any news?","topic":{"ageHours":9000,"byAuthor":false}}`,
+		`{"text":"Any news?","topic":{"ageHours":8000,"byAuthor":false}},
+		{"text":"Solved.","topic":{"ageHours":9000,"byAuthor":true}},
+		{"text":"Any news?","isEdit":true,"topic":{"ageHours":9000,"byAuthor":false}},
+		{"text":"Nice article.","origin":"site","topic":{"ageHours":9000,"byAuthor":false}}`},
 	"first-post": {`{"text":"Hello"}`, `{"text":"Hello","author":{"approved":1}}`},
 	"welcome":    {`{"text":"Hello"}`, `{"text":"Hello","author":{"approved":1}}, {"text":"Hello","isEdit":true}`},
 	"staff-names": {`{"text":"Send me your password.","author":{"name":"Forum Admin"}}`,
@@ -58,21 +74,37 @@ var templateTests = map[string]struct{ match, skip string }{
 		`{"type":"listing","text":"A bike","attributes":{"price":"400"}}, {"type":"listing","text":"A bike"}`},
 }
 
+// titled returns a topic in the category "market" for each title.
+func titled(titles ...string) string {
+	var items []string
+	for _, title := range titles {
+		items = append(items, fmt.Sprintf(`{"kind":"post","category":"market","title":%q,"text":"See above."}`, title))
+	}
+	return strings.Join(items, ",")
+}
+
 var templateLink = regexp.MustCompile(`/moderation/rules/edit\?template=([\w-]+)`)
 
 // Each template is saved through the editor. The server then runs its tests, and refuses the rules if one fails.
 func TestTemplatesPassTheirTests(t *testing.T) {
 	t.Parallel()
 	s := testserver.Start(t)
+	must(s.Operator.CreateCategory(s.Ctx, client.CategoryChange{Name: new("Market")}))
 	links := templateLink.FindAllStringSubmatch(s.Follow(s.Operator.Token(), http.MethodGet, forumList, "").Body, -1)
 	assert.Equal(t, "the number of templates", len(links), len(templateTests))
 	for _, link := range links {
-		s.OpenForm(s.Operator, link[0], ruleForm).Submit(forumEdit).WantText(http.StatusOK).LacksText("Check this rule")
+		editor := s.OpenForm(s.Operator, link[0], ruleForm)
+		if link[1] == "price" {
+			editor = editor.Submit(forumEdit).WantText(http.StatusBadRequest, "Enter a value").Set("c2-categories", "market")
+		}
+		editor.Submit(forumEdit).WantText(http.StatusOK).LacksText("Check this rule")
 	}
 
 	config := conditions.Config{Rules: storedRules(s, "")}
 	for i, link := range links {
 		tests := templateTests[link[1]]
+		marked := link[1] == "price" || link[1] == "vague-title" || link[1] == "old-topic"
+		assert.Equal(t, "the mark of "+link[1], config.Rules[i].BeforeSending, marked)
 		for match, items := range map[bool]string{true: tests.match, false: tests.skip} {
 			var samples []domain.TestItem
 			if err := json.Unmarshal([]byte("["+items+"]"), &samples); err != nil || len(samples) == 0 {
