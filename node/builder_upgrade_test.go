@@ -70,6 +70,9 @@ func TestRuleBuilderDuringAnUpgrade(t *testing.T) {
 
 	raised(t, n, domain.Format9)
 	offers(true)
+	send("GET", list, "").Lacks("template=price")
+	send("GET", editor, "").Lacks("beforeSending")
+	send("GET", "/plugins/conditions", "").Lacks("beforeSending")
 
 	form.Set("c1-field", "source")
 	form.Set("c1-text", "upgrade")

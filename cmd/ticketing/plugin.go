@@ -341,6 +341,9 @@ func (a *app) printRule(r client.Rule, err error, asJSON bool) error {
 		state = r.Version + " is quarantined until " + short(r.SuspendedUntil) + "; action for all content: " + r.OnFailure
 	case r.Active != "":
 		state = "is active with " + r.Version + " (" + r.Active + "), on failure: " + r.OnFailure
+		if r.BeforeSending {
+			state += ", shown before sending"
+		}
 	}
 	if _, err = fmt.Fprintf(a.out, "%s %s; saved as revision %d\n", r.Name, state, r.Generation); err != nil {
 		return err

@@ -3,6 +3,7 @@ package builder
 import (
 	"flag"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -55,6 +56,9 @@ func describe(c *conditionform.Condition) string {
 			entry = "` " + entry + " `"
 		}
 		values = append(values, "`"+entry+"`")
+	}
+	if s.More > 0 {
+		values = append(values, strconv.Itoa(s.More)+" more")
 	}
 
 	sentence := s.Subject

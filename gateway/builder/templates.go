@@ -133,26 +133,27 @@ var adviceTemplates = []template{
 
 // pricePatterns accept too much rather than too little, because a price that they miss gets a topic rejected.
 var pricePatterns = []string{
-	`\p{Sc}\W?\d|\d[kK]?\W{0,3}\p{Sc}|\d[.,][-–]`,
-	`(?i)\dk?\W{0,3}(eur|usd|gbp|chf|cad|aud|kr|dollar|pound|buck|quid|cent|each|firm|obo|ono|vb)`,
-	`(?i)\b(eur|euros?|usd|gbp|chf|cad|aud|kr|rs|price|asking|preis)(\W+(is|ist))?\W{0,3}\d`,
+	`(?#$40, 40€)\p{Sc}\W?\d|\d[kK]?\W{0,3}\p{Sc}|\d[.,][-–]`,
+	`(?#40 EUR)(?i)\dk?\W{0,3}(eur|usd|gbp|chf|cad|aud|kr|dollar|pound|buck|quid|cent|each|firm|obo|ono|vb)`,
+	`(?#Price: 40)(?i)\b(eur|euros?|usd|gbp|chf|cad|aud|kr|rs|price|asking|preis)(\W+(is|ist))?\W{0,3}\d`,
 }
 
 // needsNoPrice matches gifts, swaps, requests, open offers and items that are gone.
 var needsNoPrice = conditions.Node{
 	Field: conditions.FieldContent,
 	Op:    conditions.OpContainsWord,
-	Value: []string{"free", "giveaway", "giving away", "OBO", "best offer", "swap", "WTB", "WTT", "sold", "gratis",
-		"kostenlos", "verschenke*"},
+	Value: []string{"free", "giveaway", "giving away", "OBO", "best offer", "swap", "wanted", "WTB", "WTT", "sold",
+		"gratis", "kostenlos", "verschenke*", "suche"},
 	Except: []string{"feel free", "smoke free", "smoke-free", "pet free", "pet-free", "free shipping"},
 }
 
 // vagueTitlePatterns match one short word, and any number of words that name no subject. They do not count characters,
 // because a few are enough in Chinese or Japanese.
 var vagueTitlePatterns = []string{
-	`^[[:punct:] ]*[A-Za-zÀ-ÿ]{0,12}[[:punct:] ]*$`,
-	`(?i)^(\b(help|please|pls|urgent|questions?|problems?|issue|error|bug|hi|hello|everyone|quick|newbie|needed|need|` +
-		`have|i|me|a|it|not|does|doesn.?t|work|working|hilfe|frage|bitte|dringend)\b[[:punct:] ]*)+$`,
+	`(?#one short word)^[[:punct:] ]*[A-Za-zÀ-ÿ]{0,12}[[:punct:] ]*$`,
+	`(?#only these words)(?i)^(\b(help|please|pls|urgent|questions?|problems?|issue|error|bug|hi|hello|everyone|quick|` +
+		`newbie|needed|need|have|i|me|a|it|not|does|doesn.?t|work|working|hilfe|frage|bitte|dringend)` +
+		`\b[[:punct:] ]*)+$`,
 }
 
 var memberTemplates = []template{

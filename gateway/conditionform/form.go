@@ -114,7 +114,12 @@ var fieldHelp = map[string]string{
 }
 
 // Help returns a sentence or two about the leaf's field, or "".
-func (v conditionView) Help() string { return fieldHelp[v.Field.Name] }
+func (v conditionView) Help() string {
+	if v.Field.Name == conditions.FieldCategory && len(v.Editor.categories) == 0 {
+		return "This site has no categories yet. Create one first, or remove this condition."
+	}
+	return fieldHelp[v.Field.Name]
+}
 
 // An Option is a checkbox.
 type Option struct {

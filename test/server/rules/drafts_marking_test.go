@@ -32,6 +32,7 @@ func TestBuilderMarksRule(t *testing.T) {
 	assert.Equal(t, "the notes after other changes", notes(), []string{"hold: Use the market."})
 
 	edit().Submit(forumEdit, "then", "allow").WantText(http.StatusOK).LacksText("Shown before sending")
+	s.OpenForm(s.Operator, forumEdit+"?template=price", ruleForm).WantText(http.StatusOK, "no categories yet")
 }
 
 func TestPluginPageMarksRule(t *testing.T) {
