@@ -36,6 +36,8 @@ type EmbedThread struct {
 	Language string             `json:"language"`
 	// AskEmail says that the form should offer [NewEmbedComment].Email.
 	AskEmail bool `json:"askEmail,omitzero"`
+	// CheckDrafts says that a rule speaks before sending, so the form should check its [Draft].
+	CheckDrafts bool `json:"checkDrafts,omitzero"`
 	// Strings are the widget's texts by name, and ReportReasons the site's suggestions for a report.
 	Strings       map[string]string `json:"strings,omitempty"`
 	ReportReasons []string          `json:"reportReasons,omitempty"`

@@ -22,8 +22,9 @@ type commentInput struct {
 	Preview *web.Written `json:"-"`
 
 	page     *domain.ReportedPage
-	post     domain.ID      // that stores the comment; set by reply
-	attached *domain.Images // set by reply
+	post     domain.ID          // that stores the comment; set by reply
+	attached *domain.Images     // set by reply
+	notes    []domain.DraftNote // for a form that is returned instead of being sent
 }
 
 func (g *Handlers) CreateComment(c *edge.Call) error {

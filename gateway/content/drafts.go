@@ -2,6 +2,7 @@ package content
 
 import (
 	"cmp"
+	"context"
 	"slices"
 	"strings"
 
@@ -18,6 +19,11 @@ const placeholder = "…"
 //
 // It writes nothing, so it must not call what the handlers that send content use to attach images or record networks.
 func (g *Handlers) CheckDraft(c *edge.Call, in *api.Draft) ([]domain.DraftNote, error) {
+	return g.checkDraft(c.Context(), c, in)
+}
+
+// checkDraft is [Handlers.CheckDraft] with a context that limits the wait for the rules.
+func (g *Handlers) checkDraft(ctx context.Context, c *edge.Call, in *api.Draft) ([]domain.DraftNote, error) {
 	if err := c.ChargeDraftCheck(); err != nil {
 		return nil, err
 	}
@@ -43,7 +49,19 @@ func (g *Handlers) CheckDraft(c *edge.Call, in *api.Draft) ([]domain.DraftNote, 
 	} else {
 		cmd.Email = accountFacts(c, c.SightingOf(c.Caller.User))
 	}
-	return g.Services.Drafts.CheckDraft(c.Context(), cmd)
+	notes, err := g.Services.Drafts.CheckDraft(ctx, cmd)
+	return distinctNotes(notes), err
+}
+
+// distinctNotes drops repeated notes, as when the server and a space have the same rule.
+func distinctNotes(notes []domain.DraftNote) (distinct []domain.DraftNote) {
+	for _, note := range notes {
+		same := func(n domain.DraftNote) bool { return n.Message == note.Message && n.Action == note.Action }
+		if !slices.ContainsFunc(distinct, same) {
+			distinct = append(distinct, note)
+		}
+	}
+	return distinct
 }
 
 // draftPost describes a new post, as [Handlers.publish] would create it.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/a-h/templ"
 
+	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
@@ -45,6 +46,7 @@ type threadView struct {
 	Preview  *web.Written
 	Images   imageFields
 	Mentions string // see mentionsURL
+	Check    *web.DraftCheck
 }
 
 // Opening is for the template.
@@ -157,7 +159,7 @@ func (g *Handlers) showPost(c *edge.Call, status int, sent *commentInput, f *web
 	if err != nil {
 		return err
 	}
-	out.setComposer(parent, sent)
+	out.setComposer(c, parent, sent)
 	if quoted, err := domain.ParseID(string(c.QueryArgs().Peek("quote"))); err == nil && sent == nil &&
 		c.Caller != nil {
 		out.Text, _ = g.quote(c, quoted, "") // the composer stays empty if the item is gone
@@ -188,7 +190,7 @@ func (g *Handlers) showFragment(c *edge.Call, post domain.ID, request domain.Tre
 		return err
 	}
 
-	out.setComposer(parent, nil)
+	out.setComposer(c, parent, nil)
 	out.ViewURL = viewURL(&page, c.At)
 	c.Response.Header.Set("X-Robots-Tag", "noindex")
 	return g.Render(c, http.StatusOK, "thread", web.View{
@@ -204,7 +206,7 @@ func (t *threadView) assets(c *edge.Call) []string {
 	if c.Caller != nil {
 		assets = append(assets, "composer.js")
 	}
-	assets = t.Images.assets(assets)
+	assets = t.Check.Assets(t.Images.assets(assets))
 	if !t.Images.Shown() && (c.Edge.ImageUploads(c.Space) || hasImages(&t.Post.Content) ||
 		slices.ContainsFunc(t.merged, func(p openingPost) bool { return hasImages(&p.Post.Content) }) ||
 		slices.ContainsFunc(t.Thread, func(row threadComment) bool { return hasImages(&row.Content) })) {
@@ -283,12 +285,16 @@ func (g *Handlers) newThreadView(c *edge.Call, page *domain.TreePage, linked dom
 
 // setComposer fills the composer, and places it under its parent. If the parent is gone, the text stays in the composer
 // at the end of the page.
-func (t *threadView) setComposer(parent domain.ID, sent *commentInput) {
+func (t *threadView) setComposer(c *edge.Call, parent domain.ID, sent *commentInput) {
+	var notes []domain.DraftNote
 	if sent != nil {
+		notes = sent.notes
 		t.Text = sent.Text
 		t.Preview = sent.Preview
 		t.Images.List = sent.Images.All()
 	}
+	t.Check = NewDraftCheck(c, api.Draft{Post: t.Post.ID, Format: t.Format}, notes)
+
 	i := slices.IndexFunc(t.Thread, func(row threadComment) bool { return row.ID == parent && !row.Placeholder })
 	if !parent.IsZero() && i >= 0 && t.CanReply {
 		t.Parent = &t.Thread[i]

@@ -32,6 +32,9 @@ type editorView struct {
 	Tags     string       // as typed
 	Spaces   *spacePicker // nil unless the author has a choice
 
+	Check *web.DraftCheck
+	notes []domain.DraftNote // about an edit that is returned instead of being sent
+
 	// These are for a moderator who edits somebody else's content.
 	Unpublished bool // the revision is not approved
 	CanRetag    bool // changing only the tags makes no revision
@@ -49,7 +52,7 @@ func (g *Handlers) showWriting(c *edge.Call, status int, title string, w *editor
 			Title:  title,
 			Tab:    "feed",
 			Errors: f,
-			Assets: w.Images.assets([]string{"forum.css", "composer.js"}),
+			Assets: w.Check.Assets(w.Images.assets([]string{"forum.css", "composer.js"})),
 			Data:   w,
 		})
 }
@@ -105,6 +108,7 @@ func (g *Handlers) showNewPost(c *edge.Call, status int, in postInput, f *web.Fo
 		Preview: seen,
 		Images:  newImageFields(c, in.Images),
 	}
+	w.Check = NewDraftCheck(c, api.Draft{Format: w.Format}, in.notes)
 	if len(c.QueryArgs().Peek("space")) == 0 {
 		picker, err := spacesForNewPost(c)
 		if err != nil {
@@ -116,6 +120,9 @@ func (g *Handlers) showNewPost(c *edge.Call, status int, in postInput, f *web.Fo
 			w.Back = "/"
 			w.Spaces = picker
 			if w.Images.CanUpload, err = anyOffersUploads(c); err != nil {
+				return err
+			}
+			if w.Check, err = pickerDraftCheck(c, in.notes); err != nil {
 				return err
 			}
 		}
@@ -143,6 +150,9 @@ func (g *Handlers) NewPost(c *edge.Call, f *edge.Form) (err error) {
 	if in.Images, err = formImages(c, f); err == nil {
 		if seen := g.preview(c, f, in.Format, in.Body); seen != nil || onlyUploads(c, f) {
 			return g.showNewPost(c, http.StatusOK, in, nil, seen)
+		}
+		if in.notes = g.FormNotes(c, f, in.draft()); in.notes != nil {
+			return g.showNewPost(c, http.StatusOK, in, nil, nil)
 		}
 		made, err = g.publish(c, &in)
 	}
@@ -172,6 +182,9 @@ func (g *Handlers) NewComment(c *edge.Call) error {
 	var made domain.Created
 	if in.Images, err = formImages(c, f); err == nil {
 		if in.Preview = g.preview(c, f, in.Format, in.Text); in.Preview != nil || onlyUploads(c, f) {
+			return g.showPost(c, http.StatusOK, &in, nil)
+		}
+		if in.notes = g.FormNotes(c, f, in.draft(post)); in.notes != nil {
 			return g.showPost(c, http.StatusOK, &in, nil)
 		}
 		made, err = g.reply(c, post, &in)
@@ -236,6 +249,7 @@ func (g *Handlers) showEditPost(c *edge.Call, status int, w *editorView, f *web.
 	}
 	w.Back = "/posts/" + id.String()
 	w.Action = w.Back + "/edit"
+	w.setEditCheck(c, id)
 	return g.showWriting(c, status, w.title("Edit your post", "Edit this post"), w, f)
 }
 
@@ -272,6 +286,9 @@ func (g *Handlers) ChangePost(c *edge.Call) error {
 	}
 	var changed domain.PostChange
 	if err == nil {
+		if w.notes = g.FormNotes(c, f, g.editedPostDraft(&p, &w, images)); w.notes != nil {
+			return g.showEditPost(c, http.StatusOK, &w, nil)
+		}
 		changed, err = g.revisePost(c, &p, &w, meta, images)
 	}
 	if err != nil {
@@ -369,6 +386,7 @@ func (g *Handlers) showEditComment(c *edge.Call, status int, w *editorView, f *w
 	w.Comment = true
 	w.Back = web.LinkToComment(post, id)
 	w.Action = "/posts/" + post.String() + "/comments/" + id.String() + "/edit"
+	w.setEditCheck(c, id)
 	return g.showWriting(c, status, w.title("Edit your comment", "Edit this comment"), w, f)
 }
 
@@ -397,6 +415,9 @@ func (g *Handlers) ChangeComment(c *edge.Call) error {
 	}
 	var changed domain.CommentChange
 	if err == nil {
+		if w.notes = g.FormNotes(c, f, &api.Draft{Edit: m.ID, Text: w.Text, Images: images}); w.notes != nil {
+			return g.showEditComment(c, http.StatusOK, &w, nil)
+		}
 		changed, err = g.reviseComment(c, &m, images,
 			domain.EditComment{Meta: meta, Text: w.Text, IfMatch: w.Version, Reason: w.Reason})
 	}

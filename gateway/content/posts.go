@@ -22,7 +22,8 @@ type postInput struct {
 	Tags     []string            `json:"tags"`
 	Images   *api.AttachmentRefs `json:"images"`
 
-	attached *domain.Images // set by publish
+	attached *domain.Images     // set by publish
+	notes    []domain.DraftNote // for a form that is returned instead of being sent
 }
 
 func (g *Handlers) CreatePost(c *edge.Call) error {

@@ -5,6 +5,7 @@ import (
 
 	"ticketing/api"
 	"ticketing/domain"
+	"ticketing/gateway/content"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
@@ -16,6 +17,14 @@ const plainLinkPath = "/embed/thread"
 type firstCommentView struct {
 	Site, URL, Action, Text string
 	Format                  domain.TextFormat
+	Check                   *web.DraftCheck
+}
+
+// firstComment is a form that is shown again, with the reasons for that.
+type firstComment struct {
+	text   string
+	notes  []domain.DraftNote
+	errors *web.FormErrors
 }
 
 // ThreadPage redirects to a page's thread. If there is none yet, it shows a form for the first comment.
@@ -34,21 +43,26 @@ func (g *Handlers) ThreadPage(c *edge.Call) error {
 	case p.Address == "":
 		return domain.InvalidField("url", "The first comment on a page needs the page’s URL.")
 	}
-	return g.showFirstComment(c, http.StatusOK, p, nil)
+	return g.showFirstComment(c, http.StatusOK, p, firstComment{})
 }
 
 // showFirstComment shows the site's name, but not the page's path: anyone can make a link with any path.
-func (g *Handlers) showFirstComment(c *edge.Call, status int, p page, f *web.FormErrors) error {
+func (g *Handlers) showFirstComment(c *edge.Call, status int, p page, sent firstComment) error {
 	v := firstCommentView{
 		Site:   p.Site,
 		URL:    p.URL(),
 		Action: plainLinkPath + "?" + p.query(),
+		Text:   sent.text,
 		Format: c.PageTextFormat(),
 	}
-	if c.Sent != nil {
-		v.Text = c.Sent.Get("text")
-	}
-	return g.Render(c, status, "first_comment.html", web.View{Title: "Comments", Errors: f, Data: &v})
+	target := api.Draft{EmbedPage: api.EmbedPage{URL: p.URL(), Key: p.key}, Format: v.Format}
+	v.Check = content.NewDraftCheck(c, target, sent.notes)
+	return g.Render(c, status, "first_comment.html", web.View{
+		Title:  "Comments",
+		Errors: sent.errors,
+		Assets: v.Check.Assets(nil),
+		Data:   &v,
+	})
 }
 
 // FirstCommentForm creates a page's thread with its first comment.
@@ -62,6 +76,13 @@ func (g *Handlers) FirstCommentForm(c *edge.Call, f *edge.Form) error {
 		Text:      f.Get("text"),
 		Format:    c.PageTextFormat(),
 	}
+	draft := api.Draft{EmbedPage: in.EmbedPage, Text: in.Text, Format: in.Format}
+	if content.WantsDraftCheck(f) && g.resolvePage(c, &draft) == nil {
+		if notes := g.content.FormNotes(c, f, &draft); notes != nil {
+			return g.showFirstComment(c, http.StatusOK, p, firstComment{text: in.Text, notes: notes})
+		}
+	}
+
 	var made domain.Created
 	thread, err := g.threadFor(c, p, &in)
 	if err == nil {
@@ -70,7 +91,7 @@ func (g *Handlers) FirstCommentForm(c *edge.Call, f *edge.Form) error {
 	if err != nil {
 		return g.RedisplayForm(c, err, func(status int,
 			f *web.FormErrors) error {
-			return g.showFirstComment(c, status, p, f)
+			return g.showFirstComment(c, status, p, firstComment{text: in.Text, errors: f})
 		})
 	}
 	c.SetPosition(made.Position)

@@ -38,6 +38,7 @@ func (g *Handlers) GetThread(c *edge.Call) error {
 		Palette:     g.PaletteOf(c.Space),
 		Language:    language.Code(),
 		AskEmail:    g.account.AsksGuestForEmail(c),
+		CheckDrafts: g.HasMarkedRules(c.Space),
 		MergedPosts: g.mergedPosts(c, tree.MergedPosts),
 	}
 	if post != nil {

@@ -427,6 +427,7 @@ components:
         palette: {$ref: '#/components/schemas/Palette'}
         language: {type: string, description: 'The language of the texts.'}
         askEmail: {type: boolean, description: 'Whether the form should offer a guest the field `email`.'}
+        checkDrafts: {type: boolean, description: 'Whether the form should call `POST /api/drafts/check` before sending.'}
         strings: {type: object, additionalProperties: {type: string}, description: The widget's texts by name.}
         reportReasons: {type: array, items: {type: string}, description: Suggested reasons for a report.}
     EmbedThreadInfo:

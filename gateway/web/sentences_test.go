@@ -109,7 +109,8 @@ var unspoken = []string{"use strict", "notice bad", "Approved", "Rule failed", "
 
 func (all *heard) addScripts(t *testing.T) {
 	t.Helper()
-	scripts := []string{"app.js", "attachments.js", "code.js", "composer.js", "confirm.js", "drafts.js", "times.js"}
+	scripts := []string{"app.js", "attachments.js", "code.js", "composer.js", "confirm.js", "draft_notes.js",
+		"drafts.js", "times.js"}
 	for _, f := range append(scripts, forumModules...) {
 		translation.Script(source(t, "gateway/web/static/"+f), func(s string) string {
 			if readable.MatchString(s) && !slices.Contains(unspoken, s) {

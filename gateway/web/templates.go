@@ -24,6 +24,7 @@ func templateFuncs(a *assets, l *translation.Language) template.FuncMap {
 		"reason":      l.Reason,
 		"reasonhtml":  func(m *BuilderMessages, text string) template.HTML { return m.ReasonHTML(l, text) },
 		"messagehtml": (*BuilderMessages).MessageHTML,
+		"draftnote":   func(note domain.DraftNote) template.HTML { return DraftNoteHTML(l, note) },
 		"rfc3339":     func(t time.Time) string { return t.UTC().Format(time.RFC3339) },
 		"formtime":    func(t time.Time) string { return t.UTC().Format(FormTime) },
 		"exact":       func(t time.Time) string { return t.UTC().Format(time.RFC3339Nano) },

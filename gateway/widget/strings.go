@@ -120,6 +120,11 @@ var english = map[string]string{
 	"signOut":         "Sign out",
 	"confirm":         "Confirm your email address to get emails about replies.",
 
+	"rejectNote":  "If you send this as it is, it will be rejected. You can then appeal.",
+	"holdNote":    "If you send this as it is, a moderator will check it before it is published.",
+	"publishNote": "You can still publish this as it is.",
+	"sendAnyway":  "Send anyway",
+
 	"addImages":     "Add images",
 	"removeImage":   "Remove image",
 	"alt":           "Image description",

@@ -180,7 +180,8 @@ async function send(e) {
   const form = /** @type {HTMLFormElement} */ (e.target);
   const section = form.closest("#thread .composer");
   const button = form.querySelector(".buttons button");
-  if (!section || !button || e.defaultPrevented || e.submitter && e.submitter !== button) return;
+  const isSending = !e.submitter || e.submitter === button || e.submitter.matches(".anyway");
+  if (!section || !button || e.defaultPrevented || !isSending) return;
   e.preventDefault();
   if (button.ariaBusy) return;
 
@@ -188,7 +189,9 @@ async function send(e) {
   form.querySelector(".faults")?.remove();
   const fields = [...form.querySelectorAll("textarea")];
   for (const field of fields) field.readOnly = true; // what is typed now would be lost
-  const {response, page} = await post(form.action, new FormData(form));
+  const data = new FormData(form);
+  data.delete("check_draft"); // still there if the first rule was marked after this page loaded
+  const {response, page} = await post(form.action, data);
   const target = new URL(response?.url ?? form.action);
 
   if (response?.redirected && target.pathname !== "/login") {

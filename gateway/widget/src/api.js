@@ -64,6 +64,16 @@ export class API {
   }
 
   /**
+   * @param {object} draft
+   * @returns {Promise<DraftNote[]>}
+   */
+  async check(draft) {
+    const json = {...this.page, ...draft, format: "markdown"};
+    const url = urlOf("/api/drafts/check", {space: this.session.space});
+    return (await (await this.#send(url, {method: "POST", json})).json()).notes;
+  }
+
+  /**
    * @param {string} text Markdown
    * @returns {Promise<string>} HTML
    */

@@ -1,6 +1,7 @@
 // The forms that open below a comment.
 import {Composer} from "./composer.js";
 import {h} from "./dom.js";
+import {draftNotes} from "./draft_notes.js";
 import {Editor} from "./editor.js";
 import {Draft, Form} from "./form.js";
 import {statusOf} from "./http.js";
@@ -17,9 +18,10 @@ export function editForm(view, comment) {
   const draft = new Draft(thread, `edit ${comment.id}`,
     {label: thread.text.get("edit"), initial: comment.text, images: comment.images});
   const picker = new ImagePicker(thread, draft);
+  const notes = draftNotes(thread, draft, () => ({edit: comment.id}));
   const form = draftForm(view, draft, {submit: "save"}, async () => {
     const images = await picker.references();
-    if (!images) return false;
+    if (!images || !await notes.maySend()) return false;
     // Moderation also changes the version. Only a different text is a conflict.
     if (view.comment?.text === comment.text) comment = view.comment;
     try {
@@ -31,6 +33,8 @@ export function editForm(view, comment) {
   });
   draft.field.after(picker.element);
   if (comment.format === "markdown") picker.element.before(new Editor(thread, draft.field).element);
+  form.buttons.prepend(notes.element);
+  form.buttons.lastChild?.before(notes.anyway);
   if (picker.allowed) form.buttons.prepend(picker.button);
   form.element.classList.add("edit");
   return form;

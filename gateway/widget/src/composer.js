@@ -1,5 +1,6 @@
 import {startChallenge} from "../../web/static/altcha.js";
 import {button, h, render} from "./dom.js";
+import {draftNotes} from "./draft_notes.js";
 import {Editor} from "./editor.js";
 import {Draft, Form} from "./form.js";
 import {urlOf} from "./http.js";
@@ -9,6 +10,7 @@ import {ImagePicker} from "./images.js";
 export class Composer extends Form {
   #guestName;
   #guestEmail;
+  #notes;
   /** @type {ReturnType<typeof startChallenge> | undefined} */
   #solution;
 
@@ -31,6 +33,7 @@ export class Composer extends Form {
     this.#guestName = h("input", {"aria-label": name, placeholder: name, autocomplete: "nickname", required: true});
     const email = text.get("guestEmail");
     this.#guestEmail = h("input", {"aria-label": email, placeholder: email, type: "email", autocomplete: "email"});
+    this.#notes = draftNotes(thread, draft, () => ({parentId: parent?.comment.id, guestName: this.#guestName.value}));
     for (const field of [this.#guestName, draft.field]) field.addEventListener("input", () => this.#startChallenge());
     // The form stays open once it was used. If it followed the focus, it would close during a click on one of its buttons.
     this.element.classList.toggle("compact", !parent && draft.isEmpty);
@@ -54,8 +57,10 @@ export class Composer extends Form {
       access === "open" ? this.#guestName : !askEmail && h("small", {}, text.get("markdown")),
       askEmail && this.#guestEmail,
       askEmail && h("p", {class: "privacy"}, text.get("guestEmailHint")),
+      this.#notes.element,
       this.parent && button("ghost", () => this.#close(), text.get("cancel")),
       this.parent && access === "open" && button("ghost", () => this.thread.signIn(), text.get("signIn")),
+      this.#notes.anyway,
       access === "open" && h("button", {class: "primary"}, text.get("commentAsGuest")),
       access === "anonymous" && h("button", {class: "primary", formnovalidate: true}, text.get("signInToComment")),
       access === "signedIn" && h("button", {class: "primary"}, submit),
@@ -65,14 +70,14 @@ export class Composer extends Form {
   async #send() {
     const {thread, draft} = this;
     if (thread.access === "anonymous") return thread.signIn();
+    const images = await this.picker.references();
+    if (!images || !await this.#notes.maySend()) return;
     if (thread.access === "open") {
       const grant = {guestName: this.#guestName.value.trim(), altcha: await this.#solution?.()};
       await thread.session.signIn(grant, thread.api.language);
       this.#solution = undefined;
     }
     const title = thread.host.getAttribute("page-title") ?? document.title;
-    const images = await this.picker.references();
-    if (!images) return;
     const comment = {text: draft.field.value, parentId: this.parent?.comment.id, title, ...images.length && {images}};
     const email = (thread.data?.askEmail && this.#guestEmail.value) || undefined;
     const {id} = await thread.api.create({...comment, email}, draft.key);

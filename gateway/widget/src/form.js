@@ -6,6 +6,9 @@ import {load, randomKey, save} from "./storage.js";
 
 /** A text field whose content survives reloads, sign-in redirects and failed requests. */
 export class Draft {
+  /** @type {(() => void) | undefined} */
+  onChange;
+
   /**
    * @param {Thread} thread
    * @param {string} name identifies the draft within the page
@@ -34,6 +37,7 @@ export class Draft {
     this.key = randomKey();
     this.field.required = !this.optional && !this.images.length;
     save(this.storageKey, this.isEmpty ? null : {text: this.field.value, images: this.images, key: this.key});
+    this.onChange?.();
   }
 
   /**
@@ -56,6 +60,7 @@ export class Draft {
     this.field.value = "";
     this.images = [];
     this.changed();
+    this.field.form?.removeAttribute("style"); // the height that its notes reserved
   }
 }
 

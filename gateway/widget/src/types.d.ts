@@ -78,6 +78,7 @@ interface ThreadData {
   siteName: string;
   guests?: string;
   askEmail?: boolean;
+  checkDrafts?: boolean;
   palette?: {fill: string; lightText: string; darkText: string};
   language: string;
   strings?: Record<string, string>;
@@ -103,3 +104,8 @@ interface ServerEvent {
 declare const STYLES: string;
 /** Strings by language, which the server inserts (script.go). English is complete. */
 declare const BUILTIN_STRINGS: Record<string, Record<string, string>>;
+
+interface DraftNote {
+  action: string;
+  html: string;
+}
