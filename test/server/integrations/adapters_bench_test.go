@@ -70,6 +70,38 @@ func BenchmarkAdapters(b *testing.B) {
 	}
 }
 
+// BenchmarkDraftCheck reports the CPU time of checking a draft as a multiple of that of a stateless check, with the
+// default rules and one marked rule. The method is that of [BenchmarkAdapters].
+func BenchmarkDraftCheck(b *testing.B) {
+	defer debug.SetGCPercent(debug.SetGCPercent(220))
+	s := testserver.Start(b)
+	app := newAdapterClient(s, "")
+	s.SetRules("app", `{"name": "Price", "beforeSending": true, "message": "Please add a price.",
+		"when": {"field": "text", "op": "containsWord", "value": "selling"}}`)
+	member := adapterClient{site: s, key: s.MemberOf("Ada", "member", "app").Token()}
+	stateless := judgeProtocol("", func(text string) string { return text })
+	texts := exampleComments()
+
+	for kind, place := range map[string]string{
+		"topic":   `"title":"Bike"`,
+		"comment": `"post":"` + s.Post(s.Operator, "app", "Bikes").ID.String() + `"`,
+	} {
+		draft := protocol{kind, "/api/drafts/check?space=app", func(_, text string) string {
+			return `{` + place + `,"text":` + testserver.JSON(text) + `}`
+		}}
+		b.Run(kind, func(b *testing.B) {
+			var judged, checked time.Duration
+			for b.Loop() {
+				for range 10 {
+					judged += app.cost(stateless, texts, int(lastEvent.Add(1)))
+					checked += member.cost(draft, texts, 0)
+				}
+			}
+			b.ReportMetric(float64(checked)/float64(judged), "of-a-verdict")
+		})
+	}
+}
+
 func exampleComments() (texts []string) {
 	for _, name := range must(fs.Glob(data.Files, "*.csv")) {
 		for _, row := range must(csv.NewReader(must(data.Files.Open(name))).ReadAll())[1:] {

@@ -159,6 +159,9 @@ func callCategories(t *testing.T, s *testserver.Site) {
 	assert.Equal(t, "the slug", renamed.Slug, "help")
 	assert.Equal(t, "the name", renamed.Name, "Support")
 
+	notes := must(s.Operator.CheckDraft(s.Ctx, client.Draft{Title: new("Ferns"), Category: &slug}))
+	assert.Equal(t, "the notes without a marked rule", len(notes), 0)
+
 	must(s.Operator.FollowCategory(s.Ctx, slug))
 	must(s.Operator.UnfollowCategory(s.Ctx, slug))
 	must(0, s.Operator.DeleteCategory(s.Ctx, slug))

@@ -75,6 +75,8 @@ func (f *exampleFixture) prepareContent(operation string) {
 	case "getEmbedThread", "getEmbedThreadWithToken", "getEmbedFragment", "getEmbedCounts", "createEmbedComment",
 		"setEmbedSettings", "linkPage", "createWidgetToken":
 		f.embedOnBlog()
+	case "checkDraft":
+		f.role = routetable.User
 	case "unlinkPage":
 		f.embedOnBlog()
 		linked := must(s.Operator.LinkPage(s.Ctx, f.id(examplePost), testserver.BlogPage("/unlinked")))

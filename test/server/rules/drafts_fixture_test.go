@@ -6,6 +6,7 @@ import (
 	"regexp"
 
 	"ticketing/client"
+	"ticketing/test/testutil/assert"
 	"ticketing/test/testutil/testserver"
 )
 
@@ -31,11 +32,15 @@ func draftNotes(s *testserver.Site, by *client.Client, draft client.Draft) (note
 	return notes
 }
 
-var entriesMetric = regexp.MustCompile(`(?m)^ticketing_shard_entries_total.*$`)
+var commandsMetric = regexp.MustCompile(
+	`(?m)^ticketing_shard_commands_total\{service="(audit|comments|hooks|posts|tickets|users)"} \d+$`)
 
-// raftEntries returns the number of entries that each service has committed. Nothing is stored without one.
-func raftEntries(s *testserver.Site) []string {
+// commandsSent returns the number of commands that the services have received, without which they store nothing. For
+// the moderation service, see TestCheckingADraftChangesNoStoredByte.
+func commandsSent(s *testserver.Site) []string {
 	page := httptest.NewRecorder()
 	s.Node.Metrics().ServeHTTP(page, httptest.NewRequest(http.MethodGet, "/metrics", http.NoBody))
-	return entriesMetric.FindAllString(page.Body.String(), -1)
+	counts := commandsMetric.FindAllString(page.Body.String(), -1)
+	assert.Equal(s.T, "the services with a count", len(counts), 6)
+	return counts
 }

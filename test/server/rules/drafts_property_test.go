@@ -104,9 +104,9 @@ func TestNotesMatchTheDecisionAndLeaveNoTrace(t *testing.T) {
 		var item domain.ID
 		for range 3 { // a new item, and two edits
 			s.WaitIdle()
-			before := raftEntries(s)
+			before := commandsSent(s)
 			notes := draftNotes(s, by, draft)
-			assert.Equal(t, "the log entries after a check", raftEntries(s), before)
+			assert.Equal(t, "the commands after a check", commandsSent(s), before)
 
 			item = sendDraft(s, by, topic.ID, draft)
 			slices.Sort(notes)

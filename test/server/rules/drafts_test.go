@@ -129,9 +129,9 @@ func TestGuestsCheckCreatesNoGuestAndNoPage(t *testing.T) {
 	settings := domain.EmbedSettings{Origins: []string{testserver.BlogOrigin}, Guests: domain.GuestsAllowed}
 	must(blog.Operator.SetEmbedSettings(s.Ctx, settings))
 	s.WaitIdle()
-	before := raftEntries(s)
+	before := commandsSent(s)
 	assert.Equal(t, "the notes", draftNotes(s, blog.Visitor, draft), wantsPrice)
-	assert.Equal(t, "the log entries", raftEntries(s), before)
+	assert.Equal(t, "the commands", commandsSent(s), before)
 
 	s.Do("", "POST", "/api/drafts/check?space=blog", `{"url": "`+draft.URL+`", "text": "Selling"}`,
 		"Origin", "https://elsewhere.example").Want(403)

@@ -1,0 +1,86 @@
+//go:build !race
+
+// For the reason that backup_cluster_test.go gives.
+
+package node
+
+import (
+	"testing"
+	"time"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"ticketing/domain"
+	"ticketing/node/rollout"
+	"ticketing/test/testutil/assert"
+)
+
+func saveMarkedRule(t *testing.T, n *Node) error {
+	const config = `{"rules": [{"name": "Price", "action": "reject", "beforeSending": true, "message": "Add a price.",
+		"when": {"field": "text", "op": "containsWord", "value": "selling"}}]}`
+	_, err := n.Services().RuleEditor.SaveConditions(t.Context(),
+		domain.SaveConditions{By: rollout.System, IfMatch: domain.AnyMatch, Config: []byte(config)})
+	return err
+}
+
+func draftBy(slot domain.Slot) domain.CheckDraft {
+	now := time.Now().UTC().Truncate(time.Millisecond)
+	post := &domain.Post{
+		ID:      domain.NewID(slot, now, 1),
+		Author:  domain.Author{ID: domain.NewID(slot, now, 2), Name: "Ada"},
+		Title:   "Bike",
+		Body:    "I am selling it.",
+		Content: domain.Content{Rev: 1, CreatedAt: now, Roles: domain.RoleUser},
+	}
+	return domain.CheckDraft{Meta: domain.Meta{ID: domain.NewCommandID(now, 3), At: now, Fresh: true}, Post: post}
+}
+
+func TestDraftsAreCheckedAfterANodeStops(t *testing.T) {
+	t.Parallel()
+	nodes := three(t)
+	assert.Equal(t, "a mark at first", nodes[1].Services().Drafts.HasMarkedRules(nil), false)
+	if err := saveMarkedRule(t, nodes[0]); err != nil {
+		t.Fatal(err)
+	}
+
+	want := domain.DraftNote{Message: "Add a price.", Action: domain.NoteReject, Markdown: true}
+	awaitNotes := func(nodes []*Node) {
+		for _, n := range nodes {
+			drafts := n.Services().Drafts
+			for _, slot := range []domain.Slot{0, domain.Slots - 1} {
+				eventually(t, "the node knows the mark, and gets the note", func() bool {
+					notes, _ := drafts.CheckDraft(t.Context(), draftBy(slot))
+					return drafts.HasMarkedRules(nil) && len(notes) == 1 && notes[0] == want
+				})
+			}
+		}
+	}
+	awaitNotes(nodes)
+	closeNode(t, nodes[0])
+	awaitNotes(nodes[1:])
+}
+
+func TestMarksNeedFormat11(t *testing.T) {
+	t.Parallel()
+	fs := vfs.NewMem()
+	closeNode(t, program{newest: domain.Format10}.open(t, fs))
+	n := program{newest: domain.Format11}.open(t, fs)
+	defer closeNode(t, n)
+
+	markPlugin := func() error {
+		set, err := n.rules.RuleSet(t.Context())
+		for _, r := range set.Rules {
+			if r.Name == "toxicity" {
+				_, err = n.rules.SetRule(t.Context(), domain.SetRule{By: rollout.System, Name: r.Name, Active: r.Active,
+					Config: r.Config, IfMatch: domain.AnyMatch, BeforeSending: new(true)})
+			}
+		}
+		return err
+	}
+	assert.Equal(t, "marking a builder rule", domain.KindOf(saveMarkedRule(t, n)), domain.Conflict)
+	assert.Equal(t, "marking a plugin", domain.KindOf(markPlugin()), domain.Conflict)
+
+	raised(t, n, domain.Format11)
+	assert.Equal(t, "marking a builder rule after the upgrade", domain.KindOf(saveMarkedRule(t, n)), domain.OK)
+	assert.Equal(t, "marking a plugin after the upgrade", domain.KindOf(markPlugin()), domain.OK)
+}
