@@ -1,6 +1,7 @@
 package content
 
 import (
+	"cmp"
 	"slices"
 
 	"ticketing/domain"
@@ -18,11 +19,11 @@ func (g *Handlers) categoryPicker(c *edge.Call, p *domain.Post) *spacePicker {
 	}
 
 	categories = slices.DeleteFunc(slices.Clone(categories), func(category domain.Category) bool {
-		return !isFiledIn(p, category.Slug) && c.CheckStaffCategory(category.Slug) != nil
+		return category.Slug != p.Category && c.CheckStaffCategory(category.Slug) != nil
 	})
 	return &spacePicker{
 		Options: append([]spaceLabel{{}}, categoryLabels(categories)...),
-		Chosen:  placeKey(domain.FirstSpace, g.preselectedCategory(p)),
+		Chosen:  placeKey(domain.FirstSpace, *cmp.Or(refusedRequest(c, p), new(g.preselectedCategory(p)))),
 	}
 }
 
@@ -67,14 +68,35 @@ func (g *Handlers) checkCategoryEdit(c *edge.Call, post domain.ID, category stri
 		if err != nil {
 			return domain.Wrap("content.checkCategoryEdit", err)
 		}
-		if !isFiledIn(&p, category) {
+		if p.Category != category {
 			return refusal
 		}
 	}
 	return c.CheckCategory(category)
 }
 
-// isFiledIn reports whether a post is in a category, or will be once its newest revision is published.
-func isFiledIn(p *domain.Post, category string) bool {
-	return p.Category == category || p.CategoryAt(p.Rev) == category
+// refusedRequest returns the post's current category if an unpublished edit would move it to a category that has since
+// been limited to staff, and otherwise nil. The author's next edit withdraws that request, which it would carry along.
+func refusedRequest(c *edge.Call, p *domain.Post) *string {
+	if requested := p.CategoryAt(p.Rev); requested != p.Category && c.CheckStaffCategory(requested) != nil {
+		return new(p.Category)
+	}
+	return nil
+}
+
+// withdrawRefusedRequest applies [refusedRequest] to an edit that names no category.
+func (g *Handlers) withdrawRefusedRequest(c *edge.Call, cmd *domain.EditPost) error {
+	forStaff := func(category domain.Category) bool { return category.StaffThreads }
+	if cmd.Category != nil || !slices.ContainsFunc(g.Categories(), forStaff) {
+		return nil
+	}
+
+	p, err := g.Services.Posts.Post(c.Context(), cmd.ID)
+	if err == nil && p.Author.ID == cmd.By.ID {
+		cmd.Category = refusedRequest(c, &p)
+	}
+	if domain.KindOf(err) == domain.NotFound { // the command reports it, or is a retry
+		return nil
+	}
+	return domain.Wrap("content.withdrawRefusedRequest", err)
 }

@@ -195,7 +195,7 @@ func (g *Handlers) draftEdit(c *edge.Call, in *api.Draft, cmd *domain.CheckDraft
 func (g *Handlers) draftPostEdit(c *edge.Call, p domain.Post, in *api.Draft, cmd *domain.CheckDraft) (err error) {
 	before := p.PublicFields()
 	filedIn := p.CategoryAt(p.Rev)
-	var category *string
+	category := refusedRequest(c, &p)
 	if in.Category != nil && edge.SlugOf(*in.Category) != filedIn {
 		category = new(edge.SlugOf(*in.Category))
 		if err := g.checkCategoryEdit(c, p.ID, *category); err != nil {

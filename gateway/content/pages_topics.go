@@ -166,6 +166,7 @@ func (g *Handlers) FeedPage(c *edge.Call) error {
 	}
 	if c.Caller == nil && wholeList && c.Space == nil && !c.QueryArgs().Has("space") {
 		out.Welcome = g.welcome(c)
+		v.Home = out.Welcome != nil
 	}
 	out.SortURL = path + join + "sort="
 	if tag != "" {

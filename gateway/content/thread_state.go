@@ -153,6 +153,9 @@ func (g *Handlers) editPost(c *edge.Call, cmd domain.EditPost) (_ domain.PostCha
 		}
 	}
 
+	if err := g.withdrawRefusedRequest(c, &cmd); err != nil {
+		return domain.PostChange{}, err
+	}
 	if cmd.Topic, err = g.editedPostTopic(c.Context(), cmd.ID, cmd.Category); err != nil {
 		return domain.PostChange{}, err
 	}

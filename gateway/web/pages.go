@@ -64,6 +64,7 @@ type visitor struct {
 type View struct {
 	Title   string
 	Quoted  bool   // the title is user content, and must not be translated
+	Home    bool   // the site's name alone is the title of the browser's tab
 	Tab     string // the current navigation tab
 	Visitor *visitor
 	Here    string      // this page's path and query, for the link to sign in

@@ -10,6 +10,9 @@ import (
 // MinContrast is the ratio that WCAG level AA requires for normal text.
 const MinContrast = 4.5
 
+// grayRange is the difference between the channels below which a color looks gray.
+const grayRange = 32
+
 // Color is an opaque sRGB color.
 type Color [3]uint8
 
@@ -41,10 +44,14 @@ func (c Color) Palette() Palette {
 	black := Color{}
 	white := Color{255, 255, 255}
 	const minOutline = 2 // a button that is nearly black would be lost on a dark page
+	darkContrast := MinContrast
+	if max(c[0], c[1], c[2])-min(c[0], c[1], c[2]) < grayRange { // a dim gray link would look disabled
+		darkContrast = 2 * MinContrast
+	}
 	return Palette{
 		Fill:      c.shift(black, white, MinContrast).shift(white, black, minOutline),
 		LightText: c.shift(black, Color{0xe8, 0xe8, 0xe8}, MinContrast),
-		DarkText:  c.shift(white, Color{0x30, 0x36, 0x40}, MinContrast),
+		DarkText:  c.shift(white, Color{0x30, 0x36, 0x40}, darkContrast),
 	}
 }
 

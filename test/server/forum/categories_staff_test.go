@@ -4,7 +4,9 @@ import (
 	"testing"
 
 	"ticketing/client"
+	"ticketing/domain"
 	"ticketing/test/testutil/assert"
+	"ticketing/test/testutil/browser"
 	"ticketing/test/testutil/testserver"
 )
 
@@ -96,4 +98,24 @@ func TestTopicStaysInCategoryThatIsLimitedLater(t *testing.T) {
 
 	assert.Equal(t, "leaving it", editCategory(s, ada, post, "-"), 200)
 	assert.Equal(t, "returning", editCategory(s, ada, post, "news"), 403)
+}
+
+func TestHeldEditDoesNotCarryATopicIntoACategoryForStaff(t *testing.T) {
+	t.Parallel()
+	s := testserver.Start(t)
+	ada := s.Member("ada")
+	post := postInCategory(s, ada, addCategory(s, "Help"), "Putting")
+	news := addCategory(s, "News")
+	edit := func(body string) browser.Response {
+		return s.Do(ada.Token(), "PATCH", "/api/posts/"+post.ID.String(), body, "If-Match", "*")
+	}
+
+	edit(`{"category":"news","body":"` + testserver.HeldText + `"}`).Want(200)
+	s.WantPostStatus(ada, post, domain.Held)
+	s.Do(s.Operator.Token(), "PATCH", "/api/categories/"+news, `{"staffThreads":true}`).WantSuccess()
+
+	edit(`{"category":"news","body":"All is fine now."}`).Want(403)
+	edit(`{"body":"All is fine now."}`).Want(200)
+	s.WantPostStatus(ada, post, domain.Approved)
+	wantCategoryCounts(s, "help:1/0 news:0/0")
 }

@@ -17,7 +17,9 @@ func TestHomePageWelcomesVisitors(t *testing.T) {
 	s.Do(op, "PATCH", "/api/site", `{"name":"Growers","description":"Beds & <borders>"}`).WantSuccess()
 	s.Do(op, "POST", "/api/categories", `{"name":"Pests","description":"What ate this?"}`).WantSuccess()
 	postInCategory(s, ada, "pests", "Slugs")
-	s.Get("", "/").WantText(200, "Welcome to Growers", "Beds & <borders>", "Pests What ate this? 1 topic", "Slugs")
+	s.Get("", "/").WantText(200, "Welcome to Growers", "Beds & <borders>", "Pests 1 topic", "What ate this?", "Slugs")
+
+	s.Get("", "/", "Accept-Language", "de").Want(200, "<title>Growers</title>", "Willkommen bei")
 
 	s.Get(ada.Token(), "/").Want(200, "Slugs").Lacks("Welcome", "What ate this?")
 	for _, list := range []string{"/?category=pests", "/?space=", "/?tag=slugs"} {
