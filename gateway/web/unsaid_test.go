@@ -23,7 +23,7 @@ var forPrograms = []string{
 	"gateway/account/claims.go", "gateway/account/oauth.go",
 	"gateway/account/outbox.go", "gateway/account/refresh.go", "gateway/account/sessions.go",
 	"gateway/content/import.go", "gateway/content/import_row.go", "gateway/content/import_stored.go", "gateway/content/sample_data.go",
-	"gateway/content/import_request.go", "domain/draft.go", "actors/moderation/drafts.go",
+	"gateway/content/import_request.go", "actors/moderation/drafts.go",
 	"gateway/content/search.go", "gateway/edge/config.go",
 	"gateway/edge/cors.go", "gateway/edge/decode.go", "gateway/edge/events.go", "gateway/edge/api_keys.go",
 	"gateway/edge/metrics.go", "gateway/edge/position.go", "gateway/edge/list_responses.go", "gateway/edge/redirect.go",

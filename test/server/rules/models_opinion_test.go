@@ -164,7 +164,7 @@ func TestSecondOpinionStaysOffUnlessItsProviderWorks(t *testing.T) {
 	for want, reply := range map[string]fakemodel.Reply{
 		"Check the API key": {Status: http.StatusUnauthorized},
 		"Check the URL":     {Status: http.StatusNotFound},
-		"gave no verdict":    {Body: fakemodel.ChatBody("Hello!")},
+		"gave no verdict":   {Body: fakemodel.ChatBody("Hello!")},
 	} {
 		o.fake.Script(func(fakemodel.Request) fakemodel.Reply { return reply })
 		page := o.turnOn("dailyBudget", "70").WantText(409, want, "Second opinion Off")
