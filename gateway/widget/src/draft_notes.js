@@ -5,13 +5,10 @@ import {parseMarkup} from "./markup.js";
 const typingPause = 800, sendTimeout = 1000;
 
 /**
- * Returns the name of the string that says what would happen, unless the draft would be published.
  * @param {DraftNote[]} notes
+ * @param {string} action
  */
-function obstacle(notes) {
-  const actions = notes.map(({action}) => action);
-  return actions.includes("reject") ? "rejectNote" : actions.includes("hold") && "holdNote";
-}
+const has = (notes, action) => notes.some((note) => note.action === action);
 
 /**
  * Shows what the marked rules say about a draft, after a pause in typing and again on sending.
@@ -53,9 +50,10 @@ export function draftNotes(thread, draft, target) {
     if (form && shown.length) form.style.minHeight = `${form.offsetHeight}px`;
     shown = notes;
     anyway.hidden = !notes.length;
+    const outcome = has(notes, "hold") ? text.get("holdNote") : text.get("publishNote");
     render(element, notes, () => [
       ...notes.map(({html}) => h("p", {dir: "auto"}, parseMarkup(html, text))),
-      !anyway.hidden && h("small", {}, text.get(obstacle(notes) || "publishNote")),
+      !anyway.hidden && h("small", {}, has(notes, "reject") ? text.get("rejectNote") : outcome),
     ]);
   };
 
@@ -82,7 +80,7 @@ export function draftNotes(thread, draft, target) {
     const notes = skip ? [] : await Promise.race([check(), timeout]);
     const isSeen = notes.every((note) => shown.some(({html}) => html === note.html));
     skip = false;
-    if (isSeen && !obstacle(notes)) return true;
+    if (isSeen && !has(notes, "reject") && !has(notes, "hold")) return true;
 
     show(notes);
     if (isSeen) element.focus(); // tells a screen reader why nothing was sent
