@@ -29,6 +29,8 @@ const (
 	tabIcon  imageKind = "icon"
 )
 
+var imageKinds = [...]imageKind{mainLogo, darkLogo, tabIcon}
+
 func kindInQuery(c *edge.Call) (imageKind, error) {
 	name, err := c.Query("kind")
 	switch kind := imageKind(name); {
@@ -62,7 +64,11 @@ func (g *Handlers) addUpload(change *domain.BrandingChange, kind imageKind, uplo
 	g.decoding.Lock()
 	defer g.decoding.Unlock()
 
-	description, image, err := logo.Prepare(upload)
+	prepare := logo.Prepare
+	if kind == darkLogo {
+		prepare = logo.PrepareForDark
+	}
+	description, image, err := prepare(upload)
 	if err == nil {
 		kind.set(change, description, image)
 	}

@@ -42,6 +42,11 @@ func (g *Handlers) AppIcon(c *edge.Call) error {
 	return g.sendDerived(c, appIconImage, "public, max-age=3600")
 }
 
+// Favicon serves the tab icon to clients that do not read a page's link to it, such as feed readers. It is a PNG file.
+func (g *Handlers) Favicon(c *edge.Call) error {
+	return g.sendDerived(c, web.TabIconImage, "public, max-age=3600")
+}
+
 // sendDerived sends an image with the given Cache-Control header, unless the URL names the current version.
 func (g *Handlers) sendDerived(c *edge.Call, name, caching string) error {
 	site := g.Site()

@@ -25,6 +25,7 @@ type settingsView struct {
 
 	Preview     *previewView
 	PreviewPath string
+	Unsaved     bool // the preview shows a form that was refused
 
 	Logo, Dark, Icon imageField
 	HideName         bool
@@ -100,6 +101,12 @@ func (g *Handlers) show(c *edge.Call, status int, faults *web.FormErrors) error 
 	if typed := linksIn(sent); typed != nil {
 		v.Links = linkRows(typed, 0)
 	}
+	if c.Sent != nil && v.Available {
+		if draft, err := g.draftPreview(c, g.keptChange(c, c.Sent)); err == nil {
+			v.Preview = draft
+			v.Unsaved = true
+		}
+	}
 
 	assets := []string{"appearance.css", "appearance.js"}
 	return g.Render(c, status, "appearance.html", web.View{Title: "Appearance", Assets: assets, Errors: faults, Data: &v})
@@ -143,9 +150,8 @@ func (g *Handlers) SettingsForm(c *edge.Call, f *edge.Form) error {
 	})
 }
 
-// changeIn returns the change that a form asks for. Absent fields stay as they are.
-func (g *Handlers) changeIn(c *edge.Call, f *edge.Form) (*domain.BrandingChange, error) {
-	var in api.BrandingChange
+// settingsIn returns what a form says, except for its images. Absent fields stay as they are.
+func (g *Handlers) settingsIn(c *edge.Call, f *edge.Form) (in api.BrandingChange) {
 	if removes(f, "accent") || f.Get("accent") == g.inheritedAccent(c) { // a color input cannot be left empty
 		in.Accent = new("")
 	} else if f.Values.Has("accent") {
@@ -157,14 +163,44 @@ func (g *Handlers) changeIn(c *edge.Call, f *edge.Form) (*domain.BrandingChange,
 	if links := linksIn(f); links != nil {
 		in.Links = &links
 	}
+	return in
+}
 
-	change, err := parseChange(in)
+// keptChange returns the valid part of a refused form. It has no uploads, because a browser forgets the chosen files.
+func (g *Handlers) keptChange(c *edge.Call, f *edge.Form) *domain.BrandingChange {
+	isInvalid := func(part api.BrandingChange) bool {
+		_, err := parseChange(part)
+		return err != nil
+	}
+
+	in := g.settingsIn(c, f)
+	if isInvalid(api.BrandingChange{Accent: in.Accent}) {
+		in.Accent = nil
+	}
+	if in.Links != nil {
+		*in.Links = slices.DeleteFunc(*in.Links, func(link api.FooterLink) bool {
+			return isInvalid(api.BrandingChange{Links: &[]api.FooterLink{link}})
+		})
+	}
+
+	change, _ := parseChange(in) // only valid parts are left
+	for _, kind := range imageKinds {
+		if removes(f, string(kind)) {
+			kind.set(change, domain.Logo{}, nil)
+		}
+	}
+	return change
+}
+
+// changeIn returns the change that a form asks for.
+func (g *Handlers) changeIn(c *edge.Call, f *edge.Form) (*domain.BrandingChange, error) {
+	change, err := parseChange(g.settingsIn(c, f))
 	if err != nil {
 		return nil, err
 	}
 
 	uploads := uploadsIn(f)
-	for _, kind := range [...]imageKind{mainLogo, darkLogo, tabIcon} {
+	for _, kind := range imageKinds {
 		if upload, chosen := uploads[kind.fileField()]; chosen {
 			if err := g.addUpload(change, kind, upload); err != nil {
 				return nil, inField(kind.fileField(), err)

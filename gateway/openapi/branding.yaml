@@ -51,7 +51,9 @@ paths:
       description: |
         Replaces the logo of a space or, without a space, of the site. The body is a PNG or JPEG image of at most 1 MB
         and 4 megapixels. The format is detected from the content, and `image/png` and `image/jpeg` are also accepted as
-        the media type. The server scales the image down and removes its metadata. Requires cluster format 6.
+        the media type. The server turns the image upright, trims its margins, scales it down and removes its metadata.
+        A white image on a transparent background gets a dark backing, unless it is for dark mode. Requires cluster
+        format 6.
       parameters:
         - $ref: '#/components/parameters/InSpace'
         - $ref: '#/components/parameters/LogoKind'

@@ -185,7 +185,7 @@ func lacksNoPage(t *testing.T, toured []visitor) {
 			"/oidc/{provider}/link", // TestOIDCInChromium inspects these with a provider
 			"/feed.atom", "/spaces/{space}/feed.atom", "/posts/{post}/feed.atom", "/robots.txt", "/sitemap.xml",
 			"/sitemap-{part}", "/logos/{file}", "/accents/{file}", "/embed.js", "/avatars/{file}",
-			"/manifest.webmanifest", "/app-icon.png", "/branding/{file}",
+			"/manifest.webmanifest", "/app-icon.png", "/favicon.ico", "/branding/{file}",
 			"/admin/audit/export", "/docs/manual/images/{file}", "/admin/wordpress/plugin.zip",
 			"/login/verify", // TestTwoFactorInBrowser inspects it in the middle of a sign-in
 			"/admin/quality", "/moderation/overturned", "/spaces/{space}/checklist", "/queue/next", "/tally"}

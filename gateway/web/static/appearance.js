@@ -25,7 +25,7 @@
         preview.replaceChildren(...page.body.childNodes);
         status.textContent = "";
       } else if (response.status === 413) {
-        status.textContent = "The images must be at most 1 MB together. Upload them one at a time.";
+        status.textContent = "An upload can be at most 1 MB. Choose a smaller image, or save one image at a time.";
       } else if (page.body.children.length === 0) {
         status.textContent = page.body.textContent;
       } else {

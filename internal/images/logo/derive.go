@@ -17,20 +17,28 @@ const (
 // Margins, in percent of a square's size.
 const (
 	plateMargin   = 10
+	backingMargin = 16
 	previewMargin = 8
 	appMargin     = 22 // keeps the picture within the circle that a launcher may cut the icon to
 )
+
+// darkBacking is about the color of a dark page's header, where it blends in.
+var darkBacking = color.RGBA{0x1a, 0x1e, 0x24, 0xff}
 
 // IsWide reports whether a logo is a wordmark, as opposed to about square.
 func IsWide(width, height int) bool { return width > 2*height }
 
 // TabIcon derives the icon of browser tabs, which may be light or dark, from a logo.
 func TabIcon(logo image.Image) image.Image {
+	logo = withFilledCorners(logo)
 	mark := markOf(logo)
 	icon := image.NewRGBA(image.Rect(0, 0, TabSize, TabSize))
 	switch {
 	case vanishesOnDark(mark):
 		drawPlate(icon, color.White)
+		drawCentered(icon, mark, TabSize*plateMargin/100)
+	case vanishesOnLight(mark):
+		drawPlate(icon, darkBacking)
 		drawCentered(icon, mark, TabSize*plateMargin/100)
 	case mark.Bounds() != logo.Bounds() && isOpaque(backgroundOf(logo)):
 		drawPlate(icon, backgroundOf(logo))
@@ -43,6 +51,7 @@ func TabIcon(logo image.Image) image.Image {
 
 // AppIcon derives the icon for a phone's home screen from a logo.
 func AppIcon(logo image.Image) image.Image {
+	logo = withFilledCorners(logo)
 	return onSquare(markOf(logo), backgroundOf(logo), appMargin)
 }
 
@@ -54,16 +63,31 @@ func OnDark(logo image.Image) image.Image {
 	if !vanishesOnDark(logo) {
 		return logo
 	}
+	return onPlate(logo, color.White, plateMargin)
+}
 
+// onLight is [OnDark] for a light page.
+func onLight(logo image.Image) image.Image {
+	if !vanishesOnLight(logo) {
+		return logo
+	}
+	return onPlate(logo, darkBacking, backingMargin)
+}
+
+func onPlate(logo image.Image, fill color.Color, marginPercent int) image.Image {
 	size := logo.Bounds().Size()
 	out := image.NewRGBA(image.Rectangle{Max: size})
-	drawPlate(out, color.White)
-	drawCentered(out, logo, min(size.X, size.Y)*plateMargin/100)
+	drawPlate(out, fill)
+	drawCentered(out, logo, min(size.X, size.Y)*marginPercent/100)
 	return out
 }
 
 func onSquare(picture image.Image, background color.Color, marginPercent int) image.Image {
-	if !isOpaque(background) {
+	switch {
+	case isOpaque(background):
+	case vanishesOnLight(picture):
+		background = darkBacking
+	default:
 		background = color.White
 	}
 

@@ -85,3 +85,69 @@ func vanishesOnDark(logo image.Image) bool {
 	}
 	return 6*transparent > opaque && 3*dark > opaque
 }
+
+// vanishesOnLight reports whether a logo has nearly white parts on a transparent background. White details within a
+// colored shape do not count, and neither does a white outline around one.
+func vanishesOnLight(logo image.Image) bool {
+	const lightest = 0xd000 // the brightness above which a color is lost on a light page
+
+	var opaque, visible, outline, visibleOutline int
+	bounds := logo.Bounds()
+	for y := bounds.Min.Y; y < bounds.Max.Y; y++ {
+		for x := bounds.Min.X; x < bounds.Max.X; x++ {
+			pixel := logo.At(x, y)
+			if !isOpaque(pixel) {
+				continue
+			}
+
+			_, _, _, alpha := pixel.RGBA()
+			shows := 0
+			if uint32(color.Gray16Model.Convert(pixel).(color.Gray16).Y) < lightest*alpha>>16 { // premultiplied
+				shows = 1
+			}
+			opaque++
+			visible += shows
+			if touchesTransparency(logo, image.Pt(x, y)) {
+				outline++
+				visibleOutline += shows
+			}
+		}
+	}
+
+	framed := 20*visibleOutline < outline && 10*visible > opaque
+	return 3*visibleOutline < 2*outline && !framed && !isOpaquePlate(bounds, opaque)
+}
+
+// isOpaquePlate reports whether so many pixels are opaque that at most the corners are rounded.
+func isOpaquePlate(bounds image.Rectangle, opaque int) bool {
+	return 20*opaque > 19*bounds.Dx()*bounds.Dy()
+}
+
+func touchesTransparency(logo image.Image, p image.Point) bool {
+	for _, step := range [...]image.Point{{-1, 0}, {1, 0}, {0, -1}, {0, 1}} {
+		if next := p.Add(step); next.In(logo.Bounds()) && !isOpaque(logo.At(next.X, next.Y)) {
+			return true
+		}
+	}
+	return false
+}
+
+// withFilledCorners extends the rounded plate behind a wordmark to the corners, so that it counts as the background.
+// It returns any other logo as it is.
+func withFilledCorners(logo image.Image) image.Image {
+	bounds := logo.Bounds()
+	plate := logo.At(bounds.Min.X+bounds.Dx()/2, bounds.Min.Y)
+	if !IsWide(bounds.Dx(), bounds.Dy()) || isOpaque(backgroundOf(logo)) || !isOpaque(plate) {
+		return logo
+	}
+	for x := bounds.Min.X + bounds.Dy()/2; x < bounds.Max.X-bounds.Dy()/2; x++ {
+		if differ(logo.At(x, bounds.Min.Y), plate) || differ(logo.At(x, bounds.Max.Y-1), plate) {
+			return logo
+		}
+	}
+
+	out := image.NewRGBA(bounds)
+	draw.Draw(out, bounds, image.NewUniform(plate), image.Point{}, draw.Src)
+	draw.Draw(out, bounds, logo, bounds.Min, draw.Over)
+	return out
+}

@@ -7,12 +7,12 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"image"
-	"image/draw"
 	"image/jpeg"
 	"image/png"
 	"strings"
 
 	"ticketing/domain"
+	"ticketing/internal/images/imaging"
 )
 
 // Limits of an upload, which are checked before it is decoded.
@@ -30,19 +30,29 @@ const (
 	maxHeight = 256
 )
 
-// Prepare validates a PNG or JPEG image by its content, and scales it down to at most domain.MaxLogoBytes. Errors are
-// Invalid, for the field "file".
-func Prepare(upload []byte) (domain.Logo, []byte, error) {
+// Prepare validates a PNG or JPEG image by its content, turns it upright, trims its margins, and scales it down to at
+// most domain.MaxLogoBytes. A white logo gets a dark backing, so that it is visible on light pages, in emails and in
+// link previews. Errors are Invalid, for the field "file".
+func Prepare(upload []byte) (domain.Logo, []byte, error) { return prepare(upload, onLight) }
+
+// PrepareForDark is [Prepare] for a logo that only dark pages show. It adds no backing.
+func PrepareForDark(upload []byte) (domain.Logo, []byte, error) {
+	return prepare(upload, func(logo image.Image) image.Image { return logo })
+}
+
+func prepare(upload []byte, finish func(image.Image) image.Image) (domain.Logo, []byte, error) {
 	source, format, err := decode(upload)
 	if err != nil {
 		return domain.Logo{}, nil, err
 	}
+
+	source = trim(source)
 	size := source.Bounds().Size()
 	scale := min(1, maxWidth/float64(size.X), maxHeight/float64(size.Y))
 	for ; ; scale *= 0.8 {
 		width := max(1, int(float64(size.X)*scale+0.5))
 		height := max(1, int(float64(size.Y)*scale+0.5))
-		encoded, extension, err := encode(shrink(source, width, height), format)
+		encoded, extension, err := encode(finish(shrink(source, width, height)), format)
 		if err != nil {
 			return domain.Logo{}, nil, domain.Wrap("logo.Prepare", err)
 		}
@@ -66,10 +76,10 @@ func decode(upload []byte) (*image.RGBA, string, error) {
 	config, format, err := image.DecodeConfig(bytes.NewReader(upload))
 	switch {
 	case len(upload) > MaxUploadBytes:
-		return nil, "", domain.InvalidField("file", "The logo must be at most 1 MB.")
+		return nil, "", domain.InvalidField("file", "The image must be at most 1 MB.")
 	case format != "png" && format != "jpeg":
 		return nil, "", domain.InvalidField("file",
-			"The logo must be a PNG or JPEG image. Export an SVG or any other format as PNG first.")
+			"The file must be a PNG or JPEG image. Export an SVG, an ICO or any other format as PNG first.")
 	case err != nil || config.Width < 1 || config.Height < 1:
 		return nil, "", errDamaged()
 	case config.Width > MaxPixels/config.Height:
@@ -82,9 +92,7 @@ func decode(upload []byte) (*image.RGBA, string, error) {
 	if err != nil {
 		return nil, "", errDamaged()
 	}
-	pixels := image.NewRGBA(image.Rectangle{Max: decoded.Bounds().Size()})
-	draw.Draw(pixels, pixels.Rect, decoded, decoded.Bounds().Min, draw.Src)
-	return pixels, format, nil
+	return imaging.Upright(upload, decoded), format, nil
 }
 
 func errDamaged() error {

@@ -104,11 +104,12 @@ func TestInvalidAppearanceSavesNothing(t *testing.T) {
 			"links.0.label", "Shop", "links.0.url", address)
 		assert.Equal(t, "the status for "+address, status, 400)
 		assert.Contains(t, "the form", page, `id="e-links.0.url"`, `value="Shop"`, `value="#d9281e"`,
-			"choose your images again")
+			"choose your images again", "/accents/d9281e.css")
+		assert.Lacks(t, "the preview", page, "<bdi>Shop</bdi>")
 	}
 
 	_, page := submitAppearance(s, "/appearance", pngOfWidth(30), "file-icon", "<svg/>")
-	assert.Contains(t, "the form", page, `id="e-file-icon"`)
+	assert.Contains(t, "the form", page, `id="e-file-icon">The file must be`)
 	assert.Equal(t, "the branding", must(s.Operator.Branding(s.Ctx)), client.Branding{})
 
 	assert.Equal(t, "an icon for a space",

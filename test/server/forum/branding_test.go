@@ -77,7 +77,7 @@ func TestStoryAppearanceForm(t *testing.T) {
 	const path = "/appearance?space=golf"
 
 	s.Upload(s.Operator.Token(), path, "logo.png", []byte("<svg/>")).
-		Want(400, `id="e-file">The logo must be a PNG or JPEG image.`)
+		Want(400, `id="e-file">The file must be a PNG or JPEG image.`)
 	s.Upload(s.Operator.Token(), path, "logo.png", pngOfWidth(30)).WantRedirect()
 	s.Do(s.Operator.Token(), "POST", path, "accent=%230f766e")
 	s.Get(s.Operator.Token(), path).Want(200, `value="#0f766e"`, `width="30"`)
@@ -92,6 +92,9 @@ func TestManifest(t *testing.T) {
 	s := testserver.Start(t)
 	s.Get("", "/").Want(200, `rel="manifest" href="/manifest.webmanifest"`)
 	s.Get("", "/manifest.webmanifest").Want(200, `"display":"standalone"`, "/app-icon.png")
+
+	_, tabIcon := linkedImage(s, tabIconTag)
+	assert.Equal(t, "the favicon", s.Get("", "/favicon.ico").Want(200).Body, tabIcon)
 
 	icon := s.Get("", "/app-icon.png").Body
 	assert.Equal(t, "the icon's width", must(png.DecodeConfig(strings.NewReader(icon))).Width, 512)
