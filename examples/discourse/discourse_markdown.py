@@ -3,11 +3,13 @@
 import html
 import re
 from collections.abc import Callable, Iterator
+from itertools import chain
 
 FENCE = re.compile(r"(?P<indent>(?:[ \t>]|[-*+] |\d+[.)] )*)(?P<marks>`{3,}(?!.*`)|~{3,})(?P<info>.*)")
 BLOCK_TAG = re.compile(r"(\[/?(?:quote|details)(?:=[^\]\n]*| open)?\])", re.IGNORECASE)
 # The lines that open a block of code or a formula, with the line that ends it and its language.
 LITERAL_BLOCKS = {"$$": ("$$", "latex"), "[code]": ("[/code]", ""), "<pre>": ("</pre>", "")}
+LITERAL_START = re.compile(r"\s*(\$\$|\[code\]|<pre>)\s*| {0,3}(<pre>)(.*)")
 LITERAL_FENCE = "~~~~"  # such a block may contain fences of backticks
 # Code spans and formulas. Formulas become code, because Markdown would take their _, * and \ for markup.
 VERBATIM = re.compile(
@@ -76,24 +78,32 @@ class Rewriter:
     def rewrite(self, raw: str) -> str:
         lines = iter(raw.replace("\r\n", "\n").split("\n"))
         for line in lines:
-            if line.strip() in LITERAL_BLOCKS:
-                self.literal_block(line.strip(), lines)
+            if opened := LITERAL_START.fullmatch(line):
+                self.literal_block(opened[1] or opened[2], opened[3] or "", lines)
             elif FENCE.fullmatch(line):
                 self.fenced_block(line, lines)
             else:
                 self.prose(line)
         return "\n".join(self.lines).strip("\n")
 
-    def literal_block(self, opening: str, lines: Iterator[str]) -> None:
+    def literal_block(self, opening: str, first: str, lines: Iterator[str]) -> None:
+        """Write a block whose tags may share their lines with its text. first is the text after the opening tag."""
         end, language = LITERAL_BLOCKS[opening]
         self.write(LITERAL_FENCE + language)
-        for line in lines:
+        after = ""
+        for line in chain([first] if first else [], lines):
             if self.ends_quote(line, LITERAL_FENCE):
                 return
-            if line.strip() == end:
+            text, closed, after = line.partition(end)
+            if opening == "<pre>":
+                text = html.unescape(re.sub(r"^<code\b[^>]*>|</code>$", "", text))
+            if text.strip() or not closed:
+                self.write(text)
+            if closed:
                 break
-            self.write(html.unescape(line) if opening == "<pre>" else line)
         self.write(LITERAL_FENCE)
+        if after.strip():
+            self.prose(after.strip())
 
     def fenced_block(self, fence: str, lines: Iterator[str]) -> None:
         self.write(fence)

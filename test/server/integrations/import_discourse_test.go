@@ -69,6 +69,19 @@ func TestLongDiscoursePostContinuesInReplies(t *testing.T) {
 	assert.Equal(t, "blocks of code", strings.Count(page.Body, "<pre"), 3)
 }
 
+func TestDiscourseBlockTagsMayShareALine(t *testing.T) {
+	t.Parallel()
+	file := filepath.Join(t.TempDir(), "post.json")
+	post := must(json.Marshal(map[string]any{
+		"id": 1, "topic_id": 1, "post_number": 1, "created_at": "2024-03-01T10:00:00Z",
+		"raw": "<pre>\na |</pre>\nprose\n<pre>b\n</pre> more\n$$\nc$$",
+	}))
+	must(0, os.WriteFile(file, post, 0o600))
+
+	rows, _, err := convertDiscourse(t, file)
+	assert.Contains(t, "the rows", must(rows, err), `~~~~\na |\n~~~~\nprose\n~~~~\nb\n~~~~\nmore\n~~~~latex\nc\n~~~~"`)
+}
+
 func TestDiscourseScriptNamesABrokenFile(t *testing.T) {
 	t.Parallel()
 	for _, content := range []string{"<html>", "[1]", `{"post_number": 1}`, `{"id": 1, "post_number": 1}`} {
