@@ -9,10 +9,15 @@ import (
 // [Row] is comparable. In JSON it is an array.
 type RowTags string
 
+// SplitTags divides a list of tags at Latin, Arabic, Chinese and Japanese commas.
+func SplitTags(list string) []string {
+	return strings.FieldsFunc(list, func(r rune) bool { return strings.ContainsRune(",،，、", r) })
+}
+
 // List returns the tags in order.
 func (t RowTags) List() []string {
 	list := []string{}
-	for tag := range strings.SplitSeq(string(t), ",") {
+	for _, tag := range SplitTags(string(t)) {
 		if tag = strings.TrimSpace(tag); tag != "" {
 			list = append(list, tag)
 		}

@@ -232,4 +232,6 @@ type RowResult struct {
 	Unshown string `json:"unshown,omitempty"`
 	// Warning says why a post was imported without its category, or without some of its tags.
 	Warning string `json:"warning,omitempty"`
+	// NewCategory is the name of the category that the request added for the post, or would add in a dry run.
+	NewCategory string `json:"newCategory,omitempty"`
 }

@@ -46,7 +46,15 @@ order.
 The command prints which column it uses for which field. Check that with --dry-run, and correct it
 with --column. To set the format of all rows, use --column format=html, markdown or text.
 
-The comment tables of WordPress, Twikoo, Waline and Isso are recognized.`))
+The comment tables of WordPress, Twikoo, Waline and Isso are recognized. For a forum, use
+ticketing import forum-csv.`),
+		a.importExport("forum-csv", "Import a forum's topics and replies from a CSV file",
+			`Import a forum's topics and replies from a CSV file with a header row. The first row of each topic
+is its opening post, with its own text, author, date, category and tags. Later rows are replies.
+
+The columns are those of ticketing import csv. Rows belong to one topic if they have the same thread
+or link. Without these, a row belongs to its parent's topic, or to the topic with the same title and
+category.`))
 }
 
 // importCommand is a command that reads files and sends their rows, as an operator.
@@ -152,13 +160,13 @@ func (a *app) importExport(name, short, long string) *cobra.Command {
 		return a.importFiles(ctx, api, files, &o)
 	})
 	o.flags(c)
-	if name == "csv" {
+	if name == "csv" || name == "forum-csv" {
 		c.Flags().StringArrayVar(&o.columns, "column", nil, "read a field from a column, as `FIELD=COLUMN`, or ignore "+
 			"it with FIELD=; may be repeated; the fields are "+strings.Join(importer.CSVFields(), ", "))
 		c.Flags().StringVar(&o.DateOrder, "date-order", "",
 			"how to read dates like 04/05/2021: dmy or mdy (default: inferred from the other dates)")
 	}
-	if name == "csv" || name == "wordpress" {
+	if name == "csv" || name == "forum-csv" || name == "wordpress" {
 		c.Flags().StringSliceVar(&o.PostTypes, "post-type", nil, "also import this custom post type; may be repeated")
 	}
 	return c

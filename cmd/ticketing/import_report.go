@@ -68,6 +68,9 @@ func (a *app) printImport(s *upload.Summary) {
 		fmt.Fprintf(a.err, "placeholders: %s without text, kept as deleted so that replies have a parent\n",
 			plural(s.Placeholders, "comment"))
 	}
+	if len(s.NewCategories) > 0 {
+		fmt.Fprintf(a.out, "New categories: “%s”\n", display.Printable(strings.Join(s.NewCategories, "”, “")))
+	}
 	a.printPages(s)
 	if n := s.Posts.Changed + s.Comments.Changed; n > 0 {
 		fmt.Fprintf(a.err, "%s updated to match the file\n", plural(n, "existing item"))
@@ -99,6 +102,10 @@ func printMapping(w io.Writer, m *upload.FileMapping) {
 	}
 	if m.DateOrder != "" {
 		fmt.Fprintf(w, "Date order: %s\n", m.DateOrder)
+	}
+	if m.LikeForum {
+		fmt.Fprintln(w, "warning: every row becomes a comment below an empty topic. To make the first row of each "+
+			"topic its opening post, use ticketing import forum-csv.")
 	}
 }
 

@@ -22,9 +22,13 @@ type filing struct {
 
 // importedCategory is what became of a category's name: a slug, or the reason why it has none.
 type importedCategory struct {
-	slug string
-	err  error
+	slug  string
+	added bool // by this request
+	err   error
 }
+
+// maxNamedTags limits the tags that one warning names.
+const maxNamedTags = 8
 
 // filePosts finds the category and the tags of each post. A value that the forum cannot store gets a warning, and does
 // not cost the topic its import. It runs row by row, so that new categories are in the order of the file.
@@ -39,8 +43,11 @@ func (im *importer) filePosts() {
 		name := categoryName(r)
 		category, known := categories[name]
 		if !known && name != "" {
-			category.slug, category.err = im.category(name)
+			category.slug, category.added, category.err = im.category(name)
 			categories[name] = category
+			if category.added && category.err == nil {
+				im.results[i].NewCategory = name
+			}
 		}
 
 		switch domain.KindOf(category.err) {
@@ -57,28 +64,37 @@ func (im *importer) filePosts() {
 	}
 }
 
-// tagsOf returns the valid tags of a row, and a warning about the first of the others.
+// tagsOf returns the valid tags of a row, and a warning that names the others, and then each cause once.
 func (im *importer) tagsOf(r *api.Row) (tags domain.Tags, warning string) {
+	var omitted, causes []string
 	for _, name := range r.Tags.List() {
 		more, err := domain.ParseTags(append(tags.List(), name)...)
 		if err = cmp.Or(err, more.Check(im.g.Format())); err == nil {
 			tags = more
-		} else if warning == "" {
-			warning = fmt.Sprintf("The tag “%s” was left out.", shortened(name)) + " " + causeOf(err)
+			continue
+		}
+
+		if len(omitted) == maxNamedTags {
+			omitted = append(omitted, "Further tags were left out.")
+		} else if len(omitted) < maxNamedTags {
+			omitted = append(omitted, fmt.Sprintf("The tag “%s” was left out.", shortened(name)))
+			if cause := causeOf(err); !slices.Contains(causes, cause) {
+				causes = append(causes, cause)
+			}
 		}
 	}
-	return tags, warning
+	return tags, strings.Join(append(omitted, causes...), " ")
 }
 
 // category returns the slug for a category's name or slug, and adds the category if it is missing.
-func (im *importer) category(name string) (string, error) {
+func (im *importer) category(name string) (slug string, added bool, err error) {
 	if err := domain.CheckCategoryIn(name, im.target.slug(), im.g.Format()); err != nil {
-		return "", err
+		return "", false, err
 	}
 
-	slug, err := im.g.ImportedCategorySlug(im.ctx, name)
+	slug, err = im.g.ImportedCategorySlug(im.ctx, name)
 	if err != nil {
-		return "", err
+		return "", false, err
 	}
 	existing, exists := im.g.Categories().Find(cmp.Or(slug, name))
 	_, deleted := im.g.DeletedCategories().Find(slug)
@@ -88,29 +104,30 @@ func (im *importer) category(name string) (string, error) {
 	case exists:
 		slug = existing.Slug
 	case deleted && !im.hasNewPosts(name):
-		return slug, nil // repeating an import does not undo the deletion
+		return slug, false, nil // repeating an import does not undo the deletion
 	case im.target.DryRun:
 		change := domain.ChangeSite{
 			Category: &domain.CategoryChange{Action: domain.AddCategory, Slug: file.Slug, Name: &name},
 		}
 		_, err := change.Apply(*im.g.Site(), im.at)
-		return "", err
+		return "", true, err
 	default:
 		operator := domain.Principal{ID: im.target.By, Roles: domain.RoleOperator}
-		added, err := im.g.AddImportedCategory(im.ctx, operator, im.at, file)
+		newSlug, err := im.g.AddImportedCategory(im.ctx, operator, im.at, file)
 		if slug != "" && domain.KindOf(err) == domain.Invalid {
-			return slug, nil // another node has just added it
+			return slug, false, nil // another node has just added it
 		}
 		if err != nil {
-			return "", err
+			return "", false, err
 		}
-		slug = added
+		slug = newSlug
+		added = true
 	}
 
 	if im.target.DryRun {
-		return slug, nil
+		return slug, false, nil
 	}
-	return slug, im.g.RememberImportedCategory(im.ctx, im.at, name, slug)
+	return slug, added, im.g.RememberImportedCategory(im.ctx, im.at, name, slug)
 }
 
 // hasNewPosts reports whether a category has a post in this request that no earlier import has stored.

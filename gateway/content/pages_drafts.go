@@ -85,7 +85,7 @@ func (g *Handlers) editedPostDraft(p *domain.Post, w *editorView, images *api.At
 		Title:    &w.Title,
 		Text:     w.Text,
 		Category: g.changedCategory(p, w.Spaces),
-		Tags:     new(splitTags(w.Tags)),
+		Tags:     new(api.SplitTags(w.Tags)),
 		Images:   images,
 	}
 }

@@ -140,7 +140,7 @@ func (g *Handlers) NewPost(c *edge.Call, f *edge.Form) (err error) {
 		Title:  f.Get("title"),
 		Body:   f.Get("body"),
 		Format: c.PageTextFormat(),
-		Tags:   splitTags(f.Get("tags")),
+		Tags:   api.SplitTags(f.Get("tags")),
 	}
 	in.Space, in.Category = parsePlaceKey(f.Get("space"))
 	if len(f.Images) > 0 && c.SelectSpace(in.Space) != nil { // publish reports why
@@ -304,7 +304,7 @@ func (g *Handlers) ChangePost(c *edge.Call) error {
 // revisePost checks the form for editing a post, and sends the edit.
 func (g *Handlers) revisePost(c *edge.Call, p *domain.Post, w *editorView, meta domain.Meta,
 	images *api.AttachmentRefs) (changed domain.PostChange, err error) {
-	tags, err := parseTags(splitTags(w.Tags))
+	tags, err := parseTags(api.SplitTags(w.Tags))
 	if w.Text == strings.ReplaceAll(p.Body, "\r\n", "\n") { // a form cannot keep the line endings
 		w.Text = p.Body
 	}

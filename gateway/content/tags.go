@@ -18,12 +18,7 @@ func parseTags(names []string) (domain.Tags, error) {
 	return domain.ParseTags(composed...)
 }
 
-// splitTags splits a form's field at commas, including the Arabic and the East Asian ones.
-func splitTags(field string) []string {
-	return strings.FieldsFunc(field, func(r rune) bool { return strings.ContainsRune(",،，、", r) })
-}
-
-// joinTags is the inverse of splitTags.
+// joinTags is the inverse of [api.SplitTags].
 func joinTags(names []string) string {
 	trimmed := make([]string, len(names))
 	for i, name := range names {

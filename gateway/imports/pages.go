@@ -1,6 +1,7 @@
 package imports
 
 import (
+	"bytes"
 	"cmp"
 	"encoding/json"
 	"net/http"
@@ -16,12 +17,15 @@ import (
 	"ticketing/gateway/web"
 	"ticketing/internal/importer"
 	"ticketing/internal/importer/upload"
+	"ticketing/internal/textfile"
 )
 
 const (
 	pagePath = "/admin/imports"
 	// noColumn is the value of a column menu that ignores a field. Other values are a column's name after "=".
 	noColumn = "none"
+	// detectFormat is the value of the upload form's format menu that leaves the choice to the server.
+	detectFormat = "detect"
 	// FileTooLarge explains [domain.MaxImportUpload].
 	FileTooLarge = "The file is larger than 15 MB. Compress it with gzip, or import it with the command line " +
 		"(ticketing import)."
@@ -32,6 +36,7 @@ type optionsForm struct {
 	Values  url.Values
 	Formats []importer.Format
 	Spaces  []domain.Space
+	Detects bool // the form has a file, whose format can be detected
 }
 
 func newOptionsForm(c *edge.Call, values url.Values) (optionsForm, error) {
@@ -39,7 +44,7 @@ func newOptionsForm(c *edge.Call, values url.Values) (optionsForm, error) {
 		values = c.Sent.Values
 	}
 	spaces, err := c.Spaces()
-	return optionsForm{values, importer.Formats(), spaces}, err
+	return optionsForm{Values: values, Formats: importer.Formats(), Spaces: spaces}, err
 }
 
 // formValues is the inverse of readOptions.
@@ -77,7 +82,7 @@ func formValues(im *domain.Import) (url.Values, error) {
 func readOptions(c *edge.Call, f *edge.Form) (cmd domain.ChangeImport, err error) {
 	cmd = domain.ChangeImport{
 		Action: domain.ImportConfigure,
-		Format: f.Get("format"),
+		Format: formatIn(f),
 		Source: strings.TrimSpace(f.Get("source")),
 	}
 	if _, ok := importer.FormatNamed(cmd.Format); !ok {
@@ -115,6 +120,19 @@ func readOptions(c *edge.Call, f *edge.Form) (cmd domain.ChangeImport, err error
 		return cmd, domain.Errorf(domain.Invalid, "The options are too long.")
 	}
 	return cmd, err
+}
+
+// formatIn returns the format that a form names, or else that of its file.
+func formatIn(f *edge.Form) string {
+	if chosen := f.Get("format"); chosen != detectFormat {
+		return chosen
+	}
+
+	text, err := textfile.Open(bytes.NewReader(f.File), strings.TrimSpace(f.Get("encoding")))
+	if err != nil {
+		return "csv" // the preview fails with the same error in any format, and shows it
+	}
+	return importer.DetectFormat(text)
 }
 
 // readPages reads the options about the pages of threads.
@@ -155,6 +173,7 @@ func (g *Handlers) showList(c *edge.Call, status int, faults *web.FormErrors) (e
 	if page.optionsForm, err = newOptionsForm(c, preset); err != nil {
 		return err
 	}
+	page.Detects = true
 	if embedded := g.embeddedSpaces(page.Spaces); len(embedded) == 1 && preset.Get("space") == "" {
 		preset.Set("space", embedded[0].Slug)
 	}

@@ -302,6 +302,7 @@ components:
         created: {type: boolean, description: Whether the record was created. False if it already existed.}
         truncated: {type: boolean, description: Whether only the beginning of the text was imported.}
         warning: {type: string, description: 'Why a post was imported without its category, or without some of its tags.'}
+        newCategory: {type: string, description: 'The name of the category that the request added for the post, or would add in a dry run.'}
         pageTaken: {type: boolean, description: 'Whether the post''s link shows another thread, which an import or a moderator has linked to it.'}
         page: {type: string, description: 'The URL of the post''s page, after its link was mapped and completed.'}
         merged: {type: boolean, description: Whether the request merged the post into the thread that its page already had.}

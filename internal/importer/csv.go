@@ -7,6 +7,7 @@ import (
 	"io"
 	"regexp"
 	"strings"
+	"time"
 
 	"ticketing/api"
 	"ticketing/internal/textfile"
@@ -21,7 +22,8 @@ const (
 type table struct {
 	to       Target
 	people   *people
-	pages    map[string]tablePage // by key
+	pages    map[string]*tablePage // by key
+	forum    bool                  // see [ForumCSV]
 	statuses []statusColumn
 	dates    textfile.DateOrder
 	columns
@@ -29,18 +31,24 @@ type table struct {
 
 // tablePage is a page as the first row about it describes it.
 type tablePage struct {
-	line        int
+	filing
 	title, link string
 	closed      bool
 }
 
 // CSV reads a file in which each row is a comment, with the page or thread that it belongs to.
 func CSV(r io.Reader, to Target) error {
+	x := &table{to: to, people: newPeople(to, "csv"), pages: map[string]*tablePage{}}
+	return x.read(r, x.row)
+}
+
+// read maps a file's columns, and calls emit for each row.
+func (x *table) read(r io.Reader, emit func(textfile.Row) error) error {
+	to := x.to
 	t, err := textfile.NewTable(r)
 	if err != nil {
 		return err
 	}
-	x := &table{to: to, people: newPeople(to, "csv"), pages: map[string]tablePage{}}
 	if x.dates, err = textfile.ParseDateOrder(to.DateOrder); err != nil {
 		return err
 	}
@@ -59,7 +67,7 @@ func CSV(r io.Reader, to Target) error {
 			x.dates.Observe(row.Value(x.time))
 		}
 		for _, row := range rows {
-			if err := x.row(row); err != nil {
+			if err := emit(row); err != nil {
 				return err
 			}
 		}
@@ -128,11 +136,12 @@ func (x *table) row(r textfile.Row) error {
 		}
 	} else if !page.closed && x.isClosed(r) {
 		page.closed = true
-		x.pages[row.Post] = page
 		if err := x.to.Row(r.Line(), lockRow(row.Post)); err != nil {
 			return err
 		}
 	}
+	x.checkFiling(r, &x.pages[row.Post].filing)
+
 	row.Status = status
 	if row.Author, err = x.people.key(r.Line(), person{email: r.Value(x.email), name: r.Value(x.name)}); err != nil {
 		return err
@@ -177,9 +186,7 @@ func (x *table) comment(r textfile.Row) (row api.Row, err error) {
 	}
 	id, idErr := x.idOf(r)
 	parent, parentErr := name(v(x.parent))
-	if row.CreatedAt, err = x.dates.Time(v(x.time)); errors.Is(err, textfile.ErrAmbiguous) {
-		err = fmt.Errorf("%w, or set the date order (--date-order dmy or mdy)", err)
-	}
+	row.CreatedAt, err = x.timeOf(r)
 	row.Key = key("csv", page, id)
 	if former := strings.TrimSpace(cmp.Or(v(x.thread), v(x.formerLink), spelled)); former != page {
 		row.FormerKey = key("csv", former, id)
@@ -192,6 +199,14 @@ func (x *table) comment(r textfile.Row) (row api.Row, err error) {
 		row.Parent = key("csv", page, parent)
 	}
 	return row, cmp.Or(err, idErr, parentErr)
+}
+
+func (x *table) timeOf(r textfile.Row) (time.Time, error) {
+	at, err := x.dates.Time(r.Value(x.time))
+	if errors.Is(err, textfile.ErrAmbiguous) {
+		err = fmt.Errorf("%w, or set the date order (--date-order dmy or mdy)", err)
+	}
+	return at, err
 }
 
 // pageOf returns the value that identifies a row's thread.
@@ -269,25 +284,11 @@ func (x *table) isClosed(r textfile.Row) bool {
 	return flag != ""
 }
 
-// valueOrNothing returns a cell, or "" if it has a word such as NULL.
-func valueOrNothing(r textfile.Row, column int) string {
-	if textfile.Nothing(r.Value(column)) {
-		return ""
-	}
-	return r.Value(column)
-}
-
-var tagSeparators = strings.NewReplacer(";", ",", "|", ",", "\n", ",", `"`, "")
-
-// tagsIn reads a cell with a list of tags, which may be an array of JSON or of PostgreSQL.
-func tagsIn(cell string) api.RowTags {
-	return api.RowTags(tagSeparators.Replace(strings.Trim(cell, "[]{} ")))
-}
-
 // page emits the post that a comment belongs to.
 func (x *table) page(r textfile.Row, comment *api.Row) (err error) {
 	link := strings.TrimSpace(r.Value(x.link))
-	x.pages[comment.Post] = tablePage{r.Line(), strings.Clone(r.Value(x.title)), strings.Clone(canonicalPage(link)),
+	filed := x.filingOf(r)
+	x.pages[comment.Post] = &tablePage{filed, strings.Clone(r.Value(x.title)), strings.Clone(canonicalPage(link)),
 		x.isClosed(r)}
 	post := api.Row{
 		Type:      "post",
@@ -297,8 +298,8 @@ func (x *table) page(r textfile.Row, comment *api.Row) (err error) {
 		Status:    approved,
 		Title:     cmp.Or(r.Value(x.title), r.Value(x.thread)),
 		Locked:    x.isClosed(r),
-		Category:  valueOrNothing(r, x.category),
-		Tags:      tagsIn(valueOrNothing(r, x.tags)),
+		Category:  filed.category,
+		Tags:      filed.tags,
 	}
 	if post.Author, err = x.people.site(r.Line(), link); err != nil {
 		return err

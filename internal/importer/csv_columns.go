@@ -59,7 +59,7 @@ func (c *columns) fields() []field {
 		{"status", &c.status, nil}, // see findStatusColumns
 		{"closed", &c.closed, []string{"closed", "is_closed", "comments_closed", "thread_closed", "locked", "is_locked",
 			"thread_locked", "read_only"}},
-		{"category", &c.category, []string{"category", "category_name"}},
+		{"category", &c.category, []string{"category", "category_name", "categories"}},
 		{"tags", &c.tags, []string{"tags", "tag"}},
 	}
 }
@@ -235,6 +235,8 @@ func (c *columns) choose(h *textfile.Header, chosen map[string]string) error {
 // mapping describes the columns, including those that decide the status.
 func (x *table) mapping(h *textfile.Header) Mapping {
 	m := Mapping{Columns: h.Names(), DateOrder: x.dates.String(), TextFormat: x.textFormat}
+	m.LikeForum = !x.forum && x.link < 0 && (x.category >= 0 || x.tags >= 0)
+
 	used := map[int]bool{}
 	add := func(field string, column int) {
 		used[column] = true

@@ -1,6 +1,8 @@
 package importer
 
 import (
+	"bytes"
+	"encoding/json"
 	"io"
 	"slices"
 )
@@ -20,6 +22,7 @@ func Formats() []Format {
 		{"wordpress", "WordPress (WXR)", WordPress, true},
 		{"remark42", "remark42 (backup)", Remark42, true},
 		{"csv", "CSV", CSV, true},
+		{"forum-csv", "CSV of a forum", ForumCSV, false},
 		{"jsonl", "JSON Lines", JSONLines, false},
 	}
 }
@@ -33,6 +36,38 @@ func FormatNamed(name string) (Format, bool) {
 	return Format{}, false
 }
 
+// DetectFormat returns the name of a text's format, judging by its start. It is "" for XML of an unknown kind.
+func DetectFormat(text io.Reader) string {
+	start, _ := io.ReadAll(io.LimitReader(text, 64<<10)) // the format's reader reports an error
+	start = bytes.TrimSpace(start)
+
+	switch isXML := bytes.HasPrefix(start, []byte("<")); {
+	case isXML && bytes.Contains(start, []byte("<disqus")):
+		return "disqus"
+	case isXML && bytes.Contains(start, []byte("<rss")):
+		return "wordpress"
+	case isXML:
+		return ""
+	case firstJSONName(start) == "version":
+		return "remark42"
+	case bytes.HasPrefix(start, []byte("{")), bytes.HasPrefix(start, []byte("[")):
+		return "jsonl"
+	}
+	return "csv"
+}
+
+// firstJSONName returns the name of the first member of the object that a text starts with, or "".
+func firstJSONName(text []byte) string {
+	d := json.NewDecoder(bytes.NewReader(text))
+	if opening, _ := d.Token(); opening != json.Delim('{') {
+		return ""
+	}
+
+	token, _ := d.Token()
+	name, _ := token.(string)
+	return name
+}
+
 // Mapping says which column or element of a file supplies which field.
 type Mapping struct {
 	Fields  []MappedField `json:"fields"`
@@ -42,6 +77,8 @@ type Mapping struct {
 	DateOrder string `json:"dateOrder,omitempty"`
 	// TextFormat is the format of CSV rows that do not name one. Empty means plain text.
 	TextFormat string `json:"textFormat,omitempty"`
+	// LikeForum says that a CSV file of comments has categories or tags but no links, so [ForumCSV] may suit it better.
+	LikeForum bool `json:"likeForum,omitempty"`
 }
 
 // MappedField is one line of a [Mapping]. Column is empty if the file has none for the field.

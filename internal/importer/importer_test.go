@@ -122,7 +122,8 @@ func TestOtherFiles(t *testing.T) {
 		want       string
 	}{
 		{"an export of the other platform", disqus, WordPress, "wrong export format: the root element is <disqus>, not <rss>"},
-		{"not XML", "id,text\n1,a\n", Disqus, "wrong export format: the file has no <disqus> element"},
+		{"not XML", "id,text\n1,a\n", Disqus, "wrong export format: the file has no <disqus> element; if it is CSV, " +
+			"JSON Lines or another system's export, choose that format"},
 		{"cut off", disqus[:len(disqus)/2], Disqus, "unexpected end of file"},
 		{"XML for CSV", disqus, CSV, "this is an XML or HTML file, not CSV"},
 		{"no text", "id,link\n1,a\n", CSV, "missing column text or comment; the columns are id, link"},
@@ -136,6 +137,21 @@ func TestOtherFiles(t *testing.T) {
 		_, rest := read(t, tc.text, tc.read)
 		if !strings.Contains(at(rest, 0), tc.want) {
 			t.Errorf("%s: %q", tc.name, rest)
+		}
+	}
+}
+
+func TestDetectFormat(t *testing.T) {
+	for text, want := range map[string]string{
+		sample(t, "disqus.xml"):            "disqus",
+		sample(t, "wordpress.xml"):         "wordpress",
+		`{"version":1,"users":[]}`:         "remark42",
+		"\n" + `{"type":"user","key":"a"}`: "jsonl",
+		"title,text\nA,<disqus>\n":         "csv",
+		"<html>":                           "",
+	} {
+		if got := DetectFormat(strings.NewReader(text)); got != want {
+			t.Errorf("%.40q is taken for %q, want %q", text, got, want)
 		}
 	}
 }

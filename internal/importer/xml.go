@@ -119,7 +119,8 @@ func (p *recordParser) decoder() *xml.Decoder {
 func (p *recordParser) finish() error {
 	switch {
 	case !p.started:
-		return fmt.Errorf("wrong export format: the file has no <%s> element", p.root)
+		return fmt.Errorf("wrong export format: the file has no <%s> element; if it is CSV, JSON Lines or "+
+			"another system's export, choose that format", p.root)
 	case len(p.outer) > 0:
 		return fmt.Errorf("line %d: unexpected end of file; the export is incomplete", p.in.line)
 	}

@@ -14,6 +14,8 @@ import (
 const (
 	// defaultMaxFaults is the default of [Options.MaxFaults].
 	defaultMaxFaults = 100_000
+	// maxNewCategories limits [Summary.NewCategories].
+	maxNewCategories = 200
 	// labelBytesPerRow sets the budget for the titles, links and names that readers remember, per allowed row.
 	labelBytesPerRow = 160
 )

@@ -7,6 +7,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"ticketing/api"
@@ -77,6 +78,8 @@ type Summary struct {
 	UnshownThreads []UnshownThread `json:"unshownThreads,omitempty"`
 	// ExamplePage is the URL of a page that shows an imported thread.
 	ExamplePage string `json:"examplePage,omitempty"`
+	// NewCategories names the categories that the import has added, or would add in a dry run.
+	NewCategories []string `json:"newCategories,omitempty"`
 	// Placeholders counts the comments that have no text, and were therefore imported as deleted.
 	Placeholders int `json:"placeholders,omitempty"`
 
@@ -303,6 +306,7 @@ func (im *Uploader) resolved() []api.Row {
 }
 
 func (im *Uploader) note(r sourced, res api.RowResult) {
+	im.noteCategory(res.NewCategory)
 	if res.Error != "" {
 		if !im.lost(r) {
 			im.markBad(r, im.fault(r.file, r.line, res.Error))
@@ -349,6 +353,17 @@ func (im *Uploader) note(r sourced, res api.RowResult) {
 	}
 	if res.Changed {
 		t.Changed++
+	}
+}
+
+// noteCategory lists a new category once. A dry run reports it again for each batch and each spelling.
+func (im *Uploader) noteCategory(name string) {
+	s := &im.summary
+	if name == "" || len(s.NewCategories) == maxNewCategories {
+		return
+	}
+	if !slices.ContainsFunc(s.NewCategories, func(listed string) bool { return strings.EqualFold(listed, name) }) {
+		s.NewCategories = append(s.NewCategories, name)
 	}
 }
 

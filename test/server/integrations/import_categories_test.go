@@ -126,3 +126,28 @@ func TestUndoneImportLeavesItsCategoriesEmpty(t *testing.T) {
 	undoImport(s, id)
 	assert.Equal(t, "topics", must(s.Operator.Categories(s.Ctx))[0].Topics, 0)
 }
+
+func TestImportNamesEveryLostTag(t *testing.T) {
+	t.Parallel()
+	s := testserver.Start(t)
+
+	faults := importIntoForum(s, s.Operator.Import, "csv", "title,tags,text\nA,\"q&a, ci/cd, 日本語、質問\",One\n")
+	assert.Contains(t, "the warning", strings.Join(faults, ""), "“q&a”", "“ci/cd”")
+	assert.Equal(t, "the topics", filedTopics(s), []string{"A:  [日本語 質問]"})
+}
+
+const forumCSV = "title,author,date,category,tags,text\n" +
+	"Hello,Ann,2024-01-01,Help,tires,Opening\nHello,Ben,2024-01-02,,,Reply\nHello,Ben,2024-01-03,News,,Other\n"
+
+func TestForumCSVHasOpeningPosts(t *testing.T) {
+	t.Parallel()
+	s := testserver.Start(t)
+
+	for range 2 {
+		assert.Equal(t, "faults", importIntoForum(s, s.Operator.Import, "forum-csv", forumCSV), nil)
+		assert.Equal(t, "the topics", filedTopics(s), []string{"Hello: Help [tires]", "Hello: News []"})
+	}
+	topic := must(s.Operator.CategoryTopics(s.Ctx, "help", client.Page{})).Items[0].Post
+	assert.Equal(t, "the opening post", topic.Body, "Opening")
+	s.Get("", "/posts/"+topic.ID.String()).Want(200, "Ann", "Ben", "2024-01-01", "2024-01-02").Lacks("2024-01-03")
+}

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"ticketing/client"
 	"ticketing/domain"
 	"ticketing/test/testutil/testserver"
 )
@@ -106,4 +107,19 @@ func TestUploadLimits(t *testing.T) {
 	tab.submit(last, nil, "do", "discard")
 	tab.open(last)
 	tab.page.Want(http.StatusNotFound)
+}
+
+func TestUploadDetectsTheFormatAndListsNewCategories(t *testing.T) {
+	t.Parallel()
+	s := testserver.Start(t)
+	must(s.Operator.CreateCategory(s.Ctx, client.CategoryChange{Name: new("News")}))
+	tab := newUploadTab(s)
+	tab.open("/admin/imports")
+	tab.await(`<option value="detect">`)
+
+	tab.submit("/admin/imports", gzipped(forumCSV, 1), "format", "detect")
+	tab.await(`<option value="csv" selected>`, "choose the format “CSV of a forum”")
+
+	tab.submit(tab.page.Path, nil, "format", "forum-csv")
+	tab.await("<dt>new posts</dt><dd>2</dd>", `New categories:</span> <bdi class="badge plain">Help</bdi> </p>`)
 }
