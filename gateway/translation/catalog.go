@@ -154,6 +154,18 @@ func (l *Language) Sayer(file string) Say {
 	}
 }
 
+// ScriptSayer is [Language.Sayer] for a script. A single word in lowercase may be code, such as the name of an event,
+// so only the script's own group can translate it.
+func (l *Language) ScriptSayer(file string) Say {
+	say := l.Sayer(file)
+	return func(english string) string {
+		if _, own := l.loaded().file[file][english]; !own && strings.Trim(english, "abcdefghijklmnopqrstuvwxyz") == "" {
+			return english
+		}
+		return say(english)
+	}
+}
+
 // Speaks reports whether the catalog has a group for a specific template or script.
 func (l *Language) Speaks(file string) bool { return len(l.loaded().file[file]) > 0 }
 

@@ -111,7 +111,7 @@ func assetBody(name string, l *translation.Language) (body []byte, err error) {
 		}
 		part = minify(f, part)
 		if l != nil && l.Speaks(f) {
-			part = []byte(translation.Script(string(part), l.Sayer(f)))
+			part = []byte(translation.Script(string(part), l.ScriptSayer(f)))
 		}
 		body = append(body, part...)
 	}

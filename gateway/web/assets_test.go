@@ -1,13 +1,40 @@
 package web
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"encoding/hex"
+	"regexp"
 	"strings"
 	"testing"
 
+	"ticketing/gateway/translation"
 	"ticketing/gateway/web/static"
 )
+
+// The German catalog has words such as "post", "open" and "reject" for pages. Scripts use them as code.
+func TestTranslatedScriptsKeepTheirIdentifiers(t *testing.T) {
+	languages, err := translation.Languages()
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	identifier := regexp.MustCompile(`"[a-z]+"`)
+	for _, script := range []string{"app.js", "composer.js", "drafts.js", "draft_notes.js", "forum.js"} {
+		english, _ := assetBody(script, nil)
+		for _, l := range languages {
+			translated, err := assetBody(script, l)
+			if err != nil {
+				t.Fatal(err)
+			}
+			for _, word := range identifier.FindAll(english, -1) {
+				if !bytes.Contains(translated, word) && string(word) != `"yesterday"` { // which is a text
+					t.Errorf("%s in %s has lost %s", script, l.Code(), word)
+				}
+			}
+		}
+	}
+}
 
 // What others wrote is what the record says, and everything on record is there.
 func TestVendoredFiles(t *testing.T) {
