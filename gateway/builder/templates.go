@@ -134,25 +134,30 @@ var adviceTemplates = []template{
 // pricePatterns accept too much rather than too little, because a price that they miss gets a topic rejected.
 var pricePatterns = []string{
 	`(?#$40, 40€)\p{Sc}\W?\d|\d[kK]?\W{0,3}\p{Sc}|\d[.,][-–]`,
-	`(?#40 EUR)(?i)\dk?\W{0,3}(eur|usd|gbp|chf|cad|aud|kr|dollar|pound|buck|quid|cent|each|firm|obo|ono|vb)`,
-	`(?#Price: 40)(?i)\b(eur|euros?|usd|gbp|chf|cad|aud|kr|rs|price|asking|preis)(\W+(is|ist))?\W{0,3}\d`,
+	`(?#40 PLN, 500 Kč)\dk?\W{0,3}([A-Z]{3}\b|zł|Kč|円|元|원|руб|грн)`,
+	`(?#40 euros)(?i)\dk?\W{0,3}(eur|euros?|usd|gbp|chf|cad|aud|kr|fr|p|dollars?|pounds?|bucks?|quid|cents?|sats|` +
+		`each|firm|shipped|obo|o\.?n\.?o|vh?b)\b`,
+	`(?#EUR 40, for 40)(?i)\b(eur|euros?|usd|gbp|chf|cad|aud|kr|rs|vh?b|for|want)\W{0,3}\d`,
+	`(?#Price: 40)(?i)\b(price[ds]?|asking|preis|prix|precio|preço)\D+\d`,
 }
 
 // needsNoPrice matches gifts, swaps, requests, open offers and items that are gone.
 var needsNoPrice = conditions.Node{
 	Field: conditions.FieldContent,
 	Op:    conditions.OpContainsWord,
-	Value: []string{"free", "giveaway", "giving away", "OBO", "best offer", "swap", "wanted", "WTB", "WTT", "sold",
-		"gratis", "kostenlos", "verschenke*", "suche"},
-	Except: []string{"feel free", "smoke free", "smoke-free", "pet free", "pet-free", "free shipping"},
+	Value: []string{"free", "giveaway", "giving away", "OBO", "best offer", "an offer", "swap", "trade", "ISO",
+		"wanted", "WTB", "WTT", "sold", "gratis", "kostenlos", "verschenke*", "suche"},
+	Except: []string{"feel free", "smoke free", "smoke-free", "pet free", "pet-free", "free shipping",
+		"free delivery", "hands-free", "rust free", "sold as"},
 }
 
 // vagueTitlePatterns match one short word, and any number of words that name no subject. They do not count characters,
 // because a few are enough in Chinese or Japanese.
 var vagueTitlePatterns = []string{
-	`(?#one short word)^[[:punct:] ]*[A-Za-zÀ-ÿ]{0,12}[[:punct:] ]*$`,
+	`(?#one short word)^[[:punct:] ]*([A-Za-zÀ-ÿ]{1,12}|[[:punct:]])[[:punct:] ]*$`,
 	`(?#only these words)(?i)^(\b(help|please|pls|urgent|questions?|problems?|issue|error|bug|hi|hello|everyone|quick|` +
-		`newbie|needed|need|have|i|me|a|it|not|does|doesn.?t|work|working|hilfe|frage|bitte|dringend)` +
+		`newbie|needed|need|have|i|me|a|it|not|does|doesn.?t|work|working|advice|any|ideas?|can|some|someone|anyone|` +
+		`hilfe|frage|bitte|dringend|ayuda|por|favor|aide|ajuda)` +
 		`\b[[:punct:] ]*)+$`,
 }
 

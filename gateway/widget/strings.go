@@ -122,7 +122,7 @@ var english = map[string]string{
 
 	"rejectNote":  "If you send this as it is, it will be rejected. You can then appeal.",
 	"holdNote":    "If you send this as it is, a moderator will check it before it is published.",
-	"publishNote": "You can still publish this as it is.",
+	"publishNote": "You can still send this as it is.",
 	"sendAnyway":  "Send anyway",
 
 	"addImages":     "Add images",

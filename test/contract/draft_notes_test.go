@@ -129,7 +129,7 @@ func sendsRepliesAndEdits(b *tab, post, comment string) {
 	b.shows(".thread .reason", "This was rejected.")
 
 	reply("Thanks!")
-	b.shows(form+".draft-notes", "You can still publish this")
+	b.shows(form+".draft-notes", "You can still send this")
 	b.click(form + ".buttons button")
 	b.shows(".thread .text", "Thanks!")
 

@@ -18,7 +18,7 @@
   function outcomeOf(notes) {
     if (has(notes, "reject")) return "If you send this as it is, it will be rejected. You can then appeal.";
     if (has(notes, "hold")) return "If you send this as it is, a moderator will check it before it is published.";
-    return "You can still publish this as it is.";
+    return "You can still send this as it is.";
   }
 
   /** The notes of one form. */

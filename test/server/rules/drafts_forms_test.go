@@ -68,7 +68,7 @@ func TestCommentsAndEditsWithoutScriptsReturnWithTheirNotes(t *testing.T) {
 
 	sendForm(s, ada, page, topic+"/comments", "text", "A swap?").
 		Want(200, "A swap?", "We check swaps.", "a moderator will check it")
-	sendForm(s, ada, page, topic+"/comments", "text", "Thanks!").Want(200, "A like says it too.", "can still publish")
+	sendForm(s, ada, page, topic+"/comments", "text", "Thanks!").Want(200, "A like says it too.", "can still send")
 	link := must(url.Parse(sendForm(s, ada, page, topic+"/comments", "text", "It is red.").WantRedirect().Location()))
 
 	for edit, field := range map[string]string{
