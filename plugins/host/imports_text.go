@@ -6,6 +6,7 @@ import (
 
 	"github.com/tetratelabs/wazero/api"
 
+	"ticketing/internal/text/unicode15"
 	"ticketing/internal/text/words"
 	"ticketing/plugins/abi"
 )
@@ -99,7 +100,7 @@ func importNorm(c *call, memory api.Memory, stack []uint64) {
 	var value []byte
 	switch form {
 	case abi.NormLower:
-		value = []byte(strings.ToLower(f.Text))
+		value = []byte(strings.Map(unicode15.ToLower, f.Text))
 	case abi.NormFolded:
 		value = c.view.foldedText(f)
 	case abi.NormSkeleton:

@@ -6,7 +6,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"golang.org/x/text/unicode/norm"
+	"ticketing/internal/text/unicode15"
 )
 
 // A kind is a set of properties of a character.
@@ -111,7 +111,7 @@ var table = sync.OnceValue(func() *charTable {
 	t.setAlphabet('🇦', indicator)
 	t.set('\u2800', entry{styled, ' '}) // the blank Braille pattern
 	for r := '𝚨'; r <= '𝟋'; r++ {
-		base, _ := utf8.DecodeRuneInString(norm.NFKD.String(string(r)))
+		base, _ := utf8.DecodeRuneInString(unicode15.NFKD.String(string(r)))
 		t.set(r, t.lookup(base)) // mathematical Greek
 	}
 	return t
@@ -119,7 +119,7 @@ var table = sync.OnceValue(func() *charTable {
 
 // describe derives an entry from the Unicode Character Database.
 func describe(r rune) entry {
-	decomposed := norm.NFKD.String(string(r))
+	decomposed := unicode15.NFKD.String(string(r))
 	base := decomposed[0]
 	variant := r >= utf8.RuneSelf && len(decomposed) == 1
 	second, _ := utf8.DecodeRuneInString(decomposed[1:])
@@ -128,17 +128,17 @@ func describe(r rune) entry {
 		return entry{latin, base}
 	case r == 'ª' || r == 'º':
 		return entry{}
-	case unicode.In(r, unicode.Cf, unicode.Other_Default_Ignorable_Code_Point, unicode.Variation_Selector):
+	case unicode15.In(r, unicode.Cf, unicode.Other_Default_Ignorable_Code_Point, unicode.Variation_Selector):
 		return entry{kind: invisible}
 	case isGenericMark(r):
 		return entry{kind: mark}
-	case variant && (isASCIILetter(rune(base)) || unicode.IsDigit(r)):
+	case variant && (isASCIILetter(rune(base)) || unicode15.IsDigit(r)):
 		return entry{compatible, base}
-	case variant && unicode.IsNumber(r):
+	case variant && unicode15.IsNumber(r):
 		return entry{numeral, base}
 	case variant && base == ' ':
 		return entry{styled, base}
-	case !unicode.In(r, unicode.L, unicode.M):
+	case !unicode15.In(r, unicode.L, unicode.M):
 		return entry{}
 	case isASCIILetter(rune(base)) && isGenericMark(second):
 		return entry{latin | accented, base}
@@ -148,13 +148,13 @@ func describe(r rune) entry {
 
 func alphabetOf(r rune) kind {
 	switch {
-	case unicode.Is(unicode.Latin, r):
+	case unicode15.Is(unicode.Latin, r):
 		return latin
-	case unicode.Is(unicode.Greek, r):
+	case unicode15.Is(unicode.Greek, r):
 		return greek
-	case unicode.Is(unicode.Cyrillic, r):
+	case unicode15.Is(unicode.Cyrillic, r):
 		return cyrillic
-	case unicode.In(r, unicode.Armenian, unicode.Cherokee, unicode.Lisu):
+	case unicode15.In(r, unicode.Armenian, unicode.Cherokee, unicode.Lisu):
 		return rareAlphabet
 	}
 	return otherLetter

@@ -1,8 +1,9 @@
 package words
 
 import (
-	"unicode"
 	"unicode/utf8"
+
+	"ticketing/internal/text/unicode15"
 )
 
 // An apostrophe separates units, so that "été" finds "l'été". Many people leave it out, so search also indexes and
@@ -48,7 +49,7 @@ func continuesWord(text []byte) bool {
 		return false
 	}
 	r, _ := utf8.DecodeRune(text[1:])
-	return unicode.IsLetter(r) && isSpacedLetter(r)
+	return unicode15.IsLetter(r) && isSpacedLetter(r)
 }
 
 func isSpacedLetter(r rune) bool { return IsLetter(r) && writingOf(r) == spaced }

@@ -3,6 +3,8 @@ package words
 import (
 	"unicode"
 	"unicode/utf8"
+
+	"ticketing/internal/text/unicode15"
 )
 
 // Boundaries finds the word boundaries in an unfolded text, for \b in regular expressions. Words consist of letters,
@@ -20,10 +22,10 @@ func (b *Boundaries) Before(r rune) bool {
 	switch {
 	case r < utf8.RuneSelf:
 		*b = Boundaries{inWord: r == '_' || IsLetter(r)}
-	case unicode.IsLetter(r) && r != 'ℹ' && r != 'ª' && r != 'º' && (r < 0x115f || !isIgnorable(r)),
-		unicode.IsDigit(r), unicode.Is(unicode.Pc, r):
+	case unicode15.IsLetter(r) && r != 'ℹ' && r != 'ª' && r != 'º' && (r < 0x115f || !isIgnorable(r)),
+		unicode15.IsDigit(r), unicode15.Is(unicode.Pc, r):
 		*b = Boundaries{true, writingOf(r)}
-	case unicode.IsMark(r) && !isIgnorable(r):
+	case unicode15.IsMark(r) && !isIgnorable(r):
 		return false
 	default:
 		*b = Boundaries{}

@@ -5,8 +5,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"golang.org/x/text/cases"
-	"golang.org/x/text/unicode/norm"
+	"ticketing/internal/text/unicode15"
 )
 
 // A Version identifies an algorithm for folding text and matching words. A version's behavior never changes.
@@ -194,7 +193,7 @@ func foldCluster(s string) []byte {
 		}
 		return r
 	}, []byte(s))
-	b = cases.Fold().Bytes(norm.NFKC.Bytes(b))
+	b = unicode15.Fold(unicode15.NFKC.Bytes(b))
 	before := rune(0)
 	b = bytes.Map(func(r rune) rune {
 		dotted := r == '\u0307' && before == 'i' // the dot that folding leaves of a Turkish İ
@@ -209,7 +208,7 @@ func foldCluster(s string) []byte {
 			return -1
 		}
 		return r
-	}, norm.NFKC.Bytes(b))
+	}, unicode15.NFKC.Bytes(b))
 }
 
 // attaches reports whether the character r, with which s begins, belongs to the cluster of the one before it.
@@ -217,24 +216,24 @@ func attaches(s string, r rune) bool {
 	if r < 0x300 || (r >= 0x1f300 && r <= 0x1faff) { // spares Latin letters and emoji the lookups
 		return r == 0xad
 	}
-	return (isIgnorable(r) || !norm.NFKC.PropertiesString(s).BoundaryBefore())
+	return (isIgnorable(r) || !unicode15.NFKC.PropertiesString(s).BoundaryBefore())
 }
 
 // isIgnorable reports whether a character has no visible form of its own: zero-width spaces and joiners, soft hyphens,
 // direction marks, variation selectors, fillers, and the Arabic tatweel.
 func isIgnorable(r rune) bool {
-	return r >= 0xad && (unicode.Is(unicode.Cf, r) || r == 'ـ' ||
-		unicode.In(r, unicode.Other_Default_Ignorable_Code_Point, unicode.Variation_Selector))
+	return r >= 0xad && (unicode15.Is(unicode.Cf, r) || r == 'ـ' ||
+		unicode15.In(r, unicode.Other_Default_Ignorable_Code_Point, unicode.Variation_Selector))
 }
 
 // isOptionalMark reports whether a mark can be dropped without changing the word: strike-through and enclosing marks,
 // and the vowel points of Hebrew, Arabic and Syriac, which are identified by their combining classes.
 func isOptionalMark(r rune) bool {
-	if r < 0x300 || !unicode.Is(unicode.M, r) {
+	if r < 0x300 || !unicode15.Is(unicode.M, r) {
 		return false
 	}
-	class := norm.NFKC.PropertiesString(string(r)).CCC()
-	return class == 1 || (class >= 10 && class <= 36) || unicode.Is(unicode.Me, r)
+	class := unicode15.NFKC.PropertiesString(string(r)).CCC()
+	return class == 1 || (class >= 10 && class <= 36) || unicode15.Is(unicode.Me, r)
 }
 
 // keyboardForm maps the typographic characters that phones and word processors substitute back to their keyboard forms.

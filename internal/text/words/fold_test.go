@@ -6,9 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"golang.org/x/text/unicode/norm"
-
 	"ticketing/domain"
+	"ticketing/internal/text/unicode15"
 )
 
 // odd are characters that normalization treats in ways of their own: marks, parts of syllables, what becomes
@@ -30,7 +29,7 @@ func TestSegmentsFoldAsTheWhole(t *testing.T) {
 		}
 		s := string(text)
 		long := s + strings.Repeat(string(odd[r.IntN(len(odd))]), r.IntN(100)/99*70)
-		if got, want := f.Append(nil, long), appendLetters(nil, norm.NFKC.String(long)); !slices.Equal(got, want) {
+		if got, want := f.Append(nil, long), appendLetters(nil, unicode15.NFKC.String(long)); !slices.Equal(got, want) {
 			t.Fatalf("%+q folds to %+q, not %+q", long, got, want)
 		}
 		visible := strings.Map(func(r rune) rune {

@@ -1,16 +1,19 @@
 package words
 
 import (
+	"iter"
 	"unicode"
 	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
+
+	"ticketing/internal/text/unicode15"
 )
 
 // invisible reports whether the oldest version drops a character: format characters (zero-width spaces, byte order
 // marks, soft hyphens, direction marks) and variation selectors.
 func invisible(r rune) bool {
-	return r >= 0x80 && (unicode.Is(unicode.Cf, r) || (r >= 0xfe00 && r <= 0xfe0f))
+	return r >= 0x80 && (unicode15.Is(unicode.Cf, r) || (r >= 0xfe00 && r <= 0xfe0f))
 }
 
 // An oldestFolder implements the oldest version of folding: NFKC, lowercasing letter by letter, and removal of
@@ -24,13 +27,13 @@ type oldestFolder struct {
 // and take a hundred times as long as others.
 func (f *oldestFolder) append(b []byte, s string) []byte {
 	for {
-		n := norm.NFKC.QuickSpanString(s)
+		n := norm.NFKC.QuickSpanString(s) // a text that is normal today was normal in Unicode 15
 		b = appendLetters(b, s[:n])
 		s = s[n:]
 		if s == "" {
 			return b
 		}
-		n = segment(norm.NFKC, s)
+		n = segment(unicode15.NFKC, s)
 		b = f.appendSegment(b, s[:n])
 		s = s[n:]
 	}
@@ -54,14 +57,33 @@ func (f *oldestFolder) appendSegment(b []byte, s string) []byte {
 }
 
 func (f *oldestFolder) appendSlowly(b []byte, s string) []byte {
-	for f.it.InitString(norm.NFKC, s); !f.it.Done(); {
-		b = appendLetters(b, f.it.Next())
+	for _, normal := range f.segments(s) {
+		b = appendLetters(b, normal)
 	}
 	return b
 }
 
+// segments yields the segments of s in NFKC, with their offsets in s. Each is valid until the next.
+func (f *oldestFolder) segments(s string) iter.Seq2[int, []byte] {
+	return func(yield func(int, []byte) bool) {
+		start := 0
+		for run, later := range unicode15.Runs(s) {
+			if later && !yield(start, []byte(run)) {
+				return
+			}
+			for f.it.InitString(norm.NFKC, run); !later && !f.it.Done(); {
+				from := start + f.it.Pos()
+				if !yield(from, f.it.Next()) {
+					return
+				}
+			}
+			start += len(run)
+		}
+	}
+}
+
 // segment returns the length in bytes of the first normalization segment of s.
-func segment(form norm.Form, s string) int {
+func segment(form unicode15.Form, s string) int {
 	n := max(1, form.PropertiesString(s).Size())
 	for n < len(s) {
 		next := form.PropertiesString(s[n:])
@@ -75,10 +97,9 @@ func segment(form norm.Form, s string) int {
 
 func (f *oldestFolder) origins(at []int32, s string) []int32 {
 	var scratch [64]byte
-	for f.it.InitString(norm.NFKC, s); !f.it.Done(); {
-		from := int32(f.it.Pos())
-		for range appendLetters(scratch[:0], f.it.Next()) {
-			at = append(at, from)
+	for from, normal := range f.segments(s) {
+		for range appendLetters(scratch[:0], normal) {
+			at = append(at, int32(from))
 		}
 	}
 	return append(at, int32(len(s)))
@@ -97,7 +118,7 @@ func appendLetters[T string | []byte](b []byte, segment T) []byte {
 		r, n := utf8.DecodeRuneInString(string(segment[:min(len(segment), utf8.UTFMax)]))
 		segment = segment[n:]
 		if !invisible(r) {
-			b = utf8.AppendRune(b, unicode.ToLower(r))
+			b = utf8.AppendRune(b, unicode15.ToLower(r))
 		}
 	}
 	return b

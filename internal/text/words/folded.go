@@ -3,6 +3,8 @@ package words
 import (
 	"slices"
 	"strings"
+
+	"ticketing/internal/text/unicode15"
 )
 
 // Folded is a text in the form that lists are matched against. Its memory is reused for the next text.
@@ -53,4 +55,4 @@ func (s Set) Has(x *Folded) bool {
 }
 
 // inCapitals reports whether an entry has no lowercase letters. Capitals do not show ß or Greek accents.
-func inCapitals(entry string) bool { return entry == strings.ToUpper(entry) }
+func inCapitals(entry string) bool { return entry == strings.Map(unicode15.ToUpper, entry) }

@@ -25,8 +25,8 @@ func everyCharacter() iter.Seq[string] {
 }
 
 // Stored decisions and search indexes depend on every detail of their version, including the Unicode tables of Go and
-// golang.org/x/text. If an update of either changes a digest, keep the old tables for the existing versions and add a
-// new version. The digests of Oldest and V2 were computed with the code of release 916abab.
+// golang.org/x/text. If an update of either changes a digest, add the exception to package unicode15. The
+// digests of Oldest and V2 were computed with the code of release 916abab.
 func TestVersionsNeverChange(t *testing.T) {
 	for v, want := range map[Version]string{
 		Oldest: "7c0db60b9ec34a28a5e9c334",

@@ -3,8 +3,9 @@ package words
 import (
 	"strings"
 	"sync/atomic"
-	"unicode"
 	"unicode/utf8"
+
+	"ticketing/internal/text/unicode15"
 )
 
 // lookAlikes caches lookAlike for the first two planes of Unicode. Zero means that a character was not looked up yet.
@@ -32,21 +33,21 @@ func FoldLookAlikes(s string) string {
 
 // lookAlike prefers an ASCII prototype of either case, so that both cases of a letter still fold to the same result.
 func lookAlike(r rune) rune {
-	if !unicode.IsLetter(r) {
+	if !unicode15.IsLetter(r) {
 		return r
 	}
-	for _, form := range [...]rune{r, unicode.ToLower(r), unicode.ToUpper(r)} {
+	for _, form := range [...]rune{r, unicode15.ToLower(r), unicode15.ToUpper(r)} {
 		if p := prototype(form); p < utf8.RuneSelf {
 			return p
 		}
 	}
-	return prototype(unicode.ToLower(r))
+	return prototype(unicode15.ToLower(r))
 }
 
 // prototype returns the one letter that r looks like, or r.
 func prototype(r rune) rune {
 	skeleton := strings.ReplaceAll(Skeleton(string(r)), "rn", "m") // UTS #39 spells m as rn
-	if p, n := utf8.DecodeRuneInString(skeleton); n == len(skeleton) && unicode.IsLetter(p) {
+	if p, n := utf8.DecodeRuneInString(skeleton); n == len(skeleton) && unicode15.IsLetter(p) {
 		return p
 	}
 	return r

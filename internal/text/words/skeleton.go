@@ -5,7 +5,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"golang.org/x/text/unicode/norm"
+	"ticketing/internal/text/unicode15"
 )
 
 // maxSkeletons is the size of the cache of character skeletons.
@@ -55,7 +55,7 @@ func (k *Skeletons) Append(b []byte, s string) []byte {
 			s = s[1:]
 			continue
 		}
-		n := segment(norm.NFD, s)
+		n := segment(unicode15.NFD, s)
 		start := len(b)
 		b = k.appendSegment(b, s[:n])
 		if b[start] == 'l' && !k.Version.before(V3) && endsSentence(s, n) {
@@ -63,17 +63,14 @@ func (k *Skeletons) Append(b []byte, s string) []byte {
 		}
 		s = s[n:]
 	}
-	if norm.NFD.IsNormal(b[from:]) {
-		return b
-	}
-	return append(b[:from], norm.NFD.Bytes(b[from:])...)
+	return append(b[:from], unicode15.NFD.Bytes(b[from:])...)
 }
 
 // endsSentence reports whether the first n bytes of s are punctuation at the end of a word. The full stops of Hindi and
 // Burmese look like an l, which would turn every link at the end of a sentence into a look-alike of another.
 func endsSentence(s string, n int) bool {
 	next := firstRune(s, n)
-	return unicode.Is(unicode.Terminal_Punctuation, firstRune(s, 0)) &&
+	return unicode15.Is(unicode.Terminal_Punctuation, firstRune(s, 0)) &&
 		(next >= utf8.RuneSelf || (!IsLetter(next) && next != '.' && next != '-'))
 }
 

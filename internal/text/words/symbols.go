@@ -1,8 +1,9 @@
 package words
 
 import (
-	"unicode"
 	"unicode/utf8"
+
+	"ticketing/internal/text/unicode15"
 )
 
 // isPictograph reports whether a character is an emoji or a similar symbol. Code points that are reserved for emoji
@@ -11,7 +12,7 @@ func isPictograph(r rune) bool {
 	if r >= 0x1f000 && r <= 0x1faff {
 		return r < 0x1f3fb || r > 0x1f3ff
 	}
-	return r >= '←' && r != utf8.RuneError && unicode.IsSymbol(r)
+	return r >= '←' && r != utf8.RuneError && unicode15.IsSymbol(r)
 }
 
 // pictograph returns the length of the symbol or flag that starts with the character r, of n bytes.
@@ -39,7 +40,7 @@ func (u *Units) suffix(at int) int {
 		return 0
 	case u.rest[at] == '+' && next == '+':
 		return 2
-	case u.rest[at] == '#' && at == 1 && unicode.IsDigit(next): // a version, as in C#7
+	case u.rest[at] == '#' && at == 1 && unicode15.IsDigit(next): // a version, as in C#7
 		return 1
 	case sameWord(before, next):
 		return 0

@@ -5,7 +5,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"golang.org/x/text/unicode/norm"
+	"ticketing/internal/text/unicode15"
 )
 
 // A trait records what folding removed from a character, where that decides whether a listed word matches. The
@@ -72,20 +72,20 @@ func styleOf(r rune) trait {
 		return styleSymbol
 	case unstyled(r) != r:
 		return styleEnclosed
-	case r < 'ª' || unicode.In(r, unicode.Lu, unicode.Ll, unicode.Nd):
+	case r < 'ª' || unicode15.In(r, unicode.Lu, unicode.Ll, unicode.Nd):
 		return 0
 	}
-	plain := norm.NFKC.String(string(r))
+	plain := unicode15.NFKC.String(string(r))
 	switch {
 	case plain == string(r) || !strings.ContainsFunc(plain, IsLetter):
 		return 0
-	case unicode.IsNumber(r):
+	case unicode15.IsNumber(r):
 		return styleNumber
-	case unicode.IsSymbol(r) && utf8.RuneCountInString(plain) == 1:
+	case unicode15.IsSymbol(r) && utf8.RuneCountInString(plain) == 1:
 		return styleEnclosed
-	case unicode.IsSymbol(r):
+	case unicode15.IsSymbol(r):
 		return styleSymbol
-	case r == 'ª', r == 'º', unicode.Is(unicode.Lm, r) && writingOf(firstRune(plain, 0)) == spaced:
+	case r == 'ª', r == 'º', unicode15.Is(unicode.Lm, r) && writingOf(firstRune(plain, 0)) == spaced:
 		return styleRaised
 	}
 	return 0
@@ -93,16 +93,16 @@ func styleOf(r rune) trait {
 
 // distinctionsOf returns the traits of a cluster, other than its style.
 func distinctionsOf(cluster string) trait {
-	s := norm.NFKD.String(cluster)
+	s := unicode15.NFKD.String(cluster)
 	switch first := firstRune(s, 0); {
 	case first == 'ı' && !strings.ContainsFunc(s, isAccentAbove): // an accent hides the dot of an i, too
 		return dotless
 	case strings.Contains(s, "I") && !strings.ContainsRune(s, dotAbove):
 		return capitalI
 	case first == 'ß', first == 'ẞ',
-		unicode.Is(unicode.Greek, first) && strings.ContainsAny(s, string([]rune{acute, grave, perispomeni})):
+		unicode15.Is(unicode.Greek, first) && strings.ContainsAny(s, string([]rune{acute, grave, perispomeni})):
 		return marked
-	case unicode.IsDigit(first) && unicode.Is(unicode.Arabic, first):
+	case unicode15.IsDigit(first) && unicode15.Is(unicode.Arabic, first):
 		return arabicDigit
 	}
 	return 0
@@ -133,7 +133,7 @@ func entryTraits(v Version, spelled string, entry *Folded, anyMark bool) (out tr
 		}
 		t := entry.traits.at(i) & compared
 		if (r == 's' && (anyMark || followsDiphthong(entry.Text, i))) ||
-			((anyMark || !accented) && unicode.Is(unicode.Greek, r)) {
+			((anyMark || !accented) && unicode15.Is(unicode.Greek, r)) {
 			t |= marked
 		}
 		n += utf8.RuneLen(r)

@@ -4,10 +4,9 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"unicode"
 	"unicode/utf8"
 
-	"golang.org/x/text/unicode/norm"
+	"ticketing/internal/text/unicode15"
 )
 
 // Units splits a text into the tokens that a search compares: words, without accents and in the singular, and single
@@ -94,7 +93,7 @@ func (u *Units) word(r rune, n, skipped int) []byte {
 	u.unit = appendBase(u.unit[:0], r)
 	for n < len(u.rest) {
 		next, size := utf8.DecodeRune(u.rest[n:])
-		if (split && !unicode.IsMark(next)) || !sameWord(r, next) || (u.symbols && u.isSymbol(n-1) != u.isSymbol(n)) {
+		if (split && !unicode15.IsMark(next)) || !sameWord(r, next) || (u.symbols && u.isSymbol(n-1) != u.isSymbol(n)) {
 			break
 		}
 		r = next
@@ -145,7 +144,7 @@ var bases = sync.OnceValue(func() *[0x2000]uint16 {
 	t := new([0x2000]uint16)
 	for r := range rune(len(t)) {
 		t[r] = uint16(r)
-		base, _ := utf8.DecodeRuneInString(norm.NFD.String(string(r)))
+		base, _ := utf8.DecodeRuneInString(unicode15.NFD.String(string(r)))
 		if r >= 0x300 && r < 0x370 {
 			t[r] = 0
 		} else if base < 0x400 {

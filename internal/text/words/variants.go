@@ -6,7 +6,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"golang.org/x/text/unicode/norm"
+	"ticketing/internal/text/unicode15"
 )
 
 // Combining marks that writers omit or exchange.
@@ -27,13 +27,13 @@ const (
 // writers of a language use interchangeably.
 func foldVariants(folded []byte) []byte {
 	var base rune
-	return norm.NFC.Bytes(bytes.Map(func(r rune) rune {
-		if unicode.IsMark(r) && !norm.NFD.PropertiesString(string(r)).BoundaryBefore() {
+	return unicode15.NFC.Bytes(bytes.Map(func(r rune) rune {
+		if unicode15.IsMark(r) && !unicode15.NFD.PropertiesString(string(r)).BoundaryBefore() {
 			return variantMark(base, r)
 		}
 		base = variantLetter(r)
 		return base
-	}, norm.NFD.Bytes(folded)))
+	}, unicode15.NFD.Bytes(folded)))
 }
 
 // variantLetter returns the character that represents r and its variants.
@@ -48,9 +48,9 @@ func variantLetter(r rune) rune {
 	case '\u0629', '\u06be', '\u06c1', '\u06c3', '\u06d5': // teh marbuta, and the forms of heh in Urdu and Kurdish
 		return '\u0647'
 	}
-	if r >= utf8.RuneSelf && unicode.IsDigit(r) {
+	if r >= utf8.RuneSelf && unicode15.IsDigit(r) {
 		first := r // Unicode encodes digits in runs from 0 to 9
-		for unicode.IsDigit(first - 1) {
+		for unicode15.IsDigit(first - 1) {
 			first--
 		}
 		return '0' + (r-first)%10
@@ -66,7 +66,7 @@ func variantMark(base, mark rune) rune {
 	case mark == diaeresis && base == 'е', // Russian ё
 		mark == acute && strings.ContainsRune("аеиоуыэюя", base), // stress
 		mark >= madda && mark <= hamzaBelow,
-		mark < 0x370 && unicode.Is(unicode.Greek, base):
+		mark < 0x370 && unicode15.Is(unicode.Greek, base):
 		return -1
 	}
 	return mark

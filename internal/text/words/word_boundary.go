@@ -4,6 +4,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"ticketing/internal/text/unicode15"
 )
 
 // IsLetter reports whether a character belongs to a word: letters, digits, and marks on them.
@@ -11,7 +13,7 @@ func IsLetter(r rune) bool {
 	if r < utf8.RuneSelf {
 		return (r >= 'a' && r <= 'z') || (r >= '0' && r <= '9') || (r >= 'A' && r <= 'Z')
 	}
-	return unicode.IsLetter(r) || unicode.IsDigit(r) || unicode.IsMark(r)
+	return unicode15.IsLetter(r) || unicode15.IsDigit(r) || unicode15.IsMark(r)
 }
 
 // A writing says how a script separates words.
@@ -33,11 +35,11 @@ func writingOf(r rune) writing {
 	switch {
 	case r < 0xe00:
 		return spaced
-	case unicode.Is(unicode.Katakana, r), r == 'ー':
+	case unicode15.Is(unicode.Katakana, r), r == 'ー':
 		return katakana
-	case unicode.Is(unicode.Hangul, r):
+	case unicode15.Is(unicode.Hangul, r):
 		return hangul
-	case unicode.In(r, withoutSpaces...):
+	case unicode15.In(r, withoutSpaces...):
 		return unspaced
 	}
 	return spaced
@@ -48,7 +50,7 @@ func sameWord(a, b rune) bool {
 	if !IsLetter(a) || !IsLetter(b) {
 		return false
 	}
-	if b >= 0x300 && unicode.IsMark(b) {
+	if b >= 0x300 && unicode15.IsMark(b) {
 		return true
 	}
 	wa := writingOf(a)

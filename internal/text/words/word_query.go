@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"ticketing/internal/text/unicode15"
 )
 
 // A WordQuery is a [Query] that selects content for moderation. It splits and compares text in the same way, but a word
@@ -23,7 +25,7 @@ func SplitQuery(text string) []string {
 	for part := range queryParts(text) {
 		term := strings.TrimFunc(part, func(r rune) bool {
 			return unicode.IsSpace(r) || (isIgnorable(r) && !isTag(r)) ||
-				(unicode.IsPunct(r) && !strings.ContainsRune("*#@%", r))
+				(unicode15.IsPunct(r) && !strings.ContainsRune("*#@%", r))
 		})
 		if strings.Trim(term, "*") != "" {
 			terms = append(terms, term)
