@@ -49,16 +49,16 @@ func TestStoryOwnerHearsInTheChatThatEmailIsDown(t *testing.T) {
 
 	b := s.SignedInBrowser(testserver.OperatorEmail, testserver.OperatorPassword)
 	overview := b.Get("/admin").Want(200, "No email has been sent yet.", "The last backup was verified.",
-		"1 of 7", "Send a test email to check that it works.")
+		"1 of 8", "Send a test email to check that it works.")
 	b.Submit(overview, "/admin", url.Values{}).Want(200, "The mail server accepted the test email.")
 	if got := s.SMTP.Next(); got.To != testserver.OperatorEmail || got.Header.Get("Subject") != "Test email" {
 		t.Fatalf("%+v", got)
 	}
-	b.Get("/admin").Want(200, "The mail server accepted the last email.", "2 of 7")
+	b.Get("/admin").Want(200, "The mail server accepted the last email.", "2 of 8")
 
 	s.SMTP.Stop()
 	b.Submit(overview, "/admin", url.Values{}).Want(200, "The test email was not sent",
-		"connection refused", "Needs attention", "The server cannot send email.", "1 of 7")
+		"connection refused", "Needs attention", "The server cannot send email.", "1 of 8")
 	b.Get("/site").Want(200, "The server cannot send email.")
 
 	metrics := httptest.NewRecorder()
