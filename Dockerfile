@@ -3,7 +3,7 @@
 #
 # The image has no shell, so it has no HEALTHCHECK. Probe it from outside, over HTTPS on port 8443: GET /readyz returns
 # 200 when the node can serve requests and 503 otherwise, and GET /healthz is the liveness check.
-FROM golang:1.26 AS build
+FROM golang:1.27 AS build
 WORKDIR /src
 COPY go.mod go.sum ./
 COPY internal/gofun/go.mod internal/gofun/

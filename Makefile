@@ -55,7 +55,7 @@ run: build
 cluster: build
 	@./examples/cluster/run.sh
 
-## model-server: start the example of a custom model endpoint on http://127.0.0.1:8090; needs Python 3
+## model-server: start the example of a custom model endpoint on http://127.0.0.1:8090; needs Python 3.15
 .PHONY: model-server
 model-server:
 	@python3 examples/model-server/server.py

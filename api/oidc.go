@@ -19,8 +19,8 @@ type OIDCSettingsChange struct {
 
 // OIDCProvider is an identity provider. Its client secret is never returned.
 type OIDCProvider struct {
-	domain.OIDCProvider `json:",inline"`
-	RedirectURI         string `json:"redirectUri"` // to register with the provider
+	domain.OIDCProvider
+	RedirectURI string `json:"redirectUri"` // to register with the provider
 	// FromConfig marks a provider from the config file, which the API cannot change.
 	FromConfig bool `json:"fromConfig"`
 	HasSecret  bool `json:"hasSecret"`
@@ -30,7 +30,7 @@ type OIDCProvider struct {
 
 // NewOIDCProvider creates or replaces an identity provider.
 type NewOIDCProvider struct {
-	domain.OIDCProvider `json:",inline"`
+	domain.OIDCProvider
 	// ClientSecret is nil to keep the stored secret, and empty for a public client.
 	ClientSecret *string `json:"clientSecret,omitzero"`
 }

@@ -1,7 +1,7 @@
 // What the test of generated clients generates with, and what they import.
 module generated
 
-go 1.26.0
+go 1.27.0
 
 tool github.com/oapi-codegen/oapi-codegen/v2/cmd/oapi-codegen
 

@@ -19,7 +19,7 @@ jobs:
     timeout-minutes: 180
     # The tests need root on Debian 12, and create their own mounts and network namespaces.
     container:
-      image: rust:1.95-bookworm
+      image: rust:1.100-bookworm
       options: --privileged --init --shm-size 4g
     steps:
       - uses: actions/checkout@v5
@@ -28,11 +28,14 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@v6
         with:
-          go-version: "1.26"
+          go-version: "1.27"
           check-latest: true
       - uses: actions/setup-node@v5
         with:
-          node-version: 20
+          node-version: 26
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.15"
       - uses: mamba-org/setup-micromamba@v2
       - run: .ci/run
         env:

@@ -28,7 +28,7 @@ class Handler(BaseHTTPRequestHandler):
             return self.fail(HTTPStatus.UNAUTHORIZED, "The API key is missing or wrong.")
         try:
             text = json.loads(body)["input"]
-        except (ValueError, TypeError, KeyError, RecursionError):
+        except ValueError, TypeError, KeyError, RecursionError:
             text = None
         if not isinstance(text, str):
             return self.fail(HTTPStatus.BAD_REQUEST, 'Send a JSON object with the string "input".')

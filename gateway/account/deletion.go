@@ -13,8 +13,8 @@ import (
 // deletionProof shows that the caller owns the account. An SSO app's user sends an assertion, or nothing after a recent
 // sign-in.
 type deletionProof struct {
-	ownerProof `json:",inline"`
-	Assertion  string `json:"assertion"`
+	ownerProof
+	Assertion string `json:"assertion"`
 }
 
 // DeleteMe deletes the caller's account.

@@ -80,9 +80,9 @@ func (g *Handlers) Token(c *edge.Call) error {
 		return g.oauthToken(c)
 	}
 	var in struct {
-		signInRequest `json:",inline"`
-		RefreshToken  string `json:"refreshToken"`
-		Assertion     string `json:"assertion"`
+		signInRequest
+		RefreshToken string `json:"refreshToken"`
+		Assertion    string `json:"assertion"`
 	}
 	if err := c.JSON(&in); err != nil {
 		return err

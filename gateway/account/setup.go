@@ -9,8 +9,8 @@ import (
 
 func (g *Handlers) Setup(c *edge.Call) error {
 	var in struct {
-		newAccount `json:",inline"`
-		Token      string `json:"token"`
+		newAccount
+		Token string `json:"token"`
 	}
 	if err := c.JSON(&in); err != nil {
 		return err

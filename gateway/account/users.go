@@ -68,11 +68,11 @@ type credentials struct {
 
 // newAccount is a sign-up request, from JSON or from a form.
 type newAccount struct {
-	credentials `json:",inline"`
-	applicant   `json:",inline"`
-	Name        string `json:"name"`
-	Handle      string `json:"handle"`
-	Tokens      bool   `json:"tokens"` // return API tokens instead of setting a cookie
+	credentials
+	applicant
+	Name   string `json:"name"`
+	Handle string `json:"handle"`
+	Tokens bool   `json:"tokens"` // return API tokens instead of setting a cookie
 }
 
 func (g *Handlers) SignUp(c *edge.Call) error {
@@ -338,8 +338,8 @@ func (g *Handlers) verifyCredentials(c *edge.Call, in credentials) (domain.Crede
 
 // signInRequest is the body of the API routes that sign in with a password.
 type signInRequest struct {
-	credentials `json:",inline"`
-	Code        string `json:"code"` // TOTP or recovery code
+	credentials
+	Code string `json:"code"` // TOTP or recovery code
 }
 
 func (g *Handlers) SignIn(c *edge.Call) error {

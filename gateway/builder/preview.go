@@ -2,9 +2,8 @@ package builder
 
 import (
 	"bytes"
+	"encoding/json/jsontext"
 	"slices"
-
-	"github.com/go-json-experiment/json/jsontext"
 
 	"ticketing/domain"
 	"ticketing/gateway/conditionform"

@@ -3,10 +3,9 @@ package builder
 import (
 	"bytes"
 	"cmp"
+	"encoding/json/v2"
 	"slices"
 	"strconv"
-
-	"github.com/go-json-experiment/json"
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"

@@ -1,8 +1,8 @@
 package edge
 
 import (
-	"github.com/go-json-experiment/json"
-	"github.com/go-json-experiment/json/jsontext"
+	"encoding/json/jsontext"
+	"encoding/json/v2"
 )
 
 var lenient = json.JoinOptions(strict, jsontext.AllowInvalidUTF8(true))

@@ -1,11 +1,10 @@
 package edge
 
 import (
+	"encoding/json/jsontext"
+	"encoding/json/v2"
 	"strconv"
 	"time"
-
-	"github.com/go-json-experiment/json"
-	"github.com/go-json-experiment/json/jsontext"
 
 	"ticketing/api"
 	"ticketing/domain"

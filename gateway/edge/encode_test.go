@@ -1,11 +1,10 @@
 package edge
 
 import (
+	"encoding/json/v2"
 	"reflect"
 	"strings"
 	"testing"
-
-	"github.com/go-json-experiment/json"
 
 	"ticketing/api"
 	"ticketing/domain"

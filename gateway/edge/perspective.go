@@ -2,9 +2,9 @@ package edge
 
 import (
 	"bytes"
+	"encoding/json/v2"
 	"net/http"
 
-	"github.com/go-json-experiment/json"
 	"github.com/valyala/fasthttp"
 )
 

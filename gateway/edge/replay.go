@@ -2,8 +2,7 @@ package edge
 
 import (
 	"context"
-
-	"github.com/go-json-experiment/json"
+	"encoding/json/v2"
 
 	"ticketing/domain"
 )

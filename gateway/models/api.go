@@ -2,10 +2,9 @@ package models
 
 import (
 	"cmp"
+	"encoding/json/v2"
 	"net/http"
 	"strings"
-
-	"github.com/go-json-experiment/json"
 
 	"ticketing/api"
 	"ticketing/domain"

@@ -3,13 +3,12 @@ package models
 import (
 	"cmp"
 	"encoding/base64"
+	"encoding/json/v2"
 	"fmt"
 	"log/slog"
 	"slices"
 	"strings"
 	"time"
-
-	"github.com/go-json-experiment/json"
 
 	"ticketing/api"
 	"ticketing/domain"

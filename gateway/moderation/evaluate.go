@@ -1,8 +1,8 @@
 package moderation
 
 import (
-	"github.com/go-json-experiment/json"
-	"github.com/go-json-experiment/json/jsontext"
+	"encoding/json/jsontext"
+	"encoding/json/v2"
 
 	"ticketing/api"
 	"ticketing/domain"

@@ -2,13 +2,12 @@ package moderation
 
 import (
 	"cmp"
+	"encoding/json/jsontext"
 	"errors"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
-
-	"github.com/go-json-experiment/json/jsontext"
 
 	"ticketing/api"
 	"ticketing/domain"

@@ -2,14 +2,13 @@ package perspective
 
 import (
 	"bytes"
+	"encoding/json/jsontext"
+	"encoding/json/v2"
 	"errors"
 	"fmt"
 	"math"
 	"strconv"
 	"strings"
-
-	"github.com/go-json-experiment/json"
-	"github.com/go-json-experiment/json/jsontext"
 )
 
 // Google's APIs accept more than JSON, and clients rely on it: the curl sample of Perspective's quick start has

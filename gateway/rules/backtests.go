@@ -3,12 +3,11 @@ package rules
 import (
 	"bytes"
 	"cmp"
+	"encoding/json/jsontext"
 	"math"
 	"net/http"
 	"slices"
 	"time"
-
-	"github.com/go-json-experiment/json/jsontext"
 
 	"ticketing/api"
 	"ticketing/domain"

@@ -2,10 +2,9 @@ package rules
 
 import (
 	"bytes"
+	"encoding/json/jsontext"
 	"net/http"
 	"strconv"
-
-	"github.com/go-json-experiment/json/jsontext"
 
 	"ticketing/api"
 	"ticketing/domain"

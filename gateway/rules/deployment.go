@@ -1,11 +1,10 @@
 package rules
 
 import (
+	"encoding/json/jsontext"
 	"fmt"
 	"net/http"
 	"time"
-
-	"github.com/go-json-experiment/json/jsontext"
 
 	"ticketing/api"
 	"ticketing/domain"

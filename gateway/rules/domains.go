@@ -2,9 +2,8 @@ package rules
 
 import (
 	"bytes"
+	"encoding/json/jsontext"
 	"slices"
-
-	"github.com/go-json-experiment/json/jsontext"
 
 	"ticketing/domain"
 	"ticketing/internal/rules/ruleconfig"

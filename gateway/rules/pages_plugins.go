@@ -1,10 +1,9 @@
 package rules
 
 import (
+	"encoding/json/jsontext"
 	"net/http"
 	"slices"
-
-	"github.com/go-json-experiment/json/jsontext"
 
 	"ticketing/domain"
 	"ticketing/gateway/builder"

@@ -3,10 +3,9 @@ package rules
 import (
 	"bytes"
 	"cmp"
+	"encoding/json/jsontext"
 	"time"
 	"unicode/utf8"
-
-	"github.com/go-json-experiment/json/jsontext"
 
 	"ticketing/api"
 	"ticketing/domain"

@@ -106,7 +106,7 @@ func (g *Handlers) Change(c *edge.Call) error {
 
 		PerspectiveDropIn *bool `json:"perspectiveDropIn"`
 
-		domain.SignUpChange `json:",inline"`
+		domain.SignUpChange
 	}
 	if err := c.JSON(&in); err != nil {
 		return err

@@ -3,12 +3,11 @@ package web
 import (
 	"context"
 	"crypto/sha256"
+	"encoding/json/v2"
 	"errors"
 	"slices"
 	"strings"
 	"sync"
-
-	"github.com/go-json-experiment/json"
 
 	"ticketing/domain"
 	"ticketing/internal/text/lists"

@@ -1,10 +1,9 @@
 package auditlog
 
 import (
+	"encoding/json/v2"
 	"io"
 	"time"
-
-	"github.com/go-json-experiment/json"
 
 	"ticketing/api"
 	"ticketing/domain"

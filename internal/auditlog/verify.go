@@ -3,13 +3,12 @@ package auditlog
 import (
 	"bufio"
 	"bytes"
+	"encoding/json/v2"
 	"errors"
 	"fmt"
 	"io"
 	"maps"
 	"slices"
-
-	"github.com/go-json-experiment/json"
 
 	"ticketing/api"
 	"ticketing/domain"

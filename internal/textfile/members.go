@@ -2,12 +2,11 @@ package textfile
 
 import (
 	"bytes"
+	"encoding/json/jsontext"
 	"fmt"
 	"reflect"
 	"slices"
 	"strings"
-
-	"github.com/go-json-experiment/json/jsontext"
 )
 
 // Members returns the JSON names of a struct's tagged fields.

@@ -2,8 +2,7 @@ package textfile
 
 import (
 	"bytes"
-
-	"github.com/go-json-experiment/json/jsontext"
+	"encoding/json/jsontext"
 )
 
 // Pointer returns the line and column of the JSON value at a path of member names and array indexes, or "" if there is

@@ -11,7 +11,7 @@ import (
 // compileAssemblyScript builds with asc, which reads the entry file and the options from asconfig.json.
 func compileAssemblyScript(ctx context.Context, j job) ([]byte, error) {
 	if _, err := exec.LookPath("node"); err != nil {
-		return nil, errors.New("node is not installed; AssemblyScript needs Node.js 20 or later from https://nodejs.org")
+		return nil, errors.New("node is not installed; AssemblyScript needs Node.js 26 or later from https://nodejs.org")
 	}
 	asc, err := findAsc(j.dir)
 	if err != nil {

@@ -3,11 +3,10 @@ package rulesync
 import (
 	"bytes"
 	"encoding/json"
+	"encoding/json/jsontext"
 	"fmt"
 	"slices"
 	"strconv"
-
-	"github.com/go-json-experiment/json/jsontext"
 )
 
 // A condition's file has its place in the property "order", which the server does not store.

@@ -10,7 +10,7 @@ DATASETS := PYTHONPATH=bin/python:plugins/trainer/corpus python3 -B
 .PHONY: scorecard learning corpus spam model toxicity
 
 bin/python:
-	python3 -m pip install --quiet --target $@ pyyaml==6.0.3
+	python3 -m pip install --quiet --target $@ pyyaml==6.0.5
 
 ## scorecard: measure the error rates on public data, and update the manual; MODEL= skips the local model and only prints
 scorecard: build bin/python
@@ -34,7 +34,7 @@ perspective: build bin/python/numpy
 	$(DATASETS) plugins/trainer/scorecard/perspective_fit.py $(REPOS) bin/ticketing $(MODEL)
 
 bin/python/numpy: | bin/python
-	python3 -m pip install --quiet --target bin/python numpy==2.4.6
+	python3 -m pip install --quiet --target bin/python numpy==2.6.0
 
 ## learning: measure the error rates and the cost of learned policies in simulations; MODEL= skips the local model
 SIMULATE := $(GO) test ./plugins/trainer/learning -timeout 0 -run '^$$' -sites $(CURDIR)/bin/sites
@@ -79,4 +79,4 @@ ngrams: bin/python-ngrams
 	$(MAKE) rules
 
 bin/python-ngrams:
-	python3 -m pip install --quiet --target $@ numpy==2.4.6 scipy==1.17.1 openpyxl==3.1.5 wasmtime==51.0.0
+	python3 -m pip install --quiet --target $@ numpy==2.6.0 scipy==1.18.1 openpyxl==3.1.5 wasmtime==51.0.0

@@ -32,7 +32,6 @@ var edits = []struct{ check, file, text string }{
 	{"model-server", "internal/outbound/client.go", ""},
 	{"model-server", ".ci/llama/install", ""},
 	{"model-server", ".ci/python/requirements.txt", "gguf=="},
-	{"model-server", "go.mod", "go-json-experiment/json v"},
 	{"arm64", "internal/models/localmodel/encoder/kernels_arm64.s", ""},
 	{"arm64", "Makefile", "-cpu cortex-a72"},
 	{"arm64", "go.mod", "\ngo 1."},

@@ -33,7 +33,7 @@ def verify_webhook(secret: str, headers: Headers, body: bytes | str) -> WebhookE
         age = abs(time.time() - int(timestamp))
     except KeyError as missing:
         raise SignatureError(f"The request has no {missing.args[0]} header.") from None
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         raise SignatureError("The request's timestamp is not a time.") from None
     if age > TOLERANCE_SECONDS:
         raise SignatureError("The request's timestamp is not within five minutes of the current time.")

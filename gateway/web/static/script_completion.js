@@ -3,7 +3,7 @@
 // page shows as its reference, so the two cannot disagree.
 (() => {
   "use strict";
-  /** @typedef {import("../../editor/codemirror/index.mjs")} CodeMirror */
+  /** @typedef {typeof import("../../editor/codemirror/index.mjs")} CodeMirror */
   /** @typedef {NonNullable<Parameters<CodeMirror["autocompletion"]>[0]>["override"]} Sources */
   /** @typedef {NonNullable<Sources>[0]} Source */
   /** @typedef {InstanceType<CodeMirror["EditorView"]>} View */

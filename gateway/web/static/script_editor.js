@@ -4,7 +4,7 @@
 // moves the focus as usual.
 (() => {
   "use strict";
-  /** @typedef {import("../../editor/codemirror/index.mjs")} CodeMirror */
+  /** @typedef {typeof import("../../editor/codemirror/index.mjs")} CodeMirror */
   /** @typedef {InstanceType<CodeMirror["EditorView"]>} View */
   /** @typedef {{area: HTMLTextAreaElement, panel: HTMLElement, tab: HTMLElement, view: View}} OpenFile */
 

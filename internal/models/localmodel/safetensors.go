@@ -3,11 +3,10 @@ package localmodel
 import (
 	"cmp"
 	"encoding/binary"
+	"encoding/json/v2"
 	"fmt"
 	"io"
 	"math"
-
-	"github.com/go-json-experiment/json"
 )
 
 // A tensorFile reads float32 and bfloat16 tensors from a trusted file in the safetensors format: the length of a JSON

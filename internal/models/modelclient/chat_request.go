@@ -3,11 +3,10 @@ package modelclient
 import (
 	"cmp"
 	"context"
+	"encoding/json/jsontext"
 	"net/http"
 	"regexp"
 	"strings"
-
-	"github.com/go-json-experiment/json/jsontext"
 )
 
 // The system message is the operator's policy between these two texts.

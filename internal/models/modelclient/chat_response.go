@@ -1,10 +1,9 @@
 package modelclient
 
 import (
+	"encoding/json/jsontext"
+	"encoding/json/v2"
 	"strings"
-
-	"github.com/go-json-experiment/json"
-	"github.com/go-json-experiment/json/jsontext"
 )
 
 // maxCandidates limits how many opening braces of a message are tried as the start of the verdict.

@@ -1,11 +1,10 @@
 package modelclient
 
 import (
+	"encoding/json/v2"
 	"maps"
 	"net/http"
 	"slices"
-
-	"github.com/go-json-experiment/json"
 )
 
 // harmCategories are the content filters of Azure OpenAI that find harm. The others find jailbreak attempts,

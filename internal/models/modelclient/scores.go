@@ -2,12 +2,11 @@ package modelclient
 
 import (
 	"cmp"
+	"encoding/json/v2"
 	"fmt"
 	"maps"
 	"slices"
 	"strings"
-
-	"github.com/go-json-experiment/json"
 )
 
 // DefaultPerspectiveThreshold applies if [Endpoint.Threshold] is 0, because Perspective returns only scores.

@@ -2,10 +2,9 @@ package schemaform
 
 import (
 	"bytes"
+	"encoding/json/jsontext"
 	"errors"
 	"io"
-
-	"github.com/go-json-experiment/json/jsontext"
 )
 
 // A node is a JSON value that remembers its source text and the order of its members. The accessors accept a nil node,

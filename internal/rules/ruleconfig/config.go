@@ -5,11 +5,10 @@ package ruleconfig
 import (
 	"bytes"
 	"encoding/json"
+	"encoding/json/jsontext"
 	"fmt"
 	"slices"
 	"strings"
-
-	"github.com/go-json-experiment/json/jsontext"
 )
 
 // member is a name-value pair of a JSON object.

@@ -3,9 +3,9 @@ package schema
 import (
 	"bytes"
 	"cmp"
+	"encoding/json/jsontext"
 	"strings"
 
-	"github.com/go-json-experiment/json/jsontext"
 	"github.com/santhosh-tekuri/jsonschema/v6"
 )
 

@@ -89,7 +89,8 @@ def encode(training: Examples, validations: list[Examples]) -> bytes:
     for i in range(EXITS):
         hidden, hidden_bias, output, bias = fit(training.features[:, i], training.logits)
         predicted = [np.maximum(0, v.features[:, i] @ hidden.T + hidden_bias) @ output.T + bias for v in validations]
-        tensors += [hidden, hidden_bias, output, bias, np.max(list(map(margins, predicted, validations)), 0)]
+        all_margins = [margins(p, v) for p, v in zip(predicted, validations, strict=True)]
+        tensors += [hidden, hidden_bias, output, bias, np.max(all_margins, 0)]
         print(f"fitted exit {i + 1} of {EXITS}", flush=True)
     return b"".join(tensor.astype("<f4").tobytes() for tensor in tensors)
 

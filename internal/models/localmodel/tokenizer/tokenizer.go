@@ -3,12 +3,11 @@
 package tokenizer
 
 import (
+	"encoding/json/v2"
 	"errors"
 	"slices"
 	"strings"
 	"unicode/utf8"
-
-	"github.com/go-json-experiment/json"
 )
 
 // IDs of the special tokens.

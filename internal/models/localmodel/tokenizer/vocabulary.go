@@ -1,11 +1,10 @@
 package tokenizer
 
 import (
+	"encoding/json/jsontext"
+	"encoding/json/v2"
 	"hash/maphash"
 	"unicode/utf8"
-
-	"github.com/go-json-experiment/json"
-	"github.com/go-json-experiment/json/jsontext"
 )
 
 // A vocabulary finds pieces by their text. A Go map of 250,000 strings would take three times the memory.

@@ -13,13 +13,13 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/binary"
+	"encoding/json/v2"
 	"flag"
 	"fmt"
 	"os"
 	"path/filepath"
 	"runtime"
 
-	"github.com/go-json-experiment/json"
 	"golang.org/x/sync/errgroup"
 
 	"ticketing/internal/models/localmodel"
