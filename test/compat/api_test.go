@@ -13,7 +13,6 @@ import (
 	"github.com/getkin/kin-openapi/openapi3"
 	"github.com/oasdiff/oasdiff/checker"
 	"github.com/oasdiff/oasdiff/diff"
-	"github.com/oasdiff/oasdiff/load"
 
 	"ticketing/gateway"
 	"ticketing/test/compat"
@@ -38,6 +37,11 @@ func TestAPIStays(t *testing.T) {
 // grows are changes that a careful reader of answers does not notice: a new value, a longer text, more items.
 var grows = regexp.MustCompile(`^response-.*(enum-value-added|-(length|items)-increased)$`)
 
+// adds are new properties in responses, and new events and values in webhooks, whose payloads count as requests. The
+// API is allowed to grow in these ways.
+var adds = regexp.MustCompile(`^(response-(optional-property-added|property-additional-properties-widened)|` +
+	`request-(body-one-of|property-enum-value)-added)$`)
+
 // takes are changes that the library calls harmless, though an answer has less than it had.
 var takes = regexp.MustCompile(`^response-(optional-property|non-success-status|property-enum-value)-removed$|^optional-response-header-removed$`)
 
@@ -57,14 +61,15 @@ var ruleNames = regexp.MustCompile(regexp.QuoteMeta("/rule` response's property 
 // breaks returns what programs that were written for one description miss in another.
 func breaks(t *testing.T, promised, offered []byte) (all []string) {
 	t.Helper()
-	found, sources, err := diff.GetWithOperationsSourcesMap(diff.NewConfig(), spec(t, promised), spec(t, offered))
+	found, err := diff.Get(diff.NewConfig(), spec(t, promised), spec(t, offered))
 	if err != nil {
 		t.Fatal(err)
 	}
 	say := checker.NewDefaultLocalizer()
 	for _, c := range checker.CheckBackwardCompatibilityUntilLevel(checker.NewConfig(checker.GetAllChecks()), found,
-		sources, checker.INFO) {
-		if id := c.GetId(); c.GetLevel() >= checker.WARN && !grows.MatchString(id) || takes.MatchString(id) {
+		checker.INFO) {
+		id := c.GetId()
+		if (c.GetLevel() >= checker.WARN && !grows.MatchString(id) && !adds.MatchString(id)) || takes.MatchString(id) {
 			text := c.GetOperation() + " " + c.GetPath() + ": " + c.GetUncolorizedText(say)
 			if !looser.MatchString(text) && !revisionZero.MatchString(text) && !ruleNames.MatchString(text) {
 				all = append(all, text)
@@ -74,13 +79,13 @@ func breaks(t *testing.T, promised, offered []byte) (all []string) {
 	return all
 }
 
-func spec(t *testing.T, description []byte) *load.SpecInfo {
+func spec(t *testing.T, description []byte) *openapi3.T {
 	t.Helper()
 	doc, err := openapi3.NewLoader().LoadFromData(description)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return &load.SpecInfo{Spec: doc}
+	return doc
 }
 
 // prose is what a description explains with, and promises nothing.
