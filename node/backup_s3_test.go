@@ -49,6 +49,7 @@ func openWithBackups(t *testing.T, b bucketPrefix, clock *later, change func(*co
 }
 
 func testScheduledBackupsInBucket(t *testing.T, b bucketPrefix) {
+	//lint:ignore SA1019 Owners have X25519 keys, which every release of age can read.
 	key, _ := age.GenerateX25519Identity()
 	clock := &later{}
 	n := openWithBackups(t, b, clock, func(cfg *config.Config) {

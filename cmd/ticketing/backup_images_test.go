@@ -17,6 +17,7 @@ import (
 
 func TestLostImagesAreRecoveredOrGivenUp(t *testing.T) {
 	shortrun.Skip(t, "waits for several scheduled backups")
+	//lint:ignore SA1019 Owners have X25519 keys, which every release of age can read.
 	key, _ := age.GenerateX25519Identity()
 	backups := t.TempDir()
 	var data string

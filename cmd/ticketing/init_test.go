@@ -107,6 +107,7 @@ func TestInitCreatesAServerThatStarts(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	//lint:ignore SA1019 Owners have X25519 keys, which every release of age can read.
 	identity, _ := age.GenerateX25519Identity()
 	args := initArgs(t, "--http", listen, "--smtp.server", smtp.Addr, "--smtp.user", mailtest.User, "--password-stdin",
 		"--backup.recipient", identity.Recipient().String())

@@ -14,6 +14,7 @@ import (
 )
 
 func TestStatusAndRestoreOfAScheduledBackup(t *testing.T) {
+	//lint:ignore SA1019 Owners have X25519 keys, which every release of age can read.
 	key, _ := age.GenerateX25519Identity()
 	backups := t.TempDir()
 	var data string

@@ -19,6 +19,7 @@ var errWrongIdentity = errors.New("the backup was encrypted with a different key
 
 // parseRecipient parses an age public key.
 func parseRecipient(text string) (age.Recipient, error) {
+	//lint:ignore SA1019 Owners have X25519 keys, which every release of age can read.
 	all, err := age.ParseRecipients(strings.NewReader(text))
 	if err != nil {
 		return nil, err

@@ -64,6 +64,7 @@ func NewCourier(passphrase string) (*Courier, error) {
 	if passphrase == "" {
 		return nil, errors.New("the passphrase is empty")
 	}
+	//lint:ignore SA1019 Owners have X25519 keys, which every release of age can read.
 	id, err := age.GenerateX25519Identity()
 	return &Courier{identity: id, passphrase: passphrase}, err
 }

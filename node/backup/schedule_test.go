@@ -404,6 +404,7 @@ func TestEncryptedBackup(t *testing.T) {
 	c := newTestCluster(t)
 	c.stepAfter(0, c.leader())
 
+	//lint:ignore SA1019 Owners have X25519 keys, which every release of age can read.
 	key, _ := age.GenerateX25519Identity()
 	c.cfg.BackupRecipient = key.Recipient().String()
 	c.stepAfter(time.Minute, c.leader()) // a new recipient does not wait for the interval
@@ -418,6 +419,7 @@ func TestEncryptedBackup(t *testing.T) {
 		t.Errorf("without a key: %v", err)
 	}
 
+	//lint:ignore SA1019 Owners have X25519 keys, which every release of age can read.
 	other, _ := age.GenerateX25519Identity()
 	in := Input{Location: c.cfg.BackupTo, Identity: &Identity{keys: []age.Identity{other}}}
 	if _, err := in.Verify(t.Context(), nil); !errors.Is(err, errWrongIdentity) {
@@ -447,6 +449,7 @@ func TestEncryptedBackup(t *testing.T) {
 }
 
 func TestMistypedRecipientIsRefused(t *testing.T) {
+	//lint:ignore SA1019 Owners have X25519 keys, which every release of age can read.
 	key, _ := age.GenerateX25519Identity()
 	cfg := config.Config{BackupTo: "backups", BackupRecipient: key.Recipient().String()[:61]}
 	if _, err := NewSchedule(ScheduleOptions{Config: cfg}); err == nil {
@@ -455,6 +458,7 @@ func TestMistypedRecipientIsRefused(t *testing.T) {
 }
 
 func FuzzParseIdentity(f *testing.F) {
+	//lint:ignore SA1019 Owners have X25519 keys, which every release of age can read.
 	key, _ := age.GenerateX25519Identity()
 	for _, text := range []string{"KEY", "# created: today\r\n# public key: age1x\r\nKEY\r\n", "Forum backups:\t\"KEY\" "} {
 		text = strings.ReplaceAll(text, "KEY", key.String())

@@ -136,6 +136,7 @@ func (s *setup) setRecipient(answer string) error {
 	if strings.Contains(strings.ToUpper(answer), "AGE-SECRET-KEY-") {
 		return errors.New("this is a private key; keep it off the server, and enter the public key (age1...)")
 	}
+	//lint:ignore SA1019 Owners have X25519 keys, which every release of age can read.
 	if _, err := age.ParseX25519Recipient(answer); err != nil {
 		return errors.New("expected a complete age public key, which starts with age1")
 	}
@@ -144,6 +145,7 @@ func (s *setup) setRecipient(answer string) error {
 
 // createBackupKey shows a new private key, and keeps only its public key.
 func (s *setup) createBackupKey() error {
+	//lint:ignore SA1019 Owners have X25519 keys, which every release of age can read.
 	identity, err := age.GenerateX25519Identity()
 	if err != nil {
 		return err
