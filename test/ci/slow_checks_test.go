@@ -15,7 +15,7 @@ import (
 
 var slowChecks = []string{"php-types", "engine", "model-server", "arm64"}
 
-// edits each append a line to a file, or replace a text in it. check is the one that must then run, if any.
+// edits each append a line to a file, or replace a text in it. check names those that must then run.
 var edits = []struct{ check, file, text string }{
 	{"php-types", "integrations/wordpress/ticketing-moderation/includes/class-item.php", ""},
 	{"php-types", ".ci/php/check-types", ""},
@@ -34,7 +34,7 @@ var edits = []struct{ check, file, text string }{
 	{"model-server", ".ci/python/requirements.txt", "gguf=="},
 	{"arm64", "internal/models/localmodel/encoder/kernels_arm64.s", ""},
 	{"arm64", "Makefile", "-cpu cortex-a72"},
-	{"arm64", "go.mod", "\ngo 1."},
+	{"arm64 model-server", "go.mod", "\ngo 1."},
 	{"arm64", "go.mod", "golang.org/x/sys v"},
 	{"", "README.md", ""},
 	{"", "Makefile", ""},
@@ -113,7 +113,7 @@ func TestChangedInputSelectsItsCheck(t *testing.T) {
 			edited = strings.Replace(original, e.text, e.text+"9", 1)
 		}
 		write(t, dir, e.file, edited)
-		wantToRun(t, dir, "an edit of "+e.file+" "+e.text, e.check)
+		wantToRun(t, dir, "an edit of "+e.file+" "+e.text, strings.Fields(e.check)...)
 		write(t, dir, e.file, original)
 	}
 
