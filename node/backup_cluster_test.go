@@ -8,7 +8,6 @@ package node
 import (
 	"log/slog"
 	"math/rand/v2"
-	"net"
 	"path/filepath"
 	"testing"
 	"time"
@@ -16,6 +15,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"ticketing/config"
+	"ticketing/internal/freeport"
 	"ticketing/runtime/peer"
 	"ticketing/test/testutil/ramdir"
 	"ticketing/test/testutil/shortrun"
@@ -32,12 +32,12 @@ func member(t *testing.T, ca *peer.Authority, name string, first *Node, log *slo
 // memberOf is member with its own options and settings.
 func memberOf(t *testing.T, ca *peer.Authority, name string, first *Node, opts Options, configure ...func(*config.Config)) *Node {
 	t.Helper()
-	ln, err := net.Listen("tcp", "127.0.0.1:0")
+	address, err := freeport.Address()
 	if err != nil {
 		t.Fatal(err)
 	}
 	cfg := smallConfig(2)
-	cfg.Data, cfg.NodeID, cfg.ClusterListen = filepath.Join(ramdir.New(t), name), name, ln.Addr().String()
+	cfg.Data, cfg.NodeID, cfg.ClusterListen = filepath.Join(ramdir.New(t), name), name, address
 	cfg.Hosts = []string{"localhost"}
 	cfg.WebhooksAllow = []string{"127.0.0.1/32"}
 	cfg.ModelsAllow = cfg.WebhooksAllow
@@ -56,9 +56,6 @@ func memberOf(t *testing.T, ca *peer.Authority, name string, first *Node, opts O
 		if cfg.ClusterToken, err = ca.Token(name, time.Hour, time.Now()); err != nil {
 			t.Fatal(err)
 		}
-	}
-	if err := ln.Close(); err != nil {
-		t.Fatal(err)
 	}
 	if first == nil {
 		if _, err := InitCluster(cfg, ca.Cluster(), slog.New(slog.DiscardHandler), func(err error) { t.Error(err) }); err != nil {

@@ -3,7 +3,6 @@ package node
 import (
 	"fmt"
 	"log/slog"
-	"net"
 	"path/filepath"
 	"strings"
 	"sync"
@@ -14,6 +13,7 @@ import (
 
 	"ticketing/config"
 	"ticketing/domain"
+	"ticketing/internal/freeport"
 	"ticketing/node/rollout"
 	"ticketing/runtime/peer"
 	"ticketing/runtime/wire"
@@ -293,17 +293,14 @@ func firstNode(t *testing.T) *Node {
 	if err != nil {
 		t.Fatal(err)
 	}
-	ln, err := net.Listen("tcp", "127.0.0.1:0")
+	address, err := freeport.Address()
 	if err != nil {
 		t.Fatal(err)
 	}
 	cfg := smallConfig(1)
-	cfg.Data, cfg.NodeID, cfg.ClusterListen = filepath.Join(t.TempDir(), "n1"), "n1", ln.Addr().String()
+	cfg.Data, cfg.NodeID, cfg.ClusterListen = filepath.Join(t.TempDir(), "n1"), "n1", address
 	authority, _ := ca.PEM()
 	cfg.ClusterCA, cfg.ClusterCert, cfg.ClusterKey = string(authority), string(cert), string(key)
-	if err := ln.Close(); err != nil {
-		t.Fatal(err)
-	}
 	if _, err := InitCluster(cfg, ca.Cluster(), slog.New(slog.DiscardHandler), func(err error) { t.Error(err) }); err != nil {
 		t.Fatal(err)
 	}

@@ -8,7 +8,6 @@ package system
 import (
 	"context"
 	"log/slog"
-	"net"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -18,6 +17,7 @@ import (
 
 	"github.com/asynkron/protoactor-go/remote"
 
+	"ticketing/internal/freeport"
 	"ticketing/runtime/peer"
 )
 
@@ -87,12 +87,11 @@ func (n *nodes) start(name string, handlers map[byte]Handler) *System {
 
 func freeAddress(t *testing.T) string {
 	t.Helper()
-	ln, err := net.Listen("tcp", "127.0.0.1:0")
+	address, err := freeport.Address()
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer ln.Close()
-	return ln.Addr().String()
+	return address
 }
 
 // TestLateAnswer: an answer that comes after the node that asked was restarted is not taken for the answer

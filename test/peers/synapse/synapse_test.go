@@ -18,6 +18,7 @@ import (
 
 	"ticketing/client"
 	"ticketing/domain"
+	"ticketing/internal/freeport"
 	matrix "ticketing/test/testutil/matrixevents"
 	"ticketing/test/testutil/poll"
 	"ticketing/test/testutil/testserver"
@@ -66,7 +67,7 @@ func moduleSettings(baseURL, key string) string {
 
 // start runs Synapse until the test ends, with a user in a room.
 func start(t *testing.T, baseURL, key string) *homeserver {
-	ln := must(net.Listen("tcp", "127.0.0.1:0"))
+	ln := must(freeport.Listen())
 	must(0, ln.Close())
 	dir, port := t.TempDir(), ln.Addr().(*net.TCPAddr).Port
 	config := fmt.Sprintf(homeserverYAML, port) + moduleSettings(baseURL, key)

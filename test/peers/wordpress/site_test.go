@@ -21,6 +21,7 @@ import (
 	"strings"
 	"testing"
 
+	"ticketing/internal/freeport"
 	"ticketing/test/testutil/browser"
 	"ticketing/test/testutil/checkout"
 	"ticketing/test/testutil/poll"
@@ -82,7 +83,7 @@ func startSite(t *testing.T, mockURL string) *site {
 }
 
 func freeURL() string {
-	ln := must(net.Listen("tcp", "127.0.0.1:0"))
+	ln := must(freeport.Listen())
 	must(0, ln.Close())
 	return "http://" + ln.Addr().String()
 }
