@@ -64,6 +64,13 @@ type Case struct {
 	History   []domain.Decision        `cbor:"31,keyasint,omitempty"` // see RecentFilter.History
 }
 
+// Reviewed reports whether a moderator on this server decided Status. Human also covers a status that an import has
+// brought along, which is a first decision in the name of the importing user.
+func (c *Case) Reviewed() bool {
+	imported := !c.Was.By.IsZero() && c.Was.Editor == nil && c.Was.Status == c.Status
+	return c.Human && !imported
+}
+
 // size estimates the size of the case in bytes.
 func (c *Case) size() int {
 	const outcome = 64 // without texts

@@ -105,7 +105,7 @@ func (r *impactRun) read(ctx context.Context, t *workers.Throttle, limit int) (m
 
 		item := c.Evidence.Item // a copy, so that the page can be freed
 		bySpace[item.Space] = append(bySpace[item.Space], recordedCase{
-			Case:      backtest.Case{Item: &item, Decision: c.Was.ID, Status: c.Status, Human: c.Human},
+			Case:      backtest.Case{Item: &item, Decision: c.Was.ID, Status: c.Status, Human: c.Reviewed()},
 			labeled:   c.Was.AddedLabels(),
 			staffEdit: c.Was.Editor != nil,
 		})

@@ -151,5 +151,5 @@ func (r *previewRun) convert(c *moderation.Case) *backtest.Case {
 		return o.Rule == own || (r.filter.Space == domain.FirstSpace && conditions.PluginOf(&o) != o.Rule)
 	})
 	r.fillHandle(&c.Evidence.Item)
-	return &backtest.Case{Item: &c.Evidence.Item, Rules: earlier, Status: c.Status, Human: c.Human}
+	return &backtest.Case{Item: &c.Evidence.Item, Rules: earlier, Status: c.Status, Human: c.Reviewed()}
 }
