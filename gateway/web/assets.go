@@ -93,9 +93,10 @@ func translatedAssets(files []string, l *translation.Language) *assets {
 
 // bundles lists the scripts that are served as one, because a response's headers are as large as a small script.
 var bundles = map[string][]string{
-	"app.js":    {"times.js", "app.js", "menu.js", "code.js"},
-	"drafts.js": {"drafts.js", "confirm.js"},
-	"forum.js":  forumModules,
+	"app.js":        {"times.js", "app.js", "menu.js", "code.js"},
+	"drafts.js":     {"drafts.js", "confirm.js"},
+	"forum.js":      forumModules,
+	"topic_list.js": listModules,
 }
 
 // assetBody returns what is served for a file, in a language or in English if that is nil.
@@ -115,7 +116,7 @@ func assetBody(name string, l *translation.Language) (body []byte, err error) {
 		}
 		body = append(body, part...)
 	}
-	if name == "forum.js" {
+	if name == "forum.js" || name == "topic_list.js" {
 		body = linkModules(body)
 	}
 	if name == "components.css" {

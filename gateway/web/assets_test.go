@@ -20,7 +20,7 @@ func TestTranslatedScriptsKeepTheirIdentifiers(t *testing.T) {
 	}
 
 	identifier := regexp.MustCompile(`"[a-z]+"`)
-	for _, script := range []string{"app.js", "composer.js", "drafts.js", "draft_notes.js", "forum.js"} {
+	for _, script := range []string{"app.js", "composer.js", "drafts.js", "draft_notes.js", "forum.js", "topic_list.js"} {
 		english, _ := assetBody(script, nil)
 		for _, l := range languages {
 			translated, err := assetBody(script, l)

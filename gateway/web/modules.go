@@ -16,8 +16,12 @@ var forumModules = []string{
 	"topic_links.js",
 	"topic_progress.js",
 	"topic_forms.js",
+	"topic_list.js", // for the list of an earlier release, during a rolling upgrade
 	"forum.js",
 }
+
+// listModules lists the modules that are served as topic_list.js.
+var listModules = []string{"patch.js", "topic_list.js"}
 
 var moduleSyntax = regexp.MustCompile(`(?m)^(import \{.*;\n|export )`)
 

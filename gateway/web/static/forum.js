@@ -1,8 +1,8 @@
 // @ts-check
-// Keeps the topic list and topics current, and sends likes and follows without a page load. The server joins this module
-// with those that it imports.
+// Keeps topics current, and sends likes and follows without a page load. The server joins this module with those that it
+// imports.
 import {causeOf} from "./messages.js";
-import {parse, patchChildren} from "./patch.js";
+import {parse} from "./patch.js";
 import {openForm, startForms} from "./topic_forms.js";
 import {startHistory} from "./topic_history.js";
 import {startLinks} from "./topic_links.js";
@@ -15,22 +15,6 @@ if (topic) {
   startForms();
   startHistory(openForm).then(startProgress);
 }
-
-// During a rolling upgrade, this script can also get the topic page of an earlier release.
-const feed = document.querySelector("#feed, #thread[hx-get]");
-feed?.addEventListener("htmx:beforeSwap", (e) => {
-  const {detail} = /** @type {CustomEvent} */ (e);
-  detail.shouldSwap = false;
-  const fresh = parse(detail.serverResponse).getElementById(feed.id);
-  if (detail.xhr.status !== 200 || !fresh) return;
-  patchChildren(feed, fresh);
-  feed.dispatchEvent(new CustomEvent("htmx:afterSettle", {bubbles: true, detail: {}}));
-});
-
-// Back shows a stored copy of the list, whose unread counts are out of date.
-addEventListener("pageshow", (e) => {
-  if (e.persisted) document.body.dispatchEvent(new CustomEvent("live:feed"));
-});
 
 /**
  * Flips a like or follow button, and the count in it.
