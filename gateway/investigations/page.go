@@ -66,9 +66,14 @@ func (g *Handlers) moderatesManySpaces(c *edge.Call) (bool, error) {
 
 // showSearch renders the Investigate page, with the faults of a request that was refused.
 func (g *Handlers) showSearch(c *edge.Call, v *investigateView, refused error) error {
+	title := "Content"
+	if g.IsBlog(c.Context()) {
+		title = "Comments"
+	}
+
 	show := func(status int, faults *web.FormErrors) error {
 		v.Errors = faults
-		return g.render(c, status, "investigate.html", web.View{Title: "Content", Errors: faults, Data: v})
+		return g.render(c, status, "investigate.html", web.View{Title: title, Errors: faults, Data: v})
 	}
 	if refused != nil {
 		return g.RedisplayForm(c, refused, show)
