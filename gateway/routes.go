@@ -33,6 +33,7 @@ import (
 	"ticketing/gateway/quality"
 	"ticketing/gateway/recall"
 	"ticketing/gateway/rules"
+	"ticketing/gateway/sample"
 	"ticketing/gateway/sanctions"
 	"ticketing/gateway/settings"
 	"ticketing/gateway/spaces"
@@ -89,6 +90,7 @@ func (g *Gateway) newHandlers() []edge.Route {
 		policies.New(w).Routes(),
 		quality.New(w).Routes(),
 		recall.New(w).Routes(),
+		sample.New(w).Routes(),
 		sanctions.New(w).Routes(),
 		site.Routes(),
 		spaces.New(w, g.account).Routes(),

@@ -41,6 +41,15 @@ func newRuleView(c *edge.Call, space string, r *conditions.Rule) *RuleView {
 	}
 }
 
+// SearchTexts returns the texts by which a search finds the rule.
+func (r *RuleView) SearchTexts() []string {
+	texts := []string{r.Name, r.Message, r.Note, r.Label}
+	for _, condition := range r.When.Leaves("") {
+		texts = append(texts, condition.Strings()...)
+	}
+	return texts
+}
+
 // Views describes the rules in a space's config of the conditions plugin. It returns none if it cannot read the config.
 func Views(c *edge.Call, space string, config []byte) (views []*RuleView) {
 	decoded, err := conditions.Decode(config)
@@ -65,6 +74,7 @@ func editorLink(space, param, value string) string {
 
 type listView struct {
 	Rules     []*RuleView // in the order of evaluation
+	Search    *web.RuleSearch
 	Others    []otherRule // set for viewers who cannot open the list of all rules
 	Basics    *Basics     // likewise
 	Templates []templateGroupView
@@ -87,6 +97,7 @@ func (g *Handlers) ShowList(c *edge.Call, status int, f *web.FormErrors) error {
 	}
 	v := &listView{
 		Query:     web.InSpace(c.Slug()),
+		Search:    web.RuleSearchOf(c, Path),
 		Staff:     set.JudgeStaff,
 		Templates: templateViews(c),
 		Paused:    set.Paused(),
@@ -108,6 +119,9 @@ func (g *Handlers) ShowList(c *edge.Call, status int, f *web.FormErrors) error {
 		}
 
 		r := newRuleView(c, c.Slug(), &set.Rules[i])
+		if !v.Search.Add(r.SearchTexts()...) {
+			continue
+		}
 		if flaw := new(conditions.Error); valid && errors.As(set.Flaw(env, i), &flaw) {
 			r.Flaw = flaw.Problem
 		}

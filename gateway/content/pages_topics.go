@@ -11,6 +11,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
+	"ticketing/gateway/sample"
 	"ticketing/gateway/web"
 )
 
@@ -24,7 +25,7 @@ type topicsView struct {
 	NewURL     string          // of the form for a new topic
 	Unread     bool            // the home page has an unread topic
 	Sort       string          // the value of the parameter sort
-	Sample     string          // see sampleOffer
+	Sample     *sample.Offer   // nil unless this is the home page, and there is something to offer
 	Tag        string          // that all topics have; empty for the whole list
 	SortURL    string          // the list's URL, without the value of its last parameter, sort
 	MayStart   bool            // the caller can start a thread
@@ -120,7 +121,9 @@ func (g *Handlers) FeedPage(c *edge.Call) error {
 		Category: category,
 		Place:    placeKey(c.Slug(), category.Slug),
 		NewURL:   "/new" + web.InSpace(c.Slug()),
-		Sample:   g.sampleOffer(c, len(page.Topics) == 0 && wholeList),
+	}
+	if wholeList && c.Space == nil {
+		out.Sample = sample.OfferFor(c, len(page.Topics))
 	}
 	if c.Space == nil {
 		out.Categories = categoryLabels(g.Categories())
@@ -196,7 +199,7 @@ func forumAssets(c *edge.Call) []string {
 	if c.Caller == nil {
 		return []string{"forum.css"}
 	}
-	return []string{"forum.css", "forum.js"}
+	return []string{"forum.css", "topic_list.js"}
 }
 
 // orderCookie remembers that a reader prefers the newest topics first.

@@ -76,10 +76,6 @@ func (g *Handlers) apiRoutes() []edge.Route {
 func (g *Handlers) pageRoutes() []edge.Route {
 	return []edge.Route{
 		{Method: "GET", Pattern: "/", Handler: g.FeedPage, Page: true, Access: edge.Anyone},
-		{Method: "POST", Pattern: "/sample", Handler: g.LoadSample, Page: true, Access: edge.Operator,
-			Audit: "sample.load"},
-		{Method: "POST", Pattern: "/sample/remove", Handler: g.RemoveSample, Page: true, Access: edge.Operator,
-			Audit: "sample.remove"},
 		{Method: "GET", Pattern: "/search", Handler: g.SearchPage, Page: true, Access: edge.Anyone,
 			Where: edge.InQuery, Expensive: true},
 		{Method: "GET", Pattern: "/new", Handler: g.NewPostPage, Page: true, Access: edge.User, Where: edge.InQuery,

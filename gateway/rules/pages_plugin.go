@@ -13,6 +13,7 @@ import (
 	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
+	"ticketing/gateway/sample"
 	"ticketing/gateway/web"
 	"ticketing/internal/rules/ruleconfig"
 )
@@ -113,6 +114,9 @@ func (g *Handlers) preset(p *pluginCard, v *domain.PluginVersion) (config, from 
 	if err != nil { // the version needs a config that the operator must supply
 		return p.Config, ""
 	}
+	if string(chosen.Config) == "{}" && p.Judges() && p.Config == "{}" { // the active version has none either
+		return "{}", ""
+	}
 	if string(chosen.Config) == "{}" {
 		return "{}", v.Version + " has no default config. Many rules do nothing without one."
 	}
@@ -133,15 +137,17 @@ func (p *pluginTop) SetNumber() uint64 { return p.set.Generation }
 // pluginView is the data of a plugin's main page.
 type pluginView struct {
 	pluginTop
-	Tried     *playground   // a comment that was tried with the settings in the form
-	Rollout   *rollout      // nil unless the URL names a version
-	Settings  *settingsForm // nil if the plugin has no schema to generate a form from
-	Advanced  bool          // the JSON form is expanded
-	Resent    bool          // the JSON form was refused, and the page's errors are about it
-	Chosen    string        // digest of the version in the form
-	Config    string        // text in the form
-	From      string        // describes the source of a prefilled config
-	Present   string        // the rule's current config, if a concurrent change made it differ from the form's
+	Tried     *playground           // a comment that was tried with the settings in the form
+	Rollout   *rollout              // nil unless the URL names a version
+	Sample    *sample.Step          // nil unless the plugin is the script of the sample community
+	Rejected  *domain.PluginVersion // the version that the URL names, if it failed its checks
+	Settings  *settingsForm         // nil if the plugin has no schema to generate a form from
+	Advanced  bool                  // the JSON form is expanded
+	Resent    bool                  // the JSON form was refused, and the page's errors are about it
+	Chosen    string                // digest of the version in the form
+	Config    string                // text in the form
+	From      string                // describes the source of a prefilled config
+	Present   string                // the rule's current config, if a concurrent change made it differ from the form's
 	OnFailure string
 	Scope     []string // kinds in the form
 	Policies  []string
@@ -217,6 +223,12 @@ func (g *Handlers) pluginView(c *edge.Call) (*pluginView, error) {
 		return nil, err
 	}
 
+	digest, _ := c.Query("version") // rolloutOf has checked it
+	if v := out.Named(digest); v != nil && v.State == domain.VersionRejected {
+		out.Rejected = v
+	}
+
+	out.Sample = sample.StepFor(c, out.Rule)
 	v := out.First()
 	out.Settings = g.settingsOf(c, &out.pluginCard)
 	out.Advanced = out.Settings == nil && out.Rollout == nil

@@ -44,6 +44,11 @@ func (g *Handlers) rolloutOf(c *edge.Call, p *pluginCard) (*rollout, error) {
 // RollsOut reports whether the page shows the rollout of a version.
 func (p *pluginView) RollsOut(d domain.Digest) bool { return p.Rollout != nil && p.Rollout.Digest == d }
 
+// ExplainsRejection reports whether the top of the page says why a version was rejected.
+func (p *pluginView) ExplainsRejection(d domain.Digest) bool {
+	return p.Rejected != nil && p.Rejected.Digest == d
+}
+
 // RolloutURL links to the rollout of a version.
 func (p *pluginCard) RolloutURL(d domain.Digest) string { return p.URL("", "version", d.String()) }
 

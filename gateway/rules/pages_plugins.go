@@ -27,6 +27,7 @@ type pluginCard struct {
 type rulesPage struct {
 	Cards     []ruleCard
 	Built     []builderCard
+	Search    *web.RuleSearch
 	Name      string // in the upload form
 	Refused   bool   // the page's faults are those of an upload
 	Backtests []domain.Backtest
@@ -74,6 +75,12 @@ func (g *Handlers) showPlugins(c *edge.Call, status int, p *rulesPage, f *web.Fo
 			return card.SetsHoldMode() || p.Basics.Shows(domain.FirstSpace, card.RuleView)
 		}
 		return p.Basics.Shows(c.Slug(), card.RuleView) || (card.SetsHoldMode() && !g.HasForum(c.Context()))
+	})
+
+	p.Search = web.RuleSearchOf(c, (&pluginCard{space: c.Slug()}).ListURL())
+	p.Built = slices.DeleteFunc(p.Built, func(card builderCard) bool { return !p.Search.Add(card.SearchTexts()...) })
+	p.Cards = slices.DeleteFunc(p.Cards, func(card ruleCard) bool {
+		return !p.Search.Add(card.Name, card.Title(), card.Description())
 	})
 	return g.Render(c, status, "plugins.html",
 		web.View{Title: "Rules", Assets: []string{"rules.css", "models.css"}, Errors: f, Data: p})
@@ -151,6 +158,9 @@ func (g *Handlers) UploadForm(c *edge.Call, f *edge.Form) error {
 // RedirectToVersion continues with the rollout of a version after its upload.
 func RedirectToVersion(c *edge.Call, v *domain.PluginVersion, existed bool) error {
 	page := (&pluginCard{Name: v.Name}).RolloutURL(v.Digest)
+	if v.State == domain.VersionRejected { // the page says why
+		return c.SeeOther(page)
+	}
 	if existed {
 		return web.RedirectWithFlash(c, page, "uploaded-as")
 	}

@@ -16,6 +16,7 @@ import (
 type ruleCard struct {
 	pluginCard
 	Figures *ruleFigures // nil if no version is running, or the statistics cannot be read
+	Script  bool         // the viewer can open the newest version in the script editor
 
 	// These are set only in a space, for a rule that is active on the server.
 	Inherited bool // the server's rule runs in the space
@@ -29,8 +30,8 @@ type ruleFigures struct {
 	Since                             time.Time
 }
 
-// ruleCards lists all plugins with their rules in the request's space, or on the server. The order does not depend on
-// which rules are on, so a card stays in place when it is switched.
+// ruleCards lists all plugins with their rules in the request's space, or on the server. Scripts and uploads come
+// first. The order does not depend on which rules are on, so a card stays in place when it is switched.
 func (g *Handlers) ruleCards(c *edge.Call) ([]ruleCard, error) {
 	plugins, _, err := g.pluginCards(c)
 	if err != nil {
@@ -39,6 +40,7 @@ func (g *Handlers) ruleCards(c *edge.Call) ([]ruleCard, error) {
 	cards := make([]ruleCard, len(plugins))
 	for i, p := range plugins {
 		cards[i].pluginCard = p
+		cards[i].Script = opensInEditor(c, &p.Versions[0])
 		if p.Rule == nil || p.Rule.Idle() {
 			continue
 		}
@@ -46,8 +48,18 @@ func (g *Handlers) ruleCards(c *edge.Call) ([]ruleCard, error) {
 			cards[i].Figures = figuresOf(p.Rule, stats)
 		}
 	}
-	slices.SortStableFunc(cards, func(a, b ruleCard) int { return cmp.Compare(a.Title(), b.Title()) })
+	slices.SortStableFunc(cards, func(a, b ruleCard) int {
+		return cmp.Or(cmp.Compare(a.group(), b.group()), cmp.Compare(a.Title(), b.Title()))
+	})
 	return cards, nil
+}
+
+// group is 0 for the operators' own plugins, and 1 for the built-in ones.
+func (p *pluginCard) group() int {
+	if slices.ContainsFunc(p.Versions, func(v domain.PluginVersion) bool { return v.Builtin }) {
+		return 1
+	}
+	return 0
 }
 
 func figuresOf(r *domain.Rule, stats []domain.VersionStats) *ruleFigures {

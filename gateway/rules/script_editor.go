@@ -65,7 +65,9 @@ func FormConfig(f *edge.Form) ([]byte, error) {
 }
 
 // HasScript reports whether the viewer can open a version in the script editor.
-func (p *pluginTop) HasScript(v domain.PluginVersion) bool {
-	scripts := p.call.Edge.Services.Scripts
-	return scripts != nil && scripts.IsScript(v.Manifest) && p.call.MayOpen("/plugins/scripts/edit", p.space)
+func (p *pluginTop) HasScript(v domain.PluginVersion) bool { return opensInEditor(p.call, &v) }
+
+func opensInEditor(c *edge.Call, v *domain.PluginVersion) bool {
+	scripts := c.Edge.Services.Scripts
+	return scripts != nil && scripts.IsScript(v.Manifest) && c.MayOpen("/plugins/scripts/edit", c.Slug())
 }

@@ -37,6 +37,8 @@ func (g *Handlers) settingsOf(c *edge.Call, p *pluginCard) *settingsForm {
 			f.Kind = schemaform.Hidden
 		case len(path) == 1 && p.HasConditions() && f.Kind != schemaform.Checkbox: // edited in the rule builder
 			f.Kind = schemaform.Hidden
+		case len(path) == 1 && path[0] == "match" && f.Kind == schemaform.ReadOnly && linkLists && len(lists) > 0:
+			p.linkAllLists(lists, f)
 		case linkLists:
 			p.linkList(lists, path, f)
 		}
@@ -45,6 +47,24 @@ func (g *Handlers) settingsOf(c *edge.Call, p *pluginCard) *settingsForm {
 		return nil
 	}
 	return &settingsForm{Form: form, version: v}
+}
+
+// linkAllLists replaces the field for match sets that the schema does not describe with a link to their lists' page.
+func (p *pluginCard) linkAllLists(lists []ruleconfig.List, f *schemaform.Field) {
+	var names []string
+	for _, l := range lists {
+		names = append(names, l.Name+": "+listSize(l))
+	}
+	f.Title = "Words and domains"
+	f.Description = strings.Join(names, "; ")
+	f.URL = p.URL("/lists")
+}
+
+func listSize(l ruleconfig.List) string {
+	if l.Stored != "" {
+		return "long list"
+	}
+	return web.Count(len(l.Entries), strings.TrimSuffix(l.Kind, "s"), l.Kind)
 }
 
 // linkList replaces the field for a word or domain list with a link to the list's page, which handles long lists,
@@ -68,10 +88,7 @@ func (p *pluginCard) linkList(lists []ruleconfig.List, path []string, f *schemaf
 		return
 	}
 	f.Kind, f.URL = schemaform.ReadOnly, p.URL("/lists", "list", lists[i].Name, "kind", kind)
-	f.Description = "long list"
-	if lists[i].Stored == "" {
-		f.Description = web.Count(len(lists[i].Entries), strings.TrimSuffix(kind, "s"), kind)
-	}
+	f.Description = listSize(lists[i])
 }
 
 var errNoSettingsForm = domain.Errorf(domain.Conflict, "This plugin has no settings form. Edit its config as JSON instead.")

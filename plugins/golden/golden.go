@@ -44,7 +44,7 @@ func Compare(o *domain.RuleOutcome, w *domain.GoldenWant) *domain.GoldenFault {
 		d.compare("code", *w.Code, o.Code)
 	}
 	if len(w.Labels) > 0 {
-		d.compare("labels", w.Labels, o.Labels)
+		d.compare("labels", w.Labels, append([]string{}, o.Labels...))
 	}
 	if w.Detail != "" {
 		d.compare("detail", w.Detail, o.Detail)

@@ -178,3 +178,21 @@ func illustrateLearning(s *server, b *tab) {
 	b.follow("Yes")
 	b.shows("#answers", "1 yes, 0 no")
 }
+
+// storeChessClubComments creates the site "Chess club", and stores each text there under another author.
+func storeChessClubComments(s *server, texts []string) {
+	var items []map[string]any
+	for i, text := range texts {
+		id := fmt.Sprint(i)
+		items = append(items, map[string]any{
+			"id":     id,
+			"author": map[string]string{"id": id},
+			"text":   text,
+			"keep":   true,
+		})
+	}
+
+	op := s.operator()
+	op.must(s.t, 201, "POST", "/api/spaces", map[string]string{"slug": "chess", "name": "Chess club"})
+	op.must(s.t, 200, "POST", "/api/spaces/chess/judge/batch", map[string]any{"items": items})
+}

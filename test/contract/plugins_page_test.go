@@ -55,7 +55,6 @@ func TestPluginsInBrowser(t *testing.T) {
 		upload := func(file string) {
 			t.Helper()
 			b.visit("/plugins")
-			b.click(".advanced > summary")
 			b.fill("name", name)
 			b.choose("#f-file", file)
 			b.run(chromedp.Click(chromedp.CSS("#upload button"), chromedp.NodeVisible))
@@ -135,4 +134,21 @@ func (b *tab) choose(selector, path string) {
 	if err := chromedp.Do(ctx, chromedp.SetUploadFiles(chromedp.CSS(selector), []string{path})); err != nil {
 		b.fatal(err)
 	}
+}
+
+func TestRuleSearchFiltersWhileTyping(t *testing.T) {
+	t.Parallel()
+	b := serve(t, t.TempDir()).open(t)
+	b.signIn(operatorEmail, operatorPassword)
+	b.visit("/plugins?q=no-such-rule")
+	b.shows("#found-count", "No rule matches")
+
+	b.retype("#rule-search [name=q]", "duplicate")
+	b.shows("#found-count", "Showing 1 of")
+	b.shows("#found-rules", "Duplicate")
+	if !b.is(`document.activeElement.name === "q"`) {
+		t.Error("the search field has lost the focus")
+	}
+	b.review("rule-search")
+	b.calm()
 }

@@ -65,7 +65,6 @@ func TestScriptEditorInBrowser(t *testing.T) {
 	if b.is(`"CodeMirror" in window`) {
 		t.Error("CodeMirror is loaded outside the editor")
 	}
-	b.click(".advanced > summary")
 	b.goes("#new-script", "/plugins/scripts/new")
 	b.picture("script-templates")
 	b.goes(".starters a", "/plugins/scripts/edit*")
