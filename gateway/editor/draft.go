@@ -133,7 +133,12 @@ func (g *Handlers) backtest(c *edge.Call, p *page, f *edge.Form) error {
 		return err
 	}
 
-	p.Backtest = g.rules.BacktestScript(c, &stored.rule, module, config)
+	result := g.rules.BacktestScript(c, &stored.rule, module, config)
+	if result.Problem != "" && g.runTests(c, p, module) == nil && p.Failing() > 0 {
+		return nil // the tests' results have the line of an error, and the buttons that update a test
+	}
+
+	p.Backtest = result
 	return nil
 }
 

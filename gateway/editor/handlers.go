@@ -100,6 +100,9 @@ func (g *Handlers) openPlugin(c *edge.Call, p *page, name string) error {
 	if newest := stored.newest(); newest != v {
 		p.Origin += " The newest version is " + newest.Version + "."
 	}
+	if active := stored.version(stored.rule.Active.String()); active != nil && active != v {
+		p.Origin += " The active version is " + active.Version + "."
+	}
 	// Any module can carry a project, so only a rebuild shows that these files are what the version runs.
 	if module, err := g.Services.Scripts.Build(p.project); err != nil || domain.DigestOf(module) != v.Digest {
 		p.Origin += " " + v.Version + " was bundled, or built by another release or tool, " +

@@ -157,6 +157,7 @@ type listPage struct {
 	Available                    bool
 	Imports                      []domain.Import
 	MaxMiB, UnpackedMiB, MaxRows int
+	Sample                       bool // the viewer can load the sample content
 }
 
 // ListPage shows the upload form and earlier imports.
@@ -174,6 +175,7 @@ func (g *Handlers) showList(c *edge.Call, status int, faults *web.FormErrors) (e
 		return err
 	}
 	page.Detects = true
+	page.Sample = g.Config.Dev && c.MayOpen("/plugins", domain.FirstSpace)
 	if embedded := g.embeddedSpaces(page.Spaces); len(embedded) == 1 && preset.Get("space") == "" {
 		preset.Set("space", embedded[0].Slug)
 	}

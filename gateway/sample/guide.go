@@ -1,6 +1,8 @@
 package sample
 
 import (
+	"strings"
+
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/sample/community"
@@ -40,6 +42,7 @@ type Step struct {
 	Script     string
 	Topic      domain.ID // in which to try the script
 	Changed    bool      // a changed script is active
+	Suggested  bool      // it has the change that the script suggests
 	RolledBack bool      // the original script is active again
 }
 
@@ -53,11 +56,13 @@ func StepFor(c *edge.Call, r *domain.Rule) *Step {
 		return nil
 	}
 
-	changed := !isOriginalScript(c, r.Active)
+	source := sourceOf(c, r.Active)
+	changed := source != community.Script().Script
 	return &Step{
 		Script:     r.Name,
 		Topic:      number.post(0),
 		Changed:    changed,
+		Suggested:  strings.Contains(source, `"voucher"`),
 		RolledBack: !changed && !r.Previous.IsZero() && r.Previous != r.Active,
 	}
 }

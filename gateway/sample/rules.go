@@ -49,8 +49,11 @@ func (g *Handlers) addScript(c *edge.Call) error {
 // cannot be deleted, because replays need its versions.
 func (g *Handlers) removeScript(c *edge.Call) error {
 	r, err := g.scriptRule(c)
-	if err != nil || r.Active.IsZero() || r.Shadow != nil || r.Canary != nil || !isOriginalScript(c, r.Active) {
+	if err != nil || r.Active.IsZero() || r.Shadow != nil || r.Canary != nil {
 		return err
+	}
+	if sourceOf(c, r.Active) != community.Script().Script {
+		return nil
 	}
 	return g.activate(c, r, domain.Digest{})
 }
@@ -69,14 +72,15 @@ func (g *Handlers) activate(c *edge.Call, r *domain.Rule, version domain.Digest)
 	return err
 }
 
-// isOriginalScript compares the source, because the module also depends on the release that built it.
-func isOriginalScript(c *edge.Call, version domain.Digest) bool {
+// sourceOf returns a version's script, or "" if it has none. Unlike the digest, it does not depend on the release that
+// built the version.
+func sourceOf(c *edge.Call, version domain.Digest) string {
 	scripts := c.Edge.Services.Scripts
 	if scripts == nil {
-		return false
+		return ""
 	}
-	project, err := scripts.Source(c.Context(), version)
-	return err == nil && project.Script == community.Script().Script
+	project, _ := scripts.Source(c.Context(), version) // an unreadable version counts as the owner's
+	return project.Script
 }
 
 // priceRule accepts fewer ways to write a price than the builder's template, so that a newcomer can read it at a glance.

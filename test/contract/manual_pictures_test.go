@@ -83,7 +83,7 @@ func illustrateForum(t *testing.T, s *server, post string) {
 	b.dress(800, "light")
 	b.signIn("ann@example.org", password)
 	b.visit("/")
-	b.illustrate("topics", "main h1, #feed")
+	b.illustrate("topics", "main h1, #feed li:nth-child(-n+5)")
 	b.visit("/dashboard/notices")
 	b.shows("li.new", "Ben")
 	b.illustrate("notifications", "main h1, main .panel")
@@ -108,7 +108,7 @@ func illustrateModeration(s *server, b *tab, post string) {
 	b.visit("/posts/" + post)
 	b.click(spam + " .menu summary")
 	b.shows(spam+" .menu", "Ban as spammer")
-	b.illustrate("moderate-in-thread", spam+", "+spam+" .menu[open] > *")
+	b.illustrate("moderate-in-thread", ".thread li[id^=c-]:nth-last-child(-n+3), "+spam+" .menu[open] > *")
 
 	b.visit("/moderation/investigate")
 	b.fill("words", "ExampleBikes")

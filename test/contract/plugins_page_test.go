@@ -145,7 +145,7 @@ func TestRuleSearchFiltersWhileTyping(t *testing.T) {
 
 	b.retype("#rule-search [name=q]", "duplicate")
 	b.shows("#found-count", "Showing 1 of")
-	b.shows("#found-rules", "Duplicate")
+	b.shows("#found-rules", "Near-duplicates")
 	if !b.is(`document.activeElement.name === "q"`) {
 		t.Error("the search field has lost the focus")
 	}

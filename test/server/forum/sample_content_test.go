@@ -99,13 +99,18 @@ func TestSampleScriptIsChangedAndRolledBack(t *testing.T) {
 	operator := s.Operator.Token()
 	loadSample(s)
 
+	s.OpenForm(s.Operator, sampleEditor, "script-form").
+		Submit(sampleEditor, "script", `export default () => ({ action: "hold" })`, "do", "backtest").
+		WantText(200, "1 of 1 failed", "Accept this result")
+
 	activateVouchers(s)
-	step := s.Get(operator, sampleScriptPage).WantText(200, "Write a comment", "Roll back")
+	step := s.Get(operator, sampleScriptPage).WantText(200, "Write a comment", "Pay me with a voucher", "Roll back")
 	topic := must(domain.ParseID(strings.TrimPrefix(step.Link("/posts/"), "/posts/")))
 	assert.Equal(t, "the new version", s.Comment(s.Operator, topic, "Pay me with a voucher").Status, domain.Held)
 
 	must(s.Operator.Rollback(s.Ctx, sampleScript, ""))
 	s.Get(operator, sampleScriptPage).WantText(200, "The original script is active again.")
+	s.Get(operator, sampleEditor).WantText(200, "Based on v2. The active version is v1.")
 	assert.Equal(t, "the original", s.Comment(s.Operator, topic, "I got a voucher").Status, domain.Approved)
 
 	removeSample(s)
@@ -140,6 +145,10 @@ func TestRemovingTheSampleKeepsTheOwnersSettings(t *testing.T) {
 	assert.Equal(t, "the script's version", must(s.Operator.Rule(s.Ctx, sampleScript)).Version, "v2")
 	s.Get(s.Operator.Token(), "/moderation/rules").WantText(200, "turnip").Lacks("Listings need a price")
 	awaitTotals(s, 1, 0, 1)
+
+	s.Get(s.Operator.Token(), "/admin/imports").Want(200, `action="/sample"`)
+	loadSample(s)
+	assert.Equal(t, "the version in the next copy", must(s.Operator.Rule(s.Ctx, sampleScript)).Version, "v2")
 }
 
 func TestRemovingTheSampleKeepsAnEditedRuleAndItsCategory(t *testing.T) {
