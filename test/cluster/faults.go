@@ -150,10 +150,15 @@ func (f *faults) drain() string {
 // Member sends a membership request, such as a drain or a removal, through any live node. It retries while the cluster
 // is unavailable, as it is during an election.
 func (c *Cluster) Member(method, node, what string) error {
+	return c.memberThrough(c.anyLive, method, node, what)
+}
+
+// memberThrough is Member for a cluster in which only some nodes can serve the request. pick chooses one of them.
+func (c *Cluster) memberThrough(pick func() *Node, method, node, what string) error {
 	op := c.Operator().with(patience)
 	err := errNobody
 	for began := time.Now(); time.Since(began) < patience; {
-		n := c.anyLive()
+		n := pick()
 		if n == nil {
 			return errNobody
 		}

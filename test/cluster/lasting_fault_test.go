@@ -97,7 +97,8 @@ func (c *Cluster) survive(t *testing.T, fault lastingFault) {
 	})
 
 	if fault.drained != "" {
-		if err := c.Member(http.MethodPost, fault.drained, "/undrain"); err != nil {
+		connected := func() *Node { return c.anyBut(yielding) }
+		if err := c.memberThrough(connected, http.MethodPost, fault.drained, "/undrain"); err != nil {
 			t.Fatal(err)
 		}
 	}
