@@ -19,9 +19,10 @@ var (
 
 // ownWork lists the directories whose embedded files this project wrote, so that they need no notice of their own.
 var ownWork = []string{
-	"cmd/ticketing", "docs", "examples/plugins", "gateway/openapi", "gateway/perspective", "gateway/translation",
-	"gateway/web/static", "gateway/web/templates", "gateway/widget", "internal/raid", "internal/text/letters",
-	"plugins/authoring", "plugins/javascript", "plugins/rules", "plugins/sdk", "plugins/trainer/toxicity",
+	"cmd/ticketing", "docs", "examples/plugins", "gateway/openapi", "gateway/perspective", "gateway/sample",
+	"gateway/translation", "gateway/web/static", "gateway/web/templates", "gateway/widget", "internal/raid",
+	"internal/text/letters", "plugins/authoring", "plugins/javascript", "plugins/rules", "plugins/sdk",
+	"plugins/trainer/toxicity",
 }
 
 // isNotice reports whether a file of this repository is a license, or a page that names the licenses of data.
