@@ -1,8 +1,10 @@
 package gateway
 
 import (
+	"context"
 	"strings"
 	"testing"
+	"time"
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
@@ -18,4 +20,26 @@ func TestSampleContentNeedsDevelopmentMode(t *testing.T) {
 	for _, path := range []string{"/sample", "/sample/remove"} {
 		operator.do("POST", path, "", "Cookie", "__Host-session="+operator.cookie).want(404)
 	}
+}
+
+// leaderlessPosts answers no read of a post.
+type leaderlessPosts struct{ domain.PostService }
+
+func (leaderlessPosts) Post(ctx context.Context, _ domain.ID) (domain.Post, error) {
+	if deadline, _ := ctx.Deadline(); time.Until(deadline) > time.Minute {
+		panic("the page would wait for a leader")
+	}
+	return domain.Post{}, domain.Errorf(domain.Unavailable, "The shard has no leader.")
+}
+
+func TestProductionHomePageDoesNotWaitForTheSample(t *testing.T) {
+	t.Parallel()
+	m := newMemory()
+	m.Services.Posts = leaderlessPosts{m.Services.Posts}
+	s := newSiteOf(t, m, func(c *edge.Config) {
+		c.Dev, c.Hosts, c.RequestTimeout = false, []string{"127.0.0.1"}, time.Hour
+	})
+
+	operator := s.signedIn("olga", domain.RoleOperator)
+	operator.do("GET", "/", "", "Cookie", "__Host-session="+operator.cookie).want(200)
 }

@@ -1,13 +1,32 @@
 package sample
 
 import (
+	"context"
 	"strings"
+	"time"
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/sample/community"
 	"ticketing/gateway/web"
 )
+
+// productionWait limits how long a page of a production server looks for the sample. Its home page comes from the read
+// model, and must not wait for a shard that has no leader.
+const productionWait = 250 * time.Millisecond
+
+// loadedCopy is currentCopy for a page, which is still useful after an error.
+func loadedCopy(c *edge.Call) (n copyNumber, loaded bool) {
+	ctx := c.Context()
+	if !c.Edge.Config.Dev {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, productionWait)
+		defer cancel()
+	}
+
+	n, loaded, _ = currentCopy(ctx, c.Edge.Services.Posts)
+	return n, loaded
+}
 
 // An Offer is the home page's panel about the sample.
 type Offer struct {
@@ -18,7 +37,7 @@ type Offer struct {
 // OfferFor returns the panel for a home page with a number of topics, or nil.
 func OfferFor(c *edge.Call, topics int) *Offer {
 	if c.Caller != nil && c.Caller.Roles.Has(domain.RoleOperator) {
-		if _, loaded, _ := currentCopy(c); loaded { // after an error the page is still useful without the offer
+		if _, loaded := loadedCopy(c); loaded {
 			return loadedOffer(c)
 		}
 	}
@@ -30,7 +49,7 @@ func OfferFor(c *edge.Call, topics int) *Offer {
 
 func loadedOffer(c *edge.Call) *Offer {
 	offer := &Offer{Loaded: true}
-	set, _ := c.Edge.Services.Plugins.RuleSet(c.Context()) // as above
+	set, _ := c.Edge.Services.Plugins.RuleSet(c.Context()) // after an error, the panel lacks only its link
 	if r := web.FindRule(&set, community.ScriptName); r != nil && !r.Active.IsZero() {
 		offer.Script = r.Name
 	}
@@ -51,7 +70,7 @@ func StepFor(c *edge.Call, r *domain.Rule) *Step {
 	if r == nil || r.Name != community.ScriptName || r.Active.IsZero() || c.Space != nil {
 		return nil
 	}
-	number, loaded, _ := currentCopy(c) // after an error the page is still useful without the step
+	number, loaded := loadedCopy(c)
 	if !loaded {
 		return nil
 	}

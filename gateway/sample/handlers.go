@@ -34,7 +34,7 @@ func (g *Handlers) Load(c *edge.Call) error {
 		return edge.NotFound()
 	}
 
-	number, loaded, err := currentCopy(c)
+	number, loaded, err := currentCopy(c.Context(), g.Services.Posts)
 	if err == nil && !loaded {
 		err = g.load(c, number)
 	}
@@ -73,7 +73,7 @@ func (g *Handlers) load(c *edge.Call, number copyNumber) error {
 
 // Remove deletes the sample. It also works outside development mode, for data that began as a development server's.
 func (g *Handlers) Remove(c *edge.Call) error {
-	number, loaded, err := currentCopy(c)
+	number, loaded, err := currentCopy(c.Context(), g.Services.Posts)
 	if err == nil && !loaded && !g.Config.Dev {
 		return edge.NotFound()
 	}

@@ -1,10 +1,10 @@
 package sample
 
 import (
+	"context"
 	"fmt"
 
 	"ticketing/domain"
-	"ticketing/gateway/edge"
 )
 
 // passwordHash is not a valid hash, so nobody can sign in to a sample account. Deleting the account needs it.
@@ -26,9 +26,9 @@ func (n copyNumber) comment(topic, position int) domain.ID {
 
 // currentCopy returns the copy that is loaded, or else the next one to load. The first post of a copy is created first
 // and deleted last, so an interrupted load or removal counts as loaded.
-func currentCopy(c *edge.Call) (n copyNumber, loaded bool, err error) {
+func currentCopy(ctx context.Context, posts domain.PostService) (n copyNumber, loaded bool, err error) {
 	for ; ; n++ {
-		p, err := c.Edge.Services.Posts.Post(c.Context(), n.post(0))
+		p, err := posts.Post(ctx, n.post(0))
 		if domain.KindOf(err) == domain.NotFound {
 			return n, false, nil
 		}
