@@ -178,3 +178,17 @@ func TestConfirmationsCountOtherPeoplesComments(t *testing.T) {
 		s.Get(s.Operator.Token(), path).WantText(200, "This also hides 2 comments by other people.")
 	}
 }
+
+// importRows returns the IDs of the users and posts among the rows.
+func importRows(s *testserver.Site, rows []api.Row) (ids []domain.ID) {
+	for i, result := range must(s.Operator.Import(s.Ctx, rows)) {
+		if result.Error != "" {
+			s.T.Fatalf("%s: %s", rows[i].Key, result.Error)
+		}
+		if rows[i].Type != "comment" {
+			ids = append(ids, result.ID)
+		}
+	}
+	s.WaitIdle()
+	return ids
+}

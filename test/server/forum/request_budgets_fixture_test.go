@@ -104,20 +104,6 @@ func (m *costMeter) importThreads(threads, comments int) {
 	}
 }
 
-// importRows returns the IDs of the users and posts among the rows.
-func importRows(s *testserver.Site, rows []api.Row) (ids []domain.ID) {
-	for i, result := range must(s.Operator.Import(s.Ctx, rows)) {
-		if result.Error != "" {
-			s.T.Fatalf("%s: %s", rows[i].Key, result.Error)
-		}
-		if rows[i].Type != "comment" {
-			ids = append(ids, result.ID)
-		}
-	}
-	s.WaitIdle()
-	return ids
-}
-
 // measureList fills the first pages of the topic list with new threads, and reads them.
 func (m *costMeter) measureList(name string, b *browser.Browser) {
 	m.importThreads(costSamples*domain.DefaultLimit, 2)
