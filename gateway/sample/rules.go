@@ -22,10 +22,11 @@ func (g *Handlers) scriptRule(c *edge.Call) (*domain.Rule, error) {
 	return &domain.Rule{Name: community.ScriptName}, err
 }
 
-// addScript uploads and activates the script, unless the owner's version from an earlier copy still runs.
+// addScript uploads and activates the script, unless the owner's version from an earlier copy still runs, or the
+// rule requires a signature.
 func (g *Handlers) addScript(c *edge.Call) error {
 	r, err := g.scriptRule(c)
-	if err != nil || !r.Idle() || g.Services.Scripts == nil {
+	if err != nil || !r.Idle() || r.Signed || g.Services.Scripts == nil {
 		return err
 	}
 
@@ -58,16 +59,20 @@ func (g *Handlers) removeScript(c *edge.Call) error {
 	return g.activate(c, r, domain.Digest{})
 }
 
-// activate makes a version the active one. A zero digest turns the rule off.
+// activate makes a version the active one, and keeps the rule's settings. A zero digest turns the rule off.
 func (g *Handlers) activate(c *edge.Call, r *domain.Rule, version domain.Digest) error {
 	_, err := g.Services.Plugins.SetRule(c.Context(), domain.SetRule{
-		Meta:    c.FreshMeta(),
-		By:      c.Caller.Principal(),
-		Name:    r.Name,
-		Active:  version,
-		Config:  []byte("{}"),
-		IfMatch: r.Changed,
-		Older:   true,
+		Meta:      c.FreshMeta(),
+		By:        c.Caller.Principal(),
+		Name:      r.Name,
+		Active:    version,
+		Config:    r.Config,
+		OnFailure: r.OnFailure,
+		Scope:     r.Scope,
+		Limits:    r.Limits,
+		Signed:    r.Signed,
+		IfMatch:   r.Changed,
+		Older:     true,
 	})
 	return err
 }

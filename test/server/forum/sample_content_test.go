@@ -113,8 +113,12 @@ func TestSampleScriptIsChangedAndRolledBack(t *testing.T) {
 	s.Get(operator, sampleEditor).WantText(200, "Based on v2. The active version is v1.")
 	assert.Equal(t, "the original", s.Comment(s.Operator, topic, "I got a voucher").Status, domain.Approved)
 
+	rule := must(s.Operator.Rule(s.Ctx, sampleScript))
+	must(s.Operator.SetRule(s.Ctx, sampleScript, rule.ETag, client.RuleChange{Active: rule.Active, OnFailure: "allow"}))
 	removeSample(s)
-	assert.Equal(t, "the script's version", must(s.Operator.Rule(s.Ctx, sampleScript)).Active, "")
+	rule = must(s.Operator.Rule(s.Ctx, sampleScript))
+	assert.Equal(t, "the script's version", rule.Active, "")
+	assert.Equal(t, "the owner's failure policy", fmt.Sprint(rule.OnFailure), "allow")
 	s.Get(operator, sampleScriptPage).Want(200).Lacks("sample-step")
 	awaitTotals(s, 0, 0, 1)
 }
