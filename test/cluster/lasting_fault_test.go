@@ -154,13 +154,17 @@ func (c *Cluster) publishAndRemove(t *testing.T, authors []*Client, topics []str
 
 	// retry repeats a request until its response is accepted.
 	retry := func(client *Client, n *Node, accept func(Reply) bool, method, path string, body any, key string) Reply {
+		var last Reply
 		for ; ; pause() {
 			r, err := client.Do(ctx, n, method, path, body, "Idempotency-Key", key, "If-Match", "*")
 			if err == nil && accept(r) {
 				return r
 			}
+			if err == nil {
+				last = r
+			}
 			if ctx.Err() != nil {
-				t.Errorf("%s: %s %s: status %d, %.200s (%v)", n.Name, method, path, r.Status, r.Raw, err)
+				t.Errorf("%s: %s %s: %v; the last response was %d, %.200s", n.Name, method, path, err, last.Status, last.Raw)
 				return r
 			}
 		}

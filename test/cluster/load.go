@@ -58,15 +58,24 @@ func (c *Cluster) NewLoad(name string) *Load {
 		acked:   map[string]comment{},
 		open:    map[string]string{},
 	}
+	author := c.parseID(l.user.must(c.tb, via, 200, "GET", "/api/users/me", nil).Str("id"))
+
+	// The key determines a post's shard. Trying keys on the server can take over 20 posts, which the spam rule holds.
 	covered := map[int]bool{}
 	for i := 0; len(covered) < c.shards; i++ {
-		id := l.user.must(c.tb, via, 201, "POST", "/api/posts",
-			map[string]string{"title": "A thread", "body": "About nothing much."}, "Idempotency-Key",
-			fmt.Sprintf("%s-post-%04d", name, i)).Str("id")
-		if s := c.shardOf(id); !covered[s] {
-			covered[s] = true
-			l.posts = append(l.posts, id)
+		key := fmt.Sprintf("%s-post-%04d", name, i)
+		shard := domain.PostSlot(author, key, nil).Shard(c.shards)
+		if covered[shard] {
+			continue
 		}
+
+		id := l.user.must(c.tb, via, 201, "POST", "/api/posts",
+			map[string]string{"title": "A thread", "body": "About nothing much."}, "Idempotency-Key", key).Str("id")
+		if got := c.shardOf(id); got != shard {
+			c.tb.Fatalf("the post with the key %s is in shard %d, want %d", key, got, shard)
+		}
+		covered[shard] = true
+		l.posts = append(l.posts, id)
 	}
 	return l
 }
@@ -74,11 +83,16 @@ func (c *Cluster) NewLoad(name string) *Load {
 // shardOf returns the shard that an item is in.
 func (c *Cluster) shardOf(id string) int {
 	c.tb.Helper()
+	return c.parseID(id).Slot().Shard(c.shards)
+}
+
+func (c *Cluster) parseID(id string) domain.ID {
+	c.tb.Helper()
 	parsed, err := domain.ParseID(id)
 	if err != nil {
 		c.tb.Fatal(err)
 	}
-	return parsed.Slot().Shard(c.shards)
+	return parsed
 }
 
 // Run writes with a number of clients until ctx ends. pick chooses the node for every attempt.
