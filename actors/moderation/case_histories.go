@@ -9,6 +9,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/runtime/shard"
+	"ticketing/runtime/wire"
 )
 
 // The queries in this file find the training data of learned models. They need [domain.Format8].
@@ -29,6 +30,58 @@ func (r *pageReader) addHistory(c *Case, evidence domain.ID) bool {
 		return !r.failed(k, r.readComplete(&c.History[len(c.History)-1], val))
 	})
 	return len(c.History) > 0 && c.History[0].ID == evidence
+}
+
+// addLastDecision is the cheap form of fillCase and addHistory, for [RecentFilter.LocalLastDecision]. It keeps the same
+// cases.
+func (r *pageReader) addLastDecision(c *Case, evidence domain.ID) (keep bool) {
+	item := &c.Evidence.Item
+	revision := revisionPrefix(item.Author.ID, item.ID, item.Rev)
+	c.History = make([]domain.Decision, 1)
+	d := &c.History[0]
+	r.decisions.Scan(revision, revision, func(k shard.Key, val []byte) bool {
+		*d = domain.Decision{}
+		if r.failed(k, readStanding(d, val)) {
+			return false
+		}
+		if !keep { // this is the first decision
+			repeat := d.Origin() == domain.OriginRecall || d.Reports > 0
+			keep = d.ID == evidence && !repeat && d.Sanction.IsZero() && !isSelfApprovedTopic(d)
+		}
+		return keep
+	})
+	return keep
+}
+
+// readStanding decodes a decision's ID, kind, author and status, and enough for [domain.Decision.HumanLabel]. The
+// numbers are the CBOR keys of the fields.
+func readStanding(d *domain.Decision, val []byte) error {
+	w := wire.NewReader(val)
+	for n := w.Map(); n > 0; n-- {
+		switch w.Uint() {
+		case 1:
+			w.Fill(d.ID[:])
+		case 2:
+			d.Kind = domain.ItemKind(w.Uint())
+		case 5:
+			w.Fill(d.Author[:])
+		case 6:
+			d.Status = domain.Status(w.Uint())
+		case 10:
+			w.Fill(d.By[:])
+		case 22:
+			w.Fill(d.Recall[:])
+		case 23:
+			d.Reports = uint32(w.Uint())
+		case 150:
+			w.Fill(d.Sanction[:])
+		case 161:
+			d.Basis.Bulk = readBulk(&w)
+		default:
+			w.Skip()
+		}
+	}
+	return w.Err()
 }
 
 // A Review is a moderator's decision about a revision that they have read.

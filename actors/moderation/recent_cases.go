@@ -44,6 +44,9 @@ type RecentFilter struct {
 	// LocalSummaries makes a local replica ignore Outcomes. It is for callers that need Outcomes only because earlier
 	// releases leave the editor and the applied effects out of the default decision; see [Case].
 	LocalSummaries bool `cbor:"-"`
+	// LocalLastDecision makes a local replica shorten History to what [readStanding] decodes of the last decision. A
+	// case then has only that, its decision's ID, and its item without the author's name and reports.
+	LocalLastDecision bool `cbor:"-"`
 }
 
 // ends reports whether a scan stops at a decision, after examining a number of them.

@@ -190,7 +190,7 @@ func (r *recentReader) readAhead(before domain.ID) (queue slotQueue) {
 	r.evidence.Back(shard.KeyAt(tableEvidence, before.Slot()), evidenceKey(before), func(k shard.Key) bool {
 		value := r.evidence.Value()
 		head.id = domain.ID(k[3:])
-		head.included = r.includes(value)
+		head.included = r.includes(value) && !(r.filter.LocalLastDecision && isGone(value))
 		head.examined++
 		if !head.included && int(head.examined) < r.limits.skips {
 			return true
@@ -222,6 +222,13 @@ func (r *recentReader) includes(evidence []byte) bool {
 		return r.filter.Space == domain.FirstSpace
 	}
 	return string(w.Text()) == r.filter.Space
+}
+
+// isGone returns [storedEvidence.Gone] without decoding the rest.
+func isGone(evidence []byte) bool {
+	const goneKey = 3
+	w := wire.NewReader(evidence)
+	return seekField(&w, goneKey) && w.Bool()
 }
 
 // seekField moves a reader from the start of a map to the value of a key, and reports whether the map has that key.
@@ -288,6 +295,12 @@ func (r *recentReader) makeCases() {
 
 // makeCase adds what the filter asks for to a case, and reports whether the case stays in the page.
 func (r *recentReader) makeCase(c *Case, e *foundEvidence) bool {
+	if r.filter.LocalLastDecision {
+		c.Evidence.Item = e.Item
+		c.Was.ID = e.decision
+		return r.addLastDecision(c, e.decision)
+	}
+
 	if !r.fillCase(c, &e.storedEvidence, e.decision) {
 		return false
 	}

@@ -216,6 +216,10 @@ func (p *SiteProfiles) drop(space string) {
 	}
 }
 
+func profileFilter(space string) RecentFilter {
+	return RecentFilter{Space: space, History: true, LocalLastDecision: true, Expected: siteprofile.MaxTexts}
+}
+
 // publishedTexts returns the newest published texts of a space, oldest first. After an error, it also returns the texts
 // that it has found so far.
 func (c Client) publishedTexts(space string) (texts []siteprofile.Text, _ error) {
@@ -225,7 +229,7 @@ func (c Client) publishedTexts(space string) (texts []siteprofile.Text, _ error)
 
 	seen := map[domain.ID]bool{}  // items, of which only the newest revision counts
 	known := map[domain.ID]bool{} // authors, whose earlier texts are then trusted too
-	for one, err := range c.RecentCases(ctx, RecentFilter{Space: space, History: true, Expected: siteprofile.MaxTexts}) {
+	for one, err := range c.RecentCases(ctx, profileFilter(space)) {
 		if err != nil {
 			return texts, err
 		}
