@@ -54,7 +54,8 @@ func (r *pageReader) addLastDecision(c *Case, evidence domain.ID) (keep bool) {
 }
 
 // readStanding decodes a decision's ID, kind, author and status, and enough for [domain.Decision.HumanLabel]. The
-// numbers are the CBOR keys of the fields.
+// numbers are the CBOR keys of the fields. Unlike [pageReader.read], it does not allocate the rules' outcomes, and it
+// keeps the actual status of trial content.
 func readStanding(d *domain.Decision, val []byte) error {
 	w := wire.NewReader(val)
 	for n := w.Map(); n > 0; n-- {
