@@ -15,7 +15,6 @@ import (
 
 	"ticketing/internal/freeport"
 	"ticketing/test/soak/clock"
-	"ticketing/test/testutil/mailtest"
 	"ticketing/test/testutil/poll"
 	"ticketing/test/testutil/ramdir"
 )
@@ -33,7 +32,7 @@ type site struct {
 	clock    *clock.Clock
 	began    time.Time
 	nodes    []*node
-	mail     *mailtest.Server
+	mail     *mailServer
 	inbox    map[string][]string // the texts of all emails, by recipient
 	operator *person
 	serial   int
@@ -55,7 +54,7 @@ func startSite(t *testing.T, nodes int) *site {
 		t:     t,
 		dir:   ramdir.New(t),
 		began: time.Now(),
-		mail:  mailtest.New(t, mailtest.Plain),
+		mail:  startMailServer(t),
 		inbox: map[string][]string{},
 	}
 

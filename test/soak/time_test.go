@@ -79,13 +79,14 @@ func (s *site) await(what string, cond func() bool) {
 	})
 }
 
-// waitIdle waits until no node is working, so that the next step does not make its work time out.
+// waitIdle waits until no node is working or waiting for the mail server, so that the next step does not make its work
+// time out.
 func (s *site) waitIdle() {
 	idle := 0
 	poll.Until(s.t, "the nodes are idle", func() bool {
 		s.collectMail()
 		idle++
-		if slices.ContainsFunc(s.nodes, s.busy) {
+		if slices.ContainsFunc(s.nodes, s.busy) || s.mail.busy() {
 			idle = 0
 		}
 		for _, n := range s.nodes {

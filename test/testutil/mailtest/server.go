@@ -87,6 +87,12 @@ func NewAt(t testing.TB, mode Mode, address string) *Server {
 		t.Fatal(err)
 	}
 	host, _, _ := net.SplitHostPort(address) // Listen has accepted it
+	return NewOn(t, mode, ln, host)
+}
+
+// NewOn is [New] for a listener, which it closes. The server's certificate also names the host.
+func NewOn(t testing.TB, mode Mode, ln net.Listener, host string) *Server {
+	t.Helper()
 	cert, pool := certificate(t, host)
 	s := &Server{
 		t:         t,
