@@ -10,6 +10,7 @@ import (
 	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
+	"ticketing/runtime/wire"
 )
 
 // tableLinks maps an author's ID → storedLinks.
@@ -121,6 +122,11 @@ func isBanned(tx *shard.Tx, author domain.ID) (banned bool) {
 func expireLinks(tx *shard.Tx, scanner shard.Scanner, slot domain.Slot) (rows int) {
 	cutoff := tx.At().Add(-domain.LinkLife)
 	scanner.Scan(shard.KeyAt(tableLinks, slot), nil, func(k shard.Key, value []byte) bool {
+		rows++
+		if linksAreCurrent(value, tx.At()) {
+			return true
+		}
+
 		var s storedLinks
 		scanner.Decode(k, value, &s)
 		before := len(s.Links)
@@ -134,7 +140,6 @@ func expireLinks(tx *shard.Tx, scanner shard.Scanner, slot domain.Slot) (rows in
 			}
 		}
 
-		rows++
 		if changed {
 			saveLinks(tx, s.AuthorLinks)
 		} else if before+len(s.Distinct) == 0 && s.ChangedAt.Before(cutoff) {
@@ -143,6 +148,36 @@ func expireLinks(tx *shard.Tx, scanner shard.Scanner, slot domain.Slot) (rows in
 		return true
 	})
 	return rows
+}
+
+// linksAreCurrent reports, without allocating, that [expireLinks] would leave an encoded [storedLinks] alone. It may
+// miss some such rows.
+func linksAreCurrent(value []byte, now time.Time) bool {
+	const links, changedAt, linkAt = 3, 100, 4
+
+	current := func(t time.Time) bool { return now.Sub(t) <= domain.LinkLife && !domain.FutureDated(t, now) }
+	r := wire.NewReader(value)
+	for range r.Map() {
+		switch r.Uint() {
+		case links:
+			for range r.Array() {
+				for range r.Map() {
+					if r.Uint() != linkAt {
+						r.Skip()
+					} else if !current(r.Time()) {
+						return false
+					}
+				}
+			}
+		case changedAt:
+			if !current(r.Time()) {
+				return false
+			}
+		default:
+			r.Skip()
+		}
+	}
+	return r.Err() == nil
 }
 
 // eraseAuthor deletes an author's notes and links. The links of an active ban stay until they expire, so that an

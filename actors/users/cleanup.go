@@ -29,7 +29,7 @@ func (s *service) cleanup(tx *shard.Tx) (more bool) {
 			return false
 		}
 		left--
-		if mayExpire(k, value) {
+		if mayExpire(k, value, tx.At()) {
 			cleanupRow(tx, bytes.Clone(k), func(into any) { rows.Decode(k, value, into) })
 		}
 		return true
@@ -37,15 +37,41 @@ func (s *service) cleanup(tx *shard.Tx) (more bool) {
 	return s.cleanupCursor != nil
 }
 
-// mayExpire skips most of the rows that every account has, without allocating. They add up over the years.
-func mayExpire(k shard.Key, value []byte) bool {
+// mayExpire skips most of the rows that [cleanupRow] would leave alone, without allocating. They add up over the years.
+func mayExpire(k shard.Key, value []byte, now time.Time) bool {
 	switch k.Table() {
-	case tableEmail, tableNotices, tableHistory, tableLog, tableSpentArchive, tableClockResets:
-		return false
 	case tableAccount:
 		return hasDeadlines(value)
+	case tableSession:
+		return !isLiveGuestSession(value, now)
+	case tableProof, tableDeletedSSO, tableMail, tableNotificationMail, tableDeviceGrant, tableGuestEmail,
+		tableEmailHistory, tableSpent, tableInherited, tableCopies, tableNotified, tableQuota, tableInvitation,
+		tableHandle, tableIdentity, tableHeld:
+		return true
 	}
-	return true
+	return false
+}
+
+// isLiveGuestSession reports whether an encoded session is a guest's, is alive, and needs no other dates. Each guest
+// leaves one for a year.
+func isLiveGuestSession(value []byte, now time.Time) bool {
+	const seenAt, idle, provisional = 4, 9, 800
+
+	var s domain.Session
+	r := wire.NewReader(value)
+	for range r.Map() {
+		switch r.Uint() {
+		case seenAt:
+			s.SeenAt = r.Time()
+		case idle:
+			s.Idle = time.Duration(r.Int())
+		case provisional:
+			return false
+		default:
+			r.Skip()
+		}
+	}
+	return r.Err() == nil && s.Idle == domain.GuestIdle && s.Alive(now) && !domain.FutureDated(s.SeenAt, now)
 }
 
 // hasDeadlines reports whether an encoded account has a field whose entries expire.
