@@ -96,12 +96,28 @@ func (s *blog) activator(rules []domain.DraftRule) func(context.Context) error {
 	}
 }
 
+// dryRun backtests changed rules, and returns how many items that has covered. On a slow machine, the server's time
+// limit ends it early.
+func (s *blog) dryRun(ctx context.Context, rules []domain.DraftRule, items int) (evaluated int, _ error) {
+	result, err := s.operator.DryRun(ctx, &domain.DryRun{Rules: rules, Items: items})
+	if err != nil {
+		return 0, err
+	}
+
+	impact := result.Impact
+	ran := impact != nil && impact.Evaluated > 0 && impact.Failed.Count == 0
+	if !ran || (impact.Evaluated < items && !impact.Truncated) {
+		return 0, fmt.Errorf("the dry run has the problems %+v and the impact %+v", result.Problems, impact)
+	}
+	return impact.Evaluated, nil
+}
+
 // dryRunner returns a step that backtests changed rules, and fails unless that covers all items.
 func (s *blog) dryRunner(rules []domain.DraftRule, items int) func(context.Context) error {
 	return func(ctx context.Context) error {
-		result, err := s.operator.DryRun(ctx, &domain.DryRun{Rules: rules, Items: items})
-		if err == nil && (result.Impact == nil || result.Impact.Evaluated < items || result.Impact.Failed.Count > 0) {
-			return fmt.Errorf("the dry run has the problems %+v and the impact %+v", result.Problems, result.Impact)
+		evaluated, err := s.dryRun(ctx, rules, items)
+		if err == nil && evaluated < items {
+			return fmt.Errorf("the dry run has covered only %d of %d items", evaluated, items)
 		}
 		return err
 	}
@@ -140,7 +156,13 @@ func BenchmarkLibraries(b *testing.B) {
 			s.step(b, "comments", s.commenter(items))
 			s.awaitIdle(b)
 			first := s.step(b, "one item", s.dryRunner(changed, 1))
-			return (s.step(b, "all items", s.dryRunner(changed, items)) - first) / items
+
+			var evaluated int
+			all := s.step(b, "all items", func(ctx context.Context) (err error) {
+				evaluated, err = s.dryRun(ctx, changed, items)
+				return err
+			})
+			return (all - first) / float64(evaluated)
 		}
 
 		cpu := perItem(small)
@@ -178,7 +200,8 @@ func librariesUnderACap(b *testing.B, l libraries) {
 		finished := make(chan struct{})
 		both.Go(func() error {
 			defer close(finished)
-			return s.dryRunner(changed, 1_000)(ctx)
+			_, err := s.dryRun(ctx, changed, 1_000)
+			return err
 		})
 		both.Go(func() error { return s.commentUntil(ctx, finished) })
 		return both.Wait()
