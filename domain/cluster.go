@@ -73,9 +73,12 @@ const Format9 = 9
 // Format10 is the cluster format of release c0643456.
 const Format10 = 10
 
-// Format11 is the cluster format for data that release c0643456 would drop or misread. A command must check for it
-// before it stores or sends such data.
+// Format11 is the cluster format of release 4a5242162.
 const Format11 = 11
+
+// Format12 is the cluster format for data that release 4a5242162 would drop or misread. A command must check for it
+// before it stores or sends such data.
+const Format12 = 12
 
 // NeedsFormat returns a Conflict error if the cluster's format (have) is older than a feature requires (want).
 func NeedsFormat(have, want int) error {
