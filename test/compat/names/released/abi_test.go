@@ -103,6 +103,7 @@ var _ = (*uint64)((*abi.FieldSet)(nil))
 var _ interface {
 	Has(id abi.FieldID) bool
 	NeedsFormat10() bool
+	NeedsFormat11() bool
 	NeedsFormat9() bool
 	Words() []string
 } = *new(abi.FieldSet)
@@ -125,6 +126,7 @@ var _ = map[bool]int{false: abi.FlagOnProbation, abi.FlagOnProbation == 128: abi
 var _ = map[bool]int{false: abi.FlagOnTopicLink, abi.FlagOnTopicLink == 8: abi.FlagOnTopicLink}
 var _ = map[bool]int{false: abi.FlagOperator, abi.FlagOperator == 4: abi.FlagOperator}
 var _ = map[bool]int{false: abi.FlagUnfamiliarScript, abi.FlagUnfamiliarScript == 64: abi.FlagUnfamiliarScript}
+var _ = map[bool]int{false: abi.FlagUnfamiliarTopic, abi.FlagUnfamiliarTopic == 512: abi.FlagUnfamiliarTopic}
 var _ = map[bool]int{false: abi.FlagVouched, abi.FlagVouched == 256: abi.FlagVouched}
 var _ = map[bool]int{false: abi.FlagWebsite, abi.FlagWebsite == 32: abi.FlagWebsite}
 var _ = func(v *abi.Frame) {

@@ -122,6 +122,7 @@ var _ = func(v *client.Backtest) {
 	var _ *json.RawMessage = &v.Config
 	var _ *domain.ConfigSource = &v.ConfigFrom
 	var _ **api.BacktestReport = &v.Report
+	var _ **domain.RuleLimits = &v.Limits
 }
 var _ = func(v *client.BacktestProgress) {
 	var _ *string = &v.Type
@@ -175,8 +176,18 @@ var _ = func(v *client.Branding) {
 	var _ *string = &v.Accent
 	var _ **api.Logo = &v.Logo
 	var _ **api.Palette = &v.Palette
+	var _ **api.Logo = &v.DarkLogo
+	var _ **api.Logo = &v.Icon
+	var _ *bool = &v.HideName
+	var _ **[]api.FooterLink = &v.Links
 }
 var _ map[client.Branding]bool
+var _ = func(v *client.BrandingChange) {
+	var _ **string = &v.Accent
+	var _ **bool = &v.HideName
+	var _ **[]api.FooterLink = &v.Links
+}
+var _ map[client.BrandingChange]bool
 var _ = func(v *client.Candidate) {
 	var _ *string = &v.Digest
 	var _ *string = &v.Version
@@ -207,6 +218,8 @@ var _ = func(v *client.Category) {
 	var _ *string = &v.Description
 	var _ *uint64 = &v.Topics
 	var _ *uint64 = &v.Comments
+	var _ *string = &v.Color
+	var _ *bool = &v.StaffThreads
 }
 var _ map[client.Category]bool
 var _ = func(v *client.CategoryChange) {
@@ -214,6 +227,8 @@ var _ = func(v *client.CategoryChange) {
 	var _ **string = &v.Description
 	var _ **int = &v.Position
 	var _ *string = &v.Slug
+	var _ **string = &v.Color
+	var _ **bool = &v.StaffThreads
 }
 var _ map[client.CategoryChange]bool
 var _ = func(v *client.ChangedHashes) {
@@ -265,6 +280,7 @@ var _ interface {
 	CancelTuning(ctx context.Context) error
 	Categories(ctx context.Context) ([]client.Category, error)
 	CategoryTopics(ctx context.Context, slug string, p client.Page) (client.List[client.Topic], error)
+	ChangeBranding(ctx context.Context, change client.BrandingChange) (b client.Branding, err error)
 	ChangeCategory(ctx context.Context, slug string, in client.CategoryChange) (out client.Category, err error)
 	ChangeEmail(ctx context.Context, email string, password string) error
 	ChangeEmailSettings(ctx context.Context, to client.EmailSettings) (s client.EmailSettings, err error)
@@ -277,6 +293,7 @@ var _ interface {
 	ChangeSpace(ctx context.Context, slug string, to domain.SpaceChange) (s client.Space, err error)
 	ChangeStrikeSettings(ctx context.Context, to client.StrikeSettingsChange) (set client.PolicySet, err error)
 	ChangeWebhook(ctx context.Context, id domain.ID, w client.NewWebhook) (client.Webhook, error)
+	CheckDraft(ctx context.Context, draft client.Draft) ([]api.DraftNote, error)
 	Claim(ctx context.Context, id domain.ID) (client.Ticket, error)
 	Cluster(ctx context.Context) (domain.ClusterStatus, error)
 	Comment(ctx context.Context, post domain.ID, id domain.ID) (client.Comment, error)
@@ -326,6 +343,7 @@ var _ interface {
 	DeleteExternalItem(ctx context.Context, space string, author string, id string) error
 	DeleteHashList(ctx context.Context, name string, etag string) error
 	DeleteLogo(ctx context.Context) error
+	DeleteLogoOfKind(ctx context.Context, kind client.LogoKind) error
 	DeleteModel(ctx context.Context, name string) error
 	DeleteNamedList(ctx context.Context, name string, etag string) error
 	DeleteOIDCProvider(ctx context.Context, name string) error
@@ -464,6 +482,7 @@ var _ interface {
 	QualityStatistics(ctx context.Context, days int) (s client.QualityStatistics, err error)
 	RaidDetection(ctx context.Context) (d client.RaidDetection, err error)
 	RaiseFormat(ctx context.Context) (format int, err error)
+	RaiseReplication(ctx context.Context, replication int) error
 	ReadNotices(ctx context.Context, upTo time.Time) (client.Meta, error)
 	Ready(ctx context.Context) bool
 	Reauthenticate(ctx context.Context, proof client.FactorProof) error
@@ -483,6 +502,7 @@ var _ interface {
 	RemoveDeadNode(ctx context.Context, node string) error
 	RemoveMe(ctx context.Context, password string) error
 	RemoveNode(ctx context.Context, node string) error
+	RemoveNodeWith(ctx context.Context, node string, o client.NodeRemoval) error
 	RemoveOwnPicture(ctx context.Context) error
 	RemovePasskey(ctx context.Context, id domain.ID) error
 	RemovePassword(ctx context.Context) error
@@ -539,6 +559,7 @@ var _ interface {
 	SetEmbedSettings(ctx context.Context, in domain.EmbedSettings) (s domain.EmbedSettings, err error)
 	SetHandle(ctx context.Context, handle string) (client.User, error)
 	SetLogo(ctx context.Context, image []byte) (b client.Branding, err error)
+	SetLogoOfKind(ctx context.Context, kind client.LogoKind, image []byte) (b client.Branding, err error)
 	SetName(ctx context.Context, name string) (client.User, error)
 	SetPassword(ctx context.Context, current string, password string) error
 	SetPicture(ctx context.Context, file []byte) (u client.User, err error)
@@ -705,6 +726,7 @@ var _ = func(v *client.ContextMessage) {
 	var _ *api.Writer = &v.Author
 	var _ *string = &v.Text
 }
+var _ = map[bool]client.LogoKind{false: client.DarkLogo, client.DarkLogo == "dark": client.DarkLogo}
 var _ = func(v *client.Decided) {
 	var _ *domain.ID = &v.ID
 	var _ *bool = &v.Decided
@@ -720,6 +742,22 @@ var _ = func(v *client.DeviceAuthorization) {
 	var _ *int = &v.Interval
 }
 var _ map[client.DeviceAuthorization]bool
+var _ = func(v *client.Draft) {
+	var _ *string = &v.Text
+	var _ *domain.TextFormat = &v.Format
+	var _ *string = &v.Locale
+	var _ **api.AttachmentRefs = &v.Images
+	var _ **string = &v.Title
+	var _ **string = &v.Category
+	var _ **[]string = &v.Tags
+	var _ *string = &v.Space
+	var _ *domain.ID = &v.Post
+	var _ *domain.ID = &v.ParentID
+	var _ *domain.ID = &v.Edit
+	var _ *api.EmbedPage = &v.EmbedPage
+	var _ *string = &v.GuestName
+}
+var _ map[client.Draft]bool
 var _ = func(v *client.EmailSettings) {
 	var _ *string = &v.Replies
 	var _ *string = &v.Mentions
@@ -752,6 +790,7 @@ var _ = func(v *client.EmbedThread) {
 	var _ **api.Palette = &v.Palette
 	var _ *string = &v.Language
 	var _ *bool = &v.AskEmail
+	var _ *bool = &v.CheckDrafts
 	var _ *map[string]string = &v.Strings
 	var _ *[]string = &v.ReportReasons
 }
@@ -914,6 +953,11 @@ var _ = func(v *client.Follow) {
 	var _ *time.Time = &v.Since
 }
 var _ map[client.Follow]bool
+var _ = func(v *client.FooterLink) {
+	var _ *string = &v.Label
+	var _ *string = &v.URL
+}
+var _ map[client.FooterLink]bool
 var _ = func(v *client.HashChange) {
 	var _ *domain.HashMode = &v.Mode
 	var _ *[]domain.ImageHash = &v.Hashes
@@ -1121,6 +1165,7 @@ var _ = func(v *client.Lesson) {
 	var _ *[]domain.LearningItem = &v.Items
 	var _ *int = &v.Yes
 	var _ *int = &v.No
+	var _ *uint64 = &v.Searched
 }
 var _ = func(v *client.Likes) {
 	var _ *api.Meta = &v.Meta
@@ -1177,6 +1222,8 @@ var _ = func(v *client.Logo) {
 	var _ *int = &v.Height
 }
 var _ map[client.Logo]bool
+var _ = (*string)((*client.LogoKind)(nil))
+var _ = map[bool]client.LogoKind{false: client.MainLogo, client.MainLogo == "logo": client.MainLogo}
 var _ = func(v *client.Meta) {
 	var _ *string = &v.ETag
 	var _ *string = &v.Position
@@ -1297,6 +1344,7 @@ var _ = func(v *client.NewBacktest) {
 	var _ *time.Time = &v.To
 	var _ *float64 = &v.CPU
 	var _ *[]api.Label = &v.Labels
+	var _ **domain.RuleLimits = &v.Limits
 }
 var _ = func(v *client.NewBulkAction) {
 	var _ *api.InvestigationFilter = &v.InvestigationFilter
@@ -1434,6 +1482,11 @@ var _ = func(v *client.NewWebhook) {
 	var _ *string = &v.Format
 }
 var _ map[client.NewWebhook]bool
+var _ = func(v *client.NodeRemoval) {
+	var _ *bool = &v.Dead
+	var _ *bool = &v.AcceptLoss
+}
+var _ map[client.NodeRemoval]bool
 var _ = func(v *client.Notice) {
 	var _ *string = &v.Kind
 	var _ *time.Time = &v.At
@@ -1553,6 +1606,7 @@ var _ = func(v *client.Person) {
 	var _ *domain.Approval = &v.Approval
 	var _ *domain.ID = &v.Picture
 	var _ *domain.ID = &v.PendingPicture
+	var _ **domain.ErasureProgress = &v.Erasure
 	var _ *[]domain.AccountEntry = &v.Log
 }
 var _ = func(v *client.PersonDeletion) {
@@ -1716,6 +1770,8 @@ var _ = func(v *client.Row) {
 	var _ *bool = &v.Truncate
 	var _ *string = &v.FormerKey
 	var _ *string = &v.FormerPost
+	var _ *string = &v.Category
+	var _ *api.RowTags = &v.Tags
 }
 var _ map[client.Row]bool
 var _ = func(v *client.RowResult) {
@@ -1730,8 +1786,20 @@ var _ = func(v *client.RowResult) {
 	var _ *bool = &v.Merged
 	var _ *bool = &v.Locked
 	var _ *string = &v.Unshown
+	var _ *string = &v.Warning
+	var _ *string = &v.NewCategory
 }
 var _ map[client.RowResult]bool
+var _ = (*string)((*client.RowTags)(nil))
+var _ interface {
+	List() []string
+	MarshalJSON() ([]byte, error)
+} = *new(client.RowTags)
+var _ interface {
+	List() []string
+	MarshalJSON() ([]byte, error)
+	UnmarshalJSON(data []byte) error
+} = new(client.RowTags)
 var _ = func(v *client.Rule) {
 	var _ *string = &v.Name
 	var _ *string = &v.Active
@@ -1747,9 +1815,11 @@ var _ = func(v *client.Rule) {
 	var _ *domain.RuleLimits = &v.Limits
 	var _ *domain.RuleLimits = &v.Effective
 	var _ *bool = &v.Signed
+	var _ *bool = &v.BeforeSending
 	var _ *time.Time = &v.SuspendedUntil
 	var _ *string = &v.ETag
 	var _ *uint64 = &v.Generation
+	var _ *string = &v.Warning
 }
 var _ interface {
 	Change() api.RuleChange
@@ -1765,6 +1835,7 @@ var _ = func(v *client.RuleChange) {
 	var _ **bool = &v.Signed
 	var _ *string = &v.Why
 	var _ *bool = &v.AllowOlder
+	var _ **bool = &v.BeforeSending
 }
 var _ = func(v *client.RuleList) {
 	var _ *string = &v.List
@@ -1834,6 +1905,7 @@ var _ = func(v *client.RuleRevision) {
 	var _ *[]string = &v.Scope
 	var _ **api.Candidate = &v.Shadow
 	var _ **api.Candidate = &v.Canary
+	var _ *bool = &v.BeforeSending
 }
 var _ = func(v *client.RuleStats) {
 	var _ *string = &v.Rule
@@ -2023,6 +2095,7 @@ var _ = func(v *client.TOTPSetup) {
 	var _ *string = &v.URI
 }
 var _ map[client.TOTPSetup]bool
+var _ = map[bool]client.LogoKind{false: client.TabIcon, client.TabIcon == "icon": client.TabIcon}
 var _ = func(v *client.TestEmail) {
 	var _ *string = &v.To
 	var _ *bool = &v.Accepted

@@ -137,5 +137,6 @@ var _ = func(v *config.OIDCRole) {
 }
 var _ map[config.OIDCRole]bool
 var _ func(path string, environ []string, flags *pflag.FlagSet) (config.Config, error) = config.Read
+var _ func(path string, environ []string, flags *pflag.FlagSet) (c config.Config, keys []string, err error) = config.ReadExplicit
 var _ func(value string) ([]byte, error) = config.ReadPEM
 var _ func(location string) (bucket string, key string, ok bool) = config.SplitBucketURL

@@ -123,6 +123,9 @@ var _ = func(v *domain.AddressedNotification) {
 	var _ *time.Duration = &v.Delay
 }
 var _ map[domain.AddressedNotification]bool
+var _ interface {
+	AboutSpam() bool
+} = new(domain.AddressedNotification)
 var _ func(ctx context.Context, s domain.AuthorLabelService, f domain.AuthorLabelFilter) (all []domain.AuthorLabel, err error) = domain.AllAuthorLabels
 var _ func() []domain.PublicField = domain.AllPublicFields
 var _ func() []string = domain.AllScopes
@@ -261,6 +264,7 @@ var _ = func(v *domain.AssignReplica) {
 	var _ *string = &v.Service
 	var _ *int = &v.Shard
 	var _ *string = &v.Node
+	var _ *string = &v.ID
 }
 var _ map[domain.AssignReplica]bool
 var _ interface {
@@ -365,6 +369,7 @@ var _ interface {
 var _ func(text string) string = domain.AuditText
 var _ = map[bool]string{false: domain.AuditViaAPI, domain.AuditViaAPI == "api": domain.AuditViaAPI}
 var _ = map[bool]string{false: domain.AuditViaKey, domain.AuditViaKey == "key": domain.AuditViaKey}
+var _ = map[bool]string{false: domain.AuditViaLocal, domain.AuditViaLocal == "local": domain.AuditViaLocal}
 var _ = map[bool]string{false: domain.AuditViaPage, domain.AuditViaPage == "page": domain.AuditViaPage}
 var _ = map[bool]string{false: domain.AuditViaServer, domain.AuditViaServer == "server": domain.AuditViaServer}
 var _ interface {
@@ -507,6 +512,11 @@ var _ = func(v *domain.AuthorRecord) {
 	var _ *domain.Counts = &v.Counts
 	var _ *[]domain.Decision = &v.Decisions
 }
+var _ = func(v *domain.AuthoredItem) {
+	var _ *domain.ID = &v.Author
+	var _ *domain.ID = &v.ID
+}
+var _ map[domain.AuthoredItem]bool
 var _ = func(v *domain.Backtest) {
 	var _ *domain.ID = &v.ID
 	var _ *string = &v.Rule
@@ -529,6 +539,7 @@ var _ = func(v *domain.Backtest) {
 	var _ *int = &v.Labels
 	var _ *domain.ConfigSource = &v.ConfigFrom
 	var _ *string = &v.Space
+	var _ **domain.RuleLimits = &v.Limits
 }
 var _ = map[bool]domain.BacktestState{false: domain.BacktestCancelled, domain.BacktestCancelled == "cancelled": domain.BacktestCancelled}
 var _ = func(v *domain.BacktestChanged) {
@@ -601,6 +612,16 @@ var _ = func(v *domain.Bookmark) {
 	var _ *time.Time = &v.At
 }
 var _ map[domain.Bookmark]bool
+var _ = func(v *domain.BookmarkChanged) {
+	var _ *domain.ID = &v.User
+	var _ *domain.Bookmark = &v.Bookmark
+	var _ *bool = &v.Saved
+}
+var _ map[domain.BookmarkChanged]bool
+var _ interface {
+	Apply(list domain.Bookmarks) domain.Bookmarks
+	Header() (domain.EventType, domain.ID, domain.ID, uint32)
+} = *new(domain.BookmarkChanged)
 var _ = (*[]domain.Bookmark)((*domain.Bookmarks)(nil))
 var _ interface {
 	Has(item domain.ID) bool
@@ -615,13 +636,26 @@ var _ interface {
 var _ = func(v *domain.Branding) {
 	var _ *string = &v.Accent
 	var _ *domain.Logo = &v.Logo
+	var _ *domain.Logo = &v.DarkLogo
+	var _ *domain.Logo = &v.Icon
+	var _ *bool = &v.HideName
+	var _ *domain.FooterLinks = &v.Links
 }
 var _ map[domain.Branding]bool
 var _ = func(v *domain.BrandingChange) {
 	var _ **string = &v.Accent
 	var _ **domain.Logo = &v.Logo
 	var _ *[]byte = &v.Image
+	var _ **domain.Logo = &v.DarkLogo
+	var _ **domain.Logo = &v.Icon
+	var _ **bool = &v.HideName
+	var _ **domain.FooterLinks = &v.Links
+	var _ *[]byte = &v.DarkImage
+	var _ *[]byte = &v.IconImage
 }
+var _ interface {
+	Format() int
+} = new(domain.BrandingChange)
 var _ = func(v *domain.BulkAction) {
 	var _ *domain.ID = &v.ID
 	var _ *domain.BulkKind = &v.Action
@@ -656,6 +690,8 @@ var _ = (*string)((*domain.BulkKind)(nil))
 var _ = func(v *domain.BulkPreview) {
 	var _ *uint64 = &v.Changes
 	var _ *uint64 = &v.Reviewed
+	var _ *uint64 = &v.Hidden
+	var _ *uint64 = &v.HiddenReviewed
 }
 var _ map[domain.BulkPreview]bool
 var _ = map[bool]domain.BulkKind{false: domain.BulkRemove, domain.BulkRemove == "remove": domain.BulkRemove}
@@ -690,11 +726,15 @@ var _ = (*[]domain.Category)((*domain.Categories)(nil))
 var _ interface {
 	Find(slug string) (domain.Category, bool)
 	Named(name string) (domain.Category, bool)
+	UnusedColor() string
+	WithColors() domain.Categories
 } = *new(domain.Categories)
 var _ = func(v *domain.Category) {
 	var _ *string = &v.Slug
 	var _ *string = &v.Name
 	var _ *string = &v.Description
+	var _ *string = &v.Color
+	var _ *bool = &v.StaffThreads
 }
 var _ map[domain.Category]bool
 var _ = (*uint8)((*domain.CategoryAction)(nil))
@@ -704,6 +744,8 @@ var _ = func(v *domain.CategoryChange) {
 	var _ **string = &v.Name
 	var _ **string = &v.Description
 	var _ **int = &v.Position
+	var _ **string = &v.Color
+	var _ **bool = &v.StaffThreads
 }
 var _ map[domain.CategoryChange]bool
 var _ func(slug string) string = domain.CategoryKey
@@ -771,6 +813,7 @@ var _ = func(v *domain.ChangeEmailSettings) {
 	var _ *domain.ID = &v.User
 	var _ *domain.EmailSettings = &v.To
 	var _ *domain.EmailCategories = &v.Off
+	var _ *domain.ID = &v.GuestAddress
 }
 var _ map[domain.ChangeEmailSettings]bool
 var _ interface {
@@ -926,6 +969,7 @@ var _ = func(v *domain.ChangeSite) {
 	var _ **domain.Purpose = &v.Purpose
 	var _ **bool = &v.StaffThreads
 	var _ **bool = &v.ImageUploads
+	var _ **bool = &v.ImagesDecided
 	var _ **domain.QueueSettingsChange = &v.Queue
 	var _ **domain.QualityChange = &v.Quality
 	var _ **bool = &v.RaidDetection
@@ -993,6 +1037,7 @@ var _ = (*string)((*domain.ChatFormat)(nil))
 var _ = map[bool]domain.ChatFormat{false: domain.ChatSlack, domain.ChatSlack == "slack": domain.ChatSlack}
 var _ = map[bool]domain.ChatFormat{false: domain.ChatTelegram, domain.ChatTelegram == "telegram": domain.ChatTelegram}
 var _ = map[bool]domain.ChatFormat{false: domain.ChatText, domain.ChatText == "text": domain.ChatText}
+var _ = map[bool]string{false: domain.CheckAddress, domain.CheckAddress == "address": domain.CheckAddress}
 var _ func(images []domain.Image) error = domain.CheckApprovable
 var _ func(f *domain.Fields, name string) = domain.CheckAuthorLabel
 var _ = map[bool]string{false: domain.CheckBackup, domain.CheckBackup == "backup": domain.CheckBackup}
@@ -1005,9 +1050,25 @@ var _ = map[bool]string{false: domain.CheckCluster, domain.CheckCluster == "clus
 var _ func(text string) error = domain.CheckComment
 var _ func(text string, images *domain.Images) error = domain.CheckCommentWithImages
 var _ = map[bool]string{false: domain.CheckDisk, domain.CheckDisk == "disk": domain.CheckDisk}
+var _ = func(v *domain.CheckDraft) {
+	var _ *domain.Meta = &v.Meta
+	var _ **domain.Post = &v.Post
+	var _ **domain.Comment = &v.Comment
+	var _ **domain.TopicFacts = &v.Topic
+	var _ *domain.AuthorEmail = &v.Email
+	var _ *bool = &v.OnTopicLink
+	var _ *domain.QuoteSet = &v.Quotes
+	var _ *domain.QuoteSet = &v.Attributions
+}
+var _ map[domain.CheckDraft]bool
+var _ interface {
+	Author() domain.ID
+	CommandMeta() *domain.Meta
+} = new(domain.CheckDraft)
 var _ = map[bool]string{false: domain.CheckEmail, domain.CheckEmail == "email": domain.CheckEmail}
 var _ func(handle string) error = domain.CheckHandle
 var _ = map[bool]string{false: domain.CheckJobs, domain.CheckJobs == "jobs": domain.CheckJobs}
+var _ = map[bool]string{false: domain.CheckLists, domain.CheckLists == "lists": domain.CheckLists}
 var _ func(name string) error = domain.CheckName
 var _ func(f *domain.Fields, n *domain.LegalNotice, prefix string, explanation string) = domain.CheckNotice
 var _ func(f *domain.Fields, urls []string) = domain.CheckNoticeURLs
@@ -1086,7 +1147,13 @@ var _ = func(v *domain.ClusterStatus) {
 	var _ *int = &v.Format
 	var _ *int = &v.Common
 	var _ *[]domain.StoppedJob = &v.StoppedJobs
+	var _ **int = &v.FailuresTolerated
+	var _ *[]string = &v.Warnings
+	var _ *[]string = &v.Notices
 }
+var _ interface {
+	Problems() []string
+} = new(domain.ClusterStatus)
 var _ = (*string)((*domain.Code)(nil))
 var _ interface {
 	Errorf(format string, args ...any) error
@@ -1437,6 +1504,17 @@ var _ = func(v *domain.ContentBaseline) {
 	var _ *uint64 = &v.Moved
 }
 var _ map[domain.ContentBaseline]bool
+var _ = func(v *domain.ContentErasure) {
+	var _ *bool = &v.Comments
+	var _ *bool = &v.Posts
+	var _ *time.Time = &v.StartedAt
+}
+var _ map[domain.ContentErasure]bool
+var _ interface {
+	Kinds() (kinds []domain.ItemKind)
+	Pending() bool
+} = *new(domain.ContentErasure)
+var _ func(account domain.ID) domain.Job = domain.ContentErasureJob
 var _ = func(v *domain.ContentRemoval) {
 	var _ *domain.ContentRemovalState = &v.State
 	var _ *uint32 = &v.Removed
@@ -1732,6 +1810,7 @@ var _ = func(v *domain.DecisionTest) {
 	var _ *[]string = &v.Replaced
 	var _ *[]string = &v.Kept
 }
+var _ = map[bool]time.Duration{false: domain.DeclineLife, domain.DeclineLife == 31536000000000000: domain.DeclineLife}
 var _ func(language string) domain.EmailSettings = domain.DefaultEmailSettings
 var _ = map[bool]string{false: domain.DefaultHelpline, domain.DefaultHelpline == "https://findahelpline.com": domain.DefaultHelpline}
 var _ = map[bool]int{false: domain.DefaultInvestigationItems, domain.DefaultInvestigationItems == 100: domain.DefaultInvestigationItems}
@@ -1739,6 +1818,8 @@ var _ = map[bool]float64{false: domain.DefaultLearningShare, domain.DefaultLearn
 var _ = map[bool]int{false: domain.DefaultLimit, domain.DefaultLimit == 20: domain.DefaultLimit}
 var _ func() domain.ModelSettings = domain.DefaultLocalModelSettings
 var _ func() domain.ModelSettings = domain.DefaultModelSettings
+var _ = map[bool]int{false: domain.DefaultModuleSize, domain.DefaultModuleSize == 8388608: domain.DefaultModuleSize}
+var _ = map[bool]int{false: domain.DefaultReplication, domain.DefaultReplication == 3: domain.DefaultReplication}
 var _ = map[bool]int{false: domain.DefaultSpamRetentionDays, domain.DefaultSpamRetentionDays == 180: domain.DefaultSpamRetentionDays}
 var _ func() domain.StrikeSettings = domain.DefaultStrikeSettings
 var _ = map[bool]time.Duration{false: domain.DefaultWarningDuration, domain.DefaultWarningDuration == 2592000000000000: domain.DefaultWarningDuration}
@@ -1875,6 +1956,13 @@ var _ interface {
 } = new(domain.Digest)
 var _ = map[bool]string{false: domain.DigestMail, domain.DigestMail == "digest": domain.DigestMail}
 var _ func(module []byte) domain.Digest = domain.DigestOf
+var _ = func(v *domain.DiskReport) {
+	var _ *time.Duration = &v.SyncTime
+	var _ *bool = &v.Slow
+	var _ *bool = &v.Yielding
+	var _ *time.Duration = &v.Wait
+}
+var _ map[domain.DiskReport]bool
 var _ = func(v *domain.Disputed) {
 	var _ *domain.TicketKind = &v.Kind
 	var _ *domain.ID = &v.Ticket
@@ -1907,6 +1995,13 @@ var _ = func(v *domain.DraftList) {
 	var _ *bool = &v.Delete
 }
 var _ map[domain.DraftList]bool
+var _ = func(v *domain.DraftNote) {
+	var _ *string = &v.Message
+	var _ *string = &v.Action
+	var _ *bool = &v.Markdown
+	var _ *string = &v.Rule
+}
+var _ map[domain.DraftNote]bool
 var _ = func(v *domain.DraftProblem) {
 	var _ *string = &v.Rule
 	var _ *string = &v.List
@@ -1923,7 +2018,12 @@ var _ = func(v *domain.DraftRule) {
 	var _ *[]domain.ItemKind = &v.Scope
 	var _ *domain.RuleLimits = &v.Limits
 	var _ *bool = &v.Signed
+	var _ **bool = &v.BeforeSending
 }
+var _ interface {
+	CheckDraft(ctx context.Context, c domain.CheckDraft) ([]domain.DraftNote, error)
+	HasMarkedRules(space *domain.Space) bool
+} = domain.DraftService(nil)
 var _ = func(v *domain.DropReplica) {
 	var _ *domain.Meta = &v.Meta
 	var _ *string = &v.Service
@@ -1944,6 +2044,7 @@ var _ = func(v *domain.DryRun) {
 var _ = func(v *domain.DryRunResult) {
 	var _ *[]domain.DraftProblem = &v.Problems
 	var _ **domain.Impact = &v.Impact
+	var _ *string = &v.Warning
 }
 var _ = map[bool]domain.DurableKey{false: domain.DurableExportKey, domain.DurableExportKey == "ticketing default space": domain.DurableExportKey}
 var _ = (*string)((*domain.DurableKey)(nil))
@@ -2006,6 +2107,8 @@ var _ = func(v *domain.EmailMessage) {
 	var _ *string = &v.To
 	var _ *string = &v.Subject
 	var _ *string = &v.Text
+	var _ *string = &v.HTML
+	var _ *domain.InlineImage = &v.Logo
 	var _ *domain.ID = &v.Thread
 	var _ *string = &v.Unsubscribe
 	var _ *bool = &v.Test
@@ -2025,6 +2128,9 @@ var _ = func(v *domain.EmailNotification) {
 	var _ *bool = &v.Confirmation
 }
 var _ map[domain.EmailNotification]bool
+var _ interface {
+	AboutSpam() bool
+} = new(domain.EmailNotification)
 var _ = map[bool]domain.EmailCategories{false: domain.EmailReplies, domain.EmailReplies == 1: domain.EmailReplies}
 var _ = func(v *domain.EmailSettings) {
 	var _ *domain.EmailCategories = &v.Immediate
@@ -2120,6 +2226,16 @@ var _ map[domain.ErasureBarrier]bool
 var _ interface {
 	Header() (domain.EventType, domain.ID, domain.ID, uint32)
 } = *new(domain.ErasureBarrier)
+var _ = func(v *domain.ErasureProgress) {
+	var _ *domain.ID = &v.Account
+	var _ *domain.ContentErasure = &v.ContentErasure
+	var _ *int = &v.Remaining
+}
+var _ map[domain.ErasureProgress]bool
+var _ interface {
+	Kinds() (kinds []domain.ItemKind)
+	Pending() bool
+} = *new(domain.ErasureProgress)
 var _ = (*[]domain.Erasure)((*domain.Erasures)(nil))
 var _ interface {
 	Covers(author domain.ID, subject domain.ID) bool
@@ -2172,6 +2288,7 @@ var _ = map[bool]domain.EventType{false: domain.EvAuditErasing, domain.EvAuditEr
 var _ = map[bool]domain.EventType{false: domain.EvAuditRecorded, domain.EvAuditRecorded == 460: domain.EvAuditRecorded}
 var _ = map[bool]domain.EventType{false: domain.EvAuthorLinksChanged, domain.EvAuthorLinksChanged == 500: domain.EvAuthorLinksChanged}
 var _ = map[bool]domain.EventType{false: domain.EvBacktestChanged, domain.EvBacktestChanged == 104: domain.EvBacktestChanged}
+var _ = map[bool]domain.EventType{false: domain.EvBookmarkChanged, domain.EvBookmarkChanged == 491: domain.EvBookmarkChanged}
 var _ = map[bool]domain.EventType{false: domain.EvBookmarksChanged, domain.EvBookmarksChanged == 490: domain.EvBookmarksChanged}
 var _ = map[bool]domain.EventType{false: domain.EvClusterChanged, domain.EvClusterChanged == 102: domain.EvClusterChanged}
 var _ = map[bool]domain.EventType{false: domain.EvCommentCreated, domain.EvCommentCreated == 40: domain.EvCommentCreated}
@@ -2245,6 +2362,7 @@ var _ = func(v *domain.ExpireItem) {
 	var _ *domain.Meta = &v.Meta
 	var _ *domain.ID = &v.ID
 	var _ *uint64 = &v.Moved
+	var _ *bool = &v.Page
 }
 var _ map[domain.ExpireItem]bool
 var _ interface {
@@ -2457,6 +2575,12 @@ var _ = func(v *domain.FileNotice) {
 var _ interface {
 	CommandMeta() *domain.Meta
 } = new(domain.FileNotice)
+var _ = (*string)((*domain.Fingerprints)(nil))
+var _ interface {
+	Differences(other domain.Fingerprints) (keys []string)
+	Of(key string) string
+	With(key string, hash [4]byte) domain.Fingerprints
+} = *new(domain.Fingerprints)
 var _ = func(v *domain.FinishMember) {
 	var _ *domain.Meta = &v.Meta
 	var _ *string = &v.Node
@@ -2495,6 +2619,15 @@ var _ = func(v *domain.FollowsChanged) {
 var _ interface {
 	Header() (domain.EventType, domain.ID, domain.ID, uint32)
 } = *new(domain.FollowsChanged)
+var _ = func(v *domain.FooterLink) {
+	var _ *string = &v.Label
+	var _ *string = &v.URL
+}
+var _ map[domain.FooterLink]bool
+var _ = (*[6]domain.FooterLink)((*domain.FooterLinks)(nil))
+var _ interface {
+	List() []domain.FooterLink
+} = *new(domain.FooterLinks)
 var _ = map[bool]domain.Kind{false: domain.Forbidden, domain.Forbidden == 6: domain.Forbidden}
 var _ func(app domain.ID, subject string) string = domain.ForeignUser
 var _ = func(v *domain.ForgetSuggestions) {
@@ -2506,6 +2639,7 @@ var _ interface {
 	CommandMeta() *domain.Meta
 } = new(domain.ForgetSuggestions)
 var _ = map[bool]int{false: domain.Format10, domain.Format10 == 10: domain.Format10}
+var _ = map[bool]int{false: domain.Format11, domain.Format11 == 11: domain.Format11}
 var _ = map[bool]int{false: domain.Format6, domain.Format6 == 6: domain.Format6}
 var _ = map[bool]int{false: domain.Format7, domain.Format7 == 7: domain.Format7}
 var _ = map[bool]int{false: domain.Format8, domain.Format8 == 8: domain.Format8}
@@ -2640,6 +2774,7 @@ var _ = func(v *domain.GuestEmail) {
 }
 var _ map[domain.GuestEmail]bool
 var _ interface {
+	Deadline() time.Time
 	Expired(at time.Time) bool
 } = *new(domain.GuestEmail)
 var _ = map[bool]time.Duration{false: domain.GuestEmailLife, domain.GuestEmailLife == 604800000000000: domain.GuestEmailLife}
@@ -2648,8 +2783,11 @@ var _ interface {
 	ConfirmGuestEmail(ctx context.Context, c domain.ConfirmGuestEmail) error
 	GuestEmail(ctx context.Context, user domain.ID) (domain.GuestEmail, error)
 	GuestsWithEmail(ctx context.Context, address string) ([]domain.ID, error)
+	GuestsWithMailbox(ctx context.Context, address string) ([]domain.ID, error)
 	SetGuestEmail(ctx context.Context, c domain.SetGuestEmail) error
 } = domain.GuestEmailService(nil)
+var _ = map[bool]time.Duration{false: domain.GuestEmailWait, domain.GuestEmailWait == 15552000000000000: domain.GuestEmailWait}
+var _ = map[bool]time.Duration{false: domain.GuestIdle, domain.GuestIdle == 31622400000000000: domain.GuestIdle}
 var _ = (*string)((*domain.GuestPolicy)(nil))
 var _ = map[bool]domain.GuestPolicy{false: domain.GuestsAllowed, domain.GuestsAllowed == "allowed": domain.GuestsAllowed}
 var _ = map[bool]domain.GuestPolicy{false: domain.GuestsHeld, domain.GuestsHeld == "held": domain.GuestsHeld}
@@ -2761,6 +2899,7 @@ var _ = map[bool]domain.HoldCause{false: domain.HeldInLockdown, domain.HeldInLoc
 var _ = map[bool]domain.HoldCause{false: domain.HeldInRaid, domain.HeldInRaid == "raid": domain.HeldInRaid}
 var _ = map[bool]domain.HoldCause{false: domain.HeldOtherwise, domain.HeldOtherwise == "other": domain.HeldOtherwise}
 var _ = map[bool]domain.HoldCause{false: domain.HeldSignUp, domain.HeldSignUp == "signup": domain.HeldSignUp}
+var _ = map[bool]int{false: domain.HeldSpamVersion, domain.HeldSpamVersion == 2: domain.HeldSpamVersion}
 var _ = map[bool]string{false: domain.HiddenByReportsReason, domain.HiddenByReportsReason == "It was reported by trusted members, so it is hidden until a moderator has reviewed it.": domain.HiddenByReportsReason}
 var _ = func(v *domain.Hint) {
 	var _ *domain.HintKind = &v.Kind
@@ -3003,6 +3142,8 @@ var _ = func(v *domain.Impact) {
 }
 var _ interface {
 	Changed() int
+	Harmful() bool
+	Settled() bool
 } = new(domain.Impact)
 var _ = func(v *domain.ImpactGroup) {
 	var _ *int = &v.Count
@@ -3113,6 +3254,11 @@ var _ func(kind domain.ItemKind, slot domain.Slot, key string) domain.ID = domai
 var _ func(name string) string = domain.ImportedName
 var _ func(text string) string = domain.ImportedText
 var _ func(title string) string = domain.ImportedTitle
+var _ = func(v *domain.InlineImage) {
+	var _ *string = &v.Name
+	var _ *string = &v.Content
+}
+var _ map[domain.InlineImage]bool
 var _ = func(v *domain.Interest) {
 	var _ *domain.Viewer = &v.Viewer
 	var _ *domain.ID = &v.Post
@@ -3137,6 +3283,7 @@ var _ = func(v *domain.Investigation) {
 	var _ *[]domain.ID = &v.Except
 	var _ *[]domain.ID = &v.SparedItems
 	var _ *[]domain.ID = &v.SparedAuthors
+	var _ *bool = &v.ExceptPages
 }
 var _ interface {
 	Admits(m *domain.InvestigationMatch) bool
@@ -3207,6 +3354,7 @@ var _ = func(v *domain.InvestigationSearch) {
 	var _ *domain.ID = &v.Before
 	var _ *bool = &v.Quick
 	var _ *bool = &v.Patient
+	var _ *bool = &v.CountHidden
 	var _ *string = &v.Key
 }
 var _ interface {
@@ -3260,6 +3408,7 @@ var _ = func(v *domain.Item) {
 	var _ *bool = &v.FromZero
 	var _ **domain.Signals = &v.Signals
 	var _ *string = &v.Markdown
+	var _ *bool = &v.Draft
 	var _ **domain.Scenario = &v.Scenario
 	var _ *string = &v.ExternalAuthor
 	var _ *domain.Tags = &v.Tags
@@ -3292,6 +3441,7 @@ var _ interface {
 	SetBody(body string, source string)
 	SetPublicFields(f domain.PublicFields)
 	Topic() (facts domain.TopicFacts, known bool)
+	TopicAge() (age time.Duration, known bool)
 	TypedSource() (source string, known bool)
 } = new(domain.Item)
 var _ = (*uint8)((*domain.ItemKind)(nil))
@@ -3403,6 +3553,7 @@ var _ = func(v *domain.Judgement) {
 	var _ *[]domain.RuleOutcome = &v.Failed
 	var _ *[][]byte = &v.Reads
 	var _ *uint64 = &v.RestartFuel
+	var _ *[]domain.DraftNote = &v.Notes
 }
 var _ = func(v *domain.KeepList) {
 	var _ *domain.Meta = &v.Meta
@@ -3639,6 +3790,7 @@ var _ = func(v *domain.Lesson) {
 	var _ *[]domain.LearningItem = &v.Items
 	var _ *int = &v.Yes
 	var _ *int = &v.No
+	var _ *uint64 = &v.Searched
 }
 var _ = func(v *domain.LetterID) {
 	var _ *string = &v.Service
@@ -3864,6 +4016,9 @@ var _ = func(v *domain.Manifest) {
 	var _ *int = &v.Golden
 	var _ *[]string = &v.MatchIn
 }
+var _ interface {
+	CheckBeforeSending() error
+} = new(domain.Manifest)
 var _ = func(v *domain.MapMemberships) {
 	var _ *domain.Meta = &v.Meta
 	var _ *domain.ID = &v.User
@@ -3947,6 +4102,7 @@ var _ = map[bool]int{false: domain.MaxEventsBeforeSanction, domain.MaxEventsBefo
 var _ = map[bool]int{false: domain.MaxExplanationReplays, domain.MaxExplanationReplays == 400: domain.MaxExplanationReplays}
 var _ = map[bool]int{false: domain.MaxExternalHandle, domain.MaxExternalHandle == 100: domain.MaxExternalHandle}
 var _ = map[bool]int{false: domain.MaxFollows, domain.MaxFollows == 1000: domain.MaxFollows}
+var _ = map[bool]int{false: domain.MaxFooterLinks, domain.MaxFooterLinks == 6: domain.MaxFooterLinks}
 var _ = map[bool]int{false: domain.MaxFormers, domain.MaxFormers == 5: domain.MaxFormers}
 var _ = map[bool]int{false: domain.MaxGoldenCases, domain.MaxGoldenCases == 200: domain.MaxGoldenCases}
 var _ = map[bool]int{false: domain.MaxHandle, domain.MaxHandle == 30: domain.MaxHandle}
@@ -4344,6 +4500,7 @@ var _ interface {
 var _ interface {
 	DecisionLog(ctx context.Context, f domain.DecisionFilter, p domain.Page) (domain.DecisionPage, error)
 	Decisions(ctx context.Context, author domain.ID, subject domain.ID) ([]domain.Decision, error)
+	EachDecisions(ctx context.Context, items []domain.AuthoredItem, visit func(i int, all []domain.Decision)) error
 	Judge(ctx context.Context, m domain.Meta, texts []domain.JudgeText) ([]domain.Verdict, error)
 	Kept(ctx context.Context, decision domain.ID) (domain.KeptText, error)
 	PreviewRecall(ctx context.Context, f domain.RecallFilter) (domain.RecallPreview, error)
@@ -4430,6 +4587,7 @@ var _ = func(v *domain.NamedList) {
 	var _ *[]domain.ListUse = &v.UsedBy
 }
 var _ = map[bool]int{false: domain.NamedParentDepth, domain.NamedParentDepth == 4: domain.NamedParentDepth}
+var _ func(rows []domain.TreeRow, i int) bool = domain.NamesParent
 var _ func(have int, want int) error = domain.NeedsFormat
 var _ interface {
 	NetworkKeys(ctx context.Context) ([][]byte, error)
@@ -4469,6 +4627,9 @@ var _ = func(v *domain.NodeReport) {
 	var _ *string = &v.DamagedFiles
 	var _ *string = &v.PurgeError
 	var _ *domain.LinkReport = &v.Links
+	var _ *domain.SettingsReport = &v.Settings
+	var _ *domain.DiskReport = &v.Disk
+	var _ *int = &v.Replication
 }
 var _ = func(v *domain.NodeStatus) {
 	var _ *string = &v.Node
@@ -4499,6 +4660,9 @@ var _ = func(v *domain.NodeStatus) {
 var _ map[domain.NodeStatus]bool
 var _ func(email string) (string, error) = domain.NormalizeEmail
 var _ = map[bool]domain.Kind{false: domain.NotFound, domain.NotFound == 4: domain.NotFound}
+var _ = map[bool]string{false: domain.NoteFlag, domain.NoteFlag == "flag": domain.NoteFlag}
+var _ = map[bool]string{false: domain.NoteHold, domain.NoteHold == "hold": domain.NoteHold}
+var _ = map[bool]string{false: domain.NoteNotify, domain.NoteNotify == "notify": domain.NoteNotify}
 var _ = func(v *domain.NotePromotion) {
 	var _ *domain.Meta = &v.Meta
 	var _ *domain.ID = &v.User
@@ -4509,6 +4673,8 @@ var _ map[domain.NotePromotion]bool
 var _ interface {
 	CommandMeta() *domain.Meta
 } = new(domain.NotePromotion)
+var _ = map[bool]string{false: domain.NoteReject, domain.NoteReject == "reject": domain.NoteReject}
+var _ = map[bool]string{false: domain.NoteReview, domain.NoteReview == "review": domain.NoteReview}
 var _ = func(v *domain.NoteTicket) {
 	var _ *domain.Meta = &v.Meta
 	var _ *domain.Principal = &v.By
@@ -4633,6 +4799,7 @@ var _ interface {
 	ConfirmGuestEmail(ctx context.Context, c domain.ConfirmGuestEmail) error
 	GuestEmail(ctx context.Context, user domain.ID) (domain.GuestEmail, error)
 	GuestsWithEmail(ctx context.Context, address string) ([]domain.ID, error)
+	GuestsWithMailbox(ctx context.Context, address string) ([]domain.ID, error)
 	SetGuestEmail(ctx context.Context, c domain.SetGuestEmail) error
 } = domain.NotificationService(nil)
 var _ = map[bool]time.Duration{false: domain.NotificationWindow, domain.NotificationWindow == 604800000000000: domain.NotificationWindow}
@@ -4779,6 +4946,7 @@ var _ = func(v *domain.OverturnedCause) {
 	var _ *string = &v.Context
 	var _ *int = &v.Count
 	var _ *[]domain.OverturnedHit = &v.Examples
+	var _ *bool = &v.Older
 }
 var _ = func(v *domain.OverturnedHit) {
 	var _ *domain.ID = &v.Decision
@@ -4839,6 +5007,10 @@ var _ = func(v *domain.PageLink) {
 }
 var _ map[domain.PageLink]bool
 var _ interface {
+	CommentsByOthers(post domain.ID) (int, error)
+	EachPage(ctx context.Context, server domain.Purpose, visit func(*domain.FeedPost)) error
+	HasForumTopics() bool
+	IsPage(post domain.ID, server domain.Purpose) bool
 	MergedFrom(thread domain.ID) []domain.ID
 	MergedInto(thread domain.ID) domain.ID
 	PageLink(ctx context.Context, name domain.PageName) (domain.PageLink, error)
@@ -4927,6 +5099,7 @@ var _ = func(v *domain.PeopleFilter) {
 	var _ *bool = &v.Emails
 	var _ *domain.Roles = &v.Role
 	var _ *time.Time = &v.Suspended
+	var _ *bool = &v.Deleted
 	var _ *domain.PeopleOrder = &v.Order
 	var _ *bool = &v.WithActivity
 }
@@ -5012,6 +5185,7 @@ var _ interface {
 	Preset(v domain.PluginVersion, present ...domain.Preset) (domain.Preset, error)
 	Resume(ctx context.Context, c domain.ResumeVersion) (domain.RuleSet, error)
 	RuleSet(ctx context.Context) (domain.RuleSet, error)
+	ScriptMemory(ctx context.Context) (domain.ScriptMemory, error)
 	SetRule(ctx context.Context, c domain.SetRule) (domain.RuleSet, error)
 	SetSigner(ctx context.Context, c domain.SetSigner) ([]domain.SignerKey, error)
 	Sign(ctx context.Context, c domain.SignVersion) (domain.PluginVersion, error)
@@ -5509,6 +5683,7 @@ var _ interface {
 var _ interface {
 	AuthorItems(ctx context.Context, author domain.ID) (domain.AuthorItems, error)
 	AuthorItemsIn(ctx context.Context, space string, author domain.ID) (domain.AuthorItems, error)
+	CountMembers(ctx context.Context, at time.Time) (int, error)
 	Feed(ctx context.Context, v domain.Viewer, p domain.Page) (domain.FeedPage, error)
 	FeedVersion() uint64
 	Find(ctx context.Context, v domain.Viewer, f domain.SearchFilter, p domain.Page) (domain.SearchPage, error)
@@ -5654,6 +5829,15 @@ var _ map[domain.RaiseFormat]bool
 var _ interface {
 	CommandMeta() *domain.Meta
 } = new(domain.RaiseFormat)
+var _ = func(v *domain.RaiseReplication) {
+	var _ *domain.Meta = &v.Meta
+	var _ *domain.Principal = &v.By
+	var _ *int = &v.Replication
+}
+var _ map[domain.RaiseReplication]bool
+var _ interface {
+	CommandMeta() *domain.Meta
+} = new(domain.RaiseReplication)
 var _ = func(v *domain.Ratios) {
 	var _ *float64 = &v.Precision
 	var _ *float64 = &v.Recall
@@ -5907,6 +6091,7 @@ var _ = func(v *domain.RemoveUser) {
 	var _ *domain.ID = &v.User
 	var _ *string = &v.PasswordHash
 	var _ *bool = &v.SSO
+	var _ *domain.ContentErasure = &v.Erasure
 }
 var _ map[domain.RemoveUser]bool
 var _ interface {
@@ -5983,6 +6168,9 @@ var _ map[domain.ReplicaStatus]bool
 var _ interface {
 	VerifyShard(ctx context.Context, q domain.VerifyShard) (domain.ShardVerification, error)
 } = domain.ReplicaVerifier(nil)
+var _ interface {
+	RaiseReplication(ctx context.Context, c domain.RaiseReplication) error
+} = domain.ReplicationService(nil)
 var _ = map[bool]domain.NoticeAction{false: domain.ReplyNotice, domain.ReplyNotice == "reply": domain.ReplyNotice}
 var _ = func(v *domain.ReportFacts) {
 	var _ *bool = &v.Unpublished
@@ -6239,6 +6427,7 @@ var _ = func(v *domain.Rule) {
 	var _ *bool = &v.Signed
 	var _ *time.Time = &v.SuspendedUntil
 	var _ *bool = &v.Barred
+	var _ *bool = &v.BeforeSending
 	var _ *bool = &v.ForNames
 }
 var _ interface {
@@ -6448,6 +6637,7 @@ var _ = func(v *domain.RuleRevision) {
 	var _ *[]domain.ItemKind = &v.Scope
 	var _ **domain.Candidate = &v.Shadow
 	var _ **domain.Candidate = &v.Canary
+	var _ *bool = &v.BeforeSending
 }
 var _ interface {
 	AddCounter(rule string, ns uint32, key []byte, delta int64, window time.Duration, at time.Time) (sum int64, ok bool)
@@ -6732,6 +6922,18 @@ var _ = func(v *domain.Scored) {
 	var _ *uint16 = &v.Score
 }
 var _ map[domain.Scored]bool
+var _ = func(v *domain.ScriptMemory) {
+	var _ *int64 = &v.Needed
+	var _ *int64 = &v.Share
+	var _ *string = &v.Largest
+	var _ *bool = &v.DiskFull
+}
+var _ map[domain.ScriptMemory]bool
+var _ interface {
+	Exceeded() bool
+	String() string
+	Warning() string
+} = *new(domain.ScriptMemory)
 var _ = func(v *domain.ScriptProject) {
 	var _ *string = &v.Script
 	var _ *string = &v.Manifest
@@ -6943,6 +7145,8 @@ var _ = func(v *domain.SetMember) {
 	var _ *string = &v.Node
 	var _ *domain.MemberState = &v.State
 	var _ *bool = &v.Alive
+	var _ *string = &v.Loss
+	var _ *bool = &v.AcceptLoss
 }
 var _ map[domain.SetMember]bool
 var _ interface {
@@ -7015,6 +7219,7 @@ var _ = func(v *domain.SetRule) {
 	var _ *bool = &v.Signed
 	var _ *string = &v.Why
 	var _ *bool = &v.Older
+	var _ **bool = &v.BeforeSending
 }
 var _ interface {
 	CommandMeta() *domain.Meta
@@ -7044,6 +7249,13 @@ var _ map[domain.SetWebhook]bool
 var _ interface {
 	CommandMeta() *domain.Meta
 } = new(domain.SetWebhook)
+var _ = func(v *domain.SettingsReport) {
+	var _ *bool = &v.LocalImages
+	var _ *bool = &v.Known
+	var _ *domain.Fingerprints = &v.Shared
+	var _ *bool = &v.Joined
+}
+var _ map[domain.SettingsReport]bool
 var _ = func(v *domain.ShadowOutcome) {
 	var _ *domain.RuleOutcome = &v.RuleOutcome
 	var _ *domain.Action = &v.Actual
@@ -7071,6 +7283,7 @@ var _ = func(v *domain.ShardStatus) {
 	var _ *bool = &v.Serving
 	var _ *[]domain.ReplicaStatus = &v.Replicas
 	var _ *uint64 = &v.Size
+	var _ *bool = &v.QuorumLost
 }
 var _ = func(v *domain.ShardVerification) {
 	var _ *domain.ID = &v.ID
@@ -7186,6 +7399,8 @@ var _ = func(v *domain.Signals) {
 	var _ *bool = &v.UnfamiliarScript
 	var _ *bool = &v.OnProbation
 	var _ *bool = &v.Vouched
+	var _ **uint32 = &v.NewDomains
+	var _ *bool = &v.UnfamiliarTopic
 }
 var _ = func(v *domain.Signature) {
 	var _ *string = &v.Key
@@ -7223,6 +7438,7 @@ var _ = func(v *domain.Site) {
 	var _ *domain.Purpose = &v.Purpose
 	var _ *bool = &v.StaffThreads
 	var _ *bool = &v.ImageUploads
+	var _ *bool = &v.ImagesDecided
 	var _ *domain.QueueSettings = &v.Queue
 	var _ **domain.QualitySampling = &v.Quality
 	var _ *bool = &v.RaidDetectionOff
@@ -7379,6 +7595,7 @@ var _ = func(v *domain.Spend) {
 	var _ *time.Time = &v.Until
 	var _ *bool = &v.Refund
 	var _ *domain.ID = &v.Invitation
+	var _ *bool = &v.Lasting
 }
 var _ map[domain.Spend]bool
 var _ = map[bool]domain.Spent{false: domain.SpendRefused, domain.SpendRefused == 0: domain.SpendRefused}
@@ -7423,6 +7640,7 @@ var _ = func(v *domain.StartBacktest) {
 	var _ *domain.Labels = &v.Labels
 	var _ *domain.ConfigSource = &v.ConfigFrom
 	var _ *string = &v.Space
+	var _ **domain.RuleLimits = &v.Limits
 }
 var _ interface {
 	CommandMeta() *domain.Meta
@@ -7621,7 +7839,7 @@ var _ = func(v *domain.StrikeSettings) {
 	var _ *[]domain.StrikeThreshold = &v.Thresholds
 }
 var _ interface {
-	Reached(points int) (rv1 *domain.StrikeThreshold)
+	Reached(points int) *domain.StrikeThreshold
 	Validate() error
 } = new(domain.StrikeSettings)
 var _ = func(v *domain.StrikeThreshold) {
@@ -7770,6 +7988,8 @@ var _ = func(v *domain.TestItem) {
 	var _ *string = &v.Category
 	var _ *domain.TestTopic = &v.Topic
 	var _ *bool = &v.UnfamiliarScript
+	var _ **uint32 = &v.NewDomains
+	var _ *bool = &v.UnfamiliarTopic
 	var _ *uint32 = &v.Reports
 	var _ *uint32 = &v.SimilarAuthors
 	var _ *uint32 = &v.DomainAuthors
@@ -7814,6 +8034,7 @@ var _ = func(v *domain.TestTopic) {
 	var _ *domain.ID = &v.ID
 	var _ **bool = &v.ByAuthor
 	var _ *domain.Tags = &v.Tags
+	var _ *float64 = &v.AgeHours
 	var _ *bool = &v.Unknown
 }
 var _ map[domain.TestTopic]bool
@@ -8193,6 +8414,7 @@ var _ = func(v *domain.TitleThread) {
 	var _ *string = &v.Body
 	var _ *uint32 = &v.Rev
 	var _ *domain.ID = &v.TitledBy
+	var _ *bool = &v.ByStaff
 }
 var _ map[domain.TitleThread]bool
 var _ interface {
@@ -8213,8 +8435,12 @@ var _ = func(v *domain.TopicFacts) {
 	var _ *string = &v.Category
 	var _ *bool = &v.ByAuthor
 	var _ *domain.Tags = &v.Tags
+	var _ *int64 = &v.Started
 }
 var _ map[domain.TopicFacts]bool
+var _ interface {
+	Dated(topic *domain.Post, format int) *domain.TopicFacts
+} = new(domain.TopicFacts)
 var _ = func(v *domain.TopicPage) {
 	var _ *[]domain.Topic = &v.Topics
 	var _ *string = &v.Next
@@ -8475,6 +8701,7 @@ var _ = func(v *domain.User) {
 	var _ *domain.Promotion = &v.Promotion
 	var _ *domain.SignUpReview = &v.SignUpReview
 	var _ *domain.Answer = &v.Challenge
+	var _ *domain.ContentErasure = &v.Erasure
 }
 var _ map[domain.User]bool
 var _ interface {
@@ -8575,6 +8802,7 @@ var _ interface {
 	SetBody(body string, source string)
 	SetPublicFields(f domain.PublicFields)
 	Topic() (facts domain.TopicFacts, known bool)
+	TopicAge() (age time.Duration, known bool)
 	TypedSource() (source string, known bool)
 } = new(domain.Variant)
 var _ = func(v *domain.Verdict) {
@@ -8855,3 +9083,7 @@ var _ func(ctx context.Context) context.Context = domain.WithoutAudit
 var _ func(text string) domain.Digest = domain.WordingDigest
 var _ func(op string, err error) error = domain.Wrap
 var _ = map[bool]domain.Answer{false: domain.Yes, domain.Yes == 2: domain.Yes}
+var _ interface {
+	Reached(points int) (rv1 *domain.StrikeThreshold)
+	Validate() error
+} = new(domain.StrikeSettings)

@@ -128,6 +128,7 @@ var _ = func(v *ticketing.AssignReplica) {
 	var _ *string = &v.Service
 	var _ *int = &v.Shard
 	var _ *string = &v.Node
+	var _ *string = &v.ID
 }
 var _ map[ticketing.AssignReplica]bool
 var _ interface {
@@ -181,6 +182,7 @@ var _ = func(v *ticketing.Backtest) {
 	var _ *int = &v.Labels
 	var _ *domain.ConfigSource = &v.ConfigFrom
 	var _ *string = &v.Space
+	var _ **domain.RuleLimits = &v.Limits
 }
 var _ = map[bool]domain.BacktestState{false: ticketing.BacktestCancelled, ticketing.BacktestCancelled == "cancelled": ticketing.BacktestCancelled}
 var _ = func(v *ticketing.BacktestChanged) {
@@ -276,6 +278,7 @@ var _ = func(v *ticketing.ChangeSite) {
 	var _ **domain.Purpose = &v.Purpose
 	var _ **bool = &v.StaffThreads
 	var _ **bool = &v.ImageUploads
+	var _ **bool = &v.ImagesDecided
 	var _ **domain.QueueSettingsChange = &v.Queue
 	var _ **domain.QualityChange = &v.Quality
 	var _ **bool = &v.RaidDetection
@@ -370,7 +373,13 @@ var _ = func(v *ticketing.ClusterStatus) {
 	var _ *int = &v.Format
 	var _ *int = &v.Common
 	var _ *[]domain.StoppedJob = &v.StoppedJobs
+	var _ **int = &v.FailuresTolerated
+	var _ *[]string = &v.Warnings
+	var _ *[]string = &v.Notices
 }
+var _ interface {
+	Problems() []string
+} = new(ticketing.ClusterStatus)
 var _ = (*string)((*ticketing.Code)(nil))
 var _ interface {
 	Errorf(format string, args ...any) error
@@ -1461,6 +1470,7 @@ var _ = func(v *ticketing.Item) {
 	var _ *bool = &v.FromZero
 	var _ **domain.Signals = &v.Signals
 	var _ *string = &v.Markdown
+	var _ *bool = &v.Draft
 	var _ **domain.Scenario = &v.Scenario
 	var _ *string = &v.ExternalAuthor
 	var _ *domain.Tags = &v.Tags
@@ -1493,6 +1503,7 @@ var _ interface {
 	SetBody(body string, source string)
 	SetPublicFields(f domain.PublicFields)
 	Topic() (facts domain.TopicFacts, known bool)
+	TopicAge() (age time.Duration, known bool)
 	TypedSource() (source string, known bool)
 } = new(ticketing.Item)
 var _ = (*uint8)((*ticketing.ItemKind)(nil))
@@ -1562,6 +1573,7 @@ var _ = func(v *ticketing.Judgement) {
 	var _ *[]domain.RuleOutcome = &v.Failed
 	var _ *[][]byte = &v.Reads
 	var _ *uint64 = &v.RestartFuel
+	var _ *[]domain.DraftNote = &v.Notes
 }
 var _ = func(v *ticketing.KeepList) {
 	var _ *domain.Meta = &v.Meta
@@ -1674,6 +1686,9 @@ var _ = func(v *ticketing.Manifest) {
 	var _ *int = &v.Golden
 	var _ *[]string = &v.MatchIn
 }
+var _ interface {
+	CheckBeforeSending() error
+} = new(ticketing.Manifest)
 var _ = map[bool]domain.TextFormat{false: ticketing.Markdown, ticketing.Markdown == 1: ticketing.Markdown}
 var _ = map[bool]int{false: ticketing.MarkdownFormat, ticketing.MarkdownFormat == 5: ticketing.MarkdownFormat}
 var _ = map[bool]int{false: ticketing.MaxAccountEntries, ticketing.MaxAccountEntries == 200: ticketing.MaxAccountEntries}
@@ -1809,6 +1824,7 @@ var _ interface {
 var _ interface {
 	DecisionLog(ctx context.Context, f domain.DecisionFilter, p domain.Page) (domain.DecisionPage, error)
 	Decisions(ctx context.Context, author domain.ID, subject domain.ID) ([]domain.Decision, error)
+	EachDecisions(ctx context.Context, items []domain.AuthoredItem, visit func(i int, all []domain.Decision)) error
 	Judge(ctx context.Context, m domain.Meta, texts []domain.JudgeText) ([]domain.Verdict, error)
 	Kept(ctx context.Context, decision domain.ID) (domain.KeptText, error)
 	PreviewRecall(ctx context.Context, f domain.RecallFilter) (domain.RecallPreview, error)
@@ -1873,6 +1889,9 @@ var _ = func(v *ticketing.NodeReport) {
 	var _ *string = &v.DamagedFiles
 	var _ *string = &v.PurgeError
 	var _ *domain.LinkReport = &v.Links
+	var _ *domain.SettingsReport = &v.Settings
+	var _ *domain.DiskReport = &v.Disk
+	var _ *int = &v.Replication
 }
 var _ = func(v *ticketing.NodeStatus) {
 	var _ *string = &v.Node
@@ -2068,6 +2087,7 @@ var _ = func(v *ticketing.PeopleFilter) {
 	var _ *bool = &v.Emails
 	var _ *domain.Roles = &v.Role
 	var _ *time.Time = &v.Suspended
+	var _ *bool = &v.Deleted
 	var _ *domain.PeopleOrder = &v.Order
 	var _ *bool = &v.WithActivity
 }
@@ -2108,6 +2128,7 @@ var _ interface {
 	Preset(v domain.PluginVersion, present ...domain.Preset) (domain.Preset, error)
 	Resume(ctx context.Context, c domain.ResumeVersion) (domain.RuleSet, error)
 	RuleSet(ctx context.Context) (domain.RuleSet, error)
+	ScriptMemory(ctx context.Context) (domain.ScriptMemory, error)
 	SetRule(ctx context.Context, c domain.SetRule) (domain.RuleSet, error)
 	SetSigner(ctx context.Context, c domain.SetSigner) ([]domain.SignerKey, error)
 	Sign(ctx context.Context, c domain.SignVersion) (domain.PluginVersion, error)
@@ -2338,6 +2359,7 @@ var _ = map[bool]domain.ProofKind{false: ticketing.ProveVerify, ticketing.ProveV
 var _ interface {
 	AuthorItems(ctx context.Context, author domain.ID) (domain.AuthorItems, error)
 	AuthorItemsIn(ctx context.Context, space string, author domain.ID) (domain.AuthorItems, error)
+	CountMembers(ctx context.Context, at time.Time) (int, error)
 	Feed(ctx context.Context, v domain.Viewer, p domain.Page) (domain.FeedPage, error)
 	FeedVersion() uint64
 	Find(ctx context.Context, v domain.Viewer, f domain.SearchFilter, p domain.Page) (domain.SearchPage, error)
@@ -2426,6 +2448,7 @@ var _ = func(v *ticketing.RemoveUser) {
 	var _ *domain.ID = &v.User
 	var _ *string = &v.PasswordHash
 	var _ *bool = &v.SSO
+	var _ *domain.ContentErasure = &v.Erasure
 }
 var _ map[ticketing.RemoveUser]bool
 var _ interface {
@@ -2565,6 +2588,7 @@ var _ = func(v *ticketing.Rule) {
 	var _ *bool = &v.Signed
 	var _ *time.Time = &v.SuspendedUntil
 	var _ *bool = &v.Barred
+	var _ *bool = &v.BeforeSending
 	var _ *bool = &v.ForNames
 }
 var _ interface {
@@ -2862,6 +2886,8 @@ var _ = func(v *ticketing.SetMember) {
 	var _ *string = &v.Node
 	var _ *domain.MemberState = &v.State
 	var _ *bool = &v.Alive
+	var _ *string = &v.Loss
+	var _ *bool = &v.AcceptLoss
 }
 var _ map[ticketing.SetMember]bool
 var _ interface {
@@ -2924,6 +2950,7 @@ var _ = func(v *ticketing.SetRule) {
 	var _ *bool = &v.Signed
 	var _ *string = &v.Why
 	var _ *bool = &v.Older
+	var _ **bool = &v.BeforeSending
 }
 var _ interface {
 	CommandMeta() *domain.Meta
@@ -2980,6 +3007,7 @@ var _ = func(v *ticketing.ShardStatus) {
 	var _ *bool = &v.Serving
 	var _ *[]domain.ReplicaStatus = &v.Replicas
 	var _ *uint64 = &v.Size
+	var _ *bool = &v.QuorumLost
 }
 var _ func(text string) bool = ticketing.Shows
 var _ = func(v *ticketing.SignUp) {
@@ -3047,6 +3075,7 @@ var _ = func(v *ticketing.Site) {
 	var _ *domain.Purpose = &v.Purpose
 	var _ *bool = &v.StaffThreads
 	var _ *bool = &v.ImageUploads
+	var _ *bool = &v.ImagesDecided
 	var _ *domain.QueueSettings = &v.Queue
 	var _ **domain.QualitySampling = &v.Quality
 	var _ *bool = &v.RaidDetectionOff
@@ -3205,6 +3234,7 @@ var _ = func(v *ticketing.StartBacktest) {
 	var _ *domain.Labels = &v.Labels
 	var _ *domain.ConfigSource = &v.ConfigFrom
 	var _ *string = &v.Space
+	var _ **domain.RuleLimits = &v.Limits
 }
 var _ interface {
 	CommandMeta() *domain.Meta
@@ -3625,6 +3655,7 @@ var _ = func(v *ticketing.User) {
 	var _ *domain.Promotion = &v.Promotion
 	var _ *domain.SignUpReview = &v.SignUpReview
 	var _ *domain.Answer = &v.Challenge
+	var _ *domain.ContentErasure = &v.Erasure
 }
 var _ map[ticketing.User]bool
 var _ interface {

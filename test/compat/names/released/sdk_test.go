@@ -153,6 +153,7 @@ var _ func(level rule.Level, line string) = rule.Log
 var _ = map[bool]rule.Form{false: rule.Lower, rule.Lower == 1: rule.Lower}
 var _ func(set int, f rule.Field) (pattern int, ok bool) = rule.Match
 var _ func(hits []rule.Hit, set int, f rule.Field) []rule.Hit = rule.MatchAll
+var _ = map[bool]rule.Field{false: rule.NewDomains, rule.NewDomains == 50: rule.NewDomains}
 var _ func() rule.Verdict = rule.None
 var _ func(form rule.Form, f rule.Field) string = rule.Normalized
 var _ = map[bool]rule.Field{false: rule.Origin, rule.Origin == 42: rule.Origin}
@@ -183,6 +184,7 @@ var _ func(config []byte) error = rule.Start
 var _ = map[bool]rule.Field{false: rule.Tags, rule.Tags == 37: rule.Tags}
 var _ = map[bool]rule.Field{false: rule.Text, rule.Text == 6: rule.Text}
 var _ = map[bool]rule.Field{false: rule.Title, rule.Title == 5: rule.Title}
+var _ = map[bool]rule.Field{false: rule.TopicAgeHours, rule.TopicAgeHours == 49: rule.TopicAgeHours}
 var _ = map[bool]rule.Field{false: rule.TopicByAuthor, rule.TopicByAuthor == 46: rule.TopicByAuthor}
 var _ = map[bool]rule.Field{false: rule.TopicID, rule.TopicID == 48: rule.TopicID}
 var _ = map[bool]rule.Field{false: rule.TopicTags, rule.TopicTags == 47: rule.TopicTags}
