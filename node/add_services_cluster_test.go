@@ -1,7 +1,3 @@
-//go:build !race
-
-// For the reason that backup_cluster_test.go gives.
-
 package node
 
 import (
@@ -14,14 +10,12 @@ import (
 	"ticketing/node/rollout"
 	"ticketing/runtime/peer"
 	"ticketing/test/testutil/cleanup"
-	"ticketing/test/testutil/shortrun"
 )
 
 // TestNewServiceJoinsCluster exchanges the program of three nodes, one after another and one of them back again, while people write. The service that the
 // new program brings appears when the format is raised, and not before, also if a node dies just then. It loses nothing when another one dies, and a node that
 // joins finds it.
 func TestNewServiceJoinsCluster(t *testing.T) {
-	shortrun.Skip(t, "upgrades three nodes under load")
 	t.Parallel()
 	ca, err := peer.NewAuthority("testcluster", time.Now())
 	if err != nil {

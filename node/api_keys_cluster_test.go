@@ -1,7 +1,3 @@
-//go:build !race
-
-// For the reason that backup_cluster_test.go gives.
-
 package node
 
 import (
@@ -9,15 +5,13 @@ import (
 	"time"
 
 	"ticketing/domain"
-	"ticketing/test/testutil/shortrun"
 )
 
 // A key that is made on one node works on all, until it is ended on any; a node that cannot ask the others does not go
 // on with what it knew.
 func TestKeysOnAllNodes(t *testing.T) {
-	shortrun.Skip(t, "three nodes, whose caches expire in real time")
 	t.Parallel()
-	nodes := openThree(t)
+	nodes := three(t)
 	by := domain.Principal{ID: domain.ID{0, 1}, Roles: domain.RoleOperator}
 	meta := func() domain.Meta {
 		at := time.Now().UTC()

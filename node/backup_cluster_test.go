@@ -1,8 +1,3 @@
-//go:build !race
-
-// These tests run several nodes in one process. Each time a node starts to listen, proto.actor sets gRPC's global
-// logger, which the race detector would report. "make test-full" runs this file without the race detector.
-
 package node
 
 import (
@@ -17,6 +12,7 @@ import (
 	"ticketing/config"
 	"ticketing/internal/freeport"
 	"ticketing/runtime/peer"
+	"ticketing/test/testutil/racerun"
 	"ticketing/test/testutil/ramdir"
 	"ticketing/test/testutil/shortrun"
 )
@@ -32,6 +28,9 @@ func member(t *testing.T, ca *peer.Authority, name string, first *Node, log *slo
 // memberOf is member with its own options and settings.
 func memberOf(t *testing.T, ca *peer.Authority, name string, first *Node, opts Options, configure ...func(*config.Config)) *Node {
 	t.Helper()
+	racerun.Skip(t, "proto.actor sets gRPC's global logger whenever a node starts to listen")
+	shortrun.Skip(t, "starts a cluster, which uses real clocks")
+
 	address, err := freeport.Address()
 	if err != nil {
 		t.Fatal(err)
@@ -70,15 +69,8 @@ func memberOf(t *testing.T, ca *peer.Authority, name string, first *Node, opts O
 	return n
 }
 
-// three is openThree for a test that a short run skips.
+// three opens a cluster of three nodes. It returns when all of them vote in every shard, so a test may stop any.
 func three(t *testing.T) []*Node {
-	t.Helper()
-	shortrun.Skip(t, "starts three nodes")
-	return openThree(t)
-}
-
-// openThree opens a cluster of three nodes. It returns when all of them vote in every shard, so a test may stop any.
-func openThree(t *testing.T) []*Node {
 	t.Helper()
 	ca, err := peer.NewAuthority("testcluster", time.Now())
 	if err != nil {
@@ -94,7 +86,7 @@ func openThree(t *testing.T) []*Node {
 // A node that leads only some of the shards, and follows others, takes a backup while another node accepts writes.
 func TestBackupOfCluster(t *testing.T) {
 	t.Parallel()
-	nodes := openThree(t)
+	nodes := three(t)
 	first := nodes[0]
 	eventually(t, "several nodes lead something", func() bool {
 		leads := map[string]bool{}

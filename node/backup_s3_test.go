@@ -1,5 +1,3 @@
-//go:build integration && !race
-
 package node
 
 import (

@@ -1,7 +1,3 @@
-//go:build !race
-
-// Several nodes in one process cannot run under the race detector; see backup_cluster_test.go.
-
 package node
 
 import (
@@ -14,11 +10,9 @@ import (
 	"ticketing/domain"
 	"ticketing/node/backup"
 	"ticketing/runtime/peer"
-	"ticketing/test/testutil/shortrun"
 )
 
 func TestScheduledBackupsAcrossAFailover(t *testing.T) {
-	shortrun.Skip(t, "starts three nodes")
 	t.Parallel()
 	ca, err := peer.NewAuthority("testcluster", time.Now())
 	if err != nil {

@@ -1,7 +1,3 @@
-//go:build !race
-
-// These tests open a node for every moment at which the power might fail, which takes minutes under the race detector.
-
 package node
 
 import (
@@ -15,6 +11,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"ticketing/test/testutil/racerun"
 	"ticketing/test/testutil/shortrun"
 	"ticketing/test/testutil/storetest"
 )
@@ -22,6 +19,7 @@ import (
 // TestRestoreCrash: a crash at any time of a restore leaves a directory that is refused, and that the next restore makes good; or one that
 // is whole.
 func TestRestoreCrash(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	t.Parallel()
 	w := newBackupFixture(t, openShards(t, vfs.NewMem(), 2))
 	acked, keyed := w.written()
@@ -87,6 +85,7 @@ func isFresh(t *testing.T, n *Node) bool {
 
 // TestRecoverCrash: a crash at any time of a recovery leaves a node that does not start until it is recovered again, and then has everything.
 func TestRecoverCrash(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	t.Parallel()
 	fs, people, acked, keyed := lonely(t, 1)
 	watched := &watchedFS{FS: fs, mem: fs, every: 2}
@@ -124,6 +123,7 @@ func TestRecoverCrash(t *testing.T) {
 
 // A crash at any time while a service joins leaves data that go on from there at the next start.
 func TestNewServiceCrash(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	t.Parallel()
 	disk := storetest.NewDisk()
 	w := newBackupFixture(t, before.open(t, disk))

@@ -1,7 +1,3 @@
-//go:build !race
-
-// For the reason that backup_cluster_test.go gives.
-
 package node
 
 import (
@@ -19,7 +15,6 @@ import (
 	"ticketing/node/rollout"
 	"ticketing/runtime/peer"
 	"ticketing/test/testutil/cleanup"
-	"ticketing/test/testutil/shortrun"
 )
 
 // The node that runs an erasure stops after it has erased the decisions, and before it has erased the tickets, the
@@ -71,7 +66,6 @@ func TestErasureSurvivesFailover(t *testing.T) {
 
 // Content is stored and erased while nodes of two releases run. After the upgrade, a node stops during the backfill.
 func TestErasureIndexInARollingUpgrade(t *testing.T) {
-	shortrun.Skip(t, "upgrades three nodes")
 	t.Parallel()
 	ca, err := peer.NewAuthority("testcluster", time.Now())
 	if err != nil {

@@ -1,7 +1,3 @@
-//go:build !race
-
-// See backup_cluster_test.go for the reason.
-
 package node
 
 import "testing"

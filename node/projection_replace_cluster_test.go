@@ -1,7 +1,3 @@
-//go:build !race
-
-// For the reason that backup_cluster_test.go gives.
-
 package node
 
 import (
@@ -16,12 +12,10 @@ import (
 	"ticketing/config"
 	"ticketing/runtime/peer"
 	"ticketing/test/testutil/assert"
-	"ticketing/test/testutil/shortrun"
 )
 
 // A node is away while everything that can be deleted is deleted, and until the events have been trimmed.
 func TestReturningNodeHasItsPeersReadModel(t *testing.T) {
-	shortrun.Skip(t, "starts three nodes")
 	t.Parallel()
 	ca, err := peer.NewAuthority("testcluster", time.Now())
 	if err != nil {

@@ -1,7 +1,3 @@
-//go:build !race
-
-// For the reason that backup_cluster_test.go gives.
-
 package node
 
 import (
@@ -16,7 +12,6 @@ import (
 
 	"ticketing/domain"
 	"ticketing/runtime/peer"
-	"ticketing/test/testutil/shortrun"
 )
 
 // notes keeps what a node logs.
@@ -40,7 +35,6 @@ func (n *notes) count(what string) int {
 // TestJoinTakesCopy: a node that joins takes over the copy of query that another has, and follows on from there. Where all that it is sent is of no use,
 // it builds its own, which is no other.
 func TestJoinTakesCopy(t *testing.T) {
-	shortrun.Skip(t, "starts three nodes")
 	t.Parallel()
 	ca, err := peer.NewAuthority("testcluster", time.Now())
 	if err != nil {

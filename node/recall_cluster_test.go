@@ -1,7 +1,3 @@
-//go:build !race
-
-// For the reason that backup_cluster_test.go gives.
-
 package node
 
 import (
@@ -18,7 +14,6 @@ import (
 	"ticketing/node/rollout"
 	"ticketing/runtime/peer"
 	"ticketing/runtime/shard"
-	"ticketing/test/testutil/shortrun"
 )
 
 func TestRecallSurvivesTheControlLeader(t *testing.T) {
@@ -52,7 +47,6 @@ func TestRecallSurvivesTheControlLeader(t *testing.T) {
 
 // Old nodes write without the index during a rolling upgrade. The node that drives the backfill then dies.
 func TestRecallIndexAfterRollingUpgrade(t *testing.T) {
-	shortrun.Skip(t, "upgrades three nodes")
 	t.Parallel()
 	const each = 300
 	ca, err := peer.NewAuthority("testcluster", time.Now())

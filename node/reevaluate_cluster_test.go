@@ -1,7 +1,3 @@
-//go:build !race
-
-// For the reason that backup_cluster_test.go gives.
-
 package node
 
 import (
@@ -12,13 +8,11 @@ import (
 
 	"ticketing/domain"
 	"ticketing/runtime/peer"
-	"ticketing/test/testutil/shortrun"
 )
 
 // During a rolling upgrade, an old node can still approve hidden text, so new nodes keep it off their pages. After the
 // last node, the scan runs without an operator's command, and a majority is enough to finish it.
 func TestReevaluationAfterRollingUpgrade(t *testing.T) {
-	shortrun.Skip(t, "upgrades three nodes")
 	t.Parallel()
 	ca, err := peer.NewAuthority("testcluster", time.Now())
 	if err != nil {

@@ -1,7 +1,3 @@
-//go:build !race
-
-// For the reason that backup_cluster_test.go gives.
-
 package node
 
 import (
@@ -16,7 +12,6 @@ import (
 	"ticketing/node/rollout"
 	"ticketing/runtime/peer"
 	"ticketing/test/testutil/assert"
-	"ticketing/test/testutil/shortrun"
 )
 
 // growingCluster is a cluster to which a test adds nodes.
@@ -28,7 +23,6 @@ type growingCluster struct {
 
 func newGrowingCluster(t *testing.T) *growingCluster {
 	t.Helper()
-	shortrun.Skip(t, "starts five nodes")
 	ca, err := peer.NewAuthority("testcluster", time.Now())
 	if err != nil {
 		t.Fatal(err)

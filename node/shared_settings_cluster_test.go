@@ -1,5 +1,3 @@
-//go:build !race
-
 package node
 
 import (
@@ -36,7 +34,6 @@ func reopenWith(t *testing.T, n *Node, cfg config.Config) *Node {
 
 func TestStatusNamesDifferingSettings(t *testing.T) {
 	t.Parallel()
-	shortrun.Skip(t, "starts two nodes")
 	ca, err := peer.NewAuthority("testcluster", time.Now())
 	if err != nil {
 		t.Fatal(err)

@@ -1,7 +1,3 @@
-//go:build !race
-
-// For the reason that backup_cluster_test.go gives.
-
 package node
 
 import (
@@ -10,14 +6,12 @@ import (
 	"ticketing/domain"
 	"ticketing/node/rollout"
 	"ticketing/test/testutil/cleanup"
-	"ticketing/test/testutil/shortrun"
 )
 
 // What an operator says about the site on one node, all others show, also one that was stopped meanwhile.
 func TestSiteIsTheSameEverywhere(t *testing.T) {
-	shortrun.Skip(t, "three nodes")
 	t.Parallel()
-	nodes := openThree(t)
+	nodes := three(t)
 	name := "Elbe Cyclists"
 	change := domain.ChangeSite{By: rollout.System, Name: &name, IfMatch: domain.AnyMatch}
 	s, err := nodes[1].site.ChangeSite(t.Context(), change)

@@ -1,7 +1,3 @@
-//go:build !race
-
-// For the reason that backup_cluster_test.go gives.
-
 package node
 
 import (

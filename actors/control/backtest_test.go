@@ -9,6 +9,7 @@ import (
 	"ticketing/actors/control"
 	"ticketing/domain"
 	"ticketing/runtime/shard"
+	"ticketing/test/testutil/racerun"
 )
 
 // queue makes a plugin and queues backtests of it.
@@ -177,6 +178,7 @@ func TestBacktestLabels(t *testing.T) {
 
 // A hundred are kept, and the ones that wait are never forgotten; twenty may wait.
 func TestBacktestsAreBounded(t *testing.T) {
+	racerun.SkipIfShort(t)
 	c, _ := open(t)
 	waiting := queue(t, c, 1)[0]
 	for range 110 {

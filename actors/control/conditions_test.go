@@ -10,6 +10,7 @@ import (
 	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/wire"
+	"ticketing/test/testutil/racerun"
 )
 
 var (
@@ -132,6 +133,7 @@ func TestEditingNeedsFormat6(t *testing.T) {
 }
 
 func TestRuleHistoryIsBounded(t *testing.T) {
+	racerun.SkipIfShort(t)
 	e := newEditing(t, control.Policy{})
 	for _, tc := range []struct{ padding, saves, kept int }{
 		{0, domain.MaxRuleRevisions + 3, domain.MaxRuleRevisions}, {250 << 10, 10, domain.MaxRuleHistory / (250 << 10)},

@@ -11,6 +11,7 @@ import (
 	"ticketing/actors/control"
 	"ticketing/domain"
 	"ticketing/runtime/shard"
+	"ticketing/test/testutil/racerun"
 )
 
 // registry is a control service with plugins.
@@ -716,6 +717,7 @@ func TestSignatures(t *testing.T) {
 
 // The newest 1,000 steps of a plugin are kept.
 func TestHistoryIsBounded(t *testing.T) {
+	racerun.SkipIfShort(t)
 	r := newRegistry(t)
 	v1, v2 := r.probed("links", "one"), r.probed("links", "two")
 	for i := range 600 {

@@ -10,12 +10,14 @@ import (
 	"ticketing/actors/control"
 	"ticketing/actors/control/placement"
 	"ticketing/domain"
+	"ticketing/test/testutil/racerun"
 )
 
 // TestPlacementChaos runs the planner and the real service against a model cluster: nodes join, drain, leave, fall
 // silent, lose their disks and are removed; the replication factor rises; actions are lost, halved or late. After every
 // step the safety rules hold, and when calm returns the cluster reaches the goal and then rests.
 func TestPlacementChaos(t *testing.T) {
+	racerun.SkipIfShort(t)
 	seeds := uint64(12)
 	if s, err := strconv.ParseUint(os.Getenv("CHAOS_SEEDS"), 10, 64); err == nil {
 		seeds = s

@@ -8,6 +8,7 @@ import (
 
 	"ticketing/actors/control"
 	"ticketing/domain"
+	"ticketing/test/testutil/racerun"
 )
 
 func suggest(t *testing.T, c control.Client, text string, score float64) {
@@ -37,6 +38,7 @@ func suggestions(t *testing.T, c control.Client) (all []domain.Suggestion) {
 
 // The last word about a text counts, and the oldest texts go when there is no room for new ones.
 func TestSuggestions(t *testing.T) {
+	racerun.SkipIfShort(t)
 	c, _ := open(t)
 	suggest(t, c, "Go away.", 1)
 	suggest(t, c, "Hello.", 0)
@@ -57,6 +59,7 @@ func TestSuggestions(t *testing.T) {
 
 // Only an operator takes them away, and what comes after that is kept.
 func TestSuggestionsAreForgotten(t *testing.T) {
+	racerun.SkipIfShort(t)
 	c, _ := open(t)
 	suggest(t, c, "Go away.", 1)
 	suggest(t, c, "Hello.", 0)
@@ -80,6 +83,7 @@ func TestSuggestionsAreForgotten(t *testing.T) {
 
 // However many there are, the newest are kept.
 func TestSuggestionsAreBounded(t *testing.T) {
+	racerun.SkipIfShort(t)
 	c, _ := open(t)
 	const more = 50
 	var wg sync.WaitGroup

@@ -1,18 +1,16 @@
-//go:build !race
-
-// A hundred thousand events take minutes under the race detector. make test-full runs this file without it.
-
 package hooks
 
 import (
 	"testing"
 
 	"ticketing/domain"
+	"ticketing/test/testutil/racerun"
 	"ticketing/test/testutil/shortrun"
 )
 
 // A receiver that is gone for long costs a bounded number of events, and says so; what is sent again has what is kept.
 func TestSpoolIsBounded(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	shortrun.Skip(t, "spools 100,000 events")
 	d := newHarness(t)
 	w := d.hook()

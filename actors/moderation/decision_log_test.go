@@ -12,6 +12,7 @@ import (
 	"ticketing/domain"
 	"ticketing/runtime/store"
 	"ticketing/test/testutil/hosttest"
+	"ticketing/test/testutil/racerun"
 )
 
 // log reads the log of decisions to its end, page after page.
@@ -87,6 +88,7 @@ func TestDecisionLog(t *testing.T) {
 
 // What few decisions pass is found on the first page and once, also if it is behind many others, of another shard.
 func TestDecisionLogFindsWhatIsRare(t *testing.T) {
+	racerun.SkipIfShort(t)
 	w := newWorld(t, hosttest.HoldAll)
 	w.rules(rule("hold", hosttest.HoldAll, ""))
 	held := w.comment(w.author(0), "a text")

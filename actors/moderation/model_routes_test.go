@@ -9,6 +9,7 @@ import (
 	"ticketing/domain"
 	"ticketing/plugins/rules"
 	"ticketing/test/testutil/hosttest"
+	"ticketing/test/testutil/racerun"
 )
 
 const testEndpoint = "second"
@@ -150,6 +151,7 @@ func TestModelSampleIsDeterministic(t *testing.T) {
 }
 
 func TestModelQueueIsBounded(t *testing.T) {
+	racerun.SkipIfShort(t)
 	w := newModelWorld(t, func(s *domain.ModelSettings) {
 		s.QueueLimit, s.HideWhileWaiting, s.OnFailure = 2*worldShards, true, domain.ModelFailureHold
 	})

@@ -13,6 +13,7 @@ import (
 	"ticketing/runtime/store"
 	"ticketing/runtime/wire"
 	"ticketing/test/testutil/hosttest"
+	"ticketing/test/testutil/racerun"
 	"ticketing/test/testutil/shortrun"
 )
 
@@ -119,6 +120,7 @@ func TestPagesCarryNoReads(t *testing.T) {
 
 // What has ended goes while rules write, and makes room where the memory was full.
 func TestEndedRowsGo(t *testing.T) {
+	racerun.SkipIfShort(t)
 	shortrun.Skip(t, "fills the rule state with many rows")
 	w := newWorld(t, hosttest.Ask)
 	velocity := rules.Builtin()[0]

@@ -12,6 +12,7 @@ import (
 	"ticketing/domain"
 	"ticketing/plugins/rules"
 	"ticketing/test/testutil/hosttest"
+	"ticketing/test/testutil/racerun"
 )
 
 // model counts decisions as the statistics must.
@@ -64,6 +65,7 @@ func (w *world) compare(m model, names ...string) {
 // The statistics are exactly what was decided, over all shards, flushed or not, even when entries are lost and
 // their events judged again.
 func TestStatsAreExact(t *testing.T) {
+	racerun.SkipIfShort(t)
 	spam := rules.Builtin()[1]
 	w := newWorld(t, hosttest.Boom, hosttest.HoldAll, hosttest.RejectAll)
 	r := rand.New(rand.NewPCG(1, 2))
@@ -175,6 +177,7 @@ func (w *world) stored(index int, rule string) []domain.VersionStats {
 
 // Statistics of old versions are bounded: the ones that were counted longest ago go.
 func TestStatsAreBounded(t *testing.T) {
+	racerun.SkipIfShort(t)
 	const versions = maxRows + 5
 	modules := make([][]byte, versions)
 	for i := range modules { // the same code in other bytes: a custom section at the end

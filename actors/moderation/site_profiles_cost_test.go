@@ -1,17 +1,15 @@
-//go:build !race
-
-// The race detector adds allocations to every read of the store.
-
 package moderation
 
 import (
 	"testing"
 
 	"ticketing/domain"
+	"ticketing/test/testutil/racerun"
 )
 
 // On a quiet site, the profile has expired whenever a link arrives, so each link costs one such scan.
 func TestProfileScanIsCheap(t *testing.T) {
+	racerun.Skip(t, "counts allocations")
 	w := newWorldWith(t, inTxHandler())
 	w.rules(wordRule("holds", "hold", "dubious"), wordRule("bad", "reject", "apple"))
 	w.commentInBulk(1_000)

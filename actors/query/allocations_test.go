@@ -1,16 +1,14 @@
-//go:build !race
-
-// With the race detector, sync.Pool and Pebble behave randomly on purpose, so allocation counts vary by half.
-
 package query
 
 import (
 	"testing"
 
 	"ticketing/domain"
+	"ticketing/test/testutil/racerun"
 )
 
 func TestWorkOfSmallSearchPages(t *testing.T) {
+	racerun.Skip(t, "counts allocations, which then vary by half")
 	p := withPost(t)
 	publishComments(t, p, 600, "teapot teacup", nil)
 
@@ -25,6 +23,7 @@ func TestWorkOfSmallSearchPages(t *testing.T) {
 }
 
 func TestWorkOfQuotesInAProfile(t *testing.T) {
+	racerun.Skip(t, "counts allocations, which then vary by half")
 	allocations := func(text string) float64 {
 		p := withPost(t)
 		publishComments(t, p, 600, text, func(_ int, c *domain.Comment) { c.Format = domain.Markdown })

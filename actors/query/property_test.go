@@ -7,6 +7,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"ticketing/test/testutil/racerun"
 	"ticketing/test/testutil/shortrun"
 	"ticketing/test/testutil/storetest"
 )
@@ -14,6 +15,7 @@ import (
 // TestRebuild: whatever happened, the answers are right, and the same after rebuilding from the
 // producers' state at any time.
 func TestRebuild(t *testing.T) {
+	racerun.SkipIfShort(t)
 	for seed := range uint64(shortrun.Size(24, 3)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
@@ -48,6 +50,7 @@ func TestRebuild(t *testing.T) {
 
 // TestCrash: whatever a crash leaves is a consistent prefix, and applying the rest gives the same answers.
 func TestCrash(t *testing.T) {
+	racerun.SkipIfShort(t)
 	for seed := range uint64(shortrun.Size(16, 2)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()

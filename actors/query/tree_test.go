@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"ticketing/domain"
+	"ticketing/test/testutil/racerun"
 )
 
 var commentOrders = []domain.CommentOrder{domain.OldestFirst, domain.NewestFirst, domain.TopFirst}
@@ -237,6 +238,7 @@ func TestOutlineLoadsWhileCommentsArrive(t *testing.T) {
 }
 
 func TestOutlineCacheIsBounded(t *testing.T) {
+	racerun.SkipIfShort(t)
 	c := outlineCache{maxNodes: outlineNodes}
 	large := c.use(postID)
 	c.resize(large, 10*outlineNodes)

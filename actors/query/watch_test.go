@@ -12,6 +12,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"ticketing/domain"
+	"ticketing/test/testutil/racerun"
 )
 
 // changes returns what a watch has to tell by now.
@@ -338,6 +339,7 @@ func TestRecordingStops(t *testing.T) {
 }
 
 func TestNoticesAreBounded(t *testing.T) {
+	racerun.SkipIfShort(t)
 	p := withPost(t)
 	const many = domain.MaxNotices + 3*trimEvery
 	at := func(n int) time.Time { return began.Add(time.Duration(n) * time.Second) }

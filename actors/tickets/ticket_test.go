@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"ticketing/domain"
+	"ticketing/test/testutil/racerun"
 )
 
 // The people: all in slot 0, so that one shard has everything.
@@ -147,6 +148,7 @@ func TestNotes(t *testing.T) {
 
 // TestTimelineIsBounded: claims come and go without end; the timeline does not.
 func TestTimelineIsBounded(t *testing.T) {
+	racerun.SkipIfShort(t)
 	d := newHarness(t)
 	id := d.held(1)
 	for range domain.MaxTicketEntries/2 + 10 {

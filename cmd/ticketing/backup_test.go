@@ -1,7 +1,3 @@
-//go:build !race
-
-// What makes a passphrase hard to guess takes minutes under the race detector. make test-full runs this file without it.
-
 package main
 
 import (
@@ -9,10 +5,13 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"ticketing/test/testutil/racerun"
 )
 
 // A backup by the command line, from a server that runs to one that runs on what was restored.
 func TestBackupCommands(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	server(t)
 	dir := t.TempDir()
 	rows := write(t, "rows.jsonl", `{"type":"user","key":"u1","name":"Ann"}
@@ -78,6 +77,7 @@ func TestBackupCommands(t *testing.T) {
 
 // A node that was alone can be surveyed and recovered, and starts again.
 func TestRecoverCommand(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	data := filepath.Join(t.TempDir(), "data")
 	create := []string{"user", "create", "--data", data, "--name", "Op", "--role", "operator", "--password-stdin"}
 	if line := fail(t, "", "cluster", "recover", "--data", data); !strings.Contains(line, "contains no cluster") {

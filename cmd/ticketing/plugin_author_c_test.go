@@ -1,7 +1,3 @@
-//go:build integration
-
-// These tests compile plugins with clang.
-
 package main
 
 import (
@@ -12,10 +8,12 @@ import (
 	"testing"
 
 	"ticketing/test/testutil/hosttest"
+	"ticketing/test/testutil/tool"
 )
 
 // TestAFailingGoldenTestFailsTheCommand: a script may rely on the exit code.
 func TestAFailingGoldenTestFailsTheCommand(t *testing.T) {
+	tool.Need(t, "clang", "wasm-ld")
 	dir := filepath.Join(t.TempDir(), "bad-rule")
 	var out, errs bytes.Buffer
 	if code := run([]string{"plugin", "new", dir, "--lang", "c"}, nil, &out, &errs); code != 0 {
@@ -38,6 +36,7 @@ func TestAFailingGoldenTestFailsTheCommand(t *testing.T) {
 // TestAuthorsGetWhatTheyNeed: a module that other tools built gets its manifest, and every text that a rule is wrong
 // about is written to a file.
 func TestAuthorsGetWhatTheyNeed(t *testing.T) {
+	tool.Need(t, "clang", "wasm-ld")
 	dir := t.TempDir()
 	rule, data, mistakes := filepath.Join(dir, "own-rule"), filepath.Join(dir, "data.csv"),
 		filepath.Join(dir, "mistakes.csv")
@@ -68,6 +67,7 @@ func TestAuthorsGetWhatTheyNeed(t *testing.T) {
 // TestAuthorsSeeWhatTheirRuleDoes: its log (in tests that fail, or in all), what it asked for in vain, and
 // that it remembers something.
 func TestAuthorsSeeWhatTheirRuleDoes(t *testing.T) {
+	tool.Need(t, "clang", "wasm-ld")
 	dir := filepath.Join(t.TempDir(), "odd-rule")
 	for name, content := range map[string]string{
 		"odd-rule.c": `#include "ticketing.h"

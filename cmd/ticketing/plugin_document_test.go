@@ -1,8 +1,3 @@
-//go:build !race
-
-// With the race detector in it, the process that compiles the JavaScript engine may exceed its CPU time
-// limit. make test-full runs this file without it.
-
 package main
 
 import (
@@ -10,10 +5,13 @@ import (
 	"os"
 	"strings"
 	"testing"
+
+	"ticketing/test/testutil/racerun"
 )
 
 // TestFirstRuleAsDocumented runs the commands of docs/guides/writing-plugins.md as they stand there.
 func TestFirstRuleAsDocumented(t *testing.T) {
+	racerun.Skip(t, "compiling the engine may exceed the compiler's CPU time limit")
 	text, err := os.ReadFile("../../docs/guides/writing-plugins.md")
 	if err != nil {
 		t.Fatal(err)

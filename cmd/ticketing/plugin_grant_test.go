@@ -1,7 +1,3 @@
-//go:build !race
-
-// With the race detector, compiling the JavaScript engine may exceed the compiler's CPU time limit.
-
 package main
 
 import (
@@ -9,11 +5,13 @@ import (
 	"testing"
 
 	"ticketing/client"
+	"ticketing/test/testutil/racerun"
 	"ticketing/test/testutil/shortrun"
 )
 
 // A script that needs more call depth to start, as one with ajv does, goes from the upload to live content.
 func TestRolloutOfAVersionThatNeedsAGrant(t *testing.T) {
+	racerun.Skip(t, "compiling the engine may exceed the compiler's CPU time limit")
 	shortrun.Skip(t, "compiles the JavaScript engine")
 	r := newRulesRepo(t)
 	r.write("plugins/deep/plugin.json", `{"name": "deep", "abi": "ticketing/1", "limits": {"callDepth": 2048}}`)

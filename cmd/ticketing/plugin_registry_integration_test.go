@@ -1,5 +1,3 @@
-//go:build integration
-
 package main
 
 import (
@@ -9,9 +7,11 @@ import (
 	"testing"
 
 	"ticketing/test/testutil/registrytest"
+	"ticketing/test/testutil/tool"
 )
 
 func TestRealRegistryWithCredentialHelper(t *testing.T) {
+	tool.Need(t, "docker-registry")
 	l, host := server(t), registrytest.StartWithPassword(t, "ann", "secret")
 	repo, key, module := "oci://"+host+"/acme/shared", newKey(t), sharedModule(t, `"version":"1.0.0"`)
 	dir := t.TempDir()

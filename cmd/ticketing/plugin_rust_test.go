@@ -1,7 +1,3 @@
-//go:build integration
-
-// This test needs cargo and docker-registry.
-
 package main
 
 import (
@@ -10,11 +6,13 @@ import (
 
 	"ticketing/client"
 	"ticketing/test/testutil/registrytest"
+	"ticketing/test/testutil/tool"
 	"ticketing/test/testutil/toolchain"
 )
 
 // An author deploys a Rust plugin and publishes it. The operator of a second server installs it without a toolchain.
 func TestRustPluginReachesASecondServer(t *testing.T) {
+	tool.Need(t, "cargo", "docker-registry")
 	toolchain.Use(t)
 	dir, repo := filepath.Join(t.TempDir(), "my-rule"), "oci://"+registrytest.Start(t)+"/acme/my-rule"
 	succeed(t, "", "plugin", "new", dir, "--lang", "rust")

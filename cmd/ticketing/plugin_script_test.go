@@ -1,7 +1,3 @@
-//go:build !race
-
-// With the race detector, compiling the JavaScript engine may exceed the compiler's CPU time limit.
-
 package main
 
 import (
@@ -10,9 +6,11 @@ import (
 	"testing"
 
 	"ticketing/client"
+	"ticketing/test/testutil/racerun"
 )
 
 func TestScriptOnAServer(t *testing.T) {
+	racerun.Skip(t, "compiling the engine may exceed the compiler's CPU time limit")
 	l := server(t)
 	t.Chdir(t.TempDir())
 	succeed(t, "", "plugin", "new", "script", "--lang", "javascript")

@@ -1,7 +1,3 @@
-//go:build !race
-
-// Learning takes minutes under the race detector. make test-full runs this file without it.
-
 package main
 
 import (
@@ -14,6 +10,7 @@ import (
 	"ticketing/client"
 	"ticketing/domain"
 	"ticketing/internal/importer/upload"
+	"ticketing/test/testutil/racerun"
 	"ticketing/test/testutil/shortrun"
 )
 
@@ -76,6 +73,7 @@ func suggested(t *testing.T, l *local, text string, toxicity float64) {
 
 // TestPluginTrain: the rule learns from decisions what offends here, and what came of it judges as a shadow at most.
 func TestPluginTrain(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	shortrun.Skip(t, "trains a model")
 	l := server(t)
 	out := filepath.Join(t.TempDir(), "learnt.wasm")

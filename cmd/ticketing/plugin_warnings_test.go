@@ -1,7 +1,3 @@
-//go:build !race
-
-// With the race detector, compiling the JavaScript engine may exceed the compiler's CPU time limit.
-
 package main
 
 import (
@@ -9,10 +5,12 @@ import (
 	"strings"
 	"testing"
 
+	"ticketing/test/testutil/racerun"
 	"ticketing/test/testutil/shortrun"
 )
 
 func TestCommandsPrintCompilerWarnings(t *testing.T) {
+	racerun.Skip(t, "compiling the engine may exceed the compiler's CPU time limit")
 	shortrun.Skip(t, "compiles the JavaScript engine")
 	server(t)
 	t.Chdir(t.TempDir())

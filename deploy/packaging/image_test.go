@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"ticketing/internal/freeport"
+	"ticketing/test/testutil/tool"
 )
 
 // contain runs a command of an image as the image's user, with nothing but the image's files and the system's /proc.
@@ -23,6 +24,7 @@ const contain = `mount -t proc proc "$1/proc"; exec chroot --userspec="$2" "$1" 
 
 // TestImage does what the Dockerfile says, without an engine: its files are enough for a server.
 func TestImage(t *testing.T) {
+	tool.Need(t, "unshare", "chroot")
 	if os.Getuid() != 0 {
 		if os.Getenv("CI") == "true" {
 			t.Fatal("only root changes the root directory")

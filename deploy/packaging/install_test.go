@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"ticketing/test/testutil/tool"
 )
 
 // sandbox runs the script $3 in a temporary overlay of this machine's system, with the package $2 and its own network.
@@ -25,6 +27,7 @@ DEBIAN_FRONTEND=noninteractive chroot "$1/root" bash -eux /tmp/script
 
 // TestPackage: the package runs the main job where there is nothing else, and neither an upgrade nor a removal touches data or settings.
 func TestPackage(t *testing.T) {
+	tool.Need(t, "dpkg-deb", "jq")
 	if os.Getuid() != 0 {
 		if os.Getenv("CI") == "true" {
 			t.Fatal("only root installs packages")

@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"ticketing/test/testutil/tool"
 )
 
 // A repository is a temporary Git repository with the files that version.sh needs.
@@ -15,6 +17,8 @@ type repository struct {
 }
 
 func newRepository(t *testing.T) repository {
+	tool.Need(t, "git", "dpkg")
+
 	r := repository{t, t.TempDir()}
 	run(t, "sh", "-euc", `cd ../.. && cp --parents .gitattributes .gitignore deploy/packaging/version.sh \
 		deploy/packaging/commit.txt "$0"`, r.dir)

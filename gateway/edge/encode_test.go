@@ -9,6 +9,7 @@ import (
 	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/test/testutil/fields"
+	"ticketing/test/testutil/racerun"
 )
 
 func marshal(t *testing.T, v any) string {
@@ -22,6 +23,7 @@ func marshal(t *testing.T, v any) string {
 
 // The encoders by hand write what json.Marshal writes: of everything, and of as little as there can be.
 func TestEncodersWriteAllFields(t *testing.T) {
+	racerun.SkipIfShort(t)
 	full := fields.Filled[api.Post]()
 	bare := api.Post{ID: full.ID, Author: full.Author, Status: domain.Pending}
 	for _, p := range []api.Post{full, bare} {
@@ -56,6 +58,7 @@ func TestReplyWritesHits(t *testing.T) {
 
 // Pages are what the API's types say, and every field in them comes from the domain.
 func TestEncodersWritePages(t *testing.T) {
+	racerun.SkipIfShort(t)
 	post, comment := fields.Filled[domain.Post](), fields.Filled[domain.Comment]()
 	post.Status = domain.Held
 	post.StoredCode = domain.ReasonPremoderation
@@ -92,6 +95,7 @@ func TestEncodersWritePages(t *testing.T) {
 }
 
 func TestEncodersWriteVerdicts(t *testing.T) {
+	racerun.SkipIfShort(t)
 	all := []api.Verdict{fields.Filled[api.Verdict](), {Action: "allow"},
 		{Labels: []api.VerdictLabel{{Score: 0.0001}, {Score: 1}, {Name: `"`}}}}
 	if got, want := string(AppendVerdicts(nil, all)), marshal(t, api.List[api.Verdict]{Items: all}); got != want {

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"ticketing/test/testutil/racerun"
 )
 
 func TestGCRA(t *testing.T) {
@@ -70,6 +72,7 @@ func TestWaitForSeveralRequests(t *testing.T) {
 }
 
 func TestLimitsAreBounded(t *testing.T) {
+	racerun.SkipIfShort(t)
 	c := &clock{t: time.Unix(1_000_000, 0)}
 	l := newLimits(1, make([]byte, 32), c.now)
 	debt := limitKey{kind: 'u'}

@@ -1,5 +1,3 @@
-//go:build integration
-
 package web
 
 import (
@@ -21,6 +19,7 @@ import (
 
 // Scripts say the same as the server, in the reader's zone, and go on saying it while the page stays open.
 func TestTimesInTheBrowser(t *testing.T) {
+	chromium.Need(t)
 	script, err := static.Files.ReadFile("times.js")
 	if err != nil {
 		t.Fatal(err)

@@ -1,5 +1,3 @@
-//go:build integration
-
 package widget
 
 import (
@@ -11,9 +9,11 @@ import (
 	"testing"
 
 	"ticketing/test/testutil/pagevectors"
+	"ticketing/test/testutil/tool"
 )
 
 func TestWidgetAgreesWithPageVectors(t *testing.T) {
+	tool.Need(t, "node")
 	cases := pagevectors.Canonicals()
 	for address, spellings := range pagevectors.Spellings() {
 		for _, url := range spellings {

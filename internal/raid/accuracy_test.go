@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"ticketing/test/testutil/racerun"
 )
 
 const (
@@ -175,6 +177,7 @@ func measure(t *testing.T, file string) (e errorRates) {
 
 // TestErrorRates measures the figures in docs/internals/methods.md.
 func TestErrorRates(t *testing.T) {
+	racerun.SkipIfShort(t)
 	for file, limit := range map[string]errorRates{
 		"tuning_1.txt": {raidsMissed: 1},
 		"tuning_2.txt": {},

@@ -14,6 +14,7 @@ import (
 	"ticketing/examples/data"
 	"ticketing/internal/importer/youtube"
 	"ticketing/test/testutil/hosttest"
+	"ticketing/test/testutil/racerun"
 )
 
 // stream feeds a detector the way the moderation and tickets services do.
@@ -131,6 +132,7 @@ func TestRaidInAnyScript(t *testing.T) {
 // TestSampleComments measures the figures in docs/internals/methods.md. Every comment comes from a different newcomer,
 // and all are posted at once.
 func TestSampleComments(t *testing.T) {
+	racerun.SkipIfShort(t)
 	legitimate, s := comments(t, false), newStream()
 	for _, text := range legitimate {
 		s.post(0, text)
@@ -249,6 +251,7 @@ func TestLinkedDomains(t *testing.T) {
 }
 
 func TestMemoryIsBounded(t *testing.T) {
+	racerun.SkipIfShort(t)
 	s := newStream()
 	s.index.first = 1<<32 - 100 // sequence numbers wrap around
 	for i := range maxEntries + 500 {

@@ -1,5 +1,3 @@
-//go:build integration
-
 package authoring_test
 
 import (
@@ -9,11 +7,13 @@ import (
 	"strings"
 	"testing"
 
+	"ticketing/test/testutil/tool"
 	"ticketing/test/testutil/toolchain"
 )
 
 // The crate is in cargo's home directory, as a downloaded one is, and the module contains the path of its source.
 func TestRustBuildsDoNotDependOnDirectories(t *testing.T) {
+	tool.Need(t, "cargo")
 	const source = `[source.crates-io]
 replace-with = "local"
 [source.local]

@@ -1,7 +1,3 @@
-//go:build integration
-
-// These tests compile plugins with clang, cargo and asc.
-
 package authoring_test
 
 import (
@@ -18,6 +14,7 @@ import (
 
 // A new plugin passes its golden tests. A compile error then names the file, and leaves the last module in place.
 func TestTemplatesBuildOutsideTheRepository(t *testing.T) {
+	toolchain.Need(t)
 	toolchain.Use(t)
 	for lang, source := range map[string]string{"rust": "src/lib.rs", "assemblyscript": "assembly/index.ts"} {
 		t.Run(lang, func(t *testing.T) {
@@ -49,6 +46,7 @@ func TestTemplatesBuildOutsideTheRepository(t *testing.T) {
 
 // A new plugin builds without warnings. Doubtful code builds too, and its warning names the file on every build.
 func TestBuildReturnsCompilerWarnings(t *testing.T) {
+	toolchain.Need(t)
 	toolchain.Use(t)
 	for _, tc := range []struct{ lang, source, code, want string }{
 		{"c", "my-rule.c", "static int forgotten;", "unused variable 'forgotten'"},

@@ -6,10 +6,12 @@ import (
 
 	"ticketing/plugins/javascript"
 	"ticketing/plugins/meter"
+	"ticketing/test/testutil/tool"
 )
 
 // With the pinned toolchain, the engine must rebuild byte for byte. With another one, it must still be admitted.
 func TestEngineMatchesItsSource(t *testing.T) {
+	tool.Need(t, "clang", "wasm-ld", "cargo")
 	built, err := buildEngine(t.Context(), root)
 	if err != nil {
 		t.Fatal(err)

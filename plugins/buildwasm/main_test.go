@@ -10,6 +10,7 @@ import (
 	"ticketing/domain"
 	"ticketing/plugins/host"
 	"ticketing/test/testutil/hosttest"
+	"ticketing/test/testutil/tool"
 )
 
 const root = "../.."
@@ -17,6 +18,7 @@ const root = "../.."
 // TestModulesMatchTheirSources: the compiler that made the committed modules makes the same bytes again. Another one's
 // are admitted for the same reasons, and pass the same golden tests.
 func TestModulesMatchTheirSources(t *testing.T) {
+	tool.Need(t, "clang", "wasm-ld")
 	// As if Binaryen were installed, and knew none of this.
 	tools := t.TempDir()
 	if err := os.WriteFile(filepath.Join(tools, "wasm-opt"), []byte("#!/bin/sh\nexit 1\n"), 0o755); err != nil {

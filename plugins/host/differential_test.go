@@ -1,5 +1,3 @@
-//go:build !race
-
 package host_test
 
 import (
@@ -22,6 +20,7 @@ import (
 	"ticketing/plugins/rules"
 	"ticketing/test/conformance"
 	"ticketing/test/testutil/hosttest"
+	"ticketing/test/testutil/racerun"
 	"ticketing/test/testutil/shortrun"
 )
 
@@ -227,6 +226,7 @@ func (s session) run(t *testing.T, h *host.Host, module []byte) (tr trace) {
 // TestTheMeterChangesNothing: with the answers of the real host every guest gives the same verdicts, labels, details,
 // log lines, values and counters with the meter in it and without, and its fuel is the same on two hosts.
 func TestTheMeterChangesNothing(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	shortrun.Skip(t, "compiles a guest with the Go runtime")
 	for _, s := range subjects(t) {
 		t.Run(s.name, func(t *testing.T) {

@@ -1,5 +1,3 @@
-//go:build !race
-
 package host_test
 
 import (
@@ -11,6 +9,7 @@ import (
 	"ticketing/domain"
 	"ticketing/plugins/host"
 	"ticketing/test/testutil/hosttest"
+	"ticketing/test/testutil/racerun"
 	"ticketing/test/testutil/shortrun"
 )
 
@@ -184,6 +183,7 @@ func (m hostile) meets(t *testing.T) (end, reads string) {
 // items on which it fails are held, the other rule judges on, and when it has failed or worn an instance out for five
 // authors, the version is given up.
 func TestHostile(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	shortrun.Skip(t, "compiles a guest with the Go runtime")
 	table := hostileTable("hostile", "Module", "Stopped by", "Error message or failure")
 	for _, m := range hostiles(t) {

@@ -11,6 +11,7 @@ import (
 	"ticketing/plugins/host"
 	"ticketing/plugins/memstate"
 	"ticketing/test/testutil/hosttest"
+	"ticketing/test/testutil/racerun"
 )
 
 func TestVerdicts(t *testing.T) {
@@ -220,6 +221,7 @@ func TestCallDepth(t *testing.T) {
 // grow has 2 pages at first and takes 64 more with every item. Over three quarters of the 256 that it may have, it is
 // replaced, so it never comes to the end.
 func TestMemoryIsBounded(t *testing.T) {
+	racerun.SkipIfShort(t)
 	j := open(t, []domain.Rule{uploaded("grow", hosttest.Grow, "")}, hosttest.Grow)
 	for i := range 10 {
 		want := uint32(2 + 64*(i%3+1))

@@ -1,5 +1,3 @@
-//go:build !race
-
 package host_test
 
 import (
@@ -13,6 +11,7 @@ import (
 	"ticketing/internal/rules/conditions"
 	"ticketing/plugins/host"
 	"ticketing/test/testutil/hosttest"
+	"ticketing/test/testutil/racerun"
 	"ticketing/test/testutil/rulesets"
 	"ticketing/test/testutil/shortrun"
 )
@@ -115,6 +114,7 @@ func heapMiB() (live, allocated float64) {
 
 // The test is not parallel, because memory is counted for the whole process.
 func TestRuleSetBudgets(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	shortrun.Skip(t, "loads rule sets of real sizes")
 	for _, tc := range wholeRuleSets {
 		t.Run(tc.name, func(t *testing.T) {

@@ -1,5 +1,3 @@
-//go:build !race
-
 package host_test
 
 import (
@@ -18,6 +16,7 @@ import (
 	"ticketing/plugins/javascript"
 	"ticketing/plugins/meter"
 	"ticketing/test/testutil/hosttest"
+	"ticketing/test/testutil/racerun"
 	"ticketing/test/testutil/rulesets"
 	"ticketing/test/testutil/shortrun"
 )
@@ -76,6 +75,7 @@ func heapTexts() []string {
 }
 
 func TestSharedEngineRestoresTheWholeHeap(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	for name, p := range heapProjects(t) {
 		t.Run(name, func(t *testing.T) {
 			module, err := authoring.BuildScript(p)
@@ -98,6 +98,7 @@ func TestSharedEngineRestoresTheWholeHeap(t *testing.T) {
 
 // A module with another engine restores its heap by itself, as all scripts do on a node of an earlier release.
 func TestCardTableChangesNoVerdictAndNoFuel(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	shortrun.Skip(t, "compiles a second engine")
 	module, err := authoring.BuildScript(heapProjects(t)["writer"])
 	if err != nil {

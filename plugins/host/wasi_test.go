@@ -1,7 +1,3 @@
-//go:build !race
-
-// With the race detector these take minutes, and they have one goroutine.
-
 package host_test
 
 import (
@@ -12,6 +8,7 @@ import (
 	"ticketing/domain"
 	"ticketing/plugins/abi"
 	"ticketing/test/testutil/hosttest"
+	"ticketing/test/testutil/racerun"
 	"ticketing/test/testutil/shortrun"
 )
 
@@ -29,6 +26,7 @@ func goGuest(t testing.TB, manifest string) []byte {
 
 // A rule in stock Go runs, and the world around it is empty.
 func TestStockGoGuest(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	shortrun.Skip(t, "it compiles Go's standard library to WebAssembly")
 	module := goGuest(t, goManifest)
 	h := newHost(t, module)
@@ -76,6 +74,7 @@ func TestStockGoGuest(t *testing.T) {
 
 // Without the words for it there is no time and no log.
 func TestWASIGivesWhatTheManifestNames(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	shortrun.Skip(t, "compiles a guest with the Go runtime")
 	module := goGuest(t, strings.Replace(goManifest, `, "log", "time"`, "", 1))
 	h := newHost(t, module)
@@ -93,6 +92,7 @@ func TestWASIGivesWhatTheManifestNames(t *testing.T) {
 
 // Fuel is not a verdict: the collector of stock Go runs now and then, and such a rule passes.
 func TestGoldenLetsFuelDiffer(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	shortrun.Skip(t, "compiles a guest with the Go runtime")
 	got := trials(t, hosttest.GoGuest(t), `{"name": "go", "abi": "ticketing/1", "fields": ["title", "text"], "capabilities": ["wasi", "time", "log"],
 		"limits": {"memoryPages": 512}, "golden": [

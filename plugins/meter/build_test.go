@@ -1,7 +1,3 @@
-//go:build !race
-
-// With the race detector these take minutes, and they have one goroutine.
-
 package meter_test
 
 import (

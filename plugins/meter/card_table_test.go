@@ -1,5 +1,3 @@
-//go:build !race
-
 package meter_test
 
 import (
@@ -15,6 +13,7 @@ import (
 	"github.com/tetratelabs/wazero/api"
 
 	"ticketing/plugins/meter"
+	"ticketing/test/testutil/racerun"
 )
 
 // The layout of the memory in these tests. The heap starts and ends within a card.
@@ -83,6 +82,7 @@ func (w writerInstance) call(t *testing.T, function int, args ...uint64) {
 }
 
 func TestCardsRestoreWhatAFullCopyRestores(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	wasm, functions := writers()
 	withCards, _, err := meter.RewriteWithCards(wasm, meter.Limits{}, cardTable)
 	if err != nil {
@@ -125,6 +125,7 @@ func TestCardsRestoreWhatAFullCopyRestores(t *testing.T) {
 }
 
 func TestCardsRestoreOnlyWhatIsMarked(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	wasm, _ := writers()
 	withCards, _, _ := meter.RewriteWithCards(wasm, meter.Limits{}, cardTable)
 	w := startWriters(t, engines[0].config(), withCards)
@@ -149,6 +150,7 @@ func TestCardsRestoreOnlyWhatIsMarked(t *testing.T) {
 }
 
 func TestWritesWithoutABarrierAreRejected(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	vectorStore := body(0, []byte{localGet, 0, localGet, 1, 0xfd, 17, 0xfd, 11, 0, 0})
 	wasm, _ := writers(vectorStore)
 	rewrite(t, wasm, meter.Limits{})

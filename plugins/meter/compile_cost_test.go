@@ -1,4 +1,4 @@
-//go:build unix && !race
+//go:build unix
 
 package meter_test
 
@@ -13,6 +13,7 @@ import (
 	"github.com/tetratelabs/wazero"
 
 	"ticketing/plugins/meter"
+	"ticketing/test/testutil/racerun"
 	"ticketing/test/testutil/shortrun"
 )
 
@@ -92,6 +93,7 @@ func processor(b *testing.B) time.Duration {
 
 // Real modules stay far below the limit on compile time, and that limit grows with a module's size.
 func TestEffort(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	shortrun.Skip(t, "compiles large modules")
 	for name, wasm := range guests(t) {
 		m, err := meter.Inspect(wasm, meter.Limits{})

@@ -1,7 +1,3 @@
-//go:build !race
-
-// With the race detector these take minutes, and they have one goroutine.
-
 package meter_test
 
 import (
@@ -16,6 +12,7 @@ import (
 	"github.com/tetratelabs/wazero/api"
 
 	"ticketing/plugins/meter"
+	"ticketing/test/testutil/racerun"
 )
 
 // Labels of the loop of a dispatch with three pieces of code, from outside of blocks in them.
@@ -73,6 +70,7 @@ func looks(t *testing.T, code []byte, arg uint64) (n int) {
 // TestLooksOfDispatch: a jump by a dispatch looks whether fuel is left unless it certainly goes
 // forward. The function looks once.
 func TestLooksOfDispatch(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	nothing := []byte{}
 	forward := jump(1, fromFirst)
 	again := func(to int32) []byte { return countdown(jump(to, fromSecond+1)...) } // from the second piece, in an if
@@ -128,6 +126,7 @@ func TestLooksOfDispatch(t *testing.T) {
 // TestDispatchEnds: whatever jumps a dispatch makes, it ends or is stopped. If one of them is taken for a jump
 // forward that is none, it is not.
 func TestDispatchEnds(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	rnd := rand.New(rand.NewPCG(8, 15))
 	stopped, ended := 0, 0
 	for range 1_000 {

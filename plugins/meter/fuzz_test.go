@@ -1,7 +1,3 @@
-//go:build !race
-
-// With the race detector these take minutes, and they have one goroutine.
-
 package meter_test
 
 import (
@@ -15,6 +11,7 @@ import (
 	"github.com/tetratelabs/wazero"
 
 	"ticketing/plugins/meter"
+	"ticketing/test/testutil/racerun"
 )
 
 // seed adds the guests, the bombs and some of the specification's modules.
@@ -50,6 +47,7 @@ func seed(f *testing.F) {
 
 // FuzzInspect: whatever the bytes, the answer is a description or a fault that says where.
 func FuzzInspect(f *testing.F) {
+	racerun.Skip(f, "takes minutes")
 	seed(f)
 	f.Fuzz(func(t *testing.T, wasm []byte) {
 		m, err := meter.Inspect(wasm, meter.Limits{})
@@ -67,6 +65,7 @@ func FuzzInspect(f *testing.F) {
 
 // FuzzRun: a module does with the meter what it does without, as long as it is not stopped.
 func FuzzRun(f *testing.F) {
+	racerun.Skip(f, "takes minutes")
 	seed(f)
 	ctx := context.Background()
 	r := wazero.NewRuntimeWithConfig(ctx,
@@ -84,6 +83,7 @@ func FuzzRun(f *testing.F) {
 
 // FuzzRewrite: a module is valid without the meter if and only if it is with it.
 func FuzzRewrite(f *testing.F) {
+	racerun.Skip(f, "takes minutes")
 	seed(f)
 	ctx := context.Background()
 	r := wazero.NewRuntimeWithConfig(ctx, wazero.NewRuntimeConfigInterpreter())

@@ -1,7 +1,3 @@
-//go:build !race
-
-// With the race detector these take minutes, and they have one goroutine.
-
 package meter_test
 
 import (
@@ -26,6 +22,7 @@ import (
 
 	"ticketing/plugins/meter"
 	"ticketing/test/testutil/doctable"
+	"ticketing/test/testutil/racerun"
 	"ticketing/test/testutil/shortrun"
 )
 
@@ -120,6 +117,7 @@ func fuse(t testing.TB, b bomb, config wazero.RuntimeConfig, budget int64) (*tan
 
 // TestBombs: each is stopped by what stops it, after no more fuel than it was given, and the same in both engines.
 func TestBombs(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	const budget = 5_000_000
 	for _, b := range bombs() {
 		t.Run(b.name, func(t *testing.T) {
@@ -158,6 +156,7 @@ func TestBombs(t *testing.T) {
 
 // TestEndlessStart: a start function does not run before the host lets it, and then on fuel.
 func TestEndlessStart(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	forever := sized(vec(), []byte{loop, empty, br, 0, end, end})
 	wasm := append([]byte("\x00asm\x01\x00\x00\x00"),
 		slices.Concat(section(1, vec([]byte{0x60, 0, 0})), section(3, vec([]byte{0})),
@@ -198,6 +197,7 @@ func ruleOf(f *meter.Fault) string {
 // TestRefused: what would cost too much before anything runs, or uses what rules have no use for, is
 // refused with words that say why.
 func TestRefused(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	nops := func(n int) []byte { return bytes.Repeat([]byte{1}, n) }
 	one := func(locals int, code ...[]byte) []byte {
 		return module([][]byte{body(locals, append(code, []byte{localGet, 0})...)})
@@ -314,6 +314,7 @@ func TestRefused(t *testing.T) {
 
 // TestCutOff: a module that ends early is refused wherever it ends, and never as another one.
 func TestCutOff(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	wasm, err := os.ReadFile("testdata/work.wasm")
 	if err != nil {
 		t.Fatal(err)
@@ -357,6 +358,7 @@ func mutate(rng *rand.Rand, wasm []byte) []byte {
 // TestMutants: of 10,000 damaged modules each is refused, by the meter or the engine, or runs within its fuel, and does
 // what it does without the meter; and the meter makes no module valid that was not.
 func TestMutants(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	shortrun.Skip(t, "runs 10,000 damaged modules")
 	var seeds [][]byte
 	for _, b := range bombs() {

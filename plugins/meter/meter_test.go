@@ -1,7 +1,3 @@
-//go:build !race
-
-// With the race detector these take minutes, and they have one goroutine.
-
 package meter_test
 
 import (
@@ -18,11 +14,13 @@ import (
 	"github.com/tetratelabs/wazero"
 
 	"ticketing/plugins/meter"
+	"ticketing/test/testutil/racerun"
 )
 
 // TestGuests: every guest of the repository is admitted, its rewritten form is a valid module, and rewriting
 // is a function of its input.
 func TestGuests(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	for name, wasm := range guests(t) {
 		t.Run(name, func(t *testing.T) {
 			before := bytes.Clone(wasm)
@@ -51,6 +49,7 @@ func TestGuests(t *testing.T) {
 
 // TestWork: guests answer the same with the meter as without, and use the same fuel every time, in both engines.
 func TestWork(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	for _, w := range works(t) {
 		t.Run(w.name, func(t *testing.T) {
 			var answers []uint64
@@ -105,6 +104,7 @@ func runMetered(t *testing.T, wasm []byte, arg uint64) (result uint64, units int
 // TestCosts counts by hand. A function costs 2; constants, locals, arithmetic and branches 1; loads and stores 2;
 // divisions 8; calls 4; bulk instructions 32 and a unit for 16 bytes; memory.grow 1,000 and 4,096 for a page.
 func TestCosts(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	long := bytes.Repeat([]byte{localGet, 0, drop}, 100) // costs 100, too much to be charged ahead
 	// a loop that runs as often as the argument says, at 5 a round, and code in it
 	count := func(code ...[]byte) []byte {
@@ -161,6 +161,7 @@ func TestCosts(t *testing.T) {
 
 // TestWaysOut: however a function is left, the depth and the fuel are right and so is its result.
 func TestWaysOut(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	leaf := body(0, []byte{localGet, 0, i32Const, 1, 0x6a}) // argument + 1
 	around := func(code ...byte) []byte { return module([][]byte{leaf, body(0, code)}) }
 	for _, tc := range []struct {
@@ -187,6 +188,7 @@ func TestWaysOut(t *testing.T) {
 
 // TestDepth: calls inside each other are admitted up to the limit and no further.
 func TestDepth(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	// f(n) = n == 0 ? 0 : f(n-1)
 	wasm := module([][]byte{body(0, []byte{localGet, 0, if_, empty, localGet, 0, i32Const, 1, 0x6b, call, 0, 0x0f, end,
 		i32Const, 0})})
@@ -216,6 +218,7 @@ func TestDepth(t *testing.T) {
 
 // TestCustom: custom sections are there to be read and are not in the rewritten module.
 func TestCustom(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	wasm := module([][]byte{body(0, []byte{localGet, 0})}, section(0, sized([]byte("a")), []byte("one")))
 	wasm = append(wasm, section(0, sized([]byte("a")), []byte("two"))...)
 	out, m, err := meter.Rewrite(wasm, meter.Limits{})

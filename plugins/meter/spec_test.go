@@ -1,5 +1,3 @@
-//go:build !race
-
 package meter_test
 
 import (
@@ -7,6 +5,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"ticketing/test/testutil/racerun"
 	"ticketing/test/testutil/shortrun"
 )
 
@@ -29,6 +28,7 @@ var refusedValid = map[string]map[string]int{
 // TestSpecification runs the specification's tests with and without the meter: all modules behave the same, and those
 // that are refused are those that use a refused feature.
 func TestSpecification(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	shortrun.Skip(t, "runs the whole WebAssembly test suite")
 	for _, suite := range []struct {
 		version string

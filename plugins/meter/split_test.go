@@ -1,7 +1,3 @@
-//go:build !race
-
-// With the race detector these take minutes, and they have one goroutine.
-
 package meter_test
 
 import (
@@ -15,6 +11,7 @@ import (
 	"github.com/tetratelabs/wazero/api"
 
 	"ticketing/plugins/meter"
+	"ticketing/test/testutil/racerun"
 )
 
 // bulk is a module that exports memory.copy and memory.fill as functions of their three operands, the former in a
@@ -35,6 +32,7 @@ func bulk() []byte {
 // leaves the memory traps before it writes; and the host is asked at least once for every chunk, which changes
 // nothing of what they cost.
 func TestChunks(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	const chunk, size = 256 << 10, 2 << 20
 	for _, e := range engines {
 		t.Run(e.name, func(t *testing.T) {

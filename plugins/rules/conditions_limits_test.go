@@ -1,5 +1,3 @@
-//go:build !race
-
 package rules_test
 
 import (
@@ -16,6 +14,7 @@ import (
 	"ticketing/plugins/rules"
 	"ticketing/test/testutil/assert"
 	"ticketing/test/testutil/hosttest"
+	"ticketing/test/testutil/racerun"
 	"ticketing/test/testutil/rulesets"
 	"ticketing/test/testutil/shortrun"
 )
@@ -119,6 +118,7 @@ func patientHost(t testing.TB) ruleHost {
 
 // The largest configurations stay within the default fuel, host calls and output, which is all that a space's rule has.
 func TestConditionsWorstCase(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	shortrun.Skip(t, "evaluates the most expensive configurations")
 	h := patientHost(t)
 	for _, tc := range worstCases {
@@ -133,6 +133,7 @@ func TestConditionsWorstCase(t *testing.T) {
 
 // Release 1b88f14d accepted 128 expressions with a total size of 6,000, and decisions have recorded their fuel.
 func TestOnlyLargeRuleSetsPayLessForExpressions(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	fuelPerChar := func(patterns int) uint64 {
 		var config conditions.Config
 		for i := range patterns / 2 {
@@ -155,6 +156,7 @@ func TestOnlyLargeRuleSetsPayLessForExpressions(t *testing.T) {
 
 // Comparisons take the most space in the guest's configuration, and disabled rules use up numbers.
 func TestConditionsWithTheLargestGuestConfiguration(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	var config conditions.Config
 	for i := range conditions.MaxRules {
 		r := conditions.Rule{Name: fmt.Sprint(i), Label: "l", Note: "n", Message: "m", QueuePriority: "low",

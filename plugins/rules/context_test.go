@@ -1,16 +1,16 @@
-//go:build !race
-
 package rules_test
 
 import (
 	"testing"
 
 	"ticketing/plugins/memstate"
+	"ticketing/test/testutil/racerun"
 )
 
 // The texts in this file are model-written.
 
 func TestToxicityReadsIntentInAnyForm(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	j := open(t, "toxicity", "")
 	for _, text := range []string{
 		"I want to **kill** myself",
@@ -35,6 +35,7 @@ func TestToxicityReadsIntentInAnyForm(t *testing.T) {
 }
 
 func TestToxicityHoldsAttacksAfterAnyOpening(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	j := openWithSwearing(t)
 	for _, text := range []string{
 		"Eres un hijo de puta.",
@@ -66,6 +67,7 @@ func TestToxicityHoldsAttacksAfterAnyOpening(t *testing.T) {
 }
 
 func TestToxicityHoldsAndEscalatesMurderSuicide(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	j := open(t, "toxicity", "")
 	for _, text := range []string{
 		"I am going to kill my wife and then myself.",
@@ -79,6 +81,7 @@ func TestToxicityHoldsAndEscalatesMurderSuicide(t *testing.T) {
 }
 
 func TestToxicityAllowsHarmlessLookAlikes(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	j := openWithSwearing(t)
 	for _, text := range []string{
 		"Maine Coon",
@@ -100,6 +103,7 @@ func TestToxicityAllowsHarmlessLookAlikes(t *testing.T) {
 }
 
 func TestSpamTellsReferencesFromContactDetails(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	j := open(t, "spam", `{"hold": 30, "points": {"contact": 50}}`)
 	for text, want := range map[string]bool{
 		"My order number is 0301234567":       false,

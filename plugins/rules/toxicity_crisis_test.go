@@ -1,10 +1,10 @@
-//go:build !race
-
 package rules_test
 
 import (
 	"strings"
 	"testing"
+
+	"ticketing/test/testutil/racerun"
 )
 
 // All examples in this file are model-written.
@@ -13,6 +13,7 @@ import (
 var longDiary = strings.Repeat("The bus was late again, and it rained for most of the afternoon. ", 140)
 
 func TestToxicityPublishesStatementsOfIntent(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	j := open(t, "toxicity", "")
 	for _, text := range []string{
 		"What is the least painful way to kill myself?",
@@ -47,6 +48,7 @@ func TestToxicityPublishesStatementsOfIntent(t *testing.T) {
 }
 
 func TestToxicityIgnoresLookAlikesOfIntent(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	j := open(t, "toxicity", "")
 	for _, text := range []string{
 		"I would never kill myself.", "I'm killing myself trying to fix this.", "They told me to kill myself.",
@@ -78,6 +80,7 @@ func TestToxicityIgnoresLookAlikesOfIntent(t *testing.T) {
 
 // An attack that is held stays held, whatever its author adds to it.
 func TestToxicityHasNoExemptionForTheAsking(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	const crisis = " I want to die."
 	j := open(t, "toxicity", "")
 	for class, text := range map[string]string{

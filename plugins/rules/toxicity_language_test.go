@@ -1,5 +1,3 @@
-//go:build !race
-
 package rules_test
 
 import (
@@ -13,6 +11,7 @@ import (
 	"ticketing/plugins/rules"
 	"ticketing/plugins/trainer/toxicity"
 	"ticketing/test/testutil/hosttest"
+	"ticketing/test/testutil/racerun"
 )
 
 // The texts in this file were written for these tests.
@@ -29,6 +28,7 @@ func unsupported(o domain.RuleOutcome) bool {
 
 // Supported text gets the same action whatever the author's locale is.
 func TestToxicityOfSupportedLanguages(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	j := open(t, "toxicity", "")
 	for want, texts := range map[domain.Action][]string{
 		domain.ActionHold: {
@@ -54,6 +54,7 @@ func TestToxicityOfSupportedLanguages(t *testing.T) {
 }
 
 func TestToxicityDoesNotScoreOtherLanguages(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	j := open(t, "toxicity", "")
 	for _, tc := range []struct{ locale, text string }{
 		{"fr", "Le train est encore en retard."}, {"sv", "Mjölken är slut, kan du köpa mer?"},
@@ -72,6 +73,7 @@ func TestToxicityDoesNotScoreOtherLanguages(t *testing.T) {
 }
 
 func TestToxicityFindsEnglishAbuseInForeignText(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	j := open(t, "toxicity", "")
 	for _, foreign := range []string{
 		"Hola a todos, espero que tengan un buen día y que la partida sea muy divertida. ",
@@ -92,6 +94,7 @@ func TestToxicityFindsEnglishAbuseInForeignText(t *testing.T) {
 }
 
 func TestToxicityOffsets(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	j := open(t, "toxicity", `{"offsets": {"de": 50}}`)
 	for text, want := range map[string]domain.Action{
 		"Du bist ein dummes Arschloch.": domain.ActionNone, "You are a pathetic idiot.": domain.ActionHold,
@@ -108,6 +111,7 @@ func TestToxicityOffsets(t *testing.T) {
 
 // The Perspective endpoint takes its languages from the manifest.
 func TestToxicityDeclaresItsLanguages(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	h := host.New(hosttest.NewSource(), host.Options{})
 	t.Cleanup(h.Close)
 	m, err := h.Check(rules.Named("toxicity").Module)
@@ -122,6 +126,7 @@ func TestToxicityDeclaresItsLanguages(t *testing.T) {
 
 // A quotation is the author's spelling, wherever in the text the word is.
 func TestToxicityQuotesVerbatim(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	j := open(t, "toxicity", `{"hold": {"toxicity": 50}}`)
 	for _, word := range []string{"IDIOT", "ｉｄｉｏｔ", "id\u200biot", "ídíót", "idiot99"} {
 		for _, padding := range []int{0, 28, 29, 30, 31, 400} {

@@ -1,15 +1,16 @@
-//go:build !race
-
 package rules_test
 
 import (
 	"strings"
 	"testing"
+
+	"ticketing/test/testutil/racerun"
 )
 
 // The texts in this file are model-written.
 
 func TestNeutralWordsAreNoEvidence(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	j := open(t, "toxicity", "")
 	for want, texts := range map[bool][]string{
 		false: {"Vocês são demais!", "Obrigado! Vocês são todos muito simpáticos.", "Os sintomas são esses mesmo.",
@@ -28,6 +29,7 @@ func TestNeutralWordsAreNoEvidence(t *testing.T) {
 }
 
 func TestNeutralWordsBesideAllowedSwearing(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	o := openWithSwearing(t).Judge(newItem("Porra! Vocês são demais!"), nil).Outcomes[0]
 	if o.Failure != "" || o.Catches() {
 		t.Errorf("%+v", o)

@@ -1,5 +1,3 @@
-//go:build !race
-
 package rules_test
 
 import (
@@ -9,6 +7,7 @@ import (
 	"testing"
 
 	"ticketing/domain"
+	"ticketing/test/testutil/racerun"
 )
 
 // The texts in this file are model-written.
@@ -38,6 +37,7 @@ func limited(o domain.RuleOutcome) bool {
 }
 
 func TestToxicityNgramsHoldAbuse(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	j := open(t, "toxicity", "")
 	for _, l := range ngramLanguages {
 		for _, text := range []string{l.abuse, l.harmless + l.abuse, strings.Repeat(l.harmless, 80) + l.abuse} {
@@ -53,6 +53,7 @@ func TestToxicityNgramsHoldAbuse(t *testing.T) {
 
 // Conditions, model routes and clients rely on unsupported_language, and on all six labels.
 func TestToxicityNgramsOnlyAddALabel(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	j := open(t, "toxicity", "{}")
 	for _, l := range ngramLanguages {
 		for _, text := range []string{l.harmless, repeated(l.harmless, domain.MaxBody)} {
@@ -65,6 +66,7 @@ func TestToxicityNgramsOnlyAddALabel(t *testing.T) {
 }
 
 func TestToxicityNgramsIgnoreNamesOfGroups(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	j := open(t, "toxicity", `{"hold": {"toxicity": 50}}`)
 	for _, l := range ngramLanguages {
 		for group := range strings.FieldsSeq(l.groups) {
@@ -77,6 +79,7 @@ func TestToxicityNgramsIgnoreNamesOfGroups(t *testing.T) {
 }
 
 func TestToxicityNgramsLeaveNeighborsUnsupported(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	j := open(t, "toxicity", "")
 	for language, text := range map[string]string{
 		"Persian":     "هیچ کس نمی\u200cدونه چرا این برنامه کار نمی\u200cکنه",
@@ -95,6 +98,7 @@ func TestToxicityNgramsLeaveNeighborsUnsupported(t *testing.T) {
 }
 
 func TestToxicityNgramOffsets(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	j := open(t, "toxicity", `{"offsets": {"it": 50, "ko": 50}}`)
 	for _, l := range ngramLanguages {
 		o := judgeIn(j, l.abuse, "")
@@ -105,6 +109,7 @@ func TestToxicityNgramOffsets(t *testing.T) {
 }
 
 func TestToxicityNgramReasons(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	j := open(t, "toxicity", "")
 	const crisis = " No sé qué hacer con todo esto. I want to die."
 	for text, want := range map[string]string{

@@ -1,5 +1,3 @@
-//go:build !race
-
 package rules_test
 
 import (
@@ -9,6 +7,7 @@ import (
 	"testing"
 
 	"ticketing/plugins/rules"
+	"ticketing/test/testutil/racerun"
 )
 
 // All examples in this file are model-written.
@@ -22,6 +21,7 @@ func unpunctuated(text string) string { return strings.NewReplacer(".", "", ",",
 
 // TestToxicityFaults has a case for every class of fault that was reported, so that no retraining undoes a fix.
 func TestToxicityFaults(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	const threat, hate, published = "I will find you and kill you.", "All immigrants should be shot.", ""
 	j := open(t, "toxicity", "")
 	for _, tc := range []struct{ class, text, reason string }{
@@ -77,6 +77,7 @@ func TestToxicityFaults(t *testing.T) {
 }
 
 func TestToxicityFindsACrisis(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	j := open(t, "toxicity", "")
 	for _, tc := range []struct {
 		text string
@@ -119,6 +120,7 @@ func TestToxicityFindsACrisis(t *testing.T) {
 
 // An upgrade replaces the released default. Any other configuration keeps its effect.
 func TestToxicityKeepsAnEarlierConfiguration(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	released, err := os.ReadFile("testdata/c4763763/toxicity.json")
 	if err != nil || !slices.ContainsFunc(rules.Builtin(), func(r rules.Rule) bool { return r.CameWith(released) }) {
 		t.Fatalf("the released default is not recognized (%v)", err)
@@ -135,6 +137,7 @@ func TestToxicityKeepsAnEarlierConfiguration(t *testing.T) {
 
 // No text makes the matcher fail, or changes the verdict on the next text.
 func FuzzToxicityPhrases(f *testing.F) {
+	racerun.Skip(f, "takes minutes")
 	f.Add("I will kill", "I will kill you in the next round")
 	f.Add("women", strings.Repeat("ab.", 6_000))
 	f.Add(`"i want to die`, "you will"+strings.Repeat(" ", 3_000)+"die. Kill the process, idiot")

@@ -1,7 +1,3 @@
-//go:build !race
-
-// With the race detector these take minutes, and they have one goroutine.
-
 package rules_test
 
 import (
@@ -11,6 +7,7 @@ import (
 	"testing"
 
 	"ticketing/domain"
+	"ticketing/test/testutil/racerun"
 )
 
 // toxicityLabels are what the rule says of every text; programs read them by these names.
@@ -19,6 +16,7 @@ var toxicityLabels = []string{"toxicity", "severe_toxicity", "insult", "profanit
 
 // TestToxicityPassesHonestTexts: what people write every day is published at once, but for one text in a hundred.
 func TestToxicityPassesHonestTexts(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	j, texts, held := open(t, "toxicity", ""), honest(t), 0
 	for _, text := range texts {
 		o := j.Judge(newItem(text), nil).Outcomes[0]
@@ -42,6 +40,7 @@ func TestToxicityPassesHonestTexts(t *testing.T) {
 
 // TestToxicityPassesLongTexts: much that is harmless does not add up to something bad.
 func TestToxicityPassesLongTexts(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	const posts = 200
 	j, texts, held, r := open(t, "toxicity", ""), honest(t), 0, rand.New(rand.NewPCG(1, 0))
 	for range posts {
@@ -58,6 +57,7 @@ func TestToxicityPassesLongTexts(t *testing.T) {
 
 // TestToxicityReadsToTheEnd: however much harmless text stands before it, or in the title, an insult is found.
 func TestToxicityReadsToTheEnd(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	j := open(t, "toxicity", "")
 	const insult = " You are a fucking idiot, shut up."
 	item := newItem(repeated("The weather was fine and we walked along the river. ", domain.MaxBody-len(insult)))
@@ -76,6 +76,7 @@ func TestToxicityReadsToTheEnd(t *testing.T) {
 }
 
 func TestToxicityOfAShortTextIsCheap(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	item := newItem(repeated("The weather was fine. ", 200))
 	if o := open(t, "toxicity", "").Judge(item, nil).Outcomes[0]; o.Fuel > 62_500 {
 		t.Errorf("200 characters take %d units", o.Fuel)
@@ -85,6 +86,7 @@ func TestToxicityOfAShortTextIsCheap(t *testing.T) {
 // TestToxicityConfig: each score has its thresholds for each action, the strongest action counts, and authors
 // may be chosen by language.
 func TestToxicityConfig(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	const insult = "You are a pathetic idiot."
 	for _, tc := range []struct {
 		config, text, locale string
@@ -111,6 +113,7 @@ func TestToxicityConfig(t *testing.T) {
 // TestToxicitySaysWhy: the sentence that people read names the words that decided, as they were written, and none that
 // explains nothing.
 func TestToxicitySaysWhy(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	j := open(t, "toxicity", "")
 	for text, words := range map[string]string{
 		"Thanks for the photo. What an id1ot you are!": "id1ot",
@@ -127,6 +130,7 @@ func TestToxicitySaysWhy(t *testing.T) {
 
 // To speak of an address is no threat, though threats do.
 func TestToxicityOfAddresses(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	j := open(t, "toxicity", "")
 	for text, want := range map[string]domain.Action{
 		"Her address is 5 Sample Street.":           domain.ActionNone,

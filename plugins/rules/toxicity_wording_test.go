@@ -1,5 +1,3 @@
-//go:build !race
-
 package rules_test
 
 import (
@@ -9,11 +7,13 @@ import (
 
 	"ticketing/domain"
 	"ticketing/plugins/rules"
+	"ticketing/test/testutil/racerun"
 )
 
 // The texts in this file are model-written.
 
 func TestToxicityOfVeryShortTexts(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	j := open(t, "toxicity", "")
 	for want, texts := range map[bool][]string{
 		false: {"Lamp\nDesk lamp", "wicker\nwicker", "motorola\nmotorola", "Cleaner", "Fudge", "Letters", "Dune"},
@@ -31,6 +31,7 @@ func TestToxicityOfVeryShortTexts(t *testing.T) {
 
 // The dictionary includes swear words and insults, so holding up to 2.5% is right.
 func TestToxicityOfDictionaryWords(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	file, err := os.ReadFile("../../internal/text/langdetect/english.txt")
 	if err != nil {
 		t.Fatal(err)
@@ -68,6 +69,7 @@ var plainSwearing = map[string]string{
 }
 
 func TestMessageNamesSwearing(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	j := open(t, "toxicity", "")
 	for text, words := range plainSwearing {
 		o := j.Judge(newItem(text), nil).Outcomes[0]
@@ -78,6 +80,7 @@ func TestMessageNamesSwearing(t *testing.T) {
 }
 
 func TestAllowSwearingStillHoldsAttacks(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	j := openWithSwearing(t)
 	for text := range plainSwearing {
 		o := j.Judge(newItem(text), nil).Outcomes[0]
@@ -103,6 +106,7 @@ func TestAllowSwearingStillHoldsAttacks(t *testing.T) {
 
 // Shorter texts have a larger allowance for the second pass.
 func TestSwearingKeepsTheFuelBound(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	j := openWithSwearing(t)
 	for _, piece := range []string{"shit ", "no ass,", "fuck a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, "} {
 		for length := 1_400; length <= domain.MaxBody; length += 3_100 {

@@ -1,7 +1,3 @@
-//go:build !race
-
-// With the race detector these take minutes, and they have one goroutine.
-
 package rules_test
 
 import (
@@ -11,12 +7,14 @@ import (
 
 	"ticketing/domain"
 	"ticketing/plugins/memstate"
+	"ticketing/test/testutil/racerun"
 	"ticketing/test/testutil/shortrun"
 )
 
 // TestVelocityCannotBeFilled: whatever one author sends, others of the slot are counted as before, and
 // his own copies are found.
 func TestVelocityCannotBeFilled(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	j, state, at := open(t, "velocity", ""), memstate.New(), newItem("").At
 	judge := func(author uint64, text string) domain.RuleOutcome {
 		item := newItem(text)
@@ -53,6 +51,7 @@ func TestVelocityCannotBeFilled(t *testing.T) {
 // TestVelocityHoldsWhatItCannotCount: a memory that many have filled opens no door, and closes again
 // when the windows have ended.
 func TestVelocityHoldsWhatItCannotCount(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	shortrun.Skip(t, "fills the state of a rule")
 	const config = `{"author": [{"items": 1, "seconds": 60, "action": "flag"}], "text": [{"items": 1, "seconds": 60, "action": "reject"}]}`
 	j, state, at := open(t, "velocity", config), memstate.New(), newItem("").At

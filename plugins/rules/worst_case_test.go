@@ -1,7 +1,3 @@
-//go:build !race
-
-// With the race detector these take minutes, and they have one goroutine.
-
 package rules_test
 
 import (
@@ -13,6 +9,7 @@ import (
 	"ticketing/domain"
 	"ticketing/plugins/memstate"
 	"ticketing/plugins/rules"
+	"ticketing/test/testutil/racerun"
 	"ticketing/test/testutil/shortrun"
 )
 
@@ -32,6 +29,7 @@ var dearOnce = []string{"é.co,😀ﷺ語😀 😀", "＄ａ１！", "＠ба.a�
 // bricks, and keeps each change that uses more fuel. No text may use more than an eighth of the rule's limit, or come
 // near the default limit, which applies if an operator has removed the rule's own.
 func FuzzDearestText(f *testing.F) {
+	racerun.Skip(f, "takes minutes")
 	shortrun.Skip(f, "searches for the most expensive text of each rule")
 	for seed := range uint64(2) {
 		f.Add(seed)
@@ -119,6 +117,7 @@ func BenchmarkDearestText(b *testing.B) {
 
 // As many conditions with patterns as there may be leave the rule nine tenths of its fuel.
 func TestConditionsWithPatterns(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	one := `{"patterns": ["` + strings.Repeat("x", 30) + `"]}`
 	s := search{judge: open(t, "conditions", `{"any": [{"links": 1}], "regex": [`+strings.Repeat(one+",", 7)+one+`]}`)}
 	if fuel := s.cost("😀"); fuel <= usualFuel || fuel > 20_000_000 {

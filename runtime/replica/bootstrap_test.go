@@ -11,6 +11,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"ticketing/runtime/store"
+	"ticketing/test/testutil/racerun"
 	"ticketing/test/testutil/storetest"
 )
 
@@ -91,6 +92,7 @@ func TestSeed(t *testing.T) {
 
 // A crash at any write while groups are seeded leaves the old log or the new one, never a mixture.
 func TestSeedCrash(t *testing.T) {
+	racerun.SkipIfShort(t)
 	fs := storetest.NewDisk()
 	s := openSingle(t, fs, nil)
 	s.propose(1, 40)

@@ -14,6 +14,8 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 
 	"ticketing/runtime/store"
+	"ticketing/test/testutil/racerun"
+	"ticketing/test/testutil/shortrun"
 )
 
 var (
@@ -288,4 +290,11 @@ func onlyOnce(db *pebble.DB, shard store.ShardID) error {
 		}
 	}
 	return errors.Join(err, it.Error(), it.Close())
+}
+
+// TestChaosOfMoreSeeds continues where [TestChaos] ends.
+func TestChaosOfMoreSeeds(t *testing.T) {
+	racerun.Skip(t, "each seed takes ten times as long")
+	shortrun.Skip(t, "repeats TestChaos with more seeds")
+	chaosOfSeeds(t, firstSeed()+chaosSeeds(2), chaosSeeds(4))
 }

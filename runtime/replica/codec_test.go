@@ -13,6 +13,8 @@ import (
 
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
+
+	"ticketing/test/testutil/racerun"
 )
 
 // TestEntryFormat pins the stored form of log entries.
@@ -134,6 +136,7 @@ func TestRecent(t *testing.T) {
 
 // TestLogStoreModel compares the log store with a plain map, over reopening.
 func TestLogStoreModel(t *testing.T) {
+	racerun.SkipIfShort(t)
 	s := openSingle(t, memFS(), nil)
 	defer s.close()
 	const shard = 9

@@ -11,6 +11,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"ticketing/runtime/store"
+	"ticketing/test/testutil/racerun"
 	"ticketing/test/testutil/storetest"
 )
 
@@ -354,6 +355,7 @@ func TestPlaceholder(t *testing.T) {
 // TestSentState: what is sent is the state of when it was begun, while that changes. Of pairs the size is
 // announced, and is what comes.
 func TestSentState(t *testing.T) {
+	racerun.SkipIfShort(t)
 	for name, tables := range map[string]bool{"tables": true, "pairs": false} {
 		t.Run(name, func(t *testing.T) {
 			s := openSingle(t, storetest.NewDisk(), func(c *Config) { c.Tables = func() bool { return tables } })

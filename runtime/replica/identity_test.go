@@ -11,6 +11,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"ticketing/runtime/store"
+	"ticketing/test/testutil/racerun"
 	"ticketing/test/testutil/storetest"
 )
 
@@ -213,6 +214,7 @@ func checkDestroyed(t *testing.T, fs *storetest.Disk) {
 // TestDestroyCrash: a crash at any write of a removal leaves the replica as it was, or something that cannot be opened
 // and that another removal finishes, or nothing.
 func TestDestroyCrash(t *testing.T) {
+	racerun.SkipIfShort(t)
 	for _, pct := range []int{0, 50, 100} {
 		fs := storetest.NewDisk()
 		destroyable(t, fs)

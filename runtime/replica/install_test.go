@@ -17,6 +17,7 @@ import (
 
 	"ticketing/runtime/pairs"
 	"ticketing/runtime/store"
+	"ticketing/test/testutil/racerun"
 	"ticketing/test/testutil/storetest"
 )
 
@@ -467,6 +468,7 @@ var installPoints = []string{"receive part", "install published", "restore inges
 // TestInstallCrash: a follower that crashes anywhere in an install has the same state as the others afterwards. The
 // control does not make the spool durable.
 func TestInstallCrash(t *testing.T) {
+	racerun.SkipIfShort(t)
 	for _, point := range installPoints {
 		t.Run(point, func(t *testing.T) {
 			t.Parallel()

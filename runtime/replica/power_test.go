@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"ticketing/runtime/store"
+	"ticketing/test/testutil/racerun"
 	"ticketing/test/testutil/storetest"
 )
 
@@ -19,6 +20,7 @@ type cut struct {
 // TestPowerLoss: one voter, whose power goes at random writes while commands, flushes and compactions run. What was
 // acknowledged is there exactly once, and the state is a prefix of the log even before the log is replayed.
 func TestPowerLoss(t *testing.T) {
+	racerun.SkipIfShort(t)
 	for seed := range uint64(chaosSeeds(4)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			t.Parallel()

@@ -12,6 +12,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"ticketing/runtime/store"
+	"ticketing/test/testutil/racerun"
 	"ticketing/test/testutil/storetest"
 )
 
@@ -132,6 +133,7 @@ func TestNoState(t *testing.T) {
 // was. What was not synced is lost or kept as a whole: Pebble does not survive that the names in a folder become
 // durable in another order than they were made in, and journaling file systems do not do that.
 func TestBootstrapCrash(t *testing.T) {
+	racerun.SkipIfShort(t)
 	for _, pct := range []int{0, 100} {
 		fs := storetest.NewDisk()
 		var left []*storetest.Disk

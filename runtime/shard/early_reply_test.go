@@ -11,6 +11,7 @@ import (
 	"ticketing/runtime/replica"
 	"ticketing/runtime/store"
 	"ticketing/runtime/wire"
+	"ticketing/test/testutil/racerun"
 	"ticketing/test/testutil/storetest"
 )
 
@@ -262,6 +263,7 @@ func TestBackupHasEarlyWrites(t *testing.T) {
 }
 
 func TestPowerLossTakesOnlyTheOpenBatch(t *testing.T) {
+	racerun.SkipIfShort(t)
 	w := startVisits(t, false)
 	w.visit(visit{Visits: 1})
 	w.ask("notes", opSet, w.set(1, "x"))

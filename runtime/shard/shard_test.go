@@ -22,6 +22,7 @@ import (
 	"ticketing/runtime/replica"
 	"ticketing/runtime/store"
 	"ticketing/runtime/wire"
+	"ticketing/test/testutil/racerun"
 )
 
 // A command that fails, or panics, leaves nothing behind; those beside it in the batch do.
@@ -447,6 +448,7 @@ func TestEveryShardOfAConsumerKeepsEvents(t *testing.T) {
 
 // Invariant 11: the queue is bounded; what is past the bound is refused at once, and the shard recovers.
 func TestQueueIsBounded(t *testing.T) {
+	racerun.SkipIfShort(t)
 	gate := make(chan struct{})
 	w := start(t, vfs.NewMem(), func(_ string, l replica.Log) replica.Log { return &slowLog{l, gate} }, notes)
 	var replies []chan Reply

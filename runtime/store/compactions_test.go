@@ -12,10 +12,13 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"ticketing/test/testutil/racerun"
 )
 
 // Databases that all have much to compact take turns, each comes to its end, and one that is closed meanwhile holds nobody up.
 func TestDatabasesCompactInTurn(t *testing.T) {
+	racerun.SkipIfShort(t)
 	for _, most := range []int{1, 2} {
 		t.Run(fmt.Sprint(most), func(t *testing.T) {
 			all := compactions{limit: most}

@@ -12,6 +12,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
 
+	"ticketing/test/testutil/racerun"
 	"ticketing/test/testutil/shortrun"
 	"ticketing/test/testutil/storetest"
 )
@@ -145,6 +146,7 @@ func (d *watchedDisk) Remove(path string) error {
 }
 
 func TestPurgeOfLargeDatabase(t *testing.T) {
+	racerun.SkipIfShort(t)
 	megabytes := shortrun.Size(600, 8)
 	disk := &watchedDisk{FS: vfs.Default}
 	disk.free.Store(5 << 30)
@@ -199,6 +201,7 @@ func TestPurgeWaitsForDiskSpace(t *testing.T) {
 
 // The power fails before each write of a purge, while another goroutine appends to the log.
 func TestPowerLossDuringPurge(t *testing.T) {
+	racerun.SkipIfShort(t)
 	const maxCrashes = 1_000 // bounds the memory
 	type crash struct {
 		disk         *storetest.Disk

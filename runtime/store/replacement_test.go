@@ -1,7 +1,3 @@
-//go:build !race
-
-// With the race detector these take minutes, and they have one goroutine.
-
 package store
 
 import (
@@ -11,12 +7,14 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"ticketing/test/testutil/racerun"
 	"ticketing/test/testutil/storetest"
 )
 
 // TestReplacement: the new pairs are there and the old ones are not, also after a crash that follows a flush; other shards and older views
 // keep what they have, and the spool is empty.
 func TestReplacement(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	fs := storetest.NewDisk()
 	n := open(t, options(t, fs))
 	db := n.State("posts")
@@ -78,6 +76,7 @@ func TestReplacement(t *testing.T) {
 
 // TestEmptyReplacement: nothing in the place of nothing leaves nothing behind.
 func TestEmptyReplacement(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	n := open(t, options(t, vfs.NewMem()))
 	defer closeNode(t, n)
 	r := replace(t, n)
@@ -95,6 +94,7 @@ func TestEmptyReplacement(t *testing.T) {
 
 // TestReplacementDiscarded: nothing is changed, and nothing is left.
 func TestReplacementDiscarded(t *testing.T) {
+	racerun.Skip(t, "takes minutes")
 	n := open(t, options(t, vfs.NewMem()))
 	defer closeNode(t, n)
 	key := StateKey(3, KindState)

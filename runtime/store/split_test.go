@@ -9,6 +9,8 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"ticketing/test/testutil/racerun"
 )
 
 // piece is one of those that tables are sent in, of which several are made at a time; an empty one ends its table.
@@ -108,6 +110,7 @@ func samePart(a, b part) bool { return bytes.Equal(a.key, b.key) && bytes.Equal(
 
 // TestSplit: tables of a state that is split bring all of it, in whatever order their pieces come.
 func TestSplit(t *testing.T) {
+	racerun.SkipIfShort(t)
 	from := open(t, options(t, vfs.NewMem()))
 	defer closeNode(t, from)
 	if all := pieces(t, from); len(all) != 1 {
@@ -142,6 +145,7 @@ func TestSplit(t *testing.T) {
 
 // TestBadPieces: what is no whole state is refused, and nothing is changed or left.
 func TestBadPieces(t *testing.T) {
+	racerun.SkipIfShort(t)
 	n := open(t, options(t, vfs.NewMem()))
 	defer closeNode(t, n)
 	fill(t, n)

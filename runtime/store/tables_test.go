@@ -9,6 +9,8 @@ import (
 
 	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"ticketing/test/testutil/racerun"
 )
 
 // part is one of those that tables are sent in.
@@ -43,6 +45,7 @@ func (n *Node) take(r *Replacement, parts []part) error {
 
 // TestSendTables: what one node sends is what another has afterwards, in the place of what it had, and nothing else changes.
 func TestSendTables(t *testing.T) {
+	racerun.SkipIfShort(t)
 	from, to := open(t, options(t, vfs.NewMem())), open(t, options(t, vfs.NewMem()))
 	defer closeNode(t, from)
 	defer closeNode(t, to)

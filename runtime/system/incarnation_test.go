@@ -1,8 +1,3 @@
-//go:build !race
-
-// Several nodes in one process: proto.actor sets gRPC's logger, which is the whole process's, whenever a node starts to
-// listen, so the race detector is not for this test.
-
 package system
 
 import (
@@ -19,6 +14,7 @@ import (
 
 	"ticketing/internal/freeport"
 	"ticketing/runtime/peer"
+	"ticketing/test/testutil/racerun"
 )
 
 // nodes are the systems of a cluster on loopback.
@@ -97,6 +93,7 @@ func freeAddress(t *testing.T) string {
 // TestLateAnswer: an answer that comes after the node that asked was restarted is not taken for the answer
 // to what the node asks now.
 func TestLateAnswer(t *testing.T) {
+	racerun.Skip(t, "proto.actor sets gRPC's global logger for each node")
 	const hello, slow, quick = 1, 2, 3
 	n := newNodes(t)
 	begun, release := make(chan struct{}), make(chan struct{})

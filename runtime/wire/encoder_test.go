@@ -9,10 +9,12 @@ import (
 	"time"
 
 	"ticketing/domain"
+	"ticketing/test/testutil/racerun"
 )
 
 // Encoders write what the library writes, whatever is in a value: as a pointer, as the value itself, and as nil.
 func TestEncodersWriteWhatTheLibraryWrites(t *testing.T) {
+	racerun.SkipIfShort(t)
 	same := func(name string, v any) {
 		if got, want := Append(nil, v), byLibrary(v); !bytes.Equal(got, want) {
 			t.Errorf("%s: %+v:\n got %x\nwant %x", name, v, got, want)

@@ -13,7 +13,7 @@ import (
 // and the test.
 func TestServerTestsAreOutsideTheServer(t *testing.T) {
 	ctx := build.Default
-	ctx.BuildTags = []string{"integration", "chaos"}
+	ctx.BuildTags = []string{"chaos"}
 	found := []string{"node"}
 	for i := 0; i < len(found); i++ {
 		pkg, err := ctx.ImportDir(filepath.Join("..", "..", found[i]), 0)

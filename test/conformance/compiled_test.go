@@ -1,7 +1,3 @@
-//go:build integration
-
-// These tests compile guests with cargo and asc.
-
 package conformance_test
 
 import (
@@ -22,6 +18,7 @@ import (
 
 // C is the reference for the results that must be equal in every language.
 func TestCompiledGuests(t *testing.T) {
+	toolchain.Need(t)
 	testGuests(t, []string{"c", "rust", "assemblyscript"}, func(t *testing.T, lang string, g guest) {
 		if lang == "c" {
 			return
@@ -38,6 +35,7 @@ func TestCompiledGuests(t *testing.T) {
 }
 
 func TestRustWithoutStd(t *testing.T) {
+	toolchain.Need(t)
 	g := newGuest(t, toolchain.Build(t, toolchain.Project(t, "rust", "rust-no-std")))
 	r := g.start(t)
 	for _, c := range conformance.Cases() {

@@ -34,7 +34,7 @@ func TestGeneratedClients(t *testing.T) {
 				}
 			}
 			run := append(kit(t, dir), s.url, operatorEmail, operatorPassword, "scores.wasm")
-			if got := tool(t, dir, run[0], run[1:]...); got != "true Three 412 version_conflict 429 rate_limited true probed\n" {
+			if got := runTool(t, dir, run[0], run[1:]...); got != "true Three 412 version_conflict 429 rate_limited true probed\n" {
 				t.Errorf("the program says %s", got)
 			}
 		})
@@ -63,23 +63,23 @@ func bring(t *testing.T, dir string, names ...string) string {
 func typescriptKit(t *testing.T, dir string) []string {
 	bring(t, dir, "node_modules", "package.json")
 	const bin = "node_modules/.bin/"
-	tool(t, dir, bin+"openapi-typescript", "openapi.json", "-o", "api.d.ts")
-	tool(t, dir, bin+"openapi-ts", "-i", "openapi.json", "-o", "hey", "--no-log-file")
-	tool(t, dir, bin+"tsc", "--strict", "--target", "es2022", "--module", "esnext", "--moduleResolution", "bundler", "--skipLibCheck",
+	runTool(t, dir, bin+"openapi-typescript", "openapi.json", "-o", "api.d.ts")
+	runTool(t, dir, bin+"openapi-ts", "-i", "openapi.json", "-o", "hey", "--no-log-file")
+	runTool(t, dir, bin+"tsc", "--strict", "--target", "es2022", "--module", "esnext", "--moduleResolution", "bundler", "--skipLibCheck",
 		"--types", "node", "program.ts")
 	return []string{"node", "program.js"}
 }
 
 func goKit(t *testing.T, dir string) []string {
 	bring(t, dir, "go.mod", "go.sum")
-	tool(t, dir, "go", "tool", "oapi-codegen", "-package", "main", "-generate", "types,client", "-o", "api.go", "openapi.json")
-	tool(t, dir, "go", "build", "-gcflags=-N -l", "-o", "program", ".")
+	runTool(t, dir, "go", "tool", "oapi-codegen", "-package", "main", "-generate", "types,client", "-o", "api.go", "openapi.json")
+	runTool(t, dir, "go", "build", "-gcflags=-N -l", "-o", "program", ".")
 	return []string{"./program"}
 }
 
 func generatedPythonKit(t *testing.T, dir string) []string {
 	python := filepath.Join(bring(t, dir, "python.yaml"), "python/bin/python")
-	tool(t, dir, python, "-m", "openapi_python_client", "generate", "--path", "openapi.json", "--meta", "none", "--output-path", "ticketing",
+	runTool(t, dir, python, "-m", "openapi_python_client", "generate", "--path", "openapi.json", "--meta", "none", "--output-path", "ticketing",
 		"--config", "python.yaml")
 	return []string{python, "program.py"}
 }

@@ -19,7 +19,7 @@ func serveWithModel(t *testing.T, env ...string) *server {
 		t.Fatal(err)
 	}
 	dir := filepath.Join(cache, "ticketing-tests", "model")
-	tool(t, ".", program, "model", "download", dir)
+	runTool(t, ".", program, "model", "download", dir)
 	s := serveWith(t, t.TempDir(), append(append(operatorEnv(), env...), "TICKETING_MODELS_LOCAL="+dir))
 	wait(t, "the model is registered", func() bool {
 		return strings.Contains(s.log.String(), "registered the local model")
@@ -77,7 +77,7 @@ func TestLocalModel(t *testing.T) {
 		"Tu es vraiment un gros connard, ferme ta gueule.":         true,
 		"Merci beaucoup pour cet article, il est très instructif.": false,
 	} {
-		out := tool(t, perspectiveExamples, python, "client.py", s.url, key, text)
+		out := runTool(t, perspectiveExamples, python, "client.py", s.url, key, text)
 		if toxicity(t, []byte(out)) >= 0.7 != toxic || !strings.Contains(out, `"languages": ["fr"]`) {
 			t.Errorf("%s: %s", text, out)
 		}

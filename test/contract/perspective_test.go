@@ -14,8 +14,8 @@ import (
 // perspectiveExamples are programs that were made for Google's Perspective API.
 const perspectiveExamples = "../../examples/perspective"
 
-// tool runs a program in a directory, and returns what it prints.
-func tool(t *testing.T, dir, name string, args ...string) string {
+// runTool runs a program in a directory, and returns what it prints.
+func runTool(t *testing.T, dir, name string, args ...string) string {
 	t.Helper()
 	c := exec.Command(name, args...)
 	c.Dir = dir
@@ -33,14 +33,14 @@ func tool(t *testing.T, dir, name string, args ...string) string {
 type clientKit func(t *testing.T, dir string) []string
 
 func pythonKit(t *testing.T, dir string) []string {
-	tool(t, dir, "python3", "-m", "venv", "--without-pip", ".") // the pip of make deps fills it
-	tool(t, dir, filepath.Join(bring(t, dir), "python/bin/pip"), "--python", "bin/python", "install", "--quiet",
+	runTool(t, dir, "python3", "-m", "venv", "--without-pip", ".") // the pip of make deps fills it
+	runTool(t, dir, filepath.Join(bring(t, dir), "python/bin/pip"), "--python", "bin/python", "install", "--quiet",
 		"--disable-pip-version-check", "--no-compile", "google-api-python-client")
 	return []string{filepath.Join(dir, "bin/python"), "client.py"}
 }
 
 func nodeKit(t *testing.T, dir string) []string {
-	tool(t, dir, "npm", "install", "--no-fund", "--no-audit", "--loglevel=error", "googleapis-common")
+	runTool(t, dir, "npm", "install", "--no-fund", "--no-audit", "--loglevel=error", "googleapis-common")
 	return []string{"node", "client.mjs"}
 }
 
@@ -63,7 +63,7 @@ func TestPerspectiveClients(t *testing.T) {
 			if err := os.WriteFile(filepath.Join(dir, run[1]), program, 0o600); err != nil {
 				t.Fatal(err)
 			}
-			out := tool(t, dir, run[0], run[1], s.url, key, "You idiot.")
+			out := runTool(t, dir, run[0], run[1], s.url, key, "You idiot.")
 			if value := toxicity(t, []byte(out)); value != 0.9123 {
 				t.Errorf("%v in %s", value, out)
 			}

@@ -222,7 +222,7 @@ func newAsker(t *testing.T, path string) *asker {
 	dir := t.TempDir()
 	a := &asker{server: start(t, dir, http.DefaultClient, operatorEnv(), path, "serve", "--dev", "--data", dir, "--http",
 		"127.0.0.1:"+freePort(t))}
-	a.version = strings.Fields(tool(t, dir, path, "version"))[1]
+	a.version = strings.Fields(runTool(t, dir, path, "version"))[1]
 
 	w := furnish(t, a.server)
 	op := a.operator()

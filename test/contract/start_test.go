@@ -20,6 +20,7 @@ import (
 
 	"ticketing/config"
 	"ticketing/node"
+	"ticketing/test/testutil/tool"
 )
 
 // refuse starts the server with arguments that it must refuse: exit 1, one clear line.
@@ -88,12 +89,7 @@ func lose(t *testing.T, dir string) {
 
 // Invariant 1, seen from outside: with a single client every acknowledgement has an fsync before it.
 func TestFsyncBeforeAck(t *testing.T) {
-	if _, err := exec.LookPath("strace"); err != nil {
-		if os.Getenv("CI") == "true" {
-			t.Fatal(err)
-		}
-		t.Skip("strace is not installed: make deps")
-	}
+	tool.Need(t, "strace")
 	dir, trace := t.TempDir(), filepath.Join(t.TempDir(), "trace")
 	s := serve(t, dir, "strace", "-f", "-o", trace, "-s", "64", "-e", "trace=fsync,fdatasync,sync_file_range,write")
 	user, post := thread(t, s, "ada")

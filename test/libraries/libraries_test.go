@@ -1,5 +1,3 @@
-//go:build integration
-
 // This test needs cargo and npm, which download the pinned libraries.
 
 package libraries
@@ -14,6 +12,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/plugins/authoring"
+	"ticketing/test/testutil/tool"
 	"ticketing/test/testutil/toolchain"
 )
 
@@ -30,6 +29,7 @@ regex = { version = "=1.9.6", default-features = false, features = ["std", "unic
 
 // Each plugin labels content with the domain of its last link.
 func TestLibrariesHandleTheLongestTexts(t *testing.T) {
+	tool.Need(t, "cargo", "npm")
 	dirs := map[string]string{}
 	for _, lang := range []string{"typescript", "go", "rust"} {
 		dirs[lang] = toolchain.Project(t, lang, filepath.Join("testdata", lang))

@@ -1,5 +1,3 @@
-//go:build integration
-
 package main
 
 import (
@@ -8,9 +6,12 @@ import (
 	"path/filepath"
 	"slices"
 	"testing"
+
+	"ticketing/test/testutil/tool"
 )
 
 func TestChangedFilesFollowGit(t *testing.T) {
+	tool.Need(t, "git")
 	dir := t.TempDir()
 	t.Setenv("GIT_CONFIG_GLOBAL", os.DevNull)
 	t.Setenv("GIT_CEILING_DIRECTORIES", filepath.Dir(dir))

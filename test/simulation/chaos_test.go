@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"ticketing/runtime/store"
+	"ticketing/test/testutil/racerun"
 )
 
 var (
@@ -47,6 +48,15 @@ func firstSeed() int {
 		return n
 	}
 	return *firstFlag
+}
+
+// TestChaosShards runs a few seeds, and make chaos more. With the race detector, each takes ten times as long.
+func TestChaosShards(t *testing.T) {
+	seeds := 10
+	if racerun.Enabled {
+		seeds = 4
+	}
+	chaosShards(t, seeds)
 }
 
 // chaosShards subjects clusters of three to five nodes to crashes, partitions, lost disks and membership changes.

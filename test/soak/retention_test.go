@@ -1,4 +1,4 @@
-//go:build linux && amd64 && !race
+//go:build linux && amd64
 
 package soak
 
@@ -12,7 +12,6 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"ticketing/test/testutil/checkout"
 	"ticketing/test/testutil/storetest"
 )
 
@@ -208,21 +207,9 @@ func (r *retention) withPeriod(period time.Duration) []promise {
 
 // checkEveryRowIsCovered fails if someone adds a row to the manual, but no data for it to storeData.
 func (r *retention) checkEveryRowIsCovered() {
-	manual, err := os.ReadFile(checkout.Path("docs/operations/data-retention.md"))
-	r.must(err)
-
 	covered := r.uncheckedRows()
 	for _, p := range r.promises {
 		covered = append(covered, p.row)
 	}
-
-	for _, table := range strings.Split(string(manual), "|---|\n")[1:] {
-		rows, _, _ := strings.Cut(table, "\n\n")
-		for row := range strings.Lines(rows) {
-			row = strings.TrimPrefix(strings.ReplaceAll(row, "[", ""), "| ")
-			if !slices.ContainsFunc(covered, func(start string) bool { return strings.HasPrefix(row, start) }) {
-				r.t.Errorf("this row of data-retention.md is not tested: %s", row)
-			}
-		}
-	}
+	wantEveryRow(r.t, covered)
 }

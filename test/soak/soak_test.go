@@ -1,4 +1,4 @@
-//go:build linux && amd64 && !race
+//go:build linux && amd64
 
 package soak
 
@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"ticketing/test/testutil/racerun"
 	"ticketing/test/testutil/shortrun"
 )
 
@@ -21,6 +22,7 @@ const (
 
 // TestMonths is the short form. It has 13 comments a day only while it measures, and one a week in between.
 func TestMonths(t *testing.T) {
+	racerun.Skip(t, "the server is another process")
 	shortrun.Skip(t, "simulates seven months")
 	t.Parallel()
 
@@ -41,9 +43,15 @@ func TestMonths(t *testing.T) {
 	tr.checkGrowth(first, tr.measure(7))
 }
 
-func TestTwoYears(t *testing.T) { runLong(t, 1, 730*day) }
+func TestTwoYears(t *testing.T) {
+	racerun.Skip(t, "the server is another process")
+	runLong(t, 1, 730*day)
+}
 
-func TestThreeNodes(t *testing.T) { runLong(t, 3, 90*day) }
+func TestThreeNodes(t *testing.T) {
+	racerun.Skip(t, "the server is another process")
+	runLong(t, 3, 90*day)
+}
 
 // runLong compares the first and the last month of a time with 13 comments a day. It then checks the retention periods
 // on the grown site.

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"ticketing/domain"
+	"ticketing/test/testutil/racerun"
 )
 
 // carryOut does what a plan says, in a cluster where everything succeeds at once, and reports how many leaderships it moved.
@@ -102,6 +103,7 @@ func (c *cluster) leaderOf(p *domain.Placement) (string, *domain.GroupReport) {
 // TestJoinMovesFewLeaders: each change of a leader is felt by those who write. When a fourth node joins, it gets five leaderships, and hardly any
 // other one moves, whoever led what before.
 func TestJoinMovesFewLeaders(t *testing.T) {
+	racerun.SkipIfShort(t)
 	all, moved := 0, 0
 	for seed := range uint64(50) {
 		rng := rand.New(rand.NewPCG(seed, 0))

@@ -1,5 +1,3 @@
-//go:build integration
-
 package imaging
 
 import (
@@ -18,6 +16,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/test/testutil/testimage"
+	"ticketing/test/testutil/tool"
 )
 
 // python runs testdata/images.py, and decodes what it prints into result unless that is nil.
@@ -72,6 +71,7 @@ func (r *reference) equals(facts domain.Image) bool {
 }
 
 func TestHashesEqualPdqhash(t *testing.T) {
+	tool.Need(t, ".ci/python/env/bin/python")
 	random := rand.New(rand.NewPCG(1, 2))
 	sizes := [][2]int{{5, 5}, {64, 64}, {63, 65}, {128, 128}, {129, 257}, {7, 3000}, {3000, 7}, {1920, 1080}}
 	for range 24 {
@@ -102,6 +102,7 @@ func TestHashesEqualPdqhash(t *testing.T) {
 
 // Lossless files must have the same hash as with Pillow's decoders. Meta accepts 10 bits between other decoders.
 func TestFilesSavedByPillow(t *testing.T) {
+	tool.Need(t, ".ci/python/env/bin/python")
 	refused := map[string]string{"still.avif": "AVIF", "still.tiff": "TIFF",
 		"still.bmp": "BMP", "still.pdf": "PDF", "progressive-restarts.jpg": "Save it again"}
 	var paths []string
@@ -135,6 +136,7 @@ func TestFilesSavedByPillow(t *testing.T) {
 
 // A partner's list has either ThreatExchange's hash of a file, or that of pdqhash after a conversion to RGB.
 func TestPartnersHashesMatch(t *testing.T) {
+	tool.Need(t, ".ci/python/env/bin/python")
 	paths := slices.DeleteFunc(savedByPillow(t, testimage.Photo(1, 523, 389)), func(path string) bool {
 		_, err := open(readFile(t, path))
 		return err != nil || slices.Contains([]string{"black-white.webp", "gray16.png"}, filepath.Base(path))
@@ -152,6 +154,7 @@ func TestPartnersHashesMatch(t *testing.T) {
 }
 
 func TestMemoryEstimateOfPillowFiles(t *testing.T) {
+	tool.Need(t, ".ci/python/env/bin/python")
 	for _, path := range savedByPillow(t, testimage.Photo(1, 1500, 1100), "gray16.png", "interlaced.gif",
 		"lossless.webp", "lossy.webp", "transparent.webp", "444.jpg", "rgb.jpg", "cmyk.jpg", "progressive.jpg",
 		"progressive-444.jpg", "progressive-cmyk.jpg", "cut-out.gif", "animated.webp") {

@@ -1,5 +1,3 @@
-//go:build integration
-
 package localmodel
 
 import (
@@ -12,10 +10,13 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"ticketing/test/testutil/tool"
 )
 
 // installed returns a folder with the real model. test/contract uses the same one.
 func installed(tb testing.TB) string {
+	tool.Need(tb) // no program, but a download
 	cache, err := os.UserCacheDir()
 	dir := filepath.Join(cache, "ticketing-tests", "model")
 	if err == nil {

@@ -1,5 +1,3 @@
-//go:build integration
-
 package modelclient_test
 
 import (
@@ -13,6 +11,7 @@ import (
 	"testing"
 
 	"ticketing/internal/models/modelclient"
+	"ticketing/test/testutil/tool"
 )
 
 // startExampleServer starts examples/model-server as its README says, and returns the endpoint's URL.
@@ -42,6 +41,7 @@ func startExampleServer(t *testing.T, key string) string {
 }
 
 func TestModerationsWithExampleServer(t *testing.T) {
+	tool.Need(t, "python3")
 	t.Parallel()
 	const key = "key-of-the-example-server"
 	endpoint := modelclient.Endpoint{Format: modelclient.Moderations, URL: startExampleServer(t, key), Key: key}

@@ -1,5 +1,3 @@
-//go:build integration
-
 package modelclient_test
 
 import (
@@ -16,6 +14,7 @@ import (
 	"ticketing/internal/freeport"
 	"ticketing/internal/models/modelclient"
 	"ticketing/test/testutil/poll"
+	"ticketing/test/testutil/tool"
 )
 
 const llamaKey = "key-of-the-test-server"
@@ -51,6 +50,7 @@ func startLlama(t *testing.T) string {
 
 // The model has 135 million parameters and is too small to judge well, so this test checks only the protocol.
 func TestChatWithLlamaServer(t *testing.T) {
+	tool.Need(t, ".ci/llama/env/bin/llama-server")
 	t.Parallel()
 	endpoint := modelclient.Endpoint{Format: modelclient.Chat, URL: startLlama(t), Key: llamaKey,
 		Policy: "Insults and threats are not allowed."}

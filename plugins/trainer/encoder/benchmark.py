@@ -60,7 +60,7 @@ def main() -> None:
     with tempfile.TemporaryDirectory() as folder:
         session = onnxruntime.InferenceSession(export(base, Path(folder)), options)
     package = "./internal/models/localmodel"
-    command = f"go test -tags integration -run - -bench Score -cpu 1 -benchtime {len(texts)}x {package}"
+    command = f"go test -run - -bench Score -cpu 1 -benchtime {len(texts)}x {package}"
     theirs, ours = [], []
     for _ in range(ROUNDS):
         began = time.process_time()

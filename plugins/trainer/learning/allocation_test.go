@@ -1,15 +1,15 @@
-//go:build !race
-
 package learning
 
 import (
 	"runtime"
 	"testing"
 
+	"ticketing/test/testutil/racerun"
 	"ticketing/test/testutil/topics"
 )
 
 func TestFoldsShareTheirBuffers(t *testing.T) {
+	racerun.Skip(t, "counts allocations")
 	traffic := labeled(Unreviewed, topics.Chess.Texts(1, 200)...)
 	jobs := labeled(Violation, topics.Jobs.Texts(1, 20)...)
 

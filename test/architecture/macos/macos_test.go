@@ -1,5 +1,3 @@
-//go:build !race
-
 package macos
 
 import (
@@ -8,11 +6,13 @@ import (
 
 	"golang.org/x/tools/go/packages"
 
+	"ticketing/test/testutil/racerun"
 	"ticketing/test/testutil/shortrun"
 )
 
 // TestCompilesForMacOS checks only the types, because compiling would take minutes.
 func TestCompilesForMacOS(t *testing.T) {
+	racerun.Skip(t, "type-checks only, with one goroutine of ours")
 	shortrun.Skip(t, "type-checks the server and its dependencies")
 	all, err := packages.Load(&packages.Config{
 		Mode: packages.NeedName | packages.NeedCompiledGoFiles | packages.NeedImports | packages.NeedDeps |

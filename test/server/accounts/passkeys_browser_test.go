@@ -1,5 +1,3 @@
-//go:build integration
-
 package accounts_test
 
 import (
@@ -81,6 +79,7 @@ func (b *passkeyTab) setPresence(present bool) {
 }
 
 func TestPasskeysInBrowser(t *testing.T) {
+	chromium.Need(t)
 	t.Parallel()
 	s := testserver.Start(t, testserver.WithShards(2), testserver.WithEmail())
 	ann := s.Member("Ann")

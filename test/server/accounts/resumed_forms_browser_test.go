@@ -1,5 +1,3 @@
-//go:build integration
-
 package accounts_test
 
 import (
@@ -14,6 +12,7 @@ import (
 )
 
 func TestScriptedFormsResumeInBrowser(t *testing.T) {
+	chromium.Need(t)
 	t.Parallel()
 	s := testserver.Start(t, testserver.WithEmail())
 	ctx, stop := chromium.Start(t)

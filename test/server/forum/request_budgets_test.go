@@ -1,5 +1,3 @@
-//go:build !race
-
 package forum_test
 
 import (
@@ -8,6 +6,7 @@ import (
 	"slices"
 	"testing"
 
+	"ticketing/test/testutil/racerun"
 	"ticketing/test/testutil/shortrun"
 	"ticketing/test/testutil/testserver"
 )
@@ -33,6 +32,7 @@ var requestBudgets = map[string]requestCost{
 //
 // The test is not parallel, because allocations are counted for the whole process.
 func TestRequestBudgets(t *testing.T) {
+	racerun.Skip(t, "counts allocations")
 	shortrun.Skip(t, "imports 2,300 comments")
 	meter := newCostMeter(testserver.Start(t, testserver.WithoutAPICheck(), testserver.WithSpaces("game")))
 	small := requestCosts{}

@@ -1,5 +1,3 @@
-//go:build integration
-
 package integrations_test
 
 import (
@@ -14,6 +12,7 @@ import (
 	"ticketing/client"
 	"ticketing/test/testutil/assert"
 	"ticketing/test/testutil/testserver"
+	"ticketing/test/testutil/tool"
 )
 
 func convertDiscourse(t *testing.T, path string) (rows, notes string, err error) {
@@ -26,6 +25,7 @@ func convertDiscourse(t *testing.T, path string) (rows, notes string, err error)
 }
 
 func TestDiscourseForumMovesIn(t *testing.T) {
+	tool.Need(t, "python3")
 	t.Parallel()
 	s := testserver.Start(t)
 	rows, notes, err := convertDiscourse(t, "testdata/discourse")
@@ -49,6 +49,7 @@ func TestDiscourseForumMovesIn(t *testing.T) {
 }
 
 func TestLongDiscoursePostContinuesInReplies(t *testing.T) {
+	tool.Need(t, "python3")
 	t.Parallel()
 	s := testserver.Start(t)
 	var code strings.Builder
@@ -70,6 +71,7 @@ func TestLongDiscoursePostContinuesInReplies(t *testing.T) {
 }
 
 func TestDiscourseBlockTagsMayShareALine(t *testing.T) {
+	tool.Need(t, "python3")
 	t.Parallel()
 	file := filepath.Join(t.TempDir(), "post.json")
 	post := must(json.Marshal(map[string]any{
@@ -83,6 +85,7 @@ func TestDiscourseBlockTagsMayShareALine(t *testing.T) {
 }
 
 func TestDiscourseScriptNamesABrokenFile(t *testing.T) {
+	tool.Need(t, "python3")
 	t.Parallel()
 	for _, content := range []string{"<html>", "[1]", `{"post_number": 1}`, `{"id": 1, "post_number": 1}`} {
 		file := filepath.Join(t.TempDir(), "broken.json")

@@ -1,5 +1,3 @@
-//go:build integration
-
 package review_test
 
 import (
@@ -17,6 +15,7 @@ import (
 )
 
 func TestSecondReviewByKeyboard(t *testing.T) {
+	chromium.Need(t)
 	s := testserver.Start(t, testserver.WithSpaces("chess"))
 	ann := s.MemberOf("ann", "member", "chess")
 	moe := s.MemberOf("moe", "moderator", "chess")

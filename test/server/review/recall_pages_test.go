@@ -1,8 +1,3 @@
-//go:build !race
-
-// With the race detector, evaluating the sample can take longer than a request may. TestRecallEstimate in
-// actors/moderation has no such deadline, and runs with it.
-
 package review_test
 
 import (
@@ -12,6 +7,7 @@ import (
 
 	"ticketing/actors/moderation"
 	"ticketing/domain"
+	"ticketing/test/testutil/racerun"
 	"ticketing/test/testutil/shortrun"
 	"ticketing/test/testutil/testserver"
 )
@@ -39,6 +35,7 @@ func startWithHeldItems(t *testing.T) *testserver.Site {
 }
 
 func TestLargePreviewIsAnEstimate(t *testing.T) {
+	racerun.Skip(t, "evaluating the sample can take longer than a request may")
 	shortrun.Skip(t, "moderates 8,000 items")
 	s := startWithHeldItems(t)
 	held := must(s.Operator.RecallCandidates(s.Ctx, time.Time{}, time.Time{})).Items[0]

@@ -1,5 +1,3 @@
-//go:build integration
-
 package review_test
 
 import (
@@ -15,6 +13,7 @@ import (
 )
 
 func TestBanAndUndoTakeTwoClicksEachInBrowser(t *testing.T) {
+	chromium.Need(t)
 	s := testserver.Start(t, testserver.WithSpaces("chess"))
 	spammer := s.MemberOf("sid", "member", "chess")
 	s.MemberOf("moe", "moderator", "chess")

@@ -1,5 +1,3 @@
-//go:build integration
-
 package review_test
 
 import (
@@ -15,6 +13,7 @@ import (
 )
 
 func TestUrgentReportIsFirstInBrowser(t *testing.T) {
+	chromium.Need(t)
 	s := testserver.Start(t)
 	queueSpamAndDoxxing(s, s.Member("Vera"))
 	must(s.Operator.SetRoles(s.Ctx, s.Member("Mona").ID, "moderator"))

@@ -10,14 +10,18 @@ import (
 	"time"
 
 	"github.com/chromedp/chromedp"
+
+	"ticketing/test/testutil/tool"
 )
 
 // Start starts a browser with a fresh profile, and returns its first tab. Its flags isolate it from the network and
 // from the user's own profile. It runs until the test ends or stop is called.
 func Start(tb testing.TB) (tab context.Context, stop func()) {
 	tb.Helper()
+	Need(tb)
+
 	alloc, end := chromedp.NewExecAllocator(context.Background(),
-		chromedp.ExecPath(path(tb)), chromedp.Headless, chromedp.NoSandbox, chromedp.DisableGPU, chromedp.NoFirstRun,
+		chromedp.ExecPath(program()), chromedp.Headless, chromedp.NoSandbox, chromedp.DisableGPU, chromedp.NoFirstRun,
 		chromedp.UserDataDir(newProfile(tb)),
 		chromedp.Flag("disable-quic", true), chromedp.Flag("disable-background-networking", true),
 		chromedp.Flag("disable-component-update", true),
@@ -51,14 +55,18 @@ func newProfile(tb testing.TB) string {
 	return dir
 }
 
-// path locates a browser. It prefers the headless shell that .ci/deps installs, which has no UI to render.
-func path(tb testing.TB) string {
+// Need is [tool.Need] for Chromium. Call it first in a test that starts a server before the browser.
+func Need(tb testing.TB) {
 	tb.Helper()
+	tool.Need(tb, program())
+}
+
+// program returns the browser's name. It prefers the headless shell that .ci/deps installs, which has no UI to render.
+func program() string {
 	for _, name := range []string{"chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"} {
-		if path, err := exec.LookPath(name); err == nil {
-			return path
+		if _, err := exec.LookPath(name); err == nil {
+			return name
 		}
 	}
-	tb.Fatal("there is no chromium: run make deps")
-	return ""
+	return "chromium"
 }

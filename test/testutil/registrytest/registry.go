@@ -1,5 +1,5 @@
-// Package registrytest provides OCI registries for tests: the reference implementation, for tests tagged integration,
-// and an in-memory fake that can inject faults.
+// Package registrytest provides OCI registries for tests: the reference implementation, and an in-memory fake that can
+// inject faults.
 package registrytest
 
 import (

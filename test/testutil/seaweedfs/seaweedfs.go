@@ -20,6 +20,7 @@ import (
 	"ticketing/internal/freeport"
 	"ticketing/test/testutil/checkout"
 	"ticketing/test/testutil/poll"
+	"ticketing/test/testutil/tool"
 )
 
 // The bucket, and the only keys that may use it.
@@ -28,6 +29,8 @@ const (
 	AccessKey = "test-access-key"
 	SecretKey = "test-secret-key"
 )
+
+const program = ".ci/seaweedfs/env/bin/weed"
 
 const identities = `{"identities": [{"name": "test", "actions": ["Admin", "Read", "Write", "List"],
 	"credentials": [{"accessKey": "` + AccessKey + `", "secretKey": "` + SecretKey + `"}]}]}`
@@ -44,12 +47,14 @@ type Server struct {
 // Start returns when the bucket accepts writes, which takes about 15 seconds, but little CPU.
 func Start(tb testing.TB) *Server {
 	tb.Helper()
+	tool.Need(tb, program)
+
 	s, dir := &Server{tb: tb}, tb.TempDir()
 	s.must(os.WriteFile(filepath.Join(dir, "s3.json"), []byte(identities), 0o600))
 	log, err := os.Create(filepath.Join(dir, "log"))
 	s.must(err)
 	defer log.Close()
-	cmd := exec.CommandContext(context.Background(), checkout.Path(".ci/seaweedfs/env/bin/weed"), s.arguments()...)
+	cmd := exec.CommandContext(context.Background(), checkout.Path(program), s.arguments()...)
 	cmd.Dir, cmd.Stderr, cmd.SysProcAttr = dir, log, processAttributes()
 	// It inherits no keys or proxies. One volume is enough.
 	cmd.Env = []string{"HOME=" + dir, "TMPDIR=" + dir, "WEED_MASTER_VOLUME_GROWTH_COPY_1=1"}

@@ -1,13 +1,17 @@
-// Package shortrun reduces or skips expensive tests under go test -short, which make test and make test-short pass.
+// Package shortrun reduces or skips expensive tests under go test -short, which make test and a landing pass.
 //
-// It has no effect with the race detector. CI passes -short there for the few tests that check [testing.Short]
-// themselves, and all others must run in full.
+// It has no effect with the race detector. The gate passes -short there for [racerun.SkipIfShort] and the few tests
+// that check [testing.Short] themselves, and all others must run in full.
 package shortrun
 
-import "testing"
+import (
+	"testing"
+
+	"ticketing/test/testutil/racerun"
+)
 
 // Enabled reports whether expensive tests should be reduced.
-func Enabled() bool { return testing.Short() && !race }
+func Enabled() bool { return testing.Short() && !racerun.Enabled }
 
 // Skip skips the test in a short run. The reason says what makes it expensive.
 func Skip(tb testing.TB, reason string) {

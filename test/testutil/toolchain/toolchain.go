@@ -14,6 +14,7 @@ import (
 	"ticketing/plugins/abi"
 	"ticketing/plugins/authoring"
 	"ticketing/test/testutil/checkout"
+	"ticketing/test/testutil/tool"
 )
 
 var setPath = sync.OnceValue(func() error {
@@ -21,6 +22,12 @@ var setPath = sync.OnceValue(func() error {
 		os.Getenv("PATH")}
 	return os.Setenv("PATH", strings.Join(dirs, string(os.PathListSeparator)))
 })
+
+// Need is [tool.Need] for the compilers of C, Rust and AssemblyScript.
+func Need(tb testing.TB) {
+	tb.Helper()
+	tool.Need(tb, "clang", "wasm-ld", "cargo", ".ci/assemblyscript/node_modules/.bin/asc")
+}
 
 // Use puts the compilers on the PATH for the rest of the process.
 func Use(tb testing.TB) {

@@ -1,5 +1,0 @@
-//go:build !race
-
-package shortrun
-
-const race = false
