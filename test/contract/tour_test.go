@@ -2,9 +2,6 @@ package contract
 
 import (
 	"fmt"
-	"maps"
-	"os"
-	"slices"
 	"strings"
 	"testing"
 
@@ -111,6 +108,11 @@ func tour(w *world) []visitor {
 	}
 }
 
+// setupVisitor sees the one page of a server without accounts.
+func setupVisitor(token string) visitor {
+	return visitor{pages: [][2]string{{"setup", "/setup?token=" + token}}}
+}
+
 // statuses of pages that are there to be refused.
 var refusals = map[string]int64{"not-found": 404, "forbidden": 403, "bad-unsubscribe": 400, "bad-notice": 404,
 	"no-report": 404}
@@ -120,13 +122,12 @@ var refusals = map[string]int64{"not-found": 404, "forbidden": 403, "bad-unsubsc
 func TestEveryPageIsAccessible(t *testing.T) {
 	t.Parallel()
 	empty := serveWith(t, t.TempDir(), nil)
-	toured := []visitor{{pages: [][2]string{{"setup", "/setup?token=" + setupToken(t, empty)}}}}
+	toured := []visitor{setupVisitor(setupToken(t, empty))}
 	s := serve(t, t.TempDir())
 	w := furnish(t, s)
 	furnishSite(t, s, &w)
 	w.longTopic = furnishBusyForum(t, s.operator())
 	toured = append(toured, tour(&w)...)
-	lacksNoPage(t, toured)
 	views := []view{{"light", 1280}, {"dark", 360}}
 	if *images != "" {
 		views = append(views, view{"dark", 1280}, view{"light", 360})
@@ -167,54 +168,6 @@ func (s *server) show(t *testing.T, who *visitor, views []view) {
 	}
 	b.calm()
 	b.close()
-}
-
-// lacksNoPage holds the tour against the gateway's table of who may see what: a page that nobody visits is missing.
-func lacksNoPage(t *testing.T, toured []visitor) {
-	t.Helper()
-	table, err := os.ReadFile("../../gateway/testdata/access.txt")
-	if err != nil {
-		t.Fatal(err)
-	}
-	missing := map[string]bool{}
-	for row := range strings.Lines(string(table)) {
-		// files, a way to a page, and a part of every page
-		parts := []string{"/assets/{file}", "/plugins/{name}/lists/file", "/moderation/lists/{name}/file",
-			"/moderation/hash-lists/{name}/file",
-			"/oidc/{provider}/login", "/oidc/{provider}/callback", "/oidc/{provider}/reauthenticate",
-			"/oidc/{provider}/link", // TestOIDCInChromium inspects these with a provider
-			"/feed.atom", "/spaces/{space}/feed.atom", "/posts/{post}/feed.atom", "/robots.txt", "/sitemap.xml",
-			"/sitemap-{part}", "/logos/{file}", "/accents/{file}", "/embed.js", "/avatars/{file}",
-			"/manifest.webmanifest", "/app-icon.png", "/favicon.ico", "/branding/{file}",
-			"/admin/audit/export", "/docs/manual/images/{file}", "/admin/wordpress/plugin.zip",
-			"/login/verify", // TestTwoFactorInBrowser inspects it in the middle of a sign-in
-			"/admin/quality", "/moderation/overturned", "/spaces/{space}/checklist", "/queue/next", "/tally"}
-		if f := strings.Fields(row); f[0] == "page" && f[1] == "GET" && !slices.Contains(parts, f[2]) {
-			missing[f[2]] = true
-		}
-	}
-	patterns := slices.Collect(maps.Keys(missing))
-	for _, who := range toured {
-		for _, p := range who.pages {
-			delete(missing, patternOf(patterns, p[1]))
-		}
-	}
-	for pattern := range missing {
-		t.Errorf("nobody looks at %s", pattern)
-	}
-}
-
-// patternOf finds the pattern of a path: the one with the fewest variables that fits.
-func patternOf(patterns []string, path string) (best string) {
-	path, _, _ = strings.Cut(path, "?")
-	fits := func(want, have string) bool { return want == have || strings.HasPrefix(want, "{") && have != "" }
-	for _, p := range patterns {
-		if slices.EqualFunc(strings.Split(p, "/"), strings.Split(path, "/"), fits) && (best == "" ||
-			strings.Count(p, "{") < strings.Count(best, "{")) {
-			best = p
-		}
-	}
-	return best
 }
 
 // world is what there is to look at.

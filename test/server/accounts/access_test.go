@@ -180,6 +180,31 @@ func (f *accessFixture) try(c *caller, method, pattern, scope string) string {
 	return "in"
 }
 
+// accessRows returns the cells of the gateway's access table, for the routes that accessFile covers.
+func accessRows() (rows [][]string) {
+	for line := range strings.Lines(string(must(os.ReadFile("../../../gateway/testdata/access.txt")))) {
+		row := strings.Fields(line)
+		method, access, where := row[1], row[3], row[6]
+		staff := access == "moderator" || access == "operator"
+		if where == "server" && (access == "open" || (!staff && method != http.MethodGet)) {
+			continue // package gateway tests these routes, which concern the caller's own account
+		}
+		rows = append(rows, row)
+	}
+	return rows
+}
+
+// This compares only the routes. TestAccess needs a server to compare the statuses.
+func TestAccessFileHasEveryRoute(t *testing.T) {
+	written, rows := string(must(os.ReadFile(accessFile))), accessRows()
+	for _, row := range rows {
+		if route := row[1] + " " + row[2]; !strings.Contains(written, "\n"+route+" ") {
+			t.Errorf("%s lacks %s; run make fix", accessFile, route)
+		}
+	}
+	assert.Equal(t, "routes in "+accessFile, strings.Count(written, "\n")-1, len(rows))
+}
+
 // Every caller requests every route. No response reveals content of the space to an outsider, and a role in a space
 // gives no access to the routes of the whole server.
 func TestAccess(t *testing.T) {
@@ -196,16 +221,10 @@ func TestAccess(t *testing.T) {
 	}
 
 	sampled := shortrun.Enabled() && !*update
-	n := 0
-	for line := range strings.Lines(string(must(os.ReadFile("../../../gateway/testdata/access.txt")))) {
-		row := strings.Fields(line)
+	for n, row := range accessRows() {
 		method, pattern, access, where, scope := row[1], row[2], row[3], row[6], row[7]
 		staff := access == "moderator" || access == "operator"
-		if where == "server" && (access == "open" || (!staff && method != http.MethodGet)) {
-			continue // package gateway tests these routes, which concern the caller's own account
-		}
-		n++
-		if sampled && shortrun.Omits(n, 8) {
+		if sampled && shortrun.Omits(n+1, 8) {
 			continue
 		}
 
