@@ -13,6 +13,7 @@ import (
 	"ticketing/domain"
 	"ticketing/node/rollout"
 	"ticketing/test/testutil/hosttest"
+	"ticketing/test/testutil/shortrun"
 )
 
 // say makes everybody say something.
@@ -77,6 +78,7 @@ func stands(t *testing.T, n *Node, name string, d domain.Digest, want domain.Ver
 // The server itself promotes a canary that did well, and takes away one that decides otherwise, costs too much or fails; the active version
 // then judges everybody again, and what became of the canary is told.
 func TestCanaryEnds(t *testing.T) {
+	shortrun.Skip(t, "runs a canary for each way in which it can end")
 	n := openShards(t, vfs.NewMem(), 2)
 	w := newBackupFixture(t, n)
 	r, said := rand.New(rand.NewPCG(5, 6)), 0

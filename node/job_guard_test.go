@@ -13,6 +13,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/node/jobs"
+	"ticketing/test/testutil/shortrun"
 )
 
 // openOnDisk opens a node with a real data directory, which imports need for their spool.
@@ -205,6 +206,7 @@ func TestImportCountsAreCorrected(t *testing.T) {
 
 // The node stops gracefully during a backtest, more often than a job may crash. After crashes, the backtest fails.
 func TestInterruptedBacktest(t *testing.T) {
+	shortrun.Skip(t, "restarts a node for each attempt")
 	t.Parallel()
 	opts, resting := quietOptions(t, vfs.NewMem()), make(chan struct{})
 	opts.rest = func(ctx context.Context, _ time.Duration) {

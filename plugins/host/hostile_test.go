@@ -10,7 +10,6 @@ import (
 	"ticketing/plugins/host"
 	"ticketing/test/testutil/hosttest"
 	"ticketing/test/testutil/racerun"
-	"ticketing/test/testutil/shortrun"
 )
 
 // What ends a hostile module.
@@ -184,7 +183,6 @@ func (m hostile) meets(t *testing.T) (end, reads string) {
 // authors, the version is given up.
 func TestHostile(t *testing.T) {
 	racerun.Skip(t, "takes minutes")
-	shortrun.Skip(t, "compiles a guest with the Go runtime")
 	table := hostileTable("hostile", "Module", "Stopped by", "Error message or failure")
 	for _, m := range hostiles(t) {
 		t.Run(m.does, func(t *testing.T) {

@@ -12,6 +12,7 @@ import (
 	"ticketing/domain"
 	"ticketing/internal/rules/conditions"
 	"ticketing/test/testutil/assert"
+	"ticketing/test/testutil/shortrun"
 	"ticketing/test/testutil/testserver"
 )
 
@@ -89,6 +90,7 @@ var templateLink = regexp.MustCompile(`/moderation/rules/edit\?template=([\w-]+)
 
 // Each template is saved through the editor. The server then runs its tests, and refuses the rules if one fails.
 func TestTemplatesPassTheirTests(t *testing.T) {
+	shortrun.Skip(t, "saves every template")
 	t.Parallel()
 	s := testserver.Start(t)
 	must(s.Operator.CreateCategory(s.Ctx, client.CategoryChange{Name: new("Market")}))

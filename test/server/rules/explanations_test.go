@@ -17,6 +17,7 @@ import (
 	"ticketing/test/testutil/assert"
 	"ticketing/test/testutil/fakemodel"
 	"ticketing/test/testutil/hosttest"
+	"ticketing/test/testutil/shortrun"
 	"ticketing/test/testutil/testserver"
 )
 
@@ -280,6 +281,7 @@ func TestOverturnedDecisionsLeadToAnException(t *testing.T) {
 
 // The report has every overturned decision: one more than it explains, and however much content came later.
 func TestQualityCoversEveryOverturnedDecision(t *testing.T) {
+	shortrun.Skip(t, "needs hundreds of decisions")
 	t.Parallel()
 	s := testserver.Start(t, testserver.WithSpaces("chess"), largeCache)
 	chess := s.In("chess", s.Operator)

@@ -11,6 +11,7 @@ import (
 	"ticketing/client"
 	"ticketing/domain"
 	"ticketing/test/testutil/assert"
+	"ticketing/test/testutil/shortrun"
 	"ticketing/test/testutil/testserver"
 )
 
@@ -19,6 +20,7 @@ type impactCounts struct{ Held, Rejected, Released, Queued, Messaged, Labeled in
 
 // The dry run of any change of the conditions predicts what happens if the same items are sent again.
 func TestDryRunPredictsSendingAgain(t *testing.T) {
+	shortrun.Skip(t, "compares sixteen random changes")
 	t.Parallel()
 	s := testserver.Start(t, testserver.WithSpaces("app"))
 	const seed = 107

@@ -7,6 +7,7 @@ import (
 	"ticketing/client"
 	"ticketing/domain"
 	"ticketing/test/testutil/assert"
+	"ticketing/test/testutil/shortrun"
 	"ticketing/test/testutil/testserver"
 )
 
@@ -24,6 +25,7 @@ func decideHeldTexts(s *testserver.Site, n int, format, outcome, note string) {
 }
 
 func TestTrainSpam(t *testing.T) {
+	shortrun.Skip(t, "trains a model")
 	t.Parallel()
 	s := testserver.Start(t, testserver.WithSpaces("chess", "golf"))
 	op := s.Operator

@@ -7,6 +7,7 @@ import (
 
 	"ticketing/client"
 	"ticketing/test/testutil/assert"
+	"ticketing/test/testutil/shortrun"
 	"ticketing/test/testutil/testserver"
 )
 
@@ -60,6 +61,7 @@ func presetsInEffect(s *testserver.Site, space string) (names []string) {
 
 // Every preset has its effect whichever one came before it, and leaves other spaces alone.
 func TestPresets(t *testing.T) {
+	shortrun.Skip(t, "applies thirteen presets in turn")
 	t.Parallel()
 	s := testserver.Start(t, testserver.WithSpaces("chess", "golf"))
 	want := map[string]string{
