@@ -8,8 +8,8 @@ import (
 	"testing"
 )
 
-// TestNamedTestsAreThere: a test that is renamed does not silently leave the table of faults, or what make test runs
-// with the race detector.
+// TestNamedTestsAreThere: a test that is renamed does not silently leave the table of faults, or a make target that
+// selects it by name.
 func TestNamedTestsAreThere(t *testing.T) {
 	var tests []string
 	declared := regexp.MustCompile(`(?m)^func (Test\w+)\(`)
@@ -19,15 +19,17 @@ func TestNamedTestsAreThere(t *testing.T) {
 		}
 	}
 	var patterns []string
-	for _, name := range regexp.MustCompile(`\bTest[A-Z]\w+`).FindAllString(read(t, "internals/reliability.md"), -1) {
+	text := read(t, "internals/reliability.md") + read(t, filepath.Join(root, ".ci/checks.mk")) +
+		regexp.MustCompile(`(?m)^test-quick-start:.*\n.*`).FindString(read(t, filepath.Join(root, "Makefile")))
+	for _, name := range regexp.MustCompile(`\bTest[A-Z]\w+`).FindAllString(text, -1) {
 		patterns = append(patterns, "^"+name+"$")
 	}
 	makefile := strings.NewReplacer("\\\n", "", "$$", "$").Replace(read(t, filepath.Join(root, "Makefile")))
-	lists := regexp.MustCompile(`(?m)^RACE_(?:SKIP|SERVER_TESTS) +:= (.*)`).FindAllStringSubmatch(makefile, -1)
-	if len(lists) != 2 {
-		t.Fatalf("the Makefile has %d lists of tests", len(lists))
+	list := regexp.MustCompile(`(?m)^RACE_SERVER_TESTS +:= (.*)`).FindStringSubmatch(makefile)
+	if list == nil {
+		t.Fatal("the Makefile has no list RACE_SERVER_TESTS")
 	}
-	for _, pattern := range append(patterns, strings.Fields(lists[0][1]+" "+lists[1][1])...) {
+	for _, pattern := range append(patterns, strings.Fields(list[1])...) {
 		if !slices.ContainsFunc(tests, regexp.MustCompile(pattern).MatchString) {
 			t.Errorf("no test is called %s", pattern)
 		}

@@ -12,9 +12,9 @@ import (
 	"time"
 )
 
-// TestHostile: whatever connects is refused with a reason, which is reported once, nothing is answered without a valid
+// Whatever connects is refused with a reason, which is reported once, nothing is answered without a valid
 // certificate, and the node goes on serving others.
-func TestHostile(t *testing.T) {
+func TestHostilePeers(t *testing.T) {
 	w := newWorld(t)
 	other, err := NewAuthority(cluster, epoch) // of the same ID, with another key
 	if err != nil {

@@ -1,5 +1,3 @@
-//go:build integration
-
 package ci
 
 import (
@@ -11,35 +9,43 @@ import (
 	"testing"
 
 	"ticketing/test/testutil/checkout"
+	"ticketing/test/testutil/tool"
 )
 
-var slowChecks = []string{"php-types", "engine", "model-server", "arm64"}
+var slowChecks = []string{"shell", "workflows", "javascript", "css", "python", "c", "sdks", "php", "modules", "engine"}
 
-// edits each append a line to a file, or replace a text in it. check names those that must then run.
-var edits = []struct{ check, file, text string }{
-	{"php-types", "integrations/wordpress/ticketing-moderation/includes/class-item.php", ""},
-	{"php-types", ".ci/php/check-types", ""},
-	{"php-types", ".ci/php/mago", ""},
-	{"php-types", ".ci/php/mago.toml", ""},
-	{"php-types", ".ci/deps", "usr/share/wordpress"},
-	{"engine", "plugins/javascript/engine/engine.c", ""},
-	{"engine", "plugins/javascript/engine/engine.wasm", ""},
-	{"engine", "plugins/javascript/link.go", ""},
-	{"engine", "plugins/buildwasm/engine.go", ""},
-	{"engine", "plugins/authoring/clang.go", ""},
-	{"engine", ".ci/deps", "missing+=(wasi-libc)"},
-	{"model-server", "internal/models/modelclient/chat_request.go", ""},
-	{"model-server", "internal/outbound/client.go", ""},
-	{"model-server", ".ci/llama/install", ""},
-	{"model-server", ".ci/python/requirements.txt", "gguf=="},
-	{"arm64", "internal/models/localmodel/encoder/kernels_arm64.s", ""},
-	{"arm64", "Makefile", "-cpu cortex-a72"},
-	{"arm64 model-server", "go.mod", "\ngo 1."},
-	{"arm64", "go.mod", "golang.org/x/sys v"},
-	{"", "README.md", ""},
-	{"", "Makefile", ""},
-	{"", "go.mod", "spf13/cobra v"},
-	{"", ".ci/python/requirements.txt", "ruff=="},
+// edits each append a line to a file. check names those that must then run.
+var edits = []struct{ check, file string }{
+	{"shell", ".ci/deps"},
+	{"shell", "deploy/packaging/version.sh"},
+	{"workflows", ".github/workflows/ci.yml"},
+	{"workflows", ".ci/actionlint.mod"},
+	{"javascript", "gateway/web/static/confirm.js"},
+	{"javascript", "client/typescript/index.mjs"},
+	{"javascript", "gateway/widget/tsconfig.json"},
+	{"javascript", ".ci/eslint/package-lock.json"},
+	{"css", "gateway/web/static/components.css"},
+	{"css", ".ci/css/stylelint.yaml"},
+	{"python", "examples/discourse/to_jsonl.py"},
+	{"python", ".ci/python/requirements.txt"},
+	{"c", ".ci/c/clang-tidy.yaml"},
+	{"sdks", "plugins/sdk/rust/src/abi.rs"},
+	{"sdks", "plugins/authoring/templates/assemblyscript/assembly/index.ts.txt"},
+	{"php", "integrations/wordpress/ticketing-moderation/includes/class-item.php"},
+	{"shell php", ".ci/php/check-types"},
+	{"shell php", ".ci/php/mago"},
+	{"php", ".ci/php/mago.toml"},
+	{"c modules", "plugins/rules/blocklist/blocklist.c"},
+	{"modules", "plugins/rules/blocklist/blocklist.wasm"},
+	{"c modules engine", "plugins/javascript/engine/engine.c"},
+	{"modules engine", "plugins/javascript/engine/engine.wasm"},
+	{"engine", "plugins/javascript/link.go"},
+	{"modules engine", "plugins/buildwasm/engine.go"},
+	{"modules engine", "plugins/authoring/clang.go"},
+	{"", "plugins/buildwasm/engine_test.go"},
+	{"", "README.md"},
+	{"", "Makefile"},
+	{"", "go.mod"},
 }
 
 func shell(t *testing.T, dir, script string) string {
@@ -103,29 +109,27 @@ func wantToRun(t *testing.T, dir, after string, checks ...string) {
 }
 
 func TestChangedInputSelectsItsCheck(t *testing.T) {
+	tool.Need(t, "git", "make")
 	dir := newRepository(t)
 	wantToRun(t, dir, "a release")
 
 	for _, e := range edits {
 		original := read(t, e.file)
-		edited := original + "\n# edited\n"
-		if e.text != "" {
-			edited = strings.Replace(original, e.text, e.text+"9", 1)
-		}
-		write(t, dir, e.file, edited)
-		wantToRun(t, dir, "an edit of "+e.file+" "+e.text, strings.Fields(e.check)...)
+		write(t, dir, e.file, original+"\n# edited\n")
+		wantToRun(t, dir, "an edit of "+e.file, strings.Fields(e.check)...)
 		write(t, dir, e.file, original)
 	}
 
 	write(t, dir, "plugins/buildwasm/new.go", "")
-	wantToRun(t, dir, "a new file", "engine")
-	shell(t, dir, "git rm -q .ci/llama/install; git add .; git commit -qm change; git commit -q --allow-empty -m later")
-	wantToRun(t, dir, "earlier commits", "engine", "model-server")
+	wantToRun(t, dir, "a new file", "modules", "engine")
+	shell(t, dir, "git rm -q examples/discourse/to_jsonl.py; git add .; git commit -qm change; git commit -q --allow-empty -m later")
+	wantToRun(t, dir, "earlier commits", "python", "modules", "engine")
 	shell(t, dir, recordRelease)
 	wantToRun(t, dir, "the next release")
 }
 
 func TestAllChecksRunIfGitCannotTell(t *testing.T) {
+	tool.Need(t, "git", "make")
 	dir := newRepository(t)
 	shell(t, dir, `git clone -q --depth 1 "file://$PWD" shallow`)
 	wantToRun(t, filepath.Join(dir, "shallow"), "a shallow clone", slowChecks...)
@@ -135,20 +139,24 @@ func TestAllChecksRunIfGitCannotTell(t *testing.T) {
 }
 
 func TestMakeLeavesOutOnlyTheNamedCheck(t *testing.T) {
+	tool.Need(t, "git", "make")
+	commands := map[string]string{
+		"shell":      "shellcheck",
+		"workflows":  "actionlint",
+		"javascript": "/eslint ",
+		"css":        ".ci/css/lint",
+		"python":     "/mypy ",
+		"c":          ".ci/c/lint",
+		"sdks":       ".ci/lint-sdks",
+		"php":        ".ci/php/check-types",
+		"modules":    "TestModulesMatchTheirSources",
+		"engine":     "TestEngineMatchesItsSource",
+	}
 	for _, leftOut := range append([]string{""}, slowChecks...) {
-		plan := shell(t, checkout.Path("."), "make --dry-run check test-tools LEAVE_OUT="+leftOut)
-		runs := map[string]bool{
-			"php-types":    strings.Contains(plan, ".ci/php/check-types"),
-			"engine":       !strings.Contains(plan, "TestEngineMatchesItsSource"),
-			"model-server": !strings.Contains(plan, "TestChatWithLlamaServer"),
-			"arm64":        strings.Contains(plan, "qemu-aarch64"),
-		}
-		if strings.Contains(plan, ".ci/llama/install") != runs["model-server"] {
-			t.Errorf("with LEAVE_OUT=%s, the model server's installation does not match its test", leftOut)
-		}
+		plan := shell(t, checkout.Path("."), "make --dry-run verify check LEAVE_OUT="+leftOut)
 		for _, check := range slowChecks {
-			if runs[check] == (check == leftOut) {
-				t.Errorf("with LEAVE_OUT=%s, %s runs: %t", leftOut, check, runs[check])
+			if runs := strings.Contains(plan, commands[check]); runs == (check == leftOut) {
+				t.Errorf("with LEAVE_OUT=%s, %s runs: %t", leftOut, check, runs)
 			}
 		}
 	}

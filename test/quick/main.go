@@ -1,7 +1,13 @@
-// Command quick implements make test. It runs the core packages, the packages that differ from the main branch, and one
-// story per feature. Then it says what it left out.
+// Command quick divides the tests of a landing between three make targets, so that each test runs once.
 //
-//	quick [-integration PACKAGES] go test [flags]
+//	quick [-integration PACKAGES] [-first PACKAGES] PART go test [flags]
+//
+// PART is one of these:
+//
+//	verify  the checks of lists and generated files
+//	test    the core packages, the packages that differ from the main branch, and one story per feature
+//	rest    all other tests
+//	fix     the tests that generate files, with -update
 //
 // It must run in the root of the module.
 package main
@@ -19,20 +25,33 @@ import (
 	"time"
 )
 
+const usage = "usage: quick [-integration PACKAGES] [-first PACKAGES] verify|test|rest|fix go test [flags]"
+
 func main() {
 	log.SetFlags(0)
-	integration := flag.String("integration", "", "the `packages` that need more than Go, and never run here")
+	integration := flag.String("integration", "", "the `packages` that only make test-integration runs")
+	first := flag.String("first", "", "the `packages` with which the part rest starts")
 	flag.Parse()
-	if flag.NArg() == 0 {
-		log.Fatal("usage: quick [-integration PACKAGES] go test [flags]")
+	if flag.NArg() < 2 {
+		log.Fatal(usage)
 	}
 
-	if err := run(flag.Args(), strings.Fields(*integration)); err != nil {
+	if err := run(flag.Arg(0), flag.Args()[1:], strings.Fields(*integration), strings.Fields(*first)); err != nil {
 		log.Fatal("FAIL: ", err)
 	}
 }
 
-func run(goTest, integration []string) error {
+func run(part string, goTest, integration, first []string) error {
+	switch part {
+	case "verify":
+		return runAll(goTest, verifyRuns())
+	case "fix":
+		return runAll(goTest, fixRuns())
+	case "test", "rest":
+	default:
+		return errors.New(usage)
+	}
+
 	started := time.Now()
 	hasTests, err := listPackages()
 	if err != nil {
@@ -40,20 +59,18 @@ func run(goTest, integration []string) error {
 	}
 	files, err := changedFiles(".")
 	if err != nil {
-		fmt.Printf("Changed packages are not added, because Git cannot compare with the main branch: %v\n", err)
+		fmt.Printf("No package counts as changed, because Git cannot compare with the main branch: %v\n", err)
 	}
 	p := newPlan(hasTests, files, integration)
+	if part == "rest" {
+		return runAll(goTest, p.restRuns(first))
+	}
 
-	fmt.Printf("Testing %d core packages and %d changed packages.\n", len(p.core), len(p.changed))
-	packagesErr := runTests(goTest, slices.Concat(p.core, p.changed))
-
-	// The smoke package runs the server as a process, so Go's test cache would not notice that it has changed.
-	fmt.Println("Testing one story per feature against a real server.")
-	storiesErr := runTests(goTest, p.stories, "-count=1", "-run", storyPattern)
-
+	fmt.Printf("Testing %d core packages, %d changed packages, and one story per feature.\n", len(p.core), len(p.changed))
+	err = runAll(goTest, p.testRuns())
 	fmt.Printf("\nThis took %.0f seconds and %.0f CPU-seconds.\n", time.Since(started).Seconds(), childrenCPU().Seconds())
 	fmt.Print(p.omissions())
-	return errors.Join(packagesErr, storiesErr)
+	return err
 }
 
 // listPackages returns the module's packages by import path, and whether each has tests.
@@ -74,11 +91,16 @@ func listPackages() (map[string]bool, error) {
 	return hasTests, nil
 }
 
-func runTests(goTest, packages []string, flags ...string) error {
-	cmd := exec.Command(goTest[0], slices.Concat(goTest[1:], flags, packages)...)
-	cmd.Stdout = os.Stdout
-	cmd.Stderr = os.Stderr
-	return cmd.Run()
+// runAll continues after a failure.
+func runAll(goTest []string, runs []testRun) error {
+	var errs []error
+	for _, r := range runs {
+		cmd := exec.Command(goTest[0], slices.Concat(goTest[1:], r.arguments())...)
+		cmd.Stdout = os.Stdout
+		cmd.Stderr = os.Stderr
+		errs = append(errs, cmd.Run())
+	}
+	return errors.Join(errs...)
 }
 
 // childrenCPU returns the CPU time of all finished child processes, including compilers and servers.

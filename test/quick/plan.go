@@ -14,8 +14,7 @@ const (
 	// smokePackage has only stories.
 	smokePackage = module + "/test/server/smoke"
 
-	// storyPattern selects the stories, and the two static checks of test/model.
-	storyPattern = "^(TestStory.*|TestEveryStringIsDeclared|TestEveryWriteHasAnActionOrAReason)$"
+	storyPattern = "^TestStory"
 )
 
 // corePackages always run. Each costs a compilation and a link in every run, so keep the list short.
@@ -31,7 +30,6 @@ var corePackages = []string{
 	"plugins/abi",
 	"plugins/host",
 	"runtime/*",
-	"test/architecture",
 }
 
 // storyPackages contain the stories.
@@ -43,10 +41,10 @@ type plan struct {
 	changed            []string
 	stories            []string // only their stories run
 	omitted            []string
-	changedIntegration []string // changed, but omitted because they need more than Go
+	changedIntegration []string // changed, but omitted because they drive real processes
 }
 
-// newPlan takes all packages of the module, the changed files, and the packages that need more than Go.
+// newPlan takes all packages of the module, the changed files, and the packages that drive real processes.
 func newPlan(hasTests map[string]bool, files, integration []string) plan {
 	changed := map[string]bool{}
 	for _, file := range files {
@@ -57,6 +55,7 @@ func newPlan(hasTests map[string]bool, files, integration []string) plan {
 	for _, pkg := range slices.Sorted(maps.Keys(hasTests)) {
 		switch {
 		case !hasTests[pkg] && !changed[pkg]: // a changed package without tests must still compile
+		case matches(verifiedPackages, pkg):
 		case slices.Contains(integration, pkg):
 			if changed[pkg] {
 				p.changedIntegration = append(p.changedIntegration, pkg)
@@ -100,9 +99,10 @@ func matches(patterns []string, pkg string) bool {
 // omissions says which tests the plan leaves out, and which commands run them.
 func (p plan) omissions() string {
 	text := fmt.Sprintf(`Left out, with the command that runs each:
-  make test-short         %d unchanged packages, and the server tests that are not stories
-  make test-full          also the exhaustive tests: every crash point, seed and route
-  make test-integration   cluster faults, browsers, proxies, packaging and the race detector
+  make verify             the checks of lists and generated files
+  make test-rest          %d unchanged packages, and the server tests that are not stories
+  make test-full          also the exhaustive tests, and those that need more than Go
+  make test-integration   cluster faults, browsers, proxies and the race detector
 `, len(p.omitted))
 	if len(p.changedIntegration) > 0 {
 		text += fmt.Sprintf("You changed %s, which only make test-integration runs.\n",

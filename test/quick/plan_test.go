@@ -56,7 +56,7 @@ func TestListedPackagesHaveTests(t *testing.T) {
 		t.Fatal(err)
 	}
 	all := slices.Collect(maps.Keys(hasTests))
-	for _, pattern := range slices.Concat(corePackages, storyPackages) {
+	for _, pattern := range slices.Concat(verifiedPackages, corePackages, storyPackages) {
 		if !slices.ContainsFunc(all, func(pkg string) bool { return hasTests[pkg] && matches([]string{pattern}, pkg) }) {
 			t.Errorf("no package with tests matches %s", pattern)
 		}

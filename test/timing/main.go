@@ -1,5 +1,6 @@
 // Command timing runs go test, and appends the duration of each package and top-level test to a file, as lines of the
-// form "SECONDS package PATH" and "SECONDS test PATH NAME". It prints what go test prints without -v.
+// form "SECONDS package PATH" and "SECONDS test PATH NAME". Skipped tests have no line. It prints what go test prints
+// without -v.
 //
 //	timing FILE [go test arguments]
 package main
@@ -70,7 +71,7 @@ func report(events io.Reader, out, times io.Writer) error {
 			if e.Action != "fail" {
 				lines = slices.DeleteFunc(lines, ofTest)
 			}
-			if !strings.Contains(e.Test, "/") {
+			if e.Action != "skip" && !strings.Contains(e.Test, "/") {
 				fmt.Fprintf(times, "%.1f test %s %s\n", e.Elapsed, e.Package, e.Test)
 			}
 		}

@@ -15,6 +15,7 @@ func TestReport(t *testing.T) {
 {"Action":"pass","Package":"a","Test":"TestGood","Elapsed":2}
 {"Action":"output","Package":"a","Test":"TestBad","Output":"--- FAIL: TestBad (3.00s)\n"}
 {"Action":"fail","Package":"a","Test":"TestBad","Elapsed":3}
+{"Action":"skip","Package":"a","Test":"TestSkipped"}
 {"Action":"output","Package":"b","Output":"PASS\n"}
 {"Action":"output","Package":"a","Test":"TestHangs","Output":"panic: test timed out\n"}
 {"Action":"output","Package":"b","Output":"ok b\n"}
