@@ -120,8 +120,8 @@ JOBS    ?= $(shell echo $$(($$(getconf _NPROCESSORS_ONLN) + 1)))
 # This program divides the tests between make verify, make test and make test-rest.
 QUICK    = $(GO) run ./test/quick -integration '$(PROCESSES)' -first '$(SLOW) $(GOFUN)'
 PARTS   := test-processes test-race
-TESTS   := test test-rest test-quick-start test-full test-integration test-peers test-compose test-lag race faults chaos soak \
-           mutants test-release $(PARTS)
+TESTS   := test test-rest test-quick-start test-full test-integration test-peers test-compose test-lag race \
+           faults chaos soak mutants test-release $(PARTS)
 .PHONY: $(TESTS)
 
 $(TESTS): export GORACE = atexit_sleep_ms=0
@@ -230,7 +230,7 @@ soak:
 	$(TEST) -count=1 -timeout 3h -v -run 'TestTwoYears|TestThreeNodes' ./test/soak -long
 
 ## test-lag: run the tests of whole servers while events arrive late, to find races between services
-test-lag: deps
+test-lag: tools seaweedfs
 	GOFLAGS='$(GOFLAGS) -tags=chaos_lag' $(TEST) -count=1 -p 1 -parallel 4 ./node/... ./cmd/ticketing $(PROCESSES)
 
 ## mutants: run the mutation tests: each breaks an invariant, and a test must fail; MUTANTS=… selects some

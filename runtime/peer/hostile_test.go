@@ -12,7 +12,7 @@ import (
 	"time"
 )
 
-// Whatever connects is refused with a reason, which is reported once, nothing is answered without a valid
+// A hostile connection is refused with a reason, which is reported once. Nothing is answered without a valid
 // certificate, and the node goes on serving others.
 func TestHostilePeers(t *testing.T) {
 	w := newWorld(t)

@@ -122,7 +122,8 @@ func TestChangedInputSelectsItsCheck(t *testing.T) {
 
 	write(t, dir, "plugins/buildwasm/new.go", "")
 	wantToRun(t, dir, "a new file", "modules", "engine")
-	shell(t, dir, "git rm -q examples/discourse/to_jsonl.py; git add .; git commit -qm change; git commit -q --allow-empty -m later")
+	shell(t, dir, `git rm -q examples/discourse/to_jsonl.py; git add .; git commit -qm change
+		git commit -q --allow-empty -m later`)
 	wantToRun(t, dir, "earlier commits", "python", "modules", "engine")
 	shell(t, dir, recordRelease)
 	wantToRun(t, dir, "the next release")

@@ -10,7 +10,7 @@ import (
 
 // The mutants run seldom, so this test checks that each of them still applies.
 func TestBreaksFollowTheCode(t *testing.T) {
-	shortrun.Skip(t, "the mutants run only before a release")
+	shortrun.Skip(t, "only make mutants depends on it")
 	t.Chdir("../..")
 	for _, m := range mutants {
 		if original, mutated, err := m.sources(); err != nil || mutated == original {

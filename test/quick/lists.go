@@ -10,8 +10,8 @@ import (
 // verifiedPackages have only tests that compare lists and generated files with the source.
 var verifiedPackages = []string{"docs", "gateway/openapi", "plugins/abi/gendoc", "test/architecture"}
 
-// A testSet has the names of tests by the directory of their package. One pattern selects them in all packages, so a test
-// with the same name elsewhere must be listed too.
+// A testSet has the names of tests by the directory of their package. One pattern selects them in all packages, so a
+// test with the same name elsewhere must be listed too.
 type testSet map[string][]string
 
 // listChecks are the other tests that compare a list with the source. None of them starts a server or a browser.

@@ -66,7 +66,8 @@ func run(part string, goTest, integration, first []string) error {
 		return runAll(goTest, p.restRuns(first))
 	}
 
-	fmt.Printf("Testing %d core packages, %d changed packages, and one story per feature.\n", len(p.core), len(p.changed))
+	fmt.Printf("Testing %d core packages, %d changed packages, and one story per feature.\n",
+		len(p.core), len(p.changed))
 	err = runAll(goTest, p.testRuns())
 	fmt.Printf("\nThis took %.0f seconds and %.0f CPU-seconds.\n", time.Since(started).Seconds(), childrenCPU().Seconds())
 	fmt.Print(p.omissions())
