@@ -21,6 +21,8 @@ type Key struct {
 	FormerEndsAt time.Time `json:"formerEndsAt,omitzero"`
 	// Key is the secret. It is returned only when the key is created or rotated.
 	Key string `json:"key,omitempty"`
+
+	Custody
 }
 
 // NewKey is the request to create an API key.
@@ -39,9 +41,11 @@ type App struct {
 	Claims    []string  `json:"claims"`              // the allowed claims: name, email or both
 	CreatedAt time.Time `json:"createdAt"`
 	CreatedBy domain.ID `json:"createdBy"`
-	// Secret is the HS256 signing key of an app without a public key. It is returned only when the app is created.
+	// Secret is the HS256 signing key of an app without a public key. It is returned only on creation and rotation.
 	Secret string `json:"secret,omitempty"`
 	Space  string `json:"space,omitempty"`
+
+	Custody
 }
 
 // NewApp is the request to register an SSO app.

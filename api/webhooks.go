@@ -15,6 +15,8 @@ type Webhook struct {
 	Secret  string `json:"secret,omitempty"` // returned only on creation and rotation
 	// Warning says why the webhook may not work with a chat service.
 	Warning string `json:"warning,omitempty"`
+
+	Custody
 }
 
 // NewWebhook is the request to create or update a webhook. In an update, omitted fields are left unchanged.

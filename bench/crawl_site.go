@@ -35,7 +35,7 @@ func (b *bencher) importSite(ctx context.Context) error {
 	}
 
 	fmt.Fprintf(b.o.Log, "importing %s with %d comments each\n", plural(size, "thread"), benchsite.PageComments)
-	_, err := b.w.operator.SetEmbedSettings(ctx, domain.EmbedSettings{Origins: []string{benchsite.Origin}})
+	_, err := b.w.operator.SetEmbedSettings(ctx, domain.EmbedSettings{Origins: []string{benchsite.Origin}, Listed: true})
 	if err != nil {
 		return err
 	}

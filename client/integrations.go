@@ -43,6 +43,20 @@ func (c *Client) EndKey(ctx context.Context, id domain.ID) error {
 	return err
 }
 
+// AdoptCredential makes the caller the holder of an API key, a webhook or an app, which resumes a paused one.
+func (c *Client) AdoptCredential(ctx context.Context, id domain.ID) error {
+	path := "/api/credentials/" + id.String() + "/adopt"
+	_, err := c.call(ctx, request{method: http.MethodPost, path: path, keyed: true}, nil)
+	return err
+}
+
+// EndPreviousSecret ends the overlap after the rotation of an API key or a webhook.
+func (c *Client) EndPreviousSecret(ctx context.Context, id domain.ID) error {
+	path := "/api/credentials/" + id.String() + "/previous-secret"
+	_, err := c.call(ctx, request{method: http.MethodDelete, path: path, keyed: true}, nil)
+	return err
+}
+
 // Apps lists the single sign-on (SSO) apps. Listing and changing apps requires the operator role.
 func (c *Client) Apps(ctx context.Context) ([]App, error) {
 	l, err := list[App](ctx, c, "/api/apps", nil, Page{})
@@ -52,6 +66,12 @@ func (c *Client) Apps(ctx context.Context) ([]App, error) {
 // CreateApp registers an SSO app. The result's Secret is returned only once.
 func (c *Client) CreateApp(ctx context.Context, n NewApp) (a App, err error) {
 	_, err = c.send(ctx, request{method: http.MethodPost, path: "/api/apps", keyed: true}, n, &a)
+	return a, err
+}
+
+// RotateApp replaces an SSO app's shared secret, and returns the app with the new one. The old one ends at once.
+func (c *Client) RotateApp(ctx context.Context, id domain.ID) (a App, err error) {
+	_, err = c.call(ctx, request{method: http.MethodPost, path: "/api/apps/" + id.String() + "/rotate", keyed: true}, &a)
 	return a, err
 }
 

@@ -76,6 +76,8 @@ type ResetPassword struct {
 	User         ID     `cbor:"2,keyasint"`
 	Token        []byte `cbor:"3,keyasint"`
 	PasswordHash string `cbor:"4,keyasint"`
+	// ProviderDecides refuses a link that was emailed, because an identity provider decides about the account.
+	ProviderDecides bool `cbor:"1260,keyasint,omitempty"`
 }
 
 // VerifyEmail marks the email address as verified. Token is the SHA-256 hash of the verification token.
@@ -118,6 +120,8 @@ type RestoreEmail struct {
 	User         ID     `cbor:"2,keyasint"`
 	Token        []byte `cbor:"3,keyasint"`
 	PasswordHash string `cbor:"4,keyasint"`
+	// KeepIdentity is the [LinkedIdentity.ID] of the identity that decides about the account, which stays linked.
+	KeepIdentity string `cbor:"1260,keyasint,omitempty"`
 }
 
 // EmailChanged is the result of an email address change.

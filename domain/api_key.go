@@ -64,6 +64,17 @@ type APIKey struct {
 	UsedAt    time.Time `cbor:"12,keyasint,omitzero"` // the last use, to the minute; zero: never
 	// Expired is set some time after ExpiresAt, from [Format10] on. The key then stays expired whatever the clock shows.
 	Expired bool `cbor:"13,keyasint,omitempty"`
+
+	Custody       Custody `cbor:"1260,keyasint,omitzero"`
+	FormerCustody Custody `cbor:"1261,keyasint,omitzero"` // of the secret before the last rotation
+}
+
+// CustodyOf returns the custody of the current or the previous secret.
+func (k *APIKey) CustodyOf(hash Digest) Custody {
+	if hash == k.Hash {
+		return k.Custody
+	}
+	return k.FormerCustody
 }
 
 // Over reports whether the key has expired at the given time.

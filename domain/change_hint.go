@@ -40,6 +40,12 @@ type Hint struct {
 	Staff bool
 }
 
+// IsPersonal reports whether the hint is about the watcher's own content, tickets or notifications, or about a ticket
+// that they handle.
+func (h *Hint) IsPersonal() bool {
+	return h.Kind == HintItem || h.Kind == HintTicket || h.Kind == HintNotice
+}
+
 // MaxResume limits the length of [Changes.At], in bytes.
 const MaxResume = 8 << 10
 

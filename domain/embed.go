@@ -23,13 +23,25 @@ type EmbedSettings struct {
 	// Origins are spelled as in a browser's Origin header, such as https://blog.example.
 	Origins []string    `cbor:"1,keyasint,omitempty" json:"origins"`
 	Guests  GuestPolicy `cbor:"2,keyasint,omitempty" json:"guests,omitempty"`
+	// Listed includes the pages and their comments in everyone's lists, feeds and search. It needs [Format12].
+	Listed bool `cbor:"1260,keyasint,omitempty" json:"listed,omitzero"`
+}
+
+// Format returns the cluster format that storing the settings needs.
+func (s EmbedSettings) Format() int {
+	if s.Listed {
+		return Format12
+	}
+	return Format6
 }
 
 // Allows reports whether the value of an Origin header is one of the allowed origins.
 func (s EmbedSettings) Allows(origin string) bool { return slices.Contains(s.Origins, origin) }
 
 // IsZero reports whether the settings are the defaults.
-func (s EmbedSettings) IsZero() bool { return len(s.Origins) == 0 && s.Guests == GuestsOff }
+func (s EmbedSettings) IsZero() bool {
+	return len(s.Origins) == 0 && s.Guests == GuestsOff && !s.Listed
+}
 
 func (s EmbedSettings) check(f *Fields) {
 	if len(s.Origins) > MaxEmbedOrigins {

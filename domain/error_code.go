@@ -44,20 +44,22 @@ const (
 	CodeSecondFactorRequired Code = "second_factor_required"
 	CodeSecondFactorInvalid  Code = "second_factor_invalid"
 
-	CodeForbidden       Code = "forbidden"
-	CodeOtherOrigin     Code = "origin_not_allowed"
-	CodeCSRFNeeded      Code = "csrf_token_required"
-	CodeCSRFInvalid     Code = "csrf_token_invalid"
-	CodeAccountDisabled Code = "account_disabled"
-	CodeSuspended       Code = "account_suspended"
-	CodeSanctioned      Code = "sanctioned"
-	CodeSignUpsClosed   Code = "signups_closed"
-	CodeNotApproved     Code = "not_approved"
-	CodeNotAuthor       Code = "not_the_author"
-	CodeThreadLocked    Code = "thread_locked"
-	CodeOwnCase         Code = "own_case"
-	CodePersonNeeded    Code = "person_required"
-	CodeOtherSpace      Code = "other_space"
+	CodeForbidden        Code = "forbidden"
+	CodeOtherOrigin      Code = "origin_not_allowed"
+	CodeCSRFNeeded       Code = "csrf_token_required"
+	CodeCSRFInvalid      Code = "csrf_token_invalid"
+	CodeAccountDisabled  Code = "account_disabled"
+	CodeKeyPaused        Code = "key_paused"
+	CodeProviderRequired Code = "provider_required"
+	CodeSuspended        Code = "account_suspended"
+	CodeSanctioned       Code = "sanctioned"
+	CodeSignUpsClosed    Code = "signups_closed"
+	CodeNotApproved      Code = "not_approved"
+	CodeNotAuthor        Code = "not_the_author"
+	CodeThreadLocked     Code = "thread_locked"
+	CodeOwnCase          Code = "own_case"
+	CodePersonNeeded     Code = "person_required"
+	CodeOtherSpace       Code = "other_space"
 
 	CodeStaffSecondFactor Code = "staff_second_factor_required"
 
@@ -129,6 +131,8 @@ var codes = [...]CodeMeaning{
 	{ScopeEvents.Lacking(), Forbidden, "The API key does not have the events scope."},
 	{ScopeSpaces.Lacking(), Forbidden, "The API key does not have the spaces scope."},
 	{CodeAccountDisabled, Forbidden, "An operator has disabled the account."},
+	{CodeKeyPaused, Forbidden, "The API key is paused, because its holder has left. An operator can adopt or rotate it."},
+	{CodeProviderRequired, Forbidden, "The account has to sign in at its identity provider."},
 	{CodeSuspended, Forbidden, "A moderator has suspended the user, who cannot post until the suspension ends."},
 	{CodeSanctioned, Forbidden, "The user is muted, or is banned from this space."},
 	{CodeSignUpsClosed, Forbidden, "Sign-ups are closed, or need a valid invitation."},

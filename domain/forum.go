@@ -123,6 +123,40 @@ type TreePage struct {
 type SpaceAccess struct {
 	Slug      string
 	Moderates bool // the viewer is a moderator there
+	Pages     PageListing
+}
+
+// A PageListing says whether lists include the posts that stand for another site's pages, and their comments. A page's
+// address is often its only protection, so the zero value leaves them out.
+type PageListing uint8
+
+// The values of a PageListing. Moderators get all pages with any of them.
+const (
+	PagesUnlisted PageListing = iota
+	// ImportedPagesUnlisted also leaves out the imported pages that no link leads to. Outside a site for comments,
+	// those cannot be told from topics that end with a link.
+	ImportedPagesUnlisted
+	PagesListed
+)
+
+// ListsPages reports whether the viewer's lists include pages.
+func (a SpaceAccess) ListsPages() bool { return a.Moderates || a.Pages == PagesListed }
+
+// Purpose returns the argument for [PageLinkQuery.IsPage] that selects the pages to leave out.
+func (l PageListing) Purpose() Purpose {
+	if l == ImportedPagesUnlisted {
+		return PurposeComments
+	}
+	return ""
+}
+
+// A SpaceReader returns a viewer's access to a space, and false if they cannot read it.
+type SpaceReader func(space string) (SpaceAccess, bool)
+
+// CanRead reports whether the viewer can read a space.
+func (r SpaceReader) CanRead(space string) bool {
+	_, reads := r(space)
+	return reads
 }
 
 // Scope is a viewer with the spaces that a query covers. The caller checks that the viewer can read them.
@@ -157,6 +191,8 @@ type ForumQuery interface {
 	FindAcross(ctx context.Context, s Scope, f SearchFilter, p Page) (SearchPage, error)
 	// HasTopics reports whether a space has a published post. A space that only serves the Moderation API has none.
 	HasTopics(space string) bool
+	// HasListedTopics is HasTopics without the pages that the viewer's lists leave out.
+	HasListedTopics(space SpaceAccess) bool
 	// ReadMarkers lists all of a user's read markers.
 	ReadMarkers(ctx context.Context, user ID) ([]ThreadRead, error)
 }

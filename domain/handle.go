@@ -125,6 +125,8 @@ type ProfileQuery interface {
 	UsersByHandlePrefix(ctx context.Context, prefix string, limit int) ([]User, error)
 	// Activity counts up to limit posts and up to limit comments in the spaces that canRead accepts.
 	Activity(ctx context.Context, author ID, canRead func(space string) bool, limit int) (Activity, error)
+	// ListedActivity is Activity without the content on pages that the reader's lists leave out.
+	ListedActivity(ctx context.Context, author ID, reader SpaceReader, limit int) (Activity, error)
 	// Mutes returns the accounts that a user has muted.
 	Mutes(ctx context.Context, user ID) (Mutes, error)
 	// Bookmarks includes those of items that the user can no longer see.

@@ -16,6 +16,7 @@ const (
 	CheckClock       = "clock"
 	CheckProxy       = "proxy"
 	CheckWebhooks    = "webhooks"
+	CheckCredentials = "credentials"
 	CheckRules       = "rules"
 	CheckLists       = "lists"
 	CheckNotices     = "notices"

@@ -25,7 +25,14 @@ type LinkedIdentity struct {
 	LinkedAt time.Time `cbor:"6,keyasint,omitzero"`
 	// RolesUntil is when Roles expire, unless the provider confirms them again.
 	RolesUntil time.Time `cbor:"7,keyasint,omitzero"`
+
+	Grant ProviderGrant `cbor:"1260,keyasint,omitzero"`
+	// Released says that an operator has given the account a password, so that it does not depend on the provider.
+	Released bool `cbor:"1261,keyasint,omitempty"`
 }
+
+// Founded reports whether the provider has created the account.
+func (i *LinkedIdentity) Founded(u *User) bool { return i.LinkedAt.Equal(u.CreatedAt) }
 
 // ID returns a short name for the issuer and the subject, for URLs.
 func (i *LinkedIdentity) ID() string {
@@ -49,7 +56,8 @@ type LinkIdentity struct {
 	Identity LinkedIdentity `cbor:"4,keyasint"`
 }
 
-// UpdateIdentity records what the provider said at a sign-in, and changes the account's roles accordingly.
+// UpdateIdentity records what the provider has said, and changes the account's roles accordingly. Identity.Grant is
+// stored only if it has ConfirmedAt, as after a sign-in.
 type UpdateIdentity struct {
 	Meta     `cbor:"1,keyasint"`
 	User     ID             `cbor:"2,keyasint"`
@@ -82,6 +90,10 @@ type IdentityService interface {
 	LinkIdentity(ctx context.Context, c LinkIdentity) (User, error)
 	// UpdateIdentity is NotFound if the identity is no longer linked.
 	UpdateIdentity(ctx context.Context, c UpdateIdentity) (User, error)
+	// ChangeGrant is Conflict if the grant has changed since it was read, and NotFound if the identity is not linked.
+	ChangeGrant(ctx context.Context, c ChangeGrant) error
+	// LogOutAtProvider ends the sessions that a provider's logout names, and returns their accounts.
+	LogOutAtProvider(ctx context.Context, c ProviderLogout) ([]ID, error)
 	// UnlinkIdentity is Conflict if the account would have no way to sign in.
 	UnlinkIdentity(ctx context.Context, c UnlinkIdentity) (User, error)
 }

@@ -60,7 +60,7 @@ func (c *ChangeSite) Permitted() bool {
 
 // Format returns the cluster format that the change needs.
 func (c *ChangeSite) Format() int {
-	if c.DeleteUnreviewedSpam != nil {
+	if c.DeleteUnreviewedSpam != nil || (c.Embed != nil && c.Embed.Format() == Format12) {
 		return Format12
 	}
 	if c.Category.needsFormat11() || c.ImagesDecided != nil {

@@ -114,6 +114,20 @@ func ReviewedSpaces(ctx context.Context) []string {
 	return slugs
 }
 
+type spaceReaderKey struct{}
+
+// WithSpaceReader returns a context in which [QueryService.ReadableNotices] omits the news of followed spaces on pages
+// that the user's lists leave out.
+func WithSpaceReader(ctx context.Context, reader SpaceReader) context.Context {
+	return context.WithValue(ctx, spaceReaderKey{}, reader)
+}
+
+// SpaceReaderOf returns the reader that [WithSpaceReader] has set, or nil.
+func SpaceReaderOf(ctx context.Context) SpaceReader {
+	reader, _ := ctx.Value(spaceReaderKey{}).(SpaceReader)
+	return reader
+}
+
 // ReadNotices marks a user's notifications up to UpTo as read. The read marker never moves backward.
 type ReadNotices struct {
 	Meta `cbor:"1,keyasint"`

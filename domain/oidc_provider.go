@@ -107,6 +107,13 @@ func (p *OIDCProvider) CanReauthenticate() bool {
 	return p.Type != OIDCTypeGitHub && p.Type != OIDCTypeGoogle
 }
 
+// AdmitsAnyone reports whether a stranger can get an account at the provider, and sign up with it.
+func (p *OIDCProvider) AdmitsAnyone() bool {
+	public := p.Issuer == oidcPresets[OIDCTypeGoogle].issuer || p.Issuer == oidcPresets[OIDCTypeGitHub].issuer ||
+		slices.Contains(p.Tenants, OIDCAny)
+	return public && len(p.EmailDomains) == 0 && !p.DisableSignUp
+}
+
 // MultiTenant reports whether the issuer is one of Microsoft Entra's endpoints for all tenants.
 func (p *OIDCProvider) MultiTenant() bool {
 	return p.Type == OIDCTypeEntra && entraShared.MatchString(p.Issuer)
@@ -115,6 +122,12 @@ func (p *OIDCProvider) MultiTenant() bool {
 // TenantIssuer returns the issuer of the tokens that a multi-tenant provider signs for one tenant.
 func (p *OIDCProvider) TenantIssuer(tenant string) string {
 	return entraShared.ReplaceAllLiteralString(p.Issuer, "/"+tenant+"/v2.0")
+}
+
+// Issues reports whether an identity with the given issuer can sign in through the provider. That ends when an operator
+// changes the provider's issuer.
+func (p *OIDCProvider) Issues(issuer string) bool {
+	return p.MultiTenant() || strings.TrimSuffix(issuer, "/") == strings.TrimSuffix(p.Issuer, "/")
 }
 
 // Validate reports everything that is wrong with a completed provider as Invalid, by JSON field name.

@@ -313,7 +313,8 @@ type Post struct {
 	Lock     ThreadLock `cbor:"14,keyasint,omitempty"`
 	// Embedded marks a thread that the first comment on another site's page created. See [PageLink].
 	Embedded bool `cbor:"31,keyasint,omitempty"`
-	// TitledBy is the comment whose approval gave an embedded thread its title, from [Format10] on.
+	// TitledBy is the comment whose approval gave an embedded thread its title, from [Format10] on. It is the post's own
+	// ID if staff have cleared the title.
 	TitledBy ID `cbor:"860,keyasint,omitzero"`
 	// Tags belong to the revision like Title and Body, and ShownTags to the one of ShownTitle.
 	Tags      Tags `cbor:"200,keyasint,omitempty"`

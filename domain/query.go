@@ -38,6 +38,8 @@ type Page struct {
 
 	Category string // only for topic lists: the posts of the default space in this category. Tag overrides it
 	Unread   bool   // only for topic lists with Active: the topics that are new or have unread comments
+
+	Pages PageListing // for the feed and the search of one space; it does not apply to IDs
 }
 
 // FeedPost is a post with additional data from the read model.

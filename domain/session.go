@@ -51,6 +51,8 @@ type Session struct {
 	// Reauthenticated means that the session replaced another when the user confirmed their identity for a sensitive
 	// action, from [Format6] on.
 	Reauthenticated bool `cbor:"110,keyasint,omitempty"`
+	// ProviderSession names the session at an identity provider that this one began with; see [ProviderSessionOf].
+	ProviderSession string `cbor:"1260,keyasint,omitempty"`
 }
 
 // A SessionScope restricts a session to one space and to a member's rights, from [Format6] on. The zero value is an
@@ -117,6 +119,8 @@ type StartSession struct {
 	Scope SessionScope `cbor:"39,keyasint,omitzero"`
 	// AuthTime is when an identity provider last saw the user's credentials, if that was before this sign-in.
 	AuthTime time.Time `cbor:"120,keyasint,omitzero"`
+	// ProviderSession is as in [Session]. It is inherited from Parent, or from the session that confirmed Code.
+	ProviderSession string `cbor:"1260,keyasint,omitempty"`
 	// Code is used up. A used or void code is Unauthorized.
 	Code *SignInCode `cbor:"40,keyasint,omitempty"`
 	// Reauthenticated sets [Session.Reauthenticated].

@@ -26,6 +26,8 @@ type SignUpSettings struct {
 	NoMailboxLinks bool       `cbor:"2,keyasint,omitempty"`
 	NetworkLinks   bool       `cbor:"3,keyasint,omitempty"`
 	NoLinkHolds    bool       `cbor:"4,keyasint,omitempty"`
+	// OpenWhilePrivate says that an operator has chosen [SignUpsOpen] for the private forum.
+	OpenWhilePrivate bool `cbor:"1260,keyasint,omitempty"`
 }
 
 // Mode returns the sign-up mode.
@@ -34,6 +36,33 @@ func (s SignUpSettings) Mode() SignUpMode {
 		return SignUpsOpen
 	}
 	return s.StoredMode
+}
+
+// EffectiveSignUps returns the sign-up settings that apply. Anyone who can join a private forum can read it, so it
+// needs approval unless an operator has opened it on purpose. providerDecides means that only an identity provider
+// creates accounts, and that it does not admit everyone.
+func (s *Site) EffectiveSignUps(providerDecides bool) SignUpSettings {
+	settings := s.SignUps
+	if s.Private && settings.Mode() == SignUpsOpen && !settings.OpenWhilePrivate && !providerDecides {
+		settings.StoredMode = SignUpsApproval
+	}
+	return settings
+}
+
+// applyPrivacy changes who can read, after the sign-up settings have been applied.
+func (c *ChangeSite) applyPrivacy(s *Site) {
+	changes := c.Private != nil && *c.Private != s.Private
+	if changes && !*c.Private && c.SignUps.Mode == nil { // a forum that becomes public keeps the mode that it showed
+		s.SignUps = s.EffectiveSignUps(c.ProviderDecides)
+	}
+
+	setIfPresent(&s.Private, c.Private)
+	if changes || c.SignUps.Mode != nil {
+		s.SignUps.OpenWhilePrivate = s.Private && c.SignUps.Mode != nil && *c.SignUps.Mode == SignUpsOpen
+	}
+	if changes {
+		s.SignUps = s.EffectiveSignUps(c.ProviderDecides)
+	}
 }
 
 // SignUpChange changes the [SignUpSettings] whose fields are not nil.

@@ -232,6 +232,8 @@ type ChangeSite struct {
 
 	Private  *bool           `cbor:"700,keyasint,omitempty"`
 	Category *CategoryChange `cbor:"701,keyasint,omitempty"`
+	// ProviderDecides accompanies Private; see [Site.EffectiveSignUps]. It can depend on the config file.
+	ProviderDecides bool `cbor:"1260,keyasint,omitempty"`
 }
 
 // Apply returns the site after the change is made at the given time. It returns an Invalid error for invalid settings.
@@ -256,7 +258,6 @@ func (c *ChangeSite) Apply(s Site, at time.Time) (Site, error) {
 	s.Quality = c.Quality.Apply(s.Quality)
 	setIfPresent(&s.Embed, c.Embed)
 	setIfPresent(&s.Purpose, c.Purpose)
-	setIfPresent(&s.Private, c.Private)
 	setIfPresent(&s.StaffThreads, c.StaffThreads)
 	setIfPresent(&s.ImageUploads, c.ImageUploads)
 	setIfPresent(&s.ImagesDecided, c.ImagesDecided)
@@ -275,6 +276,7 @@ func (c *ChangeSite) Apply(s Site, at time.Time) (Site, error) {
 	if err := cmp.Or(c.Queue.apply(&s), c.SignUps.apply(&s.SignUps), c.Publish.apply(&s)); err != nil {
 		return s, err
 	}
+	c.applyPrivacy(&s)
 	if c.Announcement != nil {
 		if err := s.Announcement.replace(*c.Announcement, at); err != nil {
 			return s, err

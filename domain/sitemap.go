@@ -11,6 +11,7 @@ type SitemapRequest struct {
 	Spaces      []string // the caller checks that they are public
 	Part, Parts int      // Parts is a power of two up to Slots, and Part counts from 0
 	Limit       int
+	Pages       map[string]PageListing // by the slug of the space
 }
 
 // SitemapEntry is a post that everyone can read.

@@ -252,6 +252,9 @@ type SpaceService interface {
 	Members(ctx context.Context, slug string, after ID, limit int) ([]Membership, error)
 	// RolesOf returns a user's roles in each space that they belong to, keyed by slug. It is cached like Space.
 	RolesOf(ctx context.Context, user ID) (map[string]Roles, error)
+	// LapsedOperatorOf returns the spaces whose operator a user was until the role expired, only because nobody asked the
+	// identity provider that granted it again.
+	LapsedOperatorOf(ctx context.Context, user ID) ([]string, error)
 	// Rules returns a PluginService with the server's plugins, and the rule set, statistics and logs of one space.
 	Rules(slug string) PluginService
 }

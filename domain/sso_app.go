@@ -35,6 +35,10 @@ type App struct {
 	CreatedBy ID        `cbor:"6,keyasint"`
 	// Space, from [Format6] on, is the only space that the app's users can access. Empty means the whole server.
 	Space string `cbor:"36,keyasint,omitempty"`
+
+	Custody Custody `cbor:"1260,keyasint,omitzero"`
+	// RotatedAt is when the secret was last replaced, from [Format12] on. The secret is also derived from it.
+	RotatedAt time.Time `cbor:"1261,keyasint,omitzero"`
 }
 
 // Check returns an Invalid error if the app's name or claims are not valid. The gateway validates the public key.
@@ -59,6 +63,13 @@ type CreateApp struct {
 	Meta `cbor:"1,keyasint"`
 	By   Principal `cbor:"2,keyasint"`
 	App  App       `cbor:"3,keyasint"`
+}
+
+// RotateApp replaces an app's shared secret at once. It needs [Format12].
+type RotateApp struct {
+	Meta `cbor:"1,keyasint"`
+	By   Principal `cbor:"2,keyasint"`
+	ID   ID        `cbor:"3,keyasint"`
 }
 
 // EndApp revokes an SSO app. The accounts of its users remain.

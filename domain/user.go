@@ -105,6 +105,10 @@ type User struct {
 	// ImagesKept says that the posts and comments of a deleted account still have their images. An account that was
 	// deleted before [Format12] has lost them.
 	ImagesKept bool `cbor:"1253,keyasint,omitempty"`
+	// Discreet marks an account from a sign-up that did not reveal whether its address was free. See [SignUp].
+	Discreet bool `cbor:"1260,keyasint,omitempty"`
+	// LapsedRoles are those that an identity provider granted, and that have expired only because nobody asked it again.
+	LapsedRoles Roles `cbor:"1261,keyasint,omitempty"`
 }
 
 // ProfileRemovals says when a moderator last removed each part of a profile. Its owner has a notification about each.

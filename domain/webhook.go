@@ -59,6 +59,8 @@ type Webhook struct {
 	// only the scheme and the host.
 	Format    ChatFormat `cbor:"16,keyasint,omitempty" json:"format,omitempty"`
 	SealedURL []byte     `cbor:"17,keyasint,omitempty" json:"-"`
+
+	Custody Custody `cbor:"1260,keyasint,omitzero" json:"-"`
 }
 
 // WebhookSpool is the state of a webhook's event queue. Events are numbered consecutively from 1.
@@ -155,6 +157,8 @@ type SetWebhook struct {
 	// Format applies only to a new webhook. SealedURL must accompany the URL of a chat webhook; see [Webhook.Format].
 	Format    ChatFormat `cbor:"9,keyasint,omitempty"`
 	SealedURL *[]byte    `cbor:"10,keyasint,omitempty"`
+	// Holder is the person behind By, which can be an API key. It is zero if that key's holder is unknown.
+	Holder ID `cbor:"1260,keyasint,omitzero"`
 }
 
 // WebhookCommand identifies the webhook to rotate, delete, test or replay.
@@ -162,6 +166,8 @@ type WebhookCommand struct {
 	Meta `cbor:"1,keyasint"`
 	By   Principal `cbor:"2,keyasint"`
 	ID   ID        `cbor:"3,keyasint"`
+	// Holder is as in [SetWebhook]. Only a rotation uses it.
+	Holder ID `cbor:"1260,keyasint,omitzero"`
 }
 
 // ReplayWebhook resends all events from a time (Since) or from an event (Event). One of the two must be set.
@@ -187,6 +193,8 @@ type WebhookService interface {
 	SetWebhook(ctx context.Context, c SetWebhook) (Webhook, error)
 	// RotateWebhook gives a webhook a new secret. The previous secret also signs deliveries for [WebhookOverlap].
 	RotateWebhook(ctx context.Context, c WebhookCommand) (Webhook, error)
+	// ChangeCredential adopts a webhook, or stops signing with its previous secrets.
+	ChangeCredential(ctx context.Context, c ChangeCredential) error
 	// DeleteWebhook removes a webhook and its events.
 	DeleteWebhook(ctx context.Context, c WebhookCommand) error
 	// TestWebhook appends a [HookTest] event to the queue, and triggers the next delivery attempt immediately.

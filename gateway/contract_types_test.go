@@ -267,6 +267,7 @@ func propertiesOf(m *openapi.Model, s *openapi.Schema) (names []string) {
 func TestTypesAreDescribed(t *testing.T) {
 	undescribed := map[string]string{
 		"Meta": "is in the header", "List": "is described with its items", "BacktestProgress": "is in a stream of events, which has no schema",
+		"Custody":             "is embedded in Key, App and Webhook",
 		"TicketDue":           "is embedded in Ticket",
 		"InvestigationFilter": "is embedded in InvestigationSearch and NewBulkAction",
 		"Attachments":         "is a list of Attachment",

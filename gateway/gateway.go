@@ -23,6 +23,7 @@ import (
 	"ticketing/gateway/edge"
 	"ticketing/gateway/imports"
 	"ticketing/gateway/notifications"
+	"ticketing/gateway/sso"
 	"ticketing/gateway/translation"
 	"ticketing/gateway/web"
 )
@@ -80,6 +81,7 @@ type Gateway struct {
 	edge    *edge.Edge
 	web     *web.Web
 	account *account.Handlers
+	sso     *sso.Handlers
 	notify  *notifications.Handlers
 	imports *imports.Handlers
 }
@@ -119,6 +121,7 @@ func (g *Gateway) Serve(ln net.Listener) error {
 // remaining connections.
 func (g *Gateway) Shutdown(ctx context.Context) error {
 	err := g.edge.Stop(ctx)
+	g.sso.Stop(ctx)
 	g.account.Stop(ctx)
 	g.notify.Stop(ctx)
 	return domain.Wrap("gateway.Shutdown", err)
@@ -192,6 +195,20 @@ func (g *Gateway) QueueEmails(ctx context.Context, events []domain.Event) error 
 
 // AlertLastResort queues emails to operators about urgent complaints that nobody else can decide. It is safe to repeat.
 func (g *Gateway) AlertLastResort(ctx context.Context) error { return g.notify.AlertLastResort(ctx) }
+
+// Credentials lists the API keys, webhooks and apps, with the effect of their holders' departures.
+func (g *Gateway) Credentials(ctx context.Context) ([]domain.Credential, error) {
+	return g.edge.Credentials(ctx)
+}
+
+// WebhookPaused reports whether a webhook's holder has left. It is also true while that cannot be checked.
+func (g *Gateway) WebhookPaused(ctx context.Context, w *domain.Webhook) bool {
+	pause, err := g.edge.PauseOf(ctx, w.Space, w.Custody)
+	return err != nil || pause.InEffect()
+}
+
+// RecordHolders gives holders to the credentials that earlier releases have stored. It is safe to repeat.
+func (g *Gateway) RecordHolders(ctx context.Context) error { return g.edge.RecordHolders(ctx) }
 
 // WarnOfSpamExpiry tells a space's staff, in their next digest, that unreviewed spam is about to be deleted. Repeating
 // an edition of the warning has no effect.

@@ -86,6 +86,11 @@ func (f *memoryForum) Tree(ctx context.Context, v domain.Viewer, post domain.ID,
 	return queryForum(f, func(p *query.Projection) (domain.TreePage, error) { return p.Tree(ctx, v, post, r) })
 }
 
+func (f *memoryForum) HasListedTopics(in domain.SpaceAccess) bool {
+	has, _ := queryForum(f, func(p *query.Projection) (bool, error) { return p.HasListedTopics(in), nil })
+	return has
+}
+
 func (f *memoryForum) Topics(ctx context.Context, s domain.Scope, page domain.Page) (domain.TopicPage, error) {
 	return queryForum(f, func(p *query.Projection) (domain.TopicPage, error) { return p.Topics(ctx, s, page) })
 }

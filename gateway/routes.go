@@ -49,6 +49,8 @@ import (
 func (g *Gateway) newHandlers() []edge.Route {
 	w := g.web
 	g.account = account.New(w)
+	g.sso = sso.New(w, g.account)
+	g.edge.Providers = g.sso
 	posts := content.New(w)
 	nodes := cluster.New(w)
 	plugins := rules.New(w, nodes)
@@ -95,7 +97,7 @@ func (g *Gateway) newHandlers() []edge.Route {
 		site.Routes(),
 		spaces.New(w, g.account).Routes(),
 		moderationAPI.Routes(),
-		sso.New(w, g.account).Routes(),
+		g.sso.Routes(),
 		statistics.New(w).Routes(),
 		syndication.New(w).Routes(),
 		queue.Routes(),

@@ -96,6 +96,7 @@ func (n *Node) startJobs(stage startupStage) {
 		r.StartOnLeader(ctx, r.Imports())         // control leader
 		r.StartOnLeader(ctx, r.Learning(n.learn)) // control leader
 		r.Start(ctx, r.SpaceErasure())            // control leader
+		r.Start(ctx, r.CredentialHolders())       // control leader
 		n.startSpamExpiry(ctx)                    // control leader
 
 		run(n.webhooks.Run)               // leader of the webhook service

@@ -49,6 +49,9 @@ func (n *Node) openHealth() (err error) {
 		ImageOwnership: n.images.OwnershipFailure,
 		TellChat:       webhooks.AnnounceProblem,
 		ChatDelivery:   webhooks.ProblemDelivery,
+		Credentials: func(ctx context.Context) ([]domain.Credential, error) {
+			return n.gateway.Credentials(ctx)
+		},
 		TranslateChat: func(sentence string) string {
 			return n.gateway.StaffLanguage().Say(sentence)
 		},

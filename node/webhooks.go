@@ -28,6 +28,7 @@ func newWebhooks(n *Node) (*webhook.Sender, error) {
 		Log:       n.log,
 		Statement: func(s *domain.Statement) *api.Statement { return n.gateway.Statement(s) },
 		Off:       func(ctx context.Context, w *domain.Webhook) { n.gateway.TellWebhookOff(ctx, w) },
+		Paused:    func(ctx context.Context, w *domain.Webhook) bool { return n.gateway.WebhookPaused(ctx, w) },
 		Translate: func(format string, values ...any) string {
 			return n.gateway.StaffLanguage().Sayf(format, values...)
 		},

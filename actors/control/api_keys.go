@@ -64,6 +64,7 @@ func (s *service) createKey(tx *shard.Tx, c *domain.CreateKey) (domain.APIKey, e
 
 	k.CreatedAt = tx.At()
 	k.CreatedBy = c.By.ID
+	k.Custody = domain.Custody{Holder: c.By.ID}
 	tx.Put(apiKeyKey(k.ID), &k)
 	return k, nil
 }
@@ -115,6 +116,8 @@ func (s *service) rotateKey(tx *shard.Tx, c *domain.RotateKey) (k domain.APIKey,
 
 	k.Former = k.Hash
 	k.FormerEnd = tx.At().Add(c.Overlap)
+	k.FormerCustody = k.Custody
+	k.Custody = domain.Custody{Holder: c.By.ID}
 	k.Hash = c.Hash
 	k.Start = c.Start
 	tx.Put(apiKeyKey(k.ID), &k)

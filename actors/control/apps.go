@@ -22,7 +22,7 @@ var errNoApp = domain.Errorf(domain.NotFound, "App not found.")
 
 func (s *service) appHandlers() []shard.Handler {
 	return []shard.Handler{shard.Command(opCreateApp, s.createApp), shard.Query(opApps, s.apps), shard.Query(opApp, s.app),
-		shard.Command(opEndApp, s.revokeApp)}
+		shard.Command(opRotateApp, rotateApp), shard.Command(opEndApp, s.revokeApp)}
 }
 
 func (s *service) createApp(tx *shard.Tx, c *domain.CreateApp) (domain.App, error) {
@@ -56,6 +56,7 @@ func (s *service) createApp(tx *shard.Tx, c *domain.CreateApp) (domain.App, erro
 
 	a.CreatedAt = tx.At()
 	a.CreatedBy = c.By.ID
+	a.Custody = domain.Custody{Holder: c.By.ID}
 	tx.Put(appKey(a.ID), &a)
 	return a, nil
 }
@@ -76,6 +77,26 @@ func (s *service) app(v *shard.View, q *byID) (a domain.App, err error) {
 		err = errNoApp
 	}
 	return a, err
+}
+
+func rotateApp(tx *shard.Tx, c *domain.RotateApp) (a domain.App, err error) {
+	if err := checkCredentialAdmin(tx, c.By); err != nil {
+		return a, err
+	}
+	if err := domain.NeedsFormat(tx.Format(), domain.Format12); err != nil { // an earlier release accepts the old secret
+		return a, err
+	}
+	if !tx.Get(appKey(c.ID), &a) || !c.By.Operates(a.Space) {
+		return domain.App{}, errNoApp
+	}
+	if len(a.PublicKey) > 0 {
+		return a, domain.Errorf(domain.Conflict, "This app has a public key. To change the key, add a new app.")
+	}
+
+	a.RotatedAt = tx.At()
+	a.Custody = domain.Custody{Holder: c.By.ID}
+	tx.Put(appKey(a.ID), &a)
+	return a, nil
 }
 
 func (s *service) revokeApp(tx *shard.Tx, c *domain.EndApp) (struct{}, error) {
@@ -103,6 +124,12 @@ func (c Client) Apps(ctx context.Context) ([]domain.App, error) {
 // App returns an SSO app, or NotFound if it does not exist or was revoked.
 func (c Client) App(ctx context.Context, id domain.ID) (domain.App, error) {
 	return system.Query[domain.App](ctx, c.sys, Name, 0, opApp, &byID{id})
+}
+
+// RotateApp replaces the shared secret of an SSO app.
+func (c Client) RotateApp(ctx context.Context, cmd domain.RotateApp) (domain.App, error) {
+	a, _, err := system.Command[domain.App](ctx, c.sys, Name, 0, opRotateApp, &cmd)
+	return a, err
 }
 
 // EndApp revokes an SSO app, so that it can no longer sign users in.

@@ -11,9 +11,36 @@ import (
 	"ticketing/runtime/system"
 )
 
+// tableLapsed has the spaces in which a user's operator role has expired: user → slugs.
+const tableLapsed = 'z'
+
+func lapsedKey(user domain.ID) shard.Key { return at(tableLapsed, user[:]) }
+
+func lapsedOperatorOf(v *shard.View, q *byUser) (spaces []string, _ error) {
+	v.Get(lapsedKey(q.User), &spaces)
+	return spaces, nil
+}
+
+// setLapsed records whether a user's operator role in a space has expired.
+func setLapsed(tx *shard.Tx, user domain.ID, space string, lapsed bool) {
+	spaces, _ := lapsedOperatorOf(&tx.View, &byUser{user})
+	switch i := slices.Index(spaces, space); {
+	case lapsed && i < 0:
+		tx.Put(lapsedKey(user), append(spaces, space))
+	case !lapsed && i >= 0 && len(spaces) == 1:
+		tx.Delete(lapsedKey(user))
+	case !lapsed && i >= 0:
+		tx.Put(lapsedKey(user), slices.Delete(spaces, i, i+1))
+	}
+}
+
 func (s *service) mapMemberships(tx *shard.Tx, c *domain.MapMemberships) (struct{}, error) {
 	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
 		return struct{}{}, err
+	}
+
+	if tx.Has(lapsedKey(c.User)) { // a provider has now been asked
+		tx.Delete(lapsedKey(c.User))
 	}
 
 	have, _ := s.rolesOf(&tx.View, &byUser{c.User})
@@ -63,6 +90,7 @@ func membershipSweep() func(*shard.Tx) (more bool) {
 			if m.Provider != "" && !tx.At().Before(m.MappedUntil) {
 				space, _, _ := bytes.Cut(k[len(table):], []byte{0})
 				putMembership(tx, string(space), m.Mapped(m.Provider, 0))
+				setLapsed(tx, m.User, string(space), m.Roles.Has(domain.RoleOperator))
 			}
 			return true
 		})
@@ -75,4 +103,9 @@ func (d *Directory) MapMemberships(ctx context.Context, c domain.MapMemberships)
 	defer d.invalidate()
 	_, _, err := system.Command[struct{}](ctx, d.sys, Name, 0, opMapMemberships, &c)
 	return err
+}
+
+// LapsedOperatorOf implements domain.SpaceService.
+func (d *Directory) LapsedOperatorOf(ctx context.Context, user domain.ID) ([]string, error) {
+	return queryFresh[[]string](ctx, d, opLapsedOperatorOf, &byUser{user})
 }

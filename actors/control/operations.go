@@ -57,6 +57,11 @@ const (
 	opEndKey    = 103
 	opUsedKeys  = 104
 
+	opChangeCredential = 1260
+	opRecordCustody    = 1261
+	opRotateApp        = 1262
+	opLapsedOperatorOf = 1263
+
 	opCreateApp = 110
 	opApps      = 111
 	opApp       = 112

@@ -17,6 +17,7 @@ func (s *service) setMembership(tx *shard.Tx, c *domain.SetMembership) (m domain
 	m = membership(tx, c.Space, c.User)
 	m = domain.Membership{User: m.User, Since: m.Since, Roles: c.Roles}
 	putMembership(tx, c.Space, m)
+	setLapsed(tx, c.User, c.Space, false)
 	return m, nil
 }
 

@@ -108,8 +108,8 @@ func (s *service) changeSpace(tx *shard.Tx, c *domain.ChangeSpace) (domain.Space
 		}
 	}
 
-	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil && c.Embed != nil {
-		return space, err
+	if c.Embed != nil && tx.Format() < c.Embed.Format() {
+		return space, domain.NeedsFormat(tx.Format(), c.Embed.Format())
 	}
 	if err := domain.NeedsFormat(tx.Format(), space.Format()); err != nil {
 		return space, err

@@ -17,4 +17,6 @@ const (
 
 	opSpaceEvents = 11
 	opEraseEvents = 12
+
+	opChangeCredential = 13
 )

@@ -28,6 +28,7 @@ func New(producers int, news func()) shard.Spec {
 		Handlers: []shard.Handler{
 			shard.Command(opSet, s.set),
 			shard.Command(opRotate, s.rotate),
+			shard.Command(opChangeCredential, s.changeCredential),
 			shard.Command(opDelete, s.delete),
 			shard.Command(opTest, s.test),
 			shard.Command(opReplay, s.replay),

@@ -96,6 +96,7 @@ func (s *service) set(tx *shard.Tx, c *domain.SetWebhook) (w domain.Webhook, err
 		if err := domain.CheckWebhookURL(*c.URL); err != nil {
 			return w, err
 		}
+		recordAddress(&w, c)
 		if w.URL = *c.URL; w.URL == "" {
 			w.Done = w.Last
 		}
@@ -222,6 +223,7 @@ func (s *service) rotate(tx *shard.Tx, c *domain.WebhookCommand) (domain.Webhook
 		w.OlderUntil = signing
 	}
 	w.NeedsSecret = false
+	w.Custody.Holder = c.Holder
 	s.saveEdited(tx, &w)
 	return w, nil
 }

@@ -189,6 +189,9 @@ func (p *Projection) postsOf(v domain.Viewer, pg domain.Page, list byte,
 		if ok && list == listFeed && post.Post.Space != pg.Space { // a feed and its cursors cover only one space
 			return true, nil
 		}
+		if ok && list == listFeed && !v.Sees(pg.Author) {
+			ok = !g.leaveOut(at, p.leavesOut(accessOf(v, pg), at.id))
+		}
 		taken, end := g.take(at, ok && (only == 0 || post.Post.Status == only))
 		if taken {
 			page.Posts = append(page.Posts, post)

@@ -122,6 +122,7 @@ type pager struct {
 	taken       int
 	at          place // place of the last item that was included or skipped
 	more        bool
+	unlisted    place // of the last item that was left out as part of a page
 }
 
 func (p *Projection) pager(pg domain.Page) pager {
@@ -161,7 +162,7 @@ func (g *pager) next(list byte) string {
 	if !g.more {
 		return ""
 	}
-	return formatAfter(list, g.at)
+	return formatAfter(list, g.at.concealing(g.unlisted))
 }
 
 // Feed lists posts by creation or activity time, newest first. Everyone sees published posts, authors also see their
@@ -194,7 +195,7 @@ func (p *Projection) Feed(ctx context.Context, v domain.Viewer, pg domain.Page) 
 		bound = &before
 	}
 	g := p.pager(pg)
-	ids, err := p.feedIDs(v, pg.Space, w, bound, &g)
+	ids, err := p.feedIDs(v, accessOf(v, pg), w, bound, &g)
 	if err != nil {
 		return domain.FeedPage{}, domain.Wrap(op, err)
 	}
@@ -227,12 +228,20 @@ func (p *Projection) postsByID(v domain.Viewer, ids []domain.ID) (domain.FeedPag
 	return page, nil
 }
 
+func accessOf(v domain.Viewer, pg domain.Page) domain.SpaceAccess {
+	return domain.SpaceAccess{Slug: pg.Space, Moderates: v.Moderates, Pages: pg.Pages}
+}
+
 // feedIDs finds the posts of a page.
-func (p *Projection) feedIDs(v domain.Viewer, space string, w *window, before *place,
+func (p *Projection) feedIDs(v domain.Viewer, in domain.SpaceAccess, w *window, before *place,
 	g *pager) ([]domain.ID, error) {
+	if p.hasOnlyPages(in) {
+		return nil, nil
+	}
+
 	ids := make([]domain.ID, 0, g.limit)
-	err := p.eachPost(space, w, before, func(e *feedEntry) bool {
-		taken, end := g.take(e.at, e.visibleTo(v))
+	err := p.eachPost(in.Slug, w, before, func(e *feedEntry) bool {
+		taken, end := g.take(e.at, !g.leaveOut(e.at, p.leavesOut(in, e.at.id)) && e.visibleTo(v))
 		if taken {
 			ids = append(ids, e.at.id)
 		}
@@ -241,35 +250,45 @@ func (p *Projection) feedIDs(v domain.Viewer, space string, w *window, before *p
 	return ids, err
 }
 
-// eachPost visits a space's posts in the order of a window, until visit returns false: first those of the window, with
-// mu held for reading, then those of the database. It begins after before, unless that is nil.
+// eachPost visits a space's posts in the order of a window, until visit returns false: first those of the window, then
+// those of the database. It begins after before, unless that is nil. visit may read the database.
 func (p *Projection) eachPost(space string, w *window, before *place, visit func(*feedEntry) bool) error {
 	if space != domain.FirstSpace {
 		return p.eachSpacePost(space, w.list, before, visit)
 	}
 
-	p.mu.RLock()
-	i := len(w.entries)
-	if before != nil {
-		i, _ = w.find(*before)
-	}
-	for i--; i >= 0; i-- {
-		if !visit(&w.entries[i]) {
-			p.mu.RUnlock()
+	var buffer [listStartPosts]feedEntry
+	for {
+		n, whole := p.copyWindow(buffer[:], w, before)
+		for i := n - 1; i >= 0; i-- {
+			if !visit(&buffer[i]) {
+				return nil
+			}
+		}
+
+		if n > 0 {
+			before = &buffer[0].at
+		}
+		switch {
+		case n == len(buffer):
+		case whole:
 			return nil
+		default:
+			return p.eachStoredPost([]byte{w.list}, before, visit)
 		}
 	}
+}
 
-	whole := w.complete
-	if len(w.entries) > 0 && (before == nil || before.newer(w.entries[0].at)) {
-		oldest := w.entries[0].at
-		before = &oldest
+// copyWindow copies the newest entries of a window that are older than before, oldest first. whole says that the window
+// has the entire list.
+func (p *Projection) copyWindow(to []feedEntry, w *window, before *place) (n int, whole bool) {
+	p.mu.RLock()
+	defer p.mu.RUnlock()
+	end := len(w.entries)
+	if before != nil {
+		end, _ = w.find(*before)
 	}
-	p.mu.RUnlock()
-	if whole {
-		return nil
-	}
-	return p.eachStoredPost([]byte{w.list}, before, visit)
+	return copy(to, w.entries[max(0, end-len(to)):end]), w.complete
 }
 
 func (p *Projection) eachStoredPost(list []byte, before *place, visit func(*feedEntry) bool) error {

@@ -36,6 +36,7 @@ type inbox struct {
 	canRead func(space string) bool
 	bans    []*domain.Sanction // that removed or restored content; set by refs
 	heldIn  []string           // see [domain.WithReviewedSpaces]
+	reader  domain.SpaceReader // nil if nothing is left out
 }
 
 func (p *Projection) inbox(user domain.ID, canRead func(space string) bool) (in inbox, err error) {
@@ -62,6 +63,7 @@ func (p *Projection) ReadableNotices(ctx context.Context, user domain.ID, since 
 		return domain.NoticePage{}, domain.Wrap("query.Notices", err)
 	}
 	in.heldIn = domain.ReviewedSpaces(ctx)
+	in.reader = domain.SpaceReaderOf(ctx)
 	page, err := in.page(since.UnixMilli(), pg)
 	return page, domain.Wrap("query.Notices", err)
 }

@@ -26,7 +26,7 @@ func (in *inbox) appendSpaceRefs(refs []noticeRef, follows []place, since int64)
 			space = domain.FirstSpace
 		}
 		if err == nil && in.canRead(space) {
-			found, err = in.appendSpace(found, slug, max(since, f.ms))
+			found, err = in.appendSpace(found, slug, in.accessTo(space), max(since, f.ms))
 		}
 		if err == nil && slices.Contains(in.heldIn, slug) {
 			found, err = in.appendHeld(found, slug, max(since, f.ms))
@@ -50,8 +50,17 @@ func (in *inbox) appendSpaceRefs(refs []noticeRef, follows []place, since int64)
 	return refs, nil
 }
 
+func (in *inbox) accessTo(space string) domain.SpaceAccess {
+	if in.reader == nil {
+		return domain.SpaceAccess{Slug: space, Pages: domain.PagesListed}
+	}
+	access, _ := in.reader(space)
+	return access
+}
+
 // appendSpace adds the news in the most recently active threads of a space, or of a [domain.CategoryKey].
-func (in *inbox) appendSpace(refs []noticeRef, slug string, since int64) ([]noticeRef, error) {
+func (in *inbox) appendSpace(refs []noticeRef, slug string, access domain.SpaceAccess,
+	since int64) ([]noticeRef, error) {
 	it, err := in.p.db.NewIter(&pebble.IterOptions{
 		LowerBound: keyInSpace(slug, postsKey(kindActive, place{ms: since})),
 		UpperBound: prefixEnd(keyInSpace(slug, []byte{kindActive})),
@@ -72,7 +81,7 @@ func (in *inbox) appendSpace(refs []noticeRef, slug string, since int64) ([]noti
 		if err != nil {
 			return nil, err
 		}
-		if post == nil || !post.Visible() {
+		if post == nil || !post.Visible() || in.p.leavesOut(access, root) {
 			continue
 		}
 		category, inCategory := domain.ParseCategoryKey(slug)

@@ -3,6 +3,7 @@ package query
 import (
 	"context"
 	"errors"
+	"slices"
 	"sync"
 
 	"ticketing/domain"
@@ -14,7 +15,11 @@ import (
 // IsPage implements domain.PageLinkQuery.
 func (p *Projection) IsPage(id domain.ID, server domain.Purpose) bool {
 	post, err := p.post(id)
-	if err != nil || post == nil || post.Deleted || !post.StandsForPage() {
+	return err == nil && post != nil && p.isPage(post, server)
+}
+
+func (p *Projection) isPage(post *domain.Post, server domain.Purpose) bool {
+	if post.Deleted || !post.StandsForPage() {
 		return false
 	}
 	if post.Embedded || server == domain.PurposeComments {
@@ -22,9 +27,10 @@ func (p *Projection) IsPage(id domain.ID, server domain.Purpose) bool {
 	}
 
 	// An imported topic that ends with a link looks like a page, but no page shows it.
-	own, _ := p.hasPrefix(idKey(kindThreadPage, id))
-	merged, _ := p.hasPrefix(idKey(kindThreadPage, p.MergedInto(id)))
-	return own || merged
+	return slices.ContainsFunc(p.ThreadOf(post.ID).Posts(), func(member domain.ID) bool {
+		linked, _ := p.hasPrefix(idKey(kindThreadPage, member))
+		return linked
+	})
 }
 
 // EachPage implements domain.PageLinkQuery.

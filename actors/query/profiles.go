@@ -36,18 +36,27 @@ func (p *Projection) UsersByHandlePrefix(ctx context.Context, prefix string, lim
 }
 
 // Activity implements domain.ProfileQuery.
-func (p *Projection) Activity(_ context.Context, author domain.ID, canRead func(space string) bool,
+func (p *Projection) Activity(ctx context.Context, author domain.ID, canRead func(space string) bool,
+	limit int) (domain.Activity, error) {
+	withPages := func(space string) (domain.SpaceAccess, bool) {
+		return domain.SpaceAccess{Slug: space, Pages: domain.PagesListed}, canRead(space)
+	}
+	return p.ListedActivity(ctx, author, withPages, limit)
+}
+
+// ListedActivity implements domain.ProfileQuery.
+func (p *Projection) ListedActivity(_ context.Context, author domain.ID, reader domain.SpaceReader,
 	limit int) (a domain.Activity, _ error) {
 	for kind, count := range map[domain.ItemKind]*int{domain.KindPost: &a.Posts, domain.KindComment: &a.Comments} {
 		looked := 0
 		prefix := ownRange(author, kind, 0)
 		err := p.scanAuthorItems(prefix, listPosts, domain.Page{}, func(at place, post []byte) (bool, error) {
 			item, space, err := p.publishedItem(at, readID(post))
-			switch {
+			switch in, reads := reader(space); {
 			case err != nil:
-			case !canRead(space):
+			case !reads:
 				a.Elsewhere = true
-			case item.Post == nil:
+			case item.Post == nil || p.leavesOut(in, item.Post.ID):
 			case *count == limit:
 				a.Truncated = true
 				return false, nil
@@ -137,4 +146,11 @@ func (r *Relay) Activity(ctx context.Context, author domain.ID, canRead func(spa
 	limit int) (domain.Activity, error) {
 	defer r.mu.RUnlock()
 	return r.acquire().Activity(ctx, author, canRead, limit)
+}
+
+// ListedActivity implements domain.ProfileQuery.
+func (r *Relay) ListedActivity(ctx context.Context, author domain.ID, reader domain.SpaceReader,
+	limit int) (domain.Activity, error) {
+	defer r.mu.RUnlock()
+	return r.acquire().ListedActivity(ctx, author, reader, limit)
 }

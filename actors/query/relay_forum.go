@@ -34,6 +34,12 @@ func (r *Relay) CountTopics(space string) (topics, comments uint64) {
 	return r.acquire().CountTopics(space)
 }
 
+// HasListedTopics implements domain.ForumQuery.
+func (r *Relay) HasListedTopics(in domain.SpaceAccess) bool {
+	defer r.mu.RUnlock()
+	return r.acquire().HasListedTopics(in)
+}
+
 // HasTopics implements domain.ForumQuery.
 func (r *Relay) HasTopics(space string) bool {
 	defer r.mu.RUnlock()

@@ -21,10 +21,12 @@ type searchPlan struct {
 	authors []domain.ID    // users whose names contain all words of the query
 	lookups [][]words.Term // a candidate must have all terms of at least one list
 
-	spaces map[string]bool
+	spaces map[string]domain.SpaceAccess
 	weight int       // the cost of matching a text, relative to that of a short query
 	depth  int       // the factor for the limits on the work of a page
 	stopAt time.Time // when the page ends early; zero is never
+
+	unlisted place // of the last candidate that was left out as part of a page
 }
 
 const (
@@ -45,8 +47,8 @@ func (p *Projection) Search(ctx context.Context, text string, pg domain.Page) (d
 // Find implements domain.QueryService.
 func (p *Projection) Find(ctx context.Context, v domain.Viewer, f domain.SearchFilter,
 	pg domain.Page) (domain.SearchPage, error) {
-	scope := domain.Scope{Viewer: v.ID, Spaces: []domain.SpaceAccess{{Slug: f.Space, Moderates: v.Moderates}}}
-	return p.FindAcross(ctx, scope, f, pg)
+	space := domain.SpaceAccess{Slug: f.Space, Moderates: v.Moderates, Pages: pg.Pages}
+	return p.FindAcross(ctx, domain.Scope{Viewer: v.ID, Spaces: []domain.SpaceAccess{space}}, f, pg)
 }
 
 // FindAcross implements domain.ForumQuery.
@@ -60,11 +62,13 @@ func (p *Projection) find(ctx context.Context, s domain.Scope, f domain.SearchFi
 	pg domain.Page) (domain.SearchPage, error) {
 	page := domain.SearchPage{Hits: []domain.SearchHit{}}
 	h, err := p.planSearch(s, f)
-	if err == nil && p.wholeWords && h.spaces[domain.FirstSpace] {
-		err = h.addWholeWordLookup()
-	}
 	if err != nil {
 		return page, err
+	}
+	if _, searched := h.spaces[domain.FirstSpace]; searched && p.wholeWords {
+		if err := h.addWholeWordLookup(); err != nil {
+			return page, err
+		}
 	}
 	if deadline, ok := ctx.Deadline(); ok { // a page that ends early is better than a timeout
 		h.stopAt = time.Now().Add(time.Until(deadline) / 2)
@@ -92,7 +96,7 @@ func (p *Projection) find(ctx context.Context, s domain.Scope, f domain.SearchFi
 				return page, nil
 			}
 			if budget <= 0 {
-				page.Next = formatAfter(listSearch, g.at)
+				page.Next = formatAfter(listSearch, g.at.concealing(g.unlisted))
 				return page, nil
 			}
 
@@ -104,6 +108,7 @@ func (p *Projection) find(ctx context.Context, s domain.Scope, f domain.SearchFi
 				budget -= textSize(hit)
 				ok = h.matches(contentOf(hit))
 			}
+			g.leaveOut(d.at, d.at == h.unlisted)
 			taken, end := g.take(d.at, ok)
 			if end {
 				page.Next = g.next(listSearch)
@@ -131,10 +136,14 @@ func (h *searchPlan) isLate() bool { return !h.stopAt.IsZero() && time.Now().Aft
 
 // planSearch validates and authorizes a search, and translates it into index terms.
 func (p *Projection) planSearch(s domain.Scope, f domain.SearchFilter) (h *searchPlan, err error) {
-	spaces := make(map[string]bool, len(s.Spaces))
+	spaces := make(map[string]domain.SpaceAccess, len(s.Spaces))
 	for _, space := range s.Spaces {
-		if f.Status <= domain.Approved || viewerIn(s, space).Sees(f.Author) {
-			spaces[space.Slug] = true
+		seesAll := viewerIn(s, space).Sees(f.Author)
+		if seesAll { // authors find their own comments
+			space.Pages = domain.PagesListed
+		}
+		if seesAll || (f.Status <= domain.Approved && !p.hasOnlyPages(space)) {
+			spaces[space.Slug] = space
 		}
 	}
 
@@ -277,8 +286,16 @@ func (p *Projection) hit(h *searchPlan, d document) (hit domain.SearchHit, ok bo
 		post = p.MergedInto(d.post)
 	}
 	have, err := p.post(post)
-	if err != nil || have == nil || have.Deleted || !h.spaces[have.Space] {
+	if err != nil || have == nil || have.Deleted {
 		return hit, false, err
+	}
+	in, searched := h.spaces[have.Space]
+	if !searched {
+		return hit, false, nil
+	}
+	if p.leavesOut(in, post) {
+		h.unlisted = d.at
+		return hit, false, nil
 	}
 	if h.Category != "" && have.Category != h.Category {
 		return hit, false, nil

@@ -145,7 +145,7 @@ func (p *Projection) rankWindow(h *searchPlan, t tier, before place) (w rankedWi
 		if err != nil {
 			return w, err
 		}
-		w.end = d.at
+		w.end = d.at.concealing(h.unlisted)
 		if !ok {
 			continue
 		}

@@ -34,9 +34,9 @@ type postStatus struct {
 }
 
 func (p *Projection) sitemap(ctx context.Context, q domain.SitemapRequest) ([]domain.SitemapEntry, error) {
-	public := make(map[string]bool, len(q.Spaces))
-	for _, space := range q.Spaces {
-		public[space] = true
+	public := make(map[string]domain.SpaceAccess, len(q.Spaces))
+	for _, slug := range q.Spaces {
+		public[slug] = domain.SpaceAccess{Slug: slug, Pages: q.Pages[slug]}
 	}
 
 	posts, err := p.db.NewIter(slotRange(kindPost, q))
@@ -62,8 +62,18 @@ func (p *Projection) sitemap(ctx context.Context, q domain.SitemapRequest) ([]do
 		}
 		id := domain.ID(posts.Key()[1:])
 		// Search engines find an embedded thread on its page, and a merged one in its target.
-		if !post.Visible() || !public[post.Space] || post.Embedded || p.MergedInto(id) != id {
+		in, listed := public[post.Space]
+		if !post.Visible() || !listed || post.Embedded || p.MergedInto(id) != id {
 			continue
+		}
+		if id.Timeless() && !in.ListsPages() { // only an import needs its text to tell
+			var imported domain.Post
+			if err := wire.Unmarshal(posts.Value(), &imported); err != nil {
+				return nil, err
+			}
+			if p.isPage(&imported, in.Pages.Purpose()) {
+				continue
+			}
 		}
 		head := domain.Post{ID: id, Former: post.Former, Placeholder: post.Placeholder}
 		if hidden, err := p.hidesPlaceholder(domain.Viewer{}, &head); err != nil {

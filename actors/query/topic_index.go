@@ -21,6 +21,9 @@ type spaceTopics struct {
 
 	version                  uint64 // counts changes to the two lists
 	newestStart, activeStart atomic.Pointer[listStart]
+
+	postChanges uint64 // counts changes to the posts themselves
+	pagesOnly   atomic.Pointer[pagesOnly]
 }
 
 // listStartPosts is the length of a listStart: enough for a first page of the usual size.
@@ -98,6 +101,7 @@ func isPinned(post *domain.Post) bool { return !post.Deleted && !post.PinnedAt.I
 // remove drops a post's pin, and invalidates the cached starts of the lists.
 func (t *spaceTopics) remove(post domain.ID) {
 	t.version++
+	t.postChanges++
 	t.pins = slices.DeleteFunc(t.pins, func(e feedEntry) bool { return e.at.id == post })
 }
 

@@ -72,7 +72,7 @@ func (p *Projection) findTopics(s domain.Scope, pg domain.Page) (page foundTopic
 		places = places[:limit]
 		page.next = formatAfter(list, places[limit-1])
 	} else if m.horizon.ms != never {
-		page.next = formatAfter(list, m.horizon)
+		page.next = formatAfter(list, m.horizon.concealing(m.unlisted))
 	}
 
 	page.places = places
@@ -95,7 +95,8 @@ type topicMerge struct {
 	viewers map[domain.ID]domain.Viewer // for each post found: who the viewer is in its space
 	pinned  map[domain.ID]bool          // posts that lead the list, and are left out of its remainder
 	// horizon is where the scan of a space gave up after too many hidden posts. The page must end there.
-	horizon place
+	horizon  place
+	unlisted place // the horizon, if that is a page which the list leaves out
 }
 
 func (m *topicMerge) run() (err error) {
@@ -112,7 +113,7 @@ func (m *topicMerge) run() (err error) {
 		}
 		m.pinned[pin.at.id] = true
 		if (m.before == nil || m.before.newer(pin.at)) && m.found.takes(pin.at) {
-			m.add(pin.at, pin.viewer)
+			m.add(pin.at, viewerIn(m.scope, pin.space))
 		}
 	}
 
@@ -125,8 +126,8 @@ func (m *topicMerge) run() (err error) {
 }
 
 type visiblePin struct {
-	at     place
-	viewer domain.Viewer
+	at    place
+	space domain.SpaceAccess
 }
 
 // candidates returns the spaces that have posts, and the pins that lead the list, latest first.
@@ -151,13 +152,14 @@ func (m *topicMerge) candidates() (spaces spaceHeap, pins []visiblePin) {
 				pin.at.id = thread.Root
 				pin.visible = !thread.Removed
 			}
-			if v := viewerIn(m.scope, space); pin.visibleTo(v) {
-				pins = append(pins, visiblePin{pin.at, v})
+			if pin.visibleTo(viewerIn(m.scope, space)) {
+				pins = append(pins, visiblePin{pin.at, space})
 			}
 		}
 	}
 	m.p.mu.RUnlock()
 
+	pins = slices.DeleteFunc(pins, func(pin visiblePin) bool { return m.p.leavesOut(pin.space, pin.at.id) })
 	slices.SortFunc(pins, func(a, b visiblePin) int { return b.at.compare(a.at) })
 	if len(m.scope.Spaces) > 1 && m.category == "" {
 		pins = pins[:min(len(pins), domain.MaxPinnedAcrossSpaces)]
@@ -179,6 +181,10 @@ func (m *topicMerge) add(at place, v domain.Viewer) {
 }
 
 func (m *topicMerge) scan(space domain.SpaceAccess) error {
+	if m.p.hasOnlyPages(space) {
+		return nil
+	}
+
 	v := viewerIn(m.scope, space)
 	skipped := 0
 	visit := func(e *feedEntry) bool {
@@ -186,10 +192,13 @@ func (m *topicMerge) scan(space domain.SpaceAccess) error {
 		case !m.found.takes(e.at) || m.horizon.newer(e.at):
 			return false
 		case m.pinned[e.at.id]:
-		case e.visibleTo(v):
+		case e.visibleTo(v) && !m.p.leavesOut(space, e.at.id):
 			m.add(e.at, v)
 		case skipped == m.p.limits.scan:
 			m.horizon = e.at
+			if m.p.leavesOut(space, e.at.id) {
+				m.unlisted = e.at
+			}
 			return false
 		default:
 			skipped++

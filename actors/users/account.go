@@ -79,6 +79,7 @@ func createAccount(tx *shard.Tx, c *signUpCommand) (domain.User, error) {
 	}
 	u.Handle = c.Claimed
 	u.Guest = c.Guest
+	u.Discreet = c.Discreet
 	applyApplication(&u, c.Application)
 	tx.Put(emailKey(c.ID.Slot(), c.Email), c.ID)
 	if c.PasswordHash != "" || c.Identity != nil { // not an imported author or an API key
@@ -138,12 +139,13 @@ func (s *service) setRoles(tx *shard.Tx, c *domain.SetRoles) (domain.User, error
 	if err != nil {
 		return domain.User{}, err
 	}
-	if a.User.Roles == c.Roles|domain.RoleUser && a.MappedRoles == 0 {
+	if a.User.Roles == c.Roles|domain.RoleUser && a.MappedRoles == 0 && a.User.LapsedRoles == 0 {
 		return a.User, nil
 	}
 
 	a.User.Roles = c.Roles | domain.RoleUser
 	a.MappedRoles = 0 // all of them now count as granted by hand
+	a.User.LapsedRoles = 0
 	save(tx, &a)
 	logAccountAction(tx, c.User, c.By, domain.AccountEntry{
 		Act:  domain.ActRoles,

@@ -179,7 +179,7 @@ func (s *service) restoreEmail(tx *shard.Tx, c *domain.RestoreEmail) (domain.Ema
 	a.User.Verified = true
 	a.Hash = c.PasswordHash
 	a.Formers = a.Formers[:i]
-	a.dropIdentities(tx)
+	a.dropIdentities(tx, c.KeepIdentity)
 	deleteProofs(tx, c.User)
 	distrustPasskeys(tx, c.User)
 	save(tx, &a)

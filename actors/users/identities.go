@@ -22,6 +22,7 @@ func listIdentities(v *shard.View, q *byID) (domain.LinkedIdentities, error) {
 // addIdentity adds an identity without roles. Only updateIdentity grants them, so that each grant is logged.
 func (a *account) addIdentity(tx *shard.Tx, identity domain.LinkedIdentity) {
 	identity.Roles = 0
+	identity.Grant = domain.ProviderGrant{}
 	identity.LinkedAt = tx.At()
 	a.Identities = append(a.Identities, identity)
 	a.User.Methods |= domain.AuthOIDC
@@ -53,17 +54,21 @@ func updateIdentity(tx *shard.Tx, c *domain.UpdateIdentity) (domain.User, error)
 	}
 
 	next := c.Identity
-	roles := a.User.Roles
+	before := a.User
 	next.LinkedAt = a.Identities[i].LinkedAt
+	next.Released = a.Identities[i].Released
+	next.Grant = nextGrant(a.Identities[i].Grant, next.Grant)
 	next.RolesUntil = tx.At().Add(domain.MappedRoleLife)
 	if c.KeepRoles {
 		next.Roles = a.Identities[i].Roles
 		next.RolesUntil = a.Identities[i].RolesUntil
+	} else {
+		a.User.LapsedRoles = 0
 	}
 	a.Identities[i] = next
 	a.mapRoles(tx, next.Provider)
 	tx.Put(accountKey(c.User), a)
-	if a.User.Roles != roles {
+	if a.User.Roles != before.Roles || a.User.LapsedRoles != before.LapsedRoles {
 		tx.Emit(&domain.UserChanged{User: a.User})
 	}
 	return a.User, nil
@@ -104,19 +109,21 @@ func unlinkIdentity(tx *shard.Tx, c *domain.UnlinkIdentity) (domain.User, error)
 func (a *account) expireMappedRoles(tx *shard.Tx) {
 	for i, identity := range a.Identities {
 		if identity.Roles != 0 && !tx.At().Before(identity.RolesUntil) {
+			before := a.User.Roles
 			a.Identities[i].Roles = 0
 			a.mapRoles(tx, identity.Provider)
+			a.User.LapsedRoles |= before &^ a.User.Roles
 			save(tx, a)
 		}
 	}
 }
 
-// dropIdentities unlinks all identities when the owner of the mailbox takes over an account that someone else may have
-// controlled. The caller saves the account.
-func (a *account) dropIdentities(tx *shard.Tx) {
+// dropIdentities unlinks all identities but keep, when the owner of the mailbox takes over an account that someone else
+// may have controlled. The caller saves the account.
+func (a *account) dropIdentities(tx *shard.Tx, keep string) {
 	if len(a.Identities) > 0 {
 		provider := a.Identities[0].Provider
-		a.Identities = nil
+		a.Identities = slices.DeleteFunc(a.Identities, func(i domain.LinkedIdentity) bool { return i.ID() != keep })
 		a.mapRoles(tx, provider)
 	}
 }

@@ -83,13 +83,16 @@ const (
 	opRemovePasskey  = 324
 	opRemovePassword = 325
 
-	opIdentities      = 340
-	opLinkIdentity    = 341
-	opUpdateIdentity  = 342
-	opUnlinkIdentity  = 343
-	opIdentityClaim   = 344
-	opClaimIdentity   = 345
-	opReleaseIdentity = 346
+	opIdentities       = 340
+	opLinkIdentity     = 341
+	opUpdateIdentity   = 342
+	opUnlinkIdentity   = 343
+	opIdentityClaim    = 344
+	opClaimIdentity    = 345
+	opReleaseIdentity  = 346
+	opChangeGrant      = 347
+	opProviderLogout   = 348
+	opProviderSessions = 349
 
 	opStartDeviceGrant  = 360
 	opDecideDeviceGrant = 361

@@ -22,6 +22,7 @@ var (
 		"This link has expired or has already been used. Request a new one.")
 	errProviderOnly = domain.Errorf(domain.Conflict,
 		"This staff account uses single sign-on. To set a password, ask an operator for a password reset link.")
+	errProviderDecides = domain.CodeProviderRequired.Errorf("This account uses single sign-on, and has no password reset.")
 )
 
 // setPassword changes a password, ends all sessions and starts a new one.
@@ -41,6 +42,7 @@ func (s *service) setPassword(tx *shard.Tx, c *domain.SetPassword) (domain.UserS
 	}
 
 	resetThrottles(tx, c.User)
+	c.Session.ProviderSession = providerSession(&tx.View, &c.Session) // while its parent exists
 	a.Hash = c.New
 	tx.Put(accountKey(c.User), a)
 	s.revokeAccess(tx, c.User)
@@ -124,12 +126,20 @@ func (s *service) resetPassword(tx *shard.Tx, c *domain.ResetPassword) (domain.U
 	if mailed && a.User.Roles.Moderates() && a.reliesOnProvider() {
 		return domain.User{}, errProviderOnly
 	}
+	if mailed && c.ProviderDecides {
+		return domain.User{}, errProviderDecides
+	}
+	if !mailed {
+		for i := range a.Identities {
+			a.Identities[i].Released = true
+		}
+	}
 
 	changed := enableEmailsOnClaim(tx, &a)
 	a.Hash = c.PasswordHash
 	if mailed && !a.User.Verified {
 		a.User.Verified = true
-		a.dropIdentities(tx)
+		a.dropIdentities(tx, "")
 		tx.Delete(proofKey(c.User, domain.ProveVerify))
 		changed = true
 	}

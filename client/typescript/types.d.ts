@@ -1051,6 +1051,12 @@ export interface components {
             oldSecretUntil?: components["schemas"]["Time"];
             /** @description The signing secret that the receiver uses to verify signatures. Returned only when it is created or rotated. */
             secret?: string;
+            /** @description The person who last saw the secret or adopted the credential. Omitted if unknown. */
+            holder?: components["schemas"]["Id"];
+            /** @description Whether the credential is paused, because its holder is banned, disabled, deleted or no longer an operator. */
+            paused?: boolean;
+            /** @description When the credential will be paused, if its holder had left before the upgrade to cluster format 12. */
+            pausesAt?: components["schemas"]["Time"];
             /** @description The number of events waiting to be sent. */
             waiting: number;
             /** @description The number of events delivered. */

@@ -16,7 +16,7 @@ import (
 
 func (a *app) apiKey() *cobra.Command {
 	return formerly("key", group("api-key", "Manage the API keys of bots and integrations",
-		inSpace(a.keyCreate()), inSpace(a.keyList()), a.keyRotate(), a.keyDelete()))
+		inSpace(a.keyCreate()), inSpace(a.keyList()), a.keyRotate(), a.keyAdopt(), a.keyDelete()))
 }
 
 func (a *app) keyCreate() *cobra.Command {
@@ -66,10 +66,21 @@ func (a *app) keyList() *cobra.Command {
 			for i, k := range keys {
 				rows[i] = []string{k.ID.String(), k.Name, k.Start + "…", strings.Join(k.Scopes, ","),
 					timeOrNever(k.UsedAt),
-					timeOrNever(k.ExpiresAt), cmp.Or(k.Space, "-")}
+					timeOrNever(k.ExpiresAt), cmp.Or(k.Space, "-"), keyState(&k)}
 			}
-			return a.table([]string{"ID", "NAME", "KEY", "SCOPES", "LAST USED", "EXPIRES", "SPACE"}, rows)
+			return a.table([]string{"ID", "NAME", "KEY", "SCOPES", "LAST USED", "EXPIRES", "SPACE", "PAUSED"}, rows)
 		})
+}
+
+// keyState says whether a key is paused, or when it will be.
+func keyState(k *client.Key) string {
+	switch {
+	case k.Paused:
+		return "yes"
+	case !k.PausesAt.IsZero():
+		return "from " + short(k.PausesAt)
+	}
+	return "no"
 }
 
 // timeOrNever formats a time, or returns "never" for the zero time.
@@ -96,6 +107,25 @@ func (a *app) keyRotate() *cobra.Command {
 		})
 	c.Flags().DurationVar(&overlap, "overlap", 24*time.Hour, "how long the old key remains valid")
 	return c
+}
+
+func (a *app) keyAdopt() *cobra.Command {
+	return a.pluginCommand("adopt ID", "Become the holder of an API key, which resumes a paused one", between(1, 1),
+		func(ctx context.Context, api *client.Client, args []string, asJSON bool) error {
+			id, err := keyID(args[0])
+			if err != nil {
+				return err
+			}
+			if err := api.AdoptCredential(ctx, id); err != nil {
+				return err
+			}
+
+			if asJSON {
+				return a.json(map[string]any{"adopted": id})
+			}
+			_, err = fmt.Fprintf(a.out, "adopted %s\n", id)
+			return err
+		})
 }
 
 func (a *app) keyDelete() *cobra.Command {

@@ -31,7 +31,7 @@ func poll[T any](t *testing.T, read func() (T, error), done func(T) bool) T {
 func published(t *testing.T, l *local, title string, n int) (all []client.Comment) {
 	t.Helper()
 	visitor := testserver.Must(client.New(l.url, client.Options{}))
-	feed := testserver.Must(visitor.Feed(t.Context(), client.Page{Limit: 100})).Items
+	feed := testserver.Must(l.api.Feed(t.Context(), client.Page{Limit: 100})).Items // a visitor's has no pages
 	i := slices.IndexFunc(feed, func(p client.Post) bool { return p.Title == title })
 	for page, more := (client.Page{Limit: 100}), i >= 0; more; more = page.Cursor != "" {
 		list := testserver.Must(visitor.Comments(t.Context(), feed[i].ID, page))

@@ -132,9 +132,9 @@ func (g *Handlers) addressTaken(ctx context.Context, email string) error {
 // mode, where the email about a taken address has the link. If the sign-up is refused, every address is charged for a
 // link, so that the rate limit does not reveal which ones have an account.
 func (g *Handlers) startClaim(c *edge.Call, address string, invitation domain.ID,
-	refused bool) (started bool, err error) {
+	refused, strict bool) (started bool, err error) {
 	email, invalid := NormalizeEmail(address)
-	if invalid != nil || g.Config.SignUpStrict {
+	if invalid != nil || strict {
 		return false, nil
 	}
 
@@ -213,7 +213,7 @@ func (g *Handlers) isClaimLink(c *edge.Call, token string) bool {
 
 // signUpEmailedText returns the response to a sign-up that continues in the mailbox.
 func (g *Handlers) signUpEmailedText() string {
-	if g.Config.SignUpStrict {
+	if g.HidesAddresses() {
 		return checkMailText
 	}
 	return claimText

@@ -54,7 +54,7 @@ func (g *Handlers) requestEmailChange(c *edge.Call, in credentials, field string
 	if err := limitRequestedEmail(c, email); err != nil {
 		return err
 	}
-	if g.Config.SignUpStrict {
+	if g.HidesAddresses() {
 		c.OmitPosition()
 	}
 	other, err := g.Services.Users.Credentials(c.Context(), email)
@@ -62,7 +62,7 @@ func (g *Handlers) requestEmailChange(c *edge.Call, in credentials, field string
 	case domain.KindOf(err) == domain.NotFound:
 	case err != nil:
 		return domain.Wrap(op, err)
-	case !g.Config.SignUpStrict:
+	case !g.HidesAddresses():
 		return g.addressTaken(c.Context(), email)
 	default: // only the account's owner learns that the address is taken
 		return g.sendSignUpEmail(c, other.User.Email, domain.User{}, 0, domain.Invitation{})
@@ -150,11 +150,19 @@ func (g *Handlers) restoreEmail(c *edge.Call, token, password string) (domain.Us
 	if err != nil {
 		return domain.User{}, err
 	}
-	r, err := g.Services.Users.RestoreEmail(c.Context(), domain.RestoreEmail{
-		Meta:         c.FreshMeta(),
-		User:         user,
-		Token:        proof,
-		PasswordHash: hash,
+	admitting, err := g.admittingIdentity(c.Context(), user)
+	if err != nil {
+		return domain.User{}, err
+	}
+
+	cmd := domain.RestoreEmail{Meta: c.FreshMeta(), User: user, Token: proof, PasswordHash: hash}
+	if admitting != nil {
+		cmd.KeepIdentity = admitting.ID()
+	}
+	var r domain.EmailChanged
+	err = g.dropMappedMemberships(c, user, func() (err error) {
+		r, err = g.Services.Users.RestoreEmail(c.Context(), cmd)
+		return err
 	})
 	if err != nil {
 		return r.User, domain.Wrap("gateway.restoreEmail", err)

@@ -21,7 +21,8 @@ const (
 	resetMail     = "password reset"
 	verifyMail    = "confirmation"
 	takenMail     = "sign-up notice"
-	claimMail     = "claim" // never queued; see claimMethodFor
+	claimMail     = "claim"          // never queued; see claimMethodFor
+	providerMail  = "single sign-on" // never queued; see usesProvider
 	moveMail      = "new address"
 	movedMail     = "changed address"
 	passwordMail  = "password notice"
@@ -64,6 +65,9 @@ var mailTexts = map[string]mailText{
 		"Your earlier comments on SITE belong to an account with this email address.\n\n" +
 			"To claim it and choose a password, open this link within LIFE:\n\n",
 		"\n\nIf you did not request this, you can ignore this email.\n", true, domain.ProveReset},
+	providerMail: {"Sign in", "/login",
+		"Your account on SITE uses single sign-on, and has no password reset. Sign in here:\n\n",
+		"\n\nIf you did not request this, you can ignore this email.\n", false, 0},
 	moveMail: {"Confirm your new email address", movePath,
 		"We received a request to use this email address for an account.\n\n" +
 			"To confirm the change, open this link within LIFE:\n\n",
@@ -134,6 +138,12 @@ func (g *Handlers) send(ctx context.Context, m *domain.Mail, begin func() error)
 
 	if method == claimByEmail {
 		text = mailTexts[claimMail]
+	}
+	switch uses, err := g.usesProvider(ctx, m); {
+	case err != nil:
+		return err
+	case uses:
+		text = mailTexts[providerMail]
 	}
 	if m.Kind == suspendedMail && g.Private() {
 		text.before = strings.Replace(text.before, "\n\n", "\n\n"+web.ReadingBan+"\n\n", 1)

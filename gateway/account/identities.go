@@ -153,6 +153,13 @@ func (g *Handlers) unlink(c *edge.Call, id string) error {
 	if err := g.RequireRecentProof(c); err != nil {
 		return err
 	}
+	switch admitting, err := g.admittingIdentity(c.Context(), c.Caller.User); {
+	case err != nil:
+		return err
+	case admitting != nil && admitting.ID() == id:
+		return domain.Errorf(domain.Conflict, "Your access to this site depends on that account, so you cannot unlink it.")
+	}
+
 	cmd := domain.UnlinkIdentity{
 		Meta:         c.FreshMeta(),
 		User:         c.Caller.User,

@@ -6,6 +6,7 @@ import (
 	"log/slog"
 	"maps"
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 
@@ -71,12 +72,18 @@ func (g *Handlers) UpdateIdentity(c *edge.Call, before domain.User, identity dom
 		granted = nil
 	}
 	identity.Roles = granted[""]
+	if err := g.keepLastOperator(c, &before, &identity); err != nil {
+		return before, err
+	}
+
 	u, err := g.Services.Identities.UpdateIdentity(c.Context(),
 		domain.UpdateIdentity{Meta: c.FreshMeta(), User: before.ID, Identity: identity, KeepRoles: granted == nil})
 	if err != nil {
 		return u, domain.Wrap("gateway.UpdateIdentity", err)
 	}
-	g.RoleChanged(u.ID)
+	if u.Roles != before.Roles || u.LapsedRoles != before.LapsedRoles {
+		g.RoleChanged(u.ID)
+	}
 	if u.Roles != before.Roles {
 		g.notifyRoleChange(c, u.ID, domain.FirstSpace, before.Roles, u.Roles)
 		g.Audit(c, slog.LevelWarn, "roles changed", u.ID, slog.String("provider", identity.Provider),
@@ -88,6 +95,24 @@ func (g *Handlers) UpdateIdentity(c *edge.Call, before domain.User, identity dom
 	spaces := maps.Clone(granted)
 	delete(spaces, "")
 	return u, g.mapMemberships(c, u.ID, identity.Provider, spaces)
+}
+
+// keepLastOperator lets an identity keep the operator role that its groups no longer grant, if nobody else has it.
+func (g *Handlers) keepLastOperator(c *edge.Call, u *domain.User, identity *domain.LinkedIdentity) error {
+	if identity.Roles.Has(domain.RoleOperator) || !u.Roles.Has(domain.RoleOperator) {
+		return nil
+	}
+
+	staff, err := g.ActiveStaff(c.Context(), domain.FirstSpace)
+	if err != nil || slices.ContainsFunc(staff, func(p domain.Principal) bool {
+		return p.ID != u.ID && p.Roles.Has(domain.RoleOperator)
+	}) {
+		return err
+	}
+
+	linked, err := g.Services.Identities.Identities(c.Context(), u.ID)
+	identity.Roles |= linked.MappedRoles & domain.RoleOperator
+	return domain.Wrap("gateway.keepLastOperator", err)
 }
 
 func (g *Handlers) mapMemberships(c *edge.Call, user domain.ID, provider string, roles map[string]domain.Roles) error {

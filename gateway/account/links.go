@@ -113,9 +113,23 @@ func (g *Handlers) resetPassword(c *edge.Call, token, password string) (domain.U
 		return domain.User{}, err
 	}
 
+	admitting, err := g.admittingIdentity(c.Context(), user)
+	if err != nil {
+		return domain.User{}, err
+	}
+
 	claims := g.isClaimLink(c, token)
-	u, err := g.Services.Users.ResetPassword(c.Context(),
-		domain.ResetPassword{Meta: c.FreshMeta(), User: user, Token: proof, PasswordHash: hash})
+	var u domain.User
+	err = g.dropMappedMemberships(c, user, func() (err error) {
+		u, err = g.Services.Users.ResetPassword(c.Context(), domain.ResetPassword{
+			Meta:            c.FreshMeta(),
+			User:            user,
+			Token:           proof,
+			PasswordHash:    hash,
+			ProviderDecides: admitting != nil,
+		})
+		return err
+	})
 	if err != nil {
 		g.Audit(c, slog.LevelWarn, "password reset refused", user)
 		return u, domain.Wrap(op, err)

@@ -120,7 +120,7 @@ func (g *Handlers) stepUp(c *edge.Call, methods domain.AuthMethods, proof ownerP
 	start.Reauthenticated = true
 	if c.Use != edge.ForAPI {
 		us, err = g.StartSessionWith(c, start)
-	} else if us, err = g.Services.Users.StartSession(c.Context(), start); err == nil {
+	} else if us, err = g.CreateSession(c, start); err == nil {
 		_ = g.TerminateSession(c, c.Caller) // the client needs its new tokens even if the old session has to expire by itself
 	}
 	g.reportCode(c, known.User, code, err)

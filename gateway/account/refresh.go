@@ -145,7 +145,7 @@ func (g *Handlers) startClientSession(c *edge.Call, known domain.Credentials,
 	if adjust != nil {
 		adjust(&start)
 	}
-	us, err := g.Services.Users.StartSession(c.Context(), start)
+	us, err := g.CreateSession(c, start)
 	if err != nil {
 		return api.Token{}, domain.Wrap("gateway.startClientSession", err)
 	}
@@ -184,6 +184,9 @@ func (g *Handlers) rotateRefreshToken(c *edge.Call, text string) (api.Token, err
 		g.Audit(c, slog.LevelWarn, "refresh token unknown", domain.ID{})
 		return api.Token{}, errRefresh
 	}
+	if g.HasProviders() && g.Providers.CheckSession(t.user) != nil {
+		return api.Token{}, errRefresh
+	}
 	meta, err := g.secretMeta(c, t.session.String())
 	if err != nil {
 		return api.Token{}, err
@@ -205,7 +208,7 @@ func (g *Handlers) rotateRefreshToken(c *edge.Call, text string) (api.Token, err
 		return api.Token{}, errRefresh
 	case err != nil:
 		return api.Token{}, domain.Wrap(op, err)
-	case !us.Session.App.IsZero() && g.appRevoked(c, us.Session.App), c.PredatesSpace(t.session, us.Session.Scope):
+	case g.appEndsSession(c, &us.Session), c.PredatesSpace(t.session, us.Session.Scope):
 		return api.Token{}, cmp.Or(g.TerminateSession(c, &edge.Identity{User: t.user, Session: t.session}), errRefresh)
 	case !r.Reused && us.Session.Refreshes == t.number+1:
 		return g.tokenResponse(us, t.next())

@@ -33,6 +33,8 @@ type SignInAttempt struct {
 	Methods domain.AuthMethods
 	// AuthTime is set if an identity provider has vouched for an earlier sign-in, which is then no recent proof.
 	AuthTime time.Time
+	// ProviderSession is as in [domain.Session].
+	ProviderSession string
 	// Code is the TOTP or recovery code that the user has entered, if any.
 	Code string
 	// Next is the local address to continue at. Form, if not nil, may carry a preserved form, which is resumed instead.
@@ -76,6 +78,7 @@ func (g *Handlers) OpenSession(c *edge.Call, in SignInAttempt) (us domain.UserSe
 	start := g.Starting(c, in.Known)
 	start.Methods = in.Methods
 	start.AuthTime = in.AuthTime
+	start.ProviderSession = in.ProviderSession
 	if start.SecondFactor, err = g.signInCode(c, in.Known.User, in.Code); err != nil {
 		return us, err
 	}
@@ -104,6 +107,8 @@ type pendingSignIn struct {
 	// Password is the SHA-256 of the password hash that was checked, so that a password change voids the cookie.
 	Password []byte
 	Until    time.Time
+
+	ProviderSession string `json:",omitempty"`
 }
 
 func (g *Handlers) pendingBox() secretbox.Box {
@@ -112,6 +117,7 @@ func (g *Handlers) pendingBox() secretbox.Box {
 
 func (g *Handlers) keepPending(c *edge.Call, in SignInAttempt) {
 	p := pendingSignIn{User: in.Known.User.ID, Methods: in.Methods, Until: c.At.Add(pendingLife)}
+	p.ProviderSession = in.ProviderSession
 	if in.Known.PasswordHash != "" {
 		sum := sha256.Sum256([]byte(in.Known.PasswordHash))
 		p.Password = sum[:]
@@ -131,6 +137,7 @@ func (g *Handlers) PendingSignIn(c *edge.Call) (in SignInAttempt, err error) {
 		return in, errSignInExpired
 	}
 	in.Methods = p.Methods
+	in.ProviderSession = p.ProviderSession
 	if in.Known.User, err = g.Services.Users.User(c.Context(), p.User); err != nil || p.Password == nil {
 		return in, domain.Wrap("gateway.PendingSignIn", err)
 	}

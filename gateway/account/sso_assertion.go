@@ -11,6 +11,7 @@ import (
 	"errors"
 	"log/slog"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/golang-jwt/jwt/v5"
@@ -52,16 +53,20 @@ func CheckAppKey(der []byte) error {
 	return nil
 }
 
-// AppSecret returns the shared secret of an app without a public key. It is derived from the cluster secret and the
-// app's ID, and is never stored.
-func (g *Handlers) AppSecret(id domain.ID) string {
-	return base64.RawURLEncoding.EncodeToString(edge.Derive(g.Keys.Secret(), "ticketing app 1\x00"+id.String()))
+// AppSecret returns the shared secret of an app without a public key. It is derived from the cluster secret, the app's
+// ID and the time of its last rotation, and is never stored.
+func (g *Handlers) AppSecret(a *domain.App) string {
+	purpose := "ticketing app 1\x00" + a.ID.String()
+	if !a.RotatedAt.IsZero() {
+		purpose += "\x00" + strconv.FormatInt(a.RotatedAt.UnixMilli(), 10)
+	}
+	return base64.RawURLEncoding.EncodeToString(edge.Derive(g.Keys.Secret(), purpose))
 }
 
 // appKey returns the key that an app's assertions are verified with.
 func (g *Handlers) appKey(a *domain.App) (any, error) {
 	if len(a.PublicKey) == 0 {
-		return []byte(g.AppSecret(a.ID)), nil
+		return []byte(g.AppSecret(a)), nil
 	}
 	return x509.ParsePKIXPublicKey(a.PublicKey)
 }
@@ -106,6 +111,9 @@ func (g *Handlers) verifyAssertion(c *edge.Call, text string,
 	switch {
 	case err == nil:
 		err = cmp.Or(checkSubjectAndExpiry(c, &said), check(c, &said))
+		if err == nil {
+			err = g.checkUnpaused(c, &app)
+		}
 	case errors.Is(err, jwt.ErrTokenUnverifiable) && token != nil && token.Method == nil:
 		alg, _ := token.Header["alg"].(string)
 		err = badAssertion("The algorithm %.20q in the alg header is not supported.", alg)
@@ -324,9 +332,27 @@ func (g *Handlers) completeByApp(c *edge.Call, app *domain.App, said *assertionC
 	return changed
 }
 
-// appRevoked reports whether an app no longer exists, which ends its users' sessions. It returns false if the lookup
-// fails.
-func (g *Handlers) appRevoked(c *edge.Call, app domain.ID) bool {
-	_, err := g.Services.Apps.App(c.Context(), app)
-	return domain.KindOf(err) == domain.NotFound
+// checkUnpaused refuses an app whose holder has left.
+func (g *Handlers) checkUnpaused(c *edge.Call, app *domain.App) error {
+	pause, err := g.PauseOf(c.Context(), app.Space, app.Custody)
+	if pause.InEffect() {
+		return badAssertion(
+			"App %s is paused, because the person who held its secret has left. An operator can adopt or rotate it.",
+			app.ID)
+	}
+	return err
+}
+
+// appEndsSession reports whether a session's app was revoked, is paused, or has had a new secret since it started the
+// session. It returns false if a lookup fails.
+func (g *Handlers) appEndsSession(c *edge.Call, s *domain.Session) bool {
+	if s.App.IsZero() {
+		return false
+	}
+
+	app, err := g.Services.Apps.App(c.Context(), s.App)
+	if err != nil {
+		return domain.KindOf(err) == domain.NotFound
+	}
+	return s.StartedAt.Before(app.RotatedAt) || hasCode(g.checkUnpaused(c, &app), domain.CodeAssertionInvalid)
 }

@@ -105,6 +105,7 @@ const checkMailText = "Check your email. We sent a link to this address."
 
 // register creates an account, and starts a session unless the caller wants tokens. In strict mode, the result does not
 // reveal whether the address was free: the user is zero, and the mailbox's owner gets an email in both cases.
+// A private forum is strict to everyone without an invitation.
 // The user is also zero if the address has an unclaimed account, whose owner gets a link to choose the password.
 func (g *Handlers) register(c *edge.Call, in newAccount) (domain.Credentials, error) {
 	const op = "gateway.register"
@@ -114,7 +115,8 @@ func (g *Handlers) register(c *edge.Call, in newAccount) (domain.Credentials, er
 
 	// An imported author gets their link in every mode, but a refusal says nothing about the address or the name.
 	invitation, refusal := g.checkMode(c, in.Invitation)
-	claiming, err := g.startClaim(c, in.Email, invitation.ID, refusal != nil)
+	discreet := g.Config.SignUpStrict || (g.HidesAddresses() && invitation.Uses >= invitation.MaxUses)
+	claiming, err := g.startClaim(c, in.Email, invitation.ID, refusal != nil, discreet)
 	if refusal != nil {
 		return domain.Credentials{}, refusal
 	}
@@ -156,7 +158,7 @@ func (g *Handlers) register(c *edge.Call, in newAccount) (domain.Credentials, er
 		Name:         name,
 		PasswordHash: hash,
 		Roles:        domain.RoleUser,
-		Discreet:     g.Config.SignUpStrict,
+		Discreet:     discreet,
 		Handle:       in.Handle,
 		Language:     g.LanguageOf(c),
 	}
@@ -185,7 +187,7 @@ func (g *Handlers) register(c *edge.Call, in newAccount) (domain.Credentials, er
 				"request", edge.RequestID(c.RequestCtx), "error", err.Error())
 		}
 	}
-	if g.Config.SignUpStrict {
+	if discreet {
 		c.OmitPosition()
 		return domain.Credentials{}, nil
 	}
@@ -319,7 +321,8 @@ func (g *Handlers) verifyCredentials(c *edge.Call, in credentials) (domain.Crede
 	}
 	// In strict mode, an unverified account must be indistinguishable from a missing one. An attacker could have
 	// created it to learn whether the address was free.
-	ok = ok && (!g.Config.SignUpStrict || known.User.Verified) && g.mayUsePassword(c, &known.User)
+	hidden := g.Config.SignUpStrict || (known.User.Discreet && g.HidesAddresses())
+	ok = ok && (!hidden || known.User.Verified) && g.mayUsePassword(c, &known.User)
 	try.Ended(ok)
 	if !ok {
 		g.Audit(c, slog.LevelWarn, "sign-in failed", known.User.ID, slog.String("account", g.Names.Of(email)))

@@ -12,8 +12,10 @@ import (
 // sentences maps each action to the words that follow the actor's name. The target's name replaces %s, and is left out
 // if the entry has none.
 var sentences = map[string]string{
+	"app.adopt":              "adopted the app %s",
 	"app.create":             "registered the app %s",
 	"app.delete":             "deleted the app %s",
+	"app.rotate":             "rotated the secret of the app %s",
 	"audit.erase":            "erased personal data from the audit log",
 	"audit.export":           "exported the audit log",
 	"author.delete_note":     "deleted a note about the author %s",
@@ -51,7 +53,9 @@ var sentences = map[string]string{
 	"decision.record":        "recorded the decision %s from another system",
 	"item.delete":            "deleted the item %s",
 	"job.retry":              "retried the job %s",
+	"key.adopt":              "adopted the API key %s",
 	"key.create":             "created the API key %s",
+	"key.end_previous":       "ended the previous secret of the API key %s",
 	"key.revoke":             "revoked the API key %s",
 	"key.rotate":             "rotated the API key %s",
 	"learning.activate":      "turned on the learned policy %s",
@@ -157,9 +161,11 @@ var sentences = map[string]string{
 	"user.sign_out":          "signed out the account %s",
 	"user.suspend":           "suspended the account %s",
 	"user.unsuspend":         "lifted the suspension of the account %s",
+	"webhook.adopt":          "adopted the webhook %s",
 	"webhook.change":         "changed the webhook %s",
 	"webhook.create":         "created the webhook %s",
 	"webhook.delete":         "deleted the webhook %s",
+	"webhook.end_previous":   "ended the previous secret of the webhook %s",
 	"webhook.replay":         "replayed events to the webhook %s",
 	"webhook.rotate_secret":  "rotated the secret of the webhook %s",
 	"webhook.test":           "tested the webhook %s",

@@ -39,7 +39,7 @@ func (p *feedPage) compressed() []byte {
 
 type feedKey struct {
 	viewer domain.Viewer
-	space  string
+	space  domain.SpaceAccess
 	active bool
 	cursor string
 	limit  int
@@ -106,8 +106,7 @@ func (g *Handlers) ListFeed(c *edge.Call) error {
 	}
 	// Read the version before rendering, so that a concurrent change causes an extra render, never a stale page.
 	version := g.Services.Query.FeedVersion()
-	key := feedKey{c.Viewer(), c.Slug(), choice.Active, cursor, limit,
-		autoLockEpochOf(c)}
+	key := feedKey{c.Viewer(), c.Access(), choice.Active, cursor, limit, autoLockEpochOf(c)}
 	cache := g.feed
 	if c.Caller != nil { // a separate cache, so that personalized pages do not evict public ones
 		cache = g.viewersFeed
@@ -138,8 +137,9 @@ func (g *Handlers) feedTag(version uint64, k feedKey) []byte {
 	sum := maphash.Comparable(g.seed, struct {
 		version uint64
 		viewer  domain.Viewer
+		pages   domain.PageListing
 		locks   autoLockEpoch
-	}{version, k.viewer, k.locks})
+	}{version, k.viewer, k.space.Pages, k.locks})
 	return append(strconv.AppendUint(append(make([]byte, 0, 24), `W/"`...), sum, 36), '"')
 }
 
@@ -162,6 +162,7 @@ func (g *Handlers) renderFeed(c *edge.Call, choice domain.Page, scope string) ([
 	page.IDs = choice.IDs
 	page.Active = choice.Active
 	page.Space = c.Slug()
+	page.Pages = c.Access().Pages
 	f, err := g.Services.Query.Feed(c.Context(), c.Viewer(), page)
 	if err != nil {
 		return nil, domain.Wrap("gateway.renderFeed", err)

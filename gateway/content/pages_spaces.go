@@ -24,6 +24,8 @@ type categoryRow struct {
 	Role             string
 	Topics, Comments uint64 // that readers see
 	Latest           *domain.FeedPost
+
+	access domain.SpaceAccess
 }
 
 // SpacesPage lists the main forum, its categories and the spaces that the caller can read, with their counts and latest
@@ -37,13 +39,17 @@ func (g *Handlers) SpacesPage(c *edge.Call) error {
 	budget := maxLatestTopics
 	for i := range rows {
 		row := &rows[i]
+		if !g.Services.Forum.HasListedTopics(row.access) {
+			continue
+		}
+
 		row.Topics, row.Comments = g.Services.TopicCounts.CountTopics(row.Slug)
 		if row.Topics == 0 || budget == 0 {
 			continue
 		}
 
 		budget--
-		row.Latest, err = g.latestTopic(c, row.Slug)
+		row.Latest, err = g.latestTopic(c, row)
 		if err != nil {
 			return domain.Wrap("gateway.SpacesPage", err)
 		}
@@ -62,10 +68,16 @@ func (g *Handlers) categoryRows(c *edge.Call) ([]categoryRow, error) {
 		return nil, err
 	}
 
-	rows := []categoryRow{{spaceLabel: spaceLabel{Fill: mainForumColor}, Description: g.Site().Description, Public: true}}
-	for _, category := range g.Categories() {
-		rows = append(rows,
-			categoryRow{spaceLabel: categoryLabel(category), Description: category.Description, Public: true})
+	var rows []categoryRow
+	if c.CanRead(domain.FirstSpace) {
+		row := categoryRow{Description: g.Site().Description, Public: true, access: c.AccessTo(nil, 0)}
+		row.Fill = mainForumColor
+		rows = append(rows, row)
+		for _, category := range g.Categories() {
+			row.spaceLabel = categoryLabel(category)
+			row.Description = category.Description
+			rows = append(rows, row)
+		}
 	}
 	for i, label := range spaceLabels(spaces) { // which sorts the spaces
 		rows = append(rows, categoryRow{
@@ -74,15 +86,21 @@ func (g *Handlers) categoryRows(c *edge.Call) ([]categoryRow, error) {
 			Public:      spaces[i].Public,
 			Role:        roles[label.Slug].SpaceRole(),
 			Separate:    true,
+			access:      c.AccessTo(&spaces[i], roles[label.Slug]),
 		})
 	}
 	return rows, nil
 }
 
-// latestTopic returns the published topic under a placeKey that has the latest activity, or nil.
-func (g *Handlers) latestTopic(c *edge.Call, key string) (latest *domain.FeedPost, err error) {
-	space, category := parsePlaceKey(key)
-	scope := domain.Scope{Spaces: []domain.SpaceAccess{{Slug: space}}}
+// latestTopic returns the published topic of a row that has the latest activity, or nil.
+func (g *Handlers) latestTopic(c *edge.Call, row *categoryRow) (latest *domain.FeedPost, err error) {
+	_, category := parsePlaceKey(row.Slug)
+	space := domain.SpaceAccess{Slug: row.access.Slug, Pages: row.access.Pages}
+	if row.access.ListsPages() {
+		space.Pages = domain.PagesListed
+	}
+
+	scope := domain.Scope{Spaces: []domain.SpaceAccess{space}}
 	next := domain.Page{Active: true, Limit: 3, Category: category}
 	for { // pinned topics lead the list, whatever their activity
 		page, err := g.Services.Forum.Topics(c.Context(), scope, next)

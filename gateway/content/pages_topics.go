@@ -97,6 +97,10 @@ func (g *Handlers) pageScope(c *edge.Call) (domain.Scope, []spaceLabel, error) {
 
 // FeedPage shows the topic list of the home page, a category or a space.
 func (g *Handlers) FeedPage(c *edge.Call) error {
+	if !g.HasLists(c) && (c.Space == nil || !c.Viewer().Moderates) {
+		return g.BlogHomePage(c)
+	}
+
 	active, err := g.orderOf(c)
 	if err != nil {
 		return err

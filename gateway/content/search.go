@@ -139,6 +139,7 @@ func (g *Handlers) Search(c *edge.Call) error {
 	if spaces != nil {
 		found, err = g.Services.Forum.FindAcross(c.Context(), *spaces, s.SearchFilter, page)
 	} else {
+		page.Pages = c.Access().Pages
 		found, err = g.Services.Query.Find(c.Context(), c.Viewer(), s.SearchFilter, page)
 	}
 	if err != nil {

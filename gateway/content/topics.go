@@ -1,8 +1,6 @@
 package content
 
 import (
-	"slices"
-
 	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
@@ -10,14 +8,16 @@ import (
 
 // spaceScope covers only the request's space.
 func spaceScope(c *edge.Call) domain.Scope {
-	v := c.Viewer()
-	return domain.Scope{Viewer: v.ID, Spaces: []domain.SpaceAccess{{Slug: c.Slug(), Moderates: v.Moderates}}}
+	scope := domain.Scope{Viewer: c.Viewer().ID}
+	if c.CanRead(c.Slug()) { // a page of the whole server can name the default space
+		scope.Spaces = []domain.SpaceAccess{c.Access()}
+	}
+	return scope
 }
 
 // forumScope covers the default space and every other space that the caller can read and that has topics. It also
 // returns those other spaces, sorted by slug.
 func (g *Handlers) forumScope(c *edge.Call) (scope domain.Scope, spaces []domain.Space, err error) {
-	self := c.Self().Viewer()
 	var roles map[string]domain.Roles
 	if g.AnySpace() {
 		if spaces, err = c.Spaces(); err != nil {
@@ -27,17 +27,19 @@ func (g *Handlers) forumScope(c *edge.Call) (scope domain.Scope, spaces []domain
 			return scope, nil, err
 		}
 	}
-	spaces = slices.DeleteFunc(spaces, func(s domain.Space) bool { return !g.Services.Forum.HasTopics(s.Slug) })
-	scope = domain.Scope{Viewer: self.ID, Spaces: make([]domain.SpaceAccess, 0, len(spaces)+1)}
-	if _, err := c.In(domain.FirstSpace); err == nil { // it is closed only to another space's API key
-		scope.Spaces = append(scope.Spaces, domain.SpaceAccess{Moderates: self.Moderates})
+
+	scope = domain.Scope{Viewer: c.Self().Viewer().ID, Spaces: make([]domain.SpaceAccess, 0, len(spaces)+1)}
+	if c.CanRead(domain.FirstSpace) {
+		scope.Spaces = append(scope.Spaces, c.AccessTo(nil, 0))
 	}
+	withTopics := spaces[:0]
 	for i := range spaces {
-		slug := spaces[i].Slug
-		scope.Spaces = append(scope.Spaces,
-			domain.SpaceAccess{Slug: slug, Moderates: self.Moderates || roles[slug].Moderates()})
+		if in := c.AccessTo(&spaces[i], roles[spaces[i].Slug]); g.Services.Forum.HasListedTopics(in) {
+			scope.Spaces = append(scope.Spaces, in)
+			withTopics = append(withTopics, spaces[i])
+		}
 	}
-	return scope, spaces, nil
+	return scope, withTopics, nil
 }
 
 // topics reads the page of a topic list that ?category=, ?tag=, ?cursor= and ?limit= select, and seals its cursor.

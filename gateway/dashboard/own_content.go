@@ -10,7 +10,7 @@ import (
 // ownPosts lists the caller's posts. Those in spaces that the caller cannot read have only the caller's own words.
 func (g *Handlers) ownPosts(c *edge.Call, only domain.Status, p domain.Page) (domain.FeedPage, error) {
 	found, err := g.Services.Query.OwnPosts(c.Context(), c.Caller.User, only, p)
-	canRead := c.SpaceReader()
+	canRead := c.SpaceReader().CanRead
 	for i := range found.Posts {
 		if post := &found.Posts[i].Post; canRead(post.Space) {
 			c.ApplyAutoLock(post)
@@ -41,7 +41,7 @@ func (m ownComment) toAPI() api.Comment {
 func (g *Handlers) ownComments(c *edge.Call, only domain.Status, p domain.Page) (own []ownComment, next string,
 	err error) {
 	found, err := g.Services.Query.OwnComments(c.Context(), c.Caller.User, only, p)
-	canRead := c.SpaceReader()
+	canRead := c.SpaceReader().CanRead
 	for _, comment := range found.Comments {
 		if !canRead(comment.Space) {
 			comment = outsider.Comment(comment)

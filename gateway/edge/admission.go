@@ -29,13 +29,15 @@ func (g *Edge) admit(c *Call) error {
 		return err
 	case closed && c.Caller == nil && c.Route.Page: // the visitor may be a member
 		return unauthorized()
-	case closed && c.Caller != nil && c.Caller.home != "":
+	case closed && c.Caller != nil && c.Caller.home != "" && banOf(err) == nil:
 		return err
 	case a > User && !a.grants(c.Caller.Roles):
 		return domain.Errorf(domain.Forbidden, "")
 	case closed && c.Route.Where == OfTicket, closed && c.deletesInThread(), closed && c.mayReplayOutside():
 		c.Outsider = true
 		return nil
+	case banOf(err) != nil:
+		return c.refuseBanned(banOf(err))
 	case closed && c.Route.Where == OfPost:
 		return NotFound()
 	}
@@ -81,7 +83,17 @@ func (g *Edge) locate(c *Call) (err error) {
 	if err != nil {
 		return domain.Wrap("gateway.locate", err)
 	}
+	if slug == domain.FirstSpace && g.Private() && c.Route.readsItsSpace() {
+		if _, _, err := g.visit(c.Context(), c.Self(), slug); err != nil {
+			return err
+		}
+	}
 	return c.enter(slug)
+}
+
+// readsItsSpace reports whether a request is only for those who may read its space, even if that is the default space.
+func (r *Route) readsItsSpace() bool {
+	return r.Where == OfPost || (r.Where != OnServer && !r.NonMembers)
 }
 
 // spaceOfPost reads the post's space from the read model, or from the posts service if the post is too recent.
@@ -156,18 +168,27 @@ func (g *Edge) visibleHints(s *Stream, hints []domain.Hint) []domain.Hint {
 	if who.User.IsZero() {
 		who = nil
 	}
-	type standing struct{ admitted, moderates bool }
-	known := map[string]standing{domain.FirstSpace: {admitted: s.Caller.home == ""}}
+
+	ctx, cancel := context.WithTimeout(s.Ctx, g.Config.RequestTimeout)
+	defer cancel()
+
+	known := map[string]*domain.SpaceAccess{} // nil for a space that is closed
 	return slices.DeleteFunc(hints, func(h domain.Hint) bool {
+		if h.Space == domain.FirstSpace && h.IsPersonal() { // about any space
+			return s.Caller.home != ""
+		}
+
 		in, ok := known[h.Space]
 		if !ok {
-			ctx, cancel := context.WithTimeout(s.Ctx, g.Config.RequestTimeout)
-			defer cancel()
-			_, there, err := g.visit(ctx, who, h.Space)
-			in = standing{err == nil, there.Viewer().Moderates}
+			if space, there, err := g.visit(ctx, who, h.Space); err == nil {
+				in = new(g.accessTo(space, there))
+			}
 			known[h.Space] = in
 		}
-		return !in.admitted || (h.Staff && !in.moderates)
+		if in == nil || (h.Staff && !in.Moderates) {
+			return true
+		}
+		return h.Kind == domain.HintFeed && h.ID != g.ThreadOf(s.post).Root && g.LeavesOut(*in, h.ID)
 	})
 }
 

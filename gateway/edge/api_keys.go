@@ -16,6 +16,9 @@ type Programs interface {
 	CreateKey(ctx context.Context, c domain.CreateKey) (domain.APIKey, error)
 	RotateKey(ctx context.Context, c domain.RotateKey) (domain.APIKey, error)
 	EndKey(ctx context.Context, c domain.EndKey) error
+	// ChangeCredential and RecordCustody also change apps.
+	ChangeCredential(ctx context.Context, c domain.ChangeCredential) error
+	RecordCustody(ctx context.Context, c domain.RecordCustody) error
 	// KeyOf looks up a key by the digest of its secret and records the use. It returns NotFound for an unknown key. It
 	// runs on every request with an API key, so it answers from local state whenever possible.
 	KeyOf(ctx context.Context, text domain.Digest) (domain.APIKey, error)
@@ -45,6 +48,12 @@ func (g *Edge) authenticateKey(c *Call, text []byte) (*Identity, error) {
 		return nil, code.Errorf("API key %s does not have the %s scope.", k.Name, need.Names()[0])
 	}
 
+	if !c.Route.WhilePaused {
+		if err := g.checkUnpaused(c.Context(), &k, hash); err != nil {
+			return nil, err
+		}
+	}
+
 	account, err := g.accountOf(c, k.ID)
 	if err != nil {
 		return nil, err
@@ -63,6 +72,30 @@ func (g *Edge) authenticateKey(c *Call, text []byte) (*Identity, error) {
 		who.Roles = domain.RoleUser
 	}
 	return &who, nil
+}
+
+// checkUnpaused refuses a secret of an API key whose holder has left.
+func (g *Edge) checkUnpaused(ctx context.Context, k *domain.APIKey, hash domain.Digest) error {
+	pause, err := g.PauseOf(ctx, k.Space, k.CustodyOf(hash))
+	if pause.InEffect() {
+		return domain.CodeKeyPaused.Errorf(
+			"API key %s is paused, because the person who held its secret has left. An operator can adopt or rotate it.",
+			k.Name)
+	}
+	return err
+}
+
+// CheckUnpaused refuses a paused API key, for the part of a [Route.WhilePaused] route that such a key cannot use.
+func (c *Call) CheckUnpaused() error {
+	if c.Caller.key.IsZero() {
+		return nil
+	}
+
+	k, err := c.Edge.activeKey(c.Context(), c.Caller.key)
+	if err != nil {
+		return err
+	}
+	return c.Edge.checkUnpaused(c.Context(), &k, c.Caller.key)
 }
 
 // KeyScopes returns the scopes of the caller's API key, or 0 if the caller is a person.
@@ -145,7 +178,12 @@ func (g *Edge) standing(u Use, id *Identity) (ended, changed bool) {
 
 // checkKeyActive returns the reason to end a stream that was opened with an API key, or nil if the key is still valid.
 func (g *Edge) checkKeyActive(ctx context.Context, key domain.Digest) error {
-	switch _, err := g.activeKey(ctx, key); domain.KindOf(err) {
+	k, err := g.activeKey(ctx, key)
+	if err == nil {
+		err = g.checkUnpaused(ctx, &k, key)
+	}
+
+	switch domain.KindOf(err) {
 	case domain.OK:
 		return nil
 	case domain.Unavailable:

@@ -11,7 +11,8 @@ type Apps interface {
 	Apps(ctx context.Context) ([]domain.App, error)
 	// App returns NotFound for an unknown or revoked app.
 	App(ctx context.Context, id domain.ID) (domain.App, error)
-	// CreateApp and EndApp are Forbidden for non-operators.
+	// CreateApp, RotateApp and EndApp are Forbidden for non-operators.
 	CreateApp(ctx context.Context, c domain.CreateApp) (domain.App, error)
+	RotateApp(ctx context.Context, c domain.RotateApp) (domain.App, error)
 	EndApp(ctx context.Context, c domain.EndApp) error
 }

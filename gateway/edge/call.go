@@ -33,15 +33,17 @@ type Call struct {
 	// Outsider means that the path names a resource in a space that the caller cannot read. The request does not enter
 	// that space, but former members can still read their tickets and delete their own content.
 	Outsider bool
-	Use      Use       // the kind of credential that identified Caller
-	Sent     *Form     // cached by Form
-	PageSize int       // page size if the request has no limit; 0 means DefaultLimit
-	At       time.Time // timestamp of all the request's writes; UTC, in milliseconds
-	ctx      context.Context
-	cancel   context.CancelFunc
-	span     trace.Span // nil if the request is not traced
-	stale    bool       // stale reads are allowed
-	Late     bool       // the wait for the request's position failed
+
+	refusingBan *domain.Sanction // the reason why the request could not enter its space
+	Use         Use              // the kind of credential that identified Caller
+	Sent        *Form            // cached by Form
+	PageSize    int              // page size if the request has no limit; 0 means DefaultLimit
+	At          time.Time        // timestamp of all the request's writes; UTC, in milliseconds
+	ctx         context.Context
+	cancel      context.CancelFunc
+	span        trace.Span // nil if the request is not traced
+	stale       bool       // stale reads are allowed
+	Late        bool       // the wait for the request's position failed
 	// staleUsed reports whether a stale read occurred. It is nil before the first service call, or if stale is false.
 	staleUsed func() bool
 	tagged    bool      // the response already has an ETag

@@ -45,3 +45,12 @@ func (c *Call) RunFor(timeout time.Duration, serve func(*Call) error) error {
 	defer func() { c.cancel() }() // serve may replace it
 	return serve(c)
 }
+
+// InBackground runs work that belongs to no request, with the functions that take one. The call has no caller, and its
+// response goes nowhere.
+func (g *Edge) InBackground(timeout time.Duration, work func(*Call) error) error {
+	ctx := new(fasthttp.RequestCtx)
+	ctx.Init(new(fasthttp.Request), nil, nil)
+	c := &Call{RequestCtx: ctx, Edge: g, Route: &Route{}, At: g.Now().UTC().Truncate(time.Millisecond)}
+	return c.RunFor(timeout, work)
+}

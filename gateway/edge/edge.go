@@ -50,6 +50,7 @@ type Edge struct {
 	recorded *recordedLinks
 
 	categories atomic.Pointer[coloredCategories]
+	holders    sync.Map // of credentials: domain.ID → *knownHolder
 
 	// The following fields must be set before requests are served.
 	ErrorPage func(c *Call, status int, detail string) // renders an error page
@@ -59,6 +60,7 @@ type Edge struct {
 	// kept, and next is the page that the form came from.
 	SignInPage func(c *Call, next string, kept PreservedForm) error
 	Timing     Timing // of event streams
+	Providers  ProviderChecker
 
 	health    Health
 	server    *fasthttp.Server

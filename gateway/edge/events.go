@@ -58,6 +58,7 @@ func (g *Edge) Events(c *Call) error {
 		return domain.Wrap("gateway.events", err)
 	}
 
+	s.post = in.Post
 	g.streams.setWatch(s, watch)
 	return g.StartStream(c, s, func(w *bufio.Writer) { g.stream(s, w) })
 }
@@ -219,6 +220,9 @@ func (g *Edge) RevalidateStream(s *Stream) error {
 	if s.Use == ForKey {
 		return g.checkKeyActive(ctx, s.Caller.key)
 	}
+	if g.checkProviders(s.Caller) != nil {
+		return errSessionOver
+	}
 
 	us, err := g.Services.Users.Session(ctx, s.Caller.User, s.Caller.Session)
 	switch {
@@ -226,7 +230,7 @@ func (g *Edge) RevalidateStream(s *Stream) error {
 		return errStopping // unknown; the client reconnects and is authenticated again
 	case err != nil || !us.Session.Alive(g.Now()):
 		return errSessionOver
-	case g.applyStaffPolicy(identityOf(us, g.Now())).Roles != s.Caller.Roles:
+	case g.withUsableRoles(ctx, identityOf(us, g.Now())).Roles != s.Caller.Roles:
 		return errRolesChanged
 	}
 	return nil

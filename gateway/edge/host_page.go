@@ -21,6 +21,10 @@ func IsUntitled(post *domain.Post) bool {
 	return err == nil && (post.Title == domain.ImportedTitle(p.Site) || post.Title == TitleFromURL(p))
 }
 
+// IsTitleCleared reports whether staff have removed a page's title. The titles that commenters have sent or still send
+// are then ignored.
+func IsTitleCleared(post *domain.Post) bool { return post.Embedded && post.TitledBy == post.ID }
+
 // IsPathWithheld reports whether the body of a page's thread has only the origin, because the URL is not approved.
 func IsPathWithheld(post *domain.Post) bool {
 	if !post.Embedded {
@@ -112,9 +116,11 @@ func (g *Edge) HostPageForStaff(ctx context.Context, post, comment domain.ID) *a
 		out.Title = public.Title
 	} else if title, page, ok := g.reportedPage(ctx, &p.post, comment); ok {
 		p.Page = page
-		out.Title = title
 		out.Unapproved = true
-		out.Proposed = true
+		if !IsTitleCleared(&p.post) {
+			out.Title = title
+			out.Proposed = true
+		}
 	}
 
 	out.Path = ReadablePath(p.Page)

@@ -14,6 +14,20 @@ type OIDCConfig struct {
 	Allow        []netip.Prefix // non-public networks in which stored providers may be called
 }
 
+// A ProviderChecker asks identity providers again about the accounts whose access they decide.
+type ProviderChecker interface {
+	// CheckSession fails once a provider requires a new sign-in, and then ends the user's sessions. It runs for every
+	// request with a session, and waits only when a check is due.
+	CheckSession(user domain.ID) error
+	// CheckSignIn fails unless those providers have confirmed the user recently.
+	CheckSignIn(user domain.ID) error
+}
+
+// HasProviders reports whether any identity provider is set up. It is cheap enough for every request.
+func (g *Edge) HasProviders() bool {
+	return len(g.Config.OIDC.Providers)+len(g.storedOIDC().Providers) > 0 && g.HasIdentities()
+}
+
 // OIDCProvider is an identity provider from the config file or from the site's settings.
 type OIDCProvider struct {
 	domain.OIDCProvider
@@ -65,4 +79,10 @@ func (g *Edge) EnabledOIDCProviders() []OIDCProvider {
 // PasswordSignIn reports whether everyone may sign in and sign up with a password. Operators can always sign in.
 func (g *Edge) PasswordSignIn() bool {
 	return !g.HasIdentities() || (!g.Config.OIDC.PasswordsOff && !g.storedOIDC().PasswordsOff)
+}
+
+// ProviderDecidesSignUps reports whether only identity providers create accounts, and none of them admits everyone.
+func (g *Edge) ProviderDecidesSignUps() bool {
+	return !g.PasswordSignIn() &&
+		!slices.ContainsFunc(g.EnabledOIDCProviders(), func(p OIDCProvider) bool { return p.AdmitsAnyone() })
 }

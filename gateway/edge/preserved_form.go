@@ -148,7 +148,7 @@ const replayedDraft = "replayedDraft"
 // Resume replays a preserved form to its route, in the given session. If the user has to confirm the form first, Resume
 // writes no response, and returns the form for the confirmation page.
 func (g *Edge) Resume(c *Call, us domain.UserSession, kept PreservedForm) (unconfirmed PreservedForm, err error) {
-	c.Caller = g.applyStaffPolicy(identityOf(us, g.Now()))
+	c.Caller = g.withUsableRoles(c.Context(), identityOf(us, g.Now()))
 	c.Use = ForBrowser
 	c.self = nil
 

@@ -2,6 +2,7 @@ package edge
 
 import (
 	"bytes"
+	"context"
 	"strings"
 
 	"ticketing/domain"
@@ -20,18 +21,23 @@ func (g *Edge) Private() bool {
 	return g.Services.Site != nil && (g.CheckSiteConfirmed() != nil || g.Services.Site.Site().Private)
 }
 
+// HidesAddresses reports whether a sign-up gets the same response whether or not its address has an account. The answer
+// then goes to the mailbox, so a private forum can do that only if it sends email.
+func (g *Edge) HidesAddresses() bool {
+	return g.Config.SignUpStrict || (g.Services.Mail != nil && g.Private())
+}
+
 // IsPublic reports whether anonymous visitors can read a space. A nil space is the default space.
 func (g *Edge) IsPublic(space *domain.Space) bool {
 	return (space == nil || space.Public) && !g.Private()
 }
 
-// isMember reports whether an identity may read a private forum. Operators always may, so that a ban cannot lock the
-// owner out. So may API keys, within their scopes.
+// isMember reports whether an identity belongs to a private forum.
 func (g *Edge) isMember(id *Identity) bool {
 	switch {
 	case id == nil || id.User.IsZero() || id.Guest:
 		return false
-	case id.Roles.Has(domain.RoleOperator) || !id.key.IsZero():
+	case id.Roles.Has(domain.RoleOperator) || !id.key.IsZero(): // see [Edge.bansOf]
 		return true
 	}
 	return id.Approval == "" && !g.Now().Before(id.Suspended)
@@ -118,13 +124,19 @@ func (c *Call) restrictCaching() {
 	}
 }
 
-// checkStreamMembership ends a non-member's stream that was opened while the forum was public. Without
-// confirmed settings, it also ends the streams of API keys, which may have been revoked.
+// checkStreamMembership ends a non-member's stream that was opened while the forum was public, and that of a paused API
+// key. Without confirmed settings, it ends the streams of all API keys, which may have been revoked.
 func (g *Edge) checkStreamMembership(s *Stream) {
 	switch {
 	case g.CheckSiteConfirmed() != nil && (s.Use == ForKey || !g.isMember(s.Caller)):
 		s.Cancel(errStopping) // the client reconnects, perhaps to another node
 	case g.excludes(s.Caller):
 		s.Cancel(errRolesChanged)
+	case s.Use == ForKey:
+		ctx, cancel := context.WithTimeout(s.Ctx, g.Config.RequestTimeout)
+		defer cancel()
+		if err := g.checkKeyActive(ctx, s.Caller.key); err != nil {
+			s.Cancel(err)
+		}
 	}
 }

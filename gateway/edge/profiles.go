@@ -37,17 +37,6 @@ func (c *Call) Mutes() (domain.Mutes, error) {
 	return c.Edge.Services.Profiles.Mutes(c.Context(), c.Caller.User)
 }
 
-// SpaceReader returns a function that reports whether the caller may read a space, and remembers its results.
-func (c *Call) SpaceReader() func(space string) bool {
-	readable := map[string]bool{}
-	return func(space string) bool {
-		if _, known := readable[space]; !known {
-			readable[space] = c.CanRead(space)
-		}
-		return readable[space]
-	}
-}
-
 // CanSeeProfile reports whether the caller may learn that an account exists. An account with memberships or content in
 // spaces that are closed to the caller is hidden, unless it also has a membership or published content in an open one.
 func (c *Call) CanSeeProfile(u *domain.User) (bool, error) {
@@ -64,7 +53,7 @@ func (c *Call) CanSeeProfile(u *domain.User) (bool, error) {
 		return false, nil
 	}
 
-	canRead := c.SpaceReader()
+	canRead := c.SpaceReader().CanRead
 	activity, err := g.Services.Profiles.Activity(c.Context(), u.ID, canRead, 1)
 	if err != nil || len(activity.Recent) > 0 {
 		return err == nil, err

@@ -9,28 +9,40 @@ import (
 // PrincipalIn returns a user's roles in a space, for work that is not part of that user's request. If the user cannot
 // read the space, or it does not exist, ok is false.
 func (g *Edge) PrincipalIn(ctx context.Context, u *domain.User, space string) (p domain.Principal, ok bool, err error) {
-	who := Identity{
+	_, there, err := g.visit(ctx, readerOf(u), space)
+	if err != nil {
+		return p, false, ignoreNotFound(err)
+	}
+	return there.Principal(), true, nil
+}
+
+// readerOf returns the parts of an identity that decide what it may read.
+func readerOf(u *domain.User) *Identity {
+	return &Identity{
 		User:      u.ID,
 		Roles:     u.Roles,
 		Guest:     u.Guest,
 		Approval:  u.SignUpReview.State,
 		Suspended: u.Suspension.Until,
 	}
-	if g.excludes(&who) {
-		return p, false, nil
-	}
-	return g.RankIn(ctx, u, space)
 }
 
-// RankIn is [Edge.PrincipalIn] for comparing ranks. A user keeps their rank while a private forum excludes them.
-func (g *Edge) RankIn(ctx context.Context, u *domain.User, space string) (p domain.Principal, ok bool, err error) {
-	_, who, err := g.rolesIn(ctx, &Identity{User: u.ID, Roles: u.Roles}, space)
-	if domain.KindOf(err) == domain.NotFound {
-		return p, false, nil
-	} else if err != nil {
-		return p, false, err
+// RankIn is [Edge.PrincipalIn] for comparing ranks. A user keeps their rank during a ban, and while a private forum
+// excludes them.
+func (g *Edge) RankIn(ctx context.Context, u *domain.User, slug string) (p domain.Principal, ok bool, err error) {
+	who := &Identity{User: u.ID, Roles: u.Roles}
+	space, roles, err := g.rolesIn(ctx, who, slug)
+	if err != nil || !who.admitted(space, roles) {
+		return p, false, ignoreNotFound(err)
 	}
-	return who.Principal(), true, nil
+	return who.in(slug, roles).Principal(), true, nil
+}
+
+func ignoreNotFound(err error) error {
+	if domain.KindOf(err) == domain.NotFound {
+		return nil
+	}
+	return err
 }
 
 // StaffOf returns the roles of the moderators and operators of the server and of a space.

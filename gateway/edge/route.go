@@ -45,6 +45,9 @@ type Route struct {
 	// LesserScope also admits a space's own API keys that have it. The handler must limit what those keys can do.
 	LesserScope domain.Scopes
 
+	// WhilePaused also admits a paused API key. The handler must not let it read or decide anything.
+	WhilePaused bool
+
 	// NonMembers keeps the route reachable for those who are not members of a private forum. Access still applies.
 	// The handler must not show them other people's content.
 	NonMembers bool

@@ -13,15 +13,21 @@ func (g *Edge) HasSanctions() bool { return g.Services.Sanctions != nil && g.Has
 // Sanction returns the strictest sanction of the caller in the request's space, or nil. It comes from the read model.
 // If that is behind or fails, the moderation service still rejects what a muted or banned user posts.
 func (c *Call) Sanction() *domain.Sanction {
+	if c.refusingBan != nil && !c.refusingBan.ServerWide {
+		return c.refusingBan
+	}
 	if c.Caller == nil || c.Edge.Services.SanctionLists == nil {
 		return nil
 	}
 	active, _ := c.Edge.Services.SanctionLists.AccountSanctions(c.RequestCtx, c.Caller.User, c.At)
-	// Once a server-wide ban is also the account's suspension, the session knows sooner that it was lifted.
-	active = slices.DeleteFunc(active, func(s domain.Sanction) bool {
-		return s.Suspends() && !s.SuspensionStale && !c.Suspended()
-	})
+	active = slices.DeleteFunc(active, func(s domain.Sanction) bool { return isLifted(&s, c.Suspended()) })
 	return domain.StrictestSanction(active, c.Slug(), c.At)
+}
+
+// isLifted reports whether a ban in the read model has ended. Once a server-wide ban is also the account's suspension,
+// the session knows that sooner.
+func isLifted(s *domain.Sanction, suspended bool) bool {
+	return s.Suspends() && !s.SuspensionStale && !suspended
 }
 
 // OwnSanctions returns the caller's active and recent sanctions, as they may see them.

@@ -19,7 +19,7 @@ func (g *Edge) Audit(c *Call, level slog.Level, event string, user domain.ID, at
 		all = append(all, slog.String("user", user.String()))
 	}
 	all = append(all, attrs...)
-	if c != nil {
+	if c != nil && c.Route.Pattern != "" { // see [Edge.InBackground]
 		all = append(all, slog.String("address", g.addressOf(c)), slog.String("request", RequestID(c.RequestCtx)))
 	}
 	g.Log.LogAttrs(context.Background(), level, "security", slog.Attr{Key: "security", Value: slog.GroupValue(all...)})

@@ -107,7 +107,7 @@ func (g *Edge) authenticate(c *Call) error {
 		strict := c.Route.StrictCookie || c.needsMember()
 		id, err := g.identify(c, u, token)
 		if err == nil {
-			c.Caller = g.applyStaffPolicy(id)
+			c.Caller = g.withUsableRoles(c.Context(), id)
 			c.Use = u
 			if err := id.checkRoute(c.Route); err != nil {
 				return err
@@ -159,6 +159,10 @@ func (g *Edge) identify(c *Call, u Use, token []byte) (*Identity, error) {
 		return nil, unauthorized()
 	}
 
+	if err := g.checkProviders(id); err != nil { // first, because it may change the user's roles
+		return nil, err
+	}
+
 	ended, changed := g.marks.standing(id)
 	switch {
 	case ended, c.PredatesSpace(id.Session, id.scope):
@@ -180,6 +184,17 @@ func (g *Edge) identify(c *Call, u Use, token []byte) (*Identity, error) {
 		return g.Tokens.refresh(u, token, id, us, asked), nil
 	}
 	return id, nil
+}
+
+// checkProviders refuses a session if an identity provider decides about its account, and requires a new sign-in.
+func (g *Edge) checkProviders(id *Identity) error {
+	if id.Guest || !g.HasProviders() {
+		return nil
+	}
+	if ended, _ := g.marks.standing(id); ended {
+		return nil // the caller refuses it
+	}
+	return g.Providers.CheckSession(id.User)
 }
 
 // needsConfirmation reports whether a token's session must be looked up, which happens once unless the users service
@@ -261,6 +276,17 @@ func (g *Edge) Starting(c *Call, known domain.Credentials) domain.StartSession {
 // addressOf returns the client's address as text, without the port.
 func (g *Edge) addressOf(c *Call) string { return g.clientAddr(c.RequestCtx).String() }
 
+// CreateSession stores a session. A password or a passkey is no way around an identity provider that decides about the
+// account.
+func (g *Edge) CreateSession(c *Call, start domain.StartSession) (domain.UserSession, error) {
+	if start.Parent.IsZero() && g.HasProviders() {
+		if err := g.Providers.CheckSignIn(start.User); err != nil {
+			return domain.UserSession{}, err
+		}
+	}
+	return g.Services.Users.StartSession(c.Context(), start)
+}
+
 // StartSession starts a browser session, and ends the browser's previous session.
 func (g *Edge) StartSession(c *Call, known domain.Credentials) (domain.UserSession, error) {
 	return g.StartSessionWith(c, g.Starting(c, known))
@@ -268,7 +294,7 @@ func (g *Edge) StartSession(c *Call, known domain.Credentials) (domain.UserSessi
 
 // StartSessionWith is StartSession for a command from [Edge.Starting] that the caller has completed.
 func (g *Edge) StartSessionWith(c *Call, start domain.StartSession) (domain.UserSession, error) {
-	us, err := g.Services.Users.StartSession(c.Context(), start)
+	us, err := g.CreateSession(c, start)
 	if err != nil {
 		return us, domain.Wrap("gateway.enter", err)
 	}
@@ -297,7 +323,7 @@ func (g *Edge) RotateSession(c *Call) {
 		g.Log.Warn("failed to rotate a session", "request", RequestID(c.RequestCtx), "error", err.Error())
 		return
 	}
-	c.Caller = g.applyStaffPolicy(identityOf(us, g.Now()))
+	c.Caller = g.withUsableRoles(c.Context(), identityOf(us, g.Now()))
 	c.self = nil
 }
 

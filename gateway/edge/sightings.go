@@ -38,7 +38,12 @@ func (g *Edge) SignUpSettings() domain.SignUpSettings {
 	if g.Services.Site == nil {
 		return domain.SignUpSettings{}
 	}
-	return g.Services.Site.Site().SignUps
+	return g.SignUpsOf(g.Services.Site.Site())
+}
+
+// SignUpsOf returns the sign-up settings that apply to a version of the site settings.
+func (g *Edge) SignUpsOf(s *domain.Site) domain.SignUpSettings {
+	return s.EffectiveSignUps(s.Private && g.ProviderDecidesSignUps())
 }
 
 // SightingOf returns the network from which an account sends the request. That of an API key is a server's.

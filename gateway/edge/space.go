@@ -96,66 +96,6 @@ func (c *Call) Memberships() (map[string]domain.Roles, error) {
 	return c.Edge.membershipsOf(c.Context(), c.Self())
 }
 
-// Spaces lists the spaces that the caller can read, sorted by slug.
-func (c *Call) Spaces() ([]domain.Space, error) {
-	roles, err := c.Memberships()
-	if err != nil || !c.Edge.hasSpaces() || c.Excluded() {
-		return nil, err
-	}
-	all, err := c.Edge.Services.Spaces.Spaces(c.Context())
-	all = slices.DeleteFunc(all, func(s domain.Space) bool { return !c.Self().admitted(&s, roles[s.Slug]) })
-	return all, domain.Wrap("gateway.Spaces", err)
-}
-
-// admitted reports whether an identity with the given space roles can read a space. id is nil for anonymous callers.
-func (id *Identity) admitted(s *domain.Space, roles domain.Roles) bool {
-	if id != nil && !id.scope.IsZero() {
-		return s.Slug == id.home && (s.Public || roles != 0)
-	}
-	return roles != 0 || (id == nil && s.Public) || (id != nil && id.home == "" && (s.Public || id.Roles.Moderates()))
-}
-
-// visit returns a space, or nil for the default space, and the identity with its roles in that space. A space that the
-// identity cannot read is NotFound, like one that does not exist.
-func (g *Edge) visit(ctx context.Context, who *Identity, slug string) (*domain.Space, *Identity, error) {
-	if g.excludes(who) {
-		return nil, nil, errNoSpace()
-	}
-	return g.rolesIn(ctx, who, slug)
-}
-
-// rolesIn is visit without regard to whether the forum is private.
-func (g *Edge) rolesIn(ctx context.Context, who *Identity, slug string) (*domain.Space, *Identity, error) {
-	switch {
-	case who != nil && who.inOneSpace() && who.home != slug:
-		return nil, nil, who.errOtherSpace()
-	case slug == domain.FirstSpace:
-		return nil, who, nil
-	case !g.hasSpaces():
-		return nil, nil, errNoSpace()
-	}
-
-	space, err := g.Services.Spaces.Space(ctx, slug)
-	if err != nil {
-		return nil, nil, domain.Wrap("gateway.visit", err)
-	}
-
-	roles, err := g.membershipIn(ctx, who, slug)
-	switch {
-	case err != nil:
-		return nil, nil, err
-	case !who.admitted(&space, roles):
-		return nil, nil, errNoSpace()
-	case roles == 0 || who.Roles.Has(domain.RoleOperator):
-		return &space, who, nil
-	}
-
-	there := *who
-	there.Roles = who.Roles | roles
-	there.Space = space.Slug
-	return &space, &there, nil
-}
-
 func errNoSpace() error { return domain.Errorf(domain.NotFound, "Space not found.") }
 
 func (id *Identity) errOtherSpace() error {
@@ -168,7 +108,7 @@ func (id *Identity) errOtherSpace() error {
 // In returns the caller with their roles in a space, or nil if anonymous. A space that they cannot read is NotFound. In
 // does not change the request, and may be called concurrently once the request has its Context.
 func (c *Call) In(slug string) (*Identity, error) {
-	if slug == c.Slug() && (c.Space != nil || c.Caller == nil || c.Caller.home == "") && !c.Excluded() {
+	if slug == c.Slug() && (c.Space != nil || c.Caller == nil || c.Caller.home == "") && !c.Edge.Private() {
 		return c.Caller, nil
 	}
 	_, who, err := c.Edge.visit(c.Context(), c.Self(), slug)
@@ -236,7 +176,9 @@ func (c *Call) SelectSpace(name string) error {
 	if err == nil {
 		err = c.enter(slug)
 	}
-	switch {
+	switch ban := banOf(err); {
+	case ban != nil:
+		return c.refuseBanned(ban)
 	case domain.KindOf(err) == domain.NotFound:
 		return domain.InvalidField("space", "Space not found.")
 	case err == nil && !c.Route.Access.grants(c.Caller.Roles):
@@ -257,22 +199,38 @@ func (r SpaceSet) Has(space string) bool { return r.All || slices.Contains(r.Spa
 // Any reports whether the set is non-empty.
 func (r SpaceSet) Any() bool { return r.All || len(r.Spaces) > 0 }
 
-// AccessibleSpaces returns the spaces in which the caller has an Access.
+// AccessibleSpaces returns the spaces that the caller can read, and in which they have an Access.
 func (c *Call) AccessibleSpaces(a Access) (SpaceSet, error) {
-	if self := c.Self(); !self.inOneSpace() && a.grants(self.Roles) {
-		return SpaceSet{All: true}, nil
-	}
 	r := SpaceSet{Spaces: []string{}}
-	if c.Excluded() {
-		return r, nil
+	closed, err := c.spacesClosedByBans()
+	if err != nil {
+		return r, err
 	}
 
-	roles, err := c.Memberships()
-	for space := range roles {
-		if a.grants(roles[space]) {
-			r.Spaces = append(r.Spaces, space)
+	self := c.Self()
+	switch everywhere := !self.inOneSpace() && a.grants(self.Roles); {
+	case everywhere && len(closed) == 0:
+		return SpaceSet{All: true}, nil
+	case c.Excluded():
+		return r, nil
+	case everywhere:
+		var spaces []domain.Space
+		spaces, err = c.Spaces()
+		r.Spaces = append(r.Spaces, domain.FirstSpace)
+		for i := range spaces {
+			r.Spaces = append(r.Spaces, spaces[i].Slug)
+		}
+	default:
+		var roles map[string]domain.Roles
+		roles, err = c.Memberships()
+		for space := range roles {
+			if a.grants(roles[space]) {
+				r.Spaces = append(r.Spaces, space)
+			}
 		}
 	}
+
+	r.Spaces = slices.DeleteFunc(r.Spaces, func(space string) bool { return closed[space] })
 	slices.Sort(r.Spaces)
 	return r, err
 }

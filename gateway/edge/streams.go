@@ -37,6 +37,7 @@ type Stream struct {
 	request string
 	checked time.Time    // last session check; used only by the writing goroutine
 	watch   domain.Watch // nil if the stream does not carry changes
+	post    domain.ID    // whose comments the watch includes
 }
 
 // streams is the registry of this gateway's open streams. It enforces their limits and ends them on revocation.

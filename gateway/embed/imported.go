@@ -39,7 +39,7 @@ func (g *Handlers) AttachImported(c *edge.Call) error {
 // It skips posts that members have edited since, because the URL would be theirs.
 func (g *Handlers) importedThreads(c *edge.Call, space string, origins []string) (map[string][]importedThread, error) {
 	pages := map[string][]importedThread{}
-	for request := (domain.Page{Space: space, Limit: domain.MaxLimit}); ; {
+	for request := (domain.Page{Space: space, Limit: domain.MaxLimit, Pages: domain.PagesListed}); ; {
 		feed, err := g.Services.Query.Feed(c.Context(), domain.Viewer{}, request)
 		if err != nil {
 			return nil, domain.Wrap("embed.importedThreads", err)

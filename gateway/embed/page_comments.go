@@ -131,7 +131,7 @@ func (g *Handlers) changePage(c *edge.Call, post *domain.Post, f *edge.Form) (st
 		return "page-opened", g.content.ChangeThread(c, post.ID, domain.UnlockThread)
 	case "restore":
 		c.AuditAction("thread.restore")
-		return "pages-restored", g.publishPage(c, post, post.Title, post.Body)
+		return "pages-restored", g.restorePage(c, post)
 	case "title":
 		c.AuditAction("post.edit")
 		return "noted", g.renamePage(c, post, strings.TrimSpace(f.Get("title")))
@@ -139,39 +139,42 @@ func (g *Handlers) changePage(c *edge.Call, post *domain.Post, f *edge.Form) (st
 	return "", domain.Errorf(domain.BadRequest, "")
 }
 
-// renamePage sets a page's title. Without one, the page is named after its site until a moderator approves a title, and
-// it no longer publishes the path that came with the old one.
+// renamePage sets a page's title. Without one, the page is named after its site until staff enter a title, and it no
+// longer publishes the path that came with the old one.
 func (g *Handlers) renamePage(c *edge.Call, post *domain.Post, title string) error {
 	if !post.Visible() { // the new revision would publish it
 		return domain.Errorf(domain.Conflict, "This page was removed. Restore it before you change its title.")
 	}
 	if title != "" {
-		return g.publishPage(c, post, title, post.Body)
+		return g.publishPage(c, post, domain.TitleThread{Title: title, Body: post.Body})
 	}
 
 	page, err := pageurl.Parse(post.Body)
 	if err != nil || !post.Embedded {
 		return domain.InvalidField("title", "Enter a %s.", "title")
 	}
-	return g.publishPage(c, post, domain.ImportedTitle(page.Site), page.Origin)
+	return g.publishPage(c, post,
+		domain.TitleThread{Title: domain.ImportedTitle(page.Site), Body: page.Origin, TitledBy: post.ID})
 }
 
-// publishPage gives a page a new, published revision.
-func (g *Handlers) publishPage(c *edge.Call, post *domain.Post, title, body string) error {
+// restorePage publishes a removed page again.
+func (g *Handlers) restorePage(c *edge.Call, post *domain.Post) error {
+	return g.publishPage(c, post, domain.TitleThread{Title: post.Title, Body: post.Body, TitledBy: post.TitledBy})
+}
+
+// publishPage gives a page a new, published revision with the Title, Body and TitledBy of cmd.
+func (g *Handlers) publishPage(c *edge.Call, post *domain.Post, cmd domain.TitleThread) error {
 	if !post.Embedded || !post.Visible() {
 		if err := c.RequireFormat(domain.Format11); err != nil {
 			return err
 		}
 	}
 
-	pos, err := g.Services.PageLinks.TitleThread(c.Context(), domain.TitleThread{
-		Meta:    c.FreshMeta(),
-		Thread:  post.ID,
-		Rev:     post.Rev,
-		Title:   title,
-		Body:    body,
-		ByStaff: true,
-	})
+	cmd.Meta = c.FreshMeta()
+	cmd.Thread = post.ID
+	cmd.Rev = post.Rev
+	cmd.ByStaff = true
+	pos, err := g.Services.PageLinks.TitleThread(c.Context(), cmd)
 	if err == nil {
 		committed(c, pos)
 	}

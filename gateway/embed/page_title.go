@@ -27,7 +27,8 @@ func reportedPage(thread *domain.Post, p page, title string) *domain.ReportedPag
 // completeTitle gives a thread its page's title, if the first comment had none or was not allowed to set it.
 func (g *Handlers) completeTitle(c *edge.Call, thread *domain.Post, p page, title string) error {
 	title = domain.ImportedTitle(title)
-	if title == "" || title == thread.Title || p.Address == "" || !edge.IsUntitled(thread) {
+	if title == "" || title == thread.Title || p.Address == "" || !edge.IsUntitled(thread) ||
+		edge.IsTitleCleared(thread) {
 		return nil
 	}
 	if !g.HasFormat(domain.Format7) || domain.CheckPost(title, p.URL()) != nil || !g.mayPublish(c, p, title) {

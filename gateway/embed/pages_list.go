@@ -144,7 +144,7 @@ func (g *Handlers) RestorePagesForm(c *edge.Call, f *edge.Form) error {
 		}
 		post, err := g.Services.Posts.Post(c.Context(), row.ID)
 		if err == nil {
-			err = g.publishPage(c, &post, post.Title, post.Body)
+			err = g.restorePage(c, &post)
 		}
 		if err != nil {
 			return domain.Wrap("embed.RestorePagesForm", err)

@@ -24,6 +24,7 @@ func (g *Handlers) PutSettings(c *edge.Call) error {
 		return domain.CodeTooLong.Field("origins", "Enter at most %d sites.", domain.MaxEmbedOrigins)
 	}
 	settings.Guests = in.Guests
+	settings.Listed = in.Listed
 	for _, entry := range in.Origins {
 		site, err := parseSite("origins", entry)
 		if err != nil {
@@ -62,12 +63,19 @@ func auditSettings(c *edge.Call, space string, settings domain.EmbedSettings) {
 	c.AuditSpace(space)
 	c.AuditDetail("origins", cmp.Or(strings.Join(settings.Origins, ", "), "none"))
 	c.AuditDetail("guests", string(settings.Guests))
+	if settings.Listed {
+		c.AuditDetail("listed", "true")
+	}
 }
 
 func (g *Handlers) save(c *edge.Call, space string, settings domain.EmbedSettings) error {
 	if err := g.available(c); err != nil {
 		return err
 	}
+	if err := c.RequireFormat(settings.Format()); err != nil {
+		return err
+	}
+
 	var err error
 	auditSettings(c, space, settings)
 	meta := c.FreshMeta()

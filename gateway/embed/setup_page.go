@@ -29,6 +29,7 @@ type setupView struct {
 	Selected bool
 	Private  bool
 	Guests   domain.GuestPolicy
+	Listed   bool
 	Hold     domain.HoldMode // empty if the rules cannot be read
 	Snippet  string
 	Sites    []siteStatus
@@ -70,6 +71,7 @@ func (g *Handlers) describeSpace(c *edge.Call, v *setupView) {
 	settings := g.EmbedSettings(c.Space)
 	v.Private = c.Space != nil && !c.Space.Public
 	v.Here, v.Guests, v.Refused = setupURL(c.Slug()), settings.Guests, g.visits.refusals(c.Slug(), settings)
+	v.Listed = settings.Listed
 	v.Hold, _ = g.HoldMode(c, c.Slug())
 	v.Snippet = g.snippet(c.Space)
 	for _, origin := range settings.Origins {
@@ -107,6 +109,9 @@ func (g *Handlers) SetupForm(c *edge.Call) error {
 		err = g.save(c, space, settings)
 	case f.Values.Has("guests"):
 		settings.Guests = domain.GuestPolicy(f.Get("guests"))
+		err = g.save(c, space, settings)
+	case f.Values.Has("listed"):
+		settings.Listed = f.Get("listed") == "on"
 		err = g.save(c, space, settings)
 	default:
 		space, err = g.addSite(c, f)

@@ -27,10 +27,16 @@ func (r *restorer) spaceWithPrivacy(rec *api.Record) (result api.RecordResult, e
 		}
 
 		cmd := domain.ChangeSite{Meta: r.meta(r.at), By: r.by, Private: new(true), IfMatch: domain.AnyMatch}
-		if _, err := r.g.Services.Site.ChangeSite(r.ctx, cmd); err != nil {
+		cmd.ProviderDecides = r.g.ProviderDecidesSignUps()
+		site, err := r.g.Services.Site.ChangeSite(r.ctx, cmd)
+		if err != nil {
 			return result, err
 		}
-		result.Warning = "This forum is now private, like the exported one. Check who can join it under Settings."
+
+		result.Warning = "This forum is now private, like the exported one."
+		if site.SignUps.Mode() == domain.SignUpsApproval {
+			result.Warning += " New members need approval."
+		}
 	}
 
 	result.Created, err = r.space(rec)

@@ -15,7 +15,7 @@ import (
 // defaultOverlap is how long the old secret stays valid after a rotation, unless the request sets a time.
 const defaultOverlap = 24 * time.Hour
 
-func keyOf(k *domain.APIKey, text string, now time.Time) *api.Key {
+func keyOf(c *edge.Call, k *domain.APIKey, text string) *api.Key {
 	out := &api.Key{
 		ID:        k.ID,
 		Name:      k.Name,
@@ -27,11 +27,17 @@ func keyOf(k *domain.APIKey, text string, now time.Time) *api.Key {
 		CreatedBy: k.CreatedBy,
 		ExpiresAt: k.ExpiresAt.UTC(),
 		UsedAt:    k.UsedAt.UTC(),
+		Custody:   c.Custody(k.Space, k.Custody),
 	}
-	if now.Before(k.FormerEnd) {
+	if hasPrevious(k, c.At) {
 		out.FormerEndsAt = k.FormerEnd.UTC()
 	}
 	return out
+}
+
+// hasPrevious reports whether the secret before a key's last rotation is still valid.
+func hasPrevious(k *domain.APIKey, at time.Time) bool {
+	return !k.Former.IsZero() && at.Before(k.FormerEnd) && !k.Over(at)
 }
 
 // keys returns the API keys of the spaces that the caller operates, oldest first.
@@ -52,7 +58,7 @@ func (g *Handlers) ListKeys(c *edge.Call) error {
 	}
 	out := api.List[*api.Key]{Items: make([]*api.Key, len(keys))}
 	for i := range keys {
-		out.Items[i] = keyOf(&keys[i], "", c.At)
+		out.Items[i] = keyOf(c, &keys[i], "")
 	}
 	return c.Reply(200, out)
 }
@@ -71,7 +77,7 @@ func (g *Handlers) CreateKey(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	return c.Reply(201, keyOf(&k, text, c.At))
+	return c.Reply(201, keyOf(c, &k, text))
 }
 
 // createKey creates an API key, and the account that owns the content posted with it.
@@ -146,7 +152,7 @@ func (g *Handlers) RotateKey(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	return c.Reply(200, keyOf(&k, text, c.At))
+	return c.Reply(200, keyOf(c, &k, text))
 }
 
 func (g *Handlers) rotateKey(c *edge.Call, meta domain.Meta, id domain.ID,

@@ -12,7 +12,7 @@ import (
 	"ticketing/gateway/edge"
 )
 
-func appOf(a *domain.App) *api.App {
+func appOf(c *edge.Call, a *domain.App) *api.App {
 	out := &api.App{
 		ID:        a.ID,
 		Name:      a.Name,
@@ -20,6 +20,7 @@ func appOf(a *domain.App) *api.App {
 		CreatedAt: a.CreatedAt.UTC(),
 		CreatedBy: a.CreatedBy,
 		Space:     a.Space,
+		Custody:   c.Custody(a.Space, a.Custody),
 	}
 	if len(a.PublicKey) > 0 {
 		out.PublicKey = string(pem.EncodeToMemory(&pem.Block{Type: "PUBLIC KEY", Bytes: a.PublicKey}))
@@ -60,7 +61,7 @@ func (g *Handlers) ListApps(c *edge.Call) error {
 	}
 	out := api.List[*api.App]{Items: make([]*api.App, len(apps))}
 	for i := range apps {
-		out.Items[i] = appOf(&apps[i])
+		out.Items[i] = appOf(c, &apps[i])
 	}
 	return c.Reply(200, out)
 }
@@ -112,11 +113,41 @@ func (g *Handlers) createApp(c *edge.Call, meta domain.Meta, in api.NewApp) (*ap
 		return nil, domain.Wrap("gateway.createApp", err)
 	}
 	g.Audit(c, slog.LevelWarn, "app created", c.Caller.User, slog.String("app", a.ID.String()))
-	out := appOf(&a)
+	return g.appWithSecret(c, &a), nil
+}
+
+func (g *Handlers) appWithSecret(c *edge.Call, a *domain.App) *api.App {
+	out := appOf(c, a)
 	if len(a.PublicKey) == 0 {
-		out.Secret = g.account.AppSecret(a.ID)
+		out.Secret = g.account.AppSecret(a)
 	}
-	return out, nil
+	return out
+}
+
+// RotateApp gives an SSO app a new shared secret. The old one stops working at once.
+func (g *Handlers) RotateApp(c *edge.Call) error {
+	id, meta, err := c.Command(nil)
+	if err != nil {
+		return err
+	}
+	return c.Respond(g.rotateApp(c, meta, id))
+}
+
+func (g *Handlers) rotateApp(c *edge.Call, meta domain.Meta, id domain.ID) (*api.App, error) {
+	if err := c.RequireFormat(domain.Format12); err != nil {
+		return nil, err
+	}
+	_, by, err := g.operatedCredential(c, id)
+	if err != nil {
+		return nil, err
+	}
+
+	a, err := g.Services.Apps.RotateApp(c.Context(), domain.RotateApp{Meta: meta, By: by, ID: id})
+	if err != nil {
+		return nil, domain.Wrap("gateway.rotateApp", err)
+	}
+	g.Audit(c, slog.LevelWarn, "app secret rotated", c.Caller.User, slog.String("app", id.String()))
+	return g.appWithSecret(c, &a), nil
 }
 
 // EndApp revokes an SSO app, so that it can no longer sign users in.

@@ -21,6 +21,7 @@ type integrationsView struct {
 	Scopes []scopeBox
 	Name   string // of the new key, as it was entered
 	For    string // the space of the new key
+	Days   string // its lifetime
 	App    api.NewApp
 	Made   *newSecret // a secret that was just created, and is shown only once
 	Now    time.Time
@@ -28,6 +29,17 @@ type integrationsView struct {
 	HasApps bool // a space can have apps only from format 6 on
 
 	Perspective *domain.PerspectiveSettings // nil in a space, and if the cluster cannot store the settings
+}
+
+// HasPrevious reports whether a key's previous secret is still valid.
+func (v *integrationsView) HasPrevious(k domain.APIKey) bool { return hasPrevious(&k, v.Now) }
+
+// PreviousEnd returns when a key's previous secret stops working.
+func (v *integrationsView) PreviousEnd(k domain.APIKey) time.Time {
+	if k.Over(k.FormerEnd) {
+		return k.ExpiresAt
+	}
+	return k.FormerEnd
 }
 
 // newSecret is a secret with the message that introduces it.
@@ -113,6 +125,7 @@ func (g *Handlers) KeyForm(c *edge.Call) error {
 			return g.showIntegrations(c, status, integrationsView{
 				Name:   in.Name,
 				For:    in.Space,
+				Days:   f.Get("days"),
 				Scopes: scopeBoxes(in.Scopes),
 			}, fs)
 		})
@@ -163,6 +176,18 @@ func (g *Handlers) AppForm(c *edge.Call) error {
 		v.Made = &newSecret{"Copy the secret for " + a.Name + " now.", a.Secret}
 	}
 	return g.showIntegrations(c, http.StatusOK, v, nil)
+}
+
+// RotateAppForm gives an SSO app a new shared secret, and shows it.
+func (g *Handlers) RotateAppForm(c *edge.Call) error {
+	return g.handleItemForm(c, func(meta domain.Meta, id domain.ID) error {
+		a, err := g.rotateApp(c, meta, id)
+		if err != nil {
+			return err
+		}
+		return g.showIntegrations(c, http.StatusOK,
+			integrationsView{Made: &newSecret{"Copy the secret for " + a.Name + " now.", a.Secret}}, nil)
+	})
 }
 
 // EndAppForm revokes an SSO app.

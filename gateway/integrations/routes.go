@@ -17,6 +17,12 @@ func (g *Handlers) Routes() []edge.Route {
 			RecentAuth: true, Audit: "app.create"},
 		{Method: "DELETE", Pattern: "/api/apps/{id}", Handler: g.EndApp, Access: edge.Operator, Where: edge.Anywhere,
 			RecentAuth: true, Audit: "app.delete"},
+		{Method: "POST", Pattern: "/api/apps/{id}/rotate", Handler: g.RotateApp, Access: edge.Operator,
+			Where: edge.Anywhere, RecentAuth: true, Audit: "app.rotate"},
+		{Method: "POST", Pattern: "/api/credentials/{id}/adopt", Handler: g.Adopt, Access: edge.Operator,
+			Where: edge.Anywhere, RecentAuth: true, Publishes: true, AllowMuted: true, Audit: "key.adopt"},
+		{Method: "DELETE", Pattern: "/api/credentials/{id}/previous-secret", Handler: g.EndPreviousSecret,
+			Access: edge.Operator, Where: edge.Anywhere, RecentAuth: true, Audit: "key.end_previous"},
 
 		{Method: "GET", Pattern: "/admin/wordpress", Handler: g.WordPressPage, Page: true, Access: edge.Operator,
 			Where: edge.InQuery},
@@ -39,5 +45,12 @@ func (g *Handlers) Routes() []edge.Route {
 			Where: edge.InQuery, RecentAuth: true, Audit: "app.create"},
 		{Method: "POST", Pattern: "/programs/apps/{id}/end", Handler: g.EndAppForm, Page: true, Access: edge.Operator,
 			Where: edge.InQuery, RecentAuth: true, Audit: "app.delete"},
+		{Method: "POST", Pattern: "/programs/apps/{id}/rotate", Handler: g.RotateAppForm, Page: true,
+			Access: edge.Operator, Where: edge.InQuery, RecentAuth: true, Audit: "app.rotate"},
+		{Method: "POST", Pattern: "/programs/credentials/{id}/adopt", Handler: g.AdoptForm, Page: true,
+			Access: edge.Operator, Where: edge.Anywhere, RecentAuth: true, Publishes: true, AllowMuted: true,
+			Audit: "key.adopt"},
+		{Method: "POST", Pattern: "/programs/credentials/{id}/end-previous", Handler: g.EndPreviousSecretForm,
+			Page: true, Access: edge.Operator, Where: edge.Anywhere, RecentAuth: true, Audit: "key.end_previous"},
 	}
 }

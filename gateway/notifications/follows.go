@@ -91,13 +91,21 @@ const followCategories = domain.EmailThreads | domain.EmailSpaces
 
 // followed returns the email categories under which a user follows a thread: directly, through its space or forum
 // category, or both.
-func (g *Handlers) followed(ctx context.Context, user, post domain.ID,
+func (g *Handlers) followed(ctx context.Context, u *domain.User, post domain.ID,
 	root *domain.Post) (categories domain.EmailCategories, err error) {
-	follows, err := g.Services.Follows.Follows(ctx, user)
+	follows, err := g.Services.Follows.Follows(ctx, u.ID)
+	if err != nil {
+		return 0, err
+	}
 	if len(g.FollowsOfThread(follows, post)) > 0 {
 		categories |= domain.EmailThreads
 	}
-	if edge.FollowsSpace(follows, root.Space) || edge.FollowsSpace(follows, domain.CategoryKey(root.Category)) {
+	if !edge.FollowsSpace(follows, root.Space) && !edge.FollowsSpace(follows, domain.CategoryKey(root.Category)) {
+		return categories, nil
+	}
+
+	listed, err := g.IsListedFor(ctx, u, root)
+	if listed {
 		categories |= domain.EmailSpaces
 	}
 	return categories, err

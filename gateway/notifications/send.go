@@ -180,7 +180,8 @@ func (g *Handlers) addUnapprovedPage(ctx context.Context, u *domain.User, s *sub
 	if s.Comment == nil || !edge.IsPathWithheld(&s.root) {
 		return
 	}
-	if s.Comment.Answers == u.ID && !s.Comment.Parent.IsZero() && edge.IsUntitled(&s.root) {
+	if s.Comment.Answers == u.ID && !s.Comment.Parent.IsZero() && edge.IsUntitled(&s.root) &&
+		!edge.IsTitleCleared(&s.root) {
 		if own, err := g.Services.Comments.Comment(ctx, s.Comment.Parent); err == nil && own.Page != nil {
 			s.title = titleWithoutLinks(own.Page.Title)
 		}
@@ -228,7 +229,7 @@ func (g *Handlers) conversationEntry(ctx context.Context, u *domain.User, n *dom
 		return nil, err
 	}
 	if n.Categories&^followCategories == 0 {
-		followed, err := g.followed(ctx, u.ID, n.Post, &s.root)
+		followed, err := g.followed(ctx, u, n.Post, &s.root)
 		n.Categories &= followed
 		if n.Categories == 0 {
 			return nil, err

@@ -95,7 +95,8 @@ func (s *suggestions) addOthers() error {
 	for i := 0; err == nil && i < len(users) && len(s.found) < maxSuggestions; i++ {
 		var published domain.SearchPage
 		published, err = s.g.Services.Query.Find(ctx, domain.Viewer{},
-			domain.SearchFilter{Author: users[i].ID, Space: s.c.Slug()}, domain.Page{Limit: 1})
+			domain.SearchFilter{Author: users[i].ID, Space: s.c.Slug()},
+			domain.Page{Limit: 1, Pages: domain.PagesListed})
 		if err == nil && len(published.Hits) > 0 {
 			err = s.add(users[i].Author())
 		}

@@ -65,6 +65,36 @@ paths:
         '204':
           description: The app was revoked.
         '409': {$ref: '#/components/responses/Conflict'}
+  /api/apps/{id}/rotate:
+    parameters:
+      - name: id
+        in: path
+        required: true
+        description: The app ID.
+        schema: {$ref: '#/components/schemas/Id'}
+        example: 000g38g89hy40b75xy2asam56g
+    post:
+      operationId: rotateApp
+      tags: [Programs]
+      summary: Rotate an app's secret
+      description: |
+        Generates a new shared secret. The previous one stops working at once, and the sessions that it started end within 15
+        minutes. An app with a public key has no secret to rotate. Requires cluster format 12.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      responses:
+        '200':
+          description: The app, including its new secret.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/App'}
+              example:
+                id: 000g38g89hy40b75xy2asam56g
+                name: Garden Club
+                claims: [name, email]
+                createdAt: '2026-11-23T12:05:00Z'
+                createdBy: 0d8g38g88vz00mpm4aw6ne0za4
+                secret: FVsYyXq0aYkZ3n0Cw1dYt7uJmE5hXo2rPq8sLk4vB9g
+        '409': {$ref: '#/components/responses/Conflict'}
   /api/users/remove:
     post:
       operationId: removeAppUser
@@ -109,7 +139,10 @@ components:
         createdAt: {$ref: '#/components/schemas/Time'}
         createdBy: {$ref: '#/components/schemas/Id'}
         space: {type: string, description: The slug of the space that the app belongs to. Omitted for a server-wide app.}
-        secret: {type: string, description: The shared secret for signing JWTs with HS256. Returned only when the app is created.}
+        secret: {type: string, description: The shared secret for signing JWTs with HS256. Returned only when it is created or rotated.}
+        holder: {$ref: '#/components/schemas/Id', description: The person who last saw the secret or adopted the credential. Omitted if unknown.}
+        paused: {type: boolean, description: 'Whether the credential is paused, because its holder is banned, disabled, deleted or no longer an operator.'}
+        pausesAt: {$ref: '#/components/schemas/Time', description: 'When the credential will be paused, if its holder had left before the upgrade to cluster format 12.'}
     AppClaim:
       type: string
       enum: [name, email]

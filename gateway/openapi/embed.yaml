@@ -366,6 +366,11 @@ components:
       properties:
         origins: {type: [array, 'null'], maxItems: 20, items: {type: string}, description: The allowed origins.}
         guests: {$ref: '#/components/schemas/GuestPolicy'}
+        listed:
+          type: boolean
+          description: >-
+            Whether everyone's lists, feeds and searches include the pages and their comments. By default, only those of
+            moderators and API keys do. Requires cluster format 12.
     EmbedPage:
       type: object
       properties:

@@ -14,7 +14,7 @@ import (
 )
 
 // externalAPI matches the routes of other products' APIs, which the description omits.
-var externalAPI = regexp.MustCompile(`^/v1|^/\$discovery/|/matrix/`)
+var externalAPI = regexp.MustCompile(`^/v1|^/\$discovery/|/matrix/|^/oidc/`)
 
 // recordedRoutes reads the API routes from the gateway's access table.
 func recordedRoutes(t *testing.T) (routes []Route) {

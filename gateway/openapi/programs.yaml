@@ -96,8 +96,41 @@ paths:
                 createdBy: 0d8g38g88vz00mpm4aw6ne0za4
                 key: tkt_BMYFK6U7YTUQ4M2YPWRMP3ARGZNYBJOK55OUOLJY
         '409': {$ref: '#/components/responses/Conflict'}
+  /api/credentials/{id}/adopt:
+    parameters: [{$ref: '#/components/parameters/CredentialId'}]
+    post:
+      operationId: adoptCredential
+      tags: [Programs]
+      summary: Adopt an API key, a webhook or an app
+      description: |
+        Makes you the holder, which resumes a paused credential. The secret stays the same, so the previous holder may still
+        know it. Rotate the credential instead if you do not trust that person. Requires cluster format 12.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      responses:
+        '204':
+          description: You are the holder.
+        '409': {$ref: '#/components/responses/Conflict'}
+  /api/credentials/{id}/previous-secret:
+    parameters: [{$ref: '#/components/parameters/CredentialId'}]
+    delete:
+      operationId: endPreviousSecret
+      tags: [Programs]
+      summary: End the previous secret
+      description: Ends the overlap after the rotation of an API key or a webhook, so that only the new secret works.
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      responses:
+        '204':
+          description: The previous secret no longer works.
+        '409': {$ref: '#/components/responses/Conflict'}
 components:
   parameters:
+    CredentialId:
+      name: id
+      in: path
+      required: true
+      description: The ID of an API key, a webhook or an app.
+      schema: {$ref: '#/components/schemas/Id'}
+      example: 0d8g38g88vz00mpm4aw6ne0za4
     KeyId:
       name: id
       in: path
@@ -131,6 +164,9 @@ components:
         expiresAt: {$ref: '#/components/schemas/Time', description: When the key expires. Omitted if it never expires.}
         usedAt: {$ref: '#/components/schemas/Time', description: 'When the key was last used, accurate to one minute. Omitted if it has never been used.'}
         formerEndsAt: {$ref: '#/components/schemas/Time', description: When the previous secret expires after a rotation.}
+        holder: {$ref: '#/components/schemas/Id', description: The person who last saw the secret or adopted the credential. Omitted if unknown.}
+        paused: {type: boolean, description: 'Whether the credential is paused, because its holder is banned, disabled, deleted or no longer an operator.'}
+        pausesAt: {$ref: '#/components/schemas/Time', description: 'When the credential will be paused, if its holder had left before the upgrade to cluster format 12.'}
         key:
           type: string
           pattern: '^tkt_[A-Z2-7]{40}$'

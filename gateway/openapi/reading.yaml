@@ -7,6 +7,8 @@ paths:
       description: |
         Returns approved posts. Authors also see their own posts in any status, and moderators see all posts. With
         `sort=active`, a newly published comment moves its post to the top of the list.
+
+        Only moderators and API keys get the posts of embedded pages, unless the space's embed settings have `listed`.
       parameters:
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/Cursor'}
@@ -72,7 +74,7 @@ paths:
       description: |
         Returns posts and comments that contain every word of the query, newest first. The search also returns content
         by authors whose name contains every word. Moderators can search all held and rejected content. Other users can
-        search their own.
+        search their own. Embedded pages are left out as in `GET /api/feed`.
 
         * Words of three or more letters also match as prefixes.
         * Matching ignores case and accents. Keyboard variants of a letter or digit match each other.

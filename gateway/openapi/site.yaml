@@ -143,7 +143,7 @@ components:
         spamRetentionDays: {type: integer, minimum: 0, maximum: 3650, description: 'The days after which never-published spam that a moderator has rejected is deleted, with guests and unconfirmed accounts that have nothing else, and unreviewed spam leaves the queue. At least 30, or 0 for never.'}
         deleteUnreviewedSpam: {type: boolean, description: 'Whether spam that no person has reviewed is also deleted after `spamRetentionDays`. Off by default.'}
         helpline: {type: string, maxLength: 500, description: 'The URL that authors in crisis are referred to. Setting it to an empty string restores the default.'}
-        private: {type: boolean, description: 'Whether only members can read the forum.'}
+        private: {type: boolean, description: 'Whether only members can read the forum. Making it private changes open sign-ups to `approval`, unless the request sets `signups`.'}
         purpose: {type: string, enum: [forum, comments, moderation], description: 'What the default space is used for. It selects the setup checklist.'}
         staffThreads: {type: boolean, description: 'Whether only moderators and operators can start threads in the default space.'}
         imageUploads: {type: boolean, description: 'Whether members can upload images in the default space, and profile pictures.'}

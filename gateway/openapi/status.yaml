@@ -62,7 +62,7 @@ components:
         name:
           type: string
           description: |
-            One of `email`, `backup`, `disk`, `address`, `certificate`, `clock`, `proxy`, `webhooks`, `rules`, `lists`,
+            One of `email`, `backup`, `disk`, `address`, `certificate`, `clock`, `proxy`, `webhooks`, `credentials`, `rules`, `lists`,
             `notices`,
             `jobs`, `upgrade` and, in a cluster, `cluster`.
         state:

@@ -8,7 +8,7 @@ paths:
         Returns the posts of all spaces that you can read, or of the space that `space` names, with their participants
         and your unread state. Pinned posts come first. A list of several spaces begins with at most 10 pinned posts:
         those of the default space, then the most recently pinned. Comment counts, activity times and participants
-        reflect only published comments.
+        reflect only published comments. Embedded pages are left out as in `GET /api/feed`.
       parameters:
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/Cursor'}

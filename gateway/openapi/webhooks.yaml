@@ -294,6 +294,9 @@ components:
         needsSecret: {type: boolean, description: 'Whether the signing secret was lost in a restore. If `true`, rotate the secret before you enable the webhook. For a chat webhook, set `url` again instead.'}
         oldSecretUntil: {$ref: '#/components/schemas/Time'}
         secret: {type: string, description: The signing secret that the receiver uses to verify signatures. Returned only when it is created or rotated.}
+        holder: {$ref: '#/components/schemas/Id', description: The person who last saw the secret or adopted the credential. Omitted if unknown.}
+        paused: {type: boolean, description: 'Whether the credential is paused, because its holder is banned, disabled, deleted or no longer an operator.'}
+        pausesAt: {$ref: '#/components/schemas/Time', description: 'When the credential will be paused, if its holder had left before the upgrade to cluster format 12.'}
         waiting: {type: integer, minimum: 0, description: The number of events waiting to be sent.}
         delivered: {type: integer, minimum: 0, description: The number of events delivered.}
         refused: {type: integer, minimum: 0, description: The number of events that were abandoned because the receiver refused them for 3 days while accepting other events.}

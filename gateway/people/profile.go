@@ -53,7 +53,7 @@ func (g *Handlers) readProfile(c *edge.Call) (p profile, err error) {
 	if err != nil {
 		return p, err
 	}
-	activity, err := g.Services.Profiles.Activity(c.Context(), u.ID, c.SpaceReader(), domain.MaxHistory)
+	activity, err := g.Services.Profiles.ListedActivity(c.Context(), u.ID, activityReader(c, u.ID), domain.MaxHistory)
 	if err != nil {
 		return p, err
 	}
@@ -80,6 +80,18 @@ func (g *Handlers) readProfile(c *edge.Call) (p profile, err error) {
 	}
 	p.Spaces, err = c.ModeratedSpaces(u.ID)
 	return p, err
+}
+
+// activityReader shows authors their own comments on pages.
+func activityReader(c *edge.Call, author domain.ID) domain.SpaceReader {
+	reader := c.SpaceReader()
+	return func(space string) (domain.SpaceAccess, bool) {
+		in, reads := reader(space)
+		if c.Viewer().ID == author {
+			in.Pages = domain.PagesListed
+		}
+		return in, reads
+	}
 }
 
 func (g *Handlers) visibleUser(c *edge.Call) (domain.User, error) {

@@ -40,6 +40,9 @@ type formView struct {
 	Spammer *spammerView // set if the form only confirms "Ban as spammer"
 }
 
+// Account returns the ID of the author, who has no account if they are external.
+func (v *formView) Account() domain.ID { return v.draft.Author }
+
 // newForm returns the form for the author that the request names: by a ticket in its path or query, by ?user=, or by
 // ?space= and ?author=.
 func (g *Handlers) newForm(c *edge.Call) (v *formView, err error) {

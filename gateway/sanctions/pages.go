@@ -97,6 +97,8 @@ func (g *Handlers) endForm(c *edge.Call, cmd domain.LiftSanction, notice string)
 type ownView struct {
 	web.SanctionView
 	Text string // of the appeal form
+	// EndsReading says that a ban would keep the account from reading a private space.
+	EndsReading bool
 }
 
 // OwnPage shows a sanction to its account, with the form for an appeal. Moderators are sent to their own page.
@@ -112,7 +114,8 @@ func (g *Handlers) OwnPage(c *edge.Call) error {
 }
 
 func (g *Handlers) showOwn(c *edge.Call, status int, s *domain.Sanction, text string, f *web.FormErrors) error {
-	v := ownView{g.SanctionViews(c, *s)[0], text}
+	v := ownView{SanctionView: g.SanctionViews(c, *s)[0], Text: text}
+	v.EndsReading = !c.CanRead(s.Space) || (s.ServerWide && g.AnySpace())
 	return g.Render(c, status, "own_sanction.html", web.View{Title: v.Label(), Errors: f, Data: v})
 }
 

@@ -36,6 +36,8 @@ type page struct {
 	CanRestrictSignUps bool
 	CanSetHelpline     bool
 	CanBePrivate       bool
+	ClosesWhenPrivate  bool
+	ProviderDecides    bool // see [edge.Edge.ProviderDecidesSignUps]
 	EmbedsComments     bool // on other websites, where visitors can read them unless the forum is private
 
 	Email domain.HealthCheck
@@ -57,6 +59,7 @@ var announcementLengths = []announcementLength{{"", "until you remove it"}, {"1"
 // SettingsPage shows the site settings form.
 func (g *Handlers) SettingsPage(c *edge.Call) error {
 	s := *g.Site()
+	s.SignUps = g.SignUpSettings()
 	if c.Route.Pattern == web.MoreSettingsPath && g.HasForum(c.Context()) {
 		return c.SeeOther("/site")
 	}
@@ -89,6 +92,8 @@ func (g *Handlers) showSettings(c *edge.Call, status int, form page, f *web.Form
 	form.CanRestrictSignUps = g.HasFormat(domain.Format8)
 	form.CanSetHelpline = g.HasFormat(domain.Format9)
 	form.CanBePrivate = g.HasFormat(domain.Format9)
+	form.ClosesWhenPrivate = g.closesWhenPrivate()
+	form.ProviderDecides = g.ProviderDecidesSignUps()
 	form.CanExpireSpam = g.HasFormat(domain.Format10)
 	form.CanDeleteUnreviewed = g.HasFormat(domain.Format12)
 	form.EmbedsComments = g.embedsPublicComments(c)
@@ -135,8 +140,8 @@ func (g *Handlers) SettingsForm(c *edge.Call, f *edge.Form) error {
 	if f.Values.Has("description") {
 		form.Description, cmd.Description = f.Get("description"), &form.Description
 	}
-	wasPrivate := g.Site().Private
-	form.Private = wasPrivate
+	before := g.Site()
+	form.Private = before.Private
 	if f.Values.Has("readers") {
 		form.Private = f.Get("readers") != "everyone"
 		cmd.Private = &form.Private
@@ -161,6 +166,9 @@ func (g *Handlers) SettingsForm(c *edge.Call, f *edge.Form) error {
 	}
 	if f.Values.Has("signups") {
 		form.SignUps, cmd.SignUps = signUpChange(f)
+		if open := domain.SignUpsOpen; form.SignUps.Mode() == open && g.SignUpSettings().Mode() == open {
+			cmd.SignUps.Mode = nil // the form sends it although nobody chose it
+		}
 	}
 	if f.Values.Has("reasons") {
 		cmd.Reasons = new(edge.OrEmpty(linesOf(form.Reasons))) // another node would read a nil list as no change
@@ -183,8 +191,9 @@ func (g *Handlers) SettingsForm(c *edge.Call, f *edge.Form) error {
 	if err == nil {
 		cmd.Meta, err = c.Meta()
 	}
+	var saved domain.Site
 	if err == nil {
-		_, err = g.change(c, cmd)
+		saved, err = g.change(c, cmd)
 	}
 	if err == nil && cmd.AutoLockDays != nil && cmd.ImageUploads != nil {
 		err = g.dropBlogOverrides(c)
@@ -204,7 +213,7 @@ func (g *Handlers) SettingsForm(c *edge.Call, f *edge.Form) error {
 	if g.HasForum(c.Context()) {
 		back = "/site"
 	}
-	return web.RedirectWithFlash(c, back, savedNotice(wasPrivate, form.Private))
+	return web.RedirectWithFlash(c, back, savedNotice(before, &saved))
 }
 
 func signUpChange(f *edge.Form) (domain.SignUpSettings, domain.SignUpChange) {

@@ -9,7 +9,7 @@ import (
 )
 
 // siteForNonMembers returns only what the sign-in and sign-up pages of a private forum show or link to.
-func siteForNonMembers(s *domain.Site) api.Site {
+func (g *Handlers) siteForNonMembers(s *domain.Site) api.Site {
 	return api.Site{
 		Name:        s.Name,
 		Description: s.Description,
@@ -17,7 +17,7 @@ func siteForNonMembers(s *domain.Site) api.Site {
 		Privacy:     s.Privacy,
 		Reasons:     s.Choices(),
 		Helpline:    s.HelplineURL(),
-		SignUps:     s.SignUps.Mode(),
+		SignUps:     g.SignUpsOf(s).Mode(),
 		Private:     s.Private,
 		Version:     s.Moved,
 	}
@@ -31,13 +31,20 @@ func (g *Handlers) embedsPublicComments(c *edge.Call) bool {
 	})
 }
 
+// closesWhenPrivate reports whether making the forum private would also change who can join.
+func (g *Handlers) closesWhenPrivate() bool {
+	return !g.Site().Private && g.SignUpSettings().Mode() == domain.SignUpsOpen && !g.ProviderDecidesSignUps()
+}
+
 // savedNotice returns the key of the message that confirms a change of the settings.
-func savedNotice(wasPrivate, private bool) string {
+func savedNotice(before, now *domain.Site) string {
 	switch {
-	case private == wasPrivate:
+	case now.Private == before.Private:
 		return "site"
-	case private:
-		return "site-private"
+	case !now.Private:
+		return "site-public"
+	case now.SignUps.Mode() == domain.SignUpsApproval && before.SignUps.Mode() == domain.SignUpsOpen:
+		return "site-closed"
 	}
-	return "site-public"
+	return "site-private"
 }

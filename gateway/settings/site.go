@@ -20,7 +20,7 @@ func siteOf(c *edge.Call, s *domain.Site) api.Site {
 	out.Description = s.Description
 	out.Helpline = s.HelplineURL()
 	out.Private = s.Private
-	out.SignUps = s.SignUps.Mode()
+	out.SignUps = c.Edge.SignUpsOf(s).Mode()
 	out.AutoLockDays = s.AutoLockDays
 	out.SpamRetentionDays = s.SpamRetentionDays
 	out.DeleteUnreviewedSpam = s.DeleteUnreviewedSpam
@@ -71,7 +71,7 @@ func (g *Handlers) Get(c *edge.Call) error {
 
 	s := g.Site()
 	c.SetETag(s.Moved)
-	return c.Reply(http.StatusOK, siteForNonMembers(s))
+	return c.Reply(http.StatusOK, g.siteForNonMembers(s))
 }
 
 func (g *Handlers) sendSite(c *edge.Call, s *domain.Site) error {
@@ -178,6 +178,7 @@ func (g *Handlers) change(c *edge.Call, cmd domain.ChangeSite) (s domain.Site, e
 		return s, err
 	}
 	cmd.By = c.Caller.Principal()
+	cmd.ProviderDecides = g.ProviderDecidesSignUps()
 	auditQueueChange(c, cmd.Queue)
 	if s, err = g.Services.Site.ChangeSite(c.Context(), cmd); err != nil {
 		return s, domain.Wrap(op, err)

@@ -22,18 +22,20 @@ type testResult struct {
 	User              *oidcclient.User
 	Roles             []string
 	SignUpRefusal     string
+	NeedsToken        bool   // the provider may have to be asked again
 	IDToken, UserInfo string // as JSON
 }
 
-func (g *Handlers) showClaims(c *edge.Call, v verified) error {
+func (g *Handlers) showClaims(c *edge.Call, v verified, needsToken bool) error {
 	if !c.IsOperator() {
 		return domain.Errorf(domain.Forbidden, "Only an operator can test a provider.")
 	}
 	result := testResult{
-		Provider: v.provider,
-		User:     v.User,
-		IDToken:  indented(v.IDToken),
-		UserInfo: indented(v.UserInfo),
+		Provider:   v.provider,
+		User:       v.User,
+		NeedsToken: needsToken,
+		IDToken:    indented(v.IDToken),
+		UserInfo:   indented(v.UserInfo),
 	}
 	granted := v.granted()
 	for _, space := range slices.Sorted(maps.Keys(granted)) {

@@ -27,6 +27,7 @@ var (
 type verified struct {
 	*oidcclient.User
 	provider *edge.OIDCProvider
+	grant    domain.ProviderGrant // of a sign-in
 }
 
 func (v verified) identity() domain.LinkedIdentity {
@@ -35,6 +36,7 @@ func (v verified) identity() domain.LinkedIdentity {
 		Subject:  v.Subject,
 		Provider: v.provider.Name,
 		Account:  domain.ImportedTitle(cmp.Or(v.Email, v.Username, v.Name)),
+		Grant:    v.grant,
 	}
 }
 
@@ -95,11 +97,12 @@ func (v verified) refuseSignUp() error {
 
 // finish does what the flow was started for, and responds unless it returns an error.
 func (g *Handlers) finish(c *edge.Call, p *edge.OIDCProvider, f *flow, u *oidcclient.User) error {
-	for _, warning := range u.Warnings {
-		g.Log.Warn("an identity provider returned incomplete claims", slog.String("provider", p.Name),
-			slog.String("problem", warning), slog.String("request", edge.RequestID(c.RequestCtx)))
+	g.logWarnings(c, p, u)
+	if !f.KeepToken {
+		u.Grant.RefreshToken = ""
 	}
-	v := verified{u, p}
+
+	v := verified{u, p, g.grantOf(u, c.At)}
 	next := g.SafeNext(string(f.Next))
 	switch f.Purpose {
 	case toLink:
@@ -107,9 +110,16 @@ func (g *Handlers) finish(c *edge.Call, p *edge.OIDCProvider, f *flow, u *oidccl
 	case toStepUp:
 		return g.stepUp(c, v, next)
 	case toTest:
-		return g.showClaims(c, v)
+		return g.showClaims(c, v, f.KeepToken)
 	}
 	return g.signIn(c, v, next)
+}
+
+func (g *Handlers) logWarnings(c *edge.Call, p *edge.OIDCProvider, u *oidcclient.User) {
+	for _, warning := range u.Warnings {
+		g.Log.Warn("an identity provider returned incomplete claims", slog.String("provider", p.Name),
+			slog.String("problem", warning), slog.String("request", edge.RequestID(c.RequestCtx)))
+	}
 }
 
 func (g *Handlers) signIn(c *edge.Call, v verified, next string) error {
@@ -141,6 +151,8 @@ func (g *Handlers) signIn(c *edge.Call, v verified, next string) error {
 		Methods:  v.methods(),
 		AuthTime: v.AuthTime,
 		Next:     next,
+
+		ProviderSession: domain.ProviderSessionOf(v.Issuer, v.Session),
 	})
 }
 

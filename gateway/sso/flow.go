@@ -41,6 +41,8 @@ type flow struct {
 	Next    []byte  `json:"next"` // as bytes, because JSON would escape each & of a string
 	// Session has started the flow and must finish it. It is zero for a sign-in.
 	Session domain.ID `json:"session,omitzero"`
+	// KeepToken says that the provider may have to be asked again. Otherwise its refresh token is not stored.
+	KeepToken bool `json:"keep,omitzero"`
 }
 
 // message is the data of sso_message.html.
@@ -109,8 +111,18 @@ func (g *Handlers) start(c *edge.Call, why purpose) error {
 	if why != toSignIn {
 		f.Session = c.Caller.Session
 	}
+	if f.KeepToken, err = g.account.MayDecide(c.Context(), p); err != nil {
+		return domain.Wrap("gateway.oidcStart", err)
+	}
+
+	f.Offline = f.KeepToken
+	return g.sendToProvider(c, p, f)
+}
+
+// sendToProvider stores a flow in the browser, and sends that to the provider.
+func (g *Handlers) sendToProvider(c *edge.Call, p *edge.OIDCProvider, f *flow) error {
 	var address string
-	err = g.call(c, p, func(ctx context.Context, client *oidcclient.Client, p oidcclient.Provider) (err error) {
+	err := g.call(c, p, func(ctx context.Context, client *oidcclient.Client, p oidcclient.Provider) (err error) {
 		address, err = client.AuthURL(ctx, p, f.Attempt)
 		return err
 	})
@@ -179,11 +191,22 @@ func (g *Handlers) Callback(c *edge.Call) error {
 		return g.showFailure(c, f, http.StatusBadRequest,
 			"This sign-in has expired, or was started in another browser. Try again.")
 	}
+	if (r.Error == "invalid_scope" && f.Offline) || (r.Error != "" && f.Consent) { // this client gets no refresh token
+		f.restart(c)
+		return g.sendToProvider(c, p, f)
+	}
+
 	var u *oidcclient.User
 	err = g.call(c, p, func(ctx context.Context, client *oidcclient.Client, p oidcclient.Provider) (err error) {
 		u, err = client.Finish(ctx, p, f.Attempt, r)
 		return err
 	})
+	if err == nil && g.needsConsent(c, f, u) {
+		f.restart(c)
+		f.Offline = true
+		f.Consent = true
+		return g.sendToProvider(c, p, f)
+	}
 	if err == nil {
 		err = g.finish(c, p, f, u)
 	}
@@ -191,6 +214,13 @@ func (g *Handlers) Callback(c *edge.Call) error {
 		return g.fail(c, p, f, err)
 	}
 	return nil
+}
+
+// restart prepares another visit to the provider, which asks for no refresh token.
+func (f *flow) restart(c *edge.Call) {
+	reauthenticate := f.Reauthenticate
+	f.Attempt = oidcclient.NewAttempt(f.RedirectURI, c.At)
+	f.Reauthenticate = reauthenticate
 }
 
 // fail explains why a flow has failed. Only operators and the log get the provider's details.

@@ -1,5 +1,6 @@
-// Package sso handles single sign-on with OpenID Connect: the browser's round trip to an identity provider, and the API
-// and admin pages with which operators set providers up. Package account applies the results to accounts.
+// Package sso handles single sign-on with OpenID Connect: the browser's round trip to an identity provider, the later
+// checks with its refresh token, its back-channel logout, and the API and admin pages with which operators set providers
+// up. Package account applies the results to accounts.
 package sso
 
 import (
@@ -30,6 +31,7 @@ type Handlers struct {
 	// Providers from the config file may be on a private network, because only the machine's administrator can add
 	// them. Stored providers need the oidc.allow setting for that.
 	configured, stored *oidcclient.Client
+	checks             checker
 }
 
 // New returns the handlers. It contacts no provider.

@@ -23,6 +23,8 @@ func (g *Handlers) Routes() []edge.Route {
 			RecentAuth: true, NonMembers: true},
 		{Method: "POST", Pattern: "/oidc/{provider}/link", Handler: g.LinkForm, Page: true, Access: edge.User,
 			RecentAuth: true, Timeout: RequestTimeout, NonMembers: true},
+		{Method: "POST", Pattern: "/oidc/{provider}/logout", Handler: g.BackChannelLogout, Access: edge.Open,
+			Class: edge.Reads, Timeout: RequestTimeout, IgnoreCookie: true, ExternalAPI: true, NonMembers: true},
 		{Method: "GET", Pattern: "/admin/sso", Handler: g.ListPage, Page: true, Access: edge.Operator},
 		{Method: "POST", Pattern: "/admin/sso", Form: g.PasswordsForm, Page: true, Access: edge.Operator,
 			RecentAuth: true, Audit: "sso.configure"},

@@ -30,7 +30,7 @@ func (g *Handlers) SiteFeed(c *edge.Call) error {
 		return g.categoryFeed(c, category)
 	}
 
-	spaces, err := publicSpaces(c)
+	spaces, err := g.publicSpaces(c)
 	if err != nil {
 		return err
 	}
@@ -43,7 +43,7 @@ func (g *Handlers) SiteFeed(c *edge.Call) error {
 }
 
 func (g *Handlers) categoryFeed(c *edge.Call, category domain.Category) error {
-	posts, err := g.newestAcross(c, []string{domain.FirstSpace}, category.Slug)
+	posts, err := g.newestAcross(c, []domain.SpaceAccess{g.PublicAccess(nil)}, category.Slug)
 	if err != nil {
 		return domain.Wrap("syndication.categoryFeed", err)
 	}
@@ -63,7 +63,7 @@ func (g *Handlers) SpaceFeed(c *edge.Call) error {
 	if err != nil || space == nil {
 		return cmp.Or(err, edge.NotFound())
 	}
-	posts, err := g.newestPosts(c, []string{space.Slug})
+	posts, err := g.newestPosts(c, []domain.SpaceAccess{g.PublicAccess(space)})
 	if err != nil {
 		return err
 	}
@@ -120,10 +120,11 @@ func lookupError(err error) error {
 }
 
 // newestPosts returns the entries for the newest posts of some spaces. Pins do not affect the order.
-func (g *Handlers) newestPosts(c *edge.Call, spaces []string) (entries []entry, err error) {
+func (g *Handlers) newestPosts(c *edge.Call, spaces []domain.SpaceAccess) (entries []entry, err error) {
 	var page domain.FeedPage
 	if len(spaces) == 1 {
-		page, err = g.Services.Query.Feed(c.Context(), domain.Viewer{}, domain.Page{Limit: feedPosts, Space: spaces[0]})
+		page, err = g.Services.Query.Feed(c.Context(), domain.Viewer{},
+			domain.Page{Limit: feedPosts, Space: spaces[0].Slug, Pages: spaces[0].Pages})
 	} else {
 		page.Posts, err = g.newestAcross(c, spaces, "")
 	}
@@ -133,12 +134,9 @@ func (g *Handlers) newestPosts(c *edge.Call, spaces []string) (entries []entry, 
 	return entries, domain.Wrap("syndication.newestPosts", err)
 }
 
-func (g *Handlers) newestAcross(c *edge.Call, spaces []string, category string) (posts []domain.FeedPost, err error) {
-	var scope domain.Scope
-	for _, slug := range spaces {
-		scope.Spaces = append(scope.Spaces, domain.SpaceAccess{Slug: slug})
-	}
-	page, err := g.Services.Forum.Topics(c.Context(), scope,
+func (g *Handlers) newestAcross(c *edge.Call, spaces []domain.SpaceAccess,
+	category string) (posts []domain.FeedPost, err error) {
+	page, err := g.Services.Forum.Topics(c.Context(), domain.Scope{Spaces: spaces},
 		domain.Page{Limit: feedPosts + domain.MaxPinnedAcrossSpaces, Category: category})
 	for i := range page.Topics {
 		posts = append(posts, page.Topics[i].FeedPost)

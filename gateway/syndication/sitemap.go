@@ -46,8 +46,8 @@ func sitemapParts(posts uint64) int {
 
 // sitemap is what all files of the sitemap are built from.
 type sitemap struct {
-	spaces []string // the public ones
-	pages  []string // the paths of the indexable pages other than threads
+	spaces []domain.SpaceAccess // the public ones
+	pages  []string             // the paths of the indexable pages other than threads
 	parts  int
 }
 
@@ -55,11 +55,11 @@ func (g *Handlers) planSitemap(c *edge.Call) (s sitemap, err error) {
 	if g.Services.Sitemap == nil {
 		return s, edge.NotFound()
 	}
-	if s.spaces, err = publicSpaces(c); err != nil {
+	if s.spaces, err = g.publicSpaces(c); err != nil {
 		return s, err
 	}
-	for _, slug := range s.spaces {
-		s.pages = append(s.pages, web.LinkToSpace(slug))
+	for _, space := range s.spaces {
+		s.pages = append(s.pages, web.LinkToSpace(space.Slug))
 	}
 	if g.Site().Rules != "" {
 		s.pages = append(s.pages, "/rules")
@@ -128,8 +128,14 @@ func (g *Handlers) sendPart(c *edge.Call, s *sitemap, part int) error {
 			set.URLs = append(set.URLs, location{URL: g.Home() + path})
 		}
 	}
-	posts, err := g.Services.Sitemap.Sitemap(c.Context(),
-		domain.SitemapRequest{Spaces: s.spaces, Part: part, Parts: s.parts, Limit: maxURLs - len(set.URLs)})
+
+	q := domain.SitemapRequest{Part: part, Parts: s.parts, Limit: maxURLs - len(set.URLs)}
+	q.Pages = make(map[string]domain.PageListing, len(s.spaces))
+	for _, space := range s.spaces {
+		q.Spaces = append(q.Spaces, space.Slug)
+		q.Pages[space.Slug] = space.Pages
+	}
+	posts, err := g.Services.Sitemap.Sitemap(c.Context(), q)
 	if err != nil {
 		return domain.Wrap("syndication.sendPart", err)
 	}

@@ -8,7 +8,6 @@ import (
 	"crypto/sha256"
 	"encoding/xml"
 	"fmt"
-	"slices"
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
@@ -23,14 +22,19 @@ type Handlers struct {
 // New returns the handlers.
 func New(w *web.Web) *Handlers { return &Handlers{Web: w} }
 
-// publicSpaces returns the slugs of the spaces that an anonymous reader can see, the default space first.
-func publicSpaces(c *edge.Call) ([]string, error) {
-	spaces, err := c.Spaces()
-	slugs := []string{domain.FirstSpace}
-	for _, space := range slices.DeleteFunc(spaces, func(s domain.Space) bool { return !s.Public }) {
-		slugs = append(slugs, space.Slug)
+// publicSpaces returns the public spaces that the caller can read, the default space first.
+func (g *Handlers) publicSpaces(c *edge.Call) (public []domain.SpaceAccess, err error) {
+	if c.CanRead(domain.FirstSpace) {
+		public = append(public, g.PublicAccess(nil))
 	}
-	return slugs, err
+
+	spaces, err := c.Spaces()
+	for i := range spaces {
+		if spaces[i].Public {
+			public = append(public, g.PublicAccess(&spaces[i]))
+		}
+	}
+	return public, err
 }
 
 // sendXML sends a document. The encoder replaces characters that XML does not allow, so any text is safe.

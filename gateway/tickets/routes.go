@@ -12,7 +12,7 @@ func (g *Handlers) apiRoutes() []edge.Route {
 	return []edge.Route{
 		// Identity.CheckTicketKind limits what widget tokens can open.
 		{Method: "POST", Pattern: "/api/tickets", Handler: g.OpenTicket, Access: edge.User, Where: edge.Anywhere,
-			Scope: domain.ScopeWrite, Widget: edge.WidgetGuests, NonMembers: true},
+			Scope: domain.ScopeWrite, Widget: edge.WidgetGuests, NonMembers: true, WhilePaused: true},
 		{Method: "GET", Pattern: "/api/tickets", Handler: g.ListTickets, Access: edge.User, Where: edge.Anywhere,
 			Scope: domain.ScopeModerate, ReadModel: true, NonMembers: true},
 		{Method: "GET", Pattern: "/api/tickets/counts", Handler: g.CountTickets, Access: edge.Moderator,

@@ -102,6 +102,10 @@ func (g *Handlers) OpenTicket(c *edge.Call) error {
 	if err := c.Caller.CheckTicketKind(in.Kind); err != nil {
 		return err
 	}
+	paused := c.CheckUnpaused()
+	if paused != nil && in.Kind != "report" {
+		return paused
+	}
 	if in.Policy != "" && in.Kind != "report" {
 		return domain.InvalidField("policy", "Only a report can cite a policy.")
 	}
@@ -152,6 +156,9 @@ func (g *Handlers) OpenTicket(c *edge.Call) error {
 		return domain.Wrap("gateway.openTicket", err)
 	}
 	c.SetLocation("/api/tickets/", made.Ticket.ID)
+	if paused != nil { // the ticket may have the text, and other people's reports
+		made.Ticket = receiptOf(&made.Ticket)
+	}
 	return g.sendTicket(c, 201, made)
 }
 
@@ -188,6 +195,21 @@ func (g *Handlers) sendTicket(c *edge.Call, status int, t domain.TicketChange) e
 	out.TicketDue = g.dueFor(c, &seen)
 	nameTicket(&out, g.NameLookup(c))
 	return c.Reply(status, &out)
+}
+
+// receiptOf returns only what the sender of a report already knows about its ticket.
+func receiptOf(t *domain.Ticket) domain.Ticket {
+	return domain.Ticket{
+		ID:        t.ID,
+		Kind:      t.Kind,
+		State:     t.State,
+		Outcome:   t.Outcome,
+		Item:      t.Item,
+		Subject:   t.Subject,
+		Space:     t.Space,
+		CreatedAt: t.CreatedAt,
+		Moved:     t.Moved,
+	}
 }
 
 // checkDecision returns Invalid for an unknown outcome or an invalid note.

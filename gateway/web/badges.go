@@ -36,7 +36,8 @@ func (g *Web) tallyOf(c *edge.Call, moderated edge.SpaceSet, space string) (t Ta
 // it counts keys first and loads notifications only if a space could hide some of them.
 func (g *Web) unread(c *edge.Call) int {
 	n, _ := g.Services.Query.Unread(c.Context(), c.Caller.User, c.At.Add(-domain.NoticeAge))
-	if (n == 0 || (!g.AnySpace() && !c.Excluded())) && len(heldIn(c)) == 0 {
+	mayHide := g.AnySpace() || g.Private() || len(g.EmbedSettings(nil).Origins) > 0
+	if (n == 0 || !mayHide) && len(heldIn(c)) == 0 {
 		return n
 	}
 	found, _ := g.NoticesOf(c, domain.Page{Limit: 1})
@@ -45,9 +46,9 @@ func (g *Web) unread(c *edge.Call) int {
 
 // NoticesOf lists the caller's notifications, without content in spaces that the caller cannot read.
 func (g *Web) NoticesOf(c *edge.Call, p domain.Page) (domain.NoticePage, error) {
-	ctx := domain.WithReviewedSpaces(c.Context(), heldIn(c))
-	found, err := g.Services.Query.ReadableNotices(ctx, c.Caller.User, c.At.Add(-domain.NoticeAge), p,
-		c.SpaceReader())
+	reader := c.SpaceReader()
+	ctx := domain.WithSpaceReader(domain.WithReviewedSpaces(c.Context(), heldIn(c)), reader)
+	found, err := g.Services.Query.ReadableNotices(ctx, c.Caller.User, c.At.Add(-domain.NoticeAge), p, reader.CanRead)
 	for i := range found.Notices {
 		n := &found.Notices[i]
 		if n.Ticket != nil && n.Kind != domain.NoticeReview {

@@ -111,6 +111,8 @@ type View struct {
 	staff   bool      // the viewer moderates some space
 	countIn string    // the space whose open tickets Tally counts; empty for all that the viewer moderates
 
+	credentials func() ([]domain.Credential, error) // caches them for [View.HeldBy]
+
 	AboutPrevious bool      // Notice is about the ticket before the one on this page
 	Backtest      *Backtest // of the change that Notice is about
 }
@@ -349,6 +351,11 @@ func (g *Web) formErrors(c *edge.Call, err error) (status int, f *FormErrors, ok
 		f = &FormErrors{General: e.Msg}
 	case domain.Reused:
 		f = &FormErrors{General: "You already submitted this form with different content. Submit it again to send both."}
+	case domain.Forbidden:
+		if e.Code != domain.CodeProviderRequired { // the sign-in page has the provider's button
+			return 0, nil, false
+		}
+		f = &FormErrors{General: e.Msg}
 	case domain.Unauthorized:
 		if !c.Route.PreSession {
 			return 0, nil, false

@@ -22,6 +22,7 @@ type siteView struct {
 	Excluded   bool // the forum is private, and the viewer is not a member
 	Forum      bool // see [edge.Edge.HasForum]
 	Blog       bool // see [edge.Edge.IsBlog]
+	Lists      bool // the viewer is offered the list of topics or pages, and the search
 }
 
 // DisplayName returns the site's name, or else [Product].
@@ -46,6 +47,7 @@ func (g *Web) siteOf(c *edge.Call) siteView {
 	v := siteView{Site: g.Site(), SendsEmail: g.Services.Mail != nil, Excluded: c.Excluded()}
 	v.Forum = !v.Purpose.StaffThreads() || g.HasForum(c.Context())
 	v.Blog = !v.Forum && v.Purpose == domain.PurposeComments
+	v.Lists = !v.Excluded && (!v.Blog || g.HasLists(c))
 	if a := &v.Announcement; a.Shown(c.At) && !v.Excluded {
 		if away, _ := edge.OneCookie(&c.Request.Header,
 			g.DismissalCookieName()); string(away) != announcementKey(a.Since) {

@@ -151,9 +151,15 @@ func restrictionSentence(s *domain.Statement) string {
 // ReadingBan is what a server-wide ban also means in a private forum.
 const ReadingBan = "This forum is private, so you cannot read it during the ban."
 
+// readingSentence says what a banned account cannot read.
 func (g *Web) readingSentence(s *domain.Statement) string {
-	if s.Restriction == domain.SanctionBan.String() && s.ServerWide && !s.Reversed && g.Private() {
+	switch {
+	case s.Restriction != domain.SanctionBan.String() || s.Reversed || s.External:
+		return ""
+	case s.ServerWide && g.Private():
 		return ReadingBan
+	case g.AnySpace():
+		return "You cannot read the private sites that the ban covers."
 	}
 	return ""
 }

@@ -10,12 +10,14 @@ import (
 func WhenText(t time.Time) string { return t.UTC().Format(translation.InFull) }
 
 // agoText formats t relative to now, in words that do not depend on the time zone. In the browser, times.js adds
-// "yesterday" and keeps the text current.
+// "yesterday" and keeps the text current. A time in the future is written in full.
 func agoText(l *translation.Language, t, now time.Time) string {
 	const day = 24 * time.Hour
 	t = t.UTC()
 	now = now.UTC()
 	switch age := now.Sub(t); {
+	case age <= -time.Minute: // less can be the difference between two clocks
+		return l.Time(t, translation.InFull)
 	case age < time.Minute:
 		return l.Say("just now")
 	case age < time.Hour:

@@ -14,6 +14,7 @@ var agos = []struct {
 	inTokyo    string // "": the same
 	inTokyoAll string // a part of the tooltip
 }{
+	{-24 * time.Hour, "13 Mar 2026, 12:00 UTC", "13 Mar 2026, 21:00", "13 March 2026 at 21:00:00"},
 	{-5 * time.Second, "just now", "", "12 March 2026 at 21:00:05"}, // the reader's clock is behind
 	{59 * time.Second, "just now", "", "12 March 2026 at 20:59:01"},
 	{time.Minute, "1 min ago", "", "20:59:00"},

@@ -48,8 +48,8 @@ func wordsOf() (all []string) {
 var operatorsNotices = []string{
 	"activated", "app-ended", "canaried", "draining", "given-up", "hook-again", "hook-arrived", "hook-deleted",
 	"hook-made", "hook-off", "hook-on", "hook-tested", "key-ended", "leaving", "list-created", "list-saved", "promoted",
-	"resumed", "retired", "rolled-back", "shadowed", "space-made", "uncanaried", "undrained", "unshadowed", "uploaded",
-	"uploaded-as", "watching",
+	"previous-ended", "resumed", "retired", "rolled-back", "shadowed", "space-made", "uncanaried", "undrained",
+	"unshadowed", "uploaded", "uploaded-as", "watching",
 }
 
 func wordsOfTickets() (all []string) {

@@ -89,7 +89,7 @@ func (g *Handlers) showAll(c *edge.Call, status int, out listView, faults *web.F
 		return domain.Wrap("gateway.webhooks", err)
 	}
 	for i := range all {
-		out.Webhooks = append(out.Webhooks, webhookView{g.view(&all[i])})
+		out.Webhooks = append(out.Webhooks, webhookView{g.view(c, &all[i])})
 	}
 
 	v := web.View{Title: "Webhooks", Tab: "programs", Errors: faults, Data: &out}
@@ -102,6 +102,7 @@ type hookView struct {
 	Entries []entryView
 	Form    form
 	Here    string
+	Overlap bool // a previous secret still signs
 }
 
 // entryView is an event on the page.
@@ -160,8 +161,9 @@ func (g *Handlers) show(c *edge.Call, status int, secret string, f *form, faults
 	if err != nil {
 		return domain.Wrap("gateway.webhookPage", err)
 	}
-	out := hookView{webhookView: webhookView{g.view(&w)}, Form: formOf(w.URL, w.Events), Here: here}
+	out := hookView{webhookView: webhookView{g.view(c, &w)}, Form: formOf(w.URL, w.Events), Here: here}
 	out.Secret = secret
+	out.Overlap = c.At.Before(w.OverlapUntil)
 	if f != nil {
 		out.Form = *f
 	}

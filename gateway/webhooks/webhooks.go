@@ -22,8 +22,14 @@ type Handlers struct {
 func New(w *web.Web) *Handlers { return &Handlers{Web: w} }
 
 // view returns the API representation of a webhook.
-func (g *Handlers) view(w *domain.Webhook) api.Webhook {
-	return api.Webhook{Webhook: *w, Enabled: w.OffSince.IsZero(), Waiting: w.Waiting(), Warning: g.warning(w)}
+func (g *Handlers) view(c *edge.Call, w *domain.Webhook) api.Webhook {
+	return api.Webhook{
+		Webhook: *w,
+		Enabled: w.OffSince.IsZero(),
+		Waiting: w.Waiting(),
+		Warning: g.warning(w),
+		Custody: c.Custody(w.Space, w.Custody),
+	}
 }
 
 // secret returns a webhook's current signing secret, in the format that Standard Webhooks libraries expect.
@@ -45,7 +51,7 @@ func (g *Handlers) Create(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	out := g.view(&w)
+	out := g.view(c, &w)
 	if w.URL != "" && !w.IsChat() {
 		out.Secret = g.secret(&w)
 	}
@@ -75,11 +81,19 @@ func (g *Handlers) create(c *edge.Call, in *api.NewWebhook, m domain.Meta) (doma
 		return domain.Webhook{}, err
 	}
 
-	w, err := g.Services.Webhooks.SetWebhook(c.Context(), cmd)
+	w, err := g.set(c, cmd)
 	if err == nil {
 		g.audit(c, "webhook made", &w)
 	}
 	return w, domain.Wrap("gateway.createWebhook", err)
+}
+
+// set creates or changes a webhook in the name of the person behind the request.
+func (g *Handlers) set(c *edge.Call, cmd domain.SetWebhook) (w domain.Webhook, err error) {
+	if cmd.Holder, err = c.Holder(); err != nil {
+		return w, err
+	}
+	return g.Services.Webhooks.SetWebhook(c.Context(), cmd)
 }
 
 func (g *Handlers) audit(c *edge.Call, what string, w *domain.Webhook) {
@@ -94,7 +108,7 @@ func (g *Handlers) List(c *edge.Call) error {
 	}
 	out := api.List[api.Webhook]{Items: make([]api.Webhook, len(all))}
 	for i := range all {
-		out.Items[i] = g.view(&all[i])
+		out.Items[i] = g.view(c, &all[i])
 	}
 	return c.Reply(200, out)
 }
@@ -136,7 +150,7 @@ func (g *Handlers) Get(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	return c.Reply(200, g.view(&w))
+	return c.Reply(200, g.view(c, &w))
 }
 
 // Change updates, enables or disables a webhook.
@@ -153,7 +167,7 @@ func (g *Handlers) Change(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	return c.Reply(200, g.view(&w))
+	return c.Reply(200, g.view(c, &w))
 }
 
 // command checks that the cluster supports webhooks, and parses a command for the webhook in the request's path.
@@ -175,7 +189,7 @@ func (g *Handlers) change(
 		return domain.Webhook{}, err
 	}
 
-	w, err := g.Services.Webhooks.SetWebhook(c.Context(), cmd)
+	w, err := g.set(c, cmd)
 	if err == nil {
 		g.audit(c, "webhook changed", &w)
 	}
@@ -216,15 +230,20 @@ func (g *Handlers) Rotate(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	out := g.view(&w)
+	out := g.view(c, &w)
 	out.Secret = g.secret(&w)
 	return c.Reply(200, out)
 }
 
 func (g *Handlers) rotate(c *edge.Call, id domain.ID, m domain.Meta) (domain.Webhook, error) {
+	holder, err := c.Holder()
+	if err != nil {
+		return domain.Webhook{}, err
+	}
+
 	w, err := g.Services.Webhooks.RotateWebhook(
 		c.Context(),
-		domain.WebhookCommand{Meta: m, By: c.Caller.Principal(), ID: id},
+		domain.WebhookCommand{Meta: m, By: c.Caller.Principal(), ID: id, Holder: holder},
 	)
 	if err == nil {
 		g.audit(c, "webhook secret rotated", &w)
@@ -264,7 +283,7 @@ func (g *Handlers) Replay(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	return c.Reply(200, g.view(&w))
+	return c.Reply(200, g.view(c, &w))
 }
 
 func (g *Handlers) replay(

@@ -1,6 +1,6 @@
 // Package oidcclient is the relying party of OpenID Connect's authorization code flow with PKCE, and of GitHub's OAuth.
 //
-// It caches neither discovery documents nor signing keys. Sign-ins are rare, so the extra requests cost little, and
+// It caches neither discovery documents nor signing keys. Sign-ins and checks are rare, so that costs little, and
 // in return any node can finish any sign-in, a rotated or revoked key takes effect at once, and an outage is noticed
 // before the user is sent to the provider.
 package oidcclient
@@ -38,6 +38,10 @@ type Attempt struct {
 	Started     time.Time `json:"started"`
 	// Reauthenticate makes the provider ask for credentials even if the user has a session there.
 	Reauthenticate bool `json:"again,omitzero"`
+	// Offline asks for a refresh token, from the providers that issue one only on request.
+	Offline bool `json:"offline,omitzero"`
+	// Consent makes the provider ask the user, without which some providers ignore Offline.
+	Consent bool `json:"consent,omitzero"`
 }
 
 // NewAttempt generates the secrets of a sign-in.
@@ -80,11 +84,23 @@ func (c *Client) AuthURL(ctx context.Context, p Provider, a Attempt) (string, er
 	if len(p.TrustedACR) > 0 {
 		set("acr_values", strings.Join(p.TrustedACR, " "))
 	}
+
+	var prompts []string
 	if a.Reauthenticate && p.CanReauthenticate() {
-		set("prompt", "login")
+		prompts = append(prompts, "login")
 		set("max_age", "0")
 	} else if a.Reauthenticate {
-		set("prompt", "select_account")
+		prompts = append(prompts, "select_account")
+	}
+	if a.Consent {
+		prompts = append(prompts, "consent")
+	}
+	if len(prompts) > 0 {
+		set("prompt", strings.Join(prompts, " "))
+	}
+
+	if a.Offline && p.Type == domain.OIDCTypeGoogle {
+		options = append(options, oauth2.AccessTypeOffline)
 	}
 	return s.config(p, a).AuthCodeURL(a.State, options...), nil
 }
@@ -110,8 +126,21 @@ func (c *Client) Finish(ctx context.Context, p Provider, a Attempt, r Response) 
 	ctx = oidc.ClientContext(ctx, c.http)
 	token, err := s.config(p, a).Exchange(ctx, r.Code, oauth2.VerifierOption(a.Verifier))
 	if err != nil {
-		return nil, classify("token request", err)
+		return nil, redact(classify("token request", err), p.Secret)
 	}
+
+	u, err := c.userOf(ctx, p, s, &a, token)
+	if err != nil {
+		return nil, err
+	}
+	u.Grant = grantOf(token)
+	requested := a.Offline && (p.Type == domain.OIDCTypeGoogle || s.needsOfflineScope(p))
+	u.Grant.NeedsConsent = requested && !a.Consent && token.RefreshToken == ""
+	return u, nil
+}
+
+// userOf verifies what a token response says about its user. a is nil for a refresh.
+func (c *Client) userOf(ctx context.Context, p Provider, s *server, a *Attempt, token *oauth2.Token) (*User, error) {
 	if p.Type == domain.OIDCTypeGitHub {
 		return c.gitHubUser(ctx, p, token)
 	}
@@ -128,6 +157,9 @@ func (s *server) config(p Provider, a Attempt) *oauth2.Config {
 		ClientSecret: p.Secret,
 		RedirectURL:  a.RedirectURI,
 		Scopes:       scopes(p),
+	}
+	if a.Offline && s.needsOfflineScope(p) && !slices.Contains(config.Scopes, oidc.ScopeOfflineAccess) {
+		config.Scopes = append(config.Scopes, oidc.ScopeOfflineAccess)
 	}
 	config.Endpoint = oauth2.Endpoint{AuthURL: s.AuthURL, TokenURL: s.TokenURL, AuthStyle: oauth2.AuthStyleInHeader}
 	// The library would otherwise try both styles, and hide the first error behind that of a spent code.

@@ -3,6 +3,7 @@ package oidcclient
 import (
 	"context"
 	"net/url"
+	"slices"
 	"strings"
 
 	"github.com/coreos/go-oidc/v3/oidc"
@@ -18,6 +19,7 @@ type server struct {
 	KeysURL     string   `json:"jwks_uri"`
 	UserInfoURL string   `json:"userinfo_endpoint"`
 	AuthMethods []string `json:"token_endpoint_auth_methods_supported"`
+	Scopes      []string `json:"scopes_supported"`
 
 	oidc *oidc.Provider // nil for GitHub
 }
@@ -44,6 +46,13 @@ func (c *Client) discover(ctx context.Context, p Provider) (*server, error) {
 		}
 		return s, s.check(p)
 	}
+}
+
+// needsOfflineScope reports whether a refresh token has to be requested by its scope. Keycloak issues one anyway, and
+// fails the sign-in if the user lacks the role for that scope.
+func (s *server) needsOfflineScope(p Provider) bool {
+	keycloak := p.Type == domain.OIDCTypeKeycloak || strings.HasSuffix(s.TokenURL, "/protocol/openid-connect/token")
+	return !keycloak && slices.Contains(s.Scopes, oidc.ScopeOfflineAccess)
 }
 
 // check makes sure that a provider speaks only for its own issuer, and does not downgrade to plain HTTP.

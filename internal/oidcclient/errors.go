@@ -20,6 +20,7 @@ const (
 	Denied                     // the user canceled, or may not use this client
 	Refused                    // the provider returned another error
 	Stale                      // the provider was asked to authenticate the user again, and did not
+	Revoked                    // the provider no longer accepts a refresh token
 )
 
 const maxDetail = 400 // characters
@@ -40,6 +41,23 @@ func failf(failure Failure, format string, args ...any) error {
 		return r
 	}, fmt.Sprintf("%.*s", maxDetail, fmt.Sprintf(format, args...)))
 	return &Error{failure, strings.TrimSpace(detail)}
+}
+
+// redact removes secrets from an error, because a provider's description may repeat the request.
+func redact(err error, secrets ...string) error {
+	e, ok := errors.AsType[*Error](err)
+	if !ok {
+		return err
+	}
+
+	detail := e.Detail
+	for _, secret := range secrets {
+		// The detail may end within the secret.
+		if start := strings.Index(detail, secret[:min(len(secret), 8)]); secret != "" && start >= 0 {
+			detail = detail[:start] + "…"
+		}
+	}
+	return &Error{e.Failure, detail}
 }
 
 // oauthError classifies an error response as defined by RFC 6749.

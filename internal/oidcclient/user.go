@@ -39,23 +39,21 @@ type User struct {
 	MultiFactor bool
 	AuthTime    time.Time // when the user last entered credentials; zero if the provider does not say
 
+	Session string // the claim sid, by which a logout names this sign-in
+	Grant   Grant
+
 	IDToken, UserInfo Claims
 	Warnings          []string // for operators, about failures that did not stop the sign-in
 }
 
-// verifyIDToken applies the checks of OpenID Connect Core, section 3.1.3.7.
-func (c *Client) verifyIDToken(ctx context.Context, p Provider, s *server, a Attempt,
+// verifyIDToken applies the checks of OpenID Connect Core, section 3.1.3.7. a is nil for a refresh.
+func (c *Client) verifyIDToken(ctx context.Context, p Provider, s *server, a *Attempt,
 	token *oauth2.Token) (*User, error) {
 	raw, _ := token.Extra("id_token").(string)
 	if raw == "" {
 		return nil, failf(Invalid, "token request: the response has no ID token")
 	}
-	config := &oidc.Config{
-		ClientID:        p.ClientID,
-		SkipIssuerCheck: true, // see issuerOf
-		Now:             func() time.Time { return c.now().Add(-clockSkew) },
-	}
-	id, err := s.oidc.VerifierContext(ctx, config).Verify(ctx, raw)
+	id, err := c.verifier(ctx, p, s).Verify(ctx, raw)
 	u := &User{}
 	if err == nil {
 		err = id.Claims(&u.IDToken)
@@ -67,18 +65,27 @@ func (c *Client) verifyIDToken(ctx context.Context, p Provider, s *server, a Att
 		u.AuthTime = time.Unix(int64(seconds), 0)
 	}
 	switch party := u.IDToken.text("azp"); {
-	case subtle.ConstantTimeCompare([]byte(id.Nonce), []byte(a.Nonce)) != 1:
+	case a != nil && subtle.ConstantTimeCompare([]byte(id.Nonce), []byte(a.Nonce)) != 1:
 		return nil, failf(Invalid, "ID token: the nonce does not belong to this sign-in")
 	case id.Subject == "" || len(id.Subject) > maxSubject:
 		return nil, failf(Invalid, "ID token: the sub claim must be 1 to %d bytes", maxSubject)
 	case party != p.ClientID && (party != "" || len(id.Audience) > 1):
 		return nil, failf(Invalid, "ID token: the azp claim is %q, not the client ID", party)
-	case a.Reauthenticate && p.CanReauthenticate() && u.AuthTime.Before(a.Started.Add(-clockSkew)):
+	case a != nil && a.Reauthenticate && p.CanReauthenticate() && u.AuthTime.Before(a.Started.Add(-clockSkew)):
 		return nil, failf(Stale, "ID token: the auth_time claim is missing, or older than the request")
 	}
 	u.Subject = id.Subject
+	u.Session = u.IDToken.text("sid")
 	u.Issuer, err = issuerOf(p, s, u.IDToken)
 	return u, err
+}
+
+func (c *Client) verifier(ctx context.Context, p Provider, s *server) *oidc.IDTokenVerifier {
+	return s.oidc.VerifierContext(ctx, &oidc.Config{
+		ClientID:        p.ClientID,
+		SkipIssuerCheck: true, // see issuerOf
+		Now:             func() time.Time { return c.now().Add(-clockSkew) },
+	})
 }
 
 // issuerOf checks the iss claim, and returns the issuer that the user's identity belongs to.

@@ -222,3 +222,13 @@ func (p *APIKeys) RotateKey(ctx context.Context, c domain.RotateKey) (domain.API
 func (p *APIKeys) EndKey(ctx context.Context, c domain.EndKey) error {
 	return p.changed(ctx, p.Client.EndKey(ctx, c))
 }
+
+// ChangeCredential implements gateway.Programs.
+func (p *APIKeys) ChangeCredential(ctx context.Context, c domain.ChangeCredential) error {
+	return p.changed(ctx, p.Client.ChangeCredential(ctx, c))
+}
+
+// RecordCustody implements gateway.Programs.
+func (p *APIKeys) RecordCustody(ctx context.Context, c domain.RecordCustody) error {
+	return p.changed(ctx, p.Client.RecordCustody(ctx, c))
+}

@@ -40,6 +40,7 @@ type Options struct {
 	StoppedJobs func() []domain.StoppedJob
 	Erasures    func(context.Context) ([]domain.ErasureProgress, error)
 	Webhooks    func(context.Context) ([]domain.Webhook, error)
+	Credentials func(context.Context) ([]domain.Credential, error)
 	Versions    func(context.Context) ([]domain.PluginVersion, error)
 	ListUsage   func(context.Context) (rollout.ListUsage, error)
 	Scripts     func(context.Context) (domain.ScriptMemory, error)
@@ -162,11 +163,12 @@ func (m *Monitor) runChecks(ctx context.Context) []result {
 	var status domain.ClusterStatus
 	var statusErr error
 	var backup foundBackup
-	var webhooks, rules, lists, notices, jobs result
+	var webhooks, credentials, rules, lists, notices, jobs result
 	var reads sync.WaitGroup
 	reads.Go(func() { status, statusErr = m.Status(ctx) })
 	reads.Go(func() { backup = m.findBackup() })
 	reads.Go(func() { webhooks = m.checkWebhooks(ctx) })
+	reads.Go(func() { credentials = m.checkCredentials(ctx) })
 	reads.Go(func() { rules = m.checkRules(ctx) })
 	reads.Go(func() { lists = m.checkLists(ctx) })
 	reads.Go(func() { notices = m.checkNotices(ctx) })
@@ -188,6 +190,7 @@ func (m *Monitor) runChecks(ctx context.Context) []result {
 		fromStatus(domain.CheckClock, checkClock),
 		fromStatus(domain.CheckProxy, checkProxy),
 		webhooks,
+		credentials,
 		rules,
 		lists,
 		notices,

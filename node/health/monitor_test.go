@@ -17,25 +17,26 @@ import (
 
 // A world is the state of a healthy cluster, which a test can break, and the announcements that it has received.
 type world struct {
-	t        *testing.T
-	now      time.Time
-	format   int
-	record   control.HealthRecord
-	file     []byte
-	status   domain.ClusterStatus
-	webhooks []domain.Webhook
-	versions []domain.PluginVersion
-	lists    rollout.ListUsage
-	jobs     []domain.StoppedJob
-	erasures []domain.ErasureProgress
-	smtp     error
-	outage   error
-	hasChat  bool
-	chatDown bool // the chat queues messages, and delivers none
-	emailErr error
-	lookup   error // of the last backup
-	doubt    string
-	loseNext bool // the next update of the record fails
+	t           *testing.T
+	now         time.Time
+	format      int
+	record      control.HealthRecord
+	file        []byte
+	status      domain.ClusterStatus
+	webhooks    []domain.Webhook
+	credentials []domain.Credential
+	versions    []domain.PluginVersion
+	lists       rollout.ListUsage
+	jobs        []domain.StoppedJob
+	erasures    []domain.ErasureProgress
+	smtp        error
+	outage      error
+	hasChat     bool
+	chatDown    bool // the chat queues messages, and delivers none
+	emailErr    error
+	lookup      error // of the last backup
+	doubt       string
+	loseNext    bool // the next update of the record fails
 
 	seen   map[domain.CommandID]bool
 	told   []string
@@ -80,6 +81,7 @@ func (w *world) leader() *Monitor {
 		Leads: func() bool { return true }, Clustered: true,
 		Status:      func(context.Context) (domain.ClusterStatus, error) { return w.status, w.outage },
 		Webhooks:    func(context.Context) ([]domain.Webhook, error) { return w.webhooks, w.outage },
+		Credentials: func(context.Context) ([]domain.Credential, error) { return w.credentials, w.outage },
 		Versions:    func(context.Context) ([]domain.PluginVersion, error) { return w.versions, w.outage },
 		ListUsage:   func(context.Context) (rollout.ListUsage, error) { return w.lists, w.outage },
 		Scripts:     func(context.Context) (domain.ScriptMemory, error) { return domain.ScriptMemory{}, w.outage },
@@ -147,9 +149,12 @@ func TestEachProblemHasARemedyAndIsAnnouncedOnce(t *testing.T) {
 		domain.CheckClock:       func(w *world) { w.status.Nodes[0].ClockError = "SECRET" },
 		domain.CheckProxy:       func(w *world) { w.status.Nodes[0].ProxyError = "SECRET" },
 		domain.CheckWebhooks:    func(w *world) { w.webhooks = []domain.Webhook{failingWebhook(1, w.now)} },
-		domain.CheckJobs:        func(w *world) { w.jobs = []domain.StoppedJob{{Cause: "SECRET"}} },
-		domain.CheckUpgrade:     func(w *world) { w.status.Format = 8 },
-		domain.CheckCluster:     func(w *world) { w.status.Faults = []string{"SECRET"} },
+		domain.CheckCredentials: func(w *world) {
+			w.credentials = []domain.Credential{{Kind: domain.CredentialKey, Pause: domain.Pause{Departure: domain.HolderBanned}}}
+		},
+		domain.CheckJobs:    func(w *world) { w.jobs = []domain.StoppedJob{{Cause: "SECRET"}} },
+		domain.CheckUpgrade: func(w *world) { w.status.Format = 8 },
+		domain.CheckCluster: func(w *world) { w.status.Faults = []string{"SECRET"} },
 		domain.CheckLists: func(w *world) {
 			w.lists = rollout.ListUsage{Needed: 2, Share: 1, Lists: []rollout.ListSize{{Name: "SECRET", Size: 2}}}
 		},

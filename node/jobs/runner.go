@@ -80,6 +80,7 @@ type Feeds interface {
 // Gateway has the work that needs the gateway's renderers and importers.
 type Gateway interface {
 	RunImportJob(ctx context.Context, tempDir string) (bool, error)
+	RecordHolders(ctx context.Context) error
 	AlertLastResort(ctx context.Context) error
 	QueueEmails(ctx context.Context, events []domain.Event) error
 	QueueNoticeEmails(ctx context.Context, ticket domain.ID) error

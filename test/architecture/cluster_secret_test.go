@@ -24,7 +24,7 @@ var usesClusterSecret = []string{
 	"gateway/notifications/unsubscribe.go", "gateway/sso/flow.go", "gateway/sso/handlers.go",
 	"gateway/web/statement.go", "gateway/webhooks/chat.go", "gateway/webhooks/webhooks.go", "node/models.go",
 	"node/webhooks.go", "gateway/account/guest_email.go", "gateway/notifications/guests.go",
-	"gateway/notifications/guest_unsubscribe.go",
+	"gateway/notifications/guest_unsubscribe.go", "gateway/sso/recheck.go",
 }
 
 func TestUsesOfTheClusterSecretAreCheckedAgainstRestores(t *testing.T) {

@@ -72,7 +72,9 @@ func TestOIDCInChromium(t *testing.T) {
 		r.press("#test")
 		r.signInAtProvider("olga")
 		r.press(consentButton)
+		r.press(consentButton) // for the refresh token
 		operator.shows("#userinfo", "team-olga")
+		operator.shows("#sso-test", "issued")
 		operator.inspectOIDC("sso-test")
 	})
 	r.step("link", func(r *reader) {
@@ -80,6 +82,7 @@ func TestOIDCInChromium(t *testing.T) {
 		r.press(`[href^="/oidc/oidc/link"]`)
 		operator.inspectOIDC("sso-link")
 		r.press("main form button")
+		r.press(consentButton)
 		operator.shows("main .methods", "olga@example.org")
 		operator.inspectOIDC("sso-account")
 	})
@@ -117,6 +120,7 @@ func signsUpInPopup(r *reader) {
 	popup := &reader{r.t, r.blog, r.driver, opened[0]}
 	popup.press(`[href^="/oidc/oidc/login"]`)
 	popup.signInAtProvider("ann")
+	popup.press(consentButton)
 	popup.press(consentButton)
 	popup.until(`document.readyState === "complete" && document.querySelector("[name=allow]")`)
 	popup.eval(`setTimeout(() => document.querySelector("[name=allow]").click())`)

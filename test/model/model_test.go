@@ -33,7 +33,9 @@ type person struct {
 	roles                  map[string]string // by space
 	serverRole             string
 	deleted, disabled      bool
+	inPrivateForum         bool
 	excluded               bool // from a private forum
+	sanctions              []*sanction
 	advised                bool // has written something about which a rule tells its author
 	displayName, bio       *marker
 	picture                *upload
@@ -43,11 +45,19 @@ type person struct {
 func (p *person) operator() bool { return p.serverRole == "operator" }
 
 func (p *person) moderates(space string) bool {
-	return !p.deleted && !p.excluded && (p.serverRole != "" || p.roles[space] == "moderator")
+	return !p.deleted && !p.shutOut(space) && (p.serverRole != "" || p.roles[space] == "moderator")
+}
+
+// shutOut reports whether a private forum, or a ban from the private club, keeps the person from reading a space.
+func (p *person) shutOut(space string) bool {
+	banned := slices.ContainsFunc(p.sanctions, func(s *sanction) bool {
+		return s.active && s.kind == "ban" && (s.serverWide || s.space == space)
+	})
+	return p.excluded || (banned && (space == club || p.inPrivateForum))
 }
 
 func (p *person) reads(space string) bool {
-	if p.excluded {
+	if p.shutOut(space) {
 		return false
 	}
 	return space != club || p.moderates(space) || p.active() && p.roles[space] != ""
@@ -141,6 +151,9 @@ func (it *item) public() bool { return it.publicFor(&person{}) }
 func (it *item) publicFor(p *person) bool {
 	return it.published() && it.root().published() && !it.root().hiddenFrom(p)
 }
+
+// listedFor reports whether the lists and searches of a reader of the item's space include it.
+func (it *item) listedFor(p *person) bool { return it.root().page == "" || p.moderates(it.space) }
 
 // orphaned reports whether a comment's thread was deleted.
 func (it *item) orphaned() bool { return it.root().deleted }

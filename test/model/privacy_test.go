@@ -153,8 +153,9 @@ func (w *world) checkSearch(it *item) {
 				if err := w.read(p, "/api/search?spaces=all&q="+m.word, &hits); err != nil {
 					return err
 				}
-				should := it.public() && p.reads(it.space) && r == it.shown && r == it.current
-				if found := len(hits.Items) > 0; found && !m.may(p) || !found && should {
+				should := it.public() && p.reads(it.space) && it.listedFor(p) && r == it.shown && r == it.current
+				may := m.may(p) && (it.listedFor(p) || p.is(it.author))
+				if found := len(hits.Items) > 0; (found && !may) || (!found && should) {
 					return fmt.Errorf("%s has %d results for %s of %v", p.name, len(hits.Items), m.word, it)
 				}
 				return nil

@@ -12,6 +12,7 @@ import (
 func (w *world) setPrivate(private bool) {
 	w.call(w.operator, "PATCH", "/api/site", object{"private": private})
 	for _, p := range w.people {
+		p.inPrivateForum = private
 		p.excluded = private && !w.isMember(p)
 	}
 }

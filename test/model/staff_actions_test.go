@@ -85,6 +85,7 @@ func (s *step) addSanction(n *sanction) {
 		u.discarded = u.discarded || n.kind == "ban" && n.serverWide && u.unattachedOf(n.target)
 	}
 	s.sanctions = append(s.sanctions, n)
+	n.target.sanctions = append(n.target.sanctions, n)
 }
 
 // removeContent rejects the published and held content of a banned author.

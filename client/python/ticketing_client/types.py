@@ -1053,6 +1053,12 @@ class Webhook(TypedDict):
     oldSecretUntil: NotRequired[Time]
     secret: NotRequired[str]
     """The signing secret that the receiver uses to verify signatures. Returned only when it is created or rotated."""
+    holder: NotRequired[Id]
+    """The person who last saw the secret or adopted the credential. Omitted if unknown."""
+    paused: NotRequired[bool]
+    """Whether the credential is paused, because its holder is banned, disabled, deleted or no longer an operator."""
+    pausesAt: NotRequired[Time]
+    """When the credential will be paused, if its holder had left before the upgrade to cluster format 12."""
     waiting: int
     """The number of events waiting to be sent."""
     delivered: int

@@ -12,7 +12,8 @@
   const midnight = (at) => new Date(at.getFullYear(), at.getMonth(), at.getDate());
   function ago(at, now) {
     const minutes = Math.floor((now - at) / 60000), hours = Math.floor(minutes / 60);
-    if (minutes < 1) return "just now"; // also by a clock that is behind the server's
+    if (minutes < -1) return short.format(at);
+    if (minutes < 1) return "just now"; // also by a clock that is a little behind the server's
     if (hours < 1) return `${minutes} min ago`;
     if (hours < 24) return hours === 1 ? "1 hour ago" : `${hours} hours ago`;
     const days = Math.round((midnight(now) - midnight(at)) / 86400000); // not every day has 24 hours

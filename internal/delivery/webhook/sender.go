@@ -47,6 +47,8 @@ type Options struct {
 	SpaceName func(ctx context.Context, slug string) string
 	// Translate puts chat messages into the language of the staff.
 	Translate chat.Translator
+	// Paused reports whether a webhook must keep its events for now. If it is nil, none does.
+	Paused func(ctx context.Context, w *domain.Webhook) bool
 	// Off notifies operators that a webhook was disabled because its deliveries failed for too long.
 	Off func(ctx context.Context, w *domain.Webhook)
 }
@@ -110,7 +112,8 @@ func (s *Sender) Run(ctx context.Context) {
 	}
 }
 
-// reconcile reloads the webhooks, and starts or stops workers so that each enabled webhook with a URL has one.
+// reconcile reloads the webhooks, and starts or stops workers so that each enabled webhook with a URL has one, unless
+// it is paused.
 func (s *Sender) reconcile(ctx context.Context, workers workerSet) {
 	asking, cancel := context.WithTimeout(ctx, spoolTimeout)
 	defer cancel()
@@ -124,7 +127,7 @@ func (s *Sender) reconcile(ctx context.Context, workers workerSet) {
 	on := map[domain.ID]bool{}
 	for i := range hooks {
 		h := &hooks[i]
-		if !h.OffSince.IsZero() || h.URL == "" {
+		if !h.OffSince.IsZero() || h.URL == "" || (s.Paused != nil && s.Paused(asking, h)) {
 			continue
 		}
 		on[h.ID] = true

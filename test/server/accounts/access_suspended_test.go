@@ -18,6 +18,7 @@ func TestSuspendedUsersSeeNoDeadControls(t *testing.T) {
 	s.DoJSON(ann.Token(), "POST", "/api/posts/"+post+"/comments", map[string]any{"text": "Wide tires."}).Want(201)
 	s.Get("", "/posts/"+post).Want(200, "Wide tires.")
 	s.CreateSpace("empty")
+	s.MakePublic("empty")
 	s.Join(s.Verify(ann), "member", "empty")
 	dead := regexp.MustCompile(`href="[^"]*(/new|/edit|\?reply=)|action="/account/name"|Write the first|Be the first`)
 	for u, paths := range map[testserver.Member][]string{

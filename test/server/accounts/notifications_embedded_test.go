@@ -33,7 +33,7 @@ func TestAPagesFirstCommentNotifiesOnce(t *testing.T) {
 	s := testserver.Start(t, testserver.WithEmail())
 	f := newNotificationFixture(s)
 
-	must(s.Operator.SetEmbedSettings(s.Ctx, domain.EmbedSettings{Origins: []string{"https://blog.example"}}))
+	must(s.Operator.SetEmbedSettings(s.Ctx, domain.EmbedSettings{Origins: []string{"https://blog.example"}, Listed: true}))
 	s.Advance(time.Second)
 	followSpace(s, f.ann, "-")
 	setEmailSettings(s, f.ann, client.EmailSettings{Spaces: "immediate"})

@@ -55,7 +55,7 @@ func newCostMeter(s *testserver.Site) *costMeter {
 	m.integration = s.Client(s.Key("game", "judge", "events").Key, "")
 	m.generator = benchsite.Site{
 		Texts: []string{"We walked along the river on Sunday, and the old bridge was still closed for repairs."}}
-	must(s.Operator.SetEmbedSettings(s.Ctx, domain.EmbedSettings{Origins: []string{benchsite.Origin}}))
+	must(s.Operator.SetEmbedSettings(s.Ctx, domain.EmbedSettings{Origins: []string{benchsite.Origin}, Listed: true}))
 	s.WaitIdle()
 	s.DisableBarrier() // its allocations would count
 	return m

@@ -39,6 +39,7 @@ func TestStoryMergedThreadsShowAllComments(t *testing.T) {
 	assert.Equal(t, "a like from before", blog.Thread(bob, testserver.BlogPage("/new")).Rows[0].Comment.Liked, true)
 	assert.Equal(t, "counts",
 		must(blog.Visitor.EmbedCounts(s.Ctx, testserver.BlogPage("/old"), testserver.BlogPage("/new"))), []int{3, 3})
+	listPages(s, "blog")
 	assert.Equal(t, "topics", len(must(blog.Visitor.Topics(s.Ctx, client.Page{})).Items), 1)
 
 	query := "?comment=" + old.ID.String()

@@ -51,6 +51,8 @@ func TestOneBlogNeverShowsItsSpace(t *testing.T) {
 	assert.Contains(t, "the owner's pages", crawl(s, f.owner), "/queue/ID", "/settings/export", "/admin/audit",
 		"/rules/presets")
 	assert.Contains(t, "the reader's pages", crawl(s, reader), "/posts/ID", "/account/notifications")
+	assert.Lacks(t, "the visitor's pages", crawl(s, f.visitor()), "/posts/ID")
+	listPages(s, gardenSlug)
 	assert.Contains(t, "the visitor's pages", crawl(s, f.visitor()), "/posts/ID", "/legal-notices")
 	for s.SMTP.Waiting() > 0 {
 		awaitEmail(s, "")

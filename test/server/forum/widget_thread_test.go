@@ -97,6 +97,7 @@ func TestVisitorsCannotPublishTitlesOrTakeOverPages(t *testing.T) {
 		Title:     "Only held comments",
 		Text:      testserver.HeldText,
 	})
+	listPages(s, "blog")
 	assert.Equal(t, "listed threads", len(must(blog.Visitor.Topics(s.Ctx, client.Page{})).Items), 2)
 
 	blog.Comment(ada, client.EmbedPage{URL: testserver.BlogOrigin + "/a", Key: "mine"}, "Under my own key")
@@ -144,6 +145,7 @@ func TestLaterCommentCompletesTheTitle(t *testing.T) {
 			blog.Thread(blog.Visitor, testserver.BlogPage(step.path)).Thread != nil, true)
 	}
 
+	listPages(s, "blog")
 	titles := titlesOf(blog.Visitor.Topics(s.Ctx, client.Page{}))
 	assert.Equal(t, "the topic list has the completed title", slices.Contains(titles, "Compost"), true)
 }

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"net/http"
 	"testing"
+	"time"
 
 	"ticketing/api"
 	"ticketing/client"
@@ -64,11 +65,16 @@ func callAPIKeys(t *testing.T, s *testserver.Site) {
 	assert.Equal(t, "the secret has changed", rotated.Key != key.Key, true)
 	listed := onlyItem(t, must(s.Operator.APIKeys(s.Ctx)))
 	assert.Equal(t, "the listed prefix", listed.Start, domain.KeyStart(rotated.Key))
+	must(0, s.Operator.AdoptCredential(s.Ctx, key.ID))
+	must(s.Operator.RotateKey(s.Ctx, key.ID, time.Hour))
+	must(0, s.Operator.EndPreviousSecret(s.Ctx, key.ID))
+	s.Get(rotated.Key, "/api/users/me").Want(401)
 	must(0, s.Operator.EndKey(s.Ctx, key.ID))
 }
 
 func callApps(t *testing.T, s *testserver.Site) {
 	app := must(s.Operator.CreateApp(s.Ctx, client.NewApp{Name: "Garden Club"}))
+	app = must(s.Operator.RotateApp(s.Ctx, app.ID))
 	assert.Equal(t, "the listed secret", onlyItem(t, must(s.Operator.Apps(s.Ctx))).Secret, "")
 	sign := func(claims map[string]any) string { return s.Assertion(app, "7", claims)["assertion"].(string) }
 

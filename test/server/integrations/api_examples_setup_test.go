@@ -188,9 +188,9 @@ func (f *exampleFixture) prepareRules(operation string) {
 func (f *exampleFixture) prepareAdministration(operation string) {
 	s := f.site
 	switch operation {
-	case "endApp":
+	case "endApp", "rotateApp":
 		f.replace(exampleBacktest, s.App("Golf Club").ID.String())
-	case "endKey", "rotateKey":
+	case "endKey", "rotateKey", "adoptCredential", "endPreviousSecret":
 		f.replace(exampleUser, s.Key("", "rules").ID.String())
 	case "getBacktest", "streamBacktest":
 		f.id(exampleComment)

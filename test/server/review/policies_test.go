@@ -300,7 +300,8 @@ func TestRecallAndExpiryEndStrikes(t *testing.T) {
 		Days:       new(10),
 		Thresholds: &[]domain.StrikeThreshold{{Points: 1, Kind: "ban", Hours: 1, Automatic: true}},
 	}))
-	s.Post(ann, "chess", "On apples")
+	must(s.In("chess", ann).CreatePost(s.Ctx, "", "On apples", "On apples"))
+	s.WaitIdle()
 	services := s.Node.Services()
 	for days, want := range map[int]int{9: 1, 11: 0} {
 		r := must(services.Strikes.Strikes(s.Ctx, "chess", ann.ID, time.Now().AddDate(0, 0, days)))

@@ -149,6 +149,7 @@ func TestWhatEachSanctionRestricts(t *testing.T) {
 	s.Get(ada.Token(), "/dashboard/notices").Want(200, "You were muted")
 	s.Get(ada.Token(), "/api/users/me/export").Want(200, mute.ID.String())
 
+	s.MakePublic("chess") // a ban from a private space also ends its reading
 	must(moe.CreateSanction(s.Ctx, "chess", sanctionOf(ada, "ban")))
 	assert.Equal(t, "a like", testserver.StatusOf(ada.LikePost(s.Ctx, own.ID)), 403)
 	assert.Equal(t, "a report", testserver.StatusOf(ada.Report(s.Ctx, domain.KindPost, thread.ID, "Off topic.")), 200)
