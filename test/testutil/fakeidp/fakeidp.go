@@ -28,6 +28,9 @@ const (
 	ClientSecret = "fake-client-secret"
 )
 
+// tokenValidity is long, because tests set the clock of the relying party ahead.
+const tokenValidity = 100 * 24 * time.Hour
+
 // Claims are the members of a JSON object.
 type Claims = map[string]any
 
@@ -48,22 +51,33 @@ type Server struct {
 	user      User
 	grants    map[string]url.Values // authorization requests, by code
 	overrides map[string]http.HandlerFunc
+
+	tokenLife time.Duration     // zero unless it issues refresh tokens
+	refreshes map[string]string // subjects, by unused refresh token
+	subjects  map[string]User   // those who are not disabled
+	refreshed int
 }
 
 // Start starts a provider that ends with the test.
 func Start(tb testing.TB) *Server {
-	s := &Server{grants: map[string]url.Values{}, overrides: map[string]http.HandlerFunc{}}
+	s := &Server{
+		grants:    map[string]url.Values{},
+		overrides: map[string]http.HandlerFunc{},
+		refreshes: map[string]string{},
+		subjects:  map[string]User{},
+	}
 	s.RotateKey()
 	s.Server = httptest.NewServer(http.HandlerFunc(s.serve))
 	tb.Cleanup(s.Close)
 	return s
 }
 
-// SetUser chooses who signs in next.
+// SetUser chooses who signs in next, and what later refreshes say about that user.
 func (s *Server) SetUser(u User) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.user = u
+	s.subjects[u.subject()] = u
 }
 
 // RotateKey replaces the signing key.
@@ -154,6 +168,10 @@ func (s *Server) token(r *http.Request) http.HandlerFunc {
 	if id != ClientID || secret != ClientSecret {
 		return JSON(http.StatusUnauthorized, Claims{"error": "invalid_client"})
 	}
+	if r.PostFormValue("grant_type") == "refresh_token" {
+		return s.refresh(r.PostFormValue("refresh_token"))
+	}
+
 	request := s.grants[r.PostFormValue("code")]
 	delete(s.grants, r.PostFormValue("code"))
 	challenge := sha256.Sum256([]byte(r.PostFormValue("code_verifier")))
@@ -161,24 +179,26 @@ func (s *Server) token(r *http.Request) http.HandlerFunc {
 		request.Get("redirect_uri") != r.PostFormValue("redirect_uri") {
 		return JSON(http.StatusBadRequest, Claims{"error": "invalid_grant"})
 	}
-	response := Claims{"access_token": "access-token", "token_type": "bearer"}
+	response := s.tokens(s.user)
 	if r.URL.Path == "/token" {
-		now := time.Now().Unix()
-		claims := jwt.MapClaims{
-			"iss":       s.URL,
-			"aud":       ClientID,
-			"iat":       now,
-			"exp":       now + 86400,
-			"auth_time": now,
-			"nonce":     request.Get("nonce"),
-		}
-		maps.Copy(claims, s.user.IDToken)
-		maps.DeleteFunc(claims, func(_ string, value any) bool { return value == nil })
-		token := jwt.NewWithClaims(jwt.SigningMethodES256, claims)
-		token.Header["kid"] = s.keyID
-		response["id_token"], _ = token.SignedString(s.key)
+		response["id_token"] = s.sign(Claims{"auth_time": time.Now().Unix(), "nonce": request.Get("nonce")}, s.user.IDToken)
 	}
 	return JSON(http.StatusOK, response)
+}
+
+// sign returns a JWT with the standard claims and those of each set. A nil value removes a claim.
+func (s *Server) sign(sets ...Claims) string {
+	now := time.Now().Unix()
+	claims := jwt.MapClaims{"iss": s.URL, "aud": ClientID, "iat": now, "exp": now + int64(tokenValidity/time.Second)}
+	for _, set := range sets {
+		maps.Copy(claims, set)
+	}
+	maps.DeleteFunc(claims, func(_ string, value any) bool { return value == nil })
+
+	token := jwt.NewWithClaims(jwt.SigningMethodES256, claims)
+	token.Header["kid"] = s.keyID
+	signed, _ := token.SignedString(s.key) // never fails with an ECDSA key
+	return signed
 }
 
 // Authorize follows a response that sends the browser to this provider, by a redirect or a Refresh header. It returns
