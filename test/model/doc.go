@@ -25,6 +25,9 @@
 // The forum is private during each move. Before and after it, visitors, guests and banned users must find nothing that
 // others have written.
 //
+// Separate tests fetch every GET route as a banned member, with a former operator's API key, as a stranger who signs up
+// to a private forum, and as someone who knows none of a blog's pages.
+//
 // The server is eventually consistent, so a failed check is repeated until a timeout. A marker that its reader was
 // never allowed to see fails at once.
 //
