@@ -34,7 +34,7 @@ func TestRecipientsInAPrivateForum(t *testing.T) {
 		{"an applicant", domain.User{SignUpReview: domain.SignUpReview{State: domain.ApprovalPending}}, false},
 		{"a rejected applicant", domain.User{SignUpReview: domain.SignUpReview{State: domain.ApprovalRejected}}, false},
 		{"a banned moderator", domain.User{Roles: domain.RoleModerator, Suspension: ban}, false},
-		{"a banned operator", domain.User{Roles: domain.RoleOperator, Suspension: ban}, true},
+		{"a banned operator beside another", domain.User{Roles: domain.RoleOperator, Suspension: ban}, false},
 		{"a member after a ban", domain.User{Suspension: domain.Suspension{Until: s.clock.now()}}, true},
 	} {
 		tc.user.ID = domain.ID{1}

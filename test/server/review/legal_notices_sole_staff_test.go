@@ -132,7 +132,12 @@ func TestSoleOperatorDecidesOwnSanctionAppeal(t *testing.T) {
 	assert.Equal(t, "beside another operator",
 		testserver.StatusOf(heir.Decide(s.Ctx, appeal.ID, "*", "approve", "")), 403)
 
-	must(heir.SetRoles(s.Ctx, s.Owner().ID, "user", "moderator"))
+	must(s.Node.Services().Users.SetRoles(s.Ctx, domain.SetRoles{ // the ban keeps the heir from doing that
+		Meta:  domain.Meta{At: s.Now()},
+		By:    domain.Principal{ID: heir.ID, Roles: domain.RoleOperator},
+		User:  s.Owner().ID,
+		Roles: domain.RoleUser | domain.RoleModerator,
+	}))
 	s.Get(heir.Token(), reviewPathOf(appeal)).Want(200, reviewPathOf(appeal)+"/decide")
 	if _, err := heir.Decide(s.Ctx, appeal.ID, "*", "approve", ""); err != nil {
 		t.Fatal(err)
