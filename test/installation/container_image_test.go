@@ -40,7 +40,7 @@ func containerOldContext(t *testing.T, dir string) {
 	_, build, _ := strings.Cut(firstStage, "COPY . .\nRUN ")
 
 	containerShell(t, source, `install -D -m 0644 {,"$1"}/etc/ssl/certs/ca-certificates.crt`, dir)
-	containerShell(t, source, strings.ReplaceAll(build, "/out/", `"$1"/out/`), dir)
+	containerShell(t, source, strings.ReplaceAll(build, " /out", ` "$1"/out`), dir)
 	containerWrite(t, filepath.Join(dir, "Dockerfile"), "FROM scratch AS build\nCOPY . /\nFROM scratch\n"+lastStage)
 }
 

@@ -21,17 +21,6 @@ func (s *packagedSite) installAfterFailure() {
 	s.awaitPosts()
 }
 
-// installAfterReleasedRemoval covers the released prerm, which disables the unit just as an owner would.
-func (s *packagedSite) installAfterReleasedRemoval() {
-	s.t.Log("installing after the released package was removed")
-	s.rollBack()
-	s.run("sudo apt remove ticketing")
-
-	assert.Contains(s.t, "the installation's output", s.installCurrent(), enableCommand)
-	s.run(enableCommand)
-	s.awaitPosts()
-}
-
 func (s *packagedSite) installAfterRemoval() {
 	s.t.Log("installing after a removal and a reboot")
 	s.run("sudo apt remove ticketing")

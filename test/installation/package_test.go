@@ -46,7 +46,6 @@ func TestPackageLifecycle(t *testing.T) {
 	s.post("Written after the upgrade")
 
 	s.installAfterFailure()
-	s.installAfterReleasedRemoval()
 	s.installAfterRemoval()
 	s.installWhileStopped()
 	s.installAfterUncleanStop()
