@@ -191,8 +191,8 @@ type ForumQuery interface {
 	FindAcross(ctx context.Context, s Scope, f SearchFilter, p Page) (SearchPage, error)
 	// HasTopics reports whether a space has a published post. A space that only serves the Moderation API has none.
 	HasTopics(space string) bool
-	// HasListedTopics is HasTopics without the pages that the viewer's lists leave out.
-	HasListedTopics(space SpaceAccess) bool
+	// HasOnlyPages reports whether the viewer's lists leave out every post of a space, because all are pages.
+	HasOnlyPages(space SpaceAccess) bool
 	// ReadMarkers lists all of a user's read markers.
 	ReadMarkers(ctx context.Context, user ID) ([]ThreadRead, error)
 }

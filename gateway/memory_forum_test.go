@@ -86,8 +86,13 @@ func (f *memoryForum) Tree(ctx context.Context, v domain.Viewer, post domain.ID,
 	return queryForum(f, func(p *query.Projection) (domain.TreePage, error) { return p.Tree(ctx, v, post, r) })
 }
 
-func (f *memoryForum) HasListedTopics(in domain.SpaceAccess) bool {
-	has, _ := queryForum(f, func(p *query.Projection) (bool, error) { return p.HasListedTopics(in), nil })
+func (f *memoryForum) HasTopics(space string) bool {
+	has, _ := queryForum(f, func(p *query.Projection) (bool, error) { return p.HasTopics(space), nil })
+	return has
+}
+
+func (f *memoryForum) HasOnlyPages(in domain.SpaceAccess) bool {
+	has, _ := queryForum(f, func(p *query.Projection) (bool, error) { return p.HasOnlyPages(in), nil })
 	return has
 }
 

@@ -235,7 +235,7 @@ func accessOf(v domain.Viewer, pg domain.Page) domain.SpaceAccess {
 // feedIDs finds the posts of a page.
 func (p *Projection) feedIDs(v domain.Viewer, in domain.SpaceAccess, w *window, before *place,
 	g *pager) ([]domain.ID, error) {
-	if p.hasOnlyPages(in) {
+	if p.HasOnlyPages(in) {
 		return nil, nil
 	}
 

@@ -34,10 +34,10 @@ func (r *Relay) CountTopics(space string) (topics, comments uint64) {
 	return r.acquire().CountTopics(space)
 }
 
-// HasListedTopics implements domain.ForumQuery.
-func (r *Relay) HasListedTopics(in domain.SpaceAccess) bool {
+// HasOnlyPages implements domain.ForumQuery.
+func (r *Relay) HasOnlyPages(in domain.SpaceAccess) bool {
 	defer r.mu.RUnlock()
-	return r.acquire().HasListedTopics(in)
+	return r.acquire().HasOnlyPages(in)
 }
 
 // HasTopics implements domain.ForumQuery.

@@ -142,7 +142,7 @@ func (p *Projection) planSearch(s domain.Scope, f domain.SearchFilter) (h *searc
 		if seesAll { // authors find their own comments
 			space.Pages = domain.PagesListed
 		}
-		if seesAll || (f.Status <= domain.Approved && !p.hasOnlyPages(space)) {
+		if seesAll || (f.Status <= domain.Approved && !p.HasOnlyPages(space)) {
 			spaces[space.Slug] = space
 		}
 	}

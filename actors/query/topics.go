@@ -181,7 +181,7 @@ func (m *topicMerge) add(at place, v domain.Viewer) {
 }
 
 func (m *topicMerge) scan(space domain.SpaceAccess) error {
-	if m.p.hasOnlyPages(space) {
+	if m.p.HasOnlyPages(space) {
 		return nil
 	}
 

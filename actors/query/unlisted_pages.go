@@ -8,21 +8,15 @@ func (p *Projection) leavesOut(in domain.SpaceAccess, root domain.ID) bool {
 	return !in.ListsPages() && p.IsPage(root, in.Pages.Purpose())
 }
 
-// HasListedTopics implements domain.ForumQuery.
-func (p *Projection) HasListedTopics(in domain.SpaceAccess) bool {
-	return p.HasTopics(in.Slug) && !p.hasOnlyPages(in)
-}
-
-// pagesOnly caches the result of [Projection.hasOnlyPages] until a post of the space changes.
+// pagesOnly caches the result of [Projection.HasOnlyPages] until a post of the space changes.
 type pagesOnly struct {
 	postChanges uint64
 	listing     domain.PageListing
 	only        bool
 }
 
-// hasOnlyPages reports whether a viewer's lists leave out every post of a space. That spares each list of a large blog
-// a scan of its pages.
-func (p *Projection) hasOnlyPages(in domain.SpaceAccess) bool {
+// HasOnlyPages implements domain.ForumQuery. It spares each list of a large blog a scan of its pages.
+func (p *Projection) HasOnlyPages(in domain.SpaceAccess) bool {
 	if in.ListsPages() {
 		return false
 	}

@@ -39,7 +39,7 @@ func (g *Handlers) SpacesPage(c *edge.Call) error {
 	budget := maxLatestTopics
 	for i := range rows {
 		row := &rows[i]
-		if !g.Services.Forum.HasListedTopics(row.access) {
+		if !g.hasListedTopics(row.access) {
 			continue
 		}
 

@@ -15,6 +15,10 @@ func spaceScope(c *edge.Call) domain.Scope {
 	return scope
 }
 
+func (g *Handlers) hasListedTopics(in domain.SpaceAccess) bool {
+	return g.Services.Forum.HasTopics(in.Slug) && !g.Services.Forum.HasOnlyPages(in)
+}
+
 // forumScope covers the default space and every other space that the caller can read and that has topics. It also
 // returns those other spaces, sorted by slug.
 func (g *Handlers) forumScope(c *edge.Call) (scope domain.Scope, spaces []domain.Space, err error) {
@@ -34,7 +38,7 @@ func (g *Handlers) forumScope(c *edge.Call) (scope domain.Scope, spaces []domain
 	}
 	withTopics := spaces[:0]
 	for i := range spaces {
-		if in := c.AccessTo(&spaces[i], roles[spaces[i].Slug]); g.Services.Forum.HasListedTopics(in) {
+		if in := c.AccessTo(&spaces[i], roles[spaces[i].Slug]); g.hasListedTopics(in) {
 			scope.Spaces = append(scope.Spaces, in)
 			withTopics = append(withTopics, spaces[i])
 		}
