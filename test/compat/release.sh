@@ -38,6 +38,6 @@ for folder in "$data" "$names"; do
 done
 go build -ldflags='-s -w' -o "$old/ticketing" ./cmd/ticketing
 cd "$here"
-for kind in alone cluster; do
+for kind in alone cluster killed; do
 	go run ./test/compat/fixtures/generate "$old/ticketing" $kind "test/compat/fixtures/testdata/$release-$kind.tar.zst"
 done
