@@ -22,6 +22,10 @@ const DefaultReplication = 3
 // FirstFormat is the cluster format of data that was stored before formats were numbered.
 const FirstFormat = 1
 
+// FloorFormat is the format of the previous release, and the oldest in which a server runs. Older data is raised to it
+// at startup.
+const FloorFormat = 11
+
 // PlatformFormat introduced the plugin version lifecycle, candidates, signatures, evidence, statistics and backtests.
 // Earlier releases do not know these events, and would leave stale records behind when they change the underlying data.
 const PlatformFormat = 2

@@ -21,7 +21,7 @@ func (n *Node) existing() []serviceSpec {
 
 // exists reports whether the cluster has a service, as far as this node knows.
 func (n *Node) exists(s *serviceSpec) bool {
-	if s.since <= domain.FirstFormat {
+	if s.guaranteedFrom == 0 {
 		return true
 	}
 	m, ok := n.members.Current()
@@ -42,7 +42,7 @@ func (n *Node) initialServices() ([]serviceSpec, error) {
 		if err != nil {
 			return nil, err
 		}
-		if found || n.record.Creating || s.since <= domain.FirstFormat {
+		if found || n.record.Creating || s.guaranteedFrom == 0 {
 			all = append(all, s)
 		}
 	}
@@ -52,7 +52,7 @@ func (n *Node) initialServices() ([]serviceSpec, error) {
 // missing returns the services that the cluster format requires but the map lacks.
 func (n *Node) missing(m *domain.ClusterMap) (all []domain.ServiceShards) {
 	for _, s := range n.services() {
-		if s.since <= m.Format && m.Placement(s.name, s.shards-1) == nil {
+		if s.guaranteedFrom <= m.Format && m.Placement(s.name, s.shards-1) == nil {
 			all = append(all, domain.ServiceShards{Service: s.name, Shards: s.shards})
 		}
 	}

@@ -21,7 +21,7 @@ func auditSpec(producers []serviceSpec) serviceSpec {
 	for _, s := range producers {
 		all = append(all, domain.ServiceShards{Service: s.name, Shards: s.shards})
 	}
-	return serviceSpec{audit.Name, 7, domain.Format6, audit.Shards, func() shard.Spec { return audit.New(all) }}
+	return serviceSpec{audit.Name, 7, domain.FloorFormat, audit.Shards, func() shard.Spec { return audit.New(all) }}
 }
 
 // auditLog implements domain.AuditService.

@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"time"
 
 	"ticketing/domain"
 )
@@ -76,16 +77,16 @@ func (n *Node) startJobs(stage startupStage) {
 		run(n.runPurge) // every node, for its own files
 
 	case gatewayCreated:
-		n.followRaids(ctx)                  // every node
-		n.followRevocations(ctx)            // every node
-		run(n.ownership.Run)                // every node
-		run(n.apiKeys.Run)                  // every node
-		r.Start(ctx, r.ImageTransfer())     // every node, once
-		r.Start(ctx, r.BioReviews())        // every node
-		r.Start(ctx, r.LikeErasure())       // every node
-		r.Start(ctx, r.TicketErasure())     // every node
-		r.Start(ctx, r.ReasonErasure())     // every node, once
-		r.Start(ctx, r.CommentWithdrawal()) // every node
+		n.followRaids(ctx)                         // every node
+		n.followRevocations(ctx)                   // every node
+		run(n.ownership.Run)                       // every node
+		run(n.apiKeys.Run)                         // every node
+		r.Start(ctx, r.ImageTransfer())            // every node, once
+		r.Start(ctx, r.BioReviews())               // every node
+		r.Start(ctx, r.LikeErasure())              // every node
+		r.Start(ctx, r.TicketErasure())            // every node
+		r.Start(ctx, r.CommentWithdrawal())        // every node
+		r.Start(ctx, n.migrations.ReasonErasure()) // every node, once
 		if n.cfg.Clustered() {
 			run(n.dismissListeners) // every node
 		}
@@ -120,16 +121,18 @@ func (n *Node) startJobs(stage startupStage) {
 	}
 }
 
-// A migration starts a job that updates the data of earlier releases. The channel is closed when the job is done or has
-// to wait.
-type migration func(context.Context) <-chan struct{}
-
-// migrations lists the jobs that a node briefly waits for before it serves, so that pages are complete from the first
-// request if nothing is left to do.
-func (n *Node) migrations() []migration {
-	return []migration{
-		n.background.StartHandleSweep,  // control leader
-		n.background.StartReevaluation, // control leader; every node follows its progress
+// awaitMigrations starts the migrations that affect pages, and briefly waits for each, so that pages are complete from
+// the first request if nothing is left to do.
+func (n *Node) awaitMigrations() {
+	const patience = 2 * time.Second
+	for _, start := range []func(context.Context) <-chan struct{}{
+		n.migrations.StartHandleSweep,  // control leader
+		n.migrations.StartReevaluation, // control leader; every node follows its progress
+	} {
+		select {
+		case <-start(n.life):
+		case <-time.After(patience):
+		}
 	}
 }
 

@@ -23,11 +23,11 @@ type shardKey struct {
 	index   int
 }
 
-// admit authorizes a stream from a node with a valid certificate. Only members are admitted, except to join or to probe
-// for a recovery. Until this node has a map, it admits every such node, because it must receive the map from one.
+// admit authorizes a stream from a node with a valid certificate. Only members are admitted, except to join or to
+// probe. Until this node has a map, it admits every such node, because it must receive the map from one.
 func (n *Node) admit(node, purpose string) error {
 	k, known := n.members.Current()
-	if !known || purpose == joinPurpose || purpose == recoveryPurpose {
+	if !known || purpose == joinPurpose || purpose == recoveryPurpose || purpose == formatPurpose {
 		return nil
 	}
 	switch member := k.Member(node); {

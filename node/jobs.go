@@ -33,7 +33,6 @@ func (n *Node) newJobRunner() *jobs.Runner {
 		Shards:       n.cfg.Shards,
 		Format:       n.Format,
 		LeadsControl: n.leadsControl,
-		AllUpgraded:  n.allUpgraded,
 		CatchingUp:   n.catchingUp,
 		CaughtUp:     n.caughtUp,
 		AwaitCurrent: n.awaitCurrent,
@@ -51,16 +50,7 @@ func (n *Node) newJobRunner() *jobs.Runner {
 }
 
 // Reevaluating reports whether pages must still leave out the text that an earlier release did not evaluate.
-func (n *Node) Reevaluating() bool { return n.background.Reevaluating() }
-
-// allUpgraded reports whether every member evaluates Markdown in full.
-func (n *Node) allUpgraded() bool {
-	m, ok := n.members.Current()
-	if ok && len(m.Members) == 1 { // a single node does not announce its release
-		return n.formats().Newest >= domain.Format6
-	}
-	return ok && m.Common() >= domain.Format6
-}
+func (n *Node) Reevaluating() bool { return n.migrations.Reevaluating() }
 
 // withStoppedJobs adds the stopped jobs to a status, and a fault for each.
 func (n *Node) withStoppedJobs(s domain.ClusterStatus) domain.ClusterStatus {

@@ -62,10 +62,12 @@ func (n *Node) peerFiles() (ca, cert, key string, err error) {
 
 // join tries the addresses in cluster.join in turn, until one admits this node, one refuses it, or ctx ends.
 func (n *Node) join(ctx context.Context) (domain.Joined, error) {
+	formats := n.formats()
+	formats.Oldest = min(domain.FloorFormat, formats.Newest) // so that a cluster in an older format refuses this node
 	arg := wire.Marshal(joinRequest{
 		Address: n.cfg.Advertised(),
 		Version: n.opts.Version,
-		Formats: n.formats(),
+		Formats: formats,
 		Token:   n.cfg.ClusterToken,
 		Shards:  n.cfg.Shards,
 	})

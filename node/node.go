@@ -15,6 +15,7 @@
 //   - Incarnation and recovery numbers fence data directories. A node that was removed, replaced, or left out of a
 //     recovery stops with an [Evicted] error.
 //   - A binary that does not support the cluster format stops instead of reading the cluster's data.
+//   - Data below [domain.FloorFormat] is raised before any replica but control's opens; see package migrate.
 //   - An interrupted restore or recovery leaves a marker in the data directory, and [Open] refuses the directory until
 //     the operation has been repeated.
 //   - The read model is local to each node, and can always be rebuilt from the shards or copied from another node.
@@ -60,6 +61,7 @@ import (
 	"ticketing/node/jobs"
 	"ticketing/node/learner"
 	"ticketing/node/membership"
+	"ticketing/node/migrate"
 	"ticketing/node/models"
 	"ticketing/node/ownership"
 	"ticketing/node/rollout"
@@ -165,7 +167,7 @@ type Node struct {
 	disk         measured
 	full         atomic.Pointer[[]shardKey] // shards that lack disk space for writes; only in a cluster
 	clockOffset  atomic.Int64               // this node's clock offset from the majority, in ns
-	refused      onceAMinute                // limits the log messages about failed joins
+	refused      onceAMinute                // limits the log messages about failed joins and raises
 	lag          lagMonitor
 
 	groupsMu sync.Mutex
@@ -177,7 +179,7 @@ type Node struct {
 	moderation    moderation.Client
 	users         users.Client
 	query         *query.Projection // replaced by installQuery; see withQuery
-	readModel     *servedModel      // serves reads: query, or an older read model while query is rebuilt
+	readModel     *servedModel      // serves reads from query
 	readModelOpen atomic.Bool       // readModel is set
 	throttle      *backpressure.Throttle
 	gateway       *gateway.Gateway
@@ -196,6 +198,7 @@ type Node struct {
 	health        *health.Monitor
 	jobs          *jobs.Guard
 	background    *jobs.Runner
+	migrations    *migrate.Jobs
 	spamExpiry    *expiry.Job
 	backtests     *rollout.Backtests
 	spamTraining  *spamTraining

@@ -277,6 +277,9 @@ func (n *Node) answerCluster() {
 	n.peers.Handle(joinPurpose, n.serveJoin)
 	n.peers.Handle(helloPurpose, n.hello)
 	n.peers.Handle(recoveryPurpose, n.serveRecoveryProbe)
+	if n.formats().Includes(domain.FloorFormat) {
+		n.peers.Handle(formatPurpose, n.serveFormatProbe)
+	}
 	answer(n, callJoin, n.addMember)
 	answer(n, callReport, n.reported)
 	answer(n, callReached, n.controlApplied)

@@ -1,17 +1,14 @@
 package node
 
 import (
-	"cmp"
 	"errors"
-	"slices"
 	"strconv"
 	"strings"
 
 	"ticketing/actors/query"
 )
 
-// queryFolder returns the folder of the read model's database. Each read model format has its own folder, so that a
-// downgrade, which is possible until the cluster format is raised, finds its read model unchanged.
+// queryFolder returns the folder of the read model's database. Each layout has its own folder.
 func queryFolder() string { return queryName + "-" + strconv.Itoa(query.Format) }
 
 // isQueryFolder reports whether a folder has the read model of any release.
@@ -19,43 +16,28 @@ func isQueryFolder(name string) bool {
 	return name == queryName || strings.HasPrefix(name, queryName+"-")
 }
 
-// otherQueries lists the read model folders of other releases, newest format first.
-func (n *Node) otherQueries() ([]string, error) {
-	names, err := n.store.FS().List(n.cfg.Data)
-	names = slices.DeleteFunc(names, func(name string) bool {
-		return !isQueryFolder(name) || name == queryFolder()
-	})
-	slices.SortFunc(names, func(a, b string) int { return cmp.Or(len(b)-len(a), strings.Compare(b, a)) })
-	return names, err
-}
-
-// pruneOldQueries deletes the read models of other releases once the cluster format rules out a downgrade.
-func (n *Node) pruneOldQueries() {
-	if n.Format() < n.formats().Newest {
-		return
-	}
-	if err := n.deleteOtherQueries(); err != nil {
-		n.log.Warn("failed to delete old read model", "err", err)
-	}
-}
-
-// deleteReplacedQueries is like pruneOldQueries for a running node, whose upgrade may have been finalized since it
-// started. The next start needs an old read model until the current one is complete and durable.
-func (n *Node) deleteReplacedQueries() error {
-	if n.Format() < n.formats().Newest || !n.complete(n.query) {
-		return nil
-	}
-	if err := n.store.FlushState(queryFolder()); err != nil {
+// openQuery opens the read model, which is empty if it has to be built.
+func (n *Node) openQuery() (err error) {
+	n.query, err = query.Open(n.store.State(queryFolder()), query.WithSpaceRoles(n.spaces), query.WithClock(n.opts.Now),
+		query.WithEvidence(n.evaluatedText), query.WithDecisions(n.decisionsAbout),
+		query.WithPublicSpaces(n.spaces.IsPublic), query.WithCacheMemory(n.opts.Memory.maxReadCaches()),
+		query.WithCounter(n.store.Counter(queryFolder())))
+	if err != nil {
 		return err
 	}
-	return n.deleteOtherQueries()
+	n.readModel = &servedModel{Relay: query.NewRelay(n.query)}
+	n.readModelOpen.Store(true)
+	return nil
 }
 
+// deleteOtherQueries deletes the read models with other layouts, which keep erased data.
 func (n *Node) deleteOtherQueries() error {
 	fs := n.store.FS()
-	names, err := n.otherQueries()
+	names, err := fs.List(n.cfg.Data)
 	for _, name := range names {
-		err = errors.Join(err, fs.RemoveAll(fs.PathJoin(n.cfg.Data, name)))
+		if isQueryFolder(name) && name != queryFolder() {
+			err = errors.Join(err, fs.RemoveAll(fs.PathJoin(n.cfg.Data, name)))
+		}
 	}
 	return err
 }

@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -74,6 +75,14 @@ func (n *Node) followEvents(running context.Context, delay time.Duration) error 
 
 // hasCaughtUp reports whether the current read model has been complete and up to date at some time.
 func (n *Node) hasCaughtUp() bool { return !n.catchingUp() && n.complete(n.query) }
+
+// complete reports whether a projection has a cursor for each of its sources.
+func (n *Node) complete(p *query.Projection) bool {
+	return !slices.ContainsFunc(n.sources(), func(s query.Source) bool {
+		_, begun := p.Cursor(s)
+		return !begun
+	})
+}
 
 // hasRoomForCopy reports whether the disk can hold another node's read model beside this node's.
 func (n *Node) hasRoomForCopy() bool {

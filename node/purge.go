@@ -35,13 +35,13 @@ func (n *Node) runPurge(ctx context.Context) {
 	}
 }
 
-// purge deletes the copies of deleted data in old read models, the search index and the Raft logs, and then removes
-// their bytes from the database files. A step that fails does not keep the others from running.
+// purge deletes the copies of deleted data in expired checkpoints, old read models, the search index and the Raft logs,
+// and then removes their bytes from the database files. A step that fails does not keep the others from running.
 func (n *Node) purge(ctx context.Context) error {
-	var errs []error
-	n.background.Interruptible(ctx, func(ctx context.Context) {
-		errs = []error{n.deleteReplacedQueries(), n.query.PurgeSearch(ctx)}
-	})
+	errs := []error{n.checkpoints().DeleteExpired(), n.deleteOtherQueries()}
+	var searchErr error
+	n.background.Interruptible(ctx, func(ctx context.Context) { searchErr = n.query.PurgeSearch(ctx) })
+	errs = append(errs, searchErr)
 	for _, g := range n.replicas() {
 		errs = append(errs, g.replica.Purge())
 	}

@@ -10,9 +10,9 @@ import (
 	"ticketing/runtime/system"
 )
 
-// Ready implements gateway.Health. A node is ready if it has a map and a control replica, all its voting replicas are
-// running, it has caught up since its start, it is not draining, its disk is not stalled, and its clock is within the
-// limit. A leaderless shard counts against it only if it is the shard's only voter.
+// Ready implements gateway.Health. A node is ready if it has a control replica and a map with every service, all its
+// voting replicas are running, it has caught up since its start, it is not draining, its disk is not stalled, and its
+// clock is within the limit. A leaderless shard counts against it only if it is the shard's only voter.
 func (n *Node) Ready() (bool, any) {
 	m, known := n.members.Current()
 	leaderless := []string{}
@@ -38,7 +38,8 @@ func (n *Node) Ready() (bool, any) {
 		parked += g.actor.DeadLetterCount()
 	}
 	ahead := time.Duration(n.clockOffset.Load())
-	complete := known && own == 0 && len(missing) == 0 && n.sys.Shard(control.Name, 0).Local() != nil
+	complete := known && own == 0 && len(missing) == 0 && n.hasAllServices(&m) &&
+		n.sys.Shard(control.Name, 0).Local() != nil
 	ok := complete && !n.catchingUp() && !n.draining() && !n.store.Hangs() && ahead.Abs() < placement.ClockLimit
 	return ok, map[string]any{
 		"leaderless":   leaderless,
@@ -51,6 +52,15 @@ func (n *Node) Ready() (bool, any) {
 		"diskFull":     n.store.Full(),
 		"clockAhead":   ahead.Seconds(),
 	}
+}
+
+// hasAllServices reports whether the services that old data lacks have been created. A service that is added by
+// finalizing an upgrade does not count, because every node would be unready at once.
+func (n *Node) hasAllServices(m *domain.ClusterMap) bool {
+	return !slices.ContainsFunc(n.services(), func(s serviceSpec) bool {
+		p := m.Placement(s.name, 0)
+		return s.guaranteedFrom <= domain.FloorFormat && (p == nil || p.Founding())
+	})
 }
 
 // hasLeader reports whether a shard has a known leader. This node counts only once its actor accepts requests.

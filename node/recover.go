@@ -161,7 +161,7 @@ func (r *recoveryRun) begin(s *Survivor) error {
 		if err != nil {
 			return err
 		}
-		own, _ := control.ReadMap(r.controlView())
+		own, _ := control.ReadMap(r.n.storedControl())
 		newest, _ := r.n.members.Current()
 		number := max(uint64(max(r.n.opts.Now().Unix(), 1)), epoch+1, own.Next, newest.Next)
 		r.record.Recovery = &recovery{Number: number}
@@ -172,10 +172,6 @@ func (r *recoveryRun) begin(s *Survivor) error {
 	}
 	s.Number = r.record.Recovery.Number
 	return writeCluster(r.n.opts.FS, r.n.cfg.Data, r.record)
-}
-
-func (r *recoveryRun) controlView() *shard.View {
-	return shard.NewView(r.n.store.State(control.Name), store.NewShardID(0, 0), r.n.opts.Fatal)
 }
 
 // applyTimeout limits how long a recovery may take to apply the logs.
@@ -288,7 +284,7 @@ func (r *recoveryRun) renew(one *recoveredShard, renewal *shard.Renewal, s *Surv
 
 // renewMap rewrites the cluster map with this node as the only member.
 func (r *recoveryRun) renewMap(id store.ShardID, s *Survivor, b *pebble.Batch) error {
-	changes, err := control.Survive(r.controlView(), control.Survivor{
+	changes, err := control.Survive(r.n.storedControl(), control.Survivor{
 		Node:   s.Node,
 		Number: s.Number,
 		At:     r.n.opts.Now().UTC(),

@@ -258,7 +258,7 @@ func (t *restore) place(s *store.Node, epoch uint64) backup.Place {
 	}
 	for _, svc := range t.n.services() {
 		p.Numbers[svc.name] = svc.number
-		if svc.since > domain.FirstFormat {
+		if svc.guaranteedFrom != 0 {
 			p.Later = append(p.Later, svc.name)
 		}
 	}

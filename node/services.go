@@ -28,9 +28,10 @@ import (
 type serviceSpec struct {
 	name   string
 	number int // part of the storage format; must never change
-	since  int // the cluster format that introduces the service; see exists
-	shards int
-	spec   func() shard.Spec
+	// guaranteedFrom is the cluster format from which all data has the service, or 0 if it always has; see exists.
+	guaranteedFrom int
+	shards         int
+	spec           func() shard.Spec
 }
 
 // services lists the replicated services that this binary knows, control first.
@@ -46,13 +47,13 @@ func (n *Node) services() []serviceSpec {
 	controlSpec := func() shard.Spec { return control.New(n.rulePolicy()) }
 	hooksSpec := func() shard.Spec { return hooks.New(n.cfg.Shards, func() { n.webhooks.News() }) }
 	all := []serviceSpec{
-		{control.Name, 0, domain.FirstFormat, control.Shards, controlSpec},
-		{users.Name, 1, domain.FirstFormat, n.cfg.Shards, users.New},
-		{posts.Name, 2, domain.FirstFormat, n.cfg.Shards, posts.New},
-		{comments.Name, 3, domain.FirstFormat, n.cfg.Shards, commentsSpec},
-		{moderation.Name, 4, domain.FirstFormat, n.cfg.Shards, moderationSpec},
-		{tickets.Name, 5, domain.FirstFormat, n.cfg.Shards, func() shard.Spec { return tickets.New(n.raids) }},
-		{hooks.Name, 6, domain.WebhookFormat, hooks.Shards, hooksSpec},
+		{control.Name, 0, 0, control.Shards, controlSpec},
+		{users.Name, 1, 0, n.cfg.Shards, users.New},
+		{posts.Name, 2, 0, n.cfg.Shards, posts.New},
+		{comments.Name, 3, 0, n.cfg.Shards, commentsSpec},
+		{moderation.Name, 4, 0, n.cfg.Shards, moderationSpec},
+		{tickets.Name, 5, 0, n.cfg.Shards, func() shard.Spec { return tickets.New(n.raids) }},
+		{hooks.Name, 6, domain.FloorFormat, hooks.Shards, hooksSpec},
 	}
 	all = append(all, auditSpec(all))
 	if n.opts.further != nil {

@@ -16,6 +16,7 @@ import (
 	"ticketing/node/backpressure"
 	"ticketing/node/credentials"
 	"ticketing/node/hashlists"
+	"ticketing/node/migrate"
 	"ticketing/node/rollout"
 	"ticketing/runtime/store"
 	"ticketing/runtime/system"
@@ -60,6 +61,9 @@ func (n *Node) start(ctx context.Context) error {
 		return err
 	}
 	n.serveAdminSocket(n.life) // early, so that operators can diagnose a slow start
+	if err := n.prepareRaise(ctx); err != nil {
+		return err
+	}
 
 	err := n.awaitStep(ctx, "shards", func(ctx context.Context) error { return n.openReplicas(ctx, n.life) })
 	if err != nil {
@@ -224,12 +228,13 @@ func (n *Node) prepareRulesAndReadModel(ctx context.Context) error {
 	n.rules.PrepareKnown(ctx)
 	prepared()
 	n.background = n.newJobRunner()
+	n.migrations = &migrate.Jobs{Runner: n.background}
 	n.startJobs(rulesPrepared)
 
 	if err := <-copied; err != nil {
 		return err
 	}
-	if err := n.openQuery(n.life); err != nil {
+	if err := n.openQuery(); err != nil {
 		return err
 	}
 	n.startJobs(readModelOpen)
@@ -267,9 +272,6 @@ func (n *Node) createGateway() (err error) {
 	return nil
 }
 
-// migrationPatience is how long a starting node waits for each data migration before it serves.
-const migrationPatience = 2 * time.Second
-
 // awaitServing waits for the read model and the data migrations, and then sets up the first operator.
 func (n *Node) awaitServing(ctx, running context.Context) error {
 	var late <-chan time.Time
@@ -284,13 +286,7 @@ func (n *Node) awaitServing(ctx, running context.Context) error {
 		return fmt.Errorf("the read model has not caught up: %w", ctx.Err())
 	}
 	n.awaitSite(ctx)
-
-	for _, start := range n.migrations() {
-		select {
-		case <-start(running):
-		case <-time.After(migrationPatience):
-		}
-	}
+	n.awaitMigrations()
 
 	return n.runStartupStep(ctx, running, "first operator", func(ctx context.Context) error {
 		if err := n.firstOperator(ctx); err != nil {

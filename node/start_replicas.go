@@ -108,8 +108,17 @@ func (n *Node) openReplicas(ctx, running context.Context) error {
 		return err
 	}
 
+	if !n.cfg.Clustered() && len(m.Members) > 1 {
+		return fmt.Errorf("this node is one of %d members of cluster %s; "+
+			"set cluster.listen so that it can reach the others", len(m.Members), m.Cluster)
+	}
+	if err := n.raiseToFloor(ctx, m); err != nil {
+		return err
+	}
+
 	if !n.cfg.Clustered() {
-		return n.openStandalone(ctx, running, m)
+		n.current.Store(true)
+		return n.extendStandalone(ctx, running)
 	}
 	n.matchReplicas(running, m)
 	n.startJobs(clusterReplicasOpen)
@@ -148,16 +157,6 @@ func (n *Node) adoptIncarnation(m *domain.ClusterMap) error {
 	n.record.Incarnation = self.Incarnation
 	n.incarnation.Store(self.Incarnation)
 	return writeCluster(n.opts.FS, n.cfg.Data, n.record)
-}
-
-// openStandalone opens the replicas of a standalone node, and waits until they all lead.
-func (n *Node) openStandalone(ctx, running context.Context, m *domain.ClusterMap) error {
-	if len(m.Members) > 1 {
-		return fmt.Errorf("this node is one of %d members of cluster %s; "+
-			"set cluster.listen so that it can reach the others", len(m.Members), m.Cluster)
-	}
-	n.current.Store(true)
-	return n.extendStandalone(ctx, running)
 }
 
 // bootstrap starts a cluster on its first node: it creates the Raft groups that do not exist yet, and commits the first

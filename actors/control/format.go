@@ -23,9 +23,6 @@ func (s *service) raiseFormat(tx *shard.Tx, c *domain.RaiseFormat) (int, error) 
 
 	m, _ := ReadMap(&tx.View)
 	if common := m.Common(); common > h.Format {
-		if h.Format < domain.Format6 && common >= domain.Format6 {
-			recordFirstUpgrade(tx, c)
-		}
 		h.Format = common
 		h.saveNewVersion(tx)
 		return common, nil
@@ -39,17 +36,14 @@ func (s *service) raiseFormat(tx *shard.Tx, c *domain.RaiseFormat) (int, error) 
 	return h.Format, nil
 }
 
-// recordFirstUpgrade records the upgrade that introduces the audit log. The gateway cannot, because it attaches audit
-// records only once the cluster has the format.
-func recordFirstUpgrade(tx *shard.Tx, c *domain.RaiseFormat) {
-	tx.Emit(&domain.AuditRecorded{Record: domain.AuditRecord{
-		ID:        c.ID,
-		At:        tx.At(),
-		Action:    "cluster.upgrade",
-		Via:       domain.AuditViaAPI,
-		Actor:     c.By.ID,
-		ActorName: domain.AuditText(c.By.Name),
-	}})
+// raiseToFloor raises an older format to the floor, whatever the members have announced.
+func (s *service) raiseToFloor(tx *shard.Tx, _ *domain.RaiseFormat) (struct{}, error) {
+	h, err := readClusterHead(tx)
+	if err == nil && h.Format < domain.FloorFormat {
+		h.Format = domain.FloorFormat
+		h.saveNewVersion(tx)
+	}
+	return struct{}{}, err
 }
 
 // requirePlatformFormat returns an error if the cluster format is older than [domain.PlatformFormat].
@@ -76,4 +70,10 @@ func outdatedMembers(m *domain.ClusterMap) (nodes []string) {
 func (c Client) RaiseFormat(ctx context.Context, cmd domain.RaiseFormat) (int, error) {
 	format, _, err := system.Command[int](ctx, c.sys, Name, 0, opRaise, &cmd)
 	return format, err
+}
+
+// RaiseToFloor raises an older format to [domain.FloorFormat]. A member that runs an older release stops.
+func (c Client) RaiseToFloor(ctx context.Context) error {
+	_, _, err := system.Command[struct{}](ctx, c.sys, Name, 0, opRaiseToFloor, &domain.RaiseFormat{})
+	return err
 }

@@ -38,6 +38,7 @@ const (
 	opPutList      = 33
 
 	opRaiseReplication = 34
+	opRaiseToFloor     = 35
 
 	opStartBacktest  = 60
 	opBacktests      = 61

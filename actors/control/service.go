@@ -45,6 +45,7 @@ func New(p Policy) shard.Spec {
 			shard.Command(opStage, s.stage),
 			shard.Command(opDrop, s.drop),
 			shard.Command(opRaise, s.raiseFormat),
+			shard.Command(opRaiseToFloor, s.raiseToFloor),
 			shard.Command(opRaiseReplication, raiseReplication),
 			shard.Command(opStep, s.step),
 			shard.Command(opSettle, s.settle),

@@ -100,9 +100,6 @@ func (c *change) latestComment(post domain.ID) (before, now int64, err error) {
 	if err != nil {
 		return never, never, err
 	}
-	if c.p.limits.rootActivity {
-		return own.latestBefore, own.now.answered, nil
-	}
 
 	was, err := c.p.countsOfAll(c.p.MergedFrom(post))
 	before = max(own.latestBefore, was.answered)

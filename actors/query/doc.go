@@ -16,8 +16,7 @@
 //
 // # Format changes
 //
-// A database in another format is rebuilt. During the rebuild, the old database keeps following events and serving
-// reads ([OpenOlder], [Relay]). For that reason, the stored values of items may only gain fields.
+// A database in another format is rebuilt before the node serves.
 //
 // # Keys
 //

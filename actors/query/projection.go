@@ -30,6 +30,9 @@ var _ domain.QueryService = (*Projection)(nil)
 //   - 9 had no topic counts or reports by item, and no terms for title lengths or for words without their apostrophes.
 const format = 10
 
+// termsVersion is the version of text matching that makes the stored search terms.
+const termsVersion = words.V3
+
 // Limits of the in-memory structures; see doc.go.
 const (
 	windowPosts     = 1024
@@ -64,8 +67,6 @@ var ErrNewer = errors.New("query: the projection was written by a newer version"
 type Projection struct {
 	db     database
 	limits limits
-	// wholeWords is set if some segments are in wholeWordsFormat.
-	wholeWords bool
 
 	write sync.Mutex // serializes changes; acquired before mu
 	// The following fields are used only by the writer, and are guarded by write.
@@ -137,19 +138,13 @@ type limits struct {
 
 	cacheBytes int64 // for all caches together
 
-	words words.Version // of the search terms
-	roles SpaceRoles    // may be nil
+	roles SpaceRoles // may be nil
 	now   func() time.Time
 
 	decisions   Decisions              // may be nil
 	evidence    Evidence               // may be nil
 	publicSpace func(slug string) bool // may be nil
 	counter     *store.Counter         // may be nil
-
-	rootActivity bool // the order of activity ignores merged posts, as in format 6
-	noTitles     bool // the segments have no title terms, as in format 8
-
-	noTitleLengths, noTopicCounts bool // as in format 9
 }
 
 // Option changes how a projection is opened.
@@ -175,7 +170,6 @@ func Open(db *pebble.DB, options ...Option) (*Projection, error) {
 			segmentPostings: segmentPostings,
 			scan:            1000,
 			searchDepth:     searchDepth,
-			words:           words.V3,
 			now:             time.Now,
 			cacheBytes:      fullCacheBytes,
 		},
@@ -193,7 +187,7 @@ func Open(db *pebble.DB, options ...Option) (*Projection, error) {
 	p.db = database{db, p.limits.counter}
 	p.createCaches()
 	p.change = newChange(p)
-	p.index = newMemIndex(p.limits.words)
+	p.index = newMemIndex(termsVersion)
 	p.mergedPostDeleted = make(chan struct{}, 1)
 	p.orphaned = make(chan struct{}, 1)
 	p.accountDeleted = make(chan struct{}, 1)

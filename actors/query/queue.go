@@ -43,22 +43,6 @@ func queueKeys(t *domain.Ticket) [][]byte {
 	return [][]byte{at.append(queuePrefix(allSpaces, r, t.Kind)), at.append(queuePrefix(t.Space, r, t.Kind))}
 }
 
-// indexQueue adds the queue index to a database from before it existed.
-func (p *Projection) indexQueue() error {
-	return p.scan(ticketList(ticketsByState, byte(domain.TicketOpen)), func(k, v []byte) error {
-		t, err := p.readListedTicket(&domain.TicketFilter{}, k, v)
-		if err != nil || t == nil {
-			return err
-		}
-		for _, key := range queueKeys(t) {
-			if err := p.db.Set(key, v, pebble.NoSync); err != nil {
-				return err
-			}
-		}
-		return nil
-	})
-}
-
 // A queueList is one list of the index.
 type queueList struct {
 	prefix   []byte

@@ -19,21 +19,9 @@ type Relay struct {
 // NewRelay returns a relay that forwards to p.
 func NewRelay(p *Projection) *Relay { return &Relay{p: p} }
 
-// HandOver switches to next and closes the previous projection, whose database then has no readers. Pending waits
-// continue on next. Watches end, and their clients reconnect. The caller must not apply events to the previous
-// projection during the call.
-func (r *Relay) HandOver(next *Projection) error {
-	r.mu.Lock()
-	old := r.p
-	next.version.Add(old.FeedVersion() + 1) // feed versions must not repeat
-	r.p = next
-	r.mu.Unlock()
-	return old.Close()
-}
-
-// Replace closes old, lets fill replace the contents of its database, and opens the result with the same options. If
-// the relay forwards to old, it switches as in [Relay.HandOver]. Queries through the relay wait meanwhile, and nothing
-// else may use old.
+// Replace closes old, lets fill replace the contents of its database, and opens the result with the same options. Old
+// must be the relay's projection, and nothing else may use it. Queries wait meanwhile, and pending waits continue on the
+// result. Watches end, and their clients reconnect.
 func (r *Relay) Replace(old *Projection, fill func() error) (*Projection, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -50,10 +38,8 @@ func (r *Relay) Replace(old *Projection, fill func() error) (*Projection, error)
 	}
 
 	next.jobSignals = old.jobSignals
-	next.version.Add(old.FeedVersion() + 1)
-	if r.p == old {
-		r.p = next
-	}
+	next.version.Add(old.FeedVersion() + 1) // feed versions must not repeat
+	r.p = next
 	return next, nil
 }
 
@@ -78,7 +64,7 @@ func (r *Relay) wait(with func(*Projection) error) error {
 	}
 }
 
-// WaitFor calls [Projection.WaitFor], and keeps waiting across a handover.
+// WaitFor calls [Projection.WaitFor], and keeps waiting across a replacement.
 func (r *Relay) WaitFor(ctx context.Context, s Source, at Cursor) error {
 	return r.wait(func(p *Projection) error { return p.WaitFor(ctx, s, at) })
 }

@@ -50,7 +50,7 @@ func (p *Projection) termsOfName(u *domain.User) (terms []string) {
 	if u.Handle != "" {
 		terms = append(terms, handleTerm(u.Handle))
 	}
-	t := words.NewTerms(p.limits.words)
+	t := words.NewTerms(termsVersion)
 	for w := range t.All(u.Name) {
 		terms = append(terms, string(w))
 	}

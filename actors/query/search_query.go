@@ -65,11 +65,6 @@ func (p *Projection) find(ctx context.Context, s domain.Scope, f domain.SearchFi
 	if err != nil {
 		return page, err
 	}
-	if _, searched := h.spaces[domain.FirstSpace]; searched && p.wholeWords {
-		if err := h.addWholeWordLookup(); err != nil {
-			return page, err
-		}
-	}
 	if deadline, ok := ctx.Deadline(); ok { // a page that ends early is better than a timeout
 		h.stopAt = time.Now().Add(time.Until(deadline) / 2)
 	}
@@ -157,11 +152,11 @@ func (p *Projection) planSearch(s domain.Scope, f domain.SearchFilter) (h *searc
 			"Only moderators can search unpublished content. To search your own content, set yourself as the author.")
 	}
 
-	h = &searchPlan{SearchFilter: f, query: words.NewQuery(p.limits.words, f.Text), spaces: spaces}
+	h = &searchPlan{SearchFilter: f, query: words.NewQuery(termsVersion, f.Text), spaces: spaces}
 	h.depth = p.limits.searchDepth
 	if f.Order == domain.SearchSimilar {
 		h.depth = 1 // these are suggestions, which are requested while a member types
-		h.query = words.Keywords(p.limits.words, f.Text, f.Language, maxKeywords)
+		h.query = words.Keywords(termsVersion, f.Text, f.Language, maxKeywords)
 	} else if f.Author.IsZero() && !h.query.Empty() {
 		if h.authors, err = p.authorsMatching(h.query); err != nil {
 			return nil, err
@@ -171,7 +166,7 @@ func (p *Projection) planSearch(s domain.Scope, f domain.SearchFilter) (h *searc
 		h.query = h.query.WithForms(f.Language)
 	}
 	h.query = h.query.WithScratch()
-	h.weight = 1 + h.countWords(p.limits.words)/wordsPerWeight
+	h.weight = 1 + h.countWords(termsVersion)/wordsPerWeight
 	h.lookups = h.lookupsOf("", h.query)
 	for _, id := range h.authors {
 		h.lookups = append(h.lookups, h.inSpaces("", []words.Term{{Text: authorTerm(id)}})...)

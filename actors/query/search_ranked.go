@@ -163,7 +163,7 @@ func (p *Projection) rankWindow(h *searchPlan, t tier, before place) (w rankedWi
 // tiers returns the tiers of a search, by number.
 func (p *Projection) tiers(h *searchPlan) []tier {
 	field := markTitle
-	if p.limits.noTitles || h.Status > domain.Approved {
+	if h.Status > domain.Approved {
 		field = "" // the index has no title terms, so the titles of all matches are checked
 	}
 
@@ -183,12 +183,9 @@ func (p *Projection) tiers(h *searchPlan) []tier {
 		}
 		return all.score(hit)
 	}
-	if p.limits.noTitleLengths {
-		return []tier{titles, rest}
-	}
 
 	titles.divided = firstClassTier
-	return append([]tier{titles, rest}, h.classTiers(p.limits.words, titles)...)
+	return append([]tier{titles, rest}, h.classTiers(termsVersion, titles)...)
 }
 
 // textTier has the items that match in any field, or by their author's name.

@@ -13,9 +13,6 @@ type topicCounts struct{ topics, comments uint64 }
 // posts are one topic. It also accepts a [domain.CategoryKey].
 func (p *Projection) CountTopics(space string) (topics, comments uint64) {
 	sum := p.totalsIn(space)
-	if p.limits.noTopicCounts { // the closest figures until the rebuild is complete
-		return sum.posts[domain.Approved], sum.comments[domain.Approved]
-	}
 	return sum.listed.topics, sum.listed.comments
 }
 

@@ -1,4 +1,4 @@
-// Package jobs has a node's background jobs: erasures, imports, recalls, notification emails and data migrations.
+// Package jobs has a node's background jobs: erasures, imports, recalls and notification emails.
 // [Run] is their common loop, and [Guard] stops a stored job that keeps crashing nodes.
 package jobs
 
@@ -29,7 +29,6 @@ type Runner struct {
 
 	Format       func() int  // the cluster format
 	LeadsControl func() bool // this node leads the control service
-	AllUpgraded  func() bool // every member supports format 6
 	CatchingUp   func() bool // the read model has not caught up since it was opened
 	// CaughtUp waits until the read model has the events of all reachable logs, and AwaitCurrent until a read model has
 	// those of all logs. Patience limits CaughtUp where a job can try again.
@@ -48,12 +47,11 @@ type Runner struct {
 	Feeds      Feeds
 
 	Query     *query.Projection
-	ReadModel ReadModel // Query, or an older read model while Query is rebuilt
+	ReadModel ReadModel // follows Query when that is replaced
 	Gateway   Gateway
 
 	erasureBegun chan struct{} // wakes the erasure job
 	imagesErased chan struct{} // wakes the image cleanup
-	reevaluation reevaluation
 	started      startedJobs
 	round        round
 }

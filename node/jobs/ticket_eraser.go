@@ -61,29 +61,3 @@ func (r *Runner) eraseListedTickets(ctx context.Context, account domain.ID, filt
 		}
 	}
 }
-
-// ReasonErasure erases the reasons that earlier releases left behind, once per start. It is idempotent.
-func (r *Runner) ReasonErasure() Job {
-	return Job{Name: "reason erasure", Retry: 30 * time.Second, Step: r.eraseOldReasons}
-}
-
-// eraseOldReasons removes the reasons that releases up to 1b88f14d left in the tickets about deleted content. It runs
-// once after every start, so the last node of a rolling upgrade covers what the old release deleted meanwhile.
-func (r *Runner) eraseOldReasons(ctx context.Context) (more bool, err error) {
-	if err := r.AwaitCurrent(ctx, r.Query.WaitFor); err != nil {
-		return false, err
-	}
-
-	ids, err := r.Query.TicketsOfDeletedItems(ctx, tickets.HasReasons)
-	if err != nil {
-		return false, err
-	}
-
-	service := tickets.NewClient(r.System)
-	for _, id := range ids {
-		if err := eraseCall(ctx, func(ctx context.Context) error { return service.EraseReasons(ctx, id) }); err != nil {
-			return false, err
-		}
-	}
-	return false, nil
-}

@@ -90,12 +90,12 @@ func (m *Map) Resolve(node string) (string, bool) {
 	return a, ok && a != ""
 }
 
-// Format returns the cluster format as known to this node.
+// Format returns the cluster format as known to this node, and never less than the floor.
 func (m *Map) Format() int {
 	if k := m.known.Load(); k != nil {
-		return k.Format
+		return max(k.Format, domain.FloorFormat)
 	}
-	return domain.FirstFormat
+	return domain.FloorFormat
 }
 
 // Recovery returns the number of the latest recovery that this node knows of.

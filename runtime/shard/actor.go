@@ -75,7 +75,7 @@ type Config struct {
 	// Proposing, if set, is called before an entry with events is proposed. Its result, unless nil, is called once the
 	// entry is committed. Neither may block.
 	Proposing func(events []domain.Event) (committed func())
-	// Format, if set, returns the cluster format as far as this node knows. The default is the first format. Every
+	// Format, if set, returns the cluster format as far as this node knows. The default is the floor. Every
 	// member supports a format once it is active, so a stale result is safe.
 	Format func() int
 	// Full, if set, reports whether the disk is too full for new data. Commands that are not [Essential] are then

@@ -78,12 +78,12 @@ func (v *View) Batch() uint64 {
 }
 
 // Format returns the cluster format. Data of a newer format must not be written, because some member may be unable to
-// read it. Outside of a batch, Format returns the first format.
+// read it. It is never less than the floor, which it returns outside of a batch.
 func (v *View) Format() int {
 	if v.batch == nil {
-		return domain.FirstFormat
+		return domain.FloorFormat
 	}
-	return max(v.batch.format, domain.FirstFormat)
+	return max(v.batch.format, domain.FloorFormat)
 }
 
 // Epoch is the epoch of the shard's event log. A restore or a recovery starts a new one, which is the same for all

@@ -150,6 +150,11 @@ func (n *Node) discard(d *Damage) error {
 	return n.removeScratch()
 }
 
+// scratchName is the directory of a database that is being deleted. [Open] removes it if a crash left it behind.
+const scratchName = "scratch"
+
+func (n *Node) removeScratch() error { return n.fs.RemoveAll(n.fs.PathJoin(n.opts.Dir, scratchName)) }
+
 // watchedTables is a file system that reports the tables that have a bad sector or were truncated while open. Pebble
 // counts neither as corruption.
 type watchedTables struct {

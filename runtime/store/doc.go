@@ -10,6 +10,7 @@
 //	<name>.new/      a database whose creation was interrupted; it is removed and created again
 //	damaged-<name>   the name of a damaged table in a database; see [Node.Damaged]
 //	spool/           received snapshots that are not yet restored (package replica)
+//	checkpoint-*/    a copy of the whole directory; see [Node.Checkpoint]
 //
 // Other packages may add their own files. A non-empty directory without log/ is rejected as not being a data directory.
 //
