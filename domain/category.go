@@ -212,5 +212,5 @@ func CheckCategoryIn(category, space string, format int) error {
 	if space != FirstSpace {
 		return InvalidField("category", "Only topics of the main forum have a category.")
 	}
-	return NeedsFormat(format, Format9)
+	return nil
 }

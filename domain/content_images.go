@@ -47,7 +47,7 @@ func (s *Images) CheckFormat(format int) error {
 	if len(s.All()) == 0 {
 		return nil
 	}
-	return NeedsFormat(format, Format7)
+	return nil
 }
 
 // EditedImages returns the images of the revision that an edit creates. A nil edit keeps the current images.

@@ -97,9 +97,6 @@ func ParseReasonCode(name string) ReasonCode {
 
 // StoredIn returns the value of a StoredCode field in a cluster of the given format.
 func (c ReasonCode) StoredIn(format int) ReasonCode {
-	if format < Format8 {
-		return ReasonNone
-	}
 	return c
 }
 
@@ -107,14 +104,9 @@ func (c ReasonCode) StoredIn(format int) ReasonCode {
 // stored, and nodes of older releases recognize a reason by its text. The decision then gets the released sentence, so
 // a reworded message appears only once the cluster is upgraded.
 func (d *Decision) SetReason(format int, code ReasonCode, text string) {
-	switch {
-	case text == "":
+	if text == "" {
 		code = ReasonNone
-	case format >= Format8:
-	case code == ReasonAppealDenied:
-		text = strings.Replace(text, AppealDenied, releasedAppealDenied, 1)
-	case int(code) < len(reasonCodes) && reasonCodes[code].released != "":
-		text = reasonCodes[code].released
+	} else {
 	}
 	d.Reason = text
 	d.StoredCode = code.StoredIn(format)

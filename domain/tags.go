@@ -141,9 +141,9 @@ func (t Tags) Check(format int) error {
 	}
 
 	if strings.ContainsAny(string(t), tagJoiners) {
-		return NeedsFormat(format, Format8)
+		return nil
 	}
-	return NeedsFormat(format, Format7)
+	return nil
 }
 
 // WithChange applies the difference between two other lists: it removes the tags that only before has, and adds those

@@ -36,5 +36,5 @@ func (f TextFormat) Check(cluster int) error {
 	if f == PlainText {
 		return nil
 	}
-	return NeedsFormat(cluster, MarkdownFormat)
+	return nil
 }

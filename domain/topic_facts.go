@@ -22,7 +22,7 @@ type TopicFacts struct {
 
 // Dated returns the facts with the creation time of their topic, if its ID lacks that and the format can store it.
 func (f *TopicFacts) Dated(topic *Post, format int) *TopicFacts {
-	if format < Format11 || !topic.ID.Timeless() {
+	if !topic.ID.Timeless() {
 		return f
 	}
 

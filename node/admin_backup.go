@@ -42,15 +42,13 @@ func (n *Node) routeUpgrade(routes *http.ServeMux) {
 func (n *Node) localAudit(action string, details map[string]string) domain.Meta {
 	now := n.opts.Now().UTC().Truncate(time.Millisecond)
 	m := domain.Meta{ID: domain.NewCommandID(now, mathrand.Uint64()), At: now, Fresh: true}
-	if n.Format() >= domain.Format6 {
-		m.Audit = &domain.AuditRecord{
-			ID:      m.ID,
-			At:      now,
-			Action:  action,
-			Via:     domain.AuditViaLocal,
-			Details: details,
-			Salt:    []byte(rand.Text()),
-		}
+	m.Audit = &domain.AuditRecord{
+		ID:      m.ID,
+		At:      now,
+		Action:  action,
+		Via:     domain.AuditViaLocal,
+		Details: details,
+		Salt:    []byte(rand.Text()),
 	}
 	return m
 }

@@ -11,14 +11,8 @@ import (
 const jobsFile = "jobs.json"
 
 func (n *Node) newJobGuard() *jobs.Guard {
-	content, _ := readFile(n.opts.FS, n.cfg.Data, jobsFile) // it usually does not exist
-	file := jobs.NewFile(content, func(b []byte) error { return writeFile(n.opts.FS, n.cfg.Data, jobsFile, b) },
-		n.opts.Now)
 	return jobs.New(n.name, func() jobs.Store {
-		if n.Format() >= domain.Format7 {
-			return n.control
-		}
-		return file
+		return n.control
 	}, n.log)
 }
 

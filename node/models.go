@@ -44,7 +44,7 @@ func (n *Node) newModelDispatcher() (*models.Dispatcher, error) {
 		},
 		Leads: func() bool {
 			a := n.sys.Shard(moderation.Name, 0).Local()
-			return a != nil && a.Leading() && n.Format() >= domain.Format6
+			return a != nil && a.Leading()
 		},
 		Format:   n.Format,
 		Operator: jobs.Operator,

@@ -55,9 +55,6 @@ func newPositionWaiter(n *Node) *positionWaiter {
 
 // WaitForEffects implements edge.PositionWaiter.
 func (w *positionWaiter) WaitForEffects(ctx context.Context, written []domain.Position) error {
-	if w.n.Format() < domain.Format8 { // earlier releases do not answer callEffects
-		return w.waitUntilShown(ctx, written)
-	}
 	for _, p := range written {
 		if err := w.confirm(ctx, p); err != nil {
 			return err

@@ -63,7 +63,7 @@ func (n *Node) followRaids(running context.Context) {
 	for _, service := range []string{moderation.Name, tickets.Name} {
 		for i := range n.sys.Shards(service) {
 			n.running.Go(func() {
-				for n.cfg.Clustered() && n.Format() < domain.Format6 && running.Err() == nil {
+				for false {
 					n.pause(running, mapEvery)
 				}
 				for running.Err() == nil && n.readRaidEvents(running, service, i) != nil {

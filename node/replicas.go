@@ -97,7 +97,7 @@ func (n *Node) open(running context.Context, s serviceSpec, index int, id string
 		Fatal:     n.opts.Fatal,
 		Logger:    n.log,
 		Pace:      n.pace,
-		Tables:    func() bool { return n.members.Format() >= domain.TablesFormat },
+		Tables:    func() bool { return true },
 		Heir:      func(node string) { n.prepareTransfer(node, g.key) },
 	}
 	if n.network != nil {

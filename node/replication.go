@@ -13,10 +13,6 @@ func (n *Node) configuredReplication() int { return n.cfg.ClusterReplication }
 // RaiseReplication implements [domain.ReplicationService]. A standalone node accepts it too, for the cluster that it
 // may become.
 func (n *Node) RaiseReplication(ctx context.Context, c domain.RaiseReplication) error {
-	if err := domain.NeedsFormat(n.Format(), domain.Format11); err != nil {
-		return err
-	}
-
 	err := n.control.RaiseReplication(ctx, c)
 	n.readMap() // so that the next status shows the change
 	return err

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"ticketing/actors/control"
-	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
@@ -111,10 +110,6 @@ func (n *Node) leaseTimedOut() {
 func (n *Node) confirmSettings(running context.Context) bool {
 	ctx, cancel := context.WithTimeout(running, leaseLife)
 	defer cancel()
-
-	if n.Format() < domain.SpaceFormat { // the leader's release may lack the query
-		return retryUntil(ctx, func() bool { return n.current.Load() && n.catchUp(ctx) }) == nil
-	}
 
 	var version control.SettingsVersion
 	err := retryUntil(ctx, func() bool { // a full queue fails a query at once

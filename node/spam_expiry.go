@@ -8,7 +8,6 @@ import (
 	"ticketing/actors/moderation"
 	"ticketing/actors/posts"
 	"ticketing/actors/tickets"
-	"ticketing/domain"
 	"ticketing/node/expiry"
 	"ticketing/node/jobs"
 )
@@ -46,7 +45,7 @@ func (n *Node) startSpamExpiry(running context.Context) {
 		Every: expiry.Interval,
 		Retry: time.Minute,
 		Wake:  n.opts.WakeSpamExpiry,
-		Ready: func() bool { return n.leadsControl() && n.Format() >= domain.Format10 },
+		Ready: func() bool { return n.leadsControl() },
 		Step:  n.spamExpiry.Step,
 	}
 

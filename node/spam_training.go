@@ -146,9 +146,6 @@ func (s *trainingSet) collect(ctx context.Context) error {
 
 // collectTrials adds the decisions that callers reported during trials, as if each had a ticket.
 func (s *trainingSet) collectTrials(ctx context.Context) error {
-	if s.node.Format() < domain.Format7 {
-		return nil
-	}
 	labels, err := s.node.moderation.TrialLabels(ctx)
 	for i := 0; err == nil && i < len(labels) && len(s.seen) < maxTrainingDecisions; i++ {
 		d := &labels[i]

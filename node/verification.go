@@ -78,7 +78,7 @@ func (n *Node) votersToVerify(q domain.VerifyShard) ([]domain.ReplicaHash, error
 	var voters []domain.ReplicaHash
 	for _, r := range placement.Replicas {
 		if member := m.Member(r.Node); member != nil && r.Stage == domain.StageVoter {
-			voters = append(voters, domain.ReplicaHash{Node: r.Node, Skipped: member.Formats.Newest < domain.Format10})
+			voters = append(voters, domain.ReplicaHash{Node: r.Node, Skipped: false})
 		}
 	}
 	return voters, nil

@@ -81,9 +81,7 @@ func (s *service) create(tx *shard.Tx, c *domain.CreateComment) (domain.Created,
 			Images:    domain.NewImages(c.Images.All()),
 		},
 	}
-	if tx.Format() >= domain.Format10 {
-		n.Page = c.Page
-	}
+	n.Page = c.Page
 	n.Mention(c.Mentions, at)
 	made := domain.CommentCreated{
 		Email:        c.Email,
@@ -93,9 +91,6 @@ func (s *service) create(tx *shard.Tx, c *domain.CreateComment) (domain.Created,
 		Topic:        c.Topic,
 	}
 	if s := c.Standing; s != nil {
-		if err := domain.NeedsFormat(tx.Format(), domain.StandingFormat); err != nil {
-			return domain.Created{}, err
-		}
 		n.Keep(s)
 		_, n.ShownText = s.Restored.Shown()
 		made.By = s.By
@@ -103,9 +98,7 @@ func (s *service) create(tx *shard.Tx, c *domain.CreateComment) (domain.Created,
 	}
 
 	made.Comment = n
-	if tx.Format() >= domain.Format6 {
-		made.Epoch = tx.Epoch()
-	}
+	made.Epoch = tx.Epoch()
 	s.comments.Put(tx, key(n.ID), &made.Comment)
 	importlog.Add(tx, c.ImportID, n.ID)
 	tx.Emit(&made)
@@ -122,8 +115,7 @@ func importExisting(tx *shard.Tx, m *domain.Comment, c *domain.CreateComment) do
 	if parent.IsZero() && canReparent(tx, m, c.Parent) { // the parent was missing from an earlier import
 		parent = c.Parent
 	}
-	changed := tx.Format() >= domain.StandingFormat &&
-		m.Corrects(m.ID, m.Text == c.Text && m.Format == c.Format && m.Parent == parent, c.Standing)
+	changed := m.Corrects(m.ID, m.Text == c.Text && m.Format == c.Format && m.Parent == parent, c.Standing)
 	if changed {
 		m.Text = c.Text
 		m.Format = c.Format
@@ -206,7 +198,7 @@ func (s *service) edit(tx *shard.Tx, cmd *domain.EditComment) (domain.CommentCha
 	if c.ShownRev == c.Rev {
 		c.SetShownFields(before)
 	}
-	if c.Author.ID != cmd.By.ID && tx.Format() >= domain.RemovalFormat {
+	if c.Author.ID != cmd.By.ID {
 		a := domain.Amendment{By: domain.Author{ID: cmd.By.ID, Name: cmd.By.Name}, Reason: cmd.Reason}
 		a.SetPublicFields(before)
 		c.Amend(a, tx.At())
@@ -239,7 +231,7 @@ func (s *service) delete(tx *shard.Tx, cmd *domain.DeleteItem) (domain.CommentCh
 	if err != nil {
 		return domain.CommentChange{}, err
 	}
-	if c.Author.ID != cmd.By.ID && tx.Format() >= domain.RemovalFormat {
+	if c.Author.ID != cmd.By.ID {
 		return remove(tx, &c, cmd)
 	}
 	erase(tx, &c)

@@ -32,14 +32,10 @@ func findLike(v *shard.View, l domain.Like) (_ domain.Like, found bool) {
 
 // setLike adds or removes a like. It leaves the item's record alone, so its version stays and no rule runs.
 func (s *service) setLike(tx *shard.Tx, c *domain.SetLike) (domain.LikeResult, error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
-		return domain.LikeResult{}, err
-	}
-
 	exists, published := s.likeTarget(tx, c)
 	like, had := findLike(&tx.View, c.Like)
 	if !had {
-		like.Notifies = !c.Import && tx.Format() >= domain.Format8
+		like.Notifies = !c.Import
 	}
 	likeable := published || (exists && c.Import)
 	if !likeable && (c.Liked || !had) {

@@ -23,9 +23,6 @@ func takenKey(id domain.ID) shard.Key { return shard.KeyOf(tableTaken, id) }
 // replacedKey is the row of a text that an approved edit replaced. It is separate from takenKey, so that removing the
 // edit does not overwrite it.
 func replacedKey(tx *shard.Tx, id domain.ID) shard.Key {
-	if tx.Format() < domain.Format7 {
-		return takenKey(id)
-	}
 	return shard.KeyOf(tableReplaced, id)
 }
 
@@ -35,7 +32,7 @@ func saveTakedown(tx *shard.Tx, c *domain.Comment, ticket domain.ID) {
 }
 
 func savePublished(tx *shard.Tx, row shard.Key, c *domain.Comment, ticket domain.ID) {
-	if seen, ok := c.Public(); ok && !ticket.IsZero() && tx.Format() >= domain.RemovalFormat {
+	if seen, ok := c.Public(); ok && !ticket.IsZero() {
 		tx.Put(row, &takedown{ticket, seen.Rev, seen.Text, seen.Amendment != nil, seen.Images})
 	}
 }

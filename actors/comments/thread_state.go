@@ -22,10 +22,6 @@ func checkLock(tx *shard.Tx, post domain.ID, autoLockAt time.Time) error {
 
 // changeThread locks, unlocks, pins or unpins a thread.
 func (s *service) changeThread(tx *shard.Tx, c *domain.ChangeThread) (struct{}, error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
-		return struct{}{}, err
-	}
-
 	post, _ := s.post(tx, c.Post.ID, &c.Post)
 	switch {
 	case !c.By.Moderates(post.Space):

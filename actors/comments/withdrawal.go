@@ -36,7 +36,7 @@ func withdrawComments(tx *shard.Tx, post domain.ID, after shard.Key) {
 			Content: domain.Content{CreatedAt: c.CreatedAt, Deleted: true, Space: c.Space},
 		}})
 		left--
-		if left == 0 && tx.Format() >= domain.Format8 {
+		if left == 0 {
 			tx.Put(shard.KeyOf(tableBatchEnd, c.ID), post)
 		}
 		return left > 0
@@ -59,7 +59,7 @@ type withdrawMergedCommand struct {
 }
 
 func withdrawMerged(tx *shard.Tx, c *withdrawMergedCommand) (done struct{}, err error) {
-	if err = domain.NeedsFormat(tx.Format(), domain.Format8); err == nil && !isAbandoned(tx, c.Post) {
+	if err = nil; err == nil && !isAbandoned(tx, c.Post) {
 		tx.Put(shard.KeyOf(tableAbandoned, c.Post), true)
 		withdrawComments(tx, c.Post, nil)
 	}

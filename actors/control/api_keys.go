@@ -31,7 +31,7 @@ func checkCredentialAdmin(tx *shard.Tx, by domain.Principal) error {
 	if !by.Roles.Has(domain.RoleOperator) {
 		return domain.Errorf(domain.Forbidden, "Only an operator can manage API keys and SSO apps.")
 	}
-	return domain.NeedsFormat(tx.Format(), domain.ProgramsFormat)
+	return nil
 }
 
 var errNoKey = domain.Errorf(domain.NotFound, "API key not found.")
@@ -39,9 +39,6 @@ var errNoKey = domain.Errorf(domain.NotFound, "API key not found.")
 func (s *service) createKey(tx *shard.Tx, c *domain.CreateKey) (domain.APIKey, error) {
 	k := c.Key
 	if err := checkCredentialAdmin(tx, c.By); err != nil {
-		return k, err
-	}
-	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil && k.Scopes.Has(domain.ScopeSpaces) {
 		return k, err
 	}
 	if k.Over(tx.At()) {

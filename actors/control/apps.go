@@ -39,9 +39,6 @@ func (s *service) createApp(tx *shard.Tx, c *domain.CreateApp) (domain.App, erro
 
 	limit := domain.MaxApps
 	if a.Space != "" {
-		if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
-			return a, err
-		}
 		if _, err := s.space(&tx.View, &bySlug{a.Space}); err != nil {
 			return a, err
 		}

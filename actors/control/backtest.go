@@ -128,17 +128,11 @@ func (s *service) startBacktest(tx *shard.Tx, c *domain.StartBacktest) (domain.B
 	if !c.By.Operates(c.Space) {
 		return domain.Backtest{}, domain.Errorf(domain.Forbidden, "Only an operator can backtest a rule.")
 	}
-	if err := requirePlatformFormat(tx); err != nil {
-		return domain.Backtest{}, err
-	}
 	if err := s.checkBacktestSpace(tx, c); err != nil {
 		return domain.Backtest{}, err
 	}
 	if err := checkBacktest(c); err != nil {
 		return domain.Backtest{}, err
-	}
-	if c.Limits != nil && tx.Format() < domain.Format11 {
-		return domain.Backtest{}, domain.NeedsFormat(tx.Format(), domain.Format11)
 	}
 
 	v, err := s.testableVersion(tx, c)
@@ -198,9 +192,6 @@ func (s *service) checkBacktestSpace(tx *shard.Tx, c *domain.StartBacktest) erro
 	// One backtest runs at a time, so a lower share would only make everyone else wait longer.
 	if c.CPU != 0 && c.CPU != defaultCPU && !c.By.Operates(domain.FirstSpace) {
 		return domain.InvalidField("cpu", "The CPU share of a space's backtest must be %v.", defaultCPU)
-	}
-	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
-		return err
 	}
 
 	_, err := s.space(&tx.View, &bySlug{c.Space})

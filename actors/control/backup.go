@@ -57,11 +57,9 @@ func (c Client) Secrets(ctx context.Context, format int) ([]byte, error) {
 	}
 
 	saved := savedKeys{Keys: keys}
-	if format >= domain.Format9 {
-		saved.Network, err = system.Query[networkKeys](ctx, c.sys, Name, 0, opNetworkKeys, &nothing{})
-		if err != nil {
-			return nil, err
-		}
+	saved.Network, err = system.Query[networkKeys](ctx, c.sys, Name, 0, opNetworkKeys, &nothing{})
+	if err != nil {
+		return nil, err
 	}
 	return wire.Marshal(&saved), nil
 }

@@ -31,9 +31,6 @@ type SaveConditions struct {
 
 // saveConditions derives the rule change from the stored rule, so a moderator's command cannot express any other.
 func (s *service) saveConditions(tx *shard.Tx, c *SaveConditions) (domain.RuleSet, error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
-		return domain.RuleSet{}, err
-	}
 	set := rulesIn(&tx.View, c.Space)
 	versions, _ := s.versions(&tx.View, nil)
 	change, err := c.Change(&set, versions)

@@ -30,9 +30,6 @@ func deployment(v *shard.View, q *bySlug) (domain.Deployment, error) {
 }
 
 func (s *service) recordApplied(tx *shard.Tx, c *domain.RecordApplied) (none struct{}, _ error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format9); err != nil {
-		return none, err
-	}
 	if err := c.Validate(); err != nil {
 		return none, err
 	}

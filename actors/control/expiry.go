@@ -156,9 +156,6 @@ func (s *ExpirySchedule) collect(v *shard.View, queue byte, wait time.Duration) 
 }
 
 func changeExpiry(tx *shard.Tx, c *ChangeExpiry) (clock ExpiryClock, _ error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format10); err != nil {
-		return clock, err
-	}
 	tx.Get(expiryClockKey(), &clock)
 	if clock.Version != c.Version {
 		return clock, domain.Errorf(domain.Precondition, "The schedule or the retention period has changed.")

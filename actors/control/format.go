@@ -48,7 +48,7 @@ func (s *service) raiseToFloor(tx *shard.Tx, _ *domain.RaiseFormat) (struct{}, e
 
 // requirePlatformFormat returns an error if the cluster format is older than [domain.PlatformFormat].
 func requirePlatformFormat(tx *shard.Tx) error {
-	return domain.NeedsFormat(tx.Format(), domain.PlatformFormat)
+	return nil
 }
 
 // outdatedMembers returns the members that block an upgrade to a format that other members support.

@@ -80,7 +80,7 @@ type saveHashList struct {
 
 func (s *service) saveHashList(tx *shard.Tx, c *saveHashList) (l domain.HashList, err error) {
 	next := domain.HashList{ID: c.NewID, Name: c.Name, Space: c.Space, HashListSettings: c.HashListSettings}
-	err = cmp.Or(next.CheckChange(c.By, c.Space), c.Validate(), domain.NeedsFormat(tx.Format(), domain.Format7))
+	err = cmp.Or(next.CheckChange(c.By, c.Space), c.Validate())
 	if err != nil {
 		return l, err
 	}

@@ -114,10 +114,6 @@ func readHealth(v *shard.View, _ *nothing) (r HealthRecord, _ error) {
 }
 
 func mergeHealth(tx *shard.Tx, c *updateHealth) (struct{}, error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format9); err != nil {
-		return struct{}{}, err
-	}
-
 	r, _ := readHealth(&tx.View, nil)
 	if !c.Change.Email.At.IsZero() {
 		r.Email.DiscardIfFuture(tx.At())
@@ -126,9 +122,6 @@ func mergeHealth(tx *shard.Tx, c *updateHealth) (struct{}, error) {
 		return struct{}{}, ErrHealthChanged
 	}
 
-	if tx.Format() < domain.Format10 {
-		r.Announced.DeliveredAt = nil
-	}
 	tx.Put(at(tableHealth), r)
 	return struct{}{}, nil
 }

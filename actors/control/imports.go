@@ -55,10 +55,6 @@ func importHandlers() []shard.Handler {
 }
 
 func recordImport(tx *shard.Tx, c *startImport) (domain.Import, error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
-		return domain.Import{}, err
-	}
-
 	im := c.Import
 	all := allImports(&tx.View)
 	uploads := 0

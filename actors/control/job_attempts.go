@@ -170,9 +170,6 @@ func readJobs(v *shard.View, _ *nothing) (JobTable, error) {
 }
 
 func updateJobs(tx *shard.Tx, c *UpdateJobs) ([]JobRecord, error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format7); err != nil {
-		return nil, err
-	}
 	t, _ := readJobs(&tx.View, nil)
 	records := t.Apply(c, tx.At())
 	if len(t) == 0 {

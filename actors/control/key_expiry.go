@@ -29,7 +29,7 @@ func (s *service) expireKeys(tx *shard.Tx, passed func(time.Time) bool) {
 
 func expireAPIKey(tx *shard.Tx, k domain.APIKey, passed func(time.Time) bool) {
 	before := k
-	if !k.ExpiresAt.IsZero() && passed(k.ExpiresAt) && tx.Format() >= domain.Format10 {
+	if !k.ExpiresAt.IsZero() && passed(k.ExpiresAt) {
 		k.Expired = true
 	}
 	if passed(k.FormerEnd) {

@@ -59,9 +59,6 @@ func learningRecord(v *shard.View, k *domain.LearningKey) (LearningRecord, error
 }
 
 func changeLearning(tx *shard.Tx, c *ChangeLearning) (struct{}, error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format8); err != nil {
-		return struct{}{}, err
-	}
 	if c.Space != domain.FirstSpace && !tx.Has(at(tableSpace, []byte(c.Space))) {
 		return struct{}{}, domain.Errorf(domain.NotFound, "Space not found.")
 	}

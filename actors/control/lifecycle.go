@@ -32,10 +32,6 @@ type Step struct {
 
 // step advances a version through its admission checks. It does nothing if the version is no longer in state c.From.
 func (s *service) step(tx *shard.Tx, c *Step) (domain.PluginVersion, error) {
-	if err := requirePlatformFormat(tx); err != nil {
-		return domain.PluginVersion{}, err
-	}
-
 	set := currentRuleSet(&tx.View)
 	p, n, ok := findVersion(&tx.View, &set, c.Name, c.Digest)
 	if !ok {
@@ -81,9 +77,6 @@ const clockSkew = 10 * time.Second
 // are ignored.
 func (s *service) quarantine(tx *shard.Tx, c *Quarantine) (domain.RuleSet, error) {
 	set := currentRuleSet(&tx.View)
-	if err := requirePlatformFormat(tx); err != nil {
-		return set, err
-	}
 
 	r := findRule(&set, c.Trip.Rule)
 	if r == nil || !usesFailedVersion(r, &c.Trip) {
@@ -269,9 +262,6 @@ func (p Policy) readyToSettle(v *domain.PluginVersion, r *domain.Rule, generatio
 // settle completes drains and expired quarantines, resumes the affected rules, and returns the resulting rule set.
 func (s *service) settle(tx *shard.Tx, c *Settle) (domain.RuleSet, error) {
 	set := currentRuleSet(&tx.View)
-	if err := requirePlatformFormat(tx); err != nil {
-		return set, err
-	}
 
 	all, err := s.versions(&tx.View, nil)
 	if err != nil {

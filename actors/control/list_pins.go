@@ -20,7 +20,7 @@ const maxMovedConfigs = 16 << 20
 
 // checkPins verifies that a change pins the current versions of lists that the space may use, and retains them.
 func checkPins(tx *shard.Tx, space string, c *domain.SetRule) error {
-	if c.Rollback || tx.Format() < domain.Format6 {
+	if c.Rollback {
 		return nil
 	}
 

@@ -39,9 +39,6 @@ func (s *service) putList(tx *shard.Tx, c *putList) (struct{}, error) {
 	if !c.By.Roles.Has(domain.RoleOperator) {
 		return struct{}{}, domain.Errorf(domain.Forbidden, "Only an operator can change the rules.")
 	}
-	if err := domain.NeedsFormat(tx.Format(), domain.ListsFormat); err != nil {
-		return struct{}{}, err
-	}
 	if c.Size < 1 || c.Size > domain.MaxList {
 		return struct{}{}, domain.Errorf(domain.TooLarge, "A list must be at most %d bytes.", domain.MaxList)
 	}

@@ -35,10 +35,6 @@ func setLapsed(tx *shard.Tx, user domain.ID, space string, lapsed bool) {
 }
 
 func (s *service) mapMemberships(tx *shard.Tx, c *domain.MapMemberships) (struct{}, error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
-		return struct{}{}, err
-	}
-
 	if tx.Has(lapsedKey(c.User)) { // a provider has now been asked
 		tx.Delete(lapsedKey(c.User))
 	}

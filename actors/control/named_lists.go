@@ -67,7 +67,7 @@ type SavedList struct {
 }
 
 func (s *service) saveNamedList(tx *shard.Tx, c *saveNamedList) (out SavedList, err error) {
-	if err := cmp.Or(c.Validate(), domain.NeedsFormat(tx.Format(), domain.Format6)); err != nil {
+	if err := c.Validate(); err != nil {
 		return out, err
 	}
 

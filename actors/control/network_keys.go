@@ -34,7 +34,7 @@ type rotateNetworkKeyCommand struct {
 // rotateNetworkKey replaces the current key if it is due. The reply has no keys, because replies are backed up.
 func rotateNetworkKey(tx *shard.Tx, c *rotateNetworkKeyCommand) (done struct{}, err error) {
 	old, _ := readNetworkKeys(&tx.View, nil)
-	if err := domain.NeedsFormat(tx.Format(), domain.Format8); err != nil || old.current(tx.At()) {
+	if old.current(tx.At()) {
 		return done, err
 	}
 	next := networkKeys{[][]byte{c.Key}, tx.At().Add(domain.LinkLife)}

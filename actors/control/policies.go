@@ -53,9 +53,6 @@ func changePolicies(tx *shard.Tx, c *domain.ChangePolicies) (out ChangedPolicies
 	if !c.By.Operates(c.Space) {
 		return out, domain.Errorf(domain.Forbidden, "Only an operator can change policies.")
 	}
-	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
-		return out, err
-	}
 
 	out.Site = ReadSite(&tx.View)
 	if c.Space == domain.FirstSpace {
@@ -114,7 +111,7 @@ func changeSpacePolicies(tx *shard.Tx, c *domain.ChangePolicies, site *domain.Si
 
 // applyReasons makes the server's policies follow a change of [domain.Site.Reasons].
 func applyReasons(tx *shard.Tx, before *domain.PolicySet, site *domain.Site) error {
-	if tx.Format() < domain.Format6 || slices.Equal(before.Reasons(), site.Choices()) {
+	if slices.Equal(before.Reasons(), site.Choices()) {
 		return nil
 	}
 	site.PolicySet = before.WithReasons(site.Choices())

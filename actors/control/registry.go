@@ -67,9 +67,6 @@ func (s *service) register(tx *shard.Tx, c *register) (registered, error) {
 	if c.Name == domain.ModelRule {
 		return registered{}, domain.InvalidField("name", "This name is reserved for the answers of external models.")
 	}
-	if err := requirePlatformFormat(tx); err != nil {
-		return registered{}, err
-	}
 
 	var have uint32
 	if tx.Get(digestKey(c.Name, c.Digest), &have) {

@@ -72,9 +72,6 @@ func configsOf(active []byte, candidates ...*domain.Candidate) [][]byte {
 func recordRevision(tx *shard.Tx, rule scopedName, before, after *domain.RuleSet, why string) {
 	r := findRule(after, rule.Name)
 	retainListsOf(tx, configsOf(r.Config, r.Shadow, r.Canary))
-	if tx.Format() < domain.Format6 {
-		return
-	}
 
 	var kept []keptRevision
 	add := func(rev domain.RuleRevision) {

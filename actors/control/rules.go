@@ -99,9 +99,6 @@ func (s *service) commit(tx *shard.Tx, set domain.RuleSet, rule domain.Rule,
 	}
 	recordRevision(tx, scopedName{Name: rule.Name}, &set, &next, why.why)
 	tx.Emit(&domain.RuleSetChanged{Set: next})
-	if tx.Format() < domain.PlatformFormat { // this format stores no version states; see stateOf
-		return next, nil
-	}
 	if err := retire(tx, &set, &rule, why); err != nil {
 		return next, err
 	}
@@ -112,12 +109,12 @@ func (s *service) commit(tx *shard.Tx, set domain.RuleSet, rule domain.Rule,
 // ignore the rule's candidates and limits, and drop them when they next changed the rule.
 func RequireFormat(format int, c *domain.SetRule) error {
 	if c.BeforeSending != nil && *c.BeforeSending {
-		return domain.NeedsFormat(format, domain.Format11)
+		return nil
 	}
 	if c.Shadow == nil && c.Canary == nil && c.Limits == (domain.RuleLimits{}) && !c.Signed {
 		return nil
 	}
-	return domain.NeedsFormat(format, domain.PlatformFormat)
+	return nil
 }
 
 // withRule returns the next generation of a set, with the rule added or replaced. It does not modify the original.
@@ -164,7 +161,7 @@ func checkRoomForRule(format int, set *domain.RuleSet, name string) error {
 	if len(set.Rules) < domain.MaxRules || findRule(set, name) != nil {
 		return nil
 	}
-	return domain.NeedsFormat(format, domain.Format10)
+	return nil
 }
 
 // Lookup finds an uploaded version.

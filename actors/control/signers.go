@@ -35,9 +35,6 @@ func (s *service) setSigner(tx *shard.Tx, c *domain.SetSigner) ([]domain.SignerK
 	if !c.By.Roles.Has(domain.RoleOperator) {
 		return nil, domain.Errorf(domain.Forbidden, "Only an operator can manage trusted signing keys.")
 	}
-	if err := requirePlatformFormat(tx); err != nil {
-		return nil, err
-	}
 	if len(c.Key.Public) != ed25519.PublicKeySize {
 		return nil, domain.InvalidField("publicKey", "The public key must be %d bytes.", ed25519.PublicKeySize)
 	}
@@ -90,9 +87,6 @@ func unsign(tx *shard.Tx, id string) {
 func (s *service) sign(tx *shard.Tx, c *domain.SignVersion) (domain.PluginVersion, error) {
 	if !c.By.Roles.Has(domain.RoleOperator) {
 		return domain.PluginVersion{}, domain.Errorf(domain.Forbidden, "Only an operator can attach a signature.")
-	}
-	if err := requirePlatformFormat(tx); err != nil {
-		return domain.PluginVersion{}, err
 	}
 
 	set := currentRuleSet(&tx.View)

@@ -58,16 +58,12 @@ func (s *service) putKeys(tx *shard.Tx, c *putKeys) (struct{}, error) {
 		return struct{}{}, nil
 	}
 	tx.Put(at(tableKeys), &c.Keys)
-	if tx.Format() >= domain.Format8 {
-		site := ReadSite(&tx.View)
-		site.SignUps.NetworkLinks = true
-		site.Perspective.DropIn = tx.Format() >= domain.Format9
-		if tx.Format() >= domain.Format10 {
-			site.SpamRetentionDays = domain.DefaultSpamRetentionDays
-		}
-		tx.Put(at(tableSite), &site)
-		tx.Emit(&domain.SiteChanged{Version: site.Moved})
-	}
+	site := ReadSite(&tx.View)
+	site.SignUps.NetworkLinks = true
+	site.Perspective.DropIn = true
+	site.SpamRetentionDays = domain.DefaultSpamRetentionDays
+	tx.Put(at(tableSite), &site)
+	tx.Emit(&domain.SiteChanged{Version: site.Moved})
 	return struct{}{}, nil
 }
 

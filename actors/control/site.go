@@ -54,9 +54,7 @@ func (s *service) changeSite(tx *shard.Tx, c *domain.ChangeSite) (domain.Site, e
 
 // storeCategoryColors stores the default colors, so that they no longer depend on the other categories.
 func storeCategoryColors(tx *shard.Tx, site *domain.Site) {
-	if tx.Format() >= domain.Format11 {
-		site.Categories = site.Categories.WithColors()
-	}
+	site.Categories = site.Categories.WithColors()
 }
 
 // ChangeSite updates the site settings and returns the result.

@@ -35,9 +35,6 @@ func (s *service) deletionHandlers() []shard.Handler {
 }
 
 func (s *service) markExported(tx *shard.Tx, c *slugCommand) (struct{}, error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
-		return struct{}{}, err
-	}
 	space, err := s.space(&tx.View, &bySlug{c.Slug})
 	if err == nil && tx.At().After(space.ExportedAt) {
 		space.ExportedAt = tx.At()
@@ -51,9 +48,6 @@ func (s *service) markExported(tx *shard.Tx, c *slugCommand) (struct{}, error) {
 func (s *service) deleteSpace(tx *shard.Tx, c *domain.DeleteSpace) (struct{}, error) {
 	if !c.By.Operates(domain.FirstSpace) {
 		return struct{}{}, domain.Errorf(domain.Forbidden, "Only a server operator can delete a space.")
-	}
-	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
-		return struct{}{}, err
 	}
 
 	space, err := s.space(&tx.View, &bySlug{c.Slug})

@@ -88,9 +88,6 @@ func FitsSpace(format int, set *domain.RuleSet) error {
 				"rules. A space rule can set a version, configuration, scope, failure policy and shadow.")
 		}
 		if r.Shadow != nil {
-			if err := domain.NeedsFormat(format, domain.Format6); err != nil {
-				return err
-			}
 			shadowSize += len(r.Shadow.Config)
 		}
 		if !r.Idle() {

@@ -47,9 +47,6 @@ func (s *service) putChunk(tx *shard.Tx, c *putChunk) (struct{}, error) {
 	if len(c.Bytes) > chunkSize || c.Number >= domain.MaxModule/chunkSize+1 {
 		return struct{}{}, domain.Errorf(domain.TooLarge, "A module must be at most %d bytes.", domain.MaxModule)
 	}
-	if err := requirePlatformFormat(tx); err != nil {
-		return struct{}{}, err
-	}
 
 	var u storedUpload
 	if !tx.Get(uploadKey(c.Digest), &u) {
@@ -130,9 +127,6 @@ const markRecorded = "parts of modules are recorded"
 
 // sweepUploads deletes expired uploads. Its first run creates records for untracked chunks, so that these expire too.
 func (s *service) sweepUploads(tx *shard.Tx, _ *sweepUploads) (int, error) {
-	if err := requirePlatformFormat(tx); err != nil {
-		return 0, err
-	}
 	if !tx.Has(at(tableMark, []byte(markRecorded))) {
 		recordParts(tx)
 		tx.Put(at(tableMark, []byte(markRecorded)), true)

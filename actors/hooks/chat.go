@@ -17,9 +17,6 @@ var (
 
 // applyChatSettings stores the encrypted URL of a chat webhook, and checks the settings that w already has from c.
 func applyChatSettings(tx *shard.Tx, w *domain.Webhook, c *domain.SetWebhook) error {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format9); err != nil {
-		return err
-	}
 	if w.URL == "" || (c.URL != nil && c.SealedURL == nil) {
 		return domain.InvalidField("url", "A chat webhook needs the URL from the chat service.")
 	}

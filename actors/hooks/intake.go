@@ -53,9 +53,7 @@ func (s *service) moderated(tx *shard.Tx, ev *domain.Event, m *domain.Moderated)
 	e.Decision = d.ID
 	e.Undone = m.Undone
 	e.Caller = d.Origin() == domain.OriginCaller && !m.Undone
-	if tx.Format() >= domain.Format6 {
-		e.Statement = d.Statement()
-	}
+	e.Statement = d.Statement()
 	s.publish(tx, &e)
 	return nil
 }

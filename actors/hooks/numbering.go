@@ -50,7 +50,7 @@ func (n numbering) position(number uint64) uint64 {
 }
 
 // storesJumps reports whether the cluster was restored or recovered, and all nodes can read a numbering.
-func storesJumps(tx *shard.Tx) bool { return tx.Epoch() > 1 && tx.Format() >= domain.Format9 }
+func storesJumps(tx *shard.Tx) bool { return tx.Epoch() > 1 }
 
 // startNumbering lets a new webhook count from 1 in any epoch.
 func startNumbering(tx *shard.Tx, webhook domain.ID) {

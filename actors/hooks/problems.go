@@ -87,9 +87,6 @@ func (s *service) announceProblem(tx *shard.Tx, c *domain.AnnounceProblem) (reac
 	if c.Message == "" || utf8.RuneCountInString(c.Message) > domain.MaxProblemMessage {
 		return 0, domain.InvalidField("message", "The message must have 1 to %d characters.", domain.MaxProblemMessage)
 	}
-	if tx.Format() < domain.Format9 {
-		return 0, nil
-	}
 
 	var subscribers []interest
 	tx.Get(interestsKey(""), &subscribers)
@@ -110,7 +107,7 @@ func (s *service) announceProblem(tx *shard.Tx, c *domain.AnnounceProblem) (reac
 	}
 
 	problem := domain.ServerProblem{Check: c.Check, Message: c.Message}
-	problem.Solved = c.Solved && tx.Format() >= domain.Format10
+	problem.Solved = c.Solved
 	e := domain.WebhookEvent{
 		ID:      problemEventID(c.Meta.ID, tx.At()),
 		Type:    domain.HookServerProblem,
@@ -118,7 +115,7 @@ func (s *service) announceProblem(tx *shard.Tx, c *domain.AnnounceProblem) (reac
 		Problem: &problem,
 	}
 	forChats := e
-	if c.ChatMessage != "" && tx.Format() >= domain.Format10 {
+	if c.ChatMessage != "" {
 		forChats.Problem = new(problem)
 		forChats.Problem.Message = c.ChatMessage
 	}

@@ -39,7 +39,7 @@ func (s *service) appendToSpool(tx *shard.Tx, to *interest, e *domain.WebhookEve
 	number := assignNumber(tx, id, spool.Last)
 	e.Spooled = tx.Now()
 	tx.Put(eventKey(id, spool.Last), e)
-	if about := aboutKey(e, eventKey(id, spool.Last)); about != nil && tx.Format() >= domain.Format7 {
+	if about := aboutKey(e, eventKey(id, spool.Last)); about != nil {
 		tx.Put(about, true)
 	}
 

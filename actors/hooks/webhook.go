@@ -33,9 +33,6 @@ func (i *interest) in(event string) bool {
 
 // checkOperator returns an error unless the cluster format supports webhooks and the caller is an operator.
 func checkOperator(tx *shard.Tx, by domain.Principal) error {
-	if err := domain.NeedsFormat(tx.Format(), domain.WebhookFormat); err != nil {
-		return err
-	}
 	if !by.Roles.Has(domain.RoleOperator) {
 		return domain.Errorf(domain.Forbidden, "Only an operator can change webhooks.")
 	}
@@ -176,7 +173,7 @@ func create(tx *shard.Tx, c *domain.SetWebhook) (w domain.Webhook, err error) {
 		CreatedAt:    tx.At(),
 		Key:          1,
 		Format:       c.Format,
-		Deletions:    tx.Format() >= domain.Format6,
+		Deletions:    true,
 		WebhookSpool: domain.WebhookSpool{First: 1},
 	}, nil
 }
@@ -195,9 +192,6 @@ func setSubscription(tx *shard.Tx, w *domain.Webhook, wants *interest) {
 
 // maxSecrets is how many secrets may sign at once. Before Format6 the sender may be one that knows only two.
 func maxSecrets(tx *shard.Tx) int {
-	if tx.Format() < domain.Format6 {
-		return 2
-	}
 	return domain.MaxWebhookSecrets
 }
 

@@ -179,7 +179,7 @@ func changeAuthorLabel(tx *shard.Tx, c *domain.ChangeAuthorLabel) (none time.Tim
 	l := c.Label
 	var faults domain.Fields
 	domain.CheckAuthorLabel(&faults, l.Name)
-	if err := cmp.Or(domain.NeedsFormat(tx.Format(), domain.Format9), faults.Err()); err != nil {
+	if err := faults.Err(); err != nil {
 		return none, err
 	}
 	if authorGone(&tx.View, l.Author) {
@@ -227,7 +227,7 @@ func eraseEffects(tx *shard.Tx, author domain.ID) {
 
 // eraseLabelHistory removes a deleted account's labels from its decisions and their evidence, which outlast it.
 func eraseLabelHistory(tx *shard.Tx, author domain.ID) {
-	if tx.Format() < domain.Format9 || !mayBeRestricted(tx, author) {
+	if !mayBeRestricted(tx, author) {
 		return
 	}
 

@@ -99,10 +99,10 @@ func (s *service) userChanged(tx *shard.Tx, _ *domain.Event, e *domain.UserChang
 	mirrorSuspension(tx, e.User.ID, e.User.Suspension)
 	if e.User.Removed {
 		scrubSanctions(tx, e.User.ID, func(s *domain.Sanction) bool { // bans and mutes hold linked newcomers
-			return s.Suspends() || (s.Kind >= domain.SanctionMute && tx.Format() >= domain.Format9)
+			return s.Suspends() || s.Kind >= domain.SanctionMute
 		})
 	}
-	if e.User.Removed && tx.Format() >= domain.PlatformFormat {
+	if e.User.Removed {
 		known := accountDeleted(&tx.View, e.User.ID)
 		if !known {
 			eraseAccountRuleState(tx, e.User.ID)

@@ -24,9 +24,6 @@ func markerKey(row byte, author domain.ID) shard.Key {
 
 // markBucket writes the markers that are missing in an author's bucket.
 func markBucket(tx *shard.Tx, author domain.ID) {
-	if tx.Format() < domain.Format7 {
-		return
-	}
 	if key := markerKey(rowNoErasures, author); !tx.Has(key) && !hasRows(&tx.View, markerKey(rowErasureJob, author)) {
 		tx.Put(key, true)
 	}
@@ -53,10 +50,6 @@ func hasExternalDecisions(v *shard.View, bucket domain.Slot) bool {
 
 // mayBeFingerprinted reports whether an author can have fingerprints of removed content.
 func mayBeFingerprinted(tx *shard.Tx, author domain.ID) bool {
-	if tx.Format() < domain.Format8 { // an older release would not update the filter
-		return true
-	}
-
 	var f authorFilter
 	key := markerKey(rowFingerprinted, author)
 	bucket := bucketOf(author)

@@ -81,9 +81,6 @@ func startBulk(tx *shard.Tx, c *domain.StartBulkAction) (none domain.BulkAction,
 	j := BulkJob{Action: c.Action, Rule: c.Rule}
 	a := &j.Action
 	active := 0
-	if err := domain.NeedsFormat(tx.Format(), domain.Format7); err != nil {
-		return none, err
-	}
 	if err := a.Authorize(c.By); err != nil {
 		return none, err
 	}
@@ -126,7 +123,7 @@ func undoBulk(tx *shard.Tx, c *domain.UndoBulkAction) (none domain.BulkAction, e
 	}
 	j.Cursor = BulkCursor{Repeat: j.Cursor.Repeat}
 	j.UndoSpaces = nil
-	if c.Spaces != nil && tx.Format() >= domain.Format8 {
+	if c.Spaces != nil {
 		j.UndoSpaces = *c.Spaces
 	}
 	a.State = domain.RecallUndoing

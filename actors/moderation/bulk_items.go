@@ -56,9 +56,8 @@ func historyOfItem(tx *shard.Tx, item *domain.Item) itemHistory {
 func applyBulk(tx *shard.Tx, c *bulkItems) (int, error) {
 	a := &c.Action
 	bucket := bucketOf(c.Decisions[0])
-	if err := domain.NeedsFormat(tx.Format(), domain.Format7); err != nil ||
-		tx.Has(recallKey(bucket, rowFence, a.ID[:])) {
-		return 0, err
+	if tx.Has(recallKey(bucket, rowFence, a.ID[:])) {
+		return 0, nil
 	}
 
 	var n domain.BulkCounts

@@ -16,10 +16,6 @@ type callerDecisionCommand struct {
 // callerDecision stores the decision of another system's moderator like that of a moderator here. About trial content,
 // it is only a label: it causes no ticket, strike or event, unless a report waits for it.
 func (s *service) callerDecision(tx *shard.Tx, c *callerDecisionCommand) (v domain.Verdict, err error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format7); err != nil {
-		return v, err
-	}
-
 	s.profiles.changed()
 	it, ok := c.load(tx)
 	if !ok {

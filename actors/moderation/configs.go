@@ -13,9 +13,6 @@ func configKey(d domain.Digest) shard.Key { return shard.KeyAt(tableConfig, 0, d
 // storeConfigs stores each configuration of a rule set once, and permanently. Decisions refer to configurations by
 // digest, and are replayed long after the control service has dropped the generation.
 func storeConfigs(tx *shard.Tx, set *domain.RuleSet) {
-	if tx.Format() < domain.PlatformFormat {
-		return
-	}
 	eachConfig(set, func(config []byte) bool {
 		if k := configKey(domain.DigestOf(config)); !tx.Has(k) {
 			tx.Put(k, config)

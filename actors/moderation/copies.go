@@ -49,10 +49,6 @@ func textHash(item *domain.Item) [16]byte {
 
 // plainTextHash is textHash after letter folding, in a cluster whose nodes all fold.
 func plainTextHash(tx *shard.Tx, item *domain.Item) [16]byte {
-	if tx.Format() < domain.Format9 {
-		return textHash(item)
-	}
-
 	plain := *item
 	plain.Title = letters.Fold(item.Title)
 	plain.Text = letters.Fold(item.Text)
@@ -73,7 +69,7 @@ func filterRunes(text []byte, categories ...*unicode.RangeTable) []byte {
 func storeFingerprint(tx *shard.Tx, d *domain.Decision, rev uint32) {
 	var author storedNames
 	tx.Get(namesKey(d.Author), &author)
-	if tx.Format() < domain.Format6 || author.Removed { // an older release would not erase it with the account
+	if author.Removed { // an older release would not erase it with the account
 		return
 	}
 

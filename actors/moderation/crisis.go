@@ -14,7 +14,7 @@ const neutralHoldMessage = "A moderator will check it first."
 // setHoldReason gives a hold by a rule or a model its reason. An author who mentions their own death is not accused of
 // anything. Moderators read the finding in the outcome.
 func setHoldReason(format int, d *domain.Decision, code domain.ReasonCode, text string) {
-	if format >= domain.Format9 && code != domain.ReasonImageReview && d.MentionsSelfHarm() {
+	if code != domain.ReasonImageReview && d.MentionsSelfHarm() {
 		code = domain.ReasonOther
 		text = neutralHoldMessage
 	}
@@ -30,7 +30,7 @@ func excusedByCrisis(tx *shard.Tx, d, last *domain.Decision, t *domain.Ticket) b
 		return false
 	}
 
-	return tx.Format() < domain.Format9 || !slices.ContainsFunc(slices.Concat(first.Rules, last.Rules), harmsOthers)
+	return !slices.ContainsFunc(slices.Concat(first.Rules, last.Rules), harmsOthers)
 }
 
 // harmsOthers reports whether an outcome stops content as an attack or as spam. A flood is neither.

@@ -69,7 +69,7 @@ type decisionCodec struct {
 // Compact implements shard.Codec.
 func (c *decisionCodec) Compact(tx *shard.Tx, value any) any {
 	d, ok := value.(*domain.Decision)
-	if !ok || len(d.Rules) == 0 || tx.Format() < domain.Format6 {
+	if !ok || len(d.Rules) == 0 {
 		return value
 	}
 
@@ -124,9 +124,6 @@ func (*decisionCodec) Expand(v *shard.View, value any) error {
 // found something, without versions and costs: no consumer needs more, and the stored decision has the rest.
 func moderatedEvent(tx *shard.Tx, d *domain.Decision) *domain.Moderated {
 	e := &domain.Moderated{Decision: *d}
-	if tx.Format() < domain.Format6 {
-		return e
-	}
 
 	e.Decision.Rules = nil
 	for _, o := range d.Rules {

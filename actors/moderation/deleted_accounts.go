@@ -27,16 +27,12 @@ func staysUnpublished(v *shard.View, d *domain.Decision) bool {
 // noteRestorable records whether a decision takes down what a deleted account has left published, so that moderators
 // can still change their minds. before is the decision that it follows or replaces.
 func noteRestorable(tx *shard.Tx, d, before *domain.Decision) {
-	d.Basis.Restorable = d.Status != domain.Approved && tx.Format() >= domain.Format7 &&
+	d.Basis.Restorable = d.Status != domain.Approved &&
 		(before.Basis.Restorable || (before.Status == domain.Approved && accountDeleted(&tx.View, d.Author)))
 }
 
 // withdrawAccount withdraws the tickets about a deleted account's unpublished content.
 func withdrawAccount(tx *shard.Tx, author domain.ID) {
-	if tx.Format() < domain.Format7 {
-		return
-	}
-
 	var held []domain.ID
 	prefix := shard.KeyOf(tableDecision, author)
 	tx.Scan(prefix, func(k shard.Key, decode func(any)) bool {
@@ -59,7 +55,7 @@ func withdrawAccount(tx *shard.Tx, author domain.ID) {
 // withdrawUnpublished withdraws the tickets about an item whose newest revision stays unpublished. decided is a ticket
 // that was just decided, if any.
 func withdrawUnpublished(tx *shard.Tx, author, subject, decided domain.ID) {
-	if tx.Format() < domain.Format7 || !accountDeleted(&tx.View, author) {
+	if !accountDeleted(&tx.View, author) {
 		return
 	}
 	all := standingDecisions(tx, author, subject)

@@ -11,7 +11,7 @@ import (
 // if no revision was published. Comparing with a held or rejected revision would let a second edit publish what a rule
 // has stopped in the first. All revisions are in the author's slot, and are erased together.
 func addPreviousSource(tx *shard.Tx, item *domain.Item) {
-	if item.RuleRevision() <= 1 || tx.Format() < domain.Format9 {
+	if item.RuleRevision() <= 1 {
 		return
 	}
 
@@ -49,7 +49,7 @@ func trackStaffTags(tx *shard.Tx, e *domain.PostEdited) {
 	p := &e.Post
 	key := staffTagsKey(p.Author.ID, p.ID)
 	var stored storedTags
-	if tx.Format() < domain.Format9 || (!tx.Get(key, &stored) && !e.TagsChanged && e.AddedTags == "") {
+	if !tx.Get(key, &stored) && !e.TagsChanged && e.AddedTags == "" {
 		return
 	}
 
@@ -62,7 +62,7 @@ func trackStaffTags(tx *shard.Tx, e *domain.PostEdited) {
 // addCurrentTags gives a post the tags that moderators have set since it was written. earlier are the outcomes of the
 // revision's standing decision, whose labels may have added tags too.
 func addCurrentTags(tx *shard.Tx, item *domain.Item, earlier []domain.RuleOutcome) {
-	if item.Kind != domain.KindPost || tx.Format() < domain.Format9 {
+	if item.Kind != domain.KindPost {
 		return
 	}
 

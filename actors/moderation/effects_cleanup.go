@@ -35,7 +35,7 @@ func (s *service) tidy(tx *shard.Tx) (more bool) {
 // step deletes some expired labels and message counts, and reports whether the pass is incomplete.
 func (c *effectsCleanup) step(tx *shard.Tx) (more bool) {
 	if len(c.cursors) == 0 {
-		if tx.Format() < domain.Format9 || domain.WithinLifetime(tx.Now(), c.due, effectsCleanupInterval) {
+		if domain.WithinLifetime(tx.Now(), c.due, effectsCleanupInterval) {
 			return false
 		}
 		c.due = tx.Now().Add(effectsCleanupInterval)

@@ -83,7 +83,7 @@ func beginErasure(tx *shard.Tx, c *beginErasureCommand) (struct{}, error) {
 		tx.Put(key, &erasureJob{Erasure: e, Event: event})
 		tx.Delete(markerKey(rowNoErasures, e.Author))
 	}
-	return struct{}{}, domain.NeedsFormat(tx.Format(), domain.Format6)
+	return struct{}{}, nil
 }
 
 type erasureCommand struct {

@@ -72,7 +72,7 @@ func redactVerdicts(es domain.Erasures, encoded []byte) any {
 func unlessErased(handle shard.EventHandler) shard.EventHandler {
 	return func(tx *shard.Tx, ev *domain.Event) error {
 		t := ticketOf(ev)
-		if t == nil || t.Outside == nil || tx.Format() < domain.Format6 {
+		if t == nil || t.Outside == nil {
 			return handle(tx, ev)
 		}
 		var first domain.Decision

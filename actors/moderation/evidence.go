@@ -45,9 +45,6 @@ func evidenceKey(decision domain.ID) shard.Key { return shard.KeyOf(tableEvidenc
 // state. outside identifies external content, and is nil for a post or a comment.
 func storeEvidence(tx *shard.Tx, decision domain.ID, item *domain.Item, reads [][]byte, outside *domain.OutsideText) {
 	e := storedEvidence{Item: *item, Reads: reads, Outside: outside}
-	if tx.Format() < domain.Format9 {
-		e.Item.ForgetBody()
-	}
 	if outside == nil { // an external author has no account, and their name is erased with the text
 		e.Name = internAuthorName(tx, &e.Item)
 		e.Item.Author.Name = ""
@@ -71,9 +68,7 @@ func storeExternalEvidence(tx *shard.Tx, d *domain.Decision, item *domain.Item, 
 
 	useImages(tx, item, domain.KindText, item.Images())
 	tx.Put(keptKey(d.Space, d.ID), true)
-	if tx.Format() >= domain.Format7 {
-		tx.Put(itemIndexKey(item, text), true)
-	}
+	tx.Put(itemIndexKey(item, text), true)
 }
 
 // withdraw removes the evidence and the reasons from all decisions about a deleted post or comment, and announces the
@@ -91,9 +86,6 @@ func (s *service) withdraw(tx *shard.Tx, gone *domain.Withdrawn) error {
 	})
 	for i := range ds {
 		left := eraseEvidence(tx, ds[i].ID)
-		if tx.Format() < domain.Format6 {
-			continue
-		}
 		gone.Rev = ds[i].Rev
 		gone.Space = ds[i].Space
 		if left != nil {
@@ -104,7 +96,7 @@ func (s *service) withdraw(tx *shard.Tx, gone *domain.Withdrawn) error {
 	s.stats.removeReasons(gone.Subject)
 	discardImages(tx, itemPrefix(gone.Author, gone.Subject))
 	tx.Delete(reportsKey(gone.Author, gone.Subject))
-	if gone.Kind == domain.KindPost && tx.Format() >= domain.Format9 {
+	if gone.Kind == domain.KindPost {
 		tx.Delete(staffTagsKey(gone.Author, gone.Subject))
 	}
 	leaveRaids(tx, ds, math.MaxUint32)
@@ -132,9 +124,7 @@ func eraseEvidence(tx *shard.Tx, decision domain.ID) *domain.Item {
 		Post:   it.Post,
 	}
 	gone := storedEvidence{Item: left, Gone: true, Content: e.digest()}
-	if tx.Format() >= domain.Format7 {
-		gone.Unscoped = e.unscopedID()
-	}
+	gone.Unscoped = e.unscopedID()
 	tx.Put(evidenceKey(decision), &gone)
 	evidenceChanged(tx, decision)
 	return &left

@@ -21,9 +21,6 @@ type judgeTexts struct {
 // have run for maxCommandMicros. The client then sends the remaining texts again.
 func (s *service) judgeTexts(tx *shard.Tx, c *judgeTexts) ([]domain.Verdict, error) {
 	const op = "moderation.judgeTexts"
-	if err := domain.NeedsFormat(tx.Format(), domain.SpaceFormat); err != nil {
-		return nil, domain.Wrap(op, err)
-	}
 
 	s.stats.beginBatch(&tx.View)
 	judge, generation, err := s.currentRules(&tx.View)
@@ -82,7 +79,7 @@ func (s *service) moderateExternal(tx *shard.Tx, c *domain.JudgeText, judge doma
 			e.source = supersededExternal
 		}
 	}
-	item.FromZero = (item.Rev == 0 || stored.hasZero) && tx.Format() >= domain.Format6
+	item.FromZero = item.Rev == 0 || stored.hasZero
 
 	if c.Trial.Trial != 0 {
 		s.evaluateInTrial(tx, e, judge, generation)

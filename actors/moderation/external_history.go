@@ -169,7 +169,7 @@ func (s *service) storePublished(tx *shard.Tx, c *judgeTexts) (struct{}, error) 
 			tx.Emit(&domain.Moderated{Decision: *d, Text: textForEvent(d, &t.Text)})
 		}
 	}
-	return struct{}{}, domain.NeedsFormat(tx.Format(), domain.Format6)
+	return struct{}{}, nil
 }
 
 // ExternalItem implements the method of domain.ExternalContentService.

@@ -42,7 +42,7 @@ func withDecidedRevision(tx *shard.Tx, t *domain.Ticket) *domain.Ticket {
 	}
 
 	reported := lastDecision(&tx.View, t.Author, t.Subject, t.Rev)
-	keepsExternal := t.Item == domain.KindText && t.Outcome == domain.OutcomeApprove && tx.Format() >= domain.Format9
+	keepsExternal := t.Item == domain.KindText && t.Outcome == domain.OutcomeApprove
 	if reported.Status == domain.Approved || (!keepsExternal && !reported.Removes()) {
 		return t
 	}

@@ -138,5 +138,5 @@ func pauseImageDeletion(tx *shard.Tx, c *pauseImagesCommand) (none struct{}, err
 		}
 		return true
 	})
-	return none, domain.NeedsFormat(tx.Format(), domain.Format7)
+	return none, nil
 }

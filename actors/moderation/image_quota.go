@@ -56,9 +56,7 @@ func chargeQuota(tx *shard.Tx, c *domain.SaveImage) error {
 
 	q.Count++
 	q.Space = c.Space
-	if tx.Format() >= domain.Format8 {
-		q.Bytes += size
-	}
+	q.Bytes += size
 	tx.Put(quotaKey(c.Owner), &q)
 	return nil
 }

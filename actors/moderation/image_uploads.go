@@ -43,9 +43,6 @@ func NewUpload(c *domain.SaveImage) domain.ImageUpload {
 
 // reserveImage stores the record of an upload whose files are about to be written.
 func reserveImage(tx *shard.Tx, c *domain.SaveImage) (none struct{}, err error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format7); err != nil {
-		return none, err
-	}
 	if !c.Import {
 		if err := chargeQuota(tx, c); err != nil {
 			return none, err
@@ -180,5 +177,5 @@ func createImageFolder(tx *shard.Tx, c *imageFolderCommand) (string, error) {
 	if !tx.Get(imageKey(0, rowImageFolder), &folder) {
 		tx.Put(imageKey(0, rowImageFolder), folder)
 	}
-	return folder, domain.NeedsFormat(tx.Format(), domain.Format7)
+	return folder, nil
 }

@@ -28,7 +28,7 @@ func bucketOf(author domain.ID) domain.Slot { return author.Slot() / jobSlots * 
 
 // unindexItem deletes the row of external content whose evidence is about to be erased.
 func unindexItem(tx *shard.Tx, e *storedEvidence) {
-	if e.Outside != nil && tx.Format() >= domain.Format7 {
+	if e.Outside != nil {
 		tx.Delete(itemIndexKey(&e.Item, e.Outside))
 	}
 }

@@ -52,7 +52,7 @@ func (s *service) applyAnswer(tx *shard.Tx, p *pendingRequest, answer domain.Mod
 	old := &p.decision
 	item := &p.evidence.Item
 	answer.Trigger = p.Trigger
-	answer.Refused = answer.Refused && tx.Format() >= domain.Format7
+	answer.Refused = answer.Refused
 	answer.UncheckedImages = uint8(max(len(item.Images())-int(answer.CheckedImages), 0))
 	if earlier := item.ModelAnswer(); earlier != nil && earlier.Embedding != nil {
 		answer.Embedding = earlier.Embedding // learned models still read it

@@ -82,7 +82,7 @@ func recountCheck(tx *shard.Tx, c *recountCommand) (struct{}, error) {
 	if tx.Has(countsKey(c.Space, c.Author)) { // else the author or the space was erased in the meantime
 		recount(tx, &domain.Decision{Space: c.Space, Author: c.Author, Status: c.To}, c.From)
 	}
-	return struct{}{}, domain.NeedsFormat(tx.Format(), domain.Format7)
+	return struct{}{}, nil
 }
 
 // RecountCheck corrects an author's counts after the model has held or released a stateless check. Without it, content

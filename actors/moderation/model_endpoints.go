@@ -115,9 +115,6 @@ func beginModelChange(tx *shard.Tx, by domain.Principal) (c ModelConfig, err err
 	if !by.Roles.Has(domain.RoleOperator) || by.Space != "" {
 		return c, domain.Errorf(domain.Forbidden, "Only an operator can change model endpoints.")
 	}
-	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
-		return c, err
-	}
 	c, err = modelConfig(&tx.View, nil)
 	c.Version++
 	tx.Put(modelVersionKey(), c.Version)
@@ -129,8 +126,6 @@ func saveModel(tx *shard.Tx, c *SaveModel) (domain.ModelEndpoint, error) {
 	config, err := beginModelChange(tx, c.By)
 	switch old := config.Endpoint(e.Name); {
 	case err != nil:
-	case (e.ModelTuning != domain.ModelTuning{} || e.Format == domain.ModelFormatLocal) && tx.Format() < domain.Format7:
-		err = domain.NeedsFormat(tx.Format(), domain.Format7)
 	case c.New && old != nil:
 		err = domain.Errorf(domain.Conflict, "A model endpoint named %s already exists.", e.Name)
 	case c.New && len(config.Endpoints) >= domain.MaxModelEndpoints:

@@ -141,7 +141,7 @@ func (s *service) unindex(tx *shard.Tx, endpoint string, decision domain.ID) boo
 // dropModelRequest deletes a decision's stored request, if any, and does not update the index. A superseded request
 // must be deleted, or undoing the later decision would make it valid again while the content has a ticket.
 func dropModelRequest(tx *shard.Tx, decision domain.ID) {
-	if key := modelRequestKey(decision); tx.Format() >= domain.Format6 && tx.Has(key) {
+	if key := modelRequestKey(decision); tx.Has(key) {
 		tx.Delete(key)
 	}
 }

@@ -99,7 +99,7 @@ func (s *service) takeModelRoutes(tx *shard.Tx, c *routesCommand) (struct{}, err
 		tx.Put(modelRoutesKey(), &c.Routes)
 		s.routes = cachedRoutes{}
 	}
-	return struct{}{}, domain.NeedsFormat(tx.Format(), domain.Format6)
+	return struct{}{}, nil
 }
 
 // TakeModelRoutes gives a shard the routing settings of a configuration, unless it has newer ones.
@@ -184,7 +184,7 @@ const labelThreatPhrase = "threat_phrase"
 // release would exempt the outcome that reports it. Before [domain.Format9], a request cannot tell the local model of a
 // crisis, so the model would take the author's despair for abuse.
 func (r *modelRoute) defersToRules(format int, d *domain.Decision) bool {
-	if format >= domain.Format9 && d.Crisis() {
+	if d.Crisis() {
 		return d.Status == domain.Held
 	}
 
@@ -234,23 +234,19 @@ func (r *modelRoute) request(tx *shard.Tx, d *domain.Decision, trigger string, s
 		Told:          d.Told,
 		Hold:          r.Hold,
 		Embed:         wantsEmbedding(d),
-		Crisis:        tx.Format() >= domain.Format9 && d.Crisis(),
+		Crisis:        d.Crisis(),
 		HoldOnFailure: r.OnFailure == domain.ModelFailureHold && trigger != domain.ModelTriggerReport,
 	}
-	request.AllowSwearing = tx.Format() >= domain.Format9 && slices.ContainsFunc(d.Rules, allowsSwearing)
+	request.AllowSwearing = slices.ContainsFunc(d.Rules, allowsSwearing)
 	if r.Release {
 		request.Release = r.heldByScore(d)
 	}
-	if tx.Format() >= domain.Format7 {
-		request.HoldOnRefusal = r.Hold && !r.KeepRefused && trigger != domain.ModelTriggerReport
-		request.Sender = sender
-		if anonymous(d.Space, sender) {
-			request.Sender = d.ID
-		}
+	request.HoldOnRefusal = r.Hold && !r.KeepRefused && trigger != domain.ModelTriggerReport
+	request.Sender = sender
+	if anonymous(d.Space, sender) {
+		request.Sender = d.ID
 	}
-	if tx.Format() >= domain.Format9 {
-		request.LimitedScore = limitedScoreOf(d)
-	}
+	request.LimitedScore = limitedScoreOf(d)
 	return request
 }
 

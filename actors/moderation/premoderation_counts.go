@@ -27,10 +27,6 @@ func trackApprovals(tx *shard.Tx, author, subject domain.ID) (update func()) {
 // premoderatedRevisions returns the first decision about each revision that a pre-moderation rule matched. Its status
 // is the one under which the revision counts: approved while a person's approval stands, and otherwise the rules'.
 func premoderatedRevisions(tx *shard.Tx, author, subject domain.ID) (all []domain.Decision) {
-	if tx.Format() < domain.Format9 {
-		return nil
-	}
-
 	var automatic domain.Status
 	scanDecisions(tx, author, subject, func(k shard.Key, d *domain.Decision) {
 		if numberOf(k) == 0 && slices.ContainsFunc(d.Rules, conditions.Premoderates) {

@@ -16,7 +16,7 @@ import (
 // the item. Authors who had approved items before Format10, or whose items were imported, never get such a time.
 func (c *storedCounts) startProbation(tx *shard.Tx, item *domain.Item) {
 	at := item.At.Unix()
-	if tx.Format() >= domain.Format10 && (c.Approved == 0 || at < c.FirstApproval) {
+	if c.Approved == 0 || at < c.FirstApproval {
 		c.FirstApproval = at
 	}
 }

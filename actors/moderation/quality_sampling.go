@@ -172,7 +172,7 @@ func (s *service) addSample(tx *shard.Tx, d *domain.Decision, x *storedSample) b
 	id := x.id()
 	key := sampleKey(x.Space, id)
 	backlog := backlogOf(tx, x)
-	if tx.Format() < domain.Format6 || s.backlogFull(s.backlog(&tx.View, x.Space, id.Slot(), backlog)) || tx.Has(key) {
+	if s.backlogFull(s.backlog(&tx.View, x.Space, id.Slot(), backlog)) || tx.Has(key) {
 		return false
 	}
 	if d.ByPerson() || d.Rev != 1 {
@@ -213,7 +213,7 @@ func (s *service) buckets(slot domain.Slot) (all []domain.Slot) {
 // backlogOf names the backlog for a new sample. From Format8 on, each group of each trial has its own, so that neither
 // a larger group nor a later trial crowds out its samples. All other samples share the backlog nil.
 func backlogOf(tx *shard.Tx, x *storedSample) []byte {
-	if x.Trial == 0 || tx.Format() < domain.Format8 {
+	if x.Trial == 0 {
 		return nil
 	}
 	return append(binary.BigEndian.AppendUint64(nil, uint64(x.Trial)), byte(x.Actions.Group()))
@@ -286,7 +286,7 @@ func unsampleHuman(tx *shard.Tx, d *domain.Decision) {
 
 // expireSamples is the service's periodic cleanup. It does nothing on a server that cannot have samples.
 func (s *service) expireSamples(tx *shard.Tx) (more bool) {
-	return (s.sampling() != nil || tx.Format() >= domain.Format7) && s.expireBucket(tx)
+	return s.expireBucket(tx)
 }
 
 // expireBucket handles the next bucket that has samples in this shard. It takes those that have waited too long out of

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"ticketing/domain"
-	"ticketing/internal/raid"
 	"ticketing/internal/text/markdown"
 	"ticketing/runtime/shard"
 )
@@ -27,7 +26,7 @@ type raidCheck struct {
 // Neither applies to an event.
 func (s *service) mayBeNewcomer(tx *shard.Tx, item *domain.Item, kind domain.ItemKind) bool {
 	imported := kind != domain.KindText && item.ID.Timeless()
-	return item.ByNewAccount() && !imported && !item.Event && s.raids != nil && tx.Format() >= domain.Format6
+	return item.ByNewAccount() && !imported && !item.Event && s.raids != nil
 }
 
 // checkRaid submits a newcomer's revision to raid detection, and adds the numbers of authors with similar content to
@@ -113,9 +112,6 @@ func (r raidCheck) apply(tx *shard.Tx, d *domain.Decision) {
 		holdForRaid(tx, d, &c.Copy)
 	}
 
-	if tx.Format() < domain.Format7 {
-		c = raid.WithoutRoles(c)
-	}
 	tx.Emit(c)
 }
 

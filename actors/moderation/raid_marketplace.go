@@ -11,7 +11,7 @@ import (
 // isMarketplace reports whether raid detection expects buyers' questions in a space. A preset is not stored, so the
 // setting by which the classifieds preset allows ads stands for it.
 func (s *service) isMarketplace(tx *shard.Tx, slug string) bool {
-	if slug == domain.FirstSpace || tx.Format() < domain.Format9 {
+	if slug == domain.FirstSpace {
 		return false
 	}
 

@@ -54,8 +54,6 @@ func outcomeReason(format int, o *domain.RuleOutcome, defaultPrefix string) (dom
 		return domain.ReasonImageReview, holdMessages[domain.ReasonImageReview]
 	case o.Rule == domain.ModelRule: // the code follows from the answer: see explainModelHold
 		return domain.ReasonOther, o.Detail
-	case format < domain.Format8: // the code is not stored, and is recognized by the rule's exact words
-		return o.DetailCode(), o.Detail
 	}
 	return o.DetailCode(), o.Message()
 }

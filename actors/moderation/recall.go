@@ -1,7 +1,6 @@
 package moderation
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -79,7 +78,7 @@ func startRecall(tx *shard.Tx, c *domain.StartRecall) (none domain.Recall, err e
 	if f.To.IsZero() {
 		f.To = tx.At().Add(time.Millisecond)
 	}
-	if err := cmp.Or(domain.NeedsFormat(tx.Format(), domain.Format6), f.Validate()); err != nil {
+	if err := f.Validate(); err != nil {
 		return none, err
 	}
 	if err := f.Authorize(c.By); err != nil {
@@ -92,7 +91,7 @@ func startRecall(tx *shard.Tx, c *domain.StartRecall) (none domain.Recall, err e
 	}
 
 	r := storedRecall{Recall: domain.Recall{ID: c.ID, Filter: f, State: domain.RecallRunning, By: c.By.ID, At: tx.At()}}
-	r.Labels = tx.Format() >= domain.Format9
+	r.Labels = true
 	putRecall(tx, &r)
 	tx.Put(recallKey(0, rowSpace, []byte(f.Space), []byte{0}, c.ID[:]), true)
 	return r.Recall, nil
@@ -116,7 +115,7 @@ func undoRecall(tx *shard.Tx, c *domain.UndoRecall) (none domain.Recall, err err
 	}
 	stored.Cursor = scanCursor{}
 	stored.Undo.Spaces = nil
-	if c.Spaces != nil && tx.Format() >= domain.Format8 {
+	if c.Spaces != nil {
 		stored.Undo.Spaces = *c.Spaces
 	}
 	r.State = domain.RecallUndoing

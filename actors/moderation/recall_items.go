@@ -38,10 +38,6 @@ func (s *service) firstSlot(slot domain.Slot) domain.Slot {
 }
 
 func (s *service) recallItems(tx *shard.Tx, c *recallItems) (out recalledItems, err error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
-		return out, err
-	}
-
 	review := s.newLabelReview(tx, c.Filter)
 	size := 0
 	for ; out.Done < len(c.Decisions) && review.micros < maxCommandMicros && size < maxCommandBytes; out.Done++ {

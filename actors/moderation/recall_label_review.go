@@ -47,7 +47,7 @@ func (s *service) newLabelReview(tx *shard.Tx, filter *domain.RecallFilter) *lab
 		service: s,
 		tx:      tx,
 		filter:  filter,
-		enabled: filter != nil && tx.Format() >= domain.Format10,
+		enabled: filter != nil,
 		authors: map[string]*authorReview{},
 	}
 }

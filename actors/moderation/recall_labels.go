@@ -23,9 +23,6 @@ type recallLabelsCommand struct {
 
 // recallLabels withdraws or restores the grants in some rows. It returns the key at which to continue, or nil.
 func (s *service) recallLabels(tx *shard.Tx, c *recallLabelsCommand) (next shard.Key, err error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format9); err != nil {
-		return nil, err
-	}
 	if c.Undo == nil && tx.Has(recallKey(s.firstSlot(slotOfKey(c.From)), rowFence, c.Recall[:])) {
 		return nil, nil
 	}

@@ -122,7 +122,7 @@ func (s *service) evaluateInFull(tx *shard.Tx, item *domain.Item, approval *doma
 	}
 
 	s.recordReevaluation(tx, d, &storedEvidence{Item: *item}, judged.Reads)
-	if (!approval.ByPerson() || tx.Format() >= domain.Format10) && approval.Editor == nil {
+	if approval.Editor == nil {
 		recount(tx, d, domain.Approved)
 	}
 	tx.Emit(&domain.Moderated{Decision: *d})
@@ -143,9 +143,6 @@ func reevaluationCursor(v *shard.View, _ *struct{}) (cursor []byte, err error) {
 // stored. It fails before format 6, because a node could still go back to the earlier release and approve hidden text
 // behind the cursor.
 func advanceReevaluationCursor(tx *shard.Tx, c *advanceReevaluation) (struct{}, error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
-		return struct{}{}, err
-	}
 	stored, err := reevaluationCursor(&tx.View, nil)
 	if bytes.Compare(c.Cursor, stored) > 0 {
 		tx.Put(shard.KeyAt(tableReevaluationCursor, 0), c.Cursor)

@@ -27,7 +27,7 @@ func unaskedKey(author, subject domain.ID) shard.Key {
 // scheduleAfterQuarantine marks the revision of d for re-evaluation, if only quarantined rules keep it unpublished.
 func scheduleAfterQuarantine(tx *shard.Tx, d *domain.Decision) {
 	rules := blockingQuarantinedRules(d)
-	if rules != nil && tx.Format() >= domain.PlatformFormat {
+	if rules != nil {
 		tx.Put(unaskedKey(d.Author, d.Subject), &unasked{d.Rev, rules})
 	}
 }

@@ -31,7 +31,7 @@ func (s *service) prioritizeReviewed(tx *shard.Tx, t *domain.Ticket, last *domai
 
 // mayRise reports whether a rule could raise a ticket's priority.
 func mayRise(tx *shard.Tx, t *domain.Ticket) bool {
-	return tx.Format() >= domain.Format10 && domain.TicketRank{Priority: domain.PriorityUrgent}.Outranks(t.Rank())
+	return domain.TicketRank{Priority: domain.PriorityUrgent}.Outranks(t.Rank())
 }
 
 // prioritize announces the highest priority that a rule asks for because of the reports, if it would raise their

@@ -29,7 +29,7 @@ func (s *service) handleReport(tx *shard.Tx, t *domain.Ticket) error {
 	if len(t.Reporters) <= 1 {
 		changeCounts(tx, t.Space, t.Author, func(c *domain.Counts) { c.Reports++ })
 	}
-	if t.Subject.IsZero() || tx.Format() < domain.Format6 {
+	if t.Subject.IsZero() {
 		return nil
 	}
 

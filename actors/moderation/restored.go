@@ -123,7 +123,7 @@ func announceRestored(tx *shard.Tx, item *domain.Item, d domain.Decision, status
 	if status == domain.Held && staysUnpublished(&tx.View, &d) {
 		return
 	}
-	tx.Emit(&domain.Moderated{Decision: d, Imported: tx.Format() >= domain.Format7})
+	tx.Emit(&domain.Moderated{Decision: d, Imported: true})
 }
 
 func restoreStrike(tx *shard.Tx, c *domain.RestoreStrike) (domain.RestoreOutcome, error) {
@@ -136,7 +136,7 @@ func restoreStrike(tx *shard.Tx, c *domain.RestoreStrike) (domain.RestoreOutcome
 			number = numberOf(k) + 1
 		}
 	})
-	if err := domain.NeedsFormat(tx.Format(), domain.Format7); err != nil || known {
+	if known {
 		return domain.RestoreUnchanged, err
 	}
 

@@ -14,7 +14,7 @@ const maxComparedRevisions = 16
 // retainedRevisions returns the earlier revisions of a reported item that an edit contains in full. Their reporters
 // must not be told that the edit has removed anything.
 func retainedRevisions(tx *shard.Tx, edit *domain.Item) (retained []uint32) {
-	if tx.Format() < domain.Format9 || !tx.Has(reportsKey(edit.Author.ID, edit.ID)) {
+	if !tx.Has(reportsKey(edit.Author.ID, edit.ID)) {
 		return nil
 	}
 

@@ -21,9 +21,7 @@ const (
 // decision IDs, tickets and raids tell items apart by ID alone. Content stored before [domain.Format6] keeps its ID.
 func scopeToAuthor(tx *shard.Tx, item *domain.Item) {
 	markBucket(tx, item.Author.ID)
-	if tx.Format() >= domain.Format6 || allScoped(&tx.View, item.Author.ID) { // a new leader may not know the format yet
-		item.ID = storedSubject(&tx.View, item.Author.ID, item.ID)
-	}
+	item.ID = storedSubject(&tx.View, item.Author.ID, item.ID)
 }
 
 // storedSubject returns the ID under which an author's external item is stored, or would be.

@@ -196,5 +196,5 @@ func labelAfterReevaluation(tx *shard.Tx, d *domain.Decision, item *domain.Item,
 // mayAffectAuthor reports whether the effects of an automatic decision may be applied. A moderator's edit says nothing
 // about the author.
 func mayAffectAuthor(tx *shard.Tx, d *domain.Decision) bool {
-	return tx.Format() >= domain.Format9 && d.Editor == nil && !d.InTrial() && !authorGone(&tx.View, d.Author)
+	return d.Editor == nil && !d.InTrial() && !authorGone(&tx.View, d.Author)
 }

@@ -103,7 +103,7 @@ func (c *messageCount) reserve(n int, now time.Time) int {
 // decision must be stored. A moderator's approval sends the messages of the rules' last decision.
 func withMessages(tx *shard.Tx, event *domain.Moderated) *domain.Moderated {
 	d := &event.Decision
-	if d.Status != domain.Approved || event.Undone || tx.Format() < domain.Format9 {
+	if d.Status != domain.Approved || event.Undone {
 		return event
 	}
 	if !d.ByPerson() && !hasEffects(d.Rules) {

@@ -118,9 +118,7 @@ func (m *ruleState) SetValue(rule string, key, value []byte, ttl time.Duration, 
 	}
 	if ttl > 0 {
 		v.Until = at.Add(ttl)
-		if m.tx.Format() >= domain.Format10 {
-			v.SetAt = at
-		}
+		v.SetAt = at
 	}
 	m.tx.Put(k, &v)
 	return true
@@ -151,10 +149,6 @@ type usageDelta struct{ rows, bytes int }
 // chargeUsage adds a write to the rule's usage, and schedules a sweep when one is due. It reports false if the write
 // would exceed the rule's quota.
 func (m *ruleState) chargeUsage(rule string, k shard.Key, c usageDelta) bool {
-	if m.tx.Format() < domain.PlatformFormat { // an older release would write without counting
-		return true
-	}
-
 	var u used
 	m.tx.Get(usedKey(m.slot, rule), &u)
 	if c.bytes > 0 && u.Bytes+c.bytes > domain.MaxRuleMemory {

@@ -131,7 +131,7 @@ func (t *ruleStats) count(tx *shard.Tx, key shard.Key, item *domain.Item, j *dom
 	if t.flushedAt.IsZero() {
 		t.flushedAt = now
 	}
-	if (now.Sub(t.flushedAt).Abs() >= flushEvery || t.handingOver(now)) && tx.Format() >= domain.PlatformFormat {
+	if now.Sub(t.flushedAt).Abs() >= flushEvery || t.handingOver(now) {
 		t.flush(tx, item.Author.ID.Slot())
 		t.flushedAt = now
 	}
@@ -357,7 +357,7 @@ type flushStats struct {
 func (t *ruleStats) flushAll(tx *shard.Tx, c *flushStats) (struct{}, error) {
 	t.beginBatch(&tx.View)
 	t.handoverEnd = tx.Now().Add(handoverPeriod)
-	if (len(t.pending) == 0 && (t.flushed || len(t.committed) == 0)) || tx.Format() < domain.PlatformFormat {
+	if len(t.pending) == 0 && (t.flushed || len(t.committed) == 0) {
 		return struct{}{}, nil
 	}
 	t.flush(tx, c.First)

@@ -26,7 +26,7 @@ func ExcerptRef(decision domain.ID) string { return excerptRefPrefix + decision.
 // itemForSamples returns the item from which shadows' samples are taken: a copy whose text is a reference to the
 // decision. Without shadows, or before [domain.Format6], it returns the item itself.
 func itemForSamples(tx *shard.Tx, item *domain.Item, decision domain.ID, j *domain.Judgement) *domain.Item {
-	if len(j.Shadows) == 0 || tx.Format() < domain.Format6 {
+	if len(j.Shadows) == 0 {
 		return item
 	}
 	ref := *item

@@ -17,10 +17,6 @@ type restoredSanction struct {
 
 // restoreSanction emits its changes without a [domain.SanctionChange], so they cause no email and no webhook event.
 func restoreSanction(tx *shard.Tx, c *domain.RestoreSanction) (r restoredSanction, err error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format7); err != nil {
-		return r, err
-	}
-
 	s := &c.Sanction
 	s.LiftedElsewhere = !s.LiftedAt.IsZero()
 	if have, err := findSanction(&tx.View, s.ID); err == nil {

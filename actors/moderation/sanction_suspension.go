@@ -21,7 +21,7 @@ func mirrorSuspension(tx *shard.Tx, user domain.ID, now domain.Suspension) {
 	if !now.Active(tx.At()) {
 		now = domain.Suspension{}
 	}
-	if tx.Format() < domain.Format6 || now.Until.Equal(before) {
+	if now.Until.Equal(before) {
 		return
 	}
 
@@ -100,7 +100,7 @@ type followCommand struct {
 
 func followSuspension(tx *shard.Tx, c *followCommand) (struct{}, error) {
 	mirrorSuspension(tx, c.User, c.Suspension)
-	return struct{}{}, domain.NeedsFormat(tx.Format(), domain.Format6)
+	return struct{}{}, nil
 }
 
 type syncedCommand struct {

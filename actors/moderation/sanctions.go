@@ -1,7 +1,6 @@
 package moderation
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -69,7 +68,7 @@ func imposeSanction(tx *shard.Tx, s domain.Sanction) (none domain.Sanction, err 
 	if s.Kind == domain.SanctionWarn && s.Until.IsZero() {
 		s.Until = s.CreatedAt.Add(domain.DefaultWarningDuration)
 	}
-	if err := cmp.Or(domain.NeedsFormat(tx.Format(), domain.Format6), s.Validate()); err != nil {
+	if err := s.Validate(); err != nil {
 		return none, err
 	}
 	if err := checkRoom(tx, &s); err != nil {

@@ -33,9 +33,7 @@ func evidenceVersion(v *shard.View, slot domain.Slot) (version uint64) {
 
 // evidenceChanged invalidates the search indexes of a decision's slot, on all nodes.
 func evidenceChanged(tx *shard.Tx, decision domain.ID) {
-	if tx.Format() >= domain.Format7 {
-		tx.Put(shard.KeyAt(tableEvidenceVersion, decision.Slot()), evidenceVersion(&tx.View, decision.Slot())+1)
-	}
+	tx.Put(shard.KeyAt(tableEvidenceVersion, decision.Slot()), evidenceVersion(&tx.View, decision.Slot())+1)
 }
 
 // A SearchIndex lets scans on this node skip revisions of other spaces and times, and those that lack a word or an

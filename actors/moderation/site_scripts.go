@@ -94,7 +94,7 @@ func mayLink(item *domain.Item) bool {
 // out, or the spam that a new site receives would make its script familiar. It reports whether it found that the
 // script is only sampled.
 func countScript(tx *shard.Tx, item *domain.Item, change int) (common bool) {
-	if tx.Format() < domain.Format10 || item.Text == "" || item.RuleRevision() > 1 || mayLink(item) {
+	if item.Text == "" || item.RuleRevision() > 1 || mayLink(item) {
 		return false
 	}
 

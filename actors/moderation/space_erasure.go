@@ -49,10 +49,6 @@ func inSpace(slug string, k shard.Key, decode func(any)) bool {
 
 // eraseKeys deletes what spaceKeys has found.
 func (s *service) eraseKeys(tx *shard.Tx, c *shard.EraseKeys) (struct{}, error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
-		return struct{}{}, err
-	}
-
 	s.stats.beginBatch(&tx.View)
 	s.profiles.changed()
 	for _, k := range c.Keys {

@@ -21,7 +21,7 @@ func applyEffects(tx *shard.Tx, e *evaluation) {
 	}
 
 	stateless := e.source == statelessCheck
-	onlyWaits := tx.Format() >= domain.Format10 && d.OnlyWaits()
+	onlyWaits := d.OnlyWaits()
 	labeling{
 		decision:   d,
 		externalID: e.item.ExternalAuthor,

@@ -87,7 +87,7 @@ func (s *service) holdUntrustedAuthor(tx *shard.Tx, d *domain.Decision, item *do
 
 // applyPremoderationRules holds d if a rule asks for approval. The caller has checked that d would be published.
 func applyPremoderationRules(format int, d *domain.Decision, item *domain.Item) {
-	if format >= domain.Format9 && slices.ContainsFunc(d.Rules, conditions.Premoderates) {
+	if slices.ContainsFunc(d.Rules, conditions.Premoderates) {
 		hold(format, d, domain.ReasonPremoderation, item.Post)
 	}
 }

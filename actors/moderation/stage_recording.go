@@ -118,10 +118,9 @@ func recordSanctioned(tx *shard.Tx, e *evaluation) {
 func storeDecision(tx *shard.Tx, key shard.Key, e *evaluation) {
 	write := func() {
 		tx.Put(key, e.decision)
-		switch {
-		case e.source != forumContent:
+		if e.source != forumContent {
 			storeExternalEvidence(tx, e.decision, e.item, e.judgement.Reads, &e.request.Text)
-		case tx.Format() >= domain.PlatformFormat: // an older release would keep the evidence after a deletion
+		} else { // an older release would keep the evidence after a deletion
 			storeEvidence(tx, e.decision.ID, e.item, e.judgement.Reads, nil)
 		}
 	}

@@ -17,9 +17,7 @@ func (s *service) applyRules(tx *shard.Tx, e *evaluation, judge domain.Judge, ge
 		e.decision.Editor = &e.amendment.By
 	}
 
-	if tx.Format() >= domain.Format6 {
-		s.countTraffic(e.item, e.judgement.Outcomes)
-	}
+	s.countTraffic(e.item, e.judgement.Outcomes)
 }
 
 // decideByRules runs the rules on a revision that they have not seen, and returns their outcomes and the decision that
@@ -31,9 +29,7 @@ func (s *service) decideByRules(tx *shard.Tx, judge domain.Judge,
 	judgement := s.runRules(&tx.View, judge, item, &state)
 	state.sweep(item.At)
 
-	if tx.Format() >= domain.Format6 {
-		s.adjustOutcomes(tx, item, &judgement)
-	}
+	s.adjustOutcomes(tx, item, &judgement)
 
 	d := conclude(tx.Format(), item, judgement.Outcomes)
 	d.At = tx.At()

@@ -38,9 +38,6 @@ func (s *service) addAuthorAndSite(tx *shard.Tx, e *evaluation) {
 	item := e.item
 	tx.Get(countsKey(item.Space, item.Author.ID), &e.counts)
 	item.Counts = e.counts.counts()
-	if tx.Format() < domain.Format10 {
-		return
-	}
 
 	e.counts.addTrust(item)
 	if e.request != nil && e.request.Text.WriterURL != "" && !ruleitem.IsLinkback(e.request.Text.Type) {
@@ -49,7 +46,7 @@ func (s *service) addAuthorAndSite(tx *shard.Tx, e *evaluation) {
 	if !e.anonymous() && mayLink(item) && s.hasUnfamiliarScript(tx, item) {
 		item.EnsureSignals().UnfamiliarScript = true
 	}
-	if tx.Format() >= domain.Format11 && s.profiles != nil {
+	if s.profiles != nil {
 		s.addSiteSignals(item)
 	}
 }

@@ -46,7 +46,7 @@ func countForumItem(tx *shard.Tx, e *evaluation) {
 
 	overtaken := !e.newItem && hasLaterDecision(&tx.View, e.item.Author.ID, e.item.ID, firstDecisionKey(e.item))
 	row := e.counts
-	row.Current = tx.Format() >= domain.Format10 && !overtaken
+	row.Current = !overtaken
 	row.startProbation(tx, e.item)
 	row.set(counts)
 	tx.Put(countsKey(e.item.Space, e.item.Author.ID), &row)
@@ -56,7 +56,7 @@ func countForumItem(tx *shard.Tx, e *evaluation) {
 func rebuildCounts(tx *shard.Tx, space string, author domain.ID) {
 	var row storedCounts
 	key := countsKey(space, author)
-	if tx.Format() < domain.Format10 || !tx.Get(key, &row) || row.Current {
+	if !tx.Get(key, &row) || row.Current {
 		return
 	}
 
@@ -128,9 +128,6 @@ func countedDecision(own itemHistory) *domain.Decision {
 // it have changed.
 func trackCounts(tx *shard.Tx, author, subject domain.ID) (update func()) {
 	h := historyOfSubject(&tx.View, author, subject)
-	if tx.Format() < domain.Format10 {
-		return trackApprovals(tx, author, subject)
-	}
 	if len(h) == 0 || h[0].Kind == domain.KindText {
 		updateApprovals := trackApprovals(tx, author, subject)
 		return func() {

@@ -21,7 +21,7 @@ func (s *service) policies(space string) *domain.PolicySet {
 // citePolicy records the grounds of an automatic hold or rejection: the policy that the deciding rule enforces, and the
 // author's language.
 func (s *service) citePolicy(tx *shard.Tx, d *domain.Decision, item *domain.Item) {
-	if d.Status == domain.Approved || tx.Format() < domain.Format6 {
+	if d.Status == domain.Approved {
 		return
 	}
 	if o := d.Deciding(); o != nil && o.Catches() {
@@ -45,10 +45,6 @@ func (s *service) citePolicyAndStrike(tx *shard.Tx, d *domain.Decision, item *do
 // policy along with the reason of the hold that it confirms. A denied appeal keeps the policy, and adds no strike.
 // standing is the result of standingReason. It changes only d, and stores nothing.
 func citeRejection(tx *shard.Tx, d *domain.Decision, t *domain.Ticket, standing string) {
-	if tx.Format() < domain.Format6 {
-		return
-	}
-
 	last := lastDecision(&tx.View, d.Author, d.Subject, d.Rev)
 	d.Policy = t.DecidedPolicy
 	d.Basis = basisAfter(&last)
@@ -113,7 +109,7 @@ func basisAfter(last *domain.Decision) domain.DecisionBasis {
 
 // notePublished records in a hold or a rejection whether it takes down what the decision before it had published.
 func notePublished(tx *shard.Tx, d, before *domain.Decision) {
-	d.Basis.Published = d.Status != domain.Approved && before.WasPublished() && tx.Format() >= domain.Format6
+	d.Basis.Published = d.Status != domain.Approved && before.WasPublished()
 }
 
 // Statement implements domain.StrikeService.

@@ -107,9 +107,6 @@ func liftUnfoundedSanctions(tx *shard.Tx, author domain.ID, space string) {
 
 // reviewStrikes brings automatic sanctions up to date after a moderator has decided about a revision, or undone that.
 func (s *service) reviewStrikes(tx *shard.Tx, t *domain.Ticket) {
-	if tx.Format() < domain.Format6 {
-		return
-	}
 	liftUnfoundedSanctions(tx, t.Author, t.Space)
 	if d := lastDecision(&tx.View, t.Author, t.Subject, t.Rev); d.Ticket == t.ID {
 		s.enforceStrikeThresholds(tx, &d)

@@ -76,7 +76,7 @@ func (s *service) ticketDecided(tx *shard.Tx, _ *domain.Event, e *domain.TicketD
 // that it disputes. It ignores other kinds of ticket, and tickets that are not about an item.
 func emitDisputed(tx *shard.Tx, t *domain.Ticket) {
 	dispute := t.Kind == domain.TicketReport || t.Kind == domain.TicketAppeal
-	if dispute && !t.Subject.IsZero() && tx.Format() >= domain.WebhookFormat {
+	if dispute && !t.Subject.IsZero() {
 		tx.Emit(&domain.Disputed{
 			Kind:    t.Kind,
 			Ticket:  t.ID,

@@ -30,9 +30,6 @@ type storedTrial struct {
 
 func trialKey(tx *shard.Tx, space string, author domain.ID, trial int64) shard.Key {
 	key := qualityKey(rowTrial, bucketOf(author), space)
-	if tx.Format() < domain.Format8 {
-		return key
-	}
 	return binary.BigEndian.AppendUint64(key, uint64(trial))
 }
 

@@ -13,7 +13,7 @@ func expire(tx *shard.Tx, c *domain.ExpireItem) (done struct{}, _ error) {
 	if !tx.Get(key(c.ID), &post) {
 		return done, domain.Errorf(domain.NotFound, "Post not found.")
 	}
-	unusedPage := c.Page && post.Embedded && post.Moved == c.Moved && tx.Format() >= domain.Format11
+	unusedPage := c.Page && post.Embedded && post.Moved == c.Moved
 	if err := c.Check(&post.Content); err != nil && !unusedPage {
 		return done, err
 	}

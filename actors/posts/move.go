@@ -10,9 +10,6 @@ import (
 
 // move changes a post's space or category. It makes no revision, so no rule runs and every decision stands.
 func move(tx *shard.Tx, c *domain.MovePost) (domain.PostChange, error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format7); err != nil {
-		return domain.PostChange{}, err
-	}
 	if err := domain.CheckCategoryIn(c.Category, c.To, tx.Format()); err != nil {
 		return domain.PostChange{}, err
 	}
@@ -40,16 +37,11 @@ func move(tx *shard.Tx, c *domain.MovePost) (domain.PostChange, error) {
 	p.Category = c.Category
 	p.Relocated = true
 	p.Moved++
-	announced := tx.Format() >= domain.Format8
-	if announced {
-		p.Relocation.Record(c.From, tx.At())
-		p.Relocation.Notify = p.Author.ID != c.By.ID && !p.Embedded
-	}
+	p.Relocation.Record(c.From, tx.At())
+	p.Relocation.Notify = p.Author.ID != c.By.ID && !p.Embedded
 	tx.Put(key(p.ID), p)
 	tx.Emit(&domain.PostEdited{Post: p, SpaceChanged: true})
-	if announced {
-		tx.Emit(&domain.ThreadMoved{Post: p.ID, Author: p.Author.ID, Rev: p.Rev, From: c.From, To: c.To})
-	}
+	tx.Emit(&domain.ThreadMoved{Post: p.ID, Author: p.Author.ID, Rev: p.Rev, From: c.From, To: c.To})
 	return domain.PostChange{Post: p}, nil
 }
 

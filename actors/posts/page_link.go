@@ -20,10 +20,6 @@ var _ domain.PageLinkService = Client{}
 // linkPage is a compare-and-swap on a page's link. All commands for a page reach one shard, so concurrent first
 // comments create one thread.
 func (s *service) linkPage(tx *shard.Tx, c *domain.LinkPage) (have domain.PageLink, err error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
-		return have, err
-	}
-
 	page := c.Link.Name.ID()
 	link := c.Link
 	tx.Get(shard.KeyOf(tablePageLink, page), &have)
@@ -55,10 +51,6 @@ func (s *service) pageLink(v *shard.View, q *byID) (link domain.PageLink, err er
 }
 
 func (s *service) mergeThread(tx *shard.Tx, c *domain.MergeThread) (merged domain.ThreadMerged, err error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
-		return merged, err
-	}
-
 	switch {
 	case !tx.Has(key(c.Thread)):
 		return merged, domain.Errorf(domain.NotFound, "Post not found.")
@@ -69,7 +61,7 @@ func (s *service) mergeThread(tx *shard.Tx, c *domain.MergeThread) (merged domai
 	tx.Get(shard.KeyOf(tableMerge, c.Thread), &merged)
 	if merged.Into != c.Into {
 		merged = domain.ThreadMerged{Thread: c.Thread, Into: c.Into}
-		if c.Notify && !c.Into.IsZero() && tx.Format() >= domain.Format7 {
+		if c.Notify && !c.Into.IsZero() {
 			merged.NotifiedAt = tx.At()
 		}
 		tx.Put(shard.KeyOf(tableMerge, c.Thread), &merged)

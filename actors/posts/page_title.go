@@ -10,19 +10,13 @@ import (
 
 // titleThread publishes the new title at once, and does not mark the post as edited.
 func titleThread(tx *shard.Tx, c *domain.TitleThread) (struct{}, error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format7); err != nil {
-		return struct{}{}, err
-	}
-	byStaff := c.ByStaff && tx.Format() >= domain.Format11
+	byStaff := c.ByStaff
 	text := domain.CreatePost{Title: c.Title, Body: c.Body, Import: byStaff} // an imported page may have no body
 	if err := text.Check(); err != nil {
 		return struct{}{}, domain.Wrap("posts.titleThread", err)
 	}
 
 	rev, titledBy := max(c.Rev, 1), c.TitledBy
-	if tx.Format() < domain.Format10 {
-		rev, titledBy = 1, domain.ID{}
-	}
 
 	var p domain.Post
 	found := tx.Get(key(c.Thread), &p) && p.Rev == rev

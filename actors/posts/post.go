@@ -73,9 +73,6 @@ func (s *service) create(tx *shard.Tx, c *domain.CreatePost) (domain.Created, er
 	}
 	made := domain.PostCreated{Email: c.Email}
 	if s := c.Standing; s != nil {
-		if err := domain.NeedsFormat(tx.Format(), domain.StandingFormat); err != nil {
-			return domain.Created{}, err
-		}
 		p.Keep(s)
 		restoreShown(&p, s.Restored)
 		made.By = s.By
@@ -101,7 +98,7 @@ func importExisting(tx *shard.Tx, p *domain.Post, c *domain.CreatePost) domain.C
 
 	category, tags := importedFiling(tx, p, c)
 	same := p.Title == c.Title && p.Body == c.Body && p.Format == c.Format && p.Category == category && p.Tags == tags
-	changed := tx.Format() >= domain.StandingFormat && !p.Disowned() && p.Corrects(p.ID, same, c.Standing)
+	changed := !p.Disowned() && p.Corrects(p.ID, same, c.Standing)
 	if changed {
 		p.Category = category
 		p.Tags = tags
@@ -162,7 +159,7 @@ func (s *service) edit(tx *shard.Tx, c *domain.EditPost) (domain.PostChange, err
 	if err := requestCategory(&p, c); err != nil {
 		return domain.PostChange{}, err
 	}
-	if p.Author.ID != c.By.ID && tx.Format() >= domain.Format8 && f.OnlyTagsChanged(before) {
+	if p.Author.ID != c.By.ID && f.OnlyTagsChanged(before) {
 		retag(tx, &p, f.Tags)
 		return domain.PostChange{Post: p}, nil
 	}
@@ -188,15 +185,12 @@ func beginRevision(tx *shard.Tx, p *domain.Post, c *domain.EditPost) {
 	if p.ShownRev == p.Rev {
 		p.SetShownFields(p.PublicFields())
 	}
-	if p.Author.ID == c.By.ID || tx.Format() < domain.RemovalFormat {
+	if p.Author.ID == c.By.ID {
 		p.Edit(tx.At())
 		return
 	}
 	a := domain.Amendment{By: domain.Author{ID: c.By.ID, Name: c.By.Name}, Reason: c.Reason}
 	a.SetPublicFields(p.PublicFields())
-	if tx.Format() < domain.Format8 {
-		a.Tags = ""
-	}
 	p.Amend(a, tx.At())
 }
 
@@ -218,9 +212,6 @@ func retag(tx *shard.Tx, p *domain.Post, tags domain.Tags) {
 
 // addedTags returns the value of [domain.PostEdited.AddedTags] for a moderator's change.
 func addedTags(tx *shard.Tx, before, after domain.Tags) domain.Tags {
-	if tx.Format() < domain.Format9 {
-		return ""
-	}
 	return after.WithChange(before, "")
 }
 
@@ -231,7 +222,7 @@ func (s *service) delete(tx *shard.Tx, c *domain.DeleteItem) (domain.PostChange,
 	if err != nil {
 		return domain.PostChange{}, err
 	}
-	if p.Author.ID != c.By.ID && tx.Format() >= domain.RemovalFormat {
+	if p.Author.ID != c.By.ID {
 		return remove(tx, &p, c)
 	}
 	if err := deleteOwn(tx, &p, c.Remains); err != nil {
@@ -274,7 +265,7 @@ func erase(tx *shard.Tx, p *domain.Post, remains domain.Remains) {
 	tx.Delete(takenKey(p.ID))
 	tx.Delete(replacedKey(tx, p.ID))
 	tx.Put(key(p.ID), p)
-	merged := tx.Format() >= domain.Format7 && !p.StandsForPage() && isMerged(tx, p.ID)
+	merged := !p.StandsForPage() && isMerged(tx, p.ID)
 	tx.Emit(&domain.PostDeleted{
 		Post:           *p,
 		Merged:         merged,

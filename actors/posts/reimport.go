@@ -56,9 +56,6 @@ func refiledAtSource(have *domain.Post, c *domain.CreatePost) bool {
 func importedFiling(tx *shard.Tx, have *domain.Post, c *domain.CreatePost) (category string, tags domain.Tags) {
 	category = have.Category
 	tags = have.Tags
-	if tx.Format() < domain.Format11 {
-		return category, tags
-	}
 
 	if c.Category != "" && have.Relocation.At.IsZero() {
 		category = c.Category

@@ -29,9 +29,6 @@ func takenKey(id domain.ID) shard.Key { return shard.KeyOf(tableTaken, id) }
 // replacedKey is the row of a text that an approved edit replaced. It is separate from takenKey, so that removing the
 // edit does not overwrite it.
 func replacedKey(tx *shard.Tx, id domain.ID) shard.Key {
-	if tx.Format() < domain.Format7 {
-		return takenKey(id)
-	}
 	return shard.KeyOf(tableReplaced, id)
 }
 
@@ -41,7 +38,7 @@ func saveTakedown(tx *shard.Tx, p *domain.Post, ticket domain.ID) {
 }
 
 func savePublished(tx *shard.Tx, row shard.Key, p *domain.Post, ticket domain.ID) {
-	if seen, ok := p.Public(); ok && !ticket.IsZero() && tx.Format() >= domain.RemovalFormat {
+	if seen, ok := p.Public(); ok && !ticket.IsZero() {
 		tx.Put(row, &takedown{ticket, seen.Rev, seen.Title, seen.Body, seen.Amendment != nil, seen.Tags, seen.Images})
 	}
 }

@@ -14,7 +14,7 @@ const importedSignUpAge = time.Hour
 // alertOnChange emits an alert if a ticket that is about to be stored is new, has become urgent, or was escalated.
 // Staff who reopen a ticket already know of it, so that causes no alert.
 func alertOnChange(tx *shard.Tx, t *domain.Ticket) {
-	if t.State != domain.TicketOpen || tx.Format() < domain.Format9 {
+	if t.State != domain.TicketOpen {
 		return
 	}
 	if t.Moved == 0 {
@@ -37,10 +37,6 @@ func alertOnChange(tx *shard.Tx, t *domain.Ticket) {
 
 // alertOpened emits the alert for a ticket that is new, or that its opener has reopened.
 func alertOpened(tx *shard.Tx, t *domain.Ticket) {
-	if tx.Format() < domain.Format9 {
-		return
-	}
-
 	alert := newAlert(t)
 	alert.Opened = true
 	tx.Emit(alert)

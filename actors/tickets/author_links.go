@@ -58,10 +58,6 @@ type recordLinksCommand struct {
 }
 
 func recordLinks(tx *shard.Tx, c *recordLinksCommand) (done struct{}, err error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format8); err != nil {
-		return done, err
-	}
-
 	for _, seen := range c.Authors {
 		a, _ := authorLinks(&tx.View, &byID{seen.Author})
 		a.ExternalID = seen.ExternalID
@@ -95,9 +91,6 @@ func addLink(links []domain.AuthorLink, link domain.AuthorLink) []domain.AuthorL
 }
 
 func markDistinct(tx *shard.Tx, c *domain.MarkDistinct) (done struct{}, err error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format8); err != nil {
-		return done, err
-	}
 	a, _ := authorLinks(&tx.View, &byID{c.Author})
 	a.Distinct = slices.DeleteFunc(a.Distinct, func(d domain.DistinctAuthor) bool { return d == c.Other })
 	if !c.Undo {
@@ -200,7 +193,7 @@ func eraseAuthor(tx *shard.Tx, author domain.ID) {
 // eraseMember is eraseAuthor for a member, who can delete their account to get ahead of a ban. Their mailboxes
 // therefore stay until they expire, and so do their networks if a ticket about them is undecided.
 func eraseMember(tx *shard.Tx, author domain.ID) {
-	if tx.Format() < domain.Format9 || !tx.Has(linksKey(author)) {
+	if !tx.Has(linksKey(author)) {
 		eraseAuthor(tx, author)
 		return
 	}

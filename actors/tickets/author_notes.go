@@ -1,7 +1,6 @@
 package tickets
 
 import (
-	"cmp"
 	"context"
 	"slices"
 
@@ -23,7 +22,7 @@ func changeAuthorNote(tx *shard.Tx, c *domain.ChangeAuthorNote) (none domain.ID,
 		tx.Delete(noteKey(n.ID))
 		return n.ID, nil
 	}
-	if err := cmp.Or(domain.NeedsFormat(tx.Format(), domain.Format8), domain.CheckTicketText("text", n.Text)); err != nil {
+	if err := domain.CheckTicketText("text", n.Text); err != nil {
 		return none, err
 	}
 

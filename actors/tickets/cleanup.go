@@ -10,10 +10,6 @@ const cleanupRows = 2_000
 
 // cleanup deletes expired personal data, and reports whether the pass is incomplete.
 func (s *service) cleanup(tx *shard.Tx) (more bool) {
-	if tx.Format() < domain.Format8 {
-		return false
-	}
-
 	scanner := tx.Scanner(nil)
 	defer scanner.Close()
 	for rows := 0; s.nextSlot < domain.Slots && rows < cleanupRows; s.nextSlot++ {

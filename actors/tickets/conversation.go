@@ -164,10 +164,6 @@ func (row *storedContext) redact(es domain.Erasures) bool {
 
 // save writes the row, or deletes it if it is empty.
 func (row *storedContext) save(tx *shard.Tx, k shard.Key) {
-	if tx.Format() < domain.Format10 {
-		row.Erased = nil
-	}
-
 	if len(row.Conversation.Messages) == 0 && len(row.Erased) == 0 {
 		tx.Delete(k)
 	} else {

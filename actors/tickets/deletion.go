@@ -25,10 +25,6 @@ func (c Client) EraseAccount(ctx context.Context, ticket, account domain.ID) err
 }
 
 func eraseAccount(tx *shard.Tx, c *eraseAccountCommand) (done struct{}, err error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format7); err != nil {
-		return done, err
-	}
-
 	var t domain.Ticket
 	if !tx.Get(key(c.Ticket), &t) || t.Erased {
 		return done, nil

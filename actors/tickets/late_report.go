@@ -76,10 +76,6 @@ func lateTicket(tx *shard.Tx, c *domain.OpenTicket) (domain.Ticket, bool) {
 // trackRemoval adds the removal of a report's content to its history, which may have begun after the removal. The
 // answers to the reporters and to the senders of notices follow from that history.
 func trackRemoval(tx *shard.Tx, t *domain.Ticket, removal *domain.Decision) {
-	if tx.Format() < domain.Format9 {
-		return
-	}
-
 	h := loadHistory(tx, t.Author, t.Subject)
 	h.apply(&domain.Moderated{Decision: *removal})
 	if r := h.revision(removal.Rev); r.Status == domain.Rejected {

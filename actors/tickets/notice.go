@@ -55,15 +55,11 @@ func noticesOf(v *shard.View, ticket domain.ID) []domain.LegalNotice {
 
 func registerNotice(tx *shard.Tx, c *domain.RegisterNotice) (domain.RegisterNotice, error) {
 	tx.Put(shard.KeyOf(tableSubmission, c.Reference), c.Notices)
-	return domain.RegisterNotice{Reference: c.Reference, Notices: c.Notices}, domain.NeedsFormat(tx.Format(),
-		domain.Format8)
+	return domain.RegisterNotice{Reference: c.Reference, Notices: c.Notices}, nil
 }
 
 func (s *service) fileNotice(tx *shard.Tx, c *domain.FileNotice) (out domain.TicketChange, err error) {
 	n := c.Notice
-	if err := domain.NeedsFormat(tx.Format(), domain.Format8); err != nil {
-		return out, err
-	}
 	if known := new(domain.LegalNotice); tx.Get(noticeKey(n.ID), known) {
 		tx.Get(key(known.Ticket), &out.Ticket)
 		return out, nil
@@ -97,7 +93,7 @@ func (s *service) queueNotice(tx *shard.Tx, n *domain.LegalNotice, to domain.Not
 	}
 	t.OriginBy = cmp.Or(objectedTo, t.OriginBy)
 	n.Rev = t.Rev
-	if to.Found && tx.Format() >= domain.Format9 { // the content may have been edited since the ticket opened
+	if to.Found { // the content may have been edited since the ticket opened
 		n.Rev = loadHistory(tx, t.Author, t.Subject).seenRevision(&t, to.Rev)
 	}
 	s.rankNotice(tx, &t, n, to.Policy)
@@ -206,7 +202,7 @@ func (s *service) changeNotice(tx *shard.Tx, c *domain.ChangeNotice) (done struc
 		n.Details.Replies = append(n.Details.Replies, domain.LegalReply{
 			At:           tx.At(),
 			Text:         c.Text,
-			SenderHidden: c.SenderHidden && tx.Format() >= domain.Format9,
+			SenderHidden: c.SenderHidden,
 		})
 		n.Version++
 		n.ChangedAt = tx.At()

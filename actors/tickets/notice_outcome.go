@@ -47,7 +47,7 @@ func answerNotices(tx *shard.Tx, before, t *domain.Ticket, h *reportHistory) {
 			n.Policy = t.DecidedPolicy
 		}
 		n.Indirect = t.DecidedBy.IsZero()
-		if !n.ObjectedAt.IsZero() && tx.Format() >= domain.Format9 {
+		if !n.ObjectedAt.IsZero() {
 			n.ReviewResult = reviewResult(n.Outcome)
 		}
 
@@ -137,7 +137,7 @@ func announceNotice(tx *shard.Tx, n *domain.LegalNotice, about domain.Disputed) 
 // cannot store a [reportHistory]. It reads nothing for the rules' decisions.
 func correctFormat8Notices(tx *shard.Tx, e *domain.Moderated) {
 	d := &e.Decision
-	if (d.Ticket.IsZero() && !e.Undone) || tx.Format() < domain.Format8 {
+	if d.Ticket.IsZero() && !e.Undone {
 		return
 	}
 

@@ -27,10 +27,8 @@ func (s *service) settings() domain.QueueSettings {
 
 // setRank gives a ticket a rank whose due time counts from now.
 func setRank(tx *shard.Tx, t *domain.Ticket, r domain.TicketRank) {
-	if tx.Format() >= domain.Format6 {
-		r.Since = tx.At()
-		t.Ranked = r
-	}
+	r.Since = tx.At()
+	t.Ranked = r
 }
 
 // raise gives a ticket a higher rank, and reports whether it did. The due time counts from now, unless the ticket was
@@ -38,7 +36,7 @@ func setRank(tx *shard.Tx, t *domain.Ticket, r domain.TicketRank) {
 func (s *service) raise(tx *shard.Tx, t *domain.Ticket, r domain.TicketRank) bool {
 	old := t.Rank()
 	newCrisis := r.Cause == domain.CauseCrisis && !t.Crisis() // it replaces any other cause of urgency
-	if tx.Format() < domain.Format6 || (!r.Outranks(old) && !newCrisis) {
+	if !r.Outranks(old) && !newCrisis {
 		return false
 	}
 	setRank(tx, t, r)
@@ -73,13 +71,13 @@ func (s *service) rankReport(tx *shard.Tx, t *domain.Ticket, c *domain.OpenTicke
 
 // hasRoomFor reports whether a ticket can list another reporter.
 func hasRoomFor(tx *shard.Tx, t *domain.Ticket, c *domain.OpenTicket) bool {
-	trusted := c.Report.Standing == domain.ReporterTrusted && tx.Format() >= domain.Format6
+	trusted := c.Report.Standing == domain.ReporterTrusted
 	return len(t.Reporters) < maxReporters || (trusted && len(t.Reporters) < maxReporters+reservedReporters)
 }
 
 // countReporter counts a further reporter. New and unreliable ones do not count, however many there are.
 func (s *service) countReporter(tx *shard.Tx, t *domain.Ticket, c *domain.OpenTicket) {
-	if tx.Format() < domain.Format6 || c.Report.Standing < domain.ReporterEstablished {
+	if c.Report.Standing < domain.ReporterEstablished {
 		return
 	}
 
@@ -105,7 +103,7 @@ func ruleRank(tx *shard.Tx, d *domain.Decision) domain.TicketRank {
 	}
 
 	priority := d.RulePriority()
-	if tx.Format() >= domain.Format9 && d.Status == domain.Held && isLive(d) && d.MentionsSelfHarm() {
+	if d.Status == domain.Held && isLive(d) && d.MentionsSelfHarm() {
 		priority = max(priority, domain.PriorityNormal)
 	}
 	return domain.TicketRank{Priority: priority, Cause: domain.CauseRule}

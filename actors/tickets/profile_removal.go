@@ -31,10 +31,6 @@ func (c Client) RecordProfileRemoval(ctx context.Context, user domain.ID, r *dom
 }
 
 func recordProfileRemoval(tx *shard.Tx, c *profileRemovalCommand) (done struct{}, err error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format9); err != nil {
-		return done, err
-	}
-
 	r := &c.Removal
 	if tx.Has(key(r.Ticket)) {
 		return done, nil

@@ -47,7 +47,7 @@ func (s *service) raidCandidate(tx *shard.Tx, _ *domain.Event, e *domain.RaidCan
 	}
 
 	m := s.raids.Add(e)
-	if !m.Raid || (m.Domain != "" && tx.Format() < domain.Format7) { // release bfddd1e7 would hide the copies
+	if !m.Raid { // release bfddd1e7 would hide the copies
 		return nil
 	}
 
@@ -105,8 +105,7 @@ func findRaid(tx *shard.Tx, space string, m *raid.Match, n int) (t domain.Ticket
 	try := func(k shard.Key) bool {
 		// Before format 7, a later copy's rejection could not be recorded as automated, so a moderator has to see it.
 		t, found = ticketOf(tx, k)
-		return found && takes(&t, m.Domain != "", n) &&
-			(t.Outcome != domain.OutcomeReject || tx.Format() >= domain.Format7)
+		return found && takes(&t, m.Domain != "", n)
 	}
 	found = try(raidKey(tableRaidName, space, raidName(m.First, m.Domain != ""))) || slices.ContainsFunc(m.Copies,
 		func(c *domain.RaidCandidate) bool { return try(raidKey(tableRaidOf, space, &c.Copy)) })
@@ -252,7 +251,7 @@ func raidState(tx *shard.Tx, t *domain.Ticket) domain.RaidChanged {
 		Note:       t.Note,
 		By:         t.DecidedBy,
 		Policy:     t.DecidedPolicy,
-		DomainOnly: t.Raid.ByDomain() && tx.Format() >= domain.Format7,
+		DomainOnly: t.Raid.ByDomain(),
 	}
 	if t.Raid.ByDomain() {
 		e.Policy.Weight = 0 // no strike

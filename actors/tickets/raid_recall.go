@@ -21,7 +21,7 @@ func (s *service) noteRejected(tx *shard.Tx, space string, m *raid.Match) {
 		}
 	}
 
-	if len(rejected) == 0 || tx.Format() < domain.Format7 {
+	if len(rejected) == 0 {
 		return
 	}
 

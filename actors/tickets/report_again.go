@@ -10,10 +10,6 @@ import (
 // reportAgain handles a further report by one of a ticket's reporters. They can give one reason for each reported
 // version of the content, but count as one reporter.
 func (s *service) reportAgain(tx *shard.Tx, t *domain.Ticket, c *domain.OpenTicket) {
-	if tx.Format() < domain.Format9 {
-		return
-	}
-
 	var before, versions []domain.ReportedVersion
 	tx.Get(reportedKey(t), &before)
 	keepReport(tx, t, c.Rev, c.Reported)

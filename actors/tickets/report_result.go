@@ -96,8 +96,7 @@ func (h *reportHistory) correctedResult(before *reportHistory, e *domain.Moderat
 // empty if the state is unchanged, if the ticket has no content, and before [domain.Format9].
 func settleReport(tx *shard.Tx, before, t *domain.Ticket) *reportHistory {
 	unchanged := before.State == t.State && before.Outcome == t.Outcome
-	if unchanged || t.Kind != domain.TicketReport || t.Removal() || t.Unattached || t.Erased ||
-		tx.Format() < domain.Format9 {
+	if unchanged || t.Kind != domain.TicketReport || t.Removal() || t.Unattached || t.Erased {
 		return new(reportHistory)
 	}
 
@@ -120,10 +119,6 @@ func settleReport(tx *shard.Tx, before, t *domain.Ticket) *reportHistory {
 // followDecision adds a decision to the history of reported content. It returns a function that corrects the answers,
 // which must run after the decision has closed or reopened its tickets. It reads nothing for new content.
 func followDecision(tx *shard.Tx, e *domain.Moderated) (correct func()) {
-	if tx.Format() < domain.Format9 {
-		return func() { correctFormat8Notices(tx, e) }
-	}
-
 	d := &e.Decision
 	edit := d.Rev > 1 || (d.Rev == 1 && d.Kind == domain.KindText && !e.First)
 	if (d.Ticket.IsZero() && !e.Undone && !edit) || d.InTrial() {

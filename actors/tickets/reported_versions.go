@@ -21,7 +21,7 @@ func reportedKey(t *domain.Ticket) shard.Key {
 
 // keepReportedVersion adds a version to a report ticket, unless it is nil or the ticket has it already.
 func keepReportedVersion(tx *shard.Tx, t *domain.Ticket, v *domain.ReportedVersion) {
-	if v == nil || tx.Format() < domain.Format8 {
+	if v == nil {
 		return
 	}
 	var all []domain.ReportedVersion
@@ -34,7 +34,7 @@ func keepReportedVersion(tx *shard.Tx, t *domain.Ticket, v *domain.ReportedVersi
 // keepReport records the version that a report or notice is about. For external content, v is nil unless the report
 // came with a text of its own, and rev then identifies the version.
 func keepReport(tx *shard.Tx, t *domain.Ticket, rev uint32, v *domain.ReportedVersion) {
-	if v == nil && t.Outside != nil && tx.Format() >= domain.Format9 {
+	if v == nil && t.Outside != nil {
 		v = &domain.ReportedVersion{Rev: rev}
 	}
 	keepReportedVersion(tx, t, v)

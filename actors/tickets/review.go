@@ -33,7 +33,7 @@ func queueForReview(tx *shard.Tx, e *domain.Moderated) {
 	}
 
 	older, open := findOpenTicket(tx, d.Author, domain.TicketReport, d.Subject)
-	if open && (older.Outside == nil || older.Rev >= d.Rev || tx.Format() >= domain.Format9) {
+	if open {
 		keepReport(tx, &older, d.Rev, nil)
 		addNote(tx, &older, text)
 		return

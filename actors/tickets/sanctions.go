@@ -67,7 +67,7 @@ func closeForBan(tx *shard.Tx, ban *domain.Sanction) (more bool) {
 // citeBan makes a ban's policy the ground in the answers to a ticket's notices. The ticket can close before the
 // decision about its content arrives.
 func citeBan(tx *shard.Tx, t *domain.Ticket, ban *domain.Sanction) {
-	if t.Notices == 0 || tx.Format() < domain.Format9 {
+	if t.Notices == 0 {
 		return
 	}
 
@@ -123,9 +123,6 @@ func byBan(tx *shard.Tx, e *domain.Moderated) (d *domain.Decision, done bool) {
 
 // appealSanction makes a ticket an appeal against a sanction, once for each sanction.
 func appealSanction(tx *shard.Tx, t *domain.Ticket, c *domain.OpenTicket) error {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
-		return err
-	}
 	once := appealKey(c.Author, c.Sanction, 0)
 	if tx.Has(once) {
 		return domain.CodeAppealed.Errorf("You have already appealed this decision.")

@@ -105,7 +105,7 @@ func openKey(author domain.ID, kind domain.TicketKind, subject domain.ID) shard.
 // profiles in a slot share one key. A ticket that is open under that key keeps it.
 func subjectKey(tx *shard.Tx, author domain.ID, kind domain.TicketKind, subject domain.ID) shard.Key {
 	k := openKey(author, kind, subject)
-	if kind != domain.TicketReport || !subject.IsZero() || tx.Format() < domain.Format9 {
+	if kind != domain.TicketReport || !subject.IsZero() {
 		return k
 	}
 

@@ -52,7 +52,7 @@ func findForDecision(tx *shard.Tx, c *domain.DecideTicket) (domain.Ticket, error
 	}
 
 	t.DecidedPolicy = domain.PolicyRef{}
-	return t, domain.NeedsFormat(tx.Format(), domain.Format9)
+	return t, nil
 }
 
 // RestoreSignUp implements domain.SignUpRestorer.
@@ -62,10 +62,6 @@ func (c Client) RestoreSignUp(ctx context.Context, cmd domain.RestoreSignUp) err
 }
 
 func restoreSignUp(tx *shard.Tx, c *domain.RestoreSignUp) (done struct{}, err error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format9); err != nil {
-		return done, err
-	}
-
 	applicant := domain.Principal{ID: c.Applicant.ID, Name: c.Applicant.Name}
 	t, err := openSignUp(tx, &domain.OpenTicket{ID: c.Ticket, By: applicant, Text: c.Message})
 	if err != nil || t.Erased || t.Approval() == c.State {

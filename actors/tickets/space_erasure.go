@@ -35,10 +35,6 @@ func (s *service) spaceTickets(v *shard.View, q *shard.SpaceScan) (shard.FoundKe
 
 // eraseTickets erases the rows that spaceTickets has found.
 func (s *service) eraseTickets(tx *shard.Tx, c *shard.EraseKeys) (struct{}, error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
-		return struct{}{}, err
-	}
-
 	for _, k := range c.Keys {
 		var t domain.Ticket
 		if k.Table() == tableNote || k.Table() == tableContext {

@@ -104,7 +104,7 @@ func appeal(tx *shard.Tx, t *domain.Ticket, c *domain.OpenTicket) error {
 		once = append(once, t.ID[:]...)
 	}
 	if older, ok := findOpenTicket(tx, c.Author, domain.TicketAppeal, c.Subject); ok {
-		if older.Rev > c.Rev && tx.Format() >= domain.Format9 { // every external revision has an appeal link
+		if older.Rev > c.Rev { // every external revision has an appeal link
 			return domain.CodeAppealed.Errorf("You have already appealed this decision.")
 		}
 		closeObsolete(tx, &older, domain.OutcomeSuperseded, "The author has appealed about a newer version.")
@@ -213,7 +213,7 @@ func (s *service) decide(tx *shard.Tx, c *domain.DecideTicket) (domain.TicketCha
 	if !t.Origin.IsZero() {
 		tx.Get(key(t.Origin), &origin)
 	}
-	exempt := c.OnlyOperator && tx.Format() >= domain.Format9
+	exempt := c.OnlyOperator
 	if err := t.Impartial(c.By, origin); err != nil && !exempt {
 		return domain.TicketChange{}, err
 	}
@@ -284,7 +284,7 @@ func put(tx *shard.Tx, t *domain.Ticket) {
 
 // putWithoutAlert writes a ticket, and updates its result, the monthly totals and the answers to its notices.
 func putWithoutAlert(tx *shard.Tx, t *domain.Ticket) {
-	if t.Kind != domain.TicketHeld && tx.Format() >= domain.Format8 {
+	if t.Kind != domain.TicketHeld {
 		var before domain.Ticket
 		tx.Get(key(t.ID), &before)
 		history := settleReport(tx, &before, t)
@@ -358,9 +358,7 @@ func (s *service) moderated(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) 
 		Outside:   e.Text,
 		Space:     d.Space,
 	}
-	if tx.Format() >= domain.Format10 {
-		t.StoredCause = d.HoldCause()
-	}
+	t.StoredCause = d.HoldCause()
 	rankDecision(tx, &t, d)
 	tx.Put(openKey(d.Author, t.Kind, t.Subject), t.ID)
 	appendEntry(tx, &t, domain.TicketEntry{Kind: domain.EntryOpened, Text: d.Reason})

@@ -129,7 +129,7 @@ func countDecision(tx *shard.Tx, e *domain.Moderated) {
 		count("reversals/recalled")
 	case d.Status == domain.Approved || d.Status == domain.Pending || e.Imported || d.InTrial() || d.AppealDenied():
 	case d.Status == domain.Held:
-		premoderated := tx.Format() >= domain.Format10 && d.Premoderated()
+		premoderated := d.Premoderated()
 		if !d.ByPerson() && !premoderated {
 			count("automated/held")
 		}

@@ -10,10 +10,6 @@ import (
 // undo reverses a decision. The ticket is reopened and claimed by the moderator who decided it. The moderation service
 // reverses the effect on the item.
 func (s *service) undo(tx *shard.Tx, c *domain.UndoTicket) (domain.TicketChange, error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.UndoFormat); err != nil {
-		return domain.TicketChange{}, err
-	}
-
 	t, err := find(tx, c.ID, c.By, "reopen")
 	if err == nil {
 		err = checkUndo(tx, &t, c.By)

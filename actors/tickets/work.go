@@ -89,7 +89,7 @@ func (s *service) note(tx *shard.Tx, c *domain.NoteTicket) (domain.TicketChange,
 	case !opener && !t.HandledBy(c.By):
 		return domain.TicketChange{}, domain.Errorf(domain.Forbidden,
 			"Only a moderator can add notes or messages to this ticket.")
-	case t.State != domain.TicketOpen && !(opener && t.Kind == domain.TicketSupport && tx.Format() >= domain.UndoFormat):
+	case t.State != domain.TicketOpen && !(opener && t.Kind == domain.TicketSupport):
 		return domain.TicketChange{}, domain.CodeTicketClosed.Errorf("This ticket is already closed.")
 	case c.Visible && !talks:
 		return domain.TicketChange{}, domain.InvalidField("visible",

@@ -26,7 +26,7 @@ func At(at time.Time, name string) Key { return Key(at.UTC().Format(domain.Month
 
 // Add changes a count. slot is any slot of the shard.
 func Add(tx *shard.Tx, slot domain.Slot, k Key, n int64) {
-	if n == 0 || tx.Format() < domain.Format8 {
+	if n == 0 {
 		return
 	}
 	r := row{Since: tx.At()}

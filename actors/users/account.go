@@ -23,9 +23,6 @@ type byID struct {
 
 func (s *service) signUp(tx *shard.Tx, c *signUpCommand) (r signUpReply, err error) {
 	if c.Guest {
-		if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
-			return r, err
-		}
 	}
 
 	r.Previous = previousOwners(tx, c.Address)
@@ -86,7 +83,7 @@ func createAccount(tx *shard.Tx, c *signUpCommand) (domain.User, error) {
 		u.Emails = initialEmailSettings(tx, c.Language)
 	}
 	a := account{User: u, Hash: c.PasswordHash}
-	a.Permanent = c.Application.Permanent && !c.Guest && tx.Format() >= domain.Format10
+	a.Permanent = c.Application.Permanent && !c.Guest
 	if c.Identity != nil {
 		a.addIdentity(tx, *c.Identity)
 	}

@@ -18,9 +18,6 @@ var errSelf = domain.Errorf(domain.Forbidden,
 
 // logAccountAction appends an entry to an account's log. It does nothing before [domain.PeopleFormat].
 func logAccountAction(tx *shard.Tx, user domain.ID, by domain.Principal, e domain.AccountEntry) {
-	if tx.Format() < domain.PeopleFormat {
-		return
-	}
 	var log []domain.AccountEntry
 	tx.Get(logKey(user), &log)
 	e.At = tx.At()
@@ -31,15 +28,9 @@ func logAccountAction(tx *shard.Tx, user domain.ID, by domain.Principal, e domai
 
 // noteRemoval records a removal in an account's [domain.ProfileRemovals], which notifies its owner.
 func noteRemoval(tx *shard.Tx, u *domain.User, part domain.OutcomeDetail, grounds domain.RemovalGrounds) {
-	if tx.Format() < domain.Format8 {
-		return
-	}
-
 	var record *domain.ProfileRemoval
-	if tx.Format() >= domain.Format9 {
-		ticket := domain.NewID(u.ID.Slot(), tx.At(), domain.Hash64([]byte(part), u.ID[:]))
-		record = &domain.ProfileRemoval{Ticket: ticket, Part: part, At: tx.At(), Grounds: grounds}
-	}
+	ticket := domain.NewID(u.ID.Slot(), tx.At(), domain.Hash64([]byte(part), u.ID[:]))
+	record = &domain.ProfileRemoval{Ticket: ticket, Part: part, At: tx.At(), Grounds: grounds}
 
 	switch r := &u.Removals; part {
 	case domain.DetailName:
@@ -79,9 +70,6 @@ func (s *service) accountLog(v *shard.View, q *byID) ([]domain.AccountEntry, err
 
 // accountToModerate returns an account after checking that the caller may moderate it.
 func accountToModerate(tx *shard.Tx, by domain.Principal, user domain.ID) (account, error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.PeopleFormat); err != nil {
-		return account{}, err
-	}
 	if !by.Roles.Moderates() {
 		return account{}, domain.Errorf(domain.Forbidden, "Only a moderator can do this.")
 	}
@@ -101,7 +89,7 @@ func accountToModerate(tx *shard.Tx, by domain.Principal, user domain.ID) (accou
 // suspend suspends a user until c.Until, or lifts the suspension if c.Until is zero.
 func (s *service) suspend(tx *shard.Tx, c *domain.Suspend) (domain.User, error) {
 	a, err := accountToModerate(tx, c.By, c.User)
-	if a.User.Removed && !c.Until.IsZero() && tx.Format() >= domain.Format9 {
+	if a.User.Removed && !c.Until.IsZero() {
 		return suspendDeleted(tx, &a, c)
 	}
 	if liftsRetained := a.User.Removed && c.Until.IsZero(); err != nil && !liftsRetained {
@@ -169,9 +157,6 @@ func (s *service) giveName(tx *shard.Tx, c *domain.GiveName) (domain.User, error
 
 // requestName stores a requested display name that needs a moderator's approval.
 func (s *service) requestName(tx *shard.Tx, c *domain.WishName) (domain.User, error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.PeopleFormat); err != nil {
-		return domain.User{}, err
-	}
 	if err := domain.CheckName(c.Wish.Name); err != nil {
 		return domain.User{}, err
 	}

@@ -78,9 +78,6 @@ func provenMethods(tx *shard.Tx, c *domain.StartSession) (domain.AuthMethods, er
 
 // directSession finds a live session that is neither an SSO app's nor a widget's.
 func directSession(tx *shard.Tx, user, id domain.ID) (session, account, error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
-		return session{}, account{}, err
-	}
 	o, a, err := activeSession(tx, user, id)
 	if err == nil && (!o.App.IsZero() || !o.Scope.IsZero()) {
 		err = errOwnSession

@@ -2,7 +2,6 @@ package users
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"slices"
 	"unicode"
@@ -17,7 +16,7 @@ import (
 const maxRemovedBios = 20
 
 func setBio(tx *shard.Tx, c *domain.SetBio) (domain.User, error) {
-	err := cmp.Or(domain.NeedsFormat(tx.Format(), domain.Format7), domain.CheckBio(c.Bio))
+	err := domain.CheckBio(c.Bio)
 	var a account
 	switch {
 	case err != nil:
@@ -44,7 +43,7 @@ func setBio(tx *shard.Tx, c *domain.SetBio) (domain.User, error) {
 	case !c.Ticket.IsZero():
 		u.BioReview = domain.BioReview{Ticket: c.Ticket, Reason: c.Reason, Pending: c.Bio, Crisis: c.Crisis}
 	default:
-		if c.By.ID != c.User && tx.Format() >= domain.Format8 {
+		if c.By.ID != c.User {
 			a.blockBio(u.Bio)
 			logAccountAction(tx, c.User, c.By, domain.AccountEntry{Act: domain.ActBio})
 			noteRemoval(tx, u, domain.DetailBio, c.Grounds)

@@ -85,12 +85,8 @@ func saveBookmarks(tx *shard.Tx, list *domain.BookmarksChanged) {
 	}
 
 	header := &bookmarkHeader{User: list.User}
-	if tx.Format() < domain.Format11 {
-		header.Inline = list.Bookmarks
-	} else {
-		for _, b := range list.Bookmarks {
-			header.addRow(tx, b)
-		}
+	for _, b := range list.Bookmarks {
+		header.addRow(tx, b)
 	}
 	header.store(tx)
 	tx.Emit(list)

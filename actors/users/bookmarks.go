@@ -13,9 +13,6 @@ var errTooManyBookmarks = domain.Errorf(domain.Conflict, "You can have at most %
 	domain.MaxBookmarks)
 
 func setBookmark(tx *shard.Tx, c *domain.SetBookmark) (done struct{}, _ error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format8); err != nil {
-		return done, err
-	}
 	if _, err := activeAccount(&tx.View, c.User); err != nil {
 		return done, err
 	}
@@ -34,7 +31,7 @@ func setBookmark(tx *shard.Tx, c *domain.SetBookmark) (done struct{}, _ error) {
 		Bookmark: domain.Bookmark{Post: c.Post, Item: c.Item, At: tx.At()},
 		Saved:    c.Saved,
 	}
-	if tx.Format() < domain.Format11 || len(header.Inline) > 0 {
+	if len(header.Inline) > 0 {
 		saveBookmarks(tx, &domain.BookmarksChanged{User: c.User, Bookmarks: change.Apply(header.Inline)})
 		return done, nil
 	}
@@ -58,10 +55,6 @@ func eraseBookmarks(tx *shard.Tx, user domain.ID) {
 
 // mergeBookmarks applies what an import adds to and removes from the bookmarks of the previous import.
 func mergeBookmarks(tx *shard.Tx, c *domain.RestorePreferences, base *preferencesBaseline) domain.RestoreOutcome {
-	if tx.Format() < domain.Format8 {
-		return domain.RestoreUnchanged
-	}
-
 	items := make([]domain.ID, len(c.Bookmarks))
 	for i, b := range c.Bookmarks {
 		items[i] = b.Item

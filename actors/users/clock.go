@@ -64,7 +64,7 @@ func keepExpired(tx *shard.Tx, passed func(time.Time) bool) {
 	})
 
 	for slot, hasSession := range sessionSlots {
-		if hasSession && tx.Format() >= domain.Format10 {
+		if hasSession {
 			countClockReset(tx, domain.Slot(slot))
 		}
 	}
@@ -89,7 +89,7 @@ type provisionalDates struct {
 
 // needsProvisionalDate reports whether a date is in the future, and the format can store a substitute.
 func needsProvisionalDate(tx *shard.Tx, date time.Time) bool {
-	return domain.FutureDated(date, tx.At()) && tx.Format() >= domain.Format10
+	return domain.FutureDated(date, tx.At())
 }
 
 // redate sets or clears the provisional dates.

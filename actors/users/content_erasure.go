@@ -28,9 +28,6 @@ func widenErasure(tx *shard.Tx, e, also domain.ContentErasure) domain.ContentEra
 }
 
 func startErasure(tx *shard.Tx, c *erasureCommand) (none struct{}, err error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format11); err != nil {
-		return none, err
-	}
 	a, err := find(&tx.View, c.User)
 	if err != nil {
 		return none, err

@@ -21,9 +21,6 @@ func deviceGrantKey(userCode string) shard.Key {
 }
 
 func startDeviceGrant(tx *shard.Tx, c *domain.StartDeviceGrant) (struct{}, error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
-		return struct{}{}, err
-	}
 	key := deviceGrantKey(c.Grant.UserCode)
 	if tx.Has(key) {
 		return struct{}{}, domain.Errorf(domain.Conflict, "The generated code is in use. Try again.")

@@ -88,10 +88,6 @@ func (s *service) releaseEmail(tx *shard.Tx, c *atEmail) (claimReply, error) {
 
 // startEmailChange stores the hash of the confirmation token that is sent to a new address.
 func (s *service) startEmailChange(tx *shard.Tx, c *domain.MoveEmail) (domain.User, error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.PeopleFormat); err != nil {
-		return domain.User{}, err
-	}
-
 	a, err := activeAccount(&tx.View, c.User)
 	if err != nil {
 		return domain.User{}, err

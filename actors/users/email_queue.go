@@ -35,10 +35,6 @@ type byTime struct {
 // updateMail updates or deletes a queued email by compare-and-set. It returns Conflict if another node changed the
 // email first.
 func (s *service) updateMail(tx *shard.Tx, c *domain.KeepMail) (struct{}, error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.PeopleFormat); err != nil {
-		return struct{}{}, err
-	}
-
 	var have domain.Mail
 	stored := tx.Get(queueKey(&c.Mail), &have)
 	if c.Mail.Change != have.Change+1 {

@@ -11,20 +11,15 @@ import (
 
 // initialEmailSettings returns the settings of an account that its owner is creating.
 func initialEmailSettings(tx *shard.Tx, language string) domain.EmailSettings {
-	if tx.Format() < domain.Format6 {
-		return domain.EmailSettings{}
-	}
 	settings := domain.DefaultEmailSettings(language)
-	if tx.Format() >= domain.Format7 {
-		settings.Daily |= domain.EmailSpaces | domain.EmailHeld
-	}
+	settings.Daily |= domain.EmailSpaces | domain.EmailHeld
 	return settings
 }
 
 // enableEmailsOnClaim gives an imported account that is being claimed the settings of a new one, unless an export has
 // brought its owner's choices. It reports whether it has changed the account.
 func enableEmailsOnClaim(tx *shard.Tx, a *account) bool {
-	if tx.Format() < domain.Format9 || a.claimed() || tx.Has(baselineKey(a.User.ID, rowPreferences)) {
+	if a.claimed() || tx.Has(baselineKey(a.User.ID, rowPreferences)) {
 		return false
 	}
 
@@ -34,10 +29,6 @@ func enableEmailsOnClaim(tx *shard.Tx, a *account) bool {
 
 // changeEmailSettings also serves disabled accounts, whose unsubscribe links must keep working.
 func (s *service) changeEmailSettings(tx *shard.Tx, c *domain.ChangeEmailSettings) (domain.EmailSettings, error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
-		return domain.EmailSettings{}, err
-	}
-
 	a, err := find(&tx.View, c.User)
 	if err != nil || a.User.Removed {
 		return domain.EmailSettings{}, domain.Errorf(domain.NotFound, "User not found.")

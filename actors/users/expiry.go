@@ -18,7 +18,7 @@ const (
 
 // recordVisit makes an unconfirmed account permanent once its owner returns, because many members only read.
 func recordVisit(tx *shard.Tx, user domain.ID) {
-	if tx.Format() < domain.Format10 || tx.At().Sub(user.Time()).Abs() < firstVisit {
+	if tx.At().Sub(user.Time()).Abs() < firstVisit {
 		return
 	}
 

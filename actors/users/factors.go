@@ -127,9 +127,6 @@ func (s *service) resetFactors(tx *shard.Tx, c *domain.ResetFactors) (domain.Use
 	if !c.By.Roles.Has(domain.RoleOperator) {
 		return domain.User{}, domain.Errorf(domain.Forbidden, "Only an operator can reset two-factor authentication.")
 	}
-	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
-		return domain.User{}, err
-	}
 
 	a, err := accountToModerate(tx, c.By, c.User)
 	switch {

@@ -20,16 +20,10 @@ type followList struct {
 func followsKey(user domain.ID) shard.Key { return shard.KeyOf(tableFollows, user) }
 
 func (s *service) changeFollows(tx *shard.Tx, c *domain.ChangeFollows) (none struct{}, err error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
-		return none, err
-	}
 	if (domain.Follow{Post: c.Follow}).OfSpace() {
-		if err := domain.NeedsFormat(tx.Format(), domain.Format7); err != nil {
-			return none, err
-		}
 	}
 	// Unfollowing also works for a disabled account, so that deleting a space can remove its follows.
-	if _, err := activeAccount(&tx.View, c.User); err != nil && (!c.Follow.IsZero() || tx.Format() < domain.Format7) {
+	if _, err := activeAccount(&tx.View, c.User); err != nil && !c.Follow.IsZero() {
 		return none, err
 	}
 

@@ -62,9 +62,6 @@ func currentGuestEmail(tx *shard.Tx, user domain.ID) domain.GuestEmail {
 }
 
 func setGuestEmail(tx *shard.Tx, c *domain.SetGuestEmail) (done struct{}, _ error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format10); err != nil {
-		return done, err
-	}
 	a, err := find(&tx.View, c.User)
 	if err != nil {
 		return done, err

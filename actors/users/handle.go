@@ -60,10 +60,6 @@ type assignCommand struct {
 }
 
 func (s *service) assignHandle(tx *shard.Tx, c *assignCommand) (domain.User, error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
-		return domain.User{}, err
-	}
-
 	a, err := find(&tx.View, c.User)
 	if err != nil || a.User.Removed || a.User.Handle == c.Handle || (c.Automatic && a.User.Handle != c.Old) {
 		return a.User, err
@@ -146,7 +142,7 @@ func (c Client) replaceModeratedHandle(ctx context.Context, u domain.User) (doma
 
 // needsHandle reports whether a new account must wait until its client has claimed a handle.
 func needsHandle(tx *shard.Tx, claimed string) bool {
-	return claimed == "" && tx.Format() >= domain.Format6
+	return claimed == ""
 }
 
 // nextStep returns the metadata of a further command of a request. The command is remembered as long as the first.

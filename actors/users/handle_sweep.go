@@ -47,10 +47,6 @@ func (s *service) saveHandleSweep(tx *shard.Tx, c *handleSweep) (struct{}, error
 // listAccounts returns a page of the shard's accounts, without the deleted ones. It fails until the shard uses format
 // 6, because the shard could still create an account without a handle after the sweep has passed.
 func (s *service) listAccounts(v *shard.View, q *shard.ListingQuery) (page shard.ListingPage[domain.User], _ error) {
-	if err := domain.NeedsFormat(v.Format(), domain.Format6); err != nil {
-		return page, &domain.Error{Kind: domain.Unavailable, Err: err}
-	}
-
 	looked := 0
 	v.ScanFrom(nil, q.From, func(k shard.Key, decode func(any)) bool {
 		looked++

@@ -45,9 +45,6 @@ func readIdentityClaim(v *shard.View, q *identityCommand) (have identityClaim, _
 }
 
 func claimIdentity(tx *shard.Tx, c *identityCommand) (struct{}, error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
-		return struct{}{}, err
-	}
 	var have identityClaim
 	if tx.Get(identityKey(c.Hash), &have) && have.User != c.Claim.User &&
 		(have.User != c.Replace.User || !have.At.Equal(c.Replace.At)) {

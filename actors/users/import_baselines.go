@@ -41,7 +41,7 @@ type saveBaselineCommand struct {
 
 func saveImportBaseline(tx *shard.Tx, c *saveBaselineCommand) (struct{}, error) {
 	tx.Put(settingKey(&c.Baseline), &c.Baseline)
-	return struct{}{}, domain.NeedsFormat(tx.Format(), domain.Format7)
+	return struct{}{}, nil
 }
 
 // eraseBaselines deletes the baselines of a deleted account. Only the link to the exported user stays, so that a later

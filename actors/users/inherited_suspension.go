@@ -56,7 +56,7 @@ func (s *service) inheritSuspension(tx *shard.Tx, c *inheritCommand) (struct{}, 
 // who is or may yet be suspended. The reason is dropped, because it may describe the person.
 func retainSuspension(tx *shard.Tx, a *account) domain.Suspension {
 	s := a.User.Suspension
-	if a.Foreign != "" && (s.Active(tx.At()) || tx.Format() >= domain.Format9) {
+	if a.Foreign != "" {
 		tx.Put(deletedSSOKey(a.User.ID, a.Foreign), a.User.ID)
 	}
 
@@ -81,9 +81,6 @@ func suspendDeleted(tx *shard.Tx, a *account, c *domain.Suspend) (domain.User, e
 // lateBanDeadline returns until when an identity that an account gives up is remembered for a ban that may follow. It
 // is zero before [domain.Format9].
 func lateBanDeadline(tx *shard.Tx) time.Time {
-	if tx.Format() < domain.Format9 {
-		return time.Time{}
-	}
 	return tx.At().Add(domain.LinkLife)
 }
 

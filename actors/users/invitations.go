@@ -38,16 +38,13 @@ func changeInvitation(tx *shard.Tx, c *domain.ChangeInvitation) (domain.Invitati
 		tx.Delete(invitationKey(i.ID))
 		return *i, nil
 	}
-	if err := cmp.Or(domain.NeedsFormat(tx.Format(), domain.Format8), i.Validate()); err != nil {
+	if err := i.Validate(); err != nil {
 		return *i, err
 	}
 	if all, _ := invitations(&tx.View, &invitationFilter{At: tx.At()}); len(all) >= domain.MaxInvitations {
 		return *i, domain.Errorf(domain.Conflict, "There are too many invitations. Revoke some first.")
 	}
 
-	if tx.Format() < domain.Format9 {
-		i.CreatedBy = domain.ID{}
-	}
 	tx.Put(invitationKey(i.ID), &quota{Until: i.ExpiresAt, Invitation: i})
 	return *i, nil
 }

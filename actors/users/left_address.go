@@ -21,7 +21,7 @@ func leftAddressKey(user domain.ID) shard.Key { return shard.KeyOf(tableLeftAddr
 // eraseAndRelease erases an account, and records its address if another slot must release it.
 func (s *service) eraseAndRelease(tx *shard.Tx, a *account) {
 	u := &a.User
-	if tx.Format() >= domain.Format11 && u.Email != "" && !tx.Has(emailKey(u.ID.Slot(), u.Email)) {
+	if u.Email != "" && !tx.Has(emailKey(u.ID.Slot(), u.Email)) {
 		tx.Put(leftAddressKey(u.ID), u.Email)
 	}
 	s.erase(tx, a)
@@ -47,9 +47,6 @@ func forgetAddress(tx *shard.Tx, c *forgetAddressCommand) (none struct{}, _ erro
 // ReleaseLeftAddress releases the address of an account whose deletion was interrupted. It does nothing for any other
 // account.
 func (c Client) ReleaseLeftAddress(ctx context.Context, user domain.ID) error {
-	if c.format() < domain.Format11 {
-		return nil
-	}
 	email, err := system.Query[string](ctx, c.sys, Name, user.Slot(), opLeftAddress, &byID{user})
 	if err != nil || email == "" {
 		return err
@@ -64,9 +61,6 @@ func (c Client) ReleaseLeftAddress(ctx context.Context, user domain.ID) error {
 
 // forgetAddress records that a deleted account has released its address.
 func (c Client) forgetAddress(ctx context.Context, user domain.ID) error {
-	if c.format() < domain.Format11 {
-		return nil
-	}
 	cmd := &forgetAddressCommand{Meta: domain.Meta{At: c.commandTime()}, User: user}
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, user.Slot(), opForgetAddress, cmd)
 	return err

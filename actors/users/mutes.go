@@ -15,10 +15,6 @@ const tableMutes = 'M'
 func mutesKey(user domain.ID) shard.Key { return shard.KeyOf(tableMutes, user) }
 
 func (s *service) setMute(tx *shard.Tx, c *domain.SetMute) (struct{}, error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
-		return struct{}{}, err
-	}
-
 	list := domain.MutesChanged{User: c.User}
 	tx.Get(mutesKey(c.User), &list)
 	switch _, err := activeAccount(&tx.View, c.User); {

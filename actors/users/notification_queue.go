@@ -62,9 +62,6 @@ func deleteMail(tx *shard.Tx, m *domain.Mail) {
 }
 
 func (s *service) queueNotifications(tx *shard.Tx, c *domain.QueueNotifications) (none struct{}, err error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
-		return none, err
-	}
 	for i := range c.Notifications {
 		n := &c.Notifications[i]
 		notified := shard.KeyAt(tableNotified, mailSlot, n.User[:], n.Subject[:], versionOf(n))

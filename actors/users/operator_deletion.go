@@ -23,9 +23,7 @@ func (s *service) removeForOperator(tx *shard.Tx, c *removeCommand) (domain.User
 	}
 
 	recordOwner(tx, c.User.Slot(), c.Address, c.User)
-	if tx.Format() >= domain.Format11 { // in the same entry, so that no crash can delete the account and lose the choice
-		a.User.Erasure = widenErasure(tx, domain.ContentErasure{}, c.Erasure)
-	}
+	a.User.Erasure = widenErasure(tx, domain.ContentErasure{}, c.Erasure)
 	s.eraseAndRelease(tx, &a)
 	return a.User, nil
 }

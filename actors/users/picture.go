@@ -46,10 +46,6 @@ func changePicture(tx *shard.Tx, c *domain.ChangePicture) (domain.PictureChange,
 
 // pictureOwner returns the account if the principal may take the action on it.
 func pictureOwner(tx *shard.Tx, c *domain.ChangePicture) (account, error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format7); err != nil {
-		return account{}, err
-	}
-
 	own := c.By.ID == c.User
 	decides := c.Action == domain.PictureApprove || c.Action == domain.PictureReject
 	switch {

@@ -39,16 +39,12 @@ func (c *spendCommand) key() shard.Key {
 }
 
 func spend(tx *shard.Tx, c *spendCommand) (domain.Spent, error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format8); err != nil {
-		return domain.SpendRefused, err
-	}
-
 	var q quota
 	limit := c.Spend.Limit
 	tx.Get(c.key(), &q)
 	futureDated := q.Invitation == nil && domain.FutureDated(q.Until, c.Spend.Until)
 	if futureDated || !tx.At().Before(q.Until) {
-		q = quota{Until: c.Spend.Until, Lasting: c.Spend.Lasting && tx.Format() >= domain.Format11}
+		q = quota{Until: c.Spend.Until, Lasting: c.Spend.Lasting}
 	} else if q.Invitation != nil {
 		limit = q.Invitation.MaxUses
 	}

@@ -51,9 +51,6 @@ func readMarkerKey(user, post domain.ID) shard.Key {
 
 // markRead moves a read marker forward.
 func (s *service) markRead(tx *shard.Tx, c *domain.MarkRead) (struct{}, error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
-		return struct{}{}, err
-	}
 	if _, err := activeAccount(&tx.View, c.User); err != nil {
 		return struct{}{}, err
 	}
@@ -63,7 +60,7 @@ func (s *service) markRead(tx *shard.Tx, c *domain.MarkRead) (struct{}, error) {
 	tx.Get(readMarkerKey(c.User, domain.ID{}), &all)
 	known := tx.Get(readMarkerKey(c.User, c.Post), &have)
 	var seen []domain.SeenComment
-	if tx.Format() >= domain.Format7 && !c.Post.IsZero() {
+	if !c.Post.IsZero() {
 		seen = c.Seen.All()
 	}
 	if len(seen) == 0 && (!upTo.After(all.UpTo) || !upTo.After(have.UpTo)) {

@@ -48,7 +48,7 @@ func (s *service) restoreAccount(tx *shard.Tx, c *domain.RestoreAccount) (r rest
 	if a.User.Removed {
 		return r, nil
 	}
-	if err = cmp.Or(domain.NeedsFormat(tx.Format(), domain.Format7), err); err != nil {
+	if err = err; err != nil {
 		return r, err
 	}
 

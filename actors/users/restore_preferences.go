@@ -84,7 +84,7 @@ func restorePreferences(tx *shard.Tx, c *domain.RestorePreferences) (outcome dom
 	base.ExportedAt[c.Scope] = at
 	outcome = max(outcome, mergeFollows(tx, c, &base), mergeMutes(tx, c, &base), mergeBookmarks(tx, c, &base))
 	tx.Put(key, &base)
-	return outcome, domain.NeedsFormat(tx.Format(), domain.Format7)
+	return outcome, nil
 }
 
 func mergeFollows(tx *shard.Tx, c *domain.RestorePreferences, base *preferencesBaseline) domain.RestoreOutcome {

@@ -15,9 +15,6 @@ func authorizeScoped(tx *shard.Tx, c *domain.StartSession, a *account) error {
 	if c.Scope.IsZero() && c.Code == nil {
 		return nil
 	}
-	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
-		return err
-	}
 
 	var f foreign
 	if !c.IssuedAt.IsZero() && tx.Get(foreignKey(c.User, a.Foreign), &f) && c.IssuedAt.Before(f.SignedOut) {
@@ -39,10 +36,6 @@ func authorizeScoped(tx *shard.Tx, c *domain.StartSession, a *account) error {
 // signOutOfApp ends the widget sessions that an app has started for a user. It records the time, because the JWTs in
 // cached pages could otherwise start new ones.
 func (s *service) signOutOfApp(tx *shard.Tx, c *domain.EndSession) error {
-	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
-		return err
-	}
-
 	a, err := find(&tx.View, c.User)
 	var f foreign
 	if err != nil || !tx.Get(foreignKey(c.User, a.Foreign), &f) || c.IssuedAt.Before(f.SignedOut) {

@@ -96,11 +96,9 @@ func (s *service) createSession(tx *shard.Tx, c *domain.StartSession, user domai
 		App:       c.App,
 		Scope:     c.Scope,
 	}}
-	if tx.Format() >= domain.Format6 {
-		n.Methods = m
-		n.Reauthenticated = c.Reauthenticated
-		n.ProviderSession = providerSession(&tx.View, c)
-	}
+	n.Methods = m
+	n.Reauthenticated = c.Reauthenticated
+	n.ProviderSession = providerSession(&tx.View, c)
 	if !c.AuthTime.IsZero() && c.AuthTime.Before(n.ProvenAt) {
 		n.ProvenAt = c.AuthTime
 	}

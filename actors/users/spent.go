@@ -43,9 +43,7 @@ func archiveSpent(tx *shard.Tx, spent shard.Key, decode func(any)) {
 	}
 
 	tx.Delete(spent)
-	if tx.Format() >= domain.Format10 {
-		key, hashes := spentArchive(tx, spent)
-		hashes = append(hashes, domain.Hash64(spent))
-		tx.Put(key, hashes[max(0, len(hashes)-maxSpentArchive):])
-	}
+	key, hashes := spentArchive(tx, spent)
+	hashes = append(hashes, domain.Hash64(spent))
+	tx.Put(key, hashes[max(0, len(hashes)-maxSpentArchive):])
 }

@@ -54,10 +54,6 @@ func (s *service) enter(tx *shard.Tx, c *enterCommand) (r signUpReply, err error
 // enterByApp signs in the user of an SSO app. Each JWT can be used once. The display name changes only if the app sends
 // a different name than last time, so that a moderator's rename is preserved.
 func (s *service) enterByApp(tx *shard.Tx, c *enterCommand) (domain.User, error) {
-	if err := domain.NeedsFormat(tx.Format(), domain.ProgramsFormat); err != nil {
-		return domain.User{}, err
-	}
-
 	spent := spentKey(c.ID, c.Assertion)
 	if isSpent(tx, spent) {
 		return domain.User{}, domain.CodeAssertionUsed.Errorf(

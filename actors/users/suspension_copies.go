@@ -30,9 +30,7 @@ func inheritedFrom(source, u *domain.User) bool {
 }
 
 func storeCopy(tx *shard.Tx, source domain.ID, c suspensionCopy) {
-	if tx.Format() >= domain.Format9 {
-		tx.Put(shard.KeyOf(tableCopies, source, c.User[:]), c.Until)
-	}
+	tx.Put(shard.KeyOf(tableCopies, source, c.User[:]), c.Until)
 }
 
 func recordCopy(tx *shard.Tx, c *recordCopyCommand) (struct{}, error) {
@@ -54,7 +52,7 @@ func suspensionCopies(v *shard.View, q *byID) (all []suspensionCopy, _ error) {
 // recordCopy records that a user has inherited the source's suspension, if they have. A failure must not fail the
 // completed sign-up. It leaves a copy that a moderator has to lift separately.
 func (c Client) recordCopy(ctx context.Context, source, u *domain.User) {
-	if !inheritedFrom(source, u) || c.format() < domain.Format9 {
+	if !inheritedFrom(source, u) {
 		return
 	}
 
@@ -65,10 +63,6 @@ func (c Client) recordCopy(ctx context.Context, source, u *domain.User) {
 // SuspensionCopies returns the accounts that have inherited a suspension from the source, each with the end of its
 // copy. A copy may have been lifted or replaced since.
 func (c Client) SuspensionCopies(ctx context.Context, source domain.ID) (map[domain.ID]time.Time, error) {
-	if c.format() < domain.Format9 {
-		return nil, nil
-	}
-
 	all, err := system.Query[[]suspensionCopy](ctx, c.sys, Name, source.Slot(), opSuspensionCopies, &byID{source})
 	ends := make(map[domain.ID]time.Time, len(all))
 	for _, copied := range all {

@@ -209,9 +209,6 @@ func (g *Handlers) Disable(c *edge.Call, cmd domain.SetDisabled) (domain.User, e
 
 // NewPasswordLink creates a password reset link that an operator can pass on to the user.
 func (g *Handlers) NewPasswordLink(c *edge.Call, user domain.ID) (api.PasswordLink, error) {
-	if err := c.RequireFormat(domain.PeopleFormat); err != nil {
-		return api.PasswordLink{}, err
-	}
 	text, hash := newLinkToken(user)
 	_, err := g.Services.Users.StartHandover(c.Context(), domain.StartHandover{
 		Meta:  c.FreshMeta(),

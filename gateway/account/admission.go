@@ -68,7 +68,7 @@ func (g *Handlers) admit(s *edge.Spending, in applicant, purpose string) (a doma
 		solved, err := s.Solve(purpose, in.Solution)
 		if err != nil {
 			return a, err
-		} else if g.HasFormat(domain.Format8) {
+		} else {
 			a.Challenge = domain.AnswerOf(solved)
 		}
 	}

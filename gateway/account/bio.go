@@ -16,9 +16,6 @@ func (g *Handlers) WriteBio(c *edge.Call, cmd domain.SetBio) (domain.User, error
 	if g.Services.Bios == nil {
 		return domain.User{}, edge.NotFound()
 	}
-	if err := c.RequireFormat(domain.Format7); err != nil {
-		return domain.User{}, err
-	}
 	cmd.By = c.Caller.Principal()
 	u, pos, err := g.Services.Bios.SetBio(c.Context(), cmd)
 	if err != nil {
@@ -36,9 +33,6 @@ func (g *Handlers) checkBio(c *edge.Call, u domain.User, bio string) (held profi
 	}
 	if held, err = g.judgeProfileField(c, u, "bio", bio); held.why == "" && c.Restricted(domain.SanctionPremoderate) {
 		held.why = "This account’s content needs approval."
-	}
-	if err == nil && held.why != "" && !g.HasFormat(domain.Format8) {
-		err = domain.InvalidField("bio", "This bio cannot be used here. %s", held.why)
 	}
 	return held, err
 }
@@ -112,7 +106,7 @@ func (g *Handlers) ShowEditProfile(c *edge.Call, status int, f *web.FormErrors) 
 		Picture:        u.Picture,
 		PendingPicture: u.PendingPicture.Upload,
 		CanUpload:      c.OffersImageUploads(nil),
-		HasBio:         g.Services.Bios != nil && g.HasFormat(domain.Format7),
+		HasBio:         g.Services.Bios != nil,
 		BioHeld:        u.BioReview.Pending != "",
 	}
 	if u.BioReview.Crisis {

@@ -41,9 +41,6 @@ func (g *Handlers) isUnclaimed(ctx context.Context, u *domain.User) (bool, error
 	}
 
 	origin, err := g.Services.AccountRestorer.AccountOrigin(ctx, u.ID)
-	if domain.KindOf(err) == domain.Unavailable && !g.HasFormat(domain.Format7) { // the leader may lack this query
-		return false, nil
-	}
 	if err != nil {
 		return false, domain.Wrap("gateway.isUnclaimed", err)
 	}

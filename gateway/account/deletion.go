@@ -100,9 +100,6 @@ func (g *Handlers) proveOwner(c *edge.Call, proof deletionProof) (domain.RemoveU
 // Conflict for staff and API keys. From [domain.Format11] on, the same command stores the job that erases the content.
 func (g *Handlers) DeleteAccountOf(c *edge.Call, user domain.ID, content domain.ContentErasure) error {
 	const op = "gateway.DeleteAccountOf"
-	if err := c.RequireFormat(domain.Format9); err != nil {
-		return err
-	}
 	if g.Services.AccountDeleter == nil {
 		return edge.NotFound()
 	}
@@ -159,7 +156,7 @@ func (g *Handlers) removeAccount(c *edge.Call, cmd domain.RemoveUser,
 
 // leaveSpaces removes a user from every space.
 func (g *Handlers) leaveSpaces(c *edge.Call, u domain.User) error {
-	if g.Services.Spaces == nil || !g.HasFormat(domain.SpaceFormat) {
+	if g.Services.Spaces == nil {
 		return nil
 	}
 	spaces, err := g.Services.Spaces.RolesOf(c.Context(), u.ID)

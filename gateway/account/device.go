@@ -59,7 +59,7 @@ func (g *Handlers) needDeviceGrants(c *edge.Call) error {
 	if g.Services.DeviceGrants == nil {
 		return domain.Errorf(domain.NotFound, "This server does not support signing in with a device code.")
 	}
-	return c.RequireFormat(domain.Format6)
+	return nil
 }
 
 // AuthorizeDevice starts a grant. It ignores the body, because clients are not registered and there are no scopes.

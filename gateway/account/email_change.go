@@ -44,9 +44,6 @@ func (g *Handlers) requestEmailChange(c *edge.Call, in credentials, field string
 	case !g.CanMail():
 		return domain.Errorf(domain.Unavailable, "This site cannot send email right now.")
 	}
-	if err := c.RequireFormat(domain.PeopleFormat); err != nil {
-		return err
-	}
 	known, err := g.confirm(c, field, in.Password)
 	if err != nil {
 		return err

@@ -130,13 +130,13 @@ func (g *Handlers) FactorsOf(c *edge.Call, user domain.ID) (domain.Factors, erro
 }
 
 // HasFactors reports whether second factors are available, so that pages can offer them.
-func (g *Handlers) HasFactors() bool { return g.Services.Factors != nil && g.HasFormat(domain.Format6) }
+func (g *Handlers) HasFactors() bool { return g.Services.Factors != nil }
 
 func (g *Handlers) needFactors(c *edge.Call) error {
 	if g.Services.Factors == nil {
 		return edge.NotFound()
 	}
-	return c.RequireFormat(domain.Format6)
+	return nil
 }
 
 // readCode prepares a TOTP or recovery code for the users service. Pass the command's outcome to reportCode.

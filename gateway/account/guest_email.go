@@ -24,7 +24,7 @@ var errGuestLink = domain.Errorf(domain.BadRequest,
 
 func (g *Handlers) emailsGuests() bool {
 	_, sends := g.Services.Mail.(edge.MessageMailer)
-	return sends && g.Services.Notifications != nil && g.HasFormat(domain.Format10)
+	return sends && g.Services.Notifications != nil
 }
 
 // AsksGuestForEmail reports whether the widget offers the caller a field for an address. It does so until one is

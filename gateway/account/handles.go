@@ -15,9 +15,6 @@ var handleSeparators = strings.NewReplacer("_", " ", "-", " ")
 // checkHandle applies the checks for display names to a handle that a user has typed. A handle cannot wait for review,
 // so one that a rule would hold is refused.
 func (g *Handlers) checkHandle(c *edge.Call, u domain.User, handle string) error {
-	if err := c.RequireFormat(domain.Format6); err != nil {
-		return err
-	}
 	if err := domain.CheckHandle(handle); err != nil {
 		return err
 	}

@@ -57,7 +57,7 @@ func (g *Handlers) needsInvitations(c *edge.Call) error {
 	if g.Services.SignUps == nil {
 		return edge.NotFound()
 	}
-	return c.RequireFormat(domain.Format8)
+	return nil
 }
 
 func (g *Handlers) invitations(c *edge.Call) ([]api.Invitation, error) {

@@ -188,9 +188,6 @@ func (g *Handlers) sendVerification(c *edge.Call, user domain.ID, email string) 
 	}
 
 	life := domain.MailLife
-	if !g.HasFormat(domain.Format10) { // earlier releases take Until for the expiry of the link
-		life = domain.VerifyLife
-	}
 	return g.queueEmail(c, domain.Mail{
 		Kind:     verifyMail,
 		To:       email,

@@ -60,9 +60,6 @@ func (g *Handlers) MuteForm(c *edge.Call, f *edge.Form) (err error) {
 
 func (g *Handlers) setMute(c *edge.Call, cmd domain.SetMute) error {
 	const op = "gateway.setMute"
-	if err := c.RequireFormat(domain.Format6); err != nil {
-		return err
-	}
 	cmd.User = c.Caller.User
 	if cmd.Muted {
 		target, err := g.Services.Users.User(c.Context(), cmd.Target)

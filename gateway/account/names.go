@@ -175,7 +175,7 @@ func (g *Handlers) judgeProfileField(c *edge.Call, u domain.User, field, text st
 		switch {
 		case err != nil:
 			return held, domain.Wrap(op, err)
-		case field == "bio" && out.Crisis() && g.HasFormat(domain.Format8):
+		case field == "bio" && out.Crisis():
 			return profileHold{"The author may intend to harm themselves.", true}, nil
 		case !namecheck.Stops(&out), rejectedBy != "":
 		case out.Action == domain.ActionReject:

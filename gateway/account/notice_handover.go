@@ -17,10 +17,6 @@ func hasClaimedAnswer(m *domain.Mail) bool { return slices.Contains(m.Words, cla
 // dies, neither a restore nor a change of the ticket repeats the answer.
 func (g *Handlers) claimingAnswer(ctx context.Context, m *domain.Mail, n *domain.LegalNotice,
 	begin func() error) func() error {
-	if !g.HasFormat(domain.Format9) { // an older node would drop the retries
-		return begin
-	}
-
 	return func() error {
 		if !hasClaimedAnswer(m) {
 			m.Words = slices.Concat(m.Words, []string{claimedWord, ""})

@@ -44,8 +44,5 @@ func (k notificationKeeper) KeepMail(ctx context.Context, c domain.KeepMail) err
 }
 
 func (k notificationKeeper) Mails(ctx context.Context, by time.Time) ([]domain.Mail, error) {
-	if !k.HasFormat(domain.Format6) {
-		return nil, nil
-	}
 	return k.Services.NotificationQueue.DueNotifications(ctx, by)
 }

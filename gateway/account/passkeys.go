@@ -16,7 +16,7 @@ func (g *Handlers) needPasskeys(c *edge.Call) error {
 	if g.Services.Passkeys == nil {
 		return edge.NotFound()
 	}
-	return c.RequireFormat(domain.Format6)
+	return nil
 }
 
 func (g *Handlers) ownPasskeys(c *edge.Call) ([]domain.Passkey, error) {

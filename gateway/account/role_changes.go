@@ -15,7 +15,7 @@ func (g *Handlers) notifyRoleChange(c *edge.Call, user domain.ID, space string, 
 		return
 	}
 	u, err := g.Services.Users.User(c.Context(), user)
-	if before.Moderates() != now.Moderates() && g.Services.Promotions != nil && g.HasFormat(domain.Format8) {
+	if before.Moderates() != now.Moderates() && g.Services.Promotions != nil {
 		_, err = g.Services.Promotions.NotePromotion(domain.WithoutAudit(c.Context()),
 			domain.NotePromotion{Meta: c.FreshMeta(), User: user, Space: space, Revoked: before.Moderates()})
 	}

@@ -137,10 +137,6 @@ func (g *Handlers) WidgetSignOut(c *edge.Call) error {
 
 func (g *Handlers) signOutByApp(c *edge.Call, text string) error {
 	const op = "gateway.signOutByApp"
-	// An older node would ignore EndSession.App, and end all of the user's sessions.
-	if err := c.RequireFormat(domain.Format6); err != nil {
-		return err
-	}
 	app, said, err := g.verifyAssertion(c, text, g.checkWidgetClaims)
 	if err != nil {
 		return err

@@ -117,10 +117,6 @@ func (g *Handlers) verdictOn(c *edge.Call, e *matrixEvent, options matrixOptions
 	}
 	item := e.item(c, r, options)
 	hold := item.Chat.Hold
-	if !c.Edge.HasFormat(domain.Format8) {
-		item.Text = strings.TrimSpace(item.Text + "\n" + item.Chat.Names)
-		item.Chat = nil
-	}
 	verdicts, err := g.evaluate(c, metaFor(c, &item), []moderation.Item{item}, moderation.AgeUnknown)
 	if err == nil && verdicts[0].Error != nil { // the event is stored, but its text has expired or differs
 		item.Keep = false

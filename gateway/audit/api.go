@@ -34,7 +34,7 @@ func (g *Handlers) available(c *edge.Call) error {
 	if g.Services.Audit == nil {
 		return domain.Errorf(domain.Unavailable, "The audit log is not available on this node.")
 	}
-	return c.RequireFormat(domain.Format6)
+	return nil
 }
 
 // filterValues returns the filter parameters that the request sets.

@@ -16,7 +16,7 @@ func (g *Handlers) labelsAvailable(c *edge.Call) error {
 	if g.Services.AuthorLabels == nil {
 		return edge.NotFound()
 	}
-	return c.RequireFormat(domain.Format9)
+	return nil
 }
 
 // addLabel gives an author a label for a number of days, or without an end if that is 0.

@@ -18,7 +18,7 @@ func (g *Handlers) available(c *edge.Call) error {
 	if g.Services.AuthorNotes == nil {
 		return edge.NotFound()
 	}
-	return c.RequireFormat(domain.Format8)
+	return nil
 }
 
 // Routes returns the routes that this package serves.

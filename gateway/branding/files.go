@@ -12,7 +12,7 @@ import (
 
 // Logo serves a logo to anyone who can read its space.
 func (g *Handlers) Logo(c *edge.Call) error {
-	if g.Services.Logos == nil || !g.HasFormat(domain.Format6) {
+	if g.Services.Logos == nil {
 		return edge.NotFound()
 	}
 	name, _ := c.UserValue("file").(string)

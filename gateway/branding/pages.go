@@ -81,8 +81,8 @@ func (g *Handlers) show(c *edge.Call, status int, faults *web.FormErrors) error 
 	}
 
 	v := settingsView{
-		Available:   g.HasFormat(domain.Format6),
-		Complete:    g.HasFormat(domain.Format11),
+		Available:   true,
+		Complete:    true,
 		Here:        settingsPath(c),
 		Preview:     g.savedPreview(c.Space),
 		PreviewPath: "/appearance/preview" + web.InSpace(c.Slug()),

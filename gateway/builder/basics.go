@@ -114,7 +114,7 @@ func (g *Handlers) Basics(c *edge.Call) (*Basics, error) {
 		Here:       rulesURL(c),
 		IsOperator: c.IsOperator(),
 		Others:     s.space == nil && g.AnySpace(),
-		Learns:     g.Services.Learning != nil && g.HasFormat(domain.Format8),
+		Learns:     g.Services.Learning != nil,
 	}
 	b.OwnRules = s.slug != c.Slug() && slices.ContainsFunc(s.rules, func(r siteRule) bool {
 		return r.owner == s.slug && r.Name != domain.LearnedRule && !onlySetsHoldMode(c, r)

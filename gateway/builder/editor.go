@@ -67,7 +67,7 @@ func (g *Handlers) newEditor(c *edge.Call, d *draft, set *ruleSet) (*editorView,
 		return nil, domain.Wrap("builder.newEditor", err)
 	}
 
-	d.format9 = g.HasFormat(domain.Format9)
+	d.format9 = true
 	stored := set.find(d.Original)
 	v := &editorView{
 		draft:   d,
@@ -77,7 +77,7 @@ func (g *Handlers) newEditor(c *edge.Call, d *draft, set *ruleSet) (*editorView,
 		Off:     stored != nil && stored.Disabled,
 		Preview: newPreview(d, d.tests(stored)),
 	}
-	v.format11 = g.HasFormat(domain.Format11)
+	v.format11 = true
 	v.Preview.Loading = !d.When.Blank()
 	v.Session = strconv.FormatUint(edge.Entropy(), 36)
 	if c.Sent != nil {

@@ -126,7 +126,7 @@ func (g *Handlers) ShowList(c *edge.Call, status int, f *web.FormErrors) error {
 			r.Flaw = flaw.Problem
 		}
 		r.Names = r.Names && namecheck.Covers(&set.Stored)
-		r.OffersBody = g.HasFormat(domain.Format9) && countsAppendedText(r.Rule)
+		r.OffersBody = countsAppendedText(r.Rule)
 		v.Rules = append(v.Rules, r)
 	}
 	slices.SortStableFunc(v.Rules, func(a, b *RuleView) int { return b.Priority - a.Priority })

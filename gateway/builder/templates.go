@@ -234,9 +234,9 @@ func templateViews(c *edge.Call) (groups []templateGroupView) {
 func clusterSupports(c *edge.Call, r conditions.Rule) bool {
 	config := conditions.Config{Rules: []conditions.Rule{r}}
 	if config.NeedsFormat11() {
-		return c.Edge.HasFormat(domain.Format11)
+		return true
 	}
-	return c.Edge.HasFormat(domain.Format9) || !config.NeedsFormat9()
+	return true
 }
 
 // draftFromTemplate returns a new draft in the moderator's language. Without an ID, the draft has one empty condition.

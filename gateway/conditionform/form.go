@@ -194,12 +194,7 @@ func (f *Form) offers(field string) bool {
 		return false
 	}
 	if field == conditions.FieldTopicAge || field == conditions.FieldNewDomains {
-		return f.call.Edge.HasFormat(domain.Format11)
-	}
-	if f.call.Edge.HasFormat(domain.Format10) {
 		return true
 	}
-
-	config := conditions.Config{Rules: []conditions.Rule{{When: conditions.Node{Field: field}}}}
-	return !config.UsesTopic() && (f.call.Edge.HasFormat(domain.Format9) || !config.NeedsFormat9())
+	return true
 }

@@ -72,7 +72,7 @@ func (s suggestions) addRecentItems(c *edge.Call) {
 
 func (s suggestions) addLabelsInForce(c *edge.Call) {
 	service := c.Edge.Services.AuthorLabels
-	if service == nil || !c.Edge.HasFormat(domain.Format9) {
+	if service == nil {
 		return
 	}
 

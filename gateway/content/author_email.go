@@ -21,18 +21,13 @@ func authorEmail(c *edge.Call) domain.AuthorEmail {
 // it reads only the token.
 func accountFacts(c *edge.Call, seen edge.Sighting) (account domain.AuthorEmail) {
 	g := c.Edge
-	if !g.HasFormat(domain.Format6) {
-		return account
-	}
 	if c.Caller.Guest {
 		account.HoldGuest = g.GuestPolicy(c.Space) != domain.GuestsAllowed
 	} else {
 		account = domain.AuthorEmailOf(c.Caller.Email, c.Caller.Verified)
-		if g.HasFormat(domain.Format7) {
-			account.Handle = c.Caller.Handle
-		}
+		account.Handle = c.Caller.Handle
 	}
-	account.StaffInWidget = g.HasFormat(domain.Format10) && c.StaffInWidget()
+	account.StaffInWidget = c.StaffInWidget()
 	if !g.HasAuthorLinks() || seen.Established {
 		return account
 	}

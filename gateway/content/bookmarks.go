@@ -115,9 +115,6 @@ func (g *Handlers) BookmarkForm(c *edge.Call, f *edge.Form) error {
 
 // setBookmark completes and sends the command. For a new bookmark, it returns the path of the item's page.
 func (g *Handlers) setBookmark(c *edge.Call, cmd domain.SetBookmark) (path string, err error) {
-	if err := c.RequireFormat(domain.Format8); err != nil {
-		return "", err
-	}
 	cmd.User = c.Caller.User
 	if cmd.Saved {
 		hit, err := g.item(c, cmd.Item)

@@ -57,9 +57,6 @@ func (g *Handlers) changedCategory(p *domain.Post, picker *spacePicker) *string 
 
 // checkCategoryEdit makes the checks of an edit's category that the posts service cannot make.
 func (g *Handlers) checkCategoryEdit(c *edge.Call, post domain.ID, category string) error {
-	if err := c.RequireFormat(domain.Format10); err != nil {
-		return err
-	}
 	if g.ThreadOf(post).Root != post {
 		return domain.InvalidField("category", "A moderator moved this topic, so you cannot change its category.")
 	}

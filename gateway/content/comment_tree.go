@@ -1,8 +1,6 @@
 package content
 
 import (
-	"time"
-
 	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
@@ -57,24 +55,11 @@ func (g *Handlers) Tree(c *edge.Call, post domain.ID, r domain.TreeRequest) (dom
 	}
 	t.Previous = c.Next(scope, t.Previous)
 	t.Next = c.Next(scope, t.Next)
-	hasMarkers := g.HasFormat(domain.Format6)
-	if !hasMarkers {
-		t.Unread = domain.UnreadState{}
-		t.ReadUpTo = time.Time{}
-		t.PageReadUpTo = time.Time{}
-		t.NextUnread = domain.ID{}
-		t.Rest.Unread = 0
-	}
 	likes := g.completePosts(c, &t.Post.Post, t.MergedPosts)
 	for i := range t.Rows {
 		row := &t.Rows[i]
 		likes.mark(&row.Comment)
 		row.Cursor = c.Next(scope, row.Cursor)
-		if !hasMarkers {
-			row.Unread = false
-			row.Unseen = false
-			row.Gap.Unread = 0
-		}
 	}
 	return t, likes.err
 }

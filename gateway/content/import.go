@@ -82,9 +82,6 @@ func (im *importer) add(line int, r api.Row, err error) {
 		r.Link = pageurl.Resolve(im.target.MapURL.Apply(strings.TrimSpace(r.Link)), im.origins())
 		res.Truncated, err = checkRow(&r, im.at)
 	}
-	if err == nil && r.Status == domain.Held.String() && !im.g.HasFormat(domain.Format6) {
-		err = domain.NeedsFormat(im.g.Format(), domain.Format6)
-	}
 	if err != nil {
 		res.Error = edge.Sentence(err)
 	}

@@ -56,9 +56,6 @@ func (im *importer) emptyPageNeeded(r *api.Row, post domain.ID) (bool, error) {
 
 // attach shows a post on its page, locks it if its row says so, and records the outcome in the row's result.
 func (im *importer) attach(r *api.Row, res *api.RowResult, post domain.ID, isNew bool) error {
-	if !im.g.HasFormat(domain.Format6) {
-		return nil
-	}
 	a := im.attachment(r, post)
 	outcome, err := im.g.AttachPage(im.ctx, a)
 	if err != nil {
@@ -112,7 +109,7 @@ func (im *importer) hasPage(post domain.ID, address string) (bool, error) {
 // Comments cannot move to another post.
 func (im *importer) checkStoredElsewhere(r *api.Row, res *api.RowResult) error {
 	page, unshown := im.pageOf(r.Link)
-	if !im.g.HasFormat(domain.Format6) || page.Address == "" || unshown != "" {
+	if page.Address == "" || unshown != "" {
 		return nil
 	}
 	for _, i := range im.referrers["post\x00"+r.Key] {

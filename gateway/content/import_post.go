@@ -60,7 +60,7 @@ func (im *importer) storePost(r *api.Row, id domain.ID) (_ domain.ID, created bo
 		Format:   formatOf(r),
 		Space:    im.target.slug(),
 		ImportID: im.target.Import,
-		Embedded: r.Empty && im.g.HasFormat(domain.Format6),
+		Embedded: r.Empty,
 		Dated:    cmp.Or(r.CreatedAt, im.at), // one time for all, so that merged posts keep their comments in order
 	})
 	im.times.Store(made.ID, made.CreatedAt)

@@ -95,7 +95,7 @@ func (g *Handlers) readImportTarget(c *edge.Call, target *ImportTarget) (err err
 	if err != nil || (id == "" && target.Space == nil) {
 		return err
 	}
-	if err := c.RequireFormat(domain.Format6); err != nil || id == "" {
+	if id == "" {
 		return err
 	}
 	if target.Import, err = domain.ParseID(id); err != nil {

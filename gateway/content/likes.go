@@ -36,9 +36,6 @@ func (g *Handlers) serveLike(c *edge.Call, liked bool) error {
 // SetLike adds or removes the caller's like of a comment, or of the post if item is post. The request must be in the
 // post's space.
 func (g *Handlers) SetLike(c *edge.Call, post, item domain.ID, liked bool) (result domain.LikeResult, err error) {
-	if err := c.RequireFormat(domain.Format6); err != nil {
-		return result, err
-	}
 	cmd := domain.SetLike{Like: domain.Like{Post: post, Item: item, User: c.Caller.User}, Liked: liked}
 	if cmd.Meta, err = c.Meta(); err != nil {
 		return result, err

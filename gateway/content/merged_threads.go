@@ -41,7 +41,7 @@ func (g *Handlers) admit(c *edge.Call, post domain.ID) (autoLockAt time.Time, me
 
 // vouchesFor reports whether a command may tell a post's shard to ignore the post's own status and lock.
 func (g *Handlers) vouchesFor(post domain.ID, thread domain.Thread) bool {
-	return post != thread.Root && !thread.Removed && g.HasFormat(domain.Format7)
+	return post != thread.Root && !thread.Removed
 }
 
 // checkLock returns an error if a thread is locked. It reads the root's lock from its shard's leader, so no request

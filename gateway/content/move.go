@@ -90,9 +90,6 @@ func (g *Handlers) showMove(c *edge.Call, status int, post *domain.Post, chosen 
 
 // move returns when this node's read model has the post in its new space and category.
 func (g *Handlers) move(c *edge.Call, post *domain.Post, to, category string) (domain.Post, error) {
-	if err := c.RequireFormat(domain.Format7); err != nil {
-		return domain.Post{}, err
-	}
 	if err := checkDestination(c, to); err != nil {
 		return domain.Post{}, err
 	}

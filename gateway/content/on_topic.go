@@ -10,7 +10,7 @@ import (
 // onTopicLink computes [domain.Signals.OnTopicLink] for a comment. It uses the thread's post as the caller sees it, so
 // that a verdict reveals nothing about a held revision. Only comments with a link pay for reading the post.
 func (g *Handlers) onTopicLink(c *edge.Call, post domain.ID, text string) bool {
-	if !topic.HasLink(text) || !g.HasFormat(domain.Format7) {
+	if !topic.HasLink(text) {
 		return false
 	}
 

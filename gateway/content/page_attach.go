@@ -82,11 +82,8 @@ func (g *Handlers) mergeImported(ctx context.Context, a Attachment, thread, into
 	if a.DryRun {
 		return nil
 	}
-	pos, err := g.Services.PageLinks.MergeThread(ctx, domain.MergeThread{Meta: g.newMeta(), Thread: thread, Into: into})
-	if err != nil || g.HasFormat(domain.Format7) {
-		return err
-	}
-	return g.Services.Query.Wait(ctx, pos) // storedMerge reads from the read model
+	_, err := g.Services.PageLinks.MergeThread(ctx, domain.MergeThread{Meta: g.newMeta(), Thread: thread, Into: into})
+	return err
 }
 
 // mergeState is a post's place among merged threads.
@@ -119,11 +116,5 @@ func (g *Handlers) mergeState(ctx context.Context, id domain.ID) (mergeState, er
 }
 
 func (g *Handlers) storedMerge(ctx context.Context, id domain.ID) (domain.ThreadMerged, error) {
-	if g.HasFormat(domain.Format7) {
-		return g.Services.PageLinks.StoredMerge(ctx, id)
-	}
-	if root := g.ThreadOf(id).Root; root != id {
-		return domain.ThreadMerged{Thread: id, Into: root}, nil
-	}
-	return domain.ThreadMerged{}, nil
+	return g.Services.PageLinks.StoredMerge(ctx, id)
 }

@@ -93,9 +93,6 @@ func (g *Handlers) changeThreadForm(c *edge.Call, do, undo domain.ThreadAction) 
 
 // MarkAllReadForm marks every thread as read.
 func (g *Handlers) MarkAllReadForm(c *edge.Call) error {
-	if err := c.RequireFormat(domain.Format6); err != nil {
-		return err
-	}
 	position, err := g.Services.ReadMarkers.MarkRead(c.Context(),
 		domain.MarkRead{Meta: c.FreshMeta(), User: c.Caller.User, UpTo: c.At})
 	if err != nil {

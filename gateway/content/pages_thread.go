@@ -233,9 +233,9 @@ func (g *Handlers) newThreadView(c *edge.Call, page *domain.TreePage, linked dom
 	shared := controls{
 		SignedIn:    c.Caller != nil,
 		Suspended:   c.Restricted(domain.SanctionBan),
-		Interactive: g.HasFormat(domain.Format6),
+		Interactive: true,
 		Markdown:    c.PageTextFormat() == domain.Markdown,
-		CanBookmark: c.Caller != nil && g.HasFormat(domain.Format8),
+		CanBookmark: c.Caller != nil,
 		CanReply: !c.Restricted(domain.SanctionMute) && (c.Caller == nil || c.Caller.Approval == "") &&
 			(viewer.Moderates || !post.Locked()),
 	}

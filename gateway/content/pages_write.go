@@ -59,8 +59,8 @@ func (g *Handlers) showWriting(c *edge.Call, status int, title string, w *editor
 	w.Images.CanUpload = w.Images.CanUpload && w.Author == ""
 	w.Images.Blurred = w.Author != ""
 	w.Mentions = g.mentionsURL(c)
-	w.HasTags = !w.Comment && g.HasFormat(domain.Format7)
-	w.CanRetag = w.HasTags && w.Author != "" && g.HasFormat(domain.Format8)
+	w.HasTags = !w.Comment
+	w.CanRetag = w.HasTags && w.Author != ""
 	w.CanErase = w.Author != "" && g.HasFormat(domain.Format12)
 	return g.Render(c, status, "write.html",
 		web.View{
@@ -329,7 +329,7 @@ func (g *Handlers) revisePost(c *edge.Call, p *domain.Post, w *editorView, meta 
 		w.Text = p.Body
 	}
 	edit := domain.PublicFields{Title: w.Title, Text: w.Text, Tags: tags, Images: images.Images()}
-	retags := edit.OnlyTagsChanged(p.PublicFields()) && g.HasFormat(domain.Format8)
+	retags := edit.OnlyTagsChanged(p.PublicFields())
 	onlyErases := w.EraseOriginal && len(edit.Changed(p.PublicFields())) == 0
 	if !retags && !onlyErases {
 		err = cmp.Or(w.checkReason(), err)
@@ -483,9 +483,6 @@ func (w *editorView) checkComment(m *domain.Comment, images *api.AttachmentRefs)
 // mentionsURL returns the URL that suggests members to mention, to which a composer appends the typed prefix. It is
 // empty while the cluster has no handles.
 func (g *Handlers) mentionsURL(c *edge.Call) string {
-	if !g.HasFormat(domain.Format6) {
-		return ""
-	}
 	if post, err := c.ID("post"); err == nil {
 		return "/api/posts/" + post.String() + "/mentions?q="
 	}

@@ -46,10 +46,7 @@ func (g *Handlers) quotesOf(m *domain.Comment) (e earlierQuotes, known bool) {
 // quote counts as the author's own words, except for a correct attribution.
 func (g *Handlers) verifyQuotes(c *edge.Call, m *domain.Comment, text string,
 	earlier earlierQuotes) (verified, attributions domain.QuoteSet) {
-	if m.Format != domain.Markdown || !g.HasFormat(domain.Format8) {
-		return 0, 0
-	}
-	if !g.HasFormat(domain.Format9) && markdown.QuotesDependOnRelease(text) { // an older node would skip the wrong passage
+	if m.Format != domain.Markdown {
 		return 0, 0
 	}
 
@@ -69,7 +66,7 @@ func (g *Handlers) verifyQuotes(c *edge.Call, m *domain.Comment, text string,
 		switch {
 		case genuine && (attributed || q.Link == ""):
 			verified |= 1 << i
-		case attributed && q.Link != "" && g.HasFormat(domain.Format9):
+		case attributed && q.Link != "":
 			attributions |= 1 << i
 		}
 	}

@@ -2,7 +2,6 @@ package content
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"net/http"
 	"slices"
@@ -91,7 +90,7 @@ func (g *Handlers) moveMarkers(ctx context.Context, c *edge.Call, t *domain.Tree
 		seen := slices.DeleteFunc(slices.Clone(t.Seen), func(m domain.SeenComment) bool {
 			return m.ID.Slot() != post.Slot()
 		})
-		if len(seen) > 0 && g.HasFormat(domain.Format7) {
+		if len(seen) > 0 {
 			cmd.Seen = new(domain.SeenComments(seen))
 		}
 		if pos, err = g.Services.ReadMarkers.MarkRead(ctx, cmd); err != nil {
@@ -165,7 +164,7 @@ func answerMarker(c *edge.Call, upTo time.Time, move func(domain.Meta) (domain.P
 		return domain.InvalidField("upTo", "Provide the timestamp up to which the content was read.")
 	}
 	meta, err := c.Meta()
-	if err := cmp.Or(c.RequireFormat(domain.Format6), err); err != nil {
+	if err := err; err != nil {
 		return err
 	}
 	pos, err := move(meta)

@@ -15,15 +15,7 @@ func (g *Handlers) deletePost(c *edge.Call, cmd domain.DeleteItem) (domain.PostC
 	if err := g.checkDeletable(c, cmd.ID); err != nil {
 		return domain.PostChange{}, err
 	}
-	if !c.Caller.Roles.Moderates() || g.HasFormat(domain.RemovalFormat) {
-		return g.Services.Posts.DeletePost(c.Context(), cmd)
-	}
-	p, err := g.Post(c, cmd.ID)
-	if err != nil || p.Author.ID == cmd.By.ID {
-		return g.Services.Posts.DeletePost(c.Context(), cmd)
-	}
-	pos, err := g.takeDown(c, &cmd, &p.Content, domain.OpenTicket{Item: domain.KindPost, Author: p.Author.ID})
-	return domain.PostChange{Post: p, Position: pos}, err
+	return g.Services.Posts.DeletePost(c.Context(), cmd)
 }
 
 // checkDeletable refuses a member's deletion of their post in a topic that a moderator has locked. A lock by age does
@@ -52,16 +44,7 @@ func (g *Handlers) deleteComment(c *edge.Call, cmd domain.DeleteItem) (domain.Co
 	if err := citeRemoval(c, &cmd); err != nil {
 		return domain.CommentChange{}, err
 	}
-	if !c.Caller.Roles.Moderates() || g.HasFormat(domain.RemovalFormat) {
-		return g.Services.Comments.DeleteComment(c.Context(), cmd)
-	}
-	m, err := g.Comment(c, cmd.ID)
-	if err != nil || m.Author.ID == cmd.By.ID {
-		return g.Services.Comments.DeleteComment(c.Context(), cmd)
-	}
-	pos, err := g.takeDown(c, &cmd, &m.Content,
-		domain.OpenTicket{Item: domain.KindComment, Author: m.Author.ID, Post: m.Post})
-	return domain.CommentChange{Comment: m, Position: pos}, err
+	return g.Services.Comments.DeleteComment(c.Context(), cmd)
 }
 
 // citeRemoval adds the policy that ?policy= names, or that the reason starts with, unless a form has cited one.

@@ -36,9 +36,6 @@ func (g *Handlers) ChangeThread(c *edge.Call, post domain.ID, action domain.Thre
 
 func (g *Handlers) changeThread(c *edge.Call, id domain.ID, action domain.ThreadAction) (
 	post domain.Post, pos domain.Position, err error) {
-	if err := c.RequireFormat(domain.Format6); err != nil {
-		return post, pos, err
-	}
 	cmd := domain.ChangeThread{By: c.Caller.Principal(), Action: action}
 	if cmd.Meta, err = c.Meta(); err != nil {
 		return post, pos, err
@@ -63,7 +60,7 @@ func (g *Handlers) changeThread(c *edge.Call, id domain.ID, action domain.Thread
 
 // itemState reads an item's likes and its thread's state from their owner. Before format 6 there are none.
 func (g *Handlers) itemState(ctx context.Context, c *edge.Call, post, item domain.ID) (domain.ItemState, error) {
-	if g.Services.ThreadState == nil || !g.HasFormat(domain.Format6) {
+	if g.Services.ThreadState == nil {
 		return domain.ItemState{}, nil
 	}
 	state, err := g.Services.ThreadState.ItemState(ctx, post, item, c.Viewer().ID)

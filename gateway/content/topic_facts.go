@@ -10,10 +10,6 @@ import (
 // topicFacts tells rules about the topic of an author's item. post is the item itself, or the post that stores the
 // comment. The result is nil before format 10, and for a missing post, which the item's command then reports.
 func (g *Handlers) topicFacts(ctx context.Context, post, author domain.ID) (*domain.TopicFacts, error) {
-	if !g.HasFormat(domain.Format10) {
-		return nil, nil
-	}
-
 	topic, found, err := g.postForRules(ctx, g.ThreadOf(post).Root)
 	if !found {
 		return nil, err
@@ -24,7 +20,7 @@ func (g *Handlers) topicFacts(ctx context.Context, post, author domain.ID) (*dom
 // editedPostTopic returns the value of [domain.EditPost.Topic]. It is nil if the post surely has all the facts.
 func (g *Handlers) editedPostTopic(ctx context.Context, id domain.ID, category *string) (*domain.TopicFacts, error) {
 	merged := g.ThreadOf(id).Root != id
-	if !g.HasFormat(domain.Format10) || (!merged && len(g.DeletedCategories()) == 0) {
+	if !merged && len(g.DeletedCategories()) == 0 {
 		return nil, nil
 	}
 

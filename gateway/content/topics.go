@@ -74,12 +74,8 @@ func (g *Handlers) topics(c *edge.Call, scope domain.Scope, active bool) (domain
 	page.Category = category.Slug
 	found, err := g.Services.Forum.Topics(c.Context(), scope, page)
 	found.Next = c.Next(list, found.Next)
-	hasMarkers := g.HasFormat(domain.Format6)
 	for i := range found.Topics {
 		c.ApplyAutoLock(&found.Topics[i].Post)
-		if !hasMarkers {
-			found.Topics[i].Unread = domain.UnreadState{}
-		}
 	}
 	return found, domain.Wrap("gateway.topics", err)
 }

@@ -59,8 +59,7 @@ func (g *Edge) IsBannedIn(ctx context.Context, u *domain.User, space string) (bo
 // DecidesOwnAppeal reports whether a ticket is the caller's appeal against a sanction, and the caller is the server's
 // only active operator. Nobody else can lift an operator's sanction.
 func (c *Call) DecidesOwnAppeal(t *domain.Ticket) (bool, error) {
-	if t.Sanction.IsZero() || t.Author != c.Caller.User || !c.Self().Roles.Has(domain.RoleOperator) ||
-		!c.Edge.HasFormat(domain.Format9) {
+	if t.Sanction.IsZero() || t.Author != c.Caller.User || !c.Self().Roles.Has(domain.RoleOperator) {
 		return false, nil
 	}
 

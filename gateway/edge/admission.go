@@ -112,8 +112,7 @@ func (g *Edge) spaceOfPost(c *Call) (string, error) {
 // spaceOfBulkAction returns the space of the bulk action in the path, unless the request or its API key names a space.
 func (g *Edge) spaceOfBulkAction(c *Call) (string, error) {
 	slug, err := c.spaceInQuery()
-	if err != nil || slug != "" || len(c.QueryArgs().Peek("space")) > 0 || !g.AnySpace() ||
-		!g.HasFormat(domain.Format7) {
+	if err != nil || slug != "" || len(c.QueryArgs().Peek("space")) > 0 || !g.AnySpace() {
 		return slug, err
 	}
 	id, err := c.ID("id")

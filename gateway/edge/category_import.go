@@ -16,7 +16,7 @@ func categoryBaseline(name string) string { return "category " + strings.ToLower
 // ImportedCategorySlug returns the slug that a file's category has on this server, or "" if it has none. It also finds
 // a category that was renamed or deleted here after an earlier import.
 func (g *Edge) ImportedCategorySlug(ctx context.Context, name string) (string, error) {
-	if name == "" || !g.HasFormat(domain.Format9) {
+	if name == "" {
 		return "", nil
 	}
 	if category, ok := g.Categories().Named(name); ok {
@@ -33,10 +33,10 @@ func (g *Edge) AddImportedCategory(ctx context.Context, by domain.Principal, at 
 	if file.Description != "" {
 		change.Description = &file.Description
 	}
-	if file.Color != "" && g.HasFormat(domain.Format11) {
+	if file.Color != "" {
 		change.Color = &file.Color
 	}
-	if file.StaffThreads && g.HasFormat(domain.Format11) {
+	if file.StaffThreads {
 		change.StaffThreads = &file.StaffThreads
 	}
 

@@ -52,7 +52,7 @@ type Spending struct {
 // Take reports whether the request may have one use. It always may while the cluster cannot count uses.
 func (s *Spending) Take(what domain.Spend) (bool, error) {
 	g := s.Call.Edge
-	if g.Services.SignUps == nil || !g.HasFormat(domain.Format8) {
+	if g.Services.SignUps == nil {
 		return true, nil
 	}
 	what.Holder = domain.Hash64(s.Meta.ID[:])

@@ -143,10 +143,6 @@ func (c *Call) OperatedCredentials() ([]domain.Credential, error) {
 }
 
 func (g *Edge) storedCredentials(ctx context.Context) (all []domain.Credential, err error) {
-	if !g.HasFormat(domain.ProgramsFormat) {
-		return nil, nil
-	}
-
 	keys, err := g.Services.Programs.APIKeys(ctx)
 	if err != nil {
 		return nil, err

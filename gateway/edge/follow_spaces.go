@@ -15,7 +15,7 @@ func SlugOf(name string) string {
 }
 
 // CanFollowSpaces reports whether the cluster can store follows of spaces.
-func (g *Edge) CanFollowSpaces() bool { return g.CanFollow() && g.HasFormat(domain.Format7) }
+func (g *Edge) CanFollowSpaces() bool { return g.CanFollow() }
 
 // FollowsSpace reports whether a list of follows includes a space.
 func FollowsSpace(follows []domain.Follow, slug string) bool {
@@ -25,9 +25,6 @@ func FollowsSpace(follows []domain.Follow, slug string) bool {
 // FollowSpace makes the caller follow a space, and sets the response's position. A space that the caller cannot read
 // is NotFound. Like the other functions for follows of spaces, it also accepts a [domain.CategoryKey].
 func (c *Call) FollowSpace(slug string) error {
-	if err := c.RequireFormat(domain.Format7); err != nil {
-		return err
-	}
 	if err := c.CheckFollowable(slug); err != nil {
 		return err
 	}

@@ -6,7 +6,7 @@ import (
 )
 
 // CanFollow reports whether the cluster can store follows. Pages hide their controls otherwise.
-func (g *Edge) CanFollow() bool { return g.Services.Follows != nil && g.HasFormat(domain.Format6) }
+func (g *Edge) CanFollow() bool { return g.Services.Follows != nil }
 
 // Follows lists the threads that the caller follows, oldest follow first. It includes threads that the caller can no
 // longer read, and is empty for visitors.
@@ -55,9 +55,6 @@ func (c *Call) Unfollow(post domain.ID) error {
 }
 
 func (c *Call) changeFollows(cmd domain.ChangeFollows) (err error) {
-	if err := c.RequireFormat(domain.Format6); err != nil {
-		return err
-	}
 	if cmd.Meta, err = c.Meta(); err != nil {
 		return err
 	}

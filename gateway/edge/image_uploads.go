@@ -40,8 +40,8 @@ func (c *Call) CheckImageSetting(to *bool, space *domain.Space) error {
 	if to == nil {
 		return nil
 	}
-	if err := c.RequireFormat(domain.Format7); err != nil || !*to || c.Edge.ImageUploads(space) {
-		return err
+	if !*to || c.Edge.ImageUploads(space) {
+		return nil
 	}
 	if c.Edge.Services.Images == nil {
 		return domain.InvalidField("imageUploads", "This server cannot store images.")

@@ -13,7 +13,7 @@ func (c *Call) RequireNotices() error {
 	if c.Edge.Services.Notices == nil {
 		return NotFound()
 	}
-	return c.RequireFormat(domain.Format8)
+	return nil
 }
 
 // NoticeOf validates a sender's input, and adds its faults to f. See [domain.CheckNotice] for the names of the fields.

@@ -38,7 +38,7 @@ type OIDCProvider struct {
 
 // HasIdentities reports whether the cluster can store linked identities.
 func (g *Edge) HasIdentities() bool {
-	return g.Services.Identities != nil && g.HasFormat(domain.Format6)
+	return g.Services.Identities != nil
 }
 
 func (g *Edge) storedOIDC() domain.OIDCSettings {

@@ -18,13 +18,6 @@ func (g *Edge) Policies(space string) *domain.PolicySet {
 // prefixes the text with the policy's reason if id names one. Before [domain.Format6] it returns no policy, and refuses
 // an id. An id can also select a [domain.LegalGround].
 func (c *Call) Cite(space, id string, text *string) (policy domain.PolicyRef, err error) {
-	if !c.Edge.HasFormat(domain.Format6) {
-		if id != "" {
-			err = c.RequireFormat(domain.Format6)
-		}
-		return policy, err
-	}
-
 	if category, ok := strings.CutPrefix(id, domain.LegalGroundPrefix); ok {
 		if !strings.HasPrefix(*text, domain.LegalGroundReason) {
 			*text = strings.TrimSpace(domain.LegalGroundReason + " " + *text)

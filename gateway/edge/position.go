@@ -140,7 +140,7 @@ func (c *Call) sendPosition() {
 
 	positions := c.written.List()
 	switch {
-	case len(positions) == 0 || !c.Edge.HasFormat(domain.Format8):
+	case len(positions) == 0:
 		if c.position.Service == "" {
 			return
 		}

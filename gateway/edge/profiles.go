@@ -27,7 +27,7 @@ func (g *Edge) Byline(c *Call, a *domain.Author, space string) {
 }
 
 // HasProfiles reports whether handles, profiles and mutes are available.
-func (g *Edge) HasProfiles() bool { return g.Services.Profiles != nil && g.HasFormat(domain.Format6) }
+func (g *Edge) HasProfiles() bool { return g.Services.Profiles != nil }
 
 // Mutes returns the accounts that the caller has muted.
 func (c *Call) Mutes() (domain.Mutes, error) {

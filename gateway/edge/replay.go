@@ -17,7 +17,7 @@ type StoredReplies interface {
 }
 
 // CanReplay reports whether [StoredReplies] and retry notes are available.
-func (g *Edge) CanReplay() bool { return g.Services.Replies != nil && g.HasFormat(domain.Format10) }
+func (g *Edge) CanReplay() bool { return g.Services.Replies != nil }
 
 // handleOrReplay serves an authorized request with its route's handler, or a retry with [Route.Replay].
 func (c *Call) handleOrReplay() error {

@@ -8,7 +8,7 @@ import (
 )
 
 // HasSanctions reports whether sanctions are available.
-func (g *Edge) HasSanctions() bool { return g.Services.Sanctions != nil && g.HasFormat(domain.Format6) }
+func (g *Edge) HasSanctions() bool { return g.Services.Sanctions != nil }
 
 // Sanction returns the strictest sanction of the caller in the request's space, or nil. It comes from the read model.
 // If that is behind or fails, the moderation service still rejects what a muted or banned user posts.

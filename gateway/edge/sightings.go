@@ -30,7 +30,7 @@ type Sighting struct {
 
 // HasAuthorLinks reports whether authors can have links and notes.
 func (g *Edge) HasAuthorLinks() bool {
-	return g.Services.AuthorLinks != nil && g.HasFormat(domain.Format8)
+	return g.Services.AuthorLinks != nil
 }
 
 // SignUpSettings returns the site's sign-up mode and its settings for links.
@@ -110,7 +110,7 @@ func (c *Call) linksOf(s *Sighting, space string) (links []domain.AuthorLink) {
 	if s.Email != "" {
 		earlier := domain.Format8Mailbox(s.Email)
 		add(personal, domain.LinkMailbox, earlier, false)
-		if mailbox := domain.Mailbox(s.Email); mailbox != earlier && c.Edge.HasFormat(domain.Format9) {
+		if mailbox := domain.Mailbox(s.Email); mailbox != earlier {
 			add(personal, domain.LinkMailbox, mailbox, false)
 		}
 	}
@@ -130,7 +130,7 @@ func (c *Call) linksOf(s *Sighting, space string) (links []domain.AuthorLink) {
 		network := hmac.New(sha256.New, key)
 
 		// Behind a possible proxy, an author is found only by both addresses. A forged header still hides no ban.
-		if s.Claimed.IsValid() && c.Edge.HasFormat(domain.Format9) {
+		if s.Claimed.IsValid() {
 			add(network, domain.LinkNetwork, s.Address.String()+" forwards for "+s.Claimed.String(), i > 0)
 		}
 		add(network, domain.LinkNetwork, string(s.Address.AsSlice()), s.Claimed.IsValid() || i > 0)

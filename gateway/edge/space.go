@@ -51,7 +51,7 @@ func (c *Call) Slug() string {
 }
 
 // hasSpaces reports whether the cluster supports spaces other than the default one.
-func (g *Edge) hasSpaces() bool { return g.Services.Spaces != nil && g.HasFormat(domain.SpaceFormat) }
+func (g *Edge) hasSpaces() bool { return g.Services.Spaces != nil }
 
 // AnySpace reports whether this node knows of a space other than the default one.
 func (g *Edge) AnySpace() bool { return g.hasSpaces() && g.Services.Spaces.Any() }

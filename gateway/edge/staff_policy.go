@@ -17,7 +17,7 @@ var errStaffSecondFactor = domain.CodeStaffSecondFactor.Errorf(
 // no effect before Format6, because nobody could enroll.
 func (g *Edge) RequiresStaffSecondFactor() bool {
 	return (g.Services.Site != nil && g.Services.Site.Site().StaffSecondFactor) ||
-		(g.Config.StaffSecondFactor && g.HasFormat(domain.Format6))
+		g.Config.StaffSecondFactor
 }
 
 // failsStaffPolicy reports whether a session may not use its user's staff roles. API keys are exempt. So is an

@@ -124,15 +124,12 @@ func (c *Call) CheckTextFormat(f domain.TextFormat) error {
 	if f == domain.PlainText {
 		return nil
 	}
-	return c.RequireFormat(domain.MarkdownFormat)
+	return nil
 }
 
 // PageTextFormat returns the text format of content that is written on the pages.
 func (c *Call) PageTextFormat() domain.TextFormat {
-	if c.Edge.HasFormat(domain.MarkdownFormat) {
-		return domain.Markdown
-	}
-	return domain.PlainText
+	return domain.Markdown
 }
 
 // knowsRevocations reports whether this gateway's copy of a user's revoked sessions and roles is recent enough: at most

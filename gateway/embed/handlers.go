@@ -33,7 +33,7 @@ func (g *Handlers) available(c *edge.Call) error {
 	if g.Services.Pages == nil {
 		return edge.NotFound()
 	}
-	return c.RequireFormat(domain.Format6)
+	return nil
 }
 
 // foreignOrigin returns the request's Origin header, unless that is missing or names this server.

@@ -165,9 +165,6 @@ func (g *Handlers) restorePage(c *edge.Call, post *domain.Post) error {
 // publishPage gives a page a new, published revision with the Title, Body and TitledBy of cmd.
 func (g *Handlers) publishPage(c *edge.Call, post *domain.Post, cmd domain.TitleThread) error {
 	if !post.Embedded || !post.Visible() {
-		if err := c.RequireFormat(domain.Format11); err != nil {
-			return err
-		}
 	}
 
 	cmd.Meta = c.FreshMeta()

@@ -31,7 +31,7 @@ func (g *Handlers) completeTitle(c *edge.Call, thread *domain.Post, p page, titl
 		edge.IsTitleCleared(thread) {
 		return nil
 	}
-	if !g.HasFormat(domain.Format7) || domain.CheckPost(title, p.URL()) != nil || !g.mayPublish(c, p, title) {
+	if domain.CheckPost(title, p.URL()) != nil || !g.mayPublish(c, p, title) {
 		return nil
 	}
 
@@ -62,7 +62,7 @@ func (g *Handlers) mayPublish(c *edge.Call, p page, title string) bool {
 		Since:     c.Caller.User.Time(),
 		Rev:       1,
 		Kind:      domain.KindPost,
-		Anonymous: g.HasFormat(domain.Format9), // rules must not label a page as if it were an author
+		Anonymous: true, // rules must not label a page as if it were an author
 	}})
 	return err == nil && verdicts[0].Action == domain.ActionAllow
 }

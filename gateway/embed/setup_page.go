@@ -61,7 +61,7 @@ func (g *Handlers) showSetup(c *edge.Call, status int, f *web.FormErrors) (err e
 		return err
 	}
 
-	v.OfferGuests = g.HasFormat(domain.Format9) && len(v.Sites) == 0 && !v.Private
+	v.OfferGuests = len(v.Sites) == 0 && !v.Private
 	v.PreselectGuests = v.OfferGuests && g.preselectsGuests(c)
 	return g.Render(c, status, "embed_setup.html",
 		web.View{Title: "Embed comments", Assets: []string{"embed_admin.css"}, Errors: f, Data: &v})
@@ -223,11 +223,9 @@ func (g *Handlers) spaceFor(c *edge.Call, site pageurl.Page) (domain.Space, erro
 		name = web.PreviewSpaceName
 	}
 	space := domain.Space{Slug: freeSlug(host, spaces), Name: name, Link: site.Origin, Public: true}
-	if g.HasFormat(domain.Format7) {
-		space.Purpose = domain.PurposeComments
-		space.StaffThreads = true
-	}
-	space.InheritImageUploads = g.HasFormat(domain.Format8)
+	space.Purpose = domain.PurposeComments
+	space.StaffThreads = true
+	space.InheritImageUploads = true
 	c.AuditAction("space.create")
 	space, err = g.Services.Spaces.CreateSpace(c.Context(),
 		domain.CreateSpace{Meta: c.FreshMeta(), By: c.Caller.Principal(), Space: space})

@@ -13,10 +13,8 @@ func (g *Handlers) snippet(space *domain.Space) string {
 	attribute := ""
 	switch {
 	case space == nil:
-	case g.HasFormat(domain.Format9):
+	default:
 		attribute = ` site="` + siteAttribute(space) + `"`
-	default: // an older node serves a script that does not know the attribute "site"
-		attribute = ` space="` + space.Slug + `"`
 	}
 	return fmt.Sprintf("<script src=\"%s/embed.js\" async></script>\n<ticketing-comments%s></ticketing-comments>",
 		g.Home(), attribute)

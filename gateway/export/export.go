@@ -204,7 +204,7 @@ func (e *exporter) run() error {
 // once.
 func (e *exporter) markExported() error {
 	for _, space := range e.spaces {
-		if space == nil || !e.g.HasFormat(domain.Format6) {
+		if space == nil {
 			continue
 		}
 		_, err := step(func(ctx context.Context) (any, error) {

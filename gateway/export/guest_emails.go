@@ -28,10 +28,6 @@ func (r *restorer) guestEmail(rec *api.Record, result *api.RecordResult) error {
 	if rec.ReplyEmail == "" || !rec.Guest || rec.Deleted || !result.Created {
 		return nil
 	}
-	if !r.g.HasFormat(domain.Format10) {
-		result.Warning = "A guest's address for replies was left out, because the upgrade is not finalized."
-		return nil
-	}
 
 	return r.g.Services.Notifications.SetGuestEmail(r.ctx, domain.SetGuestEmail{
 		Meta:      r.meta(r.at),

@@ -68,19 +68,6 @@ func (e *exporter) writeUser(u *domain.User) error {
 	for i := 0; i < len(e.serverSanctions[u.ID]) && err == nil; i++ {
 		err = e.writeSanction(&e.serverSanctions[u.ID][i])
 	}
-	// A cluster in an earlier format has suspensions, but no bans that mirror them.
-	if err == nil && e.serverOperator && !e.g.HasFormat(domain.Format6) && u.Suspension.Active(e.at) {
-		err = e.write(sanctionRecord(&domain.Sanction{
-			ID:         domain.NewID(u.ID.Slot(), u.Suspension.Until, 0),
-			Kind:       domain.SanctionBan,
-			Author:     u.ID,
-			ServerWide: true,
-			Reason:     u.Suspension.Reason,
-			CreatedAt:  e.at,
-			Until:      u.Suspension.Until,
-			By:         u.Suspension.By.ID,
-		}))
-	}
 	return err
 }
 
@@ -164,7 +151,7 @@ func sortedIDs(set map[domain.ID]bool) []domain.ID {
 
 // writeStrikes writes the strikes for deleted content. All others are part of their content's decisions.
 func (e *exporter) writeStrikes() error {
-	if e.g.Services.Strikes == nil || !e.g.HasFormat(domain.Format6) {
+	if e.g.Services.Strikes == nil {
 		return nil
 	}
 	for authors := range slices.Chunk(sortedIDs(e.deleters), peoplePage) {
@@ -238,7 +225,7 @@ func (e *exporter) strikeRecord(ctx context.Context, author domain.ID, s *domain
 // hasPreferences reports whether email settings, follows and mutes are exported. They are private, and of no use to an
 // account that cannot be claimed, so they come only together with the email addresses.
 func (e *exporter) hasPreferences() bool {
-	return e.version > 1 && e.emails && e.g.Services.Follows != nil && e.g.HasFormat(domain.Format6)
+	return e.version > 1 && e.emails && e.g.Services.Follows != nil
 }
 
 // writeFollowers adds the users who follow a thread to the export of a space, even if they have written nothing.

@@ -22,10 +22,6 @@ func (e *exporter) markPrivate(r *api.Record) {
 // private. An import never makes a forum public.
 func (r *restorer) spaceWithPrivacy(rec *api.Record) (result api.RecordResult, err error) {
 	if rec.PrivateForum && rec.Space == domain.FirstSpace && !r.g.Site().Private {
-		if !r.g.HasFormat(domain.Format9) {
-			return result, domain.NeedsFormat(r.g.Format(), domain.Format9)
-		}
-
 		cmd := domain.ChangeSite{Meta: r.meta(r.at), By: r.by, Private: new(true), IfMatch: domain.AnyMatch}
 		cmd.ProviderDecides = r.g.ProviderDecidesSignUps()
 		site, err := r.g.Services.Site.ChangeSite(r.ctx, cmd)

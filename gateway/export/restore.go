@@ -51,7 +51,7 @@ func (g *Handlers) newRestorer(c *edge.Call, in *api.RecordBatch) *restorer {
 		by:       c.Caller.Principal(),
 		importID: in.Import,
 		dryRun:   in.DryRun,
-		format7:  g.HasFormat(domain.Format7) && g.Services.AccountRestorer != nil,
+		format7:  g.Services.AccountRestorer != nil,
 	}
 	r.users.read = g.Services.Users.User
 	r.posts.read = g.Services.Posts.Post
@@ -68,7 +68,7 @@ func (g *Handlers) newRestorer(c *edge.Call, in *api.RecordBatch) *restorer {
 // requests, by the IDs in their results. A reply may share a request with its parent.
 func (g *Handlers) ImportRecords(c *edge.Call) error {
 	var in api.RecordBatch
-	if err := cmp.Or(c.JSON(&in), c.RequireFormat(domain.Format6)); err != nil {
+	if err := c.JSON(&in); err != nil {
 		return err
 	}
 	if len(in.Records) > api.MaxRecords {

@@ -32,8 +32,6 @@ func (r *restorer) addCategories(rec *api.Record) (warning string, err error) {
 		return "", domain.InvalidField("categories", "A forum can have at most %d categories.", domain.MaxCategories)
 	case rec.Space != domain.FirstSpace:
 		return "Only the main forum has categories, so the topics are imported without them.", nil
-	case !r.g.HasFormat(domain.Format9):
-		return "This cluster format has no categories, so the topics are imported without them.", nil
 	}
 
 	for _, category := range rec.Categories {
@@ -49,10 +47,6 @@ func (r *restorer) addCategories(rec *api.Record) (warning string, err error) {
 		}
 	}
 
-	isLimited := func(c domain.Category) bool { return c.StaffThreads }
-	if !r.g.HasFormat(domain.Format11) && slices.ContainsFunc(rec.Categories, isLimited) {
-		return "This cluster format cannot limit a category to staff, so members can start topics in all of them.", nil
-	}
 	return "", nil
 }
 

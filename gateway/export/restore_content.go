@@ -17,11 +17,7 @@ func (r *restorer) author(id domain.ID) (domain.Author, error) {
 func (r *restorer) restoreHistory(rec *api.Record, h *domain.Restored, space string,
 	result *api.RecordResult) (domain.Author, error) {
 	format := domain.Format7
-	if r.g.HasFormat(domain.Format8) {
-		format = domain.Format8
-	} else if h.Amendment != nil {
-		h.Amendment.Tags = ""
-	}
+	format = domain.Format8
 	for i := range h.Decisions {
 		d := &h.Decisions[i]
 		d.SetReason(format, d.ReasonCode(), d.Reason)
@@ -297,9 +293,7 @@ func (r *restorer) comment(rec *api.Record) (result api.RecordResult, err error)
 		if err := r.commentImages(rec, &cmd, post.Space, &result); err != nil {
 			return result, err
 		}
-		if r.g.HasFormat(domain.Format10) {
-			cmd.Topic = post.FactsFor(post.ID, cmd.Author.ID, r.g.DeletedCategories()).Dated(&post, r.g.Format())
-		}
+		cmd.Topic = post.FactsFor(post.ID, cmd.Author.ID, r.g.DeletedCategories()).Dated(&post, r.g.Format())
 	}
 	made, err := r.g.Services.Comments.CreateComment(r.ctx, cmd)
 	reportContent(&result, rec, outcomeOf(&made), made.Status)

@@ -52,13 +52,11 @@ func (r *restorer) space(rec *api.Record) (created bool, err error) {
 			StaffThreads: rec.StaffThreads,
 			ImageUploads: rec.ImageUploads && r.format7,
 		}
-		if r.g.HasFormat(domain.Format8) {
-			space.ForbidKeyTrials = rec.ForbidKeyTrials
-			space.Description = rec.Description
-			space.Order = rec.Order
-			// ImageUploads is the setting that was in effect. It stays in effect if this site's setting differs.
-			space.InheritImageUploads = rec.InheritImageUploads && rec.ImageUploads == r.g.ImageUploads(nil)
-		}
+		space.ForbidKeyTrials = rec.ForbidKeyTrials
+		space.Description = rec.Description
+		space.Order = rec.Order
+		// ImageUploads is the setting that was in effect. It stays in effect if this site's setting differs.
+		space.InheritImageUploads = rec.InheritImageUploads && rec.ImageUploads == r.g.ImageUploads(nil)
 		space.SetTrial(rec.Trial, r.at) // otherwise the move would start to enforce the rules
 		space, err = services.Spaces.CreateSpace(r.ctx, domain.CreateSpace{Meta: r.meta(r.at), By: r.by, Space: space})
 	}

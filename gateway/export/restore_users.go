@@ -177,7 +177,7 @@ func (r *restorer) signUp(rec *api.Record, email string) (u domain.User, created
 		ImportID: r.importID,
 	}
 	if limits := rec.Restrictions; limits != nil && limits.Unapproved {
-		cmd.Application.NeedsApproval = r.g.HasFormat(domain.Format8)
+		cmd.Application.NeedsApproval = true
 		cmd.Application.Message = rec.Text
 		limits.Disabled = limits.Disabled || !cmd.Application.NeedsApproval
 	}
@@ -210,7 +210,7 @@ func (r *restorer) mergeAccount(rec *api.Record, m *match, result *api.RecordRes
 		cmd.Name = rec.Name
 	}
 	saysBio := rec.Bio != "" || (rec.Origin != nil && rec.Origin.Version >= api.ExportVersion)
-	if saysBio && !rec.Deleted && r.g.HasFormat(domain.Format7) {
+	if saysBio && !rec.Deleted {
 		if err := domain.CheckBio(rec.Bio); err != nil {
 			return err
 		}
@@ -312,10 +312,8 @@ func (r *restorer) preferences(rec *api.Record) (result api.RecordResult, err er
 			}
 		} else if f.Space != "" {
 			slug := edge.SlugOf(f.Space)
-			if r.g.HasFormat(domain.Format7) {
-				cmd.Follows = append(cmd.Follows,
-					domain.Follow{Post: domain.SpaceFollowID(slug), Space: slug, Since: r.meta(f.Since).At})
-			}
+			cmd.Follows = append(cmd.Follows,
+				domain.Follow{Post: domain.SpaceFollowID(slug), Space: slug, Since: r.meta(f.Since).At})
 		} else if post, err := r.posts.get(r.ctx, f.Post); ignoreNotFound(err) != nil {
 			return result, err
 		} else if err == nil && !post.Deleted {
@@ -324,7 +322,7 @@ func (r *restorer) preferences(rec *api.Record) (result api.RecordResult, err er
 	}
 	for _, b := range p.Bookmarks {
 		b.At = r.meta(b.At).At
-		if !b.Post.IsZero() && !b.Item.IsZero() && r.g.HasFormat(domain.Format8) {
+		if !b.Post.IsZero() && !b.Item.IsZero() {
 			cmd.Bookmarks = append(cmd.Bookmarks, b)
 		}
 	}

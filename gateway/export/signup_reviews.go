@@ -86,7 +86,7 @@ func (r *restorer) mergeSignUpReview(rec *api.Record, u *domain.User, result *ap
 	if cmd.State == domain.ApprovalRejected {
 		cmd.Reason = rec.Reason
 	}
-	if !r.g.HasFormat(domain.Format9) || r.g.Services.SignUpRestorer == nil {
+	if r.g.Services.SignUpRestorer == nil {
 		if here != cmd.State {
 			result.Warning = "Decisions about sign-ups need a completed cluster upgrade."
 		}

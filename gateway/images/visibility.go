@@ -23,7 +23,7 @@ func asReader(string) (domain.Viewer, error) { return domain.Viewer{}, nil }
 // does not exist.
 func (g *Handlers) find(c *edge.Call, token string) (im image, err error) {
 	id, err := c.ID("id")
-	if err != nil || g.Services.Images == nil || !g.HasFormat(domain.Format7) {
+	if err != nil || g.Services.Images == nil {
 		return im, edge.NotFound()
 	}
 	if im.ImageUpload, err = g.Services.Images.ImageUpload(c.Context(), id); err == nil {

@@ -43,9 +43,6 @@ func (g *Handlers) Start(c *edge.Call) error {
 }
 
 func (g *Handlers) start(c *edge.Call, in api.NewImport, file []byte) (domain.Import, error) {
-	if err := c.RequireFormat(domain.Format6); err != nil {
-		return domain.Import{}, err
-	}
 	meta := c.RetryMeta()
 	record := domain.Import{
 		ID:     c.NewID(0, meta),
@@ -72,9 +69,6 @@ func (g *Handlers) List(c *edge.Call) error {
 }
 
 func (g *Handlers) list(c *edge.Call) ([]domain.Import, error) {
-	if !g.HasFormat(domain.Format6) {
-		return nil, nil
-	}
 	all, err := g.Services.Imports.Imports(c.Context(), false)
 	for i := range all {
 		all[i].State = all[i].StateAt(c.At)
@@ -97,7 +91,7 @@ func (g *Handlers) find(c *edge.Call) (domain.Import, error) {
 // findStored is find with the stored state, which tells a failed import from a failed undo.
 func (g *Handlers) findStored(c *edge.Call) (domain.Import, error) {
 	id, err := c.ID("id")
-	if err != nil || !g.HasFormat(domain.Format6) {
+	if err != nil {
 		return domain.Import{}, edge.NotFound()
 	}
 	im, err := g.Services.Imports.Import(c.Context(), id)

@@ -22,9 +22,6 @@ func (g *Handlers) uncounted(ctx context.Context, id domain.ID) (d domain.Import
 		Posts:    logged.Posts + im.Removed.Posts - im.Created.Posts,
 		Comments: logged.Comments + im.Removed.Comments - im.Created.Comments,
 	}
-	if !g.HasFormat(domain.Format7) { // claimed accounts are missing from logged
-		d.Users = max(d.Users, 0)
-	}
 	return d, err
 }
 

@@ -165,7 +165,7 @@ func (g *Handlers) ListPage(c *edge.Call) error { return g.showList(c, http.Stat
 
 func (g *Handlers) showList(c *edge.Call, status int, faults *web.FormErrors) (err error) {
 	page := listPage{
-		Available:   g.HasFormat(domain.Format6),
+		Available:   true,
 		MaxMiB:      domain.MaxImportUpload >> 20,
 		UnpackedMiB: maxUnpacked >> 20,
 		MaxRows:     maxRows,
@@ -266,7 +266,7 @@ func (g *Handlers) showImport(c *edge.Call, status int, faults *web.FormErrors) 
 	}
 	if page.Summary != nil && page.State.Draft() {
 		page.MissingSites = missingSites(page.Summary.UnshownThreads, page.Space, g.embeddedSpaces(page.Spaces))
-		page.OfferGuests = g.HasFormat(domain.Format9)
+		page.OfferGuests = true
 	}
 	page.ByName = g.NameLookup(c)(page.By)
 	return g.render(c, status, "import.html", faults, &page)

@@ -43,7 +43,7 @@ func hasPrevious(k *domain.APIKey, at time.Time) bool {
 // keys returns the API keys of the spaces that the caller operates, oldest first.
 func (g *Handlers) keys(c *edge.Call) ([]domain.APIKey, error) {
 	operated, err := c.SelectedSpaces(edge.Operator)
-	if err != nil || !g.HasFormat(domain.ProgramsFormat) { // older formats have no keys, and older nodes lack the query
+	if err != nil { // older formats have no keys, and older nodes lack the query
 		return nil, err
 	}
 	all, err := g.Services.Programs.APIKeys(c.Context())
@@ -84,9 +84,6 @@ func (g *Handlers) CreateKey(c *edge.Call) error {
 func (g *Handlers) createKey(c *edge.Call, meta domain.Meta, in api.NewKey) (k domain.APIKey, text string,
 	err error) {
 	const op = "gateway.createKey"
-	if err := c.RequireFormat(domain.ProgramsFormat); err != nil {
-		return k, "", err
-	}
 	if k, err = g.keyFrom(c, &in); err != nil {
 		return k, "", err
 	}

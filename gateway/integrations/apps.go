@@ -32,7 +32,7 @@ func appOf(c *edge.Call, a *domain.App) *api.App {
 // nodes lack the query.
 func (g *Handlers) apps(c *edge.Call) ([]domain.App, error) {
 	operated, err := c.AccessibleSpaces(edge.Operator)
-	if err != nil || !g.HasFormat(domain.ProgramsFormat) {
+	if err != nil {
 		return nil, err
 	}
 	all, err := g.Services.Apps.Apps(c.Context())
@@ -84,14 +84,11 @@ func (g *Handlers) CreateApp(c *edge.Call) error {
 }
 
 func (g *Handlers) createApp(c *edge.Call, meta domain.Meta, in api.NewApp) (*api.App, error) {
-	if err := c.RequireFormat(domain.ProgramsFormat); err != nil {
-		return nil, err
-	}
 	by, err := appOperator(c, in.Space)
 	claims := []string{domain.ClaimName, domain.ClaimEmail}
 	if err == nil && in.Space != "" {
 		claims = []string{domain.ClaimName}
-		err = c.RequireFormat(domain.Format6)
+		err = nil
 	}
 	if err != nil {
 		return nil, err

@@ -83,8 +83,8 @@ func (g *Handlers) showIntegrations(c *edge.Call, status int, v integrationsView
 		return domain.Wrap("gateway.showIntegrations", err)
 	}
 	v.Now = c.At
-	v.HasApps = c.Space == nil || g.HasFormat(domain.Format6)
-	if c.Space == nil && g.HasFormat(domain.Format9) {
+	v.HasApps = true
+	if c.Space == nil {
 		v.Perspective = new(g.Site().Perspective)
 	}
 	if v.Scopes == nil {

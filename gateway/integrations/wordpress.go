@@ -73,9 +73,6 @@ func (g *Handlers) wordPressSpace(c *edge.Call, name string) (string, error) {
 	if c.Space != nil {
 		return c.Slug(), nil
 	}
-	if err := c.RequireFormat(domain.Format7); err != nil {
-		return "", err
-	}
 	// A name that the key cannot have must not leave a space behind.
 	if err := g.account.CheckProgramName(c, name); err != nil {
 		return "", err

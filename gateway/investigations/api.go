@@ -80,7 +80,7 @@ func investigationOf(c *edge.Call, f *api.InvestigationFilter) (q domain.Investi
 		ExceptStaff: f.ExceptStaff,
 		Only:        f.Only,
 		Except:      f.Except,
-		ExceptPages: c.Route.Page && c.Edge.HasFormat(domain.Format11),
+		ExceptPages: c.Route.Page,
 	}
 	when, err := conditionsOf(f)
 	switch {
@@ -94,22 +94,16 @@ func investigationOf(c *edge.Call, f *api.InvestigationFilter) (q domain.Investi
 		return q, domain.InvalidField("only", nothingSelected)
 	case max(len(f.Only), len(f.Except)) > domain.MaxInvestigationItems:
 		return q, domain.Errorf(domain.Invalid, "You can select or spare at most %d results.", domain.MaxInvestigationItems)
-	case len(f.Only)+len(f.Except) > 0 && !c.Edge.HasFormat(domain.Format8):
-		return q, c.RequireFormat(domain.Format8)
 	}
-	if !c.Edge.HasFormat(domain.Format8) {
+	q.Words = f.Words
+	if len(f.When) > 0 {
+		when, _ = conditionform.ParseJSON(f.When) // checked above
 		q.When = encodeWhen(when)
-	} else {
-		q.Words = f.Words
-		if len(f.When) > 0 {
-			when, _ = conditionform.ParseJSON(f.When) // checked above
-			q.When = encodeWhen(when)
-		}
 	}
 	if f.AllSpaces {
 		err = widen(c, &q)
 	}
-	return q, cmp.Or(err, c.RequireFormat(domain.Format7))
+	return q, err
 }
 
 // widen extends a search to all spaces that the caller moderates.
@@ -168,8 +162,6 @@ func (g *Handlers) startBulk(c *edge.Call, in *api.NewBulkAction) (a domain.Bulk
 		return a, domain.InvalidField("reason", "The message has no visible characters.")
 	case c.Slug() == domain.FirstSpace && !moderatesServer(c):
 		return a, domain.Errorf(domain.Forbidden, "")
-	case !g.HasFormat(domain.Format8):
-		return a, c.RequireFormat(domain.Format8)
 	}
 	if a.Search, err = investigationOf(c, &in.InvestigationFilter); err != nil {
 		return a, err
@@ -207,7 +199,7 @@ func actor(c *edge.Call, a *domain.BulkAction) domain.Principal {
 // findBulk returns the bulk action in the path. One of another space is NotFound.
 func (g *Handlers) findBulk(c *edge.Call) (a domain.BulkAction, err error) {
 	id, err := c.ID("id")
-	if err != nil || !g.HasFormat(domain.Format7) {
+	if err != nil {
 		return a, edge.NotFound()
 	}
 	a, err = g.Services.Investigations.BulkAction(c.Context(), id)
@@ -219,9 +211,6 @@ func (g *Handlers) findBulk(c *edge.Call) (a domain.BulkAction, err error) {
 }
 
 func (g *Handlers) listBulks(c *edge.Call, space string) ([]domain.BulkAction, error) {
-	if !g.HasFormat(domain.Format7) {
-		return nil, nil
-	}
 	all, err := g.Services.Investigations.BulkActions(c.Context(), space)
 	return all, domain.Wrap("investigations.listBulks", err)
 }

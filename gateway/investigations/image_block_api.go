@@ -49,7 +49,7 @@ func moderatesServer(c *edge.Call) bool {
 
 // canBlockEverywhere needs Format8, because a node of an earlier release would list the image in the default space only.
 func (g *Handlers) canBlockEverywhere(c *edge.Call) bool {
-	return moderatesServer(c) && g.HasFormat(domain.Format8)
+	return moderatesServer(c)
 }
 
 // imageSearch returns the search for an image's exact copies, in the request's space or in all spaces.

@@ -83,7 +83,7 @@ func (g *Handlers) results(c *edge.Call, a address) (*resultsView, error) {
 		Stopped:             stop != "",
 		CanAct:              !a.AllSpaces || a.space == domain.FirstSpace,
 	}
-	v.CanTeach = g.Services.Learning != nil && g.HasFormat(domain.Format8)
+	v.CanTeach = g.Services.Learning != nil
 	switch {
 	case full != "" || r.Coverage.Complete:
 	case !v.Older:

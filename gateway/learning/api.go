@@ -26,7 +26,7 @@ func (g *Handlers) checkAvailable(c *edge.Call) error {
 	if g.Services.Learning == nil {
 		return edge.NotFound()
 	}
-	return c.RequireFormat(domain.Format8)
+	return nil
 }
 
 // policy returns the policy in the path, if the server can learn it.

@@ -117,7 +117,7 @@ func (g *Handlers) showPolicy(c *edge.Call, status int, faults *web.FormErrors) 
 		stateView:  stateView{state, p.Name},
 		IsOperator: c.IsOperator(),
 		HasBuiltin: g.Policies(c.Slug()).ScoringRule(p.ID) != "",
-		Upgraded:   c.RequireFormat(domain.Format9) == nil,
+		Upgraded:   true,
 		Moderators: moderatorsOf(&state, g.NameLookup(c)),
 		Adjusted:   c.QueryArgs().Has("adjusted"),
 	}

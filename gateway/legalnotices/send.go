@@ -46,9 +46,6 @@ func (g *Handlers) send(c *edge.Call, in *api.NewLegalNotice) (reference domain.
 		return reference, err
 	}
 	if in.ShareSender && n.CanShareSender() {
-		if err := c.RequireFormat(domain.Format10); err != nil {
-			return reference, err
-		}
 		n.Details.Shared = true
 	}
 
@@ -114,7 +111,7 @@ func (g *Handlers) FormPage(c *edge.Call) error {
 
 func (g *Handlers) showForm(c *edge.Call, status int, v *formView, f *web.FormErrors) error {
 	v.Categories = web.NoticeCategories()
-	v.CanShare = g.HasFormat(domain.Format10)
+	v.CanShare = true
 	return g.Render(c, status, "legal_notice.html",
 		web.View{Title: "Report illegal content", Errors: f, Data: v, Assets: []string{"challenge.js"}})
 }

@@ -73,7 +73,7 @@ func (g *Handlers) write(c *edge.Call, n *domain.LegalNotice, action domain.Noti
 		Reference:    n.Reference,
 		Action:       action,
 		Text:         text,
-		SenderHidden: n.SenderHidden && g.HasFormat(domain.Format9),
+		SenderHidden: n.SenderHidden,
 	})
 }
 

@@ -76,7 +76,7 @@ func (g *Handlers) showStatus(c *edge.Call, status int, all []domain.LegalNotice
 			v.Redress = web.OtherRedress
 		}
 		v.Links = append(v.Links, link)
-		v.CanShare = v.CanShare || (n.CanShareSender() && g.HasFormat(domain.Format10))
+		v.CanShare = v.CanShare || n.CanShareSender()
 		if v.Erased && !n.Erased { // links expire separately
 			v.LegalNotice = *n
 		}
@@ -122,7 +122,7 @@ func (g *Handlers) StatusForm(c *edge.Call, f *edge.Form) error {
 			done = "notice-objected"
 			err = g.object(c, &all[i], text)
 		}
-	} else if f.Get("do") == "share" && g.HasFormat(domain.Format10) {
+	} else if f.Get("do") == "share" {
 		done = "edited"
 		err = g.changeAll(c, all, domain.ShareSender)
 	} else if g.confirms(all[0].Reference, f.Get("confirm")) {

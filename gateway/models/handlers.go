@@ -45,9 +45,6 @@ type Handlers struct {
 func New(w *web.Web) *Handlers { return &Handlers{Web: w} }
 
 func (g *Handlers) endpoints(c *edge.Call) ([]domain.ModelEndpoint, error) {
-	if err := c.RequireFormat(domain.Format6); err != nil {
-		return nil, err
-	}
 	all, err := g.Services.Models.ModelEndpoints(c.Context())
 	return all, domain.Wrap("gateway.modelEndpoints", err)
 }
@@ -65,9 +62,6 @@ func (g *Handlers) find(c *edge.Call, name string) (domain.ModelEndpoint, error)
 
 // save completes the command with the request's user and idempotency key, and runs it.
 func (g *Handlers) save(c *edge.Call, cmd domain.SaveModelEndpoint) (e domain.ModelEndpoint, err error) {
-	if err := c.RequireFormat(domain.Format6); err != nil {
-		return e, err
-	}
 	if cmd.Meta, err = c.Meta(); err != nil {
 		return e, err
 	}
@@ -80,9 +74,6 @@ func (g *Handlers) save(c *edge.Call, cmd domain.SaveModelEndpoint) (e domain.Mo
 }
 
 func (g *Handlers) delete(c *edge.Call, name string) error {
-	if err := c.RequireFormat(domain.Format6); err != nil {
-		return err
-	}
 	meta, err := c.Meta()
 	if err != nil {
 		return err

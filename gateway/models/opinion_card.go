@@ -73,7 +73,7 @@ func (g *Handlers) opinionDefaults(c *edge.Call) domain.ModelSettings {
 
 // Opinion reads the card. It returns nil on a space's Rules page, and while the cluster format is too old.
 func (g *Handlers) Opinion(c *edge.Call) (*Opinion, error) {
-	if c.Space != nil || g.Services.Models == nil || !g.HasFormat(domain.Format7) {
+	if c.Space != nil || g.Services.Models == nil {
 		return nil, nil
 	}
 

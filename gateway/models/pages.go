@@ -69,7 +69,7 @@ func (g *Handlers) openEditor(c *edge.Call) (*editor, error) {
 		}
 		e.Form = form{sent.Values}
 	}
-	return e, c.RequireFormat(domain.Format6)
+	return e, nil
 }
 
 func (e *editor) draft() domain.ModelDraft {

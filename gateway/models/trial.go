@@ -95,7 +95,7 @@ func (t *trial) record(sample *domain.ReviewedSample, answer *domain.ModelAnswer
 // stepTrial starts a trial of size decisions or continues the one in cursor, and runs it for about stepTime.
 func (g *Handlers) stepTrial(c *edge.Call, draft domain.ModelDraft, size int, cursor string) (api.ModelTrial, error) {
 	draft.Settings.Enabled = false
-	if err := cmp.Or(c.RequireFormat(domain.Format6), draft.Settings.Validate()); err != nil {
+	if err := draft.Settings.Validate(); err != nil {
 		return api.ModelTrial{}, err
 	}
 	t, samples, err := g.openTrial(c, &draft, size, cursor)

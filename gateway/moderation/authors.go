@@ -18,7 +18,7 @@ func authorIDs(c *edge.Call) (domain.OutsideText, error) {
 	id, err := c.Query("id")
 	var f domain.Fields
 	domain.ValidateExternalID(&f, "id", id)
-	return domain.OutsideText{Space: c.Slug(), Writer: id}, cmp.Or(c.RequireFormat(domain.Format6), err, f.Err())
+	return domain.OutsideText{Space: c.Slug(), Writer: id}, cmp.Or(err, f.Err())
 }
 
 // GetAuthor responds with a page of an external author's history. All pages together are the author's export.

@@ -12,7 +12,7 @@ import (
 // DecideItem records what a moderator of the caller's own system decided about a stored item.
 func (g *Handlers) DecideItem(c *edge.Call) error {
 	var in api.ExternalDecision
-	if err := cmp.Or(c.RequireFormat(domain.Format7), c.LenientJSON(&in)); err != nil {
+	if err := c.LenientJSON(&in); err != nil {
 		return err
 	}
 	cmd, err := decisionOf(c, &in)
@@ -64,7 +64,7 @@ func decisionOf(c *edge.Call, in *api.ExternalDecision) (cmd domain.RecordCaller
 	}
 	if cmd.Status == domain.Rejected && in.Policy != "" {
 		cmd.Policy, err = c.Cite(c.Slug(), in.Policy, &cmd.Reason)
-		err = cmp.Or(c.RequireFormat(domain.Format8), err)
+		err = err
 	}
 	if err = cmp.Or(f.Err(), err, domain.CheckReason(cmp.Or(cmd.Reason, in.Reason))); err == nil {
 		cmd.Meta, err = c.Meta()

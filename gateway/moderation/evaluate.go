@@ -29,8 +29,8 @@ type Item struct {
 // Evaluate is a batch request of the Moderation API, for handlers that speak another protocol. The caller must be
 // authorized in the call's space. It takes up to [MaxBatch] items, and returns one verdict for each.
 func (g *Handlers) Evaluate(c *edge.Call, meta domain.Meta, items []Item, authors Authorship) ([]api.Verdict, error) {
-	if err := c.RequireFormat(domain.Format7); err != nil || len(items) == 0 {
-		return nil, err
+	if len(items) == 0 {
+		return nil, nil
 	}
 	r := &request{batch: true, items: make([]item, len(items))}
 	for i := range items {

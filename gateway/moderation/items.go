@@ -18,7 +18,7 @@ func itemIDs(c *edge.Call) (domain.OutsideText, error) {
 	domain.ValidateExternalID(&f, "author", author)
 	domain.ValidateExternalID(&f, "id", id)
 	return domain.OutsideText{Space: c.Slug(), Writer: author, Key: id},
-		cmp.Or(c.RequireFormat(domain.Format6), authorErr, idErr, f.Err())
+		cmp.Or(authorErr, idErr, f.Err())
 }
 
 // GetItem responds with the current state of a stored item, and its tickets.

@@ -25,10 +25,6 @@ type report struct {
 
 // readReport parses a report, and validates the fields that are wrong whether or not the item is stored.
 func readReport(c *edge.Call) (*report, error) {
-	if err := c.RequireFormat(domain.Format6); err != nil {
-		return nil, err
-	}
-
 	in := new(report)
 	err := c.LenientJSON(in)
 	if err := CheckTextSize(c, err, attachedBytes([]item{in.item}), edge.TextLimit); err != nil {
@@ -159,7 +155,7 @@ func errContentGone() error {
 // AppealItem appeals against the rejection of external content, on its author's behalf.
 func (g *Handlers) AppealItem(c *edge.Call) error {
 	var in api.ExternalAppeal
-	if err := cmp.Or(c.RequireFormat(domain.Format6), c.LenientJSON(&in)); err != nil {
+	if err := c.LenientJSON(&in); err != nil {
 		return err
 	}
 	var f domain.Fields

@@ -142,7 +142,7 @@ func (in *report) isNextRevision(newest *domain.ExternalItem) bool {
 
 // suppliedVersion returns a report's own text for the ticket, or nil if it is that of the stored revision.
 func (g *Handlers) suppliedVersion(in *report, stored *domain.ExternalItem) *domain.ReportedVersion {
-	if !in.hasOtherText(stored) || !g.HasFormat(domain.Format9) {
+	if !in.hasOtherText(stored) {
 		return nil
 	}
 

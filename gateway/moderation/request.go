@@ -111,19 +111,11 @@ func (r *request) validate(c *edge.Call) {
 
 // readItem is [textOf] for what the cluster's format supports.
 func readItem(c *edge.Call, space string, in *item) (domain.JudgeText, error) {
-	if !c.Edge.HasFormat(domain.Format7) { // ignored, as on the nodes that run an earlier release
-		in.Author.Handle = ""
-		in.Author.URL = ""
-		in.CreatedAt = time.Time{}
-	}
 	if in.Author.Established {
-		in.Author.Established = c.Edge.HasFormat(domain.Format8) // likewise
+		in.Author.Established = true // likewise
 	}
 
 	text, err := textOf(space, in)
-	if !c.Edge.HasFormat(domain.Format9) {
-		err = cmp.Or(checkFormat(c, &text), err)
-	}
 	if err == nil {
 		markOnTopic(c, &text)
 	}
@@ -149,10 +141,6 @@ func checkFormat(c *edge.Call, t *domain.JudgeText) error {
 		return domain.InvalidField("attributes", "Attributes require a completed cluster upgrade.")
 	case t.Context != nil:
 		return domain.InvalidField("context", "Context requires a completed cluster upgrade.")
-	case t.Signals != nil && !c.Edge.HasFormat(domain.Format6):
-		return domain.InvalidField("author.attributes", "Attributes require a completed cluster upgrade.")
-	case t.Text.Images != nil && !c.Edge.HasFormat(domain.Format7):
-		return domain.InvalidField("images", "Images require a completed cluster upgrade.")
 	case t.Text.Title != "" && t.Text.Text == "" && t.Text.Images == nil:
 		return domain.InvalidField("text", "A title without text requires a completed cluster upgrade.")
 	}
@@ -163,7 +151,7 @@ func checkFormat(c *edge.Call, t *domain.JudgeText) error {
 func markOnTopic(c *edge.Call, t *domain.JudgeText) {
 	parent := t.Text.ParentText
 	text := t.Text.Text
-	if parent != "" && topic.HasLink(text) && topic.Related(parent, text) && c.Edge.HasFormat(domain.Format7) {
+	if parent != "" && topic.HasLink(text) && topic.Related(parent, text) {
 		t.Signals = cmp.Or(t.Signals, new(domain.Signals))
 		t.Signals.OnTopicLink = true
 	}

@@ -59,9 +59,6 @@ func parseMailboxToken(secret []byte, token string) (s mailboxSubscription, ok b
 
 // guestUnsubscribePath returns the link for an email to a guest. Older nodes can read only a link that names the guest.
 func (g *Handlers) guestUnsubscribePath(guest domain.ID, s mailboxSubscription) string {
-	if !g.HasFormat(domain.Format11) {
-		return g.unsubscribePath(subscription{guest, domain.EmailReplies})
-	}
 	return "/unsubscribe?token=" + s.token(g.Keys.Secret())
 }
 
@@ -106,7 +103,7 @@ func (g *Handlers) unsubscribeMailbox(ctx context.Context, s mailboxSubscription
 		return false, err
 	}
 
-	declined = s.request && g.HasFormat(domain.Format11)
+	declined = s.request
 	for _, e := range addresses {
 		declined = declined && !e.Confirmed
 	}

@@ -12,7 +12,7 @@ import (
 // read the text is checked when they are notified.
 func (g *Handlers) resolveMentions(ctx context.Context, author domain.ID, text string) (*domain.Mentions, error) {
 	addressed, linked := markdown.MentionsAndHandles(text, domain.MaxBoundHandles)
-	if len(linked) == 0 || !g.HasFormat(domain.Format6) {
+	if len(linked) == 0 {
 		return nil, nil
 	}
 	quoted := slices.DeleteFunc(linked, func(handle string) bool { return slices.Contains(addressed, handle) })
@@ -27,9 +27,7 @@ func (g *Handlers) resolveMentions(ctx context.Context, author domain.ID, text s
 		if i < len(addressed) && u.ID != author {
 			mentions.List = append(mentions.List, domain.Mention{User: u.ID})
 		}
-		if g.HasFormat(domain.Format7) {
-			mentions.Handles = append(mentions.Handles, domain.HandleBinding{Handle: handle, User: u.ID})
-		}
+		mentions.Handles = append(mentions.Handles, domain.HandleBinding{Handle: handle, User: u.ID})
 	}
 	return mentions, nil
 }

@@ -114,12 +114,6 @@ func (g *Handlers) changeSettings(c *edge.Call, in *api.EmailSettings) (now doma
 		return now, err
 	}
 	if to.Enabled()&^domain.EmailAll != 0 {
-		if err := c.RequireFormat(domain.Format7); err != nil {
-			return now, err
-		}
-	}
-	if err := c.RequireFormat(domain.Format6); err != nil {
-		return now, err
 	}
 	if cmd.Meta, err = c.Meta(); err != nil {
 		return now, err
@@ -148,7 +142,7 @@ func (g *Handlers) SettingsPage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	v := settingsView{Verified: u.Verified, Available: g.mailer != nil && g.HasFormat(domain.Format6)}
+	v := settingsView{Verified: u.Verified, Available: g.mailer != nil}
 	if account.HasMailbox(u.Email) {
 		v.Address = u.Email
 	}

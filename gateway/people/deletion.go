@@ -90,7 +90,7 @@ func (g *Handlers) deletePerson(c *edge.Call, id domain.ID, content domain.Conte
 
 // awaitErasure reports whether the content that deletePerson was given is deleted before ctx ends.
 func (g *Handlers) awaitErasure(ctx context.Context, id domain.ID, content domain.ContentErasure) bool {
-	hasJob := content.Pending() && g.HasFormat(domain.Format11)
+	hasJob := content.Pending()
 	return !hasJob || g.Services.ContentEraser.AwaitErasure(ctx, id)
 }
 

@@ -121,7 +121,7 @@ func (g *Handlers) showPerson(c *edge.Call, status int, out personView, f *web.F
 		return domain.Wrap(op, err)
 	}
 	out.KeepsImages = u.ImagesKept || (!u.Removed && g.HasFormat(domain.Format12))
-	out.Deletes = out.IsOperator && !u.Roles.Moderates() && g.HasFormat(domain.Format9) &&
+	out.Deletes = out.IsOperator && !u.Roles.Moderates() &&
 		(!u.Removed || len(out.Items.Recent) > 0)
 
 	noticed, err := web.OpenNoticeTicket(c, id, domain.ID{})

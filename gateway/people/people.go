@@ -139,9 +139,6 @@ func tolerateUnavailable(err error) (bool, error) {
 func (g *Handlers) suspend(c *edge.Call, cmd domain.Suspend) (domain.User, error) {
 	cmd.By = c.Caller.Principal()
 	cmd.Policy = c.CitedBy(domain.FirstSpace, cmd.Reason)
-	if err := c.RequireFormat(domain.PeopleFormat); err != nil {
-		return domain.User{}, err
-	}
 	u, err := g.Services.Users.Suspend(c.Context(), cmd)
 	if err != nil {
 		return u, domain.Wrap("gateway.suspend", err)
@@ -214,9 +211,6 @@ func (g *Handlers) rename(c *edge.Call, cmd domain.GiveName) (domain.User, error
 	cmd.By = c.Caller.Principal()
 	if cmd.Name == "" {
 		cmd.Name = domain.PlainName(cmd.User)
-	}
-	if err := c.RequireFormat(domain.PeopleFormat); err != nil {
-		return domain.User{}, err
 	}
 	before, err := g.Services.Users.User(c.Context(), cmd.User)
 	if err != nil {

@@ -73,7 +73,7 @@ func (g *Handlers) reportGaps(c *edge.Call, a *analysis) {
 			"language", gap.Language, "remedy", a.remedy(gap))
 	}
 
-	if len(due) > 0 && g.Services.Site != nil && g.HasFormat(domain.Format9) {
+	if len(due) > 0 && g.Services.Site != nil {
 		go g.storeGaps(c.FreshMeta(), due) // scoring must not wait for a quorum
 	}
 }

@@ -52,9 +52,6 @@ func (g *Handlers) change(c *edge.Call, cmd domain.ChangePolicies) (set *domain.
 	if g.Services.Policies == nil {
 		return nil, edge.NotFound()
 	}
-	if err := c.RequireFormat(domain.Format6); err != nil {
-		return nil, err
-	}
 	if cmd.Meta, err = c.Meta(); err != nil {
 		return nil, err
 	}
@@ -127,7 +124,7 @@ func (g *Handlers) ChangeStrikeSettings(c *edge.Call) error {
 
 // versions returns the versions of a policy that a space has written, then the server's, each newest first.
 func (g *Handlers) versions(c *edge.Call, space, id string) (all []domain.Policy, err error) {
-	if g.Services.Policies == nil || !g.HasFormat(domain.Format6) {
+	if g.Services.Policies == nil {
 		if p := g.Policies(space).Find(id); p != nil {
 			return []domain.Policy{*p}, nil
 		}
@@ -177,9 +174,6 @@ func (g *Handlers) Strikes(c *edge.Call) error {
 		if !reach.Any() {
 			return domain.Errorf(domain.Forbidden, "Only moderators can see the strikes of others.")
 		}
-	}
-	if err := c.RequireFormat(domain.Format6); err != nil {
-		return err
 	}
 	records, err := g.StrikeRecords(c, author, reach)
 	if err != nil {

@@ -70,8 +70,8 @@ func (g *Handlers) AdminPage(c *edge.Call) error {
 func (g *Handlers) showAdmin(c *edge.Call, status int, page adminPage, f *web.FormErrors) error {
 	set := g.Policies(c.Slug())
 	page.Policies, page.Inherited, page.Kinds = set.Policies, set.Space != c.Slug(), domain.StrikeSanctionKinds()
-	page.Learns = g.Services.Learning != nil && g.HasFormat(domain.Format8)
-	page.Available = g.HasFormat(domain.Format6)
+	page.Learns = g.Services.Learning != nil
+	page.Available = true
 	if len(page.Thresholds) < domain.MaxStrikeThresholds {
 		page.Thresholds = append(page.Thresholds, thresholdRow{Length: web.DurationOf("", 24, time.Hour)})
 	}
@@ -147,7 +147,7 @@ func (g *Handlers) EditPage(c *edge.Call) error {
 			Category: domain.PolicyCategoryOther,
 		}}
 	}
-	if p == nil || !g.HasFormat(domain.Format6) {
+	if p == nil {
 		return edge.NotFound()
 	}
 	page := editPage{Policy: *p, Points: strconv.Itoa(p.Weight), RuleNames: strings.Join(p.Rules, " ")}

@@ -65,7 +65,7 @@ func (g *Handlers) findStatement(c *edge.Call, id domain.ID) (*domain.Statement,
 }
 
 func (g *Handlers) hasSanctions() bool {
-	return g.Services.Sanctions != nil && g.HasFormat(domain.Format6)
+	return g.Services.Sanctions != nil
 }
 
 type statementPage struct {

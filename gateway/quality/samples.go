@@ -26,7 +26,7 @@ func (g *Handlers) available(c *edge.Call) error {
 	if g.Services.Quality == nil || g.Services.Site == nil {
 		return edge.NotFound()
 	}
-	return c.RequireFormat(domain.Format6)
+	return nil
 }
 
 func queryOf(c *edge.Call) domain.QualityQuery {

@@ -76,13 +76,10 @@ func check(c *edge.Call, f *domain.RecallFilter) error {
 	if err := f.Validate(); err != nil {
 		return err
 	}
-	return cmp.Or(f.Authorize(c.Caller.Principal()), c.RequireFormat(domain.Format6))
+	return f.Authorize(c.Caller.Principal())
 }
 
 func (g *Handlers) candidates(c *edge.Call, f *domain.RecallFilter) (all domain.RecallCandidates, err error) {
-	if err := c.RequireFormat(domain.Format6); err != nil {
-		return all, err
-	}
 	all, err = g.Services.Moderation.RecallCandidates(c.Context(), *f)
 	all.Items = edge.OrEmpty(slices.DeleteFunc(all.Items, func(one domain.RecallCandidate) bool {
 		return (&domain.RecallFilter{Space: f.Space, Rule: one.Rule}).Authorize(c.Caller.Principal()) != nil
@@ -113,9 +110,6 @@ func (g *Handlers) start(c *edge.Call, f *domain.RecallFilter) (domain.Recall, e
 
 // list returns the recalls of the request's space that the caller could have started.
 func (g *Handlers) list(c *edge.Call) ([]domain.Recall, error) {
-	if !g.HasFormat(domain.Format6) {
-		return nil, nil
-	}
 	all, err := g.Services.Moderation.Recalls(c.Context(), c.Slug())
 	all = slices.DeleteFunc(all, func(r domain.Recall) bool { return r.Filter.Authorize(c.Caller.Principal()) != nil })
 	return all, domain.Wrap("recall.list", err)
@@ -124,7 +118,7 @@ func (g *Handlers) list(c *edge.Call) ([]domain.Recall, error) {
 // find returns the recall in the path. One that the caller could not have started is NotFound.
 func (g *Handlers) find(c *edge.Call) (r domain.Recall, err error) {
 	id, err := c.ID("id")
-	if err != nil || !g.HasFormat(domain.Format6) {
+	if err != nil {
 		return r, edge.NotFound()
 	}
 	r, err = g.Services.Moderation.Recall(c.Context(), id)

@@ -179,7 +179,7 @@ func (g *Handlers) queueBacktest(c *edge.Call, in *backtestInput) (b domain.Back
 	if in.Limits != nil {
 		_, most := g.Services.Plugins.Limits()
 		// The control service also checks the format, but an older leader would drop the field.
-		err := cmp.Or(in.Limits.Within(most), domain.NeedsFormat(g.Format(), domain.Format11))
+		err := in.Limits.Within(most)
 		if err != nil {
 			return b, err
 		}

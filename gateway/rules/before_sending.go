@@ -15,7 +15,7 @@ type markView struct {
 // Mark returns nil if the cluster cannot mark rules yet, or if no version of the plugin can run.
 func (p *pluginTop) Mark() *markView {
 	deciding := p.First()
-	if deciding == nil || !p.call.Edge.HasFormat(domain.Format11) {
+	if deciding == nil {
 		return nil
 	}
 	if p.Rule != nil && p.Rule.BeforeSending {

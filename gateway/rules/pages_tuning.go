@@ -61,7 +61,7 @@ func (g *Handlers) showTuning(c *edge.Call, status int, t *api.Tuning, f *web.Fo
 		Tuning:    t,
 		space:     c.Slug(),
 		Periods:   []string{"7", "14", "28", "56", "84"},
-		Available: g.HasFormat(domain.Format7),
+		Available: true,
 		Sampling: api.QualityRates{
 			AllowedPercent:   float64(rates.Allowed) / perPercent,
 			StoppedPercent:   float64(rates.Stopped) / perPercent,

@@ -128,9 +128,7 @@ func (l *loader) addComment(post *domain.Post, topic, position int, m *community
 	if !m.Evaluate {
 		cmd.Standing = l.approved()
 	}
-	if l.c.Edge.HasFormat(domain.Format10) {
-		cmd.Topic = post.FactsFor(post.ID, author.ID, nil).Dated(post, l.c.Edge.Format())
-	}
+	cmd.Topic = post.FactsFor(post.ID, author.ID, nil).Dated(post, l.c.Edge.Format())
 
 	made, err := l.services.Comments.CreateComment(l.c.Context(), cmd)
 	if err != nil {
@@ -148,10 +146,6 @@ func (l *loader) approved() *domain.Standing {
 
 // addLikes lets up to n of the earliest authors like an item, other than its own.
 func (l *loader) addLikes(post *domain.Post, item, author domain.ID, n int) error {
-	if !l.c.Edge.HasFormat(domain.Format6) {
-		return nil
-	}
-
 	others := slices.DeleteFunc(slices.Clone(l.members), func(id domain.ID) bool { return id == author })
 	for _, user := range others[:min(n, len(others))] {
 		_, err := l.services.ThreadState.SetLike(l.c.Context(), domain.SetLike{
@@ -169,10 +163,6 @@ func (l *loader) addLikes(post *domain.Post, item, author domain.ID, n int) erro
 }
 
 func (l *loader) changeTopic(post *domain.Post, action domain.ThreadAction) error {
-	if !l.c.Edge.HasFormat(domain.Format6) {
-		return nil
-	}
-
 	_, err := l.services.ThreadState.ChangeThread(l.c.Context(), domain.ChangeThread{
 		Meta:   l.c.FreshMeta(),
 		By:     l.c.Caller.Principal(),

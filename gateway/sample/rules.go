@@ -111,9 +111,6 @@ func isPriceRule(r conditions.Rule) bool { return r.Name == priceRuleName }
 
 // addPriceRule adds the rule that speaks before sending. Saving would turn paused builder rules on, so it then does not.
 func (g *Handlers) addPriceRule(c *edge.Call, category string) error {
-	if !g.HasFormat(domain.Format11) {
-		return nil
-	}
 	set, err := g.BuilderRules(c.Context(), domain.FirstSpace)
 	if err != nil || set.Paused() {
 		return err

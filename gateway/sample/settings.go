@@ -34,10 +34,6 @@ func (g *Handlers) removeLook(c *edge.Call) error {
 }
 
 func (g *Handlers) replaceLook(c *edge.Call, from, to community.Look) error {
-	if !g.HasFormat(domain.Format6) {
-		return nil
-	}
-
 	site := g.Site()
 	branding := &domain.BrandingChange{
 		Accent: replacement(site.Branding.Accent, from.Accent, to.Accent),
@@ -59,9 +55,6 @@ func (g *Handlers) replaceLook(c *edge.Call, from, to community.Look) error {
 // community.
 func (g *Handlers) addCategories(c *edge.Call) (map[string]string, error) {
 	slugs := map[string]string{}
-	if !g.HasFormat(domain.Format9) {
-		return slugs, nil
-	}
 
 	for _, category := range community.Categories() {
 		if existing, ok := g.Categories().Named(category.Name); ok {
@@ -105,9 +98,5 @@ func (g *Handlers) removeCategories(c *edge.Call) error {
 // unchanged reports whether a stored category is as the sample has added it.
 func (g *Handlers) unchanged(stored, original domain.Category) bool {
 	original.Slug = stored.Slug
-	if !g.HasFormat(domain.Format11) {
-		original.Color = stored.Color
-		original.StaffThreads = false
-	}
 	return stored == original
 }

@@ -23,7 +23,7 @@ func (g *Handlers) available(c *edge.Call) error {
 	if g.Services.Sanctions == nil {
 		return edge.NotFound()
 	}
-	return c.RequireFormat(domain.Format6)
+	return nil
 }
 
 func errNotFound() error { return domain.Errorf(domain.NotFound, "Sanction not found.") }
@@ -73,7 +73,7 @@ func (g *Handlers) checkAccount(c *edge.Call, s *domain.Sanction) error {
 		return err
 	case !member && s.Ticket.IsZero(): // the notification would reveal a private space to a stranger
 		return domain.InvalidField("user", "This user is not a member of the space.")
-	case u.Removed && s.Removal.State == 0 && (s.Kind < domain.SanctionMute || !g.HasFormat(domain.Format9)):
+	case u.Removed && s.Removal.State == 0 && s.Kind < domain.SanctionMute:
 		return domain.InvalidField("user", "This account was deleted.")
 	case s.Removal.State != 0:
 		s.Removal.OwnsPages, err = g.OwnsPages(c.Context(), s.Author, spacesOf(s.Space, s.ServerWide))

@@ -45,7 +45,7 @@ func (g *Handlers) CategoryPage(c *edge.Call) error {
 
 func (g *Handlers) showCategories(c *edge.Call, status int, v *categoriesView, f *web.FormErrors) error {
 	v.Categories = g.allCategories()
-	v.HasOptions = g.HasFormat(domain.Format11)
+	v.HasOptions = true
 	if v.Form.Slug == "" {
 		v.ProposedColor = g.Categories().UnusedColor()
 		v.Form.Color = cmp.Or(v.Form.Color, v.ProposedColor)

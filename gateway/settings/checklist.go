@@ -111,7 +111,7 @@ func (g *Handlers) addModerationSteps(c *edge.Call, list *checklist, rules []dom
 func (g *Handlers) addForumSteps(c *edge.Call, list *checklist, rules []domain.Rule) {
 	list.add("name", g.Site().Name != "")
 	list.add("guidelines", g.Site().Rules != "")
-	if g.Services.Images != nil && g.HasFormat(domain.Format11) {
+	if g.Services.Images != nil {
 		list.add("images", g.Site().ImageUploads || g.Site().ImagesDecided)
 	}
 	list.add("email", g.emailWorks())

@@ -73,7 +73,7 @@ func (g *Handlers) overwrite(c *edge.Call, cmd domain.ChangeSite) (s domain.Site
 
 func (g *Handlers) raidDetectionOf(s *domain.Site) api.RaidDetection {
 	return api.RaidDetection{
-		Enabled:          !s.RaidDetectionOff && g.HasFormat(domain.Format6),
+		Enabled:          !s.RaidDetectionOff,
 		TrustedDomains:   edge.OrEmpty(s.TrustedDomains),
 		TextAuthors:      domain.RaidTextAuthors,
 		DomainAuthors:    domain.RaidDomainAuthors,
@@ -142,8 +142,8 @@ func (g *Handlers) lockdownView(c *edge.Call) *lockdownView {
 		Detection: g.raidDetectionOf(s),
 		Space:     c.Slug(),
 		Domains:   strings.Join(s.TrustedDomains, "\n"),
-		Available: g.HasFormat(domain.Format6),
-		CanAllow:  g.HasFormat(domain.Format9),
+		Available: true,
+		CanAllow:  true,
 		Allowed:   s.AllowedTextsIn(c.Slug()),
 		Operator:  c.Slug() == domain.FirstSpace && c.IsOperator(),
 	}

@@ -98,7 +98,7 @@ func (g *Handlers) readOverview(c *edge.Call) (page *overview, err error) {
 		reach = edge.SpaceSet{All: true}
 		page.Dismissed = g.Cookie(c, checklistCookie) != ""
 		page.Purpose = g.Site().Purpose
-		page.CanChoose = g.HasFormat(domain.Format7)
+		page.CanChoose = true
 		page.Unscored = g.hasNewPerspectiveGaps(c)
 		if g.Services.Jobs != nil {
 			page.Stopped = g.Services.Jobs.StoppedJobs()

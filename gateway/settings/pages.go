@@ -87,18 +87,18 @@ func (g *Handlers) showSettings(c *edge.Call, status int, form page, f *web.Form
 	form.More = !form.General || g.HasForum(c.Context())
 	form.Lengths = announcementLengths
 	form.QueueFields = g.queueFields(c)
-	form.CanAutoLock = g.HasFormat(domain.Format6)
-	form.CanRestrictThreads = g.HasFormat(domain.Format7)
-	form.CanRestrictSignUps = g.HasFormat(domain.Format8)
-	form.CanSetHelpline = g.HasFormat(domain.Format9)
-	form.CanBePrivate = g.HasFormat(domain.Format9)
+	form.CanAutoLock = true
+	form.CanRestrictThreads = true
+	form.CanRestrictSignUps = true
+	form.CanSetHelpline = true
+	form.CanBePrivate = true
 	form.ClosesWhenPrivate = g.closesWhenPrivate()
 	form.ProviderDecides = g.ProviderDecidesSignUps()
-	form.CanExpireSpam = g.HasFormat(domain.Format10)
+	form.CanExpireSpam = true
 	form.CanDeleteUnreviewed = g.HasFormat(domain.Format12)
 	form.EmbedsComments = g.embedsPublicComments(c)
-	form.CanDescribe = g.HasFormat(domain.Format6)
-	form.HasPolicies = g.HasFormat(domain.Format6) && g.Services.Policies != nil
+	form.CanDescribe = true
+	form.HasPolicies = g.Services.Policies != nil
 	if g.Services.Checks != nil {
 		form.Email = g.Services.Checks.EmailHealth()
 	}

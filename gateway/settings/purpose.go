@@ -16,7 +16,7 @@ func (g *Handlers) setPurpose(cmd *domain.ChangeSite, purpose domain.Purpose) {
 // onlyBlog returns the site of a server for one blog, or nil. The general settings show what applies to that site.
 func (g *Handlers) onlyBlog(c *edge.Call) *domain.Space {
 	spaces, _ := c.Spaces() // the server's own settings are then shown
-	if len(spaces) != 1 || !g.IsBlog(c.Context()) || !g.HasFormat(domain.Format8) {
+	if len(spaces) != 1 || !g.IsBlog(c.Context()) {
 		return nil
 	}
 	return &spaces[0]

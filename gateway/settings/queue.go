@@ -25,9 +25,6 @@ type dueField struct {
 
 // queueFields returns the fields with what was submitted, or else with the current settings.
 func (g *Handlers) queueFields(c *edge.Call) *queueFields {
-	if !g.HasFormat(domain.Format6) {
-		return nil
-	}
 	s := g.Site().QueueSettings()
 	due := func(name string, minutes int) web.Duration {
 		if c.Sent != nil && c.Sent.Values.Has(name) {

@@ -36,9 +36,6 @@ func (g *Handlers) ChangeSecurity(c *edge.Call) error {
 }
 
 func (g *Handlers) changeSecurity(c *edge.Call, cmd domain.ChangeSite) error {
-	if err := c.RequireFormat(domain.Format6); err != nil {
-		return err
-	}
 	required := *cmd.StaffSecondFactor
 	switch {
 	case !required && g.Config.StaffSecondFactor:
@@ -69,7 +66,7 @@ func (g *Handlers) SecurityPage(c *edge.Call) error { return g.showSecurity(c, h
 func (g *Handlers) showSecurity(c *edge.Call, status int, f *web.FormErrors) error {
 	v := securityView{
 		SecurityPolicy: g.securityPolicy(),
-		Available:      g.HasFormat(domain.Format6),
+		Available:      true,
 		MultiFactor:    c.Caller.Methods.MultiFactor(),
 	}
 	filter := domain.PeopleFilter{Role: domain.RoleModerator | domain.RoleOperator}

@@ -1,7 +1,6 @@
 package spaces
 
 import (
-	"cmp"
 	"log/slog"
 	"net/http"
 	"strings"
@@ -23,7 +22,7 @@ func (g *Handlers) Delete(c *edge.Call) error {
 // delete requires confirm to be the space's slug. asked names what the caller was asked to enter.
 func (g *Handlers) delete(c *edge.Call, confirm, asked string) error {
 	meta, err := c.Meta()
-	if err = cmp.Or(c.RequireFormat(domain.Format6), err); err != nil {
+	if err = err; err != nil {
 		return err
 	}
 	switch {
@@ -58,7 +57,7 @@ func (g *Handlers) showExport(c *edge.Call, status int, confirm string, f *web.F
 		Confirm:   confirm,
 		Proven:    c.HasRecentAuth(),
 		Here:      web.LinkToSpace(c.Slug()) + "/settings/export",
-		CanDelete: g.HasFormat(domain.Format6) && c.Caller.Principal().Operates(domain.FirstSpace),
+		CanDelete: c.Caller.Principal().Operates(domain.FirstSpace),
 	}
 	return g.Render(c, status, "space_export.html",
 		web.View{Title: "Export or delete", Tab: "settings", Errors: f, Data: &v})

@@ -38,7 +38,7 @@ func (g *Handlers) showList(c *edge.Call, status int, in api.NewSpace, f *web.Fo
 	return g.Render(c, status, "admin_spaces.html", web.View{
 		Title:  "Sites",
 		Errors: f,
-		Data:   &listView{all, in, g.HasFormat(domain.Format7)},
+		Data:   &listView{all, in, true},
 	})
 }
 

@@ -71,9 +71,9 @@ func (g *Handlers) showSettings(c *edge.Call, status int, form url.Values, f *we
 		return domain.Wrap("spaces.showSettings", err)
 	}
 	v := settingsView{Form: form, Here: web.LinkToSpace(c.Slug()) + "/settings"}
-	v.CanAutoLock = g.HasFormat(domain.Format6)
-	v.CanRestrictThreads = g.HasFormat(domain.Format7)
-	v.HasFormat8 = g.HasFormat(domain.Format8)
+	v.CanAutoLock = true
+	v.CanRestrictThreads = true
+	v.HasFormat8 = true
 	v.Embedded = len(c.Space.Embed.Origins) > 0
 	v.SiteAllowsImages = g.ImageUploads(nil)
 	for _, r := range set.Rules {

@@ -106,9 +106,6 @@ func (g *Handlers) applyPreset(c *edge.Call, space *domain.Space, name string, m
 	if err != nil {
 		return api.RulePreset{}, err
 	}
-	if err := c.RequireFormat(domain.Format6); err != nil {
-		return api.RulePreset{}, err
-	}
 
 	state, err := g.presetState(c, space)
 	if err != nil {

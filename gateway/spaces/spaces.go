@@ -79,7 +79,7 @@ func (g *Handlers) create(c *edge.Call, in *api.NewSpace) (domain.Space, error) 
 		Description:  strings.TrimSpace(in.Description),
 	}
 	// A tenant of the Moderation API does not start to store images because the forum does.
-	s.InheritImageUploads = in.Purpose != domain.PurposeModeration && g.HasFormat(domain.Format8)
+	s.InheritImageUploads = in.Purpose != domain.PurposeModeration
 	meta, err := c.Meta()
 	format := domain.SpaceFormat
 	hasPreset := in.Preset != "" && in.Preset != presets.Default
@@ -147,24 +147,15 @@ func (g *Handlers) change(c *edge.Call, to domain.SpaceChange) (s domain.Space, 
 }
 
 func (g *Handlers) commitChange(c *edge.Call, cmd domain.ChangeSpace) (s domain.Space, err error) {
-	if days := cmd.To.AutoLockDays; days != nil && *days != 0 && !g.HasFormat(domain.Format6) {
-		return s, c.RequireFormat(domain.Format6)
-	}
-	if (cmd.To.Purpose != nil || cmd.To.StaffThreads != nil || cmd.To.Trial != nil) && !g.HasFormat(domain.Format7) {
-		return s, c.RequireFormat(domain.Format7)
-	}
 	if err := c.CheckImageSetting(cmd.To.ImageUploads, c.Space); err != nil {
 		return s, err
-	}
-	if cmd.To.NeedsFormat8() && !g.HasFormat(domain.Format8) {
-		return s, c.RequireFormat(domain.Format8)
 	}
 	scopes, err := c.KeyScopes()
 	if err != nil {
 		return s, err
 	}
 	cmd.By = c.Caller.Principal()
-	cmd.ByKey = scopes != 0 && g.HasFormat(domain.Format8)
+	cmd.ByKey = scopes != 0
 	if s, err = g.Services.Spaces.ChangeSpace(c.Context(), cmd); err != nil {
 		return s, domain.Wrap("spaces.change", err)
 	}

@@ -129,8 +129,8 @@ func (g *Handlers) showTrial(c *edge.Call, status int, f *web.FormErrors) error 
 		Caught:       differenceOf(&r, r.MoreViolationsCaught),
 		Stopped:      differenceOf(&r, r.MoreGoodItemsStopped),
 		Examples:     exampleLists(r.Groups),
-		Available:    g.HasFormat(domain.Format7),
-		KeepsReports: g.HasFormat(domain.Format8),
+		Available:    true,
+		KeepsReports: true,
 		IsEarlier:    r.ID != c.Space.TrialID(),
 	}
 	return g.Render(c, status, "trial.html", web.View{

@@ -34,9 +34,6 @@ func (g *Handlers) settings(c *edge.Call) api.OIDCSettings {
 }
 
 func (g *Handlers) change(c *edge.Call, change domain.OIDCChange, what slog.Attr) error {
-	if err := c.RequireFormat(domain.Format6); err != nil {
-		return err
-	}
 	meta, err := c.Meta()
 	if err != nil {
 		return err

@@ -100,9 +100,6 @@ var errNoProvider = domain.Errorf(domain.NotFound, "This sign-in provider does n
 
 // provider finds the provider that the path names. It may be disabled.
 func (g *Handlers) provider(c *edge.Call) (*edge.OIDCProvider, error) {
-	if err := c.RequireFormat(domain.Format6); err != nil {
-		return nil, err
-	}
 	name, _ := c.UserValue("provider").(string)
 	if p := g.OIDCProvider(name); p != nil {
 		return p, nil

@@ -40,9 +40,6 @@ var presets = []preset{
 func (g *Handlers) ListPage(c *edge.Call) error { return g.showList(c, http.StatusOK, nil) }
 
 func (g *Handlers) showList(c *edge.Call, status int, faults *web.FormErrors) error {
-	if err := c.RequireFormat(domain.Format6); err != nil {
-		return err
-	}
 	return g.Render(c, status, "sso.html", web.View{
 		Title:  "Single sign-on",
 		Errors: faults,
@@ -85,7 +82,7 @@ func (e *editor) Rows() []domain.OIDCRoleMapping {
 func (g *Handlers) openEditor(c *edge.Call) (*editor, error) {
 	name, nameErr := c.Query("name")
 	kind, kindErr := c.Query("type")
-	if err := cmp.Or(nameErr, kindErr, c.RequireFormat(domain.Format6)); err != nil {
+	if err := cmp.Or(nameErr, kindErr); err != nil {
 		return nil, err
 	}
 	p := &edge.OIDCProvider{OIDCProvider: domain.OIDCProvider{Type: kind}, Stored: true}

@@ -56,7 +56,7 @@ type QualityView struct {
 // QualitySection returns nil before the cluster has quality sampling. A moderation shard without a leader
 // makes only this section unavailable.
 func (g *Handlers) QualitySection(c *edge.Call) (*QualityView, error) {
-	if g.Services.Quality == nil || !g.HasFormat(domain.Format6) {
+	if g.Services.Quality == nil {
 		return nil, nil
 	}
 	rates, _ := g.Site().Quality.Rates(c.Slug())

@@ -51,7 +51,7 @@ func (g *Handlers) transparency(c *edge.Call, from, to string) (r domain.Transpa
 		return r, edge.NotFound()
 	}
 	period, err := months(from, to, c.At)
-	if err = cmp.Or(err, c.RequireFormat(domain.Format8)); err != nil {
+	if err = err; err != nil {
 		return r, err
 	}
 	counts, err := g.Services.Totals.MonthlyCounts(c.Context())

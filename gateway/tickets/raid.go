@@ -63,7 +63,7 @@ func (g *Handlers) raid(c *edge.Call, t *domain.Ticket, all []domain.RaidCopy) (
 	})
 	if v.Page = slices.DeleteFunc(v.Page, func(one copyView) bool { return one.At.IsZero() }); len(v.Page) > 0 {
 		v.Example = &v.Page[0]
-		v.CanAllow = canAllowText(t) && v.Example.Fields.Text != "" && g.HasFormat(domain.Format9)
+		v.CanAllow = canAllowText(t) && v.Example.Fields.Text != ""
 	}
 
 	v.Allowed = slices.ContainsFunc(g.Site().AllowedTextsIn(t.Space),

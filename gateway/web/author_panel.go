@@ -39,7 +39,7 @@ func (g *Web) AuthorNoteOf(c *edge.Call, n *domain.AuthorNote) api.AuthorNote {
 
 // HasAuthorLabels reports whether the cluster stores author labels.
 func (g *Web) HasAuthorLabels() bool {
-	return g.Services.AuthorLabels != nil && g.HasFormat(domain.Format9)
+	return g.Services.AuthorLabels != nil
 }
 
 // AuthorLabels returns an author's labels in some spaces. Nobody reads their own.

@@ -182,7 +182,7 @@ func (g *Web) BacktestBeforeSaving(c *edge.Call, changes ...RuleChange) error {
 		}
 		return &backtestQuestion{Backtest: g.Backtest(c, changes[0].Space, draft), Change: changes[0], Requested: true}
 	}
-	if g.Services.Backtester == nil || !g.HasFormat(domain.Format9) {
+	if g.Services.Backtester == nil {
 		return nil
 	}
 

@@ -43,7 +43,7 @@ func (g *Web) BuilderRules(ctx context.Context, space string) (*BuilderRules, er
 
 	config.Upgrade()
 	if stored.Changed == 0 { // a space's first rules
-		config.FoldLetters = g.HasFormat(domain.Format9)
+		config.FoldLetters = true
 	}
 	return &BuilderRules{config, stored}, nil
 }

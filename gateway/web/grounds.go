@@ -103,7 +103,7 @@ func ProfileGrounds(c *edge.Call, user domain.ID) (g domain.RemovalGrounds, err 
 		g, err = queryGrounds(c)
 	}
 
-	if err != nil || !c.Edge.HasFormat(domain.Format9) {
+	if err != nil {
 		return domain.RemovalGrounds{}, err
 	}
 	return g, domain.CheckReason(g.Reason)

@@ -74,7 +74,7 @@ func CheckHoldMode(c *edge.Call, mode domain.HoldMode) error {
 	case domain.HoldSuspicious:
 		return nil
 	case domain.HoldFirst, domain.HoldAll:
-		return c.RequireFormat(domain.Format9)
+		return nil
 	}
 	return domain.InvalidField("hold", "The value must be suspicious, first or all.")
 }

@@ -140,7 +140,7 @@ func (v *View) CanOpen(pattern string) bool {
 func (n *adminNav) HasSanctions() bool { return n.call.Edge.HasSanctions() }
 
 // HasInvitations reports whether the cluster format has invitations.
-func (n *adminNav) HasInvitations() bool { return n.call.Edge.HasFormat(domain.Format8) }
+func (n *adminNav) HasInvitations() bool { return true }
 
 // inAdminArea reports whether a request is for a staff page, and comes from someone who moderates somewhere.
 func inAdminArea(c *edge.Call, moderated edge.SpaceSet) bool {

@@ -15,9 +15,6 @@ func Reason(f *edge.Form, field string) string {
 // TranslatedPolicy returns the policy whose reason a text starts with in one of the site's languages, or none. The
 // comment widget sends a report's reason as its reader saw it.
 func (g *Web) TranslatedPolicy(space, text string) domain.PolicyRef {
-	if !g.HasFormat(domain.Format6) {
-		return domain.PolicyRef{}
-	}
 	for _, p := range g.Policies(space).Policies {
 		for _, e := range g.editions.all {
 			if said := e.Say(p.Reason); said != p.Reason && strings.HasPrefix(text, said) {

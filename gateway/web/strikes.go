@@ -9,7 +9,7 @@ import (
 
 // StrikeRecords returns an author's strikes in the spaces of a reach. There are none before [domain.Format6].
 func (g *Web) StrikeRecords(c *edge.Call, author domain.ID, in edge.SpaceSet) ([]domain.StrikeRecord, error) {
-	if g.Services.Strikes == nil || !g.HasFormat(domain.Format6) {
+	if g.Services.Strikes == nil {
 		return nil, nil
 	}
 	all, err := g.Services.Strikes.AllStrikes(c.Context(), author, c.At)

@@ -16,9 +16,6 @@ func (g *Handlers) setNewFormat(c *edge.Call, cmd *domain.SetWebhook, name strin
 	if err != nil || cmd.Format == "" {
 		return err
 	}
-	if err := c.RequireFormat(domain.Format9); err != nil { // an older node would send CloudEvents to the chat
-		return err
-	}
 
 	if cmd.URL == nil {
 		cmd.URL = new(string)

@@ -60,9 +60,6 @@ func (g *Handlers) Create(c *edge.Call) error {
 }
 
 func (g *Handlers) create(c *edge.Call, in *api.NewWebhook, m domain.Meta) (domain.Webhook, error) {
-	if err := c.RequireFormat(domain.WebhookFormat); err != nil {
-		return domain.Webhook{}, err
-	}
 	if err := c.SelectSpace(in.Space); err != nil {
 		return domain.Webhook{}, err
 	}
@@ -114,9 +111,6 @@ func (g *Handlers) List(c *edge.Call) error {
 }
 
 func (g *Handlers) all(c *edge.Call) ([]domain.Webhook, error) {
-	if err := c.RequireFormat(domain.WebhookFormat); err != nil {
-		return nil, err
-	}
 	operated, err := c.SelectedSpaces(edge.Operator)
 	if err != nil {
 		return nil, err
@@ -172,9 +166,6 @@ func (g *Handlers) Change(c *edge.Call) error {
 
 // command checks that the cluster supports webhooks, and parses a command for the webhook in the request's path.
 func (g *Handlers) command(c *edge.Call, in any) (id domain.ID, m domain.Meta, err error) {
-	if err := c.RequireFormat(domain.WebhookFormat); err != nil {
-		return id, m, err
-	}
 	return c.Command(in)
 }
 

@@ -84,7 +84,7 @@ func (d *Detector) Fingerprint(item *domain.Item, parents ...string) *domain.Rai
 		d.sketchers.Put(s)
 	}()
 
-	s.foldLetters = d.Format == nil || d.Format() >= domain.Format9
+	s.foldLetters = true
 	sources := d.sourcesOf(&s.parser, item)
 	for _, text := range parents {
 		if text != "" {

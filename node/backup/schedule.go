@@ -209,16 +209,8 @@ func retryDelay(attempts int) time.Duration { return min(lastRetry, firstRetry<<
 
 // save stores the next version of the record with its catalog.
 func (s *Schedule) save(ctx context.Context, r *control.BackupRecord, c *catalog) error {
-	if s.Format() >= domain.Format10 {
-		r.Catalog = new(control.BackupCatalog(*c))
-		return s.update(ctx, r)
-	}
-
-	if err := s.update(ctx, r); err != nil {
-		return err
-	}
-	s.writeCatalogFile(c)
-	return nil
+	r.Catalog = new(control.BackupCatalog(*c))
+	return s.update(ctx, r)
 }
 
 // update stores the next version of the record.

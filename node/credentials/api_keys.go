@@ -100,17 +100,15 @@ func (p *APIKeys) since(ctx context.Context, at time.Time) (*keyList, error) {
 		of:    map[domain.Digest]*domain.APIKey{},
 		ids:   map[domain.ID]*domain.APIKey{},
 	}
-	if p.format() >= domain.ProgramsFormat { // older formats have no API keys
-		keys, err := p.fromLeader(ctx)
-		if err != nil {
-			return nil, err
-		}
-		for i := range keys {
-			k := &keys[i]
-			next.ids[k.ID], next.of[k.Hash] = k, k
-			if !k.Former.IsZero() {
-				next.of[k.Former] = k
-			}
+	keys, err := p.fromLeader(ctx)
+	if err != nil {
+		return nil, err
+	}
+	for i := range keys {
+		k := &keys[i]
+		next.ids[k.ID], next.of[k.Hash] = k, k
+		if !k.Former.IsZero() {
+			next.of[k.Former] = k
 		}
 	}
 	p.known.Store(next)

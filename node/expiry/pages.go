@@ -10,7 +10,7 @@ import (
 // deleteUnusedPage deletes the post and the links that a comment on another site has created, once spam was all that
 // the page ever had. The spammer has chosen the page's path.
 func (b *batch) deleteUnusedPage(ctx context.Context, id domain.ID) error {
-	if id.IsZero() || id.Timeless() || b.Format() < domain.Format11 {
+	if id.IsZero() || id.Timeless() {
 		return nil
 	}
 	post, err := b.Posts.Post(ctx, id)

@@ -14,33 +14,21 @@ import (
 
 // HashLists implements [domain.HashListService].
 func (s *Service) HashLists(ctx context.Context, space string) ([]domain.HashList, error) {
-	if s.format() < domain.Format7 {
-		return nil, nil
-	}
 	return s.control.HashLists(ctx, space)
 }
 
 // HashList implements [domain.HashListService].
 func (s *Service) HashList(ctx context.Context, space, name string) (domain.HashList, error) {
-	if s.format() < domain.Format7 {
-		return domain.HashList{}, domain.Errorf(domain.NotFound, "List not found.")
-	}
 	return s.control.HashList(ctx, space, name)
 }
 
 // SaveHashList implements [domain.HashListService].
 func (s *Service) SaveHashList(ctx context.Context, c domain.SaveHashList) (domain.HashList, error) {
-	if err := domain.NeedsFormat(s.format(), domain.Format7); err != nil {
-		return domain.HashList{}, err
-	}
 	return s.control.SaveHashList(ctx, c, domain.NewID(0, time.Now(), rand.Uint64()))
 }
 
 // DeleteHashList implements [domain.HashListService].
 func (s *Service) DeleteHashList(ctx context.Context, c domain.DeleteHashList) error {
-	if err := domain.NeedsFormat(s.format(), domain.Format7); err != nil {
-		return err
-	}
 	return s.control.DeleteHashList(ctx, c)
 }
 

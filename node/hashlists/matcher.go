@@ -134,7 +134,7 @@ func (s *Service) apply(ctx context.Context, l *domain.HashList, c *listCopy, e 
 
 // MatchImages implements [domain.ImageMatcher].
 func (s *Service) MatchImages(ctx context.Context, space string, images []domain.Image) error {
-	if len(images) == 0 || s.format() < domain.Format7 {
+	if len(images) == 0 {
 		return nil
 	}
 	return retry(ctx, func() error {

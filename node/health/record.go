@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"ticketing/actors/control"
-	"ticketing/domain"
 )
 
 // Control keeps the record for the whole cluster. [control.Client] implements it.
@@ -56,16 +55,9 @@ func (r *Record) Read() control.HealthRecord {
 
 // Update merges a change. It returns [control.ErrHealthChanged] if a newer version was stored first.
 func (r *Record) Update(ctx context.Context, change control.HealthRecord) error {
-	format := r.format()
-	if format < domain.Format9 {
-		return r.updateFile(change)
-	}
 
 	if err := r.control.UpdateHealth(ctx, change); err != nil {
 		return err
-	}
-	if format < domain.Format10 && change.Announced.Version > 0 {
-		return r.updateFile(control.HealthRecord{Announced: change.Announced})
 	}
 	return nil
 }

@@ -23,9 +23,6 @@ const (
 // HoldFiles keeps all nodes from deleting files, until release is called. A backup calls it before it opens
 // its snapshots. Uploads still become unreadable at once when they are deleted.
 func (s *Service) HoldFiles(ctx context.Context) (release func(), err error) {
-	if s.opts.Format() < domain.Format7 {
-		return func() {}, nil
-	}
 	id := rand.Text()
 	pause := func() error {
 		ctx, cancel := context.WithTimeout(ctx, pauseTimeout)

@@ -102,7 +102,7 @@ func (s *Service) CanStoreImages() error {
 	if s.bucket == nil && s.opts.Config.Clustered() {
 		return errNoBucket
 	}
-	return domain.NeedsFormat(s.opts.Format(), domain.Format7)
+	return nil
 }
 
 // SaveImage implements domain.ImageService.
@@ -119,10 +119,8 @@ func (s *Service) SaveImage(ctx context.Context, c domain.SaveImage) (domain.Ima
 	id := domain.NewID(c.Owner.Slot(), c.At, binary.BigEndian.Uint64(entropy[:]))
 	c.Image.Upload = id
 	full := &c.Files[domain.ImageFull]
-	if s.opts.Format() >= domain.Format8 {
-		c.Image.CopyWidth = full.Width
-		c.Image.CopyHeight = full.Height
-	}
+	c.Image.CopyWidth = full.Width
+	c.Image.CopyHeight = full.Height
 	for i := range c.Files {
 		f := &c.Files[i]
 		f.Bytes, f.SHA256 = uint32(len(f.Data)), sha256.Sum256(f.Data)

@@ -63,9 +63,6 @@ func (v *Service) Investigate(ctx context.Context,
 
 // draft resolves an investigation's spared results, and returns the rule that evaluates its conditions.
 func (v *Service) draft(ctx context.Context, q *domain.Investigation) (domain.Rule, error) {
-	if err := domain.NeedsFormat(v.opts.Format(), domain.Format7); err != nil {
-		return domain.Rule{}, err
-	}
 	if err := v.resolveSpared(ctx, q); err != nil {
 		return domain.Rule{}, err
 	}
@@ -201,9 +198,8 @@ func (v *Service) newMatcher(ctx context.Context, q *domain.Investigation, rule 
 		borrowed:   v.opts.BorrowedQuotes,
 		isPage:     v.opts.IsPage,
 	}
-	quotes := v.opts.Format() >= domain.Format9
 	if len(q.When) == 0 { // the scan itself compares words and images
-		m.scan = v.opts.Index.NewScan(moderation.ScanFilter{Search: *q, Quotes: quotes && q.Words != ""})
+		m.scan = v.opts.Index.NewScan(moderation.ScanFilter{Search: *q, Quotes: q.Words != ""})
 		return m, nil
 	}
 	config, err := conditions.Decode(rule.Config)
@@ -220,7 +216,7 @@ func (v *Service) newMatcher(ctx context.Context, q *domain.Investigation, rule 
 		Outcomes: replay.ReadsOutcomes(rule.Config) || slices.ContainsFunc(model, config.Uses),
 		Reports:  config.Uses(conditions.FieldReports),
 		Rules:    scoredRules(config),
-		Quotes:   quotes,
+		Quotes:   true,
 	}
 	m.scan, m.fillHandle = v.opts.Index.NewScan(filter), v.opts.Accounts.HandleFiller(ctx, rule.Config)
 	if config.Rules[0].When.LooksForName() && v.opts.Accounts != nil {

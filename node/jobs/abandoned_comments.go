@@ -20,9 +20,6 @@ func (r *Runner) CommentWithdrawal() Job {
 		if posts, err := pending(); err != nil || len(posts) == 0 {
 			return false, err
 		}
-		if r.Format() < domain.Format8 {
-			return false, errNotYet
-		}
 		if err := r.AwaitCurrent(ctx, r.Query.WaitFor); err != nil { // a withdrawal cannot be undone
 			return false, err
 		}

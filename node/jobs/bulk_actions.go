@@ -17,9 +17,6 @@ func (r *Runner) BulkActions(actions BulkActions) Job {
 		Name:  "bulk action",
 		Every: recallPoll,
 		Step: func(ctx context.Context) (bool, error) {
-			if r.Format() < domain.Format7 {
-				return false, nil
-			}
 			return actions.StepBulkActions(ctx, func(job domain.Job, step func() error) error {
 				return r.Guard.RunJob(ctx, job, func(func(uint64)) error { return step() }, nil)
 			})

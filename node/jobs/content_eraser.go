@@ -28,9 +28,6 @@ func (r *Runner) ContentErasure() Job {
 }
 
 func (r *Runner) runContentErasures(ctx context.Context) (more bool, failures error) {
-	if r.Format() < domain.Format11 {
-		return false, nil
-	}
 	if found, err := r.Query.HasContentErasures(); err != nil || !found {
 		return false, err
 	}
@@ -158,9 +155,6 @@ func (e ContentEraser) ContentErasures(ctx context.Context) ([]domain.ErasurePro
 
 // StartErasure stores the job. Before format 11 there is no job, so it deletes the content itself.
 func (e ContentEraser) StartErasure(ctx context.Context, account domain.ID, content domain.ContentErasure) error {
-	if e.r.Format() < domain.Format11 {
-		return e.r.eraseContent(ctx, account, content, func() {})
-	}
 	return e.r.Users.StartErasure(ctx, account, content)
 }
 

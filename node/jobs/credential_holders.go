@@ -3,8 +3,6 @@ package jobs
 import (
 	"context"
 	"time"
-
-	"ticketing/domain"
 )
 
 // holdersEvery bounds how long a credential has no holder after a node of an earlier release has stored it.
@@ -17,7 +15,7 @@ func (r *Runner) CredentialHolders() Job {
 		Name:  "holders of credentials",
 		Every: holdersEvery,
 		Retry: time.Second,
-		Ready: func() bool { return r.LeadsControl() && r.Format() >= domain.ProgramsFormat },
+		Ready: func() bool { return r.LeadsControl() },
 		Step: func(ctx context.Context) (bool, error) {
 			if r.CatchingUp() { // it may lack a ban
 				return false, errNotYet

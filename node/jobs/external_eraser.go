@@ -130,7 +130,7 @@ func (r *Runner) erase(ctx context.Context, es domain.Erasures, progress func(ui
 }
 
 func (r *Runner) eraseNotesAndLinks(ctx context.Context, e *domain.Erasure) error {
-	if !e.Item.IsZero() || r.Format() < domain.Format8 {
+	if !e.Item.IsZero() {
 		return nil
 	}
 	return tickets.NewClient(r.System).EraseAuthor(ctx, e.Author)

@@ -18,7 +18,7 @@ const imageConcurrency = 8
 
 // ImageCleanup deletes the images that nothing uses.
 func (r *Runner) ImageCleanup() Job {
-	ready := func() bool { return r.Format() >= domain.Format7 }
+	ready := func() bool { return true }
 	return Job{
 		Name:  "image cleanup",
 		Every: deletionPoll,

@@ -138,7 +138,7 @@ func (u importUndoer) Remaining(ctx context.Context, id domain.ID) (sum domain.I
 }
 
 func (u importUndoer) countSlot(ctx context.Context, q importlog.Query) (domain.ImportUndoPlan, error) {
-	q.All = u.Format() >= domain.Format7
+	q.All = true
 	accounts, err := u.Users.Imported(ctx, q)
 	if err != nil {
 		return domain.ImportUndoPlan{}, err

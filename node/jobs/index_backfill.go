@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"ticketing/domain"
 	"ticketing/runtime/system"
 )
 
@@ -37,7 +36,7 @@ func (r *Runner) IndexBackfill(services map[string]int) Job {
 		Name:  "index backfill",
 		Every: backfillPoll,
 		Ready: func() bool {
-			return (len(pending) > 0 || r.Format() > format) && r.LeadsControl() && r.Format() >= domain.Format7
+			return (len(pending) > 0 || r.Format() > format) && r.LeadsControl()
 		},
 		Step: func(ctx context.Context) (more bool, err error) {
 			if current := r.Format(); current > format {

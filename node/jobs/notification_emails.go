@@ -69,7 +69,7 @@ func (f *emailFeed) leads() bool { return f.r.leadsEmailQueue() }
 
 func (r *Runner) leadsEmailQueue() bool {
 	queue := r.System.Shard(users.Name, 0).Local()
-	return queue != nil && queue.Leading() && r.Format() >= domain.Format6 && !r.CatchingUp()
+	return queue != nil && queue.Leading() && !r.CatchingUp()
 }
 
 func (f *emailFeed) step(ctx context.Context) (more bool, err error) {

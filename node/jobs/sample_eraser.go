@@ -21,7 +21,7 @@ func (r *Runner) SampleErasure() Job {
 	last := r.Now()
 	step := func(ctx context.Context) (more bool, err error) {
 		now := r.Now()
-		if now.Sub(last).Abs() < sampleErasureEvery || r.Format() < domain.Format7 {
+		if now.Sub(last).Abs() < sampleErasureEvery {
 			return false, nil
 		}
 		if err = r.Moderation.DropDeletedSamples(ctx); err == nil {

@@ -3,8 +3,6 @@ package jobs
 import (
 	"context"
 	"time"
-
-	"ticketing/domain"
 )
 
 const (
@@ -19,7 +17,7 @@ func (r *Runner) SearchIndex(step func(context.Context) (more bool, err error)) 
 	return Job{
 		Name:  "search index",
 		Every: searchIndexEvery,
-		Ready: func() bool { return r.Format() >= domain.Format7 },
+		Ready: func() bool { return true },
 		Step: func(ctx context.Context) (more bool, err error) {
 			start := time.Now()
 			for more = true; more && err == nil && time.Since(start) < indexSlice; {

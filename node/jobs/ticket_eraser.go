@@ -24,9 +24,6 @@ func (r *Runner) eraseTickets(ctx context.Context) (more bool, err error) {
 }
 
 func (r *Runner) eraseTicketsOf(ctx context.Context, accounts []domain.ID) error {
-	if r.Format() < domain.Format7 {
-		return errNotYet
-	}
 	if err := r.AwaitCurrent(ctx, r.Query.WaitFor); err != nil { // the lists must have the accounts' last tickets
 		return err
 	}

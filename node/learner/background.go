@@ -44,9 +44,6 @@ type work struct{ reviewed, daily bool }
 // Step does the background work that is due: it proposes candidates, updates active models, and turns off those that
 // moderators overturn. One node of the cluster should call it every few seconds.
 func (l *Learner) Step(ctx context.Context) (failed error) {
-	if l.opts.Format() < domain.Format8 {
-		return nil
-	}
 	s := &l.schedule
 	pool := l.opts.Training
 	s.mu.Lock()

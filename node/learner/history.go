@@ -49,14 +49,13 @@ type history struct {
 }
 
 func (l *Learner) newHistory(ctx context.Context, space string, t *workers.Throttle) *history {
-	upgraded := l.opts.Format() >= domain.Format9
 	return &history{
 		ctx:        ctx,
 		moderation: l.opts.Moderation,
 		space:      space,
 		revisions:  map[domain.ID]*revision{},
-		folded:     upgraded,
-		calibrated: upgraded,
+		folded:     true,
+		calibrated: true,
 		pause:      func() error { return t.Wait(ctx) },
 	}
 }

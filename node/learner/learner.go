@@ -56,9 +56,6 @@ type subject struct {
 }
 
 func (l *Learner) subject(ctx context.Context, k domain.LearningKey) (s *subject, err error) {
-	if err := domain.NeedsFormat(l.opts.Format(), domain.Format8); err != nil {
-		return nil, err
-	}
 	s = &subject{LearningKey: k, policies: l.opts.Site().Policies(k.Space)}
 	if s.policies.Find(k.Policy) == nil {
 		return nil, domain.Errorf(domain.NotFound, "Policy not found.")

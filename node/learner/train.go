@@ -61,10 +61,6 @@ func (l *Learner) trainCandidate(h *history, s *subject,
 	if err != nil {
 		return nil, r, err
 	}
-	if l.opts.Format() < domain.Format9 {
-		r.Fewer = nil
-		r.More = nil
-	}
 	change := control.ChangeLearning{Trained: new(r)}
 	if r.Better {
 		change.Candidate, _ = json.Marshal(m) // none of its types can fail

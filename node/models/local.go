@@ -22,7 +22,7 @@ func isLocal(e moderation.StoredModelEndpoint) bool { return e.Format == domain.
 
 // registerLocal adds an endpoint for this node's local model, unless there is one. An operator's changes to it stay.
 func (t *term) registerLocal(ctx context.Context, config *moderation.ModelConfig) {
-	if t.Service.Client.Local == nil || t.Format() < domain.Format7 || slices.ContainsFunc(config.Endpoints, isLocal) {
+	if t.Service.Client.Local == nil || slices.ContainsFunc(config.Endpoints, isLocal) {
 		return
 	}
 	name := localName

@@ -124,16 +124,13 @@ func complete(c *domain.StartBacktest, r domain.Rule) {
 
 // Backtests implements domain.BacktestService.
 func (b *Backtests) Backtests(ctx context.Context, limit int) ([]domain.Backtest, error) {
-	if b.format() < domain.PlatformFormat {
-		return nil, nil
-	}
 	return b.control.Backtests(ctx, limit)
 }
 
 // Backtest implements domain.BacktestService.
 func (b *Backtests) Backtest(ctx context.Context, id domain.ID) (domain.Backtest, error) {
 	t, err := b.control.Backtest(ctx, id)
-	if err != nil || t.Report == nil || b.format() < domain.Format6 {
+	if err != nil || t.Report == nil {
 		return t, err
 	}
 	t.Report = new(backtest.Clone(t.Report))

@@ -159,12 +159,8 @@ func (r *backtestRun) judge(c *moderation.Case) {
 		Human:  c.Human,
 		Label:  r.truth.Of(c.Evidence.Item.ID),
 	}
-	if r.format() >= domain.Format6 {
-		one.Excerpt = moderation.ExcerptRef(c.Was.ID)
-	}
-	if r.format() >= domain.Format9 {
-		one.Decision = c.Was.ID
-	}
+	one.Excerpt = moderation.ExcerptRef(c.Was.ID)
+	one.Decision = c.Was.ID
 	r.run.Judge(&one)
 }
 

@@ -14,7 +14,7 @@ import (
 // default. During a rolling upgrade, it waits until the cluster format is raised.
 func (m *Controller) seed(ctx context.Context) error {
 	format := m.format()
-	if due := m.seedAgain.Load(); (m.seeded.Load() && (due == 0 || int64(format) < due)) || m.platform() != nil {
+	if due := m.seedAgain.Load(); m.seeded.Load() && (due == 0 || int64(format) < due) {
 		return nil
 	}
 	builtin, due := supportedBuiltin(format)

@@ -47,33 +47,12 @@ func (m *Controller) checkConditions(ctx context.Context, space string, rule *do
 	if err := config.CheckPatternCost(); err != nil {
 		return conditions.AsInvalid(err)
 	}
-	if config.FoldLetters && m.format() < domain.Format9 {
-		return domain.NeedsFormat(m.format(), domain.Format9)
-	}
 	if len(config.Rules)+len(config.Regex) == 0 || config.Validate() != nil {
 		return nil
 	}
 	versions, err := m.registry.Versions(ctx)
 	if err != nil || (rule.Name != domain.ConditionsRule && !hasRuleSets(versions, c.Digest)) {
 		return err
-	}
-	if config.NeedsFormat7() && m.format() < domain.Format7 {
-		return domain.NeedsFormat(m.format(), domain.Format7)
-	}
-	if config.NeedsFormat8() && m.format() < domain.Format8 {
-		return domain.NeedsFormat(m.format(), domain.Format8)
-	}
-	if config.NeedsFormat9() && m.format() < domain.Format9 {
-		return domain.NeedsFormat(m.format(), domain.Format9)
-	}
-	if m.format() < domain.Format11 && config.NeedsFormat11() {
-		return domain.NeedsFormat(m.format(), domain.Format11)
-	}
-	if m.format() < domain.Format10 && config.UsesTopic() {
-		return domain.NeedsFormat(m.format(), domain.Format10)
-	}
-	if m.format() < domain.Format10 && config.NeedsFormat10() {
-		return m.tooLargeForFormat("The rule set is")
 	}
 	env, err := m.environment(ctx, space, versions)
 	if err == nil && config.UsesTopic() {
@@ -82,14 +61,12 @@ func (m *Controller) checkConditions(ctx context.Context, space string, rule *do
 	if err != nil || config.NewFlaw(env, decodeAll(rule.Name, earlier)...) == nil {
 		return err
 	}
-	if m.needsFormat6() == nil {
-		revisions, err := m.control.Revisions(ctx, space, rule.Name)
-		if err != nil {
-			return err
-		}
-		for _, r := range revisions {
-			earlier = append(earlier, r.Config)
-		}
+	revisions, err := m.control.Revisions(ctx, space, rule.Name)
+	if err != nil {
+		return err
+	}
+	for _, r := range revisions {
+		earlier = append(earlier, r.Config)
 	}
 	return conditions.AsInvalid(config.NewFlaw(env, decodeAll(rule.Name, earlier)...))
 }
@@ -134,9 +111,7 @@ func decodeAll(rule string, texts [][]byte) (all []*conditions.Config) {
 func (m *Controller) environment(ctx context.Context, space string,
 	versions []domain.PluginVersion) (env conditions.Environment, err error) {
 	var lists []domain.NamedList
-	if m.needsFormat6() == nil {
-		lists, err = m.registry.NamedLists(ctx, space)
-	}
+	lists, err = m.registry.NamedLists(ctx, space)
 	env = conditions.EnvironmentOf(lists)
 	for i := range versions {
 		if name := versions[i].Name; name != domain.ConditionsRule && !slices.Contains(env.Plugins, name) {

@@ -147,9 +147,6 @@ func (m *Controller) Reconcile(ctx context.Context) error {
 	if err := m.spread(ctx, set); err != nil {
 		return err
 	}
-	if m.platform() != nil {
-		return nil
-	}
 	versions, err := m.control.Versions(ctx)
 	if err != nil {
 		return err
@@ -327,5 +324,5 @@ func (m *Controller) Prepared() (generation uint64, failure string) {
 
 // platform returns an error while the cluster still has the first format, which lacks the plugin lifecycle.
 func (m *Controller) platform() error {
-	return domain.NeedsFormat(m.format(), domain.PlatformFormat)
+	return nil
 }

@@ -40,23 +40,17 @@ func NewDeployments(s Spaces, h *host.Host, pool *workers.Pool, requests *worker
 }
 
 func (s *Deployments) needsFormat9() error {
-	return domain.NeedsFormat(s.spaces.rules.format(), domain.Format9)
+	return nil
 }
 
 // Deployment implements domain.DeploymentService.
 func (s *Deployments) Deployment(ctx context.Context, space string) (domain.Deployment, error) {
-	if err := s.needsFormat9(); err != nil {
-		return domain.Deployment{}, err
-	}
 	d, err := s.spaces.rules.control.Deployment(ctx, space)
 	return d, domain.Wrap("rollout.Deployment", err)
 }
 
 // RecordApplied implements domain.DeploymentService.
 func (s *Deployments) RecordApplied(ctx context.Context, c domain.RecordApplied) error {
-	if err := s.needsFormat9(); err != nil {
-		return err
-	}
 	return domain.Wrap("rollout.RecordApplied", s.spaces.rules.control.RecordApplied(ctx, c))
 }
 
@@ -65,9 +59,6 @@ func (s *Deployments) DryRun(ctx context.Context, by domain.Principal, space str
 	r *domain.DryRun) (result domain.DryRunResult, _ error) {
 	if !by.Operates(space) {
 		return result, domain.Errorf(domain.Forbidden, "Only an operator can deploy rules.")
-	}
-	if err := s.needsFormat9(); err != nil {
-		return result, err
 	}
 
 	turn := &s.spaceTurn
@@ -122,9 +113,6 @@ func (s *Deployments) forPage(ctx context.Context, by domain.Principal, space st
 	forOperators := func(r domain.DraftRule) bool { return r.Name != domain.ConditionsRule || r.Module != nil }
 	if !by.Moderates(space) || (!by.Operates(space) && slices.ContainsFunc(r.Rules, forOperators)) {
 		return result, domain.Errorf(domain.Forbidden, "")
-	}
-	if err := s.needsFormat9(); err != nil {
-		return result, err
 	}
 
 	ctx, cancel := context.WithTimeout(ctx, 2*plan.limit)

@@ -38,7 +38,7 @@ func (e Editor) scope(space string) ruleScope {
 }
 
 // needsFormat6 returns the error for a feature that the cluster cannot use yet, or nil.
-func (m *Controller) needsFormat6() error { return domain.NeedsFormat(m.format(), domain.Format6) }
+func (m *Controller) needsFormat6() error { return nil }
 
 // Conditions implements domain.RuleEditor.
 func (e Editor) Conditions(ctx context.Context, space string) (domain.Rule, error) {
@@ -50,9 +50,6 @@ func (e Editor) Conditions(ctx context.Context, space string) (domain.Rule, erro
 func (e Editor) DraftConditions(ctx context.Context, space string, config []byte) (domain.Rule, error) {
 	const op = "rollout.DraftConditions"
 	m := e.spaces.rules
-	if err := m.needsFormat6(); err != nil {
-		return domain.Rule{}, domain.Wrap(op, err)
-	}
 
 	set, err := e.scope(space).RuleSet(ctx)
 	r := control.ConditionsOf(&set)
@@ -102,9 +99,6 @@ func (e Editor) DraftConditions(ctx context.Context, space string, config []byte
 func (e Editor) SaveConditions(ctx context.Context, c domain.SaveConditions) (domain.Rule, error) {
 	const op = "rollout.SaveConditions"
 	m := e.spaces.rules
-	if err := m.needsFormat6(); err != nil {
-		return domain.Rule{}, domain.Wrap(op, err)
-	}
 
 	scope := e.scope(c.Space)
 	set, err := scope.RuleSet(ctx)
@@ -145,7 +139,7 @@ func (e Editor) SaveConditions(ctx context.Context, c domain.SaveConditions) (do
 // configuration as it is, for validation to report.
 func (e Editor) withBodyDefaults(ctx context.Context, space string, rule *domain.Rule, text []byte) ([]byte, error) {
 	config, err := conditions.Decode(text)
-	if err != nil || e.spaces.rules.format() < domain.Format9 {
+	if err != nil {
 		return text, nil
 	}
 	if !slices.ContainsFunc(config.Rules, func(r conditions.Rule) bool { return r.BodyOnly == nil && r.DependsOnBody() }) {
@@ -172,7 +166,7 @@ func (e Editor) withBodyDefaults(ctx context.Context, space string, rule *domain
 
 // Revisions implements domain.RuleEditor.
 func (e Editor) Revisions(ctx context.Context, space, rule string) ([]domain.RuleRevision, error) {
-	if m := e.spaces.rules; m.needsFormat6() == nil {
+	if m := e.spaces.rules; true {
 		return m.control.Revisions(ctx, space, rule)
 	}
 	set, err := e.scope(space).RuleSet(ctx)

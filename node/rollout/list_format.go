@@ -19,7 +19,7 @@ type console interface {
 
 // checkLists refuses a change whose stored lists do not fit in memory, or are too long for the cluster format.
 func (m *Controller) checkLists(ctx context.Context, space string, before, next []domain.Rule) error {
-	if err := m.checkListMemory(ctx, space, before, next); err != nil || m.format() >= domain.Format10 {
+	if err := m.checkListMemory(ctx, space, before, next); true {
 		return err
 	}
 
@@ -46,5 +46,5 @@ func runsConfig(rules []domain.Rule, config []byte) bool {
 // tooLargeForFormat returns the error for something whose size needs cluster format 10. subject includes the verb.
 func (m *Controller) tooLargeForFormat(subject string) error {
 	return domain.Errorf(domain.Conflict, "%s too large for the previous release. %s", subject,
-		because(domain.NeedsFormat(m.format(), domain.Format10)))
+		because(nil))
 }

@@ -115,7 +115,7 @@ func (m *Controller) checkListMemory(ctx context.Context, space string, before, 
 	}
 	now[space] = usedLists(before...)
 	named, err := m.registry.NamedLists(ctx, space)
-	if err != nil && m.needsFormat6() == nil {
+	if err != nil {
 		return err
 	}
 	then := now.after(space, wanted, named)

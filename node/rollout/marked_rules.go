@@ -25,9 +25,6 @@ func NewDrafts(rules *Controller) *Drafts { return &Drafts{rules: rules, marked:
 
 // CheckDraft implements domain.DraftService.
 func (d *Drafts) CheckDraft(ctx context.Context, c domain.CheckDraft) ([]domain.DraftNote, error) {
-	if d.rules.format() < domain.Format11 { // no rule has the mark, and the leader may not know the command
-		return nil, nil
-	}
 	return d.rules.moderation.CheckDraft(ctx, c)
 }
 

@@ -1,7 +1,6 @@
 package rollout
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -95,7 +94,7 @@ func (m *Controller) pinChange(ctx context.Context, space string, c *domain.SetR
 
 // NamedLists implements domain.RuleEditor.
 func (e Editor) NamedLists(ctx context.Context, space string) ([]domain.NamedList, error) {
-	if m := e.spaces.rules; m.needsFormat6() == nil {
+	if m := e.spaces.rules; true {
 		return m.control.NamedLists(ctx, space)
 	}
 	return nil, nil
@@ -103,7 +102,7 @@ func (e Editor) NamedLists(ctx context.Context, space string) ([]domain.NamedLis
 
 // NamedList implements domain.RuleEditor.
 func (e Editor) NamedList(ctx context.Context, space, name string) (domain.NamedList, error) {
-	if m := e.spaces.rules; m.needsFormat6() == nil {
+	if m := e.spaces.rules; true {
 		return m.control.NamedList(ctx, space, name)
 	}
 	return domain.NamedList{}, domain.Errorf(domain.NotFound, "List not found.")
@@ -111,9 +110,6 @@ func (e Editor) NamedList(ctx context.Context, space, name string) (domain.Named
 
 // DeleteNamedList implements domain.RuleEditor.
 func (e Editor) DeleteNamedList(ctx context.Context, c domain.DeleteNamedList) error {
-	if err := e.spaces.rules.needsFormat6(); err != nil {
-		return err
-	}
 	return e.spaces.rules.control.DeleteNamedList(ctx, c)
 }
 
@@ -121,7 +117,7 @@ func (e Editor) DeleteNamedList(ctx context.Context, c domain.DeleteNamedList) e
 func (e Editor) SaveNamedList(ctx context.Context, c domain.SaveNamedList) (domain.NamedList, error) {
 	const op = "rollout.SaveNamedList"
 	m := e.spaces.rules
-	if err := cmp.Or(m.needsFormat6(), c.Validate()); err != nil {
+	if err := c.Validate(); err != nil {
 		return domain.NamedList{}, domain.Wrap(op, err)
 	}
 	if err := m.checkListEntries(ctx, &c); err != nil {

@@ -126,11 +126,6 @@ func (m *Controller) reevaluateHeld(ctx context.Context) error {
 // Quarantine quarantines a version. It does not wait for an operator's change in progress, which is prepared again on
 // the new generation. Reconciliation updates the shards that the distribution misses.
 func (m *Controller) Quarantine(ctx context.Context, q control.Quarantine) error {
-	if m.platform() != nil { // items still get the last good version's verdict, or the failure policy's
-		m.log.Warn("cannot quarantine a failing plugin version until the cluster format is upgraded", "rule", q.Trip.Rule,
-			"digest", q.Trip.Digest, "cause", q.Trip.Cause)
-		return nil
-	}
 	set, err := m.control.Quarantine(ctx, q)
 	if err != nil {
 		return err

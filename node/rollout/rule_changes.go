@@ -28,9 +28,6 @@ func (m *Controller) RuleSet(ctx context.Context) (domain.RuleSet, error) {
 
 // History implements domain.PluginService.
 func (m *Controller) History(ctx context.Context, name string, limit int) ([]domain.VersionChange, error) {
-	if m.platform() != nil {
-		return nil, nil
-	}
 	return m.control.History(ctx, name, limit)
 }
 
@@ -120,10 +117,6 @@ func (m *Controller) checkLimits(set *domain.RuleSet, c *domain.SetRule) error {
 
 // KeepList implements domain.PluginService.
 func (m *Controller) KeepList(ctx context.Context, c domain.KeepList) (domain.Digest, error) {
-	if err := domain.NeedsFormat(m.format(), domain.ListsFormat); err != nil {
-		return domain.Digest{}, domain.Wrap("node.KeepList", err)
-	}
-
 	m.listMu.Lock()
 	defer m.listMu.Unlock()
 	return m.control.KeepList(ctx, c)
@@ -154,9 +147,6 @@ func (m *Controller) Resume(ctx context.Context, c domain.ResumeVersion) (domain
 
 // Sign implements domain.PluginService. The upload of a version that was waiting for a signature continues.
 func (m *Controller) Sign(ctx context.Context, c domain.SignVersion) (domain.PluginVersion, error) {
-	if err := m.platform(); err != nil {
-		return domain.PluginVersion{}, domain.Wrap("node.Sign", err)
-	}
 	m.uploads.begin(c.Digest)
 	defer m.uploads.end(c.Digest)
 	v, err := m.control.Sign(ctx, c)
@@ -169,18 +159,12 @@ func (m *Controller) Sign(ctx context.Context, c domain.SignVersion) (domain.Plu
 
 // Signers implements domain.PluginService.
 func (m *Controller) Signers(ctx context.Context) ([]domain.SignerKey, error) {
-	if m.platform() != nil {
-		return nil, nil
-	}
 	return m.control.Signers(ctx)
 }
 
 // SetSigner implements domain.PluginService. When it returns, no rule that requires signatures runs a version that only
 // a removed key had signed.
 func (m *Controller) SetSigner(ctx context.Context, c domain.SetSigner) ([]domain.SignerKey, error) {
-	if err := m.platform(); err != nil {
-		return nil, domain.Wrap("node.SetSigner", err)
-	}
 	keys, err := m.control.SetSigner(ctx, c)
 	if err != nil || !c.Remove {
 		return keys, err
@@ -198,11 +182,8 @@ func (m *Controller) Stats(ctx context.Context, rule string) ([]domain.VersionSt
 
 // statsIn returns the statistics of a rule, with the samples that the operators of its space may read.
 func (m *Controller) statsIn(ctx context.Context, space, rule string) ([]domain.VersionStats, error) {
-	if m.platform() != nil {
-		return nil, nil
-	}
 	stats, err := m.moderation.Stats(ctx, rule)
-	if err == nil && m.needsFormat6() == nil {
+	if err == nil {
 		err = m.moderation.LoadShadowExcerpts(ctx, space, stats)
 	}
 	return stats, err

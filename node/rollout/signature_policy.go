@@ -49,9 +49,6 @@ func (m *Controller) withdraw(ctx context.Context) error {
 			if i < 0 || m.policy.Trusts(&r, &versions[i]) {
 				continue
 			}
-			if e := m.platform(); e != nil { // the first format has no signatures
-				return e
-			}
 			trip := domain.RuleTrip{Rule: r.Name, Digest: used.digest, Role: string(used.as), Cause: ruleAsks}
 			if m.policy.Signed {
 				trip.Cause = serverAsks

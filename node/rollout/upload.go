@@ -57,9 +57,6 @@ func (m *Controller) Upload(ctx context.Context, c domain.UploadPlugin) (domain.
 	if err := m.checkSize(c.Module); err != nil {
 		return domain.PluginVersion{}, false, err
 	}
-	if err := m.platform(); err != nil {
-		return domain.PluginVersion{}, false, domain.Wrap(op, err)
-	}
 	if _, err := m.engine.Check(c.Module); err != nil {
 		return domain.PluginVersion{}, false, domain.Wrap(op, err)
 	}
@@ -154,9 +151,6 @@ func because(err error) string {
 // resumes all of them at once, because their nodes may be gone. The steps are idempotent, so two nodes may process the
 // same version.
 func (m *Controller) ResumeUploads(ctx context.Context, all bool) error {
-	if m.platform() != nil {
-		return nil
-	}
 	versions, err := m.control.Versions(ctx)
 	if err != nil {
 		return err
@@ -198,9 +192,6 @@ func (m *Controller) resumeUpload(ctx context.Context, v domain.PluginVersion) e
 
 // sweepUploads deletes the chunks of modules that were never registered.
 func (m *Controller) sweepUploads(ctx context.Context) error {
-	if m.platform() != nil {
-		return nil
-	}
 	gone, err := m.control.SweepUploads(ctx, m.now())
 	if gone > 0 {
 		m.log.Info("deleted chunks of unregistered modules", "modules", gone)

@@ -67,9 +67,6 @@ func (t *Tuner) Tune(ctx context.Context, by domain.ID, space string, q api.Tuni
 }
 
 func (t *Tuner) schedule(ctx context.Context, space string, q api.TuningQuery) (result api.Tuning, err error) {
-	if err := domain.NeedsFormat(t.opts.Format(), domain.Format7); err != nil {
-		return result, err
-	}
 	deadline := t.opts.Pool.Now().Add(tuningTimeout)
 	err = t.opts.Pool.Run(ctx, func(pace *workers.Throttle) (err error) {
 		if least := pace.Time().Add(tuningTimeout / 2); deadline.Before(least) { // it has waited for another run

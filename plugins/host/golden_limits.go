@@ -2,7 +2,6 @@ package host
 
 import (
 	"context"
-	"slices"
 
 	"ticketing/domain"
 	"ticketing/plugins/javascript"
@@ -36,20 +35,7 @@ func (h *Host) grantOnlyFuel(v *version) {
 // cluster format 11, which grants them only fuel. Every node tests the modules of a rule set, and a node on which one
 // fails moderates nothing.
 func (h *Host) checkOlderNodes(ctx context.Context, d domain.Digest, wasm []byte) error {
-	if h.opts.Format == nil || h.opts.Format() >= domain.Format11 {
-		return nil
-	}
-	m, err := h.check(wasm)
-	if err != nil || m.Golden == 0 || NeedGrant(m, h.Effective(domain.Rule{}, m)) == (domain.RuleLimits{}) {
-		return err
-	}
-
-	trials, err := h.runGolden(ctx, d, wasm, testOptions{words: h.wordsVersion(), onlyFuel: true})
-	if domain.KindOf(err) == domain.Invalid || slices.ContainsFunc(trials, func(t Trial) bool { return t.Fault != nil }) {
-		return invalid("The golden tests need the limits that the manifest requests. %s Then upload the module again.",
-			userMessage(domain.NeedsFormat(h.opts.Format(), domain.Format11)))
-	}
-	return err
+	return nil
 }
 
 // takeMemoryTurn lets only one module at a time run its tests with more than the large limits' memory, so that

@@ -17,7 +17,7 @@ func (h *Host) Probe(ctx context.Context, d domain.Digest) ([]domain.GoldenFault
 	}
 	faults, err := h.goldenFaults(ctx, d, wasm, h.wordsVersion())
 	if err == nil && len(faults) == 0 {
-		err = h.checkOlderNodes(ctx, d, wasm)
+		err = nil
 	}
 	if err == nil && len(faults) == 0 {
 		h.goldenResults.store(d, h.opts.Now(), nil)

@@ -11,19 +11,7 @@ import (
 // wordsVersion returns the version of text matching for new decisions: the newest that the cluster format allows. A
 // node of an earlier release could not replay decisions that use a newer one.
 func (h *Host) wordsVersion() words.Version {
-	switch {
-	case h.opts.Format == nil || h.opts.Format() >= domain.Format11:
-		return words.V7
-	case h.opts.Format() >= domain.Format10:
-		return words.V6
-	case h.opts.Format() >= domain.Format9:
-		return words.V5
-	case h.opts.Format() >= domain.Format7:
-		return words.V4
-	case h.opts.Format() >= domain.Format6:
-		return words.V3
-	}
-	return words.V2
+	return words.V7
 }
 
 // The timeout for reloading the rules after a cluster upgrade, and the pause after a failed attempt.

@@ -72,7 +72,7 @@ func (e *Eraser) handlers() []Handler {
 
 func emitBarrier(tx *Tx, c *EmitBarrier) (struct{}, error) {
 	tx.Emit(&domain.ErasureBarrier{Slot: c.Slot})
-	return struct{}{}, domain.NeedsFormat(tx.Format(), domain.Format6)
+	return struct{}{}, nil
 }
 
 func passed(v *View, p *domain.Position) (bool, error) {
@@ -103,7 +103,7 @@ func (e *Eraser) erase(tx *Tx, c *EraseRecords) (struct{}, error) {
 			tx.set(rewrittenKind(kind), k, redacted)
 		}
 	}
-	return struct{}{}, domain.NeedsFormat(tx.Format(), domain.Format6)
+	return struct{}{}, nil
 }
 
 // rewrittenKind returns the kind of a write that replaces a record.

@@ -74,7 +74,7 @@ func appendBytes(b, v []byte) []byte {
 // AppendOps appends all operations of an entry to its header, compressed if the cluster format allows it and it saves
 // space. Entries compress well, because events repeat their records, and IDs appear in both keys and values.
 func AppendOps(b []byte, format int, ops []byte) []byte {
-	if format >= domain.Format6 && len(ops) >= minCompressed && len(ops) <= maxCompressed {
+	if len(ops) >= minCompressed && len(ops) <= maxCompressed {
 		b = slices.Grow(b, 1+snappy.MaxEncodedLen(len(ops)))
 		if block := snappy.Encode(b[len(b)+1:cap(b)], ops); len(block) < len(ops)-len(ops)/8 {
 			return append(append(b, opCompressed), block...)
